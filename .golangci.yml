@@ -35,6 +35,26 @@ linters:
           deny:
             - pkg: github.com/tofu-estate/terraform-provider-estate/internal/lab
               desc: serves tests only
+        # The native provider is a front end. Only main, the docs generator and the commands use its schemas and functions.
+        shared:
+          files:
+            - "**/internal/**"
+            - "!$test"
+            - "!**/internal/provider/**"
+            - "!**/internal/command/**"
+            - "!**/internal/rebuild/**" # runs the native provider in process
+            - "!**/internal/docs/**"
+            - "!**/internal/lab/**"
+          deny:
+            - pkg: github.com/tofu-estate/terraform-provider-estate/internal/provider
+              desc: move shared code to cloud, discovery or ownership
+        protocol-free:
+          files: ["**/internal/ownership/**", "**/internal/diagnostics/**", "**/internal/markers/**"]
+          deny:
+            - pkg: github.com/hashicorp/terraform-plugin-
+              desc: rules and messages serve every front end
+            - pkg: github.com/tofu-estate/terraform-provider-estate/internal/upstream
+              desc: rules and messages serve every front end
     errcheck:
       check-type-assertions: true
       # Closing what was only read from loses nothing.

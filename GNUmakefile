@@ -10,6 +10,17 @@ MOTO_VERSION := 5.2.5
 MOTO         := $(CACHE)/moto
 MOTO_READY   := $(MOTO)/ready-$(MOTO_VERSION)
 
+MYPY_VERSION := 1.18.2
+MYPY         := $(CACHE)/mypy-$(MYPY_VERSION)/bin/mypy
+
+# The providers that the tests run. ESTATE_AWS=FILE, ESTATE_AWS5=FILE and ESTATE_PLUGINS=DIR name those that you already have.
+AWS_VERSION     := 6.46.0
+AWS5_VERSION    := 5.100.0
+SMALL_PROVIDERS := archive=2.8.0 external=2.4.0 local=2.9.0 null=3.3.0 random=3.9.0 tls=4.3.0
+AWS             := $(abspath $(or $(ESTATE_AWS),$(CACHE)/aws/terraform-provider-aws_v$(AWS_VERSION)))
+AWS5            := $(abspath $(or $(ESTATE_AWS5),$(CACHE)/aws5/terraform-provider-aws_v$(AWS5_VERSION)))
+PLUGINS         := $(abspath $(or $(ESTATE_PLUGINS),$(CACHE)/providers/plugins))
+
 LAB        := ./internal/lab
 PAGES      := ./internal/docs
 TESTFLAGS  ?=
@@ -18,11 +29,11 @@ TESTFLAGS  ?=
 export CGO_ENABLED := 0
 
 # What the packages acceptance and docs need to know; the CLIs they find as make does. With ESTATE_ACCEPTANCE=1 a missing part fails the tests;
-# without it, as in a bare `go test ./...`, they are skipped. ESTATE_AWS=FILE, in make's own environment, names a hashicorp/aws; what needs
-# one is left out without it.
-ENVIRONMENT = ESTATE_ACCEPTANCE=1 ESTATE_MOTO=$(MOTO) ESTATE_PROVIDER=$(PROVIDER) ESTATE_TFPLUGINDOCS=$(DOCS)
+# without it, as in a bare `go test ./...`, they are skipped.
+ENVIRONMENT = ESTATE_ACCEPTANCE=1 ESTATE_MOTO=$(MOTO) ESTATE_PROVIDER=$(PROVIDER) ESTATE_TFPLUGINDOCS=$(DOCS) \
+	ESTATE_AWS=$(AWS) ESTATE_PLUGINS=$(PLUGINS)
 
-.PHONY: build install lint test test-all race mutations demo types docs testacc clean prerequisites
+.PHONY: build install snapshot lint typecheck test test-all race mutations demo corpus bench types docs testacc sweep clean prerequisites providers
 
 build:
 	@mkdir -p $(CACHE)/bin
@@ -30,17 +41,28 @@ build:
 	go build -ldflags "-s -w" -o $(PROVIDER) .
 
 install:
-	go install .
+	go install -ldflags "-s -w" .
+	@command -v terraform-provider-estate >/dev/null || echo "==> add $$(dirname "$$(go list -f '{{.Target}}' .)") to your PATH"
+
+# Builds unsigned release archives in dist/. Needs GoReleaser 2, and about five CPU minutes for each of six platforms.
+snapshot:
+	goreleaser release --snapshot --clean --skip=sign,sbom --timeout 2h
 
 lint: $(LINTER)
 	GOLANGCI_LINT_CACHE=$(CACHE)/golangci-lint $(LINTER) run --allow-parallel-runners ./...
 
+# All of moto counts as Any, because the emulator's fixes replace their methods on purpose.
+typecheck: $(MYPY)
+	$(MYPY) --strict --ignore-missing-imports --allow-subclassing-any --no-warn-return-any \
+		--cache-dir $(CACHE)/mypy-cache $$(git ls-files '*.py')
+
 # Each test that needs a CLI goes through one of those that are here. test-all takes both, and has the long runs; PART=3/12 is a part of them.
 test: prerequisites $(DOCS)
-	@$(ENVIRONMENT) tools/test.sh $(TESTFLAGS)
+	@ESTATE_ALL= $(ENVIRONMENT) tools/test.sh $(TESTFLAGS)
 
 test-all: prerequisites $(DOCS)
-	@ESTATE_ALL=$(or $(PART),all) $(ENVIRONMENT) tools/test.sh $(TESTFLAGS)
+	@$(if $(ESTATE_AWS5),,tools/providers.sh $(CACHE)/aws5 aws=$(AWS5_VERSION))
+	@ESTATE_ALL=$(or $(PART),all) ESTATE_AWS5=$(AWS5) $(ENVIRONMENT) tools/test.sh $(TESTFLAGS)
 
 race:
 	@command -v "$$(go env CC)" >/dev/null || { echo "make race needs a C compiler"; exit 1; }
@@ -54,25 +76,48 @@ mutations:
 demo: prerequisites
 	@cd $(LAB)/acceptance && $(ENVIRONMENT) ESTATE_DEMO=1 go test -count=1 -timeout 30m -run '^TestDemo$$'
 
+# Compares the wrapper with the bare provider on each configuration in the directory CORPUS.
+corpus: $(if $(CORPUS),prerequisites)
+	$(if $(CORPUS),,$(error usage: make corpus CORPUS=DIR [CORPUSFLAGS=...]))
+	@PATH="$$PATH:$(CACHE)/bin" $(ENVIRONMENT) go run $(LAB)/corpus $(CORPUSFLAGS) $(CORPUS)
+
+# Measures the bare, wrapped and native providers side by side. BENCHFLAGS=-help lists the options.
+bench: prerequisites
+	@PATH="$$PATH:$(CACHE)/bin" $(ENVIRONMENT) go run $(LAB)/bench -out $(CACHE)/bench.json $(BENCHFLAGS)
+
 # Writes docs/ anew from the provider's schema, templates/ and examples/.
 docs: $(TOFU) $(DOCS) build
 	@$(ENVIRONMENT) go run $(PAGES)
 
-# Takes some 200 types of hashicorp/aws through our wrapper and writes the guide that says what came of each; a quarter of an hour. ESTATE_AWS
-# names the real provider; TYPES=aws_lb,aws_sqs_queue writes the rows of some.
+# Writes the guide "Supported types and versions" from the installed hashicorp/aws. TYPES=aws_lb,aws_sqs_queue also takes
+# those taggable types through the emulator and reports in .cache/types-survey.md; TYPES=all takes a quarter of an hour.
 types: prerequisites
-	@cd $(LAB)/acceptance && $(ENVIRONMENT) ESTATE_TYPES=$(or $(TYPES),all) go test -count=1 -timeout 60m -run '^TestTypes$$'
-	@$(MAKE) docs
+	@cd $(LAB)/acceptance && $(ENVIRONMENT) ESTATE_WRITE_TYPES=1 ESTATE_TYPES=$(TYPES) go test -count=1 -timeout 60m -run '^TestTypes(Page)?$$'
 
-# In the AWS account that ESTATE_TESTACC_ACCOUNT names, and no other. RUN=NAME takes up what a run has left that was killed.
+# Runs the TestAcc tests in the AWS account that ESTATE_TESTACC_ACCOUNT names, and no other. RUN=NAME first sweeps what an
+# interrupted run left. Three tests at a time stay within the default quota of five VPCs.
 testacc: prerequisites
-	@ESTATE_TESTACC=1 ESTATE_TESTACC_RUN=$(RUN) $(ENVIRONMENT) go test -count=1 -timeout 120m -v -run '^TestLive$$' $(TESTFLAGS) $(LAB)/acceptance
+	@$(if $(RUN),ESTATE_SWEEP_PREFIX=$(RUN) $(SWEEP))
+	@TF_ACC=1 ESTATE_TESTACC=1 go test -count=1 -parallel 3 -timeout 120m -v -run '^TestAcc[A-Z]' $(TESTFLAGS) ./internal/provider
+	@$(ENVIRONMENT) ESTATE_TESTACC=1 go test -count=1 -timeout 60m -v -run '^TestAccWrapped$$' $(TESTFLAGS) $(LAB)/acceptance
+
+# Deletes the resources of test estates in that account. DRY=1 only lists them; REGIONS=a,b replaces the default region.
+SWEEP = go test ./internal/provider -count=1 -timeout 60m -v -sweep=$(or $(REGIONS),default) -sweep-allow-failures \
+	$(if $(DRY),-sweep-dry-run)
+sweep:
+	@$(SWEEP)
 
 clean:
 	rm -rf $(CACHE)
 
-prerequisites: $(TOFU) $(MOTO_READY) build
+prerequisites: $(TOFU) $(MOTO_READY) providers build
 	@tools/clis.sh | sed 's/^/==> using /'
+	@echo "==> using $(AWS)"
+
+providers: $(TOFU)
+	@$(if $(ESTATE_AWS),,tools/providers.sh $(CACHE)/aws aws=$(AWS_VERSION))
+	@$(if $(ESTATE_PLUGINS),,tools/providers.sh $(CACHE)/providers $(SMALL_PROVIDERS))
+	@test -f $(AWS) -a -x $(AWS) || { echo "$(AWS) is not an executable file. Correct or unset ESTATE_AWS." >&2; exit 1; }
 
 # Once built it goes on being used: whoever changes the version in tools/tofu/go.mod removes it.
 $(CACHE)/bin/tofu:
@@ -85,6 +130,10 @@ $(MOTO_READY):
 	python3 -m venv $(MOTO)
 	$(MOTO)/bin/pip install --quiet --disable-pip-version-check 'moto[server]==$(MOTO_VERSION)'
 	@touch $@
+
+$(MYPY):
+	python3 -m venv $(dir $(@D))
+	$(@D)/pip install --quiet --disable-pip-version-check mypy==$(MYPY_VERSION)
 
 $(DOCS): tools/go.mod tools/go.sum
 	@mkdir -p $(@D)

@@ -15,32 +15,40 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/command"
 	"github.com/tofu-estate/terraform-provider-estate/internal/mirror"
+	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider"
+	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/wrap"
 )
 
 // version is set by the linker at release.
 var version = "dev"
 
-// usage says what the program takes.
+// usage returns the program's help text.
 func usage() string {
-	return `terraform-provider-estate is a provider plugin: OpenTofu and Terraform start it themselves.
+	return `Usage: terraform-provider-estate COMMAND [options] [arguments]
 
-  terraform-provider-estate            serves the provider
-  terraform-provider-estate -debug     serves it for a debugger, and prints how to attach
-  terraform-provider-estate -version   prints the version
+Tags AWS resources with their owner and address, so that a lost state can be recovered. Without
+arguments, this program is a provider plugin, which OpenTofu and Terraform start themselves.
 
-Commands for people:
-
+Commands:
 ` + command.Usage() + `
-terraform-provider-estate COMMAND -help says more of each.
+Other uses:
+  terraform-provider-estate COMMAND -help            Show a command's options and examples
+  terraform-provider-estate -version                 Print the version
+  terraform-provider-estate -install-autocomplete    Set up tab completion in bash, zsh and fish
+  terraform-provider-estate -uninstall-autocomplete  Remove tab completion
+  terraform-provider-estate -debug                   Serve the provider for a debugger
 `
 }
 
 func main() {
 	log.SetFlags(0)
-	if len(os.Args) > 1 && os.Args[1] == wrap.GuardCommand {
-		os.Exit(status(wrap.Guard(os.Args[2:], os.Stdin)))
+	if len(os.Args) > 1 && os.Args[1] == upstream.GuardCommand {
+		os.Exit(status(upstream.Guard(os.Args[2:], os.Stdin)))
+	}
+	if len(os.Args) > 1 && os.Args[1] == place.HolderCommand {
+		os.Exit(status(place.Hold(os.Args[2:])))
 	}
 	if mirror.Names(os.Args[0]) && len(os.Args) == 1 {
 		os.Exit(status(serveAWS()))
@@ -72,15 +80,19 @@ func status(err error) int {
 
 // run does what the arguments ask for and returns the exit status: 2 for arguments that it does not know.
 func run(args []string, out, errs io.Writer, serve func(debug bool) error) int {
-	if len(args) > 0 && command.Known(args[0]) {
+	if command.Handles(args) {
 		if err := logAsAsked(); err != nil {
 			say(errs, "setting the log levels: %s\n", err)
 		}
+		command.Version = version
 		return command.Run(args, out, errs)
 	}
 	if len(args) == 1 && (args[0] == "help" || args[0] == "-h" || args[0] == "-help" || args[0] == "--help") {
 		say(out, "%s", usage())
 		return 0
+	}
+	if len(args) == 1 && args[0] == "version" {
+		args = []string{"-version"}
 	}
 	if len(args) > 0 && !strings.HasPrefix(args[0], "-") {
 		say(errs, "unknown command %q\n\n%s", args[0], usage())
@@ -135,6 +147,7 @@ func logAsAsked() error {
 	sdk := cmp.Or(os.Getenv("TF_LOG_SDK"), shown)
 	for name, level := range map[string]string{
 		"TF_LOG_PROVIDER_ESTATE": shown, "TF_LOG_SDK": sdk, "TF_LOG_SDK_PROTO": sdk, "TF_LOG_SDK_FRAMEWORK": sdk,
+		"TF_LOG_PROVIDER_AWS": shown, // for the wrapped provider
 	} {
 		if err := os.Setenv(name, cmp.Or(os.Getenv(name), level)); err != nil {
 			return err

@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"errors"
+	"os"
 	"strings"
 	"testing"
 )
@@ -17,6 +18,7 @@ func TestRun(t *testing.T) {
 		"no argument":       {nil, 0, "", "", true, false},
 		"debug":             {[]string{"-debug"}, 0, "", "", true, true},
 		"version":           {[]string{"-version"}, 0, version + "\n", "", false, false},
+		"version command":   {[]string{"version"}, 0, version + "\n", "", false, false},
 		"help":              {[]string{"-h"}, 0, usage(), "", false, false},
 		"help as a command": {[]string{"help"}, 0, usage(), "", false, false},
 		"command":           {[]string{"nothing", "-json"}, 2, "", `unknown command "nothing"`, false, false},
@@ -45,5 +47,18 @@ func TestRunReportsAServerThatFails(t *testing.T) {
 	status := run(nil, &out, &errs, func(bool) error { return errors.New("no socket") })
 	if status != 1 || !strings.Contains(errs.String(), "no socket") {
 		t.Errorf("status %d, errors %q", status, errs.String())
+	}
+}
+
+func TestWrappedProviderLogsWhatTheCLIShows(t *testing.T) {
+	for _, c := range []struct{ cli, own, want string }{{"", "", "off"}, {"debug", "", "debug"}, {"trace", "warn", "warn"}} {
+		for _, name := range []string{"PROVIDER", "PROVIDER_ESTATE", "SDK", "SDK_PROTO", "SDK_FRAMEWORK"} {
+			t.Setenv("TF_LOG_"+name, "")
+		}
+		t.Setenv("TF_LOG", c.cli)
+		t.Setenv("TF_LOG_PROVIDER_AWS", c.own)
+		if err := logAsAsked(); err != nil || os.Getenv("TF_LOG_PROVIDER_AWS") != c.want {
+			t.Errorf("%+v: level %q, error %v", c, os.Getenv("TF_LOG_PROVIDER_AWS"), err)
+		}
 	}
 }

@@ -2,7 +2,7 @@
 # Prints the CLIs that make and the tests use, a line for each: name, version and path.
 #
 # Those are `tofu` and `terraform` on the PATH, from the versions on that can move objects between types. Where there is neither,
-# and in CI, which tests both, make builds OpenTofu into .cache/bin; once built it stands in for a `tofu` that is not on the PATH.
+# and with CI=true, which asks for both, make builds OpenTofu into .cache/bin; once built it stands in for a `tofu` that is not on the PATH.
 set -euo pipefail
 built=$(cd "$(dirname "$0")/.." && pwd -P)/.cache/bin/tofu
 

@@ -4,6 +4,7 @@
 # long runs are there too; ESTATE_ALL=3/12 is the third twelfth of those, without the rest.
 set -uo pipefail
 export GOGC=400 # a fifth less of CPU, which tests have less of than memory
+unset TF_ACC ESTATE_TESTACC # Only make testacc may use a real account.
 
 status=0
 table=
@@ -18,16 +19,30 @@ part() { # NAME COMMAND…
   table+=$(awk -v name="$name" -v verdict="$verdict" '{ printf "%5d s %6d s CPU  %-6s  %s", $1, $2 + $3, verdict, name }' "$clock")$'\n'
 }
 # Much of their time is waiting, so that twice as many run as there are cores. Of each, one line at the beginning and one at the end are enough.
-accept() { go test -count=1 -parallel "$(($(getconf _NPROCESSORS_ONLN) * 2))" -timeout 80m -v "$@" ./internal/lab/acceptance | grep --line-buffered -vE '^=== (PAUSE|CONT|NAME)'; }
+verbose() { go test -count=1 -parallel "$(($(getconf _NPROCESSORS_ONLN) * 2))" -timeout 80m -v "$@" | grep --line-buffered -vE '^=== (PAUSE|CONT|NAME)'; }
+accept() { verbose "$@" ./internal/lab/acceptance; }
 
 all=${ESTATE_ALL:-}
 if [ "${all#*/}" = "$all" ]; then
   # go test vets what it compiles: a go vet of its own would compile it once more.
-  part "in process" go test -vet=all "$@" $(go list ./... | grep -vE '/internal/(lab/acceptance|docs|configuration)')
+  part "in process" go test -vet=all "$@" $(go list ./... | grep -vE '/internal/(lab/acceptance|lab/compat|docs|configuration)')
   part "the language and the pages, asked of the CLIs" go test -count=1 -timeout 30m "$@" ./internal/configuration/... ./internal/docs
+  part "compatibility with released versions" go test -count=1 -timeout 30m "$@" ./internal/lab/compat
 fi
+# make test uses the first CLI. The first part of make test-all uses each.
+case $all in
+  "" | once) clis=1p ;;
+  all | 1/*) clis=p ;;
+  *) clis=d ;;
+esac
+while read -r -u 4 name _ path; do
+  TF_ACC=1 TF_ACC_TERRAFORM_PATH=$path part "the native types, with $name" verbose -run '^TestAcc[A-Z]' "$@" ./internal/provider
+done 4< <(tools/clis.sh | sed -n "$clis")
 part "acceptance tests, through the CLIs" accept "$@"
 if [ -n "$all" ]; then
+  # The cases in testdata/cases are written for version 6.
+  ESTATE_AWS=${ESTATE_AWS5:?} part "the wrapper with hashicorp/aws 5" \
+    accept -run '^Test(Wrapped|ExistingEstate)' -skip '^TestWrapped(Cases|StrictAWS)$' "$@"
   part "rules broken one at a time" go test -count=1 -timeout 60m -v -run TestMutations ./internal/lab/mutations
 fi
 

@@ -4,6 +4,7 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_call:
 
 permissions:
   contents: read
@@ -20,23 +21,18 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+          fetch-depth: 0 # TestWrappedUpgrade builds an earlier commit
       - uses: actions/setup-go@v5
         with:
           go-version-file: go.mod
           cache-dependency-path: |
             go.sum
             tools/go.sum
-            tools/tofu/go.sum
       - uses: actions/setup-python@v5
         with:
           python-version: "3.12"
-      - uses: hashicorp/setup-terraform@v3
+      # .ci/run takes both CLIs and the providers from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
         with:
-          terraform_version: 1.11.4
-          terraform_wrapper: false
-      # The other CLI, OpenTofu, is built from tools/tofu, which takes up to ten minutes.
-      - uses: actions/cache@v4
-        with:
-          path: .cache/bin/tofu
-          key: tofu-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('tools/tofu/go.sum', 'tools/tofu/build.sh') }}
+          init-shell: none
       - run: .ci/run

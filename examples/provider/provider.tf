@@ -17,7 +17,7 @@ provider "estate" {
   }
 }
 
-# The path of the module that the blocks stand in: empty in the root.
+# The path of this module; empty in the root module.
 variable "tofu_module" {
   type    = string
   default = ""

@@ -1,36 +1,52 @@
 package command
 
-import "github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+import (
+	"context"
 
-var addressesCommand = command{
-	name: "addresses", arguments: "[DIR]", summary: "lists the instances that a configuration declares",
-	usage: `Prints the address of every instance that the configuration in DIR declares, as a state list would after an apply.
-Where the configuration does not say which instances a block has, it names the block and returns 1.
+	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+)
 
-  terraform-provider-estate addresses
-  terraform-provider-estate addresses -var 'regions=["eu-west-1"]' infra
-  terraform-provider-estate addresses -json infra | jq -r '.addresses[]'
-`,
-	run: runAddresses,
+type addressesCommand struct {
+	configOptions
 }
 
-func runAddresses(k *call) (int, error) {
-	_, listing, ok := k.list()
+func (*addressesCommand) describe() description {
+	return description{
+		name:     "addresses",
+		synopsis: "List the resource instances that a configuration declares",
+		operands: []operand{dirOperand},
+		details: `
+Prints the address of every resource instance in the configuration, as "state list" would after an
+apply. Needs no credentials, providers or state.
+`,
+		success:  "The list is complete.",
+		findings: "The instances of a block cannot be determined from the configuration.",
+		examples: []string{
+			"terraform-provider-estate addresses",
+			`terraform-provider-estate addresses -var 'regions=["eu-west-1"]' infra`,
+			"terraform-provider-estate addresses -json infra | jq -r '.addresses[]'",
+		},
+		offline: true,
+	}
+}
+
+func (c *addressesCommand) run(ctx context.Context, in *invocation) (int, error) {
+	_, listing, ok := c.expand(ctx, in, in.dir)
 	if !ok {
 		return Failed, nil
 	}
 	addresses := []string{}
 	for _, r := range listing.Instances {
-		if r.Mode != configuration.Ephemeral { // no state holds those
+		if r.Mode != configuration.Ephemeral { // these are never in a state
 			addresses = append(addresses, r.String())
 		}
 	}
-	k.result = addresses
+	in.result = addresses
 	for _, a := range addresses {
-		k.print("%s", a)
+		in.print("%s", a)
 	}
-	k.add(listing.Diagnostics())
-	if len(listing.Unsettled) > 0 { // the list lacks something, also where a plan would know it
+	in.add(listing.Diagnostics())
+	if len(listing.Unsettled) > 0 {
 		return Findings, nil
 	}
 	return Fine, nil

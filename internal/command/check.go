@@ -2,6 +2,7 @@ package command
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"slices"
 	"strings"
@@ -12,35 +13,49 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
-var checkCommand = command{
-	name: "check", arguments: "[DIR]", summary: "finds wrong markers, and values that a plan would refuse",
-	usage: `Reads the configuration in DIR and returns 1 where it finds something:
-
-- values and references that a plan of an empty state would refuse; what a block may hold at all is for the tools' validate;
-- an estate_ block that does not say its own address, in tofu_address and tofu_key, for each of its instances;
-- an aws_ block whose tags have the marker of another address, by marker_tags;
-- moved blocks that no plan takes, or that lead to a type of this provider from one that it does not take over;
-- an address that no tags can carry, or that two objects would have;
-- blocks and addresses that only an apply can settle: what they make cannot be found again while the state is lost.
-
-What a plan finds out and a configuration does not say, such as what a data source reads, is a warning, and no finding.
-
-  terraform-provider-estate check
-  terraform-provider-estate check -json -var-file=prod.tfvars infra
-`,
-	run: runCheck,
+type checkCommand struct {
+	configOptions
 }
 
-func runCheck(k *call) (int, error) {
-	e, ok := k.evaluate()
+func (*checkCommand) describe() description {
+	return description{
+		name:     "check",
+		synopsis: "Check the addresses and expressions in a configuration",
+		operands: []operand{dirOperand},
+		details: `
+Checks a configuration without credentials, providers or state. Reports as errors:
+
+- invalid or duplicate blocks, invalid overrides, and dependency cycles;
+- values and references that a plan with an empty state would reject;
+- estate_* resources whose tofu_address and tofu_key are missing or are not their own address;
+- aws_* resources that call marker_tags with another address;
+- invalid moved blocks, and moves to an estate_* type from a type that it does not support;
+- addresses that do not fit in tags, or that two resources would share;
+- instances and addresses that are known only after apply, and so cannot be recovered.
+
+Values that only a plan can read, such as those of data sources, are reported as warnings. Arguments
+are not checked against provider schemas: use "validate" for that.
+`,
+		success:  "No errors were found.",
+		findings: "The configuration has errors.",
+		examples: []string{
+			"terraform-provider-estate check",
+			"terraform-provider-estate check -json -var-file=prod.tfvars infra",
+		},
+		offline: true,
+	}
+}
+
+func (cmd *checkCommand) run(_ context.Context, in *invocation) (int, error) {
+	e, ok := cmd.evaluate(in, in.dir)
 	if !ok {
 		return Findings, nil
 	}
 	e.Validate()
 	listing := e.List()
-	k.add(e.Diagnostics())
-	k.add(e.CheckMoves())
-	c := checker{said: map[string]configuration.ResourceInstance{}, broken: k.diags.HasErrors()}
+	in.add(e.Diagnostics())
+	in.add(e.CheckMoves())
+	c := checker{said: map[string]configuration.ResourceInstance{}, broken: in.diags.HasErrors()}
 	for _, r := range listing.Instances {
 		c.instance(r)
 	}
@@ -49,16 +64,16 @@ func runCheck(k *call) (int, error) {
 		c.found.Add(listing.Diagnostics()...)
 		c.unsettled(e.Supposing(configuration.Supposed{Instances: true}), listing.Unsettled)
 	}
-	k.tree.Root.Walk(c.moves)
+	in.tree.Root.Walk(c.moves)
 	slices.SortStableFunc(c.found.All, func(a, b *hcl.Diagnostic) int {
 		return cmp.Or(strings.Compare(a.Subject.Filename, b.Subject.Filename), cmp.Compare(a.Subject.Start.Byte, b.Subject.Start.Byte))
 	})
-	k.add(c.found.All)
-	k.result = map[string]int{"instances": len(listing.Instances), "marked": marked}
-	if k.diags.HasErrors() {
+	in.add(c.found.All)
+	in.result = map[string]int{"instances": len(listing.Instances), "marked": marked}
+	if in.diags.HasErrors() {
 		return Findings, nil
 	}
-	k.print("%d instances, %d of them with a marker of their own: nothing is wrong.", len(listing.Instances), marked)
+	in.print("%d instances, %d of them with a marker of their own: nothing is wrong.", len(listing.Instances), marked)
 	return Fine, nil
 }
 
@@ -90,10 +105,13 @@ func (c *checker) instance(r configuration.ResourceInstance) {
 	switch {
 	case !ok:
 	case errors.Is(s.Problem, configuration.ErrUnsaid):
-		c.find(r.Resource.Range, "Address is missing", "%s does not say its address. Write into the block: %s = %q, or run: terraform-provider-estate stamp -write",
+		c.find(r.Resource.Range, "Address is missing", "%s does not declare its address. Set %s = %q in the block, or run: "+
+			"terraform-provider-estate stamp -write",
 			r, configuration.AddressArgument, r.Resource.Type+"."+r.Resource.Name)
+	case s.Problem != nil && s.At.Name == configuration.KeyArgument:
+		c.find(s.At.Expr.Range(), "Key cannot be written", "The %s of %s cannot be stored in a tag: %s.", s.At.Name, r, s.Problem)
 	case s.Problem != nil:
-		c.find(s.At.Expr.Range(), "Address is none", "The %s of %s says no address: %s.", s.At.Name, r, s.Problem)
+		c.find(s.At.Expr.Range(), "Address is invalid", "The %s of %s is not a valid address: %s.", s.At.Name, r, s.Problem)
 	case !s.IsKnown():
 		c.unknown(r, s)
 	default:
@@ -106,11 +124,11 @@ func (c *checker) unknown(r configuration.ResourceInstance, s configuration.Said
 	switch {
 	case c.broken:
 	case configuration.NeedsApply(s.Open):
-		c.find(s.At.Expr.Range(), "Address is not known before apply", "Only an apply can tell the %s of %s. "+
-			"While the state is lost, nothing can find the object by it. Say the block's own address, with the module's path from a variable and its key from each.key or count.index.", s.At.Name, r)
+		c.find(s.At.Expr.Range(), "Address is not known before apply", "The %s of %s is known only after apply, so the "+
+			"resource cannot be found after a lost state. Build it from literals, variables, each.key and count.index.", s.At.Name, r)
 	default:
-		c.found.Add(about(hcl.DiagWarning, s.At.Expr.Range(), "Address is not known here", "The configuration alone does not say the %s of %s: "+
-			"part of it is what a data source reads, or a provider fills in. Whether the address is right is not judged.", s.At.Name, r))
+		c.found.Add(about(hcl.DiagWarning, s.At.Expr.Range(), "Address is not known here", "The %s of %s depends on a data "+
+			"source or a computed attribute, and was not checked.", s.At.Name, r))
 	}
 }
 
@@ -118,16 +136,17 @@ func (c *checker) unknown(r configuration.ResourceInstance, s configuration.Said
 func (c *checker) claim(r configuration.ResourceInstance, s configuration.Said) {
 	at := s.At.Expr.Range()
 	if _, err := (markers.Marker{Estate: "check", Address: r.Address}).Tags(); err != nil {
-		c.find(at, "Address cannot be written", "No tags can carry the address of %s: %s.", r, err)
+		c.find(at, "Address cannot be written", "The address of %s cannot be stored in tags: %s.", r, err)
 		return
 	}
 	if !isOwn(s, r) {
-		c.find(at, "Address is another's", "%s says that it is %s. Write its own address, or run: terraform-provider-estate stamp -write", r, s.Address)
+		c.find(at, "Address of another block", "%s declares the address %s. Set its own address, or run: "+
+			"terraform-provider-estate stamp -write", r, s.Address)
 		return
 	}
 	key := asOurs(s.Address).Escaped()
 	if other, ok := c.said[key]; ok {
-		c.find(at, "Two objects of one address", "The objects of %s and %s would carry one address: what differs between the two does not show in tags. Rename one of the blocks.", r, other)
+		c.find(at, "Duplicate address", "%s and %s would have the same address tag. Rename one of the blocks.", r, other)
 		return
 	}
 	c.said[key] = r
@@ -141,6 +160,7 @@ func (c *checker) moves(m *configuration.Module) {
 		if !isOurs || from == "" || from == to || from == theirs+name {
 			continue
 		}
-		c.find(move.Range, "Type cannot be moved", "%s takes objects over from %s alone, not from %s. Import the object instead, and let the old block go with a removed block.", to, theirs+name, from)
+		c.find(move.Range, "Type cannot be moved", "%s accepts a move only from %s, not from %s. Use an import block and a "+
+			"removed block instead.", to, theirs+name, from)
 	}
 }

@@ -1,243 +1,165 @@
 package command
 
 import (
-	"encoding/json"
+	"context"
 	"errors"
 	"flag"
 	"fmt"
 	"io"
 	"os"
+	"os/signal"
 	"slices"
 	"strings"
+	"syscall"
 
-	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/cli"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 )
 
-// What a command returns to the shell.
+// Exit statuses.
 const (
-	Fine     = 0
+	// Fine means that the command succeeded and nothing needs attention.
+	Fine = 0
+	// Findings means that the command found a problem, or has changes to write.
 	Findings = 1
-	Failed   = 2
+	// Failed means that the command could not do its work.
+	Failed = 2
 )
 
-// command is one of them. Each has a file of its own.
-type command struct {
-	name string
-	// arguments stand after the options in its first line of usage, and summary behind its name in the list.
-	arguments, summary string
-	// usage says what it does, with examples. What an option does is said where it is declared.
-	usage string
-	// least and most bound the number of its arguments; the last one is always the folder.
-	least, most int
-	// valueless is a command that evaluates nothing, and so takes no values of variables.
-	valueless bool
-	// asksWork says that each warning is something to do by hand, and no remark of which one stands for all.
-	asksWork bool
-	// options declares the command's own, nil for none, and run does its work and returns the status.
-	options func(*call, *flag.FlagSet)
-	run     func(*call) (int, error)
+const program = "terraform-provider-estate"
+
+// The flags that set up shell completion have the same names as Terraform's.
+const (
+	installCompletion   = "install-autocomplete"
+	uninstallCompletion = "uninstall-autocomplete"
+)
+
+// command is implemented by each command's options struct.
+type command interface {
+	describe() description
+	// register declares the command's flags, except -json, which all commands have.
+	register(*flag.FlagSet)
+	// run returns the exit status. An error is printed as a diagnostic, and makes the status Failed.
+	run(context.Context, *invocation) (int, error)
 }
 
-// commands are all of them, in the order of the list.
+// commands returns all commands with default options, in the order of the help text.
 func commands() []command {
-	return []command{addressesCommand, checkCommand, stampCommand, planCommand, movedCommand, listCommand, auditCommand, markCommand, recoverCommand, mvCommand, adoptCommand, releaseCommand, mirrorCommand}
-}
-
-// Known tells whether there is a command of that name.
-func Known(name string) bool {
-	return slices.ContainsFunc(commands(), func(c command) bool { return c.name == name })
-}
-
-// Usage lists the commands.
-func Usage() string {
-	var b strings.Builder
-	for _, c := range commands() {
-		fmt.Fprintf(&b, "  %-10s  %s\n", c.name, c.summary)
+	return []command{
+		&setupCommand{},
+		&markCommand{},
+		&drillCommand{},
+		&recoverCommand{},
+		&auditCommand{},
+		&listCommand{},
+		&adoptCommand{},
+		&mvCommand{},
+		&releaseCommand{},
+		&mirrorCommand{},
+		&addressesCommand{},
+		&checkCommand{},
+		&stampCommand{},
+		&planCommand{},
+		&movedCommand{},
 	}
-	return b.String()
+}
+
+// Handles reports whether a command line is for Run: a command, or a request to set up or perform shell completion.
+func Handles(args []string) bool {
+	if len(args) == 0 {
+		return os.Getenv("COMP_LINE") != "" && os.Getenv("TF_PLUGIN_MAGIC_COOKIE") == "" // fish passes no arguments
+	}
+	for _, name := range []string{installCompletion, uninstallCompletion} {
+		if args[0] == "-"+name || args[0] == "--"+name {
+			return true
+		}
+	}
+	return os.Getenv("COMP_LINE") != "" ||
+		slices.ContainsFunc(commands(), func(c command) bool { return c.describe().name == args[0] })
 }
 
 // Run runs the command that the first argument names, and returns the exit status.
 func Run(args []string, out, errs io.Writer) int {
-	for _, c := range commands() {
-		if c.name == args[0] {
-			return c.start(args[1:], out, errs)
-		}
-	}
-	say(errs, "unknown command %q\n", args[0])
-	return Failed
-}
-
-type call struct {
-	command
-	// args are the arguments without the folder.
-	args []string
-	dir  string
-	options
-
-	out, errs io.Writer
-	tree      *configuration.Tree
-	diags     hcl.Diagnostics
-	// result is what -json prints beside the diagnostics.
-	result any
-}
-
-type options struct {
-	json bool
-	// line are those that give variables values.
-	line []place.Option
-	// state is a file, and states are several.
-	state                        string
-	states, regions              []string
-	estate, from, by, page, sums string
-	write, remove, anywhere      bool
-	tool                         place.Tool
-	tags, override               bool
-}
-
-func (c command) start(args []string, out, errs io.Writer) int {
-	k := &call{command: c, out: out, errs: errs, dir: ".", tree: &configuration.Tree{}}
-	flags := flag.NewFlagSet(c.name, flag.ContinueOnError)
-	flags.SetOutput(io.Discard)
-	flags.BoolVar(&k.json, "json", false, "print result and diagnostics as one object")
-	if !c.valueless {
-		k.takeValues(flags)
-	}
-	if c.options != nil {
-		c.options(k, flags)
-	}
-	err := flags.Parse(args)
-	if errors.Is(err, flag.ErrHelp) {
-		c.help(out, flags)
-		return Fine
-	}
-	if err == nil {
-		err = c.fits(flags.Args())
-	}
-	if err != nil {
-		say(errs, "%s: %s\n\n", c.name, err)
-		c.help(errs, flags)
+	if !Handles(args) {
+		say(errs, "Expected one of these commands:\n\n%s", Usage())
 		return Failed
 	}
-	k.args = flags.Args()
-	if len(k.args) > c.most {
-		k.dir, k.args = k.args[c.most], k.args[:c.most]
+	app := &cli.CLI{
+		Name: program, Args: args, Commands: map[string]cli.CommandFactory{}, HelpWriter: out, ErrorWriter: errs,
+		Autocomplete: true, AutocompleteInstall: installCompletion, AutocompleteUninstall: uninstallCompletion,
 	}
-	if err := k.missing(); err != nil {
-		return k.finish(Failed, err)
+	for _, c := range commands() {
+		app.Commands[c.describe().name] = func() (cli.Command, error) { return newRunner(c, out, errs), nil }
 	}
-	return k.finish(c.run(k))
-}
-
-// fits tells what is wrong with the arguments behind the options.
-func (c command) fits(args []string) error {
-	for _, a := range args {
-		if _, err := os.Stat(a); err != nil && strings.HasPrefix(a, "-") {
-			return fmt.Errorf("the option %s has to stand before the folder", a)
-		}
-	}
-	if len(args) < c.least || len(args) > c.most+1 {
-		return fmt.Errorf("%d arguments", len(args))
-	}
-	return nil
-}
-
-func (k *call) takeValues(flags *flag.FlagSet) {
-	flags.Func("var", "`NAME=VALUE` of a variable", func(text string) error {
-		if !strings.Contains(text, "=") {
-			return errors.New("NAME=VALUE is expected")
-		}
-		k.line = append(k.line, place.Option{Name: "var", Value: text})
-		return nil
-	})
-	flags.Func("var-file", "a `FILE` with values of variables", func(path string) error {
-		k.line = append(k.line, place.Option{Name: "var-file", Value: path})
-		_, err := os.Stat(path)
-		return err
-	})
-}
-
-// missing says that the folder of the command line is not there: that is no finding about the configuration.
-func (k *call) missing() error {
-	if info, err := os.Stat(k.dir); err != nil {
-		return err
-	} else if !info.IsDir() {
-		return fmt.Errorf("%s is no folder", k.dir)
-	}
-	return nil
-}
-
-func (c command) help(w io.Writer, flags *flag.FlagSet) {
-	say(w, "terraform-provider-estate %s [OPTIONS] %s\n\n%s\nOptions:\n", c.name, c.arguments, c.usage)
-	flags.SetOutput(w)
-	flags.PrintDefaults()
-}
-
-// finish prints what has not been printed, and returns the status.
-func (k *call) finish(status int, err error) int {
+	status, err := app.Run()
 	if err != nil {
-		k.diags = append(k.diags, &hcl.Diagnostic{Severity: hcl.DiagError, Summary: "The command failed", Detail: err.Error()})
-		status = Failed
-	}
-	if k.json {
-		err = k.printJSON()
-	} else {
-		err = k.printDiagnostics()
-	}
-	if err != nil {
-		say(k.errs, "%s: %s\n", k.name, err)
+		say(errs, "Error: %s\n", err)
 		return Failed
 	}
 	return status
 }
 
-// evaluate reads the configuration and prepares its evaluation; false where it cannot be read.
-func (k *call) evaluate() (*configuration.Evaluation, bool) {
-	tree, diags := configuration.Load(k.dir, k.tool)
-	k.tree = tree
-	if k.add(diags); k.diags.HasErrors() {
-		return nil, false
-	}
-	values, diags := configuration.ReadValues(k.tree, os.Environ(), k.line)
-	if k.add(diags); k.diags.HasErrors() {
-		return nil, false
-	}
-	return configuration.Evaluate(k.tree, configuration.Options{Values: values, Functions: ownFunctions(k.tree)}), true
+// runner adapts a command to cli.Command.
+type runner struct {
+	command command
+	flags   *flag.FlagSet
+	in      *invocation
 }
 
-// list evaluates the configuration, and lists its instances; false where some may be missing.
-func (k *call) list() (*configuration.Evaluation, configuration.Listing, bool) {
-	e, ok := k.evaluate()
-	if !ok {
-		return nil, configuration.Listing{}, false
-	}
-	listing := e.List()
-	k.add(e.Diagnostics())
-	return e, listing, !k.diags.HasErrors()
+func newRunner(c command, out, errs io.Writer) *runner {
+	in := &invocation{description: c.describe(), out: out, errs: errs, dir: ".", tree: &configuration.Tree{}}
+	flags := flag.NewFlagSet(in.name, flag.ContinueOnError)
+	flags.SetOutput(io.Discard)
+	flags.BoolVar(&in.json, "json", false, "Print the result and the diagnostics as one JSON object.")
+	c.register(flags)
+	return &runner{command: c, flags: flags, in: in}
 }
 
-func (k *call) add(diags hcl.Diagnostics) { k.diags = append(k.diags, diags...) }
-
-// print writes a line of the result; with -json nothing.
-func (k *call) print(format string, args ...any) {
-	if !k.json {
-		say(k.out, format+"\n", args...)
+// Run implements cli.Command.
+func (r *runner) Run(args []string) int {
+	in := r.in
+	if err := r.parse(args); errors.Is(err, flag.ErrHelp) {
+		say(in.out, "%s\n", r.Help())
+		return Fine
+	} else if err != nil {
+		say(in.errs, "Error: %s\n\n%s\nFor details, run: %s %s -help\n", err, in.usage(), program, in.name)
+		return Failed
 	}
+	if info, err := os.Stat(in.dir); err != nil {
+		return in.finish(Failed, err)
+	} else if !info.IsDir() {
+		return in.finish(Failed, fmt.Errorf("%s is not a directory", in.dir))
+	}
+	if in.offline {
+		return in.finish(r.command.run(context.Background(), in))
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	context.AfterFunc(ctx, stop) // a second signal ends the process
+	return in.finish(r.command.run(ctx, in))
 }
 
-// say writes to a terminal; there is nobody to tell where that fails.
-func say(w io.Writer, format string, args ...any) { _, _ = fmt.Fprintf(w, format, args...) }
-
-func (k *call) printJSON() error {
-	out := map[string]any{"format_version": "1.0", "diagnostics": describe(k.diags, k.tree.Files)}
-	if k.result != nil {
-		out[k.name] = k.result
+// parse sets the command's options, and the invocation's arguments and directory.
+func (r *runner) parse(args []string) error {
+	if err := r.flags.Parse(args); err != nil {
+		return err
 	}
-	encoder := json.NewEncoder(k.out)
-	encoder.SetIndent("", "  ")
-	encoder.SetEscapeHTML(false)
-	return encoder.Encode(out)
+	args = r.flags.Args()
+	for _, a := range args {
+		if _, err := os.Stat(a); err != nil && strings.HasPrefix(a, "-") {
+			return fmt.Errorf("the option %s must come before the arguments", a)
+		}
+	}
+	switch want := r.in.operands; {
+	case len(args) > len(want):
+		return fmt.Errorf("unexpected argument %q", args[len(want)])
+	case len(args) == len(want):
+		r.in.args, r.in.dir = args[:len(args)-1], args[len(args)-1]
+	case want[len(args)].optional:
+		r.in.args = args
+	default:
+		return fmt.Errorf("missing argument %s", want[len(args)].name)
+	}
+	return nil
 }

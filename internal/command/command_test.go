@@ -100,27 +100,27 @@ func TestCheck(t *testing.T) {
 func TestRefusedArguments(t *testing.T) {
 	for args, want := range map[string]string{
 		"addresses -nope":               "not defined: -nope",
-		"addresses a b":                 "2 arguments",
+		"addresses a b":                 `unexpected argument "b"`,
 		"addresses -var novalue":        "NAME=VALUE",
 		"check -var-file there-is-none": "there-is-none",
 		"addresses there-is-none":       "there-is-none",
-		"addresses doc.go":              "doc.go is no folder",
-		"addresses . -json":             "the option -json has to stand before the folder",
+		"addresses doc.go":              "doc.go is not a directory",
+		"addresses . -json":             "the option -json must come before the arguments",
 		"stamp -tags testdata":          "add -estate NAME",
 		"stamp -estate net":             "add -tags",
 		"stamp -tags -estate Net":       "lower-case letter",
 		"stamp -tags -estate ${var.e}":  "terraform.workspace",
-		"moved testdata":                "1 arguments",
+		"drill -estate Net":             "lower-case letter",
+		"drill -accept there-is-none":   "reading the exceptions",
+		"drill -accept doc.go":          "doc.go, line 1",
+		"drill -html none/a.html":       "cannot write none/a.html",
+		"drill -cli there-is-none":      "cannot find the executable",
+		"moved testdata":                "missing argument NEW",
 		"adopt -estate shop aws_vpc.a arn:aws:ec2:eu-west-1:1:subnet/subnet-1": "not of aws_vpc",
 		"plan -state there-is-none.json .":                                     "No configuration files",
 	} {
 		if out, errs := must(t, Failed, strings.Fields(args)...); out != "" || !strings.Contains(errs, want) {
 			t.Errorf("%s says %q, want %q", args, errs, want)
-		}
-	}
-	for _, c := range commands() {
-		if out, _ := must(t, Fine, c.name, "-help"); !strings.Contains(out, "terraform-provider-estate "+c.name) {
-			t.Errorf("%s -help says %s", c.name, out)
 		}
 	}
 }

@@ -14,17 +14,17 @@ func about(severity hcl.DiagnosticSeverity, at hcl.Range, summary, format string
 	return &hcl.Diagnostic{Severity: severity, Summary: summary, Detail: fmt.Sprintf(format, args...), Subject: &at}
 }
 
-// most is how many findings of a kind are written in full. Who has more has a habit to change, and no list to read.
-const most = 20
+// maxListed is how many findings of one kind are printed. The rest are counted.
+const maxListed = 20
 
-// printDiagnostics writes them for people, each with its place and the source there, and counts what is more of the same.
-func (k *call) printDiagnostics() error {
+// printDiagnostics writes the diagnostics with their source, and folds those that have the same summary.
+func (in *invocation) printDiagnostics() error {
 	var shown hcl.Diagnostics
 	count, last, more := map[string]int{}, map[string]*hcl.Diagnostic{}, map[*hcl.Diagnostic]int{}
-	for _, d := range k.diags {
+	for _, d := range in.diags {
 		d.EvalContext = nil // the writer would show the values of variables, and panics at one that is sensitive
-		limit := most
-		if d.Severity == hcl.DiagWarning && !k.asksWork {
+		limit := maxListed
+		if d.Severity == hcl.DiagWarning && !in.allWarnings {
 			limit = 1
 		}
 		if count[d.Summary]++; count[d.Summary] <= limit {
@@ -34,13 +34,13 @@ func (k *call) printDiagnostics() error {
 		}
 	}
 	for d, n := range more {
-		d.Detail += fmt.Sprintf("\n\nThere are %d more of these. To see all of them: terraform-provider-estate %s -json", n, k.name)
+		d.Detail += fmt.Sprintf("\n\nThere are %d more of these. To see all of them: terraform-provider-estate %s -json", n, in.name)
 	}
-	return hcl.NewDiagnosticTextWriter(k.errs, k.tree.Files, width, false).WriteDiagnostics(shown)
+	return hcl.NewDiagnosticTextWriter(in.errs, in.tree.Files, width, false).WriteDiagnostics(shown)
 }
 
-// describe turns diagnostics into what -json prints, in the shape of the tools' own validate -json. A snippet is the line on which the range begins.
-func describe(diags hcl.Diagnostics, files map[string]*hcl.File) []tfjson.Diagnostic {
+// jsonDiagnostics converts diagnostics to the format of "validate -json". A snippet is the first line of the range.
+func jsonDiagnostics(diags hcl.Diagnostics, files map[string]*hcl.File) []tfjson.Diagnostic {
 	out := []tfjson.Diagnostic{}
 	for _, d := range diags {
 		one := tfjson.Diagnostic{Severity: tfjson.DiagnosticSeverityError, Summary: d.Summary, Detail: d.Detail}

@@ -1,7 +1,8 @@
-// Package command is the front end of the provider's binary. Some commands read a configuration and say what it declares, whether its markers
-// are right and what a refactoring would do: they need no credentials, no providers and no network. The others are for estates that exist, and
-// ask AWS. None but mirror, which makes a folder, changes anything without -write.
+// Package command is the command-line interface of the provider's binary.
 //
-// A command prints its result on the standard output and diagnostics, with file, line and the source, on the other; with -json
-// both are one object on the standard output. It returns Fine, Findings or Failed.
+// Each command is a struct that holds its own options and implements the command interface, in a file of its name.
+// Options that several commands share are small structs that they embed. To add a command, list it in commands.
+//
+// A command prints its result on stdout and its diagnostics on stderr. With -json, both are one object on stdout. The
+// exit status is Fine, Findings or Failed. No command changes AWS or a configuration without -write.
 package command

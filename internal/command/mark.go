@@ -1,53 +1,87 @@
 package command
 
 import (
+	"context"
 	"flag"
-	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
 )
 
-// ignoreTags is what hashicorp/aws has to know.
+// ignoreTags is the advice for users of hashicorp/aws without the wrapper.
 const ignoreTags = `
-hashicorp/aws alone removes tags that no block names. Tell it before the first -write, and apply:
+Without the wrapper, hashicorp/aws removes tags that are not in the configuration. Add this
+before the first -write:
 
   provider "aws" {
     ignore_tags {
       key_prefixes = ["tofu-"]
     }
   }
+
+Do not add it if the provider block sets estate, or TOFU_ESTATE is set: the wrapper needs the tags.
 `
 
-var markCommand = command{
-	name: "mark", arguments: "[DIR]", summary: "writes owner and address on the objects that a state holds",
-	usage: `Writes the tags of the estate NAME on every object of AWS in a state, those of modules included: whose it is, its address, and where the
-state lives. Then "recover" brings the state back where it is lost, and "audit" names what nobody owns. No block is changed.
+type markCommand struct {
+	configOptions
+	retagOptions
+	remove, readdress bool
+}
 
-DIR is the folder of the configuration. Credentials are those of the environment. Objects in other regions are found there; those in other
-accounts are named, and want a run with their credentials.
+func (*markCommand) describe() description {
+	return description{
+		name:     "mark",
+		synopsis: "Write ownership tags on the resources in a state",
+		operands: []operand{dirOperand},
+		details: `
+Tags every AWS resource in the state with the estate, its address and the state's location. Makes
+only tag calls, and changes neither the configuration nor the state. Resources that are excluded or
+cannot take the tags are skipped.
 
-Without -write nothing is written, and it returns 1 where there is something to write. Objects that carry the tags of another estate,
-another address or another state are named, and left alone. Cut off and run again, it does the rest.
-` + ignoreTags + `
-In our wrapper this is not needed, and refused.
+With the wrapper, run it when a plan or apply asks for it: for example after you set estate, rename
+the estate or apply a moved block. After moving the state to another backend, add -anywhere.
 
-  tofu state pull | terraform-provider-estate mark -estate platform-prod
-  tofu state pull | terraform-provider-estate mark -estate platform-prod -write
-`,
-	valueless: true,
-	options: func(k *call, flags *flag.FlagSet) {
-		k.takeEstate(flags)
-		flags.BoolVar(&k.remove, "remove", false, "take the tags off again")
-	},
-	run: func(k *call) (int, error) {
-		all, err := k.held()
-		if err != nil {
-			return Failed, err
-		}
-		first := "\n" + ignoreTags
-		if k.remove || slices.ContainsFunc(all, func(h estates.Held) bool { return h.Binding != "" }) { // which hashicorp/aws alone does not keep
-			first = ""
-		}
-		return k.change(all, estates.Order{Remove: k.remove}, first, "")
-	},
+Credentials come from the environment: run it once for each AWS account. Variables are needed only
+if exclude_types, exclude_addresses or previous_estates use them.
+` + retagDetails + ignoreTags,
+		success:  retagSuccess,
+		findings: retagFindings,
+		examples: []string{
+			"tofu state pull | terraform-provider-estate mark -estate platform-prod",
+			"tofu state pull | terraform-provider-estate mark -estate platform-prod -write",
+		},
+	}
+}
+
+func (c *markCommand) register(flags *flag.FlagSet) {
+	c.configOptions.register(flags)
+	c.retagOptions.register(flags)
+	flags.BoolVar(&c.remove, "remove", false, "Remove the ownership tags instead.")
+	flags.BoolVar(&c.readdress, "readdress", false, "Also replace address tags that conflict with the state, such as two "+
+		"that are swapped. Use this only with the current state, never with a backup.")
+}
+
+func (c *markCommand) run(ctx context.Context, in *invocation) (int, error) {
+	resources, err := in.readResources(ctx, c.state, c.variables...)
+	if err != nil {
+		return Failed, err
+	}
+	return c.mark(ctx, in, resources)
+}
+
+// mark tags the resources of a whole state, prints the results and sets in.result. Other commands can call it with a
+// state that they have read themselves.
+func (c *markCommand) mark(ctx context.Context, in *invocation, resources []estates.Held) (int, error) {
+	settings, err := c.readSettings(in)
+	if err != nil {
+		return Failed, err
+	}
+	if err := in.applySettings(ctx, settings, resources); err != nil {
+		return Failed, err
+	}
+	order := estates.Order{Remove: c.remove, Readdress: c.readdress, InState: estates.AddressesOf(resources)}
+	r := retagging{resources: resources, order: order}
+	if !c.remove && !settings.wrapped(resources) {
+		r.beforeWrite = "\n" + ignoreTags
+	}
+	return c.retag(ctx, in, r)
 }

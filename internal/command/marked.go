@@ -44,6 +44,9 @@ func saysAddress(r configuration.ResourceInstance) (configuration.Said, bool) {
 	if r.Mode != configuration.Managed || !strings.HasPrefix(r.Resource.Type, theirs) || len(calls) == 0 {
 		return configuration.Said{}, false
 	}
+	if said, ok := r.SaidByTags(tags); ok {
+		return said, true
+	}
 	return r.SaidBy(tags, calls[0].Args[1]), true
 }
 

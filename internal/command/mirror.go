@@ -1,48 +1,67 @@
 package command
 
 import (
+	"context"
 	"flag"
 	"fmt"
 	"strings"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/mirror"
 )
 
-var mirrorCommand = command{
-	name: "mirror", arguments: "MIRROR [DIR]", summary: "puts an owner on the objects of your own hashicorp/aws",
-	usage: `Makes the folder MIRROR, from which init installs hashicorp/aws with this program around it: its types then put an owner on each object.
-The real one is that of the configuration in DIR, or of TF_PLUGIN_CACHE_DIR. It is copied, and checked against the lock file in DIR. Nothing is
-downloaded. What to do next is printed.
-
-  terraform-provider-estate mirror ~/estate-mirror
-  terraform-provider-estate mirror -from terraform-provider-aws_5.100.0_linux_amd64.zip \
-    -sums terraform-provider-aws_5.100.0_SHA256SUMS ~/estate-mirror
-`,
-	options: func(k *call, flags *flag.FlagSet) {
-		flags.StringVar(&k.from, "from", "", "copy this `FILE`, a binary or a .zip as released")
-		flags.StringVar(&k.sums, "sums", "", "check it against the checksums in a `FILE`")
-	},
-	run: runMirror, least: 1, most: 1, valueless: true,
+type mirrorCommand struct {
+	from, sums string
 }
 
-func runMirror(k *call) (int, error) {
-	packed, err := mirror.Pack(mirror.Order{Dir: k.args[0], Configuration: k.dir, From: k.from, Sums: k.sums})
+func (*mirrorCommand) describe() description {
+	return description{
+		name:     "mirror",
+		synopsis: "Package hashicorp/aws with the wrapper as a provider mirror",
+		operands: []operand{
+			{name: "MIRROR", help: "Directory to create the mirror in."},
+			dirOperand,
+		},
+		details: `
+Creates a filesystem mirror from which "init" installs hashicorp/aws wrapped by this program, and
+prints the steps to use it. The wrapper adds ownership tags to the resources that it manages.
+
+Nothing is downloaded. hashicorp/aws is copied from the initialized directory DIR or from
+TF_PLUGIN_CACHE_DIR, and verified against the dependency lock file in DIR.
+`,
+		success: "The mirror was written.",
+		examples: []string{
+			"terraform-provider-estate mirror ~/estate-mirror",
+			`terraform-provider-estate mirror -from terraform-provider-aws_5.100.0_linux_amd64.zip \`,
+			"  -sums terraform-provider-aws_5.100.0_SHA256SUMS ~/estate-mirror",
+		},
+		offline: true,
+	}
+}
+
+func (c *mirrorCommand) register(flags *flag.FlagSet) {
+	flags.StringVar(&c.from, "from", "", "Copy hashicorp/aws from `FILE`, a released binary or .zip archive.")
+	flags.StringVar(&c.sums, "sums", "", "Verify hashicorp/aws against the checksums in `FILE`.")
+}
+
+func (c *mirrorCommand) run(_ context.Context, in *invocation) (int, error) {
+	packed, err := mirror.Pack(mirror.Order{Dir: in.args[0], Configuration: in.dir, From: c.from, Sums: c.sums})
 	if err != nil {
 		return Failed, err
 	}
-	k.result = packed
-	k.print("%s has hashicorp/aws %s for %s, from\n%s", packed.Dir, packed.Version, packed.Platform, packed.From)
+	in.result = packed
+	in.print("%s has hashicorp/aws %s for %s, from\n%s", packed.Dir, packed.Version, packed.Platform, packed.From)
 	if packed.Verified != "" {
-		k.print("Its checksum is the one in %s.", packed.Verified)
+		in.print("Its checksum is the one in %s.", packed.Verified)
 	} else {
-		k.print("Its checksum was NOT verified: no lock file has one. With the list that came with the release:\n"+
-			"  terraform-provider-estate mirror -from FILE.zip -sums SHA256SUMS %s", k.args[0])
+		in.print("Its checksum was NOT verified: no lock file has one. With the list that came with the release:\n"+
+			"  terraform-provider-estate mirror -from FILE.zip -sums SHA256SUMS %s", in.args[0])
 	}
-	k.print("%s", nextSteps(packed.Dir))
+	in.print("%s", nextSteps(packed.Dir))
 	return Fine, nil
 }
 
-// nextSteps says how the CLIs come to use a mirror. Init keeps a provider that it has installed once, hence the removal.
+// nextSteps explains how to use a mirror. The installed provider must be removed, or init would keep it.
 func nextSteps(dir string) string {
 	var sources []string
 	for _, s := range mirror.Sources() {
@@ -61,21 +80,21 @@ provider_installation {
   }
 }
 
-2. Once for each configuration (Terraform: terraform for tofu):
+2. Once for each configuration (with Terraform, run terraform instead of tofu):
 
   tofu providers lock -fs-mirror=%[3]s hashicorp/aws
   rm -rf .terraform/providers/*/hashicorp/aws
   tofu init
 
-3. In its provider "aws" block, the name of who owns its objects:
+3. In its provider "aws" block, name the estate that owns its resources:
 
   estate = "networking-prod"`, dir, strings.Join(sources, ", "), quoted(dir))
 }
 
-// quoted is a path as a shell takes it.
+// quoted quotes a word for a POSIX shell, if needed.
 func quoted(path string) string {
 	if strings.ContainsAny(path, " '\"$&;()*?[]\\") {
-		return "'" + strings.ReplaceAll(path, "'", `'\''`) + "'"
+		return diagnostics.ShellQuote(path)
 	}
 	return path
 }

@@ -1,80 +1,98 @@
 package command
 
 import (
+	"context"
+	"flag"
 	"path/filepath"
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
 )
 
-var movedCommand = command{
-	name: "moved", arguments: "OLD NEW", summary: "proposes the moved blocks of a refactoring",
-	usage: `Compares two folders, OLD with the configuration before a refactoring and NEW with the one after it, and prints the moved blocks
-that keep the objects which a plan would destroy and create again. Two are taken for one where type and arguments are equal: by
-value, or, for what only an apply can tell, by where the expressions come from. Which one is which has to be clear from the
-arguments, names and keys; what is not is named with the reason, and left to you.
-
-The blocks are tried out before they are printed, and the last line is the plan with them in place. A block that belongs to a
-child module is printed with the folder of that module. Without -state the objects are those that an apply of OLD makes.
-
-Returns 0 where nothing is left to add or destroy, 1 where something is, and 2 where no plan can be made.
-
-  git worktree add ../before main && terraform-provider-estate moved ../before .
-  terraform-provider-estate moved -state terraform.tfstate ../before/infra infra
-`,
-	least: 2, most: 1,
-	options: (*call).takeState, run: runMoved,
+type movedCommand struct {
+	configOptions
+	state string
 }
 
-func runMoved(k *call) (int, error) {
-	own := k.dir
-	k.dir = k.args[0]
-	before, listing, ok := k.list()
+func (*movedCommand) describe() description {
+	return description{
+		name:     "moved",
+		synopsis: "Generate the moved blocks for a refactoring",
+		operands: []operand{
+			{name: "OLD", help: "Directory of the root module before the refactoring."},
+			{name: "NEW", help: "Directory of the root module after it."},
+		},
+		details: `
+Compares a configuration before and after a refactoring, and prints moved blocks for the resources
+that would otherwise be destroyed and created again. Needs no credentials or providers.
+
+Two resources match if their types and arguments are equal. Values that are known only after apply
+are compared by what they refer to. Ambiguous matches are listed with the reason, and get no block.
+Each block is printed under the file that it belongs in. The last line shows the resulting plan.
+`,
+		success:  "With these blocks, nothing is created or destroyed.",
+		findings: "Some resources would still be created or destroyed.",
+		examples: []string{
+			"git worktree add ../before main && terraform-provider-estate moved ../before .",
+			"terraform-provider-estate moved -state terraform.tfstate ../before/infra infra",
+		},
+		offline: true,
+	}
+}
+
+func (c *movedCommand) register(flags *flag.FlagSet) {
+	c.configOptions.register(flags)
+	c.registerTool(flags)
+	flags.StringVar(&c.state, "state", "", "Read the state from `FILE`, or from stdin if it is \"-\". "+
+		"Defaults to the state that applying OLD would produce.")
+}
+
+func (c *movedCommand) run(ctx context.Context, in *invocation) (int, error) {
+	before, listing, ok := c.expand(ctx, in, in.args[0])
 	if !ok {
 		return Failed, nil
 	}
-	if k.state == "" {
-		k.add(listing.Diagnostics())
+	if c.state == "" {
+		in.add(listing.Diagnostics())
 	}
-	k.dir = own
-	if k.diags.HasErrors() {
+	if in.diags.HasErrors() {
 		return Failed, nil
 	}
-	after, ok := k.evaluate()
+	after, ok := c.evaluate(in, in.dir)
 	if !ok {
 		return Failed, nil
 	}
 	state, err := before.StateOf(), error(nil)
-	if k.state != "" {
-		state, err = k.readState()
+	if c.state != "" {
+		state, err = in.readState(ctx, c.state)
 	}
 	if err != nil {
 		return Failed, err
 	}
 	p, diags := configuration.Propose(before, after, state)
-	k.add(after.Diagnostics())
-	if k.add(diags); p == nil || k.diags.HasErrors() {
+	in.add(after.Diagnostics())
+	if in.add(diags); p == nil || in.diags.HasErrors() {
 		return Failed, nil
 	}
-	k.result = p
+	in.result = p
 	for _, f := range p.Files {
 		also := ""
 		if len(f.Modules) > 0 {
 			also = ", for " + strings.Join(f.Modules, " and ")
 		}
-		k.print("# %s%s\n\n%s", filepath.Join(f.Dir, "moved.tf"), also, f.Text)
+		in.print("# %s%s\n\n%s", filepath.Join(f.Dir, "moved.tf"), also, f.Text)
 	}
 	for _, l := range p.Left {
-		k.print("# %s: %s", l.Change, l.Reason)
+		in.print("# %s: %s", l.Change, l.Reason)
 	}
 	for _, u := range p.Plan.Undecided {
-		k.print("# ? %s: what instances it has only an apply can tell", u.Block)
+		in.print("# ? %s: its instances are known only after apply", u.Block)
 	}
 	if len(p.Files) == 0 {
-		k.print("# No block is proposed.")
+		in.print("# No block is proposed.")
 	}
-	k.print("# Without the blocks: %s", p.Before)
-	k.print("# With the blocks:    %s", p.After)
+	in.print("# Without the blocks: %s", p.Before)
+	in.print("# With the blocks:    %s", p.After)
 	if len(p.Left)+len(p.Plan.Undecided) > 0 {
 		return Findings, nil
 	}

@@ -1,108 +1,88 @@
 package command
 
 import (
-	"bufio"
+	"context"
 	"flag"
-	"io"
-	"os"
-	"strconv"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2"
-
-	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 )
 
-var planCommand = command{
-	name: "plan", arguments: "[DIR]", summary: "says by address what a configuration would add, destroy and move",
-	usage: `Compares the addresses that the configuration in DIR declares with those of a state, after its moved and removed blocks:
+type planCommand struct {
+	configOptions
+	state string
+}
 
-  + ADDRESS             is added
-  - ADDRESS             is destroyed
-  -/+ ADDRESS           is replaced, since it is tainted
-  -> ADDRESS (was OLD)  keeps its object, which the state has at the address OLD
-  . ADDRESS             is forgotten, and its object is left alone
-  <= ADDRESS            is imported, as an import block says
-  ? BLOCK               has instances that only an apply can tell, and nothing is said of them
+func (*planCommand) describe() description {
+	return description{
+		name:     "plan",
+		synopsis: "Preview which addresses would be added, destroyed or moved",
+		operands: []operand{dirOperand},
+		details: `
+Compares the addresses in the configuration with those in the state, after applying moved, removed
+and import blocks. Needs no credentials or providers, and so does not detect changed arguments.
 
-What a provider would change or replace in an object that stays is not known here. Without -state it is what a local backend keeps in DIR.
-
-Returns 0 where there is nothing to do, 1 where there is, and 2 where the plan has failed.
-
-  terraform-provider-estate plan infra
-  tofu state pull | terraform-provider-estate plan -state -
-  terraform-provider-estate plan -json | jq '.plan.counts'
+  + ADDRESS             will be created
+  - ADDRESS             will be destroyed
+  -/+ ADDRESS           is tainted, and will be replaced
+  -> ADDRESS (was OLD)  has moved
+  . ADDRESS             will be removed from the state, but not destroyed
+  <= ADDRESS            will be imported
+  ? BLOCK               has instances that are known only after apply
 `,
-	options: (*call).takeState, run: runPlan,
-}
-
-func (k *call) takeState(flags *flag.FlagSet) {
-	flags.StringVar(&k.state, "state", "", "a state `FILE`, - for the standard input")
-	flags.BoolFunc("terraform", "follow Terraform's rules where they differ: it reads no .tofu file, destroys what a removed block without lifecycle names, and implies no move where a module gains or loses its count", func(text string) error {
-		on, err := strconv.ParseBool(text)
-		if on {
-			k.tool = place.Terraform
-		}
-		return err
-	})
-}
-
-// stdin is the standard input, of which a look ahead takes nothing.
-var stdin = bufio.NewReader(os.Stdin)
-
-// readState reads the state that the options name, or the one beside the configuration.
-func (k *call) readState() (*configuration.State, error) {
-	switch k.state {
-	case "":
-		return k.tree.LocalState()
-	case "-":
-		text, err := io.ReadAll(stdin)
-		if err != nil {
-			return nil, err
-		}
-		return configuration.ParseState(text)
+		success:  "There are no changes.",
+		findings: "There are changes.",
+		examples: []string{
+			"terraform-provider-estate plan infra",
+			"tofu state pull | terraform-provider-estate plan -state -",
+			"terraform-provider-estate plan -json | jq '.plan.counts'",
+		},
+		offline: true,
 	}
-	return configuration.ReadState(k.state)
 }
 
-func runPlan(k *call) (int, error) {
-	e, ok := k.evaluate()
+func (c *planCommand) register(flags *flag.FlagSet) {
+	c.configOptions.register(flags)
+	c.registerTool(flags)
+	flags.StringVar(&c.state, "state", "", "Read the state from `FILE`, or from stdin if it is \"-\". "+
+		"Defaults to the state of the local backend.")
+}
+
+func (c *planCommand) run(ctx context.Context, in *invocation) (int, error) {
+	e, ok := c.evaluate(in, in.dir)
 	if !ok {
 		return Failed, nil
 	}
-	state, err := k.readState()
+	state, err := in.readState(ctx, c.state)
 	if err != nil {
 		return Failed, err
 	}
 	plan, diags := e.Plan(state)
-	k.add(e.Diagnostics())
-	if k.add(diags); plan == nil || k.diags.HasErrors() {
+	in.add(e.Diagnostics())
+	if in.add(diags); plan == nil || in.diags.HasErrors() {
 		return Failed, nil
 	}
-	k.result = plan
+	in.result = plan
 	for _, c := range plan.Changes {
-		k.print("%s", c)
+		in.print("%s", c)
 	}
 	for _, u := range plan.Undecided {
-		k.print("? %s (%d in the state)", u.Block, len(u.Held))
-		k.add(hcl.Diagnostics{about(hcl.DiagWarning, u.Unknown.Range(), "Instances are not known",
-			"What instances %s has depends on a value that only an apply, or the state of another object, can tell. Nothing is said of it.", u.Block)})
+		in.print("? %s (%d in the state)", u.Block, len(u.Held))
+		in.add(hcl.Diagnostics{about(hcl.DiagWarning, u.Unknown.Range(), "Instances are not known",
+			"The instances of %s depend on a value that is not in the configuration, so they were not compared.", u.Block)})
 	}
 	if len(plan.Blocked) > 0 {
 		var lines []string
 		for _, b := range plan.Blocked {
 			lines = append(lines, "\n  - "+b.From+" to "+b.To)
 		}
-		k.add(hcl.Diagnostics{{
-			Severity: hcl.DiagWarning, Summary: "Moves are blocked",
-			Detail: "Something is already at the end of these moves, so that what was to be moved stays where it is:" + strings.Join(lines, ""),
-		}})
+		in.warn("Moves are blocked",
+			"These moves will not happen, because their destinations are already in the state:"+strings.Join(lines, ""))
 	}
 	if len(plan.Changes)+len(plan.Undecided) == 0 {
-		k.print("No changes: every address of the state is declared, and every declared address is in the state.")
+		in.print("No changes: every address of the state is declared, and every declared address is in the state.")
 		return Fine, nil
 	}
-	k.print("%s", plan.Counts)
+	in.print("%s", plan.Counts)
 	return Findings, nil
 }

@@ -1,100 +1,128 @@
 package command
 
 import (
+	"context"
 	"errors"
 	"flag"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
-	"text/tabwriter"
 
 	"github.com/hashicorp/hcl/v2/hclwrite"
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+	"github.com/tofu-estate/terraform-provider-estate/internal/mirror"
 )
 
-var recoverCommand = command{
-	name: "recover", arguments: "[DIR]", summary: "writes import blocks for a lost state",
-	usage: `Prints an import block for each object that the configuration in DIR declares and the state does not hold: found by the tags that "mark", or our
-wrapper, has written; and for objects without tags, such as routes and attachments, with an id made of their arguments. It only reads.
-
-What it cannot tell it lists on the other output, with the reason, and then it returns 1. Read the plan before you apply: it imports and
-shows what differs. Where an object without tags does not exist, the plan says so, and its import block is to be deleted.
-
-  terraform-provider-estate recover -estate platform-prod > recovered.tf
-  tofu plan
-`,
-	options: func(k *call, flags *flag.FlagSet) {
-		k.takeEstate(flags)
-		k.takeRegions(flags)
-	},
-	run: runRecover,
+type recoverCommand struct {
+	configOptions
+	ownerOptions
+	regionOptions
+	cliOptions
+	stateOut string
+	orphans  bool
 }
 
-func runRecover(k *call) (int, error) {
-	e, _, ok := k.list()
+func (*recoverCommand) describe() description {
+	return description{
+		name:     "recover",
+		synopsis: "Recover a lost state from the configuration and AWS",
+		operands: []operand{dirOperand},
+		details: `
+Prints an import block for each AWS resource that is in the configuration but not in the state.
+Resources are found by their ownership tags. The IDs of untaggable resources, such as routes and
+attachments, are derived from their arguments. Only reads from AWS.
+
+Resources that were not found are listed on stderr with the reason. Review the plan before you apply
+it. If it reports that an untaggable resource does not exist, remove that import block.
+
+With -state-out, rebuilds the state itself, for "state push". That also recovers random values that
+AWS resources show, and arguments that an import lacks. It runs plans in the initialized directory,
+without a lock and without changing the backend. Instances that are still in the state are kept.
+Whatever does not come back is listed, with its consequence and your choices.
+`,
+		success:  "Every resource was found.",
+		findings: "Some resources were not recovered, or not whole. -state-out still writes its file.",
+		examples: []string{
+			"terraform-provider-estate recover -estate platform-prod > recovered.tf && tofu plan",
+			"terraform-provider-estate recover -estate platform-prod -state-out recovered.tfstate",
+		},
+	}
+}
+
+func (c *recoverCommand) register(flags *flag.FlagSet) {
+	c.configOptions.register(flags)
+	c.ownerOptions.register(flags)
+	c.regionOptions.register(flags)
+	c.cliOptions.register(flags)
+	flags.Func("state-out", "Write a rebuilt state to the new `FILE`, instead of printing import blocks.", func(path string) error {
+		if c.stateOut = path; path == "" {
+			return errors.New("expected a file name")
+		}
+		return nil
+	})
+	flags.BoolVar(&c.orphans, "orphans", false, "With -state-out, include the estate's resources that no block declares, "+
+		"so that the next apply destroys them.")
+	flags.Bool("write", false, "Accepted for compatibility. Has no effect.")
+}
+
+func (c *recoverCommand) run(ctx context.Context, in *invocation) (int, error) {
+	if c.stateOut != "" {
+		return c.rebuildState(ctx, in)
+	}
+	if c.orphans {
+		return Failed, errors.New("-orphans needs -state-out, because an import block needs a resource block")
+	}
+	e, listing, ok := c.expand(ctx, in, in.dir)
 	if !ok {
 		return Failed, nil
 	}
-	k.pipe()
-	state, err := k.readState()
-	if err != nil && k.state != "" {
+	path := orPipe(ctx, c.state)
+	state, err := in.readState(ctx, path)
+	if err != nil && path != "" {
 		return Failed, err
-	} else if err != nil { // of a backend that is not asked here: all of it is taken for lost, and a second import does no harm
+	} else if err != nil { // a remote state counts as lost: import blocks for resources that it still has are ignored
 		state = &configuration.State{}
 	}
-	owner, err := k.owner()
+	owner, err := c.owner(in.dir)
 	if err != nil {
 		return Failed, err
 	}
-	if len(k.regions) == 0 {
-		k.regions = regionsOf(e)
+	if len(c.regions) == 0 {
+		c.regions = regionsOf(e, listing)
 	}
-	session, live, problems, err := k.look(k.regions)
-	if err == nil && len(problems) > 0 { // what is not seen would be made a second time
-		err = errors.New(strings.Join(problems, "; "))
+	scope := estates.Scope{Regions: c.regions, Estate: owner.Estate, Only: []string{owner.Estate}, Known: declared(listing)}
+	session, live, err := in.listAWS(ctx, scope)
+	if err == nil && len(live.Unlisted) > 0 {
+		err = fmt.Errorf("resources of these types could not be listed, so an apply could create them a second time: %s",
+			strings.Join(slices.Sorted(maps.Keys(live.Unlisted)), ", "))
 	}
 	if err != nil {
 		return Failed, err
 	}
-	all := estates.Recovery{Owner: owner, Session: session}.Find(e, state, live)
-	k.result = all
-	status, err := k.printImports(all)
-	if status != Fine && !k.json {
-		say(k.errs, "Looked in %s; -region names others.\n", strings.Join(k.regions, ", "))
+	recovery := estates.Recovery{Owner: owner, Session: session, BeforeV6: mirror.LockedBefore(in.dir, "6.0.0")}
+	all, err := compute(ctx, in, "Matching resources", func() ([]estates.Import, error) {
+		return recovery.Find(ctx, e, state, live), nil
+	})
+	if err != nil {
+		return Failed, err
+	}
+	in.result = all
+	status, err := in.printImports(all)
+	if status != Fine && !in.json {
+		say(in.errs, "Searched %s. To search other regions, use -region.\n", strings.Join(c.regions, ", "))
 	}
 	return status, err
 }
 
-// regionsOf are the regions that provider blocks name, and first "" for that of the environment, where a block names none.
-func regionsOf(e *configuration.Evaluation) []string {
-	out := map[string]bool{}
-	for name, c := range e.Root().Module.Configurations {
-		if name, _, _ = strings.Cut(name, "."); name != "aws" && name != "estate" {
-			continue
-		}
-		region := ""
-		if a := c.Args["region"]; a != nil {
-			v, _ := e.Root().Value(a.Expr, configuration.Repetition{})
-			if v, _ = v.Unmark(); v.Type() == cty.String && v.IsKnown() && !v.IsNull() {
-				region = v.AsString()
-			}
-		}
-		out[region] = true
-	}
-	if len(out) == 0 {
-		out[""] = true
-	}
-	return slices.Sorted(maps.Keys(out))
-}
-
-func (k *call) printImports(all []estates.Import) (int, error) {
-	tagged, derived, lacking := 0, 0, tabwriter.NewWriter(k.errs, 0, 0, 2, ' ', 0)
+func (in *invocation) printImports(all []estates.Import) (int, error) {
+	tagged, derived, notFound := 0, 0, newTable(in.errs)
 	for _, i := range all {
 		if i.ID == "" {
-			say(lacking, "%s\t%s\n", i.Address, i.Why)
+			say(notFound, "%s\t%s\n", i.Address, i.Why)
 			continue
 		}
 		if i.Derived {
@@ -102,19 +130,19 @@ func (k *call) printImports(all []estates.Import) (int, error) {
 		} else {
 			tagged++
 		}
-		k.print("%s", importBlock(i.Address, i.ID))
+		in.print("%s", importBlock(i.Address, i.ID))
 	}
 	status := Fine
 	if tagged+derived < len(all) {
 		status = Findings
 	}
-	if k.json {
+	if in.json {
 		return status, nil
 	}
-	if err := lacking.Flush(); err != nil {
+	if err := notFound.Flush(); err != nil {
 		return Failed, err
 	}
-	say(k.errs, "%d found by their tags, %d derived from their arguments, %d not found.\n", tagged, derived, len(all)-tagged-derived)
+	say(in.errs, "%d found by their tags, %d derived from their arguments, %d not found.\n", tagged, derived, len(all)-tagged-derived)
 	return status, nil
 }
 

@@ -2,6 +2,7 @@ package command
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"flag"
 	"fmt"
@@ -11,41 +12,57 @@ import (
 	"strings"
 
 	"github.com/hashicorp/hcl/v2"
-	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/rogpeppe/go-internal/diff"
 	"github.com/zclconf/go-cty/cty"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/atomicfile"
 	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 )
 
-var stampCommand = command{
-	name: "stamp", arguments: "[DIR]", summary: "writes the addresses into a configuration",
-	usage: `Adds and mends tofu_address and tofu_key in every block whose object carries a marker, tofu_module in every module call
-that leads to one, and the variable of that name in the modules. Arguments that come to the right address are left alone,
-however they are written, and so is the rest of the text.
+type stampCommand struct {
+	configOptions
+	estate                string
+	write, tags, override bool
+}
 
-Without -write it shows what it would change, and returns 1 where there is something. With -write it changes the files, and
-lists them. Modules that init has fetched, and files in JSON, are never written: a warning says what they need.
+func (*stampCommand) describe() description {
+	return description{
+		name:     "stamp",
+		synopsis: "Write resource addresses into a configuration",
+		operands: []operand{dirOperand},
+		details: `
+Adds or corrects tofu_address and tofu_key in the resources that need them, and passes tofu_module
+to the modules that contain those resources. Arguments that already evaluate to the right address
+are kept, as is all other text. Modules that "init" downloaded are never edited: a warning describes
+the change that they need.
 
-With -override all addresses stand in a file of their own in each module, estate_override.tf, which the tools merge into the blocks. No other
-file is changed. Where a module has to learn its path, it gets a second file with the variable. Where the provider "aws" has an estate, blocks of
-hashicorp/aws are among them.
-
-  terraform-provider-estate stamp
-  terraform-provider-estate stamp -write infra
-  terraform-provider-estate stamp -override -write
-  terraform-provider-estate stamp -tags -estate networking-prod infra | git apply
+Without -write, prints the changes as a diff. With -write, edits the files and lists them.
 `,
-	asksWork: true,
-	options: func(k *call, flags *flag.FlagSet) {
-		flags.BoolVar(&k.write, "write", false, "change the files")
-		flags.BoolVar(&k.tags, "tags", false, "also add provider::estate::marker_tags to the tags of resources of hashicorp/aws that have a map of them, and the provider to required_providers; calls that give a wrong address are mended without this, too")
-		flags.BoolVar(&k.override, "override", false, "write the addresses into files of their own")
-		flags.StringVar(&k.estate, "estate", "", "the `NAME` of the estate in the calls that -tags adds, such as networking-prod or 'networking-${terraform.workspace}'")
-	},
-	run: runStamp,
+		success:  "Nothing needs to change, or the files were written.",
+		findings: "There are changes to write.",
+		examples: []string{
+			"terraform-provider-estate stamp",
+			"terraform-provider-estate stamp -write infra",
+			"terraform-provider-estate stamp -override -write",
+			"terraform-provider-estate stamp -tags -estate networking-prod infra | git apply",
+		},
+		offline:     true,
+		allWarnings: true,
+	}
+}
+
+func (c *stampCommand) register(flags *flag.FlagSet) {
+	c.configOptions.register(flags)
+	flags.BoolVar(&c.write, "write", false, "Edit the files.")
+	flags.BoolVar(&c.tags, "tags", false, "Also add provider::estate::marker_tags to the tags of aws_* resources, and the "+
+		"provider to required_providers. Existing calls are corrected without this option.")
+	flags.BoolVar(&c.override, "override", false, "Write the addresses to estate_override.tf in each module, and the "+
+		"tofu_module variable to estate.tf, instead of editing your files. Includes aws_* resources if the aws provider "+
+		"block sets estate.")
+	flags.StringVar(&c.estate, "estate", "", "`NAME` of the estate in the calls that -tags adds, such as networking-prod "+
+		"or 'networking-${terraform.workspace}'.")
 }
 
 // stamped is what -json says of a file.
@@ -55,36 +72,36 @@ type stamped struct {
 	text []byte
 }
 
-func runStamp(k *call) (int, error) {
-	if err := k.checkStamp(); err != nil {
+func (c *stampCommand) run(_ context.Context, in *invocation) (int, error) {
+	if err := c.validate(); err != nil {
 		return Failed, err
 	}
-	s, ok := k.stamper()
+	s, ok := c.stamper(in)
 	if !ok {
 		return Failed, nil
 	}
 	if err := s.stamp(); err != nil {
 		return Failed, err
 	}
-	if k.diags.HasErrors() {
+	if in.diags.HasErrors() {
 		return Failed, nil
 	}
 	results, err := s.results()
 	if err != nil {
 		return Failed, err
 	}
-	k.result = results
+	in.result = results
 	for _, r := range results {
-		if !k.write {
-			k.print("%s", strings.TrimSuffix(r.Diff, "\n"))
+		if !c.write {
+			in.print("%s", strings.TrimSuffix(r.Diff, "\n"))
 			continue
 		}
-		if err := os.WriteFile(r.File, r.text, 0o644); err != nil { //nolint:gosec // G306: as readable as the rest of the configuration.
+		if err := atomicfile.Write(r.File, r.text); err != nil {
 			return Failed, err
 		}
-		k.print("%s", r.File)
+		in.print("%s", r.File)
 	}
-	if !k.write && len(results) > 0 {
+	if !c.write && len(results) > 0 {
 		return Findings, nil
 	}
 	return Fine, nil
@@ -94,12 +111,12 @@ func (s *stamper) results() ([]stamped, error) {
 	out := []stamped{}
 	for _, dir := range s.dirs() {
 		for _, f := range s.folders[dir].files {
-			text := f.text()
+			text, err := f.result()
+			if err != nil {
+				return nil, fmt.Errorf("nothing was written, because the edited %s would be invalid: %w", f.name, err)
+			}
 			if bytes.Equal(text, f.source) {
 				continue
-			}
-			if _, diags := hclsyntax.ParseConfig(text, f.name, hcl.InitialPos); diags.HasErrors() {
-				return nil, fmt.Errorf("the new text of %s cannot be read, and nothing was written: %w", f.name, diags)
 			}
 			out = append(out, stamped{File: f.name, Diff: unified(f.name, f.source, text), text: text})
 		}
@@ -107,20 +124,20 @@ func (s *stamper) results() ([]stamped, error) {
 	return out, nil
 }
 
-func (k *call) checkStamp() error {
+func (c *stampCommand) validate() error {
 	switch {
-	case k.tags && k.override:
+	case c.tags && c.override:
 		return errors.New("-override leaves tags alone; run the two one after the other")
-	case !k.tags && k.estate != "":
+	case !c.tags && c.estate != "":
 		return errors.New("-estate names the estate in the calls that -tags adds; add -tags")
-	case k.tags && k.estate == "":
+	case c.tags && c.estate == "":
 		return errors.New("-tags needs the name of the estate: add -estate NAME")
-	case !k.tags:
+	case !c.tags:
 		return nil
 	}
-	plain := strings.NewReplacer("${terraform.workspace}", "workspace", "${tofu.workspace}", "workspace").Replace(k.estate)
+	plain := strings.NewReplacer("${terraform.workspace}", "workspace", "${tofu.workspace}", "workspace").Replace(c.estate)
 	if strings.Contains(plain, "${") {
-		return fmt.Errorf("-estate is %s; every module knows ${terraform.workspace}, and nothing else", k.estate)
+		return fmt.Errorf("-estate is %s; every module knows ${terraform.workspace}, and nothing else", c.estate)
 	}
 	if err := markers.CheckEstate(plain); err != nil {
 		return fmt.Errorf("-estate: %w", err)
@@ -129,38 +146,40 @@ func (k *call) checkStamp() error {
 }
 
 // stamper reads the configuration, and evaluates it as if each module knew its path already.
-func (k *call) stamper() (*stamper, bool) {
+func (c *stampCommand) stamper(in *invocation) (*stamper, bool) {
 	var without []string
-	if k.override {
+	if c.override {
 		without = append(without, overrideFile) // which is written anew
 	}
-	tree, diags := configuration.Load(k.dir, k.tool, without...)
-	k.tree = tree
-	s := &stamper{call: k, folders: map[string]*folder{}, lacking: map[string]bool{}}
+	tree, diags := configuration.LoadWith(in.dir, configuration.LoadOptions{
+		Tool: c.tool, Variables: c.variables, Without: without,
+	})
+	in.tree = tree
+	s := &stamper{invocation: in, stampCommand: c, folders: map[string]*folder{}, lacking: map[string]bool{}}
 	for _, d := range diags {
 		// What calls and modules lack of the variable is what will be added.
 		if variable, _ := configuration.Disagreement(d); variable != moduleVariable {
-			k.diags = append(k.diags, d)
+			in.diags = append(in.diags, d)
 		}
 	}
-	if k.diags.HasErrors() {
+	if in.diags.HasErrors() {
 		return nil, false
 	}
 	s.supplement()
-	line := k.line
-	if v := k.tree.Root.Variables[moduleVariable]; v != nil && v.Default == cty.NilVal { // a module that stands for the root, unless somebody says otherwise
+	line := c.variables
+	if v := in.tree.Root.Variables[moduleVariable]; v != nil && v.Default == cty.NilVal { // a module that stands for the root, unless somebody says otherwise
 		line = append([]place.Option{{Name: "var", Value: moduleVariable + "="}}, line...)
 	}
-	values, diags := configuration.ReadValues(k.tree, os.Environ(), line)
-	k.add(slices.DeleteFunc(diags, func(d *hcl.Diagnostic) bool { // addresses seldom need the values
+	values, diags := configuration.ReadValues(in.tree, os.Environ(), line)
+	in.add(slices.DeleteFunc(diags, func(d *hcl.Diagnostic) bool { // addresses seldom need the values
 		_, ok := configuration.Disagreement(d)
 		return ok
 	}))
-	if k.diags.HasErrors() {
+	if in.diags.HasErrors() {
 		return nil, false
 	}
 	supposed := configuration.Supposed{Path: moduleVariable, Instances: true}
-	s.evaluation = configuration.Evaluate(k.tree, configuration.Options{Values: values, Functions: ownFunctions(k.tree), Supposed: supposed})
+	s.evaluation = configuration.Evaluate(in.tree, configuration.Options{Values: values, Functions: ownFunctions(in.tree), Supposed: supposed})
 	return s, true
 }
 

@@ -2,7 +2,6 @@ package command
 
 import (
 	_ "embed"
-	"fmt"
 	"maps"
 	"path/filepath"
 	"slices"
@@ -18,7 +17,11 @@ import (
 func (s *stamper) stamp() error {
 	s.survey()
 	s.demand()
+	correct := s.alreadyCorrect()
 	for _, dir := range s.dirs() {
+		if correct[dir] {
+			continue
+		}
 		f := s.folders[dir]
 		for _, c := range f.callers {
 			if c.from.own && f.needs && (f.own || !f.lacks) {
@@ -30,7 +33,7 @@ func (s *stamper) stamp() error {
 			continue
 		}
 		if f.needs && f.lacks && !s.override {
-			s.addBlock(f, "variable", "variable \""+moduleVariable+"\" {\n  type = string\n}\n")
+			f.fileFor("variable").addVariable(moduleVariable)
 		}
 		for _, reference := range slices.Sorted(maps.Keys(f.verdicts)) {
 			s.stampResource(f, f.module().Resources[reference], f.verdicts[reference])
@@ -48,13 +51,13 @@ func (s *stamper) stamp() error {
 	return nil
 }
 
-// addBlock adds a block to the file that has others of its kind, or to main.tf, or else to the first one.
-func (s *stamper) addBlock(f *folder, kind, text string) {
+// fileFor returns the file for a new block: one that has others of its type, or main.tf, or else the first.
+func (f *folder) fileFor(kind string) *sourceFile {
 	rank := func(file *sourceFile) int {
 		switch {
 		case configuration.IsOverride(file.name):
 			return 0
-		case slices.ContainsFunc(file.pieces, func(b *sourceBlock) bool { return b.is(kind) }):
+		case file.declares(kind):
 			return 3
 		case strings.HasPrefix(filepath.Base(file.name), "main."):
 			return 2
@@ -62,10 +65,9 @@ func (s *stamper) addBlock(f *folder, kind, text string) {
 		return 1
 	}
 	if len(f.files) == 0 {
-		s.warn(f.callers[0].call.Range, "JSON is not stamped", "The module in %s is written in JSON. Add to it a file with this block:\n\n%s", f.dir, text)
-		return
+		f.files = append(f.files, openSource(filepath.Join(f.dir, "main.tf"), nil))
 	}
-	slices.MaxFunc(f.files, func(a, b *sourceFile) int { return rank(a) - rank(b) }).add(kind, text)
+	return slices.MaxFunc(f.files, func(a, b *sourceFile) int { return rank(a) - rank(b) })
 }
 
 func (s *stamper) stampResource(f *folder, r *configuration.Resource, v verdict) {
@@ -75,10 +77,11 @@ func (s *stamper) stampResource(f *folder, r *configuration.Resource, v verdict)
 	}
 	switch {
 	case v == unknown:
-		s.warn(r.Range, "Address is not known here", "What %s says of its address depends on what only an apply can tell, or on a function that is not computed here. It is left as it is.", r.Reference())
+		s.warn(r.Range, "Address is not known here",
+			"The address that %s declares cannot be evaluated offline, and was not changed.", r.Reference())
 	case v == right:
 	case takesAddress(r) || s.override:
-		s.say(f, "resource", []string{r.Type, r.Name}, r.Range, argument{configuration.AddressArgument, address + `"`}, argument{configuration.KeyArgument, keyExpr})
+		s.say(f, "resource", []string{r.Type, r.Name}, argument{configuration.AddressArgument, address + `"`}, argument{configuration.KeyArgument, keyExpr})
 	default:
 		s.stampTags(f, r, address+index(r.Repeat)+`"`)
 	}
@@ -111,26 +114,12 @@ var behind = []string{"source", "version", "count", "for_each", configuration.Ad
 
 // say has a block give arguments: in what gives them now, or else in the first block, which needs what its schema requires, whatever override
 // files add. An argument without an expression is taken away.
-func (s *stamper) say(f *folder, kind string, labels []string, at hcl.Range, args ...argument) {
-	name := strings.Join(labels, ".")
-	blocks := f.blocks[kind+"."+name]
-	switch {
-	case s.override:
+func (s *stamper) say(f *folder, kind string, labels []string, args ...argument) {
+	if s.override {
 		f.override(kind, labels, args...)
 		return
-	case len(blocks) == 0:
-		var lines []string
-		for _, a := range args {
-			if a.expr != "" && a.expr[0] != '"' {
-				a.expr = `"${` + a.expr + `}"`
-			}
-			if a.expr != "" {
-				lines = append(lines, fmt.Sprintf("%q: %s", a.name, a.expr))
-			}
-		}
-		s.warn(at, "JSON is not stamped", "The %s %s is written in JSON. Write into it: %s", kind, name, strings.Join(lines, ", "))
-		return
 	}
+	blocks := f.blocks[kind+"."+strings.Join(labels, ".")]
 	var missing []argument
 	for n, a := range args {
 		has := false
@@ -157,9 +146,10 @@ func (s *stamper) say(f *folder, kind string, labels []string, at hcl.Range, arg
 func (s *stamper) stampCall(c caller) {
 	switch judgeCall(c) {
 	case unknown:
-		s.warn(c.call.Range, "Path is not known here", "What the call of the module %q gives as %s depends on what only an apply can tell, or on a function that is not computed here. It is left as it is.", c.call.Name, moduleVariable)
+		s.warn(c.call.Range, "Path is not known here",
+			"In the call of the module %q, %s cannot be evaluated offline, and was not changed.", c.call.Name, moduleVariable)
 	case wrong:
-		s.say(c.from, "module", []string{c.call.Name}, c.call.Range, argument{moduleVariable, c.path()})
+		s.say(c.from, "module", []string{c.call.Name}, argument{moduleVariable, c.path()})
 	}
 }
 
@@ -202,10 +192,6 @@ func (s *stamper) wrapped() bool {
 // stampTags mends the call for a marker in a resource's tags, or adds one.
 func (s *stamper) stampTags(f *folder, r *configuration.Resource, address string) {
 	blocks := f.blocks["resource."+r.Reference()]
-	if len(blocks) == 0 {
-		s.warn(r.Range, "JSON is not stamped", "%s is written in JSON. Its tags need the marker of %s", r.Reference(), address)
-		return
-	}
 	b := blocks[0]
 	for _, other := range blocks {
 		if other.argument(argTags) != "" {
@@ -215,11 +201,7 @@ func (s *stamper) stampTags(f *folder, r *configuration.Resource, address string
 	text := b.argument(argTags)
 	expr, _ := hclsyntax.ParseExpression([]byte(text), "", hcl.InitialPos)
 	if calls := markerCalls(&hcl.Attribute{Expr: expr}); len(calls) > 0 {
-		at := hcl.RangeBetween(calls[0].Args[1].Range(), calls[0].Args[1].Range())
-		if r.Count == nil && len(calls[0].Args) > 2 {
-			at.End = calls[0].Args[2].Range().End // a slot is a count's
-		}
-		b.replace(argTags, text[:at.Start.Byte]+address+text[at.End.Byte:])
+		b.replace(argTags, withAddress(text, calls, address, r.Count != nil))
 		return
 	}
 	call := s.markerCall(f, r, address)
@@ -228,11 +210,38 @@ func (s *stamper) stampTags(f *folder, r *configuration.Resource, address string
 	case text == "":
 		b.insert([]argument{{argTags, call}}, append(slices.Collect(maps.Keys(r.Args)), "count", "for_each", "provider")...)
 	case ok && merge.Name == "merge" && !merge.ExpandFinal && len(merge.Args) > 0:
-		last := merge.Args[len(merge.Args)-1].Range().End.Byte
-		b.replace(argTags, text[:last]+", "+call+text[last:])
+		b.replace(argTags, appendArgument(text, merge, call))
 	default:
 		b.replace(argTags, "merge("+text+", "+call+")")
 	}
+}
+
+// withAddress sets the address in each call of marker_tags. It removes the slot unless the resource has count.
+func withAddress(text string, calls []*hclsyntax.FunctionCallExpr, address string, hasCount bool) string {
+	var out strings.Builder
+	copied := 0
+	slices.SortFunc(calls, func(a, b *hclsyntax.FunctionCallExpr) int { return a.NameRange.Start.Byte - b.NameRange.Start.Byte })
+	for _, call := range calls {
+		at := call.Args[1].Range()
+		if !hasCount && len(call.Args) > 2 {
+			at.End = call.Args[2].Range().End
+		}
+		if at.Start.Byte >= copied { // not inside a call that is already done
+			out.WriteString(text[copied:at.Start.Byte] + address)
+			copied = at.End.Byte
+		}
+	}
+	return out.String() + text[copied:]
+}
+
+// appendArgument adds an argument to a function call, on a line of its own if the last one has that.
+func appendArgument(text string, call *hclsyntax.FunctionCallExpr, expr string) string {
+	last, gap := call.Args[len(call.Args)-1].Range(), " "
+	before := text[:last.Start.Byte]
+	if at := strings.LastIndexByte(before, '\n'); at >= 0 && strings.TrimSpace(before[at:]) == "" {
+		gap = before[at:]
+	}
+	return text[:last.End.Byte] + "," + gap + expr + text[last.End.Byte:]
 }
 
 func (s *stamper) markerCall(f *folder, r *configuration.Resource, address string) string {
@@ -251,14 +260,12 @@ func (s *stamper) require(f *folder, name string) {
 	if settings := f.blocks["terraform"]; len(settings) > 0 {
 		into := settings[0]
 		for _, b := range settings {
-			if strings.Contains(b.text, "required_providers") {
+			if b.hasRequirements() {
 				into = b
 			}
 		}
 		into.require(name, providerSource)
 		return
 	}
-	b := &sourceBlock{text: "terraform {\n}"}
-	b.require(name, providerSource)
-	s.addBlock(f, "terraform", b.text+"\n")
+	f.fileFor("terraform").addRequirement(name, providerSource)
 }

@@ -20,7 +20,8 @@ import (
 const moduleVariable = "tofu_module"
 
 type stamper struct {
-	*call
+	*invocation
+	*stampCommand
 	// evaluation takes the true path for the variable, which the calls will give.
 	evaluation *configuration.Evaluation
 	folders    map[string]*folder
@@ -42,7 +43,7 @@ type folder struct {
 	callers   []caller
 	files     []*sourceFile
 	// blocks are those of the files by their names, of override files last.
-	blocks map[string][]*sourceBlock
+	blocks map[string][]blockEditor
 	// overrides are the blocks of the override file, which -override writes.
 	overrides *hclwrite.File
 	// verdicts are those on the resources that say an address, or ought to.
@@ -84,13 +85,13 @@ func (s *stamper) survey() {
 	for _, overrides := range []bool{false, true} {
 		for _, name := range slices.Sorted(maps.Keys(s.tree.Files)) {
 			f := s.folders[filepath.Dir(name)]
-			if f == nil || !configuration.IsConfiguration(name) || configuration.IsOverride(name) != overrides || filepath.Ext(name) == ".json" {
+			if f == nil || !configuration.IsConfiguration(name) || configuration.IsOverride(name) != overrides {
 				continue
 			}
 			file := openSource(name, s.tree.Files[name].Bytes)
 			f.files = append(f.files, file)
-			for _, b := range file.pieces {
-				f.blocks[b.name] = append(f.blocks[b.name], b)
+			for name, blocks := range file.blocks() {
+				f.blocks[name] = append(f.blocks[name], blocks...)
 			}
 		}
 	}
@@ -111,7 +112,7 @@ func (s *stamper) visit(i *configuration.Instance, from *folder, by *configurati
 	if f == nil {
 		f = &folder{
 			dir: dir, root: from == nil, lacks: s.lacking[i.Module.Dir], prefix: "${var." + moduleVariable + "}",
-			blocks: map[string][]*sourceBlock{}, overrides: hclwrite.NewEmptyFile(), verdicts: map[string]verdict{},
+			blocks: map[string][]blockEditor{}, overrides: hclwrite.NewEmptyFile(), verdicts: map[string]verdict{},
 		}
 		s.folders[dir] = f
 	}
@@ -150,7 +151,7 @@ func (s *stamper) judge(f *folder, reference string) (verdict, bool) {
 				out = max(out, unknown)
 			}
 			if _, err := markers.Parse(r.Address.String()); err != nil {
-				s.warn(r.Resource.Range, "Address cannot be written on an object", "%s: %s.", r, err)
+				s.warn(r.Resource.Range, "Address cannot be written", "%s: %s.", r, err)
 			}
 		}
 	}
@@ -219,6 +220,8 @@ func (s *stamper) warnFetched(f *folder) {
 		needs[fmt.Sprintf("  module %q: %s = %s", c.call.Name, moduleVariable, c.path())] = true
 	}
 	s.warn(f.callers[0].call.Range, "Module is not stamped",
-		"The module in %s was fetched by init, which would undo a change. These in it do not say their addresses: %s. Once its source has them, with a variable %q, it needs:\n%s",
+		"The module in %s was fetched by init, which would undo a change. These resources do not declare their addresses: "+
+			"%s. Once its source has them, with a variable %q, it needs:\n"+
+			"%s",
 		f.dir, strings.Join(silent, ", "), moduleVariable, strings.Join(slices.Sorted(maps.Keys(needs)), "\n"))
 }

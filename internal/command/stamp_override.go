@@ -69,6 +69,6 @@ func (f *folder) write(name, text string) error {
 	case err == nil && name == variableFile && !strings.HasPrefix(string(source), generated):
 		return fmt.Errorf("%s is a file of yours, and -override needs its name for the variable %s; rename it, or declare the variable in it", path, moduleVariable)
 	}
-	f.files = append(f.files, &sourceFile{name: path, source: source, pieces: []*sourceBlock{{text: generated + text}}})
+	f.files = append(f.files, &sourceFile{name: path, source: source, fileEditor: openNative(generated + text)})
 	return nil
 }

@@ -153,3 +153,10 @@ func TestStampOverwritesNoFile(t *testing.T) {
 	}
 	holds(t, files)
 }
+
+func TestStampKeepsLineEndingsInJSON(t *testing.T) {
+	const start, end = "{\"resource\": {\"estate_eip\": {\"a\": {\r\n", "  \"domain\": \"vpc\"\r\n}}}}"
+	enter(t, map[string]string{"main.tf.json": start + end})
+	must(t, Fine, "stamp", "-write")
+	holds(t, map[string]string{"main.tf.json": start + "  \"tofu_address\": \"estate_eip.a\",\r\n" + end})
+}

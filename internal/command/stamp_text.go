@@ -1,8 +1,8 @@
 package command
 
 import (
-	"bytes"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2"
@@ -13,10 +13,8 @@ import (
 
 // This file changes blocks in the text of a file, and leaves the rest of it as it is: comments, order and layout.
 
-// sourceFile is a file in HCL's own syntax, in pieces: each block at its top, and what stands between two.
-type sourceFile struct {
-	name   string
-	source []byte
+// nativeFile is the fileEditor for the native syntax. Its pieces are the top-level blocks and the text between them.
+type nativeFile struct {
 	pieces []*sourceBlock
 }
 
@@ -27,9 +25,8 @@ type sourceBlock struct {
 	was, text string
 }
 
-func openSource(name string, source []byte) *sourceFile {
-	f := &sourceFile{name: name, source: source}
-	text := strings.ReplaceAll(string(source), "\r\n", "\n")
+func openNative(text string) *nativeFile {
+	f := &nativeFile{}
 	at := 0
 	cut := func(to int, name ...string) {
 		f.pieces = append(f.pieces, &sourceBlock{strings.Join(name, "."), text[at:to], text[at:to]})
@@ -53,23 +50,33 @@ func bodyOf(text string) *hclsyntax.Body {
 }
 
 // text is that of the whole file. A block that was formatted as the tools do it is so afterwards.
-func (f *sourceFile) text() []byte {
-	var out bytes.Buffer
-	isChanged := false
+func (f *nativeFile) text() string {
+	var out strings.Builder
 	for _, p := range f.pieces {
 		if p.text != p.was && string(hclwrite.Format([]byte(p.was))) == p.was {
 			p.text = string(hclwrite.Format([]byte(p.text)))
 		}
-		isChanged = isChanged || p.text != p.was
 		out.WriteString(p.text)
 	}
-	if !isChanged {
-		return f.source
+	return out.String()
+}
+
+func (f *nativeFile) blocks() map[string][]blockEditor {
+	out := map[string][]blockEditor{}
+	for _, b := range f.pieces {
+		out[b.name] = append(out[b.name], b)
 	}
-	if bytes.Contains(f.source, []byte("\r\n")) {
-		return bytes.ReplaceAll(out.Bytes(), []byte("\n"), []byte("\r\n"))
-	}
-	return out.Bytes()
+	return out
+}
+
+func (f *nativeFile) addVariable(name string) {
+	f.add("variable", fmt.Sprintf("variable %q {\n  type = string\n}\n", name))
+}
+
+func (f *nativeFile) addRequirement(name, source string) {
+	b := &sourceBlock{text: "terraform {\n}"}
+	b.require(name, source)
+	f.add("terraform", b.text+"\n")
 }
 
 // lineEnd is where the line ends on which an offset lies, behind its newline.
@@ -81,7 +88,7 @@ func lineEnd(text string, offset int) int {
 }
 
 // add puts a new block behind the last one of its kind, or at the end.
-func (f *sourceFile) add(kind, text string) {
+func (f *nativeFile) add(kind, text string) {
 	into := f.pieces[len(f.pieces)-1]
 	at := len(into.text)
 	for n, p := range f.pieces {
@@ -92,7 +99,7 @@ func (f *sourceFile) add(kind, text string) {
 	}
 	before := into.text[:at]
 	switch {
-	case len(f.source) == 0:
+	case len(f.pieces) == 1 && before == "":
 	case strings.HasSuffix(before, "\n"):
 		before += "\n"
 	default:
@@ -136,8 +143,6 @@ func (b *sourceBlock) remove(name string) {
 	b.text = b.text[:strings.LastIndexByte(b.text[:at.Start.Byte], '\n')+1] + b.text[lineEnd(b.text, at.End.Byte-1):]
 }
 
-type argument struct{ name, expr string }
-
 // insert adds arguments, the longest name first, behind the last of those that are named, or at the top, and an empty line behind them.
 func (b *sourceBlock) insert(args []argument, after ...string) {
 	var lines strings.Builder
@@ -171,6 +176,10 @@ func (b *sourceBlock) lengthen() {
 	}
 }
 
+func (b *sourceBlock) hasRequirements() bool {
+	return slices.ContainsFunc(b.parsed().Body.Blocks, func(b *hclsyntax.Block) bool { return b.Type == requiredProviders })
+}
+
 func (b *sourceBlock) require(name, source string) {
 	b.lengthen()
 	file, diags := hclwrite.ParseConfig([]byte(b.text), "", hcl.InitialPos)
@@ -178,9 +187,9 @@ func (b *sourceBlock) require(name, source string) {
 		return // it parsed before, so that this does not happen
 	}
 	settings := file.Body().Blocks()[0].Body()
-	required := settings.FirstMatchingBlock("required_providers", nil)
+	required := settings.FirstMatchingBlock(requiredProviders, nil)
 	if required == nil {
-		required = settings.AppendNewBlock("required_providers", nil)
+		required = settings.AppendNewBlock(requiredProviders, nil)
 	}
 	required.Body().SetAttributeValue(name, cty.ObjectVal(map[string]cty.Value{"source": cty.StringVal(source)}))
 	b.text = strings.TrimSuffix(string(file.Bytes()), "\n")

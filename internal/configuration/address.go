@@ -75,6 +75,12 @@ func begins(address, with []step) bool {
 
 func isModule(steps []step) bool { return strings.HasPrefix(steps[len(steps)-1].name, "module.") }
 
+// modeOf returns the mode of a resource, and Managed for a module.
+func modeOf(steps []step) Mode {
+	mode, _ := addressOf(steps)
+	return mode
+}
+
 // isWhole tells whether they name a call or a resource with all of its instances.
 func isWhole(steps []step) bool { return steps[len(steps)-1].key == allKeys }
 
@@ -87,7 +93,7 @@ func withKey(steps []step, key markers.Index) []step {
 // keyOf reads the index that a part of a traversal is.
 func keyOf(t hcl.Traverser) (markers.Index, bool) {
 	index, ok := t.(hcl.TraverseIndex)
-	if !ok {
+	if !ok || !index.Key.IsKnown() || index.Key.IsNull() { // the parser makes a malformed number unknown
 		return markers.Index{}, false
 	}
 	switch key := index.Key; key.Type() {

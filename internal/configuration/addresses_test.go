@@ -87,8 +87,8 @@ func firstError(t *testing.T, x tree, dir string) (string, hcl.Diagnostics) {
 			return "-", diags
 		default:
 			name, err := filepath.Rel(dir, d.Subject.Filename)
-			if err != nil {
-				t.Fatal(err)
+			if err != nil { // a value on the command line
+				name = d.Subject.Filename
 			}
 			return fmt.Sprintf("%s:%d", name, d.Subject.Start.Line), diags
 		}
@@ -107,19 +107,20 @@ func TestWrong(t *testing.T) {
 	}
 }
 
-// TestToolsRefuseWrong shows each wrong configuration to the real tools: their validate or, where that has nothing to say, their plan
-// refuses it.
+// TestToolsRefuseWrong shows each wrong configuration to the real tools, whose plan must reject it.
 func TestToolsRefuseWrong(t *testing.T) {
 	eachTool(t, "wrong", func(t *testing.T, c cli, x tree, dir string) {
 		x.write(t, dir, "")
-		_, refused := c.run(t, dir, "init", "-no-color", "-input=false")
-		for _, verb := range []string{"validate", "plan"} {
-			if refused == nil {
-				_, refused = c.run(t, dir, append([]string{verb, "-input=false"}, x.lines("arguments")...)...)
-			}
+		var out string
+		var refused error
+		if strings.Contains(x.files["main.tf"], `module "`) {
+			out, refused = c.run(t, dir, "get", "-no-color")
 		}
 		if refused == nil {
-			t.Errorf("%s takes it", c.Name)
+			out, refused = c.run(t, dir, append([]string{"plan", "-no-color", "-input=false"}, x.lines("arguments")...)...)
+		}
+		if refused == nil || strings.Contains(out, "flag provided but not defined") {
+			t.Errorf("%s does not reject the configuration:\n%s", c.Name, out)
 		}
 	})
 }

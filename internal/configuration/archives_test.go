@@ -128,7 +128,8 @@ func eachTool(t *testing.T, archives string, run func(t *testing.T, c cli, x tre
 	}
 	for _, c := range found {
 		for _, x := range trees(t, archives) {
-			if x.isFor(c.Name) && c.IsModel() {
+			tooOld := strings.Contains(x.comment, "since 1.12") && !c.AtLeast("1.12")
+			if x.isFor(c.Name) && c.IsModel() && !tooOld {
 				t.Run(c.Name+"/"+x.name, func(t *testing.T) {
 					t.Parallel()
 					run(t, cli{c, x.lines("environment")}, x, t.TempDir())

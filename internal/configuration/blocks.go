@@ -1,12 +1,15 @@
 package configuration
 
 import (
+	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/ext/typeexpr"
 	"github.com/zclconf/go-cty/cty"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/input"
 	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 )
 
@@ -15,7 +18,7 @@ import (
 func (r *reader) variable(d *draft) *Variable {
 	v := &Variable{Name: d.Labels[0], Type: cty.DynamicPseudoType, Range: d.DefRange, Validations: d.conditions}
 	v.Nullable = d.Args["nullable"] == nil || r.flag(d.Args, "nullable")
-	v.Sensitive = r.flag(d.Args, "sensitive") || r.flag(d.Args, "ephemeral")
+	v.Sensitive, v.Ephemeral = r.flag(d.Args, "sensitive"), r.flag(d.Args, "ephemeral")
 	if typ := d.take("type"); typ != nil {
 		var diags hcl.Diagnostics
 		v.Type, v.defaults, diags = constraint(typ)
@@ -35,8 +38,22 @@ func (r *reader) variable(d *draft) *Variable {
 	return v
 }
 
+func (r *reader) output(d *draft) *Output {
+	o := &Output{Expr: d.take("value"), Preconditions: d.conditions, Range: d.DefRange}
+	o.Sensitive, o.Ephemeral = r.flag(d.Args, "sensitive"), r.flag(d.Args, "ephemeral")
+	if e := d.take("type"); e != nil {
+		typ, defaults, diags := constraint(e)
+		r.add(diags)
+		o.typed = &Variable{Type: typ, defaults: defaults}
+	}
+	return o
+}
+
 // constraint reads a type. A list or map that does not say of what is one of anything.
 func constraint(e hcl.Expression) (cty.Type, *typeexpr.Defaults, hcl.Diagnostics) {
+	if err := input.CheckExpression([]byte(literal(e))); err != nil { // in JSON a type is a string
+		return cty.DynamicPseudoType, nil, unreadable(fmt.Errorf("%s: %w", e.Range(), err))
+	}
 	switch hcl.ExprAsKeyword(e) {
 	case "list":
 		return cty.List(cty.DynamicPseudoType), nil, nil
@@ -48,8 +65,8 @@ func constraint(e hcl.Expression) (cty.Type, *typeexpr.Defaults, hcl.Diagnostics
 
 func (r *reader) call(d *draft) *Call {
 	c := &Call{Name: d.Labels[0], Range: d.DefRange}
-	if source := d.take("source"); source != nil {
-		c.Source = literal(source)
+	if c.source = d.take("source"); c.source != nil {
+		c.Source = literal(c.source)
 	}
 	if providers := d.take("providers"); providers != nil {
 		c.Providers = map[string]hcl.Expression{}
@@ -64,8 +81,18 @@ func (r *reader) call(d *draft) *Call {
 	for _, name := range []string{"version", "depends_on"} {
 		d.take(name)
 	}
+	d.unescape()
 	c.Arguments = d.Arguments
 	return c
+}
+
+// unescape adds the arguments of the block "_", which may have the names of meta-arguments.
+func (d *draft) unescape() {
+	for _, body := range d.bodies.blocks("_") {
+		attrs, _ := body.JustAttributes()
+		maps.Copy(d.Args, attrs)
+		maps.Copy(d.own, attrs)
+	}
 }
 
 func (d *draft) repeat() Repeat {
@@ -81,31 +108,14 @@ func (r *reader) resource(d *draft) *Resource {
 	if d.Type != "resource" {
 		res.Mode = Mode(d.Type)
 	}
-	res.Repeat = d.repeat()
+	res.Repeat, res.inCheck = d.repeat(), d.inCheck
 	res.CreatesFirst = r.flag(d.rules, "create_before_destroy")
 	res.Kept = d.rules["destroy"] != nil && !r.flag(d.rules, "destroy")
-	res.Ignored = ignored(d.rules["ignore_changes"])
+	res.Ignored, res.IgnoredPaths = readIgnored(d.bodies)
 	d.take("depends_on")
+	d.unescape()
 	res.Arguments = d.Arguments
 	return res
-}
-
-// ignored are the arguments that ignore_changes names, "all" among them for all.
-func ignored(a *hcl.Attribute) []string {
-	if a == nil {
-		return nil
-	}
-	if word := hcl.ExprAsKeyword(a.Expr); word != "" {
-		return []string{word}
-	}
-	var out []string
-	list, _ := hcl.ExprList(a.Expr)
-	for _, e := range list {
-		if t, diags := hcl.RelTraversalForExpr(e); !diags.HasErrors() {
-			out = append(out, nameAt(t, 0))
-		}
-	}
-	return out
 }
 
 func (r *reader) terraform(d *draft) {

@@ -28,9 +28,8 @@ type ProposedMove struct {
 	To   string `json:"to"`
 }
 
-// files are the blocks that bring each object to its partner. With inside each is in the folder of the module that it is about, and else all
-// are in the root module.
-func (p *proposer) files(inside bool) []ProposedFile {
+// moves returns the statements that bring each instance to its partner.
+func (p *proposer) moves() []*statement {
 	var moves []*statement
 	isMoved := func(x *party) bool {
 		return slices.ContainsFunc(moves, func(s *statement) bool { return begins(x.at, s.from) })
@@ -61,7 +60,42 @@ func (p *proposer) files(inside bool) []ProposedFile {
 			moves = append(moves, p.move(h.origin, h.steps))
 		}
 	}
-	return p.place(moves, inside)
+	return moves
+}
+
+// throughModules rewrites the moves out of a renamed module instance as one move of the module, and moves within it.
+func (p *proposer) throughModules(moves []*statement) []*statement {
+	var out []*statement
+	renamed := map[step]bool{}
+	for _, s := range moves {
+		from, to := s.from[:1], s.to[:1]
+		if _, seen := renamed[from[0]]; !seen {
+			renamed[from[0]] = p.isRenamed(from, to)
+		}
+		if !renamed[from[0]] || len(s.from) == 1 || len(s.to) == 1 {
+			out = append(out, s)
+			continue
+		}
+		out = append(out, p.move(from, to)) // place drops the repetitions
+		if !slices.Equal(s.from[1:], s.to[1:]) {
+			out = append(out, p.move(slices.Concat(to, s.from[1:]), s.to))
+		}
+	}
+	return out
+}
+
+// isRenamed reports whether everything in one module instance moves to another, and nothing else does.
+func (p *proposer) isRenamed(from, to []step) bool {
+	return !p.after.root.declares(from) && !slices.ContainsFunc(p.gone, func(x *party) bool {
+		return begins(x.at, from) != (x.partner != nil && begins(x.partner.at, to))
+	})
+}
+
+func countBlocks(files []ProposedFile) (n int) {
+	for _, f := range files {
+		n += len(f.Blocks)
+	}
+	return n
 }
 
 func (p *proposer) move(from, to []step) *statement {

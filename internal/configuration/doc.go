@@ -9,5 +9,5 @@
 // two configurations to the moved blocks that lead from one to the other.
 //
 // Nothing here needs credentials, providers or a network. Schemas of providers are not known either, other than of terraform_data, so that
-// an argument's value is taken as it is written. What the tools' own validate refuses is read as well as it can be.
+// an argument's value is taken as it is written. Load reads an invalid configuration as well as it can; Validate is strict.
 package configuration

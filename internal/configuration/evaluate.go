@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/zclconf/go-cty/cty"
@@ -32,8 +31,11 @@ type Supposed struct {
 	// Instances gives made-up ones to every block that has none, or of which only an apply can tell which it has.
 	Instances bool
 	// Seen gives attributes of a resource or data source that a run has planned, made or read already, by its address as a state
-	// list shows it; nil for one that it has not met. Nothing is asked where it is nil itself.
+	// list shows it; nil for one that it has not met. Nothing is asked where it is nil itself. If it is set, resources may
+	// exist already, so a reference to an argument in ignore_changes is unknown unless Seen gives it.
 	Seen func(r *Resource, address string) map[string]cty.Value
+	// Outputs makes the output of terraform_data evaluate to its input, as it does after an apply.
+	Outputs bool
 	// Open tells of which variables of the root nobody knows the value here.
 	Open func(v *Variable) bool
 }
@@ -48,30 +50,40 @@ type Evaluation struct {
 	base  *hcl.EvalContext
 	found Findings
 	// stack holds what is being worked out, outermost first.
-	stack []string
+	stack []frame
+	// computing is the innermost result in progress. seenResults has one for each address given to Supposed.Seen.
+	computing   *result
+	seenResults map[string]*result
 	// incomplete says that an expansion was refused, so that instances may be missing.
 	incomplete bool
 	uses       map[hcl.Expression][]hcl.Traversal
+	// uncomputed has the warning about each called function that is not implemented here.
+	uncomputed map[string]*hcl.Diagnostic
+	// iterated memoizes iteratedBy.
+	iterated map[hcl.Expression][]hcl.Expression
 }
 
 // Evaluate prepares the evaluation of a tree that Load has read without errors.
 func Evaluate(t *Tree, o Options) *Evaluation {
 	e := &Evaluation{
 		Options: o, tree: t, base: &hcl.EvalContext{Functions: functions.Table(t.Root.Dir)},
-		uses: map[hcl.Expression][]hcl.Traversal{},
+		uses: map[hcl.Expression][]hcl.Traversal{}, iterated: map[hcl.Expression][]hcl.Expression{},
+		uncomputed: map[string]*hcl.Diagnostic{}, seenResults: map[string]*result{},
 	}
+	guardFunctions(e.base.Functions)
 	maps.Copy(e.base.Functions, o.Functions)
 	for _, name := range sorted(t.calls) {
 		if _, ok := e.base.Functions[name]; !ok {
 			at := t.calls[name]
 			e.base.Functions[name] = functions.Unsettled(name)
-			e.report(&hcl.Diagnostic{
+			e.uncomputed[name] = &hcl.Diagnostic{
 				Severity: hcl.DiagWarning, Summary: "Function is not computed", Subject: &at,
 				Detail: fmt.Sprintf("The value of %s() is not known here, and neither is what is made of it.", name),
-			})
+			}
+			e.report(e.uncomputed[name])
 		}
 	}
-	e.root = &Instance{Module: t.Root, e: e, memo: map[string]any{}}
+	e.root = &Instance{Module: t.Root, e: e, memo: map[string]*result{}}
 	return e
 }
 
@@ -102,15 +114,18 @@ func (f *Findings) Add(diags ...*hcl.Diagnostic) {
 		f.said = map[string]bool{}
 	}
 	for _, d := range diags {
-		key := d.Summary + d.Detail
-		if d.Subject != nil {
-			key = d.Summary + d.Subject.String()
-		}
-		if !f.said[key] {
+		if key := findingKey(d); !f.said[key] {
 			f.said[key] = true
 			f.All = append(f.All, d)
 		}
 	}
+}
+
+func findingKey(d *hcl.Diagnostic) string {
+	if d.Subject != nil {
+		return d.Summary + d.Subject.String()
+	}
+	return d.Summary + d.Detail
 }
 
 // Instance is one instance of a module: its variables have values.
@@ -123,29 +138,8 @@ type Instance struct {
 	parent *Instance
 	call   *Call
 	rep    Repetition
-	// memo holds what has been worked out, by name, and busy{} for what is being worked out.
-	memo map[string]any
-}
-
-type busy struct{}
-
-// once works something out the first time. What needs itself is reported, and gets the value for a cycle there.
-func once[T any](i *Instance, name string, cycle T, compute func() T) T {
-	e, label := i.e, ModulePath(i.Path)+name
-	switch known := i.memo[name].(type) {
-	case busy:
-		from := max(slices.Index(e.stack, label), 0)
-		e.report(failure("Cycle", "These need each other, so that none can be worked out: "+strings.Join(append(slices.Clone(e.stack[from:]), label), " -> ")+".", nil))
-		return cycle
-	case T:
-		return known
-	}
-	i.memo[name] = busy{}
-	e.stack = append(e.stack, label)
-	value := compute()
-	e.stack = e.stack[:len(e.stack)-1]
-	i.memo[name] = value
-	return value
+	// memo has the results of once, by name.
+	memo map[string]*result
 }
 
 // eval evaluates an expression of this module, in a block with this repetition. What is wrong is reported, and then the value is
@@ -154,11 +148,16 @@ func (i *Instance) eval(expr hcl.Expression, rep Repetition) cty.Value {
 	traversals, ok := i.e.uses[expr]
 	if !ok {
 		traversals = expr.Variables()
-		i.e.uses[expr] = traversals
+		i.e.uses[expr], i.e.iterated[expr] = traversals, iteratedBy(expr)
 	}
 	ctx, ok := i.scope(traversals, rep)
 	if !ok {
 		return cty.DynamicVal
+	}
+	for _, e := range i.e.iterated[expr] {
+		if collection, _ := e.Value(ctx); isPartial(collection) {
+			return cty.DynamicVal
+		}
 	}
 	value, diags := expr.Value(ctx)
 	i.e.report(diags...)
@@ -180,6 +179,9 @@ func (e *Evaluation) attempt(something func()) bool {
 	before := len(e.found.All)
 	something()
 	if e.found.All[before:].HasErrors() {
+		for _, d := range e.found.All[before:] { // so that the next attempt fails too
+			delete(e.found.said, findingKey(d))
+		}
 		e.found.All = e.found.All[:before]
 		return false
 	}

@@ -51,6 +51,8 @@ type Expansion struct {
 	NeedsApply bool
 
 	shape shape
+	// invalid is set if there are no instances only because the argument is wrong.
+	invalid bool
 }
 
 // shape is what a reference to the whole is: one object, a list or a map.
@@ -86,6 +88,8 @@ func (i *Instance) expansionOf(expr hcl.Expression, argument string, shape shape
 	switch _, secret := marks[functions.Sensitive]; {
 	case secret && argument != "count": // a number gives little away, and the tools take it
 		err = errSecret
+	case value.IsKnown() && raw.HasMark(functions.Ephemeral):
+		err = errSecret
 	case value.IsKnown() && value.IsNull():
 		err = errNull
 	default:
@@ -95,7 +99,7 @@ func (i *Instance) expansionOf(expr hcl.Expression, argument string, shape shape
 		at := expr.Range()
 		i.e.incomplete = true
 		i.e.report(failure("Invalid "+argument+" argument", err.Error()+".", &at))
-		return Expansion{shape: shape}
+		return Expansion{shape: shape, invalid: true}
 	}
 	if out.Instances == nil {
 		one.unknown = true
@@ -175,14 +179,14 @@ func (s Supposed) expansion(x Expansion) Expansion {
 	case single, optional:
 		x.Instances = []Repetition{{}}
 	}
-	x.Unknown = nil
+	x.Unknown, x.invalid = nil, false
 	return x
 }
 
 // assemble makes the value of a whole block of one value for each instance.
 func (x Expansion) assemble(value func(Repetition) cty.Value) cty.Value {
 	switch {
-	case x.Unknown != nil:
+	case x.Unknown != nil || x.invalid:
 		return cty.DynamicVal
 	case x.shape == optional && len(x.Instances) == 0:
 		return cty.NullVal(cty.DynamicPseudoType)

@@ -154,6 +154,27 @@ func (e *Evaluation) Candidates(mode Mode, typ string) []ResourceInstance {
 	return out
 }
 
+// Absent reports whether a block, named as in Source, certainly has no instance in any instance of its module.
+func (e *Evaluation) Absent(block string) bool {
+	return once(e.root, block+" (absent)", false, func() bool { return e.root.lacks(block) })
+}
+
+func (i *Instance) lacks(block string) bool {
+	isEmpty := func(x Expansion) bool { return len(x.Instances) == 0 && x.Unknown == nil && !x.invalid }
+	rest, inModule := strings.CutPrefix(block, "module.")
+	if !inModule {
+		r := i.Module.Resources[block]
+		return r == nil || isEmpty(i.Expand(r))
+	}
+	name, rest, _ := strings.Cut(rest, ".")
+	c := i.Module.Calls[name]
+	if c == nil || isEmpty(i.expansion("module."+name, c.Repeat)) {
+		return true
+	}
+	called := i.Called(c)
+	return len(called) > 0 && !slices.ContainsFunc(called, func(child *Instance) bool { return !child.lacks(rest) })
+}
+
 // compare is the order of a state list: shorter module paths first, then by each part; data sources before resources, no key before numbers,
 // and numbers before texts.
 func compare(a, b ResourceInstance) int {

@@ -28,7 +28,7 @@ type Tree struct {
 	parser *hclparse.Parser
 	// rootDir is the root's folder without links, installed where init has put the modules, as seen from there.
 	rootDir   string
-	installed map[string]string
+	installed map[string]installedModule
 	// asked holds every attribute name that an expression of the tree asks for: a whole object may go through outputs and variables to
 	// any module.
 	asked map[string]bool
@@ -40,18 +40,43 @@ type Tree struct {
 	workspace string
 	// tool is the one whose rules hold where the two differ.
 	tool place.Tool
+	// snapshot replaces the files on disk if it is not nil.
+	snapshot fs.FS
+	// variables are the -var and -var-file options, for module sources.
+	variables []place.Option
+	// typeCalls are the parts of type constraints that look like function calls, such as list(string).
+	typeCalls map[*hclsyntax.FunctionCallExpr]bool
 }
 
 // Load reads the module in dir and all modules that it calls as the tool does: local ones by their path, others where init has installed them. Files of the
 // names that follow are not read, but for those that init has fetched. The diagnostics say what cannot be read; the tree holds the rest.
 func Load(dir string, tool place.Tool, without ...string) (*Tree, hcl.Diagnostics) {
-	t := &Tree{parser: hclparse.NewParser(), rootDir: filepath.Clean(dir), asked: map[string]bool{}, calls: map[string]hcl.Range{}, tool: tool, without: without}
+	return LoadWith(dir, LoadOptions{Tool: tool, Without: without})
+}
+
+// LoadOptions are the options of LoadWith.
+type LoadOptions struct {
+	// Tool is the CLI whose rules apply where the two differ.
+	Tool place.Tool
+	// Variables are the -var and -var-file options. They are read only if a module source is not a literal.
+	Variables []place.Option
+	// Without are the names of files to skip, except in modules that init has installed.
+	Without []string
+}
+
+// LoadWith is Load with values for the variables in module sources.
+func LoadWith(dir string, o LoadOptions) (*Tree, hcl.Diagnostics) {
+	return load(&Tree{tool: o.Tool, without: o.Without, variables: o.Variables}, dir)
+}
+
+func load(t *Tree, dir string) (*Tree, hcl.Diagnostics) {
+	t.parser, t.rootDir, t.asked, t.calls = hclparse.NewParser(), filepath.Clean(dir), map[string]bool{}, map[string]hcl.Range{}
 	if real, err := filepath.EvalSymlinks(dir); err == nil {
 		t.rootDir = real // what is beside the root is beside the folder itself, and not beside a link to it
 	}
 	var err error
 	if t.workspace, err = place.Workspace(place.DataDir(dir)); err == nil {
-		t.installed, err = installedModules(dir)
+		t.installed, err = t.installedModules(dir)
 	}
 	if err != nil {
 		return t, hcl.Diagnostics{failure("Data directory cannot be read", err.Error(), nil)}
@@ -59,7 +84,7 @@ func Load(dir string, tool place.Tool, without ...string) (*Tree, hcl.Diagnostic
 	t.Root = newModule(filepath.Clean(dir), nil)
 	t.Root.from = "."
 	diags := t.read(t.Root, nil)
-	t.Files = t.parser.Files()
+	t.Files, t.typeCalls = t.parser.Files(), map[*hclsyntax.FunctionCallExpr]bool{}
 	t.Root.Walk(func(m *Module) {
 		for _, e := range m.expressions {
 			visitNodes(e, t.note)
@@ -75,7 +100,12 @@ func (t *Tree) note(n hclsyntax.Node) {
 	var steps hcl.Traversal
 	switch n := n.(type) {
 	case *hclsyntax.FunctionCallExpr:
-		if _, ok := t.calls[n.Name]; !ok {
+		if strings.TrimPrefix(n.Name, "core::") == "convert" && len(n.Args) == 2 {
+			for _, call := range Calls(n.Args[1]) {
+				t.typeCalls[call] = true
+			}
+		}
+		if _, ok := t.calls[n.Name]; !ok && !t.typeCalls[n] {
 			t.calls[n.Name] = n.NameRange
 		}
 	case *hclsyntax.ScopeTraversalExpr:
@@ -91,25 +121,29 @@ func (t *Tree) note(n hclsyntax.Node) {
 	}
 }
 
+// installedModule is an entry of the manifest that init writes.
+type installedModule struct{ Key, Source, Dir string }
+
 // installedModules reads where init has put the modules, by the names of their calls.
-func installedModules(dir string) (map[string]string, error) {
-	path := filepath.Join(place.DataDir(dir), "modules", "modules.json")
-	text, err := os.ReadFile(path) //nolint:gosec // G304: the manifest that the tools write.
+func (t *Tree) installedModules(dir string) (map[string]installedModule, error) {
+	path, text, err := t.readManifest(dir)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
 	var manifest struct {
-		Modules []struct{ Key, Dir string }
+		Modules []installedModule
 	}
-	if err == nil {
+	if err == nil && t.snapshot != nil {
+		err = json.Unmarshal(text, &manifest.Modules) // a saved plan contains the bare list
+	} else if err == nil {
 		err = json.Unmarshal(text, &manifest)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
-	out := map[string]string{}
+	out := map[string]installedModule{}
 	for _, m := range manifest.Modules {
-		out[m.Key] = filepath.Clean(m.Dir)
+		out[m.Key] = m
 	}
 	return out, nil
 }
@@ -124,7 +158,7 @@ func within(dir, path string) string {
 // beside is the folder that a module calls by a path, as seen from the root and without links: the tools follow them before they look for
 // what is next to a module.
 func (t *Tree) beside(m *Module, source string) string {
-	path := within(t.rootDir, filepath.Join(m.from, source))
+	path := within(t.rootDir, filepath.Join(m.from, withSlashes(source)))
 	if real, err := filepath.EvalSymlinks(path); err == nil {
 		path = real
 	}
@@ -147,7 +181,7 @@ func (t *Tree) read(m *Module, callers []string) hcl.Diagnostics {
 	}
 	r := &reader{m: m, drafts: map[string]*draft{}}
 	for _, file := range files {
-		body, diags := t.parse(file)
+		body, diags := t.parseSource(m, file)
 		r.add(diags)
 		if r.override = IsOverride(file); body != nil {
 			r.file(body)
@@ -164,18 +198,27 @@ func (t *Tree) read(m *Module, callers []string) hcl.Diagnostics {
 // child reads the module that a call names.
 func (t *Tree) child(m *Module, c *Call, callers []string) hcl.Diagnostics {
 	path := append(slices.Clone(m.Path), c.Name)
-	from, ok := t.installed[strings.Join(path, ".")]
-	if c.IsLocal() {
+	if c.Source == "" && c.source != nil {
+		c.Source = t.resolveSource(c, path)
+	}
+	installed, ok := t.installed[strings.Join(path, ".")]
+	from := filepath.Clean(installed.Dir)
+	if c.IsLocal() && t.snapshot == nil {
 		from, ok = t.beside(m, c.Source), true
 	}
 	dir := within(t.rootDir, from)
 	switch {
+	case c.source == nil:
+		return hcl.Diagnostics{errorAt(c.Range, "Missing required argument", "The module %q has no source.", c.Name)}
+	case !ok && c.Source == "":
+		return hcl.Diagnostics{errorAt(c.source.Range(), "Unknown module source",
+			"The source of the module %q is not a known string. Set its variables with -var or -var-file, or run: tofu init", c.Name)}
 	case !ok:
 		return hcl.Diagnostics{failure("Module not installed", fmt.Sprintf("The module %q is not in this folder's .terraform/modules. Run: tofu init", strings.Join(path, ".")), &c.Range)}
 	case slices.Contains(callers, dir):
 		return hcl.Diagnostics{failure("Module calls itself", fmt.Sprintf("The module in %s calls itself, directly or through others.", dir), &c.Range)}
 	}
-	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
+	if info, err := os.Stat(dir); t.snapshot == nil && (err != nil || !info.IsDir()) {
 		return hcl.Diagnostics{failure("Unreadable module directory", fmt.Sprintf("There is no folder %s.", dir), &c.Range)}
 	}
 	child := newModule(dir, path)
@@ -186,15 +229,18 @@ func (t *Tree) child(m *Module, c *Call, callers []string) hcl.Diagnostics {
 
 // IsLocal tells whether the call names a folder beside its module, and nothing that init has to fetch.
 func (c *Call) IsLocal() bool {
-	source := filepath.ToSlash(c.Source)
+	source := withSlashes(c.Source)
 	return source == "." || source == ".." || strings.HasPrefix(source, "./") || strings.HasPrefix(source, "../")
 }
+
+// withSlashes normalizes a local source. The CLIs accept backslashes on every system.
+func withSlashes(source string) string { return strings.ReplaceAll(source, `\`, "/") }
 
 // checkCall holds the arguments of a call to the variables of the module.
 func checkCall(c *Call, child *Module) hcl.Diagnostics {
 	var diags hcl.Diagnostics
 	for _, name := range sorted(c.Args) {
-		if child.Variables[name] != nil {
+		if child.Variables[name] != nil || name == "ignore_nested_deprecations" { // a meta-argument in Terraform only
 			continue
 		}
 		d := failure("Unsupported argument", fmt.Sprintf("The module %q has no variable %q.", c.Name, name), &c.Args[name].NameRange)
@@ -227,7 +273,7 @@ func Disagreement(d *hcl.Diagnostic) (variable string, ok bool) {
 
 // sources are the configuration files of a folder, in the order in which they are read: those that override others last.
 func (t *Tree) sources(m *Module) ([]string, error) {
-	entries, err := os.ReadDir(m.Dir)
+	entries, err := t.readDir(m)
 	if err != nil {
 		return nil, err
 	}
@@ -276,17 +322,4 @@ func IsConfiguration(path string) bool {
 func IsOverride(path string) bool {
 	stem, ext := split(path)
 	return ext != "" && (stem == "override" || strings.HasSuffix(stem, "_override"))
-}
-
-// parse reads one file. The body is nil where it cannot be read at all.
-func (t *Tree) parse(path string) (hcl.Body, hcl.Diagnostics) {
-	read := t.parser.ParseHCLFile
-	if strings.HasSuffix(path, ".json") {
-		read = t.parser.ParseJSONFile
-	}
-	file, diags := read(path)
-	if file == nil || file.Body == nil {
-		return nil, diags
-	}
-	return file.Body, diags
 }

@@ -41,8 +41,12 @@ type Module struct {
 	// Children are the called modules, by the name of the call.
 	Children map[string]*Module
 
+	// files are the bodies of its files, those of override files last.
+	files bodies
 	// expressions are all that the module's blocks hold.
 	expressions []hcl.Expression
+	// declarations are its blocks other than module calls, by names such as "var.x", "provider.aws.eu" and "aws_vpc.v".
+	declarations map[string]bodies
 }
 
 // Variable is an input variable.
@@ -54,10 +58,10 @@ type Variable struct {
 	// written says that a text from outside, such as one of the command line, is an expression, and not the value itself.
 	written bool
 	// Default is cty.NilVal where the variable is required.
-	Default  cty.Value
-	Nullable bool
-	// Sensitive is also set for an ephemeral one.
+	Default     cty.Value
+	Nullable    bool
 	Sensitive   bool
+	Ephemeral   bool
 	Validations []Condition
 	Range       hcl.Range
 }
@@ -77,7 +81,11 @@ type Condition struct{ Condition, Message hcl.Expression }
 type Output struct {
 	Expr          hcl.Expression
 	Sensitive     bool
+	Ephemeral     bool
 	Preconditions []Condition
+	Range         hcl.Range
+	// typed has the type constraint, or is nil if there is none.
+	typed *Variable
 }
 
 // Repeat is what makes several instances of a resource or module call, or none.
@@ -92,6 +100,8 @@ type Arguments struct {
 	Args map[string]*hcl.Attribute
 	// own are those of the block itself.
 	own map[string]*hcl.Attribute
+	// bodies hold everything that is written, meta-arguments included.
+	bodies bodies
 }
 
 // Lacks tells whether the block does not give an argument itself. The tools refuse one without what its schema requires, also
@@ -104,6 +114,8 @@ type Call struct {
 	Arguments
 	Name   string
 	Source string
+	// source is the expression of Source.
+	source hcl.Expression
 	// Providers are the configurations of providers that it hands down, by their names in the module.
 	Providers map[string]hcl.Expression
 	Range     hcl.Range
@@ -135,9 +147,13 @@ type Resource struct {
 	Kept bool
 	// Ignored are the arguments of ignore_changes; "all" stands for all.
 	Ignored []string
+	// IgnoredPaths are the full paths of ignore_changes; empty for "all".
+	IgnoredPaths []cty.Path
 	// CreatesFirst is create_before_destroy.
 	CreatesFirst bool
 	Range        hcl.Range
+	// inCheck is set for the data source of a check block.
+	inCheck bool
 }
 
 // Reference is how expressions of the module name the resource, such as "aws_vpc.main" or "data.aws_ami.x".
@@ -183,7 +199,7 @@ func newModule(dir string, path []string) *Module {
 		Dir: dir, Path: path,
 		Variables: map[string]*Variable{}, Locals: map[string]hcl.Expression{}, Outputs: map[string]*Output{},
 		Calls: map[string]*Call{}, Resources: map[string]*Resource{}, Providers: map[string]string{}, Configurations: map[string]*Resource{},
-		Children: map[string]*Module{},
+		Children: map[string]*Module{}, declarations: map[string]bodies{},
 	}
 }
 
@@ -200,9 +216,11 @@ func (m *Module) Walk(visit func(*Module)) {
 
 // Uses tells whether an expression of the module refers to the variable.
 func (m *Module) Uses(variable string) bool {
-	return slices.ContainsFunc(m.expressions, func(e hcl.Expression) bool {
-		return slices.ContainsFunc(e.Variables(), func(t hcl.Traversal) bool { return t.RootName() == "var" && nameAt(t, 1) == variable })
-	})
+	return slices.ContainsFunc(m.expressions, func(e hcl.Expression) bool { return usesVariable(e, variable) })
+}
+
+func usesVariable(e hcl.Expression, name string) bool {
+	return slices.ContainsFunc(e.Variables(), func(t hcl.Traversal) bool { return t.RootName() == "var" && nameAt(t, 1) == name })
 }
 
 // Calls are the function calls in an expression. Texts of JSON, and names in its objects, are templates, and are taken apart as such.

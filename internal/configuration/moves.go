@@ -164,15 +164,27 @@ type held struct {
 
 // moved is what a state holds, where the moves of the configuration bring it. What is in the way of a move stays, and so does what was to be
 // moved.
-func (e *Evaluation) moved(s *State) ([]*held, map[string]Blocked) {
+func (e *Evaluation) moved(s *State) ([]*held, map[string]Blocked) { return e.tree.moved(s) }
+
+// Moved returns a copy of a state with the moved blocks and the implied moves applied to its addresses.
+func (t *Tree) Moved(s *State) *State {
+	objects, _ := t.moved(s)
+	out := &State{}
+	for _, h := range objects {
+		out.Objects = append(out.Objects, h.StateObject)
+	}
+	return out
+}
+
+func (t *Tree) moved(s *State) ([]*held, map[string]Blocked) {
 	var out []*held
 	for _, o := range s.Objects {
 		at := stepsOf(o.Mode, o.Address)
 		out = append(out, &held{StateObject: o, steps: at, origin: at})
 	}
 	blocked := map[string]Blocked{}
-	explicit := e.tree.Root.statements()
-	ordered, _ := order(slices.Concat(explicit, e.tree.implied(explicit)))
+	explicit := t.Root.statements()
+	ordered, _ := order(slices.Concat(explicit, t.implied(explicit)))
 	for _, s := range ordered {
 		if !slices.ContainsFunc(out, func(h *held) bool { return begins(h.steps, s.from) }) {
 			continue // as most that are implied

@@ -2,6 +2,7 @@ package configuration
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 
@@ -26,14 +27,15 @@ func blocksOf(types ...string) *hcl.BodySchema {
 var labels = map[string][]string{
 	"provider": {"name"}, "variable": {"name"}, "output": {"name"}, "module": {"name"}, "check": {"name"}, "backend": {"type"},
 	"resource": {"type", "name"}, "data": {"type", "name"}, "ephemeral": {"type", "name"}, "provisioner": {"type"},
+	"action": {"type", "name"}, "dynamic": {"type"}, "state_store": {"type"}, "provider_meta": {"provider"},
 }
 
-var fileSchema = blocksOf("terraform", "provider", "variable", "locals", "output", "module", "resource", "data", "ephemeral", "moved", "removed", "import", "check")
+var fileSchema = blocksOf("terraform", "provider", "variable", "locals", "output", "module", "resource", "data", "ephemeral", "moved", "removed", "import", "check", "action")
 
 // nested are the blocks within others that are the language's own, and no schema's.
 var nested = map[string]*hcl.BodySchema{
-	"terraform": blocksOf("required_providers", "backend", "cloud"), "variable": blocksOf("validation"), "output": blocksOf("precondition"),
-	"module": blocksOf("lifecycle"), "resource": blocksOf("lifecycle", "provisioner", "connection"), "data": blocksOf("lifecycle"),
+	"terraform": blocksOf("required_providers", "backend", "cloud", "state_store"), "variable": blocksOf("validation"), "output": blocksOf("precondition"),
+	"module": blocksOf("lifecycle", "_"), "resource": blocksOf("lifecycle", "provisioner", "connection", "_"), "data": blocksOf("lifecycle", "_"),
 	"ephemeral": blocksOf("lifecycle"), "removed": blocksOf("lifecycle"), "check": blocksOf("data"),
 }
 
@@ -47,6 +49,8 @@ type draft struct {
 	// nested are the language's own blocks in it, blocks the others.
 	nested []*hcl.Block
 	blocks []*hclsyntax.Block
+	// inCheck is set for the data source of a check block.
+	inCheck bool
 }
 
 type reader struct {
@@ -60,6 +64,7 @@ type reader struct {
 func (r *reader) add(diags hcl.Diagnostics) { r.diags = append(r.diags, diags...) }
 
 func (r *reader) file(body hcl.Body) {
+	r.m.files = append(r.m.files, body)
 	content, _, diags := body.PartialContent(fileSchema)
 	r.add(diags)
 	for _, b := range content.Blocks {
@@ -81,7 +86,9 @@ func (r *reader) file(body hcl.Body) {
 			}
 		case "check":
 			for _, data := range d.nested {
-				r.declare(r.draft(data))
+				scoped := r.draft(data)
+				scoped.inCheck = true
+				r.declare(scoped)
 			}
 		default:
 			r.declare(d)
@@ -94,10 +101,14 @@ func (r *reader) draft(b *hcl.Block) *draft {
 	schema := cmp.Or(nested[b.Type], blocksOf())
 	content, remain, _ := b.Body.PartialContent(schema)
 	attrs, _ := remain.JustAttributes() // what stands beside blocks is returned with an error about them
+	if attrs == nil {
+		attrs = hcl.Attributes{}
+	}
 	d := &draft{Block: b, Arguments: Arguments{Args: attrs, own: maps.Clone(attrs)}, nested: content.Blocks, rules: hcl.Attributes{}}
+	d.bodies = bodies{b.Body}
 	d.judge(content.Blocks)
 	for name, a := range attrs {
-		if b.Type != "variable" || name != "type" { // a type looks like calls of functions
+		if b.Type != "variable" && b.Type != "output" || name != "type" { // a type looks like calls of functions
 			r.m.expressions = append(r.m.expressions, a.Expr)
 		}
 	}
@@ -147,11 +158,15 @@ func (r *reader) declare(d *draft) {
 		r.drafts[key] = d
 		return
 	}
+	old.bodies = append(old.bodies, d.Body)
+	// An argument, a nested block and a dynamic block of one name all override each other.
+	replaced := bodyExpressions(d.Body)
+	maps.DeleteFunc(old.Args, func(name string, _ *hcl.Attribute) bool { return replaced[name] != nil })
 	maps.Copy(old.Args, d.Args)
 	maps.Copy(old.rules, d.rules)
 	old.conditions = append(old.conditions, d.conditions...)
 	old.blocks = slices.Concat(slices.DeleteFunc(old.blocks, func(b *hclsyntax.Block) bool {
-		return slices.ContainsFunc(d.blocks, func(by *hclsyntax.Block) bool { return by.Type == b.Type })
+		return replaced[b.Type] != nil || b.Type == "dynamic" && len(b.Labels) == 1 && replaced[b.Labels[0]] != nil
 	}), d.blocks)
 }
 
@@ -159,14 +174,14 @@ func (r *reader) finish() {
 	for _, key := range sorted(r.drafts) {
 		d, name := r.drafts[key], r.drafts[key].Labels[0]
 		switch d.Type {
+		case "action":
 		case "variable":
-			r.m.Variables[name] = r.variable(d)
+			r.m.Variables[name], key = r.variable(d), "var."+name
 		case "output":
-			o := &Output{Expr: d.take("value"), Preconditions: d.conditions}
-			o.Sensitive = r.flag(d.Args, "sensitive") || r.flag(d.Args, "ephemeral")
-			r.m.Outputs[name] = o
+			r.m.Outputs[name] = r.output(d)
 		case "module":
 			r.m.Calls[name] = r.call(d)
+			continue
 		case "provider":
 			if alias := d.take("alias"); alias != nil {
 				name += "." + literal(alias)
@@ -174,8 +189,9 @@ func (r *reader) finish() {
 			r.m.Configurations[name] = &Resource{Repeat: Repeat{ForEach: d.take("for_each")}, Arguments: d.Arguments, Type: name, Blocks: d.blocks, Range: d.DefRange}
 		default:
 			res := r.resource(d)
-			r.m.Resources[res.Reference()] = res
+			r.m.Resources[res.Reference()], key = res, res.Reference()
 		}
+		r.m.declarations[key] = d.bodies
 	}
 }
 
@@ -220,6 +236,10 @@ func nameAt(t hcl.Traversal, n int) string {
 }
 
 func sorted[T any](m map[string]T) []string { return slices.Sorted(maps.Keys(m)) }
+
+func errorAt(at hcl.Range, summary, format string, args ...any) *hcl.Diagnostic {
+	return failure(summary, fmt.Sprintf(format, args...), &at)
+}
 
 func failure(summary, detail string, subject *hcl.Range) *hcl.Diagnostic {
 	return &hcl.Diagnostic{Severity: hcl.DiagError, Summary: summary, Detail: detail, Subject: subject}

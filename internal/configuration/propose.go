@@ -86,7 +86,12 @@ func Propose(before, after *Evaluation, s *State) (*Proposal, hcl.Diagnostics) {
 	}
 	best := &Proposal{Files: []ProposedFile{}, Left: []Left{}}
 	plan := base
-	for _, files := range [][]ProposedFile{p.files(true), p.files(false)} {
+	moves := p.moves()
+	candidates := [][]ProposedFile{p.place(moves, true), p.place(moves, false)}
+	if shorter := p.place(p.throughModules(moves), true); countBlocks(shorter) < countBlocks(candidates[0]) {
+		candidates = slices.Insert(candidates, 0, shorter)
+	}
+	for _, files := range candidates {
 		if next, ok := p.try(files); ok && next.rest() < plan.rest() {
 			best.Files, plan = files, next
 		}

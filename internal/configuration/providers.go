@@ -5,10 +5,15 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
+	"github.com/zclconf/go-cty/cty"
+	"github.com/zclconf/go-cty/cty/convert"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
 // providerName is the text of a reference to a provider's configuration, and the key of one that stands for several, if any.
 func providerName(e hcl.Expression) (name string, key hcl.Expression) {
+	e = unquoted(e)
 	if index, ok := e.(*hclsyntax.IndexExpr); ok {
 		e, key = index.Collection, index.Key
 	}
@@ -19,7 +24,7 @@ func providerName(e hcl.Expression) (name string, key hcl.Expression) {
 	var names []string
 	for _, step := range t {
 		if index, ok := step.(hcl.TraverseIndex); ok {
-			key = hcl.StaticExpr(index.Key, index.SrcRange)
+			key = &hclsyntax.LiteralValueExpr{Val: index.Key, SrcRange: index.SrcRange}
 		} else {
 			names = append(names, nameAt(hcl.Traversal{step}, 0))
 		}
@@ -30,21 +35,52 @@ func providerName(e hcl.Expression) (name string, key hcl.Expression) {
 // Provider names the provider's configuration that an instance uses, as the root has it. It is false where a key tells which one, or
 // where a module brings its own.
 func (r ResourceInstance) Provider() (string, bool) {
+	if name, ok := r.ProviderInstance(); ok && !strings.Contains(name, "[") {
+		return name, true
+	}
+	return "", false
+}
+
+// ProviderInstance is like Provider, but includes the key of a provider block with for_each: aws.r["eu-west-1"]. It
+// returns false if the key is not known, or if a called module configures the provider itself.
+func (r ResourceInstance) ProviderInstance() (string, bool) {
 	name, _, _ := strings.Cut(r.Resource.Type, "_")
-	e := r.Resource.ProviderExpr
+	var index markers.Index
+	e, rep := r.Resource.ProviderExpr, r.Repetition
 	for i := r.Module; ; i = i.parent {
+		var key hcl.Expression
 		if e != nil {
-			var key hcl.Expression
-			if name, key = providerName(e); key != nil {
+			name, key = providerName(e)
+		}
+		if key != nil {
+			value, _ := i.Value(key, rep)
+			value, _ = value.Unmark()
+			value, err := convert.Convert(value, cty.String)
+			if err != nil || !value.IsKnown() || value.IsNull() {
 				return "", false
 			}
+			index = markers.Index{Kind: markers.KeyIndex, Key: value.AsString()}
 		}
 		if i.parent == nil {
-			return name, true
+			return name + index.String(), true
 		}
 		if i.Module.Configurations[name] != nil {
 			return "", false
 		}
-		e = i.call.Providers[name]
+		e, rep = i.call.Providers[name], i.rep
 	}
+}
+
+// ProviderInstances returns the instances of the root module's provider blocks, by the names that ProviderInstance gives.
+// Blocks whose for_each is not known are left out.
+func (e *Evaluation) ProviderInstances() map[string]ResourceInstance {
+	out := map[string]ResourceInstance{}
+	for name, block := range e.tree.Root.Configurations {
+		for _, rep := range e.root.expand(block.Repeat).Instances {
+			if !rep.unknown {
+				out[name+rep.Index.String()] = ResourceInstance{Resource: block, Module: e.root, Repetition: rep}
+			}
+		}
+	}
+	return out
 }

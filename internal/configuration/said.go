@@ -61,6 +61,31 @@ func (r ResourceInstance) SaidBy(at *hcl.Attribute, expr hcl.Expression) Said {
 	return s
 }
 
+// SaidByTags returns the address in the final value of a tags argument, or false if that has no known ownership tags.
+func (r ResourceInstance) SaidByTags(at *hcl.Attribute) (Said, bool) {
+	value, _ := r.Module.Value(at.Expr, r.Repetition)
+	value, _ = value.UnmarkDeep()
+	value, err := convert.Convert(value, cty.Map(cty.String))
+	if err != nil || !value.IsKnown() || value.IsNull() {
+		return Said{}, false
+	}
+	tags := map[string]string{}
+	for key, v := range value.AsValueMap() {
+		if !v.IsKnown() && markers.IsKey(key, false) {
+			return Said{}, false
+		}
+		if v.IsKnown() && !v.IsNull() {
+			tags[key] = v.AsString()
+		}
+	}
+	observed := markers.Observe(tags, false)
+	s := Said{At: at, Address: observed.Address}
+	if !observed.Decoded {
+		s.Problem = errors.New("the ownership tags are malformed")
+	}
+	return s, observed.Status != markers.StatusUnmarked
+}
+
 // read evaluates an expression as the provider reads it; false where it is no text, or not known.
 func (s *Said) read(r ResourceInstance, expr hcl.Expression) (string, bool) {
 	value, ok := r.Module.Value(expr, r.Repetition)

@@ -1,33 +1,52 @@
 package configuration
 
 import (
-	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/zclconf/go-cty/cty"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/configuration/functions"
 )
 
 // This file finds what the names in an expression stand for.
 
-// resolve tells what a traversal refers to: the names that lead to something declared, such as "var" and "x", and the output or attribute
-// of it that is asked for, "" for the whole.
-func resolve(t hcl.Traversal) (names []string, asked string) {
-	n := 2
-	if slices.Contains([]string{"data", "ephemeral", "resource"}, t.RootName()) {
-		n = 3
+// resolve returns the names at the start of a traversal that lead to something declared, such as "var" and "x".
+func resolve(t hcl.Traversal) []string {
+	names := []string{nameAt(t, 0), nameAt(t, 1)}
+	if slices.Contains([]string{"data", "ephemeral", "resource", "action"}, names[0]) {
+		names = append(names, nameAt(t, 2))
 	}
-	for k := range n {
-		names = append(names, nameAt(t, k))
+	return names
+}
+
+// typeKeywords look like references in the second argument of convert.
+var typeKeywords = []string{"any", "bool", "number", "string"}
+
+func isKeyword(t hcl.Traversal, keywords []string) bool {
+	return len(t) == 1 && slices.Contains(keywords, t.RootName())
+}
+
+// declaredName joins the result of resolve, without the optional prefix of a managed resource.
+func declaredName(names []string) string {
+	return strings.TrimPrefix(strings.Join(names, "."), "resource.")
+}
+
+// askedOf returns the attribute of a resource, or the output of a module, that a traversal names; "" for the whole.
+func (m *Module) askedOf(t hcl.Traversal) string {
+	names := resolve(t)
+	var repeat Repeat
+	if r := m.Resources[declaredName(names)]; r != nil {
+		repeat = r.Repeat
+	} else if c := m.Calls[names[1]]; c != nil && names[0] == "module" {
+		repeat = c.Repeat
 	}
-	if n < len(t) {
-		if _, ok := t[n].(hcl.TraverseIndex); ok {
-			n++
-		}
+	if repeat.Count != nil || repeat.ForEach != nil { // the key comes first, and may be written like an attribute
+		return nameAt(t, len(names)+1)
 	}
-	return names, nameAt(t, n)
+	return nameAt(t, len(names))
 }
 
 // scope makes the values that the traversals of one expression need, and no others: one output of a module, one attribute of a resource.
@@ -38,13 +57,15 @@ func (i *Instance) scope(traversals []hcl.Traversal, rep Repetition) (*hcl.EvalC
 	}
 	wanted := map[string][]string{}
 	for _, t := range traversals {
-		names, asked := resolve(t)
-		name := strings.Join(names, ".")
-		wanted[name] = append(wanted[name], asked)
+		name := strings.Join(resolve(t), ".")
+		wanted[name] = append(wanted[name], i.Module.askedOf(t))
 	}
 	values := namespace{}
 	for _, t := range traversals {
-		names, _ := resolve(t)
+		if isKeyword(t, typeKeywords) {
+			continue
+		}
+		names := resolve(t)
 		name := strings.Join(names, ".")
 		asked := slices.Compact(slices.Sorted(slices.Values(wanted[name])))
 		if asked[0] == "" {
@@ -52,8 +73,7 @@ func (i *Instance) scope(traversals []hcl.Traversal, rep Repetition) (*hcl.EvalC
 		}
 		value := i.referred(names, asked, rep)
 		if value == cty.NilVal {
-			at := t.SourceRange()
-			i.e.report(failure("Reference to what is not declared", fmt.Sprintf("There is no %s here.", name), &at))
+			i.e.report(undeclared(t))
 			return nil, false
 		}
 		values.put(value, names...)
@@ -61,6 +81,22 @@ func (i *Instance) scope(traversals []hcl.Traversal, rep Repetition) (*hcl.EvalC
 	ctx := i.e.base.NewChild()
 	ctx.Variables = values.variables()
 	return ctx, true
+}
+
+func undeclared(t hcl.Traversal) *hcl.Diagnostic {
+	name := strings.TrimRight(strings.Join(resolve(t), "."), ".")
+	summary := "Reference to undeclared resource"
+	switch t.RootName() {
+	case "var":
+		summary = "Reference to undeclared input variable"
+	case "local":
+		summary = "Reference to undeclared local value"
+	case "module":
+		summary = "Reference to undeclared module"
+	case "each", "count", "self", "path", "terraform", "tofu":
+		summary = "Invalid reference"
+	}
+	return errorAt(t.SourceRange(), summary, "There is no %s here.", name)
 }
 
 // namespace holds values and namespaces by name.
@@ -115,9 +151,12 @@ func (i *Instance) referred(names, asked []string, rep Repetition) cty.Value {
 		if name == "workspace" {
 			return cty.StringVal(i.e.tree.workspace)
 		}
+		if name == "applying" {
+			return cty.UnknownVal(cty.Bool).Mark(functions.Ephemeral)
+		}
 		return cty.DynamicVal
 	default:
-		if r := i.Module.Resources[strings.TrimPrefix(strings.Join(names, "."), "resource.")]; r != nil {
+		if r := i.Module.Resources[declaredName(names)]; r != nil {
 			return i.resourceValue(r, asked)
 		}
 	}

@@ -1,18 +1,21 @@
 package configuration
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/input"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 )
@@ -35,6 +38,8 @@ type StateObject struct {
 	Kept bool
 	// Attributes are the object's values as the provider has written them, in JSON.
 	Attributes json.RawMessage
+	// Private is the provider's private data.
+	Private []byte
 }
 
 // String is the address as a state list shows it.
@@ -47,12 +52,13 @@ type stateResource struct {
 		Status, Deposed string
 		SkipDestroy     bool `json:"skip_destroy"`
 		Attributes      json.RawMessage
+		Private         []byte
 	}
 }
 
 // ReadState reads a state file of either tool.
 func ReadState(path string) (*State, error) {
-	text, err := os.ReadFile(path) //nolint:gosec // G304: the file that the user names.
+	text, err := input.ReadFile(path, input.MaxState)
 	if err != nil {
 		return nil, err
 	}
@@ -63,10 +69,23 @@ func ReadState(path string) (*State, error) {
 	return s, nil
 }
 
-// ParseState reads the text of a state, as the file or `state pull` has it.
+// ReadStateFrom reads a state from a stream, such as standard input.
+func ReadStateFrom(r io.Reader) (*State, error) {
+	text, err := input.ReadAll(r, input.MaxState)
+	if err != nil {
+		return nil, fmt.Errorf("reading the state: %w", err)
+	}
+	return ParseState(text)
+}
+
+// ParseState parses a state file or the output of `state pull`, in any encoding that input.ToUTF8 converts.
 func ParseState(text []byte) (*State, error) {
+	text = input.ToUTF8(text)
+	if err := input.CheckJSON(text); err != nil {
+		return nil, err
+	}
 	s := &State{}
-	if strings.TrimSpace(string(text)) == "" {
+	if len(bytes.TrimSpace(text)) == 0 {
 		return s, nil // state pull prints nothing where there is no state yet
 	}
 	var file struct {
@@ -124,11 +143,34 @@ func (r stateResource) objects() ([]StateObject, error) {
 		default:
 			return nil, fmt.Errorf("the key %s is neither a whole number nor a text", i.IndexKey)
 		}
-		o := StateObject{Deposed: i.Deposed, Tainted: i.Status == "tainted", Kept: i.SkipDestroy, Attributes: i.Attributes}
+		o := StateObject{Deposed: i.Deposed, Tainted: i.Status == "tainted", Kept: i.SkipDestroy, Attributes: i.Attributes, Private: i.Private}
 		o.Mode, o.Address = addressOf(withKey(block, key))
 		out = append(out, o)
 	}
 	return out, nil
+}
+
+// ParseInstance parses the address of a resource instance as the CLI prints it. Unlike markers.Parse it takes any key.
+func ParseInstance(address string) (Mode, markers.Address, error) {
+	t, diags := hclsyntax.ParseTraversalAbs([]byte(address), "", hcl.InitialPos)
+	steps, d := parse(t)
+	if diags.HasErrors() || d != nil || isModule(steps) || !utf8.ValidString(address) {
+		return Managed, markers.Address{}, fmt.Errorf("%q is not the address of a resource instance", address)
+	}
+	if isWhole(steps) {
+		steps = withKey(steps, noKey)
+	}
+	mode, a := addressOf(steps)
+	return mode, a, nil
+}
+
+// StatePath returns the file in which a local backend stores the state of the selected workspace.
+func (t *Tree) StatePath(local place.Backend) string {
+	path := cmp.Or(local.Setting("path"), "terraform.tfstate")
+	if t.workspace != "default" {
+		path = filepath.Join(cmp.Or(local.Setting("workspace_dir"), "terraform.tfstate.d"), t.workspace, "terraform.tfstate")
+	}
+	return within(t.Root.Dir, path)
 }
 
 // LocalState reads the state that the tools keep beside the configuration. Where there is none yet it is empty.
@@ -144,11 +186,7 @@ func (t *Tree) LocalState() (*State, error) {
 	if backend.Type != "local" {
 		return nil, fmt.Errorf("the state is kept in the backend %q, which is not asked here; get it with `tofu state pull > FILE`, and give -state FILE", backend.Type)
 	}
-	path := cmp.Or(backend.Setting("path"), "terraform.tfstate")
-	if t.workspace != "default" {
-		path = filepath.Join(cmp.Or(backend.Setting("workspace_dir"), "terraform.tfstate.d"), t.workspace, "terraform.tfstate")
-	}
-	s, err := ReadState(within(t.Root.Dir, path))
+	s, err := ReadState(t.StatePath(backend))
 	if errors.Is(err, fs.ErrNotExist) {
 		return &State{}, nil
 	}

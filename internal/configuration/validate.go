@@ -10,43 +10,16 @@ import (
 	"github.com/zclconf/go-cty/cty/convert"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/configuration/functions"
+	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 )
 
-// Validate works everything out that the instances of the tree hold: references to what is not declared, values that do not fit and
-// conditions that do not hold are among the evaluation's diagnostics then.
-func (e *Evaluation) Validate() { e.root.walk(nil, (*Instance).validate) }
-
-func (i *Instance) validate() {
-	for _, name := range sorted(i.Module.Variables) {
-		v := i.Module.Variables[name]
-		value := i.variable(v)
-		_, at := i.given(v)
-		for _, c := range v.Validations {
-			if value.IsKnown() { // nothing can be said of what is not, and the tools skip it too
-				i.hold(c, Repetition{}, "Invalid value for variable", at)
-			}
-		}
-	}
-	for _, name := range sorted(i.Module.Locals) {
-		i.referred([]string{"local", name}, nil, Repetition{})
-	}
-	for _, reference := range sorted(i.Module.Resources) {
-		r := i.Module.Resources[reference]
-		for _, rep := range i.Expand(r).Instances {
-			for _, name := range sorted(r.Args) {
-				i.Argument(r, rep, name)
-			}
-			for _, c := range r.Preconditions {
-				i.hold(c, rep, "Resource precondition failed", nil)
-			}
-		}
-	}
-	for _, name := range sorted(i.Module.Outputs) {
-		i.output(name)
-		for _, c := range i.Module.Outputs[name].Preconditions {
-			i.hold(c, Repetition{}, "Module output value precondition failed", nil)
-		}
-	}
+// Validate adds to the diagnostics what the CLIs would reject in validate or in the plan of an empty state, as far as
+// that needs no provider schema.
+func (e *Evaluation) Validate() {
+	e.tree.Root.Walk(e.validateSyntax)
+	e.root.walk(nil, (*Instance).validate)
+	e.tree.Root.Walk(e.validateReferences)
+	e.validateCycles()
 }
 
 // hold evaluates a condition, and reports the author's message where it does not hold. At is where, unless that is nil: then it
@@ -68,9 +41,11 @@ func (i *Instance) hold(c Condition, rep Repetition, summary string, at *hcl.Ran
 
 // message is the author's own, as far as it can be shown.
 func (i *Instance) message(c Condition, rep Repetition) string {
-	plain, marks := i.eval(c.Message, rep).UnmarkDeep()
+	message := i.eval(c.Message, rep)
+	plain, _ := message.UnmarkDeep()
+	secret := message.HasMarkDeep(functions.Sensitive) || message.HasMarkDeep(functions.Ephemeral)
 	text, err := convert.Convert(plain, cty.String)
-	if _, secret := marks[functions.Sensitive]; secret || err != nil || !text.IsKnown() || text.IsNull() {
+	if secret || err != nil || !text.IsKnown() || text.IsNull() {
 		return fmt.Sprintf("The condition does not hold, and its message %s.", map[bool]string{true: "is made of sensitive values", false: "cannot be worked out"}[secret])
 	}
 	return text.AsString()
@@ -80,8 +55,15 @@ func (i *Instance) message(c Condition, rep Repetition) string {
 func (e *Evaluation) CheckMoves() hcl.Diagnostics {
 	found := Findings{} // a block may be wrong in each instance of its module
 	e.tree.Root.Walk(func(m *Module) {
+		for _, move := range m.Moves {
+			if e.tree.tool == place.OpenTofu && (modeOf(move.from) == Ephemeral || modeOf(move.to) == Ephemeral) {
+				found.Add(errorAt(move.Range, "Invalid address", "An ephemeral resource is not in the state, so it cannot be moved."))
+			}
+		}
 		for _, r := range m.Removals {
-			if declared, _ := m.find(r.from); declared != nil {
+			if modeOf(r.from) != Managed {
+				found.Add(errorAt(r.at, "Invalid address", "A removed block can only name a managed resource or a module."))
+			} else if declared, _ := m.find(r.from); declared != nil {
 				found.Add(failure("Removed block still exists", fmt.Sprintf("%s is still declared. Remove its block, or this one.", text(r.from)), &r.at))
 			}
 		}

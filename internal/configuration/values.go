@@ -2,6 +2,7 @@ package configuration
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -34,11 +35,18 @@ func (i *Instance) variable(v *Variable) cty.Value {
 			i.e.report(failure("Invalid value for input variable", fmt.Sprintf("The variable %q takes no null.", v.Name), at))
 			return cty.UnknownVal(v.Type)
 		}
-		if v.Sensitive {
-			converted = converted.Mark(functions.Sensitive)
-		}
-		return converted
+		return withMarks(converted, v.Sensitive, v.Ephemeral)
 	})
+}
+
+func withMarks(value cty.Value, sensitive, ephemeral bool) cty.Value {
+	if sensitive {
+		value = value.Mark(functions.Sensitive)
+	}
+	if ephemeral {
+		value = value.Mark(functions.Ephemeral)
+	}
+	return value
 }
 
 // given is what the caller gives for a variable, cty.NilVal for nothing, and where.
@@ -69,19 +77,25 @@ func (i *Instance) output(name string) cty.Value {
 			return cty.DynamicVal
 		}
 		value := i.eval(o.Expr, Repetition{})
-		if o.Sensitive {
-			value = value.Mark(functions.Sensitive)
+		if o.typed != nil {
+			var err error
+			if value, err = o.typed.convert(value); err != nil {
+				i.e.report(errorAt(o.Expr.Range(), "Invalid output value", "The value of %q does not match its type: %s.", name, err))
+				return cty.DynamicVal
+			}
 		}
-		return value
+		return withMarks(value, o.Sensitive, o.Ephemeral)
 	})
 }
 
 // Expand returns the instances of a resource in this instance of its module.
 func (i *Instance) Expand(r *Resource) Expansion { return i.expansion(r.Reference(), r.Repeat) }
 
+const expansionSuffix = " (expansion)"
+
 func (i *Instance) expansion(name string, r Repeat) Expansion {
 	cycle := Expansion{Unknown: hcl.StaticExpr(cty.DynamicVal, hcl.Range{}), shape: keyed}
-	return once(i, name+" (expansion)", cycle, func() Expansion { return i.e.Supposed.expansion(i.expand(r)) })
+	return once(i, name+expansionSuffix, cycle, func() Expansion { return i.e.Supposed.expansion(i.expand(r)) })
 }
 
 // Called are the instances of a module that a call of this instance makes.
@@ -92,10 +106,11 @@ func (i *Instance) Called(c *Call) []*Instance {
 	}
 	x := i.expansion("module."+c.Name, c.Repeat)
 	return once(i, "module."+c.Name+" (instances)", nil, func() []*Instance {
+		i.useExpansion("module." + c.Name)
 		var out []*Instance
 		for _, rep := range x.Instances {
 			path := append(slices.Clone(i.Path), markers.Step{Name: c.Name, Index: rep.Index})
-			out = append(out, &Instance{Module: child, Path: path, e: i.e, parent: i, call: c, rep: rep, memo: map[string]any{}})
+			out = append(out, &Instance{Module: child, Path: path, e: i.e, parent: i, call: c, rep: rep, memo: map[string]*result{}})
 		}
 		return out
 	})
@@ -135,15 +150,16 @@ func (i *Instance) Argument(r *Resource, rep Repetition, name string) (cty.Value
 	if a == nil {
 		return cty.NilVal, false
 	}
-	return once(i, r.Reference()+rep.Index.String()+"."+name, cty.DynamicVal, func() cty.Value { return i.eval(a.Expr, rep) }), true
+	return once(i, r.Reference()+rep.Index.String()+"."+name, cty.DynamicVal, func() cty.Value {
+		i.useExpansion(r.Reference())
+		return i.eval(a.Expr, rep)
+	}), true
 }
 
 // resourceValue is what a reference to a resource stands for: the attributes that are wanted, or all that the tree ever asks
 // for. What the configuration says of them is known, and all else is not.
 func (i *Instance) resourceValue(r *Resource, wanted []string) cty.Value {
 	switch {
-	case r.Mode == Data:
-		return i.Expand(r).assemble(func(rep Repetition) cty.Value { return i.data(r, rep) })
 	case r.Mode == Ephemeral:
 		return i.Expand(r).assemble(func(Repetition) cty.Value { return cty.DynamicVal })
 	case r.Type == builtinType: // all of it is known, and who counts its attributes gets their number
@@ -153,9 +169,16 @@ func (i *Instance) resourceValue(r *Resource, wanted []string) cty.Value {
 	}
 	return once(i, r.Reference()+" ("+strings.Join(wanted, ", ")+")", cty.DynamicVal, func() cty.Value {
 		return i.Expand(r).assemble(func(rep Repetition) cty.Value {
+			if r.Mode == Data {
+				return i.dataValue(r, rep, wanted)
+			}
 			attrs := map[string]cty.Value{}
+			if r.Type != builtinType {
+				attrs[otherAttributes] = cty.DynamicVal
+			}
+			seen := i.seen(r, rep)
 			for _, name := range wanted {
-				attrs[name] = i.attribute(r, rep, name)
+				attrs[name] = i.attribute(r, rep, name, seen)
 			}
 			return cty.ObjectVal(attrs)
 		})
@@ -166,12 +189,18 @@ func (i *Instance) resourceValue(r *Resource, wanted []string) cty.Value {
 const builtinType = "terraform_data"
 
 // attribute is an attribute of a planned resource, as far as the configuration says it.
-func (i *Instance) attribute(r *Resource, rep Repetition, name string) cty.Value {
-	if value, ok := i.seen(r, rep)[name]; ok {
+func (i *Instance) attribute(r *Resource, rep Repetition, name string, seen map[string]cty.Value) cty.Value {
+	if value, ok := seen[name]; ok {
 		return value
 	}
 	value, given := i.Argument(r, rep, name)
-	switch {
+	switch mayExist := i.e.Supposed.Seen != nil; {
+	case given && value.HasMarkDeep(functions.Ephemeral): // a write-only argument is not stored
+		return cty.DynamicVal
+	case mayExist && r.ignores(name), mayExist && given && r.Type != builtinType && dependsOnSchema(r.Args[name], value):
+		return cty.DynamicVal
+	case r.Type == builtinType && name == "output" && (i.e.Supposed.Outputs || mayExist && r.ignores("input")):
+		return i.attribute(r, rep, "input", seen)
 	case r.Type == builtinType && name == "output":
 		if input, ok := i.Argument(r, rep, "input"); ok && !(input.IsKnown() && input.IsNull()) {
 			plain, _ := input.UnmarkDeep()
@@ -195,15 +224,29 @@ func (i *Instance) seen(r *Resource, rep Repetition) map[string]cty.Value {
 	if i.e.Supposed.Seen == nil || rep.unknown {
 		return nil
 	}
-	return i.e.Supposed.Seen(r, ModulePath(i.Path)+r.Reference()+rep.Index.String())
+	address := ModulePath(i.Path) + r.Reference() + rep.Index.String()
+	i.e.useSeen(address)
+	return i.e.Supposed.Seen(r, address)
 }
 
-// data is what a data source comes to. A plan reads it, unless an argument has to wait for an apply.
+// dataValue is the object of a data source. Wanted attributes that have not been seen are unknown.
+func (i *Instance) dataValue(r *Resource, rep Repetition, wanted []string) cty.Value {
+	seen := i.seen(r, rep)
+	if seen == nil {
+		return i.data(r, rep)
+	}
+	attrs := map[string]cty.Value{otherAttributes: cty.DynamicVal}
+	for _, name := range wanted {
+		attrs[name] = cty.DynamicVal
+	}
+	maps.Copy(attrs, seen)
+	return cty.ObjectVal(attrs)
+}
+
+// data is the unknown value of a data source that has not been seen. A plan reads it, unless an argument has to wait for an apply.
 func (i *Instance) data(r *Resource, rep Repetition) cty.Value {
 	return once(i, r.Reference()+rep.Index.String()+" (read)", cty.DynamicVal, func() cty.Value {
-		if all := i.seen(r, rep); all != nil {
-			return cty.ObjectVal(all)
-		}
+		i.useExpansion(r.Reference())
 		for _, name := range sorted(r.Args) {
 			if value, _ := i.Argument(r, rep, name); NeedsApply(value) {
 				return cty.DynamicVal.Mark(byApply{})

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/hashicorp/hcl/v2"
-	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/place"
@@ -55,6 +54,26 @@ func ReadValues(t *Tree, environment []string, line []place.Option) (Values, hcl
 	return out, diags
 }
 
+// KnownValues returns values that are already evaluated, such as those in a saved plan.
+func KnownValues(t *Tree, values map[string]cty.Value) Values {
+	out := Values{given: map[string]given{}}
+	for name, value := range values {
+		if v := t.Root.Variables[name]; v != nil {
+			out.given[name] = given{hcl.StaticExpr(value, v.Range), v.Range}
+		}
+	}
+	return out
+}
+
+// Lacks reports whether a variable has neither a value nor a default, so that the CLI prompts for it.
+func (v Values) Lacks(of *Variable) bool {
+	_, ok := v.given[of.Name]
+	return !ok && of.Default == cty.NilVal
+}
+
+// IsEphemeral reports whether a variable of the root module is ephemeral.
+func (t *Tree) IsEphemeral(v *Variable) bool { return v.Ephemeral }
+
 // valueFiles are the files that are read without being asked for, in their order.
 func valueFiles(dir string) []string {
 	var out []string
@@ -75,17 +94,17 @@ func (v Values) text(of *Variable, text string) hcl.Diagnostics {
 		v.given[of.Name] = given{hcl.StaticExpr(cty.StringVal(text), of.Range), of.Range}
 		return nil
 	}
-	expr, diags := hclsyntax.ParseExpression([]byte(text), "<value for var."+of.Name+">", hcl.InitialPos)
+	expr, diags := parseExpression(text, "<value for var."+of.Name+">", hcl.InitialPos)
 	if diags.HasErrors() {
 		v.given[of.Name] = given{hcl.StaticExpr(cty.DynamicVal, of.Range), of.Range}
-		return hcl.Diagnostics{failure("Invalid value for input variable", fmt.Sprintf("The text given for %q is no value of its type: %s.", of.Name, diags[0].Detail), &of.Range)}
+		return hcl.Diagnostics{failure("Invalid value for input variable", fmt.Sprintf("The text given for %q is no value of its type: %s", of.Name, diags[0].Detail), &of.Range)}
 	}
 	v.given[of.Name] = given{expr, of.Range}
 	return nil
 }
 
 func (v Values) file(t *Tree, path string) hcl.Diagnostics {
-	body, diags := t.parse(path)
+	body, diags := t.parseFile(path)
 	if body == nil {
 		return diags
 	}

@@ -15,7 +15,7 @@ const repository = "../.."
 // TestPagesAreCurrent generates the pages anew and compares them with docs/.
 func TestPagesAreCurrent(t *testing.T) {
 	g, err := fromEnvironment(t.Context(), repository)
-	if errors.Is(err, errNoIdentity) || errors.Is(err, errMissing) && os.Getenv("ESTATE_ACCEPTANCE") == "" {
+	if errors.Is(err, errNoTerraform) || errors.Is(err, errMissing) && os.Getenv("ESTATE_ACCEPTANCE") == "" {
 		t.Skip(err)
 	}
 	if err != nil {

@@ -30,8 +30,8 @@ func TestLinks(t *testing.T) {
 			pages[path.Join(dir, name)] = text
 		}
 	}
-	for _, name := range []string{"README.md", "DESIGN.md", "CONTRIBUTING.md", "CHANGELOG.md"} {
-		pages[name] = readAll(t, name)
+	for _, name := range []string{"README.md", "DESIGN.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md"} {
+		pages[name] = readFile(t, name)
 	}
 	followed := 0
 	for name, text := range pages {
@@ -77,7 +77,7 @@ func rendered(name string) string {
 	if !template {
 		return name
 	}
-	if name == "resources.md" || name == "data-sources.md" {
+	if name == "resources.md" || name == "data-sources.md" || name == "list-resources.md" {
 		name = strings.TrimSuffix(name, ".md") + "/any.md"
 	}
 	return "docs/" + name

@@ -56,8 +56,8 @@ func run(ctx context.Context, root string) (err error) {
 // errMissing is returned, wrapped, when a part that `make` prepares is not there.
 var errMissing = errors.New("not prepared: run make docs or make test")
 
-// errNoIdentity is returned, wrapped, when no CLI shows all of the schema that the pages are made from.
-var errNoIdentity = errors.New("the pages need OpenTofu or Terraform 1.12; to have OpenTofu built run\n  CI=true make docs")
+// errNoTerraform is returned, wrapped, when no CLI shows all of the schema that the pages are made from.
+var errNoTerraform = errors.New("the pages need Terraform 1.14 or later on the PATH, for the schemas of list resources")
 
 type generator struct {
 	// root is the folder of the repository.
@@ -77,9 +77,9 @@ func fromEnvironment(ctx context.Context, root string) (generator, error) {
 	if err != nil {
 		return g, err
 	}
-	able := slices.IndexFunc(found, clis.CLI.StoresIdentity)
+	able := slices.IndexFunc(found, func(c clis.CLI) bool { return c.Name == clis.Terraform && c.AtLeast("1.14") })
 	if able < 0 {
-		return g, fmt.Errorf("here are %v: %w", found, errNoIdentity)
+		return g, fmt.Errorf("found %v: %w", found, errNoTerraform)
 	}
 	g.cli = found[able].Path
 	for variable, path := range map[string]*string{"ESTATE_PROVIDER": &g.provider, "ESTATE_TFPLUGINDOCS": &g.tfplugindocs} {
@@ -162,7 +162,7 @@ const emptySubcategory = `subcategory: ""`
 // subcategories writes the Service of each type into the front matter of its pages.
 func subcategories(pages string) error {
 	for _, t := range provider.Types() {
-		for _, kind := range []string{"resources", "data-sources"} {
+		for _, kind := range []string{"resources", "data-sources", "list-resources"} {
 			path := filepath.Join(pages, kind, t.Name()+".md")
 			text, err := os.ReadFile(path)
 			if err != nil {

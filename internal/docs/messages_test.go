@@ -8,52 +8,58 @@ import (
 	"testing"
 )
 
-// named finds the messages in the first column of a table.
-var named = regexp.MustCompile("`([^`]+)`")
+const troubleshootingPage = "templates/guides/troubleshooting.md.tmpl"
 
-// TestGuidesNameRealMessages holds the guides' tables of messages to the code: each one is the summary of a diagnostic.
-func TestGuidesNameRealMessages(t *testing.T) {
-	// A summary may name the type, such as "Existing "+about.kind+" differs".
-	summaries := strings.ReplaceAll(readAll(t, "internal/provider/engine/*.go")+readAll(t, "internal/decide/*.go"), `"+about.Kind+"`, "TYPE")
-	n := 0
-	for line := range strings.Lines(readAll(t, "templates/guides/*")) {
-		cells := strings.Split(line, " | ")
-		if !messageRow.MatchString(line) || strings.Contains(cells[0], "of the CLI") {
-			continue
-		}
-		for _, message := range named.FindAllStringSubmatch(cells[0], -1) {
-			n++
-			quoted := `"` + message[1]
-			if !strings.HasSuffix(quoted, " ") { // else an object's name follows
-				quoted += `"`
-			}
-			if !strings.Contains(summaries, quoted) {
-				t.Errorf("no diagnostic says %q", message[1])
-			}
+var (
+	codeSpan    = regexp.MustCompile("`([^`]+)`")
+	placeholder = regexp.MustCompile(`\b(TYPE|ADDRESS|NAME)\b`)
+)
+
+// TestTroubleshootingMatchesDiagnostics checks that every summary in the source has an entry, and every entry a summary.
+func TestTroubleshootingMatchesDiagnostics(t *testing.T) {
+	inSource, documented := summariesInSource(t), documentedSummaries(t)
+	for summary, dir := range inSource {
+		if !documented[summary] {
+			t.Errorf("%s reports %q: add it to %s, with TYPE, ADDRESS or NAME for each %s, and run make docs",
+				dir, summary, troubleshootingPage, wildcard)
 		}
 	}
-	if n < 40 {
-		t.Errorf("the tables name %d messages", n)
+	for summary := range documented {
+		if inSource[summary] == "" {
+			t.Errorf("%s explains %q, which no diagnostic has", troubleshootingPage, summary)
+		}
 	}
 }
 
-// messageRow is a row of a table that begins with a message: arguments and tags begin with a small letter.
-var messageRow = regexp.MustCompile("^\\| `[A-Z]")
-
-// readAll returns the texts of the repository's files that match a pattern.
-func readAll(t *testing.T, pattern string) string {
+// documentedSummaries returns the summaries in the first column of the page's tables.
+func documentedSummaries(t *testing.T) map[string]bool {
 	t.Helper()
-	files, err := filepath.Glob(filepath.Join(repository, pattern))
+	summaries := map[string]bool{}
+	for line := range strings.Lines(readFile(t, troubleshootingPage)) {
+		if !strings.HasPrefix(line, "| `") {
+			continue
+		}
+		cells := strings.Split(strings.Trim(line, "| \n"), " | ")
+		if len(cells) != 3 {
+			t.Errorf("this entry needs a summary, a cause and a next step: %s", line)
+		}
+		for _, span := range codeSpan.FindAllStringSubmatch(cells[0], -1) {
+			summary := placeholder.ReplaceAllString(span[1], wildcard)
+			if summaries[summary] {
+				t.Errorf("%q has two entries", span[1])
+			}
+			summaries[summary] = true
+		}
+	}
+	return summaries
+}
+
+// readFile returns the text of a file in the repository.
+func readFile(t *testing.T, name string) string {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join(repository, name))
 	if err != nil {
 		t.Fatal(err)
 	}
-	var all strings.Builder
-	for _, file := range files {
-		text, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		all.Write(text)
-	}
-	return all.String()
+	return string(text)
 }

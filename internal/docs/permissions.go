@@ -16,6 +16,7 @@ import (
 
 // Where the guide's template leaves room for what the lists of actions say.
 const (
+	permissionsLookups  = "<!-- lookup actions -->"
 	permissionsTable    = "<!-- table of actions -->"
 	permissionsPolicies = "<!-- policies by type -->"
 )
@@ -42,7 +43,11 @@ func permissionsGuide(pages string) error {
 		}
 	}
 	page := string(text)
-	for mark, fill := range map[string]string{permissionsTable: rows.String(), permissionsPolicies: policies.String()} {
+	for mark, fill := range map[string]string{
+		permissionsLookups:  codes(permissions.Discovery()),
+		permissionsTable:    rows.String(),
+		permissionsPolicies: policies.String(),
+	} {
 		if strings.Count(page, mark) != 1 {
 			return fmt.Errorf("%s: the template should hold %s once", path, mark)
 		}
@@ -107,8 +112,8 @@ func codes(names []string) string { return "`" + strings.Join(names, "`, `") + "
 
 // special are the statements that no argument asks for.
 var special = map[string]string{
-	"Fallback": "it serves regions and partitions alone where S3 Control has no tags of buckets",
-	"Messages": "with it, a destroy that AWS refuses names what is in the way, and stops soon where that does not go by itself",
+	"Fallback": "it is needed only where S3 Control does not support bucket tags",
+	"Messages": "with it, a rejected destroy names the dependent resources, and stops early if they are not being deleted",
 }
 
 // writeSection adds what the guide says of a type: its policy, what asks for which statement, what was not seen, and the policy that holds its
@@ -124,7 +129,7 @@ func writeSection(b *strings.Builder, typ string, needs []permissions.Need) erro
 	}
 	for _, s := range all[2:] {
 		if words, ok := special[s.Sid]; ok {
-			fmt.Fprintf(b, "- `%s` may be left out: %s.\n", s.Sid, words)
+			fmt.Fprintf(b, "- `%s` is optional: %s.\n", s.Sid, words)
 		} else {
 			fmt.Fprintf(b, "- `%s` is for %s.\n", s.Sid, codes(s.arguments))
 		}
@@ -133,7 +138,7 @@ func writeSection(b *strings.Builder, typ string, needs []permissions.Need) erro
 	for _, n := range needs {
 		names := strings.Fields(n.Actions)
 		if actions = append(actions, names...); n.Why != "" {
-			fmt.Fprintf(b, "- %s, listed by hand: %s.\n", codes(names), n.Why)
+			fmt.Fprintf(b, "- %s, not observed in tests: %s.\n", codes(names), n.Why)
 		}
 	}
 	if len(all) > 2 {

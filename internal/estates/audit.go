@@ -2,87 +2,56 @@ package estates
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
-	"golang.org/x/sync/errgroup"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/audit"
+	"github.com/tofu-estate/terraform-provider-estate/internal/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/tagging"
+	"github.com/tofu-estate/terraform-provider-estate/internal/tagging"
+	"github.com/tofu-estate/terraform-provider-estate/internal/tagrules"
 )
 
-// Live are the tags of what lives in regions, by ARN. Regions are listed at once, and what could not be listed is among the problems:
-// an audit with a silent gap would be taken for the truth. step is called with the number of what a region has.
-func Live(ctx context.Context, s *cloud.Session, regions []string, step func(int)) (live map[string]map[string]string, problems []string) {
-	live = map[string]map[string]string{}
-	global := s.Region
-	if s.Partition == "aws" {
-		global = tagging.GlobalRegion
-	}
-	var mu sync.Mutex
-	var work errgroup.Group
-	for _, region := range slices.Compact(slices.Sorted(slices.Values(append([]string{global}, regions...)))) {
-		work.Go(func() error {
-			found, err := tagging.All(ctx, s.In(region), region == global)
-			step(len(found))
-			mu.Lock()
-			defer mu.Unlock()
-			if err != nil {
-				problems = append(problems, fmt.Sprintf("%s is not listed in full: %s", region, cloud.Message(err)))
-			}
-			for name, tags := range found {
-				if a, _ := arn.Parse(name); a.Region == "" || slices.Contains(regions, region) {
-					live[name] = tags
-				}
-			}
-			return nil
-		})
-	}
-	_ = work.Wait() // each has told its problem
-	slices.Sort(problems)
-	return live, problems
-}
-
-// What an object is to the states that hold an estate, or to the configuration that declares it.
+// The classes of the audit and list commands. They are coarser than those of package audit, and add what a state shows.
 const (
-	InState = "held"      // it is in a state, and lives
-	Claimed = "claimed"   // it is in a state, and its tags give it to somebody else
-	Unseen  = "unseen"    // it is in a state, and no listing shows it
-	Missing = "missing"   // a configuration declares it, and nothing carries its address
-	Orphan  = "orphan"    // its tags name the estate, and nobody knows it
-	Twice   = "collision" // its tags are those of another object too
-	Others  = "other"     // its tags name another estate
-	Nobody  = "nobody"    // nobody knows it, and no tag names an owner
+	InState = "held"
+	Claimed = "claimed"
+	Unseen  = "unseen"
+	Missing = "missing"
+	Orphan  = "orphan"
+	Twice   = "collision"
+	Copied  = "copied"
+	Others  = "other"
+	Nobody  = "nobody"
 )
 
-// Class says what a class means.
+// Class describes a class.
 type Class struct {
 	Name, Means string
-	// Wrong says that somebody has to look at its objects, and Known that they are in a state or a configuration.
+	// Wrong is set if its resources need attention, and Known if they are in a state or the configuration.
 	Wrong, Known bool
 }
 
-// Classes are all of them, in the order of a report.
+// Classes lists the classes in the order of a report.
 var Classes = []Class{
-	{Claimed, "in the state, but their tags give them to somebody else", true, true},
-	{Twice, "two living objects carry one address", true, true},
-	{Orphan, "the estate's by their tags, but not in the state or configuration", true, false},
-	{Missing, "declared, but nothing that lives carries their address: not made yet, or never marked", true, true},
-	{Unseen, "in the state, but in no listing: they never had a tag, or are gone; a plan tells", false, true},
-	{Nobody, "not in what was given here, and no tag names an owner", false, false},
-	{Others, "another estate's by their tags", false, false},
-	{InState, "in the state or configuration, and alive", false, true},
-	{Untagged, "of types without tags: they go with what they belong to", false, true},
+	{Claimed, "in the state, but tagged with another owner", true, true},
+	{Twice, "tagged with the same address as another resource", true, true},
+	{Orphan, "tagged with this estate, but not in the state or configuration", true, false},
+	{Missing, "declared, but not created yet or not tagged", true, true},
+	{Unseen, "not listed by AWS: never tagged, or deleted; a plan shows which", false, true},
+	{Nobody, "without ownership tags, and not in a given state", false, false},
+	{Copied, "backups, tasks and others whose tags AWS copied from another resource", false, false},
+	{Others, "tagged with another estate", false, false},
+	{InState, "in the state or configuration, and in AWS", false, true},
+	{Untagged, "of types that cannot be tagged", false, true},
 }
 
-// Object is an object in its class.
+// Object is one line of an audit.
 type Object struct {
 	Class   string            `json:"class"`
 	Address string            `json:"address,omitempty"`
@@ -95,64 +64,57 @@ type Object struct {
 	Tags    map[string]string `json:"tags,omitempty"`
 
 	address markers.Address
+	// key is the same for all ARNs of the resource.
+	key     string
+	finding audit.Finding
 }
 
-// Audit compares what states hold, or an estate's configuration declares, with what lives. Without either every object is its marker's,
-// or nobody's.
-func Audit(s *cloud.Session, all []Held, estate string, live map[string]map[string]string) []Object {
-	byKey, marked, estates := map[string]Object{}, carriers(live), map[string]bool{estate: true}
-	for name, tags := range live {
-		o := ofLive(name, tags)
-		byKey[o.key()] = o
+// Audit compares a listing with the resources of states or, if estate is set, of that estate's configuration.
+func Audit(s *cloud.Session, known []Held, estate string, live Listing) []Object {
+	declared := declaredEstate(estate, known)
+	byKey, byAddress := map[string]Object{}, map[string]Object{}
+	for _, o := range classifyListing(live, declared) {
+		// Both ends of a cross-region peering have one ID. The requester's tags count.
+		if first := byKey[o.key]; first.Estate == "" || tagrules.Of(first.Type).Shared {
+			byKey[o.key] = o
+		}
+		if a := o.finding.Declared; !a.IsZero() && byAddress[audit.Key(a)].ARN == "" {
+			byAddress[audit.Key(a)] = o
+		}
 	}
 	var out []Object
-	held := map[string]bool{}
-	for _, h := range all {
-		_, name := h.in(s)
-		o, lives := byKey[key(name)]
-		absent := Unseen
-		if estate != "" { // of what is declared the marker alone tells
-			absent = Missing
-			if same := marked[estate+" "+plain(h.Address)]; len(same) > 0 {
-				o, lives = same[0], true
-			}
+	matched, ours := map[string]bool{}, map[string]bool{estate: true}
+	for _, h := range known {
+		o, listed := byAddress[audit.Key(h.Address)]
+		if _, name := h.in(s); !listed {
+			o, listed = byKey[key(name)]
 		}
 		switch {
 		case !h.Taggable:
 			o = Object{Class: Untagged, Region: h.Region}
-		case !lives:
-			o = Object{Class: absent, Region: h.Region}
+		case !listed:
+			o = Object{Class: Unseen, Region: h.Region, Why: live.whyUnlisted(h)}
+			if estate != "" && o.Why == "" {
+				o.Class = Missing
+			}
+		case o.finding.Class == audit.Copied:
+			matched[o.key], o.Class = true, InState
 		default:
-			held[o.key()], estates[o.Estate] = true, true
-			o.Class, o.Why = o.against(h)
+			matched[o.key], ours[o.Estate] = true, true
+			o.Class, o.Why = o.compareWithState(h)
 		}
 		o.Address, o.Type, o.ID, o.address = h.Address.String(), h.Address.Type, cmp.Or(h.ID, o.ID), h.Address
 		out = append(out, o)
 	}
-	delete(estates, "")
-	for k, o := range byKey {
-		if held[k] || madeByAWS(o) {
-			continue
+	for _, o := range byKey {
+		if !matched[o.key] && !isServiceRole(o.ARN) {
+			o.Class, o.Why = o.classifyUnmatched(ours[o.Estate] || slices.Contains(declared.Names, o.Estate))
+			out = append(out, o)
 		}
-		switch {
-		case o.Estate == "":
-			o.Class, o.Why = Nobody, maker(o.Tags)
-		case estates[o.Estate]:
-			o.Class = Orphan
-		default:
-			o.Class = Others
-		}
-		out = append(out, o)
 	}
 	for i, o := range out {
-		if same := marked[o.Estate+" "+plain(o.address)]; len(same) > 1 && o.Class != Claimed {
-			var others []string
-			for _, other := range same {
-				if other.ARN != o.ARN {
-					others = append(others, other.ARN)
-				}
-			}
-			out[i].Class, out[i].Why = Twice, "so does "+strings.Join(others, " and ")
+		if others := o.finding.Duplicates; len(others) > 0 && o.Class != Claimed {
+			out[i].Class, out[i].Why = Twice, "same address as "+strings.Join(others, " and ")
 		}
 	}
 	slices.SortFunc(out, func(a, b Object) int {
@@ -161,66 +123,110 @@ func Audit(s *cloud.Session, all []Held, estate string, live map[string]map[stri
 	return out
 }
 
-// carriers are the living objects that carry an address, by estate and address.
-func carriers(live map[string]map[string]string) map[string][]Object {
-	out := map[string][]Object{}
-	for _, name := range slices.Sorted(maps.Keys(live)) {
-		if o := ofLive(name, live[name]); o.Estate != "" && o.Address != "" {
-			address := o.Estate + " " + plain(o.address)
-			out[address] = append(out[address], o)
+// declaredEstate is zero if name is "": the resources of a state are matched by ARN, not by address.
+func declaredEstate(name string, known []Held) audit.Estate {
+	if name == "" {
+		return audit.Estate{}
+	}
+	e := audit.Estate{Names: []string{name}, Untagged: map[string]bool{}}
+	for _, h := range known {
+		e.Declared = append(e.Declared, h.Address)
+		e.Untagged[audit.Key(h.Address)] = !h.Taggable || h.neverTagged() != ""
+		for _, previous := range h.Provider.PreviousEstates {
+			if cmp.Or(h.Provider.Estate, name) == name && !slices.Contains(e.Names, previous) {
+				e.Names = append(e.Names, previous)
+			}
 		}
 	}
+	return e
+}
+
+// classifyListing classifies each resource within its own estate, so that copies and collisions are found in all of
+// them. The result is sorted by ARN.
+func classifyListing(live Listing, declared audit.Estate) []Object {
+	copies, byEstate := tagrules.Copies(live.Tags), map[string][]audit.Resource{}
+	for _, name := range slices.Sorted(maps.Keys(live.Tags)) {
+		a, _ := arn.Parse(name) // listings contain only ARNs
+		r := audit.Resource{Name: name, ARN: name, Region: a.Region, Tags: live.Tags[name], Inherited: copies[name]}
+		r.Marker = markers.Observe(r.Tags, a.Service == "iam")
+		estate := r.Marker.Estate
+		if slices.Contains(declared.Names, estate) {
+			estate = declared.Names[0]
+		}
+		byEstate[estate] = append(byEstate[estate], r)
+	}
+	var out []Object
+	for name, resources := range byEstate {
+		estate := declared
+		if !slices.Contains(declared.Names, name) {
+			estate = audit.Estate{Names: []string{name}}
+		}
+		findings, _ := estate.Classify(resources)
+		for i, r := range resources {
+			out = append(out, newObject(r, findings[i]))
+		}
+	}
+	slices.SortFunc(out, func(a, b Object) int { return strings.Compare(a.ARN, b.ARN) })
 	return out
 }
 
-// plain is one text for the address of aws_x and estate_x.
-func plain(a markers.Address) string {
-	a.Type = strings.TrimPrefix(strings.TrimPrefix(a.Type, "aws_"), "estate_")
-	return a.Escaped()
-}
-
-func ofLive(name string, tags map[string]string) Object {
-	a, _ := arn.Parse(name) // a listing has no others
-	m := markers.Observe(tags, a.Service == "iam")
-	o := Object{ARN: name, ID: tagging.LastPart(a), Region: a.Region, Estate: m.Estate, Tags: tags}
-	if m.Decoded && m.Estate != "" {
+func newObject(r audit.Resource, f audit.Finding) Object {
+	a, _ := arn.Parse(r.ARN)
+	o := Object{ARN: r.ARN, ID: tagging.LastPart(a), Region: a.Region, Estate: r.Marker.Estate, Tags: r.Tags, key: key(a), finding: f}
+	if m := r.Marker; m.Decoded && m.Estate != "" {
 		o.address, o.Address, o.Type = m.Address, m.Address.String(), m.Address.Type
-	} else if types := imports.Types(name); len(types) > 0 {
+	} else if types := awstypes.WithARN(a); len(types) > 0 {
 		o.Type = types[0]
 	}
 	return o
 }
 
-func (o Object) key() string {
-	a, _ := arn.Parse(o.ARN)
-	return key(a)
+// whyUnlisted returns why a resource could exist without being listed, or "".
+func (l *Listing) whyUnlisted(h Held) string {
+	if awstypes.Of(h.Address.Type).S3Object {
+		return "AWS does not list S3 objects by their tags"
+	}
+	return cmp.Or(l.Unlisted[h.Address.Type], h.neverTagged())
 }
 
-// against is what a living object is to the state entry that holds it.
-func (o Object) against(h Held) (class, why string) {
+// compareWithState compares a resource's tags with its entry in the state.
+func (o Object) compareWithState(h Held) (class, why string) {
 	c := h.classify(o.Estate, h.Address, o.Tags)
 	switch {
-	case c.Kind == markers.Unmarked:
+	case c.Kind == markers.Unmarked, tagrules.Of(h.Address.Type).Shared, tagrules.Of(o.address.Type).Shared:
 		return InState, ""
+	case h.Binding != "" && bindingID(c.Observed.Binding) != bindingID(h.Binding):
+		return Claimed, "another state has adopted it"
 	case h.Binding != "" && c.Observed.Binding != h.Binding:
-		return Claimed, "another state has bound it since"
-	case c.Kind != markers.Ours && c.Observed.Value != "": // our wrapper marks some objects without an address
-		return Claimed, fmt.Sprintf("they say %s of the estate %s", c.Observed.Value, o.Estate)
+		return InState, "its binding was moved to the state at " + markers.BindingPlace(c.Observed.Binding)
+	case h.Binding != "" && c.Kind == markers.OtherAddress && !h.native():
+		return InState, "its address tag is out of date; run mark"
+	case c.Kind != markers.Ours && c.Observed.Value != "": // identical instances may have no address tag
+		return Claimed, fmt.Sprintf("it is tagged as %s of the estate %s", c.Observed.Value, o.Estate)
 	}
 	return InState, ""
 }
 
-// madeByAWS tells whether AWS made an object by itself: nobody is to own it.
-func madeByAWS(o Object) bool {
-	return strings.Contains(o.ARN, ":role/aws-service-role/") || strings.Contains(o.ARN, ":role/aws-reserved/")
+// classifyUnmatched classifies a resource that is not in the states or the configuration.
+func (o Object) classifyUnmatched(ours bool) (class, why string) {
+	switch stack, group := o.Tags["aws:cloudformation:stack-name"], o.Tags["aws:autoscaling:groupName"]; {
+	case o.Estate == "" && group != "":
+		return Nobody, "created by the Auto Scaling group " + group
+	case o.Estate == "" && stack != "":
+		return Nobody, "created by the CloudFormation stack " + stack
+	case o.Estate == "":
+		return Nobody, ""
+	case o.finding.Class == audit.Copied:
+		return Copied, ""
+	case !ours:
+		return Others, ""
+	case o.finding.Class == audit.Malformed:
+		return Orphan, o.finding.Reason
+	}
+	return Orphan, ""
 }
 
-// maker is what made an object, where AWS's own tags say it.
-func maker(tags map[string]string) string {
-	for key, what := range map[string]string{"aws:cloudformation:stack-name": "CloudFormation's stack", "aws:autoscaling:groupName": "the Auto Scaling group"} {
-		if name := tags[key]; name != "" {
-			return "made by " + what + " " + name
-		}
-	}
-	return ""
+// isServiceRole reports whether an ARN is that of a role that AWS manages.
+func isServiceRole(name string) bool {
+	return strings.Contains(name, ":role/aws-service-role/") || strings.Contains(name, ":role/aws-reserved/")
 }

@@ -9,8 +9,8 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 )
 
 const account = "111122223333"
@@ -52,7 +52,7 @@ func TestAudit(t *testing.T) {
 	live["arn:aws:iam::"+account+":role/aws-service-role/x.amazonaws.com/X"] = nil
 
 	got := map[string]string{}
-	objects := Audit(cloud.New(aws.Config{}, account, "eu-west-1"), all, "", live)
+	objects := Audit(cloud.New(aws.Config{}, account, "eu-west-1"), all, "", Listing{Tags: live})
 	for _, o := range objects {
 		got[o.ID] = o.Class
 	}

@@ -1,7 +1,7 @@
 // Package estates compares what states hold with what lives in AWS, and has the tags of living objects follow. It serves commands over
 // estates that exist: of hashicorp/aws alone, in our wrapper, and of our own types.
 //
-// Nothing here reads a configuration's files or talks to people, and a tag is written only by Run.
+// Nothing here reads a configuration's files or talks to people, and a tag is written only by Run and WriteTags.
 package estates
 
 import (
@@ -13,11 +13,11 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/tagging"
+	"github.com/tofu-estate/terraform-provider-estate/internal/tagging"
 )
 
 // Held is an object of AWS that a state holds.
@@ -32,18 +32,21 @@ type Held struct {
 	Binding string
 	// Taggable says that objects of the type carry tags, and Tagged that this one had some when the state was written.
 	Taggable, Tagged bool
+	// Provider is what the resource's provider block sets, if the caller has read it.
+	Provider Settings
+
+	// attribute returns a string attribute from the state. It is nil for a resource that is not from a state.
+	attribute func(name string) string
+	// accepter is another resource in the state that shares this one's tags.
+	accepter *Held
 }
 
-// attributes are those of an object's values that matter here.
-type attributes struct {
-	ID, ARN, Region string
-	Binding         string `json:"tofu_binding"`
-	// Those that EC2 knows by another id than hashicorp/aws.
-	KeyPair        string `json:"key_pair_id"`
-	PlacementGroup string `json:"placement_group_id"`
-	Tags           json.RawMessage
-	TagsAll        map[string]string `json:"tags_all"`
-	TagBlocks      json.RawMessage   `json:"tag"`
+// Settings are the wrapper's provider arguments, as they apply to one resource.
+type Settings struct {
+	// Estate is "" if it is unset or unknown.
+	Estate          string
+	PreviousEstates []string
+	Excluded        bool
 }
 
 // IsOfAWS tells whether a resource type is one of hashicorp/aws or of this provider.
@@ -55,18 +58,21 @@ func IsOfAWS(typ string) bool {
 func OfState(s *configuration.State) []Held {
 	var out []Held
 	for _, o := range s.Objects {
-		var a attributes
+		var a map[string]any
 		if o.Mode != configuration.Managed || o.Deposed != "" || !IsOfAWS(o.Address.Type) || json.Unmarshal(o.Attributes, &a) != nil {
 			continue
 		}
-		h := Held{Address: o.Address, ID: a.ID, Region: a.Region, Binding: a.Binding, Taggable: a.Tags != nil || a.TagBlocks != nil, Tagged: len(a.TagsAll) > 0}
-		h.ARN, _ = arn.Parse(a.ARN) // which some types do not have
-		if own := cmp.Or(a.KeyPair, a.PlacementGroup); h.Taggable && imports.OfEC2(o.Address.Type) && (own != "" || a.ARN == "") {
-			h.ARN.Service, h.ARN.Resource = "ec2", strings.ReplaceAll(strings.TrimPrefix(o.Address.Type, "aws_"), "_", "-")+"/"+cmp.Or(own, a.ID)
+		texts := map[string]string{} // h keeps these, and the other attributes can be freed
+		for name, value := range a {
+			if text, _ := value.(string); text != "" {
+				texts[name] = text
+			}
 		}
-		if h.ARN.Region != "" {
-			h.Region = h.ARN.Region
-		}
+		h := identify(o.Address.Type, func(name string) string { return texts[name] })
+		_, hasTags := a["tags"]
+		tags, _ := a["tags_all"].(map[string]any)
+		h.Address, h.Binding = o.Address, h.attribute("tofu_binding")
+		h.Taggable, h.Tagged = hasTags || awstypes.Of(o.Address.Type).TagBlocks, len(tags) > 0
 		out = append(out, h)
 	}
 	return out
@@ -93,11 +99,8 @@ func (h Held) in(s *cloud.Session) (*cloud.Session, arn.ARN) {
 	if a.Service == "ec2" {
 		a.Region, a.AccountID = cmp.Or(a.Region, h.Region, s.Region), cmp.Or(a.AccountID, s.Account)
 	}
-	switch {
-	case h.Region != "":
-		return s.In(h.Region), a
-	case a.Region == "" && a.Service != "s3" && s.Partition == "aws":
-		return s.In(tagging.GlobalRegion), a
+	if a.Region == "" && a.Service != "s3" {
+		return s.In(cmp.Or(tagging.HomeRegion(s.Partition, a.Service), h.Region)), a
 	}
-	return s, a
+	return s.In(h.Region), a
 }

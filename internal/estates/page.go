@@ -1,85 +1,68 @@
 package estates
 
 import (
-	_ "embed" // for the page
-	"html/template"
-	"os"
+	"cmp"
+	"fmt"
+	"maps"
 	"slices"
-	"time"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/htmlreport"
 )
 
-//go:embed page.html
-var page string
-
-// branch is a part of the page's tree, such as a module, with the objects that it holds itself.
-type branch struct {
-	Name, Means string
-	Open        bool
-	Branches    []*branch
-	Objects     []Object
-}
-
-// Count is how many objects there are in a branch and below it.
-func (b *branch) Count() int {
-	n := len(b.Objects)
-	for _, below := range b.Branches {
-		n += below.Count()
-	}
-	return n
-}
-
-func (b *branch) below(name string) *branch {
-	i := slices.IndexFunc(b.Branches, func(other *branch) bool { return other.Name == name })
-	if i < 0 {
-		b.Branches = append(b.Branches, &branch{Name: name})
-		i = len(b.Branches) - 1
-	}
-	return b.Branches[i]
-}
-
-// WritePage writes objects into a file as one page that needs nothing else.
-func WritePage(file string, all []Object) error {
-	wrong := &branch{Name: "To look at", Open: true}
-	known := &branch{Name: "Known, by module", Open: true}
-	others := &branch{Name: "Of others, or of nobody", Open: true}
-	count := map[string]int{}
+// WritePage writes the result of an audit as an HTML report.
+func WritePage(path string, all []Object) error {
+	problems := &htmlreport.Group{Name: "Needs attention", Open: true}
+	managed := &htmlreport.Group{Name: "Managed here, by module", Open: true}
+	others := &htmlreport.Group{Name: "Other resources", Open: true}
+	page := htmlreport.Page{Title: "Ownership audit", Groups: []*htmlreport.Group{problems, managed, others}}
 	for _, class := range Classes {
+		shown := htmlreport.Class{Name: class.Name, Help: class.Means, Tone: class.tone()}
+		page.Classes = append(page.Classes, shown)
 		for _, o := range all {
 			if o.Class != class.Name {
 				continue
 			}
-			count[o.Class]++
-			at := known
+			var group *htmlreport.Group
 			switch {
 			case class.Wrong:
-				at = wrong.below(o.Class)
-				at.Means, at.Open = class.Means, true
-			case o.Estate != "" && !class.Known:
-				at = others.below("estate " + o.Estate)
-			case !class.Known:
-				at = others.below("nobody's " + o.Type)
+				group = problems.Child(o.Class)
+				group.Help, group.Open = class.Means, true
+			case class.Known:
+				group = managed.Module(o.address)
+			case o.Estate != "":
+				group = others.Child("estate " + o.Estate)
 			default:
-				for _, step := range o.address.Module {
-					at = at.below("module." + step.Name + step.Index.String())
-				}
+				group = others.Child("unowned " + o.Type)
 			}
-			at.Objects = append(at.Objects, o)
+			group.Rows = append(group.Rows, o.row(shown))
 		}
 	}
-	t, err := template.New("page").Parse(page)
-	if err != nil {
-		return err
+	page.Heading = fmt.Sprintf("Resources that need attention: %d of %d", problems.Size(), len(all))
+	return page.WriteFile(path)
+}
+
+func (c Class) tone() htmlreport.Tone {
+	switch {
+	case c.Wrong:
+		return htmlreport.Bad
+	case c.Name == InState:
+		return htmlreport.Good
+	case c.Name == Nobody:
+		return htmlreport.Caution
 	}
-	out, err := os.Create(file) //nolint:gosec // G304: the file that the user names.
-	if err != nil {
-		return err
+	return ""
+}
+
+func (o Object) row(class htmlreport.Class) htmlreport.Row {
+	row := htmlreport.Row{
+		Class: class, Name: cmp.Or(o.Address, o.Type, "?"), ID: o.ID, Tooltip: o.ARN, Keywords: o.ARN,
+		Notes: []htmlreport.Note{{Text: o.Why}},
 	}
-	err = t.Execute(out, map[string]any{
-		"Branches": []*branch{wrong, known, others}, "Classes": Classes, "Count": count, "Total": len(all), "Wrong": wrong.Count(),
-		"Made": time.Now().Format("2 January 2006, 15:04"),
-	})
-	if closed := out.Close(); err == nil {
-		err = closed
+	if o.Address == "" {
+		row.ID = o.ARN
 	}
-	return err
+	for _, key := range slices.Sorted(maps.Keys(o.Tags)) {
+		row.Keywords += " " + key + "=" + o.Tags[key]
+	}
+	return row
 }

@@ -1,7 +1,7 @@
 // Package imports tells what the import of a resource type wants, given the ARN of an object or the arguments that name it.
 //
 // It is for lists of objects that were found by their tags, where the ARN is all that is known of them, and for objects that no list
-// shows. The ids are those of hashicorp/aws v6. All that is known stands in table.txt.
+// shows. The ids are those of hashicorp/aws v6. All that is known is in package awstypes.
 //
 // The package does no I/O, so that it cannot tell whether the object exists, whether it is its VPC's default one, or which engine a
 // database runs. An id holds no region: for another one than the provider's the caller adds @REGION, where the type is a regional one.
@@ -10,45 +10,32 @@
 package imports
 
 import (
-	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/awstypes"
 )
 
-// otherNames are second names that hashicorp/aws has for a type.
-var otherNames = map[string]string{
-	"aws_alb":               "aws_lb",
-	"aws_alb_listener":      "aws_lb_listener",
-	"aws_alb_listener_rule": "aws_lb_listener_rule",
-	"aws_alb_target_group":  "aws_lb_target_group",
-}
-
-// Name is the name under which the table has a type: hashicorp/aws calls a few types by two names, and estate_x is aws_x. What is
-// no type of AWS stays as it is.
-func Name(resourceType string) string {
-	if twin, ok := strings.CutPrefix(resourceType, "estate_"); ok {
-		resourceType = "aws_" + twin
-	}
-	return cmp.Or(otherNames[resourceType], resourceType)
-}
+// Name is awstypes.Name.
+func Name(resourceType string) string { return awstypes.Name(resourceType) }
 
 // Known tells whether the table has a type, so that Of has an answer for its ARNs or says why it has none.
-func Known(resourceType string) bool { return len(of(Name(resourceType))) > 0 }
+func Known(resourceType string) bool { return len(awstypes.Of(resourceType).ARNs) > 0 }
 
 // Of returns the string by which an object is imported as a resource of a type, such as "aws_sqs_queue". The error says why
 // there is none. A type estate_x takes what aws_x takes; whether the provider serves that type is not asked.
 func Of(resourceType, objectARN string) (string, error) {
 	name := Name(resourceType)
-	rows, untagged := of(name), UntaggedTypes()[name]
+	row := awstypes.Of(name)
+	rows := row.ARNs
 	documentation := "https://registry.terraform.io/providers/hashicorp/aws/latest/docs/resources/" + strings.TrimPrefix(name, "aws_") + "#import"
 	switch {
 	case !strings.HasPrefix(name, "aws_") || name == "aws_":
 		return "", fmt.Errorf("%q is no resource type of AWS", resourceType)
-	case len(rows) == 0 && untagged.ID != "" && untagged.Asks == "":
-		return "", fmt.Errorf("%s is imported by its arguments, and not by an ARN: %s", resourceType, strings.ToUpper(strings.NewReplacer("{", "", "}", "").Replace(untagged.ID)))
+	case len(rows) == 0 && row.ImportID != "":
+		return "", fmt.Errorf("%s is imported by its arguments, and not by an ARN: %s", resourceType, strings.ToUpper(strings.NewReplacer("{", "", "}", "").Replace(row.ImportID)))
 	case len(rows) == 0:
 		return "", fmt.Errorf("what import wants for %q is not known here: see %s", resourceType, documentation)
 	}
@@ -57,14 +44,14 @@ func Of(resourceType, objectARN string) (string, error) {
 		return "", fmt.Errorf("%q is no ARN", objectARN)
 	}
 	for _, r := range rows {
-		parts := r.parts(a)
+		parts := r.Match(a)
 		switch {
 		case parts == nil:
 			continue
-		case r.Reason != "":
-			return "", fmt.Errorf("the ARN of %s does not tell what import wants: %s; see %s", resourceType, r.Reason, documentation)
+		case r.Incomplete != "":
+			return "", fmt.Errorf("the ARN of %s does not tell what import wants: %s; see %s", resourceType, r.Incomplete, documentation)
 		}
-		id, missing := fill(r.ID, whole(a, func(name string) (string, bool) { return parts[name], true }))
+		id, missing := awstypes.Expand(r.ImportID, awstypes.WithParts(a, func(name string) (string, bool) { return parts[name], true }))
 		if missing != "" {
 			return "", fmt.Errorf("import wants the %s, and %s tells none", missing, a)
 		}
@@ -97,52 +84,12 @@ func Types(objectARN string) []string {
 	if err != nil {
 		return nil
 	}
-	var types []string
-	for _, r := range table() {
-		if r.parts(a) != nil {
-			types = append(types, r.Type)
-		}
-	}
-	slices.Sort(types)
-	return types
-}
-
-// Named returns the import id of an object whose arguments name it, "" where AWS assigns a part of it or an argument is not known. home is
-// where the object would be: its partition, region and account. argument returns an argument's value, "" for none.
-func Named(resourceType string, home arn.ARN, argument func(name string) string) string {
-	rows := of(Name(resourceType))
-	if len(rows) == 0 {
-		return ""
-	}
-	r := rows[0]
-	home.Service = r.Service
-	if r.Service == "iam" {
-		home.Region = ""
-	}
-	said := func(name string) (string, bool) {
-		value := argument(name)
-		switch name {
-		case "cluster": // an ARN will do there, and import wants the name
-			value = value[strings.LastIndex(value, "/")+1:]
-		case "url":
-			value = strings.TrimPrefix(value, "https://")
-		}
-		return value, true
-	}
-	if r.ID == "{arn}" {
-		if home.Resource = Fill(r.Form, said); home.Resource == "" || home.AccountID == "" {
-			return ""
-		}
-	}
-	return Fill(r.ID, whole(home, said))
+	return awstypes.WithARN(a)
 }
 
 // OfEC2 tells whether objects of a type are made by EC2's API, as far as the table and the names of types say.
 func OfEC2(resourceType string) bool {
-	name := Name(resourceType)
-	return slices.ContainsFunc(of(name), func(r row) bool { return r.Service == "ec2" }) ||
-		slices.ContainsFunc([]string{"aws_ami", "aws_ebs_", "aws_ec2_", "aws_spot_", "aws_vpc_"},
-			func(begin string) bool { return strings.HasPrefix(name, begin) })
+	return awstypes.Of(resourceType).IDPrefix != "" || awstypes.ServiceOf(resourceType).EC2
 }
 
 // Parts are the arguments and ids that an ARN tells of an object of a type, by their names in the type's arguments; none where the ARN is not
@@ -152,8 +99,8 @@ func Parts(resourceType, objectARN string) map[string]string {
 	if err != nil {
 		return nil
 	}
-	for _, r := range of(Name(resourceType)) {
-		if parts := r.parts(a); parts != nil {
+	for _, r := range awstypes.Of(resourceType).ARNs {
+		if parts := r.Match(a); parts != nil {
 			return parts
 		}
 	}

@@ -74,30 +74,6 @@ func TestOfRefuses(t *testing.T) {
 	}
 }
 
-// TestTable finds a line with a slip of the pen: a name of an id that neither its form nor an argument tells, and an ARN that two lines of
-// a type take.
-func TestTable(t *testing.T) {
-	for _, r := range table() {
-		example, _ := fill(r.Form, func(name string) (string, bool) { return name, true })
-		a := arn.ARN{Partition: "aws", Service: r.Service, Region: "eu-west-1", AccountID: "1", Resource: example}
-		taken := 0
-		for _, other := range of(r.Type) {
-			if other.parts(a) != nil {
-				taken++
-			}
-		}
-		if taken != 1 {
-			t.Errorf("%s: %d lines take %s", r.Type, taken, a)
-		}
-		if r.Reason != "" {
-			continue
-		}
-		if id, err := Of(r.Type, a.String()); err != nil || id == "" {
-			t.Errorf("%s: the id of %s is %q, %v", r.Type, a, id, err)
-		}
-	}
-}
-
 func TestNamed(t *testing.T) {
 	home := arn.ARN{Partition: "aws", Region: "eu-west-1", AccountID: "1"}
 	for _, c := range []struct {
@@ -116,6 +92,19 @@ func TestNamed(t *testing.T) {
 		{"aws_ecs_service", map[string]string{"cluster": "arn:aws:ecs:eu-west-1:1:cluster/c", "name": "s"}, "c/s"},
 		{"aws_iam_policy", map[string]string{"name": "p", "path": "/a/"}, "arn:aws:iam::1:policy/a/p"},
 		{"aws_iam_openid_connect_provider", map[string]string{"url": "https://x.example"}, "arn:aws:iam::1:oidc-provider/x.example"},
+		{"aws_secretsmanager_secret", map[string]string{"name": "s"}, ""},
+		{"aws_s3_object", map[string]string{"bucket": "b", "key": "a/k"}, "b/a/k"},
+		{"aws_s3_object", map[string]string{"key": "k"}, ""},
+		{"aws_cloudwatch_event_rule", map[string]string{"name": "r", "event_bus_name": "default"}, "r"},
+		{"aws_batch_compute_environment", map[string]string{"name": "v6"}, "v6"},
+		{"aws_batch_compute_environment", map[string]string{"compute_environment_name": "v5"}, "v5"},
+		{"aws_cloudfront_function", map[string]string{"name": "f"}, "f"},
+		{"aws_default_route_table", map[string]string{"default_route_table_id": "rtb-1"}, "rtb-1"},
+		{"aws_vpc_peering_connection_accepter", map[string]string{"vpc_peering_connection_id": "pcx-1"}, "pcx-1"},
+		{"aws_appautoscaling_target", map[string]string{"service_namespace": "n", "resource_id": "r", "scalable_dimension": "d"}, "n/r/d"},
+		{"aws_eks_capability", map[string]string{"cluster_name": "c", "capability_name": "a"}, "c,a"},
+		{"aws_service_discovery_private_dns_namespace", map[string]string{"name": "n", "vpc": "vpc-1"}, ""},
+		{"aws_service_discovery_private_dns_namespace", map[string]string{"id": "ns-1", "vpc": "vpc-1"}, "ns-1:vpc-1"},
 		{"aws_unheard_of", map[string]string{"name": "x"}, ""},
 	} {
 		if got := Named(c.typeName, home, func(name string) string { return c.arguments[name] }); got != c.want {

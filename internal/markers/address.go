@@ -67,8 +67,10 @@ func (a Address) ModulePath() string {
 	return strings.Join(steps, ".")
 }
 
-// noTemplate doubles what would begin a template.
-var noTemplate = strings.NewReplacer("${", "$${", "%{", "%%{")
+// goToHCL turns a quoted Go string into an HCL one, which has templates and fewer escape sequences.
+var goToHCL = strings.NewReplacer(
+	"${", "$${", "%{", "%%{", `\\`, `\\`, `\x`, `\u00`, `\a`, `\u0007`, `\b`, `\u0008`, `\v`, `\u000b`, `\f`, `\u000c`,
+)
 
 // String returns the index in its brackets, or nothing where there is none.
 func (i Index) String() string {
@@ -76,7 +78,7 @@ func (i Index) String() string {
 	case CountIndex:
 		return "[" + strconv.FormatUint(i.Number, 10) + "]"
 	case KeyIndex:
-		return "[" + noTemplate.Replace(strconv.Quote(i.Key)) + "]"
+		return "[" + goToHCL.Replace(strconv.Quote(i.Key)) + "]"
 	}
 	return ""
 }
@@ -165,9 +167,9 @@ func CheckKey(key string) error {
 	for _, r := range key {
 		switch {
 		case strings.ContainsRune(refusedInKeys, r):
-			return fmt.Errorf("the key %q holds %q (%U), which no marker can carry; choose another key", key, r, r)
+			return fmt.Errorf("the key %q contains %q (%U), which a tag cannot store; choose another key", key, r, r)
 		case !unicode.IsPrint(r):
-			return fmt.Errorf("the key %q holds %U, which does not print; choose another key", key, r)
+			return fmt.Errorf("the key %q contains %U, which is not printable; choose another key", key, r)
 		}
 	}
 	return nil

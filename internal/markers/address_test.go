@@ -48,8 +48,8 @@ func TestParseRefuses(t *testing.T) {
 		"estate_vpc.main.id": "without an attribute", "estate_vpc.main:a": "how a tag spells an index", "estate_vpc[0].main": "no resource type",
 		"estate_vpc.main[0][1]": "one at most", "estate_vpc.main[]": "an index is a number or a key", "estate_vpc.main[a]": "an index is a number or a key",
 		"estate_vpc.main[-1]": "an index is a number or a key", "estate_vpc.main[01]": "leading zero", "estate_vpc.x[9223372036854775808]": "too large a number",
-		`estate_vpc.main["a]`: "an index is a number or a key", `estate_vpc.main[""]`: "key is empty", `estate_vpc.main["a\\b"]`: "no marker can carry",
-		`estate_vpc.main["${x}"]`: `holds '$'`, `module.m["a]b"].estate_vpc.main`: `holds ']'`, "estate_vpc.main[\"a\u200db\"]": "does not print",
+		`estate_vpc.main["a]`: "an index is a number or a key", `estate_vpc.main[""]`: "key is empty", `estate_vpc.main["a\\b"]`: "a tag cannot store",
+		`estate_vpc.main["${x}"]`: `contains '$'`, `module.m["a]b"].estate_vpc.main`: `contains ']'`, "estate_vpc.main[\"a\u200db\"]": "is not printable",
 		`estate_vpc.main["` + strings.Repeat("(", 150) + `"]`: "is 1066 characters long",
 	} {
 		if a, err := Parse(text); err == nil || !strings.Contains(err.Error(), want) {
@@ -87,7 +87,7 @@ func TestWithKey(t *testing.T) {
 	if mustParse(t, "module.m[3].estate_eip.x").Slotted() {
 		t.Error("a module's index gives a slot")
 	}
-	for key, want := range map[string]string{"": "key is empty", "a$": `holds '$'`, ks(1100): "characters long once it is escaped"} {
+	for key, want := range map[string]string{"": "key is empty", "a$": `contains '$'`, ks(1100): "characters long once it is escaped"} {
 		if _, err := base.WithKey(key); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("WithKey(%.20q): %v, want %q", key, err, want)
 		}

@@ -90,7 +90,7 @@ func (q Question) admits(typ string) bool {
 func outdated(m Match, estate, ours string) (bool, string) {
 	switch {
 	case estate != ours:
-		return true, fmt.Sprintf("it carries the previous estate %q", estate)
+		return true, fmt.Sprintf("it is tagged with the previous estate %q", estate)
 	case m == Older:
 		return true, "its address is in an older escaping"
 	case m == OtherPrefix:

@@ -100,8 +100,7 @@ func TestEscapeVectors(t *testing.T) {
 }
 
 func TestUnescapeVectors(t *testing.T) {
-	// What no key of ours may hold is shown as Go writes it.
-	agree(t, "unescape", "tag", map[string][]string{"aws_subnet.this:+000000": {"address"}}, func(v vector) vector {
+	agree(t, "unescape", "tag", nil, func(v vector) vector {
 		tag := v.text("tag")
 		return vector{"address": unescaped(tag), "canonical": Canonical(tag), "escape_of_tag_itself": Escape(tag), "valid_marker": WellFormed(tag)}
 	})

@@ -68,16 +68,23 @@ func inTag(r rune) bool {
 	return unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune(" +-=._:/@", r)
 }
 
+// A replacer is costly to build.
+var (
+	olderKey     = strings.NewReplacer("@", "@@", ".", "@d", ":", "@c", "[", ":", "]", "", `"`, "")
+	oldestText   = strings.NewReplacer("[", ":", "]", "", `"`, "")
+	unescapedKey = strings.NewReplacer("@@", "@", "@d", ".", "@c", ":")
+)
+
 // escapeOlder is the escaping before today's, which knew @@, @d and @c only.
 func escapeOlder(text string) string {
 	return escape(text, func(b *strings.Builder, key string) {
-		_, _ = strings.NewReplacer("@", "@@", ".", "@d", ":", "@c", "[", ":", "]", "", `"`, "").WriteString(b, key)
+		_, _ = olderKey.WriteString(b, key)
 	})
 }
 
 // escapeOldest is the first escaping, which changed brackets and quotes only.
 func escapeOldest(text string) string {
-	return strings.NewReplacer("[", ":", "]", "", `"`, "").Replace(text)
+	return oldestText.Replace(text)
 }
 
 // shape is that of an escaped address: two or more segments joined by dots, each a name with an optional ":" and key.
@@ -141,7 +148,7 @@ func decodeSegment(segment string) (string, Index) {
 	if !indexed {
 		return name, Index{}
 	}
-	key := inHex.ReplaceAllStringFunc(strings.NewReplacer("@@", "@", "@d", ".", "@c", ":").Replace(escaped), func(s string) string {
+	key := inHex.ReplaceAllStringFunc(unescapedKey.Replace(escaped), func(s string) string {
 		code, err := strconv.ParseInt(s[1:], 16, 32)
 		if err != nil {
 			return "+" // it was doubled

@@ -2,6 +2,7 @@ package markers
 
 import (
 	"maps"
+	"slices"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -134,7 +135,7 @@ func FuzzJudge(f *testing.F) {
 		if _, ok := rows[v]; !ok {
 			t.Fatalf("verdict %d has no row", v)
 		}
-		if class := Classify(tags, q); !q.Concern()(class.Observed) && class.Kind != OtherEstate && class.Kind != OtherAddress {
+		if class := Classify(tags, q); class.Kind == Ours && !slices.Contains(slices.Collect(Spellings(q.Address)), Escape(class.Observed.Value)) {
 			t.Fatalf("a search leaves out %v, whose kind is %d", tags, class.Kind)
 		}
 		if again, _ := Judge(e, q, tags); again != v || !maps.Equal(tags, before) {
@@ -169,6 +170,24 @@ func FuzzJudge(f *testing.F) {
 		}
 		if v, c := Judge(Expectation{Binding: "b"}, q, tags); v != OursBound || c.Older {
 			t.Fatalf("after the marker is written: verdict %d, %v", v, tags)
+		}
+	})
+}
+
+// FuzzTagValue checks the parsers of tag values, which anyone with permission to tag can write.
+func FuzzTagValue(f *testing.F) {
+	for _, seed := range append([]string{"0", "4294967296", "007", "01arz3ndektsv4rrffq69g5fav@s3/prod/f3k9", "@"}, addressSeeds...) {
+		f.Add(seed)
+	}
+	f.Fuzz(func(t *testing.T, value string) {
+		if a, ok := Decode(value); Canonical(value) && (!ok || a.Escaped() != value) {
+			t.Fatalf("the canonical value %q decodes to %q", value, a)
+		}
+		if slot, err := ParseSlot(value); err == nil && FormatSlot(slot) != value {
+			t.Fatalf("the slot %q parses to %d", value, slot)
+		}
+		if at, ok := BindingTime(value); ok && at.IsZero() || !strings.HasSuffix(value, BindingPlace(value)) {
+			t.Fatalf("the binding %q has the time %v and the location %q", value, at, BindingPlace(value))
 		}
 	})
 }

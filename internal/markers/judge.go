@@ -115,10 +115,10 @@ func Judge(e Expectation, q Question, tags map[string]string) (Verdict, Classifi
 		case e.Binding == "" && found == e.Seen:
 			return OursSeen, c
 		case e.Binding == "":
-			c.Why = fmt.Sprintf("another state entry has bound it (%s)", found)
+			c.Why = fmt.Sprintf("another state or instance has adopted it (%s)", found)
 			return OursUnexpected, c
 		}
-		c.Why = fmt.Sprintf("another state entry has bound it (%s, not %s)", found, e.Binding)
+		c.Why = fmt.Sprintf("another state or instance has adopted it (%s, not %s)", found, e.Binding)
 		return Rebound, c
 	case OtherAddress:
 		if same {
@@ -137,7 +137,7 @@ func Judge(e Expectation, q Question, tags map[string]string) (Verdict, Classifi
 			return Stripped, c
 		}
 		// Not ours to repair: another entry bound it since, and then lost the estate tag.
-		c.Why = fmt.Sprintf("it has no tofu-estate tag, and another state entry has bound it (%s, not %s)", found, e.Binding)
+		c.Why = fmt.Sprintf("it has no tofu-estate tag, and another state or instance has adopted it (%s, not %s)", found, e.Binding)
 		return MalformedTags, c
 	}
 	if same {

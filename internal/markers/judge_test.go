@@ -101,7 +101,7 @@ func TestJudgeAddresses(t *testing.T) {
 	}
 	_, class := Judge(Expectation{Address: "estate_vpc.was", Binding: "b1"}, Question{Estates: estates, Address: planned, Type: "estate_vpc"},
 		map[string]string{"tofu-estate": "prod", "tofu-address": "estate_vpc.main", "tofu-binding": "b2"})
-	if !strings.Contains(class.Why, "another state entry has bound it (b2, not b1)") {
+	if !strings.Contains(class.Why, "another state or instance has adopted it (b2, not b1)") {
 		t.Errorf("why: %q", class.Why)
 	}
 }

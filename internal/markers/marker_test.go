@@ -74,7 +74,7 @@ func TestMarkerTags(t *testing.T) {
 		"no count member":       {Estate: "prod", Address: m.Address.Block(), Slot: slot(0)},
 		"tofu-binding: the val": {Estate: "prod", Address: m.Address, Binding: "a;b"},
 		"a tag holds 256":       {Estate: "prod", Address: m.Address, Pending: ks(257)},
-		"holds '$'":             {Estate: "prod", Address: Address{Type: "a", Name: "b", Index: Index{Kind: KeyIndex, Key: "$"}}},
+		"contains '$'":          {Estate: "prod", Address: Address{Type: "a", Name: "b", Index: Index{Kind: KeyIndex, Key: "$"}}},
 	} {
 		if tags, err := m.Tags(); err == nil || tags != nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v, %v; want %q", tags, err, want)

@@ -1,5 +1,10 @@
 package markers
 
+import (
+	"iter"
+	"maps"
+)
+
 // Match says how an observed value fits an address.
 type Match int
 
@@ -13,7 +18,16 @@ const (
 
 // Matches says whether a joined address tag belongs to an address, given as text. It escapes the address and
 // compares, and never decodes and guesses.
-func Matches(observed, addressText string) Match { return spellings(addressText)[Escape(observed)] }
+func Matches(observed, addressText string) Match {
+	value := Escape(observed)
+	if value != "" && value == Escape(addressText) {
+		return Current
+	}
+	return spellings(addressText)[value]
+}
+
+// Spellings returns each Observed.Value that matches an address, for a lookup in an index.
+func Spellings(a Address) iter.Seq[string] { return maps.Keys(spellings(a.String())) }
 
 // spellings are the values by which a tag may say an address. An older escaping counts only when the value is
 // not today's escaping of some other address. Stricter: the aws_ and estate_ spelling of a type are one.
@@ -34,13 +48,4 @@ func spellings(text string) map[string]Match {
 	add(text, Current, Older) // the last word, also where no prefix was swapped
 	delete(all, "")
 	return all
-}
-
-// Concern returns a quick test for a search through many objects. Where it says false of what Observe read, Classify answers
-// OtherEstate or OtherAddress; where it says true, Classify has to be asked.
-func (q Question) Concern() func(Observed) bool {
-	ours := spellings(q.Address.String())
-	return func(o Observed) bool {
-		return o.Status != StatusMarked || ours[o.Value] != NoMatch || !q.admits(valueType(o.Value))
-	}
 }

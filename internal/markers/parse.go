@@ -16,7 +16,7 @@ const example = `estate_vpc.main or module.net["a"].estate_subnet.this[0]`
 func Parse(text string) (Address, error) {
 	mode, a, err := ParseInstance(text)
 	if mode == Data || mode == Ephemeral {
-		return Address{}, fmt.Errorf("%s addresses are not managed objects; only resources have markers", mode)
+		return Address{}, fmt.Errorf("%s addresses are not managed resources, and have no ownership tags", mode)
 	}
 	return a, err
 }

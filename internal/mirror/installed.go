@@ -13,8 +13,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/hashicorp/hcl/v2/gohcl"
-	"github.com/hashicorp/hcl/v2/hclparse"
 	"golang.org/x/mod/semver"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/place"
@@ -35,14 +33,27 @@ const (
 // Names tells whether a program of this name is to serve hashicorp/aws: the CLIs start a provider by the name of its type.
 func Names(name string) bool { return strings.HasPrefix(filepath.Base(name), program) }
 
-// Inside returns the real provider in the package of a binary of ours, "" where there is none.
+// Inside returns the real provider behind a launcher or a mirror's wrapper, and "" for any other binary.
 func Inside(binary string) string {
-	names, _ := fs.Glob(os.DirFS(filepath.Dir(binary)), inside+"/"+program+"*")
-	if len(names) == 0 {
-		return ""
+	if IsLauncher(binary) {
+		return ReadTarget(filepath.Dir(binary)).Provider
 	}
-	return filepath.Join(filepath.Dir(binary), filepath.FromSlash(names[0]))
+	return bundled(binary)
 }
+
+// Executable returns the provider in a package directory, or "".
+func Executable(dir string) string {
+	entries, _ := os.ReadDir(dir)
+	for _, entry := range entries {
+		if Names(entry.Name()) && !entry.IsDir() {
+			return filepath.Join(dir, entry.Name())
+		}
+	}
+	return ""
+}
+
+// bundled returns the real provider in a package that Pack has written, or "".
+func bundled(binary string) string { return Executable(filepath.Join(filepath.Dir(binary), inside)) }
 
 // childVariable names the binary of hashicorp/aws outright.
 const childVariable = "TOFU_ESTATE_AWS"
@@ -61,10 +72,31 @@ func Find() (string, error) {
 		return packed, nil
 	}
 	installed, err := Installed(".")
+	if IsLauncher(installed) { // it would start itself
+		return "", errors.New(notInstalled) //nolint:staticcheck // ST1005: printed whole, as by the launcher script.
+	}
 	if err != nil {
 		return "", fmt.Errorf("%w. Name it in required_providers and run init:\n\n  aws-real = { source = \"hashicorp/aws\" }", err)
 	}
 	return installed, nil
+}
+
+// ErrNotCached means that a launcher's provider is gone, as after the user's cache directory was cleaned.
+var ErrNotCached = errors.New("hashicorp/aws is missing from this machine's cache; run " +
+	"`terraform-provider-estate setup -install-only -write`")
+
+// ForDirectory returns the binary that init has installed as hashicorp/aws in dir, if any, and the real provider that
+// serves the directory. They differ if the first is the wrapper.
+func ForDirectory(dir string) (binary, upstream string, err error) {
+	binary, err = installed(dir)
+	if path := os.Getenv(childVariable); path != "" {
+		return binary, path, nil
+	}
+	upstream = Inside(binary)
+	if _, err := os.Stat(upstream); errors.Is(err, fs.ErrNotExist) && IsLauncher(binary) {
+		return "", "", ErrNotCached
+	}
+	return binary, cmp.Or(upstream, binary), err
 }
 
 // Installed returns the real hashicorp/aws that init has installed for the configuration in dir.
@@ -102,33 +134,3 @@ func installed(dir string) (string, error) {
 
 // versionOf is the version in the path of an installed binary.
 func versionOf(name string) string { return path.Base(path.Dir(path.Dir(name))) }
-
-// readLock returns the checksums of hashicorp/aws in the dependency lock file of the configuration in dir, by version.
-func readLock(dir string) (map[string][]string, error) {
-	name := filepath.Join(dir, lockFile)
-	if _, err := os.Stat(name); errors.Is(err, fs.ErrNotExist) {
-		return nil, nil
-	}
-	var lock struct {
-		Providers []struct {
-			Source      string   `hcl:"source,label"`
-			Version     string   `hcl:"version"`
-			Constraints string   `hcl:"constraints,optional"`
-			Hashes      []string `hcl:"hashes,optional"`
-		} `hcl:"provider,block"`
-	}
-	file, diags := hclparse.NewParser().ParseHCLFile(name)
-	if !diags.HasErrors() {
-		diags = gohcl.DecodeBody(file.Body, nil, &lock)
-	}
-	if diags.HasErrors() {
-		return nil, fmt.Errorf("reading the dependency lock file: %w", diags)
-	}
-	locked := map[string][]string{}
-	for _, p := range lock.Providers {
-		if strings.HasSuffix(p.Source, "/"+source) {
-			locked[p.Version] = append(locked[p.Version], p.Hashes...)
-		}
-	}
-	return locked, nil
-}

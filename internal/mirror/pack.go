@@ -13,7 +13,6 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
-	"runtime/debug"
 	"slices"
 	"strings"
 
@@ -139,7 +138,7 @@ func check(binary string) (string, error) {
 
 // suits refuses this very program, and one for other machines.
 func suits(binary string, build *buildinfo.BuildInfo) error {
-	if self, ok := debug.ReadBuildInfo(); ok && build.Main.Path == self.Main.Path {
+	if isThisProgram(build) {
 		return fmt.Errorf("%s is this program, and not the hashicorp/aws that it needs. Name the one that HashiCorp released:\n  -from %s_VERSION_%s.zip",
 			binary, program, platform)
 	}
@@ -191,7 +190,7 @@ func write(dir, version string, files map[string]string) (err error) {
 			if i > 0 && os.Link(from, to) == nil { // 700 MB need not lie there twice
 				continue
 			}
-			if err := copyFile(to, from); err != nil {
+			if err := CopyFile(to, from); err != nil {
 				return err
 			}
 			files[name] = to
@@ -207,7 +206,8 @@ func write(dir, version string, files map[string]string) (err error) {
 	return nil
 }
 
-func copyFile(to, from string) (err error) {
+// CopyFile copies a file of a provider package to a new file.
+func CopyFile(to, from string) (err error) {
 	in, err := os.Open(from) //nolint:gosec // G304: the user's own provider.
 	if err != nil {
 		return err

@@ -1,7 +1,7 @@
 # Which IAM actions calls of AWS's APIs need, and which of them the provider's resource types use.
 
 # IAM's words for services that are called otherwise by the SDK, in lower case without spaces, or in signatures.
-services: {cloudwatchlogs: logs, resourcegroupstaggingapi: tag, s3control: s3, tagging: tag}
+services: {apigatewayv2: apigateway, cloudwatchlogs: logs, eventbridge: events, resourcegroupstaggingapi: tag, s3control: s3, tagging: tag}
 
 # Calls whose action has another name, from AWS's Service Authorization Reference (SAR), "Actions, resources, and condition keys for Amazon S3";
 # what DELETE does to a sub-resource needs the action of its PUT.
@@ -12,6 +12,14 @@ renamed:
   s3:HeadBucket: s3:ListBucket
   s3:ListBuckets: s3:ListAllMyBuckets
   s3:ListObjectVersions: s3:ListBucketVersions
+  # API Gateway names its actions after HTTP methods.
+  apigateway:GetApiMappings: apigateway:GET
+  apigateway:GetAuthorizers: apigateway:GET
+  apigateway:GetDeployments: apigateway:GET
+  apigateway:GetIntegrations: apigateway:GET
+  apigateway:GetRequestValidators: apigateway:GET
+  apigateway:GetResources: apigateway:GET
+  apigateway:GetRoutes: apigateway:GET
 
 # Actions that a call needs beside its own, if the request has a parameter or a header whose name holds a word.
 further:
@@ -33,6 +41,22 @@ further:
   # The operations' pages; tags: S3's user guide, "Using tags with S3 general purpose buckets".
   s3:CreateBucket: {s3:TagResource: Tags, s3:PutBucketObjectLockConfiguration: Object-Lock, s3:PutBucketVersioning: Object-Lock}
   s3:DeleteObject: {s3:DeleteObjectVersion: versionId, s3:BypassGovernanceRetention: Bypass-Governance}
+
+# The actions with which existing resources of hashicorp/aws are found. A run needs only those of its own types.
+discovery: >-
+  apigateway:GET autoscaling:DescribeAutoScalingGroups autoscaling:DescribeTrafficSources cloudfront:ListKeyGroups
+  cloudfront:ListOriginAccessControls cloudfront:ListPublicKeys ec2:DescribeCustomerGateways ec2:DescribeInstances
+  ec2:DescribeKeyPairs ec2:DescribeNatGateways ec2:DescribeSecurityGroups ec2:DescribeSubnets ec2:DescribeTags
+  ec2:DescribeVolumes ec2:DescribeVpcPeeringConnections ec2:DescribeVpcs ecs:DescribeClusters ecs:DescribeServices
+  ecs:DescribeTaskDefinition events:DescribeRule events:ListTargetsByRule globalaccelerator:ListEndpointGroups
+  globalaccelerator:ListListeners iam:GetAccountAuthorizationDetails iam:GetInstanceProfile iam:GetPolicy
+  iam:ListAccessKeys iam:ListGroupPolicies iam:ListInstanceProfiles iam:ListPolicies iam:ListRolePolicies iam:ListRoles
+  iam:ListSSHPublicKeys iam:ListUserPolicies kms:DescribeKey kms:ListAliases kms:ListGrants kms:ListKeys
+  kms:ListResourceTags lambda:GetFunction lambda:GetPolicy lambda:ListEventSourceMappings lambda:ListLayerVersions
+  logs:DescribeLogGroups logs:DescribeQueryDefinitions route53:GetHostedZone route53:ListHostedZonesByName
+  route53:ListQueryLoggingConfigs route53:ListReusableDelegationSets
+  route53resolver:ListResolverQueryLogConfigAssociations s3:ListAllMyBuckets sns:GetTopicAttributes
+  sns:ListSubscriptionsByTopic tag:GetResources transfer:DescribeUser
 
 # The actions of each type: first those that every object needs, then those that arguments ask for. They are what its life was seen to need
 # against the emulator; why says of the others what the emulator lacks to show them.
@@ -61,7 +85,7 @@ types:
         ec2:AttachInternetGateway ec2:CreateInternetGateway ec2:CreateTags ec2:DeleteInternetGateway ec2:DeleteTags
         ec2:DescribeInternetGateways ec2:DetachInternetGateway
     - for: [messages]
-      why: only where AWS refuses since something is in the way
+      why: called only if dependent resources block a delete
       actions: >-
         ec2:DescribeInstances ec2:DescribeNetworkInterfaces
   estate_route53_record:
@@ -85,7 +109,7 @@ types:
         s3:CreateBucket s3:DeleteBucket s3:GetBucketObjectLockConfiguration s3:GetBucketTagging s3:ListAllMyBuckets s3:ListBucket
         s3:TagResource s3:UntagResource
     - for: [fallback]
-      why: 'only where S3 Control has no tags of buckets: S3 then writes the whole set, which DeleteBucketTagging empties'
+      why: 'called only where S3 Control does not support bucket tags'
       actions: >-
         s3:PutBucketTagging
     - {for: [force_destroy], actions: s3:DeleteObject s3:DeleteObjectVersion s3:ListBucketVersions}
@@ -97,7 +121,7 @@ types:
         ec2:CreateSecurityGroup ec2:CreateTags ec2:DeleteSecurityGroup ec2:DeleteTags ec2:DescribeSecurityGroupRules
         ec2:DescribeSecurityGroups ec2:DescribeVpcs ec2:RevokeSecurityGroupEgress
     - for: [messages]
-      why: only where AWS refuses since something is in the way
+      why: called only if dependent resources block a delete
       actions: >-
         ec2:DescribeInstances ec2:DescribeNetworkInterfaces
     - {for: [revoke_rules_on_delete], actions: ec2:DescribeNetworkInterfaces ec2:RevokeSecurityGroupIngress}
@@ -105,7 +129,7 @@ types:
     - {actions: ec2:CreateSubnet ec2:CreateTags ec2:DeleteSubnet ec2:DeleteTags ec2:DescribeSubnets ec2:ModifySubnetAttribute}
     - {for: [ipv6_cidr_block], actions: ec2:AssociateSubnetCidrBlock ec2:DisassociateSubnetCidrBlock}
     - for: [messages]
-      why: only where AWS refuses since something is in the way
+      why: called only if dependent resources block a delete
       actions: >-
         ec2:DescribeInstances ec2:DescribeNetworkInterfaces
   estate_vpc:
@@ -116,6 +140,6 @@ types:
     - {for: [instance_tenancy], actions: ec2:ModifyVpcTenancy}
     - {for: [ipv6_ipam_pool_id], why: the emulator has no IPAM, actions: ec2:GetIpamPoolAllocations}
     - for: [messages]
-      why: only where AWS refuses since something is in the way
+      why: called only if dependent resources block a delete
       actions: >-
         ec2:DescribeInternetGateways ec2:DescribeSubnets

@@ -23,6 +23,7 @@ var written string
 var actions = tables.Of[struct {
 	Services, Renamed map[string]string
 	Further           map[string]map[string]string
+	Discovery         string
 	Types             map[string][]Need
 }](written)
 
@@ -52,7 +53,7 @@ func Needed(service, operation string, names []string) []string {
 // Reads tells whether an action changes nothing.
 func Reads(action string) bool {
 	_, name, _ := strings.Cut(action, ":")
-	return slices.ContainsFunc([]string{"Get", "List", "Describe"}, func(verb string) bool { return strings.HasPrefix(name, verb) })
+	return slices.ContainsFunc([]string{"Get", "GET", "List", "Describe"}, func(verb string) bool { return strings.HasPrefix(name, verb) })
 }
 
 // Need are actions that a resource type needs.
@@ -67,3 +68,6 @@ type Need struct {
 
 // Types are what each resource type needs.
 func Types() map[string][]Need { return actions().Types }
+
+// Discovery returns the actions with which existing resources of hashicorp/aws are found.
+func Discovery() []string { return strings.Fields(actions().Discovery) }

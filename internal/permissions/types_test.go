@@ -17,6 +17,10 @@ import (
 var more = []string{
 	"tag:GetResources", "ec2:DescribeInstances", "ec2:DescribeTags", "iam:ListPolicies",
 	"iam:ListRoleTags", "iam:ListUserTags", "iam:TagUser", "iam:UntagUser", "tag:TagResources", "tag:UntagResources",
+	"autoscaling:CreateOrUpdateTags", "autoscaling:DeleteTags", "autoscaling:DescribeTags",
+	"s3:DeleteObjectTagging", "s3:GetObjectTagging", "s3:PutObjectTagging",
+	"ecs:TagResource", "ecs:UntagResource", "events:TagResource", "events:UntagResource", "kms:TagResource", "kms:UntagResource",
+	"lambda:TagResource", "lambda:UntagResource", "sns:TagResource", "sns:UntagResource", "sqs:TagQueue", "sqs:UntagQueue",
 }
 
 // TestEveryCallIsListed reads from the source which API operations the types and the taggers call, and finds those whose action
@@ -30,11 +34,11 @@ func TestEveryCallIsListed(t *testing.T) {
 			}
 		}
 	}
-	for _, action := range more {
+	for _, action := range append(Discovery(), more...) {
 		listed[action] = true
 	}
 	calls := map[string]bool{}
-	for _, dir := range []string{"../provider/service", "../provider/tagging"} {
+	for _, dir := range []string{"../discovery", "../provider/service", "../tagging"} {
 		err := filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
 			if err != nil || d.IsDir() || filepath.Ext(path) != ".go" || strings.HasSuffix(path, "_test.go") {
 				return err

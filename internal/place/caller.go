@@ -1,70 +1,144 @@
 package place
 
 import (
+	"cmp"
+	"debug/buildinfo"
 	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/mattn/go-shellwords"
 	"github.com/shirou/gopsutil/v4/process"
 )
 
-// caller is the command line that started this process.
+// caller is the CLI process that started this one.
 type caller struct {
-	// id tells one run from every other on the machine.
+	pid int
+	// id is unique to the command, and equal in all its provider processes.
 	id string
 	// began is when it has begun, or a second later: systems count from a whole one.
-	began time.Time
-	args  []string
+	began      time.Time
+	executable string
+	args       []string
 }
 
 // parent is the CLI. What cannot be read of it stays empty: it is then no `test`.
 func parent() caller {
 	pid := os.Getppid()
-	c := caller{id: strconv.Itoa(pid), began: time.Now()}
+	c := caller{pid: pid, id: cmp.Or(identify(pid), strconv.Itoa(pid)), began: time.Now()}
 	p, err := process.NewProcess(int32(pid)) //nolint:gosec // process ids fit
 	if err != nil {
 		return c
 	}
 	if started, err := p.CreateTime(); err == nil {
-		c.id += "-" + strconv.FormatInt(started, 10)
 		c.began = time.UnixMilli(started).Add(time.Second)
 	}
+	c.executable, _ = p.Exe()
 	c.args, _ = p.CmdlineSlice()
 	return c
 }
 
-// verb is the subcommand, such as apply: the first argument that is no option.
-func (c caller) verb() string {
-	for _, arg := range c.args[min(1, len(c.args)):] {
-		if !strings.HasPrefix(arg, "-") {
-			return arg
+// startedByCLI is false for a command, and for a provider that a debugger or a Go test serves.
+func startedByCLI() bool { return os.Getenv("TF_PLUGIN_MAGIC_COOKIE") != "" }
+
+// RunningTool returns the CLI that started this process, or OpenTofu if none did.
+func RunningTool() Tool {
+	if !startedByCLI() {
+		return OpenTofu
+	}
+	return parentTool()
+}
+
+var parentTool = sync.OnceValue(func() Tool { return parent().tool() })
+
+// tool tells the CLIs apart. One is often installed under the other's name, so the best evidence comes first: the Go
+// module (which some builds strip), the file's name, the name it was called by, the registry in this provider's path.
+func (c caller) tool() Tool {
+	if len(c.args) == 0 {
+		return OpenTofu
+	}
+	var module string
+	if info, err := buildinfo.ReadFile(c.executable); err == nil {
+		module = info.Main.Path
+	}
+	for _, name := range []string{module, c.executable, c.args[0]} {
+		switch name := strings.ToLower(filepath.Base(name)); {
+		case strings.Contains(name, "tofu"):
+			return OpenTofu
+		case strings.Contains(name, "terraform"):
+			return Terraform
 		}
+	}
+	if strings.Contains(os.Args[0], "registry.terraform.io") {
+		return Terraform
+	}
+	return OpenTofu
+}
+
+// subcommand returns the first argument that is no option, such as apply, and the arguments after it.
+func (c caller) subcommand() (verb string, rest []string) {
+	for i, arg := range c.args {
+		if i > 0 && arg != "" && !strings.HasPrefix(arg, "-") {
+			return arg, c.args[i+1:]
+		}
+	}
+	return "", nil
+}
+
+func (c caller) verb() string {
+	verb, _ := c.subcommand()
+	return verb
+}
+
+// valued are the options whose value may be the next argument.
+var valued = []string{
+	"backup", "deprecation", "exclude", "exclude-file", "generate-config-out", "invoke", "json-into", "lock-timeout", "out",
+	"parallelism", "replace", "state", "state-out", "target", "target-file", "var", "var-file",
+}
+
+// Option is an option of a command line, without its dashes.
+type Option struct{ Name, Value string }
+
+// parse splits the arguments of the subcommand. The CLI inserts TF_CLI_ARGS and then TF_CLI_ARGS_verb directly after
+// the subcommand, so the latter come first.
+func (c caller) parse() (options []Option, operands []string) {
+	verb, typed := c.subcommand()
+	args, _ := shellwords.Parse(os.Getenv("TF_CLI_ARGS_"+verb) + " " + os.Getenv("TF_CLI_ARGS")) // the CLI has accepted them
+	args = append(args, typed...)
+	for i := 0; i < len(args); i++ {
+		if args[i] == "--" {
+			return options, append(operands, args[i+1:]...)
+		}
+		if !strings.HasPrefix(args[i], "-") {
+			operands = append(operands, args[i])
+			continue
+		}
+		name, value, hasValue := strings.Cut(strings.TrimLeft(args[i], "-"), "=")
+		if !hasValue && slices.Contains(valued, name) && i+1 < len(args) {
+			i++
+			value = args[i]
+		}
+		options = append(options, Option{name, value})
+	}
+	return options, operands
+}
+
+// planFile returns the saved plan that the command applies, or "".
+func (c caller) planFile() string {
+	if _, operands := c.parse(); c.verb() == "apply" && len(operands) > 0 {
+		return operands[len(operands)-1]
 	}
 	return ""
 }
 
-// apart are the options of apply whose value may stand apart from them.
-var apart = []string{"backup", "deprecation", "json-into", "lock-timeout", "parallelism", "replace", "state", "state-out", "target", "target-file", "exclude", "exclude-file", "var", "var-file"}
-
-// operand tells whether the subcommand has an argument that is no option, as apply has the file of a plan.
-func (c caller) operand() bool {
-	last := len(c.args) - 1
-	if last <= 0 || c.args[last] == c.verb() || strings.HasPrefix(c.args[last], "-") {
-		return false
-	}
-	before := c.args[last-1]
-	return !strings.HasPrefix(before, "-") || !slices.Contains(apart, strings.TrimLeft(before, "-"))
-}
-
-// saved tells whether the run applies the file of a plan.
-func (c caller) saved() bool { return c.verb() == "apply" && c.operand() }
-
 // option is the value of an option of the subcommand, "" where it is not given.
 func (c caller) option(name string) string {
-	for _, o := range slices.Backward(c.options()) { // the last one counts
+	options, _ := c.parse()
+	for _, o := range slices.Backward(options) { // the last one counts
 		if o.Name == name {
 			return o.Value
 		}
@@ -72,24 +146,11 @@ func (c caller) option(name string) string {
 	return ""
 }
 
-// Option is an option of a command line, without its dashes.
-type Option struct{ Name, Value string }
-
-// options are all, in their order; what follows one without a value is taken for it. The variables TF_CLI_ARGS and TF_CLI_ARGS_verb
-// add some, quoted as in a shell.
-func (c caller) options() []Option {
-	args, _ := shellwords.Parse(os.Getenv("TF_CLI_ARGS") + " " + os.Getenv("TF_CLI_ARGS_"+c.verb())) // the CLI has read them, or would not run
-	args = append(args, c.args...)
-	var out []Option
-	for i, arg := range args {
-		name, text, valued := strings.Cut(strings.TrimLeft(arg, "-"), "=")
-		if !strings.HasPrefix(arg, "-") {
-			continue
-		}
-		if !valued && i+1 < len(args) {
-			text = args[i+1]
-		}
-		out = append(out, Option{name, text})
+// cli returns the executable if its subcommand is one that configures providers. Any other parent, such as a script
+// that wraps the provider, must not be run in place of the CLI.
+func (c caller) cli() string {
+	if slices.Contains([]string{"apply", "console", "destroy", "import", "plan", "query", "refresh", "test"}, c.verb()) {
+		return c.executable
 	}
-	return out
+	return ""
 }

@@ -1,131 +1,161 @@
 package place
 
 import (
-	"bytes"
-	"crypto/sha256"
-	"encoding/hex"
-	"encoding/json"
-	"os"
-	"path/filepath"
+	"crypto/rand"
+	"fmt"
+	"slices"
 	"sync"
 	"time"
 )
 
-// Memory hands what a plan has decided on to its apply. The two are processes of their own, and the CLIs give the second nothing
-// of what the first planned for an instance without a state. It is kept in the data directory until the next plan. Where it is
-// lost nothing is done that was not planned, but the CLIs find the difference, and blame the provider.
+// Memory shares notes between the provider processes of one CLI command. The CLI starts a process for each provider
+// configuration and phase, and passes nothing between them for a resource that is not in the state yet. Notes may
+// contain secrets, so they are never written to disk: a holder process keeps them until the command ends.
+//
+// All methods are safe for concurrent use and on a nil Memory.
 type Memory struct {
-	file, run string
-	pid       int
-	// saved says that this run applies a plan which another run has made.
-	saved bool
+	dataDir, workspace string
+	// process identifies the author of a note. It is random because process ids are reused.
+	process string
 
-	mu      sync.Mutex
-	planned map[string]string
+	mu sync.Mutex
+	// holder is nil if notes are kept in local instead.
+	holder *client
+	local  *store
+	err    error
+	// others is a copy of the other processes' notes up to the position next. It is nil until first used.
+	others map[string]string
+	next   int
 }
 
-type entry struct {
-	Run      string
-	PID      int
-	Instance string
-	Decision string
+// thisProcess is the author of all notes that this process sends to a holder.
+var thisProcess = rand.Text()
+
+// NewLocalMemory returns a Memory that keeps its notes in this process.
+func NewLocalMemory(dataDir string) *Memory {
+	workspace, _ := Workspace(dataDir) // Here reports an unreadable data directory
+	return &Memory{dataDir: dataDir, workspace: workspace, process: rand.Text(), local: newStore()}
 }
 
-func (s surroundings) memory(data string) *Memory {
-	m := &Memory{
-		file: filepath.Join(data, "tofu-estate.jsonl"), run: s.caller.id, pid: os.Getpid(), saved: s.caller.saved(),
-	}
-	for e := range m.entries {
-		if e.Run != m.run && !m.saved {
-			_ = os.Remove(m.file) // of an earlier plan
-		}
-		break
-	}
+// newMemory returns the Memory of the command that the CLI is running.
+func newMemory(dataDir string, cli caller) *Memory {
+	m := NewLocalMemory(dataDir)
+	m.process, m.holder = thisProcess, &client{cli: cli}
 	return m
 }
 
-// Note keeps what a plan has decided for an instance. An empty name is that of none.
-func (m *Memory) Note(instance, decision string) {
-	if m == nil || m.saved || instance == "" {
-		return
+// Fork returns the Memory that another process of the same command would have.
+func (m *Memory) Fork() *Memory {
+	if m == nil {
+		return nil
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	_ = os.MkdirAll(filepath.Dir(m.file), 0o700) // with a provider in development nobody runs init
-	file, err := os.OpenFile(m.file, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
-	if err != nil {
-		return // such as a data directory that may only be read
+	fork := &Memory{dataDir: m.dataDir, workspace: m.workspace, process: rand.Text(), local: m.local, err: m.err}
+	if m.holder != nil {
+		fork.holder = &client{cli: m.holder.cli}
 	}
-	_ = json.NewEncoder(file).Encode(entry{m.run, m.pid, instance, decision})
-	_ = file.Close()
+	return fork
 }
 
-// Planned is what the plan of this apply has decided for an instance; empty in the plan itself.
-func (m *Memory) Planned(instance string) string {
-	if m == nil || instance == "" {
-		return ""
-	}
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if m.planned == nil {
-		m.planned = map[string]string{}
-		for e := range m.entries {
-			if e.PID != m.pid && (e.Run == m.run || m.saved) {
-				m.planned[e.Instance] = e.Decision
-			}
-		}
-	}
-	return m.planned[instance]
-}
-
-func (m *Memory) entries(yield func(entry) bool) {
-	file, err := os.ReadFile(m.file)
-	if err != nil {
-		return
-	}
-	for line := range bytes.Lines(file) {
-		var e entry
-		if json.Unmarshal(line, &e) == nil && !yield(e) {
-			return
-		}
+// Note records a value for the other processes of the command. An empty key is ignored.
+func (m *Memory) Note(key, value string) {
+	if m != nil && key != "" {
+		m.send(request{Op: opNote, Key: key, Value: value})
 	}
 }
 
-// What follows remembers creates that were cut off: a run that is killed leaves nothing in its state, and AWS's lists may not show yet what it
-// has made, nor whose that is.
-
-// lag is longer than AWS's lists lag behind. What was cut off before that shows in them.
-const lag = time.Hour
-
-// Begin notes that AWS is asked for the object of an instance.
-func (m *Memory) Begin(instance, binding string) {
-	if file := m.begun(instance); file != "" && os.MkdirAll(filepath.Dir(file), 0o700) == nil {
-		_ = os.WriteFile(file, []byte(binding), 0o600) // without it a later run knows less
-	}
-}
-
-// Done says that its answer has come.
-func (m *Memory) Done(instance string) {
-	if file := m.begun(instance); file != "" {
-		_ = os.Remove(file)
-	}
-}
-
-// CutOff is the binding of a create that has begun and not ended, "" where there is none.
-func (m *Memory) CutOff(instance string) string {
-	file := m.begun(instance)
-	info, err := os.Stat(file)
-	if err != nil || time.Since(info.ModTime()) > lag {
-		return ""
-	}
-	binding, _ := os.ReadFile(file) //nolint:gosec // G304: the file that Begin has written.
-	return string(binding)
-}
-
-func (m *Memory) begun(instance string) string {
+// Planned returns the latest value that another process has noted, or "". It reads a local copy, which is fetched at
+// first use and updated by Sync.
+func (m *Memory) Planned(key string) string {
 	if m == nil {
 		return ""
 	}
-	sum := sha256.Sum256([]byte(instance))
-	return filepath.Join(filepath.Dir(m.file), "tofu-estate-begun", hex.EncodeToString(sum[:10]))
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.others == nil {
+		m.fetchLocked()
+	}
+	return m.others[key]
+}
+
+// Sync fetches what other processes have noted since the last fetch, and returns the changed keys in sorted order.
+func (m *Memory) Sync() (changedKeys []string) {
+	if m == nil {
+		return nil
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.fetchLocked()
+}
+
+// Once returns true for the first caller with this key in the whole command, and always on a nil Memory.
+func (m *Memory) Once(key string) bool {
+	return m == nil || m.send(request{Op: opOnce, Key: key}).First
+}
+
+// Shared returns a value that is computed once in the whole command. Other callers wait for the first one, and take
+// over if its process ends. The value is not a note: Planned and Sync do not see it.
+func (m *Memory) Shared(key string, compute func() string) string {
+	if m == nil {
+		return compute()
+	}
+	for {
+		switch r := m.send(request{Op: opClaim, Key: key}); {
+		case r.Found:
+			return r.Value
+		case r.First:
+			value := compute()
+			m.send(request{Op: opPublish, Key: key, Value: value})
+			return value
+		}
+		time.Sleep(retryPause)
+	}
+}
+
+// Err reports why notes cannot be shared; they then stay in this process. A holder that fails to start is only
+// noticed by the first note.
+func (m *Memory) Err() error {
+	if m == nil {
+		return nil
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.sendLocked(request{Op: opPing})
+	return m.err
+}
+
+func (m *Memory) fetchLocked() (changed []string) {
+	if m.others == nil {
+		m.others = map[string]string{}
+	}
+	r := m.sendLocked(request{Op: opFetch, From: m.next})
+	m.next = r.Next
+	for key, value := range r.Notes {
+		if m.others[key] != value {
+			m.others[key] = value
+			changed = append(changed, key)
+		}
+	}
+	slices.Sort(changed)
+	return changed
+}
+
+func (m *Memory) send(q request) response {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.sendLocked(q)
+}
+
+func (m *Memory) sendLocked(q request) response {
+	q.Process = m.process
+	if m.holder != nil {
+		r, err := m.holder.send(q)
+		if err == nil {
+			return r
+		}
+		m.err = fmt.Errorf("the provider processes of this command cannot share data: %w", err)
+		m.holder, m.next, q.From = nil, 0, 0
+	}
+	return m.local.handle(q)
 }

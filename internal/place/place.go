@@ -46,14 +46,23 @@ type Place struct {
 	Variables []Option
 	// Saved says that the run applies a plan that another one has made, and Part that it is for a part of the state alone.
 	Saved, Part bool
+	// Executable is the path of the CLI, or "" if no CLI has started this process.
+	Executable string
+	// PlanFile is the saved plan being applied, and StateFile the value of -state. A relative path starts at the root
+	// module's directory, also with -chdir.
+	PlanFile, StateFile string
 	// Began is when the run has begun: what is younger was made by it, in whichever process.
 	Began time.Time
-	// Memory hands over from plan to apply; nil where there is no CLI.
+	// Memory is shared by the provider processes of the command; nil where there is no CLI.
 	Memory *Memory
 }
 
 // Here is the place of the run that started this process.
-func Here() (Place, error) { return In(".") }
+func Here() (Place, error) {
+	// Earlier versions left variable values in this file. A read-only data directory is no reason to fail.
+	_ = os.Remove(filepath.Join(DataDir("."), "tofu-estate.jsonl"))
+	return In(".")
+}
 
 // In is the place of a run in a folder.
 func In(dir string) (Place, error) {
@@ -69,7 +78,7 @@ func In(dir string) (Place, error) {
 		return Place{}, fmt.Errorf("finding the name of this machine: %w", err)
 	}
 	s := surroundings{dir: dir, host: host}
-	if os.Getenv("TF_PLUGIN_MAGIC_COOKIE") != "" { // else it is a debugger or a Go test that serves the provider
+	if startedByCLI() {
 		s.caller = parent()
 	}
 	return s.place()
@@ -84,13 +93,13 @@ type surroundings struct {
 func (s surroundings) place() (p Place, err error) {
 	data := DataDir(s.dir)
 	if s.caller.id != "" {
-		p.Memory = s.memory(data)
+		p.Memory = newMemory(data, s.caller)
 	}
-	p.Began, p.Test, p.Saved = s.caller.began, s.caller.verb() == "test", s.caller.saved()
-	if len(s.caller.args) > 0 && strings.HasPrefix(filepath.Base(s.caller.args[0]), "terraform") {
-		p.Tool = Terraform
-	}
-	for _, o := range s.caller.options() {
+	p.Tool, p.Executable = s.caller.tool(), s.caller.cli()
+	p.PlanFile, p.StateFile = s.caller.planFile(), s.caller.option("state")
+	p.Began, p.Test, p.Saved = s.caller.began, s.caller.verb() == "test", p.PlanFile != ""
+	options, _ := s.caller.parse()
+	for _, o := range options {
 		switch o.Name {
 		case "var", "var-file":
 			p.Variables = append(p.Variables, o)
@@ -127,6 +136,14 @@ func (s surroundings) word(data, workspace string) (string, error) {
 		parts = append(parts, s.host, s.dir, s.caller.option("state"))
 	}
 	return word(b.Type, workspace, parts...), nil
+}
+
+// WithBackend returns the place with another remote backend. Any other backend leaves it as it is.
+func (p Place) WithBackend(b Backend, workspace string) Place {
+	if parts, remote := b.identity(); remote {
+		p.Word = word(b.Type, workspace, parts...)
+	}
+	return p
 }
 
 // DataDir is where the tools, run in a folder, keep what init has found.
@@ -185,11 +202,16 @@ func (p Place) Holds(binding string) bool {
 type Backend struct {
 	Type   string
 	Config map[string]any
+	// StateStore reports that a provider stores the state (a state_store block). Type is "local" then.
+	StateStore bool `json:"-"`
 }
 
 // ReadBackend reads what init has written into the data directory of the configured backend; a local one without settings where there is none.
 func ReadBackend(data string) (Backend, error) {
-	var record struct{ Backend Backend }
+	var record struct {
+		Backend    Backend
+		StateStore *struct{} `json:"state_store"`
+	}
 	file, err := os.ReadFile(filepath.Join(data, "terraform.tfstate")) //nolint:gosec // G304: the file that init writes.
 	if err == nil {
 		err = json.Unmarshal(file, &record)
@@ -198,7 +220,7 @@ func ReadBackend(data string) (Backend, error) {
 	case err != nil && !errors.Is(err, fs.ErrNotExist):
 		return Backend{}, fmt.Errorf("reading which backend keeps the state: %w", err)
 	case record.Backend.Type == "":
-		return Backend{Type: "local"}, nil
+		return Backend{Type: "local", StateStore: record.StateStore != nil}, nil
 	}
 	return record.Backend, nil
 }

@@ -100,39 +100,6 @@ func TestPlaces(t *testing.T) {
 	}
 }
 
-// What a plan notes, its apply knows: another process of the same run, or of one that applies the saved plan.
-func TestMemory(t *testing.T) {
-	s := run(t).with(t, "environment", "")
-	process := func(s scene, pid int) *Memory {
-		p, err := s.place()
-		if err != nil {
-			t.Fatal(err)
-		}
-		p.Memory.pid = pid
-		return p.Memory
-	}
-	plan := process(s, 1)
-	plan.Note("a", "1")
-	plan.Note("b", "2")
-	later := s.args("tofu", "apply")
-	later.caller.id = "3-4"
-	saved := later.args("tofu", "apply", "-auto-approve", "file")
-	for _, c := range []struct {
-		name string
-		run  scene
-		pid  int
-		want string
-	}{
-		{"the plan", s, 1, ""}, {"its apply", s, 2, "1"}, {"an apply of the saved plan", saved, 2, "1"}, {"another plan", later, 2, ""},
-		{"an apply of the plan that was saved before", saved, 2, ""},
-	} {
-		m := process(c.run, c.pid)
-		if got := m.Planned("a"); got != c.want || m.Planned("c") != "" {
-			t.Errorf("%s: %q", c.name, got)
-		}
-	}
-}
-
 // Options of a run say the values of variables, and a value that stands apart is no file of a plan.
 func TestVariables(t *testing.T) {
 	for _, c := range []struct {

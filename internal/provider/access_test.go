@@ -11,15 +11,13 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	awsbase "github.com/hashicorp/aws-sdk-go-base/v2"
-	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-framework/tfsdk"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 	"github.com/zclconf/go-cty/cty"
-	"github.com/zclconf/go-cty/cty/msgpack"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 )
 
 func list(elements ...tftypes.Value) tftypes.Value {
@@ -66,10 +64,9 @@ func TestAccessHoldsEveryArgument(t *testing.T) {
 		}
 	}
 	b, diags := readBlock(t.Context(), tfsdk.Config{Raw: objectOf(t, kind, set), Schema: configSchema()})
-	var problems diag.Diagnostics
-	got := b.access(&problems)
-	if diags.HasError() || problems.HasError() {
-		t.Fatal(diags, problems)
+	got, err := b.access()
+	if diags.HasError() || err != nil {
+		t.Fatal(diags, err)
 	}
 	skip, one, none := true, "http://one", ""
 	want := cloud.Config{
@@ -81,7 +78,7 @@ func TestAccessHoldsEveryArgument(t *testing.T) {
 			AssumeRole: []awsbase.AssumeRole{{
 				RoleARN: "r1", Duration: time.Hour, ExternalID: "e", Policy: "p", PolicyARNs: []string{"q"}, SessionName: "n", SourceIdentity: "i",
 				Tags: map[string]string{"k": "v"}, TransitiveTagKeys: []string{"k"},
-			}, {RoleARN: "r2", Tags: map[string]string{}}},
+			}, {RoleARN: "r2"}},
 			AssumeRoleWithWebIdentity: &awsbase.AssumeRoleWithWebIdentity{
 				RoleARN: "w", Duration: 30 * time.Minute, Policy: "p", PolicyARNs: []string{"q"}, SessionName: "n", WebIdentityToken: "t", WebIdentityTokenFile: "f",
 			},
@@ -104,11 +101,7 @@ func TestOpen(t *testing.T) {
 		"default_tags": cty.UnknownVal(cty.List(cty.Object(map[string]cty.Type{"tags": cty.Map(cty.String)}))),
 		"endpoints":    cty.SetVal([]cty.Value{cty.ObjectVal(map[string]cty.Value{"sqs": cty.StringVal("http://q"), "opsworks": cty.StringVal("")})}),
 	})
-	raw, err := msgpack.Marshal(config, config.Type())
-	if err != nil {
-		t.Fatal(err)
-	}
-	if s, err := Open(t.Context(), raw, config.Type(), "1.0.0", "1.12.0"); err != nil || s.Region != "eu-west-1" {
+	if s, err := cloud.OpenBlock(t.Context(), config, "1.0.0", "1.12.0"); err != nil || s.Region != "eu-west-1" {
 		t.Errorf("%+v, %v", s, err)
 	}
 }

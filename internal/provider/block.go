@@ -17,6 +17,7 @@ import (
 
 // block is the provider block as the configuration writes it.
 type block struct {
+	raw tftypes.Value
 	// written holds the arguments and blocks by name; what is not known yet is unknown.
 	written map[string]attr.Value
 	// unknown names the arguments whose values are not known yet, sorted.
@@ -42,7 +43,7 @@ func (b block) texts(name string) []string {
 func readBlock(ctx context.Context, config tfsdk.Config) (block, diag.Diagnostics) {
 	var whole types.Object
 	diags := config.Get(ctx, &whole)
-	b := block{written: whole.Attributes()}
+	b := block{raw: config.Raw, written: whole.Attributes()}
 	names := map[string]bool{}
 	err := tftypes.Walk(config.Raw, func(p *tftypes.AttributePath, v tftypes.Value) (bool, error) {
 		if !v.IsKnown() {

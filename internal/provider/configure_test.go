@@ -16,7 +16,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
 // values are the arguments of a provider block; what is left out is null, blocks are empty.
@@ -226,31 +226,31 @@ func TestConfigureRefuses(t *testing.T) {
 		"no estate": {values{"estate": tftypes.NewValue(tftypes.String, nil)}, nil, "", "estate", "Missing estate",
 			[]string{"neither the argument estate nor TOFU_ESTATE is set", `estate = "networking-${terraform.workspace}"`, "export TOFU_ESTATE=networking-prod"}},
 		"estate with a capital": {values{"estate": str("Prod")}, nil, "", "estate", "Invalid estate name",
-			[]string{`"Prod"`, "[a-z][a-z0-9-]{0,127}", `estate = "networking-prod"`}},
-		"variable with a capital": {values{"estate": tftypes.NewValue(tftypes.String, nil)}, map[string]string{"TOFU_ESTATE": "Prod"}, "", "estate", "Invalid estate name",
+			[]string{`"Prod"`, "lower-case", `estate = "networking-prod"`}},
+		"variable with a capital": {values{"estate": tftypes.NewValue(tftypes.String, nil)}, map[string]string{"TOFU_ESTATE": "Prod"}, "", "", "Invalid environment variable",
 			[]string{"TOFU_ESTATE is not valid", `"Prod"`, "export TOFU_ESTATE=networking-prod"}},
-		"estate is its own predecessor": {values{"previous_estates": set(str("old"), str("prod"))}, nil, "", "previous_estates", "Estate among its previous names",
-			[]string{`holds "prod"`, `previous_estates = ["networking-old"]`}},
+		"estate is its own predecessor": {values{"previous_estates": set(str("old"), str("prod"))}, nil, "", "previous_estates", "Invalid estate name",
+			[]string{`contains "prod"`, `previous_estates = ["networking-old"]`}},
 		"on_existing": {values{"on_existing": str("replace")}, nil, "", "on_existing", "Invalid on_existing",
-			[]string{`on_existing is "replace"`, `"adopt", "error" or "create"`, `on_existing = "adopt"`}},
-		"TOFU_ON_EXISTING": {values{"on_existing": str("adopt")}, map[string]string{"TOFU_ON_EXISTING": "yes"}, "", "on_existing", "Invalid on_existing",
-			[]string{`TOFU_ON_EXISTING is "yes"`, "unset TOFU_ON_EXISTING"}},
-		"marker in default_tags": {values{"default_tags": blockOf(values{"tags": dict(map[string]string{"Team": "x", "Tofu-Address-2": "y"})})}, nil, "", "default_tags", "Marker key in default_tags",
+			[]string{`on_existing is not valid: "replace"`, `"adopt", "error" or "create"`, `on_existing = "error"`}},
+		"TOFU_ON_EXISTING": {values{"on_existing": str("adopt")}, map[string]string{"TOFU_ON_EXISTING": "yes"}, "", "", "Invalid environment variable",
+			[]string{`TOFU_ON_EXISTING is not valid: "yes"`, "export TOFU_ON_EXISTING=error"}},
+		"marker in default_tags": {values{"default_tags": blockOf(values{"tags": dict(map[string]string{"Team": "x", "Tofu-Address-2": "y"})})}, nil, "", "default_tags", "Reserved key in default_tags",
 			[]string{`"Tofu-Address-2"`, `estate = "networking-prod"`}},
-		"marker in ignore_tags": {values{"ignore_tags": blockOf(values{"keys": set(str("tofu-slot"))})}, nil, "", "ignore_tags", "Marker key in ignore_tags",
-			[]string{`hold "tofu-slot"`, "cannot be ignored", `key_prefixes = ["kubernetes.io/"]`}},
-		"prefix of markers": {values{"ignore_tags": blockOf(values{"key_prefixes": set(str("tofu-"))})}, nil, "", "ignore_tags", "Marker key in ignore_tags",
-			[]string{`hold "tofu-"`, `matches "tofu-estate"`, `key_prefixes = ["kubernetes.io/"]`}},
+		"marker in ignore_tags": {values{"ignore_tags": blockOf(values{"keys": set(str("tofu-slot"))})}, nil, "", "ignore_tags", "Reserved key in ignore_tags",
+			[]string{`contain "tofu-slot"`, "cannot be ignored", `key_prefixes = ["kubernetes.io/"]`}},
+		"prefix of markers": {values{"ignore_tags": blockOf(values{"key_prefixes": set(str("tofu-"))})}, nil, "", "ignore_tags", "Reserved key in ignore_tags",
+			[]string{`contain "tofu-"`, `matches "tofu-estate"`, `key_prefixes = ["kubernetes.io/"]`}},
 		"default tag ignored": {values{"default_tags": blockOf(values{"tags": dict(map[string]string{"Team": "x"})}), "ignore_tags": blockOf(values{"keys": set(str("Team"))})}, nil, "",
-			"default_tags", "Default tag that is ignored", []string{`default_tags holds "Team"`, `default_tags holds "Team"`, "ignore_tags { keys = [] }"}},
+			"default_tags", "Default tag ignored", []string{`default_tags sets "Team"`, `default_tags sets "Team"`, "ignore_tags { keys = [] }"}},
 		"duration without a unit": {values{"assume_role": blockOf(values{"role_arn": str("arn:aws:iam::1:role/a"), "duration": str("3600")})}, nil, "",
 			"assume_role[0].duration", "Invalid role duration", []string{`"3600"`, `duration = "1h"`}},
-		"marker in a default tag of the environment": {nil, map[string]string{"TF_AWS_DEFAULT_TAGS_tofu-estate": "x"}, "", "default_tags", "Marker key in default_tags",
-			[]string{`TF_AWS_DEFAULT_TAGS_tofu-estate holds "tofu-estate"`, "env -u TF_AWS_DEFAULT_TAGS_tofu-estate tofu plan"}},
+		"marker in a default tag of the environment": {nil, map[string]string{"TF_AWS_DEFAULT_TAGS_tofu-estate": "x"}, "", "default_tags", "Reserved key in default_tags",
+			[]string{`TF_AWS_DEFAULT_TAGS_tofu-estate sets "tofu-estate"`, "env -u TF_AWS_DEFAULT_TAGS_tofu-estate tofu plan"}},
 		"metadata check": {values{"skip_metadata_api_check": str("maybe")}, nil, "", "skip_metadata_api_check", "Invalid skip_metadata_api_check",
 			[]string{`"maybe"`, "skip_metadata_api_check = true"}},
 		"wrong account": {values{"allowed_account_ids": set(str("999999999999"))}, nil, "", "allowed_account_ids", "Wrong AWS account",
-			[]string{"belong to account 111122223333", "holds 999999999999", "aws sts get-caller-identity"}},
+			[]string{"belong to account 111122223333", "contains 999999999999", "aws sts get-caller-identity"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bareEnvironment(t)
@@ -289,7 +289,7 @@ func TestConfigureHandsOverAWalk(t *testing.T) {
 	if w.Session == nil || w.Session.Account != "111122223333" || w.Session.Region != "eu-west-1" {
 		t.Errorf("session is %+v", w.Session)
 	}
-	if w.Estate.ValueString() != "prod" || !slices.Equal(w.PreviousEstates, []string{"old"}) || w.OnExisting != decide.Refuse || len(w.Unknown) > 0 {
+	if w.Estate.ValueString() != "prod" || !slices.Equal(w.PreviousEstates, []string{"old"}) || w.OnExisting != ownership.ExistingError || len(w.Unknown) > 0 {
 		t.Errorf("configuration is %+v", w.Configuration)
 	}
 	if w.DefaultTags.Elements()["Team"] != types.StringValue("x") || !slices.Equal(w.IgnoreKeys, []string{"Owner"}) || !slices.Equal(w.IgnorePrefixes, []string{"kubernetes.io/"}) {
@@ -312,12 +312,12 @@ func TestEnvironment(t *testing.T) {
 		estate, rule       tftypes.Value
 		estateVar, ruleVar string
 		wantEstate         types.String
-		wantRule           decide.Mode
+		wantRule           ownership.OnExisting
 	}{
 		"nothing but the block":          {str("prod"), null, "", "", types.StringValue("prod"), ""},
-		"variables alone":                {null, null, "fromenv", "create", types.StringValue("fromenv"), decide.Beside},
-		"block and variables":            {str("prod"), str("error"), "fromenv", "adopt", types.StringValue("prod"), decide.Adopt},
-		"unknown estate is not replaced": {unknownText, str("create"), "fromenv", "", types.StringUnknown(), decide.Beside},
+		"variables alone":                {null, null, "fromenv", "create", types.StringValue("fromenv"), ownership.ExistingCreate},
+		"block and variables":            {str("prod"), str("error"), "fromenv", "adopt", types.StringValue("prod"), ownership.ExistingAdopt},
+		"unknown estate is not replaced": {unknownText, str("create"), "fromenv", "", types.StringUnknown(), ownership.ExistingCreate},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bareEnvironment(t)
@@ -358,7 +358,7 @@ func TestUnknownConfiguration(t *testing.T) {
 			p := New("test")
 			diags := configure(t, p, plain(url, test.change))
 			one(t, diags, tfprotov6.DiagnosticSeverityWarning, "", "Provider configuration not known yet",
-				strings.Join(test.unknown, ", "), "Existing objects cannot be checked in this plan", "tofu apply -target=ADDRESS")
+				strings.Join(test.unknown, ", "), "Existing resources cannot be checked in this plan", "tofu apply -target=ADDRESS")
 			w := p.walk.Load()
 			if !slices.Equal(w.Unknown, test.unknown) || (w.Session != nil) != test.session || (len(*asked) > 0) != test.session {
 				t.Errorf("unknown %v, session %v, asked %v", w.Unknown, w.Session, *asked)
@@ -400,7 +400,7 @@ func TestValidate(t *testing.T) {
 		"wrong estate":         {values{"estate": str("Prod")}, "Invalid estate name"},
 		"settings for the run": {values{"custom_ca_bundle": str("/nowhere/ca.pem"), "ec2_metadata_service_endpoint": str("http://127.0.0.1:1")}, ""},
 		"two identities":       {values{"assume_role_with_web_identity": blockOf(values{})}, "Invalid Attribute Combination"},
-		"marker":               {values{"default_tags": blockOf(values{"tags": dict(map[string]string{"tofu-estate": "x"})})}, "Marker key in default_tags"},
+		"marker":               {values{"default_tags": blockOf(values{"tags": dict(map[string]string{"tofu-estate": "x"})})}, "Reserved key in default_tags"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bareEnvironment(t)

@@ -11,6 +11,7 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-framework/datasource"
 	"github.com/hashicorp/terraform-plugin-framework/function"
+	fwlist "github.com/hashicorp/terraform-plugin-framework/list"
 	"github.com/hashicorp/terraform-plugin-framework/provider"
 	"github.com/hashicorp/terraform-plugin-framework/providerserver"
 	"github.com/hashicorp/terraform-plugin-framework/resource"
@@ -34,6 +35,7 @@ type Provider struct {
 var (
 	_ provider.Provider                   = (*Provider)(nil)
 	_ provider.ProviderWithValidateConfig = (*Provider)(nil)
+	_ provider.ProviderWithListResources  = (*Provider)(nil)
 	_ provider.ProviderWithFunctions      = (*Provider)(nil)
 )
 
@@ -68,6 +70,11 @@ func (p *Provider) DataSources(context.Context) []func() datasource.DataSource {
 	return append(all, inventory.DataSources(resourceTypes)...)
 }
 
+// ListResources implements provider.ProviderWithListResources.
+func (p *Provider) ListResources(context.Context) []func() fwlist.ListResource {
+	return engine.ListResources(resourceTypes)
+}
+
 // Functions implements provider.ProviderWithFunctions.
 func (p *Provider) Functions(context.Context) []func() function.Function { return functions.All() }
 
@@ -80,16 +87,18 @@ func Server(version string) func() tfprotov6.ProviderServer {
 }
 
 func (p *Provider) server() tfprotov6.ProviderServer {
-	return &watcher{ProviderServer: providerserver.NewProtocol6(p)(), saw: p.saw}
+	server := providerserver.NewProtocol6(p)()
+	lists, _ := server.(tfprotov6.ListResourceServer) // the framework always implements it
+	return &watcher{ProviderServer: server, ListResourceServer: lists, saw: p.saw}
 }
 
 // watcher tells saw which objects the state holds. Core sends each state entry through UpgradeResourceState before
 // anything else, also with -refresh=false, when no Read says so.
 //
-// The embedded interface hides what a newer protocol adds to the framework's server (list resources, actions); the
-// provider has none of it.
+// The embedded interfaces hide the framework's other optional RPCs, such as actions, which the provider does not use.
 type watcher struct {
 	tfprotov6.ProviderServer
+	tfprotov6.ListResourceServer
 	saw func(typeName, id, region string)
 }
 
@@ -100,7 +109,7 @@ func (w *watcher) UpgradeResourceState(ctx context.Context, req *tfprotov6.Upgra
 	if req != nil {
 		w.sees(req.TypeName, req.RawState)
 	}
-	return w.ProviderServer.UpgradeResourceState(ctx, req)
+	return released(ctx, w.ProviderServer.UpgradeResourceState, req)
 }
 
 // MoveResourceState implements tfprotov6.ResourceServer: OpenTofu sends an entry that moves across types here instead.

@@ -1,30 +1,18 @@
-// Package wrap puts this provider's protection around the real hashicorp/aws. It starts that provider as a child process and serves its
-// resource types under its name. Methods in which ownership plays no part are passed on byte for byte, also those of later versions.
+// Package wrap adds ownership tags to the resources of the real hashicorp/aws. It runs that provider as a child process,
+// the upstream, and serves its resource types under its name. RPCs that carry no resource value are forwarded unread.
 //
-// Where a type carries tags, the marker goes down to the child inside `tags`, in what the CLI sends, and is taken out of whatever comes
-// up. So configurations, plans and states stay what they are with hashicorp/aws alone. What the CLI does not see stands in the child's
-// private state, beside the child's own.
+// Ownership tags are added to what the CLI sends and removed from what it receives, so tags and tags_all are those of
+// the bare provider. What an instance expects of its resource is kept in private state.
 //
-//	serve.go     the server that the CLI talks to, and its table of methods
-//	child.go     the child process
-//	forward.go   messages that pass through as they are
-//	value.go     a resource's value, of which only the top level is read; markers on and off its tags
-//	tagblocks.go the same for tags that are blocks
-//	note.go      what is believed of an object, in private state
-//	schema.go    the child's schemas, with our arguments
-//	provider.go  the provider block
-//	state.go     refresh, import, upgrade and move
-//	plan.go      what becomes of an instance
-//	apply.go     create, change and delete, behind the guard
-//	settle.go    creates whose answer was lost
-//	adopt.go     taking over what exists
-//	locate.go    which instance of the configuration a request is for
-//	fits.go      what a request says beside what an instance says
-//	twins.go     instances that nothing tells apart
-//	find.go      where an object of an address may be
-//	unlisted.go  the same for what no listing shows
-//	composed.go  objects without tags, which their arguments identify; imports.UntaggedTypes says how
-//	identify.go  the id of one that AWS has named
-//	kin.go       whose such an object is
-//	messages.go  every diagnostic
+// server.go dispatches to one file for each translated RPC, server_NAME.go. The plan_ and apply_ files have the cases of
+// PlanResourceChange and ApplyResourceChange. They share:
+//
+//	Settings        attributes.go, settings.go; environment.go has the seams for tests
+//	The run         managed.go (what the state has), handoff.go (from plan to apply)
+//	Tags            tags.go, address.go, slots.go
+//	Failing closed  lookup.go, recovery.go, orphans.go
+//	The fence       verify.go, guard.go, parents.go
+//	Output          diagnostics.go, log.go
+//
+// Package upstream talks to hashicorp/aws, locate finds addresses, and discovery finds live resources.
 package wrap

@@ -4,7 +4,7 @@ data "estate_iam_role" "shared" {
   tofu_address = "estate_iam_role.deploy"
 }
 
-# The policy by its role and name: it carries no marker of its own.
+# The policy by its role and name: it has no ownership tags.
 data "estate_iam_role_policy" "example" {
   role = data.estate_iam_role.shared.name
   name = "upload"

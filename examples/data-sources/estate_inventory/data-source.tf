@@ -1,4 +1,4 @@
-# All that the provider's estate holds in two regions, and the objects of global services.
+# The estate's resources in two regions and in global services.
 data "estate_inventory" "all" {
   regions = ["eu-west-1", "eu-central-1"]
 }
@@ -9,7 +9,7 @@ data "estate_inventory" "blue" {
   types  = ["aws_vpc", "aws_ebs_volume"]
 }
 
-# Addresses that cost money and that nobody has marked: to be imported, or released.
+# Addresses that cost money and have no ownership tags.
 data "estate_inventory" "unmarked" {
   types  = ["aws_eip"]
   status = "unmarked"
@@ -19,7 +19,7 @@ locals {
   by_type = { for o in data.estate_inventory.all.objects : o.type => o.import_id... }
 }
 
-# How many objects there are of each type.
+# How many resources there are of each type.
 output "summary" {
   value = { for type, ids in local.by_type : type => length(ids) }
   # => {"aws_ebs_volume": 1, "aws_vpc": 2, "estate_iam_role": 1}
@@ -46,7 +46,7 @@ output "unmarked" {
   # => ["eipalloc-…"]
 }
 
-# Whether all that was asked for could be looked at. Where it could not, coverage says what is missing.
+# Whether every listing succeeded. If not, coverage has the reason.
 output "complete" {
   value = alltrue(data.estate_inventory.all.coverage[*].complete)
   # => true

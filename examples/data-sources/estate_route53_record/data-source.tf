@@ -4,7 +4,7 @@ data "estate_route53_zone" "shared" {
   tofu_address = "estate_route53_zone.main"
 }
 
-# The record by zone, name and type: it carries no marker of its own.
+# The record by zone, name and type: it has no ownership tags.
 data "estate_route53_record" "example" {
   zone_id = data.estate_route53_zone.shared.id
   name    = "www.example.com"

@@ -1,9 +1,12 @@
-# Blocks of hashicorp/aws as anybody has them. `make demo` adds one line: the estate.
+# An ordinary hashicorp/aws configuration. `make demo` applies it, and then runs `setup` on it.
 terraform {
   required_providers {
     aws = {
       source  = "hashicorp/aws"
       version = ">= 5.0"
+    }
+    random = {
+      source = "hashicorp/random"
     }
   }
 }
@@ -40,22 +43,11 @@ resource "aws_route" "internet" {
   gateway_id             = aws_internet_gateway.main.id
 }
 
-resource "aws_iam_role" "app" {
+resource "random_pet" "suffix" {}
+
+module "service" {
+  source   = "./modules/service"
   for_each = toset(["api", "worker"])
 
-  name = "shop-${each.key}"
-  assume_role_policy = jsonencode({
-    Version = "2012-10-17"
-    Statement = [{
-      Effect    = "Allow"
-      Action    = "sts:AssumeRole"
-      Principal = { Service = "ec2.amazonaws.com" }
-    }]
-  })
-}
-
-resource "aws_cloudwatch_log_group" "app" {
-  for_each = toset(["api", "worker"])
-
-  name = "/shop/${each.key}"
+  name = "${each.key}-${random_pet.suffix.id}"
 }

@@ -6,7 +6,7 @@ terraform {
   }
 }
 
-# To look for one object by its tag, as in the filter of a data source:
+# To find a resource by its tag, as in the filter of a data source:
 #
 #   data "aws_vpcs" "blue" {
 #     tags = {

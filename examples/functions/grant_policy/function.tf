@@ -27,7 +27,7 @@ output "policy" {
   # => "{\"Version\":\"2012-10-17\",\"Statement\":[…]}"
 }
 
-# What the statements allow. Read aside, each asks for the tag tofu-estate = "networking-prod" on the object or in the call.
+# What the statements allow. Read aside, each asks for the tag tofu-estate = "networking-prod" on the resource or in the call.
 output "statements" {
   value = { for s in jsondecode(local.policy).Statement : s.Sid => s.Action }
   # => {

@@ -8,7 +8,7 @@ data "estate_inventory" "all" {
 }
 
 locals {
-  # What import wants, by the address of the instance. Two objects of one address are an error here.
+  # What import wants, by the address of the instance. Duplicate address are an error here.
   found = { for o in data.estate_inventory.all.objects : o.address => o if o.address != null }
 }
 

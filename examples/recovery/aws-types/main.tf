@@ -44,6 +44,6 @@ module "site" {
   source   = "./site"
   for_each = toset(["blue", "green"])
 
-  # The address of the module's instance, for the markers of what is in it.
+  # The address of the module's instance, for its resources' ownership tags.
   tofu_module = "module.site[\"${each.key}\"]."
 }

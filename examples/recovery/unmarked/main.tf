@@ -12,7 +12,7 @@ provider "estate" {
 }
 
 locals {
-  # The objects that this estate is to own, by the tag that tells them apart.
+  # The resources to adopt, by their Name tag.
   names = toset(["nat-a", "nat-b", "nat-c"])
 }
 

@@ -1,2 +1,2 @@
-# By its name, or by the address that its tags hold: estate_cloudwatch_log_group.example.
+# By its name, or by its tagged address: estate_cloudwatch_log_group.example.
 tofu import estate_cloudwatch_log_group.example /example/application

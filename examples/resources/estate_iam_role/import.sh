@@ -1,2 +1,2 @@
-# By its name, or by the address that its tags hold: estate_iam_role.example.
+# By its name, or by its tagged address: estate_iam_role.example.
 tofu import estate_iam_role.example example

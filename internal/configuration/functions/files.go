@@ -8,6 +8,7 @@ import (
 	"encoding/base64"
 	"encoding/hex"
 	"hash"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -15,6 +16,8 @@ import (
 	"github.com/hashicorp/go-cty-funcs/filesystem"
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/function"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/input"
 )
 
 // hashes make a hash and write it down. The function of strings has their name, and that of files the same after "file".
@@ -30,34 +33,56 @@ var hashes = map[string]struct {
 // files are the functions that depend on the working directory, and the hashes. Nothing is read from a pipe or a device: that would take from
 // whoever is to read it.
 func (dir base) files() map[string]function.Function {
-	packed := filesystem.MakeFileFunc(string(dir), true)
 	out := map[string]function.Function{
 		"abspath": of(cty.String, params(cty.String, "path"), func(args []cty.Value) (cty.Value, error) {
 			path, err := filepath.Abs(dir.locate(args[0].AsString()))
 			return cty.StringVal(filepath.ToSlash(path)), err
 		}),
-		"file":       unless(dir.isDevice, filesystem.MakeFileFunc(string(dir), false)),
-		"filebase64": unless(dir.isDevice, packed),
+		"file":       unless(dir.isDevice, dir.reader(false)),
+		"filebase64": unless(dir.isDevice, dir.reader(true)),
 		"fileexists": filesystem.MakeFileExistsFunc(string(dir)),
 		"fileset":    unless(isOddPattern, filesystem.MakeFileSetFunc(string(dir))),
 	}
 	for name, d := range hashes {
-		digest := func(content []byte) cty.Value {
+		digest := func(content io.Reader) (cty.Value, error) {
 			h := d.hash()
-			h.Write(content)
-			return cty.StringVal(d.write(h.Sum(nil)))
+			_, err := io.Copy(h, content)
+			return cty.StringVal(d.write(h.Sum(nil))), err
 		}
-		out[name] = of(cty.String, params(cty.String, "str"), func(args []cty.Value) (cty.Value, error) { return digest([]byte(args[0].AsString())), nil })
+		out[name] = of(cty.String, params(cty.String, "str"), func(args []cty.Value) (cty.Value, error) {
+			return digest(strings.NewReader(args[0].AsString()))
+		})
 		out["file"+name] = unless(dir.isDevice, of(cty.String, params(cty.String, "path"), func(args []cty.Value) (cty.Value, error) {
-			text, err := packed.Call(args)
+			file, err := os.Open(dir.expand(args[0])) // streamed, so that archives of any size can be hashed
 			if err != nil {
 				return cty.NilVal, err
 			}
-			content, err := base64.StdEncoding.DecodeString(text.AsString())
-			return digest(content), err
+			defer func() { _ = file.Close() }() // nothing was written
+			return digest(file)
 		}))
 	}
 	return out
+}
+
+// reader returns the function file or filebase64, with a size limit.
+func (dir base) reader(asBase64 bool) function.Function {
+	read := filesystem.MakeFileFunc(string(dir), asBase64)
+	return of(cty.String, params(cty.String, "path"), func(args []cty.Value) (cty.Value, error) {
+		if info, err := os.Stat(dir.expand(args[0])); err == nil {
+			if err := input.CheckSize(info.Size(), input.MaxSource); err != nil {
+				return cty.NilVal, err
+			}
+		}
+		return read.Call(args)
+	})
+}
+
+// expand resolves a path that may be relative or start with a tilde.
+func (dir base) expand(path cty.Value) string {
+	if expanded, err := filesystem.PathExpandFunc.Call([]cty.Value{path}); err == nil {
+		path = expanded
+	}
+	return dir.locate(path.AsString())
 }
 
 func (dir base) locate(path string) string {
@@ -72,7 +97,7 @@ func (dir base) isDevice(args []cty.Value) bool {
 	if !path.IsKnown() || path.IsNull() {
 		return false
 	}
-	info, err := os.Stat(dir.locate(path.AsString()))
+	info, err := os.Stat(dir.expand(path))
 	return err == nil && !info.Mode().IsRegular() && !info.IsDir()
 }
 

@@ -1,5 +1,5 @@
 // Package functions holds the functions of the language that configurations are written in, as OpenTofu 1.12 and
-// Terraform 1.11 both have them. Those of providers are a caller's to add.
+// Terraform 1.15 have them. Those of providers are a caller's to add.
 //
 // They are for reading a configuration before any CLI has: without credentials, without other providers, without a network.
 // A function returns a value only where both CLIs return that value, and an error only where both refuse; where they differ,
@@ -12,6 +12,7 @@ package functions
 
 import (
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -25,18 +26,25 @@ import (
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/function"
 	"github.com/zclconf/go-cty/cty/function/stdlib"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/input"
 )
 
 // mark is the type of our marks, so that nobody else's is equal.
 type mark string
 
-// Sensitive is on values that a configuration declares as sensitive or ephemeral.
-const Sensitive = mark("sensitive")
+// Marks of the values that a configuration declares as sensitive or ephemeral. Neither kind may be printed.
+const (
+	Sensitive = mark("sensitive")
+	Ephemeral = mark("ephemeral")
+)
 
-// unsettled are the functions whose result is unknown whatever they are given: random ones, those that tell the time, and some that
-// nobody needs to tell an address.
-var unsettled = strings.Fields(`base64gunzip base64gzip bcrypt cidrcontains ephemeralasnull matchkeys plantimestamp rsadecrypt
-	textdecodebase64 textencodebase64 timecmp timestamp transpose urldecode uuid`)
+// unsettled are the functions whose result is always unknown.
+var unsettled = []string{
+	"bcrypt", "uuid", "plantimestamp", "timestamp", // differ in each run
+	"base64gzip", // depends on the Go release that built the CLI
+	"rsadecrypt", // its result is a secret, and identifies no resource
+}
 
 // base is the working directory of the CLI, which is the directory of the root module: relative paths start there, also in other modules.
 // Empty stands for the working directory of this process.
@@ -85,21 +93,25 @@ var language = map[string]function.Function{
 	"setproduct": stdlib.SetProductFunc, "setsubtract": stdlib.SetSubtractFunc, "setunion": stdlib.SetUnionFunc, "sort": stdlib.SortFunc,
 	"values": stdlib.ValuesFunc, "zipmap": stdlib.ZipmapFunc, "length": length, "lookup": lookup, "slice": slice,
 	"alltrue": allTrue, "anytrue": anyTrue, "index": index, "one": one, "sum": sum,
+	"matchkeys": matchKeys, "transpose": transpose,
 
 	"tobool": to(cty.Bool), "tolist": to(cty.List(cty.DynamicPseudoType)),
 	"tomap": to(cty.Map(cty.DynamicPseudoType)), "tonumber": to(cty.Number),
 	"toset": to(cty.Set(cty.DynamicPseudoType)), "tostring": to(cty.String),
 	"sensitive": marking(func(v cty.Value) cty.Value { return v.Mark(Sensitive) }), "nonsensitive": marking(nonsensitive),
-	"issensitive": isSensitive,
+	"issensitive": isSensitive, "ephemeralasnull": ephemeralAsNull, "convert": convertTo,
 
 	"base64decode": base64Decode, "base64encode": encoding.Base64EncodeFunc, "urlencode": encoding.URLEncodeFunc,
-	"csvdecode": stdlib.CSVDecodeFunc, "jsondecode": stdlib.JSONDecodeFunc, "jsonencode": stdlib.JSONEncodeFunc,
-	"yamldecode": unless(mergesKeys, yaml.YAMLDecodeFunc), "yamlencode": yaml.YAMLEncodeFunc,
+	"csvdecode": stdlib.CSVDecodeFunc, "base64gunzip": base64Gunzip, "urldecode": urlDecode,
+	"textdecodebase64": textDecodeBase64, "textencodebase64": textEncodeBase64,
+	"jsondecode": withinLimits(input.CheckJSON, stdlib.JSONDecodeFunc), "jsonencode": stdlib.JSONEncodeFunc,
+	"yamldecode": withinLimits(input.CheckYAML, unless(mergesKeys, yaml.YAMLDecodeFunc)), "yamlencode": yaml.YAMLEncodeFunc,
 	"uuidv5": uuid.V5Func,
 
-	"cidrhost": cidr.HostFunc, "cidrnetmask": cidr.NetmaskFunc, "cidrsubnet": cidr.SubnetFunc, "cidrsubnets": cidr.SubnetsFunc,
+	"cidrhost": ofPrefix(cty.String, cidr.HostFunc), "cidrsubnet": cidrSubnet,
+	"cidrsubnets": ofPrefix(cty.List(cty.String), cidr.SubnetsFunc), "cidrnetmask": cidrNetmask, "cidrcontains": cidrContains,
 
-	"formatdate": stdlib.FormatDateFunc, "timeadd": stdlib.TimeAddFunc,
+	"formatdate": stdlib.FormatDateFunc, "timeadd": stdlib.TimeAddFunc, "timecmp": timeCmp,
 
 	"basename": filesystem.BasenameFunc, "dirname": filesystem.DirnameFunc, "pathexpand": filesystem.PathExpandFunc,
 }
@@ -163,5 +175,7 @@ func isOpenSet(args []cty.Value) bool { return args[0].Type().IsSetType() && !ar
 // mergesKeys says whether YAML may hold a merge key. Older releases of the library know only the simplest.
 func mergesKeys(args []cty.Value) bool {
 	text, _ := args[0].Unmark()
-	return text.IsKnown() && !text.IsNull() && (strings.Contains(text.AsString(), "<<") || strings.Contains(text.AsString(), "merge"))
+	return text.IsKnown() && !text.IsNull() && mergeKey.MatchString(text.AsString())
 }
+
+var mergeKey = regexp.MustCompile(`<<|[!:]merge`)

@@ -23,8 +23,8 @@ const (
 // expected is a line of testdata/expressions.txt.
 type expected struct {
 	text, want string
-	// tofuOnly is an error in Terraform.
-	tofuOnly bool
+	// only is "tofu" or "terraform" if the other CLI rejects the expression.
+	only string
 }
 
 func expressions(t *testing.T) []expected {
@@ -36,8 +36,11 @@ func expressions(t *testing.T) []expected {
 	var out []expected
 	for line := range strings.Lines(string(content)) {
 		if text, want, ok := strings.Cut(strings.TrimSpace(line), "\t"); ok {
-			text, tofuOnly := strings.CutPrefix(text, "tofu ")
-			out = append(out, expected{text, want, tofuOnly})
+			e := expected{text: text, want: want}
+			if cli, rest, _ := strings.Cut(text, " "); cli == "tofu" || cli == "terraform" {
+				e.only, e.text = cli, rest
+			}
+			out = append(out, e)
 		}
 	}
 	return out

@@ -25,10 +25,6 @@ func TestCLIsAgree(t *testing.T) {
 	}
 	ours := Table("")
 	for _, c := range found {
-		if !c.IsModel() {
-			t.Logf("this package is modelled on another version than %v", c)
-			continue
-		}
 		var signatures struct {
 			Functions map[string]json.RawMessage `json:"function_signatures"`
 		}
@@ -40,10 +36,20 @@ func TestCLIsAgree(t *testing.T) {
 				t.Errorf("%s has the function %s", c.Name, name)
 			}
 		}
-		asked := slices.DeleteFunc(expressions(t), func(e expected) bool { return e.want == unknown })
+		if len(signatures.Functions) == 0 {
+			t.Errorf("%s lists no functions", c.Name)
+		}
+		if !c.IsModel() {
+			t.Logf("values are not compared with %v", c)
+			continue
+		}
+		asked := slices.DeleteFunc(expressions(t), func(e expected) bool {
+			// A CLI without convert takes its type for an invalid reference, which try does not catch.
+			return e.want == unknown || e.only == "terraform" && signatures.Functions["convert"] == nil
+		})
 		for i, got := range ask(t, c.Path, asked) {
 			want := asked[i].want
-			if asked[i].tofuOnly && c.Name == clis.Terraform {
+			if asked[i].only == "tofu" && c.Name == clis.Terraform {
 				want = refused
 			}
 			if got != want {

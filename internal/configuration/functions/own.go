@@ -1,11 +1,9 @@
 package functions
 
 import (
-	"encoding/base64"
 	"errors"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/zclconf/go-cty/cty"
@@ -13,8 +11,6 @@ import (
 	"github.com/zclconf/go-cty/cty/function"
 	"github.com/zclconf/go-cty/cty/function/stdlib"
 )
-
-// This file holds the functions that no library has.
 
 // of makes a function of known arguments that returns a value of one type, never null.
 func of(result cty.Type, params []function.Parameter, run func(args []cty.Value) (cty.Value, error)) function.Function {
@@ -46,15 +42,6 @@ var replace = of(cty.String, params(cty.String, "str", "substr", "replace"), fun
 		return stdlib.RegexReplace(args[0], cty.StringVal(what[1:len(what)-1]), args[2])
 	}
 	return stdlib.Replace(args[0], args[1], args[2])
-})
-
-// base64Decode is here since the library's writes what it cannot decode into the log.
-var base64Decode = of(cty.String, params(cty.String, "str"), func(args []cty.Value) (cty.Value, error) {
-	out, err := base64.StdEncoding.DecodeString(args[0].AsString())
-	if err == nil && !utf8.Valid(out) {
-		err = function.NewArgErrorf(0, "what it decodes to is not UTF-8")
-	}
-	return cty.StringVal(string(out)), err
 })
 
 // to makes the function that converts to a type. Elements keep their own marks, so that a map with a secret can be one of instances.
@@ -122,6 +109,8 @@ var lookup = function.New(&function.Spec{
 		v, diags := hcl.Index(from, key, nil)
 		var err error
 		switch {
+		case len(args) > 3:
+			return cty.NilVal, function.NewArgErrorf(3, "lookup takes at most three arguments")
 		case !diags.HasErrors():
 		case len(args) != 3:
 			return cty.NilVal, function.NewArgErrorf(1, "there is no such key, and no default")

@@ -10,7 +10,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/function"
 
-	"github.com/hashicorp/go-cty-funcs/filesystem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/input"
 )
 
 // templates are the functions that render templates, which may call the functions of the table. OpenTofu lets a template render
@@ -37,7 +37,7 @@ func (dir base) templates(table map[string]function.Function) map[string]functio
 			},
 		})
 	}
-	file := filesystem.MakeFileFunc(string(dir), false)
+	file := dir.reader(false)
 	return map[string]function.Function{
 		"templatefile": unless(dir.isDevice, template(cty.String, func(path cty.Value) (cty.Value, error) { return file.Call([]cty.Value{path}) })),
 		"templatestring": template(customdecode.ExpressionClosureType, func(closure cty.Value) (cty.Value, error) {
@@ -52,6 +52,9 @@ func (dir base) templates(table map[string]function.Function) map[string]functio
 
 // render evaluates a template with nothing but its variables and the functions. What calls a function of a provider is unknown.
 func render(template string, vars cty.Value, table map[string]function.Function) (cty.Value, error) {
+	if err := input.CheckTemplate([]byte(template)); err != nil {
+		return cty.DynamicVal, err
+	}
 	expression, diags := hclsyntax.ParseTemplate([]byte(template), "the template", hcl.InitialPos)
 	if diags.HasErrors() {
 		return cty.DynamicVal, diags
@@ -60,6 +63,11 @@ func render(template string, vars cty.Value, table map[string]function.Function)
 		return cty.DynamicVal, function.NewArgErrorf(1, "the variables are no map")
 	}
 	ctx := &hcl.EvalContext{Variables: vars.AsValueMap(), Functions: maps.Clone(table)}
+	for name := range ctx.Variables {
+		if !hclsyntax.ValidIdentifier(name) {
+			return cty.DynamicVal, function.NewArgErrorf(1, "each key must be a valid variable name")
+		}
+	}
 	// The visitor returns no diagnostics, so that there are none.
 	_ = hclsyntax.VisitAll(expression, func(n hclsyntax.Node) hcl.Diagnostics {
 		if call, ok := n.(*hclsyntax.FunctionCallExpr); ok && strings.Contains(call.Name, "::") && !strings.HasPrefix(call.Name, core) {

@@ -7,43 +7,59 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
-	"github.com/shirou/gopsutil/v4/process"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lab/faultproxy"
 )
 
-// demo tells the life of an estate in one workspace, and checks what it claims at each step.
+// demo runs the steps of one part of the demo, and checks each claim against the emulator.
 type demo struct {
 	*Workspace
 	*testing.T
-	source string
-	steps  int
+	source, estate string
+	steps          int
 }
 
-// TestDemo is `make demo`: it prints its steps, and needs no AWS account.
+// TestDemo is `make demo`. It prints its steps, and needs no AWS account.
 func TestDemo(t *testing.T) {
 	if os.Getenv("ESTATE_DEMO") == "" {
-		t.Skip("is a story: make demo")
+		t.Skip("run it with make demo")
 	}
 	for _, cli := range harness.CLIs {
-		sandbox, err := harness.NewSandbox()
-		must(t, err)
-		defer sandbox.Close()
-		d, began := &demo{T: t, Workspace: sandbox.NewWorkspace(cli, t.TempDir()), source: filepath.Join(harness.Root, "examples", "estates", "web")}, time.Now()
-		fmt.Printf("\n%s, configuration examples/estates/web\n", cli)
+		began := time.Now()
+		d := newDemo(t, cli, "Part 1: the wrapper around hashicorp/aws", "aws", "shop")
+		d.Workspace = newMachine(t, d.Workspace)
+		d.wrapper()
+
+		d = newDemo(t, cli, "Part 2: the native resource types", web, web)
 		d.apply()
 		d.inventory()
 		d.loseState()
 		d.rename()
-		d.kill()
+		d.killedApply("estate_vpc.extra")
 		foreign := d.refuse()
 		d.adoptUntracked()
 		d.destroy(foreign)
-		d.wrap()
-		fmt.Printf("\nEvery claim held; %d steps in %.0f seconds.\n", d.steps, time.Since(began).Seconds())
+		if !t.Failed() {
+			fmt.Printf("\nAll checks passed in %.0f seconds.\n", time.Since(began).Seconds())
+		}
+	}
+}
+
+func newDemo(t *testing.T, cli CLI, title, example, estate string) *demo {
+	t.Helper()
+	sandbox, err := harness.NewSandbox()
+	must(t, err)
+	t.Cleanup(sandbox.Close)
+	source := filepath.Join("examples", "estates", example)
+	fmt.Printf("\n== %s (%s, %s, emulated AWS)\n", title, source, cli)
+	return &demo{T: t, Workspace: sandbox.NewWorkspace(cli, t.TempDir()), source: filepath.Join(harness.Root, source), estate: estate}
+}
+
+func (d *demo) showErrors(r Result) {
+	for _, e := range r.Errors() {
+		d.says("Error: %s\n%s\n", e.Summary, e.Detail)
 	}
 }
 
@@ -91,13 +107,13 @@ func (d *demo) apply() {
 	d.Apply(d.Context()).Must(d.T)
 	d.MustCall(d.T, mark, "make an object", tagged, makesTagged)
 	d.MustCall(d.T, mark, "make an object and carry its address", tagged-late, faultproxy.And(makesTagged, carriesAddress))
-	if got := len(d.AWS.MustEstate(d.T, web)); got != tagged {
+	if got := len(d.AWS.MustEstate(d.T, d.estate)); got != tagged {
 		d.Fatalf("AWS shows %d objects of the estate, want %d", got, tagged)
 	}
 	if got := len(d.MustState(d.T)); got != instances {
 		d.Fatalf("the state has %d instances, want %d", got, instances)
 	}
-	d.proves("%d create calls made %d tagged objects, and %d of the calls carried the address; Route 53 takes tags next.",
+	d.proves("%d calls created %d tagged resources. %d of the calls included the tags; Route 53 needs a second call.",
 		tagged, tagged, tagged-late)
 	d.Plan(d.Context()).MustBeEmpty(d.T)
 	d.proves("A second plan is empty.")
@@ -109,8 +125,8 @@ func (d *demo) add(step, file string) {
 }
 
 func (d *demo) inventory() {
-	d.step("List the estate from its tags alone: no state file, no provider, the services' own listings.")
-	objects := d.AWS.MustEstate(d.T, web)
+	d.step("List the estate's resources from their tags, without the state.")
+	objects := d.AWS.MustEstate(d.T, d.estate)
 	lines := make([]string, 0, len(objects))
 	for _, o := range objects {
 		lines = append(lines, o.Tags[TagAddress]+"  "+o.ID)
@@ -120,7 +136,7 @@ func (d *demo) inventory() {
 	if addresses := slices.Compact(lines); len(addresses) != tagged {
 		d.Fatalf("the tags name %d objects, want %d", len(addresses), tagged)
 	}
-	d.proves("All %d tagged objects are listed with the address that each belongs to.", tagged)
+	d.proves("All %d tagged resources are listed with their addresses.", tagged)
 }
 
 func (d *demo) loseState() {
@@ -128,12 +144,12 @@ func (d *demo) loseState() {
 	mark := d.lose(instances)
 	d.MustNotCreate(d.T, mark)
 	d.MustCall(d.T, mark, "take an object over", tagged, TagWrites())
-	d.proves("0 create calls: all %d instances hold the objects that they held before, taken over by %d tag writes. The next plan is empty.",
+	d.proves("Nothing was created: all %d instances were adopted, with %d tag writes. The next plan is empty.",
 		instances, tagged)
 }
 
-// lose deletes the state and applies. Each of so many instances has to hold what it held, and the next plan to be empty. It returns where
-// the apply begins in the proxy's journal.
+// lose deletes the state and applies. Every instance must get its resource back. It returns the apply's position in the
+// proxy's journal.
 func (d *demo) lose(instances int) (mark int) {
 	before := d.MustState(d.T)
 	must(d.T, d.ForgetState())
@@ -165,17 +181,17 @@ func (d *demo) rename() {
 	d.ApplyPlan(d.Context()).Must(d.T)
 	d.MustCall(d.T, mark, "write", service, faultproxy.Writes())
 	d.MustCall(d.T, mark, "write tags", service, TagWrites())
-	if got := d.holder(name); got != id {
+	if got := d.taggedWith(name); got != id {
 		d.Fatalf("%s is held by %q, want %s", name, got, id)
 	}
 	d.Plan(d.Context()).MustBeEmpty(d.T)
-	d.proves("%d writes, all tags: the role %s now says tofu-address = %s. The next plan is empty.", service, id, name)
+	d.proves("%d writes, all tags: the role %s is now tagged tofu-address = %s. The next plan is empty.", service, id, name)
 }
 
-// holder returns the id of the one live object of the estate whose tag says the address, "" for none.
-func (d *demo) holder(address string) string {
+// taggedWith returns the ID of the estate's only resource with an address tag, or "".
+func (d *demo) taggedWith(address string) string {
 	id := ""
-	for _, o := range d.AWS.MustEstate(d.T, web) {
+	for _, o := range d.AWS.MustEstate(d.T, d.estate) {
 		if o.Tags[TagAddress] != address {
 			continue
 		}
@@ -187,64 +203,48 @@ func (d *demo) holder(address string) string {
 	return id
 }
 
-func (d *demo) kill() {
-	d.step("Kill the provider the moment AWS has made a VPC, before it learns the id. Then apply again.")
+func (d *demo) killedApply(address string) {
+	d.step("Add a VPC, and kill the provider after AWS has created it, before the state is written. Then apply again.")
 	d.add("killed", "extra.tf")
-	var cli atomic.Pointer[process.Process]
-	d.Started = cli.Store
-	defer func() { d.Started = nil }()
-	create := faultproxy.Action("ec2:CreateVpc")
-	rule := d.Proxy.On(create, faultproxy.Run(func(faultproxy.Call) {
-		if err := killProviders(cli.Load()); err != nil {
-			d.Error(err)
-		}
-	})).Times(1)
-	mark := d.Proxy.Mark()
-	crashed := d.Apply(d.Context())
-	rule.Remove()
-	if crashed.Err == nil {
-		d.Fatalf("the provider was to die and did not: %s", crashed.Text())
-	}
+	create, mark := faultproxy.Action("ec2:CreateVpc"), d.Proxy.Mark()
+	killAtFirst(d.T, d.Workspace, create, killProviders, func() Result { return d.Apply(d.Context()) })
 	d.MustCall(d.T, mark, "create a VPC", 1, create)
-	id := d.holder("estate_vpc.extra")
+	id := d.taggedWith(address)
 	if id == "" {
 		d.Fatalf("AWS made no VPC before the kill")
 	}
-	if _, known := d.MustState(d.T)["estate_vpc.extra"]; known {
+	if _, known := d.MustState(d.T)[address]; known {
 		d.Fatalf("the state knows the VPC: the kill came too late to show anything")
 	}
-	d.proves("Killed: AWS has %s, the state has nothing.", id)
+	d.proves("%s exists in AWS, but not in the state.", id)
 
 	mark = d.Proxy.Mark()
 	d.Apply(d.Context()).Must(d.T)
 	d.MustNotCreate(d.T, mark)
-	if got := d.MustState(d.T)["estate_vpc.extra"].ID(); got != id || d.holder("estate_vpc.extra") != id {
+	if got := d.MustState(d.T)[address].ID(); got != id || d.taggedWith(address) != id {
 		d.Fatalf("the state holds %q, want %s", got, id)
 	}
 	d.Plan(d.Context()).MustBeEmpty(d.T)
-	d.proves("The next apply made 0 create calls and holds %s: one object, not two.", id)
+	d.proves("The next apply adopted %s and created no duplicate.", id)
 }
 
 // refuse returns the name of a role that another estate owns.
 func (d *demo) refuse() string {
-	d.step("Say the name of a role that another estate owns.")
+	d.step("Declare a role with a name that another estate owns.")
 	const foreign = "payments"
 	must(d.T, d.AWS.MakeRole(d.Context(), foreign, map[string]string{TagEstate: "billing", TagAddress: "estate_iam_role.payments"}))
 	d.add("refused", "refused.tf")
 	mark := d.Proxy.Mark()
-	refused := d.Plan(d.Context()).MustFail(d.T, foreign, "billing")
-	for _, e := range refused.Errors() {
-		d.says("%s\n%s", e.Summary, e.Detail)
-	}
+	d.showErrors(d.Plan(d.Context()).MustFail(d.T, foreign, "billing"))
 	d.Apply(d.Context()).MustFail(d.T, foreign, "billing")
 	d.MustNotWrite(d.T, mark)
 	must(d.T, d.Remove("refused.tf"))
-	d.proves("Plan and apply are refused, naming the role and its estate, with 0 write calls.")
+	d.proves("Plan and apply fail and name the owner. Nothing was written.")
 	return foreign
 }
 
 func (d *demo) adoptUntracked() {
-	d.step("Import a VPC that somebody made by hand.")
+	d.step("Import a VPC that was created by hand.")
 	id, err := d.AWS.MakeVPC(d.Context(), map[string]string{"Name": "by hand"})
 	must(d.T, err)
 	d.Env = append(d.Env, "TF_VAR_untracked_vpc="+id)
@@ -257,7 +257,7 @@ func (d *demo) adoptUntracked() {
 	d.ApplyPlan(d.Context()).Must(d.T)
 	d.MustNotCreate(d.T, mark)
 	d.MustCall(d.T, mark, "delete", 0, Deletes())
-	if got := d.holder("estate_vpc.imported"); got != id {
+	if got := d.taggedWith("estate_vpc.imported"); got != id {
 		d.Fatalf("estate_vpc.imported is held by %q, want %s", got, id)
 	}
 	d.Plan(d.Context()).MustBeEmpty(d.T)
@@ -268,46 +268,12 @@ func (d *demo) destroy(foreign string) {
 	d.step("Destroy.")
 	mark := d.Proxy.Mark()
 	d.Destroy(d.Context()).Must(d.T)
-	if left := d.AWS.MustEstate(d.T, web); len(left) > 0 {
+	if left := d.AWS.MustEstate(d.T, d.estate); len(left) > 0 {
 		d.Fatalf("left of the estate: %v", left)
 	}
 	deletes := len(faultproxy.Select(d.Proxy.Since(mark), Deletes()))
 	d.AWS.MustHold(d.T, "billing", "estate_iam_role", 1)
 	d.MustCall(d.T, mark, "touch the other estate's role", 0,
 		faultproxy.And(faultproxy.Writes(), Mentioning(foreign)))
-	d.proves("%d delete calls; AWS shows 0 objects of the estate, and the other estate's role %s lives.", deletes, foreign)
-}
-
-// wrap gives an estate to blocks of hashicorp/aws. It needs the real one, which ESTATE_AWS names.
-func (d *demo) wrap() {
-	d.step("Blocks of hashicorp/aws, with one line more: lose the state, and apply.")
-	if os.Getenv("ESTATE_AWS") == "" {
-		d.says("Left out: it needs hashicorp/aws itself. ESTATE_AWS=FILE make demo plays it, with FILE as terraform-provider-aws_v5.100.0_x5.")
-		return
-	}
-	d.Workspace = d.NewWorkspace(d.CLI, filepath.Join(d.Dir, "aws"))
-	must(d.T, d.CopyEstate(filepath.Join(d.Root, "examples", "estates", "aws")))
-	must(d.T, d.TakeAWS("wrapped"))
-	d.Init(d.Context()).Must(d.T)
-	mark := d.Proxy.Mark()
-	d.Apply(d.Context()).Must(d.T)
-	d.MustCall(d.T, mark, "carry an address", 0, carriesAddress)
-	d.proves("Without that line it is hashicorp/aws as it ever was: no call carries an address.")
-
-	const block, line = `provider "aws" {`, `  estate = "shop"`
-	text, err := os.ReadFile(filepath.Join(d.Dir, "main.tf"))
-	must(d.T, err)
-	must(d.T, d.Write("main.tf", strings.Replace(string(text), block, block+"\n"+line, 1)))
-	mark = d.Proxy.Mark()
-	d.Apply(d.Context()).Must(d.T)
-	d.MustNotCreate(d.T, mark)
-	d.MustCall(d.T, mark, "delete", 0, Deletes())
-	d.Plan(d.Context()).MustBeEmpty(d.T)
-	d.proves("With it, an apply writes tags and nothing else. The next plan is empty.")
-
-	const tagged = 1 + 2 + 1 + 1 + 2 + 2 // of examples/estates/aws; the route has no tags
-	d.MustCall(d.T, d.lose(tagged+1), "make an object", 0, makesTagged)
-	d.proves("State deleted: the next apply made none of the %d objects twice, and all %d instances hold what they held. The next plan is empty.",
-		tagged, tagged+1)
-	d.Destroy(d.Context()).Must(d.T)
+	d.proves("%d delete calls removed all of the estate's resources. The other estate's role %s still exists.", deletes, foreign)
 }

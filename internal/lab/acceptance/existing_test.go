@@ -1,7 +1,6 @@
 package acceptance
 
 import (
-	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -119,7 +118,6 @@ resource "aws_route_table_association" "a" {
 
 // TestExistingEstate marks what hashicorp/aws alone has made, loses the state, and has it back: no plan ever shows a change.
 func TestExistingEstate(t *testing.T) {
-	needAWS(t)
 	eachCLI(t, func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		must(t, w.Write("net/main.tf", livedNet))
@@ -131,7 +129,7 @@ func TestExistingEstate(t *testing.T) {
 		}
 
 		commands := *w
-		commands.CLI.Path = filepath.Join(w.mirrors, "terraform-provider-estate")
+		commands.CLI.Path = w.program(own)
 		commands.Run(ctx, "mark", "-estate", "shop", "-write").Must(t)
 		w.Plan(ctx).MustBeEmpty(t)
 		commands.Run(ctx, "audit").Must(t)

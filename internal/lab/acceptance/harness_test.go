@@ -2,7 +2,7 @@
 // Terraform command lines with the provider's own binary.
 //
 // A Harness holds what the process needs once: the emulator, the provider and the CLIs. A Sandbox is an AWS account of its own behind a
-// proxy of its own, so that nothing of one test is seen by another; or it is a live account, for `make testacc`. A Workspace is a folder
+// proxy of its own, so that nothing of one test is seen by another. A Workspace is a folder
 // with a configuration and a state, run by one CLI.
 //
 // What is claimed about calls is counted in the proxy's journal, and what is claimed about objects is asked of the emulator by raw calls;
@@ -17,9 +17,11 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/lab/clis"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lab/sandbox"
 )
 
 // CLI is one command line that runs the provider.
@@ -31,18 +33,22 @@ type Harness struct {
 	Root string
 	// CLIs are the command lines found, OpenTofu first.
 	CLIs []CLI
-	// Emulator is the URL of the AWS emulator. It serves any number of accounts, each empty until it is used.
-	Emulator string
+	// Emulator serves any number of accounts, each empty until it is used.
+	Emulator *sandbox.Emulator
+	// RealAWS is the binary of hashicorp/aws.
+	RealAWS string
 
-	// mirrors is the folder of the mirrors that the CLIs take providers from.
-	mirrors string
+	// plugins is a filesystem mirror of small providers, such as hashicorp/random.
+	plugins string
+	// scratch is the temporary directory that holds our programs and their mirror.
+	scratch string
 }
 
 // harness is shared by all tests; nil when the parts that they need were not prepared.
 var harness *Harness
 
 // errMissing means that a part is not there that make prepares.
-var errMissing = errors.New("not prepared: run make test")
+var errMissing = sandbox.ErrMissing
 
 func TestMain(m *testing.M) {
 	dir, err := os.MkdirTemp("", "estate-acceptance-")
@@ -67,21 +73,20 @@ func TestMain(m *testing.M) {
 }
 
 // prepare finds the CLIs, makes a mirror with the provider's binary in dir, and starts the emulator. What make has built it names in
-// ESTATE_PROVIDER and ESTATE_MOTO.
+// ESTATE_PROVIDER, ESTATE_MOTO, ESTATE_AWS and ESTATE_PLUGINS.
 func prepare(ctx context.Context, dir string) (h *Harness, stop func(), err error) {
-	h, stop = &Harness{mirrors: dir}, func() {}
+	h, stop = &Harness{scratch: dir}, func() {}
 	if h.Root, err = filepath.Abs(filepath.Join("..", "..", "..")); err != nil {
 		return nil, stop, err
-	}
-	server := filepath.Join(setting("ESTATE_MOTO", filepath.Join(h.Root, ".cache", "moto")), "bin", "moto_server")
-	if _, err := os.Stat(server); err != nil {
-		return nil, stop, fmt.Errorf("AWS emulator: %w (%w)", errMissing, err)
 	}
 	if h.CLIs, err = clis.Find(ctx, h.Root); err != nil {
 		return nil, stop, err
 	}
 	if len(h.CLIs) == 0 {
 		return nil, stop, fmt.Errorf("OpenTofu or Terraform: %w", errMissing)
+	}
+	if err := h.findProviders(); err != nil {
+		return nil, stop, err
 	}
 	provider := os.Getenv("ESTATE_PROVIDER")
 	if provider == "" {
@@ -92,11 +97,13 @@ func prepare(ctx context.Context, dir string) (h *Harness, stop func(), err erro
 			return nil, stop, fmt.Errorf("building the provider: %w\n%s", err, out)
 		}
 	}
-	if err := makeMirrors(dir, provider); err != nil {
+	if err := h.makeMirror(provider); err != nil {
 		return nil, stop, err
 	}
-	h.Emulator, stop, err = startEmulator(ctx, server, filepath.Join(dir, "emulator.log"))
-	return h, stop, err
+	if h.Emulator, err = sandbox.StartEmulator(ctx, h.Root); err != nil {
+		return nil, stop, err
+	}
+	return h, h.Emulator.Stop, nil
 }
 
 // setting returns an environment variable, or the fallback where it is empty.
@@ -109,8 +116,14 @@ func setting(name, fallback string) string {
 
 // eachCLI runs f in a workspace and an account of its own, beside other tests: once for each CLI that is here where
 // ESTATE_ALL is set, as make test-all does, else through one of them, which the test's name chooses. With ESTATE_ALL=3/12 the name
-// chooses the twelfth that a test is in, too.
+// chooses the twelfth that a test is in, too. ESTATE_ALL=once includes the long tests, each through one CLI.
 func eachCLI(t *testing.T, f func(t *testing.T, w *Workspace)) {
+	t.Helper()
+	eachAbleCLI(t, nil, f)
+}
+
+// eachAbleCLI is eachCLI among the CLIs that have a feature. With nil, all have it.
+func eachAbleCLI(t *testing.T, able func(CLI) bool, f func(t *testing.T, w *Workspace)) {
 	t.Helper()
 	if harness == nil {
 		t.Skip("needs the CLI and the emulator that make test prepares")
@@ -119,9 +132,12 @@ func eachCLI(t *testing.T, f func(t *testing.T, w *Workspace)) {
 	if n, _ := fmt.Sscanf(os.Getenv("ESTATE_ALL"), "%d/%d", &part, &parts); n == 2 && number%parts != part%parts {
 		t.Skip("is in another part")
 	}
+	chosen := slices.DeleteFunc(slices.Clone(harness.CLIs), func(cli CLI) bool { return able != nil && !able(cli) })
+	if len(chosen) == 0 {
+		t.Skipf("needs a feature that is missing from %v", harness.CLIs)
+	}
 	t.Parallel()
-	chosen := harness.CLIs
-	if os.Getenv("ESTATE_ALL") == "" {
+	if all := os.Getenv("ESTATE_ALL"); all == "" || all == "once" {
 		n := number % len(chosen)
 		chosen = chosen[n : n+1]
 	}

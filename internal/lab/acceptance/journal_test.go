@@ -16,7 +16,8 @@ func Creates() faultproxy.Match {
 // TagWrites matches calls that set or remove tags of an existing object.
 func TagWrites() faultproxy.Match {
 	return func(c faultproxy.Call) bool {
-		return c.Write && (strings.Contains(c.Action, "Tag") || strings.HasPrefix(c.Action, "Untag") || strings.Contains(c.Action, "/resource-tags/"))
+		return c.Write && (strings.Contains(c.Action, "Tag") || strings.HasPrefix(c.Action, "Untag") ||
+			strings.Contains(c.Action, "/tags/") || strings.Contains(c.Action, "/resource-tags/"))
 	}
 }
 

@@ -10,71 +10,101 @@ import (
 	"strings"
 )
 
-// awsVariable names the binary of the real hashicorp/aws. Tests that need it are skipped where it is empty.
-const awsVariable = "ESTATE_AWS"
-
-// The programs that a workspace can run, each from a mirror with a CLI configuration of its own: our provider, and hashicorp/aws inside
-// our wrapper or bare.
+// The programs that a workspace can run as hashicorp/aws.
 const (
-	own     = "own"
+	// own is the native provider. A CLI asks the provider of every resource in a state for its schema, also where a moved
+	// block gives the resource to another.
+	own = "own"
+	// wrapped is hashicorp/aws inside our wrapper.
 	wrapped = "wrapped"
-	bare    = "bare"
+	// bare is hashicorp/aws alone.
+	bare = "bare"
 )
 
-// makeMirrors makes the mirrors in a folder.
-func makeMirrors(dir, provider string) error {
+// programVariable tells the mirror's hashicorp/aws which program to start.
+const programVariable = "ESTATE_TEST_PROGRAM"
+
+// findProviders locates the real hashicorp/aws and the mirror of small providers: those named, or those that make installed.
+func (h *Harness) findProviders() error {
+	h.plugins = setting("ESTATE_PLUGINS", filepath.Join(h.Root, ".cache", "providers", "plugins"))
+	h.RealAWS = os.Getenv("ESTATE_AWS")
+	installed, _ := filepath.Glob(filepath.Join(h.Root, ".cache", "aws", "terraform-provider-aws_*"))
+	if h.RealAWS == "" && len(installed) > 0 {
+		h.RealAWS = installed[0]
+	}
+	for name, file := range map[string]string{"hashicorp/aws": h.RealAWS, "the small providers": h.plugins} {
+		if _, err := os.Stat(file); err != nil {
+			return fmt.Errorf("%s: %w (%w)", name, errMissing, err)
+		}
+	}
+	return nil
+}
+
+// program returns the binary of a kind. Our program is the wrapper when it has the name of hashicorp/aws.
+func (h *Harness) program(kind string) string {
+	switch kind {
+	case own:
+		return filepath.Join(h.scratch, "terraform-provider-estate")
+	case bare:
+		return h.RealAWS
+	}
+	return filepath.Join(h.scratch, "terraform-provider-aws_"+kind)
+}
+
+// cliConfig is the CLI configuration file that names the mirrors.
+func (h *Harness) cliConfig() string { return filepath.Join(h.scratch, "cli.tfrc") }
+
+// makeMirror creates the filesystem mirror. Its packages are two-line scripts, because every CLI command hashes each
+// installed package and hashicorp/aws is over a gigabyte.
+func (h *Harness) makeMirror(provider string) error {
 	binary, err := os.ReadFile(provider) // a copy, which no later build changes
 	if err != nil {
 		return err
 	}
-	provider = filepath.Join(dir, "terraform-provider-estate")
-	// Under the name of hashicorp/aws our program would look for the real one.
-	namesake := filepath.Join(dir, "namesake")
-	return errors.Join(os.WriteFile(provider, binary, 0o755),
-		os.WriteFile(namesake, []byte(fmt.Sprintf("#!/bin/sh\nexec %q\n", provider)), 0o755),
-		// A CLI asks the provider of every resource in a state for its schema, also where a moved block gives it to another.
-		makeMirror(dir, own, map[string]string{"tofu-estate/estate/0.0.1": provider, "hashicorp/aws/6.0.0": namesake}),
-		makeMirror(dir, wrapped, map[string]string{awsPackage: provider}),
-		makeMirror(dir, bare, map[string]string{awsPackage: setting(awsVariable, os.DevNull)})) // without one nothing runs it
+	mirror := filepath.Join(h.scratch, "mirror")
+	return errors.Join(
+		os.WriteFile(h.program(own), binary, 0o755),
+		os.Symlink(h.program(own), h.program(wrapped)),
+		addPackage(mirror, "tofu-estate/estate", "0.0.1", h.program(own)),
+		addPackage(mirror, "hashicorp/aws", "6.0.0", "$"+programVariable), // whichever version the real one has
+		os.WriteFile(h.cliConfig(), fmt.Appendf(nil, `provider_installation {
+  filesystem_mirror {
+    path = %q
+  }
+  filesystem_mirror {
+    path    = %q
+    exclude = ["hashicorp/aws"]
+  }
 }
-
-// awsPackage has a version that the wrapper takes, whichever that of the real one is.
-const awsPackage = "hashicorp/aws/5.100.0"
+`, mirror, h.plugins), 0o644))
+}
 
 // registryHosts are the hosts that OpenTofu and Terraform put before a source without one.
 var registryHosts = []string{"registry.opentofu.org", "registry.terraform.io"}
 
-// makeMirror makes one, which has each program as a version of a provider.
-func makeMirror(dir, kind string, programs map[string]string) error {
-	for version, program := range programs {
-		for _, host := range registryHosts {
-			pack := packageOf(dir, kind, host, version)
-			name := fmt.Sprintf("terraform-provider-%s_v%s", path.Base(path.Dir(version)), path.Base(version))
-			if err := errors.Join(os.MkdirAll(pack, 0o755), os.Symlink(program, filepath.Join(pack, name))); err != nil {
-				return err
-			}
-		}
+// addPackage adds a provider to the mirror that starts a program.
+func addPackage(mirror, source, version, program string) (err error) {
+	for _, host := range registryHosts {
+		dir := filepath.Join(mirror, host, source, version, runtime.GOOS+"_"+runtime.GOARCH)
+		file := filepath.Join(dir, fmt.Sprintf("terraform-provider-%s_v%s", path.Base(source), version))
+		err = errors.Join(err, os.MkdirAll(dir, 0o755), os.WriteFile(file, fmt.Appendf(nil, "#!/bin/sh\nexec %q\n", program), 0o755))
 	}
-	mirror := fmt.Sprintf("filesystem_mirror {\n    path = %q\n  }", filepath.Join(dir, kind))
-	return os.WriteFile(cliConfig(dir, kind), []byte("provider_installation {\n  "+mirror+"\n}\n"), 0o644)
+	return err
 }
 
-func packageOf(dir, kind, host, version string) string {
-	return filepath.Join(dir, kind, host, filepath.FromSlash(version), runtime.GOOS+"_"+runtime.GOARCH)
-}
-
-// cliConfig is the CLI configuration file of a mirror.
-func cliConfig(dir, kind string) string { return filepath.Join(dir, kind+".tfrc") }
-
-// TakeAWS has the workspace run hashicorp/aws from now on: inside our wrapper, or bare. What was installed before is forgotten, so
-// that init has to come next.
-func (w *Workspace) TakeAWS(kind string) error {
+// TakeAWS chooses the program that the workspace runs as hashicorp/aws from now on. A change needs no new init.
+func (w *Workspace) TakeAWS(kind string) {
 	w.Env = append(w.Env,
-		"TF_CLI_CONFIG_FILE="+cliConfig(w.mirrors, kind),
-		"TOFU_ESTATE_AWS="+os.Getenv(awsVariable), // beside the wrapper in its package it would be hashed by each command
-		"XDG_CACHE_HOME="+filepath.Join(w.mirrors, "cache"),
+		programVariable+"="+w.program(kind),
+		"TOFU_ESTATE_AWS="+w.RealAWS,
+		"XDG_CACHE_HOME="+filepath.Join(w.scratch, "cache"),
+		// Version 6 reads bucket tags from S3 Control and puts the account id before that hostname. No such host
+		// resolves, so the fault proxy also serves as the HTTP proxy.
+		"AWS_ENDPOINT_URL_S3_CONTROL=http://s3-control.test",
+		"HTTP_PROXY="+w.Proxy.URL(),
+		"HTTPS_PROXY="+w.Proxy.URL(), // a call that ignores the endpoint must not reach AWS
+		"NO_PROXY=127.0.0.1",
 	)
-	return errors.Join(os.RemoveAll(filepath.Join(w.Dir, ".terraform", "providers")), os.RemoveAll(filepath.Join(w.Dir, ".terraform.lock.hcl")))
 }
 
 // AWSBlock is the provider block of hashicorp/aws for the emulator, with further lines such as estate = "shop".

@@ -105,7 +105,7 @@ var surveys = map[string]struct {
 	"estate_audit": {"platform", []stocked{
 		{"vpc", Region, "network", "aws_vpc.main"}, {"vpc", Region, "network", "aws_vpc.forgotten"}, {"vpc", Region, "network", "aws_vpc.twice"},
 		{"vpc", "eu-central-1", "network", "aws_vpc.twice"}, {"vpc", Region, "others", "aws_vpc.main"},
-	}, []string{"Check block assertion failed", "orphan: vpc-", "of aws_vpc.forgotten", "2 living objects carry aws_vpc.twice", "missing: no object of aws_eip.lost[0]"}},
+	}, []string{"Check block assertion failed", "orphan: vpc-", "of aws_vpc.forgotten", "of aws_vpc.twice. 2 resources are tagged with this address", "missing: no object of aws_eip.lost[0]"}},
 }
 
 // TestSurveys applies the examples of the data sources over an estate.
@@ -142,9 +142,7 @@ func (o stocked) stock(t *testing.T, a *AWS) {
 		must(t, err)
 	}
 	tags["Name"] = "main"
-	options := a.EC2.Options()
-	options.Region = o.region
-	there := &AWS{EC2: ec2.New(options), IAM: a.IAM}
+	there := &AWS{Clients: a.In(o.region)}
 	var err error
 	switch o.kind {
 	case "vpc":

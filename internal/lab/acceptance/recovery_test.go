@@ -10,7 +10,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/lab/faultproxy"
 )
 
-// These tests play sections of the guide Recovery, each with its configuration in examples/recovery. A lost state is in TestExamples.
+// These tests play sections of the guide "Native types", each with its configuration in examples/recovery. A lost state is in TestExamples.
 
 // recoveryExample is the folder of a section's configuration.
 func recoveryExample(names ...string) string {
@@ -75,7 +75,7 @@ func TestRecoveryByHandOver(t *testing.T) {
 		must(t, network.SetStateText(older))
 		must(t, network.CopyFile(recoveryExample("hand-over", "network", "site.tf"), "site.tf"))
 		mark = w.Proxy.Mark()
-		network.Apply(ctx).MustFail(t, "Object of another estate", "shop-prod")
+		network.Apply(ctx).MustFail(t, "Resource owned by another estate", "shop-prod")
 		w.MustNotWrite(t, mark)
 	})
 }

@@ -37,7 +37,7 @@ provider "estate" {
 `
 
 // TestRedaction makes and changes objects with everything logged, has AWS quote the request in an error, and looks for the secrets in
-// all that is left: output, log and state. How texts are cleared is tested in internal/provider/cloud.
+// all that is left: output, log and state. How texts are cleared is tested in internal/cloud.
 func TestRedaction(t *testing.T) {
 	eachCLI(t, func(t *testing.T, w *Workspace) {
 		ctx := t.Context()

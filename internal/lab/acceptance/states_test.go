@@ -46,20 +46,20 @@ func TestNewStates(t *testing.T) {
 		// The import blocks of the configuration hold for its tests too: the VPC is taken over, and given back at the end.
 		must(t, w.Write("import.tf", "import {\n  to = estate_vpc.a\n  id = \"estate_vpc.a\"\n}\n"))
 		must(t, w.Write("plain.tftest.hcl", `run "plain" {}`))
-		w.Run(ctx, "test").MustFail(t, "Object held by another state", "was there before this test")
+		w.Run(ctx, "test").MustFail(t, "Resource managed by another state", "existed before this test")
 		must(t, w.Remove("plain.tftest.hcl"))
 		must(t, w.Remove("import.tf"))
 		w.Plan(ctx).MustBeEmpty(t)
 		mark := w.Proxy.Mark()
 
 		w.Run(ctx, "workspace", "new", "second").Must(t)
-		w.Apply(ctx).MustFail(t, "Object held by another state", `workspace "default"`, `workspace "second"`, "TOFU_ON_EXISTING=adopt")
+		w.Apply(ctx).MustFail(t, "Resource managed by another state", `workspace "default"`, `workspace "second"`, "TOFU_ON_EXISTING=adopt")
 		w.Destroy(ctx).Must(t)
 		w.Run(ctx, "workspace", "select", "default").Must(t)
 
 		copied := w.NewWorkspace(w.CLI, t.TempDir())
 		start(t, copied, "living", config) // without the backend: a project of its own
-		copied.Apply(ctx).MustFail(t, "Object held by another state")
+		copied.Apply(ctx).MustFail(t, "Resource managed by another state")
 		w.MustNotWrite(t, mark)
 
 		_, err = w.AWS.S3.DeleteObject(ctx, &s3.DeleteObjectInput{Bucket: &bucket, Key: aws.String("state")})
@@ -99,13 +99,13 @@ func TestSavedPlans(t *testing.T) {
 		older, err := w.StateText()
 		must(t, err)
 		must(t, w.ForgetState())
-		stale(Create, func() { estate("somebody-elses") }, "is gone or no longer fits") // an adoption, in core's own words
+		stale(Create, func() { estate("somebody-elses") }, "no longer exists or no longer matches") // an adoption, in core's own words
 		estate("saved")
 		must(t, w.SetStateText(older))
 		stale(Update, func() {
 			_, err := w.AWS.EC2.DeleteVpc(ctx, &ec2.DeleteVpcInput{VpcId: &id})
 			must(t, err)
-		}, "Object gone", "tofu apply")
+		}, "Resource no longer exists", w.CLI.Command()+" apply")
 	})
 }
 
@@ -121,7 +121,7 @@ func TestFixedNameCreatedFirst(t *testing.T) {
 		w.Plan(ctx).MustFail(t, "create_before_destroy", "fixed")
 		// A resource that refers to it makes core do the same without a word in its own block.
 		must(t, w.Write("main.tf", aRole("fixed", `path = "/x/"`)+"resource \"terraform_data\" \"user\" {\n  input = estate_iam_role.a.unique_id\n  "+createFirst+"\n}\n"))
-		w.Apply(ctx).MustFail(t, "Existing object differs", `path is "/"`)
+		w.Apply(ctx).MustFail(t, "Existing resource differs", `path is "/"`)
 		w.MustNotWrite(t, mark)
 		must(t, w.Write("main.tf", aRole("fixed", createFirst)))
 		w.Plan(ctx).MustBeEmpty(t)
@@ -143,7 +143,7 @@ func TestInterrupted(t *testing.T) {
 				}
 				return answer
 			})).Times(1)
-			w.Apply(ctx).MustFail(t, "Create not finished", "tofu untaint 'estate_vpc.a'")
+			w.Apply(ctx).MustFail(t, "Create not finished", w.CLI.Command()+" untaint 'estate_vpc.a'")
 			held := w.MustState(t)["estate_vpc.a"]
 			if !held.Tainted {
 				t.Fatalf("%s: the state holds %+v", at, held)

@@ -1,161 +1,85 @@
 package acceptance
 
 import (
-	"cmp"
-	"fmt"
 	"maps"
+	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
+	"testing"
+	"text/template"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
 )
 
-// separator begins the part of the page that lists what was not made.
-const separator = "\n## What the emulator cannot make\n\nThese types went no further, with hashicorp/aws alone.\n\n| type | answer |\n|---|---|\n"
-
-// lines are those of a part of the page, sorted: of each type the first row that is in it, and old ones of types that this survey has not
-// taken.
-func (s *survey) lines(old string, line func(*row) string) []string {
-	byType := map[string]string{}
-	for _, r := range s.rows {
-		if text := line(r); byType[r.typeName] == "" && text != "" {
-			byType[r.typeName] = "| " + r.typeName + " | " + text + " |\n"
-		}
-	}
-	for line := range strings.Lines(old) {
-		name, _, _ := strings.Cut(strings.TrimPrefix(line, "| "), " ")
-		if strings.HasPrefix(name, "aws_") && !slices.ContainsFunc(s.rows, func(r *row) bool { return r.typeName == name }) {
-			byType[name] = line
-		}
-	}
-	return slices.Sorted(maps.Values(byType))
+// classification has the resource types of one hashicorp/aws, by class and by the reason why they are not recoverable.
+type classification struct {
+	Version          string
+	Classes, Reasons map[string][]string
 }
 
-// totals counts in the lines of what was made.
-func totals(lines []string) string {
-	var marked, alike, found int
-	for _, line := range lines {
-		cells := strings.Split(line, " | ")
-		if cells[1] == "yes" {
-			marked++
-		}
-		if cells[2] == "empty" || strings.HasSuffix(cells[2], "as alone") {
-			alike++
-		}
-		if cells[3] != "|\n" && !strings.HasPrefix(cells[3], "–") {
-			found++
+func classifyTypes(t *testing.T, path string) classification {
+	version := regexp.MustCompile(`_v([0-9.]+)`).FindStringSubmatch(filepath.Base(path))
+	if version == nil {
+		t.Skip("ESTATE_AWS names no hashicorp/aws with a version in its file name")
+	}
+	r := &discovery.Resolver{Provider: upstream.Open(path, upstream.Options{})}
+	defer r.Provider.Close()
+	all, err := r.Provider.Schemas.Load()
+	must(t, err)
+	c := classification{Version: version[1], Classes: map[string][]string{}, Reasons: map[string][]string{}}
+	for _, name := range slices.Sorted(maps.Keys(all.ResourceSchemas)) {
+		schema, err := r.Schema(t.Context(), name)
+		must(t, err)
+		class, reason := awstypes.Classify(name, schema)
+		c.Classes[string(class)] = append(c.Classes[string(class)], name)
+		if (class == awstypes.NotRecoverable) != (reason != "") {
+			t.Errorf("%s is %q, with the reason %q", name, class, reason)
+		} else if reason != "" {
+			c.Reasons[reason] = append(c.Reasons[reason], name)
 		}
 	}
-	return fmt.Sprintf("%d types were made. %d are marked, %d have the plan after it that they have with hashicorp/aws alone, and %d were found again after the state was lost.",
-		len(lines), marked, alike, found)
+	return c
 }
 
-// head says what the table shows.
-const head = `---
-page_title: "Types of hashicorp/aws"
-subcategory: ""
-description: |-
-  Which types of hashicorp/aws were tried with an owner on every object, and how each was found again after the state was lost.
----
+// typeList returns names as a wrapped paragraph.
+func typeList(names []string) string {
+	return regexp.MustCompile(`(.{1,120})(?: |$)`).ReplaceAllString("`"+strings.Join(names, "`, `")+"`", "$1\n")
+}
 
-# Types of hashicorp/aws
-
-With [an owner on every object](aws.md) each type here was made, in the smallest configuration that it takes, with hashicorp/aws %s. Then the state
-was deleted, and the same configuration planned and applied again. AWS was an emulator, moto: **none of this has run on AWS**. %s
-
-- **marked**: hashicorp/aws alone reads our tags on the object.
-- **plan after it**: "as alone" is a change that hashicorp/aws shows without us too, as the emulator does not keep what it was given.
-- **found again by**: what led to the object without a state. "Arguments" is its name, or what it belongs to; "list of tags" is AWS's own, which
-  lags behind by minutes, and which the emulator does not have for all types: it was given the list that AWS documents. The tags on the object
-  itself decide, whatever led there.
-
-Types without a row here work by the same rules, and nobody has looked.
-
-| type | marked | plan after it | found again by |
-|---|---|---|---|
-`
-
-// markdown is the page, with what the old one has of other types.
-func (s *survey) markdown(version, old string) string {
-	madeBefore, failedBefore, _ := strings.Cut(old, separator)
-	made := s.lines(madeBefore, func(r *row) string {
-		if r.alone.failed != "" || !r.carries {
-			return ""
+// TestTypesPage classifies every type of hashicorp/aws, and compares the result with the guide. `make types` writes it.
+func TestTypesPage(t *testing.T) {
+	c := classifyTypes(t, os.Getenv("ESTATE_AWS"))
+	var tested []string
+	for _, r := range readBlocks(t, derivedTypesDir, "all") {
+		if !slices.Contains(c.Classes[string(awstypes.ByTag)], r.typeName) {
+			tested = append(tested, r.typeName)
 		}
-		marked := "no"
-		if r.marked() {
-			marked = "yes"
+	}
+	slices.Sort(tested)
+	layout, err := template.New("types-page.md.tmpl").Funcs(template.FuncMap{
+		"list":       typeList,
+		"tested":     func() []string { return slices.Compact(slices.Clone(tested)) },
+		"capitalize": func(s string) string { return strings.ToUpper(s[:1]) + s[1:] },
+	}).ParseFiles(filepath.Join("testdata", "types-page.md.tmpl"))
+	must(t, err)
+	var page strings.Builder
+	must(t, layout.Execute(&page, c))
+	for _, name := range []string{"templates/guides/aws-types.md.tmpl", "docs/guides/aws-types.md"} {
+		path := filepath.Join("..", "..", "..", name)
+		if os.Getenv("ESTATE_WRITE_TYPES") != "" {
+			must(t, os.WriteFile(path, []byte(page.String()), 0o644))
 		}
-		return strings.Join([]string{marked, r.plan(), r.again}, " | ")
-	})
-	failed := s.lines(failedBefore, func(r *row) string { return brief(r.alone.failed) })
-	return fmt.Sprintf(head, version, totals(made)) + strings.Join(made, "") + separator + strings.Join(failed, "")
-}
-
-func (r *row) marked() bool { return r.tags[TagEstate] == typesEstate }
-
-// plan is what the plan after the apply shows.
-func (r *row) plan() string {
-	ours, theirs := cmp.Or(r.wrapped.plan, "empty"), cmp.Or(r.alone.plan, "empty")
-	switch {
-	case r.wrapped.failed != "":
-		return "fails in our wrapper alone: " + brief(r.wrapped.failed)
-	case ours != theirs:
-		return ours + "; alone: " + theirs
-	case ours == "empty":
-		return ours
+		current, err := os.ReadFile(path)
+		must(t, err)
+		if !strings.Contains(string(current), "| Types in "+c.Version+" |") {
+			t.Skipf("%s describes another version than %s", name, c.Version)
+		}
+		if string(current) != page.String() {
+			t.Errorf("%s is out of date: run make types, and review the types that changed class", name)
+		}
 	}
-	return ours + ", as alone"
-}
-
-// webPage is what the SDK says of an answer that no service of AWS gives: the emulator's web server has one for calls that it lacks.
-const webPage = "invalid character '<'"
-
-// found is what led to the object after the state was lost, or behind a dash why nothing did. now is the object that the last apply left
-// at the address, said its error.
-func (r *row) found(now, said string) string {
-	same := r.identity != "" && now == r.identity
-	switch {
-	case r.wrapped.failed != "":
-		return ""
-	case r.by != "" && same:
-		return r.by
-	case same:
-		return "a create, which takes it over"
-	case r.by != "" && strings.Contains(said, webPage):
-		return r.by + "; the emulator cannot change its tags"
-	case r.by != "" && said != "":
-		return "– found, and not adopted: " + brief(said)
-	case r.by != "" && now == "":
-		return "– found, and not reached: what it refers to was not taken up"
-	case r.by != "":
-		return "– found, and another was made"
-	case !r.marked():
-		return "– the emulator drops its tags"
-	case r.alone.plan == Replace:
-		return "– the emulator does not keep what it was given, and each plan replaces it"
-	case r.arn == "":
-		return "– not tried: it would be in AWS's list of tags by an ARN that hashicorp/aws does not show"
-	case strings.Count(r.arn, ":") < 5:
-		return "– the emulator gives it no valid ARN"
-	case r.lost.failed != "":
-		return "– the plan stops, and makes no second one: " + brief(r.lost.failed)
-	case !r.goesOn():
-		return "– not tried: what it refers to was not found"
-	}
-	return "– not found"
-}
-
-// wordy are the parts of the SDK's errors that say nothing here.
-var wordy = regexp.MustCompile(`operation error |exceeded maximum number of attempts, \d+, |https response error |RequestID: [^,]*, |deserialization failed, |failed to decode response body.*`)
-
-// brief is the heart of an error, on one line.
-func brief(text string) string {
-	if _, cause, ok := strings.Cut(text, "hashicorp/aws says: "); ok {
-		text, _, _ = strings.Cut(cause, "\n")
-	}
-	text = strings.Join(strings.Fields(wordy.ReplaceAllString(strings.ReplaceAll(text, "|", "/"), "")), " ")
-	if len(text) > 160 {
-		text = text[:160] + "…"
-	}
-	return strings.TrimRight(text, " ,:")
 }

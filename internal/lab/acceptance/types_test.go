@@ -22,7 +22,7 @@ type survey struct {
 	rows []*row
 }
 
-// TestTypes is `make types`. It takes the types of hashicorp/aws that carry tags through their life inside our wrapper, and writes a table
+// TestTypes is `make types TYPES=all`. It takes the types of hashicorp/aws that carry tags through their life inside our wrapper, and writes a table
 // of what came of each: whether the object is marked, whether the plan after it is that of hashicorp/aws alone, and by what the object is
 // found again when the state is lost.
 //
@@ -32,9 +32,9 @@ type survey struct {
 func TestTypes(t *testing.T) {
 	only := os.Getenv("ESTATE_TYPES")
 	if only == "" {
-		t.Skip("writes a guide: make types")
+		t.Skip("run it with make types TYPES=all")
 	}
-	version := regexp.MustCompile(`_v([0-9.]+)`).FindStringSubmatch(filepath.Base(os.Getenv(awsVariable)))
+	version := regexp.MustCompile(`_v([0-9.]+)`).FindStringSubmatch(filepath.Base(harness.RealAWS))
 	if version == nil {
 		t.Fatal("name the real hashicorp/aws, by the file name that it was released with:\n  make types ESTATE_AWS=…/terraform-provider-aws_v5.100.0_x5")
 	}
@@ -45,13 +45,9 @@ func TestTypes(t *testing.T) {
 	s.settle(p, func(r *row) *outcome { return &r.wrapped })
 	s.back(p)
 	s.lose(p)
-	page, old := filepath.Join(harness.Root, "templates", "guides", "aws-types.md.tmpl"), ""
-	if only != "all" {
-		text, err := os.ReadFile(page)
-		must(t, err)
-		old = string(text)
-	}
-	must(t, os.WriteFile(page, []byte(s.markdown(version[1], old)), 0o644))
+	report := filepath.Join(harness.Root, ".cache", "types-survey.md")
+	must(t, os.WriteFile(report, []byte(s.markdown(version[1])), 0o644))
+	step("wrote " + report)
 }
 
 func (s *survey) account() *Sandbox {

@@ -161,17 +161,17 @@ func (w *Workspace) Run(ctx context.Context, args ...string) Result {
 	return r
 }
 
-// environment is all that a command sees: nothing of the user's CLI settings reaches it, and of the AWS settings nothing
-// but what a live account needs.
+// environment is all that a command sees: none of the user's CLI or AWS settings reach it.
 func (w *Workspace) environment() []string {
 	env := []string{
 		"PATH=" + os.Getenv("PATH"),
 		"HOME=" + w.Dir,
 		"TMPDIR=" + os.TempDir(),
-		"TF_CLI_CONFIG_FILE=" + cliConfig(w.mirrors, own),
+		"TF_CLI_CONFIG_FILE=" + w.cliConfig(),
+		programVariable + "=" + w.program(own),
 		"TF_IN_AUTOMATION=1",
 		"CHECKPOINT_DISABLE=1",
-		"GOGC=" + os.Getenv("GOGC"),
+		"GOGC=" + setting("GOGC", "400"),
 	}
 	return slices.Concat(env, w.settings, w.Env)
 }

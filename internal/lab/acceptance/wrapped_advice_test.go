@@ -48,8 +48,8 @@ func TestWrappedAdvice(t *testing.T) {
 				w.StateRm(ctx, "aws_route.a").Must(t)
 				must(t, w.Write("main.tf", onlyVpc("")+fmt.Sprintf(routed, "y")))
 			}},
-			{"Object held by another state", copied, func() {}},
-			{"Object held by another state", w, func() { must(t, w.Write("main.tf", onlyVpc("enable_dns_hostnames = true")+fmt.Sprintf(routed, "y"))) }},
+			{"Resource managed by another state", copied, func() {}},
+			{"Resource managed by another state", w, func() { must(t, w.Write("main.tf", onlyVpc("enable_dns_hostnames = true")+fmt.Sprintf(routed, "y"))) }},
 		} {
 			c.happens()
 			refused, mark := c.in.Apply(ctx).MustFail(t), w.Proxy.Mark()
@@ -76,7 +76,7 @@ func (w *Workspace) follow(t *testing.T, r Result, summary string) {
 	env := w.Env
 	defer func() { w.Env = env }()
 	for line := range strings.Lines(ways[len(ways)-1]) {
-		set, command, _ := strings.Cut(strings.ReplaceAll(strings.TrimSpace(line), "'", ""), "tofu ")
+		set, command, _ := strings.Cut(strings.ReplaceAll(strings.TrimSpace(line), "'", ""), w.CLI.Command()+" ")
 		w.Env = append(slices.Clip(env), strings.Fields(set)...)
 		args := strings.Fields(command)
 		if args[0] == "apply" {

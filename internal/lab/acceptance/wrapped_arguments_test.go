@@ -20,7 +20,7 @@ func TestWrappedArguments(t *testing.T) {
 		w.Plan(ctx).MustFail(t, "Duplicate address")
 		must(t, w.Remove("second.tf"))
 		must(t, w.Write("provider.tf", AWSBlock(`estate = "shop"`, "ignore_tags {\n    key_prefixes = [\"tofu-\"]\n  }")))
-		w.Plan(ctx).MustFail(t, "Ignored marker tags")
+		w.Plan(ctx).MustFail(t, "Ownership tags ignored")
 		must(t, w.Write("provider.tf", AWSBlock(`estate = "shop"`)))
 		w.Apply(ctx).Must(t)
 		before := ids(t, w)["aws_vpc.a"]
@@ -33,7 +33,7 @@ func TestWrappedArguments(t *testing.T) {
 			t.Errorf("an adoption that failed has left %v in the state", left)
 		}
 		must(t, w.Write("main.tf", onlyVpc(`on_existing = "error"`)))
-		w.Plan(ctx).MustFail(t, "Object exists", before)
+		w.Plan(ctx).MustFail(t, "Resource already exists", before)
 		w.Run(ctx, "import", "aws_vpc.a", "aws_vpc.a").Must(t)
 		if id := ids(t, w)["aws_vpc.a"]; id != before {
 			t.Errorf("an import by address brought %s, and not %s", id, before)

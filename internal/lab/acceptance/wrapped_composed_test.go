@@ -17,20 +17,25 @@ import (
 
 // notLookedFor are types of testdata/untagged.tf whose objects nothing finds. The emulator has no such call for named queries.
 var notLookedFor = []string{
-	"aws_athena_named_query", "aws_cloudfront_origin_access_control", "aws_iam_access_key", "aws_kms_grant", "aws_lambda_layer_version",
+	"aws_athena_named_query", "aws_iam_access_key",
 }
 
 // TestWrappedWithoutTags loses the state of as many types without tags as the emulator can make: what does not come back the plan has named.
 // It is a long run: TestWrappedLife has some of them.
 func TestWrappedWithoutTags(t *testing.T) {
-	needAWS(t)
 	long(t)
 	eachCLI(t, func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		main, err := os.ReadFile("testdata/untagged.tf")
 		must(t, err)
+		if os.Getenv("ESTATE_AWS") == os.Getenv("ESTATE_AWS5") { // the emulator lacks version 6's CloudWatch protocol
+			must(t, w.Write("dashboard.tf", `resource "aws_cloudwatch_dashboard" "a" {
+  dashboard_name = "untagged"
+  dashboard_body = jsonencode({ widgets = [] })
+}`))
+		}
 		startAWS(t, w, wrapped, AWSBlock(`estate = "shop"`, "max_retries = 2"), fmt.Sprintf(string(main), bucketName("untagged")))
-		if said := w.Apply(ctx).Must(t).Warnings(); len(said) > 0 {
+		if said := w.Apply(ctx).Must(t).Warnings(); slices.ContainsFunc(said, func(d Diagnostic) bool { return d.Summary != "Exclusive attachment" }) {
 			t.Errorf("of new objects an apply says %v", said)
 		}
 		before := w.MustState(t)
@@ -38,15 +43,17 @@ func TestWrappedWithoutTags(t *testing.T) {
 		must(t, w.ForgetState())
 
 		var named []string
-		for _, d := range w.Plan(ctx).Must(t).Warnings() {
-			if kind, ok := strings.CutSuffix(d.Summary, " is not looked for"); ok {
-				named = append(named, strings.TrimPrefix(kind, "Existing "))
+		for _, d := range w.Plan(ctx).Diagnostics {
+			if kind, _, _ := strings.Cut(d.Detail, "."); d.Summary == recoveryStopped {
+				t.Log(d.Detail)
+				named = append(named, kind)
 			}
 		}
 		if slices.Sort(named); !slices.Equal(named, notLookedFor) {
 			t.Errorf("the plan names %v, want %v", named, notLookedFor)
 		}
-		w.ApplyPlan(ctx).Must(t)
+		w.Env = append(w.Env, "TOFU_ALLOW_CREATE="+strings.Join(notLookedFor, ","))
+		w.Apply(ctx).Must(t)
 		after := w.MustState(t)
 		for address, i := range before {
 			// hashicorp/aws makes up the ids of attachments, and the URL of an imported queue.

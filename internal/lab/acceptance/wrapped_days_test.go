@@ -73,12 +73,12 @@ func TestWrappedNewStates(t *testing.T) {
 			w.MustNotWrite(t, mark)
 		}
 		must(t, w.Write("plain.tftest.hcl", `run "plain" {}`))
-		w.Run(ctx, "test").MustFail(t, "Object held by another state", "was there before this test")
+		w.Run(ctx, "test").MustFail(t, "Resource managed by another state", "existed before this test")
 		unharmed("test")
 		must(t, w.Remove("plain.tftest.hcl"))
 
 		w.Run(ctx, "workspace", "new", "second").Must(t)
-		w.Apply(ctx).MustFail(t, "Object held by another state", "TOFU_ON_EXISTING=adopt")
+		w.Apply(ctx).MustFail(t, "Resource managed by another state", "TOFU_ON_EXISTING=adopt")
 		w.Run(ctx, "workspace", "select", "default").Must(t)
 		unharmed("a second workspace")
 
@@ -89,7 +89,7 @@ func TestWrappedNewStates(t *testing.T) {
 
 		copied := w.NewWorkspace(w.CLI, t.TempDir())
 		startAWS(t, copied, wrapped, AWSBlock(`estate = "shop"`), main)
-		copied.Apply(ctx).MustFail(t, "Object held by another state")
+		copied.Apply(ctx).MustFail(t, "Resource managed by another state")
 		unharmed("a copied folder")
 
 		older, err := w.StateText()
@@ -170,7 +170,7 @@ func TestWrappedReplacements(t *testing.T) {
 // TestWrappedTwins loses the state of blocks that say the same, with addresses on their objects and without: no others are made, neither then nor
 // when the blocks have been given addresses. Imported as the message says, the objects are held again, and new ones are made without a word.
 func TestWrappedTwins(t *testing.T) {
-	const unknown = "Existing aws_eip of an unknown block"
+	const unknown = recoveryStopped
 	const stamp = "tofu_address = \"aws_eip.a\"\n  tofu_key = count.index"
 	twins := func(n int, lines string) string {
 		return fmt.Sprintf("resource \"aws_eip\" \"a\" {\n  count  = %d\n  domain = \"vpc\"\n  %s\n}\n", n, lines)
@@ -182,9 +182,9 @@ func TestWrappedTwins(t *testing.T) {
 		first, second := before["aws_eip.a[0]"], before["aws_eip.a[1]"]
 		must(t, w.Write("main.tf", twins(2, "")))
 		must(t, w.ForgetState())
-		w.Apply(ctx).MustFail(t, unknown, "tofu import 'aws_eip.a[0]' '"+first+"' tofu import 'aws_eip.a[1]' '"+second+"'")
+		w.Apply(ctx).MustFail(t, unknown, w.CLI.Command()+" import 'aws_eip.a[0]' '"+first+"' "+w.CLI.Command()+" import 'aws_eip.a[1]' '"+second+"'")
 		w.Import(ctx, "aws_eip.a[0]", first).Must(t)
-		w.Apply(ctx).MustFail(t, unknown, "Import each to its block: tofu import 'aws_eip.a[1]' '"+second+"'")
+		w.Apply(ctx).MustFail(t, unknown, "import what exists: "+w.CLI.Command()+" import 'aws_eip.a[1]' '"+second+"'")
 		w.Import(ctx, "aws_eip.a[1]", second).Must(t)
 		w.Apply(ctx).Must(t)
 		w.MustNotCreate(t, mark)
@@ -195,9 +195,9 @@ func TestWrappedTwins(t *testing.T) {
 		third := ids(t, w)["aws_eip.a[2]"]
 		must(t, w.ForgetState())
 		mark = w.Proxy.Mark()
-		w.Apply(ctx).MustFail(t, unknown, "tofu import ADDRESS '"+third+"'", "tofu import 'aws_eip.a[1]'")
+		w.Apply(ctx).MustFail(t, unknown, w.CLI.Command()+" import ADDRESS '"+third+"'", w.CLI.Command()+" import 'aws_eip.a[1]'")
 		must(t, w.Write("main.tf", twins(3, stamp)))
-		w.Apply(ctx).MustFail(t, unknown, "tofu import ADDRESS '"+third+"'")
+		w.Apply(ctx).MustFail(t, unknown, w.CLI.Command()+" import 'aws_eip.a[2]' '"+third+"'")
 		w.MustNotCreate(t, mark)
 	})
 }

@@ -122,12 +122,13 @@ func TestWrappedKilled(t *testing.T) {
 			w.strike(t, s)
 			if strings.Contains(s.calls, "kms:CreateKey") {
 				late := w.Proxy.On(faultproxy.Action("tagging:GetResources"), faultproxy.Edit(func([]byte) []byte { return []byte(`{"ResourceTagMappingList": []}`) }))
-				w.Plan(ctx).Result.MustSay(t, "aws_kms_key.a: a run was killed while it made this object")
+				w.Plan(ctx).Result.MustSay(t, "Existing aws_kms_key will be adopted")
 				late.Remove()
 			}
 			r := w.Apply(ctx)
-			if strings.Contains(s.calls, "s3:CreateBucket") && !s.before { // hashicorp/aws tags a bucket later, so that nothing says whose it is
-				r.MustFail(t, "tofu import 'aws_s3_bucket.a' '"+name+"'", "delete it")
+			if strings.Contains(s.calls, "s3:CreateBucket") && !s.before && w.Proxy.Count(createsTaggedBucket) == 0 {
+				// Version 5 tags a bucket in a later call, so that nothing says whose it is.
+				r.MustFail(t, "import 'aws_s3_bucket.a' '"+name+"'")
 				if s.during == replacingBeside {
 					_, err := w.AWS.S3.DeleteBucket(ctx, &s3.DeleteBucketInput{Bucket: aws.String(name)})
 					must(t, err)
@@ -150,6 +151,11 @@ func TestWrappedKilled(t *testing.T) {
 	})
 }
 
+// createsTaggedBucket matches how hashicorp/aws 6 tags a new bucket.
+func createsTaggedBucket(c faultproxy.Call) bool {
+	return c.Name() == "s3:CreateBucket" && c.Params.Has("CreateBucketConfiguration.Tags.Tag.Key")
+}
+
 // strike applies, and kills when all calls have come. They get no answer before all processes have ended.
 func (w *Workspace) strike(t *testing.T, s strike) {
 	t.Helper()
@@ -160,6 +166,9 @@ func (w *Workspace) strike(t *testing.T, s strike) {
 	come.Add(len(calls))
 	for _, call := range calls {
 		match, fault, once := faultproxy.Action(call), faultproxy.Run(func(faultproxy.Call) { come.Done(); <-over }), new(sync.Once)
+		if call == "s3:PutBucketTagging" {
+			match = func(c faultproxy.Call) bool { return c.Name() == call || createsTaggedBucket(c) }
+		}
 		if s.before {
 			match, fault = faultproxy.And(match, func(faultproxy.Call) bool { once.Do(come.Done); return true }), faultproxy.HoldUntil(nil)
 		}

@@ -7,8 +7,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/lab/faultproxy"
 )
 
-// TestWrappedListings plans after a lost state while AWS's lists show what is gone, break off, or come late. No plan makes a second object
-// without a word.
+// TestWrappedListings plans after a lost state while AWS's lists show what is gone, break off, or come late. No plan makes a second object.
 func TestWrappedListings(t *testing.T) {
 	eachWrapped(t, `
 resource "aws_customer_gateway" "a" {
@@ -16,6 +15,12 @@ resource "aws_customer_gateway" "a" {
   bgp_asn      = 65000
   ip_address   = "192.0.2.1"
   type         = "ipsec.1"
+}
+
+resource "aws_acm_certificate" "a" {
+  tofu_address      = "aws_acm_certificate.a"
+  domain_name       = "a.example.com"
+  validation_method = "DNS"
 }
 
 resource "aws_kms_key" "a" {
@@ -33,19 +38,18 @@ resource "aws_kms_key" "a" {
 			name, says string
 			list       faultproxy.Match
 			fault      faultproxy.Fault
-			fails      bool
 		}{
-			{name: "EC2 breaks off", says: "cannot be told", list: ec2, fault: faultproxy.Paginate(1), fails: true},
-			{name: "the others break off", says: "cannot be told", list: others, fault: faultproxy.Paginate(1), fails: true},
-			{name: "a late list", says: "aws_kms_key may not show yet", list: others, fault: faultproxy.Edit(func([]byte) []byte { return []byte(`{"ResourceTagMappingList": []}`) })},
+			{name: "EC2 breaks off", says: recoveryStopped, list: ec2, fault: faultproxy.Paginate(1)},
+			{name: "the others break off", says: recoveryStopped, list: others, fault: faultproxy.Paginate(1)},
+			{name: "a late list", says: "lags by minutes", list: others, fault: faultproxy.Edit(func([]byte) []byte { return []byte(`{"ResourceTagMappingList": []}`) })},
 		} {
 			w.Proxy.ClearRules()
 			w.Proxy.On(faultproxy.And(c.list, further), faultproxy.Deny())
 			w.Proxy.On(c.list, c.fault)
 			p := w.Plan(ctx)
 			p.Result.MustSay(t, c.says)
-			if (p.Err != nil) != c.fails {
-				t.Errorf("%s: %v", c.name, p.Err)
+			if p.Err == nil {
+				t.Errorf("%s: the plan succeeded", c.name)
 			}
 		}
 		w.Proxy.ClearRules()

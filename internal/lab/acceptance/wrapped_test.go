@@ -20,24 +20,15 @@ const defaultTags = "default_tags {\n    tags = { Team = \"web\" }\n  }"
 // startAWS initialises a workspace with one of the two programs and a configuration.
 func startAWS(t *testing.T, w *Workspace, kind, provider, main string) {
 	t.Helper()
-	must(t, w.TakeAWS(kind))
+	w.TakeAWS(kind)
 	must(t, w.Write("provider.tf", provider))
 	must(t, w.Write("main.tf", main))
 	w.Init(t.Context()).Must(t)
 }
 
-// needAWS skips a test where no real hashicorp/aws was named.
-func needAWS(t *testing.T) {
-	t.Helper()
-	if os.Getenv(awsVariable) == "" {
-		t.Skip("needs the real hashicorp/aws: " + awsVariable + "=FILE")
-	}
-}
-
 // eachWrapped is eachCLI with hashicorp/aws in our wrapper, a configuration of it, and the estate "shop".
 func eachWrapped(t *testing.T, main string, f func(t *testing.T, w *Workspace)) {
 	t.Helper()
-	needAWS(t)
 	eachCLI(t, func(t *testing.T, w *Workspace) {
 		startAWS(t, w, wrapped, AWSBlock(`estate = "shop"`), main)
 		f(t, w)
@@ -50,13 +41,13 @@ const onlyOurs = "estate_override.tf"
 // TestWrappedLife takes an estate of forty types through its life: it loses its state, has a module renamed, goes to hashicorp/aws alone
 // and back, and is destroyed.
 func TestWrappedLife(t *testing.T) {
-	needAWS(t)
 	eachCLI(t, func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		must(t, w.CopyEstate(filepath.Join("testdata", "shop")))
 		must(t, w.Write("provider.tf", AWSBlock(defaultTags)))
 		must(t, w.Write("terraform.tfvars", fmt.Sprintf("name = %q", bucketName("shop"))))
-		takeAWS(t, w, wrapped)
+		w.TakeAWS(wrapped)
+		w.Init(ctx).Must(t)
 		w.Apply(ctx).Must(t)
 		w.Plan(ctx).MustBeEmpty(t)
 		for address, i := range w.MustState(t) {
@@ -74,13 +65,15 @@ func TestWrappedLife(t *testing.T) {
 		ours, err := os.ReadFile(filepath.Join(w.Dir, onlyOurs))
 		must(t, err)
 		must(t, w.Remove(onlyOurs))
-		takeAWS(t, w, bare)
+		w.TakeAWS(bare)
 		alone := w.Plan(ctx)
 		seen := alone.Values(t)
-		mustWriteTags(t, w, alone)
+		// The bare provider resends some settings with a change of tags, so only its plan is checked.
+		alone.MustOnly(t, Update, alone.With(Update)...)
+		w.ApplyPlan(ctx).Must(t)
 		mustBeMarked(t, w, seen)
 		must(t, w.Write(onlyOurs, string(ours)))
-		takeAWS(t, w, wrapped)
+		w.TakeAWS(wrapped)
 		mustWriteTags(t, w, w.Plan(ctx))
 		w.Plan(ctx).MustBeEmpty(t)
 
@@ -88,16 +81,6 @@ func TestWrappedLife(t *testing.T) {
 			t.Errorf("the destroy of an estate leaves something: %s", r.Text())
 		}
 	})
-}
-
-// takeAWS has a workspace run one of the two programs where it lies: nothing is installed, and no command hashes it.
-func takeAWS(t *testing.T, w *Workspace, kind string) {
-	t.Helper()
-	must(t, w.TakeAWS(kind))
-	pack := packageOf(w.mirrors, kind, registryHosts[0], awsPackage)
-	must(t, w.Write("cli.tfrc", fmt.Sprintf("provider_installation {\n  dev_overrides {\n    \"hashicorp/aws\" = %q\n  }\n}\n", pack)))
-	w.Env = append(w.Env, "TF_CLI_CONFIG_FILE="+filepath.Join(w.Dir, "cli.tfrc"))
-	w.Run(t.Context(), "get").Must(t)
 }
 
 // loseState deletes the state and applies: the same objects come back.

@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"golang.org/x/mod/semver"
@@ -32,14 +33,24 @@ type CLI struct {
 // String returns name and version.
 func (c CLI) String() string { return c.Name + " " + c.Version }
 
-// StoresIdentity says whether the CLI keeps resource identities and imports by them: from version 1.12 on, both do.
-func (c CLI) StoresIdentity() bool {
-	return semver.Compare("v"+c.Version, "v1.12.0-0") >= 0 // -0 is before each alpha of it
+// Command returns the name that diagnostics use for the CLI in commands.
+func (c CLI) Command() string {
+	if c.Name == Terraform {
+		return "terraform"
+	}
+	return "tofu"
 }
+
+// StoresIdentity says whether the CLI keeps resource identities and imports by them: from version 1.12 on, both do.
+func (c CLI) StoresIdentity() bool { return c.AtLeast("1.12") }
+
+// AtLeast reports whether the CLI has this minor version, such as 1.12, or a later one. Prereleases count.
+func (c CLI) AtLeast(minor string) bool { return semver.Compare("v"+c.Version, "v"+minor+".0-0") >= 0 }
 
 // IsModel says whether internal/configuration is modelled on this version of the CLI. Another may rightly answer otherwise.
 func (c CLI) IsModel() bool {
-	return strings.HasPrefix(c.String(), "OpenTofu 1.12.") || strings.HasPrefix(c.String(), "Terraform 1.11.")
+	models := map[string][]string{OpenTofu: {"v1.11", "v1.12"}, Terraform: {"v1.11", "v1.15"}}
+	return slices.Contains(models[c.Name], semver.MajorMinor("v"+c.Version))
 }
 
 // Find returns the CLIs that are here, OpenTofu first; root is the folder of the repository. One that make has yet to build is left out.

@@ -3,6 +3,7 @@ package faultproxy
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"slices"
 )
 
@@ -39,6 +40,14 @@ func Edit(f func(body []byte) []byte) Fault { return Fault{name: "edit", respons
 // Answer keeps the call from AWS and answers with an error in the shape of the call's own service.
 func Answer(status int, code, message string) Fault {
 	return instead(fmt.Sprintf("answer %d %s", status, code), func(Call) (int, string, string) { return status, code, message })
+}
+
+// RespondJSON returns a successful response without forwarding the call, for actions that the emulator lacks.
+func RespondJSON(body string) Fault {
+	return Fault{name: "respond", before: func(context.Context, Call) (*answer, error) {
+		header := http.Header{"Content-Type": {"application/x-amz-json-1.1"}}
+		return &answer{status: http.StatusOK, header: header, body: []byte(body)}, nil
+	}}
 }
 
 // Deny keeps the call from AWS and answers as the service does when IAM policies forbid it.

@@ -77,6 +77,8 @@ func s3Action(c *Call) string {
 	switch {
 	case bucket == "":
 		return "ListBuckets"
+	case key != "" && c.Params.Has("tagging"):
+		return verb + "ObjectTagging"
 	case key != "":
 		return verb + "Object"
 	case c.Params.Has("versions"):

@@ -5,9 +5,9 @@ const adoptFile = engineDir + "/adopt.go"
 // ofAdoption break how an object is taken over.
 var ofAdoption = []mutation{
 	{
-		breaks: "a new state takes over what the state of another place holds", section: 6, file: "internal/decide/decide.go",
-		old: `case c.Here.Holds(o.Holder):`,
-		new: `case c.Here.Holds(o.Holder), o.Holder != "":`,
+		breaks: "a new state takes over what the state of another place holds", section: 6, file: "internal/ownership/create.go",
+		old: `case c.Location.Holds(candidate.Binding):`,
+		new: `case c.Location.Holds(candidate.Binding), candidate.Binding != "":`,
 		dir: engineDir, tests: []string{"TestNewStateTakesNothing", "TestTestTakesNothing"},
 	},
 	{
@@ -24,9 +24,9 @@ var ofAdoption = []mutation{
 	},
 	{
 		breaks: "what a test has taken over is destroyed at its end", section: 6, file: engineDir + "/delete.go",
-		old: `case x.e.isLent():
+		old: `case x.e.IsLent():
 		return`,
-		new: `case x.e.isLent() && !x.walk.Place.Test:
+		new: `case x.e.IsLent() && !x.walk.Place.Test:
 		return`,
 		dir: engineDir, tests: []string{"TestTestTakesNothing"},
 	},
@@ -41,9 +41,9 @@ var ofAdoption = []mutation{
 	},
 	{
 		breaks: "a failed adoption leaves a state, which the next apply destroys as tainted", section: 7, file: adoptFile,
-		old: `return decide.AdoptionFailed`,
+		old: `return Report(diagnostics.AdoptionFailed`,
 		new: `c.record(ctx, d.adopt.live.Key, withoutUnknown(c.want.own))
-		return decide.AdoptionFailed`,
+		return Report(diagnostics.AdoptionFailed`,
 		dir: engineDir, tests: []string{"TestAdoptionFailingAtEachStep"},
 	},
 	{
@@ -67,7 +67,7 @@ var ofAdoption = []mutation{
 	},
 	{
 		breaks: "an adopted object is not brought to what is planned", section: 7, file: adoptFile,
-		old: `c.dueOnAdoption(ctx, c.want.own, l.Model))`,
+		old: `c.dueOnAdoption(ctx, target, l.Model))`,
 		new: `nil)`,
 		dir: engineDir, tests: []string{"TestAdoptionSaysWhatAWSNeverShows", "TestAdoptionFailingAtEachStep"},
 	},

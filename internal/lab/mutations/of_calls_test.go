@@ -6,13 +6,13 @@ const serviceDir = "internal/provider/service"
 // ofCalls break what types and taggers ask of AWS. Their tests link AWS's clients and take longer, so that there are few.
 var ofCalls = []mutation{
 	{
-		breaks: "an empty page ends a listing", section: 7, file: serviceDir + "/service.go",
+		breaks: "an empty page ends a listing", section: 7, file: "internal/cloud/pages.go",
 		old: `for _, item := range items(page) {`,
 		new: `if len(items(page)) == 0 {
 				return
 			}
 			for _, item := range items(page) {`,
-		dir: serviceDir, tests: []string{"TestPages"},
+		dir: "internal/cloud", tests: []string{"TestPages"},
 	},
 	{
 		breaks: "a tagger sets after a failed removal, and a half-written address reads as a third one", section: 9, file: serviceDir + "/service.go",
@@ -21,10 +21,10 @@ var ofCalls = []mutation{
 		dir: serviceDir, tests: []string{"TestTaggerRemovesFirst"},
 	},
 	{
-		breaks: "the SDK repeats a call that must be made once", section: 7, file: "internal/provider/cloud/config.go",
-		old: `if !MayRepeat(ctx) && IsAnswerLost(err) {`,
-		new: `if !MayRepeat(ctx) && IsAnswerLost(err) && false {`,
-		dir: "internal/provider/cloud", tests: []string{"TestUnrepeated"},
+		breaks: "the SDK repeats a call that must be made once", section: 7, file: "internal/cloud/retry.go",
+		old: `if !MayRepeat(ctx) && IsResponseLost(err) {`,
+		new: `if !MayRepeat(ctx) && IsResponseLost(err) && false {`,
+		dir: "internal/cloud", tests: []string{"TestUnrepeated"},
 	},
 	{
 		breaks: "a bucket that holds something is emptied without being asked for", section: 11, file: "internal/provider/service/s3/bucket_delete.go",

@@ -18,22 +18,28 @@ var ofCreate = []mutation{
 		dir: engineDir, tests: []string{"TestClaimsInCreate"},
 	},
 	{
-		breaks: "access denied means that there is no object", section: 7, file: engineDir + "/index.go",
+		breaks: "access denied means that there is no object", section: 7, file: engineDir + "/live.go",
 		old: `func isGone(err error) bool { return errors.Is(err, ErrNotFound) }`,
 		new: `func isGone(err error) bool { return errors.Is(err, ErrNotFound) || cloud.IsDenied(err) }`,
 		dir: engineDir, tests: []string{"TestNothingIsCreatedWhereALookUpFails", "TestGuardTable"},
 	},
 	{
 		breaks: "a page that fails ends the listing", section: 7, file: engineDir + "/index.go",
-		old: `if err != nil {
-				return nil, err
-			}
-			found = append(found, &l)`,
-		new: `if err != nil {
-				break
-			}
-			found = append(found, &l)`,
+		old: `found, err := cloud.All(ix.list(ctx))`,
+		new: `found, err := cloud.All(ix.list(ctx)); err = nil`,
 		dir: engineDir, tests: []string{"TestNothingIsCreatedWhereALookUpFails"},
+	},
+	{
+		breaks: "a listing that stopped at its page limit counts as complete", section: 7, file: engineDir + "/index.go",
+		old: `ix.listed = err == nil`,
+		new: `ix.listed = true`,
+		dir: engineDir, tests: []string{"TestCrowdedAccount"},
+	},
+	{
+		breaks: "an apply skips a lookup without the plan's decisions", section: 7, file: engineDir + "/shortcuts.go",
+		old: ` && c.fromPlan(t, plannedNote+c.fullName()) != ""`,
+		new: ``,
+		dir: engineDir, tests: []string{"TestAdoptionsWithoutThePlansNotes"},
 	},
 	{
 		breaks: "an object that another account shares with us is adopted", section: 7, file: findFile,
@@ -55,7 +61,7 @@ var ofCreate = []mutation{
 	},
 	{
 		breaks: "a predecessor is adopted, as if what differs could change", section: 7, file: decideFile,
-		old: `Differs: a.explain(ctx, l, a.immutableDifferences(ctx, a.want.config, a.want.own, l)),`,
+		old: `Differences: a.explain(ctx, l, a.immutableDifferences(ctx, a.want.config, own, l)),`,
 		new: ``,
 		dir: engineDir, tests: []string{"TestCreateTableOfMarkedTypes", "TestDerivedNameThatIsHeld"},
 	},
@@ -80,29 +86,27 @@ var ofCreate = []mutation{
 		dir: engineDir, tests: []string{"TestReleasedIsNotCutOff"},
 	},
 	{
-		breaks: "a second candidate is passed over in silence", section: 7, file: "internal/decide/decide.go",
-		old: `case len(fit) == 1:`,
-		new: `case len(fit) > 0:`,
+		breaks: "a second candidate is passed over in silence", section: 7, file: "internal/ownership/create.go",
+		old: `case len(matching) == 1:`,
+		new: `case len(matching) > 0:`,
 		dir: engineDir, tests: []string{"TestCreateTableOfMarkedTypes"},
 	},
 	{
 		breaks: "an unmarked object under our name is adopted without being asked for", section: 7, file: decideFile,
-		old: `case !flag(a.plan[attrAdoptUnmarked]):
-		return decision{}, decide`,
-		new: `case !flag(a.plan[attrAdoptUnmarked]) && false:
-		return decision{}, decide`,
+		old: `markers.Unmarked, !flag(a.plan[attrAdoptUnmarked]):`,
+		new: `markers.Unmarked:`,
 		dir: engineDir, tests: []string{"TestCreateTableOfNamedTypes"},
 	},
 	{
 		breaks: "adopt_unmarked takes another estate's object too", section: 7, file: decideFile,
-		old: `case f.class.Kind != markers.Unmarked:`,
-		new: `case f.class.Kind != markers.Unmarked && f.class.Kind != markers.OtherEstate:`,
+		old: `case f.class.Kind != markers.Unmarked,`,
+		new: `case f.class.Kind != markers.Unmarked && f.class.Kind != markers.OtherEstate,`,
 		dir: engineDir, tests: []string{"TestCreateTableOfNamedTypes"},
 	},
 	{
 		breaks: "a Composed object that says something else is overwritten", section: 7, file: decideFile,
-		old: `a.want.named && a.want.mode == decide.Adopt && len(m.Differs) == 0`,
-		new: `(a.want.named || a.want.mode != "") && len(m.Differs) == 0`,
+		old: `a.want.named && a.want.mode == ownership.ExistingAdopt && len(m.Differences) == 0`,
+		new: `(a.want.named || a.want.mode != "") && len(m.Differences) == 0`,
 		dir: engineDir, tests: []string{"TestCreateTableOfComposedTypes"},
 	},
 	{
@@ -168,7 +172,7 @@ var ofCreate = []mutation{
 	},
 	{
 		breaks: "a member of a count is found by its slot instead of its address", section: 10, file: findFile,
-		old: `for _, l := range ix.concerned(lives, a.question(a.want.address)) {
+		old: `for _, l := range lives {
 		if foreign(l, a.s) || a.isApart(l) {
 			continue
 		}

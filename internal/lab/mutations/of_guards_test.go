@@ -34,8 +34,8 @@ var ofGuards = []mutation{
 	},
 	{
 		breaks: "an update goes ahead whatever the verdict", section: 9, file: updateFile,
-		old: `if verdict.OnUpdate() == markers.Refuse {`,
-		new: `if verdict.OnUpdate() == markers.Refuse && false {`,
+		old: `if check.OnUpdate() == markers.Refuse {`,
+		new: `if check.OnUpdate() == markers.Refuse && false {`,
 		dir: engineDir, tests: []string{"TestGuardTable"},
 	},
 	{
@@ -79,8 +79,8 @@ var ofGuards = []mutation{
 	},
 	{
 		breaks: "release destroys the object", section: 9, file: deleteFile,
-		old: `case mode == decide.DestroyRelease:`,
-		new: `case mode == decide.DestroyRelease && false:`,
+		old: `case mode == ownership.DestroyRelease:`,
+		new: `case mode == ownership.DestroyRelease && false:`,
 		dir: engineDir, tests: []string{"TestOnDestroy"},
 	},
 	{

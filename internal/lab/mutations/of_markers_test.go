@@ -92,10 +92,10 @@ var ofMarkers = []mutation{
 	},
 	{
 		breaks: "addresses are looked for inside the tag instead of compared", section: 2, file: markersDir + "/match.go",
-		old: `return spellings(addressText)[Escape(observed)]`,
+		old: `return spellings(addressText)[value]`,
 		new: `
-	for value, match := range spellings(addressText) {
-		if strings.Contains(Escape(observed), value) {
+	for spelling, match := range spellings(addressText) {
+		if strings.Contains(value, spelling) {
 			return match
 		}
 	}

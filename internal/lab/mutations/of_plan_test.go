@@ -39,8 +39,8 @@ var ofPlan = []mutation{
 	},
 	{
 		breaks: "a plan shows an update that the apply will refuse", section: 8, file: planUpdateFile,
-		old: `case changed && !replaced && verdict.OnUpdate() == markers.Refuse:`,
-		new: `case changed && !replaced && verdict.OnUpdate() == markers.Refuse && false:`,
+		old: `case changed && !replaced && check.OnUpdate() == markers.Refuse:`,
+		new: `case changed && !replaced && check.OnUpdate() == markers.Refuse && false:`,
 		dir: engineDir, tests: []string{"TestGuardTable"},
 	},
 	{
@@ -57,5 +57,11 @@ var ofPlan = []mutation{
 		old: `writtenBinding(u.prior[attrBinding]) == "" || expectsOther(u.e, u.address)`,
 		new: `writtenBinding(u.prior[attrBinding]) == ""`,
 		dir: engineDir, tests: []string{"TestRenameCutOff"},
+	},
+	{
+		breaks: "a changed resource is duplicated from an empty state", section: 8, file: "internal/provider/engine/plan.go",
+		old: `len(managed) == 0`,
+		new: `false`,
+		dir: "internal/provider/engine", tests: []string{"TestChangedResourceIsNotDuplicatedFromAnEmptyState"},
 	},
 }

@@ -113,7 +113,7 @@ func (policy) check(s string) error {
 		err = errors.New("it is null")
 	}
 	if err != nil {
-		return fmt.Errorf("%.120q is no policy document: one JSON object is needed, as jsonencode or a policy data source writes it (%w)", s, err)
+		return fmt.Errorf("%.120q is not a policy document: it must be one JSON object, such as the result of jsonencode (%w)", s, err)
 	}
 	return nil
 }
@@ -133,7 +133,7 @@ func (cidr) check(s string) error {
 		return fmt.Errorf("%q is no CIDR block: %w", s, err)
 	}
 	if p != p.Masked() {
-		return fmt.Errorf("the host bits of %q are set; %s is the range that holds it", s, p.Masked())
+		return fmt.Errorf("the host bits of %q are set; %s is the range that contains it", s, p.Masked())
 	}
 	return nil
 }

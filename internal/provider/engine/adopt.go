@@ -11,9 +11,9 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 )
 
 // adopt takes an existing object over: a fresh binding, the updates whose values differ, then state. A failed step
@@ -23,21 +23,22 @@ func (c *creation) adopt(ctx context.Context, d decision) diag.Diagnostic {
 	c.about.ID = c.idOf(d.adopt.live.Key)
 	// What the plan did not know yet may bring two creates to one object at the same moment.
 	if other, taken := c.walk.reserved.put(c.objectID(c.s, d.adopt.live.Key), c.about.Address); taken && c.Tagged() {
-		return wantedTwice(c.about, other)
+		return Report(diagnostics.AdoptedTwice(c.about, other))
 	}
 	if text(c.plan[attrID]) == "" { // the plan did not say so
-		c.resp.Diagnostics.Append(c.adoption(d))
+		c.walk.taken.put(c.objectID(c.s, d.adopt.live.Key), c.about.Address)
+		c.resp.Diagnostics.Append(c.adoption(d), c.adoptionChanges(ctx, d.adopt.live))
 	}
 	before, err := c.stillThere(ctx, d.adopt.live)
 	if isGone(err) { // the listing lags
-		return decide.PlannedGone(c.about, c.about.ID)
+		return Report(diagnostics.PlannedGone(c.about, c.about.ID))
 	}
 	var l *live
 	if err == nil {
 		l, err = c.takeOver(ctx, before, d.adopt.cutOff)
 	}
 	if err != nil {
-		return decide.AdoptionFailed(c.about, cloud.Reason(err))
+		return Report(diagnostics.AdoptionFailed(c.about, cloud.Reason(err)))
 	}
 	c.marked, c.lent = true, c.loan(before)
 	c.walk.wrote(c.objectID(c.s, l.Key))
@@ -47,17 +48,10 @@ func (c *creation) adopt(ctx context.Context, d decision) diag.Diagnostic {
 
 // adoption is the warning of a decision to adopt.
 func (a *attempt) adoption(d decision) diag.Diagnostic {
-	forcing := "for that, in its block for one apply:\n  on_existing = \"create\""
-	if a.want.fixed {
-		forcing = "a fixed name can be used again only without create_before_destroy."
-	}
-	proof := "and carries this address"
-	if !a.Tagged() {
-		proof = "and no marker says whose it is"
-	}
-	return decide.Adopts(a.about, proof, d.adopt.Line, forcing,
-		decide.Listed("These carry the same address too; the slot decided:", decide.Lines(objectsOf(d.tied))),
-		decide.Listed("These carry the same address and differ in what cannot be changed in place:", decide.Lines(objectsOf(d.beside))))
+	return Report(diagnostics.WillAdopt(a.about, diagnostics.Adoption{
+		Resource: d.adopt.Candidate, Tied: candidates(d.tied), Beside: candidates(d.beside),
+		Tagged: d.adopt.Class.Kind == markers.Ours, FixedName: a.want.fixed,
+	}))
 }
 
 // stillThere reads the tags of a listed object again: the listing may be minutes old, and the object another's by now. A
@@ -92,30 +86,31 @@ func (c *creation) takeOver(ctx context.Context, before *live, cutOff bool) (*li
 		if c.marker.Pending = ""; c.Finish != nil && cutOff || seen.Pending != "" {
 			c.marker.Pending = pendingCreate
 		}
-		bound, err := c.writeTags(ctx, c.s, l, c.marker, knownTags(c.plan[attrTagsAll]), nil)
+		bound, err := c.writeTags(ctx, c.s, l, c.marker, knownTags(c.targetTags(l)), nil)
 		if err != nil {
-			if cloud.IsAnswerLost(err) { // it may have been written
+			if cloud.IsResponseLost(err) { // it may have been written
 				c.giveBack(ctx, before)
 			}
 			return nil, err
 		}
 		l = bound
 	}
-	done, err := c.bring(ctx, l)
+	done, err := c.bring(ctx, l, before)
 	if err != nil {
 		c.giveBack(ctx, before)
 	}
 	return done, err
 }
 
-// bring waits for an adopted object and brings it to what is planned.
-func (c *creation) bring(ctx context.Context, l *live) (_ *live, err error) {
+// bring waits for an adopted object and brings it to what is planned. before has its tags as they were found.
+func (c *creation) bring(ctx context.Context, l, before *live) (_ *live, err error) {
 	if l.State == Pending {
 		if l, err = c.untilReady(ctx, c.s, l.Key, false); err != nil {
 			return nil, err
 		}
 	}
-	if l, err = c.apply(ctx, c.s, l.Key, c.want.own, l, c.dueOnAdoption(ctx, c.want.own, l.Model)); err != nil || c.marker.Pending == "" {
+	target := c.ignoreChanges(before, l.Model, c.want.own)
+	if l, err = c.apply(ctx, c.s, l.Key, c.withSettings(target), l, c.dueOnAdoption(ctx, target, l.Model)); err != nil || c.marker.Pending == "" {
 		return l, err
 	}
 	return l, c.finishUp(ctx, c.s, l.Key, c.want.own)
@@ -131,9 +126,7 @@ func (c *creation) giveBack(ctx context.Context, before *live) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Minute)
 	defer cancel()
 	if err := c.tag(ctx, c.s, before.Key, markers.Tags{markers.BindingKey: old}, nil); err != nil {
-		c.resp.Diagnostics.Append(decide.Warning("Binding not given back",
-			fmt.Sprintf("%s carries the tofu-binding of the adoption that failed, and not %s any more. A state entry that holds it, as under create_before_destroy, is refused.", c.about, old), cloud.Reason(err),
-			fmt.Sprintf("If an entry holds it still, let go of it and apply again:\n  tofu state rm %s\n  tofu apply", c.about.Target())))
+		c.resp.Diagnostics.Append(Report(diagnostics.BindingNotRestored(c.about, old, cloud.Reason(err))))
 	}
 }
 

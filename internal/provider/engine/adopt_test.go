@@ -7,7 +7,7 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
 // adoptable is a world with an object that an adoption must change in several steps, on each of which it may fail.
@@ -115,7 +115,7 @@ func TestFailedAdoptionGivesTheBindingBack(t *testing.T) {
 		w.fail("widget.Color", 1, errBroken)
 		r := c.apply(p)
 		r.wantError(t, "Adoption not finished", id, errBroken.Error())
-		r.wantWarning(t, "Binding not given back", id, "test:CreateTags", "tofu state rm '"+atA+"'")
+		r.wantWarning(t, "Binding not restored", id, "test:CreateTags", "tofu state rm '"+atA+"'")
 	})
 }
 
@@ -154,12 +154,12 @@ func TestCandidateChangesBeforeItsAdoption(t *testing.T) {
 	}{
 		"another estate's":  {func(th *thing) { th.tags = tagsWith(marked(atB, otherBinding), "tofu-estate", "dev") }, inconsistent, unfinished},
 		"another address's": {func(th *thing) { th.tags = marked("estate_widget.z", otherBinding) }, inconsistent, unfinished},
-		"malformed":         {func(th *thing) { th.tags = marked("nonsense", otherBinding) }, "Malformed marker in the way", unfinished},
+		"malformed":         {func(th *thing) { th.tags = marked("nonsense", otherBinding) }, "Existing resource has malformed ownership tags", unfinished},
 		"released":          {func(th *thing) { th.tags = map[string]string{"Name": "x"} }, inconsistent, unfinished},
 		"another account's": {func(th *thing) { th.owner = foreignAccountID }, inconsistent, unfinished},
 		"on its way out":    {func(th *thing) { th.state, th.reason = Gone, "terminated" }, inconsistent, unfinished},
-		"failed":            {func(th *thing) { th.state, th.reason = Failed, "no capacity" }, "Failed object", unfinished},
-		"not shown":         {func(th *thing) { th.hidden = 1 << 30 }, inconsistent, "Planned object gone"},
+		"failed":            {func(th *thing) { th.state, th.reason = Failed, "no capacity" }, "Existing resource has failed", unfinished},
+		"not shown":         {func(th *thing) { th.hidden = 1 << 30 }, inconsistent, "Planned adoption no longer possible"},
 	} {
 		for when, summary := range map[string]string{"before the listing": tt.listed, "after the listing": tt.read} {
 			t.Run(name+" "+when, func(t *testing.T) {
@@ -207,7 +207,7 @@ func TestNamedCandidateIsGone(t *testing.T) {
 		w.calm()
 		return nil
 	})
-	c.apply(p).wantError(t, "Planned object gone", atG)
+	c.apply(p).wantError(t, "Planned adoption no longer possible", atG)
 	w.wantNever("gadget.Create")
 }
 
@@ -217,22 +217,22 @@ func TestLookAlikes(t *testing.T) {
 	unmarked := map[string]string{"Name": "x"}
 	for name, tt := range map[string]struct {
 		says  conf
-		mode  decide.Mode
+		mode  ownership.OnExisting
 		found func(w *world) (adopts string)
 		// refused is an error of the plan, warned what it warns of.
 		refused, warned []string
 	}{
 		"one": {
 			found:  func(w *world) string { w.addLabelled(1, unmarked); return "" },
-			warned: []string{"Unmarked object looks alike", "widget-1", "tofu import '" + atA + "' widget-1", "adopt_unmarked = true"},
+			warned: []string{"Similar untagged resource exists", "widget-1", "tofu import '" + atA + "' widget-1", "adopt_unmarked = true"},
 		},
-		"several":            {found: func(w *world) string { w.addLabelled(1, unmarked); w.addLabelled(2, nil); return "" }, warned: []string{"looks alike", "widget-1", "widget-2"}},
+		"several":            {found: func(w *world) string { w.addLabelled(1, unmarked); w.addLabelled(2, nil); return "" }, warned: []string{"Similar untagged", "widget-1", "widget-2"}},
 		"one, asked for":     {says: conf{"adopt_unmarked": true}, found: func(w *world) string { return w.addLabelled(1, unmarked) }, warned: []string{"will be adopted"}},
-		"several, asked for": {says: conf{"adopt_unmarked": true}, found: func(w *world) string { w.addLabelled(1, nil); w.addLabelled(1, nil); return "" }, refused: []string{"Several unmarked objects", "widget-1", "widget-2", "tofu import"}},
-		"another, asked for": {says: conf{"adopt_unmarked": true}, found: func(w *world) string { w.addLabelled(2, nil); return "" }, refused: []string{"Unmarked object differs", "size is 2, the configuration says 1"}},
+		"several, asked for": {says: conf{"adopt_unmarked": true}, found: func(w *world) string { w.addLabelled(1, nil); w.addLabelled(1, nil); return "" }, refused: []string{"Multiple untagged resources", "widget-1", "widget-2", "tofu import"}},
+		"another, asked for": {says: conf{"adopt_unmarked": true}, found: func(w *world) string { w.addLabelled(2, nil); return "" }, refused: []string{"Untagged resource differs", "size is 2, configured as 1"}},
 		"another label":      {found: func(w *world) string { w.addWidget(1, unmarked); return "" }},
-		"a second is wanted": {mode: decide.Beside, found: func(w *world) string { w.addLabelled(1, nil); return "" }},
-		"refused if ours":    {mode: decide.Refuse, found: func(w *world) string { w.addLabelled(1, nil); return "" }, warned: []string{"looks alike"}},
+		"a second is wanted": {mode: ownership.ExistingCreate, found: func(w *world) string { w.addLabelled(1, nil); return "" }},
+		"refused if ours":    {mode: ownership.ExistingError, found: func(w *world) string { w.addLabelled(1, nil); return "" }, warned: []string{"Similar untagged"}},
 		"another estate's": {found: func(w *world) string {
 			w.addLabelled(1, tagsWith(marked(atA, aBinding), "tofu-estate", "dev"))
 			return ""

@@ -7,9 +7,10 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/place"
+	"github.com/tofu-estate/terraform-provider-estate/internal/runstate"
 )
 
 // scene is where a message comes: the first widget is widget-1, and said is what the last run has said.
@@ -84,7 +85,7 @@ func lost(s *scene) { s.c.lose(atA) }
 
 func tainted(s *scene) { s.c.taint(atA) }
 
-func refusing(s *scene) { s.c.provider.OnExisting = decide.Refuse }
+func refusing(s *scene) { s.c.provider.OnExisting = ownership.ExistingError }
 
 func replacedFirst(s *scene) { s.c.cbd[atA], s.c.force[atA] = true, true }
 
@@ -116,96 +117,96 @@ func situations() []situation {
 	made := applies(atA, one)
 	return []situation{
 		// An entry whose object is another's, or looks so.
-		{"Object held by another state", []act{made, func(s *scene) { // an older state was restored
+		{"Resource managed by another state", []act{made, func(s *scene) { // an older state was restored
 			old := maps.Clone(s.c.entries)
 			s.c.lose(atA)
 			s.c.mustApply()
 			s.c.entries = old
 		}, plans(atA, changed)}},
-		{"Object held by another state", []act{from(here), made, func(s *scene) { // another state has taken it over
+		{"Resource managed by another state", []act{from(here), made, func(s *scene) { // another state has taken it over
 			other := fresh(s.c, there)
-			other.provider.OnExisting = decide.Adopt
+			other.provider.OnExisting = ownership.ExistingAdopt
 			other.mustApply()
 		}, plans(atA, changed)}},
-		{"Object held by another state", []act{from(here), made, lost, from(there), plans(atA, one)}},
-		{"Object held by another state", []act{from(here), made, lost, from(place.Place{Word: "s3/default/4"}), plans(atA, one)}},
-		{"Object held by another state", []act{made, lost, from(aTest), applies(atA, one)}},
+		{"Resource managed by another state", []act{from(here), made, lost, from(there), plans(atA, one)}},
+		{"Resource managed by another state", []act{from(here), made, lost, from(place.Place{Word: "s3/default/4"}), plans(atA, one)}},
+		{"Resource managed by another state", []act{made, lost, from(aTest), applies(atA, one)}},
 		{"Estate renamed", []act{made, func(s *scene) { s.c.provider.Estate = types.StringValue("live") }, plans(atA, one)}},
-		{"Object of another estate", []act{made, tagged(dev), plans(atA, changed)}},
-		{"Object of another estate", []act{made, retagged("tofu-estate", "dev"), plans(atA, changed)}},
-		{"Object of another estate", []act{found(1, tagsWith(dev, "tofu-binding", "")), func(s *scene) {
+		{"Resource owned by another estate", []act{made, tagged(dev), plans(atA, changed)}},
+		{"Resource owned by another estate", []act{made, retagged("tofu-estate", "dev"), plans(atA, changed)}},
+		{"Resource owned by another estate", []act{found(1, tagsWith(dev, "tofu-binding", "")), func(s *scene) {
 			s.c.set(atA, conf{"size": 1})
 			s.said = &s.c.importID(atA, "widget-1", nil).messages
 		}}},
-		{"Object of another address", []act{made, tagged(marked(atB, otherBinding)), plans(atA, changed)}},
-		{"Object of another address", []act{made, retagged("tofu-address", atB), applies(atA, nil)}},
-		{"Marker missing", []act{made, tagged(map[string]string{"Name": "x"}), applies(atA, nil)}},
-		{"Malformed marker", []act{made, tagged(marked("nonsense", otherBinding)), plans(atA, changed)}},
+		{"Resource tagged with another address", []act{made, tagged(marked(atB, otherBinding)), plans(atA, changed)}},
+		{"Resource tagged with another address", []act{made, retagged("tofu-address", atB), applies(atA, nil)}},
+		{"Ownership tags missing", []act{made, tagged(map[string]string{"Name": "x"}), applies(atA, nil)}},
+		{"Malformed ownership tags", []act{made, tagged(marked("nonsense", otherBinding)), plans(atA, changed)}},
 		{"Import not applied", []act{found(1, marked(atB, aBinding)), func(s *scene) { s.c.importID(atA, "widget-1", nil) }, applies(atA, nil)}},
-		{"Object of another account", []act{made, func(s *scene) {
+		{"Resource owned by another account", []act{made, func(s *scene) {
 			s.w.edit("widget", "widget-1", func(th *thing) { th.owner = foreignAccountID })
 		}, plans(atA, changed)}},
-		{"Object replaced by another", []act{applies(atG, named), func(s *scene) { s.w.erase("gadget", "g-1") }, gadget1(nil), plans(atG, named)}},
+		{"Resource recreated outside this state", []act{applies(atG, named), func(s *scene) { s.w.erase("gadget", "g-1") }, gadget1(nil), plans(atG, named)}},
 
 		// Destroys and replacements.
 		{"Destroy refused", []act{applies(atA, refuses), func(s *scene) { s.said = &s.c.destroy().messages }}},
 		{"Destroy refused", []act{applies(atA, refuses), plans(atA, nil)}},
 		{"Destroy refused", []act{applies(atA, refuses), plans(atA, two)}},
 		// The plan has read another entry before: it knows that it is one, and is stricter.
-		{"Replacement of a kept object", []act{applies(atB, keeps), made, plans(atB, two)}},
-		{"Replacement of a kept object", []act{
+		{"Replacement of a kept resource", []act{applies(atB, keeps), made, plans(atB, two)}},
+		{"Replacement of a kept resource", []act{
 			applies(atG, conf{"name": "g-1", "tofu_on_destroy": "keep"}), plans(atG, conf{"name": "g-1", "path": "/new/"}),
 		}},
 		{"Name in use", []act{applies(atG, named), func(s *scene) {
-			s.c.cbd[atG], s.c.provider.Declared = true, func(markers.Address) Declaration { return Declaration{Times: 1, CreatesFirst: true} }
+			s.c.cbd[atG], s.c.provider.Declared = true, func(markers.Address) runstate.Declaration { return runstate.Declaration{Times: 1, CreatesFirst: true} }
 		}, plans(atG, conf{"name": "g-1", "path": "/new/"})}},
-		{"Object in use", []act{made, fails("widget.Delete", hangsOn{errBusy}), applies(atA, nil)}},
+		{"Resource in use", []act{made, fails("widget.Delete", hangsOn{errBusy}), applies(atA, nil)}},
 		{"Existing estate_widget will be adopted", []act{made, replacedFirst, applies(atA, one)}},
-		{"Existing estate_widget carries the address", []act{made, tainted, func(s *scene) { s.c.cbd[atA] = true }, plans(atA, one)}},
-		{"Object changes hands", []act{made, func(s *scene) { s.c.remove(atA) }, plans(atB, conf{"size": 1, "tofu_address": atA})}},
+		{"Existing estate_widget may be adopted", []act{made, tainted, func(s *scene) { s.c.cbd[atA] = true }, plans(atA, one)}},
+		{"Resource removed and adopted in one plan", []act{made, func(s *scene) { s.c.remove(atA) }, plans(atB, conf{"size": 1, "tofu_address": atA})}},
 
 		// What is in the way of a create.
-		{"Object of an aws_widget block", []act{found(1, marked("aws_widget.a", "")), plans(atA, one)}},
-		{"Malformed marker in the way", []act{found(1, marked("nonsense", "")), plans(atA, one)}},
+		{"Resource managed as aws_widget", []act{found(1, marked("aws_widget.a", "")), plans(atA, one)}},
+		{"Existing resource has malformed ownership tags", []act{found(1, marked("nonsense", "")), plans(atA, one)}},
 		{"Existing estate_widget differs", []act{found(2, marked(atA, "")), plans(atA, one)}},
-		{"Two objects with one address", []act{found(1, marked(atA, aBinding)), found(1, marked(atA, aBinding)), plans(atA, one)}},
-		{"Two objects with one address", []act{made, tainted, found(1, marked(atA, youngerBinding)), plans(atA, one)}},
-		{"Two objects with one address", []act{atOnce(aBinding), applies(atA, one)}},
-		{"Two objects with one address", []act{from(here), atOnce(aBinding + "@" + there.Word), applies(atA, one)}},
-		{"Object of another owner", []act{gadget1(marked("estate_gadget.old", aBinding)), plans(atG, named)}}, // whose block was renamed
-		{"Unmarked object in the way", []act{gadget1(nil), plans(atG, named)}},
-		{"Unmarked object looks alike", []act{alike(1), plans(atA, conf{"size": 1, "label": "x"})}},
-		{"Several unmarked objects look alike", []act{alike(1), alike(1), plans(atA, like)}},
-		{"Unmarked object differs", []act{alike(2), plans(atA, like)}},
-		{"One object for two instances", []act{alike(1), func(s *scene) { s.c.set(atB, maps.Clone(like)) }, plans(atA, like)}},
-		{"Object exists", []act{found(1, marked(atA, aBinding)), refusing, plans(atA, one)}},
-		{"Object exists", []act{gadget1(marked(atG, aBinding)), refusing, plans(atG, named)}},
-		{"Existing object differs", []act{func(s *scene) { s.w.addGadget("g", nil); s.w.addJoint("g", "j", "other") }, plans(atJ, policy)}},
-		{"One object in two entries", []act{
+		{"Multiple resources with one address", []act{found(1, marked(atA, aBinding)), found(1, marked(atA, aBinding)), plans(atA, one)}},
+		{"Multiple resources with one address", []act{made, tainted, found(1, marked(atA, youngerBinding)), plans(atA, one)}},
+		{"Multiple resources with one address", []act{atOnce(aBinding), applies(atA, one)}},
+		{"Multiple resources with one address", []act{from(here), atOnce(aBinding + "@" + there.Word), applies(atA, one)}},
+		{"Resource has another owner", []act{gadget1(marked("estate_gadget.old", aBinding)), plans(atG, named)}}, // whose block was renamed
+		{"Existing resource has no ownership tags", []act{gadget1(nil), plans(atG, named)}},
+		{"Similar untagged resource exists", []act{alike(1), plans(atA, conf{"size": 1, "label": "x"})}},
+		{"Multiple untagged resources match", []act{alike(1), alike(1), plans(atA, like)}},
+		{"Untagged resource differs", []act{alike(2), plans(atA, like)}},
+		{"One resource matches two instances", []act{alike(1), func(s *scene) { s.c.set(atB, maps.Clone(like)) }, plans(atA, like)}},
+		{"Resource already exists", []act{found(1, marked(atA, aBinding)), refusing, plans(atA, one)}},
+		{"Resource already exists", []act{gadget1(marked(atG, aBinding)), refusing, plans(atG, named)}},
+		{"Existing resource differs", []act{func(s *scene) { s.w.addGadget("g", nil); s.w.addJoint("g", "j", "other") }, plans(atJ, policy)}},
+		{"One resource managed twice", []act{
 			func(s *scene) { s.w.addGadget("g", nil) }, applies(atJ, policy), func(s *scene) { s.c.importID(atK, "g:j", nil) }, plans(atJ, policy),
 		}},
-		{"Failed object", []act{found(1, marked(atA, aBinding)), state("widget", "widget-1", Failed), plans(atA, one)}},
+		{"Existing resource has failed", []act{found(1, marked(atA, aBinding)), state("widget", "widget-1", Failed), plans(atA, one)}},
 
 		// Runs that were cut off or overtaken.
-		{"Object changes hands", []act{made, func(s *scene) { // a replacement was cut off
+		{"Resource removed and adopted in one plan", []act{made, func(s *scene) { // a replacement was cut off
 			e := s.c.entries[atA]
 			e.deposed, e.current = []*stored{e.current}, nil
 		}, plans(atA, one)}},
-		{"Answer lost", []act{func(s *scene) {
+		{"Create response lost", []act{func(s *scene) {
 			s.w.then("widget.Create", func(call) error {
 				s.w.edit("widget", "widget-1", func(th *thing) { th.hidden = 1 << 10 })
 				return errLost
 			})
 		}, applies(atA, one), func(s *scene) { s.w.edit("widget", "widget-1", func(th *thing) { th.hidden = 0 }) }}},
 		{"Create not finished", []act{fails("widget.Late", denied("Late")), applies(atA, conf{"size": 1, "late": true})}},
-		{"Binding not given back", []act{made, replacedFirst, func(s *scene) {
+		{"Binding not restored", []act{made, replacedFirst, func(s *scene) {
 			s.w.then("tags.Write", func(call) error { s.w.deny("tags.Write"); return nil })
 		}, fails("widget.Color", errBroken), applies(atA, conf{"size": 1, "color": "red"}), func(s *scene) { delete(s.c.force, atA) }}},
-		{"Planned object gone", []act{found(1, marked(atA, aBinding)), func(s *scene) {
+		{"Planned adoption no longer possible", []act{found(1, marked(atA, aBinding)), func(s *scene) {
 			s.w.on("widget.Get", func(call) error { s.w.erase("widget", "widget-1"); return nil })
 		}, applies(atA, one)}},
-		{"Object gone", []act{made, overtaken(func(w *world) { w.erase("widget", "widget-1") })}},
-		{"Object changed since the plan", []act{made, overtaken(func(w *world) {
+		{"Resource no longer exists", []act{made, overtaken(func(w *world) { w.erase("widget", "widget-1") })}},
+		{"Resource changed since the plan", []act{made, overtaken(func(w *world) {
 			w.edit("widget", "widget-1", func(th *thing) { th.model = &widget{Size: types.Int64Value(2)} })
 		})}},
 
@@ -219,12 +220,12 @@ func situations() []situation {
 		{"Unreadable state", []act{made, func(s *scene) { // the entry stands for the one that is moved
 			s.said = &s.c.moveIn(atA, awsProvider, "aws_widget", map[string]any{"size": 1}).messages
 		}}},
-		{"Object not found after a move", []act{found(2, nil), func(s *scene) {
+		{"Resource not found after a move", []act{found(2, nil), func(s *scene) {
 			s.c.moveIn(atA, awsProvider, "aws_widget", map[string]any{"id": "widget-9", "size": 1})
 		}, plans(atA, one)}},
 		{"Changed provider region", []act{made, func(s *scene) { s.c.region(otherPlace) }, plans(atA, one)}},
-		{"Bad tofu_address", []act{plans(atA, conf{"size": 1, "tofu_address": "nonsense"})}},
-		{"Bad tofu_key", []act{plans(atA+"[0]", conf{"size": 1, "tofu_address": atA, "tofu_key": ""})}},
+		{"Invalid tofu_address", []act{plans(atA, conf{"size": 1, "tofu_address": "nonsense"})}},
+		{"Invalid tofu_key", []act{plans(atA+"[0]", conf{"size": 1, "tofu_address": atA, "tofu_key": ""})}},
 		{"Duplicate address", []act{plans(atA, one), plans(atB, conf{"size": 1, "tofu_address": atA})}},
 	}
 }

@@ -9,8 +9,8 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
 // Each way out of each message, followed to the letter where the message comes, works, destroys nothing and doubles nothing unless it
@@ -124,10 +124,10 @@ func (f *follower) isOf(old, now *thing) bool {
 func (f *follower) follow(w way) {
 	f.t.Helper()
 	for asked, deed := range map[string]func(){
-		"take the block out":         func() { f.remove(f.said.address) },
-		"put the block back":         func() { f.set(f.said.address, conf{"size": 1}) },
-		"another name":               func() { delete(f.config[f.said.address], "name") },
-		"adopt_unmarked out of both": func() { delete(f.config[atA], attrAdoptUnmarked); delete(f.config[atB], attrAdoptUnmarked) },
+		"remove the block":         func() { f.remove(f.said.address) },
+		"restore the block":        func() { f.set(f.said.address, conf{"size": 1}) },
+		"another name":             func() { delete(f.config[f.said.address], "name") },
+		"adopt_unmarked from both": func() { delete(f.config[atA], attrAdoptUnmarked); delete(f.config[atB], attrAdoptUnmarked) },
 	} {
 		if strings.Contains(strings.ToLower(w.prose), asked) {
 			deed()
@@ -151,7 +151,7 @@ func (f *follower) do(line string) {
 	f.t.Helper()
 	for form, deed := range map[string]func(a []string){
 		`(?:TOFU_ON_EXISTING=(\w+) )?tofu apply`: func(a []string) {
-			f.provider.OnExisting = decide.Mode(a[1])
+			f.provider.OnExisting = ownership.OnExisting(a[1])
 			f.mustApply()
 			f.provider.OnExisting, f.applied = "", true
 		},

@@ -12,9 +12,9 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
 func jointWorld(t *testing.T) (*world, *core) {
@@ -34,7 +34,7 @@ func TestCreateTableOfComposedTypes(t *testing.T) {
 	}
 	for name, tt := range map[string]struct {
 		says    conf
-		mode    decide.Mode
+		mode    ownership.OnExisting
 		found   func(*world)
 		refused []string
 		writes  int
@@ -42,23 +42,23 @@ func TestCreateTableOfComposedTypes(t *testing.T) {
 	}{
 		"nothing":          {found: func(*world) {}, writes: 1},
 		"another name":     {found: func(w *world) { w.addJoint("g", "jj", "p q") }, writes: 1},
-		"equal in meaning": {found: func(w *world) { w.addJoint("g", "j", "pq") }, warned: []string{"Existing estate_joint will be adopted", "no marker says whose it is", id}},
+		"equal in meaning": {found: func(w *world) { w.addJoint("g", "j", "pq") }, warned: []string{"Existing estate_joint will be adopted", "has no ownership tags", id}},
 		"different": {
 			found:   func(w *world) { w.addJoint("g", "j", "other") },
-			refused: []string{"Existing object differs", `policy is "other", the configuration says "P Q"`, `on_existing = "adopt"`, "import"},
+			refused: []string{"Existing resource differs", `policy is "other", configured as "P Q"`, `on_existing = "adopt"`, "import"},
 		},
 		"different, asked for on the resource": {
 			says: conf{"on_existing": "adopt"}, found: func(w *world) { w.addJoint("g", "j", "other") }, writes: 1, warned: []string{"will be adopted"},
 		},
-		"different, asked for on the provider": {mode: decide.Adopt, found: func(w *world) { w.addJoint("g", "j", "other") }, refused: []string{"Existing object differs"}},
-		"different, on_existing create":        {mode: decide.Beside, found: func(w *world) { w.addJoint("g", "j", "other") }, refused: []string{"Existing object differs"}},
+		"different, asked for on the provider": {mode: ownership.ExistingAdopt, found: func(w *world) { w.addJoint("g", "j", "other") }, refused: []string{"Existing resource differs"}},
+		"different, on_existing create":        {mode: ownership.ExistingCreate, found: func(w *world) { w.addJoint("g", "j", "other") }, refused: []string{"Existing resource differs"}},
 		"different in what cannot be changed, asked for": {
-			says: conf{"on_existing": "adopt", "weight": 4}, found: heavy, refused: []string{"Existing object differs", "weight is 5, the configuration says 4"},
+			says: conf{"on_existing": "adopt", "weight": 4}, found: heavy, refused: []string{"Existing resource differs", "weight is 5, configured as 4"},
 		},
-		"equal, on_existing error":     {mode: decide.Refuse, found: func(w *world) { w.addJoint("g", "j", "pq") }, refused: []string{"Object exists", id}},
-		"different, on_existing error": {mode: decide.Refuse, found: func(w *world) { w.addJoint("g", "j", "other") }, refused: []string{"Object exists", id}},
+		"equal, on_existing error":     {mode: ownership.ExistingError, found: func(w *world) { w.addJoint("g", "j", "pq") }, refused: []string{"Resource already exists", id}},
+		"different, on_existing error": {mode: ownership.ExistingError, found: func(w *world) { w.addJoint("g", "j", "other") }, refused: []string{"Resource already exists", id}},
 		"failed": {
-			found: func(w *world) { w.addJoint("g", "j", "pq"); w.setState("joint", id, Failed, "no room") }, refused: []string{"Failed object", "no room"},
+			found: func(w *world) { w.addJoint("g", "j", "pq"); w.setState("joint", id, Failed, "no room") }, refused: []string{"Existing resource has failed", "no room"},
 		},
 		"another estate's parent": {found: func(w *world) { w.addGadget("g", map[string]string{"tofu-estate": "dev"}) }, refused: []string{"Parent of another estate", "gadget g", `"dev"`}},
 		"another estate's parent, and equal": {
@@ -111,7 +111,7 @@ func TestComposedDeleteIsSkippedAfterItsOwnCreate(t *testing.T) {
 			c.cbd[atJ] = true
 			ask(c)
 			w.forget()
-			c.apply(c.plan()).wantWarningOnly(t, "NOT destroyed: estate_joint (g:j)", "same key")
+			c.apply(c.plan()).wantWarningOnly(t, "NOT destroyed: estate_joint (g:j)", "in this run")
 			w.wantNever("joint.Delete")
 			w.wantIDs("joint", "g:j")
 			c.force, c.cbd = map[string]bool{}, map[string]bool{}
@@ -235,7 +235,7 @@ func TestOneKeyInTwoEntries(t *testing.T) {
 		w, c := appliedJoint(t)
 		arrange(c)
 		c.importID(atK, "g:j", nil).wantNone(t)
-		c.plan().wantError(t, "One object in two entries", "g:j")
+		c.plan().wantError(t, "One resource managed twice", "g:j")
 		w.wantNoWrites()
 
 		// Both go: then the object goes with them.
@@ -415,7 +415,7 @@ func TestRespelledKey(t *testing.T) {
 	c.set(atJ, conf{"gadget": "g", "name": "JAY", "policy": "p"})
 	c.cbd[atJ] = true
 	w.forget()
-	c.apply(c.plan()).wantWarning(t, "NOT destroyed", "same key")
+	c.apply(c.plan()).wantWarning(t, "NOT destroyed", "in this run")
 	w.wantNever("joint.Delete")
 	w.wantIDs("joint", "g:jay")
 	if id := c.id(atJ); id != "g:JAY" {

@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
 // This file is what a test sees of the state, and does to it by hand.
@@ -69,7 +71,7 @@ func (c *core) id(address string) string {
 }
 
 // expectation is what private state holds, nil where that is empty.
-func (c *core) expectation(address string) *expectation {
+func (c *core) expectation(address string) *ownership.NativeState {
 	c.t.Helper()
 	var private map[string][]byte
 	if raw := c.current(address).private; len(raw) == 0 {
@@ -77,11 +79,11 @@ func (c *core) expectation(address string) *expectation {
 	} else if err := json.Unmarshal(raw, &private); err != nil {
 		c.t.Fatal(err)
 	}
-	data, ok := private[expectationKey]
+	data, ok := private[ownership.NativeStateKey]
 	if !ok {
 		return nil
 	}
-	var e expectation
+	var e ownership.NativeState
 	if err := json.Unmarshal(data, &e); err != nil {
 		c.t.Fatal(err)
 	}
@@ -95,7 +97,7 @@ func (c *core) setPrivate(address, raw string) {
 		c.current(address).private = nil
 		return
 	}
-	c.current(address).private = sure(json.Marshal(map[string][]byte{expectationKey: []byte(raw)}))
+	c.current(address).private = sure(json.Marshal(map[string][]byte{ownership.NativeStateKey: []byte(raw)}))
 }
 
 // differing shows in which attributes two objects differ.

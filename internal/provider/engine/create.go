@@ -2,14 +2,13 @@ package engine
 
 import (
 	"context"
-	"fmt"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-framework/resource"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 	"github.com/hashicorp/terraform-plugin-log/tflog"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
@@ -40,6 +39,7 @@ func (r *managed) Create(ctx context.Context, req resource.CreateRequest, resp *
 	d := r.needSession(c.about)
 	if d == nil {
 		d = c.prepare(objectOf(req.Config.Raw))
+		c.want.replacing = c.foreseen(req.Plan.Raw.Type()) == isReplaced
 	}
 	if d == nil {
 		d = c.run(within(logContext(ctx, c.about), c.timeout(plan, "create")))
@@ -64,6 +64,7 @@ func (c *creation) prepare(config object) diag.Diagnostic {
 		}
 		c.want.address, claimed = a, a.String()
 		c.marker = markers.Marker{Estate: c.walk.Estate.ValueString(), Address: a, Binding: markers.NewBinding(c.walk.Place.Word)}
+		c.walk.share(boundNote+c.marker.Binding, claimed)
 		if c.Finish != nil {
 			c.marker.Pending = pendingCreate
 		}
@@ -75,9 +76,7 @@ func (c *creation) prepare(config object) diag.Diagnostic {
 		return nil // a derived key, which the look-up reserves
 	}
 	if where, taken := c.walk.claims.put(c.fullName()+" "+markers.Escape(claimed), c.s.Region); taken {
-		return decide.Failure("Duplicate address",
-			fmt.Sprintf("%s: another instance of this run, in %s, has created or adopted an object for %s. Nothing was created.", c.about, where, claimed),
-			"Give each instance an address of its own; under count or for_each set tofu_key, and in modules start with ${var.tofu_module}.")
+		return Report(diagnostics.AddressClaimed(c.about, where, claimed))
 	}
 	return nil
 }
@@ -90,6 +89,7 @@ func (c *creation) run(ctx context.Context) diag.Diagnostic {
 	if !c.Tagged() && c.want.key != nil {
 		defer c.walk.turn(c.objectID(c.s, c.want.key))()
 	}
+	c.want.skipName = c.awsDecides()
 	found, d := c.look(ctx, "creating")
 	if d != nil {
 		return d
@@ -99,6 +99,7 @@ func (c *creation) run(ctx context.Context) diag.Diagnostic {
 		if c.walk.deleted.has(c.objectID(c.s, found.key)) {
 			found = finding{key: found.key} // the entry that held it was faster; the name is free, and stays the one
 		}
+		c.walk.share(namedNote+parentKey(c.Name(), c.idOf(found.key)), "in use")
 		c.want.key = found.key
 		c.setName(found.key)
 	}
@@ -109,7 +110,7 @@ func (c *creation) run(ctx context.Context) diag.Diagnostic {
 	if d != nil {
 		return d
 	}
-	tflog.Info(ctx, "looked for an existing object", map[string]any{"adopts": verdict.adopt != nil, "seen": found.seen})
+	tflog.SubsystemInfo(ctx, logSubsystem, "looked for an existing object", map[string]any{"adopts": verdict.adopt != nil, "seen": found.seen})
 	if verdict.adopt != nil {
 		return c.adopt(ctx, verdict)
 	}
@@ -122,7 +123,7 @@ func (c *creation) judgeFound(ctx context.Context, f finding) (decision, diag.Di
 	d, problem := c.decide(ctx, f)
 	if problem == nil && d.adopt != nil {
 		c.sole = f.alive() <= 1
-		problem = c.asks().MayTake(d.adopt.Object)
+		problem = Report(diagnostics.Conflict(c.about, c.asks().CheckAdoption(d.adopt.Candidate)))
 	}
 	return d, problem
 }
@@ -137,7 +138,7 @@ func (c *creation) checkPlanned(d decision) diag.Diagnostic {
 	case !c.Tagged() && c.want.key != nil && d.adopt == nil && c.walk.deleted.has(c.objectID(c.s, c.want.key)):
 		return nil
 	}
-	return decide.PlannedGone(c.about, planned)
+	return Report(diagnostics.PlannedGone(c.about, planned))
 }
 
 // setName plans the derived name in the key of an object without tags.

@@ -6,9 +6,9 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
 // Every row of the table of a create, for a type that is found by its name: the plan refuses what the create would.
@@ -29,7 +29,7 @@ func TestCreateTableOfNamedTypes(t *testing.T) {
 	otherPath := remodel(func(is *gadget) { is.Path = types.StringValue("/other/") })
 	for name, tt := range map[string]struct {
 		says    conf
-		mode    decide.Mode
+		mode    ownership.OnExisting
 		found   func(w *world)
 		refused []string
 		adopts  bool
@@ -43,37 +43,37 @@ func TestCreateTableOfNamedTypes(t *testing.T) {
 			found: there(map[string]string{"Tofu-Estate": testEstate, "TOFU-ADDRESS": atG, "tofu-Binding": aBinding}), adopts: true,
 		},
 		"predecessor": {
-			found: there(ours, otherPath), refused: []string{"Existing object differs", `path is "/other/", the configuration says "/"`, "name prefix"},
+			found: there(ours, otherPath), refused: []string{"Existing resource differs", `path is "/other/", configured as "/"`, "name prefix"},
 		},
-		"predecessor, on_existing create": {mode: decide.Beside, found: there(ours, otherPath), refused: []string{"Name in use", "name prefix"}},
-		"candidate, on_existing create":   {mode: decide.Beside, found: there(ours), refused: []string{"Name in use"}},
-		"candidate, on_existing error":    {mode: decide.Refuse, found: there(ours), refused: []string{"Object exists", "TOFU_ON_EXISTING=adopt"}},
-		"unmarked":                        {found: there(nil), refused: []string{"Unmarked object in the way", "tofu import '" + atG + "' g", "adopt_unmarked = true"}},
+		"predecessor, on_existing create": {mode: ownership.ExistingCreate, found: there(ours, otherPath), refused: []string{"Name in use", "name prefix"}},
+		"candidate, on_existing create":   {mode: ownership.ExistingCreate, found: there(ours), refused: []string{"Name in use"}},
+		"candidate, on_existing error":    {mode: ownership.ExistingError, found: there(ours), refused: []string{"Resource already exists", "TOFU_ON_EXISTING=adopt"}},
+		"unmarked":                        {found: there(nil), refused: []string{"Existing resource has no ownership tags", "tofu import '" + atG + "' g", "adopt_unmarked = true"}},
 		"unmarked, asked for":             {says: conf{"adopt_unmarked": true}, found: there(nil), adopts: true},
 		"unmarked, asked for and different": {
-			says: conf{"adopt_unmarked": true}, found: there(nil, otherPath), refused: []string{"Existing object differs"},
+			says: conf{"adopt_unmarked": true}, found: there(nil, otherPath), refused: []string{"Existing resource differs"},
 		},
-		"unmarked with an empty estate": {found: there(tagsWith(ours, "tofu-estate", "")), refused: []string{"Unmarked object in the way"}},
-		"another estate's":              {says: conf{"adopt_unmarked": true}, found: there(map[string]string{"tofu-estate": "dev", "tofu-address": atG}), refused: []string{"Object of another owner", `"dev"`, "g exists"}},
-		"another address's":             {says: conf{"adopt_unmarked": true}, found: there(marked("estate_gadget.h", aBinding)), refused: []string{"Object of another owner", "estate_gadget.h"}},
-		"malformed":                     {says: conf{"adopt_unmarked": true}, found: there(marked("nonsense", aBinding)), refused: []string{"Malformed marker in the way", "nonsense"}},
+		"unmarked with an empty estate": {found: there(tagsWith(ours, "tofu-estate", "")), refused: []string{"Existing resource has no ownership tags"}},
+		"another estate's":              {says: conf{"adopt_unmarked": true}, found: there(map[string]string{"tofu-estate": "dev", "tofu-address": atG}), refused: []string{"Resource has another owner", `"dev"`, "g already exists"}},
+		"another address's":             {says: conf{"adopt_unmarked": true}, found: there(marked("estate_gadget.h", aBinding)), refused: []string{"Resource has another owner", "estate_gadget.h"}},
+		"malformed":                     {says: conf{"adopt_unmarked": true}, found: there(marked("nonsense", aBinding)), refused: []string{"Existing resource has malformed ownership tags", "nonsense"}},
 		"two markers that differ in case": {
-			found: there(map[string]string{"tofu-estate": testEstate, "Tofu-Estate": testEstate, "tofu-address": atG}), refused: []string{"Malformed marker in the way"},
+			found: there(map[string]string{"tofu-estate": testEstate, "Tofu-Estate": testEstate, "tofu-address": atG}), refused: []string{"Existing resource has malformed ownership tags"},
 		},
 		"another account's": {
 			says: conf{"adopt_unmarked": true}, found: there(ours, func(th *thing) { th.owner = foreignAccountID }),
-			refused: []string{"Object of another owner", foreignAccountID},
+			refused: []string{"Resource has another owner", foreignAccountID},
 		},
 		"another account's, unmarked": {
 			says: conf{"adopt_unmarked": true}, found: there(nil, func(th *thing) { th.owner = foreignAccountID }),
-			refused: []string{"Object of another owner", foreignAccountID},
+			refused: []string{"Resource has another owner", foreignAccountID},
 		},
 		"another account's, which is not told": {
 			says: conf{"adopt_unmarked": true}, found: there(ours, func(th *thing) { th.owner = OtherAccount }),
-			refused: []string{"Object of another owner", "it belongs to another account."},
+			refused: []string{"Resource has another owner", "it belongs to another account."},
 		},
-		"failed":                     {found: there(ours, state(Failed, "no capacity")), refused: []string{"Failed object", "no capacity"}},
-		"failed, on_existing create": {mode: decide.Beside, found: there(ours, state(Failed, "no capacity")), refused: []string{"Failed object", "no capacity"}},
+		"failed":                     {found: there(ours, state(Failed, "no capacity")), refused: []string{"Existing resource has failed", "no capacity"}},
+		"failed, on_existing create": {mode: ownership.ExistingCreate, found: there(ours, state(Failed, "no capacity")), refused: []string{"Existing resource has failed", "no capacity"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			start := func() (*world, *core) {
@@ -134,7 +134,7 @@ func TestNamedCreateRaces(t *testing.T) {
 	t.Run("another estate's", func(t *testing.T) {
 		w, c := gadgets(t, conf{"name": "g"})
 		race(t, w, map[string]string{"tofu-estate": "dev", "tofu-address": atG})
-		c.apply(c.plan()).wantError(t, "Object of another owner", `"dev"`)
+		c.apply(c.plan()).wantError(t, "Resource has another owner", `"dev"`)
 		w.wantNever("tags.Write")
 		c.wantGone(atG)
 	})
@@ -165,7 +165,7 @@ func TestNamedCreateRaces(t *testing.T) {
 			c := newCore(t, w, Of(carelessGadget(w)))
 			c.set(atG, conf{"name": "g", "purpose": "x"})
 			race(t, w, tags)
-			c.apply(c.plan()).wantError(t, "Object of another owner", "g", "not touched")
+			c.apply(c.plan()).wantError(t, "Resource has another owner", "g", "not modified")
 			w.wantNever("tags.Write")
 			w.wantNever("gadget.Purpose")
 			w.wantNever("gadget.Delete")
@@ -195,7 +195,7 @@ func TestFixedNameOfAPredecessor(t *testing.T) {
 	for name, arrange := range map[string]func(*core){
 		"created first": func(c *core) { c.cbd[atGroup] = true },
 		"state lost":    func(c *core) { c.lose(atGroup) },
-		"beside":        func(c *core) { c.lose(atGroup); c.provider.OnExisting = decide.Beside },
+		"beside":        func(c *core) { c.lose(atGroup); c.provider.OnExisting = ownership.ExistingCreate },
 	} {
 		t.Run(name, func(t *testing.T) {
 			w, c := groupCore(t, conf{"name": "web", "size": 1})
@@ -209,7 +209,7 @@ func TestFixedNameOfAPredecessor(t *testing.T) {
 				r = &c.apply(p).messages
 			}
 			if name == "created first" {
-				r.wantError(t, "Existing object differs", id, "size is 1, the configuration says 2", "name prefix")
+				r.wantError(t, "Existing resource differs", id, "size is 1, configured as 2", "name prefix")
 			} else {
 				r.wantError(t, id, "name prefix")
 				if len(p.errors()) == 0 {
@@ -223,7 +223,7 @@ func TestFixedNameOfAPredecessor(t *testing.T) {
 	w, c := groupCore(t, conf{"name": "web", "size": 1, "tofu_on_destroy": "release"})
 	c.mustApply()
 	c.set(atGroup, conf{"name": "web", "size": 2, "tofu_on_destroy": "release"})
-	c.plan().wantError(t, "Replacement of a kept object", c.id(atGroup), `tofu_on_destroy is "release"`)
+	c.plan().wantError(t, "Replacement of a kept resource", c.id(atGroup), `tofu_on_destroy is "release"`)
 	c.set(atGroup, conf{"name": "other", "size": 2, "tofu_on_destroy": "release"})
 	c.plan().wantNone(t)
 	c.set(atGroup, conf{"name": "web", "size": 1})

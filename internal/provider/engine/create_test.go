@@ -6,8 +6,8 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
 // Every row of the table of a create, for a type that is found by its marker. found puts the objects into the world and
@@ -19,7 +19,7 @@ func TestCreateTableOfMarkedTypes(t *testing.T) {
 	for name, tt := range map[string]struct {
 		kind  func(*world) ResourceType[widget]
 		says  conf
-		mode  decide.Mode
+		mode  ownership.OnExisting
 		found func(w *world) string
 		// refused is an error at plan and at apply, applyOnly an error that plan does not have.
 		refused []string
@@ -27,44 +27,44 @@ func TestCreateTableOfMarkedTypes(t *testing.T) {
 		never   []string
 	}{
 		"nothing":   {found: func(*world) string { return "" }},
-		"candidate": {found: func(w *world) string { return w.addWidget(1, ours) }, warned: []string{"Existing estate_widget will be adopted", "carries this address"}},
+		"candidate": {found: func(w *world) string { return w.addWidget(1, ours) }, warned: []string{"Existing estate_widget will be adopted", "is tagged with this address"}},
 		"candidate with what an update changes": {
 			says: conf{"label": "x"}, found: func(w *world) string { return w.addWidget(1, ours) }, warned: []string{"will be adopted"},
 		},
 		"candidate without binding":            {found: func(w *world) string { return w.addWidget(1, marked(atA, "")) }, warned: []string{"will be adopted"}},
-		"candidate by hashicorp/aws's address": {found: func(w *world) string { return w.addWidget(1, marked("aws_widget.a", "")) }, refused: []string{"Object of an aws_widget block", "moved {"}},
+		"candidate by hashicorp/aws's address": {found: func(w *world) string { return w.addWidget(1, marked("aws_widget.a", "")) }, refused: []string{"Resource managed as aws_widget", "moved {"}},
 		"candidate beside predecessors": {
 			found:  func(w *world) string { w.addWidget(2, ours); w.addWidget(3, ours); return w.addWidget(1, ours) },
-			warned: []string{"will be adopted", "differ in what cannot be changed in place", "widget-1", "widget-2"},
+			warned: []string{"will be adopted", "cannot be updated in place", "widget-1", "widget-2"},
 		},
 		"predecessor": {
 			found: func(w *world) string { w.addWidget(2, ours); return "" },
-			warned: []string{"Existing estate_widget differs", "widget-1", "size is 2, the configuration says 1", `on_existing = "create"`,
+			warned: []string{"Existing estate_widget differs", "widget-1", "size is 2, configured as 1", `on_existing = "create"`,
 				`on_existing = "error"`, "change the configuration"},
 		},
 		"predecessor, on_existing error": {
-			mode: decide.Refuse, found: func(w *world) string { w.addWidget(2, ours); return "" }, refused: []string{"Object exists", "widget-1", "TOFU_ON_EXISTING=adopt"},
+			mode: ownership.ExistingError, found: func(w *world) string { w.addWidget(2, ours); return "" }, refused: []string{"Resource already exists", "widget-1", "TOFU_ON_EXISTING=adopt"},
 		},
 		"predecessor, on_existing create": {
-			mode: decide.Beside, found: func(w *world) string { w.addWidget(2, ours); return "" }, warned: []string{"Second estate_widget will be created", "widget-1"},
+			mode: ownership.ExistingCreate, found: func(w *world) string { w.addWidget(2, ours); return "" }, warned: []string{"Second estate_widget will be created", "widget-1"},
 		},
 		"candidate, on_existing error": {
-			mode: decide.Refuse, found: func(w *world) string { w.addWidget(1, ours); return "" },
-			refused: []string{"Object exists", "widget-1", `on_existing = "create"`},
+			mode: ownership.ExistingError, found: func(w *world) string { w.addWidget(1, ours); return "" },
+			refused: []string{"Resource already exists", "widget-1", `on_existing = "create"`},
 		},
 		"candidate, on_existing create": {
-			mode: decide.Beside, found: func(w *world) string { w.addWidget(1, ours); return "" }, warned: []string{"Second estate_widget will be created", "widget-1"},
+			mode: ownership.ExistingCreate, found: func(w *world) string { w.addWidget(1, ours); return "" }, warned: []string{"Second estate_widget will be created", "widget-1"},
 		},
 		"on_existing of the resource wins": {
-			mode: decide.Refuse, says: conf{"on_existing": "adopt"}, found: func(w *world) string { return w.addWidget(1, ours) }, warned: []string{"will be adopted"},
+			mode: ownership.ExistingError, says: conf{"on_existing": "adopt"}, found: func(w *world) string { return w.addWidget(1, ours) }, warned: []string{"will be adopted"},
 		},
 		"two candidates": {
 			found:   func(w *world) string { w.addWidget(1, ours); w.addWidget(1, marked(atA, "")); return "" },
-			refused: []string{"Two objects with one address", atA, "widget-1 in eu-west-1, created 2026-01-02 03:05:05 UTC", "widget-2", "CloudTrail"},
+			refused: []string{"Multiple resources with one address", atA, "widget-1 in eu-west-1, created 2026-01-02 03:05:05 UTC", "widget-2", "CloudTrail"},
 		},
 		"failed": {
 			found:   func(w *world) string { w.setState("widget", w.addWidget(1, ours), Failed, "no capacity"); return "" },
-			refused: []string{"Failed object", "widget-1", "no capacity", `on_existing = "create"`},
+			refused: []string{"Existing resource has failed", "widget-1", "no capacity", `on_existing = "create"`},
 		},
 		"failed beside a candidate": {
 			found: func(w *world) string {
@@ -83,7 +83,7 @@ func TestCreateTableOfMarkedTypes(t *testing.T) {
 			warned: []string{"will be adopted"},
 		},
 		"failed, on_existing create": {
-			mode: decide.Beside, found: func(w *world) string { w.setState("widget", w.addWidget(1, ours), Failed, "no capacity"); return "" },
+			mode: ownership.ExistingCreate, found: func(w *world) string { w.setState("widget", w.addWidget(1, ours), Failed, "no capacity"); return "" },
 		},
 		"gone": {found: func(w *world) string { w.setState("widget", w.addWidget(1, ours), Gone, ""); return "" }},
 		"pending": {found: func(w *world) string {
@@ -93,14 +93,14 @@ func TestCreateTableOfMarkedTypes(t *testing.T) {
 		}, warned: []string{"will be adopted"}},
 		"malformed alone": {
 			found:   func(w *world) string { w.addWidget(1, marked("nonsense", aBinding)); return "" },
-			refused: []string{"Malformed marker in the way", "widget-1", "nonsense", "tofu-address = " + atA},
+			refused: []string{"Existing resource has malformed ownership tags", "widget-1", "nonsense", "tofu-address = " + atA},
 		},
 		"malformed by its type": {
 			found:   func(w *world) string { w.addWidget(1, marked("estate_lot.a", aBinding)); return "" },
-			refused: []string{"Malformed marker in the way", "estate_lot"},
+			refused: []string{"Existing resource has malformed ownership tags", "estate_lot"},
 		},
 		"no address at all": {
-			found: func(w *world) string { w.addWidget(1, marked("", aBinding)); return "" }, refused: []string{"Malformed marker in the way"},
+			found: func(w *world) string { w.addWidget(1, marked("", aBinding)); return "" }, refused: []string{"Existing resource has malformed ownership tags"},
 		},
 		"malformed beside a candidate": {
 			found:  func(w *world) string { w.addWidget(1, marked("nonsense", aBinding)); return w.addWidget(1, ours) },
@@ -143,7 +143,7 @@ func TestCreateTableOfMarkedTypes(t *testing.T) {
 		},
 		"a unique range, unmarked": {
 			kind: uniqueWidget, says: conf{"label": "x"}, found: func(w *world) string { w.addLabelled(1, nil); return "" },
-			refused: []string{"Unmarked object in the way", "widget-1", "tofu import '" + atA + "' widget-1", "adopt_unmarked = true"},
+			refused: []string{"Existing resource has no ownership tags", "widget-1", "tofu import '" + atA + "' widget-1", "adopt_unmarked = true"},
 		},
 		"a unique range, dead": {
 			kind: uniqueWidget, says: conf{"label": "x"}, found: func(w *world) string { w.setState("widget", w.addLabelled(1, nil), Gone, ""); return "" },
@@ -232,7 +232,7 @@ func TestPredecessorsAtPlan(t *testing.T) {
 	id := w.addWidget(2, marked(atA, aBinding))
 	c.set(atA, conf{"size": 1})
 	c.order = []string{atB, atA}
-	c.plan().wantError(t, "Existing estate_widget differs", atA, id, "size is 2, the configuration says 1")
+	c.plan().wantError(t, "Existing estate_widget differs", atA, id, "size is 2, configured as 1")
 	c.config[atA]["on_existing"] = "create"
 	c.plan().wantWarningOnly(t, "Second estate_widget will be created", atA, id)
 	delete(c.config[atA], "on_existing")
@@ -284,7 +284,7 @@ func TestNothingIsCreatedWhereALookUpFails(t *testing.T) {
 					return nil
 				})
 				if tt.passes == 0 {
-					c.plan().wantError(t, "AWS call failed", "looking for an existing object")
+					c.plan().wantError(t, "AWS call failed", "looking for an existing resource")
 				}
 				c.apply(p).wantError(t, "AWS call failed")
 				w.wantNoWrites()
@@ -297,7 +297,7 @@ func TestNothingIsCreatedWhereALookUpFails(t *testing.T) {
 			p := c.plan()
 			w.addWidget(1, marked(atB, aBinding))
 			w.drop("widget.List", -1, fault)
-			c.apply(p).wantError(t, "AWS call failed", "looking for an existing object")
+			c.apply(p).wantError(t, "AWS call failed", "looking for an existing resource")
 			w.wantNoWrites()
 		})
 	}

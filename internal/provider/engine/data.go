@@ -9,11 +9,10 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-framework/datasource"
 	"github.com/hashicorp/terraform-plugin-framework/diag"
-	"github.com/hashicorp/terraform-plugin-framework/path"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 )
 
 // reader is the framework data source of a kind: the engine looking at one object. It writes nothing, neither in AWS nor
@@ -44,13 +43,12 @@ func (r *reader) ValidateConfig(_ context.Context, req datasource.ValidateConfig
 	config := objectOf(req.Config.Raw)
 	for _, key := range sortedKeys(objectOf(config[attrTags])) {
 		if markers.IsKey(key, r.foldsCase()) {
-			resp.Diagnostics.Append(decide.MarkerInTags(r.about(), key))
+			resp.Diagnostics.Append(Report(diagnostics.ReservedTag(r.about(), key)))
 		}
 	}
 	var bad *attributeError
 	if _, err := r.addressIn(config); errors.As(err, &bad) && !errors.Is(err, errNotKnown) {
-		resp.Diagnostics.Append(diag.WithPath(path.Root(bad.name), decide.Failure("Bad "+bad.name, fmt.Sprintf("%s: %s.", r.about(), bad),
-			fmt.Sprintf("Write the address that the resource has in its own configuration, with its modules:\n  tofu_address = \"%s.NAME\"", r.fullName()))))
+		resp.Diagnostics.Append(Report(diagnostics.InvalidAddressArgument(r.about(), bad.name, bad.err)))
 	}
 }
 
@@ -65,7 +63,9 @@ func (r *reader) addressIn(config object) (markers.Address, error) {
 }
 
 // about is how messages call the data source; core adds where the block stands.
-func (r *reader) about() decide.Subject { return decide.Subject{Kind: "data." + r.fullName()} }
+func (r *reader) about() diagnostics.Subject {
+	return diagnostics.Subject{Type: "data." + r.fullName()}
+}
 
 // inquiry is which object a data source asks for: by its key, its address, or by tags and filters that it must match.
 type inquiry struct {
@@ -93,7 +93,7 @@ func (r *reader) Read(ctx context.Context, req datasource.ReadRequest, resp *dat
 	estate := text(config[attrEstate])
 	own := estate == "" && !q.address.IsZero()
 	if r.walk.Session == nil || own && r.walk.Estate.IsUnknown() {
-		resp.Diagnostics.Append(configurationUnknown(r.about(), r.walk.Unknown))
+		r.walk.DeferRead(r.about(), req, resp)
 		return
 	}
 	switch {
@@ -109,6 +109,16 @@ func (r *reader) Read(ctx context.Context, req datasource.ReadRequest, resp *dat
 		return
 	}
 	resp.State.Raw = r.shown(config, s, l).value(resp.State.Raw.Type())
+}
+
+// DeferRead responds to the read of a data source while the provider block is unknown. It fails unless the CLI can
+// defer the read.
+func (w *Walk) DeferRead(about diagnostics.Subject, req datasource.ReadRequest, resp *datasource.ReadResponse) {
+	if req.ClientCapabilities.DeferralAllowed {
+		resp.Deferred = &datasource.Deferred{Reason: datasource.DeferredReasonProviderConfigUnknown}
+		return
+	}
+	resp.Diagnostics.Append(Report(diagnostics.ProviderUnknown(about, w.Unknown)))
 }
 
 // find returns the one living object of this account that is asked for, complete. The comparison is exact: filters of AWS are globs, and
@@ -127,15 +137,13 @@ func (r *reader) find(ctx context.Context, s *cloud.Session, q inquiry) (*live, 
 		case l.State == Gone:
 			not = append(not, r.idOf(l.Key)+" is on its way out: "+reasonOf(l))
 		case damaged:
-			not = append(not, r.idOf(l.Key)+" has a marker of that estate that cannot be read")
+			not = append(not, r.idOf(l.Key)+" has malformed ownership tags of that estate")
 		default:
 			fit = append(fit, l)
 		}
 	}
 	if len(fit) > 1 {
-		return nil, decide.Failure("Several objects found", fmt.Sprintf("%s: more than one living object has %s.", r.about(), r.wording(q)), decide.Bullets(r.describe(s, fit...)),
-			"Say more, or ask for one of them by its key. "+
-				"If they share an estate and an address, one is a leftover: delete it, or take its tofu-estate tag off.")
+		return nil, Report(diagnostics.DataAmbiguous(r.about(), r.wording(q), r.describe(s, fit...)))
 	}
 	if len(fit) == 1 {
 		var l *live
@@ -144,16 +152,13 @@ func (r *reader) find(ctx context.Context, s *cloud.Session, q inquiry) (*live, 
 		}
 	}
 	if notGone(err) != nil {
-		return nil, callFailed(r.about(), "looking for the object", err)
+		return nil, callFailed(r.about(), "looking for the resource", err)
 	}
 	place := s.Region
 	if r.Global {
 		place = "this account"
 	}
-	return nil, decide.Failure("Object not found", fmt.Sprintf("%s: no living object in %s has %s.", r.about(), place, r.wording(q)),
-		decide.Listed("It is none of these:", not),
-		"Check the values, the region and the account, or ask by the address, which stays when the object is replaced:\n"+
-			"  tofu_address = \"…\"\nWhere its estate is applied, this lists its addresses, and an apply makes what is not there:\n  tofu state list\n  tofu apply")
+	return nil, Report(diagnostics.DataNotFound(r.about(), place, r.wording(q), not))
 }
 
 // candidates are the objects among which the one is. One listing serves all data sources of a plan, which changes nothing. One that is
@@ -185,6 +190,8 @@ func (r *reader) candidates(ctx context.Context, s *cloud.Session, q inquiry) (l
 			lives = append(lives, &l)
 		}
 		return lives, nil
+	case !applying && !q.address.IsZero():
+		return r.walk.indexFor(r.kind, s, q.estates).search(ctx, addressTerms(markers.Question{Estates: q.estates, Address: q.address})...)
 	case !applying:
 		return r.walk.indexFor(r.kind, s, q.estates).all(ctx)
 	}
@@ -192,9 +199,9 @@ func (r *reader) candidates(ctx context.Context, s *cloud.Session, q inquiry) (l
 	if lives, err = newIndex(r.walk, r.kind, s, q.estates).all(ctx); err != nil {
 		return nil, err
 	}
-	known, _ := r.walk.index(r.kind, s).snapshot()
-	for _, mine := range known {
-		shows := slices.ContainsFunc(lives, func(l *live) bool { return slices.Equal(l.Key, mine.Key) })
+	listed := lives
+	for _, mine := range r.walk.index(r.kind, s).known(term{by: byNothing}) {
+		_, shows := slices.BinarySearchFunc(listed, mine, byKey)
 		if !shows && r.walk.written.has(r.objectID(s, mine.Key)) {
 			lives = append(lives, mine)
 		}

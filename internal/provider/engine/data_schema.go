@@ -27,12 +27,12 @@ func (k *kind) dataSchema() data.Schema {
 			s.Attributes[name] = a
 		}
 	}
-	s.Attributes[attrID] = data.StringAttribute{Computed: true, MarkdownDescription: "Identifier of the object."}
+	s.Attributes[attrID] = data.StringAttribute{Computed: true, MarkdownDescription: "Identifier of the resource."}
 	for _, p := range k.Identity {
 		s.Attributes[p.Attr] = k.keyAttribute(p, s.Attributes[p.Attr])
 	}
 	if !k.Global {
-		s.Attributes[attrRegion] = lookUpText("Region of the object; the provider's when unset.")
+		s.Attributes[attrRegion] = lookUpText("Region of the resource. Defaults to the provider's.")
 	}
 	if k.Tagged() {
 		k.dataMarker(s.Attributes)
@@ -51,20 +51,19 @@ func (k *kind) dataMarker(to map[string]data.Attribute) {
 	if k.Search != nil {
 		matching = append(matching, path.MatchRoot(attrFilter))
 	}
-	to[attrAddress] = lookUpText("Address that the object's marker names, such as `"+k.fullName()+".main`. "+
-		"Given, it looks the object up.", stringvalidator.ConflictsWith(append(matching, key)...))
+	to[attrAddress] = lookUpText("Address that the resource is tagged with, such as `"+k.fullName()+".main`. Set it to look the resource up.", stringvalidator.ConflictsWith(append(matching, key)...))
 	to[attrKey] = lookUpText("Instance key of the block under `tofu_address`, where that has `for_each` or `count`.",
 		stringvalidator.AlsoRequires(path.MatchRoot(attrAddress)))
-	to[attrEstate] = lookUpText("Estate that the object's marker names. The provider's when `tofu_address` is given without it; "+
-		"beside `tags`"+k.orFilter()+" any when unset.", stringvalidator.ConflictsWith(key))
+	to[attrEstate] = lookUpText("Estate that the resource is tagged with. Defaults to the provider's in a lookup by "+
+		"`tofu_address`. A lookup by `tags`"+k.orFilter()+" searches all estates by default.", stringvalidator.ConflictsWith(key))
 	to[attrBinding] = data.StringAttribute{
-		Computed: true, MarkdownDescription: "Binding that the object carries: a new one with each create and adoption.",
+		Computed: true, MarkdownDescription: "Binding that the resource is tagged with. It changes with each create and adoption.",
 	}
 	to[attrSlot] = data.Int64Attribute{Computed: true, MarkdownDescription: "Stable number of a `count` member."}
 	to[attrTags] = data.MapAttribute{
 		Optional: true, Computed: true, ElementType: types.StringType, Validators: []validator.Map{mapvalidator.SizeAtLeast(1)},
-		MarkdownDescription: "Tags of the object, without the marker and without what the provider's `ignore_tags` names. " +
-			"Given, they look the object up: it has all of them.",
+		MarkdownDescription: "Tags of the resource, without ownership tags and ignored tags. Set it to look up the " +
+			"resource that has all of them.",
 	}
 	if a, ok := to[k.Identity[0].Attr].(data.StringAttribute); ok {
 		a.Validators = append(a.Validators, stringvalidator.ConflictsWith(matching...),
@@ -80,7 +79,7 @@ func (k *kind) keyAttribute(p Part, shown data.Attribute) data.Attribute {
 	a.Required, a.Optional = !k.Tagged() && !p.Optional, k.Tagged() || p.Optional
 	a.Computed = !a.Required
 	if k.Tagged() {
-		a.MarkdownDescription += " Given, it looks the object up."
+		a.MarkdownDescription += " Set it to look the resource up."
 	}
 	return a
 }
@@ -95,7 +94,7 @@ func lookUpText(doc string, v ...validator.String) data.StringAttribute {
 // filterBlock has the form that hashicorp/aws gave it.
 func filterBlock() data.Block {
 	return data.SetNestedBlock{
-		MarkdownDescription: "Filter of the service's own listing. Several are joined by and.",
+		MarkdownDescription: "Filter for the service's list call. A resource must match all filters.",
 		NestedObject: data.NestedBlockObject{Attributes: map[string]data.Attribute{
 			"name": data.StringAttribute{Required: true, MarkdownDescription: "Name of the filter, as the service's API has it."},
 			"values": data.SetAttribute{
@@ -109,11 +108,10 @@ func filterBlock() data.Block {
 func (k *kind) dataDoc() string {
 	what, _, _ := strings.Cut(k.Doc, "\n\n")
 	if !k.Tagged() {
-		return what + "\n\nThe object is read by its key. Nothing is written."
+		return what + "\n\nThe resource is read by its key."
 	}
-	return fmt.Sprintf("%s\n\nThe object is found in exactly one way: by the address that its marker names (`tofu_address`), "+
-		"by its key (`%s`), or by `tags`%s. That one object fits is part of it: none and several are errors. Nothing is written, and "+
-		"the object may be another estate's, whose state is not needed.", what, k.Identity[0].Attr, k.orFilter())
+	return fmt.Sprintf("%s\n\nLook the resource up in exactly one way: by its tagged address (`tofu_address`), by `%s`, or "+
+		"by `tags`%s. Exactly one resource must match. It can belong to another estate, whose state is not needed.", what, k.Identity[0].Attr, k.orFilter())
 }
 
 // orFilter continues "by tags" where the type has filters too.

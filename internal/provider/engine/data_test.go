@@ -10,7 +10,7 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 )
 
 // of marks an object as another estate's.
@@ -105,11 +105,11 @@ func TestDataPassesOver(t *testing.T) {
 	w.edit("widget", foreign, func(th *thing) { th.owner = foreignAccountID })
 	damaged := w.addWidget(1, map[string]string{"tofu-estate": "network"})
 	asked := conf{"tofu_address": atA, "tofu_estate": "network"}
-	c.data("estate_widget", asked).wantError(t, "Object not found", "cannot be read", damaged)
-	c.data("estate_widget", conf{"tags": conf{"Name": "n"}}).wantError(t, "Object not found", `Name = "n"`, testRegion)
-	c.data("estate_widget", conf{"id": dead}).wantError(t, "Object not found", dead, "terminated")
-	c.data("estate_widget", conf{"id": foreign}).wantError(t, "Object not found", foreign+" belongs to the account "+foreignAccountID)
-	c.data("estate_widget", conf{"id": far}).wantError(t, "Object not found", far, testRegion)
+	c.data("estate_widget", asked).wantError(t, "Resource not found", "malformed ownership tags", damaged)
+	c.data("estate_widget", conf{"tags": conf{"Name": "n"}}).wantError(t, "Resource not found", `Name = "n"`, testRegion)
+	c.data("estate_widget", conf{"id": dead}).wantError(t, "Resource not found", dead, "terminated")
+	c.data("estate_widget", conf{"id": foreign}).wantError(t, "Resource not found", foreign+" belongs to the account "+foreignAccountID)
+	c.data("estate_widget", conf{"id": far}).wantError(t, "Resource not found", far, testRegion)
 
 	got := c.data("estate_widget", conf{"tofu_address": atA, "tofu_estate": "network", "region": otherPlace})
 	got.wantText("id", far)
@@ -120,8 +120,8 @@ func TestDataPassesOver(t *testing.T) {
 	c.data("estate_widget", asked).wantText("id", living)
 	c.data("estate_widget", conf{"tags": conf{"Name": "n"}}).wantText("id", living)
 	twin := w.addWidget(1, tags())
-	c.data("estate_widget", asked).wantError(t, "Several objects found", atA, `"network"`, living, twin)
-	c.data("estate_widget", conf{"tags": conf{"Name": "n"}}).wantError(t, "Several objects found", living, twin)
+	c.data("estate_widget", asked).wantError(t, "Multiple resources found", atA, `"network"`, living, twin)
+	c.data("estate_widget", conf{"tags": conf{"Name": "n"}}).wantError(t, "Multiple resources found", living, twin)
 	w.wantNoWrites()
 }
 
@@ -141,9 +141,9 @@ func TestDataByFilter(t *testing.T) {
 		t.Errorf("%d filters are shown; the calls are %v", n, w.journal)
 	}
 	c.data("estate_widget", conf{"filter": []any{color("red", "grey")}, "tags": conf{"Name": "n"}}).wantText("id", red)
-	c.data("estate_widget", conf{"filter": []any{color("red", "grey")}}).wantError(t, "Several objects found", `color among ["red" "grey"]`)
-	c.data("estate_widget", conf{"filter": []any{color("blue")}}).wantError(t, "Object not found", `color among ["blue"]`)
-	c.data("estate_widget", conf{"filter": []any{color("red")}, "tofu_estate": "network"}).wantError(t, "Object not found", `"network"`)
+	c.data("estate_widget", conf{"filter": []any{color("red", "grey")}}).wantError(t, "Multiple resources found", `color among ["red" "grey"]`)
+	c.data("estate_widget", conf{"filter": []any{color("blue")}}).wantError(t, "Resource not found", `color among ["blue"]`)
+	c.data("estate_widget", conf{"filter": []any{color("red")}, "tofu_estate": "network"}).wantError(t, "Resource not found", `"network"`)
 	w.deny("widget.Search")
 	c.data("estate_widget", conf{"filter": []any{color("red")}}).wantError(t, "AWS call failed", "AccessDenied")
 	w.wantNoWrites()
@@ -165,7 +165,7 @@ func TestDataByKey(t *testing.T) {
 	got = c.data("estate_joint", conf{"gadget": "g", "name": "j"})
 	got.wantText("id", "g:j")
 	got.wantText("policy", "allow")
-	c.data("estate_joint", conf{"gadget": "g", "name": "x"}).wantError(t, "Object not found", "the key g:x", "this account")
+	c.data("estate_joint", conf{"gadget": "g", "name": "x"}).wantError(t, "Resource not found", "the key g:x", "this account")
 	w.deny("gadget.Get")
 	c.data("estate_gadget", conf{"name": "x"}).wantError(t, "AWS call failed", "AccessDenied")
 }
@@ -186,13 +186,13 @@ func TestDataArguments(t *testing.T) {
 		"address and key":     {kind, conf{"tofu_address": atA, "id": "x"}, []string{"cannot be specified", "id", "tofu_address"}},
 		"address and tags":    {kind, conf{"tofu_address": atA, "tags": conf{"a": "b"}}, []string{"cannot be specified", "tofu_address", "tags"}},
 		"key and filter":      {kind, conf{"id": "x", "filter": []any{conf{"name": "a", "values": []any{"b"}}}}, []string{"cannot be specified", "id", "filter"}},
-		"another type":        {kind, conf{"tofu_address": atG}, []string{"Bad tofu_address", "estate_gadget", `tofu_address = "estate_widget.NAME"`}},
-		"no address":          {kind, conf{"tofu_address": "widget"}, []string{"Bad tofu_address"}},
-		"two keys":            {kind, conf{"tofu_address": atA + "[1]", "tofu_key": "2"}, []string{"Bad tofu_key"}},
+		"another type":        {kind, conf{"tofu_address": atG}, []string{"Invalid tofu_address", "estate_gadget", `tofu_address = "estate_widget.NAME"`}},
+		"no address":          {kind, conf{"tofu_address": "widget"}, []string{"Invalid tofu_address"}},
+		"two keys":            {kind, conf{"tofu_address": atA + "[1]", "tofu_key": "2"}, []string{"Invalid tofu_key"}},
 		"key without address": {kind, conf{"id": "x", "tofu_key": "1"}, []string{`"tofu_address" must be specified when "tofu_key"`}},
 		"estate without use":  {kind, conf{"id": "x", "tofu_estate": "prod"}, []string{"cannot be specified", "tofu_estate"}},
-		"marker in tags":      {kind, conf{"tags": conf{"tofu-address": "x"}}, []string{"Marker key in tags", `Remove "tofu-address"`}},
-		"folded marker":       {"estate_gadget", conf{"tags": conf{"Tofu-Address": "x"}}, []string{"Marker key in tags"}},
+		"marker in tags":      {kind, conf{"tags": conf{"tofu-address": "x"}}, []string{"Reserved key in tags", `Remove "tofu-address"`}},
+		"folded marker":       {"estate_gadget", conf{"tags": conf{"Tofu-Address": "x"}}, []string{"Reserved key in tags"}},
 		"empty id":            {kind, conf{"id": ""}, []string{"id", "at least 1"}},
 		"empty estate":        {kind, conf{"tofu_address": atA, "tofu_estate": ""}, []string{"tofu_estate", "at least 1"}},
 	} {
@@ -261,7 +261,7 @@ func TestDataInAnApply(t *testing.T) {
 
 	// What the walk deleted is gone, whatever a listing shows.
 	s.walk.removed(objectID{"estate_widget", testRegion, gone}, nil)
-	s.data("estate_widget", conf{"tofu_address": atA, "tofu_estate": "network"}).wantError(t, "Object not found")
+	s.data("estate_widget", conf{"tofu_address": atA, "tofu_estate": "network"}).wantError(t, "Resource not found")
 
 	// A listing that fails may hide a second one.
 	w.deny("widget.List")

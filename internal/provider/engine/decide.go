@@ -2,13 +2,13 @@ package engine
 
 import (
 	"context"
-	"fmt"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
 // decision is what a create does with what was found.
@@ -23,28 +23,30 @@ type decision struct {
 // decide is the table of DESIGN.md, section 7, "Create": what only types of our own can meet, and for the rest the table of all types.
 func (a *attempt) decide(ctx context.Context, f finding) (decision, diag.Diagnostic) {
 	switch {
-	case f.failed != nil && !f.fits() && (a.want.mode != decide.Beside || a.want.fixed):
-		return decision{}, existsFailed(a.about, a.idOf(f.failed.Key), f.failed.Reason, a.want.fixed)
-	case f.blocking != nil && (a.want.mode != decide.Beside || a.want.fixed):
+	case len(f.unclaimed) > 0:
+		return decision{}, Report(diagnostics.GeneratedNameUnmatched(a.about, f.unclaimed))
+	case f.failed != nil && !f.fits() && (a.want.mode != ownership.ExistingCreate || a.want.fixed):
+		return decision{}, Report(diagnostics.ExistingFailed(a.about, a.idOf(f.failed.Key), f.failed.Reason, a.want.fixed))
+	case f.blocking != nil && (a.want.mode != ownership.ExistingCreate || a.want.fixed):
 		return a.decideBlocking(ctx, f)
 	case a.Tier == Composed && len(f.ours) > 0:
 		return a.decideComposed(ctx, f.ours[0])
 	case len(f.ours) == 0 && len(f.alike) > 0:
 		return a.decideAlike(f.alike)
 	}
-	answer := a.asks().Among(objectsOf(f.ours))
+	answer := a.asks().Decide(candidates(f.ours))
 	d := decision{tied: pick(f.ours, answer.Tied), beside: pick(f.ours, answer.Beside)}
-	if answer.Take >= 0 {
-		d.adopt = &f.ours[answer.Take]
+	if answer.Adopt >= 0 {
+		d.adopt = &f.ours[answer.Adopt]
 	}
-	return d, answer.Problem
+	return d, Report(diagnostics.Conflict(a.about, answer.Conflict))
 }
 
 // asks is a create as the table of all types takes it.
-func (a *attempt) asks() decide.Create {
-	return decide.Create{
-		About: a.about, Address: a.want.address, Mode: a.want.mode, Asked: a.want.mode == decide.Adopt && (a.want.named || a.walk.OnExisting == decide.Adopt),
-		Fixed: a.want.fixed, Here: a.walk.Place,
+func (a *attempt) asks() ownership.Create {
+	return ownership.Create{
+		Address: a.want.address, OnExisting: a.want.mode, FixedName: a.want.fixed, Location: a.walk.Place,
+		Explicit: a.want.mode == ownership.ExistingAdopt && (a.want.named || a.walk.OnExisting == ownership.ExistingAdopt),
 	}
 }
 
@@ -59,12 +61,10 @@ func pick(all []match, places []int) (out []match) {
 func (a *attempt) decideBlocking(ctx context.Context, f finding) (decision, diag.Diagnostic) {
 	m := a.matched(ctx, f.blocking)
 	switch {
-	case f.class.Kind != markers.Unmarked:
-		return decision{}, decide.InTheWay(a.about, m.ID, f.class)
-	case !flag(a.plan[attrAdoptUnmarked]):
-		return decision{}, decide.UnmarkedInTheWay(a.about, m.ID)
-	case len(m.Differs) > 0:
-		return decision{}, decide.NameDiffers(a.about, m.Differs)
+	case f.class.Kind != markers.Unmarked, !flag(a.plan[attrAdoptUnmarked]):
+		return decision{}, Report(diagnostics.NameOccupied(a.about, m.ID, f.class))
+	case len(m.Differences) > 0:
+		return decision{}, Report(diagnostics.NeedsReplacement(a.about, m.Candidate))
 	}
 	return decision{adopt: &m}, nil
 }
@@ -72,15 +72,16 @@ func (a *attempt) decideBlocking(ctx context.Context, f finding) (decision, diag
 // decideComposed adopts what is equal by meaning; anything else only where it was asked for by name.
 func (a *attempt) decideComposed(ctx context.Context, m match) (decision, diag.Diagnostic) {
 	differs := a.differences(ctx, a.want.own, m.live.Model)
+	if a.want.parent != "" { // without a parent of this estate, equal values are the only evidence of ownership
+		differs = a.differences(ctx, a.target(m.live), m.live.Model)
+	}
 	switch {
-	case a.want.mode == decide.Refuse:
-		return decision{}, decide.ExistsRefused(a.about, []string{m.Line}, a.want.fixed)
-	case len(differs) == 0, a.want.named && a.want.mode == decide.Adopt && len(m.Differs) == 0:
+	case a.want.mode == ownership.ExistingError:
+		return decision{}, Report(diagnostics.Conflict(a.about, a.asks().Decide(candidates([]match{m})).Conflict))
+	case len(differs) == 0, a.want.named && a.want.mode == ownership.ExistingAdopt && len(m.Differences) == 0:
 		return decision{adopt: &m}, nil
 	}
-	return decision{}, decide.Failure("Existing object differs",
-		fmt.Sprintf("%s: it exists already and says something else. It carries no marker, so that nobody says whose it is. It was not touched.", a.about), decide.DifferenceLines(a.explain(ctx, m.live, differs)),
-		"Make the configuration equal, or import it, or overwrite it by asking for that on the resource:\n  on_existing = \"adopt\"")
+	return decision{}, Report(diagnostics.UntaggableDiffers(a.about, a.explain(ctx, m.live, differs)))
 }
 
 // decideAlike leaves look-alikes alone, unless the configuration asks for the one.
@@ -89,13 +90,9 @@ func (a *attempt) decideAlike(alike []match) (decision, diag.Diagnostic) {
 	case !flag(a.plan[attrAdoptUnmarked]):
 		return decision{alike: alike}, nil
 	case len(alike) > 1:
-		return decision{}, decide.Failure("Several unmarked objects look alike",
-			fmt.Sprintf("%s: adopt_unmarked is on, and several objects that nobody has marked look like it. None was touched.", a.about), decide.Bullets(decide.Lines(objectsOf(alike))),
-			fmt.Sprintf("Import the one:\n  tofu import %s ID", a.about.Target()))
-	case len(alike[0].Differs) > 0:
-		return decision{}, decide.Failure("Unmarked object differs",
-			fmt.Sprintf("%s: adopt_unmarked is on, and the object that looks like it differs in what cannot be changed in place. It was not touched.", a.about), decide.DifferenceLines(alike[0].Differs),
-			"Change the configuration to what the object is, or make another, without adopt_unmarked:\n  on_existing = \"create\"")
+		return decision{}, Report(diagnostics.SeveralUntagged(a.about, candidates(alike)))
+	case len(alike[0].Differences) > 0:
+		return decision{}, Report(diagnostics.UntaggedDiffers(a.about, alike[0].Candidate))
 	}
 	return decision{adopt: &alike[0]}, nil
 }
@@ -103,24 +100,28 @@ func (a *attempt) decideAlike(alike []match) (decision, diag.Diagnostic) {
 // matched is an object as the table takes it.
 func (a *attempt) matched(ctx context.Context, l *live) match {
 	id := a.objectID(a.s, l.Key)
-	m := match{live: l, Object: decide.Object{
-		ID: id.id, Line: a.describe(a.s, l)[0], Holder: a.want.parent, Held: a.walk.inState.has(id),
-		Differs: a.explain(ctx, l, a.immutableDifferences(ctx, a.want.config, a.want.own, l)),
+	own := a.want.own
+	if !a.want.replacing && !a.walk.inState.has(id) { // ignore_changes does not apply to a replacement
+		own = a.target(l)
+	}
+	m := match{live: l, Candidate: ownership.Candidate{
+		ID: id.id, Description: a.describe(a.s, l)[0], Binding: a.want.parent, InState: a.walk.inState.has(id),
+		Differences: a.explain(ctx, l, a.immutableDifferences(ctx, a.want.config, own, l)),
 	}}
 	if a.Tagged() {
-		m.Marker = markers.Classify(l.Tags, a.question(a.want.address))
-		m.Holder = m.Marker.Observed.Binding
+		m.Class = markers.Classify(l.Tags, a.question(a.want.address))
+		m.Binding = m.Class.Observed.Binding
 		if m.cutOff = a.cutOff(l); m.cutOff {
-			m.Line += ", not tagged: a create of this address made it, which shows in its token, and was cut off"
+			m.Description += ", not tagged: its client token shows an interrupted create of this address"
 		}
 	}
 	return m
 }
 
-// objectsOf are the objects that were found, as decide words them.
-func objectsOf(found []match) (out []decide.Object) {
+// candidates returns the matches as package ownership takes them.
+func candidates(found []match) (out []ownership.Candidate) {
 	for _, m := range found {
-		out = append(out, m.Object)
+		out = append(out, m.Candidate)
 	}
 	return out
 }
@@ -145,10 +146,10 @@ func (r *managed) describe(s *cloud.Session, lives ...*live) (out []string) {
 }
 
 // explain lists the attributes in which an object differs, with both values.
-func (a *attempt) explain(ctx context.Context, l *live, differs []string) (out []decide.Difference) {
+func (a *attempt) explain(ctx context.Context, l *live, differs []string) (out []ownership.Difference) {
 	types, is, planned := attributesOf(a.ownType()), objectOf(l.Model), objectOf(complete(ctx, a.ownType(), a.want.own, l.Model))
 	for _, name := range differs {
-		out = append(out, decide.Difference{
+		out = append(out, ownership.Difference{
 			ID: a.idOf(l.Key), Attr: name, Live: showValue(ctx, types[name], is[name]), Want: showValue(ctx, types[name], planned[name]),
 		})
 	}

@@ -2,13 +2,13 @@ package engine
 
 import (
 	"context"
-	"fmt"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-framework/resource"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
 // deletion is one Delete.
@@ -43,11 +43,11 @@ func (r *managed) Delete(ctx context.Context, req resource.DeleteRequest, resp *
 func (x *deletion) run(ctx context.Context) diag.Diagnostic {
 	mode := x.onDestroy(x.prior)
 	switch {
-	case x.e.isLent(): // whatever the block says: nothing is destroyed, and its holder waits for it
-	case mode == decide.DestroyKeep:
+	case x.e.IsLent(): // whatever the block says: nothing is destroyed, and its holder waits for it
+	case mode == ownership.DestroyKeep:
 		return nil
-	case mode == decide.DestroyRefuse:
-		return decide.DestroyRefused(x.about)
+	case mode == ownership.DestroyRefuse:
+		return Report(diagnostics.DestroyRefused(x.about))
 	}
 	if x.Canonical != nil { // a walk that begins with this deletion has not been told the spelling that all entries share
 		if _, err := x.get(ctx, x.s, x.key); notGone(err) != nil {
@@ -58,9 +58,7 @@ func (x *deletion) run(ctx context.Context) diag.Diagnostic {
 	if !x.Tagged() {
 		defer x.walk.turn(x.id)()
 		if x.walk.written.has(x.id) {
-			return decide.Warning("NOT destroyed: "+x.about.String(),
-				fmt.Sprintf("%s was created or changed in this run under the same key, so that deleting the old entry would delete the new object. The entry was dropped.", x.about),
-				"Nothing has to be done. To replace such an object, take create_before_destroy away first.")
+			return Report(diagnostics.KeptForSuccessor(x.about))
 		}
 	}
 	l, d := x.guard(ctx)
@@ -70,9 +68,9 @@ func (x *deletion) run(ctx context.Context) diag.Diagnostic {
 	case l == nil:
 		x.walk.indexOf(x.kind, x.s, x.key).drop(x.key)
 		return nil
-	case x.e.isLent():
+	case x.e.IsLent():
 		return x.endLoan(ctx)
-	case mode == decide.DestroyRelease:
+	case mode == ownership.DestroyRelease:
 		return x.release(ctx, l)
 	}
 	return x.remove(ctx, l)
@@ -82,8 +80,8 @@ func (x *deletion) run(ctx context.Context) diag.Diagnostic {
 // stronger than these two, and gives way to what stops the destroy or takes the marker off.
 func (k *kind) onDestroy(prior object) string {
 	mode := text(prior[attrOnDestroy])
-	if (mode == "" || mode == decide.DestroyDelete) && k.Keeps != "" && flag(prior[k.Keeps]) {
-		return decide.DestroyKeep
+	if (mode == "" || mode == ownership.DestroyDelete) && k.Keeps != "" && flag(prior[k.Keeps]) {
+		return ownership.DestroyKeep
 	}
 	return mode
 }
@@ -91,21 +89,21 @@ func (k *kind) onDestroy(prior object) string {
 // guard reads the object, which is nil where it is gone, and asks whether it may be deleted: else an error, or a warning and the entry
 // is dropped.
 func (x *deletion) guard(ctx context.Context) (*live, diag.Diagnostic) {
-	l, d := x.read(ctx, "deleting")
+	l, d := x.read(ctx, deleting)
 	if d != nil || l == nil || !x.Tagged() {
 		return l, d
 	}
 	x.claim = x.believed(x.e, x.prior)
-	verdict, class := x.judge(x.claim, markers.Address{}, l.Tags)
-	logVerdict(ctx, class)
-	switch action := verdict.OnDelete(); {
+	check := x.verify(x.claim, markers.Address{}, l.Tags)
+	logVerdict(ctx, check.Class)
+	switch action := check.OnDelete(); {
 	case action == markers.Go:
 		return l, nil
 	case action == markers.Forget || x.claim.Binding == "" && x.walk.written.has(x.id):
 		// The second is the old entry of a replacement that was imported and never applied: its successor has just adopted.
-		return nil, decide.NotDestroyed(x.about, class, x.claim)
+		return nil, Report(diagnostics.NotDestroyed(x.about, check))
 	}
-	return nil, decide.RefusedDelete(x.about, verdict, class, x.claim)
+	return nil, Report(diagnostics.DeleteRejected(x.about, check))
 }
 
 // endLoan ends the loan of an object that a test had taken over: it is not destroyed, and has its old binding again.
@@ -119,7 +117,7 @@ func (x *deletion) endLoan(ctx context.Context) diag.Diagnostic {
 			return callFailed(x.about, "giving back its binding (it was not destroyed)", err)
 		}
 	}
-	return decide.LoanEnded(x.about)
+	return Report(diagnostics.ReturnedByTest(x.about))
 }
 
 // release takes the marker off and leaves the object.
@@ -138,7 +136,7 @@ func (x *deletion) release(ctx context.Context, l *live) diag.Diagnostic {
 	}
 	if len(marker) > 0 {
 		if err := x.tag(ctx, x.s, x.key, nil, marker); err != nil {
-			return callFailed(x.about, "taking its marker off", err)
+			return callFailed(x.about, "removing its ownership tags", err)
 		}
 	}
 	x.forget(nil)

@@ -10,8 +10,8 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 )
 
 // ErrNotFound is what Get, Fill and Delete return, wrapped or bare, when the service itself said that
@@ -81,7 +81,7 @@ type ResourceType[M any] struct {
 	// Global types have no region.
 	Global bool
 	// ListsAll says that List walks the whole account, because the service cannot filter by tag: the engine
-	// then reads the first few objects one by one and lists only when more are asked for.
+	// then lists only as far as pagesWorth allows, unless it has to search by tag.
 	ListsAll bool
 	// Generates is an attribute that the engine names, from Prefix and a hash, when the configuration leaves it out, on
 	// Marked types, whose key it is no part of (the name of a security group). Such a type needs Natural.
@@ -141,6 +141,9 @@ type ResourceType[M any] struct {
 	// range, where AWS lets two objects be equal in them. A create that finds nothing of ours warns of unmarked objects that
 	// are, since the one may have lost its marker. Optional.
 	Alike []string
+	// ListOmits names attributes that are null in list results, and ListOmitsFalse those that are null instead of false.
+	// Terraform generates configuration from every value, and these would conflict with other arguments. Optional.
+	ListOmits, ListOmitsFalse []string
 	// Finish runs the steps of a create that no attribute shows, only after our own create. Optional; the
 	// object carries tofu-pending until it ran. It must be safe to run twice.
 	Finish func(ctx context.Context, s *cloud.Session, k Key, plan *M) error
@@ -148,6 +151,8 @@ type ResourceType[M any] struct {
 	Parents func(ctx context.Context, s *cloud.Session, k Key) ([]Parent, error)
 	// Exists says whether err from Create means that an object of this name or token exists already.
 	Exists func(err error) bool
+	// Exclusive says that AWS always rejects a create whose name or range is in use, with an error that Exists knows.
+	Exclusive bool
 	// Busy says whether err from Create, an Update or Delete is a passing one that is tried again until the
 	// operation's time-out (DependencyViolation on delete, a principal that IAM does not know yet, ...). One that is
 	// Obstructed by what does not go by itself is reported after some seconds.

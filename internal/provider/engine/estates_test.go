@@ -269,7 +269,7 @@ func TestUnknownConfiguration(t *testing.T) {
 			p.want("estate_gadget.g", creates)
 			p.wantWarning(t, other, "decided at apply")
 			if known.Session != c.provider.Session {
-				p.wantWarning(t, atA, "Existing objects not checked")
+				p.wantWarning(t, atA, "Existing resources not checked")
 				if len(w.journal) > 0 {
 					t.Errorf("calls %v", w.journal)
 				}

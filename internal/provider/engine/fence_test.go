@@ -21,8 +21,8 @@ func TestFenceKeepsAnAdoptedObjectAlive(t *testing.T) {
 			p.want(atA, replaces)
 			p.wantUnknown(atA, "id", "arn")
 			r := c.apply(p)
-			r.wantWarningOnly(t, "Existing estate_widget will be adopted", id, "If a replacement of it was asked for", `on_existing = "create"`)
-			r.wantWarning(t, "NOT destroyed: "+atA+" ("+id+")", was, "only dropped from the state")
+			r.wantWarningOnly(t, "Existing estate_widget will be adopted", id, "If you asked to replace it", `on_existing = "create"`)
+			r.wantWarning(t, "NOT destroyed: "+atA+" ("+id+")", was, "only removed from this state")
 			w.wantNever("widget.Delete")
 			w.wantNever("widget.Create")
 			w.wantIDs("widget", id)
@@ -70,7 +70,7 @@ func TestGuardsReadPastTheIndex(t *testing.T) {
 		c.order = []string{atB, atA} // the create lists the type, then somebody re-binds a
 		p := c.plan()
 		steal(w, id)
-		c.apply(p).wantError(t, "Object held by another state", id)
+		c.apply(p).wantError(t, "Resource managed by another state", id)
 		w.wantNever("widget.Label")
 	})
 	t.Run("delete", func(t *testing.T) {

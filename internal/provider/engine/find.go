@@ -9,9 +9,10 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
 // This file is the look-up of a create: what exists already, and how it differs from what is wanted. Plan and Create ask it alike.
@@ -20,7 +21,7 @@ import (
 // attempt is a create that is planned or made: it looks for what exists already, and judges it.
 type attempt struct {
 	*managed
-	about decide.Subject
+	about diagnostics.Subject
 	plan  object
 	want  wanted
 	s     *cloud.Session
@@ -37,17 +38,21 @@ type wanted struct {
 	// parent is the binding on the marked parent of an object without tags.
 	parent string
 	// mode is on_existing, named says that the block itself asks for it.
-	mode  decide.Mode
+	mode  ownership.OnExisting
 	named bool
 	// fixed says that the name or range leaves room for one object alone.
 	fixed bool
 	// acting says that the create follows: what exists is then read anew, and a derived key is reserved.
 	acting bool
+	// skipName is set if a later step finds a resource that has the name or range: see shortcuts.go.
+	skipName bool
+	// replacing is set during the apply of a replacement.
+	replacing bool
 }
 
 // match is an object of ours that was found.
 type match struct {
-	decide.Object
+	ownership.Candidate
 	live *live
 	// cutOff says that a create of this instance made it and was cut off before it could be tagged.
 	cutOff bool
@@ -63,6 +68,8 @@ type finding struct {
 	class    markers.Classification
 	// alike are unmarked objects that look like the wanted one.
 	alike []match
+	// unclaimed are the IDs of resources with generated names that may be this instance: see mayBeLost.
+	unclaimed []string
 	// seen are the ids of every object of ours, dead or alive.
 	seen []string
 	// key is the derived key under which to create an object without tags.
@@ -71,7 +78,7 @@ type finding struct {
 
 // fits tells whether an object of ours can become what is wanted.
 func (f *finding) fits() bool {
-	return slices.ContainsFunc(f.ours, func(m match) bool { return len(m.Differs) == 0 })
+	return slices.ContainsFunc(f.ours, func(m match) bool { return len(m.Differences) == 0 })
 }
 
 // nothing tells whether nothing alive was found.
@@ -88,6 +95,9 @@ func (f *finding) alive() int {
 // look searches for what exists already: by key where that is known, else by marker, and by what it says where there is none. Below
 // another estate's parent it looks for nothing.
 func (a *attempt) look(ctx context.Context, doing string) (f finding, d diag.Diagnostic) {
+	if a.want.skipName && a.want.key != nil {
+		return f, nil
+	}
 	if a.want.parent, d = a.guardParents(ctx, a.s, a.guardedKey(), a.about, doing); d != nil {
 		return f, d
 	}
@@ -101,7 +111,7 @@ func (a *attempt) look(ctx context.Context, doing string) (f finding, d diag.Dia
 		err = a.lookDerived(ctx, &f)
 	}
 	if err != nil {
-		return f, callFailed(a.about, "looking for an existing object (nothing was created)", err)
+		return f, callFailed(a.about, "looking for an existing resource (nothing was created)", err)
 	}
 	return f, nil
 }
@@ -128,13 +138,16 @@ func (a *attempt) lookUnder(ctx context.Context, key Key, f *finding) (err error
 
 // lookByMarker searches the listing of the type, then asks who holds the unique name or range.
 func (a *attempt) lookByMarker(ctx context.Context, f *finding) error {
-	ix := a.walk.index(a.kind, a.s)
-	lives, err := ix.all(ctx)
+	terms := addressTerms(a.question(a.want.address))
+	for _, estate := range a.walk.estates() {
+		terms = append(terms, term{by: byOrigin, value: originOf(a.kind, a.s, estate, a.want.address)})
+	}
+	lives, err := a.walk.index(a.kind, a.s).search(ctx, terms...)
 	if err != nil {
 		return err
 	}
 	var malformed finding
-	for _, l := range ix.concerned(lives, a.question(a.want.address)) {
+	for _, l := range lives {
 		if foreign(l, a.s) || a.isApart(l) {
 			continue
 		}
@@ -152,7 +165,7 @@ func (a *attempt) lookByMarker(ctx context.Context, f *finding) error {
 	if f.nothing() {
 		f.blocking, f.class = malformed.blocking, malformed.class
 	}
-	if f.nothing() && a.saysName(a.want.config) {
+	if f.nothing() && !a.want.skipName && a.saysName(a.want.config) {
 		if err := a.lookNatural(ctx, f); err != nil {
 			return err
 		}
@@ -189,30 +202,34 @@ func (a *attempt) lookDerived(ctx context.Context, f *finding) error {
 	if !known {
 		return nil // a parent's name comes at apply
 	}
-	lives, err := a.walk.index(a.kind, a.s).all(ctx)
+	lives, err := a.walk.index(a.kind, a.s).search(ctx, term{by: byParent, value: seed[0]})
 	if err != nil {
 		return err
 	}
 	taken := map[string]bool{}
+	var siblings []*live
 	for _, l := range lives {
 		id := a.objectID(a.s, l.Key)
 		taken[id.id] = true
-		if !a.isSibling(l.Key, seed, prefix) || a.want.mode == decide.Beside || a.walk.inState.has(id) {
+		if !a.isSibling(l.Key, seed, prefix) || a.want.mode == ownership.ExistingCreate || a.walk.inState.has(id) {
 			continue
 		}
 		if len(a.differences(ctx, a.want.own, l.Model)) == 0 && (!a.want.acting || a.walk.reserved.first(id, "")) {
 			f.key, f.ours = l.Key, []match{a.matched(ctx, l)}
 			return nil
 		}
+		if !a.walk.reserved.has(id) {
+			siblings = append(siblings, l)
+		}
 	}
-	if gone, ok := a.walk.deleted.find(func(id objectID, l *live) bool { // by the entry that held it before, whose block was renamed
-		return l != nil && id.kind == a.fullName() && a.isSibling(l.Key, seed, prefix) && len(a.differences(ctx, a.want.own, l.Model)) == 0
+	if gone, ok := a.walk.deletedChildren(seed[0]).find(func(id objectID, l *live) bool { // by the entry that held it before, whose block was renamed
+		return a.walk.deleted.has(id) && id.kind == a.fullName() && a.isSibling(l.Key, seed, prefix) && len(a.differences(ctx, a.want.own, l.Model)) == 0
 	}); ok {
 		f.key = gone.Key
 		return nil
 	}
 	for n := range namesTried {
-		key, _ := a.keyNamed(a.plan, generatedName(prefix, a.s.Account, a.regionOf(a.s), a.walk.Estate.ValueString(), seed.String(), n))
+		key := a.generatedKey(a.walk.Estate.ValueString(), seed, n)
 		if id := a.objectID(a.s, key); taken[id.id] || a.walk.inState.has(id) || a.want.acting && !a.walk.reserved.first(id, "") {
 			continue
 		}
@@ -223,7 +240,15 @@ func (a *attempt) lookDerived(ctx context.Context, f *finding) error {
 		if now.nothing() || len(now.ours) > 0 && len(a.differences(ctx, a.want.own, now.ours[0].live.Model)) == 0 {
 			*f = now
 			f.key = key
+			for _, l := range siblings {
+				if now.nothing() && a.mayBeLost(l, seed) {
+					f.unclaimed = append(f.unclaimed, a.idOf(l.Key))
+				}
+			}
 			return nil
+		}
+		for _, m := range now.ours {
+			siblings = append(siblings, m.live)
 		}
 	}
 	return fmt.Errorf("no free name was found in %d tries under the prefix %q", namesTried, prefix)
@@ -314,12 +339,12 @@ func (k *kind) differences(ctx context.Context, plan, live tftypes.Value) []stri
 // apart: one may be it, if its marker was taken off and its state is lost. They are named in every plan, and taken over on request. What a
 // state entry of this walk holds is that entry's, and what was released is nobody's by intent.
 func (a *attempt) findAlike(ctx context.Context) (out []match, _ error) {
-	if len(a.Alike) == 0 || a.want.mode == decide.Beside || a.want.acting && !flag(a.plan[attrAdoptUnmarked]) ||
+	if len(a.Alike) == 0 || a.want.mode == ownership.ExistingCreate || a.want.acting && !flag(a.plan[attrAdoptUnmarked]) ||
 		slices.ContainsFunc(a.Alike, func(name string) bool { return !a.plan[name].IsFullyKnown() || a.plan[name].IsNull() }) {
 		return nil, nil
 	}
 	ix := a.walk.indexFor(a.kind, a.s, nil)
-	lives, err := ix.all(ctx)
+	lives, err := ix.search(ctx, term{by: byNoOwner})
 	if err != nil {
 		return nil, err
 	}
@@ -328,8 +353,7 @@ func (a *attempt) findAlike(ctx context.Context) (out []match, _ error) {
 		is := objectOf(l.Model)
 		differs := slices.ContainsFunc(a.Alike, func(name string) bool { return !agrees(ctx, types[name], a.plan[name], is[name]) })
 		_, released := l.Tags[markers.ReleasedKey]
-		if differs || foreign(l, a.s) || l.State == Gone || l.MadeByAWS || released || a.walk.inState.has(a.objectID(a.s, l.Key)) ||
-			markers.Observe(l.Tags, a.foldsCase()).Status != markers.StatusUnmarked {
+		if differs || foreign(l, a.s) || l.State == Gone || l.MadeByAWS || released || a.walk.inState.has(a.objectID(a.s, l.Key)) {
 			continue
 		}
 		whole, err := ix.completed(ctx, l)

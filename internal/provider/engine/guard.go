@@ -2,37 +2,17 @@ package engine
 
 import (
 	"context"
-	"encoding/json"
-	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
-
-// expectation is what we believe about an object. It lives in private state, where Read cannot launder it: only
-// Create, adoption, Update, moves and imports write it.
-type expectation struct {
-	Version int `json:"v"`
-	markers.Expectation
-	Account string `json:"account,omitempty"`
-	// Created is when the object came to be, in Unix seconds, for types whose name another object may take; 0 where AWS
-	// does not tell.
-	Created int64 `json:"created,omitempty"`
-	// Sole says that no other object of the address was alive when this one was made or adopted: what shows up later is
-	// another run's.
-	Sole bool `json:"sole,omitempty"`
-	// Lent is the binding that the object had before a test took it over, which gives it back at its end; nil where no test did.
-	Lent *string `json:"lent,omitempty"`
-}
-
-// isLent tells whether the object is to be given back in place of being destroyed.
-func (e *expectation) isLent() bool { return e != nil && e.Lent != nil }
 
 // loan is what a test notes of an object that it takes over, nil outside of tests.
 func (r *managed) loan(l *live) *string {
@@ -42,13 +22,6 @@ func (r *managed) loan(l *live) *string {
 	binding := markers.Observe(l.Tags, r.foldsCase()).Binding
 	return &binding
 }
-
-// expectationVersion is the format that this provider writes. Unknown fields of it are ignored, a higher version
-// is an error.
-const expectationVersion = 1
-
-// expectationKey is the key in private state.
-const expectationKey = "expectation"
 
 // privateReader and privateWriter are the framework's private state, whose type it does not export.
 type privateReader interface {
@@ -60,30 +33,17 @@ type privateWriter interface {
 }
 
 // readExpectation returns what private state holds; nil where it is empty, as in the Delete of a tainted object.
-func readExpectation(ctx context.Context, private privateReader) (*expectation, error) {
-	data, diags := private.GetKey(ctx, expectationKey)
+func readExpectation(ctx context.Context, private privateReader) (*ownership.NativeState, error) {
+	data, diags := private.GetKey(ctx, ownership.NativeStateKey)
 	if err := problems(diags); err != nil {
 		return nil, err
 	}
-	if len(data) == 0 || string(data) == "null" {
-		return nil, nil
-	}
-	var e expectation
-	if err := json.Unmarshal(data, &e); err != nil {
-		return nil, fmt.Errorf("private state is not readable: %w", err)
-	}
-	if e.Version > expectationVersion {
-		return nil, fmt.Errorf("the state was written by a newer version of this provider (format %d, this one reads up to %d)",
-			e.Version, expectationVersion)
-	}
-	return &e, nil
+	return ownership.DecodeNativeState(data)
 }
 
 // writeExpectation saves e.
-func writeExpectation(ctx context.Context, private privateWriter, e expectation) diag.Diagnostics {
-	e.Version = expectationVersion
-	data, _ := json.Marshal(e) // texts and numbers, which JSON holds
-	return private.SetKey(ctx, expectationKey, data)
+func writeExpectation(ctx context.Context, private privateWriter, e ownership.NativeState) diag.Diagnostics {
+	return private.SetKey(ctx, ownership.NativeStateKey, e.Encode())
 }
 
 // unwritten stands before the binding in tofu_binding while nothing says that it is on the object. A delete that comes without
@@ -99,29 +59,27 @@ func writtenBinding(v tftypes.Value) string {
 }
 
 // expect is what an operation leaves behind.
-func (r *managed) expect(m markers.Marker, s *cloud.Session) expectation {
-	return expectation{Account: s.Account, Expectation: markers.Expectation{Estate: m.Estate, Address: m.Address.String(), Slot: m.Slot, Binding: m.Binding}}
+func (r *managed) expect(m markers.Marker, s *cloud.Session) ownership.NativeState {
+	return ownership.NativeState{Account: s.Account, Expectation: markers.Expectation{Estate: m.Estate, Address: m.Address.String(), Slot: m.Slot, Binding: m.Binding}}
 }
 
-// This file asks whether an object may be changed or deleted. markers.Judge decides; here stands what it is asked.
+// This file asks whether an object may be changed or deleted. ownership.Verify decides.
 
 // believed is what a state entry may claim of its object. Where private state is empty the state's own words serve, but
 // its address only beside a binding: after an import, which has none, it is hearsay that the refresh has put there.
-func (r *managed) believed(e *expectation, state object) markers.Expectation {
+func (r *managed) believed(e *ownership.NativeState, state object) markers.Expectation {
 	if e != nil {
 		return e.Expectation
 	}
-	m := markers.Expectation{Estate: r.walk.Estate.ValueString(), Slot: slotIn(state[attrSlot])}
-	m.Binding, m.Unwritten = strings.CutPrefix(text(state[attrBinding]), unwritten)
-	if m.Binding != "" {
-		m.Address = r.stateAddress(state)
-	}
+	binding, isUnwritten := strings.CutPrefix(text(state[attrBinding]), unwritten)
+	m := ownership.ExpectFromAttributes(r.walk.Estate.ValueString(), r.stateAddress(state), binding)
+	m.Slot, m.Unwritten = slotIn(state[attrSlot]), isUnwritten
 	return m
 }
 
-// judge asks markers about an object.
-func (r *managed) judge(e markers.Expectation, planned markers.Address, tags map[string]string) (markers.Verdict, markers.Classification) {
-	return markers.Judge(e, r.question(planned), tags)
+// verify compares live tags with what the state expects.
+func (r *managed) verify(e markers.Expectation, planned markers.Address, tags map[string]string) ownership.Check {
+	return ownership.Verify(e, r.question(planned), tags)
 }
 
 // read reads the object of a state entry, immediately before something is done to it; nil stands for one that is gone. What is
@@ -136,9 +94,9 @@ func (h *held) read(ctx context.Context, doing string) (*live, diag.Diagnostic) 
 	case err != nil:
 		return nil, callFailed(h.about, doing+": reading it first (nothing was done)", err)
 	case foreign(l, h.s):
-		return nil, foreignAccount(h.about, l.Owner, h.s.Account)
+		return nil, Report(diagnostics.ForeignAccount(h.about, accountWords(l.Owner), h.s.Account))
 	case h.recreated(h.e, l):
-		return nil, recreated(h.about)
+		return nil, Report(diagnostics.Recreated(h.about))
 	}
 	_, d := h.guardParents(ctx, h.s, h.key, h.about, doing)
 	return l, d
@@ -146,7 +104,7 @@ func (h *held) read(ctx context.Context, doing string) (*live, diag.Diagnostic) 
 
 // recreated tells whether the object is another one than the entry's, made under its name since. Its tags alone would not
 // say so: it may have none, like one of ours that was stripped.
-func (r *managed) recreated(e *expectation, l *live) bool {
+func (r *managed) recreated(e *ownership.NativeState, l *live) bool {
 	return r.Tier == Named && e != nil && e.Created != 0 && !l.Created.IsZero() && l.Created.Unix() != e.Created
 }
 
@@ -159,9 +117,9 @@ func (a *attempt) guardedKey() Key {
 	return key
 }
 
-// guardParents refuses an operation on a Composed object whose parent is another estate's. It returns the binding on the parent,
+// guardParents refuses an operation on a Composed object whose parent is another estate's, or fenced. It returns the binding on the parent,
 // which says what state holds the object too.
-func (r *managed) guardParents(ctx context.Context, s *cloud.Session, key Key, about decide.Subject, doing string) (binding string, _ diag.Diagnostic) {
+func (r *managed) guardParents(ctx context.Context, s *cloud.Session, key Key, about diagnostics.Subject, doing string) (binding string, _ diag.Diagnostic) {
 	if r.Parents == nil || key == nil {
 		return "", nil
 	}
@@ -174,14 +132,12 @@ func (r *managed) guardParents(ctx context.Context, s *cloud.Session, key Key, a
 		case o.Status == markers.StatusUnmarked:
 		case slices.Contains(r.walk.estates(), o.Estate):
 			binding = o.Binding
-		default:
-			why := fmt.Sprintf("it belongs to the estate %q", o.Estate)
-			if o.Estate == "" {
-				why = "its marker is malformed: " + o.Problem
+			if address := r.walk.fencedParent(p, binding); address != "" {
+				parent := diagnostics.Subject{Address: address, ID: p.ID}
+				return "", Report(diagnostics.ParentRebound(about, parent, binding, doing == deleting))
 			}
-			return "", decide.Failure("Parent of another estate",
-				fmt.Sprintf("%s: the %s %s that it belongs to is not this estate's: %s. Nothing was changed.", about, p.Type, p.ID, why),
-				"Manage it in that estate, or have its owner release the parent.")
+		default:
+			return "", Report(diagnostics.ParentOfOtherEstate(about, diagnostics.Subject{Type: p.Type, ID: p.ID}, o))
 		}
 	}
 	return binding, nil

@@ -43,11 +43,11 @@ func guardCases() []guardCase {
 	return []guardCase{
 		{
 			name: "gone", disturb: func(w *world, id string) { w.erase("widget", id) }, removed: true,
-			updateErr: []string{"Object gone", "no longer exists", "tofu apply"}, importErr: []string{"Object not found", "ADDRESS"},
+			updateErr: []string{"Resource no longer exists", "no longer exists", "tofu apply"}, importErr: []string{"Resource not found", "ADDRESS"},
 		},
 		{
 			name: "on its way out", disturb: func(w *world, id string) { w.edit("widget", id, func(th *thing) { th.state = Gone }) }, removed: true,
-			updateErr: []string{"Object gone"}, importErr: []string{"Object is being deleted"}, noDelete: true,
+			updateErr: []string{"Resource no longer exists"}, importErr: []string{"Resource is being deleted"}, noDelete: true,
 		},
 		{name: "ours and our binding", readEstate: testEstate, readAddress: atA},
 		{
@@ -56,8 +56,8 @@ func guardCases() []guardCase {
 		},
 		{
 			name: "ours and another binding", disturb: toTags(set("tofu-binding", otherBinding)), readEstate: testEstate, readAddress: atA,
-			readWarn: []string{"Object held by another state", otherBinding, "tofu state rm '" + atA + "'"},
-			planErr:  []string{"Object held by another state", "was not changed"}, updateErr: []string{"Object held by another state", otherBinding, "tofu state rm"},
+			readWarn: []string{"Resource managed by another state", otherBinding, "tofu state rm '" + atA + "'"},
+			planErr:  []string{"Resource managed by another state", "was not changed"}, updateErr: []string{"Resource managed by another state", otherBinding, "tofu state rm"},
 			deleteWarn: []string{"NOT destroyed", otherBinding},
 		},
 		{
@@ -66,62 +66,62 @@ func guardCases() []guardCase {
 		},
 		{
 			name: "a third address with our binding", disturb: toTags(set("tofu-address", c)), readEstate: testEstate, readAddress: c,
-			deleteErr: []string{"Object of another address", c, "Write the marker again first"}, noImport: true,
+			deleteErr: []string{"Resource tagged with another address", c, "apply to rewrite the tags"}, noImport: true,
 		},
 		{
 			name: "another address and binding", disturb: toTags(tags(marked(c, otherBinding))), readEstate: testEstate, readAddress: c,
-			planErr: []string{"Object of another address", c, atA}, updateErr: []string{"Object of another address", c, atA, "tofu state rm"},
-			deleteErr: []string{"Object of another address", c, "was not deleted"},
+			planErr: []string{"Resource tagged with another address", c, atA}, updateErr: []string{"Resource tagged with another address", c, atA, "tofu state rm"},
+			deleteErr: []string{"Resource tagged with another address", c, "was not deleted"},
 		},
 		{
 			name: "another address, imported", imported: true, disturb: toTags(tags(marked(c, otherBinding))), readEstate: testEstate, readAddress: c,
-			planErr: []string{"Object of another address", c}, deleteErr: []string{"Import not applied", "was not deleted"},
+			planErr: []string{"Resource tagged with another address", c}, deleteErr: []string{"Import not applied", "was not deleted"},
 		},
 		{
 			name: "an address that ours is the beginning of", disturb: toTags(tags(marked(atA+"b", ""))), readEstate: testEstate, readAddress: atA + "b",
-			planErr: []string{"Object of another address"}, updateErr: []string{"Object of another address"},
-			deleteErr: []string{"Object of another address"},
+			planErr: []string{"Resource tagged with another address"}, updateErr: []string{"Resource tagged with another address"},
+			deleteErr: []string{"Resource tagged with another address"},
 		},
 		{
 			name: "another estate's with our binding", disturb: toTags(set("tofu-estate", "dev")), readEstate: "dev", readAddress: atA,
-			planErr:   []string{"Object of another estate", `"dev"`, "tofu state rm '" + atA + "'", "previous_estates"},
-			updateErr: []string{"Object of another estate", `"dev"`}, deleteErr: []string{"Object of another estate", `"dev"`, "was not deleted"},
-			importErr: []string{"Object of another estate", `"dev"`, "previous_estates"},
+			planErr:   []string{"Resource owned by another estate", `"dev"`, "tofu state rm '" + atA + "'", "previous_estates"},
+			updateErr: []string{"Resource owned by another estate", `"dev"`}, deleteErr: []string{"Resource owned by another estate", `"dev"`, "was not deleted"},
+			importErr: []string{"Resource owned by another estate", `"dev"`, "previous_estates"},
 		},
 		{
 			name: "an estate that ours is the beginning of", disturb: toTags(set("tofu-estate", testEstate+"-2")), readEstate: testEstate + "-2", readAddress: atA,
-			planErr: []string{"Object of another estate"}, updateErr: []string{"Object of another estate"},
-			deleteErr: []string{"Object of another estate"}, importErr: []string{"Object of another estate"},
+			planErr: []string{"Resource owned by another estate"}, updateErr: []string{"Resource owned by another estate"},
+			deleteErr: []string{"Resource owned by another estate"}, importErr: []string{"Resource owned by another estate"},
 		},
 		{
 			name: "the estate tag is gone, our binding stands", disturb: toTags(set("tofu-estate", "")),
-			deleteErr: []string{"Marker missing", "Write the marker again first", "tofu state rm"}, noImport: true,
+			deleteErr: []string{"Ownership tags missing", "apply to rewrite the tags", "tofu state rm"}, noImport: true,
 		},
 		{
 			name: "malformed with our binding", disturb: toTags(set("tofu-address", "nonsense")), readEstate: testEstate, readAddress: "nonsense",
-			deleteErr: []string{"Marker missing", "was not deleted"}, importErr: []string{"Malformed marker", "nonsense"},
+			deleteErr: []string{"Ownership tags missing", "was not deleted"}, importErr: []string{"Malformed ownership tags", "nonsense"},
 		},
 		{
 			name: "malformed with another binding", disturb: toTags(tags(marked("nonsense", otherBinding))), readEstate: testEstate, readAddress: "nonsense",
-			planErr: []string{"Malformed marker", "was not changed"}, updateErr: []string{"Malformed marker", "nonsense"},
-			deleteErr: []string{"Malformed marker", "was not deleted"}, importErr: []string{"Malformed marker"},
+			planErr: []string{"Malformed ownership tags", "was not changed"}, updateErr: []string{"Malformed ownership tags", "nonsense"},
+			deleteErr: []string{"Malformed ownership tags", "was not deleted"}, importErr: []string{"Malformed ownership tags"},
 		},
 		{
 			name: "another type's address", disturb: toTags(tags(marked("estate_lot.a", otherBinding))), readEstate: testEstate, readAddress: "estate_lot.a",
-			planErr: []string{"Malformed marker", "estate_lot"}, updateErr: []string{"Malformed marker"},
-			deleteErr: []string{"Malformed marker"}, importErr: []string{"Malformed marker"},
+			planErr: []string{"Malformed ownership tags", "estate_lot"}, updateErr: []string{"Malformed ownership tags"},
+			deleteErr: []string{"Malformed ownership tags"}, importErr: []string{"Malformed ownership tags"},
 		},
 		{
 			name: "stripped or released", disturb: toTags(tags(map[string]string{"Name": "x"})),
-			deleteErr: []string{"Marker missing", "may have been released", "tofu state rm"}, noImport: true,
+			deleteErr: []string{"Ownership tags missing", "may have been released", "tofu state rm"}, noImport: true,
 		},
 		{
 			name: "unmarked, imported", imported: true, disturb: toTags(tags(map[string]string{"Name": "x"})), fresh: true,
 		},
 		{
 			name: "another account's", disturb: func(w *world, id string) { w.edit("widget", id, func(th *thing) { th.owner = foreignAccountID }) },
-			readErr: []string{"Object of another account", foreignAccountID}, updateErr: []string{"Object of another account", foreignAccountID},
-			deleteErr: []string{"Object of another account", foreignAccountID}, importErr: []string{"Object of another account", foreignAccountID},
+			readErr: []string{"Resource owned by another account", foreignAccountID}, updateErr: []string{"Resource owned by another account", foreignAccountID},
+			deleteErr: []string{"Resource owned by another account", foreignAccountID}, importErr: []string{"Resource owned by another account", foreignAccountID},
 		},
 		{
 			name: "unreadable", disturb: func(w *world, _ string) { w.deny("widget.Get"); w.deny("widget.List") },

@@ -255,8 +255,8 @@ func TestRefreshDoesNotLaunderASwap(t *testing.T) {
 	w.forget()
 	c.refresh = false
 	r := c.destroy()
-	r.wantError(t, "Object of another address", atA, a)
-	r.wantError(t, "Object of another address", atB, b)
+	r.wantError(t, "Resource tagged with another address", atA, a)
+	r.wantError(t, "Resource tagged with another address", atB, b)
 	w.wantNoWrites()
 	w.wantIDs("widget", a, b)
 }
@@ -350,11 +350,11 @@ func TestNamedObjectMadeAgainByAnother(t *testing.T) {
 				now := w.thing("gadget", "g")
 				w.forget()
 
-				c.apply(change).wantError(t, "Object replaced by another", atG, "tofu state rm '"+atG+"'")
-				c.apply(deletion).wantError(t, "Object replaced by another", atG)
-				c.plan().wantError(t, "Object replaced by another", atG)
+				c.apply(change).wantError(t, "Resource recreated outside this state", atG, "tofu state rm '"+atG+"'")
+				c.apply(deletion).wantError(t, "Resource recreated outside this state", atG)
+				c.plan().wantError(t, "Resource recreated outside this state", atG)
 				c.config[atG]["path"] = "/new/" // a replacement would delete it
-				c.plan().wantError(t, "Object replaced by another", atG)
+				c.plan().wantError(t, "Resource recreated outside this state", atG)
 				w.wantNoWrites()
 				if is := w.thing("gadget", "g"); is == nil || is.model != now.model || !c.holds(atG) {
 					t.Errorf("it was touched: %+v", is)

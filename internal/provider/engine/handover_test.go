@@ -7,7 +7,7 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
 // A block was renamed without `moved`: its entry is given up, and another instance is created.
@@ -24,7 +24,7 @@ func TestRenameWithoutMoved(t *testing.T) {
 			}
 			t.Run("the address text is kept, first "+order[0], func(t *testing.T) {
 				w, c, id := rename(t, conf{"size": 1, "tofu_address": atA})
-				c.plan().wantError(t, "Object changes hands", id, "moved {", "from = ", "to   = ")
+				c.plan().wantError(t, "Resource removed and adopted in one plan", id, "moved {", "from = ", "to   = ")
 				w.wantNoWrites()
 			})
 			t.Run("the address follows, first "+order[0], func(t *testing.T) {
@@ -73,7 +73,7 @@ func TestSwapOfAddresses(t *testing.T) {
 		c.config[atA]["tofu_address"], c.config[atB]["tofu_address"] = atB, atA
 		// Before the other entry was read nothing says that one holds the other object.
 		c.order = order
-		c.plan().wantError(t, "Address in use", order[0], "third one")
+		c.plan().wantError(t, "Address in use", order[0], "temporary one")
 		c.readsFirst = true
 		p := c.plan()
 		p.wantNone(t)
@@ -134,7 +134,7 @@ func TestClaimsInCreate(t *testing.T) {
 	t.Parallel()
 	w, c := widgets(t, nil)
 	s := c.start(true)
-	c.provider.OnExisting = decide.Beside
+	c.provider.OnExisting = ownership.ExistingCreate
 	create := func(address string, says conf) *messages {
 		t.Helper()
 		m, null := &messages{}, s.null(c.typeOf(address))
@@ -162,7 +162,7 @@ func TestClaimsInCreate(t *testing.T) {
 	says := conf{"name": "g", "adopt_unmarked": true}
 	w.on("tags.Write", func(call) error { // the second looks before the first has marked the object
 		w.calm()
-		create("estate_gadget.h", says).wantError(t, "One object for two instances", atG)
+		create("estate_gadget.h", says).wantError(t, "One resource matches two instances", atG)
 		return nil
 	})
 	create(atG, says).wantNone(t)

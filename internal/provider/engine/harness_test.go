@@ -21,8 +21,8 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 )
 
 // core is a miniature of OpenTofu's and Terraform's: it holds a configuration and a state, plans and applies through
@@ -136,7 +136,7 @@ func (*fakeProvider) Schema(_ context.Context, _ provider.SchemaRequest, resp *p
 func (p *fakeProvider) Configure(_ context.Context, _ provider.ConfigureRequest, resp *provider.ConfigureResponse) {
 	p.walk = NewWalk(p.c.provider)
 	p.walk.pace = cmp.Or(p.c.pace, 1e-6)
-	resp.ResourceData, resp.DataSourceData = p.walk, p.walk
+	resp.ResourceData, resp.DataSourceData, resp.ListResourceData = p.walk, p.walk, p.walk
 }
 
 func (p *fakeProvider) Resources(context.Context) []func() resource.Resource {

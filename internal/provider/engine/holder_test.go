@@ -4,9 +4,10 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/place"
+	"github.com/tofu-estate/terraform-provider-estate/internal/runstate"
 )
 
 // The places of two states, and of a run of test.
@@ -44,7 +45,7 @@ func TestNewStateTakesNothing(t *testing.T) {
 	for _, a := range []string{atA, atG, atJ} {
 		second := fresh(c, there)
 		second.config = map[string]conf{a: c.config[a]}
-		second.plan().wantError(t, "Object held by another state", `workspace "default" in backend "s3"`, `workspace "new"`, "estate = ", "TOFU_ON_EXISTING=adopt tofu apply")
+		second.plan().wantError(t, "Resource managed by another state", `workspace "default" in backend "s3"`, `workspace "new"`, "estate = ", "TOFU_ON_EXISTING=adopt tofu apply")
 	}
 	if n := len(fresh(c, there).plan().errors()); n != 1 {
 		t.Errorf("%d errors, wanted one for all objects", n)
@@ -58,13 +59,13 @@ func TestNewStateTakesNothing(t *testing.T) {
 	second.config = map[string]conf{atA: c.config[atA]}
 	p := second.plan()
 	empty.addWidget(1, marked(atA, markers.NewBinding(here.Word)))
-	second.apply(p).wantError(t, "Object held by another state")
+	second.apply(p).wantError(t, "Resource managed by another state")
 	empty.wantNoWrites()
 
 	lost := fresh(c, here)
 	lost.mustApply()
 	w.wantNever("widget.Create")
-	c.plan().wantWarning(t, "Object held by another state", atA, "held it itself", "tofu state rm", "tofu apply")
+	c.plan().wantWarning(t, "Resource managed by another state", atA, "later version of this state", "tofu state rm", "tofu apply")
 }
 
 func TestTestTakesNothing(t *testing.T) {
@@ -73,8 +74,8 @@ func TestTestTakesNothing(t *testing.T) {
 	test := fresh(c, aTest)
 	p := test.plan()
 	p.wantNone(t) // a test that only plans
-	p.wantWarning(t, "Object held by another state", atA, "was there before this test", `estate = "prod-test"`)
-	test.apply(p).wantError(t, "Object held by another state", atA)
+	p.wantWarning(t, "Resource managed by another state", atA, "existed before this test", `estate = "prod-test"`)
+	test.apply(p).wantError(t, "Resource managed by another state", atA)
 	w.wantNoWrites()
 
 	// What it takes over on purpose, or by an import block of the configuration, it gives back, whatever the blocks say of a destroy.
@@ -85,7 +86,7 @@ func TestTestTakesNothing(t *testing.T) {
 			}
 			c.mustApply()
 			test = fresh(c, aTest)
-			if test.provider.OnExisting = decide.Adopt; imports {
+			if test.provider.OnExisting = ownership.ExistingAdopt; imports {
 				test.provider.OnExisting, test.imports = "", map[string]string{atA: c.id(atA), atG: "g", atJ: "g:j"}
 			}
 			test.mustApply()
@@ -126,7 +127,7 @@ func TestAddressUnderTwoAliases(t *testing.T) {
 	t.Parallel()
 	w, c := living(t)
 	copied := fresh(c, here)
-	copied.provider.Declared = func(markers.Address) Declaration { return Declaration{Times: 2} }
+	copied.provider.Declared = func(markers.Address) runstate.Declaration { return runstate.Declaration{Times: 2} }
 	copied.plan().wantError(t, "Duplicate address", atA)
 	w.wantNoWrites()
 }

@@ -2,7 +2,6 @@ package engine
 
 import (
 	"context"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -11,9 +10,9 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/resource"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 )
 
 // regionSuffix is the region of an import id: vpc-1@eu-west-1, or of another partition, vpc-1@eusc-de-east-1.
@@ -22,7 +21,7 @@ var regionSuffix = regexp.MustCompile(`@([a-z]{2,4}(?:-[a-z]+)+-\d+)$`)
 // ImportState implements resource.ResourceWithImportState. An address of the block's own type is tried first; id=… forces
 // the key. It leaves tofu_binding null, so that the plan shows the take-over as one update.
 func (r *managed) ImportState(ctx context.Context, req resource.ImportStateRequest, resp *resource.ImportStateResponse) {
-	about := decide.Subject{Kind: r.fullName(), ID: req.ID}
+	about := diagnostics.Subject{Type: r.fullName(), ID: req.ID}
 	if d := r.needSession(about); d != nil {
 		resp.Diagnostics.Append(d)
 		return
@@ -46,20 +45,24 @@ func (r *managed) ImportState(ctx context.Context, req resource.ImportStateReque
 	if !r.Global {
 		state[attrRegion] = str(s.Region)
 	}
+	private, err := r.importedPrivate(ctx, l, s, state)
+	if err != nil {
+		resp.Diagnostics.Append(callFailed(about, "reading its parent", err))
+		return
+	}
 	resp.State.Raw = state.value(resp.State.Raw.Type())
 	r.setIdentity(resp.Identity, s.Region, l.Key)
-	// A test runs the import blocks of the configuration too, and would destroy at its end what they name.
-	resp.Diagnostics.Append(writeExpectation(ctx, resp.Private, expectation{Account: r.account(), Lent: r.loan(l)})...)
+	resp.Diagnostics.Append(writeExpectation(ctx, resp.Private, private)...)
 }
 
 // findImport finds the object that an import names, by its identity, its address or its key.
-func (r *managed) findImport(ctx context.Context, req resource.ImportStateRequest, about decide.Subject) (*live, *cloud.Session, diag.Diagnostic) {
+func (r *managed) findImport(ctx context.Context, req resource.ImportStateRequest, about diagnostics.Subject) (*live, *cloud.Session, diag.Diagnostic) {
 	var parts []string
 	var region string
 	if req.ID == "" && req.Identity != nil {
 		o := objectOf(req.Identity.Raw)
 		if account := text(o[attrAccountID]); account != "" && r.account() != "" && account != r.account() {
-			return nil, nil, otherAccount(about, account, r.account())
+			return nil, nil, Report(diagnostics.WrongAccount(about, account, r.account()))
 		}
 		for _, p := range r.Identity {
 			parts = append(parts, text(o[p.Attr]))
@@ -83,18 +86,16 @@ func (r *managed) findImport(ctx context.Context, req resource.ImportStateReques
 	copy(key, parts)
 	for i, p := range r.Identity {
 		if key[i] == "" && !p.Optional {
-			return nil, nil, decide.Failure("Bad import id", fmt.Sprintf("%s: the id %q has no %s.", about.Kind, about.ID, p.Attr),
-				fmt.Sprintf("Give an address, or the object's own id:\n  tofu import ADDRESS %s", r.keyForm()))
+			return nil, nil, Report(diagnostics.IncompleteImportID(about, p.Attr, r.keyForm()))
 		}
 	}
 	s := r.session(region)
 	l, err := r.get(ctx, s, key)
 	switch {
 	case isGone(err):
-		return nil, nil, decide.Failure("Object not found", fmt.Sprintf("No %s %q exists in %s of this account.", about.Kind, about.ID, s.Region),
-			fmt.Sprintf("Check id, account and region:\n  tofu import ADDRESS %s", r.keyForm()))
+		return nil, nil, Report(diagnostics.ImportNotFound(about, s.Region, r.keyForm()))
 	case err != nil:
-		return nil, nil, callFailed(about, "reading the object to import", err)
+		return nil, nil, callFailed(about, "reading the resource to import", err)
 	}
 	return l, s, nil
 }
@@ -113,37 +114,43 @@ func (r *managed) keyForm() string {
 }
 
 // importAddress finds the one live object that carries an address.
-func (r *managed) importAddress(ctx context.Context, a markers.Address, s *cloud.Session, about decide.Subject) (*live, *cloud.Session, diag.Diagnostic) {
-	lives, err := r.walk.index(r.kind, s).all(ctx)
-	if err != nil {
-		return nil, nil, callFailed(about, "looking for the object to import", err)
+func (r *managed) importAddress(ctx context.Context, a markers.Address, s *cloud.Session, about diagnostics.Subject) (*live, *cloud.Session, diag.Diagnostic) {
+	if l := r.byConfiguredName(ctx, a, s); l != nil {
+		return l, s, nil
 	}
-	found := slices.DeleteFunc(lives, func(l *live) bool {
-		return l.State == Gone || foreign(l, s) || markers.Classify(l.Tags, r.question(a)).Kind != markers.Ours
-	})
+	lives, err := r.walk.index(r.kind, s).search(ctx, addressTerms(r.question(a))...)
+	if err != nil {
+		return nil, nil, callFailed(about, "looking for the resource to import", err)
+	}
+	found := slices.DeleteFunc(lives, func(l *live) bool { return !r.hasAddress(l, a, s) })
 	switch len(found) {
 	case 0:
-		return nil, nil, decide.ImportAddressMissing(about, r.walk.Estate.ValueString(), s.Region)
+		return nil, nil, Report(diagnostics.ImportAddressNotFound(about, r.walk.Estate.ValueString(), s.Region))
 	case 1:
 		return found[0], s, nil
 	}
 	about.Address = a.String()
-	return nil, nil, decide.Collision(about, r.describe(s, found...), "")
+	return nil, nil, Report(diagnostics.Ambiguous(about, r.describe(s, found...), ""))
+}
+
+// hasAddress reports whether a resource is alive, in this account, and tagged with the address.
+func (r *managed) hasAddress(l *live, a markers.Address, s *cloud.Session) bool {
+	return l.State != Gone && !foreign(l, s) && markers.Classify(l.Tags, r.question(a)).Kind == markers.Ours
 }
 
 // checkImport refuses what may not be taken into a state.
-func (r *managed) checkImport(l *live, s *cloud.Session, about decide.Subject) diag.Diagnostic {
+func (r *managed) checkImport(l *live, s *cloud.Session, about diagnostics.Subject) diag.Diagnostic {
 	switch {
 	case l.State == Gone:
-		return decide.Failure("Object is being deleted", fmt.Sprintf("%s is on its way out: %s.", about, reasonOf(l)), "Import another object, or create a new one with an apply.")
+		return Report(diagnostics.ImportBeingDeleted(about, reasonOf(l)))
 	case foreign(l, s):
-		return foreignAccount(about, l.Owner, s.Account)
+		return Report(diagnostics.ForeignAccount(about, accountWords(l.Owner), s.Account))
 	case !r.Tagged():
 		return nil
 	}
-	verdict, class := r.judge(markers.Expectation{}, markers.Address{}, l.Tags)
-	if verdict.OnImport() == markers.Fail {
-		return decide.ImportRefused(about, class)
+	check := r.verify(markers.Expectation{}, markers.Address{}, l.Tags)
+	if check.OnImport() == markers.Fail {
+		return Report(diagnostics.ImportRejected(about, check.Class))
 	}
 	return nil
 }

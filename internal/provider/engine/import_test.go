@@ -62,24 +62,24 @@ func TestImportRefusals(t *testing.T) {
 		arrange  func(w *world, id string)
 		want     []string
 	}{
-		"no such id":       {id: "widget-9", want: []string{"Object not found", "widget-9", testRegion}},
-		"no such address":  {id: atB, want: []string{"Object not found", "No live", testEstate, testRegion, atB}},
-		"several":          {id: atA, arrange: func(w *world, _ string) { w.addWidget(1, marked(atA, aBinding)) }, want: []string{"Two objects with one address", "widget-1", "widget-2"}},
-		"dead":             {id: "widget-1", arrange: func(w *world, id string) { w.setState("widget", id, Gone, "terminated") }, want: []string{"Object is being deleted", "terminated"}},
-		"dead, by address": {id: atA, arrange: func(w *world, id string) { w.setState("widget", id, Gone, "") }, want: []string{"Object not found", atA}},
+		"no such id":       {id: "widget-9", want: []string{"Resource not found", "widget-9", testRegion}},
+		"no such address":  {id: atB, want: []string{"Resource not found", "No estate_widget", testEstate, testRegion, atB}},
+		"several":          {id: atA, arrange: func(w *world, _ string) { w.addWidget(1, marked(atA, aBinding)) }, want: []string{"Multiple resources with one address", "widget-1", "widget-2"}},
+		"dead":             {id: "widget-1", arrange: func(w *world, id string) { w.setState("widget", id, Gone, "terminated") }, want: []string{"Resource is being deleted", "terminated"}},
+		"dead, by address": {id: atA, arrange: func(w *world, id string) { w.setState("widget", id, Gone, "") }, want: []string{"Resource not found", atA}},
 		"another account's, by address": {
-			id: atA, arrange: func(w *world, id string) { w.edit("widget", id, func(th *thing) { th.owner = foreignAccountID }) }, want: []string{"Object not found", atA},
+			id: atA, arrange: func(w *world, id string) { w.edit("widget", id, func(th *thing) { th.owner = foreignAccountID }) }, want: []string{"Resource not found", atA},
 		},
 		"another account's": {
 			id: "widget-1", arrange: func(w *world, id string) { w.edit("widget", id, func(th *thing) { th.owner = foreignAccountID }) },
-			want: []string{"Object of another account", foreignAccountID},
+			want: []string{"Resource owned by another account", foreignAccountID},
 		},
 		"another account's identity": {identity: conf{"id": "widget-1", "account_id": foreignAccountID}, want: []string{"Wrong AWS account", foreignAccountID, testAccount}},
 		"denied":                     {id: "widget-1", arrange: func(w *world, _ string) { w.deny("widget.Get") }, want: []string{"AWS call failed", "AccessDenied"}},
 		"denied listing":             {id: atA, arrange: func(w *world, _ string) { w.deny("widget.List") }, want: []string{"AWS call failed", "AccessDenied"}},
-		"nothing to force":           {id: "id=", want: []string{"Bad import id", "ADDRESS ID"}},
-		"an address as a key":        {id: "id=" + atA, want: []string{"Object not found", atA}},
-		"another type's address":     {id: "estate_gadget.a", want: []string{"Object not found", "estate_gadget.a"}},
+		"nothing to force":           {id: "id=", want: []string{"Invalid import ID", "ADDRESS ID"}},
+		"an address as a key":        {id: "id=" + atA, want: []string{"Resource not found", atA}},
+		"another type's address":     {id: "estate_gadget.a", want: []string{"Resource not found", "estate_gadget.a"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w, c, id := appliedWidget(t)
@@ -113,8 +113,8 @@ func TestImportOfComposedTypes(t *testing.T) {
 		}
 	}
 	for id, words := range map[string][]string{
-		"g": {"Bad import id", "has no name", "GADGET:NAME"}, ":j": {"Bad import id", "has no gadget"}, "g:jj": {"Object not found"},
-		"estate_joint.j": {"Bad import id"},
+		"g": {"Invalid import ID", "has no name", "GADGET:NAME"}, ":j": {"Invalid import ID", "has no gadget"}, "g:jj": {"Resource not found"},
+		"estate_joint.j": {"Invalid import ID"},
 	} {
 		c.importID(atJ, id, nil).wantError(t, words...)
 	}

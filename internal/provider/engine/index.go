@@ -4,18 +4,16 @@ import (
 	"context"
 	"errors"
 	"iter"
-	"maps"
 	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
 
-	"github.com/hashicorp/terraform-plugin-go/tftypes"
 	"golang.org/x/sync/errgroup"
 	"golang.org/x/sync/singleflight"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 )
 
 // index holds the objects of one type in one region: those that carry a marker of some estates, or all under one parent. One
@@ -24,24 +22,21 @@ type index struct {
 	kind *kind
 	walk *Walk
 	s    *cloud.Session
-	// list asks the service; nil where it does not list. first is how many objects are read one by one before that is the cheaper way.
-	list  func(context.Context) iter.Seq2[live, error]
-	first int
+	// list asks the service; nil where it does not list.
+	list func(context.Context) iter.Seq2[live, error]
 
 	flight singleflight.Group
 	mu     sync.Mutex
+	// listed is set once a listing has been read to its end.
 	listed bool
-	reads  int
+	budget budget
 	byKey  map[string]*live
-	// seen is what the tags of listed objects say.
-	seen map[*live]markers.Observed
+	// byTerm has the resources of byKey under each of their search terms.
+	byTerm map[term]map[*live]*markers.Observed
 }
 
 // indexKey names an index. of is what it holds: the objects of some estates, or of a parent.
 type indexKey struct{ kind, region, of string }
-
-// readsBeforeListing is how many objects are read one by one where a listing walks the whole account, or all of a parent.
-const readsBeforeListing = 8
 
 // index returns the walk's index of our objects of a type in a region.
 func (w *Walk) index(k *kind, s *cloud.Session) *index { return w.indexFor(k, s, w.estates()) }
@@ -61,21 +56,18 @@ func (w *Walk) indexOf(k *kind, s *cloud.Session, key Key) *index {
 	}
 	return w.indexes.orPut(indexKey{k.Name(), k.regionOf(s), k.canonicalKey(s, key)[0]}, func() *index {
 		ix := newIndex(w, k, s, nil)
-		ix.first, ix.list = readsBeforeListing, func(ctx context.Context) iter.Seq2[live, error] { return k.ListUnder(ctx, s, key) }
+		ix.list = func(ctx context.Context) iter.Seq2[live, error] { return k.ListUnder(ctx, s, key) }
 		return ix
 	})
 }
 
 // newIndex makes an empty index of the objects of some estates.
 func newIndex(w *Walk, k *kind, s *cloud.Session, estates []string) *index {
-	ix := &index{kind: k, walk: w, s: s, byKey: map[string]*live{}, seen: map[*live]markers.Observed{}}
+	ix := &index{kind: k, walk: w, s: s, byKey: map[string]*live{}, byTerm: map[term]map[*live]*markers.Observed{}}
 	if k.List != nil {
 		ix.list = func(ctx context.Context) iter.Seq2[live, error] {
 			return k.List(ctx, s, markers.Filter{Estates: estates})
 		}
-	}
-	if k.ListsAll {
-		ix.first = readsBeforeListing
 	}
 	return ix
 }
@@ -84,8 +76,8 @@ func newIndex(w *Walk, k *kind, s *cloud.Session, estates []string) *index {
 // which also settles what the listing did not show. A denied listing falls back to Get: the key is known.
 func (ix *index) read(ctx context.Context, key Key) (*live, error) {
 	l := ix.hit(key)
-	if l == nil && ix.worthListing() {
-		if err := ix.load(ctx); err != nil && !cloud.IsDenied(err) && !isGone(err) {
+	if l == nil {
+		if err := ix.prefetch(ctx); err != nil {
 			return nil, err
 		}
 		l = ix.hit(key)
@@ -102,13 +94,6 @@ func (ix *index) read(ctx context.Context, key Key) (*live, error) {
 	return ix.kind.spelled(l, key), nil
 }
 
-func (ix *index) worthListing() bool {
-	ix.mu.Lock()
-	defer ix.mu.Unlock()
-	ix.reads++
-	return ix.list != nil && (ix.listed || ix.reads > ix.first)
-}
-
 // id is the name under which the index holds an object.
 func (ix *index) id(key Key) string { return ix.kind.canonicalKey(ix.s, key).String() }
 
@@ -122,122 +107,129 @@ func (ix *index) hit(key Key) *live {
 func (ix *index) put(l *live) {
 	ix.mu.Lock()
 	defer ix.mu.Unlock()
-	ix.byKey[ix.id(l.Key)] = l
+	ix.setLocked(ix.id(l.Key), l)
 }
 
 // drop forgets an object that the walk deleted or released.
 func (ix *index) drop(key Key) {
 	ix.mu.Lock()
 	defer ix.mu.Unlock()
-	delete(ix.byKey, ix.id(key))
+	ix.setLocked(ix.id(key), nil)
 }
 
 // forget makes the next look-up list again.
 func (ix *index) forget() {
 	ix.mu.Lock()
 	defer ix.mu.Unlock()
-	ix.listed = false
+	ix.listed, ix.budget = false, budget{}
 	clear(ix.byKey)
-	clear(ix.seen)
+	clear(ix.byTerm)
 }
 
-// load lists the type once; a failed listing is not kept.
+// load lists the type to its end, once.
 func (ix *index) load(ctx context.Context) error {
-	_, err, _ := ix.flight.Do("list", func() (any, error) {
-		if _, listed := ix.snapshot(); listed {
-			return nil, nil
+	for {
+		_, err, _ := ix.flight.Do(listingFlight, func() (any, error) { return nil, ix.fetch(ctx) })
+		if err != nil && !errors.Is(err, cloud.ErrPageLimit) {
+			return err
 		}
-		var found []*live
-		for l, err := range ix.list(ctx) {
-			if err != nil {
-				return nil, err
-			}
-			found = append(found, &l)
+		if ix.isListed() { // otherwise it has shared the call of a prefetch that stopped early
+			return nil
 		}
-		ix.mu.Lock()
-		defer ix.mu.Unlock()
-		for _, l := range found { // what this walk wrote or read meanwhile is newer than the listing
-			if _, newer := ix.byKey[ix.id(l.Key)]; !newer && !ix.walk.deleted.has(ix.kind.objectID(ix.s, l.Key)) {
-				ix.byKey[ix.id(l.Key)] = l
-			}
+	}
+}
+
+// listingFlight is the key under which concurrent callers share a listing.
+const listingFlight = "list"
+
+func (ix *index) isListed() bool {
+	ix.mu.Lock()
+	defer ix.mu.Unlock()
+	return ix.listed
+}
+
+// fetch makes the listing. A failed one is not kept. One that ends at a page limit serves reads, but no search.
+func (ix *index) fetch(ctx context.Context) error {
+	if ix.isListed() {
+		return nil
+	}
+	found, err := cloud.All(ix.list(ctx))
+	if err != nil && !errors.Is(err, cloud.ErrPageLimit) {
+		return err
+	}
+	ix.mu.Lock()
+	defer ix.mu.Unlock()
+	for _, l := range found { // what this walk wrote or read meanwhile is newer than the listing
+		if _, newer := ix.byKey[ix.id(l.Key)]; !newer && !ix.walk.deleted.has(ix.kind.objectID(ix.s, l.Key)) {
+			ix.setLocked(ix.id(l.Key), &l)
 		}
-		ix.listed = true
-		return nil, nil
-	})
+	}
+	ix.listed = err == nil
 	return err
 }
 
-// snapshot returns the listed objects; listed is false where no listing was made.
-func (ix *index) snapshot() (out []*live, listed bool) {
-	ix.mu.Lock()
-	defer ix.mu.Unlock()
-	if !ix.listed {
-		return nil, false
+// all returns the listed objects in the order of their keys, with their tags.
+func (ix *index) all(ctx context.Context) ([]*live, error) {
+	return ix.search(ctx, term{by: byNothing})
+}
+
+// search returns all resources that have one of the terms, in the order of their keys.
+func (ix *index) search(ctx context.Context, terms ...term) (out []*live, _ error) {
+	err := ix.whenComplete(ctx, func() { out = ix.matchLocked(terms) })
+	return out, err
+}
+
+// whenComplete calls look under the lock, at a moment when the index has every resource and its tags. Another create
+// may forget the listing as soon as it is there, and an emptied index must never look like an empty account.
+func (ix *index) whenComplete(ctx context.Context, look func()) error {
+	for {
+		if err := ix.load(ctx); err != nil {
+			return err
+		}
+		ix.mu.Lock()
+		unread := ix.matchLocked([]term{{by: byUnreadTags}})
+		complete := ix.listed && len(unread) == 0
+		if complete {
+			look()
+		}
+		ix.mu.Unlock()
+		if complete {
+			return nil
+		}
+		if err := ix.readTags(ctx, unread); err != nil {
+			return err
+		}
 	}
-	return slices.Collect(maps.Values(ix.byKey)), true
 }
 
 // completedAtOnce is how many listed objects are completed at a time, where the service shows the tags of one a call.
 const completedAtOnce = 8
 
-// all returns the listed objects in the order of their keys, with their tags.
-func (ix *index) all(ctx context.Context) ([]*live, error) {
-	var out []*live
-	// Another create may forget the listing as soon as it is there. An emptied index must never look like an empty account.
-	for listed := false; !listed; {
-		if err := ix.load(ctx); err != nil {
-			return nil, err
-		}
-		out, listed = ix.snapshot()
-	}
-	slices.SortFunc(out, byKey)
+// readTags completes resources that were listed without their tags, and drops those that no longer exist.
+func (ix *index) readTags(ctx context.Context, unread []*live) error {
 	// Without a context of its own: a completion that is shared with a read must not end with this look-up's error.
 	var g errgroup.Group
 	var failed atomic.Bool
 	g.SetLimit(completedAtOnce)
-	for i, l := range out {
-		if l.Tags != nil || !ix.kind.Tagged() || failed.Load() {
-			continue
+	for _, l := range unread {
+		if failed.Load() {
+			break
 		}
 		g.Go(func() error {
-			whole, err := ix.completed(ctx, l)
-			switch {
-			case isGone(err):
-				return nil
-			case err != nil:
+			_, err := ix.completed(ctx, l)
+			if notGone(err) != nil {
 				failed.Store(true)
 				return err
 			}
-			out[i] = whole
+			ix.mu.Lock()
+			defer ix.mu.Unlock()
+			if id := ix.id(l.Key); isGone(err) && ix.byKey[id] == l {
+				ix.setLocked(id, nil)
+			}
 			return nil
 		})
 	}
-	if err := g.Wait(); err != nil {
-		return nil, err
-	}
-	return out, nil
-}
-
-// concerned leaves out the objects that are plainly not the one asked for. Every instance searches the whole listing, so
-// that the tags of each object are read once.
-func (ix *index) concerned(lives []*live, q markers.Question) []*live {
-	concern, fold := q.Concern(), ix.kind.foldsCase()
-	ix.mu.Lock()
-	defer ix.mu.Unlock()
-	var out []*live
-	for _, l := range lives {
-		o, ok := ix.seen[l]
-		if !ok {
-			if o = markers.Observe(l.Tags, fold); l.Tags != nil {
-				ix.seen[l] = o
-			}
-		}
-		if concern(o) {
-			out = append(out, l)
-		}
-	}
-	slices.SortFunc(out, byKey)
-	return out
+	return g.Wait()
 }
 
 func byKey(a, b *live) int { return slices.Compare(a.Key, b.Key) }
@@ -263,79 +255,4 @@ func (ix *index) completed(ctx context.Context, l *live) (*live, error) {
 	}
 	done, _ := whole.(*live)
 	return done, nil
-}
-
-// fresh reads an object now, past every index, with its model complete.
-func (k *kind) fresh(ctx context.Context, s *cloud.Session, key Key) (*live, error) {
-	l, err := k.get(ctx, s, key)
-	if err != nil {
-		return nil, err
-	}
-	return k.completed(ctx, s, l)
-}
-
-// completed returns an object with its model complete.
-func (k *kind) completed(ctx context.Context, s *cloud.Session, l *live) (*live, error) {
-	if !l.Partial {
-		return l, nil
-	}
-	whole := *l
-	if err := k.Fill(ctx, s, &whole); err != nil {
-		return nil, err
-	}
-	whole.Partial = false
-	return &whole, nil
-}
-
-// canonicalKey is the spelling of a key that all spellings of it share, as far as the session knows.
-func (k *kind) canonicalKey(s *cloud.Session, key Key) Key {
-	if k.Canonical == nil || key == nil {
-		return key
-	}
-	return k.Canonical(s, key)
-}
-
-// spelled returns the object with the given spelling of its key: a listing, or another entry's read, has its own.
-func (k *kind) spelled(l *live, key Key) *live {
-	if k.Canonical == nil {
-		return l
-	}
-	other, own := *l, objectOf(l.Model)
-	other.Key = key
-	for i, p := range k.Identity {
-		if !own[p.Attr].IsNull() {
-			own[p.Attr] = tftypes.NewValue(tftypes.String, key[i])
-		}
-	}
-	other.Model = own.value(l.Model.Type())
-	return &other
-}
-
-// objectID names an object of the type.
-func (k *kind) objectID(s *cloud.Session, key Key) objectID {
-	return objectID{kind: k.fullName(), region: k.regionOf(s), id: k.idOf(k.canonicalKey(s, key))}
-}
-
-// regionOf is the session's region, "" for global types.
-func (k *kind) regionOf(s *cloud.Session) string {
-	if k.Global {
-		return ""
-	}
-	return s.Region
-}
-
-// isGone tells whether err is the service's own word that the object does not exist.
-func isGone(err error) bool { return errors.Is(err, ErrNotFound) }
-
-// notGone is err, nil where it says that the object does not exist.
-func notGone(err error) error {
-	if isGone(err) {
-		return nil
-	}
-	return err
-}
-
-// foreign tells whether an object belongs to another account.
-func foreign(l *live, s *cloud.Session) bool {
-	return l.Owner == OtherAccount || l.Owner != "" && s.Account != "" && l.Owner != s.Account
 }

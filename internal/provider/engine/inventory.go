@@ -5,12 +5,11 @@ import (
 	"context"
 	"iter"
 	"maps"
-	"slices"
 	"strings"
 	"time"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 )
 
 // Entries says which objects of a type are listed.
@@ -91,11 +90,24 @@ func (k *kind) told(ctx context.Context, s *cloud.Session, l *live, all func() (
 }
 
 func (k *kind) untaggedEntries(ctx context.Context, s *cloud.Session, parents []string) (out []Entry, _ error) {
+	children, err := k.childrenOf(ctx, s, parents)
+	for _, l := range children {
+		e := k.entry(s, l)
+		e.Parent, e.ParentType = k.canonicalKey(s, l.Key)[0], ourPrefix+k.Under()
+		out = append(out, e)
+	}
+	return out, err
+}
+
+// childrenOf lists the untaggable resources of the parents with these IDs. With an error it returns a partial result.
+func (k *kind) childrenOf(ctx context.Context, s *cloud.Session, parents []string) (out []*live, _ error) {
 	var listings []iter.Seq2[live, error]
 	if k.List != nil && len(parents) > 0 {
 		listings = append(listings, k.List(ctx, s, markers.Filter{}))
 	}
+	isParent := map[string]bool{}
 	for _, parent := range parents {
+		isParent[parent] = true
 		if k.ListUnder != nil {
 			listings = append(listings, k.ListUnder(ctx, s, append(Key{parent}, make(Key, len(k.Identity)-1)...)))
 		}
@@ -108,10 +120,8 @@ func (k *kind) untaggedEntries(ctx context.Context, s *cloud.Session, parents []
 			if err != nil {
 				return out, err
 			}
-			if parent := k.canonicalKey(s, l.Key)[0]; slices.Contains(parents, parent) {
-				e := k.entry(s, &l)
-				e.Parent, e.ParentType = parent, ourPrefix+k.Under()
-				out = append(out, e)
+			if isParent[k.canonicalKey(s, l.Key)[0]] {
+				out = append(out, &l)
 			}
 		}
 	}

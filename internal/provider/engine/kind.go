@@ -15,8 +15,8 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/tfsdk"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 )
 
 // Type is a resource type as the provider serves it; Of makes one from a descriptor.
@@ -49,6 +49,9 @@ type kind struct {
 	// own is the schema of the type's own attributes, schema the whole one with the engine's, data the data source's.
 	own, schema schema.Schema
 	data        data.Schema
+	// ownAttr and ownRaw are the type of own, which is costly to derive.
+	ownAttr attr.Type
+	ownRaw  tftypes.Type
 }
 
 // live is an object with a raw model. It never changes once others can see it, so that it is read without a lock.
@@ -57,6 +60,8 @@ type live = Live[tftypes.Value]
 // Of makes a Type of a descriptor. It does not check it: Check does, for all types in one test.
 func Of[M any](d ResourceType[M]) Type {
 	k := &kind{own: schema.Schema{Attributes: d.Attrs, Blocks: d.Blocks}}
+	k.ownAttr = k.own.Type()
+	k.ownRaw = k.ownAttr.TerraformType(context.Background())
 	k.ResourceType = erase(k, d)
 	if k.Separator == "" {
 		k.Separator = ":"
@@ -90,7 +95,7 @@ func (k *kind) get(ctx context.Context, s *cloud.Session, key Key) (*live, error
 }
 
 // ownType is the attr.Type of the own attributes.
-func (k *kind) ownType() attr.Type { return k.own.Type() }
+func (k *kind) ownType() attr.Type { return k.ownAttr }
 
 // ownPart projects the own attributes out of a whole raw value.
 func (k *kind) ownPart(whole object) tftypes.Value {
@@ -98,7 +103,7 @@ func (k *kind) ownPart(whole object) tftypes.Value {
 	for _, name := range k.ownNames() {
 		out[name] = whole[name]
 	}
-	return out.value(k.ownType().TerraformType(context.Background()))
+	return out.value(k.ownRaw)
 }
 
 // ownNames are the names of the own attributes and blocks.
@@ -112,7 +117,10 @@ func (o object) put(own tftypes.Value) {
 }
 
 func (k *kind) Check() error {
-	named := slices.Concat(k.Settings, k.Alike, []string{k.Overwrites, k.Keeps})
+	if k.Exclusive && (k.Exists == nil || k.Parents != nil) {
+		return fmt.Errorf("%s: an Exclusive type needs Exists, and cannot have Parents", k.fullName())
+	}
+	named := slices.Concat(k.Settings, k.Alike, k.ListOmits, k.ListOmitsFalse, []string{k.Overwrites, k.Keeps})
 	for _, u := range k.Updates {
 		named = slices.Concat(named, u.Attrs, u.Recomputes)
 	}
@@ -153,6 +161,7 @@ func erase[M any](k *kind, d ResourceType[M]) ResourceType[tftypes.Value] {
 		Attrs: d.Attrs, Blocks: d.Blocks, Settings: d.Settings, Timeouts: d.Timeouts, Tags: d.Tags, TakesToken: d.TakesToken,
 		Generates: d.Generates, Overwrites: d.Overwrites, Keeps: d.Keeps, Alike: d.Alike, ListsAll: d.ListsAll, Under: d.Under,
 		Canonical: d.Canonical, Parents: d.Parents, Exists: d.Exists, Busy: d.Busy, TooFresh: d.TooFresh,
+		Exclusive: d.Exclusive, ListOmits: d.ListOmits, ListOmitsFalse: d.ListOmitsFalse,
 	}
 	out.Get = func(ctx context.Context, s *cloud.Session, key Key) (live, error) {
 		l, err := d.Get(ctx, s, key)
@@ -238,11 +247,11 @@ func withModel[A, B any](l Live[A], model B) Live[B] {
 
 // seal makes the model of an object a raw value.
 func seal[M any](k *kind, l Live[M]) (live, error) {
-	s := tfsdk.State{Schema: k.own, Raw: tftypes.NewValue(k.ownType().TerraformType(context.Background()), nil)}
+	s := tfsdk.State{Schema: k.own, Raw: tftypes.NewValue(k.ownRaw, nil)}
 	if err := problems(s.Set(context.Background(), &l.Model)); err != nil {
 		return live{}, fmt.Errorf("writing the model of %s: %w", k.fullName(), err)
 	}
-	return withModel(l, s.Raw), nil
+	return withModel(l, objectOf(s.Raw).value(k.ownRaw)), nil // all share one copy of the type
 }
 
 // listing does the same to what a listing yields, which ends with the first error; nil where a type has none.

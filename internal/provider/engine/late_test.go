@@ -8,8 +8,8 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 )
 
 func lateCore(t *testing.T) (*world, *core) {
@@ -42,7 +42,7 @@ func TestCutOffBeforeTheTags(t *testing.T) {
 	}
 	p := c.plan()
 	p.wantText(atL, "id", id)
-	c.apply(p).wantWarningOnly(t, "will be adopted", "a create of this address made it")
+	c.apply(p).wantWarningOnly(t, "will be adopted", "interrupted create of this address")
 	w.wantIDs("lot", id)
 	wantMarked(t, w, id)
 	c.mustBeClean()
@@ -129,7 +129,7 @@ func TestStrippedObjectOfAnotherEntry(t *testing.T) {
 			c.refresh, c.order = refresh, order
 			p := c.plan()
 			if len(p.errors()) > 0 {
-				p.wantError(t, "Object changes hands", id)
+				p.wantError(t, "Resource removed and adopted in one plan", id)
 				continue
 			}
 			c.apply(p)
@@ -255,7 +255,7 @@ func TestTaggedByAnotherProcessFirst(t *testing.T) {
 		}
 		return nil
 	})
-	c.apply(c.plan()).wantError(t, "Object of another owner", "01other")
+	c.apply(c.plan()).wantError(t, "Resource has another owner", "01other")
 	c.wantGone(atL)
 	if got := w.thing("lot", w.ids("lot")[0]).tags; !maps.Equal(got, theirs) {
 		t.Errorf("it carries %v", got)

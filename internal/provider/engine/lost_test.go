@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 )
 
 // errLost is the error of a call whose answer did not come; such a call may have been carried out.
@@ -98,7 +98,7 @@ func TestLostAnswerWithoutAToken(t *testing.T) {
 			w.edit("widget", w.ids("widget")[1], func(th *thing) { th.hidden = 1 << 30 })
 			return errLost
 		})
-		c.apply(p).wantError(t, "Answer lost", atA, "not tried again", "tofu apply")
+		c.apply(p).wantError(t, "Create response lost", atA, "not retried", "tofu apply")
 		c.wantGone(atA)
 		if w.count("widget.Create") != 1 {
 			t.Fatalf("calls: %v", w.writes())
@@ -116,7 +116,7 @@ func TestLostAnswerWithoutAToken(t *testing.T) {
 	t.Run("the listing is denied", func(t *testing.T) {
 		w, c, p := start(t)
 		w.on("widget.Find", func(call) error { return denied("ListWidgets") })
-		c.apply(p).wantError(t, "Answer lost", atA, "Missing permission: test:ListWidgets")
+		c.apply(p).wantError(t, "Create response lost", atA, "Missing permission: test:ListWidgets")
 		c.wantGone(atA)
 		w.calm()
 		c.mustApply()
@@ -246,4 +246,22 @@ func TestFreshCreateWaits(t *testing.T) {
 		t.Errorf("living: %v, the failed one was %s", now, first)
 	}
 	c.mustBeClean()
+}
+
+func TestChangedResourceIsNotDuplicatedFromAnEmptyState(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	c := newCore(t, w, Of(widgetType(w)))
+	c.set(atA, conf{"size": 2})
+	c.mustApply()
+	id := c.id(atA)
+	c.lose(atA)
+	c.set(atA, conf{"size": 1})
+	c.beginCommand()
+	c.plan().wantError(t, "Existing estate_widget differs", id)
+
+	c.set(atA, conf{"size": 2})
+	c.beginCommand()
+	c.mustApply()
+	w.wantIDs("widget", id)
 }

@@ -9,9 +9,10 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
 // This file makes the create call and settles what its answer means.
@@ -48,7 +49,7 @@ func (c *creation) make(ctx context.Context, found finding) diag.Diagnostic {
 		switch {
 		case err == nil:
 			return c.own(ctx, key)
-		case !c.repeatable() && cloud.IsAnswerLost(err):
+		case !c.repeatable() && cloud.IsResponseLost(err):
 			return c.settleLost(ctx, err)
 		case c.Exists == nil || !c.Exists(err):
 			return callFailed(c.about, "creating", err)
@@ -59,7 +60,7 @@ func (c *creation) make(ctx context.Context, found finding) diag.Diagnostic {
 			return problem
 		case mine != nil:
 			return c.own(ctx, mine.Key)
-		case tries == 1 || c.want.mode != decide.Beside && (there.fits() || there.failed != nil):
+		case tries == 1 || c.want.mode != ownership.ExistingCreate && (there.fits() || there.failed != nil):
 			return c.takeHolder(ctx, there, err)
 		}
 		last = err
@@ -150,7 +151,7 @@ func (c *creation) holder(ctx context.Context, token Token, cause error) (found 
 		if by := c.walk.obstacles(ctx, cause); len(by) > 0 {
 			return errObstructed{cause, by}
 		}
-		return errNotYet{"AWS says that it exists, and shows nothing that holds its name or range"}
+		return errNotYet{"AWS reports that it exists, but lists no resource with its name or range"}
 	})
 	var late errTimeout
 	var obstructed errObstructed
@@ -158,11 +159,9 @@ func (c *creation) holder(ctx context.Context, token Token, cause error) (found 
 	case err == nil, c.TakesToken && errors.As(err, &late) && late.limit == limit: // and not the time-out of the whole
 		return found, nil
 	case errors.As(err, &obstructed):
-		return found, decide.Failure("Range in use", fmt.Sprintf("%s was not created. These are in the way, and were not touched:", c.about),
-			decide.Bullets(obstacleLines(obstructed.by)), cloud.Reason(obstructed),
-			"If this run was deleting them, run the command again. Else choose a range that is free.")
+		return found, Report(diagnostics.RangeInUse(c.about, obstacleLines(obstructed.by), cloud.Reason(obstructed)))
 	}
-	return found, callFailed(c.about, "creating: asking who holds what AWS says exists", errors.Join(err, cause))
+	return found, callFailed(c.about, "creating: looking up the owner of the existing resource", errors.Join(err, cause))
 }
 
 // lookByToken searches a new listing for the object that carries a token.
@@ -211,12 +210,12 @@ func (c *creation) settleLost(ctx context.Context, cause error) diag.Diagnostic 
 	look := context.WithoutCancel(ctx) // an interrupt is what lost the answer, perhaps
 	err := c.walk.until(within(look, c.walk.pause(lostLimit)), func() (err error) {
 		if made, err = c.readByMarker(look); err == nil && made == nil {
-			return errNotYet{"no object of this call shows"}
+			return errNotYet{"the new resource is not listed yet"}
 		}
 		return err
 	})
 	if err != nil {
-		return answerLost(c.about, cause, err)
+		return responseLost(c.about, cause, err)
 	}
 	return c.own(ctx, made.Key)
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 	"github.com/hashicorp/terraform-plugin-log/tflog"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
@@ -47,14 +47,18 @@ func str(s string) tftypes.Value {
 	return tftypes.NewValue(tftypes.String, s)
 }
 
+// logSubsystem has the log lines of ownership decisions.
+const logSubsystem = "engine"
+
 // logContext returns a context whose log lines name the instance.
-func logContext(ctx context.Context, about decide.Subject) context.Context {
-	return tflog.SetField(ctx, "object_address", about.Address)
+func logContext(ctx context.Context, about diagnostics.Subject) context.Context {
+	ctx = tflog.SetField(ctx, "object_address", about.Address)
+	return tflog.NewSubsystem(ctx, logSubsystem, tflog.WithRootFields(), tflog.WithLevelFromEnv("TF_LOG_PROVIDER_ESTATE_ENGINE"))
 }
 
 // logVerdict records what a guard found, which is what one asks first when an object was left alone.
 func logVerdict(ctx context.Context, class markers.Classification) {
-	tflog.Info(ctx, "read the marker before acting", map[string]any{
+	tflog.SubsystemInfo(ctx, logSubsystem, "read the marker before acting", map[string]any{
 		"estate": class.Observed.Estate, "address": class.Observed.Value, "why": class.Why,
 	})
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"math/big"
 	"regexp"
 	"strings"
@@ -13,8 +12,9 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
 // This file is `moved` across types: from hashicorp/aws's type of the same name, and from types that the descriptor names.
@@ -49,9 +49,7 @@ func (r *managed) move(ctx context.Context, req resource.MoveStateRequest, resp 
 		})
 	}
 	if err != nil {
-		resp.Diagnostics.Append(decide.Failure("Unreadable state", fmt.Sprintf("%s: the state of the moved %s cannot be read: %s.", r.fullName(), req.SourceTypeName, err),
-			"Take the moved block out, drop the old entry, which leaves the object alone, and import the object instead:\n"+
-				"  tofu state rm OLD_ADDRESS\n  tofu import ADDRESS ID"))
+		resp.Diagnostics.Append(Report(diagnostics.UnreadableMove(req.SourceTypeName, r.fullName(), err)))
 	}
 }
 
@@ -76,7 +74,7 @@ func (r *managed) moveFromAWS(ctx context.Context, req resource.MoveStateRequest
 	}
 	if r.Tagged() {
 		o := markers.Observe(movedTags(target), r.foldsCase())
-		e := expectation{Account: account, Expectation: markers.Expectation{Estate: o.Estate, Seen: o.Binding}}
+		e := ownership.NativeState{Account: account, Expectation: markers.Expectation{Estate: o.Estate, Seen: o.Binding}}
 		if o.Decoded {
 			e.Address, e.Slot = o.Address.String(), o.Slot
 		}

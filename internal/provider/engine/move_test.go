@@ -54,7 +54,7 @@ func TestMoveFromAWS(t *testing.T) {
 			c.set(atA, conf{"size": 1, "tags": conf{"Name": "a"}})
 			p := c.plan()
 			if tt.refused {
-				p.wantError(t, "Object of another estate", id, `"dev"`)
+				p.wantError(t, "Resource owned by another estate", id, `"dev"`)
 				w.wantNoWrites()
 				return
 			}
@@ -205,11 +205,11 @@ func TestMoveToTheWrongRegion(t *testing.T) {
 	state := map[string]any{"id": id, "size": 1, "tags_all": map[string]string{}}
 	c.moveIn(atA, awsProvider, "aws_widget", state).wantNone(t)
 	c.set(atA, conf{"size": 1})
-	c.plan().wantError(t, "Object not found after a move", id, testRegion, "a provider of that region")
+	c.plan().wantError(t, "Resource not found after a move", id, testRegion, "a provider of that region")
 
 	// Nor does a destroy forget it.
 	c.refresh = false
-	if c.destroy().wantError(t, "Object not found after a move", id); !c.holds(atA) {
+	if c.destroy().wantError(t, "Resource not found after a move", id); !c.holds(atA) {
 		t.Error("it was forgotten")
 	}
 

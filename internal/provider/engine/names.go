@@ -11,8 +11,8 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 )
 
 // This file derives what must come out the same in any process, so that a crash loses nothing: client tokens and generated names.
@@ -29,6 +29,8 @@ func half(words ...string) string {
 }
 
 const (
+	// originLength is the length of what originOf returns.
+	originLength = sha256.Size
 	// generatedLength is the length of what follows the prefix of a generated name, which v6 made 26 characters too.
 	generatedLength = 26
 	// defaultPrefix is hashicorp/aws's for objects that have neither name nor prefix.
@@ -92,6 +94,8 @@ func (k *kind) isSibling(key, other Key, prefix string) bool {
 type slotBlock struct {
 	mu       sync.Mutex
 	reserved map[uint64]uint32
+	// displaced is set once a member has reserved a slot other than its index.
+	displaced bool
 }
 
 // slotOf is the slot of a count member: the one that it has, else its index where that keeps the order of the live and reserved
@@ -110,28 +114,39 @@ func (w *Walk) slotOf(ctx context.Context, k *kind, s *cloud.Session, a markers.
 	if slot, ok := b.reserved[a.Index.Number]; ok {
 		return &slot, nil
 	}
-	lives, err := w.index(k, s).all(ctx)
-	if err != nil {
-		return nil, err
-	}
 	var members []markers.SlotMember
-	for _, l := range lives {
-		o := markers.Observe(l.Tags, k.foldsCase())
-		if l.State == Gone || foreign(l, s) || !slices.Contains(w.estates(), o.Estate) || !o.Decoded || o.Slot == nil {
-			continue
-		}
-		// A predecessor at the same index counts too: no slot is ever held twice.
-		if o.Address.Slotted() && markers.SameAddress(o.Address.Block(), block) {
-			members = append(members, markers.SlotMember{Index: o.Address.Index.Number, Slot: *o.Slot})
-		}
-	}
-	for _, index := range sortedKeys(b.reserved) {
-		members = append(members, markers.SlotMember{Index: index, Slot: b.reserved[index]})
+	ix := w.index(k, s)
+	if err := ix.whenComplete(ctx, func() { members = b.membersLocked(ix, a) }); err != nil {
+		return nil, err
 	}
 	slot, err := markers.AssignSlot(a.Index.Number, members)
 	if err != nil {
 		return nil, err
 	}
 	b.reserved[a.Index.Number] = slot
+	b.displaced = b.displaced || uint64(slot) != a.Index.Number
 	return &slot, nil
+}
+
+// membersLocked returns the live and reserved members that decide the slot of an address. There are none in the usual
+// case, in which every member has its index as its slot, and this index is free.
+func (b *slotBlock) membersLocked(ix *index, a markers.Address) (members []markers.SlotMember) {
+	estates, block := ix.walk.estates(), blockName(a)
+	if !b.displaced && !slices.ContainsFunc(estates, func(estate string) bool {
+		return len(ix.byTerm[term{byDisplaced, estate, block, 0}])+len(ix.byTerm[term{bySlot, estate, block, a.Index.Number}]) > 0
+	}) {
+		return nil
+	}
+	for _, estate := range estates {
+		// A predecessor at the same index counts too: no slot is ever held twice.
+		for l, o := range ix.byTerm[term{byBlock, estate, block, 0}] {
+			if l.State != Gone && !foreign(l, ix.s) && markers.SameAddress(o.Address.Block(), a.Block()) {
+				members = append(members, markers.SlotMember{Index: o.Address.Index.Number, Slot: *o.Slot})
+			}
+		}
+	}
+	for index, slot := range b.reserved {
+		members = append(members, markers.SlotMember{Index: index, Slot: slot})
+	}
+	return members
 }

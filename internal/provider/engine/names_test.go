@@ -34,7 +34,7 @@ func TestGeneratedNames(t *testing.T) {
 				w.addGadget(gadgetName("g-", "estate_gadget.old", 0), marked(atG, aBinding))
 				w.addGadget(gadgetName("g-", "estate_gadget.older", 0), marked(atG, aBinding))
 			},
-			fails: []string{"Two objects with one address"},
+			fails: []string{"Multiple resources with one address"},
 		},
 		"under another prefix": {found: func(w *world) { w.addGadget(gadgetName("x-", atG, 0), marked(atG, aBinding)) }, want: first, made: true},
 		"predecessor": {
@@ -149,7 +149,7 @@ func TestDerivedNameOfAKilledRun(t *testing.T) {
 			c.mustBeClean()
 			continue
 		}
-		r.wantError(t, "AWS call failed", "asking who holds what AWS says exists", "AlreadyExists")
+		r.wantError(t, "AWS call failed", "looking up the owner of the existing resource", "AlreadyExists")
 		c.wantGone(atGroup)
 	}
 }

@@ -7,11 +7,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/hashicorp/terraform-plugin-framework/diag"
-
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 )
 
 // Obstacle is an object that keeps another from being made, changed or deleted.
@@ -58,16 +54,6 @@ func (w *Walk) obstacles(ctx context.Context, err error) []Obstacle {
 // obstaclesNamed is how many objects a message names.
 const obstaclesNamed = 10
 
-// inUse: AWS refuses a change or a deletion while other objects hang on this one.
-func inUse(about decide.Subject, doing string, err errObstructed) diag.Diagnostic {
-	next := fmt.Sprintf("If they are being deleted, by this run or by an AWS service (Lambda's interfaces within 45 minutes), run the command again. "+
-		"To leave %s as it is, drop its entry:\n  tofu state rm %s\n"+
-		"Else have each removed by whoever it belongs to: what an estate holds, from that estate's configuration. Of what has no marker, ask first whose it is; CloudTrail says who made it.",
-		cmp.Or(about.ID, "it"), about.Target())
-	return decide.Failure("Object in use", fmt.Sprintf("%s: error while %s. Other objects hang on it, and were not touched:", about, doing),
-		decide.Bullets(obstacleLines(err.by)), cloud.Reason(err), next)
-}
-
 // obstacleLines name objects, and whose they are.
 func obstacleLines(by []Obstacle) []string {
 	var lines []string
@@ -81,11 +67,11 @@ func obstacleLines(by []Obstacle) []string {
 		}
 		switch is := markers.Observe(o.Tags, false); is.Status {
 		case markers.StatusUnmarked:
-			line += ", without a marker"
+			line += ", without ownership tags"
 		case markers.StatusMarked:
 			line += fmt.Sprintf(": %s of the estate %q", cmp.Or(is.Address.String(), is.Value), is.Estate)
 		default:
-			line += fmt.Sprintf(", of the estate %q by a marker that cannot be read", is.Estate)
+			line += fmt.Sprintf(", of the estate %q with malformed ownership tags", is.Estate)
 		}
 		lines = append(lines, line)
 	}

@@ -4,14 +4,13 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 )
 
 // This file is what follows a create call. The id is in state before anything else is done; then the new object is read, marked where
@@ -26,6 +25,7 @@ import (
 // the object to what is planned.
 func (c *creation) own(ctx context.Context, key Key) diag.Diagnostic {
 	c.about.ID = c.idOf(key)
+	c.walk.createdIDs.put(c.about.ID, true)
 	c.walk.wrote(c.objectID(c.s, key))
 	c.record(ctx, key, withoutUnknown(c.want.own))
 	var l *live
@@ -46,22 +46,15 @@ func (c *creation) own(ctx context.Context, key Key) diag.Diagnostic {
 	switch {
 	case errors.As(err, &taken):
 		c.resp.State.Raw = none(c.resp.State.Raw)
-		return decide.Failure("Object of another owner",
-			fmt.Sprintf("%s: the create call answered with an object that existed already and is not this instance's: %s. It was not touched, and is not in the state.", c.about, taken.why),
-			"If another run has just made it, apply again, and it is found by its marker. Else choose another name.")
+		return Report(diagnostics.CreateReturnedExisting(c.about, taken.why))
 	case errors.As(err, &gives):
 		return c.losesAddress(c.s, gives.to, c.about)
 	case err != nil:
-		return decide.Failure("Create not finished",
-			fmt.Sprintf("%s was created, and its id is in the state, but it was not brought to what is planned.", c.about), cloud.Reason(err),
-			fmt.Sprintf("The next apply replaces it. If it only was slow, or a permission was missing, keep it:\n  tofu untaint %s\n  tofu apply", c.about.Target()))
+		return Report(diagnostics.CreateNotFinished(c.about, cloud.Reason(err)))
 	}
 	c.settled(ctx, l)
 	if len(c.twins) > 0 {
-		return decide.Warning("Second object with the address",
-			fmt.Sprintf("%s: another run has made an object for the same address at the same time. Its tofu-binding is the younger one, so that this one keeps the address, and the next plan of the other run is refused. It was not touched:", c.about),
-			decide.Bullets(c.describe(c.s, c.twins...)),
-			"Let the other run end, and lock the state. If no state holds the other, delete it, or take its tofu-estate tag off.")
+		return Report(diagnostics.ConcurrentCreateWon(c.about, c.describe(c.s, c.twins...)))
 	}
 	return nil
 }
@@ -161,7 +154,7 @@ func (r *managed) isApart(l *live) bool {
 // errGivesWay says that another run has made an object of the address, and that it is the one.
 type errGivesWay struct{ to *live }
 
-func (e errGivesWay) Error() string { return "another run made " + e.to.Key.String() }
+func (e errGivesWay) Error() string { return "another run created " + e.to.Key.String() }
 
 // errTaken says that a create call answered with an object that existed already and is not ours.
 type errTaken struct{ why string }
@@ -178,7 +171,7 @@ func (c *creation) ownAnswer(l *live) error {
 	case o.Status == markers.StatusUnmarked || o.Binding == c.marker.Binding:
 		return nil
 	case class.Kind == markers.Ours:
-		return errTaken{"another run has made it (its tofu-binding is " + cmp.Or(o.Binding, "missing") + ")"}
+		return errTaken{"another run has created it (its tofu-binding is " + cmp.Or(o.Binding, "missing") + ")"}
 	}
 	return errTaken{class.Why}
 }

@@ -1,20 +1,19 @@
 package engine
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-framework/resource"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
 // ModifyPlan implements resource.ResourceWithModifyPlan. It is the one place where anything is planned, for all types;
@@ -35,6 +34,9 @@ func (r *managed) ModifyPlan(ctx context.Context, req resource.ModifyPlanRequest
 	default:
 		resp.Diagnostics.Append(r.planUpdate(ctx, req, resp))
 	}
+	if r.Parents != nil && !resp.Plan.Raw.Equal(req.State.Raw) {
+		r.walk.bindings() // read the state before the apply can drop a fenced parent from it
+	}
 }
 
 // refuseRegion refuses a region that there is not: an endpoint that answers for whatever region would show an empty one.
@@ -45,7 +47,7 @@ func (r *managed) refuseRegion(config, plan tftypes.Value) diag.Diagnostic {
 	region := objectOf(config)[attrRegion]
 	var bad *cloud.ConfigError
 	if region.IsKnown() && !region.IsNull() && errors.As(r.walk.Session.CheckRegion(attrRegion, text(region)), &bad) {
-		return decide.Failure("Unknown AWS region", fmt.Sprintf("%s: %s", r.subject(objectOf(plan), ""), bad.Cause), bad.Next)
+		return Report(diagnostics.Error(bad.Summary, fmt.Sprintf("%s: %s", r.subject(objectOf(plan), ""), bad.Cause), bad.Next))
 	}
 	return nil
 }
@@ -57,17 +59,17 @@ func (r *managed) planDestroy(ctx context.Context, req resource.ModifyPlanReques
 	e, err := readExpectation(ctx, req.Private)
 	switch {
 	case err != nil:
-		resp.Diagnostics.Append(stateUnreadable(about, err))
+		resp.Diagnostics.Append(Report(diagnostics.UnreadableState(about, err)))
 		return
-	case text(prior[attrOnDestroy]) == decide.DestroyRefuse && !e.isLent():
-		resp.Diagnostics.Append(decide.DestroyRefused(about))
+	case text(prior[attrOnDestroy]) == ownership.DestroyRefuse && !e.IsLent():
+		resp.Diagnostics.Append(Report(diagnostics.DestroyRefused(about)))
 		return
 	}
 	r.planHandOver(prior, about, &resp.Diagnostics)
 }
 
 // planHandOver refuses a plan in which another instance's create would adopt the object that this one gives up.
-func (r *managed) planHandOver(prior object, about decide.Subject, diags *diag.Diagnostics) {
+func (r *managed) planHandOver(prior object, about diagnostics.Subject, diags *diag.Diagnostics) {
 	key, ok := r.keyIn(prior)
 	if r.walk.Session == nil || !ok {
 		return
@@ -76,10 +78,10 @@ func (r *managed) planHandOver(prior object, about decide.Subject, diags *diag.D
 	r.walk.givenUp.put(id, about.Address)
 	taker, taken := r.walk.planned(&r.walk.taken, id)
 	if r.Tagged() && taken {
-		diags.Append(changesHands(about, about.Address, taker))
+		diags.Append(Report(diagnostics.RemovedAndAdopted(about, about.Address, taker)))
 	}
 	if _, kept := r.walk.planned(&r.walk.kept, id); kept { // an adoption in the same plan is a rename, which is safe in either order: see Delete
-		diags.Append(keyHeldTwice(about))
+		diags.Append(Report(diagnostics.ManagedTwice(about)))
 	}
 }
 
@@ -94,6 +96,7 @@ func (r *managed) planCreate(ctx context.Context, req resource.ModifyPlanRequest
 	plan, config := objectOf(req.Plan.Raw), objectOf(req.Config.Raw)
 	c := &creating{resp: resp, attempt: attempt{managed: r, plan: plan, about: r.subject(plan, ""), want: wanted{config: config}}}
 	c.want.mode, c.want.named = r.onExisting(plan)
+	c.notePlanned()
 	d := c.planMarker()
 	if d == nil {
 		d = c.run(ctx, req)
@@ -114,7 +117,7 @@ func (c *creating) planMarker() (d diag.Diagnostic) {
 		return d
 	}
 	if c.walk.declaration(c.want.address).Times > 1 {
-		return decide.DeclaredTwice(c.about) // the other instance is that of an alias, in a process of its own
+		return Report(diagnostics.DuplicateAddress(c.about)) // the other instance is that of an alias, in a process of its own
 	}
 	c.plan[attrEstate] = c.plannedEstate()
 	c.plan[attrTagsAll] = planTagsAll(c.plan[attrTags], c.walk.DefaultTags)
@@ -130,14 +133,14 @@ func (c *creating) run(ctx context.Context, req resource.ModifyPlanRequest) diag
 	e, err := readExpectation(ctx, req.Private)
 	switch {
 	case err != nil:
-		return stateUnreadable(c.about, err)
+		return Report(diagnostics.UnreadableState(c.about, err))
 	case e != nil: // the second call of a replacement: core passes the prior instance's private state
 		c.note(isReplaced)
 		return c.planReplacement(c.plan, c.about)
 	case c.walk.Session == nil || c.walk.Estate.IsUnknown():
-		return createsUnchecked(c.about, "the provider's "+cmp.Or(strings.Join(c.walk.Unknown, ", "), "configuration"))
+		return Report(diagnostics.CreateNotChecked(c.about, diagnostics.ProviderArguments(c.walk.Unknown)))
 	case !c.Global && !c.plan[attrRegion].IsKnown():
-		return createsUnchecked(c.about, attrRegion)
+		return Report(diagnostics.CreateNotChecked(c.about, attrRegion))
 	}
 	c.want.own = c.ownPart(c.plan)
 	if c.Tier != Marked {
@@ -145,11 +148,12 @@ func (c *creating) run(ctx context.Context, req resource.ModifyPlanRequest) diag
 			return nil // the key comes at apply
 		}
 	}
-	foreseen := c.walk.Place.Memory.Planned(c.instance())
+	foreseen := c.foreseen(req.Plan.Raw.Type())
 	if foreseen == isReplaced {
 		return nil
 	}
 	c.s = c.session(c.regionIn(c.plan))
+	c.want.skipName = c.parentIsAbsent() || c.createDecides(req.Plan.Raw.Type())
 	return c.planExisting(ctx, foreseen)
 }
 
@@ -168,6 +172,7 @@ func (c *creating) planExisting(ctx context.Context, foreseen string) diag.Diagn
 	if d != nil {
 		return d
 	}
+	c.noteAbsent(found)
 	verdict, problem := c.decide(ctx, found)
 	switch {
 	case problem != nil && c.ownPredecessor(found):
@@ -179,7 +184,7 @@ func (c *creating) planExisting(ctx context.Context, foreseen string) diag.Diagn
 	case verdict.adopt != nil:
 		return c.planTaking(ctx, verdict, foreseen)
 	case foreseen != "":
-		return decide.PlannedGone(c.about, foreseen)
+		return Report(diagnostics.PlannedGone(c.about, foreseen))
 	}
 	return c.planMaking(ctx, found, verdict)
 }
@@ -189,23 +194,29 @@ func (c *creating) planMaking(ctx context.Context, found finding, verdict decisi
 	c.planAgain(ctx, found)
 	switch {
 	case len(verdict.alike) > 0:
-		return decide.Warning("Unmarked object looks alike",
-			fmt.Sprintf("%s will be created. An object that nobody has marked looks like it, and may be the one whose marker was taken off:", c.about),
-			decide.Bullets(decide.Lines(objectsOf(verdict.alike))),
-			fmt.Sprintf("If it is the one, import it:\n  tofu import %s %s\nor let this create take it over:\n  adopt_unmarked = true\nIf another is meant, say so:\n  on_existing = \"create\"", c.about.Target(), verdict.alike[0].ID))
+		return Report(diagnostics.SimilarUntagged(c.about, candidates(verdict.alike)))
 	case allHeld(verdict.beside):
+		if len(verdict.beside) > 0 { // a tainted resource
+			c.note(isReplaced)
+		}
 		return nil
 	}
 	if fixed, err := c.holdNatural(ctx, verdict.beside); err != nil {
-		return callFailed(c.about, "asking who holds its name or range", err)
+		return callFailed(c.about, "checking whether its name or range is in use", err)
 	} else if fixed {
-		return decide.NameDiffers(c.about, decide.Differences(objectsOf(verdict.beside)))
+		return Report(diagnostics.NeedsReplacement(c.about, candidates(verdict.beside)...))
 	}
-	if c.want.mode == decide.Beside {
-		return decide.MakesSecond(c.about, decide.Lines(objectsOf(verdict.beside)))
+	if c.want.mode == ownership.ExistingCreate {
+		return Report(diagnostics.SecondResource(c.about, candidates(verdict.beside)))
 	}
-	plans := c.walk.read.Load() && !c.walk.mutated.Load() // for certain: apply walks serve no Read
-	return decide.Predecessor(c.about, decide.Differences(objectsOf(verdict.beside)), plans)
+	d := diagnostics.TaggedDiffers(c.about, candidates(verdict.beside))
+	// In an apply, this may be the create of a replacement. An apply serves no Read, and an empty state replaces nothing.
+	managed := c.walk.managed()
+	emptyState := managed != nil && len(managed) == 0 && !c.walk.Place.Test
+	if c.walk.mutated.Load() || !c.walk.read.Load() && !emptyState {
+		d = d.AsWarning()
+	}
+	return Report(d)
 }
 
 // planTaking plans an adoption, unless another entry or another state has a say in it.
@@ -218,25 +229,23 @@ func (c *creating) planTaking(ctx context.Context, verdict decision, foreseen st
 	_, kept := c.walk.planned(&c.walk.kept, id)
 	switch {
 	case taken && other != c.about.Address:
-		return wantedTwice(c.about, other)
+		return Report(diagnostics.AdoptedTwice(c.about, other))
 	case c.Tagged() && given:
-		return changesHands(c.about, giver, c.about.Address)
+		return Report(diagnostics.RemovedAndAdopted(c.about, giver, c.about.Address))
 	case kept:
-		return keyHeldTwice(c.about)
+		return Report(diagnostics.ManagedTwice(c.about))
 	case c.walk.inState.has(id):
-		return decide.Warning("Existing "+c.about.Kind+" carries the address",
-			fmt.Sprintf("%s carries this address. If it still exists when this instance is created, it is adopted. To have it replaced under create_before_destroy, in its block for one apply:\n  on_existing = \"create\"",
-				c.about))
+		return Report(diagnostics.MayAdoptFromState(c.about))
 	}
-	if d := c.asks().MayTake(verdict.adopt.Object); d != nil {
+	if d := diagnostics.Conflict(c.about, c.asks().CheckAdoption(verdict.adopt.Candidate)); d != nil {
 		if c.walk.Place.Test { // the apply refuses, but a run of `test` that only plans does no harm
-			return diag.NewWarningDiagnostic(d.Summary(), d.Detail())
+			return Report(d.AsWarning())
 		}
-		return c.once(d)
+		return c.reportOnce(d)
 	}
-	if c.undecided() {
-		return decide.Warning("Existing "+c.about.Kind+" carries the address",
-			fmt.Sprintf("%s carries this address, but what the configuration asks for is not fully known. Whether it is adopted or another is created is decided at apply.", c.about), knownFirst)
+	c.resp.Diagnostics.Append(c.adoptionChanges(ctx, verdict.adopt.live))
+	if c.undecided(verdict.adopt.live) {
+		return Report(diagnostics.MayAdoptLater(c.about))
 	}
 	if d := c.planTags(c.want.address, c.plan, nil, verdict.adopt.live.Tags, c.about); d != nil {
 		return d
@@ -248,37 +257,10 @@ func (c *creating) planTaking(ctx context.Context, verdict decision, foreseen st
 	return c.adoption(verdict)
 }
 
-// once leaves out of a plan what has been said of another object: a new state and a renamed estate meet the same with all of
-// theirs, and one error stops the plan.
-func (r *managed) once(d diag.Diagnostic) diag.Diagnostic {
-	if decide.IsForAll(d) {
-		if _, said := r.walk.said.put(d.Summary(), true); said {
-			return nil
-		}
-	}
-	return d
-}
-
 // isReplaced is what the plan of a replacement notes in place of an object's id. At apply its create looks like any other. Whatever
 // stands in its way then is for the create itself to refuse: under create_before_destroy core puts the entry of the old object
 // back only where that has failed, not where its plan has.
 const isReplaced = "replaced"
-
-// note tells the apply of this plan what becomes of the instance.
-func (c *creating) note(what string) { c.walk.Place.Memory.Note(c.instance(), what) }
-
-// instance names an instance to the apply of its plan: by its address, or else by its key; "" where that is not known yet.
-func (c *creating) instance() string {
-	name := c.about.Address
-	if !c.Tagged() {
-		key, known := c.keyIn(c.plan)
-		if !known {
-			return ""
-		}
-		name = c.idOf(key)
-	}
-	return strings.Join([]string{c.fullName(), name, c.regionIn(c.plan)}, " ")
-}
 
 // planAgain plans an object without tags that this apply has deleted for another entry, whose block was renamed: what was planned
 // was its adoption, with the values that it had, and core takes no others now. Create makes it again with them.
@@ -325,15 +307,16 @@ func (c *creating) ownPredecessor(f finding) bool {
 }
 
 func allHeld(found []match) bool {
-	return !slices.ContainsFunc(found, func(m match) bool { return !m.Held })
+	return !slices.ContainsFunc(found, func(m match) bool { return !m.InState })
 }
 
 // undecided tells whether an immutable attribute that the configuration gives is still unknown, so that candidate and
 // predecessor cannot be told apart yet.
-func (c *creating) undecided() bool {
+func (c *creating) undecided(l *live) bool {
+	target := objectOf(c.target(l))
 	return slices.ContainsFunc(c.ownNames(), func(name string) bool {
 		_, mutable := c.updateOf(name)
-		return !mutable && !c.plan[name].IsFullyKnown() && !c.want.config[name].IsFullyKnown()
+		return !mutable && !target[name].IsFullyKnown() && !c.want.config[name].IsFullyKnown()
 	})
 }
 
@@ -342,7 +325,7 @@ func (c *creating) undecided() bool {
 // whose words core would take.
 func (c *creating) planAdoption(ctx context.Context, l *live) {
 	types, is := attributesOf(c.ownType()), objectOf(l.Model)
-	recomputed := c.recomputed(c.dueOnAdoption(ctx, c.want.own, l.Model))
+	recomputed := c.recomputed(c.dueOnAdoption(ctx, c.target(l), l.Model))
 	for _, name := range c.ownNames() {
 		switch v := c.plan[name]; {
 		case !c.want.config[name].IsFullyKnown(), !v.IsKnown() && slices.Contains(recomputed, name):

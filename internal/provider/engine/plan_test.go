@@ -8,7 +8,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
 // newWidget has one widget created, and an empty journal.
@@ -175,7 +175,7 @@ func TestComputedValueDriftsBeforeAnUpdate(t *testing.T) {
 		p = c.plan()
 		edit(w, id, func(is *widget) { is.Size = types.Int64Value(7) })
 		w.forget()
-		c.apply(p).wantError(t, "Object changed since the plan", "size")
+		c.apply(p).wantError(t, "Resource changed since the plan", "size")
 		w.wantNoWrites()
 	}
 
@@ -254,22 +254,22 @@ func TestOverwrites(t *testing.T) {
 	yes, no := tftypes.NewValue(tftypes.Bool, true), tftypes.NewValue(tftypes.Bool, false)
 	k := kindOf(t, Of(widgetType(newWorld(t))))
 	k.Overwrites = "force"
-	r := &managed{kind: k, walk: NewWalk(Configuration{OnExisting: decide.Refuse})}
+	r := &managed{kind: k, walk: NewWalk(Configuration{OnExisting: ownership.ExistingError})}
 	for _, tt := range []struct {
 		whole object
-		mode  decide.Mode
+		mode  ownership.OnExisting
 		named bool
 	}{
-		{object{"force": yes}, decide.Adopt, true},
-		{object{"force": no}, decide.Refuse, false},
-		{object{"force": yes, attrOnExisting: str("create")}, decide.Beside, true},
+		{object{"force": yes}, ownership.ExistingAdopt, true},
+		{object{"force": no}, ownership.ExistingError, false},
+		{object{"force": yes, attrOnExisting: str("create")}, ownership.ExistingCreate, true},
 	} {
 		if mode, named := r.onExisting(tt.whole); mode != tt.mode || named != tt.named {
 			t.Errorf("%v: got %s, %v", tt.whole, mode, named)
 		}
 	}
 	r.walk = NewWalk(Configuration{})
-	if mode, named := r.onExisting(object{"force": no}); mode != decide.Adopt || named {
+	if mode, named := r.onExisting(object{"force": no}); mode != ownership.ExistingAdopt || named {
 		t.Errorf("got %s, %v", mode, named)
 	}
 }

@@ -2,17 +2,17 @@ package engine
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/resource"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
 // updating is the plan of an instance that has a prior state.
@@ -53,25 +53,22 @@ func (r *managed) planUpdate(ctx context.Context, req resource.ModifyPlanRequest
 	}
 	if len(u.replace) > 0 {
 		resp.Diagnostics.Append(r.planReplacement(prior, u.about))
-		if r.Tier == Marked && r.onDestroy(prior) == decide.DestroyRelease && u.keepsName(ctx) {
-			resp.Diagnostics.Append(decide.ReplacesKept(u.about, attrOnDestroy, strconv.Quote(decide.DestroyRelease), strconv.Quote(decide.DestroyDelete)))
+		if r.Tier == Marked && r.onDestroy(prior) == ownership.DestroyRelease && u.keepsName(ctx) {
+			resp.Diagnostics.Append(Report(diagnostics.ReplacesKept(u.about, attrOnDestroy, strconv.Quote(ownership.DestroyRelease), strconv.Quote(ownership.DestroyDelete))))
 		}
 		if r.walk.declaration(u.address).CreatesFirst && u.keepsName(ctx) {
-			resp.Diagnostics.Append(decide.Failure("Name in use",
-				fmt.Sprintf("%s must be replaced for %s, and its block says create_before_destroy: the new object would need the name or range that the old one still has. Nothing was changed.",
-					u.about, strings.Join(u.replace, ", ")),
-				"Undo the change, or give the new object another name, or a name prefix. To have the old one destroyed first, write in the block for one apply:\n  create_before_destroy = false"))
+			resp.Diagnostics.Append(Report(diagnostics.ReplacementNeedsName(u.about, u.replace)))
 		}
 	}
 	switch {
 	case r.walk.Session == nil || r.walk.Estate.IsUnknown():
 	case r.Tagged():
-		u.planGuard(!resp.Plan.Raw.Equal(req.State.Raw))
+		u.planGuard(ctx, !resp.Plan.Raw.Equal(req.State.Raw))
 	case len(u.replace) == 0:
 		r.walk.kept.put(u.id, u.about.Address)
 		_, given := r.walk.planned(&r.walk.givenUp, u.id)
 		if _, taken := r.walk.planned(&r.walk.taken, u.id); taken || given { // no tag could tell the two entries apart
-			return keyHeldTwice(u.about)
+			return Report(diagnostics.ManagedTwice(u.about))
 		}
 	}
 	return nil
@@ -117,9 +114,7 @@ func (u *updating) planRegion() diag.Diagnostic {
 	case session != nil && was.IsNull(): // moved in, and not refreshed
 		u.plan[attrRegion] = str(session.Region)
 	case session != nil && text(was) != session.Region:
-		return decide.Failure("Changed provider region",
-			fmt.Sprintf("%s is in %s, and the provider's region is now %s. A changed default would replace the object, so it is not followed.", u.about, text(was), session.Region),
-			fmt.Sprintf("Set the provider's region back to %s, or say where the object is:\n  region = %q", text(was), text(was)))
+		return Report(diagnostics.RegionChanged(u.about, text(was), session.Region))
 	default:
 		u.plan[attrRegion] = was
 	}
@@ -148,7 +143,7 @@ func (u *updating) planMarker() {
 
 // expectsOther tells whether private state expects another address than the planned one: a rename was cut off after its tag
 // write, and a refresh has hidden that since. An update makes good for it.
-func expectsOther(e *expectation, planned markers.Address) bool {
+func expectsOther(e *ownership.NativeState, planned markers.Address) bool {
 	if e == nil || e.Address == "" {
 		return false
 	}
@@ -171,36 +166,36 @@ func (u *updating) keepsName(ctx context.Context) bool {
 }
 
 // planReplacement refuses replacements that would leave two holders or a taken name.
-func (r *managed) planReplacement(prior object, about decide.Subject) diag.Diagnostic {
+func (r *managed) planReplacement(prior object, about diagnostics.Subject) diag.Diagnostic {
 	mode := r.onDestroy(prior)
 	switch {
-	case mode == decide.DestroyRefuse:
-		return decide.DestroyRefused(about)
-	case mode != decide.DestroyKeep && (mode != decide.DestroyRelease || r.Tier == Marked):
+	case mode == ownership.DestroyRefuse:
+		return Report(diagnostics.DestroyRefused(about))
+	case mode != ownership.DestroyKeep && (mode != ownership.DestroyRelease || r.Tier == Marked):
 		return nil
 	case text(prior[attrOnDestroy]) != mode:
-		return decide.ReplacesKept(about, r.Keeps, "true", "false")
+		return Report(diagnostics.ReplacesKept(about, r.Keeps, "true", "false"))
 	}
-	return decide.ReplacesKept(about, attrOnDestroy, strconv.Quote(mode), strconv.Quote(decide.DestroyDelete))
+	return Report(diagnostics.ReplacesKept(about, attrOnDestroy, strconv.Quote(mode), strconv.Quote(ownership.DestroyDelete)))
 }
 
 // planGuard says at plan what Update or Delete would refuse, from what Read saw in this walk. Without a Read the guard
 // meets it at apply.
-func (u *updating) planGuard(changed bool) {
+func (u *updating) planGuard(ctx context.Context, changed bool) {
 	replaced, diags := len(u.replace) > 0, &u.resp.Diagnostics
 	seen, ok := u.walk.observed.get(u.id)
 	if ok {
 		believed := u.believed(u.e, u.prior)
-		verdict, class := u.judge(believed, u.address, seen.tags)
+		check := u.verify(believed, u.address, seen.tags)
 		switch {
 		case seen.recreated:
-			diags.Append(recreated(u.about))
-		case verdict == markers.OthersEstate:
-			diags.Append(u.once(decide.RefusedUpdate(u.about, verdict, class, believed)))
-		case replaced && verdict.OnDelete() == markers.Refuse:
-			diags.Append(decide.RefusedDelete(u.about, verdict, class, believed))
-		case changed && !replaced && verdict.OnUpdate() == markers.Refuse:
-			diags.Append(decide.RefusedUpdate(u.about, verdict, class, believed))
+			diags.Append(Report(diagnostics.Recreated(u.about)))
+		case check.Verdict == markers.OthersEstate:
+			diags.Append(u.reportOnce(diagnostics.UpdateRejected(u.about, check)))
+		case replaced && check.OnDelete() == markers.Refuse:
+			diags.Append(Report(diagnostics.DeleteRejected(u.about, check)))
+		case changed && !replaced && check.OnUpdate() == markers.Refuse:
+			diags.Append(Report(diagnostics.UpdateRejected(u.about, check)))
 		case changed && !replaced:
 			diags.Append(u.planTags(u.address, u.plan, knownTags(u.prior[attrTagsAll]), seen.tags, u.about))
 		}
@@ -210,24 +205,31 @@ func (u *updating) planGuard(changed bool) {
 		before = u.e.Address
 	}
 	if was, err := markers.Parse(before); err == nil && !markers.SameAddress(was, u.address) {
-		u.planHandOver(u.prior, decide.Subject{Kind: u.about.Kind, Address: before, ID: u.about.ID}, diags)
+		u.planHandOver(u.prior, diagnostics.Subject{Type: u.about.Type, Address: before, ID: u.about.ID}, diags)
 	}
 	if taker, taken := u.walk.planned(&u.walk.taken, u.id); taken && taker != u.address.String() && !diags.HasError() {
 		// Planned before this entry was met: the create of an instance whose token the untagged object carries.
-		diags.Append(changesHands(u.about, u.about.Address, taker))
+		diags.Append(Report(diagnostics.RemovedAndAdopted(u.about, u.about.Address, taker)))
 	}
-	diags.Append(u.planSecondHolder(seen.tags))
+	diags.Append(u.planSecondHolder(ctx, seen.tags))
 }
 
 // planSecondHolder reports another live object with our address: taken, if no state entry of this walk holds it and this
 // instance is about to move there. If two runs have made one each, the one with the older binding keeps the address, and the
 // plan of the other is refused; else it is a warning.
-func (u *updating) planSecondHolder(tags map[string]string) (found diag.Diagnostic) {
+func (u *updating) planSecondHolder(ctx context.Context, tags map[string]string) (found diag.Diagnostic) {
 	moving := markers.Classify(tags, u.question(u.address)).Kind == markers.OtherAddress
 	ix := u.walk.index(u.kind, u.s)
-	listed, _ := ix.snapshot()
-	listed = slices.DeleteFunc(listed, func(l *live) bool { return l.Tags == nil }) // not read yet: most of a large type
-	for _, l := range ix.concerned(listed, u.question(u.address)) {
+	stoppedEarly := ix.spent().pages > 0
+	if !stoppedEarly && !ix.isListed() {
+		return nil
+	}
+	if stoppedEarly && moving {
+		if err := ix.load(ctx); err != nil && !cloud.IsDenied(err) {
+			return callFailed(u.about, "checking whether its new address is in use", err)
+		}
+	}
+	for _, l := range ix.known(addressTerms(u.question(u.address))...) {
 		other := u.objectID(u.s, l.Key)
 		if other == u.id || l.State == Gone || foreign(l, u.s) || u.isApart(l) || markers.Classify(l.Tags, u.question(u.address)).Kind != markers.Ours {
 			continue
@@ -238,15 +240,11 @@ func (u *updating) planSecondHolder(tags map[string]string) (found diag.Diagnost
 			// An entry of this state, that the plan has yet to come to: members of a count move up one by one. Both were bound
 			// where the state lived then, which may be another place now.
 		case moving:
-			return decide.Failure("Address in use",
-				fmt.Sprintf("%s would take an address that the live object %s carries, which no state entry seen so far in this plan holds.", u.about, other.id),
-				"Use another address, or bring that object in first, or take its tofu-estate tag off. If two entries swap their addresses, go by a third one in two applies.")
+			return Report(diagnostics.AddressInUse(u.about, other.id))
 		case u.Tier == Marked && u.e != nil && u.e.Sole && !held && u.isOlder(l, u.e.Binding):
 			return u.losesAddress(u.s, l, u.about)
 		case found == nil:
-			found = decide.Warning("Second object with the address",
-				fmt.Sprintf("%s and %s both carry this estate and address. This entry holds the first; the other is a leftover of a replacement, or another run has made it.", u.about, other.id),
-				"Unless another state holds it, delete the other, or take its tofu-estate tag off.")
+			found = Report(diagnostics.SharedAddress(u.about, other.id))
 		}
 	}
 	return found

@@ -1,18 +1,17 @@
 package engine
 
 import (
-	"cmp"
 	"context"
-	"fmt"
 	"maps"
 	"strconv"
-	"strings"
 
 	"github.com/hashicorp/terraform-plugin-framework/resource"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
 // Read implements resource.Resource. It shows what the object shows and believes none of it: what is expected of the
@@ -22,9 +21,7 @@ func (r *managed) Read(ctx context.Context, req resource.ReadRequest, resp *reso
 	about := r.subject(prior, "")
 	if r.walk == nil || r.walk.Session == nil {
 		if r.walk != nil {
-			resp.Diagnostics.Append(decide.Warning("Existing objects not checked",
-				fmt.Sprintf("The provider's %s is known only after apply, so that this plan shows the state without asking AWS.",
-					cmp.Or(strings.Join(r.walk.Unknown, ", "), "configuration")), knownFirst))
+			resp.Diagnostics.Append(Report(diagnostics.RefreshSkipped(r.walk.Unknown)))
 		}
 		r.keepIdentity(ctx, req, resp, prior)
 		return
@@ -40,6 +37,7 @@ func (r *managed) Read(ctx context.Context, req resource.ReadRequest, resp *reso
 	if resp.Identity != nil && (imported || identityEmpty(resp.Identity.Raw)) {
 		r.setIdentity(resp.Identity, s.Region, key)
 	}
+	r.walk.refreshing.Store(true)
 	l, err := r.walk.indexOf(r.kind, s, key).read(ctx, key)
 	switch {
 	case isGone(err) && h.isNowhere():
@@ -48,18 +46,33 @@ func (r *managed) Read(ctx context.Context, req resource.ReadRequest, resp *reso
 	case isGone(err) || err == nil && l.State == Gone:
 		resp.State.RemoveResource(ctx)
 		// Core hands the private state on to the plan of the create that follows, which would take it for the second half of a replacement.
-		resp.Diagnostics.Append(resp.Private.SetKey(ctx, expectationKey, []byte("null"))...)
+		resp.Diagnostics.Append(resp.Private.SetKey(ctx, ownership.NativeStateKey, []byte("null"))...)
 		return
 	case err != nil:
 		resp.Diagnostics.Append(callFailed(about, "reading (the state is unchanged)", err))
 		return
 	case foreign(l, s):
-		resp.Diagnostics.Append(foreignAccount(about, l.Owner, s.Account))
+		resp.Diagnostics.Append(Report(diagnostics.ForeignAccount(about, accountWords(l.Owner), s.Account)))
 		return
 	}
 	r.walk.read.Store(true)
 	r.walk.inState.put(h.id, true)
 	r.walk.observed.put(h.id, observation{tags: l.Tags, recreated: r.recreated(e, l)})
+	next := r.refreshed(ctx, prior, s, l, imported)
+	if r.Tagged() {
+		check := r.verify(r.believed(e, prior), markers.Address{}, l.Tags)
+		for _, warning := range diagnostics.ReadWarnings(about, check) {
+			resp.Diagnostics.Append(Report(warning))
+		}
+		if check.OnDelete() == markers.Forget {
+			r.walk.share(fencedNote+check.Class.Observed.Binding, about.Address)
+		}
+	}
+	resp.State.Raw = next.value(req.State.Raw.Type())
+}
+
+// refreshed returns a state updated with the live values.
+func (r *managed) refreshed(ctx context.Context, prior object, s *cloud.Session, l *live, imported bool) object {
 	next := maps.Clone(prior)
 	next.put(r.observedOwn(ctx, r.ownPart(prior), l, imported))
 	next[attrID] = str(r.idOf(l.Key))
@@ -69,10 +82,8 @@ func (r *managed) Read(ctx context.Context, req resource.ReadRequest, resp *reso
 	if r.Tagged() {
 		r.showMarker(prior, next, l)
 		next[attrTags], next[attrTagsAll] = r.readTags(prior, l.Tags)
-		verdict, class := r.judge(r.believed(e, prior), markers.Address{}, l.Tags)
-		resp.Diagnostics.Append(decide.ReadWarnings(about, verdict, class, r.believed(e, prior))...)
 	}
-	resp.State.Raw = next.value(req.State.Raw.Type())
+	return next
 }
 
 // keepIdentity fills the identity from the state, where the client keeps none and AWS cannot be asked.

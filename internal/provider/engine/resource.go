@@ -14,9 +14,10 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/tfsdk"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
 // managed is the framework resource of a kind: the engine acting on one instance.
@@ -93,7 +94,7 @@ func (r *managed) resolve(whole object) (a markers.Address, err error) {
 }
 
 // knownAddress is the address of an instance, or what is wrong with it.
-func (r *managed) knownAddress(whole object, about decide.Subject) (markers.Address, diag.Diagnostic) {
+func (r *managed) knownAddress(whole object, about diagnostics.Subject) (markers.Address, diag.Diagnostic) {
 	a, err := r.resolve(whole)
 	if err != nil {
 		return a, badAttribute(about, err)
@@ -129,8 +130,8 @@ func (r *managed) stateAddress(whole object) string {
 }
 
 // subject is how messages call an instance and its object.
-func (r *managed) subject(whole object, id string) decide.Subject {
-	s := decide.Subject{Kind: r.fullName(), Address: r.stateAddress(whole), ID: id}
+func (r *managed) subject(whole object, id string) diagnostics.Subject {
+	s := diagnostics.Subject{Type: r.fullName(), Address: r.stateAddress(whole), ID: id}
 	if s.ID == "" {
 		s.ID = text(whole[attrID])
 	}
@@ -152,9 +153,9 @@ func (r *managed) account() string {
 type held struct {
 	*managed
 	prior object
-	about decide.Subject
+	about diagnostics.Subject
 	// e is what is believed of the object, nil where private state is empty.
-	e   *expectation
+	e   *ownership.NativeState
 	key Key
 	// s and id are empty while the provider's configuration is unknown.
 	s  *cloud.Session
@@ -162,19 +163,18 @@ type held struct {
 }
 
 // hold finds the object that a state entry means, and refuses a session of another account than its own.
-func (r *managed) hold(ctx context.Context, prior object, private privateReader, about decide.Subject) (h held, d diag.Diagnostic) {
+func (r *managed) hold(ctx context.Context, prior object, private privateReader, about diagnostics.Subject) (h held, d diag.Diagnostic) {
 	h = held{managed: r, prior: prior, about: about}
 	var err error
 	if h.e, err = readExpectation(ctx, private); err != nil {
-		return h, stateUnreadable(about, err)
+		return h, Report(diagnostics.UnreadableState(about, err))
 	}
 	if h.e != nil && h.e.Account != "" && r.account() != "" && h.e.Account != r.account() {
-		return h, otherAccount(about, h.e.Account, r.account())
+		return h, Report(diagnostics.WrongAccount(about, h.e.Account, r.account()))
 	}
 	var ok bool
 	if h.key, ok = r.keyIn(prior); !ok {
-		return h, decide.Failure("Incomplete state", fmt.Sprintf("%s: the state does not hold the object's key.", about),
-			fmt.Sprintf("Drop the entry and apply; an object with this address is then found by its marker:\n  tofu state rm %s\n  tofu apply", about.Target()))
+		return h, Report(diagnostics.IncompleteState(about))
 	}
 	if r.walk.Session != nil {
 		h.s = r.session(r.regionIn(prior))
@@ -189,32 +189,29 @@ func (h *held) isNowhere() bool { return !h.Global && h.prior[attrRegion].IsNull
 // notFoundAfterMove: such an object is not in the provider's region. To take that for a deletion would make a second one, or forget it.
 func (h *held) notFoundAfterMove() diag.Diagnostic {
 	h.about.ID = h.idOf(h.key)
-	return decide.Failure("Object not found after a move",
-		fmt.Sprintf("%s was moved in with a state that does not say its region, and there is no such object in %s, the provider's. Nothing was changed.", h.about, h.s.Region),
-		"Where it is in another region, give the block a provider of that region. Where it was deleted, drop the old entry and apply:\n"+
-			"  tofu state rm OLD_ADDRESS\n  tofu apply")
+	return Report(diagnostics.NotFoundAfterMove(h.about, h.s.Region))
 }
 
 // needSession is the error of an operation that needs AWS while the provider's configuration is unknown.
-func (r *managed) needSession(about decide.Subject) diag.Diagnostic {
+func (r *managed) needSession(about diagnostics.Subject) diag.Diagnostic {
 	if r.walk.Session == nil || r.walk.Estate.IsUnknown() {
-		return configurationUnknown(about, r.walk.Unknown)
+		return Report(diagnostics.ProviderUnknown(about, r.walk.Unknown))
 	}
 	return nil
 }
 
 // onExisting is what a create does with an existing object; named says that its own block asks for it.
-func (r *managed) onExisting(whole object) (mode decide.Mode, named bool) {
+func (r *managed) onExisting(whole object) (mode ownership.OnExisting, named bool) {
 	if v := text(whole[attrOnExisting]); v != "" {
-		return decide.Mode(v), true
+		return ownership.OnExisting(v), true
 	}
 	if r.Overwrites != "" && flag(whole[r.Overwrites]) {
-		return decide.Adopt, true
+		return ownership.ExistingAdopt, true
 	}
 	if r.walk.OnExisting != "" {
 		return r.walk.OnExisting, false
 	}
-	return decide.Adopt, false
+	return ownership.ExistingAdopt, false
 }
 
 // flag reads a bool attribute; false for null and unknown.

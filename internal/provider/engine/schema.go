@@ -3,15 +3,12 @@ package engine
 import (
 	"context"
 	"errors"
-	"fmt"
 	"maps"
 	"strings"
 	"time"
 
 	"github.com/hashicorp/terraform-plugin-framework-timeouts/resource/timeouts"
 	"github.com/hashicorp/terraform-plugin-framework-validators/stringvalidator"
-	"github.com/hashicorp/terraform-plugin-framework/diag"
-	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/resource"
 	"github.com/hashicorp/terraform-plugin-framework/resource/identityschema"
 	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
@@ -19,8 +16,9 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
 // This file lists the attributes that the engine brings to every type. None of the tofu_ ones reaches AWS as an
@@ -53,31 +51,32 @@ func (k *kind) wholeSchema() schema.Schema {
 	}
 	maps.Copy(s.Attributes, k.Attrs)
 	maps.Copy(s.Blocks, k.Blocks)
-	s.Attributes[attrID] = schema.StringAttribute{Computed: true, MarkdownDescription: "Identifier of the object."}
+	s.Attributes[attrID] = schema.StringAttribute{Computed: true, MarkdownDescription: "Identifier of the resource."}
 	if !k.Global {
 		s.Attributes[attrRegion] = schema.StringAttribute{
 			Optional: true, Computed: true,
 			Validators:          []validator.String{stringvalidator.LengthAtLeast(1)},
-			MarkdownDescription: "Region of the object; the provider's when unset. Changing this forces a new object.",
+			MarkdownDescription: "Region of the resource. Defaults to the provider's. Changing this forces a new resource.",
 		}
 	}
 	s.Attributes[attrOnExisting] = schema.StringAttribute{
 		Optional: true,
 		Validators: []validator.String{
-			stringvalidator.OneOf(string(decide.Adopt), string(decide.Refuse), string(decide.Beside)),
+			stringvalidator.OneOf(ownership.OnExistingValues()...),
 		},
-		MarkdownDescription: "What a create does with an object of ours that exists already: `adopt`, `error` or `create` " +
-			"(a new one beside it). Overrides the provider's `on_existing`.",
+		MarkdownDescription: "What a create does if the resource already exists: `adopt`, `error` or `create` (another " +
+			"one). Overrides the provider's `on_existing`.",
 	}
-	destroy := []string{decide.DestroyDelete, decide.DestroyKeep, decide.DestroyRefuse}
+	destroy := []string{ownership.DestroyDelete, ownership.DestroyKeep, ownership.DestroyRefuse}
 	if k.Tagged() {
-		destroy = append(destroy, decide.DestroyRelease)
+		destroy = append(destroy, ownership.DestroyRelease)
 		k.markerAttributes(s.Attributes)
 	}
 	s.Attributes[attrOnDestroy] = schema.StringAttribute{
-		Optional:            true,
-		Validators:          []validator.String{stringvalidator.OneOf(destroy...)},
-		MarkdownDescription: "What a destroy does: `" + strings.Join(destroy, "`, `") + "`. Default `delete`. It lives in state.",
+		Optional:   true,
+		Validators: []validator.String{stringvalidator.OneOf(destroy...)},
+		MarkdownDescription: "What a destroy does: `" + strings.Join(destroy, "`, `") + "`. Default `delete`. Apply it " +
+			"before you remove the block.",
 	}
 	t := k.Timeouts
 	if opts := (timeouts.Opts{Create: t.Create > 0, Read: t.Read > 0, Update: t.Update > 0, Delete: t.Delete > 0}); opts != (timeouts.Opts{}) {
@@ -90,9 +89,9 @@ func (k *kind) wholeSchema() schema.Schema {
 func (k *kind) markerAttributes(to map[string]schema.Attribute) {
 	to[attrAddress] = schema.StringAttribute{
 		Optional: true, // for the CLIs, so that an override file may give it
-		MarkdownDescription: "Address of the block, such as `" + k.fullName() + ".main`, behind the module's own path " +
-			"where it stands in one: `${var.tofu_module}" + k.fullName() + ".main`. It is written on the object. " +
-			"Every block needs it, itself or in the override file that `terraform-provider-estate stamp -override` writes.",
+		MarkdownDescription: "Address of the block, such as `" + k.fullName() + ".main`, prefixed in a module with the " +
+			"module's path: `${var.tofu_module}" + k.fullName() + ".main`. The resource is tagged with it. Set it " +
+			"in the block, or in the override file that `terraform-provider-estate stamp -override` writes.",
 	}
 	to[attrKey] = schema.StringAttribute{
 		Optional:            true,
@@ -100,24 +99,25 @@ func (k *kind) markerAttributes(to map[string]schema.Attribute) {
 	}
 	to[attrAdoptUnmarked] = schema.BoolAttribute{
 		Optional:            true,
-		MarkdownDescription: "Whether a create takes over an unmarked object that holds its name or range.",
+		MarkdownDescription: "Whether a create adopts a resource that has the same name or range and no ownership tags.",
 	}
 	to[attrEstate] = schema.StringAttribute{
-		Computed: true, MarkdownDescription: "Estate that the object's marker names.",
+		Computed: true, MarkdownDescription: "Estate that the resource is tagged with.",
 	}
 	to[attrBinding] = schema.StringAttribute{
-		Computed: true, MarkdownDescription: "Binding that this state entry gave the object; another one on the object means that another state holds it.",
+		Computed: true, MarkdownDescription: "Binding that this state wrote. If the tag differs, another state manages the " +
+			"resource.",
 	}
 	to[attrSlot] = schema.Int64Attribute{
 		Computed: true, MarkdownDescription: "Stable number of a `count` member.",
 	}
 	to[attrTags] = schema.MapAttribute{
 		Optional: true, ElementType: types.StringType,
-		MarkdownDescription: "Tags of the object. Keys that others put on it are left alone.",
+		MarkdownDescription: "Tags of the resource. Keys that others add are left alone.",
 	}
 	to[attrTagsAll] = schema.MapAttribute{
 		Computed: true, ElementType: types.StringType,
-		MarkdownDescription: "Tags of the object with the provider's `default_tags`, without the marker.",
+		MarkdownDescription: "Tags of the resource with the provider's `default_tags`, without ownership tags.",
 	}
 }
 
@@ -147,14 +147,14 @@ const identityVersion = 16
 // identitySchema is the resource identity: the key's parts, and where the object is.
 func (k *kind) identitySchema() identityschema.Schema {
 	s := identityschema.Schema{Version: identityVersion, Attributes: map[string]identityschema.Attribute{
-		attrAccountID: identityschema.StringAttribute{OptionalForImport: true, Description: "Account of the object."},
+		attrAccountID: identityschema.StringAttribute{OptionalForImport: true, Description: "Account of the resource."},
 	}}
 	if !k.Global {
-		s.Attributes[attrRegion] = identityschema.StringAttribute{OptionalForImport: true, Description: "Region of the object."}
+		s.Attributes[attrRegion] = identityschema.StringAttribute{OptionalForImport: true, Description: "Region of the resource."}
 	}
 	for _, p := range k.Identity {
 		s.Attributes[p.Attr] = identityschema.StringAttribute{
-			RequiredForImport: !p.Optional, OptionalForImport: p.Optional, Description: "Part of the object's key.",
+			RequiredForImport: !p.Optional, OptionalForImport: p.Optional, Description: "Part of the resource's key.",
 		}
 	}
 	return s
@@ -222,26 +222,24 @@ func (r *managed) ValidateConfig(_ context.Context, req resource.ValidateConfigR
 	for _, key := range sortedKeys(objectOf(config[attrTags])) {
 		switch {
 		case markers.IsKey(key, r.foldsCase()):
-			resp.Diagnostics.Append(decide.MarkerInTags(about, key))
+			resp.Diagnostics.Append(Report(diagnostics.ReservedTag(about, key)))
 		case strings.HasPrefix(key, "aws:"):
-			resp.Diagnostics.Append(badTagKey(about, key, "begins with aws:, which only AWS may write"))
+			resp.Diagnostics.Append(Report(diagnostics.InvalidTagKey(about, key, "begins with aws:, which only AWS may write")))
 		case r.walk != nil && r.walk.ignores(key):
-			resp.Diagnostics.Append(badTagKey(about, key, "is one that the provider's ignore_tags ignores"))
+			resp.Diagnostics.Append(Report(diagnostics.InvalidTagKey(about, key, "is one that the provider's ignore_tags ignores")))
 		}
 	}
 	a, err := r.resolve(config)
 	switch {
 	case config[attrAddress].IsNull():
-		resp.Diagnostics.Append(diag.WithPath(path.Root(attrAddress), decide.Failure("Missing "+attrAddress,
-			fmt.Sprintf("%s does not say its address, by which it would be found while the state is lost.", about.Kind),
-			"This writes the addresses of all blocks into a file of their own:\n  terraform-provider-estate stamp -override -write")))
+		resp.Diagnostics.Append(Report(diagnostics.MissingAddress(about)))
 	case r.walk == nil && errors.Is(err, errNotKnown):
 	case err != nil:
 		resp.Diagnostics.Append(badAttribute(about, err))
 	case r.walk == nil:
 	case !r.walk.declared.first(a.Escaped(), true): // x[2] and x["2"] share one tag value
-		resp.Diagnostics.Append(decide.DeclaredTwice(about))
+		resp.Diagnostics.Append(Report(diagnostics.DuplicateAddress(about)))
 	case !r.walk.declaration(a).Own.IsZero():
-		resp.Diagnostics.Append(decide.Misnamed(about, r.walk.declaration(a).Own))
+		resp.Diagnostics.Append(Report(diagnostics.AddressMismatch(about, r.walk.declaration(a).Own)))
 	}
 }

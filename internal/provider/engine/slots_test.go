@@ -101,7 +101,7 @@ func TestSlotBreaksATie(t *testing.T) {
 	w, c = pool(t, 1)
 	a := w.addWidget(1, tagsWith(marked(member(1), aBinding), "tofu-slot", "1"))
 	b := w.addWidget(1, tagsWith(marked(member(1), aBinding), "tofu-slot", "1"))
-	c.plan().wantError(t, "Two objects with one address", a, b)
+	c.plan().wantError(t, "Multiple resources with one address", a, b)
 }
 
 // A slot that is out of order with its index gives way to the next free one; none is held twice.

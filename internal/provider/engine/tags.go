@@ -13,9 +13,9 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 )
 
 // This file splits an object's tags into the marker's, the user's, the provider's defaults and everybody else's. The
@@ -187,7 +187,7 @@ const maxTags = 50
 type errTags int
 
 func (n errTags) Error() string {
-	return fmt.Sprintf("it would carry %d tags, and AWS takes %d", n, maxTags)
+	return fmt.Sprintf("it would have %d tags, and AWS allows %d", n, maxTags)
 }
 
 // writeTags brings an object's tags to a marker and the planned user tags in one call of the Tagger, and returns the object with
@@ -215,7 +215,7 @@ func (r *managed) tag(ctx context.Context, s *cloud.Session, key Key, set marker
 
 // planTags refuses early what AWS would refuse: an address that no tag can carry, and more tags than an object may have. prior are the
 // state's tags, live those of an existing object, which others may have put there.
-func (r *managed) planTags(a markers.Address, plan object, prior, live map[string]string, about decide.Subject) diag.Diagnostic {
+func (r *managed) planTags(a markers.Address, plan object, prior, live map[string]string, about diagnostics.Subject) diag.Diagnostic {
 	if !r.Tagged() || r.walk.Estate.IsUnknown() || !plan[attrTagsAll].IsKnown() {
 		return nil
 	}

@@ -161,11 +161,11 @@ func TestForbiddenTagKeys(t *testing.T) {
 		address, key string
 		words        []string
 	}{
-		"marker":                {atA, "tofu-address-2", []string{"Marker key in tags", "tofu-address-2"}},
-		"marker in another way": {"estate_gadget.g", "TOFU-Estate", []string{"Marker key in tags", "TOFU-Estate"}},
-		"AWS's own":             {atA, "aws:x", []string{"Bad tag key", "aws:x"}},
-		"ignored":               {atA, "skip", []string{"Bad tag key", "skip"}},
-		"ignored by prefix":     {atA, "kubernetes.io/x", []string{"Bad tag key", "kubernetes.io/x"}},
+		"marker":                {atA, "tofu-address-2", []string{"Reserved key in tags", "tofu-address-2"}},
+		"marker in another way": {"estate_gadget.g", "TOFU-Estate", []string{"Reserved key in tags", "TOFU-Estate"}},
+		"AWS's own":             {atA, "aws:x", []string{"Invalid tag key", "aws:x"}},
+		"ignored":               {atA, "skip", []string{"Invalid tag key", "skip"}},
+		"ignored by prefix":     {atA, "kubernetes.io/x", []string{"Invalid tag key", "kubernetes.io/x"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
@@ -220,7 +220,7 @@ func TestTooManyTags(t *testing.T) {
 	}
 	w, c := newWidget(t, conf{"size": 1, "tags": many})
 	c.set(atA, conf{"size": 1, "tags": with(many, conf{"one": "more"})})
-	c.plan().wantError(t, "Too many tags", "51 tags", "AWS takes 50")
+	c.plan().wantError(t, "Too many tags", "51 tags", "AWS allows 50")
 	c.set("estate_widget.b[0]", conf{"size": 1, "tags": many}) // a slot is one more
 	c.set(atA, conf{"size": 1, "tags": many})
 	c.plan().wantError(t, "estate_widget.b[0]", "Too many tags")
@@ -229,14 +229,14 @@ func TestTooManyTags(t *testing.T) {
 	id := c.id(atA)
 	w.edit("widget", id, func(th *thing) { th.tags["foreign"] = "x" })
 	c.set(atA, conf{"size": 1, "tags": with(many, conf{"k1": "w"})})
-	c.plan().wantError(t, "Too many tags", id, "51 tags", "AWS takes 50", "or from the object")
+	c.plan().wantError(t, "Too many tags", id, "51 tags", "AWS allows 50", "or from the resource")
 
 	// A tag that is put on it after the plan is met before the write.
 	w.edit("widget", id, func(th *thing) { delete(th.tags, "foreign") })
 	p := c.plan()
 	w.edit("widget", id, func(th *thing) { th.tags["foreign"] = "x" })
 	w.forget()
-	c.apply(p).wantError(t, "51 tags", "AWS takes 50")
+	c.apply(p).wantError(t, "51 tags", "AWS allows 50")
 	w.wantCalls()
 }
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
 // rivals are one world with two such states, whose plans were both made when there was nothing.
@@ -91,10 +91,10 @@ func TestTwoCreatesAtOnce(t *testing.T) {
 				t.Fatalf("the states hold %s and %s of %v", mine, theirs, r.w.ids("widget"))
 			}
 			if one.wantNone(t); tt.told[0] {
-				one.wantWarningOnly(t, "Second object with the address", mine, theirs, "lock the state")
+				one.wantWarningOnly(t, "Second resource with the address", mine, theirs, "state locking")
 			}
 			if tt.told[1] {
-				two.wantError(t, "Two objects with one address", theirs, mine, "tofu state rm '"+atA+"'", "tofu untaint '"+atA+"'")
+				two.wantError(t, "Multiple resources with one address", theirs, mine, "tofu state rm '"+atA+"'", "tofu untaint '"+atA+"'")
 			} else {
 				two.wantNone(t)
 			}
@@ -112,8 +112,8 @@ func TestTwoCreatesAtOnce(t *testing.T) {
 
 			r.w.forget()
 			for range 2 {
-				r.one.plan().wantWarningOnly(t, "Second object with the address", mine, theirs)
-				r.two.plan().wantError(t, "Two objects with one address", theirs, mine, "tofu state rm '"+atA+"'", "tofu untaint '"+atA+"'")
+				r.one.plan().wantWarningOnly(t, "Second resource with the address", mine, theirs)
+				r.two.plan().wantError(t, "Multiple resources with one address", theirs, mine, "tofu state rm '"+atA+"'", "tofu untaint '"+atA+"'")
 			}
 			r.w.wantNoWrites()
 		})
@@ -128,22 +128,22 @@ func TestWhatDoesNotGiveWay(t *testing.T) {
 	c.set(atA, conf{"size": 1, "label": "x"})
 	c.mustApply()
 	other := w.addWidget(1, marked(atA, aBinding))
-	c.plan().wantError(t, "Two objects with one address", id, other)
+	c.plan().wantError(t, "Multiple resources with one address", id, other)
 	w.retag("widget", other, marked(atA, ""))
-	c.plan().wantWarningOnly(t, "Second object with the address", id, other)
+	c.plan().wantWarningOnly(t, "Second resource with the address", id, other)
 
 	// Of several the one that comes first decides.
 	w.addWidget(1, marked(atA, youngerBinding))
 	w.retag("widget", w.addWidget(1, nil), marked(atA, otherBinding))
-	c.plan().wantError(t, "Two objects with one address", id, w.ids("widget")[3])
+	c.plan().wantError(t, "Multiple resources with one address", id, w.ids("widget")[3])
 
 	// Made beside another on purpose: nobody gives way to that one.
 	w, c, _ = appliedWidget(t)
 	c.lose(atA)
-	c.provider.OnExisting = decide.Beside
+	c.provider.OnExisting = ownership.ExistingCreate
 	c.mustApply()
 	c.provider.OnExisting = ""
-	c.plan().wantWarningOnly(t, append(w.ids("widget"), "Second object with the address")...)
+	c.plan().wantWarningOnly(t, append(w.ids("widget"), "Second resource with the address")...)
 
 	// So it is with what an adoption passed over.
 	w, c = widgets(t, nil)
@@ -151,7 +151,7 @@ func TestWhatDoesNotGiveWay(t *testing.T) {
 	c.set(atA, conf{"size": 1})
 	c.mustApply()
 	c.wantOwn(atA, "widget", fits)
-	c.plan().wantWarningOnly(t, "Second object with the address", fits, larger)
+	c.plan().wantWarningOnly(t, "Second resource with the address", fits, larger)
 }
 
 func newRivals(t *testing.T) *rivals {

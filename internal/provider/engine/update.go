@@ -3,15 +3,13 @@ package engine
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"maps"
-	"strings"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-framework/resource"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
@@ -87,7 +85,7 @@ func (c *change) guard(ctx context.Context, whole bool) (*live, diag.Diagnostic)
 	l, d := c.read(ctx, "changing")
 	switch {
 	case d == nil && l == nil:
-		return nil, decide.Gone(c.about)
+		return nil, Report(diagnostics.Gone(c.about))
 	case d == nil && c.Tagged():
 		d = c.guardMarker(ctx, l)
 	}
@@ -102,9 +100,7 @@ func (c *change) guard(ctx context.Context, whole bool) (*live, diag.Diagnostic)
 		return nil, callFailed(c.about, "changing: reading it first (nothing was done)", err)
 	}
 	if moved := c.immutableDifferences(ctx, c.config, c.own, l); len(moved) > 0 {
-		return nil, decide.Failure("Object changed since the plan",
-			fmt.Sprintf("%s differs from the plan in what cannot be changed in place: %s. Nothing was changed.", c.about, strings.Join(moved, ", ")),
-			"Plan again, which may show that it has to be replaced:\n  tofu plan")
+		return nil, Report(diagnostics.ChangedSincePlan(c.about, moved))
 	}
 	return l, nil
 }
@@ -116,20 +112,20 @@ func (c *change) guardMarker(ctx context.Context, l *live) diag.Diagnostic {
 		return d
 	}
 	believed := c.believed(c.e, c.prior)
-	verdict, class := c.judge(believed, a, l.Tags)
-	logVerdict(ctx, class)
-	if verdict.OnUpdate() == markers.Refuse {
-		return decide.RefusedUpdate(c.about, verdict, class, believed)
+	check := c.verify(believed, a, l.Tags)
+	logVerdict(ctx, check.Class)
+	if check.OnUpdate() == markers.Refuse {
+		return Report(diagnostics.UpdateRejected(c.about, check))
 	}
 	c.created = max(l.Created.Unix(), 0)
 	c.marker = markers.Marker{
-		Estate: c.walk.Estate.ValueString(), Address: a, Binding: writtenBinding(c.prior[attrBinding]), Pending: class.Observed.Pending,
+		Estate: c.walk.Estate.ValueString(), Address: a, Binding: writtenBinding(c.prior[attrBinding]), Pending: check.Class.Observed.Pending,
 	}
 	if c.marker.Binding == "" {
 		c.marker.Binding = markers.NewBinding(c.walk.Place.Word)
 	}
 	var err error
-	if c.marker.Slot, err = c.walk.slotOf(ctx, c.kind, c.s, a, cmp.Or(slotIn(c.plan[attrSlot]), class.Observed.Slot)); err != nil {
+	if c.marker.Slot, err = c.walk.slotOf(ctx, c.kind, c.s, a, cmp.Or(slotIn(c.plan[attrSlot]), check.Class.Observed.Slot)); err != nil {
 		return callFailed(c.about, "choosing a slot (nothing was changed)", err)
 	}
 	return nil

@@ -10,7 +10,7 @@ import (
 	"github.com/cenkalti/backoff/v5"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 )
 
 // This file holds everything that waits. Pauses start at a second and grow to ten.
@@ -210,14 +210,19 @@ func (r *managed) untilAccepted(ctx context.Context, own tftypes.Value, call fun
 // error of the configuration is likelier: if another provider has made the object in the same apply, it has waited until AWS
 // showed it before it handed on the id.
 func (w *Walk) patience(own tftypes.Value) time.Duration {
-	limit := graceLimit
+	if refersTo(own, &w.writtenIDs) {
+		return settlingLimit
+	}
+	return graceLimit
+}
+
+// refersTo reports whether a value contains one of the IDs.
+func refersTo(own tftypes.Value, ids *register[string, bool]) (found bool) {
 	_ = tftypes.Walk(own, func(_ *tftypes.AttributePath, v tftypes.Value) (bool, error) { // the function returns no error
-		if _, ours := w.written.find(func(id objectID, _ bool) bool { return id.id == text(v) }); ours {
-			limit = settlingLimit
-		}
-		return true, nil
+		found = found || ids.has(text(v))
+		return !found, nil
 	})
-	return limit
+	return found
 }
 
 func reasonOf(l *live) string {

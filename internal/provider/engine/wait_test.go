@@ -8,7 +8,7 @@ import (
 
 	"github.com/aws/smithy-go"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 )
 
 // A parent that this walk has made may be denied for minutes, and any other one for a moment: its id is wrong, most likely. The call itself
@@ -112,7 +112,7 @@ func TestObstacles(t *testing.T) {
 	staying := Obstacle{Kind: "subnet", ID: "subnet-1", Tags: map[string]string{"tofu-estate": "dev", "tofu-address": "estate_subnet.a"}}
 
 	w.fail("widget.Delete", -1, obstructed{errBusy, []Obstacle{passing, staying}})
-	c.destroy().wantError(t, "Object in use", id, "DependencyViolation: it is in use", "network interface net-1 (of a service), without a marker",
+	c.destroy().wantError(t, "Resource in use", id, "DependencyViolation: it is in use", "network interface net-1 (of a service), without ownership tags",
 		`subnet subnet-1: estate_subnet.a of the estate "dev"`, "tofu state rm '"+atA+"'")
 	if n := w.count("widget.Delete"); n < 2 || n > 5 {
 		t.Errorf("%d tries, with a subnet in the way", n)
@@ -122,7 +122,7 @@ func TestObstacles(t *testing.T) {
 	c.config[atA]["timeouts"] = conf{"delete": "100ms"}
 	c.mustApply()
 	w.fail("widget.Delete", -1, obstructed{errBusy, []Obstacle{passing}})
-	c.destroy().wantError(t, "Object in use", "net-1")
+	c.destroy().wantError(t, "Resource in use", "net-1")
 
 	w.calm()
 	c.config[atA]["timeouts"] = conf{"delete": "1m"}
@@ -146,7 +146,7 @@ func TestRangeInUse(t *testing.T) {
 	p := c.plan()
 	w.forget()
 	w.fail("widget.Create", -1, obstructed{errExists, []Obstacle{{Kind: "subnet", ID: "subnet-1", Note: "10.0.0.0/16"}}})
-	c.apply(p).wantError(t, "Range in use", atA, "subnet subnet-1 (10.0.0.0/16), without a marker", "AlreadyExists")
+	c.apply(p).wantError(t, "Range in use", atA, "subnet subnet-1 (10.0.0.0/16), without ownership tags", "AlreadyExists")
 	if n := w.count("widget.Natural"); n != 3 { // to plan again, before the call, and after it
 		t.Errorf("asked %d times who has it", n)
 	}

@@ -4,12 +4,16 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/decide"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/place"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/runstate"
 )
 
 // Configuration is what Configure hands to the resources.
@@ -23,31 +27,49 @@ type Configuration struct {
 	// PreviousEstates are names that count as ours.
 	PreviousEstates []string
 	// OnExisting is the provider's on_existing or TOFU_ON_EXISTING, "" when neither was given.
-	OnExisting decide.Mode
+	OnExisting ownership.OnExisting
 	// DefaultTags may be null, unknown, or hold unknown values.
 	DefaultTags types.Map
 	// Place is where the state of this run lives.
 	Place place.Place
 	// Declared is what the files of the whole configuration say of an address. Optional.
-	Declared func(markers.Address) Declaration
+	Declared func(markers.Address) runstate.Declaration
+	// Instances estimates how many instances of a type the configuration has. It affects only speed. Optional.
+	Instances func(typeName string) int
+	// Run reads the state and the saved plan of this command. Optional.
+	Run Run
+	// Ignoring returns the blocks with ignore_changes that may declare a resource. The arguments identify it: they have
+	// the same names for all resources of a type, and are "" if not set. Optional.
+	Ignoring func(typeName string, arguments map[string]string) []*configuration.Resource
 	// IgnoreKeys and IgnorePrefixes are ignore_tags: tags that are neither shown nor removed.
 	IgnoreKeys, IgnorePrefixes []string
 }
 
-// Declaration is what a configuration says of an address.
-type Declaration struct {
-	// Times is how many instances say it.
-	Times int
-	// CreatesFirst says that the block has create_before_destroy. Blocks that refer to it may bring it too, which does not show here.
-	CreatesFirst bool
-	// Own is the address of the block that says this one, where it is not its own.
-	Own markers.Address
+// SetOwnership validates and sets the ownership settings. Estate is null if nothing sets it.
+func (c *Configuration) SetOwnership(arguments ownership.Arguments, getenv func(string) string) (diags diag.Diagnostics) {
+	s, errs := ownership.ReadSettings(arguments, getenv)
+	for _, err := range errs {
+		diags.Append(Report(diagnostics.InvalidSetting(err)))
+	}
+	c.Estate, c.PreviousEstates, c.OnExisting = types.StringValue(s.Estate), s.PreviousEstates, s.OnExisting
+	if s.EstateUnknown {
+		c.Estate = types.StringUnknown()
+	} else if s.Estate == "" && arguments.Estate == nil {
+		c.Estate = types.StringNull()
+	}
+	return diags
+}
+
+// Run is the part of runstate.Run that the engine uses.
+type Run interface {
+	State() (*configuration.State, error)
+	Changes() ([]runstate.Change, error)
 }
 
 // declaration is what the configuration says of an address, nothing where it cannot be read.
-func (w *Walk) declaration(a markers.Address) Declaration {
+func (w *Walk) declaration(a markers.Address) runstate.Declaration {
 	if w.Declared == nil || a.IsZero() {
-		return Declaration{}
+		return runstate.Declaration{}
 	}
 	return w.Declared(a)
 }
@@ -58,11 +80,12 @@ type Walk struct {
 	Configuration
 
 	// declared are the addresses that ValidateConfig saw, claims those, and the ids of objects without tags, that Create has taken, with
-	// their region. reserved are the objects and the derived keys that one has taken, with its address, said the errors of which one
-	// speaks for all objects.
-	declared, said register[string, bool]
-	claims         register[string, string]
-	reserved       register[objectID, string]
+	// their region. reserved are the objects and the derived keys that one has taken, with its address.
+	declared register[string, bool]
+	claims   register[string, string]
+	reserved register[objectID, string]
+	// reported are the groups of errors that reportOnce has seen.
+	reported register[diagnostics.Group, bool]
 	// inState are the objects that state entries of this walk hold, observed is what Read saw of them.
 	inState  register[objectID, bool]
 	observed register[objectID, observation]
@@ -73,10 +96,26 @@ type Walk struct {
 	// one without tags was; nil for any other.
 	written register[objectID, bool]
 	deleted register[objectID, *live]
+	// writtenIDs has the bare IDs that were ever in written, and createdIDs those of the resources that a create call returned.
+	writtenIDs, createdIDs register[string, bool]
+	// deletedUnder has the untaggable resources that were ever in deleted, by the first part of their key.
+	deletedUnder register[string, *register[objectID, *live]]
+	// absent has the resources that a plan read by name and did not find.
+	absent register[objectID, bool]
 	// turns are the locks of objects without tags, of which one operation at a time may act.
 	turns register[objectID, *sync.Mutex]
 	// mutated says that Create, Update or Delete was called: it is an apply walk. read says that Read was: it is a plan walk.
 	mutated, read atomic.Bool
+	// refreshing is set before the first Read calls AWS; read only after one has found its resource.
+	refreshing atomic.Bool
+
+	// notes are those that this process has shared, saved the decisions of a saved plan by resource type.
+	notes register[string, string]
+	saved register[string, func() map[string]string]
+	// bindings caches readBindings.
+	bindings func() map[string][]stateBinding
+	// managed caches readManaged.
+	managed func() map[string]bool
 
 	// pace scales the pauses of waiting; 0 means 1.
 	pace float64
@@ -96,7 +135,12 @@ type observation struct {
 }
 
 // NewWalk starts the registers of one Configure.
-func NewWalk(c Configuration) *Walk { return &Walk{Configuration: c} }
+func NewWalk(c Configuration) *Walk {
+	w := &Walk{Configuration: c}
+	w.bindings = sync.OnceValue(w.readBindings)
+	w.managed = sync.OnceValue(w.readManaged)
+	return w
+}
 
 // estates are the names that count as ours, the present one first.
 func (w *Walk) estates() []string {
@@ -125,15 +169,23 @@ func (w *Walk) planned(what *register[objectID, string], id objectID) (address s
 // wrote records that this walk created, adopted or changed an object.
 func (w *Walk) wrote(id objectID) {
 	w.written.put(id, true)
+	w.writtenIDs.put(id.id, true)
 	w.deleted.drop(id)
 	w.Session.Forget() // answers that are shared
 }
 
 // removed records that this walk deleted or released an object: a stale listing may still show it. was is what one without tags was.
 func (w *Walk) removed(id objectID, was *live) {
+	if was != nil {
+		w.deletedChildren(was.Key[0]).put(id, was)
+	}
 	w.deleted.put(id, was)
 	w.written.drop(id)
 	w.Session.Forget()
+}
+
+func (w *Walk) deletedChildren(parent string) *register[objectID, *live] {
+	return w.deletedUnder.orPut(parent, func() *register[objectID, *live] { return &register[objectID, *live]{} })
 }
 
 // turn waits until no other operation of this walk acts on an object without tags, and returns how to end one's own. Nothing

@@ -18,11 +18,11 @@ var buildAddress = &pure{
 	name: "address",
 	definition: function.Definition{
 		Summary: "The address of a resource instance, from its parts",
-		MarkdownDescription: "Writes the address of a managed resource instance as the CLI does, so that nobody has to quote keys by hand. " +
-			"A key that is a number becomes an index of `count`, a string one of `for_each`, whatever it looks like.",
+		MarkdownDescription: "Builds the address of a resource instance, with its key quoted as the CLI does. A number " +
+			"becomes a `count` index, and a string a `for_each` key.",
 		Parameters: []function.Parameter{
-			text("module_path", "The address of the module that the block stands in, such as `module.net[\"a\"]`, with or without a dot at its end. "+
-				"Empty in the root module."),
+			text("module_path", "The address of the module that contains the block, such as `module.net[\"a\"]`, with or "+
+				"without a dot at its end. Empty in the root module."),
 			text("type", "The resource type, such as `aws_subnet`."),
 			text("name", "The name of the block."),
 		},
@@ -42,7 +42,7 @@ var buildAddress = &pure{
 			return nil, function.NewFuncError(fmt.Sprintf("%s: %s", block, err))
 		}
 		if parsed.Index.Kind != markers.NoIndex {
-			return nil, wrong(2, errors.New("the name holds an index; give it as the key"))
+			return nil, wrong(2, errors.New("the name contains an index; give it as the key"))
 		}
 		parsed.Index, err = indexOf(keys)
 		if err != nil {
@@ -98,9 +98,9 @@ var parseAddress = &pure{
 	name: "parse_address",
 	definition: function.Definition{
 		Summary: "The parts of the address of a resource instance",
-		MarkdownDescription: "Takes an address apart, and is an error for what is none. The result is an object:\n\n" +
+		MarkdownDescription: "Splits an address into its parts. An invalid address is an error. The result is an object:\n\n" +
 			"- `module`: the modules from the root on, each with `name`, `key` and `key_type`\n" +
-			"- `mode`: `managed`, `data` or `ephemeral`; only managed objects carry markers\n" +
+			"- `mode`: `managed`, `data` or `ephemeral`; only managed resources have ownership tags\n" +
 			"- `type`, `name`\n" +
 			"- `key`: the index as a string, null without one; `key_type`: `number`, `string` or null",
 		Parameters: []function.Parameter{text("address", "The address, such as `module.net[\"a\"].aws_subnet.this[0]`.")},
@@ -137,9 +137,9 @@ var addressCovers = &pure{
 	name: "address_covers",
 	definition: function.Definition{
 		Summary: "Whether a target selects a resource instance",
-		MarkdownDescription: "Tells whether a target, as `-target` takes it, selects a managed resource instance: a module selects all that is " +
-			"in it and below, a block or module without an index all its instances. Tags do not tell a number from its " +
-			"digits, so that `[0]` and `[\"0\"]` are one index here; `aws_x` and `estate_x` are one type.",
+		MarkdownDescription: "Returns whether a `-target` address selects a resource instance. A module selects everything " +
+			"in it, and an address without an index selects all instances. As in tags, `[0]` equals `[\"0\"]`, and " +
+			"`aws_x` equals `estate_x`.",
 		Parameters: []function.Parameter{
 			text("target", "A module, a block or an instance."),
 			text("address", "The address of an instance."),
@@ -162,10 +162,10 @@ var addressCovers = &pure{
 var escapeAddress = &pure{
 	name: "escape_address",
 	definition: function.Definition{
-		Summary: "The text of an address as it stands in a tag value",
-		MarkdownDescription: "Escapes the text of an address for tag values, before it is cut into parts of 256 characters. It is a " +
-			"function on text and checks nothing: a text without `[` comes back as it is. `parse_address` checks, and `marker_tags` " +
-			"writes whole markers.",
+		Summary: "An address, escaped for a tag value",
+		MarkdownDescription: "Escapes an address for use in tag values, without validating it or splitting it at 256 " +
+			"characters. Text without `[` is returned unchanged. Use `parse_address` to validate, and `marker_tags` " +
+			"for the complete tags.",
 		Parameters: []function.Parameter{text("address", "The text, such as `aws_eip.nat[0]`.")},
 		Return:     function.StringReturn{},
 	},
@@ -175,10 +175,10 @@ var escapeAddress = &pure{
 var unescapeAddress = &pure{
 	name: "unescape_address",
 	definition: function.Definition{
-		Summary: "The address that an escaped tag value stands for",
-		MarkdownDescription: "Decodes an escaped address, the parts joined, for lists and messages. To find out whether an object " +
-			"belongs to a known address, escape the address and compare. A value without the shape of an address is an error; what the " +
-			"shape holds is not checked.",
+		Summary: "The address in an escaped tag value",
+		MarkdownDescription: "Decodes an escaped address, with its parts joined, for display. To check whether a resource " +
+			"has a given address, escape that address and compare instead. Only the structure of the value is " +
+			"validated.",
 		Parameters: []function.Parameter{text("value", "The value, such as `aws_eip.nat:0`.")},
 		Return:     function.StringReturn{},
 	},

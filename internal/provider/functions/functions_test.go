@@ -86,7 +86,7 @@ func TestFunctions(t *testing.T) {
 		{"address", []any{`module.net.`, "aws_vpc", "main"}, `"module.net.aws_vpc.main"`},
 		{"address", []any{"", "aws_vpc", "main", 1.5}, "error: the index 1.5 is no whole number"},
 		{"address", []any{"", "aws_vpc", "main", `a"b`}, "error: the key"},
-		{"address", []any{"", "aws_vpc", "main[0]"}, "error: the name holds an index"},
+		{"address", []any{"", "aws_vpc", "main[0]"}, "error: the name contains an index"},
 
 		{"grant_policy", []any{"prod", types.ListValueMust(types.StringType, []attr.Value{types.StringValue("ec2:DescribeVpcs"), types.StringNull()})},
 			"error: the element 1 of the list, counted from 0, is null"},

@@ -20,13 +20,12 @@ var grantPolicy = &pure{
 	name: "grant_policy",
 	definition: function.Definition{
 		Summary: "An IAM policy that allows actions on what an estate owns",
-		MarkdownDescription: "Returns the JSON of an IAM policy that allows the actions on objects with the estate's `tofu-estate` tag alone: " +
-			"creates have to write the tag, with the tag action that they need for it; changes, deletions and reads of contents need the tag on " +
-			"every object that they name; no tag may be written on an object that has another estate's or none, nor another estate's name on " +
-			"one of this. Reads that show what an object is, such as `ec2:DescribeVpcs`, are allowed on all objects.\n\n" +
-			"An action that cannot be held to tags is an error that says what to do instead. The guide " +
-			"[What an estate may touch](../guides/permissions-by-estate.md) lists what each service's actions reach. No call to AWS has tried these " +
-			"policies: use them in a sandbox account first.",
+		MarkdownDescription: "Returns an IAM policy, as JSON, that allows the actions only on resources with the estate's " +
+			"`tofu-estate` tag. Creates must write that tag, and it cannot be changed to another estate. Listings, " +
+			"such as `ec2:DescribeVpcs`, are allowed on all resources.\n\n" +
+			"An action that tags cannot restrict is an error. " +
+			"[Permissions](../guides/permissions.md#restrict-a-role-to-one-estate) lists what is covered in each " +
+			"service. AWS has not evaluated these policies: try them in a sandbox account first.",
 		Parameters: []function.Parameter{
 			text("estate", "The name of the estate."),
 			function.ListParameter{Name: "actions", ElementType: types.StringType,

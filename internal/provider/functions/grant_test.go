@@ -141,7 +141,7 @@ func TestGrantSize(t *testing.T) {
 
 // TestGrantTable: each entry of the table is one that an action can reach, and the guide names its service.
 func TestGrantTable(t *testing.T) {
-	guide, err := os.ReadFile("../../../templates/guides/permissions-by-estate.md.tmpl")
+	guide, err := os.ReadFile("../../../templates/guides/permissions.md.tmpl")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -18,18 +18,17 @@ import (
 var protectPolicy = &pure{
 	name: "protect_policy",
 	definition: function.Definition{
-		Summary: "A service control policy that leaves markers to the named principals",
-		MarkdownDescription: "Returns the JSON of a service control policy that denies everybody but the named principals to write, change or " +
-			"remove the marker tags (`tofu-estate`, `tofu-address` and so on). Where a call does not tell IAM which tags it touches " +
-			"(`route53:ChangeTagsForResource`, `s3:PutBucketTagging`, and `ec2:DeleteTags` for all tags), it is denied with whatever tags.\n\n" +
-			"A service control policy binds neither the organization's management account nor service-linked roles. The guide " +
-			"[What an estate may touch](../guides/permissions-by-estate.md) says which services it covers and who else has to be named, such as roles " +
-			"that copy tags to backups. No call to AWS has tried this policy: use it in a sandbox account first.",
+		Summary: "A service control policy that protects ownership tags",
+		MarkdownDescription: "Returns a service control policy, as JSON, under which only the named principals can write " +
+			"or remove ownership tags. Calls that do not show IAM which tags they change are denied to everyone else.\n\n" +
+			"[Permissions](../guides/permissions.md#protect-the-ownership-tags) lists those calls, the covered " +
+			"services, and the roles to name, such as those that copy tags to backups. AWS has not evaluated this " +
+			"policy: try it in a sandbox account first.",
 		Parameters: []function.Parameter{function.ListParameter{
 			Name: "principal_arns", ElementType: types.StringType,
-			MarkdownDescription: "The ARNs of the roles and users that may write markers, in any order. A role is named by its own ARN, " +
-				"`arn:aws:iam::111122223333:role/deploy`, with its path, and not by that of a session. `*` and `?` stand for any text and any " +
-				"character in the account and in the name; a name of nothing else is an error.",
+			MarkdownDescription: "ARNs of the roles and users that may write ownership tags. Use a role's own ARN with its " +
+				"path, such as `arn:aws:iam::111122223333:role/deploy`, not that of a session. The account and name can " +
+				"contain the wildcards `*` and `?`, but a name cannot consist only of them.",
 		}},
 		Return: function.StringReturn{},
 	},
@@ -39,7 +38,7 @@ var protectPolicy = &pure{
 			return nil, bad
 		}
 		if len(principals) == 0 {
-			return nil, wrong(0, errors.New("no principal is given, and nobody could write markers, the provider included"))
+			return nil, wrong(0, errors.New("no principal is given, so not even the provider could write ownership tags"))
 		}
 		slices.Sort(principals)
 		principals = slices.Compact(principals)

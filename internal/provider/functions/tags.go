@@ -14,18 +14,17 @@ import (
 var markerTags = &pure{
 	name: "marker_tags",
 	definition: function.Definition{
-		Summary: "The tags that mark an object as an instance of an estate",
-		MarkdownDescription: "Returns the tags that say whose an object is, to be merged into the `tags` of a resource of any " +
-			"provider. Resources of this provider write their marker themselves. What the contract refuses is an error: the name of an " +
-			"estate that is none, an address that is none or does not fit in its tags, a slot on what is no member of a `count`.",
+		Summary: "The ownership tags for a resource instance",
+		MarkdownDescription: "Returns ownership tags to merge into the `tags` of any provider's resource. Native types and " +
+			"the wrapper write them themselves. An invalid estate, an invalid or overlong address, and a slot outside " +
+			"a `count` are errors.",
 		Parameters: []function.Parameter{
 			text("estate", "The name of the estate: a lower-case letter, then lower-case letters, digits and hyphens, at most 128 characters."),
 			text("address", "The address of the instance, with its index."),
 		},
 		VariadicParameter: function.NumberParameter{
-			Name: "slot",
-			MarkdownDescription: "For a member of a `count`, at most one number that no other living member has. `count.index` will do, " +
-				"as members are only added and removed at the end.",
+			Name:                "slot",
+			MarkdownDescription: "For a member of a `count`, an optional number that no other member has, such as `count.index`.",
 		},
 		Return: function.MapReturn{ElementType: types.StringType},
 	},
@@ -54,7 +53,7 @@ func slotOf(numbers []*big.Float) (*uint32, error) {
 	case len(numbers) == 0:
 		return nil, nil //nolint:nilnil // No slot is an answer.
 	case len(numbers) > 1:
-		return nil, fmt.Errorf("%d slots were given, and an object has one", len(numbers))
+		return nil, fmt.Errorf("%d slots were given, and a resource has one", len(numbers))
 	}
 	slot, _ := numbers[0].Uint64()
 	if !numbers[0].IsInt() || numbers[0].Sign() < 0 || slot > markers.MaxSlot {
@@ -77,15 +76,16 @@ type marker struct {
 var parseMarker = &pure{
 	name: "parse_marker",
 	definition: function.Definition{
-		Summary: "What the tags of an object say about whose it is",
-		MarkdownDescription: "Reads the marker in the tags of an object, whosever it is. The result is an object:\n\n" +
-			"- `status`: `unmarked` without an estate, `malformed` with an estate and an address that cannot be read, else `marked`\n" +
-			"- `estate`, `address`, `slot`, `binding`: what the tags say, null where they do not\n" +
-			"- `problem`: what is wrong with a malformed marker or with a slot, else null\n\n" +
-			"Keys are compared with their case. IAM folds the case of keys, and shows them as they were first written.",
+		Summary: "The owner and address in a resource's tags",
+		MarkdownDescription: "Reads the ownership tags of a resource of any estate. The result is an object:\n\n" +
+			"- `status`: `unmarked` without an estate, `malformed` with an estate and an invalid address, otherwise " +
+			"`marked`\n" +
+			"- `estate`, `address`, `slot`, `binding`: the values of the tags, or null\n" +
+			"- `problem`: what is wrong with the tags, or null\n\n" +
+			"Keys are case-sensitive. IAM ignores their case, and returns them as they were first written.",
 		Parameters: []function.Parameter{function.MapParameter{
 			Name: "tags", ElementType: types.StringType, AllowNullValue: true,
-			MarkdownDescription: "All tags of the object. Null is no tags.",
+			MarkdownDescription: "All tags of the resource. Null means none.",
 		}},
 		Return: function.ObjectReturn{AttributeTypes: map[string]attr.Type{
 			"status": types.StringType, "estate": types.StringType, "address": types.StringType, "slot": types.Int64Type,

@@ -52,14 +52,13 @@ const defaultGrace = 15 * time.Minute
 func (d *auditSource) Schema(_ context.Context, _ datasource.SchemaRequest, resp *datasource.SchemaResponse) {
 	findings := objectAttributes("type", "id", "arn", "import_id", "region", "account", "created", "verified")
 	findings["class"] = text("Class of the finding, from the table above.")
-	findings["address"] = text("Address that the object's marker names, or that is declared; null where the marker cannot be read or there is none.")
+	findings["address"] = text("Tagged or declared address; null if there is no valid one.")
 	findings["reason"] = text("Why it is of this class.")
 	resp.Schema = schema.Schema{
-		MarkdownDescription: "Compares what an estate declares with what lives, and says of each object and of each address which class it is of. " +
-			"Nothing is written.\n\nEach object that its service's own listing or the Resource Groups Tagging API shows, and each declared address " +
-			"without an object, is one finding:\n\n" + classesDoc() +
-			"\n\nObjects that nobody marked are findings only where AWS made them or the provider let go of them; `estate_inventory` with " +
-			"`status = \"unmarked\"` lists the others.",
+		MarkdownDescription: "Compares the addresses that an estate declares with the resources in AWS.\n\n" +
+			"Each listed resource, and each declared address without a resource, is a finding of one class:\n\n" + classesDoc() +
+			"\n\nResources without ownership tags are findings only if AWS created them or an estate released them. " +
+			"`estate_inventory` with `status = \"unmarked\"` lists the others.",
 		Attributes: map[string]schema.Attribute{
 			"tofu_estate": estateAttribute(),
 			// A list: the framework compares each element of a set with each other one, which takes minutes for a large estate.
@@ -74,8 +73,10 @@ func (d *auditSource) Schema(_ context.Context, _ datasource.SchemaRequest, resp
 			},
 			"regions": regionsAttribute(),
 			"grace": schema.StringAttribute{
-				Optional:            true,
-				MarkdownDescription: "How old an object without a declaration has to be before it counts as an orphan, as a number with a unit, such as `1h` or `90m`; 15 minutes when unset. The time is that of the creation or of the binding, whichever is later; an object that tells neither is old.",
+				Optional: true,
+				MarkdownDescription: "Age at which an undeclared resource counts as an orphan, such as `1h`. Defaults to " +
+					"15 minutes. It is measured from the creation or the binding, whichever is later. A resource with neither " +
+					"time counts as old.",
 				Validators: []validator.String{attrs.Valid(func(text string) error {
 					if d, err := time.ParseDuration(text); err != nil || d < 0 {
 						return fmt.Errorf("%q is no duration, or a negative one", text)
@@ -115,8 +116,9 @@ func (d *auditSource) Read(ctx context.Context, req datasource.ReadRequest, resp
 		grace, _ = time.ParseDuration(m.Grace.ValueString())
 	}
 	q := query{estates: d.estates(m.Estate.ValueString()), regions: d.regions(m.Regions), everybody: true}
-	a := audit{
+	a := auditor{
 		estates: q.estates, addresses: declared(m.Addresses), grace: grace, now: time.Now(), home: d.walk.Session.Region, served: d.served,
+		partition: d.walk.Session.Partition, regions: q.regions,
 	}
 	a.seen, m.Coverage = newSurvey(q, d.served, d.walk).see(ctx)
 	a.listings = m.Coverage

@@ -21,8 +21,9 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/imports"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 )
 
@@ -69,15 +70,17 @@ func (b *base) Configure(_ context.Context, req datasource.ConfigureRequest, _ *
 	b.walk, _ = req.ProviderData.(*engine.Walk)
 }
 
+func (b *base) subject() diagnostics.Subject {
+	return diagnostics.Subject{Type: "data.estate_" + b.name}
+}
+
 // begin reads the configuration into m, and says whether the listings can be asked in the regions.
 func (b *base) begin(ctx context.Context, req datasource.ReadRequest, resp *datasource.ReadResponse, m any, regions *[]string) bool {
 	if resp.Diagnostics.Append(req.Config.Get(ctx, m)...); resp.Diagnostics.HasError() {
 		return false
 	}
 	if b.walk.Session == nil || b.walk.Estate.IsUnknown() {
-		resp.Diagnostics.AddError("Provider configuration not known yet", fmt.Sprintf(
-			"data.estate_%s cannot be read while arguments of the provider block are unknown: %s.\n\nApply what they come from first:\n  tofu apply -target=ADDRESS",
-			b.name, strings.Join(b.walk.Unknown, ", ")))
+		b.walk.DeferRead(b.subject(), req, resp)
 		return false
 	}
 	for _, region := range *regions { // an endpoint that answers for whatever region would show an empty one
@@ -110,7 +113,9 @@ func (b *base) nobody(asked types.String, regions []string, seen []*sighting) di
 	if name == "" || name == b.walk.Estate.ValueString() || slices.ContainsFunc(seen, func(s *sighting) bool { return s.Marker.Estate == name }) {
 		return nil
 	}
-	return diag.Diagnostics{diag.NewAttributeWarningDiagnostic(path.Root("tofu_estate"), "Nothing of the estate", fmt.Sprintf(
-		"No object of what was asked for, in %s, carries the estate %q. Where there should be some, check the name against the owner's provider block:\n  estate = %[2]q",
+	return diag.Diagnostics{diag.NewAttributeWarningDiagnostic(path.Root("tofu_estate"), "No resources in the estate", fmt.Sprintf(
+		"No matching resource in %s is tagged with the estate %q. If you expected some, compare the name with the owner's "+
+			"provider block:\n"+
+			"  estate = %[2]q",
 		strings.Join(regions, ", "), name))}
 }

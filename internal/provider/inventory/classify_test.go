@@ -68,7 +68,7 @@ func TestAudit(t *testing.T) {
 	}
 	role := &sighting{Entry: engine.Entry{Type: "estate_iam_role", ID: "app", Tags: map[string]string{"tofu-estate": "prod", "tofu-address": "aws_iam_role.app"}, Created: day}, verified: true}
 	role.Marker = markers.Observe(role.Tags, true)
-	a := audit{
+	a := auditor{
 		estates: []string{"prod", "prod-old"}, grace: 15 * time.Minute, now: noon, home: "eu-west-1",
 		served: []engine.Type{servedType{name: "vpc", tagged: true}, servedType{name: "iam_role", tagged: true}, servedType{name: "iam_role_policy"}, servedType{name: "subnet", tagged: true}},
 		seen: []*sighting{

@@ -36,16 +36,17 @@ type inventoryModel struct {
 // Schema implements datasource.DataSource.
 func (d *inventorySource) Schema(_ context.Context, _ datasource.SchemaRequest, resp *datasource.SchemaResponse) {
 	resp.Schema = schema.Schema{
-		MarkdownDescription: "Lists every living object of an estate, or every unmarked object of the types that this provider serves.\n\n" +
-			"Objects of served types come from their services' own listings, one for each type and region, with what has no tags under the " +
-			"objects that it belongs to. All other types come from the Resource Groups Tagging API, whose index lags: those are not " +
-			"`verified`. Each listing stands in `coverage`, and a failed one with the reason. Nothing is written.\n\n" + statusesDoc,
+		MarkdownDescription: "Lists the resources of an estate, or the resources of native types that have no ownership " +
+			"tags.\n\n" +
+			"Untaggable resources of native types are listed under their parents. `coverage` names each listing, with " +
+			"the reason if it failed.\n\n" + statusesDoc,
 		Attributes: map[string]schema.Attribute{
 			"tofu_estate": estateAttribute(),
 			"regions":     regionsAttribute(),
 			"target": schema.StringAttribute{
-				Optional:            true,
-				MarkdownDescription: "Only what this selects, as `-target` does: a module with all that is in it, a block or an instance. An object without tags goes with the one that it belongs to.",
+				Optional: true,
+				MarkdownDescription: "Restricts the result to a module, resource or instance, as `-target` does. " +
+					"Untaggable resources follow their parent.",
 				Validators: []validator.String{attrs.Valid(func(text string) error {
 					_, err := markers.ParseTarget(text)
 					return err
@@ -53,16 +54,18 @@ func (d *inventorySource) Schema(_ context.Context, _ datasource.SchemaRequest, 
 			},
 			"types": schema.SetAttribute{
 				Optional: true, ElementType: types.StringType,
-				MarkdownDescription: "Only these resource types. `aws_vpc` and `estate_vpc` are one type. Fewer types take fewer calls and permissions; one that nothing lists stands in `coverage` as not complete.",
-				Validators:          []validator.Set{setvalidator.SizeAtLeast(1), setvalidator.NoNullValues(), setvalidator.ValueStringsAre(typeName)},
+				MarkdownDescription: "Only these resource types. `aws_vpc` and `estate_vpc` are one type. Fewer types take " +
+					"fewer calls and permissions; one that cannot be listed is incomplete in `coverage`.",
+				Validators: []validator.Set{setvalidator.SizeAtLeast(1), setvalidator.NoNullValues(), setvalidator.ValueStringsAre(typeName)},
 			},
 			"status": schema.StringAttribute{
-				Optional:            true,
-				MarkdownDescription: "Only objects of one status, from the table above; without it `marked`, `malformed` and `by_parent`. `unmarked` lists what nobody has marked among the types that this provider serves, in place of the estate.",
-				Validators:          []validator.String{stringvalidator.OneOf(statuses...)},
+				Optional: true,
+				MarkdownDescription: "Restricts the result to one status. Defaults to `marked`, `malformed` and " +
+					"`by_parent`. `unmarked` lists resources of native types that belong to no estate.",
+				Validators: []validator.String{stringvalidator.OneOf(statuses...)},
 			},
 			"objects": schema.ListNestedAttribute{
-				Computed: true, MarkdownDescription: "The objects, sorted by type, region and id.",
+				Computed: true, MarkdownDescription: "The resources, sorted by type, region and id.",
 				NestedObject: schema.NestedAttributeObject{Attributes: objectAttributes()},
 			},
 			"coverage": coverageAttribute(),
@@ -80,7 +83,7 @@ func estateAttribute() schema.Attribute {
 func regionsAttribute() schema.Attribute {
 	return schema.SetAttribute{
 		Optional: true, ElementType: types.StringType,
-		MarkdownDescription: "Regions that are looked at; the provider's when unset. Objects of global types are always looked for.",
+		MarkdownDescription: "Regions to search. Defaults to the provider's. Global types are always searched.",
 		Validators:          []validator.Set{setvalidator.SizeAtLeast(1), setvalidator.NoNullValues()},
 	}
 }
@@ -104,8 +107,8 @@ func (d *inventorySource) Read(ctx context.Context, req datasource.ReadRequest, 
 	case status != "unmarked":
 		q.estates = d.estates(m.Estate.ValueString())
 	case isSet(m.Estate) || isSet(m.Target):
-		resp.Diagnostics.AddError("Unmarked objects have no address", "tofu_estate and target select by the marker, and "+
-			"status = \"unmarked\" asks for what has none. Leave out one of them.")
+		resp.Diagnostics.AddError("Invalid combination of arguments", "tofu_estate and target select by ownership tags, "+
+			"and status = \"unmarked\" selects resources without them. Remove one of them.")
 		return
 	}
 	seen, listings := newSurvey(q, d.served, d.walk).see(ctx)
@@ -119,8 +122,9 @@ func (d *inventorySource) Read(ctx context.Context, req datasource.ReadRequest, 
 	resp.Diagnostics.Append(resp.State.Set(ctx, &m)...)
 	resp.Diagnostics.Append(d.nobody(m.Estate, q.regions, seen)...)
 	if failed := incomplete(m.Coverage); len(failed) > 0 {
-		resp.Diagnostics.AddWarning("Incomplete inventory", "These listings failed, so that objects may be missing:\n"+
-			strings.Join(failed, "\n")+"\n\ncoverage says so too. Grant what is missing, or name the types that are wanted:\n  types = [\"estate_vpc\"]")
+		resp.Diagnostics.AddWarning("Incomplete inventory", "These listings failed, so resources may be missing:\n"+
+			strings.Join(failed, "\n")+"\n\nAllow the missing actions, or list only the types that you need:\n"+
+			"  types = [\"estate_vpc\"]")
 	}
 }
 

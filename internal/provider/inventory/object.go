@@ -11,21 +11,22 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/datasource/schema"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 )
 
 // statuses are those of an object, in the attribute status, and statusesDoc their table for the documentation.
 var statuses = []string{"marked", "malformed", "by_parent", "unmarked", "gone"}
 
-const statusesDoc = "| status | the object is | listed without `status` |\n|---|---|---|\n" +
-	"| `marked` | a living object with the estate's marker | yes |\n" +
-	"| `malformed` | a living object with the estate's name and an address that cannot be read; `problem` says why | yes |\n" +
-	"| `by_parent` | an object without tags of its own, such as a role's inline policy, under a marked one | yes |\n" +
-	"| `unmarked` | nobody's, and not made by AWS itself: no tag names an estate | no, `status = \"unmarked\"` asks for these alone |\n" +
-	"| `gone` | on its way out, or no longer there though the tagging API still shows it | no |"
+const statusesDoc = "| Status | Meaning | Listed by default |\n" +
+	"|---|---|---|\n" +
+	"| `marked` | Has the estate's ownership tags | yes |\n" +
+	"| `malformed` | Has the estate tag, and a missing or invalid address; see `problem` | yes |\n" +
+	"| `by_parent` | Untaggable, under a `marked` parent | yes |\n" +
+	"| `unmarked` | Has no estate tag, and was not created by AWS itself | no |\n" +
+	"| `gone` | Being deleted, or deleted but still listed | no |"
 
 // object is one object as the data sources show it. Null is what the object does not have, or what is not known.
 type object struct {
@@ -61,23 +62,27 @@ func text(doc string) schema.Attribute {
 // objectAttributes is the schema of object, or of some of its attributes.
 func objectAttributes(some ...string) map[string]schema.Attribute {
 	all := map[string]schema.Attribute{
-		"address":     text("Address that the marker names; null without one that can be read."),
+		"address":     text("Tagged address; null if there is no valid one."),
 		"module_path": text("Address of the module in it, empty for the root module; null without an address."),
-		"type":        text("Resource type that the address names; without an address that of the object, with the prefix `estate_` where this provider serves it. Null where neither is known."),
-		"name":        text("Name of the block; null without an address."),
-		"key":         text("Instance key of `count` or `for_each`, as a string; null without one."),
-		"slot":        schema.Int64Attribute{Computed: true, MarkdownDescription: "Number that no other living member of the same `count` has; null where the tags hold none."},
-		"estate":      text("Estate that owns the object; null for unmarked objects and those without tags."),
-		"arn":         text("ARN; null for types that have none."),
-		"id":          text("Identifier of the object in its service; null for those that the tagging API alone showed, of which `arn` and `import_id` tell more."),
-		"import_id":   text("What `import` of that resource type wants, with `@` and the region for another region than the provider's. Null where the listing cannot tell."),
-		"region":      text("Region; null for global types."),
-		"account":     text("Account id; null where neither the listing nor the ARN tells."),
-		"created":     text("Time of creation, in RFC 3339; null where the listing does not tell."),
-		"status":      text("One of `" + strings.Join(statuses, "`, `") + "`."),
-		"verified":    schema.BoolAttribute{Computed: true, MarkdownDescription: "Whether the service's own listing showed the object. False for those that the Resource Groups Tagging API alone showed, which lags by minutes."},
-		"problem":     text("What is wrong with the object or its marker, or why there is no `import_id`; else null."),
-		"tags":        schema.MapAttribute{Computed: true, ElementType: types.StringType, MarkdownDescription: "Tags, without the marker; null for types without tags."},
+		"type": text("Resource type that the address names; without an address that of the resource, with the " +
+			"prefix `estate_` where this provider serves it. Null where neither is known."),
+		"name": text("Name of the block; null without an address."),
+		"key":  text("Instance key of `count` or `for_each`, as a string; null without one."),
+		"slot": schema.Int64Attribute{Computed: true, MarkdownDescription: "Number that no other member of the same " +
+			"`count` has; null without the tag."},
+		"estate":    text("Estate that owns the resource; null without ownership tags."),
+		"arn":       text("ARN; null for types that have none."),
+		"id":        text("ID of the resource; null if only the tagging API listed it. Use `arn` or `import_id` then."),
+		"import_id": text("Import ID, with `@REGION` outside the provider's region; null if it is not known."),
+		"region":    text("Region; null for global types."),
+		"account":   text("Account ID; null if it is not known."),
+		"created":   text("Time of creation, in RFC 3339; null if it is not known."),
+		"status":    text("One of `" + strings.Join(statuses, "`, `") + "`."),
+		"verified": schema.BoolAttribute{Computed: true, MarkdownDescription: "Whether the service's own listing showed " +
+			"the resource. False for those that the Resource Groups Tagging API alone showed, which lags by minutes."},
+		"problem": text("What is wrong with the resource or its ownership tags, or why there is no `import_id`; else null."),
+		"tags": schema.MapAttribute{Computed: true, ElementType: types.StringType, MarkdownDescription: "Tags, without ownership tags; null " +
+			"for types without tags."},
 	}
 	maps.DeleteFunc(all, func(name string, _ schema.Attribute) bool { return len(some) > 0 && !slices.Contains(some, name) })
 	return all
@@ -133,6 +138,8 @@ func (s *sighting) show(home string) object {
 func (s *sighting) importID() (string, error) {
 	typ := cmp.Or(s.Marker.Address.Type, s.Type)
 	switch {
+	case s.inherited:
+		return "", fmt.Errorf("the tags of %s were copied from another resource", s.ARN)
 	case s.ARN == "" && s.ID != "":
 		return s.ID, nil
 	case typ == "":
@@ -160,14 +167,14 @@ type coverage struct {
 // coverageAttribute is the schema of the listings.
 func coverageAttribute() schema.Attribute {
 	return schema.ListNestedAttribute{
-		Computed: true,
-		MarkdownDescription: "Each listing that was made or failed, so that nothing is left out silently. A type or region that does not " +
-			"stand here was not looked at.",
+		Computed:            true,
+		MarkdownDescription: "Each listing that was attempted. A type or region that is absent here was not searched.",
 		NestedObject: schema.NestedAttributeObject{Attributes: map[string]schema.Attribute{
-			"type":     text("Resource type; null for the tagging API, which serves many."),
-			"region":   text("Region; null for global types."),
-			"api":      text("`service`, the service's own listing, or `tagging`, the Resource Groups Tagging API."),
-			"objects":  schema.Int64Attribute{Computed: true, MarkdownDescription: "How many objects it showed that no other listing had."},
+			"type":   text("Resource type; null for the tagging API, which serves many."),
+			"region": text("Region; null for global types."),
+			"api":    text("`service`, the service's own listing, or `tagging`, the Resource Groups Tagging API."),
+			"objects": schema.Int64Attribute{Computed: true, MarkdownDescription: "How many resources it showed that no " +
+				"other listing had."},
 			"complete": schema.BoolAttribute{Computed: true, MarkdownDescription: "Whether it answered in full."},
 			"problem":  text("Why it did not, with the permission that is missing; else null."),
 		}},

@@ -3,9 +3,9 @@ package inventory
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
-	"slices"
 	"strings"
 
 	"github.com/hashicorp/terraform-plugin-framework/datasource"
@@ -13,8 +13,11 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 )
 
 // objectSource is data.estate_object: the one object that carries an address, whatever its type.
@@ -44,10 +47,8 @@ func (d *objectSource) Schema(_ context.Context, _ datasource.SchemaRequest, res
 	}
 	maps.Copy(attributes, objectAttributes("id", "arn", "import_id", "region", "account", "slot", "verified", "tags"))
 	resp.Schema = schema.Schema{
-		MarkdownDescription: "Finds the one living object of any type that carries an address. None and several are errors.\n\n" +
-			"A type that this provider serves, or its twin in hashicorp/aws, is looked for in its service's own listing; any other in the " +
-			"Resource Groups Tagging API, which knows a new object only after some minutes. Nothing is written.",
-		Attributes: attributes,
+		MarkdownDescription: "Finds the resource of any type that is tagged with an address. Exactly one resource must match.",
+		Attributes:          attributes,
 	}
 }
 
@@ -58,7 +59,8 @@ func (d *objectSource) findable(text string) error {
 		return err
 	}
 	if t := d.of(address.Type); t != nil && !t.Tagged() {
-		return fmt.Errorf("objects of %s carry no tags, so that no address is written on them; read one by the arguments of its own data source, data \"estate_%s\" %q {}",
+		return fmt.Errorf("%s is untaggable, and so has no address tag; read one by the arguments of its own data source, "+
+			"data \"estate_%s\" %q {}",
 			address.Type, t.Name(), address.Name)
 	}
 	return nil
@@ -76,44 +78,50 @@ func (d *objectSource) Read(ctx context.Context, req datasource.ReadRequest, res
 		ownOnly: d.of(address.Type) != nil,
 	}
 	seen, listings := newSurvey(q, d.served, d.walk).see(ctx)
-	var found []*sighting
-	var lines []string
-	for _, s := range seen {
-		is := markers.Classify(s.Tags, markers.Question{Estates: q.estates, Address: address, FoldCase: s.foldsCase()}).Kind
-		if is == markers.Ours && s.gone == "" && !s.Foreign && !s.copied() {
-			found, lines = append(found, s), append(lines, "  - "+s.String())
-		}
-	}
 	failed := incomplete(listings)
+	result, found := resolve(address, q.estates, seen, len(failed) > 0)
+	wanted := fmt.Sprintf("the address %s of the estate %q", address, q.estates[0])
+	var problem *diagnostics.Diagnostic
 	switch {
-	case len(found) == 0 && len(failed) > 0:
-		resp.Diagnostics.AddError("Object not looked for everywhere", fmt.Sprintf("Nothing that carries %s of the estate %s was seen, and these listings failed:\n%s",
-			address, q.estates[0], strings.Join(failed, "\n")))
-	case len(found) == 0:
-		resp.Diagnostics.AddError("No such object", fmt.Sprintf("No living object in %s carries %s of the estate %s.\n\nList what the estate holds:\n  data \"estate_inventory\" \"all\" {}",
-			strings.Join(q.regions, ", "), address, q.estates[0]))
-	case len(found) > 1:
-		resp.Diagnostics.AddError("Several objects of one address", fmt.Sprintf("%d living objects carry %s of the estate %s:\n%s\n\nTake the marker off all but one%s",
-			len(found), address, q.estates[0], strings.Join(lines, "\n"), orRegion(found)))
-	default:
+	case result.Status == discovery.Found:
 		o := found[0].show(d.walk.Session.Region)
 		m.identity, m.Slot, m.Tags = o.identity, o.Slot, o.Tags
 		resp.Diagnostics.Append(resp.State.Set(ctx, &m)...)
 		if len(failed) > 0 {
-			resp.Diagnostics.AddWarning("Object not looked for everywhere", fmt.Sprintf(
-				"%s carries %s of the estate %s. Whether it is the only one is not known, as these listings failed:\n%s",
-				found[0], address, q.estates[0], strings.Join(failed, "\n")))
+			problem = diagnostics.DataMayBeAmbiguous(d.subject(), found[0].String(), wanted, failed)
 		}
+	case result.Status == discovery.Absent:
+		problem = diagnostics.DataNotFound(d.subject(), strings.Join(q.regions, ", "), wanted, nil)
+	case len(found) > 1:
+		var names []string
+		for _, s := range found {
+			names = append(names, s.String())
+		}
+		problem = diagnostics.DataAmbiguous(d.subject(), wanted, names)
+	default:
+		problem = diagnostics.DataInconclusive(d.subject(), wanted, result.Reason, failed)
 	}
+	resp.Diagnostics.Append(engine.Report(problem))
 }
 
-// orRegion is the second way out of a collision, where its objects are in several regions.
-func orRegion(found []*sighting) string {
-	first := found[0].Region
-	if slices.ContainsFunc(found, func(s *sighting) bool { return s.Region != first }) {
-		return fmt.Sprintf(", or name the region:\n  regions = [%q]", first)
+// resolve puts a survey to the shared resolver, and returns its result with the sightings that have the address.
+func resolve(a markers.Address, estates []string, seen []*sighting, incomplete bool) (_ discovery.Result, found []*sighting) {
+	resolver := discovery.Resolver{Estates: estates}
+	lookup := discovery.Lookup{Listed: map[string]map[string]string{}}
+	if incomplete {
+		lookup.Doubt = errors.New("not every listing succeeded")
 	}
-	return "."
+	for _, s := range seen {
+		if s.gone != "" || s.Foreign || s.inherited {
+			continue
+		}
+		lookup.Listed[s.String()] = s.Tags
+		if resolver.HasAddress(s.Tags, a) && !s.copied() {
+			found = append(found, s)
+			lookup.Matches = append(lookup.Matches, &discovery.Resource{ARN: s.ARN, ImportID: s.ID})
+		}
+	}
+	return resolver.Conclude(discovery.Query{Type: a.Type, Address: a}, lookup), found
 }
 
 // String names the object as messages do.

@@ -3,20 +3,19 @@ package inventory
 import (
 	"cmp"
 	"context"
-	"maps"
 	"slices"
 	"strings"
 	"sync"
 
-	"github.com/aws/aws-sdk-go-v2/aws/arn"
 	"golang.org/x/sync/errgroup"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/imports"
-	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service/ec2"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/tagging"
+	"github.com/tofu-estate/terraform-provider-estate/internal/tagging"
+	"github.com/tofu-estate/terraform-provider-estate/internal/tagrules"
 )
 
 // query is what a survey looks for.
@@ -40,6 +39,8 @@ type sighting struct {
 	// verified says that the service's own listing showed the object, gone that it is on its way out, with the reason.
 	verified bool
 	gone     string
+	// inherited says that AWS copied the ownership tags from another resource.
+	inherited bool
 }
 
 // survey sees what is asked for, in the services' listings and in the tagging API. Sightings and listings are sorted.
@@ -51,6 +52,8 @@ type survey struct {
 	tags func(ctx context.Context, s *cloud.Session) (map[string]map[string]string, error)
 	// instances tells which instances there are and, of those that have ended, why they still show: AWS shows them for a while.
 	instances func(ctx context.Context, s *cloud.Session, ids []string) (map[string]string, error)
+	// deleted tells which of the other listed resources no longer exist.
+	deleted func(ctx context.Context, s *cloud.Session, arns []string) (map[string]bool, error)
 }
 
 func newSurvey(q query, types served, walk *engine.Walk) *survey {
@@ -59,7 +62,7 @@ func newSurvey(q query, types served, walk *engine.Walk) *survey {
 			return tagging.Resources(ctx, s, q.owners())
 		})
 	}
-	return &survey{query: q, served: types, walk: walk, tags: tags, instances: ec2.Instances}
+	return &survey{query: q, served: types, walk: walk, tags: tags, instances: ec2.Instances, deleted: discovery.Deleted}
 }
 
 // owners are the estates whose objects of served types are asked for; none stands for everybody.
@@ -74,8 +77,18 @@ func (v *survey) see(ctx context.Context) ([]*sighting, []coverage) {
 	entries, listings := v.list(ctx)
 	seen := sightings(entries)
 	if len(v.estates) > 0 && !v.ownOnly {
+		groups, made := v.scalingGroups(ctx)
+		seen, listings = append(seen, groups...), append(listings, made...)
 		others, asked := v.others(ctx, seen, listings)
 		seen, listings = append(seen, others...), append(listings, asked...)
+	}
+	tags := map[string]map[string]string{}
+	for _, s := range seen {
+		tags[s.ARN] = s.Tags
+	}
+	copies := tagrules.Copies(tags)
+	for _, s := range seen {
+		s.inherited = copies[s.ARN]
 	}
 	// What was listed for the sake of what belongs to it alone was not asked for.
 	seen = slices.DeleteFunc(seen, func(s *sighting) bool { return s.verified && s.Type != "" && !v.asks(s.Type) })
@@ -149,7 +162,7 @@ func (v *survey) unlisted() []coverage {
 	for _, kind := range v.types {
 		why := notShown
 		switch {
-		case v.of(kind) != nil, len(v.estates) > 0 && inTaggingAPI(kind):
+		case v.of(kind) != nil, len(v.estates) > 0 && (inTaggingAPI(kind) || plain(kind) == plain(scalingGroup)):
 			continue
 		case len(v.estates) == 0:
 			why = "unmarked objects are listed of types that this provider serves alone"
@@ -193,109 +206,4 @@ func sightings(entries []engine.Entry) []*sighting {
 		s.parent = byID[[3]string{s.ParentType, s.Region, s.Parent}]
 	}
 	return out
-}
-
-// stale is said of what only the tagging API shows, though its service was asked.
-const stale = "the tagging API still shows it, and its service does not"
-
-// others are the objects of estates that the tagging API alone knows: of types that are not served, and of served ones that
-// their own listing did not show.
-func (v *survey) others(ctx context.Context, seen []*sighting, made []coverage) (out []*sighting, listings []coverage) {
-	known := map[string]bool{}
-	for _, s := range seen {
-		known[s.ARN] = true
-	}
-	for _, region := range v.asked() {
-		session := v.walk.Session.In(region)
-		hits, err := v.tags(ctx, session)
-		var found []*sighting
-		for _, name := range slices.Sorted(maps.Keys(hits)) {
-			s := v.hit(name, region, hits[name])
-			mine := markers.Filter{Estates: v.estates}.Admits(hits[name], s.foldsCase())
-			if known[name] || !mine || s.Region != "" && !slices.Contains(v.regions, s.Region) || !v.asks(cmp.Or(s.Type, s.Marker.Address.Type)) {
-				continue
-			}
-			known[name] = true
-			if slices.ContainsFunc(made, func(c coverage) bool { return c.shows(s) }) {
-				s.gone = stale
-			}
-			found = append(found, s)
-		}
-		err = cmp.Or(err, v.verify(ctx, session, found))
-		out, listings = append(out, found...), append(listings, listed("", region, len(found), err))
-	}
-	return out, listings
-}
-
-// asked are the regions in which the tagging API is asked: those of the query, and the one that shows global objects.
-func (v *survey) asked() []string {
-	if v.walk.Session.Partition != "aws" || slices.Contains(v.regions, tagging.GlobalRegion) {
-		return slices.Clone(v.regions)
-	}
-	return append(slices.Clone(v.regions), tagging.GlobalRegion)
-}
-
-// hit is an object as the tagging API shows it.
-func (v *survey) hit(name, region string, tags map[string]string) *sighting {
-	s := &sighting{Entry: engine.Entry{ARN: name, Region: region, Tags: tags, Marker: markers.Observe(tags, false)}}
-	if parsed, err := arn.Parse(name); err == nil {
-		s.Region, s.Account = parsed.Region, parsed.AccountID
-	}
-	s.Type = v.typeOf(name, s.Marker.Address.Type)
-	return s
-}
-
-// typeOf is the type of the object with an ARN. One ARN may fit several types, of which the address may choose, and then what
-// is served; "" where neither does.
-func (v *survey) typeOf(name, addressed string) string {
-	all := imports.Types(name)
-	for _, kind := range all {
-		if plain(kind) == plain(addressed) {
-			return kind
-		}
-	}
-	for _, kind := range all {
-		if v.of(kind) != nil {
-			return "estate_" + plain(kind)
-		}
-	}
-	if len(all) == 1 {
-		return all[0]
-	}
-	return ""
-}
-
-// of tells whether a listing is that of a type.
-func (c coverage) of(kind string) bool {
-	return !c.Type.IsNull() && plain(c.Type.ValueString()) == plain(kind)
-}
-
-// shows tells whether the object's own service was asked where the object would be, and answered in full.
-func (c coverage) shows(s *sighting) bool {
-	return c.Complete && c.of(s.Type) && (c.Region.IsNull() || c.Region.ValueString() == s.Region)
-}
-
-// verify asks EC2 about instances. One that has ended, or does not exist, is gone.
-func (v *survey) verify(ctx context.Context, session *cloud.Session, found []*sighting) error {
-	byID := map[string]*sighting{}
-	for _, s := range found {
-		if id := imports.Parts("aws_instance", s.ARN)["id"]; id != "" {
-			byID[id] = s
-		}
-	}
-	if len(byID) == 0 {
-		return nil
-	}
-	there, err := v.instances(ctx, session, slices.Sorted(maps.Keys(byID)))
-	if err != nil {
-		return err
-	}
-	for id, s := range byID {
-		why, shows := there[id]
-		if !shows {
-			why = stale
-		}
-		s.verified, s.gone = true, why
-	}
-	return nil
 }

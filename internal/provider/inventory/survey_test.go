@@ -10,14 +10,14 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/tagging"
 )
 
 const (
 	home    = "eu-west-1"
+	global  = "us-east-1"
 	account = "111122223333"
 )
 
@@ -37,6 +37,7 @@ func surveyOf(answers map[string]map[string]map[string]string) *survey {
 		}
 		return answers[s.Region], nil
 	}
+	v.deleted = func(context.Context, *cloud.Session, []string) (map[string]bool, error) { return nil, nil }
 	return v
 }
 
@@ -64,9 +65,9 @@ func TestWhatTheTaggingAPIAloneKnows(t *testing.T) {
 			ec2 + "volume/vol-theirs":                       tagged("others", "aws_ebs_volume.theirs"),
 			"arn:aws:sqs:" + home + ":" + account + ":jobs": tagged("prod", "aws_sqs_queue.jobs"),
 		},
-		tagging.GlobalRegion: {
-			"arn:aws:sqs:" + tagging.GlobalRegion + ":" + account + ":elsewhere": tagged("prod", "aws_sqs_queue.elsewhere"),
-			"arn:aws:cloudfront::" + account + ":distribution/EDF":               tagged("prod", "aws_cloudfront_distribution.site"),
+		global: {
+			"arn:aws:sqs:" + global + ":" + account + ":elsewhere": tagged("prod", "aws_sqs_queue.elsewhere"),
+			"arn:aws:cloudfront::" + account + ":distribution/EDF": tagged("prod", "aws_cloudfront_distribution.site"),
 		},
 	}
 	instances := func(_ context.Context, s *cloud.Session, ids []string) (map[string]string, error) {
@@ -94,7 +95,7 @@ func TestWhatTheTaggingAPIAloneKnows(t *testing.T) {
 			want:     []string{"aws_vpc vpc-ghost"},
 		},
 		"its own listing was of another region": {
-			listings: []coverage{listed("estate_vpc", tagging.GlobalRegion, 1, nil)},
+			listings: []coverage{listed("estate_vpc", global, 1, nil)},
 			types:    []string{"aws_vpc"},
 			want:     []string{"aws_vpc vpc-ghost"},
 		},
@@ -111,7 +112,11 @@ func TestWhatTheTaggingAPIAloneKnows(t *testing.T) {
 		if !slices.Equal(got, c.want) {
 			t.Errorf("%s: found\n  %s\nwant\n  %s", name, strings.Join(got, "\n  "), strings.Join(c.want, "\n  "))
 		}
-		if len(listings) != 2 || listings[0].Region.ValueString() != home || listings[1].Region.ValueString() != tagging.GlobalRegion {
+		regions := []string{home, global, "us-west-2"}
+		if len(c.types) > 0 {
+			regions = regions[:1]
+		}
+		if !slices.EqualFunc(listings, regions, func(c coverage, region string) bool { return c.Region.ValueString() == region }) {
 			t.Errorf("%s: listings %v", name, listings)
 		}
 	}
@@ -128,7 +133,7 @@ func TestTaggingAPIFails(t *testing.T) {
 	if len(found) != 1 || found[0].gone != "" || found[0].verified {
 		t.Errorf("found %v; what could not be verified is neither verified nor gone", found)
 	}
-	if len(listings) != 2 || listings[0].Complete || listings[0].Problem.ValueString() != "Reason: lost." || listings[1].Complete {
+	if len(listings) != 3 || listings[0].Complete || listings[0].Problem.ValueString() != "Reason: lost." || listings[1].Complete {
 		t.Errorf("listings %+v", listings)
 	}
 }
@@ -140,7 +145,7 @@ func TestUnlisted(t *testing.T) {
 		{[]string{"prod"}, nil, nil},
 		{[]string{"prod"}, []string{"aws_vpc", "estate_iam_role", "aws_iam_role_policy", "aws_sqs_queue", "aws_alb"}, nil},
 		{[]string{"prod"}, []string{"aws_vcp", "aws_iam_user", "aws_autoscaling_group"}, []string{
-			"aws_vcp " + notShown, "aws_iam_user " + notShown, "aws_autoscaling_group " + notShown,
+			"aws_vcp " + notShown, "aws_iam_user " + notShown,
 		}},
 		{nil, []string{"estate_vpc", "aws_sqs_queue"}, []string{"aws_sqs_queue unmarked objects are listed of types that this provider serves alone"}},
 	} {
@@ -219,17 +224,20 @@ func TestWhatAnInventoryShows(t *testing.T) {
 // TestYoungByTheLaterTime shows that the grace period counts from the creation where that is later than the binding, as after a
 // restored copy of the tags; and that holders in two accounts are no replacement.
 func TestYoungByTheLaterTime(t *testing.T) {
-	a := audit{grace: time.Hour, now: noon}
+	lastClass := func(all ...*sighting) string {
+		a := auditor{estates: []string{"prod"}, grace: time.Hour, now: noon, seen: all}
+		return a.run()[len(all)-1].Class
+	}
 	s := seen("estate_vpc", "vpc-1", "aws_vpc.a", boundAt(noon.Add(-48*time.Hour), "a"), func(s *sighting) { s.Created = noon.Add(-time.Minute) })
-	if f := a.held([]*sighting{s})[0]; f.Class != "young" {
-		t.Errorf("an object of a minute with an old binding is %s", f.Class)
+	if class := lastClass(s); class != "young" {
+		t.Errorf("an object of a minute with an old binding is %s", class)
 	}
 	old, newer := seen("estate_vpc", "vpc-1", "aws_vpc.a", boundAt(noon.Add(-48*time.Hour), "a")), seen("estate_vpc", "vpc-2", "aws_vpc.a", boundAt(noon.Add(-24*time.Hour), "b"))
-	if !a.replaced([]*sighting{old, newer}) {
+	if lastClass(old, newer) != "superseded" {
 		t.Error("one bound a day after the other is no replacement")
 	}
 	newer.Account = "2"
-	if a.replaced([]*sighting{old, newer}) {
+	if lastClass(old, newer) != "collision" {
 		t.Error("objects of two accounts are a replacement")
 	}
 }

@@ -1,22 +1,21 @@
-// Package service has what the descriptions of AWS's services share: how listings are read, what an absence is, and how tags are
-// written. The services and their resource types have packages of their own below it.
+// Package service has what the native resource types share: how a missing resource is recognized, and how tags are
+// written. Each AWS service has a package below it.
 package service
 
 import (
 	"context"
 	"fmt"
 	"iter"
-	"maps"
-	"reflect"
-	"slices"
 	"strings"
+	"time"
 
-	"github.com/aws/aws-sdk-go-v2/aws"
-
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 )
+
+// BatchWait is how long a request waits for others that can share its call. It is about the latency of one call.
+const BatchWait = 50 * time.Millisecond
 
 // Absent adds engine.ErrNotFound to an error that has one of the codes: a service's own words for what does not exist. Any other
 // error, an access denial above all, is no absence.
@@ -33,69 +32,11 @@ func Says(err error, code, phrase string) bool {
 	return cloud.HasCode(err, code) && strings.Contains(cloud.Message(err), phrase)
 }
 
-// Pager is a paginator of the SDK: O is an answer, P the options of the service's calls.
-type Pager[O, P any] interface {
-	HasMorePages() bool
-	NextPage(ctx context.Context, options ...func(*P)) (O, error)
-}
-
-// Pages yields what every page holds, and ends with the first error. It goes on after an empty page.
-func Pages[O, P, T any](ctx context.Context, p Pager[O, P], items func(O) []T) iter.Seq2[T, error] {
-	return func(yield func(T, error) bool) {
-		for p.HasMorePages() {
-			page, err := p.NextPage(ctx)
-			if err != nil {
-				var none T
-				yield(none, err)
-				return
-			}
-			for _, item := range items(page) {
-				if !yield(item, nil) {
-					return
-				}
-			}
-		}
-	}
-}
-
-// Map changes what a listing yields, up to the first error.
-func Map[T, U any](found iter.Seq2[T, error], to func(T) (U, error)) iter.Seq2[U, error] {
-	return func(yield func(U, error) bool) {
-		for item, err := range found {
-			var out U
-			if err == nil {
-				out, err = to(item)
-			}
-			if !yield(out, err) || err != nil {
-				return
-			}
-		}
-	}
-}
-
-// Each does something with all that a listing yields, up to the first error.
-func Each[T any](found iter.Seq2[T, error], do func(T)) error {
-	for item, err := range found {
-		if err != nil {
-			return err
-		}
-		do(item)
-	}
-	return nil
-}
-
-// All is a listing as a whole.
-func All[T any](found iter.Seq2[T, error]) ([]T, error) {
-	var all []T
-	err := Each(found, func(item T) { all = append(all, item) })
-	return all, err
-}
-
 // Together adds to what a listing yields what a few calls tell of all of it.
 func Together[M any](found iter.Seq2[engine.Live[M], error], add func([]*engine.Live[M]) error) iter.Seq2[engine.Live[M], error] {
 	return func(yield func(engine.Live[M], error) bool) {
 		var all []*engine.Live[M]
-		err := Each(found, func(l engine.Live[M]) { all = append(all, &l) })
+		err := cloud.Each(found, func(l engine.Live[M]) { all = append(all, &l) })
 		if err == nil {
 			err = add(all)
 		}
@@ -109,30 +50,6 @@ func Together[M any](found iter.Seq2[engine.Live[M], error], add func([]*engine.
 			}
 		}
 	}
-}
-
-// TagMap are tags as a service answers them. Each service has a structure of its own for a tag, with the fields Key and Value.
-func TagMap[T any](tags []T) map[string]string {
-	out := make(map[string]string, len(tags))
-	for _, tag := range tags {
-		text := func(field string) string {
-			p, _ := reflect.ValueOf(tag).FieldByName(field).Interface().(*string)
-			return aws.ToString(p)
-		}
-		out[text("Key")] = text("Value")
-	}
-	return out
-}
-
-// TagList are tags as a service takes them, in the order of their keys.
-func TagList[T any](tags markers.Tags) []T {
-	out := make([]T, len(tags))
-	for i, key := range slices.Sorted(maps.Keys(tags)) {
-		tag := reflect.ValueOf(&out[i]).Elem()
-		tag.FieldByName("Key").Set(reflect.ValueOf(&key))
-		tag.FieldByName("Value").Set(reflect.ValueOf(aws.String(tags[key])))
-	}
-	return out
 }
 
 // Tagger writes tags by two calls. It removes before it sets, so that an address that needs fewer tags than the one before is

@@ -9,7 +9,7 @@ terraform {
 provider "estate" {
   estate           = "shop-prod"
   previous_estates = ["network-prod"] # this and the next line until everything is handed over
-  on_existing      = "adopt"          # another state has held the objects
+  on_existing      = "adopt"          # the resources are bound to another state
   region           = "eu-west-1"
 }
 

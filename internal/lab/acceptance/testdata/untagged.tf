@@ -386,11 +386,6 @@ resource "aws_scheduler_schedule" "a" {
 
 # Logs and dashboards
 
-resource "aws_cloudwatch_dashboard" "a" {
-  dashboard_name = "untagged"
-  dashboard_body = jsonencode({ widgets = [] })
-}
-
 resource "aws_cloudwatch_log_metric_filter" "a" {
   name           = "untagged"
   log_group_name = aws_cloudwatch_log_group.a.name

@@ -10,24 +10,19 @@ import (
 	"strings"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
-	"github.com/aws/aws-sdk-go-v2/service/ec2"
 	ec2types "github.com/aws/aws-sdk-go-v2/service/ec2/types"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
+	"github.com/tofu-estate/terraform-provider-estate/internal/tagging"
 )
 
 // filterValues is the greatest number of values that EC2 takes in one filter.
 const filterValues = 200
-
-// API returns the session's one client of EC2.
-func API(s *cloud.Session) *ec2.Client {
-	return cloud.Client(s, "ec2", func(c aws.Config) *ec2.Client { return ec2.NewFromConfig(c) })
-}
 
 func absent(err error) error {
 	return service.Absent(err, "InvalidVpcID.NotFound", "InvalidAllocationID.NotFound", "InvalidSubnetID.NotFound", "InvalidGroup.NotFound",
@@ -44,16 +39,13 @@ func vpcTooFresh(err error) bool { return cloud.HasCode(err, "InvalidVpcID.NotFo
 // and one for what it takes for no id at all.
 var Tags = service.Tagger{
 	Remove: func(ctx context.Context, s *cloud.Session, k engine.Key, keys []string) error {
-		in := &ec2.DeleteTagsInput{Resources: k}
-		for _, key := range keys {
-			in.Tags = append(in.Tags, ec2types.Tag{Key: &key}) // without a value it goes whatever it holds
+		if slices.Equal(keys, []string{markers.PendingKey}) && clearPendingInBatch(ctx, s, k.String()) {
+			return nil
 		}
-		_, err := API(s).DeleteTags(ctx, in)
-		return absentToTag(err)
+		return absentToTag(tagging.WriteEC2(ctx, s, k, nil, keys))
 	},
 	Set: func(ctx context.Context, s *cloud.Session, k engine.Key, tags markers.Tags) error {
-		_, err := API(s).CreateTags(ctx, &ec2.CreateTagsInput{Resources: k, Tags: service.TagList[ec2types.Tag](tags)})
-		return absentToTag(err)
+		return absentToTag(tagging.WriteEC2(ctx, s, k, tags, nil))
 	},
 }
 
@@ -66,7 +58,7 @@ func absentToTag(err error) error {
 
 // specification is the tags of a create call.
 func specification(kind ec2types.ResourceType, tags markers.Tags) []ec2types.TagSpecification {
-	return []ec2types.TagSpecification{{ResourceType: kind, Tags: service.TagList[ec2types.Tag](tags)}}
+	return []ec2types.TagSpecification{{ResourceType: kind, Tags: cloud.TagList[ec2types.Tag](tags)}}
 }
 
 // reader reads a type: by one of EC2's Describe calls, with ids or filters, and by what an item of its answer shows.
@@ -84,7 +76,7 @@ func (r reader[T, M]) of(t engine.ResourceType[M]) engine.Type {
 }
 
 func (r reader[T, M]) get(ctx context.Context, s *cloud.Session, k engine.Key) (engine.Live[M], error) {
-	found, err := service.All(r.describe(ctx, s, k))
+	found, err := cloud.All(r.describe(ctx, s, k))
 	switch {
 	case err != nil:
 		return engine.Live[M]{}, absent(err)
@@ -95,6 +87,9 @@ func (r reader[T, M]) get(ctx context.Context, s *cloud.Session, k engine.Key) (
 }
 
 func (r reader[T, M]) list(ctx context.Context, s *cloud.Session, f markers.Filter) iter.Seq2[engine.Live[M], error] {
+	if f.Address != "" && len(f.Estates) == 1 {
+		return r.listInBatch(ctx, s, owner{f.Estates[0], f.Address})
+	}
 	return r.search(ctx, s, marked(f))
 }
 
@@ -102,9 +97,9 @@ func (r reader[T, M]) list(ctx context.Context, s *cloud.Session, f markers.Filt
 func (r reader[T, M]) search(ctx context.Context, s *cloud.Session, filters []engine.Filter) iter.Seq2[engine.Live[M], error] {
 	by := make([]ec2types.Filter, len(filters))
 	for i, f := range filters {
-		by[i] = Filter(f.Name, f.Values...)
+		by[i] = cloud.EC2Filter(f.Name, f.Values...)
 	}
-	found := service.Map(r.describe(ctx, s, nil, by...), func(item T) (engine.Live[M], error) { return r.live(s, item), nil })
+	found := cloud.Map(r.describe(ctx, s, nil, by...), func(item T) (engine.Live[M], error) { return r.live(s, item), nil })
 	if r.more == nil {
 		return found
 	}
@@ -123,9 +118,14 @@ func marked(f markers.Filter) (by []engine.Filter) {
 	return by
 }
 
-// Filter lets through what one of the values fits.
-func Filter(name string, values ...string) ec2types.Filter {
-	return ec2types.Filter{Name: &name, Values: values}
+// pageSize returns MaxResults for a listing of an estate or an account, which may time out without pages. Narrower
+// calls get none: EC2 rejects it with IDs, and may respond to a filter with many empty pages.
+func pageSize(ids []string, by []ec2types.Filter) *int32 {
+	narrow := func(f ec2types.Filter) bool { return aws.ToString(f.Name) != "tag:"+markers.EstateKey }
+	if len(ids) > 0 || slices.ContainsFunc(by, narrow) {
+		return nil
+	}
+	return aws.Int32(1000)
 }
 
 // asked returns the planned value for a request, nil where the plan leaves things as they are or to EC2.

@@ -8,12 +8,11 @@ import (
 	"github.com/aws/smithy-go"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lab/canned"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
 )
 
 // The acceptance tests show what the emulator knows. Here stands what it does not: IPAM, Outposts, states on the way, EC2's order.
@@ -46,8 +45,8 @@ func TestAbsence(t *testing.T) {
 // A listing asks for the estates and the address; the filters of a data source go to EC2 as they stand.
 func TestFilters(t *testing.T) {
 	s, server := canned.New(t, canned.Answers{"DescribeVpcs": {"<vpcSet/>", "<vpcSet/>"}})
-	_, marked := service.All(networks.list(t.Context(), s, markers.Filter{Estates: []string{"prod", "old"}, Address: "estate_vpc.a:0"}))
-	_, named := service.All(networks.search(t.Context(), s, []engine.Filter{{Name: "tag:Name", Values: []string{"a", "b"}}}))
+	_, marked := cloud.All(networks.list(t.Context(), s, markers.Filter{Estates: []string{"prod", "old"}, Address: "estate_vpc.a:0"}))
+	_, named := cloud.All(networks.search(t.Context(), s, []engine.Filter{{Name: "tag:Name", Values: []string{"a", "b"}}}))
 	if err := errors.Join(marked, named); err != nil {
 		t.Error(err)
 	}

@@ -14,9 +14,9 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
 )
@@ -50,8 +50,8 @@ var EIP = eips.of(engine.ResourceType[eip]{
 	Doc: `An Elastic IP address: a public IPv4 address that stays with the account until it is released.
 
 The address may be associated with an instance or a network interface. Where neither is configured, an association
-that others make, such as a NAT gateway, is shown and left alone. EC2 shows neither ` + "`address`" + ` nor
-` + "`associate_with_private_ip`" + ` again: they show what the configuration said, ` + "`public_ip` and `private_ip`" + ` what is.`,
+created elsewhere, such as a NAT gateway, is shown and left alone. EC2 returns neither ` + "`address`" + ` nor
+` + "`associate_with_private_ip`" + `, so they show the configured values. ` + "`public_ip` and `private_ip`" + ` show the live ones.`,
 	Attrs: map[string]schema.Attribute{
 		"address":       attrs.OptionalString("Address to take from a pool of one's own, or to get back after it was released."),
 		"allocation_id": attrs.ComputedString("ID of the allocation; the same as `id`."),
@@ -112,7 +112,7 @@ var eips = reader[ec2types.Address, eip]{addresses, liveEIP, fillEIPs}
 // addresses makes one call: DescribeAddresses has no pages.
 func addresses(ctx context.Context, s *cloud.Session, ids []string, by ...ec2types.Filter) iter.Seq2[ec2types.Address, error] {
 	return func(yield func(ec2types.Address, error) bool) {
-		out, err := API(s).DescribeAddresses(ctx, &ec2.DescribeAddressesInput{AllocationIds: ids, Filters: by})
+		out, err := cloud.EC2(s).DescribeAddresses(ctx, &ec2.DescribeAddressesInput{AllocationIds: ids, Filters: by})
 		if err != nil {
 			yield(ec2types.Address{}, err)
 			return
@@ -127,7 +127,7 @@ func addresses(ctx context.Context, s *cloud.Session, ids []string, by ...ec2typ
 
 func liveEIP(s *cloud.Session, a ec2types.Address) engine.Live[eip] {
 	private, public := dnsZones(s)
-	l := engine.Live[eip]{Key: engine.Key{aws.ToString(a.AllocationId)}, Tags: service.TagMap(a.Tags), Partial: true, Model: eip{
+	l := engine.Live[eip]{Key: engine.Key{aws.ToString(a.AllocationId)}, Tags: cloud.TagMap(a.Tags), Partial: true, Model: eip{
 		ARN:        arnOf(s, s.Account, "elastic-ip", a.AllocationId),
 		PrivateDNS: dnsName("ip-", a.PrivateIpAddress, private),
 		PublicDNS:  dnsName("ec2-", a.PublicIp, public),
@@ -185,9 +185,9 @@ func fillPTR(ctx context.Context, s *cloud.Session, live []*engine.Live[eip]) er
 		in.AllocationIds = append(in.AllocationIds, l.Key.String())
 		byID[l.Key.String()] = &l.Model
 	}
-	p := ec2.NewDescribeAddressesAttributePaginator(API(s), in)
-	found := service.Pages(ctx, p, func(o *ec2.DescribeAddressesAttributeOutput) []ec2types.AddressAttribute { return o.Addresses })
-	err := service.Each(found, func(a ec2types.AddressAttribute) {
+	p := ec2.NewDescribeAddressesAttributePaginator(cloud.EC2(s), in)
+	found := cloud.Pages(ctx, p, func(o *ec2.DescribeAddressesAttributeOutput) []ec2types.AddressAttribute { return o.Addresses })
+	err := cloud.Each(found, func(a ec2types.AddressAttribute) {
 		if m := byID[aws.ToString(a.AllocationId)]; m != nil {
 			name := strings.TrimSuffix(aws.ToString(a.PtrRecord), ".")
 			m.PtrRecord = attrs.String(&name)
@@ -202,7 +202,7 @@ func fillPTR(ctx context.Context, s *cloud.Session, live []*engine.Live[eip]) er
 func createEIP(ctx context.Context, s *cloud.Session, plan *eip, tags markers.Tags, _ engine.Token) (engine.Key, error) {
 	in := &ec2.AllocateAddressInput{Domain: ec2types.DomainTypeVpc, TagSpecifications: specification(ec2types.ResourceTypeElasticIp, tags)}
 	attrs.ToAWS(in, plan)
-	out, err := API(s).AllocateAddress(ctx, in)
+	out, err := cloud.EC2(s).AllocateAddress(ctx, in)
 	if err != nil {
 		return nil, err
 	}
@@ -216,7 +216,7 @@ func associateEIP(ctx context.Context, s *cloud.Session, k engine.Key, prior, pl
 		return nil
 	}
 	in.AllocationId, in.AllowReassociation = &k[0], aws.Bool(true)
-	_, err := API(s).AssociateAddress(ctx, in)
+	_, err := cloud.EC2(s).AssociateAddress(ctx, in)
 	return err // not absent: a new address may take a moment to be known here, which Busy waits for
 }
 
@@ -242,12 +242,12 @@ func target(prior, plan *eip) *ec2.AssociateAddressInput {
 
 func deleteEIP(ctx context.Context, s *cloud.Session, k engine.Key, prior *eip) error {
 	in := &ec2.ReleaseAddressInput{AllocationId: &k[0], NetworkBorderGroup: attrs.Ptr(prior.NetworkBorderGroup)}
-	_, err := API(s).ReleaseAddress(ctx, in)
+	_, err := cloud.EC2(s).ReleaseAddress(ctx, in)
 	association := attrs.Ptr(prior.AssociationID)
 	if association != nil && cloud.HasCode(err, "InvalidIPAddress.InUse") { // only then: what uses an address that may not be released keeps it
-		_, err = API(s).DisassociateAddress(ctx, &ec2.DisassociateAddressInput{AssociationId: association})
+		_, err = cloud.EC2(s).DisassociateAddress(ctx, &ec2.DisassociateAddressInput{AssociationId: association})
 		if err == nil || cloud.HasCode(err, "InvalidAssociationID.NotFound") {
-			_, err = API(s).ReleaseAddress(ctx, in)
+			_, err = cloud.EC2(s).ReleaseAddress(ctx, in)
 		}
 	}
 	// What EC2 says of an address for a while after the NAT gateway or load balancer that used it was deleted, and of one in use by such.

@@ -13,11 +13,10 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
 )
 
 type internetGateway struct {
@@ -30,10 +29,10 @@ type internetGateway struct {
 var InternetGateway = gateways.of(engine.ResourceType[internetGateway]{
 	Name:    "internet_gateway",
 	Service: "VPC",
-	Doc: `An internet gateway: the way from a VPC to the internet and back.
+	Doc: `An internet gateway: connects a VPC to the internet.
 
 It is attached to the VPC that ` + "`vpc_id`" + ` names, and moves when that changes. Where it is not configured, an attachment
-that others make is shown and left alone. EC2 detaches a gateway only when no public address of the VPC is in use: what
+created elsewhere is shown and left alone. EC2 detaches a gateway only when no public address of the VPC is in use: what
 has one should depend on the gateway, so that it is destroyed first.`,
 	Attrs: map[string]schema.Attribute{
 		"arn":      attrs.ComputedString("ARN of the internet gateway."),
@@ -51,13 +50,13 @@ has one should depend on the gateway, so that it is destroyed first.`,
 var gateways = reader[ec2types.InternetGateway, internetGateway]{internetGateways, liveInternetGateway, nil}
 
 func internetGateways(ctx context.Context, s *cloud.Session, ids []string, by ...ec2types.Filter) iter.Seq2[ec2types.InternetGateway, error] {
-	p := ec2.NewDescribeInternetGatewaysPaginator(API(s), &ec2.DescribeInternetGatewaysInput{InternetGatewayIds: ids, Filters: by})
-	return service.Pages(ctx, p, func(o *ec2.DescribeInternetGatewaysOutput) []ec2types.InternetGateway { return o.InternetGateways })
+	p := ec2.NewDescribeInternetGatewaysPaginator(cloud.EC2(s), &ec2.DescribeInternetGatewaysInput{InternetGatewayIds: ids, Filters: by, MaxResults: pageSize(ids, by)})
+	return cloud.Pages(ctx, p, func(o *ec2.DescribeInternetGatewaysOutput) []ec2types.InternetGateway { return o.InternetGateways })
 }
 
 func liveInternetGateway(s *cloud.Session, g ec2types.InternetGateway) engine.Live[internetGateway] {
 	l := engine.Live[internetGateway]{
-		Key: engine.Key{aws.ToString(g.InternetGatewayId)}, Owner: aws.ToString(g.OwnerId), Tags: service.TagMap(g.Tags),
+		Key: engine.Key{aws.ToString(g.InternetGatewayId)}, Owner: aws.ToString(g.OwnerId), Tags: cloud.TagMap(g.Tags),
 		Model: internetGateway{
 			ARN: arnOf(s, aws.ToString(g.OwnerId), "internet-gateway", g.InternetGatewayId), OwnerID: attrs.String(g.OwnerId),
 		},
@@ -78,7 +77,7 @@ func liveInternetGateway(s *cloud.Session, g ec2types.InternetGateway) engine.Li
 
 // createInternetGateway leaves it to the engine to attach the gateway next.
 func createInternetGateway(ctx context.Context, s *cloud.Session, _ *internetGateway, tags markers.Tags, _ engine.Token) (engine.Key, error) {
-	out, err := API(s).CreateInternetGateway(ctx, &ec2.CreateInternetGatewayInput{
+	out, err := cloud.EC2(s).CreateInternetGateway(ctx, &ec2.CreateInternetGatewayInput{
 		TagSpecifications: specification(ec2types.ResourceTypeInternetGateway, tags),
 	})
 	if err != nil {
@@ -96,7 +95,7 @@ func moveInternetGateway(ctx context.Context, s *cloud.Session, k engine.Key, pr
 	if err := detachInternetGateway(ctx, s, k, prior); err != nil {
 		return err
 	}
-	_, err := API(s).AttachInternetGateway(ctx, &ec2.AttachInternetGatewayInput{InternetGatewayId: &k[0], VpcId: vpc})
+	_, err := cloud.EC2(s).AttachInternetGateway(ctx, &ec2.AttachInternetGatewayInput{InternetGatewayId: &k[0], VpcId: vpc})
 	if cloud.HasCode(err, "Resource.AlreadyAssociated") {
 		// The answer to an earlier call of ours may have been lost.
 		if l, readErr := gateways.get(ctx, s, k); readErr == nil && l.Model.VpcID.Equal(plan.VpcID) {
@@ -110,7 +109,7 @@ func detachInternetGateway(ctx context.Context, s *cloud.Session, k engine.Key, 
 	if attrs.Ptr(prior.VpcID) == nil {
 		return nil
 	}
-	_, err := API(s).DetachInternetGateway(ctx, &ec2.DetachInternetGatewayInput{InternetGatewayId: &k[0], VpcId: attrs.Ptr(prior.VpcID)})
+	_, err := cloud.EC2(s).DetachInternetGateway(ctx, &ec2.DetachInternetGatewayInput{InternetGatewayId: &k[0], VpcId: attrs.Ptr(prior.VpcID)})
 	if cloud.HasCode(err, "Gateway.NotAttached") {
 		return nil
 	}
@@ -122,10 +121,10 @@ func detachInternetGateway(ctx context.Context, s *cloud.Session, k engine.Key, 
 // deleteInternetGateway detaches the gateway where EC2 says that this alone keeps it: one that may not be deleted goes on serving its VPC.
 func deleteInternetGateway(ctx context.Context, s *cloud.Session, k engine.Key, prior *internetGateway) error {
 	in := &ec2.DeleteInternetGatewayInput{InternetGatewayId: &k[0]}
-	_, err := API(s).DeleteInternetGateway(ctx, in)
+	_, err := cloud.EC2(s).DeleteInternetGateway(ctx, in)
 	if busyDependency(err) {
 		if err = detachInternetGateway(ctx, s, k, prior); err == nil {
-			_, err = API(s).DeleteInternetGateway(ctx, in)
+			_, err = cloud.EC2(s).DeleteInternetGateway(ctx, in)
 		}
 	}
 	return absent(err)

@@ -10,8 +10,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lab/canned"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 )
 

@@ -14,9 +14,8 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/ec2"
 	ec2types "github.com/aws/aws-sdk-go-v2/service/ec2/types"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
 )
 
 // This file finds what keeps an object from being made or deleted: EC2 says only that there is something.
@@ -45,7 +44,7 @@ func obstructed(err error, find func(context.Context) []engine.Obstacle) error {
 // obstacles describes what a listing yields, until it fails; one without an id is none.
 func obstacles[T any](found iter.Seq2[T, error], describe func(T) engine.Obstacle) []engine.Obstacle {
 	var out []engine.Obstacle
-	_ = service.Each(found, func(item T) { // what could not be listed is not named, and the refusal stays what it is
+	_ = cloud.Each(found, func(item T) { // what could not be listed is not named, and the refusal stays what it is
 		if o := describe(item); o.ID != "" {
 			out = append(out, o)
 		}
@@ -54,17 +53,17 @@ func obstacles[T any](found iter.Seq2[T, error], describe func(T) engine.Obstacl
 }
 
 func obstacle(kind string, id *string, note string, tags []ec2types.Tag) engine.Obstacle {
-	return engine.Obstacle{Kind: kind, ID: aws.ToString(id), Note: note, Tags: service.TagMap(tags)}
+	return engine.Obstacle{Kind: kind, ID: aws.ToString(id), Note: note, Tags: cloud.TagMap(tags)}
 }
 
 // inVPC lists what has to go before the VPC. EC2 deletes the group, route table and ACL with it that it made with it.
 func inVPC(ctx context.Context, s *cloud.Session, vpc string) []engine.Obstacle {
-	by := Filter("vpc-id", vpc)
+	by := cloud.EC2Filter("vpc-id", vpc)
 	return slices.Concat(
 		obstacles(subnets(ctx, s, nil, by), func(n ec2types.Subnet) engine.Obstacle {
 			return obstacle("subnet", n.SubnetId, aws.ToString(n.CidrBlock), n.Tags)
 		}),
-		obstacles(internetGateways(ctx, s, nil, Filter("attachment.vpc-id", vpc)), func(g ec2types.InternetGateway) engine.Obstacle {
+		obstacles(internetGateways(ctx, s, nil, cloud.EC2Filter("attachment.vpc-id", vpc)), func(g ec2types.InternetGateway) engine.Obstacle {
 			return obstacle("internet gateway", g.InternetGatewayId, "", g.Tags)
 		}),
 		obstacles(securityGroups(ctx, s, nil, by), groupObstacle),
@@ -92,13 +91,13 @@ func groupObstacle(g ec2types.SecurityGroup) engine.Obstacle {
 
 // usingGroup lists the interfaces that have the group, and the groups whose rules name it.
 func usingGroup(ctx context.Context, s *cloud.Session, id string) []engine.Obstacle {
-	return append(interfaces(ctx, s, Filter("group-id", id)), obstacles(referring(ctx, s, id), groupObstacle)...)
+	return append(interfaces(ctx, s, cloud.EC2Filter("group-id", id)), obstacles(referring(ctx, s, id), groupObstacle)...)
 }
 
 // withPublicAddress lists the interfaces for which a gateway cannot be detached. What has a public address names no gateway, so
 // that one run may delete both at once: all of them are waited for.
 func withPublicAddress(ctx context.Context, s *cloud.Session, vpc string) []engine.Obstacle {
-	found := interfaces(ctx, s, Filter("vpc-id", vpc), Filter("association.public-ip", "*"))
+	found := interfaces(ctx, s, cloud.EC2Filter("vpc-id", vpc), cloud.EC2Filter("association.public-ip", "*"))
 	for i := range found {
 		found[i].Passes = true
 	}
@@ -129,13 +128,13 @@ func interfaces(ctx context.Context, s *cloud.Session, by ...ec2types.Filter) []
 }
 
 func networkInterfaces(ctx context.Context, s *cloud.Session, by ...ec2types.Filter) iter.Seq2[ec2types.NetworkInterface, error] {
-	p := ec2.NewDescribeNetworkInterfacesPaginator(API(s), &ec2.DescribeNetworkInterfacesInput{Filters: by})
-	return service.Pages(ctx, p, func(o *ec2.DescribeNetworkInterfacesOutput) []ec2types.NetworkInterface { return o.NetworkInterfaces })
+	p := ec2.NewDescribeNetworkInterfacesPaginator(cloud.EC2(s), &ec2.DescribeNetworkInterfacesInput{Filters: by})
+	return cloud.Pages(ctx, p, func(o *ec2.DescribeNetworkInterfacesOutput) []ec2types.NetworkInterface { return o.NetworkInterfaces })
 }
 
 // overlapping lists the other subnets of a VPC that have a part of one of the ranges.
 func overlapping(ctx context.Context, s *cloud.Session, vpc, self string, ranges ...string) []engine.Obstacle {
-	return obstacles(subnets(ctx, s, nil, Filter("vpc-id", vpc)), func(n ec2types.Subnet) engine.Obstacle {
+	return obstacles(subnets(ctx, s, nil, cloud.EC2Filter("vpc-id", vpc)), func(n ec2types.Subnet) engine.Obstacle {
 		theirs := []string{aws.ToString(n.CidrBlock)}
 		for _, b := range n.Ipv6CidrBlockAssociationSet {
 			theirs = append(theirs, aws.ToString(b.Ipv6CidrBlock))
@@ -172,8 +171,8 @@ func Instances(ctx context.Context, s *cloud.Session, ids []string) (map[string]
 // instances finds instances by id. It asks by filter: by id, one unknown instance would fail the call.
 func instances(ctx context.Context, s *cloud.Session, ids []string) (found []ec2types.Instance, _ error) {
 	for some := range slices.Chunk(ids, filterValues) {
-		p := ec2.NewDescribeInstancesPaginator(API(s), &ec2.DescribeInstancesInput{Filters: []ec2types.Filter{Filter("instance-id", some...)}})
-		err := service.Each(service.Pages(ctx, p, func(o *ec2.DescribeInstancesOutput) []ec2types.Reservation { return o.Reservations }),
+		p := ec2.NewDescribeInstancesPaginator(cloud.EC2(s), &ec2.DescribeInstancesInput{Filters: []ec2types.Filter{cloud.EC2Filter("instance-id", some...)}})
+		err := cloud.Each(cloud.Pages(ctx, p, func(o *ec2.DescribeInstancesOutput) []ec2types.Reservation { return o.Reservations }),
 			func(r ec2types.Reservation) { found = append(found, r.Instances...) })
 		if err != nil {
 			return found, err

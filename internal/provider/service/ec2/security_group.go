@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"iter"
 	"regexp"
+	"sync"
 	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
@@ -13,9 +14,9 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
 )
@@ -44,11 +45,11 @@ var SecurityGroup = groups.of(engine.ResourceType[securityGroup]{
 	Service: "VPC",
 	Doc: `A security group: rules for the traffic of network interfaces.
 
-Its rules are resources of their own; there are no ` + "`ingress` and `egress`" + ` blocks. Like in hashicorp/aws a new group
-starts without any: the rules by which AWS lets a new group send everything to everywhere are taken away. The rules of a
+Its rules are resources of their own; there are no ` + "`ingress` and `egress`" + ` blocks. As in hashicorp/aws, a new group
+starts without any: AWS's default egress rules are revoked. The rules of a
 group that is adopted or imported stay as they are.
 
-A destroy waits for interfaces that AWS services take away themselves, and stops where an instance or another group uses
+A destroy waits for interfaces that AWS services delete themselves, and fails if an instance or another group uses
 the group. To replace a group that is in use, set ` + "`create_before_destroy`" + `, with a generated name.`,
 	Attrs: map[string]schema.Attribute{
 		"arn": attrs.ComputedString("ARN of the security group."),
@@ -61,8 +62,8 @@ the group. To replace a group that is in use, set ` + "`create_before_destroy`" 
 			attrs.Length(1, groupNameLength-attrs.SuffixLength), attrs.Matches(groupName, groupNameRule)),
 		"owner_id": attrs.ComputedString("Account that owns the security group."),
 		"revoke_rules_on_delete": attrs.DefaultBool(false,
-			"Whether a destroy first takes away all rules of the group, and those of other groups that refer to it, whoever "+
-				"made them. Default `false`."),
+			"Whether a destroy first revokes all rules of the group, and all rules of other groups that refer to it. "+
+				"Default `false`."),
 		"vpc_id": attrs.OptionalComputedString("ID of the VPC. The region's default VPC when unset.", attrs.NotEmpty()),
 	},
 	Settings:  []string{"revoke_rules_on_delete"},
@@ -73,6 +74,7 @@ the group. To replace a group that is in use, set ` + "`create_before_destroy`" 
 	Delete:    deleteSecurityGroup,
 	Natural:   holderOfGroupName,
 	Finish:    revokeDefaultEgress,
+	Exclusive: true,
 	Exists:    func(err error) bool { return cloud.HasCode(err, "InvalidGroup.Duplicate") },
 	Busy:      busySecurityGroup,
 	TooFresh:  vpcTooFresh,
@@ -81,13 +83,13 @@ the group. To replace a group that is in use, set ` + "`create_before_destroy`" 
 var groups = reader[ec2types.SecurityGroup, securityGroup]{securityGroups, liveSecurityGroup, nil}
 
 func securityGroups(ctx context.Context, s *cloud.Session, ids []string, by ...ec2types.Filter) iter.Seq2[ec2types.SecurityGroup, error] {
-	p := ec2.NewDescribeSecurityGroupsPaginator(API(s), &ec2.DescribeSecurityGroupsInput{GroupIds: ids, Filters: by})
-	return service.Pages(ctx, p, func(o *ec2.DescribeSecurityGroupsOutput) []ec2types.SecurityGroup { return o.SecurityGroups })
+	p := ec2.NewDescribeSecurityGroupsPaginator(cloud.EC2(s), &ec2.DescribeSecurityGroupsInput{GroupIds: ids, Filters: by, MaxResults: pageSize(ids, by)})
+	return cloud.Pages(ctx, p, func(o *ec2.DescribeSecurityGroupsOutput) []ec2types.SecurityGroup { return o.SecurityGroups })
 }
 
 func liveSecurityGroup(_ *cloud.Session, g ec2types.SecurityGroup) engine.Live[securityGroup] {
 	l := engine.Live[securityGroup]{
-		Key: engine.Key{aws.ToString(g.GroupId)}, Owner: aws.ToString(g.OwnerId), Tags: service.TagMap(g.Tags),
+		Key: engine.Key{aws.ToString(g.GroupId)}, Owner: aws.ToString(g.OwnerId), Tags: cloud.TagMap(g.Tags),
 		MadeByAWS: isDefault(g),
 		Model:     securityGroup{NamePrefix: attrs.PrefixOf(aws.ToString(g.GroupName))},
 	}
@@ -105,13 +107,13 @@ func holderOfGroupName(ctx context.Context, s *cloud.Session, plan *securityGrou
 		return nil, nil
 	}
 	if vpc == "" {
-		found, err := service.All(vpcs(ctx, s, nil, Filter("is-default", "true")))
+		found, err := cloud.All(vpcs(ctx, s, nil, cloud.EC2Filter("is-default", "true")))
 		if err != nil || len(found) == 0 {
 			return nil, err
 		}
 		vpc = aws.ToString(found[0].VpcId)
 	}
-	for g, err := range securityGroups(ctx, s, nil, Filter("vpc-id", vpc), Filter("group-name", name)) {
+	for g, err := range securityGroups(ctx, s, nil, cloud.EC2Filter("vpc-id", vpc), cloud.EC2Filter("group-name", name)) {
 		if err != nil {
 			return nil, err
 		}
@@ -125,7 +127,7 @@ func holderOfGroupName(ctx context.Context, s *cloud.Session, plan *securityGrou
 func createSecurityGroup(ctx context.Context, s *cloud.Session, plan *securityGroup, tags markers.Tags, _ engine.Token) (engine.Key, error) {
 	in := &ec2.CreateSecurityGroupInput{TagSpecifications: specification(ec2types.ResourceTypeSecurityGroup, tags)}
 	attrs.ToAWS(in, plan)
-	out, err := API(s).CreateSecurityGroup(ctx, in)
+	out, err := cloud.EC2(s).CreateSecurityGroup(ctx, in)
 	if err != nil {
 		return nil, err
 	}
@@ -136,12 +138,12 @@ func createSecurityGroup(ctx context.Context, s *cloud.Session, plan *securityGr
 // what has the group would lose its traffic, and the group would stay.
 func deleteSecurityGroup(ctx context.Context, s *cloud.Session, k engine.Key, prior *securityGroup) error {
 	in := &ec2.DeleteSecurityGroupInput{GroupId: &k[0]}
-	_, err := API(s).DeleteSecurityGroup(ctx, in)
+	_, err := cloud.EC2(s).DeleteSecurityGroup(ctx, in)
 	if prior.RevokeRules.ValueBool() && busySecurityGroup(err) {
-		using, failure := service.All(networkInterfaces(ctx, s, Filter("group-id", k.String())))
+		using, failure := cloud.All(networkInterfaces(ctx, s, cloud.EC2Filter("group-id", k.String())))
 		if failure == nil && len(using) == 0 {
 			if failure = revokeAllRules(ctx, s, k.String()); failure == nil {
-				_, err = API(s).DeleteSecurityGroup(ctx, in)
+				_, err = cloud.EC2(s).DeleteSecurityGroup(ctx, in)
 			}
 		}
 		if failure != nil {
@@ -162,18 +164,24 @@ const anyProtocol = "-1"
 
 // revokeDefaultEgress takes the rules away by which AWS lets a new group send everything to everywhere. It may run
 // again when somebody has made such a rule on purpose since: one with tags or a description is theirs. The rules of a
-// group that is a moment old may not show yet, so each is revoked whether it shows or not.
-func revokeDefaultEgress(ctx context.Context, s *cloud.Session, k engine.Key, _ *securityGroup) error {
-	theirs := map[string]bool{}
-	err := service.Each(rules(ctx, s, k.String()), func(r ec2types.SecurityGroupRule) {
-		if aws.ToBool(r.IsEgress) && aws.ToString(r.IpProtocol) == anyProtocol && (len(r.Tags) > 0 || aws.ToString(r.Description) != "") {
-			theirs[aws.ToString(r.CidrIpv4)+aws.ToString(r.CidrIpv6)] = true
-		}
-	})
+// group that is a moment old may not show yet, so each is revoked whether it shows or not. The IPv6 rule is skipped only
+// if the IPv4 rule shows without it, and the VPC has no IPv6 block.
+func revokeDefaultEgress(ctx context.Context, s *cloud.Session, k engine.Key, plan *securityGroup) error {
+	found, err := rulesInBatch(ctx, s, k.String())
 	if err != nil {
 		return fmt.Errorf("reading the rules of the new group: %w", absent(err))
 	}
-	for _, everywhere := range []string{"0.0.0.0/0", "::/0"} {
+	shown, theirs := map[string]bool{}, map[string]bool{}
+	for _, r := range found {
+		if to := aws.ToString(r.CidrIpv4) + aws.ToString(r.CidrIpv6); aws.ToBool(r.IsEgress) && aws.ToString(r.IpProtocol) == anyProtocol {
+			shown[to], theirs[to] = true, theirs[to] || len(r.Tags) > 0 || aws.ToString(r.Description) != ""
+		}
+	}
+	defaults := []string{"0.0.0.0/0", "::/0"}
+	if shown[defaults[0]] && !shown[defaults[1]] && lacksIPv6(ctx, s, plan.VpcID.ValueString()) {
+		defaults = defaults[:1]
+	}
+	for _, everywhere := range defaults {
 		if theirs[everywhere] {
 			continue
 		}
@@ -181,7 +189,7 @@ func revokeDefaultEgress(ctx context.Context, s *cloud.Session, k engine.Key, _ 
 		if everywhere == "::/0" {
 			rule.IpRanges, rule.Ipv6Ranges = nil, []ec2types.Ipv6Range{{CidrIpv6: &everywhere}}
 		}
-		_, err := API(s).RevokeSecurityGroupEgress(ctx, &ec2.RevokeSecurityGroupEgressInput{
+		_, err := cloud.EC2(s).RevokeSecurityGroupEgress(ctx, &ec2.RevokeSecurityGroupEgressInput{
 			GroupId: &k[0], IpPermissions: []ec2types.IpPermission{rule},
 		})
 		// A VPC without IPv6 has no such rule, and some regions do not take the range for one.
@@ -192,13 +200,27 @@ func revokeDefaultEgress(ctx context.Context, s *cloud.Session, k engine.Key, _ 
 	return nil
 }
 
+// lacksIPv6 reports whether a VPC had no IPv6 block when the session first asked. It is false if that is not known.
+func lacksIPv6(ctx context.Context, s *cloud.Session, id string) bool {
+	if id == "" {
+		return false
+	}
+	type answers struct{ sync.Map }
+	kept, _ := cloud.Kept[answers](s).LoadOrStore(id, sync.OnceValue(func() bool {
+		found, err := cloud.All(vpcs(ctx, s, []string{id}))
+		return err == nil && len(found) == 1 && len(found[0].Ipv6CidrBlockAssociationSet) == 0
+	}))
+	ask, ok := kept.(func() bool)
+	return ok && ask()
+}
+
 func noSuchRule(err error) bool {
 	return cloud.HasCode(err, "InvalidPermission.NotFound", "InvalidSecurityGroupRuleId.NotFound")
 }
 
-func rules(ctx context.Context, s *cloud.Session, group string) iter.Seq2[ec2types.SecurityGroupRule, error] {
-	p := ec2.NewDescribeSecurityGroupRulesPaginator(API(s), &ec2.DescribeSecurityGroupRulesInput{Filters: []ec2types.Filter{Filter("group-id", group)}})
-	return service.Pages(ctx, p, func(o *ec2.DescribeSecurityGroupRulesOutput) []ec2types.SecurityGroupRule {
+func rules(ctx context.Context, s *cloud.Session, groups ...string) iter.Seq2[ec2types.SecurityGroupRule, error] {
+	p := ec2.NewDescribeSecurityGroupRulesPaginator(cloud.EC2(s), &ec2.DescribeSecurityGroupRulesInput{Filters: []ec2types.Filter{cloud.EC2Filter("group-id", groups...)}})
+	return cloud.Pages(ctx, p, func(o *ec2.DescribeSecurityGroupRulesOutput) []ec2types.SecurityGroupRule {
 		return o.SecurityGroupRules
 	})
 }
@@ -206,22 +228,22 @@ func rules(ctx context.Context, s *cloud.Session, group string) iter.Seq2[ec2typ
 // revokeAllRules takes away all rules of the group, and those of other groups that refer to it.
 func revokeAllRules(ctx context.Context, s *cloud.Session, id string) error {
 	all := []string{id}
-	err := service.Each(referring(ctx, s, id), func(g ec2types.SecurityGroup) { all = append(all, aws.ToString(g.GroupId)) })
+	err := cloud.Each(referring(ctx, s, id), func(g ec2types.SecurityGroup) { all = append(all, aws.ToString(g.GroupId)) })
 	if err != nil {
 		return err
 	}
 	for _, group := range all {
 		ids := map[bool][]string{} // of rules, by whether they are for what goes out
-		err := service.Each(rules(ctx, s, group), func(r ec2types.SecurityGroupRule) {
+		err := cloud.Each(rules(ctx, s, group), func(r ec2types.SecurityGroupRule) {
 			if group == id || r.ReferencedGroupInfo != nil && aws.ToString(r.ReferencedGroupInfo.GroupId) == id {
 				ids[aws.ToBool(r.IsEgress)] = append(ids[aws.ToBool(r.IsEgress)], aws.ToString(r.SecurityGroupRuleId))
 			}
 		})
 		if err == nil && ids[true] != nil {
-			_, err = API(s).RevokeSecurityGroupEgress(ctx, &ec2.RevokeSecurityGroupEgressInput{GroupId: &group, SecurityGroupRuleIds: ids[true]})
+			_, err = cloud.EC2(s).RevokeSecurityGroupEgress(ctx, &ec2.RevokeSecurityGroupEgressInput{GroupId: &group, SecurityGroupRuleIds: ids[true]})
 		}
 		if err == nil && ids[false] != nil {
-			_, err = API(s).RevokeSecurityGroupIngress(ctx, &ec2.RevokeSecurityGroupIngressInput{GroupId: &group, SecurityGroupRuleIds: ids[false]})
+			_, err = cloud.EC2(s).RevokeSecurityGroupIngress(ctx, &ec2.RevokeSecurityGroupIngressInput{GroupId: &group, SecurityGroupRuleIds: ids[false]})
 		}
 		if err != nil && !cloud.HasCode(err, "InvalidGroup.NotFound", "InvalidSecurityGroupID.NotFound") { // one that is gone has no rules
 			return fmt.Errorf("revoking rules of %s: %w", group, err)
@@ -235,7 +257,7 @@ func referring(ctx context.Context, s *cloud.Session, id string) iter.Seq2[ec2ty
 	return func(yield func(ec2types.SecurityGroup, error) bool) {
 		seen := map[string]bool{id: true}
 		for _, name := range []string{"ip-permission.group-id", "egress.ip-permission.group-id"} {
-			for g, err := range securityGroups(ctx, s, nil, Filter(name, id)) {
+			for g, err := range securityGroups(ctx, s, nil, cloud.EC2Filter(name, id)) {
 				if err == nil && seen[aws.ToString(g.GroupId)] {
 					continue
 				}

@@ -15,11 +15,10 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
 )
 
 type subnet struct {
@@ -54,11 +53,11 @@ var Subnet = ranges.of(engine.ResourceType[subnet]{
 	Service: "VPC",
 	Doc: `A subnet: a range of a VPC's addresses, in one Availability Zone.
 
-A refresh lists all subnets of the estate and needs no further call. EC2 does not tell which IPAM pool a range came
-from, so ` + "`ipv4_ipam_pool_id`, `ipv4_netmask_length`, `ipv6_ipam_pool_id` and `ipv6_netmask_length`" + ` show what the
-configuration said.
+A refresh lists all subnets of the estate and needs no further call. EC2 does not return which IPAM pool a range came
+from, so ` + "`ipv4_ipam_pool_id`, `ipv4_netmask_length`, `ipv6_ipam_pool_id` and `ipv6_netmask_length`" + ` show the
+configured values.
 
-The IPv6 block changes in place, but for subnets that give new interfaces an IPv6 address: those are replaced. A
+The IPv6 block changes in place, except in subnets that give new interfaces an IPv6 address: those are replaced. A
 configuration that no longer names a block leaves the subnet the one that it has. A destroy waits for what AWS services,
 Lambda above all, leave in the subnet for a while, and deletes none of it.`,
 	Attrs: map[string]schema.Attribute{
@@ -77,7 +76,7 @@ Lambda above all, leave in the subnet for a while, and deletes none of it.`,
 			"ID of the customer-owned pool that new network interfaces get an address from, on an Outpost.", attrs.NotEmpty(),
 			attrs.Requires("map_customer_owned_ip_on_launch", "outpost_arn")),
 		"enable_dns64": attrs.DefaultBool(false,
-			"Whether Amazon's DNS server makes up IPv6 addresses for names that have IPv4 addresses alone. Default `false`."),
+			"Whether Amazon's DNS server synthesizes IPv6 addresses for IPv4-only names. Default `false`."),
 		"enable_lni_at_device_index": attrs.OptionalInt64(
 			"Position of the local network interfaces of instances, from 1 on, on an Outpost. There are none when unset.",
 			attrs.Between(1, math.MaxInt32)),
@@ -97,7 +96,7 @@ Lambda above all, leave in the subnet for a while, and deletes none of it.`,
 		"ipv6_cidr_block_association_id": attrs.ComputedString("ID of the association of the IPv6 block with the subnet."),
 		"ipv6_ipam_pool_id":              attrs.OptionalString("ID of the IPAM pool that the IPv6 block comes from."),
 		"ipv6_native": attrs.DefaultBool(false,
-			"Whether the subnet has IPv6 addresses alone. Default `false`."),
+			"Whether the subnet is IPv6-only. Default `false`."),
 		"ipv6_netmask_length": attrs.OptionalInt64(
 			"Size of the IPv6 block to take from the IPAM pool, 44 to 64 in steps of 4. The pool's own default when unset.",
 			attrs.OneOfInt64(44, 48, 52, 56, 60, 64), attrs.Requires("ipv6_ipam_pool_id"), attrs.Conflicts("ipv6_cidr_block")),
@@ -109,33 +108,36 @@ Lambda above all, leave in the subnet for a while, and deletes none of it.`,
 		"outpost_arn": attrs.DefaultString("", "ARN of the Outpost that the subnet is on. Default none.", attrs.IsARN()),
 		"owner_id":    attrs.ComputedString("Account that owns the subnet."),
 		"private_dns_hostname_type_on_launch": attrs.OptionalComputedString(
-			"What the names of new instances are made of: `ip-name` or `resource-name`. AWS says `ip-name`, and "+
-				"`resource-name` for subnets with `ipv6_native`, when unset.",
+			"Hostname type of new instances: `ip-name` or `resource-name`. AWS defaults to `ip-name`, or to "+
+				"`resource-name` with `ipv6_native`.",
 			attrs.OneOf(ec2types.HostnameTypeIpName, ec2types.HostnameTypeResourceName)),
 		"vpc_id": attrs.RequiredString("ID of the VPC.", attrs.NotEmpty()),
 	},
-	Settings: []string{"ipv4_ipam_pool_id", "ipv4_netmask_length", "ipv6_ipam_pool_id", "ipv6_netmask_length"},
-	Timeouts: engine.Timeouts{Create: 10 * time.Minute, Delete: 20 * time.Minute},
-	Create:   createSubnet,
-	Updates:  subnetUpdates,
-	Replaces: replacesSubnet,
-	Delete:   deleteSubnet,
-	Natural:  holderOfRange,
-	Exists:   rangeTaken,
-	Busy:     busyDependency,
-	TooFresh: vpcTooFresh,
+	ListOmits:      []string{"availability_zone_id"},
+	ListOmitsFalse: []string{"map_customer_owned_ip_on_launch"},
+	Settings:       []string{"ipv4_ipam_pool_id", "ipv4_netmask_length", "ipv6_ipam_pool_id", "ipv6_netmask_length"},
+	Timeouts:       engine.Timeouts{Create: 10 * time.Minute, Delete: 20 * time.Minute},
+	Create:         createSubnet,
+	Updates:        subnetUpdates,
+	Replaces:       replacesSubnet,
+	Delete:         deleteSubnet,
+	Natural:        holderOfRange,
+	Exclusive:      true,
+	Exists:         rangeTaken,
+	Busy:           busyDependency,
+	TooFresh:       vpcTooFresh,
 })
 
 var ranges = reader[ec2types.Subnet, subnet]{subnets, liveSubnet, nil}
 
 func subnets(ctx context.Context, s *cloud.Session, ids []string, by ...ec2types.Filter) iter.Seq2[ec2types.Subnet, error] {
-	p := ec2.NewDescribeSubnetsPaginator(API(s), &ec2.DescribeSubnetsInput{SubnetIds: ids, Filters: by})
-	return service.Pages(ctx, p, func(o *ec2.DescribeSubnetsOutput) []ec2types.Subnet { return o.Subnets })
+	p := ec2.NewDescribeSubnetsPaginator(cloud.EC2(s), &ec2.DescribeSubnetsInput{SubnetIds: ids, Filters: by, MaxResults: pageSize(ids, by)})
+	return cloud.Pages(ctx, p, func(o *ec2.DescribeSubnetsOutput) []ec2types.Subnet { return o.Subnets })
 }
 
 func liveSubnet(_ *cloud.Session, n ec2types.Subnet) engine.Live[subnet] {
 	l := engine.Live[subnet]{
-		Key: engine.Key{aws.ToString(n.SubnetId)}, Owner: aws.ToString(n.OwnerId), Tags: service.TagMap(n.Tags), MadeByAWS: aws.ToBool(n.DefaultForAz),
+		Key: engine.Key{aws.ToString(n.SubnetId)}, Owner: aws.ToString(n.OwnerId), Tags: cloud.TagMap(n.Tags), MadeByAWS: aws.ToBool(n.DefaultForAz),
 	}
 	attrs.FromAWS(&l.Model, n)
 	if aws.ToInt32(n.EnableLniAtDeviceIndex) == 0 {
@@ -167,7 +169,7 @@ func holderOfRange(ctx context.Context, s *cloud.Session, plan *subnet) (engine.
 	if vpc == "" || cidr == "" {
 		return nil, nil
 	}
-	found, err := service.All(subnets(ctx, s, nil, Filter("vpc-id", vpc), Filter("cidr-block", cidr)))
+	found, err := cloud.All(subnets(ctx, s, nil, cloud.EC2Filter("vpc-id", vpc), cloud.EC2Filter("cidr-block", cidr)))
 	if err != nil || len(found) == 0 {
 		return nil, err
 	}
@@ -181,7 +183,7 @@ func rangeTaken(err error) bool { return cloud.HasCode(err, "InvalidSubnet.Confl
 func createSubnet(ctx context.Context, s *cloud.Session, plan *subnet, tags markers.Tags, _ engine.Token) (engine.Key, error) {
 	in := &ec2.CreateSubnetInput{TagSpecifications: specification(ec2types.ResourceTypeSubnet, tags)}
 	attrs.ToAWS(in, plan)
-	out, err := API(s).CreateSubnet(ctx, in)
+	out, err := cloud.EC2(s).CreateSubnet(ctx, in)
 	if rangeTaken(err) {
 		return nil, obstructed(err, func(ctx context.Context) []engine.Obstacle {
 			return overlapping(ctx, s, plan.VpcID.ValueString(), "", plan.CidrBlock.ValueString(), plan.Ipv6CidrBlock.ValueString())
@@ -232,7 +234,7 @@ func setting(meant func(plan *subnet) bool, attribute string, with ...string) en
 		if attribute == "enable_lni_at_device_index" && in.EnableLniAtDeviceIndex == nil {
 			in.DisableLniAtDeviceIndex = &ec2types.AttributeBooleanValue{Value: aws.Bool(true)}
 		}
-		_, err := API(s).ModifySubnetAttribute(ctx, in)
+		_, err := cloud.EC2(s).ModifySubnetAttribute(ctx, in)
 		return absent(err)
 	}}
 }
@@ -242,7 +244,7 @@ func dropSubnetBlock(ctx context.Context, s *cloud.Session, _ engine.Key, prior,
 	if prior.AssociationID.IsNull() || askedBlock(prior.Ipv6CidrBlock, plan.Ipv6CidrBlock) == nil {
 		return nil
 	}
-	_, err := API(s).DisassociateSubnetCidrBlock(ctx, &ec2.DisassociateSubnetCidrBlockInput{AssociationId: attrs.Ptr(prior.AssociationID)})
+	_, err := cloud.EC2(s).DisassociateSubnetCidrBlock(ctx, &ec2.DisassociateSubnetCidrBlockInput{AssociationId: attrs.Ptr(prior.AssociationID)})
 	if cloud.HasCode(err, "InvalidSubnetCidrBlockAssociationID.NotFound") {
 		return nil
 	}
@@ -255,7 +257,7 @@ func addSubnetBlock(ctx context.Context, s *cloud.Session, k engine.Key, prior, 
 	if block == nil {
 		return nil
 	}
-	_, err := API(s).AssociateSubnetCidrBlock(ctx, &ec2.AssociateSubnetCidrBlockInput{
+	_, err := cloud.EC2(s).AssociateSubnetCidrBlock(ctx, &ec2.AssociateSubnetCidrBlockInput{
 		Ipv6CidrBlock: block, Ipv6IpamPoolId: attrs.Ptr(plan.Ipv6IpamPoolID), SubnetId: &k[0],
 	})
 	if cloud.HasCode(err, "InvalidSubnet.Conflict", "CidrLimitExceeded") {
@@ -278,8 +280,8 @@ func replacesSubnet(prior, plan *subnet) []string {
 }
 
 func deleteSubnet(ctx context.Context, s *cloud.Session, k engine.Key, _ *subnet) error {
-	_, err := API(s).DeleteSubnet(ctx, &ec2.DeleteSubnetInput{SubnetId: &k[0]})
+	_, err := cloud.EC2(s).DeleteSubnet(ctx, &ec2.DeleteSubnetInput{SubnetId: &k[0]})
 	return obstructed(absent(err), func(ctx context.Context) []engine.Obstacle {
-		return interfaces(ctx, s, Filter("subnet-id", k.String()))
+		return interfaces(ctx, s, cloud.EC2Filter("subnet-id", k.String()))
 	})
 }

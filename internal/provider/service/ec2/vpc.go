@@ -13,9 +13,9 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
 )
@@ -62,8 +62,8 @@ A refresh lists all VPCs of the estate and reads their route tables, security gr
 200 VPCs; the three ` + "`enable_`" + ` settings cost one ` + "`ec2:DescribeVpcAttribute`" + ` call each for every VPC, because EC2 has no batch
 for them.
 
-EC2 does not tell which IPAM pool a range came from, so ` + "`ipv4_ipam_pool_id`, `ipv4_netmask_length`, `ipv6_ipam_pool_id`" + `
-and ` + "`ipv6_netmask_length`" + ` show what the configuration said. IPAM frees the range of a deleted VPC up to half an hour
+EC2 does not return which IPAM pool a range came from, so ` + "`ipv4_ipam_pool_id`, `ipv4_netmask_length`, `ipv6_ipam_pool_id`" + `
+and ` + "`ipv6_netmask_length`" + ` show the configured values. IPAM frees the range of a deleted VPC up to half an hour
 later; the destroy does not wait for that. Where a VPC has several IPv6 blocks, the attributes show the first that
 EC2 lists.`,
 	Attrs: map[string]schema.Attribute{
@@ -73,15 +73,15 @@ EC2 lists.`,
 		"cidr_block": attrs.OptionalComputedCIDR(
 			"IPv4 range of the VPC, from /16 to /28. It may be left out where `ipv4_ipam_pool_id` provides one.",
 			attrs.IPRange("IPv4", 16, 28), attrs.Conflicts("ipv4_netmask_length"), attrs.AtLeastOneOf("ipv4_ipam_pool_id")),
-		"default_network_acl_id":    attrs.ComputedString("ID of the network ACL that AWS made with the VPC."),
+		"default_network_acl_id":    attrs.ComputedString("ID of the network ACL that AWS created with the VPC."),
 		"default_route_table_id":    attrs.ComputedString("ID of the VPC's main route table."),
-		"default_security_group_id": attrs.ComputedString("ID of the security group that AWS made with the VPC."),
+		"default_security_group_id": attrs.ComputedString("ID of the security group that AWS created with the VPC."),
 		"dhcp_options_id":           attrs.ComputedString("ID of the set of DHCP options, `default` for AWS's own."),
 		"enable_dns_hostnames": attrs.OptionalComputedBool(
-			"Whether instances get DNS names. AWS says `false` for a new VPC when unset."),
-		"enable_dns_support": attrs.DefaultBool(true, "Whether Amazon's DNS server answers in the VPC. Default `true`."),
+			"Whether instances get DNS names. AWS defaults to `false` for a new VPC."),
+		"enable_dns_support": attrs.DefaultBool(true, "Whether Amazon's DNS server is enabled in the VPC. Default `true`."),
 		"enable_network_address_usage_metrics": attrs.OptionalComputedBool(
-			"Whether CloudWatch counts the addresses in use. AWS says `false` for a new VPC when unset."),
+			"Whether CloudWatch counts the addresses in use. AWS defaults to `false` for a new VPC."),
 		"instance_tenancy": attrs.DefaultString("default",
 			"Tenancy of instances: `default`, or `dedicated` for hardware of their own, which AWS charges for. "+
 				"Default `default`. Only the change from `dedicated` to `default` keeps the VPC.",
@@ -105,14 +105,15 @@ EC2 lists.`,
 		"main_route_table_id": attrs.ComputedString("ID of the VPC's main route table."),
 		"owner_id":            attrs.ComputedString("Account that owns the VPC."),
 	},
-	Settings: []string{"ipv4_ipam_pool_id", "ipv4_netmask_length", "ipv6_ipam_pool_id", "ipv6_netmask_length"},
-	Alike:    []string{"cidr_block"},
-	Fill:     fillVPC,
-	Create:   createVPC,
-	Updates:  vpcUpdates,
-	Replaces: replacesVPC,
-	Delete:   deleteVPC,
-	Busy:     busyVPC,
+	ListOmits: []string{"ipv6_cidr_block"},
+	Settings:  []string{"ipv4_ipam_pool_id", "ipv4_netmask_length", "ipv6_ipam_pool_id", "ipv6_netmask_length"},
+	Alike:     []string{"cidr_block"},
+	Fill:      fillVPC,
+	Create:    createVPC,
+	Updates:   vpcUpdates,
+	Replaces:  replacesVPC,
+	Delete:    deleteVPC,
+	Busy:      busyVPC,
 })
 
 var vpcUpdates = []engine.Update[vpc]{
@@ -130,14 +131,14 @@ var vpcUpdates = []engine.Update[vpc]{
 var networks = reader[ec2types.Vpc, vpc]{vpcs, liveVPC, fillVPCs}
 
 func vpcs(ctx context.Context, s *cloud.Session, ids []string, by ...ec2types.Filter) iter.Seq2[ec2types.Vpc, error] {
-	p := ec2.NewDescribeVpcsPaginator(API(s), &ec2.DescribeVpcsInput{VpcIds: ids, Filters: by})
-	return service.Pages(ctx, p, func(o *ec2.DescribeVpcsOutput) []ec2types.Vpc { return o.Vpcs })
+	p := ec2.NewDescribeVpcsPaginator(cloud.EC2(s), &ec2.DescribeVpcsInput{VpcIds: ids, Filters: by, MaxResults: pageSize(ids, by)})
+	return cloud.Pages(ctx, p, func(o *ec2.DescribeVpcsOutput) []ec2types.Vpc { return o.Vpcs })
 }
 
 // liveVPC maps what DescribeVpcs shows; fillVPCs and fillVPC add the rest.
 func liveVPC(s *cloud.Session, v ec2types.Vpc) engine.Live[vpc] {
 	l := engine.Live[vpc]{
-		Key: engine.Key{aws.ToString(v.VpcId)}, Owner: aws.ToString(v.OwnerId), Tags: service.TagMap(v.Tags), Partial: true,
+		Key: engine.Key{aws.ToString(v.VpcId)}, Owner: aws.ToString(v.OwnerId), Tags: cloud.TagMap(v.Tags), Partial: true,
 		MadeByAWS: aws.ToBool(v.IsDefault),
 		Model:     vpc{ARN: arnOf(s, aws.ToString(v.OwnerId), "vpc", v.VpcId), AmazonProvidedIpv6CidrBlock: types.BoolValue(false)},
 	}
@@ -163,22 +164,22 @@ func fillVPCs(ctx context.Context, s *cloud.Session, live []*engine.Live[vpc]) e
 		byID[l.Key.String()] = &l.Model
 	}
 	for some := range slices.Chunk(live, filterValues) {
-		ids := Filter("vpc-id")
+		ids := cloud.EC2Filter("vpc-id")
 		for _, l := range some {
 			ids.Values = append(ids.Values, l.Key.String())
 		}
 		err := errors.Join(
-			service.Each(routeTables(ctx, s, ids, Filter("association.main", "true")), func(t ec2types.RouteTable) {
+			cloud.Each(routeTables(ctx, s, ids, cloud.EC2Filter("association.main", "true")), func(t ec2types.RouteTable) {
 				if m := byID[aws.ToString(t.VpcId)]; m != nil {
 					m.MainRoutes, m.DefaultRoutes = attrs.String(t.RouteTableId), attrs.String(t.RouteTableId)
 				}
 			}),
-			service.Each(securityGroups(ctx, s, nil, ids, Filter("group-name", "default")), func(g ec2types.SecurityGroup) {
+			cloud.Each(securityGroups(ctx, s, nil, ids, cloud.EC2Filter("group-name", "default")), func(g ec2types.SecurityGroup) {
 				if m := byID[aws.ToString(g.VpcId)]; m != nil {
 					m.DefaultGroup = attrs.String(g.GroupId)
 				}
 			}),
-			service.Each(acls(ctx, s, ids, Filter("default", "true")), func(a ec2types.NetworkAcl) {
+			cloud.Each(acls(ctx, s, ids, cloud.EC2Filter("default", "true")), func(a ec2types.NetworkAcl) {
 				if m := byID[aws.ToString(a.VpcId)]; m != nil {
 					m.DefaultACL = attrs.String(a.NetworkAclId)
 				}
@@ -191,13 +192,13 @@ func fillVPCs(ctx context.Context, s *cloud.Session, live []*engine.Live[vpc]) e
 }
 
 func routeTables(ctx context.Context, s *cloud.Session, by ...ec2types.Filter) iter.Seq2[ec2types.RouteTable, error] {
-	p := ec2.NewDescribeRouteTablesPaginator(API(s), &ec2.DescribeRouteTablesInput{Filters: by})
-	return service.Pages(ctx, p, func(o *ec2.DescribeRouteTablesOutput) []ec2types.RouteTable { return o.RouteTables })
+	p := ec2.NewDescribeRouteTablesPaginator(cloud.EC2(s), &ec2.DescribeRouteTablesInput{Filters: by})
+	return cloud.Pages(ctx, p, func(o *ec2.DescribeRouteTablesOutput) []ec2types.RouteTable { return o.RouteTables })
 }
 
 func acls(ctx context.Context, s *cloud.Session, by ...ec2types.Filter) iter.Seq2[ec2types.NetworkAcl, error] {
-	p := ec2.NewDescribeNetworkAclsPaginator(API(s), &ec2.DescribeNetworkAclsInput{Filters: by})
-	return service.Pages(ctx, p, func(o *ec2.DescribeNetworkAclsOutput) []ec2types.NetworkAcl { return o.NetworkAcls })
+	p := ec2.NewDescribeNetworkAclsPaginator(cloud.EC2(s), &ec2.DescribeNetworkAclsInput{Filters: by})
+	return cloud.Pages(ctx, p, func(o *ec2.DescribeNetworkAclsOutput) []ec2types.NetworkAcl { return o.NetworkAcls })
 }
 
 // fillVPC reads the settings that EC2 answers one by one.
@@ -212,7 +213,7 @@ func fillVPC(ctx context.Context, s *cloud.Session, l *engine.Live[vpc]) error {
 		ec2types.VpcAttributeNameEnableDnsSupport:                 &l.Model.EnableDNSSupport,
 		ec2types.VpcAttributeNameEnableNetworkAddressUsageMetrics: &l.Model.EnableNetworkAddressUsageMetrics,
 	} {
-		out, err := API(s).DescribeVpcAttribute(ctx, &ec2.DescribeVpcAttributeInput{VpcId: aws.String(l.Key.String()), Attribute: name})
+		out, err := cloud.EC2(s).DescribeVpcAttribute(ctx, &ec2.DescribeVpcAttributeInput{VpcId: aws.String(l.Key.String()), Attribute: name})
 		if err != nil {
 			return absent(err)
 		}
@@ -225,7 +226,7 @@ func fillVPC(ctx context.Context, s *cloud.Session, l *engine.Live[vpc]) error {
 func createVPC(ctx context.Context, s *cloud.Session, plan *vpc, tags markers.Tags, _ engine.Token) (engine.Key, error) {
 	in := &ec2.CreateVpcInput{TagSpecifications: specification(ec2types.ResourceTypeVpc, tags)}
 	attrs.ToAWS(in, plan)
-	out, err := API(s).CreateVpc(ctx, in)
+	out, err := cloud.EC2(s).CreateVpc(ctx, in)
 	if err != nil {
 		return nil, err
 	}
@@ -240,14 +241,14 @@ func setVPC(attribute string, meant func(plan *vpc) bool) engine.Update[vpc] {
 		}
 		in := &ec2.ModifyVpcAttributeInput{VpcId: &k[0]}
 		attrs.ToAWS(in, plan, attribute)
-		_, err := API(s).ModifyVpcAttribute(ctx, in)
+		_, err := cloud.EC2(s).ModifyVpcAttribute(ctx, in)
 		return absent(err)
 	}}
 }
 
 // setVPCTenancy is only asked for the change that EC2 makes in place; see replacesVPC.
 func setVPCTenancy(ctx context.Context, s *cloud.Session, k engine.Key, _, plan *vpc) error {
-	_, err := API(s).ModifyVpcTenancy(ctx, &ec2.ModifyVpcTenancyInput{
+	_, err := cloud.EC2(s).ModifyVpcTenancy(ctx, &ec2.ModifyVpcTenancyInput{
 		VpcId: &k[0], InstanceTenancy: ec2types.VpcTenancy(plan.InstanceTenancy.ValueString()),
 	})
 	return absent(err)
@@ -261,7 +262,7 @@ func dropVPCBlock(ctx context.Context, s *cloud.Session, k engine.Key, prior, pl
 	if keeps, err := keepsBlock(ctx, s, k, prior, plan); keeps || err != nil {
 		return err
 	}
-	_, err := API(s).DisassociateVpcCidrBlock(ctx, &ec2.DisassociateVpcCidrBlockInput{AssociationId: attrs.Ptr(prior.AssociationID)})
+	_, err := cloud.EC2(s).DisassociateVpcCidrBlock(ctx, &ec2.DisassociateVpcCidrBlockInput{AssociationId: attrs.Ptr(prior.AssociationID)})
 	if cloud.HasCode(err, "InvalidVpcCidrBlockAssociationID.NotFound") {
 		return nil
 	}
@@ -284,7 +285,7 @@ func addVPCBlock(ctx context.Context, s *cloud.Session, k engine.Key, prior, pla
 	default:
 		return nil
 	}
-	_, err := API(s).AssociateVpcCidrBlock(ctx, in)
+	_, err := cloud.EC2(s).AssociateVpcCidrBlock(ctx, in)
 	return absent(err)
 }
 
@@ -296,8 +297,8 @@ func keepsBlock(ctx context.Context, s *cloud.Session, k engine.Key, prior, plan
 		askedBlock(prior.Ipv6CidrBlock, plan.Ipv6CidrBlock) != nil {
 		return false, nil
 	}
-	p := ec2.NewGetIpamPoolAllocationsPaginator(API(s), &ec2.GetIpamPoolAllocationsInput{IpamPoolId: attrs.Ptr(plan.Ipv6IpamPoolID)})
-	all, err := service.All(service.Pages(ctx, p, func(o *ec2.GetIpamPoolAllocationsOutput) []ec2types.IpamPoolAllocation { return o.IpamPoolAllocations }))
+	p := ec2.NewGetIpamPoolAllocationsPaginator(cloud.EC2(s), &ec2.GetIpamPoolAllocationsInput{IpamPoolId: attrs.Ptr(plan.Ipv6IpamPoolID)})
+	all, err := cloud.All(cloud.Pages(ctx, p, func(o *ec2.GetIpamPoolAllocationsOutput) []ec2types.IpamPoolAllocation { return o.IpamPoolAllocations }))
 	return slices.ContainsFunc(all, func(a ec2types.IpamPoolAllocation) bool {
 		return aws.ToString(a.ResourceId) == k.String() && aws.ToString(a.Cidr) == prior.Ipv6CidrBlock.ValueString()
 	}), err
@@ -313,7 +314,7 @@ func replacesVPC(prior, plan *vpc) []string {
 }
 
 func deleteVPC(ctx context.Context, s *cloud.Session, k engine.Key, _ *vpc) error {
-	_, err := API(s).DeleteVpc(ctx, &ec2.DeleteVpcInput{VpcId: &k[0]})
+	_, err := cloud.EC2(s).DeleteVpc(ctx, &ec2.DeleteVpcInput{VpcId: &k[0]})
 	return obstructed(absent(err), func(ctx context.Context) []engine.Obstacle { return inVPC(ctx, s, k.String()) })
 }
 

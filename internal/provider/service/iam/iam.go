@@ -6,6 +6,7 @@ package iam
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"iter"
 	"net/url"
@@ -16,9 +17,9 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/iam"
 	iamtypes "github.com/aws/aws-sdk-go-v2/service/iam/types"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
 )
@@ -32,11 +33,6 @@ const noEntity = "NoSuchEntity"
 var namePattern = regexp.MustCompile(`^[\w+=,.@-]*$`)
 
 const nameRule = "must consist of letters, digits and _+=,.@-"
-
-// API returns the session's one client of IAM.
-func API(s *cloud.Session) *iam.Client {
-	return cloud.Client(s, "iam", func(c aws.Config) *iam.Client { return iam.NewFromConfig(c) })
-}
 
 func absent(err error) error {
 	return service.Absent(err, noEntity)
@@ -64,16 +60,12 @@ func document(p *string) (attrs.Policy, error) {
 // of a role.
 func listOf[M any](ctx context.Context, s *cloud.Session, live func(iamtypes.RoleDetail) ([]engine.Live[M], error)) iter.Seq2[engine.Live[M], error] {
 	return func(yield func(engine.Live[M], error) bool) {
-		all, err := cloud.Memo(s, "iam roles", func() ([]iamtypes.RoleDetail, error) {
-			p := iam.NewGetAccountAuthorizationDetailsPaginator(API(s), &iam.GetAccountAuthorizationDetailsInput{
-				Filter: []iamtypes.EntityType{iamtypes.EntityTypeRole}, MaxItems: aws.Int32(pageSize),
-			})
-			return service.All(service.Pages(ctx, p, func(o *iam.GetAccountAuthorizationDetailsOutput) []iamtypes.RoleDetail { return o.RoleDetailList }))
-		})
+		all, err := roleDetails(ctx, s)
 		for _, r := range all {
-			var parts []engine.Live[M]
-			if parts, err = live(r); err != nil {
-				break
+			parts, err := live(r)
+			if err != nil {
+				yield(engine.Live[M]{}, err)
+				return
 			}
 			for _, l := range parts {
 				if !yield(l, nil) {
@@ -87,14 +79,29 @@ func listOf[M any](ctx context.Context, s *cloud.Session, live func(iamtypes.Rol
 	}
 }
 
+// roleDetails lists the roles of the account. With an error it returns a partial result.
+func roleDetails(ctx context.Context, s *cloud.Session) ([]iamtypes.RoleDetail, error) {
+	for {
+		all, err := cloud.Memo(s, "iam roles", func() ([]iamtypes.RoleDetail, error) {
+			p := iam.NewGetAccountAuthorizationDetailsPaginator(cloud.IAM(s), &iam.GetAccountAuthorizationDetailsInput{
+				Filter: []iamtypes.EntityType{iamtypes.EntityTypeRole}, MaxItems: aws.Int32(pageSize),
+			})
+			return cloud.All(cloud.Pages(ctx, p, func(o *iam.GetAccountAuthorizationDetailsOutput) []iamtypes.RoleDetail { return o.RoleDetailList }))
+		})
+		if !errors.Is(err, cloud.ErrPageLimit) || cloud.IsLimited(ctx) { // otherwise the limit was another caller's
+			return all, err
+		}
+	}
+}
+
 // RoleTags writes the tags of roles. IAM compares tag keys without case and keeps the case that was written last.
 var RoleTags = service.Tagger{
 	Remove: func(ctx context.Context, s *cloud.Session, k engine.Key, keys []string) error {
-		_, err := API(s).UntagRole(ctx, &iam.UntagRoleInput{RoleName: &k[0], TagKeys: keys})
+		_, err := cloud.IAM(s).UntagRole(ctx, &iam.UntagRoleInput{RoleName: &k[0], TagKeys: keys})
 		return absent(err)
 	},
 	Set: func(ctx context.Context, s *cloud.Session, k engine.Key, tags markers.Tags) error {
-		_, err := API(s).TagRole(ctx, &iam.TagRoleInput{RoleName: &k[0], Tags: service.TagList[iamtypes.Tag](tags)})
+		_, err := cloud.IAM(s).TagRole(ctx, &iam.TagRoleInput{RoleName: &k[0], Tags: cloud.TagList[iamtypes.Tag](tags)})
 		return absent(err)
 	},
 	IgnoresCase: true,

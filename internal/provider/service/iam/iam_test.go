@@ -13,12 +13,11 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lab/canned"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
 )
 
 const readOnly = "arn:aws:iam::aws:policy/ReadOnlyAccess"
@@ -49,9 +48,9 @@ func TestListings(t *testing.T) {
 	read := func() ([]*engine.Live[role], []string, []error) {
 		var keys []string
 		var found []*engine.Live[role]
-		roles := service.Each(listRoles(t.Context(), s, markers.Filter{}), func(l engine.Live[role]) { found = append(found, &l) })
-		policies := service.Each(listRolePolicies(t.Context(), s, markers.Filter{}), func(l engine.Live[rolePolicy]) { keys = append(keys, l.Key.String()) })
-		attachments := service.Each(listRolePolicyAttachments(t.Context(), s, markers.Filter{}), func(l engine.Live[rolePolicyAttachment]) { keys = append(keys, l.Key.String()) })
+		roles := cloud.Each(listRoles(t.Context(), s, markers.Filter{}), func(l engine.Live[role]) { found = append(found, &l) })
+		policies := cloud.Each(listRolePolicies(t.Context(), s, markers.Filter{}), func(l engine.Live[rolePolicy]) { keys = append(keys, l.Key.String()) })
+		attachments := cloud.Each(listRolePolicyAttachments(t.Context(), s, markers.Filter{}), func(l engine.Live[rolePolicyAttachment]) { keys = append(keys, l.Key.String()) })
 		return found, keys, []error{roles, policies, attachments}
 	}
 	if _, _, errs := read(); slices.ContainsFunc(errs, func(err error) bool { return !cloud.IsDenied(err) }) {
@@ -67,6 +66,17 @@ func TestListings(t *testing.T) {
 	}
 	if calls := server.Calls(); len(calls) != 7 || calls[6] != "GetAccountAuthorizationDetails Filter.member.1=Role Marker=m MaxItems=1000" {
 		t.Errorf("calls %q", calls)
+	}
+}
+
+func TestIncompleteListingIsAnError(t *testing.T) {
+	const first = "<RoleDetailList><member><RoleName>app</RoleName></member></RoleDetailList><IsTruncated>true</IsTruncated><Marker>m</Marker>"
+	s, _ := canned.New(t, canned.Answers{"GetAccountAuthorizationDetails": {first, "!Throttling slow down", first}})
+	if _, err := cloud.All(listRolePolicies(t.Context(), s, markers.Filter{})); !cloud.HasCode(err, "Throttling") {
+		t.Errorf("a failed second page gives %v", err)
+	}
+	if _, err := cloud.All(listRolePolicies(cloud.LimitPages(t.Context(), 1), s, markers.Filter{})); !errors.Is(err, cloud.ErrPageLimit) {
+		t.Errorf("a page limit gives %v", err)
 	}
 }
 

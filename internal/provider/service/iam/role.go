@@ -15,9 +15,9 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
 )
@@ -43,11 +43,12 @@ const roleNameLength = 64
 var Role = engine.Of(engine.ResourceType[role]{
 	Name:    "iam_role",
 	Service: "IAM",
-	Doc: `An IAM role: permissions that services, users and other accounts can take on.
+	Doc: `An IAM role: permissions that services, users and other accounts can assume.
 
-A refresh of more than a few roles lists all roles of the account: IAM cannot filter them by tag. Inline policies and
-attachments are resources of their own. A destroy takes the role out of its instance profiles; policies that the
-configuration does not know stop it, unless ` + "`force_detach_policies`" + ` is on.`,
+A refresh of more than a few roles lists those of the account, because IAM cannot filter them by tag. In a large account
+it stops early, and reads the rest one by one. Inline policies and
+attachments are resources of their own. A destroy removes the role from its instance profiles. It fails if the
+role has unmanaged policies, unless ` + "`force_detach_policies`" + ` is on.`,
 	Tier:     engine.Named,
 	Identity: []engine.Part{{Attr: "name", Prefix: "name_prefix"}},
 	Tags:     RoleTags,
@@ -59,7 +60,7 @@ configuration does not know stop it, unless ` + "`force_detach_policies`" + ` is
 		"create_date":        attrs.ComputedString("Time of creation, as RFC 3339."),
 		"description":        attrs.DefaultString("", "Description of the role. Default empty.", attrs.Length(0, 1000)),
 		"force_detach_policies": attrs.DefaultBool(false,
-			"Whether a destroy detaches and deletes the role's policies first, whoever made them. Default `false`."),
+			"Whether a destroy detaches and deletes the role's policies first, including unmanaged ones. Default `false`."),
 		"max_session_duration": attrs.DefaultInt64(3600,
 			"Longest session in seconds, from 3600 to 43200. Default `3600`.", attrs.Between(3600, 43200)),
 		"name": attrs.OptionalComputedString("Name of the role, up to 64 characters. Generated when unset.",
@@ -81,14 +82,15 @@ configuration does not know stop it, unless ` + "`force_detach_policies`" + ` is
 		{Attrs: []string{"permissions_boundary"}, Apply: setRoleBoundary},
 		{Attrs: []string{"force_detach_policies"}},
 	},
-	Delete:   deleteRole,
-	Exists:   func(err error) bool { return cloud.HasCode(err, "EntityAlreadyExists") },
-	Busy:     busy,
-	TooFresh: tooFresh,
+	Delete:    deleteRole,
+	Exclusive: true,
+	Exists:    func(err error) bool { return cloud.HasCode(err, "EntityAlreadyExists") },
+	Busy:      busy,
+	TooFresh:  tooFresh,
 })
 
 func getRole(ctx context.Context, s *cloud.Session, k engine.Key) (engine.Live[role], error) {
-	out, err := API(s).GetRole(ctx, &iam.GetRoleInput{RoleName: &k[0]})
+	out, err := cloud.IAM(s).GetRole(ctx, &iam.GetRoleInput{RoleName: &k[0]})
 	if err != nil {
 		return engine.Live[role]{}, absent(err)
 	}
@@ -97,15 +99,15 @@ func getRole(ctx context.Context, s *cloud.Session, k engine.Key) (engine.Live[r
 
 // listRoles joins two listings: ListRoles tells neither tags nor boundary, and the other one neither description nor length of sessions.
 func listRoles(ctx context.Context, s *cloud.Session, _ markers.Filter) iter.Seq2[engine.Live[role], error] {
-	p := iam.NewListRolesPaginator(API(s), &iam.ListRolesInput{MaxItems: aws.Int32(pageSize)})
+	p := iam.NewListRolesPaginator(cloud.IAM(s), &iam.ListRolesInput{MaxItems: aws.Int32(pageSize)})
 	more := map[string]iamtypes.Role{}
-	err := service.Each(service.Pages(ctx, p, func(o *iam.ListRolesOutput) []iamtypes.Role { return o.Roles }), func(r iamtypes.Role) {
+	err := cloud.Each(cloud.Pages(ctx, p, func(o *iam.ListRolesOutput) []iamtypes.Role { return o.Roles }), func(r iamtypes.Role) {
 		more[aws.ToString(r.RoleName)] = r
 	})
+	if err != nil {
+		return func(yield func(engine.Live[role], error) bool) { yield(engine.Live[role]{}, err) }
+	}
 	return listOf(ctx, s, func(d iamtypes.RoleDetail) ([]engine.Live[role], error) {
-		if err != nil {
-			return nil, err
-		}
 		r := more[aws.ToString(d.RoleName)]
 		l, err := liveRole(iamtypes.Role{
 			Arn: d.Arn, AssumeRolePolicyDocument: d.AssumeRolePolicyDocument, CreateDate: d.CreateDate, Description: r.Description,
@@ -121,7 +123,7 @@ func liveRole(r iamtypes.Role) (engine.Live[role], error) {
 		return engine.Live[role]{}, err
 	}
 	l := engine.Live[role]{
-		Key: engine.Key{aws.ToString(r.RoleName)}, Tags: service.TagMap(r.Tags), Created: aws.ToTime(r.CreateDate),
+		Key: engine.Key{aws.ToString(r.RoleName)}, Tags: cloud.TagMap(r.Tags), Created: aws.ToTime(r.CreateDate),
 		// Service-linked roles: https://docs.aws.amazon.com/IAM/latest/UserGuide/id_roles_create-service-linked-role.html
 		MadeByAWS: strings.HasPrefix(aws.ToString(r.Path), "/aws-service-role/"),
 	}
@@ -139,15 +141,15 @@ func liveRole(r iamtypes.Role) (engine.Live[role], error) {
 
 func createRole(ctx context.Context, s *cloud.Session, plan *role, tags markers.Tags, _ engine.Token) (engine.Key, error) {
 	in := &iam.CreateRoleInput{
-		AssumeRolePolicyDocument: attrs.Ptr(plan.TrustPolicy), PermissionsBoundary: attrs.Ptr(plan.Boundary), Tags: service.TagList[iamtypes.Tag](tags),
+		AssumeRolePolicyDocument: attrs.Ptr(plan.TrustPolicy), PermissionsBoundary: attrs.Ptr(plan.Boundary), Tags: cloud.TagList[iamtypes.Tag](tags),
 	}
 	attrs.ToAWS(in, plan)
-	_, err := API(s).CreateRole(ctx, in)
+	_, err := cloud.IAM(s).CreateRole(ctx, in)
 	return engine.Key{plan.RoleName.ValueString()}, settling(err)
 }
 
 func setRoleTrust(ctx context.Context, s *cloud.Session, k engine.Key, _, plan *role) error {
-	_, err := API(s).UpdateAssumeRolePolicy(ctx, &iam.UpdateAssumeRolePolicyInput{RoleName: &k[0], PolicyDocument: attrs.Ptr(plan.TrustPolicy)})
+	_, err := cloud.IAM(s).UpdateAssumeRolePolicy(ctx, &iam.UpdateAssumeRolePolicyInput{RoleName: &k[0], PolicyDocument: attrs.Ptr(plan.TrustPolicy)})
 	return settling(absent(err))
 }
 
@@ -155,16 +157,16 @@ func setRoleTrust(ctx context.Context, s *cloud.Session, k engine.Key, _, plan *
 func updateRole(ctx context.Context, s *cloud.Session, k engine.Key, _, plan *role) error {
 	in := &iam.UpdateRoleInput{RoleName: &k[0], Description: aws.String("")}
 	attrs.ToAWS(in, plan, "description", "max_session_duration")
-	_, err := API(s).UpdateRole(ctx, in)
+	_, err := cloud.IAM(s).UpdateRole(ctx, in)
 	return absent(err)
 }
 
 func setRoleBoundary(ctx context.Context, s *cloud.Session, k engine.Key, _, plan *role) error {
 	if boundary := attrs.Ptr(plan.Boundary); boundary != nil {
-		_, err := API(s).PutRolePermissionsBoundary(ctx, &iam.PutRolePermissionsBoundaryInput{RoleName: &k[0], PermissionsBoundary: boundary})
+		_, err := cloud.IAM(s).PutRolePermissionsBoundary(ctx, &iam.PutRolePermissionsBoundaryInput{RoleName: &k[0], PermissionsBoundary: boundary})
 		return err // not absent: it may be the policy that does not exist
 	}
-	_, err := API(s).DeleteRolePermissionsBoundary(ctx, &iam.DeleteRolePermissionsBoundaryInput{RoleName: &k[0]})
+	_, err := cloud.IAM(s).DeleteRolePermissionsBoundary(ctx, &iam.DeleteRolePermissionsBoundaryInput{RoleName: &k[0]})
 	return absent(err)
 }
 
@@ -184,7 +186,7 @@ func settling(err error) error {
 // that these alone keep it. A role that stays, since it may not be deleted or has other policies, goes on serving.
 func deleteRole(ctx context.Context, s *cloud.Session, k engine.Key, prior *role) error {
 	in := &iam.DeleteRoleInput{RoleName: &k[0]}
-	_, err := API(s).DeleteRole(ctx, in)
+	_, err := cloud.IAM(s).DeleteRole(ctx, in)
 	if !cloud.HasCode(err, "DeleteConflict") {
 		return absent(err)
 	}
@@ -196,11 +198,11 @@ func deleteRole(ctx context.Context, s *cloud.Session, k engine.Key, prior *role
 	case len(removals) > 0 && !force:
 		return settling(err)
 	}
-	p := iam.NewListInstanceProfilesForRolePaginator(API(s), &iam.ListInstanceProfilesForRoleInput{RoleName: in.RoleName})
-	profiles := service.Pages(ctx, p, func(o *iam.ListInstanceProfilesForRoleOutput) []iamtypes.InstanceProfile { return o.InstanceProfiles })
-	err = service.Each(profiles, func(p iamtypes.InstanceProfile) {
+	p := iam.NewListInstanceProfilesForRolePaginator(cloud.IAM(s), &iam.ListInstanceProfilesForRoleInput{RoleName: in.RoleName})
+	profiles := cloud.Pages(ctx, p, func(o *iam.ListInstanceProfilesForRoleOutput) []iamtypes.InstanceProfile { return o.InstanceProfiles })
+	err = cloud.Each(profiles, func(p iamtypes.InstanceProfile) {
 		removals = append(removals, func() error {
-			_, err := API(s).RemoveRoleFromInstanceProfile(ctx, &iam.RemoveRoleFromInstanceProfileInput{InstanceProfileName: p.InstanceProfileName, RoleName: in.RoleName})
+			_, err := cloud.IAM(s).RemoveRoleFromInstanceProfile(ctx, &iam.RemoveRoleFromInstanceProfileInput{InstanceProfileName: p.InstanceProfileName, RoleName: in.RoleName})
 			return err
 		})
 	})
@@ -212,26 +214,26 @@ func deleteRole(ctx context.Context, s *cloud.Session, k engine.Key, prior *role
 			return err
 		}
 	}
-	_, err = API(s).DeleteRole(ctx, in)
+	_, err = cloud.IAM(s).DeleteRole(ctx, in)
 	return settling(absent(err))
 }
 
 // policyRemovals are the calls that detach the managed policies of a role and delete its inline ones.
 func policyRemovals(ctx context.Context, s *cloud.Session, role *string) (calls []func() error, _ error) {
-	attached := iam.NewListAttachedRolePoliciesPaginator(API(s), &iam.ListAttachedRolePoliciesInput{RoleName: role})
-	err := service.Each(service.Pages(ctx, attached, attachedTo), func(p iamtypes.AttachedPolicy) {
+	attached := iam.NewListAttachedRolePoliciesPaginator(cloud.IAM(s), &iam.ListAttachedRolePoliciesInput{RoleName: role})
+	err := cloud.Each(cloud.Pages(ctx, attached, attachedTo), func(p iamtypes.AttachedPolicy) {
 		calls = append(calls, func() error {
-			_, err := API(s).DetachRolePolicy(ctx, &iam.DetachRolePolicyInput{RoleName: role, PolicyArn: p.PolicyArn})
+			_, err := cloud.IAM(s).DetachRolePolicy(ctx, &iam.DetachRolePolicyInput{RoleName: role, PolicyArn: p.PolicyArn})
 			return err
 		})
 	})
 	if err != nil {
 		return calls, err
 	}
-	inline := iam.NewListRolePoliciesPaginator(API(s), &iam.ListRolePoliciesInput{RoleName: role})
-	err = service.Each(service.Pages(ctx, inline, func(o *iam.ListRolePoliciesOutput) []string { return o.PolicyNames }), func(name string) {
+	inline := iam.NewListRolePoliciesPaginator(cloud.IAM(s), &iam.ListRolePoliciesInput{RoleName: role})
+	err = cloud.Each(cloud.Pages(ctx, inline, func(o *iam.ListRolePoliciesOutput) []string { return o.PolicyNames }), func(name string) {
 		calls = append(calls, func() error {
-			_, err := API(s).DeleteRolePolicy(ctx, &iam.DeleteRolePolicyInput{RoleName: role, PolicyName: &name})
+			_, err := cloud.IAM(s).DeleteRolePolicy(ctx, &iam.DeleteRolePolicyInput{RoleName: role, PolicyName: &name})
 			return err
 		})
 	})

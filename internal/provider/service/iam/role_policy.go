@@ -12,11 +12,10 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
 )
 
 type rolePolicy struct {
@@ -33,9 +32,9 @@ const policyNameLength = 128
 var RolePolicy = engine.Of(engine.ResourceType[rolePolicy]{
 	Name:    "iam_role_policy",
 	Service: "IAM",
-	Doc: `An inline policy of an IAM role: permissions that live and die with the role.
+	Doc: `An inline policy of an IAM role.
 
-It carries no tags. Its role's marker guards it: the policy of another estate's role is never touched.`,
+The role's ownership tags protect it.`,
 	Tier: engine.Composed,
 	Identity: []engine.Part{
 		{Attr: "role"},
@@ -64,7 +63,7 @@ It carries no tags. Its role's marker guards it: the policy of another estate's 
 })
 
 func getRolePolicy(ctx context.Context, s *cloud.Session, k engine.Key) (engine.Live[rolePolicy], error) {
-	out, err := API(s).GetRolePolicy(ctx, &iam.GetRolePolicyInput{RoleName: &k[0], PolicyName: &k[1]})
+	out, err := cloud.IAM(s).GetRolePolicy(ctx, &iam.GetRolePolicyInput{RoleName: &k[0], PolicyName: &k[1]})
 	if err != nil {
 		return engine.Live[rolePolicy]{}, absent(err)
 	}
@@ -94,7 +93,7 @@ func liveRolePolicy(role, name string, text *string) (engine.Live[rolePolicy], e
 func createRolePolicy(ctx context.Context, s *cloud.Session, plan *rolePolicy, _ markers.Tags, _ engine.Token) (engine.Key, error) {
 	in := &iam.PutRolePolicyInput{}
 	attrs.ToAWS(in, plan)
-	_, err := API(s).PutRolePolicy(ctx, in)
+	_, err := cloud.IAM(s).PutRolePolicy(ctx, in)
 	return engine.Key{plan.RoleName.ValueString(), plan.PolicyName.ValueString()}, err
 }
 
@@ -105,7 +104,7 @@ func setRolePolicy(ctx context.Context, s *cloud.Session, _ engine.Key, _, plan 
 }
 
 func deleteRolePolicy(ctx context.Context, s *cloud.Session, k engine.Key, _ *rolePolicy) error {
-	_, err := API(s).DeleteRolePolicy(ctx, &iam.DeleteRolePolicyInput{RoleName: &k[0], PolicyName: &k[1]})
+	_, err := cloud.IAM(s).DeleteRolePolicy(ctx, &iam.DeleteRolePolicyInput{RoleName: &k[0], PolicyName: &k[1]})
 	return absent(err)
 }
 
@@ -129,9 +128,9 @@ type rolePolicyAttachment struct {
 var RolePolicyAttachment = engine.Of(engine.ResourceType[rolePolicyAttachment]{
 	Name:    "iam_role_policy_attachment",
 	Service: "IAM",
-	Doc: `The attachment of a managed policy to an IAM role. The policy itself may be AWS's or anybody's.
+	Doc: `The attachment of a managed policy to an IAM role. The policy can have any owner.
 
-It carries no tags. Its role's marker guards it: the attachments of another estate's role are never touched.`,
+The role's ownership tags protect the attachment.`,
 	Tier:      engine.Composed,
 	Identity:  []engine.Part{{Attr: "role"}, {Attr: "policy_arn"}},
 	Separator: "/", // as in hashicorp/aws: a role's name holds none, the ARN some
@@ -154,8 +153,8 @@ It carries no tags. Its role's marker guards it: the attachments of another esta
 
 // getRolePolicyAttachment searches the role's attachments: no call reads one.
 func getRolePolicyAttachment(ctx context.Context, s *cloud.Session, k engine.Key) (engine.Live[rolePolicyAttachment], error) {
-	p := iam.NewListAttachedRolePoliciesPaginator(API(s), &iam.ListAttachedRolePoliciesInput{RoleName: &k[0], MaxItems: aws.Int32(pageSize)})
-	for policy, err := range service.Pages(ctx, p, attachedTo) {
+	p := iam.NewListAttachedRolePoliciesPaginator(cloud.IAM(s), &iam.ListAttachedRolePoliciesInput{RoleName: &k[0], MaxItems: aws.Int32(pageSize)})
+	for policy, err := range cloud.Pages(ctx, p, attachedTo) {
 		if err != nil {
 			return engine.Live[rolePolicyAttachment]{}, absent(err)
 		}
@@ -191,11 +190,11 @@ func createRolePolicyAttachment(
 ) (engine.Key, error) {
 	in := &iam.AttachRolePolicyInput{}
 	attrs.ToAWS(in, plan)
-	_, err := API(s).AttachRolePolicy(ctx, in)
+	_, err := cloud.IAM(s).AttachRolePolicy(ctx, in)
 	return engine.Key{plan.RoleName.ValueString(), plan.PolicyArn.ValueString()}, err
 }
 
 func deleteRolePolicyAttachment(ctx context.Context, s *cloud.Session, k engine.Key, _ *rolePolicyAttachment) error {
-	_, err := API(s).DetachRolePolicy(ctx, &iam.DetachRolePolicyInput{RoleName: &k[0], PolicyArn: &k[1]})
+	_, err := cloud.IAM(s).DetachRolePolicy(ctx, &iam.DetachRolePolicyInput{RoleName: &k[0], PolicyArn: &k[1]})
 	return absent(err)
 }

@@ -20,9 +20,9 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
 )
@@ -52,8 +52,8 @@ var LogGroup = engine.Of(engine.ResourceType[logGroup]{
 	Service: "CloudWatch Logs",
 	Doc: `A log group of CloudWatch Logs: log streams that share retention, encryption and access.
 
-A refresh of more than a few groups lists all groups of the region, 50 a call, and reads the tags of its own, a call
-for each: CloudWatch Logs neither filters by tag nor lists tags. A create without ` + "`name`" + `, and an import by address,
+A refresh reads up to 50 groups in one call, and then their tags, a call
+for each: CloudWatch Logs neither filters by tag nor lists tags. A create without ` + "`name`" + ` or with a count, and an import by address,
 read the tags of every group of the region. An account-level retention policy shows as the group's own retention, and
 every plan then as a change back.`,
 	Tier:     engine.Named,
@@ -92,10 +92,11 @@ every plan then as a change back.`,
 		{Attrs: []string{"deletion_protection_enabled"}, Apply: setProtection},
 		{Attrs: []string{"skip_destroy"}},
 	},
-	Delete:   deleteLogGroup,
-	Exists:   func(err error) bool { return cloud.HasCode(err, "ResourceAlreadyExistsException") },
-	Busy:     busy,
-	TooFresh: tooFresh,
+	Delete:    deleteLogGroup,
+	Exclusive: true,
+	Exists:    func(err error) bool { return cloud.HasCode(err, "ResourceAlreadyExistsException") },
+	Busy:      busy,
+	TooFresh:  tooFresh,
 })
 
 // retention accepts AWS's steps, and none in the class DELIVERY, whose events AWS keeps for two days.
@@ -125,7 +126,7 @@ func busy(err error) bool { return cloud.HasCode(err, "OperationAbortedException
 func tooFresh(err error) bool { return cloud.DeniedAction(err) == "logs:PutRetentionPolicy" }
 
 func getLogGroup(ctx context.Context, s *cloud.Session, k engine.Key) (engine.Live[logGroup], error) {
-	g, err := findLogGroup(ctx, s, k.String())
+	g, err := findInBatch(ctx, s, k.String())
 	if err != nil {
 		return engine.Live[logGroup]{}, err
 	}
@@ -140,18 +141,22 @@ func findLogGroup(ctx context.Context, s *cloud.Session, name string) (logstypes
 			return g, absent(err)
 		}
 	}
-	return logstypes.LogGroup{}, fmt.Errorf("%w: no log group is called %s", engine.ErrNotFound, name)
+	return logstypes.LogGroup{}, noSuchGroup(name)
+}
+
+func noSuchGroup(name string) error {
+	return fmt.Errorf("%w: no log group is called %s", engine.ErrNotFound, name)
 }
 
 // describeLogGroups yields the groups whose names begin with prefix, all where it is nil.
 func describeLogGroups(ctx context.Context, s *cloud.Session, prefix *string) iter.Seq2[logstypes.LogGroup, error] {
 	p := cloudwatchlogs.NewDescribeLogGroupsPaginator(api(s), &cloudwatchlogs.DescribeLogGroupsInput{LogGroupNamePrefix: prefix})
-	return service.Pages(ctx, p, func(o *cloudwatchlogs.DescribeLogGroupsOutput) []logstypes.LogGroup { return o.LogGroups })
+	return cloud.Pages(ctx, p, func(o *cloudwatchlogs.DescribeLogGroupsOutput) []logstypes.LogGroup { return o.LogGroups })
 }
 
 // listLogGroups leaves the tags out, which fillLogGroup adds.
 func listLogGroups(ctx context.Context, s *cloud.Session, _ markers.Filter) iter.Seq2[engine.Live[logGroup], error] {
-	return service.Map(describeLogGroups(ctx, s, nil), func(g logstypes.LogGroup) (engine.Live[logGroup], error) {
+	return cloud.Map(describeLogGroups(ctx, s, nil), func(g logstypes.LogGroup) (engine.Live[logGroup], error) {
 		l := liveLogGroup(g)
 		l.Partial = true
 		return l, nil

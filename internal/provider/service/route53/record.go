@@ -81,16 +81,16 @@ var Record = engine.Of(engine.ResourceType[record]{
 	Service: "Route 53",
 	Doc: `The records of one name and type in a hosted zone, or of one set identifier among them.
 
-They carry no tags. Their zone's marker guards them: the records of another estate's zone are never touched. A create that
-finds the record there adopts an equal one and refuses another, unless ` + "`allow_overwrite`" + ` or ` + "`on_existing = \"adopt\"`" + `
-says to overwrite it. Under ` + "`create_before_destroy`" + ` the record that was created or adopted is never deleted in the same run.
+The zone's ownership tags protect them. A create adopts an equal record, and fails
+if a different one exists, unless ` + "`allow_overwrite`" + ` or ` + "`on_existing = \"adopt\"`" + `
+is set. Under ` + "`create_before_destroy`" + ` the record that was created or adopted is never deleted in the same run.
 
 A name may be relative to the zone. To write the same name absolute where it was relative replaces the record. The NS and
 SOA records of the zone itself can be overwritten, and stay when the resource is destroyed: Route 53 keeps them.
 
 A change of routing policy deletes and creates the record in one step, so that it is never missing; one of type or set
 identifier is a replacement, where hashicorp/aws makes it in one step too. Route 53 takes five
-requests a second; a refresh reads eight records of a zone one by one, and lists the zone in pages of 300 for more.`,
+requests a second; a refresh of more than eight records lists their zones in pages of 300.`,
 	Tier:      engine.Composed,
 	Identity:  []engine.Part{{Attr: "zone_id"}, {Attr: "name"}, {Attr: "type"}, {Attr: "set_identifier", Optional: true}},
 	Separator: "_",
@@ -103,27 +103,29 @@ requests a second; a refresh reads eight records of a zone one by one, and lists
 		"fqdn":            attrs.ComputedString("Name of the record with that of its zone."),
 		"health_check_id": attrs.OptionalString("ID of the health check on which the record depends.", attrs.NotEmpty()),
 		"multivalue_answer_routing_policy": attrs.DefaultBool(false,
-			"Whether the record is one of several whose values are answered together. Default `false`.",
+			"Whether the record is one of several whose values are returned together. Default `false`.",
 			attrs.Conflicts(policyBlocks...), attrs.Requires("set_identifier")),
 		"name": attrs.RequiredDNSName("Name of the record, with or without that of its zone; empty for the zone's own."),
 		"records": schema.SetAttribute{
 			ElementType: types.StringType, Optional: true, Validators: []validator.Set{attrs.ExactlyOneOf("alias")},
-			MarkdownDescription: "Values of the record. Those of a TXT record stand without their outer quotes, and `\\\"\\\"` parts " +
-				"strings of up to 255 characters.",
+			MarkdownDescription: "Values of the record. Write TXT values without outer quotes, and separate strings of up " +
+				"to 255 characters with `\\\"\\\"`.",
 		},
-		"set_identifier": attrs.OptionalString("What tells the record from others of its name and type; needed with a routing policy.",
+		"set_identifier": attrs.OptionalString("Distinguishes the record from others of its name and type; needed with a "+
+			"routing policy.",
 			attrs.Length(1, 128)),
 		"ttl":     attrs.OptionalInt64("How long resolvers may keep the record, in seconds; needed with `records`.", attrs.Conflicts("alias"), attrs.Requires("records")),
 		"type":    attrs.RequiredString("Type of the record, such as `A`.", attrs.OneOf(r53types.RRType("").Values()...)),
 		"zone_id": attrs.RequiredString("ID of the hosted zone.", attrs.NotEmpty()),
 	},
-	Blocks:     recordBlocks(),
-	Settings:   []string{"allow_overwrite"},
-	Overwrites: "allow_overwrite",
-	Canonical:  canonicalRecord,
-	Get:        getRecord,
-	ListUnder:  listRecords,
-	Create:     createRecord,
+	Blocks:         recordBlocks(),
+	ListOmitsFalse: []string{"multivalue_answer_routing_policy"},
+	Settings:       []string{"allow_overwrite"},
+	Overwrites:     "allow_overwrite",
+	Canonical:      canonicalRecord,
+	Get:            getRecord,
+	ListUnder:      listRecords,
+	Create:         createRecord,
 	Updates: []engine.Update[record]{
 		{
 			Attrs: append([]string{
@@ -172,7 +174,7 @@ func recordBlocks() map[string]schema.Block {
 			"collection_id": attrs.RequiredString("ID of the CIDR collection.", attrs.NotEmpty()),
 			"location_name": attrs.RequiredString("Name of a location of the collection; `*` for all others.", attrs.NotEmpty()),
 		}),
-		"failover_routing_policy": attrs.OneBlock("Whether the record serves, or stands in for the one that does.", map[string]schema.Attribute{
+		"failover_routing_policy": attrs.OneBlock("Whether the record is the primary or the secondary.", map[string]schema.Attribute{
 			"type": attrs.RequiredString("`PRIMARY` or `SECONDARY`.", attrs.OneOf(r53types.ResourceRecordSetFailover("").Values()...)),
 		}),
 		"geolocation_routing_policy": attrs.OneBlock("Where users are that get the record.", map[string]schema.Attribute{
@@ -181,10 +183,10 @@ func recordBlocks() map[string]schema.Block {
 			"subdivision": text("Code of a part of the country."),
 		}),
 		"geoproximity_routing_policy": near,
-		"latency_routing_policy": attrs.OneBlock("The region whose latency to users decides.", map[string]schema.Attribute{
+		"latency_routing_policy": attrs.OneBlock("Routes by the latency between the user and a region.", map[string]schema.Attribute{
 			"region": attrs.RequiredString("Name of the region.", attrs.OneOf(r53types.ResourceRecordSetRegion("").Values()...)),
 		}),
-		"weighted_routing_policy": attrs.OneBlock("The share of answers that name the record.", map[string]schema.Attribute{
+		"weighted_routing_policy": attrs.OneBlock("The share of queries that return the record.", map[string]schema.Attribute{
 			"weight": schema.Int64Attribute{Required: true, MarkdownDescription: "Weight of the record among those of its name and type, up to 255."},
 		}),
 	} {

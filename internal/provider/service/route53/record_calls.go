@@ -13,9 +13,9 @@ import (
 	r53types "github.com/aws/aws-sdk-go-v2/service/route53/types"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
 )
@@ -80,7 +80,7 @@ func findRecord(ctx context.Context, s *cloud.Session, at engine.Key) (*r53types
 
 func recordsOf(ctx context.Context, s *cloud.Session, in *route53.ListResourceRecordSetsInput) iter.Seq2[r53types.ResourceRecordSet, error] {
 	p := route53.NewListResourceRecordSetsPaginator(api(s), in)
-	all := service.Pages(ctx, p, func(o *route53.ListResourceRecordSetsOutput) []r53types.ResourceRecordSet {
+	all := cloud.Pages(ctx, p, func(o *route53.ListResourceRecordSetsOutput) []r53types.ResourceRecordSet {
 		return o.ResourceRecordSets
 	})
 	return func(yield func(r53types.ResourceRecordSet, error) bool) {
@@ -97,7 +97,7 @@ func listRecords(ctx context.Context, s *cloud.Session, k engine.Key) iter.Seq2[
 	if err != nil {
 		return func(yield func(engine.Live[record], error) bool) { yield(engine.Live[record]{}, err) }
 	}
-	return service.Map(recordsOf(ctx, s, &route53.ListResourceRecordSetsInput{HostedZoneId: &at[0]}), func(r r53types.ResourceRecordSet) (engine.Live[record], error) {
+	return cloud.Map(recordsOf(ctx, s, &route53.ListResourceRecordSetsInput{HostedZoneId: &at[0]}), func(r r53types.ResourceRecordSet) (engine.Live[record], error) {
 		name := attrs.CanonicalName(aws.ToString(r.Name))
 		return liveRecord(engine.Key{at[0], name, string(r.Type), aws.ToString(r.SetIdentifier)}, r), nil
 	})
@@ -190,7 +190,7 @@ func deleteRecord(ctx context.Context, s *cloud.Session, k engine.Key, _ *record
 
 func recordParents(ctx context.Context, s *cloud.Session, k engine.Key) ([]engine.Parent, error) {
 	id := zoneID(k[0])
-	tags, err := readTags(ctx, s, id)
+	tags, err := readTagsInBatch(ctx, s, id)
 	switch {
 	case errors.Is(err, engine.ErrNotFound):
 		return nil, nil

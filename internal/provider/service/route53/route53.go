@@ -18,9 +18,10 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/route53"
 	r53types "github.com/aws/aws-sdk-go-v2/service/route53/types"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/batch"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
 )
@@ -49,6 +50,8 @@ type memory struct {
 	asked sync.Map
 	// left are records that Route 53 does not let go of, and that this session has let go of in its place.
 	left sync.Map
+	// tagReads has a *tagReads for each zone.
+	tagReads sync.Map
 }
 
 func remember(s *cloud.Session) *memory { return cloud.Kept[memory](s) }
@@ -132,7 +135,7 @@ var zoneTags = service.Tagger{
 	},
 	Set: func(ctx context.Context, s *cloud.Session, k engine.Key, tags markers.Tags) error {
 		marked := func(t r53types.Tag) bool { return markers.IsKey(aws.ToString(t.Key), false) }
-		all := service.TagList[r53types.Tag](tags)
+		all := cloud.TagList[r53types.Tag](tags)
 		others := slices.DeleteFunc(slices.Clone(all), marked)
 		marker := slices.DeleteFunc(all, func(t r53types.Tag) bool { return !marked(t) })
 		for some := range slices.Chunk(append(marker, others...), tagsPage) {
@@ -149,4 +152,17 @@ func changeTags(ctx context.Context, s *cloud.Session, k engine.Key, add []r53ty
 		ResourceType: r53types.TagResourceTypeHostedzone, ResourceId: &k[0], AddTags: add, RemoveTagKeys: remove,
 	})
 	return absent(err)
+}
+
+type tagReads = batch.Group[string, map[string]string]
+
+// readTagsInBatch reads a zone's tags once for the records that ask at the same time. The call starts after each of
+// them has asked.
+func readTagsInBatch(ctx context.Context, s *cloud.Session, id string) (map[string]string, error) {
+	kept, _ := remember(s).tagReads.LoadOrStore(id, new(tagReads))
+	group, _ := kept.(*tagReads)
+	return group.Do(ctx, id, batch.Limits{Wait: service.BatchWait}, func(ctx context.Context, _ []string) (map[string]map[string]string, error) {
+		tags, err := readTags(ctx, s, id)
+		return map[string]map[string]string{id: tags}, err
+	})
 }

@@ -17,11 +17,10 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
 )
 
 type zone struct {
@@ -52,10 +51,10 @@ const idLength = 32
 var Zone = engine.Of(engine.ResourceType[zone]{
 	Name:    "route53_zone",
 	Service: "Route 53",
-	Doc: `A hosted zone: the records of a domain, for the internet or, with ` + "`vpc`" + `, for networks alone.
+	Doc: `A hosted zone: the records of a domain, for the internet or, with ` + "`vpc`" + `, for VPCs only.
 
-Two zones may have one name, so that a zone is found by its marker alone. Route 53 makes it without tags, which are
-written next; a zone that was cut off before that is known by its caller reference.
+Two zones may have one name, so a zone is found by its ownership tags. They are written in a second call; if the
+create is interrupted before that, the zone is found by its caller reference.
 
 Route 53 takes five requests a second. A refresh costs two calls a zone, three for a private one. A look-up, and a refresh
 of more than eight zones, list the account: a call for each hundred zones and one for the tags of each ten, then one or two
@@ -75,7 +74,8 @@ for each zone that is asked for.`,
 		"enable_accelerated_recovery": attrs.OptionalComputedBool(
 			"Whether records can be changed within an hour while us-east-1 is not available. Default `false`."),
 		"force_destroy": attrs.DefaultBool(false,
-			"Whether a destroy deletes all records of the zone first, whoever made them, ends the signing of answers and deletes the keys for it. Default `false`."),
+			"Whether a destroy first deletes all records, including unmanaged ones, disables DNSSEC and deletes its keys. "+
+				"Default `false`."),
 		"name": attrs.RequiredDNSName("Name of the zone, such as `example.com`.", attrs.Length(1, 1024)),
 		"name_servers": schema.ListAttribute{
 			ElementType: types.StringType, Computed: true, MarkdownDescription: "Name servers of the zone, in the order of their names.",
@@ -84,7 +84,7 @@ for each zone that is asked for.`,
 		"zone_id":             attrs.ComputedString("ID of the zone."),
 	},
 	Blocks: map[string]schema.Block{"vpc": schema.SetNestedBlock{
-		MarkdownDescription: "Networks that a private zone answers to. It has one at least, and a public zone none: Route 53 makes neither of the other.",
+		MarkdownDescription: "VPCs of a private zone. Route 53 cannot convert between private and public zones.",
 		Validators:          []validator.Set{attrs.Conflicts("delegation_set_id")},
 		NestedObject: schema.NestedBlockObject{Attributes: map[string]schema.Attribute{
 			"vpc_id":     attrs.RequiredString("ID of the VPC.", attrs.NotEmpty()),
@@ -136,13 +136,13 @@ func readTags(ctx context.Context, s *cloud.Session, id string) (map[string]stri
 	if err != nil {
 		return nil, absent(err)
 	}
-	return service.TagMap(cmp.Or(out.ResourceTagSet, &r53types.ResourceTagSet{}).Tags), nil
+	return cloud.TagMap(cmp.Or(out.ResourceTagSet, &r53types.ResourceTagSet{}).Tags), nil
 }
 
 // listZones leaves out networks, name servers and delegation set, which fillZone adds.
 func listZones(ctx context.Context, s *cloud.Session, _ markers.Filter) iter.Seq2[engine.Live[zone], error] {
 	p := route53.NewListHostedZonesPaginator(api(s), &route53.ListHostedZonesInput{MaxItems: aws.Int32(100)})
-	batches := service.Pages(ctx, p, func(o *route53.ListHostedZonesOutput) [][]r53types.HostedZone {
+	batches := cloud.Pages(ctx, p, func(o *route53.ListHostedZonesOutput) [][]r53types.HostedZone {
 		return slices.Collect(slices.Chunk(o.HostedZones, tagsPage))
 	})
 	return func(yield func(engine.Live[zone], error) bool) {
@@ -191,7 +191,7 @@ func tagsOfZones(ctx context.Context, s *cloud.Session, zones []r53types.HostedZ
 		return nil, err
 	}
 	for _, set := range out.ResourceTagSets {
-		tags[aws.ToString(set.ResourceId)] = service.TagMap(set.Tags)
+		tags[aws.ToString(set.ResourceId)] = cloud.TagMap(set.Tags)
 	}
 	return tags, nil
 }

@@ -12,8 +12,8 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 )
 
@@ -55,21 +55,20 @@ const nameRule = "must consist of small letters, digits, hyphens and single dots
 var Bucket = engine.Of(engine.ResourceType[bucket]{
 	Name:    "s3_bucket",
 	Service: "S3 (Simple Storage)",
-	Doc: `An S3 bucket for general purposes. What a bucket has beside its name, such as policy and versioning, belongs to
-resources of its own.
+	Doc: `A general purpose S3 bucket. Its settings, such as policy and versioning, are separate resources.
 
 Names are shared by all accounts. Every call names the account that the bucket must belong to, so that a bucket of
-another account is refused, whatever its tags say; with ` + "`skip_requesting_account_id`" + ` that account is not known, and
-the bucket's tags are believed. A bucket of one's own that is in another region is refused as well.
+another account is rejected, regardless of its tags; with ` + "`skip_requesting_account_id`" + ` that account is not known, and
+the bucket's tags are trusted. Your own bucket in another region is rejected too.
 
 A refresh reads each bucket in three calls: its tags, its region and its object lock. For more than eight buckets it
 lists those of the region first, which saves the call for the region. S3 can neither filter the listing by tag nor show
 tags in it: a generated name, and each create of a member of a ` + "`count`" + `, ask once for the tags of every bucket in the
 region, so that a bucket whose tags may not be read stops them.
 
-A bucket is made with its tags, and later they are changed one by one. That needs ` + "`s3:TagResource` and `s3:UntagResource`" + `.
+A bucket is created with its tags, and later they are changed one by one. That needs ` + "`s3:TagResource` and `s3:UntagResource`" + `.
 Where S3 lacks these or denies them, the tags follow the create, and are written as a whole: read, merged and written, so that
-what somebody else writes in that moment may be lost. A bucket with attribute-based access control switched on takes no such
+a concurrent tag write may be lost. A bucket with attribute-based access control switched on takes no such
 writes. Nor are tags changed one by one where ` + "`endpoints`" + ` names an address of ` + "`s3` and none of `s3control`" + `.`,
 	Tier:     engine.Named,
 	Identity: []engine.Part{{Attr: "bucket", Prefix: "bucket_prefix"}},

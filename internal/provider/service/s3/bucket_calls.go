@@ -11,11 +11,10 @@ import (
 	s3types "github.com/aws/aws-sdk-go-v2/service/s3/types"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
 )
 
 // getBucket reads the tags, which is all that a guard needs; fillBucket adds the rest. A bucket has no time of creation
@@ -39,8 +38,8 @@ func getBucket(ctx context.Context, s *cloud.Session, k engine.Key) (engine.Live
 // listBuckets lists the account's buckets in the session's region. The listing shows no tags, so that fillBucket adds
 // them to the buckets that are asked for.
 func listBuckets(ctx context.Context, s *cloud.Session, _ markers.Filter) iter.Seq2[engine.Live[bucket], error] {
-	all := buckets(ctx, s, &s3.ListBucketsInput{BucketRegion: aws.String(s.Region)})
-	return service.Map(all, func(b s3types.Bucket) (engine.Live[bucket], error) {
+	all := buckets(ctx, s, &s3.ListBucketsInput{BucketRegion: aws.String(s.Region), MaxBuckets: aws.Int32(1000)})
+	return cloud.Map(all, func(b s3types.Bucket) (engine.Live[bucket], error) {
 		name := aws.ToString(b.Name)
 		l := engine.Live[bucket]{Key: engine.Key{name}, Owner: s.Account, Partial: true, Model: modelOf(s, name)}
 		l.Model.Region = attrs.String(b.BucketRegion)
@@ -153,7 +152,7 @@ func configuration(region string, tags markers.Tags) *s3types.CreateBucketConfig
 	}
 	c := &s3types.CreateBucketConfiguration{}
 	if len(tags) > 0 { // an empty set would be sent too, and refused like any other
-		c.Tags = service.TagList[s3types.Tag](tags)
+		c.Tags = cloud.TagList[s3types.Tag](tags)
 	}
 	if region != lenientRegion {
 		c.LocationConstraint = s3types.BucketLocationConstraint(region)

@@ -13,7 +13,7 @@ import (
 	s3types "github.com/aws/aws-sdk-go-v2/service/s3/types"
 	"github.com/aws/smithy-go"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 )
 
@@ -32,8 +32,8 @@ func deleteBucket(ctx context.Context, s *cloud.Session, k engine.Key, prior *bu
 	case cloud.HasCode(err, "BucketNotEmpty") && force:
 		return engine.Passing{Err: fmt.Errorf("objects are written to the bucket while it is emptied, and it stays for the moment: %w", err)}
 	case cloud.HasCode(err, "BucketNotEmpty"):
-		return fmt.Errorf("the bucket holds objects, or old versions of them, and force_destroy is off. Empty it, or set "+
-			"force_destroy = true and apply before the destroy. S3 says: %s", cloud.Message(err))
+		return fmt.Errorf("the bucket contains objects, or old versions of them, and force_destroy is off. Empty it, or "+
+			"set force_destroy = true and apply before the destroy. S3 error: %s", cloud.Message(err))
 	}
 	return absent(err)
 }

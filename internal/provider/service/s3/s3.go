@@ -26,8 +26,8 @@ import (
 	"github.com/aws/smithy-go/middleware"
 	smithyhttp "github.com/aws/smithy-go/transport/http"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
 )
@@ -83,7 +83,7 @@ func refused(ctx context.Context, s *cloud.Session, bucket string, err error) (f
 	case unknown != nil:
 		return false, fmt.Errorf("the name %q belongs to a bucket of another account, or %s is not allowed: "+
 			"S3 refuses both alike, and %s, which tells them apart, failed (%s). Use another name in the first case, "+
-			"and allow the action in the second. S3 says: %s",
+			"and allow the action in the second. S3 error: %s",
 			bucket, cloud.DeniedAction(err), "s3:ListAllMyBuckets", cloud.Message(unknown), cloud.Message(err))
 	case ours:
 		return false, err
@@ -100,12 +100,12 @@ func byOurPolicies(err error) bool {
 
 // isOurs looks for a bucket among those of our own account, in all regions.
 func isOurs(ctx context.Context, s *cloud.Session, bucket string) (bool, error) {
-	all, err := service.All(buckets(ctx, s, &s3.ListBucketsInput{Prefix: aws.String(bucket)}))
+	all, err := cloud.All(buckets(ctx, s, &s3.ListBucketsInput{Prefix: aws.String(bucket)}))
 	return slices.ContainsFunc(all, func(b s3types.Bucket) bool { return aws.ToString(b.Name) == bucket }), err
 }
 
 func buckets(ctx context.Context, s *cloud.Session, in *s3.ListBucketsInput) iter.Seq2[s3types.Bucket, error] {
-	return service.Pages(ctx, s3.NewListBucketsPaginator(api(s), in), func(o *s3.ListBucketsOutput) []s3types.Bucket { return o.Buckets })
+	return cloud.Pages(ctx, s3.NewListBucketsPaginator(api(s), in), func(o *s3.ListBucketsOutput) []s3types.Bucket { return o.Buckets })
 }
 
 // regionOf is the bucket's region where an error answer tells it: S3 sends requests to the wrong region away with it.
@@ -135,7 +135,7 @@ var tags = bucketTags{service.Tagger{
 	Set: func(ctx context.Context, s *cloud.Session, k engine.Key, tags markers.Tags) error {
 		_, err := control(s).TagResource(ctx, &s3control.TagResourceInput{
 			AccountId: aws.String(s.Account), ResourceArn: aws.String(arnOf(s, k.String())),
-			Tags: service.TagList[controltypes.Tag](tags),
+			Tags: cloud.TagList[controltypes.Tag](tags),
 		})
 		return err
 	},
@@ -185,7 +185,7 @@ func writeTagSet(ctx context.Context, s *cloud.Session, bucket string, set marke
 		_, err = api(s).DeleteBucketTagging(ctx, &s3.DeleteBucketTaggingInput{Bucket: &bucket})
 	default:
 		// AWS's own tags (aws:…) go along unchanged: S3 takes a set without them for an attempt to remove them.
-		_, err = api(s).PutBucketTagging(ctx, &s3.PutBucketTaggingInput{Bucket: &bucket, Tagging: &s3types.Tagging{TagSet: service.TagList[s3types.Tag](tags)}})
+		_, err = api(s).PutBucketTagging(ctx, &s3.PutBucketTaggingInput{Bucket: &bucket, Tagging: &s3types.Tagging{TagSet: cloud.TagList[s3types.Tag](tags)}})
 	}
 	if err != nil {
 		return fmt.Errorf("writing all tags: %w", absent(err))
@@ -202,7 +202,7 @@ func readTags(ctx context.Context, s *cloud.Session, bucket string) (map[string]
 	case err != nil:
 		return nil, err
 	}
-	return service.TagMap(out.TagSet), nil
+	return cloud.TagMap(out.TagSet), nil
 }
 
 // control returns the session's one client of S3 Control; nil where the account is not known, which every call names, and

@@ -53,17 +53,6 @@ resource "aws_cloudwatch_log_group" "this" {
   name = var.name
 }
 
-resource "aws_cloudwatch_metric_alarm" "this" {
-  alarm_name          = var.name
-  comparison_operator = "GreaterThanThreshold"
-  evaluation_periods  = 1
-  metric_name         = "Errors"
-  namespace           = "AWS/Lambda"
-  period              = 60
-  statistic           = "Sum"
-  threshold           = 1
-}
-
 resource "aws_kms_key" "this" {
   description = var.name
 }

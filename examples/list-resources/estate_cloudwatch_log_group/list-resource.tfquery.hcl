@@ -1,0 +1,4 @@
+list "estate_cloudwatch_log_group" "all" {
+  provider         = estate
+  include_resource = true
+}

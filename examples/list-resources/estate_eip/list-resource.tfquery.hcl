@@ -1,0 +1,4 @@
+list "estate_eip" "all" {
+  provider         = estate
+  include_resource = true
+}

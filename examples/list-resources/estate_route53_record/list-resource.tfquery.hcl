@@ -1,0 +1,4 @@
+list "estate_route53_record" "all" {
+  provider         = estate
+  include_resource = true
+}

@@ -1,0 +1,4 @@
+list "estate_route53_zone" "all" {
+  provider         = estate
+  include_resource = true
+}

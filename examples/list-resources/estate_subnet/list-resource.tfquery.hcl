@@ -1,0 +1,4 @@
+list "estate_subnet" "all" {
+  provider         = estate
+  include_resource = true
+}

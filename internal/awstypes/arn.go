@@ -1,0 +1,118 @@
+package awstypes
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/aws/aws-sdk-go-v2/aws/arn"
+	"github.com/hashicorp/aws-sdk-go-base/v2/endpoints"
+)
+
+// ARN is one format of a type's ARNs. Types can share one, as a VPC and the default VPC do.
+type ARN struct {
+	// Format is the service and the resource part, such as "ec2:vpc/{id}". A placeholder is named after the argument that
+	// sets it, or "id" if AWS assigns it. Its suffix tells how far it extends:
+	//
+	//	{x}     to the next slash or colon
+	//	{x+}    to the next slash, colon or plus
+	//	{x:}    to the next colon
+	//	{x/}    over all segments that end with a slash; there may be none
+	//	{x...}  to the end
+	Format string `yaml:"format"`
+	// ImportID uses the placeholders of Format and of WithParts.
+	ImportID string `yaml:"import_id"`
+	// Incomplete is why the ARN does not determine ImportID, which then uses arguments.
+	Incomplete string `yaml:"incomplete"`
+
+	compileOnce sync.Once
+	pattern     *regexp.Regexp
+}
+
+// Service returns the service part of the format.
+func (f *ARN) Service() string {
+	service, _, _ := strings.Cut(f.Format, ":")
+	return service
+}
+
+// Resource returns the resource part of the format.
+func (f *ARN) Resource() string {
+	_, resource, _ := strings.Cut(f.Format, ":")
+	return resource
+}
+
+func (f *ARN) String() string { return "arn:*:" + f.Service() + ":*:*:" + f.Resource() }
+
+var extents = map[string]string{"": `[^/:]+`, "+": `[^/:+]+`, ":": `[^:]+`, "/": `(?:.*/)?`, "...": `.+`}
+
+func (f *ARN) compile() {
+	literals := placeholder.Split(f.Resource(), -1)
+	pattern := `(?s)^` + regexp.QuoteMeta(literals[0])
+	for i, m := range placeholder.FindAllStringSubmatch(f.Resource(), -1) {
+		pattern += "(?P<" + m[3] + ">" + extents[m[4]] + ")" + regexp.QuoteMeta(literals[i+1])
+	}
+	f.pattern = regexp.MustCompile(pattern + "$")
+}
+
+// Match returns the values of the placeholders in an ARN, or nil if it has another format.
+func (f *ARN) Match(a arn.ARN) map[string]string {
+	if a.Service != f.Service() {
+		return nil
+	}
+	f.compileOnce.Do(f.compile)
+	values := f.pattern.FindStringSubmatch(a.Resource)
+	if values == nil {
+		return nil
+	}
+	out := map[string]string{}
+	for i, name := range f.pattern.SubexpNames()[1:] {
+		out[name] = values[i+1]
+	}
+	return out
+}
+
+var rowsByService = sync.OnceValue(func() map[string][]*Type {
+	out := map[string][]*Type{}
+	for _, t := range rows() {
+		if len(t.ARNs) > 0 {
+			out[t.ARNs[0].Service()] = append(out[t.ARNs[0].Service()], t)
+		}
+	}
+	return out
+})
+
+// WithARN returns the sorted names of the types that have an ARN's format.
+func WithARN(a arn.ARN) []string {
+	var names []string
+	for _, t := range rowsByService()[a.Service] {
+		if slices.ContainsFunc(t.ARNs, func(f *ARN) bool { return f.Match(a) != nil }) {
+			names = append(names, t.Name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// WithParts adds an ARN's {arn}, {account}, {region} and {domain} to other values. The domain is the DNS suffix of its
+// partition.
+func WithParts(a arn.ARN, others Values) Values {
+	return func(name string) (string, bool) {
+		switch name {
+		case "arn":
+			return a.String(), true
+		case "account":
+			return a.AccountID, true
+		case "region":
+			return a.Region, true
+		case "domain":
+			for _, p := range endpoints.DefaultPartitions() {
+				if p.ID() == a.Partition {
+					return p.DNSSuffix(), true
+				}
+			}
+			return "", true
+		}
+		return others(name)
+	}
+}

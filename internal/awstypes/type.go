@@ -1,0 +1,152 @@
+// Package awstypes describes the resource types of hashicorp/aws: how each is identified, imported and tagged.
+// Facts that the provider's schemas do not give are in types.yaml, one row for each type. The package does no I/O.
+package awstypes
+
+// Type is a row of types.yaml. Every column is optional. IDs are formats, as Fill describes them.
+type Type struct {
+	// Name is the row's key, such as "aws_vpc".
+	Name string `yaml:"-"`
+	// AliasOf is the type that this one is a second name for. Such a row has no other column.
+	AliasOf string `yaml:"alias_of"`
+	// Search names the function in package discovery that asks the service for the resources that a block may describe.
+	Search string `yaml:"search"`
+	// NoImport is set if an import is missing or unusable. The resource is then read from a state that has its ID.
+	NoImport bool `yaml:"no_import"`
+
+	// Finding a taggable resource.
+
+	// ARNs are the formats of the type's ARNs. The first also gives the import ID that a block's arguments name.
+	ARNs []*ARN `yaml:"arn"`
+	// SameARNAs is a type whose ARNs have the same format, but which may be imported differently.
+	SameARNAs string `yaml:"same_arn_as"`
+	// IDPrefix begins the IDs of an EC2 type, such as "sg". EC2 lists tags by ID.
+	IDPrefix string `yaml:"id_prefix"`
+	// NamedBy has IDs made of arguments, which take precedence over ARNs. The first whose arguments are set applies.
+	NamedBy []string `yaml:"named_by"`
+	// IDAlias is an attribute that repeats the ID, and that other resources commonly refer to.
+	IDAlias string `yaml:"id_alias"`
+	// Listing is the API that lists the type's tags, if that is neither EC2 nor the tagging API.
+	Listing string `yaml:"listing"`
+	// SearchFirst is set if importing a deleted resource takes minutes, so the service is asked whether it exists.
+	SearchFirst bool `yaml:"search_first"`
+	// ImportFirst is set if the type's data source is slower to report absence than its import.
+	ImportFirst bool `yaml:"import_first"`
+	// UniqueWith is an argument that, if set, makes AWS reject a second create with the same arguments. Such a create
+	// neither duplicates nor overwrites a resource.
+	UniqueWith string `yaml:"unique_with"`
+	// KeepsRevisions is set if skip_destroy serves to keep earlier revisions, which must not be adopted.
+	KeepsRevisions bool `yaml:"keeps_revisions"`
+
+	// Writing tags.
+
+	// TagUpdate is what a change of tags does. If it is not known, the service's tag call is tried before an update.
+	TagUpdate string `yaml:"tag_update"`
+	// MaxTags is the limit on tags, or on tags in one call, if that is below 50.
+	MaxTags int `yaml:"max_tags"`
+	// TagBlocks is set if tags are "tag" blocks instead of a map.
+	TagBlocks bool `yaml:"tag_blocks"`
+	// TagID is the attribute with the ID for EC2's tag calls, if the arn attribute does not end with it.
+	TagID string `yaml:"tag_id"`
+	// TagsNeed is what older resources of the type lack, so that they take no tags.
+	TagsNeed string `yaml:"tags_need"`
+	// S3Object is set for objects in a bucket. No API lists their tags, and a new upload drops them.
+	S3Object bool `yaml:"s3_object"`
+
+	// Finding an untaggable resource.
+
+	// ImportID is the import ID, if arguments determine it. This and the next columns may also use the provider's
+	// {partition}, {account} and {region}.
+	ImportID string `yaml:"import_id"`
+	// StateID is the id attribute of a type without a usable import. Refreshing a state that has this ID and the planned
+	// arguments shows whether the resource exists.
+	StateID string `yaml:"state_id"`
+	// Key distinguishes a resource from others of its type. It defaults to ImportID.
+	Key string `yaml:"key"`
+	// Defaults are the values that IDs have for arguments that a block omits.
+	Defaults map[string]string `yaml:"defaults"`
+	// DataSource returns an ID that AWS assigned.
+	DataSource *DataSource `yaml:"data_source"`
+	// Parent is the taggable type whose tags tell who owns the resource.
+	Parent string `yaml:"parent"`
+	// ParentID is the parent's import ID. It defaults to the first placeholder of ImportID.
+	ParentID string `yaml:"parent_id"`
+
+	// Creating an untaggable resource.
+
+	// Create is what a create does if the resource exists. If that is not known, only a recovery looks for the resource:
+	// it may be a setting that AWS returns before anyone has created it.
+	Create string `yaml:"create"`
+	// Recreated tells users what a second create causes, unless it just fails or changes nothing.
+	Recreated string `yaml:"recreated"`
+	// Secret is set if the create returns a secret that no read shows, so the resource is never adopted.
+	Secret bool `yaml:"secret"`
+	// GeneratedSecrets is set if the attributes named like passwords or secrets exist only in the state.
+	GeneratedSecrets bool `yaml:"generated_secrets"`
+	// Exclusive is set if the resource removes attachments that it does not list.
+	Exclusive bool `yaml:"exclusive"`
+	// Unrecoverable is why no lookup can restore the resource.
+	Unrecoverable string `yaml:"unrecoverable"`
+
+	// Set by Derive, for an untaggable type whose row has no lookup.
+
+	// ByIdentity is set if the resource is imported by an identity that consists of the arguments in Selectors.
+	// A setting of the account or region has none.
+	ByIdentity bool `yaml:"-"`
+	// ByList is set if the type's list resource, given the arguments in Selectors, returns candidates.
+	ByList    bool     `yaml:"-"`
+	Selectors []string `yaml:"-"`
+}
+
+// DataSource is a query to a data source of hashicorp/aws.
+type DataSource struct {
+	Name string `yaml:"name"`
+	// Arguments is a JSON object. Its strings are formats, filled with the resource's arguments.
+	Arguments string `yaml:"arguments"`
+	// ForEach is an attribute of the result that lists candidates. In Where and ImportID it stands for one element.
+	ForEach string `yaml:"for_each"`
+	// Where maps placeholders of the result to the arguments that they must equal.
+	Where map[string]string `yaml:"where"`
+	// ImportID is filled with the attributes of the result.
+	ImportID string `yaml:"import_id"`
+}
+
+// Values of Type.Listing.
+const (
+	ListAutoScaling      = "autoscaling"
+	ListInstanceProfiles = "iam_instance_profiles"
+	ListPolicies         = "iam_policies"
+	ListPrincipals       = "iam_principals"
+)
+
+// Values of Type.TagUpdate.
+const (
+	// Plain means that an update in which only tags differ makes only tag calls.
+	Plain = "plain"
+	// DirectOnly means that any update has side effects, so only the service's tag call may be used.
+	DirectOnly = "direct_only"
+	// CreateOnly means that any tag write after the create redeploys the resource.
+	CreateOnly = "create_only"
+	// Replaces means that a change of tags forces replacement.
+	Replaces = "replaces"
+	// Shared means that the tags are those of the resource that this one accepts.
+	Shared = "shared"
+)
+
+// Values of Type.TagsNeed.
+const (
+	NeedARN     = "arn"
+	NeedLongARN = "long_arn"
+)
+
+// Values of Type.Create.
+const (
+	// CreateNew asks AWS for a new resource, so it fails or creates a duplicate.
+	CreateNew = "new"
+	// CreateIdempotent overwrites the resource, and changes nothing if the arguments are the same.
+	CreateIdempotent = "idempotent"
+	// CreateHarmless only waits or grants, so an apply repeats it without a lookup. Only rebuilding a state needs one.
+	CreateHarmless = "harmless"
+)
+
+// Idempotent reports whether repeating a create is harmless.
+func (t Type) Idempotent() bool { return t.Create == CreateIdempotent || t.Create == CreateHarmless }

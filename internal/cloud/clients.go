@@ -1,0 +1,23 @@
+package cloud
+
+import (
+	"github.com/aws/aws-sdk-go-v2/aws"
+	"github.com/aws/aws-sdk-go-v2/service/ec2"
+	ec2types "github.com/aws/aws-sdk-go-v2/service/ec2/types"
+	"github.com/aws/aws-sdk-go-v2/service/iam"
+)
+
+// EC2 returns the session's EC2 client.
+func EC2(s *Session) *ec2.Client {
+	return Client(s, "ec2", func(c aws.Config) *ec2.Client { return ec2.NewFromConfig(c) })
+}
+
+// EC2Filter returns a filter that matches any of the values.
+func EC2Filter(name string, values ...string) ec2types.Filter {
+	return ec2types.Filter{Name: &name, Values: values}
+}
+
+// IAM returns the session's IAM client.
+func IAM(s *Session) *iam.Client {
+	return Client(s, "iam", func(c aws.Config) *iam.Client { return iam.NewFromConfig(c) })
+}

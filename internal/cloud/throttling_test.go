@@ -1,0 +1,81 @@
+package cloud
+
+import (
+	"context"
+	"errors"
+	"io"
+	"net/http"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/aws/aws-sdk-go-v2/aws"
+	"github.com/aws/aws-sdk-go-v2/service/sts"
+)
+
+// script responds to each attempt by its next letter: t is throttled, and x breaks the connection. The rest succeed.
+type script struct{ left string }
+
+func (s *script) Do(r *http.Request) (*http.Response, error) {
+	status, body := http.StatusOK, "<GetCallerIdentityResponse><GetCallerIdentityResult/></GetCallerIdentityResponse>"
+	if next := s.left; next != "" {
+		if s.left = next[1:]; next[0] == 'x' {
+			return nil, io.ErrUnexpectedEOF
+		}
+		status, body = http.StatusBadRequest, "<ErrorResponse><Error><Code>Throttling</Code></Error></ErrorResponse>"
+	}
+	return &http.Response{StatusCode: status, Header: http.Header{}, Body: io.NopCloser(strings.NewReader(body)), Request: r}, nil
+}
+
+// unpaced omits the pacing of the adaptive mode, which spins on a fake clock once its pause rounds to zero.
+type unpaced struct{ aws.RetryerV2 }
+
+func (r unpaced) GetAttemptToken(context.Context) (func(error) error, error) {
+	return r.GetInitialToken(), nil
+}
+
+// The clock is synctest's, so the SDK's real pauses take no time.
+func TestSustainedThrottling(t *testing.T) {
+	bareEnvironment(t)
+	for _, mode := range []aws.RetryMode{aws.RetryModeStandard, aws.RetryModeAdaptive} {
+		c := static(startSTS(t, "").url)
+		c.RetryMode = mode
+		s, err := Open(t.Context(), c)
+		if err != nil {
+			t.Fatal(err)
+		}
+		synctest.Test(t, func(t *testing.T) {
+			responses := &script{}
+			client := Client(s, "sts", func(c aws.Config) *sts.Client {
+				retryer := unpaced{c.Retryer().(aws.RetryerV2)}
+				c.HTTPClient, c.Retryer = responses, func() aws.Retryer { return retryer }
+				return sts.NewFromConfig(c)
+			})
+			call := func(ctx context.Context, attempts string) error {
+				responses.left = attempts
+				_, err := client.GetCallerIdentity(ctx, nil)
+				return err
+			}
+			longest := strings.Repeat("t", defaultMaxRetries-1)
+			for range 10 { // the SDK's default quota would end after 100 retries
+				if err := call(t.Context(), longest); err != nil {
+					t.Fatalf("%s: %v", mode, err)
+				}
+			}
+			if err := call(t.Context(), "ttttttxtx"); err != nil {
+				t.Errorf("%s: a broken connection ends a throttled call: %v", mode, err)
+			}
+			if err := call(t.Context(), strings.Repeat("x", callAttempts)); !IsUnreachable(err) {
+				t.Errorf("%s: an unreachable service gives %v", mode, err)
+			}
+			ctx, cancel := context.WithCancel(t.Context())
+			defer cancel()
+			start := time.Now()
+			time.AfterFunc(30*time.Second, cancel)
+			if err := call(ctx, longest); !errors.Is(err, context.Canceled) || time.Since(start) > 31*time.Second {
+				t.Errorf("%s: a canceled call ends after %s with %v", mode, time.Since(start), err)
+			}
+		})
+	}
+}

@@ -1,0 +1,72 @@
+package command
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/aws/aws-sdk-go-v2/aws/arn"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+	"github.com/tofu-estate/terraform-provider-estate/internal/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+)
+
+type adoptCommand struct {
+	retagOptions
+	from string
+}
+
+func (*adoptCommand) describe() description {
+	return description{
+		name:     "adopt",
+		synopsis: "Write ownership tags on one existing resource",
+		operands: []operand{
+			{name: "ADDRESS", help: "Address of the resource instance in this configuration."},
+			{name: "ARN", help: "ARN of the existing resource."},
+			dirOperand,
+		},
+		details: `
+Tags an existing resource with the estate and ADDRESS, and prints an import block for it. The
+resource must have no owner, or belong to the estate that -from names. In that case, also remove it
+from that estate's configuration and state.
+` + retagDetails,
+		success:  retagSuccess,
+		findings: retagFindings,
+		examples: []string{
+			`terraform-provider-estate adopt -estate shop -write \`,
+			"  aws_sqs_queue.mail arn:aws:sqs:eu-west-1:123456789012:mail",
+		},
+	}
+}
+
+func (c *adoptCommand) register(flags *flag.FlagSet) {
+	c.retagOptions.register(flags)
+	flags.Lookup("state").Usage = "Accepted for compatibility. `FILE` is not read."
+	flags.StringVar(&c.from, "from", "", "`NAME` of the estate that owns the resource now.")
+}
+
+func (c *adoptCommand) run(ctx context.Context, in *invocation) (int, error) {
+	address, err := markers.Parse(in.args[0])
+	if err != nil {
+		return Failed, err
+	}
+	name := in.args[1]
+	parsed, err := arn.Parse(name)
+	if err != nil {
+		return Failed, fmt.Errorf("%q is not an ARN", name)
+	}
+	if types := imports.Types(name); len(types) > 0 && !slices.Contains(types, imports.Name(address.Type)) {
+		return Failed, fmt.Errorf("%s is the ARN of %s, not of %s", name, strings.Join(types, " or "), address.Type)
+	}
+	next := "Next, import the resource into the state"
+	if id, err := imports.Of(address.Type, name); err == nil {
+		next += ":\n\n" + string(importBlock(address.String(), id))
+	} else {
+		next += "; " + err.Error()
+	}
+	resources := []estates.Held{{Address: address, ARN: parsed, ID: name, Region: parsed.Region, Taggable: true}}
+	return c.retag(ctx, in, retagging{resources: resources, order: estates.Order{From: c.from}, afterWrite: next})
+}

@@ -1,0 +1,88 @@
+package command
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"os"
+	"strconv"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/place"
+)
+
+// configOptions are the options of commands that evaluate a configuration.
+type configOptions struct {
+	// variables are the -var and -var-file options, in command-line order.
+	variables []place.Option
+	tool      place.Tool
+}
+
+func (o *configOptions) register(flags *flag.FlagSet) {
+	flags.Func("var", "Set an input variable, as `NAME=VALUE`. Can be repeated.", func(text string) error {
+		if !strings.Contains(text, "=") {
+			return errors.New("expected NAME=VALUE")
+		}
+		o.variables = append(o.variables, place.Option{Name: "var", Value: text})
+		return nil
+	})
+	flags.Func("var-file", "Load input variables from `FILE`. Can be repeated.", func(path string) error {
+		o.variables = append(o.variables, place.Option{Name: "var-file", Value: path})
+		_, err := os.Stat(path)
+		return err
+	})
+}
+
+// registerTool declares -terraform.
+func (o *configOptions) registerTool(flags *flag.FlagSet) {
+	const help = "Follow Terraform where it differs from OpenTofu: ignore .tofu files, destroy the resources of a removed " +
+		"block that has no lifecycle block, and imply no move when a module gains or loses count."
+	flags.BoolFunc("terraform", help, func(text string) error {
+		on, err := strconv.ParseBool(text)
+		if on {
+			o.tool = place.Terraform
+		}
+		return err
+	})
+}
+
+// loadTree reads the modules. Their sources may use variables.
+func (o *configOptions) loadTree(dir string) (*configuration.Tree, hcl.Diagnostics) {
+	return configuration.LoadWith(dir, configuration.LoadOptions{Tool: o.tool, Variables: o.variables})
+}
+
+// evaluate loads the configuration in dir and its variables. It returns false if there are error diagnostics.
+func (o *configOptions) evaluate(in *invocation, dir string) (*configuration.Evaluation, bool) {
+	tree, diags := o.loadTree(dir)
+	in.tree = tree
+	if in.add(diags); in.diags.HasErrors() {
+		return nil, false
+	}
+	values, diags := configuration.ReadValues(tree, os.Environ(), o.variables)
+	if in.add(diags); in.diags.HasErrors() {
+		return nil, false
+	}
+	return configuration.Evaluate(tree, configuration.Options{Values: values, Functions: ownFunctions(tree)}), true
+}
+
+const evaluating = "Evaluating the configuration"
+
+// expand is evaluate, and also lists the resource instances.
+func (o *configOptions) expand(
+	ctx context.Context, in *invocation, dir string,
+) (*configuration.Evaluation, configuration.Listing, bool) {
+	e, ok := o.evaluate(in, dir)
+	if !ok {
+		return nil, configuration.Listing{}, false
+	}
+	listing, err := compute(ctx, in, evaluating, func() (configuration.Listing, error) { return e.List(), nil })
+	if err != nil {
+		in.fail(err)
+		return nil, listing, false
+	}
+	in.add(e.Diagnostics())
+	return e, listing, !in.diags.HasErrors()
+}

@@ -1,0 +1,174 @@
+package command
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/drill"
+	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/place"
+	"github.com/tofu-estate/terraform-provider-estate/internal/rebuild"
+)
+
+// drillRun is what a drill has read from its directory.
+type drillRun struct {
+	*drillCommand
+	in         *invocation
+	executable executable
+	settings   providerSettings
+	state      *configuration.State
+	resources  []estates.Held
+	location   string
+	// names are the estates. The first one applies to provider blocks that set none.
+	names []string
+	// session uses the environment's credentials, as mark does. It is opened only to find the estate or a fix.
+	session func() (*cloud.Session, error)
+}
+
+// load reads the configuration and the state, and determines the estate.
+func (d *drillRun) load(ctx context.Context) (err error) {
+	if d.executable, err = d.detectCLI(d.in.dir); err != nil {
+		return err
+	}
+	d.tool = d.executable.kind
+	if d.settings, err = d.readSettings(d.in); err != nil {
+		return err
+	}
+	here, err := place.In(d.in.dir)
+	if err != nil {
+		return err
+	}
+	text, err := d.in.pullState(ctx, d.executable, d.variables)
+	if err == nil {
+		d.state, err = configuration.ParseState(text)
+	}
+	if err != nil {
+		return err
+	}
+	if !slices.ContainsFunc(d.state.Objects, func(o configuration.StateObject) bool { return o.Mode == configuration.Managed }) {
+		return fmt.Errorf("the state has no resources, so there is nothing to compare with; check the selected workspace, "+
+			"or if the state is lost, see: %s recover -help", program)
+	}
+	d.location, d.resources, d.settings.variablesSet = here.Word, estates.OfState(d.state), true
+	if err := d.in.applySettings(ctx, d.settings, d.resources); err != nil {
+		return err
+	}
+	d.session = sync.OnceValues(func() (*cloud.Session, error) {
+		region := estates.Regions(d.resources)[0]
+		if region == "" {
+			region = regionsOf(d.settings.evaluation, configuration.Listing{})[0]
+		}
+		return openAWS(ctx, region)
+	})
+	return d.findEstates(ctx)
+}
+
+func (d *drillRun) findEstates(ctx context.Context) error {
+	add := func(name string) {
+		if name != "" && !slices.Contains(d.names, name) {
+			d.names = append(d.names, name)
+		}
+	}
+	add(d.estate)
+	blocks := d.settings.blocks
+	usesVariable := func(b providerBlock) bool { return b.Estate == "" && !b.EstateUnknown }
+	if d.estate == "" && (len(blocks) == 0 || slices.ContainsFunc(blocks, usesVariable)) {
+		environment, invalid := ownership.ReadSettings(ownership.Arguments{}, os.Getenv)
+		if len(invalid) > 0 {
+			return invalid[0]
+		}
+		add(environment.Estate)
+	}
+	for _, b := range blocks {
+		add(b.Estate)
+	}
+	if len(d.names) == 0 && len(d.resources) > 0 {
+		var name string
+		session, err := d.session()
+		if err == nil {
+			_, end := d.in.progress("Looking for ownership tags", 0)
+			name, err = estates.Detect(ctx, session, d.resources)
+			end()
+		}
+		if err != nil {
+			return fmt.Errorf("cannot read the estate's name from the tags; set it with -estate: %s", cloud.Message(err))
+		}
+		add(name)
+	}
+	if len(d.names) == 0 {
+		// The location ends with a hash, so no other state is offered the same name.
+		add("estate-" + d.location[strings.LastIndex(d.location, "/")+1:])
+		d.in.warn("No estate found", fmt.Sprintf("No resource in the state has ownership tags, and no estate is configured. "+
+			"To install the wrapper and write the tags, run:\n\n  %s setup -estate NAME -write\n\n"+
+			"The fixes are for use without the wrapper, and use the name %q. To choose another, use -estate.", program, d.names[0]))
+	}
+	return nil
+}
+
+// compare runs the recovery, which gets nothing from the state, and checks its result.
+func (d *drillRun) compare(ctx context.Context) (*drill.Report, error) {
+	progress, end := d.in.rebuildProgress()
+	recovery, err := rebuild.Run(ctx, rebuild.Options{
+		Dir: d.in.dir, CLI: d.executable.path, Tool: d.tool, Variables: d.cliArguments(),
+		Estates: d.names[:1], Location: d.location, Anywhere: d.anywhere, Version: Version, Guard: true, Progress: progress,
+	})
+	end()
+	if err != nil {
+		return nil, err
+	}
+	tree := d.in.tree
+	report, err := compute(ctx, d.in, "Comparing the states", func() (*drill.Report, error) {
+		return drill.Compare(tree.Moved(d.state), recovery)
+	})
+	if err != nil {
+		return nil, err
+	}
+	report.Estates = d.names
+	return report, nil
+}
+
+// advisor builds command lines that work from the current directory. They omit -var options, which may be secret.
+func (d *drillRun) advisor(ctx context.Context) drill.Advisor {
+	tool, dir, files, note := quoted(cmp.Or(d.cli, d.executable.name())), "", "", ""
+	if d.in.dir != "." {
+		tool, dir = tool+" -chdir="+quoted(d.in.dir), " "+quoted(d.in.dir)
+	}
+	for _, v := range absolute(d.variables) {
+		if v.Name == "var-file" {
+			files += " -var-file=" + quoted(v.Value)
+		} else {
+			note = " Add the drill's -var options to the mark command."
+		}
+	}
+	if !d.settings.wrapped(d.resources) {
+		note += ` The aws provider block must have ignore_tags { key_prefixes = ["tofu-"] }, or an apply removes the tags.`
+	}
+	pull := tool + " state pull"
+	if d.tool == place.OpenTofu { // its backend and state encryption may use variables
+		pull += files
+	}
+	return drill.Advisor{
+		Owner: estates.Owner{Estate: d.names[0], Place: d.location}, Resources: d.resources,
+		Plan: tool + " plan" + files, MarkNote: note, ExceptionsPath: d.exceptionsPath(d.in.dir),
+		Mark: func(options string) string {
+			return fmt.Sprintf("%s | %s mark %s%s%s", pull, program, options, files, dir)
+		},
+		Preview: func(order estates.Order, resources []estates.Held) []estates.Result {
+			session, err := d.session()
+			if err != nil {
+				return slices.Repeat([]estates.Result{{Result: estates.Failed, Why: err.Error()}}, len(resources))
+			}
+			step, end := d.in.tagProgress(false, len(resources))
+			defer end()
+			return order.Run(ctx, session, resources, false, step)
+		},
+	}
+}

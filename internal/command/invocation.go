@@ -1,0 +1,82 @@
+package command
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"text/tabwriter"
+
+	"github.com/hashicorp/hcl/v2"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+)
+
+var errInterrupted = errors.New("interrupted")
+
+// invocation is one run of a command: its arguments, and the output that it collects.
+type invocation struct {
+	description
+	// args are the positional arguments before dir.
+	args []string
+	dir  string
+	json bool
+
+	out, errs io.Writer
+	// tree is the configuration that was loaded last. Diagnostics quote its source.
+	tree  *configuration.Tree
+	diags hcl.Diagnostics
+	// result is what -json prints under the command's name.
+	result any
+}
+
+func (in *invocation) add(diags hcl.Diagnostics) { in.diags = append(in.diags, diags...) }
+
+func (in *invocation) warn(summary, detail string) {
+	in.add(hcl.Diagnostics{{Severity: hcl.DiagWarning, Summary: summary, Detail: detail}})
+}
+
+func (in *invocation) fail(err error) {
+	in.add(hcl.Diagnostics{{Severity: hcl.DiagError, Summary: "The command failed", Detail: err.Error()}})
+}
+
+// print writes a line to stdout, unless -json is set.
+func (in *invocation) print(format string, args ...any) {
+	if !in.json {
+		say(in.out, format+"\n", args...)
+	}
+}
+
+// finish prints the diagnostics or the JSON object, and returns the exit status.
+func (in *invocation) finish(status int, err error) int {
+	if err != nil {
+		in.fail(err)
+		status = Failed
+	}
+	if in.json {
+		err = in.printJSON()
+	} else {
+		err = in.printDiagnostics()
+	}
+	if err != nil {
+		say(in.errs, "%s: %s\n", in.name, err)
+		return Failed
+	}
+	return status
+}
+
+func (in *invocation) printJSON() error {
+	out := map[string]any{"format_version": "1.0", "diagnostics": jsonDiagnostics(in.diags, in.tree.Files)}
+	if in.result != nil {
+		out[in.name] = in.result
+	}
+	encoder := json.NewEncoder(in.out)
+	encoder.SetIndent("", "  ")
+	encoder.SetEscapeHTML(false)
+	return encoder.Encode(out)
+}
+
+// say writes to a terminal. A failure to do so cannot be reported anywhere.
+func say(w io.Writer, format string, args ...any) { _, _ = fmt.Fprintf(w, format, args...) }
+
+func newTable(w io.Writer) *tabwriter.Writer { return tabwriter.NewWriter(w, 0, 0, 2, ' ', 0) }

@@ -1,0 +1,161 @@
+package command
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/place"
+)
+
+// topicState is a state of SNS topics that have no binding.
+func topicState(names ...string) string {
+	var resources []string
+	for _, name := range names {
+		resources = append(resources, fmt.Sprintf(
+			`{"mode":"managed","type":"aws_sns_topic","name":%q,"instances":[{"attributes":{"arn":%q,"tags":null}}]}`, name, topic(name)))
+	}
+	return `{"version":4,"resources":[` + strings.Join(resources, ",") + `]}`
+}
+
+func TestMarkFollowsProviderBlocks(t *testing.T) {
+	enter(t, map[string]string{"terraform.tfstate": topicState("new", "old", "excluded", "aliased"), "main.tf": `
+variable "skip" {}
+variable "unrelated" {}
+provider "aws" {
+  estate            = "shop"
+  previous_estates  = ["store"]
+  exclude_addresses = [var.skip]
+}
+provider "aws" {
+  alias         = "other"
+  estate        = "shop"
+  exclude_types = ["aws_sns_topic"]
+}
+resource "aws_sns_topic" "new" { name = var.unrelated }
+resource "aws_sns_topic" "old" {}
+resource "aws_sns_topic" "excluded" {}
+resource "aws_sns_topic" "aliased" { provider = aws.other }
+`})
+	here, err := place.Here()
+	if err != nil {
+		t.Fatal(err)
+	}
+	fake, binding := startFake(t), markers.NewBinding(here.Word)
+	old := map[string]string{markers.EstateKey: "store", markers.BindingKey: binding}
+	fake.tags = map[string]map[string]string{topic("old"): old}
+	const skip = "-var=skip=aws_sns_topic.excluded"
+
+	if _, errs := must(t, Failed, "mark", "-estate=shop", "-write"); !strings.Contains(errs, "exclude_addresses") {
+		t.Errorf("without the variable: %s", errs)
+	}
+	if out, _ := must(t, Findings, "mark", "-estate=shpo", "-write", skip); fake.done > 0 {
+		t.Errorf("a mistyped estate was written: %s", out)
+	}
+	if out, errs := must(t, Findings, "mark", "-estate=shop", skip); strings.Contains(out, "ignore_tags") || errs != "" {
+		t.Errorf("wrong advice for the wrapper: %s%s", out, errs)
+	}
+	out, _ := must(t, Fine, "mark", "-estate=shop", "-write", skip)
+	if strings.Count(out, "excludes it") != 2 || len(fake.tags) != 2 || len(fake.tags[topic("new")]) != 3 {
+		t.Errorf("tags %v after:\n%s", fake.tags, out)
+	}
+	if old[markers.EstateKey] != "shop" || old[markers.BindingKey] != binding {
+		t.Errorf("after the rename: %v", old)
+	}
+	must(t, Fine, "mark", "-estate=shop", "-write", "-remove", "-var=skip=aws_sns_topic.old")
+	if len(old) > 0 {
+		t.Errorf("a resource that was excluded later keeps %v", old)
+	}
+}
+
+func TestMarkNeedsNoInstalledModules(t *testing.T) {
+	enter(t, map[string]string{"a.tfstate": topicState("a"), "main.tf": `
+provider "aws" {}
+module "net" { source = "example/net/aws" }
+`})
+	startFake(t)
+	out, _ := must(t, Findings, "mark", "-estate=shop", "-state=a.tfstate")
+	if !strings.Contains(out, "1 to write") || !strings.Contains(out, "ignore_tags") {
+		t.Error(out)
+	}
+}
+
+// indexedState is a state of the instances of aws_sns_topic.a, whose keys are given in JSON. Topics are named by position.
+func indexedState(keys ...string) string {
+	var instances []string
+	for i, key := range keys {
+		instances = append(instances,
+			fmt.Sprintf(`{"index_key":%s,"attributes":{"arn":%q,"tags":null}}`, key, topic(strconv.Itoa(i))))
+	}
+	return `{"version":4,"resources":[{"mode":"managed","type":"aws_sns_topic","name":"a","instances":[` +
+		strings.Join(instances, ",") + `]}]}`
+}
+
+func TestMarkAssignsAddressesAndSlots(t *testing.T) {
+	enter(t, map[string]string{"main.tf": "", "terraform.tfstate": indexedState("0", "1", "2")})
+	here, err := place.Here()
+	if err != nil {
+		t.Fatal(err)
+	}
+	fake := startFake(t)
+	// Each member's tags are NAME/SLOT.
+	for name, c := range map[string]struct{ before, after string }{
+		"identical instances":  {"/ / /", "a:0/0 a:1/1 a:2/2"},
+		"earlier release":      {"a:0/ a:1/ a:2/", "a:0/ a:1/ a:2/"},
+		"index is taken":       {"a:0/1 a:1/2 /", "a:0/1 a:1/2 a:2/3"},
+		"renamed":              {"old:0/4 old:1/5 old:2/6", "a:0/4 a:1/5 a:2/6"},
+		"moved between blocks": {"old:1/1 a:1/1 a:2/2", "a:0/0 a:1/1 a:2/2"},
+	} {
+		fake.tags = map[string]map[string]string{}
+		for i, member := range strings.Fields(c.before) {
+			tags := map[string]string{markers.EstateKey: "shop", markers.BindingKey: markers.NewBinding(here.Word)}
+			address, slot, _ := strings.Cut(member, "/")
+			if address != "" {
+				tags[markers.AddressKeys[0]] = "aws_sns_topic." + address
+			}
+			if slot != "" {
+				tags[markers.SlotKey] = slot
+			}
+			fake.tags[topic(strconv.Itoa(i))] = tags
+		}
+		must(t, Fine, "mark", "-estate=shop", "-write")
+		must(t, Fine, "mark", "-estate=shop")
+		for i, want := range strings.Fields(c.after) {
+			tags := fake.tags[topic(strconv.Itoa(i))]
+			if got := tags[markers.AddressKeys[0]] + "/" + tags[markers.SlotKey]; got != "aws_sns_topic."+want {
+				t.Errorf("%s: member %d has %s, want %s", name, i, got, want)
+			}
+		}
+	}
+}
+
+// TestMarkKeepsReleasedResults covers inputs from before mark read provider blocks and skipped resources.
+func TestMarkKeepsReleasedResults(t *testing.T) {
+	const stack = "arn:aws:cloudformation:eu-west-1:" + account + ":stack/s/1"
+	stackState := `{"version":4,"resources":[{"mode":"managed","type":"aws_cloudformation_stack","name":"s","instances":[` +
+		`{"attributes":{"id":"` + stack + `","tags":null,"tofu_binding":"u@here"}}]}]}`
+	for name, c := range map[string]struct {
+		config, state, result string
+		status                int
+	}{
+		"key that tags cannot store": {"", indexedState(`"50%"`), "left", Findings},
+		"tagged when it was created": {"", stackState, "same", Fine},
+		"syntax error":               {"resource {", topicState("a"), "changed", Fine},
+		"variable without a value": {
+			"variable \"old\" {}\nprovider \"aws\" { previous_estates = [var.old] }", topicState("a"), "changed", Fine,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			enter(t, map[string]string{"main.tf": c.config, "a.tfstate": c.state})
+			startFake(t).tags = map[string]map[string]string{stack: {
+				markers.EstateKey: "shop", markers.AddressKeys[0]: "aws_cloudformation_stack.s", markers.BindingKey: "u@here",
+			}}
+			out, _ := must(t, c.status, "mark", "-estate=shop", "-state=a.tfstate", "-write", "-json")
+			if !strings.Contains(out, `"result": "`+c.result+`"`) {
+				t.Errorf("want %s:\n%s", c.result, out)
+			}
+		})
+	}
+}

@@ -1,0 +1,92 @@
+package command
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+	"github.com/tofu-estate/terraform-provider-estate/internal/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+)
+
+type mvCommand struct {
+	retagOptions
+}
+
+func (*mvCommand) describe() description {
+	return description{
+		name:     "mv",
+		synopsis: "Change the address in ownership tags",
+		operands: []operand{
+			{name: "FROM", help: "Old address of a resource, a resource instance or a module."},
+			{name: "TO", help: "New address."},
+			dirOperand,
+		},
+		details: `
+Changes the address tag of the resources at FROM to TO. Works before or after the same move in the
+state, which it does not change. After a moved block is applied, "mark" corrects all addresses.
+` + retagDetails,
+		success:  retagSuccess,
+		findings: retagFindings,
+		examples: []string{
+			"terraform-provider-estate mv -estate shop -write aws_vpc.a module.net.aws_vpc.a",
+		},
+	}
+}
+
+func (c *mvCommand) run(ctx context.Context, in *invocation) (int, error) {
+	from, to := in.args[0], in.args[1]
+	resources, err := in.readResources(ctx, c.state)
+	if err != nil {
+		return Failed, err
+	}
+	moved, before, err := move(resources, from, to)
+	if err != nil {
+		return Failed, fmt.Errorf("cannot move %s to %s: %w", from, to, err)
+	}
+	next := fmt.Sprintf("If the state still has the old address, add a moved block or run:\n\n  tofu state mv %s %s",
+		quoted(from), quoted(to))
+	return c.retag(ctx, in, retagging{resources: moved, order: estates.Order{Before: before}, afterWrite: next})
+}
+
+// move returns the resources at either address, each with its new address. before maps new addresses to old ones.
+func move(all []estates.Held, from, to string) (moved []estates.Held, before map[string]markers.Address, err error) {
+	before = map[string]markers.Address{}
+	for _, h := range all {
+		rest, ok := cutAddress(h.Address, from)
+		if there, is := cutAddress(h.Address, to); is && (!ok || len(there) < len(rest)) {
+			rest, ok = there, true // the state has been moved
+		} else if strings.HasPrefix(to, from+"[") && strings.HasPrefix(rest, "[") {
+			ok = false // a sibling of the instance that gains a key
+		}
+		if !ok {
+			continue
+		}
+		was, err := markers.Parse(from + rest)
+		if err == nil {
+			h.Address, err = markers.Parse(to + rest)
+		}
+		if err == nil && imports.Name(was.Type) != imports.Name(h.Address.Type) {
+			err = errors.New("the resource type cannot change")
+		}
+		if err != nil {
+			return nil, nil, err
+		}
+		if _, twice := before[h.Address.String()]; twice {
+			return nil, nil, fmt.Errorf("the state has another resource at %s", h.Address)
+		}
+		before[h.Address.String()], moved = was, append(moved, h)
+	}
+	if len(moved) == 0 {
+		err = errors.New("the state has no resource at either address")
+	}
+	return moved, before, err
+}
+
+// cutAddress returns the rest of an address after that of a module, resource or instance, and whether it is within it.
+func cutAddress(a markers.Address, prefix string) (rest string, ok bool) {
+	rest, ok = strings.CutPrefix(a.String(), prefix)
+	return rest, ok && (rest == "" || rest[0] == '.' || rest[0] == '[')
+}

@@ -1,0 +1,47 @@
+package command
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"slices"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/place"
+)
+
+// ownerOptions select the estate and the state that a command acts for.
+type ownerOptions struct {
+	estate, state string
+	anywhere      bool
+}
+
+func (o *ownerOptions) register(flags *flag.FlagSet) {
+	flags.StringVar(&o.estate, "estate", "", "`NAME` of the estate, such as platform-prod. Required.")
+	flags.StringVar(&o.state, "state", "", stateHelp)
+	flags.BoolVar(&o.anywhere, "anywhere", false, "Include resources that are tagged with another backend or workspace. "+
+		"Use this only if that state was moved here or no longer exists.")
+}
+
+// owner returns the estate, with the location of the state that belongs to the root module in dir.
+func (o *ownerOptions) owner(dir string) (estates.Owner, error) {
+	if o.estate == "" {
+		return estates.Owner{}, errors.New("-estate is required; give the name that the provider block or TOFU_ESTATE sets")
+	}
+	if err := markers.CheckEstate(o.estate); err != nil {
+		return estates.Owner{}, fmt.Errorf("-estate: %w", err)
+	}
+	files, err := os.ReadDir(dir)
+	if err != nil {
+		return estates.Owner{}, err
+	}
+	if !slices.ContainsFunc(files, func(f os.DirEntry) bool { return configuration.IsConfiguration(f.Name()) }) {
+		return estates.Owner{}, fmt.Errorf("the directory %q has no configuration files, so the state's backend is not "+
+			"known; run the command in the root module's directory, or pass that as the last argument", dir)
+	}
+	here, err := place.In(dir)
+	return estates.Owner{Estate: o.estate, Place: here.Word, Anywhere: o.anywhere}, err
+}

@@ -1,0 +1,173 @@
+package command
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/input"
+	"github.com/tofu-estate/terraform-provider-estate/internal/rebuild"
+)
+
+// rebuildState runs recover with -state-out.
+func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int, error) {
+	owner, err := c.owner(in.dir)
+	if err != nil {
+		return Failed, err
+	}
+	if err := checkNewFile(c.stateOut); err != nil {
+		return Failed, fmt.Errorf("-state-out: %w", err)
+	}
+	tool, err := c.detectCLI(in.dir)
+	if err != nil {
+		return Failed, err
+	}
+	prior, err := c.remainingState(ctx, in, tool)
+	if err != nil {
+		return Failed, err
+	}
+	report, end := in.rebuildProgress()
+	result, err := rebuild.Run(ctx, rebuild.Options{
+		Dir: in.dir, CLI: tool.path, Tool: tool.kind, Variables: c.cliArguments(), Prior: prior,
+		Estates: []string{owner.Estate}, Location: owner.Place, Anywhere: owner.Anywhere,
+		Orphans: c.orphans, Regions: c.regions, Version: Version, Guard: true, Progress: report,
+	})
+	if end(); err == nil {
+		err = writeNewFile(c.stateOut, result.State)
+	}
+	if err != nil {
+		return Failed, fmt.Errorf("no state was written: %w", err)
+	}
+	in.result = result
+	printRebuilt(in, result)
+	c.printNextSteps(in, tool, result.Complete())
+	if !result.Complete() {
+		return Findings, nil
+	}
+	return Fine, nil
+}
+
+// remainingState returns the state that -state or a pipe gives, or else the backend's.
+func (c *recoverCommand) remainingState(ctx context.Context, in *invocation, tool executable) (text []byte, err error) {
+	switch path := orPipe(ctx, c.state); path {
+	case "":
+		if text, err = in.pullState(ctx, tool, c.variables); err != nil {
+			err = fmt.Errorf("reading what remains of the state: %w\n\nIf the directory is not initialized, run `%s init`. "+
+				"To disregard the stored state, give an empty file as -state", err, tool.name())
+		}
+	case stdinPath:
+		text, err = interruptible(ctx, func() ([]byte, error) { return input.ReadAll(stdin, input.MaxState) })
+	default:
+		text, err = input.ReadFile(path, input.MaxState)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return input.ToUTF8(text), nil
+}
+
+// checkNewFile reports what would make writeNewFile fail, before the work that precedes it.
+func checkNewFile(path string) error {
+	if path == stdinPath {
+		return errors.New("a state contains secrets and is not printed; give a file name")
+	}
+	if _, err := os.Lstat(path); err == nil {
+		return fmt.Errorf("%s exists and is never overwritten; choose another name", path)
+	} else if !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	probe, err := os.CreateTemp(filepath.Dir(path), ".estate-")
+	if err != nil {
+		return fmt.Errorf("cannot create a file in %s: %w", filepath.Dir(path), errors.Unwrap(err))
+	}
+	return errors.Join(probe.Close(), os.Remove(probe.Name()))
+}
+
+// writeNewFile creates a file with mode 0600, whole or not at all. It fails if the file exists.
+func writeNewFile(path string, content []byte) (err error) {
+	file, err := os.CreateTemp(filepath.Dir(path), ".estate-")
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(file.Name())) }()
+	_, err = file.Write(content)
+	if err = errors.Join(err, file.Sync(), file.Close()); err != nil {
+		return err
+	}
+	if os.Link(file.Name(), path) == nil {
+		return nil
+	}
+	// On a file system without hard links, the name is reserved first.
+	reserved, err := os.OpenFile(path, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600) //nolint:gosec // G304: the user names it.
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(reserved.Close(), os.Rename(file.Name(), path)); err != nil {
+		return errors.Join(err, os.Remove(path))
+	}
+	return nil
+}
+
+// rebuiltSections are the outcomes in the order of the report. Those without a heading are only counted.
+var rebuiltSections = []struct {
+	outcome        rebuild.Outcome
+	count, heading string
+}{
+	{rebuild.Recovered, "recovered", ""},
+	{rebuild.Kept, "kept from the remaining state", ""},
+	{rebuild.Harmless, "left to the next apply", "Left to the next apply, without harm"},
+	{rebuild.Orphan, "orphaned", "Orphans"},
+	{rebuild.Partial, "recovered with problems", "Recovered with problems"},
+	{rebuild.Missing, "not recovered", "Not recovered"},
+}
+
+func printRebuilt(in *invocation, result *rebuild.Result) {
+	byOutcome := map[rebuild.Outcome][]rebuild.Instance{}
+	var changing, counts []string
+	for _, i := range result.Instances {
+		byOutcome[i.Outcome] = append(byOutcome[i.Outcome], i)
+		if i.Outcome == rebuild.Recovered && len(i.Changes) > 0 {
+			changing = append(changing, fmt.Sprintf("  %s: %s\n", i.Address, strings.Join(i.Changes, ", ")))
+		}
+	}
+	if len(changing) > 0 {
+		in.print("Recovered, but the next apply may update or replace them for these arguments:\n\n%s", strings.Join(changing, ""))
+	}
+	for _, section := range rebuiltSections {
+		all := byOutcome[section.outcome]
+		if len(all) > 0 || section.outcome == rebuild.Recovered {
+			counts = append(counts, fmt.Sprintf("%d %s", len(all), section.count))
+		}
+		if len(all) == 0 || section.heading == "" {
+			continue
+		}
+		in.print("%s:\n", section.heading)
+		for _, i := range all {
+			in.print("  %s\n    %s\n    %s", strings.TrimSuffix(i.Address+" ("+i.ID+")", " ()"), i.Reason, i.Consequence)
+			for _, choice := range i.Choices {
+				in.print("    - %s", choice)
+			}
+			in.print("")
+		}
+	}
+	for _, warning := range result.Warnings {
+		in.print("Warning: %s\n", warning)
+	}
+	in.print("Instances: %s.", strings.Join(counts, ", "))
+}
+
+func (c *recoverCommand) printNextSteps(in *invocation, tool executable, complete bool) {
+	cli, file := tool.name(), c.stateOut
+	if absolute, err := filepath.Abs(file); err == nil && filepath.Clean(in.dir) != "." {
+		cli, file = cli+" -chdir="+quoted(in.dir), absolute
+	}
+	in.print("\nWrote %s. It is not encrypted and may contain secrets; delete it after you have run:\n\n"+
+		"  %s state push %s\n  %[2]s plan", c.stateOut, cli, quoted(file))
+	if !complete {
+		in.print("\nDo not apply before you have dealt with the instances listed above.")
+	}
+}

@@ -1,0 +1,106 @@
+package command
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+)
+
+// The help text that mark, mv, adopt and release share.
+const (
+	retagDetails = `
+Without -write, the command only reports what it would do. Tags are read again just before they are
+written, and resources of another estate or state are left alone. If interrupted, run it again.
+`
+	retagSuccess  = "The tags are up to date."
+	retagFindings = "There are tags to write, or a resource was left alone or could not be tagged."
+)
+
+// retagOptions are the options of commands that change ownership tags.
+type retagOptions struct {
+	ownerOptions
+	write bool
+}
+
+func (o *retagOptions) register(flags *flag.FlagSet) {
+	o.ownerOptions.register(flags)
+	flags.BoolVar(&o.write, "write", false, "Change the tags in AWS.")
+}
+
+// retagging is a change of ownership tags, with the advice to print around it.
+type retagging struct {
+	resources []estates.Held
+	order     estates.Order
+	// beforeWrite follows a dry run that found changes, and afterWrite a successful write.
+	beforeWrite, afterWrite string
+}
+
+// retag makes or previews a change, prints the results and returns the exit status.
+func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (int, error) {
+	var err error
+	if r.order.Owner, err = o.owner(in.dir); err != nil {
+		return Failed, err
+	}
+	session, err := openAWS(ctx, estates.Regions(r.resources)[0])
+	if err != nil {
+		return Failed, err
+	}
+	step, end := in.tagProgress(o.write, len(r.resources))
+	results := r.order.Run(ctx, session, r.resources, o.write, step)
+	end()
+	in.result = map[string]any{"written": o.write, "objects": results}
+	if !in.json {
+		if err := printReasons(in.out, results); err != nil {
+			return Failed, err
+		}
+	}
+	count := map[string]int{}
+	for _, result := range results {
+		count[result.Result]++
+	}
+	verb := "to write"
+	if o.write {
+		verb = "written"
+	}
+	in.print("Resources: %d %s, %d up to date, %d left alone, %d failed, %d untaggable.",
+		count[estates.Changed], verb, count[estates.Same], count[estates.Left], count[estates.Failed], count[estates.Untagged])
+	if n := count[estates.Skipped]; n > 0 {
+		in.print("Skipped: %d, for the reasons above.", n)
+	}
+	switch {
+	case ctx.Err() != nil:
+		return Failed, fmt.Errorf("%w; run the same command again to finish", errInterrupted)
+	case !o.write && count[estates.Changed] > 0:
+		in.print("No tags were changed. To change them, add -write.%s", r.beforeWrite)
+		return Findings, nil
+	case count[estates.Left]+count[estates.Failed] > 0:
+		return Findings, nil
+	case o.write && r.afterWrite != "":
+		in.print("\n%s", r.afterWrite)
+	}
+	return Fine, nil
+}
+
+// printReasons lists the resources that were not tagged, up to maxListed for each reason.
+func printReasons(w io.Writer, results []estates.Result) error {
+	table, count := newTable(w), map[string]int{}
+	for _, r := range results {
+		if r.Why == "" {
+			continue
+		}
+		if count[r.Why]++; count[r.Why] <= maxListed {
+			say(table, "%s\t%s\t%s\t%s\n", r.Result, r.Address, r.ID, r.Why)
+		}
+	}
+	for _, why := range slices.Sorted(maps.Keys(count)) {
+		if more := count[why] - maxListed; more > 0 {
+			say(table, "and %d more (see -json)\t\t\t%s\n", more, why)
+		}
+	}
+	return table.Flush()
+}

@@ -1,0 +1,317 @@
+package command
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io"
+	"maps"
+	"net/http"
+	"net/http/httptest"
+	"reflect"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/place"
+)
+
+const account = "111122223333"
+
+func topic(name string) string { return "arn:aws:sns:eu-west-1:" + account + ":" + name }
+
+// awsFake answers as AWS does of topics and their tags, until a number of writes is done: then it refuses everything, as if the command that
+// asks had been killed.
+type awsFake struct {
+	mu   sync.Mutex
+	tags map[string]map[string]string
+	// left is how many writes are to come, done how many there were.
+	left, done int
+}
+
+func (c *awsFake) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	body, _ := io.ReadAll(r.Body)
+	if strings.Contains(string(body), "agResource&") { // topics are then tagged through the tagging API
+		http.Error(w, "<ErrorResponse><Error><Code>AuthorizationError</Code></Error></ErrorResponse>", http.StatusForbidden)
+		return
+	}
+	if strings.Contains(string(body), "Action=") { // neither EC2 nor IAM has anything
+		_, _ = fmt.Fprintf(w, "<R><GetCallerIdentityResult><Arn>arn:aws:iam::%[1]s:user/a</Arn><Account>%[1]s</Account></GetCallerIdentityResult><GetAccountAuthorizationDetailsResult/>"+
+			"<DescribeAutoScalingGroupsResult/><GetTopicAttributesResult/></R>", account)
+		return
+	}
+	var in struct {
+		ResourceARNList, TagKeys []string
+		Tags                     map[string]string
+	}
+	_ = json.Unmarshal(body, &in)
+	w.Header().Set("Content-Type", "application/x-amz-json-1.1")
+	if c.left == 0 {
+		w.WriteHeader(http.StatusBadRequest)
+		_, _ = w.Write([]byte(`{"__type":"AccessDeniedException"}`))
+		return
+	}
+	list := []any{}
+	if strings.HasSuffix(r.Header.Get("X-Amz-Target"), ".GetResources") {
+		if in.ResourceARNList == nil {
+			in.ResourceARNList = slices.Collect(maps.Keys(c.tags))
+		}
+		for _, name := range in.ResourceARNList {
+			tags := []any{}
+			for key, value := range c.tags[name] {
+				tags = append(tags, map[string]string{"Key": key, "Value": value})
+			}
+			if len(tags) > 0 {
+				list = append(list, map[string]any{"ResourceARN": name, "Tags": tags})
+			}
+		}
+	} else {
+		c.left--
+		c.done++
+		for _, name := range in.ResourceARNList {
+			if c.tags[name] == nil {
+				c.tags[name] = map[string]string{}
+			}
+			maps.Copy(c.tags[name], in.Tags)
+			for _, key := range in.TagKeys {
+				delete(c.tags[name], key)
+			}
+		}
+	}
+	_ = json.NewEncoder(w).Encode(map[string]any{"ResourceTagMappingList": list})
+}
+
+// startFake starts one that the environment leads to.
+func startFake(t *testing.T) *awsFake {
+	t.Helper()
+	fake := &awsFake{left: -1}
+	server := httptest.NewServer(fake)
+	t.Cleanup(server.Close)
+	for name, value := range map[string]string{"ENDPOINT_URL": server.URL, "REGION": "eu-west-1", "ACCESS_KEY_ID": "a", "SECRET_ACCESS_KEY": "b"} {
+		t.Setenv("AWS_"+name, value)
+	}
+	t.Setenv("AWS_EC2_METADATA_DISABLED", "true")
+	return fake
+}
+
+// marked are the tags of an object that is in an estate, by the text "ESTATE MODULE PLACE"; "" is nobody's.
+func marked(t *testing.T, name, text string) map[string]string {
+	t.Helper()
+	tags := map[string]string{"Team": "web"}
+	if text == "" {
+		return tags
+	}
+	parts := strings.Fields(text)
+	address, err := markers.Parse(parts[1] + ".aws_sns_topic." + name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	marker, err := markers.Marker{Estate: parts[0], Address: address, Binding: markers.NewBinding(parts[2])}.Tags()
+	if err != nil {
+		t.Fatal(err)
+	}
+	maps.Copy(tags, marker)
+	return tags
+}
+
+// seen is what the tags of all objects say; a binding says only where it was made.
+func seen(all map[string]map[string]string) map[string]string {
+	out := map[string]string{}
+	for name, tags := range all {
+		o := markers.Observe(tags, false)
+		out[name] = fmt.Sprint(o.Estate, " ", o.Value, " ", markers.BindingPlace(o.Binding), " ", markers.Strip(tags, false))
+	}
+	return out
+}
+
+// TestCutOff cuts off each command that writes markers after each of its writes. Run again, it comes to what it was asked for, and what is
+// somebody else's is never written.
+func TestCutOff(t *testing.T) {
+	names := []string{"a", "b", "bank", "copied", "hidden", "renamed"} // no listing shows the tags of the hidden one
+	var resources []string
+	for _, name := range names {
+		resources = append(resources, fmt.Sprintf(`{"module":"module.net","mode":"managed","type":"aws_sns_topic","name":%q,"instances":[{"attributes":{"arn":%q,"tags":null,"tags_all":{"Team":"web"}}}]}`, name, topic(name)))
+	}
+	enter(t, map[string]string{"main.tf": "", "a.tfstate": `{"version":4,"resources":[` + strings.Join(resources, ",") + `]}`})
+	where, err := place.Here()
+	if err != nil {
+		t.Fatal(err)
+	}
+	fake := startFake(t)
+	here, long := " "+where.Word, "module."+strings.Repeat("x", 300) // whose addresses take two tags
+
+	for args, c := range map[string]struct {
+		// before is what the objects a and b carry, and after what those that are named carry in the end.
+		before, after, named string
+	}{
+		"mark":                       {"", "shop module.net" + here, "a b renamed"},
+		"mark -anywhere":             {"", "shop module.net" + here, "a b copied renamed"},
+		"mark -remove":               {"shop module.net" + here, "", "a b renamed"},
+		"release module.net":         {"shop module.net" + here, "", "a b"},
+		"mv module.old module.net":   {"shop module.old" + here, "shop module.net" + here, "a b"},
+		"mv " + long + " module.net": {"shop " + long + here, "shop module.net" + here, "a b"},
+		"adopt module.net.aws_sns_topic.a " + topic("a"):            {"", "shop module.net" + here, "a"},
+		"adopt -from port module.net.aws_sns_topic.a " + topic("a"): {"port " + long + " there", "shop module.net" + here, "a"},
+	} {
+		t.Run(args, func(t *testing.T) {
+			reset := func() {
+				fake.tags = map[string]map[string]string{
+					topic("a"): marked(t, "a", c.before), topic("b"): marked(t, "b", c.before),
+					topic("bank"): marked(t, "bank", "bank module.net"+here), topic("renamed"): marked(t, "renamed", "shop module.third"+here),
+					topic("copied"): marked(t, "copied", "shop module.net there"),
+				}
+			}
+			// run returns how many writes there were.
+			run := func(left int, more ...string) int {
+				fake.left, fake.done = left, 0
+				verb, rest, _ := strings.Cut(args, " ")
+				var out, errs bytes.Buffer
+				Run(slices.Concat([]string{verb, "-estate", "shop", "-state", "a.tfstate"}, more, strings.Fields(rest)), &out, &errs)
+				t.Log(out.String(), errs.String())
+				return fake.done
+			}
+			reset()
+			want := maps.Clone(fake.tags)
+			for _, name := range strings.Fields(c.named) {
+				want[topic(name)] = marked(t, name, c.after)
+			}
+			if n := run(-1); n > 0 {
+				t.Fatalf("without -write it writes %d times", n)
+			}
+			for cut := 0; ; cut++ {
+				reset()
+				whole := run(cut, "-write") < cut
+				run(-1, "-write")
+				if got := seen(fake.tags); !reflect.DeepEqual(got, seen(want)) {
+					t.Fatalf("cut off after %d writes, and run again: the tags say\n%v\nwant\n%v", cut, got, seen(want))
+				}
+				if n := run(-1, "-write"); n > 0 {
+					t.Fatalf("a third run writes %d times", n)
+				}
+				if whole {
+					return
+				}
+			}
+		})
+	}
+}
+
+// TestMove follows an address in a state that has been moved already, or not yet. A count that has come adds instances that nobody has moved.
+func TestMove(t *testing.T) {
+	if _, _, err := move([]estates.Held{{Address: markers.Address{Type: "aws_eip", Name: "a"}}}, "aws_eip.a", "aws_vpc.a"); err == nil {
+		t.Error("an address becomes a VPC")
+	}
+	for _, c := range []struct{ held, from, to, want string }{
+		{"aws_eip.a aws_eip.b", "aws_eip.a", "aws_eip.c", "aws_eip.a -> aws_eip.c"},
+		{"aws_eip.a", "aws_eip.a", "aws_eip.a[0]", "aws_eip.a -> aws_eip.a[0]"},
+		{"aws_eip.a[0] aws_eip.a[1]", "aws_eip.a", "aws_eip.a[0]", "aws_eip.a -> aws_eip.a[0]"},
+		{"aws_eip.a", "aws_eip.a[0]", "aws_eip.a", "aws_eip.a[0] -> aws_eip.a"},
+		{"module.m[0].aws_eip.a module.m[1].aws_eip.a", "module.m", "module.m[0]", "module.m.aws_eip.a -> module.m[0].aws_eip.a"},
+	} {
+		var all []estates.Held
+		for _, text := range strings.Fields(c.held) {
+			a, err := markers.Parse(text)
+			if err != nil {
+				t.Fatal(err)
+			}
+			all = append(all, estates.Held{Address: a})
+		}
+		var got []string
+		moved, before, err := move(all, c.from, c.to)
+		for _, h := range moved {
+			got = append(got, fmt.Sprintf("%s -> %s", before[h.Address.String()], h.Address))
+		}
+		if err != nil || strings.Join(got, ", ") != c.want {
+			t.Errorf("%s, from %s to %s: %q, %v", c.held, c.from, c.to, got, err)
+		}
+	}
+}
+
+// TestRecover finds what a half-lost state lacks. An id that another block refers to comes from tags, or from what is left of the state; what the
+// configuration does not tell is named, and never left out.
+func TestRecover(t *testing.T) {
+	const kept = `{"version":4,"resources":[{"mode":"managed","type":"aws_sns_topic","name":"kept","instances":[{"attributes":{"arn":"kept-arn"}}]}]}`
+	enter(t, map[string]string{"dir/terraform.tfstate": kept, "state/terraform.tfstate": kept, "dir/names": "a", "wrong/main.tf": `resource "aws_sns_topic" "a" { for_each = 7 }`, "dir/main.tf": `
+resource "aws_sns_topic" "here" {}
+resource "aws_sns_topic" "far" { region = "eu-west-1" }
+resource "aws_sns_topic" "twice" {}
+resource "aws_sns_topic" "copied" {}
+resource "aws_sns_topic" "kept" {}
+resource "aws_sns_topic" "new" {}
+resource "aws_sns_topic" "listed" { for_each = toset(split(" ", file("names"))) }
+resource "aws_sns_topic" "open" { for_each = toset(data.aws_regions.all.names) }
+resource "aws_sns_topic_policy" "here" { arn = aws_sns_topic.here.arn }
+resource "aws_sns_topic_policy" "kept" { arn = aws_sns_topic.kept.arn }
+resource "aws_sns_topic_policy" "new" { arn = aws_sns_topic.new.arn }
+resource "aws_sns_topic_subscription" "here" {
+  topic_arn = aws_sns_topic.here.arn
+  protocol  = "email"
+  endpoint  = "a@example.com"
+}
+data "aws_regions" "all" {}
+resource "aws_route53_zone" "here" { name = "example.com" }
+resource "aws_route53_record" "here" {
+  zone_id = aws_route53_zone.here.zone_id
+  name    = "www"
+  type    = "A"
+}
+`})
+	where, err := place.In("dir")
+	if err != nil {
+		t.Fatal(err)
+	}
+	fake := startFake(t)
+	fake.tags = map[string]map[string]string{}
+	for object, address := range map[string]string{"a": "here", "b": "twice", "c": "twice", "d": "copied", "e": "listed[\"a\"]", "f": "far", "g": "open[\"a\"]", "h": "gone"} {
+		a, err := markers.Parse("aws_sns_topic." + address)
+		if err != nil {
+			t.Fatal(err)
+		}
+		at := map[bool]string{true: "elsewhere", false: where.Word}[object == "d"]
+		if fake.tags[topic(object)], err = (markers.Marker{Estate: "shop", Address: a, Binding: markers.NewBinding(at)}).Tags(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	zone := markers.Marker{Estate: "shop", Address: markers.Address{Type: "aws_route53_zone", Name: "here"}}
+	if fake.tags["arn:aws:route53:::hostedzone/Z1"], err = zone.Tags(); err != nil {
+		t.Fatal(err)
+	}
+	out, _ := must(t, Findings, "recover", "-estate", "shop", "-json", "dir")
+	var said struct{ Recover []estates.Import }
+	if err := json.Unmarshal([]byte(out), &said); err != nil {
+		t.Fatal(err, out)
+	}
+	got := map[string]string{}
+	for _, i := range said.Recover {
+		if got[i.Address] = i.ID; (i.ID == "") != (i.Why != "") {
+			t.Errorf("%+v", i)
+		}
+	}
+	want := map[string]string{
+		"aws_sns_topic.here": topic("a"), "aws_sns_topic.far": topic("f") + "@eu-west-1", `aws_sns_topic.listed["a"]`: topic("e"),
+		"aws_sns_topic.twice": "", "aws_sns_topic.copied": "", "aws_sns_topic.new": "", "aws_sns_topic.open": "",
+		"aws_sns_topic_policy.here": topic("a"), "aws_sns_topic_policy.kept": "kept-arn", "aws_sns_topic_policy.new": "", "aws_sns_topic_subscription.here": "",
+		"aws_route53_zone.here": "Z1", "aws_route53_record.here": "Z1_www_A",
+	}
+	if !reflect.DeepEqual(got, want) {
+		t.Errorf("it finds\n%v\nwant\n%v", got, want)
+	}
+	out, _ = must(t, Findings, "audit", "-estate", "shop", "dir")
+	_, orphans, _ := strings.Cut(out, "orphan: ")
+	if orphans, _, _ = strings.Cut(orphans, "missing: "); !strings.Contains(orphans, "aws_sns_topic.gone") || strings.Contains(orphans, "open") {
+		t.Errorf("an audit takes for orphans\n%s", orphans)
+	}
+	for _, verb := range []string{"recover", "audit"} { // an instance that is missing for an error would be made twice, or taken for an orphan
+		if _, errs := must(t, Failed, verb, "-estate", "shop", "wrong"); !strings.Contains(errs, "Invalid for_each argument") {
+			t.Errorf("%s says %s", verb, errs)
+		}
+	}
+	if _, errs := must(t, Failed, "mark", "-estate", "shop", "-state", "state/terraform.tfstate", "state"); !strings.Contains(errs, "has no configuration files") {
+		t.Errorf("it marks for a state in another folder: %s", errs)
+	}
+}

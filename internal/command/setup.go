@@ -1,0 +1,229 @@
+package command
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/setup"
+)
+
+type setupCommand struct {
+	configOptions
+	cliOptions
+	estate                   string
+	write, undo, installOnly bool
+}
+
+func (*setupCommand) describe() description {
+	return description{
+		name:     "setup",
+		synopsis: "Install the wrapper in a configuration, and tag its resources",
+		operands: []operand{dirOperand},
+		details: `
+Shows these changes, and makes them with -write:
+
+  1. Installs the wrapper around the locked hashicorp/aws, after verifying its checksum.
+  2. Adds the wrapper's checksum to the dependency lock file.
+  3. Adds estate to the aws provider blocks of the root module.
+  4. Tags the resources in the state, as "mark" does, and then runs "drill".
+
+Run it again in each new clone, after deleting .terraform, and after upgrading hashicorp/aws or this
+program. It runs "init" if hashicorp/aws is not installed. It is safe to interrupt and repeat.
+
+Give it the same variables as a plan. Credentials for the tags come from the environment. The CLI
+configuration is not changed. hashicorp/aws is stored once, in the user's cache directory or in
+` + setup.CacheVariable + `.
+`,
+		success:  "Nothing is left to do.",
+		findings: "There are changes to write, some resources were not tagged, or the drill did not pass.",
+		examples: []string{
+			"terraform-provider-estate setup -estate shop",
+			"terraform-provider-estate setup -estate shop -write",
+			"terraform-provider-estate setup -install-only -write",
+			"terraform-provider-estate setup -undo -write",
+		},
+		allWarnings: true,
+	}
+}
+
+func (c *setupCommand) register(flags *flag.FlagSet) {
+	c.configOptions.register(flags)
+	c.cliOptions.register(flags)
+	flags.StringVar(&c.estate, "estate", "", "`NAME` of the estate, such as platform-prod. Required unless a provider "+
+		"block sets it.")
+	flags.BoolVar(&c.write, "write", false, "Make the changes.")
+	flags.BoolVar(&c.undo, "undo", false, "Remove the tags, the provider arguments and the wrapper instead.")
+	flags.BoolVar(&c.installOnly, "install-only", false, "Stop after step 2, without reading the state or tags. For CI "+
+		"jobs and hooks.")
+}
+
+// setupResult is the JSON output of setup.
+type setupResult struct {
+	Written bool `json:"written"`
+	// Changes are those that were made, or would be.
+	Changes   []string         `json:"changes"`
+	Resources []estates.Result `json:"resources,omitempty"`
+	Drill     any              `json:"drill,omitempty"`
+}
+
+// setupRun is one run of setup.
+type setupRun struct {
+	*setupCommand
+	in           *invocation
+	executable   executable
+	installation *setup.Installation
+	settings     providerSettings
+	// severalEstates is true if the provider blocks set different estates.
+	severalEstates bool
+	// emptyState is true if the state was read, and has no AWS resources.
+	emptyState bool
+	result     setupResult
+}
+
+// setupStep is one piece of work, with the changes that it makes. Without changes it is skipped.
+type setupStep struct {
+	changes []string
+	apply   func() error
+}
+
+func (c *setupCommand) run(ctx context.Context, in *invocation) (status int, err error) {
+	if err := c.validate(in.dir); err != nil {
+		return Failed, err
+	}
+	s := &setupRun{setupCommand: c, in: in, result: setupResult{Written: c.write, Changes: []string{}}}
+	if s.executable, err = c.detectCLI(in.dir); err != nil {
+		return Failed, err
+	}
+	c.tool = s.executable.kind
+	status, err = s.execute(ctx)
+	in.result = s.result
+	if ctx.Err() != nil {
+		err = fmt.Errorf("%w; run the same command again to finish", errInterrupted)
+	}
+	return status, err
+}
+
+func (c *setupCommand) validate(dir string) error {
+	if c.undo && c.installOnly {
+		return errors.New("-undo and -install-only cannot be combined")
+	}
+	if err := markers.CheckEstate(c.estate); c.estate != "" && err != nil {
+		return fmt.Errorf("-estate: %w", err)
+	}
+	files, err := os.ReadDir(dir)
+	if err != nil || slices.ContainsFunc(files, func(f os.DirEntry) bool { return configuration.IsConfiguration(f.Name()) }) {
+		return err
+	}
+	if _, err := os.Stat(filepath.Join(dir, "terragrunt.hcl")); err == nil {
+		return fmt.Errorf("in a Terragrunt unit, run:\n  terragrunt exec --in-download-dir -- %s setup", program)
+	}
+	return fmt.Errorf("the directory %q has no configuration files; run setup in a root module", dir)
+}
+
+func (s *setupRun) execute(ctx context.Context) (int, error) {
+	if ready, err := s.initialize(ctx); err != nil || !ready {
+		return Findings, err
+	}
+	steps, err := s.plan(ctx)
+	if s.emptyState {
+		s.in.print("The state has no AWS resources, so no tags are read or changed. If it should have some, check the\n"+
+			"backend and the workspace, or see: %s recover -help\n", program)
+	}
+	if err == nil {
+		err = s.perform(ctx, steps...)
+	}
+	if err = errors.Join(err, s.printUntagged()); err != nil {
+		return Failed, err
+	}
+	status := Fine
+	if s.count(estates.Left)+s.count(estates.Failed) > 0 {
+		status = Findings
+	}
+	switch {
+	case len(s.result.Changes) == 0:
+		s.in.print("Nothing to change.")
+	case !s.write:
+		s.in.print("\nNothing was changed. To make these changes, add -write.")
+		return Findings, nil
+	case s.undo:
+		s.in.print("\nThe wrapper is removed. Commit the changed files, and run \"%s init\" in other clones.\n"+
+			"Then run \"%[1]s apply -refresh-only\": \"%[1]s show\" fails while the state has the wrapper's attributes.",
+			s.executable.name())
+	case !s.installOnly:
+		s.in.print("\nThe wrapper is installed. Commit any changed files, and run \"setup -write\" in other clones.")
+	}
+	if !s.write || s.undo || len(s.result.Resources) == 0 {
+		return status, nil
+	}
+	drilled, err := s.drill(ctx)
+	return max(status, drilled), err
+}
+
+// plan makes every check before the first change. The order of the steps keeps the directory valid between them: the
+// wrapper is installed whenever estate is set, and estate is set whenever tags exist.
+func (s *setupRun) plan(ctx context.Context) (steps []setupStep, err error) {
+	s.warnAboutCLIConfiguration()
+	if s.installOnly {
+		s.warnWithoutEstate()
+		return []setupStep{s.installStep()}, nil
+	}
+	if s.settings, err = s.readSettings(s.in); err != nil {
+		return nil, err
+	}
+	if err := s.chooseEstate(); err != nil {
+		return nil, err
+	}
+	edits, err := s.editSteps()
+	if err != nil {
+		return nil, err
+	}
+	if len(edits) > 0 {
+		s.warnAboutWorkspaces(ctx)
+	}
+	tags, err := s.tagStep(ctx)
+	steps = slices.Concat([]setupStep{s.installStep()}, edits, []setupStep{tags})
+	if s.undo {
+		slices.Reverse(steps)
+	}
+	return steps, err
+}
+
+// perform prints the steps, and applies them if -write is set.
+func (s *setupRun) perform(ctx context.Context, steps ...setupStep) error {
+	for _, step := range steps {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		for _, change := range step.changes {
+			s.in.print("- %s", change)
+		}
+		if s.write && len(step.changes) > 0 {
+			if err := step.apply(); err != nil {
+				return err
+			}
+		}
+		s.result.Changes = append(s.result.Changes, step.changes...)
+	}
+	return nil
+}
+
+func (s *setupRun) drill(ctx context.Context) (int, error) {
+	s.in.print("\nChecking what would come back if the state were lost:\n")
+	status, err := (&drillCommand{configOptions: s.configOptions, cliOptions: s.cliOptions}).run(ctx, s.in)
+	s.result.Drill = s.in.result
+	if err != nil {
+		return Failed, fmt.Errorf("the wrapper is installed, but the drill could not run: %w", err)
+	}
+	if status != Fine && s.count(estates.Changed) > 0 {
+		s.in.print("\nAWS can take a few minutes to list new tags. To check again, run: %s drill", program)
+	}
+	return status, nil
+}

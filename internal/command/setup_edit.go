@@ -1,0 +1,214 @@
+package command
+
+import (
+	"bytes"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/atomicfile"
+	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/setup"
+)
+
+const (
+	// providerFile is created if the root module has no default provider block.
+	providerFile = "estate_provider.tf"
+	// setupComment appears in the CLI's "Unsupported argument" error, which quotes the line, in a clone without the wrapper.
+	setupComment = " # requires: " + program + " setup -write"
+)
+
+// The arguments that hashicorp/aws rejects without the wrapper.
+var (
+	wrapperProviderArguments = []string{
+		ownership.EstateArgument, ownership.PreviousEstatesArgument, ownership.OnExistingArgument,
+		ownership.ExcludeTypesArgument, ownership.ExcludeAddressesArgument,
+	}
+	wrapperResourceArguments = []string{
+		ownership.AddressAttribute, ownership.KeyAttribute, ownership.OnExistingArgument, ownership.OnDestroyAttribute,
+	}
+)
+
+// editSteps returns one step for each file whose provider blocks change.
+func (s *setupRun) editSteps() (steps []setupStep, err error) {
+	tree := s.in.tree
+	if _, diags := s.loadTree(s.in.dir); diags.HasErrors() {
+		return nil, fmt.Errorf("the configuration does not load: %w", diags)
+	}
+	check := checkIgnoredTags
+	if s.undo {
+		check = checkRemovable
+	}
+	if err := check(tree); err != nil {
+		return nil, err
+	}
+	var files []*sourceFile
+	for _, name := range slices.Sorted(maps.Keys(tree.Files)) {
+		if filepath.Dir(name) == filepath.Clean(tree.Root.Dir) && configuration.IsConfiguration(filepath.Base(name)) {
+			files = append(files, openSource(name, tree.Files[name].Bytes))
+		}
+	}
+	if name := missingDefaultProvider(tree.Root); name != "" && !s.undo {
+		path := filepath.Join(s.in.dir, providerFile)
+		if _, err := os.Lstat(path); err == nil {
+			return nil, fmt.Errorf("%s exists; add an empty provider %q block to it, and run setup again", path, name)
+		}
+		files = append(files, openSource(path, fmt.Appendf(nil, "provider %q {\n}\n", name)))
+	}
+	for _, file := range files {
+		step, err := s.editFile(file)
+		if err != nil {
+			return nil, err
+		}
+		if len(step.changes) > 0 {
+			steps = append(steps, step)
+		}
+	}
+	return steps, nil
+}
+
+// missingDefaultProvider returns the local name of hashicorp/aws, or "" if it has a block without an alias.
+func missingDefaultProvider(m *configuration.Module) string {
+	names := append(slices.Sorted(maps.Keys(m.Providers)), "aws")
+	names = slices.DeleteFunc(names, func(name string) bool { return !isAWSProvider(m, name) })
+	if len(names) == 0 || slices.ContainsFunc(names, func(name string) bool { return m.Configurations[name] != nil }) {
+		return ""
+	}
+	return names[0]
+}
+
+func (s *setupRun) editFile(file *sourceFile) (step setupStep, err error) {
+	blocks := file.blocks()
+	for _, key := range slices.Sorted(maps.Keys(blocks)) {
+		local, ok := strings.CutPrefix(key, "provider.")
+		if !ok || !isAWSProvider(s.in.tree.Root, local) {
+			continue
+		}
+		for _, block := range blocks[key] {
+			name := strings.TrimSuffix(local+"."+strings.Trim(block.argument("alias"), `"`), ".")
+			if change := s.editBlock(file, name, block); change != "" {
+				step.changes = append(step.changes, fmt.Sprintf("%s provider %s in %s", change, name, file.name))
+			}
+		}
+	}
+	if len(step.changes) == 0 {
+		return step, nil
+	}
+	if s.estate == "" && !s.undo {
+		return step, errNoEstate
+	}
+	if reason := whyNotEditable(file); reason != "" {
+		return step, fmt.Errorf("%s %s. Make this change at its source, with a different estate for each state, and run "+
+			"setup again with -estate:\n  %s", file.name, reason, strings.Join(step.changes, "\n  "))
+	}
+	text, err := file.result()
+	step.apply = func() error { return atomicfile.Write(file.name, text) }
+	if filepath.Base(file.name) == providerFile && len(bytes.Fields(text)) == len(strings.Fields(`provider "aws" { }`)) {
+		step.apply = func() error { return os.Remove(file.name) }
+	}
+	return step, err
+}
+
+// editBlock returns the start of a sentence that describes the change, or "" if there is none.
+func (s *setupRun) editBlock(file *sourceFile, name string, block blockEditor) string {
+	if s.undo {
+		return removeWrapperArguments(block)
+	}
+	// An override file repeats the block. Only the first declaration is edited.
+	merged := s.in.tree.Root.Configurations[name]
+	if merged != nil && (merged.Args[ownership.EstateArgument] != nil || merged.Range.Filename != file.name) {
+		return ""
+	}
+	value := strconv.Quote(s.estate)
+	if !file.isJSON() {
+		value += setupComment
+	}
+	block.insert([]argument{{ownership.EstateArgument, value}})
+	return fmt.Sprintf("Add estate = %q to", s.estate)
+}
+
+func removeWrapperArguments(block blockEditor) string {
+	names := slices.DeleteFunc(slices.Clone(wrapperProviderArguments), func(name string) bool { return block.argument(name) == "" })
+	if len(names) == 0 {
+		return ""
+	}
+	for _, name := range names {
+		block.remove(name)
+	}
+	if native, ok := block.(*sourceBlock); ok { // insert has added an empty line
+		header, body, _ := strings.Cut(native.text, "\n")
+		native.text = header + "\n" + strings.TrimPrefix(body, "\n")
+	}
+	return "Remove " + strings.Join(names, ", ") + " from"
+}
+
+func whyNotEditable(file *sourceFile) string {
+	if info, err := os.Lstat(file.name); err == nil && info.Mode()&os.ModeSymlink != 0 {
+		return "is a symbolic link, which other configurations may share"
+	}
+	if setup.TerragruntUnit(file.name) != "" || bytes.HasPrefix(file.source, []byte("# Generated by Terragrunt")) {
+		return "is written by Terragrunt"
+	}
+	return ""
+}
+
+// checkIgnoredTags rejects the ignore_tags block that mark recommends for use without the wrapper.
+func checkIgnoredTags(tree *configuration.Tree) error {
+	const name = "ignore_tags"
+	for _, provider := range slices.Sorted(maps.Keys(tree.Root.Configurations)) {
+		var ranges []hcl.Range
+		block := tree.Root.Configurations[provider]
+		if a := block.Args[name]; a != nil { // JSON
+			ranges = append(ranges, a.Range)
+		}
+		for _, nested := range block.Blocks {
+			if nested.Type == name {
+				ranges = append(ranges, nested.Range())
+			}
+		}
+		for _, at := range ranges {
+			if isAWSProvider(tree.Root, provider) && bytes.Contains(at.SliceBytes(tree.Files[at.Filename].Bytes), []byte(`"tofu-"`)) {
+				return fmt.Errorf(`%s:%d: ignore_tags would hide the ownership tags from the wrapper; remove "tofu-" from it, `+
+					"and run setup again before the next apply", at.Filename, at.Start.Line)
+			}
+		}
+	}
+	return nil
+}
+
+// checkRemovable rejects a configuration that would still need the wrapper after -undo.
+func checkRemovable(tree *configuration.Tree) error {
+	var uses []string
+	find := func(block *configuration.Resource, names []string) {
+		for _, name := range names {
+			if a := block.Args[name]; a != nil {
+				uses = append(uses, fmt.Sprintf("%s:%d: %s", a.Range.Filename, a.Range.Start.Line, name))
+			}
+		}
+	}
+	tree.Root.Walk(func(m *configuration.Module) {
+		for _, r := range m.Resources {
+			if strings.HasPrefix(r.Type, theirs) {
+				find(r, wrapperResourceArguments)
+			}
+		}
+		for name, block := range m.Configurations {
+			if m != tree.Root && isAWSProvider(m, name) {
+				find(block, wrapperProviderArguments)
+			}
+		}
+	})
+	if len(uses) == 0 {
+		return nil
+	}
+	slices.Sort(uses)
+	return fmt.Errorf("hashicorp/aws rejects these arguments without the wrapper; remove them, and run the command again:\n  %s",
+		strings.Join(slices.Compact(uses), "\n  "))
+}

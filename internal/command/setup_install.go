@@ -1,0 +1,147 @@
+package command
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/child"
+	"github.com/tofu-estate/terraform-provider-estate/internal/place"
+	"github.com/tofu-estate/terraform-provider-estate/internal/setup"
+)
+
+// initPending exists in the data directory until an init that setup needs has succeeded.
+const initPending = "estate-init-pending"
+
+func (s *setupRun) inspect() error {
+	machine, err := setup.ThisMachine()
+	if err != nil {
+		return err
+	}
+	_, end := s.in.progress("Verifying hashicorp/aws", -1)
+	defer end()
+	s.installation, err = machine.Inspect(s.in.dir, s.tool)
+	return err
+}
+
+// initialize makes the directory fit to read the state. It returns false if that takes -write.
+func (s *setupRun) initialize(ctx context.Context) (bool, error) {
+	if err := s.inspect(); err != nil {
+		return false, err
+	}
+	i, pending := s.installation, filepath.Join(place.DataDir(s.in.dir), initPending)
+	_, err := os.Stat(pending)
+	needsInit := err == nil || !i.Available() || !i.Usable && !i.Wrapped
+	var steps []setupStep
+	if i.Available() && !i.Usable { // the cache spares init the download
+		steps = append(steps, s.installStep())
+	}
+	if needsInit {
+		steps = append(steps, setupStep{
+			changes: []string{fmt.Sprintf(`Run "%s init"`, s.executable.name())},
+			apply:   func() error { return s.runInit(ctx, pending) },
+		})
+	}
+	if len(steps) == 0 {
+		return true, nil
+	}
+	if needsInit && s.write {
+		//nolint:gosec // G301: the mode that init gives it.
+		if err := errors.Join(os.MkdirAll(filepath.Dir(pending), 0o755), os.WriteFile(pending, nil, 0o600)); err != nil {
+			return false, err
+		}
+	}
+	if err := s.perform(ctx, steps...); err != nil {
+		return false, err
+	}
+	if !s.write {
+		s.in.print("\nNothing was changed. The other changes are known only after these. To make them all, add -write.")
+		return false, nil
+	}
+	if err = s.inspect(); err == nil && !s.installation.Available() {
+		err = errors.New("init did not install hashicorp/aws, so there is nothing to wrap; add it to required_providers")
+	}
+	return err == nil, err
+}
+
+func (s *setupRun) runInit(ctx context.Context, pending string) error {
+	if !s.installation.Available() {
+		if err := s.installation.RemoveLauncher(); err != nil {
+			return err
+		}
+	}
+	if _, err := s.runCLI(ctx, append([]string{"init", "-input=false", "-no-color"}, s.cliArguments()...)...); err != nil {
+		return fmt.Errorf("%w\n\nRun \"%s init\" with the options that it needs, and then setup again", err, s.executable.name())
+	}
+	return os.Remove(pending)
+}
+
+func (s *setupRun) runCLI(ctx context.Context, args ...string) (string, error) {
+	var stderr strings.Builder
+	_, end := s.in.progress("Running "+s.executable.name()+" "+args[0], 0)
+	defer end()
+	cmd := exec.Command(s.executable.path, args...) //nolint:gosec // G204: the user's own CLI.
+	cmd.Dir, cmd.Stderr = s.in.dir, &stderr
+	out, err := child.Output(ctx, cmd)
+	if err != nil {
+		err = fmt.Errorf("%s %s: %w\n%s", s.executable.name(), args[0], err, strings.TrimSpace(stderr.String()))
+	}
+	return string(out), err
+}
+
+// installStep installs or removes the wrapper, with its checksum.
+func (s *setupRun) installStep() setupStep {
+	i := s.installation
+	step, lockChange := setupStep{apply: i.Install}, "Add the wrapper's checksum to "
+	if s.undo {
+		step.apply, lockChange = i.Uninstall, "Remove the wrapper's checksum from "
+	}
+	apply := step.apply
+	step.apply = func() error {
+		_, end := s.in.progress("Updating the installed provider", 0)
+		defer end()
+		return apply()
+	}
+	switch provider := "hashicorp/aws " + i.Lock.Version; {
+	case s.undo && (i.Wrapped || !i.Usable):
+		step.changes = []string{"Restore " + provider + " without the wrapper"}
+	case !s.undo && !i.Current:
+		step.changes = []string{"Install the wrapper around " + provider + " (checksum verified)"}
+	}
+	for _, file := range i.LockChanges(!s.undo) {
+		step.changes = append(step.changes, lockChange+file)
+	}
+	return step
+}
+
+func (s *setupRun) warnAboutCLIConfiguration() {
+	if file, line := setup.DevOverride(s.tool); file != "" && !s.undo {
+		s.in.warn("Provider development override", fmt.Sprintf("The provider_installation block in %s makes %s bypass "+
+			"the wrapper. Remove this line from dev_overrides:\n  %s", file, s.executable.name(), line))
+	}
+	if s.undo && s.installation.FromMirror() {
+		s.in.warn("Wrapper still installed by a mirror", "hashicorp/aws came from a mirror that contains the wrapper, which "+
+			"does nothing without an estate. To remove it, take the mirror out of the provider_installation block of the CLI "+
+			"configuration, delete .terraform/providers and run init.")
+	}
+}
+
+func (s *setupRun) warnAboutWorkspaces(ctx context.Context) {
+	list, err := s.runCLI(ctx, "workspace", "list")
+	if err != nil || len(strings.Fields(strings.ReplaceAll(list, "*", ""))) < 2 { // some backends have no workspaces
+		return
+	}
+	selected, _ := place.Workspace(place.DataDir(s.in.dir)) // the CLI has just read it
+	advice := fmt.Sprintf("Each workspace needs an estate of its own. Put this line in the provider blocks, "+
+		"and run setup without -estate in each workspace:\n"+
+		`  estate = terraform.workspace == %q ? %q : "%[2]s-${terraform.workspace}"`, selected, s.estate)
+	if s.undo {
+		advice = fmt.Sprintf("In each of the others, run:\n  %s state pull | %s mark -estate NAME -remove -write",
+			s.executable.name(), program)
+	}
+	s.in.warn("Several workspaces", "Only the tags of the selected workspace are changed. "+advice)
+}

@@ -1,0 +1,191 @@
+package command
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/aws/aws-sdk-go-v2/aws/arn"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+	"github.com/tofu-estate/terraform-provider-estate/internal/place"
+	"github.com/tofu-estate/terraform-provider-estate/internal/tagging"
+)
+
+const installOnlyHint = "To install the wrapper without access to the state or AWS, use -install-only"
+
+// tagStep previews the changes of tags, and returns the step that makes them.
+func (s *setupRun) tagStep(ctx context.Context) (setupStep, error) {
+	resources, err := s.wrappedResources(ctx)
+	if err != nil || len(resources) == 0 {
+		return setupStep{}, err
+	}
+	here, err := place.In(s.in.dir)
+	if err != nil {
+		return setupStep{}, err
+	}
+	region := cmp.Or(estates.Regions(resources)[0], regionsOf(s.settings.evaluation, configuration.Listing{})[0])
+	session, err := openAWS(ctx, region)
+	if err != nil {
+		return setupStep{}, fmt.Errorf("%w\n\n%s", err, installOnlyHint)
+	}
+	s.retag(ctx, session, here.Word, resources, false)
+	if ctx.Err() != nil {
+		return setupStep{}, errInterrupted
+	}
+	if denied := s.deniedReads(ctx, session, resources); len(denied) > 0 {
+		return setupStep{}, fmt.Errorf("the AWS credentials lack these permissions, so no tag or provider block was "+
+			"changed:\n  %s\nAllow them, and run setup again", strings.Join(denied, "\n  "))
+	}
+	if s.undo && s.installation.Wrapped { // not again for the command that the warning suggests
+		s.warnAboutUnlistedTags()
+	}
+	step := setupStep{apply: func() error {
+		before := s.count(estates.Failed)
+		s.retag(ctx, session, here.Word, resources, true)
+		if n := s.count(estates.Failed) - before; n > 0 {
+			return fmt.Errorf("cannot change the tags of %s; correct the cause, and run the same command again", countResources(n))
+		}
+		return nil
+	}}
+	if n := s.count(estates.Changed); n > 0 && s.undo {
+		step.changes = []string{"Remove the ownership tags from " + countResources(n)}
+	} else if n > 0 {
+		step.changes = []string{"Write ownership tags on " + countResources(n)}
+	}
+	return step, nil
+}
+
+// warnAboutUnlistedTags names the resources that only the tagging API, which lags, shows as untagged. Removing tags
+// without having read them could remove those of another owner.
+func (s *setupRun) warnAboutUnlistedTags() {
+	var addresses []string
+	for _, r := range s.result.Resources {
+		if a, err := arn.Parse(r.ARN); err == nil && r.Result == estates.Same && a.Service != "ec2" && !tagging.OneByOne(a) {
+			addresses = append(addresses, r.Address)
+		}
+	}
+	if len(addresses) == 0 {
+		return
+	}
+	const shown = 10
+	if more := len(addresses) - shown; more > 0 {
+		addresses = append(addresses[:shown], fmt.Sprintf("and %d more", more))
+	}
+	s.in.warn("Ownership tags may remain", fmt.Sprintf("AWS's tagging API lists no ownership tags on these resources:\n  %s\n"+
+		"It can take a few minutes to list new tags. If they were tagged recently, wait and then run:\n"+
+		"  %s setup -estate %s -undo -write", strings.Join(addresses, "\n  "), program, cmp.Or(s.estate, "NAME")))
+}
+
+func countResources(n int) string {
+	if n == 1 {
+		return "1 resource"
+	}
+	return fmt.Sprintf("%d resources", n)
+}
+
+// wrappedResources returns the hashicorp/aws resources in the state that have an estate, which is set in each.
+func (s *setupRun) wrappedResources(ctx context.Context) ([]estates.Held, error) {
+	text, err := s.in.pullState(ctx, s.executable, s.variables)
+	if err != nil {
+		return nil, fmt.Errorf("reading the state: %w\n\n%s", err, installOnlyHint)
+	}
+	state, err := configuration.ParseState(text)
+	if err != nil {
+		return nil, err
+	}
+	all := estates.OfState(state)
+	s.settings.variablesSet = true
+	if err := s.in.applySettings(ctx, s.settings, all); err != nil {
+		return nil, err
+	}
+	declared := s.estatesByResource()
+	s.emptyState = len(all) == 0
+	var out []estates.Held
+	for _, h := range all {
+		estate, ok := declared[h.Address.Block().String()]
+		if !ok && !s.severalEstates || s.undo && estate == "" {
+			estate = s.estate
+		}
+		if h.Provider.Estate = estate; estate != "" && strings.HasPrefix(h.Address.Type, theirs) {
+			out = append(out, h)
+		}
+	}
+	return out, nil
+}
+
+// retag does the work of mark for each estate, and records the results.
+func (s *setupRun) retag(ctx context.Context, session *cloud.Session, location string, all []estates.Held, write bool) {
+	byEstate := map[string][]estates.Held{}
+	for _, h := range all {
+		byEstate[h.Provider.Estate] = append(byEstate[h.Provider.Estate], h)
+	}
+	step, end := s.in.tagProgress(write, len(all))
+	defer end()
+	s.result.Resources = nil
+	order := estates.Order{Remove: s.undo, InState: estates.AddressesOf(all)}
+	for _, name := range slices.Sorted(maps.Keys(byEstate)) {
+		order.Owner = estates.Owner{Estate: name, Place: location}
+		s.result.Resources = append(s.result.Resources, order.Run(ctx, session, byEstate[name], write, step)...)
+	}
+}
+
+// deniedReads returns the IAM actions that the preview was denied, and those that a recovery's listings would be.
+func (s *setupRun) deniedReads(ctx context.Context, session *cloud.Session, all []estates.Held) []string {
+	_, end := s.in.progress("Checking permissions", 0)
+	defer end()
+	denied, tried, results := map[string]bool{}, map[string]bool{}, map[string]estates.Result{}
+	note := func(_ map[string]map[string]string, err error) {
+		if cloud.IsDenied(err) {
+			denied[cmp.Or(cloud.DeniedAction(err), cloud.Message(err))] = true
+		}
+	}
+	first := func(call string) bool {
+		defer func() { tried[call] = true }()
+		return !tried[call]
+	}
+	for _, r := range s.result.Resources {
+		results[r.Address] = r
+	}
+	for _, h := range all {
+		r, at := results[h.Address.String()], session.In(h.Region)
+		if r.ARN == "" { // untaggable, or in another account
+			continue
+		}
+		if r.Result == estates.Failed && first(at.Region+h.Address.Type) {
+			note(tagging.Read(ctx, at, []string{r.ARN}))
+		}
+		switch {
+		case s.undo || h.ARN.Service == "ec2": // EC2 is listed with the call that reads its tags
+		case h.Address.Type == "aws_iam_role" || h.Address.Type == "aws_iam_user":
+			if first("iam") {
+				note(tagging.Principals(ctx, at))
+			}
+		case first(at.Region):
+			note(tagging.Resources(ctx, at, []string{h.Provider.Estate}))
+		}
+	}
+	return slices.Sorted(maps.Keys(denied))
+}
+
+func (s *setupRun) count(result string) (n int) {
+	for _, r := range s.result.Resources {
+		if r.Result == result {
+			n++
+		}
+	}
+	return n
+}
+
+func (s *setupRun) printUntagged() error {
+	if s.in.json || !slices.ContainsFunc(s.result.Resources, func(r estates.Result) bool { return r.Why != "" }) {
+		return nil
+	}
+	s.in.print("\nThe tags of these resources stay as they are:")
+	return printReasons(s.in.out, s.result.Resources)
+}

@@ -1,0 +1,76 @@
+package command
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/configuration/jsonedit"
+)
+
+// jsonFile is the fileEditor for HCL's JSON syntax.
+type jsonFile struct {
+	original string
+	found    []jsonedit.Block
+	// additions are the edits outside of existing blocks. They move the blocks, so they are applied last.
+	additions []func(*jsonedit.Document)
+}
+
+func openJSON(text string) *jsonFile {
+	labels := map[string]int{"resource": 2, "module": 1, "provider": 1, "variable": 1, "terraform": 0}
+	return &jsonFile{original: text, found: jsonedit.New(text).Blocks(labels)}
+}
+
+func (f *jsonFile) blocks() map[string][]blockEditor {
+	out := map[string][]blockEditor{}
+	for _, b := range f.found {
+		name := strings.Join(b.Path, ".")
+		out[name] = append(out[name], jsonBlock{b.Body})
+	}
+	return out
+}
+
+func (f *jsonFile) addVariable(name string) {
+	f.additions = append(f.additions, func(d *jsonedit.Document) {
+		d.Insert([]string{"variable", name, "type"}, `"string"`, "//", "terraform")
+	})
+}
+
+func (f *jsonFile) addRequirement(name, source string) {
+	f.additions = append(f.additions, func(d *jsonedit.Document) {
+		d.Insert([]string{"terraform", requiredProviders, name, "source"}, `"`+source+`"`, "//")
+	})
+}
+
+func (f *jsonFile) text() string {
+	var out strings.Builder
+	copied := 0
+	for _, b := range f.found {
+		out.WriteString(f.original[copied:b.Start] + b.Body.Text)
+		copied = b.End
+	}
+	d := jsonedit.New(out.String() + f.original[copied:])
+	for _, add := range f.additions {
+		add(d)
+	}
+	return d.Text
+}
+
+type jsonBlock struct{ body *jsonedit.Document }
+
+func (b jsonBlock) argument(name string) string { return b.body.Argument(name) }
+
+func (b jsonBlock) replace(name, expr string) { b.body.Replace(name, expr) }
+
+func (b jsonBlock) remove(name string) { b.body.Remove(name) }
+
+func (b jsonBlock) insert(args []argument, after ...string) {
+	for _, a := range slices.Backward(args) {
+		b.body.Insert([]string{a.name}, a.expr, after...)
+	}
+}
+
+func (b jsonBlock) hasRequirements() bool { return b.argument(requiredProviders) != "" }
+
+func (b jsonBlock) require(name, source string) {
+	b.body.Insert([]string{requiredProviders, name, "source"}, `"`+source+`"`, "required_version")
+}

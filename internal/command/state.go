@@ -1,0 +1,89 @@
+package command
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+	"github.com/tofu-estate/terraform-provider-estate/internal/place"
+)
+
+// stdinPath is the value of -state that stands for stdin.
+const stdinPath = "-"
+
+const stateHelp = "Read the state from `FILE`, or from stdin if it is \"-\". Defaults to a piped state, or else that of " +
+	"the local backend."
+
+// stdin is buffered so that orPipe can peek at it.
+var stdin = bufio.NewReader(os.Stdin)
+
+// orPipe returns stdinPath if no path is given and a state is piped in. CI systems often attach an empty pipe.
+func orPipe(ctx context.Context, path string) string {
+	info, err := os.Stdin.Stat()
+	if path != "" || err != nil || info.Mode()&os.ModeNamedPipe == 0 {
+		return path
+	}
+	if _, err := interruptible(ctx, func() ([]byte, error) { return stdin.Peek(1) }); err != nil {
+		return ""
+	}
+	return stdinPath
+}
+
+// interruptible waits for work that cannot be cancelled, or until the context ends.
+func interruptible[T any](ctx context.Context, read func() (T, error)) (T, error) {
+	var value, zero T
+	done := make(chan error, 1)
+	go func() {
+		var err error
+		value, err = read()
+		done <- err
+	}()
+	select {
+	case err := <-done:
+		if ctx.Err() == nil {
+			return value, err
+		}
+	case <-ctx.Done():
+	}
+	return zero, errInterrupted
+}
+
+// readState reads a state from a file or stdin. With no path, it reads the local backend of the loaded configuration.
+func (in *invocation) readState(ctx context.Context, path string) (*configuration.State, error) {
+	switch path {
+	case "":
+		return interruptible(ctx, in.tree.LocalState)
+	case stdinPath:
+		return interruptible(ctx, func() (*configuration.State, error) { return configuration.ReadStateFrom(stdin) })
+	}
+	return interruptible(ctx, func() (*configuration.State, error) { return configuration.ReadState(path) })
+}
+
+// readResources returns the AWS resources of the state that -state selects. It is an error if there are none.
+func (in *invocation) readResources(ctx context.Context, path string, variables ...place.Option) ([]estates.Held, error) {
+	if path = orPipe(ctx, path); path == "" {
+		tree, diags := (&configOptions{variables: variables}).loadTree(in.dir)
+		if in.tree = tree; diags.HasErrors() {
+			in.add(diags)
+			return nil, errors.New("cannot find the state, because the configuration does not load; use -state FILE")
+		}
+	}
+	_, end := in.progress("Reading the state", 0)
+	defer end()
+	state, err := in.readState(ctx, path)
+	if err != nil {
+		return nil, err
+	}
+	resources, err := interruptible(ctx, func() ([]estates.Held, error) { return estates.OfState(state), nil })
+	if err != nil {
+		return nil, err
+	}
+	if len(resources) == 0 {
+		return nil, fmt.Errorf("the state contains no AWS resources; try: tofu state pull | %s %s", program, in.name)
+	}
+	return resources, nil
+}

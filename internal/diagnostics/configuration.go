@@ -1,0 +1,77 @@
+package diagnostics
+
+import (
+	"fmt"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+)
+
+// InvalidSetting reports an error of ownership.ReadSettings.
+func InvalidSetting(err *ownership.SettingError) *Diagnostic {
+	argument := func(summary, example string) *Diagnostic {
+		return Error(summary, err.Error()+".", Advice("Set a valid value, for example", err.Name+" = "+example)).At(err.Name)
+	}
+	variable := func(example string) *Diagnostic {
+		return Error("Invalid environment variable", err.Error()+". Nothing was changed.",
+			Advice("Unset it, or set a valid value, for example", "export "+err.Name+"="+example))
+	}
+	switch err.Name {
+	case ownership.EstateArgument:
+		return argument("Invalid estate name", `"networking-prod"`)
+	case ownership.PreviousEstatesArgument:
+		return argument("Invalid estate name", `["networking-old"]`)
+	case ownership.OnExistingArgument:
+		return argument("Invalid on_existing", `"error"`)
+	case ownership.ExcludeTypesArgument:
+		return argument("Invalid exclusion", `["aws_s3_object"]`)
+	case ownership.ExcludeAddressesArgument:
+		return argument("Invalid exclusion", `["module.legacy", "aws_instance.web"]`)
+	case ownership.EstateVariable:
+		return variable("networking-prod")
+	case ownership.OnExistingVariable:
+		return variable("error")
+	case ownership.FindAddressesVariable:
+		return variable("true")
+	case ownership.AllowCreateVariable:
+		return variable("aws_iam_access_key.ci")
+	}
+	return Error("Invalid provider configuration", err.Error()+".")
+}
+
+// UnreadableDataDirectory reports that the backend or workspace of this run is not known.
+func UnreadableDataDirectory(err error) *Diagnostic {
+	return Error("Unreadable data directory",
+		fmt.Sprintf("The provider needs the backend and workspace of this run to verify ownership: %s.", err),
+		Advice("Initialize the directory again", "tofu init -reconfigure"))
+}
+
+// UnreadableState reports private state that is damaged, or that a newer provider wrote.
+func UnreadableState(about Subject, err error) *Diagnostic {
+	return Error("Unreadable state", fmt.Sprintf("%s: %s.", about, err),
+		Advice("Use the provider version that wrote the state, or a newer one", "tofu init -upgrade"))
+}
+
+// DuplicateAddress reports an address that two instances declare.
+func DuplicateAddress(about Subject) *Diagnostic {
+	return Error("Duplicate address",
+		fmt.Sprintf("Two resource instances declare the address %s. Each needs its own.", about.Address),
+		Advice("If the block was copied, set its own address", fmt.Sprintf(`tofu_address = "%s.NAME"`, about.Type)),
+		Advice("With for_each or count, add the instance key", "tofu_key = each.key    # or count.index"),
+		"In a module that is called more than once, start the address with ${var.tofu_module}.").At("tofu_address")
+}
+
+// AddressMismatch warns of a block whose tofu_address is not its actual address, as after a rename.
+func AddressMismatch(about Subject, actual markers.Address) *Diagnostic {
+	return Warning("Address of another block",
+		fmt.Sprintf("%s declares the address %s, and is tagged with it. If the state is lost, the resource cannot be "+
+			"found by its actual address.", actual, about.Address),
+		Advice("To update the addresses of all blocks, run", stampAddresses)).At("tofu_address")
+}
+
+// ReservedTag reports an ownership tag in the tags argument.
+func ReservedTag(about Subject, key string) *Diagnostic {
+	return Error("Reserved key in tags",
+		fmt.Sprintf("%s: %q is an ownership tag, which the provider writes itself.", about, key),
+		fmt.Sprintf("Remove %q from tags, along with any call to marker_tags.", key)).At("tags")
+}

@@ -1,0 +1,117 @@
+package diagnostics
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+)
+
+// Conflict reports a create that fails because of existing resources. It returns nil for nil.
+func Conflict(about Subject, c *ownership.Conflict) *Diagnostic {
+	if c == nil {
+		return nil
+	}
+	first := c.Candidates[0]
+	existing := Subject{Type: about.Type, Address: about.Address, ID: first.ID}
+	estate := cmp.Or(first.Class.Observed.Estate, "NAME") // an untaggable resource has none
+	switch c.Reason {
+	case ownership.AlreadyExists:
+		return alreadyExists(about, c.Candidates, c.Create.FixedName)
+	case ownership.NameTaken:
+		return nameTaken(about, c.Candidates)
+	case ownership.Ambiguous:
+		var tainted string
+		for _, candidate := range c.Candidates {
+			if candidate.InState {
+				tainted = cmp.Or(tainted, candidate.ID)
+			}
+		}
+		return Ambiguous(about, descriptions(c.Candidates), tainted)
+	case ownership.NeedsReplacement:
+		return NeedsReplacement(about, c.Candidates...)
+	case ownership.OtherProvider:
+		return otherProvider(existing, first.Class.Observed.Address)
+	case ownership.PredatesTest:
+		return predatesTest(existing, estate)
+	default:
+		return otherState(existing, estate, markers.BindingPlace(first.Binding), c.Create.Location.Word)
+	}
+}
+
+func alreadyExists(about Subject, found []ownership.Candidate, fixedName bool) *Diagnostic {
+	var second string
+	if !fixedName {
+		second = Advice("To create another beside it, set in its block", onExistingCreate)
+	}
+	return Error("Resource already exists",
+		fmt.Sprintf(`%s: on_existing is "error", and a resource with this address exists.`, about),
+		Bullets(descriptions(found)), Advice("To adopt it, run", applyAdopting), second)
+}
+
+func nameTaken(about Subject, found []ownership.Candidate) *Diagnostic {
+	return Error("Name in use",
+		fmt.Sprintf(`%s: on_existing is "create" (in the resource, the provider block or TOFU_ON_EXISTING), but its name `+
+			"is fixed and in use.", about),
+		Bullets(descriptions(found)), "Remove that setting to adopt the resource, or use another name or a name prefix.")
+}
+
+// Ambiguous reports several resources with one address. tainted is the ID of the one in the state, or "".
+func Ambiguous(about Subject, found []string, tainted string) *Diagnostic {
+	next := Advice("Choose the right one, and remove the tofu-estate tag from the others", untag("ARN"))
+	if tainted != "" {
+		next = fmt.Sprintf("The state contains %s, which is tainted. ", tainted) +
+			Advice("If it is the right one, remove the tofu-estate tag from the others and keep it",
+				untag("ARN_OF_THE_OTHERS"), "tofu untaint "+about.Target(), apply) + "\n\n" +
+			Advice("Otherwise untag it and remove it from the state, so that an apply adopts the other",
+				untag("ARN_OF_"+tainted), about.stateRm(), apply)
+	}
+	return Error("Multiple resources with one address",
+		fmt.Sprintf("%s: more than one resource is tagged with this estate and address. Nothing was changed. "+
+			"CloudTrail shows who created or tagged each.", about),
+		Bullets(found), next)
+}
+
+// NeedsReplacement reports a resource that has the configured name and cannot be updated to match the configuration.
+func NeedsReplacement(about Subject, found ...ownership.Candidate) *Diagnostic {
+	return Error("Existing resource differs",
+		fmt.Sprintf("%s: a resource with this name exists, and differs in attributes that cannot be updated in place. "+
+			"It was not modified.", about),
+		differences(found...), "Change the configuration to match the resource, or use another name or a name prefix.")
+}
+
+func otherProvider(about Subject, tagged markers.Address) *Diagnostic {
+	return Error("Resource managed as "+tagged.Type,
+		fmt.Sprintf("%s is tagged with the address %s. Nothing was adopted or created.", about, tagged),
+		Advice("If this block succeeds that one, add", movedBlock(tagged.Block().String(), about.block())...),
+		"To have both resources, rename this block.",
+		Advice("If no state manages the resource, adopt it by setting in this block", onExistingAdopt))
+}
+
+const otherStateSummary = "Resource managed by another state"
+
+func predatesTest(about Subject, estate string) *Diagnostic {
+	return Error(otherStateSummary,
+		fmt.Sprintf("%s existed before this test. A test destroys its resources when it ends, so it can plan this one "+
+			"but not adopt it.", about),
+		Advice("Copy your provider block into the test file, and give the test an estate of its own",
+			fmt.Sprintf("provider %q {", about.provider()), fmt.Sprintf("  estate = %q", estate+"-test"), "}"),
+	).in(GroupOtherState)
+}
+
+func otherState(about Subject, estate, owner, current string) *Diagnostic {
+	separate := strconv.Quote(estate + "-copy")
+	if name := workspace(owner); name != "" && name != workspace(current) {
+		// Both workspaces use this configuration, and the owner must keep its estate.
+		separate = fmt.Sprintf(`terraform.workspace == %q ? %q : "%s-${terraform.workspace}"`, name, estate, estate)
+	}
+	return Error(otherStateSummary,
+		fmt.Sprintf("%s belongs to %s; this run uses %s. No resource of that state was adopted or created again.",
+			about, Location(owner), Location(current)),
+		Advice("If this is a separate deployment, such as a workspace, a Terragrunt unit, a copy or a preview, give it "+
+			"an estate of its own", "estate = "+separate),
+		Advice("If it is the same deployment, and its state was lost or moved, adopt its resources once", applyAdopting),
+	).in(GroupOtherState)
+}

@@ -1,0 +1,113 @@
+package diagnostics
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+)
+
+// This file covers native resources that are in the state.
+
+// WrongAccount reports credentials of another account than the state's.
+func WrongAccount(about Subject, want, have string) *Diagnostic {
+	return Error("Wrong AWS account",
+		fmt.Sprintf("%s is in the account %s, and the provider is configured for the account %s. Nothing was read or changed.",
+			about, want, have),
+		"Use credentials of the account "+want+", or assume a role in it.")
+}
+
+// ForeignAccount reports a resource that another account owns and shares. owner describes that account.
+func ForeignAccount(about Subject, owner, account string) *Diagnostic {
+	return Error("Resource owned by another account",
+		fmt.Sprintf("%s belongs to %s, and the provider uses %s. It was not modified.",
+			about, owner, cmp.Or(account, "the account of its credentials")),
+		stopManaging("Use credentials of that account. To stop managing it", about))
+}
+
+// Recreated reports that the name in the state now belongs to a different resource.
+func Recreated(about Subject) *Diagnostic {
+	return Error("Resource recreated outside this state",
+		fmt.Sprintf("%s was deleted, and a new resource was created with its name. That was not modified.", about),
+		Advice("Choose another name, and run", about.stateRm()),
+		Advice("If the new resource is yours, import it", about.stateRm(), about.importAs(about.ID)))
+}
+
+// IncompleteState reports a state without the attributes that identify the resource.
+func IncompleteState(about Subject) *Diagnostic {
+	return Error("Incomplete state", fmt.Sprintf("%s: the state lacks the attributes that identify the resource.", about),
+		Advice("Remove it from the state and apply. It is then found by its ownership tags", about.stateRm(), apply))
+}
+
+// UnreadableMove reports a moved block whose source state cannot be converted.
+func UnreadableMove(from, to string, err error) *Diagnostic {
+	return Error("Unreadable state", fmt.Sprintf("%s: the state of the moved %s cannot be read: %s.", to, from, err),
+		Advice("Remove the moved block, and import the resource instead", "tofu state rm OLD_ADDRESS", "tofu import ADDRESS ID"))
+}
+
+// NotFoundAfterMove reports a moved resource that may be deleted, or in another region.
+func NotFoundAfterMove(about Subject, region string) *Diagnostic {
+	return Error("Resource not found after a move",
+		fmt.Sprintf("%s was moved from a state that does not record its region, and does not exist in %s, the "+
+			"provider's. Nothing was changed.", about, region),
+		"If it is in another region, give the block a provider of that region.",
+		Advice("If it no longer exists, run", "tofu state rm OLD_ADDRESS", apply))
+}
+
+// ChangedSincePlan reports drift between plan and apply that an update cannot correct.
+func ChangedSincePlan(about Subject, attributes []string) *Diagnostic {
+	return Error("Resource changed since the plan",
+		fmt.Sprintf("%s differs from the plan in attributes that cannot be updated in place: %s. Nothing was changed.",
+			about, strings.Join(attributes, ", ")),
+		Advice("Plan again, which may show that it has to be replaced", "tofu plan"))
+}
+
+// ReplacementNeedsName reports create_before_destroy on a resource with a unique name or range.
+func ReplacementNeedsName(about Subject, attributes []string) *Diagnostic {
+	return Error("Name in use",
+		fmt.Sprintf("%s must be replaced because of %s. With create_before_destroy, the new resource would need the name "+
+			"or range that the old one still has. Nothing was changed.", about, strings.Join(attributes, ", ")),
+		"Undo the change, or give the new resource another name or a name prefix.",
+		Advice("If the replacement is intended, and the resource may be absent for a moment, set for one apply",
+			"create_before_destroy = false"))
+}
+
+// KeptForSuccessor warns that a destroy skipped an untaggable resource that this run has also written.
+func KeptForSuccessor(about Subject) *Diagnostic {
+	return Forgotten(about, "another instance has created or changed it in this run",
+		"No action is needed. Such a resource can be replaced only without create_before_destroy.")
+}
+
+// ParentOfOtherEstate reports an untaggable resource whose parent is not tagged with this estate.
+func ParentOfOtherEstate(about, parent Subject, tags markers.Observed) *Diagnostic {
+	why := fmt.Sprintf("belongs to the estate %q", tags.Estate)
+	if tags.Estate == "" {
+		why = "has malformed ownership tags: " + tags.Problem
+	}
+	return Error("Parent of another estate",
+		fmt.Sprintf("%s: its parent, the %s %s, %s. Nothing was changed.", about, parent.Type, parent.ID, why),
+		"Manage it in that estate, or ask its owner to release the parent.")
+}
+
+// ParentRebound reports an untaggable resource whose parent another state has adopted. For a destroy it is a warning.
+func ParentRebound(about, parent Subject, binding string, destroying bool) *Diagnostic {
+	why := fmt.Sprintf("its parent %s has been adopted by another state, or by a newer version of this one (its "+
+		"tofu-binding is now %s)", parent, binding)
+	if destroying {
+		return Forgotten(about, why, "Manage it from the state that owns the parent.")
+	}
+	return Error("Parent owned by another state", fmt.Sprintf("%s was not created or changed: %s.", about, why),
+		Advice("Make the change from the state that owns the parent. If that state is lost, adopt the parent again",
+			parent.stateRm(), apply))
+}
+
+// InUse reports a call that AWS rejected because other resources depend on this one.
+func InUse(about Subject, doing string, dependents []string, reason string) *Diagnostic {
+	return Error("Resource in use",
+		fmt.Sprintf("%s: error while %s. These resources depend on it, and were not modified:", about, doing),
+		Bullets(dependents), reason,
+		"If this run or an AWS service is deleting them, run the command again. Lambda takes up to 45 minutes to release "+
+			"its network interfaces. Otherwise ask their owners; CloudTrail shows who created an untagged resource.",
+		Advice("To leave "+cmp.Or(about.ID, "it")+" as it is, remove it from the state", about.stateRm()))
+}

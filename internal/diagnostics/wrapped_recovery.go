@@ -1,0 +1,110 @@
+package diagnostics
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+)
+
+// AdoptionAnnounced announces an adoption, with the arguments that it changes, cannot compare yet, or cannot read.
+func AdoptionAnnounced(about Subject, changes, unknown, assumed []string) *Diagnostic {
+	lines := []string{fmt.Sprintf("%s exists already; it is adopted, not created.", about)}
+	add := func(heading string, names []string) {
+		if len(names) > 0 {
+			lines = append(lines, heading+": "+strings.Join(names, ", ")+".")
+		}
+	}
+	add("The apply changes", changes)
+	add("Known after apply, and changed if they differ", unknown)
+	add("Not returned by AWS, and assumed to match the configuration", assumed)
+	summary := "Existing " + about.Type + " will be adopted"
+	// The CLIs show one warning for each summary, so a change has to be in a summary of its own.
+	if len(changes) > 0 {
+		summary += " and changed: " + cmp.Or(about.Address, about.ID)
+	} else if len(unknown) > 0 {
+		summary += " and may change: " + strings.Join(unknown, ", ")
+	}
+	return Warning(summary, strings.Join(lines, "\n"))
+}
+
+// LookupDeferred warns that only the apply can look for a resource.
+func LookupDeferred(about Subject, unknowns []string) *Diagnostic {
+	return Warning("Existing "+about.Type+" may be adopted",
+		fmt.Sprintf("%s is looked up during the apply, when these arguments are known: %s. If it exists it is "+
+			"adopted, and no other argument is changed.",
+			about, strings.Join(unknowns, ", ")))
+}
+
+// LookupSkipped warns that a lookup failed, and that nothing suggests a lost state.
+func LookupSkipped(about Subject, err error) *Diagnostic {
+	return Warning("Existing resources not checked",
+		fmt.Sprintf("%s, and possibly other resources, are planned as new without a lookup, which failed: %s.", about, err),
+		"Nothing else suggests a lost state. If it was lost, do not apply: that would duplicate them. Remove "+
+			"the cause, then:\n  tofu plan")
+}
+
+// UnplannedChange reports an adoption that would change more than its plan showed.
+func UnplannedChange(about Subject, names []string) *Diagnostic {
+	return Error("Recovery stopped",
+		fmt.Sprintf("%s was not adopted or changed: it differs from the configuration in %s, which the plan did "+
+			"not show.", about, strings.Join(names, ", ")),
+		"Review the difference in a new plan:\n  tofu plan")
+}
+
+// AllowCreateAdvice tells how to declare resources new during a recovery.
+func AllowCreateAdvice(targets string) string {
+	return fmt.Sprintf("If you have checked that it does not exist, or want another one, allow the create "+
+		"(separate addresses with commas):\n  %s=%s tofu apply", ownership.AllowCreateVariable, ShellQuote(targets))
+}
+
+// ImportCommand returns the command that imports a resource, with a placeholder if id is "".
+func ImportCommand(about Subject, id string) string {
+	if id == "" {
+		return "tofu import " + about.Target() + " ID"
+	}
+	return "tofu import " + about.Target() + " " + ShellQuote(id)
+}
+
+// ExistenceUnknown reports a lookup that failed.
+func ExistenceUnknown(about Subject, err error, createAnyway string) *Diagnostic {
+	return Error("Existing resources not checked",
+		fmt.Sprintf("Checking whether %s already exists failed: %s. Nothing was created.", about, err),
+		"Remove the cause and run the command again.", createAnyway)
+}
+
+// ListedUnreadable reports a resource that is listed with an instance's address and cannot be read.
+func ListedUnreadable(about Subject, err error, createAnyway string) *Diagnostic {
+	return Error("Existing "+about.Type+" cannot be read",
+		fmt.Sprintf("%s was not created: AWS lists a resource with its address, which could not be read: %s.", about, err),
+		Advice("Remove the cause and run the command again. If the import ID is wrong, supply it",
+			ImportCommand(about, "")),
+		createAnyway)
+}
+
+// RecoveryStopped reports a create that might duplicate a resource of a lost state.
+func RecoveryStopped(about Subject, estate, reason string, imports []string, createAnyway string) *Diagnostic {
+	return Error("Recovery stopped",
+		fmt.Sprintf("%s was not created: %s.", about, strings.TrimSuffix(reason, ".")),
+		"The state seems to be lost, out of date, or left by an interrupted run. "+rebuildAdvice(estate),
+		Advice("Or import what exists", imports...), createAnyway)
+}
+
+// ValueLost reports an argument that uses a generated value, such as a random_id, that was lost with the state.
+func ValueLost(about Subject, estate, argument, source, importSelf, createAnyway string) *Diagnostic {
+	return Error("Recovery stopped",
+		fmt.Sprintf("%s was not adopted or created: its argument %s uses %s, whose value existed only in the "+
+			"state. A new value would duplicate the resource or change that argument.", about, argument, source),
+		rebuildAdvice(estate),
+		Advice("Or put the live value in place of "+source+" in the configuration or, if its type allows, import it",
+			Subject{Address: source}.importAs("VALUE")),
+		Advice("To use a new value, import the resource, and review the update or replacement in the next plan",
+			importSelf),
+		createAnyway)
+}
+
+func rebuildAdvice(estate string) string {
+	return Advice("Restore the latest version of the state if you have it. Otherwise rebuild it, which only reads AWS",
+		"terraform-provider-estate recover -estate "+estate+" -state-out recovered.tfstate")
+}

@@ -1,0 +1,97 @@
+// Package discovery finds existing AWS resources that a state may have lost. List finds them by their ownership
+// tags, and Search by a block's arguments. It only reads, and reports a failed lookup as an error, never as absence.
+package discovery
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"github.com/aws/aws-sdk-go-v2/aws/arn"
+	"golang.org/x/sync/errgroup"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+)
+
+// Account finds the resources of some estates in one AWS account. It is safe for concurrent use.
+type Account struct {
+	open    func() (*cloud.Session, error)
+	estates []string
+	// results has a *result for each resultKey.
+	results sync.Map
+}
+
+// New returns an Account that calls open when it first needs AWS. In its methods, region "" is the provider's.
+func New(open func() (*cloud.Session, error), estates []string) *Account {
+	return &Account{open: sync.OnceValues(open), estates: slices.Clone(estates)}
+}
+
+func (a *Account) session(region string) (*cloud.Session, error) {
+	s, err := a.open()
+	if err != nil {
+		return nil, err
+	}
+	return s.In(region), nil
+}
+
+// Home returns the partition, region and account of a resource in a region.
+func (a *Account) Home(region string) (arn.ARN, error) {
+	s, err := a.session(region)
+	if err != nil {
+		return arn.ARN{}, err
+	}
+	return arn.ARN{Partition: s.Partition, Region: s.Region, AccountID: s.Account}, nil
+}
+
+func (a *Account) owns(tags map[string]string) bool {
+	estate, tagged := tags[markers.EstateKey]
+	return tagged && slices.Contains(a.estates, estate)
+}
+
+type resultKey[T any] struct{ region, name string }
+
+type result[T any] struct {
+	lock  chan struct{}
+	done  bool
+	value T
+	err   error
+}
+
+// once returns what load returned for a region and name. It keeps an error too, so that a denied listing is not
+// repeated for every resource, unless the caller's context ended.
+func once[T any](ctx context.Context, a *Account, region, name string, load func() (T, error)) (T, error) {
+	stored, _ := a.results.LoadOrStore(resultKey[T]{region, name}, &result[T]{lock: make(chan struct{}, 1)})
+	r, _ := stored.(*result[T])
+	select {
+	case r.lock <- struct{}{}:
+		defer func() { <-r.lock }()
+	case <-ctx.Done():
+		var none T
+		return none, ctx.Err()
+	}
+	if !r.done {
+		r.value, r.err = load()
+		r.done = r.err == nil || ctx.Err() == nil
+	}
+	return r.value, r.err
+}
+
+// parallelCalls limits the concurrent calls of a lookup that needs one for each resource.
+const parallelCalls = 4
+
+// inParallel returns the result of call for each item, in order. It stops at the first error.
+func inParallel[T, R any](ctx context.Context, items []T, call func(context.Context, T) (R, error)) ([]R, error) {
+	out := make([]R, len(items))
+	group, ctx := errgroup.WithContext(ctx)
+	group.SetLimit(parallelCalls)
+	for i, item := range items {
+		group.Go(func() (err error) {
+			if err = ctx.Err(); err == nil {
+				out[i], err = call(ctx, item)
+			}
+			return err
+		})
+	}
+	return out, group.Wait()
+}

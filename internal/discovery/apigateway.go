@@ -1,0 +1,165 @@
+package discovery
+
+import (
+	"context"
+
+	"github.com/aws/aws-sdk-go-v2/aws"
+	"github.com/aws/aws-sdk-go-v2/service/apigateway"
+	"github.com/aws/aws-sdk-go-v2/service/apigatewayv2"
+)
+
+// restPage is the largest page of a REST API's children.
+const restPage = 500
+
+func restResources(ctx context.Context, q *query) error {
+	api := q.value("rest_api_id")
+	return eachToken(func(token *string) (*string, error) {
+		in := &apigateway.GetResourcesInput{RestApiId: &api, Limit: aws.Int32(restPage), Position: token}
+		page, err := gatewayAPI(q.session).GetResources(ctx, in)
+		if err != nil {
+			return nil, err
+		}
+		for _, resource := range page.Items {
+			if q.allows("parent_id", resource.ParentId) && q.allows("path_part", resource.PathPart) {
+				q.add(api + "/" + aws.ToString(resource.Id))
+			}
+		}
+		return page.Position, nil
+	})
+}
+
+func restAuthorizers(ctx context.Context, q *query) error {
+	api := q.value("rest_api_id")
+	return eachToken(func(token *string) (*string, error) {
+		in := &apigateway.GetAuthorizersInput{RestApiId: &api, Limit: aws.Int32(restPage), Position: token}
+		page, err := gatewayAPI(q.session).GetAuthorizers(ctx, in)
+		if err != nil {
+			return nil, err
+		}
+		for _, authorizer := range page.Items {
+			if q.allows("name", authorizer.Name) {
+				q.add(api + "/" + aws.ToString(authorizer.Id))
+			}
+		}
+		return page.Position, nil
+	})
+}
+
+func restValidators(ctx context.Context, q *query) error {
+	api := q.value("rest_api_id")
+	return eachToken(func(token *string) (*string, error) {
+		in := &apigateway.GetRequestValidatorsInput{RestApiId: &api, Limit: aws.Int32(restPage), Position: token}
+		page, err := gatewayAPI(q.session).GetRequestValidators(ctx, in)
+		if err != nil {
+			return nil, err
+		}
+		for _, validator := range page.Items {
+			if q.allows("name", validator.Name) {
+				q.add(api + "/" + aws.ToString(validator.Id))
+			}
+		}
+		return page.Position, nil
+	})
+}
+
+func restDeployments(ctx context.Context, q *query) error {
+	api := q.value("rest_api_id")
+	return eachToken(func(token *string) (*string, error) {
+		in := &apigateway.GetDeploymentsInput{RestApiId: &api, Limit: aws.Int32(restPage), Position: token}
+		page, err := gatewayAPI(q.session).GetDeployments(ctx, in)
+		if err != nil {
+			return nil, err
+		}
+		for _, deployment := range page.Items {
+			if q.allows("description", deployment.Description) {
+				q.add(api + "/" + aws.ToString(deployment.Id))
+			}
+		}
+		return page.Position, nil
+	})
+}
+
+func httpRoutes(ctx context.Context, q *query) error {
+	api := q.value("api_id")
+	return eachToken(func(token *string) (*string, error) {
+		in := &apigatewayv2.GetRoutesInput{ApiId: &api, NextToken: token}
+		page, err := gatewayV2API(q.session).GetRoutes(ctx, in)
+		if err != nil {
+			return nil, err
+		}
+		for _, route := range page.Items {
+			if q.allows("route_key", route.RouteKey) {
+				q.add(api + "/" + aws.ToString(route.RouteId))
+			}
+		}
+		return page.NextToken, nil
+	})
+}
+
+func httpAuthorizers(ctx context.Context, q *query) error {
+	api := q.value("api_id")
+	return eachToken(func(token *string) (*string, error) {
+		in := &apigatewayv2.GetAuthorizersInput{ApiId: &api, NextToken: token}
+		page, err := gatewayV2API(q.session).GetAuthorizers(ctx, in)
+		if err != nil {
+			return nil, err
+		}
+		for _, authorizer := range page.Items {
+			if q.allows("name", authorizer.Name) {
+				q.add(api + "/" + aws.ToString(authorizer.AuthorizerId))
+			}
+		}
+		return page.NextToken, nil
+	})
+}
+
+func httpIntegrations(ctx context.Context, q *query) error {
+	api := q.value("api_id")
+	return eachToken(func(token *string) (*string, error) {
+		in := &apigatewayv2.GetIntegrationsInput{ApiId: &api, NextToken: token}
+		page, err := gatewayV2API(q.session).GetIntegrations(ctx, in)
+		if err != nil {
+			return nil, err
+		}
+		for _, integration := range page.Items {
+			if !aws.ToBool(integration.ApiGatewayManaged) && q.allows("integration_uri", integration.IntegrationUri) {
+				q.add(api + "/" + aws.ToString(integration.IntegrationId))
+			}
+		}
+		return page.NextToken, nil
+	})
+}
+
+func httpMappings(ctx context.Context, q *query) error {
+	domain := q.value("domain_name")
+	return eachToken(func(token *string) (*string, error) {
+		in := &apigatewayv2.GetApiMappingsInput{DomainName: &domain, NextToken: token}
+		page, err := gatewayV2API(q.session).GetApiMappings(ctx, in)
+		if err != nil {
+			return nil, err
+		}
+		for _, mapping := range page.Items {
+			if q.allows("api_id", mapping.ApiId) && q.allows("api_mapping_key", mapping.ApiMappingKey) {
+				q.add(aws.ToString(mapping.ApiMappingId) + "/" + domain)
+			}
+		}
+		return page.NextToken, nil
+	})
+}
+
+func httpDeployments(ctx context.Context, q *query) error {
+	api := q.value("api_id")
+	return eachToken(func(token *string) (*string, error) {
+		in := &apigatewayv2.GetDeploymentsInput{ApiId: &api, NextToken: token}
+		page, err := gatewayV2API(q.session).GetDeployments(ctx, in)
+		if err != nil {
+			return nil, err
+		}
+		for _, deployment := range page.Items {
+			if !aws.ToBool(deployment.AutoDeployed) && q.allows("description", deployment.Description) {
+				q.add(api + "/" + aws.ToString(deployment.DeploymentId))
+			}
+		}
+		return page.NextToken, nil
+	})
+}

@@ -1,0 +1,101 @@
+package discovery
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"regexp"
+	"strings"
+
+	"github.com/aws/aws-sdk-go-v2/aws"
+	"github.com/aws/aws-sdk-go-v2/aws/arn"
+	"github.com/aws/aws-sdk-go-v2/service/cloudwatchlogs"
+	"github.com/aws/aws-sdk-go-v2/service/route53"
+	"github.com/aws/aws-sdk-go-v2/service/s3"
+)
+
+// hostedZones finds the public and private zones of a name. Route 53 lists all zones in order, starting at the name.
+func hostedZones(ctx context.Context, q *query) error {
+	name := zoneName(q.value("name"))
+	in := &route53.ListHostedZonesByNameInput{DNSName: &name}
+	for {
+		page, err := route53API(q.session).ListHostedZonesByName(ctx, in)
+		if err != nil {
+			return err
+		}
+		for _, zone := range page.HostedZones {
+			if zoneName(aws.ToString(zone.Name)) == name {
+				q.add(lastPart(aws.ToString(zone.Id)))
+			}
+		}
+		if !page.IsTruncated || zoneName(aws.ToString(page.NextDNSName)) != name {
+			return nil
+		}
+		in.HostedZoneId = page.NextHostedZoneId
+	}
+}
+
+var escapedInZones = regexp.MustCompile(`[^a-z0-9_.\\-]`)
+
+// zoneName writes a name as Route 53 does: in lower case, with octal escapes and a final dot.
+func zoneName(name string) string {
+	name = strings.ToLower(strings.TrimSuffix(name, ".")) + "."
+	return escapedInZones.ReplaceAllStringFunc(name, func(c string) string { return fmt.Sprintf(`\%03o`, c[0]) })
+}
+
+func buckets(ctx context.Context, q *query) error {
+	const pageSize = 10000 // S3 rejects unpaged listings in accounts with a higher bucket quota
+	s := q.session
+	names, err := once(ctx, q.account, s.Region, "buckets", func() (all []string, err error) {
+		p := s3.NewListBucketsPaginator(s3API(s), &s3.ListBucketsInput{BucketRegion: &s.Region, MaxBuckets: aws.Int32(pageSize)})
+		err = eachPage(ctx, p, func(page *s3.ListBucketsOutput) {
+			for _, bucket := range page.Buckets {
+				all = append(all, aws.ToString(bucket.Name))
+			}
+		})
+		return all, err
+	})
+	for _, name := range names {
+		if q.names("bucket", name) {
+			q.add(name)
+		}
+	}
+	return err
+}
+
+func queryDefinitions(ctx context.Context, q *query) error {
+	s, name := q.session, q.value("name")
+	return eachToken(func(token *string) (*string, error) {
+		in := &cloudwatchlogs.DescribeQueryDefinitionsInput{QueryDefinitionNamePrefix: &name, NextToken: token}
+		page, err := logsAPI(s).DescribeQueryDefinitions(ctx, in)
+		if err != nil {
+			return nil, err
+		}
+		for _, definition := range page.QueryDefinitions {
+			if aws.ToString(definition.Name) == name {
+				id := "query-definition:" + aws.ToString(definition.QueryDefinitionId)
+				q.add(arn.ARN{Partition: s.Partition, Service: "logs", Region: s.Region, AccountID: s.Account, Resource: id}.String())
+			}
+		}
+		return page.NextToken, nil
+	})
+}
+
+// schedule returns the one id that a schedule can have. A plan leaves the default group unknown.
+func schedule(_ context.Context, q *query) error {
+	if q.value("name") == "" {
+		return ErrUnsupported
+	}
+	q.add(cmp.Or(q.value("group_name"), "default") + "/" + q.value("name"))
+	return nil
+}
+
+// accountSetting returns the one id that a setting of an account can have. A plan leaves the default account unknown.
+func accountSetting(_ context.Context, q *query) error {
+	id := cmp.Or(q.value("account_id"), q.session.Account)
+	if id == "" {
+		return ErrUnsupported
+	}
+	q.add(id)
+	return nil
+}

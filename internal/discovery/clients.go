@@ -1,0 +1,92 @@
+package discovery
+
+import (
+	"context"
+	"strings"
+
+	"github.com/aws/aws-sdk-go-v2/aws"
+	"github.com/aws/aws-sdk-go-v2/service/apigateway"
+	"github.com/aws/aws-sdk-go-v2/service/apigatewayv2"
+	"github.com/aws/aws-sdk-go-v2/service/autoscaling"
+	"github.com/aws/aws-sdk-go-v2/service/cloudfront"
+	"github.com/aws/aws-sdk-go-v2/service/cloudwatchlogs"
+	"github.com/aws/aws-sdk-go-v2/service/ecs"
+	"github.com/aws/aws-sdk-go-v2/service/eventbridge"
+	"github.com/aws/aws-sdk-go-v2/service/globalaccelerator"
+	"github.com/aws/aws-sdk-go-v2/service/kms"
+	"github.com/aws/aws-sdk-go-v2/service/lambda"
+	"github.com/aws/aws-sdk-go-v2/service/route53"
+	"github.com/aws/aws-sdk-go-v2/service/route53resolver"
+	"github.com/aws/aws-sdk-go-v2/service/s3"
+	"github.com/aws/aws-sdk-go-v2/service/sns"
+	"github.com/aws/aws-sdk-go-v2/service/transfer"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+)
+
+// own wraps this package's clients. A session keeps one client of each Go type, and the native resource types
+// configure some of theirs differently.
+type own[C any] struct{ client C }
+
+// client returns the accessor of a service's client. endpoint is the service's name in the endpoints block.
+func client[C, O any](endpoint string, build func(aws.Config, ...func(*O)) C) func(*cloud.Session) C {
+	return func(s *cloud.Session) C {
+		return cloud.Client(s, endpoint, func(c aws.Config) own[C] { return own[C]{build(c)} }).client
+	}
+}
+
+var (
+	acceleratorAPI     = client("globalaccelerator", globalaccelerator.NewFromConfig)
+	autoscalingAPI     = client("autoscaling", autoscaling.NewFromConfig)
+	cloudfrontAPI      = client("cloudfront", cloudfront.NewFromConfig)
+	ecsAPI             = client("ecs", ecs.NewFromConfig)
+	eventsAPI          = client("events", eventbridge.NewFromConfig)
+	gatewayAPI         = client("apigateway", apigateway.NewFromConfig)
+	gatewayV2API       = client("apigatewayv2", apigatewayv2.NewFromConfig)
+	kmsAPI             = client("kms", kms.NewFromConfig)
+	lambdaAPI          = client("lambda", lambda.NewFromConfig)
+	logsAPI            = client("logs", cloudwatchlogs.NewFromConfig)
+	route53API         = client("route53", route53.NewFromConfig)
+	route53ResolverAPI = client("route53resolver", route53resolver.NewFromConfig)
+	s3API              = client("s3", s3.NewFromConfig)
+	snsAPI             = client("sns", sns.NewFromConfig)
+	transferAPI        = client("transfer", transfer.NewFromConfig)
+)
+
+// eachPage calls visit for every page of a paginator.
+func eachPage[O, P any](ctx context.Context, p cloud.Pager[O, P], visit func(O)) error {
+	for p.HasMorePages() {
+		page, err := p.NextPage(ctx)
+		if err != nil {
+			return err
+		}
+		visit(page)
+	}
+	return nil
+}
+
+// eachToken pages an operation that has no paginator. call returns the token of the next page.
+func eachToken(call func(token *string) (*string, error)) error {
+	token, err := call(nil)
+	for err == nil && aws.ToString(token) != "" {
+		token, err = call(token)
+	}
+	return err
+}
+
+// notFound reports whether AWS responded that the resource named in the request does not exist.
+func notFound(err error) bool {
+	return cloud.HasCode(err, "ClusterNotFoundException", "NoSuchEntity", "NoSuchHostedZone", "NotFound",
+		"NotFoundException", "ResourceNotFoundException", "AcceleratorNotFoundException", "ListenerNotFoundException")
+}
+
+// ifSet returns nil for "", which leaves a parameter out of a request.
+func ifSet(value string) *string {
+	if value == "" {
+		return nil
+	}
+	return &value
+}
+
+// lastPart returns the name or id that ends an ARN.
+func lastPart(name string) string { return name[strings.LastIndexByte(name, '/')+1:] }

@@ -1,0 +1,43 @@
+package discovery
+
+import (
+	"maps"
+	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lab/canned"
+)
+
+func TestDeleted(t *testing.T) {
+	nat := func(state string) string { return element("natGatewaySet", element("item", element("state", state))) }
+	for _, c := range []struct{ service, resource, action, exists, deleted string }{
+		{"ec2", "instance/i-1", "DescribeInstances", "<reservationSet><item/></reservationSet>", "<reservationSet/>"},
+		{"ec2", "natgateway/nat-1", "DescribeNatGateways", nat("available"), nat("deleted")},
+		{"ecs", "service/c/s", "DescribeServices", `{"services":[{"status":"ACTIVE"}]}`, `{"failures":[{"reason":"MISSING"}]}`},
+		{"ecs", "cluster/c", "DescribeClusters", `{"clusters":[{"status":"ACTIVE"}]}`, `{"clusters":[{"status":"INACTIVE"}]}`},
+		{"ecs", "task-definition/t:1", "DescribeTaskDefinition", `{"taskDefinition":{"status":"ACTIVE"}}`, `{"taskDefinition":{"status":"INACTIVE"}}`},
+		{"events", "rule/bus/r", "DescribeRule", "", "!ResourceNotFoundException no rule"},
+		{"kms", "key/k", "DescribeKey", `{"KeyMetadata":{"KeyState":"Disabled"}}`, `{"KeyMetadata":{"KeyState":"PendingDeletion"}}`},
+		{"logs", "log-group:/a:*", "DescribeLogGroups", `{"logGroups":[{"logGroupName":"/a"}]}`, `{"logGroups":[{"logGroupName":"/ab"}]}`},
+		{"sns", "topic", "GetTopicAttributes", "", "!404 NotFound no topic"},
+	} {
+		name := regional(c.service, c.resource)
+		s, _ := canned.New(t, canned.Answers{c.action: {c.exists, c.deleted}})
+		for _, want := range []bool{false, true} {
+			if got, err := Deleted(t.Context(), s, []string{name}); err != nil || got[name] != want {
+				t.Errorf("%s: got %v, %v; want %v", name, got, err, want)
+			}
+		}
+	}
+}
+
+func TestDeletedKeepsWhatItCannotCheck(t *testing.T) {
+	s, _ := canned.New(t, canned.Answers{"DescribeKey": {"!AccessDeniedException no"}, "GetTopicAttributes": {"!404 NotFound no"}})
+	topic := regional("sns", "topic")
+	got, err := Deleted(t.Context(), s, []string{
+		regional("kms", "key/k"), regional("ecs", "service/short"), regional("rds", "db:d"), "arn:aws:ec2:eu-west-1:2:instance/i-1", topic,
+	})
+	if !cloud.IsDenied(err) || !maps.Equal(got, map[string]bool{topic: true}) {
+		t.Errorf("got %v, %v", got, err)
+	}
+}

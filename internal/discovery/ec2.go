@@ -1,0 +1,147 @@
+package discovery
+
+import (
+	"context"
+	"net/netip"
+	"slices"
+
+	"github.com/aws/aws-sdk-go-v2/aws"
+	"github.com/aws/aws-sdk-go-v2/aws/arn"
+	"github.com/aws/aws-sdk-go-v2/service/ec2"
+	ec2types "github.com/aws/aws-sdk-go-v2/service/ec2/types"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+)
+
+// where returns one EC2 filter. Unlike an id parameter, a filter that matches nothing is not an error.
+func where(name, value string) []ec2types.Filter {
+	return []ec2types.Filter{cloud.EC2Filter(name, value)}
+}
+
+// findVPC returns the VPC that a filter selects, or an empty one.
+func findVPC(ctx context.Context, s *cloud.Session, filter, value string) (ec2types.Vpc, error) {
+	out, err := cloud.EC2(s).DescribeVpcs(ctx, &ec2.DescribeVpcsInput{Filters: where(filter, value)})
+	if err != nil || len(out.Vpcs) == 0 {
+		return ec2types.Vpc{}, err
+	}
+	return out.Vpcs[0], nil
+}
+
+func associated(state *ec2types.VpcCidrBlockState) bool {
+	return state != nil &&
+		(state.State == ec2types.VpcCidrBlockStateCodeAssociated || state.State == ec2types.VpcCidrBlockStateCodeAssociating)
+}
+
+func ipv4Associations(ctx context.Context, q *query) error {
+	vpc, err := findVPC(ctx, q.session, "vpc-id", q.value("vpc_id"))
+	for _, a := range vpc.CidrBlockAssociationSet {
+		primary := aws.ToString(a.CidrBlock) == aws.ToString(vpc.CidrBlock)
+		if !primary && associated(a.CidrBlockState) && q.allows("cidr_block", a.CidrBlock) {
+			q.add(aws.ToString(a.AssociationId))
+		}
+	}
+	return err
+}
+
+func ipv6Associations(ctx context.Context, q *query) error {
+	vpc, err := findVPC(ctx, q.session, "vpc-id", q.value("vpc_id"))
+	wanted, _ := netip.ParsePrefix(q.value("ipv6_cidr_block")) // invalid if unset; one block has several spellings
+	for _, a := range vpc.Ipv6CidrBlockAssociationSet {
+		live, _ := netip.ParsePrefix(aws.ToString(a.Ipv6CidrBlock))
+		if associated(a.Ipv6CidrBlockState) && (!wanted.IsValid() || live == wanted) {
+			q.add(aws.ToString(a.AssociationId))
+		}
+	}
+	return err
+}
+
+func defaultVPC(ctx context.Context, q *query) error {
+	vpc, err := findVPC(ctx, q.session, "is-default", "true")
+	if vpc.VpcId != nil {
+		q.add(*vpc.VpcId)
+	}
+	return err
+}
+
+func defaultSubnet(ctx context.Context, q *query) error {
+	filters := append(where("default-for-az", "true"), cloud.EC2Filter("availability-zone", q.value("availability_zone")))
+	out, err := cloud.EC2(q.session).DescribeSubnets(ctx, &ec2.DescribeSubnetsInput{Filters: filters})
+	if err != nil {
+		return err
+	}
+	for _, subnet := range out.Subnets {
+		q.add(aws.ToString(subnet.SubnetId))
+	}
+	return nil
+}
+
+func defaultSecurityGroup(ctx context.Context, q *query) error {
+	id := q.value("vpc_id")
+	if id == "" {
+		vpc, err := findVPC(ctx, q.session, "is-default", "true")
+		if vpc.VpcId == nil {
+			return err
+		}
+		id = *vpc.VpcId
+	}
+	filters := append(where("group-name", "default"), cloud.EC2Filter("vpc-id", id))
+	out, err := cloud.EC2(q.session).DescribeSecurityGroups(ctx, &ec2.DescribeSecurityGroupsInput{Filters: filters})
+	if err != nil {
+		return err
+	}
+	for _, group := range out.SecurityGroups {
+		q.add(aws.ToString(group.GroupId))
+	}
+	return nil
+}
+
+// keyPairs finds the names that an import needs. A listing has only the ids.
+func keyPairs(ctx context.Context, q *query) error {
+	out, err := cloud.EC2(q.session).DescribeKeyPairs(ctx, &ec2.DescribeKeyPairsInput{})
+	if err != nil {
+		return err
+	}
+	for _, pair := range out.KeyPairs {
+		if name := aws.ToString(pair.KeyName); q.names("key_name", name) {
+			q.add(name)
+		}
+	}
+	return nil
+}
+
+func instanceDeleted(ctx context.Context, s *cloud.Session, a arn.ARN) (bool, error) {
+	exists := cloud.EC2Filter("instance-state-name", "pending", "running", "stopping", "stopped")
+	in := &ec2.DescribeInstancesInput{Filters: append(where("instance-id", lastPart(a.Resource)), exists)}
+	out, err := cloud.EC2(s).DescribeInstances(ctx, in)
+	return err == nil && len(out.Reservations) == 0, err
+}
+
+// ended reports whether a state is that of a deleted resource, which EC2 keeps showing for a while.
+func ended[S ~string](state S) bool { return state == "deleted" || state == "deleting" }
+
+func natGatewayDeleted(ctx context.Context, s *cloud.Session, a arn.ARN) (bool, error) {
+	in := &ec2.DescribeNatGatewaysInput{Filter: where("nat-gateway-id", lastPart(a.Resource))}
+	out, err := cloud.EC2(s).DescribeNatGateways(ctx, in)
+	return err == nil && (len(out.NatGateways) == 0 || ended(out.NatGateways[0].State)), err
+}
+
+func volumeDeleted(ctx context.Context, s *cloud.Session, a arn.ARN) (bool, error) {
+	out, err := cloud.EC2(s).DescribeVolumes(ctx, &ec2.DescribeVolumesInput{Filters: where("volume-id", lastPart(a.Resource))})
+	return err == nil && (len(out.Volumes) == 0 || ended(out.Volumes[0].State)), err
+}
+
+func customerGatewayDeleted(ctx context.Context, s *cloud.Session, a arn.ARN) (bool, error) {
+	in := &ec2.DescribeCustomerGatewaysInput{Filters: where("customer-gateway-id", lastPart(a.Resource))}
+	out, err := cloud.EC2(s).DescribeCustomerGateways(ctx, in)
+	return err == nil && (len(out.CustomerGateways) == 0 || ended(aws.ToString(out.CustomerGateways[0].State))), err
+}
+
+func peeringDeleted(ctx context.Context, s *cloud.Session, a arn.ARN) (bool, error) {
+	in := &ec2.DescribeVpcPeeringConnectionsInput{VpcPeeringConnectionIds: []string{lastPart(a.Resource)}}
+	out, err := cloud.EC2(s).DescribeVpcPeeringConnections(ctx, in)
+	if cloud.HasCode(err, "InvalidVpcPeeringConnectionID.NotFound") {
+		return true, nil
+	}
+	exists := func(p ec2types.VpcPeeringConnection) bool { return p.Status == nil || !ended(p.Status.Code) }
+	return err == nil && !slices.ContainsFunc(out.VpcPeeringConnections, exists), err
+}

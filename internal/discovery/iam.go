@@ -1,0 +1,203 @@
+package discovery
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/aws/aws-sdk-go-v2/aws"
+	"github.com/aws/aws-sdk-go-v2/service/iam"
+	iamtypes "github.com/aws/aws-sdk-go-v2/service/iam/types"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/tagging"
+)
+
+// iamListings has the listings that IAM itself provides.
+var iamListings = map[string]func(context.Context, *Account, *cloud.Session) (tagsByName, error){
+	awstypes.ListInstanceProfiles: instanceProfileTags,
+	awstypes.ListPolicies:         policyTags,
+	awstypes.ListPrincipals:       principalTags,
+}
+
+// principalTags lists roles and users. This is the only listing of IAM that includes tags.
+func principalTags(ctx context.Context, a *Account, s *cloud.Session) (tagsByName, error) {
+	return once(ctx, a, "", "IAM principals", func() (tagsByName, error) {
+		out := tagsByName{}
+		add := func(name *string, list []iamtypes.Tag) { // IAM has no filter for tags
+			if tags := cloud.TagMap(list); a.owns(tags) {
+				out[aws.ToString(name)] = tags
+			}
+		}
+		p := iam.NewGetAccountAuthorizationDetailsPaginator(cloud.IAM(s), &iam.GetAccountAuthorizationDetailsInput{
+			Filter: []iamtypes.EntityType{iamtypes.EntityTypeRole, iamtypes.EntityTypeUser}, MaxItems: aws.Int32(tagging.IAMPage),
+		})
+		return out, eachPage(ctx, p, func(page *iam.GetAccountAuthorizationDetailsOutput) {
+			for _, role := range page.RoleDetailList {
+				add(role.Arn, role.Tags)
+			}
+			for _, user := range page.UserDetailList {
+				add(user.Arn, user.Tags)
+			}
+		})
+	})
+}
+
+func policyTags(ctx context.Context, a *Account, s *cloud.Session) (tagsByName, error) {
+	return policies.tags(ctx, a, s, func(ctx context.Context, name string) ([]iamtypes.Tag, error) {
+		out, err := cloud.IAM(s).GetPolicy(ctx, &iam.GetPolicyInput{PolicyArn: &name})
+		if err != nil || out.Policy == nil {
+			return nil, err
+		}
+		return out.Policy.Tags, nil
+	})
+}
+
+func instanceProfileTags(ctx context.Context, a *Account, s *cloud.Session) (tagsByName, error) {
+	return instanceProfiles.tags(ctx, a, s, func(ctx context.Context, name string) ([]iamtypes.Tag, error) {
+		in := &iam.GetInstanceProfileInput{InstanceProfileName: aws.String(lastPart(name))}
+		out, err := cloud.IAM(s).GetInstanceProfile(ctx, in)
+		if err != nil || out.InstanceProfile == nil {
+			return nil, err
+		}
+		return out.InstanceProfile.Tags, nil
+	})
+}
+
+// iamKind is a type whose ARNs IAM lists for the whole account.
+type iamKind struct {
+	typeName string
+	list     func(ctx context.Context, c *iam.Client, add func(arn *string)) error
+}
+
+var roles = iamKind{"aws_iam_role", func(ctx context.Context, c *iam.Client, add func(*string)) error {
+	p := iam.NewListRolesPaginator(c, &iam.ListRolesInput{MaxItems: aws.Int32(tagging.IAMPage)})
+	return eachPage(ctx, p, func(page *iam.ListRolesOutput) {
+		for _, role := range page.Roles {
+			add(role.Arn)
+		}
+	})
+}}
+
+var policies = iamKind{"aws_iam_policy", func(ctx context.Context, c *iam.Client, add func(*string)) error {
+	in := &iam.ListPoliciesInput{Scope: iamtypes.PolicyScopeTypeLocal, MaxItems: aws.Int32(tagging.IAMPage)}
+	return eachPage(ctx, iam.NewListPoliciesPaginator(c, in), func(page *iam.ListPoliciesOutput) {
+		for _, policy := range page.Policies {
+			add(policy.Arn)
+		}
+	})
+}}
+
+var instanceProfiles = iamKind{"aws_iam_instance_profile", func(ctx context.Context, c *iam.Client, add func(*string)) error {
+	p := iam.NewListInstanceProfilesPaginator(c, &iam.ListInstanceProfilesInput{MaxItems: aws.Int32(tagging.IAMPage)})
+	return eachPage(ctx, p, func(page *iam.ListInstanceProfilesOutput) {
+		for _, profile := range page.InstanceProfiles {
+			add(profile.Arn)
+		}
+	})
+}}
+
+func (k iamKind) arns(ctx context.Context, a *Account, s *cloud.Session) ([]string, error) {
+	return once(ctx, a, "", k.typeName, func() (all []string, err error) {
+		err = k.list(ctx, cloud.IAM(s), func(name *string) { all = append(all, aws.ToString(name)) })
+		return all, err
+	})
+}
+
+// tags reads the tags of every resource of the kind, with one call each.
+func (k iamKind) tags(
+	ctx context.Context, a *Account, s *cloud.Session, read func(context.Context, string) ([]iamtypes.Tag, error),
+) (tagsByName, error) {
+	arns, err := k.arns(ctx, a, s)
+	if err != nil {
+		return nil, err
+	}
+	all, err := inParallel(ctx, arns, func(ctx context.Context, name string) (map[string]string, error) {
+		tags, err := read(ctx, name)
+		if err != nil && !notFound(err) {
+			return nil, fmt.Errorf("reading the tags of %s: %w", name, err)
+		}
+		return cloud.TagMap(tags), nil
+	})
+	out := tagsByName{}
+	for i, name := range arns {
+		out[name] = all[i]
+	}
+	return out, err
+}
+
+func (k iamKind) search(ctx context.Context, q *query) error {
+	arns, err := k.arns(ctx, q.account, q.session)
+	if err != nil {
+		return err
+	}
+	for _, name := range arns {
+		if q.names("name", lastPart(name)) {
+			id, err := imports.Of(k.typeName, name)
+			if err != nil {
+				return err
+			}
+			q.add(id)
+		}
+	}
+	return nil
+}
+
+func serviceLinkedRoles(ctx context.Context, q *query) error {
+	arns, err := roles.arns(ctx, q.account, q.session)
+	path := ":role/aws-service-role/" + q.value("aws_service_name") + "/"
+	for _, name := range arns {
+		if strings.Contains(name, path) && strings.HasSuffix(name, q.value("custom_suffix")) {
+			q.add(name)
+		}
+	}
+	return err
+}
+
+func rolePolicies(ctx context.Context, q *query) error {
+	role := q.value("role")
+	p := iam.NewListRolePoliciesPaginator(cloud.IAM(q.session), &iam.ListRolePoliciesInput{RoleName: &role})
+	return eachPage(ctx, p, func(page *iam.ListRolePoliciesOutput) { q.addInline(role, page.PolicyNames) })
+}
+
+func userPolicies(ctx context.Context, q *query) error {
+	user := q.value("user")
+	p := iam.NewListUserPoliciesPaginator(cloud.IAM(q.session), &iam.ListUserPoliciesInput{UserName: &user})
+	return eachPage(ctx, p, func(page *iam.ListUserPoliciesOutput) { q.addInline(user, page.PolicyNames) })
+}
+
+func groupPolicies(ctx context.Context, q *query) error {
+	group := q.value("group")
+	p := iam.NewListGroupPoliciesPaginator(cloud.IAM(q.session), &iam.ListGroupPoliciesInput{GroupName: &group})
+	return eachPage(ctx, p, func(page *iam.ListGroupPoliciesOutput) { q.addInline(group, page.PolicyNames) })
+}
+
+func (q *query) addInline(parent string, policyNames []string) {
+	for _, name := range policyNames {
+		if q.names("name", name) {
+			q.add(parent + ":" + name)
+		}
+	}
+}
+
+func accessKeys(ctx context.Context, q *query) error {
+	user := q.value("user")
+	p := iam.NewListAccessKeysPaginator(cloud.IAM(q.session), &iam.ListAccessKeysInput{UserName: &user})
+	return eachPage(ctx, p, func(page *iam.ListAccessKeysOutput) {
+		for _, key := range page.AccessKeyMetadata {
+			q.add(aws.ToString(key.AccessKeyId))
+		}
+	})
+}
+
+func sshKeys(ctx context.Context, q *query) error {
+	user := q.value("username")
+	p := iam.NewListSSHPublicKeysPaginator(cloud.IAM(q.session), &iam.ListSSHPublicKeysInput{UserName: &user})
+	return eachPage(ctx, p, func(page *iam.ListSSHPublicKeysOutput) {
+		for _, key := range page.SSHPublicKeys {
+			q.add(user + ":" + aws.ToString(key.SSHPublicKeyId) + ":" + q.value("encoding"))
+		}
+	})
+}

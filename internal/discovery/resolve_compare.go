@@ -1,0 +1,207 @@
+package discovery
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/upstream/tfplugin5"
+)
+
+// Comparison is the update that an apply with the lost state would have planned for a live resource.
+type Comparison struct {
+	// Live is the resource with its rebuilt state.
+	Live *Resource
+	// Config and Plan are those of the update. Both have the ownership tags that the resource has now.
+	Config upstream.Object
+	Plan   *tfplugin5.PlanResourceChange_Response
+	// Changes are the arguments that the update changes, and Replaces those that cannot change in place.
+	Changes, Replaces []string
+	// Unknown are the arguments that are Compared during the apply. Assumed are those that AWS does not return.
+	Unknown, Assumed []string
+}
+
+// Matches reports whether the update changes nothing.
+func (m *Comparison) Matches() bool { return len(m.Changes)+len(m.Replaces) == 0 }
+
+// Compare rebuilds the state of a live resource, and plans the update from there to the configuration.
+func (r *Resolver) Compare(ctx context.Context, q Query, imported *Resource) (*Comparison, error) {
+	q, err := r.withPlan(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	if q.Planned == nil {
+		return nil, fmt.Errorf("comparing %s: there is no configuration", imported.ID())
+	}
+	live, err := r.rebuildState(ctx, q, imported)
+	if err != nil {
+		return nil, err
+	}
+	m := &Comparison{
+		Live: live, Plan: &tfplugin5.PlanResourceChange_Response{
+			PlannedState: live.State.DynamicValue(), PlannedPrivate: live.Private, PlannedIdentity: live.Identity,
+		},
+	}
+	config, prior := maps.Clone(q.Config), live.State.WithTags(nil)
+	if q.IgnoreAll {
+		return m, nil
+	}
+	if q.IgnoreChanges != nil { // the CLI applies ignore_changes only where there is a prior state
+		if config, err = r.Provider.Schemas.Combine(q.Type, prior, config, q.IgnoreChanges); err != nil {
+			return nil, err
+		}
+	}
+	for _, name := range config.UnknownAttributes() {
+		if !r.Provider.Schemas.Attribute(q.Type, name).GetWriteOnly() {
+			m.Unknown, config[name] = append(m.Unknown, name), prior[name]
+		}
+	}
+	m.Config = config.WithTags(live.Tags)
+	proposed, err := r.Provider.Schemas.Combine(q.Type, m.Config, live.State,
+		upstream.ProposedNewState(r.Provider.Schemas.Block(q.Type)))
+	if err != nil {
+		return nil, err
+	}
+	m.Plan = &tfplugin5.PlanResourceChange_Response{}
+	err = r.Provider.Call(ctx, "PlanResourceChange", &tfplugin5.PlanResourceChange_Request{
+		TypeName: q.Type, PriorState: live.State.DynamicValue(), Config: m.Config.DynamicValue(),
+		ProposedNewState: proposed.DynamicValue(),
+		PriorPrivate:     live.Private, PriorIdentity: live.Identity, ProviderMeta: q.ProviderMeta,
+	}, m.Plan)
+	if err != nil {
+		return nil, err
+	}
+	if upstream.HasErrors(m.Plan.Diagnostics) {
+		return nil, fmt.Errorf("comparing %s with the configuration: %s", live.ID(), upstream.ErrorText(m.Plan.Diagnostics))
+	}
+	return m, r.classifyChanges(q, m, imported)
+}
+
+// AdoptedState returns the state to store for a compared resource without updating it. It has the ownership tags.
+func (r *Resolver) AdoptedState(typeName string, m *Comparison) (upstream.Object, error) {
+	if !m.Matches() {
+		return m.Live.State, nil
+	}
+	return r.Provider.Schemas.Combine(typeName, upstream.ObjectOf(m.Plan.PlannedState), m.Live.State,
+		upstream.ResolveCreated)
+}
+
+// classifyChanges fills in what the planned update changes.
+func (r *Resolver) classifyChanges(q Query, m *Comparison, imported *Resource) error {
+	prior, planned, err := r.Provider.Schemas.DecodePair(q.Type, m.Live.State, upstream.ObjectOf(m.Plan.PlannedState))
+	if err != nil {
+		return err
+	}
+	config, asImported, err := r.Provider.Schemas.DecodePair(q.Type, m.Config, imported.State)
+	if err != nil {
+		return err
+	}
+	m.Replaces = upstream.ReplacingAttributes(m.Plan.RequiresReplace, prior, planned)
+	if len(m.Replaces) > 1 { // a replacement makes computed attributes unknown; they are not its cause
+		causes := slices.DeleteFunc(slices.Clone(m.Replaces),
+			func(name string) bool { return !planned.GetAttr(name).IsKnown() })
+		if len(causes) > 0 {
+			m.Replaces = causes
+		}
+	}
+	planned = upstream.FillUnknowns(planned, prior)
+	for _, name := range slices.Sorted(maps.Keys(m.Config)) {
+		switch a := r.Provider.Schemas.Attribute(q.Type, name); {
+		case name == "timeouts", a != nil && !a.Optional && !a.Required && name != "tags_all":
+		case !upstream.Equivalent(prior.GetAttr(name), planned.GetAttr(name)):
+			m.Changes = upstream.Distinct(append(m.Changes, strings.Replace(name, "tags_all", "tags", 1)))
+		case !upstream.IsZero(config.GetAttr(name)) && upstream.IsZero(asImported.GetAttr(name)):
+			m.Assumed = append(m.Assumed, name)
+		}
+	}
+	return nil
+}
+
+// rebuildState returns the state that a refresh of the lost instance would give. An import lacks or invents passwords,
+// file names and create-only arguments. So the planned values are laid over it and refreshed: the provider overwrites
+// what it can read, and keeps the rest.
+func (r *Resolver) rebuildState(ctx context.Context, q Query, imported *Resource) (*Resource, error) {
+	planned := q.Planned.WithTags(imported.Tags)
+	for _, name := range q.Config.UnknownAttributes() {
+		planned[name] = imported.State[name]
+	}
+	for name, v := range q.Config {
+		if upstream.IsNull(v) || !r.Provider.Schemas.Attribute(q.Type, name).GetWriteOnly() {
+			continue
+		}
+		// An import reads a write-only secret into the ordinary attribute, and so into the state.
+		if _, ok := planned[strings.TrimSuffix(name, "_wo")]; ok {
+			planned[strings.TrimSuffix(name, "_wo")] = upstream.Null
+		}
+		if _, ok := planned["has_"+name]; ok {
+			planned["has_"+name] = upstream.True
+		}
+	}
+	seed, err := r.Provider.Schemas.Combine(q.Type, planned, imported.State, upstream.ResolveUnknowns)
+	if err != nil {
+		return nil, err
+	}
+	private := withTimeouts(imported.Private, q.PlannedPrivate)
+	if state := r.predictRefresh(q, seed, imported); state != nil {
+		live := *imported
+		live.State, live.Private, live.preset = state, private, nil
+		return &live, nil
+	}
+	// No identity is sent: it is derived from arguments that an import may spell differently.
+	live, err := r.Refresh(ctx, q.Type, &Resource{State: seed, Private: private})
+	if err != nil {
+		return nil, err
+	}
+	same := live != nil && live.Binding() == imported.Binding() &&
+		slices.ContainsFunc(append(Identifiers(q.Type, live.State), live.State.ID()), func(id string) bool {
+			return id == imported.State.ID() || slices.Contains(Identifiers(q.Type, imported.State), id)
+		})
+	if !same {
+		return imported, nil // the configuration names another resource, which the plan will show
+	}
+	live.ImportID, live.Seeded = imported.ImportID, imported.Seeded
+	return live, nil
+}
+
+// predictRefresh returns the result of refreshing a seed that tells the provider nothing new about an imported
+// resource. It returns nil if only a read can tell.
+func (r *Resolver) predictRefresh(q Query, seed upstream.Object, imported *Resource) upstream.Object {
+	sent, read, err := r.Provider.Schemas.DecodePair(q.Type, seed, imported.State)
+	if err != nil || imported.preset == nil {
+		return nil
+	}
+	state := maps.Clone(imported.State)
+	for name := range seed {
+		switch s, v := sent.GetAttr(name), read.GetAttr(name); {
+		case bytes.Equal(seed[name], state[name]), s.RawEquals(v):
+		case !upstream.IsZero(s), !upstream.IsZero(v), !upstream.IsNull(q.Config[name]), slices.Contains(imported.preset, name):
+			return nil
+		case v.IsNull(): // a default that the read does not set
+			state[name] = seed[name]
+		} // otherwise the first read has already turned this null into an empty value
+	}
+	return state
+}
+
+// sdkTimeoutsKey is where the plugin SDK keeps a resource's timeouts block in private state.
+const sdkTimeoutsKey = "e2bfb730-ecaa-11e6-8f88-34363bc7c4c0"
+
+// withTimeouts copies the configured timeouts into imported private state, which has the defaults.
+func withTimeouts(imported, planned []byte) []byte {
+	var to, from map[string]json.RawMessage
+	if json.Unmarshal(imported, &to) != nil || json.Unmarshal(planned, &from) != nil || to == nil ||
+		from[sdkTimeoutsKey] == nil {
+		return imported
+	}
+	to[sdkTimeoutsKey] = from[sdkTimeoutsKey]
+	out, err := json.Marshal(to)
+	if err != nil {
+		return imported
+	}
+	return out
+}

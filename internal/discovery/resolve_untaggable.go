@@ -1,0 +1,131 @@
+package discovery
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/aws/aws-sdk-go-v2/aws/arn"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
+)
+
+// Arguments returns the planned values without those that the provider will choose.
+func (q Query) Arguments() upstream.Object { return q.Planned.WithoutComputed(q.Config) }
+
+// LookUpUntaggable finds the live resources that an instance of an untaggable type may be. It needs Query.Planned.
+func (r *Resolver) LookUpUntaggable(ctx context.Context, q Query) Lookup {
+	row, err := r.Derive(ctx, q.Type)
+	if err != nil {
+		return Lookup{Doubt: err}
+	}
+	ids, searched, err := r.untaggableIDs(ctx, q, row)
+	if err != nil {
+		return Lookup{Searched: searched, Doubt: err}
+	}
+	l, unfiltered := Lookup{Searched: searched}, searched && row.Search == ""
+	for _, id := range ids {
+		var f *Resource
+		if row.StateID != "" && !searched {
+			f, err = r.ReadSeeded(ctx, q, id)
+		} else {
+			f, err = r.ReadFirst(ctx, q, id)
+		}
+		if err != nil {
+			return Lookup{Searched: searched, Doubt: err}
+		}
+		if f != nil && !q.manages(f) && (!unfiltered || r.hasSameNames(q, f)) {
+			l.Matches = append(l.Matches, f)
+		}
+	}
+	return l
+}
+
+// untaggableIDs returns the IDs to read. searched is set if they are candidates, and not the one ID that the arguments
+// determine.
+func (r *Resolver) untaggableIDs(ctx context.Context, q Query, row awstypes.Type) (ids []string, searched bool, err error) {
+	arguments := q.Arguments()
+	isUnknown := func(name string) bool { _, known := arguments.IDPart(name); return !known }
+	values := r.values(row, q.Region, arguments)
+	switch stateID, importID := awstypes.Fill(row.StateID, values), awstypes.Fill(row.ImportID, values); {
+	case isUnknown("region"), slices.ContainsFunc(row.LookupArguments(), isUnknown),
+		stateID != "" && len(arguments.UnknownAttributes()) > 0:
+		return nil, false, ErrUnknownArgument
+	case stateID != "", importID != "":
+		return []string{cmp.Or(stateID, importID)}, false, nil
+	case row.DataSource != nil:
+		ids, err = r.dataSourceIDs(ctx, q, row.DataSource)
+		return ids, row.DataSource.ForEach != "", err
+	case row.ByIdentity, row.ByList:
+		ids, err = r.derivedIDs(ctx, q, row)
+		return ids, row.ByList, err
+	}
+	if ids, err = r.Source.Search(ctx, q.Type, q.Region, arguments.IDPart); errors.Is(err, ErrUnsupported) {
+		err = ErrNoIdentity
+		if row.Idempotent() && row.Key != "" && fillID(row.Key, arguments) == "" {
+			err = errors.New("its name is generated, and its parent cannot be asked for it")
+		}
+	}
+	return ids, true, err
+}
+
+// values returns what fills the formats of an untaggable type: its arguments, the row's defaults for them, and the
+// provider's partition, account and region.
+func (r *Resolver) values(row awstypes.Type, region string, arguments upstream.Object) awstypes.Values {
+	scope := func(name string) (string, bool) { //nolint:unparam // It is an awstypes.Values.
+		if name != "partition" && name != "account" && name != "region" {
+			return "", true
+		}
+		home, _ := r.Source.Home(region) // without it the ID is incomplete
+		return map[string]string{"partition": home.Partition, "account": home.AccountID, "region": home.Region}[name], true
+	}
+	return func(name string) (string, bool) {
+		if value, known := arguments.IDPart(name); value != "" || !known {
+			return value, known
+		}
+		if format, ok := row.Defaults[name]; ok {
+			return awstypes.Fill(format, scope), true
+		}
+		return scope(name)
+	}
+}
+
+// hasSameNames reports whether a candidate has the required name and IDs of the configuration. If not, it is the
+// resource of another block, and not this one with drift.
+func (r *Resolver) hasSameNames(q Query, f *Resource) bool {
+	for name, required := range argumentsOf(r.Provider.Schemas.Block(q.Type)) {
+		want, have := q.Config.GetString(name), f.State.GetString(name)
+		differs := want != "" && have != "" && arn.IsARN(want) == arn.IsARN(have) && !strings.EqualFold(want, have)
+		if required && differs && (name == "name" || strings.HasSuffix(name, "_id")) {
+			return false
+		}
+	}
+	return true
+}
+
+// ErrNoMatchingChild means that a parent has children with generated names, all of which differ from the configuration.
+var ErrNoMatchingChild = errors.New("its name is generated, and none of those that exist matches the configuration")
+
+// matchingChildren returns the children of a parent that match the configuration.
+func (r *Resolver) matchingChildren(ctx context.Context, q Query, children []*Resource) ([]*Resource, error) {
+	if len(q.Config.UnknownAttributes()) > 0 {
+		return nil, ErrUnknownArgument
+	}
+	var matching []*Resource
+	for _, f := range children {
+		m, err := r.Compare(ctx, q, f)
+		if err != nil {
+			return nil, err
+		}
+		if m.Matches() {
+			matching = append(matching, f)
+		}
+	}
+	if len(matching) == 0 {
+		return nil, ErrNoMatchingChild
+	}
+	return matching, nil
+}

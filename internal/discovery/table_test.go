@@ -1,0 +1,156 @@
+package discovery
+
+import (
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/upstream/tfplugin5"
+)
+
+// hidesDenial has the types that are looked up although hashicorp/aws can report a denied read as absence. Their creates
+// cannot make a duplicate.
+var hidesDenial = map[string]bool{
+	"aws_lakeformation_permissions": true, "aws_s3_bucket": true, "aws_sns_topic_data_protection_policy": true,
+}
+
+// TestTypeTable checks the type table, and what is derived from schemas, against the real hashicorp/aws.
+func TestTypeTable(t *testing.T) {
+	forEachVersion(t, func(t *testing.T, p *realProvider) {
+		all, _ := p.Provider.Schemas.Load()
+		for row := range awstypes.All() {
+			if p.version6 && all.ResourceSchemas[row.Name] == nil && row.Name != "aws_ecs_daemon" { // which is newer than 6.46
+				t.Errorf("%s has a row and no schema", row.Name)
+			}
+		}
+		for _, name := range slices.Sorted(maps.Keys(all.ResourceSchemas)) {
+			row, err := p.Derive(t.Context(), name)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if row.Name != name {
+				continue
+			}
+			taggable := p.Provider.Schemas.Taggable(name)
+			if p.version6 {
+				p.checkColumns(t, row)
+			}
+			if !taggable && row.HasLookup() && !hidesDenial[name] {
+				p.checkLookup(t, row)
+			}
+			if taggable && !row.NoImport && !hidesDenial[name] {
+				p.checkImportFromARN(t, row)
+			}
+			if taggable && row.TagUpdate == awstypes.Plain {
+				p.checkPlainUpdate(t, row, false)
+				p.checkPlainUpdate(t, row, true)
+			}
+			if t.Failed() && p.crashed(t) {
+				p = startRealProvider(t, p.path)
+			}
+		}
+	})
+}
+
+// checkColumns verifies that a row names only attributes and types that exist.
+func (p *realProvider) checkColumns(t *testing.T, row awstypes.Type) {
+	schemas := p.Provider.Schemas
+	all, _ := schemas.Load()
+	if row.Untaggable() && row.ARNs == nil && schemas.Taggable(row.Name) {
+		t.Errorf("%s takes tags", row.Name)
+	}
+	if row.Parent != "" && !schemas.Taggable(row.Parent) {
+		t.Errorf("%s: its parent %s is not a taggable type", row.Name, row.Parent)
+	}
+	names := slices.Concat(row.LookupArguments(), awstypes.Placeholders(row.ParentID), []string{row.TagID, row.IDAlias, row.UniqueWith})
+	if len(row.NamedBy) > 0 { // later formats may be for version 5
+		names = append(names, awstypes.Placeholders(row.NamedBy[0])...)
+	}
+	for _, name := range upstream.Distinct(slices.AppendSeq(names, maps.Keys(row.Defaults))) {
+		if name != "account" && name != "partition" && !hasPath(schemas.Block(row.Name), name) {
+			t.Errorf("%s has no attribute %s", row.Name, name)
+		}
+	}
+	if d := row.DataSource; d != nil {
+		for _, name := range slices.AppendSeq(awstypes.Placeholders(d.ImportID), maps.Keys(d.Where)) {
+			if !hasPath(all.DataSourceSchemas[d.Name].GetBlock(), name) {
+				t.Errorf("%s: the data source %s has no attribute %s", row.Name, d.Name, name)
+			}
+		}
+	}
+}
+
+func hasPath(b *tfplugin5.Schema_Block, path string) bool {
+	typ, _ := upstream.ImpliedType(b)
+	for name := range strings.SplitSeq(path, ".") {
+		if typ.IsCollectionType() {
+			typ = typ.ElementType()
+		}
+		if !typ.IsObjectType() || !typ.HasAttribute(name) {
+			return false
+		}
+		typ = typ.AttributeType(name)
+	}
+	return true
+}
+
+// checkLookup verifies that a lookup ends in the server's denial. So the provider accepts the ID, and reports neither a
+// resource nor its absence without asking AWS.
+func (p *realProvider) checkLookup(t *testing.T, row awstypes.Type) {
+	used := append(row.LookupArguments(), "region")
+	config := p.example(t, row.Name, false, func(name string) bool {
+		optional := strings.Contains(row.ImportID, "{"+name+"}]")
+		return p.Provider.Schemas.Attribute(row.Name, name).GetRequired() || validValues[row.Name+"."+name] != "" ||
+			!optional && slices.ContainsFunc(used, func(path string) bool { return strings.HasPrefix(path+".", name+".") })
+	})
+	l := p.LookUpUntaggable(t.Context(), Query{Type: row.Name, Config: config, Planned: config})
+	if row.Search != "" && errors.Is(l.Doubt, ErrNoIdentity) {
+		return // searches do not use the provider
+	}
+	if !p.version6 && l.Doubt != nil && strings.Contains(l.Doubt.Error(), "doesn't support import") {
+		return
+	}
+	if l.Doubt == nil || !IsDenied(l.Doubt.Error()) {
+		t.Errorf("%s: a denied lookup found %d resources, with the error %v", row.Name, len(l.Matches), l.Doubt)
+	}
+}
+
+// checkImportFromARN verifies that the provider accepts the import ID that each format of an ARN gives.
+func (p *realProvider) checkImportFromARN(t *testing.T, row awstypes.Type) {
+	values := func(name string) (string, bool) { return exampleString(row.Name, name), true }
+	for _, f := range row.ARNs {
+		id, err := imports.Of(row.Name, regional(f.Service(), awstypes.Fill(f.Resource(), values)))
+		if err != nil {
+			id = awstypes.Fill(f.ImportID, values)
+		}
+		if _, err := p.Import(t.Context(), row.Name, id, ""); err == nil || !IsDenied(err.Error()) {
+			t.Errorf("%s: a denied import of %q gave the error %v", row.Name, id, err)
+		}
+	}
+}
+
+// checkPlainUpdate verifies that an update in which only tags differ writes tags and nothing else, up to its first read.
+// It misses writes that depend on a particular string, such as those of aws_lb_target_group.
+func (p *realProvider) checkPlainUpdate(t *testing.T, row awstypes.Type, flag bool) {
+	prior := p.example(t, row.Name, flag, func(name string) bool { return !strings.HasSuffix(name, "_wo") })
+	prior["tags"], prior["tags_all"] = upstream.Object{}.Encode(), upstream.Object{}.Encode()
+	planned := prior.WithTags(map[string]string{"tofu-estate": "shop"})
+	config, err := p.Provider.Schemas.AsConfig(row.Name, planned)
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.takeCalls()
+	err = p.Provider.Do(t.Context(), "ApplyResourceChange", &tfplugin5.ApplyResourceChange_Request{
+		TypeName: row.Name, PriorState: prior.DynamicValue(), PlannedState: planned.DynamicValue(), Config: config.DynamicValue(),
+	}, &tfplugin5.ApplyResourceChange_Response{})
+	writes := slices.DeleteFunc(p.takeCalls(), readCall.MatchString)
+	onlyTags := len(writes) > 0 && !slices.ContainsFunc(writes, func(call string) bool { return !tagCall.MatchString(call) })
+	if !onlyTags || err != nil && !IsDenied(err.Error()) {
+		t.Errorf("%s: an update of tags wrote %q, with the error %v", row.Name, writes, err)
+	}
+}

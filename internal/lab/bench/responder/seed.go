@@ -1,0 +1,117 @@
+package responder
+
+import (
+	"fmt"
+	"maps"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+)
+
+// AddOthers adds n resources of other estates. Each estate has 1,000: a VPC, 50 security groups, 50 roles, 200 subnets,
+// 400 rules and 299 log groups. Fifty estates use half of IAM's largest quota of roles.
+func (s *Server) AddOthers(n int) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	const trust = `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":"sts:AssumeRole","Principal":{"Service":"ec2.amazonaws.com"}}]}`
+	var network string
+	var groups []string
+	for serial := range n {
+		estate, i := fmt.Sprintf("other-%d", serial/1000), serial%1000
+		name := fmt.Sprintf("%s-%d", estate, i)
+		add := func(kind, typeName, name string, attributes values) string {
+			return s.add(kind, name, attributes, values{
+				markers.EstateKey: estate, markers.BindingKey: markers.NewBinding("s3/default/" + estate),
+				markers.AddressKeys[0]: markers.Escape(fmt.Sprintf(`module.service["s%d"].%s.this`, i, typeName)),
+			}).id
+		}
+		switch {
+		case i == 0:
+			network, groups = add(vpc, "aws_vpc", "", values{"cidr-block": "10.0.0.0/16", "is-default": "false"}), nil
+		case i <= 50:
+			groups = append(groups, add(securityGroup, "aws_security_group", "", values{"vpc-id": network, "group-name": name, "description": name}))
+		case i <= 100:
+			add(role, "aws_iam_role", name, values{"path": "/", "trust": trust})
+		case i <= 300:
+			add(subnet, "aws_subnet", "", values{"vpc-id": network, "cidr-block": fmt.Sprintf("10.0.%d.0/24", i-101)})
+		case i <= 700:
+			port := strconv.Itoa(i)
+			add(rule, "aws_vpc_security_group_ingress_rule", "", values{
+				"group-id": groups[i%len(groups)], "egress": "false", "protocol": "tcp", "from": port, "to": port, "cidr": "10.0.0.0/16",
+			})
+		default:
+			add(logGroup, "aws_cloudwatch_log_group", "/svc/"+name, nil)
+		}
+	}
+}
+
+// Copy duplicates the resources with these IDs or names. The copies get new IDs and bindings, and refer to each other.
+// Their other text is passed through rename. Copy returns a function that makes the same changes to any text.
+func (s *Server) Copy(ids []string, rename func(string) string) func(string) string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	changed := values{}
+	rewrite := func(text string) string {
+		for from, to := range changed {
+			text = strings.ReplaceAll(text, from, to)
+		}
+		return rename(text)
+	}
+	rewriteAll := func(m values) values {
+		out := values{}
+		for key, value := range m {
+			out[key] = rewrite(value)
+		}
+		return out
+	}
+	for _, r := range s.find(where("id", ids...)) { // Parents are older, so they come first.
+		if binding := r.tags[markers.BindingKey]; binding != "" {
+			changed[binding] = markers.NewBinding(markers.BindingPlace(binding))
+		}
+		twin := s.add(r.kind, rename(r.id), rewriteAll(r.attributes), rewriteAll(r.tags))
+		twin.policies = maps.Clone(r.policies)
+		switch r.service() {
+		case "ec2":
+			changed[r.id] = twin.id
+		case "iam":
+			changed[roleID(r)] = roleID(twin)
+		}
+	}
+	return rewrite
+}
+
+// CatchUp makes the tagging API show all changes so far.
+func (s *Server) CatchUp() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, r := range s.all {
+		for i := range r.history {
+			r.history[i].since = time.Time{}
+		}
+	}
+}
+
+// Size returns the number of resources, including inline policies, and excluding the defaults that come with a VPC.
+func (s *Server) Size() (n int) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, r := range s.find(where("kind", vpc, subnet, securityGroup, rule, logGroup, role)) {
+		if r.attributes["group-name"] != "default" {
+			n += 1 + len(r.policies)
+		}
+	}
+	return n
+}
+
+// Addresses returns the address tag of each resource of an estate, by ID or name.
+func (s *Server) Addresses(estate string) map[string]string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	addresses := values{}
+	for _, r := range s.find(where("tag:"+markers.EstateKey, estate)) {
+		addresses[r.id] = r.tags[markers.AddressKeys[0]]
+	}
+	return addresses
+}

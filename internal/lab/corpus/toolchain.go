@@ -1,0 +1,103 @@
+package main
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"sync"
+)
+
+// The two ways to run hashicorp/aws.
+const (
+	bare    = "bare"
+	wrapped = "wrapped"
+)
+
+const estate = "corpus"
+
+// toolchain holds what all examples share. Its paths are absolute.
+type toolchain struct {
+	options
+	work, provider, aws, plugins string
+	emulators                    sync.WaitGroup
+}
+
+func newToolchain(o options, work string) (*toolchain, error) {
+	t := &toolchain{options: o, work: work}
+	cli, err := exec.LookPath(o.cli)
+	if err != nil {
+		return nil, err
+	}
+	if t.cli, err = filepath.Abs(cli); err != nil {
+		return nil, err
+	}
+	for name, path := range map[string]*string{
+		"ESTATE_PROVIDER": &t.provider, "ESTATE_AWS": &t.aws, "ESTATE_PLUGINS": &t.plugins,
+	} {
+		if _, err := os.Stat(os.Getenv(name)); err != nil {
+			return nil, fmt.Errorf("%s must name an existing path (see -help): %w", name, err)
+		}
+		if *path, err = filepath.Abs(os.Getenv(name)); err != nil {
+			return nil, err
+		}
+	}
+	built := t.provider
+	t.provider = t.path("terraform-provider-estate") // A copy, so that a rebuild does not affect a run in progress.
+	return t, errors.Join(t.install(bare, t.aws), t.install(wrapped, t.provider), copyTree(built, t.provider))
+}
+
+func (t *toolchain) path(name string) string { return filepath.Join(t.work, "_tools", name) }
+
+func (t *toolchain) baselinePath(example string) string {
+	return filepath.Join(cmp.Or(t.baselines, t.work), example, "baseline.json")
+}
+
+// install writes a CLI configuration in which a program serves as hashicorp/aws. All providers are development
+// overrides: those need no init, and the CLI does not hash them on every command.
+func (t *toolchain) install(mode, program string) error {
+	packages, err := fs.Glob(os.DirFS(t.plugins), "*/*/*/*/"+runtime.GOOS+"_"+runtime.GOARCH)
+	if err != nil {
+		return err
+	}
+	overrides := map[string]string{}
+	for _, path := range packages {
+		parts := strings.Split(path, "/") // HOST/NAMESPACE/TYPE/VERSION/TARGET
+		overrides[parts[1]+"/"+parts[2]] = filepath.Join(t.plugins, path)
+	}
+	overrides["hashicorp/aws"] = t.path(mode)
+	config := "provider_installation {\n  dev_overrides {\n"
+	for source, dir := range overrides {
+		config += fmt.Sprintf("    %q = %q\n", source, dir)
+	}
+	return errors.Join(
+		os.MkdirAll(t.path(mode), 0o755),
+		os.Symlink(program, filepath.Join(t.path(mode), "terraform-provider-aws")),
+		os.WriteFile(t.path(mode+".tfrc"), []byte(config+"  }\n}\n"), 0o644),
+	)
+}
+
+// environment returns a command's whole environment. It has none of the user's credentials.
+func (t *toolchain) environment(mode, endpoint string) []string {
+	env := []string{
+		"PATH=" + os.Getenv("PATH"), "HOME=" + t.path(""), "CHECKPOINT_DISABLE=1", "TF_INPUT=0",
+		"TF_CLI_CONFIG_FILE=" + t.path(mode+".tfrc"),
+		"AWS_ACCESS_KEY_ID=AKIAIOSFODNN7EXAMPLE", "AWS_SECRET_ACCESS_KEY=not-a-secret", "AWS_REGION=us-east-1",
+		"AWS_EC2_METADATA_DISABLED=true", "AWS_ENDPOINT_URL=" + endpoint,
+		// S3 Control puts the account id before the host name, so it can only reach the emulator through a proxy.
+		"AWS_ENDPOINT_URL_S3_CONTROL=http://s3-control.test",
+		"HTTP_PROXY=" + endpoint, "HTTPS_PROXY=" + endpoint, "NO_PROXY=127.0.0.1",
+		// Garbage collection, and log lines that the CLI parses only to drop them, are much of a command's CPU time.
+		"GOGC=400", "TF_LOG_PROVIDER_AWS=off", "TF_LOG_SDK=off", "TF_LOG_SDK_PROTO=off", "TF_LOG_SDK_MUX=off",
+		"TF_LOG_SDK_FRAMEWORK=off", "TF_LOG_SDK_HELPER_SCHEMA=off",
+	}
+	if mode == wrapped {
+		env = append(env, "TOFU_ESTATE="+estate, "TOFU_ESTATE_AWS="+t.aws)
+	}
+	return env
+}

@@ -1,0 +1,49 @@
+"""Corrections to Elastic Load Balancing."""
+
+from typing import Any
+
+from moto.elbv2.exceptions import TooManyTagsError
+from moto.elbv2.models import ELBv2Backend, FakeLoadBalancer
+from moto.elbv2.responses import ELBV2Response
+
+from patching import Method, define, keep, wrap
+
+
+def availability_zones(self: Any) -> list[dict[str, Any]]:
+    mappings = [mapping for mapping in getattr(self, "SubnetMappings", []) if len(mapping) > 1]
+    return [
+        {
+            "ZoneName": subnet.availability_zone,
+            "SubnetId": subnet.id,
+            "LoadBalancerAddresses": [mapping for mapping in mappings if mapping["SubnetId"] == subnet.id],
+        }
+        for subnet in self.subnets
+    ]
+
+
+FakeLoadBalancer.AvailabilityZones = property(availability_zones)
+
+
+@wrap(ELBV2Response)
+def create_load_balancer(self: Any, original: Method) -> Any:
+    created = original()
+    keep(self, created.result["LoadBalancers"][0], "SubnetMappings")
+    return created
+
+
+@wrap(ELBV2Response)
+def set_security_groups(self: Any, original: Method) -> Any:
+    result = original()
+    balancer = self.elbv2_backend.load_balancers[self._get_param("LoadBalancerArn")]
+    keep(self, balancer, "EnforceSecurityGroupInboundRulesOnPrivateLinkTraffic")
+    return result
+
+
+@define(ELBv2Backend)
+def add_tags(self: Any, resource_arns: list[str], tags: list[dict[str, str]]) -> None:
+    """Allows 50 tags, where moto allows 10."""
+    for arn in resource_arns:
+        self._get_resource_by_arn(arn)
+        if len(self.tagging_service.get_tag_dict_for_resource(arn).keys() | {tag["Key"] for tag in tags}) > 50:
+            raise TooManyTagsError()
+        self.tagging_service.tag_resource(arn, tags)

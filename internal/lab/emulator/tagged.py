@@ -1,0 +1,124 @@
+"""The resources that AWS's tagging API serves and moto's does not, with access to their tags."""
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from typing import Any
+
+from moto.core.base_backend import BackendDict
+
+Tags = dict[str, str]
+
+
+@dataclass
+class Resource:
+    arn: str
+    tags: Tags
+    replace_tags: Callable[[Tags], None]
+
+
+def in_dict(arn: str, tags: Tags) -> Resource:
+    def replace(new: Tags) -> None:
+        tags.clear()
+        tags.update(new)
+
+    return Resource(arn, dict(tags), replace)
+
+
+def in_tagger(arn: str, tagger: Any) -> Resource:
+    return Resource(arn, tagger.get_tag_dict_for_resource(arn), lambda new: tagger.tags.update({arn: new}))
+
+
+def in_pairs(model: Any) -> Resource:
+    """For a model whose tags are Key and Value pairs: in a list or, as in IAM, by lowercase key."""
+    keyed = isinstance(model.tags, dict)
+
+    def replace(new: Tags) -> None:
+        pairs = [{"Key": key, "Value": value} for key, value in new.items()]
+        model.tags = {pair["Key"].lower(): pair for pair in pairs} if keyed else pairs
+
+    current = model.tags.values() if keyed else model.tags or []
+    return Resource(model.arn, {pair["Key"]: pair["Value"] for pair in current}, replace)
+
+
+def apigatewayv2(backend: Any) -> Iterator[Resource]:
+    for api in backend.apis.values():
+        yield in_tagger(api.arn, backend.tagger)
+        yield from (in_dict(f"{api.arn}/stages/{name}", stage.tags) for name, stage in api.stages.items())
+
+
+def ec2(backend: Any) -> Iterator[Resource]:
+    groups = [group for vpc in backend.groups.values() for group in vpc.values()]
+    ids_by_type = {
+        "dhcp-options": backend.dhcp_options_sets,
+        "egress-only-internet-gateway": backend.egress_only_internet_gateways,
+        "elastic-ip": [address.allocation_id for address in backend.addresses],
+        "launch-template": backend.launch_templates,
+        "network-acl": backend.network_acls,
+        "security-group-rule": [rule.id for group in groups for rule in group.ingress_rules + group.egress_rules],
+        "vpc-endpoint": backend.vpc_end_points,
+        "vpn-gateway": backend.vpn_gateways,
+    }
+    prefix = f"arn:{backend.partition}:ec2:{backend.region_name}:{backend.account_id}"
+    for kind, ids in ids_by_type.items():
+        yield from (in_dict(f"{prefix}:{kind}/{i}", backend.tags[i]) for i in ids if i)
+
+
+def elbv2(backend: Any) -> Iterator[Resource]:
+    listeners = [listener for balancer in backend.load_balancers.values() for listener in balancer.listeners.values()]
+    rules = [rule for listener in listeners for rule in listener.rules.values()]
+    for model in *backend.load_balancers.values(), *backend.target_groups.values(), *listeners, *rules:
+        yield in_tagger(model.arn, backend.tagging_service)
+
+
+def iam(backend: Any) -> Iterator[Resource]:
+    """Leaves out roles and users, as AWS does."""
+    for models in backend.instance_profiles, backend.managed_policies, backend.open_id_providers, backend.saml_providers:
+        yield from (in_pairs(model) for model in models.values() if ":aws:policy/" not in model.arn)
+
+
+def route53(backend: Any) -> Iterator[Resource]:
+    for kind, ids in ("hostedzone", backend.zones), ("healthcheck", backend.health_checks):
+        yield from (in_dict(f"arn:aws:route53:::{kind}/{i}", backend.resource_tags[i]) for i in ids)
+
+
+def ssm(backend: Any) -> Iterator[Resource]:
+    for name in list(backend._parameters):
+        if backend._parameters[name] and not name.startswith("/aws/"):
+            yield in_dict(f"{backend.ssm_prefix}/{name.lstrip('/')}", backend._resource_tags["Parameter"][name])
+
+
+def values(*collections: Any) -> list[Any]:
+    return [model for collection in collections for model in collection.values()]
+
+
+SERVICES: dict[str, Callable[[Any], Iterator[Resource]]] = {
+    "apigatewayv2": apigatewayv2,
+    "awslambda": lambda b: (in_dict(m.arn, m.tags) for m in values(b._event_source_mappings)),
+    "ec2": ec2,
+    "ecr": lambda b: (in_tagger(m.arn, b.tagger) for m in values(b.repositories)),
+    "eks": lambda b: (in_dict(m.arn, m.tags) for m in values(b.clusters)),
+    "elbv2": elbv2,
+    "events": lambda b: (in_tagger(m.arn, b.tagger) for bus in values(b.event_buses) for m in values(bus.rules)),
+    "iam": iam,
+    "rds": lambda b: map(in_pairs, values(b.subnet_groups, b.db_parameter_groups, b.option_groups)),
+    "redshift": lambda b: map(in_pairs, values(b.subnet_groups)),
+    "resourcegroups": lambda b: (in_dict(m.arn, m.tags) for m in values(b.groups.by_arn)),
+    "route53": route53,
+    "route53resolver": lambda b: (in_tagger(m.arn, b.tagger) for m in values(b.resolver_endpoints, b.resolver_rules)),
+    "servicediscovery": lambda b: (in_tagger(m.arn, b.tagger) for m in values(b.namespaces, b.services)),
+    "sqs": lambda b: (in_dict(m.queue_arn, m.tags) for m in values(b.queues)),
+    "ssm": ssm,
+}
+
+
+def resources(account: str, region: str) -> dict[str, Resource]:
+    """Returns the resources of a region by ARN. Those of global services are in us-east-1."""
+    found: dict[str, Resource] = {}
+    for backends in list(BackendDict._instances):
+        package = backends.backend.__module__.split(".")[1]  # Unlike service_name, it is unique.
+        if package not in SERVICES or account not in backends:
+            continue
+        for location, backend in list(backends[account].items()):
+            if region == ("us-east-1" if location == "aws" else location):
+                found |= {resource.arn: resource for resource in SERVICES[package](backend)}
+    return found

@@ -1,0 +1,41 @@
+package ownership
+
+import "github.com/tofu-estate/terraform-provider-estate/internal/markers"
+
+// Check is the result of comparing a resource's live tags with what its state expects. The verdict's OnRead, OnUpdate,
+// OnDelete and OnImport return what each operation does.
+type Check struct {
+	markers.Verdict
+	Class    markers.Classification
+	Expected markers.Expectation
+}
+
+// Verify compares live tags with what the state expects. The address in q, the planned one, is accepted too.
+func Verify(expected markers.Expectation, q markers.Question, tags map[string]string) Check {
+	verdict, class := markers.Judge(expected, q, tags)
+	return Check{Verdict: verdict, Class: class, Expected: expected}
+}
+
+// EstateRenamed reports whether state and tags agree on an estate that the provider block does not name.
+func (c Check) EstateRenamed() bool {
+	return c.Verdict == markers.OthersEstate && c.Class.Observed.Estate == c.Expected.Estate && c.Expected.Binding != ""
+}
+
+// ImportNotApplied reports whether the resource is tagged with an address, and no apply has confirmed its import.
+func (c Check) ImportNotApplied() bool {
+	return c.Verdict == markers.OtherInstance && c.Expected.Address == ""
+}
+
+// SameLocation reports whether the live and the expected binding name the same backend and workspace.
+func (c Check) SameLocation() bool {
+	return markers.BindingPlace(c.Class.Observed.Binding) == markers.BindingPlace(c.Expected.Binding)
+}
+
+// ExpectFromAttributes returns what a state expects if it has no private state, as in the destroy of a tainted
+// resource. Without a binding the address is dropped: after an import, a refresh has merely copied it from the tags.
+func ExpectFromAttributes(estate, address, binding string) markers.Expectation {
+	if binding == "" {
+		address = ""
+	}
+	return markers.Expectation{Estate: estate, Address: address, Binding: binding}
+}

@@ -1,0 +1,48 @@
+package ownership
+
+import (
+	"encoding/json"
+	"fmt"
+)
+
+// PrivateVersion is the version of private state that this provider writes. Unknown fields are ignored, so it changes
+// only when an older provider would misread a state. A missing version is an earlier one.
+const PrivateVersion = 1
+
+// VersionError is private state that a newer provider wrote.
+type VersionError struct{ Version int }
+
+// Error implements error.
+func (e *VersionError) Error() string {
+	return fmt.Sprintf("the state was written by a newer version of this provider (format %d, this one reads up to %d)",
+		e.Version, PrivateVersion)
+}
+
+// privateHeader is stored beside the fields of either format.
+type privateHeader struct {
+	Version int `json:"v"`
+}
+
+// decodePrivate checks the version first, because a newer one may have changed the types of fields.
+func decodePrivate(data []byte, into any) error {
+	var header privateHeader
+	err := json.Unmarshal(data, &header)
+	if err == nil && header.Version > PrivateVersion {
+		return &VersionError{header.Version}
+	}
+	if err == nil {
+		err = json.Unmarshal(data, into)
+	}
+	if err != nil {
+		return unreadablePrivate(err)
+	}
+	return nil
+}
+
+func unreadablePrivate(err error) error { return fmt.Errorf("private state is not readable: %w", err) }
+
+// marshal encodes a value that consists of strings, integers, booleans and valid JSON, which cannot fail.
+func marshal(v any) []byte {
+	data, _ := json.Marshal(v)
+	return data
+}

@@ -1,0 +1,71 @@
+package engine
+
+import (
+	"strings"
+	"sync"
+
+	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
+	"github.com/hashicorp/terraform-plugin-go/tftypes"
+)
+
+// This file tells an apply what its plan decided for a create. The CLI plans each resource again during the apply, in
+// another process, and passes nothing of the first result.
+
+// foreseen returns the id of the resource that the plan adopts, isReplaced, or "". t is the type of a planned value.
+func (a *attempt) foreseen(t tftypes.Type) string { return a.fromPlan(t, a.instance(a.plan)) }
+
+// fromPlan returns a note of the plan, or its equivalent from a saved plan.
+func (a *attempt) fromPlan(t tftypes.Type, key string) string {
+	if !a.walk.Place.Saved || a.walk.Run == nil {
+		return a.walk.Place.Memory.Planned(key)
+	}
+	decisions := a.walk.saved.orPut(a.fullName(), func() func() map[string]string {
+		return sync.OnceValue(func() map[string]string { return a.savedDecisions(t) })
+	})
+	return decisions()[key]
+}
+
+// savedDecisions reads the decisions for this type from the saved plan. If that fails, the CLI still rejects a result
+// that differs from the plan, only with a less helpful message.
+func (r *managed) savedDecisions(t tftypes.Type) map[string]string {
+	out := map[string]string{}
+	changes, err := r.walk.Run.Changes()
+	if err == nil && len(changes) > 0 {
+		out[plannedNote+r.fullName()] = "yes"
+	}
+	for _, change := range changes {
+		if !change.Create || change.Address.Type != r.fullName() {
+			continue
+		}
+		after, err := tfprotov6.DynamicValue{MsgPack: change.After}.Unmarshal(t)
+		if err != nil {
+			delete(out, plannedNote+r.fullName())
+			continue
+		}
+		plan := objectOf(after)
+		switch name, id := r.instance(plan), text(plan[attrID]); {
+		case name == "":
+		case id != "":
+			out[name] = id
+		case change.Replace:
+			out[name] = isReplaced
+		}
+	}
+	return out
+}
+
+// note records the decision for an apply in the same command.
+func (c *creating) note(what string) { c.walk.Place.Memory.Note(c.instance(c.plan), what) }
+
+// instance names a planned resource by its address, or else by its key. It returns "" if that is not known yet.
+func (r *managed) instance(plan object) string {
+	name := r.stateAddress(plan)
+	if !r.Tagged() {
+		key, known := r.keyIn(plan)
+		if !known {
+			return ""
+		}
+		name = r.idOf(key)
+	}
+	return strings.Join([]string{r.fullName(), name, r.regionIn(plan)}, " ")
+}

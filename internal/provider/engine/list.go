@@ -1,0 +1,174 @@
+package engine
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/hashicorp/terraform-plugin-framework/diag"
+	fwlist "github.com/hashicorp/terraform-plugin-framework/list"
+	"github.com/hashicorp/terraform-plugin-framework/list/schema"
+	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
+	"github.com/hashicorp/terraform-plugin-go/tftypes"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
+)
+
+// lister is the list resource of a type, for terraform query. It only reads.
+type lister struct {
+	managed
+	// parent is the type whose tags decide which estate an untaggable resource belongs to.
+	parent *kind
+}
+
+var _ fwlist.ListResourceWithConfigure = (*lister)(nil)
+
+// ListResources returns a list resource for each type that has tags, or whose parent is among the types.
+func ListResources(types []Type) (all []func() fwlist.ListResource) {
+	byName := map[string]*kind{}
+	for _, t := range types {
+		if k, ok := t.(*kind); ok {
+			byName[k.Name()] = k
+		}
+	}
+	for _, k := range byName {
+		if parent := byName[k.Under()]; k.Tagged() || parent != nil {
+			all = append(all, func() fwlist.ListResource { return &lister{managed: managed{kind: k}, parent: parent} })
+		}
+	}
+	return all
+}
+
+// ListResourceConfigSchema implements list.ListResource.
+func (r *lister) ListResourceConfigSchema(
+	_ context.Context, _ fwlist.ListResourceSchemaRequest, resp *fwlist.ListResourceSchemaResponse,
+) {
+	resp.Schema.MarkdownDescription = fmt.Sprintf("Lists the `%s` resources that are tagged with an estate.", r.fullName())
+	if !r.Tagged() {
+		resp.Schema.MarkdownDescription = fmt.Sprintf("Lists the `%s` resources of every `%s` in an estate. They have no "+
+			"tags, so the results include any that were created outside the estate's configuration.",
+			r.fullName(), r.parent.fullName())
+	}
+	resp.Schema.Attributes = map[string]schema.Attribute{
+		attrEstate: schema.StringAttribute{
+			Optional:            true,
+			MarkdownDescription: "Estate to list. Defaults to the provider's estate and its `previous_estates`.",
+			Validators:          []validator.String{attrs.Valid(markers.CheckEstate, `tofu_estate = "networking-prod"`)},
+		},
+	}
+	if !r.Global {
+		resp.Schema.Attributes[attrRegion] = schema.StringAttribute{
+			Optional: true, MarkdownDescription: "Region to list. Defaults to the provider's region.",
+			Validators: []validator.String{attrs.NotEmpty()},
+		}
+	}
+}
+
+// List implements list.ListResource.
+func (r *lister) List(ctx context.Context, req fwlist.ListRequest, stream *fwlist.ListResultsStream) {
+	about := diagnostics.Subject{Type: "list." + r.fullName()}
+	s, found, problem := r.search(ctx, about, objectOf(req.Config.Raw))
+	if problem != nil {
+		stream.Results = fwlist.ListResultsStreamDiagnostics(diag.Diagnostics{problem})
+		return
+	}
+	stream.Results = func(push func(fwlist.ListResult) bool) {
+		var sent int64
+		for i, l := range found {
+			result, err := r.result(ctx, req, s, l)
+			if isGone(err) {
+				continue
+			}
+			if err != nil {
+				push(fwlist.ListResult{Diagnostics: diag.Diagnostics{callFailed(about, "reading "+r.idOf(l.Key), err)}})
+				return
+			}
+			sent++
+			if sent == req.Limit && i+1 < len(found) {
+				result.Diagnostics.Append(Report(diagnostics.ListTruncated(about, sent, len(found))))
+			}
+			if !push(result) || sent == req.Limit {
+				return
+			}
+		}
+	}
+}
+
+// search returns the resources that a list block selects, sorted, and the session of their region.
+func (r *lister) search(ctx context.Context, about diagnostics.Subject, config object) (*cloud.Session, []*live, diag.Diagnostic) {
+	if d := r.needSession(about); d != nil {
+		return nil, nil, d
+	}
+	for _, name := range sortedKeys(config) {
+		if !config[name].IsKnown() {
+			return nil, nil, Report(diagnostics.ListArgumentUnknown(about, name))
+		}
+	}
+	s := r.session(text(config[attrRegion]))
+	if bad, ok := errors.AsType[*cloud.ConfigError](s.CheckRegion(attrRegion, s.Region)); ok {
+		return nil, nil, Report(diagnostics.Error(bad.Summary, bad.Cause, bad.Next))
+	}
+	estates := r.walk.estates()
+	if estate := text(config[attrEstate]); estate != "" && estate != estates[0] {
+		estates = []string{estate}
+	}
+	found, err := r.tagged(ctx, cmp.Or(r.parent, r.kind), s, estates)
+	if err == nil && r.parent != nil {
+		var parents []string
+		for _, l := range found {
+			parents = append(parents, r.parent.idOf(l.Key))
+		}
+		found, err = r.childrenOf(ctx, s, parents)
+	}
+	if err != nil {
+		return nil, nil, callFailed(about, "listing", err)
+	}
+	slices.SortFunc(found, byKey)
+	return s, found, nil
+}
+
+// tagged returns this account's resources of a type that belong to the estates and are not being deleted.
+func (r *lister) tagged(ctx context.Context, k *kind, s *cloud.Session, estates []string) ([]*live, error) {
+	found, err := r.walk.indexFor(k, s, estates).all(ctx)
+	return slices.DeleteFunc(found, func(l *live) bool {
+		return l.State == Gone || foreign(l, s) || !slices.Contains(estates, markers.Observe(l.Tags, k.foldsCase()).Estate)
+	}), err
+}
+
+// result describes a resource with the identity and the attributes that its import would have.
+func (r *lister) result(ctx context.Context, req fwlist.ListRequest, s *cloud.Session, l *live) (fwlist.ListResult, error) {
+	result := req.NewListResult(ctx)
+	r.setIdentity(result.Identity, s.Region, l.Key)
+	result.DisplayName = r.idOf(l.Key)
+	if tags := markers.Observe(l.Tags, r.foldsCase()); tags.Decoded {
+		result.DisplayName = diagnostics.Subject{Address: tags.Address.String(), ID: result.DisplayName}.String()
+	}
+	if !req.IncludeResource {
+		return result, nil
+	}
+	l, err := r.completed(ctx, s, l)
+	if err != nil {
+		return result, err
+	}
+	attributes := r.refreshed(ctx, r.decodeAttributes(nil), s, l, true)
+	for name, value := range attributes {
+		if r.omits(name, value) {
+			attributes[name] = none(value)
+		}
+	}
+	result.Resource.Raw = attributes.value(result.Resource.Raw.Type())
+	return result, nil
+}
+
+// omits reports whether an attribute would make a generated configuration invalid, as name_prefix does beside name.
+func (r *lister) omits(name string, value tftypes.Value) bool {
+	if part := r.namedPart(); part != nil && name == part.Prefix {
+		return true
+	}
+	return slices.Contains(r.ListOmits, name) || slices.Contains(r.ListOmitsFalse, name) && !flag(value)
+}

@@ -1,0 +1,85 @@
+package ec2
+
+import (
+	"context"
+	"iter"
+	"slices"
+
+	"github.com/aws/aws-sdk-go-v2/aws"
+	ec2types "github.com/aws/aws-sdk-go-v2/service/ec2/types"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/batch"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
+	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
+	"github.com/tofu-estate/terraform-provider-estate/internal/tagging"
+)
+
+// This file shares the calls that follow concurrent creates. The reads use filters, because EC2 rejects a whole list
+// of IDs if it does not know one of them yet.
+
+// batchLimits leaves room for a second filter within filterValues.
+func batchLimits() batch.Limits { return batch.Limits{Size: filterValues / 2, Wait: service.BatchWait} }
+
+// owner is the values of tofu-estate and tofu-address.
+type owner struct{ estate, address string }
+
+// listInBatch yields the resources with an owner's tags.
+func (r reader[T, M]) listInBatch(ctx context.Context, s *cloud.Session, of owner) iter.Seq2[engine.Live[M], error] {
+	call := func(ctx context.Context, owners []owner) (map[owner][]engine.Live[M], error) {
+		var estates, addresses []string
+		for _, o := range owners {
+			estates, addresses = append(estates, o.estate), append(addresses, o.address)
+		}
+		slices.Sort(addresses)
+		by := append(marked(markers.Filter{Estates: slices.Compact(estates)}), engine.Filter{Name: "tag:" + markers.AddressKeys[0], Values: addresses})
+		out := map[owner][]engine.Live[M]{}
+		return out, cloud.Each(r.search(ctx, s, by), func(l engine.Live[M]) {
+			o := owner{l.Tags[markers.EstateKey], l.Tags[markers.AddressKeys[0]]}
+			out[o] = append(out[o], l)
+		})
+	}
+	return func(yield func(engine.Live[M], error) bool) {
+		found, err := cloud.Kept[batch.Group[owner, []engine.Live[M]]](s).Do(ctx, of, batchLimits(), call)
+		if err != nil {
+			yield(engine.Live[M]{}, err)
+			return
+		}
+		for _, l := range found {
+			if !yield(l, nil) {
+				return
+			}
+		}
+	}
+}
+
+// rulesInBatch returns the rules of a security group.
+func rulesInBatch(ctx context.Context, s *cloud.Session, group string) ([]ec2types.SecurityGroupRule, error) {
+	type ruleReads struct {
+		batch.Group[string, []ec2types.SecurityGroupRule]
+	}
+	return cloud.Kept[ruleReads](s).Do(ctx, group, batchLimits(), func(ctx context.Context, groups []string) (map[string][]ec2types.SecurityGroupRule, error) {
+		out := map[string][]ec2types.SecurityGroupRule{}
+		return out, cloud.Each(rules(ctx, s, groups...), func(r ec2types.SecurityGroupRule) {
+			out[aws.ToString(r.GroupId)] = append(out[aws.ToString(r.GroupId)], r)
+		})
+	})
+}
+
+// clearPendingInBatch reports whether a shared call has removed tofu-pending. If not, the caller makes its own call,
+// so that it never gets another resource's error.
+func clearPendingInBatch(ctx context.Context, s *cloud.Session, id string) bool {
+	type removals struct{ batch.Group[string, bool] }
+	done, err := cloud.Kept[removals](s).Do(ctx, id, batchLimits(), func(ctx context.Context, ids []string) (map[string]bool, error) {
+		if len(ids) == 1 {
+			return nil, nil
+		}
+		out := map[string]bool{}
+		for _, id := range ids {
+			out[id] = true
+		}
+		return out, tagging.WriteEC2(ctx, s, ids, nil, []string{markers.PendingKey})
+	})
+	return done && err == nil
+}

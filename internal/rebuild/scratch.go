@@ -1,0 +1,74 @@
+package rebuild
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+)
+
+// scratch is a private directory with the state being rebuilt, its plans, and a data directory for the CLI. The CLI
+// runs in the user's own directory, so that paths in the configuration keep their values.
+type scratch string
+
+func (s scratch) path(names ...string) string {
+	return filepath.Join(string(s), filepath.Join(names...))
+}
+
+func (s scratch) dataDir() string   { return s.path("data") }
+func (s scratch) statePath() string { return s.path("state") }
+func (s scratch) planPath() string  { return s.path("plan") }
+
+// copyDataDir gives the scratch data directory the providers and modules of the user's, and a local backend.
+func (s scratch) copyDataDir(from string) error {
+	if err := os.Mkdir(s.dataDir(), 0o700); err != nil {
+		return err
+	}
+	for _, name := range []string{"providers", "modules"} {
+		source, target := filepath.Join(from, name), s.path("data", name)
+		if _, err := os.Stat(source); errors.Is(err, fs.ErrNotExist) {
+			continue
+		}
+		if os.Symlink(source, target) != nil { // on Windows it takes a privilege
+			if err := os.CopyFS(target, os.DirFS(source)); err != nil {
+				return err
+			}
+		}
+	}
+	return s.redirectBackend(filepath.Join(from, "terraform.tfstate"))
+}
+
+// redirectBackend copies the backend record that init wrote, with a local backend in it. Both CLIs use the recorded
+// backend as long as the recorded hash is that of the backend or cloud block, and otherwise ask for init.
+func (s scratch) redirectBackend(record string) error {
+	text, err := os.ReadFile(record) //nolint:gosec // G304: the file that init writes.
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	var saved struct {
+		Version    int
+		Backend    *struct{ Hash uint64 }
+		StateStore *struct{} `json:"state_store"`
+	}
+	switch err := json.Unmarshal(text, &saved); {
+	case err != nil:
+		return fmt.Errorf("%s: %w", record, err)
+	case saved.StateStore != nil:
+		return errors.New("a configuration with a state_store block is not supported")
+	case saved.Backend == nil:
+		return nil
+	}
+	text, err = json.Marshal(map[string]any{"version": saved.Version, "backend": map[string]any{
+		"type":   "local",
+		"hash":   saved.Backend.Hash,
+		"config": map[string]string{"path": s.statePath(), "workspace_dir": s.path("workspaces")},
+	}})
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(s.path("data", "terraform.tfstate"), text, 0o600)
+}

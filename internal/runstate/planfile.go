@@ -1,0 +1,200 @@
+package runstate
+
+import (
+	"archive/zip"
+	"bytes"
+	"errors"
+	"fmt"
+	"io/fs"
+
+	rawmsgpack "github.com/vmihailenco/msgpack/v5"
+	"github.com/zclconf/go-cty/cty"
+	"github.com/zclconf/go-cty/cty/msgpack"
+	"google.golang.org/protobuf/encoding/protowire"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/input"
+	"github.com/tofu-estate/terraform-provider-estate/internal/place"
+)
+
+// savedPlan is the content of a plan file.
+type savedPlan struct {
+	variables  map[string]cty.Value
+	changes    []Change
+	priorState func() (*configuration.State, error)
+	// snapshot contains the configuration files. It is nil if the plan was read with `show`.
+	snapshot fs.FS
+	// backend and workspace are where the apply writes its state. They are empty if the plan was read with `show`.
+	backend   place.Backend
+	workspace string
+}
+
+// planFormat is the version of the tfplan message that both CLIs write. It is not a public interface, so anything
+// unexpected in it is left to `show -json`.
+const planFormat = 3
+
+// Field numbers in the CLIs' planfile.proto, by message.
+const (
+	planVersion, planVariables, planChanges                           = 1, 2, 3
+	planBackend, backendType, backendConfig, backendWorkspace         = 13, 1, 2, 3
+	entryKey, entryValue                                              = 1, 2
+	resourceDeposed, resourceChange, resourcePrivate, resourceAddress = 7, 9, 10, 13
+	changeAction, changeValues                                        = 1, 2
+	valueMsgpack                                                      = 1
+)
+
+// The actions that have the same number in both CLIs.
+const (
+	actionNoOp             = 0
+	actionCreate           = 1
+	actionUpdate           = 3
+	actionDelete           = 5
+	actionDeleteThenCreate = 6
+	actionCreateThenDelete = 7
+	actionForget           = 8
+)
+
+func (r *Run) readPlan() (*savedPlan, error) {
+	file, err := input.ReadFile(r.path(r.here.PlanFile), input.MaxState)
+	if err != nil {
+		return nil, fmt.Errorf("reading the saved plan: %w", err)
+	}
+	p, direct := parseArchive(file)
+	if direct != nil {
+		if p, err = r.showPlan(); err != nil {
+			return nil, fmt.Errorf("the saved plan %s is encrypted or in an unknown format (%w): %w", r.here.PlanFile, direct, err)
+		}
+	}
+	return p, nil
+}
+
+func parseArchive(file []byte) (*savedPlan, error) {
+	archive, err := zip.NewReader(bytes.NewReader(file), int64(len(file)))
+	if err != nil {
+		return nil, err
+	}
+	plan, planErr := input.ReadFS(archive, "tfplan", input.MaxState)
+	state, stateErr := input.ReadFS(archive, "tfstate", input.MaxState)
+	snapshot, snapshotErr := fs.Sub(archive, "tfconfig")
+	if err := errors.Join(planErr, stateErr, snapshotErr); err != nil {
+		return nil, err
+	}
+	p, err := parsePlan(plan)
+	if err != nil {
+		return nil, err
+	}
+	p.snapshot = snapshot
+	p.priorState = func() (*configuration.State, error) { return configuration.ParseState(state) }
+	return p, nil
+}
+
+// parsePlan decodes the tfplan message.
+func parsePlan(plan []byte) (*savedPlan, error) {
+	p := &savedPlan{variables: map[string]cty.Value{}}
+	var d decoder
+	root := d.message(plan)
+	if version := root.numbers[planVersion]; version != planFormat {
+		return nil, fmt.Errorf("format version %d", version)
+	}
+	if backend := d.message(root.last(planBackend)); len(backend.last(backendType)) > 0 {
+		p.backend.Type, p.workspace = string(backend.last(backendType)), string(backend.last(backendWorkspace))
+		config := d.message(backend.last(backendConfig)).last(valueMsgpack)
+		err := input.CheckMessagePack(config)
+		if err == nil {
+			err = rawmsgpack.Unmarshal(config, &p.backend.Config)
+		}
+		if err != nil {
+			return nil, fmt.Errorf("backend: %w", err)
+		}
+	}
+	for _, raw := range root.fields[planVariables] {
+		entry := d.message(raw)
+		value, err := decodeVariable(d.message(entry.last(entryValue)).last(valueMsgpack))
+		if err != nil {
+			return nil, fmt.Errorf("variable %q: %w", entry.last(entryKey), err)
+		}
+		p.variables[string(entry.last(entryKey))] = value
+	}
+	for _, raw := range root.fields[planChanges] {
+		if err := p.addChange(&d, d.message(raw)); err != nil {
+			return nil, err
+		}
+	}
+	return p, d.err
+}
+
+func decodeVariable(raw []byte) (value cty.Value, err error) {
+	if err := input.CheckMessagePack(raw); err != nil {
+		return cty.NilVal, err
+	}
+	defer func() {
+		if recover() != nil { // cty panics on values that it cannot represent, such as NaN
+			err = errors.New("malformed value")
+		}
+	}()
+	return msgpack.Unmarshal(raw, cty.DynamicPseudoType)
+}
+
+func (p *savedPlan) addChange(d *decoder, resource message) error {
+	mode, address, err := configuration.ParseInstance(string(resource.last(resourceAddress)))
+	if err != nil || mode != configuration.Managed || len(resource.last(resourceDeposed)) > 0 {
+		return err
+	}
+	change := d.message(resource.last(resourceChange))
+	c := Change{
+		Address: address, Private: resource.last(resourcePrivate),
+		After: d.message(change.last(changeValues)).last(valueMsgpack),
+	}
+	switch action := change.numbers[changeAction]; action {
+	case actionNoOp:
+		return nil
+	case actionUpdate:
+	case actionCreate:
+		c.Create = true
+	case actionDeleteThenCreate, actionCreateThenDelete:
+		c.Create, c.Replace = true, true
+	case actionDelete, actionForget:
+		c.After = nil
+	default:
+		return fmt.Errorf("action %d for %s", action, address)
+	}
+	p.changes = append(p.changes, c)
+	return nil
+}
+
+// message contains the integer and the length-delimited fields of a Protocol Buffers message.
+type message struct {
+	numbers map[protowire.Number]uint64
+	fields  map[protowire.Number][][]byte
+}
+
+func (m message) last(field protowire.Number) []byte {
+	if values := m.fields[field]; len(values) > 0 {
+		return values[len(values)-1]
+	}
+	return nil
+}
+
+// decoder splits messages, and remembers if one was malformed.
+type decoder struct{ err error }
+
+func (d *decoder) message(raw []byte) message {
+	m := message{numbers: map[protowire.Number]uint64{}, fields: map[protowire.Number][][]byte{}}
+	for len(raw) > 0 {
+		field, kind, size := protowire.ConsumeField(raw)
+		if size < 0 {
+			d.err = protowire.ParseError(size)
+			break
+		}
+		_, _, tagSize := protowire.ConsumeTag(raw)
+		switch kind {
+		case protowire.VarintType:
+			m.numbers[field], _ = protowire.ConsumeVarint(raw[tagSize:])
+		case protowire.BytesType:
+			value, _ := protowire.ConsumeBytes(raw[tagSize:])
+			m.fields[field] = append(m.fields[field], value)
+		}
+		raw = raw[size:]
+	}
+	return m
+}

@@ -1,0 +1,42 @@
+package tagging
+
+import (
+	"maps"
+	"slices"
+)
+
+// globalServices lists the global services by partition and home region, under the names that their ARNs use.
+// A home region is the one that the service's requests are signed for.
+var globalServices = map[string]map[string][]string{
+	"aws": {
+		"us-east-1": {
+			"bcm-data-exports", "billing", "budgets", "ce", "cloudfront", "cur", "iam", "notifications",
+			"notifications-contacts", "organizations", "route53", "route53domains", "shield", "waf",
+		},
+		"us-west-2": {"globalaccelerator", "networkmanager", "route53-recovery-control", "route53-recovery-readiness"},
+	},
+	"aws-cn": {
+		"cn-north-1":     {"iam"},
+		"cn-northwest-1": {"budgets", "ce", "cloudfront", "cur", "organizations", "route53"},
+	},
+	"aws-us-gov": {"us-gov-west-1": {"iam", "networkmanager", "organizations", "route53"}},
+	"aws-iso":    {"us-iso-east-1": {"budgets", "ce", "iam", "organizations", "route53"}},
+	"aws-iso-b":  {"us-isob-east-1": {"budgets", "ce", "iam", "organizations", "route53"}},
+	"aws-iso-e":  {"eu-isoe-west-1": {"budgets", "iam", "organizations", "route53"}},
+	"aws-iso-f":  {"us-isof-south-1": {"budgets", "ce", "iam", "organizations", "route53"}},
+}
+
+// HomeRegion returns the region in which a global service's resources are listed and tagged, "" for a regional service.
+func HomeRegion(partition, arnService string) string {
+	for region, services := range globalServices[partition] {
+		if slices.Contains(services, arnService) {
+			return region
+		}
+	}
+	return ""
+}
+
+// HomeRegions returns the sorted home regions of a partition's global services.
+func HomeRegions(partition string) []string {
+	return slices.Sorted(maps.Keys(globalServices[partition]))
+}

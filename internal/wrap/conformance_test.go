@@ -1,0 +1,118 @@
+package wrap
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/lab/conformance"
+	"github.com/tofu-estate/terraform-provider-estate/internal/upstream/tfplugin5"
+)
+
+func TestConformance(t *testing.T) {
+	for mode, saved := range map[string]bool{"direct": false, "saved": true} {
+		t.Run(mode, func(t *testing.T) {
+			conformance.Run(t, func(t *testing.T) conformance.Driver {
+				d := newWorkdir(t, "")
+				d.saved = saved
+				return wrappedDriver{d}
+			})
+		})
+	}
+}
+
+// wrappedDriver runs the conformance suite through the fake CLI. Its State is a cliState.
+type wrappedDriver struct{ *workdir }
+
+// conformanceTypes has the type of each kind, and its argument that updates in place.
+var conformanceTypes = map[conformance.Kind]struct{ name, argument string }{
+	conformance.Assigned: {"aws_vpc", "instance_tenancy"},
+	conformance.Named:    {"aws_iam_role", "description"},
+	conformance.Child:    {"aws_iam_role_policy", "policy"},
+}
+
+func (wrappedDriver) TypeName(k conformance.Kind) string { return conformanceTypes[k].name }
+func (wrappedDriver) Traits() conformance.Traits         { return conformance.Traits{InfersAddresses: true} }
+
+func (d wrappedDriver) Apply(c conformance.Config, s conformance.State) conformance.Result {
+	return d.command(c, s, (*workdir).apply)
+}
+
+func (d wrappedDriver) Import(c conformance.Config, s conformance.State, id string) conformance.Result {
+	address := d.TypeName(c.Blocks[0].Kind) + "." + c.Blocks[0].Name
+	return d.command(c, s, func(w *workdir) *cliResult { return w.importResource(address, id) })
+}
+
+func (d wrappedDriver) command(c conformance.Config, s conformance.State, run func(*workdir) *cliResult) conformance.Result {
+	w := d.checkout()
+	state, _ := s.(cliState)
+	w.state, w.env, w.noRefresh = slices.Clone(state), c.Env, c.NoRefresh
+	w.location, w.test, w.saved = c.Location.Word, c.Location.Test, d.saved && !c.Location.Test
+	w.provider = hclArguments(map[string]any{
+		"estate": c.Estate, "previous_estates": c.PreviousEstates, "on_existing": c.OnExisting,
+	})
+	w.config = conformanceBlocks(c.Blocks)
+	r := run(w)
+	return conformance.Result{
+		State: w.state, Instances: len(w.state), TagWrites: len(r.writes) - len(r.effects()), OtherWrites: len(r.effects()),
+		Errors: r.messages(tfplugin5.Diagnostic_ERROR), Warnings: r.messages(tfplugin5.Diagnostic_WARNING),
+	}
+}
+
+// hclArguments renders the arguments whose value is not "".
+func hclArguments(arguments map[string]any) (body string) {
+	for name, value := range arguments {
+		if value != "" {
+			body += fmt.Sprintf("%s = %s;", name, must(json.Marshal(value)))
+		}
+	}
+	return body
+}
+
+func conformanceBlocks(blocks []conformance.Block) (config string) {
+	role := strconv.Quote(conformance.ResourceName)
+	for _, b := range blocks {
+		t := conformanceTypes[b.Kind]
+		body := fmt.Sprintf("%s = %q;", t.argument, b.Value) + hclArguments(b.Arguments)
+		if b.Kind != conformance.Assigned && !b.GeneratedName {
+			body += fmt.Sprintf("name = %q;", conformance.ResourceName)
+		}
+		switch b.Kind {
+		case conformance.Named:
+			role = t.name + "." + b.Name + ".name"
+		case conformance.Child:
+			body += "role = " + role + ";"
+		}
+		config += fmt.Sprintf("resource %q %q {;%s};", t.name, b.Name, body)
+		if b.MovedFrom != "" {
+			config += fmt.Sprintf("moved {; from = %s.%s; to = %[1]s.%[3]s; };", t.name, b.MovedFrom, b.Name)
+		}
+	}
+	return config
+}
+
+func (wrappedDriver) EditPrivate(s conformance.State, edit func([]byte) []byte) conformance.State {
+	state := slices.Clone(s.(cliState))
+	for i := range state {
+		state[i].Private = edit(state[i].Private)
+	}
+	return state
+}
+
+func (d wrappedDriver) Resources() (all []conformance.Resource) {
+	for kind, t := range conformanceTypes {
+		for _, r := range d.aws.resources {
+			if r.typeName == t.name {
+				all = append(all, conformance.Resource{Kind: kind, ID: r.id(), Value: r.attributes[t.argument], Tags: maps.Clone(r.tags)})
+			}
+		}
+	}
+	return all
+}
+
+func (d wrappedDriver) SetTags(r conformance.Resource, tags map[string]string) {
+	d.aws.find(d.TypeName(r.Kind), r.ID, "").tags = tags
+}

@@ -1,0 +1,40 @@
+package wrap
+
+import (
+	"context"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/upstream/tfplugin5"
+)
+
+// planDestroy refuses what the apply would refuse, which by then would have destroyed the resource's dependents.
+func (p *planRequest) planDestroy(ctx context.Context) (*tfplugin5.PlanResourceChange_Response, error) {
+	out, err := p.planUpstream(ctx)
+	if err != nil {
+		return nil, err
+	}
+	out.PlannedPrivate = p.private.Join(out.PlannedPrivate)
+	check := p.verify(p.private, p.priorAdded, markers.Question{Type: p.in.TypeName})
+	switch {
+	case p.private.Lent != nil:
+	case p.priorAdded.GetString(ownership.OnDestroyAttribute) == ownership.DestroyRefuse:
+		p.report(&out.Diagnostics, diagnostics.DestroyRefused(p.subject()))
+	// the tags were not read
+	case !p.protected(p.in.TypeName, p.binding()), p.private.Seen == nil && p.private.Binding == "":
+	case check.OnDelete() == markers.Refuse:
+		p.report(&out.Diagnostics, diagnostics.DeleteRejected(p.subject(), check))
+	case check.OnDelete() == markers.Go:
+		p.report(&out.Diagnostics, p.warnIfMoved(p.subject(), p.binding(), diagnostics.DestroysFromElsewhere)...)
+	}
+	return out, nil
+}
+
+// warnIfMoved warns, once in a command, if a binding names another state location than this one.
+func (w *wrapper) warnIfMoved(about diagnostics.Subject, binding, consequence string) []*diagnostics.Diagnostic {
+	if from := markers.BindingPlace(binding); from != "" && from != w.place.Word && w.facts.once(consequence) {
+		return []*diagnostics.Diagnostic{diagnostics.LocationChanged(about, from, w.place.Word, consequence)}
+	}
+	return nil
+}

@@ -1,0 +1,169 @@
+package wrap
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/tagrules"
+	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/upstream/tfplugin5"
+)
+
+// ReadResource refreshes an instance. It records the live ownership tags in private state, apart from the expected
+// ones.
+func (w *wrapper) ReadResource(
+	ctx context.Context, in *tfplugin5.ReadResource_Request,
+) (*tfplugin5.ReadResource_Response, error) {
+	taggable := w.upstream.Schemas.Taggable(in.TypeName)
+	out := &tfplugin5.ReadResource_Response{}
+	like := upstream.ObjectOf(in.CurrentState)
+	if !taggable || like == nil {
+		return w.readUntaggable(ctx, in)
+	}
+	o := upstream.ObjectOf(in.CurrentState)
+	added := extractAdded(o)
+	n, invalid := takePrivate(in.TypeName, &in.Private)
+	if invalid != nil {
+		return &tfplugin5.ReadResource_Response{NewState: in.CurrentState, Private: in.Private, Diagnostics: invalid}, nil
+	}
+	o = o.PlusTags(n.Seen)
+	in.CurrentState = o.DynamicValue()
+	if err := w.upstream.Call(ctx, "ReadResource", in, out); err != nil {
+		return nil, err
+	}
+	now := upstream.ObjectOf(out.NewState)
+	if !upstream.HasErrors(out.Diagnostics) {
+		w.recordSlot(n.Seen, now.OwnershipTags())
+	}
+	if now == nil {
+		return out, nil
+	}
+	w.recordSeen(in.TypeName, like, added, &n, now.StripTags(like))
+	if n.Imported && w.Estate != "" {
+		w.recordManaged(in.TypeName, now, "")
+		if before := n.Seen[markers.BindingKey]; w.place.Test { // a test applies the configuration's import blocks too
+			tags := n.Seen
+			n.Lent, n.LentTags = &before, &tags
+		} else if w.isOrphan(n.Seen) {
+			n.Recovery = w.newRecovery()
+		}
+	}
+	if !n.Imported && !upstream.HasErrors(out.Diagnostics) {
+		w.acceptTags(in.TypeName, now, &n, added)
+		w.report(&out.Diagnostics, w.reportUntagged(in.TypeName, now, &n)...)
+	}
+	if !w.isUnfinished(n.Recovery) {
+		n.Recovery = nil
+	} else if w.state().Err != nil {
+		w.facts.set(factRecovery) // stateHasRecovery cannot see it
+	}
+	n.Imported = false
+	about := diagnostics.Subject{Type: in.TypeName, Address: configuredAddress(in.TypeName, added), ID: now.GetString("id")}
+	check := w.verify(n, added, markers.Question{Type: in.TypeName})
+	if w.protected(in.TypeName, check.Expected.Binding) {
+		if check.Expected.Binding != "" && check.OnUpdate() == markers.Refuse {
+			w.facts.set(factFenced, check.Expected.Binding)
+		}
+		w.report(&out.Diagnostics, diagnostics.ReadWarnings(about, check)...)
+	}
+	// An imported resource has no expected address yet. Its plan decides whether it may be bound.
+	unbound := check.Expected.Binding == "" && check.Verdict == markers.OtherInstance
+	w.recordParent(in.TypeName, now, n.Seen, parent{ours: check.OnUpdate() != markers.Refuse || unbound})
+	now.Merge(added)
+	out.NewState, out.Private = now.DynamicValue(), n.Join(out.Private)
+	return out, nil
+}
+
+// readUntaggable refreshes an untaggable resource, and notes the binding of its parent.
+func (w *wrapper) readUntaggable(
+	ctx context.Context, in *tfplugin5.ReadResource_Request,
+) (*tfplugin5.ReadResource_Response, error) {
+	n, invalid := takePrivate(in.TypeName, &in.Private)
+	if invalid != nil {
+		return &tfplugin5.ReadResource_Response{NewState: in.CurrentState, Private: in.Private, Diagnostics: invalid}, nil
+	}
+	out := &tfplugin5.ReadResource_Response{}
+	if err := w.upstream.Call(ctx, "ReadResource", in, out); err != nil {
+		return nil, err
+	}
+	if now := upstream.ObjectOf(out.NewState); now != nil {
+		w.recordManaged(in.TypeName, now, "")
+		if p, recorded := w.recordedParentOf(in.TypeName, now); recorded && p.ours {
+			n.Under = p.binding
+		}
+	}
+	out.Private = n.Join(out.Private)
+	return out, nil
+}
+
+// acceptTags updates what an instance expects to the tags that the mark command wrote for it, so that no update is
+// planned for them. arguments are ours, as the state has them.
+func (w *wrapper) acceptTags(typeName string, value upstream.Object, n *ownership.WrappedState, arguments upstream.Object) {
+	live, binding := markers.Observe(n.Seen, false), cmp.Or(n.Binding, arguments.GetString(ownership.BindingAttribute))
+	if w.Estate == "" && !w.EstateUnknown && len(n.Seen) == 0 && binding != "" { // mark -remove
+		n.Estate, n.Address, n.Binding, arguments[ownership.BindingAttribute] = "", "", "", upstream.Null
+	}
+	if w.Estate == "" || w.place.Test || live.Binding == "" || !slices.Contains(w.Estates(), live.Estate) ||
+		tagrules.Of(typeName).Shared {
+		return
+	}
+	expected, _ := markers.Parse(cmp.Or(n.Address, configuredAddress(typeName, arguments))) // zero if there is none
+	sameAddress := w.resolver.HasAddress(n.Seen, expected) || live.Value == "" && expected.IsZero()
+	switch {
+	case live.Binding == binding && sameAddress:
+		if n.Binding != "" {
+			n.Estate, n.Unwritten = live.Estate, false
+		}
+		return
+	case binding == "" && (!w.place.Holds(live.Binding) || w.state().Bindings[live.Binding]):
+		return
+	case binding != "" && live.Binding != binding && live.Binding != w.relocated(binding):
+		return
+	}
+	address := w.state().AddressOf(typeName, value)
+	switch {
+	case binding != "" && sameAddress:
+		address = expected
+	case w.resolver.HasAddress(n.Seen, address):
+	case w.state().Err != nil && live.Address.Type == typeName && w.locator.IsDeclared(live.Address):
+		address = live.Address
+	case binding == "" && !address.IsZero() && live.Address.Type == typeName && !w.locator.IsDeclared(live.Address):
+		address = live.Address // renamed since it was tagged; the plan corrects that
+	default:
+		return
+	}
+	n.Estate, n.Address, n.Binding, n.Unwritten, n.Refused = live.Estate, address.String(), live.Binding, false, ""
+	w.logDecision("Accepted tags written by the mark command", diagnostics.Subject{Type: typeName, Address: n.Address})
+	if w.locator.UsedWhole(address) {
+		return // even a refreshed attribute would change a dependent
+	}
+	arguments[ownership.BindingAttribute] = upstream.EncodeString(live.Binding)
+	if upstream.IsNull(arguments[ownership.KeyAttribute]) {
+		arguments[ownership.AddressAttribute] = upstream.EncodeString(address.String())
+	}
+}
+
+// reportUntagged warns of a resource that cannot take ownership tags, until a state has recorded the warning.
+func (w *wrapper) reportUntagged(
+	typeName string, value upstream.Object, n *ownership.WrappedState,
+) []*diagnostics.Diagnostic {
+	if w.Estate == "" || n.Binding != "" || n.Reported || w.place.Test {
+		return nil
+	}
+	address := w.state().AddressOf(typeName, value)
+	reason := w.tagRefusal(typeName, value, w.tagAddress(address))
+	if reason == "" && tagsAreFixed(typeName) && len(n.Seen) == 0 {
+		reason = "a change of its tags would redeploy it"
+	}
+	if reason == "" || w.isExcluded(typeName, address) {
+		return nil
+	}
+	n.Reported = true
+	return []*diagnostics.Diagnostic{
+		diagnostics.LeftUntagged(diagnostics.Subject{Type: typeName, Address: address.String(), ID: value.ID()}, reason),
+	}
+}
