@@ -65,7 +65,7 @@ func (g *Group[K, V]) join(ctx context.Context, key K, limits Limits, call Call[
 	b := g.open
 	if b == nil {
 		b = &pending[K, V]{waiting: map[K]int{}, full: make(chan struct{}), done: make(chan struct{})}
-		ctx, b.cancel = context.WithCancel(context.WithoutCancel(ctx))
+		ctx, b.cancel = context.WithCancel(context.WithoutCancel(ctx)) //nolint:gosec // G118: run cancels it.
 		go g.run(ctx, b, limits.Wait, g.last, call)
 		g.open, g.last = b, b.done
 	}

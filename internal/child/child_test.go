@@ -30,7 +30,7 @@ func TestInterruptEndsDescendants(t *testing.T) {
 			if _, err := Output(ctx, cmd); !errors.Is(err, context.Canceled) {
 				t.Errorf("got %v", err)
 			}
-			write.Close()
+			_ = write.Close()
 			if rest, _ := io.ReadAll(read); len(rest) > 0 { // the pipe closes with the last descendant
 				t.Errorf("a descendant printed %q", rest)
 			}

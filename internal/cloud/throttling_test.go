@@ -31,8 +31,8 @@ func (s *script) Do(r *http.Request) (*http.Response, error) {
 // unpaced omits the pacing of the adaptive mode, which spins on a fake clock once its pause rounds to zero.
 type unpaced struct{ aws.RetryerV2 }
 
-func (r unpaced) GetAttemptToken(context.Context) (func(error) error, error) {
-	return r.GetInitialToken(), nil
+func (unpaced) GetAttemptToken(context.Context) (func(error) error, error) {
+	return func(error) error { return nil }, nil
 }
 
 // The clock is synctest's, so the SDK's real pauses take no time.

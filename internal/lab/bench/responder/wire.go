@@ -86,7 +86,7 @@ func writeResponse(w http.ResponseWriter, c faultproxy.Call, response object) {
 }
 
 // encodeXML writes an element. The members of its lists are named item.
-func encodeXML(b *bytes.Buffer, name, item string, value any) {
+func encodeXML(b *bytes.Buffer, name, item string, value any) { //nolint:unparam // item names the elements in the recursion.
 	b.WriteString("<" + name + ">")
 	switch v := value.(type) {
 	case object:
