@@ -69,6 +69,7 @@ func schemasOf(all *tfplugin5.GetProviderSchema_Response, types map[string]bool)
 		out.ProtoReflect().Set(field, value)
 		return true
 	})
+	out.ProtoReflect().SetUnknown(all.ProtoReflect().GetUnknown()) // functions, provider_meta and whatever else we do not declare
 	out.ResourceSchemas, out.DataSourceSchemas = maps.Clone(all.ResourceSchemas), maps.Clone(all.DataSourceSchemas)
 	unused := func(name string, _ *tfplugin5.Schema) bool { return !types[name] }
 	maps.DeleteFunc(out.ResourceSchemas, unused)

@@ -1,3 +1,14 @@
+# Published modules use parts of the provider's schema other than resources: provider_meta and functions.
+terraform {
+  required_providers {
+    aws = { source = "hashicorp/aws" }
+  }
+
+  provider_meta "aws" {
+    user_agent = ["topic"]
+  }
+}
+
 variable "prefix" {
   type = string
 }
@@ -11,5 +22,5 @@ resource "aws_sns_topic" "this" {
 }
 
 output "name" {
-  value = aws_sns_topic.this.name
+  value = provider::aws::arn_parse(aws_sns_topic.this.arn).resource
 }
