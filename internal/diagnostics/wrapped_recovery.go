@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
@@ -93,12 +94,16 @@ func RecoveryStopped(about Subject, estate, reason string, imports []string, cre
 
 // ValueLost reports an argument that uses a generated value, such as a random_id, that was lost with the state.
 func ValueLost(about Subject, estate, argument, source, importSelf, createAnyway string) *Diagnostic {
+	generator, _ := markers.Parse(source) // without a type, no import is suggested
+	advice, command := KeepValue(Subject{Type: generator.Type, Address: source})
+	keep := "Or, if you know the value, " + advice + "."
+	if command != "" {
+		keep = Advice(strings.TrimSuffix(keep, "."), command)
+	}
 	return Error("Recovery stopped",
 		fmt.Sprintf("%s was not adopted or created: its argument %s uses %s, whose value existed only in the "+
 			"state. A new value would duplicate the resource or change that argument.", about, argument, source),
-		rebuildAdvice(estate),
-		Advice("Or put the live value in place of "+source+" in the configuration or, if its type allows, import it",
-			Subject{Address: source}.importAs("VALUE")),
+		rebuildAdvice(estate), keep,
 		Advice("To use a new value, import the resource, and review the update or replacement in the next plan",
 			importSelf),
 		createAnyway)

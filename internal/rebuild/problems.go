@@ -131,18 +131,28 @@ func importedByPlan() *problem {
 	return &problem{outcome: Harmless, reason: "An import block names it.", consequence: "The next apply imports it."}
 }
 
-func unsolved(v *randomValue) *problem {
+// keepValueChoice returns the advice for a user who knows a generated value.
+func keepValueChoice(i *instance) string {
+	advice, command := diagnostics.KeepValue(diagnostics.Subject{Type: i.Address.Type, Address: i.name})
+	if command == "" {
+		return "If you know the value, " + advice + "."
+	}
+	return "If you know the value, push the state, " + advice + ": " + command
+}
+
+func unsolved(v *randomValue, planFailed bool) *problem {
 	i := v.owner
 	p := missing(Unsolved, "No attribute that AWS returns shows its whole value.", "The next apply generates a new value.",
-		"If you know the value, push the state and import it: tofu import "+diagnostics.ShellQuote(i.name)+" VALUE",
-		ignoreChoice, "Or accept a new value, after reviewing the plan.")
-	if i.Address.Type == "random_pet" { // it has no import
-		p.choices[0] = "If you know the value, write it into the configuration in place of this resource."
-	}
+		keepValueChoice(i), ignoreChoice, "Or accept a new value, after reviewing the plan.")
 	if len(v.conflicts) > 0 {
 		p.reason = "Its uses do not agree on one value: " + list(v.conflicts) + "."
-	} else if i.Address.Type == "random_password" {
+		return p
+	}
+	if i.Address.Type == "random_password" {
 		p.cause = Secret
+	}
+	if planFailed {
+		p.reason = "No attribute that was read shows its whole value, but the plan failed, and may not have reached every use."
 	}
 	return p
 }
@@ -166,14 +176,13 @@ func fileDiffers() *problem {
 }
 
 func ofOtherProvider(i *instance) *problem {
-	const replace = "If you have a copy, use it in the configuration in place of this resource."
 	switch prefix, _, _ := strings.Cut(i.Address.Type, "_"); prefix {
 	case "tls":
 		return missing(Secret, "Its key or certificate existed only in the state.", "The next apply generates a new one.",
-			replace, ignoreChoice, "Or accept a new one, after reviewing the plan.")
+			keepValueChoice(i), ignoreChoice, "Or accept a new one, after reviewing the plan.")
 	case "random", "time":
 		return missing(Unsolved, "Its value existed only in the state.", "The next apply generates a new value.",
-			replace, ignoreChoice, "Or accept a new value, after reviewing the plan.")
+			keepValueChoice(i), ignoreChoice, "Or accept a new value, after reviewing the plan.")
 	}
 	return missing(OtherProvider, "It belongs to another provider, whose resources cannot be looked up.", mayDuplicate,
 		importChoice(i))

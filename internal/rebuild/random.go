@@ -105,7 +105,7 @@ func (r *run) setValue(v *randomValue, value string) {
 	r.changedValues = append(r.changedValues, v)
 	if v.value = value; value == "" {
 		v.stage = abandoned
-		v.owner.leaveOut(unsolved(v))
+		v.owner.leaveOut(unsolved(v, r.last.err() != nil))
 		return
 	}
 	v.owner.recreate(v.arguments, v.attributes(value), Solved)

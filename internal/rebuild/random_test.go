@@ -55,6 +55,7 @@ func solve(t *testing.T, reference string, arguments values, uses ...testUse) st
 	source, planned := newInstance(t, typeName+".x"), object(t, arguments)
 	planned[attribute] = upstream.Null
 	r := &run{instances: map[string]*instance{source.name: source}, planned: []*instance{source}, uses: map[string][]use{}}
+	r.last = &plan{}
 	for n, u := range uses {
 		i := newInstance(t, fmt.Sprintf("aws_x.x[%d]", n))
 		i.found, i.evidence = &found{}, []upstream.Object{object(t, values{"a": u.live})}
@@ -138,6 +139,17 @@ func TestSolveEveryInteger(t *testing.T) {
 			if got != want {
 				t.Errorf("%s is solved as %q", expression(want), got)
 			}
+		}
+	}
+}
+
+func TestUnsolvedValueNamesAFailedPlan(t *testing.T) {
+	for _, failures := range [][]string{nil, {"Invalid index"}} {
+		i, r := newInstance(t, "random_pet.x"), &run{last: &plan{errors: failures}}
+		r.placeRandom(i, object(t, values{"length": 2, "separator": "-"}))
+		r.setValue(i.random, "")
+		if strings.Contains(i.problem.reason, "the plan failed") != (failures != nil) {
+			t.Errorf("with the errors %q, the reason is %q", failures, i.problem.reason)
 		}
 	}
 }
