@@ -92,6 +92,17 @@ func RecoveryStopped(about Subject, estate, reason string, imports []string, cre
 		Advice("Or import what exists", imports...), createAnyway)
 }
 
+// NotFoundInRecovery warns of a create after a lost state. imports are the commands for similar untagged resources.
+func NotFoundInRecovery(about Subject, imports []string) *Diagnostic {
+	if len(imports) == 0 {
+		imports = []string{ImportCommand(about, "")}
+	}
+	return Warning("Resource not found during recovery",
+		fmt.Sprintf("%s is planned as new, because no resource is tagged with its address. If it exists, but was never "+
+			"tagged or has lost its tags, the apply creates a duplicate.", about),
+		Advice("If it exists, import it before you apply", imports...))
+}
+
 // ValueLost reports an argument that uses a generated value, such as a random_id, that was lost with the state.
 func ValueLost(about Subject, estate, argument, source, importSelf, createAnyway string) *Diagnostic {
 	generator, _ := markers.Parse(source) // without a type, no import is suggested

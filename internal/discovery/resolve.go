@@ -62,6 +62,8 @@ type Query struct {
 	SearchFirst bool
 	// AlwaysSearch looks for the resource with the configured name even if another has the address.
 	AlwaysSearch bool
+	// FindUntagged reports whether to search for Lookup.Untagged although a complete listing lacks the address.
+	FindUntagged func() bool
 	// FreeName is a result of NamedID that need not be read.
 	FreeName string
 	// ProbablyNew reports whether nothing suggests that the resource exists. A read that times out is then not repeated.
@@ -69,6 +71,8 @@ type Query struct {
 }
 
 func (q Query) manages(f *Resource) bool { return q.Managed != nil && q.Managed(f) }
+
+func (q Query) findsUntagged() bool { return q.FindUntagged != nil && q.FindUntagged() }
 
 func (q Query) supersedes(tags map[string]string) bool {
 	return q.Superseded != nil && q.Superseded(tags)

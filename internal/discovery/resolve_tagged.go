@@ -55,7 +55,7 @@ func (r *Resolver) LookUpTagged(ctx context.Context, q Query) Lookup {
 	}
 	named, _ := r.NamedID(q)
 	complete := listErr == nil && listing.Complete
-	if len(l.Matches) > 0 && !q.AlwaysSearch || complete && named == "" {
+	if len(l.Matches) > 0 && !q.AlwaysSearch || complete && named == "" && (len(l.Matches) > 0 || !q.findsUntagged()) {
 		return l
 	}
 	if !searchFirst {

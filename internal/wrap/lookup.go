@@ -38,6 +38,7 @@ func (c *createRequest) lookUp(ctx context.Context) discovery.Result {
 	q.SearchFirst = !c.address.IsZero() && (!c.state().IsEmpty() || q.FreeName != "")
 	q.AlwaysSearch = c.onExisting() == ownership.ExistingCreate
 	q.ProbablyNew = func() bool { return !c.recovering() }
+	q.FindUntagged = c.stateWasLost
 	find := c.resolver.LookUpUntaggable
 	if c.taggable {
 		find = c.resolver.LookUpTagged

@@ -51,15 +51,47 @@ func (c *createRequest) decideTaggable(ctx context.Context) outcome {
 			return c.stop("an interrupted run may have created "+f.ID()+", which has no ownership tags", c.importCommand(f))
 		}
 	}
-	if named, known := c.resolver.NamedID(c.query()); !known && c.mayBeUntagged() {
+	named, known := c.resolver.NamedID(c.query())
+	if !known && c.mayBeUntagged() {
 		l.Doubt = discovery.ErrUnknownArgument
 	} else if named == "" && c.mayBeUntagged() {
-		l.Doubt = errors.New("it may exist without ownership tags, and has no name to look it up by")
+		l.Doubt = errors.New("it may lack ownership tags, and has no name to look it up by")
 	}
-	if l.Doubt != nil && !locate.IsDefaultResource(c.typeName) {
+	switch {
+	case locate.IsDefaultResource(c.typeName):
+	case l.Doubt != nil:
 		return c.unverified(l.Doubt)
+	case named == "" && c.stateWasLost() && !c.needsNewResource() && !c.isAllowed():
+		return c.decideNotFound(ctx, l.Untagged)
 	}
 	return outcome{}
+}
+
+// decideNotFound decides, after a lost state, on an instance that only tags could identify. Its resource may never have
+// been created, or may have lost its tags.
+func (c *createRequest) decideNotFound(ctx context.Context, untagged []*discovery.Resource) outcome {
+	var matching, similar []*discovery.Resource
+	for _, f := range untagged {
+		if c.manages(c.typeName, f.State) {
+			continue
+		}
+		switch m, err := c.compare(ctx, f); {
+		case err != nil || m.Matches():
+			matching = append(matching, f)
+		case len(m.Replaces) == 0:
+			similar = append(similar, f)
+		}
+	}
+	if len(matching) > 0 {
+		return c.stop("a resource without ownership tags matches its configuration", c.importCommands(matching)...)
+	}
+	return outcome{diagnostic: diagnostics.NotFoundInRecovery(c.subject(""), c.importCommands(similar))}
+}
+
+// stateWasLost reports whether the instance is missing from a state that was lost whole, and not only left behind by an
+// interrupted create.
+func (c *createRequest) stateWasLost() bool {
+	return c.interrupted() == "" && (c.state().IsEmpty() || c.recoveryUnfinished()) && c.recovering()
 }
 
 // mayBeUntagged reports whether a lost state may have managed this instance without tagging it.
@@ -67,8 +99,7 @@ func (c *createRequest) mayBeUntagged() bool {
 	if c.leftUntagged() {
 		return true
 	}
-	return c.interrupted() == "" && (c.state().IsEmpty() || c.recoveryUnfinished()) && c.recovering() &&
-		len(c.instances()) > 0 && c.locator.UpdateEffect(c.blockAddresses()...) != ""
+	return c.stateWasLost() && len(c.instances()) > 0 && c.locator.UpdateEffect(c.blockAddresses()...) != ""
 }
 
 // decideOccupied decides a create whose name is in use by a resource that is not tagged with its address. Some creates

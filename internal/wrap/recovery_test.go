@@ -45,7 +45,7 @@ func (d *workdir) followAdvice(r *cliResult) {
 	r.require(match != nil, "an import command")
 	address, id := match[1], match[2]
 	switch id {
-	case "VALUE":
+	case "RESULT":
 		id = d.random.resources[0].id()
 	case "ID":
 		id = d.live(address).id()
@@ -298,5 +298,42 @@ func TestCreateInterruptedBeforeItsTags(t *testing.T) {
 		d.followAdvice(d.apply().stops("an interrupted run may have created " + d.live("aws_route53_zone.z").id()))
 		d.requireRecovery()
 		d.requireTagged("shop")
+	})
+}
+
+func TestRecoveryOfAResourceWithoutItsTags(t *testing.T) {
+	const (
+		role = `resource "aws_iam_role" "x" { description = "app" };` // a complete listing, and a search
+		zone = `resource "aws_route53_zone" "x" { name = "example.com" };`
+	)
+	loseTagsAndState := func(d *workdir, address string) {
+		d.loseState()
+		clear(d.live(address).tags)
+	}
+	for address, config := range map[string]string{"aws_iam_role.x": role, "aws_route53_zone.x": zone} {
+		t.Run(address, func(t *testing.T) {
+			inBothModes(t, vpcBlock+config, func(_ *testing.T, d *workdir) {
+				loseTagsAndState(d, address)
+				d.followAdvice(d.apply().stops("Recovery stopped", address, d.live(address).id()))
+				d.requireRecovery()
+			})
+		})
+	}
+	t.Run("changed since", func(t *testing.T) {
+		d := newWorkdir(t, vpcBlock+role)
+		loseTagsAndState(d, "aws_iam_role.x")
+		d.edit(`"app"`, `"web"`)
+		d.plan().succeeds().warns("not found during recovery", d.live("aws_iam_role.x").id())
+	})
+	t.Run("no search", func(t *testing.T) {
+		d := newWorkdir(t, vpcBlock+`resource "aws_instance" "x" { ami = "ami-1" }`)
+		loseTagsAndState(d, "aws_instance.x")
+		d.plan().succeeds().warns("not found during recovery", "aws_instance.x")
+	})
+	t.Run("first deployment", func(t *testing.T) {
+		d := newWorkdir(t, role)
+		loseTagsAndState(d, "aws_iam_role.x")
+		r := d.plan().succeeds()
+		r.require(r.messages(tfplugin5.Diagnostic_WARNING) == "", "no warning")
 	})
 }

@@ -130,7 +130,7 @@ func TestTagUpdateNeverCascades(t *testing.T) {
 			d.requireUntagged("aws_vpc.main")
 			lost := d.checkout()
 			if lost.state = nil; len(d.state) > 1 {
-				lost.apply().stops("aws_vpc.main", "without ownership tags")
+				lost.apply().stops("aws_vpc.main", "may lack ownership tags")
 			}
 			d.mark("aws_vpc.main")
 			d.apply().isEmpty()

@@ -82,6 +82,13 @@ var ofWrapper = []mutation{
 
 	// Fail closed.
 	{
+		breaks: "wrapper: a resource that has lost its tags is created again", section: 14,
+		file: wrapperDir + "/plan_create_taggable.go",
+		old:  `if len(matching) > 0 {`,
+		new:  `if len(matching) > 9 {`,
+		dir:  wrapperDir, tests: []string{"TestRecoveryOfAResourceWithoutItsTags"},
+	},
+	{
 		breaks: "wrapper: an inconclusive lookup counts as absence", section: 14, file: wrapperDir + "/recovery.go",
 		old: `return c.stop("it may exist already: " + doubt.Error())`,
 		new: `return outcome{}`,
