@@ -76,7 +76,7 @@ func checkNewFile(path string) error {
 		return errors.New("a state contains secrets and is not printed; give a file name")
 	}
 	if _, err := os.Lstat(path); err == nil {
-		return fmt.Errorf("%s exists and is never overwritten; choose another name", path)
+		return fmt.Errorf("%s exists and is never overwritten; move it away, or choose another name", path)
 	} else if !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}

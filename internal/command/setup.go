@@ -147,7 +147,12 @@ func (s *setupRun) execute(ctx context.Context) (int, error) {
 	if s.count(estates.Left)+s.count(estates.Failed) > 0 {
 		status = Findings
 	}
+	if err := ctx.Err(); err != nil {
+		return Failed, err
+	}
 	switch {
+	case len(s.result.Changes) == 0 && status == Findings:
+		s.in.print("\nNothing else to change.")
 	case len(s.result.Changes) == 0:
 		s.in.print("Nothing to change.")
 	case !s.write:
@@ -223,7 +228,7 @@ func (s *setupRun) drill(ctx context.Context) (int, error) {
 		return Failed, fmt.Errorf("the wrapper is installed, but the drill could not run: %w", err)
 	}
 	if status != Fine && s.count(estates.Changed) > 0 {
-		s.in.print("\nAWS can take a few minutes to list new tags. To check again, run: %s drill", program)
+		s.in.print("\nIf a resource was not found, AWS may not list its new tags yet. In a few minutes, run: %s drill", program)
 	}
 	return status, nil
 }

@@ -48,8 +48,9 @@ func (s *setupRun) tagStep(ctx context.Context) (setupStep, error) {
 	step := setupStep{apply: func() error {
 		before := s.count(estates.Failed)
 		s.retag(ctx, session, here.Word, resources, true)
-		if n := s.count(estates.Failed) - before; n > 0 {
-			return fmt.Errorf("cannot change the tags of %s; correct the cause, and run the same command again", countResources(n))
+		if n := s.count(estates.Failed) - before; n > 0 && s.undo { // the wrapper stays for as long as its tags do
+			return fmt.Errorf("cannot change the tags of %s, so the wrapper is still installed. Correct the cause, or remove "+
+				"estate from the provider blocks and apply, which removes the tags. Then run the same command again", countResources(n))
 		}
 		return nil
 	}}
@@ -187,5 +188,10 @@ func (s *setupRun) printUntagged() error {
 		return nil
 	}
 	s.in.print("\nThe tags of these resources stay as they are:")
-	return printReasons(s.in.out, s.result.Resources)
+	err := printReasons(s.in.out, s.result.Resources)
+	if s.write && s.count(estates.Failed) > 0 {
+		s.in.print("\nFor those that failed, correct the cause and run this command again. Or, when it has finished, run\n"+
+			"\"%s apply\", which changes the tags through hashicorp/aws.", s.executable.name())
+	}
+	return err
 }

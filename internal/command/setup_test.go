@@ -78,10 +78,13 @@ func mustHaveSetupFiles(t *testing.T, want map[string]string) {
 }
 
 // mustSetup runs setup, and checks its status and a phrase of its output.
-func mustSetup(t *testing.T, status int, args, phrase string) {
+func mustSetup(t *testing.T, status int, args string, phrases ...string) {
 	t.Helper()
-	if out, errs := must(t, status, strings.Fields("setup "+args)...); !strings.Contains(out+errs, phrase) {
-		t.Fatalf("setup %s does not print %q:\n%s%s", args, phrase, out, errs)
+	out, errs := must(t, status, strings.Fields("setup "+args)...)
+	for _, phrase := range phrases {
+		if !strings.Contains(out+errs, phrase) {
+			t.Fatalf("setup %s does not print %q:\n%s%s", args, phrase, out, errs)
+		}
 	}
 }
 
@@ -172,7 +175,7 @@ module "m" { source = "./m" }
 		mustSetup(t, Findings, "-estate=shop", phrase)
 	}
 	fake.left = 1
-	mustSetup(t, Failed, "-estate=shop -write", "cannot change the tags of 1 resource")
+	mustSetup(t, Failed, "-estate=shop -write", "For those that failed", "The wrapper is installed", "the drill could not run")
 	fake.left = -1
 	mustSetup(t, Failed, "-estate=shop -write", "the drill could not run")
 	if a, b := fake.tags[topic("a")], fake.tags[topic("b")]; len(fake.tags) != 2 ||

@@ -163,8 +163,8 @@ func (c comparison) addWarnings(r *Report, state *configuration.State) {
 			unapplied = append(unapplied, address)
 		}
 	}
-	r.warnAbout(updated, "Resources would be updated", "These come back, but the plan after the recovery updates them in "+
-		"place. Check whether today's plan does so too")
+	r.warnAbout(updated, "Resources would be updated", "These come back, but the plan after the recovery changes them. "+
+		"The cause is an instance that does not come back, or a change that today's plan shows too")
 	r.warnAbout(deposed, "Deposed objects are not recovered", "Run apply to finish the replacement of these instances")
 	r.warnAbout(tainted, "Tainted status is not recovered", "After a recovery, these instances would no longer be tainted")
 	r.warnAbout(unapplied, "Configuration is not fully applied", "These instances are not in the state, and were not checked")

@@ -174,7 +174,7 @@ func (o Order) check(ctx context.Context, s *cloud.Session, some []object) (upda
 		case tags == nil && tagging.OneByOne(one.Held.ARN):
 			r.Result, r.Why = Failed, "it does not exist; to update the state, run: tofu apply -refresh-only"
 		case tags == nil && one.Tagged && one.Held.ARN.Service != "ec2": // another owner's would not be seen either
-			r.Result, r.Why = Failed, "AWS's tagging API does not show its tags (yet); where that stays so, write them with its service's own command"
+			r.Result, r.Why = Failed, "AWS's tagging API does not list its tags; try again in a few minutes, or change them in an apply"
 		case c.Left != "":
 			r.Result, r.Why = Left, c.Left
 		case len(c.Set)+len(c.Remove) == 0:
