@@ -172,21 +172,14 @@ var ofCreate = []mutation{
 	},
 	{
 		breaks: "a member of a count is found by its slot instead of its address", section: 10, file: findFile,
-		old: `for _, l := range lives {
-		if foreign(l, a.s) || a.isApart(l) {
-			continue
+		old: `var malformed finding`,
+		new: `var malformed finding
+	slot := term{bySlot, a.walk.estates()[0], blockName(a.want.address), a.want.address.Index.Number}
+	for _, l := range a.walk.index(a.kind, a.s).known(slot) {
+		if err := a.file(ctx, l, f); err != nil {
+			return err
 		}
-`,
-		new: `for _, l := range lives {
-		if foreign(l, a.s) || a.isApart(l) {
-			continue
-		}
-		if o := markers.Observe(l.Tags, a.foldsCase()); a.want.address.Slotted() && o.Decoded && o.Slot != nil && *o.Slot == uint32(a.want.address.Index.Number) {
-			if err := a.file(ctx, l, f); err != nil {
-				return err
-			}
-		}
-`,
+	}`,
 		dir: engineDir, tests: []string{"TestSlotsOutOfOrder"},
 	},
 }
