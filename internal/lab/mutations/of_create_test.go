@@ -62,7 +62,7 @@ var ofCreate = []mutation{
 	{
 		breaks: "a predecessor is adopted, as if what differs could change", section: 7, file: decideFile,
 		old: `Differences: a.explain(ctx, l, a.immutableDifferences(ctx, a.want.config, own, l)),`,
-		new: ``,
+		new: `Differences: a.explain(ctx, l, a.immutableDifferences(ctx, a.want.config, own, l))[:0],`,
 		dir: engineDir, tests: []string{"TestCreateTableOfMarkedTypes", "TestDerivedNameThatIsHeld"},
 	},
 	{
