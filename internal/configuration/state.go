@@ -24,7 +24,12 @@ import (
 const stateVersion = 4
 
 // State is what a state file holds of resources and data sources.
-type State struct{ Objects []StateObject }
+type State struct {
+	Objects []StateObject
+	// Lineage is the same in all versions of one state, and Serial grows with each of them.
+	Lineage string
+	Serial  uint64
+}
 
 // StateObject is one object of a state: the current one of an instance, or one that is deposed.
 type StateObject struct {
@@ -93,6 +98,8 @@ func ParseState(text []byte) (*State, error) {
 		EncryptedData json.RawMessage `json:"encrypted_data"`
 		FormatVersion json.RawMessage `json:"format_version"`
 		Resources     []stateResource
+		Lineage       string
+		Serial        uint64
 	}
 	if err := json.Unmarshal(text, &file); err != nil {
 		return nil, fmt.Errorf("this is no state: %w", err)
@@ -107,6 +114,7 @@ func ParseState(text []byte) (*State, error) {
 	case *file.Version != stateVersion:
 		return nil, fmt.Errorf("the state has version %d, and only version %d can be read; a plan and apply with a current tool rewrites an older one", *file.Version, stateVersion)
 	}
+	s.Lineage, s.Serial = file.Lineage, file.Serial
 	for _, r := range file.Resources {
 		objects, err := r.objects()
 		if err != nil {

@@ -8,12 +8,31 @@ type Check struct {
 	markers.Verdict
 	Class    markers.Classification
 	Expected markers.Expectation
+	// Estate is the one that the provider block sets.
+	Estate string
 }
 
 // Verify compares live tags with what the state expects. The address in q, the planned one, is accepted too.
 func Verify(expected markers.Expectation, q markers.Question, tags map[string]string) Check {
 	verdict, class := markers.Judge(expected, q, tags)
-	return Check{Verdict: verdict, Class: class, Expected: expected}
+	c := Check{Verdict: verdict, Class: class, Expected: expected}
+	if len(q.Estates) > 0 {
+		c.Estate = q.Estates[0]
+	}
+	return c
+}
+
+// VerdictByBinding judges a resource of this estate that has no address tag.
+func VerdictByBinding(live, expected string) markers.Verdict {
+	switch {
+	case live == "":
+		return markers.OursUnbound
+	case live == expected:
+		return markers.OursBound
+	case expected == "":
+		return markers.OursUnexpected
+	}
+	return markers.Rebound
 }
 
 // EstateRenamed reports whether state and tags agree on an estate that the provider block does not name.

@@ -127,3 +127,12 @@ func (s WrappedState) Expected(estate, address, binding string) markers.Expectat
 	}
 	return markers.Expectation{Estate: s.Estate, Address: s.Address, Binding: s.Binding, Unwritten: s.Unwritten}
 }
+
+// LostBinding stands for a binding that was replaced before the state recorded it. No resource is tagged with it.
+const LostBinding = "none"
+
+// MissedTakeover reports whether the live binding replaced another one after an instance without a binding last saw the
+// resource. stored is the binding among the instance's own tags, where hashicorp/aws alone keeps it.
+func (s WrappedState) MissedTakeover(live, stored string) bool {
+	return markers.IsTakeover(live) && !s.Imported && live != s.Seen[markers.BindingKey] && live != stored
+}

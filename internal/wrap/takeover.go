@@ -11,17 +11,13 @@ import (
 
 // This file fences a state that has no bindings, as is the case from the setup or mark command until the next apply.
 
-// lostBinding stands for a binding that was replaced before the state recorded it. No resource is tagged with it.
-const lostBinding = "none"
-
 // isTakenOver reports whether another state has adopted the resource of an instance that has no binding. An import
 // has seen the live binding: in private state or, without the wrapper, among the tags of the stored value.
 func (w *wrapper) isTakenOver(private ownership.WrappedState, stored upstream.Object, live string) bool {
-	return w.Estate != "" && markers.IsTakeover(live) && !private.Imported && live != private.Seen[markers.BindingKey] &&
-		live != stored.OwnershipTags()[markers.BindingKey] && !w.ownsBinding(live)
+	return w.Estate != "" && private.MissedTakeover(live, stored.OwnershipTags()[markers.BindingKey]) && !w.ownsBinding(live)
 }
 
-// recordSeen stores the live ownership tags in private state. After a takeover it also stores lostBinding, so that the
+// recordSeen stores the live ownership tags in private state. After a takeover it also stores LostBinding, so that the
 // instance stays fenced once a refresh has been saved.
 func (w *wrapper) recordSeen(
 	typeName string, stored, added upstream.Object, private *ownership.WrappedState, tags map[string]string,
@@ -30,7 +26,7 @@ func (w *wrapper) recordSeen(
 		live := markers.Observe(tags, false)
 		if slices.Contains(w.Estates(), live.Estate) && w.isTakenOver(*private, stored, live.Binding) {
 			address := firstAddress(w.state().AddressOf(typeName, stored), live.Address)
-			private.Estate, private.Address, private.Binding = live.Estate, address.String(), lostBinding
+			private.Estate, private.Address, private.Binding = live.Estate, address.String(), ownership.LostBinding
 		}
 	}
 	private.Seen = tags

@@ -29,25 +29,12 @@ func (w *wrapper) verify(private ownership.WrappedState, added upstream.Object, 
 		ourEstate && w.hasInheritedTags(q.Type, private.Seen, expected.Binding):
 		check.Verdict = markers.OursBound
 	case ourEstate && live.Value == "" && expected.Address == "":
-		check.Verdict = verdictByBinding(live.Binding, expected.Binding)
+		check.Verdict = ownership.VerdictByBinding(live.Binding, expected.Binding)
 	}
 	w.logDecision("Verified ownership", diagnostics.Subject{Type: q.Type, Address: expected.Address},
 		"may_update", check.OnUpdate() != markers.Refuse, "may_destroy", check.OnDelete() == markers.Go,
 		"expected_binding", expected.Binding, "live_binding", live.Binding)
 	return check
-}
-
-// verdictByBinding judges a resource of this estate that has no address tag.
-func verdictByBinding(live, expected string) markers.Verdict {
-	switch {
-	case live == "":
-		return markers.OursUnbound
-	case live == expected:
-		return markers.OursBound
-	case expected == "":
-		return markers.OursUnexpected
-	}
-	return markers.Rebound
 }
 
 // hasInheritedTags reports whether a resource has the tags of another instance in this state, of another type. AWS copies
