@@ -26,7 +26,7 @@ type drillRun struct {
 	settings   providerSettings
 	state      *configuration.State
 	resources  []estates.Held
-	location   string
+	location   place.Place
 	// names are the estates. The first one applies to provider blocks that set none.
 	names []string
 	// session uses the environment's credentials, as mark does. It is opened only to find the estate or a fix.
@@ -57,7 +57,7 @@ func (d *drillRun) load(ctx context.Context) (err error) {
 		return fmt.Errorf("the state has no resources, so there is nothing to compare with; check the selected workspace, "+
 			"or if the state is lost, see: %s recover -help", program)
 	}
-	d.location, d.resources, d.settings.variablesSet = here.Word, estates.OfState(d.state), true
+	d.location, d.resources, d.settings.variablesSet = here, estates.OfState(d.state), true
 	if err := d.in.applySettings(ctx, d.settings, d.resources); err != nil {
 		return err
 	}
@@ -105,7 +105,7 @@ func (d *drillRun) findEstates(ctx context.Context) error {
 	}
 	if len(d.names) == 0 {
 		// The location ends with a hash, so no other state is offered the same name.
-		add("estate-" + d.location[strings.LastIndex(d.location, "/")+1:])
+		add("estate-" + d.location.Word[strings.LastIndex(d.location.Word, "/")+1:])
 		d.in.warn("No estate found", fmt.Sprintf("No resource in the state has ownership tags, and no estate is configured. "+
 			"To install the wrapper and write the tags, run:\n\n  %s setup -estate NAME -write\n\n"+
 			"The fixes are for use without the wrapper, and use the name %q. To choose another, use -estate.", program, d.names[0]))

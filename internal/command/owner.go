@@ -43,5 +43,5 @@ func (o *ownerOptions) owner(dir string) (estates.Owner, error) {
 			"known; run the command in the root module's directory, or pass that as the last argument", dir)
 	}
 	here, err := place.In(dir)
-	return estates.Owner{Estate: o.estate, Place: here.Word, Anywhere: o.anywhere}, err
+	return estates.Owner{Estate: o.estate, Place: here, Anywhere: o.anywhere}, err
 }

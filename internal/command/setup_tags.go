@@ -34,7 +34,7 @@ func (s *setupRun) tagStep(ctx context.Context) (setupStep, error) {
 	if err != nil {
 		return setupStep{}, fmt.Errorf("%w\n\n%s", err, installOnlyHint)
 	}
-	s.retag(ctx, session, here.Word, resources, false)
+	s.retag(ctx, session, here, resources, false)
 	if ctx.Err() != nil {
 		return setupStep{}, errInterrupted
 	}
@@ -47,7 +47,7 @@ func (s *setupRun) tagStep(ctx context.Context) (setupStep, error) {
 	}
 	step := setupStep{apply: func() error {
 		before := s.count(estates.Failed)
-		s.retag(ctx, session, here.Word, resources, true)
+		s.retag(ctx, session, here, resources, true)
 		if n := s.count(estates.Failed) - before; n > 0 && s.undo { // the wrapper stays for as long as its tags do
 			return fmt.Errorf("cannot change the tags of %s, so the wrapper is still installed. Correct the cause, or remove "+
 				"estate from the provider blocks and apply, which removes the tags. Then run the same command again", countResources(n))
@@ -121,7 +121,7 @@ func (s *setupRun) wrappedResources(ctx context.Context) ([]estates.Held, error)
 }
 
 // retag does the work of mark for each estate, and records the results.
-func (s *setupRun) retag(ctx context.Context, session *cloud.Session, location string, all []estates.Held, write bool) {
+func (s *setupRun) retag(ctx context.Context, session *cloud.Session, location place.Place, all []estates.Held, write bool) {
 	byEstate := map[string][]estates.Held{}
 	for _, h := range all {
 		byEstate[h.Provider.Estate] = append(byEstate[h.Provider.Estate], h)

@@ -36,6 +36,8 @@ func Conflict(about Subject, c *ownership.Conflict) *Diagnostic {
 		return otherProvider(existing, first.Class.Observed.Address)
 	case ownership.PredatesTest:
 		return predatesTest(existing, estate)
+	case ownership.UnknownRun:
+		return UnknownRun(existing, estate, c.Create.Location)
 	default:
 		return otherState(existing, estate, markers.BindingPlace(first.Binding), c.Create.Location.Word)
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lab/canned"
+	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 )
 
 // byRegion responds in process from separate lists for each region. As a configuration source it turns FIPS on.
@@ -104,7 +105,7 @@ func TestRecoverImportsOnlyOriginals(t *testing.T) {
 	if types := slices.Collect(maps.Keys(live.Unlisted)); !slices.Equal(types, []string{"aws_route53_zone"}) {
 		t.Errorf("unlisted: %v", live.Unlisted)
 	}
-	r := Recovery{Owner: Owner{Estate: "prod", Place: "here"}, Session: s}
+	r := Recovery{Owner: Owner{Estate: "prod", Place: place.Place{Word: "here"}}, Session: s}
 	for _, i := range r.Find(t.Context(), evaluate(t, source), &configuration.State{}, live) {
 		got[i.Address] = i.ID
 	}

@@ -9,12 +9,14 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/audit"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 	"github.com/tofu-estate/terraform-provider-estate/internal/tagrules"
 )
 
 // Owner is whose objects are meant: an estate's, whose state lives at a place.
 type Owner struct {
-	Estate, Place string
+	Estate string
+	Place  place.Place
 	// Anywhere takes those too whose tags say that a state at another place holds them: the state has moved since.
 	Anywhere bool
 }
@@ -138,7 +140,7 @@ func (o Order) claim(h Held, tags map[string]string) (kept markers.Observed, con
 
 // owns reports whether a live binding is this state's. The state may not yet record that the binding was moved here.
 func (o Order) owns(h Held, live string) bool {
-	here := o.Anywhere || markers.BindingPlace(live) == o.Place
+	here := o.Anywhere || o.Place.Is(markers.BindingPlace(live))
 	return live == h.Binding || here && (h.Binding == "" || bindingID(live) == bindingID(h.Binding))
 }
 
@@ -162,11 +164,11 @@ func (o Order) binding(h Held, live string) string {
 	binding := cmp.Or(live, h.Binding)
 	switch {
 	case binding == "":
-		return markers.NewBinding(o.Place)
+		return markers.NewBinding(o.Place.Word)
 	case h.native() && h.Binding != "": // these types would treat a moved binding as another state's
 		return h.Binding
-	case o.Anywhere && o.Place != "":
-		return bindingID(binding) + "@" + o.Place
+	case o.Anywhere && o.Place.Word != "":
+		return bindingID(binding) + "@" + o.Place.Word
 	}
 	return binding
 }

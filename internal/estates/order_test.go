@@ -10,6 +10,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lab/canned"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 )
 
 // ownershipTags turns "ESTATE BINDING [ADDRESS]" into tags. A dash omits one.
@@ -76,7 +77,7 @@ func TestMarkChanges(t *testing.T) {
 			all := state(t, cmp.Or(c.address, "aws_vpc.a"), `"tofu_binding":"`+c.binding+`"`, "aws_vpc.b", `"id":"vpc-2"`)
 			h, tags := all[0], ownershipTags(c.live)
 			h.Provider.PreviousEstates = []string{"store"}
-			order := Order{Owner: Owner{Estate: "shop", Place: "here", Anywhere: c.anywhere}, InState: AddressesOf(all)}
+			order := Order{Owner: Owner{Estate: "shop", Place: place.Place{Word: "here"}, Anywhere: c.anywhere}, InState: AddressesOf(all)}
 			order.Readdress = c.readdress
 			removal := order
 			removal.Remove = true
@@ -125,7 +126,7 @@ func TestMarkSkipsAndPrefersTheRequester(t *testing.T) {
 			"GetObjectTagging": {"<Tagging><TagSet>" + object.String() + "</TagSet></Tagging>"},
 			"ListRoleTags":     {"!403 AccessDenied no"}, "ListUserTags": {""}, "TagUser": {""},
 		})
-		order := Order{Owner: Owner{Estate: "shop", Place: "here"}, Remove: c.remove}
+		order := Order{Owner: Owner{Estate: "shop", Place: place.Place{Word: "here"}}, Remove: c.remove}
 		var got []string
 		for _, r := range order.Run(t.Context(), s, all, true, func(int) {}) {
 			got = append(got, r.Result)

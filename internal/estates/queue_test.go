@@ -14,6 +14,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lab/canned"
+	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 	"github.com/tofu-estate/terraform-provider-estate/internal/tagging"
 )
 
@@ -43,7 +44,7 @@ func TestMarkUnderThrottling(t *testing.T) {
 			cancel()
 		}()
 		all, s := countedModules(t, n), cloud.New(aws.Config{HTTPClient: api}, account, canned.Region)
-		order := Order{Owner: Owner{Estate: "shop", Place: "here"}, InState: AddressesOf(all)}
+		order := Order{Owner: Owner{Estate: "shop", Place: place.Place{Word: "here"}}, InState: AddressesOf(all)}
 		got := map[string]int{}
 		for _, r := range order.Run(ctx, s, all, true, func(int) {}) {
 			got[r.Result+" "+r.Why]++

@@ -110,9 +110,9 @@ func (r Recovery) resolve(
 		return out, nil
 	}
 	resource := result.Resource
-	if location := markers.BindingPlace(resource.Binding()); location != "" && location != r.Place && !r.Anywhere {
+	if location := markers.BindingPlace(resource.Binding()); location != "" && !r.Place.Is(location) && !r.Anywhere {
 		out.Why = fmt.Sprintf("%s is managed by the state at %s, and this one is at %s; if that state no longer exists, "+
-			"add -anywhere", resource.ARN, location, r.Place)
+			"add -anywhere", resource.ARN, location, r.Place.Word)
 		return out, nil
 	}
 	if id, err := r.importID(ctx, i.Address, resource); err != nil {

@@ -64,6 +64,8 @@ const (
 	PredatesTest Reason = "predates_test"
 	// OtherState means that a state in another backend or workspace manages the candidate.
 	OtherState Reason = "other_state"
+	// UnknownRun means that the subcommand or the state location of the run is not known.
+	UnknownRun Reason = "unknown_run"
 )
 
 // Conflict is a create that fails, with at least one candidate that causes it.
@@ -124,6 +126,9 @@ func (c Create) bySlot(found []Candidate, matching []int) (chosen, tied []int) {
 // A test, a second workspace and a copied directory start with an empty state, just as a recovery does, and would later
 // destroy what they adopted. So the binding must name the location of this state, unless adoption is explicit.
 func (c Create) CheckAdoption(candidate Candidate) *Conflict {
+	if conflict := c.CheckRun(candidate); conflict != nil {
+		return conflict
+	}
 	reason := OtherState
 	switch {
 	case c.Explicit, candidate.InState:
@@ -136,4 +141,13 @@ func (c Create) CheckAdoption(candidate Candidate) *Conflict {
 		reason = PredatesTest
 	}
 	return &Conflict{reason, c, []Candidate{candidate}}
+}
+
+// CheckRun returns nil if enough is known about the run to adopt anything. The user can vouch for a backend. But
+// on_existing also applies to tests, and a test that is not recognized would destroy what it adopted.
+func (c Create) CheckRun(candidate Candidate) *Conflict {
+	if c.Location.Unknown == "" || candidate.InState || c.Explicit && !c.Location.UnknownCommand {
+		return nil
+	}
+	return &Conflict{UnknownRun, c, []Candidate{candidate}}
 }

@@ -3,6 +3,7 @@ package place
 import (
 	"cmp"
 	"debug/buildinfo"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -26,9 +27,20 @@ type caller struct {
 	args       []string
 }
 
-// parent is the CLI. What cannot be read of it stays empty: it is then no `test`.
+// parent is the CLI. A shell in between is a script that wraps the provider. What cannot be read stays empty.
 func parent() caller {
-	pid := os.Getppid()
+	c := inspect(os.Getppid())
+	for c.isShell() {
+		pid, err := (&process.Process{Pid: int32(c.pid)}).Ppid() //nolint:gosec // process ids fit
+		if err != nil || pid == 0 {
+			break
+		}
+		c = inspect(int(pid))
+	}
+	return c
+}
+
+func inspect(pid int) caller {
 	c := caller{pid: pid, id: cmp.Or(identify(pid), strconv.Itoa(pid)), began: time.Now()}
 	p, err := process.NewProcess(int32(pid)) //nolint:gosec // process ids fit
 	if err != nil {
@@ -39,7 +51,12 @@ func parent() caller {
 	}
 	c.executable, _ = p.Exe()
 	c.args, _ = p.CmdlineSlice()
+	c.executable, c.args = withoutLauncher(c.executable, c.args)
 	return c
+}
+
+func (c caller) isShell() bool {
+	return len(c.args) > 0 && slices.Contains([]string{"ash", "bash", "dash", "ksh", "sh", "zsh"}, filepath.Base(c.args[0]))
 }
 
 // startedByCLI is false for a command, and for a provider that a debugger or a Go test serves.
@@ -79,14 +96,32 @@ func (c caller) tool() Tool {
 	return OpenTofu
 }
 
-// subcommand returns the first argument that is no option, such as apply, and the arguments after it.
+// subcommands are those that configure providers.
+var subcommands = []string{"apply", "console", "destroy", "import", "plan", "query", "refresh", "test"}
+
+// subcommand returns the subcommand and the arguments after it, or "" if it is not one of subcommands. An unknown option
+// before it may take the next argument as its value, so nothing after that counts.
 func (c caller) subcommand() (verb string, rest []string) {
-	for i, arg := range c.args {
-		if i > 0 && arg != "" && !strings.HasPrefix(arg, "-") {
+	for i := 1; i < len(c.args); i++ {
+		switch arg := c.args[i]; {
+		case slices.Contains(subcommands, arg):
 			return arg, c.args[i+1:]
+		case arg == "-chdir", arg == "--chdir":
+			i++
+		case arg != "" && (!strings.HasPrefix(arg, "-") || !strings.Contains(arg, "=")):
+			return "", nil
 		}
 	}
 	return "", nil
+}
+
+// whyUnknown explains a missing subcommand. It names no argument, because they can be secret.
+func (c caller) whyUnknown() string {
+	if len(c.args) == 0 {
+		return fmt.Sprintf("the command line of the provider's parent process (%d) cannot be read", c.pid)
+	}
+	return fmt.Sprintf("the command line of the provider's parent process (%s) has no subcommand that this version knows",
+		filepath.Base(c.args[0]))
 }
 
 func (c caller) verb() string {
@@ -96,8 +131,8 @@ func (c caller) verb() string {
 
 // valued are the options whose value may be the next argument.
 var valued = []string{
-	"backup", "deprecation", "exclude", "exclude-file", "generate-config-out", "invoke", "json-into", "lock-timeout", "out",
-	"parallelism", "replace", "state", "state-out", "target", "target-file", "var", "var-file",
+	"backup", "chdir", "deprecation", "exclude", "exclude-file", "generate-config-out", "invoke", "json-into", "lock-timeout",
+	"out", "parallelism", "policies", "replace", "state", "state-out", "target", "target-file", "var", "var-file",
 }
 
 // Option is an option of a command line, without its dashes.
@@ -149,7 +184,7 @@ func (c caller) option(name string) string {
 // cli returns the executable if its subcommand is one that configures providers. Any other parent, such as a script
 // that wraps the provider, must not be run in place of the CLI.
 func (c caller) cli() string {
-	if slices.Contains([]string{"apply", "console", "destroy", "import", "plan", "query", "refresh", "test"}, c.verb()) {
+	if c.verb() != "" {
 		return c.executable
 	}
 	return ""

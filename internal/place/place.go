@@ -10,11 +10,9 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"encoding/base32"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
-	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
@@ -38,6 +36,12 @@ const (
 type Place struct {
 	// Word names it on objects, as BACKEND/WORKSPACE/HASH: short, without secrets, and the same for the same state.
 	Word string
+	// Earlier are other names of the same location, which earlier releases wrote.
+	Earlier []string
+	// Unknown is why the subcommand or the location of the state could not be established, or "".
+	Unknown string
+	// UnknownCommand is set if it is the subcommand. The run may then be a test.
+	UnknownCommand bool
 	// Test says that the run is `test`, whose state is empty at first and destroyed at its end. Each has a place of its own.
 	Test bool
 	// Tool is the one that runs.
@@ -55,6 +59,8 @@ type Place struct {
 	Began time.Time
 	// Memory is shared by the provider processes of the command; nil where there is no CLI.
 	Memory *Memory
+
+	from surroundings
 }
 
 // Here is the place of the run that started this process.
@@ -98,6 +104,7 @@ func (s surroundings) place() (p Place, err error) {
 	p.Tool, p.Executable = s.caller.tool(), s.caller.cli()
 	p.PlanFile, p.StateFile = s.caller.planFile(), s.caller.option("state")
 	p.Began, p.Test, p.Saved = s.caller.began, s.caller.verb() == "test", p.PlanFile != ""
+	p.from, p.UnknownCommand = s, s.caller.id != "" && s.caller.verb() == ""
 	options, _ := s.caller.parse()
 	for _, o := range options {
 		switch o.Name {
@@ -111,40 +118,52 @@ func (s surroundings) place() (p Place, err error) {
 	if err != nil {
 		return p, err
 	}
-	p.Word, err = s.word(data, workspace)
-	return p, err
+	var b Backend
+	if _, _, remote := remoteRun(); !p.Test && !remote {
+		if b, err = ReadBackend(data); err != nil {
+			return p, err
+		}
+	}
+	return p.WithBackend(b, workspace), nil
 }
 
-func (s surroundings) word(data, workspace string) (string, error) {
-	if s.caller.verb() == "test" {
-		return word("test", workspace, s.host, s.caller.id), nil
-	}
-	if slug := os.Getenv("TFC_WORKSPACE_SLUG"); slug != "" { // a run on HCP Terraform itself, which puts a local backend in place of its own
-		organization, name, _ := strings.Cut(slug, "/")
-		return word("cloud", name, organization), nil
-	}
-	b, err := ReadBackend(data)
-	if err != nil {
-		return "", err
-	}
-	if b.Type == "cloud" || b.Type == "remote" {
-		name, organization := b.workspace(workspace)
-		return word("cloud", name, organization), nil
-	}
-	parts, ok := b.identity()
-	if !ok { // a file, or a backend that nobody here knows: then it is the folder that tells states apart
-		parts = append(parts, s.host, s.dir, s.caller.option("state"))
-	}
-	return word(b.Type, workspace, parts...), nil
-}
-
-// WithBackend returns the place with another remote backend. Any other backend leaves it as it is.
+// WithBackend returns the place with the location of the state in a backend and workspace.
 func (p Place) WithBackend(b Backend, workspace string) Place {
-	if parts, remote := b.identity(); remote {
-		p.Word = word(b.Type, workspace, parts...)
+	s := p.from
+	p.Earlier, p.Unknown = nil, ""
+	if p.Test {
+		p.Word = word("test", workspace, s.host, s.caller.id)
+		return p
+	}
+	if remote, selected, ok := remoteRun(); ok {
+		b, workspace = remote, selected
+	}
+	local := localState{s.host, s.dir, p.StateFile}
+	released := b.releasedLocations(workspace, local)
+	var known bool
+	if p.Word, known = b.location(workspace, local); !known {
+		p.Unknown = fmt.Sprintf("this version does not know which settings of the backend %q identify a state", b.kind())
+	}
+	p.Earlier = slices.DeleteFunc(released, func(w string) bool { return w == p.Word })
+	if p.UnknownCommand {
+		// A test would otherwise tag its resources for the real state, which could then adopt them.
+		p.Word, p.Earlier = word(unknownKind, workspace, p.Word), append(p.Earlier, p.Word)
+		p.Unknown = s.caller.whyUnknown()
 	}
 	return p
 }
+
+// WithUnknownBackend returns the place of a run whose backend could not be established, for a reason.
+func (p Place) WithUnknownBackend(reason string) Place {
+	p.Word, p.Earlier, p.Unknown = word(unknownKind, "unknown", p.Word), nil, reason
+	return p
+}
+
+// unknownKind stands for the backend type in the bindings of a run that does not know where its state is.
+const unknownKind = "unknown"
+
+// IsUnknown reports whether the run's own bindings name no state location.
+func (p Place) IsUnknown() bool { return strings.HasPrefix(p.Word, unknownKind+"/") }
 
 // DataDir is where the tools, run in a folder, keep what init has found.
 func DataDir(dir string) string {
@@ -189,99 +208,19 @@ func (p Place) IsApart(binding string) bool {
 	return p.Test && markers.BindingPlace(binding) == p.Word
 }
 
+// Is reports whether the location in a binding is that of this state.
+func (p Place) Is(location string) bool {
+	return location == p.Word || slices.Contains(p.Earlier, location)
+}
+
+// MayBeTest reports whether the run is a test, or cannot be told from one.
+func (p Place) MayBeTest() bool { return p.Test || p.UnknownCommand }
+
 // Holds tells whether a create of this run may take over what carries this binding: no state holds it, or the one at this place does,
 // which then was lost. What was there before a test no state of its may take.
 func (p Place) Holds(binding string) bool {
 	if binding == "" {
-		return !p.Test
+		return !p.MayBeTest()
 	}
-	return markers.BindingPlace(binding) == p.Word
-}
-
-// Backend is where a state is kept, with its settings.
-type Backend struct {
-	Type   string
-	Config map[string]any
-	// StateStore reports that a provider stores the state (a state_store block). Type is "local" then.
-	StateStore bool `json:"-"`
-}
-
-// ReadBackend reads what init has written into the data directory of the configured backend; a local one without settings where there is none.
-func ReadBackend(data string) (Backend, error) {
-	var record struct {
-		Backend    Backend
-		StateStore *struct{} `json:"state_store"`
-	}
-	file, err := os.ReadFile(filepath.Join(data, "terraform.tfstate")) //nolint:gosec // G304: the file that init writes.
-	if err == nil {
-		err = json.Unmarshal(file, &record)
-	}
-	switch {
-	case err != nil && !errors.Is(err, fs.ErrNotExist):
-		return Backend{}, fmt.Errorf("reading which backend keeps the state: %w", err)
-	case record.Backend.Type == "":
-		return Backend{Type: "local", StateStore: record.StateStore != nil}, nil
-	}
-	return record.Backend, nil
-}
-
-// setting is an argument of a backend, and the environment variable that may stand in for it.
-type setting struct{ name, env string }
-
-// telling are, for each kind of backend, the settings by which one state differs from another. Credentials, locks and encryption
-// change and leave the state the same.
-var telling = map[string][]setting{
-	"azurerm":    {{"storage_account_name", ""}, {"container_name", ""}, {"key", ""}},
-	"consul":     {{"address", "CONSUL_HTTP_ADDR"}, {"path", ""}},
-	"cos":        {{"bucket", ""}, {"prefix", ""}, {"key", ""}},
-	"gcs":        {{"bucket", ""}, {"prefix", ""}},
-	"http":       {{"address", "TF_HTTP_ADDRESS"}},
-	"kubernetes": {{"host", "KUBE_HOST"}, {"namespace", "KUBE_NAMESPACE"}, {"secret_suffix", ""}},
-	"oci":        {{"namespace", ""}, {"bucket", ""}, {"key", ""}},
-	"oss":        {{"bucket", ""}, {"prefix", ""}, {"key", ""}},
-	"pg":         {{"conn_str", "PG_CONN_STR"}, {"schema_name", "PG_SCHEMA_NAME"}},
-	"s3":         {{"bucket", ""}, {"workspace_key_prefix", ""}, {"key", ""}},
-}
-
-// Setting is one that is a text, "" for any other.
-func (b Backend) Setting(name string) string { return text(b.Config[name]) }
-
-// identity is what tells the state from others of its kind; false where the folder has to tell it too.
-func (b Backend) identity() (parts []string, ok bool) {
-	settings, ok := telling[b.Type]
-	if !ok {
-		settings = []setting{{"path", ""}, {"workspace_dir", ""}}
-	}
-	for _, s := range settings {
-		parts = append(parts, withoutPassword(cmp.Or(b.Setting(s.name), os.Getenv(s.env))))
-	}
-	return parts, ok
-}
-
-// workspace is the name that HCP Terraform has for the selected workspace, and its organization.
-func (b Backend) workspace(selected string) (name, organization string) {
-	organization = cmp.Or(b.Setting("organization"), os.Getenv("TF_CLOUD_ORGANIZATION"))
-	workspaces := b.Config["workspaces"]
-	if list, ok := workspaces.([]any); ok && len(list) > 0 { // of the backend "remote"
-		workspaces = list[0]
-	}
-	block, _ := workspaces.(map[string]any)
-	return cmp.Or(text(block["name"]), text(block["prefix"])+selected), organization
-}
-
-// text is a setting that is a text, "" for any other.
-func text(v any) string {
-	s, _ := v.(string)
-	return s
-}
-
-// withoutPassword takes user and password out of an address: they change, and no trace of them belongs on an object.
-func withoutPassword(s string) string {
-	if u, err := url.Parse(s); err == nil && u.User != nil {
-		u.User = nil
-		return u.String()
-	}
-	return strings.Join(slices.DeleteFunc(strings.Fields(s), func(word string) bool { // host=… password=…, as PostgreSQL takes it
-		return strings.HasPrefix(word, "password=") || strings.HasPrefix(word, "user=")
-	}), " ")
+	return !p.UnknownCommand && p.Is(markers.BindingPlace(binding))
 }

@@ -42,6 +42,11 @@ func (s scene) args(args ...string) scene { s.caller.args = args; return s }
 
 func wordOf(t *testing.T, s scene) string {
 	t.Helper()
+	return placeOf(t, s).Word
+}
+
+func placeOf(t *testing.T, s scene) Place {
+	t.Helper()
 	for i := 0; i < len(s.env); i += 2 {
 		t.Setenv(s.env[i], s.env[i+1])
 		defer t.Setenv(s.env[i], "")
@@ -53,7 +58,7 @@ func wordOf(t *testing.T, s scene) string {
 	if p.Test != strings.HasPrefix(p.Word, "test/") || len(strings.Split(p.Word, "/")) != 3 {
 		t.Errorf("%+v", p)
 	}
-	return p.Word
+	return p
 }
 
 // Two runs have one place exactly where they have one state.

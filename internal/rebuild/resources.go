@@ -204,8 +204,8 @@ func (r *run) checkOwner(i *instance, what string, tags map[string]string) error
 	case live.Estate == "":
 	case !slices.Contains(r.estatesOf(i.request.session.providerConfig()), live.Estate):
 		return otherEstate(i, what, live.Estate)
-	case location != "" && location != r.Location && !r.Anywhere:
-		return otherLocation(what, location, r.Location)
+	case location != "" && !r.Location.Is(location) && !r.Anywhere:
+		return otherLocation(what, location, r.Location.Word)
 	}
 	return nil
 }

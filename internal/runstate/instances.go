@@ -57,22 +57,26 @@ func ReadPlannedInstances(path string) (instances []PlannedInstance, priorState 
 			return nil, nil, err
 		}
 		if mode == configuration.Managed && len(resource.last(resourceDeposed)) == 0 {
-			instances = append(instances, d.plannedInstance(address, resource))
+			instance, err := d.plannedInstance(address, resource)
+			if err != nil {
+				return nil, nil, err
+			}
+			instances = append(instances, instance)
 		}
 	}
 	return instances, priorState, d.err
 }
 
-func (d *decoder) plannedInstance(address markers.Address, resource message) PlannedInstance {
+func (d *decoder) plannedInstance(address markers.Address, resource message) (PlannedInstance, error) {
 	change := d.message(resource.last(resourceChange))
-	action := change.numbers[changeAction]
+	e, err := effectOf(change, address)
 	out := PlannedInstance{
 		Address:         address,
 		PreviousAddress: string(resource.last(resourcePreviousAddress)),
 		Provider:        string(resource.last(resourceProvider)),
-		Unchanged:       action == actionNoOp,
-		Replaced:        action == actionDeleteThenCreate || action == actionCreateThenDelete,
-		Removed:         action == actionDelete || action == actionForget,
+		Unchanged:       e.none,
+		Replaced:        e.creates && e.removes,
+		Removed:         !e.creates && e.removes,
 		Imported:        len(change.fields[changeImporting]) > 0,
 		After:           d.message(change.last(changeValues)).last(valueMsgpack),
 		Private:         resource.last(resourcePrivate),
@@ -80,7 +84,7 @@ func (d *decoder) plannedInstance(address markers.Address, resource message) Pla
 	for _, raw := range change.fields[changeAfterSensitive] {
 		out.Sensitive = append(out.Sensitive, d.path(raw))
 	}
-	return out
+	return out, err
 }
 
 func (d *decoder) path(raw []byte) cty.Path {

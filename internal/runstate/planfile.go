@@ -7,14 +7,13 @@ import (
 	"fmt"
 	"io/fs"
 
-	rawmsgpack "github.com/vmihailenco/msgpack/v5"
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/msgpack"
 	"google.golang.org/protobuf/encoding/protowire"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/input"
-	"github.com/tofu-estate/terraform-provider-estate/internal/place"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
 // savedPlan is the content of a plan file.
@@ -24,9 +23,6 @@ type savedPlan struct {
 	priorState func() (*configuration.State, error)
 	// snapshot contains the configuration files. It is nil if the plan was read with `show`.
 	snapshot fs.FS
-	// backend and workspace are where the apply writes its state. They are empty if the plan was read with `show`.
-	backend   place.Backend
-	workspace string
 }
 
 // planFormat is the version of the tfplan message that both CLIs write. It is not a public interface, so anything
@@ -36,14 +32,13 @@ const planFormat = 3
 // Field numbers in the CLIs' planfile.proto, by message.
 const (
 	planVersion, planVariables, planChanges                           = 1, 2, 3
-	planBackend, backendType, backendConfig, backendWorkspace         = 13, 1, 2, 3
 	entryKey, entryValue                                              = 1, 2
 	resourceDeposed, resourceChange, resourcePrivate, resourceAddress = 7, 9, 10, 13
 	changeAction, changeValues                                        = 1, 2
 	valueMsgpack                                                      = 1
 )
 
-// The actions that have the same number in both CLIs.
+// The actions on managed resources. No number has different meanings in the two CLIs.
 const (
 	actionNoOp             = 0
 	actionCreate           = 1
@@ -52,7 +47,35 @@ const (
 	actionDeleteThenCreate = 6
 	actionCreateThenDelete = 7
 	actionForget           = 8
+	// With lifecycle { destroy = false }, a replacement is the first of these in Terraform, and the second in OpenTofu.
+	actionCreateThenForget = 9
+	actionForgetThenCreate = 10
 )
+
+// effect is what an action does to a resource instance. The zero value is an update.
+type effect struct{ none, creates, removes bool }
+
+// effectOf returns an error for an action of a newer CLI, which could do anything.
+func effectOf(change message, address markers.Address) (effect, error) {
+	switch action := change.numbers[changeAction]; action {
+	case actionNoOp:
+		return effect{none: true}, nil
+	case actionUpdate:
+		return effect{}, nil
+	case actionCreate:
+		return effect{creates: true}, nil
+	case actionDelete, actionForget:
+		return effect{removes: true}, nil
+	case actionDeleteThenCreate, actionCreateThenDelete, actionCreateThenForget, actionForgetThenCreate:
+		return effect{creates: true, removes: true}, nil
+	default:
+		return effect{}, unknownAction(action, address.String())
+	}
+}
+
+func unknownAction(action any, address string) error {
+	return fmt.Errorf("the plan has the action %v for %s, which this version does not know", action, address)
+}
 
 func (r *Run) readPlan() (*savedPlan, error) {
 	file, err := input.ReadFile(r.path(r.here.PlanFile), input.MaxState)
@@ -96,17 +119,6 @@ func parsePlan(plan []byte) (*savedPlan, error) {
 	if version := root.numbers[planVersion]; version != planFormat {
 		return nil, fmt.Errorf("format version %d", version)
 	}
-	if backend := d.message(root.last(planBackend)); len(backend.last(backendType)) > 0 {
-		p.backend.Type, p.workspace = string(backend.last(backendType)), string(backend.last(backendWorkspace))
-		config := d.message(backend.last(backendConfig)).last(valueMsgpack)
-		err := input.CheckMessagePack(config)
-		if err == nil {
-			err = rawmsgpack.Unmarshal(config, &p.backend.Config)
-		}
-		if err != nil {
-			return nil, fmt.Errorf("backend: %w", err)
-		}
-	}
 	for _, raw := range root.fields[planVariables] {
 		entry := d.message(raw)
 		value, err := decodeVariable(d.message(entry.last(entryValue)).last(valueMsgpack))
@@ -141,22 +153,13 @@ func (p *savedPlan) addChange(d *decoder, resource message) error {
 		return err
 	}
 	change := d.message(resource.last(resourceChange))
-	c := Change{
-		Address: address, Private: resource.last(resourcePrivate),
-		After: d.message(change.last(changeValues)).last(valueMsgpack),
+	e, err := effectOf(change, address)
+	if err != nil || e.none {
+		return err
 	}
-	switch action := change.numbers[changeAction]; action {
-	case actionNoOp:
-		return nil
-	case actionUpdate:
-	case actionCreate:
-		c.Create = true
-	case actionDeleteThenCreate, actionCreateThenDelete:
-		c.Create, c.Replace = true, true
-	case actionDelete, actionForget:
-		c.After = nil
-	default:
-		return fmt.Errorf("action %d for %s", action, address)
+	c := Change{Address: address, Create: e.creates, Replace: e.creates && e.removes, Private: resource.last(resourcePrivate)}
+	if e.creates || !e.removes {
+		c.After = d.message(change.last(changeValues)).last(valueMsgpack)
 	}
 	p.changes = append(p.changes, c)
 	return nil

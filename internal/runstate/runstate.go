@@ -13,7 +13,6 @@ import (
 	"github.com/hashicorp/hcl/v2"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/input"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 )
@@ -51,20 +50,6 @@ func Open(dir string, here place.Place) *Run {
 	r := &Run{dir: dir, here: here}
 	r.plan, r.config, r.state = sync.OnceValues(r.readPlan), sync.OnceValues(r.load), sync.OnceValues(r.readState)
 	return r
-}
-
-// Here is place.Here, with the remote backend of the saved plan if one is being applied. The CLI writes the state there
-// even if the directory was initialized without a backend.
-func Here() (place.Place, error) {
-	here, err := place.Here()
-	if err != nil || !here.Saved {
-		return here, err
-	}
-	file, _ := input.ReadFile(here.PlanFile, input.MaxState) // State and Changes report an unreadable plan
-	if p, err := parseArchive(file); err == nil {
-		here = here.WithBackend(p.backend, p.workspace)
-	}
-	return here, nil
 }
 
 // Configuration returns the configuration and the values of its variables. Both come from the saved plan if there is

@@ -1,17 +1,11 @@
 package runstate
 
 import (
-	"archive/zip"
-	"bytes"
 	"errors"
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
-	"testing/fstest"
 	"time"
-
-	"google.golang.org/protobuf/encoding/protowire"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 )
@@ -131,18 +125,7 @@ func TestDocumentAmongWarnings(t *testing.T) {
 
 // These are the parts of the format that terraform_data does not produce.
 func TestParseArchive(t *testing.T) {
-	field := func(n protowire.Number, parts ...string) string {
-		return string(protowire.AppendString(protowire.AppendTag(nil, n, protowire.BytesType), strings.Join(parts, "")))
-	}
-	change := func(address, action, more string) string {
-		return field(3, field(13, address), field(9, "\x08"+action), more)
-	}
-	parse := func(plan string) (*savedPlan, error) {
-		var file bytes.Buffer
-		w := zip.NewWriter(&file)
-		must(t, errors.Join(w.AddFS(fstest.MapFS{"tfplan": {Data: []byte(plan)}, "tfstate": {}}), w.Close()))
-		return parseArchive(file.Bytes())
-	}
+	parse := func(plan string) (*savedPlan, error) { return parseArchive(planArchive(t, plan)) }
 	plan := "\x08\x03" + change("a.b", "\x07", field(10, "hi")) + change("a.b", "\x05", field(7, "deposed")) +
 		change("data.a.b", "\x02", "") + change("ephemeral.a.b", "\x09", "")
 	if p, err := parse(plan); err != nil || len(p.changes) != 1 || string(p.changes[0].Private) != "hi" || !p.changes[0].Replace {

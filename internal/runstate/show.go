@@ -72,8 +72,11 @@ func (r *Run) showPlan() (*savedPlan, error) {
 func (p shownPlan) changes() (out []Change, err error) {
 	for _, r := range p.ResourceChanges {
 		actions := r.Change.Actions
-		if r.Mode != "managed" || r.Deposed != "" || slices.Contains(actions, "no-op") {
+		if r.Mode != "managed" || r.Deposed != "" || slices.Equal(actions, []string{"no-op"}) {
 			continue
+		}
+		if len(actions) == 0 || slices.ContainsFunc(actions, isUnknownAction) {
+			return nil, unknownAction(actions, r.Address)
 		}
 		c := Change{Create: slices.Contains(actions, "create"), Replace: len(actions) > 1}
 		if _, c.Address, err = configuration.ParseInstance(r.Address); err != nil {
@@ -88,6 +91,10 @@ func (p shownPlan) changes() (out []Change, err error) {
 		out = append(out, c)
 	}
 	return out, nil
+}
+
+func isUnknownAction(name string) bool {
+	return !slices.Contains([]string{"create", "update", "delete", "forget"}, name)
 }
 
 // valueOf converts decoded JSON. unknown has the same shape, with true for each unknown value. No schema is needed:

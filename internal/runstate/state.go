@@ -66,8 +66,7 @@ func (r *Run) readBackend(tree *configuration.Tree) ([]byte, *configuration.Stat
 	if err != nil {
 		return nil, nil, err
 	}
-	declaredElsewhere := backend.Config == nil && tree.Root.Backend.Type != "" // as after init -backend=false
-	if backend.Type != "local" || backend.StateStore || declaredElsewhere {
+	if backend.Type != "local" || backend.StateStore || lacksBackend(tree, backend) {
 		text, err := r.cli("state", "pull")
 		return text, nil, err
 	}

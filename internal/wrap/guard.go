@@ -114,7 +114,7 @@ func (w *wrapper) hasLost(p parent, binding string) bool {
 	case binding == "":
 		return w.Estate != "" && w.hasOtherOwner(p)
 	}
-	return p.binding != "" && p.binding != binding && p.binding != w.relocated(binding) && !w.ownsBinding(p.binding)
+	return p.binding != "" && p.binding != binding && !w.isRelocated(binding, p.binding) && !w.ownsBinding(p.binding)
 }
 
 // recordWritten notes an untaggable resource that this process has created or updated. No tag can fence it against

@@ -56,7 +56,7 @@ func (c *createRequest) lookUp(ctx context.Context) discovery.Result {
 // instance's name or address. That apply need not look again if AWS rejects a name that has been taken since. The key is
 // "" for any other create. A saved plan carries no notes: an earlier apply of it may have created the resource.
 func (c *createRequest) freeNameNote() string {
-	if c.address.IsZero() || !c.isUnique() || c.place.Test || c.onExisting() != "" {
+	if c.address.IsZero() || !c.isUnique() || c.place.MayBeTest() || c.onExisting() != "" {
 		return ""
 	}
 	return "free name " + c.region + " " + c.address.String()

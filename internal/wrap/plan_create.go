@@ -212,6 +212,9 @@ func (c *createRequest) decideCreate(ctx context.Context) outcome {
 		result = c.decideUntaggable(ctx)
 	}
 	if result.adopt != nil {
+		if problem := c.checkRun(result.adopt.Live); problem != nil {
+			return outcome{diagnostic: problem}
+		}
 		if problem := c.checkAdoption(result.adopt); problem != nil {
 			return outcome{diagnostic: problem}
 		}

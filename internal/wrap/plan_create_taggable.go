@@ -132,6 +132,8 @@ func (c *createRequest) decideOccupied(ctx context.Context, f *discovery.Resourc
 		return outcome{}
 	case c.place.Test:
 		return outcome{diagnostic: diagnostics.ExistedBeforeTest(c.subject(f.ImportID))}
+	case c.place.UnknownCommand: // some creates return the existing resource
+		return outcome{diagnostic: c.checkRun(f)}
 	case c.leftUntagged() && c.underOtherOwner(ctx):
 		return outcome{
 			diagnostic: diagnostics.NameOwned(c.subject(f.ImportID),

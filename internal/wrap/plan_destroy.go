@@ -30,11 +30,3 @@ func (p *planRequest) planDestroy(ctx context.Context) (*tfplugin5.PlanResourceC
 	}
 	return out, nil
 }
-
-// warnIfMoved warns, once in a command, if a binding names another state location than this one.
-func (w *wrapper) warnIfMoved(about diagnostics.Subject, binding, consequence string) []*diagnostics.Diagnostic {
-	if from := markers.BindingPlace(binding); from != "" && from != w.place.Word && w.facts.once(consequence) {
-		return []*diagnostics.Diagnostic{diagnostics.LocationChanged(about, from, w.place.Word, consequence)}
-	}
-	return nil
-}

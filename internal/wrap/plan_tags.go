@@ -39,7 +39,7 @@ func (p *planRequest) planTags(
 		if from := markers.BindingPlace(binding); strings.HasPrefix(from, "local/") &&
 			strings.HasPrefix(p.place.Word, "local/") {
 			diags = p.warnIfMoved(about, binding, diagnostics.StaysBoundElsewhere(p.Estate))
-		} else if from != "" {
+		} else if p.hasMoved(binding) {
 			diags, binding = p.warnIfMoved(about, binding, diagnostics.RebindsHere), p.relocated(binding)
 		}
 		if live := seen[markers.BindingKey]; live != "" && live != binding && !p.place.Holds(live) {

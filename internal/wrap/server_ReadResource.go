@@ -119,9 +119,9 @@ func (w *wrapper) acceptTags(typeName string, value upstream.Object, n *ownershi
 			n.Estate, n.Unwritten = live.Estate, false
 		}
 		return
-	case binding == "" && (!w.place.Holds(live.Binding) || w.state().Bindings[live.Binding]):
+	case binding == "" && (!w.place.Is(markers.BindingPlace(live.Binding)) || w.state().Bindings[live.Binding]):
 		return
-	case binding != "" && live.Binding != binding && live.Binding != w.relocated(binding):
+	case binding != "" && live.Binding != binding && !w.isRelocated(binding, live.Binding):
 		return
 	}
 	address := w.state().AddressOf(typeName, value)

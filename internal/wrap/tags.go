@@ -96,12 +96,6 @@ func (w *wrapper) updateTags(ctx context.Context, typeName string, live *discove
 	return nil
 }
 
-// relocated returns a binding with this state's location. It keeps its ULID, which shows that the state moved.
-func (w *wrapper) relocated(binding string) string {
-	id, _, _ := strings.Cut(binding, "@")
-	return id + "@" + w.place.Word
-}
-
 // ownershipTags returns the tags to write. A resource without an address still has an estate and a binding.
 func (w *wrapper) ownershipTags(a markers.Address, binding string) map[string]string {
 	if w.Estate == "" {
