@@ -9,6 +9,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/tagging"
+	"github.com/tofu-estate/terraform-provider-estate/internal/tagrules"
 )
 
 // SlowListing reports whether List scans the whole account for a type, so that a name or Search is cheaper.
@@ -35,6 +36,9 @@ func (a *Account) List(ctx context.Context, typeName, region string) (Listing, e
 			if a.owns(tags) && imports.CanBe(typeName, name) {
 				out[name] = tags
 			}
+		}
+		for alias := range tagrules.SecondARNs(out) { // one region has no replicas
+			delete(out, alias)
 		}
 		if awstypes.Of(typeName).SearchFirst {
 			deleted, err := Deleted(ctx, s, slices.Sorted(maps.Keys(out)))

@@ -11,6 +11,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/tagrules"
 	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
 )
 
@@ -43,6 +44,10 @@ func (r *Resolver) matchListed(ctx context.Context, q Query) Lookup {
 	}
 	for _, name := range r.listedWithAddress(q, listing) {
 		id, err := ImportID(q.Type, name, home.AccountID, q.Config)
+		if named, _ := r.NamedID(q); err == nil && tagrules.ByResourceID(name) && id != named {
+			err = fmt.Errorf("AWS lists it as %s, and not yet by the identifier that an import needs; try again in a "+
+				"few minutes, or use -state-out", name)
+		}
 		if err != nil {
 			return Lookup{Listed: l.Listed, Unreadable: err}
 		}

@@ -62,6 +62,8 @@ type Object struct {
 	Estate  string            `json:"estate,omitempty"`
 	Why     string            `json:"why,omitempty"`
 	Tags    map[string]string `json:"tags,omitempty"`
+	// Aliases are the resource's second ARNs and those of its replicas.
+	Aliases []string `json:"aliases,omitempty"`
 
 	address markers.Address
 	// key is the same for all ARNs of the resource.
@@ -113,6 +115,7 @@ func Audit(s *cloud.Session, known []Held, estate string, live Listing) []Object
 		}
 	}
 	for i, o := range out {
+		out[i].Aliases = live.Aliases[o.ARN]
 		if others := o.finding.Duplicates; len(others) > 0 && o.Class != Claimed {
 			out[i].Class, out[i].Why = Twice, "same address as "+strings.Join(others, " and ")
 		}

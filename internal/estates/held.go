@@ -39,6 +39,8 @@ type Held struct {
 	attribute func(name string) string
 	// accepter is another resource in the state that shares this one's tags.
 	accepter *Held
+	// replicas are the regions to which the state replicates it.
+	replicas []string
 }
 
 // Settings are the wrapper's provider arguments, as they apply to one resource.
@@ -73,6 +75,7 @@ func OfState(s *configuration.State) []Held {
 		tags, _ := a["tags_all"].(map[string]any)
 		h.Address, h.Binding = o.Address, h.attribute("tofu_binding")
 		h.Taggable, h.Tagged = hasTags || awstypes.Of(o.Address.Type).TagBlocks, len(tags) > 0
+		h.replicas = replicaRegions(a)
 		out = append(out, h)
 	}
 	return out

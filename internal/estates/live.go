@@ -33,7 +33,9 @@ type Scope struct {
 
 // Listing is what exists in AWS.
 type Listing struct {
-	Tags map[string]map[string]string
+	// Tags has each resource once, by ARN. Aliases has the second ARNs and the replicas that were listed for it.
+	Tags    map[string]map[string]string
+	Aliases map[string][]string
 	// Problems describes every call that failed.
 	Problems []string
 	// Unlisted has the types of Scope.Known whose resources may be missing from Tags, each with the problem.
@@ -107,6 +109,7 @@ func Live(ctx context.Context, s *cloud.Session, scope Scope, step func(int)) Li
 		return l
 	}
 	l.askIAM(ctx, s, scope.Estate)
+	l.foldAliases(ctx, s, scope.Known)
 	l.dropDeleted(ctx, s, scope)
 	slices.Sort(l.Problems)
 	return l

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/htmlreport"
 )
@@ -55,8 +56,9 @@ func (c Class) tone() htmlreport.Tone {
 
 func (o Object) row(class htmlreport.Class) htmlreport.Row {
 	row := htmlreport.Row{
-		Class: class, Name: cmp.Or(o.Address, o.Type, "?"), ID: o.ID, Tooltip: o.ARN, Keywords: o.ARN,
-		Notes: []htmlreport.Note{{Text: o.Why}},
+		Class: class, Name: cmp.Or(o.Address, o.Type, "?"), ID: o.ID, Tooltip: o.ARN,
+		Keywords: strings.Join(append([]string{o.ARN}, o.Aliases...), " "),
+		Notes:    []htmlreport.Note{{Text: o.Why}},
 	}
 	if o.Address == "" {
 		row.ID = o.ARN

@@ -45,7 +45,8 @@ further:
 # The actions with which existing resources of hashicorp/aws are found. A run needs only those of its own types.
 discovery: >-
   apigateway:GET autoscaling:DescribeAutoScalingGroups autoscaling:DescribeTrafficSources cloudfront:ListKeyGroups
-  cloudfront:ListOriginAccessControls cloudfront:ListPublicKeys ec2:DescribeCustomerGateways ec2:DescribeInstances
+  cloudfront:ListOriginAccessControls cloudfront:ListPublicKeys dynamodb:DescribeTable
+  ec2:DescribeCustomerGateways ec2:DescribeInstances
   ec2:DescribeKeyPairs ec2:DescribeNatGateways ec2:DescribeSecurityGroups ec2:DescribeSubnets ec2:DescribeTags
   ec2:DescribeVolumes ec2:DescribeVpcPeeringConnections ec2:DescribeVpcs ecs:DescribeClusters ecs:DescribeServices
   ecs:DescribeTaskDefinition events:DescribeRule events:ListTargetsByRule globalaccelerator:ListEndpointGroups
@@ -55,7 +56,8 @@ discovery: >-
   kms:ListResourceTags lambda:GetFunction lambda:GetPolicy lambda:ListEventSourceMappings lambda:ListLayerVersions
   logs:DescribeLogGroups logs:DescribeQueryDefinitions route53:GetHostedZone route53:ListHostedZonesByName
   route53:ListQueryLoggingConfigs route53:ListReusableDelegationSets
-  route53resolver:ListResolverQueryLogConfigAssociations s3:ListAllMyBuckets sns:GetTopicAttributes
+  route53resolver:ListResolverQueryLogConfigAssociations s3:ListAllMyBuckets secretsmanager:DescribeSecret
+  sns:GetTopicAttributes
   sns:ListSubscriptionsByTopic tag:GetResources transfer:DescribeUser
 
 # The actions of each type: first those that every object needs, then those that arguments ask for. They are what its life was seen to need

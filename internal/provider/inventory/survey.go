@@ -86,9 +86,14 @@ func (v *survey) see(ctx context.Context) ([]*sighting, []coverage) {
 	for _, s := range seen {
 		tags[s.ARN] = s.Tags
 	}
+	aliases, failed := discovery.Aliases(ctx, v.walk.Session, tags, nil)
+	seen = slices.DeleteFunc(seen, func(s *sighting) bool { return aliases[s.ARN] != "" })
 	copies := tagrules.Copies(tags)
 	for _, s := range seen {
 		s.inherited = copies[s.ARN]
+		if err := failed[s.ARN]; err != nil {
+			listings = append(listings, listed(s.Type, s.Region, 0, err))
+		}
 	}
 	// What was listed for the sake of what belongs to it alone was not asked for.
 	seen = slices.DeleteFunc(seen, func(s *sighting) bool { return s.verified && s.Type != "" && !v.asks(s.Type) })
