@@ -129,7 +129,31 @@ func (e Estate) Classify(resources []Resource) (findings []Finding, missing []ma
 			delete(unmatched, Key(a))
 		}
 	}
-	return findings, e.matchUnaddressed(resources, unaddressed, missing, findings)
+	missing = e.matchUnaddressed(resources, unaddressed, missing, findings)
+	return findings, e.matchSnapshots(resources, missing, findings)
+}
+
+// matchSnapshots is matchUnaddressed for snapshots and images. They count as copies if they have no address tag, but
+// one with a binding of its own may be one of several identical instances.
+func (e Estate) matchSnapshots(resources []Resource, missing []markers.Address, findings []Finding) []markers.Address {
+	shared := map[string]int{}
+	for _, r := range resources {
+		shared[r.Marker.Binding]++
+	}
+	var group []int
+	for n, r := range resources {
+		if findings[n].Class == Copied && tagrules.Unaddressed(r.Tags) && shared[r.Marker.Binding] == 1 {
+			group = append(group, n)
+		}
+	}
+	matched := make([]Finding, len(findings))
+	missing = e.matchUnaddressed(resources, group, missing, matched)
+	for _, n := range group {
+		if matched[n].Class == Bound {
+			findings[n] = matched[n]
+		}
+	}
+	return missing
 }
 
 // matchUnaddressed lets each of several identical instances account for the first missing address of its type. It

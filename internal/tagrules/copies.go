@@ -2,6 +2,7 @@ package tagrules
 
 import (
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -17,9 +18,27 @@ var inheritors = []string{
 	"rds:auto-backup", "rds:cluster-snapshot", "rds:snapshot", "redshift:snapshot",
 }
 
+// members match the ARNs of the nodes that AWS adds to a cluster, which get its tags. The values are the clusters' kinds.
+var members = map[*regexp.Regexp]string{
+	regexp.MustCompile(`:elasticache:.*:cluster:`):            "elasticache:replicationgroup",
+	regexp.MustCompile(`:rds:.*:db:application-autoscaling-`): "rds:cluster",
+	regexp.MustCompile(`:cloudhsm:.*:hsm/`):                   "cloudhsm:cluster",
+}
+
+// isMember reports whether an ARN is that of a node, given the kinds of resource that have its binding.
+func isMember(name string, kinds []string) bool {
+	for pattern, cluster := range members {
+		if slices.Contains(kinds, cluster) && pattern.MatchString(name) {
+			return true
+		}
+	}
+	return false
+}
+
 // Copies takes tags by ARN, and returns the ARNs whose ownership tags were copied from another resource.
 func Copies(listing map[string]map[string]string) map[string]bool {
 	out, stacks := map[string]bool{}, map[string][]string{}
+	unaddressed := map[string][]string{} // the kinds of resource, by binding
 	for name, tags := range listing {
 		m := markers.Observe(tags, false)
 		a, err := arn.Parse(name)
@@ -32,8 +51,16 @@ func Copies(listing map[string]map[string]string) map[string]bool {
 			Unaddressed(tags) && (member || slices.Contains(inheritors, kind)) {
 			out[name] = true
 		}
+		if Unaddressed(tags) && !slices.Contains(unaddressed[m.Binding], kind) {
+			unaddressed[m.Binding] = append(unaddressed[m.Binding], kind)
+		}
 		if kind == "cloudformation:stack" && m.Binding != "" {
 			stacks[m.Binding] = append(stacks[m.Binding], name)
+		}
+	}
+	for name, tags := range listing {
+		if kinds := unaddressed[tags[markers.BindingKey]]; len(kinds) > 1 && Unaddressed(tags) && isMember(name, kinds) {
+			out[name] = true
 		}
 	}
 	// A nested stack has its parent's tags, and a name that extends its parent's.
