@@ -99,7 +99,9 @@ var createRules = []rule{
 	{"an untagged resource needs an import", named, func(d *directory) {
 		d.driver.SetTags(d.deploy().resource(), map[string]string{})
 		lost := d.withoutState()
-		lost.apply().stops(ResourceName)
+		if !d.driver.Traits().Overwrites {
+			lost.apply().stops(ResourceName)
+		}
 		lost.importAndApply().writesOnlyTags()
 		lost.owns()
 	}},

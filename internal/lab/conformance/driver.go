@@ -30,6 +30,11 @@ type Traits struct {
 	// InfersAddresses is set if tofu_address is optional. A unique name then identifies a lost resource whose address
 	// tag is outdated. Under the test command nothing is inferred, so a test gets resources of its own.
 	InfersAddresses bool
+	// ReplacementAdopts is set if a replacement that creates first adopts the old resource when nothing forces a new one.
+	ReplacementAdopts bool
+	// Overwrites is set if AWS accepts the create of a Named resource that exists. Outside of a recovery the wrapper then
+	// treats an untagged one as hashicorp/aws does.
+	Overwrites bool
 }
 
 // State is a driver's own representation of a state, or nil for an empty one. A driver never modifies it.
@@ -63,7 +68,18 @@ type Config struct {
 	// Location has only Word and Test set.
 	Location  place.Place
 	NoRefresh bool
+	// Replace, if set, replaces every block.
+	Replace Replacement
 }
+
+// Replacement is the order of the two steps that replace a resource.
+type Replacement int
+
+// The orders. CreateFirst is create_before_destroy.
+const (
+	DestroyFirst Replacement = iota + 1
+	CreateFirst
+)
 
 // Block is a resource block.
 type Block struct {

@@ -30,15 +30,21 @@ var (
 
 // Run checks every rule, each with a new driver.
 func Run(t *testing.T, newDriver func(*testing.T) Driver) {
-	for _, r := range slices.Concat(createRules, fenceRules, lifecycleRules, settingsRules) {
+	run(t, newDriver, func(t *testing.T, test func(*testing.T)) { test(t) })
+}
+
+func run(t *testing.T, newDriver func(*testing.T) Driver, within func(*testing.T, func(*testing.T))) {
+	for _, r := range slices.Concat(createRules, fenceRules, lifecycleRules, replaceRules, settingsRules) {
 		for _, kinds := range r.layouts {
 			t.Run(r.name+"/"+string(kinds[len(kinds)-1]), func(t *testing.T) {
-				d := &directory{t: t, driver: newDriver(t), Config: Config{Estate: "shop"}}
-				d.Location.Word = "s3/default/aaaaaaaa"
-				for _, kind := range kinds {
-					d.Blocks = append(d.Blocks, Block{Kind: kind, Name: "main", Value: "first"})
-				}
-				r.check(d)
+				within(t, func(t *testing.T) {
+					d := &directory{t: t, driver: newDriver(t), Config: Config{Estate: "shop"}}
+					d.Location.Word = "s3/default/aaaaaaaa"
+					for _, kind := range kinds {
+						d.Blocks = append(d.Blocks, Block{Kind: kind, Name: "main", Value: "first"})
+					}
+					r.check(d)
+				})
 			})
 		}
 	}

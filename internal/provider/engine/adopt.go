@@ -125,7 +125,11 @@ func (c *creation) giveBack(ctx context.Context, before *live) {
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Minute)
 	defer cancel()
-	if err := c.tag(ctx, c.s, before.Key, markers.Tags{markers.BindingKey: old}, nil); err != nil {
+	bound := *before
+	if set, remove := c.marker.Diff(before.Tags, c.foldsCase()); len(set) > 0 {
+		bound.Tags = c.tagsAfter(before.Tags, set, remove)
+	}
+	if _, err := c.changeTags(ctx, c.s, &bound, markers.Tags{markers.BindingKey: old}, nil); err != nil {
 		c.resp.Diagnostics.Append(Report(diagnostics.BindingNotRestored(c.about, old, cloud.Reason(err))))
 	}
 }
@@ -142,12 +146,13 @@ func (k *kind) dueOnAdoption(ctx context.Context, plan, live tftypes.Value) []st
 	return due
 }
 
-// apply runs each Update that one of the due attributes concerns, in the descriptor's order, and reads the object again.
+// apply runs each Update that one of the due attributes concerns, in the descriptor's order, and waits until a read shows them.
 func (r *managed) apply(ctx context.Context, s *cloud.Session, key Key, plan tftypes.Value, l *live, due []string) (*live, error) {
 	if len(due) == 0 {
 		return l, nil
 	}
 	planned := complete(ctx, r.ownType(), plan, l.Model)
+	var updated []string
 	for _, u := range r.Updates {
 		if u.Apply == nil || !u.concerns(due) {
 			continue
@@ -156,13 +161,13 @@ func (r *managed) apply(ctx context.Context, s *cloud.Session, key Key, plan tft
 		if err != nil {
 			return nil, fmt.Errorf("changing %s: %w", strings.Join(u.Attrs, ", "), err)
 		}
-		if u.Settle {
+		if updated = append(updated, u.Attrs...); u.Settle {
 			if _, err := r.untilReady(ctx, s, key, false); err != nil {
 				return nil, err
 			}
 		}
 	}
-	return r.untilReady(ctx, s, key, false)
+	return r.untilUpdated(ctx, s, key, plan, updated)
 }
 
 // concerns tells whether one of the attributes belongs to the update.

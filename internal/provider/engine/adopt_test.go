@@ -31,6 +31,9 @@ func TestAdoptionFailingAtEachStep(t *testing.T) {
 		t.Fatalf("an adoption makes the calls %v", steps)
 	}
 	for i, step := range steps {
+		if confirmsTags(steps, i) {
+			continue
+		}
 		for name, fault := range map[string]error{"denied": denied(step.op), "broken": errBroken} {
 			t.Run(step.op+" "+name, func(t *testing.T) {
 				w, c, _ = adoptable(t)

@@ -23,7 +23,7 @@ const (
 const deleting = "deleting"
 
 // stateBinding is the binding of a resource in the state.
-type stateBinding struct{ address, binding string }
+type stateBinding struct{ address, binding, arn string }
 
 // parentKey ignores case, as IAM does for the name of a role.
 func parentKey(typeName, id string) string { return typeName + " " + strings.ToLower(id) }
@@ -40,13 +40,13 @@ func (w *Walk) readBindings() map[string][]stateBinding {
 	out := map[string][]stateBinding{}
 	for _, o := range state.Objects {
 		var is struct {
-			ID      string
+			ID, ARN string
 			Binding string `json:"tofu_binding"`
 		}
 		typeName, native := strings.CutPrefix(o.Address.Type, ourPrefix)
 		if native && o.Mode == configuration.Managed && json.Unmarshal(o.Attributes, &is) == nil && is.Binding != "" {
 			key := parentKey(typeName, is.ID)
-			out[key] = append(out[key], stateBinding{o.String(), strings.TrimPrefix(is.Binding, unwritten)})
+			out[key] = append(out[key], stateBinding{o.String(), strings.TrimPrefix(is.Binding, unwritten), is.ARN})
 		}
 	}
 	return out

@@ -19,6 +19,17 @@ func TestConformance(t *testing.T) {
 	})
 }
 
+func TestConformanceWithStaleReads(t *testing.T) {
+	t.Parallel()
+	conformance.RunStale(t, func(t *testing.T) conformance.Driver {
+		w := newWorld(t)
+		w.lag = &conformance.Lag[*thing]{}
+		c := newCore(t, w, Of(widgetType(w)), Of(gadgetType(w)), Of(jointType(w)))
+		c.pace = 1
+		return nativeDriver{c}
+	})
+}
+
 // nativeDriver runs the conformance suite through the test harness. Its State is a map of entries.
 type nativeDriver struct{ *core }
 
@@ -27,7 +38,10 @@ var conformanceTypes = map[conformance.Kind]string{
 }
 
 func (nativeDriver) TypeName(k conformance.Kind) string { return ourPrefix + conformanceTypes[k] }
-func (nativeDriver) Traits() conformance.Traits         { return conformance.Traits{AdoptUnmarked: true} }
+
+func (nativeDriver) Traits() conformance.Traits {
+	return conformance.Traits{AdoptUnmarked: true, ReplacementAdopts: true}
+}
 
 func (d nativeDriver) Apply(c conformance.Config, s conformance.State) conformance.Result {
 	return d.command(c, s, func() []message {
@@ -36,7 +50,7 @@ func (d nativeDriver) Apply(c conformance.Config, s conformance.State) conforman
 			return p.list
 		}
 		d.provider.Place.Memory = d.provider.Place.Memory.Fork()
-		return slices.Concat(p.list, d.apply(p).list)
+		return slices.Concat(p.list, d.apply(p, deletesFirst).list)
 	})
 }
 
@@ -60,12 +74,14 @@ func (d nativeDriver) command(c conformance.Config, s conformance.State, run fun
 			d.rename(prefix+b.MovedFrom, prefix+b.Name)
 		}
 		d.set(prefix+b.Name, conformanceArguments(b))
+		d.force[prefix+b.Name], d.cbd[prefix+b.Name] = c.Replace != 0, c.Replace == conformance.CreateFirst
 	}
 	d.refresh, d.backwards = !c.NoRefresh, len(c.Blocks) == 0 // the parent's type sorts before the child's
 	d.provider.Place = c.Location
 	d.provider.Place.Memory = place.NewLocalMemory(d.t.TempDir())
 	d.beginCommand()
 	d.world.forget()
+	defer d.world.lag.EndCommand()
 
 	var result conformance.Result
 	for _, m := range run() {
@@ -78,6 +94,19 @@ func (d nativeDriver) command(c conformance.Config, s conformance.State, run fun
 	result.State, result.Instances, result.TagWrites = d.entries, len(d.entries), d.world.count("tags.Write")
 	result.OtherWrites = len(d.world.writes()) - result.TagWrites
 	return result
+}
+
+// deletesFirst orders the steps of replacements as dependencies would: the child's delete, the parent's, and then the creates.
+func deletesFirst(steps []*step) (ordered []*step) {
+	var rest []*step
+	for _, st := range steps {
+		if st.part == "delete" && st.action == replaces {
+			ordered = slices.Insert(ordered, 0, st)
+		} else {
+			rest = append(rest, st)
+		}
+	}
+	return append(ordered, rest...)
 }
 
 func conformanceArguments(b conformance.Block) conf {

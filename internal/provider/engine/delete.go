@@ -2,6 +2,7 @@ package engine
 
 import (
 	"context"
+	"errors"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-framework/resource"
@@ -69,7 +70,7 @@ func (x *deletion) run(ctx context.Context) diag.Diagnostic {
 		x.walk.indexOf(x.kind, x.s, x.key).drop(x.key)
 		return nil
 	case x.e.IsLent():
-		return x.endLoan(ctx)
+		return x.endLoan(ctx, l)
 	case mode == ownership.DestroyRelease:
 		return x.release(ctx, l)
 	}
@@ -94,7 +95,7 @@ func (x *deletion) guard(ctx context.Context) (*live, diag.Diagnostic) {
 		return l, d
 	}
 	x.claim = x.believed(x.e, x.prior)
-	check := x.verify(x.claim, markers.Address{}, l.Tags)
+	check := x.verify(x.claim, markers.Address{}, x.withSuccessor(l))
 	logVerdict(ctx, check.Class)
 	switch action := check.OnDelete(); {
 	case action == markers.Go:
@@ -107,13 +108,13 @@ func (x *deletion) guard(ctx context.Context) (*live, diag.Diagnostic) {
 }
 
 // endLoan ends the loan of an object that a test had taken over: it is not destroyed, and has its old binding again.
-func (x *deletion) endLoan(ctx context.Context) diag.Diagnostic {
+func (x *deletion) endLoan(ctx context.Context, l *live) diag.Diagnostic {
 	if x.Tagged() {
 		set, remove := markers.Tags{markers.BindingKey: *x.e.Lent}, []string(nil)
 		if *x.e.Lent == "" {
 			set, remove = nil, []string{markers.BindingKey}
 		}
-		if err := x.tag(ctx, x.s, x.key, set, remove); err != nil {
+		if _, err := x.changeTags(ctx, x.s, l, set, remove); err != nil {
 			return callFailed(x.about, "giving back its binding (it was not destroyed)", err)
 		}
 	}
@@ -124,7 +125,8 @@ func (x *deletion) endLoan(ctx context.Context) diag.Diagnostic {
 func (x *deletion) release(ctx context.Context, l *live) diag.Diagnostic {
 	if x.TakesToken {
 		// First: without it an object whose marker is gone looks like one that was cut off before it had any.
-		if err := x.tag(ctx, x.s, x.key, markers.Tags{markers.ReleasedKey: x.walk.Estate.ValueString()}, nil); err != nil {
+		var err error
+		if l, err = x.changeTags(ctx, x.s, l, markers.Tags{markers.ReleasedKey: x.walk.Estate.ValueString()}, nil); err != nil {
 			return callFailed(x.about, "marking it as released", err)
 		}
 	}
@@ -135,7 +137,7 @@ func (x *deletion) release(ctx context.Context, l *live) diag.Diagnostic {
 		}
 	}
 	if len(marker) > 0 {
-		if err := x.tag(ctx, x.s, x.key, nil, marker); err != nil {
+		if _, err := x.changeTags(ctx, x.s, l, nil, marker); err != nil {
 			return callFailed(x.about, "removing its ownership tags", err)
 		}
 	}
@@ -161,10 +163,16 @@ func (x *deletion) remove(ctx context.Context, l *live) diag.Diagnostic {
 		}
 		was = whole
 	}
+	binding := x.bindingOn(l)
 	var refused diag.Diagnostic
 	again := false
 	err := x.untilAccepted(ctx, own, func() error {
 		if again {
+			if err := x.propagated(ctx, x.s, x.key); isNotYet(err) {
+				return Passing{Err: errors.New(err.Error())}
+			} else if err != nil {
+				return err
+			}
 			if l, refused = x.guard(ctx); l == nil || refused != nil {
 				return nil
 			}
@@ -179,6 +187,8 @@ func (x *deletion) remove(ctx context.Context, l *live) diag.Diagnostic {
 		return callFailed(x.about, "deleting", err)
 	}
 	x.forget(was)
+	x.walk.destroyed.put(x.id, binding)
+	x.walk.writes.Forget(x.writesKey(x.s, x.key))
 	if err := x.untilGone(ctx, x.s, x.key); err != nil {
 		return callFailed(x.about, "waiting for its deletion", err)
 	}

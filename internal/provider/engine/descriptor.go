@@ -135,6 +135,9 @@ type ResourceType[M any] struct {
 	Replaces func(prior, plan *M) []string
 	// Delete starts the deletion; ErrNotFound is success. prior is what the state holds, with the Settings.
 	Delete func(ctx context.Context, s *cloud.Session, k Key, prior *M) error
+	// Propagating describes the session's last change of a resource while it is in progress, and returns "" after that. The engine
+	// does not poll Get until then. Optional.
+	Propagating func(ctx context.Context, s *cloud.Session, k Key) (reason string, err error)
 	// Natural finds who holds our unique name or range, for Marked types that have one. Optional.
 	Natural func(ctx context.Context, s *cloud.Session, plan *M) (Key, error)
 	// Alike names the attributes in which a Marked object that is taken for another would have to equal it, such as a VPC's

@@ -86,6 +86,9 @@ func (r *managed) verify(e markers.Expectation, planned markers.Address, tags ma
 // another's whatever its tags say is refused.
 func (h *held) read(ctx context.Context, doing string) (*live, diag.Diagnostic) {
 	l, err := h.get(ctx, h.s, h.key)
+	if err == nil {
+		l = h.rereadIfStale(ctx, l)
+	}
 	switch {
 	case isGone(err) && h.isNowhere():
 		return nil, h.notFoundAfterMove()
@@ -128,7 +131,8 @@ func (r *managed) guardParents(ctx context.Context, s *cloud.Session, key Key, a
 		return "", callFailed(about, doing+": reading what it belongs to", err)
 	}
 	for _, p := range parents {
-		switch o := markers.Observe(p.Tags, p.FoldsCase); {
+		resource := writesKey(s, objectID{ourPrefix + p.Type, r.regionOf(s), p.ID}, p.FoldsCase)
+		switch o := markers.Observe(r.walk.correctedTags(resource, p.Tags, p.FoldsCase), p.FoldsCase); {
 		case o.Status == markers.StatusUnmarked:
 		case slices.Contains(r.walk.estates(), o.Estate):
 			binding = o.Binding

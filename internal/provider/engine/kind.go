@@ -161,7 +161,7 @@ func erase[M any](k *kind, d ResourceType[M]) ResourceType[tftypes.Value] {
 		Attrs: d.Attrs, Blocks: d.Blocks, Settings: d.Settings, Timeouts: d.Timeouts, Tags: d.Tags, TakesToken: d.TakesToken,
 		Generates: d.Generates, Overwrites: d.Overwrites, Keeps: d.Keeps, Alike: d.Alike, ListsAll: d.ListsAll, Under: d.Under,
 		Canonical: d.Canonical, Parents: d.Parents, Exists: d.Exists, Busy: d.Busy, TooFresh: d.TooFresh,
-		Exclusive: d.Exclusive, ListOmits: d.ListOmits, ListOmitsFalse: d.ListOmitsFalse,
+		Exclusive: d.Exclusive, Propagating: d.Propagating, ListOmits: d.ListOmits, ListOmitsFalse: d.ListOmitsFalse,
 	}
 	out.Get = func(ctx context.Context, s *cloud.Session, key Key) (live, error) {
 		l, err := d.Get(ctx, s, key)

@@ -204,6 +204,9 @@ func TestUpdateFailingAtEachStep(t *testing.T) {
 		t.Fatalf("an update makes the calls %v", steps)
 	}
 	for i, step := range steps {
+		if confirmsTags(steps, i) {
+			continue
+		}
 		for _, imported := range []bool{false, true} {
 			t.Run(step.op, func(t *testing.T) {
 				w, c, id := appliedWidget(t)

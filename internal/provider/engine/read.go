@@ -39,6 +39,9 @@ func (r *managed) Read(ctx context.Context, req resource.ReadRequest, resp *reso
 	}
 	r.walk.refreshing.Store(true)
 	l, err := r.walk.indexOf(r.kind, s, key).read(ctx, key)
+	if err == nil {
+		l = h.rereadIfStale(ctx, r.corrected(s, l))
+	}
 	switch {
 	case isGone(err) && h.isNowhere():
 		resp.Diagnostics.Append(h.notFoundAfterMove())

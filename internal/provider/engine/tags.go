@@ -137,9 +137,9 @@ func (k *kind) observedTags(prior tftypes.Value, live map[string]string) tftypes
 	return out.value(tagMapType)
 }
 
-// retag returns what brings the tags on an object to a marker and to the planned tags, and those that it then carries. wanted is the
+// retag returns what brings the tags on an object to a marker and to the planned tags. wanted is the
 // planned tags_all, prior the state's.
-func (k *kind) retag(m markers.Marker, wanted, prior, now map[string]string) (set markers.Tags, remove []string, after map[string]string, _ error) {
+func (k *kind) retag(m markers.Marker, wanted, prior, now map[string]string) (set markers.Tags, remove []string, _ error) {
 	set, remove = m.Diff(now, k.foldsCase())
 	if set == nil {
 		set = markers.Tags{}
@@ -155,10 +155,23 @@ func (k *kind) retag(m markers.Marker, wanted, prior, now map[string]string) (se
 			remove = append(remove, actual)
 		}
 	}
-	after = maps.Clone(now)
-	if after == nil {
-		after = map[string]string{}
+	after := k.tagsAfter(now, set, remove)
+	n := len(after)
+	for key := range after {
+		if strings.HasPrefix(key, "aws:") { // AWS does not count its own
+			n--
+		}
 	}
+	if n > maxTags {
+		return nil, nil, errTags(n)
+	}
+	return set, remove, nil
+}
+
+// tagsAfter returns the tags that a write leaves.
+func (k *kind) tagsAfter(before map[string]string, set markers.Tags, remove []string) map[string]string {
+	after := map[string]string{}
+	maps.Copy(after, before)
 	for _, key := range remove {
 		delete(after, key)
 	}
@@ -168,16 +181,7 @@ func (k *kind) retag(m markers.Marker, wanted, prior, now map[string]string) (se
 		}
 		after[key] = v
 	}
-	n := len(after)
-	for key := range after {
-		if strings.HasPrefix(key, "aws:") { // AWS does not count its own
-			n--
-		}
-	}
-	if n > maxTags {
-		return nil, nil, nil, errTags(n)
-	}
-	return set, remove, after, nil
+	return after
 }
 
 // maxTags is how many tags an object may carry, with every service.
@@ -193,16 +197,14 @@ func (n errTags) Error() string {
 // writeTags brings an object's tags to a marker and the planned user tags in one call of the Tagger, and returns the object with
 // them. Nothing to change is no call.
 func (r *managed) writeTags(ctx context.Context, s *cloud.Session, l *live, m markers.Marker, wanted, prior map[string]string) (*live, error) {
-	set, remove, after, err := r.retag(m, wanted, prior, l.Tags)
+	set, remove, err := r.retag(m, wanted, prior, l.Tags)
 	if err != nil || len(set)+len(remove) == 0 {
 		return l, err
 	}
-	if err := r.tag(ctx, s, l.Key, set, remove); err != nil {
+	if l, err = r.changeTags(ctx, s, l, set, remove); err != nil {
 		return nil, fmt.Errorf("writing its tags: %w", err)
 	}
-	tagged := *l
-	tagged.Tags = after
-	return &tagged, nil
+	return l, nil
 }
 
 // tagLimit is how long a tag write is tried again. It is short: what was read of the object before it grows old.
@@ -233,7 +235,7 @@ func (r *managed) planTags(a markers.Address, plan object, prior, live map[strin
 	for key, v := range objectOf(plan[attrTagsAll]) {
 		wanted[key] = text(v) // one that is not known yet takes a tag too
 	}
-	if _, _, _, err := r.retag(m, wanted, prior, live); err != nil {
+	if _, _, err := r.retag(m, wanted, prior, live); err != nil {
 		return callFailed(about, "planning", err)
 	}
 	return nil

@@ -113,11 +113,26 @@ func (w *Walk) pause(d time.Duration) time.Duration {
 	return d
 }
 
+// propagated returns errNotYet while the service reports that the last change of a resource is in progress.
+func (k *kind) propagated(ctx context.Context, s *cloud.Session, key Key) error {
+	if k.Propagating == nil {
+		return nil
+	}
+	reason, err := k.Propagating(ctx, s, key)
+	if err == nil && reason != "" {
+		return errNotYet{"still pending: " + reason}
+	}
+	return err
+}
+
 // untilReady reads an object until it serves, and returns it complete. missing says that it may not show yet, because
 // this walk has just made it.
 func (r *managed) untilReady(ctx context.Context, s *cloud.Session, key Key, missing bool) (*live, error) {
 	var found *live
 	err := r.walk.until(ctx, func() error {
+		if err := r.propagated(ctx, s, key); err != nil {
+			return err
+		}
 		l, err := r.get(ctx, s, key)
 		switch {
 		case isGone(err) && missing:
@@ -145,7 +160,10 @@ func (r *managed) untilReady(ctx context.Context, s *cloud.Session, key Key, mis
 // untilGone reads an object until it no longer shows.
 func (r *managed) untilGone(ctx context.Context, s *cloud.Session, key Key) error {
 	return r.walk.until(ctx, func() error {
-		l, err := r.get(ctx, s, key)
+		if err := r.propagated(ctx, s, key); err != nil {
+			return err
+		}
+		l, err := r.kind.get(ctx, s, key) // r.get would hide it at once
 		switch {
 		case isGone(err):
 			return nil

@@ -96,6 +96,9 @@ type Walk struct {
 	// one without tags was; nil for any other.
 	written register[objectID, bool]
 	deleted register[objectID, *live]
+	// writes has the ownership tags that this command has replaced, and destroyed the bindings of the resources that this walk deleted.
+	writes    *ownership.Writes
+	destroyed register[objectID, string]
 	// writtenIDs has the bare IDs that were ever in written, and createdIDs those of the resources that a create call returned.
 	writtenIDs, createdIDs register[string, bool]
 	// deletedUnder has the untaggable resources that were ever in deleted, by the first part of their key.
@@ -136,7 +139,7 @@ type observation struct {
 
 // NewWalk starts the registers of one Configure.
 func NewWalk(c Configuration) *Walk {
-	w := &Walk{Configuration: c}
+	w := &Walk{Configuration: c, writes: ownership.NewWrites(c.Place.Memory)}
 	w.bindings = sync.OnceValue(w.readBindings)
 	w.managed = sync.OnceValue(w.readManaged)
 	return w

@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/aws/smithy-go"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/lab/conformance"
 )
 
 // world is an AWS in memory: objects by type, region and key, a journal of calls, and ways to disturb them.
@@ -25,10 +27,19 @@ type world struct {
 	before  map[string][]func(call) error
 	after   map[string][]func(call) error
 	tokens  map[Token]bool
+	// lag, if set, makes reads stale.
+	lag *conformance.Lag[*thing]
+	// ever has the keys of all things that were written under the lag.
+	ever map[string]bool
 }
 
 // call is one API call: op is such as "widget.Create", "widget.Get", "widget.List", "widget.Find" (by address), "widget.Color", "tags.Write".
 type call struct{ op, region, id string }
+
+func (c call) isWrite() bool {
+	_, verb, _ := strings.Cut(c.op, ".")
+	return !slices.Contains([]string{"Get", "List", "Find", "Search", "Fill", "Natural", "Parents"}, verb)
+}
 
 // thing is one object. model is a pointer to the type's model.
 type thing struct {
@@ -55,7 +66,7 @@ const (
 func newWorld(t testing.TB) *world {
 	return &world{
 		t: t, things: map[string]*thing{}, clock: time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC),
-		before: map[string][]func(call) error{}, after: map[string][]func(call) error{}, tokens: map[Token]bool{},
+		before: map[string][]func(call) error{}, after: map[string][]func(call) error{}, tokens: map[Token]bool{}, ever: map[string]bool{},
 	}
 }
 
@@ -75,7 +86,7 @@ func (w *world) call(op, region, id string, work func() error) error {
 		}
 	}
 	w.mu.Lock()
-	err := work()
+	err := w.lagging(c, work)
 	w.mu.Unlock()
 	if err != nil {
 		return err
@@ -288,8 +299,7 @@ func (w *world) writes() []string {
 	defer w.mu.Unlock()
 	var out []string
 	for _, c := range w.journal {
-		_, verb, _ := strings.Cut(c.op, ".")
-		if !slices.Contains([]string{"Get", "List", "Find", "Search", "Fill", "Natural", "Parents"}, verb) {
+		if c.isWrite() {
 			out = append(out, c.op)
 		}
 	}
