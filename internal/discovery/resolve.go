@@ -34,6 +34,8 @@ type Resolver struct {
 	Provider *upstream.Provider
 	// Estates are the estate's name and its previous names.
 	Estates []string
+	// Correct replaces, in a value that was read, ownership tags that the caller has overwritten since. Optional.
+	Correct func(typeName string, read upstream.Object) (value upstream.Object, stale bool)
 
 	// searched is filled by readCandidate.
 	searched sync.Map

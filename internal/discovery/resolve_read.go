@@ -53,8 +53,12 @@ func (r *Resolver) Refresh(ctx context.Context, typeName string, from *Resource)
 		return nil, nil
 	}
 	state.HideVolumeTags()
+	stale := false
+	if r.Correct != nil {
+		state, stale = r.Correct(typeName, state)
+	}
 	return &Resource{
-		ImportID: from.ImportID, ARN: state.GetString("arn"), Seeded: from.Seeded,
+		ImportID: from.ImportID, ARN: state.GetString("arn"), Seeded: from.Seeded, Stale: stale,
 		State: state, Private: out.Private, Identity: out.NewIdentity, Tags: state.OwnershipTags(),
 	}, nil
 }

@@ -24,6 +24,8 @@ type Resource struct {
 	Private, Identity []byte
 	// Tags are the ownership tags.
 	Tags map[string]string
+	// Stale is set if the read returned other ownership tags, which Resolver.Correct replaced.
+	Stale bool
 
 	// preset names the attributes that the import had set before the read; nil if State is not from an import.
 	preset []string

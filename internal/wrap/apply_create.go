@@ -62,6 +62,9 @@ func (a *applyRequest) create(ctx context.Context, c *createRequest) (*tfplugin5
 		return nil, err
 	}
 	created := upstream.ObjectOf(out.NewState)
+	if a.private.Binding != "" { // not if it was created without tags after all
+		a.recordCreated(c.typeName, created, tags)
+	}
 	// after a server error the resource may exist
 	if created != nil || !discovery.IsOutage(upstream.ErrorText(out.Diagnostics)) {
 		done()

@@ -42,6 +42,7 @@ func (a *applyRequest) destroy(
 	out, err := a.applyUpstream(ctx, live.Tags)
 	if err == nil && !upstream.HasErrors(out.Diagnostics) {
 		a.slots.freed.Store(a.binding(), true)
+		a.writes.Forget(a.writesKey(a.in.TypeName, live.State))
 	}
 	if err == nil {
 		a.report(&out.Diagnostics, a.warnIfMoved(a.about, a.binding(), diagnostics.DestroysFromElsewhere)...)

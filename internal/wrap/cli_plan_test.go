@@ -110,7 +110,7 @@ func (p *cliPhase) planAll(blocks []*cliBlock) (changes []*cliChange) {
 			if b.Mode == configuration.Data {
 				ok = ok && p.readData(c, anyOf(changing, b.references))
 			} else {
-				ok = ok && p.refresh(c) && p.planInstance(c, anyOf(changing, b.triggers))
+				ok = ok && p.refresh(c) && p.planInstance(c, p.dir.replaceAll || anyOf(changing, b.triggers))
 			}
 			if !ok {
 				p.failed[name] = true

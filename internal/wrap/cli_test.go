@@ -32,6 +32,8 @@ type workdir struct {
 	targets []string
 	// bare runs without the wrapper. saved applies each plan from a file. test runs as the test command.
 	bare, saved, test, noRefresh bool
+	// replaceAll is -replace for every instance.
+	replaceAll bool
 	// stateErr is why the wrapper cannot read the state.
 	stateErr error
 	// configErr is why it cannot load the configuration. misread, if set, are the variables as it sees them.

@@ -18,24 +18,50 @@ func TestConformance(t *testing.T) {
 			conformance.Run(t, func(t *testing.T) conformance.Driver {
 				d := newWorkdir(t, "")
 				d.saved = saved
-				return wrappedDriver{d}
+				return wrappedDriver{d, conformanceTypes}
+			})
+		})
+	}
+}
+
+// Only the tagging API lists topics, and their create overwrites. They have no child here.
+func TestConformanceWithStaleReads(t *testing.T) {
+	listedByTags := maps.Clone(conformanceTypes)
+	listedByTags[conformance.Named] = conformanceType{"aws_sns_topic", "display_name"}
+	delete(listedByTags, conformance.Child)
+	for name, types := range map[string]kindTypes{"listed by the service": conformanceTypes, "listed by tags": listedByTags} {
+		t.Run(name, func(t *testing.T) {
+			conformance.RunStale(t, func(t *testing.T) conformance.Driver {
+				d := newWorkdir(t, "")
+				d.aws.lagging, d.aws.lag = true, &conformance.Lag[*fakeResource]{}
+				return wrappedDriver{d, types}
 			})
 		})
 	}
 }
 
 // wrappedDriver runs the conformance suite through the fake CLI. Its State is a cliState.
-type wrappedDriver struct{ *workdir }
+type wrappedDriver struct {
+	*workdir
+	types kindTypes
+}
 
-// conformanceTypes has the type of each kind, and its argument that updates in place.
-var conformanceTypes = map[conformance.Kind]struct{ name, argument string }{
+// conformanceType is a resource type, and its argument that updates in place.
+type conformanceType struct{ name, argument string }
+
+type kindTypes map[conformance.Kind]conformanceType
+
+var conformanceTypes = kindTypes{
 	conformance.Assigned: {"aws_vpc", "instance_tenancy"},
 	conformance.Named:    {"aws_iam_role", "description"},
 	conformance.Child:    {"aws_iam_role_policy", "policy"},
 }
 
-func (wrappedDriver) TypeName(k conformance.Kind) string { return conformanceTypes[k].name }
-func (wrappedDriver) Traits() conformance.Traits         { return conformance.Traits{InfersAddresses: true} }
+func (d wrappedDriver) TypeName(k conformance.Kind) string { return d.types[k].name }
+
+func (d wrappedDriver) Traits() conformance.Traits {
+	return conformance.Traits{InfersAddresses: true, Overwrites: fakeTypes[d.TypeName(conformance.Named)].overwrites}
+}
 
 func (d wrappedDriver) Apply(c conformance.Config, s conformance.State) conformance.Result {
 	return d.command(c, s, (*workdir).apply)
@@ -54,7 +80,8 @@ func (d wrappedDriver) command(c conformance.Config, s conformance.State, run fu
 	w.provider = hclArguments(map[string]any{
 		"estate": c.Estate, "previous_estates": c.PreviousEstates, "on_existing": c.OnExisting,
 	})
-	w.config = conformanceBlocks(c.Blocks)
+	w.config, w.replaceAll = d.blocks(c), c.Replace != 0
+	defer w.aws.lag.EndCommand()
 	r := run(w)
 	return conformance.Result{
 		State: w.state, Instances: len(w.state), TagWrites: len(r.writes) - len(r.effects()), OtherWrites: len(r.effects()),
@@ -72,10 +99,13 @@ func hclArguments(arguments map[string]any) (body string) {
 	return body
 }
 
-func conformanceBlocks(blocks []conformance.Block) (config string) {
+func (d wrappedDriver) blocks(c conformance.Config) (config string) {
 	role := strconv.Quote(conformance.ResourceName)
-	for _, b := range blocks {
-		t := conformanceTypes[b.Kind]
+	for _, b := range c.Blocks {
+		t, ok := d.types[b.Kind]
+		if !ok {
+			d.t.Skipf("no type stands for the kind %s", b.Kind)
+		}
 		body := fmt.Sprintf("%s = %q;", t.argument, b.Value) + hclArguments(b.Arguments)
 		if b.Kind != conformance.Assigned && !b.GeneratedName {
 			body += fmt.Sprintf("name = %q;", conformance.ResourceName)
@@ -85,6 +115,9 @@ func conformanceBlocks(blocks []conformance.Block) (config string) {
 			role = t.name + "." + b.Name + ".name"
 		case conformance.Child:
 			body += "role = " + role + ";"
+		}
+		if c.Replace == conformance.CreateFirst {
+			body += "lifecycle { create_before_destroy = true };"
 		}
 		config += fmt.Sprintf("resource %q %q {;%s};", t.name, b.Name, body)
 		if b.MovedFrom != "" {
@@ -103,7 +136,7 @@ func (wrappedDriver) EditPrivate(s conformance.State, edit func([]byte) []byte) 
 }
 
 func (d wrappedDriver) Resources() (all []conformance.Resource) {
-	for kind, t := range conformanceTypes {
+	for kind, t := range d.types {
 		for _, r := range d.aws.resources {
 			if r.typeName == t.name {
 				all = append(all, conformance.Resource{Kind: kind, ID: r.id(), Value: r.attributes[t.argument], Tags: maps.Clone(r.tags)})

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"sync"
+	"time"
 
 	"github.com/hashicorp/go-hclog"
 
@@ -12,6 +13,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
 	"github.com/tofu-estate/terraform-provider-estate/internal/locate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 	"github.com/tofu-estate/terraform-provider-estate/internal/runstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
@@ -39,11 +41,15 @@ type environment struct {
 	command func(place.Place) command
 	log     hclog.Logger
 	account func(providerConfig upstream.Object, cliVersion string, estateNames []string) account
+	// showLimit is how long to wait until a read shows a tag write.
+	showLimit time.Duration
 }
 
 // processEnvironment is the environment of a provider process that a CLI started.
 func processEnvironment(s *upstream.Schemas, version string) environment {
 	return environment{
+		showLimit: ownership.ShowLimit,
+
 		getenv:  os.Getenv,
 		place:   runstate.Here,
 		command: func(here place.Place) command { return runstate.Open(".", here) },

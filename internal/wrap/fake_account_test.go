@@ -12,6 +12,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lab/conformance"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
@@ -25,11 +26,15 @@ type fakeAWS struct {
 
 	// lagging makes the tagging API list no live resource. It always lists the deleted ones.
 	lagging bool
+	// lag, if set, makes reads and the other listings stale.
+	lag *conformance.Lag[*fakeResource]
 	// listError fails listings and searches, and readErrors the reads of a type.
 	listError  error
 	readErrors map[string]error
 	// refusesTags rejects calls with ownership tags. dropsTags accepts them and stores none.
 	refusesTags, dropsTags bool
+	// keepsTags makes a create that overwrites a resource ignore its tags.
+	keepsTags bool
 	// losesResponse makes the next create fail after it has taken effect.
 	losesResponse bool
 	// crashIn kills the run: 1 before its first write, 2 after it, 3 before the second, and so on.
@@ -89,6 +94,7 @@ func (f *fakeAWS) write(w fakeWrite, perform func()) {
 		}
 	}
 	tick()
+	defer f.delay(w)()
 	if perform(); f.dropsTags {
 		maps.DeleteFunc(w.resource.tags, isOwnershipTag)
 	}
@@ -145,7 +151,7 @@ func (a fakeAccount) List(ctx context.Context, typeName, region string) (discove
 		visible = slices.Clone(a.deleted)
 	}
 	if out.Complete || !a.lagging {
-		visible = append(visible, a.resources...)
+		visible = append(visible, a.listed()...)
 	}
 	for _, r := range visible {
 		name := r.attributes["arn"]
@@ -173,7 +179,7 @@ func (a fakeAccount) Search(_ context.Context, typeName, _ string, argument func
 	if fakeSearches[typeName] == nil {
 		return nil, discovery.ErrUnsupported
 	}
-	matches := slices.Clone(a.resources)
+	matches := a.listed()
 	for _, name := range fakeSearches[typeName] {
 		value, known := argument(name)
 		if !known {
@@ -200,7 +206,7 @@ func (a fakeAccount) Bound(ctx context.Context, region, binding string) ([]strin
 		return nil, a.listError
 	}
 	var out []string
-	for _, r := range a.resources {
+	for _, r := range a.listed() {
 		if r.isIn(region) && r.binding() == binding {
 			out = append(out, r.id())
 		}

@@ -152,7 +152,7 @@ func (p fakeProvider) read(in *tfplugin5.ReadResource_Request, b *tfplugin5.Sche
 		return &tfplugin5.ReadResource_Response{Diagnostics: errorDiagnostics(err)}
 	}
 	state := fromWire(in.CurrentState, b)
-	if r := p.lookUp(in.TypeName, state); r != nil {
+	if r := p.shown(in.TypeName, state); r != nil {
 		return &tfplugin5.ReadResource_Response{NewState: toWire(r.readInto(state)), Private: in.Private}
 	}
 	return &tfplugin5.ReadResource_Response{NewState: toWire(cty.NullVal(state.Type()))}
@@ -213,7 +213,7 @@ func (p fakeProvider) apply(in *tfplugin5.ApplyResourceChange_Request, b *tfplug
 	if err != nil {
 		return &tfplugin5.ApplyResourceChange_Response{NewState: toWire(prior), Private: in.PlannedPrivate, Diagnostics: errorDiagnostics(err)}
 	}
-	return &tfplugin5.ApplyResourceChange_Response{NewState: toWire(r.readInto(planned)), Private: in.PlannedPrivate, LegacyTypeSystem: !fakeTypes[in.TypeName].framework}
+	return &tfplugin5.ApplyResourceChange_Response{NewState: toWire(p.applied(r).readInto(planned)), Private: in.PlannedPrivate, LegacyTypeSystem: !fakeTypes[in.TypeName].framework}
 }
 
 // newResource fills in what AWS and the provider choose.
@@ -257,6 +257,9 @@ func (p fakeProvider) create(typeName string, planned, config cty.Value) (*fakeR
 	case old == nil:
 		p.write(fakeWrite{action: "create", resource: r}, func() { p.resources = append(p.resources, r) })
 	case t.overwrites:
+		if p.keepsTags {
+			r.tags = old.tags
+		}
 		p.write(fakeWrite{action: "overwrite", resource: old}, func() { old.attributes, old.tags = r.attributes, r.tags })
 	default:
 		return nil, errors.New("StatusCode: 409, AlreadyExists")

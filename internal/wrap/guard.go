@@ -30,7 +30,7 @@ func (a *applyRequest) guard(ctx context.Context) (*discovery.Resource, *tfplugi
 	case a.added == nil || !a.protected(typeName, a.binding()):
 		return live, a.guardByParent(ctx)
 	}
-	live, err := a.resolver.Refresh(ctx, typeName, live)
+	live, err := a.refreshCurrent(ctx, live)
 	switch {
 	case err != nil:
 		return nil, a.fail(diagnostics.OwnershipUnverified(a.about, err))

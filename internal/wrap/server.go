@@ -2,6 +2,7 @@ package wrap
 
 import (
 	"context"
+	"crypto/rand"
 	"os"
 	"strings"
 	"sync"
@@ -25,6 +26,8 @@ type wrapper struct {
 	upstream *upstream.Provider
 	env      environment
 	handlers map[string]handler
+	// process differs between the provider processes of a command.
+	process string
 
 	// The fields from here on are set by Configure.
 	ownership.Settings
@@ -33,6 +36,7 @@ type wrapper struct {
 	resolver *discovery.Resolver
 	locator  *locate.Locator
 	facts    facts
+	writes   *ownership.Writes
 	// declaration returns what the whole configuration declares about an address.
 	declaration func(markers.Address) runstate.Declaration
 	// These are computed at their first use.
@@ -51,7 +55,7 @@ type wrapper struct {
 }
 
 func newWrapper(aws *upstream.Provider, env environment) *wrapper {
-	w := &wrapper{upstream: aws, env: env}
+	w := &wrapper{upstream: aws, env: env, process: rand.Text()}
 	w.handlers = w.methods()
 	return w
 }

@@ -142,6 +142,9 @@ func (a *applyRequest) applyUpstream(
 	if err := a.upstream.Call(ctx, "ApplyResourceChange", a.in, out); err != nil {
 		return nil, err
 	}
+	if a.prior == nil && len(tags) > 0 && upstream.ObjectOf(out.NewState) != nil && !upstream.HasErrors(out.Diagnostics) {
+		out.NewState = a.retagOverwritten(ctx, out, tags).DynamicValue()
+	}
 	return a.respond(out), nil
 }
 
@@ -159,6 +162,9 @@ func (a *applyRequest) respond(out *tfplugin5.ApplyResourceChange_Response) *tfp
 			n.Under = p.binding
 		}
 	} else {
+		if a.prior != nil {
+			value, _ = a.corrected(typeName, value)
+		}
 		n.Seen = value.StripTags(a.like)
 		if planned := a.like["tags_all"]; planned != nil && upstream.IsNull(planned) &&
 			len(upstream.AsObject(value["tags_all"])) == 0 {

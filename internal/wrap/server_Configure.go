@@ -11,6 +11,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/locate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/runstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/upstream/tfplugin5"
@@ -40,6 +41,7 @@ func (w *wrapper) Configure(ctx context.Context, in *tfplugin5.Configure_Request
 	w.place, w.facts.memory, w.declaration = here, here.Memory, runstate.Declarations(run)
 	w.account = w.env.account(config, in.TerraformVersion, w.Estates())
 	w.resolver = &discovery.Resolver{Source: w.account, Provider: w.upstream, Estates: w.Estates()}
+	w.writes, w.resolver.Correct = ownership.NewWrites(here.Memory), w.corrected
 	w.state = sync.OnceValue(func() *locate.State { return locate.ReadState(run, w.upstream.Schemas) })
 	w.savedRecovery, w.recoveryUnfinished = sync.OnceValue(w.savedPlanAdopts), sync.OnceValue(w.stateHasRecovery)
 	known := locate.Run{

@@ -32,7 +32,7 @@ func (w *wrapper) ReadResource(
 	}
 	o = o.PlusTags(n.Seen)
 	in.CurrentState = o.DynamicValue()
-	if err := w.upstream.Call(ctx, "ReadResource", in, out); err != nil {
+	if err := w.readCurrent(ctx, in, out, n.Binding); err != nil {
 		return nil, err
 	}
 	now := upstream.ObjectOf(out.NewState)

@@ -43,8 +43,8 @@ func covers(targets tagrules.Exclusions, typeName string, addresses []markers.Ad
 	return !slices.ContainsFunc(addresses, func(a markers.Address) bool { return !targets.Covers(typeName, a) })
 }
 
-// writeTags replaces the ownership tags of a live resource and changes nothing else. It prefers the service's tag call,
-// unless the upstream update is known to make no other.
+// writeTags replaces the ownership tags of a live resource and changes nothing else, and waits until a read shows them.
+// It prefers the service's tag call, unless the upstream update is known to make no other.
 func (w *wrapper) writeTags(ctx context.Context, typeName string, live *discovery.Resource, tags map[string]string) error {
 	if maps.Equal(live.Tags, tags) {
 		return nil
@@ -52,21 +52,27 @@ func (w *wrapper) writeTags(ctx context.Context, typeName string, live *discover
 	if tagsAreFixed(typeName) {
 		return errors.New("a tag change would redeploy or replace it")
 	}
+	resource := w.writesKey(typeName, live.State)
 	if rules := tagrules.Of(typeName); !rules.PlainUpdate {
 		set := maps.Clone(tags)
 		maps.DeleteFunc(set, func(key, value string) bool { return live.Tags[key] == value })
 		remove := slices.DeleteFunc(slices.Sorted(maps.Keys(live.Tags)), func(key string) bool { return tags[key] != "" })
 		err := w.account.WriteTags(ctx, typeName, live.State.GetString, set, remove)
-		if rules.DirectOnly || err == nil && (imports.OfEC2(typeName) || strings.HasPrefix(typeName, "aws_iam_")) {
-			return err
-		}
 		if err == nil {
-			if now, _ := w.resolver.Refresh(ctx, typeName, live); now != nil && maps.Equal(now.Tags, tags) {
+			w.writes.Record(resource, live.Tags, tags, false)
+			if w.confirmTags(ctx, typeName, live, tags) == tagsShown || imports.OfEC2(typeName) || strings.HasPrefix(typeName, "aws_iam_") {
 				return nil
 			}
 		}
+		if rules.DirectOnly {
+			return err
+		}
 	}
-	return w.updateTags(ctx, typeName, live, tags)
+	err := w.updateTags(ctx, typeName, live, tags)
+	if err != nil {
+		w.writes.Forget(resource)
+	}
+	return err
 }
 
 // updateTags applies an upstream update in which only the tags differ. It is not planned upstream, because that would
@@ -87,10 +93,19 @@ func (w *wrapper) updateTags(ctx context.Context, typeName string, live *discove
 		Config:         config.DynamicValue(),
 		PlannedPrivate: live.Private, PlannedIdentity: live.Identity,
 	}, out)
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
-	case len(live.Tags) == 0 && len(upstream.ObjectOf(out.NewState).OwnershipTags()) == 0:
+	}
+	w.writes.Record(w.writesKey(typeName, live.State), live.Tags, tags, false)
+	// The result may only repeat the plan. That is enough for first tags, whose absence lets no other state act.
+	if len(live.Tags) == 0 && len(upstream.ObjectOf(out.NewState).OwnershipTags()) > 0 {
+		return nil
+	}
+	written := *live
+	if len(live.Tags) > 0 { // some types keep the tags of the state in a read
+		written.State = planned
+	}
+	if w.confirmTags(ctx, typeName, &written, tags) == tagsNotShown && len(live.Tags) == 0 {
 		return errTagsNotKept
 	}
 	return nil
