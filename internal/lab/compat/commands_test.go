@@ -51,6 +51,7 @@ func commandDirectory(t *testing.T, archive *txtar.Archive) *directory {
 	for _, file := range archive.Files {
 		d.write(file.Name, string(file.Data))
 	}
+	d.offerAWS()
 	owned := func(estate, name string) map[string]string {
 		return map[string]string{"tofu-estate": estate, "tofu-address": "aws_cloudwatch_log_group." + name}
 	}
@@ -69,7 +70,11 @@ func commandDirectory(t *testing.T, archive *txtar.Archive) *directory {
 }
 
 func (d *directory) invoke(line string) (invocation, output) {
-	out := d.run(binary, line)
+	program, arguments := binary, strings.ReplaceAll(line, "-cli CLI", "-cli "+cli.Path)
+	if rest, ok := strings.CutPrefix(line, "CLI "); ok {
+		program, arguments = cli.Path, rest
+	}
+	out := d.run(program, arguments)
 	text := d.anonymize(out.stdout)
 	var value any
 	if json.Unmarshal([]byte(text), &value) != nil && machineReadable.MatchString(line) && text != "" {

@@ -14,13 +14,23 @@ const anyText = "(text)"
 // unstableKeys hold prose, or values that depend on the machine or the run.
 var unstableKeys = []string{"summary", "detail", "why", "reason", "diff", "platform", "tofu-binding"}
 
-// mask replaces the strings under unstableKeys, and absolute paths within dir.
+// sentenceLists hold lists whose strings are prose.
+var sentenceLists = []string{"changes", "choices", "warnings"}
+
+// mask replaces the strings under unstableKeys and sentenceLists, and absolute paths within dir.
 func mask(value any, dir string) any {
 	switch v := value.(type) {
 	case map[string]any:
 		for key, member := range v {
 			if _, ok := member.(string); ok && slices.Contains(unstableKeys, key) {
 				member = anyText
+			}
+			if list, ok := member.([]any); ok && slices.Contains(sentenceLists, key) {
+				for i, element := range list {
+					if _, ok := element.(string); ok {
+						list[i] = anyText
+					}
+				}
 			}
 			v[key] = mask(member, dir)
 		}

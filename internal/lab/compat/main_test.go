@@ -130,7 +130,7 @@ func (d *directory) run(program, line string) output {
 	})
 	for word := range strings.FieldsSeq(d.localize(line)) {
 		switch {
-		case len(command.Args) == 1 && strings.Contains(word, "="):
+		case len(command.Args) == 1 && word[0] != '-' && strings.Contains(word, "="):
 			command.Env = append(command.Env, word)
 		case word[0] == '<':
 			command.Stdin = strings.NewReader(readFile(d.t, filepath.Join(d.path, word[1:])))

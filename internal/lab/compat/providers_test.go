@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"runtime"
 	"testing"
 )
 
@@ -41,6 +42,18 @@ func (d *directory) install(kind string) {
 	d.write("versions.tf", fmt.Sprintf("terraform {\n required_providers {\n %s = { source = %q }\n }\n}\n", name, source))
 	d.write("cli.tfrc", fmt.Sprintf("provider_installation {\n dev_overrides {\n %q = %q\n }\n}\n", source, plugins))
 	d.env = append(d.env, "TF_CLI_CONFIG_FILE="+filepath.Join(d.path, "cli.tfrc"), "TOFU_ESTATE_AWS="+os.Getenv("ESTATE_AWS"))
+}
+
+// offerAWS lets init install hashicorp/aws, from a filesystem mirror.
+func (d *directory) offerAWS() {
+	provider, mirror := os.Getenv("ESTATE_AWS"), d.t.TempDir()
+	for _, host := range []string{"registry.opentofu.org", "registry.terraform.io"} {
+		dir := filepath.Join(mirror, host, "hashicorp", "aws", "6.0.0", runtime.GOOS+"_"+runtime.GOARCH)
+		must(d.t, os.MkdirAll(dir, 0o755))
+		must(d.t, os.Symlink(provider, filepath.Join(dir, "terraform-provider-aws_v6.0.0")))
+	}
+	d.write("mirror.tfrc", fmt.Sprintf("provider_installation {\n filesystem_mirror { path = %q }\n}\n", mirror))
+	d.env = append(d.env, "TF_CLI_CONFIG_FILE="+filepath.Join(d.path, "mirror.tfrc"))
 }
 
 // terraform runs a CLI command that must succeed, and returns its stdout.
