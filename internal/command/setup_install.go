@@ -1,7 +1,9 @@
 package command
 
 import (
+	"bytes"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -17,8 +19,8 @@ import (
 // initPending exists in the data directory until an init that setup needs has succeeded.
 const initPending = "estate-init-pending"
 
-func (s *setupRun) inspect() error {
-	machine, err := setup.ThisMachine()
+func (s *setupRun) inspect(platform string) error {
+	machine, err := setup.ThisMachine(platform)
 	if err != nil {
 		return err
 	}
@@ -28,9 +30,23 @@ func (s *setupRun) inspect() error {
 	return err
 }
 
+// cliPlatform returns the platform for which the CLI installs providers, or "" if it does not report one.
+func (s *setupRun) cliPlatform(ctx context.Context) string {
+	cmd := exec.Command(s.executable.path, "version", "-json") //nolint:gosec // G204: the user's own CLI.
+	// Terraform would otherwise ask a server for its newest version.
+	cmd.Dir, cmd.Env = s.in.dir, append(os.Environ(), "CHECKPOINT_DISABLE=1")
+	out, _ := child.Output(ctx, cmd) // a CLI that does not run fails in a later step, with its own error
+	var version struct{ Platform string }
+	if start := bytes.IndexByte(out, '{'); start >= 0 { // a version manager may print before it
+		_ = json.NewDecoder(bytes.NewReader(out[start:])).Decode(&version)
+	}
+	return version.Platform
+}
+
 // initialize makes the directory fit to read the state. It returns false if that takes -write.
 func (s *setupRun) initialize(ctx context.Context) (bool, error) {
-	if err := s.inspect(); err != nil {
+	platform := s.cliPlatform(ctx)
+	if err := s.inspect(platform); err != nil {
 		return false, err
 	}
 	i, pending := s.installation, filepath.Join(place.DataDir(s.in.dir), initPending)
@@ -62,7 +78,7 @@ func (s *setupRun) initialize(ctx context.Context) (bool, error) {
 		s.in.print("\nNothing was changed. The other changes are known only after these. To make them all, add -write.")
 		return false, nil
 	}
-	if err = s.inspect(); err == nil && !s.installation.Available() {
+	if err = s.inspect(platform); err == nil && !s.installation.Available() {
 		err = errors.New("init did not install hashicorp/aws, so there is nothing to wrap; add it to required_providers")
 	}
 	return err == nil, err

@@ -82,8 +82,7 @@ func Find() (string, error) {
 }
 
 // ErrNotCached means that a launcher's provider is gone, as after the user's cache directory was cleaned.
-var ErrNotCached = errors.New("hashicorp/aws is missing from this machine's cache; run " +
-	"`terraform-provider-estate setup -install-only -write`")
+var ErrNotCached = errors.New("hashicorp/aws is missing from this machine's cache; run `" + RepairCommand + "`")
 
 // ForDirectory returns the binary that init has installed as hashicorp/aws in dir, if any, and the real provider that
 // serves the directory. They differ if the first is the wrapper.
@@ -119,17 +118,31 @@ func installed(dir string) (string, error) {
 		if folder == "" {
 			continue
 		}
-		found, _ := fs.Glob(os.DirFS(folder), path.Join("*", source, "*", platform, program+"*"))
+		found, _ := fs.Glob(os.DirFS(folder), path.Join("*", source, "*", runtime.GOOS+"_*", program+"*"))
 		found = slices.DeleteFunc(found, func(name string) bool {
 			_, ok := locked[versionOf(name)]
 			return len(locked) > 0 && !ok
 		})
 		if len(found) > 0 {
-			newest := slices.MaxFunc(found, func(a, b string) int { return semver.Compare("v"+versionOf(a), "v"+versionOf(b)) })
+			newest := slices.MaxFunc(found, func(a, b string) int {
+				return cmp.Or(semver.Compare("v"+versionOf(a), "v"+versionOf(b)), preference(folder, a)-preference(folder, b))
+			})
 			return filepath.Join(folder, filepath.FromSlash(newest)), nil
 		}
 	}
 	return "", errors.New("hashicorp/aws is not installed here")
+}
+
+// preference ranks the packages of one version. The CLI installs those for its own architecture, which may not be this
+// program's, and setup puts the launcher in that one.
+func preference(dir, name string) int {
+	switch {
+	case IsLauncher(filepath.Join(dir, filepath.FromSlash(name))):
+		return 2
+	case path.Base(path.Dir(name)) == platform:
+		return 1
+	}
+	return 0
 }
 
 // versionOf is the version in the path of an installed binary.

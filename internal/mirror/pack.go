@@ -13,6 +13,7 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"slices"
 	"strings"
 
@@ -71,14 +72,14 @@ func Pack(o Order) (p Packed, err error) {
 	if err != nil {
 		return p, err
 	}
-	if p.Version, err = check(real.binary); err != nil {
+	if p.Version, p.Platform, err = check(real.binary); err != nil {
 		return p, err
 	}
-	p.Platform, p.From = platform, real.from
+	p.From = real.from
 	if p.Verified, err = o.verify(real, p.Version, self); err != nil {
 		return p, err
 	}
-	return p, write(p.Dir, p.Version, wrapped(self, real.binary))
+	return p, write(p.Dir, p.Version, p.Platform, wrapped(self, real.binary))
 }
 
 // original is the hashicorp/aws that goes into a mirror.
@@ -124,32 +125,36 @@ func (o Order) find(scratch string) (original, error) {
 // released is the name of a binary as hashicorp/aws releases it, with its version.
 var released = regexp.MustCompile(`^` + program + `_v(\d+\.\d+\.\d+(?:-[0-9A-Za-z.-]+)?)(?:_x\d+)?(?:\.exe)?$`)
 
-// check refuses a binary that is no hashicorp/aws for this machine, and returns its version.
-func check(binary string) (string, error) {
+// check refuses a binary that is no hashicorp/aws for this machine, and returns its version and platform.
+func check(binary string) (version, builtFor string, err error) {
 	name := released.FindStringSubmatch(filepath.Base(binary))
 	if name == nil {
-		return "", fmt.Errorf("%s: the version cannot be told. Give the file the name that it was released with, such as %s_v5.100.0_x5", binary, program)
+		return "", "", fmt.Errorf("%s: the version cannot be told. Give the file the name that it was released with, such as %s_v5.100.0_x5", binary, program)
 	}
 	if build, err := buildinfo.ReadFile(binary); err == nil {
-		return name[1], suits(binary, build)
+		return name[1], platformOf(build), suits(binary, build)
 	}
-	return name[1], nil // it does not say what it was built from
+	return name[1], platform, nil // it does not say what it was built from
 }
 
-// suits refuses this very program, and one for other machines.
+// suits rejects this program, and one for another operating system. Another architecture may be that of the CLI.
 func suits(binary string, build *buildinfo.BuildInfo) error {
 	if isThisProgram(build) {
 		return fmt.Errorf("%s is this program, and not the hashicorp/aws that it needs. Name the one that HashiCorp released:\n  -from %s_VERSION_%s.zip",
 			binary, program, platform)
 	}
+	if is := platformOf(build); !strings.HasPrefix(is, runtime.GOOS+"_") {
+		return fmt.Errorf("%s is for %s, and this program for %s. Name the one for %[3]s", binary, is, platform)
+	}
+	return nil
+}
+
+func platformOf(build *buildinfo.BuildInfo) string {
 	on := map[string]string{}
 	for _, s := range build.Settings {
 		on[s.Key] = s.Value
 	}
-	if is := on["GOOS"] + "_" + on["GOARCH"]; is != platform {
-		return fmt.Errorf("%s is for %s, and this program for %s. Name the one for %[3]s", binary, is, platform)
-	}
-	return nil
+	return on["GOOS"] + "_" + on["GOARCH"]
 }
 
 // licence is the other file of a released package.
@@ -175,7 +180,7 @@ func wrapped(wrapper, binary string) map[string]string {
 }
 
 // write puts a package into the mirror, under each host. The old one may be what the new one is made of, and so goes last.
-func write(dir, version string, files map[string]string) (err error) {
+func write(dir, version, platform string, files map[string]string) (err error) {
 	stage := filepath.Join(dir, ".new")
 	if err := os.RemoveAll(stage); err != nil {
 		return err

@@ -6,8 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"time"
 
@@ -44,7 +46,7 @@ func cacheDir() (string, error) {
 // path is short, for the sake of Windows. Packages are verified by the whole checksum.
 func (c cache) path(hash string) string {
 	sum, _ := base64.StdEncoding.DecodeString(strings.TrimPrefix(hash, "h1:"))
-	return filepath.Join(string(c), fmt.Sprintf("h1-%.24s", hex.EncodeToString(sum)))
+	return filepath.Join(string(c), fmt.Sprintf("%s%.24s", mirror.StoredPrefix, hex.EncodeToString(sum)))
 }
 
 // has reports whether a package is cached and intact.
@@ -53,11 +55,32 @@ func (c cache) has(hash string) bool {
 	return err == nil && got == hash
 }
 
-// add stores the package that fill writes into an empty directory, unless it is cached.
+// ready reports whether a package is cached, intact and sound.
+func (c cache) ready(hash string) bool { return c.sound(hash) && c.has(hash) }
+
+// sound reports whether a package's programs are executable, and no file of it is a link. Earlier releases stored
+// hard links into the plugin cache, where the init of any project rewrites files in place.
+func (c cache) sound(hash string) bool {
+	return filepath.WalkDir(c.path(hash), func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() {
+			return err
+		}
+		if !entry.Type().IsRegular() || hasOtherLinks(name) || mirror.Names(name) && !isExecutable(name) {
+			return fs.ErrInvalid
+		}
+		return nil
+	}) == nil
+}
+
+func isExecutable(name string) bool {
+	info, err := os.Stat(name)
+	return err == nil && (runtime.GOOS == "windows" || info.Mode()&0o100 != 0)
+}
+
+// add stores the package that fill writes into an empty directory, unless it is ready. fill may read the package that
+// it replaces.
 func (c cache) add(hash string, fill func(dir string) error) (err error) {
-	target := c.path(hash)
-	_, absent := os.Stat(target)
-	if c.has(hash) {
+	if c.ready(hash) {
 		return nil
 	}
 	if err := os.MkdirAll(string(c), dirMode); err != nil { //nolint:gosec // G301: see dirMode.
@@ -69,15 +92,28 @@ func (c cache) add(hash string, fill func(dir string) error) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(staging)) }()
-	if err := errors.Join(os.Chmod(staging, dirMode), fill(staging)); err != nil { //nolint:gosec // G302: see dirMode.
+	next := filepath.Join(staging, "new")
+	if err := os.Mkdir(next, dirMode); err != nil { //nolint:gosec // G301: see dirMode.
 		return err
 	}
-	if absent == nil { // it is damaged
-		if err := os.RemoveAll(target); err != nil {
-			return err
-		}
+	if err := errors.Join(os.Chmod(next, dirMode), fill(next)); err != nil { //nolint:gosec // G302: see dirMode.
+		return err
 	}
-	if err := os.Rename(staging, target); err != nil && !c.has(hash) { // another command may have been faster
+	if got, err := hashDir(next); err != nil || got != hash {
+		return errors.Join(err, fmt.Errorf("a program changed while it was copied to %s; run this command again", c))
+	}
+	return c.replace(hash, next, filepath.Join(staging, "old"))
+}
+
+// replace renames next to be a package. A package that is not ready is renamed to previous.
+func (c cache) replace(hash, next, previous string) error {
+	if os.Rename(next, c.path(hash)) == nil || c.ready(hash) {
+		return nil
+	}
+	if err := os.Rename(c.path(hash), previous); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	if err := os.Rename(next, c.path(hash)); err != nil && !c.ready(hash) {
 		return err
 	}
 	return nil
@@ -107,8 +143,13 @@ func hashSingle(name string, open func() (io.ReadCloser, error)) (string, error)
 	return dirhash.Hash1([]string{name}, func(string) (io.ReadCloser, error) { return open() })
 }
 
-// linkPackage gives a directory the files of a package, as hard links if the file system allows.
-func linkPackage(to, from string) error {
+// hashText is hashSingle for a script.
+func hashText(name, text string) (string, error) {
+	return hashSingle(name, func() (io.ReadCloser, error) { return io.NopCloser(strings.NewReader(text)), nil })
+}
+
+// copyPackage copies the files of a package into a directory. A link would let a write to one package damage the other.
+func copyPackage(to, from string) error {
 	from, err := filepath.EvalSymlinks(from)
 	if err != nil {
 		return err
@@ -119,14 +160,10 @@ func linkPackage(to, from string) error {
 	}
 	for _, name := range names {
 		target := filepath.Join(to, name)
-		source, err := filepath.EvalSymlinks(filepath.Join(from, name))
-		if err == nil {
-			err = os.MkdirAll(filepath.Dir(target), dirMode) //nolint:gosec // G301: see dirMode.
+		if err := os.MkdirAll(filepath.Dir(target), dirMode); err != nil { //nolint:gosec // G301: see dirMode.
+			return err
 		}
-		if err == nil && os.Link(source, target) != nil {
-			err = mirror.CopyFile(target, source)
-		}
-		if err != nil {
+		if err := mirror.CopyFile(target, filepath.Join(from, name)); err != nil {
 			return err
 		}
 	}

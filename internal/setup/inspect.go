@@ -20,15 +20,21 @@ const wrapperName = "terraform-provider-aws"
 
 // Machine is where the wrapper is installed.
 type Machine struct {
-	// Program is this program's executable, Cache the cache directory, and Platform a name such as linux_amd64.
+	// Program is this program's executable, Cache the cache directory, and Platform the CLI's, such as linux_amd64.
 	Program, Cache, Platform string
 }
 
-// ThisMachine returns the machine of this process.
-func ThisMachine() (Machine, error) {
+// ThisMachine returns the machine of this process, for a CLI of a platform. "" is this program's. The architectures may
+// differ, as under Rosetta: the machine evidently runs both, and the wrapper starts the provider as a separate process.
+func ThisMachine(platform string) (Machine, error) {
+	platform = cmp.Or(platform, runtime.GOOS+"_"+runtime.GOARCH)
+	if !strings.HasPrefix(platform, runtime.GOOS+"_") || filepath.Base(platform) != platform {
+		return Machine{}, fmt.Errorf("the CLI is for %s, and could not start this program, which is for %s; run setup with "+
+			"the build for %[1]s, or choose another CLI with -cli", platform, runtime.GOOS)
+	}
 	program, programErr := os.Executable()
 	dir, err := cacheDir()
-	return Machine{program, dir, runtime.GOOS + "_" + runtime.GOARCH}, errors.Join(programErr, err)
+	return Machine{program, dir, platform}, errors.Join(programErr, err)
 }
 
 // Installation describes hashicorp/aws in a working directory at the time of Inspect.
@@ -40,13 +46,15 @@ type Installation struct {
 	// Current is true if the installed launcher starts this build of the wrapper and an intact provider.
 	Current bool
 
-	machine             Machine
-	providers, wrappers cache
+	machine                       Machine
+	providers, wrappers, starters cache
 	// dir is the package directory, and installedHash its checksum.
 	dir, installedHash string
 	// source is the verified package of the real provider, in dir or in the cache.
 	source, sourceHash string
 	wrapperHash        string
+	// starter is starterScript for this build.
+	starter, starterHash string
 	// launcherHashes are what the lock file needs. The last one is this machine's.
 	launcherHashes []string
 	// locks are the entries to keep up to date.
@@ -65,6 +73,7 @@ func (m Machine) Inspect(dir string, tool place.Tool) (*Installation, error) {
 		dir:       filepath.Join(place.DataDir(dir), "providers", l.Source, l.Version, m.Platform),
 		providers: cache(filepath.Join(m.Cache, "aws", l.Version, m.Platform)),
 		wrappers:  cache(filepath.Join(m.Cache, "wrapper")),
+		starters:  cache(filepath.Join(m.Cache, "starter")),
 	}
 	if err := i.findSource(); err != nil || !i.Available() {
 		return i, err
@@ -72,8 +81,12 @@ func (m Machine) Inspect(dir string, tool place.Tool) (*Installation, error) {
 	if err := i.hashLaunchers(); err != nil {
 		return nil, err
 	}
-	i.Current = i.installedHash == i.launcherHashes[len(i.launcherHashes)-1] &&
-		mirror.ReadTarget(i.dir) == i.target() && i.wrappers.has(i.wrapperHash)
+	if err := i.prepareStarter(); err != nil {
+		return nil, err
+	}
+	i.Current = i.installedHash == i.launcherHashes[len(i.launcherHashes)-1] && isExecutable(mirror.Executable(i.dir)) &&
+		mirror.ReadTarget(i.dir) == i.target() && i.providers.sound(i.sourceHash) &&
+		i.wrappers.ready(i.wrapperHash) && i.starters.ready(i.starterHash)
 	return i, nil
 }
 
@@ -113,11 +126,10 @@ func (i *Installation) onWindows() bool { return strings.HasPrefix(i.machine.Pla
 
 func (i *Installation) hashLaunchers() (err error) {
 	program := func() (io.ReadCloser, error) { return os.Open(i.machine.Program) }
-	script := func() (io.ReadCloser, error) { return io.NopCloser(strings.NewReader(mirror.LauncherScript)), nil }
 	if i.wrapperHash, err = hashSingle(wrapperName, program); err != nil {
 		return err
 	}
-	hash, err := hashSingle(strings.TrimSuffix(i.launcherName(), ".exe"), script)
+	hash, err := hashText(strings.TrimSuffix(i.launcherName(), ".exe"), mirror.LauncherScript)
 	i.launcherHashes = []string{hash}
 	if err == nil && i.onWindows() {
 		hash, err = hashSingle(i.launcherName(), program)
@@ -130,7 +142,7 @@ func (i *Installation) hashLaunchers() (err error) {
 func (i *Installation) target() mirror.Target {
 	provider := mirror.Executable(i.providers.path(i.sourceHash))
 	return mirror.Target{
-		Wrapper:  filepath.Join(i.wrappers.path(i.wrapperHash), wrapperName),
+		Wrapper:  filepath.Join(i.starters.path(i.starterHash), wrapperName),
 		Provider: cmp.Or(mirror.Inside(provider), provider),
 	}
 }

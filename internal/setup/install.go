@@ -39,12 +39,12 @@ func (i *Installation) installSteps() []step {
 	if i.Current {
 		return []step{lock, i.cleanUp}
 	}
-	return append([]step{i.cacheProvider, i.cacheWrapper, lock}, i.replacePackage(i.writeLauncher)...)
+	return append([]step{i.cacheProvider, i.cacheWrapper, i.cacheStarter, lock}, i.replacePackage(i.writeLauncher)...)
 }
 
 func (i *Installation) uninstallSteps() (steps []step) {
 	if i.source != i.dir {
-		steps = i.replacePackage(func(dir string) error { return linkPackage(dir, i.source) })
+		steps = i.replacePackage(func(dir string) error { return copyPackage(dir, i.source) })
 	}
 	return append(steps,
 		func() error { return errors.Join(i.cleanUp(), os.RemoveAll(i.dir+mirror.TargetSuffix)) },
@@ -52,10 +52,10 @@ func (i *Installation) uninstallSteps() (steps []step) {
 }
 
 func (i *Installation) cacheProvider() error {
-	if i.source != i.dir {
+	if i.source != i.dir && i.providers.sound(i.sourceHash) { // Inspect has verified it
 		return nil
 	}
-	return i.providers.add(i.sourceHash, func(dir string) error { return linkPackage(dir, i.source) })
+	return i.providers.add(i.sourceHash, func(dir string) error { return copyPackage(dir, i.source) })
 }
 
 // cacheWrapper copies this program, so that plans do not depend on where it was downloaded or built.
