@@ -13,6 +13,7 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/mirror"
 	"github.com/tofu-estate/terraform-provider-estate/internal/upstream/tfplugin5"
 )
 
@@ -68,7 +69,7 @@ func (c *process) connect() (*grpc.ClientConn, error) {
 	})
 	client, err := c.client.Client()
 	if err != nil {
-		return nil, fmt.Errorf("starting %s: %w", c.path, err)
+		return nil, fmt.Errorf("hashicorp/aws did not start. %s\n\nStarting %s: %w", mirror.Repair(c.path), c.path, err)
 	}
 	if c.options.Guard {
 		if c.guard, err = startGuard(c.client.ReattachConfig().Pid); err != nil {
