@@ -208,23 +208,38 @@ func (e *Evaluation) change(h *held, declared bool) []Change {
 	return []Change{c}
 }
 
-// imports are the addresses of the instances that the import blocks name, as far as the configuration tells them. The tools read those
-// blocks in the root module alone.
+// imports returns the addresses that import blocks name, as far as the configuration determines them. Terraform 1.16
+// also allows those blocks in modules, where they apply to each instance. Other CLIs reject them there.
 func (e *Evaluation) imports() map[string]bool {
 	out := map[string]bool{}
-	for _, i := range e.tree.Root.Imports {
-		reps := []Repetition{{}}
-		if i.ForEach != nil {
-			reps = nil
-			if all, _ := e.root.eval(i.ForEach, Repetition{}).Unmark(); all.IsWhollyKnown() && !all.IsNull() && all.CanIterateElements() { // a list, too
-				reps = elements(all)
+	hasImports := func(i *Instance, c *Call) (found bool) {
+		i.Module.Children[c.Name].Walk(func(m *Module) { found = found || len(m.Imports) > 0 })
+		return found && i.expansion("module."+c.Name, c.Repeat).Unknown == nil
+	}
+	e.root.walk(hasImports, func(i *Instance) {
+		for _, block := range i.Module.Imports {
+			for _, address := range i.importTargets(block) {
+				out[ModulePath(i.Path)+address] = true
 			}
 		}
-		for _, rep := range reps {
-			if t, ok := e.root.traversal(i.To, rep); ok {
-				if address, d := parse(t); d == nil {
-					out[text(address)] = true
-				}
+	})
+	return out
+}
+
+// importTargets returns the addresses that an import block names, relative to its module.
+func (i *Instance) importTargets(block *Import) (out []string) {
+	reps := []Repetition{{}}
+	if block.ForEach != nil {
+		reps = nil
+		all, _ := i.eval(block.ForEach, Repetition{}).Unmark()
+		if all.IsWhollyKnown() && !all.IsNull() && all.CanIterateElements() { // a list, too
+			reps = elements(all)
+		}
+	}
+	for _, rep := range reps {
+		if t, ok := i.traversal(block.To, rep); ok {
+			if address, d := parse(t); d == nil {
+				out = append(out, text(address))
 			}
 		}
 	}
