@@ -20,6 +20,7 @@ aws_cur: {global: cur}
 aws_datasync: {ascii_only: true}
 aws_datazone: {ascii_only: true}
 aws_dsql: {ascii_only: true}
+aws_dx_gateway: {global: directconnect}
 aws_ebs: {ec2: true}
 aws_ec2: {ec2: true}
 aws_emrserverless: {ascii_only: true}
@@ -38,6 +39,7 @@ aws_route53_zone: {global: route53}
 aws_route53domains: {global: route53domains}
 aws_route53recoverycontrolconfig: {global: route53-recovery-control, rejected_characters: ' '}
 aws_route53recoveryreadiness: {global: route53-recovery-readiness}
+aws_savingsplans: {global: savingsplans}
 aws_shield: {global: shield}
 aws_spot: {ec2: true}
 aws_ssmincidents: {ascii_only: true}

@@ -75,7 +75,7 @@ func globalResources(ctx context.Context, s *cloud.Session, only []string) (tags
 	found, err := tagging.Resources(ctx, s, only)
 	maps.DeleteFunc(found, func(name string, _ map[string]string) bool {
 		a, _ := arn.Parse(name)
-		return a.Region != "" && tagging.HomeRegion(s.Partition, a.Service) == ""
+		return !tagging.IsGlobal(a)
 	})
 	return found, err
 }

@@ -3,6 +3,8 @@ package tagging
 import (
 	"maps"
 	"slices"
+
+	"github.com/aws/aws-sdk-go-v2/aws/arn"
 )
 
 // globalServices lists the global services by partition and home region, under the names that their ARNs use.
@@ -10,8 +12,8 @@ import (
 var globalServices = map[string]map[string][]string{
 	"aws": {
 		"us-east-1": {
-			"bcm-data-exports", "billing", "budgets", "ce", "cloudfront", "cur", "iam", "notifications",
-			"notifications-contacts", "organizations", "route53", "route53domains", "shield", "waf",
+			"bcm-data-exports", "billing", "budgets", "ce", "cloudfront", "cur", "directconnect", "iam", "notifications",
+			"notifications-contacts", "organizations", "route53", "route53domains", "savingsplans", "shield", "waf",
 		},
 		"us-west-2": {"globalaccelerator", "networkmanager", "route53-recovery-control", "route53-recovery-readiness"},
 	},
@@ -19,7 +21,7 @@ var globalServices = map[string]map[string][]string{
 		"cn-north-1":     {"iam"},
 		"cn-northwest-1": {"budgets", "ce", "cloudfront", "cur", "organizations", "route53"},
 	},
-	"aws-us-gov": {"us-gov-west-1": {"iam", "networkmanager", "organizations", "route53"}},
+	"aws-us-gov": {"us-gov-west-1": {"directconnect", "iam", "networkmanager", "organizations", "route53"}},
 	"aws-iso":    {"us-iso-east-1": {"budgets", "ce", "iam", "organizations", "route53"}},
 	"aws-iso-b":  {"us-isob-east-1": {"budgets", "ce", "iam", "organizations", "route53"}},
 	"aws-iso-e":  {"eu-isoe-west-1": {"budgets", "iam", "organizations", "route53"}},
@@ -34,6 +36,11 @@ func HomeRegion(partition, arnService string) string {
 		}
 	}
 	return ""
+}
+
+// IsGlobal reports whether a resource belongs to no region. Of Direct Connect's resources, only gateways do.
+func IsGlobal(a arn.ARN) bool {
+	return a.Region == "" || a.Service != "directconnect" && HomeRegion(a.Partition, a.Service) != ""
 }
 
 // HomeRegions returns the sorted home regions of a partition's global services.

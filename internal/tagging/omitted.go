@@ -10,6 +10,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/iam"
 	iamtypes "github.com/aws/aws-sdk-go-v2/service/iam/types"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 )
 
@@ -60,6 +61,9 @@ func ScalingGroups(ctx context.Context, s *cloud.Session) (map[string]map[string
 
 // HomeRegionOfType returns the region whose tagging API lists a global resource type, or "" for a regional type.
 func HomeRegionOfType(partition, typeName string) string {
+	if service := awstypes.ServiceOf(typeName).Global; service != "" {
+		return HomeRegion(partition, service)
+	}
 	_, name, _ := strings.Cut(typeName, "_")
 	if strings.HasPrefix(name, "route53_resolver_") {
 		return ""
