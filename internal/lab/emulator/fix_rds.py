@@ -1,7 +1,11 @@
 """Corrections to RDS."""
 
+from collections.abc import Iterator
+from dataclasses import replace
 from typing import Any
 
+from moto.core.resource_tagging import TaggedResource
+from moto.rds.models import RDSBackend
 from moto.rds.responses import RDSResponse
 
 from patching import Method, keep, wrap
@@ -14,3 +18,13 @@ def write_instance(self: Any, original: Method) -> Any:
     keep(self, database, "EngineLifecycleSupport", "EnablePerformanceInsights", "PerformanceInsightsRetentionPeriod")
     database.PerformanceInsightsEnabled = getattr(database, "EnablePerformanceInsights", False)
     return written
+
+
+@wrap(RDSBackend)
+def iter_tagged_resources(self: Any, original: Method) -> Iterator[TaggedResource]:
+    """Lists a cluster under its resource ID too, as in Cloud Custodian's recording test_rdscluster_config."""
+    ids = {cluster.arn: cluster.db_cluster_resource_id.lower() for cluster in self.clusters.values()}
+    for resource in original():
+        yield resource
+        if resource.arn in ids:
+            yield replace(resource, arn=resource.arn.rsplit(":", 1)[0] + ":" + ids[resource.arn])

@@ -3,7 +3,7 @@
 from typing import Any
 from xml.etree import ElementTree
 
-from moto.s3.exceptions import InvalidBucketState
+from moto.s3.exceptions import BucketAlreadyOwnedByYou, InvalidBucketState
 from moto.s3.models import OWNER, FakeBucket, S3Backend
 from moto.s3.responses import S3Response
 
@@ -12,9 +12,14 @@ from patching import Method, define, wrap
 
 @wrap(S3Response)
 def _bucket_response_put(self: Any, original: Method, *args: Any, **kwargs: Any) -> Any:
-    """Keeps the tags of CreateBucket, where hashicorp/aws 6 sends them, and settings that moto drops."""
-    response = original(*args, **kwargs)
+    """Keeps the tags of CreateBucket, where hashicorp/aws 6 sends them, and settings that moto drops.
+
+    Even us-east-1 rejects a repeated CreateBucket that has tags, as LocalStack's tests have recorded on AWS.
+    """
     body = self.body.decode() if isinstance(self.body, bytes) else self.body or ""
+    if "<CreateBucketConfiguration" in body and "<Tag>" in body and self.bucket_name in self.backend.buckets:
+        raise BucketAlreadyOwnedByYou(bucket_name=self.bucket_name)
+    response = original(*args, **kwargs)
     if "<CreateBucketConfiguration" in body and response[0] == 200:
         elements = ElementTree.fromstring(body).iterfind(".//{*}Tag")
         if tags := {tag.findtext("{*}Key"): tag.findtext("{*}Value") for tag in elements}:
