@@ -38,7 +38,8 @@ type mutation struct {
 	tests []string
 }
 
-var catalogue = slices.Concat(ofMarkers, ofCreate, ofAdoption, ofPlan, ofGuards, ofStaleReads, ofCalls, ofRun, ofWrapper, ofCost, ofAliases)
+var catalogue = slices.Concat(ofMarkers, ofCreate, ofAdoption, ofPlan, ofGuards, ofStaleReads, ofCalls, ofRun, ofWrapper, ofCost, ofAliases,
+	ofInstallation)
 
 func TestMain(m *testing.M) {
 	if err := os.Chdir(filepath.Join("..", "..", "..")); err != nil { // to the root of the module
