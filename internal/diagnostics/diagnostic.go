@@ -30,6 +30,7 @@ type Group string
 const (
 	GroupOtherState    Group = "other_state"
 	GroupEstateRenamed Group = "estate_renamed"
+	GroupWrongAccount  Group = "wrong_account"
 )
 
 // Error returns an error. Empty paragraphs are left out.

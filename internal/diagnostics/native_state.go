@@ -10,14 +10,6 @@ import (
 
 // This file covers native resources that are in the state.
 
-// WrongAccount reports credentials of another account than the state's.
-func WrongAccount(about Subject, want, have string) *Diagnostic {
-	return Error("Wrong AWS account",
-		fmt.Sprintf("%s is in the account %s, and the provider is configured for the account %s. Nothing was read or changed.",
-			about, want, have),
-		"Use credentials of the account "+want+", or assume a role in it.")
-}
-
 // ForeignAccount reports a resource that another account owns and shares. owner describes that account.
 func ForeignAccount(about Subject, owner, account string) *Diagnostic {
 	return Error("Resource owned by another account",

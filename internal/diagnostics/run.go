@@ -20,3 +20,25 @@ func UnknownRun(about Subject, estate string, run place.Place) *Diagnostic {
 		fmt.Sprintf("%s exists, and was neither adopted nor created again, because %s. %s", about, run.Unknown, risk),
 		next).in(GroupOtherState)
 }
+
+const wrongAccountSummary = "Wrong AWS account"
+
+// WrongAccount reports a resource that the state manages in another account than that of the provider's credentials.
+func WrongAccount(about Subject, want, have string) *Diagnostic {
+	return Error(wrongAccountSummary,
+		fmt.Sprintf("%s is in the account %s, and the provider is configured for the account %s. Nothing was changed.",
+			about, want, have),
+		"Use credentials of the account "+want+", or assume a role in it.",
+		"To deploy to the account "+have+" as well, use another workspace or backend, with an estate of its own.",
+		Advice("If this resource was deleted or is to be managed from the account "+have+", remove it from the state. "+
+			"It is not destroyed, and you can import it again", about.stateRm()),
+	).in(GroupWrongAccount)
+}
+
+// PlannedInOtherAccount reports a create whose plan was made with credentials of another account.
+func PlannedInOtherAccount(about Subject, planned, have string) *Diagnostic {
+	return Error(wrongAccountSummary,
+		fmt.Sprintf("%s was planned in the account %s, and the provider is now configured for the account %s. "+
+			"It was not created.", about, planned, have),
+		Advice("Use credentials of the account "+planned+", and plan again", "tofu plan"))
+}

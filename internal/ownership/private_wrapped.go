@@ -18,6 +18,8 @@ type WrappedState struct {
 	Estate  string `json:"estate,omitempty"`
 	Address string `json:"address,omitempty"`
 	Binding string `json:"binding,omitempty"`
+	// Account is the account of the credentials that manage the resource, if its ARN names none or another.
+	Account string `json:"account,omitempty"`
 	// Imported is set from an import until its refresh.
 	Imported bool `json:"imported,omitempty"`
 	// Unwritten is set while the tags of a create have never been read back.
@@ -46,6 +48,8 @@ type Recovery struct {
 
 // Intent is what a plan passes to its apply. It is in planned private state only.
 type Intent struct {
+	// PlannedIn is the account in which a create was planned.
+	PlannedIn string `json:"planned_in,omitempty"`
 	// Target is the address to write.
 	Target string `json:"target,omitempty"`
 	// Retag changes the ownership tags of an existing resource. With Untag it removes them.

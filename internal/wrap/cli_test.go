@@ -34,6 +34,8 @@ type workdir struct {
 	bare, saved, test, noRefresh bool
 	// replaceAll is -replace for every instance.
 	replaceAll bool
+	// editPlace, if set, changes what the wrapper knows about the run.
+	editPlace func(*place.Place)
 	// stateErr is why the wrapper cannot read the state.
 	stateErr error
 	// configErr is why it cannot load the configuration. misread, if set, are the variables as it sees them.
@@ -96,7 +98,11 @@ func (d *workdir) live(address string) *fakeResource {
 }
 
 func (d *workdir) newPlace() place.Place {
-	return place.Place{Word: d.location, Tool: place.Terraform, Test: d.test, Part: d.targets != nil, Memory: place.NewLocalMemory(d.dataDir)}
+	p := place.Place{Word: d.location, Tool: place.Terraform, Test: d.test, Part: d.targets != nil, Memory: place.NewLocalMemory(d.dataDir)}
+	if d.editPlace != nil {
+		d.editPlace(&p)
+	}
+	return p
 }
 
 // start begins a command and its first phase.

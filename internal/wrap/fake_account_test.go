@@ -21,6 +21,8 @@ type fakeAWS struct {
 	resources, deleted []*fakeResource
 	journal            []fakeWrite
 	serial             int
+	// accountID is that of the credentials, if not fakeAccountID. New resources do not get it in their ARN.
+	accountID string
 	// caller is set by the CLI before each apply. The wrapper cannot see it.
 	caller fakeCaller
 
@@ -133,8 +135,8 @@ type fakeAccount struct {
 	listings map[string]discovery.Listing
 }
 
-func (fakeAccount) Home(region string) (arn.ARN, error) {
-	return arn.ARN{Partition: "aws", Region: cmp.Or(region, fakeRegion), AccountID: fakeAccountID}, nil
+func (a fakeAccount) Home(region string) (arn.ARN, error) {
+	return arn.ARN{Partition: "aws", Region: cmp.Or(region, fakeRegion), AccountID: cmp.Or(a.accountID, fakeAccountID)}, nil
 }
 
 func (a fakeAccount) List(ctx context.Context, typeName, region string) (discovery.Listing, error) {

@@ -134,6 +134,7 @@ func (w *wrapper) mergedIntent(addresses []markers.Address) (merged *ownership.I
 		}
 		merged = cmp.Or(merged, &ownership.Intent{})
 		merged.Changes = slices.Clip(upstream.Distinct(append(merged.Changes, planned.Intent.Changes...)))
+		merged.PlannedIn = cmp.Or(merged.PlannedIn, planned.Intent.PlannedIn)
 		merged.InState = merged.InState || planned.Intent.InState
 		merged.Allowed = merged.Allowed || planned.Intent.Allowed
 		merged.Deferred = merged.Deferred || planned.Intent.Deferred || planned.Intent.Adopt != ""

@@ -143,6 +143,9 @@ func (c *createRequest) planCreate(
 	if tracked {
 		first, replan = c.recorded()
 	}
+	if problem := c.checkPlannedAccount(first.Intent); problem != nil {
+		return &tfplugin5.PlanResourceChange_Response{Diagnostics: toProto(problem)}, nil
+	}
 	if first.Intent.Adopt != "" && !first.Intent.IfExists && first.Intent.Located {
 		// the apply verifies it; live values may have moved on
 		return c.respond(upstream.AsObject(first.Value), first.Intent), nil
@@ -157,6 +160,7 @@ func (c *createRequest) planCreate(
 	replan = replan || c.applying.Load() || c.place.Saved || c.facts.has(factEstateUnknown)
 	next, value := ownership.Intent{
 		Deferred: result.deferred, Allowed: c.allowed, InState: c.inState, Target: c.address.String(),
+		PlannedIn: c.accountID(),
 	}, c.planned
 	switch m := result.adopt; {
 	case result.stops():

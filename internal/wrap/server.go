@@ -50,8 +50,8 @@ type wrapper struct {
 	// reported has the groups of errors that were reported, declared the addresses that blocks set, and claims
 	// what creates have taken.
 	reported, declared, claims sync.Map
-	// parents is filled by recordParent, written by recordWritten, and lookups by memoize.
-	parents, written, lookups sync.Map
+	// parents is filled by recordParent, written by recordWritten, refreshed by ReadResource, and lookups by memoize.
+	parents, written, refreshed, lookups sync.Map
 }
 
 func newWrapper(aws *upstream.Provider, env environment) *wrapper {

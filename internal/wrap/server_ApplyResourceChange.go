@@ -84,6 +84,10 @@ func (w *wrapper) ApplyResourceChange(
 		}
 		return out, err
 	}
+	stored := discovery.Resource{State: a.prior.PlusTags(a.private.Seen), Private: in.PlannedPrivate, Identity: in.PlannedIdentity}
+	if problem := w.checkAccount(ctx, in.TypeName, &a.private, stored); problem != nil {
+		return a.fail(problem), nil
+	}
 	live, stopped := a.guard(ctx)
 	switch {
 	case stopped != nil:
@@ -185,6 +189,9 @@ func (a *applyRequest) respond(out *tfplugin5.ApplyResourceChange_Response) *tfp
 			}
 		}
 		out.NewState = value.DynamicValue()
+	}
+	if a.planned != nil {
+		a.recordAccount(&n, value)
 	}
 	n.Intent = ownership.Intent{}
 	out.Private = n.Join(out.Private)

@@ -6,6 +6,7 @@ import (
 	"maps"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
@@ -72,6 +73,13 @@ func (w *wrapper) planChange(
 	}
 	if p.prior == nil {
 		p.private = ownership.WrappedState{} // a replacement is given the private state of the resource that it replaces
+	} else if problem := w.checkAccount(ctx, in.TypeName, &p.private, p.stored()); problem != nil {
+		// without a refresh, as with -refresh=false
+		out := &tfplugin5.PlanResourceChange_Response{PlannedState: in.ProposedNewState, PlannedIdentity: in.PriorIdentity}
+		w.report(&out.Diagnostics, problem)
+		return out, nil
+	} else if taggable {
+		p.rereadConflict(ctx)
 	}
 	switch {
 	case p.prior == nil && p.proposed != nil && w.Estate != "":
@@ -99,6 +107,29 @@ func (w *wrapper) planChange(
 		}
 	}
 	return p.respond(out, upstream.ObjectOf(out.PlannedState)), nil
+}
+
+// stored returns the prior state as the upstream provider reads it.
+func (p *planRequest) stored() discovery.Resource {
+	return discovery.Resource{State: p.prior.PlusTags(p.private.Seen), Private: p.in.PriorPrivate, Identity: p.in.PriorIdentity}
+}
+
+// rereadConflict reads the tags again if the recorded ones would stop the plan, and no refresh has just read them. With
+// -refresh=false, or Terraform's -minimal-refresh, the conflict may have been repaired since.
+func (p *planRequest) rereadConflict(ctx context.Context) {
+	typeName := p.in.TypeName
+	if _, refreshed := p.refreshed.Load(typeName + " " + p.prior.ID()); refreshed || !p.protected(typeName, p.binding()) {
+		return
+	}
+	check := p.verify(p.private, p.priorAdded, markers.Question{Address: p.written, Type: typeName})
+	if check.OnUpdate() != markers.Refuse && check.OnDelete() != markers.Refuse {
+		return
+	}
+	stored := p.stored()
+	if now, err := p.resolver.RefreshWithTimeout(ctx, typeName, &stored); err == nil && now != nil { // else the conflict stands
+		p.recordSeen(typeName, p.prior, p.priorAdded, &p.private, now.Tags)
+		p.acceptTags(typeName, p.prior, &p.private, maps.Clone(p.priorAdded))
+	}
 }
 
 // planUpstream has the upstream provider plan, with the resource's present ownership tags on both sides.

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/tagrules"
@@ -31,6 +32,9 @@ func (w *wrapper) ReadResource(
 		return &tfplugin5.ReadResource_Response{NewState: in.CurrentState, Private: in.Private, Diagnostics: invalid}, nil
 	}
 	o = o.PlusTags(n.Seen)
+	if stopped := w.stopInOtherAccount(ctx, in, &n, o); stopped != nil {
+		return stopped, nil
+	}
 	in.CurrentState = o.DynamicValue()
 	if err := w.readCurrent(ctx, in, out, n.Binding); err != nil {
 		return nil, err
@@ -45,6 +49,7 @@ func (w *wrapper) ReadResource(
 	w.recordSeen(in.TypeName, like, added, &n, now.StripTags(like))
 	if n.Imported && w.Estate != "" {
 		w.recordManaged(in.TypeName, now, "")
+		w.recordAccount(&n, now)
 		if before := n.Seen[markers.BindingKey]; w.place.Test { // a test applies the configuration's import blocks too
 			tags := n.Seen
 			n.Lent, n.LentTags = &before, &tags
@@ -62,6 +67,7 @@ func (w *wrapper) ReadResource(
 		w.facts.set(factRecovery) // stateHasRecovery cannot see it
 	}
 	n.Imported = false
+	w.refreshed.Store(in.TypeName+" "+now.ID(), true)
 	about := diagnostics.Subject{Type: in.TypeName, Address: configuredAddress(in.TypeName, added), ID: now.GetString("id")}
 	check := w.verify(n, added, markers.Question{Type: in.TypeName})
 	if w.protected(in.TypeName, check.Expected.Binding) {
@@ -86,6 +92,9 @@ func (w *wrapper) readUntaggable(
 	if invalid != nil {
 		return &tfplugin5.ReadResource_Response{NewState: in.CurrentState, Private: in.Private, Diagnostics: invalid}, nil
 	}
+	if stopped := w.stopInOtherAccount(ctx, in, &n, upstream.ObjectOf(in.CurrentState)); stopped != nil {
+		return stopped, nil
+	}
 	out := &tfplugin5.ReadResource_Response{}
 	if err := w.upstream.Call(ctx, "ReadResource", in, out); err != nil {
 		return nil, err
@@ -98,6 +107,19 @@ func (w *wrapper) readUntaggable(
 	}
 	out.Private = n.Join(out.Private)
 	return out, nil
+}
+
+// stopInOtherAccount returns the response that keeps an instance of another account as it is, or nil.
+func (w *wrapper) stopInOtherAccount(
+	ctx context.Context, in *tfplugin5.ReadResource_Request, n *ownership.WrappedState, stored upstream.Object,
+) *tfplugin5.ReadResource_Response {
+	problem := w.checkAccount(ctx, in.TypeName, n, discovery.Resource{State: stored, Private: in.Private, Identity: in.CurrentIdentity})
+	if problem == nil {
+		return nil
+	}
+	out := &tfplugin5.ReadResource_Response{NewState: in.CurrentState, Private: n.Join(in.Private), NewIdentity: in.CurrentIdentity}
+	w.report(&out.Diagnostics, problem)
+	return out
 }
 
 // acceptTags updates what an instance expects to the tags that the mark command wrote for it, so that no update is

@@ -85,6 +85,22 @@ var createRules = []rule{
 		test.destroy().writesOnlyTags().emptiesState()
 		d.owns()
 	}},
+	{"an unknown subcommand adopts nothing, even when asked", every, func(d *directory) {
+		lost := d.deploy().withoutState()
+		lost.Location.Unknown, lost.Location.UnknownCommand = "the command line cannot be read", true
+		for _, lost.OnExisting = range []string{"", "adopt"} {
+			lost.apply().stops(lost.Location.Unknown)
+		}
+		d.owns()
+	}},
+	{"an unknown backend adopts only when asked", every, func(d *directory) {
+		lost := d.deploy().withoutState()
+		lost.Location.Unknown = "the backend is new"
+		lost.apply().stops("Unknown subcommand or state location")
+		lost.OnExisting = "adopt"
+		lost.apply().writesOnlyTags()
+		lost.owns()
+	}},
 	{"on_existing error", every, func(d *directory) {
 		d.OnExisting = "error"
 		d.deploy().withoutState().apply().stops("Resource already exists")

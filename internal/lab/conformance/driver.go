@@ -65,7 +65,7 @@ type Config struct {
 	Blocks []Block
 
 	Env map[string]string
-	// Location has only Word and Test set.
+	// Location has only Word, Test, Unknown and UnknownCommand set.
 	Location  place.Place
 	NoRefresh bool
 	// Replace, if set, replaces every block.
