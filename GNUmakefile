@@ -57,8 +57,9 @@ typecheck: $(MYPY)
 		--cache-dir $(CACHE)/mypy-cache $$(git ls-files '*.py')
 
 # Each test that needs a CLI goes through one of those that are here. test-all takes both, and has the long runs; PART=3/12 is a part of them.
+# SAFETY=1 adds the long tests of ownership, denial and recovery to make test, as CI does.
 test: prerequisites $(DOCS)
-	@ESTATE_ALL= $(ENVIRONMENT) tools/test.sh $(TESTFLAGS)
+	@ESTATE_ALL=$(if $(SAFETY),safety) $(ENVIRONMENT) tools/test.sh $(TESTFLAGS)
 
 test-all: prerequisites $(DOCS)
 	@$(if $(ESTATE_AWS5),,tools/providers.sh $(CACHE)/aws5 aws=$(AWS5_VERSION))

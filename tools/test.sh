@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Runs the parts of `make test` one after the other, all of them whatever fails, and ends with a table of their seconds and of those that they
 # kept a CPU busy. Arguments go to go test. With ESTATE_ALL=all, as make test-all sets it, each acceptance test goes through every CLI, and the
-# long runs are there too; ESTATE_ALL=3/12 is the third twelfth of those, without the rest.
+# long runs are there too; ESTATE_ALL=3/12 is the third twelfth of those, without the rest. ESTATE_ALL=safety is make test with the long
+# tests of ownership, denial and recovery.
 set -uo pipefail
 export GOGC=400 # a fifth less of CPU, which tests have less of than memory
 unset TF_ACC ESTATE_TESTACC # Only make testacc may use a real account.
@@ -23,6 +24,9 @@ verbose() { go test -count=1 -parallel "$(($(getconf _NPROCESSORS_ONLN) * 2))" -
 accept() { verbose "$@" ./internal/lab/acceptance; }
 
 all=${ESTATE_ALL:-}
+if [ "$all" = safety ]; then
+  all= # only the acceptance tests differ from make test
+fi
 if [ "${all#*/}" = "$all" ]; then
   # go test vets what it compiles: a go vet of its own would compile it once more.
   part "in process" go test -vet=all "$@" $(go list ./... | grep -vE '/internal/(lab/acceptance|lab/compat|docs|configuration)')

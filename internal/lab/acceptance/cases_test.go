@@ -12,7 +12,7 @@ import (
 // wrappedCase holds the steps for one configuration file. The comment in the file states the expected behaviour.
 type wrappedCase struct {
 	steps func(*scenario)
-	// quick cases run in make test, the others only in make test-all.
+	// quick cases run in make test, the others with SAFETY=1.
 	quick bool
 	// needs selects the CLIs that support the configuration. Optional.
 	needs func(CLI) bool

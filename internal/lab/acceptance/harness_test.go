@@ -116,7 +116,8 @@ func setting(name, fallback string) string {
 
 // eachCLI runs f in a workspace and an account of its own, beside other tests: once for each CLI that is here where
 // ESTATE_ALL is set, as make test-all does, else through one of them, which the test's name chooses. With ESTATE_ALL=3/12 the name
-// chooses the twelfth that a test is in, too. ESTATE_ALL=once includes the long tests, each through one CLI.
+// chooses the twelfth that a test is in, too. ESTATE_ALL=once includes the long tests, each through one CLI, and
+// ESTATE_ALL=safety those that are not exhaustive.
 func eachCLI(t *testing.T, f func(t *testing.T, w *Workspace)) {
 	t.Helper()
 	eachAbleCLI(t, nil, f)
@@ -137,7 +138,7 @@ func eachAbleCLI(t *testing.T, able func(CLI) bool, f func(t *testing.T, w *Work
 		t.Skipf("needs a feature that is missing from %v", harness.CLIs)
 	}
 	t.Parallel()
-	if all := os.Getenv("ESTATE_ALL"); all == "" || all == "once" {
+	if all := os.Getenv("ESTATE_ALL"); all == "" || all == "once" || all == "safety" {
 		n := number % len(chosen)
 		chosen = chosen[n : n+1]
 	}
@@ -158,7 +159,15 @@ func eachAbleCLI(t *testing.T, able func(CLI) bool, f func(t *testing.T, w *Work
 func long(t *testing.T) {
 	t.Helper()
 	if os.Getenv("ESTATE_ALL") == "" {
-		t.Skip("a long run: make test-all")
+		t.Skip("a long run: make test SAFETY=1")
+	}
+}
+
+// exhaustive is long for a test that CI leaves out. No test of ownership, denial or recovery may use it.
+func exhaustive(t *testing.T) {
+	t.Helper()
+	if all := os.Getenv("ESTATE_ALL"); all == "" || all == "safety" {
+		t.Skip("an exhaustive run: make test-all")
 	}
 }
 

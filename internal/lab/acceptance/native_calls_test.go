@@ -46,7 +46,7 @@ func callsSince(t *testing.T, w *Workspace, mark int) (byOperation map[string]in
 }
 
 func TestNativeCallCounts(t *testing.T) {
-	long(t)
+	exhaustive(t)
 	eachCLI(t, func(t *testing.T, w *Workspace) {
 		start(t, w, "calls", mixedEstate(bucketName("native")))
 		w.Apply(t.Context()).Must(t)

@@ -83,7 +83,7 @@ func mustHaveIDs(t *testing.T, w *Workspace, want map[string]string) {
 
 // TestSetupSecondClone plans on one machine and applies on another, which has a different build and a plugin cache.
 func TestSetupSecondClone(t *testing.T) {
-	long(t)
+	exhaustive(t)
 	eachCLI(t, func(t *testing.T, w *Workspace) {
 		ctx, first, second := t.Context(), newMachine(t, w), newMachine(t, w)
 		backend := fmt.Sprintf("terraform {\n  backend \"local\" { path = %q }\n}\n", filepath.Join(t.TempDir(), "state"))
@@ -121,7 +121,7 @@ func TestSetupSecondClone(t *testing.T) {
 }
 
 func TestSetupUpgradeFrom5To6(t *testing.T) {
-	long(t)
+	exhaustive(t)
 	five := os.Getenv("ESTATE_AWS5")
 	if five == "" || harness != nil && five == harness.RealAWS {
 		t.Skip("needs hashicorp/aws 5 in ESTATE_AWS5, and 6 in ESTATE_AWS")

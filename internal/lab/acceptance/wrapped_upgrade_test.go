@@ -14,7 +14,7 @@ const previousCommit = "985db33"
 
 // TestWrappedUpgrade applies with the previous version. This version then plans no change, and recovers from the old tags.
 func TestWrappedUpgrade(t *testing.T) {
-	long(t)
+	exhaustive(t)
 	eachCLI(t, func(t *testing.T, w *Workspace) {
 		previous := previousWrapper(t)
 		s := openScenario(t, w, filepath.Join("testdata", "upgrade.tf"))

@@ -38,8 +38,7 @@ type mutation struct {
 	tests []string
 }
 
-var catalogue = slices.Concat(ofMarkers, ofCreate, ofAdoption, ofPlan, ofGuards, ofStaleReads, ofCalls, ofRun, ofWrapper, ofCost, ofAliases,
-	ofInstallation)
+var catalogue = slices.Concat(ofMarkers, ofCreate, ofAdoption, ofPlan, ofGuards, ofStaleReads, ofCalls, ofRun, ofWrapper, ofCost, ofAliases, ofInstallation, ofSurroundings)
 
 func TestMain(m *testing.M) {
 	if err := os.Chdir(filepath.Join("..", "..", "..")); err != nil { // to the root of the module
@@ -51,7 +50,7 @@ func TestMain(m *testing.M) {
 // TestMutations tries the mutations. ESTATE_ALL=3/12 chooses a part of them.
 func TestMutations(t *testing.T) {
 	chosen := os.Getenv("ESTATE_ALL")
-	if chosen == "" {
+	if chosen == "" || chosen == "safety" {
 		t.Skip("a long run: make mutations")
 	}
 	part, parts := 0, 1
