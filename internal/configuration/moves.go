@@ -169,7 +169,7 @@ func (e *Evaluation) moved(s *State) ([]*held, map[string]Blocked) { return e.tr
 // Moved returns a copy of a state with the moved blocks and the implied moves applied to its addresses.
 func (t *Tree) Moved(s *State) *State {
 	objects, _ := t.moved(s)
-	out := &State{}
+	out := &State{Lineage: s.Lineage, Serial: s.Serial}
 	for _, h := range objects {
 		out.Objects = append(out.Objects, h.StateObject)
 	}

@@ -41,6 +41,7 @@ type State struct {
 	data     map[string]upstream.Object
 	Bindings map[string]bool
 	Blocks   map[string]bool
+	Serial   uint64
 }
 
 // ReadState reads and indexes the state. A failure is in State.Err.
@@ -51,7 +52,7 @@ func ReadState(c StateSource, s *upstream.Schemas) *State {
 	}
 	p := &State{
 		ByAddress: map[string][]*StateInstance{}, ByName: map[string][]*StateInstance{},
-		data: map[string]upstream.Object{}, Bindings: map[string]bool{}, Blocks: map[string]bool{},
+		data: map[string]upstream.Object{}, Bindings: map[string]bool{}, Blocks: map[string]bool{}, Serial: state.Serial,
 	}
 	for _, o := range state.Objects {
 		var attributes map[string]json.RawMessage

@@ -13,7 +13,7 @@ import (
 func (d *workdir) loseState() {
 	d.t.Helper()
 	d.apply().succeeds()
-	d.state = nil
+	d.state, d.serial = nil, 0
 }
 
 // requireRecovery requires an apply that adopts everything with tag writes alone.

@@ -80,6 +80,7 @@ func (c *cliConfig) blocksIn(e hcl.Expression) (out []string) {
 
 // cliCommand is one run of the CLI. It implements command.
 type cliCommand struct {
+	serial uint64
 	*cliConfig
 	here      place.Place
 	variables map[string]cty.Value
@@ -102,7 +103,7 @@ func (c *cliCommand) State() (*configuration.State, error) {
 	if c.stateErr != nil {
 		return nil, c.stateErr
 	}
-	return &configuration.State{Objects: c.prior}, nil
+	return &configuration.State{Objects: c.prior, Serial: c.serial}, nil
 }
 
 func (c *cliCommand) Changes() ([]runstate.Change, error) { return c.changes, nil }

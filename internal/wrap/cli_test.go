@@ -25,6 +25,7 @@ type workdir struct {
 	// provider is the body of the provider block, and config the rest of the file. In both ";" is a line break.
 	provider, config  string
 	state             cliState
+	serial            uint64 // counts the applies
 	location, dataDir string
 	env               map[string]string
 	variables         map[string]cty.Value
@@ -75,7 +76,7 @@ func (d *workdir) checkout() *workdir {
 // workspace returns a directory with an empty state at another location.
 func (d *workdir) workspace() *workdir {
 	other := d.checkout()
-	other.state, other.location = nil, "s3/second/bbbbbbbb"
+	other.state, other.serial, other.location = nil, 0, "s3/second/bbbbbbbb"
 	return other
 }
 
@@ -117,7 +118,7 @@ func (d *workdir) start() *cliPhase {
 	}
 	return d.startPhase(&cliCommand{
 		cliConfig: d.loaded, here: d.newPlace(), variables: d.variables, stateErr: d.stateErr,
-		configErr: d.configErr, misread: d.misread,
+		configErr: d.configErr, misread: d.misread, serial: d.serial,
 		prior: d.loaded.tree.Moved(&configuration.State{Objects: d.state}).Objects,
 	}, &cliResult{t: d.t})
 }
@@ -167,6 +168,7 @@ func (d *workdir) applyPlan(plan *cliResult, saved bool) *cliResult {
 	if p.state = slices.Clone(plan.plan.state); !result.failed() {
 		p.applyAll(plan.changes)
 	}
+	d.serial++
 	d.state, d.aws.crashIn, result.writes = p.state, 0, d.aws.journal[before:]
 	return &result
 }
