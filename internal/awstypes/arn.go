@@ -94,13 +94,15 @@ func WithARN(a arn.ARN) []string {
 	return names
 }
 
-// WithParts adds an ARN's {arn}, {account}, {region} and {domain} to other values. The domain is the DNS suffix of its
-// partition.
+// WithParts adds an ARN's {arn}, {partition}, {account}, {region} and {domain} to other values. The domain is the DNS
+// suffix of its partition.
 func WithParts(a arn.ARN, others Values) Values {
 	return func(name string) (string, bool) {
 		switch name {
 		case "arn":
 			return a.String(), true
+		case "partition":
+			return a.Partition, true
 		case "account":
 			return a.AccountID, true
 		case "region":

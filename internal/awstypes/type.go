@@ -29,8 +29,10 @@ type Type struct {
 	Listing string `yaml:"listing"`
 	// SearchFirst is set if importing a deleted resource takes minutes, so the service is asked whether it exists.
 	SearchFirst bool `yaml:"search_first"`
-	// ImportFirst is set if the type's data source is slower to report absence than its import.
+	// ImportFirst is set if the type's data source is slower to report absence than its import, or reads more.
 	ImportFirst bool `yaml:"import_first"`
+	// HidesDenial is set if hashicorp/aws reports a denied read as absence. Only a search can then confirm absence.
+	HidesDenial bool `yaml:"hides_denial"`
 	// UniqueWith is an argument that, if set, makes AWS reject a second create with the same arguments. Such a create
 	// neither duplicates nor overwrites a resource.
 	UniqueWith string `yaml:"unique_with"`
@@ -106,9 +108,16 @@ type DataSource struct {
 	ForEach string `yaml:"for_each"`
 	// Where maps placeholders of the result to the arguments that they must equal.
 	Where map[string]string `yaml:"where"`
+	// Having maps list attributes of an element to a value that they must contain, and that only one element can have.
+	Having map[string]string `yaml:"having"`
 	// ImportID is filled with the attributes of the result.
 	ImportID string `yaml:"import_id"`
+	// Earlier is the query for releases that lack this data source.
+	Earlier *DataSource `yaml:"earlier"`
 }
+
+// IsSearch reports whether the query returns candidates, and not the one resource that the arguments determine.
+func (d *DataSource) IsSearch() bool { return d.ForEach != "" && len(d.Having) == 0 }
 
 // Values of Type.Listing.
 const (

@@ -203,7 +203,7 @@ aws_backup_global_settings: {import_id: '{account}'}
 aws_backup_logically_air_gapped_vault: {same_arn_as: aws_backup_vault}
 aws_backup_plan: {arn: [{format: 'backup:backup-plan:{id}', import_id: '{id}'}]}
 aws_backup_restore_testing_selection: {import_id: '{name}:{restore_testing_plan_name}'}
-aws_backup_vault: {arn: [{format: 'backup:backup-vault:{name}', import_id: '{name}'}], tag_update: plain}
+aws_backup_vault: {arn: [{format: 'backup:backup-vault:{name}', import_id: '{name}'}], tag_update: plain, hides_denial: true}
 aws_backup_vault_lock_configuration: {import_id: '{backup_vault_name}'}
 aws_backup_vault_notifications: {import_id: '{backup_vault_name}'}
 aws_backup_vault_policy: {import_id: '{backup_vault_name}', parent: aws_backup_vault, create: idempotent}
@@ -316,6 +316,7 @@ aws_cloudwatch_event_target:
   parent_id: '{event_bus_name}/{rule}'
   create: idempotent
 aws_cloudwatch_log_account_policy: {import_id: '{policy_name}:{policy_type}'}
+aws_cloudwatch_log_anomaly_detector: {hides_denial: true}
 aws_cloudwatch_log_data_protection_policy:
   import_id: '{log_group_name}'
   parent: aws_cloudwatch_log_group
@@ -1031,7 +1032,7 @@ aws_media_store_container_policy:
   unrecoverable: 'a read through hashicorp/aws does not reliably tell whether it exists'
 aws_medialive_multiplex_program: {import_id: '{program_name}/{multiplex_id}'}
 aws_memorydb_cluster: {arn: [{format: 'memorydb:cluster/{name}', import_id: '{name}'}]}
-aws_mq_broker: {arn: [{format: 'mq:broker:{name}:{id}', import_id: '{id}'}]}
+aws_mq_broker: {arn: [{format: 'mq:broker:{name}:{id}', import_id: '{id}'}], hides_denial: true}
 aws_msk_cluster: {arn: [{format: 'kafka:cluster/{cluster_name}/{id}', import_id: '{arn}'}]}
 aws_msk_cluster_policy: {import_id: '{cluster_arn}'}
 aws_msk_configuration: {data_source: {name: aws_msk_configuration, arguments: '{"name":"{name}"}', import_id: '{arn}'}}
@@ -1205,6 +1206,7 @@ aws_redshiftserverless_custom_domain_association: {import_id: '{workgroup_name},
 aws_redshiftserverless_endpoint_access: {import_id: '{endpoint_name}'}
 aws_redshiftserverless_resource_policy: {import_id: '{resource_arn}'}
 aws_redshiftserverless_snapshot: {import_id: '{snapshot_name}'}
+aws_resourceexplorer2_view: {hides_denial: true}
 aws_resourcegroups_group: {arn: [{format: 'resource-groups:group/{name}', import_id: '{name}'}], tag_update: plain}
 aws_resourcegroups_resource: {import_id: '{group_arn},{resource_arn}'}
 aws_rolesanywhere_profile: {arn: [{format: 'rolesanywhere:profile/{id}', import_id: '{id}'}]}
@@ -1264,7 +1266,7 @@ aws_route_table_association:
   create: new
 aws_rum_metrics_destination: {import_id: '{app_monitor_name}'}
 aws_s3_account_public_access_block: {import_id: '{account_id}', search: account_setting, create: idempotent}
-aws_s3_bucket: {arn: [{format: 's3:{bucket}', import_id: '{bucket}'}], tag_update: plain, search: buckets}
+aws_s3_bucket: {arn: [{format: 's3:{bucket}', import_id: '{bucket}'}], tag_update: plain, search: buckets, hides_denial: true}
 aws_s3_bucket_abac: {import_id: '{bucket}[,{expected_bucket_owner}]'}
 aws_s3_bucket_accelerate_configuration:
   import_id: '{bucket}[,{expected_bucket_owner}]'
@@ -1286,7 +1288,7 @@ aws_s3_bucket_logging: {import_id: '{bucket}[,{expected_bucket_owner}]', parent:
 aws_s3_bucket_metadata_configuration: {import_id: '{bucket}', parent: aws_s3_bucket, create: new}
 aws_s3_bucket_metric: {import_id: '{bucket}:{name}', parent: aws_s3_bucket, create: idempotent}
 aws_s3_bucket_notification: {import_id: '{bucket}', parent: aws_s3_bucket, create: idempotent}
-aws_s3_bucket_object: {named_by: ['{bucket}/{key}'], max_tags: 10, s3_object: true}
+aws_s3_bucket_object: {named_by: ['{bucket}/{key}'], import_first: true, max_tags: 10, s3_object: true}
 aws_s3_bucket_object_lock_configuration:
   import_id: '{bucket}[,{expected_bucket_owner}]'
   parent: aws_s3_bucket
@@ -1309,7 +1311,8 @@ aws_s3_bucket_website_configuration:
   parent: aws_s3_bucket
   create: idempotent
 aws_s3_directory_bucket: {named_by: ['{bucket}']}
-aws_s3_object: {named_by: ['{bucket}/{key}'], tag_update: plain, max_tags: 10, s3_object: true}
+# Its data source downloads the content, which a refresh does not.
+aws_s3_object: {named_by: ['{bucket}/{key}'], import_first: true, tag_update: plain, max_tags: 10, s3_object: true}
 aws_s3_object_copy: {named_by: ['{bucket}/{key}'], max_tags: 10, s3_object: true, no_import: true}
 aws_s3control_access_grants_instance_resource_policy: {import_id: '{account_id}', defaults: {account_id: '{account}'}}
 aws_s3control_access_point_policy: {import_id: '{access_point_arn}'}
@@ -1362,11 +1365,18 @@ aws_secretsmanager_secret_rotation:
   parent: aws_secretsmanager_secret
   create: idempotent
   recreated: the secret is rotated unless rotate_immediately is false
+# The data source of a single version reads the secret, and waits minutes for one that does not exist.
 aws_secretsmanager_secret_version:
   data_source:
-    name: aws_secretsmanager_secret_version
+    name: aws_secretsmanager_secret_versions
     arguments: '{"secret_id":"{secret_id}"}'
-    import_id: '{secret_id}|{version_id}'
+    for_each: versions
+    having: {version_stages: AWSCURRENT}
+    import_id: '{secret_id}|{versions.version_id}'
+    earlier:
+      name: aws_secretsmanager_secret_version
+      arguments: '{"secret_id":"{secret_id}"}'
+      import_id: '{secret_id}|{version_id}'
   parent: aws_secretsmanager_secret
   parent_id: '{secret_id}'
   create: idempotent
@@ -1517,6 +1527,8 @@ aws_ssoadmin_managed_policy_attachments_exclusive:
   parent_id: '{permission_set_arn},{instance_arn}'
   create: idempotent
   exclusive: true
+aws_ssoadmin_permission_set:
+  arn: [{format: 'sso:permissionSet/{instance}/{id}', import_id: '{arn},arn:{partition}:sso:::instance/{instance}'}]
 aws_ssoadmin_permission_set_inline_policy:
   import_id: '{permission_set_arn},{instance_arn}'
   parent: aws_ssoadmin_permission_set

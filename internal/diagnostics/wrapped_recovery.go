@@ -79,9 +79,18 @@ func ExistenceUnknown(about Subject, err error, createAnyway string) *Diagnostic
 func ListedUnreadable(about Subject, err error, createAnyway string) *Diagnostic {
 	return Error("Existing "+about.Type+" cannot be read",
 		fmt.Sprintf("%s was not created: AWS lists a resource with its address, which could not be read: %s.", about, err),
-		Advice("Remove the cause and run the command again. If the import ID is wrong, supply it",
+		"If a call was denied or failed, fix that and run the command again.",
+		Advice("If the import ID is wrong or not known, import it with the ID that the documentation of "+about.Type+" describes",
 			ImportCommand(about, "")),
-		createAnyway)
+		"If it was deleted, AWS stops listing it after a while. "+createAnyway)
+}
+
+// ListedMayBeDeleted warns of a create although AWS still lists a resource, probably a deleted one, with its address.
+func ListedMayBeDeleted(about Subject, err error) *Diagnostic {
+	return Warning("Listed resource assumed to be deleted",
+		fmt.Sprintf("%s is planned as new, although AWS lists a resource with its address: %s. AWS lists deleted "+
+			"resources for a while, and nothing suggests a lost state.", about, err),
+		Advice("If it was not deleted, import it before you apply", ImportCommand(about, "")))
 }
 
 // RecoveryStopped reports a create that might duplicate a resource of a lost state.

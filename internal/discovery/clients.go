@@ -74,9 +74,10 @@ func eachToken(call func(token *string) (*string, error)) error {
 	return err
 }
 
-// notFound reports whether AWS responded that the resource named in the request does not exist.
+// notFound reports whether AWS responded that the resource named in the request does not exist. The same code from the
+// service that issues credentials says nothing about the resource.
 func notFound(err error) bool {
-	return cloud.HasCode(err, "ClusterNotFoundException", "NoSuchEntity", "NoSuchHostedZone", "NotFound",
+	return err != nil && !CredentialsFailed(err.Error()) && cloud.HasCode(err, "ClusterNotFoundException", "NoSuchEntity", "NoSuchHostedZone", "NotFound",
 		"NotFoundException", "ResourceNotFoundException", "AcceleratorNotFoundException", "ListenerNotFoundException")
 }
 

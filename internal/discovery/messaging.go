@@ -9,6 +9,9 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 	"github.com/aws/aws-sdk-go-v2/service/eventbridge"
 	"github.com/aws/aws-sdk-go-v2/service/sns"
+	snstypes "github.com/aws/aws-sdk-go-v2/service/sns/types"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 )
 
 func eventTargets(ctx context.Context, q *query) error {
@@ -36,13 +39,35 @@ var urlPassword = regexp.MustCompile(`^(https?://[^:/@]*):[^/]*@`)
 func subscriptions(ctx context.Context, q *query) error {
 	topic := q.value("topic_arn")
 	masked := func(endpoint string) string { return urlPassword.ReplaceAllString(endpoint, "$1:****@") }
-	p := sns.NewListSubscriptionsByTopicPaginator(snsAPI(q.session), &sns.ListSubscriptionsByTopicInput{TopicArn: &topic})
-	return eachPage(ctx, p, func(page *sns.ListSubscriptionsByTopicOutput) {
-		for _, s := range page.Subscriptions {
+	add := func(all []snstypes.Subscription) {
+		for _, s := range all {
 			id := aws.ToString(s.SubscriptionArn)
 			if arn.IsARN(id) && q.allows("protocol", s.Protocol) && masked(aws.ToString(s.Endpoint)) == masked(q.value("endpoint")) {
 				q.add(id)
 			}
 		}
+	}
+	// Other accounts seldom allow listing a topic's subscriptions, but ours are listed in our own account too.
+	if a, _ := arn.Parse(topic); a.AccountID != "" && q.session.Account != "" && a.AccountID != q.session.Account {
+		byTopic, err := ownSubscriptions(ctx, q.account, q.session.In(a.Region))
+		if !cloud.IsDenied(err) {
+			add(byTopic[topic])
+			return err
+		}
+	}
+	p := sns.NewListSubscriptionsByTopicPaginator(snsAPI(q.session), &sns.ListSubscriptionsByTopicInput{TopicArn: &topic})
+	return eachPage(ctx, p, func(page *sns.ListSubscriptionsByTopicOutput) { add(page.Subscriptions) })
+}
+
+// ownSubscriptions returns the subscriptions that the account owns in a region, by topic.
+func ownSubscriptions(ctx context.Context, a *Account, s *cloud.Session) (map[string][]snstypes.Subscription, error) {
+	return once(ctx, a, s.Region, "subscriptions", func() (map[string][]snstypes.Subscription, error) {
+		out := map[string][]snstypes.Subscription{}
+		p := sns.NewListSubscriptionsPaginator(snsAPI(s), &sns.ListSubscriptionsInput{})
+		return out, eachPage(ctx, p, func(page *sns.ListSubscriptionsOutput) {
+			for _, one := range page.Subscriptions {
+				out[aws.ToString(one.TopicArn)] = append(out[aws.ToString(one.TopicArn)], one)
+			}
+		})
 	})
 }

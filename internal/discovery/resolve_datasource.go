@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 
 	"github.com/vmihailenco/msgpack/v5"
@@ -19,6 +20,9 @@ func (r *Resolver) dataSourceIDs(ctx context.Context, q Query, source *awstypes.
 	all, err := r.Provider.Schemas.Load()
 	if err != nil {
 		return nil, err
+	}
+	if all.DataSourceSchemas[source.Name] == nil && source.Earlier != nil {
+		source = source.Earlier
 	}
 	block, arguments := all.DataSourceSchemas[source.Name].GetBlock(), q.Arguments()
 	if block == nil {
@@ -61,6 +65,10 @@ func selectResults(source *awstypes.DataSource, result, arguments upstream.Objec
 		for name, argument := range source.Where {
 			value, _ := candidate.IDPart(name)
 			selected = selected && value == arguments.GetString(argument)
+		}
+		for name, wanted := range source.Having {
+			list := upstream.AsObject(element)[name]
+			selected = selected && slices.Contains(upstream.AsStrings(list), wanted)
 		}
 		if selected {
 			out = append(out, candidate)

@@ -4,40 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"regexp"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/upstream/tfplugin5"
 )
 
 // A read through the provider has three results: the resource, nil if it does not exist, and an error if that cannot
 // be told.
-
-// hashicorp/aws reports absence from imports and data sources as an error, and the protocol carries only its text.
-var (
-	notFoundText = regexp.MustCompile(`(?i)no matching|couldn't find|could not find|cannot find|not ?found|NoSuch|NonExistent|` +
-		`does ?not ?exist|empty result|no results|no \S+ (\S+ ){0,4}(found|matched)`)
-	deniedText = regexp.MustCompile(`(?i)AccessDenied|UnauthorizedOperation|not authorized|AuthorizationError|StatusCode: 403`)
-	failedText = regexp.MustCompile(`(?i)StatusCode: (5\d\d|429|0),|Throttl|deserialization failed`)
-)
-
-// IsDenied reports whether an error message says that access was denied.
-func IsDenied(message string) bool { return deniedText.MatchString(message) }
-
-// IsOutage reports whether an error message says that a call failed on the server or on the way.
-func IsOutage(message string) bool { return failedText.MatchString(message) }
-
-// unlessNotFound returns nil for the provider's report that nothing exists, and any other error unchanged.
-func unlessNotFound(err error) error {
-	if d, ok := errors.AsType[upstream.DiagnosticError](err); ok {
-		if message := d.Error(); notFoundText.MatchString(message) && !IsDenied(message) && !IsOutage(message) {
-			return nil
-		}
-	}
-	return err
-}
 
 // Refresh reads a resource from an earlier state of it.
 func (r *Resolver) Refresh(ctx context.Context, typeName string, from *Resource) (*Resource, error) {
@@ -65,22 +39,24 @@ func (r *Resolver) Refresh(ctx context.Context, typeName string, from *Resource)
 
 // Import imports and refreshes a resource.
 func (r *Resolver) Import(ctx context.Context, typeName, id, region string) (*Resource, error) {
-	return timed(ctx, Query{}, func(ctx context.Context) (*Resource, error) { return r.importOnce(ctx, typeName, id, region) })
+	q := Query{Type: typeName, Region: region}
+	return timed(ctx, q, func(ctx context.Context) (*Resource, error) { return r.importOnce(ctx, q, id) })
 }
 
-func (r *Resolver) importOnce(ctx context.Context, typeName, id, region string) (*Resource, error) {
-	in, err := r.importRequest(ctx, typeName, id, region)
+func (r *Resolver) importOnce(ctx context.Context, q Query, id string) (*Resource, error) {
+	in, err := r.importRequest(ctx, q.Type, id, q.Region)
 	if err != nil {
 		return nil, err
 	}
 	out := &tfplugin5.ImportResourceState_Response{}
 	if err := r.Provider.Do(ctx, "ImportResourceState", in, out); err != nil {
-		return nil, unlessNotFound(err)
+		return nil, unlessNotFound(err, append(stringsOf(q.Config), id)...)
 	}
 	for _, imported := range out.ImportedResources {
-		if imported.TypeName == typeName {
+		if imported.TypeName == q.Type {
 			stub := upstream.ObjectOf(imported.State)
-			f, err := r.Refresh(ctx, typeName, &Resource{
+			markWriteOnly(stub, q.Config)
+			f, err := r.Refresh(ctx, q.Type, &Resource{
 				ImportID: id, State: stub, Private: imported.Private, Identity: imported.Identity,
 			})
 			if f != nil {
@@ -94,6 +70,26 @@ func (r *Resolver) importOnce(ctx context.Context, typeName, id, region string) 
 		}
 	}
 	return nil, errors.New("the import returned no resource of the type")
+}
+
+// markWriteOnly records in an imported state which write-only arguments the configuration sets. The provider then reads
+// the resource as a refresh does, which for some types avoids asking for the secret.
+func markWriteOnly(state, config upstream.Object) {
+	for name, v := range config {
+		if strings.HasSuffix(name, "_wo") && !upstream.IsNull(v) && state["has_"+name] != nil {
+			state["has_"+name] = upstream.True
+		}
+	}
+}
+
+// stringsOf returns the known string attributes of a value.
+func stringsOf(o upstream.Object) (out []string) {
+	for name := range o {
+		if s := o.GetString(name); s != "" {
+			out = append(out, s)
+		}
+	}
+	return out
 }
 
 // ReadSeeded reads a resource that cannot be imported, from its planned values and its id.
@@ -111,58 +107,33 @@ func (r *Resolver) ReadSeeded(ctx context.Context, q Query, id string) (*Resourc
 	})
 }
 
-// ReadFirst returns the resource of the first import ID that leads to one.
+// ReadFirst returns the resource of the first import ID that leads to one. It returns nil only if no read failed.
 func (r *Resolver) ReadFirst(ctx context.Context, q Query, ids ...string) (*Resource, error) {
-	var failure error
-	absent := false
+	f, _, err := r.readEach(ctx, q, ids)
+	return f, err
+}
+
+// readEach is ReadFirst that also returns the IDs with which the provider found nothing.
+func (r *Resolver) readEach(ctx context.Context, q Query, ids []string) (f *Resource, empty []string, failure error) {
 	for _, id := range upstream.Distinct(ids) {
-		var f *Resource
 		var err error
 		if r.Describe(q.Type).NoImport && q.Planned != nil {
 			f, err = r.ReadSeeded(ctx, q, id)
 		} else {
-			f, err = timed(ctx, q, func(ctx context.Context) (*Resource, error) { return r.importOnce(ctx, q.Type, id, q.Region) })
+			f, err = timed(ctx, q, func(ctx context.Context) (*Resource, error) { return r.importOnce(ctx, q, id) })
 		}
 		switch {
 		case f != nil:
-			return f, nil
+			return f, nil, nil
 		case err == nil:
-			absent = true
-		case failure == nil, !hidesResource(failure) && hidesResource(err):
+			empty = append(empty, id)
+		case CredentialsFailed(err.Error()):
+			return nil, nil, fmt.Errorf("reading %s: %w", id, err)
+		case failure == nil, !HidesResource(failure) && HidesResource(err):
 			failure = fmt.Errorf("reading %s: %w", id, err)
 		}
 	}
-	if absent && (failure == nil || !hidesResource(failure)) {
-		return nil, nil // the IDs that failed were wrong guesses
-	}
-	return nil, failure
-}
-
-// hidesResource reports whether a read would have failed in this way with a correct ID too.
-func hidesResource(err error) bool {
-	return IsDenied(err.Error()) || IsOutage(err.Error()) || errors.Is(err, ErrTimeout)
-}
-
-// ReadListed reads a resource by the ARN or EC2 id under which it is listed.
-func (r *Resolver) ReadListed(ctx context.Context, q Query, name string) (*Resource, error) {
-	q.ProbablyNew = nil
-	ids := importIDs(q.Type, name, q.Config)
-	if _, err := imports.Of(q.Type, name); err != nil { // the import ID may need arguments
-		named, _ := r.NamedID(q)
-		ids = append(ids, named)
-	}
-	if !imports.Known(q.Type) {
-		s, _ := r.Schema(ctx, q.Type) // without it, the usual forms of an ID are tried
-		ids = append([]string{identityID(s, name, q.Config)}, ids...)
-	}
-	f, err := r.ReadFirst(ctx, q, ids...)
-	if err != nil && q.Planned != nil {
-		seeded, _ := r.ReadSeeded(ctx, q, name[strings.LastIndexAny(name, "/:")+1:])
-		if seeded != nil && seeded.Binding() != "" {
-			return seeded, nil
-		}
-	}
-	return f, err
+	return nil, empty, failure
 }
 
 // readDataSource returns the result of a data source, and nil if it matches nothing.
@@ -170,5 +141,5 @@ func (r *Resolver) readDataSource(ctx context.Context, q Query, source string, c
 	result, err := timed(ctx, q, func(ctx context.Context) (upstream.Object, error) {
 		return r.Provider.ReadDataSource(ctx, source, config)
 	})
-	return result, unlessNotFound(err)
+	return result, unlessNotFound(err, append(stringsOf(config), stringsOf(q.Config)...)...)
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"regexp"
 	"slices"
@@ -50,7 +51,9 @@ func (r *Resolver) LookUpTagged(ctx context.Context, q Query) Lookup {
 	l.Listed, l.unaddressed, l.Extended = listing.Tags, listing.unaddressed, false
 	for _, name := range r.listedWithAddress(q, listing) {
 		f, err := r.ReadListed(ctx, q, name)
-		l.Unreadable = cmp.Or(l.Unreadable, err)
+		if l.Unreadable == nil || errors.Is(l.Unreadable, ErrMayBeDeleted) {
+			l.Unreadable = cmp.Or(err, l.Unreadable)
+		}
 		r.collect(q, &l, f)
 	}
 	named, _ := r.NamedID(q)
@@ -60,6 +63,9 @@ func (r *Resolver) LookUpTagged(ctx context.Context, q Query) Lookup {
 	}
 	if !searchFirst {
 		searchErr = r.Search(ctx, q, &l)
+	}
+	if searchErr == nil && errors.Is(l.Unreadable, ErrImportID) && errors.Is(l.Unreadable, ErrMayBeDeleted) {
+		l.Unreadable = nil // the service does not have it either
 	}
 	switch {
 	case complete, searchErr == nil:
@@ -109,6 +115,9 @@ func (r *Resolver) Search(ctx context.Context, q Query, l *Lookup) error {
 	candidates, err := r.searchIDs(ctx, q, named)
 	for _, ids := range candidates {
 		f, readErr := read(ctx, q, ids...)
+		if f == nil && readErr == nil && named == "" && !imports.Known(q.Type) && r.Describe(q.Type).Search == "" {
+			readErr = fmt.Errorf("a data source finds a resource with its arguments, but %w", ErrImportID)
+		}
 		if err = cmp.Or(err, readErr); f == nil {
 			continue
 		}
@@ -121,6 +130,9 @@ func (r *Resolver) Search(ctx context.Context, q Query, l *Lookup) error {
 		case !r.HasAddress(f.Tags, q.Address): // it may be an orphan that is not listed
 			l.extend(cmp.Or(f.ARN, f.ImportID), f.Tags)
 		}
+	}
+	if err == nil && l.Occupant == nil && named != "" {
+		err = r.confirmAbsent(ctx, q, named)
 	}
 	if err == nil && l.Occupant == nil {
 		l.FreeName = named

@@ -58,7 +58,7 @@ func (r *Resolver) untaggableIDs(ctx context.Context, q Query, row awstypes.Type
 		return []string{cmp.Or(stateID, importID)}, false, nil
 	case row.DataSource != nil:
 		ids, err = r.dataSourceIDs(ctx, q, row.DataSource)
-		return ids, row.DataSource.ForEach != "", err
+		return ids, row.DataSource.IsSearch(), err
 	case row.ByIdentity, row.ByList:
 		ids, err = r.derivedIDs(ctx, q, row)
 		return ids, row.ByList, err

@@ -57,8 +57,8 @@ discovery: >-
   logs:DescribeLogGroups logs:DescribeQueryDefinitions route53:GetHostedZone route53:ListHostedZonesByName
   route53:ListQueryLoggingConfigs route53:ListReusableDelegationSets
   route53resolver:ListResolverQueryLogConfigAssociations s3:ListAllMyBuckets secretsmanager:DescribeSecret
-  sns:GetTopicAttributes
-  sns:ListSubscriptionsByTopic tag:GetResources transfer:DescribeUser
+  secretsmanager:ListSecretVersionIds sns:GetTopicAttributes sns:ListSubscriptions sns:ListSubscriptionsByTopic
+  tag:GetResources transfer:DescribeUser
 
 # The actions of each type: first those that every object needs, then those that arguments ask for. They are what its life was seen to need
 # against the emulator; why says of the others what the emulator lacks to show them.

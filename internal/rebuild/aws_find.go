@@ -3,6 +3,7 @@ package rebuild
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -42,11 +43,14 @@ func (s *awsSession) findTaggable(ctx context.Context, i *instance, q discovery.
 	q.Managed = s.isClaimed(q.Type)
 	result := s.Resolve(ctx, q)
 	if before, moved := s.movedAddresses(ctx, q)[i.Address.Escaped()]; moved && len(result.Matches) == 0 && i.resource != nil {
+		unread := result.Unreadable
 		q.Address = before
-		result = s.Resolve(ctx, q)
+		if result = s.Resolve(ctx, q); result.Unreadable == nil && unread != nil {
+			result.Unreadable, result.Reason = unread, unread
+		}
 	}
 	switch {
-	case isFatal(result.Unreadable):
+	case discovery.HidesResource(result.Unreadable): // it may be the right one, even if another was read
 		return nil, result.Unreadable
 	case len(result.Matches) > 0:
 		f, err := s.chooseTagged(i, q, result.Matches)
@@ -56,8 +60,8 @@ func (s *awsSession) findTaggable(ctx context.Context, i *instance, q discovery.
 	case isFatal(result.Reason), result.Unreadable != nil, i.resource == nil:
 		return nil, result.Reason
 	}
-	if _, err := s.Source.List(ctx, q.Type, q.Region); isFatal(err) { // a search misses a resource that has drifted
-		return nil, err
+	if _, err := s.Source.List(ctx, q.Type, q.Region); discovery.HidesResource(err) { // a search misses a resource that has drifted
+		return nil, listingError{err}
 	}
 	if f, err := s.findUnaddressed(ctx, i, q, result.Lookup); f != nil || err != nil {
 		return f, err
@@ -134,7 +138,7 @@ func (s *awsSession) findUntaggable(ctx context.Context, i *instance, q discover
 		return nil, err
 	}
 	identified := discovery.KeyOf(row, q.Arguments()) != "" || row.StateID != "" || row.ByIdentity ||
-		row.DataSource != nil && row.DataSource.ForEach == ""
+		row.DataSource != nil && !row.DataSource.IsSearch()
 	if !identified {
 		q.Managed = s.isClaimed(q.Type)
 	}
@@ -177,14 +181,16 @@ func (s *awsSession) checkParent(ctx context.Context, i *instance, q discovery.Q
 	if id == "" {
 		id = discovery.ParentID(row, f.State)
 	}
-	if row.Parent == "" || id == "" {
+	if row.Parent == "" || id == "" || !s.MayReadParent(id, f.State) {
 		return nil
 	}
 	parent, err := s.reads.get(readKey(row.Parent, q.Region, id), func() (*discovery.Resource, error) {
 		return s.Import(ctx, row.Parent, id, q.Region)
 	})
-	if parent == nil {
-		return err
+	if err != nil {
+		return fmt.Errorf("it exists, but the tags of its parent, which show its owner, cannot be read: %w", err)
+	} else if parent == nil {
+		return nil
 	}
 	f.parentTags = parent.Tags
 	return s.run.checkOwner(i, "Its parent "+id, parent.Tags)

@@ -2,6 +2,7 @@ package rebuild
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"regexp"
@@ -69,7 +70,8 @@ func (s *awsSession) candidatesFor(ctx context.Context, i *instance, q discovery
 			f, err := s.reads.get(readKey(q.Type, q.Region, name), func() (*discovery.Resource, error) {
 				return s.ReadListed(ctx, q, name)
 			})
-			if err != nil {
+			// The listing of a type without an ARN format includes resources of other types.
+			if err != nil && !errors.Is(err, discovery.ErrMayBeDeleted) {
 				return nil, err
 			}
 			if f != nil && !q.Managed(f) && tagrules.Unaddressed(f.Tags) && s.run.checkOwner(i, f.ID(), f.Tags) == nil {

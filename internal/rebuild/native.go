@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -66,6 +67,10 @@ func (s *nativeSession) open() (*cloud.Session, error) { return s.connect() }
 
 func (*nativeSession) close() {}
 
+// nativeListing matches the calls with which the native provider lists all resources of a type.
+var nativeListing = regexp.MustCompile(
+	`\b(Describe(Vpcs|Subnets|InternetGateways|SecurityGroups|Addresses|LogGroups)|List(Roles|Buckets|AllMyBuckets|HostedZones))\b`)
+
 func (s *nativeSession) find(ctx context.Context, i *instance) (*found, error) {
 	if i.resource != nil && i.trusted[configuration.AddressArgument] == nil {
 		return s.findUntaggable(ctx, i)
@@ -83,6 +88,8 @@ func (s *nativeSession) find(ctx context.Context, i *instance) (*found, error) {
 		return nil, notFound(i, "No live resource has its address tag.")
 	case is(diagnostics.Ambiguous(diagnostics.Subject{}, nil, "")):
 		return nil, ambiguous(i, "Several resources are tagged with its address.")
+	case discovery.HidesResource(err) && nativeListing.MatchString(err.Error()):
+		return nil, listingError{err}
 	case err != nil:
 		return nil, err
 	case s.parent.run.claimed[keyOf(i.Address.Type, f.State)]:

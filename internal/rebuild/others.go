@@ -37,8 +37,50 @@ var stateOnlyTypes = map[string]func() string{
 	},
 }
 
+// knownAttributes has, for the types that are created again from their arguments, the attributes for which that is known to
+// lose nothing. Later releases add others, such as the store block of terraform_data, which keeps ephemeral values.
+var knownAttributes = map[string][]string{
+	"terraform_data":       {"id", "input", "output", "triggers_replace"},
+	"time_sleep":           {"id", "create_duration", "destroy_duration", "triggers"},
+	"null_resource":        {"id", "triggers"},
+	"local_file":           fileAttributes,
+	"local_sensitive_file": fileAttributes,
+}
+
+var fileAttributes = slices.AppendSeq([]string{
+	"filename", "content", "content_base64", "sensitive_content", "source", "file_permission", "directory_permission",
+}, maps.Keys(fileChecksums(nil)))
+
+// lostValue returns the problem of an instance of such a type whose state may have had more than its arguments give, or nil.
+func (i *instance) lostValue() *problem {
+	known, planned := knownAttributes[i.Address.Type], upstream.AsObject(i.After)
+	if known == nil {
+		return nil
+	}
+	var others, frozen []string
+	for name, raw := range planned {
+		if !slices.Contains(known, name) && len(leavesOf(raw)) > 0 { // a block has its attribute names as leaves
+			others = append(others, name)
+		}
+	}
+	for _, name := range planned.UnknownAttributes() {
+		if (name == "input" || name == "triggers") && i.ignores(name) {
+			frozen = append(frozen, name)
+		}
+	}
+	switch {
+	case len(others) > 0:
+		return stateOnlyValue("It has " + list(others) + ", whose values may have existed only in the state.")
+	case len(frozen) > 0:
+		return stateOnlyValue("Its " + list(frozen) + " is known only after apply, and ignore_changes kept the first value in the state.")
+	}
+	return nil
+}
+
 func (r *run) recoverOther(i *instance) {
-	switch typeName := i.Address.Type; {
+	switch typeName, lost := i.Address.Type, i.lostValue(); {
+	case lost != nil:
+		i.leaveOut(lost)
 	case i.Imported && i.entry == nil:
 		i.leaveOut(importedByPlan())
 	case randomTypes[typeName] != nil:

@@ -44,7 +44,7 @@ func interleave(all []*instance) []*instance {
 	return slices.SortedStableFunc(slices.Values(all), func(a, b *instance) int { return cmp.Compare(position[a], position[b]) })
 }
 
-// each calls work for instances in parallel, and leaves those out for which it fails. A denial or an outage ends the run.
+// each calls work for instances in parallel, and leaves those out for which it fails. Only a fatal error ends the run.
 func (r *run) each(ctx context.Context, step string, all []*instance, work func(context.Context, *instance) error) error {
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(parallelism)
@@ -76,7 +76,11 @@ func (r *run) each(ctx context.Context, step string, all []*instance, work func(
 	return group.Wait()
 }
 
+// listingError is the failure of a listing that the resolver did not make.
+type listingError struct{ error }
+
+// isFatal reports whether an error could hide many resources: that of a listing, or of credentials.
 func isFatal(err error) bool {
 	return err != nil &&
-		(errors.As(err, &discovery.ListingError{}) || discovery.IsDenied(err.Error()) || discovery.IsOutage(err.Error()))
+		(errors.As(err, &discovery.ListingError{}) || errors.As(err, &listingError{}) || discovery.CredentialsFailed(err.Error()))
 }

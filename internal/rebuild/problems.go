@@ -1,12 +1,14 @@
 package rebuild
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 )
 
 // problem is why an instance does not come back whole. Its commands are written for tofu.
@@ -15,16 +17,18 @@ type problem struct {
 	cause               Cause
 	reason, consequence string
 	choices             []string
+	// outlastsImport is set if an import block does not solve it.
+	outlastsImport bool
 }
 
 func (p *problem) Error() string { return p.reason }
 
 func missing(cause Cause, reason, consequence string, choices ...string) *problem {
-	return &problem{Missing, cause, reason, consequence, choices}
+	return &problem{outcome: Missing, cause: cause, reason: reason, consequence: consequence, choices: choices}
 }
 
 func partial(cause Cause, reason, consequence string, choices ...string) *problem {
-	return &problem{Partial, cause, reason, consequence, choices}
+	return &problem{outcome: Partial, cause: cause, reason: reason, consequence: consequence, choices: choices}
 }
 
 func harmless(reason string) *problem {
@@ -97,8 +101,35 @@ func noIdentity(i *instance, reason string) *problem {
 }
 
 func unreadable(i *instance, err error) *problem {
-	return missing(Unreadable, sentence(err), createdAgain(i), "If the error is temporary, run recover again.",
-		importChoice(i))
+	p := missing(Unreadable, sentence(err), createdAgain(i))
+	switch {
+	case discovery.IsDenied(err.Error()):
+		p.choices = []string{deniedChoice, importChoice(i)}
+	case discovery.HidesResource(err):
+		p.choices = []string{"The error may be temporary. Run recover again.", importChoice(i)}
+	case errors.Is(err, discovery.ErrMayBeDeleted):
+		p.choices = []string{importChoice(i), "If it was deleted, run recover again when AWS no longer lists it."}
+	default:
+		p.choices = []string{importChoice(i), "The documentation of " + i.Address.Type + " describes its import ID."}
+	}
+	return p
+}
+
+const deniedChoice = "If a policy in your account can allow the denied call, allow it and run recover again."
+
+// unchecked is for an instance of the prior state whose lookup has failed.
+func unchecked(err error) *problem {
+	return partial(Unreadable, "It is kept from the remaining state, but could not be checked. "+sentence(err),
+		"If that state is out of date, the next apply may duplicate the resource.", "Resolve the error, and run recover again.")
+}
+
+// stateOnlyValue is for a resource that is otherwise safe to create again.
+func stateOnlyValue(reason string) *problem {
+	p := missing(Secret, reason, "The next apply creates it again, and may store another value.",
+		"Restore it from a backup of the state, or set the argument to the earlier value for one apply.", ignoreChoice,
+		"Or accept a new value, after reviewing the plan.")
+	p.outlastsImport = true
+	return p
 }
 
 func otherEstate(i *instance, what, estate string) *problem {

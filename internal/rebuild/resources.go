@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"os"
 	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
@@ -181,6 +183,9 @@ func (r *run) findOutdated(ctx context.Context) error {
 		other, err := i.request.session.find(ctx, i) // which disregards the resources in the state
 		if isFatal(err) {
 			return err
+		}
+		if _, isProblem := errors.AsType[*problem](err); !isProblem && discovery.HidesResource(err) {
+			return unchecked(err)
 		}
 		if err == nil && other.method == ByTag && other.ID() != i.request.prior.ID() {
 			return outdated(i, other.ID())

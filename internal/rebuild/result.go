@@ -14,6 +14,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/place"
@@ -30,7 +31,7 @@ func (r *run) finish(ctx context.Context) (*Result, error) {
 	}
 	result := &Result{Plans: r.plans, Instances: r.report()}
 	if err := r.last.err(); err != nil {
-		if result.Complete() || r.server.misconfigured.Load() || isFatal(errors.New(strings.Join(r.last.errors, "\n"))) {
+		if result.Complete() || r.server.misconfigured.Load() || discovery.HidesResource(errors.New(strings.Join(r.last.errors, "\n"))) {
 			return nil, err // no lost value explains it
 		}
 		r.warn("With the rebuilt state, %s", err)
@@ -108,7 +109,7 @@ func (r *run) describe(i *instance) Instance {
 	out, p := Instance{Address: i.name, Type: i.Address.Type, Outcome: Recovered}, i.problem
 	if i.entry != nil {
 		out.Method = i.method
-	} else if i.Imported && p.cause != OtherLocation && p.cause != OtherOwner {
+	} else if i.Imported && p.cause != OtherLocation && p.cause != OtherOwner && !p.outlastsImport {
 		p = importedByPlan()
 	}
 	if e := i.restored; e != nil {

@@ -56,7 +56,7 @@ type run struct {
 	redactor       *strings.Replacer
 }
 
-// Run rebuilds a state. It returns an error if the result could be incomplete without saying so, as after a denied read.
+// Run rebuilds a state. It returns an error if the result could be incomplete without saying so, as after a denied listing.
 // When it returns, also because ctx has ended, it has stopped its processes and removed its files.
 func Run(ctx context.Context, o Options) (_ *Result, err error) {
 	r, err := newRun(o)

@@ -30,7 +30,7 @@ type fakeAWS struct {
 	lagging bool
 	// lag, if set, makes reads and the other listings stale.
 	lag *conformance.Lag[*fakeResource]
-	// listError fails listings and searches, and readErrors the reads of a type.
+	// listError fails listings and searches, and readErrors the reads of a type or, as "import TYPE", its imports.
 	listError  error
 	readErrors map[string]error
 	// refusesTags rejects calls with ownership tags. dropsTags accepts them and stores none.
@@ -175,6 +175,7 @@ var fakeSearches = map[string][]string{
 	"aws_iam_role_policy": {"role", "name", "name_prefix"},
 	"aws_route53_zone":    {"name"},
 	"aws_iam_access_key":  {"user"},
+	"aws_s3_bucket":       {"bucket"},
 }
 
 func (a fakeAccount) Search(_ context.Context, typeName, _ string, argument func(string) (string, bool)) ([]string, error) {

@@ -28,6 +28,9 @@ type fakeProvider struct {
 // fakePrivate is the provider's own private state.
 const fakePrivate = `{"schema_version":"1"}`
 
+// errFakeHidden is a failed read that the provider reports as absence.
+var errFakeHidden = errors.New("a hidden denial")
+
 func errorDiagnostics(err error) []*tfplugin5.Diagnostic {
 	if err == nil {
 		return nil
@@ -138,6 +141,11 @@ func (p fakeProvider) importState(in *tfplugin5.ImportResourceState_Request, b *
 		return &tfplugin5.ImportResourceState_Response{Diagnostics: errorDiagnostics(fmt.Errorf("resource %s doesn't support import", in.TypeName))}
 	}
 	values, id := nullAttributes(b), fakeImportID(in)
+	if err := p.readErrors["import "+in.TypeName]; err != nil {
+		return &tfplugin5.ImportResourceState_Response{Diagnostics: errorDiagnostics(err)}
+	} else if !strings.Contains(id, fakeTypes[in.TypeName].idSeparator) {
+		return &tfplugin5.ImportResourceState_Response{Diagnostics: errorDiagnostics(fmt.Errorf("unexpected format for ID (%q)", id))}
+	}
 	if before, region, ok := strings.Cut(id, "@"); ok && !fakeTypes[in.TypeName].global {
 		id, values["region"] = before, cty.StringVal(region)
 	}
@@ -148,11 +156,12 @@ func (p fakeProvider) importState(in *tfplugin5.ImportResourceState_Request, b *
 }
 
 func (p fakeProvider) read(in *tfplugin5.ReadResource_Request, b *tfplugin5.Schema_Block) *tfplugin5.ReadResource_Response {
-	if err := p.readErrors[in.TypeName]; err != nil {
+	err := p.readErrors[in.TypeName]
+	if err != nil && !errors.Is(err, errFakeHidden) {
 		return &tfplugin5.ReadResource_Response{Diagnostics: errorDiagnostics(err)}
 	}
 	state := fromWire(in.CurrentState, b)
-	if r := p.shown(in.TypeName, state); r != nil {
+	if r := p.shown(in.TypeName, state); r != nil && err == nil {
 		return &tfplugin5.ReadResource_Response{NewState: toWire(r.readInto(state)), Private: in.Private}
 	}
 	return &tfplugin5.ReadResource_Response{NewState: toWire(cty.NullVal(state.Type()))}

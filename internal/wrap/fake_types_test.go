@@ -38,6 +38,8 @@ type fakeType struct {
 	sharesTags bool
 	// arnName replaces both id and arn in the schema.
 	arnName string
+	// idSeparator is a character without which the import rejects an ID.
+	idSeparator string
 	// identity lists the attributes of its identity schema, and list the arguments of its list resource.
 	identity, list string
 }
@@ -117,6 +119,12 @@ var fakeTypes = map[string]fakeType{
 	},
 	"aws_route53_zone":        {attributes: "name:required,replace", id: "Z{n}", arn: "route53:::hostedzone/{id}", global: true},
 	"aws_appsync_graphql_api": {attributes: "name:required", id: "api{n}", arn: "appsync" + regional + "apis/{id}"},
+	"aws_route53_zone_association": {
+		attributes: "zone_id:required,replace vpc_id:required,replace owning_account:computed", id: "{zone_id}:{vpc_id}",
+		untaggable: true, global: true,
+	},
+	"aws_kms_key":   {attributes: "description", id: "k{n}", arn: "kms" + regional + "key/{id}"},
+	"aws_kms_alias": {attributes: "name:required,replace target_key_id:required", id: "{name}", untaggable: true},
 
 	// These stand for types that no table knows.
 	"aws_future_widget":  {attributes: "size", id: "w{n}", arn: "future" + regional + "widget/{id}", framework: true},
@@ -132,6 +140,9 @@ var fakeTypes = map[string]fakeType{
 		attributes: "widget_id:required,replace name:required", id: "t{n}",
 		identity: "id region", list: "widget_id:required region", untaggable: true,
 	},
+	// No part of their ARNs is their import ID.
+	"aws_future_sprocket": {attributes: "size", id: "main,g{n}", arn: "future" + regional + "sprocket/g{n}", idSeparator: ","},
+	"aws_future_gizmo":    {attributes: "size", id: "main,z{n}", arn: "future" + regional + "gizmo/z{n}"},
 
 	"random_string": {attributes: "result:computed", id: "r{n}", untaggable: true, global: true},
 }

@@ -58,7 +58,7 @@ func (w *wrapper) hasLostResourcesOf(typeName, region string) bool {
 		if !wanted || locate.IsDefaultResource(typeName) || w.locator.OutlivesDestroy(o.address) {
 			continue
 		}
-		if f, _ := probe.readOrphan(context.Background(), o.name); f != nil {
+		if f, err := probe.readOrphan(context.Background(), o.name); f != nil || w.isUnreadOrphan(o, err) {
 			w.facts.set(factRecovery)
 			return true
 		}
@@ -122,7 +122,8 @@ func (c *createRequest) checkOrphans(ctx context.Context, l discovery.Lookup) ou
 			continue
 		}
 		f, err := c.readOrphan(ctx, name)
-		if err != nil && (ambiguous && !tagged.IsZero() || imports.Known(c.typeName) && c.state().IsEmpty()) {
+		ofType := !tagged.IsZero() || imports.Known(c.typeName) // the listing of an unknown type includes other types
+		if c.mayExist(err, true) && (ambiguous && !tagged.IsZero() || ofType && c.state().IsEmpty()) {
 			return c.stop(err.Error())
 		}
 		if f == nil || at < 0 && !c.resembles(ctx, f, ambiguous) {

@@ -65,7 +65,8 @@ func (w *wrapper) recordedParentOf(typeName string, child upstream.Object) (pare
 	return w.recordedParent(row.Parent, discovery.ParentID(row, child), child)
 }
 
-// parentOf returns the parent that the table names. It reads one that this process has not met.
+// parentOf returns the parent that the table names. It reads one that this process has not met, unless it is in another
+// account.
 func (w *wrapper) parentOf(ctx context.Context, row awstypes.Type, child upstream.Object) (parent, error) {
 	id := discovery.ParentID(row, child)
 	if row.Parent == "" || id == "" {
@@ -73,6 +74,9 @@ func (w *wrapper) parentOf(ctx context.Context, row awstypes.Type, child upstrea
 	}
 	if p, recorded := w.recordedParent(row.Parent, id, child); recorded {
 		return p, nil
+	}
+	if !w.resolver.MayReadParent(id, child) {
+		return parent{}, nil
 	}
 	p := memoize(&w.lookups, fmt.Sprint("parent ", w.parentKey(row.Parent, id, child)), func() parent {
 		f, err := w.resolver.Import(ctx, row.Parent, id, w.resolver.RegionOf(child))

@@ -39,8 +39,13 @@ func (c *createRequest) decideTaggable(ctx context.Context) outcome {
 		return outcome{}
 	}
 	if l.Unreadable != nil && !c.isAllowed() {
-		return outcome{diagnostic: diagnostics.ListedUnreadable(c.subject(""), l.Unreadable, c.createAnyway())}
+		return c.decideUnreadable(ctx, l)
 	}
+	return c.decideUnmatched(ctx, l)
+}
+
+// decideUnmatched decides the create of an instance for which no live resource was found.
+func (c *createRequest) decideUnmatched(ctx context.Context, l discovery.Result) outcome {
 	if c.state().Err == nil { // otherwise the apply does it, when the plan has shown it the whole state
 		if result := c.checkOrphans(ctx, l.Lookup); result != (outcome{}) {
 			return result

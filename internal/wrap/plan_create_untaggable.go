@@ -39,6 +39,9 @@ func (c *createRequest) decideUntaggable(ctx context.Context) outcome {
 	}
 	l := c.lookUp(ctx)
 	live, searched, err := l.Matches, l.Searched, l.Doubt
+	if len(live) > 0 && p == (parent{}) { // the resource itself may name its parent's account
+		p, parentErr = c.parentOfLive(ctx, row, live[0])
+	}
 	switch {
 	case errors.Is(err, discovery.ErrNoIdentity) && row.Idempotent():
 		return outcome{}
@@ -63,6 +66,14 @@ func (c *createRequest) decideUntaggable(ctx context.Context) outcome {
 		return c.unverified(err)
 	}
 	return c.decideExisting(row, m, p, recovering)
+}
+
+// parentOfLive returns the parent that the arguments name, with what a read of the resource adds to them.
+func (c *createRequest) parentOfLive(ctx context.Context, row awstypes.Type, f *discovery.Resource) (parent, error) {
+	if discovery.ParentID(row, c.query().Arguments()) != discovery.ParentID(row, f.State) {
+		return c.parentOf(ctx, row, c.query().Arguments())
+	}
+	return c.parentOf(ctx, row, f.State)
 }
 
 // checkGeneratedID doubts an absence if the ID contains a generated value: an earlier attempt may have stored a new one.

@@ -82,10 +82,10 @@ func (w *wrapper) newRecovery() *ownership.Recovery {
 func (c *createRequest) unverified(doubt error) outcome {
 	if !c.recovering() {
 		switch {
-		case !errors.As(doubt, &discovery.ListingError{}):
+		case !errors.As(doubt, &discovery.ListingError{}) && !discovery.CredentialsFailed(doubt.Error()):
 			return outcome{}
 		case c.state().IsEmpty() && !discovery.IsDenied(doubt.Error()) && !c.isAllowed():
-			// an outage hides all evidence
+			// an outage or failed credentials hide all evidence
 			return outcome{diagnostic: diagnostics.ExistenceUnknown(c.subject(""), doubt, c.createAnyway())}
 		case c.facts.once(doubt.Error()):
 			return outcome{diagnostic: diagnostics.LookupSkipped(c.subject(""), doubt)}

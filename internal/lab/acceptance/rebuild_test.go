@@ -210,10 +210,8 @@ func TestRebuildDeniedOrInterrupted(t *testing.T) {
 			}
 			w.Proxy.ClearRules()
 		}
-		for _, action := range []string{"DescribeTags", "DescribeSubnets"} {
-			w.Proxy.On(faultproxy.Action("ec2:"+action), faultproxy.Deny())
-			mustStop(action)
-		}
+		w.Proxy.On(faultproxy.Action("ec2:DescribeTags"), faultproxy.Deny())
+		mustStop("DescribeTags")
 		// The first call is made during a plan, and the second between two.
 		for _, action := range []string{"*:*", "ec2:DescribeSubnets"} {
 			w.Started = func(p *process.Process) {

@@ -1,0 +1,55 @@
+package acceptance
+
+import (
+	"net/http"
+	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/lab/faultproxy"
+)
+
+const deniedEstate = `
+resource "aws_vpc" "main" {
+  cidr_block = "10.0.0.0/16"
+}
+
+resource "aws_subnet" "denied" {
+  vpc_id     = aws_vpc.main.id
+  cidr_block = "10.0.0.0/24"
+}
+
+resource "aws_s3_bucket" "denied" {
+  bucket_prefix = "denied-"
+}
+
+resource "aws_secretsmanager_secret" "app" {
+  name = "app/notfound"
+}
+
+resource "aws_secretsmanager_secret_version" "app" {
+  secret_id                = aws_secretsmanager_secret.app.id
+  secret_string_wo         = "kept out of the state"
+  secret_string_wo_version = 1
+}
+`
+
+// hashicorp/aws reports the denied bucket as absent. A refresh of the secret's version does not read the secret.
+func TestRebuildLosesOnlyWhatIsDenied(t *testing.T) {
+	eachWrapped(t, deniedEstate, func(t *testing.T, w *Workspace) {
+		w.Apply(t.Context()).Must(t)
+		lost := ids(t, w)
+		must(t, w.ForgetState())
+		w.Proxy.On(faultproxy.Action("secretsmanager:ListSecretVersionIds"),
+			faultproxy.Answer(http.StatusBadRequest, "ExpiredTokenException", "The security token is expired"))
+		if r := runRebuild(t, w).MustFail(t, "ExpiredToken"); r.Exit < 2 {
+			t.Errorf("with expired credentials, recover exited with %d", r.Exit)
+		}
+		w.Proxy.ClearRules()
+		w.Proxy.On(faultproxy.Action("ec2:DescribeSubnets", "s3:HeadBucket", "secretsmanager:GetSecretValue"), faultproxy.Deny())
+		mustHaveCauses(t, rebuildAndPush(t, w, 1),
+			map[string]string{"aws_subnet.denied": "missing unreadable", "aws_s3_bucket.denied": "missing unreadable"})
+		if got := ids(t, w)["aws_secretsmanager_secret_version.app"]; got != lost["aws_secretsmanager_secret_version.app"] {
+			t.Errorf("the version of the secret is %q", got)
+		}
+		w.Plan(t.Context()).MustFail(t, "Existing aws_subnet cannot be read", "Existing aws_s3_bucket cannot be read")
+	})
+}
