@@ -2,11 +2,13 @@ package drill
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
 	"github.com/tofu-estate/terraform-provider-estate/internal/rebuild"
 )
@@ -182,7 +184,12 @@ func (a Advisor) otherFixes(i Instance, taggable, repairable bool) []Fix {
 			fix = Fix{Text: others}
 		}
 	case rebuild.Unreadable:
-		fix.Text = "Resolve the error, for example by granting read access, then run the drill again."
+		if !discovery.HidesResource(errors.New(i.Reason)) {
+			fix.Text = "Keep an import block for it in the configuration, with the ID that the documentation of its type describes."
+			return []Fix{fix, {Text: a.acceptance(i)}}
+		}
+		fix.Text = "If a policy in your account can allow a denied call, allow it. Then run the drill again."
+		return []Fix{fix, {Text: a.acceptance(i)}}
 	default:
 		fix.Text = a.acceptance(i)
 	}
