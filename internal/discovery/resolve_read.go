@@ -40,7 +40,13 @@ func (r *Resolver) Refresh(ctx context.Context, typeName string, from *Resource)
 // Import imports and refreshes a resource.
 func (r *Resolver) Import(ctx context.Context, typeName, id, region string) (*Resource, error) {
 	q := Query{Type: typeName, Region: region}
-	return timed(ctx, q, func(ctx context.Context) (*Resource, error) { return r.importOnce(ctx, q, id) })
+	f, err := timed(ctx, q, func(ctx context.Context) (*Resource, error) { return r.importOnce(ctx, q, id) })
+	if f == nil && err == nil {
+		if hidden := r.confirmAbsent(ctx, q, id); errors.Is(hidden, errHiddenFailure) {
+			return nil, hidden
+		}
+	}
+	return f, err
 }
 
 func (r *Resolver) importOnce(ctx context.Context, q Query, id string) (*Resource, error) {

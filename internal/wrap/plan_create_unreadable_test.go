@@ -88,6 +88,14 @@ func TestHiddenDenialIsNotAbsence(t *testing.T) {
 	}
 }
 
+func TestHiddenDenialOfAParentIsNotAbsence(t *testing.T) {
+	d := newWorkdir(t, vpcBlock+bucketBlock+policyBlock)
+	d.loseState()
+	d.config = vpcBlock + `resource "aws_s3_bucket_policy" "other" {; bucket = "data"; policy = "read"; }`
+	d.aws.readErrors = map[string]error{"aws_s3_bucket": errFakeHidden}
+	d.apply().stops("aws_s3_bucket_policy.other", "it exists, but hashicorp/aws cannot read it")
+}
+
 func TestFailedCredentialsAreNotAbsence(t *testing.T) {
 	for name, aws := range map[string]fakeAWS{
 		"listed resource": {readErrors: map[string]error{"import aws_s3_bucket": errFakeSSO, "aws_s3_bucket": errFakeSSO}},
