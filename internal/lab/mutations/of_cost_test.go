@@ -23,7 +23,7 @@ var ofCost = []mutation{
 		dir: wrapperDir, tests: []string{"TestRecoveryReadsAgainOnlyForUnreadValues"},
 	},
 	{
-		breaks: "cost: a timeout counts as a wrong guess at an ID", section: 18, file: discoveryDir + "/resolve_read.go",
+		breaks: "cost: a timeout counts as a wrong guess at an ID", section: 18, file: "internal/discovery/errortext.go",
 		old: ` || errors.Is(err, ErrTimeout)`,
 		new: ``,
 		dir: wrapperDir, tests: []string{"TestThrottledReads"},
