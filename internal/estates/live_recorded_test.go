@@ -20,6 +20,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 )
 
 // recordedResource is a managed resource, with the ARNs that show its tags.
@@ -165,7 +166,7 @@ func wrongImports(t *testing.T, resources []recordedResource, listing tagsByARN,
 		}
 	}
 	s, live := listInOneRegion(t, listing, Scope{Estate: "shop", Known: known})
-	recovery := Recovery{Owner: Owner{Estate: "shop", Place: "here"}, Session: s}
+	recovery := Recovery{Owner: Owner{Estate: "shop", Place: place.Place{Word: "here"}}, Session: s}
 	for _, i := range recovery.Find(t.Context(), evaluate(t, source), &configuration.State{}, live) {
 		if i.ID != want[i.Address] {
 			out = append(out, fmt.Sprintf("recover imports %q instead of %q: %s", i.ID, want[i.Address], i.Why))
