@@ -84,7 +84,7 @@ func (c Config) failure(diags diag.Diagnostics) error {
 		return explain("assume_role", "Role cannot be assumed", fmt.Sprintf("Assuming %s failed", strings.Join(roles, ", then ")),
 			advice("The role's trust policy and the caller's own policy must both allow it. To test it, run:",
 				c.command("aws sts assume-role --role-session-name check --role-arn "+roles[0])))
-	case HasCode(err, invalidCodes...):
+	case hasAnyCode(err, invalidCodes):
 		return explain("", "Invalid AWS credentials", "AWS does not accept the credentials", ask)
 	}
 	return explain("", "No access to AWS", "The provider could not identify its credentials", ask)

@@ -41,10 +41,26 @@ func Code(err error) string {
 	return ""
 }
 
-// HasCode reports whether AWS's error code is one of codes.
+// HasCode reports whether the called service responded with one of the error codes. A failure to get credentials has
+// none: SSO, STS and credential endpoints use codes that mean something else in other services, such as absence.
 func HasCode(err error, codes ...string) bool {
+	return hasAnyCode(err, codes) && !isCredentialFailure(err)
+}
+
+// hasAnyCode is HasCode for the codes of credential sources too.
+func hasAnyCode(err error, codes []string) bool {
 	code := Code(err)
 	return code != "" && slices.Contains(codes, code)
+}
+
+// isCredentialFailure reports whether a call was not sent because it had no credentials. The SDK has no type for that.
+func isCredentialFailure(err error) bool {
+	call, ok := errors.AsType[*smithy.OperationError](err)
+	if !ok {
+		return false
+	}
+	_, nested := errors.AsType[*smithy.OperationError](call.Err)
+	return nested || strings.Contains(call.Error(), "get identity: ")
 }
 
 // Message returns the message of an API error, or the text of any other error, with secrets redacted.
@@ -72,12 +88,12 @@ func describe(err error) string {
 }
 
 // IsDenied reports whether the call failed for lack of a permission.
-func IsDenied(err error) bool { return HasCode(err, deniedCodes...) }
+func IsDenied(err error) bool { return hasAnyCode(err, deniedCodes) }
 
 // IsExpired reports whether the credentials or the SSO session have expired.
 func IsExpired(err error) bool {
 	_, sso := errors.AsType[*ssocreds.InvalidTokenError](err)
-	return sso || HasCode(err, expiredCodes...)
+	return sso || hasAnyCode(err, expiredCodes)
 }
 
 // IsUnreachable reports whether there was no response. The call may still have taken effect.
