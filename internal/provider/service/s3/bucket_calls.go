@@ -175,7 +175,7 @@ func stillFree(ctx context.Context, s *cloud.Session, name string) (free bool, _
 	}
 	_, err := api(s).HeadBucket(ctx, &s3.HeadBucketInput{Bucket: &name})
 	switch {
-	case cloud.HasCode(err, absentCodes...):
+	case errors.Is(absent(err), engine.ErrNotFound):
 		return true, nil
 	case err == nil || regionOf(err) != "":
 		return false, errExists // the engine reads it and finds out whose it is

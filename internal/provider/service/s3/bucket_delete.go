@@ -35,6 +35,7 @@ func deleteBucket(ctx context.Context, s *cloud.Session, k engine.Key, prior *bu
 		return fmt.Errorf("the bucket contains objects, or old versions of them, and force_destroy is off. Empty it, or "+
 			"set force_destroy = true and apply before the destroy. S3 error: %s", cloud.Message(err))
 	}
+	cloud.Kept[tagSets](s).Delete(k.String()) // a new bucket may get the name
 	return absent(err)
 }
 

@@ -14,6 +14,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	awsmiddleware "github.com/aws/aws-sdk-go-v2/aws/middleware"
@@ -22,6 +23,7 @@ import (
 	s3types "github.com/aws/aws-sdk-go-v2/service/s3/types"
 	"github.com/aws/aws-sdk-go-v2/service/s3control"
 	controltypes "github.com/aws/aws-sdk-go-v2/service/s3control/types"
+	"github.com/aws/smithy-go"
 	smithyendpoints "github.com/aws/smithy-go/endpoints"
 	"github.com/aws/smithy-go/middleware"
 	smithyhttp "github.com/aws/smithy-go/transport/http"
@@ -32,11 +34,14 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
 )
 
-// absentCodes are S3's words for buckets that do not exist. The answer to HEAD has no body, and its code is the status's
-// text.
-var absentCodes = []string{"NoSuchBucket", "NotFound"}
-
-func absent(err error) error { return service.Absent(err, absentCodes...) }
+// absent recognizes a bucket that does not exist. The SDK gives the code NotFound to any 404 without a code of its own, which
+// S3 sends only in response to HeadBucket.
+func absent(err error) error {
+	if call, ok := errors.AsType[*smithy.OperationError](err); ok && call.Operation() == "HeadBucket" {
+		return service.Absent(err, "NoSuchBucket", "NotFound")
+	}
+	return service.Absent(err, "NoSuchBucket")
+}
 
 // api returns the session's one client of S3. Each of its calls names the account that the bucket must belong to, so that S3 refuses,
 // with status 403, to read or change a bucket of another one: the owner of a bucket that holds our name could put our tags on it and
@@ -168,10 +173,20 @@ func leavesToS3(err error) bool {
 	return unknown || cloud.IsDenied(err) || cloud.HasCode(err, "NoSuchBucket", "NoSuchResource")
 }
 
+// tagSets has the last tagSetWrite of each bucket.
+type tagSets struct{ sync.Map }
+
+type tagSetWrite struct{ before, after map[string]string }
+
 func writeTagSet(ctx context.Context, s *cloud.Session, bucket string, set markers.Tags, remove []string) error {
 	now, err := readTags(ctx, s, bucket)
 	if err != nil {
 		return fmt.Errorf("reading the tags to be kept: %w", absent(err))
+	}
+	read := now
+	kept, _ := cloud.Kept[tagSets](s).Load(bucket)
+	if last, ok := kept.(tagSetWrite); ok && maps.Equal(read, last.before) { // writing it back would undo the last write
+		now = last.after
 	}
 	tags := maps.Clone(now)
 	for _, key := range remove {
@@ -190,6 +205,7 @@ func writeTagSet(ctx context.Context, s *cloud.Session, bucket string, set marke
 	if err != nil {
 		return fmt.Errorf("writing all tags: %w", absent(err))
 	}
+	cloud.Kept[tagSets](s).Store(bucket, tagSetWrite{read, tags})
 	return nil
 }
 
