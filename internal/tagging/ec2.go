@@ -3,6 +3,7 @@ package tagging
 import (
 	"context"
 	"fmt"
+	"iter"
 	"maps"
 	"slices"
 
@@ -51,8 +52,11 @@ func EC2Bound(ctx context.Context, s *cloud.Session, bindings []string) (map[str
 // it returns a partial result.
 func describeEC2Tags(ctx context.Context, s *cloud.Session, filters ...ec2types.Filter) (tags map[string]map[string]string, types map[string]string, err error) {
 	tags, types = map[string]map[string]string{}, map[string]string{}
-	p := ec2.NewDescribeTagsPaginator(cloud.EC2(s), &ec2.DescribeTagsInput{Filters: filters, MaxResults: aws.Int32(ec2Page)})
-	err = cloud.Each(cloud.Pages(ctx, p, func(o *ec2.DescribeTagsOutput) []ec2types.TagDescription { return o.Tags }), func(t ec2types.TagDescription) {
+	list := func(by ...ec2types.Filter) iter.Seq2[ec2types.TagDescription, error] {
+		p := ec2.NewDescribeTagsPaginator(cloud.EC2(s), &ec2.DescribeTagsInput{Filters: by, MaxResults: aws.Int32(ec2Page)})
+		return cloud.Pages(ctx, p, func(o *ec2.DescribeTagsOutput) []ec2types.TagDescription { return o.Tags })
+	}
+	err = cloud.Each(cloud.EC2Filtered(list, filters...), func(t ec2types.TagDescription) {
 		id := aws.ToString(t.ResourceId)
 		if tags[id] == nil {
 			tags[id], types[id] = map[string]string{}, string(t.ResourceType)

@@ -19,8 +19,10 @@ import (
 // This file shares the calls that follow concurrent creates. The reads use filters, because EC2 rejects a whole list
 // of IDs if it does not know one of them yet.
 
-// batchLimits leaves room for a second filter within filterValues.
-func batchLimits() batch.Limits { return batch.Limits{Size: filterValues / 2, Wait: service.BatchWait} }
+// idsAtOnce is how many resources share a call.
+const idsAtOnce = 100
+
+func batchLimits() batch.Limits { return batch.Limits{Size: idsAtOnce, Wait: service.BatchWait} }
 
 // owner is the values of tofu-estate and tofu-address.
 type owner struct{ estate, address string }
@@ -35,7 +37,7 @@ func (r reader[T, M]) listInBatch(ctx context.Context, s *cloud.Session, of owne
 		slices.Sort(addresses)
 		by := append(marked(markers.Filter{Estates: slices.Compact(estates)}), engine.Filter{Name: "tag:" + markers.AddressKeys[0], Values: addresses})
 		out := map[owner][]engine.Live[M]{}
-		return out, cloud.Each(r.search(ctx, s, by), func(l engine.Live[M]) {
+		return out, cloud.Each(r.listBy(ctx, s, by), func(l engine.Live[M]) {
 			o := owner{l.Tags[markers.EstateKey], l.Tags[markers.AddressKeys[0]]}
 			out[o] = append(out[o], l)
 		})

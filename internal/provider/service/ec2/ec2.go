@@ -21,9 +21,6 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/tagging"
 )
 
-// filterValues is the greatest number of values that EC2 takes in one filter.
-const filterValues = 200
-
 func absent(err error) error {
 	return service.Absent(err, "InvalidVpcID.NotFound", "InvalidAllocationID.NotFound", "InvalidSubnetID.NotFound", "InvalidGroup.NotFound",
 		"InvalidInternetGatewayID.NotFound", "InvalidSecurityGroupID.NotFound")
@@ -35,8 +32,7 @@ func busyDependency(err error) bool { return cloud.HasCode(err, "DependencyViola
 // vpcTooFresh tells whether a call does not know the VPC: one that was made a moment ago is not known everywhere.
 func vpcTooFresh(err error) bool { return cloud.HasCode(err, "InvalidVpcID.NotFound") }
 
-// Tags writes the tags of everything that the EC2 API makes, by id. EC2 has a code for each kind of object that does not exist,
-// and one for what it takes for no id at all.
+// Tags writes the tags of everything that the EC2 API makes, by id. EC2 has a code for each kind of object that does not exist.
 var Tags = service.Tagger{
 	Remove: func(ctx context.Context, s *cloud.Session, k engine.Key, keys []string) error {
 		if slices.Equal(keys, []string{markers.PendingKey}) && clearPendingInBatch(ctx, s, k.String()) {
@@ -50,7 +46,7 @@ var Tags = service.Tagger{
 }
 
 func absentToTag(err error) error {
-	if code := cloud.Code(err); strings.HasSuffix(code, ".NotFound") || code == "InvalidID" {
+	if code := cloud.Code(err); strings.HasSuffix(code, ".NotFound") {
 		return service.Absent(err, code)
 	}
 	return err
@@ -83,23 +79,38 @@ func (r reader[T, M]) get(ctx context.Context, s *cloud.Session, k engine.Key) (
 	case len(found) == 0:
 		return engine.Live[M]{}, fmt.Errorf("%w: EC2 answered nothing for %s", engine.ErrNotFound, k)
 	}
-	return r.live(s, found[0]), nil
+	return r.current(s, found[0]), nil
 }
 
 func (r reader[T, M]) list(ctx context.Context, s *cloud.Session, f markers.Filter) iter.Seq2[engine.Live[M], error] {
 	if f.Address != "" && len(f.Estates) == 1 {
 		return r.listInBatch(ctx, s, owner{f.Estates[0], f.Address})
 	}
-	return r.search(ctx, s, marked(f))
+	return r.listBy(ctx, s, marked(f))
+}
+
+// listBy lists by ownership tags. It may yield more than the filters match.
+func (r reader[T, M]) listBy(ctx context.Context, s *cloud.Session, filters []engine.Filter) iter.Seq2[engine.Live[M], error] {
+	describe := func(by ...ec2types.Filter) iter.Seq2[T, error] { return r.describe(ctx, s, nil, by...) }
+	return r.converted(ctx, s, cloud.EC2Filtered(describe, ec2Filters(filters)...))
 }
 
 // search hands on the filters of a data source: they are EC2's own.
 func (r reader[T, M]) search(ctx context.Context, s *cloud.Session, filters []engine.Filter) iter.Seq2[engine.Live[M], error] {
+	return r.converted(ctx, s, r.describe(ctx, s, nil, ec2Filters(filters)...))
+}
+
+func ec2Filters(filters []engine.Filter) []ec2types.Filter {
 	by := make([]ec2types.Filter, len(filters))
 	for i, f := range filters {
 		by[i] = cloud.EC2Filter(f.Name, f.Values...)
 	}
-	found := cloud.Map(r.describe(ctx, s, nil, by...), func(item T) (engine.Live[M], error) { return r.live(s, item), nil })
+	return by
+}
+
+// converted yields the resources of a listing.
+func (r reader[T, M]) converted(ctx context.Context, s *cloud.Session, items iter.Seq2[T, error]) iter.Seq2[engine.Live[M], error] {
+	found := cloud.Map(items, func(item T) (engine.Live[M], error) { return r.current(s, item), nil })
 	if r.more == nil {
 		return found
 	}

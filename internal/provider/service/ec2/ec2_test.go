@@ -120,10 +120,10 @@ func TestCreateRequests(t *testing.T) {
 	}
 }
 
-// A tag goes whatever its value is, and EC2 has two ways to say that there is nothing to tag.
+// A tag goes whatever its value is, and a malformed ID is not absence.
 func TestTags(t *testing.T) {
 	s, server := canned.New(t, canned.Answers{"DeleteTags": {""}, "CreateTags": {"!InvalidGroup.NotFound no", "!InvalidID no", "!UnauthorizedOperation no"}})
-	for n, gone := range []bool{true, true, false} {
+	for n, gone := range []bool{true, false, false} {
 		err := Tags.Write(t.Context(), s, engine.Key{"sg-1"}, markers.Tags{"Name": ""}, []string{"old"}[min(n, 1):])
 		if err == nil || errors.Is(err, engine.ErrNotFound) != gone {
 			t.Errorf("got %v, gone should be %t", err, gone)

@@ -155,13 +155,16 @@ func dnsZones(s *cloud.Session) (private, public string) {
 	return s.Region + ".compute.internal", s.Region + ".compute." + s.DNSSuffix()
 }
 
+// addressesAtOnce is how many addresses are read in one call.
+const addressesAtOnce = 200
+
 // fillEIPs adds the reverse DNS names. One address that is gone fails a whole call; then each is asked for alone, and that one keeps
 // no name: the next Get of it says that it is gone.
 func fillEIPs(ctx context.Context, s *cloud.Session, live []*engine.Live[eip]) error {
 	for _, l := range live {
 		l.Partial = false
 	}
-	for some := range slices.Chunk(live, filterValues) {
+	for some := range slices.Chunk(live, addressesAtOnce) {
 		err := fillPTR(ctx, s, some)
 		if errors.Is(err, engine.ErrNotFound) && len(some) > 1 {
 			for one := range slices.Chunk(some, 1) {
@@ -216,7 +219,10 @@ func associateEIP(ctx context.Context, s *cloud.Session, k engine.Key, prior, pl
 		return nil
 	}
 	in.AllocationId, in.AllowReassociation = &k[0], aws.Bool(true)
-	_, err := cloud.EC2(s).AssociateAddress(ctx, in)
+	out, err := cloud.EC2(s).AssociateAddress(ctx, in)
+	if err == nil && out.AssociationId != nil {
+		expect(s, k.String(), "the association", func(m *eip) bool { return m.AssociationID.ValueString() == *out.AssociationId })
+	}
 	return err // not absent: a new address may take a moment to be known here, which Busy waits for
 }
 

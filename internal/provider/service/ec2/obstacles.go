@@ -169,16 +169,16 @@ func Instances(ctx context.Context, s *cloud.Session, ids []string) (map[string]
 }
 
 // instances finds instances by id. It asks by filter: by id, one unknown instance would fail the call.
-func instances(ctx context.Context, s *cloud.Session, ids []string) (found []ec2types.Instance, _ error) {
-	for some := range slices.Chunk(ids, filterValues) {
-		p := ec2.NewDescribeInstancesPaginator(cloud.EC2(s), &ec2.DescribeInstancesInput{Filters: []ec2types.Filter{cloud.EC2Filter("instance-id", some...)}})
-		err := cloud.Each(cloud.Pages(ctx, p, func(o *ec2.DescribeInstancesOutput) []ec2types.Reservation { return o.Reservations }),
-			func(r ec2types.Reservation) { found = append(found, r.Instances...) })
-		if err != nil {
-			return found, err
-		}
+func instances(ctx context.Context, s *cloud.Session, ids []string) (found []ec2types.Instance, err error) {
+	if len(ids) == 0 {
+		return nil, nil
 	}
-	return found, nil
+	list := func(by ...ec2types.Filter) iter.Seq2[ec2types.Reservation, error] {
+		p := ec2.NewDescribeInstancesPaginator(cloud.EC2(s), &ec2.DescribeInstancesInput{Filters: by})
+		return cloud.Pages(ctx, p, func(o *ec2.DescribeInstancesOutput) []ec2types.Reservation { return o.Reservations })
+	}
+	err = cloud.Each(cloud.EC2Filtered(list, cloud.EC2Filter("instance-id", ids...)), func(r ec2types.Reservation) { found = append(found, r.Instances...) })
+	return found, err
 }
 
 // stateOf tells the state of an instance, and whether it is terminated, or soon: EC2 shows it for about an hour more, with its tags.

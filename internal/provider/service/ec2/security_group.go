@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"iter"
 	"regexp"
+	"strings"
 	"sync"
 	"time"
 
@@ -75,7 +76,7 @@ the group. To replace a group that is in use, set ` + "`create_before_destroy`" 
 	Natural:   holderOfGroupName,
 	Finish:    revokeDefaultEgress,
 	Exclusive: true,
-	Exists:    func(err error) bool { return cloud.HasCode(err, "InvalidGroup.Duplicate") },
+	Exists:    groupNameTaken,
 	Busy:      busySecurityGroup,
 	TooFresh:  vpcTooFresh,
 })
@@ -100,6 +101,12 @@ func liveSecurityGroup(_ *cloud.Session, g ec2types.SecurityGroup) engine.Live[s
 // isDefault tells the group that AWS makes with a VPC: no other may take its name.
 func isDefault(g ec2types.SecurityGroup) bool { return aws.ToString(g.GroupName) == "default" }
 
+func groupNameTaken(err error) bool { return cloud.HasCode(err, "InvalidGroup.Duplicate") }
+
+// takenNames has the group names that a create has found in use. Names are unique without regard to case, but filters
+// match the case, so these are searched among all groups of the VPC.
+type takenNames struct{ sync.Map }
+
 // holderOfGroupName finds the group that has the name in the VPC. Names may hold what EC2's filters take for wildcards.
 func holderOfGroupName(ctx context.Context, s *cloud.Session, plan *securityGroup) (engine.Key, error) {
 	name, vpc := plan.GroupName.ValueString(), plan.VpcID.ValueString()
@@ -113,11 +120,15 @@ func holderOfGroupName(ctx context.Context, s *cloud.Session, plan *securityGrou
 		}
 		vpc = aws.ToString(found[0].VpcId)
 	}
-	for g, err := range securityGroups(ctx, s, nil, cloud.EC2Filter("vpc-id", vpc), cloud.EC2Filter("group-name", name)) {
+	by := []ec2types.Filter{cloud.EC2Filter("vpc-id", vpc)}
+	if _, taken := cloud.Kept[takenNames](s).Load(name); !taken {
+		by = append(by, cloud.EC2Filter("group-name", name))
+	}
+	for g, err := range securityGroups(ctx, s, nil, by...) {
 		if err != nil {
 			return nil, err
 		}
-		if aws.ToString(g.GroupName) == name {
+		if strings.EqualFold(aws.ToString(g.GroupName), name) {
 			return engine.Key{aws.ToString(g.GroupId)}, nil
 		}
 	}
@@ -128,6 +139,9 @@ func createSecurityGroup(ctx context.Context, s *cloud.Session, plan *securityGr
 	in := &ec2.CreateSecurityGroupInput{TagSpecifications: specification(ec2types.ResourceTypeSecurityGroup, tags)}
 	attrs.ToAWS(in, plan)
 	out, err := cloud.EC2(s).CreateSecurityGroup(ctx, in)
+	if groupNameTaken(err) {
+		cloud.Kept[takenNames](s).Store(plan.GroupName.ValueString(), true)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -192,7 +192,11 @@ func createSubnet(ctx context.Context, s *cloud.Session, plan *subnet, tags mark
 	if err != nil {
 		return nil, err
 	}
-	return engine.Key{aws.ToString(out.Subnet.SubnetId)}, nil
+	id := aws.ToString(out.Subnet.SubnetId)
+	if in.Ipv6CidrBlock != nil || in.Ipv6IpamPoolId != nil {
+		expect(s, id, "the IPv6 block", func(m *subnet) bool { return !m.AssociationID.IsNull() })
+	}
+	return engine.Key{id}, nil
 }
 
 // subnetUpdates keep EC2's order: what needs an IPv6 block is switched off before the block goes, and on after the new
@@ -240,15 +244,16 @@ func setting(meant func(plan *subnet) bool, attribute string, with ...string) en
 }
 
 // dropSubnetBlock starts to take the present IPv6 block away where the plan names another one.
-func dropSubnetBlock(ctx context.Context, s *cloud.Session, _ engine.Key, prior, plan *subnet) error {
+func dropSubnetBlock(ctx context.Context, s *cloud.Session, k engine.Key, prior, plan *subnet) error {
 	if prior.AssociationID.IsNull() || askedBlock(prior.Ipv6CidrBlock, plan.Ipv6CidrBlock) == nil {
 		return nil
 	}
 	_, err := cloud.EC2(s).DisassociateSubnetCidrBlock(ctx, &ec2.DisassociateSubnetCidrBlockInput{AssociationId: attrs.Ptr(prior.AssociationID)})
-	if cloud.HasCode(err, "InvalidSubnetCidrBlockAssociationID.NotFound") {
-		return nil
+	if err != nil && !cloud.HasCode(err, "InvalidSubnetCidrBlockAssociationID.NotFound") {
+		return err
 	}
-	return err
+	expect(s, k.String(), "the removal of the IPv6 block", func(m *subnet) bool { return !m.AssociationID.Equal(prior.AssociationID) })
+	return nil
 }
 
 // addSubnetBlock starts to give the subnet the IPv6 block that the plan names.
@@ -260,6 +265,11 @@ func addSubnetBlock(ctx context.Context, s *cloud.Session, k engine.Key, prior, 
 	_, err := cloud.EC2(s).AssociateSubnetCidrBlock(ctx, &ec2.AssociateSubnetCidrBlockInput{
 		Ipv6CidrBlock: block, Ipv6IpamPoolId: attrs.Ptr(plan.Ipv6IpamPoolID), SubnetId: &k[0],
 	})
+	if err == nil {
+		expect(s, k.String(), "the IPv6 block", func(m *subnet) bool {
+			return !m.AssociationID.IsNull() && !m.AssociationID.Equal(prior.AssociationID)
+		})
+	}
 	if cloud.HasCode(err, "InvalidSubnet.Conflict", "CidrLimitExceeded") {
 		// A subnet has one block, and its former one may still count when it no longer shows. EC2's reference names neither code for this
 		// call; both are what it says elsewhere of a block that is in the way.

@@ -59,7 +59,7 @@ var VPC = networks.of(engine.ResourceType[vpc]{
 	Doc: `A virtual private cloud: an isolated network with address ranges of its own.
 
 A refresh lists all VPCs of the estate and reads their route tables, security groups and network ACLs in batches of
-200 VPCs; the three ` + "`enable_`" + ` settings cost one ` + "`ec2:DescribeVpcAttribute`" + ` call each for every VPC, because EC2 has no batch
+about 200 VPCs; the three ` + "`enable_`" + ` settings cost one ` + "`ec2:DescribeVpcAttribute`" + ` call each for every VPC, because EC2 has no batch
 for them.
 
 EC2 does not return which IPAM pool a range came from, so ` + "`ipv4_ipam_pool_id`, `ipv4_netmask_length`, `ipv6_ipam_pool_id`" + `
@@ -159,36 +159,38 @@ func liveVPC(s *cloud.Session, v ec2types.Vpc) engine.Live[vpc] {
 
 // fillVPCs adds the main route table and the default security group and network ACL.
 func fillVPCs(ctx context.Context, s *cloud.Session, live []*engine.Live[vpc]) error {
-	byID := make(map[string]*vpc, len(live))
+	if len(live) == 0 {
+		return nil
+	}
+	byID, ids := make(map[string]*vpc, len(live)), cloud.EC2Filter("vpc-id")
 	for _, l := range live {
-		byID[l.Key.String()] = &l.Model
+		byID[l.Key.String()], ids.Values = &l.Model, append(ids.Values, l.Key.String())
 	}
-	for some := range slices.Chunk(live, filterValues) {
-		ids := cloud.EC2Filter("vpc-id")
-		for _, l := range some {
-			ids.Values = append(ids.Values, l.Key.String())
-		}
-		err := errors.Join(
-			cloud.Each(routeTables(ctx, s, ids, cloud.EC2Filter("association.main", "true")), func(t ec2types.RouteTable) {
-				if m := byID[aws.ToString(t.VpcId)]; m != nil {
-					m.MainRoutes, m.DefaultRoutes = attrs.String(t.RouteTableId), attrs.String(t.RouteTableId)
-				}
-			}),
-			cloud.Each(securityGroups(ctx, s, nil, ids, cloud.EC2Filter("group-name", "default")), func(g ec2types.SecurityGroup) {
-				if m := byID[aws.ToString(g.VpcId)]; m != nil {
-					m.DefaultGroup = attrs.String(g.GroupId)
-				}
-			}),
-			cloud.Each(acls(ctx, s, ids, cloud.EC2Filter("default", "true")), func(a ec2types.NetworkAcl) {
-				if m := byID[aws.ToString(a.VpcId)]; m != nil {
-					m.DefaultACL = attrs.String(a.NetworkAclId)
-				}
-			}))
-		if err != nil {
-			return err
-		}
-	}
-	return nil
+	mainTables := cloud.EC2Filtered(func(by ...ec2types.Filter) iter.Seq2[ec2types.RouteTable, error] {
+		return routeTables(ctx, s, by...)
+	}, ids, cloud.EC2Filter("association.main", "true"))
+	defaultGroups := cloud.EC2Filtered(func(by ...ec2types.Filter) iter.Seq2[ec2types.SecurityGroup, error] {
+		return securityGroups(ctx, s, nil, by...)
+	}, ids, cloud.EC2Filter("group-name", "default"))
+	defaultACLs := cloud.EC2Filtered(func(by ...ec2types.Filter) iter.Seq2[ec2types.NetworkAcl, error] {
+		return acls(ctx, s, by...)
+	}, ids, cloud.EC2Filter("default", "true"))
+	return errors.Join(
+		cloud.Each(mainTables, func(t ec2types.RouteTable) {
+			if m := byID[aws.ToString(t.VpcId)]; m != nil {
+				m.MainRoutes, m.DefaultRoutes = attrs.String(t.RouteTableId), attrs.String(t.RouteTableId)
+			}
+		}),
+		cloud.Each(defaultGroups, func(g ec2types.SecurityGroup) {
+			if m := byID[aws.ToString(g.VpcId)]; m != nil {
+				m.DefaultGroup = attrs.String(g.GroupId)
+			}
+		}),
+		cloud.Each(defaultACLs, func(a ec2types.NetworkAcl) {
+			if m := byID[aws.ToString(a.VpcId)]; m != nil {
+				m.DefaultACL = attrs.String(a.NetworkAclId)
+			}
+		}))
 }
 
 func routeTables(ctx context.Context, s *cloud.Session, by ...ec2types.Filter) iter.Seq2[ec2types.RouteTable, error] {
@@ -230,7 +232,11 @@ func createVPC(ctx context.Context, s *cloud.Session, plan *vpc, tags markers.Ta
 	if err != nil {
 		return nil, err
 	}
-	return engine.Key{aws.ToString(out.Vpc.VpcId)}, nil
+	id := aws.ToString(out.Vpc.VpcId)
+	if aws.ToBool(in.AmazonProvidedIpv6CidrBlock) || in.Ipv6IpamPoolId != nil {
+		expect(s, id, "the IPv6 block", func(m *vpc) bool { return !m.AssociationID.IsNull() })
+	}
+	return engine.Key{id}, nil
 }
 
 // setVPC changes an attribute where the plan is one of those that are meant: EC2 takes one setting a call.
@@ -263,10 +269,11 @@ func dropVPCBlock(ctx context.Context, s *cloud.Session, k engine.Key, prior, pl
 		return err
 	}
 	_, err := cloud.EC2(s).DisassociateVpcCidrBlock(ctx, &ec2.DisassociateVpcCidrBlockInput{AssociationId: attrs.Ptr(prior.AssociationID)})
-	if cloud.HasCode(err, "InvalidVpcCidrBlockAssociationID.NotFound") {
-		return nil
+	if err != nil && !cloud.HasCode(err, "InvalidVpcCidrBlockAssociationID.NotFound") {
+		return err
 	}
-	return err
+	expect(s, k.String(), "the removal of the IPv6 block", func(m *vpc) bool { return !m.AssociationID.Equal(prior.AssociationID) })
+	return nil
 }
 
 // addVPCBlock starts to give the VPC the IPv6 block that the plan asks for, if any.
@@ -286,6 +293,11 @@ func addVPCBlock(ctx context.Context, s *cloud.Session, k engine.Key, prior, pla
 		return nil
 	}
 	_, err := cloud.EC2(s).AssociateVpcCidrBlock(ctx, in)
+	if err == nil {
+		expect(s, k.String(), "the IPv6 block", func(m *vpc) bool {
+			return !m.AssociationID.IsNull() && !m.AssociationID.Equal(prior.AssociationID)
+		})
+	}
 	return absent(err)
 }
 

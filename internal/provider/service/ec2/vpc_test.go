@@ -39,8 +39,8 @@ func TestFillVPCs(t *testing.T) {
 		}
 	}
 	calls := server.Calls()
-	if len(calls) != 6 || strings.Contains(strings.Join(calls, ""), "Filter.1.Value.201=") ||
-		calls[5] != "DescribeNetworkAcls Filter.1.Name=vpc-id Filter.1.Value.1=vpc-200 Filter.2.Name=default Filter.2.Value.1=true" {
+	if len(calls) != 6 || strings.Contains(strings.Join(calls, ""), "Filter.1.Value.200=") ||
+		calls[5] != "DescribeNetworkAcls Filter.1.Name=vpc-id Filter.1.Value.1=vpc-199 Filter.1.Value.2=vpc-200 Filter.2.Name=default Filter.2.Value.1=true" {
 		t.Errorf("%d calls: %q", len(calls), calls)
 	}
 }
