@@ -141,7 +141,7 @@ func liveRole(r iamtypes.Role) (engine.Live[role], error) {
 
 func createRole(ctx context.Context, s *cloud.Session, plan *role, tags markers.Tags, _ engine.Token) (engine.Key, error) {
 	in := &iam.CreateRoleInput{
-		AssumeRolePolicyDocument: attrs.Ptr(plan.TrustPolicy), PermissionsBoundary: attrs.Ptr(plan.Boundary), Tags: cloud.TagList[iamtypes.Tag](tags),
+		AssumeRolePolicyDocument: policyText(plan.TrustPolicy), PermissionsBoundary: attrs.Ptr(plan.Boundary), Tags: cloud.TagList[iamtypes.Tag](tags),
 	}
 	attrs.ToAWS(in, plan)
 	_, err := cloud.IAM(s).CreateRole(ctx, in)
@@ -149,7 +149,7 @@ func createRole(ctx context.Context, s *cloud.Session, plan *role, tags markers.
 }
 
 func setRoleTrust(ctx context.Context, s *cloud.Session, k engine.Key, _, plan *role) error {
-	_, err := cloud.IAM(s).UpdateAssumeRolePolicy(ctx, &iam.UpdateAssumeRolePolicyInput{RoleName: &k[0], PolicyDocument: attrs.Ptr(plan.TrustPolicy)})
+	_, err := cloud.IAM(s).UpdateAssumeRolePolicy(ctx, &iam.UpdateAssumeRolePolicyInput{RoleName: &k[0], PolicyDocument: policyText(plan.TrustPolicy)})
 	return settling(absent(err))
 }
 

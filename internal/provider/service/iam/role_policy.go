@@ -93,6 +93,7 @@ func liveRolePolicy(role, name string, text *string) (engine.Live[rolePolicy], e
 func createRolePolicy(ctx context.Context, s *cloud.Session, plan *rolePolicy, _ markers.Tags, _ engine.Token) (engine.Key, error) {
 	in := &iam.PutRolePolicyInput{}
 	attrs.ToAWS(in, plan)
+	in.PolicyDocument = policyText(plan.PolicyDocument)
 	_, err := cloud.IAM(s).PutRolePolicy(ctx, in)
 	return engine.Key{plan.RoleName.ValueString(), plan.PolicyName.ValueString()}, err
 }

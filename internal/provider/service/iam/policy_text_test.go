@@ -1,0 +1,36 @@
+package iam
+
+import (
+	"errors"
+	"strings"
+	"testing"
+
+	"github.com/hashicorp/terraform-plugin-framework/types"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/lab/canned"
+	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
+)
+
+func TestPolicyTextSentToIAM(t *testing.T) {
+	for written, sent := range map[string]string{
+		"\n  {\n    \"Version\": \"2012-10-17\",\n    \"Statement\": []\n  }\n": `{"Version":"2012-10-17","Statement":[]}`,
+		`{"Id":"a","Statement":{"Sid":"Version"},"Version":"2008-10-17"}`:       `{"Version":"2008-10-17","Id":"a","Statement":{"Sid":"Version"}}`,
+		` {"Statement": {"b": "x  <y>", "a": 12345678901234567890}}`:            `{"Statement":{"b":"x  <y>","a":12345678901234567890}}`,
+		` {"Statement": [1], "Statement": [2]}`:                                 `{"Statement":[1],"Statement":[2]}`,
+	} {
+		s, server := canned.New(t, canned.Answers{"CreateRole": {""}, "UpdateAssumeRolePolicy": {""}, "PutRolePolicy": {"", ""}})
+		name, text, key := types.StringValue("app"), attrs.Policy{}.Answered(written), engine.Key{"app"}
+		trusted, inline := &role{RoleName: name, TrustPolicy: text}, &rolePolicy{RoleName: name, PolicyName: name, PolicyDocument: text}
+		_, roleErr := createRole(t.Context(), s, trusted, nil, "")
+		_, policyErr := createRolePolicy(t.Context(), s, inline, nil, "")
+		if err := errors.Join(roleErr, policyErr, setRoleTrust(t.Context(), s, key, nil, trusted), setRolePolicy(t.Context(), s, key, nil, inline)); err != nil {
+			t.Fatal(err)
+		}
+		for _, call := range server.Calls() {
+			if !strings.Contains(call, "PolicyDocument="+sent+" ") {
+				t.Errorf("got the call %s, want the document %s", call, sent)
+			}
+		}
+	}
+}
