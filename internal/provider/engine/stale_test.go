@@ -1,12 +1,14 @@
 package engine
 
 import (
+	"context"
 	"maps"
 	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lab/conformance"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/place"
@@ -169,6 +171,38 @@ func TestUpdateWaitsUntilItShows(t *testing.T) {
 		c.mustApply()
 		if got := c.text(atA, "fingerprint"); got != "fp-new" {
 			t.Errorf("the state has the fingerprint %q from before the update", got)
+		}
+	})
+}
+
+func TestNoReadWhileAChangePropagates(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w, polls := newWorld(t), 0
+		d := jointType(w)
+		d.Propagating = func(context.Context, *cloud.Session, Key) (string, error) {
+			if polls == 0 {
+				return "", nil
+			}
+			polls--
+			return "in progress", nil
+		}
+		for _, write := range []string{"joint.Create", "joint.Policy", "joint.Delete"} {
+			w.then(write, func(call) error { polls = 3; return nil })
+		}
+		w.on("joint.Get", func(call) error {
+			if polls > 0 {
+				t.Error("a read was made during the change")
+			}
+			return nil
+		})
+		c := newCore(t, w, Of(d))
+		c.pace = 1
+		for _, policy := range []string{"first", "second"} {
+			c.set("estate_joint.a", conf{"gadget": "g", "name": "n", "policy": policy})
+			c.mustApply()
+		}
+		if c.destroy().wantNone(t); polls > 0 {
+			t.Error("the destroy did not wait")
 		}
 	})
 }

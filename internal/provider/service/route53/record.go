@@ -135,11 +135,12 @@ requests a second; a refresh of more than eight records lists their zones in pag
 		},
 		{Attrs: []string{"allow_overwrite"}},
 	},
-	Delete:   deleteRecord,
-	Under:    "route53_zone",
-	Parents:  recordParents,
-	Exists:   recordExists,
-	TooFresh: recordTooFresh,
+	Delete:      deleteRecord,
+	Propagating: recordPropagating,
+	Under:       "route53_zone",
+	Parents:     recordParents,
+	Exists:      recordExists,
+	TooFresh:    recordTooFresh,
 })
 
 // policyBlocks are the routing policies that have a block.

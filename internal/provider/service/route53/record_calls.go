@@ -42,19 +42,14 @@ func getRecord(ctx context.Context, s *cloud.Session, k engine.Key) (engine.Live
 		return engine.Live[record]{}, err
 	}
 	r, err := findRecord(ctx, s, at)
-	if errors.Is(err, engine.ErrNotFound) {
-		return departing[record](ctx, s, at, err)
-	}
 	if err != nil {
 		return engine.Live[record]{}, err
 	}
 	l := liveRecord(k, *r)
 	if _, left := remember(s).left.Load(at.String()); left {
 		l.State, l.Reason = engine.Gone, "Route 53 keeps this record of the zone, and it was let go of"
-		return l, nil
 	}
-	l.State, l.Reason, err = arrival(ctx, s, at.String())
-	return l, err
+	return l, nil
 }
 
 // findRecord reads one record by its canonical key, past every memory.

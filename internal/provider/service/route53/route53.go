@@ -2,11 +2,10 @@
 //
 // Route 53 takes five requests a second from an account, and one change of a zone at a time. The SDK waits for either, and listings are few:
 // zones with their tags in batches, records a zone at a time. A change that Route 53 accepts reaches its name servers within a minute or so;
-// until then the object is reported as pending, and the engine waits.
+// until then the engine waits, and polls only the change.
 package route53
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -52,6 +51,7 @@ type memory struct {
 	left sync.Map
 	// tagReads has a *tagReads for each zone.
 	tagReads sync.Map
+	polls    pollQueue
 }
 
 func remember(s *cloud.Session) *memory { return cloud.Kept[memory](s) }
@@ -98,6 +98,9 @@ func arrival(ctx context.Context, s *cloud.Session, object string) (engine.State
 	if id == "" {
 		return engine.Ready, "", nil
 	}
+	if err := remember(s).polls.wait(ctx); err != nil {
+		return engine.Ready, "", err
+	}
 	out, err := api(s).GetChange(ctx, &route53.GetChangeInput{Id: &id})
 	switch {
 	case cloud.HasCode(err, "NoSuchChange"): // AWS forgets changes that have long arrived
@@ -108,15 +111,6 @@ func arrival(ctx context.Context, s *cloud.Session, object string) (engine.State
 	}
 	remember(s).changes.CompareAndDelete(object, id)
 	return engine.Ready, "", nil
-}
-
-// departing answers for an object that is not there: it is on its way out until the change that deleted it has reached all name servers.
-func departing[M any](ctx context.Context, s *cloud.Session, k engine.Key, absence error) (engine.Live[M], error) {
-	state, reason, err := arrival(ctx, s, deleted(k))
-	if state == engine.Ready {
-		return engine.Live[M]{}, cmp.Or(err, absence)
-	}
-	return engine.Live[M]{Key: k, State: state, Reason: reason}, nil
 }
 
 // tagsPage is the most zones whose tags one call shows, and the most tags that one call changes.

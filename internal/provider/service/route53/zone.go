@@ -3,7 +3,6 @@ package route53
 import (
 	"cmp"
 	"context"
-	"errors"
 	"iter"
 	"maps"
 	"slices"
@@ -103,29 +102,21 @@ for each zone that is asked for.`,
 		{Attrs: []string{"enable_accelerated_recovery"}, Apply: setZoneRecovery},
 		{Attrs: []string{"force_destroy"}},
 	},
-	Delete: deleteZone,
-	Exists: func(err error) bool { return cloud.HasCode(err, "HostedZoneAlreadyExists") },
+	Delete:      deleteZone,
+	Propagating: propagating,
+	Exists:      func(err error) bool { return cloud.HasCode(err, "HostedZoneAlreadyExists") },
 })
 
 // getZone leaves the name servers of a private zone to fillZone.
 func getZone(ctx context.Context, s *cloud.Session, k engine.Key) (engine.Live[zone], error) {
 	out, err := api(s).GetHostedZone(ctx, &route53.GetHostedZoneInput{Id: &k[0]})
-	if err = absent(err); errors.Is(err, engine.ErrNotFound) {
-		return departing[zone](ctx, s, k, err)
-	}
 	if err != nil {
-		return engine.Live[zone]{}, err
+		return engine.Live[zone]{}, absent(err)
 	}
 	l := liveZone(s, *out.HostedZone)
 	describeZone(&l.Model, out)
 	l.Partial = l.Model.private()
-	if l.Tags, err = readTags(ctx, s, k.String()); err != nil {
-		return l, err
-	}
-	state, reason, err := arrival(ctx, s, k.String())
-	if state != engine.Ready {
-		l.State, l.Reason = state, reason
-	}
+	l.Tags, err = readTags(ctx, s, k.String())
 	return l, err
 }
 

@@ -63,21 +63,21 @@ func TestDeleteZone(t *testing.T) {
 // A zone that was deleted is on its way until all name servers know; then it is gone.
 func TestDeletedZoneIsPending(t *testing.T) {
 	s, _ := canned.New(t, canned.Answers{
-		"DeleteHostedZone": {body("DeleteHostedZoneResponse", changeInfo("C1", "PENDING"))}, "GetHostedZone": {gone, gone, gone},
-		"GetChange": {getChange("PENDING"), denied, getChange("INSYNC")},
+		"DeleteHostedZone": {body("DeleteHostedZoneResponse", changeInfo("C1", "PENDING"))},
+		"GetChange":        {getChange("PENDING"), denied, getChange("INSYNC")},
 	})
 	k := engine.Key{"Z1"}
 	if err := deleteZone(t.Context(), s, k, &zone{}); err != nil {
 		t.Fatal(err)
 	}
-	if l, err := getZone(t.Context(), s, k); err != nil || l.State != engine.Pending || l.Key.String() != "Z1" {
-		t.Errorf("got %+v, %v", l, err)
+	if reason, err := propagating(t.Context(), s, k); err != nil || reason == "" {
+		t.Errorf("got %q, %v", reason, err)
 	}
-	if _, err := getZone(t.Context(), s, k); !cloud.IsDenied(err) {
+	if _, err := propagating(t.Context(), s, k); !cloud.IsDenied(err) {
 		t.Errorf("got %v, want the denial of GetChange", err)
 	}
-	if _, err := getZone(t.Context(), s, k); !errors.Is(err, engine.ErrNotFound) {
-		t.Errorf("got %v, want not found", err)
+	if reason, err := propagating(t.Context(), s, k); err != nil || reason != "" {
+		t.Errorf("got %q, %v", reason, err)
 	}
 }
 
