@@ -14,6 +14,8 @@ type Fault struct {
 	before func(context.Context, Call) (*answer, error)
 	// response replaces the uncompressed body of the answer.
 	response func([]byte) []byte
+	// replace returns the response that the client gets in place of the one from upstream.
+	replace func(Call, *answer) *answer
 	// after runs when the answer is known and in the journal; an error cuts the connection.
 	after func(Call) error
 }

@@ -111,6 +111,9 @@ func (p *Proxy) answer(r *http.Request, body []byte, c Call, fault Fault) (*answ
 	if err == nil && fault.response != nil {
 		a = a.with(fault.response(inflate(a.header, a.body)))
 	}
+	if err == nil && fault.replace != nil {
+		a = fault.replace(c, a)
+	}
 	return a, err
 }
 

@@ -2,7 +2,7 @@ package mutations
 
 const staleConformance = "TestConformanceWithStaleReads"
 
-// ofStaleReads make a provider believe a read from before its own write.
+// ofStaleReads make a provider believe a response that does not describe the resource as it is.
 var ofStaleReads = []mutation{
 	{
 		breaks: "stale: a native replacement deletes the resource that it has just adopted", section: 6, file: "internal/provider/engine/stale.go",
@@ -38,5 +38,15 @@ var ofStaleReads = []mutation{
 		breaks: "stale: a later wrapped destroy of a deposed instance deletes its successor", section: 6, file: "internal/wrap/stale.go",
 		old: `live.Tags[markers.BindingKey] = other.Binding`, new: `_ = other`,
 		dir: "internal/wrap", tests: []string{"TestStaleReadDoesNotDestroyADeposedInstancesSuccessor"},
+	},
+	{
+		breaks: "stale: an update ends with the values from before it", section: 9, file: "internal/provider/engine/adopt.go",
+		old: `r.untilUpdated(ctx, s, key, plan, updated)`, new: `r.untilUpdated(ctx, s, key, plan, updated[:0])`,
+		dir: "internal/provider/engine", tests: []string{"TestUpdateWaitsUntilItShows"},
+	},
+	{
+		breaks: "the error code of a credential source counts as the absence of a log group", section: 7, file: "internal/cloud/errors.go",
+		old: ` && !isCredentialFailure(err)`, new: ``,
+		dir: serviceDir + "/logs", tests: []string{"TestFailedCredentialsAreNotAbsence"},
 	},
 }
