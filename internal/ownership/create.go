@@ -151,3 +151,7 @@ func (c Create) CheckRun(candidate Candidate) *Conflict {
 	}
 	return &Conflict{UnknownRun, c, []Candidate{candidate}}
 }
+
+// MayImport reports whether a run may import a resource with this binding. A test applies import blocks too, and one
+// that is not recognized would destroy the resource of another state.
+func MayImport(run place.Place, binding string) bool { return binding == "" || !run.UnknownCommand }

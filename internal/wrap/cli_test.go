@@ -180,7 +180,9 @@ func (d *workdir) importResource(address, id string) *cliResult {
 		if p.refresh(c) && c.before.IsNull() {
 			d.t.Fatalf("cannot import %s: %s does not exist", address, id)
 		}
-		d.state = p.state
+		if !p.result.failed() {
+			d.state = p.state
+		}
 	}
 	return p.result
 }

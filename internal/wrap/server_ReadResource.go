@@ -48,6 +48,9 @@ func (w *wrapper) ReadResource(
 	}
 	w.recordSeen(in.TypeName, like, added, &n, now.StripTags(like))
 	if n.Imported && w.Estate != "" {
+		if !ownership.MayImport(w.place, n.Seen[markers.BindingKey]) {
+			w.report(&out.Diagnostics, diagnostics.UnknownRun(diagnostics.Subject{Type: in.TypeName, ID: now.ID()}, w.Estate, w.place))
+		}
 		w.recordManaged(in.TypeName, now, "")
 		w.recordAccount(&n, now)
 		if before := n.Seen[markers.BindingKey]; w.place.Test { // a test applies the configuration's import blocks too

@@ -91,6 +91,7 @@ var createRules = []rule{
 		for _, lost.OnExisting = range []string{"", "adopt"} {
 			lost.apply().stops(lost.Location.Unknown)
 		}
+		lost.importAndApply().stops(lost.Location.Unknown)
 		d.owns()
 	}},
 	{"an unknown backend adopts only when asked", every, func(d *directory) {

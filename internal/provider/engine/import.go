@@ -13,6 +13,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
 // regionSuffix is the region of an import id: vpc-1@eu-west-1, or of another partition, vpc-1@eusc-de-east-1.
@@ -151,6 +152,9 @@ func (r *managed) checkImport(l *live, s *cloud.Session, about diagnostics.Subje
 	check := r.verify(markers.Expectation{}, markers.Address{}, l.Tags)
 	if check.OnImport() == markers.Fail {
 		return Report(diagnostics.ImportRejected(about, check.Class))
+	}
+	if live := check.Class.Observed; !ownership.MayImport(r.walk.Place, live.Binding) {
+		return Report(diagnostics.UnknownRun(about, r.walk.Estate.ValueString(), r.walk.Place))
 	}
 	return nil
 }
