@@ -52,6 +52,7 @@ func IsLauncher(binary string) bool {
 		build, err := buildinfo.ReadFile(binary)
 		return err == nil && isThisProgram(build) && bundled(binary) == ""
 	}
+	//nolint:gosec // G703: the installed provider.
 	if info, err := os.Stat(binary); err != nil || info.Size() != int64(len(LauncherScript)) {
 		return false
 	}

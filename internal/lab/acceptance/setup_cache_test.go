@@ -15,6 +15,7 @@ import (
 // TestStoredProviderSurvivesAnotherProject lets the init of an unwrapped project fail while it unpacks hashicorp/aws
 // into a shared plugin cache. Then it damages the stored programs itself, and follows the errors.
 func TestStoredProviderSurvivesAnotherProject(t *testing.T) {
+	long(t)
 	eachCLI(t, func(t *testing.T, w *Workspace) {
 		ctx, w := t.Context(), newMachine(t, w)
 		plugins, stored := t.TempDir(), t.TempDir()
