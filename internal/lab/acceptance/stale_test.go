@@ -14,7 +14,7 @@ func TestReplaceBehindStaleReads(t *testing.T) {
 		w.Apply(t.Context()).Must(t)
 		before, mark := w.MustState(t)[address], w.Proxy.Mark()
 		w.Proxy.On(faultproxy.Action("tagging:GetResources"), faultproxy.LagListing(3))
-		stale := w.Proxy.On(faultproxy.Action("*:*"), faultproxy.StaleReads())
+		stale := w.Proxy.On(faultproxy.Action("*:*"), faultproxy.StaleReads(1, 2, 4))
 		w.Apply(t.Context(), "-replace="+address).Must(t).MustSay(t, "NOT destroyed")
 		w.MustCall(t, mark, "deletes", 0, Deletes())
 		if after := w.MustState(t)[address]; after.ID() != before.ID() || after.Text("tofu_binding") == before.Text("tofu_binding") {

@@ -8,9 +8,9 @@ import (
 )
 
 // StaleReads serves the previous response after each write. When a read is repeated after a successful write to its
-// service, the first and the third repetition get the response from before the write, as if they had reached another
+// service, the given repetitions, counted from 1, get the response from before the write, as if they had reached another
 // server. Its rule must select the writes too.
-func StaleReads() Fault {
+func StaleReads(repetitions ...int) Fault {
 	type responses struct {
 		previous, last *answer
 		// writes is how many writes last came after, and reads how many reads have come since the latest of them.
@@ -37,7 +37,7 @@ func StaleReads() Fault {
 			r.previous, r.writes, r.reads = r.last, writes[c.Service], 0
 		}
 		r.last = current
-		if r.reads++; r.previous != nil && (r.reads == 1 || r.reads == 3) {
+		if r.reads++; r.previous != nil && slices.Contains(repetitions, r.reads) {
 			return r.previous
 		}
 		return current

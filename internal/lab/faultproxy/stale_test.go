@@ -9,7 +9,7 @@ import (
 
 func TestStaleReads(t *testing.T) {
 	p := behind(t)
-	p.On(Action("*:*"), StaleReads())
+	p.On(Action("*:*"), StaleReads(1, 3))
 	var got []string
 	for _, action := range strings.Fields("GetA GetA PutA GetB GetA GetA GetA GetA") {
 		request, _ := http.NewRequestWithContext(t.Context(), http.MethodPost, p.URL(), http.NoBody)
