@@ -35,6 +35,8 @@ type fakeAWS struct {
 	readErrors map[string]error
 	// refusesTags rejects calls with ownership tags. dropsTags accepts them and stores none.
 	refusesTags, dropsTags bool
+	// afterApply, if set, is called when the provider has read the result of a create or an update.
+	afterApply func()
 	// keepsTags makes a create that overwrites a resource ignore its tags.
 	keepsTags bool
 	// losesResponse makes the next create fail after it has taken effect.

@@ -40,6 +40,9 @@ func (f *fakeAWS) shown(typeName string, state cty.Value) *fakeResource {
 func (f *fakeAWS) applied(r *fakeResource) *fakeResource {
 	out := *r
 	out.tags = cmp.Or(f.lag.Read(r.lagKey(), r), r).tags
+	if f.afterApply != nil {
+		f.afterApply()
+	}
 	return &out
 }
 

@@ -63,3 +63,15 @@ func TestReplacementThatOverwritesWithoutRetagging(t *testing.T) {
 	d.plan().isEmpty()
 	d.destroy().writesOnly("delete aws_sns_topic.news")
 }
+
+// The result of the create shows the new tags, and the read before the destroy the old ones.
+func TestStaleReadAfterACreateThatOverwrites(t *testing.T) {
+	d := newWorkdir(t, `resource "aws_sns_topic" "news" {; name = "news"; lifecycle { create_before_destroy = true }; }`)
+	d.apply().succeeds()
+	before := *d.live("aws_sns_topic.news")
+	d.replaceAll, d.aws.afterApply = true, func() {
+		d.aws.lag = &conformance.Lag[*fakeResource]{}
+		d.aws.lag.Wrote(before.lagKey(), &before)
+	}
+	d.apply().writesOnly("overwrite aws_sns_topic.news").warns("NOT destroyed")
+}

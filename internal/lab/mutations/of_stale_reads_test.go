@@ -27,12 +27,12 @@ var ofStaleReads = []mutation{
 	{
 		breaks: "stale: a wrapped replacement deletes the resource that its create has overwritten", section: 6, file: "internal/wrap/apply_create.go",
 		old: `a.recordCreated(c.typeName, created, tags)`, new: ``,
-		dir: "internal/wrap", tests: []string{staleConformance},
+		dir: "internal/wrap", tests: []string{"TestStaleReadAfterACreateThatOverwrites"},
 	},
 	{
 		breaks: "stale: the wrapper takes one read for proof that AWS dropped the tags", section: 14, file: "internal/wrap/stale.go",
 		old: `return now == nil || !now.Stale`, new: `return true`,
-		dir: "internal/wrap", tests: []string{staleConformance, "TestStaleReadAfterATagWrite"},
+		dir: "internal/wrap", tests: []string{"TestStaleReadAfterATagWrite"},
 	},
 	{
 		breaks: "stale: a later wrapped destroy of a deposed instance deletes its successor", section: 6, file: "internal/wrap/stale.go",
