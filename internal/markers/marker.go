@@ -126,6 +126,13 @@ func BindingPlace(binding string) string {
 	return place
 }
 
+// SameBinding reports whether two bindings are equal apart from their state locations.
+func SameBinding(a, b string) bool {
+	a, _, _ = strings.Cut(a, placeSign)
+	b, _, _ = strings.Cut(b, placeSign)
+	return a == b
+}
+
 // BindingTime returns when a binding was made, to the millisecond; false for a text that holds no time, which is a binding all the same.
 func BindingTime(binding string) (time.Time, bool) {
 	text, _, _ := strings.Cut(binding, placeSign)

@@ -134,3 +134,6 @@ func errorsIn(output []byte) []string {
 	slices.Sort(out)
 	return slices.Compact(out)
 }
+
+// PlanVariables returns the -var and -var-file arguments that a recovery takes from TF_CLI_ARGS and TF_CLI_ARGS_plan.
+func PlanVariables() ([]string, error) { return planVariables(os.Getenv) }
