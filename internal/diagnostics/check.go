@@ -45,14 +45,14 @@ func rejected(about Subject, verb string, c ownership.Check) *Diagnostic {
 	switch c.Verdict {
 	case markers.OthersEstate:
 		if c.EstateRenamed() {
-			return estateRenamed(about, verb, live.Estate)
+			return estateRenamed(about, verb, live.Estate, c.Estate)
 		}
-		var rename string
-		if live.Binding == c.Expected.Binding { // no other state has adopted it
-			rename = renamedFrom(live.Estate)
+		var transfer string
+		if markers.SameBinding(live.Binding, c.Expected.Binding) { // no other state has adopted it
+			transfer = transferTo(c.Estate, movedOrRenamed, live.Estate)
 		}
 		return fail(otherEstateSummary, fmt.Sprintf("it belongs to the estate %q", live.Estate),
-			stopManaging("To leave it to that estate", about), rename)
+			stopManaging("To leave it to that estate", about), transfer)
 	case markers.Rebound:
 		return fail(otherStateSummary, reboundReason(c), reboundAdvice(about, c)).in(GroupOtherState)
 	case markers.MovedBound: // this and the next case fail a destroy only
@@ -73,18 +73,14 @@ func stopManaging(purpose string, about Subject) string {
 	return Advice(purpose+", remove the block and run", about.stateRm())
 }
 
-func renamedFrom(estate string) string {
-	return Advice("If that estate was renamed to this one, set in the provider block",
-		fmt.Sprintf("previous_estates = [%q]", estate))
-}
+const movedOrRenamed = "If you moved it here from that estate's state, or renamed that estate"
 
-func estateRenamed(about Subject, verb, previous string) *Diagnostic {
+func estateRenamed(about Subject, verb, previous, estate string) *Diagnostic {
 	return Error("Estate renamed",
 		fmt.Sprintf("%s was not %s: the state and its resources belong to the estate %q, and the provider is configured "+
 			"with another.", about, verb, previous),
 		"If this configuration is a copy, it still uses the original's state: give it a backend key of its own.",
-		Advice("To rename the estate, list its old name. An apply then rewrites one tag on each resource",
-			fmt.Sprintf("previous_estates = [%q]", previous)),
+		transferTo(estate, movedOrRenamed, previous),
 		Advice("Otherwise restore the name", fmt.Sprintf("estate = %q", previous)),
 	).in(GroupEstateRenamed)
 }

@@ -105,9 +105,8 @@ func predatesTest(about Subject, estate string) *Diagnostic {
 
 func otherState(about Subject, estate, owner, current string) *Diagnostic {
 	separate := strconv.Quote(estate + "-copy")
-	if name := workspace(owner); name != "" && name != workspace(current) {
-		// Both workspaces use this configuration, and the owner must keep its estate.
-		separate = fmt.Sprintf(`terraform.workspace == %q ? %q : "%s-${terraform.workspace}"`, name, estate, estate)
+	if name := OtherWorkspace(owner, current); name != "" {
+		separate = EstateByWorkspace(estate, name)
 	}
 	return Error(otherStateSummary,
 		fmt.Sprintf("%s belongs to %s; this run uses %s. No resource of that state was adopted or created again.",
@@ -115,5 +114,19 @@ func otherState(about Subject, estate, owner, current string) *Diagnostic {
 		Advice("If this is a separate deployment, such as a workspace, a Terragrunt unit, a copy or a preview, give it "+
 			"an estate of its own", "estate = "+separate),
 		Advice("If it is the same deployment, and its state was lost or moved, adopt its resources once", applyAdopting),
+		"To move only some resources from that state to this one, follow "+TransferGuide+".",
 	).in(GroupOtherState)
+}
+
+// OtherWorkspace returns the workspace of the owner's location, or "" if the current location has the same one.
+func OtherWorkspace(owner, current string) string {
+	if name := workspace(owner); name != workspace(current) {
+		return name
+	}
+	return ""
+}
+
+// EstateByWorkspace returns an expression that keeps the estate for one workspace, and gives each other one its own.
+func EstateByWorkspace(estate, keeper string) string {
+	return fmt.Sprintf(`terraform.workspace == %q ? %q : "%s-${terraform.workspace}"`, keeper, estate, estate)
 }

@@ -18,7 +18,7 @@ func ImportRejected(about Subject, class markers.Classification) *Diagnostic {
 	if class.Kind == markers.OtherEstate {
 		return Error(otherEstateSummary,
 			fmt.Sprintf("%s was not imported: it belongs to the estate %q.", about, class.Observed.Estate),
-			`Ask its owner to release it first, with tofu_on_destroy = "release".`, renamedFrom(class.Observed.Estate))
+			transferByImport(class.Observed.Estate, "import it again and apply"))
 	}
 	return Error(malformedSummary,
 		fmt.Sprintf("%s was not imported: its ownership tags are malformed: %s.", about, class.Why),

@@ -14,8 +14,7 @@ func ImportOfOtherEstate(about Subject, owner, estate string) *Diagnostic {
 		fmt.Sprintf("%s belongs to the estate %q, not to %q. It was not changed.", about, owner, estate),
 		fmt.Sprintf("If that estate still manages it, remove its blocks here and, if it is in this state "+
 			"already:\n  tofu state rm %s", about.Target()),
-		fmt.Sprintf("If that estate has handed it over, add to the provider block for one apply:\n  "+
-			"previous_estates = [%q]", owner))
+		transferByImport(owner, "apply"))
 }
 
 // NameOwned reports a create whose name another owner's resource has.

@@ -56,7 +56,7 @@ func waysOf(detail string) []way {
 			prose, open = line[strings.LastIndex(line, ". ")+1:], false
 			continue
 		}
-		if !open {
+		if !open && !strings.HasPrefix(prose, "Then ") { // which continues the way before it
 			ways, open = append(ways, way{prose: prose}), true
 		}
 		line, _, _ = strings.Cut(strings.TrimSpace(line), "    #")
@@ -156,6 +156,7 @@ func (f *follower) do(line string) {
 			f.provider.OnExisting, f.applied = "", true
 		},
 		`tofu plan|tofu state list .+|moved {|provider "estate" {|}`: func([]string) {},
+		`tofu state pull \| \S+ mark -estate \S+ -anywhere -write`:   func([]string) {}, // the apply that follows writes the same tags
 		`tofu state rm '?([^']+)'?`:                                  func(a []string) { f.lose(a[1]) },
 		`tofu untaint '(.+)'`:                                        func(a []string) { f.untaint(a[1]) },
 		`tofu import '?([^']+)'? (\S+)`:                              func(a []string) { f.wantGone(a[1]); f.importID(a[1], a[2], nil).wantNone(f.t) },
