@@ -9,6 +9,7 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
 	"github.com/tofu-estate/terraform-provider-estate/internal/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -31,7 +32,9 @@ func (*adoptCommand) describe() description {
 		details: `
 Tags an existing resource with the estate and ADDRESS, and prints an import block for it. The
 resource must have no owner, or belong to the estate that -from names. In that case, also remove it
-from that estate's configuration and state.
+from that estate's configuration and state. A resource that is in this state already keeps the
+binding that the state expects. To move resources between states, follow
+` + diagnostics.TransferGuide + ` instead.
 ` + retagDetails,
 		success:  retagSuccess,
 		findings: retagFindings,
@@ -44,7 +47,6 @@ from that estate's configuration and state.
 
 func (c *adoptCommand) register(flags *flag.FlagSet) {
 	c.retagOptions.register(flags)
-	flags.Lookup("state").Usage = "Accepted for compatibility. `FILE` is not read."
 	flags.StringVar(&c.from, "from", "", "`NAME` of the estate that owns the resource now.")
 }
 
@@ -60,6 +62,17 @@ func (c *adoptCommand) run(ctx context.Context, in *invocation) (int, error) {
 	}
 	if types := imports.Types(name); len(types) > 0 && !slices.Contains(types, imports.Name(address.Type)) {
 		return Failed, fmt.Errorf("%s is the ARN of %s, not of %s", name, strings.Join(types, " or "), address.Type)
+	}
+	state, err := in.currentState(ctx, c.state, nil)
+	if err != nil {
+		return Failed, err
+	}
+	// A new binding would keep the state from updating a resource that it has already.
+	if h, inState := estates.Find(estates.OfState(state), parsed); inState {
+		if h.Address.String() != address.String() {
+			return Failed, fmt.Errorf("the state has this resource as %s; use that address, or move it first", h.Address)
+		}
+		return c.retag(ctx, in, retagging{resources: []estates.Held{h}, order: estates.Order{From: c.from}})
 	}
 	next := "Next, import the resource into the state"
 	if id, err := imports.Of(address.Type, name); err == nil {

@@ -44,6 +44,8 @@ func (o *regionOptions) register(flags *flag.FlagSet) {
 	})
 }
 
+const incompleteListingSummary = "Listing is not complete"
+
 // listAWS lists the resources of a scope. If its first region is "", that is replaced with the environment's region.
 func (in *invocation) listAWS(ctx context.Context, scope estates.Scope) (*cloud.Session, estates.Listing, error) {
 	session, err := openAWS(ctx, scope.Regions[0])
@@ -58,7 +60,7 @@ func (in *invocation) listAWS(ctx context.Context, scope estates.Scope) (*cloud.
 		return nil, estates.Listing{}, errInterrupted
 	}
 	if len(live.Problems) > 0 {
-		in.warn("Listing is not complete", strings.Join(live.Problems, "\n"))
+		in.warn(incompleteListingSummary, strings.Join(live.Problems, "\n"))
 	}
 	return session, live, nil
 }

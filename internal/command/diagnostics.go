@@ -6,6 +6,7 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 	tfjson "github.com/hashicorp/terraform-json"
+	"github.com/mitchellh/go-wordwrap"
 )
 
 const width = 100
@@ -36,7 +37,21 @@ func (in *invocation) printDiagnostics() error {
 	for d, n := range more {
 		d.Detail += fmt.Sprintf("\n\nThere are %d more of these. To see all of them: terraform-provider-estate %s -json", n, in.name)
 	}
-	return hcl.NewDiagnosticTextWriter(in.errs, in.tree.Files, width, false).WriteDiagnostics(shown)
+	for _, d := range shown {
+		d.Detail = wrapProse(d.Detail)
+	}
+	return hcl.NewDiagnosticTextWriter(in.errs, in.tree.Files, 0, false).WriteDiagnostics(shown)
+}
+
+// wrapProse wraps a text except for its indented lines, which are commands to copy.
+func wrapProse(text string) string {
+	lines := strings.Split(text, "\n")
+	for i, line := range lines {
+		if !strings.HasPrefix(line, "  ") {
+			lines[i] = wordwrap.WrapString(line, width)
+		}
+	}
+	return strings.Join(lines, "\n")
 }
 
 // jsonDiagnostics converts diagnostics to the format of "validate -json". A snippet is the first line of the range.

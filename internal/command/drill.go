@@ -30,7 +30,8 @@ func (*drillCommand) describe() description {
 		details: `
 Pulls the state, runs the recovery of "recover -state-out" without it, and compares the two. Reports
 each resource instance that would not come back, or would come back as the wrong resource, with a
-fix. Run it in an initialized directory, with the same variables as a plan.
+fix. It also fails if the ownership tags keep this state from updating one of its resources. Run it
+in an initialized directory, with the same variables as a plan.
 
 The drill needs only read access. It takes no lock, and changes neither AWS nor the state.
 
@@ -41,7 +42,7 @@ To accept that some instances do not come back, list them in ` + drill.Exception
   random_id.suffix wrong   # also accept a wrong resource or value
 `,
 		success:  "Every instance would come back, or is an accepted exception.",
-		findings: "Some instances would not.",
+		findings: "Some instances would not, or the state cannot update them.",
 		examples: []string{
 			"terraform-provider-estate drill",
 			"terraform-provider-estate drill -var-file prod.tfvars -html drill.html",
@@ -81,6 +82,9 @@ func (c *drillCommand) run(ctx context.Context, in *invocation) (int, error) {
 	}
 	if err == nil {
 		report.Accept(exceptions)
+		err = d.checkUpdates(ctx, report)
+	}
+	if err == nil {
 		d.advisor(ctx).Advise(report)
 	}
 	switch {

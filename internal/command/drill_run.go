@@ -1,7 +1,6 @@
 package command
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -135,32 +134,38 @@ func (d *drillRun) compare(ctx context.Context) (*drill.Report, error) {
 	return report, nil
 }
 
-// advisor builds command lines that work from the current directory. They omit -var options, which may be secret.
-func (d *drillRun) advisor(ctx context.Context) drill.Advisor {
-	tool, dir, files, note := quoted(cmp.Or(d.cli, d.executable.name())), "", "", ""
-	if d.in.dir != "." {
-		tool, dir = tool+" -chdir="+quoted(d.in.dir), " "+quoted(d.in.dir)
+// checkUpdates fails the instances whose update the providers would reject. hashicorp/aws alone rejects none.
+func (d *drillRun) checkUpdates(ctx context.Context, report *drill.Report) error {
+	all := estates.OfState(d.in.tree.Moved(d.state))
+	if !d.settings.wrapped(slices.DeleteFunc(slices.Clone(all), isNative)) {
+		all = slices.DeleteFunc(all, func(h estates.Held) bool { return !isNative(h) })
 	}
-	for _, v := range absolute(d.variables) {
-		if v.Name == "var-file" {
-			files += " -var-file=" + quoted(v.Value)
-		} else {
-			note = " Add the drill's -var options to the mark command."
-		}
+	if err := d.in.applySettings(ctx, d.settings, all); err != nil {
+		return err
+	}
+	_, end := d.in.progress("Checking ownership", 0)
+	defer end()
+	check := estates.UpdateCheck{Owner: d.owner(), Estates: d.names, Known: report.LiveTags, Session: d.session}
+	report.Reject(check.Run(ctx, all))
+	return nil
+}
+
+func isNative(h estates.Held) bool { return strings.HasPrefix(h.Address.Type, ours) }
+
+func (d *drillRun) owner() estates.Owner { return estates.Owner{Estate: d.names[0], Place: d.location} }
+
+func (d *drillRun) advisor(ctx context.Context) drill.Advisor {
+	lines, note := d.in.commandLines(d.cli, d.executable, d.variables), ""
+	if lines.omitsVariables {
+		note = " Add the drill's -var options to the mark command."
 	}
 	if !d.settings.wrapped(d.resources) {
 		note += ` The aws provider block must have ignore_tags { key_prefixes = ["tofu-"] }, or an apply removes the tags.`
 	}
-	pull := tool + " state pull"
-	if d.tool == place.OpenTofu { // its backend and state encryption may use variables
-		pull += files
-	}
 	return drill.Advisor{
-		Owner: estates.Owner{Estate: d.names[0], Place: d.location}, Resources: d.resources,
-		Plan: tool + " plan" + files, MarkNote: note, ExceptionsPath: d.exceptionsPath(d.in.dir),
-		Mark: func(options string) string {
-			return fmt.Sprintf("%s | %s mark %s%s%s", pull, program, options, files, dir)
-		},
+		Owner: d.owner(), Resources: d.resources, Declared: d.settings.declared(),
+		Plan: lines.tool + " plan" + lines.files, Apply: lines.tool + " apply" + lines.files, StateRm: lines.state("rm"),
+		Mark: lines.mark, MarkNote: note, ExceptionsPath: d.exceptionsPath(d.in.dir),
 		Preview: func(order estates.Order, resources []estates.Held) []estates.Result {
 			session, err := d.session()
 			if err != nil {

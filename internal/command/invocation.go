@@ -10,6 +10,7 @@ import (
 	"github.com/hashicorp/hcl/v2"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 )
 
 var errInterrupted = errors.New("interrupted")
@@ -36,7 +37,21 @@ func (in *invocation) warn(summary, detail string) {
 	in.add(hcl.Diagnostics{{Severity: hcl.DiagWarning, Summary: summary, Detail: detail}})
 }
 
+// stopError is an error with a summary of its own.
+type stopError struct{ *diagnostics.Diagnostic }
+
+func (e stopError) Error() string { return e.Summary + ": " + e.Detail }
+
+// stop returns an error that is printed as a diagnostic. Empty paragraphs are left out.
+func stop(summary string, paragraphs ...string) error {
+	return stopError{diagnostics.Error(summary, paragraphs...)}
+}
+
 func (in *invocation) fail(err error) {
+	if e, ok := errors.AsType[stopError](err); ok {
+		in.add(hcl.Diagnostics{{Severity: hcl.DiagError, Summary: e.Summary, Detail: e.Detail}})
+		return
+	}
 	in.add(hcl.Diagnostics{{Severity: hcl.DiagError, Summary: "The command failed", Detail: err.Error()}})
 }
 
@@ -45,6 +60,15 @@ func (in *invocation) print(format string, args ...any) {
 	if !in.json {
 		say(in.out, format+"\n", args...)
 	}
+}
+
+// flush prints the diagnostics so far, unless they are to go into the JSON object.
+func (in *invocation) flush() error {
+	if in.json {
+		return nil
+	}
+	defer func() { in.diags = nil }()
+	return in.printDiagnostics()
 }
 
 // finish prints the diagnostics or the JSON object, and returns the exit status.

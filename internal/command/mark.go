@@ -4,6 +4,7 @@ import (
 	"context"
 	"flag"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
 )
 
@@ -39,6 +40,8 @@ cannot take the tags are skipped.
 
 With the wrapper, run it when a plan or apply asks for it: for example after you set estate, rename
 the estate or apply a moved block. After moving the state to another backend, add -anywhere.
+After moving resources here from another state, also list their estate in previous_estates, as in
+` + diagnostics.TransferGuide + `.
 
 Credentials come from the environment: run it once for each AWS account. Variables are needed only
 if exclude_types, exclude_addresses or previous_estates use them.
@@ -56,12 +59,12 @@ func (c *markCommand) register(flags *flag.FlagSet) {
 	c.configOptions.register(flags)
 	c.retagOptions.register(flags)
 	flags.BoolVar(&c.remove, "remove", false, "Remove the ownership tags instead.")
-	flags.BoolVar(&c.readdress, "readdress", false, "Also replace address tags that conflict with the state, such as two "+
-		"that are swapped. Use this only with the current state, never with a backup.")
+	flags.BoolVar(&c.readdress, "readdress", false, "Also replace addresses and, with -anywhere, locations that may be newer "+
+		"than the state, such as two swapped addresses. Use this only with the current state, never with a backup.")
 }
 
 func (c *markCommand) run(ctx context.Context, in *invocation) (int, error) {
-	resources, err := in.readResources(ctx, c.state, c.variables...)
+	resources, err := in.currentResources(ctx, c.state, c.variables...)
 	if err != nil {
 		return Failed, err
 	}
@@ -79,7 +82,8 @@ func (c *markCommand) mark(ctx context.Context, in *invocation, resources []esta
 		return Failed, err
 	}
 	order := estates.Order{Remove: c.remove, Readdress: c.readdress, InState: estates.AddressesOf(resources)}
-	r := retagging{resources: resources, order: order}
+	order.Declared = settings.declared()
+	r := retagging{resources: resources, order: order, variables: c.variables}
 	if !c.remove && !settings.wrapped(resources) {
 		r.beforeWrite = "\n" + ignoreTags
 	}

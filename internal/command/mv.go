@@ -38,7 +38,7 @@ state, which it does not change. After a moved block is applied, "mark" corrects
 
 func (c *mvCommand) run(ctx context.Context, in *invocation) (int, error) {
 	from, to := in.args[0], in.args[1]
-	resources, err := in.readResources(ctx, c.state)
+	resources, err := in.currentResources(ctx, c.state)
 	if err != nil {
 		return Failed, err
 	}

@@ -13,6 +13,9 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 )
 
+const anywhereHelp = "Include resources that are tagged with another backend or workspace. " +
+	"Use this only if that state was moved here or no longer exists."
+
 // ownerOptions select the estate and the state that a command acts for.
 type ownerOptions struct {
 	estate, state string
@@ -22,8 +25,7 @@ type ownerOptions struct {
 func (o *ownerOptions) register(flags *flag.FlagSet) {
 	flags.StringVar(&o.estate, "estate", "", "`NAME` of the estate, such as platform-prod. Required.")
 	flags.StringVar(&o.state, "state", "", stateHelp)
-	flags.BoolVar(&o.anywhere, "anywhere", false, "Include resources that are tagged with another backend or workspace. "+
-		"Use this only if that state was moved here or no longer exists.")
+	flags.BoolVar(&o.anywhere, "anywhere", false, anywhereHelp)
 }
 
 // owner returns the estate, with the location of the state that belongs to the root module in dir.

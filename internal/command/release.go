@@ -33,7 +33,7 @@ Removes the ownership tags from the resources at ADDRESS. Does not destroy them 
 
 func (c *releaseCommand) run(ctx context.Context, in *invocation) (int, error) {
 	address := in.args[0]
-	resources, err := in.readResources(ctx, c.state)
+	resources, err := in.currentResources(ctx, c.state)
 	if err != nil {
 		return Failed, err
 	}

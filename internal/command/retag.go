@@ -9,13 +9,15 @@ import (
 	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 )
 
 // The help text that mark, mv, adopt and release share.
 const (
 	retagDetails = `
 Without -write, the command only reports what it would do. Tags are read again just before they are
-written, and resources of another estate or state are left alone. If interrupted, run it again.
+written, and resources of another estate or state are left alone. So are tags that are newer than
+the state, and an old copy of the backend's state is an error. If interrupted, run it again.
 `
 	retagSuccess  = "The tags are up to date."
 	retagFindings = "There are tags to write, or a resource was left alone or could not be tagged."
@@ -29,6 +31,8 @@ type retagOptions struct {
 
 func (o *retagOptions) register(flags *flag.FlagSet) {
 	o.ownerOptions.register(flags)
+	flags.Lookup("state").Usage = "Read the state from `FILE`, or from stdin if it is \"-\". Defaults to a piped state, or " +
+		"else that of the backend."
 	flags.BoolVar(&o.write, "write", false, "Change the tags in AWS.")
 }
 
@@ -36,6 +40,7 @@ func (o *retagOptions) register(flags *flag.FlagSet) {
 type retagging struct {
 	resources []estates.Held
 	order     estates.Order
+	variables []place.Option
 	// beforeWrite follows a dry run that found changes, and afterWrite a successful write.
 	beforeWrite, afterWrite string
 }
@@ -71,6 +76,10 @@ func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (
 		count[estates.Changed], verb, count[estates.Same], count[estates.Left], count[estates.Failed], count[estates.Untagged])
 	if n := count[estates.Skipped]; n > 0 {
 		in.print("Skipped: %d, for the reasons above.", n)
+	}
+	if !r.order.Remove {
+		cli, _ := (&cliOptions{}).detectCLI(in.dir) // only its name is needed, which defaults to tofu
+		in.printTransfer(in.commandLines("", cli, r.variables), o.estate, results)
 	}
 	switch {
 	case ctx.Err() != nil:

@@ -7,6 +7,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/zclconf/go-cty/cty"
@@ -15,6 +16,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
@@ -68,11 +70,35 @@ func (p providerSettings) wrapped(resources []estates.Held) bool {
 		slices.ContainsFunc(resources, func(h estates.Held) bool { return h.Binding != "" })
 }
 
-// apply gives each hashicorp/aws resource the settings of its provider block, or of all blocks if its own is not known.
+// declared returns a test of whether the configuration has, or may have, an address. It evaluates at its first use.
+func (p providerSettings) declared() func(markers.Address) bool {
+	known := sync.OnceValue(func() map[string]bool {
+		listing, out := p.evaluation.List(), map[string]bool{}
+		for _, i := range listing.Instances {
+			if i.Mode == configuration.Managed {
+				out[i.Address.Escaped()] = true
+			}
+		}
+		for _, block := range listing.Unsettled {
+			out["in "+block.Block] = true
+		}
+		return out
+	})
+	return func(a markers.Address) bool {
+		plain := a
+		plain.Index = markers.Index{}
+		return known()[a.Escaped()] || known()["in "+plain.String()]
+	}
+}
+
+// apply gives each resource the settings of its provider block, or of all blocks if its own is not known.
 func (p providerSettings) apply(all []estates.Held) {
-	blocks := slices.DeleteFunc(slices.Clone(p.blocks), func(b providerBlock) bool { return b.native })
+	byKind := map[bool][]providerBlock{}
+	for _, b := range p.blocks {
+		byKind[b.native] = append(byKind[b.native], b)
+	}
 	providers := map[string]string{}
-	if len(blocks) > 0 {
+	if len(p.blocks) > 0 {
 		for _, i := range p.evaluation.List().Instances {
 			if name, ok := i.Provider(); ok && i.Mode == configuration.Managed {
 				providers[i.Address.Block().String()] = name
@@ -81,8 +107,9 @@ func (p providerSettings) apply(all []estates.Held) {
 	}
 	for i, h := range all {
 		name, known := providers[h.Address.Block().String()]
+		blocks := byKind[isNative(h)]
 		for _, b := range blocks {
-			if !strings.HasPrefix(h.Address.Type, theirs) || known && (b.name != name || b.module != "") {
+			if known && (b.name != name || b.module != "") {
 				continue
 			}
 			s := &all[i].Provider

@@ -6,12 +6,14 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"path/filepath"
 	"slices"
+	"time"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 	"github.com/tofu-estate/terraform-provider-estate/internal/setup"
 )
 
@@ -20,6 +22,8 @@ type setupCommand struct {
 	cliOptions
 	estate                   string
 	write, undo, installOnly bool
+	anywhere                 bool
+	wait                     time.Duration
 }
 
 func (*setupCommand) describe() description {
@@ -33,7 +37,10 @@ Shows these changes, and makes them with -write:
   1. Installs the wrapper around the locked hashicorp/aws, after verifying its checksum.
   2. Adds the wrapper's checksum to the dependency lock file.
   3. Adds estate to the aws provider blocks of the root module.
-  4. Tags the resources in the state, as "mark" does, and then runs "drill".
+  4. Tags the resources in the state, as "mark" does, waits until they are listed, and runs "drill".
+
+It stops before the first change if another backend or workspace uses the estate, in a Terragrunt
+unit, and if a variable is missing or a read is denied.
 
 Run it again in each new clone, after deleting .terraform, and after upgrading hashicorp/aws or this
 program. It runs "init" if hashicorp/aws is not installed. It is safe to interrupt and repeat.
@@ -63,6 +70,9 @@ func (c *setupCommand) register(flags *flag.FlagSet) {
 	flags.BoolVar(&c.undo, "undo", false, "Remove the tags, the provider arguments and the wrapper instead.")
 	flags.BoolVar(&c.installOnly, "install-only", false, "Stop after step 2, without reading the state or tags. For CI "+
 		"jobs and hooks.")
+	flags.BoolVar(&c.anywhere, "anywhere", false, anywhereHelp)
+	flags.DurationVar(&c.wait, "wait", defaultWait, "Wait at most `DURATION` until AWS lists the new tags, before the drill. "+
+		"Defaults to 5m.")
 }
 
 // setupResult is the JSON output of setup.
@@ -85,7 +95,19 @@ type setupRun struct {
 	severalEstates bool
 	// emptyState is true if the state was read, and has no AWS resources.
 	emptyState bool
-	result     setupResult
+	// state has all AWS resources of the state, which is at the location here.
+	state   []estates.Held
+	here    place.Place
+	session *cloud.Session
+	// collides is true if another state has resources with the same estate and address.
+	collides bool
+	result   setupResult
+}
+
+func (s *setupRun) lines() commandLines { return s.in.commandLines(s.cli, s.executable, s.variables) }
+
+func (s *setupRun) owner(estate string) estates.Owner {
+	return estates.Owner{Estate: estate, Place: s.here, Anywhere: s.anywhere}
 }
 
 // setupStep is one piece of work, with the changes that it makes. Without changes it is skipped.
@@ -97,6 +119,11 @@ type setupStep struct {
 func (c *setupCommand) run(ctx context.Context, in *invocation) (status int, err error) {
 	if err := c.validate(in.dir); err != nil {
 		return Failed, err
+	}
+	if !c.installOnly {
+		if err := c.addPlanVariables(in.dir); err != nil {
+			return Failed, err
+		}
 	}
 	s := &setupRun{setupCommand: c, in: in, result: setupResult{Written: c.write, Changes: []string{}}}
 	if s.executable, err = c.detectCLI(in.dir); err != nil {
@@ -119,11 +146,12 @@ func (c *setupCommand) validate(dir string) error {
 		return fmt.Errorf("-estate: %w", err)
 	}
 	files, err := os.ReadDir(dir)
-	if err != nil || slices.ContainsFunc(files, func(f os.DirEntry) bool { return configuration.IsConfiguration(f.Name()) }) {
-		return err
+	isModule := slices.ContainsFunc(files, func(f os.DirEntry) bool { return configuration.IsConfiguration(f.Name()) })
+	if bypassesTerragrunt(dir) && !(isModule && c.installOnly) {
+		return c.terragruntError(dir)
 	}
-	if _, err := os.Stat(filepath.Join(dir, "terragrunt.hcl")); err == nil {
-		return fmt.Errorf("in a Terragrunt unit, run:\n  terragrunt exec --in-download-dir -- %s setup", program)
+	if err != nil || isModule {
+		return err
 	}
 	return fmt.Errorf("the directory %q has no configuration files; run setup in a root module", dir)
 }
@@ -137,14 +165,17 @@ func (s *setupRun) execute(ctx context.Context) (int, error) {
 		s.in.print("The state has no AWS resources, so no tags are read or changed. If it should have some, check the\n"+
 			"backend and the workspace, or see: %s recover -help\n", program)
 	}
-	if err == nil {
+	if err != nil {
+		return Failed, err
+	}
+	if err = s.in.flush(); err == nil { // a warning is of most use before the changes
 		err = s.perform(ctx, steps...)
 	}
 	if err = errors.Join(err, s.printUntagged()); err != nil {
 		return Failed, err
 	}
 	status := Fine
-	if s.count(estates.Left)+s.count(estates.Failed) > 0 {
+	if s.count(estates.Left)+s.count(estates.Failed) > 0 || s.collides {
 		status = Findings
 	}
 	if err := ctx.Err(); err != nil {
@@ -167,6 +198,9 @@ func (s *setupRun) execute(ctx context.Context) (int, error) {
 	}
 	if !s.write || s.undo || len(s.result.Resources) == 0 {
 		return status, nil
+	}
+	if err := s.awaitListing(ctx); err != nil {
+		return Failed, err
 	}
 	drilled, err := s.drill(ctx)
 	return max(status, drilled), err
@@ -191,9 +225,11 @@ func (s *setupRun) plan(ctx context.Context) (steps []setupStep, err error) {
 		return nil, err
 	}
 	if len(edits) > 0 {
-		s.warnAboutWorkspaces(ctx)
+		if err := s.checkWorkspaces(ctx); err != nil {
+			return nil, err
+		}
 	}
-	tags, err := s.tagStep(ctx)
+	tags, err := s.tagStep(ctx, len(edits) > 0)
 	steps = slices.Concat([]setupStep{s.installStep()}, edits, []setupStep{tags})
 	if s.undo {
 		slices.Reverse(steps)
@@ -226,9 +262,6 @@ func (s *setupRun) drill(ctx context.Context) (int, error) {
 	s.result.Drill = s.in.result
 	if err != nil {
 		return Failed, fmt.Errorf("the wrapper is installed, but the drill could not run: %w", err)
-	}
-	if status != Fine && s.count(estates.Changed) > 0 {
-		s.in.print("\nIf a resource was not found, AWS may not list its new tags yet. In a few minutes, run: %s drill", program)
 	}
 	return status, nil
 }

@@ -145,19 +145,3 @@ func (s *setupRun) warnAboutCLIConfiguration() {
 			"configuration, delete .terraform/providers and run init.")
 	}
 }
-
-func (s *setupRun) warnAboutWorkspaces(ctx context.Context) {
-	list, err := s.runCLI(ctx, "workspace", "list")
-	if err != nil || len(strings.Fields(strings.ReplaceAll(list, "*", ""))) < 2 { // some backends have no workspaces
-		return
-	}
-	selected, _ := place.Workspace(place.DataDir(s.in.dir)) // the CLI has just read it
-	advice := fmt.Sprintf("Each workspace needs an estate of its own. Put this line in the provider blocks, "+
-		"and run setup without -estate in each workspace:\n"+
-		`  estate = terraform.workspace == %q ? %q : "%[2]s-${terraform.workspace}"`, selected, s.estate)
-	if s.undo {
-		advice = fmt.Sprintf("In each of the others, run:\n  %s state pull | %s mark -estate NAME -remove -write",
-			s.executable.name(), program)
-	}
-	s.in.warn("Several workspaces", "Only the tags of the selected workspace are changed. "+advice)
-}

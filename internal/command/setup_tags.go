@@ -19,35 +19,54 @@ import (
 
 const installOnlyHint = "To install the wrapper without access to the state or AWS, use -install-only"
 
-// tagStep previews the changes of tags, and returns the step that makes them.
-func (s *setupRun) tagStep(ctx context.Context) (setupStep, error) {
+// previewTags reads the state and the tags, and makes the checks that need them. It returns the resources to tag.
+func (s *setupRun) previewTags(ctx context.Context, edits bool) ([]estates.Held, error) {
 	resources, err := s.wrappedResources(ctx)
-	if err != nil || len(resources) == 0 {
-		return setupStep{}, err
+	if err != nil || len(resources) == 0 && s.undo {
+		return nil, err
 	}
-	here, err := place.In(s.in.dir)
-	if err != nil {
-		return setupStep{}, err
+	if s.here, err = place.In(s.in.dir); err != nil {
+		return nil, err
+	}
+	if len(resources) > 0 && !s.undo {
+		if err := s.checkDrill(); err != nil {
+			return nil, err
+		}
 	}
 	region := cmp.Or(estates.Regions(resources)[0], regionsOf(s.settings.evaluation, configuration.Listing{})[0])
-	session, err := openAWS(ctx, region)
-	if err != nil {
-		return setupStep{}, fmt.Errorf("%w\n\n%s", err, installOnlyHint)
+	switch s.session, err = openAWS(ctx, region); {
+	case err != nil && len(resources) == 0 && ctx.Err() == nil: // no tags are written, and a plan checks each create
+		s.in.warn(incompleteListingSummary, "Another state may use the estate already. AWS could not be asked: "+err.Error())
+		return nil, nil
+	case err != nil:
+		return nil, fmt.Errorf("%w\n\n%s", err, installOnlyHint)
 	}
-	s.retag(ctx, session, here, resources, false)
+	s.retag(ctx, resources, false)
 	if ctx.Err() != nil {
-		return setupStep{}, errInterrupted
+		return nil, errInterrupted
 	}
-	if denied := s.deniedReads(ctx, session, resources); len(denied) > 0 {
-		return setupStep{}, fmt.Errorf("the AWS credentials lack these permissions, so no tag or provider block was "+
+	if denied := s.deniedReads(ctx, s.session, resources); len(denied) > 0 {
+		return nil, fmt.Errorf("the AWS credentials lack these permissions, so no tag or provider block was "+
 			"changed:\n  %s\nAllow them, and run setup again", strings.Join(denied, "\n  "))
+	}
+	if s.undo {
+		return resources, s.checkUndo()
+	}
+	return resources, s.checkEstates(ctx, s.session, edits)
+}
+
+// tagStep returns the step that changes the tags. edits is set if provider blocks change too.
+func (s *setupRun) tagStep(ctx context.Context, edits bool) (setupStep, error) {
+	resources, err := s.previewTags(ctx, edits)
+	if err != nil || len(resources) == 0 {
+		return setupStep{}, err
 	}
 	if s.undo && s.installation.Wrapped { // not again for the command that the warning suggests
 		s.warnAboutUnlistedTags()
 	}
 	step := setupStep{apply: func() error {
 		before := s.count(estates.Failed)
-		s.retag(ctx, session, here, resources, true)
+		s.retag(ctx, resources, true)
 		if n := s.count(estates.Failed) - before; n > 0 && s.undo { // the wrapper stays for as long as its tags do
 			return fmt.Errorf("cannot change the tags of %s, so the wrapper is still installed. Correct the cause, or remove "+
 				"estate from the provider blocks and apply, which removes the tags. Then run the same command again", countResources(n))
@@ -74,13 +93,9 @@ func (s *setupRun) warnAboutUnlistedTags() {
 	if len(addresses) == 0 {
 		return
 	}
-	const shown = 10
-	if more := len(addresses) - shown; more > 0 {
-		addresses = append(addresses[:shown], fmt.Sprintf("and %d more", more))
-	}
 	s.in.warn("Ownership tags may remain", fmt.Sprintf("AWS's tagging API lists no ownership tags on these resources:\n  %s\n"+
 		"It can take a few minutes to list new tags. If they were tagged recently, wait and then run:\n"+
-		"  %s setup -estate %s -undo -write", strings.Join(addresses, "\n  "), program, cmp.Or(s.estate, "NAME")))
+		"  %s setup -estate %s -undo -write", strings.Join(abridged(addresses), "\n  "), program, cmp.Or(s.estate, "NAME")))
 }
 
 func countResources(n int) string {
@@ -106,7 +121,7 @@ func (s *setupRun) wrappedResources(ctx context.Context) ([]estates.Held, error)
 		return nil, err
 	}
 	declared := s.estatesByResource()
-	s.emptyState = len(all) == 0
+	s.state, s.emptyState = all, len(all) == 0
 	var out []estates.Held
 	for _, h := range all {
 		estate, ok := declared[h.Address.Block().String()]
@@ -121,7 +136,7 @@ func (s *setupRun) wrappedResources(ctx context.Context) ([]estates.Held, error)
 }
 
 // retag does the work of mark for each estate, and records the results.
-func (s *setupRun) retag(ctx context.Context, session *cloud.Session, location place.Place, all []estates.Held, write bool) {
+func (s *setupRun) retag(ctx context.Context, all []estates.Held, write bool) {
 	byEstate := map[string][]estates.Held{}
 	for _, h := range all {
 		byEstate[h.Provider.Estate] = append(byEstate[h.Provider.Estate], h)
@@ -129,10 +144,10 @@ func (s *setupRun) retag(ctx context.Context, session *cloud.Session, location p
 	step, end := s.in.tagProgress(write, len(all))
 	defer end()
 	s.result.Resources = nil
-	order := estates.Order{Remove: s.undo, InState: estates.AddressesOf(all)}
+	order := estates.Order{Remove: s.undo, InState: estates.AddressesOf(all), Declared: s.settings.declared()}
 	for _, name := range slices.Sorted(maps.Keys(byEstate)) {
-		order.Owner = estates.Owner{Estate: name, Place: location}
-		s.result.Resources = append(s.result.Resources, order.Run(ctx, session, byEstate[name], write, step)...)
+		order.Owner = s.owner(name)
+		s.result.Resources = append(s.result.Resources, order.Run(ctx, s.session, byEstate[name], write, step)...)
 	}
 }
 
@@ -189,6 +204,9 @@ func (s *setupRun) printUntagged() error {
 	}
 	s.in.print("\nThe tags of these resources stay as they are:")
 	err := printReasons(s.in.out, s.result.Resources)
+	if !s.undo {
+		s.in.printTransfer(s.lines(), cmp.Or(s.estate, "NAME"), s.result.Resources)
+	}
 	if s.write && s.count(estates.Failed) > 0 {
 		s.in.print("\nFor those that failed, correct the cause and run this command again. Or, when it has finished, run\n"+
 			"\"%s apply\", which changes the tags through hashicorp/aws.", s.executable.name())

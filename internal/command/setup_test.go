@@ -21,7 +21,7 @@ const standInPackage = ".terraform/providers/registry.opentofu.org/hashicorp/aws
 // standInCLI cannot plan, so a drill fails.
 const standInCLI = `#!/bin/sh
 case $1 in
-state) cat terraform.tfstate ;;
+state) cat "${TF_WORKSPACE:-terraform}.tfstate" ;;
 workspace) cat workspaces ;;
 init) test ! -e offline && mkdir -p ` + standInPackage + ` && { ls ` + standInPackage + `/* || cp release/* ` + standInPackage + `; } ;;
 *) exit 1 ;;
@@ -160,7 +160,7 @@ func TestSetupStopsBeforeAnyChange(t *testing.T) {
 
 func TestSetupTagsByProviderBlock(t *testing.T) {
 	state := strings.Replace(topicState("child", "a", "b", "removed"), `{"mode"`, `{"module":"module.m","mode"`, 1)
-	fake := enterInitialized(t, map[string]string{"terraform.tfstate": state, "workspaces": "* default\n  dev\n", "main.tf": `
+	fake := enterInitialized(t, map[string]string{"terraform.tfstate": state, "workspaces": "* default\n  dev\n", "dev.tfstate": "", "main.tf": `
 provider "aws" { estate = "shop" }
 provider "aws" { alias = "new" }
 provider "aws" {

@@ -78,6 +78,10 @@ func (in *invocation) readResources(ctx context.Context, path string, variables 
 	if err != nil {
 		return nil, err
 	}
+	return in.resourcesOf(ctx, state)
+}
+
+func (in *invocation) resourcesOf(ctx context.Context, state *configuration.State) ([]estates.Held, error) {
 	resources, err := interruptible(ctx, func() ([]estates.Held, error) { return estates.OfState(state), nil })
 	if err != nil {
 		return nil, err

@@ -39,6 +39,7 @@ func Compare(state *configuration.State, recovery *rebuild.Result) (*Report, err
 	for _, detail := range recovery.Warnings {
 		r.Warnings = append(r.Warnings, Warning{Summary: "Warning from the recovery", Detail: detail})
 	}
+	r.LiveTags = r.recoveredTags(rebuilt)
 	c.addWarnings(r, state)
 	r.tally()
 	return r, nil

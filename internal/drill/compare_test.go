@@ -187,7 +187,7 @@ func TestRotatedSecretGetsAFixThatApplies(t *testing.T) {
 			actual:  map[string]attributes{address: parseAttributes("secret_id=s id=s|1")},
 			rebuilt: map[string]attributes{address: parseAttributes(rebuilt)},
 		}.judge(configuration.StateObject{Mode: mode, Address: a})
-		fixes := Advisor{}.otherFixes(i, false, false)
+		fixes := Advisor{}.otherFixes(i, estates.Held{}, false)
 		if i.Outcome != Wrong || strings.Contains(fixes[0].Text, "ignore_changes") != rotated {
 			t.Errorf("%s: %s, %+v", rebuilt, i.Outcome, fixes)
 		}

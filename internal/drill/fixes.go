@@ -10,6 +10,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/rebuild"
 )
 
@@ -23,8 +24,10 @@ type Advisor struct {
 	// Mark returns the command line of mark with these options. MarkNote is what to know before running it.
 	Mark     func(options string) string
 	MarkNote string
-	// Plan is the command line of a plan.
-	Plan string
+	// Plan and Apply are command lines. StateRm is one that lacks the addresses.
+	Plan, Apply, StateRm string
+	// Declared reports whether the configuration has an address.
+	Declared func(markers.Address) bool
 	// ExceptionsPath is the exceptions file, which may not exist yet.
 	ExceptionsPath string
 }
@@ -38,7 +41,7 @@ type repair struct {
 // repairs are tried in order, from the one that overrides the least.
 var repairs = []repair{
 	{text: "Write the ownership tags from the state."},
-	{options: " -readdress", readdress: true, text: "Replace the address tags with the addresses in the state."},
+	{options: " -readdress", readdress: true, text: "Only if this state is the current one, replace the address tags with its addresses."},
 	{
 		options: " -anywhere", anywhere: true,
 		text: "Only if the state was moved here, and the old location is no longer used, record the new location.",
@@ -51,11 +54,13 @@ func (a Advisor) Advise(r *Report) {
 	for _, h := range a.Resources {
 		stored[h.Address.String()] = h
 	}
+	a.adviseRejected(r)
+	var moved []*Instance
 	byEstate := map[string][]*Instance{}
 	for n := range r.Instances {
 		i := &r.Instances[n]
 		h, isStored := stored[i.address.String()]
-		if !i.fails() && (i.Accepted || !h.Taggable || i.Method != rebuild.ByArguments) {
+		if len(i.Fixes) > 0 || !i.fails() && (i.Accepted || !h.Taggable || i.Method != rebuild.ByArguments) {
 			continue
 		}
 		if i.Cause == rebuild.OtherLocation {
@@ -66,11 +71,14 @@ func (a Advisor) Advise(r *Report) {
 			i.Fixes = []Fix{{"Check that the drill has the same variables as an apply, then review the pending changes.", a.Plan}}
 		case estates.IsOfAWS(i.Type) && !isStored:
 			i.Fixes = []Fix{{"Its move to this address is pending. Review and apply it, then run the drill again.", a.Plan}}
+		case i.Cause == rebuild.OtherLocation && h.Taggable && strings.HasPrefix(i.Type, "estate_"): // mark cannot move these
+			moved = append(moved, i)
 		case h.Taggable && i.Outcome != rebuild.Partial:
 			estate := cmp.Or(h.Provider.Estate, a.Owner.Estate)
 			byEstate[estate] = append(byEstate[estate], i)
 		}
 	}
+	a.adviseAdoption(moved, false)
 	for estate, instances := range byEstate {
 		a.adviseTags(estate, instances, stored)
 	}
@@ -78,7 +86,7 @@ func (a Advisor) Advise(r *Report) {
 	repairable := slices.ContainsFunc(r.Instances, func(i Instance) bool { return i.fails() && len(i.Fixes) > 0 })
 	for n, i := range r.Instances {
 		if i.fails() && len(i.Fixes) == 0 {
-			r.Instances[n].Fixes = a.otherFixes(i, stored[i.address.String()].Taggable, repairable)
+			r.Instances[n].Fixes = a.otherFixes(i, stored[i.address.String()], repairable)
 		}
 	}
 }
@@ -111,7 +119,7 @@ func (a Advisor) adviseTags(estate string, pending []*Instance, stored map[strin
 		}
 		order := estates.Order{
 			Owner:   estates.Owner{Estate: estate, Place: a.Owner.Place, Anywhere: repair.anywhere},
-			InState: estates.AddressesOf(a.Resources), Readdress: repair.readdress,
+			InState: estates.AddressesOf(a.Resources), Declared: a.Declared, Readdress: repair.readdress,
 		}
 		command := a.Mark("-estate " + estate + repair.options + " -write")
 		var rest []*Instance
@@ -144,7 +152,8 @@ func (a Advisor) conflictFix(i Instance, result estates.Result) Fix {
 }
 
 // otherFixes are for instances whose own tags are not the problem. repairable is set if other instances have a fix.
-func (a Advisor) otherFixes(i Instance, taggable, repairable bool) []Fix {
+func (a Advisor) otherFixes(i Instance, h estates.Held, repairable bool) []Fix {
+	taggable := h.Taggable
 	const others = "Start with the resources that it depends on, then run the drill again."
 	var fix Fix
 	cause := i.Cause
@@ -179,7 +188,10 @@ func (a Advisor) otherFixes(i Instance, taggable, repairable bool) []Fix {
 			fix.Text = "Give it an argument that distinguishes it from similar resources, such as a description."
 		}
 	case rebuild.NotFound, rebuild.Mismatch, rebuild.OtherOwner, OtherValue:
-		fix = Fix{"Check for drift or changes that are not applied. New tags can take some minutes to be listed.", a.Plan}
+		fix = Fix{"Check for drift or changes that are not applied.", a.Plan}
+		if cause == rebuild.NotFound && h.ListingLags() {
+			fix.Text += " New tags can take some minutes to be listed."
+		}
 		if repairable && !taggable {
 			fix = Fix{Text: others}
 		}

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
 	"github.com/tofu-estate/terraform-provider-estate/internal/htmlreport"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/rebuild"
@@ -32,6 +33,7 @@ var classes = []htmlreport.Class{
 	{Name: string(Wrong), Help: "would come back as the wrong resource", Tone: htmlreport.Bad},
 	{Name: string(rebuild.Missing), Help: "would not come back", Tone: htmlreport.Bad},
 	{Name: string(rebuild.Partial), Help: "would come back, but lose a value or be changed", Tone: htmlreport.Bad},
+	{Name: string(Locked), Help: "cannot be updated by this state", Tone: htmlreport.Bad},
 	{Name: accepted, Help: "listed in the exceptions file", Tone: htmlreport.Caution},
 	{Name: string(rebuild.Harmless), Help: "would be restored by the next apply", Tone: htmlreport.Good},
 	{Name: string(rebuild.Recovered), Help: "would come back", Tone: htmlreport.Good},
@@ -53,14 +55,19 @@ type Instance struct {
 	// Fixes are alternatives, safest first.
 	Fixes    []Fix `json:"fixes,omitempty"`
 	Accepted bool  `json:"accepted,omitempty"`
+	// UpdateRejected is set if the providers would reject an update of the resource today.
+	UpdateRejected bool `json:"update_rejected,omitempty"`
 
-	address markers.Address
+	address   markers.Address
+	rejection *estates.Rejection
+	// comesBack is set if the instance is Locked, and would otherwise pass. adoptable is set if a lookup finds it by its tags.
+	comesBack, adoptable bool
 	// rotated is set for a version of a secret that is no longer the current one.
 	rotated bool
 }
 
-// lost reports whether the instance would not come back whole.
-func (i Instance) lost() bool { return i.NeedsAttention() || i.Outcome == Wrong }
+// lost reports whether the instance would not come back whole, or is out of the reach of its state already.
+func (i Instance) lost() bool { return i.NeedsAttention() || i.Outcome == Wrong || i.Outcome == Locked }
 
 func (i Instance) fails() bool { return i.lost() && !i.Accepted }
 
@@ -81,6 +88,8 @@ type Report struct {
 	Instances []Instance     `json:"instances"`
 	// Warnings do not fail the drill.
 	Warnings []Warning `json:"-"`
+	// LiveTags are the ownership tags that the recovery has read, by address.
+	LiveTags map[string]map[string]string `json:"-"`
 }
 
 // Warning is about the drill as a whole.
@@ -116,6 +125,18 @@ func (r *Report) headline() string {
 	if r.Passed {
 		verdict = "passed"
 	}
-	back := r.Counts[string(rebuild.Recovered)] + r.Counts[string(rebuild.Harmless)]
-	return fmt.Sprintf("Drill %s: %d of %d resource instances would come back", verdict, back, len(r.Instances))
+	back, rejected := r.Counts[string(rebuild.Recovered)]+r.Counts[string(rebuild.Harmless)], 0
+	for _, i := range r.Instances {
+		if i.comesBack {
+			back++
+		}
+		if i.UpdateRejected {
+			rejected++
+		}
+	}
+	text := fmt.Sprintf("Drill %s: %d of %d resource instances would come back", verdict, back, len(r.Instances))
+	if rejected > 0 {
+		text += fmt.Sprintf(", and this state cannot update %d", rejected)
+	}
+	return text
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/tagging"
+	"github.com/tofu-estate/terraform-provider-estate/internal/tagrules"
 )
 
 // Held is an object of AWS that a state holds.
@@ -41,6 +42,7 @@ type Held struct {
 	accepter *Held
 	// replicas are the regions to which the state replicates it.
 	replicas []string
+	record   record
 }
 
 // Settings are the wrapper's provider arguments, as they apply to one resource.
@@ -73,12 +75,28 @@ func OfState(s *configuration.State) []Held {
 		h := identify(o.Address.Type, func(name string) string { return texts[name] })
 		_, hasTags := a["tags"]
 		tags, _ := a["tags_all"].(map[string]any)
-		h.Address, h.Binding = o.Address, h.attribute("tofu_binding")
+		h.Address = o.Address
+		h.record = h.readRecord(o.Private, tags)
+		h.Binding = h.stateBinding()
 		h.Taggable, h.Tagged = hasTags || awstypes.Of(o.Address.Type).TagBlocks, len(tags) > 0
 		h.replicas = replicaRegions(a)
 		out = append(out, h)
 	}
 	return out
+}
+
+// Find returns the resource with an ARN, or false if there is none. Of an accepter and its resource, it returns the latter.
+func Find(all []Held, name arn.ARN) (found Held, ok bool) {
+	name.Resource = strings.TrimSuffix(name.Resource, ":*") // as the console shows a log group
+	for _, h := range all {
+		sameRegion := h.Region == "" || name.Region == "" || h.Region == name.Region
+		a := h.ARN
+		a.Partition = name.Partition
+		if h.Taggable && a.Service == name.Service && key(a) == key(name) && sameRegion && (!ok || !tagrules.Of(h.Address.Type).Shared) {
+			found, ok = h, true
+		}
+	}
+	return found, ok
 }
 
 // Regions are those of objects, the one with most of them first; "" alone where none is known.

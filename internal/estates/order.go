@@ -9,6 +9,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/audit"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 	"github.com/tofu-estate/terraform-provider-estate/internal/tagrules"
 )
@@ -32,7 +33,9 @@ type Order struct {
 	Remove bool
 	// InState is set if the order covers the whole state. An address tag that is not in it is out of date.
 	InState Addresses
-	// Readdress replaces an address tag even if no binding in the state shows that the state is the one that is right.
+	// Declared reports whether the configuration has an address. It may be nil.
+	Declared func(markers.Address) bool
+	// Readdress replaces an address or a location even if nothing shows that the state is newer than the tags.
 	Readdress bool
 
 	slots slotPlan
@@ -56,21 +59,30 @@ type Change struct {
 	Remove []string
 	// Left says why the object is left alone.
 	Left string
+	Conflict
 	// Skipped says why the resource cannot take the tags.
 	Skipped string
+}
+
+// Conflict classifies the reason why a resource is left alone, where that decides what to do next.
+type Conflict struct {
+	// Outdated is set if the tags were written after the state.
+	Outdated bool `json:"-"`
+	// MovedFrom is the estate in the tags, if the resource may have been moved here from that estate's state.
+	MovedFrom string `json:"-"`
 }
 
 // change tells what becomes of the tags that an object has. What is another estate's, another address's or another state's is left alone.
 func (o Order) change(h Held, tags map[string]string) Change {
 	kept, conflict := o.claim(h, tags)
-	if conflict != "" && h.accepter != nil {
+	if conflict.Left != "" && h.accepter != nil {
 		// Earlier releases let an accepter overwrite the tags of the resource that it accepts.
-		if _, other := o.claim(*h.accepter, tags); other == "" {
-			conflict = ""
+		if _, other := o.claim(*h.accepter, tags); other.Left == "" {
+			conflict = Change{}
 		}
 	}
-	if conflict != "" {
-		return Change{Left: conflict}
+	if conflict.Left != "" {
+		return conflict
 	}
 	if o.Remove {
 		out := Change{Remove: slices.DeleteFunc(slices.Sorted(maps.Keys(tags)), func(key string) bool {
@@ -107,41 +119,61 @@ func (o Order) change(h Held, tags map[string]string) Change {
 }
 
 // claim decides whether the order may change a resource's tags. It returns the values to keep, or else the conflict.
-func (o Order) claim(h Held, tags map[string]string) (kept markers.Observed, conflict string) {
+func (o Order) claim(h Held, tags map[string]string) (kept markers.Observed, conflict Change) {
 	c := h.classify(o.Estate, h.Address, tags)
 	if before, moved := o.Before[h.Address.String()]; moved && c.Kind != markers.Ours {
 		c = h.classify(o.Estate, before, tags)
 	}
 	live := c.Observed
+	outdated := func(why string) Change { return Change{Left: why, Conflict: Conflict{Outdated: true}} }
 	switch {
+	case h.Binding == ownership.LostBinding:
+		return kept, outdated("another state has adopted it since this state was written")
 	case c.Kind == markers.Unmarked && o.Before != nil:
-		return kept, "it has no ownership tags"
+		return kept, Change{Left: "it has no ownership tags"}
 	case c.Kind == markers.Unmarked && (live.Binding == "" || o.owns(h, live.Binding)):
-		return markers.Observed{Slot: live.Slot, Pending: live.Pending}, ""
+		return markers.Observed{Slot: live.Slot, Pending: live.Pending}, conflict
 	case c.Kind == markers.OtherEstate && live.Estate == o.From:
-		return kept, ""
-	case c.Kind == markers.OtherEstate:
-		return kept, fmt.Sprintf("%s; to take it from there: adopt -from %s", c.Why, live.Estate)
-	case live.Binding != "" && !o.owns(h, live.Binding):
-		conflict = "another state manages it (binding " + live.Binding + ")"
-		if h.Binding == "" || bindingID(h.Binding) == bindingID(live.Binding) {
-			conflict += "; if you moved that state here, add -anywhere"
-		}
 		return kept, conflict
+	case c.Kind == markers.OtherEstate:
+		return kept, h.ofOtherEstate(c)
+	case h.attribute != nil && h.replacedBinding(live.Binding):
+		conflict.Left = "another state manages it (binding " + live.Binding + "), and this state is older than that"
+		conflict.Outdated = o.isHere(live.Binding)
+		return kept, conflict
+	case o.relocatedSince(h, live):
+		return kept, outdated("its state was moved to " + markers.BindingPlace(live.Binding) + " after this one was " +
+			"written; only if this state is the current one, run mark with -anywhere -readdress")
+	case live.Binding != "" && !o.owns(h, live.Binding):
+		return kept, Change{Left: "another state manages it (binding " + live.Binding + "); if you moved that state here, add -anywhere"}
 	case c.Kind == markers.Ours, o.mayReaddress(h, live):
-		return live, ""
+		return live, conflict
+	case c.Kind == markers.OtherAddress && !h.native() && o.readdressedSince(h, live):
+		return kept, outdated(c.Why + ", and that tag is newer than the state; only if the state is current, run mark with -readdress")
 	case c.Kind == markers.OtherAddress && o.InState[audit.Key(live.Address)]:
-		return kept, c.Why + ", which is also in the state; if the state is current, add -readdress"
+		return kept, Change{Left: c.Why + ", which is also in the state; if the state is current, run mark with -readdress"}
 	case c.Kind == markers.OtherAddress:
-		return kept, fmt.Sprintf("%s; if that was renamed: mv '%s' '%s'", c.Why, live.Address, h.Address)
+		return kept, Change{Left: fmt.Sprintf("%s; if that was renamed: mv '%s' '%s'", c.Why, live.Address, h.Address)}
 	}
-	return kept, c.Why
+	return kept, Change{Left: c.Why}
+}
+
+// ofOtherEstate explains a resource that is tagged for another estate.
+func (h Held) ofOtherEstate(c markers.Classification) Change {
+	switch live := c.Observed; {
+	case h.attribute == nil: // it is not in the state
+		return Change{Left: fmt.Sprintf("%s; to take it from there, add -from %s", c.Why, live.Estate)}
+	case h.replacedBinding(live.Binding):
+		return Change{Left: c.Why + ", whose state has adopted it"}
+	default:
+		why := c.Why + "; if it was moved here, list that in previous_estates"
+		return Change{Left: why, Conflict: Conflict{MovedFrom: live.Estate}}
+	}
 }
 
 // owns reports whether a live binding is this state's. The state may not yet record that the binding was moved here.
 func (o Order) owns(h Held, live string) bool {
-	here := o.Anywhere || o.Place.Is(markers.BindingPlace(live))
-	return live == h.Binding || here && (h.Binding == "" || bindingID(live) == bindingID(h.Binding))
+	return live == h.Binding || (o.Anywhere || o.isHere(live)) && (h.attribute == nil || !h.replacedBinding(live))
 }
 
 // mayReaddress reports whether to replace a missing or different address, given that no other state's binding is there.
@@ -155,8 +187,10 @@ func (o Order) mayReaddress(h Held, live markers.Observed) bool {
 		return true
 	case h.native(): // its tofu_address argument decides
 		return false
+	case o.readdressedSince(h, live):
+		return false
 	}
-	return h.Binding != "" || o.InState != nil && !o.InState[audit.Key(live.Address)]
+	return h.recordedAddress(live.Value) || o.InState != nil && !o.InState[audit.Key(live.Address)]
 }
 
 // binding returns the binding that a resource should have. live is its current one, if that is this state's.
@@ -167,7 +201,7 @@ func (o Order) binding(h Held, live string) string {
 		return markers.NewBinding(o.Place.Word)
 	case h.native() && h.Binding != "": // these types would treat a moved binding as another state's
 		return h.Binding
-	case o.Anywhere && o.Place.Word != "":
+	case (o.Anywhere || o.From != "") && o.Place.Word != "":
 		return bindingID(binding) + "@" + o.Place.Word
 	}
 	return binding

@@ -55,7 +55,7 @@ func TestMarkChanges(t *testing.T) {
 		"no address":            {binding: "u@here", live: "shop u@here", want: right},
 		"no address, bare":      {live: "shop u@here", want: right},
 		"no address, rebound":   {binding: "u@here", live: "shop v@here"},
-		"swapped":               {binding: "u@here", live: "shop u@here aws_vpc.b", want: right},
+		"swapped":               {binding: "u@here", live: "shop u@here aws_vpc.b"},
 		"swapped, bare":         {live: "shop u@here aws_vpc.b"},
 		"moved, bare":           {live: "shop u@here aws_vpc.old", want: right},
 		"moved, other location": {live: "shop u@there aws_vpc.old"},

@@ -30,6 +30,9 @@ type Result struct {
 	ARN     string `json:"arn,omitempty"`
 	Result  string `json:"result"`
 	Why     string `json:"why,omitempty"`
+	Conflict
+
+	written *written
 }
 
 // interrupted is the reason for the work that was not done because its context ended.
@@ -176,10 +179,11 @@ func (o Order) check(ctx context.Context, s *cloud.Session, some []object) (upda
 		case tags == nil && one.Tagged && one.Held.ARN.Service != "ec2": // another owner's would not be seen either
 			r.Result, r.Why = Failed, "AWS's tagging API does not list its tags; try again in a few minutes, or change them in an apply"
 		case c.Left != "":
-			r.Result, r.Why = Left, c.Left
+			r.Result, r.Why, r.Conflict = Left, c.Left, c.Conflict
 		case len(c.Set)+len(c.Remove) == 0:
 			r.Result = Same
 		default:
+			r.written = &written{one.Held, identityOf(c.applied(tags), one.foldsCase())}
 			same := fmt.Sprint(c.Set, c.Remove)
 			if alike[same] == nil || len(alike[same].resources) == tagging.WriteAtOnce {
 				alike[same] = &update{Change: c}

@@ -1,0 +1,72 @@
+package command
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+	"github.com/tofu-estate/terraform-provider-estate/internal/place"
+)
+
+// commandLines builds commands that work from the current directory. They omit -var options, which may be secret.
+type commandLines struct {
+	// tool starts a command of the CLI. files has the -var-file options, and dir is the last argument of this program.
+	tool, files, dir string
+	kind             place.Tool
+	// omitsVariables is set if the user gave -var options.
+	omitsVariables bool
+}
+
+func (in *invocation) commandLines(cli string, e executable, variables []place.Option) commandLines {
+	c := commandLines{tool: quoted(cmp.Or(cli, e.name())), kind: e.kind}
+	if in.dir != "." {
+		c.tool, c.dir = c.tool+" -chdir="+quoted(in.dir), " "+quoted(in.dir)
+	}
+	for _, v := range absolute(variables) {
+		if v.Name == "var-file" {
+			c.files += " -var-file=" + quoted(v.Value)
+		} else {
+			c.omitsVariables = true
+		}
+	}
+	return c
+}
+
+// state returns a subcommand of the CLI's state command.
+func (c commandLines) state(name string) string {
+	if c.kind == place.OpenTofu { // its backend and state encryption may use variables
+		name += c.files
+	}
+	return c.tool + " state " + name
+}
+
+// own returns a command of this program.
+func (c commandLines) own(name, options string) string {
+	return strings.TrimSpace(program+" "+name+" "+options) + c.files + c.dir
+}
+
+func (c commandLines) mark(options string) string {
+	return c.state("pull") + " | " + c.own("mark", options)
+}
+
+// transfer returns the command that rewrites the tags of resources from the previous estates.
+func (c commandLines) transfer(estate string) string {
+	return c.mark("-estate " + estate + " -anywhere -write")
+}
+
+// printTransfer says how to take over the resources in the state that are tagged for other estates, if there are any.
+func (in *invocation) printTransfer(c commandLines, estate string, results []estates.Result) {
+	previous := map[string]bool{}
+	for _, r := range results {
+		if r.MovedFrom != "" {
+			previous[r.MovedFrom] = true
+		}
+	}
+	if len(previous) > 0 {
+		in.print("\n%s\n", diagnostics.Transfer("If you moved these resources here from the state of another estate",
+			slices.Sorted(maps.Keys(previous)), c.transfer(estate)))
+	}
+}

@@ -1,0 +1,117 @@
+package command
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/child"
+	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+	"github.com/tofu-estate/terraform-provider-estate/internal/place"
+	"github.com/tofu-estate/terraform-provider-estate/internal/rebuild"
+)
+
+// addPlanVariables adds the variables that TF_CLI_ARGS gives to a plan, which the command line overrides.
+func (c *setupCommand) addPlanVariables(dir string) error {
+	args, err := rebuild.PlanVariables()
+	var options []place.Option
+	for _, arg := range args {
+		name, value, _ := strings.Cut(strings.TrimPrefix(arg, "-"), "=")
+		if name == "var-file" && !filepath.IsAbs(value) {
+			value = filepath.Join(dir, value)
+		}
+		options = append(options, place.Option{Name: name, Value: value})
+	}
+	c.variables = append(options, c.variables...)
+	return err
+}
+
+// checkDrill finds the input that would make the drill fail after everything was changed.
+func (s *setupRun) checkDrill() error {
+	_, diags := configuration.ReadValues(s.in.tree, os.Environ(), s.variables)
+	var problems []string
+	for _, d := range diags.Errs() {
+		problems = append(problems, d.Error())
+	}
+	if len(problems) > 0 {
+		slices.Sort(problems)
+		return fmt.Errorf("nothing was changed, because setup needs the same variables as a plan; set them with -var or "+
+			"-var-file:\n  %s\n\n%s", strings.Join(problems, "\n  "), installOnlyHint)
+	}
+	_, err := (&drillCommand{}).readExceptions(s.in.dir)
+	return err
+}
+
+// checkWorkspaces stops before a name goes into the provider blocks that workspaces with resources would then share.
+func (s *setupRun) checkWorkspaces(ctx context.Context) error {
+	const summary = "Several workspaces"
+	list, err := s.runCLI(ctx, "workspace", "list")
+	if err != nil {
+		return ctx.Err() // some backends have no workspaces
+	}
+	selected, _ := place.Workspace(place.DataDir(s.in.dir)) // the CLI has just read it
+	others := slices.DeleteFunc(strings.Fields(list), func(name string) bool { return name == "*" || name == selected })
+	if len(others) == 0 {
+		return nil
+	}
+	if s.undo {
+		s.in.warn(summary, diagnostics.Advice("Only the tags of the selected workspace are changed. In each of the others, run",
+			s.lines().mark("-estate NAME -remove -write")))
+		return nil
+	}
+	advice := diagnostics.Advice("Each workspace needs an estate of its own. Put this line in the provider blocks, and run "+
+		"setup without -estate in each workspace", "estate = "+diagnostics.EstateByWorkspace(s.estate, selected))
+	for _, name := range others {
+		if !s.isUnused(ctx, name) {
+			return stop(summary, fmt.Sprintf("The workspace %q would get the estate %q too. Nothing was changed.", name, s.estate),
+				advice, fmt.Sprintf("If each workspace has an AWS account of its own, the line can be: estate = %q", s.estate))
+		}
+	}
+	s.in.warn(summary, "The other workspaces have no AWS resources yet. "+advice)
+	return nil
+}
+
+// isUnused reports whether the state of a workspace is known to have no AWS resources.
+func (s *setupRun) isUnused(ctx context.Context, workspace string) bool {
+	_, end := s.in.progress("Reading the state of "+workspace, 0)
+	defer end()
+	cmd := exec.Command(s.executable.path, "state", "pull") //nolint:gosec // G204: the user's own CLI.
+	cmd.Dir, cmd.Env = s.in.dir, append(os.Environ(), "TF_WORKSPACE="+workspace, "TF_INPUT=0")
+	text, err := child.Output(ctx, cmd)
+	if err != nil {
+		return false
+	}
+	state, err := configuration.ParseState(text)
+	return err == nil && len(estates.OfState(state)) == 0
+}
+
+// checkUndo stops if the state is older than some tags. They would stay, and nothing would respect them any more.
+func (s *setupRun) checkUndo() error {
+	var outdated []string
+	for _, r := range s.result.Resources {
+		if r.Outdated {
+			outdated = append(outdated, r.Address+": "+r.Why)
+		}
+	}
+	if len(outdated) == 0 {
+		return nil
+	}
+	return stop(notCurrentSummary, diagnostics.Listed("The tags of these resources are newer than the state. Nothing was changed.",
+		abridged(outdated)), diagnostics.Advice("Restore the current state. If this is the current one, the drill names the repair",
+		s.lines().own("drill", s.cliOption())))
+}
+
+// abridged limits a list for a message.
+func abridged(items []string) []string {
+	const shown = 10
+	if more := len(items) - shown; more > 0 {
+		return append(items[:shown:shown], fmt.Sprintf("and %d more", more))
+	}
+	return items
+}

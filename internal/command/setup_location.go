@@ -1,0 +1,152 @@
+package command
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+)
+
+const estateInUseSummary = "Estate used by another state"
+
+// checkEstates stops at an estate whose resources are bound to another state location. It only warns if the estate is
+// this state's already and nothing would be added to it, as in a new clone after the state was moved.
+func (s *setupRun) checkEstates(ctx context.Context, session *cloud.Session, edits bool) error {
+	if estates.InOtherAccounts(session, s.state) { // where the name may well be in use for another deployment
+		return nil
+	}
+	for _, name := range s.estateNames() {
+		found, err := s.boundElsewhere(ctx, session, name)
+		if err != nil {
+			return err
+		}
+		if s.anywhere {
+			found = slices.DeleteFunc(found, func(e estates.Elsewhere) bool { return !e.Collides })
+		}
+		if len(found) == 0 {
+			continue
+		}
+		detail := s.describeEstateInUse(name, found)
+		established := s.count(estates.Same) > 0 || slices.ContainsFunc(found, isInState)
+		if edits || s.count(estates.Changed) > 0 || !established {
+			return stop(estateInUseSummary, append(detail, "Nothing was changed. "+installOnlyHint+".")...)
+		}
+		s.in.warn(estateInUseSummary, strings.Join(detail, "\n\n"))
+		s.collides = s.collides || slices.ContainsFunc(found, collides)
+	}
+	return nil
+}
+
+func isInState(e estates.Elsewhere) bool { return e.InState }
+func collides(e estates.Elsewhere) bool  { return e.Collides }
+
+// estateNames returns the estates that the configuration has after setup, including those of native provider blocks.
+func (s *setupRun) estateNames() []string {
+	names := map[string]bool{s.estate: true}
+	for _, b := range s.settings.blocks {
+		names[b.Estate] = true
+	}
+	delete(names, "")
+	return slices.Sorted(maps.Keys(names))
+}
+
+// boundElsewhere lists an estate in the regions of the state and the configuration.
+func (s *setupRun) boundElsewhere(ctx context.Context, session *cloud.Session, name string) ([]estates.Elsewhere, error) {
+	regions := slices.Concat(estates.Regions(s.state), regionsOf(s.settings.evaluation, configuration.Listing{}))
+	for i, region := range regions {
+		regions[i] = cmp.Or(region, session.Region)
+	}
+	step, end := s.in.progress("Listing the estate "+name, -1)
+	live := estates.Live(ctx, session, estates.Scope{Regions: regions, Estate: name, Known: s.state, Only: []string{name}}, step)
+	end()
+	problems := "Another state may use the estate " + name + " already:\n" + diagnostics.Bullets(live.Problems)
+	switch {
+	case ctx.Err() != nil:
+		return nil, errInterrupted
+	case len(live.Unlisted) > 0 && s.count(estates.Changed) > 0:
+		return nil, stop(incompleteListingSummary, problems, "Nothing was changed. Correct the cause, and run setup again.")
+	case len(live.Problems) > 0:
+		s.in.warn(incompleteListingSummary, problems)
+	}
+	return s.owner(name).BoundElsewhere(session, live, s.state), nil
+}
+
+// describeEstateInUse returns the paragraphs of the message. The tags cannot show whether the other location is another
+// deployment or where this one used to be, so it has the steps for both.
+func (s *setupRun) describeEstateInUse(name string, found []estates.Elsewhere) []string {
+	var items []string
+	for _, e := range found {
+		items = append(items, strings.TrimSpace(e.Address+" "+e.ARN))
+	}
+	out := []string{diagnostics.Listed(fmt.Sprintf("The estate %q has resources that belong to %s. This directory uses %s.",
+		name, diagnostics.Location(found[0].Location), diagnostics.Location(s.here.Word)), abridged(items))}
+	out = append(out, s.separateEstateAdvice(name, found)...)
+	same := "If it is the same deployment, and its state was moved here or lost"
+	if slices.ContainsFunc(found, collides) {
+		same = "This state has other resources at the same addresses, so it was not simply moved here. If the other state no " +
+			"longer exists, remove the tofu-estate tag from the resources above. Then run"
+	}
+	out = append(out, diagnostics.Advice(same, s.again("-anywhere")))
+	if s.lines().omitsVariables {
+		out = append(out, "Add your -var options to these commands.")
+	}
+	return out
+}
+
+func (s *setupRun) separateEstateAdvice(name string, found []estates.Elsewhere) []string {
+	const separate = "If this is a separate deployment, such as another environment or a copy, give it an estate of its own"
+	lines, other := s.lines(), name+"-2"
+	var out []string
+	switch workspace := diagnostics.OtherWorkspace(found[0].Location, s.here.Word); {
+	case workspace != "":
+		other = name + "-" + diagnostics.OtherWorkspace(s.here.Word, found[0].Location)
+		out = []string{
+			diagnostics.Advice(separate+" in the provider blocks", "estate = "+diagnostics.EstateByWorkspace(name, workspace)),
+			diagnostics.Advice("Then run", lines.own("setup", s.cliOption()+"-write")),
+		}
+	case s.configuresEstate():
+		out = []string{
+			diagnostics.Advice(separate+". Where deployments share the files, use a variable in the provider blocks",
+				"estate = var.estate"),
+			diagnostics.Advice("Then declare it", fmt.Sprintf(`variable "estate" { default = %q }`, name)),
+			diagnostics.Advice("Then set it for this deployment, here and in each plan",
+				lines.own("setup", s.cliOption()+"-var estate="+other+" -write")),
+		}
+	default:
+		out = []string{diagnostics.Advice(separate, lines.own("setup", s.cliOption()+"-estate "+other+" -write"))}
+	}
+	switch {
+	case slices.ContainsFunc(found, isInState):
+		out = append(out, "A copy must not keep the original's state, so start it with an empty one. To divide the resources "+
+			"between two states, follow "+diagnostics.TransferGuide+".")
+	case s.count(estates.Same) > 0:
+		out = append(out, fmt.Sprintf("Setup then says how to change the tags that this state has written for %q to %q.", name, other))
+	}
+	return out
+}
+
+func (s *setupRun) configuresEstate() bool {
+	return slices.ContainsFunc(s.settings.blocks, func(b providerBlock) bool { return b.setsEstate && !b.native })
+}
+
+// again returns the command line that repeats this setup with another option.
+func (s *setupRun) again(option string) string {
+	if !s.configuresEstate() && s.estate != "" {
+		option = "-estate " + s.estate + " " + option
+	}
+	return s.lines().own("setup", s.cliOption()+option+" -write")
+}
+
+func (s *setupRun) cliOption() string {
+	if s.cli == "" {
+		return ""
+	}
+	return "-cli " + quoted(s.cli) + " "
+}

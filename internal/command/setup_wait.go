@@ -1,0 +1,63 @@
+package command
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+)
+
+const (
+	defaultWait = 5 * time.Minute
+	// The pause between two listings doubles from the first to the longest.
+	firstPause, longestPause = time.Second / 2, 15 * time.Second
+)
+
+// awaitListing waits until AWS lists the tags that were just written, because the drill finds resources by them. It
+// warns about those that are not listed within the limit.
+func (s *setupRun) awaitListing(ctx context.Context) error {
+	if s.count(estates.Changed) == 0 {
+		return nil
+	}
+	deadline := time.Now().Add(s.wait)
+	pending, err := estates.Unlisted(ctx, s.session, s.result.Resources)
+	if len(pending) > 0 && s.wait > 0 {
+		s.in.print("\nWaiting up to %s until AWS lists the new tags of %s.", s.wait, countResources(len(pending)))
+		step, end := s.in.progress("Waiting for the tags to be listed", len(pending))
+		pause := firstPause
+		for len(pending) > 0 && !cloud.IsDenied(err) && time.Now().Before(deadline) && sleep(ctx, min(pause, time.Until(deadline))) {
+			before := len(pending)
+			pending, err = estates.Unlisted(ctx, s.session, pending)
+			step(before - len(pending))
+			pause = min(2*pause, longestPause)
+		}
+		end()
+	}
+	if ctx.Err() != nil || len(pending) == 0 {
+		return ctx.Err()
+	}
+	var addresses []string
+	for _, r := range pending {
+		addresses = append(addresses, r.Address)
+	}
+	heading := fmt.Sprintf("After %s, AWS does not list the new tags of these resources, so the drill may not find them:", s.wait)
+	if err != nil {
+		heading = fmt.Sprintf("The new tags of these resources could not be listed (%s):", cloud.Message(err))
+	}
+	s.in.warn("Tags not listed yet", diagnostics.Listed(heading, abridged(addresses))+"\n\n"+
+		diagnostics.Advice("In a few minutes, run", s.lines().own("drill", s.cliOption())))
+	return nil
+}
+
+// sleep returns false if the context ends first.
+func sleep(ctx context.Context, d time.Duration) bool {
+	select {
+	case <-ctx.Done():
+		return false
+	case <-time.After(d):
+		return true
+	}
+}

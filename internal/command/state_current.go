@@ -1,0 +1,86 @@
+package command
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+	"github.com/tofu-estate/terraform-provider-estate/internal/place"
+)
+
+const notCurrentSummary = "State is not the current one"
+
+// storedState returns the state that the backend has now. It runs the CLI only for a remote or encrypted state.
+func (in *invocation) storedState(ctx context.Context, variables []place.Option) (*configuration.State, error) {
+	tree, diags := (&configOptions{variables: variables}).loadTree(in.dir)
+	if tree.Root == nil {
+		return nil, diags
+	}
+	if backend, err := place.ReadBackend(place.DataDir(in.dir)); err == nil && !backend.StateStore {
+		if state, err := interruptible(ctx, tree.LocalState); err == nil || ctx.Err() != nil {
+			return state, err
+		}
+	}
+	cli, err := (&cliOptions{}).detectCLI(in.dir)
+	if err != nil {
+		return nil, errors.New("cannot pull the state, because the CLI that initialized the directory is not on the PATH")
+	}
+	text, err := in.pullState(ctx, cli, variables)
+	if err != nil {
+		return nil, err
+	}
+	return configuration.ParseState(text)
+}
+
+// currentState returns the state that -state or a pipe gives, or else the backend's. It rejects a copy that the backend
+// has superseded, because tags that were written since would be set back.
+func (in *invocation) currentState(ctx context.Context, path string, variables []place.Option) (*configuration.State, error) {
+	if path = orPipe(ctx, path); path == "" {
+		state, err := in.storedState(ctx, variables)
+		if err != nil && ctx.Err() == nil {
+			err = fmt.Errorf("reading the state: %w\n\nPipe it in with \"state pull\", or use -state FILE", err)
+		}
+		return state, err
+	}
+	_, end := in.progress("Reading the state", 0)
+	given, err := in.readState(ctx, path)
+	if end(); err != nil {
+		return nil, err
+	}
+	stored, err := in.storedState(ctx, variables)
+	switch {
+	case ctx.Err() != nil:
+		return nil, errInterrupted
+	case err != nil:
+		in.warn("State not compared with the backend", fmt.Sprintf("The backend's state could not be read, so only the tags "+
+			"show whether the given state is an old copy: %s", err))
+		return given, nil
+	}
+	return given, checkCurrent(given, stored)
+}
+
+// checkCurrent accepts a state if the backend has none, or has the same or an earlier version of it.
+func checkCurrent(given, stored *configuration.State) error {
+	const next = "No tags were changed. To use the backend's state, run the command without -state and without a pipe. If the " +
+		"given state is the right one, select its backend and workspace, or push it there first."
+	switch {
+	case given.Lineage == stored.Lineage && given.Serial < stored.Serial:
+		return stop(notCurrentSummary, fmt.Sprintf("The given state is an old copy: its serial is %d, and the backend has %d.",
+			given.Serial, stored.Serial), next)
+	case given.Lineage != stored.Lineage && len(stored.Objects) > 0:
+		return stop(notCurrentSummary, fmt.Sprintf("The given state is no version of the backend's: its lineage is %q, and the backend "+
+			"has %q.", given.Lineage, stored.Lineage), next)
+	}
+	return nil
+}
+
+// currentResources returns the AWS resources of currentState. It is an error if there are none.
+func (in *invocation) currentResources(ctx context.Context, path string, variables ...place.Option) ([]estates.Held, error) {
+	state, err := in.currentState(ctx, path, variables)
+	if err != nil {
+		return nil, err
+	}
+	return in.resourcesOf(ctx, state)
+}
