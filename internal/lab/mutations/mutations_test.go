@@ -38,7 +38,7 @@ type mutation struct {
 	tests []string
 }
 
-var catalogue = slices.Concat(ofMarkers, ofAbsence, ofCreate, ofAdoption, ofPlan, ofGuards, ofStaleReads, ofCalls, ofRun, ofWrapper, ofCost, ofAliases, ofInstallation, ofSurroundings)
+var catalogue = slices.Concat(ofMarkers, ofAbsence, ofCreate, ofAdoption, ofPlan, ofGuards, ofStaleReads, ofCalls, ofRun, ofWrapper, ofCost, ofCommands, ofAliases, ofInstallation, ofSurroundings)
 
 func TestMain(m *testing.M) {
 	if err := os.Chdir(filepath.Join("..", "..", "..")); err != nil { // to the root of the module
