@@ -4,7 +4,9 @@ import (
 	"errors"
 	"strings"
 	"testing"
+	"testing/synctest"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/upstream/tfplugin5"
 )
@@ -72,6 +74,17 @@ func TestListedDeletedResourceDoesNotBlock(t *testing.T) {
 		d.aws.remove(d.live("aws_future_widget.w"))
 		d.env[ownership.AllowCreateVariable] = allowAdvice.FindStringSubmatch(d.plan().stops("deleted or unreadable").String())[1]
 		d.apply().writesOnly("create aws_future_widget.w")
+	})
+}
+
+func TestTimeoutIsNotAWrongGuess(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		d := newWorkdir(t, widgetBlock)
+		d.aws.throttled = map[string]int{"ReadResource": 5} // every attempt with the first ID
+		_, err := d.start().wrapper.resolver.ReadListed(t.Context(), discovery.Query{Type: "aws_future_widget"}, "arn:aws:future:::widget/w1")
+		if !errors.Is(err, discovery.ErrTimeout) {
+			t.Errorf("a timeout and an empty read gave the error %v", err)
+		}
 	})
 }
 

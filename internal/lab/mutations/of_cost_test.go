@@ -23,10 +23,10 @@ var ofCost = []mutation{
 		dir: wrapperDir, tests: []string{"TestRecoveryReadsAgainOnlyForUnreadValues"},
 	},
 	{
-		breaks: "cost: a timeout counts as a wrong guess at an ID", section: 18, file: "internal/discovery/errortext.go",
+		breaks: "cost: a timeout counts as a wrong guess at an ID", section: 18, file: discoveryDir + "/errortext.go",
 		old: ` || errors.Is(err, ErrTimeout)`,
 		new: ``,
-		dir: wrapperDir, tests: []string{"TestThrottledReads"},
+		dir: wrapperDir, tests: []string{"TestTimeoutIsNotAWrongGuess"},
 	},
 	{
 		breaks: "cost: a failed batch frees a name", section: 18, file: discoveryDir + "/batched.go",
