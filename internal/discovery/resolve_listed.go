@@ -49,7 +49,7 @@ func (r *Resolver) matchListed(ctx context.Context, q Query) Lookup {
 				"few minutes, or use -state-out", name)
 		}
 		if err != nil {
-			return Lookup{Listed: l.Listed, Unreadable: err}
+			return Lookup{Listed: l.Listed, Unreadable: fmt.Errorf("%s is tagged with its address, but %w", name, err)}
 		}
 		if f := listedResource(q, name, id, l.Listed[name]); !q.manages(f) {
 			l.Matches = append(l.Matches, f)
