@@ -3,14 +3,12 @@ package rebuild
 import (
 	"testing"
 
-	"github.com/vmihailenco/msgpack/v5"
-
 	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
 )
 
 func TestStateOnlyValuesAreNotHarmless(t *testing.T) {
-	later := msgpack.RawMessage(upstream.Unknown)
+	later := upstream.Unknown
 	for name, c := range map[string]struct {
 		typeName string
 		planned  values
