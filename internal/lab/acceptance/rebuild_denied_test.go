@@ -2,6 +2,8 @@ package acceptance
 
 import (
 	"net/http"
+	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/lab/faultproxy"
@@ -51,5 +53,45 @@ func TestRebuildLosesOnlyWhatIsDenied(t *testing.T) {
 			t.Errorf("the version of the secret is %q", got)
 		}
 		w.Plan(t.Context()).MustFail(t, "Existing aws_subnet cannot be read", "Existing aws_s3_bucket cannot be read")
+	})
+}
+
+func TestAssociationWithAnotherAccountsZone(t *testing.T) {
+	long(t)
+	const ours = `
+resource "aws_vpc" "main" {
+  cidr_block = "10.0.0.0/16"
+}
+
+resource "aws_route53_zone_association" "main" {
+  zone_id = aws_route53_zone.shared.id
+  vpc_id  = aws_vpc.main.id
+}
+`
+	const theirs = `
+resource "aws_vpc" "hub" {
+  cidr_block = "10.1.0.0/16"
+}
+
+resource "aws_route53_zone" "shared" {
+  name = "shared.example"
+  vpc {
+    vpc_id = aws_vpc.hub.id
+  }
+}
+`
+	eachWrapped(t, ours+theirs, func(t *testing.T, w *Workspace) {
+		w.Apply(t.Context()).Must(t)
+		zone := ids(t, w)["aws_route53_zone.shared"]
+		must(t, w.Write("main.tf", strings.Replace(ours, "aws_route53_zone.shared.id", `"`+zone+`"`, 1)))
+		must(t, w.ForgetState())
+		zoneRead := faultproxy.Action("route53:GetHostedZone")
+		w.Proxy.On(zoneRead, faultproxy.Deny())
+		w.Proxy.On(faultproxy.Not(zoneRead), faultproxy.Edit(func(body []byte) []byte {
+			return regexp.MustCompile(`<OwningAccount>\d+`).ReplaceAll(body, []byte("<OwningAccount>999999999999"))
+		}))
+		w.Plan(t.Context()).Must(t).MustSay(t, "Existing aws_route53_zone_association will be adopted")
+		rebuildAndPush(t, w, 0)
+		w.Plan(t.Context()).MustBeEmpty(t)
 	})
 }
