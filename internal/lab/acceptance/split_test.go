@@ -144,12 +144,16 @@ func testSplitAndMerge(t *testing.T, prefix string) {
 	})
 }
 
-func TestSplitAndMergeWrapped(t *testing.T) { testSplitAndMerge(t, "aws") }
+func TestSplitAndMergeWrapped(t *testing.T) {
+	long(t)
+	testSplitAndMerge(t, "aws")
+}
 
 func TestSplitAndMergeNative(t *testing.T) { testSplitAndMerge(t, "estate") }
 
 // TestSetupAfterASplit follows the advice of setup, and then that of the drill for a binding that the state lacks.
 func TestSetupAfterASplit(t *testing.T) {
+	long(t)
 	eachCLI(t, func(t *testing.T, w *Workspace) {
 		ctx, whole := t.Context(), newMachine(t, w)
 		part := w.NewWorkspace(w.CLI, t.TempDir())
