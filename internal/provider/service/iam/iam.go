@@ -53,7 +53,7 @@ func document(p *string) (attrs.Policy, error) {
 	if err != nil {
 		return attrs.Policy{}, fmt.Errorf("decoding the policy document that IAM answered: %w", err)
 	}
-	return attrs.Policy{}.Answered(text), nil
+	return attrs.Policy{}.Answered(inJSONEncodeOrder(text)), nil
 }
 
 // listOf lists what live makes of each role of the account. GetAccountAuthorizationDetails is asked once for all types that show a part

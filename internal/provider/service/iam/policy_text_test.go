@@ -34,3 +34,14 @@ func TestPolicyTextSentToIAM(t *testing.T) {
 		}
 	}
 }
+
+func TestPolicyTextReadFromIAM(t *testing.T) {
+	for stored, read := range map[string]string{
+		`{"Version":"2012-10-17","Statement":[]}`:    `{"Statement":[],"Version":"2012-10-17"}`,
+		`{"Version": "2012-10-17", "Statement": []}`: `{"Version": "2012-10-17", "Statement": []}`,
+	} {
+		if got, err := document(&stored); err != nil || got.ValueString() != read {
+			t.Errorf("%s is read as %s, %v", stored, got, err)
+		}
+	}
+}
