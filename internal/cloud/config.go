@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -168,6 +169,9 @@ func (c Config) configureCalls(config *aws.Config) {
 	config.Logger = smithylog.Nop{} // the default writes SDK warnings to stderr
 }
 
+// ErrNotFromAWS means that something between this program and AWS has answered a call.
+var ErrNotFromAWS = errors.New("the response is not from AWS, and may be from a proxy")
+
 // rejectNonAWSResponses fails on an empty or HTML response without a request ID, as a proxy may send. The SDK would
 // decode it as an empty listing, and resources would seem deleted. Emulators may omit the ID, so that alone is
 // accepted.
@@ -185,7 +189,7 @@ func rejectNonAWSResponses(stack *middleware.Stack) error {
 		body := bufio.NewReader(response.Body)
 		begin, _ := body.Peek(64) // what cannot be read fails the deserializer too
 		if len(begin) == 0 || strings.HasPrefix(http.DetectContentType(begin), "text/html") {
-			err = &smithy.DeserializationError{Err: fmt.Errorf("the response is not from AWS, and may be from a proxy; it begins with %q", begin)}
+			err = &smithy.DeserializationError{Err: fmt.Errorf("%w; it begins with %q", ErrNotFromAWS, begin)}
 		}
 		response.Body = struct {
 			io.Reader

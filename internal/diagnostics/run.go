@@ -42,3 +42,19 @@ func PlannedInOtherAccount(about Subject, planned, have string) *Diagnostic {
 			"It was not created.", about, planned, have),
 		Advice("Use credentials of the account "+planned+", and plan again", "tofu plan"))
 }
+
+// ReadHidden reports a resource in the state that exists, although hashicorp/aws reports it as deleted.
+func ReadHidden(about Subject, err error) *Diagnostic {
+	return Error("Unable to verify ownership",
+		fmt.Sprintf("%s stays in the state, and was not changed: %s.", about, err),
+		"Check that the credentials may read it. If it was deleted a moment ago, run the command again.",
+		Advice("To stop managing it without destroying it, run", about.stateRm()))
+}
+
+// CreateNotRecorded warns that the data directory does not take the record of a create in progress.
+func CreateNotRecorded(about Subject, err error) *Diagnostic {
+	return Warning("Recovery checks are limited",
+		fmt.Sprintf("The start of the create of %s could not be recorded: %s. If a run is killed, and the next one starts "+
+			"before AWS lists the new resources, it can create them again.", about, err),
+		"Make that directory writable. Until then, wait some minutes after a killed apply.")
+}

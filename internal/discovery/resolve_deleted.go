@@ -10,6 +10,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
 )
 
 // This file reads listed resources. AWS lists deleted resources for hours, so a read that finds nothing usually means
@@ -83,6 +84,18 @@ func (r *Resolver) confirmDeleted(ctx context.Context, q Query, name, id string)
 		return err
 	}
 	return fmt.Errorf("%s is listed, but hashicorp/aws reports a denied read of its type as absence: %w", name, ErrMayBeDeleted)
+}
+
+// ConfirmGone returns an error if a resource that a refresh did not find exists all the same. If the service cannot be
+// asked, the provider's result stands, so that a role without that permission can still plan a deleted resource again.
+func (r *Resolver) ConfirmGone(ctx context.Context, typeName string, stored upstream.Object) error {
+	if !r.Describe(typeName).HidesDenial {
+		return nil
+	}
+	if err := r.confirmAbsent(ctx, Query{Type: typeName, Region: r.RegionOf(stored)}, stored.ID()); errors.Is(err, errHiddenFailure) {
+		return err
+	}
+	return nil
 }
 
 // confirmAbsent asks the service for a name that the provider did not find, if the provider may have hidden a denial.

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
@@ -68,6 +69,9 @@ func (r *Resolver) LookUpTagged(ctx context.Context, q Query) Lookup {
 		l.Unreadable = nil // the service does not have it either
 	}
 	switch {
+	// hashicorp/aws takes a proxy's response for an empty result, and a search misses a resource whose arguments have changed.
+	case errors.Is(listErr, cloud.ErrNotFromAWS), listErr != nil && searchErr == nil && named == "" && len(l.Matches) == 0:
+		l.Doubt = ListingError{listErr}
 	case complete, searchErr == nil:
 	case errors.Is(searchErr, ErrUnsupported) && listErr == nil:
 		l.Doubt = ErrNotListed

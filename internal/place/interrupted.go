@@ -16,10 +16,15 @@ import (
 const lag = time.Hour
 
 // Begin records that the create of a resource instance is about to be sent.
-func (m *Memory) Begin(instance, binding string) {
-	if file := m.begun(instance); file != "" && os.MkdirAll(filepath.Dir(file), 0o700) == nil {
-		_ = os.WriteFile(file, []byte(binding), 0o600) // without it a later run knows less
+func (m *Memory) Begin(instance, binding string) error {
+	file := m.begun(instance)
+	if file == "" {
+		return nil
 	}
+	if err := os.MkdirAll(filepath.Dir(file), 0o700); err != nil {
+		return err
+	}
+	return os.WriteFile(file, []byte(binding), 0o600)
 }
 
 // Done records that the response has arrived.

@@ -1,6 +1,7 @@
 package place
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"slices"
@@ -56,8 +57,7 @@ func TestLocalMemory(t *testing.T) { checkSharing(t, NewLocalMemory(t.TempDir())
 func TestNilMemory(t *testing.T) {
 	var m *Memory
 	m.Note("a", "1")
-	m.Begin("a", "1")
-	if m.Planned("a")+m.CutOff("a") != "" || m.Sync() != nil || !m.Once("a") || m.Err() != nil || m.Fork() != nil {
+	if m.Begin("a", "1") != nil || m.Planned("a")+m.CutOff("a") != "" || m.Sync() != nil || !m.Once("a") || m.Err() != nil || m.Fork() != nil {
 		t.Error("a nil Memory is not empty")
 	}
 }
@@ -68,8 +68,9 @@ func TestInterruptedCreatesArePerWorkspace(t *testing.T) {
 		t.Setenv("TF_WORKSPACE", workspace)
 		return NewLocalMemory(dir)
 	}
-	in("default").Begin("aws_vpc.a", "one")
-	in("other").Begin("aws_vpc.a", "two")
+	if err := errors.Join(in("default").Begin("aws_vpc.a", "one"), in("other").Begin("aws_vpc.a", "two")); err != nil {
+		t.Fatal(err)
+	}
 	in("other").Done("aws_vpc.a")
 	if a, b := in("default").CutOff("aws_vpc.a"), in("other").CutOff("aws_vpc.a"); a != "one" || b != "" {
 		t.Errorf("default has %q, other has %q", a, b)

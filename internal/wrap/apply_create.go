@@ -48,7 +48,7 @@ func (a *applyRequest) create(ctx context.Context, c *createRequest) (*tfplugin5
 		a.bind(binding)
 	}
 	a.logDecision("Creating resource", a.about, "tagged", tags != nil)
-	done := c.journal(binding)
+	done, unrecorded := c.journal(binding)
 	out, err := a.applyUpstream(ctx, tags)
 	if err != nil {
 		return nil, err
@@ -60,6 +60,9 @@ func (a *applyRequest) create(ctx context.Context, c *createRequest) (*tfplugin5
 	}
 	if err != nil {
 		return nil, err
+	}
+	if unrecorded != nil && a.Estate != "" && a.place.Memory.Once("create not recorded") {
+		a.report(&out.Diagnostics, diagnostics.CreateNotRecorded(a.about, unrecorded))
 	}
 	created := upstream.ObjectOf(out.NewState)
 	if a.private.Binding != "" { // not if it was created without tags after all
@@ -85,19 +88,19 @@ func (c *createRequest) journalKey() string {
 }
 
 // journal records that a create has begun, and returns the function that records its end.
-func (c *createRequest) journal(binding string) func() {
+func (c *createRequest) journal(binding string) (done func(), err error) {
 	key := c.journalKey()
 	running := memoize(&c.lookups, "journal "+key, func() *int { return new(int) })
 	c.interrupted() // before it is overwritten
 	defer c.lock("journal", key)()
 	*running++
-	c.place.Memory.Begin(key, binding)
+	err = c.place.Memory.Begin(key, binding)
 	return func() {
 		defer c.lock("journal", key)()
 		if *running--; *running == 0 {
 			c.place.Memory.Done(key)
 		}
-	}
+	}, err
 }
 
 // interrupted returns the binding of a create of this instance that never finished, or "".

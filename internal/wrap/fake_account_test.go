@@ -33,6 +33,8 @@ type fakeAWS struct {
 	// listError fails listings and searches, and readErrors the reads of a type or, as "import TYPE", its imports.
 	listError  error
 	readErrors map[string]error
+	// tagListError fails only the listings of tags, other than that of buckets.
+	tagListError error
 	// refusesTags rejects calls with ownership tags. dropsTags accepts them and stores none.
 	refusesTags, dropsTags bool
 	// afterApply, if set, is called when the provider has read the result of a create or an update.
@@ -142,6 +144,9 @@ func (a fakeAccount) Home(region string) (arn.ARN, error) {
 }
 
 func (a fakeAccount) List(ctx context.Context, typeName, region string) (discovery.Listing, error) {
+	if a.tagListError != nil && typeName != "aws_s3_bucket" {
+		return discovery.Listing{}, a.tagListError
+	}
 	if listing, ok := a.listings[typeName+region]; ok || a.listError != nil {
 		return listing, a.listError
 	}

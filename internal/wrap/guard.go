@@ -31,6 +31,11 @@ func (a *applyRequest) guard(ctx context.Context) (*discovery.Resource, *tfplugi
 		return live, a.guardByParent(ctx)
 	}
 	live, err := a.refreshCurrent(ctx, live)
+	if live == nil && err == nil {
+		if hidden := a.resolver.ConfirmGone(ctx, typeName, a.prior); hidden != nil {
+			return nil, a.fail(diagnostics.ReadHidden(a.about, hidden))
+		}
+	}
 	switch {
 	case err != nil:
 		return nil, a.fail(diagnostics.OwnershipUnverified(a.about, err))
@@ -102,6 +107,22 @@ func (w *wrapper) fencedParent(ctx context.Context, typeName string, child upstr
 		return parent{err: err}, true
 	}
 	return p, w.hasLost(p, under)
+}
+
+// stayedBehind reports whether the parent of an untaggable resource was moved to another estate without it: the state has
+// given up the parent, and the configuration has the child and no block that could be the parent. The parent then fences it
+// no more than a shared one.
+func (w *wrapper) stayedBehind(ctx context.Context, typeName string, child upstream.Object) bool {
+	if w.Estate == "" || w.state().Err != nil || len(w.parentInstances(typeName, child)) > 0 ||
+		w.locator.Err() != nil || !w.locator.IsDeclared(w.state().AddressOf(typeName, child)) {
+		return false
+	}
+	row := w.resolver.Describe(typeName)
+	if slices.ContainsFunc(w.locator.MissingTypes(w.state()), func(name string) bool { return parentType(name) == row.Parent }) {
+		return false
+	}
+	p, _ := w.parentOf(ctx, row, child) // after a failure it has no estate
+	return p.estate != "" && !slices.Contains(w.Estates(), p.estate)
 }
 
 // hasLost reports whether a parent that this state knows by a binding has another owner now.

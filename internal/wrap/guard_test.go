@@ -1,6 +1,7 @@
 package wrap
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -129,6 +130,27 @@ func TestNewChildOfASharedParent(t *testing.T) {
 	other.provider, other.config = `estate = "bank"`, vpcBlock+`resource "aws_iam_role_policy" "mine" {; role = "shared"; policy = "read"; }`
 	other.apply().writesOnly("create aws_vpc.main", "create aws_iam_role_policy.mine")
 	other.destroy().writesOnly("delete aws_iam_role_policy.mine", "delete aws_vpc.main")
+}
+
+func TestChildThatStaysBehindInASplit(t *testing.T) {
+	const role, policy = `resource "aws_iam_role" "r" { name = "app" };`,
+		`resource "aws_iam_role_policy" "p" {; role = "app"; policy = "read"; depends_on = [aws_iam_role.r]; };`
+	alone := strings.Replace(policy, "depends_on = [aws_iam_role.r];", "", 1)
+	split := func(t *testing.T, config string) *workdir {
+		d := newWorkdir(t, role+policy)
+		d.apply().succeeds()
+		d.live("aws_iam_role.r").tags[markers.EstateKey] = "bank"
+		d.state, d.config = d.state[1:], config
+		return d
+	}
+	t.Run("it is updated and destroyed", func(t *testing.T) {
+		d := split(t, strings.Replace(alone, "read", "write", 1))
+		d.apply().writesOnly("update aws_iam_role_policy.p policy")
+		d.config = ""
+		d.apply().writesOnly("delete aws_iam_role_policy.p")
+	})
+	t.Run("its block has left too", func(t *testing.T) { split(t, "").apply().writesNothing() })
+	t.Run("the configuration is from before the split", func(t *testing.T) { split(t, role+policy).destroy().writesNothing() })
 }
 
 func TestTestCommandSparesExistingResources(t *testing.T) {

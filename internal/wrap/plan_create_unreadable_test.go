@@ -6,6 +6,7 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/upstream/tfplugin5"
@@ -99,6 +100,40 @@ func TestHiddenDenialIsNotAbsence(t *testing.T) {
 			d.requireRecovery()
 		})
 	}
+}
+
+func TestHiddenDenialKeepsTheResourceInTheState(t *testing.T) {
+	for name, noRefresh := range map[string]bool{"refresh": false, "no refresh": true} {
+		t.Run(name, func(t *testing.T) {
+			d := newWorkdir(t, bucketBlock)
+			d.apply().succeeds()
+			d.noRefresh, d.aws.readErrors = noRefresh, map[string]error{"aws_s3_bucket": errFakeHidden}
+			d.destroy().stops("stays in the state", "it exists, but hashicorp/aws cannot read it")
+			d.aws.readErrors = nil
+			d.checkout().plan().isEmpty()
+
+			d.aws.resources = nil // a bucket that was deleted is forgotten as usual
+			r := d.destroy().succeeds().writesNothing()
+			r.require(len(d.state) == 0, "an empty state")
+		})
+	}
+}
+
+func TestResponseOfAProxyIsNotAbsence(t *testing.T) {
+	d := newWorkdir(t, topicBlock)
+	d.loseState()
+	d.aws.tagListError, d.aws.readErrors = cloud.ErrNotFromAWS, map[string]error{"aws_sns_topic": errFakeHidden}
+	d.apply().stops("not from AWS")
+	d.aws.tagListError, d.aws.readErrors = nil, nil
+	d.requireRecovery()
+}
+
+func TestEmptySearchDoesNotReplaceAFailedListing(t *testing.T) {
+	d := newWorkdir(t, bucketBlock+vpcBlock)
+	d.loseState()
+	d.edit("10.0.0.0/16", "10.5.0.0/16")
+	d.aws.tagListError = errFakeDenied
+	d.plan().stops("aws_vpc.main", "it may exist already")
 }
 
 func TestHiddenDenialOfAParentIsNotAbsence(t *testing.T) {

@@ -2,6 +2,8 @@ package wrap
 
 import (
 	"errors"
+	"os"
+	"path/filepath"
 	"regexp"
 	"testing"
 	"testing/synctest"
@@ -232,6 +234,15 @@ func TestInterruptedCreateIsEvidence(t *testing.T) {
 		d.followAdvice(d.apply().stops("Recovery stopped"))
 		d.requireRecovery()
 	}
+}
+
+func TestUnrecordedCreatesAreReportedOnce(t *testing.T) {
+	d := newWorkdir(t, vpcBlock+bucketBlock)
+	if err := os.WriteFile(filepath.Join(d.dataDir, "tofu-estate-begun"), nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	r := d.apply().succeeds().warns("could not be recorded")
+	r.require(len(r.diagnostics) == 1, "one warning")
 }
 
 // If no listing shows the loss, the evidence may come after an instance has been planned. The apply stops at it then.

@@ -40,6 +40,14 @@ func (w *wrapper) ReadResource(
 		return nil, err
 	}
 	now := upstream.ObjectOf(out.NewState)
+	if now == nil && !upstream.HasErrors(out.Diagnostics) && w.protected(in.TypeName, n.Binding) {
+		if hidden := w.resolver.ConfirmGone(ctx, in.TypeName, like); hidden != nil {
+			about := diagnostics.Subject{Type: in.TypeName, Address: n.Address, ID: like.ID()}
+			out.NewState, out.Private, out.NewIdentity = like.DynamicValue(), n.Join(in.Private), in.CurrentIdentity
+			w.report(&out.Diagnostics, diagnostics.ReadHidden(about, hidden))
+			return out, nil
+		}
+	}
 	if !upstream.HasErrors(out.Diagnostics) {
 		w.recordSlot(n.Seen, now.OwnershipTags())
 	}
@@ -106,6 +114,8 @@ func (w *wrapper) readUntaggable(
 		w.recordManaged(in.TypeName, now, "")
 		if p, recorded := w.recordedParentOf(in.TypeName, now); recorded && p.ours {
 			n.Under = p.binding
+		} else if n.Under != "" && w.stayedBehind(ctx, in.TypeName, now) {
+			n.Under = ""
 		}
 	}
 	out.Private = n.Join(out.Private)

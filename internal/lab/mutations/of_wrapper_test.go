@@ -126,7 +126,7 @@ var ofWrapper = []mutation{
 	},
 	{
 		breaks: "wrapper: an interrupted create is forgotten", section: 14, file: wrapperDir + "/apply_create.go",
-		old: `c.place.Memory.Begin(key, binding)`,
+		old: `err = c.place.Memory.Begin(key, binding)`,
 		new: ``,
 		dir: wrapperDir, tests: []string{"TestInterruptedCreateIsEvidence"},
 	},
