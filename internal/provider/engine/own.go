@@ -136,7 +136,13 @@ func (c *creation) readByMarker(ctx context.Context) (own *live, _ error) {
 // isTwin tells whether an object is another run's, made for this address since this create looked.
 func (c *creation) isTwin(l *live) bool {
 	return !foreign(l, c.s) && l.State != Gone && !c.isApart(l) && !slices.Contains(c.seen, c.idOf(l.Key)) && !c.walk.deleted.has(c.objectID(c.s, l.Key)) &&
-		markers.Classify(l.Tags, c.question(c.want.address)).Kind == markers.Ours
+		markers.Classify(l.Tags, c.question(c.want.address)).Kind == markers.Ours && !c.isInState(l)
+}
+
+// isInState reports whether the state manages a resource. A listing can still show its address from before a move.
+func (c *creation) isInState(l *live) bool {
+	binding := markers.Observe(l.Tags, c.foldsCase()).Binding
+	return slices.ContainsFunc(c.walk.bindings()[parentKey(c.Name(), c.idOf(l.Key))], func(b stateBinding) bool { return b.binding == binding })
 }
 
 // isOlder tells whether an object was bound before the one with this binding. Bindings begin with their time, and no two are

@@ -164,6 +164,25 @@ func TestLaterWriteOfAnotherStateOutranksOurs(t *testing.T) {
 	})
 }
 
+func TestAddressFromBeforeAMoveIsNoRival(t *testing.T) {
+	withClock(t, func(t *testing.T, w *world, c *core, id string) {
+		const moved = "estate_widget.old"
+		old, arguments := w.thing("widget", id).tags, maps.Clone(c.config[atA])
+		c.rename(atA, moved)
+		c.config = map[string]conf{}
+		c.set(moved, conf{"size": arguments["size"]})
+		c.mustApply()
+		c.set(atA, arguments)
+		c.beginCommand()
+		w.then("widget.Create", func(call) error {
+			w.showTags(id, 1, old)
+			return nil
+		})
+		c.mustApply()
+		c.wantOwn(moved, "widget", id)
+	})
+}
+
 func TestUpdateWaitsUntilItShows(t *testing.T) {
 	withClock(t, func(t *testing.T, w *world, c *core, _ string) {
 		w.lag = &conformance.Lag[*thing]{}
