@@ -18,11 +18,15 @@ type commandLines struct {
 	kind             place.Tool
 	// omitsVariables is set if the user gave -var options.
 	omitsVariables bool
+	// terragrunt is set in a working copy of Terragrunt. The commands are then for the directory of the unit.
+	terragrunt bool
 }
 
 func (in *invocation) commandLines(cli string, e executable, variables []place.Option) commandLines {
 	c := commandLines{tool: quoted(cmp.Or(cli, e.name())), kind: e.kind}
-	if in.dir != "." {
+	if c.terragrunt = in.dir == "." && isWorkingCopy(in.dir); c.terragrunt {
+		c.tool = "terragrunt"
+	} else if in.dir != "." {
 		c.tool, c.dir = c.tool+" -chdir="+quoted(in.dir), " "+quoted(in.dir)
 	}
 	for _, v := range absolute(variables) {
@@ -45,10 +49,17 @@ func (c commandLines) state(name string) string {
 
 // own returns a command of this program.
 func (c commandLines) own(name, options string) string {
-	return strings.TrimSpace(program+" "+name+" "+options) + c.files + c.dir
+	line := strings.TrimSpace(program+" "+name+" "+options) + c.files + c.dir
+	if c.terragrunt {
+		return terragruntExec + line
+	}
+	return line
 }
 
 func (c commandLines) mark(options string) string {
+	if c.terragrunt {
+		return c.own("mark", options)
+	}
 	return c.state("pull") + " | " + c.own("mark", options)
 }
 

@@ -123,6 +123,9 @@ func (d *drillRun) compare(ctx context.Context) (*drill.Report, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := checkAccounts(estates.Accounts(d.resources), recovery.Accounts); err != nil {
+		return nil, err
+	}
 	tree := d.in.tree
 	report, err := compute(ctx, d.in, "Comparing the states", func() (*drill.Report, error) {
 		return drill.Compare(tree.Moved(d.state), recovery)
@@ -132,6 +135,16 @@ func (d *drillRun) compare(ctx context.Context) (*drill.Report, error) {
 	}
 	report.Estates = d.names
 	return report, nil
+}
+
+// checkAccounts stops a drill that has searched none of the state's accounts, because its fixes would not apply.
+func checkAccounts(inState, searched []string) error {
+	if len(inState) == 0 || len(searched) == 0 || slices.ContainsFunc(searched, func(a string) bool { return slices.Contains(inState, a) }) {
+		return nil
+	}
+	return stop(wrongAccountSummary, fmt.Sprintf("The state's resources are in the account %s, and the providers are configured for "+
+		"the account %s.", strings.Join(inState, ", "), strings.Join(searched, ", ")),
+		"Check the credentials, the variables and the workspace, and run the drill again.")
 }
 
 // checkUpdates fails the instances whose update the providers would reject. hashicorp/aws alone rejects none.

@@ -36,7 +36,7 @@ func (*markCommand) describe() description {
 		details: `
 Tags every AWS resource in the state with the estate, its address and the state's location. Makes
 only tag calls, and changes neither the configuration nor the state. Resources that are excluded or
-cannot take the tags are skipped.
+cannot take the tags are skipped. It stops if another state has the same addresses in the estate.
 
 With the wrapper, run it when a plan or apply asks for it: for example after you set estate, rename
 the estate or apply a moved block. After moving the state to another backend, add -anywhere.
@@ -83,7 +83,7 @@ func (c *markCommand) mark(ctx context.Context, in *invocation, resources []esta
 	}
 	order := estates.Order{Remove: c.remove, Readdress: c.readdress, InState: estates.AddressesOf(resources)}
 	order.Declared = settings.declared()
-	r := retagging{resources: resources, order: order, variables: c.variables}
+	r := retagging{resources: resources, order: order, variables: c.variables, exclusive: !c.remove}
 	if !c.remove && !settings.wrapped(resources) {
 		r.beforeWrite = "\n" + ignoreTags
 	}

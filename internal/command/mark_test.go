@@ -2,6 +2,8 @@ package command
 
 import (
 	"fmt"
+	"io"
+	"os"
 	"strconv"
 	"strings"
 	"testing"
@@ -155,6 +157,64 @@ func TestMarkKeepsReleasedResults(t *testing.T) {
 			out, _ := must(t, c.status, "mark", "-estate=shop", "-state=a.tfstate", "-write", "-json")
 			if !strings.Contains(out, `"result": "`+c.result+`"`) {
 				t.Errorf("want %s:\n%s", c.result, out)
+			}
+		})
+	}
+}
+
+func TestMarkStopsAtAddressesOfAnotherState(t *testing.T) {
+	enter(t, map[string]string{"terraform.tfstate": topicState("a", "b"), "main.tf": ""})
+	fake := startFake(t)
+	fake.tags = map[string]map[string]string{topic("theirs"): topicTags("shop", "a", markers.NewBinding("s3/default/1"))}
+	_, errs := must(t, Failed, "mark", "-estate=shop", "-write")
+	if !strings.Contains(errs, estateInUseSummary) || !strings.Contains(errs, "mark -estate shop-2 -write") || fake.done > 0 {
+		t.Fatalf("after %d writes: %s", fake.done, errs)
+	}
+	must(t, Fine, "mark", "-estate=shop-2", "-write")
+
+	// A collision that exists already does not keep either state from tagging its other resources.
+	fake.tags[topic("a")] = topicTags("shop", "a", markers.NewBinding(location(t)))
+	delete(fake.tags, topic("b"))
+	must(t, Fine, "mark", "-estate=shop", "-write")
+	if got := fake.tags[topic("b")][markers.EstateKey]; got != "shop" {
+		t.Errorf("b has the estate %q", got)
+	}
+}
+
+func TestStdinFromAFile(t *testing.T) {
+	enter(t, map[string]string{"old.tfstate": versionedState(t, "x", 1), "directories": "shop\nnetwork\n"})
+	before := os.Stdin
+	t.Cleanup(func() { os.Stdin = before })
+	for name, want := range map[string]string{"old.tfstate": stdinPath, "directories": ""} {
+		f, err := os.Open(name)
+		noErrors(t, err)
+		os.Stdin = f
+		got := orPipe(t.Context(), "")
+		offset, err := f.Seek(0, io.SeekCurrent)
+		noErrors(t, err, f.Close())
+		if got != want || offset != 0 {
+			t.Errorf("%s: got the path %q after reading %d bytes, want %q", name, got, offset, want)
+		}
+	}
+}
+
+func TestMarkNeedsTheLocationOfTheState(t *testing.T) {
+	for want, files := range map[string]map[string]string{
+		terragruntExec + program + " mark": {"main.tf": "", "terragrunt.hcl": ""},
+		"run init":                         {"main.tf": "terraform {\nbackend \"s3\" {}\n}"},
+	} {
+		t.Run(want, func(t *testing.T) {
+			files["pulled.tfstate"] = topicState("a")
+			fake := enterInitialized(t, files)
+			noErrors(t, os.RemoveAll(".terraform"))
+			args := []string{"mark", "-estate=shop", "-state=pulled.tfstate", "-write"}
+			if _, errs := must(t, Failed, args...); !strings.Contains(errs, want) || fake.done > 0 {
+				t.Fatalf("after %d writes: %s", fake.done, errs)
+			}
+			write(t, ".terraform/terraform.tfstate", `{"backend":{"type":"s3","config":{"bucket":"b","key":"k"}}}`)
+			must(t, Fine, args...)
+			if got := fake.tags[topic("a")][markers.BindingKey]; !strings.Contains(got, "@s3/") {
+				t.Errorf("the binding is %q", got)
 			}
 		})
 	}

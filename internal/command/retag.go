@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
 	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 )
@@ -41,13 +42,38 @@ type retagging struct {
 	resources []estates.Held
 	order     estates.Order
 	variables []place.Option
+	// exclusive is set if no address may be written that another state uses in the estate.
+	exclusive bool
 	// beforeWrite follows a dry run that found changes, and afterWrite a successful write.
 	beforeWrite, afterWrite string
 }
 
+func (r retagging) run(ctx context.Context, in *invocation, session *cloud.Session, write bool) ([]estates.Result, error) {
+	run := func(write bool) []estates.Result {
+		step, end := in.tagProgress(write, len(r.resources))
+		defer end()
+		return r.order.Run(ctx, session, r.resources, write, step)
+	}
+	if !r.exclusive {
+		return run(write), nil
+	}
+	preview := run(false)
+	if ctx.Err() != nil || !slices.ContainsFunc(preview, func(r estates.Result) bool { return r.Result == estates.Changed }) {
+		return preview, nil
+	}
+	if err := in.checkCollisions(ctx, session, r, preview); err != nil || !write {
+		return preview, err
+	}
+	return run(true), nil
+}
+
 // retag makes or previews a change, prints the results and returns the exit status.
 func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (int, error) {
-	var err error
+	isUnbound := func(h estates.Held) bool { return h.Taggable && h.Binding == "" }
+	err := in.checkLocation(o.anywhere || r.order.Remove || r.order.From != "" || slices.ContainsFunc(r.resources, isUnbound))
+	if err != nil {
+		return Failed, err
+	}
 	if r.order.Owner, err = o.owner(in.dir); err != nil {
 		return Failed, err
 	}
@@ -55,9 +81,10 @@ func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (
 	if err != nil {
 		return Failed, err
 	}
-	step, end := in.tagProgress(o.write, len(r.resources))
-	results := r.order.Run(ctx, session, r.resources, o.write, step)
-	end()
+	results, err := r.run(ctx, in, session, o.write)
+	if err != nil {
+		return Failed, err
+	}
 	in.result = map[string]any{"written": o.write, "objects": results}
 	if !in.json {
 		if err := printReasons(in.out, results); err != nil {

@@ -17,6 +17,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/rebuild"
 )
 
+const wrongAccountSummary = "Wrong AWS account"
+
 // addPlanVariables adds the variables that TF_CLI_ARGS gives to a plan, which the command line overrides.
 func (c *setupCommand) addPlanVariables(dir string) error {
 	args, err := rebuild.PlanVariables()
@@ -66,7 +68,7 @@ func (s *setupRun) checkWorkspaces(ctx context.Context) error {
 		return nil
 	}
 	advice := diagnostics.Advice("Each workspace needs an estate of its own. Put this line in the provider blocks, and run "+
-		"setup without -estate in each workspace", "estate = "+diagnostics.EstateByWorkspace(s.estate, selected))
+		"setup without -estate in each workspace", "estate = "+diagnostics.EstateByWorkspace(s.estate, selected, others...))
 	for _, name := range others {
 		if !s.isUnused(ctx, name) {
 			return stop(summary, fmt.Sprintf("The workspace %q would get the estate %q too. Nothing was changed.", name, s.estate),
@@ -92,7 +94,15 @@ func (s *setupRun) isUnused(ctx context.Context, workspace string) bool {
 }
 
 // checkUndo stops if the state is older than some tags. They would stay, and nothing would respect them any more.
+// It also stops if the credentials reach none of the tags.
 func (s *setupRun) checkUndo() error {
+	if estates.InOtherAccounts(s.session, s.state) && s.configuresEstate() {
+		return stop(wrongAccountSummary, fmt.Sprintf("The credentials are of the account %s, which has none of the state's "+
+			"resources, so their tags cannot be removed. Nothing was changed.", s.session.Account),
+			"Put credentials of the resources' account into the environment, and run this command again.",
+			diagnostics.Advice("If only the provider blocks can reach that account, remove estate from them. Then let the wrapper "+
+				"remove the tags, and remove the wrapper", s.lines().tool+" apply"+s.lines().files, s.command("-undo -write")))
+	}
 	var outdated []string
 	for _, r := range s.result.Resources {
 		if r.Outdated {
@@ -100,11 +110,29 @@ func (s *setupRun) checkUndo() error {
 		}
 	}
 	if len(outdated) == 0 {
-		return nil
+		return s.checkOtherOwners()
 	}
 	return stop(notCurrentSummary, diagnostics.Listed("The tags of these resources are newer than the state. Nothing was changed.",
 		abridged(outdated)), diagnostics.Advice("Restore the current state. If this is the current one, the drill names the repair",
 		s.lines().own("drill", s.cliOption())))
+}
+
+// checkOtherOwners stops an undo that would take away what keeps this state from destroying the resources of another one.
+func (s *setupRun) checkOtherOwners() error {
+	var left []string
+	for _, r := range s.result.Resources {
+		if r.Result == estates.Left && r.ARN != "" { // its tags were read
+			left = append(left, r.Address+": "+r.Why)
+		}
+	}
+	if len(left) == 0 || !s.configuresEstate() {
+		return nil
+	}
+	return stop("Resource has another owner", diagnostics.Listed("The tags of these resources do not show that this state manages "+
+		"them. Without the wrapper, an apply could change or destroy them. Nothing was changed.", abridged(left)),
+		"If this is an old state or a copy, use the current one in its own directory and workspace.",
+		diagnostics.Advice("If a resource belongs to another state, remove its block and run", s.lines().state("rm")+" ADDRESS"),
+		diagnostics.Advice("If this state was moved here, and the old location is no longer used, run", s.command("-anywhere -undo -write")))
 }
 
 // abridged limits a list for a message.

@@ -2,6 +2,7 @@ package command
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"maps"
 	"os"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/atomicfile"
 	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
@@ -103,7 +105,10 @@ func (s *setupRun) editFile(file *sourceFile) (step setupStep, err error) {
 	if s.estate == "" && !s.undo {
 		return step, errNoEstate
 	}
-	if reason := whyNotEditable(file); reason != "" {
+	if reason := whyNotEditable(file); reason != "" && s.undo {
+		return step, fmt.Errorf("%s %s. Make this change at its source:\n  %s\n%s", file.name, reason, strings.Join(step.changes, "\n  "),
+			diagnostics.Advice("Then run", s.command("-estate "+cmp.Or(s.estate, "NAME")+" -undo -write")))
+	} else if reason != "" {
 		return step, fmt.Errorf("%s %s. Make this change at its source, with a different estate for each state, and run "+
 			"setup again with -estate:\n  %s", file.name, reason, strings.Join(step.changes, "\n  "))
 	}

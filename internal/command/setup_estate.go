@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
@@ -20,6 +21,8 @@ func (s *setupRun) chooseEstate() error {
 		case b.native || !b.setsEstate || slices.Contains(names, b.Estate):
 		case b.EstateUnknown:
 			return fmt.Errorf("the estate of provider %s%s is not known; set its variables with -var or -var-file", b.module, b.name)
+		case b.Estate != "" && !s.undo && markers.CheckEstate(b.Estate) != nil:
+			return fmt.Errorf("provider %s%s: %w", b.module, b.name, markers.CheckEstate(b.Estate))
 		case b.Estate != "":
 			names = append(names, b.Estate)
 		case !s.undo:

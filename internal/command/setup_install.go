@@ -54,7 +54,7 @@ func (s *setupRun) initialize(ctx context.Context) (bool, error) {
 	needsInit := err == nil || !i.Available() || !i.Usable && !i.Wrapped
 	var steps []setupStep
 	if i.Available() && !i.Usable { // the cache spares init the download
-		steps = append(steps, s.installStep())
+		steps = append(steps, s.cachedStep())
 	}
 	if needsInit {
 		steps = append(steps, setupStep{
@@ -107,6 +107,18 @@ func (s *setupRun) runCLI(ctx context.Context, args ...string) (string, error) {
 		err = fmt.Errorf("%s %s: %w\n%s", s.executable.name(), args[0], err, strings.TrimSpace(stderr.String()))
 	}
 	return string(out), err
+}
+
+// cachedStep installs what the lock file selects from the cache. It comes before the checks, so it leaves the lock file as it is.
+func (s *setupRun) cachedStep() setupStep {
+	i := s.installation
+	if s.installOnly || !s.undo && len(i.LockChanges(true)) == 0 {
+		return s.installStep()
+	}
+	if len(i.LockChanges(true)) == 0 {
+		return setupStep{[]string{"Install the wrapper around hashicorp/aws " + i.Lock.Version + ", to read the state"}, i.Install}
+	}
+	return setupStep{[]string{"Install hashicorp/aws " + i.Lock.Version + " from the cache (checksum verified)"}, i.Restore}
 }
 
 // installStep installs or removes the wrapper, with its checksum.

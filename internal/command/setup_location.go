@@ -1,7 +1,6 @@
 package command
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -13,8 +12,6 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
 )
-
-const estateInUseSummary = "Estate used by another state"
 
 // checkEstates stops at an estate whose resources are bound to another state location. It only warns if the estate is
 // this state's already and nothing would be added to it, as in a new clone after the state was moved.
@@ -60,13 +57,7 @@ func (s *setupRun) estateNames() []string {
 // boundElsewhere lists an estate in the regions of the state and the configuration.
 func (s *setupRun) boundElsewhere(ctx context.Context, session *cloud.Session, name string) ([]estates.Elsewhere, error) {
 	regions := slices.Concat(estates.Regions(s.state), regionsOf(s.settings.evaluation, configuration.Listing{}))
-	for i, region := range regions {
-		regions[i] = cmp.Or(region, session.Region)
-	}
-	step, end := s.in.progress("Listing the estate "+name, -1)
-	live := estates.Live(ctx, session, estates.Scope{Regions: regions, Estate: name, Known: s.state, Only: []string{name}}, step)
-	end()
-	problems := "Another state may use the estate " + name + " already:\n" + diagnostics.Bullets(live.Problems)
+	live, problems := s.in.listEstate(ctx, session, name, regions, s.state)
 	switch {
 	case ctx.Err() != nil:
 		return nil, errInterrupted
@@ -81,13 +72,7 @@ func (s *setupRun) boundElsewhere(ctx context.Context, session *cloud.Session, n
 // describeEstateInUse returns the paragraphs of the message. The tags cannot show whether the other location is another
 // deployment or where this one used to be, so it has the steps for both.
 func (s *setupRun) describeEstateInUse(name string, found []estates.Elsewhere) []string {
-	var items []string
-	for _, e := range found {
-		items = append(items, strings.TrimSpace(e.Address+" "+e.ARN))
-	}
-	out := []string{diagnostics.Listed(fmt.Sprintf("The estate %q has resources that belong to %s. This directory uses %s.",
-		name, diagnostics.Location(found[0].Location), diagnostics.Location(s.here.Word)), abridged(items))}
-	out = append(out, s.separateEstateAdvice(name, found)...)
+	out := append([]string{describeElsewhere(name, found, s.here)}, s.separateEstateAdvice(name, found)...)
 	same := "If it is the same deployment, and its state was moved here or lost"
 	if slices.ContainsFunc(found, collides) {
 		same = "This state has other resources at the same addresses, so it was not simply moved here. If the other state no " +
@@ -102,25 +87,30 @@ func (s *setupRun) describeEstateInUse(name string, found []estates.Elsewhere) [
 
 func (s *setupRun) separateEstateAdvice(name string, found []estates.Elsewhere) []string {
 	const separate = "If this is a separate deployment, such as another environment or a copy, give it an estate of its own"
-	lines, other := s.lines(), name+"-2"
+	other := name + "-2"
 	var out []string
 	switch workspace := diagnostics.OtherWorkspace(found[0].Location, s.here.Word); {
-	case workspace != "":
-		other = name + "-" + diagnostics.OtherWorkspace(s.here.Word, found[0].Location)
+	case isWorkingCopy(s.in.dir):
 		out = []string{
-			diagnostics.Advice(separate+" in the provider blocks", "estate = "+diagnostics.EstateByWorkspace(name, workspace)),
-			diagnostics.Advice("Then run", lines.own("setup", s.cliOption()+"-write")),
+			diagnostics.Advice(separate+" in the provider block that this unit generates or contains", fmt.Sprintf("estate = %q", other)),
+			diagnostics.Advice("Then run in the unit", s.command("-write")),
+		}
+	case workspace != "":
+		selected := diagnostics.OtherWorkspace(s.here.Word, found[0].Location)
+		other = name + "-" + selected
+		out = []string{
+			diagnostics.Advice(separate+" in the provider blocks", "estate = "+diagnostics.EstateByWorkspace(name, workspace, selected)),
+			diagnostics.Advice("Then run", s.command("-write")),
 		}
 	case s.configuresEstate():
 		out = []string{
 			diagnostics.Advice(separate+". Where deployments share the files, use a variable in the provider blocks",
 				"estate = var.estate"),
 			diagnostics.Advice("Then declare it", fmt.Sprintf(`variable "estate" { default = %q }`, name)),
-			diagnostics.Advice("Then set it for this deployment, here and in each plan",
-				lines.own("setup", s.cliOption()+"-var estate="+other+" -write")),
+			diagnostics.Advice("Then set it for this deployment, here and in each plan", s.command("-var estate="+other+" -write")),
 		}
 	default:
-		out = []string{diagnostics.Advice(separate, lines.own("setup", s.cliOption()+"-estate "+other+" -write"))}
+		out = []string{diagnostics.Advice(separate, s.command("-estate "+other+" -write"))}
 	}
 	switch {
 	case slices.ContainsFunc(found, isInState):
@@ -141,7 +131,12 @@ func (s *setupRun) again(option string) string {
 	if !s.configuresEstate() && s.estate != "" {
 		option = "-estate " + s.estate + " " + option
 	}
-	return s.lines().own("setup", s.cliOption()+option+" -write")
+	return s.command(option + " -write")
+}
+
+// command returns the command line of setup with options.
+func (s *setupRun) command(options string) string {
+	return s.lines().own("setup", s.cliOption()+options)
 }
 
 func (s *setupRun) cliOption() string {

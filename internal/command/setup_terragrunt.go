@@ -13,6 +13,9 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/setup"
 )
 
+// terragruntExec runs a command where Terragrunt runs the CLI.
+const terragruntExec = "terragrunt exec --in-download-dir -- "
+
 func containsAny(dir string, names ...string) bool {
 	return slices.ContainsFunc(names, func(name string) bool {
 		_, err := os.Stat(filepath.Join(dir, name))
@@ -53,7 +56,7 @@ func startedByTerragrunt() bool {
 
 // terragruntError names the command that works in a unit.
 func (c *setupCommand) terragruntError(dir string) error {
-	command := "terragrunt exec --in-download-dir -- " + program + " setup"
+	command := terragruntExec + program + " setup"
 	if dir != "." {
 		command = "cd " + quoted(dir) + " && " + command
 	}

@@ -2,6 +2,7 @@ package command
 
 import (
 	"bufio"
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+	"github.com/tofu-estate/terraform-provider-estate/internal/input"
 	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 )
 
@@ -24,6 +26,9 @@ var stdin = bufio.NewReader(os.Stdin)
 // orPipe returns stdinPath if no path is given and a state is piped in. CI systems often attach an empty pipe.
 func orPipe(ctx context.Context, path string) string {
 	info, err := os.Stdin.Stat()
+	if path == "" && err == nil && info.Mode().IsRegular() && isStateFile(os.Stdin) {
+		return stdinPath
+	}
 	if path != "" || err != nil || info.Mode()&os.ModeNamedPipe == 0 {
 		return path
 	}
@@ -31,6 +36,13 @@ func orPipe(ctx context.Context, path string) string {
 		return ""
 	}
 	return stdinPath
+}
+
+// isStateFile looks at the start of a file without consuming it, because a shell loop may be reading its own input from it.
+func isStateFile(f *os.File) bool {
+	start := make([]byte, 512)
+	n, _ := f.ReadAt(start, 0) // a short file ends with an error
+	return bytes.Contains(input.ToUTF8(start[:n]), []byte(`"lineage"`))
 }
 
 // interruptible waits for work that cannot be cancelled, or until the context ends.

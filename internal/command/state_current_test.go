@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"path/filepath"
 	"reflect"
 	"strings"
 	"testing"
@@ -47,7 +48,7 @@ func location(t *testing.T) string {
 
 func write(t *testing.T, name, text string) {
 	t.Helper()
-	noErrors(t, os.WriteFile(name, []byte(text), 0o600))
+	noErrors(t, os.MkdirAll(filepath.Dir(name), 0o700), os.WriteFile(name, []byte(text), 0o600))
 }
 
 func TestOldCopyOfTheStateWritesNothing(t *testing.T) {
@@ -59,6 +60,9 @@ func TestOldCopyOfTheStateWritesNothing(t *testing.T) {
 				"backup": versionedState(t, "x", 1, old), "other": versionedState(t, "y", 9, old),
 				"unpushed": versionedState(t, "x", 3, instance{name: "newer", id: "1"}),
 			})
+			if main != "" {
+				write(t, ".terraform/terraform.tfstate", `{"backend":{"type":"inmem","config":{}}}`)
+			}
 			must(t, Fine, "mark", "-estate=shop", "-write")
 			fake.done = 0
 			for _, args := range []string{

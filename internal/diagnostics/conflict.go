@@ -3,6 +3,7 @@ package diagnostics
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -106,7 +107,7 @@ func predatesTest(about Subject, estate string) *Diagnostic {
 func otherState(about Subject, estate, owner, current string) *Diagnostic {
 	separate := strconv.Quote(estate + "-copy")
 	if name := OtherWorkspace(owner, current); name != "" {
-		separate = EstateByWorkspace(estate, name)
+		separate = EstateByWorkspace(estate, name, OtherWorkspace(current, owner))
 	}
 	return Error(otherStateSummary,
 		fmt.Sprintf("%s belongs to %s; this run uses %s. No resource of that state was adopted or created again.",
@@ -127,6 +128,11 @@ func OtherWorkspace(owner, current string) string {
 }
 
 // EstateByWorkspace returns an expression that keeps the estate for one workspace, and gives each other one its own.
-func EstateByWorkspace(estate, keeper string) string {
-	return fmt.Sprintf(`terraform.workspace == %q ? %q : "%s-${terraform.workspace}"`, keeper, estate, estate)
+// others are the known names of those.
+func EstateByWorkspace(estate, keeper string, others ...string) string {
+	suffix := "terraform.workspace"
+	if slices.ContainsFunc(others, func(name string) bool { return markers.CheckEstate("a-"+name) != nil }) {
+		suffix = `lower(replace(terraform.workspace, "/[^A-Za-z0-9]/", "-"))`
+	}
+	return fmt.Sprintf(`terraform.workspace == %q ? %q : "%s-${%s}"`, keeper, estate, estate, suffix)
 }

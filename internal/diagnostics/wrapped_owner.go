@@ -14,7 +14,8 @@ func ImportOfOtherEstate(about Subject, owner, estate string) *Diagnostic {
 		fmt.Sprintf("%s belongs to the estate %q, not to %q. It was not changed.", about, owner, estate),
 		fmt.Sprintf("If that estate still manages it, remove its blocks here and, if it is in this state "+
 			"already:\n  tofu state rm %s", about.Target()),
-		transferByImport(owner, "apply"))
+		transferByImport(owner, "apply"),
+		Advice("If you moved it with state mv, run this in place of the apply", markCommand(estate, " -anywhere")))
 }
 
 // NameOwned reports a create whose name another owner's resource has.

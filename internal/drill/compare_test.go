@@ -193,3 +193,10 @@ func TestRotatedSecretGetsAFixThatApplies(t *testing.T) {
 		}
 	}
 }
+
+func TestChildOfAnotherEstatesParentGetsAFixThatApplies(t *testing.T) {
+	fixes := Advisor{}.otherFixes(Instance{Instance: rebuild.Instance{Cause: rebuild.OtherOwner}}, estates.Held{}, false)
+	if !strings.Contains(fixes[0].Text, "import block") {
+		t.Errorf("got %+v", fixes)
+	}
+}

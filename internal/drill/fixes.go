@@ -194,6 +194,10 @@ func (a Advisor) otherFixes(i Instance, h estates.Held, repairable bool) []Fix {
 		}
 		if repairable && !taggable {
 			fix = Fix{Text: others}
+		} else if cause == rebuild.OtherOwner && !taggable {
+			text := "It has no tags of its own to show whose it is. If it belongs in this state, keep an import block for it " +
+				"in the configuration."
+			return []Fix{{Text: text}, {Text: a.acceptance(i)}}
 		}
 	case rebuild.Unreadable:
 		if !discovery.HidesResource(errors.New(i.Reason)) {

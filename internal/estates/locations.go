@@ -20,7 +20,12 @@ type Elsewhere struct {
 	InState bool
 	// Collides is set if this state has another resource at the address.
 	Collides bool
+
+	address markers.Address
 }
+
+// IsAt reports whether the resource is tagged with one of the addresses.
+func (e Elsewhere) IsAt(addresses Addresses) bool { return addresses[audit.Key(e.address)] }
 
 // BoundElsewhere returns the listed resources of the estate that are bound to other locations. all is the whole state.
 func (o Owner) BoundElsewhere(s *cloud.Session, l Listing, all []Held) (out []Elsewhere) {
@@ -45,7 +50,7 @@ func (o Owner) BoundElsewhere(s *cloud.Session, l Listing, all []Held) (out []El
 		case !own && bindings[bindingID(live.Binding)]: // a replica, or a second ARN, of a resource in the state
 		default:
 			collides := !own && live.Decoded && addresses[audit.Key(live.Address)]
-			out = append(out, Elsewhere{name, live.Address.String(), location, own, collides})
+			out = append(out, Elsewhere{name, live.Address.String(), location, own, collides, live.Address})
 		}
 	}
 	return out
@@ -53,6 +58,16 @@ func (o Owner) BoundElsewhere(s *cloud.Session, l Listing, all []Held) (out []El
 
 // InOtherAccounts reports whether the ARNs in a state name accounts, and none of them is that of the session.
 func InOtherAccounts(s *cloud.Session, all []Held) bool {
-	return slices.ContainsFunc(all, func(h Held) bool { return h.inOtherAccount(s) }) &&
-		!slices.ContainsFunc(all, func(h Held) bool { return h.ARN.AccountID == s.Account })
+	accounts := Accounts(all)
+	return s.Account != "" && len(accounts) > 0 && !slices.Contains(accounts, s.Account)
+}
+
+// Accounts returns the sorted accounts that the ARNs in a state name.
+func Accounts(all []Held) []string {
+	accounts := map[string]bool{}
+	for _, h := range all {
+		accounts[h.ARN.AccountID] = true
+	}
+	delete(accounts, "")
+	return slices.Sorted(maps.Keys(accounts))
 }

@@ -144,7 +144,7 @@ func (o Order) claim(h Held, tags map[string]string) (kept markers.Observed, con
 	case o.relocatedSince(h, live):
 		return kept, outdated("its state was moved to " + markers.BindingPlace(live.Binding) + " after this one was " +
 			"written; only if this state is the current one, run mark with -anywhere -readdress")
-	case live.Binding != "" && !o.owns(h, live.Binding):
+	case live.Binding != "" && !o.owns(h, live.Binding), o.Remove && o.mayBeCopy(live.Binding):
 		return kept, Change{Left: "another state manages it (binding " + live.Binding + "); if you moved that state here, add -anywhere"}
 	case c.Kind == markers.Ours, o.mayReaddress(h, live):
 		return live, conflict
@@ -176,6 +176,11 @@ func (o Order) owns(h Held, live string) bool {
 	return live == h.Binding || (o.Anywhere || o.isHere(live)) && (h.attribute == nil || !h.replacedBinding(live))
 }
 
+// mayBeCopy reports whether a live binding names another location. A copy of a state has the bindings of the original.
+func (o Order) mayBeCopy(live string) bool {
+	return markers.BindingPlace(live) != "" && !o.isHere(live) && !o.Anywhere
+}
+
 // mayReaddress reports whether to replace a missing or different address, given that no other state's binding is there.
 func (o Order) mayReaddress(h Held, live markers.Observed) bool {
 	switch {
@@ -187,6 +192,8 @@ func (o Order) mayReaddress(h Held, live markers.Observed) bool {
 		return true
 	case h.native(): // its tofu_address argument decides
 		return false
+	case live.Estate != o.Estate && !o.isHere(live.Binding): // the address is one of the state that it was moved from
+		return !h.recordedAddress(h.Address.Escaped())
 	case o.readdressedSince(h, live):
 		return false
 	}

@@ -61,6 +61,8 @@ func TestMarkChanges(t *testing.T) {
 		"moved, other location": {live: "shop u@there aws_vpc.old"},
 		"previous estate":       {binding: "u@here", live: "store u@here aws_vpc.a", want: right},
 		"previous, rebound":     {binding: "u@here", live: "store v@here aws_vpc.a"},
+		"merged, address taken": {live: "store u@there aws_vpc.b", anywhere: true, want: right},
+		"renamed and swapped":   {live: "store u@here aws_vpc.b", anywhere: true},
 		"other estate":          {binding: "u@here", live: "bank u@here aws_vpc.a", anywhere: true},
 		"migrated":              {binding: "u@there", live: "shop u@there aws_vpc.a", want: "shop u@there aws_vpc.a"},
 		"migrated away":         {binding: "u@here", live: "shop u@there aws_vpc.a"},
@@ -81,7 +83,8 @@ func TestMarkChanges(t *testing.T) {
 			order.Readdress = c.readdress
 			removal := order
 			removal.Remove = true
-			if got := removal.change(h, tags); (len(got.Remove) == len(tags)) != (c.want != "") {
+			removes := c.want != "" && (c.anywhere || !strings.Contains(c.live, "@there")) // otherwise this state may be a copy
+			if got := removal.change(h, tags); (len(got.Remove) == len(tags)) != removes {
 				t.Errorf("-remove: %+v", got)
 			}
 			got := order.change(h, tags)

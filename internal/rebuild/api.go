@@ -126,6 +126,8 @@ type Result struct {
 	Warnings []string `json:"warnings,omitempty"`
 	// Plans is the number of plans that were run.
 	Plans int `json:"plans"`
+	// Accounts are the AWS accounts that were searched. It is nil if the result is complete, or one of them is not known.
+	Accounts []string `json:"-"`
 }
 
 // Complete reports whether every instance came back whole.

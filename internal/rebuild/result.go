@@ -38,6 +38,9 @@ func (r *run) finish(ctx context.Context) (*Result, error) {
 		result.Instances = append(result.Instances, r.unreachedBlocks()...)
 	}
 	r.warnIfNothingFound()
+	if !result.Complete() {
+		result.Accounts = r.accounts()
+	}
 	orphans, err := r.findOrphans(ctx)
 	if err != nil {
 		return nil, err
@@ -77,6 +80,22 @@ func (r *run) checkEstate() error {
 	}
 	return fmt.Errorf("the provider configuration sets the estate %s, not %s; check -estate, the variables and the workspace",
 		list(configured), list(r.Estates))
+}
+
+// accounts returns the accounts of the provider configurations, or nil if one is not known.
+func (r *run) accounts() []string {
+	var all []string
+	for _, i := range r.planned {
+		if i.request == nil {
+			continue
+		}
+		s, err := i.request.session.open()
+		if err != nil || s.Account == "" {
+			return nil
+		}
+		all = append(all, s.Account)
+	}
+	return upstream.Distinct(all)
 }
 
 func (r *run) warnIfNothingFound() {

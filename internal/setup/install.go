@@ -15,6 +15,9 @@ func (i *Installation) Install() error { return run(i.installSteps()) }
 // Uninstall puts an Available provider back. If interrupted, a new Inspect and Uninstall finish the work.
 func (i *Installation) Uninstall() error { return run(i.uninstallSteps()) }
 
+// Restore is Uninstall without a change to the lock file. It leaves what init would install.
+func (i *Installation) Restore() error { return run(i.restoreSteps()) }
+
 // RemoveLauncher makes the next init install the real provider.
 func (i *Installation) RemoveLauncher() error {
 	if !i.Wrapped {
@@ -42,13 +45,15 @@ func (i *Installation) installSteps() []step {
 	return append([]step{i.cacheProvider, i.cacheWrapper, i.cacheStarter, lock}, i.replacePackage(i.writeLauncher)...)
 }
 
-func (i *Installation) uninstallSteps() (steps []step) {
+func (i *Installation) uninstallSteps() []step {
+	return append(i.restoreSteps(), func() error { return i.writeLocks(false) })
+}
+
+func (i *Installation) restoreSteps() (steps []step) {
 	if i.source != i.dir {
 		steps = i.replacePackage(func(dir string) error { return copyPackage(dir, i.source) })
 	}
-	return append(steps,
-		func() error { return errors.Join(i.cleanUp(), os.RemoveAll(i.dir+mirror.TargetSuffix)) },
-		func() error { return i.writeLocks(false) })
+	return append(steps, func() error { return errors.Join(i.cleanUp(), os.RemoveAll(i.dir+mirror.TargetSuffix)) })
 }
 
 func (i *Installation) cacheProvider() error {

@@ -66,6 +66,7 @@ func TestWrappedWrongAccount(t *testing.T) {
 
 		other.Plan(ctx).MustFail(t, "Wrong AWS account", w.Account, other.Account, "state rm 'aws_vpc.a'")
 		other.Destroy(ctx, "-refresh=false").MustFail(t, "Wrong AWS account")
+		withProgram(other, other.program(own)).Run(ctx, "drill", "-cli", w.CLI.Path).MustFail(t, "Wrong AWS account", w.Account, other.Account)
 		other.MustNotWrite(t, 0)
 		w.Plan(ctx).MustBeEmpty(t)
 

@@ -1,0 +1,72 @@
+package command
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+	"github.com/tofu-estate/terraform-provider-estate/internal/place"
+)
+
+// This file has what setup and mark share to keep two states from using one estate.
+
+const estateInUseSummary = "Estate used by another state"
+
+// listEstate lists the resources of an estate. problems is the message to show if the listing has any.
+func (in *invocation) listEstate(
+	ctx context.Context, session *cloud.Session, name string, regions []string, state []estates.Held,
+) (live estates.Listing, problems string) {
+	for i, region := range regions {
+		regions[i] = cmp.Or(region, session.Region)
+	}
+	step, end := in.progress("Listing the estate "+name, -1)
+	defer end()
+	live = estates.Live(ctx, session, estates.Scope{Regions: regions, Estate: name, Known: state, Only: []string{name}}, step)
+	return live, "Another state may use the estate " + name + " already:\n" + diagnostics.Bullets(live.Problems)
+}
+
+func describeElsewhere(name string, found []estates.Elsewhere, here place.Place) string {
+	var items []string
+	for _, e := range found {
+		items = append(items, strings.TrimSpace(e.Address+" "+e.ARN))
+	}
+	return diagnostics.Listed(fmt.Sprintf("The estate %q has resources that belong to %s. This directory uses %s.",
+		name, diagnostics.Location(found[0].Location), diagnostics.Location(here.Word)), abridged(items))
+}
+
+// checkCollisions stops before mark writes an address that a resource of another state has in the estate. preview is the
+// result of a dry run.
+func (in *invocation) checkCollisions(ctx context.Context, session *cloud.Session, r retagging, preview []estates.Result) error {
+	var changed []estates.Held
+	for i, result := range preview {
+		if result.Result == estates.Changed {
+			changed = append(changed, r.resources[i])
+		}
+	}
+	name := r.order.Estate
+	live, problems := in.listEstate(ctx, session, name, estates.Regions(r.resources), r.resources)
+	if ctx.Err() != nil {
+		return errInterrupted
+	}
+	if len(live.Problems) > 0 {
+		in.warn(incompleteListingSummary, problems)
+	}
+	addresses := estates.AddressesOf(changed)
+	found := slices.DeleteFunc(r.order.BoundElsewhere(session, live, r.resources), func(e estates.Elsewhere) bool {
+		return !e.Collides || !e.IsAt(addresses)
+	})
+	if len(found) == 0 {
+		return nil
+	}
+	cli, _ := (&cliOptions{}).detectCLI(in.dir) // only its name is needed, which defaults to tofu
+	return stop(estateInUseSummary, describeElsewhere(name, found, r.order.Place),
+		"This state has other resources at the same addresses. No tags were changed.",
+		diagnostics.Advice("If this is a separate deployment, give it an estate of its own, in the provider blocks too if they set one",
+			in.commandLines("", cli, r.variables).mark("-estate "+name+"-2 -write")),
+		"If the other state no longer exists, remove the tofu-estate tag from the resources above, and run this command again.")
+}
