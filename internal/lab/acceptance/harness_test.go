@@ -163,7 +163,8 @@ func long(t *testing.T) {
 	}
 }
 
-// exhaustive is long for a test that CI leaves out. No test of ownership, denial or recovery may use it.
+// exhaustive is long for a test that CI leaves out. A test of ownership, denial or recovery may use it only if CI
+// checks the same rules in process.
 func exhaustive(t *testing.T) {
 	t.Helper()
 	if all := os.Getenv("ESTATE_ALL"); all == "" || all == "safety" {

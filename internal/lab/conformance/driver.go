@@ -1,5 +1,5 @@
 // Package conformance is one suite of ownership rules that both the native provider and the wrapper must pass. Each
-// runs it in process, through a Driver over its own fake CLI and fake account.
+// runs it in process, through a Driver over its own fake CLI and fake account, and the acceptance tests run it with a real CLI.
 package conformance
 
 import "github.com/tofu-estate/terraform-provider-estate/internal/place"
@@ -35,6 +35,8 @@ type Traits struct {
 	// Overwrites is set if AWS accepts the create of a Named resource that exists. Outside of a recovery the wrapper then
 	// treats an untagged one as hashicorp/aws does.
 	Overwrites bool
+	// Location returns what bindings have in place of a Config's location. It is nil if they have that itself.
+	Location func(string) string
 }
 
 // State is a driver's own representation of a state, or nil for an empty one. A driver never modifies it.

@@ -136,6 +136,9 @@ func (d *directory) owns() {
 	tags := markers.Observe(d.resource().Tags, false)
 	got := []string{tags.Estate, tags.Address.String(), markers.BindingPlace(tags.Binding)}
 	want := []string{d.Estate, d.driver.TypeName(d.Blocks[0].Kind) + "." + d.Blocks[0].Name, d.Location.Word}
+	if location := d.driver.Traits().Location; location != nil {
+		want[2] = location(d.Location.Word)
+	}
 	if !slices.Equal(got, want) {
 		d.t.Fatalf("the tags name %q, want %q", got, want)
 	}

@@ -1,0 +1,283 @@
+package acceptance
+
+import (
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/aws/aws-sdk-go-v2/aws"
+	"github.com/aws/aws-sdk-go-v2/service/ec2"
+	ec2types "github.com/aws/aws-sdk-go-v2/service/ec2/types"
+	"github.com/aws/aws-sdk-go-v2/service/iam"
+	iamtypes "github.com/aws/aws-sdk-go-v2/service/iam/types"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/lab/conformance"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lab/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lab/sandbox"
+	location "github.com/tofu-estate/terraform-provider-estate/internal/place"
+)
+
+// TestConformanceBehindProxy runs the conformance suite with a real CLI and the real providers, behind a proxy that serves
+// stale reads and a lagging tagging API. CI runs the same rules in process, in TestConformanceWithStaleReads.
+func TestConformanceBehindProxy(t *testing.T) {
+	exhaustive(t)
+	for name, provider := range map[string]string{"native": "estate", "wrapped": "aws"} {
+		t.Run(name, func(t *testing.T) {
+			eachCLI(t, func(t *testing.T, w *Workspace) {
+				conformance.Run(t, func(t *testing.T) conformance.Driver {
+					t.Parallel()
+					return newCLIDriver(t, w.CLI, provider)
+				})
+			})
+		})
+	}
+}
+
+// cliDriver runs the conformance suite through a CLI. Its State is the text of a state file, and each location of the suite
+// is a workspace of the local backend.
+type cliDriver struct {
+	t *testing.T
+	*Workspace
+	// provider is "estate" or "aws".
+	provider string
+}
+
+func newCLIDriver(t *testing.T, cli CLI, provider string) *cliDriver {
+	t.Helper()
+	s, err := harness.NewSandbox()
+	must(t, err)
+	t.Cleanup(s.Close)
+	d := &cliDriver{t, s.NewWorkspace(cli, t.TempDir()), provider}
+	if provider == "aws" {
+		d.TakeAWS(wrapped)
+	}
+	d.Proxy.On(faultproxy.Action("tagging:GetResources"), faultproxy.LagListing(3))
+	d.configure(conformance.Config{})
+	d.Init(t.Context()).Must(t)
+	return d
+}
+
+func (d *cliDriver) TypeName(k conformance.Kind) string {
+	return d.provider + "_" + map[conformance.Kind]string{
+		conformance.Assigned: "vpc", conformance.Named: "iam_role", conformance.Child: "iam_role_policy",
+	}[k]
+}
+
+func (d *cliDriver) Traits() conformance.Traits {
+	native := d.provider == "estate"
+	return conformance.Traits{AdoptUnmarked: native, ReplacementAdopts: native, InfersAddresses: !native, Location: d.location}
+}
+
+func workspaceOf(name string) string { return strings.Split(name, "/")[1] }
+
+func (d *cliDriver) location(name string) string {
+	here, err := location.In(d.Dir)
+	must(d.t, err)
+	return here.WithBackend(location.Backend{Type: "local"}, workspaceOf(name)).Word
+}
+
+func (d *cliDriver) Apply(c conformance.Config, s conformance.State) conformance.Result {
+	args := []string{fmt.Sprint("-refresh=", !c.NoRefresh)}
+	for _, b := range c.Blocks {
+		if c.Replace != 0 {
+			args = append(args, "-replace="+d.address(b))
+		}
+	}
+	return d.command(c, s, func(w *Workspace) Result { return w.Apply(d.t.Context(), args...) })
+}
+
+func (d *cliDriver) Import(c conformance.Config, s conformance.State, id string) conformance.Result {
+	return d.command(c, s, func(w *Workspace) Result { return w.Import(d.t.Context(), d.address(c.Blocks[0]), id) })
+}
+
+func (d *cliDriver) command(c conformance.Config, s conformance.State, run func(*Workspace) Result) conformance.Result {
+	if c.Location.Test || c.Location.Unknown != "" {
+		d.t.Skip("a CLI cannot be given this location; see TestBehindALauncher")
+	}
+	w, workspace, file := *d.Workspace, workspaceOf(c.Location.Word), stateFile
+	if workspace != "default" {
+		file = filepath.Join(stateFile+".d", workspace, stateFile)
+	}
+	w.Env = append(slices.Clone(w.Env), "TF_WORKSPACE="+workspace)
+	for name, value := range c.Env {
+		w.Env = append(w.Env, name+"="+value)
+	}
+	state, _ := s.(string)
+	must(d.t, w.Write(file, state))
+	d.configure(c)
+
+	lagging := faultproxy.Action("ec2:*", "iam:*")
+	if d.provider == "aws" { // hashicorp/aws itself fails the create of a role if these do not know it yet
+		lagging = faultproxy.And(lagging, faultproxy.Not(faultproxy.Action("iam:ListRolePolicies", "iam:ListAttachedRolePolicies")))
+	}
+	mark, stale := d.Proxy.Mark(), d.Proxy.On(lagging, faultproxy.StaleReads(1, 2, 4))
+	r := run(&w)
+	stale.Remove()
+	writes := faultproxy.Select(d.Proxy.Since(mark), faultproxy.Writes())
+	d.t.Logf("%s exited with %d after these writes:\n%s", r.Command, r.Exit, faultproxy.Format(writes))
+
+	text, err := os.ReadFile(filepath.Join(w.Dir, file))
+	must(d.t, err)
+	result := conformance.Result{
+		State: string(text), Errors: joinDiagnostics(r.Errors()), Warnings: joinDiagnostics(r.Warnings()),
+		TagWrites: len(faultproxy.Select(writes, TagWrites())),
+	}
+	result.OtherWrites = len(writes) - result.TagWrites
+	if r.Err != nil && result.Errors == "" {
+		result.Errors = r.Text()
+	}
+	d.editInstances(string(text), func(map[string]any) { result.Instances++ })
+	return result
+}
+
+func joinDiagnostics(all []Diagnostic) (text string) {
+	for _, d := range all {
+		text += d.String() + "\n"
+	}
+	return text
+}
+
+func (d *cliDriver) EditPrivate(s conformance.State, edit func([]byte) []byte) conformance.State {
+	state, _ := s.(string)
+	return d.editInstances(state, func(instance map[string]any) {
+		encoded, _ := instance["private"].(string)
+		private, err := base64.StdEncoding.DecodeString(encoded)
+		must(d.t, err)
+		instance["private"] = edit(private)
+	})
+}
+
+// editInstances returns a state after edit was called with each of its instances.
+func (d *cliDriver) editInstances(text string, edit func(map[string]any)) string {
+	if text == "" {
+		return ""
+	}
+	var state map[string]any
+	must(d.t, json.Unmarshal([]byte(text), &state))
+	resources, _ := state["resources"].([]any)
+	for _, r := range resources {
+		for _, instance := range r.(map[string]any)["instances"].([]any) {
+			edit(instance.(map[string]any))
+		}
+	}
+	edited, err := json.Marshal(state)
+	must(d.t, err)
+	return string(edited)
+}
+
+func (d *cliDriver) address(b conformance.Block) string { return d.TypeName(b.Kind) + "." + b.Name }
+
+// configure writes the configuration.
+func (d *cliDriver) configure(c conformance.Config) {
+	settings := map[string]any{"estate": c.Estate, "on_existing": c.OnExisting}
+	maps.DeleteFunc(settings, func(_ string, value any) bool { return value == "" })
+	if c.PreviousEstates != nil {
+		settings["previous_estates"] = c.PreviousEstates
+	}
+	source, resources, moved := "tofu-estate/estate", map[string]any{}, []any{}
+	if d.provider == "aws" {
+		source, settings["skip_credentials_validation"] = "hashicorp/aws", true
+	}
+	role := conformance.ResourceName
+	for _, b := range c.Blocks {
+		arguments := d.arguments(b, role)
+		arguments["lifecycle"] = map[string]any{"create_before_destroy": c.Replace == conformance.CreateFirst}
+		resources[d.TypeName(b.Kind)] = map[string]any{b.Name: arguments}
+		if b.MovedFrom != "" {
+			moved = append(moved, map[string]any{"from": d.TypeName(b.Kind) + "." + b.MovedFrom, "to": d.address(b)})
+		}
+		role = "${" + d.address(b) + ".name}"
+	}
+	file := map[string]any{
+		"terraform": map[string]any{"required_providers": map[string]any{d.provider: map[string]any{"source": source}}},
+		"provider":  map[string]any{d.provider: settings},
+		"moved":     moved,
+	}
+	if len(resources) > 0 {
+		file["resource"] = resources
+	}
+	text, err := json.Marshal(file)
+	must(d.t, err)
+	must(d.t, d.Write("main.tf.json", string(text)))
+}
+
+func (d *cliDriver) arguments(b conformance.Block, role string) map[string]any {
+	arguments := map[conformance.Kind]map[string]any{
+		conformance.Assigned: {"cidr_block": "10.0.0.0/16", "enable_dns_hostnames": b.Value == "second"},
+		conformance.Named:    {"name": conformance.ResourceName, "assume_role_policy": trustPolicy, "description": b.Value},
+		conformance.Child: {"name": conformance.ResourceName, "role": role, "policy": `{"Version":"2012-10-17",` +
+			`"Statement":[{"Sid":"` + b.Value + `","Effect":"Allow","Action":"s3:GetObject","Resource":"*"}]}`},
+	}[b.Kind]
+	if b.GeneratedName {
+		delete(arguments, "name")
+	}
+	if d.provider == "estate" && b.Kind != conformance.Child {
+		arguments["tofu_address"] = d.address(b)
+	}
+	maps.Copy(arguments, b.Arguments)
+	return arguments
+}
+
+func (d *cliDriver) Resources() (all []conformance.Resource) {
+	ctx := d.t.Context()
+	vpcs, err := d.AWS.EC2.DescribeVpcs(ctx, &ec2.DescribeVpcsInput{})
+	must(d.t, err)
+	for _, vpc := range vpcs.Vpcs {
+		if aws.ToBool(vpc.IsDefault) {
+			continue
+		}
+		hostnames, err := d.AWS.EC2.DescribeVpcAttribute(ctx,
+			&ec2.DescribeVpcAttributeInput{VpcId: vpc.VpcId, Attribute: ec2types.VpcAttributeNameEnableDnsHostnames})
+		must(d.t, err)
+		all = append(all, conformance.Resource{
+			Kind: conformance.Assigned, ID: *vpc.VpcId,
+			Value: map[bool]string{false: "first", true: "second"}[aws.ToBool(hostnames.EnableDnsHostnames.Value)],
+			Tags:  sandbox.TagMap(vpc.Tags, func(t ec2types.Tag) (key, value *string) { return t.Key, t.Value }),
+		})
+	}
+	roles, err := d.AWS.List(ctx, "estate_iam_role")
+	must(d.t, err)
+	for _, role := range roles {
+		live, err := d.AWS.IAM.GetRole(ctx, &iam.GetRoleInput{RoleName: &role.ID})
+		must(d.t, err)
+		all = append(all, conformance.Resource{
+			Kind: conformance.Named, ID: role.ID, Value: aws.ToString(live.Role.Description), Tags: role.Tags,
+		})
+	}
+	policies, err := d.AWS.List(ctx, "estate_iam_role_policy")
+	must(d.t, err)
+	for _, policy := range policies {
+		all = append(all, conformance.Resource{Kind: conformance.Child, ID: policy.ID})
+	}
+	return all
+}
+
+func (d *cliDriver) SetTags(r conformance.Resource, tags map[string]string) {
+	ctx, all := d.t.Context(), d.Resources()
+	keys := slices.Collect(maps.Keys(all[slices.IndexFunc(all, func(o conformance.Resource) bool { return o.ID == r.ID })].Tags))
+	for _, key := range keys {
+		var err error
+		if r.Kind == conformance.Assigned {
+			_, err = d.AWS.EC2.DeleteTags(ctx, &ec2.DeleteTagsInput{Resources: []string{r.ID}, Tags: []ec2types.Tag{{Key: &key}}})
+		} else {
+			_, err = d.AWS.IAM.UntagRole(ctx, &iam.UntagRoleInput{RoleName: &r.ID, TagKeys: []string{key}})
+		}
+		must(d.t, err)
+	}
+	for key, value := range tags {
+		var err error
+		if r.Kind == conformance.Assigned {
+			_, err = d.AWS.EC2.CreateTags(ctx,
+				&ec2.CreateTagsInput{Resources: []string{r.ID}, Tags: []ec2types.Tag{{Key: &key, Value: &value}}})
+		} else {
+			_, err = d.AWS.IAM.TagRole(ctx, &iam.TagRoleInput{RoleName: &r.ID, Tags: []iamtypes.Tag{{Key: &key, Value: &value}}})
+		}
+		must(d.t, err)
+	}
+}
