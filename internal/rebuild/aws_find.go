@@ -193,7 +193,11 @@ func (s *awsSession) checkParent(ctx context.Context, i *instance, q discovery.Q
 		return nil
 	}
 	f.parentTags = parent.Tags
-	return s.run.checkOwner(i, "Its parent "+id, parent.Tags)
+	err = s.run.checkOwner(i, "Its parent "+id, parent.Tags)
+	if p, ok := errors.AsType[*problem](err); ok && p.cause == OtherOwner {
+		p.ofSharedParent = true
+	}
+	return err
 }
 
 func (s *awsSession) importIDs(q discovery.Query, all ...*discovery.Resource) (ids []string) {

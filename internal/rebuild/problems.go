@@ -19,6 +19,8 @@ type problem struct {
 	choices             []string
 	// outlastsImport is set if an import block does not solve it.
 	outlastsImport bool
+	// ofSharedParent is set if only the parent has another owner, as for a record in a shared zone. The wrapper imports those.
+	ofSharedParent bool
 }
 
 func (p *problem) Error() string { return p.reason }

@@ -128,7 +128,7 @@ func (r *run) describe(i *instance) Instance {
 	out, p := Instance{Address: i.name, Type: i.Address.Type, Outcome: Recovered}, i.problem
 	if i.entry != nil {
 		out.Method = i.method
-	} else if i.Imported && p.cause != OtherLocation && p.cause != OtherOwner && !p.outlastsImport {
+	} else if i.Imported && p.cause != OtherLocation && (p.cause != OtherOwner || p.ofSharedParent) && !p.outlastsImport {
 		p = importedByPlan()
 	}
 	if e := i.restored; e != nil {

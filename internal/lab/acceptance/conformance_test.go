@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -119,7 +120,8 @@ func (d *cliDriver) command(c conformance.Config, s conformance.State, run func(
 	mark, stale := d.Proxy.Mark(), d.Proxy.On(lagging, faultproxy.StaleReads(1, 2, 4))
 	r := run(&w)
 	stale.Remove()
-	writes := faultproxy.Select(d.Proxy.Since(mark), faultproxy.Writes())
+	// As in the fake accounts, a write that AWS rejects does not count.
+	writes := faultproxy.Select(d.Proxy.Since(mark), func(c faultproxy.Call) bool { return c.Write && c.Status < http.StatusBadRequest })
 	d.t.Logf("%s exited with %d after these writes:\n%s", r.Command, r.Exit, faultproxy.Format(writes))
 
 	text, err := os.ReadFile(filepath.Join(w.Dir, file))

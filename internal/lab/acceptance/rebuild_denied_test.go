@@ -39,6 +39,9 @@ func TestRebuildLosesOnlyWhatIsDenied(t *testing.T) {
 	eachWrapped(t, deniedEstate, func(t *testing.T, w *Workspace) {
 		w.Apply(t.Context()).Must(t)
 		lost := ids(t, w)
+		denial := w.Proxy.On(faultproxy.Action("s3:HeadBucket"), faultproxy.Deny())
+		w.Destroy(t.Context(), "-target=aws_s3_bucket.denied").MustFail(t, "stays in the state")
+		denial.Remove()
 		must(t, w.ForgetState())
 		w.Proxy.On(faultproxy.Action("secretsmanager:ListSecretVersionIds"),
 			faultproxy.Answer(http.StatusBadRequest, "ExpiredTokenException", "The security token is expired"))

@@ -182,3 +182,30 @@ func TestSetupAfterASplit(t *testing.T) {
 		mustRelabel(t, part, "part", "three", 1)
 	})
 }
+
+// The drill's fix works for an untaggable resource whose parent belongs to another estate.
+func TestChildOfAnotherEstatesParent(t *testing.T) {
+	const policy = `
+resource "aws_iam_role_policy" "p" {
+  name   = "p"
+  role   = "shared"
+  policy = jsonencode({ Version = "2012-10-17", Statement = [{ Effect = "Allow", Action = "s3:GetObject", Resource = "*" }] })
+}
+`
+	eachWrapped(t, policy, func(t *testing.T, w *Workspace) {
+		ctx, program := t.Context(), withProgram(w, w.program(own))
+		must(t, w.AWS.MakeRole(ctx, "shared", map[string]string{TagEstate: "bank", TagAddress: "aws_iam_role.shared"}))
+		w.Apply(ctx).Must(t)
+		program.Run(ctx, "drill", "-cli", w.CLI.Path).MustFail(t, "keep an import block")
+		must(t, w.Write("import.tf", "import {\nto = aws_iam_role_policy.p\nid = \"shared:p\"\n}"))
+		program.Run(ctx, "drill", "-cli", w.CLI.Path).Must(t)
+
+		must(t, w.ForgetState())
+		mark := w.Proxy.Mark()
+		w.Apply(ctx).Must(t)
+		w.MustNotWrite(t, mark)
+		if got := ids(t, w)["aws_iam_role_policy.p"]; got != "shared:p" {
+			t.Errorf("the state has %q", got)
+		}
+	})
+}
