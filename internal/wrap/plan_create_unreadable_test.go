@@ -129,11 +129,11 @@ func TestResponseOfAProxyIsNotAbsence(t *testing.T) {
 }
 
 func TestEmptySearchDoesNotReplaceAFailedListing(t *testing.T) {
-	d := newWorkdir(t, bucketBlock+vpcBlock)
+	d := newWorkdir(t, bucketBlock+`resource "aws_iam_role" "r" { name_prefix = "app-" }`)
 	d.loseState()
-	d.edit("10.0.0.0/16", "10.5.0.0/16")
+	d.edit("app-", "api-")
 	d.aws.tagListError = errFakeDenied
-	d.plan().stops("aws_vpc.main", "it may exist already")
+	d.plan().stops("aws_iam_role.r", "it may exist already")
 }
 
 func TestHiddenDenialOfAParentIsNotAbsence(t *testing.T) {
