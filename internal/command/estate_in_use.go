@@ -51,7 +51,7 @@ func (in *invocation) checkCollisions(ctx context.Context, session *cloud.Sessio
 	name := r.order.Estate
 	live, problems := in.listEstate(ctx, session, name, estates.Regions(r.resources), r.resources)
 	if ctx.Err() != nil {
-		return errInterrupted
+		return fmt.Errorf("%w; run the same command again to finish", errInterrupted)
 	}
 	if len(live.Problems) > 0 {
 		in.warn(incompleteListingSummary, problems)

@@ -58,7 +58,7 @@ func (r retagging) run(ctx context.Context, in *invocation, session *cloud.Sessi
 		return run(write), nil
 	}
 	preview := run(false)
-	if ctx.Err() != nil || !slices.ContainsFunc(preview, func(r estates.Result) bool { return r.Result == estates.Changed }) {
+	if !slices.ContainsFunc(preview, func(r estates.Result) bool { return r.Result == estates.Changed }) {
 		return preview, nil
 	}
 	if err := in.checkCollisions(ctx, session, r, preview); err != nil || !write {

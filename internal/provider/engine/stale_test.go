@@ -165,7 +165,7 @@ func TestLaterWriteOfAnotherStateOutranksOurs(t *testing.T) {
 }
 
 func TestAddressFromBeforeAMoveIsNoRival(t *testing.T) {
-	withClock(t, func(t *testing.T, w *world, c *core, id string) {
+	withClock(t, func(_ *testing.T, w *world, c *core, id string) {
 		const moved = "estate_widget.old"
 		old, arguments := w.thing("widget", id).tags, maps.Clone(c.config[atA])
 		c.rename(atA, moved)
