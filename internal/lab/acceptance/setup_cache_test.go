@@ -2,6 +2,7 @@ package acceptance
 
 import (
 	"archive/zip"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -35,12 +36,21 @@ func TestStoredProviderSurvivesAnotherProject(t *testing.T) {
 
 		const repair = "terraform-provider-estate setup -install-only -write"
 		for _, program := range []string{"wrapper/*/terraform-provider-aws", "aws/*/*/*/terraform-provider-aws*"} {
-			must(t, os.Truncate(onlyMatch(t, stored, program), 1<<20))
+			cutShort(t, onlyMatch(t, stored, program))
 			w.Plan(ctx).MustFail(t, repair)
 			runSetup(t, w, strings.Fields(repair)[2:]...).Must(t)
 		}
 		w.Plan(ctx).Must(t)
 	})
+}
+
+// cutShort replaces a program with its beginning. It cannot be truncated while a process of the last command still runs it.
+func cutShort(t *testing.T, name string) {
+	t.Helper()
+	f, err := os.Open(name)
+	must(t, err)
+	start, err := io.ReadAll(io.LimitReader(f, 1<<20))
+	must(t, errors.Join(err, f.Close(), os.Remove(name), os.WriteFile(name, start, 0o755)))
 }
 
 func onlyMatch(t *testing.T, dir, pattern string) string {
