@@ -39,6 +39,15 @@ func (in *invocation) commandLines(cli string, e executable, variables []place.O
 	return c
 }
 
+// defaultLines is commandLines for a command without the -cli option.
+func (in *invocation) defaultLines(variables ...place.Option) commandLines {
+	cli, _ := (&cliOptions{}).detectCLI(in.dir) // only its name is needed, which defaults to tofu
+	return in.commandLines("", cli, variables)
+}
+
+// cli returns a command of the CLI that takes variables.
+func (c commandLines) cli(command string) string { return c.tool + " " + command + c.files }
+
 // state returns a subcommand of the CLI's state command.
 func (c commandLines) state(name string) string {
 	if c.kind == place.OpenTofu { // its backend and state encryption may use variables

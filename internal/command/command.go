@@ -15,6 +15,7 @@ import (
 	"github.com/hashicorp/cli"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 )
 
 // Exit statuses.
@@ -145,6 +146,7 @@ func (r *runner) parse(args []string) error {
 	if err := r.flags.Parse(args); err != nil {
 		return err
 	}
+	r.in.options = r.typedOptions(args[:len(args)-r.flags.NArg()])
 	args = r.flags.Args()
 	for _, a := range args {
 		if _, err := os.Stat(a); err != nil && strings.HasPrefix(a, "-") {
@@ -162,4 +164,21 @@ func (r *runner) parse(args []string) error {
 		return fmt.Errorf("missing argument %s", want[len(args)].name)
 	}
 	return nil
+}
+
+// typedOptions splits options that have been parsed without an error. It leaves out those with an empty value.
+func (r *runner) typedOptions(args []string) (out []place.Option) {
+	for i := 0; i < len(args) && args[i] != "--"; i++ {
+		name, value, inline := strings.Cut(strings.TrimLeft(args[i], "-"), "=")
+		b, ok := r.flags.Lookup(name).Value.(interface{ IsBoolFlag() bool })
+		isSwitch := ok && b.IsBoolFlag()
+		if !inline && !isSwitch {
+			i++
+			value = args[i]
+		}
+		if value != "" || isSwitch {
+			out = append(out, place.Option{Name: name, Value: value})
+		}
+	}
+	return out
 }

@@ -63,10 +63,9 @@ func (in *invocation) checkCollisions(ctx context.Context, session *cloud.Sessio
 	if len(found) == 0 {
 		return nil
 	}
-	cli, _ := (&cliOptions{}).detectCLI(in.dir) // only its name is needed, which defaults to tofu
 	return stop(estateInUseSummary, describeElsewhere(name, found, r.order.Place),
 		"This state has other resources at the same addresses. No tags were changed.",
 		diagnostics.Advice("If this is a separate deployment, give it an estate of its own, in the provider blocks too if they set one",
-			in.commandLines("", cli, r.variables).mark("-estate "+name+"-2 -write")),
+			in.defaultLines(r.variables...).mark("-estate "+name+"-2 -write")),
 		"If the other state no longer exists, remove the tofu-estate tag from the resources above, and run this command again.")
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 )
 
 var errInterrupted = errors.New("interrupted")
@@ -18,6 +19,8 @@ var errInterrupted = errors.New("interrupted")
 // invocation is one run of a command: its arguments, and the output that it collects.
 type invocation struct {
 	description
+	// options are those of the command line, as they were typed. Value is "" for a switch.
+	options []place.Option
 	// args are the positional arguments before dir.
 	args []string
 	dir  string

@@ -219,3 +219,58 @@ func TestMarkNeedsTheLocationOfTheState(t *testing.T) {
 		})
 	}
 }
+
+func TestAdviceInATerragruntUnitRepeatsTheCommand(t *testing.T) {
+	enter(t, map[string]string{"my unit/terragrunt.hcl": "", "my unit/main.tf": "", "s.tfstate": topicState("a"), "p.tfvars": ""})
+	dir, err := os.Getwd()
+	noErrors(t, err)
+	for args, want := range map[string]string{
+		"mark -estate shop --write -state s.tfstate": "mark -estate=shop -write -state=" + dir + "/s.tfstate",
+		"mark -var a=secret -var-file=p.tfvars -state= -estate=shop --": "mark -var-file=" + dir + "/p.tfvars -estate=shop " +
+			"Add your -var options to this command.",
+		`mv -write=false -estate shop aws_vpc.a aws_vpc.b["x"]`: `mv -write=false -estate=shop aws_vpc.a 'aws_vpc.b["x"]'`,
+		"setup -undo -estate shop -write":                       "setup -undo -estate=shop -write",
+	} {
+		want = "cd 'my unit' && " + terragruntExec + program + " " + want
+		if _, errs := must(t, Failed, append(strings.Fields(args), "my unit")...); !strings.HasSuffix(strings.TrimSpace(errs), want) {
+			t.Errorf("%s: want %q in:\n%s", args, want, errs)
+		}
+	}
+}
+
+func TestRemovingTagsOfAnotherLocationWarns(t *testing.T) {
+	const original, warning = "u@s3/default/1", "State was moved or copied"
+	for _, args := range []string{"mark -estate=shop -remove -write", "release -estate=shop -write aws_sns_topic.a"} {
+		t.Run(args, func(t *testing.T) {
+			state := versionedState(t, "x", 1, instance{"a", "a", "a", original})
+			fake := enterInitialized(t, map[string]string{"main.tf": "", "terraform.tfstate": state})
+			fake.tags[topic("a")] = topicTags("shop", "a", original)
+			if _, errs := must(t, Fine, strings.Fields(args)...); !strings.Contains(errs, warning) || len(fake.tags[topic("a")]) > 0 {
+				t.Fatalf("the tags are %v after:\n%s", fake.tags[topic("a")], errs)
+			}
+			must(t, Fine, "mark", "-estate=shop", "-write")
+			if got := fake.tags[topic("a")]; got[markers.BindingKey] != original {
+				t.Errorf("mark restored %v", got)
+			}
+			if _, errs := must(t, Findings, "mark", "-estate=shop", "-remove", "-anywhere"); errs != "" {
+				t.Errorf("with -anywhere: %s", errs)
+			}
+		})
+	}
+}
+
+// A piped state that has all its bindings needs no backend, as in earlier releases.
+func TestRemovingTagsWithoutInit(t *testing.T) {
+	const binding = "u@s3/default/1"
+	for _, unit := range []string{"terragrunt.hcl", "README"} {
+		fake := enterInitialized(t, map[string]string{
+			"main.tf": "terraform {\nbackend \"s3\" {}\n}", unit: "", "s.tfstate": versionedState(t, "x", 1, instance{"a", "a", "a", binding}),
+		})
+		noErrors(t, os.RemoveAll(".terraform"))
+		fake.tags[topic("a")] = topicTags("shop", "a", binding)
+		_, errs := must(t, Fine, "mark", "-estate=shop", "-state=s.tfstate", "-remove", "-write")
+		if got := fake.tags[topic("a")]; len(got) > 0 || strings.Contains(errs, "moved or copied") {
+			t.Errorf("with %s, the tags are %v after:\n%s", unit, got, errs)
+		}
+	}
+}

@@ -46,8 +46,8 @@ func (c *mvCommand) run(ctx context.Context, in *invocation) (int, error) {
 	if err != nil {
 		return Failed, fmt.Errorf("cannot move %s to %s: %w", from, to, err)
 	}
-	next := fmt.Sprintf("If the state still has the old address, add a moved block or run:\n\n  tofu state mv %s %s",
-		quoted(from), quoted(to))
+	next := fmt.Sprintf("If the state still has the old address, add a moved block or run:\n\n  %s %s %s",
+		in.defaultLines().state("mv"), quoted(from), quoted(to))
 	return c.retag(ctx, in, retagging{resources: moved, order: estates.Order{Before: before}, afterWrite: next})
 }
 

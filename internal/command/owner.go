@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/place"
@@ -49,17 +48,13 @@ func (o *ownerOptions) owner(dir string) (estates.Owner, error) {
 	return estates.Owner{Estate: o.estate, Place: here, Anywhere: o.anywhere}, err
 }
 
-// checkLocation stops a command that would take a local state for the one that the directory really uses. isNeeded is false if
-// it neither writes nor compares a location.
-func (in *invocation) checkLocation(isNeeded bool) error {
-	_, err := os.Stat(place.DataDir(in.dir))
-	if bypassesTerragrunt(in.dir) && (err != nil || containsAny(in.dir, ".terragrunt-cache")) {
-		return stop("Directory is a Terragrunt unit",
-			"Terragrunt runs the CLI with a backend and provider blocks that this command does not see here. No tags were changed.",
-			diagnostics.Advice("In the unit, run it again with the same options and without a pipe", terragruntExec+program+" "+in.name))
+// checkLocation returns an error if a command would take a local state for the one that the directory really uses.
+func (in *invocation) checkLocation() error {
+	if err := in.checkUnit(); err != nil {
+		return err
 	}
 	backend, _ := place.ReadBackend(place.DataDir(in.dir)) // place.In reports a failure
-	if !isNeeded || backend.Type != "local" || backend.Config != nil || backend.StateStore {
+	if backend.Type != "local" || backend.Config != nil || backend.StateStore {
 		return nil
 	}
 	if tree, _ := (&configOptions{}).loadTree(in.dir); tree.Root != nil && !slices.Contains([]string{"", "local"}, tree.Root.Backend.Type) {

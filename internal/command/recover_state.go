@@ -161,12 +161,12 @@ func printRebuilt(in *invocation, result *rebuild.Result) {
 }
 
 func (c *recoverCommand) printNextSteps(in *invocation, tool executable, complete bool) {
-	cli, file := tool.name(), c.stateOut
-	if absolute, err := filepath.Abs(file); err == nil && filepath.Clean(in.dir) != "." {
-		cli, file = cli+" -chdir="+quoted(in.dir), absolute
+	lines, file := in.commandLines(c.cli, tool, c.variables), c.stateOut
+	if absolute, err := filepath.Abs(file); err == nil && (lines.dir != "" || lines.terragrunt) {
+		file = absolute
 	}
 	in.print("\nWrote %s. It is not encrypted and may contain secrets; delete it after you have run:\n\n"+
-		"  %s state push %s\n  %[2]s plan", c.stateOut, cli, quoted(file))
+		"  %s %s\n  %s", c.stateOut, lines.state("push"), quoted(file), lines.cli("plan"))
 	if !complete {
 		in.print("\nDo not apply before you have dealt with the instances listed above.")
 	}

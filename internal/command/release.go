@@ -44,6 +44,7 @@ func (c *releaseCommand) run(ctx context.Context, in *invocation) (int, error) {
 	if len(resources) == 0 {
 		return Failed, fmt.Errorf("the state has no AWS resource at %s", address)
 	}
-	next := "To stop managing these resources, remove them from the configuration and run:\n\n  tofu state rm " + quoted(address)
+	next := "To stop managing these resources, remove them from the configuration and run:\n\n  " +
+		in.defaultLines().state("rm") + " " + quoted(address)
 	return c.retag(ctx, in, retagging{resources: resources, order: estates.Order{Remove: true}, afterWrite: next})
 }

@@ -9,7 +9,9 @@ import (
 	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 )
 
@@ -67,13 +69,30 @@ func (r retagging) run(ctx context.Context, in *invocation, session *cloud.Sessi
 	return run(true), nil
 }
 
+// warnAboutCopy names the resources that lose tags with another state location. A moved state and a copy look the same.
+func (r retagging) warnAboutCopy(in *invocation, results []estates.Result) {
+	var items []string
+	for i, result := range results {
+		if binding := r.resources[i].Binding; result.Result == estates.Changed && r.order.MayBeCopy(binding) {
+			items = append(items, result.Address+": "+diagnostics.Location(markers.BindingPlace(binding)))
+		}
+	}
+	if len(items) > 0 {
+		in.warn("State was moved or copied", diagnostics.Listed("The tags to remove name another state location:", abridged(items))+
+			"\n\nIf this state is a copy, they are the original's. To restore them after -write, run mark in the original's "+
+			"directory and workspace. If the state was moved here, there is nothing to do.")
+	}
+}
+
 // retag makes or previews a change, prints the results and returns the exit status.
 func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (int, error) {
 	isUnbound := func(h estates.Held) bool { return h.Taggable && h.Binding == "" }
-	err := in.checkLocation(o.anywhere || r.order.Remove || r.order.From != "" || slices.ContainsFunc(r.resources, isUnbound))
-	if err != nil {
-		return Failed, err
+	writesLocation := !r.order.Remove && (o.anywhere || r.order.From != "" || slices.ContainsFunc(r.resources, isUnbound))
+	unknownLocation := in.checkLocation()
+	if unknownLocation != nil && writesLocation {
+		return Failed, unknownLocation
 	}
+	var err error
 	if r.order.Owner, err = o.owner(in.dir); err != nil {
 		return Failed, err
 	}
@@ -84,6 +103,9 @@ func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (
 	results, err := r.run(ctx, in, session, o.write)
 	if err != nil {
 		return Failed, err
+	}
+	if r.order.Remove && unknownLocation == nil {
+		r.warnAboutCopy(in, results)
 	}
 	in.result = map[string]any{"written": o.write, "objects": results}
 	if !in.json {
@@ -105,8 +127,7 @@ func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (
 		in.print("Skipped: %d, for the reasons above.", n)
 	}
 	if !r.order.Remove {
-		cli, _ := (&cliOptions{}).detectCLI(in.dir) // only its name is needed, which defaults to tofu
-		in.printTransfer(in.commandLines("", cli, r.variables), o.estate, results)
+		in.printTransfer(in.defaultLines(r.variables...), o.estate, results)
 	}
 	switch {
 	case ctx.Err() != nil:

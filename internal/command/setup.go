@@ -117,7 +117,7 @@ type setupStep struct {
 }
 
 func (c *setupCommand) run(ctx context.Context, in *invocation) (status int, err error) {
-	if err := c.validate(in.dir); err != nil {
+	if err := c.validate(in); err != nil {
 		return Failed, err
 	}
 	if !c.installOnly {
@@ -138,7 +138,8 @@ func (c *setupCommand) run(ctx context.Context, in *invocation) (status int, err
 	return status, err
 }
 
-func (c *setupCommand) validate(dir string) error {
+func (c *setupCommand) validate(in *invocation) error {
+	dir := in.dir
 	if c.undo && c.installOnly {
 		return errors.New("-undo and -install-only cannot be combined")
 	}
@@ -148,7 +149,7 @@ func (c *setupCommand) validate(dir string) error {
 	files, err := os.ReadDir(dir)
 	isModule := slices.ContainsFunc(files, func(f os.DirEntry) bool { return configuration.IsConfiguration(f.Name()) })
 	if bypassesTerragrunt(dir) && !(isModule && c.installOnly) {
-		return c.terragruntError(dir)
+		return c.terragruntError(in)
 	}
 	if err != nil || isModule {
 		return err
@@ -191,8 +192,8 @@ func (s *setupRun) execute(ctx context.Context) (int, error) {
 		return Findings, nil
 	case s.undo:
 		s.in.print("\nThe wrapper is removed. Commit the changed files, and run \"%s init\" in other clones.\n"+
-			"Then run \"%[1]s apply -refresh-only\": \"%[1]s show\" fails while the state has the wrapper's attributes.",
-			s.executable.name())
+			"Then run \"%s\": \"%[1]s show\" fails while the state has the wrapper's attributes.",
+			s.lines().tool, s.lines().cli("apply -refresh-only"))
 	case !s.installOnly:
 		s.in.print("\nThe wrapper is installed. Commit any changed files, and run \"setup -write\" in other clones.")
 	}

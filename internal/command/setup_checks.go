@@ -96,12 +96,12 @@ func (s *setupRun) isUnused(ctx context.Context, workspace string) bool {
 // checkUndo stops if the state is older than some tags. They would stay, and nothing would respect them any more.
 // It also stops if the credentials reach none of the tags.
 func (s *setupRun) checkUndo() error {
-	if estates.InOtherAccounts(s.session, s.state) && s.configuresEstate() {
+	if estates.InOtherAccounts(s.session, s.state) && s.isProtected() {
 		return stop(wrongAccountSummary, fmt.Sprintf("The credentials are of the account %s, which has none of the state's "+
 			"resources, so their tags cannot be removed. Nothing was changed.", s.session.Account),
 			"Put credentials of the resources' account into the environment, and run this command again.",
-			diagnostics.Advice("If only the provider blocks can reach that account, remove estate from them. Then let the wrapper "+
-				"remove the tags, and remove the wrapper", s.lines().tool+" apply"+s.lines().files, s.command("-undo -write")))
+			diagnostics.Advice("If only the provider blocks can reach that account, remove estate from them, and unset "+
+				"TOFU_ESTATE. Then let the wrapper remove the tags, and remove the wrapper", s.lines().cli("apply"), s.command("-undo -write")))
 	}
 	var outdated []string
 	for _, r := range s.result.Resources {
@@ -117,6 +117,9 @@ func (s *setupRun) checkUndo() error {
 		s.lines().own("drill", s.cliOption())))
 }
 
+// isProtected reports whether an undo has more to remove than tags. The estate may come from TOFU_ESTATE.
+func (s *setupRun) isProtected() bool { return s.configuresEstate() || s.installation.Wrapped }
+
 // checkOtherOwners stops an undo that would take away what keeps this state from destroying the resources of another one.
 func (s *setupRun) checkOtherOwners() error {
 	var left []string
@@ -125,14 +128,14 @@ func (s *setupRun) checkOtherOwners() error {
 			left = append(left, r.Address+": "+r.Why)
 		}
 	}
-	if len(left) == 0 || !s.configuresEstate() {
+	if len(left) == 0 || !s.isProtected() {
 		return nil
 	}
 	return stop("Resource has another owner", diagnostics.Listed("The tags of these resources do not show that this state manages "+
 		"them. Without the wrapper, an apply could change or destroy them. Nothing was changed.", abridged(left)),
 		"If this is an old state or a copy, use the current one in its own directory and workspace.",
 		diagnostics.Advice("If a resource belongs to another state, remove its block and run", s.lines().state("rm")+" ADDRESS"),
-		diagnostics.Advice("If this state was moved here, and the old location is no longer used, run", s.command("-anywhere -undo -write")))
+		diagnostics.Advice("If this state was moved here, and the old location is no longer used, run", s.again("-anywhere -undo")))
 }
 
 // abridged limits a list for a message.

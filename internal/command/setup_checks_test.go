@@ -120,6 +120,23 @@ func TestUndoStopsAtResourcesOfAnotherOwner(t *testing.T) {
 	}
 }
 
+func TestUndoStopsIfTheEnvironmentSetsTheEstate(t *testing.T) {
+	const original = "u@s3/default/1"
+	state := versionedState(t, "x", 1, instance{"a", "a", "a", original})
+	fake := enterInitialized(t, map[string]string{"main.tf": `provider "aws" {}`, "terraform.tfstate": state})
+	fake.tags[topic("a")] = topicTags("site", "a", original)
+	t.Setenv("TOFU_ESTATE", "site")
+	mustSetup(t, Fine, "-install-only -write")
+	write(t, "terraform.tfstate", regexp.MustCompile(`\d{12}`).ReplaceAllString(state, "999999999999"))
+	mustStop(t, fake, "-undo -write", wrongAccountSummary)
+
+	write(t, "terraform.tfstate", state)
+	mustStop(t, fake, "-undo -write", "Resource has another owner")
+	t.Setenv("TOFU_ESTATE", "") // it may be set only in CI
+	moved := mustStop(t, fake, "-estate=site -undo -write", "Resource has another owner")[0]
+	mustSetup(t, Fine, moved, "Remove the ownership tags from 1 resource")
+}
+
 func TestSetupInAWorkspaceWhoseNameIsNoEstate(t *testing.T) {
 	fake := enterInitialized(t, map[string]string{
 		"main.tf": `provider "aws" { estate = "site-${terraform.workspace}" }`, "PR_12.tfstate": topicState("a"),
@@ -146,7 +163,7 @@ func TestAdviceInATerragruntWorkingCopy(t *testing.T) {
 	const undo = "-estate site-2 -undo -write"
 	mustStop(t, fake, "-undo -write", terragruntExec+program+" setup "+undo)
 	write(t, "main.tf", generated+`provider "aws" {}`)
-	mustSetup(t, Fine, undo, "Remove the ownership tags from 1 resource")
+	mustSetup(t, Fine, undo, "Remove the ownership tags from 1 resource", `"terragrunt apply -refresh-only"`)
 }
 
 func TestSetupFindsNativeTypesOfAnotherState(t *testing.T) {

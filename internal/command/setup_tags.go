@@ -95,7 +95,7 @@ func (s *setupRun) warnAboutUnlistedTags() {
 	}
 	s.in.warn("Ownership tags may remain", fmt.Sprintf("AWS's tagging API lists no ownership tags on these resources:\n  %s\n"+
 		"It can take a few minutes to list new tags. If they were tagged recently, wait and then run:\n"+
-		"  %s setup -estate %s -undo -write", strings.Join(abridged(addresses), "\n  "), program, cmp.Or(s.estate, "NAME")))
+		"  %s", strings.Join(abridged(addresses), "\n  "), s.command("-estate "+cmp.Or(s.estate, "NAME")+" -undo -write")))
 }
 
 func countResources(n int) string {
@@ -144,7 +144,7 @@ func (s *setupRun) retag(ctx context.Context, all []estates.Held, write bool) {
 	step, end := s.in.tagProgress(write, len(all))
 	defer end()
 	s.result.Resources = nil
-	order := estates.Order{Remove: s.undo, InState: estates.AddressesOf(all), Declared: s.settings.declared()}
+	order := estates.Order{Remove: s.undo, OnlyHere: s.undo, InState: estates.AddressesOf(all), Declared: s.settings.declared()}
 	for _, name := range slices.Sorted(maps.Keys(byEstate)) {
 		order.Owner = s.owner(name)
 		s.result.Resources = append(s.result.Resources, order.Run(ctx, s.session, byEstate[name], write, step)...)
@@ -209,7 +209,7 @@ func (s *setupRun) printUntagged() error {
 	}
 	if s.write && s.count(estates.Failed) > 0 {
 		s.in.print("\nFor those that failed, correct the cause and run this command again. Or, when it has finished, run\n"+
-			"\"%s apply\", which changes the tags through hashicorp/aws.", s.executable.name())
+			"\"%s\", which changes the tags through hashicorp/aws.", s.lines().cli("apply"))
 	}
 	return err
 }

@@ -38,6 +38,9 @@ func (in *invocation) storedState(ctx context.Context, variables []place.Option)
 // has superseded, because tags that were written since would be set back.
 func (in *invocation) currentState(ctx context.Context, path string, variables []place.Option) (*configuration.State, error) {
 	if path = orPipe(ctx, path); path == "" {
+		if err := in.checkUnit(); err != nil {
+			return nil, err
+		}
 		state, err := in.storedState(ctx, variables)
 		if err != nil && ctx.Err() == nil {
 			err = fmt.Errorf("reading the state: %w\n\nPipe it in with \"state pull\", or use -state FILE", err)

@@ -31,6 +31,8 @@ type Order struct {
 	Before map[string]markers.Address
 	// Remove takes the markers off.
 	Remove bool
+	// OnlyHere leaves tags that name another location, even if the state has the same binding.
+	OnlyHere bool
 	// InState is set if the order covers the whole state. An address tag that is not in it is out of date.
 	InState Addresses
 	// Declared reports whether the configuration has an address. It may be nil.
@@ -144,7 +146,7 @@ func (o Order) claim(h Held, tags map[string]string) (kept markers.Observed, con
 	case o.relocatedSince(h, live):
 		return kept, outdated("its state was moved to " + markers.BindingPlace(live.Binding) + " after this one was " +
 			"written; only if this state is the current one, run mark with -anywhere -readdress")
-	case live.Binding != "" && !o.owns(h, live.Binding), o.Remove && o.mayBeCopy(live.Binding):
+	case live.Binding != "" && !o.owns(h, live.Binding), o.OnlyHere && o.MayBeCopy(live.Binding):
 		return kept, Change{Left: "another state manages it (binding " + live.Binding + "); if you moved that state here, add -anywhere"}
 	case c.Kind == markers.Ours, o.mayReaddress(h, live):
 		return live, conflict
@@ -176,9 +178,9 @@ func (o Order) owns(h Held, live string) bool {
 	return live == h.Binding || (o.Anywhere || o.isHere(live)) && (h.attribute == nil || !h.replacedBinding(live))
 }
 
-// mayBeCopy reports whether a live binding names another location. A copy of a state has the bindings of the original.
-func (o Order) mayBeCopy(live string) bool {
-	return markers.BindingPlace(live) != "" && !o.isHere(live) && !o.Anywhere
+// MayBeCopy reports whether a binding names another location. A copy of a state has the bindings of the original.
+func (o Owner) MayBeCopy(binding string) bool {
+	return markers.BindingPlace(binding) != "" && !o.isHere(binding) && !o.Anywhere
 }
 
 // mayReaddress reports whether to replace a missing or different address, given that no other state's binding is there.

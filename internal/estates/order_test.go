@@ -83,9 +83,13 @@ func TestMarkChanges(t *testing.T) {
 			order.Readdress = c.readdress
 			removal := order
 			removal.Remove = true
+			if got := removal.change(h, tags); (len(got.Remove) == len(tags)) != (c.want != "") {
+				t.Errorf("-remove: %+v", got)
+			}
+			removal.OnlyHere = true
 			removes := c.want != "" && (c.anywhere || !strings.Contains(c.live, "@there")) // otherwise this state may be a copy
 			if got := removal.change(h, tags); (len(got.Remove) == len(tags)) != removes {
-				t.Errorf("-remove: %+v", got)
+				t.Errorf("-undo: %+v", got)
 			}
 			got := order.change(h, tags)
 			maps.Copy(tags, got.Set)

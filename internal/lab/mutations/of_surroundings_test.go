@@ -112,7 +112,7 @@ var ofSurroundings = []mutation{
 	},
 	{
 		breaks: "a copy of a state removes the tags of the original", section: 6, file: "internal/estates/order.go",
-		old: `, o.Remove && o.mayBeCopy(live.Binding)`,
+		old: `, o.OnlyHere && o.MayBeCopy(live.Binding)`,
 		new: ``,
 		dir: "internal/estates", tests: []string{"TestMarkChanges"},
 	},

@@ -9,12 +9,15 @@ import (
 
 	"github.com/shirou/gopsutil/v4/process"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 	"github.com/tofu-estate/terraform-provider-estate/internal/setup"
 )
 
 // terragruntExec runs a command where Terragrunt runs the CLI.
 const terragruntExec = "terragrunt exec --in-download-dir -- "
+
+const terragruntSummary = "Directory is a Terragrunt unit"
 
 func containsAny(dir string, names ...string) bool {
 	return slices.ContainsFunc(names, func(name string) bool {
@@ -54,29 +57,55 @@ func startedByTerragrunt() bool {
 	return false
 }
 
-// terragruntError names the command that works in a unit.
-func (c *setupCommand) terragruntError(dir string) error {
-	command := terragruntExec + program + " setup"
-	if dir != "." {
-		command = "cd " + quoted(dir) + " && " + command
+// underTerragrunt returns advice that repeats the command where Terragrunt runs the CLI, and reads the state there.
+func (in *invocation) underTerragrunt(intro string) string {
+	line, note := terragruntExec+program+" "+in.name, ""
+	if in.dir != "." {
+		line = "cd " + quoted(in.dir) + " && " + line
 	}
-	for _, option := range []struct {
-		set  bool
-		name string
-	}{{c.undo, " -undo"}, {c.installOnly, " -install-only"}, {c.anywhere, " -anywhere"}, {c.write, " -write"}} {
-		if option.set {
-			command += option.name
+	for _, o := range in.options {
+		isFile := o.Name == "state" || o.Name == "var-file" || o.Name == "cli" && filepath.Base(o.Value) != o.Value
+		switch {
+		case o.Name == "var": // it may be secret
+			note = "\n\nAdd your -var options to this command."
+		case o.Name == "state" && o.Value == stdinPath:
+		case o.Value == "":
+			line += " -" + o.Name
+		case isFile:
+			path, _ := filepath.Abs(o.Value) // the working directory has been read before
+			line += " -" + o.Name + "=" + quoted(path)
+		default:
+			line += " -" + o.Name + "=" + quoted(o.Value)
 		}
 	}
+	for _, arg := range in.args {
+		line += " " + quoted(arg)
+	}
+	return diagnostics.Advice(intro, line) + note
+}
+
+// checkUnit stops a command that needs the backend in a Terragrunt unit that does not have it.
+func (in *invocation) checkUnit() error {
+	_, err := os.Stat(place.DataDir(in.dir))
+	if !bypassesTerragrunt(in.dir) || err == nil && !containsAny(in.dir, ".terragrunt-cache") {
+		return nil
+	}
+	return stop(terragruntSummary,
+		"Terragrunt runs the CLI with a backend and provider blocks that this command does not see here. No tags were changed.",
+		in.underTerragrunt("Run it through Terragrunt, without a pipe"))
+}
+
+// terragruntError names the command that works in a unit.
+func (c *setupCommand) terragruntError(in *invocation) error {
 	first := "Set estate in the provider block that the unit generates or contains, add the hook"
 	if c.undo || c.installOnly {
 		first = "Follow the steps"
 	}
 	var leftover string
-	if containsAny(dir, providerFile) {
+	if containsAny(in.dir, providerFile) {
 		leftover = fmt.Sprintf("If the unit generates its provider block, remove %s, which duplicates it.", providerFile)
 	}
-	return stop("Directory is a Terragrunt unit",
+	return stop(terragruntSummary,
 		"Terragrunt runs the CLI with a backend, provider blocks and inputs that setup does not see here. Nothing was changed.",
-		first+` from the guide "CI and Terragrunt", and run:`+"\n  "+command, leftover)
+		in.underTerragrunt(first+` from the guide "CI and Terragrunt", and run`), leftover)
 }
