@@ -18,15 +18,19 @@ type commandLines struct {
 	kind             place.Tool
 	// omitsVariables is set if the user gave -var options.
 	omitsVariables bool
-	// terragrunt is set in a working copy of Terragrunt. The commands are then for the directory of the unit.
+	// terragrunt is set in a Terragrunt unit or its working copy. The commands are then for the directory of the unit.
 	terragrunt bool
 }
 
 func (in *invocation) commandLines(cli string, e executable, variables []place.Option) commandLines {
 	c := commandLines{tool: quoted(cmp.Or(cli, e.name())), kind: e.kind}
-	if c.terragrunt = in.dir == "." && isWorkingCopy(in.dir); c.terragrunt {
+	c.terragrunt = in.dir == "." && isWorkingCopy(in.dir) || lacksUnitBackend(in.dir)
+	switch {
+	case c.terragrunt && in.dir == ".":
 		c.tool = "terragrunt"
-	} else if in.dir != "." {
+	case c.terragrunt:
+		c.tool = "terragrunt --working-dir " + quoted(in.dir)
+	case in.dir != ".":
 		c.tool, c.dir = c.tool+" -chdir="+quoted(in.dir), " "+quoted(in.dir)
 	}
 	for _, v := range absolute(variables) {
@@ -60,7 +64,7 @@ func (c commandLines) state(name string) string {
 func (c commandLines) own(name, options string) string {
 	line := strings.TrimSpace(program+" "+name+" "+options) + c.files + c.dir
 	if c.terragrunt {
-		return terragruntExec + line
+		return c.tool + execArguments + line
 	}
 	return line
 }
@@ -89,4 +93,12 @@ func (in *invocation) printTransfer(c commandLines, estate string, results []est
 		in.print("\n%s\n", diagnostics.Transfer("If you moved these resources here from the state of another estate",
 			slices.Sorted(maps.Keys(previous)), c.transfer(estate)))
 	}
+}
+
+// cliOption returns -cli as the user gave it, followed by a space, or "".
+func (o *cliOptions) cliOption() string {
+	if o.cli == "" {
+		return ""
+	}
+	return "-cli " + quoted(o.cli) + " "
 }

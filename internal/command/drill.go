@@ -72,7 +72,7 @@ func (c *drillCommand) run(ctx context.Context, in *invocation) (int, error) {
 		}
 	}
 	exceptions, err := c.readExceptions(in.dir)
-	if err = cmp.Or(err, checkOutputs(c.html, c.report)); err != nil {
+	if err = cmp.Or(in.checkUnit(), err, checkOutputs(c.html, c.report)); err != nil {
 		return Failed, err
 	}
 	d := &drillRun{drillCommand: c, in: in}

@@ -106,8 +106,9 @@ func (d *drillRun) findEstates(ctx context.Context) error {
 		// The location ends with a hash, so no other state is offered the same name.
 		add("estate-" + d.location.Word[strings.LastIndex(d.location.Word, "/")+1:])
 		d.in.warn("No estate found", fmt.Sprintf("No resource in the state has ownership tags, and no estate is configured. "+
-			"To install the wrapper and write the tags, run:\n\n  %s setup -estate NAME -write\n\n"+
-			"The fixes are for use without the wrapper, and use the name %q. To choose another, use -estate.", program, d.names[0]))
+			"To install the wrapper and write the tags, run:\n\n  %s\n\n"+
+			"The fixes are for use without the wrapper, and use the name %q. To choose another, use -estate.",
+			d.in.commandLines(d.cli, d.executable, d.variables).own("setup", d.cliOption()+"-estate NAME -write"), d.names[0]))
 	}
 	return nil
 }

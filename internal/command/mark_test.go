@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"testing"
@@ -229,7 +230,9 @@ func TestAdviceInATerragruntUnitRepeatsTheCommand(t *testing.T) {
 		"mark -var a=secret -var-file=p.tfvars -state= -estate=shop --": "mark -var-file=" + dir + "/p.tfvars -estate=shop " +
 			"Add your -var options to this command.",
 		`mv -write=false -estate shop aws_vpc.a aws_vpc.b["x"]`: `mv -write=false -estate=shop aws_vpc.a 'aws_vpc.b["x"]'`,
-		"setup -undo -estate shop -write":                       "setup -undo -estate=shop -write",
+		"drill -html d.html":                          "drill -html=" + dir + "/d.html",
+		"recover -estate shop -state-out new.tfstate": "recover -estate=shop -state-out=" + dir + "/new.tfstate",
+		"setup -undo -estate shop -write":             "setup -undo -estate=shop -write",
 	} {
 		want = "cd 'my unit' && " + terragruntExec + program + " " + want
 		if _, errs := must(t, Failed, append(strings.Fields(args), "my unit")...); !strings.HasSuffix(strings.TrimSpace(errs), want) {
@@ -272,5 +275,35 @@ func TestRemovingTagsWithoutInit(t *testing.T) {
 		if got := fake.tags[topic("a")]; len(got) > 0 || strings.Contains(errs, "moved or copied") {
 			t.Errorf("with %s, the tags are %v after:\n%s", unit, got, errs)
 		}
+	}
+}
+
+func TestCommandsInAUnitWithAGivenState(t *testing.T) {
+	const release = "release -estate=shop -state=s.tfstate -write"
+	fake := enterInitialized(t, map[string]string{
+		"s.tfstate": topicState("a"), "source/terragrunt.hcl": "", "own/terragrunt.hcl": "", "own/main.tf": `resource "aws_sns_topic" "a" {}`,
+	})
+	fake.tags[topic("a")] = topicTags("shop", "a", "u@s3/default/1")
+	for _, unit := range []string{" own", " source"} {
+		for _, args := range []string{release + " aws_sns_topic.a", "recover -estate=shop"} {
+			if _, errs := must(t, Failed, strings.Fields(args+unit)...); !strings.Contains(errs, terragruntSummary) || fake.done > 0 {
+				t.Errorf("%s in%s, after %d writes: %s", args, unit, fake.done, errs)
+			}
+		}
+	}
+	must(t, Fine, "recover", "-estate=shop", "-anywhere", "own")
+	out, _ := must(t, Fine, strings.Fields(release+" -anywhere aws_sns_topic.a own")...)
+	if !strings.Contains(out, "terragrunt --working-dir own state rm aws_sns_topic.a") {
+		t.Errorf("release says: %s", out)
+	}
+}
+
+func TestDrillRepeatsItsVariablesForSetup(t *testing.T) {
+	enterInitialized(t, map[string]string{"main.tf": "", "terraform.tfstate": topicState("a"), "p.tfvars": ""})
+	file, err := filepath.Abs("p.tfvars")
+	noErrors(t, err)
+	dir := filepath.Dir(file)
+	if _, errs := must(t, Failed, "drill", "-var-file=p.tfvars", dir); !strings.Contains(errs, "NAME -write -var-file="+file+" "+dir) {
+		t.Error(errs)
 	}
 }

@@ -28,8 +28,9 @@ func (o *ownerOptions) register(flags *flag.FlagSet) {
 	flags.BoolVar(&o.anywhere, "anywhere", false, anywhereHelp)
 }
 
-// owner returns the estate, with the location of the state that belongs to the root module in dir.
-func (o *ownerOptions) owner(dir string) (estates.Owner, error) {
+// owner returns the estate, with the location of the state that belongs to the root module.
+func (o *ownerOptions) owner(in *invocation) (estates.Owner, error) {
+	dir := in.dir
 	if o.estate == "" {
 		return estates.Owner{}, errors.New("-estate is required; give the name that the provider block or TOFU_ESTATE sets")
 	}
@@ -41,6 +42,9 @@ func (o *ownerOptions) owner(dir string) (estates.Owner, error) {
 		return estates.Owner{}, err
 	}
 	if !slices.ContainsFunc(files, func(f os.DirEntry) bool { return configuration.IsConfiguration(f.Name()) }) {
+		if err := in.checkUnit(); err != nil {
+			return estates.Owner{}, err
+		}
 		return estates.Owner{}, fmt.Errorf("the directory %q has no configuration files, so the state's backend is not "+
 			"known; run the command in the root module's directory, or pass that as the last argument", dir)
 	}
@@ -53,8 +57,7 @@ func (in *invocation) checkLocation() error {
 	if err := in.checkUnit(); err != nil {
 		return err
 	}
-	backend, _ := place.ReadBackend(place.DataDir(in.dir)) // place.In reports a failure
-	if backend.Type != "local" || backend.Config != nil || backend.StateStore {
+	if !hasDefaultBackend(in.dir) {
 		return nil
 	}
 	if tree, _ := (&configOptions{}).loadTree(in.dir); tree.Root != nil && !slices.Contains([]string{"", "local"}, tree.Root.Backend.Type) {
@@ -62,4 +65,10 @@ func (in *invocation) checkLocation() error {
 			"command again", tree.Root.Backend.Type)
 	}
 	return nil
+}
+
+// hasDefaultBackend reports whether init has recorded no backend in dir.
+func hasDefaultBackend(dir string) bool {
+	backend, _ := place.ReadBackend(place.DataDir(dir)) // place.In reports a failure
+	return backend.Type == "local" && backend.Config == nil && !backend.StateStore
 }

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -76,6 +77,15 @@ func (c *recoverCommand) run(ctx context.Context, in *invocation) (int, error) {
 	if c.orphans {
 		return Failed, errors.New("-orphans needs -state-out, because an import block needs a resource block")
 	}
+	status, err := c.findImports(ctx, in)
+	if status != Fine && ctx.Err() == nil { // a unit's own files can be enough, but if not, Terragrunt is the next step
+		err = cmp.Or(err, in.checkUnit())
+	}
+	return status, err
+}
+
+// findImports runs recover without -state-out.
+func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, error) {
 	e, listing, ok := c.expand(ctx, in, in.dir)
 	if !ok {
 		return Failed, nil
@@ -87,7 +97,7 @@ func (c *recoverCommand) run(ctx context.Context, in *invocation) (int, error) {
 	} else if err != nil { // a remote state counts as lost: import blocks for resources that it still has are ignored
 		state = &configuration.State{}
 	}
-	owner, err := c.owner(in.dir)
+	owner, err := c.owner(in)
 	if err != nil {
 		return Failed, err
 	}

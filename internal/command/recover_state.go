@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,8 +16,8 @@ import (
 
 // rebuildState runs recover with -state-out.
 func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int, error) {
-	owner, err := c.owner(in.dir)
-	if err != nil {
+	owner, err := c.owner(in)
+	if err = cmp.Or(err, in.checkUnit()); err != nil {
 		return Failed, err
 	}
 	if err := checkNewFile(c.stateOut); err != nil {

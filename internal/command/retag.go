@@ -69,6 +69,16 @@ func (r retagging) run(ctx context.Context, in *invocation, session *cloud.Sessi
 	return run(true), nil
 }
 
+// isUnbound reports whether only the location in a resource's tags can show that they are this state's.
+func isUnbound(h estates.Held) bool { return h.Taggable && h.Binding == "" }
+
+// leavesUnbound reports whether a dry run leaves an unbound resource alone.
+func (r retagging) leavesUnbound(ctx context.Context, in *invocation, session *cloud.Session) bool {
+	r.resources = slices.DeleteFunc(slices.Clone(r.resources), func(h estates.Held) bool { return !isUnbound(h) })
+	results, _ := r.run(ctx, in, session, false) // the run that follows reports an error
+	return slices.ContainsFunc(results, func(result estates.Result) bool { return result.Result == estates.Left })
+}
+
 // warnAboutCopy names the resources that lose tags with another state location. A moved state and a copy look the same.
 func (r retagging) warnAboutCopy(in *invocation, results []estates.Result) {
 	var items []string
@@ -86,19 +96,21 @@ func (r retagging) warnAboutCopy(in *invocation, results []estates.Result) {
 
 // retag makes or previews a change, prints the results and returns the exit status.
 func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (int, error) {
-	isUnbound := func(h estates.Held) bool { return h.Taggable && h.Binding == "" }
 	writesLocation := !r.order.Remove && (o.anywhere || r.order.From != "" || slices.ContainsFunc(r.resources, isUnbound))
 	unknownLocation := in.checkLocation()
 	if unknownLocation != nil && writesLocation {
 		return Failed, unknownLocation
 	}
 	var err error
-	if r.order.Owner, err = o.owner(in.dir); err != nil {
+	if r.order.Owner, err = o.owner(in); err != nil {
 		return Failed, err
 	}
 	session, err := openAWS(ctx, estates.Regions(r.resources)[0])
 	if err != nil {
 		return Failed, err
+	}
+	if unknownLocation != nil && r.leavesUnbound(ctx, in, session) {
+		return Failed, unknownLocation
 	}
 	results, err := r.run(ctx, in, session, o.write)
 	if err != nil {

@@ -137,6 +137,24 @@ func TestUndoStopsIfTheEnvironmentSetsTheEstate(t *testing.T) {
 	mustSetup(t, Fine, moved, "Remove the ownership tags from 1 resource")
 }
 
+func TestUndoTakesTheEstateFromTheState(t *testing.T) {
+	const binding = "u@s3/default/1"
+	state := versionedState(t, "x", 1, instance{"a", "a", "a", binding})
+	fake := enterInitialized(t, map[string]string{"main.tf": `provider "aws" {}`, "terraform.tfstate": state})
+	mustSetup(t, Fine, "-install-only -write")
+	fake.tags[topic("a")] = topicTags("bank", "a", "v@s3/default/2")
+	mustStop(t, fake, "-undo -write", "whose state has adopted it")
+	fake.tags[topic("a")] = topicTags("shop", "a", binding)
+	mustSetup(t, Fine, mustStop(t, fake, "-undo -write", "Resource has another owner")[0], "Remove the ownership tags from 1 resource")
+	mustSetup(t, Fine, "-undo -write", "Nothing to change")
+
+	// The state still has the binding from before it was moved.
+	mustSetup(t, Failed, "-estate=shop -write", noDrill)
+	if got, want := fake.tags[topic("a")][markers.BindingKey], "u@"+location(t); got != want {
+		t.Errorf("a new setup wrote the binding %q, want %q", got, want)
+	}
+}
+
 func TestSetupInAWorkspaceWhoseNameIsNoEstate(t *testing.T) {
 	fake := enterInitialized(t, map[string]string{
 		"main.tf": `provider "aws" { estate = "site-${terraform.workspace}" }`, "PR_12.tfstate": topicState("a"),

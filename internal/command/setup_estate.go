@@ -86,7 +86,7 @@ func (s *setupRun) warnWithoutEstate() {
 		}
 	}
 	s.in.warn("No estate configured", "No aws provider block of the root module sets estate, so the wrapper neither tags nor "+
-		"protects resources. Run:\n  "+program+" setup -estate NAME -write")
+		"protects resources. Run:\n  "+s.command("-estate NAME -write"))
 }
 
 // isAWSProvider reports whether a provider configuration, such as "aws.eu", is one of hashicorp/aws.

@@ -138,10 +138,3 @@ func (s *setupRun) again(option string) string {
 func (s *setupRun) command(options string) string {
 	return s.lines().own("setup", s.cliOption()+options)
 }
-
-func (s *setupRun) cliOption() string {
-	if s.cli == "" {
-		return ""
-	}
-	return "-cli " + quoted(s.cli) + " "
-}

@@ -128,6 +128,9 @@ func (s *setupRun) wrappedResources(ctx context.Context) ([]estates.Held, error)
 		if !ok && !s.severalEstates || s.undo && estate == "" {
 			estate = s.estate
 		}
+		if s.undo && s.installation.Wrapped { // TOFU_ESTATE may be set only where applies run
+			estate = cmp.Or(estate, h.RecordedEstate())
+		}
 		if h.Provider.Estate = estate; estate != "" && strings.HasPrefix(h.Address.Type, theirs) {
 			out = append(out, h)
 		}
@@ -144,7 +147,7 @@ func (s *setupRun) retag(ctx context.Context, all []estates.Held, write bool) {
 	step, end := s.in.tagProgress(write, len(all))
 	defer end()
 	s.result.Resources = nil
-	order := estates.Order{Remove: s.undo, OnlyHere: s.undo, InState: estates.AddressesOf(all), Declared: s.settings.declared()}
+	order := estates.Order{Remove: s.undo, OnlyHere: true, InState: estates.AddressesOf(all), Declared: s.settings.declared()}
 	for _, name := range slices.Sorted(maps.Keys(byEstate)) {
 		order.Owner = s.owner(name)
 		s.result.Resources = append(s.result.Resources, order.Run(ctx, s.session, byEstate[name], write, step)...)

@@ -15,7 +15,10 @@ import (
 )
 
 // terragruntExec runs a command where Terragrunt runs the CLI.
-const terragruntExec = "terragrunt exec --in-download-dir -- "
+const (
+	terragruntExec = "terragrunt" + execArguments
+	execArguments  = " exec --in-download-dir -- "
+)
 
 const terragruntSummary = "Directory is a Terragrunt unit"
 
@@ -42,6 +45,12 @@ func bypassesTerragrunt(dir string) bool {
 	return err != nil || containsAny(dir, ".terragrunt-cache") || !startedByTerragrunt()
 }
 
+// lacksUnitBackend reports whether dir is a unit whose backend is initialized elsewhere, or not at all.
+func lacksUnitBackend(dir string) bool {
+	_, err := os.Stat(place.DataDir(dir))
+	return bypassesTerragrunt(dir) && (err != nil || containsAny(dir, ".terragrunt-cache") && hasDefaultBackend(dir))
+}
+
 // startedByTerragrunt looks at the parent process, and at its parent in case a shell is between them.
 func startedByTerragrunt() bool {
 	p, err := process.NewProcess(int32(os.Getppid())) //nolint:gosec // G115: process IDs fit.
@@ -64,7 +73,8 @@ func (in *invocation) underTerragrunt(intro string) string {
 		line = "cd " + quoted(in.dir) + " && " + line
 	}
 	for _, o := range in.options {
-		isFile := o.Name == "state" || o.Name == "var-file" || o.Name == "cli" && filepath.Base(o.Value) != o.Value
+		isFile := slices.Contains([]string{"state", "state-out", "var-file", "html", "report", "accept"}, o.Name) ||
+			o.Name == "cli" && filepath.Base(o.Value) != o.Value
 		switch {
 		case o.Name == "var": // it may be secret
 			note = "\n\nAdd your -var options to this command."
@@ -86,12 +96,11 @@ func (in *invocation) underTerragrunt(intro string) string {
 
 // checkUnit stops a command that needs the backend in a Terragrunt unit that does not have it.
 func (in *invocation) checkUnit() error {
-	_, err := os.Stat(place.DataDir(in.dir))
-	if !bypassesTerragrunt(in.dir) || err == nil && !containsAny(in.dir, ".terragrunt-cache") {
+	if !lacksUnitBackend(in.dir) {
 		return nil
 	}
 	return stop(terragruntSummary,
-		"Terragrunt runs the CLI with a backend and provider blocks that this command does not see here. No tags were changed.",
+		"Terragrunt runs the CLI with a backend and provider blocks that this command does not see here. Nothing was changed.",
 		in.underTerragrunt("Run it through Terragrunt, without a pipe"))
 }
 

@@ -31,7 +31,8 @@ type Order struct {
 	Before map[string]markers.Address
 	// Remove takes the markers off.
 	Remove bool
-	// OnlyHere leaves tags that name another location, even if the state has the same binding.
+	// OnlyHere distrusts a binding in the state that names another location: Remove leaves such tags, and a resource
+	// without tags gets this location.
 	OnlyHere bool
 	// InState is set if the order covers the whole state. An address tag that is not in it is out of date.
 	InState Addresses
@@ -146,7 +147,7 @@ func (o Order) claim(h Held, tags map[string]string) (kept markers.Observed, con
 	case o.relocatedSince(h, live):
 		return kept, outdated("its state was moved to " + markers.BindingPlace(live.Binding) + " after this one was " +
 			"written; only if this state is the current one, run mark with -anywhere -readdress")
-	case live.Binding != "" && !o.owns(h, live.Binding), o.OnlyHere && o.MayBeCopy(live.Binding):
+	case live.Binding != "" && !o.owns(h, live.Binding), o.Remove && o.OnlyHere && o.MayBeCopy(live.Binding):
 		return kept, Change{Left: "another state manages it (binding " + live.Binding + "); if you moved that state here, add -anywhere"}
 	case c.Kind == markers.Ours, o.mayReaddress(h, live):
 		return live, conflict
@@ -210,7 +211,7 @@ func (o Order) binding(h Held, live string) string {
 		return markers.NewBinding(o.Place.Word)
 	case h.native() && h.Binding != "": // these types would treat a moved binding as another state's
 		return h.Binding
-	case (o.Anywhere || o.From != "") && o.Place.Word != "":
+	case (o.Anywhere || o.From != "" || o.OnlyHere && live == "" && o.MayBeCopy(binding)) && o.Place.Word != "":
 		return bindingID(binding) + "@" + o.Place.Word
 	}
 	return binding

@@ -43,6 +43,9 @@ func (h Held) readRecord(private []byte, tags map[string]any) (r record) {
 // SeenTags returns the ownership tags that the wrapper read last, or nil if the state does not record any.
 func (h Held) SeenTags() map[string]string { return h.record.wrapped.Seen }
 
+// RecordedEstate returns the estate that the state wrote last, or "" if it does not record one.
+func (h Held) RecordedEstate() string { return h.record.expected.Estate }
+
 // recordedAddress reports whether the state wrote or accepted an address tag with this value.
 func (h Held) recordedAddress(value string) bool {
 	return h.record.expected.Address != "" && markers.Matches(value, h.record.expected.Address) != markers.NoMatch

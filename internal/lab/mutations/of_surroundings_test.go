@@ -112,9 +112,27 @@ var ofSurroundings = []mutation{
 	},
 	{
 		breaks: "a copy of a state removes the tags of the original", section: 6, file: "internal/estates/order.go",
-		old: `, o.OnlyHere && o.MayBeCopy(live.Binding)`,
+		old: `, o.Remove && o.OnlyHere && o.MayBeCopy(live.Binding)`,
 		new: ``,
 		dir: "internal/estates", tests: []string{"TestMarkChanges"},
+	},
+	{
+		breaks: "setup tags with the location from before a move", section: 6, file: "internal/estates/order.go",
+		old: ` || o.OnlyHere && live == "" && o.MayBeCopy(binding)`,
+		new: ``,
+		dir: "internal/command", tests: []string{"TestUndoTakesTheEstateFromTheState"},
+	},
+	{
+		breaks: "an undo without an estate checks no owner", section: 6, file: "internal/command/setup_tags.go",
+		old: `cmp.Or(estate, h.RecordedEstate())`,
+		new: `cmp.Or(estate, "")`,
+		dir: "internal/command", tests: []string{"TestUndoTakesTheEstateFromTheState"},
+	},
+	{
+		breaks: "an undo checks only an estate of a provider block", section: 6, file: "internal/command/setup_checks.go",
+		old: ` || s.installation.Wrapped`,
+		new: ``,
+		dir: "internal/command", tests: []string{"TestUndoStopsIfTheEnvironmentSetsTheEstate"},
 	},
 	{
 		breaks: "a merge keeps an address that both states used", section: 6, file: "internal/estates/order.go",
