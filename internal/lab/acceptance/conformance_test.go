@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
@@ -17,6 +18,8 @@ import (
 	ec2types "github.com/aws/aws-sdk-go-v2/service/ec2/types"
 	"github.com/aws/aws-sdk-go-v2/service/iam"
 	iamtypes "github.com/aws/aws-sdk-go-v2/service/iam/types"
+	"github.com/aws/aws-sdk-go-v2/service/sns"
+	snstypes "github.com/aws/aws-sdk-go-v2/service/sns/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/lab/conformance"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lab/faultproxy"
@@ -28,17 +31,36 @@ import (
 // stale reads and a lagging tagging API. CI runs the same rules in process, in TestConformanceWithStaleReads.
 func TestConformanceBehindProxy(t *testing.T) {
 	exhaustive(t)
-	for name, provider := range map[string]string{"native": "estate", "wrapped": "aws"} {
+	roles := typeNames{conformance.Assigned: "vpc", conformance.Named: "iam_role", conformance.Child: "iam_role_policy"}
+	for name, c := range map[string]struct {
+		provider string
+		types    typeNames
+	}{
+		"native":  {"estate", roles},
+		"wrapped": {"aws", roles},
+		// VPCs and roles are listed by their own services, and topics by the tagging API.
+		"wrapped topics": {"aws", typeNames{conformance.Named: topicType}},
+	} {
 		t.Run(name, func(t *testing.T) {
 			eachCLI(t, func(t *testing.T, w *Workspace) {
 				conformance.Run(t, func(t *testing.T) conformance.Driver {
 					t.Parallel()
-					return newCLIDriver(t, w.CLI, provider)
+					return newCLIDriver(t, w.CLI, c.provider, c.types)
 				})
 			})
 		})
 	}
 }
+
+// typeNames are resource types without the provider's prefix.
+type typeNames map[conformance.Kind]string
+
+const topicType = "sns_topic"
+
+// listingLag is the number of listings that do not show a change of tags.
+const listingLag = 3
+
+var listings, createTopic = faultproxy.Action("tagging:GetResources"), faultproxy.Action("sns:CreateTopic")
 
 // cliDriver runs the conformance suite through a CLI. Its State is the text of a state file, and each location of the suite
 // is a workspace of the local backend.
@@ -47,32 +69,38 @@ type cliDriver struct {
 	*Workspace
 	// provider is "estate" or "aws".
 	provider string
+	types    typeNames
 }
 
-func newCLIDriver(t *testing.T, cli CLI, provider string) *cliDriver {
+func newCLIDriver(t *testing.T, cli CLI, provider string, types typeNames) *cliDriver {
 	t.Helper()
 	s, err := harness.NewSandbox()
 	must(t, err)
 	t.Cleanup(s.Close)
-	d := &cliDriver{t, s.NewWorkspace(cli, t.TempDir()), provider}
+	d := &cliDriver{t, s.NewWorkspace(cli, t.TempDir()), provider, types}
 	if provider == "aws" {
 		d.TakeAWS(wrapped)
 	}
-	d.Proxy.On(faultproxy.Action("tagging:GetResources"), faultproxy.LagListing(3))
+	d.Proxy.On(listings, faultproxy.LagListing(listingLag))
 	d.configure(conformance.Config{})
 	d.Init(t.Context()).Must(t)
 	return d
 }
 
 func (d *cliDriver) TypeName(k conformance.Kind) string {
-	return d.provider + "_" + map[conformance.Kind]string{
-		conformance.Assigned: "vpc", conformance.Named: "iam_role", conformance.Child: "iam_role_policy",
-	}[k]
+	if d.types[k] == "" {
+		d.t.Skipf("no type stands for the kind %s", k)
+	}
+	return d.provider + "_" + d.types[k]
 }
+
+func (d *cliDriver) usesTopics() bool { return d.types[conformance.Named] == topicType }
 
 func (d *cliDriver) Traits() conformance.Traits {
 	native := d.provider == "estate"
-	return conformance.Traits{AdoptUnmarked: native, ReplacementAdopts: native, InfersAddresses: !native, Location: d.location}
+	return conformance.Traits{
+		AdoptUnmarked: native, ReplacementAdopts: native, InfersAddresses: !native, Overwrites: d.usesTopics(), Location: d.location,
+	}
 }
 
 func workspaceOf(name string) string { return strings.Split(name, "/")[1] }
@@ -113,16 +141,20 @@ func (d *cliDriver) command(c conformance.Config, s conformance.State, run func(
 	must(d.t, w.Write(file, state))
 	d.configure(c)
 
-	lagging := faultproxy.Action("ec2:*", "iam:*")
-	if d.provider == "aws" { // hashicorp/aws itself fails the create of a role if these do not know it yet
-		lagging = faultproxy.And(lagging, faultproxy.Not(faultproxy.Action("iam:ListRolePolicies", "iam:ListAttachedRolePolicies")))
-	}
-	mark, stale := d.Proxy.Mark(), d.Proxy.On(lagging, faultproxy.StaleReads(1, 2, 4))
+	isLost := d.usesTopics() && state == "" && len(d.topics()) > 0
+	mark, stale := d.Proxy.Mark(), d.Proxy.On(d.laggingCalls(), faultproxy.StaleReads(1, 2, 4))
 	r := run(&w)
 	stale.Remove()
 	// As in the fake accounts, a write that AWS rejects does not count.
 	writes := faultproxy.Select(d.Proxy.Since(mark), func(c faultproxy.Call) bool { return c.Write && c.Status < http.StatusBadRequest })
+	if slices.ContainsFunc(writes, createTopic) { // hashicorp/aws completes the create with a call for each attribute
+		writes = slices.DeleteFunc(writes, faultproxy.Action("sns:SetTopicAttributes"))
+	}
 	d.t.Logf("%s exited with %d after these writes:\n%s", r.Command, r.Exit, faultproxy.Format(writes))
+
+	if isLost && len(writes) > 0 && !slices.ContainsFunc(d.Proxy.Since(mark), omitsTopic) {
+		d.t.Error("the recovery met no listing that omits the topic, so the lag was not tested")
+	}
 
 	text, err := os.ReadFile(filepath.Join(w.Dir, file))
 	must(d.t, err)
@@ -136,6 +168,28 @@ func (d *cliDriver) command(c conformance.Config, s conformance.State, run func(
 	}
 	d.editInstances(string(text), func(map[string]any) { result.Instances++ })
 	return result
+}
+
+// laggingCalls selects the calls of one command that can be stale. It leaves out the reads that end a create of hashicorp/aws,
+// which fails by itself if they do not know the resource yet.
+func (d *cliDriver) laggingCalls() faultproxy.Match {
+	all := faultproxy.Action("ec2:*", "iam:*", "sns:*")
+	if d.provider != "aws" {
+		return all
+	}
+	var created atomic.Bool
+	afterCreateTopic := func(c faultproxy.Call) bool {
+		if createTopic(c) {
+			created.Store(true)
+		}
+		return created.Load() && !c.Write
+	}
+	return faultproxy.And(all, faultproxy.Not(afterCreateTopic),
+		faultproxy.Not(faultproxy.Action("iam:ListRolePolicies", "iam:ListAttachedRolePolicies")))
+}
+
+func omitsTopic(c faultproxy.Call) bool {
+	return listings(c) && c.Status == http.StatusOK && !strings.Contains(string(c.ResponseBody), "arn:aws:sns:")
 }
 
 func joinDiagnostics(all []Diagnostic) (text string) {
@@ -216,6 +270,9 @@ func (d *cliDriver) arguments(b conformance.Block, role string) map[string]any {
 		conformance.Child: {"name": conformance.ResourceName, "role": role, "policy": `{"Version":"2012-10-17",` +
 			`"Statement":[{"Sid":"` + b.Value + `","Effect":"Allow","Action":"s3:GetObject","Resource":"*"}]}`},
 	}[b.Kind]
+	if d.usesTopics() {
+		arguments = map[string]any{"name": conformance.ResourceName, "display_name": b.Value}
+	}
 	if b.GeneratedName {
 		delete(arguments, "name")
 	}
@@ -227,6 +284,9 @@ func (d *cliDriver) arguments(b conformance.Block, role string) map[string]any {
 }
 
 func (d *cliDriver) Resources() (all []conformance.Resource) {
+	if d.usesTopics() {
+		return d.topics()
+	}
 	ctx := d.t.Context()
 	vpcs, err := d.AWS.EC2.DescribeVpcs(ctx, &ec2.DescribeVpcsInput{})
 	must(d.t, err)
@@ -260,26 +320,53 @@ func (d *cliDriver) Resources() (all []conformance.Resource) {
 	return all
 }
 
-func (d *cliDriver) SetTags(r conformance.Resource, tags map[string]string) {
-	ctx, all := d.t.Context(), d.Resources()
-	keys := slices.Collect(maps.Keys(all[slices.IndexFunc(all, func(o conformance.Resource) bool { return o.ID == r.ID })].Tags))
-	for _, key := range keys {
-		var err error
-		if r.Kind == conformance.Assigned {
-			_, err = d.AWS.EC2.DeleteTags(ctx, &ec2.DeleteTagsInput{Resources: []string{r.ID}, Tags: []ec2types.Tag{{Key: &key}}})
-		} else {
-			_, err = d.AWS.IAM.UntagRole(ctx, &iam.UntagRoleInput{RoleName: &r.ID, TagKeys: []string{key}})
-		}
+func (d *cliDriver) topics() (all []conformance.Resource) {
+	ctx := d.t.Context()
+	list, err := d.AWS.SNS.ListTopics(ctx, &sns.ListTopicsInput{})
+	must(d.t, err)
+	for _, topic := range list.Topics {
+		live, err := d.AWS.SNS.GetTopicAttributes(ctx, &sns.GetTopicAttributesInput{TopicArn: topic.TopicArn})
 		must(d.t, err)
+		tags, err := d.AWS.SNS.ListTagsForResource(ctx, &sns.ListTagsForResourceInput{ResourceArn: topic.TopicArn})
+		must(d.t, err)
+		all = append(all, conformance.Resource{
+			Kind: conformance.Named, ID: *topic.TopicArn, Value: live.Attributes["DisplayName"],
+			Tags: sandbox.TagMap(tags.Tags, func(t snstypes.Tag) (key, value *string) { return t.Key, t.Value }),
+		})
+	}
+	return all
+}
+
+func (d *cliDriver) SetTags(r conformance.Resource, tags map[string]string) {
+	all := d.Resources()
+	for key := range all[slices.IndexFunc(all, func(o conformance.Resource) bool { return o.ID == r.ID })].Tags {
+		must(d.t, d.untag(r, key))
 	}
 	for key, value := range tags {
-		var err error
-		if r.Kind == conformance.Assigned {
-			_, err = d.AWS.EC2.CreateTags(ctx,
-				&ec2.CreateTagsInput{Resources: []string{r.ID}, Tags: []ec2types.Tag{{Key: &key, Value: &value}}})
-		} else {
-			_, err = d.AWS.IAM.TagRole(ctx, &iam.TagRoleInput{RoleName: &r.ID, Tags: []iamtypes.Tag{{Key: &key, Value: &value}}})
-		}
-		must(d.t, err)
+		must(d.t, d.tag(r, key, value))
 	}
+}
+
+func (d *cliDriver) untag(r conformance.Resource, key string) (err error) {
+	switch ctx := d.t.Context(); {
+	case r.Kind == conformance.Assigned:
+		_, err = d.AWS.EC2.DeleteTags(ctx, &ec2.DeleteTagsInput{Resources: []string{r.ID}, Tags: []ec2types.Tag{{Key: &key}}})
+	case d.usesTopics():
+		_, err = d.AWS.SNS.UntagResource(ctx, &sns.UntagResourceInput{ResourceArn: &r.ID, TagKeys: []string{key}})
+	default:
+		_, err = d.AWS.IAM.UntagRole(ctx, &iam.UntagRoleInput{RoleName: &r.ID, TagKeys: []string{key}})
+	}
+	return err
+}
+
+func (d *cliDriver) tag(r conformance.Resource, key, value string) (err error) {
+	switch ctx := d.t.Context(); {
+	case r.Kind == conformance.Assigned:
+		_, err = d.AWS.EC2.CreateTags(ctx, &ec2.CreateTagsInput{Resources: []string{r.ID}, Tags: []ec2types.Tag{{Key: &key, Value: &value}}})
+	case d.usesTopics():
+		_, err = d.AWS.SNS.TagResource(ctx, &sns.TagResourceInput{ResourceArn: &r.ID, Tags: []snstypes.Tag{{Key: &key, Value: &value}}})
+	default:
+		_, err = d.AWS.IAM.TagRole(ctx, &iam.TagRoleInput{RoleName: &r.ID, Tags: []iamtypes.Tag{{Key: &key, Value: &value}}})
+	}
+	return err
 }

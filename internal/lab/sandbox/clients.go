@@ -15,6 +15,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/iam"
 	"github.com/aws/aws-sdk-go-v2/service/route53"
 	"github.com/aws/aws-sdk-go-v2/service/s3"
+	"github.com/aws/aws-sdk-go-v2/service/sns"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
 )
@@ -26,6 +27,7 @@ type Clients struct {
 	Logs    *cloudwatchlogs.Client
 	Route53 *route53.Client
 	S3      *s3.Client
+	SNS     *sns.Client
 
 	config aws.Config
 }
@@ -37,6 +39,7 @@ func newClients(config aws.Config) *Clients {
 		Logs:    cloudwatchlogs.NewFromConfig(config),
 		Route53: route53.NewFromConfig(config),
 		S3:      s3.NewFromConfig(config, func(o *s3.Options) { o.UsePathStyle = true }),
+		SNS:     sns.NewFromConfig(config),
 		config:  config,
 	}
 }
