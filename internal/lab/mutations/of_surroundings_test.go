@@ -147,15 +147,15 @@ var ofSurroundings = []mutation{
 		dir: "internal/command", tests: []string{"TestMarkStopsAtAddressesOfAnotherState"},
 	},
 	{
-		breaks: "mark binds resources to a local state in a Terragrunt unit", section: 6, file: "internal/command/owner.go",
-		old: `if bypassesTerragrunt(in.dir) &&`,
-		new: `if false &&`,
+		breaks: "mark binds resources to a local state in a Terragrunt unit", section: 6, file: "internal/command/terragrunt.go",
+		old: `if !lacksUnitBackend(in.dir) {`,
+		new: `if true {`,
 		dir: "internal/command", tests: []string{"TestMarkNeedsTheLocationOfTheState"},
 	},
 	{
 		breaks: "mark binds resources to a local state before init", section: 6, file: "internal/command/owner.go",
-		old: `if !isNeeded ||`,
-		new: `if true ||`,
+		old: `if !hasDefaultBackend(in.dir) {`,
+		new: `if true {`,
 		dir: "internal/command", tests: []string{"TestMarkNeedsTheLocationOfTheState"},
 	},
 	{
