@@ -31,9 +31,9 @@ linters:
       rules:
         # The laboratory breaks things; the pages of docs/ are made with it, and no part of the product is.
         product:
-          files: ["!$test", "!**/internal/lab/**", "!**/internal/docs/**"]
+          files: ["!$test", "!**/internal/testing/**", "!**/internal/testing/docgen/**"]
           deny:
-            - pkg: github.com/tofu-estate/terraform-provider-estate/internal/lab
+            - pkg: github.com/tofu-estate/terraform-provider-estate/internal/testing
               desc: serves tests only
         # The native provider is a front end. Only main, the docs generator and the commands use its schemas and functions.
         shared:
@@ -42,18 +42,18 @@ linters:
             - "!$test"
             - "!**/internal/provider/**"
             - "!**/internal/command/**"
-            - "!**/internal/rebuild/**" # runs the native provider in process
-            - "!**/internal/docs/**"
-            - "!**/internal/lab/**"
+            - "!**/internal/recovery/**" # runs the native provider in process
+            - "!**/internal/testing/docgen/**"
+            - "!**/internal/testing/**"
           deny:
             - pkg: github.com/tofu-estate/terraform-provider-estate/internal/provider
               desc: move shared code to cloud, discovery or ownership
         protocol-free:
-          files: ["**/internal/ownership/**", "**/internal/diagnostics/**", "**/internal/markers/**"]
+          files: ["**/internal/ownership/**", "**/internal/ownership/diagnostics/**", "**/internal/markers/**"]
           deny:
             - pkg: github.com/hashicorp/terraform-plugin-
               desc: rules and messages serve every front end
-            - pkg: github.com/tofu-estate/terraform-provider-estate/internal/upstream
+            - pkg: github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream
               desc: rules and messages serve every front end
     errcheck:
       check-type-assertions: true
@@ -89,15 +89,15 @@ linters:
     rules:
       # The harness and the tests start the CLIs and the emulator, and read and write files that they made:
       # a command or a path in a variable is what they are for.
-      - path: internal/lab/
+      - path: internal/testing/
         linters: [gosec]
         text: G(101|204|301|302|304|306|702|703)
       # The generator of the pages starts the CLI and tfplugindocs, and reads what they wrote.
-      - path: internal/docs/
+      - path: internal/testing/docgen/
         linters: [gosec]
         text: G(204|304|306|703)
       # A proxy passes on what it is sent, to where it is told.
-      - path: internal/lab/faultproxy/
+      - path: internal/testing/faultproxy/
         linters: [gosec]
         text: G(704|705)
       # Tests hold made-up credentials, convert and index small numbers, and write into their own temporary folders.

@@ -21,8 +21,8 @@ AWS             := $(abspath $(or $(ESTATE_AWS),$(CACHE)/aws/terraform-provider-
 AWS5            := $(abspath $(or $(ESTATE_AWS5),$(CACHE)/aws5/terraform-provider-aws_v$(AWS5_VERSION)))
 PLUGINS         := $(abspath $(or $(ESTATE_PLUGINS),$(CACHE)/providers/plugins))
 
-LAB        := ./internal/lab
-PAGES      := ./internal/docs
+TESTING    := ./internal/testing
+PAGES      := ./internal/testing/docgen
 TESTFLAGS  ?=
 
 # One setting for all that is built here: with another, Go compiles AWS's SDK once more, for minutes.
@@ -71,20 +71,20 @@ race:
 
 # Breaks the rules of DESIGN.md one at a time, and demands that tests notice. RUN=fence chooses by what is broken.
 mutations:
-	@ESTATE_ALL=all go test -count=1 -timeout 60m -v -run 'TestMutations/$(RUN)' $(LAB)/mutations
+	@ESTATE_ALL=all go test -count=1 -timeout 60m -v -run 'TestMutations/$(RUN)' $(TESTING)/mutations
 
 # In the package's own folder go test passes on what is printed, as it comes.
 demo: prerequisites
-	@cd $(LAB)/acceptance && $(ENVIRONMENT) ESTATE_DEMO=1 go test -count=1 -timeout 30m -run '^TestDemo$$'
+	@cd $(TESTING)/acceptance && $(ENVIRONMENT) ESTATE_DEMO=1 go test -count=1 -timeout 30m -run '^TestDemo$$'
 
 # Compares the wrapper with the bare provider on each configuration in the directory CORPUS.
 corpus: $(if $(CORPUS),prerequisites)
 	$(if $(CORPUS),,$(error usage: make corpus CORPUS=DIR [CORPUSFLAGS=...]))
-	@PATH="$$PATH:$(CACHE)/bin" $(ENVIRONMENT) go run $(LAB)/corpus $(CORPUSFLAGS) $(CORPUS)
+	@PATH="$$PATH:$(CACHE)/bin" $(ENVIRONMENT) go run $(TESTING)/corpus $(CORPUSFLAGS) $(CORPUS)
 
 # Measures the bare, wrapped and native providers side by side. BENCHFLAGS=-help lists the options.
 bench: prerequisites
-	@PATH="$$PATH:$(CACHE)/bin" $(ENVIRONMENT) go run $(LAB)/bench -out $(CACHE)/bench.json $(BENCHFLAGS)
+	@PATH="$$PATH:$(CACHE)/bin" $(ENVIRONMENT) go run $(TESTING)/bench -out $(CACHE)/bench.json $(BENCHFLAGS)
 
 # Writes docs/ anew from the provider's schema, templates/ and examples/.
 docs: $(TOFU) $(DOCS) build
@@ -93,14 +93,14 @@ docs: $(TOFU) $(DOCS) build
 # Writes the guide "Supported types and versions" from the installed hashicorp/aws. TYPES=aws_lb,aws_sqs_queue also takes
 # those taggable types through the emulator and reports in .cache/types-survey.md; TYPES=all takes a quarter of an hour.
 types: prerequisites
-	@cd $(LAB)/acceptance && $(ENVIRONMENT) ESTATE_WRITE_TYPES=1 ESTATE_TYPES=$(TYPES) go test -count=1 -timeout 60m -run '^TestTypes(Page)?$$'
+	@cd $(TESTING)/acceptance && $(ENVIRONMENT) ESTATE_WRITE_TYPES=1 ESTATE_TYPES=$(TYPES) go test -count=1 -timeout 60m -run '^TestTypes(Page)?$$'
 
 # Runs the TestAcc tests in the AWS account that ESTATE_TESTACC_ACCOUNT names, and no other. RUN=NAME first sweeps what an
 # interrupted run left. Three tests at a time stay within the default quota of five VPCs.
 testacc: prerequisites
 	@$(if $(RUN),ESTATE_SWEEP_PREFIX=$(RUN) $(SWEEP))
 	@TF_ACC=1 ESTATE_TESTACC=1 go test -count=1 -parallel 3 -timeout 120m -v -run '^TestAcc[A-Z]' $(TESTFLAGS) ./internal/provider
-	@$(ENVIRONMENT) ESTATE_TESTACC=1 go test -count=1 -timeout 60m -v -run '^TestAccWrapped$$' $(TESTFLAGS) $(LAB)/acceptance
+	@$(ENVIRONMENT) ESTATE_TESTACC=1 go test -count=1 -timeout 60m -v -run '^TestAccWrapped$$' $(TESTFLAGS) $(TESTING)/acceptance
 
 # Deletes the resources of test estates in that account. DRY=1 only lists them; REGIONS=a,b replaces the default region.
 SWEEP = go test ./internal/provider -count=1 -timeout 60m -v -sweep=$(or $(REGIONS),default) -sweep-allow-failures \

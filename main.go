@@ -13,12 +13,12 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6/tf6server"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/command"
-	"github.com/tofu-estate/terraform-provider-estate/internal/mirror"
-	"github.com/tofu-estate/terraform-provider-estate/internal/place"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider"
-	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
-	"github.com/tofu-estate/terraform-provider-estate/internal/wrap"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/mirror"
+	"github.com/tofu-estate/terraform-provider-estate/internal/wrapper"
 )
 
 // version is set by the linker at release.

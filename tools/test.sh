@@ -21,7 +21,7 @@ part() { # NAME COMMAND…
 }
 # Much of their time is waiting, so that twice as many run as there are cores. Of each, one line at the beginning and one at the end are enough.
 verbose() { go test -count=1 -parallel "$(($(getconf _NPROCESSORS_ONLN) * 2))" -timeout 80m -v "$@" | grep --line-buffered -vE '^=== (PAUSE|CONT|NAME)'; }
-accept() { verbose "$@" ./internal/lab/acceptance; }
+accept() { verbose "$@" ./internal/testing/acceptance; }
 
 all=${ESTATE_ALL:-}
 if [ "$all" = safety ]; then
@@ -29,9 +29,9 @@ if [ "$all" = safety ]; then
 fi
 if [ "${all#*/}" = "$all" ]; then
   # go test vets what it compiles: a go vet of its own would compile it once more.
-  part "in process" go test -vet=all "$@" $(go list ./... | grep -vE '/internal/(lab/acceptance|lab/compat|docs|configuration)')
-  part "the language and the pages, asked of the CLIs" go test -count=1 -timeout 30m "$@" ./internal/configuration/... ./internal/docs
-  part "compatibility with released versions" go test -count=1 -timeout 30m "$@" ./internal/lab/compat
+  part "in process" go test -vet=all "$@" $(go list ./... | grep -vE '/internal/(testing/acceptance|testing/compat|testing/docgen|terraform/configuration)')
+  part "the language and the pages, asked of the CLIs" go test -count=1 -timeout 30m "$@" ./internal/terraform/configuration/... ./internal/testing/docgen
+  part "compatibility with released versions" go test -count=1 -timeout 30m "$@" ./internal/testing/compat
 fi
 # make test uses the first CLI. The first part of make test-all uses each.
 case $all in
@@ -47,7 +47,7 @@ if [ -n "$all" ]; then
   # The cases in testdata/cases are written for version 6.
   ESTATE_AWS=${ESTATE_AWS5:?} part "the wrapper with hashicorp/aws 5" \
     accept -run '^Test(Wrapped|ExistingEstate)' -skip '^TestWrapped(Cases|StrictAWS)$' "$@"
-  part "rules broken one at a time" go test -count=1 -timeout 60m -v -run TestMutations ./internal/lab/mutations
+  part "rules broken one at a time" go test -count=1 -timeout 60m -v -run TestMutations ./internal/testing/mutations
 fi
 
 printf '\n%s%5d s              in all\n' "$table" "$SECONDS"

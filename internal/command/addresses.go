@@ -3,7 +3,7 @@ package command
 import (
 	"context"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
 type addressesCommand struct {

@@ -4,9 +4,9 @@ import (
 	"context"
 	"flag"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
 type auditCommand struct {

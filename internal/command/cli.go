@@ -15,8 +15,8 @@ import (
 
 	tfjson "github.com/hashicorp/terraform-json"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/place"
-	"github.com/tofu-estate/terraform-provider-estate/internal/runstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
 )
 
 // Version is the version of this program. The main package sets it.

@@ -14,8 +14,8 @@ import (
 
 	"github.com/hashicorp/cli"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/place"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 )
 
 // Exit statuses.

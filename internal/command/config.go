@@ -10,8 +10,8 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/place"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 )
 
 // configOptions are the options of commands that evaluate a configuration.

@@ -10,9 +10,9 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/drill"
-	"github.com/tofu-estate/terraform-provider-estate/internal/input"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/drill"
 )
 
 type drillCommand struct {

@@ -3,7 +3,7 @@ package command
 import (
 	"context"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 )
 
 type listCommand struct {

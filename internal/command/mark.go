@@ -4,8 +4,8 @@ import (
 	"context"
 	"flag"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
-	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
 // ignoreTags is the advice for users of hashicorp/aws without the wrapper.

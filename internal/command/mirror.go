@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
-	"github.com/tofu-estate/terraform-provider-estate/internal/mirror"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/mirror"
 )
 
 type mirrorCommand struct {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
 // stateWith is a state with one object of each of these names.

@@ -11,7 +11,7 @@ import (
 	"github.com/mattn/go-isatty"
 	"github.com/schollz/progressbar/v3"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/rebuild"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 )
 
 // barWidth keeps a line within 80 columns. A line that wraps cannot be redrawn.

@@ -10,8 +10,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/input"
-	"github.com/tofu-estate/terraform-provider-estate/internal/rebuild"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 )
 
 // rebuildState runs recover with -state-out.

@@ -11,8 +11,8 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
 // noDrill is how setup ends with the stand-in CLI, after it has made all its changes.

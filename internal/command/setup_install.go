@@ -11,9 +11,9 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/child"
-	"github.com/tofu-estate/terraform-provider-estate/internal/place"
-	"github.com/tofu-estate/terraform-provider-estate/internal/setup"
+	"github.com/tofu-estate/terraform-provider-estate/internal/install"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // initPending exists in the data directory until an init that setup needs has succeeded.

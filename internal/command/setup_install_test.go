@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/mirror"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/mirror"
 )
 
 func TestSetupFollowsThePlatformOfTheCLI(t *testing.T) {

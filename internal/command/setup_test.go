@@ -12,8 +12,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"golang.org/x/mod/sumdb/dirhash"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/install"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/setup"
 )
 
 const standInPackage = ".terraform/providers/registry.opentofu.org/hashicorp/aws/6.0.0/" + runtime.GOOS + "_" + runtime.GOARCH

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
-	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
-	"github.com/tofu-estate/terraform-provider-estate/internal/estates"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
 const (

@@ -15,10 +15,10 @@ import (
 	"github.com/rogpeppe/go-internal/diff"
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/atomicfile"
-	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/atomicfile"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/place"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 )
 
 type stampCommand struct {

@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
 // alreadyCorrect returns the directories of the child modules whose addresses are right with the tofu_module that their

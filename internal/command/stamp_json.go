@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/configuration/jsonedit"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration/jsonedit"
 )
 
 // jsonFile is the fileEditor for HCL's JSON syntax.

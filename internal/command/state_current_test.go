@@ -12,7 +12,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/place"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 )
 
 // instance is the topic id in a state, in the block name. If it has a binding, it has recorded the tag of the block tagged.

@@ -9,9 +9,9 @@ import (
 
 	"github.com/shirou/gopsutil/v4/process"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
-	"github.com/tofu-estate/terraform-provider-estate/internal/place"
-	"github.com/tofu-estate/terraform-provider-estate/internal/setup"
+	"github.com/tofu-estate/terraform-provider-estate/internal/install"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 )
 
 // terragruntExec runs a command where Terragrunt runs the CLI.

@@ -3,8 +3,8 @@ package discovery
 import (
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
-	"github.com/tofu-estate/terraform-provider-estate/internal/lab/canned"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 )
 
 func TestListHasAClusterOnce(t *testing.T) {

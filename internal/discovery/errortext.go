@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 )
 
 // This file classifies the errors of hashicorp/aws, of which the protocol carries only the text. That text quotes names

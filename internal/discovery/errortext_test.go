@@ -3,7 +3,7 @@ package discovery
 import (
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 )
 
 func response(status, text string) string {

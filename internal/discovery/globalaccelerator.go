@@ -7,7 +7,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/service/globalaccelerator"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/tagging"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
 )
 
 // accelerators returns a client for the one region in which Global Accelerator has an API.

@@ -5,11 +5,11 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
-	"github.com/tofu-estate/terraform-provider-estate/internal/imports"
-	"github.com/tofu-estate/terraform-provider-estate/internal/tagging"
-	"github.com/tofu-estate/terraform-provider-estate/internal/tagrules"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
 )
 
 // SlowListing reports whether List scans the whole account for a type, so that a name or Search is cheaper.

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/tagrules"
 )
 
 type tagsByName = map[string]map[string]string

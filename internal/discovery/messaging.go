@@ -11,7 +11,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/sns"
 	snstypes "github.com/aws/aws-sdk-go-v2/service/sns/types"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 )
 
 func eventTargets(ctx context.Context, q *query) error {

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/lab/canned"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 )
 
 func TestSubscriptionToAnotherAccountsTopic(t *testing.T) {

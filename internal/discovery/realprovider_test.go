@@ -18,8 +18,8 @@ import (
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/lab/canned"
-	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 )
 
 // realProvider is hashicorp/aws in front of a server that accepts tag writes and denies every other call.

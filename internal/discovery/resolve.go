@@ -12,9 +12,9 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
 )
 
 // Source answers the questions that a Resolver puts to AWS directly. Account and Snapshot implement it.

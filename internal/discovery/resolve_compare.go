@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
-	"github.com/tofu-estate/terraform-provider-estate/internal/upstream/tfplugin5"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 )
 
 // Comparison is the update that an apply with the lost state would have planned for a live resource.

@@ -10,9 +10,9 @@ import (
 
 	"github.com/vmihailenco/msgpack/v5"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
-	"github.com/tofu-estate/terraform-provider-estate/internal/upstream/tfplugin5"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 )
 
 // dataSourceIDs asks a data source for the import IDs that AWS assigned.

@@ -5,9 +5,9 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/imports"
-	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 )
 
 // RegionOf returns a resource's own region argument, and "" if it is in the provider's region.

@@ -5,8 +5,8 @@ import (
 
 	"github.com/vmihailenco/msgpack/v5"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 )
 
 func TestComposedID(t *testing.T) {

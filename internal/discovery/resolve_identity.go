@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
-	"github.com/tofu-estate/terraform-provider-estate/internal/upstream/tfplugin5"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 )
 
 // identity has the attributes of a resource identity, which version 6 of hashicorp/aws accepts instead of an import

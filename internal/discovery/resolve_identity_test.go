@@ -3,8 +3,8 @@ package discovery
 import (
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 )
 
 func TestIdentityID(t *testing.T) {

@@ -3,7 +3,7 @@ package discovery
 import (
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 )
 
 // computedOwner is the attribute in which a read, and no argument, names the account of a resource's parent.

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
-	"github.com/tofu-estate/terraform-provider-estate/internal/upstream/tfplugin5"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 )
 
 // A read through the provider has three results: the resource, nil if it does not exist, and an error if that cannot

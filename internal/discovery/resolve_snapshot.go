@@ -9,9 +9,9 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/imports"
-	"github.com/tofu-estate/terraform-provider-estate/internal/tagrules"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
 )
 
 // Snapshot is a Source that answers from a listing made earlier, without calling AWS. It does not separate regions.

@@ -9,8 +9,8 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 )
 
 // Arguments returns the planned values without those that the provider will choose.

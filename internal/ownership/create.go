@@ -2,7 +2,7 @@ package ownership
 
 import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/place"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 )
 
 // Create is a resource instance that is about to be created.

@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/tagrules"
 )
 
 // The ownership arguments of a provider block. Only the wrapper has the exclusions.

@@ -13,7 +13,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-testing/helper/resource"
 	"github.com/hashicorp/terraform-plugin-testing/terraform"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/lab/sandbox"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/sandbox"
 )
 
 // attributes returns the resource's attributes, or nil if it is not in the state.

@@ -15,8 +15,8 @@ import (
 	"github.com/hashicorp/terraform-plugin-testing/statecheck"
 	"github.com/hashicorp/terraform-plugin-testing/tfjsonpath"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/lab/sandbox"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/sandbox"
 )
 
 var testAccProtoV6ProviderFactories = map[string]func() (tfprotov6.ProviderServer, error){

@@ -15,8 +15,8 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-testing/helper/resource"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/lab/clis"
-	"github.com/tofu-estate/terraform-provider-estate/internal/lab/sandbox"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/clis"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/sandbox"
 )
 
 const repositoryRoot = "../.."

@@ -16,8 +16,8 @@ import (
 	"github.com/hashicorp/terraform-plugin-testing/helper/resource"
 	"github.com/hashicorp/terraform-plugin-testing/terraform"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/lab/faultproxy"
-	"github.com/tofu-estate/terraform-provider-estate/internal/lab/sandbox"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/sandbox"
 )
 
 const sweepFlag = "-sweep=" + defaultRegion

@@ -13,9 +13,9 @@ import (
 	"github.com/cenkalti/backoff/v5"
 	"github.com/hashicorp/terraform-plugin-testing/helper/resource"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
-	"github.com/tofu-estate/terraform-provider-estate/internal/lab/sandbox"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/sandbox"
 )
 
 const (

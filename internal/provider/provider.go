@@ -17,9 +17,9 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/resource"
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/provider/datasources"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/functions"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/inventory"
 )
 
 // TypeName is the prefix of all resource types.

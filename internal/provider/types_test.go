@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 )
 
 // TestTypesCheck runs the descriptor self-check of every type; its errors name the type.
@@ -48,7 +48,7 @@ func TestTypesHaveImportIDs(t *testing.T) {
 			want = ", whose ARNs are "
 		}
 		if _, err := imports.Of(name, "arn:::::"); err == nil || !strings.Contains(err.Error(), name+want) {
-			t.Errorf("%s: got %v, want an error with %q; its row belongs into internal/imports", name, err, name+want)
+			t.Errorf("%s: got %v, want an error with %q; its row belongs into internal/aws/imports", name, err, name+want)
 		}
 	}
 }

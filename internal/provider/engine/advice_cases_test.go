@@ -9,8 +9,8 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/place"
-	"github.com/tofu-estate/terraform-provider-estate/internal/runstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
 )
 
 // scene is where a message comes: the first widget is widget-1, and said is what the last run has said.

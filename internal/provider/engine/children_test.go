@@ -5,10 +5,10 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/place"
-	"github.com/tofu-estate/terraform-provider-estate/internal/runstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
 )
 
 type fakeRun struct {

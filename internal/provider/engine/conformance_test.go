@@ -6,9 +6,9 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/lab/conformance"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/place"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/conformance"
 )
 
 func TestConformance(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/runstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
 )
 
 func TestSavedPlanKnowsItsAdoption(t *testing.T) {

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
 // An untaggable resource with a generated name, such as an inline policy, is recognized by its values alone. If they

@@ -6,8 +6,8 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/place"
-	"github.com/tofu-estate/terraform-provider-estate/internal/runstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
 )
 
 // The places of two states, and of a run of test.

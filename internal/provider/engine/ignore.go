@@ -13,7 +13,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/msgpack"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
 // This file works out what an adoption writes. The CLI plans it as a create, so it does not apply ignore_changes, and

@@ -5,8 +5,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/place"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 )
 
 // ignore gives every block this ignore_changes.

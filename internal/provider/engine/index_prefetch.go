@@ -5,7 +5,7 @@ import (
 	"errors"
 	"math"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 )
 
 // This file decides how much to list for reads by key. If a service cannot filter by estate, the cost of a listing

@@ -14,10 +14,10 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/tfsdk"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
-	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
 // managed is the framework resource of a kind: the engine acting on one instance.

@@ -3,7 +3,7 @@ package engine
 import (
 	"context"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )

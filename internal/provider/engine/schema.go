@@ -16,9 +16,9 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
 // This file lists the attributes that the engine brings to every type. None of the tofu_ ones reaches AWS as an

@@ -3,7 +3,7 @@ package engine
 import (
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/place"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 )
 
 // exclusiveGadgets configures a widget that is applied first, and a gadget whose create rejects a name in use.

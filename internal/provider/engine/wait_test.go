@@ -8,7 +8,7 @@ import (
 
 	"github.com/aws/smithy-go"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 )
 
 // A parent that this walk has made may be denied for minutes, and any other one for a moment: its id is wrong, most likely. The call itself

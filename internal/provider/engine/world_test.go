@@ -12,7 +12,7 @@ import (
 
 	"github.com/aws/smithy-go"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/lab/conformance"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/conformance"
 )
 
 // world is an AWS in memory: objects by type, region and key, a journal of calls, and ways to disturb them.

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/tables"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/tables"
 )
 
 //go:embed services.yaml

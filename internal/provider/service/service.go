@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 )

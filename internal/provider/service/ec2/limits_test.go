@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
-	"github.com/tofu-estate/terraform-provider-estate/internal/lab/canned"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 )
 
 func TestLongestAddressIsListed(t *testing.T) {

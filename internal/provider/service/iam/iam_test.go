@@ -13,11 +13,11 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
-	"github.com/tofu-estate/terraform-provider-estate/internal/lab/canned"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 )
 
 const readOnly = "arn:aws:iam::aws:policy/ReadOnlyAccess"

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 )
 

@@ -10,10 +10,10 @@ import (
 	"github.com/aws/aws-sdk-go-v2/credentials"
 	awsbase "github.com/hashicorp/aws-sdk-go-base/v2"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/cloud"
-	"github.com/tofu-estate/terraform-provider-estate/internal/lab/canned"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 )
 
 // tagSet is a set of tags in XML, of "key=value" words.

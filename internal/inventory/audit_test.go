@@ -1,0 +1,95 @@
+package estates
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/aws/aws-sdk-go-v2/aws"
+	"github.com/aws/aws-sdk-go-v2/aws/arn"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+)
+
+const account = "111122223333"
+
+func topic(name string) string { return "arn:aws:sns:eu-west-1:" + account + ":" + name }
+
+// TestAudit has an object of each class, and all of them on the page.
+func TestAudit(t *testing.T) {
+	queue := func(name string) string { return strings.Replace(topic(name), ":sns:", ":sqs:", 1) }
+	live, all := map[string]map[string]string{}, []Held{}
+	lives := func(object, estate, address string) {
+		tags := map[string]string{"Team": "<b>"}
+		if estate != "" {
+			a, err := markers.Parse(address)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if tags, err = (markers.Marker{Estate: estate, Address: a}).Tags(); err != nil {
+				t.Fatal(err)
+			}
+		}
+		live[object] = tags
+	}
+	holds := func(name string, taggable bool) {
+		a, _ := arn.Parse(queue(name))
+		all = append(all, Held{Address: markers.Address{Type: "aws_sqs_queue", Name: name}, ID: name, ARN: a, Region: "eu-west-1", Taggable: taggable})
+	}
+	for _, name := range []string{"fine", "quiet", "taken", "twice"} {
+		holds(name, true)
+	}
+	holds("policy", false)
+	lives(queue("fine"), "shop", "aws_sqs_queue.fine")
+	lives(queue("taken"), "bank", "aws_sqs_queue.theirs")
+	lives(queue("twice"), "shop", "aws_sqs_queue.twice")
+	lives(queue("copy"), "shop", "aws_sqs_queue.twice")
+	lives(queue("left"), "shop", "module.old.aws_sqs_queue.left")
+	lives(queue("far"), "port", "aws_sqs_queue.far")
+	lives(queue("free"), "", "")
+	live["arn:aws:iam::"+account+":role/aws-service-role/x.amazonaws.com/X"] = nil
+
+	got := map[string]string{}
+	objects := Audit(cloud.New(aws.Config{}, account, "eu-west-1"), all, "", Listing{Tags: live})
+	for _, o := range objects {
+		got[o.ID] = o.Class
+	}
+	want := map[string]string{
+		"fine": InState, "quiet": Unseen, "taken": Claimed, "twice": Twice, "policy": Untagged, "copy": Twice, "left": Orphan, "far": Others, "free": Nobody,
+	}
+	for name, class := range want {
+		if got[name] != class {
+			t.Errorf("%s is %q, want %q", name, got[name], class)
+		}
+	}
+	if len(objects) != len(want) {
+		t.Errorf("%d objects, want %d: %v", len(objects), len(want), got)
+	}
+
+	file := filepath.Join(t.TempDir(), "page.html")
+	if err := WritePage(file, objects); err != nil {
+		t.Fatal(err)
+	}
+	page, err := os.ReadFile(file) //nolint:gosec // G304: just written.
+	if err != nil || strings.Count(string(page), "<li ") != len(want) || strings.Contains(string(page), "=<b>") {
+		t.Errorf("the page has not one line for each object: %v\n%s", err, page)
+	}
+}
+
+// TestReleasedZone leaves a word on a zone, so that the next create of its address does not take it back.
+func TestReleasedZone(t *testing.T) {
+	zone := Held{Address: markers.Address{Type: "estate_route53_zone", Name: "a"}}
+	tags, err := markers.Marker{Estate: "shop", Address: zone.Address}.Tags()
+	if err != nil {
+		t.Fatal(err)
+	}
+	release := Order{Owner: Owner{Estate: "shop"}, Remove: true}
+	if c := release.change(zone, tags); len(c.Remove) != len(tags) || c.Set[markers.ReleasedKey] != "shop" {
+		t.Errorf("its tags change by %+v", c)
+	}
+	if c := release.change(zone, markers.Tags{markers.ReleasedKey: "shop"}); len(c.Remove)+len(c.Set) > 0 {
+		t.Errorf("once more they change by %+v", c)
+	}
+}

@@ -1,0 +1,127 @@
+// Package estates compares what states hold with what lives in AWS, and has the tags of living objects follow. It serves commands over
+// estates that exist: of hashicorp/aws alone, in our wrapper, and of our own types.
+//
+// Nothing here reads a configuration's files or talks to people, and a tag is written only by Run and WriteTags.
+package estates
+
+import (
+	"cmp"
+	"encoding/json"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/aws/aws-sdk-go-v2/aws/arn"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+)
+
+// Held is an object of AWS that a state holds.
+type Held struct {
+	Address markers.Address
+	// ID is what the provider calls it, and ARN what AWS does; zero where the state does not tell.
+	ID  string
+	ARN arn.ARN
+	// Region is where the object is; "" for global ones and where the state does not tell.
+	Region string
+	// Binding is the one that the state believes to be on the object; "" of hashicorp/aws alone.
+	Binding string
+	// Taggable says that objects of the type carry tags, and Tagged that this one had some when the state was written.
+	Taggable, Tagged bool
+	// Provider is what the resource's provider block sets, if the caller has read it.
+	Provider Settings
+
+	// attribute returns a string attribute from the state. It is nil for a resource that is not from a state.
+	attribute func(name string) string
+	// accepter is another resource in the state that shares this one's tags.
+	accepter *Held
+	// replicas are the regions to which the state replicates it.
+	replicas []string
+	record   record
+}
+
+// Settings are the wrapper's provider arguments, as they apply to one resource.
+type Settings struct {
+	// Estate is "" if it is unset or unknown.
+	Estate          string
+	PreviousEstates []string
+	Excluded        bool
+}
+
+// IsOfAWS tells whether a resource type is one of hashicorp/aws or of this provider.
+func IsOfAWS(typ string) bool {
+	return strings.HasPrefix(typ, "aws_") || strings.HasPrefix(typ, "estate_")
+}
+
+// OfState are the objects of AWS that a state holds, without those that a replacement has left behind.
+func OfState(s *configuration.State) []Held {
+	var out []Held
+	for _, o := range s.Objects {
+		var a map[string]any
+		if o.Mode != configuration.Managed || o.Deposed != "" || !IsOfAWS(o.Address.Type) || json.Unmarshal(o.Attributes, &a) != nil {
+			continue
+		}
+		texts := map[string]string{} // h keeps these, and the other attributes can be freed
+		for name, value := range a {
+			if text, _ := value.(string); text != "" {
+				texts[name] = text
+			}
+		}
+		h := identify(o.Address.Type, func(name string) string { return texts[name] })
+		_, hasTags := a["tags"]
+		tags, _ := a["tags_all"].(map[string]any)
+		h.Address = o.Address
+		h.record = h.readRecord(o.Private, tags)
+		h.Binding = h.stateBinding()
+		h.Taggable, h.Tagged = hasTags || awstypes.Of(o.Address.Type).TagBlocks, len(tags) > 0
+		h.replicas = replicaRegions(a)
+		out = append(out, h)
+	}
+	return out
+}
+
+// Find returns the resource with an ARN, or false if there is none. Of an accepter and its resource, it returns the latter.
+func Find(all []Held, name arn.ARN) (found Held, ok bool) {
+	name.Resource = strings.TrimSuffix(name.Resource, ":*") // as the console shows a log group
+	for _, h := range all {
+		sameRegion := h.Region == "" || name.Region == "" || h.Region == name.Region
+		a := h.ARN
+		a.Partition = name.Partition
+		if h.Taggable && a.Service == name.Service && key(a) == key(name) && sameRegion && (!ok || !tagrules.Of(h.Address.Type).Shared) {
+			found, ok = h, true
+		}
+	}
+	return found, ok
+}
+
+// Regions are those of objects, the one with most of them first; "" alone where none is known.
+func Regions(all []Held) []string {
+	count := map[string]int{}
+	for _, h := range all {
+		if h.Region != "" {
+			count[h.Region]++
+		}
+	}
+	if len(count) == 0 {
+		return []string{""}
+	}
+	return slices.SortedFunc(maps.Keys(count), func(a, b string) int { return cmp.Or(count[b]-count[a], strings.Compare(a, b)) })
+}
+
+// in is the session that knows the object, and the ARN in full.
+func (h Held) in(s *cloud.Session) (*cloud.Session, arn.ARN) {
+	a := h.ARN
+	a.Partition = cmp.Or(a.Partition, s.Partition)
+	if a.Service == "ec2" {
+		a.Region, a.AccountID = cmp.Or(a.Region, h.Region, s.Region), cmp.Or(a.AccountID, s.Account)
+	}
+	if a.Region == "" && a.Service != "s3" {
+		return s.In(cmp.Or(tagging.HomeRegion(s.Partition, a.Service), h.Region)), a
+	}
+	return s.In(h.Region), a
+}

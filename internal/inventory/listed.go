@@ -1,0 +1,81 @@
+package estates
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+)
+
+// identity is the part of the ownership tags by which a recovery finds a resource.
+type identity struct{ estate, address, binding string }
+
+func identityOf(tags map[string]string, foldCase bool) identity {
+	o := markers.Observe(tags, foldCase)
+	return identity{o.Estate, o.Value, o.Binding}
+}
+
+// written is a resource, with the tags that a write has given it.
+type written struct {
+	resource Held
+	tags     identity
+}
+
+// applied returns tags as they are after the change.
+func (c Change) applied(tags map[string]string) map[string]string {
+	out := map[string]string{}
+	maps.Copy(out, tags)
+	maps.DeleteFunc(out, func(key, _ string) bool { return slices.Contains(c.Remove, key) })
+	maps.Copy(out, c.Set)
+	return out
+}
+
+// ListingLags reports whether a recovery finds the resource through the tagging API, which lists new tags late.
+func (h Held) ListingLags() bool {
+	row := awstypes.Of(imports.Name(h.Address.Type))
+	return h.Taggable && h.ARN.Service != "ec2" && !row.S3Object && row.Listing == ""
+}
+
+// Unlisted returns the results of writes whose tags AWS does not show yet, where a recovery would look for them. After an
+// error, the result includes those that could not be checked.
+func Unlisted(ctx context.Context, s *cloud.Session, results []Result) (pending []Result, err error) {
+	type query struct{ region, estate string }
+	listings := map[query]map[identity]bool{}
+	var direct []Result
+	var resources []Held
+	for _, r := range results {
+		if r.Result != Changed || r.written == nil {
+			continue
+		}
+		h := r.written.resource
+		if !h.ListingLags() {
+			direct, resources = append(direct, r), append(resources, h)
+			continue
+		}
+		at, _ := h.in(s)
+		q := query{at.Region, r.written.tags.estate}
+		if listings[q] == nil {
+			found, failure := tagging.Resources(ctx, at, []string{q.estate})
+			listings[q], err = map[identity]bool{}, cmp.Or(err, failure)
+			for _, tags := range found { // by tags, because a listing may spell the ARN differently
+				listings[q][identityOf(tags, h.foldsCase())] = true
+			}
+		}
+		if !listings[q][r.written.tags] {
+			pending = append(pending, r)
+		}
+	}
+	live, failure := readTags(ctx, s, resources)
+	for i, r := range direct {
+		if identityOf(live[i], resources[i].foldsCase()) != r.written.tags {
+			pending = append(pending, r)
+		}
+	}
+	return pending, cmp.Or(err, failure)
+}

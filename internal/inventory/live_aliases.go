@@ -1,0 +1,84 @@
+package estates
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+)
+
+// foldAliases leaves one ARN of each resource in Tags, and moves its second ARNs and its replicas to Aliases.
+func (l *Listing) foldAliases(ctx context.Context, s *cloud.Session, known []Held) {
+	inState := map[string]bool{}
+	for _, h := range known {
+		inState[h.ARN.String()] = true
+	}
+	l.Aliases = map[string][]string{}
+	fold := func(alias, name string) {
+		l.Aliases[name] = append(l.Aliases[name], alias)
+		delete(l.Tags, alias)
+	}
+	for _, h := range known { // this needs no call, and works if the resource itself is not listed
+		for _, alias := range h.aliases() {
+			if tags, listed := l.Tags[alias]; listed && !inState[alias] && !h.isOtherInstance(tags) {
+				fold(alias, h.ARN.String())
+			}
+		}
+	}
+	aliases, failed := discovery.Aliases(ctx, s, l.Tags, inState)
+	for _, alias := range slices.Sorted(maps.Keys(aliases)) {
+		fold(alias, aliases[alias])
+	}
+	problems := map[string]bool{}
+	for _, err := range failed {
+		if action := cloud.DeniedAction(err); action != "" {
+			problems[fmt.Sprintf("Replicas may be shown as collisions. To recognize them, allow %s.", action)] = true
+		} else {
+			problems["Replicas may be shown as collisions: "+cloud.Message(err)] = true
+		}
+	}
+	l.Problems = slices.AppendSeq(l.Problems, maps.Keys(problems))
+}
+
+// aliases returns the other ARNs of a resource, as far as the state records them.
+func (h Held) aliases() (out []string) {
+	for _, region := range h.replicas {
+		replica := h.ARN
+		replica.Region = region
+		out = append(out, replica.String())
+	}
+	if h.ARN.Service == "rds" && h.attribute != nil && h.attribute("cluster_resource_id") != "" {
+		byID := h.ARN
+		byID.Resource = "cluster:" + strings.ToLower(h.attribute("cluster_resource_id"))
+		out = append(out, byID.String())
+	}
+	return out
+}
+
+// isOtherInstance reports whether a replica's tags show that another block manages it, such as one of
+// aws_dynamodb_table_replica. A replica can keep an address or binding that the original no longer has.
+func (h Held) isOtherInstance(tags map[string]string) bool {
+	m := markers.Observe(tags, false)
+	return m.Decoded && imports.Name(m.Address.Type) != imports.Name(h.Address.Type)
+}
+
+// replicaRegions returns the regions in the replica blocks of a secret's or table's attributes.
+func replicaRegions(attributes map[string]any) (regions []string) {
+	blocks, _ := attributes["replica"].([]any)
+	for _, block := range blocks {
+		values, _ := block.(map[string]any)
+		ofSecret, _ := values["region"].(string)
+		ofTable, _ := values["region_name"].(string)
+		if region := cmp.Or(ofSecret, ofTable); region != "" {
+			regions = append(regions, region)
+		}
+	}
+	return regions
+}

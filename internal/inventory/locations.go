@@ -1,0 +1,73 @@
+package estates
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/aws/aws-sdk-go-v2/aws/arn"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/audit"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+)
+
+// Elsewhere is a resource of an estate whose binding names another state location.
+type Elsewhere struct {
+	ARN, Address, Location string
+	// InState is set if this state has the resource too, as after a move or a copy.
+	InState bool
+	// Collides is set if this state has another resource at the address.
+	Collides bool
+
+	address markers.Address
+}
+
+// IsAt reports whether the resource is tagged with one of the addresses.
+func (e Elsewhere) IsAt(addresses Addresses) bool { return addresses[audit.Key(e.address)] }
+
+// BoundElsewhere returns the listed resources of the estate that are bound to other locations. all is the whole state.
+func (o Owner) BoundElsewhere(s *cloud.Session, l Listing, all []Held) (out []Elsewhere) {
+	inState, bindings := map[string]bool{}, map[string]bool{}
+	for _, h := range all {
+		_, name := h.in(s)
+		inState[key(name)] = true
+	}
+	for name, tags := range l.Tags {
+		if a, _ := arn.Parse(name); inState[key(a)] {
+			bindings[bindingID(markers.Observe(tags, a.Service == "iam").Binding)] = true
+		}
+	}
+	addresses, copies := AddressesOf(all), tagrules.Copies(l.Tags)
+	for _, name := range slices.Sorted(maps.Keys(l.Tags)) {
+		a, _ := arn.Parse(name)
+		live := markers.Observe(l.Tags[name], a.Service == "iam")
+		location, own := markers.BindingPlace(live.Binding), inState[key(a)]
+		switch {
+		case live.Estate != o.Estate, location == "", o.isHere(live.Binding), copies[name]:
+		case strings.HasPrefix(location, "test/"): // the state of a test ends with it
+		case !own && bindings[bindingID(live.Binding)]: // a replica, or a second ARN, of a resource in the state
+		default:
+			collides := !own && live.Decoded && addresses[audit.Key(live.Address)]
+			out = append(out, Elsewhere{name, live.Address.String(), location, own, collides, live.Address})
+		}
+	}
+	return out
+}
+
+// InOtherAccounts reports whether the ARNs in a state name accounts, and none of them is that of the session.
+func InOtherAccounts(s *cloud.Session, all []Held) bool {
+	accounts := Accounts(all)
+	return s.Account != "" && len(accounts) > 0 && !slices.Contains(accounts, s.Account)
+}
+
+// Accounts returns the sorted accounts that the ARNs in a state name.
+func Accounts(all []Held) []string {
+	accounts := map[string]bool{}
+	for _, h := range all {
+		accounts[h.ARN.AccountID] = true
+	}
+	delete(accounts, "")
+	return slices.Sorted(maps.Keys(accounts))
+}

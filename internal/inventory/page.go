@@ -1,0 +1,70 @@
+package estates
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/htmlreport"
+)
+
+// WritePage writes the result of an audit as an HTML report.
+func WritePage(path string, all []Object) error {
+	problems := &htmlreport.Group{Name: "Needs attention", Open: true}
+	managed := &htmlreport.Group{Name: "Managed here, by module", Open: true}
+	others := &htmlreport.Group{Name: "Other resources", Open: true}
+	page := htmlreport.Page{Title: "Ownership audit", Groups: []*htmlreport.Group{problems, managed, others}}
+	for _, class := range Classes {
+		shown := htmlreport.Class{Name: class.Name, Help: class.Means, Tone: class.tone()}
+		page.Classes = append(page.Classes, shown)
+		for _, o := range all {
+			if o.Class != class.Name {
+				continue
+			}
+			var group *htmlreport.Group
+			switch {
+			case class.Wrong:
+				group = problems.Child(o.Class)
+				group.Help, group.Open = class.Means, true
+			case class.Known:
+				group = managed.Module(o.address)
+			case o.Estate != "":
+				group = others.Child("estate " + o.Estate)
+			default:
+				group = others.Child("unowned " + o.Type)
+			}
+			group.Rows = append(group.Rows, o.row(shown))
+		}
+	}
+	page.Heading = fmt.Sprintf("Resources that need attention: %d of %d", problems.Size(), len(all))
+	return page.WriteFile(path)
+}
+
+func (c Class) tone() htmlreport.Tone {
+	switch {
+	case c.Wrong:
+		return htmlreport.Bad
+	case c.Name == InState:
+		return htmlreport.Good
+	case c.Name == Nobody:
+		return htmlreport.Caution
+	}
+	return ""
+}
+
+func (o Object) row(class htmlreport.Class) htmlreport.Row {
+	row := htmlreport.Row{
+		Class: class, Name: cmp.Or(o.Address, o.Type, "?"), ID: o.ID, Tooltip: o.ARN,
+		Keywords: strings.Join(append([]string{o.ARN}, o.Aliases...), " "),
+		Notes:    []htmlreport.Note{{Text: o.Why}},
+	}
+	if o.Address == "" {
+		row.ID = o.ARN
+	}
+	for _, key := range slices.Sorted(maps.Keys(o.Tags)) {
+		row.Keywords += " " + key + "=" + o.Tags[key]
+	}
+	return row
+}

@@ -1,0 +1,76 @@
+package estates
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"sync"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+)
+
+// readTags returns the live tags of each resource, or nil for one that has none. A failed call does not stop the
+// others: the first error is returned with what was read.
+func readTags(ctx context.Context, s *cloud.Session, all []Held) ([]map[string]string, error) {
+	names, pending := make([]Result, len(all)), queues{}
+	for i, h := range all {
+		if at, name := h.in(s); h.Taggable && h.ARN.Resource != "" {
+			names[i].ARN = name.String()
+			pending.add(at.Region, object{h, &names[i]})
+		}
+	}
+	var failure error
+	byARN := tagsByARN{}
+	var mu sync.Mutex
+	pending.eachBatch(ctx, s, false, func(s *cloud.Session, batch []object) []func() {
+		tags, err := tagging.Read(ctx, s, arnsOf(batch))
+		mu.Lock()
+		defer mu.Unlock()
+		maps.Copy(byARN, tags)
+		failure = cmp.Or(failure, err)
+		return nil
+	})
+	out := make([]map[string]string, len(all))
+	for i := range all {
+		out[i] = byARN[names[i].ARN]
+	}
+	return out, cmp.Or(failure, ctx.Err())
+}
+
+func arnsOf(batch []object) []string {
+	var out []string
+	for _, one := range batch {
+		out = append(out, one.Result.ARN)
+	}
+	return out
+}
+
+// Detect returns the estate that most of the resources are tagged with, or "" if none has ownership tags. It reads
+// them in batches, and stops once it has enough tags to outvote a few that another estate has adopted.
+func Detect(ctx context.Context, s *cloud.Session, all []Held) (string, error) {
+	const enough = 25
+	var best string
+	var failure error
+	count := map[string]int{}
+	for batch := range slices.Chunk(all, tagging.ReadAtOnce) {
+		live, err := readTags(ctx, s, batch)
+		failure = cmp.Or(failure, err)
+		for _, tags := range live {
+			if name := tags[markers.EstateKey]; markers.CheckEstate(name) == nil {
+				if count[name]++; count[name] > count[best] {
+					best = name
+				}
+			}
+		}
+		if count[best] >= enough {
+			break
+		}
+	}
+	if best == "" {
+		return "", failure
+	}
+	return best, nil
+}

@@ -1,0 +1,88 @@
+package estates
+
+import (
+	"cmp"
+	"encoding/json"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/audit"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+)
+
+// record is what a state has stored about a resource's ownership tags. Tags have no time of their own, but tags that
+// differ from this record were written after it.
+type record struct {
+	// expected is what the state wrote or accepted last. It is zero until the first apply after mark.
+	expected markers.Expectation
+	wrapped  ownership.WrappedState
+	// storedBinding is the binding among the resource's tags in the state, where hashicorp/aws alone keeps it.
+	storedBinding string
+}
+
+// readRecord reads the private state of an instance. If it has none, or that is not readable, the attributes are used.
+func (h Held) readRecord(private []byte, tags map[string]any) (r record) {
+	r.storedBinding, _ = tags[markers.BindingKey].(string)
+	address, _ := markers.Parse(h.attribute(ownership.AddressAttribute)) // zero if there is none
+	if key := h.attribute(ownership.KeyAttribute); key != "" && !address.IsZero() {
+		address, _ = address.WithKey(key)
+	}
+	var keys map[string][]byte
+	if !h.native() {
+		_, r.wrapped, _ = ownership.SplitPrivate(private)
+	} else if json.Unmarshal(private, &keys) == nil {
+		if s, _ := ownership.DecodeNativeState(keys[ownership.NativeStateKey]); s != nil {
+			r.expected = s.Expectation
+			return r
+		}
+	}
+	r.expected = r.wrapped.Expected("", address.String(), h.attribute(ownership.BindingAttribute))
+	return r
+}
+
+// SeenTags returns the ownership tags that the wrapper read last, or nil if the state does not record any.
+func (h Held) SeenTags() map[string]string { return h.record.wrapped.Seen }
+
+// RecordedEstate returns the estate that the state wrote last, or "" if it does not record one.
+func (h Held) RecordedEstate() string { return h.record.expected.Estate }
+
+// recordedAddress reports whether the state wrote or accepted an address tag with this value.
+func (h Held) recordedAddress(value string) bool {
+	return h.record.expected.Address != "" && markers.Matches(value, h.record.expected.Address) != markers.NoMatch
+}
+
+// replacedBinding reports whether the live binding has replaced the one that the state knew.
+func (h Held) replacedBinding(live string) bool {
+	if h.Binding == "" {
+		return h.record.wrapped.MissedTakeover(live, h.record.storedBinding)
+	}
+	return live != "" && !markers.SameBinding(live, h.Binding)
+}
+
+// relocatedSince reports whether the binding was moved to another location after the state recorded it, as it is for
+// the copy that stays behind in the old backend. A change of estate is requested in previous_estates, and is exempt.
+func (o Order) relocatedSince(h Held, live markers.Observed) bool {
+	return h.Binding != "" && live.Binding != "" && live.Binding != h.Binding && !o.isHere(live.Binding) &&
+		live.Estate == o.Estate && !o.Readdress
+}
+
+// readdressedSince reports whether an address tag that differs from the state's address is the newer of the two.
+func (o Order) readdressedSince(h Held, live markers.Observed) bool {
+	switch {
+	case h.recordedAddress(live.Value): // the state was changed after it wrote the tag
+		return false
+	case h.recordedAddress(h.Address.Escaped()): // the tag was changed after the state wrote it
+		return true
+	}
+	// A state that lacks an address that both the tags and the configuration have is from before that rename.
+	return o.Declared != nil && !o.InState[audit.Key(live.Address)] && o.Declared(live.Address)
+}
+
+// isHere reports whether a binding names the location of this state.
+func (o Owner) isHere(binding string) bool { return o.Place.Is(markers.BindingPlace(binding)) }
+
+// stateBinding returns the binding that the providers expect. The attribute can lag behind private state.
+func (h Held) stateBinding() string {
+	binding := cmp.Or(h.record.expected.Binding, h.attribute(ownership.BindingAttribute))
+	return strings.TrimPrefix(binding, "unwritten:")
+}

@@ -1,0 +1,196 @@
+package estates
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/aws/aws-sdk-go-v2/aws/arn"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
+)
+
+// What has become of an object.
+const (
+	Changed  = "changed"  // its tags say it now, or would
+	Same     = "same"     // they said it before
+	Left     = "left"     // it is somebody else's
+	Untagged = "untagged" // its type carries no tags
+	Skipped  = "skipped"  // it is excluded, or cannot take the tags
+	Failed   = "failed"
+)
+
+// Result is what has become of one object, and why.
+type Result struct {
+	Address string `json:"address"`
+	ID      string `json:"id"`
+	ARN     string `json:"arn,omitempty"`
+	Result  string `json:"result"`
+	Why     string `json:"why,omitempty"`
+	Conflict
+
+	written *written
+}
+
+// interrupted is the reason for the work that was not done because its context ended.
+const interrupted = "interrupted"
+
+// Run reads the tags of objects and has them follow an order: each group of objects is read, and written right after. Without write it
+// only tells what it would do. Run again after it was cut off, it does the rest. step is called with the number of objects that are done.
+func (o Order) Run(ctx context.Context, s *cloud.Session, all []Held, write bool, step func(int)) []Result {
+	out := make([]Result, len(all))
+	pending := o.triage(s, all, out)
+	for _, r := range out {
+		if r.Result != "" {
+			step(1)
+		}
+	}
+	if write && o.InState != nil {
+		o.slots = planSlots(ctx, s, all)
+	}
+	pending.eachBatch(ctx, s, write, func(s *cloud.Session, batch []object) (writes []func()) {
+		done := len(batch)
+		for _, u := range o.check(ctx, s, batch) {
+			if !write {
+				u.record(nil)
+				continue
+			}
+			done -= len(u.resources)
+			writes = append(writes, func() {
+				u.record(tagging.Write(ctx, s, arnsOf(u.resources), u.Set, u.Remove))
+				step(len(u.resources))
+			})
+		}
+		step(done)
+		return writes
+	})
+	for i, r := range out {
+		if r.Result == "" {
+			out[i].Result, out[i].Why = Failed, interrupted
+		}
+	}
+	return out
+}
+
+// triage fills in the results that need no call to AWS, and returns the other resources.
+func (o Order) triage(s *cloud.Session, all []Held, out []Result) queues {
+	// Both ends of a cross-region peering have the same id, but separate tags.
+	identity := func(h Held) string {
+		at, name := h.in(s)
+		return at.Region + " " + key(name)
+	}
+	accepters, primary := map[string]*Held{}, map[string]bool{}
+	for _, h := range all {
+		if tagrules.Of(h.Address.Type).Shared {
+			accepters[identity(h)] = &h
+		} else if h.Taggable {
+			primary[identity(h)] = true
+		}
+	}
+	pending, holders := queues{}, map[string]string{}
+	for i, h := range all {
+		at, name := h.in(s)
+		id, r := identity(h), &out[i]
+		r.Address, r.ID = h.Address.String(), h.ID
+		switch skip, read := o.skip(h); {
+		case !h.Taggable:
+			r.Result = Untagged
+		case skip != "" && (!read || h.ARN.Resource == "" || tagrules.Of(h.Address.Type).Shared && primary[id]):
+			r.Result, r.Why = Skipped, skip
+		case h.ARN.Resource == "":
+			r.Result, r.Why = Failed, ErrNoARN.Error()
+		case !o.Remove && h.Provider.Estate != "" && h.Provider.Estate != o.Estate:
+			r.Result, r.Why = Left, "its provider block sets another estate; use -estate "+h.Provider.Estate
+		case s.Account != "" && name.AccountID != "" && name.AccountID != s.Account:
+			r.Result, r.Why = Left, fmt.Sprintf("it is in the account %s, and the credentials are of %s", name.AccountID, s.Account)
+		case holders[id] != "":
+			r.Result, r.Why = Left, "the state holds it twice, also as "+holders[id]
+		default:
+			r.ARN, holders[id], h.accepter = name.String(), r.Address, accepters[id]
+			pending.add(at.Region, object{h, r})
+		}
+	}
+	return pending
+}
+
+// key is the same for all ARNs of one object: hashicorp/aws and EC2 write some differently.
+func key(a arn.ARN) string {
+	if a.Service == "ec2" {
+		return tagging.LastPart(a)
+	}
+	return a.String()
+}
+
+type object struct {
+	Held
+	*Result
+}
+
+// update is a change that one call makes to some resources.
+type update struct {
+	Change
+	resources []object
+}
+
+// record sets the results from the errors of a write.
+func (u *update) record(failed map[string]error) {
+	for _, one := range u.resources {
+		one.Result.Result = Changed
+		if err := failed[one.Result.ARN]; err != nil {
+			one.Result.Result, one.Why = Failed, strings.TrimSuffix(failureReason(err), ".")
+		}
+	}
+}
+
+func failureReason(err error) string {
+	if errors.Is(err, context.Canceled) {
+		return interrupted
+	}
+	return cloud.Message(err)
+}
+
+// check reads the tags of a batch. It returns the updates that they allow, and sets the results of the other resources.
+func (o Order) check(ctx context.Context, s *cloud.Session, some []object) (updates []*update) {
+	all, err := tagging.Read(ctx, s, arnsOf(some))
+	if half := len(some) / 2; half > 0 && cloud.HasCode(err, "InvalidParameterException") { // one unsupported ARN fails the call
+		return append(o.check(ctx, s, some[:half]), o.check(ctx, s, some[half:])...)
+	}
+	if err == nil {
+		o.slots.offer(some, all)
+	}
+	alike := map[string]*update{}
+	for _, one := range some {
+		tags, r := all[one.Result.ARN], one.Result
+		c := o.change(one.Held, tags)
+		switch skip, _ := o.skip(one.Held); {
+		case err != nil:
+			r.Result, r.Why = Failed, failureReason(err)
+		case skip != "" && !o.Remove && c.Left+c.Skipped == "" && len(c.Set)+len(c.Remove) == 0:
+			r.Result = Same
+		case skip != "" && (!o.Remove || len(c.Remove) == 0):
+			r.Result, r.Why = Skipped, skip
+		case c.Skipped != "":
+			r.Result, r.Why = Skipped, c.Skipped
+		case tags == nil && tagging.OneByOne(one.Held.ARN):
+			r.Result, r.Why = Failed, "it does not exist; to update the state, run: tofu apply -refresh-only"
+		case tags == nil && one.Tagged && one.Held.ARN.Service != "ec2": // another owner's would not be seen either
+			r.Result, r.Why = Failed, "AWS's tagging API does not list its tags; try again in a few minutes, or change them in an apply"
+		case c.Left != "":
+			r.Result, r.Why, r.Conflict = Left, c.Left, c.Conflict
+		case len(c.Set)+len(c.Remove) == 0:
+			r.Result = Same
+		default:
+			r.written = &written{one.Held, identityOf(c.applied(tags), one.foldsCase())}
+			same := fmt.Sprint(c.Set, c.Remove)
+			if alike[same] == nil || len(alike[same].resources) == tagging.WriteAtOnce {
+				alike[same] = &update{Change: c}
+				updates = append(updates, alike[same])
+			}
+			alike[same].resources = append(alike[same].resources, one)
+		}
+	}
+	return updates
+}

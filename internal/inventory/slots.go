@@ -1,0 +1,109 @@
+package estates
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"sync"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+)
+
+// slotPlan has the blocks with count.
+type slotPlan map[string]*slotBlock
+
+// slotBlock assigns slots once, from the tags that all its members have before any of them is written.
+type slotBlock struct {
+	members []Held
+	read    func() ([]map[string]string, error)
+	once    sync.Once
+	// slots are by index.
+	slots map[uint64]uint32
+}
+
+// planSlots covers the hashicorp/aws resources of a whole state. Native types assign their own slots.
+func planSlots(ctx context.Context, s *cloud.Session, all []Held) slotPlan {
+	blocks := map[string][]Held{}
+	for _, h := range all {
+		if block := h.Address.Block().String(); h.Address.Slotted() && !h.native() {
+			blocks[block] = append(blocks[block], h)
+		}
+	}
+	plan := slotPlan{}
+	for block, members := range blocks {
+		slices.SortFunc(members, func(a, b Held) int { return cmp.Compare(a.Address.Index.Number, b.Address.Index.Number) })
+		read := func() ([]map[string]string, error) { return readTags(ctx, s, members) }
+		plan[block] = &slotBlock{members: members, read: read}
+	}
+	return plan
+}
+
+// offer assigns the slots of the blocks that are wholly in a batch, which then need no read of their own.
+func (p slotPlan) offer(batch []object, live tagsByARN) {
+	byBlock := map[*slotBlock]map[uint64]map[string]string{}
+	for _, one := range batch {
+		a := one.Held.Address
+		if b := p[a.Block().String()]; b != nil && a.Slotted() {
+			if byBlock[b] == nil {
+				byBlock[b] = map[uint64]map[string]string{}
+			}
+			byBlock[b][a.Index.Number] = live[one.Result.ARN]
+		}
+	}
+	for b, byIndex := range byBlock {
+		if len(byIndex) < len(b.members) {
+			continue
+		}
+		var tags []map[string]string
+		for _, h := range b.members {
+			tags = append(tags, byIndex[h.Address.Index.Number])
+		}
+		b.once.Do(func() { b.slots = assignSlots(b.members, tags) })
+	}
+}
+
+// of returns the slot that a resource should have, or nil if the plan has none for it.
+func (p slotPlan) of(a markers.Address) *uint32 {
+	b := p[a.Block().String()]
+	if b == nil || !a.Slotted() {
+		return nil
+	}
+	b.once.Do(func() {
+		if tags, err := b.read(); err == nil { // a missing slot is harmless, and a duplicate is not
+			b.slots = assignSlots(b.members, tags)
+		}
+	})
+	if slot, ok := b.slots[a.Index.Number]; ok {
+		return &slot
+	}
+	return nil
+}
+
+// assignSlots returns distinct slots for the members of a block. A member that is renamed keeps its slot if that is free.
+func assignSlots(members []Held, tags []map[string]string) map[uint64]uint32 {
+	out, taken := map[uint64]uint32{}, map[uint32]bool{}
+	var assigned []markers.SlotMember
+	assign := func(index uint64, slot uint32) {
+		out[index], taken[slot] = slot, true
+		assigned = append(assigned, markers.SlotMember{Index: index, Slot: slot})
+	}
+	for _, renamed := range []bool{false, true} {
+		for i, h := range members {
+			live := markers.Observe(tags[i], h.foldsCase())
+			if live.Slot != nil && !taken[*live.Slot] && renamed == (live.Value != h.Address.Escaped()) {
+				assign(h.Address.Index.Number, *live.Slot)
+			}
+		}
+	}
+	for _, h := range members {
+		index := h.Address.Index.Number
+		if _, done := out[index]; done {
+			continue
+		}
+		if slot, err := markers.AssignSlot(index, assigned); err == nil {
+			assign(index, slot)
+		}
+	}
+	return out
+}

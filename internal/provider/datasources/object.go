@@ -1,0 +1,194 @@
+package inventory
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/hashicorp/terraform-plugin-framework/datasource/schema"
+	"github.com/hashicorp/terraform-plugin-framework/types"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
+)
+
+// statuses are those of an object, in the attribute status, and statusesDoc their table for the documentation.
+var statuses = []string{"marked", "malformed", "by_parent", "unmarked", "gone"}
+
+const statusesDoc = "| Status | Meaning | Listed by default |\n" +
+	"|---|---|---|\n" +
+	"| `marked` | Has the estate's ownership tags | yes |\n" +
+	"| `malformed` | Has the estate tag, and a missing or invalid address; see `problem` | yes |\n" +
+	"| `by_parent` | Untaggable, under a `marked` parent | yes |\n" +
+	"| `unmarked` | Has no estate tag, and was not created by AWS itself | no |\n" +
+	"| `gone` | Being deleted, or deleted but still listed | no |"
+
+// object is one object as the data sources show it. Null is what the object does not have, or what is not known.
+type object struct {
+	identity
+	Address    types.String      `tfsdk:"address"`
+	ModulePath types.String      `tfsdk:"module_path"`
+	Type       types.String      `tfsdk:"type"`
+	Name       types.String      `tfsdk:"name"`
+	Key        types.String      `tfsdk:"key"`
+	Slot       *int64            `tfsdk:"slot"`
+	Estate     types.String      `tfsdk:"estate"`
+	Created    types.String      `tfsdk:"created"`
+	Status     string            `tfsdk:"status"`
+	Problem    types.String      `tfsdk:"problem"`
+	Tags       map[string]string `tfsdk:"tags"`
+}
+
+// identity is which object it is in AWS.
+type identity struct {
+	ID       types.String `tfsdk:"id"`
+	ARN      types.String `tfsdk:"arn"`
+	ImportID types.String `tfsdk:"import_id"`
+	Region   types.String `tfsdk:"region"`
+	Account  types.String `tfsdk:"account"`
+	Verified *bool        `tfsdk:"verified"`
+}
+
+// text is an attribute of an answer.
+func text(doc string) schema.Attribute {
+	return schema.StringAttribute{Computed: true, MarkdownDescription: doc}
+}
+
+// objectAttributes is the schema of object, or of some of its attributes.
+func objectAttributes(some ...string) map[string]schema.Attribute {
+	all := map[string]schema.Attribute{
+		"address":     text("Tagged address; null if there is no valid one."),
+		"module_path": text("Address of the module in it, empty for the root module; null without an address."),
+		"type": text("Resource type that the address names; without an address that of the resource, with the " +
+			"prefix `estate_` where this provider serves it. Null where neither is known."),
+		"name": text("Name of the block; null without an address."),
+		"key":  text("Instance key of `count` or `for_each`, as a string; null without one."),
+		"slot": schema.Int64Attribute{Computed: true, MarkdownDescription: "Number that no other member of the same " +
+			"`count` has; null without the tag."},
+		"estate":    text("Estate that owns the resource; null without ownership tags."),
+		"arn":       text("ARN; null for types that have none."),
+		"id":        text("ID of the resource; null if only the tagging API listed it. Use `arn` or `import_id` then."),
+		"import_id": text("Import ID, with `@REGION` outside the provider's region; null if it is not known."),
+		"region":    text("Region; null for global types."),
+		"account":   text("Account ID; null if it is not known."),
+		"created":   text("Time of creation, in RFC 3339; null if it is not known."),
+		"status":    text("One of `" + strings.Join(statuses, "`, `") + "`."),
+		"verified": schema.BoolAttribute{Computed: true, MarkdownDescription: "Whether the service's own listing showed " +
+			"the resource. False for those that the Resource Groups Tagging API alone showed, which lags by minutes."},
+		"problem": text("What is wrong with the resource or its ownership tags, or why there is no `import_id`; else null."),
+		"tags": schema.MapAttribute{Computed: true, ElementType: types.StringType, MarkdownDescription: "Tags, without ownership tags; null " +
+			"for types without tags."},
+	}
+	maps.DeleteFunc(all, func(name string, _ schema.Attribute) bool { return len(some) > 0 && !slices.Contains(some, name) })
+	return all
+}
+
+// status says what a sighting is.
+func (s *sighting) status() string {
+	switch {
+	case s.gone != "":
+		return "gone"
+	case s.parent != nil:
+		return "by_parent"
+	}
+	return s.Marker.Status.String()
+}
+
+// show is a sighting as a data source shows it. home is the provider's region.
+func (s *sighting) show(home string) object {
+	o := object{
+		identity: identity{ID: known(s.ID), ARN: known(s.ARN), Region: known(s.Region), Account: known(s.Account), Verified: &s.verified},
+		Estate:   known(s.Marker.Estate), Type: known(s.Type), Status: s.status(),
+		Problem: known(cmp.Or(s.gone, s.Marker.Problem, s.Marker.SlotProblem)),
+	}
+	if s.Tags != nil {
+		o.Tags = markers.Strip(s.Tags, s.foldsCase())
+	}
+	if !s.Created.IsZero() {
+		o.Created = known(s.Created.UTC().Format(time.RFC3339))
+	}
+	if a := s.Marker.Address; s.Marker.Decoded && s.Marker.Estate != "" {
+		o.Address, o.Type, o.Name = known(a.String()), known(a.Type), known(a.Name)
+		o.ModulePath, o.Key = types.StringValue(a.ModulePath()), known(a.Index.Text())
+		if s.Marker.Slot != nil {
+			slot := int64(*s.Marker.Slot)
+			o.Slot = &slot
+		}
+	}
+	id, err := s.importID()
+	switch {
+	case err != nil && o.Problem.IsNull():
+		o.Problem = known(err.Error())
+	case err == nil:
+		if s.Region != "" && s.Region != home {
+			id += "@" + s.Region
+		}
+		o.ImportID = known(id)
+	}
+	return o
+}
+
+// importID is what an import of the object wants, as the resource type that its address names, else as the type that it is of.
+// What has no ARN is of a served type, whose id it is.
+func (s *sighting) importID() (string, error) {
+	typ := cmp.Or(s.Marker.Address.Type, s.Type)
+	switch {
+	case s.inherited:
+		return "", fmt.Errorf("the tags of %s were copied from another resource", s.ARN)
+	case s.ARN == "" && s.ID != "":
+		return s.ID, nil
+	case typ == "":
+		return "", fmt.Errorf("the resource type of %s is not known", s.ARN)
+	}
+	return imports.Of(typ, s.ARN)
+}
+
+// foldsCase tells whether the object's service compares tag keys without case: IAM alone does.
+func (s *sighting) foldsCase() bool { return strings.HasPrefix(plain(s.Type), "iam_") }
+
+// known is null for a text that is not there.
+func known(text string) types.String { return attrs.String(&text) }
+
+// coverage is one listing that a survey made, or could not make. That of the tagging API has no type.
+type coverage struct {
+	Type     types.String `tfsdk:"type"`
+	Region   types.String `tfsdk:"region"`
+	API      string       `tfsdk:"api"`
+	Objects  int64        `tfsdk:"objects"`
+	Complete bool         `tfsdk:"complete"`
+	Problem  types.String `tfsdk:"problem"`
+}
+
+// coverageAttribute is the schema of the listings.
+func coverageAttribute() schema.Attribute {
+	return schema.ListNestedAttribute{
+		Computed:            true,
+		MarkdownDescription: "Each listing that was attempted. A type or region that is absent here was not searched.",
+		NestedObject: schema.NestedAttributeObject{Attributes: map[string]schema.Attribute{
+			"type":   text("Resource type; null for the tagging API, which serves many."),
+			"region": text("Region; null for global types."),
+			"api":    text("`service`, the service's own listing, or `tagging`, the Resource Groups Tagging API."),
+			"objects": schema.Int64Attribute{Computed: true, MarkdownDescription: "How many resources it showed that no " +
+				"other listing had."},
+			"complete": schema.BoolAttribute{Computed: true, MarkdownDescription: "Whether it answered in full."},
+			"problem":  text("Why it did not, with the permission that is missing; else null."),
+		}},
+	}
+}
+
+// listed is the coverage of a listing that was made.
+func listed(kind, region string, objects int, err error) coverage {
+	c := coverage{Type: known(kind), Region: known(region), API: "service", Objects: int64(objects), Complete: err == nil}
+	if kind == "" {
+		c.API = "tagging"
+	}
+	if err != nil {
+		c.Problem = known(strings.ReplaceAll(cloud.Reason(err), "\n", " "))
+	}
+	return c
+}

@@ -1,0 +1,182 @@
+package inventory
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/aws/aws-sdk-go-v2/aws/arn"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
+)
+
+// This file finds resources of types that the provider does not serve.
+
+// stale is said of what only the tagging API shows, though its service was asked.
+const stale = "the tagging API still shows it, and its service does not"
+
+// others are the objects of estates that the tagging API alone knows: of types that are not served, and of served ones that
+// their own listing did not show.
+func (v *survey) others(ctx context.Context, seen []*sighting, made []coverage) (out []*sighting, listings []coverage) {
+	known := map[string]bool{}
+	for _, s := range seen {
+		known[s.ARN] = true
+	}
+	for _, region := range v.asked() {
+		session := v.walk.Session.In(region)
+		hits, err := v.tags(ctx, session)
+		if cloud.IsDenied(err) && v.optional(region) {
+			continue
+		}
+		var found []*sighting
+		for _, name := range slices.Sorted(maps.Keys(hits)) {
+			s := v.hit(name, region, hits[name])
+			mine := markers.Filter{Estates: v.estates}.Admits(hits[name], s.foldsCase())
+			if known[name] || !mine || s.Region != "" && !slices.Contains(v.regions, s.Region) || !v.asks(cmp.Or(s.Type, s.Marker.Address.Type)) {
+				continue
+			}
+			known[name] = true
+			if slices.ContainsFunc(made, func(c coverage) bool { return c.shows(s) }) {
+				s.gone = stale
+			}
+			found = append(found, s)
+		}
+		err = cmp.Or(err, v.verify(ctx, session, found), v.markDeleted(ctx, session, found))
+		out, listings = append(out, found...), append(listings, listed("", region, len(found), err))
+	}
+	return out, listings
+}
+
+// asked are the regions in which the tagging API is asked: those of the query, and the home regions of its types.
+func (v *survey) asked() []string {
+	out, partition := slices.Clone(v.regions), v.walk.Session.Partition
+	for _, region := range tagging.HomeRegions(partition) {
+		homed := func(kind string) bool { return tagging.HomeRegionOfType(partition, kind) == region }
+		if !slices.Contains(out, region) && (len(v.types) == 0 || slices.ContainsFunc(v.types, homed)) {
+			out = append(out, region)
+		}
+	}
+	return out
+}
+
+// optional reports whether a denied region is left out without a warning. That holds for a secondary home region that
+// nothing in the query names: few accounts use its services, and no grant overrides a region-deny policy.
+func (v *survey) optional(region string) bool {
+	return len(v.types) == 0 && !slices.Contains(v.regions, region) &&
+		region != tagging.HomeRegion(v.walk.Session.Partition, "cloudfront") &&
+		region != tagging.HomeRegion(v.walk.Session.Partition, "iam")
+}
+
+const scalingGroup = "aws_autoscaling_group"
+
+// scalingGroups lists the estates' Auto Scaling groups, which the tagging API omits.
+func (v *survey) scalingGroups(ctx context.Context) (out []*sighting, made []coverage) {
+	if !v.asks(scalingGroup) {
+		return nil, nil
+	}
+	for _, region := range v.regions {
+		session, before := v.walk.Session.In(region), len(out)
+		all, err := cloud.Memo(session, scalingGroup, func() (map[string]map[string]string, error) {
+			return tagging.ScalingGroups(ctx, session)
+		})
+		for name, tags := range all {
+			if s := v.hit(name, region, tags); slices.Contains(v.estates, s.Marker.Estate) {
+				_, s.ID, _ = strings.Cut(name, "/")
+				s.verified, out = true, append(out, s)
+			}
+		}
+		made = append(made, listed(scalingGroup, region, len(out)-before, err))
+	}
+	return out, made
+}
+
+// markDeleted asks the services about resources that only the tagging API shows. The permissions for this are optional.
+func (v *survey) markDeleted(ctx context.Context, session *cloud.Session, found []*sighting) error {
+	var names []string
+	for _, s := range found {
+		if !s.verified && s.gone == "" {
+			names = append(names, s.ARN)
+		}
+	}
+	deleted, err := v.deleted(ctx, session, names)
+	for _, s := range found {
+		if deleted[s.ARN] {
+			s.gone = stale
+		}
+	}
+	if cloud.IsDenied(err) || cloud.HasCode(err, "AuthorizationError") { // the latter is SNS's denial
+		return nil
+	}
+	return err
+}
+
+// hit is an object as the tagging API shows it.
+func (v *survey) hit(name, region string, tags map[string]string) *sighting {
+	s := &sighting{Entry: engine.Entry{ARN: name, Region: region, Tags: tags, Marker: markers.Observe(tags, false)}}
+	if parsed, err := arn.Parse(name); err == nil {
+		s.Region, s.Account = parsed.Region, parsed.AccountID
+	}
+	s.Type = v.typeOf(name, s.Marker.Address.Type)
+	return s
+}
+
+// typeOf is the type of the object with an ARN. One ARN may fit several types, of which the address may choose, and then what
+// is served; "" where neither does.
+func (v *survey) typeOf(name, addressed string) string {
+	all := imports.Types(name)
+	for _, kind := range all {
+		if plain(kind) == plain(addressed) {
+			return kind
+		}
+	}
+	for _, kind := range all {
+		if v.of(kind) != nil {
+			return "estate_" + plain(kind)
+		}
+	}
+	if len(all) == 1 {
+		return all[0]
+	}
+	return ""
+}
+
+// of tells whether a listing is that of a type.
+func (c coverage) of(kind string) bool {
+	return !c.Type.IsNull() && plain(c.Type.ValueString()) == plain(kind)
+}
+
+// shows tells whether the object's own service was asked where the object would be, and answered in full.
+func (c coverage) shows(s *sighting) bool {
+	return c.Complete && c.of(s.Type) && (c.Region.IsNull() || c.Region.ValueString() == s.Region)
+}
+
+// verify asks EC2 about instances. One that has ended, or does not exist, is gone.
+func (v *survey) verify(ctx context.Context, session *cloud.Session, found []*sighting) error {
+	byID := map[string]*sighting{}
+	for _, s := range found {
+		if id := imports.Parts("aws_instance", s.ARN)["id"]; id != "" {
+			byID[id] = s
+		}
+	}
+	if len(byID) == 0 {
+		return nil
+	}
+	there, err := v.instances(ctx, session, slices.Sorted(maps.Keys(byID)))
+	if err != nil {
+		return err
+	}
+	for id, s := range byID {
+		why, shows := there[id]
+		if !shows {
+			why = stale
+		}
+		s.verified, s.gone = true, why
+	}
+	return nil
+}

@@ -1,0 +1,214 @@
+package inventory
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+	"sync"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
+	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service/ec2"
+)
+
+// query is what a survey looks for.
+type query struct {
+	// estates are whose objects are asked for; none stands for all objects of the served types, and for no others.
+	estates []string
+	regions []string
+	// types are the types asked for, by full name, aws_ and estate_ alike; none stands for all.
+	types []string
+	// everybody asks for the objects of the served types whoever's they are, and of the estates for the others.
+	everybody bool
+	// ownOnly leaves the tagging API out: the listings of the types' own services settle what is asked.
+	ownOnly bool
+}
+
+// sighting is one object that a survey saw. Its Type has the prefix estate_ where it is served and else aws_; "" where the survey cannot tell.
+type sighting struct {
+	engine.Entry
+	// parent is the object that one without tags belongs to.
+	parent *sighting
+	// verified says that the service's own listing showed the object, gone that it is on its way out, with the reason.
+	verified bool
+	gone     string
+	// inherited says that AWS copied the ownership tags from another resource.
+	inherited bool
+}
+
+// survey sees what is asked for, in the services' listings and in the tagging API. Sightings and listings are sorted.
+type survey struct {
+	query
+	served
+	walk *engine.Walk
+	// tags are those of a region's objects by ARN, as the tagging API has them.
+	tags func(ctx context.Context, s *cloud.Session) (map[string]map[string]string, error)
+	// instances tells which instances there are and, of those that have ended, why they still show: AWS shows them for a while.
+	instances func(ctx context.Context, s *cloud.Session, ids []string) (map[string]string, error)
+	// deleted tells which of the other listed resources no longer exist.
+	deleted func(ctx context.Context, s *cloud.Session, arns []string) (map[string]bool, error)
+}
+
+func newSurvey(q query, types served, walk *engine.Walk) *survey {
+	tags := func(ctx context.Context, s *cloud.Session) (map[string]map[string]string, error) {
+		return cloud.Memo(s, "tags of "+strings.Join(q.owners(), " "), func() (map[string]map[string]string, error) {
+			return tagging.Resources(ctx, s, q.owners())
+		})
+	}
+	return &survey{query: q, served: types, walk: walk, tags: tags, instances: ec2.Instances, deleted: discovery.Deleted}
+}
+
+// owners are the estates whose objects of served types are asked for; none stands for everybody.
+func (q query) owners() []string {
+	if q.everybody {
+		return nil
+	}
+	return q.estates
+}
+
+func (v *survey) see(ctx context.Context) ([]*sighting, []coverage) {
+	entries, listings := v.list(ctx)
+	seen := sightings(entries)
+	if len(v.estates) > 0 && !v.ownOnly {
+		groups, made := v.scalingGroups(ctx)
+		seen, listings = append(seen, groups...), append(listings, made...)
+		others, asked := v.others(ctx, seen, listings)
+		seen, listings = append(seen, others...), append(listings, asked...)
+	}
+	tags := map[string]map[string]string{}
+	for _, s := range seen {
+		tags[s.ARN] = s.Tags
+	}
+	aliases, failed := discovery.Aliases(ctx, v.walk.Session, tags, nil)
+	seen = slices.DeleteFunc(seen, func(s *sighting) bool { return aliases[s.ARN] != "" })
+	copies := tagrules.Copies(tags)
+	for _, s := range seen {
+		s.inherited = copies[s.ARN]
+		if err := failed[s.ARN]; err != nil {
+			listings = append(listings, listed(s.Type, s.Region, 0, err))
+		}
+	}
+	// What was listed for the sake of what belongs to it alone was not asked for.
+	seen = slices.DeleteFunc(seen, func(s *sighting) bool { return s.verified && s.Type != "" && !v.asks(s.Type) })
+	slices.SortStableFunc(seen, func(a, b *sighting) int {
+		return cmp.Or(cmp.Compare(a.Type, b.Type), cmp.Compare(a.Region, b.Region), cmp.Compare(a.ID, b.ID), cmp.Compare(a.ARN, b.ARN))
+	})
+	listings = append(listings, v.unlisted()...)
+	slices.SortFunc(listings, func(a, b coverage) int {
+		return cmp.Or(cmp.Compare(a.API, b.API), cmp.Compare(a.Type.ValueString(), b.Type.ValueString()), cmp.Compare(a.Region.ValueString(), b.Region.ValueString()))
+	})
+	return seen, listings
+}
+
+// listingsAtOnce is how many listings run at a time.
+const listingsAtOnce = 8
+
+// list asks the services for their own listings, one for each type and region. Objects of types without tags are listed under the listed
+// objects that they belong to. Every listing that failed is told: an inventory with a silent gap would be taken for the truth.
+func (v *survey) list(ctx context.Context) (entries []engine.Entry, made []coverage) {
+	var mu sync.Mutex
+	for _, tagged := range []bool{true, false} {
+		parents := map[[2]string][]string{} // by type and region
+		for _, e := range entries {
+			if of := [2]string{e.Type, e.Region}; !e.Foreign && e.State != engine.Gone {
+				parents[of] = append(parents[of], e.ID)
+			}
+		}
+		var g errgroup.Group
+		g.SetLimit(listingsAtOnce)
+		for _, t := range v.wanted() {
+			regions := v.regions
+			if !t.Regional() {
+				regions = []string{""} // the provider's region serves it
+			}
+			if t.Tagged() != tagged || !tagged && t.Under() == "" {
+				continue
+			}
+			for _, region := range regions {
+				g.Go(func() error {
+					s := v.walk.Session.In(region)
+					found, err := t.Entries(ctx, s, engine.Entries{
+						Estates: v.owners(), Parents: parents[[2]string{"estate_" + t.Under(), region}], Tags: sync.OnceValues(func() (map[string]map[string]string, error) { return v.tags(ctx, s) }),
+					})
+					mu.Lock()
+					defer mu.Unlock()
+					entries = append(entries, found...)
+					made = append(made, listed("estate_"+t.Name(), region, len(found), err))
+					return nil
+				})
+			}
+		}
+		_ = g.Wait() // every error is in its listing
+	}
+	return entries, made
+}
+
+// wanted are the served types that are asked for, and those that asked ones without tags belong to.
+func (v *survey) wanted() []engine.Type {
+	under := map[string]bool{}
+	for _, t := range v.served {
+		if v.asks("estate_" + t.Name()) {
+			under[t.Name()], under[t.Under()] = true, true
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(v.served), func(t engine.Type) bool { return !under[t.Name()] })
+}
+
+// unlisted are the types that are asked for and that nothing lists, so that no answer is not taken for none.
+func (v *survey) unlisted() []coverage {
+	var out []coverage
+	for _, kind := range v.types {
+		why := notShown
+		switch {
+		case v.of(kind) != nil, len(v.estates) > 0 && (inTaggingAPI(kind) || plain(kind) == plain(scalingGroup)):
+			continue
+		case len(v.estates) == 0:
+			why = "unmarked objects are listed of types that this provider serves alone"
+		}
+		out = append(out, coverage{Type: known(kind), API: "tagging", Problem: known(why)})
+	}
+	return out
+}
+
+// notInTaggingAPI are types with tags whose objects its GetResources leaves out:
+// https://docs.aws.amazon.com/resourcegroupstagging/latest/APIReference/supported-services.html
+var notInTaggingAPI = []string{"iam_user", "iam_role", "autoscaling_group"}
+
+// notShown is what is said of types that are not known to be in the tagging API.
+const notShown = "the tagging API is not known to show objects of its type"
+
+// inTaggingAPI tells whether the tagging API is known to show objects of a type.
+func inTaggingAPI(kind string) bool {
+	return imports.Known("aws_"+plain(kind)) && !slices.Contains(notInTaggingAPI, plain(kind))
+}
+
+// asks tells whether the query wants a type.
+func (q query) asks(kind string) bool {
+	return len(q.types) == 0 || slices.ContainsFunc(q.types, func(t string) bool { return plain(t) == plain(kind) })
+}
+
+// sightings are what the engine listed. Objects without tags find the one that they belong to.
+func sightings(entries []engine.Entry) []*sighting {
+	var out []*sighting
+	byID := map[[3]string]*sighting{}
+	for _, e := range entries {
+		e.ARN = strings.TrimSuffix(e.ARN, ":*")
+		s := &sighting{Entry: e, verified: true}
+		if e.State == engine.Gone {
+			s.gone = cmp.Or(e.Reason, "it is being deleted")
+		}
+		byID[[3]string{e.Type, e.Region, e.ID}] = s
+		out = append(out, s)
+	}
+	for _, s := range out {
+		s.parent = byID[[3]string{s.ParentType, s.Region, s.Parent}]
+	}
+	return out
+}

@@ -1,0 +1,134 @@
+package rebuild
+
+import (
+	"slices"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+)
+
+// Options select what Run rebuilds.
+type Options struct {
+	// Dir is the root module's directory. It must be initialized.
+	Dir string
+	// CLI is the path of tofu or terraform, and Tool tells which of them it is.
+	CLI  string
+	Tool place.Tool
+	// Variables are the CLI's -var=… and -var-file=… arguments, in order. A relative path starts at Dir.
+	Variables []string
+	// Workspace overrides the one that is selected in Dir.
+	Workspace string
+	// Estates are the estate's name and its previous names. Those that provider blocks set are added.
+	Estates []string
+	// Location is the backend and workspace, as bindings name them. Resources that are bound to another location are
+	// recovered only with Anywhere.
+	Location place.Place
+	Anywhere bool
+	// Prior is what remains of the state, as `state pull` prints it. It may be empty. Its instances are kept.
+	Prior []byte
+	// Orphans includes the estate's resources that no block declares, so that the next plan destroys them.
+	Orphans bool
+	// Regions are searched for orphans, besides those that the configuration uses.
+	Regions []string
+	// Version is that of this program, for the user agent.
+	Version string
+	// Guard ends hashicorp/aws even if this process is killed. See upstream.Options.
+	Guard bool
+	// Progress, if set, is called as the work advances, by one goroutine at a time.
+	Progress func(Progress)
+}
+
+// Progress is the current step. Total is -1 if it is not known, and 0 if the step counts nothing.
+type Progress struct {
+	Step        string
+	Done, Total int
+}
+
+// Outcome is what became of a resource instance.
+type Outcome string
+
+// The outcomes. Partial and Missing need the user's attention.
+const (
+	// Recovered instances are in the rebuilt state.
+	Recovered Outcome = "recovered"
+	// Kept instances were in the prior state.
+	Kept Outcome = "kept"
+	// Partial instances are in the rebuilt state without some of their values, such as a secret.
+	Partial Outcome = "partial"
+	// Harmless instances are not in the rebuilt state, and creating them again changes nothing else.
+	Harmless Outcome = "harmless"
+	// Missing instances are not in the rebuilt state.
+	Missing Outcome = "missing"
+	// Orphan resources are in the rebuilt state, and no block declares them.
+	Orphan Outcome = "orphan"
+)
+
+// Method is how an instance was recovered.
+type Method string
+
+// The methods.
+const (
+	ByTag       Method = "tag"
+	ByArguments Method = "arguments"
+	// Solved is for a random value that was found in the attributes of live resources.
+	Solved Method = "solved"
+	// Recreated is for a resource that exists only in the state, such as terraform_data. Its id may be a new one.
+	Recreated Method = "recreated"
+)
+
+// Cause classifies why an instance did not come back whole. It contains no names or ids.
+type Cause string
+
+// The causes.
+const (
+	NotFound      Cause = "not_found"
+	Ambiguous     Cause = "ambiguous"
+	OtherOwner    Cause = "other_owner"
+	OtherLocation Cause = "other_location"
+	Unreadable    Cause = "unreadable"
+	NoIdentity    Cause = "no_identity"
+	Mismatch      Cause = "mismatch"
+	Dependency    Cause = "dependency"
+	Secret        Cause = "secret"
+	Unsolved      Cause = "unsolved"
+	Provisioner   Cause = "provisioner"
+	OtherProvider Cause = "other_provider"
+)
+
+// Instance is the result for one managed resource instance. No field contains a secret.
+type Instance struct {
+	Address string  `json:"address"`
+	Type    string  `json:"type"`
+	Outcome Outcome `json:"outcome"`
+	Method  Method  `json:"method,omitempty"`
+	// ID identifies an AWS resource.
+	ID    string `json:"id,omitempty"`
+	Cause Cause  `json:"cause,omitempty"`
+	// Reason and Consequence are sentences: why it did not come back whole, and what the next apply does about it.
+	Reason      string `json:"reason,omitempty"`
+	Consequence string `json:"consequence,omitempty"`
+	// Choices are what the user can do, safest first.
+	Choices []string `json:"choices,omitempty"`
+	// Changes are the arguments that the next plan changes. Replace is set if it replaces the resource.
+	Changes []string `json:"changes,omitempty"`
+	Replace bool     `json:"replace,omitempty"`
+}
+
+// NeedsAttention reports whether the instance did not come back whole.
+func (i Instance) NeedsAttention() bool { return i.Outcome == Missing || i.Outcome == Partial }
+
+// Result is a rebuilt state and its report.
+type Result struct {
+	// State is a state file in format 4, for `state push`. It contains secrets.
+	State []byte `json:"-"`
+	// Instances are sorted by address.
+	Instances []Instance `json:"instances"`
+	// Warnings are about the run as a whole.
+	Warnings []string `json:"warnings,omitempty"`
+	// Plans is the number of plans that were run.
+	Plans int `json:"plans"`
+	// Accounts are the AWS accounts that were searched. It is nil if the result is complete, or one of them is not known.
+	Accounts []string `json:"-"`
+}
+
+// Complete reports whether every instance came back whole.
+func (r *Result) Complete() bool { return !slices.ContainsFunc(r.Instances, Instance.NeedsAttention) }

@@ -1,0 +1,148 @@
+package rebuild
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"sync"
+
+	"github.com/zclconf/go-cty/cty"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/wrapper"
+)
+
+// awsSession is a configured hashicorp/aws.
+type awsSession struct {
+	*awsServer
+	discovery.Resolver
+	config           upstream.Object
+	connect          func() (*cloud.Session, error)
+	excluded         tagrules.Exclusions
+	ignoresOwnership bool
+
+	data    memo[*tfplugin5.ReadDataSource_Response]
+	creates memo[plannedCreate]
+	// reads has resources by their type, region and name, and moves the result of movedAddresses.
+	reads memo[*discovery.Resource]
+	moves memo[map[string]markers.Address]
+
+	unaddressed memo[*candidates]
+}
+
+func (a *awsServer) newSession(ctx context.Context, config upstream.Object, cliVersion string) (session, error) {
+	s := &awsSession{awsServer: a, config: config}
+	all, err := a.first.Schemas.Load()
+	if err != nil {
+		return nil, err
+	}
+	s.excluded, err = tagrules.ParseExclusions(upstream.AsStrings(config[ownership.ExcludeTypesArgument]),
+		upstream.AsStrings(config[ownership.ExcludeAddressesArgument]))
+	if err != nil {
+		return nil, err
+	}
+	config, s.ignoresOwnership = revealOwnership(only(config, all.Provider.GetBlock()))
+	blockType, err := upstream.ImpliedType(all.Provider.GetBlock())
+	if err != nil {
+		return nil, err
+	}
+	s.connect = a.connector(config, blockType, cliVersion)
+	s.Estates = a.run.estatesOf(s.config)
+	s.Source, s.Provider = discovery.New(s.connect, s.Estates), a.first
+	if a.firstTaken.Swap(true) {
+		s.Provider = a.startUpstream()
+	}
+	return s, s.Provider.Configure(ctx, config, cliVersion)
+}
+
+// connector returns a function that connects to AWS with the settings of a provider block, once.
+func (s *server) connector(config upstream.Object, blockType cty.Type, cliVersion string) func() (*cloud.Session, error) {
+	return sync.OnceValues(func() (*cloud.Session, error) {
+		block, err := config.Decode(blockType)
+		if err != nil {
+			return nil, err
+		}
+		return cloud.OpenBlock(s.lifetime, block, s.run.Version, cliVersion)
+	})
+}
+
+func (s *awsSession) providerConfig() upstream.Object { return s.config }
+
+func (s *awsSession) open() (*cloud.Session, error) { return s.connect() }
+
+func (s *awsSession) close() {
+	if s.Provider != s.first {
+		s.Provider.Close()
+	}
+}
+
+// plannedCreate is kept encoded, which takes a fraction of the memory.
+type plannedCreate struct{ value, private []byte }
+
+// planCreate returns a query with a configuration and its plan. After an error, the query lacks the plan.
+func (s *awsSession) planCreate(ctx context.Context, typeName string, config upstream.Object) (discovery.Query, error) {
+	q := discovery.Query{Type: typeName, Config: s.forUpstream(typeName, config)}
+	planned, err := s.creates.get(typeName+string(config.Encode()), func() (plannedCreate, error) {
+		value, private, err := s.Provider.PlanCreate(ctx, typeName, q.Config)
+		return plannedCreate{value.Encode(), private}, err
+	})
+	if err == nil {
+		q.Planned, q.PlannedPrivate = upstream.AsObject(planned.value), planned.private
+	}
+	return q, err
+}
+
+// query describes an instance to the resolver, which reports a failed plan if it needs one.
+func (s *awsSession) query(ctx context.Context, i *instance, config upstream.Object) discovery.Query {
+	q := discovery.Query{Type: i.Address.Type}
+	if i.resource != nil {
+		q, _ = s.planCreate(ctx, q.Type, config)
+		q.IgnoreChanges, q.IgnoreAll = i.resource.IgnoreChanges, slices.Contains(i.resource.Ignored, "all")
+	}
+	q.Address, q.Region = i.taggedAddress(), s.RegionOf(config)
+	return q
+}
+
+func (s *awsSession) restore(ctx context.Context, i *instance) (*restored, error) {
+	typeName := i.Address.Type
+	all, err := s.Provider.Schemas.Load()
+	if err != nil {
+		return nil, err
+	}
+	live, e := *i.found.Resource, &restored{schemaVersion: all.ResourceSchemas[typeName].GetVersion()}
+	if i.resource != nil {
+		if e.failure = s.compare(ctx, i, &live, e); isFatal(e.failure) {
+			return nil, e.failure
+		}
+	}
+	switch e.value, e.private = live.State, live.Private; {
+	case s.wrapped && s.Provider.Schemas.Taggable(typeName):
+		e.value, e.private = wrap.StateEntry(typeName, &live, i.trusted, i.found.address)
+	case s.wrapped:
+		e.private = ownership.WrappedState{Under: i.found.parentTags[markers.BindingKey]}.Join(live.Private)
+	case s.ignoresOwnership:
+		e.value = maps.Clone(live.State)
+		e.value.StripTags(i.trusted)
+	}
+	return e, nil
+}
+
+// compare completes an imported resource with the configured values that AWS does not return, and notes the differences.
+func (s *awsSession) compare(ctx context.Context, i *instance, live *discovery.Resource, e *restored) error {
+	m, err := s.Compare(ctx, s.query(ctx, i, i.trusted), i.found.Resource)
+	if err != nil {
+		return err
+	}
+	state, err := s.AdoptedState(i.Address.Type, m)
+	if err == nil {
+		live.State, live.Private = state, m.Live.Private
+		e.changes, e.replaces, e.unknown = m.Changes, m.Replaces, m.Unknown
+	}
+	return err
+}

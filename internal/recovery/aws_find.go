@@ -1,0 +1,232 @@
+package rebuild
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+)
+
+// This file decides whether what the resolver finds may enter the state.
+
+func (s *awsSession) find(ctx context.Context, i *instance) (*found, error) {
+	q := s.query(ctx, i, i.trusted)
+	if !s.Provider.Schemas.Taggable(q.Type) {
+		return s.findUntaggable(ctx, i, q)
+	}
+	f, err := s.findTaggable(ctx, i, q)
+	if err != nil {
+		return nil, err
+	}
+	for _, name := range discovery.NamesOf(q.Type, f.State) { // so that its children need not read it again
+		_, _ = s.reads.get(readKey(q.Type, q.Region, name), func() (*discovery.Resource, error) { return f.Resource, nil })
+	}
+	return f, nil
+}
+
+func readKey(typeName, region, name string) string {
+	return strings.Join([]string{awstypes.Name(typeName), region, name}, " ")
+}
+
+func (s *awsSession) isClaimed(typeName string) func(*discovery.Resource) bool {
+	return func(f *discovery.Resource) bool { return s.run.claimed[keyOf(typeName, f.State)] }
+}
+
+func (s *awsSession) findTaggable(ctx context.Context, i *instance, q discovery.Query) (*found, error) {
+	q.Managed = s.isClaimed(q.Type)
+	result := s.Resolve(ctx, q)
+	if before, moved := s.movedAddresses(ctx, q)[i.Address.Escaped()]; moved && len(result.Matches) == 0 && i.resource != nil {
+		unread := result.Unreadable
+		q.Address = before
+		if result = s.Resolve(ctx, q); result.Unreadable == nil && unread != nil {
+			result.Unreadable, result.Reason = unread, unread
+		}
+	}
+	switch {
+	case discovery.HidesResource(result.Unreadable): // it may be the right one, even if another was read
+		return nil, result.Unreadable
+	case len(result.Matches) > 0:
+		f, err := s.chooseTagged(i, q, result.Matches)
+		return &found{Resource: f, method: ByTag, address: q.Address}, err
+	case errors.Is(result.Reason, discovery.ErrNameTaken) && i.resource != nil:
+		return s.takeByName(ctx, i, q, result.Occupant)
+	case isFatal(result.Reason), result.Unreadable != nil, i.resource == nil:
+		return nil, result.Reason
+	}
+	if _, err := s.Source.List(ctx, q.Type, q.Region); discovery.HidesResource(err) { // a search misses a resource that has drifted
+		return nil, listingError{err}
+	}
+	if f, err := s.findUnaddressed(ctx, i, q, result.Lookup); f != nil || err != nil {
+		return f, err
+	}
+	return nil, s.explain(i, q, result)
+}
+
+// movedAddresses maps the escaped destinations of moved blocks to the earlier addresses that tags still have.
+func (s *awsSession) movedAddresses(ctx context.Context, q discovery.Query) map[string]markers.Address {
+	moves, _ := s.moves.get(q.Type+" "+q.Region, func() (map[string]markers.Address, error) {
+		listing, err := s.Source.List(ctx, q.Type, q.Region) // the lookup reports a failure
+		var tagged configuration.State
+		for _, tags := range listing.Tags {
+			if live := markers.Observe(tags, false); live.Decoded {
+				tagged.Objects = append(tagged.Objects, configuration.StateObject{Address: live.Address})
+			}
+		}
+		out := map[string]markers.Address{}
+		for n, moved := range s.run.tree.Moved(&tagged).Objects {
+			if before := tagged.Objects[n].Address; before.String() != moved.Address.String() {
+				out[moved.Address.Escaped()] = before
+			}
+		}
+		return out, err
+	})
+	return moves
+}
+
+// chooseTagged picks among the resources that have the instance's address.
+func (s *awsSession) chooseTagged(i *instance, q discovery.Query, tagged []*discovery.Resource) (*discovery.Resource, error) {
+	check := func(f *discovery.Resource) error { return s.run.checkOwner(i, f.ID(), f.Tags) }
+	ours := slices.DeleteFunc(slices.Clone(tagged), func(f *discovery.Resource) bool { return check(f) != nil })
+	switch len(ours) {
+	case 0:
+		return nil, check(tagged[0])
+	case 1:
+		return ours[0], nil
+	}
+	if s.Describe(q.Type).KeepsRevisions { // the newest binding is that of the current revision
+		byAge := func(a, b *discovery.Resource) int { return strings.Compare(a.Binding(), b.Binding()) }
+		return slices.MaxFunc(ours, byAge), nil
+	}
+	return nil, ambiguous(i, "Several resources are tagged with its address.", s.importIDs(q, ours...)...)
+}
+
+// takeByName decides on a resource that has the instance's name and not its address.
+func (s *awsSession) takeByName(ctx context.Context, i *instance, q discovery.Query, f *discovery.Resource) (*found, error) {
+	out, rules := &found{Resource: f, method: ByArguments}, tagrules.Of(q.Type)
+	if rules.Shared { // the tags are those of another resource
+		return out, nil
+	}
+	if err := s.run.checkOwner(i, f.ID(), f.Tags); err != nil {
+		return nil, err
+	}
+	live := markers.Observe(f.Tags, false)
+	wanted, _ := markers.Marker{Estate: "e", Address: q.Address, Binding: markers.NewBinding(s.run.Location.Word)}.Tags()
+	switch {
+	case live.Value != "" && live.Address.Type == q.Type:
+		return nil, taggedOtherwise(i, live.Address.String(), s.importIDs(q, f)...)
+	case live.Estate != "":
+		return out, nil
+	case s.Describe(q.Type).S3Object:
+		return out, s.checkParent(ctx, i, q, awstypes.Type{Parent: "aws_s3_bucket", ParentID: "{bucket}"}, out)
+	case rules.CreateOnly, s.excluded.Covers(q.Type, i.Address),
+		tagrules.Refusal(q.Type, f.State.TagCount(), wanted, f.State.GetString) != "":
+		return out, nil
+	}
+	return nil, untagged(i, s.importIDs(q, f)...)
+}
+
+func (s *awsSession) findUntaggable(ctx context.Context, i *instance, q discovery.Query) (*found, error) {
+	row, err := s.Derive(ctx, q.Type)
+	if err != nil {
+		return nil, err
+	}
+	identified := discovery.KeyOf(row, q.Arguments()) != "" || row.StateID != "" || row.ByIdentity ||
+		row.DataSource != nil && !row.DataSource.IsSearch()
+	if !identified {
+		q.Managed = s.isClaimed(q.Type)
+	}
+	result := s.Resolve(ctx, q)
+	if result.Resource != nil {
+		f := &found{Resource: result.Resource, method: ByArguments, shareable: identified}
+		return f, s.checkParent(ctx, i, q, row, f)
+	}
+	if errors.Is(result.Reason, discovery.ErrUnknownArgument) && len(i.masked) > 0 {
+		if err := s.collectSiblings(ctx, i, q); isFatal(err) {
+			return nil, err
+		}
+	}
+	return nil, s.explain(i, q, result)
+}
+
+// collectSiblings takes all children of the parent as evidence for a random value that is part of the instance's name.
+func (s *awsSession) collectSiblings(ctx context.Context, i *instance, q discovery.Query) error {
+	arguments := q.Arguments()
+	ids, err := s.Source.Search(ctx, q.Type, q.Region, func(name string) (string, bool) {
+		if slices.Contains(i.masked, name) && s.Provider.Schemas.Attribute(q.Type, name).GetComputed() {
+			return discovery.AnyName, true
+		}
+		return arguments.IDPart(name)
+	})
+	for _, id := range ids {
+		f, readErr := s.reads.get(readKey(q.Type, q.Region, id), func() (*discovery.Resource, error) {
+			return s.ReadFirst(ctx, q, id)
+		})
+		if err = errors.Join(err, readErr); f != nil {
+			i.evidence = append(i.evidence, f.State)
+		}
+	}
+	return err
+}
+
+// checkParent notes the tags of a resource's parent, and rejects the resource if they name another owner.
+func (s *awsSession) checkParent(ctx context.Context, i *instance, q discovery.Query, row awstypes.Type, f *found) error {
+	id := discovery.ParentID(row, q.Arguments())
+	if id == "" {
+		id = discovery.ParentID(row, f.State)
+	}
+	if row.Parent == "" || id == "" || !s.MayReadParent(id, f.State) {
+		return nil
+	}
+	parent, err := s.reads.get(readKey(row.Parent, q.Region, id), func() (*discovery.Resource, error) {
+		return s.Import(ctx, row.Parent, id, q.Region)
+	})
+	if err != nil {
+		return fmt.Errorf("it exists, but the tags of its parent, which show its owner, cannot be read: %w", err)
+	} else if parent == nil {
+		return nil
+	}
+	f.parentTags = parent.Tags
+	err = s.run.checkOwner(i, "Its parent "+id, parent.Tags)
+	if p, ok := errors.AsType[*problem](err); ok && p.cause == OtherOwner {
+		p.ofSharedParent = true
+	}
+	return err
+}
+
+func (s *awsSession) importIDs(q discovery.Query, all ...*discovery.Resource) (ids []string) {
+	for _, f := range all {
+		if id := f.CommandID(); id != "" {
+			ids = append(ids, s.RegionalID(q.Type, id, q.Region))
+		}
+	}
+	return ids
+}
+
+// explain returns why a lookup identified no resource.
+func (s *awsSession) explain(i *instance, q discovery.Query, result discovery.Result) error {
+	is := func(target error) bool { return errors.Is(result.Reason, target) }
+	switch row := s.Describe(q.Type); {
+	case isFatal(result.Reason):
+		return result.Reason
+	case is(discovery.ErrUnknownArgument):
+		return unknownArguments(i, q.Config.UnknownAttributes())
+	case is(discovery.ErrNoIdentity) && row.Idempotent():
+		return harmless("It cannot be looked up, and creating it again changes nothing in AWS.")
+	case is(discovery.ErrNoIdentity):
+		return noIdentity(i, sentence(result.Reason))
+	case len(result.Matches) > 0:
+		return ambiguous(i, sentence(result.Reason), s.importIDs(q, result.Matches...)...)
+	case is(discovery.ErrAbsent), is(discovery.ErrAmbiguous):
+		return notFound(i, sentence(discovery.ErrAbsent), s.importIDs(q, result.Untagged...)...)
+	case is(discovery.ErrNotListed):
+		return notFound(i, sentence(result.Reason))
+	}
+	return result.Reason
+}

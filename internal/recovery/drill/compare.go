@@ -1,0 +1,172 @@
+package drill
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+)
+
+// Compare checks a recovery against the real state, to which pending moved blocks must have been applied.
+func Compare(state *configuration.State, recovery *rebuild.Result) (*Report, error) {
+	rebuilt, err := configuration.ParseState(recovery.State)
+	if err != nil {
+		return nil, fmt.Errorf("reading the recovered state: %w", err)
+	}
+	c := comparison{results: map[string]rebuild.Instance{}}
+	if c.actual, err = decodeInstances(state); err != nil {
+		return nil, err
+	}
+	if c.rebuilt, err = decodeInstances(rebuilt); err != nil {
+		return nil, err
+	}
+	for _, i := range recovery.Instances {
+		c.results[canonical(i.Address)] = i
+	}
+	r := &Report{Instances: []Instance{}}
+	for _, o := range state.Objects {
+		if isCurrent(o) {
+			r.Instances = append(r.Instances, c.judge(o))
+		}
+	}
+	for _, detail := range recovery.Warnings {
+		r.Warnings = append(r.Warnings, Warning{Summary: "Warning from the recovery", Detail: detail})
+	}
+	r.LiveTags = r.recoveredTags(rebuilt)
+	c.addWarnings(r, state)
+	r.tally()
+	return r, nil
+}
+
+// comparison has both states and the recovery's own report, by address.
+type comparison struct {
+	actual, rebuilt map[string]attributes
+	results         map[string]rebuild.Instance
+}
+
+func isCurrent(o configuration.StateObject) bool {
+	return o.Mode == configuration.Managed && o.Deposed == ""
+}
+
+// canonical returns an address with its keys quoted as package configuration does.
+func canonical(address string) string {
+	if mode, a, err := configuration.ParseInstance(address); err == nil {
+		return configuration.StateObject{Mode: mode, Address: a}.String()
+	}
+	return address
+}
+
+func decodeInstances(s *configuration.State) (map[string]attributes, error) {
+	out := map[string]attributes{}
+	for _, o := range s.Objects {
+		if !isCurrent(o) {
+			continue
+		}
+		var values attributes
+		decoder := json.NewDecoder(bytes.NewReader(o.Attributes))
+		decoder.UseNumber()
+		if decoder.Decode(&values) != nil { // the error could quote a secret
+			return nil, fmt.Errorf("cannot read the attributes of %s; to upgrade the state, run apply -refresh-only", o)
+		}
+		out[o.String()] = values
+	}
+	return out, nil
+}
+
+func (c comparison) judge(o configuration.StateObject) Instance {
+	i := Instance{Instance: c.resultFor(o), address: o.Address}
+	i.Address, i.Type, i.ID = o.String(), o.Address.Type, ""
+	want, inAWS := c.actual[i.Address], estates.IsOfAWS(i.Type)
+	if inAWS { // the id of a random_string is its value
+		i.ID = want.id()
+	}
+	switch got, found := c.rebuilt[i.Address]; {
+	case !found && i.Outcome != rebuild.Missing && i.Outcome != rebuild.Harmless:
+		i.Outcome, i.Cause, i.Reason = rebuild.Missing, rebuild.NotFound, "It is not in the recovered state."
+	case !found, i.Method == rebuild.Recreated:
+	case inAWS && !sameResource(i.Type, want, got):
+		i.Outcome, i.Cause, i.Choices, i.RecoveredID = Wrong, OtherResource, nil, got.id()
+		i.Reason = "The recovery finds another resource for this address."
+		i.Consequence = "The next apply would update or replace that resource to match this configuration."
+		if i.rotated = isOtherVersion(i.Type, want, got); i.rotated {
+			i.Reason = "The secret has a newer version than the one in the state, and the recovery finds the current one."
+			i.Consequence = "The state has the current value. Unless ignore_changes lists it, the next apply overwrites it."
+		}
+		if i.RecoveredID == i.ID {
+			i.ID, i.RecoveredID = cmp.Or(want.text("arn"), i.ID), cmp.Or(got.text("arn"), i.ID)
+		}
+	case !inAWS && !sameValue(want, got):
+		i.Outcome, i.Cause, i.Choices = Wrong, OtherValue, nil
+		i.Reason = "The value that the recovery derives from AWS differs from the one in the state."
+		i.Consequence = "Outputs and other uses of the value would change."
+	}
+	return i
+}
+
+// resultFor returns what the recovery reported for an instance, or for a block around it that could not be expanded.
+func (c comparison) resultFor(o configuration.StateObject) rebuild.Instance {
+	if result, ok := c.results[o.String()]; ok {
+		return result
+	}
+	for _, block := range enclosingBlocks(o.Address) {
+		if result := c.results[block]; result.Outcome == rebuild.Missing {
+			return result
+		}
+	}
+	return rebuild.Instance{
+		Outcome: rebuild.Missing, Cause: NotDeclared,
+		Reason:      "It is in the state, but the configuration does not declare it.",
+		Consequence: "No apply would destroy it, so it would be left unmanaged.",
+	}
+}
+
+// enclosingBlocks returns the addresses of an instance's resource block and module calls, with and without module keys.
+func enclosingBlocks(a markers.Address) []string {
+	var out []string
+	var keyed, plain string
+	for _, step := range a.Module {
+		call := "module." + step.Name
+		out = append(out, keyed+call, plain+call)
+		keyed, plain = keyed+call+step.Index.String()+".", plain+call+"."
+	}
+	resource := a.Type + "." + a.Name
+	return append([]string{keyed + resource, plain + resource}, out...)
+}
+
+// addWarnings reports what the comparison of current instances does not cover.
+func (c comparison) addWarnings(r *Report, state *configuration.State) {
+	var deposed, tainted, updated, unapplied []string
+	known := map[string]bool{}
+	for _, o := range state.Objects {
+		if o.Deposed != "" {
+			deposed = append(deposed, o.String())
+		} else if o.Tainted {
+			tainted = append(tainted, o.String())
+		}
+	}
+	for _, i := range r.Instances {
+		for _, address := range append(enclosingBlocks(i.address), i.Address) {
+			known[address] = true
+		}
+		if len(i.Changes) > 0 && !i.lost() {
+			updated = append(updated, i.Address)
+		}
+	}
+	for _, address := range slices.Sorted(maps.Keys(c.results)) {
+		if !known[address] {
+			unapplied = append(unapplied, address)
+		}
+	}
+	r.warnAbout(updated, "Resources would be updated", "These come back, but the plan after the recovery changes them. "+
+		"The cause is an instance that does not come back, or a change that today's plan shows too")
+	r.warnAbout(deposed, "Deposed objects are not recovered", "Run apply to finish the replacement of these instances")
+	r.warnAbout(tainted, "Tainted status is not recovered", "After a recovery, these instances would no longer be tainted")
+	r.warnAbout(unapplied, "Configuration is not fully applied", "These instances are not in the state, and were not checked")
+}

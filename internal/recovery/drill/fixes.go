@@ -1,0 +1,221 @@
+package drill
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+)
+
+// Advisor suggests fixes. It recommends the mark command only if a dry run shows that it would change the tags.
+type Advisor struct {
+	Owner estates.Owner
+	// Resources are those of the state as it is stored, before pending moved blocks.
+	Resources []estates.Held
+	// Preview is a dry run of mark. It returns one result for each resource.
+	Preview func(estates.Order, []estates.Held) []estates.Result
+	// Mark returns the command line of mark with these options. MarkNote is what to know before running it.
+	Mark     func(options string) string
+	MarkNote string
+	// Plan and Apply are command lines. StateRm is one that lacks the addresses.
+	Plan, Apply, StateRm string
+	// Declared reports whether the configuration has an address.
+	Declared func(markers.Address) bool
+	// ExceptionsPath is the exceptions file, which may not exist yet.
+	ExceptionsPath string
+}
+
+// repair is one way to run mark.
+type repair struct {
+	options, text       string
+	readdress, anywhere bool
+}
+
+// repairs are tried in order, from the one that overrides the least.
+var repairs = []repair{
+	{text: "Write the ownership tags from the state."},
+	{options: " -readdress", readdress: true, text: "Only if this state is the current one, replace the address tags with its addresses."},
+	{
+		options: " -anywhere", anywhere: true,
+		text: "Only if the state was moved here, and the old location is no longer used, record the new location.",
+	},
+}
+
+// Advise sets the fixes of the instances that fail the drill, or that come back although their tags are incomplete.
+func (a Advisor) Advise(r *Report) {
+	stored := map[string]estates.Held{}
+	for _, h := range a.Resources {
+		stored[h.Address.String()] = h
+	}
+	a.adviseRejected(r)
+	var moved []*Instance
+	byEstate := map[string][]*Instance{}
+	for n := range r.Instances {
+		i := &r.Instances[n]
+		h, isStored := stored[i.address.String()]
+		if len(i.Fixes) > 0 || !i.fails() && (i.Accepted || !h.Taggable || i.Method != rebuild.ByArguments) {
+			continue
+		}
+		if i.Cause == rebuild.OtherLocation {
+			i.Fixes = []Fix{{Text: "If this is a copy of the directory or state, run the drill with -anywhere."}}
+		}
+		switch {
+		case i.Cause == NotDeclared:
+			i.Fixes = []Fix{{"Check that the drill has the same variables as an apply, then review the pending changes.", a.Plan}}
+		case estates.IsOfAWS(i.Type) && !isStored:
+			i.Fixes = []Fix{{"Its move to this address is pending. Review and apply it, then run the drill again.", a.Plan}}
+		case i.Cause == rebuild.OtherLocation && h.Taggable && strings.HasPrefix(i.Type, "estate_"): // mark cannot move these
+			moved = append(moved, i)
+		case h.Taggable && i.Outcome != rebuild.Partial:
+			estate := cmp.Or(h.Provider.Estate, a.Owner.Estate)
+			byEstate[estate] = append(byEstate[estate], i)
+		}
+	}
+	a.adviseAdoption(moved, false)
+	for estate, instances := range byEstate {
+		a.adviseTags(estate, instances, stored)
+	}
+	r.warnAboutIncompleteTags()
+	repairable := slices.ContainsFunc(r.Instances, func(i Instance) bool { return i.fails() && len(i.Fixes) > 0 })
+	for n, i := range r.Instances {
+		if i.fails() && len(i.Fixes) == 0 {
+			r.Instances[n].Fixes = a.otherFixes(i, stored[i.address.String()], repairable)
+		}
+	}
+}
+
+func (r *Report) warnAboutIncompleteTags() {
+	byCommand := map[string][]string{}
+	for _, i := range r.Instances {
+		if !i.fails() && len(i.Fixes) > 0 {
+			byCommand[i.Fixes[0].Command] = append(byCommand[i.Fixes[0].Command], i.Address)
+		}
+	}
+	for _, command := range slices.Sorted(maps.Keys(byCommand)) {
+		r.warnAbout(byCommand[command], "Ownership tags are incomplete", "These come back only while their arguments identify them")
+		r.Warnings[len(r.Warnings)-1].Detail += " To write the tags, run:\n\n  " + command
+	}
+}
+
+// adviseTags gives each instance the first repair that changes its tags, or else the reason why none does.
+func (a Advisor) adviseTags(estate string, pending []*Instance, stored map[string]estates.Held) {
+	for _, repair := range repairs {
+		if repair.anywhere {
+			pending = slices.DeleteFunc(pending, func(i *Instance) bool { return i.Cause != rebuild.OtherLocation })
+		}
+		if len(pending) == 0 {
+			return
+		}
+		var resources []estates.Held
+		for _, i := range pending {
+			resources = append(resources, stored[i.address.String()])
+		}
+		order := estates.Order{
+			Owner:   estates.Owner{Estate: estate, Place: a.Owner.Place, Anywhere: repair.anywhere},
+			InState: estates.AddressesOf(a.Resources), Declared: a.Declared, Readdress: repair.readdress,
+		}
+		command := a.Mark("-estate " + estate + repair.options + " -write")
+		var rest []*Instance
+		for n, result := range a.Preview(order, resources) {
+			switch i := pending[n]; {
+			case result.Result == estates.Changed:
+				i.Fixes = append(i.Fixes, Fix{repair.text + a.MarkNote, command})
+			case !i.fails():
+			case result.Result == estates.Skipped:
+				i.Fixes = append(i.Fixes, Fix{Text: "It gets no ownership tags: " + result.Why + ". " + a.acceptance(*i)})
+			case result.Result == estates.Failed:
+				text := "Its tags could not be checked: " + result.Why + ". To check them again:"
+				i.Fixes = append(i.Fixes, Fix{text, a.Mark("-estate " + estate)})
+			case result.Result == estates.Left && repair.readdress && i.Cause != rebuild.OtherLocation:
+				i.Fixes = append(i.Fixes, a.conflictFix(*i, result))
+			default:
+				rest = append(rest, i)
+			}
+		}
+		pending = rest
+	}
+}
+
+// conflictFix is for a resource that mark leaves alone.
+func (a Advisor) conflictFix(i Instance, result estates.Result) Fix {
+	if strings.HasPrefix(i.Type, "estate_") {
+		return Fix{"Its tags conflict with the state. A plan explains why, or shows a tag update to apply.", a.Plan}
+	}
+	return Fix{Text: "Resolve what keeps the mark command from tagging it: " + result.Why + "."}
+}
+
+// otherFixes are for instances whose own tags are not the problem. repairable is set if other instances have a fix.
+func (a Advisor) otherFixes(i Instance, h estates.Held, repairable bool) []Fix {
+	taggable := h.Taggable
+	const others = "Start with the resources that it depends on, then run the drill again."
+	var fix Fix
+	cause := i.Cause
+	if i.Type == "random_password" && cause == rebuild.Secret {
+		cause = rebuild.Unsolved
+	}
+	switch cause {
+	case rebuild.Dependency:
+		return []Fix{{Text: others}, {Text: a.acceptance(i)}}
+	case rebuild.Unsolved:
+		fix.Text = "Store the value where a recovery can read it, such as in an aws_ssm_parameter of type SecureString."
+		if repairable {
+			fix.Text = "First fix any resources that use the value. If none does: " + fix.Text
+		}
+		if !strings.HasPrefix(i.Type, "random_") {
+			fix.Text = "Write its value into the configuration."
+		}
+		return []Fix{fix, {Text: a.acceptance(i)}}
+	case rebuild.NoIdentity, rebuild.OtherProvider:
+		fix.Text = "If its type supports import, keep an import block for it in the configuration."
+		return []Fix{fix, {Text: a.acceptance(i)}}
+	case rebuild.Ambiguous, OtherResource:
+		switch {
+		case i.rotated:
+			fix.Text = "If the value is set or rotated elsewhere, list it in ignore_changes. " + a.acceptance(i)
+		case taggable:
+			fix.Text = "Its own tags are correct. Use the audit command to find the other resource with this address, " +
+				"and correct or remove the tofu-* tags of that one."
+		case repairable:
+			fix.Text = others
+		default:
+			fix.Text = "Give it an argument that distinguishes it from similar resources, such as a description."
+		}
+	case rebuild.NotFound, rebuild.Mismatch, rebuild.OtherOwner, OtherValue:
+		fix = Fix{"Check for drift or changes that are not applied.", a.Plan}
+		if cause == rebuild.NotFound && h.ListingLags() {
+			fix.Text += " New tags can take some minutes to be listed."
+		}
+		if repairable && !taggable {
+			fix = Fix{Text: others}
+		} else if cause == rebuild.OtherOwner && !taggable {
+			text := "It has no tags of its own to show whose it is. If it belongs in this state, keep an import block for it " +
+				"in the configuration."
+			return []Fix{{Text: text}, {Text: a.acceptance(i)}}
+		}
+	case rebuild.Unreadable:
+		if !discovery.HidesResource(errors.New(i.Reason)) {
+			fix.Text = "Keep an import block for it in the configuration, with the ID that the documentation of its type describes."
+			return []Fix{fix, {Text: a.acceptance(i)}}
+		}
+		fix.Text = "If a policy in your account can allow a denied call, allow it. Then run the drill again."
+		return []Fix{fix, {Text: a.acceptance(i)}}
+	default:
+		fix.Text = a.acceptance(i)
+	}
+	return []Fix{fix}
+}
+
+func (a Advisor) acceptance(i Instance) string {
+	line := "the address"
+	if i.Outcome == Wrong {
+		line += ` and the word "wrong"`
+	}
+	return fmt.Sprintf("Keep a backup of the state, and add %s to %s.", line, a.ExceptionsPath)
+}

@@ -1,0 +1,49 @@
+package drill
+
+import (
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/htmlreport"
+)
+
+// Page returns the report as an HTML page.
+func (r *Report) Page() htmlreport.Page {
+	problems := &htmlreport.Group{Name: "Needs attention", Open: true}
+	exceptions := &htmlreport.Group{Name: "Accepted exceptions", Open: true}
+	rest := &htmlreport.Group{Name: "Would come back, by module", Open: true}
+	page := htmlreport.Page{
+		Title: "Recovery drill of " + strings.Join(r.Estates, ", "), Heading: r.headline(),
+		Classes: classes, Groups: []*htmlreport.Group{problems, exceptions, rest},
+	}
+	for _, w := range r.Warnings {
+		page.Warnings = append(page.Warnings, w.Summary+". "+w.Detail)
+	}
+	for _, class := range classes {
+		for _, i := range r.Instances {
+			if i.class() != class.Name {
+				continue
+			}
+			group := problems
+			if i.Accepted {
+				group = exceptions
+			} else if !i.lost() {
+				group = rest.Module(i.address)
+			}
+			group.Rows = append(group.Rows, htmlreport.Row{
+				Class: class, Name: i.Address, ID: i.ids(), Keywords: string(i.Cause), Notes: i.notes(),
+			})
+		}
+	}
+	return page
+}
+
+func (i Instance) notes() []htmlreport.Note {
+	notes := []htmlreport.Note{
+		{Text: i.problem()},
+		{Label: "The next plan would change", Text: strings.Join(i.Changes, ", ")},
+	}
+	for n, fix := range i.Fixes {
+		notes = append(notes, htmlreport.Note{Label: fixLabel(n), Text: fix.Text, Code: fix.Command})
+	}
+	return notes
+}

@@ -1,0 +1,183 @@
+package rebuild
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/vmihailenco/msgpack/v5"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
+)
+
+// allTags is the attribute that includes the provider's default tags.
+const allTags = "tags_all"
+
+// instance is a managed resource instance, and what has been found out about it.
+type instance struct {
+	// PlannedInstance is from the last plan that reached the instance.
+	runstate.PlannedInstance
+	// name is the address, and block the same without instance keys.
+	name, block string
+	// resource is nil if no block declares the instance.
+	resource *configuration.Resource
+	// kept is set if the prior state has the instance.
+	kept bool
+
+	// entry is the instance in the scratch state, or nil. If isStandIn is set, the result will not have it.
+	entry     fields
+	isStandIn bool
+	method    Method
+	// problem is why the instance is left out.
+	problem *problem
+	// written is the fingerprint that the last plan saw, and rewrites the number of consecutive plans that changed it.
+	written  string
+	rewrites int
+
+	random *randomValue
+	// newID is the id of an instance that exists only in the state.
+	newID string
+
+	awsInstance
+}
+
+// awsInstance is the part of an instance that only AWS resources have.
+type awsInstance struct {
+	request *request
+	// trusted is the configuration without what placeholders and lost values have flowed into. masked are the arguments
+	// that use placeholders, and lost has the lost attribute that each other one uses.
+	trusted upstream.Object
+	masked  []string
+	lost    map[string]string
+	// usesPlaceholder also covers the provider's default tags, which are not masked.
+	usesPlaceholder bool
+
+	found    *found
+	restored *restored
+	// evidence are the live values that the instance has, or may have.
+	evidence []upstream.Object
+	// searchedWith and restoredWith are the inputs of the last lookup and the last restore.
+	searchedWith, restoredWith inputs
+}
+
+type inputs struct {
+	session session
+	config  string
+	masked  bool
+}
+
+func (i *instance) inputs() inputs {
+	return inputs{i.request.session, string(i.trusted.Encode()), len(i.masked) > 0}
+}
+
+// request is what the CLI sent to one of our providers to plan an instance.
+type request struct {
+	session session
+	// config has ignore_changes applied if there is a prior value.
+	config, prior upstream.Object
+}
+
+// session is one configuration of hashicorp/aws or of the native provider. It is safe for concurrent use.
+type session interface {
+	// find identifies the live resource of an instance. A *problem among its errors concerns only that instance.
+	find(ctx context.Context, i *instance) (*found, error)
+	// restore rebuilds the state entry of i.found. Without a configuration, it is the entry that an import gives.
+	restore(ctx context.Context, i *instance) (*restored, error)
+	// providerConfig returns the provider block.
+	providerConfig() upstream.Object
+	// open connects to AWS as the provider does.
+	open() (*cloud.Session, error)
+	close()
+}
+
+// found is the live resource of an instance, as an import reads it.
+type found struct {
+	*discovery.Resource
+	method Method
+	// address is the one in its tags, if any.
+	address markers.Address
+	// parentTags are the ownership tags of an untaggable resource's parent.
+	parentTags map[string]string
+	// shareable is set if instances with the same arguments all manage this resource, as with attachments.
+	shareable bool
+}
+
+// hasOwner reports whether any tags show that the resource belongs to the estate.
+func (f *found) hasOwner() bool {
+	return f.Tags[markers.EstateKey]+f.parentTags[markers.EstateKey] != ""
+}
+
+// restored is a rebuilt state entry, with the arguments in which it differs from the configuration.
+type restored struct {
+	value                      upstream.Object
+	private                    []byte
+	schemaVersion              int64
+	changes, replaces, unknown []string
+	// failure is why the comparison failed. The value is then that of an import.
+	failure error
+}
+
+func (i *instance) setRestored(e *restored) {
+	i.restored, i.method, i.problem, i.entry = e, i.found.method, nil, fields{}
+	i.entry.set("schema_version", e.schemaVersion)
+	i.entry.set("attributes", decodeObject(e.value))
+	if len(e.private) > 0 {
+		i.entry.set("private", e.private)
+	}
+}
+
+func (i *instance) leaveOut(p *problem) { i.entry, i.found, i.restored, i.problem = nil, nil, nil, p }
+
+// stateObject returns the entry with what the plan adds to it.
+func (i *instance) stateObject() stateObject {
+	f := maps.Clone(i.entry)
+	f.set("sensitive_attributes", encodePaths(i.Sensitive))
+	return stateObject{configuration.StateObject{Address: i.Address}, i.Provider, f}
+}
+
+// argument returns a configured value. For allTags it returns the provider's default tags.
+func (i *instance) argument(name string) msgpack.RawMessage {
+	if name == allTags {
+		for _, block := range upstream.AsList(i.request.session.providerConfig()["default_tags"]) {
+			return upstream.AsObject(block)["tags"]
+		}
+	}
+	return i.request.config[name]
+}
+
+func (i *instance) ignores(argument string) bool {
+	return i.resource != nil && (slices.Contains(i.resource.Ignored, argument) || slices.Contains(i.resource.Ignored, "all"))
+}
+
+// differsIn reports whether the next plan would change an argument.
+func (i *instance) differsIn(argument string) bool {
+	if u := (use{i, argument}); i.kept {
+		return len(u.live()) > 0 && len(u.planned().without(u.live())) > 0
+	}
+	argument = strings.Replace(argument, allTags, "tags", 1)
+	return i.restored != nil && slices.Contains(slices.Concat(i.restored.changes, i.restored.replaces), argument)
+}
+
+func (i *instance) isIdentified() bool { return i.kept || i.found != nil }
+
+func (i *instance) hasProvisioner() bool {
+	return i.resource != nil && i.resource.HasCreateProvisioner()
+}
+
+// taggedAddress returns the address that the instance's tags should have: the one that its block sets, or its own.
+func (i *instance) taggedAddress() markers.Address {
+	a, err := markers.Parse(i.trusted.GetString(configuration.AddressArgument))
+	if key := i.trusted.GetString(configuration.KeyArgument); key != "" && err == nil {
+		a, err = a.WithKey(key)
+	}
+	if err != nil {
+		return i.Address
+	}
+	return a
+}

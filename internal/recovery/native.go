@@ -1,0 +1,216 @@
+package rebuild
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
+	"github.com/hashicorp/terraform-plugin-go/tftypes"
+	ctyjson "github.com/zclconf/go-cty/cty/json"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/provider"
+	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+)
+
+// nativeSession is a configured native provider, in this process.
+type nativeSession struct {
+	parent   *nativeServer
+	provider tfprotov6.ProviderServer
+	schemas  map[string]*tfprotov6.Schema
+	config   upstream.Object
+	connect  func() (*cloud.Session, error)
+}
+
+func (n *nativeServer) newSession(ctx context.Context, in *tfprotov6.ConfigureProviderRequest) (session, error) {
+	s := &nativeSession{parent: n, provider: provider.Server(n.run.Version)(), config: nativeObject(in.Config)}
+	all, err := s.provider.GetProviderSchema(ctx, &tfprotov6.GetProviderSchemaRequest{})
+	if err != nil {
+		return nil, err
+	}
+	typeText, err := json.Marshal(all.Provider.ValueType())
+	if err != nil {
+		return nil, err
+	}
+	blockType, err := ctyjson.UnmarshalType(typeText)
+	if err != nil {
+		return nil, err
+	}
+	s.schemas, s.connect = all.ResourceSchemas, n.connector(s.config, blockType, in.TerraformVersion)
+	config := maps.Clone(s.config)
+	if names := n.run.Estates; len(names) > 0 && upstream.IsNull(config[ownership.EstateArgument]) {
+		config[ownership.EstateArgument] = upstream.EncodeString(names[0])
+	}
+	out, err := s.provider.ConfigureProvider(ctx, &tfprotov6.ConfigureProviderRequest{
+		TerraformVersion: in.TerraformVersion, Config: nativeValue(config),
+	})
+	if err != nil {
+		return nil, err
+	}
+	return s, nativeError(out.Diagnostics)
+}
+
+func (s *nativeSession) providerConfig() upstream.Object { return s.config }
+
+func (s *nativeSession) open() (*cloud.Session, error) { return s.connect() }
+
+func (*nativeSession) close() {}
+
+// nativeListing matches the calls with which the native provider lists all resources of a type.
+var nativeListing = regexp.MustCompile(
+	`\b(Describe(Vpcs|Subnets|InternetGateways|SecurityGroups|Addresses|LogGroups)|List(Roles|Buckets|AllMyBuckets|HostedZones))\b`)
+
+func (s *nativeSession) find(ctx context.Context, i *instance) (*found, error) {
+	if i.resource != nil && i.trusted[configuration.AddressArgument] == nil {
+		return s.findUntaggable(ctx, i)
+	}
+	for _, name := range []string{"region", configuration.AddressArgument, configuration.KeyArgument} {
+		if upstream.IsUnknown(i.trusted[name]) {
+			return nil, unknownArguments(i, []string{name})
+		}
+	}
+	address := i.taggedAddress()
+	f, tags, err := s.importResource(engine.WithArguments(ctx, i.trusted.GetString), i, address.String())
+	is := func(d *diagnostics.Diagnostic) bool { return err != nil && strings.HasPrefix(err.Error(), d.Summary) }
+	switch {
+	case is(diagnostics.ImportAddressNotFound(diagnostics.Subject{}, "", "")):
+		return nil, notFound(i, "No live resource has its address tag.")
+	case is(diagnostics.Ambiguous(diagnostics.Subject{}, nil, "")):
+		return nil, ambiguous(i, "Several resources are tagged with its address.")
+	case discovery.HidesResource(err) && nativeListing.MatchString(err.Error()):
+		return nil, listingError{err}
+	case err != nil:
+		return nil, err
+	case s.parent.run.claimed[keyOf(i.Address.Type, f.State)]:
+		return nil, notFound(i, "The resource with its address tag is in the state under another address.")
+	}
+	f.Tags = tags
+	return &found{Resource: f, method: ByTag, address: address}, s.parent.run.checkOwner(i, f.ID(), tags)
+}
+
+// findUntaggable takes the ID from the plan of an adoption, which also derives generated names.
+func (s *nativeSession) findUntaggable(ctx context.Context, i *instance) (*found, error) {
+	config := maps.Clone(i.trusted)
+	config[ownership.OnExistingArgument] = upstream.EncodeString(string(ownership.ExistingAdopt))
+	planned, err := planNative(ctx, s.provider, i.Address.Type, config)
+	switch id, unknowns := planned.GetString("id"), config.UnknownAttributes(); {
+	case err != nil:
+		return nil, err
+	case id == "" && len(unknowns) > 0:
+		return nil, unknownArguments(i, unknowns)
+	case id == "":
+		return nil, notFound(i, "No live resource has its identifying arguments.")
+	}
+	f, tags, err := s.importResource(ctx, i, "id="+planned.GetString("id"))
+	if err != nil {
+		return nil, err
+	}
+	return &found{Resource: f, method: ByArguments, parentTags: tags}, s.parent.run.checkOwner(i, "Its parent", tags)
+}
+
+// importResource returns a resource, and the tags that show its owner.
+func (s *nativeSession) importResource(
+	ctx context.Context, i *instance, id string,
+) (*discovery.Resource, map[string]string, error) {
+	if region := i.trusted.GetString("region"); region != "" {
+		id += "@" + region
+	}
+	var tags map[string]string
+	ctx = engine.WithRestore(ctx, func(o markers.Observed) {
+		tags = map[string]string{markers.EstateKey: o.Estate, markers.BindingKey: o.Binding}
+	})
+	out, err := s.provider.ImportResourceState(ctx, &tfprotov6.ImportResourceStateRequest{TypeName: i.Address.Type, ID: id})
+	if err == nil {
+		err = nativeError(out.Diagnostics)
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	imported := out.ImportedResources[0]
+	value, err := s.refresh(ctx, i, nativeObject(imported.State), imported.Private)
+	f := &discovery.Resource{ImportID: value.ID(), ARN: value.GetString("arn"), State: value, Private: imported.Private}
+	return f, tags, err
+}
+
+func (s *nativeSession) refresh(
+	ctx context.Context, i *instance, value upstream.Object, private []byte,
+) (upstream.Object, error) {
+	out, err := s.provider.ReadResource(ctx, &tfprotov6.ReadResourceRequest{
+		TypeName: i.Address.Type, CurrentState: nativeValue(value), Private: private,
+	})
+	if err != nil {
+		return nil, err
+	}
+	if value, err = nativeObject(out.NewState), nativeError(out.Diagnostics); value == nil && err == nil {
+		return nil, notFound(i, "It was deleted while it was being read.")
+	}
+	return value, err
+}
+
+// restore lays the configuration over the import and refreshes that. The provider keeps what AWS does not return, and
+// the configured spelling of what it does.
+func (s *nativeSession) restore(ctx context.Context, i *instance) (*restored, error) {
+	typeName, imported := i.Address.Type, i.found.State
+	e := &restored{value: imported, private: i.found.Private, schemaVersion: s.schemas[typeName].Version}
+	if i.resource == nil {
+		return e, nil
+	}
+	config := maps.Clone(i.trusted)
+	for _, name := range config.UnknownAttributes() {
+		config[name], e.unknown = imported[name], append(e.unknown, name)
+	}
+	wanted, err := planNative(ctx, s.parent.ProviderServer, typeName, config)
+	if err != nil {
+		return nil, err
+	}
+	for _, name := range wanted.UnknownAttributes() {
+		wanted[name] = imported[name]
+	}
+	value, err := s.refresh(ctx, i, wanted, e.private)
+	if _, gone := errors.AsType[*problem](err); err != nil && !gone {
+		return nil, err
+	}
+	if value.ID() == imported.ID() { // otherwise the configuration names another resource
+		e.value = value
+	}
+	for _, name := range slices.Sorted(maps.Keys(wanted)) {
+		if name != allTags && !i.ignores(name) && !leavesOf(wanted[name]).equal(leavesOf(e.value[name])) {
+			e.changes = append(e.changes, name)
+		}
+	}
+	if len(e.changes) > 0 {
+		e.replaces, e.failure = s.replacing(ctx, typeName, e, config, wanted)
+	}
+	return e, nil
+}
+
+// replacing returns the arguments that cannot change in place.
+func (s *nativeSession) replacing(
+	ctx context.Context, typeName string, e *restored, config, wanted upstream.Object,
+) ([]string, error) {
+	out, err := s.provider.PlanResourceChange(ctx, &tfprotov6.PlanResourceChangeRequest{
+		TypeName: typeName, PriorState: nativeValue(e.value), PriorPrivate: e.private,
+		Config: nativeValue(config), ProposedNewState: nativeValue(wanted),
+	})
+	if err != nil {
+		return nil, err
+	}
+	var names []string
+	for _, path := range out.RequiresReplace {
+		if name, ok := path.NextStep().(tftypes.AttributeName); ok && slices.Contains(e.changes, string(name)) {
+			names = append(names, string(name))
+		}
+	}
+	return names, nativeError(out.Diagnostics)
+}

@@ -1,0 +1,135 @@
+package rebuild
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+)
+
+// This file runs one plan against the scratch state, and tells whether another would show more.
+
+// fingerprint is a hash of what a plan can see of an instance's entry.
+func (i *instance) fingerprint() string {
+	if i.entry == nil {
+		return ""
+	}
+	paths, _ := json.Marshal(encodePaths(i.Sensitive)) // its parts are JSON
+	sum := sha256.Sum256(append(paths, i.entry["attributes"]...))
+	return string(sum[:])
+}
+
+// hasAdvanced reports whether another plan would show more than the last.
+func (r *run) hasAdvanced() bool {
+	for _, i := range r.instances {
+		if now := i.fingerprint(); now != i.written && (now == "" || i.rewrites < maxRewrites) {
+			return true
+		}
+	}
+	return len(r.changedValues) > 0
+}
+
+// scratchState returns the prior state with the entries rebuilt so far.
+func (r *run) scratchState(ctx context.Context) (_ *state, err error) {
+	s := &state{r.prior.stateHeader, slices.Clone(r.prior.objects)}
+	for _, name := range slices.Sorted(maps.Keys(r.instances)) {
+		i := r.instances[name]
+		if i.entry == nil {
+			continue
+		}
+		if i.request == nil {
+			if r.schemaVersions == nil {
+				if r.schemaVersions, err = r.cli.schemaVersions(ctx); err != nil {
+					return nil, err
+				}
+			}
+			i.entry.set("schema_version", r.schemaVersions[i.Address.Type])
+		}
+		s.objects = append(s.objects, i.stateObject())
+	}
+	return s, nil
+}
+
+// plan runs the next plan, and updates the instances from it.
+func (r *run) plan(ctx context.Context) error {
+	r.plans++
+	r.planProgress(0)
+	s, err := r.scratchState(ctx)
+	if err != nil {
+		return err
+	}
+	for _, i := range r.instances {
+		now := i.fingerprint()
+		if i.rewrites++; now == i.written || now == "" || i.written == "" || len(r.changedValues) > 0 {
+			i.rewrites = 0
+		}
+		i.written = now
+	}
+	s.objects = append(s.objects, r.providerProbes()...)
+	r.server.beginPlan()
+	r.last = nil // to free its state
+	if r.last, err = r.cli.plan(ctx, s); err != nil {
+		return err
+	}
+	r.changedValues = nil
+	r.updateInstances()
+	r.indexUses()
+	return nil
+}
+
+func (r *run) updateInstances() {
+	inPrior := r.movePrior()
+	r.planned = nil
+	for _, p := range r.last.instances {
+		name := p.Address.String()
+		if p.Removed { // unless it is in the prior state, its key came from a placeholder
+			delete(r.instances, name)
+			continue
+		}
+		i := r.instances[name]
+		if i == nil {
+			i = &instance{name: name, block: configuration.BlockOf(p.Address), resource: r.references.Resource(p.Address)}
+			r.instances[name] = i
+		}
+		i.PlannedInstance, i.request = p, r.server.request(p.Private)
+		if i.kept = inPrior[name] || inPrior[p.PreviousAddress]; i.kept && i.request != nil {
+			i.evidence = []upstream.Object{i.request.prior}
+		} else if i.request != nil && !p.Imported {
+			i.request.prior = nil // a copy of our own entry
+		}
+		r.planned = append(r.planned, i)
+	}
+	slices.SortFunc(r.planned, func(a, b *instance) int { return strings.Compare(a.name, b.name) })
+	// Of what a failed plan did not reach, only what AWS has confirmed stays. The rest may come from placeholders.
+	maps.DeleteFunc(r.instances, func(_ string, i *instance) bool {
+		return len(r.last.errors) == 0 || i.found == nil && (i.random == nil || !i.random.confirmed)
+	})
+	for _, i := range r.planned {
+		r.instances[i.name] = i
+	}
+}
+
+// movePrior applies the moved blocks to the prior state, and returns its addresses. Left pending, the move of a block
+// would be prevented by a recovered instance at its destination. A move to another type is left to the provider.
+func (r *run) movePrior() map[string]bool {
+	var before configuration.State
+	for _, o := range r.prior.objects {
+		before.Objects = append(before.Objects, o.StateObject)
+	}
+	addresses := map[string]bool{}
+	for n, moved := range r.tree.Moved(&before).Objects {
+		o := &r.prior.objects[n]
+		if moved.Address.Type == o.Address.Type {
+			o.Address = moved.Address
+		}
+		if o.Deposed == "" {
+			addresses[o.String()] = true
+		}
+	}
+	return addresses
+}

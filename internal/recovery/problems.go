@@ -1,0 +1,271 @@
+package rebuild
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+)
+
+// problem is why an instance does not come back whole. Its commands are written for tofu.
+type problem struct {
+	outcome             Outcome
+	cause               Cause
+	reason, consequence string
+	choices             []string
+	// outlastsImport is set if an import block does not solve it.
+	outlastsImport bool
+	// ofSharedParent is set if only the parent has another owner, as for a record in a shared zone. The wrapper imports those.
+	ofSharedParent bool
+}
+
+func (p *problem) Error() string { return p.reason }
+
+func missing(cause Cause, reason, consequence string, choices ...string) *problem {
+	return &problem{outcome: Missing, cause: cause, reason: reason, consequence: consequence, choices: choices}
+}
+
+func partial(cause Cause, reason, consequence string, choices ...string) *problem {
+	return &problem{outcome: Partial, cause: cause, reason: reason, consequence: consequence, choices: choices}
+}
+
+func harmless(reason string) *problem {
+	return &problem{outcome: Harmless, reason: reason, consequence: "The next apply creates it."}
+}
+
+func sentence(err error) string {
+	text := strings.TrimSuffix(strings.Join(strings.Fields(err.Error()), " "), ".") + "."
+	return strings.ToUpper(text[:1]) + text[1:]
+}
+
+// maxListed limits the items of a list in a message.
+const maxListed = 8
+
+func list(items []string) string {
+	items = slices.Compact(slices.Sorted(slices.Values(items)))
+	if len(items) > maxListed {
+		return fmt.Sprintf("%s and %d more", strings.Join(items[:maxListed], ", "), len(items)-maxListed)
+	}
+	return strings.Join(items, ", ")
+}
+
+func importChoice(i *instance, ids ...string) string { return importChoices(ids)(i) }
+
+// importChoices returns the advice for instances that may each be any of the same resources.
+func importChoices(ids []string) func(*instance) string {
+	advice, id := "If it exists, push the state and import it", "ID"
+	if len(ids) == 1 {
+		advice, id = "If this is the right resource, push the state and import it", diagnostics.ShellQuote(ids[0])
+	} else if len(ids) > 1 {
+		advice = "Push the state and import the right one of " + list(ids)
+	}
+	return func(i *instance) string { return advice + ": tofu import " + diagnostics.ShellQuote(i.name) + " " + id }
+}
+
+const (
+	mayDuplicate = "The next apply tries to create it. If it exists, that fails, overwrites it or creates a duplicate."
+	retryChoice  = "Push the state, resolve the other instances in this list, and run recover again."
+	ignoreChoice = "To keep the live values, add the arguments that use it to ignore_changes."
+)
+
+func createdAgain(i *instance) string {
+	if effect := awstypes.Of(i.Address.Type).Recreated; effect != "" {
+		return "The next apply creates it again: " + effect + "."
+	}
+	return mayDuplicate
+}
+
+func notFound(i *instance, reason string, similar ...string) *problem {
+	return missing(NotFound, reason, createdAgain(i), importChoice(i, similar...),
+		"If it was never created, let the next apply create it.")
+}
+
+func untagged(i *instance, ids ...string) *problem {
+	return missing(NotFound, "A resource with its name exists, but has no ownership tags.", mayDuplicate,
+		importChoice(i, ids...))
+}
+
+func taggedOtherwise(i *instance, address string, ids ...string) *problem {
+	return missing(Mismatch, "A resource with its name exists, but is tagged as "+address+".", mayDuplicate,
+		"If the block was renamed, add a moved block and run recover again.", importChoice(i, ids...))
+}
+
+func ambiguous(i *instance, reason string, ids ...string) *problem {
+	return missing(Ambiguous, reason, createdAgain(i), importChoice(i, ids...))
+}
+
+func noIdentity(i *instance, reason string) *problem {
+	return missing(NoIdentity, reason, createdAgain(i), importChoice(i))
+}
+
+func unreadable(i *instance, err error) *problem {
+	p := missing(Unreadable, sentence(err), createdAgain(i))
+	switch {
+	case discovery.IsDenied(err.Error()):
+		p.choices = []string{deniedChoice, importChoice(i)}
+	case discovery.HidesResource(err):
+		p.choices = []string{"The error may be temporary. Run recover again.", importChoice(i)}
+	case errors.Is(err, discovery.ErrMayBeDeleted):
+		p.choices = []string{importChoice(i), "If it was deleted, run recover again when AWS no longer lists it."}
+	default:
+		p.choices = []string{importChoice(i), "The documentation of " + i.Address.Type + " describes its import ID."}
+	}
+	return p
+}
+
+const deniedChoice = "If a policy in your account can allow the denied call, allow it and run recover again."
+
+// unchecked is for an instance of the prior state whose lookup has failed.
+func unchecked(err error) *problem {
+	return partial(Unreadable, "It is kept from the remaining state, but could not be checked. "+sentence(err),
+		"If that state is out of date, the next apply may duplicate the resource.", "Resolve the error, and run recover again.")
+}
+
+// stateOnlyValue is for a resource that is otherwise safe to create again.
+func stateOnlyValue(reason string) *problem {
+	p := missing(Secret, reason, "The next apply creates it again, and may store another value.",
+		"Restore it from a backup of the state, or set the argument to the earlier value for one apply.", ignoreChoice,
+		"Or accept a new value, after reviewing the plan.")
+	p.outlastsImport = true
+	return p
+}
+
+func otherEstate(i *instance, what, estate string) *problem {
+	return missing(OtherOwner, fmt.Sprintf("%s belongs to the estate %q.", what, estate), mayDuplicate,
+		"Check -estate, the workspace and the AWS account.",
+		"Only if no other state manages it, push the state and import it: tofu import "+diagnostics.ShellQuote(i.name)+" ID")
+}
+
+func otherLocation(what, location, here string) *problem {
+	reason := fmt.Sprintf("%s is managed by the state at %s, and this one is at %s.", what, location, here)
+	return missing(OtherLocation, reason, mayDuplicate, "Run recover with the backend and workspace of that state.",
+		"If that state was moved here or no longer exists, run recover with -anywhere.")
+}
+
+func unknownArguments(i *instance, names []string) *problem {
+	return missing(Dependency, "It depends on values that are not known: "+list(names)+".", createdAgain(i),
+		retryChoice, importChoice(i))
+}
+
+func unknownProvider(names []string) *problem {
+	return missing(Dependency, "Its provider block depends on values that are not known: "+list(names)+".", mayDuplicate,
+		retryChoice)
+}
+
+func notReached() *problem {
+	return missing(Dependency, "The plan failed before it reached this resource.", mayDuplicate, retryChoice)
+}
+
+func importedByPlan() *problem {
+	return &problem{outcome: Harmless, reason: "An import block names it.", consequence: "The next apply imports it."}
+}
+
+// keepValueChoice returns the advice for a user who knows a generated value.
+func keepValueChoice(i *instance) string {
+	advice, command := diagnostics.KeepValue(diagnostics.Subject{Type: i.Address.Type, Address: i.name})
+	if command == "" {
+		return "If you know the value, " + advice + "."
+	}
+	return "If you know the value, push the state, " + advice + ": " + command
+}
+
+func unsolved(v *randomValue, planFailed bool) *problem {
+	i := v.owner
+	p := missing(Unsolved, "No attribute that AWS returns shows its whole value.", "The next apply generates a new value.",
+		keepValueChoice(i), ignoreChoice, "Or accept a new value, after reviewing the plan.")
+	if len(v.conflicts) > 0 {
+		p.reason = "Its uses do not agree on one value: " + list(v.conflicts) + "."
+		return p
+	}
+	if i.Address.Type == "random_password" {
+		p.cause = Secret
+	}
+	if planFailed {
+		p.reason = "No attribute that was read shows its whole value, but the plan failed, and may not have reached every use."
+	}
+	return p
+}
+
+func regenerated(unknown []string) *problem {
+	return partial(Dependency, "Its value was recovered, but it depends on values that are not known: "+list(unknown)+".",
+		"The next apply generates a new value, and changes or replaces what uses it.",
+		"First resolve the other instances in this list, with -target if that takes an apply.")
+}
+
+func provisionerWouldRun() *problem {
+	return missing(Provisioner, "It has a provisioner, and only the lost state showed whether that has run.",
+		"The next apply runs the provisioner again.",
+		"To record it as done, comment the provisioner out, run recover again, and restore the provisioner.",
+		"If the provisioner is safe to repeat, apply.")
+}
+
+func fileDiffers() *problem {
+	return missing(OtherProvider, "The file exists, and its content is not known to be the configured one.",
+		"The next apply overwrites the file.", "Copy the file before you apply.")
+}
+
+func ofOtherProvider(i *instance) *problem {
+	switch prefix, _, _ := strings.Cut(i.Address.Type, "_"); prefix {
+	case "tls":
+		return missing(Secret, "Its key or certificate existed only in the state.", "The next apply generates a new one.",
+			keepValueChoice(i), ignoreChoice, "Or accept a new one, after reviewing the plan.")
+	case "random", "time":
+		return missing(Unsolved, "Its value existed only in the state.", "The next apply generates a new value.",
+			keepValueChoice(i), ignoreChoice, "Or accept a new value, after reviewing the plan.")
+	}
+	return missing(OtherProvider, "It belongs to another provider, whose resources cannot be looked up.", mayDuplicate,
+		importChoice(i))
+}
+
+// shortcoming returns what is wrong with the entry of a recovered AWS instance, or nil.
+func (i *instance) shortcoming() *problem {
+	e, row := i.restored, awstypes.Of(i.Address.Type)
+	remove := "If it is the wrong resource, push the state and remove it from there: tofu state rm " + diagnostics.ShellQuote(i.name)
+	var lost []string
+	for argument, source := range i.lost {
+		lost = append(lost, source+" in "+argument)
+	}
+	switch {
+	case e.failure != nil:
+		return partial(Unreadable, "It could not be compared with the configuration. "+sentence(e.failure),
+			"The state has only what an import reads, so the next apply may change or replace it.", "Review it in the plan.")
+	case len(e.replaces) > 0:
+		return partial(Mismatch, "It differs from the configuration in "+list(e.replaces)+", which cannot change in place.",
+			"The next apply replaces it.", "Check that the configuration and variables are those of the last apply.", remove)
+	case i.Replaced:
+		return partial(Dependency, "Something in its replace_triggered_by changes.", "The next apply replaces it.",
+			"To keep it, comment replace_triggered_by out for one apply.")
+	case row.Secret || row.GeneratedSecrets:
+		return partial(Secret, "AWS returns its secret only once.",
+			"The secret stays valid, but is null in the state and wherever the configuration uses it.", ignoreChoice,
+			"To get a new secret and revoke the old one: tofu apply -replace="+diagnostics.ShellQuote(i.name))
+	case len(lost) > 0:
+		return partial(Dependency, "It uses a value that existed only in the state: "+list(lost)+".",
+			"The next apply changes or replaces it.", ignoreChoice)
+	case len(e.changes) > 0 && !i.found.hasOwner():
+		return partial(Mismatch, "No tags show its owner, and it differs from the configuration in "+list(e.changes)+".",
+			"The next apply changes it.", "Check that no other configuration manages it.", remove)
+	}
+	return nil
+}
+
+func outdated(i *instance, id string) *problem {
+	reason := fmt.Sprintf("The remaining state has %s, but %s is tagged with its address.", i.request.prior.ID(), id)
+	return partial(Mismatch, reason, "If the first no longer exists, the next apply may duplicate the second.",
+		"If the state is out of date, remove the instance from it and run recover again: tofu state rm "+diagnostics.ShellQuote(i.name))
+}
+
+func orphaned(i *instance) *problem {
+	return &problem{
+		outcome: Orphan, reason: "It is tagged for this state, and no block declares it.",
+		consequence: "The next apply destroys it, unless a removed block keeps it.",
+		choices: []string{
+			"If its block was renamed, add a moved block and run recover again.",
+			"To keep it unmanaged, push the state and remove it from there: tofu state rm " + diagnostics.ShellQuote(i.name),
+		},
+	}
+}

@@ -1,0 +1,265 @@
+package rebuild
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+)
+
+// A random value is solved in three steps. With a placeholder in the state, a plan shows where the value is used. The
+// live resources then suggest candidates. A candidate is accepted if, in a plan with it, all its uses agree with AWS.
+
+type stage int
+
+const (
+	searching stage = iota
+	trying
+	abandoned
+)
+
+// maxTrials limits the candidates that are tried for one value. Each takes a plan or two.
+const maxTrials = maxEnumerated + 1
+
+// randomValue is the search for the value of one instance.
+type randomValue struct {
+	generator
+	owner     *instance
+	arguments upstream.Object
+	stage     stage
+	// value is in the scratch state: the placeholder, or the candidate being tried.
+	value string
+	// votes counts the uses that suggest each candidate.
+	votes map[string]int
+	tried []string
+	// baseline is what each use planned with the placeholder.
+	baseline map[use]leaves
+	// conflicts are the uses that contradicted a candidate.
+	conflicts []string
+	// confirmed is set once a use has shown the candidate in AWS. That use may become unknown in a later plan.
+	confirmed bool
+	// moved is set once an integer has had its second placeholder.
+	moved bool
+}
+
+// use is an argument of an AWS instance.
+type use struct {
+	instance *instance
+	argument string
+}
+
+func (u use) String() string { return u.instance.name + "." + u.argument }
+
+func (u use) planned() leaves { return leavesOf(u.instance.argument(u.argument)) }
+
+// live returns the argument as AWS reports it, without any value from the configuration.
+func (u use) live() leaves {
+	out := leaves{}
+	for _, state := range u.instance.evidence {
+		out.add("", decode(state[strings.TrimSuffix(u.argument, "_wo")])) // an import reads value_wo into value
+	}
+	return out
+}
+
+func (v *randomValue) isInteger() bool { return v.owner.Address.Type == randomInteger }
+
+// texts returns all spellings of a value.
+func (v *randomValue) texts(value string) []string {
+	if v.isInteger() {
+		return []string{value}
+	}
+	var out []string
+	for _, s := range v.spellings {
+		out = append(out, s.format(value))
+	}
+	return out
+}
+
+func (v *randomValue) propose(candidate string) {
+	if candidate != "" {
+		v.votes[candidate]++
+	}
+}
+
+// placeRandom puts a random_* instance into the scratch state, and keeps its arguments up to date.
+func (r *run) placeRandom(i *instance, arguments upstream.Object) {
+	v := i.random
+	switch {
+	case v == nil:
+		v = &randomValue{owner: i, arguments: arguments, votes: map[string]int{}, baseline: map[use]leaves{}}
+		v.generator, i.random = newGenerator(i.Address.Type, i.name, arguments), v
+		if v.isInteger() && integer(arguments, "min") == integer(arguments, "max") {
+			v.stage, v.confirmed = trying, true
+		}
+		r.setValue(v, v.placeholder)
+	case v.stage != abandoned && (i.problem != nil || !arguments.Identical(v.arguments)):
+		v.arguments, v.attributes = arguments, newGenerator(i.Address.Type, i.name, arguments).attributes
+		i.recreate(arguments, v.attributes(v.value), Solved)
+	}
+}
+
+// setValue changes a value in the scratch state. "" removes the instance.
+func (r *run) setValue(v *randomValue, value string) {
+	r.changedValues = append(r.changedValues, v)
+	if v.value = value; value == "" {
+		v.stage = abandoned
+		v.owner.leaveOut(unsolved(v, r.last.err() != nil))
+		return
+	}
+	v.owner.recreate(v.arguments, v.attributes(value), Solved)
+}
+
+// forgetStaleUses has instances looked up again whose entry may still reflect an earlier value: those that a rejected
+// candidate identified, and those whose ignore_changes hides the new value from a plan.
+func (r *run) forgetStaleUses() {
+	for _, v := range r.changedValues {
+		rejected := len(v.tried) > 1 || len(v.tried) == 1 && v.stage == abandoned
+		for _, u := range r.usesOf(v.owner) {
+			if i := u.instance; !i.kept && (i.ignores(u.argument) || rejected && i.method == ByArguments) {
+				i.forget()
+			}
+		}
+	}
+}
+
+// valuesAt returns the random values at a stage that the last plan has seen.
+func (r *run) valuesAt(s stage) []*randomValue {
+	var out []*randomValue
+	changed := map[*randomValue]bool{}
+	for _, v := range r.changedValues {
+		changed[v] = true
+	}
+	for _, i := range r.planned {
+		if i.random != nil && i.entry != nil && i.random.stage == s && !changed[i.random] {
+			out = append(out, i.random)
+		}
+	}
+	return out
+}
+
+// proposeValues collects candidates, and starts to try the best one of each value.
+func (r *run) proposeValues() {
+	values, usedIn := r.valuesAt(searching), map[use][]*randomValue{}
+	for _, v := range values {
+		for _, u := range r.usesOf(v.owner) {
+			usedIn[u] = append(usedIn[u], v)
+		}
+	}
+	for u, used := range usedIn {
+		// Until an instance is identified, its evidence is that of all resources that it may be.
+		identified := u.instance.isIdentified()
+		planned, live := u.planned(), u.live()
+		used = withoutSiblings(used, planned)
+		unmatched := live.without(planned)
+		for path, texts := range planned.without(live) {
+			for _, text := range texts {
+				matchText(text, unmatched[path], used, !identified)
+				for _, v := range used {
+					if v.isInteger() && (identified || len(upstream.Distinct(unmatched[path])) == 1) {
+						v.matchInteger(text, unmatched[path])
+					}
+				}
+			}
+		}
+		for _, v := range used {
+			v.baseline[u] = planned
+		}
+	}
+	for _, v := range values {
+		if len(v.votes) > 0 {
+			r.tryNext(v)
+		}
+	}
+}
+
+// withoutSiblings drops the values of which an argument shows another instance instead. References name blocks only.
+func withoutSiblings(values []*randomValue, planned leaves) []*randomValue {
+	shown, blocks := map[*randomValue]bool{}, map[string]bool{}
+	for _, v := range values {
+		if len(planned.containing(v.texts(v.placeholder)...)) > 0 {
+			shown[v], blocks[v.owner.block] = true, true
+		}
+	}
+	return slices.DeleteFunc(values, func(v *randomValue) bool { return !shown[v] && blocks[v.owner.block] })
+}
+
+// tryNext tries the remaining candidate with the most votes, or gives the value up.
+func (r *run) tryNext(v *randomValue) {
+	left := slices.DeleteFunc(slices.Sorted(maps.Keys(v.votes)), func(c string) bool { return slices.Contains(v.tried, c) })
+	if len(left) == 0 || len(v.tried) == maxTrials {
+		r.setValue(v, "")
+		return
+	}
+	best := slices.MaxFunc(left, func(a, b string) int { return cmp.Compare(v.votes[a], v.votes[b]) })
+	v.stage, v.tried, v.confirmed = trying, append(v.tried, best), false
+	r.setValue(v, best)
+}
+
+// rejectCandidates moves on from each candidate that a use contradicts, or that none confirms.
+// The plan must have settled.
+func (r *run) rejectCandidates() {
+	for _, v := range r.valuesAt(trying) {
+		contradicted := false
+		for _, u := range r.usesOf(v.owner) {
+			effect, live := v.effectOn(u), u.live()
+			switch {
+			case len(effect) == 0, len(effect.containing(unknownLeaf)) > 0, !u.instance.isIdentified():
+			case len(effect.without(live)) == 0:
+				v.confirmed = true
+			case u.instance.differsIn(u.argument):
+				contradicted, v.conflicts = true, append(v.conflicts, u.String())
+			case !v.isInteger(): // AWS has normalized the text around it, or does not return it
+				v.confirmed = v.confirmed || len(live.containing(v.texts(v.value)...)) > 0
+			}
+		}
+		if contradicted || !v.confirmed {
+			r.tryNext(v)
+		}
+	}
+}
+
+// effectOn returns the parts of an argument that come from the candidate, so that drift elsewhere in it does not count.
+func (v *randomValue) effectOn(u use) leaves {
+	if baseline, ok := v.baseline[u]; ok && len(baseline.containing(unknownLeaf)) == 0 {
+		return u.planned().without(baseline)
+	}
+	if v.isInteger() && v.baseline[u] == nil {
+		return nil // digits occur by chance
+	}
+	return u.planned().containing(v.texts(v.value)...)
+}
+
+// guessIntegers continues the search for integers that no use has suggested.
+func (r *run) guessIntegers() {
+	for _, v := range r.valuesAt(searching) {
+		if !v.isInteger() {
+			continue
+		}
+		others, all := v.otherIntegers()
+		differs := false
+		for u, planned := range v.baseline {
+			differs = differs || u.instance.isIdentified() && len(u.live()) > 0 && len(planned.without(u.live())) > 0
+		}
+		switch {
+		case differs && all:
+			for _, candidate := range others {
+				v.propose(candidate)
+			}
+			r.tryNext(v)
+		case !v.moved && len(others) > 0: // the placeholder may happen to be the value
+			v.moved, v.placeholder = true, others[0]
+			r.setValue(v, v.placeholder)
+		}
+	}
+}
+
+// abandonValues gives up the values that no use has suggested.
+func (r *run) abandonValues() {
+	for _, i := range r.instances {
+		if i.random != nil && i.random.stage == searching {
+			r.setValue(i.random, "")
+		}
+	}
+}

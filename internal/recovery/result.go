@@ -1,0 +1,262 @@
+package rebuild
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/google/uuid"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+)
+
+// finish turns the settled scratch state into the result.
+func (r *run) finish(ctx context.Context) (*Result, error) {
+	if err := r.checkEstate(); err != nil {
+		return nil, err
+	}
+	if err := r.findOutdated(ctx); err != nil {
+		return nil, err
+	}
+	result := &Result{Plans: r.plans, Instances: r.report()}
+	if err := r.last.err(); err != nil {
+		if result.Complete() || r.server.misconfigured.Load() || discovery.HidesResource(errors.New(strings.Join(r.last.errors, "\n"))) {
+			return nil, err // no lost value explains it
+		}
+		r.warn("With the rebuilt state, %s", err)
+		result.Instances = append(result.Instances, r.unreachedBlocks()...)
+	}
+	r.warnIfNothingFound()
+	if !result.Complete() {
+		result.Accounts = r.accounts()
+	}
+	orphans, err := r.findOrphans(ctx)
+	if err != nil {
+		return nil, err
+	}
+	r.progress(Progress{Step: "Assembling the state"})
+	r.markUnfinished()
+	s, err := r.finalState(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, i := range orphans {
+		result.Instances = append(result.Instances, r.describe(i))
+		s.objects = append(s.objects, i.stateObject())
+	}
+	slices.SortStableFunc(result.Instances, func(a, b Instance) int { return strings.Compare(a.Address, b.Address) })
+	result.Warnings = r.warnings
+	result.State, err = s.encode()
+	return result, err
+}
+
+// checkEstate fails if the provider blocks name their estates, and the requested one is not among them.
+func (r *run) checkEstate() error {
+	var configured []string
+	for _, i := range r.planned {
+		if i.request == nil {
+			continue
+		}
+		config := i.request.session.providerConfig()
+		name := config.GetString(ownership.EstateArgument)
+		if name == "" || slices.Contains(r.Estates, name) {
+			return nil
+		}
+		configured = append(configured, name)
+	}
+	if len(configured) == 0 || len(r.Estates) == 0 {
+		return nil
+	}
+	return fmt.Errorf("the provider configuration sets the estate %s, not %s; check -estate, the variables and the workspace",
+		list(configured), list(r.Estates))
+}
+
+// accounts returns the accounts of the provider configurations, or nil if one is not known.
+func (r *run) accounts() []string {
+	var all []string
+	for _, i := range r.planned {
+		if i.request == nil {
+			continue
+		}
+		s, err := i.request.session.open()
+		if err != nil || s.Account == "" {
+			return nil
+		}
+		all = append(all, s.Account)
+	}
+	return upstream.Distinct(all)
+}
+
+func (r *run) warnIfNothingFound() {
+	isAbsent := func(i *instance) bool { return i.problem != nil && i.problem.cause == NotFound }
+	if slices.ContainsFunc(r.planned, isAbsent) && !slices.ContainsFunc(r.planned, (*instance).isIdentified) {
+		r.warn("No resource of the estate was found. Check its name, the AWS account and the region.")
+	}
+}
+
+func (r *run) warn(format string, args ...any) {
+	r.warnings = append(r.warnings, r.redact(fmt.Sprintf(format, args...)))
+}
+
+func (r *run) report() []Instance {
+	out, listed := []Instance{}, map[string]bool{}
+	for _, i := range r.instances {
+		if !i.kept || i.problem != nil {
+			listed[i.name], out = true, append(out, r.describe(i))
+		}
+	}
+	for _, o := range r.prior.objects {
+		if name := o.String(); o.Mode == configuration.Managed && !listed[name] {
+			listed[name], out = true, append(out, Instance{Address: name, Type: o.Address.Type, Outcome: Kept})
+		}
+	}
+	return out
+}
+
+func (r *run) describe(i *instance) Instance {
+	out, p := Instance{Address: i.name, Type: i.Address.Type, Outcome: Recovered}, i.problem
+	if i.entry != nil {
+		out.Method = i.method
+	} else if i.Imported && p.cause != OtherLocation && (p.cause != OtherOwner || p.ofSharedParent) && !p.outlastsImport {
+		p = importedByPlan()
+	}
+	if e := i.restored; e != nil {
+		out.ID, out.Replace = r.redact(e.value.ID()), len(e.replaces) > 0 || i.Replaced
+		out.Changes = upstream.Distinct(slices.Concat(e.replaces, e.changes, e.unknown))
+		p = cmp.Or(p, i.shortcoming())
+	}
+	if p == nil {
+		return out
+	}
+	if p.outcome == Harmless && !i.Imported && i.hasProvisioner() {
+		p = provisionerWouldRun()
+	}
+	out.Outcome, out.Cause, out.Reason, out.Consequence = p.outcome, p.cause, r.redact(p.reason), p.consequence
+	if p.outcome == Missing && p.cause != Provisioner && i.hasProvisioner() {
+		out.Consequence += " Its provisioner runs again."
+	}
+	if affected := r.affectedBy(i); affected != "" {
+		out.Consequence += " That may change " + affected + ", in place or by replacing the resource."
+	}
+	for _, choice := range p.choices {
+		out.Choices = append(out.Choices, r.redact(strings.Replace(choice, ": tofu ", ": "+r.command()+" ", 1)))
+	}
+	return out
+}
+
+// affectedBy lists the arguments of existing resources that are unknown because an instance is left out.
+func (r *run) affectedBy(source *instance) string {
+	if source.entry != nil {
+		return ""
+	}
+	key := useKey(source.block, source.Address.Module) // references do not tell the instances of a block apart
+	text, _ := r.affected.get(key, func() (string, error) {
+		var out []string
+		for _, u := range r.usesOf(source) {
+			if i := u.instance; (i.kept || i.entry != nil) && slices.Contains(i.request.config.UnknownAttributes(), u.argument) {
+				out = append(out, u.String())
+			}
+		}
+		return list(out), nil
+	})
+	return text
+}
+
+// unreachedBlocks lists the resource blocks of which a failed plan may have hidden instances.
+func (r *run) unreachedBlocks() (out []Instance) {
+	values, _ := configuration.ReadValues(r.tree, os.Environ(), r.variableOptions()) // the CLI has accepted them
+	listing := configuration.Evaluate(r.tree, configuration.Options{Values: values}).List()
+	add := func(a markers.Address, name string) {
+		i := &instance{name: name, problem: notReached()}
+		i.Address = a
+		out = append(out, r.describe(i))
+	}
+	known := r.movePrior()
+	for name := range r.instances {
+		known[name] = true
+	}
+	for _, i := range r.planned {
+		known[i.Address.Block().String()] = true
+	}
+	for _, i := range listing.Instances {
+		if i.Mode == configuration.Managed && !known[i.Address.String()] {
+			add(i.Address, i.Address.String())
+		}
+	}
+	for _, block := range listing.Unsettled {
+		if block.Mode == configuration.Managed && !known[block.Block] {
+			_, a, _ := configuration.ParseInstance(block.Block) // a module call has no type
+			add(a, block.Block)
+		}
+	}
+	return out
+}
+
+// markUnfinished tells the wrapper that instances are still lost, so that its plans stop at a create that could
+// duplicate one.
+func (r *run) markUnfinished() {
+	isLost := func(i *instance) bool { return i.request != nil && i.problem != nil && i.problem.outcome == Missing }
+	if r.server.aws == nil || !r.server.aws.wrapped || !slices.ContainsFunc(r.planned, isLost) {
+		return
+	}
+	recovery := &ownership.Recovery{Time: time.Now().Unix(), Count: len(r.instances)}
+	for _, i := range r.planned {
+		if i.restored == nil {
+			continue
+		}
+		if private, wrapped, err := ownership.SplitPrivate(i.restored.private); err == nil && wrapped.Binding != "" {
+			wrapped.Recovery = recovery
+			i.entry.set("private", wrapped.Join(private))
+		}
+	}
+}
+
+// finalState adds to the scratch state what the CLI worked out in the last plan.
+func (r *run) finalState(ctx context.Context) (*state, error) {
+	s, err := r.scratchState(ctx)
+	if err != nil {
+		return nil, err
+	}
+	s.CLIVersion, s.Outputs = r.last.prior.CLIVersion, r.last.prior.Outputs
+	s.Serial, s.Lineage = s.Serial+1, cmp.Or(s.Lineage, uuid.NewString())
+	s.objects = slices.DeleteFunc(s.objects, func(o stateObject) bool { return o.Mode == configuration.Data })
+	evaluated := map[string]stateObject{}
+	for _, o := range r.last.prior.objects {
+		if o.Mode == configuration.Data {
+			s.objects = append(s.objects, o)
+		} else if o.Deposed == "" {
+			evaluated[o.String()] = o
+		}
+	}
+	for n, o := range s.objects {
+		i, from := r.instances[o.String()], evaluated[o.String()]
+		if i == nil || i.kept || o.Deposed != "" || from.fields == nil {
+			continue
+		}
+		s.objects[n].provider, s.objects[n].fields = from.provider, maps.Clone(from.fields)
+		maps.Copy(s.objects[n].fields, o.fields)
+		if i.resource != nil && i.resource.CreatesFirst {
+			s.objects[n].fields.set("create_before_destroy", true)
+		}
+	}
+	return s, nil
+}
+
+// command returns the name of the CLI, for messages.
+func (r *run) command() string {
+	if r.Tool == place.Terraform {
+		return "terraform"
+	}
+	return "tofu"
+}

@@ -1,0 +1,212 @@
+package rebuild
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"math"
+	"net"
+	"os"
+	"path"
+	"strconv"
+	"strings"
+	"sync"
+	"sync/atomic"
+
+	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
+	"github.com/hashicorp/terraform-plugin-go/tfprotov6/tf6server"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/stats"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/provider"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+)
+
+// The types of the providers that this process serves.
+const (
+	awsProvider    = "aws"
+	nativeProvider = "estate"
+)
+
+// server serves our stand-ins for both providers, on a socket in the scratch directory.
+type server struct {
+	run  *run
+	grpc *grpc.Server
+	aws  *awsServer
+	// lifetime is the context of the run, for connections to AWS that outlast a request.
+	lifetime context.Context
+	// sessions outlast a plan, so that providers are configured and data sources are read only once.
+	sessions memo[session]
+
+	mu       sync.Mutex
+	requests map[string]*request
+	// usedIn has the number of the last plan that configured each session.
+	usedIn map[string]int
+	// misconfigured is set if a provider rejected a fully known block in the last plan, as for its credentials.
+	misconfigured atomic.Bool
+}
+
+// providerSource returns the source address of a module's provider.
+func providerSource(m *configuration.Module, localName string) string {
+	if source := m.Providers[localName]; source != "" {
+		return source
+	}
+	return "hashicorp/" + localName
+}
+
+// declaredTypes returns the resource and data source types of the configuration and the prior state, and the sources
+// of their providers.
+func (r *run) declaredTypes() (types, sources map[string]bool) {
+	types, sources = map[string]bool{awsProvider + probeSuffix: true}, map[string]bool{}
+	r.tree.Root.Walk(func(m *configuration.Module) {
+		for _, block := range m.Resources {
+			name, _, _ := strings.Cut(block.Type, "_")
+			types[block.Type], sources[providerSource(m, name)] = true, true
+		}
+		for reference := range m.Configurations {
+			name, _, _ := strings.Cut(reference, ".")
+			sources[providerSource(m, name)] = true
+		}
+	})
+	for _, o := range r.prior.objects {
+		types[o.Address.Type] = true
+	}
+	return types, sources
+}
+
+// start returns the value of TF_REATTACH_PROVIDERS with which a CLI connects to the server.
+func (s *server) start(ctx context.Context, socket string) (string, error) {
+	s.lifetime, s.usedIn = ctx, map[string]int{}
+	options := []grpc.ServerOption{
+		grpc.ForceServerCodecV2(upstream.Codec{}), grpc.MaxRecvMsgSize(math.MaxInt32), grpc.WaitForHandlers(true),
+		grpc.StatsHandler(connectionTagger{}),
+	}
+	types, sources := s.run.declaredTypes()
+	reattach := map[string]any{}
+	for source := range sources {
+		protocol := map[string]int{awsProvider: 5, nativeProvider: 6}[path.Base(source)]
+		if protocol == 0 {
+			continue
+		}
+		reattach[source] = map[string]any{
+			"Protocol": "grpc", "ProtocolVersion": protocol, "Pid": os.Getpid(),
+			"Test": true, // otherwise the CLI ends this process
+			"Addr": map[string]string{"Network": "unix", "String": socket},
+		}
+		if path.Base(source) == awsProvider && s.aws == nil {
+			s.aws = &awsServer{server: s}
+			if err := s.aws.load(ctx, types); err != nil {
+				return "", err
+			}
+			options = append(options, grpc.UnknownServiceHandler(s.aws.handle))
+		}
+	}
+	s.grpc = grpc.NewServer(options...)
+	native := tf6server.GRPCProviderPlugin{Name: provider.Address, GRPCProvider: func() tfprotov6.ProviderServer {
+		return &nativeServer{ProviderServer: provider.Server(s.run.Version)(), server: s}
+	}}
+	if err := native.GRPCServer(nil, s.grpc); err != nil {
+		return "", err
+	}
+	listener, err := new(net.ListenConfig).Listen(ctx, "unix", socket)
+	if err != nil {
+		return "", fmt.Errorf("%w; if the path is too long, set TMPDIR to a shorter one", err)
+	}
+	go func() { _ = s.grpc.Serve(listener) }() // the plan reports a failure
+	text, err := json.Marshal(reattach)
+	return string(text), err
+}
+
+func (s *server) stop() {
+	if s.grpc != nil {
+		s.grpc.Stop()
+	}
+	var closing sync.WaitGroup
+	if s.aws != nil && s.aws.first != nil {
+		closing.Go(s.aws.first.Close)
+	}
+	s.closeSessions(math.MaxInt)
+	closing.Wait()
+}
+
+// beginPlan forgets the requests of the last plan, and the provider configurations that it no longer had.
+func (s *server) beginPlan() {
+	s.closeSessions(s.run.plans - 1)
+	s.misconfigured.Store(false)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.requests = map[string]*request{}
+}
+
+func (s *server) closeSessions(unusedSince int) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	var closing sync.WaitGroup // each provider may take seconds
+	defer closing.Wait()
+	for key, plan := range s.usedIn {
+		if plan >= unusedSince {
+			continue
+		}
+		delete(s.usedIn, key)
+		if old := s.sessions.remove(key); old != nil {
+			closing.Go(old.close)
+		}
+	}
+}
+
+// configure gives the connection of a request the session of a provider block.
+func (s *server) configure(ctx context.Context, config upstream.Object, open func() (session, error)) error {
+	key := string(config.Encode())
+	s.mu.Lock()
+	s.usedIn[key] = s.run.plans
+	s.mu.Unlock()
+	configured, err := s.sessions.get(key, open)
+	if err != nil && len(unknownSettings(config)) == 0 {
+		s.misconfigured.Store(true)
+	}
+	if slot, ok := ctx.Value(connectionTagger{}).(*atomic.Value); ok && err == nil {
+		slot.Store(configured)
+	}
+	return err
+}
+
+// sessionOf returns the session that the connection of a request has configured.
+func sessionOf[T session](ctx context.Context) (configured T, err error) {
+	if slot, ok := ctx.Value(connectionTagger{}).(*atomic.Value); ok {
+		if configured, ok := slot.Load().(T); ok {
+			return configured, nil
+		}
+	}
+	return configured, errors.New("the provider is not configured")
+}
+
+// record keeps a plan request, and returns the planned private state that leads back to it. A request has no address,
+// but the plan file has the address next to the private state.
+func (s *server) record(r *request) []byte {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	token := "estate request " + strconv.Itoa(len(s.requests))
+	s.requests[token] = r
+	s.run.planProgress(len(s.requests))
+	return []byte(token)
+}
+
+// request returns nil for the private state of another provider.
+func (s *server) request(private []byte) *request {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.requests[string(private)]
+}
+
+// connectionTagger gives each connection a slot for its session. A CLI connects once for each provider configuration.
+type connectionTagger struct{}
+
+func (t connectionTagger) TagConn(ctx context.Context, _ *stats.ConnTagInfo) context.Context {
+	return context.WithValue(ctx, t, &atomic.Value{})
+}
+
+func (connectionTagger) TagRPC(ctx context.Context, _ *stats.RPCTagInfo) context.Context { return ctx }
+func (connectionTagger) HandleConn(context.Context, stats.ConnStats)                     {}
+func (connectionTagger) HandleRPC(context.Context, stats.RPCStats)                       {}

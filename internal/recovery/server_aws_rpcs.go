@@ -1,0 +1,101 @@
+package rebuild
+
+import (
+	"context"
+	"fmt"
+
+	"google.golang.org/grpc"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+)
+
+func (s *awsSession) upgrade(
+	ctx context.Context, in *tfplugin5.UpgradeResourceState_Request,
+) (*tfplugin5.UpgradeResourceState_Response, error) {
+	key := fmt.Sprint(in.TypeName, in.Version, string(in.RawState.GetJson()), in.RawState.GetFlatmap())
+	value, err := s.upgraded.get(key, func() (*tfplugin5.DynamicValue, error) {
+		added, out := s.storedForUpstream(in.TypeName, in.RawState), &tfplugin5.UpgradeResourceState_Response{}
+		err := s.Provider.Do(ctx, "UpgradeResourceState", in, out)
+		return s.forCLI(in.TypeName, out.UpgradedState, added), err
+	})
+	return &tfplugin5.UpgradeResourceState_Response{UpgradedState: value}, err
+}
+
+// move needs no session, because Terraform moves instances before it configures providers.
+func (a *awsServer) move(stream grpc.ServerStream) error {
+	in, out := &tfplugin5.MoveResourceState_Request{}, &tfplugin5.MoveResourceState_Response{}
+	if err := stream.RecvMsg(in); err != nil {
+		return err
+	}
+	added := a.storedForUpstream(in.SourceTypeName, in.SourceState)
+	if err := a.first.Call(stream.Context(), "MoveResourceState", in, out); err != nil {
+		return err
+	}
+	out.TargetState = a.forCLI(in.TargetTypeName, out.TargetState, added)
+	return stream.SendMsg(out)
+}
+
+// importBlock and read serve the import blocks of the configuration.
+func (s *awsSession) importBlock(
+	ctx context.Context, in *tfplugin5.ImportResourceState_Request,
+) (*tfplugin5.ImportResourceState_Response, error) {
+	if address, err := markers.Parse(in.Id); err == nil && address.Type == in.TypeName && s.wrapped {
+		result := s.Resolve(ctx, discovery.Query{Type: in.TypeName, Address: address})
+		if result.Resource == nil {
+			return &tfplugin5.ImportResourceState_Response{Diagnostics: errorDiagnostics(result.Reason)}, nil
+		}
+		in.Id = result.Resource.ImportID
+	}
+	out := &tfplugin5.ImportResourceState_Response{}
+	err := s.Provider.Call(ctx, "ImportResourceState", in, out)
+	for _, imported := range out.ImportedResources {
+		imported.State = s.forCLI(imported.TypeName, imported.State, nil)
+	}
+	return out, err
+}
+
+func (s *awsSession) read(
+	ctx context.Context, in *tfplugin5.ReadResource_Request,
+) (*tfplugin5.ReadResource_Response, error) {
+	in.CurrentState = s.forUpstream(in.TypeName, upstream.ObjectOf(in.CurrentState)).DynamicValue()
+	out := &tfplugin5.ReadResource_Response{}
+	err := s.Provider.Call(ctx, "ReadResource", in, out)
+	out.NewState = s.forCLI(in.TypeName, out.NewState, nil)
+	return out, err
+}
+
+func (s *awsSession) readData(
+	ctx context.Context, in *tfplugin5.ReadDataSource_Request,
+) (*tfplugin5.ReadDataSource_Response, error) {
+	return s.data.get(in.TypeName+string(in.Config.GetMsgpack()), func() (*tfplugin5.ReadDataSource_Response, error) {
+		out := &tfplugin5.ReadDataSource_Response{}
+		err := s.Provider.Call(ctx, "ReadDataSource", in, out)
+		if value := upstream.ObjectOf(out.State); value != nil && (s.wrapped || s.ignoresOwnership) {
+			out.State = value.WithTags(nil).DynamicValue()
+		}
+		return out, err
+	})
+}
+
+// plan records the request, and plans no change to an existing instance. The CLI accepts that only from a provider
+// with the legacy type system.
+func (s *awsSession) plan(
+	ctx context.Context, in *tfplugin5.PlanResourceChange_Request,
+) (*tfplugin5.PlanResourceChange_Response, error) {
+	r := &request{session: s, config: upstream.ObjectOf(in.Config), prior: upstream.ObjectOf(in.PriorState)}
+	out := &tfplugin5.PlanResourceChange_Response{
+		PlannedState: in.PriorState, PlannedIdentity: in.PriorIdentity, PlannedPrivate: s.record(r), LegacyTypeSystem: true,
+	}
+	if r.config == nil {
+		out.PlannedState = in.ProposedNewState
+	} else if r.prior == nil {
+		q, err := s.planCreate(ctx, in.TypeName, r.config)
+		if out.Diagnostics = errorDiagnostics(err); err == nil {
+			out.PlannedState = s.forCLI(in.TypeName, q.Planned.DynamicValue(), r.config)
+		}
+	}
+	return out, nil
+}

@@ -1,0 +1,178 @@
+package configuration_test
+
+import (
+	"bytes"
+	"context"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"golang.org/x/tools/txtar"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/clis"
+)
+
+// tree is an archive of testdata: a configuration, or the folders "before" and "after" of a refactoring. What else it holds is told by the
+// tests that read it; "arguments" stand on the command line and "environment" are variables. The comment may say "only: OpenTofu".
+type tree struct {
+	name, comment string
+	files         map[string]string
+	// tool is the one whose rules hold.
+	tool place.Tool
+}
+
+func trees(t *testing.T, dir string) []tree {
+	t.Helper()
+	files, err := filepath.Glob(filepath.Join("testdata", dir, "*.txtar"))
+	if err != nil || len(files) == 0 {
+		t.Fatalf("no archives in %s: %v", dir, err)
+	}
+	var out []tree
+	for _, file := range files {
+		archive, err := txtar.ParseFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		x := tree{strings.TrimSuffix(filepath.Base(file), ".txtar"), string(archive.Comment), map[string]string{}, place.OpenTofu}
+		for _, f := range archive.Files {
+			x.files[f.Name] = string(f.Data)
+		}
+		out = append(out, x)
+	}
+	return out
+}
+
+// isFor tells whether the archive is meant for the tool.
+func (x tree) isFor(tool string) bool {
+	return !strings.Contains(x.comment, "only: ") || strings.Contains(x.comment, "only: "+tool)
+}
+
+// lines are those of a file that is no configuration.
+func (x tree) lines(name string) []string {
+	text := strings.TrimSpace(x.files[name])
+	if text == "" {
+		return nil
+	}
+	return strings.Split(text, "\n")
+}
+
+// write puts the files into a folder; those in a folder of the archive alone, where one is named.
+func (x tree) write(t *testing.T, dir, from string) string {
+	t.Helper()
+	for name, text := range x.files {
+		name, ok := strings.CutPrefix(name, from)
+		if !ok {
+			continue
+		}
+		path := filepath.Join(dir, name)
+		if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir
+}
+
+// options reads the values that the archive gives.
+func (x tree) options(loaded *configuration.Tree, dir string) (configuration.Options, error) {
+	var given []place.Option
+	for _, a := range x.lines("arguments") {
+		name, text, _ := strings.Cut(strings.TrimPrefix(a, "-"), "=")
+		if name == "var-file" {
+			text = filepath.Join(dir, text)
+		}
+		given = append(given, place.Option{Name: name, Value: text})
+	}
+	values, diags := configuration.ReadValues(loaded, x.lines("environment"), given)
+	o := configuration.Options{Values: values}
+	if diags.HasErrors() {
+		return o, diags
+	}
+	return o, nil
+}
+
+// evaluated reads and evaluates the configuration in a folder.
+func (x tree) evaluated(t *testing.T, dir string) *configuration.Evaluation {
+	t.Helper()
+	loaded, diags := configuration.Load(dir, x.tool)
+	if diags.HasErrors() {
+		t.Fatal(diags)
+	}
+	o, err := x.options(loaded, dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	e := configuration.Evaluate(loaded, o)
+	if listing := e.List(); len(listing.Unsettled) > 0 || e.Diagnostics().HasErrors() {
+		t.Fatal(listing.Unsettled, e.Diagnostics())
+	}
+	return e
+}
+
+// eachTool shows the archives of a folder that are meant for a tool to it, several at once and each in a folder of its own.
+func eachTool(t *testing.T, archives string, run func(t *testing.T, c cli, x tree, dir string)) {
+	t.Helper()
+	if os.Getenv("ESTATE_ACCEPTANCE") == "" {
+		t.Skip("needs the tools: run make test")
+	}
+	found, err := clis.Find(t.Context(), "../../..")
+	if err != nil || len(found) == 0 {
+		t.Fatalf("OpenTofu and Terraform: %v, %v", found, err)
+	}
+	for _, c := range found {
+		for _, x := range trees(t, archives) {
+			tooOld := strings.Contains(x.comment, "since 1.12") && !c.AtLeast("1.12")
+			if x.isFor(c.Name) && c.IsModel() && !tooOld {
+				t.Run(c.Name+"/"+x.name, func(t *testing.T) {
+					t.Parallel()
+					run(t, cli{c, x.lines("environment")}, x, t.TempDir())
+				})
+			}
+		}
+	}
+}
+
+// cli is one of the tools, with the variables of an archive.
+type cli struct {
+	clis.CLI
+	env []string
+}
+
+func (c cli) run(t *testing.T, dir string, args ...string) (string, error) {
+	t.Helper()
+	command := exec.CommandContext(context.WithoutCancel(t.Context()), c.Path, args...) //nolint:gosec // G204: the tool under test.
+	command.Dir = dir
+	// Nothing that the user has set for the tools may change what they say.
+	command.Env = slices.DeleteFunc(os.Environ(), func(e string) bool { return strings.HasPrefix(e, "TF_") })
+	command.Env = append(command.Env, "TF_IN_AUTOMATION=1", "TF_CLI_CONFIG_FILE="+os.DevNull, "CHECKPOINT_DISABLE=1")
+	command.Env = append(command.Env, c.env...)
+	var out bytes.Buffer
+	command.Stdout, command.Stderr = &out, &out
+	err := command.Run()
+	return out.String(), err
+}
+
+func (c cli) must(t *testing.T, dir string, args ...string) string {
+	t.Helper()
+	out, err := c.run(t, dir, args...)
+	if err != nil {
+		t.Fatalf("%s %s: %v\n%s", c.Name, strings.Join(args, " "), err, out)
+	}
+	return out
+}
+
+// apply makes what the configuration in a folder declares.
+func (c cli) apply(t *testing.T, x tree, dir string) {
+	t.Helper()
+	c.must(t, dir, "init", "-no-color")
+	c.must(t, dir, append([]string{"apply", "-auto-approve", "-no-color"}, x.lines("arguments")...)...)
+}
+
+func inOrder(lines []string) []string { return slices.Sorted(slices.Values(lines)) }

@@ -1,0 +1,248 @@
+package configuration
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+)
+
+// Blocked is a move that did not happen, because something is at its end already.
+type Blocked struct {
+	From string `json:"from"`
+	To   string `json:"to"`
+}
+
+// statement is a moved block, or one that the tools imagine. It holds in each instance of the module that declares it.
+type statement struct {
+	module *Module
+	// from and to begin with the module, in any of its instances.
+	from, to []step
+	at       hcl.Range
+	implied  bool
+}
+
+func (s *statement) String() string { return text(s.from) + " -> " + text(s.to) }
+
+// anywhere are the steps to a module in any of its instances.
+func (m *Module) anywhere() []step {
+	var out []step
+	for _, name := range m.Path {
+		out = append(out, step{"module." + name, anyKey})
+	}
+	return out
+}
+
+// newStatement brings both sides to what they have in common: whole resources or calls where both can be, and single instances
+// otherwise.
+func newStatement(m *Module, from, to []step, at hcl.Range) *statement {
+	if isWhole(from) && !isWhole(to) {
+		from = withKey(from, noKey)
+	} else if isWhole(to) && !isWhole(from) {
+		to = withKey(to, noKey)
+	}
+	return &statement{module: m, from: slices.Concat(m.anywhere(), from), to: slices.Concat(m.anywhere(), to), at: at}
+}
+
+func (m *Module) statements() []*statement {
+	var out []*statement
+	m.Walk(func(m *Module) {
+		for _, move := range m.Moves {
+			out = append(out, newStatement(m, move.from, move.to, move.Range))
+		}
+	})
+	return out
+}
+
+// apply is where the statement brings an address.
+func (s *statement) apply(address []step) ([]step, bool) {
+	if !begins(address, s.from) {
+		return nil, false
+	}
+	to := s.to
+	if isWhole(to) {
+		to = withKey(to, address[len(s.from)-1].key)
+	}
+	n := len(s.module.Path)
+	return slices.Concat(address[:n], to[n:], address[len(s.from):]), true
+}
+
+// after tells whether the other statement has to be carried out first.
+func (s *statement) after(other *statement) bool {
+	if begins(s.from, other.to) && begins(other.to, s.from) {
+		return true // it goes on with the same thing
+	}
+	within := func(a, b []step) bool { return begins(a, b) && !begins(b, a) }
+	if !within(s.from, other.to) && !within(s.to, other.to) && !within(other.from, s.from) && !within(other.to, s.from) {
+		return false
+	}
+	// A module that only changes its key is before and after what a block inside of it moves, since that block is there under either
+	// key. The outer one waits for nothing then.
+	return len(s.module.Path) >= len(other.module.Path) || !s.isNewKey()
+}
+
+// isNewKey tells whether the statement gives a module another key and no other name.
+func (s *statement) isNewKey() bool {
+	return isModule(s.from) && !isWhole(s.from) && slices.EqualFunc(s.from, s.to, func(a, b step) bool { return a.name == b.name })
+}
+
+// order puts the statements into the order in which they are carried out. A cycle is those that wait for each other.
+func order(statements []*statement) (ordered, cycle []*statement) {
+	const open, done = 1, 2
+	seen := map[*statement]int{}
+	var way []*statement
+	var visit func(*statement)
+	visit = func(s *statement) {
+		seen[s] = open
+		way = append(way, s)
+		for _, other := range statements {
+			switch {
+			case other == s || !s.after(other):
+			case seen[other] == open:
+				cycle = slices.Clone(way[slices.Index(way, other):])
+			case seen[other] == 0:
+				visit(other)
+			}
+		}
+		way = way[:len(way)-1]
+		seen[s] = done
+		ordered = append(ordered, s)
+	}
+	for _, s := range statements {
+		if seen[s] == 0 {
+			visit(s)
+		}
+	}
+	return ordered, cycle
+}
+
+var (
+	noKey   = markers.Index{}
+	zeroKey = markers.Index{Kind: markers.CountIndex}
+)
+
+// implied are the statements that the tools add where count has come or gone: the instance without a key is the one with the key 0.
+// No moved block may name the thing, since its author may have meant another instance.
+func (t *Tree) implied(explicit []*statement) []*statement {
+	var out []*statement
+	add := func(m *Module, r Repeat, name string, at hcl.Range) {
+		whole := append(m.anywhere(), step{name, allKeys})
+		names := func(side []step) bool { return len(side) == len(whole) && begins(side, whole) }
+		if r.Count == nil && r.ForEach != nil || slices.ContainsFunc(explicit, func(s *statement) bool { return names(s.from) || names(s.to) }) {
+			return
+		}
+		from, to := zeroKey, noKey
+		if r.Count != nil {
+			from, to = noKey, zeroKey
+		}
+		out = append(out, &statement{module: m, from: withKey(whole, from), to: withKey(whole, to), at: at, implied: true})
+	}
+	t.Root.Walk(func(m *Module) {
+		for _, name := range sorted(m.Calls) {
+			if t.tool == place.OpenTofu {
+				add(m, m.Calls[name].Repeat, "module."+name, m.Calls[name].Range)
+			}
+		}
+		for _, name := range sorted(m.Resources) {
+			add(m, m.Resources[name].Repeat, name, m.Resources[name].Range)
+		}
+	})
+	return out
+}
+
+// held is an object of a state, on its way to where the configuration has it.
+type held struct {
+	StateObject
+	steps []step
+	// origin is where the state has it, implied says that no moved block asked for its last move.
+	origin  []step
+	implied bool
+}
+
+// moved is what a state holds, where the moves of the configuration bring it. What is in the way of a move stays, and so does what was to be
+// moved.
+func (e *Evaluation) moved(s *State) ([]*held, map[string]Blocked) { return e.tree.moved(s) }
+
+// Moved returns a copy of a state with the moved blocks and the implied moves applied to its addresses.
+func (t *Tree) Moved(s *State) *State {
+	objects, _ := t.moved(s)
+	out := &State{Lineage: s.Lineage, Serial: s.Serial}
+	for _, h := range objects {
+		out.Objects = append(out.Objects, h.StateObject)
+	}
+	return out
+}
+
+func (t *Tree) moved(s *State) ([]*held, map[string]Blocked) {
+	var out []*held
+	for _, o := range s.Objects {
+		at := stepsOf(o.Mode, o.Address)
+		out = append(out, &held{StateObject: o, steps: at, origin: at})
+	}
+	blocked := map[string]Blocked{}
+	explicit := t.Root.statements()
+	ordered, _ := order(slices.Concat(explicit, t.implied(explicit)))
+	for _, s := range ordered {
+		if !slices.ContainsFunc(out, func(h *held) bool { return begins(h.steps, s.from) }) {
+			continue // as most that are implied
+		}
+		// What moves as one: the content of a module, a whole resource, or one instance.
+		unit := func(address []step) string {
+			switch {
+			case isModule(s.from):
+				return text(address[:len(address)-1])
+			case isWhole(s.from):
+				return text(withKey(address, noKey))
+			}
+			return text(address)
+		}
+		taken := map[string]bool{}
+		for _, h := range out {
+			taken[unit(h.steps)] = true
+		}
+		for _, h := range out {
+			to, ok := s.apply(h.steps)
+			switch {
+			case !ok:
+			case taken[unit(to)]:
+				blocked[unit(h.steps)] = Blocked{From: unit(h.steps), To: unit(to)}
+			default:
+				h.steps, h.implied = to, s.implied
+				h.Mode, h.Address = addressOf(to)
+			}
+		}
+	}
+	return out, blocked
+}
+
+// forgets tells whether a removed block has an object forgotten, and whether there is one for it.
+func (t *Tree) forgets(address []step) (forgets, isRemoved bool) {
+	t.Root.Walk(func(m *Module) {
+		for _, r := range m.Removals {
+			from := slices.Concat(m.anywhere(), r.from)
+			for n := range from {
+				from[n].key = anyKey
+			}
+			if begins(address, from) {
+				forgets, isRemoved = !r.destroy && (r.isSet || t.tool == place.OpenTofu), true
+			}
+		}
+	})
+	return forgets, isRemoved
+}
+
+// find follows the names of an address to a resource, or to a module alone. Both are nil where nothing is declared there.
+func (m *Module) find(address []step) (*Module, *Resource) {
+	for _, s := range address {
+		if r := m.Resources[s.name]; r != nil {
+			return m, r
+		}
+		if m = m.Children[strings.TrimPrefix(s.name, "module.")]; m == nil {
+			return nil, nil
+		}
+	}
+	return m, nil
+}

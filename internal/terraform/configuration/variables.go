@@ -1,0 +1,141 @@
+package configuration
+
+import (
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2"
+	"github.com/zclconf/go-cty/cty"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+)
+
+// Values are those that a user gives for the root's variables, each with the place that an error in it is about.
+type Values struct{ given map[string]given }
+
+type given struct {
+	hcl.Expression
+	at hcl.Range
+}
+
+// ReadValues collects values in OpenTofu's order, the later ones first to hold: the environment's TF_VAR_ names, then
+// terraform.tfvars, terraform.tfvars.json, the *.auto.tfvars files by name, and last the command line's -var and -var-file as typed.
+func ReadValues(t *Tree, environment []string, line []place.Option) (Values, hcl.Diagnostics) {
+	out := Values{given: map[string]given{}}
+	var diags hcl.Diagnostics
+	for _, entry := range environment {
+		name, text, _ := strings.Cut(entry, "=")
+		if name, ok := strings.CutPrefix(name, "TF_VAR_"); ok && t.Root.Variables[name] != nil {
+			diags = append(diags, out.text(t.Root.Variables[name], text)...)
+		}
+	}
+	for _, file := range valueFiles(t.Root.Dir) {
+		diags = append(diags, out.file(t, file)...)
+	}
+	for _, o := range line {
+		name, text, _ := strings.Cut(o.Value, "=")
+		switch v := t.Root.Variables[name]; {
+		case o.Name == "var-file":
+			diags = append(diags, out.file(t, o.Value)...)
+		case v == nil:
+			diags = append(diags, failure("Value for undeclared variable", fmt.Sprintf("The root module declares no variable %q, for which -var gives a value.", name), nil))
+		default:
+			diags = append(diags, out.text(v, text)...)
+		}
+	}
+	for name, v := range t.Root.Variables {
+		if _, ok := out.given[name]; !ok && v.Default == cty.NilVal {
+			diags = append(diags, about(name, failure("No value for required variable", fmt.Sprintf("The variable %q has no default, and nothing gives it a value. Add: -var '%s=VALUE'", name, name), &v.Range)))
+		}
+	}
+	return out, diags
+}
+
+// KnownValues returns values that are already evaluated, such as those in a saved plan.
+func KnownValues(t *Tree, values map[string]cty.Value) Values {
+	out := Values{given: map[string]given{}}
+	for name, value := range values {
+		if v := t.Root.Variables[name]; v != nil {
+			out.given[name] = given{hcl.StaticExpr(value, v.Range), v.Range}
+		}
+	}
+	return out
+}
+
+// Lacks reports whether a variable has neither a value nor a default, so that the CLI prompts for it.
+func (v Values) Lacks(of *Variable) bool {
+	_, ok := v.given[of.Name]
+	return !ok && of.Default == cty.NilVal
+}
+
+// IsEphemeral reports whether a variable of the root module is ephemeral.
+func (t *Tree) IsEphemeral(v *Variable) bool { return v.Ephemeral }
+
+// valueFiles are the files that are read without being asked for, in their order.
+func valueFiles(dir string) []string {
+	var out []string
+	for _, pattern := range []string{"terraform.tfvars", "terraform.tfvars.json", "*.auto.tfvars*"} {
+		names, _ := fs.Glob(os.DirFS(dir), pattern) // a folder that cannot be read was reported with its module
+		for _, name := range names {
+			if strings.HasSuffix(name, ".tfvars") || strings.HasSuffix(name, ".tfvars.json") {
+				out = append(out, filepath.Join(dir, name))
+			}
+		}
+	}
+	return out
+}
+
+// text takes a text for a variable: as it is, or as an expression where the type asks for one.
+func (v Values) text(of *Variable, text string) hcl.Diagnostics {
+	if !of.written {
+		v.given[of.Name] = given{hcl.StaticExpr(cty.StringVal(text), of.Range), of.Range}
+		return nil
+	}
+	expr, diags := parseExpression(text, "<value for var."+of.Name+">", hcl.InitialPos)
+	if diags.HasErrors() {
+		v.given[of.Name] = given{hcl.StaticExpr(cty.DynamicVal, of.Range), of.Range}
+		return hcl.Diagnostics{failure("Invalid value for input variable", fmt.Sprintf("The text given for %q is no value of its type: %s", of.Name, diags[0].Detail), &of.Range)}
+	}
+	v.given[of.Name] = given{expr, of.Range}
+	return nil
+}
+
+func (v Values) file(t *Tree, path string) hcl.Diagnostics {
+	body, diags := t.parseFile(path)
+	if body == nil {
+		return diags
+	}
+	attrs, more := body.JustAttributes()
+	diags = append(diags, more...)
+	for name, a := range attrs {
+		if t.Root.Variables[name] == nil {
+			diags = append(diags, &hcl.Diagnostic{
+				Severity: hcl.DiagWarning, Summary: "Value for undeclared variable",
+				Detail: fmt.Sprintf("The root module declares no variable %q.", name), Subject: &a.NameRange,
+			})
+			continue
+		}
+		v.given[name] = given{a.Expr, a.Expr.Range()}
+	}
+	return diags
+}
+
+// rootValue is the value that a user gives for a variable of the root, and where; cty.NilVal for none.
+func (e *Evaluation) rootValue(v *Variable) (cty.Value, *hcl.Range) {
+	g, ok := e.Values.given[v.Name]
+	switch {
+	case e.Supposed.Open != nil && e.Supposed.Open(v):
+		return cty.UnknownVal(v.Type), &v.Range
+	case !ok:
+		return cty.NilVal, &v.Range
+	}
+	value, diags := g.Value(nil)
+	e.report(diags...)
+	if diags.HasErrors() {
+		return cty.UnknownVal(v.Type), &g.at
+	}
+	return value, &g.at
+}

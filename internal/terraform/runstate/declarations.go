@@ -1,0 +1,56 @@
+package runstate
+
+import (
+	"errors"
+	"sync"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+)
+
+// Declaration is what the whole configuration declares about an address. The protocol carries none of it: each
+// provider alias is a separate process, and lifecycle blocks stay in the CLI.
+type Declaration struct {
+	// Times is the number of instances that declare the address.
+	Times int
+	// CreatesFirst is set if the block itself has create_before_destroy. It does not reflect dependent blocks.
+	CreatesFirst bool
+	// Own is the actual address of the declaring instance, if that is a different one.
+	Own markers.Address
+}
+
+// ConfigurationSource loads the configuration of a run. Run implements it.
+type ConfigurationSource interface {
+	Configuration() (*configuration.Tree, configuration.Options, error)
+}
+
+// Declarations returns a lookup that evaluates the configuration on first use. If that cannot be loaded, every
+// declaration is empty, and the caller reports the error of source.Configuration.
+func Declarations(source ConfigurationSource) func(markers.Address) Declaration {
+	all := sync.OnceValue(func() map[string]Declaration {
+		tree, options, err := source.Configuration()
+		if err != nil {
+			return nil
+		}
+		return indexDeclarations(tree, options)
+	})
+	return func(a markers.Address) Declaration { return all()[a.Escaped()] }
+}
+
+func indexDeclarations(tree *configuration.Tree, options configuration.Options) map[string]Declaration {
+	e := configuration.Evaluate(tree, options)
+	all, misnamed := map[string]Declaration{}, e.Misnamed()
+	for _, r := range e.List().Instances {
+		declared := r.Says()
+		if errors.Is(declared.Problem, configuration.ErrUnsaid) { // no tofu_address, as in most hashicorp/aws blocks
+			declared.Address = r.Address
+		} else if !declared.IsKnown() || declared.Problem != nil {
+			continue
+		}
+		if r.Mode == configuration.Managed {
+			key := declared.Address.Escaped()
+			all[key] = Declaration{all[key].Times + 1, all[key].CreatesFirst || r.Resource.CreatesFirst, misnamed[key]}
+		}
+	}
+	return all
+}

@@ -1,0 +1,160 @@
+// Package runstate reads what the CLI knows about the running command and does not send to a provider: the
+// configuration with its variables, the state, and the changes of a saved plan. It writes nothing to disk.
+package runstate
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+
+	"github.com/hashicorp/hcl/v2"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+)
+
+// Run is one CLI command. It reads everything at first use and only once, and is safe for concurrent use. Callers
+// must not modify the results.
+type Run struct {
+	dir  string
+	here place.Place
+
+	plan   func() (*savedPlan, error)
+	config func() (loaded, error)
+	state  func() (*configuration.State, error)
+}
+
+type loaded struct {
+	tree    *configuration.Tree
+	options configuration.Options
+}
+
+// Change is what a saved plan does to a resource instance.
+type Change struct {
+	Address markers.Address
+	// Create is set for a create and for a replacement, Replace only for the latter.
+	Create, Replace bool
+	// After is the planned value in the plugin protocol's MessagePack, with unknown values. It is nil if the instance
+	// is deleted or forgotten. In an encrypted plan, attributes of dynamic type lack their type.
+	After []byte
+	// Private is the planned private data. It is nil in an encrypted plan.
+	Private []byte
+}
+
+// Open returns the command that runs in the root module directory dir.
+func Open(dir string, here place.Place) *Run {
+	r := &Run{dir: dir, here: here}
+	r.plan, r.config, r.state = sync.OnceValues(r.readPlan), sync.OnceValues(r.load), sync.OnceValues(r.readState)
+	return r
+}
+
+// Configuration returns the configuration and the values of its variables. Both come from the saved plan if there is
+// one; if that is encrypted, the files come from the directory. Values that cannot be known are Supposed.Open.
+func (r *Run) Configuration() (*configuration.Tree, configuration.Options, error) {
+	l, err := r.config()
+	return l.tree, l.options, err
+}
+
+// State returns the state before the command's changes, with moves applied to its addresses.
+//
+// Without a saved plan, the first call in any process of the command reads the backend, and all later calls get that
+// result. Make the first call in the plan phase: during the apply the backend may already contain some changes.
+func (r *Run) State() (*configuration.State, error) { return r.state() }
+
+// Changes returns what the saved plan being applied does to managed resources, without no-ops and deposed objects.
+// It returns nil if the command applies no saved plan.
+func (r *Run) Changes() ([]Change, error) {
+	if !r.here.Saved {
+		return nil, nil
+	}
+	p, err := r.plan()
+	if err != nil {
+		return nil, err
+	}
+	return p.changes, nil
+}
+
+func (r *Run) load() (loaded, error) {
+	var p *savedPlan
+	if r.here.Saved {
+		p, _ = r.plan() // State and Changes report the error; the directory still tells what needs no variable
+	}
+	tree, err := r.loadTree(p)
+	if err != nil {
+		return loaded{}, fmt.Errorf("reading the configuration: %w", err)
+	}
+	values, known := r.values(tree, p)
+	open := func(v *configuration.Variable) bool { return !known || tree.IsEphemeral(v) || values.Lacks(v) }
+	return loaded{tree, configuration.Options{Values: values, Supposed: configuration.Supposed{Open: open}}}, nil
+}
+
+func (r *Run) loadTree(p *savedPlan) (*configuration.Tree, error) {
+	if p != nil && p.snapshot != nil {
+		tree, diags := configuration.LoadSnapshot(r.dir, r.here.Tool, p.snapshot)
+		return tree, errors.Join(diags.Errs()...)
+	}
+	tree, diags := configuration.Load(r.dir, r.here.Tool)
+	return tree, errors.Join(diags.Errs()...)
+}
+
+// values returns false if any variable may have a value that cannot be seen from here.
+func (r *Run) values(tree *configuration.Tree, p *savedPlan) (configuration.Values, bool) {
+	if p != nil {
+		return configuration.KnownValues(tree, p.variables), true
+	}
+	options, complete := r.variableOptions()
+	if r.here.Saved || r.here.Test || !complete {
+		return configuration.Values{}, false
+	}
+	values, diags := configuration.ReadValues(tree, os.Environ(), options)
+	for _, d := range diags {
+		if _, prompted := configuration.Disagreement(d); d.Severity == hcl.DiagError && !prompted {
+			return values, false
+		}
+	}
+	return values, true
+}
+
+// variableOptions returns -var and -var-file, without files that cannot be read a second time, such as pipes.
+func (r *Run) variableOptions() (options []place.Option, complete bool) {
+	for _, o := range r.here.Variables {
+		if o.Name == "var-file" {
+			o.Value = r.path(o.Value)
+			if info, err := os.Stat(o.Value); err != nil || !info.Mode().IsRegular() {
+				continue
+			}
+		}
+		options = append(options, o)
+	}
+	return options, len(options) == len(r.here.Variables)
+}
+
+// path resolves a path of the command line.
+func (r *Run) path(name string) string {
+	if filepath.IsAbs(name) {
+		return name
+	}
+	dir, _ := filepath.Abs(r.dir) // place.Here has reported a missing working directory
+	// Join would remove a leading ".." before links in dir are followed.
+	return dir + string(filepath.Separator) + name
+}
+
+// shared reads once for all processes of the command. A failure is shared too, so that plan and apply decide alike.
+func (r *Run) shared(key string, read func() ([]byte, error)) ([]byte, error) {
+	result := r.here.Memory.Shared(key, func() string {
+		text, err := read()
+		if err != nil {
+			return "error:" + err.Error()
+		}
+		return "ok:" + string(text)
+	})
+	status, text, _ := strings.Cut(result, ":")
+	if status != "ok" {
+		return nil, errors.New(text)
+	}
+	return []byte(text), nil
+}

@@ -1,0 +1,146 @@
+package runstate
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+)
+
+const oneResource = `{"version":4,"resources":[{"mode":"managed","type":"a","name":"b","instances":[{"private":"aGk="}]}]}`
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func write(t *testing.T, dir, name, text string) string {
+	t.Helper()
+	path := filepath.Join(dir, name)
+	must(t, errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(text), 0o600)))
+	return path
+}
+
+func TestValuesThatCannotBeKnown(t *testing.T) {
+	dir := t.TempDir()
+	write(t, dir, "main.tf", "variable \"a\" { default = \"x\" }\nvariable \"prompted\" {}")
+	for name, c := range map[string]struct {
+		here place.Place
+		want string
+	}{
+		"plan":            {place.Place{}, "x"},
+		"test":            {place.Place{Test: true}, "unknown"},
+		"unreadable plan": {place.Place{Saved: true, PlanFile: "missing"}, "unknown"},
+		"no regular file": {place.Place{Variables: []place.Option{{Name: "var-file", Value: os.DevNull}}}, "unknown"},
+	} {
+		tree, options, err := Open(dir, c.here).Configuration()
+		must(t, err)
+		if got := variables(tree, options, "a", "prompted"); got["a"] != c.want || got["prompted"] != "unknown" {
+			t.Errorf("%s: %v", name, got)
+		}
+	}
+}
+
+func TestUnreadableStateIsNotEmpty(t *testing.T) {
+	cli := filepath.Join(t.TempDir(), "missing")
+	for name, c := range map[string]struct {
+		here    place.Place
+		backend string
+	}{
+		"no CLI":       {place.Place{}, `{}`},
+		"test":         {place.Place{Executable: cli, Test: true}, `{}`},
+		"missing plan": {place.Place{Executable: cli, Saved: true, PlanFile: "missing"}, `{}`},
+		"failed pull":  {place.Place{Executable: cli}, `{"backend":{"type":"s3"}}`},
+		"state store":  {place.Place{Executable: cli}, `{"state_store":{"type":"x"}}`},
+	} {
+		dir := t.TempDir()
+		write(t, dir, "main.tf", "")
+		write(t, dir, ".terraform/terraform.tfstate", c.backend)
+		if s, err := Open(dir, c.here).State(); err == nil {
+			t.Errorf("%s: %v", name, s)
+		}
+	}
+}
+
+func TestStateIsReadOncePerCommand(t *testing.T) {
+	dir := t.TempDir()
+	write(t, dir, "main.tf", "")
+	memory := place.NewLocalMemory(dir)
+	for _, text := range []string{oneResource, `{"version":4}`} {
+		write(t, dir, "terraform.tfstate", text)
+		s, err := Open(dir, place.Place{Executable: "unused", Memory: memory.Fork()}).State()
+		if err != nil || len(s.Objects) != 1 || string(s.Objects[0].Private) != "hi" {
+			t.Errorf("%v, %v", s, err)
+		}
+	}
+}
+
+func TestStateFileBeingWritten(t *testing.T) {
+	for name, c := range map[string]struct {
+		text         string
+		age, lockAge time.Duration
+		empty        bool
+	}{
+		"created for the lock":     {"", time.Second, time.Millisecond, true},
+		"emptied long ago":         {"", time.Hour, 0, true},
+		"truncated under the lock": {"", time.Minute, time.Hour, false},
+		"truncated without a lock": {"", -time.Minute, 0, false},
+		"half written":             {oneResource[:30], time.Hour, 0, false},
+	} {
+		dir, now := t.TempDir(), time.Now()
+		path := write(t, dir, "s", c.text)
+		must(t, os.Chtimes(path, now, now.Add(-c.age)))
+		if c.lockAge > 0 {
+			must(t, os.Chtimes(write(t, dir, ".s.lock.info", "{}"), now, now.Add(-c.lockAge)))
+		}
+		want := ""
+		if !c.empty {
+			if _, err := readStateFile(path, 3*rereadPause); err == nil {
+				t.Errorf("%s: read as a state", name)
+			}
+			want = oneResource
+			time.AfterFunc(3*rereadPause, func() { _ = os.WriteFile(path, []byte(oneResource), 0o600) })
+		}
+		if got, err := readStateFile(path, writeTimeout); err != nil || string(got) != want {
+			t.Errorf("%s: %q, %v", name, got, err)
+		}
+	}
+}
+
+func TestDocumentAmongWarnings(t *testing.T) {
+	if got, err := document([]byte("\nWarning: x {\n\n{\"a\":1}\nmore")); err != nil || string(got) != `{"a":1}` {
+		t.Errorf("%q, %v", got, err)
+	}
+	for _, out := range []string{"Usage: tofu", `{"a":`} {
+		if _, err := document([]byte(out)); err == nil {
+			t.Errorf("%q is accepted", out)
+		}
+	}
+}
+
+// These are the parts of the format that terraform_data does not produce.
+func TestParseArchive(t *testing.T) {
+	parse := func(plan string) (*savedPlan, error) { return parseArchive(planArchive(t, plan)) }
+	plan := "\x08\x03" + change("a.b", "\x07", field(10, "hi")) + change("a.b", "\x05", field(7, "deposed")) +
+		change("data.a.b", "\x02", "") + change("ephemeral.a.b", "\x09", "")
+	if p, err := parse(plan); err != nil || len(p.changes) != 1 || string(p.changes[0].Private) != "hi" || !p.changes[0].Replace {
+		t.Errorf("%+v, %v", p, err)
+	}
+	for _, unknown := range []string{"\x08\x04", plan[:len(plan)-1], plan + change("a.c", "\x20", ""), plan + change("", "\x01", "")} {
+		if _, err := parse(unknown); err == nil {
+			t.Errorf("%q is accepted", unknown)
+		}
+	}
+}
+
+func TestStateFileWithByteOrderMark(t *testing.T) {
+	text, err := readStateFile(write(t, t.TempDir(), "s", "\ufeff"+oneResource), writeTimeout)
+	if err != nil || string(text) != oneResource {
+		t.Errorf("%q, %v", text, err)
+	}
+}

@@ -1,0 +1,372 @@
+package acceptance
+
+import (
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"github.com/aws/aws-sdk-go-v2/aws"
+	"github.com/aws/aws-sdk-go-v2/service/ec2"
+	ec2types "github.com/aws/aws-sdk-go-v2/service/ec2/types"
+	"github.com/aws/aws-sdk-go-v2/service/iam"
+	iamtypes "github.com/aws/aws-sdk-go-v2/service/iam/types"
+	"github.com/aws/aws-sdk-go-v2/service/sns"
+	snstypes "github.com/aws/aws-sdk-go-v2/service/sns/types"
+
+	location "github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/conformance"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/sandbox"
+)
+
+// TestConformanceBehindProxy runs the conformance suite with a real CLI and the real providers, behind a proxy that serves
+// stale reads and a lagging tagging API. CI runs the same rules in process, in TestConformanceWithStaleReads.
+func TestConformanceBehindProxy(t *testing.T) {
+	exhaustive(t)
+	roles := typeNames{conformance.Assigned: "vpc", conformance.Named: "iam_role", conformance.Child: "iam_role_policy"}
+	for name, c := range map[string]struct {
+		provider string
+		types    typeNames
+	}{
+		"native":  {"estate", roles},
+		"wrapped": {"aws", roles},
+		// VPCs and roles are listed by their own services, and topics by the tagging API.
+		"wrapped topics": {"aws", typeNames{conformance.Named: topicType}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			eachCLI(t, func(t *testing.T, w *Workspace) {
+				conformance.Run(t, func(t *testing.T) conformance.Driver {
+					t.Parallel()
+					return newCLIDriver(t, w.CLI, c.provider, c.types)
+				})
+			})
+		})
+	}
+}
+
+// typeNames are resource types without the provider's prefix.
+type typeNames map[conformance.Kind]string
+
+const topicType = "sns_topic"
+
+// listingLag is the number of listings that do not show a change of tags.
+const listingLag = 3
+
+var listings, createTopic = faultproxy.Action("tagging:GetResources"), faultproxy.Action("sns:CreateTopic")
+
+// cliDriver runs the conformance suite through a CLI. Its State is the text of a state file, and each location of the suite
+// is a workspace of the local backend.
+type cliDriver struct {
+	t *testing.T
+	*Workspace
+	// provider is "estate" or "aws".
+	provider string
+	types    typeNames
+}
+
+func newCLIDriver(t *testing.T, cli CLI, provider string, types typeNames) *cliDriver {
+	t.Helper()
+	s, err := harness.NewSandbox()
+	must(t, err)
+	t.Cleanup(s.Close)
+	d := &cliDriver{t, s.NewWorkspace(cli, t.TempDir()), provider, types}
+	if provider == "aws" {
+		d.TakeAWS(wrapped)
+	}
+	d.Proxy.On(listings, faultproxy.LagListing(listingLag))
+	d.configure(conformance.Config{})
+	d.Init(t.Context()).Must(t)
+	return d
+}
+
+func (d *cliDriver) TypeName(k conformance.Kind) string {
+	if d.types[k] == "" {
+		d.t.Skipf("no type stands for the kind %s", k)
+	}
+	return d.provider + "_" + d.types[k]
+}
+
+func (d *cliDriver) usesTopics() bool { return d.types[conformance.Named] == topicType }
+
+func (d *cliDriver) Traits() conformance.Traits {
+	native := d.provider == "estate"
+	return conformance.Traits{
+		AdoptUnmarked: native, ReplacementAdopts: native, InfersAddresses: !native, Overwrites: d.usesTopics(), Location: d.location,
+	}
+}
+
+func workspaceOf(name string) string { return strings.Split(name, "/")[1] }
+
+func (d *cliDriver) location(name string) string {
+	here, err := location.In(d.Dir)
+	must(d.t, err)
+	return here.WithBackend(location.Backend{Type: "local"}, workspaceOf(name)).Word
+}
+
+func (d *cliDriver) Apply(c conformance.Config, s conformance.State) conformance.Result {
+	args := []string{fmt.Sprint("-refresh=", !c.NoRefresh)}
+	for _, b := range c.Blocks {
+		if c.Replace != 0 {
+			args = append(args, "-replace="+d.address(b))
+		}
+	}
+	return d.command(c, s, func(w *Workspace) Result { return w.Apply(d.t.Context(), args...) })
+}
+
+func (d *cliDriver) Import(c conformance.Config, s conformance.State, id string) conformance.Result {
+	return d.command(c, s, func(w *Workspace) Result { return w.Import(d.t.Context(), d.address(c.Blocks[0]), id) })
+}
+
+func (d *cliDriver) command(c conformance.Config, s conformance.State, run func(*Workspace) Result) conformance.Result {
+	if c.Location.Test || c.Location.Unknown != "" {
+		d.t.Skip("a CLI cannot be given this location; see TestBehindALauncher")
+	}
+	w, workspace, file := *d.Workspace, workspaceOf(c.Location.Word), stateFile
+	if workspace != "default" {
+		file = filepath.Join(stateFile+".d", workspace, stateFile)
+	}
+	w.Env = append(slices.Clone(w.Env), "TF_WORKSPACE="+workspace)
+	for name, value := range c.Env {
+		w.Env = append(w.Env, name+"="+value)
+	}
+	state, _ := s.(string)
+	must(d.t, w.Write(file, state))
+	d.configure(c)
+
+	isLost := d.usesTopics() && state == "" && len(d.topics()) > 0
+	mark, stale := d.Proxy.Mark(), d.Proxy.On(d.laggingCalls(), faultproxy.StaleReads(1, 2, 4))
+	r := run(&w)
+	stale.Remove()
+	// As in the fake accounts, a write that AWS rejects does not count.
+	writes := faultproxy.Select(d.Proxy.Since(mark), func(c faultproxy.Call) bool { return c.Write && c.Status < http.StatusBadRequest })
+	if slices.ContainsFunc(writes, createTopic) { // hashicorp/aws completes the create with a call for each attribute
+		writes = slices.DeleteFunc(writes, faultproxy.Action("sns:SetTopicAttributes"))
+	}
+	d.t.Logf("%s exited with %d after these writes:\n%s", r.Command, r.Exit, faultproxy.Format(writes))
+
+	if isLost && len(writes) > 0 && !slices.ContainsFunc(d.Proxy.Since(mark), omitsTopic) {
+		d.t.Error("the recovery met no listing that omits the topic, so the lag was not tested")
+	}
+
+	text, err := os.ReadFile(filepath.Join(w.Dir, file))
+	must(d.t, err)
+	result := conformance.Result{
+		State: string(text), Errors: joinDiagnostics(r.Errors()), Warnings: joinDiagnostics(r.Warnings()),
+		TagWrites: len(faultproxy.Select(writes, TagWrites())),
+	}
+	result.OtherWrites = len(writes) - result.TagWrites
+	if r.Err != nil && result.Errors == "" {
+		result.Errors = r.Text()
+	}
+	d.editInstances(string(text), func(map[string]any) { result.Instances++ })
+	return result
+}
+
+// laggingCalls selects the calls of one command that can be stale. It leaves out the reads that end a create of hashicorp/aws,
+// which fails by itself if they do not know the resource yet.
+func (d *cliDriver) laggingCalls() faultproxy.Match {
+	all := faultproxy.Action("ec2:*", "iam:*", "sns:*")
+	if d.provider != "aws" {
+		return all
+	}
+	var created atomic.Bool
+	afterCreateTopic := func(c faultproxy.Call) bool {
+		if createTopic(c) {
+			created.Store(true)
+		}
+		return created.Load() && !c.Write
+	}
+	return faultproxy.And(all, faultproxy.Not(afterCreateTopic),
+		faultproxy.Not(faultproxy.Action("iam:ListRolePolicies", "iam:ListAttachedRolePolicies")))
+}
+
+func omitsTopic(c faultproxy.Call) bool {
+	return listings(c) && c.Status == http.StatusOK && !strings.Contains(string(c.ResponseBody), "arn:aws:sns:")
+}
+
+func joinDiagnostics(all []Diagnostic) (text string) {
+	for _, d := range all {
+		text += d.String() + "\n"
+	}
+	return text
+}
+
+func (d *cliDriver) EditPrivate(s conformance.State, edit func([]byte) []byte) conformance.State {
+	state, _ := s.(string)
+	return d.editInstances(state, func(instance map[string]any) {
+		encoded, _ := instance["private"].(string)
+		private, err := base64.StdEncoding.DecodeString(encoded)
+		must(d.t, err)
+		instance["private"] = edit(private)
+	})
+}
+
+// editInstances returns a state after edit was called with each of its instances.
+func (d *cliDriver) editInstances(text string, edit func(map[string]any)) string {
+	if text == "" {
+		return ""
+	}
+	var state map[string]any
+	must(d.t, json.Unmarshal([]byte(text), &state))
+	resources, _ := state["resources"].([]any)
+	for _, r := range resources {
+		for _, instance := range r.(map[string]any)["instances"].([]any) {
+			edit(instance.(map[string]any))
+		}
+	}
+	edited, err := json.Marshal(state)
+	must(d.t, err)
+	return string(edited)
+}
+
+func (d *cliDriver) address(b conformance.Block) string { return d.TypeName(b.Kind) + "." + b.Name }
+
+// configure writes the configuration.
+func (d *cliDriver) configure(c conformance.Config) {
+	settings := map[string]any{"estate": c.Estate, "on_existing": c.OnExisting}
+	maps.DeleteFunc(settings, func(_ string, value any) bool { return value == "" })
+	if c.PreviousEstates != nil {
+		settings["previous_estates"] = c.PreviousEstates
+	}
+	source, resources, moved := "tofu-estate/estate", map[string]any{}, []any{}
+	if d.provider == "aws" {
+		source, settings["skip_credentials_validation"] = "hashicorp/aws", true
+	}
+	role := conformance.ResourceName
+	for _, b := range c.Blocks {
+		arguments := d.arguments(b, role)
+		arguments["lifecycle"] = map[string]any{"create_before_destroy": c.Replace == conformance.CreateFirst}
+		resources[d.TypeName(b.Kind)] = map[string]any{b.Name: arguments}
+		if b.MovedFrom != "" {
+			moved = append(moved, map[string]any{"from": d.TypeName(b.Kind) + "." + b.MovedFrom, "to": d.address(b)})
+		}
+		role = "${" + d.address(b) + ".name}"
+	}
+	file := map[string]any{
+		"terraform": map[string]any{"required_providers": map[string]any{d.provider: map[string]any{"source": source}}},
+		"provider":  map[string]any{d.provider: settings},
+		"moved":     moved,
+	}
+	if len(resources) > 0 {
+		file["resource"] = resources
+	}
+	text, err := json.Marshal(file)
+	must(d.t, err)
+	must(d.t, d.Write("main.tf.json", string(text)))
+}
+
+func (d *cliDriver) arguments(b conformance.Block, role string) map[string]any {
+	arguments := map[conformance.Kind]map[string]any{
+		conformance.Assigned: {"cidr_block": "10.0.0.0/16", "enable_dns_hostnames": b.Value == "second"},
+		conformance.Named:    {"name": conformance.ResourceName, "assume_role_policy": trustPolicy, "description": b.Value},
+		conformance.Child: {"name": conformance.ResourceName, "role": role, "policy": `{"Version":"2012-10-17",` +
+			`"Statement":[{"Sid":"` + b.Value + `","Effect":"Allow","Action":"s3:GetObject","Resource":"*"}]}`},
+	}[b.Kind]
+	if d.usesTopics() {
+		arguments = map[string]any{"name": conformance.ResourceName, "display_name": b.Value}
+	}
+	if b.GeneratedName {
+		delete(arguments, "name")
+	}
+	if d.provider == "estate" && b.Kind != conformance.Child {
+		arguments["tofu_address"] = d.address(b)
+	}
+	maps.Copy(arguments, b.Arguments)
+	return arguments
+}
+
+func (d *cliDriver) Resources() (all []conformance.Resource) {
+	if d.usesTopics() {
+		return d.topics()
+	}
+	ctx := d.t.Context()
+	vpcs, err := d.AWS.EC2.DescribeVpcs(ctx, &ec2.DescribeVpcsInput{})
+	must(d.t, err)
+	for _, vpc := range vpcs.Vpcs {
+		if aws.ToBool(vpc.IsDefault) {
+			continue
+		}
+		hostnames, err := d.AWS.EC2.DescribeVpcAttribute(ctx,
+			&ec2.DescribeVpcAttributeInput{VpcId: vpc.VpcId, Attribute: ec2types.VpcAttributeNameEnableDnsHostnames})
+		must(d.t, err)
+		all = append(all, conformance.Resource{
+			Kind: conformance.Assigned, ID: *vpc.VpcId,
+			Value: map[bool]string{false: "first", true: "second"}[aws.ToBool(hostnames.EnableDnsHostnames.Value)],
+			Tags:  sandbox.TagMap(vpc.Tags, func(t ec2types.Tag) (key, value *string) { return t.Key, t.Value }),
+		})
+	}
+	roles, err := d.AWS.List(ctx, "estate_iam_role")
+	must(d.t, err)
+	for _, role := range roles {
+		live, err := d.AWS.IAM.GetRole(ctx, &iam.GetRoleInput{RoleName: &role.ID})
+		must(d.t, err)
+		all = append(all, conformance.Resource{
+			Kind: conformance.Named, ID: role.ID, Value: aws.ToString(live.Role.Description), Tags: role.Tags,
+		})
+	}
+	policies, err := d.AWS.List(ctx, "estate_iam_role_policy")
+	must(d.t, err)
+	for _, policy := range policies {
+		all = append(all, conformance.Resource{Kind: conformance.Child, ID: policy.ID})
+	}
+	return all
+}
+
+func (d *cliDriver) topics() (all []conformance.Resource) {
+	ctx := d.t.Context()
+	list, err := d.AWS.SNS.ListTopics(ctx, &sns.ListTopicsInput{})
+	must(d.t, err)
+	for _, topic := range list.Topics {
+		live, err := d.AWS.SNS.GetTopicAttributes(ctx, &sns.GetTopicAttributesInput{TopicArn: topic.TopicArn})
+		must(d.t, err)
+		tags, err := d.AWS.SNS.ListTagsForResource(ctx, &sns.ListTagsForResourceInput{ResourceArn: topic.TopicArn})
+		must(d.t, err)
+		all = append(all, conformance.Resource{
+			Kind: conformance.Named, ID: *topic.TopicArn, Value: live.Attributes["DisplayName"],
+			Tags: sandbox.TagMap(tags.Tags, func(t snstypes.Tag) (key, value *string) { return t.Key, t.Value }),
+		})
+	}
+	return all
+}
+
+func (d *cliDriver) SetTags(r conformance.Resource, tags map[string]string) {
+	all := d.Resources()
+	for key := range all[slices.IndexFunc(all, func(o conformance.Resource) bool { return o.ID == r.ID })].Tags {
+		must(d.t, d.untag(r, key))
+	}
+	for key, value := range tags {
+		must(d.t, d.tag(r, key, value))
+	}
+}
+
+func (d *cliDriver) untag(r conformance.Resource, key string) (err error) {
+	switch ctx := d.t.Context(); {
+	case r.Kind == conformance.Assigned:
+		_, err = d.AWS.EC2.DeleteTags(ctx, &ec2.DeleteTagsInput{Resources: []string{r.ID}, Tags: []ec2types.Tag{{Key: &key}}})
+	case d.usesTopics():
+		_, err = d.AWS.SNS.UntagResource(ctx, &sns.UntagResourceInput{ResourceArn: &r.ID, TagKeys: []string{key}})
+	default:
+		_, err = d.AWS.IAM.UntagRole(ctx, &iam.UntagRoleInput{RoleName: &r.ID, TagKeys: []string{key}})
+	}
+	return err
+}
+
+func (d *cliDriver) tag(r conformance.Resource, key, value string) (err error) {
+	switch ctx := d.t.Context(); {
+	case r.Kind == conformance.Assigned:
+		_, err = d.AWS.EC2.CreateTags(ctx, &ec2.CreateTagsInput{Resources: []string{r.ID}, Tags: []ec2types.Tag{{Key: &key, Value: &value}}})
+	case d.usesTopics():
+		_, err = d.AWS.SNS.TagResource(ctx, &sns.TagResourceInput{ResourceArn: &r.ID, Tags: []snstypes.Tag{{Key: &key, Value: &value}}})
+	default:
+		_, err = d.AWS.IAM.TagRole(ctx, &iam.TagRoleInput{RoleName: &r.ID, Tags: []iamtypes.Tag{{Key: &key, Value: &value}}})
+	}
+	return err
+}

@@ -1,0 +1,235 @@
+// Package acceptance meets the real parts: it starts the AWS emulator, puts the fault proxy in front of it, and runs the OpenTofu and
+// Terraform command lines with the provider's own binary.
+//
+// A Harness holds what the process needs once: the emulator, the provider and the CLIs. A Sandbox is an AWS account of its own behind a
+// proxy of its own, so that nothing of one test is seen by another. A Workspace is a folder
+// with a configuration and a state, run by one CLI.
+//
+// What is claimed about calls is counted in the proxy's journal, and what is claimed about objects is asked of the emulator by raw calls;
+// neither ever comes from the CLI's summary. `make demo` and `make types` are tests here too, which tell what they see.
+package acceptance
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/clis"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/sandbox"
+)
+
+// CLI is one command line that runs the provider.
+type CLI = clis.CLI
+
+// Harness is what the process needs once.
+type Harness struct {
+	// Root is the folder of the module.
+	Root string
+	// CLIs are the command lines found, OpenTofu first.
+	CLIs []CLI
+	// Emulator serves any number of accounts, each empty until it is used.
+	Emulator *sandbox.Emulator
+	// RealAWS is the binary of hashicorp/aws.
+	RealAWS string
+
+	// plugins is a filesystem mirror of small providers, such as hashicorp/random.
+	plugins string
+	// scratch is the temporary directory that holds our programs and their mirror.
+	scratch string
+}
+
+// harness is shared by all tests; nil when the parts that they need were not prepared.
+var harness *Harness
+
+// errMissing means that a part is not there that make prepares.
+var errMissing = sandbox.ErrMissing
+
+func TestMain(m *testing.M) {
+	dir, err := os.MkdirTemp("", "estate-acceptance-")
+	if err != nil {
+		panic(err)
+	}
+	started, stop, err := prepare(context.Background(), dir)
+	status := 1
+	switch {
+	case err == nil:
+		harness = started
+		status = m.Run()
+	case errors.Is(err, errMissing) && os.Getenv("ESTATE_ACCEPTANCE") == "":
+		fmt.Println("the acceptance tests are skipped:", err)
+		status = m.Run()
+	default:
+		fmt.Fprintln(os.Stderr, "the acceptance tests:", err)
+	}
+	stop()
+	_ = os.RemoveAll(dir) // in the system's folder for such things
+	os.Exit(status)
+}
+
+// prepare finds the CLIs, makes a mirror with the provider's binary in dir, and starts the emulator. What make has built it names in
+// ESTATE_PROVIDER, ESTATE_MOTO, ESTATE_AWS and ESTATE_PLUGINS.
+func prepare(ctx context.Context, dir string) (h *Harness, stop func(), err error) {
+	h, stop = &Harness{scratch: dir}, func() {}
+	if h.Root, err = filepath.Abs(filepath.Join("..", "..", "..")); err != nil {
+		return nil, stop, err
+	}
+	if h.CLIs, err = clis.Find(ctx, h.Root); err != nil {
+		return nil, stop, err
+	}
+	if len(h.CLIs) == 0 {
+		return nil, stop, fmt.Errorf("OpenTofu or Terraform: %w", errMissing)
+	}
+	if err := h.findProviders(); err != nil {
+		return nil, stop, err
+	}
+	provider := os.Getenv("ESTATE_PROVIDER")
+	if provider == "" {
+		provider = filepath.Join(h.Root, ".cache", "bin", "terraform-provider-estate")
+		build := exec.CommandContext(ctx, "go", "build", "-ldflags", "-s -w", "-o", provider, ".")
+		build.Dir = h.Root
+		if out, err := build.CombinedOutput(); err != nil {
+			return nil, stop, fmt.Errorf("building the provider: %w\n%s", err, out)
+		}
+	}
+	if err := h.makeMirror(provider); err != nil {
+		return nil, stop, err
+	}
+	if h.Emulator, err = sandbox.StartEmulator(ctx, h.Root); err != nil {
+		return nil, stop, err
+	}
+	return h, h.Emulator.Stop, nil
+}
+
+// setting returns an environment variable, or the fallback where it is empty.
+func setting(name, fallback string) string {
+	if v := os.Getenv(name); v != "" {
+		return v
+	}
+	return fallback
+}
+
+// eachCLI runs f in a workspace and an account of its own, beside other tests: once for each CLI that is here where
+// ESTATE_ALL is set, as make test-all does, else through one of them, which the test's name chooses. With ESTATE_ALL=3/12 the name
+// chooses the twelfth that a test is in, too. ESTATE_ALL=once includes the long tests, each through one CLI, and
+// ESTATE_ALL=safety those that are not exhaustive.
+func eachCLI(t *testing.T, f func(t *testing.T, w *Workspace)) {
+	t.Helper()
+	eachAbleCLI(t, nil, f)
+}
+
+// eachAbleCLI is eachCLI among the CLIs that have a feature. With nil, all have it.
+func eachAbleCLI(t *testing.T, able func(CLI) bool, f func(t *testing.T, w *Workspace)) {
+	t.Helper()
+	if harness == nil {
+		t.Skip("needs the CLI and the emulator that make test prepares")
+	}
+	number, part, parts := int(crc32.ChecksumIEEE([]byte(t.Name()))), 0, 0
+	if n, _ := fmt.Sscanf(os.Getenv("ESTATE_ALL"), "%d/%d", &part, &parts); n == 2 && number%parts != part%parts {
+		t.Skip("is in another part")
+	}
+	chosen := slices.DeleteFunc(slices.Clone(harness.CLIs), func(cli CLI) bool { return able != nil && !able(cli) })
+	if len(chosen) == 0 {
+		t.Skipf("needs a feature that is missing from %v", harness.CLIs)
+	}
+	t.Parallel()
+	if all := os.Getenv("ESTATE_ALL"); all == "" || all == "once" || all == "safety" {
+		n := number % len(chosen)
+		chosen = chosen[n : n+1]
+	}
+	for _, cli := range chosen {
+		t.Run(cli.Name, func(t *testing.T) {
+			t.Parallel()
+			s, err := harness.NewSandbox()
+			if err != nil {
+				t.Fatal(err)
+			}
+			t.Cleanup(s.Close)
+			f(t, s.NewWorkspace(cli, t.TempDir()))
+		})
+	}
+}
+
+// long skips a test that takes minutes where only the short ones were asked for.
+func long(t *testing.T) {
+	t.Helper()
+	if os.Getenv("ESTATE_ALL") == "" {
+		t.Skip("a long run: make test SAFETY=1")
+	}
+}
+
+// exhaustive is long for a test that CI leaves out. A test of ownership, denial or recovery may use it only if CI
+// checks the same rules in process.
+func exhaustive(t *testing.T) {
+	t.Helper()
+	if all := os.Getenv("ESTATE_ALL"); all == "" || all == "safety" {
+		t.Skip("an exhaustive run: make test-all")
+	}
+}
+
+// must fails the test on an error that is no claim.
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// start writes the provider block and a configuration, and initialises the workspace.
+func start(t *testing.T, w *Workspace, estate, configuration string) {
+	t.Helper()
+	must(t, w.Write("provider.tf", ProviderBlock(estate)))
+	must(t, w.Write("main.tf", configuration))
+	w.Init(t.Context()).Must(t)
+}
+
+// mustAgree fails the test unless state and AWS show the same estate: as many live objects as instances, each
+// instance's id among them, with its address and its binding on the object. Of types without tags there is one object by their nature,
+// and the next plan says whether it is there.
+func mustAgree(t *testing.T, w *Workspace, estate string) {
+	t.Helper()
+	live := map[string]Object{}
+	for _, o := range w.AWS.MustEstate(t, estate) {
+		live[o.Type+" "+o.ID] = o
+	}
+	instances, err := w.State()
+	must(t, err)
+	held := 0
+	for _, i := range instances {
+		if keysOfUntagged[i.Type] != nil {
+			continue
+		}
+		held++
+		object, ok := live[i.Type+" "+i.ID()]
+		switch {
+		case i.Deposed != "":
+			t.Errorf("%s has a deposed object, %s", i.Address, i.ID())
+		case !ok:
+			t.Errorf("%s holds %s, which is not among the live objects of the estate", i.Address, i.ID())
+		case object.Tags[TagBinding] == "" || object.Tags[TagBinding] != i.Text("tofu_binding"):
+			t.Errorf("%s holds %s by the binding %q, and the object says %q",
+				i.Address, i.ID(), i.Text("tofu_binding"), object.Tags[TagBinding])
+		}
+	}
+	if held != len(live) {
+		t.Errorf("the state holds %d objects of the estate, AWS shows %d: %v", held, len(live), live)
+	}
+	if t.Failed() {
+		t.FailNow()
+	}
+}
+
+// ids returns the id of each instance in the state by address.
+func ids(t *testing.T, w *Workspace) map[string]string {
+	t.Helper()
+	out := map[string]string{}
+	for address, i := range w.MustState(t) {
+		out[address] = i.ID()
+	}
+	return out
+}

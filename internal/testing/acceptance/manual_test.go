@@ -1,0 +1,107 @@
+package acceptance
+
+import (
+	"maps"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+)
+
+var shellBlock = regexp.MustCompile("(?s)```shell\n(.*?)\n```")
+
+// guideCommands has the lines of the guides' shell blocks that have not run yet, by section heading.
+type guideCommands map[string][]string
+
+func readGuideCommands(t *testing.T, root string, guides ...string) guideCommands {
+	t.Helper()
+	commands := guideCommands{}
+	for _, guide := range guides {
+		text, err := os.ReadFile(filepath.Join(root, "templates", "guides", guide+".md.tmpl"))
+		must(t, err)
+		for section := range strings.SplitSeq(string(text), "\n## ") {
+			heading, _, _ := strings.Cut(section, "\n")
+			for _, block := range shellBlock.FindAllStringSubmatch(section, -1) {
+				commands[heading] = append(commands[heading], strings.Split(block[1], "\n")...)
+			}
+		}
+	}
+	return commands
+}
+
+// run runs a section's commands with the workspace's CLI, and returns the result of its last plan. Each command must
+// succeed, unless its comment starts with "exit status 1".
+func (g guideCommands) run(t *testing.T, w *Workspace, heading string) (plan Result) {
+	t.Helper()
+	if len(g[heading]) == 0 {
+		t.Fatalf("the guides have no commands under %q", heading)
+	}
+	for _, line := range g[heading] {
+		want := 0
+		if strings.Contains(line, "# exit status 1") {
+			want = 1
+		}
+		command := strings.ReplaceAll(line, "tofu ", w.CLI.Command()+" ")
+		r := runInShell(t, w, command)
+		t.Logf("$ %s\n%s%s", command, r.Stdout, r.Stderr)
+		if r.Exit != want {
+			t.Fatalf("%s: %s: exit status %d, want %d", heading, command, r.Exit, want)
+		}
+		if line == "tofu plan" {
+			plan = r
+		}
+	}
+	delete(g, heading)
+	return plan
+}
+
+// TestManual runs every command of the guides "Getting started" and "Recovery" on the example configuration.
+func TestManual(t *testing.T) {
+	long(t)
+	eachCLI(t, func(t *testing.T, w *Workspace) {
+		ctx, w := t.Context(), newMachine(t, w)
+		w.Env = append(w.Env, "TF_CLI_ARGS_apply=-auto-approve", "TF_CLI_ARGS_plan=-no-color")
+		guides := readGuideCommands(t, w.Root, "getting-started", "recovery")
+		must(t, w.CopyEstate(filepath.Join(w.Root, "examples", "estates", "aws")))
+		const spare = `resource "aws_eip" "spare" { domain = "vpc" }`
+		must(t, w.Write("spare.tf", spare))
+		w.Init(ctx).Must(t)
+		w.Apply(ctx).Must(t)
+		before, mark := ids(t, w), w.Proxy.Mark()
+
+		guides.run(t, w, "Look at the account")
+		w.MustNotWrite(t, mark)
+		guides.run(t, w, "Turn protection on").MustSay(t, "No changes.")
+		w.AWS.MustHold(t, "shop", "estate_vpc", 1)
+		guides.run(t, w, "Check that the state can be recovered")
+		must(t, os.RemoveAll(filepath.Join(w.Dir, ".terraform")))
+		guides.run(t, w, "Share and upgrade")
+
+		must(t, w.ForgetState())
+		guides.run(t, w, "Rebuild the state").MustSay(t, "No changes.")
+		mustHaveIDs(t, w, before)
+
+		// These two methods do not restore random values, so the module that uses one stays in the state.
+		for _, heading := range []string{"Adopt in an apply", "Generate import blocks"} {
+			w.Run(ctx, "state", "rm", "aws_vpc.main", "aws_subnet.site", "aws_route.internet").Must(t)
+			guides.run(t, w, heading)
+			mustHaveIDs(t, w, before)
+		}
+
+		must(t, w.ForgetState())
+		must(t, w.Write("spare.tf", ""))
+		guides.run(t, w, "Clean up orphans").MustSay(t, "aws_eip.spare will be destroyed", "0 to add, 0 to change, 1 to destroy")
+		must(t, w.Write("spare.tf", spare))
+
+		guides.run(t, w, "Turn protection off").MustSay(t, "No changes.")
+		w.AWS.MustHold(t, "shop", "estate_vpc", 0)
+		w.MustCall(t, mark, "write more than tags", 0, faultproxy.And(faultproxy.Writes(), faultproxy.Not(TagWrites())))
+		if len(guides) > 0 {
+			t.Errorf("these sections have commands that this test does not run: %q", slices.Sorted(maps.Keys(guides)))
+		}
+	})
+}

@@ -1,0 +1,100 @@
+package acceptance
+
+import (
+	"net/http"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+)
+
+const deniedEstate = `
+resource "aws_vpc" "main" {
+  cidr_block = "10.0.0.0/16"
+}
+
+resource "aws_subnet" "denied" {
+  vpc_id     = aws_vpc.main.id
+  cidr_block = "10.0.0.0/24"
+}
+
+resource "aws_s3_bucket" "denied" {
+  bucket_prefix = "denied-"
+}
+
+resource "aws_secretsmanager_secret" "app" {
+  name = "app/notfound"
+}
+
+resource "aws_secretsmanager_secret_version" "app" {
+  secret_id                = aws_secretsmanager_secret.app.id
+  secret_string_wo         = "kept out of the state"
+  secret_string_wo_version = 1
+}
+`
+
+// hashicorp/aws reports the denied bucket as absent. A refresh of the secret's version does not read the secret.
+func TestRebuildLosesOnlyWhatIsDenied(t *testing.T) {
+	eachWrapped(t, deniedEstate, func(t *testing.T, w *Workspace) {
+		w.Apply(t.Context()).Must(t)
+		lost := ids(t, w)
+		denial := w.Proxy.On(faultproxy.Action("s3:HeadBucket"), faultproxy.Deny())
+		w.Destroy(t.Context(), "-target=aws_s3_bucket.denied").MustFail(t, "stays in the state")
+		denial.Remove()
+		must(t, w.ForgetState())
+		w.Proxy.On(faultproxy.Action("secretsmanager:ListSecretVersionIds"),
+			faultproxy.Answer(http.StatusBadRequest, "ExpiredTokenException", "The security token is expired"))
+		if r := runRebuild(t, w).MustFail(t, "ExpiredToken"); r.Exit < 2 {
+			t.Errorf("with expired credentials, recover exited with %d", r.Exit)
+		}
+		w.Proxy.ClearRules()
+		w.Proxy.On(faultproxy.Action("ec2:DescribeSubnets", "s3:HeadBucket", "secretsmanager:GetSecretValue"), faultproxy.Deny())
+		mustHaveCauses(t, rebuildAndPush(t, w, 1),
+			map[string]string{"aws_subnet.denied": "missing unreadable", "aws_s3_bucket.denied": "missing unreadable"})
+		if got := ids(t, w)["aws_secretsmanager_secret_version.app"]; got != lost["aws_secretsmanager_secret_version.app"] {
+			t.Errorf("the version of the secret is %q", got)
+		}
+		w.Plan(t.Context()).MustFail(t, "Existing aws_subnet cannot be read", "Existing aws_s3_bucket cannot be read")
+	})
+}
+
+func TestAssociationWithAnotherAccountsZone(t *testing.T) {
+	long(t)
+	const ours = `
+resource "aws_vpc" "main" {
+  cidr_block = "10.0.0.0/16"
+}
+
+resource "aws_route53_zone_association" "main" {
+  zone_id = aws_route53_zone.shared.id
+  vpc_id  = aws_vpc.main.id
+}
+`
+	const theirs = `
+resource "aws_vpc" "hub" {
+  cidr_block = "10.1.0.0/16"
+}
+
+resource "aws_route53_zone" "shared" {
+  name = "shared.example"
+  vpc {
+    vpc_id = aws_vpc.hub.id
+  }
+}
+`
+	eachWrapped(t, ours+theirs, func(t *testing.T, w *Workspace) {
+		w.Apply(t.Context()).Must(t)
+		zone := ids(t, w)["aws_route53_zone.shared"]
+		must(t, w.Write("main.tf", strings.Replace(ours, "aws_route53_zone.shared.id", `"`+zone+`"`, 1)))
+		must(t, w.ForgetState())
+		zoneRead := faultproxy.Action("route53:GetHostedZone")
+		w.Proxy.On(zoneRead, faultproxy.Deny())
+		w.Proxy.On(faultproxy.Not(zoneRead), faultproxy.Edit(func(body []byte) []byte {
+			return regexp.MustCompile(`<OwningAccount>\d+`).ReplaceAll(body, []byte("<OwningAccount>999999999999"))
+		}))
+		w.Plan(t.Context()).Must(t).MustSay(t, "Existing aws_route53_zone_association will be adopted")
+		rebuildAndPush(t, w, 0)
+		w.Plan(t.Context()).MustBeEmpty(t)
+	})
+}

@@ -1,0 +1,82 @@
+package main
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/bench/responder"
+)
+
+// subject is what a workspace manages, and how.
+type subject struct {
+	Workload string `json:"workload"`
+	Mode     string `json:"mode"`
+	// Size does not count the VPC of the modules workload.
+	Size int `json:"size"`
+}
+
+func (s subject) resources() int {
+	if s.Workload == modules {
+		return s.Size + 1
+	}
+	return s.Size
+}
+
+// setup is what must be equal for results to be comparable.
+type setup struct {
+	responder.Conditions
+	Others   int    `json:"others"`
+	PerCall  int    `json:"instances_per_call"`
+	CLI      string `json:"cli"`
+	AWS      string `json:"aws"`
+	Hardware string `json:"hardware"`
+}
+
+// result is the cost of one step. A results file is a JSON list of them.
+type result struct {
+	subject
+	Step     string           `json:"step"`
+	Setup    setup            `json:"setup"`
+	Wall     float64          `json:"wall_seconds"`
+	Programs map[string]usage `json:"programs"`
+	responder.Counts
+	Error  string `json:"error,omitempty"`
+	output string
+}
+
+func (r result) cpu() float64 {
+	return r.Programs[cliProgram].CPU + r.Programs[awsProgram].CPU + r.ownCPU()
+}
+
+func (r result) ownCPU() float64    { return r.Programs[ownProgram].CPU }
+func (r result) ownMemory() float64 { return r.Programs[ownProgram].PeakMB }
+func (r result) calls() float64     { return sum(r.Calls) }
+
+func sum(counts map[string]int) (total float64) {
+	for _, n := range counts {
+		total += float64(n)
+	}
+	return total
+}
+
+func (r result) String() string {
+	return fmt.Sprintf("%s %d %s: %.1f CPU s (CLI %.1f, hashicorp/aws %.1f, estate %.1f with %.0f MB), %.1f s, %.0f calls, %.0f throttled",
+		r.Mode, r.resources(), r.Step, r.cpu(), r.Programs[cliProgram].CPU, r.Programs[awsProgram].CPU, r.ownCPU(), r.ownMemory(),
+		r.Wall, r.calls(), sum(r.Throttled))
+}
+
+type results []result
+
+// readResults merges files. A later result replaces an earlier one of the same subject and step.
+func readResults(paths []string) (all results, err error) {
+	for _, path := range paths {
+		var file results
+		if err := readJSON(path, &file); err != nil {
+			return nil, err
+		}
+		for _, r := range file {
+			all = append(slices.DeleteFunc(all, func(old result) bool { return old.subject == r.subject && old.Step == r.Step }), r)
+		}
+	}
+	return all, nil
+}

@@ -1,0 +1,151 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http/httptest"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/bench/responder"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/sandbox"
+)
+
+const stateFile = "terraform.tfstate"
+
+// workspace is a working directory with an AWS account of its own.
+type workspace struct {
+	*toolchain
+	subject
+	dir, endpoint string
+	account       *responder.Server // It is nil with the emulator.
+	takeCounts    func() responder.Counts
+	stop          func()
+}
+
+func (t *toolchain) open(ctx context.Context, s subject) (*workspace, error) {
+	w := &workspace{toolchain: t, subject: s, dir: filepath.Join(t.work, fmt.Sprintf("%s-%s-%d", s.Workload, s.Mode, s.Size))}
+	if s.Workload == types {
+		return w, w.startEmulator(ctx)
+	}
+	w.account = responder.New()
+	w.account.AddOthers(t.Others)
+	server := httptest.NewServer(w.account)
+	w.endpoint, w.takeCounts, w.stop = server.URL, w.account.TakeCounts, server.Close
+	return w, nil
+}
+
+func (w *workspace) startEmulator(ctx context.Context) error {
+	emulator, err := sandbox.StartEmulator(ctx, ".")
+	if err != nil {
+		return err
+	}
+	proxy, err := faultproxy.Start(emulator.URL)
+	if err != nil {
+		emulator.Stop()
+		return err
+	}
+	w.endpoint = proxy.URL()
+	w.stop = func() {
+		proxy.Close()
+		emulator.Stop()
+	}
+	mark := 0
+	w.takeCounts = func() responder.Counts {
+		counts := responder.NewCounts()
+		for _, call := range proxy.Since(mark) {
+			counts.Add(call)
+			mark = call.Seq
+		}
+		return counts
+	}
+	return nil
+}
+
+func (w *workspace) path(name string) string { return filepath.Join(w.dir, name) }
+
+// prepare writes the configuration and, if seeded is set, creates its resources and its state.
+func (w *workspace) prepare(ctx context.Context, seeded bool) error {
+	calls := moduleCalls(w.Size/perInstance, w.PerCall)
+	if seeded {
+		if err := w.seed(ctx, calls); err != nil {
+			return fmt.Errorf("seeding: %w", err)
+		}
+	}
+	if w.account != nil {
+		w.account.CatchUp()
+		w.account.SetConditions(w.Conditions)
+	}
+	return w.configure(ctx, calls)
+}
+
+func (w *workspace) configure(ctx context.Context, calls []moduleCall) error {
+	if err := writeConfiguration(w.dir, w.subject, calls); err != nil {
+		return err
+	}
+	_, err := w.run(ctx, "get", w.cli, "get")
+	return err
+}
+
+func (w *workspace) seed(ctx context.Context, calls []moduleCall) error {
+	if err := w.configure(ctx, moduleCalls(1, 1)); err != nil {
+		return err
+	}
+	if _, err := w.run(ctx, "seed", w.cli, "apply", "-auto-approve", "-no-color"); err != nil || w.Workload == types {
+		return err
+	}
+	return replicate(w.path(stateFile), w.account, calls)
+}
+
+// run measures a command, and logs its output beside the working directory.
+func (w *workspace) run(ctx context.Context, name, program string, args ...string) (result, error) {
+	r := result{subject: w.subject, Step: name, Setup: w.setup}
+	log, err := os.Create(w.dir + "-" + name + ".log")
+	if err != nil {
+		return r, err
+	}
+	command := exec.CommandContext(ctx, program, args...)
+	command.Dir, command.Env, command.Stdout, command.Stderr = w.dir, w.environment(w.Mode, w.endpoint), log, log
+	command.Cancel = func() error { return command.Process.Signal(os.Interrupt) } // Lets the CLI stop its providers.
+	command.WaitDelay = time.Minute
+
+	start := time.Now()
+	r.Programs, err = runSampled(command, map[string]string{w.aws: awsProgram, w.provider: ownProgram})
+	r.Wall, r.Counts = time.Since(start).Seconds(), w.takeCounts()
+	output, readErr := os.ReadFile(log.Name())
+	r.output = string(output)
+	if err != nil {
+		err = fmt.Errorf("%w\n%s", err, output[max(0, len(output)-2000):])
+	}
+	for message := range r.Unsupported {
+		err = errors.Join(err, errors.New(message))
+	}
+	return r, errors.Join(err, readErr, log.Close())
+}
+
+// serveUntilDone keeps the account available for commands that are run by hand.
+func (w *workspace) serveUntilDone(ctx context.Context) error {
+	if err := w.prepare(ctx, !slices.Equal(w.steps, []string{applyStep})); err != nil {
+		return err
+	}
+	quote := func(text string) string { return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'" }
+	script := "#!/bin/sh\ncd " + quote(w.dir) + " && exec env -i \\\n"
+	for _, setting := range w.environment(w.Mode, w.endpoint) {
+		script += "  " + quote(setting) + " \\\n"
+	}
+	script += "  \"$@\"\n"
+	path := filepath.Join(w.work, "run")
+	if err := os.WriteFile(path, []byte(script), 0o755); err != nil {
+		return err
+	}
+	fmt.Printf("%s\nRun a command in this environment: %s [NAME=VALUE...] COMMAND\n", script, path)
+	fmt.Printf("Read and reset the call counts: curl %s/counts\nServing as process %d until interrupted.\n", w.endpoint, os.Getpid())
+	<-ctx.Done()
+	return nil
+}

@@ -1,0 +1,157 @@
+// Command corpus checks the wrapper against a directory of configurations, on the AWS emulator.
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"os/signal"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+)
+
+const usage = `Usage: go run ./internal/testing/corpus [flags] DIR
+
+Runs a copy of each configuration in DIR against the AWS emulator, along these routes:
+
+  1     bare apply, bare plan, protection on, plan, lost state, apply, plan, destroy
+  2     the same from a wrapped first apply
+  3     wrapped apply, mark -write, plan, drill, lost state, recover -state-out, state push, plan, destroy
+  bare  hashicorp/aws alone, to check that a configuration works on the emulator
+
+A configuration is a topmost directory with .tf files. Directories named "modules", "_*" or ".*" are not searched.
+Put variable values in *.auto.tfvars. The state is always local. Provisioners do run: use configurations you trust.
+Except in route 3, a file NAME.pinned replaces NAME, for example to put a constant in place of a random name.
+
+A route ends as whole (all resources recovered), stopped (the recovery plan refused, without a write),
+incomplete (recover listed what it could not bring back) or failed.
+The exit status is 1 if a route failed, and 2 if the corpus could not be run.
+
+To repeat a recovery without its apply, use -hold once, and then -resume with any build or CLI, one run at a time.
+EXAMPLE/route-3/env.sh in the held directory points a shell at that example's emulator.
+
+Environment ("make corpus" sets it):
+  ESTATE_MOTO      the virtual environment of moto
+  ESTATE_PROVIDER  the terraform-provider-estate binary
+  ESTATE_AWS       the hashicorp/aws binary
+  ESTATE_PLUGINS   an unpacked filesystem mirror with the other providers
+
+Flags:
+`
+
+// options are the command line.
+type options struct {
+	corpus, cli, keep, baselines, resume string
+	examples, routes                     []string
+	jobs                                 int
+	destroy, drill, hold                 bool
+	timeout                              time.Duration
+}
+
+func main() {
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	results, err := runCorpus(ctx, parseFlags())
+	stop()
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "corpus:", err)
+		os.Exit(2)
+	}
+	fmt.Print(tables(results))
+	if slices.ContainsFunc(results, func(r *result) bool { return r.outcome() == failed }) {
+		os.Exit(1)
+	}
+}
+
+func parseFlags() options {
+	var o options
+	examples := flag.String("examples", "", "comma-separated `names` of the configurations to run (default all)")
+	routes := flag.String("routes", "1,2,3", "comma-separated `routes`")
+	flag.StringVar(&o.cli, "cli", "terraform", "the CLI: terraform, tofu or a `path`")
+	flag.StringVar(&o.keep, "keep", "", "keep logs and working directories in a new subdirectory of this `directory`")
+	flag.StringVar(&o.baselines, "baselines", "", "save what the bare provider does in this `directory`, "+
+		"for later runs of route 2;\nempty it when the corpus, the emulator or hashicorp/aws changes")
+	flag.IntVar(&o.jobs, "j", 4, "how many configurations run at once")
+	flag.BoolVar(&o.destroy, "destroy", true, "end each route with a destroy")
+	flag.BoolVar(&o.drill, "drill", true, "run drill in route 3")
+	flag.BoolVar(&o.hold, "hold", false, "stop route 3 after mark, and keep the emulators running until interrupted")
+	flag.StringVar(&o.resume, "resume", "", "run the rest of route 3, without the destroy, in the `directory` of a -hold")
+	flag.DurationVar(&o.timeout, "timeout", 15*time.Minute, "time limit of one command")
+	flag.Usage = func() {
+		fmt.Fprint(os.Stderr, usage)
+		flag.PrintDefaults()
+	}
+	flag.Parse()
+	o.corpus, o.routes = flag.Arg(0), strings.Split(*routes, ",")
+	o.examples = strings.FieldsFunc(*examples, func(r rune) bool { return r == ',' })
+	if o.hold || o.resume != "" {
+		o.routes = []string{routeRebuild}
+	}
+	unknown := func(route string) bool { return !slices.Contains(allRoutes, route) }
+	if flag.NArg() != 1 || o.jobs < 1 || o.hold && o.resume != "" || slices.ContainsFunc(o.routes, unknown) {
+		flag.Usage()
+		os.Exit(2)
+	}
+	return o
+}
+
+// runCorpus runs the selected configurations, and prints the details of each as it ends.
+func runCorpus(ctx context.Context, o options) ([]*result, error) {
+	examples, err := findExamples(o.corpus, o.examples)
+	if err != nil {
+		return nil, err
+	}
+	work, err := makeWorkDir(o.corpus, cmp.Or(o.keep, os.TempDir()))
+	if err != nil {
+		return nil, err
+	}
+	if o.keep == "" {
+		defer func() { _ = os.RemoveAll(work) }()
+	}
+	if o.keep != "" || o.hold {
+		fmt.Println("Logs and working directories:", work)
+	}
+	tools, err := newToolchain(o, work)
+	if err != nil {
+		return nil, err
+	}
+	results := make([][]*result, len(examples))
+	var group errgroup.Group
+	group.SetLimit(o.jobs)
+	for i, name := range examples {
+		group.Go(func() error {
+			if ctx.Err() == nil {
+				results[i] = runExample(ctx, tools, name)
+			}
+			return ctx.Err()
+		})
+	}
+	if err = group.Wait(); err == nil && o.hold {
+		fmt.Println("Holding until interrupted. Continue in another terminal with -resume", work)
+	}
+	tools.emulators.Wait()
+	return slices.Concat(results...), err
+}
+
+// makeWorkDir creates a new directory in parent, which must be outside the corpus, and returns its absolute path.
+func makeWorkDir(corpus, parent string) (string, error) {
+	corpus, corpusErr := filepath.Abs(corpus)
+	parent, parentErr := filepath.Abs(parent)
+	if err := errors.Join(corpusErr, parentErr); err != nil {
+		return "", err
+	}
+	if relative, err := filepath.Rel(corpus, parent); err == nil && filepath.IsLocal(relative) {
+		return "", fmt.Errorf("%s is inside the corpus; name another directory with -keep", parent)
+	}
+	if err := os.MkdirAll(parent, 0o755); err != nil {
+		return "", err
+	}
+	return os.MkdirTemp(parent, "corpus-")
+}

@@ -1,0 +1,290 @@
+package wrap
+
+import (
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/zclconf/go-cty/cty"
+	ctymsgpack "github.com/zclconf/go-cty/cty/msgpack"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
+)
+
+// fakeType describes a resource type of the fake provider. The names are real, so that the wrapper's tables apply.
+type fakeType struct {
+	// attributes lists NAME:FLAG,FLAG. An attribute is an optional string unless a flag says otherwise:
+	//
+	//	required, computed, writeonly, bool, map   as in a schema
+	//	default      optional and computed
+	//	generated    a name that the provider makes up from name_prefix if it is not set
+	//	replace      a change forces replacement
+	//	unreadable   AWS does not return it
+	attributes string
+	// id and arn are templates over the attributes. {n} is a number that AWS assigns.
+	id, arn string
+	// parent is the attribute with the id of a resource that must exist, and whose deletion deletes this one.
+	parent string
+
+	untaggable, global, noImport bool
+	// overwrites is set if a create succeeds over an existing resource.
+	overwrites bool
+	// framework types are held to their plans, and name region as a replace path in every update.
+	framework bool
+	// restarts is set if an update has a side effect even when only tags change.
+	restarts bool
+	// sharesTags is set if its tags are those of its parent.
+	sharesTags bool
+	// arnName replaces both id and arn in the schema.
+	arnName string
+	// idSeparator is a character without which the import rejects an ID.
+	idSeparator string
+	// identity lists the attributes of its identity schema, and list the arguments of its list resource.
+	identity, list string
+}
+
+const (
+	fakeAccountID = "111111111111"
+	fakeRegion    = "us-east-1"
+	regional      = ":{region}:" + fakeAccountID + ":"
+	generatedName = "name:generated,replace name_prefix:replace "
+)
+
+var fakeTypes = map[string]fakeType{
+	"aws_vpc": {attributes: "cidr_block:replace instance_tenancy", id: "vpc-{n}", arn: "ec2" + regional + "vpc/{id}"},
+	"aws_subnet": {
+		attributes: "vpc_id:required,replace cidr_block:replace", id: "subnet-{n}", arn: "ec2" + regional + "subnet/{id}",
+	},
+	"aws_instance": {attributes: "ami:replace instance_type", id: "i-{n}", arn: "ec2" + regional + "instance/{id}"},
+	"aws_launch_template": {
+		attributes: "image_id", id: "lt-{n}", arn: "ec2" + regional + "launch-template/{id}", restarts: true,
+	},
+	"aws_route_table": {attributes: "vpc_id:required,replace", id: "rtb-{n}", arn: "ec2" + regional + "route-table/{id}"},
+	"aws_route": {
+		attributes: "route_table_id:required,replace destination_cidr_block:replace gateway_id",
+		id:         "{route_table_id}_{destination_cidr_block}", parent: "route_table_id", untaggable: true,
+	},
+	"aws_vpc_security_group_ingress_rule": {
+		attributes: "cidr_ipv4 description", id: "sgr-{n}", arn: "ec2" + regional + "security-group-rule/{id}", framework: true,
+	},
+	"aws_vpc_peering_connection": {attributes: "peer_vpc_id:replace", id: "pcx-{n}"},
+	"aws_vpc_peering_connection_accepter": {
+		attributes: "vpc_peering_connection_id:required,replace", id: "{vpc_peering_connection_id}",
+		parent: "vpc_peering_connection_id", sharesTags: true, overwrites: true,
+	},
+	"aws_vpn_gateway_route_propagation": {
+		attributes: "vpn_gateway_id:required,replace route_table_id:required,replace", id: "{vpn_gateway_id}_{route_table_id}",
+		parent: "route_table_id", untaggable: true, noImport: true, overwrites: true,
+	},
+	"aws_ami_copy":  {attributes: "source_ami_id:replace,unreadable", id: "ami-{n}", noImport: true},
+	"aws_s3_bucket": {attributes: "bucket:replace force_destroy:unreadable", id: "{bucket}", arn: "s3:::{id}"},
+	"aws_s3_bucket_policy": {
+		attributes: "bucket:required,replace policy:required", id: "{bucket}", parent: "bucket", untaggable: true, overwrites: true,
+	},
+	"aws_s3_object": {
+		attributes: "bucket:required,replace key:required,replace content:unreadable", id: "{bucket}/{key}",
+		parent: "bucket", overwrites: true,
+	},
+	"aws_s3vectors_vector_bucket": {
+		attributes: "vector_bucket_name:required,replace", id: "arn:aws:s3vectors" + regional + "bucket/{vector_bucket_name}",
+		arnName: "vector_bucket_arn", framework: true,
+	},
+	"aws_iam_role": {attributes: generatedName + "description", id: "{name}", arn: "iam::" + fakeAccountID + ":role/{id}", global: true},
+	"aws_iam_role_policy": {
+		attributes: generatedName + "role:required,replace policy:required", id: "{role}:{name}",
+		parent: "role", untaggable: true, overwrites: true, global: true,
+	},
+	"aws_iam_role_policies_exclusive": {
+		attributes: "role_name:required,replace", id: "{role_name}", parent: "role_name", untaggable: true, overwrites: true, global: true,
+	},
+	"aws_iam_user": {attributes: "name:required,replace", id: "{name}", arn: "iam::" + fakeAccountID + ":user/{id}", global: true},
+	"aws_iam_access_key": {
+		attributes: "user:required,replace secret:computed,unreadable", id: "key-{n}", parent: "user", untaggable: true, global: true,
+	},
+	"aws_sns_topic": {attributes: generatedName + "display_name", id: "arn:aws:sns" + regional + "{name}", overwrites: true},
+	"aws_ssm_parameter": {
+		attributes: "name:required,replace value:default value_wo:writeonly value_wo_version:unreadable has_value_wo:computed,bool,unreadable",
+		id:         "{name}", arn: "ssm" + regional + "parameter{id}", overwrites: true,
+	},
+	"aws_db_instance": {
+		attributes: "identifier:replace instance_class password:unreadable snapshot_identifier:replace,unreadable",
+		id:         "{identifier}", arn: "rds" + regional + "db:{id}",
+	},
+	"aws_cloudformation_stack": {
+		attributes: "name:required,replace", id: "{name}", arn: "cloudformation" + regional + "stack/{id}/{n}", restarts: true,
+	},
+	"aws_fis_experiment_template": {
+		attributes: "description tags:map,replace", id: "EXT{n}", arn: "fis" + regional + "experiment-template/{id}",
+	},
+	"aws_route53_zone":        {attributes: "name:required,replace", id: "Z{n}", arn: "route53:::hostedzone/{id}", global: true},
+	"aws_appsync_graphql_api": {attributes: "name:required", id: "api{n}", arn: "appsync" + regional + "apis/{id}"},
+	"aws_route53_zone_association": {
+		attributes: "zone_id:required,replace vpc_id:required,replace owning_account:computed", id: "{zone_id}:{vpc_id}",
+		untaggable: true, global: true,
+	},
+	"aws_kms_key":   {attributes: "description", id: "k{n}", arn: "kms" + regional + "key/{id}"},
+	"aws_kms_alias": {attributes: "name:required,replace target_key_id:required", id: "{name}", untaggable: true},
+
+	// These stand for types that no table knows.
+	"aws_future_widget":  {attributes: "size", id: "w{n}", arn: "future" + regional + "widget/{id}", framework: true},
+	"aws_future_setting": {attributes: "target:required value", id: "s{n}", untaggable: true},
+	"aws_future_options": {
+		attributes: "value password:unreadable", id: "options", identity: "region", untaggable: true, overwrites: true,
+	},
+	"aws_future_widget_part": {
+		attributes: "widget_id:required,replace name:required,replace value", id: "{widget_id}+{name}",
+		identity: "widget_id name region", untaggable: true,
+	},
+	"aws_future_widget_token": {
+		attributes: "widget_id:required,replace name:required", id: "t{n}",
+		identity: "id region", list: "widget_id:required region", untaggable: true,
+	},
+	// No part of their ARNs is their import ID.
+	"aws_future_sprocket": {attributes: "size", id: "main,g{n}", arn: "future" + regional + "sprocket/g{n}", idSeparator: ","},
+	"aws_future_gizmo":    {attributes: "size", id: "main,z{n}", arn: "future" + regional + "gizmo/z{n}"},
+
+	"random_string": {attributes: "result:computed", id: "r{n}", untaggable: true, global: true},
+}
+
+// fakeFlags has the flags of each attribute, by type and attribute.
+var fakeFlags = sync.OnceValue(func() map[string]map[string][]string {
+	all := map[string]map[string][]string{}
+	for typeName, t := range fakeTypes {
+		common := "id:default arn:computed "
+		if t.arnName != "" {
+			common = t.arnName + ":computed "
+		}
+		if !t.global {
+			common += "region:default,replace "
+		}
+		if !t.untaggable {
+			common += "tags:map tags_all:map,default "
+		}
+		all[typeName] = parseFlags(common + t.attributes)
+	}
+	return all
+})
+
+func parseFlags(attributes string) map[string][]string {
+	out := map[string][]string{}
+	for field := range strings.FieldsSeq(attributes) {
+		name, flags, _ := strings.Cut(field, ":")
+		out[name] = strings.Split(flags, ",")
+	}
+	return out
+}
+
+func hasFlag(typeName, attribute, flag string) bool {
+	return slices.Contains(fakeFlags()[typeName][attribute], flag)
+}
+
+func fakeSchema(attributes map[string][]string) *tfplugin5.Schema {
+	b := &tfplugin5.Schema_Block{}
+	for name, flags := range attributes {
+		is := func(flag string) bool { return slices.Contains(flags, flag) }
+		a := &tfplugin5.Schema_Attribute{
+			Name: name, Type: []byte(`"string"`), Required: is("required"), Optional: !is("required") && !is("computed"),
+			Computed: is("computed") || is("default") || is("generated"), WriteOnly: is("writeonly"),
+		}
+		if is("map") {
+			a.Type = []byte(`["map","string"]`)
+		} else if is("bool") {
+			a.Type = []byte(`"bool"`)
+		}
+		b.Attributes = append(b.Attributes, a)
+	}
+	slices.SortFunc(b.Attributes, func(x, y *tfplugin5.Schema_Attribute) int { return strings.Compare(x.Name, y.Name) })
+	return &tfplugin5.Schema{Block: b}
+}
+
+// fakeSchemas returns the schemas of the provider whose types have a prefix.
+func fakeSchemas(prefix string) *upstream.Schemas {
+	all := &tfplugin5.GetProviderSchema_Response{
+		Provider: fakeSchema(parseFlags("region")), ResourceSchemas: map[string]*tfplugin5.Schema{},
+		DataSourceSchemas: map[string]*tfplugin5.Schema{"aws_vpc": fakeSchema(parseFlags("id:required cidr_block:computed tags:map,computed"))},
+	}
+	all.ListResourceSchemas = map[string]*tfplugin5.Schema{}
+	for typeName, attributes := range fakeFlags() {
+		if list := fakeTypes[typeName].list; list != "" {
+			all.ListResourceSchemas[typeName] = fakeSchema(parseFlags(list))
+		}
+		if strings.HasPrefix(typeName, prefix) {
+			all.ResourceSchemas[typeName] = fakeSchema(attributes)
+		}
+	}
+	return upstream.NewSchemas(func() (*tfplugin5.GetProviderSchema_Response, error) { return all, nil })
+}
+
+var awsSchemas, randomSchemas = fakeSchemas("aws_"), fakeSchemas("random_")
+
+// must unwraps a result whose error is a fault of the test.
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+var blockTypes sync.Map
+
+func blockType(b *tfplugin5.Schema_Block) cty.Type {
+	t, ok := blockTypes.Load(b)
+	if !ok {
+		t = must(upstream.ImpliedType(b))
+		blockTypes.Store(b, t)
+	}
+	return t.(cty.Type)
+}
+
+func toWire(v cty.Value) *tfplugin5.DynamicValue {
+	return &tfplugin5.DynamicValue{Msgpack: must(ctymsgpack.Marshal(v, v.Type()))}
+}
+
+// fromWire decodes strictly, as providers and CLIs do: a missing or extra attribute panics.
+func fromWire(v *tfplugin5.DynamicValue, b *tfplugin5.Schema_Block) cty.Value {
+	if len(v.GetMsgpack()) == 0 {
+		return cty.NullVal(blockType(b))
+	}
+	return must(ctymsgpack.Unmarshal(v.Msgpack, blockType(b)))
+}
+
+func nullAttributes(b *tfplugin5.Schema_Block) map[string]cty.Value {
+	out := map[string]cty.Value{}
+	for name, t := range blockType(b).AttributeTypes() {
+		out[name] = cty.NullVal(t)
+	}
+	return out
+}
+
+// stringOf returns a string attribute, or "" if there is no known one.
+func stringOf(v cty.Value, name string) string {
+	if v.IsNull() || !v.Type().HasAttribute(name) {
+		return ""
+	}
+	if a := v.GetAttr(name); a.Type() == cty.String && a.IsKnown() && !a.IsNull() {
+		return a.AsString()
+	}
+	return ""
+}
+
+func tagsOf(v cty.Value, name string) map[string]string {
+	out := map[string]string{}
+	if !v.IsNull() && v.Type().HasAttribute(name) && !v.GetAttr(name).IsNull() {
+		for key, value := range v.GetAttr(name).AsValueMap() {
+			out[key] = value.AsString()
+		}
+	}
+	return out
+}
+
+func tagsValue(tags map[string]string) cty.Value {
+	if len(tags) == 0 {
+		return cty.MapValEmpty(cty.String)
+	}
+	out := map[string]cty.Value{}
+	for key, value := range tags {
+		out[key] = cty.StringVal(value)
+	}
+	return cty.MapVal(out)
+}

@@ -1,0 +1,64 @@
+package wrap
+
+import (
+	"maps"
+	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+)
+
+const unknownRunError = "Unknown subcommand or state location"
+
+func withUnknownCommand(p *place.Place) {
+	p.Word, p.Earlier, p.Unknown, p.UnknownCommand = "unknown/default/cccccccc", []string{p.Word}, "no subcommand", true
+}
+
+func TestUnknownCommandTakesNoUntaggedResource(t *testing.T) {
+	for name, config := range map[string]string{
+		"a create that returns the existing resource": namedTopic,
+		"a create that overwrites":                    `resource "aws_s3_bucket_policy" "data" {; bucket = "data"; policy = "private"; };`,
+	} {
+		t.Run(name, func(t *testing.T) {
+			d := newWorkdir(t, bucketBlock+policyBlock+namedTopic)
+			d.bare = true
+			d.apply().succeeds()
+			d.bare, d.state, d.config, d.editPlace = false, nil, config, withUnknownCommand
+			d.apply().stops(unknownRunError)
+		})
+	}
+}
+
+func TestUnknownCommandKeepsTheLocationInTheTags(t *testing.T) {
+	d := newWorkdir(t, mixedConfig)
+	d.apply().succeeds()
+	d.editPlace = withUnknownCommand
+	d.plan().isEmpty()
+	d.destroy().succeeds()
+	if len(d.aws.resources) > 0 {
+		t.Errorf("%d resources were not destroyed", len(d.aws.resources))
+	}
+}
+
+func TestLocationOfAnEarlierRelease(t *testing.T) {
+	d := newWorkdir(t, mixedConfig)
+	d.apply().succeeds()
+	d.editPlace = func(p *place.Place) { p.Word, p.Earlier = "s3/default/dddddddd", []string{p.Word} }
+	d.plan().isEmpty()
+	d.state = nil
+	d.apply().writesOnly()
+}
+
+// Terraform's -minimal-refresh also plans from the stored state first.
+func TestRepairedConflictWithoutARefresh(t *testing.T) {
+	d := newWorkdir(t, vpcBlock)
+	d.apply().succeeds()
+	vpc := d.live("aws_vpc.main")
+	ours := maps.Clone(vpc.tags)
+	vpc.tags[markers.EstateKey] = "bank"
+	d.state, d.noRefresh = d.plan().stops(`"bank"`).plan.state, true // as after apply -refresh-only
+	d.plan().stops(`"bank"`)
+	vpc.tags = ours
+	d.plan().isEmpty()
+	d.destroy().writesOnly("delete aws_vpc.main")
+}

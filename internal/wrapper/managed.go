@@ -1,0 +1,57 @@
+package wrap
+
+import (
+	"slices"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+)
+
+// recordManaged notes a resource that the CLI presented as part of the state. That covers import blocks, and stands in
+// for a state that cannot be read.
+func (w *wrapper) recordManaged(typeName string, o upstream.Object, binding string) {
+	if w.Estate == "" {
+		return
+	}
+	for _, id := range discovery.Identifiers(typeName, o) {
+		w.facts.set(factManaged, typeName, id, o.GetString("region"), o.GetString("arn"))
+	}
+	if binding != "" {
+		w.facts.set(factManaged, binding)
+	}
+}
+
+// manages reports whether this state contains a resource.
+func (w *wrapper) manages(typeName string, o upstream.Object) bool {
+	return len(w.state().InstancesOf(typeName, o)) > 0 ||
+		slices.ContainsFunc(discovery.Identifiers(typeName, o), func(id string) bool {
+			return w.facts.has(factManaged, typeName, id, o.GetString("region"), o.GetString("arn"))
+		})
+}
+
+// ownsBinding reports whether a binding is in this state, or was written by this command. A resource tagged with it is
+// either managed already, or a copy that AWS made of one that is.
+func (w *wrapper) ownsBinding(binding string) bool {
+	if binding == "" {
+		return false
+	}
+	if w.state().Bindings[binding] || w.facts.has(factManaged, binding) || w.place.IsApart(binding) {
+		return true
+	}
+	// Another provider process may have just written it. That one recorded it first, so one fetch is enough.
+	return memoize(&w.lookups, "binding "+binding, func() bool {
+		w.syncFacts()
+		return w.facts.has(factManaged, binding)
+	})
+}
+
+// newBinding returns a binding for this state. previous is the one that it replaces, if any.
+func (w *wrapper) newBinding(previous string) string {
+	binding := markers.NewBinding(w.place.Word)
+	if previous != "" && !w.place.Test { // a test restores the previous one
+		binding = markers.NewTakeover(w.place.Word)
+	}
+	w.facts.set(factManaged, binding)
+	return binding
+}
