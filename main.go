@@ -47,8 +47,8 @@ func main() {
 	if len(os.Args) > 1 && os.Args[1] == upstream.GuardCommand {
 		os.Exit(status(upstream.Guard(os.Args[2:], os.Stdin)))
 	}
-	if len(os.Args) > 1 && os.Args[1] == place.HolderCommand {
-		os.Exit(status(place.Hold(os.Args[2:])))
+	if len(os.Args) > 1 && os.Args[1] == location.HolderCommand {
+		os.Exit(status(location.Hold(os.Args[2:])))
 	}
 	if mirror.Names(os.Args[0]) && len(os.Args) == 1 {
 		os.Exit(status(serveAWS()))
@@ -65,7 +65,7 @@ func serveAWS() error {
 	if err != nil {
 		return err
 	}
-	wrap.Serve(path, version)
+	wrapper.Serve(path, version)
 	return nil
 }
 

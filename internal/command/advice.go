@@ -15,14 +15,14 @@ import (
 type commandLines struct {
 	// tool starts a command of the CLI. files has the -var-file options, and dir is the last argument of this program.
 	tool, files, dir string
-	kind             place.Tool
+	kind             location.Tool
 	// omitsVariables is set if the user gave -var options.
 	omitsVariables bool
 	// terragrunt is set in a Terragrunt unit or its working copy. The commands are then for the directory of the unit.
 	terragrunt bool
 }
 
-func (in *invocation) commandLines(cli string, e executable, variables []place.Option) commandLines {
+func (in *invocation) commandLines(cli string, e executable, variables []location.Option) commandLines {
 	c := commandLines{tool: quoted(cmp.Or(cli, e.name())), kind: e.kind}
 	c.terragrunt = in.dir == "." && isWorkingCopy(in.dir) || lacksUnitBackend(in.dir)
 	switch {
@@ -44,7 +44,7 @@ func (in *invocation) commandLines(cli string, e executable, variables []place.O
 }
 
 // defaultLines is commandLines for a command without the -cli option.
-func (in *invocation) defaultLines(variables ...place.Option) commandLines {
+func (in *invocation) defaultLines(variables ...location.Option) commandLines {
 	cli, _ := (&cliOptions{}).detectCLI(in.dir) // only its name is needed, which defaults to tofu
 	return in.commandLines("", cli, variables)
 }
@@ -54,7 +54,7 @@ func (c commandLines) cli(command string) string { return c.tool + " " + command
 
 // state returns a subcommand of the CLI's state command.
 func (c commandLines) state(name string) string {
-	if c.kind == place.OpenTofu { // its backend and state encryption may use variables
+	if c.kind == location.OpenTofu { // its backend and state encryption may use variables
 		name += c.files
 	}
 	return c.tool + " state " + name
@@ -82,7 +82,7 @@ func (c commandLines) transfer(estate string) string {
 }
 
 // printTransfer says how to take over the resources in the state that are tagged for other estates, if there are any.
-func (in *invocation) printTransfer(c commandLines, estate string, results []estates.Result) {
+func (in *invocation) printTransfer(c commandLines, estate string, results []inventory.Result) {
 	previous := map[string]bool{}
 	for _, r := range results {
 		if r.MovedFrom != "" {

@@ -61,7 +61,7 @@ func (c *auditCommand) run(ctx context.Context, in *invocation) (int, error) {
 	if len(c.states) == 0 {
 		c.states = []string{""}
 	}
-	var scope estates.Scope
+	var scope inventory.Scope
 	for _, path := range c.states {
 		resources, err := in.readResources(ctx, path, c.variables...)
 		if err != nil {
@@ -82,7 +82,7 @@ func (c *auditCommand) auditConfiguration(ctx context.Context, in *invocation) (
 	if err != nil || in.diags.HasErrors() {
 		return Failed, err
 	}
-	scope := estates.Scope{Estate: c.estate, Regions: regionsOf(e, listing), Known: declared(listing)}
+	scope := inventory.Scope{Estate: c.estate, Regions: regionsOf(e, listing), Known: declared(listing)}
 	if err := in.applySettings(ctx, settings, scope.Known); err != nil {
 		return Failed, err
 	}
@@ -90,10 +90,10 @@ func (c *auditCommand) auditConfiguration(ctx context.Context, in *invocation) (
 }
 
 // declared returns the AWS resources of a configuration.
-func declared(listing configuration.Listing) (all []estates.Held) {
+func declared(listing configuration.Listing) (all []inventory.Held) {
 	for _, i := range listing.Instances {
-		if typ := i.Address.Type; i.Mode == configuration.Managed && estates.IsOfAWS(typ) {
-			all = append(all, estates.Held{Address: i.Address, Taggable: carriesTags(typ) || awstypes.Of(typ).TagBlocks})
+		if typ := i.Address.Type; i.Mode == configuration.Managed && inventory.IsOfAWS(typ) {
+			all = append(all, inventory.Held{Address: i.Address, Taggable: carriesTags(typ) || awstypes.Of(typ).TagBlocks})
 		}
 	}
 	return all

@@ -19,9 +19,9 @@ import (
 )
 
 // openAWS opens a session with the environment's credentials. Its clients slow down when they are throttled.
-func openAWS(ctx context.Context, region string) (*cloud.Session, error) {
-	s, err := cloud.Open(ctx, cloud.Config{Config: awsbase.Config{Region: region, RetryMode: aws.RetryModeAdaptive}})
-	var invalid *cloud.ConfigError
+func openAWS(ctx context.Context, region string) (*awsclient.Session, error) {
+	s, err := awsclient.Open(ctx, awsclient.Config{Config: awsbase.Config{Region: region, RetryMode: aws.RetryModeAdaptive}})
+	var invalid *awsclient.ConfigError
 	if ctx.Err() != nil {
 		return nil, errInterrupted
 	} else if errors.As(err, &invalid) {
@@ -47,17 +47,17 @@ func (o *regionOptions) register(flags *flag.FlagSet) {
 const incompleteListingSummary = "Listing is not complete"
 
 // listAWS lists the resources of a scope. If its first region is "", that is replaced with the environment's region.
-func (in *invocation) listAWS(ctx context.Context, scope estates.Scope) (*cloud.Session, estates.Listing, error) {
+func (in *invocation) listAWS(ctx context.Context, scope inventory.Scope) (*awsclient.Session, inventory.Listing, error) {
 	session, err := openAWS(ctx, scope.Regions[0])
 	if err != nil {
-		return nil, estates.Listing{}, err
+		return nil, inventory.Listing{}, err
 	}
 	scope.Regions[0] = session.Region
 	step, end := in.progress("Listing "+strings.Join(scope.Regions, ", "), -1)
 	defer end()
-	live := estates.Live(ctx, session, scope, step)
+	live := inventory.Live(ctx, session, scope, step)
 	if ctx.Err() != nil {
-		return nil, estates.Listing{}, errInterrupted
+		return nil, inventory.Listing{}, errInterrupted
 	}
 	if len(live.Problems) > 0 {
 		in.warn(incompleteListingSummary, strings.Join(live.Problems, "\n"))
@@ -85,7 +85,7 @@ func regionsOf(e *configuration.Evaluation, listing configuration.Listing) []str
 		out[""] = true
 	}
 	for _, i := range listing.Instances {
-		if i.Mode != configuration.Managed || !estates.IsOfAWS(i.Address.Type) {
+		if i.Mode != configuration.Managed || !inventory.IsOfAWS(i.Address.Type) {
 			continue
 		}
 		if v, ok := i.Module.Argument(i.Resource, i.Repetition, "region"); ok {

@@ -35,12 +35,12 @@ func (o *cliOptions) register(flags *flag.FlagSet) {
 // executable is an installed OpenTofu or Terraform.
 type executable struct {
 	path string
-	kind place.Tool
+	kind location.Tool
 }
 
 // name returns the usual name of the command.
 func (e executable) name() string {
-	if e.kind == place.Terraform {
+	if e.kind == location.Terraform {
 		return "terraform"
 	}
 	return "tofu"
@@ -61,7 +61,7 @@ func (o *cliOptions) detectCLI(dir string) (executable, error) {
 		var e executable
 		base := strings.ToLower(filepath.Base(name))
 		if !strings.Contains(base, "tofu") && (strings.Contains(base, "terraform") || used == "terraform") {
-			e.kind = place.Terraform
+			e.kind = location.Terraform
 		}
 		e.path, err = filepath.Abs(path)
 		return e, err
@@ -83,10 +83,10 @@ func initializedBy(dir string) string {
 
 // pullState returns the backend's state, which is empty if there is none. It takes no lock. OpenTofu needs the
 // variables for backends and state encryption.
-func (in *invocation) pullState(ctx context.Context, e executable, variables []place.Option) ([]byte, error) {
+func (in *invocation) pullState(ctx context.Context, e executable, variables []location.Option) ([]byte, error) {
 	_, end := in.progress("Pulling the state", 0)
 	defer end()
-	return runstate.Pull(ctx, in.dir, place.Place{Executable: e.path, Tool: e.kind, Variables: absolute(variables)})
+	return runstate.Pull(ctx, in.dir, location.Place{Executable: e.path, Tool: e.kind, Variables: absolute(variables)})
 }
 
 // cliArguments returns the -var and -var-file options for a CLI that runs in another directory.
@@ -99,7 +99,7 @@ func (o *configOptions) cliArguments() []string {
 }
 
 // absolute makes the paths of -var-file options absolute.
-func absolute(variables []place.Option) []place.Option {
+func absolute(variables []location.Option) []location.Option {
 	out := slices.Clone(variables)
 	for i, v := range out {
 		if path, err := filepath.Abs(v.Value); err == nil && v.Name == "var-file" {

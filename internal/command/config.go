@@ -17,8 +17,8 @@ import (
 // configOptions are the options of commands that evaluate a configuration.
 type configOptions struct {
 	// variables are the -var and -var-file options, in command-line order.
-	variables []place.Option
-	tool      place.Tool
+	variables []location.Option
+	tool      location.Tool
 }
 
 func (o *configOptions) register(flags *flag.FlagSet) {
@@ -26,11 +26,11 @@ func (o *configOptions) register(flags *flag.FlagSet) {
 		if !strings.Contains(text, "=") {
 			return errors.New("expected NAME=VALUE")
 		}
-		o.variables = append(o.variables, place.Option{Name: "var", Value: text})
+		o.variables = append(o.variables, location.Option{Name: "var", Value: text})
 		return nil
 	})
 	flags.Func("var-file", "Load input variables from `FILE`. Can be repeated.", func(path string) error {
-		o.variables = append(o.variables, place.Option{Name: "var-file", Value: path})
+		o.variables = append(o.variables, location.Option{Name: "var-file", Value: path})
 		_, err := os.Stat(path)
 		return err
 	})
@@ -43,7 +43,7 @@ func (o *configOptions) registerTool(flags *flag.FlagSet) {
 	flags.BoolFunc("terraform", help, func(text string) error {
 		on, err := strconv.ParseBool(text)
 		if on {
-			o.tool = place.Terraform
+			o.tool = location.Terraform
 		}
 		return err
 	})

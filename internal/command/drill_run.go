@@ -24,12 +24,12 @@ type drillRun struct {
 	executable executable
 	settings   providerSettings
 	state      *configuration.State
-	resources  []estates.Held
-	location   place.Place
+	resources  []inventory.Held
+	location   location.Place
 	// names are the estates. The first one applies to provider blocks that set none.
 	names []string
 	// session uses the environment's credentials, as mark does. It is opened only to find the estate or a fix.
-	session func() (*cloud.Session, error)
+	session func() (*awsclient.Session, error)
 }
 
 // load reads the configuration and the state, and determines the estate.
@@ -41,7 +41,7 @@ func (d *drillRun) load(ctx context.Context) (err error) {
 	if d.settings, err = d.readSettings(d.in); err != nil {
 		return err
 	}
-	here, err := place.In(d.in.dir)
+	here, err := location.In(d.in.dir)
 	if err != nil {
 		return err
 	}
@@ -56,12 +56,12 @@ func (d *drillRun) load(ctx context.Context) (err error) {
 		return fmt.Errorf("the state has no resources, so there is nothing to compare with; check the selected workspace, "+
 			"or if the state is lost, see: %s recover -help", program)
 	}
-	d.location, d.resources, d.settings.variablesSet = here, estates.OfState(d.state), true
+	d.location, d.resources, d.settings.variablesSet = here, inventory.OfState(d.state), true
 	if err := d.in.applySettings(ctx, d.settings, d.resources); err != nil {
 		return err
 	}
-	d.session = sync.OnceValues(func() (*cloud.Session, error) {
-		region := estates.Regions(d.resources)[0]
+	d.session = sync.OnceValues(func() (*awsclient.Session, error) {
+		region := inventory.Regions(d.resources)[0]
 		if region == "" {
 			region = regionsOf(d.settings.evaluation, configuration.Listing{})[0]
 		}
@@ -94,11 +94,11 @@ func (d *drillRun) findEstates(ctx context.Context) error {
 		session, err := d.session()
 		if err == nil {
 			_, end := d.in.progress("Looking for ownership tags", 0)
-			name, err = estates.Detect(ctx, session, d.resources)
+			name, err = inventory.Detect(ctx, session, d.resources)
 			end()
 		}
 		if err != nil {
-			return fmt.Errorf("cannot read the estate's name from the tags; set it with -estate: %s", cloud.Message(err))
+			return fmt.Errorf("cannot read the estate's name from the tags; set it with -estate: %s", awsclient.Message(err))
 		}
 		add(name)
 	}
@@ -116,7 +116,7 @@ func (d *drillRun) findEstates(ctx context.Context) error {
 // compare runs the recovery, which gets nothing from the state, and checks its result.
 func (d *drillRun) compare(ctx context.Context) (*drill.Report, error) {
 	progress, end := d.in.rebuildProgress()
-	recovery, err := rebuild.Run(ctx, rebuild.Options{
+	recovery, err := recovery.Run(ctx, recovery.Options{
 		Dir: d.in.dir, CLI: d.executable.path, Tool: d.tool, Variables: d.cliArguments(),
 		Estates: d.names[:1], Location: d.location, Anywhere: d.anywhere, Version: Version, Guard: true, Progress: progress,
 	})
@@ -124,7 +124,7 @@ func (d *drillRun) compare(ctx context.Context) (*drill.Report, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := checkAccounts(estates.Accounts(d.resources), recovery.Accounts); err != nil {
+	if err := checkAccounts(inventory.Accounts(d.resources), recovery.Accounts); err != nil {
 		return nil, err
 	}
 	tree := d.in.tree
@@ -150,23 +150,25 @@ func checkAccounts(inState, searched []string) error {
 
 // checkUpdates fails the instances whose update the providers would reject. hashicorp/aws alone rejects none.
 func (d *drillRun) checkUpdates(ctx context.Context, report *drill.Report) error {
-	all := estates.OfState(d.in.tree.Moved(d.state))
+	all := inventory.OfState(d.in.tree.Moved(d.state))
 	if !d.settings.wrapped(slices.DeleteFunc(slices.Clone(all), isNative)) {
-		all = slices.DeleteFunc(all, func(h estates.Held) bool { return !isNative(h) })
+		all = slices.DeleteFunc(all, func(h inventory.Held) bool { return !isNative(h) })
 	}
 	if err := d.in.applySettings(ctx, d.settings, all); err != nil {
 		return err
 	}
 	_, end := d.in.progress("Checking ownership", 0)
 	defer end()
-	check := estates.UpdateCheck{Owner: d.owner(), Estates: d.names, Known: report.LiveTags, Session: d.session}
+	check := inventory.UpdateCheck{Owner: d.owner(), Estates: d.names, Known: report.LiveTags, Session: d.session}
 	report.Reject(check.Run(ctx, all))
 	return nil
 }
 
-func isNative(h estates.Held) bool { return strings.HasPrefix(h.Address.Type, ours) }
+func isNative(h inventory.Held) bool { return strings.HasPrefix(h.Address.Type, ours) }
 
-func (d *drillRun) owner() estates.Owner { return estates.Owner{Estate: d.names[0], Place: d.location} }
+func (d *drillRun) owner() inventory.Owner {
+	return inventory.Owner{Estate: d.names[0], Place: d.location}
+}
 
 func (d *drillRun) advisor(ctx context.Context) drill.Advisor {
 	lines, note := d.in.commandLines(d.cli, d.executable, d.variables), ""
@@ -180,10 +182,10 @@ func (d *drillRun) advisor(ctx context.Context) drill.Advisor {
 		Owner: d.owner(), Resources: d.resources, Declared: d.settings.declared(),
 		Plan: lines.tool + " plan" + lines.files, Apply: lines.tool + " apply" + lines.files, StateRm: lines.state("rm"),
 		Mark: lines.mark, MarkNote: note, ExceptionsPath: d.exceptionsPath(d.in.dir),
-		Preview: func(order estates.Order, resources []estates.Held) []estates.Result {
+		Preview: func(order inventory.Order, resources []inventory.Held) []inventory.Result {
 			session, err := d.session()
 			if err != nil {
-				return slices.Repeat([]estates.Result{{Result: estates.Failed, Why: err.Error()}}, len(resources))
+				return slices.Repeat([]inventory.Result{{Result: inventory.Failed, Why: err.Error()}}, len(resources))
 			}
 			step, end := d.in.tagProgress(false, len(resources))
 			defer end()

@@ -19,18 +19,18 @@ const estateInUseSummary = "Estate used by another state"
 
 // listEstate lists the resources of an estate. problems is the message to show if the listing has any.
 func (in *invocation) listEstate(
-	ctx context.Context, session *cloud.Session, name string, regions []string, state []estates.Held,
-) (live estates.Listing, problems string) {
+	ctx context.Context, session *awsclient.Session, name string, regions []string, state []inventory.Held,
+) (live inventory.Listing, problems string) {
 	for i, region := range regions {
 		regions[i] = cmp.Or(region, session.Region)
 	}
 	step, end := in.progress("Listing the estate "+name, -1)
 	defer end()
-	live = estates.Live(ctx, session, estates.Scope{Regions: regions, Estate: name, Known: state, Only: []string{name}}, step)
+	live = inventory.Live(ctx, session, inventory.Scope{Regions: regions, Estate: name, Known: state, Only: []string{name}}, step)
 	return live, "Another state may use the estate " + name + " already:\n" + diagnostics.Bullets(live.Problems)
 }
 
-func describeElsewhere(name string, found []estates.Elsewhere, here place.Place) string {
+func describeElsewhere(name string, found []inventory.Elsewhere, here location.Place) string {
 	var items []string
 	for _, e := range found {
 		items = append(items, strings.TrimSpace(e.Address+" "+e.ARN))
@@ -41,23 +41,23 @@ func describeElsewhere(name string, found []estates.Elsewhere, here place.Place)
 
 // checkCollisions stops before mark writes an address that a resource of another state has in the estate. preview is the
 // result of a dry run.
-func (in *invocation) checkCollisions(ctx context.Context, session *cloud.Session, r retagging, preview []estates.Result) error {
-	var changed []estates.Held
+func (in *invocation) checkCollisions(ctx context.Context, session *awsclient.Session, r retagging, preview []inventory.Result) error {
+	var changed []inventory.Held
 	for i, result := range preview {
-		if result.Result == estates.Changed {
+		if result.Result == inventory.Changed {
 			changed = append(changed, r.resources[i])
 		}
 	}
 	name := r.order.Estate
-	live, problems := in.listEstate(ctx, session, name, estates.Regions(r.resources), r.resources)
+	live, problems := in.listEstate(ctx, session, name, inventory.Regions(r.resources), r.resources)
 	if ctx.Err() != nil {
 		return fmt.Errorf("%w; run the same command again to finish", errInterrupted)
 	}
 	if len(live.Problems) > 0 {
 		in.warn(incompleteListingSummary, problems)
 	}
-	addresses := estates.AddressesOf(changed)
-	found := slices.DeleteFunc(r.order.BoundElsewhere(session, live, r.resources), func(e estates.Elsewhere) bool {
+	addresses := inventory.AddressesOf(changed)
+	found := slices.DeleteFunc(r.order.BoundElsewhere(session, live, r.resources), func(e inventory.Elsewhere) bool {
 		return !e.Collides || !e.IsAt(addresses)
 	})
 	if len(found) == 0 {

@@ -29,37 +29,37 @@ func (o *inventoryOptions) register(flags *flag.FlagSet) {
 
 // inventory lists, classifies and reports the resources of a scope. unsettled are blocks whose instances are unknown.
 func (o *inventoryOptions) inventory(
-	ctx context.Context, in *invocation, scope estates.Scope, unsettled []configuration.Unsettled,
+	ctx context.Context, in *invocation, scope inventory.Scope, unsettled []configuration.Unsettled,
 ) (int, error) {
 	if len(o.regions) > 0 {
 		scope.Regions = o.regions
 	} else if len(scope.Regions) == 0 {
-		scope.Regions = estates.Regions(scope.Known)
+		scope.Regions = inventory.Regions(scope.Known)
 	}
 	session, live, err := in.listAWS(ctx, scope)
 	if err != nil {
 		return Failed, err
 	}
-	objects, err := compute(ctx, in, "Classifying resources", func() ([]estates.Object, error) {
-		return estates.Audit(session, scope.Known, scope.Estate, live), nil
+	objects, err := compute(ctx, in, "Classifying resources", func() ([]inventory.Object, error) {
+		return inventory.Audit(session, scope.Known, scope.Estate, live), nil
 	})
 	if err != nil {
 		return Failed, err
 	}
 	for i, f := range objects {
 		covers := func(u configuration.Unsettled) bool { return u.Covers(f.Address) }
-		if f.Class == estates.Orphan && slices.ContainsFunc(unsettled, covers) {
-			objects[i].Class, objects[i].Why = estates.InState, "its block is declared, but the instance keys are not known"
+		if f.Class == inventory.Orphan && slices.ContainsFunc(unsettled, covers) {
+			objects[i].Class, objects[i].Why = inventory.InState, "its block is declared, but the instance keys are not known"
 		}
 	}
 	in.result = objects
 	if o.html != "" {
-		if err := estates.WritePage(o.html, objects); err != nil {
+		if err := inventory.WritePage(o.html, objects); err != nil {
 			return Failed, err
 		}
 		in.print("Wrote the report to %s.", o.html)
 	}
-	byClass := map[string][]estates.Object{}
+	byClass := map[string][]inventory.Object{}
 	for _, f := range objects {
 		byClass[f.Class] = append(byClass[f.Class], f)
 	}
@@ -77,7 +77,7 @@ func (o *inventoryOptions) inventory(
 	if scope.Estate != "" && len(live.Unlisted) > 0 { // declared resources could not be checked
 		return Findings, nil
 	}
-	for _, class := range estates.Classes {
+	for _, class := range inventory.Classes {
 		if class.Wrong && len(scope.Known) > 0 && len(byClass[class.Name]) > 0 {
 			return Findings, nil
 		}
@@ -86,11 +86,11 @@ func (o *inventoryOptions) inventory(
 }
 
 // printByTag counts the resources for each value of a tag.
-func printByTag(table io.Writer, objects []estates.Object, tag string) {
+func printByTag(table io.Writer, objects []inventory.Object, tag string) {
 	all, managed := map[string]int{}, map[string]int{}
 	for _, f := range objects {
 		value := cmp.Or(f.Tags[tag], "(not set)")
-		if all[value]++; f.Class == estates.InState {
+		if all[value]++; f.Class == inventory.InState {
 			managed[value]++
 		}
 	}
@@ -102,14 +102,14 @@ func printByTag(table io.Writer, objects []estates.Object, tag string) {
 }
 
 // printByClass lists the resources of each class. A comparison only counts those that are as expected.
-func printByClass(table io.Writer, byClass map[string][]estates.Object, compares bool) {
-	for _, class := range estates.Classes {
+func printByClass(table io.Writer, byClass map[string][]inventory.Object, compares bool) {
+	for _, class := range inventory.Classes {
 		objects := byClass[class.Name]
 		if len(objects) == 0 {
 			continue
 		}
 		say(table, "%s: %d, %s\n", class.Name, len(objects), class.Means)
-		if compares && (class.Known && !class.Wrong || class.Name == estates.Copied) {
+		if compares && (class.Known && !class.Wrong || class.Name == inventory.Copied) {
 			continue
 		}
 		for i, f := range objects {

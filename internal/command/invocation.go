@@ -20,7 +20,7 @@ var errInterrupted = errors.New("interrupted")
 type invocation struct {
 	description
 	// options are those of the command line, as they were typed. Value is "" for a switch.
-	options []place.Option
+	options []location.Option
 	// args are the positional arguments before dir.
 	args []string
 	dir  string

@@ -28,5 +28,5 @@ reads from AWS, and needs no configuration or state. Listings that fail are repo
 }
 
 func (c *listCommand) run(ctx context.Context, in *invocation) (int, error) {
-	return c.inventory(ctx, in, estates.Scope{}, nil)
+	return c.inventory(ctx, in, inventory.Scope{}, nil)
 }

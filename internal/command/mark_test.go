@@ -42,7 +42,7 @@ resource "aws_sns_topic" "old" {}
 resource "aws_sns_topic" "excluded" {}
 resource "aws_sns_topic" "aliased" { provider = aws.other }
 `})
-	here, err := place.Here()
+	here, err := location.Here()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -98,7 +98,7 @@ func indexedState(keys ...string) string {
 
 func TestMarkAssignsAddressesAndSlots(t *testing.T) {
 	enter(t, map[string]string{"main.tf": "", "terraform.tfstate": indexedState("0", "1", "2")})
-	here, err := place.Here()
+	here, err := location.Here()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -174,7 +174,7 @@ func TestMarkStopsAtAddressesOfAnotherState(t *testing.T) {
 	must(t, Fine, "mark", "-estate=shop-2", "-write")
 
 	// A collision that exists already does not keep either state from tagging its other resources.
-	fake.tags[topic("a")] = topicTags("shop", "a", markers.NewBinding(location(t)))
+	fake.tags[topic("a")] = topicTags("shop", "a", markers.NewBinding(currentLocation(t)))
 	delete(fake.tags, topic("b"))
 	must(t, Fine, "mark", "-estate=shop", "-write")
 	if got := fake.tags[topic("b")][markers.EstateKey]; got != "shop" {

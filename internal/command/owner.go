@@ -29,27 +29,27 @@ func (o *ownerOptions) register(flags *flag.FlagSet) {
 }
 
 // owner returns the estate, with the location of the state that belongs to the root module.
-func (o *ownerOptions) owner(in *invocation) (estates.Owner, error) {
+func (o *ownerOptions) owner(in *invocation) (inventory.Owner, error) {
 	dir := in.dir
 	if o.estate == "" {
-		return estates.Owner{}, errors.New("-estate is required; give the name that the provider block or TOFU_ESTATE sets")
+		return inventory.Owner{}, errors.New("-estate is required; give the name that the provider block or TOFU_ESTATE sets")
 	}
 	if err := markers.CheckEstate(o.estate); err != nil {
-		return estates.Owner{}, fmt.Errorf("-estate: %w", err)
+		return inventory.Owner{}, fmt.Errorf("-estate: %w", err)
 	}
 	files, err := os.ReadDir(dir)
 	if err != nil {
-		return estates.Owner{}, err
+		return inventory.Owner{}, err
 	}
 	if !slices.ContainsFunc(files, func(f os.DirEntry) bool { return configuration.IsConfiguration(f.Name()) }) {
 		if err := in.checkUnit(); err != nil {
-			return estates.Owner{}, err
+			return inventory.Owner{}, err
 		}
-		return estates.Owner{}, fmt.Errorf("the directory %q has no configuration files, so the state's backend is not "+
+		return inventory.Owner{}, fmt.Errorf("the directory %q has no configuration files, so the state's backend is not "+
 			"known; run the command in the root module's directory, or pass that as the last argument", dir)
 	}
-	here, err := place.In(dir)
-	return estates.Owner{Estate: o.estate, Place: here, Anywhere: o.anywhere}, err
+	here, err := location.In(dir)
+	return inventory.Owner{Estate: o.estate, Place: here, Anywhere: o.anywhere}, err
 }
 
 // checkLocation returns an error if a command would take a local state for the one that the directory really uses.
@@ -69,6 +69,6 @@ func (in *invocation) checkLocation() error {
 
 // hasDefaultBackend reports whether init has recorded no backend in dir.
 func hasDefaultBackend(dir string) bool {
-	backend, _ := place.ReadBackend(place.DataDir(dir)) // place.In reports a failure
+	backend, _ := location.ReadBackend(location.DataDir(dir)) // place.In reports a failure
 	return backend.Type == "local" && backend.Config == nil && !backend.StateStore
 }

@@ -64,10 +64,10 @@ func compute[T any](ctx context.Context, in *invocation, what string, work func(
 }
 
 // rebuildProgress shows the steps of a recovery one after the other.
-func (in *invocation) rebuildProgress() (report func(rebuild.Progress), end func()) {
-	var last rebuild.Progress
+func (in *invocation) rebuildProgress() (report func(recovery.Progress), end func()) {
+	var last recovery.Progress
 	step, endStep := func(int) {}, func() {}
-	return func(p rebuild.Progress) {
+	return func(p recovery.Progress) {
 		if p.Step != last.Step || p.Total != last.Total || p.Done < last.Done {
 			endStep()
 			step, endStep = in.progress(p.Step, p.Total)

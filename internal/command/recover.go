@@ -104,7 +104,7 @@ func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, 
 	if len(c.regions) == 0 {
 		c.regions = regionsOf(e, listing)
 	}
-	scope := estates.Scope{Regions: c.regions, Estate: owner.Estate, Only: []string{owner.Estate}, Known: declared(listing)}
+	scope := inventory.Scope{Regions: c.regions, Estate: owner.Estate, Only: []string{owner.Estate}, Known: declared(listing)}
 	session, live, err := in.listAWS(ctx, scope)
 	if err == nil && len(live.Unlisted) > 0 {
 		err = fmt.Errorf("resources of these types could not be listed, so an apply could create them a second time: %s",
@@ -113,8 +113,8 @@ func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, 
 	if err != nil {
 		return Failed, err
 	}
-	recovery := estates.Recovery{Owner: owner, Session: session, BeforeV6: mirror.LockedBefore(in.dir, "6.0.0")}
-	all, err := compute(ctx, in, "Matching resources", func() ([]estates.Import, error) {
+	recovery := inventory.Recovery{Owner: owner, Session: session, BeforeV6: mirror.LockedBefore(in.dir, "6.0.0")}
+	all, err := compute(ctx, in, "Matching resources", func() ([]inventory.Import, error) {
 		return recovery.Find(ctx, e, state, live), nil
 	})
 	if err != nil {
@@ -128,7 +128,7 @@ func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, 
 	return status, err
 }
 
-func (in *invocation) printImports(all []estates.Import) (int, error) {
+func (in *invocation) printImports(all []inventory.Import) (int, error) {
 	tagged, derived, notFound := 0, 0, newTable(in.errs)
 	for _, i := range all {
 		if i.ID == "" {

@@ -32,7 +32,7 @@ func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int,
 		return Failed, err
 	}
 	report, end := in.rebuildProgress()
-	result, err := rebuild.Run(ctx, rebuild.Options{
+	result, err := recovery.Run(ctx, recovery.Options{
 		Dir: in.dir, CLI: tool.path, Tool: tool.kind, Variables: c.cliArguments(), Prior: prior,
 		Estates: []string{owner.Estate}, Location: owner.Place, Anywhere: owner.Anywhere,
 		Orphans: c.orphans, Regions: c.regions, Version: Version, Guard: true, Progress: report,
@@ -115,23 +115,23 @@ func writeNewFile(path string, content []byte) (err error) {
 
 // rebuiltSections are the outcomes in the order of the report. Those without a heading are only counted.
 var rebuiltSections = []struct {
-	outcome        rebuild.Outcome
+	outcome        recovery.Outcome
 	count, heading string
 }{
-	{rebuild.Recovered, "recovered", ""},
-	{rebuild.Kept, "kept from the remaining state", ""},
-	{rebuild.Harmless, "left to the next apply", "Left to the next apply, without harm"},
-	{rebuild.Orphan, "orphaned", "Orphans"},
-	{rebuild.Partial, "recovered with problems", "Recovered with problems"},
-	{rebuild.Missing, "not recovered", "Not recovered"},
+	{recovery.Recovered, "recovered", ""},
+	{recovery.Kept, "kept from the remaining state", ""},
+	{recovery.Harmless, "left to the next apply", "Left to the next apply, without harm"},
+	{recovery.Orphan, "orphaned", "Orphans"},
+	{recovery.Partial, "recovered with problems", "Recovered with problems"},
+	{recovery.Missing, "not recovered", "Not recovered"},
 }
 
-func printRebuilt(in *invocation, result *rebuild.Result) {
-	byOutcome := map[rebuild.Outcome][]rebuild.Instance{}
+func printRebuilt(in *invocation, result *recovery.Result) {
+	byOutcome := map[recovery.Outcome][]recovery.Instance{}
 	var changing, counts []string
 	for _, i := range result.Instances {
 		byOutcome[i.Outcome] = append(byOutcome[i.Outcome], i)
-		if i.Outcome == rebuild.Recovered && len(i.Changes) > 0 {
+		if i.Outcome == recovery.Recovered && len(i.Changes) > 0 {
 			changing = append(changing, fmt.Sprintf("  %s: %s\n", i.Address, strings.Join(i.Changes, ", ")))
 		}
 	}
@@ -140,7 +140,7 @@ func printRebuilt(in *invocation, result *rebuild.Result) {
 	}
 	for _, section := range rebuiltSections {
 		all := byOutcome[section.outcome]
-		if len(all) > 0 || section.outcome == rebuild.Recovered {
+		if len(all) > 0 || section.outcome == recovery.Recovered {
 			counts = append(counts, fmt.Sprintf("%d %s", len(all), section.count))
 		}
 		if len(all) == 0 || section.heading == "" {

@@ -41,17 +41,17 @@ func (o *retagOptions) register(flags *flag.FlagSet) {
 
 // retagging is a change of ownership tags, with the advice to print around it.
 type retagging struct {
-	resources []estates.Held
-	order     estates.Order
-	variables []place.Option
+	resources []inventory.Held
+	order     inventory.Order
+	variables []location.Option
 	// exclusive is set if no address may be written that another state uses in the estate.
 	exclusive bool
 	// beforeWrite follows a dry run that found changes, and afterWrite a successful write.
 	beforeWrite, afterWrite string
 }
 
-func (r retagging) run(ctx context.Context, in *invocation, session *cloud.Session, write bool) ([]estates.Result, error) {
-	run := func(write bool) []estates.Result {
+func (r retagging) run(ctx context.Context, in *invocation, session *awsclient.Session, write bool) ([]inventory.Result, error) {
+	run := func(write bool) []inventory.Result {
 		step, end := in.tagProgress(write, len(r.resources))
 		defer end()
 		return r.order.Run(ctx, session, r.resources, write, step)
@@ -60,7 +60,7 @@ func (r retagging) run(ctx context.Context, in *invocation, session *cloud.Sessi
 		return run(write), nil
 	}
 	preview := run(false)
-	if !slices.ContainsFunc(preview, func(r estates.Result) bool { return r.Result == estates.Changed }) {
+	if !slices.ContainsFunc(preview, func(r inventory.Result) bool { return r.Result == inventory.Changed }) {
 		return preview, nil
 	}
 	if err := in.checkCollisions(ctx, session, r, preview); err != nil || !write {
@@ -70,20 +70,20 @@ func (r retagging) run(ctx context.Context, in *invocation, session *cloud.Sessi
 }
 
 // isUnbound reports whether only the location in a resource's tags can show that they are this state's.
-func isUnbound(h estates.Held) bool { return h.Taggable && h.Binding == "" }
+func isUnbound(h inventory.Held) bool { return h.Taggable && h.Binding == "" }
 
 // leavesUnbound reports whether a dry run leaves an unbound resource alone.
-func (r retagging) leavesUnbound(ctx context.Context, in *invocation, session *cloud.Session) bool {
-	r.resources = slices.DeleteFunc(slices.Clone(r.resources), func(h estates.Held) bool { return !isUnbound(h) })
+func (r retagging) leavesUnbound(ctx context.Context, in *invocation, session *awsclient.Session) bool {
+	r.resources = slices.DeleteFunc(slices.Clone(r.resources), func(h inventory.Held) bool { return !isUnbound(h) })
 	results, _ := r.run(ctx, in, session, false) // the run that follows reports an error
-	return slices.ContainsFunc(results, func(result estates.Result) bool { return result.Result == estates.Left })
+	return slices.ContainsFunc(results, func(result inventory.Result) bool { return result.Result == inventory.Left })
 }
 
 // warnAboutCopy names the resources that lose tags with another state location. A moved state and a copy look the same.
-func (r retagging) warnAboutCopy(in *invocation, results []estates.Result) {
+func (r retagging) warnAboutCopy(in *invocation, results []inventory.Result) {
 	var items []string
 	for i, result := range results {
-		if binding := r.resources[i].Binding; result.Result == estates.Changed && r.order.MayBeCopy(binding) {
+		if binding := r.resources[i].Binding; result.Result == inventory.Changed && r.order.MayBeCopy(binding) {
 			items = append(items, result.Address+": "+diagnostics.Location(markers.BindingPlace(binding)))
 		}
 	}
@@ -105,7 +105,7 @@ func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (
 	if r.order.Owner, err = o.owner(in); err != nil {
 		return Failed, err
 	}
-	session, err := openAWS(ctx, estates.Regions(r.resources)[0])
+	session, err := openAWS(ctx, inventory.Regions(r.resources)[0])
 	if err != nil {
 		return Failed, err
 	}
@@ -134,8 +134,8 @@ func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (
 		verb = "written"
 	}
 	in.print("Resources: %d %s, %d up to date, %d left alone, %d failed, %d untaggable.",
-		count[estates.Changed], verb, count[estates.Same], count[estates.Left], count[estates.Failed], count[estates.Untagged])
-	if n := count[estates.Skipped]; n > 0 {
+		count[inventory.Changed], verb, count[inventory.Same], count[inventory.Left], count[inventory.Failed], count[inventory.Untagged])
+	if n := count[inventory.Skipped]; n > 0 {
 		in.print("Skipped: %d, for the reasons above.", n)
 	}
 	if !r.order.Remove {
@@ -144,10 +144,10 @@ func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (
 	switch {
 	case ctx.Err() != nil:
 		return Failed, fmt.Errorf("%w; run the same command again to finish", errInterrupted)
-	case !o.write && count[estates.Changed] > 0:
+	case !o.write && count[inventory.Changed] > 0:
 		in.print("No tags were changed. To change them, add -write.%s", r.beforeWrite)
 		return Findings, nil
-	case count[estates.Left]+count[estates.Failed] > 0:
+	case count[inventory.Left]+count[inventory.Failed] > 0:
 		return Findings, nil
 	case o.write && r.afterWrite != "":
 		in.print("\n%s", r.afterWrite)
@@ -156,7 +156,7 @@ func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (
 }
 
 // printReasons lists the resources that were not tagged, up to maxListed for each reason.
-func printReasons(w io.Writer, results []estates.Result) error {
+func printReasons(w io.Writer, results []inventory.Result) error {
 	table, count := newTable(w), map[string]int{}
 	for _, r := range results {
 		if r.Why == "" {

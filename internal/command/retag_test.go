@@ -138,7 +138,7 @@ func TestCutOff(t *testing.T) {
 		resources = append(resources, fmt.Sprintf(`{"module":"module.net","mode":"managed","type":"aws_sns_topic","name":%q,"instances":[{"attributes":{"arn":%q,"tags":null,"tags_all":{"Team":"web"}}}]}`, name, topic(name)))
 	}
 	enter(t, map[string]string{"main.tf": "", "a.tfstate": `{"version":4,"resources":[` + strings.Join(resources, ",") + `]}`})
-	where, err := place.Here()
+	where, err := location.Here()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -203,7 +203,7 @@ func TestCutOff(t *testing.T) {
 
 // TestMove follows an address in a state that has been moved already, or not yet. A count that has come adds instances that nobody has moved.
 func TestMove(t *testing.T) {
-	if _, _, err := move([]estates.Held{{Address: markers.Address{Type: "aws_eip", Name: "a"}}}, "aws_eip.a", "aws_vpc.a"); err == nil {
+	if _, _, err := move([]inventory.Held{{Address: markers.Address{Type: "aws_eip", Name: "a"}}}, "aws_eip.a", "aws_vpc.a"); err == nil {
 		t.Error("an address becomes a VPC")
 	}
 	for _, c := range []struct{ held, from, to, want string }{
@@ -213,13 +213,13 @@ func TestMove(t *testing.T) {
 		{"aws_eip.a", "aws_eip.a[0]", "aws_eip.a", "aws_eip.a[0] -> aws_eip.a"},
 		{"module.m[0].aws_eip.a module.m[1].aws_eip.a", "module.m", "module.m[0]", "module.m.aws_eip.a -> module.m[0].aws_eip.a"},
 	} {
-		var all []estates.Held
+		var all []inventory.Held
 		for _, text := range strings.Fields(c.held) {
 			a, err := markers.Parse(text)
 			if err != nil {
 				t.Fatal(err)
 			}
-			all = append(all, estates.Held{Address: a})
+			all = append(all, inventory.Held{Address: a})
 		}
 		var got []string
 		moved, before, err := move(all, c.from, c.to)
@@ -261,7 +261,7 @@ resource "aws_route53_record" "here" {
   type    = "A"
 }
 `})
-	where, err := place.In("dir")
+	where, err := location.In("dir")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -282,7 +282,7 @@ resource "aws_route53_record" "here" {
 		t.Fatal(err)
 	}
 	out, _ := must(t, Findings, "recover", "-estate", "shop", "-json", "dir")
-	var said struct{ Recover []estates.Import }
+	var said struct{ Recover []inventory.Import }
 	if err := json.Unmarshal([]byte(out), &said); err != nil {
 		t.Fatal(err, out)
 	}

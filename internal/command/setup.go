@@ -47,7 +47,7 @@ program. It runs "init" if hashicorp/aws is not installed. It is safe to interru
 
 Give it the same variables as a plan. Credentials for the tags come from the environment. The CLI
 configuration is not changed. hashicorp/aws is stored once, in the user's cache directory or in
-` + setup.CacheVariable + `.
+` + install.CacheVariable + `.
 `,
 		success:  "Nothing is left to do.",
 		findings: "There are changes to write, some resources were not tagged, or the drill did not pass.",
@@ -79,9 +79,9 @@ func (c *setupCommand) register(flags *flag.FlagSet) {
 type setupResult struct {
 	Written bool `json:"written"`
 	// Changes are those that were made, or would be.
-	Changes   []string         `json:"changes"`
-	Resources []estates.Result `json:"resources,omitempty"`
-	Drill     any              `json:"drill,omitempty"`
+	Changes   []string           `json:"changes"`
+	Resources []inventory.Result `json:"resources,omitempty"`
+	Drill     any                `json:"drill,omitempty"`
 }
 
 // setupRun is one run of setup.
@@ -89,16 +89,16 @@ type setupRun struct {
 	*setupCommand
 	in           *invocation
 	executable   executable
-	installation *setup.Installation
+	installation *install.Installation
 	settings     providerSettings
 	// severalEstates is true if the provider blocks set different estates.
 	severalEstates bool
 	// emptyState is true if the state was read, and has no AWS resources.
 	emptyState bool
 	// state has all AWS resources of the state, which is at the location here.
-	state   []estates.Held
-	here    place.Place
-	session *cloud.Session
+	state   []inventory.Held
+	here    location.Place
+	session *awsclient.Session
 	// collides is true if another state has resources with the same estate and address.
 	collides bool
 	result   setupResult
@@ -106,8 +106,8 @@ type setupRun struct {
 
 func (s *setupRun) lines() commandLines { return s.in.commandLines(s.cli, s.executable, s.variables) }
 
-func (s *setupRun) owner(estate string) estates.Owner {
-	return estates.Owner{Estate: estate, Place: s.here, Anywhere: s.anywhere}
+func (s *setupRun) owner(estate string) inventory.Owner {
+	return inventory.Owner{Estate: estate, Place: s.here, Anywhere: s.anywhere}
 }
 
 // setupStep is one piece of work, with the changes that it makes. Without changes it is skipped.
@@ -176,7 +176,7 @@ func (s *setupRun) execute(ctx context.Context) (int, error) {
 		return Failed, err
 	}
 	status := Fine
-	if s.count(estates.Left)+s.count(estates.Failed) > 0 || s.collides {
+	if s.count(inventory.Left)+s.count(inventory.Failed) > 0 || s.collides {
 		status = Findings
 	}
 	if err := ctx.Err(); err != nil {

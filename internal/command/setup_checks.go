@@ -21,14 +21,14 @@ const wrongAccountSummary = "Wrong AWS account"
 
 // addPlanVariables adds the variables that TF_CLI_ARGS gives to a plan, which the command line overrides.
 func (c *setupCommand) addPlanVariables(dir string) error {
-	args, err := rebuild.PlanVariables()
-	var options []place.Option
+	args, err := recovery.PlanVariables()
+	var options []location.Option
 	for _, arg := range args {
 		name, value, _ := strings.Cut(strings.TrimPrefix(arg, "-"), "=")
 		if name == "var-file" && !filepath.IsAbs(value) {
 			value = filepath.Join(dir, value)
 		}
-		options = append(options, place.Option{Name: name, Value: value})
+		options = append(options, location.Option{Name: name, Value: value})
 	}
 	c.variables = append(options, c.variables...)
 	return err
@@ -57,7 +57,7 @@ func (s *setupRun) checkWorkspaces(ctx context.Context) error {
 	if err != nil {
 		return ctx.Err() // some backends have no workspaces
 	}
-	selected, _ := place.Workspace(place.DataDir(s.in.dir)) // the CLI has just read it
+	selected, _ := location.Workspace(location.DataDir(s.in.dir)) // the CLI has just read it
 	others := slices.DeleteFunc(strings.Fields(list), func(name string) bool { return name == "*" || name == selected })
 	if len(others) == 0 {
 		return nil
@@ -85,18 +85,18 @@ func (s *setupRun) isUnused(ctx context.Context, workspace string) bool {
 	defer end()
 	cmd := exec.Command(s.executable.path, "state", "pull") //nolint:gosec // G204: the user's own CLI.
 	cmd.Dir, cmd.Env = s.in.dir, append(os.Environ(), "TF_WORKSPACE="+workspace, "TF_INPUT=0")
-	text, err := child.Output(ctx, cmd)
+	text, err := tfcli.Output(ctx, cmd)
 	if err != nil {
 		return false
 	}
 	state, err := configuration.ParseState(text)
-	return err == nil && len(estates.OfState(state)) == 0
+	return err == nil && len(inventory.OfState(state)) == 0
 }
 
 // checkUndo stops if the state is older than some tags. They would stay, and nothing would respect them any more.
 // It also stops if the credentials reach none of the tags.
 func (s *setupRun) checkUndo() error {
-	if estates.InOtherAccounts(s.session, s.state) && s.isProtected() {
+	if inventory.InOtherAccounts(s.session, s.state) && s.isProtected() {
 		return stop(wrongAccountSummary, fmt.Sprintf("The credentials are of the account %s, which has none of the state's "+
 			"resources, so their tags cannot be removed. Nothing was changed.", s.session.Account),
 			"Put credentials of the resources' account into the environment, and run this command again.",
@@ -124,7 +124,7 @@ func (s *setupRun) isProtected() bool { return s.configuresEstate() || s.install
 func (s *setupRun) checkOtherOwners() error {
 	var left []string
 	for _, r := range s.result.Resources {
-		if r.Result == estates.Left && r.ARN != "" { // its tags were read
+		if r.Result == inventory.Left && r.ARN != "" { // its tags were read
 			left = append(left, r.Address+": "+r.Why)
 		}
 	}

@@ -150,7 +150,7 @@ func TestUndoTakesTheEstateFromTheState(t *testing.T) {
 
 	// The state still has the binding from before it was moved.
 	mustSetup(t, Failed, "-estate=shop -write", noDrill)
-	if got, want := fake.tags[topic("a")][markers.BindingKey], "u@"+location(t); got != want {
+	if got, want := fake.tags[topic("a")][markers.BindingKey], "u@"+currentLocation(t); got != want {
 		t.Errorf("a new setup wrote the binding %q, want %q", got, want)
 	}
 }
@@ -205,7 +205,7 @@ func TestSetupAfterTheStateWasMoved(t *testing.T) {
 	write(t, "terraform.tfstate", versionedState(t, "x", 2, moved, instance{name: "b", id: "b"}))
 	mustSetup(t, Failed, mustStop(t, fake, "-write", estateInUseSummary)[1], noDrill)
 	for _, name := range []string{"a", "b"} {
-		if got := fake.tags[topic(name)][markers.BindingKey]; markers.BindingPlace(got) != location(t) {
+		if got := fake.tags[topic(name)][markers.BindingKey]; markers.BindingPlace(got) != currentLocation(t) {
 			t.Errorf("%s has the binding %q", name, got)
 		}
 	}

@@ -20,7 +20,7 @@ import (
 const initPending = "estate-init-pending"
 
 func (s *setupRun) inspect(platform string) error {
-	machine, err := setup.ThisMachine(platform)
+	machine, err := install.ThisMachine(platform)
 	if err != nil {
 		return err
 	}
@@ -35,7 +35,7 @@ func (s *setupRun) cliPlatform(ctx context.Context) string {
 	cmd := exec.Command(s.executable.path, "version", "-json") //nolint:gosec // G204: the user's own CLI.
 	// Terraform would otherwise ask a server for its newest version.
 	cmd.Dir, cmd.Env = s.in.dir, append(os.Environ(), "CHECKPOINT_DISABLE=1")
-	out, _ := child.Output(ctx, cmd) // a CLI that does not run fails in a later step, with its own error
+	out, _ := tfcli.Output(ctx, cmd) // a CLI that does not run fails in a later step, with its own error
 	var version struct{ Platform string }
 	if start := bytes.IndexByte(out, '{'); start >= 0 { // a version manager may print before it
 		_ = json.NewDecoder(bytes.NewReader(out[start:])).Decode(&version)
@@ -49,7 +49,7 @@ func (s *setupRun) initialize(ctx context.Context) (bool, error) {
 	if err := s.inspect(platform); err != nil {
 		return false, err
 	}
-	i, pending := s.installation, filepath.Join(place.DataDir(s.in.dir), initPending)
+	i, pending := s.installation, filepath.Join(location.DataDir(s.in.dir), initPending)
 	_, err := os.Stat(pending)
 	needsInit := err == nil || !i.Available() || !i.Usable && !i.Wrapped
 	var steps []setupStep
@@ -102,7 +102,7 @@ func (s *setupRun) runCLI(ctx context.Context, args ...string) (string, error) {
 	defer end()
 	cmd := exec.Command(s.executable.path, args...) //nolint:gosec // G204: the user's own CLI.
 	cmd.Dir, cmd.Stderr = s.in.dir, &stderr
-	out, err := child.Output(ctx, cmd)
+	out, err := tfcli.Output(ctx, cmd)
 	if err != nil {
 		err = fmt.Errorf("%s %s: %w\n%s", s.executable.name(), args[0], err, strings.TrimSpace(stderr.String()))
 	}
@@ -147,7 +147,7 @@ func (s *setupRun) installStep() setupStep {
 }
 
 func (s *setupRun) warnAboutCLIConfiguration() {
-	if file, line := setup.DevOverride(s.tool); file != "" && !s.undo {
+	if file, line := install.DevOverride(s.tool); file != "" && !s.undo {
 		s.in.warn("Provider development override", fmt.Sprintf("The provider_installation block in %s makes %s bypass "+
 			"the wrapper. Remove this line from dev_overrides:\n  %s", file, s.executable.name(), line))
 	}

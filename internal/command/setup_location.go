@@ -15,8 +15,8 @@ import (
 
 // checkEstates stops at an estate whose resources are bound to another state location. It only warns if the estate is
 // this state's already and nothing would be added to it, as in a new clone after the state was moved.
-func (s *setupRun) checkEstates(ctx context.Context, session *cloud.Session, edits bool) error {
-	if estates.InOtherAccounts(session, s.state) { // where the name may well be in use for another deployment
+func (s *setupRun) checkEstates(ctx context.Context, session *awsclient.Session, edits bool) error {
+	if inventory.InOtherAccounts(session, s.state) { // where the name may well be in use for another deployment
 		return nil
 	}
 	for _, name := range s.estateNames() {
@@ -25,14 +25,14 @@ func (s *setupRun) checkEstates(ctx context.Context, session *cloud.Session, edi
 			return err
 		}
 		if s.anywhere {
-			found = slices.DeleteFunc(found, func(e estates.Elsewhere) bool { return !e.Collides })
+			found = slices.DeleteFunc(found, func(e inventory.Elsewhere) bool { return !e.Collides })
 		}
 		if len(found) == 0 {
 			continue
 		}
 		detail := s.describeEstateInUse(name, found)
-		established := s.count(estates.Same) > 0 || slices.ContainsFunc(found, isInState)
-		if edits || s.count(estates.Changed) > 0 || !established {
+		established := s.count(inventory.Same) > 0 || slices.ContainsFunc(found, isInState)
+		if edits || s.count(inventory.Changed) > 0 || !established {
 			return stop(estateInUseSummary, append(detail, "Nothing was changed. "+installOnlyHint+".")...)
 		}
 		s.in.warn(estateInUseSummary, strings.Join(detail, "\n\n"))
@@ -41,8 +41,8 @@ func (s *setupRun) checkEstates(ctx context.Context, session *cloud.Session, edi
 	return nil
 }
 
-func isInState(e estates.Elsewhere) bool { return e.InState }
-func collides(e estates.Elsewhere) bool  { return e.Collides }
+func isInState(e inventory.Elsewhere) bool { return e.InState }
+func collides(e inventory.Elsewhere) bool  { return e.Collides }
 
 // estateNames returns the estates that the configuration has after setup, including those of native provider blocks.
 func (s *setupRun) estateNames() []string {
@@ -55,13 +55,13 @@ func (s *setupRun) estateNames() []string {
 }
 
 // boundElsewhere lists an estate in the regions of the state and the configuration.
-func (s *setupRun) boundElsewhere(ctx context.Context, session *cloud.Session, name string) ([]estates.Elsewhere, error) {
-	regions := slices.Concat(estates.Regions(s.state), regionsOf(s.settings.evaluation, configuration.Listing{}))
+func (s *setupRun) boundElsewhere(ctx context.Context, session *awsclient.Session, name string) ([]inventory.Elsewhere, error) {
+	regions := slices.Concat(inventory.Regions(s.state), regionsOf(s.settings.evaluation, configuration.Listing{}))
 	live, problems := s.in.listEstate(ctx, session, name, regions, s.state)
 	switch {
 	case ctx.Err() != nil:
 		return nil, errInterrupted
-	case len(live.Unlisted) > 0 && s.count(estates.Changed) > 0:
+	case len(live.Unlisted) > 0 && s.count(inventory.Changed) > 0:
 		return nil, stop(incompleteListingSummary, problems, "Nothing was changed. Correct the cause, and run setup again.")
 	case len(live.Problems) > 0:
 		s.in.warn(incompleteListingSummary, problems)
@@ -71,7 +71,7 @@ func (s *setupRun) boundElsewhere(ctx context.Context, session *cloud.Session, n
 
 // describeEstateInUse returns the paragraphs of the message. The tags cannot show whether the other location is another
 // deployment or where this one used to be, so it has the steps for both.
-func (s *setupRun) describeEstateInUse(name string, found []estates.Elsewhere) []string {
+func (s *setupRun) describeEstateInUse(name string, found []inventory.Elsewhere) []string {
 	out := append([]string{describeElsewhere(name, found, s.here)}, s.separateEstateAdvice(name, found)...)
 	same := "If it is the same deployment, and its state was moved here or lost"
 	if slices.ContainsFunc(found, collides) {
@@ -85,7 +85,7 @@ func (s *setupRun) describeEstateInUse(name string, found []estates.Elsewhere) [
 	return out
 }
 
-func (s *setupRun) separateEstateAdvice(name string, found []estates.Elsewhere) []string {
+func (s *setupRun) separateEstateAdvice(name string, found []inventory.Elsewhere) []string {
 	const separate = "If this is a separate deployment, such as another environment or a copy, give it an estate of its own"
 	other := name + "-2"
 	var out []string
@@ -116,7 +116,7 @@ func (s *setupRun) separateEstateAdvice(name string, found []estates.Elsewhere) 
 	case slices.ContainsFunc(found, isInState):
 		out = append(out, "A copy must not keep the original's state, so start it with an empty one. To divide the resources "+
 			"between two states, follow "+diagnostics.TransferGuide+".")
-	case s.count(estates.Same) > 0:
+	case s.count(inventory.Same) > 0:
 		out = append(out, fmt.Sprintf("Setup then says how to change the tags that this state has written for %q to %q.", name, other))
 	}
 	return out

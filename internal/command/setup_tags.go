@@ -20,12 +20,12 @@ import (
 const installOnlyHint = "To install the wrapper without access to the state or AWS, use -install-only"
 
 // previewTags reads the state and the tags, and makes the checks that need them. It returns the resources to tag.
-func (s *setupRun) previewTags(ctx context.Context, edits bool) ([]estates.Held, error) {
+func (s *setupRun) previewTags(ctx context.Context, edits bool) ([]inventory.Held, error) {
 	resources, err := s.wrappedResources(ctx)
 	if err != nil || len(resources) == 0 && s.undo {
 		return nil, err
 	}
-	if s.here, err = place.In(s.in.dir); err != nil {
+	if s.here, err = location.In(s.in.dir); err != nil {
 		return nil, err
 	}
 	if len(resources) > 0 && !s.undo {
@@ -33,7 +33,7 @@ func (s *setupRun) previewTags(ctx context.Context, edits bool) ([]estates.Held,
 			return nil, err
 		}
 	}
-	region := cmp.Or(estates.Regions(resources)[0], regionsOf(s.settings.evaluation, configuration.Listing{})[0])
+	region := cmp.Or(inventory.Regions(resources)[0], regionsOf(s.settings.evaluation, configuration.Listing{})[0])
 	switch s.session, err = openAWS(ctx, region); {
 	case err != nil && len(resources) == 0 && ctx.Err() == nil: // no tags are written, and a plan checks each create
 		s.in.warn(incompleteListingSummary, "Another state may use the estate already. AWS could not be asked: "+err.Error())
@@ -65,15 +65,15 @@ func (s *setupRun) tagStep(ctx context.Context, edits bool) (setupStep, error) {
 		s.warnAboutUnlistedTags()
 	}
 	step := setupStep{apply: func() error {
-		before := s.count(estates.Failed)
+		before := s.count(inventory.Failed)
 		s.retag(ctx, resources, true)
-		if n := s.count(estates.Failed) - before; n > 0 && s.undo { // the wrapper stays for as long as its tags do
+		if n := s.count(inventory.Failed) - before; n > 0 && s.undo { // the wrapper stays for as long as its tags do
 			return fmt.Errorf("cannot change the tags of %s, so the wrapper is still installed. Correct the cause, or remove "+
 				"estate from the provider blocks and apply, which removes the tags. Then run the same command again", countResources(n))
 		}
 		return nil
 	}}
-	if n := s.count(estates.Changed); n > 0 && s.undo {
+	if n := s.count(inventory.Changed); n > 0 && s.undo {
 		step.changes = []string{"Remove the ownership tags from " + countResources(n)}
 	} else if n > 0 {
 		step.changes = []string{"Write ownership tags on " + countResources(n)}
@@ -86,7 +86,7 @@ func (s *setupRun) tagStep(ctx context.Context, edits bool) (setupStep, error) {
 func (s *setupRun) warnAboutUnlistedTags() {
 	var addresses []string
 	for _, r := range s.result.Resources {
-		if a, err := arn.Parse(r.ARN); err == nil && r.Result == estates.Same && a.Service != "ec2" && !tagging.OneByOne(a) {
+		if a, err := arn.Parse(r.ARN); err == nil && r.Result == inventory.Same && a.Service != "ec2" && !tagging.OneByOne(a) {
 			addresses = append(addresses, r.Address)
 		}
 	}
@@ -106,7 +106,7 @@ func countResources(n int) string {
 }
 
 // wrappedResources returns the hashicorp/aws resources in the state that have an estate, which is set in each.
-func (s *setupRun) wrappedResources(ctx context.Context) ([]estates.Held, error) {
+func (s *setupRun) wrappedResources(ctx context.Context) ([]inventory.Held, error) {
 	text, err := s.in.pullState(ctx, s.executable, s.variables)
 	if err != nil {
 		return nil, fmt.Errorf("reading the state: %w\n\n%s", err, installOnlyHint)
@@ -115,14 +115,14 @@ func (s *setupRun) wrappedResources(ctx context.Context) ([]estates.Held, error)
 	if err != nil {
 		return nil, err
 	}
-	all := estates.OfState(state)
+	all := inventory.OfState(state)
 	s.settings.variablesSet = true
 	if err := s.in.applySettings(ctx, s.settings, all); err != nil {
 		return nil, err
 	}
 	declared := s.estatesByResource()
 	s.state, s.emptyState = all, len(all) == 0
-	var out []estates.Held
+	var out []inventory.Held
 	for _, h := range all {
 		estate, ok := declared[h.Address.Block().String()]
 		if !ok && !s.severalEstates || s.undo && estate == "" {
@@ -139,15 +139,15 @@ func (s *setupRun) wrappedResources(ctx context.Context) ([]estates.Held, error)
 }
 
 // retag does the work of mark for each estate, and records the results.
-func (s *setupRun) retag(ctx context.Context, all []estates.Held, write bool) {
-	byEstate := map[string][]estates.Held{}
+func (s *setupRun) retag(ctx context.Context, all []inventory.Held, write bool) {
+	byEstate := map[string][]inventory.Held{}
 	for _, h := range all {
 		byEstate[h.Provider.Estate] = append(byEstate[h.Provider.Estate], h)
 	}
 	step, end := s.in.tagProgress(write, len(all))
 	defer end()
 	s.result.Resources = nil
-	order := estates.Order{Remove: s.undo, OnlyHere: true, InState: estates.AddressesOf(all), Declared: s.settings.declared()}
+	order := inventory.Order{Remove: s.undo, OnlyHere: true, InState: inventory.AddressesOf(all), Declared: s.settings.declared()}
 	for _, name := range slices.Sorted(maps.Keys(byEstate)) {
 		order.Owner = s.owner(name)
 		s.result.Resources = append(s.result.Resources, order.Run(ctx, s.session, byEstate[name], write, step)...)
@@ -155,13 +155,13 @@ func (s *setupRun) retag(ctx context.Context, all []estates.Held, write bool) {
 }
 
 // deniedReads returns the IAM actions that the preview was denied, and those that a recovery's listings would be.
-func (s *setupRun) deniedReads(ctx context.Context, session *cloud.Session, all []estates.Held) []string {
+func (s *setupRun) deniedReads(ctx context.Context, session *awsclient.Session, all []inventory.Held) []string {
 	_, end := s.in.progress("Checking permissions", 0)
 	defer end()
-	denied, tried, results := map[string]bool{}, map[string]bool{}, map[string]estates.Result{}
+	denied, tried, results := map[string]bool{}, map[string]bool{}, map[string]inventory.Result{}
 	note := func(_ map[string]map[string]string, err error) {
-		if cloud.IsDenied(err) {
-			denied[cmp.Or(cloud.DeniedAction(err), cloud.Message(err))] = true
+		if awsclient.IsDenied(err) {
+			denied[cmp.Or(awsclient.DeniedAction(err), awsclient.Message(err))] = true
 		}
 	}
 	first := func(call string) bool {
@@ -176,7 +176,7 @@ func (s *setupRun) deniedReads(ctx context.Context, session *cloud.Session, all 
 		if r.ARN == "" { // untaggable, or in another account
 			continue
 		}
-		if r.Result == estates.Failed && first(at.Region+h.Address.Type) {
+		if r.Result == inventory.Failed && first(at.Region+h.Address.Type) {
 			note(tagging.Read(ctx, at, []string{r.ARN}))
 		}
 		switch {
@@ -202,7 +202,7 @@ func (s *setupRun) count(result string) (n int) {
 }
 
 func (s *setupRun) printUntagged() error {
-	if s.in.json || !slices.ContainsFunc(s.result.Resources, func(r estates.Result) bool { return r.Why != "" }) {
+	if s.in.json || !slices.ContainsFunc(s.result.Resources, func(r inventory.Result) bool { return r.Why != "" }) {
 		return nil
 	}
 	s.in.print("\nThe tags of these resources stay as they are:")
@@ -210,7 +210,7 @@ func (s *setupRun) printUntagged() error {
 	if !s.undo {
 		s.in.printTransfer(s.lines(), cmp.Or(s.estate, "NAME"), s.result.Resources)
 	}
-	if s.write && s.count(estates.Failed) > 0 {
+	if s.write && s.count(inventory.Failed) > 0 {
 		s.in.print("\nFor those that failed, correct the cause and run this command again. Or, when it has finished, run\n"+
 			"\"%s\", which changes the tags through hashicorp/aws.", s.lines().cli("apply"))
 	}

@@ -43,7 +43,7 @@ func enterInitialized(t *testing.T, files map[string]string) *awsFake {
 		"registry.opentofu.org/hashicorp/aws", hash)
 	noErrors(t, err, os.WriteFile(".terraform.lock.hcl", lock, 0o600), os.Chmod("bin/tofu", 0o700))
 	t.Setenv("PATH", bin+":"+os.Getenv("PATH"))
-	t.Setenv(setup.CacheVariable, t.TempDir())
+	t.Setenv(install.CacheVariable, t.TempDir())
 	t.Setenv("TOFU_ESTATE_AWS", "")
 	fake := startFake(t)
 	fake.tags = map[string]map[string]string{}
@@ -224,7 +224,7 @@ func TestSetupRunsInitUntilItSucceeds(t *testing.T) {
 	enterInitialized(t, map[string]string{"main.tf": "", "terraform.tfstate": "never read"})
 	mustSetup(t, Fine, "-install-only -write", "No estate configured")
 	installed := setupFiles()
-	for _, lost := range []string{".terraform", os.Getenv(setup.CacheVariable)} {
+	for _, lost := range []string{".terraform", os.Getenv(install.CacheVariable)} {
 		noErrors(t, os.RemoveAll(lost), os.WriteFile("offline", nil, 0o600)) //nolint:gosec // G703: the test's own directory.
 		mustSetup(t, Findings, "-install-only", `Run "tofu init"`)
 		mustSetup(t, Failed, "-install-only -write", "with the options that it needs")

@@ -19,18 +19,18 @@ const (
 // awaitListing waits until AWS lists the tags that were just written, because the drill finds resources by them. It
 // warns about those that are not listed within the limit.
 func (s *setupRun) awaitListing(ctx context.Context) error {
-	if s.count(estates.Changed) == 0 {
+	if s.count(inventory.Changed) == 0 {
 		return nil
 	}
 	deadline := time.Now().Add(s.wait)
-	pending, err := estates.Unlisted(ctx, s.session, s.result.Resources)
+	pending, err := inventory.Unlisted(ctx, s.session, s.result.Resources)
 	if len(pending) > 0 && s.wait > 0 {
 		s.in.print("\nWaiting up to %s until AWS lists the new tags of %s.", s.wait, countResources(len(pending)))
 		step, end := s.in.progress("Waiting for the tags to be listed", len(pending))
 		pause := firstPause
-		for len(pending) > 0 && !cloud.IsDenied(err) && time.Now().Before(deadline) && sleep(ctx, min(pause, time.Until(deadline))) {
+		for len(pending) > 0 && !awsclient.IsDenied(err) && time.Now().Before(deadline) && sleep(ctx, min(pause, time.Until(deadline))) {
 			before := len(pending)
-			pending, err = estates.Unlisted(ctx, s.session, pending)
+			pending, err = inventory.Unlisted(ctx, s.session, pending)
 			step(before - len(pending))
 			pause = min(2*pause, longestPause)
 		}
@@ -45,7 +45,7 @@ func (s *setupRun) awaitListing(ctx context.Context) error {
 	}
 	heading := fmt.Sprintf("After %s, AWS does not list the new tags of these resources, so the drill may not find them:", s.wait)
 	if err != nil {
-		heading = fmt.Sprintf("The new tags of these resources could not be listed (%s):", cloud.Message(err))
+		heading = fmt.Sprintf("The new tags of these resources could not be listed (%s):", awsclient.Message(err))
 	}
 	s.in.warn("Tags not listed yet", diagnostics.Listed(heading, abridged(addresses))+"\n\n"+
 		diagnostics.Advice("In a few minutes, run", s.lines().own("drill", s.cliOption())))

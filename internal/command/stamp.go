@@ -168,7 +168,7 @@ func (c *stampCommand) stamper(in *invocation) (*stamper, bool) {
 	s.supplement()
 	line := c.variables
 	if v := in.tree.Root.Variables[moduleVariable]; v != nil && v.Default == cty.NilVal { // a module that stands for the root, unless somebody says otherwise
-		line = append([]place.Option{{Name: "var", Value: moduleVariable + "="}}, line...)
+		line = append([]location.Option{{Name: "var", Value: moduleVariable + "="}}, line...)
 	}
 	values, diags := configuration.ReadValues(in.tree, os.Environ(), line)
 	in.add(slices.DeleteFunc(diags, func(d *hcl.Diagnostic) bool { // addresses seldom need the values

@@ -13,12 +13,12 @@ import (
 const notCurrentSummary = "State is not the current one"
 
 // storedState returns the state that the backend has now. It runs the CLI only for a remote or encrypted state.
-func (in *invocation) storedState(ctx context.Context, variables []place.Option) (*configuration.State, error) {
+func (in *invocation) storedState(ctx context.Context, variables []location.Option) (*configuration.State, error) {
 	tree, diags := (&configOptions{variables: variables}).loadTree(in.dir)
 	if tree.Root == nil {
 		return nil, diags
 	}
-	if backend, err := place.ReadBackend(place.DataDir(in.dir)); err == nil && !backend.StateStore {
+	if backend, err := location.ReadBackend(location.DataDir(in.dir)); err == nil && !backend.StateStore {
 		if state, err := interruptible(ctx, tree.LocalState); err == nil || ctx.Err() != nil {
 			return state, err
 		}
@@ -36,7 +36,7 @@ func (in *invocation) storedState(ctx context.Context, variables []place.Option)
 
 // currentState returns the state that -state or a pipe gives, or else the backend's. It rejects a copy that the backend
 // has superseded, because tags that were written since would be set back.
-func (in *invocation) currentState(ctx context.Context, path string, variables []place.Option) (*configuration.State, error) {
+func (in *invocation) currentState(ctx context.Context, path string, variables []location.Option) (*configuration.State, error) {
 	if path = orPipe(ctx, path); path == "" {
 		if err := in.checkUnit(); err != nil {
 			return nil, err
@@ -80,7 +80,7 @@ func checkCurrent(given, stored *configuration.State) error {
 }
 
 // currentResources returns the AWS resources of currentState. It is an error if there are none.
-func (in *invocation) currentResources(ctx context.Context, path string, variables ...place.Option) ([]estates.Held, error) {
+func (in *invocation) currentResources(ctx context.Context, path string, variables ...location.Option) ([]inventory.Held, error) {
 	state, err := in.currentState(ctx, path, variables)
 	if err != nil {
 		return nil, err

@@ -39,9 +39,9 @@ func topicTags(estate, name, binding string) map[string]string {
 	return map[string]string{markers.EstateKey: estate, markers.AddressKeys[0]: "aws_sns_topic." + name, markers.BindingKey: binding}
 }
 
-func location(t *testing.T) string {
+func currentLocation(t *testing.T) string {
 	t.Helper()
-	here, err := place.In(".")
+	here, err := location.In(".")
 	noErrors(t, err)
 	return here.Word
 }
@@ -102,7 +102,7 @@ func TestRestoredStateWritesNothing(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			fake := enterInitialized(t, map[string]string{"main.tf": "provider \"aws\" { estate = \"shop\" }\n" +
 				`resource "aws_sns_topic" "new" {}`})
-			here := strings.NewReplacer("HERE", location(t))
+			here := strings.NewReplacer("HERE", currentLocation(t))
 			for i := range c.state {
 				c.state[i].binding = here.Replace(c.state[i].binding)
 			}
@@ -131,7 +131,7 @@ func TestRestoredStateWritesNothing(t *testing.T) {
 
 func TestStateThatIsNewerThanItsTagsWritesThem(t *testing.T) {
 	fake := enterInitialized(t, map[string]string{"main.tf": ""})
-	u, w := "u@"+location(t), "w@"+location(t)
+	u, w := "u@"+currentLocation(t), "w@"+currentLocation(t)
 	write(t, "terraform.tfstate", versionedState(t, "x", 1, instance{"b", "1", "a", u}, instance{"a", "2", "b", w}))
 	fake.tags = map[string]map[string]string{topic("1"): topicTags("shop", "a", u), topic("2"): topicTags("shop", "b", w)}
 	must(t, Fine, "mark", "-estate=shop", "-write")
@@ -147,7 +147,7 @@ func TestAdoptKeepsTheBindingOfTheState(t *testing.T) {
 		"main.tf": "", "terraform.tfstate": versionedState(t, "x", 1, instance{"a", "1", "a", binding}),
 	})
 	for want, before := range map[string]map[string]string{
-		"u@" + location(t) + " -from=whole": topicTags("whole", "a", binding), binding: {"Team": "web"},
+		"u@" + currentLocation(t) + " -from=whole": topicTags("whole", "a", binding), binding: {"Team": "web"},
 	} {
 		want, from, _ := strings.Cut(want, " ")
 		fake.tags[topic("1")] = maps.Clone(before)

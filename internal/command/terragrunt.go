@@ -31,7 +31,7 @@ func containsAny(dir string, names ...string) bool {
 
 // isWorkingCopy reports whether Terragrunt has copied a unit to dir, to run the CLI there.
 func isWorkingCopy(dir string) bool {
-	return setup.TerragruntUnit(dir) != "" || containsAny(dir, ".terragrunt-source-version", ".terragrunt-module-manifest")
+	return install.TerragruntUnit(dir) != "" || containsAny(dir, ".terragrunt-source-version", ".terragrunt-module-manifest")
 }
 
 // bypassesTerragrunt reports whether dir is a unit in which the CLI would lack what Terragrunt adds: the backend, the
@@ -41,13 +41,13 @@ func bypassesTerragrunt(dir string) bool {
 		return false
 	}
 	// Before 1.0, Terragrunt initializes a unit without a source in the unit's own directory.
-	_, err := os.Stat(place.DataDir(dir))
+	_, err := os.Stat(location.DataDir(dir))
 	return err != nil || containsAny(dir, ".terragrunt-cache") || !startedByTerragrunt()
 }
 
 // lacksUnitBackend reports whether dir is a unit whose backend is initialized elsewhere, or not at all.
 func lacksUnitBackend(dir string) bool {
-	_, err := os.Stat(place.DataDir(dir))
+	_, err := os.Stat(location.DataDir(dir))
 	return bypassesTerragrunt(dir) && (err != nil || containsAny(dir, ".terragrunt-cache") && hasDefaultBackend(dir))
 }
 

@@ -16,18 +16,18 @@ import (
 
 // Account finds the resources of some estates in one AWS account. It is safe for concurrent use.
 type Account struct {
-	open    func() (*cloud.Session, error)
+	open    func() (*awsclient.Session, error)
 	estates []string
 	// results has a *result for each resultKey.
 	results sync.Map
 }
 
 // New returns an Account that calls open when it first needs AWS. In its methods, region "" is the provider's.
-func New(open func() (*cloud.Session, error), estates []string) *Account {
+func New(open func() (*awsclient.Session, error), estates []string) *Account {
 	return &Account{open: sync.OnceValues(open), estates: slices.Clone(estates)}
 }
 
-func (a *Account) session(region string) (*cloud.Session, error) {
+func (a *Account) session(region string) (*awsclient.Session, error) {
 	s, err := a.open()
 	if err != nil {
 		return nil, err

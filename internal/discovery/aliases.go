@@ -35,7 +35,7 @@ type replication struct {
 }
 
 // replicationChecks has a check for each kind of resource whose replicas have its ARN in other regions.
-var replicationChecks = map[string]func(context.Context, *cloud.Session, arn.ARN) (replication, error){
+var replicationChecks = map[string]func(context.Context, *awsclient.Session, arn.ARN) (replication, error){
 	"dynamodb:table":        tableReplication,
 	"kms:key":               keyReplication,
 	"secretsmanager:secret": secretReplication,
@@ -47,7 +47,7 @@ var replicationChecks = map[string]func(context.Context, *cloud.Session, arn.ARN
 // A restored or promoted copy has the same tags as a replica, so the service is asked wherever ARNs differ only in the
 // region and have the same owner. If that fails, the ARN counts itself, and is in failed if it has ownership tags.
 func Aliases(
-	ctx context.Context, s *cloud.Session, listing map[string]map[string]string, inState map[string]bool,
+	ctx context.Context, s *awsclient.Session, listing map[string]map[string]string, inState map[string]bool,
 ) (aliases map[string]string, failed map[string]error) {
 	aliases, failed = tagrules.SecondARNs(listing), map[string]error{}
 	maps.DeleteFunc(aliases, func(name, _ string) bool { return inState[name] })
@@ -107,7 +107,7 @@ type member struct {
 }
 
 // describeMembers returns the members of a set, beginning with those that should represent it.
-func describeMembers(ctx context.Context, s *cloud.Session, names []string, inState map[string]bool) (members []member) {
+func describeMembers(ctx context.Context, s *awsclient.Session, names []string, inState map[string]bool) (members []member) {
 	for _, name := range names {
 		a, _ := arn.Parse(name)
 		r, err := replicationChecks[a.Service+":"+imports.Kind(a.Resource)](ctx, s.In(a.Region), a)
@@ -134,7 +134,7 @@ func withPrimary(a arn.ARN, region string) replication {
 	return replication{set: region, rank: 1}
 }
 
-func secretReplication(ctx context.Context, s *cloud.Session, a arn.ARN) (replication, error) {
+func secretReplication(ctx context.Context, s *awsclient.Session, a arn.ARN) (replication, error) {
 	out, err := secretsAPI(s).DescribeSecret(ctx, &secretsmanager.DescribeSecretInput{SecretId: aws.String(a.String())})
 	if err != nil {
 		return replication{}, err
@@ -142,7 +142,7 @@ func secretReplication(ctx context.Context, s *cloud.Session, a arn.ARN) (replic
 	return withPrimary(a, aws.ToString(out.PrimaryRegion)), nil
 }
 
-func keyReplication(ctx context.Context, s *cloud.Session, a arn.ARN) (replication, error) {
+func keyReplication(ctx context.Context, s *awsclient.Session, a arn.ARN) (replication, error) {
 	out, err := kmsAPI(s).DescribeKey(ctx, &kms.DescribeKeyInput{KeyId: aws.String(a.String())})
 	if err != nil {
 		return replication{}, err
@@ -154,7 +154,7 @@ func keyReplication(ctx context.Context, s *cloud.Session, a arn.ARN) (replicati
 }
 
 // tableReplication ranks by age, because a global table has no primary.
-func tableReplication(ctx context.Context, s *cloud.Session, a arn.ARN) (replication, error) {
+func tableReplication(ctx context.Context, s *awsclient.Session, a arn.ARN) (replication, error) {
 	name := strings.TrimPrefix(a.Resource, "table/")
 	out, err := dynamoDBAPI(s).DescribeTable(ctx, &dynamodb.DescribeTableInput{TableName: &name})
 	if err != nil || out.Table == nil {

@@ -12,7 +12,7 @@ func TestListHasAClusterOnce(t *testing.T) {
 	s, _ := canned.New(t, canned.Answers{"GetResources": {canned.TaggedResources(
 		cluster, "aws_rds_cluster.a", canned.ARN("rds", "cluster:cluster-qk3vw7zt5mhx2jrn4bpy6dsgle"), "aws_rds_cluster.a",
 	)}})
-	listing, err := New(func() (*cloud.Session, error) { return s, nil }, []string{"prod"}).List(t.Context(), "aws_rds_cluster", "")
+	listing, err := New(func() (*awsclient.Session, error) { return s, nil }, []string{"prod"}).List(t.Context(), "aws_rds_cluster", "")
 	if err != nil || len(listing.Tags) != 1 || listing.Tags[cluster] == nil {
 		t.Errorf("got %v, %v", listing.Tags, err)
 	}

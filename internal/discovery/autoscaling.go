@@ -15,7 +15,7 @@ import (
 )
 
 // groupTags lists the estates' Auto Scaling groups, which the tagging API omits.
-func (a *Account) groupTags(ctx context.Context, s *cloud.Session) (tagsByName, error) {
+func (a *Account) groupTags(ctx context.Context, s *awsclient.Session) (tagsByName, error) {
 	const filterValues, pageSize = 5, 100 // the API's limits
 	out := tagsByName{}
 	for estates := range slices.Chunk(a.estates, filterValues) {
@@ -26,7 +26,7 @@ func (a *Account) groupTags(ctx context.Context, s *cloud.Session) (tagsByName, 
 		err := eachPage(ctx, p, func(page *autoscaling.DescribeAutoScalingGroupsOutput) {
 			for _, group := range page.AutoScalingGroups {
 				if aws.ToString(group.Status) == "" { // only a group that is being deleted has a status
-					out[aws.ToString(group.AutoScalingGroupARN)] = cloud.TagMap(group.Tags)
+					out[aws.ToString(group.AutoScalingGroupARN)] = awsclient.TagMap(group.Tags)
 				}
 			}
 		})
@@ -48,7 +48,7 @@ func trafficSources(ctx context.Context, q *query) error {
 			}
 		}
 	})
-	if cloud.HasCode(err, "ValidationError") && strings.Contains(cloud.Message(err), "not found") {
+	if awsclient.HasCode(err, "ValidationError") && strings.Contains(awsclient.Message(err), "not found") {
 		return nil
 	}
 	return err

@@ -37,7 +37,7 @@ func (a *Account) Bound(ctx context.Context, region, binding string) ([]string, 
 	if err != nil {
 		return nil, err
 	}
-	return cloud.Kept[batches](s).bindings.Do(ctx, binding, batch.Limits{Size: tagging.ReadAtOnce, Wait: batchWait},
+	return awsclient.Kept[batches](s).bindings.Do(ctx, binding, batch.Limits{Size: tagging.ReadAtOnce, Wait: batchWait},
 		func(ctx context.Context, bindings []string) (map[string][]string, error) {
 			return tagging.EC2Bound(ctx, s, bindings)
 		})
@@ -50,7 +50,7 @@ func (a *Account) IsNameFree(ctx context.Context, typeName, region, name string)
 	if err != nil || typeName != "aws_cloudwatch_log_group" {
 		return false
 	}
-	b := cloud.Kept[batches](s)
+	b := awsclient.Kept[batches](s)
 	if b.logGroupsFailed.Load() {
 		return false
 	}
@@ -65,7 +65,7 @@ func (a *Account) IsNameFree(ctx context.Context, typeName, region, name string)
 }
 
 // existingLogGroups returns which of up to logGroupsAtOnce names exist.
-func existingLogGroups(ctx context.Context, s *cloud.Session, names []string) (map[string]bool, error) {
+func existingLogGroups(ctx context.Context, s *awsclient.Session, names []string) (map[string]bool, error) {
 	out := map[string]bool{}
 	return out, eachToken(func(token *string) (*string, error) {
 		in := &cloudwatchlogs.DescribeLogGroupsInput{LogGroupIdentifiers: names, NextToken: token}

@@ -29,9 +29,9 @@ import (
 type own[C any] struct{ client C }
 
 // client returns the accessor of a service's client. endpoint is the service's name in the endpoints block.
-func client[C, O any](endpoint string, build func(aws.Config, ...func(*O)) C) func(*cloud.Session) C {
-	return func(s *cloud.Session) C {
-		return cloud.Client(s, endpoint, func(c aws.Config) own[C] { return own[C]{build(c)} }).client
+func client[C, O any](endpoint string, build func(aws.Config, ...func(*O)) C) func(*awsclient.Session) C {
+	return func(s *awsclient.Session) C {
+		return awsclient.Client(s, endpoint, func(c aws.Config) own[C] { return own[C]{build(c)} }).client
 	}
 }
 
@@ -54,7 +54,7 @@ var (
 )
 
 // eachPage calls visit for every page of a paginator.
-func eachPage[O, P any](ctx context.Context, p cloud.Pager[O, P], visit func(O)) error {
+func eachPage[O, P any](ctx context.Context, p awsclient.Pager[O, P], visit func(O)) error {
 	for p.HasMorePages() {
 		page, err := p.NextPage(ctx)
 		if err != nil {
@@ -77,7 +77,7 @@ func eachToken(call func(token *string) (*string, error)) error {
 // notFound reports whether AWS responded that the resource named in the request does not exist. The same code from the
 // service that issues credentials says nothing about the resource.
 func notFound(err error) bool {
-	return err != nil && !CredentialsFailed(err.Error()) && cloud.HasCode(err, "ClusterNotFoundException", "NoSuchEntity", "NoSuchHostedZone", "NotFound",
+	return err != nil && !CredentialsFailed(err.Error()) && awsclient.HasCode(err, "ClusterNotFoundException", "NoSuchEntity", "NoSuchHostedZone", "NotFound",
 		"NotFoundException", "ResourceNotFoundException", "AcceleratorNotFoundException", "ListenerNotFoundException")
 }
 

@@ -22,7 +22,7 @@ import (
 )
 
 // deletionChecks has a check for each service and kind of ARN. A "not found" error from one means deleted too.
-var deletionChecks = map[string]func(context.Context, *cloud.Session, arn.ARN) (bool, error){
+var deletionChecks = map[string]func(context.Context, *awsclient.Session, arn.ARN) (bool, error){
 	"ec2:customer-gateway":       customerGatewayDeleted,
 	"ec2:instance":               instanceDeleted,
 	"ec2:natgateway":             natGatewayDeleted,
@@ -42,7 +42,7 @@ var deletionChecks = map[string]func(context.Context, *cloud.Session, arn.ARN) (
 // Deleted returns the ARNs of listed resources that no longer exist or are being deleted; the tagging API shows them
 // for hours. It asks the services, in the ARN's region. A resource that it cannot check counts as existing.
 // With an error it still returns what the other checks found.
-func Deleted(ctx context.Context, s *cloud.Session, arns []string) (map[string]bool, error) {
+func Deleted(ctx context.Context, s *awsclient.Session, arns []string) (map[string]bool, error) {
 	type outcome struct {
 		deleted bool
 		err     error
@@ -62,7 +62,7 @@ func Deleted(ctx context.Context, s *cloud.Session, arns []string) (map[string]b
 	return out, err
 }
 
-func isDeleted(ctx context.Context, s *cloud.Session, name string) (bool, error) {
+func isDeleted(ctx context.Context, s *awsclient.Session, name string) (bool, error) {
 	a, _ := arn.Parse(name) // anything else has no check
 	check := deletionChecks[a.Service+":"+imports.Kind(a.Resource)]
 	if check == nil || a.AccountID != "" && s.Account != "" && a.AccountID != s.Account {
@@ -75,19 +75,19 @@ func isDeleted(ctx context.Context, s *cloud.Session, name string) (bool, error)
 	return deleted || notFound(err), nil
 }
 
-func keyDeleted(ctx context.Context, s *cloud.Session, a arn.ARN) (bool, error) {
+func keyDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
 	out, err := kmsAPI(s).DescribeKey(ctx, &kms.DescribeKeyInput{KeyId: aws.String(a.String())})
 	return err == nil && out.KeyMetadata != nil && pendingDeletion(out.KeyMetadata.KeyState), err
 }
 
-func ruleDeleted(ctx context.Context, s *cloud.Session, a arn.ARN) (bool, error) {
+func ruleDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
 	bus, name := path.Split(strings.TrimPrefix(a.Resource, "rule/"))
 	in := &eventbridge.DescribeRuleInput{Name: &name, EventBusName: ifSet(strings.TrimSuffix(bus, "/"))}
 	_, err := eventsAPI(s).DescribeRule(ctx, in)
 	return false, err
 }
 
-func functionDeleted(ctx context.Context, s *cloud.Session, a arn.ARN) (bool, error) {
+func functionDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
 	_, err := lambdaAPI(s).GetFunction(ctx, &lambda.GetFunctionInput{FunctionName: aws.String(a.String())})
 	return false, err
 }
@@ -97,7 +97,7 @@ func logGroupName(a arn.ARN) string {
 }
 
 // withoutExistingLogGroups leaves out the log groups that batched reads find, so that only the rest need a call each.
-func withoutExistingLogGroups(ctx context.Context, s *cloud.Session, arns []string) (rest []string) {
+func withoutExistingLogGroups(ctx context.Context, s *awsclient.Session, arns []string) (rest []string) {
 	byRegion := map[string][]arn.ARN{}
 	for _, name := range arns {
 		if a, _ := arn.Parse(name); a.Service == "logs" && imports.Kind(a.Resource) == "log-group" {
@@ -127,18 +127,18 @@ func withoutExistingLogGroups(ctx context.Context, s *cloud.Session, arns []stri
 }
 
 // logGroupDeleted needs only the first page: groups are sorted by name, so an exact match comes first.
-func logGroupDeleted(ctx context.Context, s *cloud.Session, a arn.ARN) (bool, error) {
+func logGroupDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
 	name := logGroupName(a)
 	out, err := logsAPI(s).DescribeLogGroups(ctx, &cloudwatchlogs.DescribeLogGroupsInput{LogGroupNamePrefix: &name})
 	return err == nil && (len(out.LogGroups) == 0 || aws.ToString(out.LogGroups[0].LogGroupName) != name), err
 }
 
-func zoneDeleted(ctx context.Context, s *cloud.Session, a arn.ARN) (bool, error) {
+func zoneDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
 	_, err := route53API(s).GetHostedZone(ctx, &route53.GetHostedZoneInput{Id: aws.String(lastPart(a.Resource))})
 	return false, err
 }
 
-func topicDeleted(ctx context.Context, s *cloud.Session, a arn.ARN) (bool, error) {
+func topicDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
 	_, err := snsAPI(s).GetTopicAttributes(ctx, &sns.GetTopicAttributesInput{TopicArn: aws.String(a.String())})
 	return false, err
 }

@@ -37,7 +37,7 @@ func TestDeletedKeepsWhatItCannotCheck(t *testing.T) {
 	got, err := Deleted(t.Context(), s, []string{
 		regional("kms", "key/k"), regional("ecs", "service/short"), regional("rds", "db:d"), "arn:aws:ec2:eu-west-1:2:instance/i-1", topic,
 	})
-	if !cloud.IsDenied(err) || !maps.Equal(got, map[string]bool{topic: true}) {
+	if !awsclient.IsDenied(err) || !maps.Equal(got, map[string]bool{topic: true}) {
 		t.Errorf("got %v, %v", got, err)
 	}
 }

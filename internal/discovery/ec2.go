@@ -15,12 +15,12 @@ import (
 
 // where returns one EC2 filter. Unlike an id parameter, a filter that matches nothing is not an error.
 func where(name, value string) []ec2types.Filter {
-	return []ec2types.Filter{cloud.EC2Filter(name, value)}
+	return []ec2types.Filter{awsclient.EC2Filter(name, value)}
 }
 
 // findVPC returns the VPC that a filter selects, or an empty one.
-func findVPC(ctx context.Context, s *cloud.Session, filter, value string) (ec2types.Vpc, error) {
-	out, err := cloud.EC2(s).DescribeVpcs(ctx, &ec2.DescribeVpcsInput{Filters: where(filter, value)})
+func findVPC(ctx context.Context, s *awsclient.Session, filter, value string) (ec2types.Vpc, error) {
+	out, err := awsclient.EC2(s).DescribeVpcs(ctx, &ec2.DescribeVpcsInput{Filters: where(filter, value)})
 	if err != nil || len(out.Vpcs) == 0 {
 		return ec2types.Vpc{}, err
 	}
@@ -64,8 +64,8 @@ func defaultVPC(ctx context.Context, q *query) error {
 }
 
 func defaultSubnet(ctx context.Context, q *query) error {
-	filters := append(where("default-for-az", "true"), cloud.EC2Filter("availability-zone", q.value("availability_zone")))
-	out, err := cloud.EC2(q.session).DescribeSubnets(ctx, &ec2.DescribeSubnetsInput{Filters: filters})
+	filters := append(where("default-for-az", "true"), awsclient.EC2Filter("availability-zone", q.value("availability_zone")))
+	out, err := awsclient.EC2(q.session).DescribeSubnets(ctx, &ec2.DescribeSubnetsInput{Filters: filters})
 	if err != nil {
 		return err
 	}
@@ -84,8 +84,8 @@ func defaultSecurityGroup(ctx context.Context, q *query) error {
 		}
 		id = *vpc.VpcId
 	}
-	filters := append(where("group-name", "default"), cloud.EC2Filter("vpc-id", id))
-	out, err := cloud.EC2(q.session).DescribeSecurityGroups(ctx, &ec2.DescribeSecurityGroupsInput{Filters: filters})
+	filters := append(where("group-name", "default"), awsclient.EC2Filter("vpc-id", id))
+	out, err := awsclient.EC2(q.session).DescribeSecurityGroups(ctx, &ec2.DescribeSecurityGroupsInput{Filters: filters})
 	if err != nil {
 		return err
 	}
@@ -97,7 +97,7 @@ func defaultSecurityGroup(ctx context.Context, q *query) error {
 
 // keyPairs finds the names that an import needs. A listing has only the ids.
 func keyPairs(ctx context.Context, q *query) error {
-	out, err := cloud.EC2(q.session).DescribeKeyPairs(ctx, &ec2.DescribeKeyPairsInput{})
+	out, err := awsclient.EC2(q.session).DescribeKeyPairs(ctx, &ec2.DescribeKeyPairsInput{})
 	if err != nil {
 		return err
 	}
@@ -109,37 +109,37 @@ func keyPairs(ctx context.Context, q *query) error {
 	return nil
 }
 
-func instanceDeleted(ctx context.Context, s *cloud.Session, a arn.ARN) (bool, error) {
-	exists := cloud.EC2Filter("instance-state-name", "pending", "running", "stopping", "stopped")
+func instanceDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
+	exists := awsclient.EC2Filter("instance-state-name", "pending", "running", "stopping", "stopped")
 	in := &ec2.DescribeInstancesInput{Filters: append(where("instance-id", lastPart(a.Resource)), exists)}
-	out, err := cloud.EC2(s).DescribeInstances(ctx, in)
+	out, err := awsclient.EC2(s).DescribeInstances(ctx, in)
 	return err == nil && len(out.Reservations) == 0, err
 }
 
 // ended reports whether a state is that of a deleted resource, which EC2 keeps showing for a while.
 func ended[S ~string](state S) bool { return state == "deleted" || state == "deleting" }
 
-func natGatewayDeleted(ctx context.Context, s *cloud.Session, a arn.ARN) (bool, error) {
+func natGatewayDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
 	in := &ec2.DescribeNatGatewaysInput{Filter: where("nat-gateway-id", lastPart(a.Resource))}
-	out, err := cloud.EC2(s).DescribeNatGateways(ctx, in)
+	out, err := awsclient.EC2(s).DescribeNatGateways(ctx, in)
 	return err == nil && (len(out.NatGateways) == 0 || ended(out.NatGateways[0].State)), err
 }
 
-func volumeDeleted(ctx context.Context, s *cloud.Session, a arn.ARN) (bool, error) {
-	out, err := cloud.EC2(s).DescribeVolumes(ctx, &ec2.DescribeVolumesInput{Filters: where("volume-id", lastPart(a.Resource))})
+func volumeDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
+	out, err := awsclient.EC2(s).DescribeVolumes(ctx, &ec2.DescribeVolumesInput{Filters: where("volume-id", lastPart(a.Resource))})
 	return err == nil && (len(out.Volumes) == 0 || ended(out.Volumes[0].State)), err
 }
 
-func customerGatewayDeleted(ctx context.Context, s *cloud.Session, a arn.ARN) (bool, error) {
+func customerGatewayDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
 	in := &ec2.DescribeCustomerGatewaysInput{Filters: where("customer-gateway-id", lastPart(a.Resource))}
-	out, err := cloud.EC2(s).DescribeCustomerGateways(ctx, in)
+	out, err := awsclient.EC2(s).DescribeCustomerGateways(ctx, in)
 	return err == nil && (len(out.CustomerGateways) == 0 || ended(aws.ToString(out.CustomerGateways[0].State))), err
 }
 
-func peeringDeleted(ctx context.Context, s *cloud.Session, a arn.ARN) (bool, error) {
+func peeringDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
 	in := &ec2.DescribeVpcPeeringConnectionsInput{VpcPeeringConnectionIds: []string{lastPart(a.Resource)}}
-	out, err := cloud.EC2(s).DescribeVpcPeeringConnections(ctx, in)
-	if cloud.HasCode(err, "InvalidVpcPeeringConnectionID.NotFound") {
+	out, err := awsclient.EC2(s).DescribeVpcPeeringConnections(ctx, in)
+	if awsclient.HasCode(err, "InvalidVpcPeeringConnectionID.NotFound") {
 		return true, nil
 	}
 	exists := func(p ec2types.VpcPeeringConnection) bool { return p.Status == nil || !ended(p.Status.Code) }

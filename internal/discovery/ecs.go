@@ -25,7 +25,7 @@ func ecsServices(ctx context.Context, q *query) error {
 }
 
 // serviceActive reports whether a service exists. ECS shows a deleted one as DRAINING and then as INACTIVE.
-func serviceActive(ctx context.Context, s *cloud.Session, cluster, name string) (bool, error) {
+func serviceActive(ctx context.Context, s *awsclient.Session, cluster, name string) (bool, error) {
 	out, err := ecsAPI(s).DescribeServices(ctx, &ecs.DescribeServicesInput{Cluster: &cluster, Services: []string{name}})
 	if err != nil {
 		return false, err
@@ -44,7 +44,7 @@ func ecsFailure(failures []ecstypes.Failure) error {
 	return nil
 }
 
-func serviceDeleted(ctx context.Context, s *cloud.Session, a arn.ARN) (bool, error) {
+func serviceDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
 	cluster, name, ok := strings.Cut(strings.TrimPrefix(a.Resource, "service/"), "/")
 	if !ok { // a short ARN does not name the cluster to ask
 		return false, nil
@@ -53,7 +53,7 @@ func serviceDeleted(ctx context.Context, s *cloud.Session, a arn.ARN) (bool, err
 	return !active, err
 }
 
-func clusterDeleted(ctx context.Context, s *cloud.Session, a arn.ARN) (bool, error) {
+func clusterDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
 	out, err := ecsAPI(s).DescribeClusters(ctx, &ecs.DescribeClustersInput{Clusters: []string{a.String()}})
 	if err != nil {
 		return false, err
@@ -61,9 +61,9 @@ func clusterDeleted(ctx context.Context, s *cloud.Session, a arn.ARN) (bool, err
 	return len(out.Clusters) == 0 || aws.ToString(out.Clusters[0].Status) == "INACTIVE", ecsFailure(out.Failures)
 }
 
-func taskDefinitionDeleted(ctx context.Context, s *cloud.Session, a arn.ARN) (bool, error) {
+func taskDefinitionDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
 	out, err := ecsAPI(s).DescribeTaskDefinition(ctx, &ecs.DescribeTaskDefinitionInput{TaskDefinition: aws.String(a.String())})
-	if cloud.HasCode(err, "ClientException") && strings.Contains(cloud.Message(err), "Unable to describe task definition") {
+	if awsclient.HasCode(err, "ClientException") && strings.Contains(awsclient.Message(err), "Unable to describe task definition") {
 		return true, nil
 	}
 	return err == nil && out.TaskDefinition != nil && out.TaskDefinition.Status != ecstypes.TaskDefinitionStatusActive, err

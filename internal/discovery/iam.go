@@ -16,22 +16,22 @@ import (
 )
 
 // iamListings has the listings that IAM itself provides.
-var iamListings = map[string]func(context.Context, *Account, *cloud.Session) (tagsByName, error){
+var iamListings = map[string]func(context.Context, *Account, *awsclient.Session) (tagsByName, error){
 	awstypes.ListInstanceProfiles: instanceProfileTags,
 	awstypes.ListPolicies:         policyTags,
 	awstypes.ListPrincipals:       principalTags,
 }
 
 // principalTags lists roles and users. This is the only listing of IAM that includes tags.
-func principalTags(ctx context.Context, a *Account, s *cloud.Session) (tagsByName, error) {
+func principalTags(ctx context.Context, a *Account, s *awsclient.Session) (tagsByName, error) {
 	return once(ctx, a, "", "IAM principals", func() (tagsByName, error) {
 		out := tagsByName{}
 		add := func(name *string, list []iamtypes.Tag) { // IAM has no filter for tags
-			if tags := cloud.TagMap(list); a.owns(tags) {
+			if tags := awsclient.TagMap(list); a.owns(tags) {
 				out[aws.ToString(name)] = tags
 			}
 		}
-		p := iam.NewGetAccountAuthorizationDetailsPaginator(cloud.IAM(s), &iam.GetAccountAuthorizationDetailsInput{
+		p := iam.NewGetAccountAuthorizationDetailsPaginator(awsclient.IAM(s), &iam.GetAccountAuthorizationDetailsInput{
 			Filter: []iamtypes.EntityType{iamtypes.EntityTypeRole, iamtypes.EntityTypeUser}, MaxItems: aws.Int32(tagging.IAMPage),
 		})
 		return out, eachPage(ctx, p, func(page *iam.GetAccountAuthorizationDetailsOutput) {
@@ -45,9 +45,9 @@ func principalTags(ctx context.Context, a *Account, s *cloud.Session) (tagsByNam
 	})
 }
 
-func policyTags(ctx context.Context, a *Account, s *cloud.Session) (tagsByName, error) {
+func policyTags(ctx context.Context, a *Account, s *awsclient.Session) (tagsByName, error) {
 	return policies.tags(ctx, a, s, func(ctx context.Context, name string) ([]iamtypes.Tag, error) {
-		out, err := cloud.IAM(s).GetPolicy(ctx, &iam.GetPolicyInput{PolicyArn: &name})
+		out, err := awsclient.IAM(s).GetPolicy(ctx, &iam.GetPolicyInput{PolicyArn: &name})
 		if err != nil || out.Policy == nil {
 			return nil, err
 		}
@@ -55,10 +55,10 @@ func policyTags(ctx context.Context, a *Account, s *cloud.Session) (tagsByName, 
 	})
 }
 
-func instanceProfileTags(ctx context.Context, a *Account, s *cloud.Session) (tagsByName, error) {
+func instanceProfileTags(ctx context.Context, a *Account, s *awsclient.Session) (tagsByName, error) {
 	return instanceProfiles.tags(ctx, a, s, func(ctx context.Context, name string) ([]iamtypes.Tag, error) {
 		in := &iam.GetInstanceProfileInput{InstanceProfileName: aws.String(lastPart(name))}
-		out, err := cloud.IAM(s).GetInstanceProfile(ctx, in)
+		out, err := awsclient.IAM(s).GetInstanceProfile(ctx, in)
 		if err != nil || out.InstanceProfile == nil {
 			return nil, err
 		}
@@ -99,16 +99,16 @@ var instanceProfiles = iamKind{"aws_iam_instance_profile", func(ctx context.Cont
 	})
 }}
 
-func (k iamKind) arns(ctx context.Context, a *Account, s *cloud.Session) ([]string, error) {
+func (k iamKind) arns(ctx context.Context, a *Account, s *awsclient.Session) ([]string, error) {
 	return once(ctx, a, "", k.typeName, func() (all []string, err error) {
-		err = k.list(ctx, cloud.IAM(s), func(name *string) { all = append(all, aws.ToString(name)) })
+		err = k.list(ctx, awsclient.IAM(s), func(name *string) { all = append(all, aws.ToString(name)) })
 		return all, err
 	})
 }
 
 // tags reads the tags of every resource of the kind, with one call each.
 func (k iamKind) tags(
-	ctx context.Context, a *Account, s *cloud.Session, read func(context.Context, string) ([]iamtypes.Tag, error),
+	ctx context.Context, a *Account, s *awsclient.Session, read func(context.Context, string) ([]iamtypes.Tag, error),
 ) (tagsByName, error) {
 	arns, err := k.arns(ctx, a, s)
 	if err != nil {
@@ -119,7 +119,7 @@ func (k iamKind) tags(
 		if err != nil && !notFound(err) {
 			return nil, fmt.Errorf("reading the tags of %s: %w", name, err)
 		}
-		return cloud.TagMap(tags), nil
+		return awsclient.TagMap(tags), nil
 	})
 	out := tagsByName{}
 	for i, name := range arns {
@@ -158,19 +158,19 @@ func serviceLinkedRoles(ctx context.Context, q *query) error {
 
 func rolePolicies(ctx context.Context, q *query) error {
 	role := q.value("role")
-	p := iam.NewListRolePoliciesPaginator(cloud.IAM(q.session), &iam.ListRolePoliciesInput{RoleName: &role})
+	p := iam.NewListRolePoliciesPaginator(awsclient.IAM(q.session), &iam.ListRolePoliciesInput{RoleName: &role})
 	return eachPage(ctx, p, func(page *iam.ListRolePoliciesOutput) { q.addInline(role, page.PolicyNames) })
 }
 
 func userPolicies(ctx context.Context, q *query) error {
 	user := q.value("user")
-	p := iam.NewListUserPoliciesPaginator(cloud.IAM(q.session), &iam.ListUserPoliciesInput{UserName: &user})
+	p := iam.NewListUserPoliciesPaginator(awsclient.IAM(q.session), &iam.ListUserPoliciesInput{UserName: &user})
 	return eachPage(ctx, p, func(page *iam.ListUserPoliciesOutput) { q.addInline(user, page.PolicyNames) })
 }
 
 func groupPolicies(ctx context.Context, q *query) error {
 	group := q.value("group")
-	p := iam.NewListGroupPoliciesPaginator(cloud.IAM(q.session), &iam.ListGroupPoliciesInput{GroupName: &group})
+	p := iam.NewListGroupPoliciesPaginator(awsclient.IAM(q.session), &iam.ListGroupPoliciesInput{GroupName: &group})
 	return eachPage(ctx, p, func(page *iam.ListGroupPoliciesOutput) { q.addInline(group, page.PolicyNames) })
 }
 
@@ -184,7 +184,7 @@ func (q *query) addInline(parent string, policyNames []string) {
 
 func accessKeys(ctx context.Context, q *query) error {
 	user := q.value("user")
-	p := iam.NewListAccessKeysPaginator(cloud.IAM(q.session), &iam.ListAccessKeysInput{UserName: &user})
+	p := iam.NewListAccessKeysPaginator(awsclient.IAM(q.session), &iam.ListAccessKeysInput{UserName: &user})
 	return eachPage(ctx, p, func(page *iam.ListAccessKeysOutput) {
 		for _, key := range page.AccessKeyMetadata {
 			q.add(aws.ToString(key.AccessKeyId))
@@ -194,7 +194,7 @@ func accessKeys(ctx context.Context, q *query) error {
 
 func sshKeys(ctx context.Context, q *query) error {
 	user := q.value("username")
-	p := iam.NewListSSHPublicKeysPaginator(cloud.IAM(q.session), &iam.ListSSHPublicKeysInput{UserName: &user})
+	p := iam.NewListSSHPublicKeysPaginator(awsclient.IAM(q.session), &iam.ListSSHPublicKeysInput{UserName: &user})
 	return eachPage(ctx, p, func(page *iam.ListSSHPublicKeysOutput) {
 		for _, key := range page.SSHPublicKeys {
 			q.add(user + ":" + aws.ToString(key.SSHPublicKeyId) + ":" + q.value("encoding"))

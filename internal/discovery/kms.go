@@ -52,9 +52,9 @@ func listKeys(ctx context.Context, c *kms.Client) ([]kmsKey, error) {
 	keys, err := inParallel(ctx, ids, func(ctx context.Context, id string) (kmsKey, error) {
 		key, err := readKey(ctx, c, id)
 		switch {
-		case notFound(err), cloud.IsDenied(err) && strings.Contains(cloud.Message(err), "resource-based policy"):
+		case notFound(err), awsclient.IsDenied(err) && strings.Contains(awsclient.Message(err), "resource-based policy"):
 			return kmsKey{}, nil
-		case cloud.IsDenied(err):
+		case awsclient.IsDenied(err):
 			return kmsKey{denied: err}, nil
 		}
 		return key, err

@@ -52,7 +52,7 @@ func (a *Account) List(ctx context.Context, typeName, region string) (Listing, e
 }
 
 // tagged asks the API that lists a type. The result may include other types and other estates.
-func (a *Account) tagged(ctx context.Context, s *cloud.Session, typeName string) (all tagsByName, complete bool, err error) {
+func (a *Account) tagged(ctx context.Context, s *awsclient.Session, typeName string) (all tagsByName, complete bool, err error) {
 	switch {
 	case imports.OfEC2(typeName):
 		all, err = a.ec2Tags(ctx, s, typeName)
@@ -71,7 +71,7 @@ func (a *Account) tagged(ctx context.Context, s *cloud.Session, typeName string)
 
 // ec2Tags lists the estates' ids and then reads the tags of one type. DescribeTags filters tags, not resources, so a
 // single listing would return the ownership tags of every estate and every snapshot.
-func (a *Account) ec2Tags(ctx context.Context, s *cloud.Session, typeName string) (tagsByName, error) {
+func (a *Account) ec2Tags(ctx context.Context, s *awsclient.Session, typeName string) (tagsByName, error) {
 	ids, err := once(ctx, a, s.Region, "EC2 ids", func() ([]string, error) { return tagging.EC2IDs(ctx, s, a.estates) })
 	if err != nil {
 		return nil, err

@@ -28,7 +28,7 @@ func regional(service, resource string) string {
 func account(t *testing.T, answers canned.Answers) (*Account, *canned.AWS) {
 	t.Helper()
 	s, fake := canned.New(t, answers)
-	return New(func() (*cloud.Session, error) { return s, nil }, []string{"prod"}), fake
+	return New(func() (*awsclient.Session, error) { return s, nil }, []string{"prod"}), fake
 }
 
 func element(name, content string) string { return "<" + name + ">" + content + "</" + name + ">" }
@@ -120,7 +120,7 @@ func TestListAsksIAMAndAutoScalingThemselves(t *testing.T) {
 func TestListKeepsADenialButNotACancellation(t *testing.T) {
 	a, _ := account(t, canned.Answers{"GetResources": {taggedPage("n", regional("sqs", "jobs")), "!AccessDeniedException no"}})
 	for range 2 {
-		if l, err := a.List(t.Context(), "aws_sqs_queue", ""); cloud.DeniedAction(err) != "tag:GetResources" || l.Tags != nil {
+		if l, err := a.List(t.Context(), "aws_sqs_queue", ""); awsclient.DeniedAction(err) != "tag:GetResources" || l.Tags != nil {
 			t.Errorf("a denied second page gave %v, %v", l, err)
 		}
 	}
@@ -146,8 +146,8 @@ func (*recorder) GetUseFIPSEndpoint(context.Context) (aws.FIPSEndpointState, boo
 }
 
 func (r *recorder) account(region string) *Account {
-	s := cloud.New(aws.Config{HTTPClient: r, ConfigSources: []any{r}}, canned.Account, region)
-	return New(func() (*cloud.Session, error) { return s, nil }, []string{"prod"})
+	s := awsclient.New(aws.Config{HTTPClient: r, ConfigSources: []any{r}}, canned.Account, region)
+	return New(func() (*awsclient.Session, error) { return s, nil }, []string{"prod"})
 }
 
 func TestListChoosesTheHostUnderFIPS(t *testing.T) {

@@ -50,7 +50,7 @@ func subscriptions(ctx context.Context, q *query) error {
 	// Other accounts seldom allow listing a topic's subscriptions, but ours are listed in our own account too.
 	if a, _ := arn.Parse(topic); a.AccountID != "" && q.session.Account != "" && a.AccountID != q.session.Account {
 		byTopic, err := ownSubscriptions(ctx, q.account, q.session.In(a.Region))
-		if !cloud.IsDenied(err) {
+		if !awsclient.IsDenied(err) {
 			add(byTopic[topic])
 			return err
 		}
@@ -60,7 +60,7 @@ func subscriptions(ctx context.Context, q *query) error {
 }
 
 // ownSubscriptions returns the subscriptions that the account owns in a region, by topic.
-func ownSubscriptions(ctx context.Context, a *Account, s *cloud.Session) (map[string][]snstypes.Subscription, error) {
+func ownSubscriptions(ctx context.Context, a *Account, s *awsclient.Session) (map[string][]snstypes.Subscription, error) {
 	return once(ctx, a, s.Region, "subscriptions", func() (map[string][]snstypes.Subscription, error) {
 		out := map[string][]snstypes.Subscription{}
 		p := sns.NewListSubscriptionsPaginator(snsAPI(s), &sns.ListSubscriptionsInput{})

@@ -70,7 +70,7 @@ func (r *Resolver) LookUpTagged(ctx context.Context, q Query) Lookup {
 	}
 	switch {
 	// hashicorp/aws takes a proxy's response for an empty result, and a search misses a resource whose arguments have changed.
-	case errors.Is(listErr, cloud.ErrNotFromAWS), listErr != nil && searchErr == nil && named == "" && len(l.Matches) == 0:
+	case errors.Is(listErr, awsclient.ErrNotFromAWS), listErr != nil && searchErr == nil && named == "" && len(l.Matches) == 0:
 		l.Doubt = ListingError{listErr}
 	case complete, searchErr == nil:
 	case errors.Is(searchErr, ErrUnsupported) && listErr == nil:

@@ -111,7 +111,7 @@ func (a *Account) Search(
 // query is one running search.
 type query struct {
 	account  *Account
-	session  *cloud.Session
+	session  *awsclient.Session
 	argument func(name string) (value string, known bool)
 	found    []string
 }

@@ -159,8 +159,8 @@ func (denyAll) Do(*http.Request) (*http.Response, error) {
 }
 
 func TestDenialIsNeverAbsence(t *testing.T) {
-	s := cloud.New(aws.Config{HTTPClient: denyAll{}}, canned.Account, canned.Region)
-	a := New(func() (*cloud.Session, error) { return s, nil }, []string{"prod"})
+	s := awsclient.New(aws.Config{HTTPClient: denyAll{}}, canned.Account, canned.Region)
+	a := New(func() (*awsclient.Session, error) { return s, nil }, []string{"prod"})
 	used := map[string]bool{}
 	for row := range awstypes.All() {
 		if row.Search != "" {

@@ -1,4 +1,4 @@
-package setup
+package install
 
 import (
 	"path/filepath"
@@ -20,13 +20,13 @@ func TerragruntUnit(dir string) string {
 
 // findLocks returns the entry that a CLI uses in dir. In a Terragrunt working copy the unit's own entry follows, because
 // Terragrunt copies that file over the first.
-func findLocks(dir string, tool place.Tool) ([]mirror.Lock, error) {
+func findLocks(dir string, tool location.Tool) ([]mirror.Lock, error) {
 	all, err := mirror.Locks(dir)
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}
 	used := all[max(0, slices.IndexFunc(all, func(l mirror.Lock) bool {
-		return strings.Contains(l.Source, ".terraform.") == (tool == place.Terraform)
+		return strings.Contains(l.Source, ".terraform.") == (tool == location.Terraform)
 	}))]
 	var copies []mirror.Lock
 	if unit := TerragruntUnit(dir); unit != "" {

@@ -1,4 +1,4 @@
-package setup
+package install
 
 import (
 	"cmp"
@@ -13,10 +13,10 @@ var devOverride = regexp.MustCompile(`(?m)^[^#/\n]*dev_overrides\s*\{(?:[^}]*\n)
 
 // DevOverride returns the CLI configuration file and its line that bypass the installed hashicorp/aws, if any. No other
 // part of a provider_installation block affects the launcher.
-func DevOverride(tool place.Tool) (file, line string) {
+func DevOverride(tool location.Tool) (file, line string) {
 	home, _ := os.UserHomeDir()
 	names := []string{"tofu", "terraform"}
-	if tool == place.Terraform {
+	if tool == location.Terraform {
 		names = names[1:]
 	}
 	for _, name := range names {

@@ -1,4 +1,4 @@
-package estates
+package inventory
 
 import (
 	"cmp"
@@ -72,7 +72,7 @@ type Object struct {
 }
 
 // Audit compares a listing with the resources of states or, if estate is set, of that estate's configuration.
-func Audit(s *cloud.Session, known []Held, estate string, live Listing) []Object {
+func Audit(s *awsclient.Session, known []Held, estate string, live Listing) []Object {
 	declared := declaredEstate(estate, known)
 	byKey, byAddress := map[string]Object{}, map[string]Object{}
 	for _, o := range classifyListing(live, declared) {

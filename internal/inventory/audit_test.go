@@ -1,4 +1,4 @@
-package estates
+package inventory
 
 import (
 	"os"
@@ -52,7 +52,7 @@ func TestAudit(t *testing.T) {
 	live["arn:aws:iam::"+account+":role/aws-service-role/x.amazonaws.com/X"] = nil
 
 	got := map[string]string{}
-	objects := Audit(cloud.New(aws.Config{}, account, "eu-west-1"), all, "", Listing{Tags: live})
+	objects := Audit(awsclient.New(aws.Config{}, account, "eu-west-1"), all, "", Listing{Tags: live})
 	for _, o := range objects {
 		got[o.ID] = o.Class
 	}

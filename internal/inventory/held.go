@@ -1,8 +1,8 @@
-// Package estates compares what states hold with what lives in AWS, and has the tags of living objects follow. It serves commands over
+// Package inventory compares what states hold with what lives in AWS, and has the tags of living objects follow. It serves commands over
 // estates that exist: of hashicorp/aws alone, in our wrapper, and of our own types.
 //
 // Nothing here reads a configuration's files or talks to people, and a tag is written only by Run and WriteTags.
-package estates
+package inventory
 
 import (
 	"cmp"
@@ -114,7 +114,7 @@ func Regions(all []Held) []string {
 }
 
 // in is the session that knows the object, and the ARN in full.
-func (h Held) in(s *cloud.Session) (*cloud.Session, arn.ARN) {
+func (h Held) in(s *awsclient.Session) (*awsclient.Session, arn.ARN) {
 	a := h.ARN
 	a.Partition = cmp.Or(a.Partition, s.Partition)
 	if a.Service == "ec2" {

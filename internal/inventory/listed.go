@@ -1,4 +1,4 @@
-package estates
+package inventory
 
 import (
 	"cmp"
@@ -44,7 +44,7 @@ func (h Held) ListingLags() bool {
 
 // Unlisted returns the results of writes whose tags AWS does not show yet, where a recovery would look for them. After an
 // error, the result includes those that could not be checked.
-func Unlisted(ctx context.Context, s *cloud.Session, results []Result) (pending []Result, err error) {
+func Unlisted(ctx context.Context, s *awsclient.Session, results []Result) (pending []Result, err error) {
 	type query struct{ region, estate string }
 	listings := map[query]map[identity]bool{}
 	var direct []Result

@@ -1,4 +1,4 @@
-package estates
+package inventory
 
 import (
 	"context"
@@ -45,13 +45,17 @@ type Listing struct {
 // source is one listing call, and the types that depend on it.
 type source struct {
 	region string
-	list   func(context.Context, *cloud.Session) (tagsByARN, error)
+	list   func(context.Context, *awsclient.Session) (tagsByARN, error)
 	covers func(typeName string) bool
 }
 
-func sources(s *cloud.Session, regions, only []string) []source {
-	regional := func(ctx context.Context, s *cloud.Session) (tagsByARN, error) { return tagging.All(ctx, s, only...) }
-	global := func(ctx context.Context, s *cloud.Session) (tagsByARN, error) { return globalResources(ctx, s, only) }
+func sources(s *awsclient.Session, regions, only []string) []source {
+	regional := func(ctx context.Context, s *awsclient.Session) (tagsByARN, error) {
+		return tagging.All(ctx, s, only...)
+	}
+	global := func(ctx context.Context, s *awsclient.Session) (tagsByARN, error) {
+		return globalResources(ctx, s, only)
+	}
 	isGroup := func(t string) bool { return awstypes.Of(t).Listing == awstypes.ListAutoScaling }
 	isPrincipal := func(t string) bool { return awstypes.Of(t).Listing == awstypes.ListPrincipals }
 	out := []source{{s.Region, tagging.Principals, isPrincipal}}
@@ -71,7 +75,7 @@ func sources(s *cloud.Session, regions, only []string) []source {
 }
 
 // globalResources lists a home region. It does not call EC2, which region-deny policies block there.
-func globalResources(ctx context.Context, s *cloud.Session, only []string) (tagsByARN, error) {
+func globalResources(ctx context.Context, s *awsclient.Session, only []string) (tagsByARN, error) {
 	found, err := tagging.Resources(ctx, s, only)
 	maps.DeleteFunc(found, func(name string, _ map[string]string) bool {
 		a, _ := arn.Parse(name)
@@ -81,7 +85,7 @@ func globalResources(ctx context.Context, s *cloud.Session, only []string) (tags
 }
 
 // Live lists the resources of the scope's regions and of global services. step counts them as they arrive.
-func Live(ctx context.Context, s *cloud.Session, scope Scope, step func(int)) Listing {
+func Live(ctx context.Context, s *awsclient.Session, scope Scope, step func(int)) Listing {
 	l := Listing{Tags: tagsByARN{}, Unlisted: map[string]string{}}
 	var mu sync.Mutex
 	var work sync.WaitGroup
@@ -94,7 +98,7 @@ func Live(ctx context.Context, s *cloud.Session, scope Scope, step func(int)) Li
 			if err == nil {
 				return
 			}
-			problem := fmt.Sprintf("%s is not listed in full: %s", from.region, cloud.Message(err))
+			problem := fmt.Sprintf("%s is not listed in full: %s", from.region, awsclient.Message(err))
 			l.Problems = append(l.Problems, problem)
 			for _, h := range scope.Known {
 				if h.Taggable && from.covers(imports.Name(h.Address.Type)) {
@@ -116,8 +120,8 @@ func Live(ctx context.Context, s *cloud.Session, scope Scope, step func(int)) Li
 }
 
 // askIAM lists policies and instance profiles through IAM if their home region failed. Region-deny policies exempt IAM.
-func (l *Listing) askIAM(ctx context.Context, s *cloud.Session, estate string) {
-	account := discovery.New(func() (*cloud.Session, error) { return s, nil }, []string{estate})
+func (l *Listing) askIAM(ctx context.Context, s *awsclient.Session, estate string) {
+	account := discovery.New(func() (*awsclient.Session, error) { return s, nil }, []string{estate})
 	for typeName := range l.Unlisted {
 		if estate == "" || !discovery.SlowListing(typeName) {
 			continue
@@ -131,7 +135,7 @@ func (l *Listing) askIAM(ctx context.Context, s *cloud.Session, estate string) {
 
 // dropDeleted removes deleted resources that AWS still lists. A check costs a call, so it covers only those that would
 // be reported or imported: tagged with an estate of the scope, and in no state.
-func (l *Listing) dropDeleted(ctx context.Context, s *cloud.Session, scope Scope) {
+func (l *Listing) dropDeleted(ctx context.Context, s *awsclient.Session, scope Scope) {
 	inState, estates := map[string]bool{}, map[string]bool{scope.Estate: true}
 	for _, h := range scope.Known {
 		_, name := h.in(s)
@@ -150,7 +154,7 @@ func (l *Listing) dropDeleted(ctx context.Context, s *cloud.Session, scope Scope
 	names = slices.DeleteFunc(names, func(name string) bool { return !estates[l.Tags[name][markers.EstateKey]] })
 	deleted, err := discovery.Deleted(ctx, s, names)
 	if err != nil {
-		l.Problems = append(l.Problems, "Deleted resources may be shown as existing: "+cloud.Message(err))
+		l.Problems = append(l.Problems, "Deleted resources may be shown as existing: "+awsclient.Message(err))
 	}
 	maps.DeleteFunc(l.Tags, func(name string, _ map[string]string) bool { return deleted[name] })
 }

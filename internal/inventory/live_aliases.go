@@ -1,4 +1,4 @@
-package estates
+package inventory
 
 import (
 	"cmp"
@@ -15,7 +15,7 @@ import (
 )
 
 // foldAliases leaves one ARN of each resource in Tags, and moves its second ARNs and its replicas to Aliases.
-func (l *Listing) foldAliases(ctx context.Context, s *cloud.Session, known []Held) {
+func (l *Listing) foldAliases(ctx context.Context, s *awsclient.Session, known []Held) {
 	inState := map[string]bool{}
 	for _, h := range known {
 		inState[h.ARN.String()] = true
@@ -38,10 +38,10 @@ func (l *Listing) foldAliases(ctx context.Context, s *cloud.Session, known []Hel
 	}
 	problems := map[string]bool{}
 	for _, err := range failed {
-		if action := cloud.DeniedAction(err); action != "" {
+		if action := awsclient.DeniedAction(err); action != "" {
 			problems[fmt.Sprintf("Replicas may be shown as collisions. To recognize them, allow %s.", action)] = true
 		} else {
-			problems["Replicas may be shown as collisions: "+cloud.Message(err)] = true
+			problems["Replicas may be shown as collisions: "+awsclient.Message(err)] = true
 		}
 	}
 	l.Problems = slices.AppendSeq(l.Problems, maps.Keys(problems))

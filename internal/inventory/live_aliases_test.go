@@ -1,4 +1,4 @@
-package estates
+package inventory
 
 import (
 	"maps"
@@ -91,7 +91,7 @@ func TestOneResourceCountsOnce(t *testing.T) {
 			} else if o := objects[0]; c.collisions == 0 && (o.ARN != c.listed[0] || !slices.Equal(o.Aliases, c.listed[1:])) {
 				t.Errorf("%s, -estate %q: counted as %s, with the aliases %q", name, estate, o.ARN, o.Aliases)
 			}
-			recovery := Recovery{Owner: Owner{Estate: "shop", Place: place.Place{Word: "here"}}, Session: s}
+			recovery := Recovery{Owner: Owner{Estate: "shop", Place: location.Place{Word: "here"}}, Session: s}
 			found := recovery.Find(t.Context(), evaluate(t, "resource "+c.typeName+" a {}"), &configuration.State{}, live)
 			if found[0].ID != c.id {
 				t.Errorf("%s: recover finds %+v, want %q", name, found[0], c.id)
@@ -141,7 +141,7 @@ func TestClusterListedOnlyByResourceID(t *testing.T) {
 		t.Errorf("audit: %v", got)
 	}
 	s, live = listInOneRegion(t, tags, Scope{Estate: "shop"})
-	recovery := Recovery{Owner: Owner{Estate: "shop", Place: place.Place{Word: "here"}}, Session: s}
+	recovery := Recovery{Owner: Owner{Estate: "shop", Place: location.Place{Word: "here"}}, Session: s}
 	found := recovery.Find(t.Context(), evaluate(t, "resource aws_rds_cluster a {}"), &configuration.State{}, live)
 	if found[0].ID != "" || !strings.Contains(found[0].Why, "-state-out") {
 		t.Errorf("recover: %+v", found)

@@ -1,4 +1,4 @@
-package estates
+package inventory
 
 import (
 	"encoding/json"
@@ -75,14 +75,14 @@ func (a taggedAccount) logGroups() string {
 	return `{"logGroups":[` + strings.Join(groups, ",") + `]}`
 }
 
-func (a taggedAccount) list(scope Scope) (*cloud.Session, Listing) {
-	s := cloud.New(aws.Config{HTTPClient: a, Retryer: func() aws.Retryer { return aws.NopRetryer{} }}, account, canned.Region)
+func (a taggedAccount) list(scope Scope) (*awsclient.Session, Listing) {
+	s := awsclient.New(aws.Config{HTTPClient: a, Retryer: func() aws.Retryer { return aws.NopRetryer{} }}, account, canned.Region)
 	scope.Regions = []string{s.Region}
 	return s, Live(a.t.Context(), s, scope, func(int) {})
 }
 
 // listInOneRegion runs Live, and expects every call to succeed.
-func listInOneRegion(t *testing.T, tags tagsByARN, scope Scope) (*cloud.Session, Listing) {
+func listInOneRegion(t *testing.T, tags tagsByARN, scope Scope) (*awsclient.Session, Listing) {
 	t.Helper()
 	s, live := taggedAccount{t: t, tags: tags}.list(scope)
 	if len(live.Problems) > 0 {

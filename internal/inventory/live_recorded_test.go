@@ -1,4 +1,4 @@
-package estates
+package inventory
 
 import (
 	"bytes"
@@ -166,7 +166,7 @@ func wrongImports(t *testing.T, resources []recordedResource, listing tagsByARN,
 		}
 	}
 	s, live := listInOneRegion(t, listing, Scope{Estate: "shop", Known: known})
-	recovery := Recovery{Owner: Owner{Estate: "shop", Place: place.Place{Word: "here"}}, Session: s}
+	recovery := Recovery{Owner: Owner{Estate: "shop", Place: location.Place{Word: "here"}}, Session: s}
 	for _, i := range recovery.Find(t.Context(), evaluate(t, source), &configuration.State{}, live) {
 		if i.ID != want[i.Address] {
 			out = append(out, fmt.Sprintf("recover imports %q instead of %q: %s", i.ID, want[i.Address], i.Why))

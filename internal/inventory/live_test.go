@@ -1,4 +1,4 @@
-package estates
+package inventory
 
 import (
 	"context"
@@ -38,7 +38,7 @@ func (byRegion) GetUseFIPSEndpoint(context.Context) (aws.FIPSEndpointState, bool
 const accelerator = "arn:aws:globalaccelerator::" + account + ":accelerator/edge"
 
 // busyAccount has copied tags, a deleted service, FIPS endpoints and a policy that denies us-east-1.
-func busyAccount(t *testing.T) *cloud.Session {
+func busyAccount(t *testing.T) *awsclient.Session {
 	t.Helper()
 	api := byRegion{}
 	_, api["eu-west-1"] = canned.New(t, canned.Answers{
@@ -58,7 +58,7 @@ func busyAccount(t *testing.T) *cloud.Session {
 		accelerator, "aws_globalaccelerator_accelerator.edge", "arn:aws:sqs:us-west-2:1:far", "aws_sqs_queue.far",
 	)}})
 	_, api["iam"] = canned.New(t, canned.Answers{"GetAccountAuthorizationDetails": {""}, "ListPolicies": {""}})
-	return cloud.New(aws.Config{
+	return awsclient.New(aws.Config{
 		HTTPClient: api, ConfigSources: []any{api}, Retryer: func() aws.Retryer { return aws.NopRetryer{} },
 	}, account, "eu-west-1")
 }
@@ -105,7 +105,7 @@ func TestRecoverImportsOnlyOriginals(t *testing.T) {
 	if types := slices.Collect(maps.Keys(live.Unlisted)); !slices.Equal(types, []string{"aws_route53_zone"}) {
 		t.Errorf("unlisted: %v", live.Unlisted)
 	}
-	r := Recovery{Owner: Owner{Estate: "prod", Place: place.Place{Word: "here"}}, Session: s}
+	r := Recovery{Owner: Owner{Estate: "prod", Place: location.Place{Word: "here"}}, Session: s}
 	for _, i := range r.Find(t.Context(), evaluate(t, source), &configuration.State{}, live) {
 		got[i.Address] = i.ID
 	}

@@ -1,4 +1,4 @@
-package estates
+package inventory
 
 import (
 	"maps"
@@ -28,7 +28,7 @@ type Elsewhere struct {
 func (e Elsewhere) IsAt(addresses Addresses) bool { return addresses[audit.Key(e.address)] }
 
 // BoundElsewhere returns the listed resources of the estate that are bound to other locations. all is the whole state.
-func (o Owner) BoundElsewhere(s *cloud.Session, l Listing, all []Held) (out []Elsewhere) {
+func (o Owner) BoundElsewhere(s *awsclient.Session, l Listing, all []Held) (out []Elsewhere) {
 	inState, bindings := map[string]bool{}, map[string]bool{}
 	for _, h := range all {
 		_, name := h.in(s)
@@ -57,7 +57,7 @@ func (o Owner) BoundElsewhere(s *cloud.Session, l Listing, all []Held) (out []El
 }
 
 // InOtherAccounts reports whether the ARNs in a state name accounts, and none of them is that of the session.
-func InOtherAccounts(s *cloud.Session, all []Held) bool {
+func InOtherAccounts(s *awsclient.Session, all []Held) bool {
 	accounts := Accounts(all)
 	return s.Account != "" && len(accounts) > 0 && !slices.Contains(accounts, s.Account)
 }

@@ -1,4 +1,4 @@
-package estates
+package inventory
 
 import (
 	"cmp"
@@ -17,7 +17,7 @@ import (
 // Owner is whose objects are meant: an estate's, whose state lives at a place.
 type Owner struct {
 	Estate string
-	Place  place.Place
+	Place  location.Place
 	// Anywhere takes those too whose tags say that a state at another place holds them: the state has moved since.
 	Anywhere bool
 }

@@ -1,4 +1,4 @@
-package estates
+package inventory
 
 import (
 	"cmp"
@@ -79,7 +79,7 @@ func TestMarkChanges(t *testing.T) {
 			all := state(t, cmp.Or(c.address, "aws_vpc.a"), `"tofu_binding":"`+c.binding+`"`, "aws_vpc.b", `"id":"vpc-2"`)
 			h, tags := all[0], ownershipTags(c.live)
 			h.Provider.PreviousEstates = []string{"store"}
-			order := Order{Owner: Owner{Estate: "shop", Place: place.Place{Word: "here"}, Anywhere: c.anywhere}, InState: AddressesOf(all)}
+			order := Order{Owner: Owner{Estate: "shop", Place: location.Place{Word: "here"}, Anywhere: c.anywhere}, InState: AddressesOf(all)}
 			order.Readdress = c.readdress
 			removal := order
 			removal.Remove = true
@@ -133,7 +133,7 @@ func TestMarkSkipsAndPrefersTheRequester(t *testing.T) {
 			"GetObjectTagging": {"<Tagging><TagSet>" + object.String() + "</TagSet></Tagging>"},
 			"ListRoleTags":     {"!403 AccessDenied no"}, "ListUserTags": {""}, "TagUser": {""},
 		})
-		order := Order{Owner: Owner{Estate: "shop", Place: place.Place{Word: "here"}}, Remove: c.remove}
+		order := Order{Owner: Owner{Estate: "shop", Place: location.Place{Word: "here"}}, Remove: c.remove}
 		var got []string
 		for _, r := range order.Run(t.Context(), s, all, true, func(int) {}) {
 			got = append(got, r.Result)

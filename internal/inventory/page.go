@@ -1,4 +1,4 @@
-package estates
+package inventory
 
 import (
 	"cmp"

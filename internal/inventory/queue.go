@@ -1,4 +1,4 @@
-package estates
+package inventory
 
 import (
 	"context"
@@ -31,7 +31,7 @@ func (all queues) add(region string, one object) {
 // eachBatch calls work for each group of resources that one call reads, until ctx ends. work returns the writes for
 // its group. With writing set, a batch is not read until the writes before it have started, so that the tags that
 // allow a write are recent.
-func (all queues) eachBatch(ctx context.Context, s *cloud.Session, writing bool, work func(*cloud.Session, []object) []func()) {
+func (all queues) eachBatch(ctx context.Context, s *awsclient.Session, writing bool, work func(*awsclient.Session, []object) []func()) {
 	var running sync.WaitGroup
 	for q, resources := range all {
 		running.Go(func() {

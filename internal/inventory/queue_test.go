@@ -1,4 +1,4 @@
-package estates
+package inventory
 
 import (
 	"context"
@@ -43,8 +43,8 @@ func TestMarkUnderThrottling(t *testing.T) {
 			synctest.Wait() // only the backoff is left
 			cancel()
 		}()
-		all, s := countedModules(t, n), cloud.New(aws.Config{HTTPClient: api}, account, canned.Region)
-		order := Order{Owner: Owner{Estate: "shop", Place: place.Place{Word: "here"}}, InState: AddressesOf(all)}
+		all, s := countedModules(t, n), awsclient.New(aws.Config{HTTPClient: api}, account, canned.Region)
+		order := Order{Owner: Owner{Estate: "shop", Place: location.Place{Word: "here"}}, InState: AddressesOf(all)}
 		got := map[string]int{}
 		for _, r := range order.Run(ctx, s, all, true, func(int) {}) {
 			got[r.Result+" "+r.Why]++

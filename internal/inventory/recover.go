@@ -1,4 +1,4 @@
-package estates
+package inventory
 
 import (
 	"context"
@@ -21,7 +21,7 @@ import (
 // Recovery finds the import IDs of the resources that a state has lost. It starts no provider.
 type Recovery struct {
 	Owner
-	Session *cloud.Session
+	Session *awsclient.Session
 	// BeforeV6 is set if the configuration is known to use a release of hashicorp/aws before version 6.
 	BeforeV6 bool
 }
@@ -142,10 +142,10 @@ func (r Recovery) importID(ctx context.Context, a markers.Address, resource *dis
 func (r Recovery) vpcOfRouteTable(ctx context.Context, table *discovery.Resource) (string, error) {
 	name, _ := arn.Parse(table.ARN) // listings contain only ARNs
 	s := r.Session.In(name.Region)
-	return cloud.Memo(s, "VPC of "+table.ImportID, func() (string, error) {
-		out, err := cloud.EC2(s).DescribeRouteTables(ctx, &ec2.DescribeRouteTablesInput{RouteTableIds: []string{table.ImportID}})
+	return awsclient.Memo(s, "VPC of "+table.ImportID, func() (string, error) {
+		out, err := awsclient.EC2(s).DescribeRouteTables(ctx, &ec2.DescribeRouteTablesInput{RouteTableIds: []string{table.ImportID}})
 		if err != nil {
-			return "", fmt.Errorf("its import ID is the VPC of %s, which could not be read: %s", table.ImportID, cloud.Message(err))
+			return "", fmt.Errorf("its import ID is the VPC of %s, which could not be read: %s", table.ImportID, awsclient.Message(err))
 		}
 		if len(out.RouteTables) == 0 {
 			return "", fmt.Errorf("%s no longer exists", table.ImportID)

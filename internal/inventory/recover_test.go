@@ -1,4 +1,4 @@
-package estates
+package inventory
 
 import (
 	"maps"
@@ -17,7 +17,7 @@ func evaluate(t *testing.T, source string) *configuration.Evaluation {
 	if err := os.WriteFile(filepath.Join(dir, "main.tf"), []byte(source), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	var tool place.Tool
+	var tool location.Tool
 	tree, diags := configuration.Load(dir, tool)
 	if diags.HasErrors() {
 		t.Fatal(diags)
@@ -45,7 +45,7 @@ resource "aws_cloudfront_function" "theirs" { name = "f" }
 		s, _ := canned.New(t, canned.Answers{
 			"DescribeRouteTables": {"<routeTableSet><item><vpcId>vpc-1</vpcId></item></routeTableSet>"},
 		})
-		r, got := Recovery{Owner: Owner{Estate: "shop", Place: place.Place{Word: "here"}}, Session: s, BeforeV6: beforeV6}, values{}
+		r, got := Recovery{Owner: Owner{Estate: "shop", Place: location.Place{Word: "here"}}, Session: s, BeforeV6: beforeV6}, values{}
 		for _, i := range r.Find(t.Context(), e, &configuration.State{}, live) {
 			got[i.Address] = i.ID
 		}

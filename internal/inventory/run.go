@@ -1,4 +1,4 @@
-package estates
+package inventory
 
 import (
 	"context"
@@ -40,7 +40,7 @@ const interrupted = "interrupted"
 
 // Run reads the tags of objects and has them follow an order: each group of objects is read, and written right after. Without write it
 // only tells what it would do. Run again after it was cut off, it does the rest. step is called with the number of objects that are done.
-func (o Order) Run(ctx context.Context, s *cloud.Session, all []Held, write bool, step func(int)) []Result {
+func (o Order) Run(ctx context.Context, s *awsclient.Session, all []Held, write bool, step func(int)) []Result {
 	out := make([]Result, len(all))
 	pending := o.triage(s, all, out)
 	for _, r := range out {
@@ -51,7 +51,7 @@ func (o Order) Run(ctx context.Context, s *cloud.Session, all []Held, write bool
 	if write && o.InState != nil {
 		o.slots = planSlots(ctx, s, all)
 	}
-	pending.eachBatch(ctx, s, write, func(s *cloud.Session, batch []object) (writes []func()) {
+	pending.eachBatch(ctx, s, write, func(s *awsclient.Session, batch []object) (writes []func()) {
 		done := len(batch)
 		for _, u := range o.check(ctx, s, batch) {
 			if !write {
@@ -76,7 +76,7 @@ func (o Order) Run(ctx context.Context, s *cloud.Session, all []Held, write bool
 }
 
 // triage fills in the results that need no call to AWS, and returns the other resources.
-func (o Order) triage(s *cloud.Session, all []Held, out []Result) queues {
+func (o Order) triage(s *awsclient.Session, all []Held, out []Result) queues {
 	// Both ends of a cross-region peering have the same id, but separate tags.
 	identity := func(h Held) string {
 		at, name := h.in(s)
@@ -149,13 +149,13 @@ func failureReason(err error) string {
 	if errors.Is(err, context.Canceled) {
 		return interrupted
 	}
-	return cloud.Message(err)
+	return awsclient.Message(err)
 }
 
 // check reads the tags of a batch. It returns the updates that they allow, and sets the results of the other resources.
-func (o Order) check(ctx context.Context, s *cloud.Session, some []object) (updates []*update) {
+func (o Order) check(ctx context.Context, s *awsclient.Session, some []object) (updates []*update) {
 	all, err := tagging.Read(ctx, s, arnsOf(some))
-	if half := len(some) / 2; half > 0 && cloud.HasCode(err, "InvalidParameterException") { // one unsupported ARN fails the call
+	if half := len(some) / 2; half > 0 && awsclient.HasCode(err, "InvalidParameterException") { // one unsupported ARN fails the call
 		return append(o.check(ctx, s, some[:half]), o.check(ctx, s, some[half:])...)
 	}
 	if err == nil {

@@ -1,4 +1,4 @@
-package estates
+package inventory
 
 import (
 	"cmp"
@@ -23,7 +23,7 @@ type slotBlock struct {
 }
 
 // planSlots covers the hashicorp/aws resources of a whole state. Native types assign their own slots.
-func planSlots(ctx context.Context, s *cloud.Session, all []Held) slotPlan {
+func planSlots(ctx context.Context, s *awsclient.Session, all []Held) slotPlan {
 	blocks := map[string][]Held{}
 	for _, h := range all {
 		if block := h.Address.Block().String(); h.Address.Slotted() && !h.native() {

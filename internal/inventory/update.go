@@ -1,4 +1,4 @@
-package estates
+package inventory
 
 import (
 	"context"
@@ -21,7 +21,7 @@ type UpdateCheck struct {
 	Estates []string
 	// Known are live ownership tags by address. Session is opened to read those of the other resources.
 	Known   map[string]map[string]string
-	Session func() (*cloud.Session, error)
+	Session func() (*awsclient.Session, error)
 }
 
 // Rejection is a resource that its state cannot update.
@@ -75,7 +75,7 @@ func (c UpdateCheck) Run(ctx context.Context, all []Held) (rejected []Rejection,
 	return rejected, unread
 }
 
-func (h Held) inOtherAccount(s *cloud.Session) bool {
+func (h Held) inOtherAccount(s *awsclient.Session) bool {
 	return s.Account != "" && h.ARN.AccountID != "" && h.ARN.AccountID != s.Account
 }
 

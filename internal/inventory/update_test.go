@@ -1,4 +1,4 @@
-package estates
+package inventory
 
 import (
 	"cmp"
@@ -39,9 +39,9 @@ func TestUpdateCheck(t *testing.T) {
 			all := state(t, address, `"tofu_binding":"`+c.binding+`"`, "aws_vpc.b", `"id":"vpc-2"`, "aws_subnet.s", `"tofu_binding":"s@here"`)
 			all[0].Provider.PreviousEstates = []string{"store"}
 			rejected, unread := UpdateCheck{
-				Owner: Owner{Place: place.Place{Word: "here"}}, Estates: []string{"shop"},
+				Owner: Owner{Place: location.Place{Word: "here"}}, Estates: []string{"shop"},
 				Known:   map[string]map[string]string{address: ownershipTags(c.live)},
-				Session: func() (*cloud.Session, error) { return nil, errors.New("no credentials") },
+				Session: func() (*awsclient.Session, error) { return nil, errors.New("no credentials") },
 			}.Run(t.Context(), all)
 			got := accepted
 			for _, r := range rejected {

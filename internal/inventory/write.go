@@ -1,4 +1,4 @@
-package estates
+package inventory
 
 import (
 	"cmp"
@@ -20,7 +20,7 @@ var ErrNoARN = errors.New("the state does not record its ARN")
 // WriteTags removes and then sets tags on one resource, through its service's tag call or else the tagging API. It does
 // not check ownership. attribute returns a string attribute of the resource's state, or "" if there is none.
 func WriteTags(
-	ctx context.Context, s *cloud.Session, typeName string, attribute func(name string) string,
+	ctx context.Context, s *awsclient.Session, typeName string, attribute func(name string) string,
 	set map[string]string, remove []string,
 ) error {
 	if len(set)+len(remove) == 0 {

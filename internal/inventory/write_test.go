@@ -1,4 +1,4 @@
-package estates
+package inventory
 
 import (
 	"errors"
@@ -109,7 +109,7 @@ func TestWriteTagsKeepsAnObjectsOtherTags(t *testing.T) {
 	if put := api.Calls()[2]; !strings.Contains(put, "/files/a/b?") || !strings.Contains(put, tag("Team")+tag("new")+"</TagSet>") {
 		t.Errorf("unexpected call %s", put)
 	}
-	if err := WriteTags(t.Context(), s, "aws_s3_object", object, values{"new": "1"}, nil); !cloud.IsDenied(err) {
+	if err := WriteTags(t.Context(), s, "aws_s3_object", object, values{"new": "1"}, nil); !awsclient.IsDenied(err) {
 		t.Errorf("after a denied read: %v", err)
 	}
 }
@@ -132,7 +132,7 @@ func TestRegionOfTagCalls(t *testing.T) {
 		{"cn-north-1", "aws_cloudfront_distribution", "arn:aws-cn:cloudfront::1:distribution/E", "", "cn-northwest-1"},
 	} {
 		h := identify(c.typ, lookup(values{"id": c.id, "region": c.region}))
-		if s, _ := h.in(cloud.New(aws.Config{}, account, c.provider)); s.Region != c.want {
+		if s, _ := h.in(awsclient.New(aws.Config{}, account, c.provider)); s.Region != c.want {
 			t.Errorf("%+v: got %s", c, s.Region)
 		}
 	}

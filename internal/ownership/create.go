@@ -15,7 +15,7 @@ type Create struct {
 	// FixedName is set if the name or key leaves room for only one resource.
 	FixedName bool
 	// Location is the backend and workspace of this run.
-	Location place.Place
+	Location location.Place
 }
 
 // Candidate is an existing resource that was found for a Create.
@@ -154,4 +154,4 @@ func (c Create) CheckRun(candidate Candidate) *Conflict {
 
 // MayImport reports whether a run may import a resource with this binding. A test applies import blocks too, and one
 // that is not recognized would destroy the resource of another state.
-func MayImport(run place.Place, binding string) bool { return binding == "" || !run.UnknownCommand }
+func MayImport(run location.Place, binding string) bool { return binding == "" || !run.UnknownCommand }

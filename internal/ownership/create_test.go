@@ -45,8 +45,8 @@ func TestDecide(t *testing.T) {
 }
 
 func TestCheckAdoption(t *testing.T) {
-	here := Create{Location: place.Place{Word: "s3/default/1"}}
-	inTest := Create{Location: place.Place{Word: "test/default/3", Test: true}}
+	here := Create{Location: location.Place{Word: "s3/default/1"}}
+	inTest := Create{Location: location.Place{Word: "test/default/3", Test: true}}
 	ours, theirs := markers.NewBinding(here.Location.Word), markers.NewBinding("s3/prod/2")
 	for name, test := range map[string]struct {
 		create    Create

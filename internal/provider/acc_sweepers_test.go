@@ -60,7 +60,7 @@ func sweep(ctx context.Context, region, typeName string) error {
 	// For a while after a subnet or gateway is deleted, EC2 may still count it as a dependency of its VPC.
 	_, err = backoff.Retry(ctx, func() (any, error) {
 		err := sweepOnce(ctx, clients, typeName, selected)
-		if !cloud.HasCode(err, "DependencyViolation", "DeleteConflict") {
+		if !awsclient.HasCode(err, "DependencyViolation", "DeleteConflict") {
 			err = backoff.Permanent(err)
 		}
 		return nil, err

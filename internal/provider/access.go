@@ -17,12 +17,12 @@ import (
 )
 
 // access returns the block's settings for AWS access.
-func (b block) access() (cloud.Config, error) {
+func (b block) access() (awsclient.Config, error) {
 	value, err := toCty(b.raw)
 	if err != nil {
-		return cloud.Config{}, fmt.Errorf("reading the provider block: %w", err)
+		return awsclient.Config{}, fmt.Errorf("reading the provider block: %w", err)
 	}
-	return cloud.DecodeConfig(value)
+	return awsclient.DecodeConfig(value)
 }
 
 // toCty converts a value through the wire format, which both libraries implement.
@@ -44,7 +44,7 @@ func toCty(v tftypes.Value) (cty.Value, error) {
 
 // accessFailed reports an error of block.access or cloud.Open.
 func accessFailed(err error) diag.Diagnostic {
-	problem, ok := errors.AsType[*cloud.ConfigError](err)
+	problem, ok := errors.AsType[*awsclient.ConfigError](err)
 	if !ok {
 		return diag.NewErrorDiagnostic("Unreadable provider configuration", err.Error())
 	}

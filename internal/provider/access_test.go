@@ -69,7 +69,7 @@ func TestAccessHoldsEveryArgument(t *testing.T) {
 		t.Fatal(diags, err)
 	}
 	skip, one, none := true, "http://one", ""
-	want := cloud.Config{
+	want := awsclient.Config{
 		Config: awsbase.Config{
 			Region: "eu-west-1", Profile: "a profile", AccessKey: "AKIAUSER", SecretKey: "s", Token: "t", SharedConfigFiles: []string{"c1", "c2"},
 			SharedCredentialsFiles: []string{"d"}, UseFIPSEndpoint: true, UseDualStackEndpoint: true, StsRegion: "us-west-2", CustomCABundle: "ca.pem", Insecure: true,
@@ -101,7 +101,7 @@ func TestOpen(t *testing.T) {
 		"default_tags": cty.UnknownVal(cty.List(cty.Object(map[string]cty.Type{"tags": cty.Map(cty.String)}))),
 		"endpoints":    cty.SetVal([]cty.Value{cty.ObjectVal(map[string]cty.Value{"sqs": cty.StringVal("http://q"), "opsworks": cty.StringVal("")})}),
 	})
-	if s, err := cloud.OpenBlock(t.Context(), config, "1.0.0", "1.12.0"); err != nil || s.Region != "eu-west-1" {
+	if s, err := awsclient.OpenBlock(t.Context(), config, "1.0.0", "1.12.0"); err != nil || s.Region != "eu-west-1" {
 		t.Errorf("%+v, %v", s, err)
 	}
 }

@@ -81,7 +81,7 @@ func (p *Provider) configuration(ctx context.Context, b block, cli string, diags
 		return c
 	}
 	settings.Version, settings.CLIVersion = p.version, cli
-	session, err := cloud.Open(ctx, settings)
+	session, err := awsclient.Open(ctx, settings)
 	if err != nil {
 		diags.Append(accessFailed(err))
 		return c

@@ -67,7 +67,7 @@ func (p *Provider) DataSources(context.Context) []func() datasource.DataSource {
 	for i, t := range resourceTypes {
 		all[i] = t.DataSource
 	}
-	return append(all, inventory.DataSources(resourceTypes)...)
+	return append(all, datasources.DataSources(resourceTypes)...)
 }
 
 // ListResources implements provider.ProviderWithListResources.

@@ -119,7 +119,7 @@ func webIdentityArguments() map[string]schema.Attribute {
 // endpoints are an argument for each service.
 func endpoints() map[string]schema.Attribute {
 	services := map[string]schema.Attribute{}
-	for _, name := range cloud.EndpointNames() {
+	for _, name := range awsclient.EndpointNames() {
 		services[name] = text("URL of the service.")
 	}
 	return services

@@ -1,4 +1,4 @@
-package rebuild
+package recovery
 
 import (
 	"slices"
@@ -12,7 +12,7 @@ type Options struct {
 	Dir string
 	// CLI is the path of tofu or terraform, and Tool tells which of them it is.
 	CLI  string
-	Tool place.Tool
+	Tool location.Tool
 	// Variables are the CLI's -var=… and -var-file=… arguments, in order. A relative path starts at Dir.
 	Variables []string
 	// Workspace overrides the one that is selected in Dir.
@@ -21,7 +21,7 @@ type Options struct {
 	Estates []string
 	// Location is the backend and workspace, as bindings name them. Resources that are bound to another location are
 	// recovered only with Anywhere.
-	Location place.Place
+	Location location.Place
 	Anywhere bool
 	// Prior is what remains of the state, as `state pull` prints it. It may be empty. Its instances are kept.
 	Prior []byte

@@ -1,4 +1,4 @@
-package rebuild
+package recovery
 
 import (
 	"context"
@@ -23,7 +23,7 @@ type awsSession struct {
 	*awsServer
 	discovery.Resolver
 	config           upstream.Object
-	connect          func() (*cloud.Session, error)
+	connect          func() (*awsclient.Session, error)
 	excluded         tagrules.Exclusions
 	ignoresOwnership bool
 
@@ -62,19 +62,19 @@ func (a *awsServer) newSession(ctx context.Context, config upstream.Object, cliV
 }
 
 // connector returns a function that connects to AWS with the settings of a provider block, once.
-func (s *server) connector(config upstream.Object, blockType cty.Type, cliVersion string) func() (*cloud.Session, error) {
-	return sync.OnceValues(func() (*cloud.Session, error) {
+func (s *server) connector(config upstream.Object, blockType cty.Type, cliVersion string) func() (*awsclient.Session, error) {
+	return sync.OnceValues(func() (*awsclient.Session, error) {
 		block, err := config.Decode(blockType)
 		if err != nil {
 			return nil, err
 		}
-		return cloud.OpenBlock(s.lifetime, block, s.run.Version, cliVersion)
+		return awsclient.OpenBlock(s.lifetime, block, s.run.Version, cliVersion)
 	})
 }
 
 func (s *awsSession) providerConfig() upstream.Object { return s.config }
 
-func (s *awsSession) open() (*cloud.Session, error) { return s.connect() }
+func (s *awsSession) open() (*awsclient.Session, error) { return s.connect() }
 
 func (s *awsSession) close() {
 	if s.Provider != s.first {
@@ -123,7 +123,7 @@ func (s *awsSession) restore(ctx context.Context, i *instance) (*restored, error
 	}
 	switch e.value, e.private = live.State, live.Private; {
 	case s.wrapped && s.Provider.Schemas.Taggable(typeName):
-		e.value, e.private = wrap.StateEntry(typeName, &live, i.trusted, i.found.address)
+		e.value, e.private = wrapper.StateEntry(typeName, &live, i.trusted, i.found.address)
 	case s.wrapped:
 		e.private = ownership.WrappedState{Under: i.found.parentTags[markers.BindingKey]}.Join(live.Private)
 	case s.ignoresOwnership:

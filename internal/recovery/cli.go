@@ -1,4 +1,4 @@
-package rebuild
+package recovery
 
 import (
 	"bytes"
@@ -66,7 +66,7 @@ func (c *cli) run(ctx context.Context, args ...string) ([]byte, error) {
 	var stderr bytes.Buffer
 	cmd := exec.Command(c.path, args...) //nolint:gosec // G204: the user's own CLI.
 	cmd.Dir, cmd.Env, cmd.Stderr = c.dir, c.env, &stderr
-	out, err := child.Output(ctx, cmd)
+	out, err := tfcli.Output(ctx, cmd)
 	if err != nil {
 		err = fmt.Errorf("running `%s %s`: %w: %.2000s", c.path, args[0], err, strings.TrimSpace(stderr.String()))
 	}

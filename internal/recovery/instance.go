@@ -1,4 +1,4 @@
-package rebuild
+package recovery
 
 import (
 	"context"
@@ -92,7 +92,7 @@ type session interface {
 	// providerConfig returns the provider block.
 	providerConfig() upstream.Object
 	// open connects to AWS as the provider does.
-	open() (*cloud.Session, error)
+	open() (*awsclient.Session, error)
 	close()
 }
 

@@ -1,4 +1,4 @@
-package rebuild
+package recovery
 
 import (
 	"context"
@@ -30,7 +30,7 @@ type nativeSession struct {
 	provider tfprotov6.ProviderServer
 	schemas  map[string]*tfprotov6.Schema
 	config   upstream.Object
-	connect  func() (*cloud.Session, error)
+	connect  func() (*awsclient.Session, error)
 }
 
 func (n *nativeServer) newSession(ctx context.Context, in *tfprotov6.ConfigureProviderRequest) (session, error) {
@@ -63,7 +63,7 @@ func (n *nativeServer) newSession(ctx context.Context, in *tfprotov6.ConfigurePr
 
 func (s *nativeSession) providerConfig() upstream.Object { return s.config }
 
-func (s *nativeSession) open() (*cloud.Session, error) { return s.connect() }
+func (s *nativeSession) open() (*awsclient.Session, error) { return s.connect() }
 
 func (*nativeSession) close() {}
 

@@ -1,4 +1,4 @@
-package rebuild
+package recovery
 
 import (
 	"context"
@@ -179,8 +179,8 @@ func (s *orphanSearch) list(ctx context.Context, area searchArea) error {
 	if len(names) == 0 {
 		return errors.New("the estate has no name")
 	}
-	scope := estates.Scope{Regions: []string{account.In(area.region).Region}, Estate: names[0], Only: names}
-	listing := estates.Live(ctx, account, scope, func(int) {})
+	scope := inventory.Scope{Regions: []string{account.In(area.region).Region}, Estate: names[0], Only: names}
+	listing := inventory.Live(ctx, account, scope, func(int) {})
 	if len(listing.Problems) > 0 {
 		return errors.New(strings.Join(listing.Problems, "; "))
 	}

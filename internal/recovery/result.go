@@ -1,4 +1,4 @@
-package rebuild
+package recovery
 
 import (
 	"cmp"
@@ -255,7 +255,7 @@ func (r *run) finalState(ctx context.Context) (*state, error) {
 
 // command returns the name of the CLI, for messages.
 func (r *run) command() string {
-	if r.Tool == place.Terraform {
+	if r.Tool == location.Terraform {
 		return "terraform"
 	}
 	return "tofu"

@@ -1,4 +1,4 @@
-package rebuild
+package recovery
 
 import (
 	"cmp"
@@ -107,13 +107,13 @@ func newRun(o Options) (r *run, err error) {
 	return r, nil
 }
 
-func (r *run) variableOptions() (options []place.Option) {
+func (r *run) variableOptions() (options []location.Option) {
 	for _, argument := range r.Variables {
 		name, value, _ := strings.Cut(strings.TrimLeft(argument, "-"), "=")
 		if name == "var-file" {
 			value = r.path(value)
 		}
-		options = append(options, place.Option{Name: name, Value: value})
+		options = append(options, location.Option{Name: name, Value: value})
 	}
 	return options
 }
@@ -132,8 +132,8 @@ func (r *run) start(ctx context.Context, dir string) error {
 	if err != nil {
 		return err
 	}
-	s, data := scratch(dir), place.DataDir(r.Dir)
-	selected, err := place.Workspace(data)
+	s, data := scratch(dir), location.DataDir(r.Dir)
+	selected, err := location.Workspace(data)
 	if err != nil {
 		return err
 	}

@@ -1,4 +1,4 @@
-package rebuild
+package recovery
 
 import (
 	"context"
@@ -57,7 +57,7 @@ func (a *awsServer) load(ctx context.Context, types map[string]bool) error {
 	}
 	a.served = schemasOf(all, types)
 	if a.wrapped {
-		a.served = wrap.WrappedSchemas(a.served)
+		a.served = wrapper.WrappedSchemas(a.served)
 	}
 	return nil
 }

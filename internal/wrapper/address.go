@@ -1,4 +1,4 @@
-package wrap
+package wrapper
 
 import (
 	"fmt"
@@ -55,7 +55,7 @@ func (p *planRequest) currentAddress() markers.Address {
 	}
 	previous, _ := markers.Parse(p.subject().Address) // zero if there is none
 	if previous = firstAddress(p.written, previous, markers.Observe(p.private.Seen, false).Address); previous.IsZero() {
-		return locate.Only(p.locator.Match(configuration.Managed, typeName, p.config, true))
+		return addressing.Only(p.locator.Match(configuration.Managed, typeName, p.config, true))
 	}
 	return p.locator.AfterMoves(typeName, p.config, previous)
 }

@@ -1,4 +1,4 @@
-package wrap
+package wrapper
 
 import (
 	"context"
@@ -40,7 +40,7 @@ type cliBlock struct {
 }
 
 func loadCLIConfig(source string) (*cliConfig, hcl.Diagnostics) {
-	tree, diags := configuration.LoadSnapshot(".", place.Terraform, fstest.MapFS{
+	tree, diags := configuration.LoadSnapshot(".", location.Terraform, fstest.MapFS{
 		"modules.json": {Data: []byte(`[{"Key":"","Dir":"."}]`)}, "m-/main.tf": {Data: []byte(source)},
 	})
 	if diags.HasErrors() {
@@ -82,7 +82,7 @@ func (c *cliConfig) blocksIn(e hcl.Expression) (out []string) {
 type cliCommand struct {
 	serial uint64
 	*cliConfig
-	here      place.Place
+	here      location.Place
 	variables map[string]cty.Value
 	prior     cliState
 	stateErr  error
@@ -138,8 +138,8 @@ func (d *workdir) startPhase(c *cliCommand, result *cliResult) *cliPhase {
 	here.Memory = here.Memory.Fork()
 	p.wrapper = newWrapper(upstream.New(fakeProvider{d.aws, awsSchemas}, awsSchemas), environment{
 		getenv:  func(name string) string { return d.env[name] },
-		place:   func() (place.Place, error) { return here, nil },
-		command: func(place.Place) command { return c },
+		place:   func() (location.Place, error) { return here, nil },
+		command: func(location.Place) command { return c },
 		log:     newDecisionLog(func(name string) string { return d.env[name] }, &result.log),
 		account: func(_ upstream.Object, _ string, estates []string) account {
 			return fakeAccount{d.aws, estates, map[string]discovery.Listing{}}

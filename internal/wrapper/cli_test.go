@@ -1,4 +1,4 @@
-package wrap
+package wrapper
 
 import (
 	"bytes"
@@ -36,7 +36,7 @@ type workdir struct {
 	// replaceAll is -replace for every instance.
 	replaceAll bool
 	// editPlace, if set, changes what the wrapper knows about the run.
-	editPlace func(*place.Place)
+	editPlace func(*location.Place)
 	// stateErr is why the wrapper cannot read the state.
 	stateErr error
 	// configErr is why it cannot load the configuration. misread, if set, are the variables as it sees them.
@@ -98,8 +98,8 @@ func (d *workdir) live(address string) *fakeResource {
 	return all[0]
 }
 
-func (d *workdir) newPlace() place.Place {
-	p := place.Place{Word: d.location, Tool: place.Terraform, Test: d.test, Part: d.targets != nil, Memory: place.NewLocalMemory(d.dataDir)}
+func (d *workdir) newPlace() location.Place {
+	p := location.Place{Word: d.location, Tool: location.Terraform, Test: d.test, Part: d.targets != nil, Memory: location.NewLocalMemory(d.dataDir)}
 	if d.editPlace != nil {
 		d.editPlace(&p)
 	}

@@ -1,4 +1,4 @@
-// Package wrap adds ownership tags to the resources of the real hashicorp/aws. It runs that provider as a child process,
+// Package wrapper adds ownership tags to the resources of the real hashicorp/aws. It runs that provider as a child process,
 // the upstream, and serves its resource types under its name. RPCs that carry no resource value are forwarded unread.
 //
 // Ownership tags are added to what the CLI sends and removed from what it receives, so tags and tags_all are those of
@@ -15,4 +15,4 @@
 //	Output          diagnostics.go, log.go
 //
 // Package upstream talks to hashicorp/aws, locate finds addresses, and discovery finds live resources.
-package wrap
+package wrapper

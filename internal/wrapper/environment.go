@@ -1,4 +1,4 @@
-package wrap
+package wrapper
 
 import (
 	"context"
@@ -30,15 +30,15 @@ type account interface {
 // command is what the running CLI command knows and the protocol does not carry. See runstate.Run.
 type command interface {
 	runstate.ConfigurationSource
-	locate.StateSource
+	addressing.StateSource
 	Changes() ([]runstate.Change, error)
 }
 
 // environment connects the wrapper to everything but the upstream provider.
 type environment struct {
 	getenv  func(string) string
-	place   func() (place.Place, error)
-	command func(place.Place) command
+	place   func() (location.Place, error)
+	command func(location.Place) command
 	log     hclog.Logger
 	account func(providerConfig upstream.Object, cliVersion string, estateNames []string) account
 	// showLimit is how long to wait until a read shows a tag write.
@@ -52,10 +52,10 @@ func processEnvironment(s *upstream.Schemas, version string) environment {
 
 		getenv:  os.Getenv,
 		place:   runstate.Here,
-		command: func(here place.Place) command { return runstate.Open(".", here) },
+		command: func(here location.Place) command { return runstate.Open(".", here) },
 		log:     newDecisionLog(os.Getenv, os.Stderr),
 		account: func(config upstream.Object, cliVersion string, estateNames []string) account {
-			session := sync.OnceValues(func() (*cloud.Session, error) {
+			session := sync.OnceValues(func() (*awsclient.Session, error) {
 				all, err := s.Load()
 				if err != nil {
 					return nil, err
@@ -68,7 +68,7 @@ func processEnvironment(s *upstream.Schemas, version string) environment {
 				if err != nil {
 					return nil, fmt.Errorf("the provider block: %w", err)
 				}
-				return cloud.OpenBlock(context.Background(), block, version, cliVersion)
+				return awsclient.OpenBlock(context.Background(), block, version, cliVersion)
 			})
 			return awsAccount{discovery.New(session, estateNames), session}
 		},
@@ -78,7 +78,7 @@ func processEnvironment(s *upstream.Schemas, version string) environment {
 // awsAccount calls AWS with the settings of the provider block.
 type awsAccount struct {
 	*discovery.Account
-	session func() (*cloud.Session, error)
+	session func() (*awsclient.Session, error)
 }
 
 func (a awsAccount) WriteTags(
@@ -88,5 +88,5 @@ func (a awsAccount) WriteTags(
 	if err != nil {
 		return err
 	}
-	return estates.WriteTags(ctx, s, typeName, attribute, set, remove)
+	return inventory.WriteTags(ctx, s, typeName, attribute, set, remove)
 }

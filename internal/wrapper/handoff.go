@@ -1,4 +1,4 @@
-package wrap
+package wrapper
 
 import (
 	"cmp"
@@ -31,7 +31,7 @@ const (
 )
 
 type facts struct {
-	memory *place.Memory
+	memory *location.Memory
 	local  sync.Map
 }
 

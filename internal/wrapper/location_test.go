@@ -1,4 +1,4 @@
-package wrap
+package wrapper
 
 import (
 	"maps"
@@ -10,7 +10,7 @@ import (
 
 const unknownRunError = "Unknown subcommand or state location"
 
-func withUnknownCommand(p *place.Place) {
+func withUnknownCommand(p *location.Place) {
 	p.Word, p.Earlier, p.Unknown, p.UnknownCommand = "unknown/default/cccccccc", []string{p.Word}, "no subcommand", true
 }
 
@@ -43,7 +43,7 @@ func TestUnknownCommandKeepsTheLocationInTheTags(t *testing.T) {
 func TestLocationOfAnEarlierRelease(t *testing.T) {
 	d := newWorkdir(t, mixedConfig)
 	d.apply().succeeds()
-	d.editPlace = func(p *place.Place) { p.Word, p.Earlier = "s3/default/dddddddd", []string{p.Word} }
+	d.editPlace = func(p *location.Place) { p.Word, p.Earlier = "s3/default/dddddddd", []string{p.Word} }
 	d.plan().isEmpty()
 	d.state = nil
 	d.apply().writesOnly()

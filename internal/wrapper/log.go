@@ -1,4 +1,4 @@
-package wrap
+package wrapper
 
 import (
 	"cmp"
@@ -59,7 +59,7 @@ func (c *createRequest) logOutcome(result outcome) {
 func (c *createRequest) logSubject() diagnostics.Subject {
 	address := c.address
 	if !c.taggable && c.env.log.IsDebug() {
-		address = locate.Only(c.locator.Match(configuration.Managed, c.typeName, c.config, false))
+		address = addressing.Only(c.locator.Match(configuration.Managed, c.typeName, c.config, false))
 	}
 	return diagnostics.Subject{Type: c.typeName, Address: address.String()}
 }

@@ -1,4 +1,4 @@
-package wrap
+package wrapper
 
 import (
 	"context"
@@ -88,7 +88,7 @@ func (c *createRequest) compare(ctx context.Context, live *discovery.Resource) (
 func (c *createRequest) isSuperseded(tags map[string]string) bool {
 	binding := tags[markers.BindingKey]
 	return c.ownsBinding(binding) || slices.ContainsFunc(c.state().ByAddress[c.address.Escaped()],
-		func(i *locate.StateInstance) bool {
+		func(i *addressing.StateInstance) bool {
 			boundAt, _ := markers.BindingTime(binding)
 			managedSince, _ := markers.BindingTime(i.Binding)
 			return !c.place.Holds(binding) || boundAt.Before(managedSince)

@@ -1,4 +1,4 @@
-package wrap
+package wrapper
 
 import (
 	"context"
@@ -55,7 +55,7 @@ func (w *wrapper) hasLostResourcesOf(typeName, region string) bool {
 	}
 	for _, o := range orphans {
 		wanted := o.address.IsZero() || w.state().IsEmpty() || w.locator.IsDeclared(o.address)
-		if !wanted || locate.IsDefaultResource(typeName) || w.locator.OutlivesDestroy(o.address) {
+		if !wanted || addressing.IsDefaultResource(typeName) || w.locator.OutlivesDestroy(o.address) {
 			continue
 		}
 		if f, err := probe.readOrphan(context.Background(), o.name); f != nil || w.isUnreadOrphan(o, err) {
@@ -161,7 +161,7 @@ func (c *createRequest) checkOrphans(ctx context.Context, l discovery.Lookup) ou
 // instanceAt returns the index of the first of the request's instances that covers an address, or -1.
 func (c *createRequest) instanceAt(a markers.Address) int {
 	find := func() int {
-		return slices.IndexFunc(c.instances(), func(i *locate.Instance) bool { return i.Covers(a) })
+		return slices.IndexFunc(c.instances(), func(i *addressing.Instance) bool { return i.Covers(a) })
 	}
 	const worthSharing = 16
 	if len(c.instances()) < worthSharing {

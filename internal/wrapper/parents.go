@@ -1,4 +1,4 @@
-package wrap
+package wrapper
 
 import (
 	"cmp"
@@ -93,19 +93,19 @@ func (w *wrapper) parentOf(ctx context.Context, row awstypes.Type, child upstrea
 
 // parentInstances returns the taggable instances in the state that a resource belongs to. For a type without a parent
 // in the table, those are all that its required arguments name.
-func (w *wrapper) parentInstances(typeName string, child upstream.Object) []*locate.StateInstance {
-	var out []*locate.StateInstance
-	add := func(name string, isParent func(*locate.StateInstance) bool) {
+func (w *wrapper) parentInstances(typeName string, child upstream.Object) []*addressing.StateInstance {
+	var out []*addressing.StateInstance
+	add := func(name string, isParent func(*addressing.StateInstance) bool) {
 		for _, i := range w.state().ByName[name] {
 			taggable := w.upstream.Schemas.Taggable(i.Address.Type)
 			if taggable && !tagrules.Of(i.Address.Type).Shared && i.Address.Type != typeName &&
-				locate.Agree(i.Value, child, "region") && isParent(i) {
+				addressing.Agree(i.Value, child, "region") && isParent(i) {
 				out = append(out, i)
 			}
 		}
 	}
 	row := w.resolver.Describe(typeName)
-	add(discovery.ParentID(row, child), func(i *locate.StateInstance) bool {
+	add(discovery.ParentID(row, child), func(i *addressing.StateInstance) bool {
 		return parentType(i.Address.Type) == row.Parent
 	})
 	if len(out) > 0 {
@@ -116,7 +116,7 @@ func (w *wrapper) parentInstances(typeName string, child upstream.Object) []*loc
 		if !a.Required || a.Name == "name" {
 			continue
 		}
-		add(name, func(i *locate.StateInstance) bool { // a name that the user chose is unique within one service at best
+		add(name, func(i *addressing.StateInstance) bool { // a name that the user chose is unique within one service at best
 			return !slices.Contains(discovery.ChosenNames(i.Address.Type, i.Value), name) ||
 				serviceOf(i.Address.Type) == serviceOf(typeName)
 		})
@@ -130,7 +130,7 @@ func serviceOf(typeName string) string {
 }
 
 // readParent returns the live tags of a parent in the state.
-func (w *wrapper) readParent(ctx context.Context, i *locate.StateInstance) parent {
+func (w *wrapper) readParent(ctx context.Context, i *addressing.StateInstance) parent {
 	if p, recorded := w.recordedParent(i.Address.Type, cmp.Or(i.Value.GetString("arn"), i.Value.ID()), i.Value); recorded {
 		return p
 	}
@@ -146,7 +146,7 @@ func (w *wrapper) readParent(ctx context.Context, i *locate.StateInstance) paren
 			return p
 		}
 		f, err := w.resolver.RefreshWithTimeout(ctx, i.Address.Type, &discovery.Resource{State: i.Value})
-		if p.err = err; f != nil && locate.Agree(f.State, i.Value, "arn") {
+		if p.err = err; f != nil && addressing.Agree(f.State, i.Value, "arn") {
 			p = parent{estate: f.Tags[markers.EstateKey], binding: f.Binding()}
 		}
 		return p

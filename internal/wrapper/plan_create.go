@@ -1,4 +1,4 @@
-package wrap
+package wrapper
 
 import (
 	"cmp"
@@ -36,7 +36,7 @@ type createRequest struct {
 	// address is the one for the resource's tags; zero if there is none.
 	address markers.Address
 	// matches are the instances of the configuration that the request may be for.
-	matches func() *locate.Matches
+	matches func() *addressing.Matches
 	// allowed is set if the plan of this apply was told to create the resource regardless.
 	allowed bool
 	// inState is set once the instance is known to be in the state, so that it is not lost. The state in a saved plan no
@@ -63,16 +63,16 @@ func (w *wrapper) newCreateRequest(typeName string, config, arguments upstream.O
 		wrapper: w, typeName: typeName, region: w.resolver.RegionOf(config), taggable: arguments != nil, meta: meta,
 		config: config, arguments: arguments,
 	}
-	c.matches = sync.OnceValue(func() *locate.Matches {
+	c.matches = sync.OnceValue(func() *addressing.Matches {
 		written, _ := parseAddress(typeName, arguments) // the caller reports an invalid one
 		return w.locator.MatchCreate(typeName, config, written, func() bool { return w.hasLostResources("") })
 	})
 	return c
 }
 
-func (c *createRequest) instances() []*locate.Instance { return c.matches().Instances }
+func (c *createRequest) instances() []*addressing.Instance { return c.matches().Instances }
 
-func (c *createRequest) isLocated() bool { return !locate.Only(c.instances()).IsZero() }
+func (c *createRequest) isLocated() bool { return !addressing.Only(c.instances()).IsZero() }
 
 // addresses returns the addresses that the request may be for.
 func (c *createRequest) addresses() []markers.Address { return c.matches().Addresses }
@@ -98,7 +98,7 @@ func (c *createRequest) blocks() []*configuration.Resource {
 
 func (c *createRequest) subject(id string) diagnostics.Subject {
 	return diagnostics.Subject{
-		Type: c.typeName, Address: cmp.Or(locate.Only(c.instances()).String(), c.address.String()), ID: id,
+		Type: c.typeName, Address: cmp.Or(addressing.Only(c.instances()).String(), c.address.String()), ID: id,
 	}
 }
 
@@ -131,7 +131,7 @@ func (c *createRequest) planCreate(
 	ctx context.Context, in *tfplugin5.PlanResourceChange_Request, proposed upstream.Object,
 ) (*tfplugin5.PlanResourceChange_Response, error) {
 	if c.taggable && upstream.IsNull(c.arguments[ownership.AddressAttribute]) {
-		c.address = c.tagAddress(locate.Only(c.instances()))
+		c.address = c.tagAddress(addressing.Only(c.instances()))
 	}
 	if err := c.planNew(ctx, in, proposed); err != nil || upstream.HasErrors(c.plan.Diagnostics) || c.planned == nil {
 		return &tfplugin5.PlanResourceChange_Response{Diagnostics: c.plan.Diagnostics}, err

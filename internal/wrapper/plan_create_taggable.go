@@ -1,4 +1,4 @@
-package wrap
+package wrapper
 
 import (
 	"cmp"
@@ -63,7 +63,7 @@ func (c *createRequest) decideUnmatched(ctx context.Context, l discovery.Result)
 		l.Doubt = errors.New("it may lack ownership tags, and has no name to look it up by")
 	}
 	switch {
-	case locate.IsDefaultResource(c.typeName):
+	case addressing.IsDefaultResource(c.typeName):
 	case l.Doubt != nil:
 		return c.unverified(l.Doubt)
 	case named == "" && c.stateWasLost() && !c.needsNewResource() && !c.isAllowed():
@@ -133,7 +133,7 @@ func (c *createRequest) decideOccupied(ctx context.Context, f *discovery.Resourc
 			return outcome{diagnostic: diagnostics.NameOwned(c.subject(f.ImportID), class.Why)}
 		}
 		return c.choose(ctx, []*discovery.Resource{f}, true) // the name identifies it
-	case locate.IsDefaultResource(c.typeName), c.place.Test && c.facts.has(factCreated, c.typeName, f.ID()):
+	case addressing.IsDefaultResource(c.typeName), c.place.Test && c.facts.has(factCreated, c.typeName, f.ID()):
 		return outcome{}
 	case c.place.Test:
 		return outcome{diagnostic: diagnostics.ExistedBeforeTest(c.subject(f.ImportID))}

@@ -1,4 +1,4 @@
-package wrap
+package wrapper
 
 import (
 	"errors"
@@ -122,7 +122,7 @@ func TestHiddenDenialKeepsTheResourceInTheState(t *testing.T) {
 func TestResponseOfAProxyIsNotAbsence(t *testing.T) {
 	d := newWorkdir(t, topicBlock)
 	d.loseState()
-	d.aws.tagListError, d.aws.readErrors = cloud.ErrNotFromAWS, map[string]error{"aws_sns_topic": errFakeHidden}
+	d.aws.tagListError, d.aws.readErrors = awsclient.ErrNotFromAWS, map[string]error{"aws_sns_topic": errFakeHidden}
 	d.apply().stops("not from AWS")
 	d.aws.tagListError, d.aws.readErrors = nil, nil
 	d.requireRecovery()

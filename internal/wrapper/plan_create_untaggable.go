@@ -1,4 +1,4 @@
-package wrap
+package wrapper
 
 import (
 	"bytes"
@@ -78,7 +78,7 @@ func (c *createRequest) parentOfLive(ctx context.Context, row awstypes.Type, f *
 
 // checkGeneratedID doubts an absence if the ID contains a generated value: an earlier attempt may have stored a new one.
 func (c *createRequest) checkGeneratedID(inID []string) outcome {
-	if argument, source := c.findSource(inID, locate.IsGenerated); source != "" && c.interrupted() == "" {
+	if argument, source := c.findSource(inID, addressing.IsGenerated); source != "" && c.interrupted() == "" {
 		return c.unverified(fmt.Errorf("its %s uses %s, which may have had another value", argument, source))
 	}
 	return outcome{}

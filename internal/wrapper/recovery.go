@@ -1,4 +1,4 @@
-package wrap
+package wrapper
 
 import (
 	"cmp"
@@ -54,7 +54,7 @@ const recoveryPeriod = 7 * 24 * time.Hour
 // stateHasRecovery reports whether an earlier run, such as one with -target, began to recover this same set of instances.
 // It may have adopted everything that has tags, and so removed the other evidence.
 func (w *wrapper) stateHasRecovery() bool {
-	return slices.ContainsFunc(w.state().Managed, func(i *locate.StateInstance) bool {
+	return slices.ContainsFunc(w.state().Managed, func(i *addressing.StateInstance) bool {
 		return w.isUnfinished(i.Private.Recovery)
 	})
 }
@@ -134,7 +134,7 @@ func (c *createRequest) needsNewResource() bool {
 // lostSource returns the first of the arguments that uses a generated value that is not in the state, and its block.
 func (c *createRequest) lostSource(arguments []string) (argument, block string) {
 	return c.findSource(arguments, func(s configuration.Source) bool {
-		return locate.IsGenerated(s) && c.locator.LacksInstance(c.state(), s)
+		return addressing.IsGenerated(s) && c.locator.LacksInstance(c.state(), s)
 	})
 }
 
@@ -153,7 +153,7 @@ func (c *createRequest) checkAdoption(m *discovery.Comparison) *diagnostics.Diag
 	about := c.subject(m.Live.ID())
 	argument, source := c.lostSource(upstream.Distinct(slices.Concat(m.Unknown, m.Assumed)))
 	if source == "" { // an earlier attempt may have stored a new value
-		argument, source = c.findSource(m.Changes, locate.IsGenerated)
+		argument, source = c.findSource(m.Changes, addressing.IsGenerated)
 	}
 	newArgument, newSource := c.findSource(m.Unknown, func(s configuration.Source) bool {
 		taggable := c.upstream.Schemas.Taggable(s.Resource.Type)
@@ -201,7 +201,7 @@ func (c *createRequest) stop(reason string, commands ...string) outcome {
 }
 
 func (c *createRequest) stopAtReplacement(m *discovery.Comparison) outcome {
-	if argument, source := c.findSource(m.Replaces, locate.IsGenerated); source != "" && !c.isAllowed() {
+	if argument, source := c.findSource(m.Replaces, addressing.IsGenerated); source != "" && !c.isAllowed() {
 		return outcome{
 			diagnostic: c.stopped(diagnostics.ValueLost(c.subject(m.Live.ID()), c.Estate, argument, source,
 				c.importCommand(m.Live), c.createAnyway())),

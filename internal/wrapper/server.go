@@ -1,4 +1,4 @@
-package wrap
+package wrapper
 
 import (
 	"context"
@@ -31,16 +31,16 @@ type wrapper struct {
 
 	// The fields from here on are set by Configure.
 	ownership.Settings
-	place    place.Place
+	place    location.Place
 	account  account
 	resolver *discovery.Resolver
-	locator  *locate.Locator
+	locator  *addressing.Locator
 	facts    facts
 	writes   *ownership.Writes
 	// declaration returns what the whole configuration declares about an address.
 	declaration func(markers.Address) runstate.Declaration
 	// These are computed at their first use.
-	state                             func() *locate.State
+	state                             func() *addressing.State
 	saved                             func() map[string]runstate.Change
 	savedRecovery, recoveryUnfinished func() bool
 

@@ -1,4 +1,4 @@
-package wrap
+package wrapper
 
 import (
 	"context"
@@ -42,16 +42,16 @@ func (w *wrapper) Configure(ctx context.Context, in *tfplugin5.Configure_Request
 	w.account = w.env.account(config, in.TerraformVersion, w.Estates())
 	w.resolver = &discovery.Resolver{Source: w.account, Provider: w.upstream, Estates: w.Estates()}
 	w.writes, w.resolver.Correct = ownership.NewWrites(here.Memory), w.corrected
-	w.state = sync.OnceValue(func() *locate.State { return locate.ReadState(run, w.upstream.Schemas) })
+	w.state = sync.OnceValue(func() *addressing.State { return addressing.ReadState(run, w.upstream.Schemas) })
 	w.savedRecovery, w.recoveryUnfinished = sync.OnceValue(w.savedPlanAdopts), sync.OnceValue(w.stateHasRecovery)
-	known := locate.Run{
+	known := addressing.Run{
 		Source: run, Schemas: w.upstream.Schemas, ProviderConfig: config,
 		RecordValues: w.Estate != "" && !here.Test, Memory: here.Memory,
 	}
 	if here.Saved {
 		known.SavedChanges, known.State = w.saved, w.state
 	}
-	w.locator = locate.New(known)
+	w.locator = addressing.New(known)
 	return out, nil
 }
 

@@ -1,4 +1,4 @@
-package wrap
+package wrapper
 
 import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"

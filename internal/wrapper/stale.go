@@ -1,4 +1,4 @@
-package wrap
+package wrapper
 
 import (
 	"context"
@@ -71,7 +71,7 @@ func (a *applyRequest) retagOverwritten(
 	live := &discovery.Resource{State: created, Private: out.Private, Identity: out.NewIdentity, Tags: created.OwnershipTags()}
 	if live.Binding() == "" || live.Binding() == tags[markers.BindingKey] ||
 		!slices.ContainsFunc(a.state().InstancesOf(a.in.TypeName, created),
-			func(i *locate.StateInstance) bool { return i.Binding == live.Binding() }) {
+			func(i *addressing.StateInstance) bool { return i.Binding == live.Binding() }) {
 		return created
 	}
 	if err := a.writeTags(ctx, a.in.TypeName, live, tags); err != nil {

@@ -1,6 +1,6 @@
-// Package cloud provides access to AWS: it turns a provider block into a Session, creates service clients on demand,
+// Package awsclient provides access to AWS: it turns a provider block into a Session, creates service clients on demand,
 // pages through listings and interprets errors. It knows nothing about resource types.
-package cloud
+package awsclient
 
 import (
 	"cmp"

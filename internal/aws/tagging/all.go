@@ -13,7 +13,7 @@ import (
 
 // All returns every tagged resource that the tagging API and EC2 list in the session's region, by ARN. With an error
 // it returns a partial result. If estates are given, only their resources are listed.
-func All(ctx context.Context, s *cloud.Session, estates ...string) (map[string]map[string]string, error) {
+func All(ctx context.Context, s *awsclient.Session, estates ...string) (map[string]map[string]string, error) {
 	out, err := Resources(ctx, s, estates)
 	if err != nil {
 		return nil, err
@@ -36,12 +36,12 @@ func All(ctx context.Context, s *cloud.Session, estates ...string) (map[string]m
 // ec2TagsOf is describeEC2Tags for the resources of some estates, or for all. A filter selects tags, not resources, so
 // the other tags take further calls.
 func ec2TagsOf(
-	ctx context.Context, s *cloud.Session, estates []string,
+	ctx context.Context, s *awsclient.Session, estates []string,
 ) (tags map[string]map[string]string, types map[string]string, err error) {
 	if len(estates) == 0 {
 		return describeEC2Tags(ctx, s)
 	}
-	_, types, err = describeEC2Tags(ctx, s, cloud.EC2Filter("key", markers.EstateKey), cloud.EC2Filter("value", estates...))
+	_, types, err = describeEC2Tags(ctx, s, awsclient.EC2Filter("key", markers.EstateKey), awsclient.EC2Filter("value", estates...))
 	if err == nil {
 		tags, err = EC2Tags(ctx, s, slices.Sorted(maps.Keys(types)))
 	}

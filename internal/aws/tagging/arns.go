@@ -24,7 +24,7 @@ const (
 
 // Read returns the tags of resources in the session's region, by ARN. A resource that is missing from the result was
 // never tagged, or does not exist.
-func Read(ctx context.Context, s *cloud.Session, arns []string) (map[string]map[string]string, error) {
+func Read(ctx context.Context, s *awsclient.Session, arns []string) (map[string]map[string]string, error) {
 	out, ids, others := map[string]map[string]string{}, map[string]string{}, []string(nil)
 	for _, name := range arns {
 		a, err := arn.Parse(name)
@@ -37,7 +37,7 @@ func Read(ctx context.Context, s *cloud.Session, arns []string) (map[string]map[
 			others = append(others, name)
 		} else if tags, err := kind.read(ctx, s); err == nil {
 			out[name] = tags
-		} else if !cloud.HasCode(err, notFoundCodes...) {
+		} else if !awsclient.HasCode(err, notFoundCodes...) {
 			return nil, fmt.Errorf("reading the tags of %s: %w", name, err)
 		}
 	}

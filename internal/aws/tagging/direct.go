@@ -23,8 +23,8 @@ import (
 
 // direct reads and writes the tags of one resource through its own service. write removes before it sets.
 type direct struct {
-	read  func(ctx context.Context, s *cloud.Session) (map[string]string, error)
-	write func(ctx context.Context, s *cloud.Session, set markers.Tags, remove []string) error
+	read  func(ctx context.Context, s *awsclient.Session) (map[string]string, error)
+	write func(ctx context.Context, s *awsclient.Session, set markers.Tags, remove []string) error
 }
 
 var notFoundCodes = []string{"NoSuchEntity", "NoSuchKey", "NoSuchBucket", "NoSuchHostedZone", "NoSuchHealthCheck"}
@@ -54,24 +54,24 @@ func directCalls(a arn.ARN) (direct, bool) {
 	return direct{}, false
 }
 
-func scalingClient(s *cloud.Session) *autoscaling.Client {
-	return cloud.Client(s, "autoscaling", func(c aws.Config) *autoscaling.Client { return autoscaling.NewFromConfig(c) })
+func scalingClient(s *awsclient.Session) *autoscaling.Client {
+	return awsclient.Client(s, "autoscaling", func(c aws.Config) *autoscaling.Client { return autoscaling.NewFromConfig(c) })
 }
 
 // scalingGroupCalls never propagates tags to instances, which would then claim the group's address.
 func scalingGroupCalls(name string) direct {
 	const kind = "auto-scaling-group"
 	return direct{
-		read: func(ctx context.Context, s *cloud.Session) (map[string]string, error) {
+		read: func(ctx context.Context, s *awsclient.Session) (map[string]string, error) {
 			p := autoscaling.NewDescribeTagsPaginator(scalingClient(s), &autoscaling.DescribeTagsInput{
 				Filters: []astypes.Filter{{Name: aws.String(kind), Values: []string{name}}},
 			})
-			tags, err := cloud.All(cloud.Pages(ctx, p, func(o *autoscaling.DescribeTagsOutput) []astypes.TagDescription {
+			tags, err := awsclient.All(awsclient.Pages(ctx, p, func(o *autoscaling.DescribeTagsOutput) []astypes.TagDescription {
 				return o.Tags
 			}))
-			return cloud.TagMap(tags), err
+			return awsclient.TagMap(tags), err
 		},
-		write: func(ctx context.Context, s *cloud.Session, set markers.Tags, remove []string) (err error) {
+		write: func(ctx context.Context, s *awsclient.Session, set markers.Tags, remove []string) (err error) {
 			var removed []astypes.Tag
 			for _, key := range remove {
 				removed = append(removed, astypes.Tag{ResourceId: &name, ResourceType: aws.String(kind), Key: &key})
@@ -79,7 +79,7 @@ func scalingGroupCalls(name string) direct {
 			if len(removed) > 0 {
 				_, err = scalingClient(s).DeleteTags(ctx, &autoscaling.DeleteTagsInput{Tags: removed})
 			}
-			added := cloud.TagList[astypes.Tag](set)
+			added := awsclient.TagList[astypes.Tag](set)
 			for i := range added {
 				added[i].ResourceId, added[i].ResourceType, added[i].PropagateAtLaunch = &name, aws.String(kind), aws.Bool(false)
 			}
@@ -93,23 +93,23 @@ func scalingGroupCalls(name string) direct {
 
 func route53Calls(kind r53types.TagResourceType, id string) direct {
 	const tagsPerCall = 10
-	client := func(s *cloud.Session) *route53.Client {
-		return cloud.Client(s, "route53", func(c aws.Config) *route53.Client { return route53.NewFromConfig(c) })
+	client := func(s *awsclient.Session) *route53.Client {
+		return awsclient.Client(s, "route53", func(c aws.Config) *route53.Client { return route53.NewFromConfig(c) })
 	}
 	return direct{
-		read: func(ctx context.Context, s *cloud.Session) (map[string]string, error) {
+		read: func(ctx context.Context, s *awsclient.Session) (map[string]string, error) {
 			out, err := client(s).ListTagsForResource(ctx, &route53.ListTagsForResourceInput{ResourceType: kind, ResourceId: &id})
 			if err != nil || out.ResourceTagSet == nil {
 				return nil, err
 			}
-			return cloud.TagMap(out.ResourceTagSet.Tags), nil
+			return awsclient.TagMap(out.ResourceTagSet.Tags), nil
 		},
-		write: func(ctx context.Context, s *cloud.Session, set markers.Tags, remove []string) error {
+		write: func(ctx context.Context, s *awsclient.Session, set markers.Tags, remove []string) error {
 			var changes []*route53.ChangeTagsForResourceInput
 			for keys := range slices.Chunk(remove, tagsPerCall) {
 				changes = append(changes, &route53.ChangeTagsForResourceInput{RemoveTagKeys: keys})
 			}
-			for tags := range slices.Chunk(cloud.TagList[r53types.Tag](set), tagsPerCall) {
+			for tags := range slices.Chunk(awsclient.TagList[r53types.Tag](set), tagsPerCall) {
 				changes = append(changes, &route53.ChangeTagsForResourceInput{AddTags: tags})
 			}
 			for _, in := range changes {
@@ -129,14 +129,14 @@ type objectClient struct{ api *s3.Client }
 
 // inBucketRegion makes an S3 call, and repeats it if S3 names another region: hashicorp/aws 5 does not record an
 // object's region in the state.
-func inBucketRegion(s *cloud.Session, call func(*s3.Client) error) error {
+func inBucketRegion(s *awsclient.Session, call func(*s3.Client) error) error {
 	build := func(c aws.Config) objectClient {
 		return objectClient{s3.NewFromConfig(c, func(o *s3.Options) { o.UsePathStyle = s.PathStyle() })}
 	}
-	err := call(cloud.Client(s, "s3", build).api)
+	err := call(awsclient.Client(s, "s3", build).api)
 	if failure, ok := errors.AsType[*awshttp.ResponseError](err); ok && failure.Response != nil {
 		if region := failure.Response.Header.Get("X-Amz-Bucket-Region"); region != "" && region != s.Region {
-			return call(cloud.Client(s.In(region), "s3", build).api)
+			return call(awsclient.Client(s.In(region), "s3", build).api)
 		}
 	}
 	return err
@@ -144,17 +144,17 @@ func inBucketRegion(s *cloud.Session, call func(*s3.Client) error) error {
 
 // objectCalls merges a change into the object's current tags, because S3 can only replace the whole set.
 func objectCalls(bucket, key string) direct {
-	read := func(ctx context.Context, s *cloud.Session) (tags map[string]string, err error) {
+	read := func(ctx context.Context, s *awsclient.Session) (tags map[string]string, err error) {
 		err = inBucketRegion(s, func(c *s3.Client) error {
 			out, err := c.GetObjectTagging(ctx, &s3.GetObjectTaggingInput{Bucket: &bucket, Key: &key})
 			if err == nil {
-				tags = cloud.TagMap(out.TagSet)
+				tags = awsclient.TagMap(out.TagSet)
 			}
 			return err
 		})
 		return tags, err
 	}
-	write := func(ctx context.Context, s *cloud.Session, set markers.Tags, remove []string) error {
+	write := func(ctx context.Context, s *awsclient.Session, set markers.Tags, remove []string) error {
 		tags, err := read(ctx, s)
 		if err != nil {
 			return err
@@ -169,7 +169,7 @@ func objectCalls(bucket, key string) direct {
 				return err
 			}
 			_, err = c.PutObjectTagging(ctx, &s3.PutObjectTaggingInput{
-				Bucket: &bucket, Key: &key, Tagging: &s3types.Tagging{TagSet: cloud.TagList[s3types.Tag](tags)},
+				Bucket: &bucket, Key: &key, Tagging: &s3types.Tagging{TagSet: awsclient.TagList[s3types.Tag](tags)},
 			})
 			return err
 		})

@@ -48,21 +48,21 @@ func iamDirect[L, LO, T, TO, U, UO any](
 	field, id string, list iamCall[L, LO], tag iamCall[T, TO], untag iamCall[U, UO],
 ) direct {
 	return direct{
-		read: func(ctx context.Context, s *cloud.Session) (map[string]string, error) {
-			out, err := list(cloud.IAM(s), ctx, iamInput[L](map[string]any{field: &id})) // one page fits all 50 tags
+		read: func(ctx context.Context, s *awsclient.Session) (map[string]string, error) {
+			out, err := list(awsclient.IAM(s), ctx, iamInput[L](map[string]any{field: &id})) // one page fits all 50 tags
 			if err != nil {
 				return nil, err
 			}
 			tags, _ := reflect.ValueOf(out).Elem().FieldByName("Tags").Interface().([]iamtypes.Tag)
-			return cloud.TagMap(tags), nil
+			return awsclient.TagMap(tags), nil
 		},
-		write: func(ctx context.Context, s *cloud.Session, set markers.Tags, remove []string) (err error) {
+		write: func(ctx context.Context, s *awsclient.Session, set markers.Tags, remove []string) (err error) {
 			if len(remove) > 0 {
-				_, err = untag(cloud.IAM(s), ctx, iamInput[U](map[string]any{field: &id, "TagKeys": remove}))
+				_, err = untag(awsclient.IAM(s), ctx, iamInput[U](map[string]any{field: &id, "TagKeys": remove}))
 			}
 			if len(set) > 0 && err == nil {
-				tags := cloud.TagList[iamtypes.Tag](set)
-				_, err = tag(cloud.IAM(s), ctx, iamInput[T](map[string]any{field: &id, "Tags": tags}))
+				tags := awsclient.TagList[iamtypes.Tag](set)
+				_, err = tag(awsclient.IAM(s), ctx, iamInput[T](map[string]any{field: &id, "Tags": tags}))
 			}
 			return err
 		},

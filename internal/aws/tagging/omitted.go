@@ -20,9 +20,9 @@ import (
 const IAMPage = 1000
 
 // Principals returns the tags of all IAM roles and users by ARN. With an error it returns what was listed before.
-func Principals(ctx context.Context, s *cloud.Session) (map[string]map[string]string, error) {
+func Principals(ctx context.Context, s *awsclient.Session) (map[string]map[string]string, error) {
 	out := map[string]map[string]string{}
-	p := iam.NewGetAccountAuthorizationDetailsPaginator(cloud.IAM(s), &iam.GetAccountAuthorizationDetailsInput{
+	p := iam.NewGetAccountAuthorizationDetailsPaginator(awsclient.IAM(s), &iam.GetAccountAuthorizationDetailsInput{
 		Filter: []iamtypes.EntityType{iamtypes.EntityTypeRole, iamtypes.EntityTypeUser}, MaxItems: aws.Int32(IAMPage),
 	})
 	for p.HasMorePages() {
@@ -32,17 +32,17 @@ func Principals(ctx context.Context, s *cloud.Session) (map[string]map[string]st
 		}
 		countListed(ctx, len(page.RoleDetailList)+len(page.UserDetailList))
 		for _, r := range page.RoleDetailList {
-			out[aws.ToString(r.Arn)] = cloud.TagMap(r.Tags)
+			out[aws.ToString(r.Arn)] = awsclient.TagMap(r.Tags)
 		}
 		for _, u := range page.UserDetailList {
-			out[aws.ToString(u.Arn)] = cloud.TagMap(u.Tags)
+			out[aws.ToString(u.Arn)] = awsclient.TagMap(u.Tags)
 		}
 	}
 	return out, nil
 }
 
 // ScalingGroups returns the tags of the region's Auto Scaling groups by ARN, except those that are being deleted.
-func ScalingGroups(ctx context.Context, s *cloud.Session) (map[string]map[string]string, error) {
+func ScalingGroups(ctx context.Context, s *awsclient.Session) (map[string]map[string]string, error) {
 	out := map[string]map[string]string{}
 	p := autoscaling.NewDescribeAutoScalingGroupsPaginator(scalingClient(s), &autoscaling.DescribeAutoScalingGroupsInput{})
 	for p.HasMorePages() {
@@ -52,7 +52,7 @@ func ScalingGroups(ctx context.Context, s *cloud.Session) (map[string]map[string
 		}
 		for _, g := range page.AutoScalingGroups {
 			if aws.ToString(g.Status) == "" {
-				out[aws.ToString(g.AutoScalingGroupARN)] = cloud.TagMap(g.Tags)
+				out[aws.ToString(g.AutoScalingGroupARN)] = awsclient.TagMap(g.Tags)
 			}
 		}
 	}

@@ -26,7 +26,7 @@ const filterValues = 20
 // estates it lists all resources that are or were tagged. The API is eventually consistent, lists deleted resources
 // for a while and omits some types, such as IAM roles, so it proves nothing about one resource. Resources of global
 // services are listed in their HomeRegion.
-func Resources(ctx context.Context, s *cloud.Session, estates []string) (map[string]map[string]string, error) {
+func Resources(ctx context.Context, s *awsclient.Session, estates []string) (map[string]map[string]string, error) {
 	in := &resourcegroupstaggingapi.GetResourcesInput{ResourcesPerPage: aws.Int32(resourcesPage)}
 	if len(estates) == 0 {
 		return resources(ctx, s, in)
@@ -43,14 +43,14 @@ func Resources(ctx context.Context, s *cloud.Session, estates []string) (map[str
 	return out, nil
 }
 
-func resources(ctx context.Context, s *cloud.Session, in *resourcegroupstaggingapi.GetResourcesInput) (map[string]map[string]string, error) {
+func resources(ctx context.Context, s *awsclient.Session, in *resourcegroupstaggingapi.GetResourcesInput) (map[string]map[string]string, error) {
 	out := map[string]map[string]string{}
 	p := resourcegroupstaggingapi.NewGetResourcesPaginator(taggingClient(s), in)
-	all := cloud.Pages(ctx, p, func(o *resourcegroupstaggingapi.GetResourcesOutput) []types.ResourceTagMapping {
+	all := awsclient.Pages(ctx, p, func(o *resourcegroupstaggingapi.GetResourcesOutput) []types.ResourceTagMapping {
 		return o.ResourceTagMappingList
 	})
-	err := cloud.Each(all, func(r types.ResourceTagMapping) {
-		out[aws.ToString(r.ResourceARN)] = cloud.TagMap(r.Tags)
+	err := awsclient.Each(all, func(r types.ResourceTagMapping) {
+		out[aws.ToString(r.ResourceARN)] = awsclient.TagMap(r.Tags)
 		countListed(ctx, 1)
 	})
 	if err != nil {
@@ -59,8 +59,8 @@ func resources(ctx context.Context, s *cloud.Session, in *resourcegroupstagginga
 	return out, nil
 }
 
-func taggingClient(s *cloud.Session) *resourcegroupstaggingapi.Client {
-	return cloud.Client(s, "resourcegroupstaggingapi", func(c aws.Config) *resourcegroupstaggingapi.Client {
+func taggingClient(s *awsclient.Session) *resourcegroupstaggingapi.Client {
+	return awsclient.Client(s, "resourcegroupstaggingapi", func(c aws.Config) *resourcegroupstaggingapi.Client {
 		return resourcegroupstaggingapi.NewFromConfig(c, func(o *resourcegroupstaggingapi.Options) {
 			// The SDK would call tagging-fips.REGION, which does not exist. hashicorp/aws falls back in the same way.
 			o.EndpointOptions.UseFIPSEndpoint = aws.FIPSEndpointStateDisabled

@@ -33,7 +33,7 @@ func WriteAPI(a arn.ARN) string {
 }
 
 // Write removes and then sets tags on up to WriteAtOnce resources in the session's region. It returns errors by ARN.
-func Write(ctx context.Context, s *cloud.Session, arns []string, set markers.Tags, remove []string) map[string]error {
+func Write(ctx context.Context, s *awsclient.Session, arns []string, set markers.Tags, remove []string) map[string]error {
 	if len(set) > 0 && len(remove) > 0 && ctx.Err() == nil { // the removal alone can leave a resource without its address
 		finishing, cancel := context.WithCancel(context.WithoutCancel(ctx))
 		defer cancel()
@@ -70,7 +70,7 @@ func Write(ctx context.Context, s *cloud.Session, arns []string, set markers.Tag
 }
 
 // writeResources sets no tags on a resource for which the removal failed.
-func writeResources(ctx context.Context, s *cloud.Session, arns []string, set markers.Tags, remove []string) map[string]error {
+func writeResources(ctx context.Context, s *awsclient.Session, arns []string, set markers.Tags, remove []string) map[string]error {
 	failed := map[string]error{}
 	for _, c := range []change{{remove: remove}, {set: set}} {
 		if len(arns) > 0 && len(c.set)+len(c.remove) > 0 {
@@ -91,9 +91,9 @@ type change struct {
 type blockedServices struct{ sync.Map }
 
 // apply tries the service's own call for a single resource, and otherwise uses the tagging API.
-func (c change) apply(ctx context.Context, s *cloud.Session, arns []string) map[string]error {
+func (c change) apply(ctx context.Context, s *awsclient.Session, arns []string) map[string]error {
 	a, _ := arn.Parse(arns[0]) // the tagging API rejects an invalid ARN
-	write, blocked := serviceWriters[a.Service], cloud.Kept[blockedServices](s)
+	write, blocked := serviceWriters[a.Service], awsclient.Kept[blockedServices](s)
 	if _, isBlocked := blocked.Load(a.Service); isBlocked || write == nil || len(arns) > 1 {
 		return c.throughTaggingAPI(ctx, s, arns)
 	}
@@ -102,7 +102,7 @@ func (c change) apply(ctx context.Context, s *cloud.Session, arns []string) map[
 		return nil
 	}
 	failed := c.throughTaggingAPI(ctx, s, arns)
-	if len(failed) == 0 && (cloud.IsDenied(err) || cloud.IsUnreachable(err)) {
+	if len(failed) == 0 && (awsclient.IsDenied(err) || awsclient.IsUnreachable(err)) {
 		blocked.Store(a.Service, true)
 	}
 	return failed
@@ -110,7 +110,7 @@ func (c change) apply(ctx context.Context, s *cloud.Session, arns []string) map[
 
 // throughTaggingAPI retries the resources that their service throttled. The tagging API reports those in a successful
 // response, which the SDK does not retry.
-func (c change) throughTaggingAPI(ctx context.Context, s *cloud.Session, arns []string) map[string]error {
+func (c change) throughTaggingAPI(ctx context.Context, s *awsclient.Session, arns []string) map[string]error {
 	failed, retryer := map[string]error{}, taggingClient(s).Options().Retryer
 	for attempt := 1; ; attempt++ {
 		failures, err := c.callTaggingAPI(ctx, s, arns)
@@ -150,7 +150,7 @@ func isThrottled(f types.FailureInfo) bool {
 		strings.Contains(aws.ToString(f.ErrorMessage), "Rate exceeded")
 }
 
-func (c change) callTaggingAPI(ctx context.Context, s *cloud.Session, arns []string) (map[string]types.FailureInfo, error) {
+func (c change) callTaggingAPI(ctx context.Context, s *awsclient.Session, arns []string) (map[string]types.FailureInfo, error) {
 	if len(c.remove) > 0 {
 		in := &resourcegroupstaggingapi.UntagResourcesInput{ResourceARNList: arns, TagKeys: c.remove}
 		out, err := taggingClient(s).UntagResources(ctx, in)

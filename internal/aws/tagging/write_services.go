@@ -25,7 +25,7 @@ import (
 // serviceWriters are the services' own tag calls, by the service's name in an ARN. Each has its own rate limit, while
 // the tagging API allows five writes a second for all services together:
 // https://docs.aws.amazon.com/tag-editor/latest/userguide/reference.html
-var serviceWriters = map[string]func(context.Context, *cloud.Session, arn.ARN, change) error{
+var serviceWriters = map[string]func(context.Context, *awsclient.Session, arn.ARN, change) error{
 	"ecs": writeECS, "events": writeEvents, "kms": writeKMS, "lambda": writeLambda, "logs": writeLogs, "sns": writeSNS,
 	"sqs": writeSQS,
 }
@@ -33,31 +33,31 @@ var serviceWriters = map[string]func(context.Context, *cloud.Session, arn.ARN, c
 // writer is a separate type because a session keeps one client per type, and the native types configure theirs.
 type writer[C any] struct{ api C }
 
-func writeClient[C, O any](s *cloud.Session, a arn.ARN, build func(aws.Config, ...func(*O)) C) C {
-	return cloud.Client(s, a.Service, func(c aws.Config) writer[C] { return writer[C]{build(c)} }).api
+func writeClient[C, O any](s *awsclient.Session, a arn.ARN, build func(aws.Config, ...func(*O)) C) C {
+	return awsclient.Client(s, a.Service, func(c aws.Config) writer[C] { return writer[C]{build(c)} }).api
 }
 
 func errorOf[T any](_ T, err error) error { return err }
 
-func writeECS(ctx context.Context, s *cloud.Session, a arn.ARN, c change) error {
+func writeECS(ctx context.Context, s *awsclient.Session, a arn.ARN, c change) error {
 	api := writeClient(s, a, ecs.NewFromConfig)
 	name := a.String()
 	if len(c.remove) > 0 {
 		return errorOf(api.UntagResource(ctx, &ecs.UntagResourceInput{ResourceArn: &name, TagKeys: c.remove}))
 	}
-	return errorOf(api.TagResource(ctx, &ecs.TagResourceInput{ResourceArn: &name, Tags: cloud.TagList[ecstypes.Tag](c.set)}))
+	return errorOf(api.TagResource(ctx, &ecs.TagResourceInput{ResourceArn: &name, Tags: awsclient.TagList[ecstypes.Tag](c.set)}))
 }
 
-func writeEvents(ctx context.Context, s *cloud.Session, a arn.ARN, c change) error {
+func writeEvents(ctx context.Context, s *awsclient.Session, a arn.ARN, c change) error {
 	api := writeClient(s, a, eventbridge.NewFromConfig)
 	name := a.String()
 	if len(c.remove) > 0 {
 		return errorOf(api.UntagResource(ctx, &eventbridge.UntagResourceInput{ResourceARN: &name, TagKeys: c.remove}))
 	}
-	return errorOf(api.TagResource(ctx, &eventbridge.TagResourceInput{ResourceARN: &name, Tags: cloud.TagList[eventstypes.Tag](c.set)}))
+	return errorOf(api.TagResource(ctx, &eventbridge.TagResourceInput{ResourceARN: &name, Tags: awsclient.TagList[eventstypes.Tag](c.set)}))
 }
 
-func writeKMS(ctx context.Context, s *cloud.Session, a arn.ARN, c change) error {
+func writeKMS(ctx context.Context, s *awsclient.Session, a arn.ARN, c change) error {
 	api := writeClient(s, a, kms.NewFromConfig)
 	name := a.String()
 	if len(c.remove) > 0 {
@@ -70,7 +70,7 @@ func writeKMS(ctx context.Context, s *cloud.Session, a arn.ARN, c change) error 
 	return errorOf(api.TagResource(ctx, &kms.TagResourceInput{KeyId: &name, Tags: tags}))
 }
 
-func writeLambda(ctx context.Context, s *cloud.Session, a arn.ARN, c change) error {
+func writeLambda(ctx context.Context, s *awsclient.Session, a arn.ARN, c change) error {
 	api := writeClient(s, a, lambda.NewFromConfig)
 	name := a.String()
 	if len(c.remove) > 0 {
@@ -79,7 +79,7 @@ func writeLambda(ctx context.Context, s *cloud.Session, a arn.ARN, c change) err
 	return errorOf(api.TagResource(ctx, &lambda.TagResourceInput{Resource: &name, Tags: c.set}))
 }
 
-func writeLogs(ctx context.Context, s *cloud.Session, a arn.ARN, c change) error {
+func writeLogs(ctx context.Context, s *awsclient.Session, a arn.ARN, c change) error {
 	api := writeClient(s, a, cloudwatchlogs.NewFromConfig)
 	name := strings.TrimSuffix(a.String(), ":*")
 	if len(c.remove) > 0 {
@@ -88,16 +88,16 @@ func writeLogs(ctx context.Context, s *cloud.Session, a arn.ARN, c change) error
 	return errorOf(api.TagResource(ctx, &cloudwatchlogs.TagResourceInput{ResourceArn: &name, Tags: c.set}))
 }
 
-func writeSNS(ctx context.Context, s *cloud.Session, a arn.ARN, c change) error {
+func writeSNS(ctx context.Context, s *awsclient.Session, a arn.ARN, c change) error {
 	api := writeClient(s, a, sns.NewFromConfig)
 	name := a.String()
 	if len(c.remove) > 0 {
 		return errorOf(api.UntagResource(ctx, &sns.UntagResourceInput{ResourceArn: &name, TagKeys: c.remove}))
 	}
-	return errorOf(api.TagResource(ctx, &sns.TagResourceInput{ResourceArn: &name, Tags: cloud.TagList[snstypes.Tag](c.set)}))
+	return errorOf(api.TagResource(ctx, &sns.TagResourceInput{ResourceArn: &name, Tags: awsclient.TagList[snstypes.Tag](c.set)}))
 }
 
-func writeSQS(ctx context.Context, s *cloud.Session, a arn.ARN, c change) error {
+func writeSQS(ctx context.Context, s *awsclient.Session, a arn.ARN, c change) error {
 	api := writeClient(s, a, sqs.NewFromConfig)
 	name := fmt.Sprintf("https://sqs.%s.%s/%s/%s", a.Region, s.DNSSuffix(), a.AccountID, a.Resource)
 	if len(c.remove) > 0 {

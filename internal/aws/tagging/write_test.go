@@ -32,7 +32,7 @@ func TestWriteRetriesThrottledResources(t *testing.T) {
 		done, busy, full := canned.ARN("rds", "db:done"), canned.ARN("rds", "db:busy"), canned.ARN("rds", "db:full")
 		_, api := canned.New(t, canned.Answers{"TagResources": {fmt.Sprintf(
 			`{"FailedResourcesMap":{%q:{"ErrorCode":"Throttling"},%q:{"ErrorCode":"LimitExceededException"}}}`, busy, full), ""}})
-		s := cloud.New(aws.Config{HTTPClient: api}, canned.Account, canned.Region)
+		s := awsclient.New(aws.Config{HTTPClient: api}, canned.Account, canned.Region)
 		failed := Write(t.Context(), s, []string{done, busy, full}, markers.Tags{"k": "v"}, nil)
 		if calls := api.Calls(); len(failed) != 1 || failed[full] == nil || !strings.Contains(calls[1], `["`+busy+`"]`) {
 			t.Errorf("failed: %v, calls: %q", failed, calls)
@@ -54,7 +54,7 @@ func (i interrupting) Do(r *http.Request) (*http.Response, error) {
 func TestInterruptDoesNotSplitAChange(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	_, api := canned.New(t, canned.Answers{"DeleteTags": {""}, "CreateTags": {""}})
-	s := cloud.New(aws.Config{HTTPClient: interrupting{api, cancel}}, canned.Account, canned.Region)
+	s := awsclient.New(aws.Config{HTTPClient: interrupting{api, cancel}}, canned.Account, canned.Region)
 	for _, id := range []string{"vpc-started", "vpc-next"} {
 		Write(ctx, s, []string{canned.ARN("ec2", "vpc/"+id)}, markers.Tags{"new": "1"}, []string{"old"})
 	}

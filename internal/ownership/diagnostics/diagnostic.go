@@ -36,7 +36,7 @@ const (
 // Error returns an error. Empty paragraphs are left out.
 func Error(summary string, paragraphs ...string) *Diagnostic {
 	paragraphs = slices.DeleteFunc(slices.Clone(paragraphs), func(p string) bool { return p == "" })
-	return &Diagnostic{Summary: summary, Detail: forCLI(strings.Join(paragraphs, "\n\n"), place.RunningTool())}
+	return &Diagnostic{Summary: summary, Detail: forCLI(strings.Join(paragraphs, "\n\n"), location.RunningTool())}
 }
 
 // Warning returns a warning. Empty paragraphs are left out.
@@ -65,8 +65,8 @@ func (d Diagnostic) in(g Group) *Diagnostic {
 var tofuCommand = regexp.MustCompile(`(?m)^(  +(?:env -u \S+ |\w+=(?:'[^']*'|\S)* )*)tofu( [a-z-])`)
 
 // forCLI rewrites the commands in a detail for a CLI.
-func forCLI(detail string, tool place.Tool) string {
-	if tool != place.Terraform {
+func forCLI(detail string, tool location.Tool) string {
+	if tool != location.Terraform {
 		return detail
 	}
 	return tofuCommand.ReplaceAllString(detail, "${1}terraform${2}")

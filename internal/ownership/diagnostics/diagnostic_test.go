@@ -24,7 +24,7 @@ func TestCommandsNameTheRunningCLI(t *testing.T) {
   CLI state pull | terraform-provider-estate mark -estate tofu -write
   tofu_address = "aws_vpc.tofu"
   - tofu in eu-west-1`
-	for tool, name := range map[place.Tool]string{place.OpenTofu: "tofu", place.Terraform: "terraform"} {
+	for tool, name := range map[location.Tool]string{location.OpenTofu: "tofu", location.Terraform: "terraform"} {
 		if got := forCLI(strings.ReplaceAll(detail, "CLI", "tofu"), tool); got != strings.ReplaceAll(detail, "CLI", name) {
 			t.Errorf("for %s:\n%s", name, got)
 		}

@@ -1,4 +1,4 @@
-// Package inventory has the data sources that show an estate as a whole: what lives in an account and whose it is
+// Package datasources has the data sources that show an estate as a whole: what lives in an account and whose it is
 // (estate_inventory), one object by its address (estate_object), and how what lives agrees with what is declared
 // (estate_audit).
 //
@@ -7,7 +7,7 @@
 // tells. Each listing, and each that failed, is named in the result.
 //
 // The package writes nothing and decides nothing about objects: resources never ask it.
-package inventory
+package datasources
 
 import (
 	"context"
@@ -84,7 +84,7 @@ func (b *base) begin(ctx context.Context, req datasource.ReadRequest, resp *data
 		return false
 	}
 	for _, region := range *regions { // an endpoint that answers for whatever region would show an empty one
-		if bad, ok := errors.AsType[*cloud.ConfigError](b.walk.Session.CheckRegion("regions", region)); ok {
+		if bad, ok := errors.AsType[*awsclient.ConfigError](b.walk.Session.CheckRegion("regions", region)); ok {
 			resp.Diagnostics.AddAttributeError(path.Root("regions"), bad.Summary, bad.Detail())
 		}
 	}

@@ -1,4 +1,4 @@
-package inventory
+package datasources
 
 import (
 	"cmp"
@@ -188,7 +188,7 @@ func listed(kind, region string, objects int, err error) coverage {
 		c.API = "tagging"
 	}
 	if err != nil {
-		c.Problem = known(strings.ReplaceAll(cloud.Reason(err), "\n", " "))
+		c.Problem = known(strings.ReplaceAll(awsclient.Reason(err), "\n", " "))
 	}
 	return c
 }

@@ -1,4 +1,4 @@
-package inventory
+package datasources
 
 import (
 	"cmp"
@@ -31,7 +31,7 @@ func (v *survey) others(ctx context.Context, seen []*sighting, made []coverage) 
 	for _, region := range v.asked() {
 		session := v.walk.Session.In(region)
 		hits, err := v.tags(ctx, session)
-		if cloud.IsDenied(err) && v.optional(region) {
+		if awsclient.IsDenied(err) && v.optional(region) {
 			continue
 		}
 		var found []*sighting
@@ -82,7 +82,7 @@ func (v *survey) scalingGroups(ctx context.Context) (out []*sighting, made []cov
 	}
 	for _, region := range v.regions {
 		session, before := v.walk.Session.In(region), len(out)
-		all, err := cloud.Memo(session, scalingGroup, func() (map[string]map[string]string, error) {
+		all, err := awsclient.Memo(session, scalingGroup, func() (map[string]map[string]string, error) {
 			return tagging.ScalingGroups(ctx, session)
 		})
 		for name, tags := range all {
@@ -97,7 +97,7 @@ func (v *survey) scalingGroups(ctx context.Context) (out []*sighting, made []cov
 }
 
 // markDeleted asks the services about resources that only the tagging API shows. The permissions for this are optional.
-func (v *survey) markDeleted(ctx context.Context, session *cloud.Session, found []*sighting) error {
+func (v *survey) markDeleted(ctx context.Context, session *awsclient.Session, found []*sighting) error {
 	var names []string
 	for _, s := range found {
 		if !s.verified && s.gone == "" {
@@ -110,7 +110,7 @@ func (v *survey) markDeleted(ctx context.Context, session *cloud.Session, found 
 			s.gone = stale
 		}
 	}
-	if cloud.IsDenied(err) || cloud.HasCode(err, "AuthorizationError") { // the latter is SNS's denial
+	if awsclient.IsDenied(err) || awsclient.HasCode(err, "AuthorizationError") { // the latter is SNS's denial
 		return nil
 	}
 	return err
@@ -157,7 +157,7 @@ func (c coverage) shows(s *sighting) bool {
 }
 
 // verify asks EC2 about instances. One that has ended, or does not exist, is gone.
-func (v *survey) verify(ctx context.Context, session *cloud.Session, found []*sighting) error {
+func (v *survey) verify(ctx context.Context, session *awsclient.Session, found []*sighting) error {
 	byID := map[string]*sighting{}
 	for _, s := range found {
 		if id := imports.Parts("aws_instance", s.ARN)["id"]; id != "" {

@@ -1,4 +1,4 @@
-package inventory
+package datasources
 
 import (
 	"cmp"
@@ -49,16 +49,16 @@ type survey struct {
 	served
 	walk *engine.Walk
 	// tags are those of a region's objects by ARN, as the tagging API has them.
-	tags func(ctx context.Context, s *cloud.Session) (map[string]map[string]string, error)
+	tags func(ctx context.Context, s *awsclient.Session) (map[string]map[string]string, error)
 	// instances tells which instances there are and, of those that have ended, why they still show: AWS shows them for a while.
-	instances func(ctx context.Context, s *cloud.Session, ids []string) (map[string]string, error)
+	instances func(ctx context.Context, s *awsclient.Session, ids []string) (map[string]string, error)
 	// deleted tells which of the other listed resources no longer exist.
-	deleted func(ctx context.Context, s *cloud.Session, arns []string) (map[string]bool, error)
+	deleted func(ctx context.Context, s *awsclient.Session, arns []string) (map[string]bool, error)
 }
 
 func newSurvey(q query, types served, walk *engine.Walk) *survey {
-	tags := func(ctx context.Context, s *cloud.Session) (map[string]map[string]string, error) {
-		return cloud.Memo(s, "tags of "+strings.Join(q.owners(), " "), func() (map[string]map[string]string, error) {
+	tags := func(ctx context.Context, s *awsclient.Session) (map[string]map[string]string, error) {
+		return awsclient.Memo(s, "tags of "+strings.Join(q.owners(), " "), func() (map[string]map[string]string, error) {
 			return tagging.Resources(ctx, s, q.owners())
 		})
 	}

@@ -1,4 +1,4 @@
-package inventory
+package datasources
 
 import (
 	"context"
@@ -30,14 +30,14 @@ func tagged(estate, address string) map[string]string {
 func surveyOf(answers map[string]map[string]map[string]string) *survey {
 	v := newSurvey(query{estates: []string{"prod"}, regions: []string{home}},
 		served{servedType{name: "vpc", tagged: true}, servedType{name: "iam_role", tagged: true}, servedType{name: "iam_role_policy", under: "iam_role"}},
-		&engine.Walk{Configuration: engine.Configuration{Session: cloud.New(aws.Config{}, account, home)}})
-	v.tags = func(_ context.Context, s *cloud.Session) (map[string]map[string]string, error) {
+		&engine.Walk{Configuration: engine.Configuration{Session: awsclient.New(aws.Config{}, account, home)}})
+	v.tags = func(_ context.Context, s *awsclient.Session) (map[string]map[string]string, error) {
 		if answers[s.Region] == nil {
 			return nil, errors.New("denied")
 		}
 		return answers[s.Region], nil
 	}
-	v.deleted = func(context.Context, *cloud.Session, []string) (map[string]bool, error) { return nil, nil }
+	v.deleted = func(context.Context, *awsclient.Session, []string) (map[string]bool, error) { return nil, nil }
 	return v
 }
 
@@ -70,7 +70,7 @@ func TestWhatTheTaggingAPIAloneKnows(t *testing.T) {
 			"arn:aws:cloudfront::" + account + ":distribution/EDF": tagged("prod", "aws_cloudfront_distribution.site"),
 		},
 	}
-	instances := func(_ context.Context, s *cloud.Session, ids []string) (map[string]string, error) {
+	instances := func(_ context.Context, s *awsclient.Session, ids []string) (map[string]string, error) {
 		if s.Region == home && !slices.Equal(ids, []string{"i-ended", "i-lives", "i-nowhere"}) {
 			t.Errorf("asked about %q in %s", ids, s.Region)
 		}
@@ -126,7 +126,7 @@ func TestWhatTheTaggingAPIAloneKnows(t *testing.T) {
 func TestTaggingAPIFails(t *testing.T) {
 	arn := "arn:aws:ec2:" + home + ":" + account + ":instance/i-1"
 	v := surveyOf(map[string]map[string]map[string]string{home: {arn: tagged("prod", "aws_instance.a")}})
-	v.instances = func(context.Context, *cloud.Session, []string) (map[string]string, error) {
+	v.instances = func(context.Context, *awsclient.Session, []string) (map[string]string, error) {
 		return nil, errors.New("lost")
 	}
 	found, listings := v.others(t.Context(), nil, nil)

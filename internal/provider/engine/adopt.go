@@ -38,7 +38,7 @@ func (c *creation) adopt(ctx context.Context, d decision) diag.Diagnostic {
 		l, err = c.takeOver(ctx, before, d.adopt.cutOff)
 	}
 	if err != nil {
-		return Report(diagnostics.AdoptionFailed(c.about, cloud.Reason(err)))
+		return Report(diagnostics.AdoptionFailed(c.about, awsclient.Reason(err)))
 	}
 	c.marked, c.lent = true, c.loan(before)
 	c.walk.wrote(c.objectID(c.s, l.Key))
@@ -88,7 +88,7 @@ func (c *creation) takeOver(ctx context.Context, before *live, cutOff bool) (*li
 		}
 		bound, err := c.writeTags(ctx, c.s, l, c.marker, knownTags(c.targetTags(l)), nil)
 		if err != nil {
-			if cloud.IsResponseLost(err) { // it may have been written
+			if awsclient.IsResponseLost(err) { // it may have been written
 				c.giveBack(ctx, before)
 			}
 			return nil, err
@@ -130,7 +130,7 @@ func (c *creation) giveBack(ctx context.Context, before *live) {
 		bound.Tags = c.tagsAfter(before.Tags, set, remove)
 	}
 	if _, err := c.changeTags(ctx, c.s, &bound, markers.Tags{markers.BindingKey: old}, nil); err != nil {
-		c.resp.Diagnostics.Append(Report(diagnostics.BindingNotRestored(c.about, old, cloud.Reason(err))))
+		c.resp.Diagnostics.Append(Report(diagnostics.BindingNotRestored(c.about, old, awsclient.Reason(err))))
 	}
 }
 
@@ -147,7 +147,7 @@ func (k *kind) dueOnAdoption(ctx context.Context, plan, live tftypes.Value) []st
 }
 
 // apply runs each Update that one of the due attributes concerns, in the descriptor's order, and waits until a read shows them.
-func (r *managed) apply(ctx context.Context, s *cloud.Session, key Key, plan tftypes.Value, l *live, due []string) (*live, error) {
+func (r *managed) apply(ctx context.Context, s *awsclient.Session, key Key, plan tftypes.Value, l *live, due []string) (*live, error) {
 	if len(due) == 0 {
 		return l, nil
 	}
@@ -176,7 +176,7 @@ func (u Update[M]) concerns(names []string) bool {
 }
 
 // finishUp runs the steps that no attribute shows, and takes the sign of them away.
-func (r *managed) finishUp(ctx context.Context, s *cloud.Session, key Key, plan tftypes.Value) error {
+func (r *managed) finishUp(ctx context.Context, s *awsclient.Session, key Key, plan tftypes.Value) error {
 	if r.Finish == nil {
 		return nil
 	}

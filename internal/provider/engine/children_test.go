@@ -67,7 +67,7 @@ func TestChildrenOfAFencedParent(t *testing.T) {
 		w, c := outdated(t)
 		c.beginCommand().err = errors.New("locked")
 		c.remove(atJ)
-		c.provider.Place.Memory = place.NewLocalMemory(t.TempDir())
+		c.provider.Place.Memory = location.NewLocalMemory(t.TempDir())
 		p := c.plan()
 		c.provider.Place.Memory = c.provider.Place.Memory.Fork()
 		c.apply(p).wantWarning(t, "NOT destroyed", "g:j")

@@ -335,23 +335,23 @@ func folding(w *world) ResourceType[joint] {
 	d := jointType(w)
 	get, create, del := d.Get, d.Create, d.Delete
 	fold := func(k Key) Key { return Key{k[0], strings.ToLower(k[1])} }
-	d.Canonical = func(_ *cloud.Session, k Key) Key { return fold(k) }
-	d.Get = func(ctx context.Context, s *cloud.Session, k Key) (Live[joint], error) {
+	d.Canonical = func(_ *awsclient.Session, k Key) Key { return fold(k) }
+	d.Get = func(ctx context.Context, s *awsclient.Session, k Key) (Live[joint], error) {
 		l, err := get(ctx, s, fold(k))
 		l.Key, l.Model.Name = k, types.StringValue(k[1])
 		return l, err
 	}
-	d.Create = func(ctx context.Context, s *cloud.Session, plan *joint, _ markers.Tags, t Token) (Key, error) {
+	d.Create = func(ctx context.Context, s *awsclient.Session, plan *joint, _ markers.Tags, t Token) (Key, error) {
 		is := *plan
 		is.Name = types.StringValue(strings.ToLower(plan.Name.ValueString()))
 		_, err := create(ctx, s, &is, nil, t)
 		return Key{plan.Gadget.ValueString(), plan.Name.ValueString()}, err
 	}
-	d.Delete = func(ctx context.Context, s *cloud.Session, k Key, prior *joint) error {
+	d.Delete = func(ctx context.Context, s *awsclient.Session, k Key, prior *joint) error {
 		return del(ctx, s, fold(k), prior)
 	}
 	d.List = nil
-	d.ListUnder = func(_ context.Context, _ *cloud.Session, k Key) iter.Seq2[Live[joint], error] {
+	d.ListUnder = func(_ context.Context, _ *awsclient.Session, k Key) iter.Seq2[Live[joint], error] {
 		return func(yield func(Live[joint], error) bool) {
 			var found []Live[joint]
 			err := w.call("joint.ListUnder", "", k[0], func() error {
@@ -382,15 +382,15 @@ func folding(w *world) ResourceType[joint] {
 func learning(w *world) ResourceType[joint] {
 	d := folding(w)
 	type lesson struct{ learnt atomic.Bool }
-	kept := func(s *cloud.Session) *lesson { return cloud.Kept[lesson](s) }
+	kept := func(s *awsclient.Session) *lesson { return awsclient.Kept[lesson](s) }
 	canonical, get := d.Canonical, d.Get
-	d.Canonical = func(s *cloud.Session, k Key) Key {
+	d.Canonical = func(s *awsclient.Session, k Key) Key {
 		if !kept(s).learnt.Load() {
 			return k
 		}
 		return canonical(s, k)
 	}
-	d.Get = func(ctx context.Context, s *cloud.Session, k Key) (Live[joint], error) {
+	d.Get = func(ctx context.Context, s *awsclient.Session, k Key) (Live[joint], error) {
 		l, err := get(ctx, s, k)
 		kept(s).learnt.Store(true)
 		return l, err

@@ -143,7 +143,7 @@ func TestNamedCreateRaces(t *testing.T) {
 		d := gadgetType(w)
 		// The SDK asks again after a lost answer, and is told that the name is taken.
 		create := d.Create
-		d.Create = func(ctx context.Context, s *cloud.Session, plan *gadget, tags markers.Tags, token Token) (Key, error) {
+		d.Create = func(ctx context.Context, s *awsclient.Session, plan *gadget, tags markers.Tags, token Token) (Key, error) {
 			if _, err := create(ctx, s, plan, tags, token); err != nil {
 				return nil, err
 			}
@@ -178,7 +178,7 @@ func TestNamedCreateRaces(t *testing.T) {
 func carelessGadget(w *world) ResourceType[gadget] {
 	d := gadgetType(w)
 	create := d.Create
-	d.Create = func(ctx context.Context, s *cloud.Session, plan *gadget, tags markers.Tags, token Token) (Key, error) {
+	d.Create = func(ctx context.Context, s *awsclient.Session, plan *gadget, tags markers.Tags, token Token) (Key, error) {
 		k, err := create(ctx, s, plan, tags, token)
 		if alreadyExists(err) {
 			return k, nil

@@ -198,7 +198,7 @@ func metByAWidget(t *testing.T, start func() (*world, *core), found func(*world)
 func uniqueWidget(w *world) ResourceType[widget] {
 	d := widgetType(w)
 	d.Exists = alreadyExists
-	d.Natural = func(_ context.Context, s *cloud.Session, plan *widget) (k Key, err error) {
+	d.Natural = func(_ context.Context, s *awsclient.Session, plan *widget) (k Key, err error) {
 		return k, w.call("widget.Natural", s.Region, plan.Label.ValueString(), func() error {
 			for _, th := range w.listLocked("widget", s.Region) {
 				if !plan.Label.IsNull() && modelOf[widget](th).Label.Equal(plan.Label) {

@@ -123,7 +123,7 @@ func (w *Walk) DeferRead(about diagnostics.Subject, req datasource.ReadRequest, 
 
 // find returns the one living object of this account that is asked for, complete. The comparison is exact: filters of AWS are globs, and
 // listings may bring too much.
-func (r *reader) find(ctx context.Context, s *cloud.Session, q inquiry) (*live, diag.Diagnostic) {
+func (r *reader) find(ctx context.Context, s *awsclient.Session, q inquiry) (*live, diag.Diagnostic) {
 	lives, err := r.candidates(ctx, s, q)
 	var fit []*live
 	var not []string
@@ -164,7 +164,7 @@ func (r *reader) find(ctx context.Context, s *cloud.Session, q inquiry) (*live, 
 // candidates are the objects among which the one is. One listing serves all data sources of a plan, which changes nothing. One that is
 // read in an apply waited for some change: it sees AWS as it is now, and what this walk has made, whichever of AWS's servers does not know
 // it yet.
-func (r *reader) candidates(ctx context.Context, s *cloud.Session, q inquiry) (lives []*live, err error) {
+func (r *reader) candidates(ctx context.Context, s *awsclient.Session, q inquiry) (lives []*live, err error) {
 	applying := r.walk.mutated.Load()
 	switch {
 	case q.key != nil:
@@ -224,7 +224,7 @@ func (r *reader) answers(q inquiry, l *live, class markers.Classification) bool 
 }
 
 // shown is the object as the data source shows it.
-func (r *reader) shown(config object, s *cloud.Session, l *live) object {
+func (r *reader) shown(config object, s *awsclient.Session, l *live) object {
 	next, own := object{}, objectOf(l.Model)
 	for name, v := range config {
 		next[name] = v

@@ -21,7 +21,7 @@ func of(estate string, tags map[string]string) map[string]string {
 // searchable is a widget whose listing takes filters on the color.
 func searchable(w *world) ResourceType[widget] {
 	d := widgetType(w)
-	d.Search = func(_ context.Context, s *cloud.Session, filters []Filter) iter.Seq2[Live[widget], error] {
+	d.Search = func(_ context.Context, s *awsclient.Session, filters []Filter) iter.Seq2[Live[widget], error] {
 		return func(yield func(Live[widget], error) bool) {
 			var found []Live[widget]
 			err := w.call("widget.Search", s.Region, fmt.Sprint(filters), func() error {

@@ -127,7 +127,7 @@ func candidates(found []match) (out []ownership.Candidate) {
 }
 
 // describe lists objects for a message: id, region and the times that AWS and the binding tell.
-func (r *managed) describe(s *cloud.Session, lives ...*live) (out []string) {
+func (r *managed) describe(s *awsclient.Session, lives ...*live) (out []string) {
 	const layout = "2006-01-02 15:04:05 UTC"
 	for _, l := range lives {
 		line := r.idOf(l.Key)

@@ -102,31 +102,31 @@ type ResourceType[M any] struct {
 
 	// Get reads one object by key with its tags; ErrNotFound when the service says so. It may leave the rest to
 	// Fill by setting Partial, so that a guard that needs the tags alone costs one call.
-	Get func(ctx context.Context, s *cloud.Session, k Key) (Live[M], error)
+	Get func(ctx context.Context, s *awsclient.Session, k Key) (Live[M], error)
 	// List yields the objects of the type that the filter asks for. It may yield more: the engine filters again. A new
 	// object of a Marked type that takes no token is read back by a listing with an address in the filter, which should
 	// then be narrow. Required for types with tags.
-	List func(ctx context.Context, s *cloud.Session, f markers.Filter) iter.Seq2[Live[M], error]
+	List func(ctx context.Context, s *awsclient.Session, f markers.Filter) iter.Seq2[Live[M], error]
 	// Search yields the objects that all filters of the service's own listing fit, as List does, for the filter blocks of
 	// the data source. Optional; for services that list with filters (EC2).
-	Search func(ctx context.Context, s *cloud.Session, filters []Filter) iter.Seq2[Live[M], error]
+	Search func(ctx context.Context, s *awsclient.Session, filters []Filter) iter.Seq2[Live[M], error]
 	// ListUnder yields all objects that share the first part of k, for types that AWS lists parent by parent: the engine
 	// reads the first few of a parent one by one, and lists it when more are asked for. Such types leave List nil, and
 	// their Lives are never Partial. Optional.
-	ListUnder func(ctx context.Context, s *cloud.Session, k Key) iter.Seq2[Live[M], error]
+	ListUnder func(ctx context.Context, s *awsclient.Session, k Key) iter.Seq2[Live[M], error]
 	// Under is the name of the type, without prefix, whose id is the first part of the key: inventories list the objects of a
 	// type without tags under those of that type. Optional.
 	Under string
 	// Canonical returns the spelling that all keys of one object share, where a configuration may spell keys in several
 	// ways ("www" and "WWW.example.com."). It makes no call, and knows what earlier calls of the Session have told. Get
 	// returns the Key as it is asked for it, and its parts in the Model likewise. Optional.
-	Canonical func(s *cloud.Session, k Key) Key
+	Canonical func(s *awsclient.Session, k Key) Key
 	// Fill completes a Partial object. The engine asks for it where the whole is needed: List brings what a call tells of many at
 	// once. Nil when nothing is ever Partial.
-	Fill func(ctx context.Context, s *cloud.Session, live *Live[M]) error
+	Fill func(ctx context.Context, s *awsclient.Session, live *Live[M]) error
 	// Create makes the object with all its tags and returns its key at once. The engine then reads the object
 	// and runs each Update whose attributes still differ.
-	Create func(ctx context.Context, s *cloud.Session, plan *M, tags markers.Tags, token Token) (Key, error)
+	Create func(ctx context.Context, s *awsclient.Session, plan *M, tags markers.Tags, token Token) (Key, error)
 	// Updates are the in-place changes, applied in this order. A configurable attribute in none of them
 	// forces replacement.
 	Updates []Update[M]
@@ -134,12 +134,12 @@ type ResourceType[M any] struct {
 	// Optional.
 	Replaces func(prior, plan *M) []string
 	// Delete starts the deletion; ErrNotFound is success. prior is what the state holds, with the Settings.
-	Delete func(ctx context.Context, s *cloud.Session, k Key, prior *M) error
+	Delete func(ctx context.Context, s *awsclient.Session, k Key, prior *M) error
 	// Propagating describes the session's last change of a resource while it is in progress, and returns "" after that. The engine
 	// does not poll Get until then. Optional.
-	Propagating func(ctx context.Context, s *cloud.Session, k Key) (reason string, err error)
+	Propagating func(ctx context.Context, s *awsclient.Session, k Key) (reason string, err error)
 	// Natural finds who holds our unique name or range, for Marked types that have one. Optional.
-	Natural func(ctx context.Context, s *cloud.Session, plan *M) (Key, error)
+	Natural func(ctx context.Context, s *awsclient.Session, plan *M) (Key, error)
 	// Alike names the attributes in which a Marked object that is taken for another would have to equal it, such as a VPC's
 	// range, where AWS lets two objects be equal in them. A create that finds nothing of ours warns of unmarked objects that
 	// are, since the one may have lost its marker. Optional.
@@ -149,9 +149,9 @@ type ResourceType[M any] struct {
 	ListOmits, ListOmitsFalse []string
 	// Finish runs the steps of a create that no attribute shows, only after our own create. Optional; the
 	// object carries tofu-pending until it ran. It must be safe to run twice.
-	Finish func(ctx context.Context, s *cloud.Session, k Key, plan *M) error
+	Finish func(ctx context.Context, s *awsclient.Session, k Key, plan *M) error
 	// Parents reads the tags of the objects that a Composed object belongs to. A parent that does not exist is left out.
-	Parents func(ctx context.Context, s *cloud.Session, k Key) ([]Parent, error)
+	Parents func(ctx context.Context, s *awsclient.Session, k Key) ([]Parent, error)
 	// Exists says whether err from Create means that an object of this name or token exists already.
 	Exists func(err error) bool
 	// Exclusive says that AWS always rejects a create whose name or range is in use, with an error that Exists knows.
@@ -183,7 +183,7 @@ type Update[M any] struct {
 	// Apply makes the change. prior is what the object shows now; plan holds no unknown values: what is left to
 	// AWS stands there as prior has it, so that a comparison of the two says what is asked for. Nil for Settings that AWS is not told of, such as
 	// force_destroy: the change is in place, and the state alone keeps it.
-	Apply func(ctx context.Context, s *cloud.Session, k Key, prior, plan *M) error
+	Apply func(ctx context.Context, s *awsclient.Session, k Key, prior, plan *M) error
 }
 
 // State is an object's place in its life.
@@ -242,7 +242,7 @@ type Timeouts struct{ Create, Read, Update, Delete time.Duration }
 // Tagger writes tags to objects of one API shape.
 type Tagger interface {
 	// Write sets and removes tags, removals first where the API needs two calls. Keys in neither stay.
-	Write(ctx context.Context, s *cloud.Session, k Key, set markers.Tags, remove []string) error
+	Write(ctx context.Context, s *awsclient.Session, k Key, set markers.Tags, remove []string) error
 	// FoldsCase says that the service compares tag keys without case.
 	FoldsCase() bool
 }

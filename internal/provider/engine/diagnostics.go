@@ -43,18 +43,18 @@ func callFailed(about diagnostics.Subject, doing string, err error) diag.Diagnos
 	var obstructed errObstructed
 	switch {
 	case errors.As(err, &obstructed) && len(obstructed.by) > 0:
-		return Report(diagnostics.InUse(about, doing, obstacleLines(obstructed.by), cloud.Reason(obstructed)))
+		return Report(diagnostics.InUse(about, doing, obstacleLines(obstructed.by), awsclient.Reason(obstructed)))
 	case errors.As(err, &tags):
 		return Report(diagnostics.Error("Too many tags", fmt.Sprintf("%s was not changed: %s.", about, err),
 			fmt.Sprintf("Remove %d from tags, from default_tags, or from the resource.", tags-maxTags)))
-	case cloud.IsExpired(err):
+	case awsclient.IsExpired(err):
 		next = "Renew the credentials and run the command again."
-	case cloud.IsDenied(err):
-		next = fmt.Sprintf("Allow the action %s to the role or user that runs this, and run the command again.", cmp.Or(cloud.DeniedAction(err), "above"))
-	case cloud.IsUnreachable(err):
+	case awsclient.IsDenied(err):
+		next = fmt.Sprintf("Allow the action %s to the role or user that runs this, and run the command again.", cmp.Or(awsclient.DeniedAction(err), "above"))
+	case awsclient.IsUnreachable(err):
 		next = "Check endpoints, AWS_ENDPOINT_URL, the region and the proxy settings, and run the command again; nothing has to be cleaned up first."
 	}
-	return Report(diagnostics.Error("AWS call failed", fmt.Sprintf("%s: error while %s.", about, doing), cloud.Reason(err), next))
+	return Report(diagnostics.Error("AWS call failed", fmt.Sprintf("%s: error while %s.", about, doing), awsclient.Reason(err), next))
 }
 
 // badAttribute reports a bad tofu_address or tofu_key, or one that is not known yet.
@@ -71,7 +71,7 @@ func badAttribute(about diagnostics.Subject, err error) diag.Diagnostic {
 }
 
 // losesAddress reports that another run created a resource for the address first.
-func (r *managed) losesAddress(s *cloud.Session, other *live, about diagnostics.Subject) diag.Diagnostic {
+func (r *managed) losesAddress(s *awsclient.Session, other *live, about diagnostics.Subject) diag.Diagnostic {
 	sameLocation := r.walk.Place.Is(markers.BindingPlace(markers.Observe(other.Tags, r.foldsCase()).Binding))
 	return Report(diagnostics.ConcurrentCreateLost(about, r.idOf(other.Key), r.describe(s, other)[0], sameLocation))
 }
@@ -80,7 +80,7 @@ func (r *managed) losesAddress(s *cloud.Session, other *live, about diagnostics.
 func responseLost(about diagnostics.Subject, err, lookup error) diag.Diagnostic {
 	var reason string
 	if lookup != nil && !errors.As(lookup, new(errTimeout)) {
-		reason = cloud.Reason(lookup)
+		reason = awsclient.Reason(lookup)
 	}
-	return Report(diagnostics.CreateResponseLost(about, cloud.Reason(err), reason))
+	return Report(diagnostics.CreateResponseLost(about, awsclient.Reason(err), reason))
 }

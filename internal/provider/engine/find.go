@@ -24,7 +24,7 @@ type attempt struct {
 	about diagnostics.Subject
 	plan  object
 	want  wanted
-	s     *cloud.Session
+	s     *awsclient.Session
 }
 
 // wanted is what a create is to make.

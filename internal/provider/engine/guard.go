@@ -59,7 +59,7 @@ func writtenBinding(v tftypes.Value) string {
 }
 
 // expect is what an operation leaves behind.
-func (r *managed) expect(m markers.Marker, s *cloud.Session) ownership.NativeState {
+func (r *managed) expect(m markers.Marker, s *awsclient.Session) ownership.NativeState {
 	return ownership.NativeState{Account: s.Account, Expectation: markers.Expectation{Estate: m.Estate, Address: m.Address.String(), Slot: m.Slot, Binding: m.Binding}}
 }
 
@@ -122,7 +122,7 @@ func (a *attempt) guardedKey() Key {
 
 // guardParents refuses an operation on a Composed object whose parent is another estate's, or fenced. It returns the binding on the parent,
 // which says what state holds the object too.
-func (r *managed) guardParents(ctx context.Context, s *cloud.Session, key Key, about diagnostics.Subject, doing string) (binding string, _ diag.Diagnostic) {
+func (r *managed) guardParents(ctx context.Context, s *awsclient.Session, key Key, about diagnostics.Subject, doing string) (binding string, _ diag.Diagnostic) {
 	if r.Parents == nil || key == nil {
 		return "", nil
 	}

@@ -97,7 +97,7 @@ func newCore(t testing.TB, w *world, kinds ...Type) *core {
 	return &core{
 		t: t, world: w, types: kinds, refresh: true,
 		provider: Configuration{
-			Session: cloud.New(aws.Config{}, testAccount, testRegion), Estate: types.StringValue(testEstate),
+			Session: awsclient.New(aws.Config{}, testAccount, testRegion), Estate: types.StringValue(testEstate),
 			DefaultTags: types.MapNull(types.StringType),
 		},
 		config: map[string]conf{}, entries: map[string]*entry{}, cbd: map[string]bool{}, force: map[string]bool{},
@@ -112,11 +112,13 @@ func (c *core) set(address string, says conf) { c.config[address] = says }
 func (c *core) remove(address string) { delete(c.config, address) }
 
 // region makes the provider work in another region.
-func (c *core) region(name string) { c.provider.Session = cloud.New(aws.Config{}, testAccount, name) }
+func (c *core) region(name string) {
+	c.provider.Session = awsclient.New(aws.Config{}, testAccount, name)
+}
 
 // account makes the provider work in another account.
 func (c *core) account(id string) {
-	c.provider.Session = cloud.New(aws.Config{}, id, c.provider.Session.Region)
+	c.provider.Session = awsclient.New(aws.Config{}, id, c.provider.Session.Region)
 }
 
 // fakeProvider serves the types; each Configure makes a walk.

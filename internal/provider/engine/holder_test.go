@@ -12,9 +12,9 @@ import (
 
 // The places of two states, and of a run of test.
 var (
-	here  = place.Place{Word: "s3/default/1"}
-	there = place.Place{Word: "s3/new/2"}
-	aTest = place.Place{Word: "test/default/3", Test: true}
+	here  = location.Place{Word: "s3/default/1"}
+	there = location.Place{Word: "s3/new/2"}
+	aTest = location.Place{Word: "test/default/3", Test: true}
 )
 
 // living is an applied estate of each kind of type, whose state lives here. A state that is lost finds all of it again.
@@ -32,7 +32,7 @@ func living(t *testing.T) (*world, *core) {
 }
 
 // fresh is an empty state at another place, under the same configuration.
-func fresh(c *core, at place.Place) *core {
+func fresh(c *core, at location.Place) *core {
 	other := newCore(c.t, c.world, c.types...)
 	other.provider, other.config, other.order = c.provider, c.config, c.order
 	other.provider.Place = at

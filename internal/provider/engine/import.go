@@ -57,7 +57,7 @@ func (r *managed) ImportState(ctx context.Context, req resource.ImportStateReque
 }
 
 // findImport finds the object that an import names, by its identity, its address or its key.
-func (r *managed) findImport(ctx context.Context, req resource.ImportStateRequest, about diagnostics.Subject) (*live, *cloud.Session, diag.Diagnostic) {
+func (r *managed) findImport(ctx context.Context, req resource.ImportStateRequest, about diagnostics.Subject) (*live, *awsclient.Session, diag.Diagnostic) {
 	var parts []string
 	var region string
 	if req.ID == "" && req.Identity != nil {
@@ -115,7 +115,7 @@ func (r *managed) keyForm() string {
 }
 
 // importAddress finds the one live object that carries an address.
-func (r *managed) importAddress(ctx context.Context, a markers.Address, s *cloud.Session, about diagnostics.Subject) (*live, *cloud.Session, diag.Diagnostic) {
+func (r *managed) importAddress(ctx context.Context, a markers.Address, s *awsclient.Session, about diagnostics.Subject) (*live, *awsclient.Session, diag.Diagnostic) {
 	if l := r.byConfiguredName(ctx, a, s); l != nil {
 		return l, s, nil
 	}
@@ -135,12 +135,12 @@ func (r *managed) importAddress(ctx context.Context, a markers.Address, s *cloud
 }
 
 // hasAddress reports whether a resource is alive, in this account, and tagged with the address.
-func (r *managed) hasAddress(l *live, a markers.Address, s *cloud.Session) bool {
+func (r *managed) hasAddress(l *live, a markers.Address, s *awsclient.Session) bool {
 	return l.State != Gone && !foreign(l, s) && markers.Classify(l.Tags, r.question(a)).Kind == markers.Ours
 }
 
 // checkImport refuses what may not be taken into a state.
-func (r *managed) checkImport(l *live, s *cloud.Session, about diagnostics.Subject) diag.Diagnostic {
+func (r *managed) checkImport(l *live, s *awsclient.Session, about diagnostics.Subject) diag.Diagnostic {
 	switch {
 	case l.State == Gone:
 		return Report(diagnostics.ImportBeingDeleted(about, reasonOf(l)))

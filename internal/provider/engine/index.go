@@ -21,7 +21,7 @@ import (
 type index struct {
 	kind *kind
 	walk *Walk
-	s    *cloud.Session
+	s    *awsclient.Session
 	// list asks the service; nil where it does not list.
 	list func(context.Context) iter.Seq2[live, error]
 
@@ -39,10 +39,10 @@ type index struct {
 type indexKey struct{ kind, region, of string }
 
 // index returns the walk's index of our objects of a type in a region.
-func (w *Walk) index(k *kind, s *cloud.Session) *index { return w.indexFor(k, s, w.estates()) }
+func (w *Walk) index(k *kind, s *awsclient.Session) *index { return w.indexFor(k, s, w.estates()) }
 
 // indexFor returns an index of the objects of some estates; none stands for every object, marked or not.
-func (w *Walk) indexFor(k *kind, s *cloud.Session, estates []string) *index {
+func (w *Walk) indexFor(k *kind, s *awsclient.Session, estates []string) *index {
 	if k.ListsAll {
 		estates = nil // one listing serves all
 	}
@@ -50,7 +50,7 @@ func (w *Walk) indexFor(k *kind, s *cloud.Session, estates []string) *index {
 }
 
 // indexOf returns the index in which the object with a key stands.
-func (w *Walk) indexOf(k *kind, s *cloud.Session, key Key) *index {
+func (w *Walk) indexOf(k *kind, s *awsclient.Session, key Key) *index {
 	if k.ListUnder == nil {
 		return w.index(k, s)
 	}
@@ -62,7 +62,7 @@ func (w *Walk) indexOf(k *kind, s *cloud.Session, key Key) *index {
 }
 
 // newIndex makes an empty index of the objects of some estates.
-func newIndex(w *Walk, k *kind, s *cloud.Session, estates []string) *index {
+func newIndex(w *Walk, k *kind, s *awsclient.Session, estates []string) *index {
 	ix := &index{kind: k, walk: w, s: s, byKey: map[string]*live{}, byTerm: map[term]map[*live]*markers.Observed{}}
 	if k.List != nil {
 		ix.list = func(ctx context.Context) iter.Seq2[live, error] {
@@ -130,7 +130,7 @@ func (ix *index) forget() {
 func (ix *index) load(ctx context.Context) error {
 	for {
 		_, err, _ := ix.flight.Do(listingFlight, func() (any, error) { return nil, ix.fetch(ctx) })
-		if err != nil && !errors.Is(err, cloud.ErrPageLimit) {
+		if err != nil && !errors.Is(err, awsclient.ErrPageLimit) {
 			return err
 		}
 		if ix.isListed() { // otherwise it has shared the call of a prefetch that stopped early
@@ -153,8 +153,8 @@ func (ix *index) fetch(ctx context.Context) error {
 	if ix.isListed() {
 		return nil
 	}
-	found, err := cloud.All(ix.list(ctx))
-	if err != nil && !errors.Is(err, cloud.ErrPageLimit) {
+	found, err := awsclient.All(ix.list(ctx))
+	if err != nil && !errors.Is(err, awsclient.ErrPageLimit) {
 		return err
 	}
 	ix.mu.Lock()

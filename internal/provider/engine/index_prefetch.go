@@ -44,15 +44,15 @@ func (ix *index) prefetch(ctx context.Context) error {
 		if spent.denied || pages == 0 || pages/2 < spent.pages { // a listing starts over, so the next must go twice as far
 			return nil, nil
 		}
-		err := ix.fetch(cloud.LimitPages(ctx, pages))
+		err := ix.fetch(awsclient.LimitPages(ctx, pages))
 		ix.mu.Lock()
 		defer ix.mu.Unlock()
-		if ix.budget.denied = cloud.IsDenied(err); errors.Is(err, cloud.ErrPageLimit) {
+		if ix.budget.denied = awsclient.IsDenied(err); errors.Is(err, awsclient.ErrPageLimit) {
 			ix.budget.pages = pages
 		}
 		return nil, err
 	})
-	if cloud.IsDenied(err) || errors.Is(err, cloud.ErrPageLimit) {
+	if awsclient.IsDenied(err) || errors.Is(err, awsclient.ErrPageLimit) {
 		return nil
 	}
 	return notGone(err)

@@ -32,10 +32,10 @@ func unfilteredGadgets(t *testing.T, n int) (*world, *core) {
 	d := gadgetType(w)
 	list := d.List
 	d.ListsAll = true
-	d.List = func(ctx context.Context, s *cloud.Session, _ markers.Filter) iter.Seq2[Live[gadget], error] {
-		all := sure(cloud.All(list(ctx, s, markers.Filter{})))
+	d.List = func(ctx context.Context, s *awsclient.Session, _ markers.Filter) iter.Seq2[Live[gadget], error] {
+		all := sure(awsclient.All(list(ctx, s, markers.Filter{})))
 		slices.SortFunc(all, func(a, b Live[gadget]) int { return slices.Compare(a.Key, b.Key) })
-		return cloud.Pages(ctx, &gadgetPages{w, all}, slices.Clone)
+		return awsclient.Pages(ctx, &gadgetPages{w, all}, slices.Clone)
 	}
 	c := newCore(t, w, Of(d))
 	c.provider.Instances = func(string) int { return len(c.config) }

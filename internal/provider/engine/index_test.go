@@ -17,7 +17,7 @@ import (
 // bareWalk is a walk without a core.
 func bareWalk() *Walk {
 	w := NewWalk(Configuration{
-		Session: cloud.New(aws.Config{}, testAccount, testRegion), Estate: types.StringValue(testEstate), DefaultTags: types.MapNull(types.StringType),
+		Session: awsclient.New(aws.Config{}, testAccount, testRegion), Estate: types.StringValue(testEstate), DefaultTags: types.MapNull(types.StringType),
 	})
 	w.pace = 1e-6
 	return w
@@ -154,7 +154,7 @@ func TestListingWithoutTags(t *testing.T) {
 func taglessGadget(w *world) ResourceType[gadget] {
 	d := gadgetType(w)
 	list, fill := d.List, d.Fill
-	d.List = func(ctx context.Context, s *cloud.Session, _ markers.Filter) iter.Seq2[Live[gadget], error] {
+	d.List = func(ctx context.Context, s *awsclient.Session, _ markers.Filter) iter.Seq2[Live[gadget], error] {
 		return func(yield func(Live[gadget], error) bool) {
 			for l, err := range list(ctx, s, markers.Filter{}) {
 				if l.Tags = nil; !yield(l, err) {
@@ -163,7 +163,7 @@ func taglessGadget(w *world) ResourceType[gadget] {
 			}
 		}
 	}
-	d.Fill = func(ctx context.Context, s *cloud.Session, l *Live[gadget]) error {
+	d.Fill = func(ctx context.Context, s *awsclient.Session, l *Live[gadget]) error {
 		if err := fill(ctx, s, l); err != nil {
 			return err
 		}

@@ -46,14 +46,14 @@ type Entry struct {
 }
 
 // Entries implements Type.
-func (k *kind) Entries(ctx context.Context, s *cloud.Session, q Entries) ([]Entry, error) {
+func (k *kind) Entries(ctx context.Context, s *awsclient.Session, q Entries) ([]Entry, error) {
 	if k.Tagged() {
 		return k.taggedEntries(ctx, s, q)
 	}
 	return k.untaggedEntries(ctx, s, q.Parents)
 }
 
-func (k *kind) taggedEntries(ctx context.Context, s *cloud.Session, q Entries) ([]Entry, error) {
+func (k *kind) taggedEntries(ctx context.Context, s *awsclient.Session, q Entries) ([]Entry, error) {
 	filter := markers.Filter{Estates: q.Estates}
 	var out []Entry
 	for listed, err := range k.List(ctx, s, filter) {
@@ -77,7 +77,7 @@ const bulkLag = time.Hour
 
 // told returns a listed object with its tags, which the service's listing leaves out. The bulk API tells those of all; an object
 // that it may not know yet, and every one where it cannot be asked, is read by itself.
-func (k *kind) told(ctx context.Context, s *cloud.Session, l *live, all func() (map[string]map[string]string, error)) (*live, error) {
+func (k *kind) told(ctx context.Context, s *awsclient.Session, l *live, all func() (map[string]map[string]string, error)) (*live, error) {
 	bulk, err := all()
 	tags, known := bulk[strings.TrimSuffix(text(objectOf(l.Model)["arn"]), ":*")]
 	if young := time.Since(l.Created) < bulkLag; err != nil || !known && young {
@@ -89,7 +89,7 @@ func (k *kind) told(ctx context.Context, s *cloud.Session, l *live, all func() (
 	return &with, nil
 }
 
-func (k *kind) untaggedEntries(ctx context.Context, s *cloud.Session, parents []string) (out []Entry, _ error) {
+func (k *kind) untaggedEntries(ctx context.Context, s *awsclient.Session, parents []string) (out []Entry, _ error) {
 	children, err := k.childrenOf(ctx, s, parents)
 	for _, l := range children {
 		e := k.entry(s, l)
@@ -100,7 +100,7 @@ func (k *kind) untaggedEntries(ctx context.Context, s *cloud.Session, parents []
 }
 
 // childrenOf lists the untaggable resources of the parents with these IDs. With an error it returns a partial result.
-func (k *kind) childrenOf(ctx context.Context, s *cloud.Session, parents []string) (out []*live, _ error) {
+func (k *kind) childrenOf(ctx context.Context, s *awsclient.Session, parents []string) (out []*live, _ error) {
 	var listings []iter.Seq2[live, error]
 	if k.List != nil && len(parents) > 0 {
 		listings = append(listings, k.List(ctx, s, markers.Filter{}))
@@ -129,7 +129,7 @@ func (k *kind) childrenOf(ctx context.Context, s *cloud.Session, parents []strin
 }
 
 // entry is a listed object as an inventory shows it.
-func (k *kind) entry(s *cloud.Session, l *live) Entry {
+func (k *kind) entry(s *awsclient.Session, l *live) Entry {
 	e := Entry{
 		Type: k.fullName(), ID: k.idOf(l.Key), ARN: text(objectOf(l.Model)["arn"]), Region: k.regionOf(s), Account: cmp.Or(l.Owner, s.Account),
 		Created: l.Created, State: l.State, Reason: l.Reason, Foreign: foreign(l, s), MadeByAWS: l.MadeByAWS, Tags: l.Tags,

@@ -32,7 +32,7 @@ type Type interface {
 	// Regional tells whether objects of the type have a region.
 	Regional() bool
 	// Entries lists the objects of the type in the session's region, in whatever state.
-	Entries(ctx context.Context, s *cloud.Session, q Entries) ([]Entry, error)
+	Entries(ctx context.Context, s *awsclient.Session, q Entries) ([]Entry, error)
 	// Resource returns a fresh framework resource.
 	Resource() resource.Resource
 	// DataSource returns a fresh framework data source.
@@ -86,7 +86,7 @@ func (k *kind) fullName() string { return ourPrefix + k.Name() }
 func (k *kind) foldsCase() bool { return k.Tags != nil && k.Tags.FoldsCase() }
 
 // get reads an object; its model may be partial.
-func (k *kind) get(ctx context.Context, s *cloud.Session, key Key) (*live, error) {
+func (k *kind) get(ctx context.Context, s *awsclient.Session, key Key) (*live, error) {
 	l, err := k.Get(ctx, s, key)
 	if err != nil {
 		return nil, err
@@ -163,7 +163,7 @@ func erase[M any](k *kind, d ResourceType[M]) ResourceType[tftypes.Value] {
 		Canonical: d.Canonical, Parents: d.Parents, Exists: d.Exists, Busy: d.Busy, TooFresh: d.TooFresh,
 		Exclusive: d.Exclusive, Propagating: d.Propagating, ListOmits: d.ListOmits, ListOmitsFalse: d.ListOmitsFalse,
 	}
-	out.Get = func(ctx context.Context, s *cloud.Session, key Key) (live, error) {
+	out.Get = func(ctx context.Context, s *awsclient.Session, key Key) (live, error) {
 		l, err := d.Get(ctx, s, key)
 		if err != nil {
 			return live{}, err
@@ -172,7 +172,7 @@ func erase[M any](k *kind, d ResourceType[M]) ResourceType[tftypes.Value] {
 	}
 	out.List, out.ListUnder, out.Search = listing(k, d.List), listing(k, d.ListUnder), listing(k, d.Search)
 	if d.Fill != nil {
-		out.Fill = func(ctx context.Context, s *cloud.Session, l *live) error {
+		out.Fill = func(ctx context.Context, s *awsclient.Session, l *live) error {
 			return opened(k, func(m []*M) error {
 				typed := withModel(*l, *m[0])
 				err := d.Fill(ctx, s, &typed)
@@ -189,21 +189,21 @@ func erase[M any](k *kind, d ResourceType[M]) ResourceType[tftypes.Value] {
 
 // eraseWrites wraps the functions that take a plan.
 func eraseWrites[M any](k *kind, d ResourceType[M], out *ResourceType[tftypes.Value]) {
-	out.Create = func(ctx context.Context, s *cloud.Session, plan *tftypes.Value, t markers.Tags, token Token) (key Key, err error) {
+	out.Create = func(ctx context.Context, s *awsclient.Session, plan *tftypes.Value, t markers.Tags, token Token) (key Key, err error) {
 		err = opened(k, func(m []*M) (err error) { key, err = d.Create(ctx, s, m[0], t, token); return err }, plan)
 		return key, err
 	}
-	out.Delete = func(ctx context.Context, s *cloud.Session, key Key, prior *tftypes.Value) error {
+	out.Delete = func(ctx context.Context, s *awsclient.Session, key Key, prior *tftypes.Value) error {
 		return opened(k, func(m []*M) error { return d.Delete(ctx, s, key, m[0]) }, prior)
 	}
 	if d.Natural != nil {
-		out.Natural = func(ctx context.Context, s *cloud.Session, plan *tftypes.Value) (key Key, err error) {
+		out.Natural = func(ctx context.Context, s *awsclient.Session, plan *tftypes.Value) (key Key, err error) {
 			err = opened(k, func(m []*M) (err error) { key, err = d.Natural(ctx, s, m[0]); return err }, plan)
 			return key, err
 		}
 	}
 	if d.Finish != nil {
-		out.Finish = func(ctx context.Context, s *cloud.Session, key Key, plan *tftypes.Value) error {
+		out.Finish = func(ctx context.Context, s *awsclient.Session, key Key, plan *tftypes.Value) error {
 			return opened(k, func(m []*M) error { return d.Finish(ctx, s, key, m[0]) }, plan)
 		}
 	}
@@ -216,7 +216,7 @@ func eraseWrites[M any](k *kind, d ResourceType[M], out *ResourceType[tftypes.Va
 	for _, u := range d.Updates {
 		erased := Update[tftypes.Value]{Attrs: u.Attrs, Recomputes: u.Recomputes, Settle: u.Settle}
 		if u.Apply != nil {
-			erased.Apply = func(ctx context.Context, s *cloud.Session, key Key, prior, plan *tftypes.Value) error {
+			erased.Apply = func(ctx context.Context, s *awsclient.Session, key Key, prior, plan *tftypes.Value) error {
 				return opened(k, func(m []*M) error { return u.Apply(ctx, s, key, m[0], m[1]) }, prior, plan)
 			}
 		}
@@ -256,12 +256,12 @@ func seal[M any](k *kind, l Live[M]) (live, error) {
 
 // listing does the same to what a listing yields, which ends with the first error; nil where a type has none.
 func listing[M, By any](
-	k *kind, list func(context.Context, *cloud.Session, By) iter.Seq2[Live[M], error],
-) func(context.Context, *cloud.Session, By) iter.Seq2[live, error] {
+	k *kind, list func(context.Context, *awsclient.Session, By) iter.Seq2[Live[M], error],
+) func(context.Context, *awsclient.Session, By) iter.Seq2[live, error] {
 	if list == nil {
 		return nil
 	}
-	return func(ctx context.Context, s *cloud.Session, by By) iter.Seq2[live, error] {
+	return func(ctx context.Context, s *awsclient.Session, by By) iter.Seq2[live, error] {
 		return func(yield func(live, error) bool) {
 			for l, err := range list(ctx, s, by) {
 				sealed := live{}

@@ -58,7 +58,7 @@ func TestUntaggedObjectsOfOthers(t *testing.T) {
 	k := kindOf(t, Of(lotType(newWorld(t))))
 	token := func(region, estate, address string) Token {
 		a := sure(markers.Parse(address))
-		return Token(originOf(k, cloud.New(aws.Config{}, testAccount, region), estate, a) + half("x"))
+		return Token(originOf(k, awsclient.New(aws.Config{}, testAccount, region), estate, a) + half("x"))
 	}
 	ours := token(testRegion, testEstate, atL)
 	for name, th := range map[string]thing{

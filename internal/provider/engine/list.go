@@ -100,7 +100,7 @@ func (r *lister) List(ctx context.Context, req fwlist.ListRequest, stream *fwlis
 }
 
 // search returns the resources that a list block selects, sorted, and the session of their region.
-func (r *lister) search(ctx context.Context, about diagnostics.Subject, config object) (*cloud.Session, []*live, diag.Diagnostic) {
+func (r *lister) search(ctx context.Context, about diagnostics.Subject, config object) (*awsclient.Session, []*live, diag.Diagnostic) {
 	if d := r.needSession(about); d != nil {
 		return nil, nil, d
 	}
@@ -110,7 +110,7 @@ func (r *lister) search(ctx context.Context, about diagnostics.Subject, config o
 		}
 	}
 	s := r.session(text(config[attrRegion]))
-	if bad, ok := errors.AsType[*cloud.ConfigError](s.CheckRegion(attrRegion, s.Region)); ok {
+	if bad, ok := errors.AsType[*awsclient.ConfigError](s.CheckRegion(attrRegion, s.Region)); ok {
 		return nil, nil, Report(diagnostics.Error(bad.Summary, bad.Cause, bad.Next))
 	}
 	estates := r.walk.estates()
@@ -133,7 +133,7 @@ func (r *lister) search(ctx context.Context, about diagnostics.Subject, config o
 }
 
 // tagged returns this account's resources of a type that belong to the estates and are not being deleted.
-func (r *lister) tagged(ctx context.Context, k *kind, s *cloud.Session, estates []string) ([]*live, error) {
+func (r *lister) tagged(ctx context.Context, k *kind, s *awsclient.Session, estates []string) ([]*live, error) {
 	found, err := r.walk.indexFor(k, s, estates).all(ctx)
 	return slices.DeleteFunc(found, func(l *live) bool {
 		return l.State == Gone || foreign(l, s) || !slices.Contains(estates, markers.Observe(l.Tags, k.foldsCase()).Estate)
@@ -141,7 +141,7 @@ func (r *lister) tagged(ctx context.Context, k *kind, s *cloud.Session, estates 
 }
 
 // result describes a resource with the identity and the attributes that its import would have.
-func (r *lister) result(ctx context.Context, req fwlist.ListRequest, s *cloud.Session, l *live) (fwlist.ListResult, error) {
+func (r *lister) result(ctx context.Context, req fwlist.ListRequest, s *awsclient.Session, l *live) (fwlist.ListResult, error) {
 	result := req.NewListResult(ctx)
 	r.setIdentity(result.Identity, s.Region, l.Key)
 	result.DisplayName = r.idOf(l.Key)

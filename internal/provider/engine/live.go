@@ -12,7 +12,7 @@ import (
 // This file reads and identifies one resource.
 
 // fresh reads an object now, past every index, with its model complete.
-func (k *kind) fresh(ctx context.Context, s *cloud.Session, key Key) (*live, error) {
+func (k *kind) fresh(ctx context.Context, s *awsclient.Session, key Key) (*live, error) {
 	l, err := k.get(ctx, s, key)
 	if err != nil {
 		return nil, err
@@ -21,7 +21,7 @@ func (k *kind) fresh(ctx context.Context, s *cloud.Session, key Key) (*live, err
 }
 
 // completed returns an object with its model complete.
-func (k *kind) completed(ctx context.Context, s *cloud.Session, l *live) (*live, error) {
+func (k *kind) completed(ctx context.Context, s *awsclient.Session, l *live) (*live, error) {
 	if !l.Partial {
 		return l, nil
 	}
@@ -34,7 +34,7 @@ func (k *kind) completed(ctx context.Context, s *cloud.Session, l *live) (*live,
 }
 
 // canonicalKey is the spelling of a key that all spellings of it share, as far as the session knows.
-func (k *kind) canonicalKey(s *cloud.Session, key Key) Key {
+func (k *kind) canonicalKey(s *awsclient.Session, key Key) Key {
 	if k.Canonical == nil || key == nil {
 		return key
 	}
@@ -58,12 +58,12 @@ func (k *kind) spelled(l *live, key Key) *live {
 }
 
 // objectID names an object of the type.
-func (k *kind) objectID(s *cloud.Session, key Key) objectID {
+func (k *kind) objectID(s *awsclient.Session, key Key) objectID {
 	return objectID{kind: k.fullName(), region: k.regionOf(s), id: k.idOf(k.canonicalKey(s, key))}
 }
 
 // regionOf is the session's region, "" for global types.
-func (k *kind) regionOf(s *cloud.Session) string {
+func (k *kind) regionOf(s *awsclient.Session) string {
 	if k.Global {
 		return ""
 	}
@@ -82,6 +82,6 @@ func notGone(err error) error {
 }
 
 // foreign tells whether an object belongs to another account.
-func foreign(l *live, s *cloud.Session) bool {
+func foreign(l *live, s *awsclient.Session) bool {
 	return l.Owner == OtherAccount || l.Owner != "" && s.Account != "" && l.Owner != s.Account
 }

@@ -138,12 +138,12 @@ func TestCreatesThatMayBeRepeated(t *testing.T) {
 			d, g := widgetType(w), gadgetType(w)
 			d.TakesToken = name == "with a token"
 			create, createNamed := d.Create, g.Create
-			d.Create = func(ctx context.Context, s *cloud.Session, plan *widget, tags markers.Tags, token Token) (Key, error) {
-				asked = append(asked, cloud.MayRepeat(ctx))
+			d.Create = func(ctx context.Context, s *awsclient.Session, plan *widget, tags markers.Tags, token Token) (Key, error) {
+				asked = append(asked, awsclient.MayRepeat(ctx))
 				return create(ctx, s, plan, tags, token)
 			}
-			g.Create = func(ctx context.Context, s *cloud.Session, plan *gadget, tags markers.Tags, token Token) (Key, error) {
-				asked = append(asked, cloud.MayRepeat(ctx))
+			g.Create = func(ctx context.Context, s *awsclient.Session, plan *gadget, tags markers.Tags, token Token) (Key, error) {
+				asked = append(asked, awsclient.MayRepeat(ctx))
 				return createNamed(ctx, s, plan, tags, token)
 			}
 			c := newCore(t, w, Of(d), Of(g))

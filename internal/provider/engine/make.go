@@ -49,7 +49,7 @@ func (c *creation) make(ctx context.Context, found finding) diag.Diagnostic {
 		switch {
 		case err == nil:
 			return c.own(ctx, key)
-		case !c.repeatable() && cloud.IsResponseLost(err):
+		case !c.repeatable() && awsclient.IsResponseLost(err):
 			return c.settleLost(ctx, err)
 		case c.Exists == nil || !c.Exists(err):
 			return callFailed(c.about, "creating", err)
@@ -116,7 +116,7 @@ func (c *creation) token(n int) Token {
 // call makes the create call.
 func (c *creation) call(ctx context.Context, token Token) (key Key, err error) {
 	if !c.repeatable() {
-		ctx = cloud.Unrepeated(ctx)
+		ctx = awsclient.Unrepeated(ctx)
 	}
 	err = c.untilAccepted(ctx, c.want.own, func() (err error) {
 		key, err = c.kind.Create(ctx, c.s, &c.want.own, c.tags, token)
@@ -159,7 +159,7 @@ func (c *creation) holder(ctx context.Context, token Token, cause error) (found 
 	case err == nil, c.TakesToken && errors.As(err, &late) && late.limit == limit: // and not the time-out of the whole
 		return found, nil
 	case errors.As(err, &obstructed):
-		return found, Report(diagnostics.RangeInUse(c.about, obstacleLines(obstructed.by), cloud.Reason(obstructed)))
+		return found, Report(diagnostics.RangeInUse(c.about, obstacleLines(obstructed.by), awsclient.Reason(obstructed)))
 	}
 	return found, callFailed(c.about, "creating: looking up the owner of the existing resource", errors.Join(err, cause))
 }

@@ -19,7 +19,7 @@ import (
 
 // originOf is the half of a client token that names the instance. Where AWS shows tokens, an untagged object with it was made by
 // a create of this instance.
-func originOf(k *kind, s *cloud.Session, estate string, a markers.Address) string {
+func originOf(k *kind, s *awsclient.Session, estate string, a markers.Address) string {
 	return half(k.fullName(), s.Account, k.regionOf(s), estate, a.String()) // another default region makes it no other instance
 }
 
@@ -100,7 +100,7 @@ type slotBlock struct {
 
 // slotOf is the slot of a count member: the one that it has, else its index where that keeps the order of the live and reserved
 // members, else the highest + 1. Others have none.
-func (w *Walk) slotOf(ctx context.Context, k *kind, s *cloud.Session, a markers.Address, has *uint32) (*uint32, error) {
+func (w *Walk) slotOf(ctx context.Context, k *kind, s *awsclient.Session, a markers.Address, has *uint32) (*uint32, error) {
 	if !a.Slotted() {
 		return nil, nil
 	}

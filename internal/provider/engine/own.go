@@ -50,7 +50,7 @@ func (c *creation) own(ctx context.Context, key Key) diag.Diagnostic {
 	case errors.As(err, &gives):
 		return c.losesAddress(c.s, gives.to, c.about)
 	case err != nil:
-		return Report(diagnostics.CreateNotFinished(c.about, cloud.Reason(err)))
+		return Report(diagnostics.CreateNotFinished(c.about, awsclient.Reason(err)))
 	}
 	c.settled(ctx, l)
 	if len(c.twins) > 0 {

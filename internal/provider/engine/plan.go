@@ -45,7 +45,7 @@ func (r *managed) refuseRegion(config, plan tftypes.Value) diag.Diagnostic {
 		return nil
 	}
 	region := objectOf(config)[attrRegion]
-	var bad *cloud.ConfigError
+	var bad *awsclient.ConfigError
 	if region.IsKnown() && !region.IsNull() && errors.As(r.walk.Session.CheckRegion(attrRegion, text(region)), &bad) {
 		return Report(diagnostics.Error(bad.Summary, fmt.Sprintf("%s: %s", r.subject(objectOf(plan), ""), bad.Cause), bad.Next))
 	}

@@ -225,7 +225,7 @@ func (u *updating) planSecondHolder(ctx context.Context, tags map[string]string)
 		return nil
 	}
 	if stoppedEarly && moving {
-		if err := ix.load(ctx); err != nil && !cloud.IsDenied(err) {
+		if err := ix.load(ctx); err != nil && !awsclient.IsDenied(err) {
 			return callFailed(u.about, "checking whether its new address is in use", err)
 		}
 	}

@@ -75,7 +75,7 @@ func (r *managed) Read(ctx context.Context, req resource.ReadRequest, resp *reso
 }
 
 // refreshed returns a state updated with the live values.
-func (r *managed) refreshed(ctx context.Context, prior object, s *cloud.Session, l *live, imported bool) object {
+func (r *managed) refreshed(ctx context.Context, prior object, s *awsclient.Session, l *live, imported bool) object {
 	next := maps.Clone(prior)
 	next.put(r.observedOwn(ctx, r.ownPart(prior), l, imported))
 	next[attrID] = str(r.idOf(l.Key))

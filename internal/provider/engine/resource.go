@@ -139,7 +139,7 @@ func (r *managed) subject(whole object, id string) diagnostics.Subject {
 }
 
 // session returns AWS access in a region.
-func (r *managed) session(region string) *cloud.Session { return r.walk.Session.In(region) }
+func (r *managed) session(region string) *awsclient.Session { return r.walk.Session.In(region) }
 
 // account is the account of the session, "" where the check is off.
 func (r *managed) account() string {
@@ -158,7 +158,7 @@ type held struct {
 	e   *ownership.NativeState
 	key Key
 	// s and id are empty while the provider's configuration is unknown.
-	s  *cloud.Session
+	s  *awsclient.Session
 	id objectID
 }
 

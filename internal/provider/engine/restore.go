@@ -27,7 +27,7 @@ func WithArguments(ctx context.Context, argument func(name string) string) conte
 
 // byConfiguredName returns the resource that has both the configured name and the address, which a create would adopt
 // too, or nil. It serves the types whose search by tags costs a call for each resource of the account.
-func (r *managed) byConfiguredName(ctx context.Context, a markers.Address, s *cloud.Session) *live {
+func (r *managed) byConfiguredName(ctx context.Context, a markers.Address, s *awsclient.Session) *live {
 	argument, ok := ctx.Value(argumentsKey{}).(func(string) string)
 	if !ok || r.Tier != Named || r.Fill == nil || len(r.Identity) != 1 {
 		return nil
@@ -43,7 +43,7 @@ func (r *managed) byConfiguredName(ctx context.Context, a markers.Address, s *cl
 }
 
 // importedPrivate returns the private state of an import. Under WithRestore it also sets the binding in state.
-func (r *managed) importedPrivate(ctx context.Context, l *live, s *cloud.Session, state object) (ownership.NativeState, error) {
+func (r *managed) importedPrivate(ctx context.Context, l *live, s *awsclient.Session, state object) (ownership.NativeState, error) {
 	// A test runs the import blocks of the configuration too, and would destroy at its end what they name.
 	private := ownership.NativeState{Account: r.account(), Lent: r.loan(l)}
 	report, restoring := ctx.Value(restoreKey{}).(func(markers.Observed))

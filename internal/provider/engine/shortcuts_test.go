@@ -20,7 +20,7 @@ func exclusiveGadgets(t *testing.T) (*world, *core) {
 
 // planWithNotes plans for an apply in the same command.
 func (c *core) planWithNotes() *plan {
-	c.provider.Place.Memory = place.NewLocalMemory(c.t.TempDir())
+	c.provider.Place.Memory = location.NewLocalMemory(c.t.TempDir())
 	p := c.plan()
 	c.provider.Place.Memory = c.provider.Place.Memory.Fork()
 	c.world.forget()
@@ -88,7 +88,7 @@ func TestAdoptionsWithoutThePlansNotes(t *testing.T) {
 		w.addGadget("g", marked(atG, aBinding))
 		p := c.planWithNotes()
 		if lost {
-			c.provider.Place.Memory = place.NewLocalMemory(t.TempDir())
+			c.provider.Place.Memory = location.NewLocalMemory(t.TempDir())
 		}
 		c.apply(p).wantNone(t)
 		w.wantNever("gadget.Create")

@@ -20,7 +20,7 @@ import (
 // The next command does not know that, so a write also waits until a read shows it.
 
 // get reads a resource, and corrects a response from before this command retagged or deleted it.
-func (r *managed) get(ctx context.Context, s *cloud.Session, key Key) (*live, error) {
+func (r *managed) get(ctx context.Context, s *awsclient.Session, key Key) (*live, error) {
 	l, err := r.kind.get(ctx, s, key)
 	if err != nil {
 		return nil, err
@@ -34,7 +34,7 @@ func (r *managed) get(ctx context.Context, s *cloud.Session, key Key) (*live, er
 }
 
 // fresh is get with the model complete.
-func (r *managed) fresh(ctx context.Context, s *cloud.Session, key Key) (*live, error) {
+func (r *managed) fresh(ctx context.Context, s *awsclient.Session, key Key) (*live, error) {
 	l, err := r.get(ctx, s, key)
 	if err != nil {
 		return nil, err
@@ -43,7 +43,7 @@ func (r *managed) fresh(ctx context.Context, s *cloud.Session, key Key) (*live, 
 }
 
 // corrected returns a resource with the ownership tags that this command wrote, if it has those that were replaced.
-func (r *managed) corrected(s *cloud.Session, l *live) *live {
+func (r *managed) corrected(s *awsclient.Session, l *live) *live {
 	if !r.Tagged() {
 		return l
 	}
@@ -62,12 +62,12 @@ func (w *Walk) correctedTags(resource string, read map[string]string, foldCase b
 
 func (k *kind) bindingOn(l *live) string { return markers.Observe(l.Tags, k.foldsCase()).Binding }
 
-func (k *kind) writesKey(s *cloud.Session, key Key) string {
+func (k *kind) writesKey(s *awsclient.Session, key Key) string {
 	return writesKey(s, k.objectID(s, key), k.foldsCase())
 }
 
 // writesKey names a resource in Walk.writes. IAM, which ignores the case of tag keys, ignores that of names too.
-func writesKey(s *cloud.Session, id objectID, foldCase bool) string {
+func writesKey(s *awsclient.Session, id objectID, foldCase bool) string {
 	if foldCase {
 		id.id = strings.ToLower(id.id)
 	}
@@ -75,7 +75,7 @@ func writesKey(s *cloud.Session, id objectID, foldCase bool) string {
 }
 
 // changeTags sets and removes tags of a resource, waits until a read shows that, and returns the resource with them.
-func (r *managed) changeTags(ctx context.Context, s *cloud.Session, l *live, set markers.Tags, remove []string) (*live, error) {
+func (r *managed) changeTags(ctx context.Context, s *awsclient.Session, l *live, set markers.Tags, remove []string) (*live, error) {
 	if err := r.tag(ctx, s, l.Key, set, remove); err != nil {
 		return nil, err
 	}
@@ -109,7 +109,7 @@ func (w *Walk) untilShown(ctx context.Context, what string, shown func() bool) {
 }
 
 // untilUpdated waits until a resource is ready and shows the planned values of the updated attributes.
-func (r *managed) untilUpdated(ctx context.Context, s *cloud.Session, key Key, plan tftypes.Value, updated []string) (l *live, err error) {
+func (r *managed) untilUpdated(ctx context.Context, s *awsclient.Session, key Key, plan tftypes.Value, updated []string) (l *live, err error) {
 	r.walk.untilShown(ctx, "the update", func() bool {
 		l, err = r.untilReady(ctx, s, key, r.walk.createdIDs.has(r.idOf(key)))
 		return err != nil || !slices.ContainsFunc(r.differences(ctx, plan, l.Model), func(name string) bool { return slices.Contains(updated, name) })

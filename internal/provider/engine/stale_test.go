@@ -119,7 +119,7 @@ func TestStaleReadInAnotherProcessDeletesNothing(t *testing.T) {
 	for _, later := range []bool{false, true} {
 		withClock(t, func(t *testing.T, w *world, c *core, id string) {
 			old, deposed := w.thing("widget", id).tags, c.current(atA)
-			c.provider.Place.Memory = place.NewLocalMemory(t.TempDir())
+			c.provider.Place.Memory = location.NewLocalMemory(t.TempDir())
 			c.force[atA], c.cbd[atA] = true, true
 			c.mustApply()
 			if c.provider.Place.Memory = c.provider.Place.Memory.Fork(); later {
@@ -154,7 +154,7 @@ func TestEarlierBindingIsReadAgain(t *testing.T) {
 func TestLaterWriteOfAnotherStateOutranksOurs(t *testing.T) {
 	withClock(t, func(t *testing.T, w *world, c *core, id string) {
 		c.lose(atA)
-		c.provider.Place.Memory = place.NewLocalMemory(t.TempDir())
+		c.provider.Place.Memory = location.NewLocalMemory(t.TempDir())
 		c.mustApply()
 		c.provider.Place.Memory = c.provider.Place.Memory.Fork()
 		time.Sleep(time.Second)
@@ -198,7 +198,7 @@ func TestNoReadWhileAChangePropagates(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w, polls := newWorld(t), 0
 		d := jointType(w)
-		d.Propagating = func(context.Context, *cloud.Session, Key) (string, error) {
+		d.Propagating = func(context.Context, *awsclient.Session, Key) (string, error) {
 			if polls == 0 {
 				return "", nil
 			}

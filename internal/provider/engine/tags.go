@@ -196,7 +196,7 @@ func (n errTags) Error() string {
 
 // writeTags brings an object's tags to a marker and the planned user tags in one call of the Tagger, and returns the object with
 // them. Nothing to change is no call.
-func (r *managed) writeTags(ctx context.Context, s *cloud.Session, l *live, m markers.Marker, wanted, prior map[string]string) (*live, error) {
+func (r *managed) writeTags(ctx context.Context, s *awsclient.Session, l *live, m markers.Marker, wanted, prior map[string]string) (*live, error) {
 	set, remove, err := r.retag(m, wanted, prior, l.Tags)
 	if err != nil || len(set)+len(remove) == 0 {
 		return l, err
@@ -211,7 +211,7 @@ func (r *managed) writeTags(ctx context.Context, s *cloud.Session, l *live, m ma
 const tagLimit = time.Minute
 
 // tag writes tags, again while the type says that the service's refusal passes.
-func (r *managed) tag(ctx context.Context, s *cloud.Session, key Key, set markers.Tags, remove []string) error {
+func (r *managed) tag(ctx context.Context, s *awsclient.Session, key Key, set markers.Tags, remove []string) error {
 	return r.untilAccepted(within(ctx, tagLimit), tftypes.Value{}, func() error { return r.Tags.Write(ctx, s, key, set, remove) })
 }
 

@@ -34,7 +34,7 @@ import (
 // the service assigns it; made is what the service makes of a plan.
 func inWorld[M any](w *world, d ResourceType[M], named func(*M) Key, made func(*M) M) ResourceType[M] {
 	kind := d.Name
-	place := func(s *cloud.Session) string {
+	place := func(s *awsclient.Session) string {
 		if d.Global {
 			return ""
 		}
@@ -50,7 +50,7 @@ func inWorld[M any](w *world, d ResourceType[M], named func(*M) Key, made func(*
 		}
 		return l
 	}
-	d.Get = func(_ context.Context, s *cloud.Session, k Key) (l Live[M], err error) {
+	d.Get = func(_ context.Context, s *awsclient.Session, k Key) (l Live[M], err error) {
 		return l, w.call(kind+".Get", place(s), k.String(), func() error {
 			th, err := w.findLocked(kind, place(s), k.String(), true)
 			if err == nil {
@@ -59,7 +59,7 @@ func inWorld[M any](w *world, d ResourceType[M], named func(*M) Key, made func(*
 			return err
 		})
 	}
-	d.List = func(_ context.Context, s *cloud.Session, f markers.Filter) iter.Seq2[Live[M], error] {
+	d.List = func(_ context.Context, s *awsclient.Session, f markers.Filter) iter.Seq2[Live[M], error] {
 		return func(yield func(Live[M], error) bool) {
 			var lives []Live[M]
 			op := kind + ".List"
@@ -84,7 +84,7 @@ func inWorld[M any](w *world, d ResourceType[M], named func(*M) Key, made func(*
 			}
 		}
 	}
-	d.Create = func(_ context.Context, s *cloud.Session, plan *M, tags markers.Tags, token Token) (k Key, err error) {
+	d.Create = func(_ context.Context, s *awsclient.Session, plan *M, tags markers.Tags, token Token) (k Key, err error) {
 		if named != nil {
 			k = named(plan)
 		}
@@ -98,7 +98,7 @@ func inWorld[M any](w *world, d ResourceType[M], named func(*M) Key, made func(*
 			return nil
 		})
 	}
-	d.Delete = func(_ context.Context, s *cloud.Session, k Key, _ *M) error {
+	d.Delete = func(_ context.Context, s *awsclient.Session, k Key, _ *M) error {
 		return w.call(kind+".Delete", place(s), k.String(), func() error {
 			if _, err := w.findLocked(kind, place(s), k.String(), false); err != nil {
 				return err
@@ -123,8 +123,8 @@ func liveOf[M any](th *thing) Live[M] {
 }
 
 // editing is the Apply of an Update that changes the model of an object.
-func editing[M any](w *world, kind, op string, change func(th *thing, is, plan *M)) func(context.Context, *cloud.Session, Key, *M, *M) error {
-	return func(_ context.Context, s *cloud.Session, k Key, _, plan *M) error {
+func editing[M any](w *world, kind, op string, change func(th *thing, is, plan *M)) func(context.Context, *awsclient.Session, Key, *M, *M) error {
+	return func(_ context.Context, s *awsclient.Session, k Key, _, plan *M) error {
 		return w.call(kind+"."+op, s.Region, k.String(), func() error {
 			th := w.things[thingKey(kind, s.Region, k.String())]
 			if th == nil {
@@ -188,7 +188,7 @@ type widget struct {
 }
 
 func widgetType(w *world) ResourceType[widget] {
-	edit := func(op string, change func(is, plan *widget)) func(context.Context, *cloud.Session, Key, *widget, *widget) error {
+	edit := func(op string, change func(is, plan *widget)) func(context.Context, *awsclient.Session, Key, *widget, *widget) error {
 		return editing(w, "widget", op, func(_ *thing, is, plan *widget) { change(is, plan) })
 	}
 	return inWorld(w, ResourceType[widget]{
@@ -247,7 +247,7 @@ func groupType(w *world) ResourceType[group] {
 	}, nil, func(plan *group) group {
 		return group{Name: plan.Name, NamePrefix: prefixIn(plan.Name.ValueString()), Size: plan.Size}
 	})
-	named := func(s *cloud.Session, name types.String) *thing { // AWS knows its names before its listings do
+	named := func(s *awsclient.Session, name types.String) *thing { // AWS knows its names before its listings do
 		for _, th := range w.things {
 			if th.kind == "group" && th.region == s.Region && modelOf[group](th).Name.Equal(name) {
 				return th
@@ -256,7 +256,7 @@ func groupType(w *world) ResourceType[group] {
 		return nil
 	}
 	create := d.Create
-	d.Create = func(ctx context.Context, s *cloud.Session, plan *group, tags markers.Tags, token Token) (Key, error) {
+	d.Create = func(ctx context.Context, s *awsclient.Session, plan *group, tags markers.Tags, token Token) (Key, error) {
 		w.mu.Lock()
 		taken := named(s, plan.Name) != nil
 		w.mu.Unlock()
@@ -265,7 +265,7 @@ func groupType(w *world) ResourceType[group] {
 		}
 		return create(ctx, s, plan, tags, token)
 	}
-	d.Natural = func(_ context.Context, s *cloud.Session, plan *group) (k Key, err error) {
+	d.Natural = func(_ context.Context, s *awsclient.Session, plan *group) (k Key, err error) {
 		return k, w.call("group.Natural", s.Region, plan.Name.ValueString(), func() error {
 			th := named(s, plan.Name)
 			if th == nil || th.hidden > 0 {
@@ -275,7 +275,7 @@ func groupType(w *world) ResourceType[group] {
 			return nil
 		})
 	}
-	d.Finish = func(_ context.Context, s *cloud.Session, k Key, _ *group) error {
+	d.Finish = func(_ context.Context, s *awsclient.Session, k Key, _ *group) error {
 		return w.call("group.Finish", s.Region, k.String(), func() error { return nil })
 	}
 	return d
@@ -319,7 +319,7 @@ func lotType(w *world) ResourceType[lot] {
 		}},
 	}, nil, answerNets)
 	create := d.Create
-	d.Create = func(ctx context.Context, s *cloud.Session, plan *lot, _ markers.Tags, token Token) (Key, error) {
+	d.Create = func(ctx context.Context, s *awsclient.Session, plan *lot, _ markers.Tags, token Token) (Key, error) {
 		w.mu.Lock()
 		used := w.tokens[token]
 		w.tokens[token] = true
@@ -361,7 +361,7 @@ func gadgetType(w *world) ResourceType[gadget] {
 		}
 	})
 	list := d.List
-	d.List = func(ctx context.Context, s *cloud.Session, f markers.Filter) iter.Seq2[Live[gadget], error] {
+	d.List = func(ctx context.Context, s *awsclient.Session, f markers.Filter) iter.Seq2[Live[gadget], error] {
 		return func(yield func(Live[gadget], error) bool) {
 			for l, err := range list(ctx, s, f) {
 				if l.Partial, l.Model = true, (gadget{}); !yield(l, err) {
@@ -370,7 +370,7 @@ func gadgetType(w *world) ResourceType[gadget] {
 			}
 		}
 	}
-	d.Fill = func(_ context.Context, _ *cloud.Session, l *Live[gadget]) error {
+	d.Fill = func(_ context.Context, _ *awsclient.Session, l *Live[gadget]) error {
 		return w.call("gadget.Fill", "", l.Key[0], func() error {
 			th, err := w.findLocked("gadget", "", l.Key[0], false)
 			if err == nil {
@@ -411,7 +411,7 @@ func jointType(w *world) ResourceType[joint] {
 		Updates: []Update[joint]{{
 			Attrs: []string{"policy"}, Apply: editing(w, "joint", "Policy", func(_ *thing, is, plan *joint) { is.Policy = plan.Policy.answer() }),
 		}},
-		Parents: func(_ context.Context, _ *cloud.Session, k Key) (ps []Parent, err error) {
+		Parents: func(_ context.Context, _ *awsclient.Session, k Key) (ps []Parent, err error) {
 			return ps, w.call("joint.Parents", "", k[0], func() error {
 				if th, err := w.findLocked("gadget", "", k[0], false); err == nil {
 					ps = []Parent{{Type: "gadget", ID: k[0], Tags: maps.Clone(th.tags), FoldsCase: true}}
@@ -475,12 +475,12 @@ type worldTagger struct {
 	w     *world
 	kind  string
 	folds bool
-	place func(*cloud.Session) string
+	place func(*awsclient.Session) string
 }
 
 func (g worldTagger) FoldsCase() bool { return g.folds }
 
-func (g worldTagger) Write(_ context.Context, s *cloud.Session, k Key, set markers.Tags, remove []string) error {
+func (g worldTagger) Write(_ context.Context, s *awsclient.Session, k Key, set markers.Tags, remove []string) error {
 	return g.w.call("tags.Write", g.place(s), k.String(), func() error {
 		th, err := g.w.findLocked(g.kind, g.place(s), k[0], false)
 		if err != nil {

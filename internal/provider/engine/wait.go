@@ -114,7 +114,7 @@ func (w *Walk) pause(d time.Duration) time.Duration {
 }
 
 // propagated returns errNotYet while the service reports that the last change of a resource is in progress.
-func (k *kind) propagated(ctx context.Context, s *cloud.Session, key Key) error {
+func (k *kind) propagated(ctx context.Context, s *awsclient.Session, key Key) error {
 	if k.Propagating == nil {
 		return nil
 	}
@@ -127,7 +127,7 @@ func (k *kind) propagated(ctx context.Context, s *cloud.Session, key Key) error 
 
 // untilReady reads an object until it serves, and returns it complete. missing says that it may not show yet, because
 // this walk has just made it.
-func (r *managed) untilReady(ctx context.Context, s *cloud.Session, key Key, missing bool) (*live, error) {
+func (r *managed) untilReady(ctx context.Context, s *awsclient.Session, key Key, missing bool) (*live, error) {
 	var found *live
 	err := r.walk.until(ctx, func() error {
 		if err := r.propagated(ctx, s, key); err != nil {
@@ -158,7 +158,7 @@ func (r *managed) untilReady(ctx context.Context, s *cloud.Session, key Key, mis
 }
 
 // untilGone reads an object until it no longer shows.
-func (r *managed) untilGone(ctx context.Context, s *cloud.Session, key Key) error {
+func (r *managed) untilGone(ctx context.Context, s *awsclient.Session, key Key) error {
 	return r.walk.until(ctx, func() error {
 		if err := r.propagated(ctx, s, key); err != nil {
 			return err

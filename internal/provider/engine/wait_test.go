@@ -137,7 +137,7 @@ func TestRangeInUse(t *testing.T) {
 	w := newWorld(t)
 	d := widgetType(w)
 	d.Exists = alreadyExists
-	d.Natural = func(context.Context, *cloud.Session, *widget) (Key, error) {
+	d.Natural = func(context.Context, *awsclient.Session, *widget) (Key, error) {
 		return nil, w.call("widget.Natural", testRegion, "", func() error { return nil })
 	}
 	c := newCore(t, w, Of(d))

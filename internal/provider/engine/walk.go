@@ -19,7 +19,7 @@ import (
 // Configuration is what Configure hands to the resources.
 type Configuration struct {
 	// Session is AWS access; nil while settings that it needs are unknown at plan.
-	Session *cloud.Session
+	Session *awsclient.Session
 	// Unknown names the provider arguments whose values are not known yet, for messages.
 	Unknown []string
 	// Estate is the estate's name; unknown at plan when the argument is.
@@ -31,7 +31,7 @@ type Configuration struct {
 	// DefaultTags may be null, unknown, or hold unknown values.
 	DefaultTags types.Map
 	// Place is where the state of this run lives.
-	Place place.Place
+	Place location.Place
 	// Declared is what the files of the whole configuration say of an address. Optional.
 	Declared func(markers.Address) runstate.Declaration
 	// Instances estimates how many instances of a type the configuration has. It affects only speed. Optional.

@@ -20,7 +20,7 @@ const BatchWait = 50 * time.Millisecond
 // Absent adds engine.ErrNotFound to an error that has one of the codes: a service's own words for what does not exist. Any other
 // error, an access denial above all, is no absence.
 func Absent(err error, codes ...string) error {
-	if cloud.HasCode(err, codes...) {
+	if awsclient.HasCode(err, codes...) {
 		return fmt.Errorf("%w: %w", engine.ErrNotFound, err)
 	}
 	return err
@@ -29,14 +29,14 @@ func Absent(err error, codes ...string) error {
 // Says tells whether an error has the code and, in the service's words, the phrase: some codes stand for passing and lasting causes
 // alike.
 func Says(err error, code, phrase string) bool {
-	return cloud.HasCode(err, code) && strings.Contains(cloud.Message(err), phrase)
+	return awsclient.HasCode(err, code) && strings.Contains(awsclient.Message(err), phrase)
 }
 
 // Together adds to what a listing yields what a few calls tell of all of it.
 func Together[M any](found iter.Seq2[engine.Live[M], error], add func([]*engine.Live[M]) error) iter.Seq2[engine.Live[M], error] {
 	return func(yield func(engine.Live[M], error) bool) {
 		var all []*engine.Live[M]
-		err := cloud.Each(found, func(l engine.Live[M]) { all = append(all, &l) })
+		err := awsclient.Each(found, func(l engine.Live[M]) { all = append(all, &l) })
 		if err == nil {
 			err = add(all)
 		}
@@ -55,8 +55,8 @@ func Together[M any](found iter.Seq2[engine.Live[M], error], add func([]*engine.
 // Tagger writes tags by two calls. It removes before it sets, so that an address that needs fewer tags than the one before is
 // never read together with a left-over part of that one.
 type Tagger struct {
-	Remove func(ctx context.Context, s *cloud.Session, k engine.Key, keys []string) error
-	Set    func(ctx context.Context, s *cloud.Session, k engine.Key, tags markers.Tags) error
+	Remove func(ctx context.Context, s *awsclient.Session, k engine.Key, keys []string) error
+	Set    func(ctx context.Context, s *awsclient.Session, k engine.Key, tags markers.Tags) error
 	// IgnoresCase says that the service compares keys without case.
 	IgnoresCase bool
 }
@@ -64,7 +64,7 @@ type Tagger struct {
 var _ engine.Tagger = Tagger{}
 
 // Write implements engine.Tagger.
-func (t Tagger) Write(ctx context.Context, s *cloud.Session, k engine.Key, set markers.Tags, remove []string) error {
+func (t Tagger) Write(ctx context.Context, s *awsclient.Session, k engine.Key, set markers.Tags, remove []string) error {
 	if len(remove) > 0 {
 		if err := t.Remove(ctx, s, k, remove); err != nil {
 			return fmt.Errorf("removing tags: %w", err)

@@ -18,11 +18,11 @@ func TestTaggerRemovesFirst(t *testing.T) {
 	var calls []string
 	var refusal error
 	tagger := Tagger{
-		Remove: func(context.Context, *cloud.Session, engine.Key, []string) error {
+		Remove: func(context.Context, *awsclient.Session, engine.Key, []string) error {
 			calls = append(calls, "remove")
 			return refusal
 		},
-		Set: func(context.Context, *cloud.Session, engine.Key, markers.Tags) error {
+		Set: func(context.Context, *awsclient.Session, engine.Key, markers.Tags) error {
 			calls = append(calls, "set")
 			return nil
 		},
@@ -45,7 +45,7 @@ func TestTaggerRemovesFirst(t *testing.T) {
 func TestAbsent(t *testing.T) {
 	for code, gone := range map[string]bool{"NoSuchEntity": true, "AccessDenied": false} {
 		err := &smithy.GenericAPIError{Code: code}
-		if got := Absent(err, "NoSuchEntity"); errors.Is(got, engine.ErrNotFound) != gone || cloud.Code(got) != code {
+		if got := Absent(err, "NoSuchEntity"); errors.Is(got, engine.ErrNotFound) != gone || awsclient.Code(got) != code {
 			t.Errorf("%s: got %v", code, got)
 		}
 	}

@@ -15,19 +15,19 @@ import (
 )
 
 // Compare checks a recovery against the real state, to which pending moved blocks must have been applied.
-func Compare(state *configuration.State, recovery *rebuild.Result) (*Report, error) {
-	rebuilt, err := configuration.ParseState(recovery.State)
+func Compare(state *configuration.State, recovered *recovery.Result) (*Report, error) {
+	rebuilt, err := configuration.ParseState(recovered.State)
 	if err != nil {
 		return nil, fmt.Errorf("reading the recovered state: %w", err)
 	}
-	c := comparison{results: map[string]rebuild.Instance{}}
+	c := comparison{results: map[string]recovery.Instance{}}
 	if c.actual, err = decodeInstances(state); err != nil {
 		return nil, err
 	}
 	if c.rebuilt, err = decodeInstances(rebuilt); err != nil {
 		return nil, err
 	}
-	for _, i := range recovery.Instances {
+	for _, i := range recovered.Instances {
 		c.results[canonical(i.Address)] = i
 	}
 	r := &Report{Instances: []Instance{}}
@@ -36,7 +36,7 @@ func Compare(state *configuration.State, recovery *rebuild.Result) (*Report, err
 			r.Instances = append(r.Instances, c.judge(o))
 		}
 	}
-	for _, detail := range recovery.Warnings {
+	for _, detail := range recovered.Warnings {
 		r.Warnings = append(r.Warnings, Warning{Summary: "Warning from the recovery", Detail: detail})
 	}
 	r.LiveTags = r.recoveredTags(rebuilt)
@@ -48,7 +48,7 @@ func Compare(state *configuration.State, recovery *rebuild.Result) (*Report, err
 // comparison has both states and the recovery's own report, by address.
 type comparison struct {
 	actual, rebuilt map[string]attributes
-	results         map[string]rebuild.Instance
+	results         map[string]recovery.Instance
 }
 
 func isCurrent(o configuration.StateObject) bool {
@@ -83,14 +83,14 @@ func decodeInstances(s *configuration.State) (map[string]attributes, error) {
 func (c comparison) judge(o configuration.StateObject) Instance {
 	i := Instance{Instance: c.resultFor(o), address: o.Address}
 	i.Address, i.Type, i.ID = o.String(), o.Address.Type, ""
-	want, inAWS := c.actual[i.Address], estates.IsOfAWS(i.Type)
+	want, inAWS := c.actual[i.Address], inventory.IsOfAWS(i.Type)
 	if inAWS { // the id of a random_string is its value
 		i.ID = want.id()
 	}
 	switch got, found := c.rebuilt[i.Address]; {
-	case !found && i.Outcome != rebuild.Missing && i.Outcome != rebuild.Harmless:
-		i.Outcome, i.Cause, i.Reason = rebuild.Missing, rebuild.NotFound, "It is not in the recovered state."
-	case !found, i.Method == rebuild.Recreated:
+	case !found && i.Outcome != recovery.Missing && i.Outcome != recovery.Harmless:
+		i.Outcome, i.Cause, i.Reason = recovery.Missing, recovery.NotFound, "It is not in the recovered state."
+	case !found, i.Method == recovery.Recreated:
 	case inAWS && !sameResource(i.Type, want, got):
 		i.Outcome, i.Cause, i.Choices, i.RecoveredID = Wrong, OtherResource, nil, got.id()
 		i.Reason = "The recovery finds another resource for this address."
@@ -111,17 +111,17 @@ func (c comparison) judge(o configuration.StateObject) Instance {
 }
 
 // resultFor returns what the recovery reported for an instance, or for a block around it that could not be expanded.
-func (c comparison) resultFor(o configuration.StateObject) rebuild.Instance {
+func (c comparison) resultFor(o configuration.StateObject) recovery.Instance {
 	if result, ok := c.results[o.String()]; ok {
 		return result
 	}
 	for _, block := range enclosingBlocks(o.Address) {
-		if result := c.results[block]; result.Outcome == rebuild.Missing {
+		if result := c.results[block]; result.Outcome == recovery.Missing {
 			return result
 		}
 	}
-	return rebuild.Instance{
-		Outcome: rebuild.Missing, Cause: NotDeclared,
+	return recovery.Instance{
+		Outcome: recovery.Missing, Cause: NotDeclared,
 		Reason:      "It is in the state, but the configuration does not declare it.",
 		Consequence: "No apply would destroy it, so it would be left unmanaged.",
 	}

@@ -17,36 +17,36 @@ import (
 // entry is an instance with its attributes in both states. It is absent from a state if they are "".
 type entry struct {
 	address, actual, rebuilt string
-	reported                 rebuild.Instance
+	reported                 recovery.Instance
 	want                     string
 }
 
-func missing(cause rebuild.Cause) rebuild.Instance {
-	return rebuild.Instance{Outcome: rebuild.Missing, Cause: cause, Reason: "It is <private>."}
+func missing(cause recovery.Cause) recovery.Instance {
+	return recovery.Instance{Outcome: recovery.Missing, Cause: cause, Reason: "It is <private>."}
 }
 
-func recovered(method rebuild.Method) rebuild.Instance {
-	return rebuild.Instance{Outcome: rebuild.Recovered, Method: method}
+func recovered(method recovery.Method) recovery.Instance {
+	return recovery.Instance{Outcome: recovery.Recovered, Method: method}
 }
 
 var entries = []entry{
-	{"aws_vpc.private", "tags= id=vpc-1", "tags= id=vpc-1", recovered(rebuild.ByTag), "recovered/"},
-	{"aws_vpc.swapped", "tags= id=vpc-2", "tags= id=vpc-3", recovered(rebuild.ByTag), "wrong/other_resource"},
-	{"aws_vpc.stripped", "tags= id=vpc-4", "", missing(rebuild.NotFound), "missing/not_found"},
-	{"aws_eip.stripped", "tags= id=e", "tags= id=e", recovered(rebuild.ByArguments), "recovered/"},
-	{"aws_eip.excluded", "tags= id=f", "tags= id=f", recovered(rebuild.ByArguments), "recovered/"},
-	{"aws_vpc.elsewhere", "tags= id=vpc-5", "", missing(rebuild.OtherLocation), "missing/other_location"},
-	{"aws_vpc.dropped", "tags= id=vpc-6", "", recovered(rebuild.ByTag), "missing/not_found"},
-	{"aws_vpc.removed", "tags= id=vpc-7", "", rebuild.Instance{}, "missing/not_declared"},
-	{"aws_vpc.unapplied", "", "", missing(rebuild.NotFound), ""},
-	{"module.m.aws_route.r", "", "", missing(rebuild.Dependency), ""},
-	{`module.m[0].aws_route.r["50% #1"]`, "id=r", "", rebuild.Instance{}, "missing/dependency"},
-	{"random_password.a", "id=none result=hush1", "id=none result=hush1", recovered(rebuild.Solved), "recovered/"},
-	{"random_password.b", "id=none result=hush2", "id=none result=hush3", recovered(rebuild.Solved), "wrong/other_value"},
-	{"random_string.c", "id=hush4 result=hush4", "id=hush5 result=hush5", recovered(rebuild.Solved), "wrong/other_value"},
-	{"terraform_data.d", "id=1", "id=2", recovered(rebuild.Recreated), "recovered/"},
-	{"local_file.f", "id=1", "", rebuild.Instance{Outcome: rebuild.Harmless}, "harmless/"},
-	{"aws_iam_access_key.k", "id=A secret=hush6", "id=A", rebuild.Instance{Outcome: rebuild.Partial}, "partial/"},
+	{"aws_vpc.private", "tags= id=vpc-1", "tags= id=vpc-1", recovered(recovery.ByTag), "recovered/"},
+	{"aws_vpc.swapped", "tags= id=vpc-2", "tags= id=vpc-3", recovered(recovery.ByTag), "wrong/other_resource"},
+	{"aws_vpc.stripped", "tags= id=vpc-4", "", missing(recovery.NotFound), "missing/not_found"},
+	{"aws_eip.stripped", "tags= id=e", "tags= id=e", recovered(recovery.ByArguments), "recovered/"},
+	{"aws_eip.excluded", "tags= id=f", "tags= id=f", recovered(recovery.ByArguments), "recovered/"},
+	{"aws_vpc.elsewhere", "tags= id=vpc-5", "", missing(recovery.OtherLocation), "missing/other_location"},
+	{"aws_vpc.dropped", "tags= id=vpc-6", "", recovered(recovery.ByTag), "missing/not_found"},
+	{"aws_vpc.removed", "tags= id=vpc-7", "", recovery.Instance{}, "missing/not_declared"},
+	{"aws_vpc.unapplied", "", "", missing(recovery.NotFound), ""},
+	{"module.m.aws_route.r", "", "", missing(recovery.Dependency), ""},
+	{`module.m[0].aws_route.r["50% #1"]`, "id=r", "", recovery.Instance{}, "missing/dependency"},
+	{"random_password.a", "id=none result=hush1", "id=none result=hush1", recovered(recovery.Solved), "recovered/"},
+	{"random_password.b", "id=none result=hush2", "id=none result=hush3", recovered(recovery.Solved), "wrong/other_value"},
+	{"random_string.c", "id=hush4 result=hush4", "id=hush5 result=hush5", recovered(recovery.Solved), "wrong/other_value"},
+	{"terraform_data.d", "id=1", "id=2", recovered(recovery.Recreated), "recovered/"},
+	{"local_file.f", "id=1", "", recovery.Instance{Outcome: recovery.Harmless}, "harmless/"},
+	{"aws_iam_access_key.k", "id=A secret=hush6", "id=A", recovery.Instance{Outcome: recovery.Partial}, "partial/"},
 }
 
 func must[T any](value T, err error) T {
@@ -58,7 +58,7 @@ func must[T any](value T, err error) T {
 
 func compareEntries(t *testing.T) (*Report, *configuration.State) {
 	t.Helper()
-	state, recovery := &configuration.State{}, &rebuild.Result{}
+	state, recovery := &configuration.State{}, &recovery.Result{}
 	var resources []string
 	for _, e := range entries {
 		mode, a, err := configuration.ParseInstance(e.address)
@@ -148,15 +148,15 @@ func TestExceptions(t *testing.T) {
 func TestAdviseOverridesAsLittleAsPossible(t *testing.T) {
 	r, state := compareEntries(t)
 	Advisor{
-		Owner: estates.Owner{Estate: "shop"}, Resources: estates.OfState(state), Plan: "plan",
+		Owner: inventory.Owner{Estate: "shop"}, Resources: inventory.OfState(state), Plan: "plan",
 		Mark: func(options string) string { return options },
-		Preview: func(o estates.Order, resources []estates.Held) (out []estates.Result) {
+		Preview: func(o inventory.Order, resources []inventory.Held) (out []inventory.Result) {
 			for _, h := range resources {
-				result := estates.Left
+				result := inventory.Left
 				if o.Anywhere || h.Address.Name == "stripped" || h.Address.Name == "swapped" && o.Readdress {
-					result = estates.Changed
+					result = inventory.Changed
 				}
-				out = append(out, estates.Result{Result: result})
+				out = append(out, inventory.Result{Result: result})
 			}
 			return out
 		},
@@ -187,7 +187,7 @@ func TestRotatedSecretGetsAFixThatApplies(t *testing.T) {
 			actual:  map[string]attributes{address: parseAttributes("secret_id=s id=s|1")},
 			rebuilt: map[string]attributes{address: parseAttributes(rebuilt)},
 		}.judge(configuration.StateObject{Mode: mode, Address: a})
-		fixes := Advisor{}.otherFixes(i, estates.Held{}, false)
+		fixes := Advisor{}.otherFixes(i, inventory.Held{}, false)
 		if i.Outcome != Wrong || strings.Contains(fixes[0].Text, "ignore_changes") != rotated {
 			t.Errorf("%s: %s, %+v", rebuilt, i.Outcome, fixes)
 		}
@@ -195,7 +195,7 @@ func TestRotatedSecretGetsAFixThatApplies(t *testing.T) {
 }
 
 func TestChildOfAnotherEstatesParentGetsAFixThatApplies(t *testing.T) {
-	fixes := Advisor{}.otherFixes(Instance{Instance: rebuild.Instance{Cause: rebuild.OtherOwner}}, estates.Held{}, false)
+	fixes := Advisor{}.otherFixes(Instance{Instance: recovery.Instance{Cause: recovery.OtherOwner}}, inventory.Held{}, false)
 	if !strings.Contains(fixes[0].Text, "import block") {
 		t.Errorf("got %+v", fixes)
 	}

@@ -16,11 +16,11 @@ import (
 
 // Advisor suggests fixes. It recommends the mark command only if a dry run shows that it would change the tags.
 type Advisor struct {
-	Owner estates.Owner
+	Owner inventory.Owner
 	// Resources are those of the state as it is stored, before pending moved blocks.
-	Resources []estates.Held
+	Resources []inventory.Held
 	// Preview is a dry run of mark. It returns one result for each resource.
-	Preview func(estates.Order, []estates.Held) []estates.Result
+	Preview func(inventory.Order, []inventory.Held) []inventory.Result
 	// Mark returns the command line of mark with these options. MarkNote is what to know before running it.
 	Mark     func(options string) string
 	MarkNote string
@@ -50,7 +50,7 @@ var repairs = []repair{
 
 // Advise sets the fixes of the instances that fail the drill, or that come back although their tags are incomplete.
 func (a Advisor) Advise(r *Report) {
-	stored := map[string]estates.Held{}
+	stored := map[string]inventory.Held{}
 	for _, h := range a.Resources {
 		stored[h.Address.String()] = h
 	}
@@ -60,20 +60,20 @@ func (a Advisor) Advise(r *Report) {
 	for n := range r.Instances {
 		i := &r.Instances[n]
 		h, isStored := stored[i.address.String()]
-		if len(i.Fixes) > 0 || !i.fails() && (i.Accepted || !h.Taggable || i.Method != rebuild.ByArguments) {
+		if len(i.Fixes) > 0 || !i.fails() && (i.Accepted || !h.Taggable || i.Method != recovery.ByArguments) {
 			continue
 		}
-		if i.Cause == rebuild.OtherLocation {
+		if i.Cause == recovery.OtherLocation {
 			i.Fixes = []Fix{{Text: "If this is a copy of the directory or state, run the drill with -anywhere."}}
 		}
 		switch {
 		case i.Cause == NotDeclared:
 			i.Fixes = []Fix{{"Check that the drill has the same variables as an apply, then review the pending changes.", a.Plan}}
-		case estates.IsOfAWS(i.Type) && !isStored:
+		case inventory.IsOfAWS(i.Type) && !isStored:
 			i.Fixes = []Fix{{"Its move to this address is pending. Review and apply it, then run the drill again.", a.Plan}}
-		case i.Cause == rebuild.OtherLocation && h.Taggable && strings.HasPrefix(i.Type, "estate_"): // mark cannot move these
+		case i.Cause == recovery.OtherLocation && h.Taggable && strings.HasPrefix(i.Type, "estate_"): // mark cannot move these
 			moved = append(moved, i)
-		case h.Taggable && i.Outcome != rebuild.Partial:
+		case h.Taggable && i.Outcome != recovery.Partial:
 			estate := cmp.Or(h.Provider.Estate, a.Owner.Estate)
 			byEstate[estate] = append(byEstate[estate], i)
 		}
@@ -105,35 +105,35 @@ func (r *Report) warnAboutIncompleteTags() {
 }
 
 // adviseTags gives each instance the first repair that changes its tags, or else the reason why none does.
-func (a Advisor) adviseTags(estate string, pending []*Instance, stored map[string]estates.Held) {
+func (a Advisor) adviseTags(estate string, pending []*Instance, stored map[string]inventory.Held) {
 	for _, repair := range repairs {
 		if repair.anywhere {
-			pending = slices.DeleteFunc(pending, func(i *Instance) bool { return i.Cause != rebuild.OtherLocation })
+			pending = slices.DeleteFunc(pending, func(i *Instance) bool { return i.Cause != recovery.OtherLocation })
 		}
 		if len(pending) == 0 {
 			return
 		}
-		var resources []estates.Held
+		var resources []inventory.Held
 		for _, i := range pending {
 			resources = append(resources, stored[i.address.String()])
 		}
-		order := estates.Order{
-			Owner:   estates.Owner{Estate: estate, Place: a.Owner.Place, Anywhere: repair.anywhere},
-			InState: estates.AddressesOf(a.Resources), Declared: a.Declared, Readdress: repair.readdress,
+		order := inventory.Order{
+			Owner:   inventory.Owner{Estate: estate, Place: a.Owner.Place, Anywhere: repair.anywhere},
+			InState: inventory.AddressesOf(a.Resources), Declared: a.Declared, Readdress: repair.readdress,
 		}
 		command := a.Mark("-estate " + estate + repair.options + " -write")
 		var rest []*Instance
 		for n, result := range a.Preview(order, resources) {
 			switch i := pending[n]; {
-			case result.Result == estates.Changed:
+			case result.Result == inventory.Changed:
 				i.Fixes = append(i.Fixes, Fix{repair.text + a.MarkNote, command})
 			case !i.fails():
-			case result.Result == estates.Skipped:
+			case result.Result == inventory.Skipped:
 				i.Fixes = append(i.Fixes, Fix{Text: "It gets no ownership tags: " + result.Why + ". " + a.acceptance(*i)})
-			case result.Result == estates.Failed:
+			case result.Result == inventory.Failed:
 				text := "Its tags could not be checked: " + result.Why + ". To check them again:"
 				i.Fixes = append(i.Fixes, Fix{text, a.Mark("-estate " + estate)})
-			case result.Result == estates.Left && repair.readdress && i.Cause != rebuild.OtherLocation:
+			case result.Result == inventory.Left && repair.readdress && i.Cause != recovery.OtherLocation:
 				i.Fixes = append(i.Fixes, a.conflictFix(*i, result))
 			default:
 				rest = append(rest, i)
@@ -144,7 +144,7 @@ func (a Advisor) adviseTags(estate string, pending []*Instance, stored map[strin
 }
 
 // conflictFix is for a resource that mark leaves alone.
-func (a Advisor) conflictFix(i Instance, result estates.Result) Fix {
+func (a Advisor) conflictFix(i Instance, result inventory.Result) Fix {
 	if strings.HasPrefix(i.Type, "estate_") {
 		return Fix{"Its tags conflict with the state. A plan explains why, or shows a tag update to apply.", a.Plan}
 	}
@@ -152,18 +152,18 @@ func (a Advisor) conflictFix(i Instance, result estates.Result) Fix {
 }
 
 // otherFixes are for instances whose own tags are not the problem. repairable is set if other instances have a fix.
-func (a Advisor) otherFixes(i Instance, h estates.Held, repairable bool) []Fix {
+func (a Advisor) otherFixes(i Instance, h inventory.Held, repairable bool) []Fix {
 	taggable := h.Taggable
 	const others = "Start with the resources that it depends on, then run the drill again."
 	var fix Fix
 	cause := i.Cause
-	if i.Type == "random_password" && cause == rebuild.Secret {
-		cause = rebuild.Unsolved
+	if i.Type == "random_password" && cause == recovery.Secret {
+		cause = recovery.Unsolved
 	}
 	switch cause {
-	case rebuild.Dependency:
+	case recovery.Dependency:
 		return []Fix{{Text: others}, {Text: a.acceptance(i)}}
-	case rebuild.Unsolved:
+	case recovery.Unsolved:
 		fix.Text = "Store the value where a recovery can read it, such as in an aws_ssm_parameter of type SecureString."
 		if repairable {
 			fix.Text = "First fix any resources that use the value. If none does: " + fix.Text
@@ -172,10 +172,10 @@ func (a Advisor) otherFixes(i Instance, h estates.Held, repairable bool) []Fix {
 			fix.Text = "Write its value into the configuration."
 		}
 		return []Fix{fix, {Text: a.acceptance(i)}}
-	case rebuild.NoIdentity, rebuild.OtherProvider:
+	case recovery.NoIdentity, recovery.OtherProvider:
 		fix.Text = "If its type supports import, keep an import block for it in the configuration."
 		return []Fix{fix, {Text: a.acceptance(i)}}
-	case rebuild.Ambiguous, OtherResource:
+	case recovery.Ambiguous, OtherResource:
 		switch {
 		case i.rotated:
 			fix.Text = "If the value is set or rotated elsewhere, list it in ignore_changes. " + a.acceptance(i)
@@ -187,19 +187,19 @@ func (a Advisor) otherFixes(i Instance, h estates.Held, repairable bool) []Fix {
 		default:
 			fix.Text = "Give it an argument that distinguishes it from similar resources, such as a description."
 		}
-	case rebuild.NotFound, rebuild.Mismatch, rebuild.OtherOwner, OtherValue:
+	case recovery.NotFound, recovery.Mismatch, recovery.OtherOwner, OtherValue:
 		fix = Fix{"Check for drift or changes that are not applied.", a.Plan}
-		if cause == rebuild.NotFound && h.ListingLags() {
+		if cause == recovery.NotFound && h.ListingLags() {
 			fix.Text += " New tags can take some minutes to be listed."
 		}
 		if repairable && !taggable {
 			fix = Fix{Text: others}
-		} else if cause == rebuild.OtherOwner && !taggable {
+		} else if cause == recovery.OtherOwner && !taggable {
 			text := "It has no tags of its own to show whose it is. If it belongs in this state, keep an import block for it " +
 				"in the configuration."
 			return []Fix{{Text: text}, {Text: a.acceptance(i)}}
 		}
-	case rebuild.Unreadable:
+	case recovery.Unreadable:
 		if !discovery.HidesResource(errors.New(i.Reason)) {
 			fix.Text = "Keep an import block for it in the configuration, with the ID that the documentation of its type describes."
 			return []Fix{fix, {Text: a.acceptance(i)}}

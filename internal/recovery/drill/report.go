@@ -16,13 +16,13 @@ import (
 
 // Wrong is the outcome of an instance that is recovered as another resource, or with another value. A recovery cannot
 // detect this itself. The other outcomes are those of package rebuild.
-const Wrong rebuild.Outcome = "wrong"
+const Wrong recovery.Outcome = "wrong"
 
 // The causes that only a comparison with the state shows.
 const (
-	OtherResource rebuild.Cause = "other_resource"
-	OtherValue    rebuild.Cause = "other_value"
-	NotDeclared   rebuild.Cause = "not_declared"
+	OtherResource recovery.Cause = "other_resource"
+	OtherValue    recovery.Cause = "other_value"
+	NotDeclared   recovery.Cause = "not_declared"
 )
 
 // accepted is the class of instances that match an exception. They keep their outcome.
@@ -31,12 +31,12 @@ const accepted = "accepted"
 // classes are the outcomes and accepted, worst first.
 var classes = []htmlreport.Class{
 	{Name: string(Wrong), Help: "would come back as the wrong resource", Tone: htmlreport.Bad},
-	{Name: string(rebuild.Missing), Help: "would not come back", Tone: htmlreport.Bad},
-	{Name: string(rebuild.Partial), Help: "would come back, but lose a value or be changed", Tone: htmlreport.Bad},
+	{Name: string(recovery.Missing), Help: "would not come back", Tone: htmlreport.Bad},
+	{Name: string(recovery.Partial), Help: "would come back, but lose a value or be changed", Tone: htmlreport.Bad},
 	{Name: string(Locked), Help: "cannot be updated by this state", Tone: htmlreport.Bad},
 	{Name: accepted, Help: "listed in the exceptions file", Tone: htmlreport.Caution},
-	{Name: string(rebuild.Harmless), Help: "would be restored by the next apply", Tone: htmlreport.Good},
-	{Name: string(rebuild.Recovered), Help: "would come back", Tone: htmlreport.Good},
+	{Name: string(recovery.Harmless), Help: "would be restored by the next apply", Tone: htmlreport.Good},
+	{Name: string(recovery.Recovered), Help: "would come back", Tone: htmlreport.Good},
 }
 
 // Fix is a step to take while the state still exists.
@@ -49,7 +49,7 @@ type Fix struct {
 // Instance is the result for one managed resource instance of the state. Its ID is the one in the state, and its Choices
 // are those that the user would have after a loss.
 type Instance struct {
-	rebuild.Instance
+	recovery.Instance
 	// RecoveredID is the AWS resource that would wrongly take its place.
 	RecoveredID string `json:"recovered_id,omitempty"`
 	// Fixes are alternatives, safest first.
@@ -59,7 +59,7 @@ type Instance struct {
 	UpdateRejected bool `json:"update_rejected,omitempty"`
 
 	address   markers.Address
-	rejection *estates.Rejection
+	rejection *inventory.Rejection
 	// comesBack is set if the instance is Locked, and would otherwise pass. adoptable is set if a lookup finds it by its tags.
 	comesBack, adoptable bool
 	// rotated is set for a version of a secret that is no longer the current one.
@@ -125,7 +125,7 @@ func (r *Report) headline() string {
 	if r.Passed {
 		verdict = "passed"
 	}
-	back, rejected := r.Counts[string(rebuild.Recovered)]+r.Counts[string(rebuild.Harmless)], 0
+	back, rejected := r.Counts[string(recovery.Recovered)]+r.Counts[string(recovery.Harmless)], 0
 	for _, i := range r.Instances {
 		if i.comesBack {
 			back++

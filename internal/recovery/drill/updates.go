@@ -13,16 +13,16 @@ import (
 )
 
 // Locked is the outcome of an instance whose resource this state cannot update, if nothing else fails the drill for it.
-const Locked rebuild.Outcome = "locked"
+const Locked recovery.Outcome = "locked"
 
 // UpdateRejected is the cause of Locked.
-const UpdateRejected rebuild.Cause = "update_rejected"
+const UpdateRejected recovery.Cause = "update_rejected"
 
 // recoveredTags returns the ownership tags that the recovery has read from the resources of the real state, by address.
 // It used the credentials of the provider blocks, which may reach accounts that the environment's do not.
 func (r *Report) recoveredTags(rebuilt *configuration.State) map[string]map[string]string {
 	seen := map[string]map[string]string{}
-	for _, h := range estates.OfState(rebuilt) {
+	for _, h := range inventory.OfState(rebuilt) {
 		seen[h.Address.String()] = h.SeenTags()
 	}
 	out := map[string]map[string]string{}
@@ -35,8 +35,8 @@ func (r *Report) recoveredTags(rebuilt *configuration.State) map[string]map[stri
 }
 
 // Reject fails the instances that the state cannot update. No exception accepts that, so it must follow Accept.
-func (r *Report) Reject(rejected []estates.Rejection, unread []string) {
-	byAddress := map[string]*estates.Rejection{}
+func (r *Report) Reject(rejected []inventory.Rejection, unread []string) {
+	byAddress := map[string]*inventory.Rejection{}
 	for _, one := range rejected {
 		byAddress[one.Resource.Address.String()] = &one
 	}
@@ -46,7 +46,7 @@ func (r *Report) Reject(rejected []estates.Rejection, unread []string) {
 			continue
 		}
 		i.UpdateRejected, i.comesBack = true, !i.lost()
-		i.adoptable = i.comesBack && i.Method == rebuild.ByTag || i.Cause == rebuild.OtherLocation
+		i.adoptable = i.comesBack && i.Method == recovery.ByTag || i.Cause == recovery.OtherLocation
 		if !i.fails() {
 			i.Outcome, i.Cause, i.Accepted, i.Consequence, i.Choices = Locked, UpdateRejected, false, "", nil
 			i.Reason = ""
@@ -59,7 +59,7 @@ func (r *Report) Reject(rejected []estates.Rejection, unread []string) {
 }
 
 // rejectionReason has no binding in it, so that resources with the same problem are listed together.
-func rejectionReason(r *estates.Rejection) string {
+func rejectionReason(r *inventory.Rejection) string {
 	switch {
 	case r.Verdict != markers.Rebound:
 		return r.Class.Why

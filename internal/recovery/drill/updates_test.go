@@ -26,16 +26,18 @@ func TestRejectedUpdateFailsTheDrill(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			r, state := compareEntries(t)
 			r.Accept(must(ParseExceptions(everything)))
-			r.Reject([]estates.Rejection{{
-				Resource: estates.Held{Address: must(markers.Parse(c.address))},
+			r.Reject([]inventory.Rejection{{
+				Resource: inventory.Held{Address: must(markers.Parse(c.address))},
 				Check:    ownership.Check{Verdict: c.verdict, Estate: "shop"}, Here: c.here, Replaced: c.replaced,
 			}}, nil)
 			if r.Passed || r.Counts[string(Locked)] != 1 || !strings.Contains(r.Summary(), "this state cannot update 1.") {
 				t.Fatalf("%v\n%s", r.Counts, r.Summary())
 			}
 			Advisor{
-				Resources: estates.OfState(state), StateRm: "rm", Apply: "apply", Mark: func(options string) string { return options },
-				Preview: func(_ estates.Order, all []estates.Held) []estates.Result { return make([]estates.Result, len(all)) },
+				Resources: inventory.OfState(state), StateRm: "rm", Apply: "apply", Mark: func(options string) string { return options },
+				Preview: func(_ inventory.Order, all []inventory.Held) []inventory.Result {
+					return make([]inventory.Result, len(all))
+				},
 			}.Advise(r)
 			if text := r.Summary(); !strings.Contains(text, "    "+c.want+"\n") {
 				t.Errorf("want the command %q:\n%s", c.want, text)

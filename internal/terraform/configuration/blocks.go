@@ -122,7 +122,7 @@ func (r *reader) terraform(d *draft) {
 	for _, b := range d.nested {
 		attrs, _ := b.Body.JustAttributes()
 		if b.Type != "required_providers" {
-			r.m.Backend = place.Backend{Type: append(b.Labels, b.Type)[0], Config: map[string]any{}}
+			r.m.Backend = location.Backend{Type: append(b.Labels, b.Type)[0], Config: map[string]any{}}
 			for name, a := range attrs {
 				r.m.Backend.Config[name] = literal(a.Expr)
 			}

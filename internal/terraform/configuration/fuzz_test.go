@@ -63,7 +63,7 @@ func FuzzLoad(f *testing.F) {
 		if isJSON {
 			name += ".json"
 		}
-		tree, diags := LoadSnapshot(dir, place.OpenTofu, fstest.MapFS{name: {Data: []byte(text)}})
+		tree, diags := LoadSnapshot(dir, location.OpenTofu, fstest.MapFS{name: {Data: []byte(text)}})
 		if !diags.HasErrors() {
 			e := Evaluate(tree, Options{})
 			e.validateSyntax(tree.Root)

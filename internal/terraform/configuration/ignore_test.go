@@ -15,7 +15,7 @@ import (
 
 func loadFiles(t *testing.T, files map[string]string) *configuration.Tree {
 	t.Helper()
-	loaded, diags := configuration.Load(tree{files: files}.write(t, t.TempDir(), ""), place.OpenTofu)
+	loaded, diags := configuration.Load(tree{files: files}.write(t, t.TempDir(), ""), location.OpenTofu)
 	if diags.HasErrors() {
 		t.Fatal(diags)
 	}

@@ -37,7 +37,7 @@ type Module struct {
 	// Configurations are the provider blocks, by the names under which resources refer to them, such as "aws" and "aws.eu".
 	Configurations map[string]*Resource
 	// Backend is where the state is kept; of no type where nothing is said of it.
-	Backend place.Backend
+	Backend location.Backend
 	// Children are the called modules, by the name of the call.
 	Children map[string]*Module
 

@@ -142,7 +142,7 @@ func (t *Tree) implied(explicit []*statement) []*statement {
 	}
 	t.Root.Walk(func(m *Module) {
 		for _, name := range sorted(m.Calls) {
-			if t.tool == place.OpenTofu {
+			if t.tool == location.OpenTofu {
 				add(m, m.Calls[name].Repeat, "module."+name, m.Calls[name].Range)
 			}
 		}
@@ -227,7 +227,7 @@ func (t *Tree) forgets(address []step) (forgets, isRemoved bool) {
 				from[n].key = anyKey
 			}
 			if begins(address, from) {
-				forgets, isRemoved = !r.destroy && (r.isSet || t.tool == place.OpenTofu), true
+				forgets, isRemoved = !r.destroy && (r.isSet || t.tool == location.OpenTofu), true
 			}
 		}
 	})

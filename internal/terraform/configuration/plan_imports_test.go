@@ -10,7 +10,7 @@ import (
 
 // This is not among the refactorings, because the CLIs before Terraform 1.16 reject it.
 func TestPlanImportsInModules(t *testing.T) {
-	x := tree{tool: place.Terraform, files: map[string]string{
+	x := tree{tool: location.Terraform, files: map[string]string{
 		"main.tf": `
 module "outer" {
   source   = "./outer"

@@ -47,7 +47,7 @@ func TestPlan(t *testing.T) {
 			if !x.isFor(tool) {
 				continue
 			}
-			x.tool = map[string]place.Tool{"Terraform": place.Terraform}[tool]
+			x.tool = map[string]location.Tool{"Terraform": location.Terraform}[tool]
 			t.Run(x.name+"/"+tool, func(t *testing.T) {
 				before, after := x.write(t, t.TempDir(), "before/"), x.write(t, t.TempDir(), "after/")
 				s := x.evaluated(t, before).StateOf()

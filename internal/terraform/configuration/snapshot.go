@@ -15,7 +15,7 @@ import (
 
 // LoadSnapshot is Load for the configuration in a saved plan. The snapshot is the plan's tfconfig directory: a
 // modules.json, and a directory m-KEY for each module. Functions such as file still read from dir, as in the CLI.
-func LoadSnapshot(dir string, tool place.Tool, snapshot fs.FS) (*Tree, hcl.Diagnostics) {
+func LoadSnapshot(dir string, tool location.Tool, snapshot fs.FS) (*Tree, hcl.Diagnostics) {
 	return load(&Tree{tool: tool, snapshot: snapshot}, dir)
 }
 
@@ -27,7 +27,7 @@ func (t *Tree) readManifest(dir string) (path string, text []byte, err error) {
 		text, err = input.ReadFS(t.snapshot, name, input.MaxSource)
 		return name, text, err
 	}
-	path = filepath.Join(place.DataDir(dir), "modules", name)
+	path = filepath.Join(location.DataDir(dir), "modules", name)
 	text, err = input.ReadFile(path, input.MaxSource)
 	return path, text, err
 }

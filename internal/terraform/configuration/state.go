@@ -173,7 +173,7 @@ func ParseInstance(address string) (Mode, markers.Address, error) {
 }
 
 // StatePath returns the file in which a local backend stores the state of the selected workspace.
-func (t *Tree) StatePath(local place.Backend) string {
+func (t *Tree) StatePath(local location.Backend) string {
 	path := cmp.Or(local.Setting("path"), "terraform.tfstate")
 	if t.workspace != "default" {
 		path = filepath.Join(cmp.Or(local.Setting("workspace_dir"), "terraform.tfstate.d"), t.workspace, "terraform.tfstate")
@@ -184,7 +184,7 @@ func (t *Tree) StatePath(local place.Backend) string {
 // LocalState reads the state that the tools keep beside the configuration. Where there is none yet it is empty.
 // A state that is kept elsewhere is an error, which says how to get it.
 func (t *Tree) LocalState() (*State, error) {
-	backend, err := place.ReadBackend(place.DataDir(t.Root.Dir))
+	backend, err := location.ReadBackend(location.DataDir(t.Root.Dir))
 	if err != nil {
 		return nil, err
 	}

@@ -56,7 +56,7 @@ func (e *Evaluation) CheckMoves() hcl.Diagnostics {
 	found := Findings{} // a block may be wrong in each instance of its module
 	e.tree.Root.Walk(func(m *Module) {
 		for _, move := range m.Moves {
-			if e.tree.tool == place.OpenTofu && (modeOf(move.from) == Ephemeral || modeOf(move.to) == Ephemeral) {
+			if e.tree.tool == location.OpenTofu && (modeOf(move.from) == Ephemeral || modeOf(move.to) == Ephemeral) {
 				found.Add(errorAt(move.Range, "Invalid address", "An ephemeral resource is not in the state, so it cannot be moved."))
 			}
 		}

@@ -107,10 +107,10 @@ func TestUnknownSyntaxLoadsButDoesNotValidate(t *testing.T) {
 
 func TestVariableInModuleSource(t *testing.T) {
 	const installed = `{"Modules": [{"Key": "m", "Source": "./a", "Dir": "a"}]}`
-	option := []place.Option{{Name: "var", Value: "name=b"}}
+	option := []location.Option{{Name: "var", Value: "name=b"}}
 	for _, c := range []struct {
 		manifest  string
-		variables []place.Option
+		variables []location.Option
 		want      string
 	}{{"{}", nil, "Unknown module source"}, {"{}", option, "./b"}, {installed, nil, "./a"}, {installed, option, "./b"}} {
 		dir := tree{files: map[string]string{

@@ -1,10 +1,10 @@
-// Package place tells where the state of the present run lives. Estate and address say which object an instance is; they do not
+// Package location tells where the state of the present run lives. Estate and address say which object an instance is; they do not
 // tell a state that was lost from one that is new. `test`, a second workspace and a copied folder begin with an empty state too,
 // and would destroy at their end what they took over. So the binding on each object names the place of the state that holds it.
 //
 // OpenTofu and Terraform tell a provider nothing of it. But they start it in the folder of the root module, whose data directory
 // names backend and workspace, and their own arguments can be read.
-package place
+package location
 
 import (
 	"cmp"

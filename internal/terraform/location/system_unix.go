@@ -1,6 +1,6 @@
 //go:build unix
 
-package place
+package location
 
 import (
 	"io/fs"

@@ -114,7 +114,7 @@ func installed(dir string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	for _, folder := range []string{filepath.Join(place.DataDir(dir), "providers"), os.Getenv("TF_PLUGIN_CACHE_DIR")} {
+	for _, folder := range []string{filepath.Join(location.DataDir(dir), "providers"), os.Getenv("TF_PLUGIN_CACHE_DIR")} {
 		if folder == "" {
 			continue
 		}

@@ -24,7 +24,7 @@ var errNoCLI = errors.New("the provider was not started directly by OpenTofu or 
 
 // Pull returns the output of `state pull` in a root module directory, or nothing if there is no state. It uses the
 // Executable, Tool and Variables of here.
-func Pull(ctx context.Context, dir string, here place.Place) ([]byte, error) {
+func Pull(ctx context.Context, dir string, here location.Place) ([]byte, error) {
 	return Open(dir, here).cliContext(ctx, "state", "pull")
 }
 
@@ -48,7 +48,7 @@ func (r *Run) cliContext(ctx context.Context, verb, argument string, operands ..
 	for _, o := range options {
 		first = append(first, "-"+o.Name+"="+o.Value)
 	}
-	if r.here.Tool == place.Terraform {
+	if r.here.Tool == location.Terraform {
 		first, second = second, first
 	}
 	command := []string{verb, argument, "-no-color"}

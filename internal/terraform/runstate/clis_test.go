@@ -32,8 +32,8 @@ import (
 func TestMain(m *testing.M) {
 	var err error
 	switch {
-	case len(os.Args) > 2 && os.Args[1] == place.HolderCommand:
-		err = place.Hold(os.Args[2:])
+	case len(os.Args) > 2 && os.Args[1] == location.HolderCommand:
+		err = location.Hold(os.Args[2:])
 	case len(os.Args) > 2 && os.Args[1] == "probe":
 		err = probe(os.Args[2])
 	default:
@@ -46,7 +46,7 @@ func TestMain(m *testing.M) {
 
 // probe writes what a provider in its position would see.
 func probe(file string) error {
-	here, err := place.Here()
+	here, err := location.Here()
 	r := Open(".", here)
 	tree, options, configErr := r.Configuration()
 	state, stateErr := r.State()
@@ -55,7 +55,7 @@ func probe(file string) error {
 		return err
 	}
 	seen := variables(tree, options, "secret", "token")
-	seen["terraform"] = fmt.Sprint(here.Tool == place.Terraform)
+	seen["terraform"] = fmt.Sprint(here.Tool == location.Terraform)
 	seen["child resources"] = fmt.Sprint(len(tree.Root.Children["child"].Resources))
 	for _, o := range state.Objects {
 		seen["state "+o.String()] = string(o.Private)

@@ -41,13 +41,13 @@ resource "aws_vpc" "b" {
 	}
 	for _, c := range []struct {
 		address string
-		here    place.Place
+		here    location.Place
 		want    int
 	}{
-		{"estate_vpc.a", place.Place{Variables: []place.Option{{Name: "var", Value: "copies=1"}}}, 2},
-		{"estate_vpc.a", place.Place{Variables: []place.Option{{Name: "var", Value: "copies=0"}}}, 1},
-		{"estate_vpc.a", place.Place{Saved: true}, 1},
-		{"aws_vpc.a", place.Place{}, 2}, // a block without tofu_address declares its actual address
+		{"estate_vpc.a", location.Place{Variables: []location.Option{{Name: "var", Value: "copies=1"}}}, 2},
+		{"estate_vpc.a", location.Place{Variables: []location.Option{{Name: "var", Value: "copies=0"}}}, 1},
+		{"estate_vpc.a", location.Place{Saved: true}, 1},
+		{"aws_vpc.a", location.Place{}, 2}, // a block without tofu_address declares its actual address
 	} {
 		a, err := markers.Parse(c.address)
 		if err != nil {

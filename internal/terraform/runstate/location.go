@@ -21,15 +21,15 @@ const (
 
 // Here is place.Here, with the backend of the saved plan if one is being applied. The CLI writes the state there
 // however the directory was initialized.
-func Here() (place.Place, error) {
-	here, err := place.Here()
+func Here() (location.Place, error) {
+	here, err := location.Here()
 	if err != nil {
 		return here, err
 	}
 	return Open(".", here).location(), nil
 }
 
-func (r *Run) location() place.Place {
+func (r *Run) location() location.Place {
 	if !r.here.Saved {
 		return r.here
 	}
@@ -38,7 +38,7 @@ func (r *Run) location() place.Place {
 		return r.here.WithBackend(backend, workspace)
 	}
 	// The plan is encrypted, or State and Changes report it. Only init can have recorded the backend then.
-	recorded, _ := place.ReadBackend(place.DataDir(r.dir)) // place.Here has read it
+	recorded, _ := location.ReadBackend(location.DataDir(r.dir)) // place.Here has read it
 	if tree, _ := configuration.Load(r.dir, r.here.Tool); tree != nil && lacksBackend(tree, recorded) {
 		return r.here.WithUnknownBackend("the backend in the saved plan cannot be read, and init was run with -backend=false")
 	}
@@ -46,12 +46,12 @@ func (r *Run) location() place.Place {
 }
 
 // lacksBackend reports whether the configuration has a backend that init has not recorded, as after -backend=false.
-func lacksBackend(tree *configuration.Tree, recorded place.Backend) bool {
+func lacksBackend(tree *configuration.Tree, recorded location.Backend) bool {
 	return recorded.Type == "local" && recorded.Config == nil && tree.Root.Backend.Type != ""
 }
 
 // plannedBackend reads only the backend of a plan file, so that it does not depend on the changes being understood.
-func plannedBackend(path string) (backend place.Backend, workspace string, err error) {
+func plannedBackend(path string) (backend location.Backend, workspace string, err error) {
 	file, err := input.ReadFile(path, input.MaxState)
 	if err != nil {
 		return backend, "", err
@@ -74,7 +74,7 @@ func plannedBackend(path string) (backend place.Backend, workspace string, err e
 		if stored = d.message(root.last(planStateStore)); len(stored.last(backendType)) == 0 {
 			return backend, "", errors.New("no backend")
 		}
-		return place.Backend{Type: "local", StateStore: true}, string(stored.last(backendWorkspace)), d.err
+		return location.Backend{Type: "local", StateStore: true}, string(stored.last(backendWorkspace)), d.err
 	}
 	config := d.message(stored.last(backendConfig)).last(valueMsgpack)
 	if err = input.CheckMessagePack(config); err == nil {

@@ -69,11 +69,11 @@ func TestLocationOfASavedPlan(t *testing.T) {
 		must(t, err)
 		return string(planArchive(t, "\x08\x03"+field(13, field(1, kind), field(2, field(1, string(encoded))), field(3, "default"))+more))
 	}
-	locate := func(record, plan string) place.Place {
+	locate := func(record, plan string) location.Place {
 		dir := t.TempDir()
 		write(t, dir, "main.tf", "terraform {\n backend \"s3\" {}\n}")
 		write(t, dir, ".terraform/terraform.tfstate", record)
-		here, err := place.In(dir)
+		here, err := location.In(dir)
 		must(t, err)
 		here.Saved, here.PlanFile = plan != "", write(t, dir, "plan", plan)
 		return Open(dir, here).location()

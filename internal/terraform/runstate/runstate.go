@@ -21,7 +21,7 @@ import (
 // must not modify the results.
 type Run struct {
 	dir  string
-	here place.Place
+	here location.Place
 
 	plan   func() (*savedPlan, error)
 	config func() (loaded, error)
@@ -46,7 +46,7 @@ type Change struct {
 }
 
 // Open returns the command that runs in the root module directory dir.
-func Open(dir string, here place.Place) *Run {
+func Open(dir string, here location.Place) *Run {
 	r := &Run{dir: dir, here: here}
 	r.plan, r.config, r.state = sync.OnceValues(r.readPlan), sync.OnceValues(r.load), sync.OnceValues(r.readState)
 	return r
@@ -120,7 +120,7 @@ func (r *Run) values(tree *configuration.Tree, p *savedPlan) (configuration.Valu
 }
 
 // variableOptions returns -var and -var-file, without files that cannot be read a second time, such as pipes.
-func (r *Run) variableOptions() (options []place.Option, complete bool) {
+func (r *Run) variableOptions() (options []location.Option, complete bool) {
 	for _, o := range r.here.Variables {
 		if o.Name == "var-file" {
 			o.Value = r.path(o.Value)

@@ -30,13 +30,13 @@ func TestValuesThatCannotBeKnown(t *testing.T) {
 	dir := t.TempDir()
 	write(t, dir, "main.tf", "variable \"a\" { default = \"x\" }\nvariable \"prompted\" {}")
 	for name, c := range map[string]struct {
-		here place.Place
+		here location.Place
 		want string
 	}{
-		"plan":            {place.Place{}, "x"},
-		"test":            {place.Place{Test: true}, "unknown"},
-		"unreadable plan": {place.Place{Saved: true, PlanFile: "missing"}, "unknown"},
-		"no regular file": {place.Place{Variables: []place.Option{{Name: "var-file", Value: os.DevNull}}}, "unknown"},
+		"plan":            {location.Place{}, "x"},
+		"test":            {location.Place{Test: true}, "unknown"},
+		"unreadable plan": {location.Place{Saved: true, PlanFile: "missing"}, "unknown"},
+		"no regular file": {location.Place{Variables: []location.Option{{Name: "var-file", Value: os.DevNull}}}, "unknown"},
 	} {
 		tree, options, err := Open(dir, c.here).Configuration()
 		must(t, err)
@@ -49,14 +49,14 @@ func TestValuesThatCannotBeKnown(t *testing.T) {
 func TestUnreadableStateIsNotEmpty(t *testing.T) {
 	cli := filepath.Join(t.TempDir(), "missing")
 	for name, c := range map[string]struct {
-		here    place.Place
+		here    location.Place
 		backend string
 	}{
-		"no CLI":       {place.Place{}, `{}`},
-		"test":         {place.Place{Executable: cli, Test: true}, `{}`},
-		"missing plan": {place.Place{Executable: cli, Saved: true, PlanFile: "missing"}, `{}`},
-		"failed pull":  {place.Place{Executable: cli}, `{"backend":{"type":"s3"}}`},
-		"state store":  {place.Place{Executable: cli}, `{"state_store":{"type":"x"}}`},
+		"no CLI":       {location.Place{}, `{}`},
+		"test":         {location.Place{Executable: cli, Test: true}, `{}`},
+		"missing plan": {location.Place{Executable: cli, Saved: true, PlanFile: "missing"}, `{}`},
+		"failed pull":  {location.Place{Executable: cli}, `{"backend":{"type":"s3"}}`},
+		"state store":  {location.Place{Executable: cli}, `{"state_store":{"type":"x"}}`},
 	} {
 		dir := t.TempDir()
 		write(t, dir, "main.tf", "")
@@ -70,10 +70,10 @@ func TestUnreadableStateIsNotEmpty(t *testing.T) {
 func TestStateIsReadOncePerCommand(t *testing.T) {
 	dir := t.TempDir()
 	write(t, dir, "main.tf", "")
-	memory := place.NewLocalMemory(dir)
+	memory := location.NewLocalMemory(dir)
 	for _, text := range []string{oneResource, `{"version":4}`} {
 		write(t, dir, "terraform.tfstate", text)
-		s, err := Open(dir, place.Place{Executable: "unused", Memory: memory.Fork()}).State()
+		s, err := Open(dir, location.Place{Executable: "unused", Memory: memory.Fork()}).State()
 		if err != nil || len(s.Objects) != 1 || string(s.Objects[0].Private) != "hi" {
 			t.Errorf("%v, %v", s, err)
 		}

@@ -62,7 +62,7 @@ func (r *Run) storedState() (*configuration.State, error) {
 
 // readBackend returns the stored state, and also its parsed form if that was needed to check it.
 func (r *Run) readBackend(tree *configuration.Tree) ([]byte, *configuration.State, error) {
-	backend, err := place.ReadBackend(place.DataDir(r.dir))
+	backend, err := location.ReadBackend(location.DataDir(r.dir))
 	if err != nil {
 		return nil, nil, err
 	}

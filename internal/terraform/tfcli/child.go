@@ -1,5 +1,5 @@
-// Package child runs a CLI so that neither it nor its providers outlive an interrupted command.
-package child
+// Package tfcli runs a CLI so that neither it nor its providers outlive an interrupted command.
+package tfcli
 
 import (
 	"bytes"

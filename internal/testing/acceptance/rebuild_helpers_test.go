@@ -52,19 +52,19 @@ func runRebuild(t *testing.T, w *Workspace, args ...string) Result {
 }
 
 // rebuildAndPush recovers the state with an exit status, pushes it, and returns the report by address.
-func rebuildAndPush(t *testing.T, w *Workspace, exit int, args ...string) map[string]rebuild.Instance {
+func rebuildAndPush(t *testing.T, w *Workspace, exit int, args ...string) map[string]recovery.Instance {
 	t.Helper()
 	r := runRebuild(t, w, append(args, "-json")...)
 	if r.Exit != exit {
 		t.Fatalf("recover exited with %d, want %d\n%s%s", r.Exit, exit, r.Stdout, r.Stderr)
 	}
 	var output struct {
-		Result rebuild.Result `json:"recover"`
+		Result recovery.Result `json:"recover"`
 	}
 	must(t, json.Unmarshal([]byte(r.Stdout), &output))
 	t.Logf("%d plans, warnings: %q", output.Result.Plans, output.Result.Warnings)
 	w.Run(t.Context(), "state", "push", rebuiltFile).Must(t)
-	report := map[string]rebuild.Instance{}
+	report := map[string]recovery.Instance{}
 	for _, i := range output.Result.Instances {
 		report[i.Address] = i
 	}
@@ -121,11 +121,11 @@ func applyRebuildCase(t *testing.T, w *Workspace, name, provider string) stateOu
 }
 
 // mustHaveCauses compares the instances that were not simply recovered, each as "outcome cause".
-func mustHaveCauses(t *testing.T, report map[string]rebuild.Instance, want map[string]string) {
+func mustHaveCauses(t *testing.T, report map[string]recovery.Instance, want map[string]string) {
 	t.Helper()
 	got := map[string]string{}
 	for address, i := range report {
-		if i.Outcome != rebuild.Recovered {
+		if i.Outcome != recovery.Recovered {
 			got[address] = strings.TrimSpace(string(i.Outcome) + " " + string(i.Cause))
 		}
 		if i.NeedsAttention() && (i.Reason == "" || i.Consequence == "" || len(i.Choices) == 0) {

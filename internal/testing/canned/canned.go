@@ -48,10 +48,10 @@ type AWS struct {
 }
 
 // New returns the answers for the test, with a Session that is given them.
-func New(t *testing.T, answers Answers) (*cloud.Session, *AWS) {
+func New(t *testing.T, answers Answers) (*awsclient.Session, *AWS) {
 	t.Helper()
 	a := &AWS{t: t, answers: answers}
-	return cloud.New(aws.Config{
+	return awsclient.New(aws.Config{
 		Region:       Region,
 		BaseEndpoint: aws.String("http://127.0.0.1"),
 		Credentials:  credentials.NewStaticCredentialsProvider("canned", "canned", ""),

@@ -68,7 +68,7 @@ type Config struct {
 
 	Env map[string]string
 	// Location has only Word, Test, Unknown and UnknownCommand set.
-	Location  place.Place
+	Location  location.Place
 	NoRefresh bool
 	// Replace, if set, replaces every block.
 	Replace Replacement

@@ -20,13 +20,13 @@ var ofCreate = []mutation{
 	{
 		breaks: "access denied means that there is no object", section: 7, file: engineDir + "/live.go",
 		old: `func isGone(err error) bool { return errors.Is(err, ErrNotFound) }`,
-		new: `func isGone(err error) bool { return errors.Is(err, ErrNotFound) || cloud.IsDenied(err) }`,
+		new: `func isGone(err error) bool { return errors.Is(err, ErrNotFound) || awsclient.IsDenied(err) }`,
 		dir: engineDir, tests: []string{"TestNothingIsCreatedWhereALookUpFails", "TestGuardTable"},
 	},
 	{
 		breaks: "a page that fails ends the listing", section: 7, file: engineDir + "/index.go",
-		old: `found, err := cloud.All(ix.list(ctx))`,
-		new: `found, err := cloud.All(ix.list(ctx)); err = nil`,
+		old: `found, err := awsclient.All(ix.list(ctx))`,
+		new: `found, err := awsclient.All(ix.list(ctx)); err = nil`,
 		dir: engineDir, tests: []string{"TestNothingIsCreatedWhereALookUpFails"},
 	},
 	{

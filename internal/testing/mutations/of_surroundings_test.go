@@ -70,8 +70,8 @@ var ofSurroundings = []mutation{
 	},
 	{
 		breaks: "the response of a proxy counts as absence", section: 14, file: "internal/discovery/resolve_tagged.go",
-		old: `errors.Is(listErr, cloud.ErrNotFromAWS),`,
-		new: `errors.Is(nil, cloud.ErrNotFromAWS),`,
+		old: `errors.Is(listErr, awsclient.ErrNotFromAWS),`,
+		new: `errors.Is(nil, awsclient.ErrNotFromAWS),`,
 		dir: "internal/wrapper", tests: []string{"TestResponseOfAProxyIsNotAbsence"},
 	},
 	{
@@ -166,7 +166,7 @@ var ofSurroundings = []mutation{
 	},
 	{
 		breaks: "an undo goes on in another account", section: 6, file: "internal/command/setup_checks.go",
-		old: `if estates.InOtherAccounts(s.session, s.state) &&`,
+		old: `if inventory.InOtherAccounts(s.session, s.state) &&`,
 		new: `if false &&`,
 		dir: "internal/command", tests: []string{"TestUndoStopsInAnotherAccount"},
 	},

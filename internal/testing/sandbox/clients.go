@@ -174,5 +174,5 @@ func TagMap[T any](tags []T, pair func(T) (key, value *string)) map[string]strin
 
 // isNotFound reports whether a resource is gone. Parallel tests delete theirs in the middle of a listing.
 func isNotFound(err error) bool {
-	return strings.HasPrefix(cloud.Code(err), "NoSuch") || strings.Contains(cloud.Code(err), "NotFound")
+	return strings.HasPrefix(awsclient.Code(err), "NoSuch") || strings.Contains(awsclient.Code(err), "NotFound")
 }

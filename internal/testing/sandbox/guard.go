@@ -19,11 +19,11 @@ func Open(ctx context.Context, region string) (*Clients, error) {
 	if account == "" {
 		return nil, errors.New(AccountVariable + " is not set. Set it to the ID of an AWS account that tests may fill and empty")
 	}
-	config := cloud.Config{Version: "testacc"}
+	config := awsclient.Config{Version: "testacc"}
 	config.Region, config.AllowedAccountIDs = region, []string{account}
-	session, err := cloud.Open(ctx, config)
+	session, err := awsclient.Open(ctx, config)
 	if err != nil {
 		return nil, fmt.Errorf("cannot open account %s, which %s names, so nothing was changed: %w", account, AccountVariable, err)
 	}
-	return cloud.Client(session, "", newClients), nil
+	return awsclient.Client(session, "", newClients), nil
 }

@@ -15,7 +15,7 @@ func (c *Clients) buckets(ctx context.Context) (all []Resource, _ error) {
 		func(page *s3.ListBucketsOutput) []types.Bucket { return page.Buckets })
 	for _, bucket := range buckets {
 		out, err := c.S3.GetBucketTagging(ctx, &s3.GetBucketTaggingInput{Bucket: bucket.Name})
-		if cloud.Code(err) == "NoSuchTagSet" {
+		if awsclient.Code(err) == "NoSuchTagSet" {
 			out, err = &s3.GetBucketTaggingOutput{}, nil
 		}
 		if isNotFound(err) {

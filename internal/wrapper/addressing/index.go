@@ -1,4 +1,4 @@
-package locate
+package addressing
 
 import (
 	"iter"

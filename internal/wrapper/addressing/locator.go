@@ -1,4 +1,4 @@
-package locate
+package addressing
 
 import (
 	"maps"
@@ -21,7 +21,7 @@ type Run struct {
 	ProviderConfig upstream.Object
 	// RecordValues enables the Record methods. Memory shares their values with the command's other processes.
 	RecordValues bool
-	Memory       *place.Memory
+	Memory       *location.Memory
 	// SavedChanges and State are set in the apply of a saved plan, and replace the values that its plan recorded.
 	SavedChanges func() map[string]runstate.Change
 	State        func() *State

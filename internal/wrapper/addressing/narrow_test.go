@@ -1,4 +1,4 @@
-package locate
+package addressing
 
 import (
 	"testing"
@@ -29,7 +29,7 @@ resource "aws_thing" "x" {
   for_each = toset(["a", "b"])
   parent   = data.aws_zones.x[each.key].id
 }
-`}, "here", place.Place{})
+`}, "here", location.Place{})
 			id := cty.StringVal("id")
 			for _, key := range c.read {
 				names := cty.ListVal([]cty.Value{cty.StringVal(key)})

@@ -1,4 +1,4 @@
-package locate
+package addressing
 
 import (
 	"fmt"
@@ -60,7 +60,7 @@ func locateChild(t *testing.T, l *Locator, parent cty.Value) *Matches {
 }
 
 func TestRefreshedViewEqualsANewOne(t *testing.T) {
-	l := newTestLocator(t, map[string]string{"main.tf": everyKindOfReference, "m/main.tf": parentAndChild}, "", place.Place{})
+	l := newTestLocator(t, map[string]string{"main.tf": everyKindOfReference, "m/main.tf": parentAndChild}, "", location.Place{})
 	k := l.schemaOf(configuration.Managed, "aws_thing")
 	describe := func(v *view) (out []string) {
 		v.refresh()
@@ -108,7 +108,7 @@ func TestRefreshedViewEqualsANewOne(t *testing.T) {
 func newModuleLocator(t *testing.T, instances int) *Locator {
 	t.Helper()
 	root := fmt.Sprintf("module \"m\" {\n source = \"./m\"\n count = %d\n name = count.index\n}", instances)
-	return newTestLocator(t, map[string]string{"main.tf": root, "m/main.tf": parentAndChild}, "", place.Place{})
+	return newTestLocator(t, map[string]string{"main.tf": root, "m/main.tf": parentAndChild}, "", location.Place{})
 }
 
 func TestApplyEvaluatesEachInstanceAFewTimes(t *testing.T) {
@@ -139,7 +139,7 @@ func TestApplyEvaluatesEachInstanceAFewTimes(t *testing.T) {
 
 func TestValueOfAnotherProcessLocatesAnInstance(t *testing.T) {
 	l := newModuleLocator(t, 3)
-	l.run.Memory = place.NewLocalMemory(".terraform")
+	l.run.Memory = location.NewLocalMemory(".terraform")
 	other := New(l.run)
 	other.run.Memory = l.run.Memory.Fork()
 	if m := locateChild(t, l, cty.StringVal("id")); len(m.Instances) != 3 {

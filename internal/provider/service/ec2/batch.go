@@ -28,7 +28,7 @@ func batchLimits() batch.Limits { return batch.Limits{Size: idsAtOnce, Wait: ser
 type owner struct{ estate, address string }
 
 // listInBatch yields the resources with an owner's tags.
-func (r reader[T, M]) listInBatch(ctx context.Context, s *cloud.Session, of owner) iter.Seq2[engine.Live[M], error] {
+func (r reader[T, M]) listInBatch(ctx context.Context, s *awsclient.Session, of owner) iter.Seq2[engine.Live[M], error] {
 	call := func(ctx context.Context, owners []owner) (map[owner][]engine.Live[M], error) {
 		var estates, addresses []string
 		for _, o := range owners {
@@ -37,13 +37,13 @@ func (r reader[T, M]) listInBatch(ctx context.Context, s *cloud.Session, of owne
 		slices.Sort(addresses)
 		by := append(marked(markers.Filter{Estates: slices.Compact(estates)}), engine.Filter{Name: "tag:" + markers.AddressKeys[0], Values: addresses})
 		out := map[owner][]engine.Live[M]{}
-		return out, cloud.Each(r.listBy(ctx, s, by), func(l engine.Live[M]) {
+		return out, awsclient.Each(r.listBy(ctx, s, by), func(l engine.Live[M]) {
 			o := owner{l.Tags[markers.EstateKey], l.Tags[markers.AddressKeys[0]]}
 			out[o] = append(out[o], l)
 		})
 	}
 	return func(yield func(engine.Live[M], error) bool) {
-		found, err := cloud.Kept[batch.Group[owner, []engine.Live[M]]](s).Do(ctx, of, batchLimits(), call)
+		found, err := awsclient.Kept[batch.Group[owner, []engine.Live[M]]](s).Do(ctx, of, batchLimits(), call)
 		if err != nil {
 			yield(engine.Live[M]{}, err)
 			return
@@ -57,13 +57,13 @@ func (r reader[T, M]) listInBatch(ctx context.Context, s *cloud.Session, of owne
 }
 
 // rulesInBatch returns the rules of a security group.
-func rulesInBatch(ctx context.Context, s *cloud.Session, group string) ([]ec2types.SecurityGroupRule, error) {
+func rulesInBatch(ctx context.Context, s *awsclient.Session, group string) ([]ec2types.SecurityGroupRule, error) {
 	type ruleReads struct {
 		batch.Group[string, []ec2types.SecurityGroupRule]
 	}
-	return cloud.Kept[ruleReads](s).Do(ctx, group, batchLimits(), func(ctx context.Context, groups []string) (map[string][]ec2types.SecurityGroupRule, error) {
+	return awsclient.Kept[ruleReads](s).Do(ctx, group, batchLimits(), func(ctx context.Context, groups []string) (map[string][]ec2types.SecurityGroupRule, error) {
 		out := map[string][]ec2types.SecurityGroupRule{}
-		return out, cloud.Each(rules(ctx, s, groups...), func(r ec2types.SecurityGroupRule) {
+		return out, awsclient.Each(rules(ctx, s, groups...), func(r ec2types.SecurityGroupRule) {
 			out[aws.ToString(r.GroupId)] = append(out[aws.ToString(r.GroupId)], r)
 		})
 	})
@@ -71,9 +71,9 @@ func rulesInBatch(ctx context.Context, s *cloud.Session, group string) ([]ec2typ
 
 // clearPendingInBatch reports whether a shared call has removed tofu-pending. If not, the caller makes its own call,
 // so that it never gets another resource's error.
-func clearPendingInBatch(ctx context.Context, s *cloud.Session, id string) bool {
+func clearPendingInBatch(ctx context.Context, s *awsclient.Session, id string) bool {
 	type removals struct{ batch.Group[string, bool] }
-	done, err := cloud.Kept[removals](s).Do(ctx, id, batchLimits(), func(ctx context.Context, ids []string) (map[string]bool, error) {
+	done, err := awsclient.Kept[removals](s).Do(ctx, id, batchLimits(), func(ctx context.Context, ids []string) (map[string]bool, error) {
 		if len(ids) == 1 {
 			return nil, nil
 		}

@@ -16,7 +16,7 @@ import (
 )
 
 // concurrently runs do for the names a, b and c at once, and returns the calls.
-func concurrently(t *testing.T, answers canned.Answers, do func(t *testing.T, s *cloud.Session, name string)) (calls []string) {
+func concurrently(t *testing.T, answers canned.Answers, do func(t *testing.T, s *awsclient.Session, name string)) (calls []string) {
 	synctest.Test(t, func(t *testing.T) {
 		s, server := canned.New(t, answers)
 		var all sync.WaitGroup
@@ -35,9 +35,9 @@ func TestNewResourcesAreReadInOneCall(t *testing.T) {
 			"<item><key>tofu-address</key><value>" + id[:1] + "</value></item></tagSet></item>"
 	}
 	answers := canned.Answers{"DescribeSubnets": {"<subnetSet>" + item("a1") + item("b1") + item("b2") + "</subnetSet>"}}
-	calls := concurrently(t, answers, func(t *testing.T, s *cloud.Session, name string) {
+	calls := concurrently(t, answers, func(t *testing.T, s *awsclient.Session, name string) {
 		got, filter := "", markers.Filter{Estates: []string{"prod"}, Address: name}
-		err := cloud.Each(ranges.list(t.Context(), s, filter), func(l engine.Live[subnet]) { got += l.Key[0] })
+		err := awsclient.Each(ranges.list(t.Context(), s, filter), func(l engine.Live[subnet]) { got += l.Key[0] })
 		if want := map[string]string{"a": "a1", "b": "b1b2"}[name]; got != want || err != nil {
 			t.Errorf("%s: got %q, %v, want %q", name, got, err, want)
 		}
@@ -49,7 +49,7 @@ func TestNewResourcesAreReadInOneCall(t *testing.T) {
 
 func TestEstateIsListedInPages(t *testing.T) {
 	s, server := canned.New(t, canned.Answers{"DescribeSubnets": {"<nextToken>n</nextToken>", ""}})
-	if _, err := cloud.All(ranges.list(t.Context(), s, markers.Filter{Estates: []string{"prod"}})); err != nil {
+	if _, err := awsclient.All(ranges.list(t.Context(), s, markers.Filter{Estates: []string{"prod"}})); err != nil {
 		t.Fatal(err)
 	}
 	const first = "DescribeSubnets Filter.1.Name=tag:tofu-estate Filter.1.Value.1=prod MaxResults=1000"
@@ -58,7 +58,7 @@ func TestEstateIsListedInPages(t *testing.T) {
 
 func TestPendingTagsAreRemovedTogether(t *testing.T) {
 	for _, responses := range [][]string{{""}, {"!InvalidGroup.NotFound one is too new", "", "", ""}} {
-		calls := concurrently(t, canned.Answers{"DeleteTags": responses}, func(t *testing.T, s *cloud.Session, name string) {
+		calls := concurrently(t, canned.Answers{"DeleteTags": responses}, func(t *testing.T, s *awsclient.Session, name string) {
 			if err := Tags.Write(t.Context(), s, engine.Key{name}, nil, []string{markers.PendingKey}); err != nil {
 				t.Error(err)
 			}
@@ -80,7 +80,7 @@ func TestIPv6RuleIsSkippedOnlyWithoutIPv6(t *testing.T) {
 			"DescribeSecurityGroupRules": {ruleSet(rule("1", "a", "true", toEveryIPv4), rule("2", "b", "true", toEveryIPv4), rule("3", "b", "true", toEveryIPv6))},
 			"DescribeVpcs":               {vpc},
 			"RevokeSecurityGroupEgress":  make([]string, 6),
-		}, func(t *testing.T, s *cloud.Session, name string) {
+		}, func(t *testing.T, s *awsclient.Session, name string) {
 			if err := revokeDefaultEgress(t.Context(), s, engine.Key{name}, &securityGroup{VpcID: types.StringValue("vpc-1")}); err != nil {
 				t.Error(err)
 			}

@@ -27,26 +27,26 @@ func absent(err error) error {
 }
 
 // busyDependency waits for what still hangs on the object.
-func busyDependency(err error) bool { return cloud.HasCode(err, "DependencyViolation") }
+func busyDependency(err error) bool { return awsclient.HasCode(err, "DependencyViolation") }
 
 // vpcTooFresh tells whether a call does not know the VPC: one that was made a moment ago is not known everywhere.
-func vpcTooFresh(err error) bool { return cloud.HasCode(err, "InvalidVpcID.NotFound") }
+func vpcTooFresh(err error) bool { return awsclient.HasCode(err, "InvalidVpcID.NotFound") }
 
 // Tags writes the tags of everything that the EC2 API makes, by id. EC2 has a code for each kind of object that does not exist.
 var Tags = service.Tagger{
-	Remove: func(ctx context.Context, s *cloud.Session, k engine.Key, keys []string) error {
+	Remove: func(ctx context.Context, s *awsclient.Session, k engine.Key, keys []string) error {
 		if slices.Equal(keys, []string{markers.PendingKey}) && clearPendingInBatch(ctx, s, k.String()) {
 			return nil
 		}
 		return absentToTag(tagging.WriteEC2(ctx, s, k, nil, keys))
 	},
-	Set: func(ctx context.Context, s *cloud.Session, k engine.Key, tags markers.Tags) error {
+	Set: func(ctx context.Context, s *awsclient.Session, k engine.Key, tags markers.Tags) error {
 		return absentToTag(tagging.WriteEC2(ctx, s, k, tags, nil))
 	},
 }
 
 func absentToTag(err error) error {
-	if code := cloud.Code(err); strings.HasSuffix(code, ".NotFound") {
+	if code := awsclient.Code(err); strings.HasSuffix(code, ".NotFound") {
 		return service.Absent(err, code)
 	}
 	return err
@@ -54,15 +54,15 @@ func absentToTag(err error) error {
 
 // specification is the tags of a create call.
 func specification(kind ec2types.ResourceType, tags markers.Tags) []ec2types.TagSpecification {
-	return []ec2types.TagSpecification{{ResourceType: kind, Tags: cloud.TagList[ec2types.Tag](tags)}}
+	return []ec2types.TagSpecification{{ResourceType: kind, Tags: awsclient.TagList[ec2types.Tag](tags)}}
 }
 
 // reader reads a type: by one of EC2's Describe calls, with ids or filters, and by what an item of its answer shows.
 type reader[T, M any] struct {
-	describe func(ctx context.Context, s *cloud.Session, ids []string, by ...ec2types.Filter) iter.Seq2[T, error]
-	live     func(*cloud.Session, T) engine.Live[M]
+	describe func(ctx context.Context, s *awsclient.Session, ids []string, by ...ec2types.Filter) iter.Seq2[T, error]
+	live     func(*awsclient.Session, T) engine.Live[M]
 	// more adds what other calls tell of many objects at once. Optional.
-	more func(ctx context.Context, s *cloud.Session, live []*engine.Live[M]) error
+	more func(ctx context.Context, s *awsclient.Session, live []*engine.Live[M]) error
 }
 
 // of makes a type that is read so.
@@ -71,8 +71,8 @@ func (r reader[T, M]) of(t engine.ResourceType[M]) engine.Type {
 	return engine.Of(t)
 }
 
-func (r reader[T, M]) get(ctx context.Context, s *cloud.Session, k engine.Key) (engine.Live[M], error) {
-	found, err := cloud.All(r.describe(ctx, s, k))
+func (r reader[T, M]) get(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.Live[M], error) {
+	found, err := awsclient.All(r.describe(ctx, s, k))
 	switch {
 	case err != nil:
 		return engine.Live[M]{}, absent(err)
@@ -82,7 +82,7 @@ func (r reader[T, M]) get(ctx context.Context, s *cloud.Session, k engine.Key) (
 	return r.current(s, found[0]), nil
 }
 
-func (r reader[T, M]) list(ctx context.Context, s *cloud.Session, f markers.Filter) iter.Seq2[engine.Live[M], error] {
+func (r reader[T, M]) list(ctx context.Context, s *awsclient.Session, f markers.Filter) iter.Seq2[engine.Live[M], error] {
 	if f.Address != "" && len(f.Estates) == 1 {
 		return r.listInBatch(ctx, s, owner{f.Estates[0], f.Address})
 	}
@@ -90,27 +90,27 @@ func (r reader[T, M]) list(ctx context.Context, s *cloud.Session, f markers.Filt
 }
 
 // listBy lists by ownership tags. It may yield more than the filters match.
-func (r reader[T, M]) listBy(ctx context.Context, s *cloud.Session, filters []engine.Filter) iter.Seq2[engine.Live[M], error] {
+func (r reader[T, M]) listBy(ctx context.Context, s *awsclient.Session, filters []engine.Filter) iter.Seq2[engine.Live[M], error] {
 	describe := func(by ...ec2types.Filter) iter.Seq2[T, error] { return r.describe(ctx, s, nil, by...) }
-	return r.converted(ctx, s, cloud.EC2Filtered(describe, ec2Filters(filters)...))
+	return r.converted(ctx, s, awsclient.EC2Filtered(describe, ec2Filters(filters)...))
 }
 
 // search hands on the filters of a data source: they are EC2's own.
-func (r reader[T, M]) search(ctx context.Context, s *cloud.Session, filters []engine.Filter) iter.Seq2[engine.Live[M], error] {
+func (r reader[T, M]) search(ctx context.Context, s *awsclient.Session, filters []engine.Filter) iter.Seq2[engine.Live[M], error] {
 	return r.converted(ctx, s, r.describe(ctx, s, nil, ec2Filters(filters)...))
 }
 
 func ec2Filters(filters []engine.Filter) []ec2types.Filter {
 	by := make([]ec2types.Filter, len(filters))
 	for i, f := range filters {
-		by[i] = cloud.EC2Filter(f.Name, f.Values...)
+		by[i] = awsclient.EC2Filter(f.Name, f.Values...)
 	}
 	return by
 }
 
 // converted yields the resources of a listing.
-func (r reader[T, M]) converted(ctx context.Context, s *cloud.Session, items iter.Seq2[T, error]) iter.Seq2[engine.Live[M], error] {
-	found := cloud.Map(items, func(item T) (engine.Live[M], error) { return r.current(s, item), nil })
+func (r reader[T, M]) converted(ctx context.Context, s *awsclient.Session, items iter.Seq2[T, error]) iter.Seq2[engine.Live[M], error] {
+	found := awsclient.Map(items, func(item T) (engine.Live[M], error) { return r.current(s, item), nil })
 	if r.more == nil {
 		return found
 	}
@@ -165,6 +165,6 @@ func showBlock[M any](l *engine.Live[M], block *string, state string) bool {
 }
 
 // arnOf is the ARN of an object with which EC2 tells none.
-func arnOf(s *cloud.Session, account, kind string, id *string) types.String {
+func arnOf(s *awsclient.Session, account, kind string, id *string) types.String {
 	return types.StringValue(fmt.Sprintf("arn:%s:ec2:%s:%s:%s/%s", s.Partition, s.Region, account, kind, aws.ToString(id)))
 }

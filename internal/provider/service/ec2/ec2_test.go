@@ -18,8 +18,8 @@ import (
 // The acceptance tests show what the emulator knows. Here stands what it does not: IPAM, Outposts, states on the way, EC2's order.
 
 // session is a Session without a server, for functions that only ask it who and where we are.
-func session() *cloud.Session {
-	return &cloud.Session{Account: canned.Account, Partition: "aws", Region: canned.Region}
+func session() *awsclient.Session {
+	return &awsclient.Session{Account: canned.Account, Partition: "aws", Region: canned.Region}
 }
 
 func str(s string) types.String { return types.StringValue(s) }
@@ -45,8 +45,8 @@ func TestAbsence(t *testing.T) {
 // A listing asks for the estates and the address; the filters of a data source go to EC2 as they stand.
 func TestFilters(t *testing.T) {
 	s, server := canned.New(t, canned.Answers{"DescribeVpcs": {"<vpcSet/>", "<vpcSet/>"}})
-	_, marked := cloud.All(networks.list(t.Context(), s, markers.Filter{Estates: []string{"prod", "old"}, Address: "estate_vpc.a:0"}))
-	_, named := cloud.All(networks.search(t.Context(), s, []engine.Filter{{Name: "tag:Name", Values: []string{"a", "b"}}}))
+	_, marked := awsclient.All(networks.list(t.Context(), s, markers.Filter{Estates: []string{"prod", "old"}, Address: "estate_vpc.a:0"}))
+	_, named := awsclient.All(networks.search(t.Context(), s, []engine.Filter{{Name: "tag:Name", Values: []string{"a", "b"}}}))
 	if err := errors.Join(marked, named); err != nil {
 		t.Error(err)
 	}
@@ -81,9 +81,9 @@ func TestBusy(t *testing.T) {
 // Unknown and empty values are not sent.
 func TestCreateRequests(t *testing.T) {
 	unknown := attrs.CIDR{StringValue: types.StringUnknown()}
-	for want, create := range map[string]func(*cloud.Session) (engine.Key, error){
+	for want, create := range map[string]func(*awsclient.Session) (engine.Key, error){
 		"CreateVpc InstanceTenancy=dedicated Ipv4IpamPoolId=pool-4 Ipv4NetmaskLength=24 Ipv6IpamPoolId=pool-6 Ipv6NetmaskLength=52" +
-			" TagSpecification.1.ResourceType=vpc": func(s *cloud.Session) (engine.Key, error) {
+			" TagSpecification.1.ResourceType=vpc": func(s *awsclient.Session) (engine.Key, error) {
 			return createVPC(t.Context(), s, &vpc{
 				InstanceTenancy: str("dedicated"), Ipv4IpamPoolID: str("pool-4"), Ipv4NetmaskLength: types.Int64Value(24),
 				Ipv6IpamPoolID: str("pool-6"), Ipv6NetmaskLength: types.Int64Value(52), CidrBlock: unknown,
@@ -91,19 +91,19 @@ func TestCreateRequests(t *testing.T) {
 		},
 		"CreateVpc AmazonProvidedIpv6CidrBlock=true CidrBlock=10.0.0.0/16 Ipv6CidrBlockNetworkBorderGroup=lax TagSpecification.1.ResourceType=vpc" +
 			" TagSpecification.1.Tag.1.Key=Name TagSpecification.1.Tag.1.Value=main" +
-			" TagSpecification.1.Tag.2.Key=tofu-estate TagSpecification.1.Tag.2.Value=prod": func(s *cloud.Session) (engine.Key, error) {
+			" TagSpecification.1.Tag.2.Key=tofu-estate TagSpecification.1.Tag.2.Value=prod": func(s *awsclient.Session) (engine.Key, error) {
 			return createVPC(t.Context(), s, &vpc{CidrBlock: ipRange("10.0.0.0/16"), AmazonProvidedIpv6CidrBlock: types.BoolValue(true), Ipv6CidrBlockNetworkBorderGroup: str("lax")},
 				markers.Tags{"tofu-estate": "prod", "Name": "main"}, "")
 		},
 		"CreateSubnet AvailabilityZoneId=euw1-az1 Ipv4IpamPoolId=pool-4 Ipv4NetmaskLength=24 Ipv6IpamPoolId=pool-6 Ipv6Native=true" +
-			" Ipv6NetmaskLength=64 OutpostArn=arn:op TagSpecification.1.ResourceType=subnet VpcId=vpc-1": func(s *cloud.Session) (engine.Key, error) {
+			" Ipv6NetmaskLength=64 OutpostArn=arn:op TagSpecification.1.ResourceType=subnet VpcId=vpc-1": func(s *awsclient.Session) (engine.Key, error) {
 			return createSubnet(t.Context(), s, &subnet{
 				VpcID: str("vpc-1"), Ipv4IpamPoolID: str("pool-4"), Ipv4NetmaskLength: types.Int64Value(24), Ipv6IpamPoolID: str("pool-6"), Ipv6NetmaskLength: types.Int64Value(64),
 				Ipv6Native: types.BoolValue(true), AvailabilityZoneID: str("euw1-az1"), OutpostArn: str("arn:op"), CidrBlock: unknown,
 			}, nil, "")
 		},
 		"AllocateAddress Address=198.51.100.7 CustomerOwnedIpv4Pool=coip-1 Domain=vpc IpamPoolId=ipam-1 NetworkBorderGroup=eu-west-1" +
-			" PublicIpv4Pool=pool-1 TagSpecification.1.ResourceType=elastic-ip": func(s *cloud.Session) (engine.Key, error) {
+			" PublicIpv4Pool=pool-1 TagSpecification.1.ResourceType=elastic-ip": func(s *awsclient.Session) (engine.Key, error) {
 			return createEIP(t.Context(), s, &eip{
 				Address: str("198.51.100.7"), PublicIpv4Pool: str("pool-1"), IpamPoolID: str("ipam-1"), NetworkBorderGroup: str("eu-west-1"), CustomerOwnedIpv4Pool: str("coip-1"),
 			}, nil, "")

@@ -80,7 +80,7 @@ created elsewhere, such as a NAT gateway, is shown and left alone. EC2 returns n
 	},
 	Settings: []string{"address", "associate_with_private_ip"},
 	Timeouts: engine.Timeouts{Read: 15 * time.Minute, Update: 5 * time.Minute, Delete: 3 * time.Minute},
-	Fill: func(ctx context.Context, s *cloud.Session, l *engine.Live[eip]) error {
+	Fill: func(ctx context.Context, s *awsclient.Session, l *engine.Live[eip]) error {
 		return fillEIPs(ctx, s, []*engine.Live[eip]{l})
 	},
 	Create: createEIP,
@@ -110,9 +110,9 @@ func replacesEIP(prior, plan *eip) []string {
 var eips = reader[ec2types.Address, eip]{addresses, liveEIP, fillEIPs}
 
 // addresses makes one call: DescribeAddresses has no pages.
-func addresses(ctx context.Context, s *cloud.Session, ids []string, by ...ec2types.Filter) iter.Seq2[ec2types.Address, error] {
+func addresses(ctx context.Context, s *awsclient.Session, ids []string, by ...ec2types.Filter) iter.Seq2[ec2types.Address, error] {
 	return func(yield func(ec2types.Address, error) bool) {
-		out, err := cloud.EC2(s).DescribeAddresses(ctx, &ec2.DescribeAddressesInput{AllocationIds: ids, Filters: by})
+		out, err := awsclient.EC2(s).DescribeAddresses(ctx, &ec2.DescribeAddressesInput{AllocationIds: ids, Filters: by})
 		if err != nil {
 			yield(ec2types.Address{}, err)
 			return
@@ -125,9 +125,9 @@ func addresses(ctx context.Context, s *cloud.Session, ids []string, by ...ec2typ
 	}
 }
 
-func liveEIP(s *cloud.Session, a ec2types.Address) engine.Live[eip] {
+func liveEIP(s *awsclient.Session, a ec2types.Address) engine.Live[eip] {
 	private, public := dnsZones(s)
-	l := engine.Live[eip]{Key: engine.Key{aws.ToString(a.AllocationId)}, Tags: cloud.TagMap(a.Tags), Partial: true, Model: eip{
+	l := engine.Live[eip]{Key: engine.Key{aws.ToString(a.AllocationId)}, Tags: awsclient.TagMap(a.Tags), Partial: true, Model: eip{
 		ARN:        arnOf(s, s.Account, "elastic-ip", a.AllocationId),
 		PrivateDNS: dnsName("ip-", a.PrivateIpAddress, private),
 		PublicDNS:  dnsName("ec2-", a.PublicIp, public),
@@ -148,7 +148,7 @@ func dnsName(prefix string, ip *string, zone string) types.String {
 }
 
 // dnsZones are the zones of private and public names, which have other forms in the oldest region.
-func dnsZones(s *cloud.Session) (private, public string) {
+func dnsZones(s *awsclient.Session) (private, public string) {
 	if s.Region == "us-east-1" {
 		return "ec2.internal", "compute-1." + s.DNSSuffix()
 	}
@@ -160,7 +160,7 @@ const addressesAtOnce = 200
 
 // fillEIPs adds the reverse DNS names. One address that is gone fails a whole call; then each is asked for alone, and that one keeps
 // no name: the next Get of it says that it is gone.
-func fillEIPs(ctx context.Context, s *cloud.Session, live []*engine.Live[eip]) error {
+func fillEIPs(ctx context.Context, s *awsclient.Session, live []*engine.Live[eip]) error {
 	for _, l := range live {
 		l.Partial = false
 	}
@@ -181,31 +181,31 @@ func fillEIPs(ctx context.Context, s *cloud.Session, live []*engine.Live[eip]) e
 	return nil
 }
 
-func fillPTR(ctx context.Context, s *cloud.Session, live []*engine.Live[eip]) error {
+func fillPTR(ctx context.Context, s *awsclient.Session, live []*engine.Live[eip]) error {
 	in := &ec2.DescribeAddressesAttributeInput{Attribute: ec2types.AddressAttributeNameDomainName}
 	byID := make(map[string]*eip, len(live))
 	for _, l := range live {
 		in.AllocationIds = append(in.AllocationIds, l.Key.String())
 		byID[l.Key.String()] = &l.Model
 	}
-	p := ec2.NewDescribeAddressesAttributePaginator(cloud.EC2(s), in)
-	found := cloud.Pages(ctx, p, func(o *ec2.DescribeAddressesAttributeOutput) []ec2types.AddressAttribute { return o.Addresses })
-	err := cloud.Each(found, func(a ec2types.AddressAttribute) {
+	p := ec2.NewDescribeAddressesAttributePaginator(awsclient.EC2(s), in)
+	found := awsclient.Pages(ctx, p, func(o *ec2.DescribeAddressesAttributeOutput) []ec2types.AddressAttribute { return o.Addresses })
+	err := awsclient.Each(found, func(a ec2types.AddressAttribute) {
 		if m := byID[aws.ToString(a.AllocationId)]; m != nil {
 			name := strings.TrimSuffix(aws.ToString(a.PtrRecord), ".")
 			m.PtrRecord = attrs.String(&name)
 		}
 	})
-	if cloud.HasCode(err, "InvalidAction") {
+	if awsclient.HasCode(err, "InvalidAction") {
 		return nil // partitions without reverse DNS do not know the call
 	}
 	return absent(err)
 }
 
-func createEIP(ctx context.Context, s *cloud.Session, plan *eip, tags markers.Tags, _ engine.Token) (engine.Key, error) {
+func createEIP(ctx context.Context, s *awsclient.Session, plan *eip, tags markers.Tags, _ engine.Token) (engine.Key, error) {
 	in := &ec2.AllocateAddressInput{Domain: ec2types.DomainTypeVpc, TagSpecifications: specification(ec2types.ResourceTypeElasticIp, tags)}
 	attrs.ToAWS(in, plan)
-	out, err := cloud.EC2(s).AllocateAddress(ctx, in)
+	out, err := awsclient.EC2(s).AllocateAddress(ctx, in)
 	if err != nil {
 		return nil, err
 	}
@@ -213,13 +213,13 @@ func createEIP(ctx context.Context, s *cloud.Session, plan *eip, tags markers.Ta
 }
 
 // associateEIP moves the address in one call: what has it keeps it until the new association is made, for which an instance may have to start.
-func associateEIP(ctx context.Context, s *cloud.Session, k engine.Key, prior, plan *eip) error {
+func associateEIP(ctx context.Context, s *awsclient.Session, k engine.Key, prior, plan *eip) error {
 	in := target(prior, plan)
 	if in == nil {
 		return nil
 	}
 	in.AllocationId, in.AllowReassociation = &k[0], aws.Bool(true)
-	out, err := cloud.EC2(s).AssociateAddress(ctx, in)
+	out, err := awsclient.EC2(s).AssociateAddress(ctx, in)
 	if err == nil && out.AssociationId != nil {
 		expect(s, k.String(), "the association", func(m *eip) bool { return m.AssociationID.ValueString() == *out.AssociationId })
 	}
@@ -246,18 +246,18 @@ func target(prior, plan *eip) *ec2.AssociateAddressInput {
 	return in
 }
 
-func deleteEIP(ctx context.Context, s *cloud.Session, k engine.Key, prior *eip) error {
+func deleteEIP(ctx context.Context, s *awsclient.Session, k engine.Key, prior *eip) error {
 	in := &ec2.ReleaseAddressInput{AllocationId: &k[0], NetworkBorderGroup: attrs.Ptr(prior.NetworkBorderGroup)}
-	_, err := cloud.EC2(s).ReleaseAddress(ctx, in)
+	_, err := awsclient.EC2(s).ReleaseAddress(ctx, in)
 	association := attrs.Ptr(prior.AssociationID)
-	if association != nil && cloud.HasCode(err, "InvalidIPAddress.InUse") { // only then: what uses an address that may not be released keeps it
-		_, err = cloud.EC2(s).DisassociateAddress(ctx, &ec2.DisassociateAddressInput{AssociationId: association})
-		if err == nil || cloud.HasCode(err, "InvalidAssociationID.NotFound") {
-			_, err = cloud.EC2(s).ReleaseAddress(ctx, in)
+	if association != nil && awsclient.HasCode(err, "InvalidIPAddress.InUse") { // only then: what uses an address that may not be released keeps it
+		_, err = awsclient.EC2(s).DisassociateAddress(ctx, &ec2.DisassociateAddressInput{AssociationId: association})
+		if err == nil || awsclient.HasCode(err, "InvalidAssociationID.NotFound") {
+			_, err = awsclient.EC2(s).ReleaseAddress(ctx, in)
 		}
 	}
 	// What EC2 says of an address for a while after the NAT gateway or load balancer that used it was deleted, and of one in use by such.
-	if service.Says(err, "AuthFailure", "permission to access the specified resource") || cloud.HasCode(err, "InvalidNetworkInterfaceID.NotFound") {
+	if service.Says(err, "AuthFailure", "permission to access the specified resource") || awsclient.HasCode(err, "InvalidNetworkInterfaceID.NotFound") {
 		return engine.Passing{Err: err, Within: 2 * time.Minute}
 	}
 	return absent(err)
@@ -265,5 +265,5 @@ func deleteEIP(ctx context.Context, s *cloud.Session, k engine.Key, prior *eip) 
 
 // busyEIP waits until the address is known where it is associated, and until the instance runs.
 func busyEIP(err error) bool {
-	return cloud.HasCode(err, "InvalidAllocationID.NotFound") || service.Says(err, "InvalidInstanceID", "pending instance")
+	return awsclient.HasCode(err, "InvalidAllocationID.NotFound") || service.Says(err, "InvalidInstanceID", "pending instance")
 }

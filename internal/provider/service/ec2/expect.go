@@ -22,14 +22,14 @@ type expectation[M any] struct {
 }
 
 // expect records what reads of a resource are going to show, in place of any earlier expectation.
-func expect[M any](s *cloud.Session, id, what string, shown func(*M) bool) {
-	cloud.Kept[expectations](s).Store(id, expectation[M]{what, shown, time.Now().Add(ownership.ShowLimit)})
+func expect[M any](s *awsclient.Session, id, what string, shown func(*M) bool) {
+	awsclient.Kept[expectations](s).Store(id, expectation[M]{what, shown, time.Now().Add(ownership.ShowLimit)})
 }
 
 // current converts an item of a response. It is pending if it does not show what is expected yet.
-func (r reader[T, M]) current(s *cloud.Session, item T) engine.Live[M] {
+func (r reader[T, M]) current(s *awsclient.Session, item T) engine.Live[M] {
 	l := r.live(s, item)
-	kept, _ := cloud.Kept[expectations](s).Load(l.Key.String())
+	kept, _ := awsclient.Kept[expectations](s).Load(l.Key.String())
 	if e, ok := kept.(expectation[M]); ok && l.State == engine.Ready && time.Now().Before(e.until) && !e.shown(&l.Model) {
 		l.State, l.Reason = engine.Pending, "EC2 does not show "+e.what+" yet"
 	}

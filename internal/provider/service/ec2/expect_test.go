@@ -14,8 +14,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 )
 
-func stateReader[T, M any](r reader[T, M]) func(context.Context, *cloud.Session) (engine.State, error) {
-	return func(ctx context.Context, s *cloud.Session) (engine.State, error) {
+func stateReader[T, M any](r reader[T, M]) func(context.Context, *awsclient.Session) (engine.State, error) {
+	return func(ctx context.Context, s *awsclient.Session) (engine.State, error) {
 		l, err := r.get(ctx, s, engine.Key{"x"})
 		return l.State, err
 	}
@@ -34,27 +34,27 @@ func TestPendingUntilAChangeShows(t *testing.T) {
 	k, generated, ranged := engine.Key{"x"}, &vpc{AmazonProvidedIpv6CidrBlock: types.BoolValue(true)}, &subnet{VpcID: str("v"), Ipv6CidrBlock: ipRange("2001:db8::/64")}
 	for action, c := range map[string]struct {
 		response, before, after string
-		write                   func(context.Context, *cloud.Session) error
-		read                    func(context.Context, *cloud.Session) (engine.State, error)
+		write                   func(context.Context, *awsclient.Session) error
+		read                    func(context.Context, *awsclient.Session) (engine.State, error)
 	}{
-		"AssociateAddress": {"<associationId>new</associationId>", address("old"), address("new"), func(ctx context.Context, s *cloud.Session) error {
+		"AssociateAddress": {"<associationId>new</associationId>", address("old"), address("new"), func(ctx context.Context, s *awsclient.Session) error {
 			return associateEIP(ctx, s, k, &eip{NetworkInterfaceID: str("eni")}, &eip{AssociatePrivateIP: str("10.0.0.2")})
 		}, stateReader(eips)},
-		"CreateVpc": {"<vpc><vpcId>x</vpcId></vpc>", vpcWith(""), vpcWith(block), func(ctx context.Context, s *cloud.Session) error {
+		"CreateVpc": {"<vpc><vpcId>x</vpcId></vpc>", vpcWith(""), vpcWith(block), func(ctx context.Context, s *awsclient.Session) error {
 			_, err := createVPC(ctx, s, generated, nil, "")
 			return err
 		}, stateReader(networks)},
-		"AssociateVpcCidrBlock": {associated, vpcWith(""), vpcWith(block), func(ctx context.Context, s *cloud.Session) error {
+		"AssociateVpcCidrBlock": {associated, vpcWith(""), vpcWith(block), func(ctx context.Context, s *awsclient.Session) error {
 			return addVPCBlock(ctx, s, k, &vpc{}, generated)
 		}, stateReader(networks)},
-		"DisassociateVpcCidrBlock": {"", vpcWith(block), vpcWith(""), func(ctx context.Context, s *cloud.Session) error {
+		"DisassociateVpcCidrBlock": {"", vpcWith(block), vpcWith(""), func(ctx context.Context, s *awsclient.Session) error {
 			return dropVPCBlock(ctx, s, k, &vpc{AssociationID: str("a")}, &vpc{})
 		}, stateReader(networks)},
-		"CreateSubnet": {"<subnet><subnetId>x</subnetId></subnet>", subnetWith(""), subnetWith(block), func(ctx context.Context, s *cloud.Session) error {
+		"CreateSubnet": {"<subnet><subnetId>x</subnetId></subnet>", subnetWith(""), subnetWith(block), func(ctx context.Context, s *awsclient.Session) error {
 			_, err := createSubnet(ctx, s, ranged, nil, "")
 			return err
 		}, stateReader(ranges)},
-		"DisassociateSubnetCidrBlock": {"", subnetWith(block), subnetWith(""), func(ctx context.Context, s *cloud.Session) error {
+		"DisassociateSubnetCidrBlock": {"", subnetWith(block), subnetWith(""), func(ctx context.Context, s *awsclient.Session) error {
 			return dropSubnetBlock(ctx, s, k, &subnet{AssociationID: str("a")}, ranged)
 		}, stateReader(ranges)},
 	} {

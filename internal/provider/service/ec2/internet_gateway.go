@@ -49,14 +49,14 @@ has one should depend on the gateway, so that it is destroyed first.`,
 
 var gateways = reader[ec2types.InternetGateway, internetGateway]{internetGateways, liveInternetGateway, nil}
 
-func internetGateways(ctx context.Context, s *cloud.Session, ids []string, by ...ec2types.Filter) iter.Seq2[ec2types.InternetGateway, error] {
-	p := ec2.NewDescribeInternetGatewaysPaginator(cloud.EC2(s), &ec2.DescribeInternetGatewaysInput{InternetGatewayIds: ids, Filters: by, MaxResults: pageSize(ids, by)})
-	return cloud.Pages(ctx, p, func(o *ec2.DescribeInternetGatewaysOutput) []ec2types.InternetGateway { return o.InternetGateways })
+func internetGateways(ctx context.Context, s *awsclient.Session, ids []string, by ...ec2types.Filter) iter.Seq2[ec2types.InternetGateway, error] {
+	p := ec2.NewDescribeInternetGatewaysPaginator(awsclient.EC2(s), &ec2.DescribeInternetGatewaysInput{InternetGatewayIds: ids, Filters: by, MaxResults: pageSize(ids, by)})
+	return awsclient.Pages(ctx, p, func(o *ec2.DescribeInternetGatewaysOutput) []ec2types.InternetGateway { return o.InternetGateways })
 }
 
-func liveInternetGateway(s *cloud.Session, g ec2types.InternetGateway) engine.Live[internetGateway] {
+func liveInternetGateway(s *awsclient.Session, g ec2types.InternetGateway) engine.Live[internetGateway] {
 	l := engine.Live[internetGateway]{
-		Key: engine.Key{aws.ToString(g.InternetGatewayId)}, Owner: aws.ToString(g.OwnerId), Tags: cloud.TagMap(g.Tags),
+		Key: engine.Key{aws.ToString(g.InternetGatewayId)}, Owner: aws.ToString(g.OwnerId), Tags: awsclient.TagMap(g.Tags),
 		Model: internetGateway{
 			ARN: arnOf(s, aws.ToString(g.OwnerId), "internet-gateway", g.InternetGatewayId), OwnerID: attrs.String(g.OwnerId),
 		},
@@ -76,8 +76,8 @@ func liveInternetGateway(s *cloud.Session, g ec2types.InternetGateway) engine.Li
 }
 
 // createInternetGateway leaves it to the engine to attach the gateway next.
-func createInternetGateway(ctx context.Context, s *cloud.Session, _ *internetGateway, tags markers.Tags, _ engine.Token) (engine.Key, error) {
-	out, err := cloud.EC2(s).CreateInternetGateway(ctx, &ec2.CreateInternetGatewayInput{
+func createInternetGateway(ctx context.Context, s *awsclient.Session, _ *internetGateway, tags markers.Tags, _ engine.Token) (engine.Key, error) {
+	out, err := awsclient.EC2(s).CreateInternetGateway(ctx, &ec2.CreateInternetGatewayInput{
 		TagSpecifications: specification(ec2types.ResourceTypeInternetGateway, tags),
 	})
 	if err != nil {
@@ -87,7 +87,7 @@ func createInternetGateway(ctx context.Context, s *cloud.Session, _ *internetGat
 }
 
 // moveInternetGateway detaches the gateway, and attaches it to the VPC that the plan names.
-func moveInternetGateway(ctx context.Context, s *cloud.Session, k engine.Key, prior, plan *internetGateway) error {
+func moveInternetGateway(ctx context.Context, s *awsclient.Session, k engine.Key, prior, plan *internetGateway) error {
 	vpc := asked(prior.VpcID, plan.VpcID)
 	if vpc == nil {
 		return nil
@@ -95,8 +95,8 @@ func moveInternetGateway(ctx context.Context, s *cloud.Session, k engine.Key, pr
 	if err := detachInternetGateway(ctx, s, k, prior); err != nil {
 		return err
 	}
-	_, err := cloud.EC2(s).AttachInternetGateway(ctx, &ec2.AttachInternetGatewayInput{InternetGatewayId: &k[0], VpcId: vpc})
-	if cloud.HasCode(err, "Resource.AlreadyAssociated") {
+	_, err := awsclient.EC2(s).AttachInternetGateway(ctx, &ec2.AttachInternetGatewayInput{InternetGatewayId: &k[0], VpcId: vpc})
+	if awsclient.HasCode(err, "Resource.AlreadyAssociated") {
 		// The answer to an earlier call of ours may have been lost.
 		if l, readErr := gateways.get(ctx, s, k); readErr == nil && l.Model.VpcID.Equal(plan.VpcID) {
 			return nil
@@ -105,12 +105,12 @@ func moveInternetGateway(ctx context.Context, s *cloud.Session, k engine.Key, pr
 	return err // not absent: it may be the VPC that does not exist
 }
 
-func detachInternetGateway(ctx context.Context, s *cloud.Session, k engine.Key, prior *internetGateway) error {
+func detachInternetGateway(ctx context.Context, s *awsclient.Session, k engine.Key, prior *internetGateway) error {
 	if attrs.Ptr(prior.VpcID) == nil {
 		return nil
 	}
-	_, err := cloud.EC2(s).DetachInternetGateway(ctx, &ec2.DetachInternetGatewayInput{InternetGatewayId: &k[0], VpcId: attrs.Ptr(prior.VpcID)})
-	if cloud.HasCode(err, "Gateway.NotAttached") {
+	_, err := awsclient.EC2(s).DetachInternetGateway(ctx, &ec2.DetachInternetGatewayInput{InternetGatewayId: &k[0], VpcId: attrs.Ptr(prior.VpcID)})
+	if awsclient.HasCode(err, "Gateway.NotAttached") {
 		return nil
 	}
 	return obstructed(err, func(ctx context.Context) []engine.Obstacle {
@@ -119,12 +119,12 @@ func detachInternetGateway(ctx context.Context, s *cloud.Session, k engine.Key, 
 }
 
 // deleteInternetGateway detaches the gateway where EC2 says that this alone keeps it: one that may not be deleted goes on serving its VPC.
-func deleteInternetGateway(ctx context.Context, s *cloud.Session, k engine.Key, prior *internetGateway) error {
+func deleteInternetGateway(ctx context.Context, s *awsclient.Session, k engine.Key, prior *internetGateway) error {
 	in := &ec2.DeleteInternetGatewayInput{InternetGatewayId: &k[0]}
-	_, err := cloud.EC2(s).DeleteInternetGateway(ctx, in)
+	_, err := awsclient.EC2(s).DeleteInternetGateway(ctx, in)
 	if busyDependency(err) {
 		if err = detachInternetGateway(ctx, s, k, prior); err == nil {
-			_, err = cloud.EC2(s).DeleteInternetGateway(ctx, in)
+			_, err = awsclient.EC2(s).DeleteInternetGateway(ctx, in)
 		}
 	}
 	return absent(err)
@@ -133,5 +133,5 @@ func deleteInternetGateway(ctx context.Context, s *cloud.Session, k engine.Key, 
 // busyInternetGateway waits while public addresses of the VPC are in use, and until a new gateway is known where it is
 // attached. One that a deletion does not find is gone.
 func busyInternetGateway(err error) bool {
-	return busyDependency(err) || cloud.HasCode(err, "InvalidInternetGatewayID.NotFound") && !errors.Is(err, engine.ErrNotFound)
+	return busyDependency(err) || awsclient.HasCode(err, "InvalidInternetGatewayID.NotFound") && !errors.Is(err, engine.ErrNotFound)
 }

@@ -20,7 +20,7 @@ func TestLongestAddressIsListed(t *testing.T) {
 	s, server := canned.New(t, canned.Answers{"DescribeInternetGateways": {
 		"<internetGatewaySet>" + gateway("igw-1", address[1:]+"b") + gateway("igw-2", address) + "</internetGatewaySet>",
 	}})
-	found, err := cloud.All(gateways.list(t.Context(), s, markers.Filter{Estates: []string{"prod"}, Address: address}))
+	found, err := awsclient.All(gateways.list(t.Context(), s, markers.Filter{Estates: []string{"prod"}, Address: address}))
 	if err != nil || len(found) != 1 || found[0].Key.String() != "igw-2" {
 		t.Errorf("got %v, %v", found, err)
 	}

@@ -44,7 +44,7 @@ func obstructed(err error, find func(context.Context) []engine.Obstacle) error {
 // obstacles describes what a listing yields, until it fails; one without an id is none.
 func obstacles[T any](found iter.Seq2[T, error], describe func(T) engine.Obstacle) []engine.Obstacle {
 	var out []engine.Obstacle
-	_ = cloud.Each(found, func(item T) { // what could not be listed is not named, and the refusal stays what it is
+	_ = awsclient.Each(found, func(item T) { // what could not be listed is not named, and the refusal stays what it is
 		if o := describe(item); o.ID != "" {
 			out = append(out, o)
 		}
@@ -53,17 +53,17 @@ func obstacles[T any](found iter.Seq2[T, error], describe func(T) engine.Obstacl
 }
 
 func obstacle(kind string, id *string, note string, tags []ec2types.Tag) engine.Obstacle {
-	return engine.Obstacle{Kind: kind, ID: aws.ToString(id), Note: note, Tags: cloud.TagMap(tags)}
+	return engine.Obstacle{Kind: kind, ID: aws.ToString(id), Note: note, Tags: awsclient.TagMap(tags)}
 }
 
 // inVPC lists what has to go before the VPC. EC2 deletes the group, route table and ACL with it that it made with it.
-func inVPC(ctx context.Context, s *cloud.Session, vpc string) []engine.Obstacle {
-	by := cloud.EC2Filter("vpc-id", vpc)
+func inVPC(ctx context.Context, s *awsclient.Session, vpc string) []engine.Obstacle {
+	by := awsclient.EC2Filter("vpc-id", vpc)
 	return slices.Concat(
 		obstacles(subnets(ctx, s, nil, by), func(n ec2types.Subnet) engine.Obstacle {
 			return obstacle("subnet", n.SubnetId, aws.ToString(n.CidrBlock), n.Tags)
 		}),
-		obstacles(internetGateways(ctx, s, nil, cloud.EC2Filter("attachment.vpc-id", vpc)), func(g ec2types.InternetGateway) engine.Obstacle {
+		obstacles(internetGateways(ctx, s, nil, awsclient.EC2Filter("attachment.vpc-id", vpc)), func(g ec2types.InternetGateway) engine.Obstacle {
 			return obstacle("internet gateway", g.InternetGatewayId, "", g.Tags)
 		}),
 		obstacles(securityGroups(ctx, s, nil, by), groupObstacle),
@@ -90,14 +90,14 @@ func groupObstacle(g ec2types.SecurityGroup) engine.Obstacle {
 }
 
 // usingGroup lists the interfaces that have the group, and the groups whose rules name it.
-func usingGroup(ctx context.Context, s *cloud.Session, id string) []engine.Obstacle {
-	return append(interfaces(ctx, s, cloud.EC2Filter("group-id", id)), obstacles(referring(ctx, s, id), groupObstacle)...)
+func usingGroup(ctx context.Context, s *awsclient.Session, id string) []engine.Obstacle {
+	return append(interfaces(ctx, s, awsclient.EC2Filter("group-id", id)), obstacles(referring(ctx, s, id), groupObstacle)...)
 }
 
 // withPublicAddress lists the interfaces for which a gateway cannot be detached. What has a public address names no gateway, so
 // that one run may delete both at once: all of them are waited for.
-func withPublicAddress(ctx context.Context, s *cloud.Session, vpc string) []engine.Obstacle {
-	found := interfaces(ctx, s, cloud.EC2Filter("vpc-id", vpc), cloud.EC2Filter("association.public-ip", "*"))
+func withPublicAddress(ctx context.Context, s *awsclient.Session, vpc string) []engine.Obstacle {
+	found := interfaces(ctx, s, awsclient.EC2Filter("vpc-id", vpc), awsclient.EC2Filter("association.public-ip", "*"))
 	for i := range found {
 		found[i].Passes = true
 	}
@@ -105,7 +105,7 @@ func withPublicAddress(ctx context.Context, s *cloud.Session, vpc string) []engi
 }
 
 // interfaces lists network interfaces, and the instances that some belong to.
-func interfaces(ctx context.Context, s *cloud.Session, by ...ec2types.Filter) []engine.Obstacle {
+func interfaces(ctx context.Context, s *awsclient.Session, by ...ec2types.Filter) []engine.Obstacle {
 	var ids []string
 	found := obstacles(networkInterfaces(ctx, s, by...), func(n ec2types.NetworkInterface) engine.Obstacle {
 		o := obstacle("network interface", n.NetworkInterfaceId, fmt.Sprintf("%s, %s", cmp.Or(aws.ToString(n.Description), string(n.InterfaceType)), n.Status), n.TagSet)
@@ -127,14 +127,14 @@ func interfaces(ctx context.Context, s *cloud.Session, by ...ec2types.Filter) []
 	return found
 }
 
-func networkInterfaces(ctx context.Context, s *cloud.Session, by ...ec2types.Filter) iter.Seq2[ec2types.NetworkInterface, error] {
-	p := ec2.NewDescribeNetworkInterfacesPaginator(cloud.EC2(s), &ec2.DescribeNetworkInterfacesInput{Filters: by})
-	return cloud.Pages(ctx, p, func(o *ec2.DescribeNetworkInterfacesOutput) []ec2types.NetworkInterface { return o.NetworkInterfaces })
+func networkInterfaces(ctx context.Context, s *awsclient.Session, by ...ec2types.Filter) iter.Seq2[ec2types.NetworkInterface, error] {
+	p := ec2.NewDescribeNetworkInterfacesPaginator(awsclient.EC2(s), &ec2.DescribeNetworkInterfacesInput{Filters: by})
+	return awsclient.Pages(ctx, p, func(o *ec2.DescribeNetworkInterfacesOutput) []ec2types.NetworkInterface { return o.NetworkInterfaces })
 }
 
 // overlapping lists the other subnets of a VPC that have a part of one of the ranges.
-func overlapping(ctx context.Context, s *cloud.Session, vpc, self string, ranges ...string) []engine.Obstacle {
-	return obstacles(subnets(ctx, s, nil, cloud.EC2Filter("vpc-id", vpc)), func(n ec2types.Subnet) engine.Obstacle {
+func overlapping(ctx context.Context, s *awsclient.Session, vpc, self string, ranges ...string) []engine.Obstacle {
+	return obstacles(subnets(ctx, s, nil, awsclient.EC2Filter("vpc-id", vpc)), func(n ec2types.Subnet) engine.Obstacle {
 		theirs := []string{aws.ToString(n.CidrBlock)}
 		for _, b := range n.Ipv6CidrBlockAssociationSet {
 			theirs = append(theirs, aws.ToString(b.Ipv6CidrBlock))
@@ -155,7 +155,7 @@ func overlap(a, b string) bool {
 }
 
 // Instances tells which of these instances there are in the session's region: "" of one that lives, and why one has ended.
-func Instances(ctx context.Context, s *cloud.Session, ids []string) (map[string]string, error) {
+func Instances(ctx context.Context, s *awsclient.Session, ids []string) (map[string]string, error) {
 	found, err := instances(ctx, s, ids)
 	there := map[string]string{}
 	for _, i := range found {
@@ -169,15 +169,15 @@ func Instances(ctx context.Context, s *cloud.Session, ids []string) (map[string]
 }
 
 // instances finds instances by id. It asks by filter: by id, one unknown instance would fail the call.
-func instances(ctx context.Context, s *cloud.Session, ids []string) (found []ec2types.Instance, err error) {
+func instances(ctx context.Context, s *awsclient.Session, ids []string) (found []ec2types.Instance, err error) {
 	if len(ids) == 0 {
 		return nil, nil
 	}
 	list := func(by ...ec2types.Filter) iter.Seq2[ec2types.Reservation, error] {
-		p := ec2.NewDescribeInstancesPaginator(cloud.EC2(s), &ec2.DescribeInstancesInput{Filters: by})
-		return cloud.Pages(ctx, p, func(o *ec2.DescribeInstancesOutput) []ec2types.Reservation { return o.Reservations })
+		p := ec2.NewDescribeInstancesPaginator(awsclient.EC2(s), &ec2.DescribeInstancesInput{Filters: by})
+		return awsclient.Pages(ctx, p, func(o *ec2.DescribeInstancesOutput) []ec2types.Reservation { return o.Reservations })
 	}
-	err = cloud.Each(cloud.EC2Filtered(list, cloud.EC2Filter("instance-id", ids...)), func(r ec2types.Reservation) { found = append(found, r.Instances...) })
+	err = awsclient.Each(awsclient.EC2Filtered(list, awsclient.EC2Filter("instance-id", ids...)), func(r ec2types.Reservation) { found = append(found, r.Instances...) })
 	return found, err
 }
 

@@ -54,12 +54,12 @@ func TestObstacles(t *testing.T) {
 	groups := "<securityGroupInfo><item><groupId>sg-0</groupId><groupName>default</groupName></item>" +
 		"<item><groupId>sg-2</groupId><groupName>web</groupName></item></securityGroupInfo>"
 	tests := map[string]struct {
-		call    func(*cloud.Session) error
+		call    func(*awsclient.Session) error
 		answers canned.Answers
 		want    []engine.Obstacle
 	}{
 		"a VPC": {
-			func(s *cloud.Session) error { return deleteVPC(t.Context(), s, engine.Key{"vpc-1"}, &vpc{}) },
+			func(s *awsclient.Session) error { return deleteVPC(t.Context(), s, engine.Key{"vpc-1"}, &vpc{}) },
 			canned.Answers{
 				"DeleteVpc": {refused}, "DescribeSubnets": {subnetSet}, "DescribeSecurityGroups": {groups}, "DescribeRouteTables": {"!UnauthorizedOperation no"},
 				"DescribeInternetGateways": {"<internetGatewaySet><item><internetGatewayId>igw-1</internetGatewayId></item></internetGatewaySet>"},
@@ -71,24 +71,26 @@ func TestObstacles(t *testing.T) {
 			},
 		},
 		"a subnet": {
-			func(s *cloud.Session) error { return deleteSubnet(t.Context(), s, engine.Key{"subnet-1"}, &subnet{}) },
+			func(s *awsclient.Session) error {
+				return deleteSubnet(t.Context(), s, engine.Key{"subnet-1"}, &subnet{})
+			},
 			canned.Answers{"DeleteSubnet": {refused}, "DescribeNetworkInterfaces": {interfaceSet}, "DescribeInstances": {instanceSet}}, used,
 		},
 		"a security group": {
-			func(s *cloud.Session) error {
+			func(s *awsclient.Session) error {
 				return deleteSecurityGroup(t.Context(), s, engine.Key{"sg-0"}, &securityGroup{})
 			},
 			canned.Answers{"DeleteSecurityGroup": {refused}, "DescribeNetworkInterfaces": {""}, "DescribeSecurityGroups": {groups, ""}},
 			[]engine.Obstacle{{Kind: "security group", ID: "sg-2", Note: "web", Tags: none}},
 		},
 		"a gateway": {
-			func(s *cloud.Session) error {
+			func(s *awsclient.Session) error {
 				return deleteInternetGateway(t.Context(), s, engine.Key{"igw-1"}, &internetGateway{VpcID: types.StringValue("vpc-1")})
 			},
 			canned.Answers{"DeleteInternetGateway": {refused}, "DetachInternetGateway": {refused}, "DescribeNetworkInterfaces": {interfaceSet}, "DescribeInstances": {instanceSet}}, waited,
 		},
 		"a range": {
-			func(s *cloud.Session) error {
+			func(s *awsclient.Session) error {
 				_, err := createSubnet(t.Context(), s, &subnet{VpcID: types.StringValue("vpc-1"), CidrBlock: ipRange("10.0.1.0/24")}, nil, "")
 				return err
 			},
@@ -96,7 +98,7 @@ func TestObstacles(t *testing.T) {
 			[]engine.Obstacle{first},
 		},
 		"an IPv6 block": {
-			func(s *cloud.Session) error {
+			func(s *awsclient.Session) error {
 				return addSubnetBlock(t.Context(), s, engine.Key{"subnet-1"}, &subnet{VpcID: types.StringValue("vpc-1")}, &subnet{Ipv6CidrBlock: ipRange("2600:1::/64")})
 			},
 			canned.Answers{"AssociateSubnetCidrBlock": {"!InvalidSubnet.Conflict no"}, "DescribeSubnets": {subnetSet}},

@@ -83,14 +83,14 @@ the group. To replace a group that is in use, set ` + "`create_before_destroy`" 
 
 var groups = reader[ec2types.SecurityGroup, securityGroup]{securityGroups, liveSecurityGroup, nil}
 
-func securityGroups(ctx context.Context, s *cloud.Session, ids []string, by ...ec2types.Filter) iter.Seq2[ec2types.SecurityGroup, error] {
-	p := ec2.NewDescribeSecurityGroupsPaginator(cloud.EC2(s), &ec2.DescribeSecurityGroupsInput{GroupIds: ids, Filters: by, MaxResults: pageSize(ids, by)})
-	return cloud.Pages(ctx, p, func(o *ec2.DescribeSecurityGroupsOutput) []ec2types.SecurityGroup { return o.SecurityGroups })
+func securityGroups(ctx context.Context, s *awsclient.Session, ids []string, by ...ec2types.Filter) iter.Seq2[ec2types.SecurityGroup, error] {
+	p := ec2.NewDescribeSecurityGroupsPaginator(awsclient.EC2(s), &ec2.DescribeSecurityGroupsInput{GroupIds: ids, Filters: by, MaxResults: pageSize(ids, by)})
+	return awsclient.Pages(ctx, p, func(o *ec2.DescribeSecurityGroupsOutput) []ec2types.SecurityGroup { return o.SecurityGroups })
 }
 
-func liveSecurityGroup(_ *cloud.Session, g ec2types.SecurityGroup) engine.Live[securityGroup] {
+func liveSecurityGroup(_ *awsclient.Session, g ec2types.SecurityGroup) engine.Live[securityGroup] {
 	l := engine.Live[securityGroup]{
-		Key: engine.Key{aws.ToString(g.GroupId)}, Owner: aws.ToString(g.OwnerId), Tags: cloud.TagMap(g.Tags),
+		Key: engine.Key{aws.ToString(g.GroupId)}, Owner: aws.ToString(g.OwnerId), Tags: awsclient.TagMap(g.Tags),
 		MadeByAWS: isDefault(g),
 		Model:     securityGroup{NamePrefix: attrs.PrefixOf(aws.ToString(g.GroupName))},
 	}
@@ -101,28 +101,28 @@ func liveSecurityGroup(_ *cloud.Session, g ec2types.SecurityGroup) engine.Live[s
 // isDefault tells the group that AWS makes with a VPC: no other may take its name.
 func isDefault(g ec2types.SecurityGroup) bool { return aws.ToString(g.GroupName) == "default" }
 
-func groupNameTaken(err error) bool { return cloud.HasCode(err, "InvalidGroup.Duplicate") }
+func groupNameTaken(err error) bool { return awsclient.HasCode(err, "InvalidGroup.Duplicate") }
 
 // takenNames has the group names that a create has found in use. Names are unique without regard to case, but filters
 // match the case, so these are searched among all groups of the VPC.
 type takenNames struct{ sync.Map }
 
 // holderOfGroupName finds the group that has the name in the VPC. Names may hold what EC2's filters take for wildcards.
-func holderOfGroupName(ctx context.Context, s *cloud.Session, plan *securityGroup) (engine.Key, error) {
+func holderOfGroupName(ctx context.Context, s *awsclient.Session, plan *securityGroup) (engine.Key, error) {
 	name, vpc := plan.GroupName.ValueString(), plan.VpcID.ValueString()
 	if name == "" {
 		return nil, nil
 	}
 	if vpc == "" {
-		found, err := cloud.All(vpcs(ctx, s, nil, cloud.EC2Filter("is-default", "true")))
+		found, err := awsclient.All(vpcs(ctx, s, nil, awsclient.EC2Filter("is-default", "true")))
 		if err != nil || len(found) == 0 {
 			return nil, err
 		}
 		vpc = aws.ToString(found[0].VpcId)
 	}
-	by := []ec2types.Filter{cloud.EC2Filter("vpc-id", vpc)}
-	if _, taken := cloud.Kept[takenNames](s).Load(name); !taken {
-		by = append(by, cloud.EC2Filter("group-name", name))
+	by := []ec2types.Filter{awsclient.EC2Filter("vpc-id", vpc)}
+	if _, taken := awsclient.Kept[takenNames](s).Load(name); !taken {
+		by = append(by, awsclient.EC2Filter("group-name", name))
 	}
 	for g, err := range securityGroups(ctx, s, nil, by...) {
 		if err != nil {
@@ -135,12 +135,12 @@ func holderOfGroupName(ctx context.Context, s *cloud.Session, plan *securityGrou
 	return nil, nil
 }
 
-func createSecurityGroup(ctx context.Context, s *cloud.Session, plan *securityGroup, tags markers.Tags, _ engine.Token) (engine.Key, error) {
+func createSecurityGroup(ctx context.Context, s *awsclient.Session, plan *securityGroup, tags markers.Tags, _ engine.Token) (engine.Key, error) {
 	in := &ec2.CreateSecurityGroupInput{TagSpecifications: specification(ec2types.ResourceTypeSecurityGroup, tags)}
 	attrs.ToAWS(in, plan)
-	out, err := cloud.EC2(s).CreateSecurityGroup(ctx, in)
+	out, err := awsclient.EC2(s).CreateSecurityGroup(ctx, in)
 	if groupNameTaken(err) {
-		cloud.Kept[takenNames](s).Store(plan.GroupName.ValueString(), true)
+		awsclient.Kept[takenNames](s).Store(plan.GroupName.ValueString(), true)
 	}
 	if err != nil {
 		return nil, err
@@ -150,14 +150,14 @@ func createSecurityGroup(ctx context.Context, s *cloud.Session, plan *securityGr
 
 // deleteSecurityGroup takes the rules away, where the configuration asked for it, only from a group that nothing but rules can keep:
 // what has the group would lose its traffic, and the group would stay.
-func deleteSecurityGroup(ctx context.Context, s *cloud.Session, k engine.Key, prior *securityGroup) error {
+func deleteSecurityGroup(ctx context.Context, s *awsclient.Session, k engine.Key, prior *securityGroup) error {
 	in := &ec2.DeleteSecurityGroupInput{GroupId: &k[0]}
-	_, err := cloud.EC2(s).DeleteSecurityGroup(ctx, in)
+	_, err := awsclient.EC2(s).DeleteSecurityGroup(ctx, in)
 	if prior.RevokeRules.ValueBool() && busySecurityGroup(err) {
-		using, failure := cloud.All(networkInterfaces(ctx, s, cloud.EC2Filter("group-id", k.String())))
+		using, failure := awsclient.All(networkInterfaces(ctx, s, awsclient.EC2Filter("group-id", k.String())))
 		if failure == nil && len(using) == 0 {
 			if failure = revokeAllRules(ctx, s, k.String()); failure == nil {
-				_, err = cloud.EC2(s).DeleteSecurityGroup(ctx, in)
+				_, err = awsclient.EC2(s).DeleteSecurityGroup(ctx, in)
 			}
 		}
 		if failure != nil {
@@ -170,7 +170,7 @@ func deleteSecurityGroup(ctx context.Context, s *cloud.Session, k engine.Key, pr
 // busySecurityGroup waits for interfaces and rules that use the group, and lists the rules again where one of them went
 // while they were revoked.
 func busySecurityGroup(err error) bool {
-	return busyDependency(err) || cloud.HasCode(err, "InvalidGroup.InUse") || noSuchRule(err)
+	return busyDependency(err) || awsclient.HasCode(err, "InvalidGroup.InUse") || noSuchRule(err)
 }
 
 // anyProtocol is how EC2 writes "all protocols and ports".
@@ -180,7 +180,7 @@ const anyProtocol = "-1"
 // again when somebody has made such a rule on purpose since: one with tags or a description is theirs. The rules of a
 // group that is a moment old may not show yet, so each is revoked whether it shows or not. The IPv6 rule is skipped only
 // if the IPv4 rule shows without it, and the VPC has no IPv6 block.
-func revokeDefaultEgress(ctx context.Context, s *cloud.Session, k engine.Key, plan *securityGroup) error {
+func revokeDefaultEgress(ctx context.Context, s *awsclient.Session, k engine.Key, plan *securityGroup) error {
 	found, err := rulesInBatch(ctx, s, k.String())
 	if err != nil {
 		return fmt.Errorf("reading the rules of the new group: %w", absent(err))
@@ -203,7 +203,7 @@ func revokeDefaultEgress(ctx context.Context, s *cloud.Session, k engine.Key, pl
 		if everywhere == "::/0" {
 			rule.IpRanges, rule.Ipv6Ranges = nil, []ec2types.Ipv6Range{{CidrIpv6: &everywhere}}
 		}
-		_, err := cloud.EC2(s).RevokeSecurityGroupEgress(ctx, &ec2.RevokeSecurityGroupEgressInput{
+		_, err := awsclient.EC2(s).RevokeSecurityGroupEgress(ctx, &ec2.RevokeSecurityGroupEgressInput{
 			GroupId: &k[0], IpPermissions: []ec2types.IpPermission{rule},
 		})
 		// A VPC without IPv6 has no such rule, and some regions do not take the range for one.
@@ -215,13 +215,13 @@ func revokeDefaultEgress(ctx context.Context, s *cloud.Session, k engine.Key, pl
 }
 
 // lacksIPv6 reports whether a VPC had no IPv6 block when the session first asked. It is false if that is not known.
-func lacksIPv6(ctx context.Context, s *cloud.Session, id string) bool {
+func lacksIPv6(ctx context.Context, s *awsclient.Session, id string) bool {
 	if id == "" {
 		return false
 	}
 	type answers struct{ sync.Map }
-	kept, _ := cloud.Kept[answers](s).LoadOrStore(id, sync.OnceValue(func() bool {
-		found, err := cloud.All(vpcs(ctx, s, []string{id}))
+	kept, _ := awsclient.Kept[answers](s).LoadOrStore(id, sync.OnceValue(func() bool {
+		found, err := awsclient.All(vpcs(ctx, s, []string{id}))
 		return err == nil && len(found) == 1 && len(found[0].Ipv6CidrBlockAssociationSet) == 0
 	}))
 	ask, ok := kept.(func() bool)
@@ -229,37 +229,37 @@ func lacksIPv6(ctx context.Context, s *cloud.Session, id string) bool {
 }
 
 func noSuchRule(err error) bool {
-	return cloud.HasCode(err, "InvalidPermission.NotFound", "InvalidSecurityGroupRuleId.NotFound")
+	return awsclient.HasCode(err, "InvalidPermission.NotFound", "InvalidSecurityGroupRuleId.NotFound")
 }
 
-func rules(ctx context.Context, s *cloud.Session, groups ...string) iter.Seq2[ec2types.SecurityGroupRule, error] {
-	p := ec2.NewDescribeSecurityGroupRulesPaginator(cloud.EC2(s), &ec2.DescribeSecurityGroupRulesInput{Filters: []ec2types.Filter{cloud.EC2Filter("group-id", groups...)}})
-	return cloud.Pages(ctx, p, func(o *ec2.DescribeSecurityGroupRulesOutput) []ec2types.SecurityGroupRule {
+func rules(ctx context.Context, s *awsclient.Session, groups ...string) iter.Seq2[ec2types.SecurityGroupRule, error] {
+	p := ec2.NewDescribeSecurityGroupRulesPaginator(awsclient.EC2(s), &ec2.DescribeSecurityGroupRulesInput{Filters: []ec2types.Filter{awsclient.EC2Filter("group-id", groups...)}})
+	return awsclient.Pages(ctx, p, func(o *ec2.DescribeSecurityGroupRulesOutput) []ec2types.SecurityGroupRule {
 		return o.SecurityGroupRules
 	})
 }
 
 // revokeAllRules takes away all rules of the group, and those of other groups that refer to it.
-func revokeAllRules(ctx context.Context, s *cloud.Session, id string) error {
+func revokeAllRules(ctx context.Context, s *awsclient.Session, id string) error {
 	all := []string{id}
-	err := cloud.Each(referring(ctx, s, id), func(g ec2types.SecurityGroup) { all = append(all, aws.ToString(g.GroupId)) })
+	err := awsclient.Each(referring(ctx, s, id), func(g ec2types.SecurityGroup) { all = append(all, aws.ToString(g.GroupId)) })
 	if err != nil {
 		return err
 	}
 	for _, group := range all {
 		ids := map[bool][]string{} // of rules, by whether they are for what goes out
-		err := cloud.Each(rules(ctx, s, group), func(r ec2types.SecurityGroupRule) {
+		err := awsclient.Each(rules(ctx, s, group), func(r ec2types.SecurityGroupRule) {
 			if group == id || r.ReferencedGroupInfo != nil && aws.ToString(r.ReferencedGroupInfo.GroupId) == id {
 				ids[aws.ToBool(r.IsEgress)] = append(ids[aws.ToBool(r.IsEgress)], aws.ToString(r.SecurityGroupRuleId))
 			}
 		})
 		if err == nil && ids[true] != nil {
-			_, err = cloud.EC2(s).RevokeSecurityGroupEgress(ctx, &ec2.RevokeSecurityGroupEgressInput{GroupId: &group, SecurityGroupRuleIds: ids[true]})
+			_, err = awsclient.EC2(s).RevokeSecurityGroupEgress(ctx, &ec2.RevokeSecurityGroupEgressInput{GroupId: &group, SecurityGroupRuleIds: ids[true]})
 		}
 		if err == nil && ids[false] != nil {
-			_, err = cloud.EC2(s).RevokeSecurityGroupIngress(ctx, &ec2.RevokeSecurityGroupIngressInput{GroupId: &group, SecurityGroupRuleIds: ids[false]})
+			_, err = awsclient.EC2(s).RevokeSecurityGroupIngress(ctx, &ec2.RevokeSecurityGroupIngressInput{GroupId: &group, SecurityGroupRuleIds: ids[false]})
 		}
-		if err != nil && !cloud.HasCode(err, "InvalidGroup.NotFound", "InvalidSecurityGroupID.NotFound") { // one that is gone has no rules
+		if err != nil && !awsclient.HasCode(err, "InvalidGroup.NotFound", "InvalidSecurityGroupID.NotFound") { // one that is gone has no rules
 			return fmt.Errorf("revoking rules of %s: %w", group, err)
 		}
 	}
@@ -267,11 +267,11 @@ func revokeAllRules(ctx context.Context, s *cloud.Session, id string) error {
 }
 
 // referring yields the other groups that have a rule which refers to a group, each once.
-func referring(ctx context.Context, s *cloud.Session, id string) iter.Seq2[ec2types.SecurityGroup, error] {
+func referring(ctx context.Context, s *awsclient.Session, id string) iter.Seq2[ec2types.SecurityGroup, error] {
 	return func(yield func(ec2types.SecurityGroup, error) bool) {
 		seen := map[string]bool{id: true}
 		for _, name := range []string{"ip-permission.group-id", "egress.ip-permission.group-id"} {
-			for g, err := range securityGroups(ctx, s, nil, cloud.EC2Filter(name, id)) {
+			for g, err := range securityGroups(ctx, s, nil, awsclient.EC2Filter(name, id)) {
 				if err == nil && seen[aws.ToString(g.GroupId)] {
 					continue
 				}

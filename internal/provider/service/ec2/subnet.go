@@ -130,14 +130,14 @@ Lambda above all, leave in the subnet for a while, and deletes none of it.`,
 
 var ranges = reader[ec2types.Subnet, subnet]{subnets, liveSubnet, nil}
 
-func subnets(ctx context.Context, s *cloud.Session, ids []string, by ...ec2types.Filter) iter.Seq2[ec2types.Subnet, error] {
-	p := ec2.NewDescribeSubnetsPaginator(cloud.EC2(s), &ec2.DescribeSubnetsInput{SubnetIds: ids, Filters: by, MaxResults: pageSize(ids, by)})
-	return cloud.Pages(ctx, p, func(o *ec2.DescribeSubnetsOutput) []ec2types.Subnet { return o.Subnets })
+func subnets(ctx context.Context, s *awsclient.Session, ids []string, by ...ec2types.Filter) iter.Seq2[ec2types.Subnet, error] {
+	p := ec2.NewDescribeSubnetsPaginator(awsclient.EC2(s), &ec2.DescribeSubnetsInput{SubnetIds: ids, Filters: by, MaxResults: pageSize(ids, by)})
+	return awsclient.Pages(ctx, p, func(o *ec2.DescribeSubnetsOutput) []ec2types.Subnet { return o.Subnets })
 }
 
-func liveSubnet(_ *cloud.Session, n ec2types.Subnet) engine.Live[subnet] {
+func liveSubnet(_ *awsclient.Session, n ec2types.Subnet) engine.Live[subnet] {
 	l := engine.Live[subnet]{
-		Key: engine.Key{aws.ToString(n.SubnetId)}, Owner: aws.ToString(n.OwnerId), Tags: cloud.TagMap(n.Tags), MadeByAWS: aws.ToBool(n.DefaultForAz),
+		Key: engine.Key{aws.ToString(n.SubnetId)}, Owner: aws.ToString(n.OwnerId), Tags: awsclient.TagMap(n.Tags), MadeByAWS: aws.ToBool(n.DefaultForAz),
 	}
 	attrs.FromAWS(&l.Model, n)
 	if aws.ToInt32(n.EnableLniAtDeviceIndex) == 0 {
@@ -164,12 +164,12 @@ func liveSubnet(_ *cloud.Session, n ec2types.Subnet) engine.Live[subnet] {
 }
 
 // holderOfRange finds the subnet that has the IPv4 range in the VPC. IPv6 blocks are not looked for: they may change.
-func holderOfRange(ctx context.Context, s *cloud.Session, plan *subnet) (engine.Key, error) {
+func holderOfRange(ctx context.Context, s *awsclient.Session, plan *subnet) (engine.Key, error) {
 	vpc, cidr := plan.VpcID.ValueString(), plan.CidrBlock.ValueString()
 	if vpc == "" || cidr == "" {
 		return nil, nil
 	}
-	found, err := cloud.All(subnets(ctx, s, nil, cloud.EC2Filter("vpc-id", vpc), cloud.EC2Filter("cidr-block", cidr)))
+	found, err := awsclient.All(subnets(ctx, s, nil, awsclient.EC2Filter("vpc-id", vpc), awsclient.EC2Filter("cidr-block", cidr)))
 	if err != nil || len(found) == 0 {
 		return nil, err
 	}
@@ -178,12 +178,12 @@ func holderOfRange(ctx context.Context, s *cloud.Session, plan *subnet) (engine.
 
 // rangeTaken tells whether a create was refused since a subnet has the range, or a part of it. One that another run has made
 // since the look-up shows by its range.
-func rangeTaken(err error) bool { return cloud.HasCode(err, "InvalidSubnet.Conflict") }
+func rangeTaken(err error) bool { return awsclient.HasCode(err, "InvalidSubnet.Conflict") }
 
-func createSubnet(ctx context.Context, s *cloud.Session, plan *subnet, tags markers.Tags, _ engine.Token) (engine.Key, error) {
+func createSubnet(ctx context.Context, s *awsclient.Session, plan *subnet, tags markers.Tags, _ engine.Token) (engine.Key, error) {
 	in := &ec2.CreateSubnetInput{TagSpecifications: specification(ec2types.ResourceTypeSubnet, tags)}
 	attrs.ToAWS(in, plan)
-	out, err := cloud.EC2(s).CreateSubnet(ctx, in)
+	out, err := awsclient.EC2(s).CreateSubnet(ctx, in)
 	if rangeTaken(err) {
 		return nil, obstructed(err, func(ctx context.Context) []engine.Obstacle {
 			return overlapping(ctx, s, plan.VpcID.ValueString(), "", plan.CidrBlock.ValueString(), plan.Ipv6CidrBlock.ValueString())
@@ -226,7 +226,7 @@ func switches(on bool) []engine.Update[subnet] {
 // call.
 func setting(meant func(plan *subnet) bool, attribute string, with ...string) engine.Update[subnet] {
 	all := append([]string{attribute}, with...)
-	return engine.Update[subnet]{Attrs: all, Recomputes: with, Apply: func(ctx context.Context, s *cloud.Session, k engine.Key, _, plan *subnet) error {
+	return engine.Update[subnet]{Attrs: all, Recomputes: with, Apply: func(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *subnet) error {
 		if meant != nil && !meant(plan) {
 			return nil
 		}
@@ -238,18 +238,18 @@ func setting(meant func(plan *subnet) bool, attribute string, with ...string) en
 		if attribute == "enable_lni_at_device_index" && in.EnableLniAtDeviceIndex == nil {
 			in.DisableLniAtDeviceIndex = &ec2types.AttributeBooleanValue{Value: aws.Bool(true)}
 		}
-		_, err := cloud.EC2(s).ModifySubnetAttribute(ctx, in)
+		_, err := awsclient.EC2(s).ModifySubnetAttribute(ctx, in)
 		return absent(err)
 	}}
 }
 
 // dropSubnetBlock starts to take the present IPv6 block away where the plan names another one.
-func dropSubnetBlock(ctx context.Context, s *cloud.Session, k engine.Key, prior, plan *subnet) error {
+func dropSubnetBlock(ctx context.Context, s *awsclient.Session, k engine.Key, prior, plan *subnet) error {
 	if prior.AssociationID.IsNull() || askedBlock(prior.Ipv6CidrBlock, plan.Ipv6CidrBlock) == nil {
 		return nil
 	}
-	_, err := cloud.EC2(s).DisassociateSubnetCidrBlock(ctx, &ec2.DisassociateSubnetCidrBlockInput{AssociationId: attrs.Ptr(prior.AssociationID)})
-	if err != nil && !cloud.HasCode(err, "InvalidSubnetCidrBlockAssociationID.NotFound") {
+	_, err := awsclient.EC2(s).DisassociateSubnetCidrBlock(ctx, &ec2.DisassociateSubnetCidrBlockInput{AssociationId: attrs.Ptr(prior.AssociationID)})
+	if err != nil && !awsclient.HasCode(err, "InvalidSubnetCidrBlockAssociationID.NotFound") {
 		return err
 	}
 	expect(s, k.String(), "the removal of the IPv6 block", func(m *subnet) bool { return !m.AssociationID.Equal(prior.AssociationID) })
@@ -257,12 +257,12 @@ func dropSubnetBlock(ctx context.Context, s *cloud.Session, k engine.Key, prior,
 }
 
 // addSubnetBlock starts to give the subnet the IPv6 block that the plan names.
-func addSubnetBlock(ctx context.Context, s *cloud.Session, k engine.Key, prior, plan *subnet) error {
+func addSubnetBlock(ctx context.Context, s *awsclient.Session, k engine.Key, prior, plan *subnet) error {
 	block := askedBlock(prior.Ipv6CidrBlock, plan.Ipv6CidrBlock)
 	if block == nil {
 		return nil
 	}
-	_, err := cloud.EC2(s).AssociateSubnetCidrBlock(ctx, &ec2.AssociateSubnetCidrBlockInput{
+	_, err := awsclient.EC2(s).AssociateSubnetCidrBlock(ctx, &ec2.AssociateSubnetCidrBlockInput{
 		Ipv6CidrBlock: block, Ipv6IpamPoolId: attrs.Ptr(plan.Ipv6IpamPoolID), SubnetId: &k[0],
 	})
 	if err == nil {
@@ -270,7 +270,7 @@ func addSubnetBlock(ctx context.Context, s *cloud.Session, k engine.Key, prior, 
 			return !m.AssociationID.IsNull() && !m.AssociationID.Equal(prior.AssociationID)
 		})
 	}
-	if cloud.HasCode(err, "InvalidSubnet.Conflict", "CidrLimitExceeded") {
+	if awsclient.HasCode(err, "InvalidSubnet.Conflict", "CidrLimitExceeded") {
 		// A subnet has one block, and its former one may still count when it no longer shows. EC2's reference names neither code for this
 		// call; both are what it says elsewhere of a block that is in the way.
 		return engine.Passing{Err: obstructed(err, func(ctx context.Context) []engine.Obstacle {
@@ -289,9 +289,9 @@ func replacesSubnet(prior, plan *subnet) []string {
 	return []string{"ipv6_cidr_block"}
 }
 
-func deleteSubnet(ctx context.Context, s *cloud.Session, k engine.Key, _ *subnet) error {
-	_, err := cloud.EC2(s).DeleteSubnet(ctx, &ec2.DeleteSubnetInput{SubnetId: &k[0]})
+func deleteSubnet(ctx context.Context, s *awsclient.Session, k engine.Key, _ *subnet) error {
+	_, err := awsclient.EC2(s).DeleteSubnet(ctx, &ec2.DeleteSubnetInput{SubnetId: &k[0]})
 	return obstructed(absent(err), func(ctx context.Context) []engine.Obstacle {
-		return interfaces(ctx, s, cloud.EC2Filter("subnet-id", k.String()))
+		return interfaces(ctx, s, awsclient.EC2Filter("subnet-id", k.String()))
 	})
 }

@@ -130,15 +130,15 @@ var vpcUpdates = []engine.Update[vpc]{
 
 var networks = reader[ec2types.Vpc, vpc]{vpcs, liveVPC, fillVPCs}
 
-func vpcs(ctx context.Context, s *cloud.Session, ids []string, by ...ec2types.Filter) iter.Seq2[ec2types.Vpc, error] {
-	p := ec2.NewDescribeVpcsPaginator(cloud.EC2(s), &ec2.DescribeVpcsInput{VpcIds: ids, Filters: by, MaxResults: pageSize(ids, by)})
-	return cloud.Pages(ctx, p, func(o *ec2.DescribeVpcsOutput) []ec2types.Vpc { return o.Vpcs })
+func vpcs(ctx context.Context, s *awsclient.Session, ids []string, by ...ec2types.Filter) iter.Seq2[ec2types.Vpc, error] {
+	p := ec2.NewDescribeVpcsPaginator(awsclient.EC2(s), &ec2.DescribeVpcsInput{VpcIds: ids, Filters: by, MaxResults: pageSize(ids, by)})
+	return awsclient.Pages(ctx, p, func(o *ec2.DescribeVpcsOutput) []ec2types.Vpc { return o.Vpcs })
 }
 
 // liveVPC maps what DescribeVpcs shows; fillVPCs and fillVPC add the rest.
-func liveVPC(s *cloud.Session, v ec2types.Vpc) engine.Live[vpc] {
+func liveVPC(s *awsclient.Session, v ec2types.Vpc) engine.Live[vpc] {
 	l := engine.Live[vpc]{
-		Key: engine.Key{aws.ToString(v.VpcId)}, Owner: aws.ToString(v.OwnerId), Tags: cloud.TagMap(v.Tags), Partial: true,
+		Key: engine.Key{aws.ToString(v.VpcId)}, Owner: aws.ToString(v.OwnerId), Tags: awsclient.TagMap(v.Tags), Partial: true,
 		MadeByAWS: aws.ToBool(v.IsDefault),
 		Model:     vpc{ARN: arnOf(s, aws.ToString(v.OwnerId), "vpc", v.VpcId), AmazonProvidedIpv6CidrBlock: types.BoolValue(false)},
 	}
@@ -158,53 +158,53 @@ func liveVPC(s *cloud.Session, v ec2types.Vpc) engine.Live[vpc] {
 }
 
 // fillVPCs adds the main route table and the default security group and network ACL.
-func fillVPCs(ctx context.Context, s *cloud.Session, live []*engine.Live[vpc]) error {
+func fillVPCs(ctx context.Context, s *awsclient.Session, live []*engine.Live[vpc]) error {
 	if len(live) == 0 {
 		return nil
 	}
-	byID, ids := make(map[string]*vpc, len(live)), cloud.EC2Filter("vpc-id")
+	byID, ids := make(map[string]*vpc, len(live)), awsclient.EC2Filter("vpc-id")
 	for _, l := range live {
 		byID[l.Key.String()], ids.Values = &l.Model, append(ids.Values, l.Key.String())
 	}
-	mainTables := cloud.EC2Filtered(func(by ...ec2types.Filter) iter.Seq2[ec2types.RouteTable, error] {
+	mainTables := awsclient.EC2Filtered(func(by ...ec2types.Filter) iter.Seq2[ec2types.RouteTable, error] {
 		return routeTables(ctx, s, by...)
-	}, ids, cloud.EC2Filter("association.main", "true"))
-	defaultGroups := cloud.EC2Filtered(func(by ...ec2types.Filter) iter.Seq2[ec2types.SecurityGroup, error] {
+	}, ids, awsclient.EC2Filter("association.main", "true"))
+	defaultGroups := awsclient.EC2Filtered(func(by ...ec2types.Filter) iter.Seq2[ec2types.SecurityGroup, error] {
 		return securityGroups(ctx, s, nil, by...)
-	}, ids, cloud.EC2Filter("group-name", "default"))
-	defaultACLs := cloud.EC2Filtered(func(by ...ec2types.Filter) iter.Seq2[ec2types.NetworkAcl, error] {
+	}, ids, awsclient.EC2Filter("group-name", "default"))
+	defaultACLs := awsclient.EC2Filtered(func(by ...ec2types.Filter) iter.Seq2[ec2types.NetworkAcl, error] {
 		return acls(ctx, s, by...)
-	}, ids, cloud.EC2Filter("default", "true"))
+	}, ids, awsclient.EC2Filter("default", "true"))
 	return errors.Join(
-		cloud.Each(mainTables, func(t ec2types.RouteTable) {
+		awsclient.Each(mainTables, func(t ec2types.RouteTable) {
 			if m := byID[aws.ToString(t.VpcId)]; m != nil {
 				m.MainRoutes, m.DefaultRoutes = attrs.String(t.RouteTableId), attrs.String(t.RouteTableId)
 			}
 		}),
-		cloud.Each(defaultGroups, func(g ec2types.SecurityGroup) {
+		awsclient.Each(defaultGroups, func(g ec2types.SecurityGroup) {
 			if m := byID[aws.ToString(g.VpcId)]; m != nil {
 				m.DefaultGroup = attrs.String(g.GroupId)
 			}
 		}),
-		cloud.Each(defaultACLs, func(a ec2types.NetworkAcl) {
+		awsclient.Each(defaultACLs, func(a ec2types.NetworkAcl) {
 			if m := byID[aws.ToString(a.VpcId)]; m != nil {
 				m.DefaultACL = attrs.String(a.NetworkAclId)
 			}
 		}))
 }
 
-func routeTables(ctx context.Context, s *cloud.Session, by ...ec2types.Filter) iter.Seq2[ec2types.RouteTable, error] {
-	p := ec2.NewDescribeRouteTablesPaginator(cloud.EC2(s), &ec2.DescribeRouteTablesInput{Filters: by})
-	return cloud.Pages(ctx, p, func(o *ec2.DescribeRouteTablesOutput) []ec2types.RouteTable { return o.RouteTables })
+func routeTables(ctx context.Context, s *awsclient.Session, by ...ec2types.Filter) iter.Seq2[ec2types.RouteTable, error] {
+	p := ec2.NewDescribeRouteTablesPaginator(awsclient.EC2(s), &ec2.DescribeRouteTablesInput{Filters: by})
+	return awsclient.Pages(ctx, p, func(o *ec2.DescribeRouteTablesOutput) []ec2types.RouteTable { return o.RouteTables })
 }
 
-func acls(ctx context.Context, s *cloud.Session, by ...ec2types.Filter) iter.Seq2[ec2types.NetworkAcl, error] {
-	p := ec2.NewDescribeNetworkAclsPaginator(cloud.EC2(s), &ec2.DescribeNetworkAclsInput{Filters: by})
-	return cloud.Pages(ctx, p, func(o *ec2.DescribeNetworkAclsOutput) []ec2types.NetworkAcl { return o.NetworkAcls })
+func acls(ctx context.Context, s *awsclient.Session, by ...ec2types.Filter) iter.Seq2[ec2types.NetworkAcl, error] {
+	p := ec2.NewDescribeNetworkAclsPaginator(awsclient.EC2(s), &ec2.DescribeNetworkAclsInput{Filters: by})
+	return awsclient.Pages(ctx, p, func(o *ec2.DescribeNetworkAclsOutput) []ec2types.NetworkAcl { return o.NetworkAcls })
 }
 
 // fillVPC reads the settings that EC2 answers one by one.
-func fillVPC(ctx context.Context, s *cloud.Session, l *engine.Live[vpc]) error {
+func fillVPC(ctx context.Context, s *awsclient.Session, l *engine.Live[vpc]) error {
 	if l.Model.MainRoutes.IsNull() { // it was not listed
 		if err := fillVPCs(ctx, s, []*engine.Live[vpc]{l}); err != nil {
 			return err
@@ -215,7 +215,7 @@ func fillVPC(ctx context.Context, s *cloud.Session, l *engine.Live[vpc]) error {
 		ec2types.VpcAttributeNameEnableDnsSupport:                 &l.Model.EnableDNSSupport,
 		ec2types.VpcAttributeNameEnableNetworkAddressUsageMetrics: &l.Model.EnableNetworkAddressUsageMetrics,
 	} {
-		out, err := cloud.EC2(s).DescribeVpcAttribute(ctx, &ec2.DescribeVpcAttributeInput{VpcId: aws.String(l.Key.String()), Attribute: name})
+		out, err := awsclient.EC2(s).DescribeVpcAttribute(ctx, &ec2.DescribeVpcAttributeInput{VpcId: aws.String(l.Key.String()), Attribute: name})
 		if err != nil {
 			return absent(err)
 		}
@@ -225,10 +225,10 @@ func fillVPC(ctx context.Context, s *cloud.Session, l *engine.Live[vpc]) error {
 	return nil
 }
 
-func createVPC(ctx context.Context, s *cloud.Session, plan *vpc, tags markers.Tags, _ engine.Token) (engine.Key, error) {
+func createVPC(ctx context.Context, s *awsclient.Session, plan *vpc, tags markers.Tags, _ engine.Token) (engine.Key, error) {
 	in := &ec2.CreateVpcInput{TagSpecifications: specification(ec2types.ResourceTypeVpc, tags)}
 	attrs.ToAWS(in, plan)
-	out, err := cloud.EC2(s).CreateVpc(ctx, in)
+	out, err := awsclient.EC2(s).CreateVpc(ctx, in)
 	if err != nil {
 		return nil, err
 	}
@@ -241,35 +241,35 @@ func createVPC(ctx context.Context, s *cloud.Session, plan *vpc, tags markers.Ta
 
 // setVPC changes an attribute where the plan is one of those that are meant: EC2 takes one setting a call.
 func setVPC(attribute string, meant func(plan *vpc) bool) engine.Update[vpc] {
-	return engine.Update[vpc]{Attrs: []string{attribute}, Apply: func(ctx context.Context, s *cloud.Session, k engine.Key, _, plan *vpc) error {
+	return engine.Update[vpc]{Attrs: []string{attribute}, Apply: func(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *vpc) error {
 		if meant != nil && !meant(plan) {
 			return nil
 		}
 		in := &ec2.ModifyVpcAttributeInput{VpcId: &k[0]}
 		attrs.ToAWS(in, plan, attribute)
-		_, err := cloud.EC2(s).ModifyVpcAttribute(ctx, in)
+		_, err := awsclient.EC2(s).ModifyVpcAttribute(ctx, in)
 		return absent(err)
 	}}
 }
 
 // setVPCTenancy is only asked for the change that EC2 makes in place; see replacesVPC.
-func setVPCTenancy(ctx context.Context, s *cloud.Session, k engine.Key, _, plan *vpc) error {
-	_, err := cloud.EC2(s).ModifyVpcTenancy(ctx, &ec2.ModifyVpcTenancyInput{
+func setVPCTenancy(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *vpc) error {
+	_, err := awsclient.EC2(s).ModifyVpcTenancy(ctx, &ec2.ModifyVpcTenancyInput{
 		VpcId: &k[0], InstanceTenancy: ec2types.VpcTenancy(plan.InstanceTenancy.ValueString()),
 	})
 	return absent(err)
 }
 
 // dropVPCBlock starts to take the present IPv6 block away, unless it is what the plan asks for.
-func dropVPCBlock(ctx context.Context, s *cloud.Session, k engine.Key, prior, plan *vpc) error {
+func dropVPCBlock(ctx context.Context, s *awsclient.Session, k engine.Key, prior, plan *vpc) error {
 	if prior.AssociationID.IsNull() {
 		return nil
 	}
 	if keeps, err := keepsBlock(ctx, s, k, prior, plan); keeps || err != nil {
 		return err
 	}
-	_, err := cloud.EC2(s).DisassociateVpcCidrBlock(ctx, &ec2.DisassociateVpcCidrBlockInput{AssociationId: attrs.Ptr(prior.AssociationID)})
-	if err != nil && !cloud.HasCode(err, "InvalidVpcCidrBlockAssociationID.NotFound") {
+	_, err := awsclient.EC2(s).DisassociateVpcCidrBlock(ctx, &ec2.DisassociateVpcCidrBlockInput{AssociationId: attrs.Ptr(prior.AssociationID)})
+	if err != nil && !awsclient.HasCode(err, "InvalidVpcCidrBlockAssociationID.NotFound") {
 		return err
 	}
 	expect(s, k.String(), "the removal of the IPv6 block", func(m *vpc) bool { return !m.AssociationID.Equal(prior.AssociationID) })
@@ -277,7 +277,7 @@ func dropVPCBlock(ctx context.Context, s *cloud.Session, k engine.Key, prior, pl
 }
 
 // addVPCBlock starts to give the VPC the IPv6 block that the plan asks for, if any.
-func addVPCBlock(ctx context.Context, s *cloud.Session, k engine.Key, prior, plan *vpc) error {
+func addVPCBlock(ctx context.Context, s *awsclient.Session, k engine.Key, prior, plan *vpc) error {
 	in := &ec2.AssociateVpcCidrBlockInput{VpcId: &k[0]}
 	switch {
 	case plan.AmazonProvidedIpv6CidrBlock.ValueBool():
@@ -292,7 +292,7 @@ func addVPCBlock(ctx context.Context, s *cloud.Session, k engine.Key, prior, pla
 	default:
 		return nil
 	}
-	_, err := cloud.EC2(s).AssociateVpcCidrBlock(ctx, in)
+	_, err := awsclient.EC2(s).AssociateVpcCidrBlock(ctx, in)
 	if err == nil {
 		expect(s, k.String(), "the IPv6 block", func(m *vpc) bool {
 			return !m.AssociationID.IsNull() && !m.AssociationID.Equal(prior.AssociationID)
@@ -304,13 +304,13 @@ func addVPCBlock(ctx context.Context, s *cloud.Session, k engine.Key, prior, pla
 // keepsBlock reports whether the VPC has a block of the planned pool and the plan names no other one. EC2 does not
 // show the pool with the VPC, so that after an import the pool looks new; taking the block away for that would
 // cut off everything that uses it.
-func keepsBlock(ctx context.Context, s *cloud.Session, k engine.Key, prior, plan *vpc) (bool, error) {
+func keepsBlock(ctx context.Context, s *awsclient.Session, k engine.Key, prior, plan *vpc) (bool, error) {
 	if prior.AssociationID.IsNull() || prior.AmazonProvidedIpv6CidrBlock.ValueBool() || attrs.Ptr(plan.Ipv6IpamPoolID) == nil ||
 		askedBlock(prior.Ipv6CidrBlock, plan.Ipv6CidrBlock) != nil {
 		return false, nil
 	}
-	p := ec2.NewGetIpamPoolAllocationsPaginator(cloud.EC2(s), &ec2.GetIpamPoolAllocationsInput{IpamPoolId: attrs.Ptr(plan.Ipv6IpamPoolID)})
-	all, err := cloud.All(cloud.Pages(ctx, p, func(o *ec2.GetIpamPoolAllocationsOutput) []ec2types.IpamPoolAllocation { return o.IpamPoolAllocations }))
+	p := ec2.NewGetIpamPoolAllocationsPaginator(awsclient.EC2(s), &ec2.GetIpamPoolAllocationsInput{IpamPoolId: attrs.Ptr(plan.Ipv6IpamPoolID)})
+	all, err := awsclient.All(awsclient.Pages(ctx, p, func(o *ec2.GetIpamPoolAllocationsOutput) []ec2types.IpamPoolAllocation { return o.IpamPoolAllocations }))
 	return slices.ContainsFunc(all, func(a ec2types.IpamPoolAllocation) bool {
 		return aws.ToString(a.ResourceId) == k.String() && aws.ToString(a.Cidr) == prior.Ipv6CidrBlock.ValueString()
 	}), err
@@ -325,8 +325,8 @@ func replacesVPC(prior, plan *vpc) []string {
 	return []string{"instance_tenancy"}
 }
 
-func deleteVPC(ctx context.Context, s *cloud.Session, k engine.Key, _ *vpc) error {
-	_, err := cloud.EC2(s).DeleteVpc(ctx, &ec2.DeleteVpcInput{VpcId: &k[0]})
+func deleteVPC(ctx context.Context, s *awsclient.Session, k engine.Key, _ *vpc) error {
+	_, err := awsclient.EC2(s).DeleteVpc(ctx, &ec2.DeleteVpcInput{VpcId: &k[0]})
 	return obstructed(absent(err), func(ctx context.Context) []engine.Obstacle { return inVPC(ctx, s, k.String()) })
 }
 

@@ -41,11 +41,11 @@ func absent(err error) error {
 // tooFresh tells whether a call does not know the role or policy that it names: one that was made a moment ago is not known
 // everywhere. AWS's own policies always are.
 func tooFresh(err error) bool {
-	return cloud.HasCode(err, noEntity) && !strings.Contains(cloud.Message(err), ":iam::aws:policy/")
+	return awsclient.HasCode(err, noEntity) && !strings.Contains(awsclient.Message(err), ":iam::aws:policy/")
 }
 
 // busy tells whether another change of the same role is under way.
-func busy(err error) bool { return cloud.HasCode(err, "ConcurrentModification") }
+func busy(err error) bool { return awsclient.HasCode(err, "ConcurrentModification") }
 
 // document decodes a policy: IAM answers the JSON as it would stand in a URL.
 func document(p *string) (attrs.Policy, error) {
@@ -58,7 +58,7 @@ func document(p *string) (attrs.Policy, error) {
 
 // listOf lists what live makes of each role of the account. GetAccountAuthorizationDetails is asked once for all types that show a part
 // of a role.
-func listOf[M any](ctx context.Context, s *cloud.Session, live func(iamtypes.RoleDetail) ([]engine.Live[M], error)) iter.Seq2[engine.Live[M], error] {
+func listOf[M any](ctx context.Context, s *awsclient.Session, live func(iamtypes.RoleDetail) ([]engine.Live[M], error)) iter.Seq2[engine.Live[M], error] {
 	return func(yield func(engine.Live[M], error) bool) {
 		all, err := roleDetails(ctx, s)
 		for _, r := range all {
@@ -80,15 +80,15 @@ func listOf[M any](ctx context.Context, s *cloud.Session, live func(iamtypes.Rol
 }
 
 // roleDetails lists the roles of the account. With an error it returns a partial result.
-func roleDetails(ctx context.Context, s *cloud.Session) ([]iamtypes.RoleDetail, error) {
+func roleDetails(ctx context.Context, s *awsclient.Session) ([]iamtypes.RoleDetail, error) {
 	for {
-		all, err := cloud.Memo(s, "iam roles", func() ([]iamtypes.RoleDetail, error) {
-			p := iam.NewGetAccountAuthorizationDetailsPaginator(cloud.IAM(s), &iam.GetAccountAuthorizationDetailsInput{
+		all, err := awsclient.Memo(s, "iam roles", func() ([]iamtypes.RoleDetail, error) {
+			p := iam.NewGetAccountAuthorizationDetailsPaginator(awsclient.IAM(s), &iam.GetAccountAuthorizationDetailsInput{
 				Filter: []iamtypes.EntityType{iamtypes.EntityTypeRole}, MaxItems: aws.Int32(pageSize),
 			})
-			return cloud.All(cloud.Pages(ctx, p, func(o *iam.GetAccountAuthorizationDetailsOutput) []iamtypes.RoleDetail { return o.RoleDetailList }))
+			return awsclient.All(awsclient.Pages(ctx, p, func(o *iam.GetAccountAuthorizationDetailsOutput) []iamtypes.RoleDetail { return o.RoleDetailList }))
 		})
-		if !errors.Is(err, cloud.ErrPageLimit) || cloud.IsLimited(ctx) { // otherwise the limit was another caller's
+		if !errors.Is(err, awsclient.ErrPageLimit) || awsclient.IsLimited(ctx) { // otherwise the limit was another caller's
 			return all, err
 		}
 	}
@@ -96,12 +96,12 @@ func roleDetails(ctx context.Context, s *cloud.Session) ([]iamtypes.RoleDetail, 
 
 // RoleTags writes the tags of roles. IAM compares tag keys without case and keeps the case that was written last.
 var RoleTags = service.Tagger{
-	Remove: func(ctx context.Context, s *cloud.Session, k engine.Key, keys []string) error {
-		_, err := cloud.IAM(s).UntagRole(ctx, &iam.UntagRoleInput{RoleName: &k[0], TagKeys: keys})
+	Remove: func(ctx context.Context, s *awsclient.Session, k engine.Key, keys []string) error {
+		_, err := awsclient.IAM(s).UntagRole(ctx, &iam.UntagRoleInput{RoleName: &k[0], TagKeys: keys})
 		return absent(err)
 	},
-	Set: func(ctx context.Context, s *cloud.Session, k engine.Key, tags markers.Tags) error {
-		_, err := cloud.IAM(s).TagRole(ctx, &iam.TagRoleInput{RoleName: &k[0], Tags: cloud.TagList[iamtypes.Tag](tags)})
+	Set: func(ctx context.Context, s *awsclient.Session, k engine.Key, tags markers.Tags) error {
+		_, err := awsclient.IAM(s).TagRole(ctx, &iam.TagRoleInput{RoleName: &k[0], Tags: awsclient.TagList[iamtypes.Tag](tags)})
 		return absent(err)
 	},
 	IgnoresCase: true,

@@ -48,12 +48,12 @@ func TestListings(t *testing.T) {
 	read := func() ([]*engine.Live[role], []string, []error) {
 		var keys []string
 		var found []*engine.Live[role]
-		roles := cloud.Each(listRoles(t.Context(), s, markers.Filter{}), func(l engine.Live[role]) { found = append(found, &l) })
-		policies := cloud.Each(listRolePolicies(t.Context(), s, markers.Filter{}), func(l engine.Live[rolePolicy]) { keys = append(keys, l.Key.String()) })
-		attachments := cloud.Each(listRolePolicyAttachments(t.Context(), s, markers.Filter{}), func(l engine.Live[rolePolicyAttachment]) { keys = append(keys, l.Key.String()) })
+		roles := awsclient.Each(listRoles(t.Context(), s, markers.Filter{}), func(l engine.Live[role]) { found = append(found, &l) })
+		policies := awsclient.Each(listRolePolicies(t.Context(), s, markers.Filter{}), func(l engine.Live[rolePolicy]) { keys = append(keys, l.Key.String()) })
+		attachments := awsclient.Each(listRolePolicyAttachments(t.Context(), s, markers.Filter{}), func(l engine.Live[rolePolicyAttachment]) { keys = append(keys, l.Key.String()) })
 		return found, keys, []error{roles, policies, attachments}
 	}
-	if _, _, errs := read(); slices.ContainsFunc(errs, func(err error) bool { return !cloud.IsDenied(err) }) {
+	if _, _, errs := read(); slices.ContainsFunc(errs, func(err error) bool { return !awsclient.IsDenied(err) }) {
 		t.Errorf("got %v, want three denials", errs)
 	}
 	live, keys, errs := read()
@@ -72,10 +72,10 @@ func TestListings(t *testing.T) {
 func TestIncompleteListingIsAnError(t *testing.T) {
 	const first = "<RoleDetailList><member><RoleName>app</RoleName></member></RoleDetailList><IsTruncated>true</IsTruncated><Marker>m</Marker>"
 	s, _ := canned.New(t, canned.Answers{"GetAccountAuthorizationDetails": {first, "!Throttling slow down", first}})
-	if _, err := cloud.All(listRolePolicies(t.Context(), s, markers.Filter{})); !cloud.HasCode(err, "Throttling") {
+	if _, err := awsclient.All(listRolePolicies(t.Context(), s, markers.Filter{})); !awsclient.HasCode(err, "Throttling") {
 		t.Errorf("a failed second page gives %v", err)
 	}
-	if _, err := cloud.All(listRolePolicies(cloud.LimitPages(t.Context(), 1), s, markers.Filter{})); !errors.Is(err, cloud.ErrPageLimit) {
+	if _, err := awsclient.All(listRolePolicies(awsclient.LimitPages(t.Context(), 1), s, markers.Filter{})); !errors.Is(err, awsclient.ErrPageLimit) {
 		t.Errorf("a page limit gives %v", err)
 	}
 }
@@ -135,7 +135,7 @@ func TestRolePolicyParents(t *testing.T) {
 	if got, err := rolePolicyParents(t.Context(), s, k); len(got) != 0 || err != nil {
 		t.Errorf("a role that is gone: got %v, %v", got, err)
 	}
-	if _, err := rolePolicyParents(t.Context(), s, k); !cloud.IsDenied(err) {
+	if _, err := rolePolicyParents(t.Context(), s, k); !awsclient.IsDenied(err) {
 		t.Errorf("got %v, want the denial", err)
 	}
 }
@@ -158,11 +158,11 @@ func TestDeleteRole(t *testing.T) {
 	})
 	k := engine.Key{"app"}
 	force := &role{ForceDetach: types.BoolValue(true)}
-	if err := deleteRole(t.Context(), s, k, force); !cloud.IsDenied(err) {
+	if err := deleteRole(t.Context(), s, k, force); !awsclient.IsDenied(err) {
 		t.Errorf("got %v, want the denial", err)
 	}
 	err := deleteRole(t.Context(), s, k, &role{})
-	if _, waited := errors.AsType[engine.Passing](err); !waited || !cloud.HasCode(err, "DeleteConflict") {
+	if _, waited := errors.AsType[engine.Passing](err); !waited || !awsclient.HasCode(err, "DeleteConflict") {
 		t.Errorf("got %v, want the conflict, which may come of policies that have just gone", err)
 	}
 	for _, prior := range []*role{force, {}} { // the second may not see policies

@@ -84,13 +84,13 @@ role has unmanaged policies, unless ` + "`force_detach_policies`" + ` is on.`,
 	},
 	Delete:    deleteRole,
 	Exclusive: true,
-	Exists:    func(err error) bool { return cloud.HasCode(err, "EntityAlreadyExists") },
+	Exists:    func(err error) bool { return awsclient.HasCode(err, "EntityAlreadyExists") },
 	Busy:      busy,
 	TooFresh:  tooFresh,
 })
 
-func getRole(ctx context.Context, s *cloud.Session, k engine.Key) (engine.Live[role], error) {
-	out, err := cloud.IAM(s).GetRole(ctx, &iam.GetRoleInput{RoleName: &k[0]})
+func getRole(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.Live[role], error) {
+	out, err := awsclient.IAM(s).GetRole(ctx, &iam.GetRoleInput{RoleName: &k[0]})
 	if err != nil {
 		return engine.Live[role]{}, absent(err)
 	}
@@ -98,10 +98,10 @@ func getRole(ctx context.Context, s *cloud.Session, k engine.Key) (engine.Live[r
 }
 
 // listRoles joins two listings: ListRoles tells neither tags nor boundary, and the other one neither description nor length of sessions.
-func listRoles(ctx context.Context, s *cloud.Session, _ markers.Filter) iter.Seq2[engine.Live[role], error] {
-	p := iam.NewListRolesPaginator(cloud.IAM(s), &iam.ListRolesInput{MaxItems: aws.Int32(pageSize)})
+func listRoles(ctx context.Context, s *awsclient.Session, _ markers.Filter) iter.Seq2[engine.Live[role], error] {
+	p := iam.NewListRolesPaginator(awsclient.IAM(s), &iam.ListRolesInput{MaxItems: aws.Int32(pageSize)})
 	more := map[string]iamtypes.Role{}
-	err := cloud.Each(cloud.Pages(ctx, p, func(o *iam.ListRolesOutput) []iamtypes.Role { return o.Roles }), func(r iamtypes.Role) {
+	err := awsclient.Each(awsclient.Pages(ctx, p, func(o *iam.ListRolesOutput) []iamtypes.Role { return o.Roles }), func(r iamtypes.Role) {
 		more[aws.ToString(r.RoleName)] = r
 	})
 	if err != nil {
@@ -123,7 +123,7 @@ func liveRole(r iamtypes.Role) (engine.Live[role], error) {
 		return engine.Live[role]{}, err
 	}
 	l := engine.Live[role]{
-		Key: engine.Key{aws.ToString(r.RoleName)}, Tags: cloud.TagMap(r.Tags), Created: aws.ToTime(r.CreateDate),
+		Key: engine.Key{aws.ToString(r.RoleName)}, Tags: awsclient.TagMap(r.Tags), Created: aws.ToTime(r.CreateDate),
 		// Service-linked roles: https://docs.aws.amazon.com/IAM/latest/UserGuide/id_roles_create-service-linked-role.html
 		MadeByAWS: strings.HasPrefix(aws.ToString(r.Path), "/aws-service-role/"),
 	}
@@ -139,34 +139,34 @@ func liveRole(r iamtypes.Role) (engine.Live[role], error) {
 	return l, nil
 }
 
-func createRole(ctx context.Context, s *cloud.Session, plan *role, tags markers.Tags, _ engine.Token) (engine.Key, error) {
+func createRole(ctx context.Context, s *awsclient.Session, plan *role, tags markers.Tags, _ engine.Token) (engine.Key, error) {
 	in := &iam.CreateRoleInput{
-		AssumeRolePolicyDocument: policyText(plan.TrustPolicy), PermissionsBoundary: attrs.Ptr(plan.Boundary), Tags: cloud.TagList[iamtypes.Tag](tags),
+		AssumeRolePolicyDocument: policyText(plan.TrustPolicy), PermissionsBoundary: attrs.Ptr(plan.Boundary), Tags: awsclient.TagList[iamtypes.Tag](tags),
 	}
 	attrs.ToAWS(in, plan)
-	_, err := cloud.IAM(s).CreateRole(ctx, in)
+	_, err := awsclient.IAM(s).CreateRole(ctx, in)
 	return engine.Key{plan.RoleName.ValueString()}, settling(err)
 }
 
-func setRoleTrust(ctx context.Context, s *cloud.Session, k engine.Key, _, plan *role) error {
-	_, err := cloud.IAM(s).UpdateAssumeRolePolicy(ctx, &iam.UpdateAssumeRolePolicyInput{RoleName: &k[0], PolicyDocument: policyText(plan.TrustPolicy)})
+func setRoleTrust(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *role) error {
+	_, err := awsclient.IAM(s).UpdateAssumeRolePolicy(ctx, &iam.UpdateAssumeRolePolicyInput{RoleName: &k[0], PolicyDocument: policyText(plan.TrustPolicy)})
 	return settling(absent(err))
 }
 
 // updateRole says both: UpdateRole resets a session length that it is not told.
-func updateRole(ctx context.Context, s *cloud.Session, k engine.Key, _, plan *role) error {
+func updateRole(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *role) error {
 	in := &iam.UpdateRoleInput{RoleName: &k[0], Description: aws.String("")}
 	attrs.ToAWS(in, plan, "description", "max_session_duration")
-	_, err := cloud.IAM(s).UpdateRole(ctx, in)
+	_, err := awsclient.IAM(s).UpdateRole(ctx, in)
 	return absent(err)
 }
 
-func setRoleBoundary(ctx context.Context, s *cloud.Session, k engine.Key, _, plan *role) error {
+func setRoleBoundary(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *role) error {
 	if boundary := attrs.Ptr(plan.Boundary); boundary != nil {
-		_, err := cloud.IAM(s).PutRolePermissionsBoundary(ctx, &iam.PutRolePermissionsBoundaryInput{RoleName: &k[0], PermissionsBoundary: boundary})
+		_, err := awsclient.IAM(s).PutRolePermissionsBoundary(ctx, &iam.PutRolePermissionsBoundaryInput{RoleName: &k[0], PermissionsBoundary: boundary})
 		return err // not absent: it may be the policy that does not exist
 	}
-	_, err := cloud.IAM(s).DeleteRolePermissionsBoundary(ctx, &iam.DeleteRolePermissionsBoundaryInput{RoleName: &k[0]})
+	_, err := awsclient.IAM(s).DeleteRolePermissionsBoundary(ctx, &iam.DeleteRolePermissionsBoundaryInput{RoleName: &k[0]})
 	return absent(err)
 }
 
@@ -176,7 +176,7 @@ func settling(err error) error {
 	switch {
 	case service.Says(err, "MalformedPolicyDocument", "Invalid principal in policy"):
 		return engine.Passing{Err: err, Within: 2 * time.Minute}
-	case cloud.HasCode(err, "DeleteConflict"):
+	case awsclient.HasCode(err, "DeleteConflict"):
 		return engine.Passing{Err: err, Within: 30 * time.Second}
 	}
 	return err
@@ -184,25 +184,25 @@ func settling(err error) error {
 
 // deleteRole takes the role out of its instance profiles and, where the configuration asked for it, frees it from its policies, if IAM says
 // that these alone keep it. A role that stays, since it may not be deleted or has other policies, goes on serving.
-func deleteRole(ctx context.Context, s *cloud.Session, k engine.Key, prior *role) error {
+func deleteRole(ctx context.Context, s *awsclient.Session, k engine.Key, prior *role) error {
 	in := &iam.DeleteRoleInput{RoleName: &k[0]}
-	_, err := cloud.IAM(s).DeleteRole(ctx, in)
-	if !cloud.HasCode(err, "DeleteConflict") {
+	_, err := awsclient.IAM(s).DeleteRole(ctx, in)
+	if !awsclient.HasCode(err, "DeleteConflict") {
 		return absent(err)
 	}
 	force := prior.ForceDetach.ValueBool()
 	removals, failure := policyRemovals(ctx, s, in.RoleName)
 	switch {
-	case failure != nil && (force || !cloud.IsDenied(failure)): // whoever cannot see the policies has IAM's word
+	case failure != nil && (force || !awsclient.IsDenied(failure)): // whoever cannot see the policies has IAM's word
 		return absent(failure)
 	case len(removals) > 0 && !force:
 		return settling(err)
 	}
-	p := iam.NewListInstanceProfilesForRolePaginator(cloud.IAM(s), &iam.ListInstanceProfilesForRoleInput{RoleName: in.RoleName})
-	profiles := cloud.Pages(ctx, p, func(o *iam.ListInstanceProfilesForRoleOutput) []iamtypes.InstanceProfile { return o.InstanceProfiles })
-	err = cloud.Each(profiles, func(p iamtypes.InstanceProfile) {
+	p := iam.NewListInstanceProfilesForRolePaginator(awsclient.IAM(s), &iam.ListInstanceProfilesForRoleInput{RoleName: in.RoleName})
+	profiles := awsclient.Pages(ctx, p, func(o *iam.ListInstanceProfilesForRoleOutput) []iamtypes.InstanceProfile { return o.InstanceProfiles })
+	err = awsclient.Each(profiles, func(p iamtypes.InstanceProfile) {
 		removals = append(removals, func() error {
-			_, err := cloud.IAM(s).RemoveRoleFromInstanceProfile(ctx, &iam.RemoveRoleFromInstanceProfileInput{InstanceProfileName: p.InstanceProfileName, RoleName: in.RoleName})
+			_, err := awsclient.IAM(s).RemoveRoleFromInstanceProfile(ctx, &iam.RemoveRoleFromInstanceProfileInput{InstanceProfileName: p.InstanceProfileName, RoleName: in.RoleName})
 			return err
 		})
 	})
@@ -210,30 +210,30 @@ func deleteRole(ctx context.Context, s *cloud.Session, k engine.Key, prior *role
 		return absent(err)
 	}
 	for _, remove := range removals {
-		if err := remove(); err != nil && !cloud.HasCode(err, noEntity) { // what has gone already is no error
+		if err := remove(); err != nil && !awsclient.HasCode(err, noEntity) { // what has gone already is no error
 			return err
 		}
 	}
-	_, err = cloud.IAM(s).DeleteRole(ctx, in)
+	_, err = awsclient.IAM(s).DeleteRole(ctx, in)
 	return settling(absent(err))
 }
 
 // policyRemovals are the calls that detach the managed policies of a role and delete its inline ones.
-func policyRemovals(ctx context.Context, s *cloud.Session, role *string) (calls []func() error, _ error) {
-	attached := iam.NewListAttachedRolePoliciesPaginator(cloud.IAM(s), &iam.ListAttachedRolePoliciesInput{RoleName: role})
-	err := cloud.Each(cloud.Pages(ctx, attached, attachedTo), func(p iamtypes.AttachedPolicy) {
+func policyRemovals(ctx context.Context, s *awsclient.Session, role *string) (calls []func() error, _ error) {
+	attached := iam.NewListAttachedRolePoliciesPaginator(awsclient.IAM(s), &iam.ListAttachedRolePoliciesInput{RoleName: role})
+	err := awsclient.Each(awsclient.Pages(ctx, attached, attachedTo), func(p iamtypes.AttachedPolicy) {
 		calls = append(calls, func() error {
-			_, err := cloud.IAM(s).DetachRolePolicy(ctx, &iam.DetachRolePolicyInput{RoleName: role, PolicyArn: p.PolicyArn})
+			_, err := awsclient.IAM(s).DetachRolePolicy(ctx, &iam.DetachRolePolicyInput{RoleName: role, PolicyArn: p.PolicyArn})
 			return err
 		})
 	})
 	if err != nil {
 		return calls, err
 	}
-	inline := iam.NewListRolePoliciesPaginator(cloud.IAM(s), &iam.ListRolePoliciesInput{RoleName: role})
-	err = cloud.Each(cloud.Pages(ctx, inline, func(o *iam.ListRolePoliciesOutput) []string { return o.PolicyNames }), func(name string) {
+	inline := iam.NewListRolePoliciesPaginator(awsclient.IAM(s), &iam.ListRolePoliciesInput{RoleName: role})
+	err = awsclient.Each(awsclient.Pages(ctx, inline, func(o *iam.ListRolePoliciesOutput) []string { return o.PolicyNames }), func(name string) {
 		calls = append(calls, func() error {
-			_, err := cloud.IAM(s).DeleteRolePolicy(ctx, &iam.DeleteRolePolicyInput{RoleName: role, PolicyName: &name})
+			_, err := awsclient.IAM(s).DeleteRolePolicy(ctx, &iam.DeleteRolePolicyInput{RoleName: role, PolicyName: &name})
 			return err
 		})
 	})

@@ -62,15 +62,15 @@ The role's ownership tags protect it.`,
 	TooFresh: tooFresh,
 })
 
-func getRolePolicy(ctx context.Context, s *cloud.Session, k engine.Key) (engine.Live[rolePolicy], error) {
-	out, err := cloud.IAM(s).GetRolePolicy(ctx, &iam.GetRolePolicyInput{RoleName: &k[0], PolicyName: &k[1]})
+func getRolePolicy(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.Live[rolePolicy], error) {
+	out, err := awsclient.IAM(s).GetRolePolicy(ctx, &iam.GetRolePolicyInput{RoleName: &k[0], PolicyName: &k[1]})
 	if err != nil {
 		return engine.Live[rolePolicy]{}, absent(err)
 	}
 	return liveRolePolicy(aws.ToString(out.RoleName), aws.ToString(out.PolicyName), out.PolicyDocument)
 }
 
-func listRolePolicies(ctx context.Context, s *cloud.Session, _ markers.Filter) iter.Seq2[engine.Live[rolePolicy], error] {
+func listRolePolicies(ctx context.Context, s *awsclient.Session, _ markers.Filter) iter.Seq2[engine.Live[rolePolicy], error] {
 	return listOf(ctx, s, func(r iamtypes.RoleDetail) (all []engine.Live[rolePolicy], _ error) {
 		for _, p := range r.RolePolicyList {
 			l, err := liveRolePolicy(aws.ToString(r.RoleName), aws.ToString(p.PolicyName), p.PolicyDocument)
@@ -90,26 +90,26 @@ func liveRolePolicy(role, name string, text *string) (engine.Live[rolePolicy], e
 	}}, err
 }
 
-func createRolePolicy(ctx context.Context, s *cloud.Session, plan *rolePolicy, _ markers.Tags, _ engine.Token) (engine.Key, error) {
+func createRolePolicy(ctx context.Context, s *awsclient.Session, plan *rolePolicy, _ markers.Tags, _ engine.Token) (engine.Key, error) {
 	in := &iam.PutRolePolicyInput{}
 	attrs.ToAWS(in, plan)
 	in.PolicyDocument = policyText(plan.PolicyDocument)
-	_, err := cloud.IAM(s).PutRolePolicy(ctx, in)
+	_, err := awsclient.IAM(s).PutRolePolicy(ctx, in)
 	return engine.Key{plan.RoleName.ValueString(), plan.PolicyName.ValueString()}, err
 }
 
 // setRolePolicy makes the same call, which replaces a policy that is there.
-func setRolePolicy(ctx context.Context, s *cloud.Session, _ engine.Key, _, plan *rolePolicy) error {
+func setRolePolicy(ctx context.Context, s *awsclient.Session, _ engine.Key, _, plan *rolePolicy) error {
 	_, err := createRolePolicy(ctx, s, plan, nil, "")
 	return absent(err)
 }
 
-func deleteRolePolicy(ctx context.Context, s *cloud.Session, k engine.Key, _ *rolePolicy) error {
-	_, err := cloud.IAM(s).DeleteRolePolicy(ctx, &iam.DeleteRolePolicyInput{RoleName: &k[0], PolicyName: &k[1]})
+func deleteRolePolicy(ctx context.Context, s *awsclient.Session, k engine.Key, _ *rolePolicy) error {
+	_, err := awsclient.IAM(s).DeleteRolePolicy(ctx, &iam.DeleteRolePolicyInput{RoleName: &k[0], PolicyName: &k[1]})
 	return absent(err)
 }
 
-func rolePolicyParents(ctx context.Context, s *cloud.Session, k engine.Key) ([]engine.Parent, error) {
+func rolePolicyParents(ctx context.Context, s *awsclient.Session, k engine.Key) ([]engine.Parent, error) {
 	l, err := getRole(ctx, s, k[:1])
 	if errors.Is(err, engine.ErrNotFound) {
 		return nil, nil
@@ -153,9 +153,9 @@ The role's ownership tags protect the attachment.`,
 })
 
 // getRolePolicyAttachment searches the role's attachments: no call reads one.
-func getRolePolicyAttachment(ctx context.Context, s *cloud.Session, k engine.Key) (engine.Live[rolePolicyAttachment], error) {
-	p := iam.NewListAttachedRolePoliciesPaginator(cloud.IAM(s), &iam.ListAttachedRolePoliciesInput{RoleName: &k[0], MaxItems: aws.Int32(pageSize)})
-	for policy, err := range cloud.Pages(ctx, p, attachedTo) {
+func getRolePolicyAttachment(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.Live[rolePolicyAttachment], error) {
+	p := iam.NewListAttachedRolePoliciesPaginator(awsclient.IAM(s), &iam.ListAttachedRolePoliciesInput{RoleName: &k[0], MaxItems: aws.Int32(pageSize)})
+	for policy, err := range awsclient.Pages(ctx, p, attachedTo) {
 		if err != nil {
 			return engine.Live[rolePolicyAttachment]{}, absent(err)
 		}
@@ -170,7 +170,7 @@ func attachedTo(page *iam.ListAttachedRolePoliciesOutput) []iamtypes.AttachedPol
 	return page.AttachedPolicies
 }
 
-func listRolePolicyAttachments(ctx context.Context, s *cloud.Session, _ markers.Filter) iter.Seq2[engine.Live[rolePolicyAttachment], error] {
+func listRolePolicyAttachments(ctx context.Context, s *awsclient.Session, _ markers.Filter) iter.Seq2[engine.Live[rolePolicyAttachment], error] {
 	return listOf(ctx, s, func(r iamtypes.RoleDetail) (all []engine.Live[rolePolicyAttachment], _ error) {
 		for _, p := range r.AttachedManagedPolicies {
 			all = append(all, liveRolePolicyAttachment(aws.ToString(r.RoleName), aws.ToString(p.PolicyArn)))
@@ -187,15 +187,15 @@ func liveRolePolicyAttachment(role, policy string) engine.Live[rolePolicyAttachm
 }
 
 func createRolePolicyAttachment(
-	ctx context.Context, s *cloud.Session, plan *rolePolicyAttachment, _ markers.Tags, _ engine.Token,
+	ctx context.Context, s *awsclient.Session, plan *rolePolicyAttachment, _ markers.Tags, _ engine.Token,
 ) (engine.Key, error) {
 	in := &iam.AttachRolePolicyInput{}
 	attrs.ToAWS(in, plan)
-	_, err := cloud.IAM(s).AttachRolePolicy(ctx, in)
+	_, err := awsclient.IAM(s).AttachRolePolicy(ctx, in)
 	return engine.Key{plan.RoleName.ValueString(), plan.PolicyArn.ValueString()}, err
 }
 
-func deleteRolePolicyAttachment(ctx context.Context, s *cloud.Session, k engine.Key, _ *rolePolicyAttachment) error {
-	_, err := cloud.IAM(s).DetachRolePolicy(ctx, &iam.DetachRolePolicyInput{RoleName: &k[0], PolicyArn: &k[1]})
+func deleteRolePolicyAttachment(ctx context.Context, s *awsclient.Session, k engine.Key, _ *rolePolicyAttachment) error {
+	_, err := awsclient.IAM(s).DetachRolePolicy(ctx, &iam.DetachRolePolicyInput{RoleName: &k[0], PolicyArn: &k[1]})
 	return absent(err)
 }

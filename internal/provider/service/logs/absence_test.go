@@ -16,7 +16,7 @@ import (
 func TestFailedCredentialsAreNotAbsence(t *testing.T) {
 	missing := &smithy.GenericAPIError{Code: "ResourceNotFoundException"}
 	for _, failure := range []error{missing, &smithy.OperationError{ServiceID: "SSO", OperationName: "GetRoleCredentials", Err: missing}} {
-		s := cloud.New(aws.Config{
+		s := awsclient.New(aws.Config{
 			BaseEndpoint: aws.String("http://127.0.0.1"), Retryer: func() aws.Retryer { return aws.NopRetryer{} },
 			Credentials: aws.CredentialsProviderFunc(func(context.Context) (aws.Credentials, error) { return aws.Credentials{}, failure }),
 		}, "111122223333", "eu-west-1")

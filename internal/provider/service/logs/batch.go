@@ -24,9 +24,9 @@ type described struct {
 
 // findInBatch is findLogGroup with one call for concurrent requests. If that fails, as it may under a policy that
 // names log groups, each request makes its own.
-func findInBatch(ctx context.Context, s *cloud.Session, name string) (logstypes.LogGroup, error) {
+func findInBatch(ctx context.Context, s *awsclient.Session, name string) (logstypes.LogGroup, error) {
 	limits := batch.Limits{Size: namesAtOnce, Wait: service.BatchWait}
-	found, err := cloud.Kept[batch.Group[string, described]](s).Do(ctx, name, limits,
+	found, err := awsclient.Kept[batch.Group[string, described]](s).Do(ctx, name, limits,
 		func(ctx context.Context, names []string) (map[string]described, error) {
 			return describeNames(ctx, s, names)
 		})
@@ -40,7 +40,7 @@ func findInBatch(ctx context.Context, s *cloud.Session, name string) (logstypes.
 }
 
 // describeNames reads one page. AWS omits the groups that do not exist, which proves absence only if no page follows.
-func describeNames(ctx context.Context, s *cloud.Session, names []string) (map[string]described, error) {
+func describeNames(ctx context.Context, s *awsclient.Session, names []string) (map[string]described, error) {
 	if len(names) == 1 {
 		return nil, nil
 	}

@@ -94,7 +94,7 @@ every plan then as a change back.`,
 	},
 	Delete:    deleteLogGroup,
 	Exclusive: true,
-	Exists:    func(err error) bool { return cloud.HasCode(err, "ResourceAlreadyExistsException") },
+	Exists:    func(err error) bool { return awsclient.HasCode(err, "ResourceAlreadyExistsException") },
 	Busy:      busy,
 	TooFresh:  tooFresh,
 })
@@ -112,20 +112,20 @@ func (r retention) ValidateInt64(ctx context.Context, req validator.Int64Request
 	}
 }
 
-func api(s *cloud.Session) *cloudwatchlogs.Client {
-	return cloud.Client(s, "logs", func(c aws.Config) *cloudwatchlogs.Client { return cloudwatchlogs.NewFromConfig(c) })
+func api(s *awsclient.Session) *cloudwatchlogs.Client {
+	return awsclient.Client(s, "logs", func(c aws.Config) *cloudwatchlogs.Client { return cloudwatchlogs.NewFromConfig(c) })
 }
 
 func absent(err error) error { return service.Absent(err, "ResourceNotFoundException") }
 
 // busy tells whether another change of the same object, a deletion among them, is under way. A quota that is used up
 // (LimitExceededException) does not pass by itself.
-func busy(err error) bool { return cloud.HasCode(err, "OperationAbortedException") }
+func busy(err error) bool { return awsclient.HasCode(err, "OperationAbortedException") }
 
 // tooFresh tells whether a policy that goes by tags may not have heard of those of a new group yet: its retention is what follows the create.
-func tooFresh(err error) bool { return cloud.DeniedAction(err) == "logs:PutRetentionPolicy" }
+func tooFresh(err error) bool { return awsclient.DeniedAction(err) == "logs:PutRetentionPolicy" }
 
-func getLogGroup(ctx context.Context, s *cloud.Session, k engine.Key) (engine.Live[logGroup], error) {
+func getLogGroup(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.Live[logGroup], error) {
 	g, err := findInBatch(ctx, s, k.String())
 	if err != nil {
 		return engine.Live[logGroup]{}, err
@@ -135,7 +135,7 @@ func getLogGroup(ctx context.Context, s *cloud.Session, k engine.Key) (engine.Li
 }
 
 // findLogGroup searches the groups whose names begin with name, for no call reads one.
-func findLogGroup(ctx context.Context, s *cloud.Session, name string) (logstypes.LogGroup, error) {
+func findLogGroup(ctx context.Context, s *awsclient.Session, name string) (logstypes.LogGroup, error) {
 	for g, err := range describeLogGroups(ctx, s, &name) {
 		if err != nil || aws.ToString(g.LogGroupName) == name {
 			return g, absent(err)
@@ -149,14 +149,14 @@ func noSuchGroup(name string) error {
 }
 
 // describeLogGroups yields the groups whose names begin with prefix, all where it is nil.
-func describeLogGroups(ctx context.Context, s *cloud.Session, prefix *string) iter.Seq2[logstypes.LogGroup, error] {
+func describeLogGroups(ctx context.Context, s *awsclient.Session, prefix *string) iter.Seq2[logstypes.LogGroup, error] {
 	p := cloudwatchlogs.NewDescribeLogGroupsPaginator(api(s), &cloudwatchlogs.DescribeLogGroupsInput{LogGroupNamePrefix: prefix})
-	return cloud.Pages(ctx, p, func(o *cloudwatchlogs.DescribeLogGroupsOutput) []logstypes.LogGroup { return o.LogGroups })
+	return awsclient.Pages(ctx, p, func(o *cloudwatchlogs.DescribeLogGroupsOutput) []logstypes.LogGroup { return o.LogGroups })
 }
 
 // listLogGroups leaves the tags out, which fillLogGroup adds.
-func listLogGroups(ctx context.Context, s *cloud.Session, _ markers.Filter) iter.Seq2[engine.Live[logGroup], error] {
-	return cloud.Map(describeLogGroups(ctx, s, nil), func(g logstypes.LogGroup) (engine.Live[logGroup], error) {
+func listLogGroups(ctx context.Context, s *awsclient.Session, _ markers.Filter) iter.Seq2[engine.Live[logGroup], error] {
+	return awsclient.Map(describeLogGroups(ctx, s, nil), func(g logstypes.LogGroup) (engine.Live[logGroup], error) {
 		l := liveLogGroup(g)
 		l.Partial = true
 		return l, nil
@@ -164,7 +164,7 @@ func listLogGroups(ctx context.Context, s *cloud.Session, _ markers.Filter) iter
 }
 
 // fillLogGroup adds the tags, which takes a call for each group.
-func fillLogGroup(ctx context.Context, s *cloud.Session, l *engine.Live[logGroup]) error {
+func fillLogGroup(ctx context.Context, s *awsclient.Session, l *engine.Live[logGroup]) error {
 	out, err := api(s).ListTagsForResource(ctx, &cloudwatchlogs.ListTagsForResourceInput{ResourceArn: attrs.Ptr(l.Model.ARN)})
 	if err != nil {
 		return absent(err)
@@ -195,7 +195,7 @@ func liveLogGroup(g logstypes.LogGroup) engine.Live[logGroup] {
 
 // groupTags writes the tags of log groups, which the ARN names without its end ":*".
 var groupTags = service.Tagger{
-	Remove: func(ctx context.Context, s *cloud.Session, k engine.Key, keys []string) error {
+	Remove: func(ctx context.Context, s *awsclient.Session, k engine.Key, keys []string) error {
 		arn, err := groupARN(ctx, s, k)
 		if err != nil {
 			return err
@@ -203,7 +203,7 @@ var groupTags = service.Tagger{
 		_, err = api(s).UntagResource(ctx, &cloudwatchlogs.UntagResourceInput{ResourceArn: &arn, TagKeys: keys})
 		return absent(err)
 	},
-	Set: func(ctx context.Context, s *cloud.Session, k engine.Key, tags markers.Tags) error {
+	Set: func(ctx context.Context, s *awsclient.Session, k engine.Key, tags markers.Tags) error {
 		arn, err := groupARN(ctx, s, k)
 		if err != nil {
 			return err
@@ -215,7 +215,7 @@ var groupTags = service.Tagger{
 
 // groupARN names a log group for the calls about tags. Where the provider was told not to ask for the account, the group
 // tells.
-func groupARN(ctx context.Context, s *cloud.Session, k engine.Key) (string, error) {
+func groupARN(ctx context.Context, s *awsclient.Session, k engine.Key) (string, error) {
 	if s.Account != "" {
 		return fmt.Sprintf("arn:%s:logs:%s:%s:log-group:%s", s.Partition, s.Region, s.Account, k), nil
 	}
@@ -224,14 +224,14 @@ func groupARN(ctx context.Context, s *cloud.Session, k engine.Key) (string, erro
 }
 
 // createLogGroup leaves it to the engine to set the retention next.
-func createLogGroup(ctx context.Context, s *cloud.Session, plan *logGroup, tags markers.Tags, _ engine.Token) (engine.Key, error) {
+func createLogGroup(ctx context.Context, s *awsclient.Session, plan *logGroup, tags markers.Tags, _ engine.Token) (engine.Key, error) {
 	in := &cloudwatchlogs.CreateLogGroupInput{Tags: tags}
 	attrs.ToAWS(in, plan)
 	_, err := api(s).CreateLogGroup(ctx, in)
 	return engine.Key{plan.LogGroupName.ValueString()}, err
 }
 
-func setRetention(ctx context.Context, s *cloud.Session, k engine.Key, _, plan *logGroup) error {
+func setRetention(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *logGroup) error {
 	var err error
 	if days := int32(plan.Retention.ValueInt64()); days > 0 { // #nosec G115 -- one of AWS's steps
 		_, err = api(s).PutRetentionPolicy(ctx, &cloudwatchlogs.PutRetentionPolicyInput{LogGroupName: &k[0], RetentionInDays: &days})
@@ -242,7 +242,7 @@ func setRetention(ctx context.Context, s *cloud.Session, k engine.Key, _, plan *
 }
 
 // setGroupKey need not return errors bare: a key that is missing is an InvalidParameterException.
-func setGroupKey(ctx context.Context, s *cloud.Session, k engine.Key, _, plan *logGroup) error {
+func setGroupKey(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *logGroup) error {
 	var err error
 	if key := attrs.Ptr(plan.KmsKeyID); key != nil {
 		_, err = api(s).AssociateKmsKey(ctx, &cloudwatchlogs.AssociateKmsKeyInput{LogGroupName: &k[0], KmsKeyId: key})
@@ -252,14 +252,14 @@ func setGroupKey(ctx context.Context, s *cloud.Session, k engine.Key, _, plan *l
 	return absent(err)
 }
 
-func setProtection(ctx context.Context, s *cloud.Session, k engine.Key, _, plan *logGroup) error {
+func setProtection(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *logGroup) error {
 	_, err := api(s).PutLogGroupDeletionProtection(ctx, &cloudwatchlogs.PutLogGroupDeletionProtectionInput{
 		LogGroupIdentifier: &k[0], DeletionProtectionEnabled: aws.Bool(plan.DeletionProtectionEnabled.ValueBool()),
 	})
 	return absent(err)
 }
 
-func deleteLogGroup(ctx context.Context, s *cloud.Session, k engine.Key, _ *logGroup) error {
+func deleteLogGroup(ctx context.Context, s *awsclient.Session, k engine.Key, _ *logGroup) error {
 	_, err := api(s).DeleteLogGroup(ctx, &cloudwatchlogs.DeleteLogGroupInput{LogGroupName: &k[0]})
 	return absent(err)
 }

@@ -132,7 +132,7 @@ func TestTags(t *testing.T) {
 	if err := groupTags.Write(t.Context(), s, k, markers.Tags{"a": "1"}, nil); err != nil {
 		t.Error(err)
 	}
-	if err := groupTags.Write(t.Context(), s, k, markers.Tags{"a": "1"}, nil); !cloud.IsDenied(err) {
+	if err := groupTags.Write(t.Context(), s, k, markers.Tags{"a": "1"}, nil); !awsclient.IsDenied(err) {
 		t.Errorf("got %v, want the denial", err)
 	}
 	const ask = `DescribeLogGroups {"logGroupNamePrefix":"app"}`

@@ -34,7 +34,7 @@ func (q *pollQueue) wait(ctx context.Context) error {
 }
 
 // propagating describes the change or the deletion of a zone or a record while it has not reached all name servers.
-func propagating(ctx context.Context, s *cloud.Session, k engine.Key) (string, error) {
+func propagating(ctx context.Context, s *awsclient.Session, k engine.Key) (string, error) {
 	for _, object := range []string{k.String(), deleted(k)} {
 		if _, reason, err := arrival(ctx, s, object); reason != "" || err != nil {
 			return reason, err
@@ -43,6 +43,6 @@ func propagating(ctx context.Context, s *cloud.Session, k engine.Key) (string, e
 	return "", nil
 }
 
-func recordPropagating(ctx context.Context, s *cloud.Session, k engine.Key) (string, error) {
+func recordPropagating(ctx context.Context, s *awsclient.Session, k engine.Key) (string, error) {
 	return propagating(ctx, s, canonicalRecord(s, k))
 }

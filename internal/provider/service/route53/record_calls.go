@@ -21,7 +21,7 @@ import (
 )
 
 // canonicalRecord completes a relative name, once a call has told the zone's.
-func canonicalRecord(s *cloud.Session, k engine.Key) engine.Key {
+func canonicalRecord(s *awsclient.Session, k engine.Key) engine.Key {
 	id := zoneID(k[0])
 	name := attrs.CanonicalName(k[1])
 	if zone := remember(s).zoneName(id); zone != "" {
@@ -31,12 +31,12 @@ func canonicalRecord(s *cloud.Session, k engine.Key) engine.Key {
 }
 
 // place asks for the zone of a key and returns the key in its canonical spelling.
-func place(ctx context.Context, s *cloud.Session, k engine.Key) (engine.Key, error) {
+func place(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.Key, error) {
 	_, err := askZoneName(ctx, s, zoneID(k[0]))
 	return canonicalRecord(s, k), absent(err)
 }
 
-func getRecord(ctx context.Context, s *cloud.Session, k engine.Key) (engine.Live[record], error) {
+func getRecord(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.Live[record], error) {
 	at, err := place(ctx, s, k)
 	if err != nil {
 		return engine.Live[record]{}, err
@@ -53,7 +53,7 @@ func getRecord(ctx context.Context, s *cloud.Session, k engine.Key) (engine.Live
 }
 
 // findRecord reads one record by its canonical key, past every memory.
-func findRecord(ctx context.Context, s *cloud.Session, at engine.Key) (*r53types.ResourceRecordSet, error) {
+func findRecord(ctx context.Context, s *awsclient.Session, at engine.Key) (*r53types.ResourceRecordSet, error) {
 	in := &route53.ListResourceRecordSetsInput{
 		HostedZoneId: &at[0], StartRecordName: &at[1], StartRecordType: r53types.RRType(at[2]),
 		MaxItems: aws.Int32(100), // the records of one name and type differ in their set identifiers
@@ -73,9 +73,9 @@ func findRecord(ctx context.Context, s *cloud.Session, at engine.Key) (*r53types
 	return nil, fmt.Errorf("%w: the zone has no such record", engine.ErrNotFound)
 }
 
-func recordsOf(ctx context.Context, s *cloud.Session, in *route53.ListResourceRecordSetsInput) iter.Seq2[r53types.ResourceRecordSet, error] {
+func recordsOf(ctx context.Context, s *awsclient.Session, in *route53.ListResourceRecordSetsInput) iter.Seq2[r53types.ResourceRecordSet, error] {
 	p := route53.NewListResourceRecordSetsPaginator(api(s), in)
-	all := cloud.Pages(ctx, p, func(o *route53.ListResourceRecordSetsOutput) []r53types.ResourceRecordSet {
+	all := awsclient.Pages(ctx, p, func(o *route53.ListResourceRecordSetsOutput) []r53types.ResourceRecordSet {
 		return o.ResourceRecordSets
 	})
 	return func(yield func(r53types.ResourceRecordSet, error) bool) {
@@ -87,19 +87,19 @@ func recordsOf(ctx context.Context, s *cloud.Session, in *route53.ListResourceRe
 	}
 }
 
-func listRecords(ctx context.Context, s *cloud.Session, k engine.Key) iter.Seq2[engine.Live[record], error] {
+func listRecords(ctx context.Context, s *awsclient.Session, k engine.Key) iter.Seq2[engine.Live[record], error] {
 	at, err := place(ctx, s, k)
 	if err != nil {
 		return func(yield func(engine.Live[record], error) bool) { yield(engine.Live[record]{}, err) }
 	}
-	return cloud.Map(recordsOf(ctx, s, &route53.ListResourceRecordSetsInput{HostedZoneId: &at[0]}), func(r r53types.ResourceRecordSet) (engine.Live[record], error) {
+	return awsclient.Map(recordsOf(ctx, s, &route53.ListResourceRecordSetsInput{HostedZoneId: &at[0]}), func(r r53types.ResourceRecordSet) (engine.Live[record], error) {
 		name := attrs.CanonicalName(aws.ToString(r.Name))
 		return liveRecord(engine.Key{at[0], name, string(r.Type), aws.ToString(r.SetIdentifier)}, r), nil
 	})
 }
 
 // change makes changes of one zone's records, all or none, for which an object is to wait.
-func change(ctx context.Context, s *cloud.Session, zone, object string, changes ...r53types.Change) error {
+func change(ctx context.Context, s *awsclient.Session, zone, object string, changes ...r53types.Change) error {
 	out, err := api(s).ChangeResourceRecordSets(ctx, &route53.ChangeResourceRecordSetsInput{
 		HostedZoneId: &zone, ChangeBatch: &r53types.ChangeBatch{Changes: changes},
 	})
@@ -121,12 +121,12 @@ func recordExists(err error) bool { return service.Says(err, refused, "but it al
 // recordTooFresh waits a moment for a zone that was just made, and for a record of another type, such as the CNAME in place of which this one
 // comes: the same run may be deleting it.
 func recordTooFresh(err error) bool {
-	return cloud.HasCode(err, noZone) || service.Says(err, refused, "conflict")
+	return awsclient.HasCode(err, noZone) || service.Says(err, refused, "conflict")
 }
 
 // createRecord never overwrites: Route 53 refuses the CREATE of what is there. That it does not know the zone is an error as
 // others are: of a new zone it passes.
-func createRecord(ctx context.Context, s *cloud.Session, plan *record, _ markers.Tags, _ engine.Token) (engine.Key, error) {
+func createRecord(ctx context.Context, s *awsclient.Session, plan *record, _ markers.Tags, _ engine.Token) (engine.Key, error) {
 	k := engine.Key{plan.ZoneID.ValueString(), plan.Name.ValueString(), plan.Type.ValueString(), plan.SetIdentifier.ValueString()}
 	if _, err := askZoneName(ctx, s, zoneID(k[0])); err != nil {
 		return nil, err
@@ -141,7 +141,7 @@ func createRecord(ctx context.Context, s *cloud.Session, plan *record, _ markers
 
 // setRecord replaces the record in one step where its routing policy becomes another: Route 53 would take an UPSERT for the
 // create of a record that conflicts with the old one.
-func setRecord(ctx context.Context, s *cloud.Session, k engine.Key, prior, plan *record) error {
+func setRecord(ctx context.Context, s *awsclient.Session, k engine.Key, prior, plan *record) error {
 	at, err := place(ctx, s, k)
 	if err != nil {
 		return err
@@ -163,7 +163,7 @@ func setRecord(ctx context.Context, s *cloud.Session, k engine.Key, prior, plan 
 
 // deleteRecord reads the record first: Route 53 deletes only what is told to the letter. The zone's own NS and SOA records
 // stay.
-func deleteRecord(ctx context.Context, s *cloud.Session, k engine.Key, _ *record) error {
+func deleteRecord(ctx context.Context, s *awsclient.Session, k engine.Key, _ *record) error {
 	at, err := place(ctx, s, k)
 	if err != nil {
 		return err
@@ -183,7 +183,7 @@ func deleteRecord(ctx context.Context, s *cloud.Session, k engine.Key, _ *record
 	return absent(err)
 }
 
-func recordParents(ctx context.Context, s *cloud.Session, k engine.Key) ([]engine.Parent, error) {
+func recordParents(ctx context.Context, s *awsclient.Session, k engine.Key) ([]engine.Parent, error) {
 	id := zoneID(k[0])
 	tags, err := readTagsInBatch(ctx, s, id)
 	switch {

@@ -30,8 +30,8 @@ const changeLimit = 30 * time.Minute
 
 const noZone = "NoSuchHostedZone"
 
-func api(s *cloud.Session) *route53.Client {
-	return cloud.Client(s, "route53", func(c aws.Config) *route53.Client { return route53.NewFromConfig(c) })
+func api(s *awsclient.Session) *route53.Client {
+	return awsclient.Client(s, "route53", func(c aws.Config) *route53.Client { return route53.NewFromConfig(c) })
 }
 
 func absent(err error) error { return service.Absent(err, noZone) }
@@ -54,7 +54,7 @@ type memory struct {
 	polls    pollQueue
 }
 
-func remember(s *cloud.Session) *memory { return cloud.Kept[memory](s) }
+func remember(s *awsclient.Session) *memory { return awsclient.Kept[memory](s) }
 
 // zoneName is the canonical name of a zone, "" until a call has told it.
 func (m *memory) zoneName(id string) string {
@@ -65,11 +65,11 @@ func (m *memory) zoneName(id string) string {
 
 // askZoneName returns the canonical name of a zone, asking for it once a session. The zone may be another object than the one at
 // hand: its absence is not that object's.
-func askZoneName(ctx context.Context, s *cloud.Session, id string) (string, error) {
+func askZoneName(ctx context.Context, s *awsclient.Session, id string) (string, error) {
 	if name := remember(s).zoneName(id); name != "" {
 		return name, nil
 	}
-	return cloud.Memo(s, "route53 zone "+id, func() (string, error) {
+	return awsclient.Memo(s, "route53 zone "+id, func() (string, error) {
 		out, err := api(s).GetHostedZone(ctx, &route53.GetHostedZoneInput{Id: &id})
 		if err != nil {
 			return "", err
@@ -85,14 +85,14 @@ func askZoneName(ctx context.Context, s *cloud.Session, id string) (string, erro
 func deleted(k engine.Key) string { return "deletion of " + k.String() }
 
 // changed records the change that an object is to wait for.
-func changed(s *cloud.Session, object string, c *r53types.ChangeInfo) {
+func changed(s *awsclient.Session, object string, c *r53types.ChangeInfo) {
 	if c != nil && c.Id != nil && c.Status != r53types.ChangeStatusInsync {
 		remember(s).changes.Store(object, strings.TrimPrefix(*c.Id, "/change/"))
 	}
 }
 
 // arrival says whether the last change that this session made of an object is still on its way to the name servers.
-func arrival(ctx context.Context, s *cloud.Session, object string) (engine.State, string, error) {
+func arrival(ctx context.Context, s *awsclient.Session, object string) (engine.State, string, error) {
 	found, _ := remember(s).changes.Load(object)
 	id, _ := found.(string)
 	if id == "" {
@@ -103,7 +103,7 @@ func arrival(ctx context.Context, s *cloud.Session, object string) (engine.State
 	}
 	out, err := api(s).GetChange(ctx, &route53.GetChangeInput{Id: &id})
 	switch {
-	case cloud.HasCode(err, "NoSuchChange"): // AWS forgets changes that have long arrived
+	case awsclient.HasCode(err, "NoSuchChange"): // AWS forgets changes that have long arrived
 	case err != nil:
 		return engine.Ready, "", fmt.Errorf("asking for the change %s: %w", id, err)
 	case out.ChangeInfo.Status != r53types.ChangeStatusInsync:
@@ -119,7 +119,7 @@ const tagsPage = 10
 // zoneTags writes the tags of zones. Marker keys are set first, all in one call, so that a zone that was cut off between two has its
 // whole marker or no tag.
 var zoneTags = service.Tagger{
-	Remove: func(ctx context.Context, s *cloud.Session, k engine.Key, keys []string) error {
+	Remove: func(ctx context.Context, s *awsclient.Session, k engine.Key, keys []string) error {
 		for some := range slices.Chunk(keys, tagsPage) {
 			if err := changeTags(ctx, s, k, nil, some); err != nil {
 				return err
@@ -127,9 +127,9 @@ var zoneTags = service.Tagger{
 		}
 		return nil
 	},
-	Set: func(ctx context.Context, s *cloud.Session, k engine.Key, tags markers.Tags) error {
+	Set: func(ctx context.Context, s *awsclient.Session, k engine.Key, tags markers.Tags) error {
 		marked := func(t r53types.Tag) bool { return markers.IsKey(aws.ToString(t.Key), false) }
-		all := cloud.TagList[r53types.Tag](tags)
+		all := awsclient.TagList[r53types.Tag](tags)
 		others := slices.DeleteFunc(slices.Clone(all), marked)
 		marker := slices.DeleteFunc(all, func(t r53types.Tag) bool { return !marked(t) })
 		for some := range slices.Chunk(append(marker, others...), tagsPage) {
@@ -141,7 +141,7 @@ var zoneTags = service.Tagger{
 	},
 }
 
-func changeTags(ctx context.Context, s *cloud.Session, k engine.Key, add []r53types.Tag, remove []string) error {
+func changeTags(ctx context.Context, s *awsclient.Session, k engine.Key, add []r53types.Tag, remove []string) error {
 	_, err := api(s).ChangeTagsForResource(ctx, &route53.ChangeTagsForResourceInput{
 		ResourceType: r53types.TagResourceTypeHostedzone, ResourceId: &k[0], AddTags: add, RemoveTagKeys: remove,
 	})
@@ -152,7 +152,7 @@ type tagReads = batch.Group[string, map[string]string]
 
 // readTagsInBatch reads a zone's tags once for the records that ask at the same time. The call starts after each of
 // them has asked.
-func readTagsInBatch(ctx context.Context, s *cloud.Session, id string) (map[string]string, error) {
+func readTagsInBatch(ctx context.Context, s *awsclient.Session, id string) (map[string]string, error) {
 	kept, _ := remember(s).tagReads.LoadOrStore(id, new(tagReads))
 	group, _ := kept.(*tagReads)
 	return group.Do(ctx, id, batch.Limits{Wait: service.BatchWait}, func(ctx context.Context, _ []string) (map[string]map[string]string, error) {

@@ -134,7 +134,7 @@ func TestListZones(t *testing.T) {
 				}
 			}
 		}
-		if last != tt.last || !cloud.IsDenied(failure) {
+		if last != tt.last || !awsclient.IsDenied(failure) {
 			t.Errorf("%s: got %s, %v; want %s and the denial", name, last, failure, tt.last)
 		}
 	}

@@ -104,11 +104,11 @@ for each zone that is asked for.`,
 	},
 	Delete:      deleteZone,
 	Propagating: propagating,
-	Exists:      func(err error) bool { return cloud.HasCode(err, "HostedZoneAlreadyExists") },
+	Exists:      func(err error) bool { return awsclient.HasCode(err, "HostedZoneAlreadyExists") },
 })
 
 // getZone leaves the name servers of a private zone to fillZone.
-func getZone(ctx context.Context, s *cloud.Session, k engine.Key) (engine.Live[zone], error) {
+func getZone(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.Live[zone], error) {
 	out, err := api(s).GetHostedZone(ctx, &route53.GetHostedZoneInput{Id: &k[0]})
 	if err != nil {
 		return engine.Live[zone]{}, absent(err)
@@ -120,20 +120,20 @@ func getZone(ctx context.Context, s *cloud.Session, k engine.Key) (engine.Live[z
 	return l, err
 }
 
-func readTags(ctx context.Context, s *cloud.Session, id string) (map[string]string, error) {
+func readTags(ctx context.Context, s *awsclient.Session, id string) (map[string]string, error) {
 	out, err := api(s).ListTagsForResource(ctx, &route53.ListTagsForResourceInput{
 		ResourceType: r53types.TagResourceTypeHostedzone, ResourceId: &id,
 	})
 	if err != nil {
 		return nil, absent(err)
 	}
-	return cloud.TagMap(cmp.Or(out.ResourceTagSet, &r53types.ResourceTagSet{}).Tags), nil
+	return awsclient.TagMap(cmp.Or(out.ResourceTagSet, &r53types.ResourceTagSet{}).Tags), nil
 }
 
 // listZones leaves out networks, name servers and delegation set, which fillZone adds.
-func listZones(ctx context.Context, s *cloud.Session, _ markers.Filter) iter.Seq2[engine.Live[zone], error] {
+func listZones(ctx context.Context, s *awsclient.Session, _ markers.Filter) iter.Seq2[engine.Live[zone], error] {
 	p := route53.NewListHostedZonesPaginator(api(s), &route53.ListHostedZonesInput{MaxItems: aws.Int32(100)})
-	batches := cloud.Pages(ctx, p, func(o *route53.ListHostedZonesOutput) [][]r53types.HostedZone {
+	batches := awsclient.Pages(ctx, p, func(o *route53.ListHostedZonesOutput) [][]r53types.HostedZone {
 		return slices.Collect(slices.Chunk(o.HostedZones, tagsPage))
 	})
 	return func(yield func(engine.Live[zone], error) bool) {
@@ -159,7 +159,7 @@ func listZones(ctx context.Context, s *cloud.Session, _ markers.Filter) iter.Seq
 
 // tagsOfZones reads the tags of up to ten zones by id. Where one of them has gone, Route 53 refuses the whole call, so that each is
 // asked for alone; that one is left out.
-func tagsOfZones(ctx context.Context, s *cloud.Session, zones []r53types.HostedZone) (map[string]map[string]string, error) {
+func tagsOfZones(ctx context.Context, s *awsclient.Session, zones []r53types.HostedZone) (map[string]map[string]string, error) {
 	in := &route53.ListTagsForResourcesInput{ResourceType: r53types.TagResourceTypeHostedzone}
 	for _, z := range zones {
 		in.ResourceIds = append(in.ResourceIds, zoneID(aws.ToString(z.Id)))
@@ -167,9 +167,9 @@ func tagsOfZones(ctx context.Context, s *cloud.Session, zones []r53types.HostedZ
 	tags := map[string]map[string]string{}
 	out, err := api(s).ListTagsForResources(ctx, in)
 	switch {
-	case cloud.HasCode(err, noZone) && len(zones) == 1:
+	case awsclient.HasCode(err, noZone) && len(zones) == 1:
 		return tags, nil
-	case cloud.HasCode(err, noZone):
+	case awsclient.HasCode(err, noZone):
 		for one := range slices.Chunk(zones, 1) {
 			found, err := tagsOfZones(ctx, s, one)
 			if err != nil {
@@ -182,13 +182,13 @@ func tagsOfZones(ctx context.Context, s *cloud.Session, zones []r53types.HostedZ
 		return nil, err
 	}
 	for _, set := range out.ResourceTagSets {
-		tags[aws.ToString(set.ResourceId)] = cloud.TagMap(set.Tags)
+		tags[aws.ToString(set.ResourceId)] = awsclient.TagMap(set.Tags)
 	}
 	return tags, nil
 }
 
 // fillZone adds what a listing leaves out. A private zone has no delegation set: its NS record says who serves it.
-func fillZone(ctx context.Context, s *cloud.Session, l *engine.Live[zone]) error {
+func fillZone(ctx context.Context, s *awsclient.Session, l *engine.Live[zone]) error {
 	id := l.Key.String()
 	if l.Model.NameServers == nil && !l.Model.private() {
 		out, err := api(s).GetHostedZone(ctx, &route53.GetHostedZoneInput{Id: &id})
@@ -220,7 +220,7 @@ func fillZone(ctx context.Context, s *cloud.Session, l *engine.Live[zone]) error
 }
 
 // liveZone is what both a listing and a read show of a zone.
-func liveZone(s *cloud.Session, z r53types.HostedZone) engine.Live[zone] {
+func liveZone(s *awsclient.Session, z r53types.HostedZone) engine.Live[zone] {
 	id := zoneID(aws.ToString(z.Id))
 	remember(s).zones.Store(id, attrs.CanonicalName(aws.ToString(z.Name)))
 	l := engine.Live[zone]{Key: engine.Key{id}, Token: engine.Token(aws.ToString(z.CallerReference))}
@@ -248,7 +248,7 @@ func liveZone(s *cloud.Session, z r53types.HostedZone) engine.Live[zone] {
 
 // recovery is the state of a zone whose accelerated recovery is being switched. A failure counts for the run that asked
 // for the change; to others the zone serves as before.
-func recovery(s *cloud.Session, id string, f *r53types.HostedZoneFeatures) (engine.State, string) {
+func recovery(s *awsclient.Session, id string, f *r53types.HostedZoneFeatures) (engine.State, string) {
 	_, asked := remember(s).asked.Load(id)
 	status := string(f.AcceleratedRecoveryStatus)
 	reason := "accelerated recovery is " + status

@@ -73,7 +73,7 @@ func TestDeletedZoneIsPending(t *testing.T) {
 	if reason, err := propagating(t.Context(), s, k); err != nil || reason == "" {
 		t.Errorf("got %q, %v", reason, err)
 	}
-	if _, err := propagating(t.Context(), s, k); !cloud.IsDenied(err) {
+	if _, err := propagating(t.Context(), s, k); !awsclient.IsDenied(err) {
 		t.Errorf("got %v, want the denial of GetChange", err)
 	}
 	if reason, err := propagating(t.Context(), s, k); err != nil || reason != "" {

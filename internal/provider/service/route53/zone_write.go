@@ -20,7 +20,7 @@ import (
 )
 
 // createZone makes the zone without tags, which the call does not take, and with one network at most.
-func createZone(ctx context.Context, s *cloud.Session, plan *zone, _ markers.Tags, token engine.Token) (engine.Key, error) {
+func createZone(ctx context.Context, s *awsclient.Session, plan *zone, _ markers.Tags, token engine.Token) (engine.Key, error) {
 	in := &route53.CreateHostedZoneInput{
 		CallerReference:  aws.String(string(token)),
 		DelegationSetId:  attrs.Ptr(plan.DelegationSet),
@@ -40,11 +40,11 @@ func createZone(ctx context.Context, s *cloud.Session, plan *zone, _ markers.Tag
 }
 
 // network is a VPC as calls name it; one without a region is in the provider's.
-func network(s *cloud.Session, v zoneVPC) *r53types.VPC {
+func network(s *awsclient.Session, v zoneVPC) *r53types.VPC {
 	return &r53types.VPC{VPCId: attrs.Ptr(v.ID), VPCRegion: r53types.VPCRegion(cmp.Or(v.Region.ValueString(), s.Region))}
 }
 
-func setZoneComment(ctx context.Context, s *cloud.Session, k engine.Key, _, plan *zone) error {
+func setZoneComment(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *zone) error {
 	_, err := api(s).UpdateHostedZoneComment(ctx, &route53.UpdateHostedZoneCommentInput{
 		Id: &k[0], Comment: aws.String(plan.Comment.ValueString()),
 	})
@@ -52,7 +52,7 @@ func setZoneComment(ctx context.Context, s *cloud.Session, k engine.Key, _, plan
 }
 
 // setZoneVPCs associates before it disassociates: a private zone is never without a network.
-func setZoneVPCs(ctx context.Context, s *cloud.Session, k engine.Key, prior, plan *zone) error {
+func setZoneVPCs(ctx context.Context, s *awsclient.Session, k engine.Key, prior, plan *zone) error {
 	for _, v := range without(plan.VPCs, prior.VPCs) {
 		out, err := api(s).AssociateVPCWithHostedZone(ctx, &route53.AssociateVPCWithHostedZoneInput{HostedZoneId: &k[0], VPC: network(s, v)})
 		if err != nil {
@@ -79,7 +79,7 @@ func without(a, b []zoneVPC) []zoneVPC {
 	})
 }
 
-func setZoneRecovery(ctx context.Context, s *cloud.Session, k engine.Key, _, plan *zone) error {
+func setZoneRecovery(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *zone) error {
 	remember(s).asked.Store(k.String(), true)
 	_, err := api(s).UpdateHostedZoneFeatures(ctx, &route53.UpdateHostedZoneFeaturesInput{
 		HostedZoneId: &k[0], EnableAcceleratedRecovery: plan.Accelerated.ValueBoolPointer(),
@@ -90,7 +90,7 @@ func setZoneRecovery(ctx context.Context, s *cloud.Session, k engine.Key, _, pla
 // deleteZone deletes the zone. Where Route 53 says that it is not empty, and force_destroy is on, the signing of answers ends first and then the
 // records go, so that a zone which may not be deleted keeps its records, and so does one whose parent zone still vouches for its key. Each step
 // waits for the name servers to have heard of the one before.
-func deleteZone(ctx context.Context, s *cloud.Session, k engine.Key, prior *zone) error {
+func deleteZone(ctx context.Context, s *awsclient.Session, k engine.Key, prior *zone) error {
 	if state, reason, err := arrival(ctx, s, k[0]); err != nil || state != engine.Ready {
 		return cmp.Or(err, error(engine.Passing{Err: errors.New(reason)}))
 	}
@@ -98,10 +98,10 @@ func deleteZone(ctx context.Context, s *cloud.Session, k engine.Key, prior *zone
 	if err == nil {
 		changed(s, deleted(k), out.ChangeInfo)
 	}
-	if !prior.ForceDestroy.ValueBool() || !cloud.HasCode(err, "HostedZoneNotEmpty") {
+	if !prior.ForceDestroy.ValueBool() || !awsclient.HasCode(err, "HostedZoneNotEmpty") {
 		return absent(err)
 	}
-	for _, step := range []func(context.Context, *cloud.Session, string, *zone) (changes bool, _ error){unsignZone, emptyZone} {
+	for _, step := range []func(context.Context, *awsclient.Session, string, *zone) (changes bool, _ error){unsignZone, emptyZone} {
 		if changes, failure := step(ctx, s, k[0], prior); changes || failure != nil {
 			return cmp.Or(failure, error(engine.Passing{Err: err}))
 		}
@@ -110,7 +110,7 @@ func deleteZone(ctx context.Context, s *cloud.Session, k engine.Key, prior *zone
 }
 
 // emptyZone deletes records but for the zone's own NS and SOA, as many as one change takes, if there are any.
-func emptyZone(ctx context.Context, s *cloud.Session, id string, _ *zone) (bool, error) {
+func emptyZone(ctx context.Context, s *awsclient.Session, id string, _ *zone) (bool, error) {
 	name, err := askZoneName(ctx, s, id)
 	if err != nil {
 		return false, absent(err)
@@ -149,7 +149,7 @@ const (
 )
 
 // unsignZone ends the signing of answers, and then deletes the keys for it, which keep the zone too, one call at a time. Private zones have neither.
-func unsignZone(ctx context.Context, s *cloud.Session, id string, prior *zone) (bool, error) {
+func unsignZone(ctx context.Context, s *awsclient.Session, id string, prior *zone) (bool, error) {
 	if prior.private() {
 		return false, nil
 	}
@@ -164,9 +164,9 @@ func unsignZone(ctx context.Context, s *cloud.Session, id string, prior *zone) (
 	}
 	done, err := api(s).DisableHostedZoneDNSSEC(ctx, &route53.DisableHostedZoneDNSSECInput{HostedZoneId: &id})
 	switch {
-	case unsigned(err), cloud.HasCode(err, noZone):
+	case unsigned(err), awsclient.HasCode(err, noZone):
 		return false, nil
-	case cloud.HasCode(err, "KeySigningKeyInParentDSRecord"): // which was deleted a moment ago, or is there
+	case awsclient.HasCode(err, "KeySigningKeyInParentDSRecord"): // which was deleted a moment ago, or is there
 		return false, engine.Passing{Err: err, Within: 5 * time.Minute}
 	case err != nil:
 		return false, fmt.Errorf("ending the signing of the zone: %w", err)
@@ -176,7 +176,7 @@ func unsignZone(ctx context.Context, s *cloud.Session, id string, prior *zone) (
 }
 
 // deleteKey deletes the first of a zone's keys. It deactivates it before, as Route 53 demands.
-func deleteKey(ctx context.Context, s *cloud.Session, id string, keys []r53types.KeySigningKey) (bool, error) {
+func deleteKey(ctx context.Context, s *awsclient.Session, id string, keys []r53types.KeySigningKey) (bool, error) {
 	if len(keys) == 0 {
 		return false, nil
 	}
@@ -202,6 +202,6 @@ func deleteKey(ctx context.Context, s *cloud.Session, id string, keys []r53types
 // unsigned tells whether Route 53 says that the zone cannot be signed, or is not: one that was imported may be private without our
 // knowledge, and a partition may have no DNSSEC, which Route 53 says in the code of a denial.
 func unsigned(err error) bool {
-	return cloud.HasCode(err, "DNSSECNotFound") || service.Says(err, "InvalidArgument", "private") ||
+	return awsclient.HasCode(err, "DNSSECNotFound") || service.Says(err, "InvalidArgument", "private") ||
 		service.Says(err, "AccessDenied", "not available for the current AWS account")
 }

@@ -110,11 +110,11 @@ writes. Nor are tags changed one by one where ` + "`endpoints`" + ` names an add
 
 // exists tells whether a create met a bucket, of whatever account.
 func exists(err error) bool {
-	return errors.Is(err, errExists) || cloud.HasCode(err, "BucketAlreadyExists", "BucketAlreadyOwnedByYou")
+	return errors.Is(err, errExists) || awsclient.HasCode(err, "BucketAlreadyExists", "BucketAlreadyOwnedByYou")
 }
 
 // busy waits for a create or delete of the same name that S3 has not settled yet.
-func busy(err error) bool { return cloud.HasCode(err, "OperationAborted") }
+func busy(err error) bool { return awsclient.HasCode(err, "OperationAborted") }
 
 // regionalSuffix is the end of names in the account's own namespace of a region.
 var regionalSuffix = regexp.MustCompile(`-[0-9]{12}(-[a-z0-9-]+)-an$`)
@@ -128,7 +128,7 @@ func namespaceOf(name, region string) s3types.BucketNamespace {
 }
 
 // modelOf is what follows from a bucket's name and the region that it was found in.
-func modelOf(s *cloud.Session, name string) bucket {
+func modelOf(s *awsclient.Session, name string) bucket {
 	m := bucket{
 		ARN:                types.StringValue(arnOf(s, name)),
 		Name:               types.StringValue(name),
@@ -144,7 +144,7 @@ func modelOf(s *cloud.Session, name string) bucket {
 	return m
 }
 
-func arnOf(s *cloud.Session, name string) string { return "arn:" + s.Partition + ":s3:::" + name }
+func arnOf(s *awsclient.Session, name string) string { return "arn:" + s.Partition + ":s3:::" + name }
 
 // websiteZones are the Route 53 zones of the S3 website endpoints by region, for alias records. No call tells them: they
 // are those of https://docs.aws.amazon.com/general/latest/gr/s3.html#s3_website_region_endpoints, and a region that is

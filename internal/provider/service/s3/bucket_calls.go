@@ -19,7 +19,7 @@ import (
 
 // getBucket reads the tags, which is all that a guard needs; fillBucket adds the rest. A bucket has no time of creation
 // here: the one that ListBuckets shows changes with the bucket's policy.
-func getBucket(ctx context.Context, s *cloud.Session, k engine.Key) (engine.Live[bucket], error) {
+func getBucket(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.Live[bucket], error) {
 	name := k.String()
 	l := engine.Live[bucket]{Key: k, Owner: s.Account, Partial: true, Model: modelOf(s, name)}
 	var err error
@@ -37,9 +37,9 @@ func getBucket(ctx context.Context, s *cloud.Session, k engine.Key) (engine.Live
 
 // listBuckets lists the account's buckets in the session's region. The listing shows no tags, so that fillBucket adds
 // them to the buckets that are asked for.
-func listBuckets(ctx context.Context, s *cloud.Session, _ markers.Filter) iter.Seq2[engine.Live[bucket], error] {
+func listBuckets(ctx context.Context, s *awsclient.Session, _ markers.Filter) iter.Seq2[engine.Live[bucket], error] {
 	all := buckets(ctx, s, &s3.ListBucketsInput{BucketRegion: aws.String(s.Region), MaxBuckets: aws.Int32(1000)})
-	return cloud.Map(all, func(b s3types.Bucket) (engine.Live[bucket], error) {
+	return awsclient.Map(all, func(b s3types.Bucket) (engine.Live[bucket], error) {
 		name := aws.ToString(b.Name)
 		l := engine.Live[bucket]{Key: engine.Key{name}, Owner: s.Account, Partial: true, Model: modelOf(s, name)}
 		l.Model.Region = attrs.String(b.BucketRegion)
@@ -48,7 +48,7 @@ func listBuckets(ctx context.Context, s *cloud.Session, _ markers.Filter) iter.S
 }
 
 // fillBucket adds tags and region where they are not known yet, and the object lock.
-func fillBucket(ctx context.Context, s *cloud.Session, l *engine.Live[bucket]) error {
+func fillBucket(ctx context.Context, s *awsclient.Session, l *engine.Live[bucket]) error {
 	name := l.Key.String()
 	if l.Tags == nil {
 		tags, err := readTags(ctx, s, name)
@@ -76,11 +76,11 @@ func fillBucket(ctx context.Context, s *cloud.Session, l *engine.Live[bucket]) e
 	return err
 }
 
-func objectLock(ctx context.Context, s *cloud.Session, name string) (bool, error) {
+func objectLock(ctx context.Context, s *awsclient.Session, name string) (bool, error) {
 	out, err := api(s).GetObjectLockConfiguration(ctx, &s3.GetObjectLockConfigurationInput{Bucket: &name})
 	switch {
 	// S3's words for a bucket without object lock, and for a region that lacks it.
-	case cloud.HasCode(err, "ObjectLockConfigurationNotFoundError", "MethodNotAllowed", "NotImplemented"):
+	case awsclient.HasCode(err, "ObjectLockConfigurationNotFoundError", "MethodNotAllowed", "NotImplemented"):
 		return false, nil
 	case err != nil:
 		return false, absent(err)
@@ -98,7 +98,7 @@ var errExists = errors.New("a bucket of this name exists already")
 
 // createBucket hands S3 the tags with the bucket. Where it takes none there, or drops them as some emulators do, the engine
 // writes them afterwards.
-func createBucket(ctx context.Context, s *cloud.Session, plan *bucket, tags markers.Tags, _ engine.Token) (engine.Key, error) {
+func createBucket(ctx context.Context, s *awsclient.Session, plan *bucket, tags markers.Tags, _ engine.Token) (engine.Key, error) {
 	name := plan.Name.ValueString()
 	if !namePattern.MatchString(name) {
 		return nil, fmt.Errorf("the name %q %s: S3 has buckets of other names from before 2018, and makes none", name, nameRule)
@@ -133,14 +133,14 @@ func createBucket(ctx context.Context, s *cloud.Session, plan *bucket, tags mark
 }
 
 // createUntagged makes the call again without the tags, for which it was refused.
-func createUntagged(ctx context.Context, s *cloud.Session, in *s3.CreateBucketInput, free bool, refusal error) error {
+func createUntagged(ctx context.Context, s *awsclient.Session, in *s3.CreateBucketInput, free bool, refusal error) error {
 	if !free {
 		return fmt.Errorf("S3 takes no tags with the bucket, and without them it would hand out one that exists; "+
 			"allow s3:TagResource, or s3:ListBucket to tell whether it does: %w", refusal)
 	}
 	in.CreateBucketConfiguration = configuration(s.Region, nil)
 	if _, err := api(s).CreateBucket(ctx, in); err != nil {
-		return fmt.Errorf("%w (this call was made without tags, since S3 said before: %s)", err, cloud.Message(refusal))
+		return fmt.Errorf("%w (this call was made without tags, since S3 said before: %s)", err, awsclient.Message(refusal))
 	}
 	return nil
 }
@@ -152,7 +152,7 @@ func configuration(region string, tags markers.Tags) *s3types.CreateBucketConfig
 	}
 	c := &s3types.CreateBucketConfiguration{}
 	if len(tags) > 0 { // an empty set would be sent too, and refused like any other
-		c.Tags = cloud.TagList[s3types.Tag](tags)
+		c.Tags = awsclient.TagList[s3types.Tag](tags)
 	}
 	if region != lenientRegion {
 		c.LocationConstraint = s3types.BucketLocationConstraint(region)
@@ -163,13 +163,13 @@ func configuration(region string, tags markers.Tags) *s3types.CreateBucketConfig
 // refusesTags tells whether a create failed for the tags in it: regions and partitions where S3 does not know them there call
 // the argument unsupported or the body malformed, and policies may lack the action that they need beside s3:CreateBucket.
 func refusesTags(err error) bool {
-	return cloud.HasCode(err, "UnsupportedArgument", "MalformedXML") || cloud.DeniedAction(err) == "s3:TagResource"
+	return awsclient.HasCode(err, "UnsupportedArgument", "MalformedXML") || awsclient.DeniedAction(err) == "s3:TagResource"
 }
 
 // stillFree asks for the name immediately before a create in the lenient region, and errs where it is taken. An unmarked
 // bucket that was made since the engine looked would otherwise pass for the new one, and be tagged. What remains is the
 // moment between two calls. A denial that tells no region, as those about buckets do, says nothing: not free, and no error.
-func stillFree(ctx context.Context, s *cloud.Session, name string) (free bool, _ error) {
+func stillFree(ctx context.Context, s *awsclient.Session, name string) (free bool, _ error) {
 	if s.Region != lenientRegion {
 		return true, nil
 	}
@@ -179,7 +179,7 @@ func stillFree(ctx context.Context, s *cloud.Session, name string) (free bool, _
 		return true, nil
 	case err == nil || regionOf(err) != "":
 		return false, errExists // the engine reads it and finds out whose it is
-	case cloud.IsDenied(err):
+	case awsclient.IsDenied(err):
 		return false, nil // a create with tags is refused where there is a bucket, in this region too
 	}
 	return false, err

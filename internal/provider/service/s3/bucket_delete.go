@@ -19,28 +19,28 @@ import (
 
 // deleteBucket deletes the bucket. Where S3 says that its objects alone keep it, and the configuration asked for it, they go before: the
 // objects of a bucket that may not be deleted stay.
-func deleteBucket(ctx context.Context, s *cloud.Session, k engine.Key, prior *bucket) error {
+func deleteBucket(ctx context.Context, s *awsclient.Session, k engine.Key, prior *bucket) error {
 	in := &s3.DeleteBucketInput{Bucket: &k[0]}
 	_, err := api(s).DeleteBucket(ctx, in)
 	force := prior.ForceDestroy.ValueBool()
-	if force && cloud.HasCode(err, "BucketNotEmpty") {
+	if force && awsclient.HasCode(err, "BucketNotEmpty") {
 		if err = emptyBucket(ctx, s, in.Bucket, prior.ObjectLock.ValueBool()); err == nil {
 			_, err = api(s).DeleteBucket(ctx, in)
 		}
 	}
 	switch {
-	case cloud.HasCode(err, "BucketNotEmpty") && force:
+	case awsclient.HasCode(err, "BucketNotEmpty") && force:
 		return engine.Passing{Err: fmt.Errorf("objects are written to the bucket while it is emptied, and it stays for the moment: %w", err)}
-	case cloud.HasCode(err, "BucketNotEmpty"):
+	case awsclient.HasCode(err, "BucketNotEmpty"):
 		return fmt.Errorf("the bucket contains objects, or old versions of them, and force_destroy is off. Empty it, or "+
-			"set force_destroy = true and apply before the destroy. S3 error: %s", cloud.Message(err))
+			"set force_destroy = true and apply before the destroy. S3 error: %s", awsclient.Message(err))
 	}
-	cloud.Kept[tagSets](s).Delete(k.String()) // a new bucket may get the name
+	awsclient.Kept[tagSets](s).Delete(k.String()) // a new bucket may get the name
 	return absent(err)
 }
 
 // emptyBucket deletes all versions of all objects, and their delete markers, a page of the listing at a time, until there is none.
-func emptyBucket(ctx context.Context, s *cloud.Session, bucket *string, locked bool) error {
+func emptyBucket(ctx context.Context, s *awsclient.Session, bucket *string, locked bool) error {
 	for before := ""; ; {
 		// Keys may hold what XML cannot, so that they are asked for as they would stand in a URL.
 		page, err := api(s).ListObjectVersions(ctx, &s3.ListObjectVersionsInput{Bucket: bucket, EncodingType: s3types.EncodingTypeUrl})
@@ -82,7 +82,7 @@ func versionsOf(page *s3.ListObjectVersionsOutput) ([]s3types.ObjectIdentifier, 
 }
 
 // deleteVersions deletes a page of versions: in one call, but for keys that XML cannot hold.
-func deleteVersions(ctx context.Context, s *cloud.Session, bucket *string, all []s3types.ObjectIdentifier, locked bool) error {
+func deleteVersions(ctx context.Context, s *awsclient.Session, bucket *string, all []s3types.ObjectIdentifier, locked bool) error {
 	var plain []s3types.ObjectIdentifier
 	for _, o := range all {
 		if !strings.ContainsFunc(aws.ToString(o.Key), outsideXML) {
@@ -128,7 +128,7 @@ func outsideXML(r rune) bool {
 }
 
 // release takes the legal hold off a locked version, which is one of the reasons for a denial, and deletes it.
-func release(ctx context.Context, s *cloud.Session, bucket *string, o s3types.ObjectIdentifier) error {
+func release(ctx context.Context, s *awsclient.Session, bucket *string, o s3types.ObjectIdentifier) error {
 	_, err := api(s).PutObjectLegalHold(ctx, &s3.PutObjectLegalHoldInput{
 		Bucket: bucket, Key: o.Key, VersionId: o.VersionId,
 		LegalHold: &s3types.ObjectLockLegalHold{Status: s3types.ObjectLockLegalHoldStatusOff},
@@ -139,7 +139,7 @@ func release(ctx context.Context, s *cloud.Session, bucket *string, o s3types.Ob
 	return deleteVersion(ctx, s, bucket, o, true)
 }
 
-func deleteVersion(ctx context.Context, s *cloud.Session, bucket *string, o s3types.ObjectIdentifier, locked bool) error {
+func deleteVersion(ctx context.Context, s *awsclient.Session, bucket *string, o s3types.ObjectIdentifier, locked bool) error {
 	_, err := api(s).DeleteObject(ctx, &s3.DeleteObjectInput{
 		Bucket: bucket, Key: o.Key, VersionId: o.VersionId, BypassGovernanceRetention: bypass(locked),
 	})

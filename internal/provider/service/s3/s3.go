@@ -46,8 +46,8 @@ func absent(err error) error {
 // api returns the session's one client of S3. Each of its calls names the account that the bucket must belong to, so that S3 refuses,
 // with status 403, to read or change a bucket of another one: the owner of a bucket that holds our name could put our tags on it and
 // let us read them.
-func api(s *cloud.Session) *s3.Client {
-	return cloud.Client(s, "s3", func(c aws.Config) *s3.Client {
+func api(s *awsclient.Session) *s3.Client {
+	return awsclient.Client(s, "s3", func(c aws.Config) *s3.Client {
 		return s3.NewFromConfig(c, func(o *s3.Options) {
 			o.UsePathStyle = s.PathStyle()
 			o.APIOptions = append(slices.Clone(o.APIOptions), nameOwner(s.Account))
@@ -75,11 +75,11 @@ func nameOwner(account string) func(*middleware.Stack) error {
 
 // refused says what an error of a call about a bucket means: that there is no such bucket, that it is in another region,
 // or that it is another account's (foreign). Any other error is returned as it is.
-func refused(ctx context.Context, s *cloud.Session, bucket string, err error) (foreign bool, _ error) {
+func refused(ctx context.Context, s *awsclient.Session, bucket string, err error) (foreign bool, _ error) {
 	if region := regionOf(err); region != "" && region != s.Region {
 		return false, elsewhere(bucket, region, s.Region)
 	}
-	if !cloud.IsDenied(err) || byOurPolicies(err) {
+	if !awsclient.IsDenied(err) || byOurPolicies(err) {
 		return false, absent(err)
 	}
 	// S3 answers a missing permission and an unexpected owner alike. Only the list of our own buckets tells them apart.
@@ -89,7 +89,7 @@ func refused(ctx context.Context, s *cloud.Session, bucket string, err error) (f
 		return false, fmt.Errorf("the name %q belongs to a bucket of another account, or %s is not allowed: "+
 			"S3 refuses both alike, and %s, which tells them apart, failed (%s). Use another name in the first case, "+
 			"and allow the action in the second. S3 error: %s",
-			bucket, cloud.DeniedAction(err), "s3:ListAllMyBuckets", cloud.Message(unknown), cloud.Message(err))
+			bucket, awsclient.DeniedAction(err), "s3:ListAllMyBuckets", awsclient.Message(unknown), awsclient.Message(err))
 	case ours:
 		return false, err
 	}
@@ -100,17 +100,17 @@ func refused(ctx context.Context, s *cloud.Session, bucket string, err error) (f
 // buckets of the caller's account and organization alone, and not in answers to HEAD ("Troubleshoot access denied errors in
 // Amazon S3", S3's user guide).
 func byOurPolicies(err error) bool {
-	return strings.Contains(cloud.Message(err), "identity-based policy")
+	return strings.Contains(awsclient.Message(err), "identity-based policy")
 }
 
 // isOurs looks for a bucket among those of our own account, in all regions.
-func isOurs(ctx context.Context, s *cloud.Session, bucket string) (bool, error) {
-	all, err := cloud.All(buckets(ctx, s, &s3.ListBucketsInput{Prefix: aws.String(bucket)}))
+func isOurs(ctx context.Context, s *awsclient.Session, bucket string) (bool, error) {
+	all, err := awsclient.All(buckets(ctx, s, &s3.ListBucketsInput{Prefix: aws.String(bucket)}))
 	return slices.ContainsFunc(all, func(b s3types.Bucket) bool { return aws.ToString(b.Name) == bucket }), err
 }
 
-func buckets(ctx context.Context, s *cloud.Session, in *s3.ListBucketsInput) iter.Seq2[s3types.Bucket, error] {
-	return cloud.Pages(ctx, s3.NewListBucketsPaginator(api(s), in), func(o *s3.ListBucketsOutput) []s3types.Bucket { return o.Buckets })
+func buckets(ctx context.Context, s *awsclient.Session, in *s3.ListBucketsInput) iter.Seq2[s3types.Bucket, error] {
+	return awsclient.Pages(ctx, s3.NewListBucketsPaginator(api(s), in), func(o *s3.ListBucketsOutput) []s3types.Bucket { return o.Buckets })
 }
 
 // regionOf is the bucket's region where an error answer tells it: S3 sends requests to the wrong region away with it.
@@ -131,16 +131,16 @@ func elsewhere(bucket, region, here string) error {
 // is read, merged and put back, with the tags of others and of AWS in it. What somebody else writes between those two calls is
 // lost, and no condition on the call can prevent it.
 var tags = bucketTags{service.Tagger{
-	Remove: func(ctx context.Context, s *cloud.Session, k engine.Key, keys []string) error {
+	Remove: func(ctx context.Context, s *awsclient.Session, k engine.Key, keys []string) error {
 		_, err := control(s).UntagResource(ctx, &s3control.UntagResourceInput{
 			AccountId: aws.String(s.Account), ResourceArn: aws.String(arnOf(s, k.String())), TagKeys: keys,
 		})
 		return err
 	},
-	Set: func(ctx context.Context, s *cloud.Session, k engine.Key, tags markers.Tags) error {
+	Set: func(ctx context.Context, s *awsclient.Session, k engine.Key, tags markers.Tags) error {
 		_, err := control(s).TagResource(ctx, &s3control.TagResourceInput{
 			AccountId: aws.String(s.Account), ResourceArn: aws.String(arnOf(s, k.String())),
-			Tags: cloud.TagList[controltypes.Tag](tags),
+			Tags: awsclient.TagList[controltypes.Tag](tags),
 		})
 		return err
 	},
@@ -149,7 +149,7 @@ var tags = bucketTags{service.Tagger{
 type bucketTags struct{ service.Tagger }
 
 // Write implements engine.Tagger.
-func (t bucketTags) Write(ctx context.Context, s *cloud.Session, k engine.Key, set markers.Tags, remove []string) error {
+func (t bucketTags) Write(ctx context.Context, s *awsclient.Session, k engine.Key, set markers.Tags, remove []string) error {
 	if control(s) == nil {
 		return writeTagSet(ctx, s, k.String(), set, remove)
 	}
@@ -158,7 +158,7 @@ func (t bucketTags) Write(ctx context.Context, s *cloud.Session, k engine.Key, s
 		return err
 	}
 	whole := writeTagSet(ctx, s, k.String(), set, remove)
-	if whole != nil && cloud.IsDenied(err) {
+	if whole != nil && awsclient.IsDenied(err) {
 		return fmt.Errorf("%w; writing the whole set failed too: %w", err, whole)
 	}
 	return whole
@@ -170,7 +170,7 @@ func (t bucketTags) Write(ctx context.Context, s *cloud.Session, k engine.Key, s
 func leavesToS3(err error) bool {
 	answer, ok := errors.AsType[*awshttp.ResponseError](err)
 	unknown := ok && slices.Contains([]int{http.StatusMethodNotAllowed, http.StatusNotImplemented}, answer.HTTPStatusCode())
-	return unknown || cloud.IsDenied(err) || cloud.HasCode(err, "NoSuchBucket", "NoSuchResource")
+	return unknown || awsclient.IsDenied(err) || awsclient.HasCode(err, "NoSuchBucket", "NoSuchResource")
 }
 
 // tagSets has the last tagSetWrite of each bucket.
@@ -178,13 +178,13 @@ type tagSets struct{ sync.Map }
 
 type tagSetWrite struct{ before, after map[string]string }
 
-func writeTagSet(ctx context.Context, s *cloud.Session, bucket string, set markers.Tags, remove []string) error {
+func writeTagSet(ctx context.Context, s *awsclient.Session, bucket string, set markers.Tags, remove []string) error {
 	now, err := readTags(ctx, s, bucket)
 	if err != nil {
 		return fmt.Errorf("reading the tags to be kept: %w", absent(err))
 	}
 	read := now
-	kept, _ := cloud.Kept[tagSets](s).Load(bucket)
+	kept, _ := awsclient.Kept[tagSets](s).Load(bucket)
 	if last, ok := kept.(tagSetWrite); ok && maps.Equal(read, last.before) { // writing it back would undo the last write
 		now = last.after
 	}
@@ -200,34 +200,34 @@ func writeTagSet(ctx context.Context, s *cloud.Session, bucket string, set marke
 		_, err = api(s).DeleteBucketTagging(ctx, &s3.DeleteBucketTaggingInput{Bucket: &bucket})
 	default:
 		// AWS's own tags (aws:…) go along unchanged: S3 takes a set without them for an attempt to remove them.
-		_, err = api(s).PutBucketTagging(ctx, &s3.PutBucketTaggingInput{Bucket: &bucket, Tagging: &s3types.Tagging{TagSet: cloud.TagList[s3types.Tag](tags)}})
+		_, err = api(s).PutBucketTagging(ctx, &s3.PutBucketTaggingInput{Bucket: &bucket, Tagging: &s3types.Tagging{TagSet: awsclient.TagList[s3types.Tag](tags)}})
 	}
 	if err != nil {
 		return fmt.Errorf("writing all tags: %w", absent(err))
 	}
-	cloud.Kept[tagSets](s).Store(bucket, tagSetWrite{read, tags})
+	awsclient.Kept[tagSets](s).Store(bucket, tagSetWrite{read, tags})
 	return nil
 }
 
 // readTags returns a bucket's tags, an empty map where it has none.
-func readTags(ctx context.Context, s *cloud.Session, bucket string) (map[string]string, error) {
+func readTags(ctx context.Context, s *awsclient.Session, bucket string) (map[string]string, error) {
 	out, err := api(s).GetBucketTagging(ctx, &s3.GetBucketTaggingInput{Bucket: &bucket})
 	switch {
-	case cloud.HasCode(err, "NoSuchTagSet"):
+	case awsclient.HasCode(err, "NoSuchTagSet"):
 		return map[string]string{}, nil
 	case err != nil:
 		return nil, err
 	}
-	return cloud.TagMap(out.TagSet), nil
+	return awsclient.TagMap(out.TagSet), nil
 }
 
 // control returns the session's one client of S3 Control; nil where the account is not known, which every call names, and
 // where S3 has an endpoint of its own and S3 Control has none: they would be two services.
-func control(s *cloud.Session) *s3control.Client {
+func control(s *awsclient.Session) *s3control.Client {
 	if s.Account == "" {
 		return nil
 	}
-	client := cloud.Client(s, "s3control", func(c aws.Config) *s3control.Client {
+	client := awsclient.Client(s, "s3control", func(c aws.Config) *s3control.Client {
 		return s3control.NewFromConfig(c, func(o *s3control.Options) {
 			o.EndpointResolverV2 = withoutAccount{s3control.NewDefaultEndpointResolverV2()}
 		})

@@ -102,7 +102,7 @@ func TestWhoWritesTags(t *testing.T) {
 		{canned.Account, map[string]string{"s3": "http://127.0.0.1:1"}, false},
 		{"", nil, false},
 	} {
-		s, err := cloud.Open(t.Context(), cloud.Config{
+		s, err := awsclient.Open(t.Context(), awsclient.Config{
 			Config:    awsbase.Config{Region: canned.Region, AccessKey: "a", SecretKey: "b", SkipCredsValidation: true, SkipRequestingAccountId: true},
 			Endpoints: tt.endpoints, S3UsePathStyle: true,
 		})
@@ -137,7 +137,7 @@ func TestHostsOfS3Control(t *testing.T) {
 		if endpoint != "" {
 			c.BaseEndpoint = &endpoint
 		}
-		err := tags.Write(t.Context(), cloud.New(c, canned.Account, canned.Region), engine.Key{"b"}, markers.Tags{"a": "1"}, nil)
+		err := tags.Write(t.Context(), awsclient.New(c, canned.Account, canned.Region), engine.Key{"b"}, markers.Tags{"a": "1"}, nil)
 		if err != nil || !slices.Equal(*called, hosts{want}) {
 			t.Errorf("%s: called %q, want %s: %v", endpoint, *called, want, err)
 		}
