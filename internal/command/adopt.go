@@ -68,11 +68,11 @@ func (c *adoptCommand) run(ctx context.Context, in *invocation) (int, error) {
 		return Failed, err
 	}
 	// A new binding would keep the state from updating a resource that it has already.
-	if h, inState := inventory.Find(inventory.OfState(state), parsed); inState {
+	if h, inState := inventory.Find(inventory.FromState(state), parsed); inState {
 		if h.Address.String() != address.String() {
 			return Failed, fmt.Errorf("the state has this resource as %s; use that address, or move it first", h.Address)
 		}
-		return c.retag(ctx, in, retagging{resources: []inventory.Held{h}, order: inventory.Order{From: c.from}})
+		return c.retag(ctx, in, retagging{resources: []inventory.StateResource{h}, order: inventory.Request{From: c.from}})
 	}
 	next := "Next, import the resource into the state"
 	if id, err := imports.Of(address.Type, name); err == nil {
@@ -80,6 +80,6 @@ func (c *adoptCommand) run(ctx context.Context, in *invocation) (int, error) {
 	} else {
 		next += "; " + err.Error()
 	}
-	resources := []inventory.Held{{Address: address, ARN: parsed, ID: name, Region: parsed.Region, Taggable: true}}
-	return c.retag(ctx, in, retagging{resources: resources, order: inventory.Order{From: c.from}, afterWrite: next})
+	resources := []inventory.StateResource{{Address: address, ARN: parsed, ID: name, Region: parsed.Region, Taggable: true}}
+	return c.retag(ctx, in, retagging{resources: resources, order: inventory.Request{From: c.from}, afterWrite: next})
 }

@@ -90,10 +90,10 @@ func (c *auditCommand) auditConfiguration(ctx context.Context, in *invocation) (
 }
 
 // declared returns the AWS resources of a configuration.
-func declared(listing configuration.Listing) (all []inventory.Held) {
+func declared(listing configuration.Listing) (all []inventory.StateResource) {
 	for _, i := range listing.Instances {
-		if typ := i.Address.Type; i.Mode == configuration.Managed && inventory.IsOfAWS(typ) {
-			all = append(all, inventory.Held{Address: i.Address, Taggable: carriesTags(typ) || awstypes.Of(typ).TagBlocks})
+		if typ := i.Address.Type; i.Mode == configuration.Managed && inventory.IsAWSType(typ) {
+			all = append(all, inventory.StateResource{Address: i.Address, Taggable: carriesTags(typ) || awstypes.Of(typ).TagBlocks})
 		}
 	}
 	return all

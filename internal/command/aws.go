@@ -55,7 +55,7 @@ func (in *invocation) listAWS(ctx context.Context, scope inventory.Scope) (*awsc
 	scope.Regions[0] = session.Region
 	step, end := in.progress("Listing "+strings.Join(scope.Regions, ", "), -1)
 	defer end()
-	live := inventory.Live(ctx, session, scope, step)
+	live := inventory.List(ctx, session, scope, step)
 	if ctx.Err() != nil {
 		return nil, inventory.Listing{}, errInterrupted
 	}
@@ -85,7 +85,7 @@ func regionsOf(e *configuration.Evaluation, listing configuration.Listing) []str
 		out[""] = true
 	}
 	for _, i := range listing.Instances {
-		if i.Mode != configuration.Managed || !inventory.IsOfAWS(i.Address.Type) {
+		if i.Mode != configuration.Managed || !inventory.IsAWSType(i.Address.Type) {
 			continue
 		}
 		if v, ok := i.Module.Argument(i.Resource, i.Repetition, "region"); ok {

@@ -104,7 +104,7 @@ func (c *checker) instance(r configuration.ResourceInstance) {
 	s, ok := saysAddress(r)
 	switch {
 	case !ok:
-	case errors.Is(s.Problem, configuration.ErrUnsaid):
+	case errors.Is(s.Problem, configuration.ErrNoAddress):
 		c.find(r.Resource.Range, "Address is missing", "%s does not declare its address. Set %s = %q in the block, or run: "+
 			"terraform-provider-estate stamp -write",
 			r, configuration.AddressArgument, r.Resource.Type+"."+r.Resource.Name)
@@ -120,7 +120,7 @@ func (c *checker) instance(r configuration.ResourceInstance) {
 }
 
 // unknown reports an argument whose address is not known. It is a finding where a plan cannot tell it either.
-func (c *checker) unknown(r configuration.ResourceInstance, s configuration.Said) {
+func (c *checker) unknown(r configuration.ResourceInstance, s configuration.DeclaredAddress) {
 	switch {
 	case c.broken:
 	case configuration.NeedsApply(s.Open):
@@ -133,7 +133,7 @@ func (c *checker) unknown(r configuration.ResourceInstance, s configuration.Said
 }
 
 // claim holds an address that was said to the instance's own, and to those that others have said.
-func (c *checker) claim(r configuration.ResourceInstance, s configuration.Said) {
+func (c *checker) claim(r configuration.ResourceInstance, s configuration.DeclaredAddress) {
 	at := s.At.Expr.Range()
 	if _, err := (markers.Marker{Estate: "check", Address: r.Address}).Tags(); err != nil {
 		c.find(at, "Address cannot be written", "The address of %s cannot be stored in tags: %s.", r, err)

@@ -86,7 +86,7 @@ func initializedBy(dir string) string {
 func (in *invocation) pullState(ctx context.Context, e executable, variables []location.Option) ([]byte, error) {
 	_, end := in.progress("Pulling the state", 0)
 	defer end()
-	return runstate.Pull(ctx, in.dir, location.Place{Executable: e.path, Tool: e.kind, Variables: absolute(variables)})
+	return runstate.Pull(ctx, in.dir, location.Location{Executable: e.path, Tool: e.kind, Variables: absolute(variables)})
 }
 
 // cliArguments returns the -var and -var-file options for a CLI that runs in another directory.

@@ -24,8 +24,8 @@ type drillRun struct {
 	executable executable
 	settings   providerSettings
 	state      *configuration.State
-	resources  []inventory.Held
-	location   location.Place
+	resources  []inventory.StateResource
+	location   location.Location
 	// names are the estates. The first one applies to provider blocks that set none.
 	names []string
 	// session uses the environment's credentials, as mark does. It is opened only to find the estate or a fix.
@@ -56,7 +56,7 @@ func (d *drillRun) load(ctx context.Context) (err error) {
 		return fmt.Errorf("the state has no resources, so there is nothing to compare with; check the selected workspace, "+
 			"or if the state is lost, see: %s recover -help", program)
 	}
-	d.location, d.resources, d.settings.variablesSet = here, inventory.OfState(d.state), true
+	d.location, d.resources, d.settings.variablesSet = here, inventory.FromState(d.state), true
 	if err := d.in.applySettings(ctx, d.settings, d.resources); err != nil {
 		return err
 	}
@@ -104,7 +104,7 @@ func (d *drillRun) findEstates(ctx context.Context) error {
 	}
 	if len(d.names) == 0 {
 		// The location ends with a hash, so no other state is offered the same name.
-		add("estate-" + d.location.Word[strings.LastIndex(d.location.Word, "/")+1:])
+		add("estate-" + d.location.ID[strings.LastIndex(d.location.ID, "/")+1:])
 		d.in.warn("No estate found", fmt.Sprintf("No resource in the state has ownership tags, and no estate is configured. "+
 			"To install the wrapper and write the tags, run:\n\n  %s\n\n"+
 			"The fixes are for use without the wrapper, and use the name %q. To choose another, use -estate.",
@@ -150,9 +150,9 @@ func checkAccounts(inState, searched []string) error {
 
 // checkUpdates fails the instances whose update the providers would reject. hashicorp/aws alone rejects none.
 func (d *drillRun) checkUpdates(ctx context.Context, report *drill.Report) error {
-	all := inventory.OfState(d.in.tree.Moved(d.state))
+	all := inventory.FromState(d.in.tree.Moved(d.state))
 	if !d.settings.wrapped(slices.DeleteFunc(slices.Clone(all), isNative)) {
-		all = slices.DeleteFunc(all, func(h inventory.Held) bool { return !isNative(h) })
+		all = slices.DeleteFunc(all, func(h inventory.StateResource) bool { return !isNative(h) })
 	}
 	if err := d.in.applySettings(ctx, d.settings, all); err != nil {
 		return err
@@ -164,10 +164,10 @@ func (d *drillRun) checkUpdates(ctx context.Context, report *drill.Report) error
 	return nil
 }
 
-func isNative(h inventory.Held) bool { return strings.HasPrefix(h.Address.Type, ours) }
+func isNative(h inventory.StateResource) bool { return strings.HasPrefix(h.Address.Type, ours) }
 
 func (d *drillRun) owner() inventory.Owner {
-	return inventory.Owner{Estate: d.names[0], Place: d.location}
+	return inventory.Owner{Estate: d.names[0], Location: d.location}
 }
 
 func (d *drillRun) advisor(ctx context.Context) drill.Advisor {
@@ -182,7 +182,7 @@ func (d *drillRun) advisor(ctx context.Context) drill.Advisor {
 		Owner: d.owner(), Resources: d.resources, Declared: d.settings.declared(),
 		Plan: lines.tool + " plan" + lines.files, Apply: lines.tool + " apply" + lines.files, StateRm: lines.state("rm"),
 		Mark: lines.mark, MarkNote: note, ExceptionsPath: d.exceptionsPath(d.in.dir),
-		Preview: func(order inventory.Order, resources []inventory.Held) []inventory.Result {
+		Preview: func(order inventory.Request, resources []inventory.StateResource) []inventory.Result {
 			session, err := d.session()
 			if err != nil {
 				return slices.Repeat([]inventory.Result{{Result: inventory.Failed, Why: err.Error()}}, len(resources))

@@ -40,7 +40,7 @@ func (o *inventoryOptions) inventory(
 	if err != nil {
 		return Failed, err
 	}
-	objects, err := compute(ctx, in, "Classifying resources", func() ([]inventory.Object, error) {
+	objects, err := compute(ctx, in, "Classifying resources", func() ([]inventory.Entry, error) {
 		return inventory.Audit(session, scope.Known, scope.Estate, live), nil
 	})
 	if err != nil {
@@ -59,7 +59,7 @@ func (o *inventoryOptions) inventory(
 		}
 		in.print("Wrote the report to %s.", o.html)
 	}
-	byClass := map[string][]inventory.Object{}
+	byClass := map[string][]inventory.Entry{}
 	for _, f := range objects {
 		byClass[f.Class] = append(byClass[f.Class], f)
 	}
@@ -78,7 +78,7 @@ func (o *inventoryOptions) inventory(
 		return Findings, nil
 	}
 	for _, class := range inventory.Classes {
-		if class.Wrong && len(scope.Known) > 0 && len(byClass[class.Name]) > 0 {
+		if class.NeedsAttention && len(scope.Known) > 0 && len(byClass[class.Name]) > 0 {
 			return Findings, nil
 		}
 	}
@@ -86,7 +86,7 @@ func (o *inventoryOptions) inventory(
 }
 
 // printByTag counts the resources for each value of a tag.
-func printByTag(table io.Writer, objects []inventory.Object, tag string) {
+func printByTag(table io.Writer, objects []inventory.Entry, tag string) {
 	all, managed := map[string]int{}, map[string]int{}
 	for _, f := range objects {
 		value := cmp.Or(f.Tags[tag], "(not set)")
@@ -102,14 +102,14 @@ func printByTag(table io.Writer, objects []inventory.Object, tag string) {
 }
 
 // printByClass lists the resources of each class. A comparison only counts those that are as expected.
-func printByClass(table io.Writer, byClass map[string][]inventory.Object, compares bool) {
+func printByClass(table io.Writer, byClass map[string][]inventory.Entry, compares bool) {
 	for _, class := range inventory.Classes {
 		objects := byClass[class.Name]
 		if len(objects) == 0 {
 			continue
 		}
-		say(table, "%s: %d, %s\n", class.Name, len(objects), class.Means)
-		if compares && (class.Known && !class.Wrong || class.Name == inventory.Copied) {
+		say(table, "%s: %d, %s\n", class.Name, len(objects), class.Description)
+		if compares && (class.Known && !class.NeedsAttention || class.Name == inventory.Copied) {
 			continue
 		}
 		for i, f := range objects {

@@ -73,7 +73,7 @@ func (c *markCommand) run(ctx context.Context, in *invocation) (int, error) {
 
 // mark tags the resources of a whole state, prints the results and sets in.result. Other commands can call it with a
 // state that they have read themselves.
-func (c *markCommand) mark(ctx context.Context, in *invocation, resources []inventory.Held) (int, error) {
+func (c *markCommand) mark(ctx context.Context, in *invocation, resources []inventory.StateResource) (int, error) {
 	settings, err := c.readSettings(in)
 	if err != nil {
 		return Failed, err
@@ -81,7 +81,7 @@ func (c *markCommand) mark(ctx context.Context, in *invocation, resources []inve
 	if err := in.applySettings(ctx, settings, resources); err != nil {
 		return Failed, err
 	}
-	order := inventory.Order{Remove: c.remove, Readdress: c.readdress, InState: inventory.AddressesOf(resources)}
+	order := inventory.Request{Remove: c.remove, Readdress: c.readdress, InState: inventory.AddressesOf(resources)}
 	order.Declared = settings.declared()
 	r := retagging{resources: resources, order: order, variables: c.variables, exclusive: !c.remove}
 	if !c.remove && !settings.wrapped(resources) {

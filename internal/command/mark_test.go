@@ -46,7 +46,7 @@ resource "aws_sns_topic" "aliased" { provider = aws.other }
 	if err != nil {
 		t.Fatal(err)
 	}
-	fake, binding := startFake(t), markers.NewBinding(here.Word)
+	fake, binding := startFake(t), markers.NewBinding(here.ID)
 	old := map[string]string{markers.EstateKey: "store", markers.BindingKey: binding}
 	fake.tags = map[string]map[string]string{topic("old"): old}
 	const skip = "-var=skip=aws_sns_topic.excluded"
@@ -113,7 +113,7 @@ func TestMarkAssignsAddressesAndSlots(t *testing.T) {
 	} {
 		fake.tags = map[string]map[string]string{}
 		for i, member := range strings.Fields(c.before) {
-			tags := map[string]string{markers.EstateKey: "shop", markers.BindingKey: markers.NewBinding(here.Word)}
+			tags := map[string]string{markers.EstateKey: "shop", markers.BindingKey: markers.NewBinding(here.ID)}
 			address, slot, _ := strings.Cut(member, "/")
 			if address != "" {
 				tags[markers.AddressKeys[0]] = "aws_sns_topic." + address

@@ -35,19 +35,19 @@ func takesAddress(r *configuration.Resource) bool {
 
 // saysAddress is what an instance says of its own address by its arguments, or by the marker in the tags of a block of hashicorp/aws; false where
 // it says nothing, and need not.
-func saysAddress(r configuration.ResourceInstance) (configuration.Said, bool) {
+func saysAddress(r configuration.ResourceInstance) (configuration.DeclaredAddress, bool) {
 	tags := r.Resource.Args[argTags]
 	if r.Mode == configuration.Managed && takesAddress(r.Resource) {
-		return r.Says(), true
+		return r.DeclaredAddress(), true
 	}
 	calls := markerCalls(tags)
 	if r.Mode != configuration.Managed || !strings.HasPrefix(r.Resource.Type, theirs) || len(calls) == 0 {
-		return configuration.Said{}, false
+		return configuration.DeclaredAddress{}, false
 	}
-	if said, ok := r.SaidByTags(tags); ok {
+	if said, ok := r.AddressInTags(tags); ok {
 		return said, true
 	}
-	return r.SaidBy(tags, calls[0].Args[1]), true
+	return r.AddressIn(tags, calls[0].Args[1]), true
 }
 
 // markerCalls are the calls of marker_tags in a block's tags.
@@ -62,7 +62,7 @@ func markerCalls(tags *hcl.Attribute) []*hclsyntax.FunctionCallExpr {
 
 // isOwn tells whether it is the instance's own address, as tags tell it: a number and its digits are one key there, and readers of
 // markers take aws_x and estate_x for one type.
-func isOwn(s configuration.Said, r configuration.ResourceInstance) bool {
+func isOwn(s configuration.DeclaredAddress, r configuration.ResourceInstance) bool {
 	a, b := s.Address, r.Address
 	if s.At.Name == argTags {
 		a, b = asOurs(a), asOurs(b)

@@ -48,11 +48,11 @@ func (c *mvCommand) run(ctx context.Context, in *invocation) (int, error) {
 	}
 	next := fmt.Sprintf("If the state still has the old address, add a moved block or run:\n\n  %s %s %s",
 		in.defaultLines().state("mv"), quoted(from), quoted(to))
-	return c.retag(ctx, in, retagging{resources: moved, order: inventory.Order{Before: before}, afterWrite: next})
+	return c.retag(ctx, in, retagging{resources: moved, order: inventory.Request{Before: before}, afterWrite: next})
 }
 
 // move returns the resources at either address, each with its new address. before maps new addresses to old ones.
-func move(all []inventory.Held, from, to string) (moved []inventory.Held, before map[string]markers.Address, err error) {
+func move(all []inventory.StateResource, from, to string) (moved []inventory.StateResource, before map[string]markers.Address, err error) {
 	before = map[string]markers.Address{}
 	for _, h := range all {
 		rest, ok := cutAddress(h.Address, from)

@@ -49,7 +49,7 @@ func (o *ownerOptions) owner(in *invocation) (inventory.Owner, error) {
 			"known; run the command in the root module's directory, or pass that as the last argument", dir)
 	}
 	here, err := location.In(dir)
-	return inventory.Owner{Estate: o.estate, Place: here, Anywhere: o.anywhere}, err
+	return inventory.Owner{Estate: o.estate, Location: here, Anywhere: o.anywhere}, err
 }
 
 // checkLocation returns an error if a command would take a local state for the one that the directory really uses.

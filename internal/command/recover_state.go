@@ -34,7 +34,7 @@ func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int,
 	report, end := in.rebuildProgress()
 	result, err := recovery.Run(ctx, recovery.Options{
 		Dir: in.dir, CLI: tool.path, Tool: tool.kind, Variables: c.cliArguments(), Prior: prior,
-		Estates: []string{owner.Estate}, Location: owner.Place, Anywhere: owner.Anywhere,
+		Estates: []string{owner.Estate}, Location: owner.Location, Anywhere: owner.Anywhere,
 		Orphans: c.orphans, Regions: c.regions, Version: Version, Guard: true, Progress: report,
 	})
 	if end(); err == nil {

@@ -37,7 +37,7 @@ func (c *releaseCommand) run(ctx context.Context, in *invocation) (int, error) {
 	if err != nil {
 		return Failed, err
 	}
-	resources = slices.DeleteFunc(resources, func(h inventory.Held) bool {
+	resources = slices.DeleteFunc(resources, func(h inventory.StateResource) bool {
 		_, within := cutAddress(h.Address, address)
 		return !within
 	})
@@ -46,5 +46,5 @@ func (c *releaseCommand) run(ctx context.Context, in *invocation) (int, error) {
 	}
 	next := "To stop managing these resources, remove them from the configuration and run:\n\n  " +
 		in.defaultLines().state("rm") + " " + quoted(address)
-	return c.retag(ctx, in, retagging{resources: resources, order: inventory.Order{Remove: true}, afterWrite: next})
+	return c.retag(ctx, in, retagging{resources: resources, order: inventory.Request{Remove: true}, afterWrite: next})
 }

@@ -41,8 +41,8 @@ func (o *retagOptions) register(flags *flag.FlagSet) {
 
 // retagging is a change of ownership tags, with the advice to print around it.
 type retagging struct {
-	resources []inventory.Held
-	order     inventory.Order
+	resources []inventory.StateResource
+	order     inventory.Request
 	variables []location.Option
 	// exclusive is set if no address may be written that another state uses in the estate.
 	exclusive bool
@@ -70,11 +70,11 @@ func (r retagging) run(ctx context.Context, in *invocation, session *awsclient.S
 }
 
 // isUnbound reports whether only the location in a resource's tags can show that they are this state's.
-func isUnbound(h inventory.Held) bool { return h.Taggable && h.Binding == "" }
+func isUnbound(h inventory.StateResource) bool { return h.Taggable && h.Binding == "" }
 
 // leavesUnbound reports whether a dry run leaves an unbound resource alone.
 func (r retagging) leavesUnbound(ctx context.Context, in *invocation, session *awsclient.Session) bool {
-	r.resources = slices.DeleteFunc(slices.Clone(r.resources), func(h inventory.Held) bool { return !isUnbound(h) })
+	r.resources = slices.DeleteFunc(slices.Clone(r.resources), func(h inventory.StateResource) bool { return !isUnbound(h) })
 	results, _ := r.run(ctx, in, session, false) // the run that follows reports an error
 	return slices.ContainsFunc(results, func(result inventory.Result) bool { return result.Result == inventory.Left })
 }
@@ -84,7 +84,7 @@ func (r retagging) warnAboutCopy(in *invocation, results []inventory.Result) {
 	var items []string
 	for i, result := range results {
 		if binding := r.resources[i].Binding; result.Result == inventory.Changed && r.order.MayBeCopy(binding) {
-			items = append(items, result.Address+": "+diagnostics.Location(markers.BindingPlace(binding)))
+			items = append(items, result.Address+": "+diagnostics.Location(markers.BindingLocation(binding)))
 		}
 	}
 	if len(items) > 0 {

@@ -124,7 +124,7 @@ func seen(all map[string]map[string]string) map[string]string {
 	out := map[string]string{}
 	for name, tags := range all {
 		o := markers.Observe(tags, false)
-		out[name] = fmt.Sprint(o.Estate, " ", o.Value, " ", markers.BindingPlace(o.Binding), " ", markers.Strip(tags, false))
+		out[name] = fmt.Sprint(o.Estate, " ", o.Value, " ", markers.BindingLocation(o.Binding), " ", markers.Strip(tags, false))
 	}
 	return out
 }
@@ -143,7 +143,7 @@ func TestCutOff(t *testing.T) {
 		t.Fatal(err)
 	}
 	fake := startFake(t)
-	here, long := " "+where.Word, "module."+strings.Repeat("x", 300) // whose addresses take two tags
+	here, long := " "+where.ID, "module."+strings.Repeat("x", 300) // whose addresses take two tags
 
 	for args, c := range map[string]struct {
 		// before is what the objects a and b carry, and after what those that are named carry in the end.
@@ -203,7 +203,7 @@ func TestCutOff(t *testing.T) {
 
 // TestMove follows an address in a state that has been moved already, or not yet. A count that has come adds instances that nobody has moved.
 func TestMove(t *testing.T) {
-	if _, _, err := move([]inventory.Held{{Address: markers.Address{Type: "aws_eip", Name: "a"}}}, "aws_eip.a", "aws_vpc.a"); err == nil {
+	if _, _, err := move([]inventory.StateResource{{Address: markers.Address{Type: "aws_eip", Name: "a"}}}, "aws_eip.a", "aws_vpc.a"); err == nil {
 		t.Error("an address becomes a VPC")
 	}
 	for _, c := range []struct{ held, from, to, want string }{
@@ -213,13 +213,13 @@ func TestMove(t *testing.T) {
 		{"aws_eip.a", "aws_eip.a[0]", "aws_eip.a", "aws_eip.a[0] -> aws_eip.a"},
 		{"module.m[0].aws_eip.a module.m[1].aws_eip.a", "module.m", "module.m[0]", "module.m.aws_eip.a -> module.m[0].aws_eip.a"},
 	} {
-		var all []inventory.Held
+		var all []inventory.StateResource
 		for _, text := range strings.Fields(c.held) {
 			a, err := markers.Parse(text)
 			if err != nil {
 				t.Fatal(err)
 			}
-			all = append(all, inventory.Held{Address: a})
+			all = append(all, inventory.StateResource{Address: a})
 		}
 		var got []string
 		moved, before, err := move(all, c.from, c.to)
@@ -272,7 +272,7 @@ resource "aws_route53_record" "here" {
 		if err != nil {
 			t.Fatal(err)
 		}
-		at := map[bool]string{true: "elsewhere", false: where.Word}[object == "d"]
+		at := map[bool]string{true: "elsewhere", false: where.ID}[object == "d"]
 		if fake.tags[topic(object)], err = (markers.Marker{Estate: "shop", Address: a, Binding: markers.NewBinding(at)}).Tags(); err != nil {
 			t.Fatal(err)
 		}

@@ -64,10 +64,10 @@ func (o *configOptions) readSettings(in *invocation) (providerSettings, error) {
 }
 
 // wrapped reports whether the provider maintains ownership tags itself. Only then does a state record bindings.
-func (p providerSettings) wrapped(resources []inventory.Held) bool {
+func (p providerSettings) wrapped(resources []inventory.StateResource) bool {
 	return os.Getenv(ownership.EstateVariable) != "" ||
 		slices.ContainsFunc(p.blocks, func(b providerBlock) bool { return b.setsEstate && !b.native }) ||
-		slices.ContainsFunc(resources, func(h inventory.Held) bool { return h.Binding != "" })
+		slices.ContainsFunc(resources, func(h inventory.StateResource) bool { return h.Binding != "" })
 }
 
 // declared returns a test of whether the configuration has, or may have, an address. It evaluates at its first use.
@@ -92,7 +92,7 @@ func (p providerSettings) declared() func(markers.Address) bool {
 }
 
 // apply gives each resource the settings of its provider block, or of all blocks if its own is not known.
-func (p providerSettings) apply(all []inventory.Held) {
+func (p providerSettings) apply(all []inventory.StateResource) {
 	byKind := map[bool][]providerBlock{}
 	for _, b := range p.blocks {
 		byKind[b.native] = append(byKind[b.native], b)
@@ -123,7 +123,7 @@ func (p providerSettings) apply(all []inventory.Held) {
 }
 
 // applySettings is apply as a step that can be interrupted. After an error, the resources must not be used.
-func (in *invocation) applySettings(ctx context.Context, p providerSettings, all []inventory.Held) error {
+func (in *invocation) applySettings(ctx context.Context, p providerSettings, all []inventory.StateResource) error {
 	_, err := compute(ctx, in, evaluating, func() (struct{}, error) {
 		p.apply(all)
 		return struct{}{}, nil

@@ -96,8 +96,8 @@ type setupRun struct {
 	// emptyState is true if the state was read, and has no AWS resources.
 	emptyState bool
 	// state has all AWS resources of the state, which is at the location here.
-	state   []inventory.Held
-	here    location.Place
+	state   []inventory.StateResource
+	here    location.Location
 	session *awsclient.Session
 	// collides is true if another state has resources with the same estate and address.
 	collides bool
@@ -107,7 +107,7 @@ type setupRun struct {
 func (s *setupRun) lines() commandLines { return s.in.commandLines(s.cli, s.executable, s.variables) }
 
 func (s *setupRun) owner(estate string) inventory.Owner {
-	return inventory.Owner{Estate: estate, Place: s.here, Anywhere: s.anywhere}
+	return inventory.Owner{Estate: estate, Location: s.here, Anywhere: s.anywhere}
 }
 
 // setupStep is one piece of work, with the changes that it makes. Without changes it is skipped.

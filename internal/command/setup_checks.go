@@ -90,7 +90,7 @@ func (s *setupRun) isUnused(ctx context.Context, workspace string) bool {
 		return false
 	}
 	state, err := configuration.ParseState(text)
-	return err == nil && len(inventory.OfState(state)) == 0
+	return err == nil && len(inventory.FromState(state)) == 0
 }
 
 // checkUndo stops if the state is older than some tags. They would stay, and nothing would respect them any more.

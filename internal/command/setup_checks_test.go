@@ -205,7 +205,7 @@ func TestSetupAfterTheStateWasMoved(t *testing.T) {
 	write(t, "terraform.tfstate", versionedState(t, "x", 2, moved, instance{name: "b", id: "b"}))
 	mustSetup(t, Failed, mustStop(t, fake, "-write", estateInUseSummary)[1], noDrill)
 	for _, name := range []string{"a", "b"} {
-		if got := fake.tags[topic(name)][markers.BindingKey]; markers.BindingPlace(got) != currentLocation(t) {
+		if got := fake.tags[topic(name)][markers.BindingKey]; markers.BindingLocation(got) != currentLocation(t) {
 			t.Errorf("%s has the binding %q", name, got)
 		}
 	}

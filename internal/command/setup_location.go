@@ -89,14 +89,14 @@ func (s *setupRun) separateEstateAdvice(name string, found []inventory.Elsewhere
 	const separate = "If this is a separate deployment, such as another environment or a copy, give it an estate of its own"
 	other := name + "-2"
 	var out []string
-	switch workspace := diagnostics.OtherWorkspace(found[0].Location, s.here.Word); {
+	switch workspace := diagnostics.OtherWorkspace(found[0].Location, s.here.ID); {
 	case isWorkingCopy(s.in.dir):
 		out = []string{
 			diagnostics.Advice(separate+" in the provider block that this unit generates or contains", fmt.Sprintf("estate = %q", other)),
 			diagnostics.Advice("Then run in the unit", s.command("-write")),
 		}
 	case workspace != "":
-		selected := diagnostics.OtherWorkspace(s.here.Word, found[0].Location)
+		selected := diagnostics.OtherWorkspace(s.here.ID, found[0].Location)
 		other = name + "-" + selected
 		out = []string{
 			diagnostics.Advice(separate+" in the provider blocks", "estate = "+diagnostics.EstateByWorkspace(name, workspace, selected)),

@@ -20,7 +20,7 @@ import (
 const installOnlyHint = "To install the wrapper without access to the state or AWS, use -install-only"
 
 // previewTags reads the state and the tags, and makes the checks that need them. It returns the resources to tag.
-func (s *setupRun) previewTags(ctx context.Context, edits bool) ([]inventory.Held, error) {
+func (s *setupRun) previewTags(ctx context.Context, edits bool) ([]inventory.StateResource, error) {
 	resources, err := s.wrappedResources(ctx)
 	if err != nil || len(resources) == 0 && s.undo {
 		return nil, err
@@ -106,7 +106,7 @@ func countResources(n int) string {
 }
 
 // wrappedResources returns the hashicorp/aws resources in the state that have an estate, which is set in each.
-func (s *setupRun) wrappedResources(ctx context.Context) ([]inventory.Held, error) {
+func (s *setupRun) wrappedResources(ctx context.Context) ([]inventory.StateResource, error) {
 	text, err := s.in.pullState(ctx, s.executable, s.variables)
 	if err != nil {
 		return nil, fmt.Errorf("reading the state: %w\n\n%s", err, installOnlyHint)
@@ -115,14 +115,14 @@ func (s *setupRun) wrappedResources(ctx context.Context) ([]inventory.Held, erro
 	if err != nil {
 		return nil, err
 	}
-	all := inventory.OfState(state)
+	all := inventory.FromState(state)
 	s.settings.variablesSet = true
 	if err := s.in.applySettings(ctx, s.settings, all); err != nil {
 		return nil, err
 	}
 	declared := s.estatesByResource()
 	s.state, s.emptyState = all, len(all) == 0
-	var out []inventory.Held
+	var out []inventory.StateResource
 	for _, h := range all {
 		estate, ok := declared[h.Address.Block().String()]
 		if !ok && !s.severalEstates || s.undo && estate == "" {
@@ -139,15 +139,15 @@ func (s *setupRun) wrappedResources(ctx context.Context) ([]inventory.Held, erro
 }
 
 // retag does the work of mark for each estate, and records the results.
-func (s *setupRun) retag(ctx context.Context, all []inventory.Held, write bool) {
-	byEstate := map[string][]inventory.Held{}
+func (s *setupRun) retag(ctx context.Context, all []inventory.StateResource, write bool) {
+	byEstate := map[string][]inventory.StateResource{}
 	for _, h := range all {
 		byEstate[h.Provider.Estate] = append(byEstate[h.Provider.Estate], h)
 	}
 	step, end := s.in.tagProgress(write, len(all))
 	defer end()
 	s.result.Resources = nil
-	order := inventory.Order{Remove: s.undo, OnlyHere: true, InState: inventory.AddressesOf(all), Declared: s.settings.declared()}
+	order := inventory.Request{Remove: s.undo, OnlyHere: true, InState: inventory.AddressesOf(all), Declared: s.settings.declared()}
 	for _, name := range slices.Sorted(maps.Keys(byEstate)) {
 		order.Owner = s.owner(name)
 		s.result.Resources = append(s.result.Resources, order.Run(ctx, s.session, byEstate[name], write, step)...)
@@ -155,7 +155,7 @@ func (s *setupRun) retag(ctx context.Context, all []inventory.Held, write bool) 
 }
 
 // deniedReads returns the IAM actions that the preview was denied, and those that a recovery's listings would be.
-func (s *setupRun) deniedReads(ctx context.Context, session *awsclient.Session, all []inventory.Held) []string {
+func (s *setupRun) deniedReads(ctx context.Context, session *awsclient.Session, all []inventory.StateResource) []string {
 	_, end := s.in.progress("Checking permissions", 0)
 	defer end()
 	denied, tried, results := map[string]bool{}, map[string]bool{}, map[string]inventory.Result{}

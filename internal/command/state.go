@@ -76,7 +76,7 @@ func (in *invocation) readState(ctx context.Context, path string) (*configuratio
 }
 
 // readResources returns the AWS resources of the state that -state selects. It is an error if there are none.
-func (in *invocation) readResources(ctx context.Context, path string, variables ...location.Option) ([]inventory.Held, error) {
+func (in *invocation) readResources(ctx context.Context, path string, variables ...location.Option) ([]inventory.StateResource, error) {
 	if path = orPipe(ctx, path); path == "" {
 		tree, diags := (&configOptions{variables: variables}).loadTree(in.dir)
 		if in.tree = tree; diags.HasErrors() {
@@ -93,8 +93,8 @@ func (in *invocation) readResources(ctx context.Context, path string, variables 
 	return in.resourcesOf(ctx, state)
 }
 
-func (in *invocation) resourcesOf(ctx context.Context, state *configuration.State) ([]inventory.Held, error) {
-	resources, err := interruptible(ctx, func() ([]inventory.Held, error) { return inventory.OfState(state), nil })
+func (in *invocation) resourcesOf(ctx context.Context, state *configuration.State) ([]inventory.StateResource, error) {
+	resources, err := interruptible(ctx, func() ([]inventory.StateResource, error) { return inventory.FromState(state), nil })
 	if err != nil {
 		return nil, err
 	}

@@ -80,7 +80,7 @@ func checkCurrent(given, stored *configuration.State) error {
 }
 
 // currentResources returns the AWS resources of currentState. It is an error if there are none.
-func (in *invocation) currentResources(ctx context.Context, path string, variables ...location.Option) ([]inventory.Held, error) {
+func (in *invocation) currentResources(ctx context.Context, path string, variables ...location.Option) ([]inventory.StateResource, error) {
 	state, err := in.currentState(ctx, path, variables)
 	if err != nil {
 		return nil, err

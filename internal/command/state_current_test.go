@@ -43,7 +43,7 @@ func currentLocation(t *testing.T) string {
 	t.Helper()
 	here, err := location.In(".")
 	noErrors(t, err)
-	return here.Word
+	return here.ID
 }
 
 func write(t *testing.T, name, text string) {

@@ -20,7 +20,7 @@ import (
 
 // HasAddress reports whether ownership tags name the estate and an address.
 func (r *Resolver) HasAddress(tags map[string]string, a markers.Address) bool {
-	question := markers.Question{Estates: r.Estates, Address: a, Type: a.Type, FoldCase: foldsCase(a.Type)}
+	question := markers.Query{Estates: r.Estates, Address: a, Type: a.Type, FoldCase: foldsCase(a.Type)}
 	return !a.IsZero() && markers.Classify(tags, question).Kind == markers.Ours
 }
 

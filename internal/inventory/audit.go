@@ -19,28 +19,28 @@ import (
 
 // The classes of the audit and list commands. They are coarser than those of package audit, and add what a state shows.
 const (
-	InState = "held"
-	Claimed = "claimed"
-	Unseen  = "unseen"
-	Missing = "missing"
-	Orphan  = "orphan"
-	Twice   = "collision"
-	Copied  = "copied"
-	Others  = "other"
-	Nobody  = "nobody"
+	InState   = "held"
+	Claimed   = "claimed"
+	Unseen    = "unseen"
+	Missing   = "missing"
+	Orphan    = "orphan"
+	Collision = "collision"
+	Copied    = "copied"
+	Others    = "other"
+	Nobody    = "nobody"
 )
 
 // Class describes a class.
 type Class struct {
-	Name, Means string
-	// Wrong is set if its resources need attention, and Known if they are in a state or the configuration.
-	Wrong, Known bool
+	Name, Description string
+	// NeedsAttention is set if its resources need attention, and Known if they are in a state or the configuration.
+	NeedsAttention, Known bool
 }
 
 // Classes lists the classes in the order of a report.
 var Classes = []Class{
 	{Claimed, "in the state, but tagged with another owner", true, true},
-	{Twice, "tagged with the same address as another resource", true, true},
+	{Collision, "tagged with the same address as another resource", true, true},
 	{Orphan, "tagged with this estate, but not in the state or configuration", true, false},
 	{Missing, "declared, but not created yet or not tagged", true, true},
 	{Unseen, "not listed by AWS: never tagged, or deleted; a plan shows which", false, true},
@@ -51,8 +51,8 @@ var Classes = []Class{
 	{Untagged, "of types that cannot be tagged", false, true},
 }
 
-// Object is one line of an audit.
-type Object struct {
+// Entry is one line of an audit.
+type Entry struct {
 	Class   string            `json:"class"`
 	Address string            `json:"address,omitempty"`
 	Type    string            `json:"type,omitempty"`
@@ -72,9 +72,9 @@ type Object struct {
 }
 
 // Audit compares a listing with the resources of states or, if estate is set, of that estate's configuration.
-func Audit(s *awsclient.Session, known []Held, estate string, live Listing) []Object {
+func Audit(s *awsclient.Session, known []StateResource, estate string, live Listing) []Entry {
 	declared := declaredEstate(estate, known)
-	byKey, byAddress := map[string]Object{}, map[string]Object{}
+	byKey, byAddress := map[string]Entry{}, map[string]Entry{}
 	for _, o := range classifyListing(live, declared) {
 		// Both ends of a cross-region peering have one ID. The requester's tags count.
 		if first := byKey[o.key]; first.Estate == "" || tagrules.Of(first.Type).Shared {
@@ -84,18 +84,18 @@ func Audit(s *awsclient.Session, known []Held, estate string, live Listing) []Ob
 			byAddress[audit.Key(a)] = o
 		}
 	}
-	var out []Object
+	var out []Entry
 	matched, ours := map[string]bool{}, map[string]bool{estate: true}
 	for _, h := range known {
 		o, listed := byAddress[audit.Key(h.Address)]
-		if _, name := h.in(s); !listed {
-			o, listed = byKey[key(name)]
+		if _, name := h.Session(s); !listed {
+			o, listed = byKey[Key(name)]
 		}
 		switch {
 		case !h.Taggable:
-			o = Object{Class: Untagged, Region: h.Region}
+			o = Entry{Class: Untagged, Region: h.Region}
 		case !listed:
-			o = Object{Class: Unseen, Region: h.Region, Why: live.whyUnlisted(h)}
+			o = Entry{Class: Unseen, Region: h.Region, Why: live.whyUnlisted(h)}
 			if estate != "" && o.Why == "" {
 				o.Class = Missing
 			}
@@ -117,24 +117,24 @@ func Audit(s *awsclient.Session, known []Held, estate string, live Listing) []Ob
 	for i, o := range out {
 		out[i].Aliases = live.Aliases[o.ARN]
 		if others := o.finding.Duplicates; len(others) > 0 && o.Class != Claimed {
-			out[i].Class, out[i].Why = Twice, "same address as "+strings.Join(others, " and ")
+			out[i].Class, out[i].Why = Collision, "same address as "+strings.Join(others, " and ")
 		}
 	}
-	slices.SortFunc(out, func(a, b Object) int {
+	slices.SortFunc(out, func(a, b Entry) int {
 		return cmp.Or(strings.Compare(a.Address, b.Address), strings.Compare(a.ARN, b.ARN), strings.Compare(a.ID, b.ID))
 	})
 	return out
 }
 
 // declaredEstate is zero if name is "": the resources of a state are matched by ARN, not by address.
-func declaredEstate(name string, known []Held) audit.Estate {
+func declaredEstate(name string, known []StateResource) audit.Estate {
 	if name == "" {
 		return audit.Estate{}
 	}
 	e := audit.Estate{Names: []string{name}, Untagged: map[string]bool{}}
 	for _, h := range known {
 		e.Declared = append(e.Declared, h.Address)
-		e.Untagged[audit.Key(h.Address)] = !h.Taggable || h.neverTagged() != ""
+		e.Untagged[audit.Key(h.Address)] = !h.Taggable || h.NeverTagged() != ""
 		for _, previous := range h.Provider.PreviousEstates {
 			if cmp.Or(h.Provider.Estate, name) == name && !slices.Contains(e.Names, previous) {
 				e.Names = append(e.Names, previous)
@@ -146,7 +146,7 @@ func declaredEstate(name string, known []Held) audit.Estate {
 
 // classifyListing classifies each resource within its own estate, so that copies and collisions are found in all of
 // them. The result is sorted by ARN.
-func classifyListing(live Listing, declared audit.Estate) []Object {
+func classifyListing(live Listing, declared audit.Estate) []Entry {
 	copies, byEstate := tagrules.Copies(live.Tags), map[string][]audit.Resource{}
 	for _, name := range slices.Sorted(maps.Keys(live.Tags)) {
 		a, _ := arn.Parse(name) // listings contain only ARNs
@@ -158,7 +158,7 @@ func classifyListing(live Listing, declared audit.Estate) []Object {
 		}
 		byEstate[estate] = append(byEstate[estate], r)
 	}
-	var out []Object
+	var out []Entry
 	for name, resources := range byEstate {
 		estate := declared
 		if !slices.Contains(declared.Names, name) {
@@ -169,13 +169,13 @@ func classifyListing(live Listing, declared audit.Estate) []Object {
 			out = append(out, newObject(r, findings[i]))
 		}
 	}
-	slices.SortFunc(out, func(a, b Object) int { return strings.Compare(a.ARN, b.ARN) })
+	slices.SortFunc(out, func(a, b Entry) int { return strings.Compare(a.ARN, b.ARN) })
 	return out
 }
 
-func newObject(r audit.Resource, f audit.Finding) Object {
+func newObject(r audit.Resource, f audit.Finding) Entry {
 	a, _ := arn.Parse(r.ARN)
-	o := Object{ARN: r.ARN, ID: tagging.LastPart(a), Region: a.Region, Estate: r.Marker.Estate, Tags: r.Tags, key: key(a), finding: f}
+	o := Entry{ARN: r.ARN, ID: tagging.LastPart(a), Region: a.Region, Estate: r.Marker.Estate, Tags: r.Tags, key: Key(a), finding: f}
 	if m := r.Marker; m.Decoded && m.Estate != "" {
 		o.address, o.Address, o.Type = m.Address, m.Address.String(), m.Address.Type
 	} else if types := awstypes.WithARN(a); len(types) > 0 {
@@ -185,24 +185,24 @@ func newObject(r audit.Resource, f audit.Finding) Object {
 }
 
 // whyUnlisted returns why a resource could exist without being listed, or "".
-func (l *Listing) whyUnlisted(h Held) string {
+func (l *Listing) whyUnlisted(h StateResource) string {
 	if awstypes.Of(h.Address.Type).S3Object {
 		return "AWS does not list S3 objects by their tags"
 	}
-	return cmp.Or(l.Unlisted[h.Address.Type], h.neverTagged())
+	return cmp.Or(l.Unlisted[h.Address.Type], h.NeverTagged())
 }
 
 // compareWithState compares a resource's tags with its entry in the state.
-func (o Object) compareWithState(h Held) (class, why string) {
-	c := h.classify(o.Estate, h.Address, o.Tags)
+func (o Entry) compareWithState(h StateResource) (class, why string) {
+	c := h.Classify(o.Estate, h.Address, o.Tags)
 	switch {
-	case c.Kind == markers.Unmarked, tagrules.Of(h.Address.Type).Shared, tagrules.Of(o.address.Type).Shared:
+	case c.Kind == markers.Untagged, tagrules.Of(h.Address.Type).Shared, tagrules.Of(o.address.Type).Shared:
 		return InState, ""
 	case h.Binding != "" && bindingID(c.Observed.Binding) != bindingID(h.Binding):
 		return Claimed, "another state has adopted it"
 	case h.Binding != "" && c.Observed.Binding != h.Binding:
-		return InState, "its binding was moved to the state at " + markers.BindingPlace(c.Observed.Binding)
-	case h.Binding != "" && c.Kind == markers.OtherAddress && !h.native():
+		return InState, "its binding was moved to the state at " + markers.BindingLocation(c.Observed.Binding)
+	case h.Binding != "" && c.Kind == markers.OtherAddress && !h.IsNative():
 		return InState, "its address tag is out of date; run mark"
 	case c.Kind != markers.Ours && c.Observed.Value != "": // identical instances may have no address tag
 		return Claimed, fmt.Sprintf("it is tagged as %s of the estate %s", c.Observed.Value, o.Estate)
@@ -211,7 +211,7 @@ func (o Object) compareWithState(h Held) (class, why string) {
 }
 
 // classifyUnmatched classifies a resource that is not in the states or the configuration.
-func (o Object) classifyUnmatched(ours bool) (class, why string) {
+func (o Entry) classifyUnmatched(ours bool) (class, why string) {
 	switch stack, group := o.Tags["aws:cloudformation:stack-name"], o.Tags["aws:autoscaling:groupName"]; {
 	case o.Estate == "" && group != "":
 		return Nobody, "created by the Auto Scaling group " + group

@@ -20,7 +20,7 @@ func topic(name string) string { return "arn:aws:sns:eu-west-1:" + account + ":"
 // TestAudit has an object of each class, and all of them on the page.
 func TestAudit(t *testing.T) {
 	queue := func(name string) string { return strings.Replace(topic(name), ":sns:", ":sqs:", 1) }
-	live, all := map[string]map[string]string{}, []Held{}
+	live, all := map[string]map[string]string{}, []StateResource{}
 	lives := func(object, estate, address string) {
 		tags := map[string]string{"Team": "<b>"}
 		if estate != "" {
@@ -36,7 +36,7 @@ func TestAudit(t *testing.T) {
 	}
 	holds := func(name string, taggable bool) {
 		a, _ := arn.Parse(queue(name))
-		all = append(all, Held{Address: markers.Address{Type: "aws_sqs_queue", Name: name}, ID: name, ARN: a, Region: "eu-west-1", Taggable: taggable})
+		all = append(all, StateResource{Address: markers.Address{Type: "aws_sqs_queue", Name: name}, ID: name, ARN: a, Region: "eu-west-1", Taggable: taggable})
 	}
 	for _, name := range []string{"fine", "quiet", "taken", "twice"} {
 		holds(name, true)
@@ -57,7 +57,7 @@ func TestAudit(t *testing.T) {
 		got[o.ID] = o.Class
 	}
 	want := map[string]string{
-		"fine": InState, "quiet": Unseen, "taken": Claimed, "twice": Twice, "policy": Untagged, "copy": Twice, "left": Orphan, "far": Others, "free": Nobody,
+		"fine": InState, "quiet": Unseen, "taken": Claimed, "twice": Collision, "policy": Untagged, "copy": Collision, "left": Orphan, "far": Others, "free": Nobody,
 	}
 	for name, class := range want {
 		if got[name] != class {
@@ -80,12 +80,12 @@ func TestAudit(t *testing.T) {
 
 // TestReleasedZone leaves a word on a zone, so that the next create of its address does not take it back.
 func TestReleasedZone(t *testing.T) {
-	zone := Held{Address: markers.Address{Type: "estate_route53_zone", Name: "a"}}
+	zone := StateResource{Address: markers.Address{Type: "estate_route53_zone", Name: "a"}}
 	tags, err := markers.Marker{Estate: "shop", Address: zone.Address}.Tags()
 	if err != nil {
 		t.Fatal(err)
 	}
-	release := Order{Owner: Owner{Estate: "shop"}, Remove: true}
+	release := Request{Owner: Owner{Estate: "shop"}, Remove: true}
 	if c := release.change(zone, tags); len(c.Remove) != len(tags) || c.Set[markers.ReleasedKey] != "shop" {
 		t.Errorf("its tags change by %+v", c)
 	}

@@ -21,8 +21,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
-// Held is an object of AWS that a state holds.
-type Held struct {
+// StateResource is an object of AWS that a state holds.
+type StateResource struct {
 	Address markers.Address
 	// ID is what the provider calls it, and ARN what AWS does; zero where the state does not tell.
 	ID  string
@@ -39,7 +39,7 @@ type Held struct {
 	// attribute returns a string attribute from the state. It is nil for a resource that is not from a state.
 	attribute func(name string) string
 	// accepter is another resource in the state that shares this one's tags.
-	accepter *Held
+	accepter *StateResource
 	// replicas are the regions to which the state replicates it.
 	replicas []string
 	record   record
@@ -53,17 +53,17 @@ type Settings struct {
 	Excluded        bool
 }
 
-// IsOfAWS tells whether a resource type is one of hashicorp/aws or of this provider.
-func IsOfAWS(typ string) bool {
+// IsAWSType tells whether a resource type is one of hashicorp/aws or of this provider.
+func IsAWSType(typ string) bool {
 	return strings.HasPrefix(typ, "aws_") || strings.HasPrefix(typ, "estate_")
 }
 
-// OfState are the objects of AWS that a state holds, without those that a replacement has left behind.
-func OfState(s *configuration.State) []Held {
-	var out []Held
+// FromState are the objects of AWS that a state holds, without those that a replacement has left behind.
+func FromState(s *configuration.State) []StateResource {
+	var out []StateResource
 	for _, o := range s.Objects {
 		var a map[string]any
-		if o.Mode != configuration.Managed || o.Deposed != "" || !IsOfAWS(o.Address.Type) || json.Unmarshal(o.Attributes, &a) != nil {
+		if o.Mode != configuration.Managed || o.Deposed != "" || !IsAWSType(o.Address.Type) || json.Unmarshal(o.Attributes, &a) != nil {
 			continue
 		}
 		texts := map[string]string{} // h keeps these, and the other attributes can be freed
@@ -86,13 +86,13 @@ func OfState(s *configuration.State) []Held {
 }
 
 // Find returns the resource with an ARN, or false if there is none. Of an accepter and its resource, it returns the latter.
-func Find(all []Held, name arn.ARN) (found Held, ok bool) {
+func Find(all []StateResource, name arn.ARN) (found StateResource, ok bool) {
 	name.Resource = strings.TrimSuffix(name.Resource, ":*") // as the console shows a log group
 	for _, h := range all {
 		sameRegion := h.Region == "" || name.Region == "" || h.Region == name.Region
 		a := h.ARN
 		a.Partition = name.Partition
-		if h.Taggable && a.Service == name.Service && key(a) == key(name) && sameRegion && (!ok || !tagrules.Of(h.Address.Type).Shared) {
+		if h.Taggable && a.Service == name.Service && Key(a) == Key(name) && sameRegion && (!ok || !tagrules.Of(h.Address.Type).Shared) {
 			found, ok = h, true
 		}
 	}
@@ -100,7 +100,7 @@ func Find(all []Held, name arn.ARN) (found Held, ok bool) {
 }
 
 // Regions are those of objects, the one with most of them first; "" alone where none is known.
-func Regions(all []Held) []string {
+func Regions(all []StateResource) []string {
 	count := map[string]int{}
 	for _, h := range all {
 		if h.Region != "" {
@@ -113,8 +113,8 @@ func Regions(all []Held) []string {
 	return slices.SortedFunc(maps.Keys(count), func(a, b string) int { return cmp.Or(count[b]-count[a], strings.Compare(a, b)) })
 }
 
-// in is the session that knows the object, and the ARN in full.
-func (h Held) in(s *awsclient.Session) (*awsclient.Session, arn.ARN) {
+// Session is the session that knows the object, and the ARN in full.
+func (h StateResource) Session(s *awsclient.Session) (*awsclient.Session, arn.ARN) {
 	a := h.ARN
 	a.Partition = cmp.Or(a.Partition, s.Partition)
 	if a.Service == "ec2" {

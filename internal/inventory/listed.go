@@ -23,7 +23,7 @@ func identityOf(tags map[string]string, foldCase bool) identity {
 
 // written is a resource, with the tags that a write has given it.
 type written struct {
-	resource Held
+	resource StateResource
 	tags     identity
 }
 
@@ -37,7 +37,7 @@ func (c Change) applied(tags map[string]string) map[string]string {
 }
 
 // ListingLags reports whether a recovery finds the resource through the tagging API, which lists new tags late.
-func (h Held) ListingLags() bool {
+func (h StateResource) ListingLags() bool {
 	row := awstypes.Of(imports.Name(h.Address.Type))
 	return h.Taggable && h.ARN.Service != "ec2" && !row.S3Object && row.Listing == ""
 }
@@ -48,7 +48,7 @@ func Unlisted(ctx context.Context, s *awsclient.Session, results []Result) (pend
 	type query struct{ region, estate string }
 	listings := map[query]map[identity]bool{}
 	var direct []Result
-	var resources []Held
+	var resources []StateResource
 	for _, r := range results {
 		if r.Result != Changed || r.written == nil {
 			continue
@@ -58,13 +58,13 @@ func Unlisted(ctx context.Context, s *awsclient.Session, results []Result) (pend
 			direct, resources = append(direct, r), append(resources, h)
 			continue
 		}
-		at, _ := h.in(s)
+		at, _ := h.Session(s)
 		q := query{at.Region, r.written.tags.estate}
 		if listings[q] == nil {
 			found, failure := tagging.Resources(ctx, at, []string{q.estate})
 			listings[q], err = map[identity]bool{}, cmp.Or(err, failure)
 			for _, tags := range found { // by tags, because a listing may spell the ARN differently
-				listings[q][identityOf(tags, h.foldsCase())] = true
+				listings[q][identityOf(tags, h.FoldsCase())] = true
 			}
 		}
 		if !listings[q][r.written.tags] {
@@ -73,7 +73,7 @@ func Unlisted(ctx context.Context, s *awsclient.Session, results []Result) (pend
 	}
 	live, failure := readTags(ctx, s, resources)
 	for i, r := range direct {
-		if identityOf(live[i], resources[i].foldsCase()) != r.written.tags {
+		if identityOf(live[i], resources[i].FoldsCase()) != r.written.tags {
 			pending = append(pending, r)
 		}
 	}

@@ -26,7 +26,7 @@ type Scope struct {
 	// Estate is "" if Known comes from states.
 	Estate string
 	// Known are the resources of the states or the configuration.
-	Known []Held
+	Known []StateResource
 	// Only, if set, are the estates of interest. APIs that can filter by tag then omit all other resources.
 	Only []string
 }
@@ -84,8 +84,8 @@ func globalResources(ctx context.Context, s *awsclient.Session, only []string) (
 	return found, err
 }
 
-// Live lists the resources of the scope's regions and of global services. step counts them as they arrive.
-func Live(ctx context.Context, s *awsclient.Session, scope Scope, step func(int)) Listing {
+// List lists the resources of the scope's regions and of global services. step counts them as they arrive.
+func List(ctx context.Context, s *awsclient.Session, scope Scope, step func(int)) Listing {
 	l := Listing{Tags: tagsByARN{}, Unlisted: map[string]string{}}
 	var mu sync.Mutex
 	var work sync.WaitGroup
@@ -138,13 +138,13 @@ func (l *Listing) askIAM(ctx context.Context, s *awsclient.Session, estate strin
 func (l *Listing) dropDeleted(ctx context.Context, s *awsclient.Session, scope Scope) {
 	inState, estates := map[string]bool{}, map[string]bool{scope.Estate: true}
 	for _, h := range scope.Known {
-		_, name := h.in(s)
-		inState[key(name)] = true
+		_, name := h.Session(s)
+		inState[Key(name)] = true
 	}
 	copies := tagrules.Copies(l.Tags)
 	var names []string
 	for name, tags := range l.Tags {
-		if a, _ := arn.Parse(name); inState[key(a)] {
+		if a, _ := arn.Parse(name); inState[Key(a)] {
 			estates[tags[markers.EstateKey]] = true
 		} else if !copies[name] {
 			names = append(names, name)

@@ -15,7 +15,7 @@ import (
 )
 
 // foldAliases leaves one ARN of each resource in Tags, and moves its second ARNs and its replicas to Aliases.
-func (l *Listing) foldAliases(ctx context.Context, s *awsclient.Session, known []Held) {
+func (l *Listing) foldAliases(ctx context.Context, s *awsclient.Session, known []StateResource) {
 	inState := map[string]bool{}
 	for _, h := range known {
 		inState[h.ARN.String()] = true
@@ -48,7 +48,7 @@ func (l *Listing) foldAliases(ctx context.Context, s *awsclient.Session, known [
 }
 
 // aliases returns the other ARNs of a resource, as far as the state records them.
-func (h Held) aliases() (out []string) {
+func (h StateResource) aliases() (out []string) {
 	for _, region := range h.replicas {
 		replica := h.ARN
 		replica.Region = region
@@ -64,7 +64,7 @@ func (h Held) aliases() (out []string) {
 
 // isOtherInstance reports whether a replica's tags show that another block manages it, such as one of
 // aws_dynamodb_table_replica. A replica can keep an address or binding that the original no longer has.
-func (h Held) isOtherInstance(tags map[string]string) bool {
+func (h StateResource) isOtherInstance(tags map[string]string) bool {
 	m := markers.Observe(tags, false)
 	return m.Decoded && imports.Name(m.Address.Type) != imports.Name(h.Address.Type)
 }

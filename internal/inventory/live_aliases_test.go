@@ -81,9 +81,9 @@ func TestOneResourceCountsOnce(t *testing.T) {
 		inState := state(t, address, `"arn":"`+c.listed[0]+`","tofu_binding":"u@here"`)
 		want := map[string]int{InState: 1}
 		if c.collisions > 0 {
-			want = map[string]int{Twice: c.collisions}
+			want = map[string]int{Collision: c.collisions}
 		}
-		for estate, known := range map[string][]Held{"": inState, "shop": declaredOnly(inState)} {
+		for estate, known := range map[string][]StateResource{"": inState, "shop": declaredOnly(inState)} {
 			s, live := taggedAccount{t, tags, c.responses}.list(Scope{Estate: estate, Known: known})
 			objects := Audit(s, known, estate, live)
 			if got := countClasses(objects); !maps.Equal(got, want) || len(live.Problems) > 0 {
@@ -91,7 +91,7 @@ func TestOneResourceCountsOnce(t *testing.T) {
 			} else if o := objects[0]; c.collisions == 0 && (o.ARN != c.listed[0] || !slices.Equal(o.Aliases, c.listed[1:])) {
 				t.Errorf("%s, -estate %q: counted as %s, with the aliases %q", name, estate, o.ARN, o.Aliases)
 			}
-			recovery := Recovery{Owner: Owner{Estate: "shop", Place: location.Place{Word: "here"}}, Session: s}
+			recovery := Recovery{Owner: Owner{Estate: "shop", Location: location.Location{ID: "here"}}, Session: s}
 			found := recovery.Find(t.Context(), evaluate(t, "resource "+c.typeName+" a {}"), &configuration.State{}, live)
 			if found[0].ID != c.id {
 				t.Errorf("%s: recover finds %+v, want %q", name, found[0], c.id)
@@ -100,7 +100,7 @@ func TestOneResourceCountsOnce(t *testing.T) {
 	}
 }
 
-func countClasses(objects []Object) map[string]int {
+func countClasses(objects []Entry) map[string]int {
 	out := map[string]int{}
 	for _, o := range objects {
 		out[o.Class]++
@@ -117,7 +117,7 @@ func TestReplicasWithoutPermissionToCheck(t *testing.T) {
 		attributes, replicaTags, problem string
 		want                             map[string]int
 	}{
-		"not in the state": {"", "shop u@here aws_dynamodb_table.a", "allow dynamodb:DescribeTable", map[string]int{Twice: 2}},
+		"not in the state": {"", "shop u@here aws_dynamodb_table.a", "allow dynamodb:DescribeTable", map[string]int{Collision: 2}},
 		"in the state":     {replicated, "shop old@here aws_dynamodb_table.old", "", map[string]int{InState: 1}},
 		"own block":        {replicated, "shop v@here aws_dynamodb_table_replica.a", "", map[string]int{InState: 1, Orphan: 1}},
 		"only equal names": {"", "bank v@there aws_dynamodb_table.a", "", map[string]int{InState: 1, Others: 1}},
@@ -141,7 +141,7 @@ func TestClusterListedOnlyByResourceID(t *testing.T) {
 		t.Errorf("audit: %v", got)
 	}
 	s, live = listInOneRegion(t, tags, Scope{Estate: "shop"})
-	recovery := Recovery{Owner: Owner{Estate: "shop", Place: location.Place{Word: "here"}}, Session: s}
+	recovery := Recovery{Owner: Owner{Estate: "shop", Location: location.Location{ID: "here"}}, Session: s}
 	found := recovery.Find(t.Context(), evaluate(t, "resource aws_rds_cluster a {}"), &configuration.State{}, live)
 	if found[0].ID != "" || !strings.Contains(found[0].Why, "-state-out") {
 		t.Errorf("recover: %+v", found)

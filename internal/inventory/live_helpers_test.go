@@ -78,7 +78,7 @@ func (a taggedAccount) logGroups() string {
 func (a taggedAccount) list(scope Scope) (*awsclient.Session, Listing) {
 	s := awsclient.New(aws.Config{HTTPClient: a, Retryer: func() aws.Retryer { return aws.NopRetryer{} }}, account, canned.Region)
 	scope.Regions = []string{s.Region}
-	return s, Live(a.t.Context(), s, scope, func(int) {})
+	return s, List(a.t.Context(), s, scope, func(int) {})
 }
 
 // listInOneRegion runs Live, and expects every call to succeed.
@@ -92,9 +92,9 @@ func listInOneRegion(t *testing.T, tags tagsByARN, scope Scope) (*awsclient.Sess
 }
 
 // declaredOnly returns what a configuration tells about the resources of a state.
-func declaredOnly(inState []Held) (out []Held) {
+func declaredOnly(inState []StateResource) (out []StateResource) {
 	for _, h := range inState {
-		out = append(out, Held{Address: h.Address, Taggable: true})
+		out = append(out, StateResource{Address: h.Address, Taggable: true})
 	}
 	return out
 }

@@ -127,7 +127,7 @@ func falseFindings(t *testing.T, resources []recordedResource) (out []string) {
 	}
 	inState := state(t, entries...)
 	for _, listing := range []tagsByARN{addressed, unaddressed} {
-		for estate, known := range map[string][]Held{"": inState, "shop": declaredOnly(inState)} {
+		for estate, known := range map[string][]StateResource{"": inState, "shop": declaredOnly(inState)} {
 			s, live := listInOneRegion(t, listing, Scope{Estate: estate, Known: known})
 			managed := 0
 			for _, o := range Audit(s, known, estate, live) {
@@ -146,7 +146,7 @@ func falseFindings(t *testing.T, resources []recordedResource) (out []string) {
 }
 
 // wrongImports checks the ARNs of types with a known format, and the import IDs that recover finds for them.
-func wrongImports(t *testing.T, resources []recordedResource, listing tagsByARN, known []Held) (out []string) {
+func wrongImports(t *testing.T, resources []recordedResource, listing tagsByARN, known []StateResource) (out []string) {
 	t.Helper()
 	source, want := "", values{}
 	for _, r := range resources {
@@ -166,7 +166,7 @@ func wrongImports(t *testing.T, resources []recordedResource, listing tagsByARN,
 		}
 	}
 	s, live := listInOneRegion(t, listing, Scope{Estate: "shop", Known: known})
-	recovery := Recovery{Owner: Owner{Estate: "shop", Place: location.Place{Word: "here"}}, Session: s}
+	recovery := Recovery{Owner: Owner{Estate: "shop", Location: location.Location{ID: "here"}}, Session: s}
 	for _, i := range recovery.Find(t.Context(), evaluate(t, source), &configuration.State{}, live) {
 		if i.ID != want[i.Address] {
 			out = append(out, fmt.Sprintf("recover imports %q instead of %q: %s", i.ID, want[i.Address], i.Why))

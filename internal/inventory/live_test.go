@@ -74,13 +74,13 @@ func TestAuditReportsNothingFalse(t *testing.T) {
 		"aws_route53_zone.hidden", at("arn:aws:route53:::hostedzone/Z1"),
 		"aws_s3_object.o", at("arn:aws:s3:::files/o"),
 	)
-	var declared []Held
+	var declared []StateResource
 	for _, h := range all {
-		declared = append(declared, Held{Address: h.Address, Taggable: true})
+		declared = append(declared, StateResource{Address: h.Address, Taggable: true})
 	}
-	for estate, known := range map[string][]Held{"": all, "prod": declared} {
+	for estate, known := range map[string][]StateResource{"": all, "prod": declared} {
 		s, got := busyAccount(t), map[string]int{}
-		live := Live(t.Context(), s, Scope{Regions: []string{s.Region}, Estate: estate, Known: known}, func(int) {})
+		live := List(t.Context(), s, Scope{Regions: []string{s.Region}, Estate: estate, Known: known}, func(int) {})
 		for _, o := range Audit(s, known, estate, live) {
 			got[o.Class]++
 		}
@@ -101,11 +101,11 @@ func TestRecoverImportsOnlyOriginals(t *testing.T) {
 		scope.Known = append(scope.Known, state(t, address, `"id":""`)...)
 	}
 	s, got := busyAccount(t), values{}
-	live := Live(t.Context(), s, scope, func(int) {})
+	live := List(t.Context(), s, scope, func(int) {})
 	if types := slices.Collect(maps.Keys(live.Unlisted)); !slices.Equal(types, []string{"aws_route53_zone"}) {
 		t.Errorf("unlisted: %v", live.Unlisted)
 	}
-	r := Recovery{Owner: Owner{Estate: "prod", Place: location.Place{Word: "here"}}, Session: s}
+	r := Recovery{Owner: Owner{Estate: "prod", Location: location.Location{ID: "here"}}, Session: s}
 	for _, i := range r.Find(t.Context(), evaluate(t, source), &configuration.State{}, live) {
 		got[i.Address] = i.ID
 	}

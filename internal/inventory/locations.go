@@ -28,14 +28,14 @@ type Elsewhere struct {
 func (e Elsewhere) IsAt(addresses Addresses) bool { return addresses[audit.Key(e.address)] }
 
 // BoundElsewhere returns the listed resources of the estate that are bound to other locations. all is the whole state.
-func (o Owner) BoundElsewhere(s *awsclient.Session, l Listing, all []Held) (out []Elsewhere) {
+func (o Owner) BoundElsewhere(s *awsclient.Session, l Listing, all []StateResource) (out []Elsewhere) {
 	inState, bindings := map[string]bool{}, map[string]bool{}
 	for _, h := range all {
-		_, name := h.in(s)
-		inState[key(name)] = true
+		_, name := h.Session(s)
+		inState[Key(name)] = true
 	}
 	for name, tags := range l.Tags {
-		if a, _ := arn.Parse(name); inState[key(a)] {
+		if a, _ := arn.Parse(name); inState[Key(a)] {
 			bindings[bindingID(markers.Observe(tags, a.Service == "iam").Binding)] = true
 		}
 	}
@@ -43,9 +43,9 @@ func (o Owner) BoundElsewhere(s *awsclient.Session, l Listing, all []Held) (out 
 	for _, name := range slices.Sorted(maps.Keys(l.Tags)) {
 		a, _ := arn.Parse(name)
 		live := markers.Observe(l.Tags[name], a.Service == "iam")
-		location, own := markers.BindingPlace(live.Binding), inState[key(a)]
+		location, own := markers.BindingLocation(live.Binding), inState[Key(a)]
 		switch {
-		case live.Estate != o.Estate, location == "", o.isHere(live.Binding), copies[name]:
+		case live.Estate != o.Estate, location == "", o.IsHere(live.Binding), copies[name]:
 		case strings.HasPrefix(location, "test/"): // the state of a test ends with it
 		case !own && bindings[bindingID(live.Binding)]: // a replica, or a second ARN, of a resource in the state
 		default:
@@ -57,13 +57,13 @@ func (o Owner) BoundElsewhere(s *awsclient.Session, l Listing, all []Held) (out 
 }
 
 // InOtherAccounts reports whether the ARNs in a state name accounts, and none of them is that of the session.
-func InOtherAccounts(s *awsclient.Session, all []Held) bool {
+func InOtherAccounts(s *awsclient.Session, all []StateResource) bool {
 	accounts := Accounts(all)
 	return s.Account != "" && len(accounts) > 0 && !slices.Contains(accounts, s.Account)
 }
 
 // Accounts returns the sorted accounts that the ARNs in a state name.
-func Accounts(all []Held) []string {
+func Accounts(all []StateResource) []string {
 	accounts := map[string]bool{}
 	for _, h := range all {
 		accounts[h.ARN.AccountID] = true

@@ -16,14 +16,14 @@ import (
 
 // Owner is whose objects are meant: an estate's, whose state lives at a place.
 type Owner struct {
-	Estate string
-	Place  location.Place
+	Estate   string
+	Location location.Location
 	// Anywhere takes those too whose tags say that a state at another place holds them: the state has moved since.
 	Anywhere bool
 }
 
-// Order has the marker of each object say the address that the object has in the state.
-type Order struct {
+// Request has the marker of each object say the address that the object has in the state.
+type Request struct {
 	Owner
 	// From is another estate, whose objects are taken over.
 	From string
@@ -48,7 +48,7 @@ type Order struct {
 type Addresses map[string]bool
 
 // AddressesOf returns the addresses of resources.
-func AddressesOf(all []Held) Addresses {
+func AddressesOf(all []StateResource) Addresses {
 	out := Addresses{}
 	for _, h := range all {
 		out[audit.Key(h.Address)] = true
@@ -76,7 +76,7 @@ type Conflict struct {
 }
 
 // change tells what becomes of the tags that an object has. What is another estate's, another address's or another state's is left alone.
-func (o Order) change(h Held, tags map[string]string) Change {
+func (o Request) change(h StateResource, tags map[string]string) Change {
 	kept, conflict := o.claim(h, tags)
 	if conflict.Left != "" && h.accepter != nil {
 		// Earlier releases let an accepter overwrite the tags of the resource that it accepts.
@@ -89,7 +89,7 @@ func (o Order) change(h Held, tags map[string]string) Change {
 	}
 	if o.Remove {
 		out := Change{Remove: slices.DeleteFunc(slices.Sorted(maps.Keys(tags)), func(key string) bool {
-			return key == markers.ReleasedKey || !markers.IsKey(key, h.foldsCase())
+			return key == markers.ReleasedKey || !markers.IsKey(key, h.FoldsCase())
 		})}
 		if h.Address.Type == "estate_route53_zone" && tags[markers.ReleasedKey] == "" { // else a create of ours takes it for one that was cut off
 			out.Set = markers.Tags{markers.ReleasedKey: o.Estate}
@@ -103,11 +103,11 @@ func (o Order) change(h Held, tags map[string]string) Change {
 	why := h.cannotTake(m, tags)
 	switch {
 	case why == "":
-		set, remove := m.Diff(tags, h.foldsCase())
+		set, remove := m.Diff(tags, h.FoldsCase())
 		// A missing slot alone is no reason to write, so that tags from earlier releases stay up to date.
 		if len(set)+len(remove) > 0 {
 			if m.Slot = o.slots.of(h.Address); m.Slot != nil && h.cannotTake(m, tags) == "" {
-				set, remove = m.Diff(tags, h.foldsCase())
+				set, remove = m.Diff(tags, h.FoldsCase())
 			}
 		}
 		return Change{Set: set, Remove: remove}
@@ -122,36 +122,36 @@ func (o Order) change(h Held, tags map[string]string) Change {
 }
 
 // claim decides whether the order may change a resource's tags. It returns the values to keep, or else the conflict.
-func (o Order) claim(h Held, tags map[string]string) (kept markers.Observed, conflict Change) {
-	c := h.classify(o.Estate, h.Address, tags)
+func (o Request) claim(h StateResource, tags map[string]string) (kept markers.Observed, conflict Change) {
+	c := h.Classify(o.Estate, h.Address, tags)
 	if before, moved := o.Before[h.Address.String()]; moved && c.Kind != markers.Ours {
-		c = h.classify(o.Estate, before, tags)
+		c = h.Classify(o.Estate, before, tags)
 	}
 	live := c.Observed
 	outdated := func(why string) Change { return Change{Left: why, Conflict: Conflict{Outdated: true}} }
 	switch {
 	case h.Binding == ownership.LostBinding:
 		return kept, outdated("another state has adopted it since this state was written")
-	case c.Kind == markers.Unmarked && o.Before != nil:
+	case c.Kind == markers.Untagged && o.Before != nil:
 		return kept, Change{Left: "it has no ownership tags"}
-	case c.Kind == markers.Unmarked && (live.Binding == "" || o.owns(h, live.Binding)):
+	case c.Kind == markers.Untagged && (live.Binding == "" || o.owns(h, live.Binding)):
 		return markers.Observed{Slot: live.Slot, Pending: live.Pending}, conflict
 	case c.Kind == markers.OtherEstate && live.Estate == o.From:
 		return kept, conflict
 	case c.Kind == markers.OtherEstate:
 		return kept, h.ofOtherEstate(c)
-	case h.attribute != nil && h.replacedBinding(live.Binding):
+	case h.attribute != nil && h.BindingReplacedBy(live.Binding):
 		conflict.Left = "another state manages it (binding " + live.Binding + "), and this state is older than that"
-		conflict.Outdated = o.isHere(live.Binding)
+		conflict.Outdated = o.IsHere(live.Binding)
 		return kept, conflict
 	case o.relocatedSince(h, live):
-		return kept, outdated("its state was moved to " + markers.BindingPlace(live.Binding) + " after this one was " +
+		return kept, outdated("its state was moved to " + markers.BindingLocation(live.Binding) + " after this one was " +
 			"written; only if this state is the current one, run mark with -anywhere -readdress")
 	case live.Binding != "" && !o.owns(h, live.Binding), o.Remove && o.OnlyHere && o.MayBeCopy(live.Binding):
 		return kept, Change{Left: "another state manages it (binding " + live.Binding + "); if you moved that state here, add -anywhere"}
 	case c.Kind == markers.Ours, o.mayReaddress(h, live):
 		return live, conflict
-	case c.Kind == markers.OtherAddress && !h.native() && o.readdressedSince(h, live):
+	case c.Kind == markers.OtherAddress && !h.IsNative() && o.readdressedSince(h, live):
 		return kept, outdated(c.Why + ", and that tag is newer than the state; only if the state is current, run mark with -readdress")
 	case c.Kind == markers.OtherAddress && o.InState[audit.Key(live.Address)]:
 		return kept, Change{Left: c.Why + ", which is also in the state; if the state is current, run mark with -readdress"}
@@ -162,11 +162,11 @@ func (o Order) claim(h Held, tags map[string]string) (kept markers.Observed, con
 }
 
 // ofOtherEstate explains a resource that is tagged for another estate.
-func (h Held) ofOtherEstate(c markers.Classification) Change {
+func (h StateResource) ofOtherEstate(c markers.Classification) Change {
 	switch live := c.Observed; {
 	case h.attribute == nil: // it is not in the state
 		return Change{Left: fmt.Sprintf("%s; to take it from there, add -from %s", c.Why, live.Estate)}
-	case h.replacedBinding(live.Binding):
+	case h.BindingReplacedBy(live.Binding):
 		return Change{Left: c.Why + ", whose state has adopted it"}
 	default:
 		why := c.Why + "; if it was moved here, list that in previous_estates"
@@ -175,44 +175,44 @@ func (h Held) ofOtherEstate(c markers.Classification) Change {
 }
 
 // owns reports whether a live binding is this state's. The state may not yet record that the binding was moved here.
-func (o Order) owns(h Held, live string) bool {
-	return live == h.Binding || (o.Anywhere || o.isHere(live)) && (h.attribute == nil || !h.replacedBinding(live))
+func (o Request) owns(h StateResource, live string) bool {
+	return live == h.Binding || (o.Anywhere || o.IsHere(live)) && (h.attribute == nil || !h.BindingReplacedBy(live))
 }
 
 // MayBeCopy reports whether a binding names another location. A copy of a state has the bindings of the original.
 func (o Owner) MayBeCopy(binding string) bool {
-	return markers.BindingPlace(binding) != "" && !o.isHere(binding) && !o.Anywhere
+	return markers.BindingLocation(binding) != "" && !o.IsHere(binding) && !o.Anywhere
 }
 
 // mayReaddress reports whether to replace a missing or different address, given that no other state's binding is there.
-func (o Order) mayReaddress(h Held, live markers.Observed) bool {
+func (o Request) mayReaddress(h StateResource, live markers.Observed) bool {
 	switch {
-	case o.Readdress && live.Estate != "" && (!h.native() || o.InState[audit.Key(live.Address)]):
+	case o.Readdress && live.Estate != "" && (!h.IsNative() || o.InState[audit.Key(live.Address)]):
 		return true
 	case live.Binding == "" || live.Estate == "":
 		return false
 	case live.Value == "": // one of several identical instances, or an interrupted change of address
 		return true
-	case h.native(): // its tofu_address argument decides
+	case h.IsNative(): // its tofu_address argument decides
 		return false
-	case live.Estate != o.Estate && !o.isHere(live.Binding): // the address is one of the state that it was moved from
-		return !h.recordedAddress(h.Address.Escaped())
+	case live.Estate != o.Estate && !o.IsHere(live.Binding): // the address is one of the state that it was moved from
+		return !h.RecordsAddress(h.Address.Escaped())
 	case o.readdressedSince(h, live):
 		return false
 	}
-	return h.recordedAddress(live.Value) || o.InState != nil && !o.InState[audit.Key(live.Address)]
+	return h.RecordsAddress(live.Value) || o.InState != nil && !o.InState[audit.Key(live.Address)]
 }
 
 // binding returns the binding that a resource should have. live is its current one, if that is this state's.
-func (o Order) binding(h Held, live string) string {
+func (o Request) binding(h StateResource, live string) string {
 	binding := cmp.Or(live, h.Binding)
 	switch {
 	case binding == "":
-		return markers.NewBinding(o.Place.Word)
-	case h.native() && h.Binding != "": // these types would treat a moved binding as another state's
+		return markers.NewBinding(o.Location.ID)
+	case h.IsNative() && h.Binding != "": // these types would treat a moved binding as another state's
 		return h.Binding
-	case (o.Anywhere || o.From != "" || o.OnlyHere && live == "" && o.MayBeCopy(binding)) && o.Place.Word != "":
-		return bindingID(binding) + "@" + o.Place.Word
+	case (o.Anywhere || o.From != "" || o.OnlyHere && live == "" && o.MayBeCopy(binding)) && o.Location.ID != "":
+		return bindingID(binding) + "@" + o.Location.ID
 	}
 	return binding
 }
@@ -225,38 +225,38 @@ func bindingID(binding string) string {
 
 // skip returns why a resource is not tagged, whatever tags it has. read reports that its tags are needed all the same:
 // to remove earlier ones, or to confirm those that it got when it was created.
-func (o Order) skip(h Held) (why string, read bool) {
+func (o Request) skip(h StateResource) (why string, read bool) {
 	rules := tagrules.Of(h.Address.Type)
 	if rules.CreateOnly {
 		return "changing its tags would redeploy it", !o.Remove && h.Binding != ""
 	}
-	return h.neverTagged(), o.Remove && (rules.Shared || rules.Replaces || h.refusal(0, nil) == "")
+	return h.NeverTagged(), o.Remove && (rules.Shared || rules.Replaces || h.Refusal(0, nil) == "")
 }
 
-// neverTagged returns why a resource gets no ownership tags even when it is created, or "".
-func (h Held) neverTagged() string {
+// NeverTagged returns why a resource gets no ownership tags even when it is created, or "".
+func (h StateResource) NeverTagged() string {
 	if h.Provider.Excluded {
 		return "the provider block excludes it"
 	}
-	return h.refusal(0, nil)
+	return h.Refusal(0, nil)
 }
 
 // cannotTake returns why a resource with these tags cannot take the ownership tags, or "".
-func (h Held) cannotTake(m markers.Marker, tags map[string]string) string {
+func (h StateResource) cannotTake(m markers.Marker, tags map[string]string) string {
 	ownership, err := m.Tags()
 	if err != nil {
 		return err.Error()
 	}
-	others := markers.Strip(tags, h.foldsCase())
+	others := markers.Strip(tags, h.FoldsCase())
 	if len(tags)-len(others) >= len(ownership) { // the number of tags does not grow
-		return h.refusal(0, ownership)
+		return h.Refusal(0, ownership)
 	}
 	// AWS's own tags do not count against its limits.
 	maps.DeleteFunc(others, func(key, _ string) bool { return strings.HasPrefix(key, "aws:") })
-	return h.refusal(len(others), ownership)
+	return h.Refusal(len(others), ownership)
 }
 
-func (h Held) refusal(userTags int, ownership map[string]string) string {
+func (h StateResource) Refusal(userTags int, ownership map[string]string) string {
 	attribute := h.attribute
 	if attribute == nil {
 		attribute = func(string) string { return "" }
@@ -264,14 +264,14 @@ func (h Held) refusal(userTags int, ownership map[string]string) string {
 	return tagrules.Refusal(h.Address.Type, userTags, ownership, attribute)
 }
 
-// native reports whether the resource is of one of this provider's own types.
-func (h Held) native() bool { return strings.HasPrefix(h.Address.Type, "estate_") }
+// IsNative reports whether the resource is of one of this provider's own types.
+func (h StateResource) IsNative() bool { return strings.HasPrefix(h.Address.Type, "estate_") }
 
-// classify tells what an object's tags are to who asks for an address of an estate.
-func (h Held) classify(estate string, a markers.Address, tags map[string]string) markers.Classification {
+// Classify tells what an object's tags are to who asks for an address of an estate.
+func (h StateResource) Classify(estate string, a markers.Address, tags map[string]string) markers.Classification {
 	estates := append([]string{estate}, h.Provider.PreviousEstates...)
-	return markers.Classify(tags, markers.Question{Estates: estates, Address: a, Type: a.Type, FoldCase: h.foldsCase()})
+	return markers.Classify(tags, markers.Query{Estates: estates, Address: a, Type: a.Type, FoldCase: h.FoldsCase()})
 }
 
-// foldsCase tells whether the object's service compares tag keys without case.
-func (h Held) foldsCase() bool { return h.ARN.Service == "iam" }
+// FoldsCase tells whether the object's service compares tag keys without case.
+func (h StateResource) FoldsCase() bool { return h.ARN.Service == "iam" }

@@ -25,7 +25,7 @@ func ownershipTags(text string) values {
 }
 
 // state builds a state from pairs of an address and its attributes in JSON.
-func state(t *testing.T, pairs ...string) []Held {
+func state(t *testing.T, pairs ...string) []StateResource {
 	t.Helper()
 	s := &configuration.State{}
 	for i := 0; i < len(pairs); i += 2 {
@@ -37,7 +37,7 @@ func state(t *testing.T, pairs ...string) []Held {
 			Mode: configuration.Managed, Address: a, Attributes: []byte(`{"tags":null,` + pairs[i+1] + "}"),
 		})
 	}
-	return OfState(s)
+	return FromState(s)
 }
 
 func TestMarkChanges(t *testing.T) {
@@ -79,7 +79,7 @@ func TestMarkChanges(t *testing.T) {
 			all := state(t, cmp.Or(c.address, "aws_vpc.a"), `"tofu_binding":"`+c.binding+`"`, "aws_vpc.b", `"id":"vpc-2"`)
 			h, tags := all[0], ownershipTags(c.live)
 			h.Provider.PreviousEstates = []string{"store"}
-			order := Order{Owner: Owner{Estate: "shop", Place: location.Place{Word: "here"}, Anywhere: c.anywhere}, InState: AddressesOf(all)}
+			order := Request{Owner: Owner{Estate: "shop", Location: location.Location{ID: "here"}, Anywhere: c.anywhere}, InState: AddressesOf(all)}
 			order.Readdress = c.readdress
 			removal := order
 			removal.Remove = true
@@ -133,7 +133,7 @@ func TestMarkSkipsAndPrefersTheRequester(t *testing.T) {
 			"GetObjectTagging": {"<Tagging><TagSet>" + object.String() + "</TagSet></Tagging>"},
 			"ListRoleTags":     {"!403 AccessDenied no"}, "ListUserTags": {""}, "TagUser": {""},
 		})
-		order := Order{Owner: Owner{Estate: "shop", Place: location.Place{Word: "here"}}, Remove: c.remove}
+		order := Request{Owner: Owner{Estate: "shop", Location: location.Location{ID: "here"}}, Remove: c.remove}
 		var got []string
 		for _, r := range order.Run(t.Context(), s, all, true, func(int) {}) {
 			got = append(got, r.Result)

@@ -11,13 +11,13 @@ import (
 )
 
 // WritePage writes the result of an audit as an HTML report.
-func WritePage(path string, all []Object) error {
+func WritePage(path string, all []Entry) error {
 	problems := &htmlreport.Group{Name: "Needs attention", Open: true}
 	managed := &htmlreport.Group{Name: "Managed here, by module", Open: true}
 	others := &htmlreport.Group{Name: "Other resources", Open: true}
 	page := htmlreport.Page{Title: "Ownership audit", Groups: []*htmlreport.Group{problems, managed, others}}
 	for _, class := range Classes {
-		shown := htmlreport.Class{Name: class.Name, Help: class.Means, Tone: class.tone()}
+		shown := htmlreport.Class{Name: class.Name, Help: class.Description, Tone: class.tone()}
 		page.Classes = append(page.Classes, shown)
 		for _, o := range all {
 			if o.Class != class.Name {
@@ -25,9 +25,9 @@ func WritePage(path string, all []Object) error {
 			}
 			var group *htmlreport.Group
 			switch {
-			case class.Wrong:
+			case class.NeedsAttention:
 				group = problems.Child(o.Class)
-				group.Help, group.Open = class.Means, true
+				group.Help, group.Open = class.Description, true
 			case class.Known:
 				group = managed.Module(o.address)
 			case o.Estate != "":
@@ -44,7 +44,7 @@ func WritePage(path string, all []Object) error {
 
 func (c Class) tone() htmlreport.Tone {
 	switch {
-	case c.Wrong:
+	case c.NeedsAttention:
 		return htmlreport.Bad
 	case c.Name == InState:
 		return htmlreport.Good
@@ -54,7 +54,7 @@ func (c Class) tone() htmlreport.Tone {
 	return ""
 }
 
-func (o Object) row(class htmlreport.Class) htmlreport.Row {
+func (o Entry) row(class htmlreport.Class) htmlreport.Row {
 	row := htmlreport.Row{
 		Class: class, Name: cmp.Or(o.Address, o.Type, "?"), ID: o.ID, Tooltip: o.ARN,
 		Keywords: strings.Join(append([]string{o.ARN}, o.Aliases...), " "),

@@ -24,7 +24,7 @@ type queue struct {
 type queues map[queue][]object
 
 func (all queues) add(region string, one object) {
-	q := queue{region, tagging.WriteAPI(one.Held.ARN), tagging.OneByOne(one.Held.ARN)}
+	q := queue{region, tagging.WriteAPI(one.StateResource.ARN), tagging.OneByOne(one.StateResource.ARN)}
 	all[q] = append(all[q], one)
 }
 

@@ -19,7 +19,7 @@ import (
 )
 
 // countedModules returns a state of module instances, each with a subnet and a queue that have count = 1.
-func countedModules(t *testing.T, n int) []Held {
+func countedModules(t *testing.T, n int) []StateResource {
 	t.Helper()
 	var pairs []string
 	for i := range n {
@@ -44,7 +44,7 @@ func TestMarkUnderThrottling(t *testing.T) {
 			cancel()
 		}()
 		all, s := countedModules(t, n), awsclient.New(aws.Config{HTTPClient: api}, account, canned.Region)
-		order := Order{Owner: Owner{Estate: "shop", Place: location.Place{Word: "here"}}, InState: AddressesOf(all)}
+		order := Request{Owner: Owner{Estate: "shop", Location: location.Location{ID: "here"}}, InState: AddressesOf(all)}
 		got := map[string]int{}
 		for _, r := range order.Run(ctx, s, all, true, func(int) {}) {
 			got[r.Result+" "+r.Why]++

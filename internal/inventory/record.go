@@ -21,14 +21,14 @@ type record struct {
 }
 
 // readRecord reads the private state of an instance. If it has none, or that is not readable, the attributes are used.
-func (h Held) readRecord(private []byte, tags map[string]any) (r record) {
+func (h StateResource) readRecord(private []byte, tags map[string]any) (r record) {
 	r.storedBinding, _ = tags[markers.BindingKey].(string)
 	address, _ := markers.Parse(h.attribute(ownership.AddressAttribute)) // zero if there is none
 	if key := h.attribute(ownership.KeyAttribute); key != "" && !address.IsZero() {
 		address, _ = address.WithKey(key)
 	}
 	var keys map[string][]byte
-	if !h.native() {
+	if !h.IsNative() {
 		_, r.wrapped, _ = ownership.SplitPrivate(private)
 	} else if json.Unmarshal(private, &keys) == nil {
 		if s, _ := ownership.DecodeNativeState(keys[ownership.NativeStateKey]); s != nil {
@@ -41,18 +41,18 @@ func (h Held) readRecord(private []byte, tags map[string]any) (r record) {
 }
 
 // SeenTags returns the ownership tags that the wrapper read last, or nil if the state does not record any.
-func (h Held) SeenTags() map[string]string { return h.record.wrapped.Seen }
+func (h StateResource) SeenTags() map[string]string { return h.record.wrapped.Seen }
 
 // RecordedEstate returns the estate that the state wrote last, or "" if it does not record one.
-func (h Held) RecordedEstate() string { return h.record.expected.Estate }
+func (h StateResource) RecordedEstate() string { return h.record.expected.Estate }
 
-// recordedAddress reports whether the state wrote or accepted an address tag with this value.
-func (h Held) recordedAddress(value string) bool {
+// RecordsAddress reports whether the state wrote or accepted an address tag with this value.
+func (h StateResource) RecordsAddress(value string) bool {
 	return h.record.expected.Address != "" && markers.Matches(value, h.record.expected.Address) != markers.NoMatch
 }
 
-// replacedBinding reports whether the live binding has replaced the one that the state knew.
-func (h Held) replacedBinding(live string) bool {
+// BindingReplacedBy reports whether the live binding has replaced the one that the state knew.
+func (h StateResource) BindingReplacedBy(live string) bool {
 	if h.Binding == "" {
 		return h.record.wrapped.MissedTakeover(live, h.record.storedBinding)
 	}
@@ -61,28 +61,28 @@ func (h Held) replacedBinding(live string) bool {
 
 // relocatedSince reports whether the binding was moved to another location after the state recorded it, as it is for
 // the copy that stays behind in the old backend. A change of estate is requested in previous_estates, and is exempt.
-func (o Order) relocatedSince(h Held, live markers.Observed) bool {
-	return h.Binding != "" && live.Binding != "" && live.Binding != h.Binding && !o.isHere(live.Binding) &&
+func (o Request) relocatedSince(h StateResource, live markers.Observed) bool {
+	return h.Binding != "" && live.Binding != "" && live.Binding != h.Binding && !o.IsHere(live.Binding) &&
 		live.Estate == o.Estate && !o.Readdress
 }
 
 // readdressedSince reports whether an address tag that differs from the state's address is the newer of the two.
-func (o Order) readdressedSince(h Held, live markers.Observed) bool {
+func (o Request) readdressedSince(h StateResource, live markers.Observed) bool {
 	switch {
-	case h.recordedAddress(live.Value): // the state was changed after it wrote the tag
+	case h.RecordsAddress(live.Value): // the state was changed after it wrote the tag
 		return false
-	case h.recordedAddress(h.Address.Escaped()): // the tag was changed after the state wrote it
+	case h.RecordsAddress(h.Address.Escaped()): // the tag was changed after the state wrote it
 		return true
 	}
 	// A state that lacks an address that both the tags and the configuration have is from before that rename.
 	return o.Declared != nil && !o.InState[audit.Key(live.Address)] && o.Declared(live.Address)
 }
 
-// isHere reports whether a binding names the location of this state.
-func (o Owner) isHere(binding string) bool { return o.Place.Is(markers.BindingPlace(binding)) }
+// IsHere reports whether a binding names the location of this state.
+func (o Owner) IsHere(binding string) bool { return o.Location.Is(markers.BindingLocation(binding)) }
 
 // stateBinding returns the binding that the providers expect. The attribute can lag behind private state.
-func (h Held) stateBinding() string {
+func (h StateResource) stateBinding() string {
 	binding := cmp.Or(h.record.expected.Binding, h.attribute(ownership.BindingAttribute))
 	return strings.TrimPrefix(binding, "unwritten:")
 }

@@ -51,7 +51,7 @@ func (r Recovery) Find(ctx context.Context, e *configuration.Evaluation, s *conf
 			if ctx.Err() != nil {
 				return nil
 			}
-			if i.Mode != configuration.Managed || !IsOfAWS(i.Address.Type) || inState[i.String()] {
+			if i.Mode != configuration.Managed || !IsAWSType(i.Address.Type) || inState[i.String()] {
 				continue
 			}
 			found, resource := r.resolve(ctx, resolver, i)
@@ -110,9 +110,9 @@ func (r Recovery) resolve(
 		return out, nil
 	}
 	resource := result.Resource
-	if location := markers.BindingPlace(resource.Binding()); location != "" && !r.Place.Is(location) && !r.Anywhere {
+	if location := markers.BindingLocation(resource.Binding()); location != "" && !r.Location.Is(location) && !r.Anywhere {
 		out.Why = fmt.Sprintf("%s is managed by the state at %s, and this one is at %s; if that state no longer exists, "+
-			"add -anywhere", resource.ARN, location, r.Place.Word)
+			"add -anywhere", resource.ARN, location, r.Location.ID)
 		return out, nil
 	}
 	if id, err := r.importID(ctx, i.Address, resource); err != nil {

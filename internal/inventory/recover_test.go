@@ -45,7 +45,7 @@ resource "aws_cloudfront_function" "theirs" { name = "f" }
 		s, _ := canned.New(t, canned.Answers{
 			"DescribeRouteTables": {"<routeTableSet><item><vpcId>vpc-1</vpcId></item></routeTableSet>"},
 		})
-		r, got := Recovery{Owner: Owner{Estate: "shop", Place: location.Place{Word: "here"}}, Session: s, BeforeV6: beforeV6}, values{}
+		r, got := Recovery{Owner: Owner{Estate: "shop", Location: location.Location{ID: "here"}}, Session: s, BeforeV6: beforeV6}, values{}
 		for _, i := range r.Find(t.Context(), e, &configuration.State{}, live) {
 			got[i.Address] = i.ID
 		}

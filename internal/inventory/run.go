@@ -40,7 +40,7 @@ const interrupted = "interrupted"
 
 // Run reads the tags of objects and has them follow an order: each group of objects is read, and written right after. Without write it
 // only tells what it would do. Run again after it was cut off, it does the rest. step is called with the number of objects that are done.
-func (o Order) Run(ctx context.Context, s *awsclient.Session, all []Held, write bool, step func(int)) []Result {
+func (o Request) Run(ctx context.Context, s *awsclient.Session, all []StateResource, write bool, step func(int)) []Result {
 	out := make([]Result, len(all))
 	pending := o.triage(s, all, out)
 	for _, r := range out {
@@ -76,13 +76,13 @@ func (o Order) Run(ctx context.Context, s *awsclient.Session, all []Held, write 
 }
 
 // triage fills in the results that need no call to AWS, and returns the other resources.
-func (o Order) triage(s *awsclient.Session, all []Held, out []Result) queues {
+func (o Request) triage(s *awsclient.Session, all []StateResource, out []Result) queues {
 	// Both ends of a cross-region peering have the same id, but separate tags.
-	identity := func(h Held) string {
-		at, name := h.in(s)
-		return at.Region + " " + key(name)
+	identity := func(h StateResource) string {
+		at, name := h.Session(s)
+		return at.Region + " " + Key(name)
 	}
-	accepters, primary := map[string]*Held{}, map[string]bool{}
+	accepters, primary := map[string]*StateResource{}, map[string]bool{}
 	for _, h := range all {
 		if tagrules.Of(h.Address.Type).Shared {
 			accepters[identity(h)] = &h
@@ -92,7 +92,7 @@ func (o Order) triage(s *awsclient.Session, all []Held, out []Result) queues {
 	}
 	pending, holders := queues{}, map[string]string{}
 	for i, h := range all {
-		at, name := h.in(s)
+		at, name := h.Session(s)
 		id, r := identity(h), &out[i]
 		r.Address, r.ID = h.Address.String(), h.ID
 		switch skip, read := o.skip(h); {
@@ -116,8 +116,8 @@ func (o Order) triage(s *awsclient.Session, all []Held, out []Result) queues {
 	return pending
 }
 
-// key is the same for all ARNs of one object: hashicorp/aws and EC2 write some differently.
-func key(a arn.ARN) string {
+// Key is the same for all ARNs of one object: hashicorp/aws and EC2 write some differently.
+func Key(a arn.ARN) string {
 	if a.Service == "ec2" {
 		return tagging.LastPart(a)
 	}
@@ -125,7 +125,7 @@ func key(a arn.ARN) string {
 }
 
 type object struct {
-	Held
+	StateResource
 	*Result
 }
 
@@ -153,7 +153,7 @@ func failureReason(err error) string {
 }
 
 // check reads the tags of a batch. It returns the updates that they allow, and sets the results of the other resources.
-func (o Order) check(ctx context.Context, s *awsclient.Session, some []object) (updates []*update) {
+func (o Request) check(ctx context.Context, s *awsclient.Session, some []object) (updates []*update) {
 	all, err := tagging.Read(ctx, s, arnsOf(some))
 	if half := len(some) / 2; half > 0 && awsclient.HasCode(err, "InvalidParameterException") { // one unsupported ARN fails the call
 		return append(o.check(ctx, s, some[:half]), o.check(ctx, s, some[half:])...)
@@ -164,8 +164,8 @@ func (o Order) check(ctx context.Context, s *awsclient.Session, some []object) (
 	alike := map[string]*update{}
 	for _, one := range some {
 		tags, r := all[one.Result.ARN], one.Result
-		c := o.change(one.Held, tags)
-		switch skip, _ := o.skip(one.Held); {
+		c := o.change(one.StateResource, tags)
+		switch skip, _ := o.skip(one.StateResource); {
 		case err != nil:
 			r.Result, r.Why = Failed, failureReason(err)
 		case skip != "" && !o.Remove && c.Left+c.Skipped == "" && len(c.Set)+len(c.Remove) == 0:
@@ -174,16 +174,16 @@ func (o Order) check(ctx context.Context, s *awsclient.Session, some []object) (
 			r.Result, r.Why = Skipped, skip
 		case c.Skipped != "":
 			r.Result, r.Why = Skipped, c.Skipped
-		case tags == nil && tagging.OneByOne(one.Held.ARN):
+		case tags == nil && tagging.OneByOne(one.StateResource.ARN):
 			r.Result, r.Why = Failed, "it does not exist; to update the state, run: tofu apply -refresh-only"
-		case tags == nil && one.Tagged && one.Held.ARN.Service != "ec2": // another owner's would not be seen either
+		case tags == nil && one.Tagged && one.StateResource.ARN.Service != "ec2": // another owner's would not be seen either
 			r.Result, r.Why = Failed, "AWS's tagging API does not list its tags; try again in a few minutes, or change them in an apply"
 		case c.Left != "":
 			r.Result, r.Why, r.Conflict = Left, c.Left, c.Conflict
 		case len(c.Set)+len(c.Remove) == 0:
 			r.Result = Same
 		default:
-			r.written = &written{one.Held, identityOf(c.applied(tags), one.foldsCase())}
+			r.written = &written{one.StateResource, identityOf(c.applied(tags), one.FoldsCase())}
 			same := fmt.Sprint(c.Set, c.Remove)
 			if alike[same] == nil || len(alike[same].resources) == tagging.WriteAtOnce {
 				alike[same] = &update{Change: c}

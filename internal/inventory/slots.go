@@ -15,7 +15,7 @@ type slotPlan map[string]*slotBlock
 
 // slotBlock assigns slots once, from the tags that all its members have before any of them is written.
 type slotBlock struct {
-	members []Held
+	members []StateResource
 	read    func() ([]map[string]string, error)
 	once    sync.Once
 	// slots are by index.
@@ -23,16 +23,16 @@ type slotBlock struct {
 }
 
 // planSlots covers the hashicorp/aws resources of a whole state. Native types assign their own slots.
-func planSlots(ctx context.Context, s *awsclient.Session, all []Held) slotPlan {
-	blocks := map[string][]Held{}
+func planSlots(ctx context.Context, s *awsclient.Session, all []StateResource) slotPlan {
+	blocks := map[string][]StateResource{}
 	for _, h := range all {
-		if block := h.Address.Block().String(); h.Address.Slotted() && !h.native() {
+		if block := h.Address.Block().String(); h.Address.Slotted() && !h.IsNative() {
 			blocks[block] = append(blocks[block], h)
 		}
 	}
 	plan := slotPlan{}
 	for block, members := range blocks {
-		slices.SortFunc(members, func(a, b Held) int { return cmp.Compare(a.Address.Index.Number, b.Address.Index.Number) })
+		slices.SortFunc(members, func(a, b StateResource) int { return cmp.Compare(a.Address.Index.Number, b.Address.Index.Number) })
 		read := func() ([]map[string]string, error) { return readTags(ctx, s, members) }
 		plan[block] = &slotBlock{members: members, read: read}
 	}
@@ -43,7 +43,7 @@ func planSlots(ctx context.Context, s *awsclient.Session, all []Held) slotPlan {
 func (p slotPlan) offer(batch []object, live tagsByARN) {
 	byBlock := map[*slotBlock]map[uint64]map[string]string{}
 	for _, one := range batch {
-		a := one.Held.Address
+		a := one.StateResource.Address
 		if b := p[a.Block().String()]; b != nil && a.Slotted() {
 			if byBlock[b] == nil {
 				byBlock[b] = map[uint64]map[string]string{}
@@ -81,7 +81,7 @@ func (p slotPlan) of(a markers.Address) *uint32 {
 }
 
 // assignSlots returns distinct slots for the members of a block. A member that is renamed keeps its slot if that is free.
-func assignSlots(members []Held, tags []map[string]string) map[uint64]uint32 {
+func assignSlots(members []StateResource, tags []map[string]string) map[uint64]uint32 {
 	out, taken := map[uint64]uint32{}, map[uint32]bool{}
 	var assigned []markers.SlotMember
 	assign := func(index uint64, slot uint32) {
@@ -90,7 +90,7 @@ func assignSlots(members []Held, tags []map[string]string) map[uint64]uint32 {
 	}
 	for _, renamed := range []bool{false, true} {
 		for i, h := range members {
-			live := markers.Observe(tags[i], h.foldsCase())
+			live := markers.Observe(tags[i], h.FoldsCase())
 			if live.Slot != nil && !taken[*live.Slot] && renamed == (live.Value != h.Address.Escaped()) {
 				assign(h.Address.Index.Number, *live.Slot)
 			}

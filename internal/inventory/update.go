@@ -26,7 +26,7 @@ type UpdateCheck struct {
 
 // Rejection is a resource that its state cannot update.
 type Rejection struct {
-	Resource Held
+	Resource StateResource
 	ownership.Check
 	// Here is set if the live binding names the location of the state.
 	Here bool
@@ -35,18 +35,18 @@ type Rejection struct {
 }
 
 // Run returns the rejections, and the addresses of the resources whose tags could not be read.
-func (c UpdateCheck) Run(ctx context.Context, all []Held) (rejected []Rejection, unread []string) {
+func (c UpdateCheck) Run(ctx context.Context, all []StateResource) (rejected []Rejection, unread []string) {
 	inState, bindings := AddressesOf(all), map[string]bool{}
 	for _, h := range all {
 		bindings[h.Binding] = h.Binding != ""
 	}
-	judge := func(h Held, tags map[string]string) {
-		if check := c.verify(h, tags, inState, bindings); check.OnUpdate() == markers.Refuse {
+	judge := func(h StateResource, tags map[string]string) {
+		if check := c.verify(h, tags, inState, bindings); check.OnUpdate() == markers.Reject {
 			live := check.Class.Observed.Binding
-			rejected = append(rejected, Rejection{h, check, c.isHere(live), h.replacedBinding(live)})
+			rejected = append(rejected, Rejection{h, check, c.IsHere(live), h.BindingReplacedBy(live)})
 		}
 	}
-	var rest []Held
+	var rest []StateResource
 	for _, h := range all {
 		if tags, known := c.Known[h.Address.String()]; !h.Taggable || tagrules.Of(h.Address.Type).Shared {
 			continue
@@ -75,33 +75,33 @@ func (c UpdateCheck) Run(ctx context.Context, all []Held) (rejected []Rejection,
 	return rejected, unread
 }
 
-func (h Held) inOtherAccount(s *awsclient.Session) bool {
+func (h StateResource) inOtherAccount(s *awsclient.Session) bool {
 	return s.Account != "" && h.ARN.AccountID != "" && h.ARN.AccountID != s.Account
 }
 
 // predatesState reports whether the tagging API, which lags, still shows a binding from before the state's.
-func (h Held) predatesState(tags map[string]string) bool {
-	listed, ok := markers.BindingTime(markers.Observe(tags, h.foldsCase()).Binding)
+func (h StateResource) predatesState(tags map[string]string) bool {
+	listed, ok := markers.BindingTime(markers.Observe(tags, h.FoldsCase()).Binding)
 	own, ownOK := markers.BindingTime(h.Binding)
 	return h.ARN.Service != "ec2" && !tagging.OneByOne(h.ARN) && ok && ownOK && listed.Before(own)
 }
 
 // verify is the providers' check before an update. For hashicorp/aws it follows the refresh, which accepts some tags.
-func (c UpdateCheck) verify(h Held, tags map[string]string, inState Addresses, bindings map[string]bool) ownership.Check {
-	q := markers.Question{Estates: c.Estates, Address: h.Address, Type: h.Address.Type, FoldCase: h.foldsCase()}
+func (c UpdateCheck) verify(h StateResource, tags map[string]string, inState Addresses, bindings map[string]bool) ownership.Check {
+	q := markers.Query{Estates: c.Estates, Address: h.Address, Type: h.Address.Type, FoldCase: h.FoldsCase()}
 	if h.Provider.Estate != "" {
 		q.Estates = []string{h.Provider.Estate}
 	}
 	q.Estates = slices.Concat(q.Estates, h.Provider.PreviousEstates)
-	expected, live := h.record.expected, markers.Observe(tags, h.foldsCase())
+	expected, live := h.record.expected, markers.Observe(tags, h.FoldsCase())
 	expected.Binding = h.Binding
-	if h.native() || !slices.Contains(q.Estates, live.Estate) {
+	if h.IsNative() || !slices.Contains(q.Estates, live.Estate) {
 		return ownership.Verify(expected, q, tags)
 	}
-	switch replaced := h.replacedBinding(live.Binding); {
+	switch replaced := h.BindingReplacedBy(live.Binding); {
 	case replaced && h.Binding == "" && !bindings[live.Binding]:
 		expected.Binding = ownership.LostBinding
-	case replaced, !c.isHere(live.Binding):
+	case replaced, !c.IsHere(live.Binding):
 	case h.Binding != "", !inState[audit.Key(live.Address)]: // the mark command wrote them
 		expected.Binding = live.Binding
 	}

@@ -11,7 +11,7 @@ import (
 )
 
 func TestUpdateCheck(t *testing.T) {
-	const accepted, takeover = markers.Unjudged, "01j00000000000000000next00@here"
+	const accepted, takeover = markers.NoVerdict, "01j00000000000000000next00@here"
 	for name, c := range map[string]struct {
 		address, binding, live string
 		want                   markers.Verdict
@@ -29,7 +29,7 @@ func TestUpdateCheck(t *testing.T) {
 		"no address, adopted":      {"", "u@here", "shop v@here", markers.Rebound},
 		"adopted before an apply":  {"", "", "shop " + takeover + " aws_vpc.a", markers.Rebound},
 		"moved away":               {"", "u@here", "shop u@there aws_vpc.a", markers.Rebound},
-		"other estate":             {"", "u@here", "bank u@here aws_vpc.a", markers.OthersEstate},
+		"other estate":             {"", "u@here", "bank u@here aws_vpc.a", markers.OfOtherEstate},
 		"other instance":           {"", "", "shop u@here aws_vpc.b", markers.OtherInstance},
 		"native":                   {"estate_vpc.a", "u@there", "shop u@there estate_vpc.a", accepted},
 		"native, relocated":        {"estate_vpc.a", "u@there", "shop u@here estate_vpc.a", markers.Rebound},
@@ -39,7 +39,7 @@ func TestUpdateCheck(t *testing.T) {
 			all := state(t, address, `"tofu_binding":"`+c.binding+`"`, "aws_vpc.b", `"id":"vpc-2"`, "aws_subnet.s", `"tofu_binding":"s@here"`)
 			all[0].Provider.PreviousEstates = []string{"store"}
 			rejected, unread := UpdateCheck{
-				Owner: Owner{Place: location.Place{Word: "here"}}, Estates: []string{"shop"},
+				Owner: Owner{Location: location.Location{ID: "here"}}, Estates: []string{"shop"},
 				Known:   map[string]map[string]string{address: ownershipTags(c.live)},
 				Session: func() (*awsclient.Session, error) { return nil, errors.New("no credentials") },
 			}.Run(t.Context(), all)

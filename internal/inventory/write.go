@@ -30,14 +30,14 @@ func WriteTags(
 	if h.ARN.Resource == "" {
 		return ErrNoARN
 	}
-	s, name := h.in(s)
+	s, name := h.Session(s)
 	return tagging.Write(ctx, s, []string{name.String()}, set, remove)[name.String()]
 }
 
 // identify returns the id, ARN and region of a taggable resource. Held.in completes the ARN.
-func identify(typeName string, attribute func(name string) string) Held {
+func identify(typeName string, attribute func(name string) string) StateResource {
 	a := taggingARN(imports.Name(typeName), attribute)
-	return Held{ID: attribute("id"), ARN: a, Region: cmp.Or(a.Region, attribute("region")), attribute: attribute}
+	return StateResource{ID: attribute("id"), ARN: a, Region: cmp.Or(a.Region, attribute("region")), attribute: attribute}
 }
 
 var repeatedSlashes = regexp.MustCompile("/+")

@@ -132,7 +132,7 @@ func TestRegionOfTagCalls(t *testing.T) {
 		{"cn-north-1", "aws_cloudfront_distribution", "arn:aws-cn:cloudfront::1:distribution/E", "", "cn-northwest-1"},
 	} {
 		h := identify(c.typ, lookup(values{"id": c.id, "region": c.region}))
-		if s, _ := h.in(awsclient.New(aws.Config{}, account, c.provider)); s.Region != c.want {
+		if s, _ := h.Session(awsclient.New(aws.Config{}, account, c.provider)); s.Region != c.want {
 			t.Errorf("%+v: got %s", c, s.Region)
 		}
 	}

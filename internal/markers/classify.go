@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// Question is what a reader asks of an object's tags.
-type Question struct {
+// Query is what a reader asks of an object's tags.
+type Query struct {
 	Estates  []string // ours, then the previous ones
 	Address  Address  // the one asked for; zero where every instance of the type is
 	Type     string   // the full name of the type, as estate_vpc; empty admits every type
@@ -18,7 +18,7 @@ type Kind int
 
 // The meanings of a set of tags.
 const (
-	Unmarked     Kind = iota // nobody's: never changed, never deleted, reported
+	Untagged     Kind = iota // nobody's: never changed, never deleted, reported
 	OtherEstate              // another estate's; its address is not looked at
 	Malformed                // an error by name: never guessed at, never treated as nobody's
 	OtherAddress             // our estate's, but another instance's
@@ -37,16 +37,16 @@ type Classification struct {
 
 // Classify says what the tags of an object mean. There is one order of judging for every kind of type,
 // where the reference has two.
-func Classify(tags map[string]string, q Question) Classification {
+func Classify(tags map[string]string, q Query) Classification {
 	return q.classify(Observe(tags, q.FoldCase), q.Address.String())
 }
 
 // classify judges in this order: nobody's, malformed beyond reading, another estate's, no address, ours by
 // any of the addresses asked for, malformed in itself or by its type, another instance's.
-func (q Question) classify(o Observed, addresses ...string) Classification {
+func (q Query) classify(o Observed, addresses ...string) Classification {
 	c := Classification{Observed: o}
 	switch {
-	case o.Status == StatusUnmarked:
+	case o.Status == StatusUntagged:
 		c.Why = "it has no tofu-estate tag"
 		return c
 	case o.Estate == "": // the estate's own key is there twice
@@ -82,7 +82,7 @@ func (q Question) classify(o Observed, addresses ...string) Classification {
 }
 
 // admits tells whether an object of the type may carry an address of typ.
-func (q Question) admits(typ string) bool {
+func (q Query) admits(typ string) bool {
 	return q.Type == "" || sameType(q.Type, typ)
 }
 

@@ -199,10 +199,10 @@ func TestMatchVectors(t *testing.T) {
 
 func TestClassifyVectors(t *testing.T) {
 	list := map[Kind]string{
-		Unmarked: "unclaimed", OtherEstate: "other_estate", Malformed: "malformed", OtherAddress: "owned_orphan", Ours: "owned_declared",
+		Untagged: "unclaimed", OtherEstate: "other_estate", Malformed: "malformed", OtherAddress: "owned_orphan", Ours: "owned_declared",
 	}
 	identity := map[Kind]string{
-		Unmarked: "unowned_adoptable", OtherEstate: "unowned_in_the_way", Malformed: "unowned_malformed", OtherAddress: "unowned_wrong_address", Ours: "owned",
+		Untagged: "unowned_adoptable", OtherEstate: "unowned_in_the_way", Malformed: "unowned_malformed", OtherAddress: "unowned_wrong_address", Ours: "owned",
 	}
 	// An object that is read by its name is judged like one of a listing: without a whole address of its type it is adopted by nobody.
 	stricter := map[string][]string{
@@ -213,7 +213,7 @@ func TestClassifyVectors(t *testing.T) {
 		if err != nil { // of a name outside ASCII, which is never asked for
 			return nil
 		}
-		kind := Classify(v.tags(), Question{Estates: []string{v.text("estate")}, Address: a, Type: v.text("live_type")}).Kind
+		kind := Classify(v.tags(), Query{Estates: []string{v.text("estate")}, Address: a, Type: v.text("live_type")}).Kind
 		return vector{"list_path_verdict": list[kind], "identity_path_verdict": identity[kind]}
 	})
 }

@@ -130,26 +130,26 @@ func FuzzJudge(f *testing.F) {
 		before := maps.Clone(tags)
 		e := Expectation{Address: expectedAddress, Binding: expected}
 		planned := Address{Type: "estate_vpc", Name: "main"}
-		q := Question{Estates: []string{"prod", "old"}, Address: planned, Type: "estate_vpc", FoldCase: fold}
-		v, c := Judge(e, q, tags)
+		q := Query{Estates: []string{"prod", "old"}, Address: planned, Type: "estate_vpc", FoldCase: fold}
+		v, c := Evaluate(e, q, tags)
 		if _, ok := rows[v]; !ok {
 			t.Fatalf("verdict %d has no row", v)
 		}
 		if class := Classify(tags, q); class.Kind == Ours && !slices.Contains(slices.Collect(Spellings(q.Address)), Escape(class.Observed.Value)) {
 			t.Fatalf("a search leaves out %v, whose kind is %d", tags, class.Kind)
 		}
-		if again, _ := Judge(e, q, tags); again != v || !maps.Equal(tags, before) {
+		if again, _ := Evaluate(e, q, tags); again != v || !maps.Equal(tags, before) {
 			t.Fatalf("verdict %d, then %d; tags %v", v, again, tags)
 		}
 		o := c.Observed
 		update, remove := v.OnUpdate(), v.OnDelete()
-		if o.Estate != "" && o.Estate != "prod" && o.Estate != "old" && (update != Refuse || remove != Refuse) {
+		if o.Estate != "" && o.Estate != "prod" && o.Estate != "old" && (update != Reject || remove != Reject) {
 			t.Fatalf("another estate's object: verdict %d", v)
 		}
-		if o.Binding != "" && e.Binding != "" && o.Binding != e.Binding && (update != Refuse || remove == Go) {
+		if o.Binding != "" && e.Binding != "" && o.Binding != e.Binding && (update != Reject || remove == Proceed) {
 			t.Fatalf("another entry's object: verdict %d", v)
 		}
-		if remove == Go && c.Kind != Ours && v != NeverMarked {
+		if remove == Proceed && c.Kind != Ours && v != NeverTagged {
 			t.Fatalf("verdict %d deletes what is not ours", v)
 		}
 		set, surplus := Marker{Estate: "prod", Address: planned, Binding: "b"}.Diff(tags, fold)
@@ -168,7 +168,7 @@ func FuzzJudge(f *testing.F) {
 				delete(tags, k)
 			}
 		}
-		if v, c := Judge(Expectation{Binding: "b"}, q, tags); v != OursBound || c.Older {
+		if v, c := Evaluate(Expectation{Binding: "b"}, q, tags); v != OursBound || c.Older {
 			t.Fatalf("after the marker is written: verdict %d, %v", v, tags)
 		}
 	})
@@ -186,8 +186,8 @@ func FuzzTagValue(f *testing.F) {
 		if slot, err := ParseSlot(value); err == nil && FormatSlot(slot) != value {
 			t.Fatalf("the slot %q parses to %d", value, slot)
 		}
-		if at, ok := BindingTime(value); ok && at.IsZero() || !strings.HasSuffix(value, BindingPlace(value)) {
-			t.Fatalf("the binding %q has the time %v and the location %q", value, at, BindingPlace(value))
+		if at, ok := BindingTime(value); ok && at.IsZero() || !strings.HasSuffix(value, BindingLocation(value)) {
+			t.Fatalf("the binding %q has the time %v and the location %q", value, at, BindingLocation(value))
 		}
 	})
 }

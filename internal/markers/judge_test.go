@@ -20,42 +20,42 @@ func TestVerdicts(t *testing.T) {
 		want    Verdict
 		actions [4]Action // read, update, delete, import
 	}{
-		{"ours", "b1", marked(expected, "b1"), OursBound, [4]Action{Clean, Go, Go, Allow}},
-		{"ours by the plan", "b1", marked(planned, "b1"), OursBound, [4]Action{Clean, Go, Go, Allow}},
-		{"ours by prefix", "b1", marked("aws_vpc.was", "b1"), OursBound, [4]Action{Clean, Go, Go, Allow}},
-		{"no binding on it", "b1", marked(planned, ""), OursUnbound, [4]Action{Warn, GoRebind, Go, Allow}},
-		{"no binding at all", "", marked(planned, ""), OursUnbound, [4]Action{Warn, GoRebind, Go, Allow}},
-		{"another binding", "b1", marked(planned, "b2"), Rebound, [4]Action{Warn, Refuse, Forget, Allow}},
-		{"any text is one", "b1", marked(expected, "?"), Rebound, [4]Action{Warn, Refuse, Forget, Allow}},
-		{"imported", "", marked(planned, "b2"), OursUnexpected, [4]Action{TakeNothing, GoRebind, Forget, Allow}},
-		{"moved in, bound since", "seen:b1", marked(expected, "b2"), OursUnexpected, [4]Action{TakeNothing, GoRebind, Forget, Allow}},
-		{"moved in", "seen:b1", marked(expected, "b1"), OursSeen, [4]Action{TakeNothing, GoRebind, Go, Fail}},
-		{"cut off before the tags", "unwritten:b1", tags{"Name": "x"}, NeverMarked, [4]Action{ShowNull, GoRewrite, Go, Allow}},
-		{"cut off, and bound by another without an estate", "unwritten:b1", tags{"tofu-binding": "b2"}, MalformedTags, [4]Action{ShowDrift, Refuse, Refuse, Fail}},
-		{"cut off behind the tags", "unwritten:b1", marked(expected, "b1"), OursBound, [4]Action{Clean, Go, Go, Allow}},
-		{"cut off, and adopted since", "unwritten:b1", marked(expected, "b2"), Rebound, [4]Action{Warn, Refuse, Forget, Allow}},
-		{"third address, our binding", "b1", marked("estate_vpc.third", "b1"), MovedBound, [4]Action{ShowDrift, GoRewrite, Refuse, Fail}},
-		{"third address, other binding", "b1", marked("estate_vpc.third", "b2"), OtherInstance, [4]Action{ShowDrift, Refuse, Refuse, Allow}},
-		{"third address, no binding", "b1", marked("estate_vpc.third", ""), OtherInstance, [4]Action{ShowDrift, Refuse, Refuse, Allow}},
-		{"third address, never bound", "", marked("estate_vpc.third", "b2"), OtherInstance, [4]Action{ShowDrift, Refuse, Refuse, Allow}},
-		{"another estate", "b1", tags{"tofu-estate": "dev", "tofu-address": planned, "tofu-binding": "b1"}, OthersEstate, [4]Action{ShowDrift, Refuse, Refuse, Fail}},
-		{"estate gone", "b1", tags{"tofu-address": planned, "tofu-binding": "b1"}, StrippedBound, [4]Action{ShowDrift, GoRewrite, Refuse, Fail}},
-		{"malformed, our binding", "b1", marked("", "b1"), StrippedBound, [4]Action{ShowDrift, GoRewrite, Refuse, Fail}},
-		{"wrong type, our binding", "b1", marked("estate_eip.x", "b1"), StrippedBound, [4]Action{ShowDrift, GoRewrite, Refuse, Fail}},
-		{"malformed", "b1", marked("", "b2"), MalformedTags, [4]Action{ShowDrift, Refuse, Refuse, Fail}},
-		{"malformed, no binding", "b1", marked("x", ""), MalformedTags, [4]Action{ShowDrift, Refuse, Refuse, Fail}},
-		{"malformed, never bound", "", marked("x", ""), MalformedTags, [4]Action{ShowDrift, Refuse, Refuse, Fail}},
-		{"estate gone, bound by another", "b1", tags{"tofu-address": planned, "tofu-binding": "b2"}, MalformedTags, [4]Action{ShowDrift, Refuse, Refuse, Fail}},
-		{"stripped", "b1", tags{"Name": "x"}, Stripped, [4]Action{ShowDrift, GoRewrite, Refuse, Fail}},
-		{"never marked", "", tags{"Name": "x"}, NeverMarked, [4]Action{ShowNull, GoRewrite, Go, Allow}},
-		{"estate gone, never bound", "", tags{"tofu-binding": "b2"}, NeverMarked, [4]Action{ShowNull, GoRewrite, Go, Allow}},
+		{"ours", "b1", marked(expected, "b1"), OursBound, [4]Action{Clean, Proceed, Proceed, Allow}},
+		{"ours by the plan", "b1", marked(planned, "b1"), OursBound, [4]Action{Clean, Proceed, Proceed, Allow}},
+		{"ours by prefix", "b1", marked("aws_vpc.was", "b1"), OursBound, [4]Action{Clean, Proceed, Proceed, Allow}},
+		{"no binding on it", "b1", marked(planned, ""), OursUnbound, [4]Action{Warn, ProceedAndRebind, Proceed, Allow}},
+		{"no binding at all", "", marked(planned, ""), OursUnbound, [4]Action{Warn, ProceedAndRebind, Proceed, Allow}},
+		{"another binding", "b1", marked(planned, "b2"), Rebound, [4]Action{Warn, Reject, Forget, Allow}},
+		{"any text is one", "b1", marked(expected, "?"), Rebound, [4]Action{Warn, Reject, Forget, Allow}},
+		{"imported", "", marked(planned, "b2"), OursUnexpected, [4]Action{ShowUnconfirmed, ProceedAndRebind, Forget, Allow}},
+		{"moved in, bound since", "seen:b1", marked(expected, "b2"), OursUnexpected, [4]Action{ShowUnconfirmed, ProceedAndRebind, Forget, Allow}},
+		{"moved in", "seen:b1", marked(expected, "b1"), OursSeen, [4]Action{ShowUnconfirmed, ProceedAndRebind, Proceed, Fail}},
+		{"cut off before the tags", "unwritten:b1", tags{"Name": "x"}, NeverTagged, [4]Action{ShowNull, ProceedAndRetag, Proceed, Allow}},
+		{"cut off, and bound by another without an estate", "unwritten:b1", tags{"tofu-binding": "b2"}, MalformedTags, [4]Action{ShowDrift, Reject, Reject, Fail}},
+		{"cut off behind the tags", "unwritten:b1", marked(expected, "b1"), OursBound, [4]Action{Clean, Proceed, Proceed, Allow}},
+		{"cut off, and adopted since", "unwritten:b1", marked(expected, "b2"), Rebound, [4]Action{Warn, Reject, Forget, Allow}},
+		{"third address, our binding", "b1", marked("estate_vpc.third", "b1"), MovedBound, [4]Action{ShowDrift, ProceedAndRetag, Reject, Fail}},
+		{"third address, other binding", "b1", marked("estate_vpc.third", "b2"), OtherInstance, [4]Action{ShowDrift, Reject, Reject, Allow}},
+		{"third address, no binding", "b1", marked("estate_vpc.third", ""), OtherInstance, [4]Action{ShowDrift, Reject, Reject, Allow}},
+		{"third address, never bound", "", marked("estate_vpc.third", "b2"), OtherInstance, [4]Action{ShowDrift, Reject, Reject, Allow}},
+		{"another estate", "b1", tags{"tofu-estate": "dev", "tofu-address": planned, "tofu-binding": "b1"}, OfOtherEstate, [4]Action{ShowDrift, Reject, Reject, Fail}},
+		{"estate gone", "b1", tags{"tofu-address": planned, "tofu-binding": "b1"}, TagsRemovedBound, [4]Action{ShowDrift, ProceedAndRetag, Reject, Fail}},
+		{"malformed, our binding", "b1", marked("", "b1"), TagsRemovedBound, [4]Action{ShowDrift, ProceedAndRetag, Reject, Fail}},
+		{"wrong type, our binding", "b1", marked("estate_eip.x", "b1"), TagsRemovedBound, [4]Action{ShowDrift, ProceedAndRetag, Reject, Fail}},
+		{"malformed", "b1", marked("", "b2"), MalformedTags, [4]Action{ShowDrift, Reject, Reject, Fail}},
+		{"malformed, no binding", "b1", marked("x", ""), MalformedTags, [4]Action{ShowDrift, Reject, Reject, Fail}},
+		{"malformed, never bound", "", marked("x", ""), MalformedTags, [4]Action{ShowDrift, Reject, Reject, Fail}},
+		{"estate gone, bound by another", "b1", tags{"tofu-address": planned, "tofu-binding": "b2"}, MalformedTags, [4]Action{ShowDrift, Reject, Reject, Fail}},
+		{"stripped", "b1", tags{"Name": "x"}, TagsRemoved, [4]Action{ShowDrift, ProceedAndRetag, Reject, Fail}},
+		{"never marked", "", tags{"Name": "x"}, NeverTagged, [4]Action{ShowNull, ProceedAndRetag, Proceed, Allow}},
+		{"estate gone, never bound", "", tags{"tofu-binding": "b2"}, NeverTagged, [4]Action{ShowNull, ProceedAndRetag, Proceed, Allow}},
 	} {
 		e := Expectation{Estate: "prod", Address: expected, Binding: c.binding}
 		if seen, ok := strings.CutPrefix(c.binding, "seen:"); ok {
 			e.Binding, e.Seen = "", seen
 		}
 		e.Binding, e.Unwritten = strings.CutPrefix(e.Binding, "unwritten:")
-		got, class := Judge(e, Question{Estates: []string{"prod", "old"}, Address: mustParse(t, planned), Type: "estate_vpc"}, c.tags)
+		got, class := Evaluate(e, Query{Estates: []string{"prod", "old"}, Address: mustParse(t, planned), Type: "estate_vpc"}, c.tags)
 		if got != c.want {
 			t.Errorf("%s: verdict %d, want %d", c.name, got, c.want)
 		}
@@ -70,8 +70,8 @@ func TestVerdicts(t *testing.T) {
 	if len(met) != len(rows) {
 		t.Errorf("%d of %d rows are met", len(met), len(rows))
 	}
-	for _, v := range []Verdict{Unjudged, -1, 99} {
-		if v.OnUpdate() != Refuse || v.OnDelete() != Refuse || v.OnRead() != Refuse || v.OnImport() != Refuse {
+	for _, v := range []Verdict{NoVerdict, -1, 99} {
+		if v.OnUpdate() != Reject || v.OnDelete() != Reject || v.OnRead() != Reject || v.OnImport() != Reject {
 			t.Errorf("the unknown verdict %d does something", v)
 		}
 	}
@@ -91,15 +91,15 @@ func TestJudgeAddresses(t *testing.T) {
 		"expected or planned": {Expectation{Address: "estate_vpc.was"}, planned, estates, OursUnbound},
 		"hearsay":             {Expectation{}, planned, estates, OtherInstance},
 		"neither":             {Expectation{}, Address{}, estates, OtherInstance},
-		"estate not ours":     {Expectation{Estate: "old", Address: "estate_vpc.was"}, planned, estates[:1], OthersEstate},
-		"no estates":          {Expectation{Address: "estate_vpc.was"}, planned, nil, OthersEstate},
+		"estate not ours":     {Expectation{Estate: "old", Address: "estate_vpc.was"}, planned, estates[:1], OfOtherEstate},
+		"no estates":          {Expectation{Address: "estate_vpc.was"}, planned, nil, OfOtherEstate},
 	} {
-		got, class := Judge(c.e, Question{Estates: c.estates, Address: c.planned, Type: "estate_vpc"}, tags)
+		got, class := Evaluate(c.e, Query{Estates: c.estates, Address: c.planned, Type: "estate_vpc"}, tags)
 		if got != c.want || class.Older != (got == OursUnbound) {
 			t.Errorf("%s: verdict %d, older %v", name, got, class.Older)
 		}
 	}
-	_, class := Judge(Expectation{Address: "estate_vpc.was", Binding: "b1"}, Question{Estates: estates, Address: planned, Type: "estate_vpc"},
+	_, class := Evaluate(Expectation{Address: "estate_vpc.was", Binding: "b1"}, Query{Estates: estates, Address: planned, Type: "estate_vpc"},
 		map[string]string{"tofu-estate": "prod", "tofu-address": "estate_vpc.main", "tofu-binding": "b2"})
 	if !strings.Contains(class.Why, "another state or instance has adopted it (b2, not b1)") {
 		t.Errorf("why: %q", class.Why)

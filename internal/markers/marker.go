@@ -120,8 +120,8 @@ func NewBinding(place string) string {
 
 const placeSign = "@"
 
-// BindingPlace is where the state lives that bound an object; empty where the binding does not say so.
-func BindingPlace(binding string) string {
+// BindingLocation is where the state lives that bound an object; empty where the binding does not say so.
+func BindingLocation(binding string) string {
 	_, place, _ := strings.Cut(binding, placeSign)
 	return place
 }

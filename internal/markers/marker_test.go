@@ -50,7 +50,7 @@ func TestFilter(t *testing.T) {
 		{[]string{"b"}, true, ours, false},
 		{[]string{"a"}, false, map[string]string{"tofu-slot": "a"}, false},
 	} {
-		if got := (Filter{Estates: c.estates}).Admits(c.tags, c.fold); got != c.want {
+		if got := (Filter{Estates: c.estates}).Matches(c.tags, c.fold); got != c.want {
 			t.Errorf("%v admits %v: %v", c.estates, c.tags, got)
 		}
 	}
@@ -140,7 +140,7 @@ func TestMarkerDiffOfALongAddress(t *testing.T) {
 func TestBinding(t *testing.T) {
 	before := time.Now().Truncate(time.Millisecond)
 	a, b := NewBinding(""), NewBinding("s3/default/1")
-	if at, ok := BindingTime(b); !ok || at.Before(before) || time.Since(at) > time.Minute || a == b[:len(a)] || BindingPlace(b) != "s3/default/1" {
+	if at, ok := BindingTime(b); !ok || at.Before(before) || time.Since(at) > time.Minute || a == b[:len(a)] || BindingLocation(b) != "s3/default/1" {
 		t.Errorf("%s and %s, made at %v", a, b, at)
 	}
 	if a != strings.ToLower(a) || checkValue(b) != nil {

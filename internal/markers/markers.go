@@ -55,8 +55,8 @@ type Filter struct {
 	Address string
 }
 
-// Admits reports whether an object with these tags is among those asked for.
-func (f Filter) Admits(tags map[string]string, foldCase bool) bool {
+// Matches reports whether an object with these tags is among those asked for.
+func (f Filter) Matches(tags map[string]string, foldCase bool) bool {
 	estate, address := len(f.Estates) == 0, f.Address == ""
 	for key, value := range tags {
 		switch k, _ := markerKey(key, foldCase); k {

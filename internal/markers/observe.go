@@ -12,8 +12,8 @@ type Status int
 
 // The states of a marker.
 const (
-	StatusUnmarked  Status = iota // no estate: nobody's
-	StatusMarked                  // an estate and a well-formed address
+	StatusUntagged  Status = iota // no estate: nobody's
+	StatusTagged                  // an estate and a well-formed address
 	StatusMalformed               // an estate, and an address that is not; or a key in two spellings
 )
 
@@ -54,13 +54,13 @@ func Observe(tags map[string]string, foldCase bool) Observed {
 	}
 	switch {
 	case o.Estate == "" && c.twice == "":
-		o.Status = StatusUnmarked
+		o.Status = StatusUntagged
 	case err != nil:
 		o.Status, o.Problem = StatusMalformed, err.Error()
 	case !WellFormed(o.Value):
 		o.Status, o.Problem = StatusMalformed, fmt.Sprintf("the address %q is not well-formed", o.Value)
 	default:
-		o.Status = StatusMarked
+		o.Status = StatusTagged
 	}
 	return o
 }

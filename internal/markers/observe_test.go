@@ -14,21 +14,21 @@ func TestObserve(t *testing.T) {
 		value   string
 		problem string
 	}{
-		"nothing":         {nil, false, StatusUnmarked, "", ""},
-		"empty estate":    {map[string]string{"tofu-estate": "", "tofu-address": "a.b"}, false, StatusUnmarked, "a.b", ""},
-		"marked":          {map[string]string{"tofu-estate": "e", "tofu-address": "a.b:c"}, false, StatusMarked, "a.b:c", ""},
-		"bare address":    {map[string]string{"tofu-estate": "e", "tofu-address": `a.b["c.d"]`}, false, StatusMarked, "a.b:c@dd", ""},
+		"nothing":         {nil, false, StatusUntagged, "", ""},
+		"empty estate":    {map[string]string{"tofu-estate": "", "tofu-address": "a.b"}, false, StatusUntagged, "a.b", ""},
+		"marked":          {map[string]string{"tofu-estate": "e", "tofu-address": "a.b:c"}, false, StatusTagged, "a.b:c", ""},
+		"bare address":    {map[string]string{"tofu-estate": "e", "tofu-address": `a.b["c.d"]`}, false, StatusTagged, "a.b:c@dd", ""},
 		"no address":      {map[string]string{"tofu-estate": "e"}, false, StatusMalformed, "", "missing or empty"},
 		"gap":             {map[string]string{"tofu-estate": "e", "tofu-address": "x." + full, "tofu-address-3": "b"}, false, StatusMalformed, "", "tofu-address-2 is missing"},
 		"first missing":   {map[string]string{"tofu-estate": "e", "tofu-address-2": "b"}, false, StatusMalformed, "", "tofu-address is missing while tofu-address-2"},
 		"short part":      {map[string]string{"tofu-estate": "e", "tofu-address": "x." + full[1:], "tofu-address-2": "b"}, false, StatusMalformed, "", "255 characters while"},
 		"long part":       {map[string]string{"tofu-estate": "e", "tofu-address": "x." + full + "a", "tofu-address-2": "b"}, false, StatusMalformed, "", "257 characters while"},
-		"full part":       {map[string]string{"tofu-estate": "e", "tofu-address": "x." + full, "tofu-address-2": "b"}, false, StatusMarked, "x." + full + "b", ""},
-		"empty last part": {map[string]string{"tofu-estate": "e", "tofu-address": "x." + full, "tofu-address-2": ""}, false, StatusMarked, "x." + full, ""},
+		"full part":       {map[string]string{"tofu-estate": "e", "tofu-address": "x." + full, "tofu-address-2": "b"}, false, StatusTagged, "x." + full + "b", ""},
+		"empty last part": {map[string]string{"tofu-estate": "e", "tofu-address": "x." + full, "tofu-address-2": ""}, false, StatusTagged, "x." + full, ""},
 		"empty tail":      {map[string]string{"tofu-estate": "e", "tofu-address": "a.b", "tofu-address-2": ""}, false, StatusMalformed, "", "3 characters while"},
 		"not well-formed": {map[string]string{"tofu-estate": "e", "tofu-address": "a.b:10.0.0.0/16"}, false, StatusMalformed, "a.b:10.0.0.0/16", "not well-formed"},
-		"other case":      {map[string]string{"Tofu-Estate": "e", "tofu-ADDRESS": "a.b"}, true, StatusMarked, "a.b", ""},
-		"case matters":    {map[string]string{"Tofu-Estate": "e", "tofu-address": "a.b"}, false, StatusUnmarked, "a.b", ""},
+		"other case":      {map[string]string{"Tofu-Estate": "e", "tofu-ADDRESS": "a.b"}, true, StatusTagged, "a.b", ""},
+		"case matters":    {map[string]string{"Tofu-Estate": "e", "tofu-address": "a.b"}, false, StatusUntagged, "a.b", ""},
 		"two cases":       {map[string]string{"tofu-estate": "e", "tofu-address": "a.b", "Tofu-Address": "a.b"}, true, StatusMalformed, "", "differ from tofu-address in case"},
 		"two slots":       {map[string]string{"tofu-estate": "e", "tofu-address": "a.b", "tofu-slot": "1", "Tofu-Slot": "1"}, true, StatusMalformed, "", "differ from tofu-slot in case"},
 		"two estates":     {map[string]string{"tofu-estate": "e", "Tofu-Estate": "", "tofu-address": "a.b"}, true, StatusMalformed, "", "differ from tofu-estate in case"},
@@ -43,14 +43,14 @@ func TestObserve(t *testing.T) {
 
 func TestClassify(t *testing.T) {
 	a := mustParse(t, `estate_subnet.x["10.0.0.0/16"]`)
-	q := Question{Estates: []string{"prod", "old"}, Address: a, Type: "estate_subnet", FoldCase: true}
+	q := Query{Estates: []string{"prod", "old"}, Address: a, Type: "estate_subnet", FoldCase: true}
 	for name, c := range map[string]struct {
 		estate, address string
 		kind            Kind
 		older           bool
 		why             string
 	}{
-		"unmarked":         {"", a.Escaped(), Unmarked, false, "no tofu-estate"},
+		"unmarked":         {"", a.Escaped(), Untagged, false, "no tofu-estate"},
 		"other estate":     {"Prod", a.Escaped(), OtherEstate, false, `estate "Prod"`},
 		"other, malformed": {"x", "", OtherEstate, false, `estate "x"`},
 		"ours":             {"prod", a.Escaped(), Ours, false, ""},
@@ -75,7 +75,7 @@ func TestClassify(t *testing.T) {
 		t.Errorf("two estates: %+v", got)
 	}
 	tags = map[string]string{"tofu-estate": "prod", "tofu-address": "aws_vpc.x"}
-	if got := Classify(tags, Question{Estates: q.Estates}); got.Kind != OtherAddress {
+	if got := Classify(tags, Query{Estates: q.Estates}); got.Kind != OtherAddress {
 		t.Errorf("no type and no address asked for: %+v", got)
 	}
 }

@@ -13,8 +13,8 @@ type Check struct {
 }
 
 // Verify compares live tags with what the state expects. The address in q, the planned one, is accepted too.
-func Verify(expected markers.Expectation, q markers.Question, tags map[string]string) Check {
-	verdict, class := markers.Judge(expected, q, tags)
+func Verify(expected markers.Expectation, q markers.Query, tags map[string]string) Check {
+	verdict, class := markers.Evaluate(expected, q, tags)
 	c := Check{Verdict: verdict, Class: class, Expected: expected}
 	if len(q.Estates) > 0 {
 		c.Estate = q.Estates[0]
@@ -37,7 +37,7 @@ func VerdictByBinding(live, expected string) markers.Verdict {
 
 // EstateRenamed reports whether state and tags agree on an estate that the provider block does not name.
 func (c Check) EstateRenamed() bool {
-	return c.Verdict == markers.OthersEstate && c.Class.Observed.Estate == c.Expected.Estate && c.Expected.Binding != ""
+	return c.Verdict == markers.OfOtherEstate && c.Class.Observed.Estate == c.Expected.Estate && c.Expected.Binding != ""
 }
 
 // ImportNotApplied reports whether the resource is tagged with an address, and no apply has confirmed its import.
@@ -47,7 +47,7 @@ func (c Check) ImportNotApplied() bool {
 
 // SameLocation reports whether the live and the expected binding name the same backend and workspace.
 func (c Check) SameLocation() bool {
-	return markers.BindingPlace(c.Class.Observed.Binding) == markers.BindingPlace(c.Expected.Binding)
+	return markers.BindingLocation(c.Class.Observed.Binding) == markers.BindingLocation(c.Expected.Binding)
 }
 
 // ExpectFromAttributes returns what a state expects if it has no private state, as in the destroy of a tainted

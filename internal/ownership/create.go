@@ -15,7 +15,7 @@ type Create struct {
 	// FixedName is set if the name or key leaves room for only one resource.
 	FixedName bool
 	// Location is the backend and workspace of this run.
-	Location location.Place
+	Location location.Location
 }
 
 // Candidate is an existing resource that was found for a Create.
@@ -135,7 +135,7 @@ func (c Create) CheckAdoption(candidate Candidate) *Conflict {
 		return nil
 	case candidate.Class.OtherPrefix:
 		reason = OtherProvider
-	case c.Location.Holds(candidate.Binding):
+	case c.Location.MayAdopt(candidate.Binding):
 		return nil
 	case c.Location.Test:
 		reason = PredatesTest
@@ -154,4 +154,6 @@ func (c Create) CheckRun(candidate Candidate) *Conflict {
 
 // MayImport reports whether a run may import a resource with this binding. A test applies import blocks too, and one
 // that is not recognized would destroy the resource of another state.
-func MayImport(run location.Place, binding string) bool { return binding == "" || !run.UnknownCommand }
+func MayImport(run location.Location, binding string) bool {
+	return binding == "" || !run.UnknownCommand
+}

@@ -45,9 +45,9 @@ func TestDecide(t *testing.T) {
 }
 
 func TestCheckAdoption(t *testing.T) {
-	here := Create{Location: location.Place{Word: "s3/default/1"}}
-	inTest := Create{Location: location.Place{Word: "test/default/3", Test: true}}
-	ours, theirs := markers.NewBinding(here.Location.Word), markers.NewBinding("s3/prod/2")
+	here := Create{Location: location.Location{ID: "s3/default/1"}}
+	inTest := Create{Location: location.Location{ID: "test/default/3", Test: true}}
+	ours, theirs := markers.NewBinding(here.Location.ID), markers.NewBinding("s3/prod/2")
 	for name, test := range map[string]struct {
 		create    Create
 		candidate Candidate

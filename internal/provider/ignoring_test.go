@@ -31,7 +31,7 @@ resource "estate_iam_role_policy" "plain" {
 	if err != nil {
 		t.Fatal(err)
 	}
-	g := newIgnoring(runstate.Open(dir, location.Place{}))
+	g := newIgnoring(runstate.Open(dir, location.Location{}))
 	for key, want := range map[string]int{"any:p1": 1, "any:p2": 0, "fixed:p1": 0, "fixed:p0": 1} {
 		role, name, _ := strings.Cut(key, ":")
 		if got := g.blocks("estate_iam_role_policy", map[string]string{"role": role, "name": name}); len(got) != want {

@@ -21,7 +21,7 @@ type Options struct {
 	Estates []string
 	// Location is the backend and workspace, as bindings name them. Resources that are bound to another location are
 	// recovered only with Anywhere.
-	Location location.Place
+	Location location.Location
 	Anywhere bool
 	// Prior is what remains of the state, as `state pull` prints it. It may be empty. Its instances are kept.
 	Prior []byte

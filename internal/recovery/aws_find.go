@@ -117,7 +117,7 @@ func (s *awsSession) takeByName(ctx context.Context, i *instance, q discovery.Qu
 		return nil, err
 	}
 	live := markers.Observe(f.Tags, false)
-	wanted, _ := markers.Marker{Estate: "e", Address: q.Address, Binding: markers.NewBinding(s.run.Location.Word)}.Tags()
+	wanted, _ := markers.Marker{Estate: "e", Address: q.Address, Binding: markers.NewBinding(s.run.Location.ID)}.Tags()
 	switch {
 	case live.Value != "" && live.Address.Type == q.Type:
 		return nil, taggedOtherwise(i, live.Address.String(), s.importIDs(q, f)...)

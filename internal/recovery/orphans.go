@@ -180,7 +180,7 @@ func (s *orphanSearch) list(ctx context.Context, area searchArea) error {
 		return errors.New("the estate has no name")
 	}
 	scope := inventory.Scope{Regions: []string{account.In(area.region).Region}, Estate: names[0], Only: names}
-	listing := inventory.Live(ctx, account, scope, func(int) {})
+	listing := inventory.List(ctx, account, scope, func(int) {})
 	if len(listing.Problems) > 0 {
 		return errors.New(strings.Join(listing.Problems, "; "))
 	}

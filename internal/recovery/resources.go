@@ -205,12 +205,12 @@ func (r *run) estatesOf(config upstream.Object) []string {
 // resource at the start of a sentence.
 func (r *run) checkOwner(i *instance, what string, tags map[string]string) error {
 	live := markers.Observe(tags, false)
-	switch location := markers.BindingPlace(live.Binding); {
+	switch location := markers.BindingLocation(live.Binding); {
 	case live.Estate == "":
 	case !slices.Contains(r.estatesOf(i.request.session.providerConfig()), live.Estate):
 		return otherEstate(i, what, live.Estate)
 	case location != "" && !r.Location.Is(location) && !r.Anywhere:
-		return otherLocation(what, location, r.Location.Word)
+		return otherLocation(what, location, r.Location.ID)
 	}
 	return nil
 }

@@ -106,8 +106,8 @@ func (c *createRequest) journal(binding string) (done func(), err error) {
 // interrupted returns the binding of a create of this instance that never finished, or "".
 func (c *createRequest) interrupted() string {
 	return cmp.Or(c.unfinished, memoize(&c.lookups, "interrupted "+c.journalKey(), func() string {
-		binding := c.place.Memory.CutOff(c.journalKey())
-		if binding == "" || !c.place.Holds(binding) {
+		binding := c.place.Memory.Interrupted(c.journalKey())
+		if binding == "" || !c.place.MayAdopt(binding) {
 			return ""
 		}
 		if c.syncFacts(); c.ownsBinding(binding) {

@@ -82,7 +82,7 @@ func (c *cliConfig) blocksIn(e hcl.Expression) (out []string) {
 type cliCommand struct {
 	serial uint64
 	*cliConfig
-	here      location.Place
+	here      location.Location
 	variables map[string]cty.Value
 	prior     cliState
 	stateErr  error
@@ -138,8 +138,8 @@ func (d *workdir) startPhase(c *cliCommand, result *cliResult) *cliPhase {
 	here.Memory = here.Memory.Fork()
 	p.wrapper = newWrapper(upstream.New(fakeProvider{d.aws, awsSchemas}, awsSchemas), environment{
 		getenv:  func(name string) string { return d.env[name] },
-		place:   func() (location.Place, error) { return here, nil },
-		command: func(location.Place) command { return c },
+		place:   func() (location.Location, error) { return here, nil },
+		command: func(location.Location) command { return c },
 		log:     newDecisionLog(func(name string) string { return d.env[name] }, &result.log),
 		account: func(_ upstream.Object, _ string, estates []string) account {
 			return fakeAccount{d.aws, estates, map[string]discovery.Listing{}}

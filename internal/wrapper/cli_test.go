@@ -36,7 +36,7 @@ type workdir struct {
 	// replaceAll is -replace for every instance.
 	replaceAll bool
 	// editPlace, if set, changes what the wrapper knows about the run.
-	editPlace func(*location.Place)
+	editPlace func(*location.Location)
 	// stateErr is why the wrapper cannot read the state.
 	stateErr error
 	// configErr is why it cannot load the configuration. misread, if set, are the variables as it sees them.
@@ -98,8 +98,8 @@ func (d *workdir) live(address string) *fakeResource {
 	return all[0]
 }
 
-func (d *workdir) newPlace() location.Place {
-	p := location.Place{Word: d.location, Tool: location.Terraform, Test: d.test, Part: d.targets != nil, Memory: location.NewLocalMemory(d.dataDir)}
+func (d *workdir) newPlace() location.Location {
+	p := location.Location{ID: d.location, Tool: location.Terraform, Test: d.test, Targeted: d.targets != nil, Memory: location.NewLocalMemory(d.dataDir)}
 	if d.editPlace != nil {
 		d.editPlace(&p)
 	}
@@ -152,7 +152,7 @@ func (d *workdir) applyPlan(plan *cliResult, saved bool) *cliResult {
 	result, c, before := *plan, *plan.plan.command, len(d.aws.journal)
 	if saved {
 		c.here, c.prior, c.changes, c.stateErr = d.newPlace(), plan.plan.state, []runstate.Change{}, nil
-		c.here.Saved, c.here.Part = true, false
+		c.here.Saved, c.here.Targeted = true, false
 		for _, change := range plan.changes {
 			if change.action == "no-op" || change.action == "read" || change.deposed != "" {
 				continue

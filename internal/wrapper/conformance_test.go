@@ -77,8 +77,10 @@ func (d wrappedDriver) command(c conformance.Config, s conformance.State, run fu
 	w := d.checkout()
 	state, _ := s.(cliState)
 	w.state, w.env, w.noRefresh = slices.Clone(state), c.Env, c.NoRefresh
-	w.location, w.test, w.saved = c.Location.Word, c.Location.Test, d.saved && !c.Location.Test
-	w.editPlace = func(p *location.Place) { p.Unknown, p.UnknownCommand = c.Location.Unknown, c.Location.UnknownCommand }
+	w.location, w.test, w.saved = c.Location.ID, c.Location.Test, d.saved && !c.Location.Test
+	w.editPlace = func(p *location.Location) {
+		p.Unknown, p.UnknownCommand = c.Location.Unknown, c.Location.UnknownCommand
+	}
 	w.provider = hclArguments(map[string]any{
 		"estate": c.Estate, "previous_estates": c.PreviousEstates, "on_existing": c.OnExisting,
 	})

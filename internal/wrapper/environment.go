@@ -37,8 +37,8 @@ type command interface {
 // environment connects the wrapper to everything but the upstream provider.
 type environment struct {
 	getenv  func(string) string
-	place   func() (location.Place, error)
-	command func(location.Place) command
+	place   func() (location.Location, error)
+	command func(location.Location) command
 	log     hclog.Logger
 	account func(providerConfig upstream.Object, cliVersion string, estateNames []string) account
 	// showLimit is how long to wait until a read shows a tag write.
@@ -52,7 +52,7 @@ func processEnvironment(s *upstream.Schemas, version string) environment {
 
 		getenv:  os.Getenv,
 		place:   runstate.Here,
-		command: func(here location.Place) command { return runstate.Open(".", here) },
+		command: func(here location.Location) command { return runstate.Open(".", here) },
 		log:     newDecisionLog(os.Getenv, os.Stderr),
 		account: func(config upstream.Object, cliVersion string, estateNames []string) account {
 			session := sync.OnceValues(func() (*awsclient.Session, error) {

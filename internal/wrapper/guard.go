@@ -52,13 +52,13 @@ func (a *applyRequest) guard(ctx context.Context) (*discovery.Resource, *tfplugi
 	if address.IsZero() && a.private.Retag && a.binding() == "" {
 		address = markers.Observe(live.Tags, false).Address
 	}
-	check := a.verify(a.private, a.priorAdded, markers.Question{Address: address, Type: typeName})
+	check := a.verify(a.private, a.priorAdded, markers.Query{Address: address, Type: typeName})
 	switch {
 	case deleting && check.OnDelete() == markers.Forget:
 		return nil, a.forget(diagnostics.NotDestroyed(a.about, check))
-	case deleting && check.OnDelete() != markers.Go:
+	case deleting && check.OnDelete() != markers.Proceed:
 		return nil, a.fail(diagnostics.DeleteRejected(a.about, check))
-	case !deleting && check.OnUpdate() == markers.Refuse:
+	case !deleting && check.OnUpdate() == markers.Reject:
 		return nil, a.fail(diagnostics.UpdateRejected(a.about, check))
 	case len(live.Tags) == 0 && a.private.Lent == nil && !a.private.Retag, tagsAreFixed(typeName):
 		return live, a.guardByParent(ctx)

@@ -13,15 +13,15 @@ import (
 
 // hasMoved reports whether a binding is known to name another state location than this one.
 func (w *wrapper) hasMoved(binding string) bool {
-	from := markers.BindingPlace(binding)
+	from := markers.BindingLocation(binding)
 	return from != "" && !w.place.Is(from) && !w.place.IsUnknown()
 }
 
 // warnIfMoved warns, once in a command, if a binding names another state location than this one.
 func (w *wrapper) warnIfMoved(about diagnostics.Subject, binding, consequence string) []*diagnostics.Diagnostic {
 	if w.hasMoved(binding) && w.facts.once(consequence) {
-		from := markers.BindingPlace(binding)
-		return []*diagnostics.Diagnostic{diagnostics.LocationChanged(about, from, w.place.Word, consequence)}
+		from := markers.BindingLocation(binding)
+		return []*diagnostics.Diagnostic{diagnostics.LocationChanged(about, from, w.place.ID, consequence)}
 	}
 	return nil
 }
@@ -29,12 +29,12 @@ func (w *wrapper) warnIfMoved(about diagnostics.Subject, binding, consequence st
 // relocated returns a binding with this state's location. It keeps its ULID, which shows that the state moved.
 func (w *wrapper) relocated(binding string) string {
 	id, _, _ := strings.Cut(binding, "@")
-	return id + "@" + w.place.Word
+	return id + "@" + w.place.ID
 }
 
 // isRelocated reports whether live is a binding that was moved to this state's location, by any release.
 func (w *wrapper) isRelocated(binding, live string) bool {
-	return w.relocated(live) == w.relocated(binding) && w.place.Is(markers.BindingPlace(live))
+	return w.relocated(live) == w.relocated(binding) && w.place.Is(markers.BindingLocation(live))
 }
 
 // checkRun rejects a create that would get an existing resource, if the subcommand or the state location is not known.

@@ -10,8 +10,8 @@ import (
 
 const unknownRunError = "Unknown subcommand or state location"
 
-func withUnknownCommand(p *location.Place) {
-	p.Word, p.Earlier, p.Unknown, p.UnknownCommand = "unknown/default/cccccccc", []string{p.Word}, "no subcommand", true
+func withUnknownCommand(p *location.Location) {
+	p.ID, p.Earlier, p.Unknown, p.UnknownCommand = "unknown/default/cccccccc", []string{p.ID}, "no subcommand", true
 }
 
 func TestUnknownCommandTakesNoUntaggedResource(t *testing.T) {
@@ -43,7 +43,7 @@ func TestUnknownCommandKeepsTheLocationInTheTags(t *testing.T) {
 func TestLocationOfAnEarlierRelease(t *testing.T) {
 	d := newWorkdir(t, mixedConfig)
 	d.apply().succeeds()
-	d.editPlace = func(p *location.Place) { p.Word, p.Earlier = "s3/default/dddddddd", []string{p.Word} }
+	d.editPlace = func(p *location.Location) { p.ID, p.Earlier = "s3/default/dddddddd", []string{p.ID} }
 	d.plan().isEmpty()
 	d.state = nil
 	d.apply().writesOnly()

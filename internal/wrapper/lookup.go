@@ -91,10 +91,10 @@ func (c *createRequest) isSuperseded(tags map[string]string) bool {
 		func(i *addressing.StateInstance) bool {
 			boundAt, _ := markers.BindingTime(binding)
 			managedSince, _ := markers.BindingTime(i.Binding)
-			return !c.place.Holds(binding) || boundAt.Before(managedSince)
+			return !c.place.MayAdopt(binding) || boundAt.Before(managedSince)
 		})
 }
 
-func (w *wrapper) question(typeName string, a markers.Address) markers.Question {
-	return markers.Question{Estates: w.Estates(), Address: a, Type: typeName}
+func (w *wrapper) question(typeName string, a markers.Address) markers.Query {
+	return markers.Query{Estates: w.Estates(), Address: a, Type: typeName}
 }

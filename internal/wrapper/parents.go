@@ -155,7 +155,7 @@ func (w *wrapper) readParent(ctx context.Context, i *addressing.StateInstance) p
 
 // hasOtherOwner reports whether a parent is tagged for another estate, or for a state at another location.
 func (w *wrapper) hasOtherOwner(p parent) bool {
-	return !p.ours && p.estate != "" && (!slices.Contains(w.Estates(), p.estate) || !w.place.Holds(p.binding))
+	return !p.ours && p.estate != "" && (!slices.Contains(w.Estates(), p.estate) || !w.place.MayAdopt(p.binding))
 }
 
 // whyNotOwned returns why a parent's children may not be adopted, or "". final is set if on_existing cannot overrule it.
@@ -169,8 +169,8 @@ func (w *wrapper) whyNotOwned(p parent) (why string, final bool) {
 		return "", false
 	case p.estate == "":
 		return "no tags show who owns it", false
-	case !w.place.Holds(p.binding):
-		return fmt.Sprintf("its parent is managed by the state at %q", markers.BindingPlace(p.binding)), false
+	case !w.place.MayAdopt(p.binding):
+		return fmt.Sprintf("its parent is managed by the state at %q", markers.BindingLocation(p.binding)), false
 	}
 	return "", false
 }

@@ -122,7 +122,7 @@ func (c *createRequest) decideOccupied(ctx context.Context, f *discovery.Resourc
 		return outcome{}
 	case class.Kind == markers.OtherEstate:
 		return outcome{diagnostic: diagnostics.NameOwned(c.subject(f.ImportID), class.Why)}
-	case class.Kind != markers.Unmarked:
+	case class.Kind != markers.Untagged:
 		if problem := c.rules().CheckAdoption(c.candidate(f, c.address)); problem != nil {
 			return outcome{diagnostic: diagnostics.Conflict(c.subject(""), problem)}
 		}

@@ -16,16 +16,16 @@ func (p *planRequest) planDestroy(ctx context.Context) (*tfplugin5.PlanResourceC
 		return nil, err
 	}
 	out.PlannedPrivate = p.private.Join(out.PlannedPrivate)
-	check := p.verify(p.private, p.priorAdded, markers.Question{Type: p.in.TypeName})
+	check := p.verify(p.private, p.priorAdded, markers.Query{Type: p.in.TypeName})
 	switch {
 	case p.private.Lent != nil:
 	case p.priorAdded.GetString(ownership.OnDestroyAttribute) == ownership.DestroyRefuse:
 		p.report(&out.Diagnostics, diagnostics.DestroyRefused(p.subject()))
 	// the tags were not read
 	case !p.protected(p.in.TypeName, p.binding()), p.private.Seen == nil && p.private.Binding == "":
-	case check.OnDelete() == markers.Refuse:
+	case check.OnDelete() == markers.Reject:
 		p.report(&out.Diagnostics, diagnostics.DeleteRejected(p.subject(), check))
-	case check.OnDelete() == markers.Go:
+	case check.OnDelete() == markers.Proceed:
 		p.report(&out.Diagnostics, p.warnIfMoved(p.subject(), p.binding(), diagnostics.DestroysFromElsewhere)...)
 	}
 	return out, nil

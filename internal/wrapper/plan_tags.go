@@ -36,13 +36,13 @@ func (p *planRequest) planTags(
 		}
 	default:
 		// A local state's location is its machine and directory, and changes with every checkout.
-		if from := markers.BindingPlace(binding); strings.HasPrefix(from, "local/") &&
-			strings.HasPrefix(p.place.Word, "local/") {
+		if from := markers.BindingLocation(binding); strings.HasPrefix(from, "local/") &&
+			strings.HasPrefix(p.place.ID, "local/") {
 			diags = p.warnIfMoved(about, binding, diagnostics.StaysBoundElsewhere(p.Estate))
 		} else if p.hasMoved(binding) {
 			diags, binding = p.warnIfMoved(about, binding, diagnostics.RebindsHere), p.relocated(binding)
 		}
-		if live := seen[markers.BindingKey]; live != "" && live != binding && !p.place.Holds(live) {
+		if live := seen[markers.BindingKey]; live != "" && live != binding && !p.place.MayAdopt(live) {
 			flags = " -anywhere"
 		}
 		wanted = withSlot(p.ownershipTags(target, binding), seen[markers.SlotKey], typeName, planned)
@@ -84,7 +84,7 @@ func (w *wrapper) pendingTags() []string {
 		typeName := i.Address.Type
 		current := i.Binding == ""
 		if w.Estate != "" {
-			current = i.Private.Estate == w.Estate && w.place.Holds(i.Binding) &&
+			current = i.Private.Estate == w.Estate && w.place.MayAdopt(i.Binding) &&
 				(i.Private.Address == "" || i.Private.Address == i.Address.String())
 		}
 		if !w.upstream.Schemas.Taggable(typeName) || current || i.Deposed || tagsAreFixed(typeName) ||

@@ -45,18 +45,18 @@ func (p *planRequest) planUpdate(
 		return p.respond(out, planned), nil
 	}
 	address := p.currentAddress()
-	check := p.verify(p.private, p.priorAdded, markers.Question{Address: firstAddress(p.written, address), Type: typeName})
+	check := p.verify(p.private, p.priorAdded, markers.Query{Address: firstAddress(p.written, address), Type: typeName})
 	about := p.subject()
 	about.Address = cmp.Or(address.String(), about.Address)
 	switch {
-	case check.Verdict == markers.OthersEstate && p.binding() == "":
+	case check.Verdict == markers.OfOtherEstate && p.binding() == "":
 		p.report(&out.Diagnostics, diagnostics.ImportOfOtherEstate(about, check.Class.Observed.Estate, p.Estate))
 	case replaces:
 		p.report(&out.Diagnostics, p.checkReplacement(about, check)...)
 		p.report(&out.Diagnostics, p.warnIfMoved(about, p.binding(), diagnostics.DestroysFromElsewhere)...)
-	case check.Verdict == markers.OthersEstate, check.OnUpdate() == markers.Refuse && !unchanged:
+	case check.Verdict == markers.OfOtherEstate, check.OnUpdate() == markers.Reject && !unchanged:
 		p.report(&out.Diagnostics, diagnostics.UpdateRejected(about, check))
-	case check.OnUpdate() != markers.Refuse:
+	case check.OnUpdate() != markers.Reject:
 		p.report(&out.Diagnostics, p.planTags(about, address, planned, updates)...)
 	}
 	p.locator.Record(configuration.Managed, typeName, address.String(), planned)
@@ -77,7 +77,7 @@ func (p *planRequest) checkReplacement(about diagnostics.Subject, check ownershi
 		return id != ""
 	}
 	switch mode := p.priorAdded.GetString(ownership.OnDestroyAttribute); {
-	case check.OnDelete() == markers.Refuse, check.Verdict == markers.Rebound:
+	case check.OnDelete() == markers.Reject, check.Verdict == markers.Rebound:
 		return []*diagnostics.Diagnostic{diagnostics.DeleteRejected(about, check)}
 	case mode == ownership.DestroyRefuse:
 		return []*diagnostics.Diagnostic{diagnostics.DestroyRefused(about)}

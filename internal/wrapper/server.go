@@ -31,7 +31,7 @@ type wrapper struct {
 
 	// The fields from here on are set by Configure.
 	ownership.Settings
-	place    location.Place
+	place    location.Location
 	account  account
 	resolver *discovery.Resolver
 	locator  *addressing.Locator

@@ -121,8 +121,8 @@ func (p *planRequest) rereadConflict(ctx context.Context) {
 	if _, refreshed := p.refreshed.Load(typeName + " " + p.prior.ID()); refreshed || !p.protected(typeName, p.binding()) {
 		return
 	}
-	check := p.verify(p.private, p.priorAdded, markers.Question{Address: p.written, Type: typeName})
-	if check.OnUpdate() != markers.Refuse && check.OnDelete() != markers.Refuse {
+	check := p.verify(p.private, p.priorAdded, markers.Query{Address: p.written, Type: typeName})
+	if check.OnUpdate() != markers.Reject && check.OnDelete() != markers.Reject {
 		return
 	}
 	stored := p.stored()

@@ -80,16 +80,16 @@ func (w *wrapper) ReadResource(
 	n.Imported = false
 	w.refreshed.Store(in.TypeName+" "+now.ID(), true)
 	about := diagnostics.Subject{Type: in.TypeName, Address: configuredAddress(in.TypeName, added), ID: now.GetString("id")}
-	check := w.verify(n, added, markers.Question{Type: in.TypeName})
+	check := w.verify(n, added, markers.Query{Type: in.TypeName})
 	if w.protected(in.TypeName, check.Expected.Binding) {
-		if check.Expected.Binding != "" && check.OnUpdate() == markers.Refuse {
+		if check.Expected.Binding != "" && check.OnUpdate() == markers.Reject {
 			w.facts.set(factFenced, check.Expected.Binding)
 		}
 		w.report(&out.Diagnostics, diagnostics.ReadWarnings(about, check)...)
 	}
 	// An imported resource has no expected address yet. Its plan decides whether it may be bound.
 	unbound := check.Expected.Binding == "" && check.Verdict == markers.OtherInstance
-	w.recordParent(in.TypeName, now, n.Seen, parent{ours: check.OnUpdate() != markers.Refuse || unbound})
+	w.recordParent(in.TypeName, now, n.Seen, parent{ours: check.OnUpdate() != markers.Reject || unbound})
 	now.Merge(added)
 	out.NewState, out.Private = now.DynamicValue(), n.Join(out.Private)
 	return out, nil
@@ -154,7 +154,7 @@ func (w *wrapper) acceptTags(typeName string, value upstream.Object, n *ownershi
 			n.Estate, n.Unwritten = live.Estate, false
 		}
 		return
-	case binding == "" && (!w.place.Is(markers.BindingPlace(live.Binding)) || w.state().Bindings[live.Binding]):
+	case binding == "" && (!w.place.Is(markers.BindingLocation(live.Binding)) || w.state().Bindings[live.Binding]):
 		return
 	case binding != "" && live.Binding != binding && !w.isRelocated(binding, live.Binding):
 		return

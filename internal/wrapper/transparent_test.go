@@ -41,7 +41,7 @@ func (d *workdir) requireTagged(estate string) {
 	d.t.Helper()
 	for _, r := range d.aws.resources {
 		if !fakeTypes[r.typeName].untaggable && (r.tags[markers.EstateKey] != estate ||
-			r.tags["tofu-address"] != markers.Escape(r.creator.address) || markers.BindingPlace(r.binding()) != d.location) {
+			r.tags["tofu-address"] != markers.Escape(r.creator.address) || markers.BindingLocation(r.binding()) != d.location) {
 			d.t.Fatalf("%s has the tags %v", r.creator.address, r.tags)
 		}
 	}

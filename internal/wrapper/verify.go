@@ -13,7 +13,7 @@ import (
 )
 
 // verify compares the ownership tags that were last read with those that the state expects.
-func (w *wrapper) verify(private ownership.WrappedState, added upstream.Object, q markers.Question) ownership.Check {
+func (w *wrapper) verify(private ownership.WrappedState, added upstream.Object, q markers.Query) ownership.Check {
 	q.Estates = w.Estates()
 	if w.Estate == "" { // protection is being turned off, or its setting was forgotten
 		q.Estates = []string{cmp.Or(private.Estate, private.Seen[markers.EstateKey])}
@@ -23,8 +23,8 @@ func (w *wrapper) verify(private ownership.WrappedState, added upstream.Object, 
 	live := check.Class.Observed
 	ourEstate := live.Estate != "" && slices.Contains(q.Estates, live.Estate)
 	switch {
-	case check.Verdict == markers.Stripped && (tagrules.Of(q.Type).Overwritten || tagsAreFixed(q.Type) || w.Estate == ""):
-		check.Verdict = markers.NeverMarked
+	case check.Verdict == markers.TagsRemoved && (tagrules.Of(q.Type).Overwritten || tagsAreFixed(q.Type) || w.Estate == ""):
+		check.Verdict = markers.NeverTagged
 	case check.Verdict == markers.MovedBound && tagsAreFixed(q.Type),
 		ourEstate && w.hasInheritedTags(q.Type, private.Seen, expected.Binding):
 		check.Verdict = markers.OursBound
@@ -32,7 +32,7 @@ func (w *wrapper) verify(private ownership.WrappedState, added upstream.Object, 
 		check.Verdict = ownership.VerdictByBinding(live.Binding, expected.Binding)
 	}
 	w.logDecision("Verified ownership", diagnostics.Subject{Type: q.Type, Address: expected.Address},
-		"may_update", check.OnUpdate() != markers.Refuse, "may_destroy", check.OnDelete() == markers.Go,
+		"may_update", check.OnUpdate() != markers.Reject, "may_destroy", check.OnDelete() == markers.Proceed,
 		"expected_binding", expected.Binding, "live_binding", live.Binding)
 	return check
 }

@@ -188,7 +188,7 @@ func (e Estate) matchUnaddressed(resources []Resource, group []int, missing []ma
 
 // classifyAlone decides the classes that depend neither on declarations nor on other resources.
 func (e Estate) classifyAlone(r Resource) (f Finding, decided bool) {
-	ours, unmarked := slices.Contains(e.Names, r.Marker.Estate), r.Marker.Status == markers.StatusUnmarked
+	ours, unmarked := slices.Contains(e.Names, r.Marker.Estate), r.Marker.Status == markers.StatusUntagged
 	_, released := r.Tags[markers.ReleasedKey]
 	switch {
 	case r.OtherAccount && !unmarked:
@@ -204,7 +204,7 @@ func (e Estate) classifyAlone(r Resource) (f Finding, decided bool) {
 		f.Class, f.Reason = Deleted, r.Deleted
 	case r.Inherited:
 		f.Class, f.Reason = Copied, "its tags were copied from another resource"
-	case r.Marker.Status == markers.StatusMarked && r.Marker.Decoded && r.IsCopy():
+	case r.Marker.Status == markers.StatusTagged && r.Marker.Decoded && r.IsCopy():
 		f.Class, f.Reason = Copied, "its address tag names another type, "+r.Marker.Address.Type
 	default:
 		return f, false

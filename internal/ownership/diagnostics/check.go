@@ -43,7 +43,7 @@ func rejected(about Subject, verb string, c ownership.Check) *Diagnostic {
 	retag := Advice("To destroy it, first restore the block if you removed it, and apply to rewrite the tags", apply)
 	keep := stopManaging("To keep the resource", about)
 	switch c.Verdict {
-	case markers.OthersEstate:
+	case markers.OfOtherEstate:
 		if c.EstateRenamed() {
 			return estateRenamed(about, verb, live.Estate, c.Estate)
 		}
@@ -57,7 +57,7 @@ func rejected(about Subject, verb string, c ownership.Check) *Diagnostic {
 		return fail(otherStateSummary, reboundReason(c), reboundAdvice(about, c)).in(GroupOtherState)
 	case markers.MovedBound: // this and the next case fail a destroy only
 		return fail(otherAddressSummary, otherAddress, retag, keep)
-	case markers.Stripped, markers.StrippedBound:
+	case markers.TagsRemoved, markers.TagsRemovedBound:
 		return fail("Ownership tags missing", "its ownership tags were removed or damaged, so it may have been released",
 			retag, keep)
 	case markers.OtherInstance:
@@ -86,7 +86,7 @@ func estateRenamed(about Subject, verb, previous, estate string) *Diagnostic {
 }
 
 func reboundReason(c ownership.Check) string {
-	owner := Location(markers.BindingPlace(c.Class.Observed.Binding))
+	owner := Location(markers.BindingLocation(c.Class.Observed.Binding))
 	if c.SameLocation() {
 		owner = "another instance or a later version of this state"
 	}

@@ -40,7 +40,7 @@ func Conflict(about Subject, c *ownership.Conflict) *Diagnostic {
 	case ownership.UnknownRun:
 		return UnknownRun(existing, estate, c.Create.Location)
 	default:
-		return otherState(existing, estate, markers.BindingPlace(first.Binding), c.Create.Location.Word)
+		return otherState(existing, estate, markers.BindingLocation(first.Binding), c.Create.Location.ID)
 	}
 }
 

@@ -14,7 +14,7 @@ import (
 func NameOccupied(about Subject, id string, class markers.Classification) *Diagnostic {
 	var renamed string
 	switch class.Kind {
-	case markers.Unmarked:
+	case markers.Untagged:
 		return Error("Existing resource has no ownership tags",
 			fmt.Sprintf("%s: %s already exists, and its owner is not known. It was not modified.", about, id),
 			adoptUntagged(about, id))

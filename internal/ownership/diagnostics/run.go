@@ -7,7 +7,7 @@ import (
 )
 
 // UnknownRun reports a resource that is not adopted, because the subcommand or the state location is not known.
-func UnknownRun(about Subject, estate string, run location.Place) *Diagnostic {
+func UnknownRun(about Subject, estate string, run location.Location) *Diagnostic {
 	risk, next := "Another state may manage the resource.", Advice("If this state was lost, and no other state "+
 		"manages these resources, adopt them once", applyAdopting)
 	if run.UnknownCommand {

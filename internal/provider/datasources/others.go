@@ -37,7 +37,7 @@ func (v *survey) others(ctx context.Context, seen []*sighting, made []coverage) 
 		var found []*sighting
 		for _, name := range slices.Sorted(maps.Keys(hits)) {
 			s := v.hit(name, region, hits[name])
-			mine := markers.Filter{Estates: v.estates}.Admits(hits[name], s.foldsCase())
+			mine := markers.Filter{Estates: v.estates}.Matches(hits[name], s.foldsCase())
 			if known[name] || !mine || s.Region != "" && !slices.Contains(v.regions, s.Region) || !v.asks(cmp.Or(s.Type, s.Marker.Address.Type)) {
 				continue
 			}

@@ -113,7 +113,7 @@ func situations() []situation {
 	like, keeps, refuses := conf{"size": 1, "label": "x", "adopt_unmarked": true}, conf{"size": 1, "tofu_on_destroy": "keep"}, conf{"size": 1, "tofu_on_destroy": "refuse"}
 	named, policy := conf{"name": "g-1"}, conf{"gadget": "g", "name": "j", "policy": "p"}
 	dev := tagsWith(marked(atA, otherBinding), "tofu-estate", "dev")
-	from := func(p location.Place) act { return func(s *scene) { s.c.provider.Place = p } }
+	from := func(p location.Location) act { return func(s *scene) { s.c.provider.Place = p } }
 	made := applies(atA, one)
 	return []situation{
 		// An entry whose object is another's, or looks so.
@@ -129,7 +129,7 @@ func situations() []situation {
 			other.mustApply()
 		}, plans(atA, changed)}},
 		{"Resource managed by another state", []act{from(here), made, lost, from(there), plans(atA, one)}},
-		{"Resource managed by another state", []act{from(here), made, lost, from(location.Place{Word: "s3/default/4"}), plans(atA, one)}},
+		{"Resource managed by another state", []act{from(here), made, lost, from(location.Location{ID: "s3/default/4"}), plans(atA, one)}},
 		{"Resource managed by another state", []act{made, lost, from(aTest), applies(atA, one)}},
 		{"Estate renamed", []act{made, func(s *scene) { s.c.provider.Estate = types.StringValue("live") }, plans(atA, one)}},
 		{"Resource owned by another estate", []act{made, tagged(dev), plans(atA, changed)}},
@@ -172,7 +172,7 @@ func situations() []situation {
 		{"Multiple resources with one address", []act{found(1, marked(atA, aBinding)), found(1, marked(atA, aBinding)), plans(atA, one)}},
 		{"Multiple resources with one address", []act{made, tainted, found(1, marked(atA, youngerBinding)), plans(atA, one)}},
 		{"Multiple resources with one address", []act{atOnce(aBinding), applies(atA, one)}},
-		{"Multiple resources with one address", []act{from(here), atOnce(aBinding + "@" + there.Word), applies(atA, one)}},
+		{"Multiple resources with one address", []act{from(here), atOnce(aBinding + "@" + there.ID), applies(atA, one)}},
 		{"Resource has another owner", []act{gadget1(marked("estate_gadget.old", aBinding)), plans(atG, named)}}, // whose block was renamed
 		{"Existing resource has no ownership tags", []act{gadget1(nil), plans(atG, named)}},
 		{"Similar untagged resource exists", []act{alike(1), plans(atA, conf{"size": 1, "label": "x"})}},

@@ -63,7 +63,7 @@ func (c *creation) prepare(config object) diag.Diagnostic {
 			return d
 		}
 		c.want.address, claimed = a, a.String()
-		c.marker = markers.Marker{Estate: c.walk.Estate.ValueString(), Address: a, Binding: markers.NewBinding(c.walk.Place.Word)}
+		c.marker = markers.Marker{Estate: c.walk.Estate.ValueString(), Address: a, Binding: markers.NewBinding(c.walk.Place.ID)}
 		c.walk.share(boundNote+c.marker.Binding, claimed)
 		if c.Finish != nil {
 			c.marker.Pending = pendingCreate

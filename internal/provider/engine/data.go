@@ -128,7 +128,7 @@ func (r *reader) find(ctx context.Context, s *awsclient.Session, q inquiry) (*li
 	var fit []*live
 	var not []string
 	for _, l := range lives {
-		class := markers.Classify(l.Tags, markers.Question{Estates: q.estates, Address: q.address, Type: r.fullName(), FoldCase: r.foldsCase()})
+		class := markers.Classify(l.Tags, markers.Query{Estates: q.estates, Address: q.address, Type: r.fullName(), FoldCase: r.foldsCase()})
 		damaged := !q.address.IsZero() && class.Kind == markers.Malformed
 		switch {
 		case !damaged && !r.answers(q, l, class), r.walk.deleted.has(r.objectID(s, l.Key)):
@@ -191,7 +191,7 @@ func (r *reader) candidates(ctx context.Context, s *awsclient.Session, q inquiry
 		}
 		return lives, nil
 	case !applying && !q.address.IsZero():
-		return r.walk.indexFor(r.kind, s, q.estates).search(ctx, addressTerms(markers.Question{Estates: q.estates, Address: q.address})...)
+		return r.walk.indexFor(r.kind, s, q.estates).search(ctx, addressTerms(markers.Query{Estates: q.estates, Address: q.address})...)
 	case !applying:
 		return r.walk.indexFor(r.kind, s, q.estates).all(ctx)
 	}
@@ -217,7 +217,7 @@ func (r *reader) answers(q inquiry, l *live, class markers.Classification) bool 
 	if !q.address.IsZero() {
 		return class.Kind == markers.Ours
 	}
-	return (markers.Filter{Estates: q.estates}).Admits(l.Tags, r.foldsCase()) && !slices.ContainsFunc(sortedKeys(q.tags), func(key string) bool {
+	return (markers.Filter{Estates: q.estates}).Matches(l.Tags, r.foldsCase()) && !slices.ContainsFunc(sortedKeys(q.tags), func(key string) bool {
 		_, value, ok := r.lookUpTag(l.Tags, key)
 		return !ok || value != q.tags[key]
 	})

@@ -61,7 +61,7 @@ func pick(all []match, places []int) (out []match) {
 func (a *attempt) decideBlocking(ctx context.Context, f finding) (decision, diag.Diagnostic) {
 	m := a.matched(ctx, f.blocking)
 	switch {
-	case f.class.Kind != markers.Unmarked, !flag(a.plan[attrAdoptUnmarked]):
+	case f.class.Kind != markers.Untagged, !flag(a.plan[attrAdoptUnmarked]):
 		return decision{}, Report(diagnostics.NameOccupied(a.about, m.ID, f.class))
 	case len(m.Differences) > 0:
 		return decision{}, Report(diagnostics.NeedsReplacement(a.about, m.Candidate))

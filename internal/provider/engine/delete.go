@@ -98,7 +98,7 @@ func (x *deletion) guard(ctx context.Context) (*live, diag.Diagnostic) {
 	check := x.verify(x.claim, markers.Address{}, x.withSuccessor(l))
 	logVerdict(ctx, check.Class)
 	switch action := check.OnDelete(); {
-	case action == markers.Go:
+	case action == markers.Proceed:
 		return l, nil
 	case action == markers.Forget || x.claim.Binding == "" && x.walk.written.has(x.id):
 		// The second is the old entry of a replacement that was imported and never applied: its successor has just adopted.

@@ -117,8 +117,8 @@ func (a *attempt) look(ctx context.Context, doing string) (f finding, d diag.Dia
 }
 
 // question asks markers whether tags are those of the wanted instance.
-func (r *managed) question(a markers.Address) markers.Question {
-	return markers.Question{Estates: r.walk.estates(), Address: a, Type: r.fullName(), FoldCase: r.foldsCase()}
+func (r *managed) question(a markers.Address) markers.Query {
+	return markers.Query{Estates: r.walk.estates(), Address: a, Type: r.fullName(), FoldCase: r.foldsCase()}
 }
 
 // lookUnder reads the object under a key: now where the create follows, else through the index, so that the plan
@@ -154,7 +154,7 @@ func (a *attempt) lookByMarker(ctx context.Context, f *finding) error {
 		// What a state entry holds is that entry's: to repair, or to mark again where its block was renamed since.
 		held := a.walk.inState.has(a.objectID(a.s, l.Key))
 		switch class := markers.Classify(l.Tags, a.question(a.want.address)); {
-		case class.Kind == markers.Ours, class.Kind == markers.Unmarked && a.cutOff(l) && (a.want.acting || !held):
+		case class.Kind == markers.Ours, class.Kind == markers.Untagged && a.cutOff(l) && (a.want.acting || !held):
 			if err := a.file(ctx, l, f); err != nil {
 				return err
 			}

@@ -133,7 +133,7 @@ func (r *managed) guardParents(ctx context.Context, s *awsclient.Session, key Ke
 	for _, p := range parents {
 		resource := writesKey(s, objectID{ourPrefix + p.Type, r.regionOf(s), p.ID}, p.FoldsCase)
 		switch o := markers.Observe(r.walk.correctedTags(resource, p.Tags, p.FoldsCase), p.FoldsCase); {
-		case o.Status == markers.StatusUnmarked:
+		case o.Status == markers.StatusUntagged:
 		case slices.Contains(r.walk.estates(), o.Estate):
 			binding = o.Binding
 			if address := r.walk.fencedParent(p, binding); address != "" {

@@ -12,9 +12,9 @@ import (
 
 // The places of two states, and of a run of test.
 var (
-	here  = location.Place{Word: "s3/default/1"}
-	there = location.Place{Word: "s3/new/2"}
-	aTest = location.Place{Word: "test/default/3", Test: true}
+	here  = location.Location{ID: "s3/default/1"}
+	there = location.Location{ID: "s3/new/2"}
+	aTest = location.Location{ID: "test/default/3", Test: true}
 )
 
 // living is an applied estate of each kind of type, whose state lives here. A state that is lost finds all of it again.
@@ -32,7 +32,7 @@ func living(t *testing.T) (*world, *core) {
 }
 
 // fresh is an empty state at another place, under the same configuration.
-func fresh(c *core, at location.Place) *core {
+func fresh(c *core, at location.Location) *core {
 	other := newCore(c.t, c.world, c.types...)
 	other.provider, other.config, other.order = c.provider, c.config, c.order
 	other.provider.Place = at
@@ -58,7 +58,7 @@ func TestNewStateTakesNothing(t *testing.T) {
 	second.types = []Type{Of(widgetType(empty))}
 	second.config = map[string]conf{atA: c.config[atA]}
 	p := second.plan()
-	empty.addWidget(1, marked(atA, markers.NewBinding(here.Word)))
+	empty.addWidget(1, marked(atA, markers.NewBinding(here.ID)))
 	second.apply(p).wantError(t, "Resource managed by another state")
 	empty.wantNoWrites()
 
@@ -137,7 +137,7 @@ func TestAdoptionInPlaceOfAGoneObject(t *testing.T) {
 	t.Parallel()
 	w, c := living(t)
 	w.erase("widget", c.id(atA))
-	other := w.addWidget(1, marked(atA, markers.NewBinding(here.Word)))
+	other := w.addWidget(1, marked(atA, markers.NewBinding(here.ID)))
 	p := c.plan()
 	p.wantWarning(t, "will be adopted", other)
 	p.wantText(atA, "id", other)

@@ -40,11 +40,11 @@ func (k *kind) terms(l *live) (terms []term, o markers.Observed) {
 		return append(terms, term{by: byParent, value: l.Key[0]}), o
 	case l.Tags == nil && l.Partial:
 		return append(terms, term{by: byUnreadTags}), o
-	case o.Status == markers.StatusUnmarked:
+	case o.Status == markers.StatusUntagged:
 		return append(terms, term{by: byNoOwner}, term{by: byOrigin, value: string(l.Token[:min(len(l.Token), originLength)])}), o
 	}
 	terms = append(terms, term{by: byAddress, estate: o.Estate, value: markers.Escape(o.Value)})
-	anyInstance := markers.Question{Estates: []string{o.Estate}, Type: k.fullName(), FoldCase: k.foldsCase()}
+	anyInstance := markers.Query{Estates: []string{o.Estate}, Type: k.fullName(), FoldCase: k.foldsCase()}
 	if markers.Classify(l.Tags, anyInstance).Kind == markers.Malformed {
 		terms = append(terms, term{by: byMalformed, estate: o.Estate})
 	}
@@ -62,7 +62,7 @@ func (k *kind) terms(l *live) (terms []term, o markers.Observed) {
 func blockName(a markers.Address) string { return a.ModulePath() + " " + a.Name }
 
 // addressTerms find every resource that markers.Classify calls Ours or Malformed.
-func addressTerms(q markers.Question) []term {
+func addressTerms(q markers.Query) []term {
 	terms := []term{{by: byMalformed}}
 	for _, estate := range q.Estates {
 		terms = append(terms, term{by: byMalformed, estate: estate})

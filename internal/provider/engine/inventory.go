@@ -65,7 +65,7 @@ func (k *kind) taggedEntries(ctx context.Context, s *awsclient.Session, q Entrie
 		case isGone(err):
 		case err != nil:
 			return out, err
-		case filter.Admits(l.Tags, k.foldsCase()):
+		case filter.Matches(l.Tags, k.foldsCase()):
 			out = append(out, k.entry(s, l))
 		}
 	}

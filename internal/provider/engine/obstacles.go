@@ -66,9 +66,9 @@ func obstacleLines(by []Obstacle) []string {
 			line += " (" + o.Note + ")"
 		}
 		switch is := markers.Observe(o.Tags, false); is.Status {
-		case markers.StatusUnmarked:
+		case markers.StatusUntagged:
 			line += ", without ownership tags"
-		case markers.StatusMarked:
+		case markers.StatusTagged:
 			line += fmt.Sprintf(": %s of the estate %q", cmp.Or(is.Address.String(), is.Value), is.Estate)
 		default:
 			line += fmt.Sprintf(", of the estate %q with malformed ownership tags", is.Estate)

@@ -154,7 +154,7 @@ func (k *kind) isOlder(l *live, binding string) bool {
 
 // isApart tells whether the same run of test has made an object for another state.
 func (r *managed) isApart(l *live) bool {
-	return r.walk.Place.IsApart(markers.Observe(l.Tags, r.foldsCase()).Binding)
+	return r.walk.Place.IsFromThisTest(markers.Observe(l.Tags, r.foldsCase()).Binding)
 }
 
 // errGivesWay says that another run has made an object of the address, and that it is the one.
@@ -174,7 +174,7 @@ func (c *creation) ownAnswer(l *live) error {
 	switch o := class.Observed; {
 	case foreign(l, c.s):
 		return errTaken{foreignClass(l).Why}
-	case o.Status == markers.StatusUnmarked || o.Binding == c.marker.Binding:
+	case o.Status == markers.StatusUntagged || o.Binding == c.marker.Binding:
 		return nil
 	case class.Kind == markers.Ours:
 		return errTaken{"another run has created it (its tofu-binding is " + cmp.Or(o.Binding, "missing") + ")"}

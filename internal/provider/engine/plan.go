@@ -295,7 +295,7 @@ func (c *creating) holdNatural(ctx context.Context, ours []match) (bool, error) 
 // ownPredecessor tells whether everything that was found is held by a state entry of this walk, as the object of a tainted
 // or replaced instance under a fixed name is.
 func (c *creating) ownPredecessor(f finding) bool {
-	if f.blocking != nil && f.class.Kind != markers.Unmarked {
+	if f.blocking != nil && f.class.Kind != markers.Untagged {
 		return false
 	}
 	for _, l := range []*live{f.failed, f.blocking} {

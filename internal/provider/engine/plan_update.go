@@ -190,11 +190,11 @@ func (u *updating) planGuard(ctx context.Context, changed bool) {
 		switch {
 		case seen.recreated:
 			diags.Append(Report(diagnostics.Recreated(u.about)))
-		case check.Verdict == markers.OthersEstate:
+		case check.Verdict == markers.OfOtherEstate:
 			diags.Append(u.reportOnce(diagnostics.UpdateRejected(u.about, check)))
-		case replaced && check.OnDelete() == markers.Refuse:
+		case replaced && check.OnDelete() == markers.Reject:
 			diags.Append(Report(diagnostics.DeleteRejected(u.about, check)))
-		case changed && !replaced && check.OnUpdate() == markers.Refuse:
+		case changed && !replaced && check.OnUpdate() == markers.Reject:
 			diags.Append(Report(diagnostics.UpdateRejected(u.about, check)))
 		case changed && !replaced:
 			diags.Append(u.planTags(u.address, u.plan, knownTags(u.prior[attrTagsAll]), seen.tags, u.about))
@@ -235,8 +235,8 @@ func (u *updating) planSecondHolder(ctx context.Context, tags map[string]string)
 			continue
 		}
 		held := u.walk.inState.has(other)
-		switch at := markers.BindingPlace(markers.Observe(l.Tags, u.foldsCase()).Binding); {
-		case moving && held, moving && at != "" && u.e != nil && at == markers.BindingPlace(u.e.Binding):
+		switch at := markers.BindingLocation(markers.Observe(l.Tags, u.foldsCase()).Binding); {
+		case moving && held, moving && at != "" && u.e != nil && at == markers.BindingLocation(u.e.Binding):
 			// An entry of this state, that the plan has yet to come to: members of a count move up one by one. Both were bound
 			// where the state lived then, which may be another place now.
 		case moving:

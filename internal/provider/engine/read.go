@@ -133,12 +133,12 @@ func (r *managed) showMarker(prior, next object, l *live) {
 	o := markers.Observe(l.Tags, r.foldsCase())
 	next[attrEstate] = str(o.Estate)
 	next[attrSlot] = rawSlot(o.Slot)
-	if o.Status != markers.StatusUnmarked && o.Value != "" && markers.Matches(o.Value, r.stateAddress(prior)) != markers.NoMatch {
+	if o.Status != markers.StatusUntagged && o.Value != "" && markers.Matches(o.Value, r.stateAddress(prior)) != markers.NoMatch {
 		return
 	}
 	next[attrAddress], next[attrKey] = str(""), str("")
 	switch {
-	case o.Status == markers.StatusUnmarked:
+	case o.Status == markers.StatusUntagged:
 	case !o.Decoded:
 		next[attrAddress] = str(o.Value)
 	default:

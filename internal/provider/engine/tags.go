@@ -223,7 +223,7 @@ func (r *managed) planTags(a markers.Address, plan object, prior, live map[strin
 	}
 	seen := markers.Observe(live, r.foldsCase())
 	m := markers.Marker{
-		Estate: r.walk.Estate.ValueString(), Address: a, Binding: cmp.Or(seen.Binding, markers.NewBinding(r.walk.Place.Word)), Pending: seen.Pending,
+		Estate: r.walk.Estate.ValueString(), Address: a, Binding: cmp.Or(seen.Binding, markers.NewBinding(r.walk.Place.ID)), Pending: seen.Pending,
 	}
 	if a.Slotted() {
 		m.Slot = new(uint32)

@@ -68,7 +68,7 @@ func inWorld[M any](w *world, d ResourceType[M], named func(*M) Key, made func(*
 			}
 			err := w.call(op, place(s), "", func() error {
 				for _, th := range w.listLocked(kind, place(s)) {
-					if d.Tags == nil || d.ListsAll || f.Admits(th.tags, false) || th.tags["over-deliver"] != "" { // as EC2's filters do
+					if d.Tags == nil || d.ListsAll || f.Matches(th.tags, false) || th.tags["over-deliver"] != "" { // as EC2's filters do
 						lives = append(lives, show(th, strings.Split(th.id, ":")))
 					}
 				}

@@ -114,7 +114,7 @@ func (c *change) guardMarker(ctx context.Context, l *live) diag.Diagnostic {
 	believed := c.believed(c.e, c.prior)
 	check := c.verify(believed, a, l.Tags)
 	logVerdict(ctx, check.Class)
-	if check.OnUpdate() == markers.Refuse {
+	if check.OnUpdate() == markers.Reject {
 		return Report(diagnostics.UpdateRejected(c.about, check))
 	}
 	c.created = max(l.Created.Unix(), 0)
@@ -122,7 +122,7 @@ func (c *change) guardMarker(ctx context.Context, l *live) diag.Diagnostic {
 		Estate: c.walk.Estate.ValueString(), Address: a, Binding: writtenBinding(c.prior[attrBinding]), Pending: check.Class.Observed.Pending,
 	}
 	if c.marker.Binding == "" {
-		c.marker.Binding = markers.NewBinding(c.walk.Place.Word)
+		c.marker.Binding = markers.NewBinding(c.walk.Place.ID)
 	}
 	var err error
 	if c.marker.Slot, err = c.walk.slotOf(ctx, c.kind, c.s, a, cmp.Or(slotIn(c.plan[attrSlot]), check.Class.Observed.Slot)); err != nil {

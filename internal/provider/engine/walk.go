@@ -31,7 +31,7 @@ type Configuration struct {
 	// DefaultTags may be null, unknown, or hold unknown values.
 	DefaultTags types.Map
 	// Place is where the state of this run lives.
-	Place location.Place
+	Place location.Location
 	// Declared is what the files of the whole configuration say of an address. Optional.
 	Declared func(markers.Address) runstate.Declaration
 	// Instances estimates how many instances of a type the configuration has. It affects only speed. Optional.

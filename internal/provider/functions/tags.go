@@ -112,7 +112,7 @@ func read(o markers.Observed) marker {
 	switch {
 	case o.Decoded:
 		m.Address = said(o.Address.String())
-	case o.Status == markers.StatusMarked:
+	case o.Status == markers.StatusTagged:
 		m.Problem = said("the tags hold no address that can be read back")
 	}
 	if m.Problem == nil {

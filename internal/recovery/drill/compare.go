@@ -83,7 +83,7 @@ func decodeInstances(s *configuration.State) (map[string]attributes, error) {
 func (c comparison) judge(o configuration.StateObject) Instance {
 	i := Instance{Instance: c.resultFor(o), address: o.Address}
 	i.Address, i.Type, i.ID = o.String(), o.Address.Type, ""
-	want, inAWS := c.actual[i.Address], inventory.IsOfAWS(i.Type)
+	want, inAWS := c.actual[i.Address], inventory.IsAWSType(i.Type)
 	if inAWS { // the id of a random_string is its value
 		i.ID = want.id()
 	}

@@ -148,9 +148,9 @@ func TestExceptions(t *testing.T) {
 func TestAdviseOverridesAsLittleAsPossible(t *testing.T) {
 	r, state := compareEntries(t)
 	Advisor{
-		Owner: inventory.Owner{Estate: "shop"}, Resources: inventory.OfState(state), Plan: "plan",
+		Owner: inventory.Owner{Estate: "shop"}, Resources: inventory.FromState(state), Plan: "plan",
 		Mark: func(options string) string { return options },
-		Preview: func(o inventory.Order, resources []inventory.Held) (out []inventory.Result) {
+		Preview: func(o inventory.Request, resources []inventory.StateResource) (out []inventory.Result) {
 			for _, h := range resources {
 				result := inventory.Left
 				if o.Anywhere || h.Address.Name == "stripped" || h.Address.Name == "swapped" && o.Readdress {
@@ -187,7 +187,7 @@ func TestRotatedSecretGetsAFixThatApplies(t *testing.T) {
 			actual:  map[string]attributes{address: parseAttributes("secret_id=s id=s|1")},
 			rebuilt: map[string]attributes{address: parseAttributes(rebuilt)},
 		}.judge(configuration.StateObject{Mode: mode, Address: a})
-		fixes := Advisor{}.otherFixes(i, inventory.Held{}, false)
+		fixes := Advisor{}.otherFixes(i, inventory.StateResource{}, false)
 		if i.Outcome != Wrong || strings.Contains(fixes[0].Text, "ignore_changes") != rotated {
 			t.Errorf("%s: %s, %+v", rebuilt, i.Outcome, fixes)
 		}
@@ -195,7 +195,7 @@ func TestRotatedSecretGetsAFixThatApplies(t *testing.T) {
 }
 
 func TestChildOfAnotherEstatesParentGetsAFixThatApplies(t *testing.T) {
-	fixes := Advisor{}.otherFixes(Instance{Instance: recovery.Instance{Cause: recovery.OtherOwner}}, inventory.Held{}, false)
+	fixes := Advisor{}.otherFixes(Instance{Instance: recovery.Instance{Cause: recovery.OtherOwner}}, inventory.StateResource{}, false)
 	if !strings.Contains(fixes[0].Text, "import block") {
 		t.Errorf("got %+v", fixes)
 	}

@@ -18,9 +18,9 @@ import (
 type Advisor struct {
 	Owner inventory.Owner
 	// Resources are those of the state as it is stored, before pending moved blocks.
-	Resources []inventory.Held
+	Resources []inventory.StateResource
 	// Preview is a dry run of mark. It returns one result for each resource.
-	Preview func(inventory.Order, []inventory.Held) []inventory.Result
+	Preview func(inventory.Request, []inventory.StateResource) []inventory.Result
 	// Mark returns the command line of mark with these options. MarkNote is what to know before running it.
 	Mark     func(options string) string
 	MarkNote string
@@ -50,7 +50,7 @@ var repairs = []repair{
 
 // Advise sets the fixes of the instances that fail the drill, or that come back although their tags are incomplete.
 func (a Advisor) Advise(r *Report) {
-	stored := map[string]inventory.Held{}
+	stored := map[string]inventory.StateResource{}
 	for _, h := range a.Resources {
 		stored[h.Address.String()] = h
 	}
@@ -69,7 +69,7 @@ func (a Advisor) Advise(r *Report) {
 		switch {
 		case i.Cause == NotDeclared:
 			i.Fixes = []Fix{{"Check that the drill has the same variables as an apply, then review the pending changes.", a.Plan}}
-		case inventory.IsOfAWS(i.Type) && !isStored:
+		case inventory.IsAWSType(i.Type) && !isStored:
 			i.Fixes = []Fix{{"Its move to this address is pending. Review and apply it, then run the drill again.", a.Plan}}
 		case i.Cause == recovery.OtherLocation && h.Taggable && strings.HasPrefix(i.Type, "estate_"): // mark cannot move these
 			moved = append(moved, i)
@@ -105,7 +105,7 @@ func (r *Report) warnAboutIncompleteTags() {
 }
 
 // adviseTags gives each instance the first repair that changes its tags, or else the reason why none does.
-func (a Advisor) adviseTags(estate string, pending []*Instance, stored map[string]inventory.Held) {
+func (a Advisor) adviseTags(estate string, pending []*Instance, stored map[string]inventory.StateResource) {
 	for _, repair := range repairs {
 		if repair.anywhere {
 			pending = slices.DeleteFunc(pending, func(i *Instance) bool { return i.Cause != recovery.OtherLocation })
@@ -113,12 +113,12 @@ func (a Advisor) adviseTags(estate string, pending []*Instance, stored map[strin
 		if len(pending) == 0 {
 			return
 		}
-		var resources []inventory.Held
+		var resources []inventory.StateResource
 		for _, i := range pending {
 			resources = append(resources, stored[i.address.String()])
 		}
-		order := inventory.Order{
-			Owner:   inventory.Owner{Estate: estate, Place: a.Owner.Place, Anywhere: repair.anywhere},
+		order := inventory.Request{
+			Owner:   inventory.Owner{Estate: estate, Location: a.Owner.Location, Anywhere: repair.anywhere},
 			InState: inventory.AddressesOf(a.Resources), Declared: a.Declared, Readdress: repair.readdress,
 		}
 		command := a.Mark("-estate " + estate + repair.options + " -write")
@@ -152,7 +152,7 @@ func (a Advisor) conflictFix(i Instance, result inventory.Result) Fix {
 }
 
 // otherFixes are for instances whose own tags are not the problem. repairable is set if other instances have a fix.
-func (a Advisor) otherFixes(i Instance, h inventory.Held, repairable bool) []Fix {
+func (a Advisor) otherFixes(i Instance, h inventory.StateResource, repairable bool) []Fix {
 	taggable := h.Taggable
 	const others = "Start with the resources that it depends on, then run the drill again."
 	var fix Fix

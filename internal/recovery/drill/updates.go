@@ -22,7 +22,7 @@ const UpdateRejected recovery.Cause = "update_rejected"
 // It used the credentials of the provider blocks, which may reach accounts that the environment's do not.
 func (r *Report) recoveredTags(rebuilt *configuration.State) map[string]map[string]string {
 	seen := map[string]map[string]string{}
-	for _, h := range inventory.OfState(rebuilt) {
+	for _, h := range inventory.FromState(rebuilt) {
 		seen[h.Address.String()] = h.SeenTags()
 	}
 	out := map[string]map[string]string{}
@@ -66,7 +66,7 @@ func rejectionReason(r *inventory.Rejection) string {
 	case r.Here:
 		return "its tofu-binding tag was replaced, by the adopt command or by a later version of this state"
 	}
-	return diagnostics.Location(markers.BindingPlace(r.Class.Observed.Binding)) + " manages it now"
+	return diagnostics.Location(markers.BindingLocation(r.Class.Observed.Binding)) + " manages it now"
 }
 
 // adviseRejected sets the fixes of instances that another estate or state has. The others need their tags repaired.
@@ -80,14 +80,14 @@ func (a Advisor) adviseRejected(r *Report) {
 		c, live := i.rejection, i.rejection.Class.Observed
 		leave := Fix{"To leave it to the other state, remove its block and run:", a.stateRm(i)}
 		switch {
-		case c.Verdict == markers.OthersEstate && !c.Replaced:
+		case c.Verdict == markers.OfOtherEstate && !c.Replaced:
 			i.Fixes = []Fix{{
 				fmt.Sprintf("If you moved it here from that estate's state, or renamed that estate, add previous_estates = [%q] "+
 					"to the provider block. Then run this, and remove that line again, as in %s.%s",
 					live.Estate, diagnostics.TransferGuide, a.MarkNote),
 				a.Mark("-estate " + c.Estate + " -anywhere -write"),
 			}, leave}
-		case c.Verdict == markers.OthersEstate:
+		case c.Verdict == markers.OfOtherEstate:
 			i.Fixes = []Fix{leave, {Text: "To move it back, follow " + diagnostics.TransferGuide + " from that estate's state."}}
 		case c.Verdict != markers.Rebound && !c.Replaced:
 		case !c.Replaced:

@@ -21,21 +21,21 @@ func TestRejectedUpdateFailsTheDrill(t *testing.T) {
 		"adopted elsewhere":  {"aws_vpc.elsewhere", markers.Rebound, false, true, "rm 'aws_vpc.elsewhere' && TOFU_ON_EXISTING=adopt apply"},
 		"no apply finds it":  {"aws_vpc.stripped", markers.Rebound, true, true, "rm 'aws_vpc.stripped'"},
 		"state moved away":   {"aws_vpc.private", markers.Rebound, false, false, "-estate shop -anywhere -readdress -write"},
-		"moved from another": {"aws_vpc.private", markers.OthersEstate, false, false, "-estate shop -anywhere -write"},
+		"moved from another": {"aws_vpc.private", markers.OfOtherEstate, false, false, "-estate shop -anywhere -write"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r, state := compareEntries(t)
 			r.Accept(must(ParseExceptions(everything)))
 			r.Reject([]inventory.Rejection{{
-				Resource: inventory.Held{Address: must(markers.Parse(c.address))},
+				Resource: inventory.StateResource{Address: must(markers.Parse(c.address))},
 				Check:    ownership.Check{Verdict: c.verdict, Estate: "shop"}, Here: c.here, Replaced: c.replaced,
 			}}, nil)
 			if r.Passed || r.Counts[string(Locked)] != 1 || !strings.Contains(r.Summary(), "this state cannot update 1.") {
 				t.Fatalf("%v\n%s", r.Counts, r.Summary())
 			}
 			Advisor{
-				Resources: inventory.OfState(state), StateRm: "rm", Apply: "apply", Mark: func(options string) string { return options },
-				Preview: func(_ inventory.Order, all []inventory.Held) []inventory.Result {
+				Resources: inventory.FromState(state), StateRm: "rm", Apply: "apply", Mark: func(options string) string { return options },
+				Preview: func(_ inventory.Request, all []inventory.StateResource) []inventory.Result {
 					return make([]inventory.Result, len(all))
 				},
 			}.Advise(r)

@@ -10,50 +10,50 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
-// step is a part of an address: a module call or the resource, with its key. A move puts the steps of one beginning in the place of another,
+// Step is a part of an address: a module call or the resource, with its key. A move puts the steps of one beginning in the place of another,
 // and keeps the rest.
-type step struct {
-	// name is what expressions call it, such as "module.net" or "data.aws_ami.x".
-	name string
-	key  markers.Index
+type Step struct {
+	// Name is what expressions call it, such as "module.net" or "data.aws_ami.x".
+	Name string
+	Key  markers.Index
 }
 
 // Keys that no instance has.
 var (
-	// allKeys is that of a call or a resource as a whole.
-	allKeys = markers.Index{Kind: -1}
-	// anyKey is like any other.
-	anyKey = markers.Index{Kind: -2}
+	// AllKeys is that of a call or a resource as a whole.
+	AllKeys = markers.Index{Kind: -1}
+	// AnyKey is like any other.
+	AnyKey = markers.Index{Kind: -2}
 )
 
-func stepsTo(path []markers.Step) []step {
-	var out []step
+func ModuleSteps(path []markers.Step) []Step {
+	var out []Step
 	for _, s := range path {
-		out = append(out, step{"module." + s.Name, s.Index})
+		out = append(out, Step{"module." + s.Name, s.Index})
 	}
 	return out
 }
 
-func stepsOf(mode Mode, a markers.Address) []step {
-	return append(stepsTo(a.Module), step{reference(mode, a.Type, a.Name), a.Index})
+func Steps(mode Mode, a markers.Address) []Step {
+	return append(ModuleSteps(a.Module), Step{Reference(mode, a.Type, a.Name), a.Index})
 }
 
-// addressOf is the reverse of stepsOf.
-func addressOf(steps []step) (Mode, markers.Address) {
+// FromSteps is the reverse of Steps.
+func FromSteps(steps []Step) (Mode, markers.Address) {
 	last := len(steps) - 1
-	names := strings.Split(steps[last].name, ".")
-	names, a := names[:len(names)-2], markers.Address{Type: names[len(names)-2], Name: names[len(names)-1], Index: steps[last].key}
+	names := strings.Split(steps[last].Name, ".")
+	names, a := names[:len(names)-2], markers.Address{Type: names[len(names)-2], Name: names[len(names)-1], Index: steps[last].Key}
 	for _, s := range steps[:last] {
-		a.Module = append(a.Module, markers.Step{Name: strings.TrimPrefix(s.name, "module."), Index: s.key})
+		a.Module = append(a.Module, markers.Step{Name: strings.TrimPrefix(s.Name, "module."), Index: s.Key})
 	}
 	return Mode(strings.Join(names, "")), a
 }
 
-// text is an address as a state list shows it.
-func text(steps []step) string {
+// Format is an address as a state list shows it.
+func Format(steps []Step) string {
 	var out []string
 	for _, s := range steps {
-		out = append(out, s.name+s.key.String())
+		out = append(out, s.Name+s.Key.String())
 	}
 	return strings.Join(out, ".")
 }
@@ -63,35 +63,35 @@ func ModulePath(path []markers.Step) string {
 	if len(path) == 0 {
 		return ""
 	}
-	return text(stepsTo(path)) + "."
+	return Format(ModuleSteps(path)) + "."
 }
 
-// begins tells whether an address can begin with another one.
-func begins(address, with []step) bool {
-	return len(address) >= len(with) && slices.EqualFunc(address[:len(with)], with, func(a, b step) bool {
-		return a.name == b.name && (a.key == b.key || b.key == allKeys || a.key == anyKey || b.key == anyKey)
+// HasPrefix tells whether an address can begin with another one.
+func HasPrefix(address, with []Step) bool {
+	return len(address) >= len(with) && slices.EqualFunc(address[:len(with)], with, func(a, b Step) bool {
+		return a.Name == b.Name && (a.Key == b.Key || b.Key == AllKeys || a.Key == AnyKey || b.Key == AnyKey)
 	})
 }
 
-func isModule(steps []step) bool { return strings.HasPrefix(steps[len(steps)-1].name, "module.") }
+func IsModule(steps []Step) bool { return strings.HasPrefix(steps[len(steps)-1].Name, "module.") }
 
-// modeOf returns the mode of a resource, and Managed for a module.
-func modeOf(steps []step) Mode {
-	mode, _ := addressOf(steps)
+// ModeOf returns the mode of a resource, and Managed for a module.
+func ModeOf(steps []Step) Mode {
+	mode, _ := FromSteps(steps)
 	return mode
 }
 
-// isWhole tells whether they name a call or a resource with all of its instances.
-func isWhole(steps []step) bool { return steps[len(steps)-1].key == allKeys }
+// IsBlock tells whether they name a call or a resource with all of its instances.
+func IsBlock(steps []Step) bool { return steps[len(steps)-1].Key == AllKeys }
 
-func withKey(steps []step, key markers.Index) []step {
+func WithKey(steps []Step, key markers.Index) []Step {
 	out := slices.Clone(steps)
-	out[len(out)-1].key = key
+	out[len(out)-1].Key = key
 	return out
 }
 
-// keyOf reads the index that a part of a traversal is.
-func keyOf(t hcl.Traverser) (markers.Index, bool) {
+// KeyOf reads the index that a part of a traversal is.
+func KeyOf(t hcl.Traverser) (markers.Index, bool) {
 	index, ok := t.(hcl.TraverseIndex)
 	if !ok || !index.Key.IsKnown() || index.Key.IsNull() { // the parser makes a malformed number unknown
 		return markers.Index{}, false
@@ -107,27 +107,27 @@ func keyOf(t hcl.Traverser) (markers.Index, bool) {
 	return markers.Index{}, false
 }
 
-// parse reads an address as moved, removed and import blocks write it. Where it ends without a key it names all instances.
-func parse(t hcl.Traversal) ([]step, *hcl.Diagnostic) {
+// Parse reads an address as moved, removed and import blocks write it. Where it ends without a key it names all instances.
+func Parse(t hcl.Traversal) ([]Step, *hcl.Diagnostic) {
 	at := t.SourceRange()
 	wrong := failure("Invalid address", "This is the address of no module and of no resource instance, such as module.net[\"a\"].aws_subnet.this[0].", &at)
-	var out []step
+	var out []Step
 	for len(t) > 0 {
 		names := make([]string, 2)
-		if first := Mode(nameAt(t, 0)); first == Data || first == Ephemeral {
+		if first := Mode(NameAt(t, 0)); first == Data || first == Ephemeral {
 			names = make([]string, 3)
 		}
 		for n := range names {
-			names[n] = nameAt(t, n)
+			names[n] = NameAt(t, n)
 		}
-		if slices.Contains(names, "") || len(out) > 0 && !isModule(out) { // nothing follows a resource
+		if slices.Contains(names, "") || len(out) > 0 && !IsModule(out) { // nothing follows a resource
 			return nil, wrong
 		}
-		next := step{name: strings.Join(names, ".")}
+		next := Step{Name: strings.Join(names, ".")}
 		if t = t[len(names):]; len(t) == 0 {
-			next.key = allKeys
-		} else if key, ok := keyOf(t[0]); ok {
-			next.key, t = key, t[1:]
+			next.Key = AllKeys
+		} else if key, ok := KeyOf(t[0]); ok {
+			next.Key, t = key, t[1:]
 		}
 		out = append(out, next)
 	}

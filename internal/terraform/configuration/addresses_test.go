@@ -140,7 +140,7 @@ func TestParseState(t *testing.T) {
 	}
 	var got []string
 	for _, o := range s.Objects {
-		got = append(got, fmt.Sprintf("%s %s %v %v", o, o.Deposed, o.Tainted, o.Kept))
+		got = append(got, fmt.Sprintf("%s %s %v %v", o, o.Deposed, o.Tainted, o.SkipDestroy))
 	}
 	if want := []string{
 		`t.a  false false`, `t.a abcd false false`, `module.m["a.b[0]"].module.n[3].t.b["k"]  true false`,

@@ -110,7 +110,7 @@ func (r *reader) resource(d *draft) *Resource {
 	}
 	res.Repeat, res.inCheck = d.repeat(), d.inCheck
 	res.CreatesFirst = r.flag(d.rules, "create_before_destroy")
-	res.Kept = d.rules["destroy"] != nil && !r.flag(d.rules, "destroy")
+	res.SkipDestroy = d.rules["destroy"] != nil && !r.flag(d.rules, "destroy")
 	res.Ignored, res.IgnoredPaths = readIgnored(d.bodies)
 	d.take("depends_on")
 	d.unescape()
@@ -141,7 +141,7 @@ func (r *reader) terraform(d *draft) {
 }
 
 // address reads an argument that is an address and no expression; nil where it is none.
-func (r *reader) address(d *draft, name string) []step {
+func (r *reader) address(d *draft, name string) []Step {
 	if d.Args[name] == nil {
 		return nil
 	}
@@ -149,7 +149,7 @@ func (r *reader) address(d *draft, name string) []step {
 	if r.add(diags); diags.HasErrors() {
 		return nil
 	}
-	out, wrong := parse(t)
+	out, wrong := Parse(t)
 	if wrong != nil {
 		r.add(hcl.Diagnostics{wrong})
 	}
@@ -160,7 +160,7 @@ func (r *reader) moved(d *draft) {
 	from, to := r.address(d, "from"), r.address(d, "to")
 	switch {
 	case from == nil || to == nil:
-	case isModule(from) != isModule(to):
+	case IsModule(from) != IsModule(to):
 		r.add(hcl.Diagnostics{failure(`Invalid "moved" addresses`, `Either both "from" and "to" are modules, or both are resources.`, &d.DefRange)})
 	default:
 		r.m.Moves = append(r.m.Moves, &Move{from: from, to: to, Range: d.DefRange})
@@ -169,7 +169,7 @@ func (r *reader) moved(d *draft) {
 
 func (r *reader) removed(d *draft) {
 	from := r.address(d, "from")
-	if slices.ContainsFunc(from, func(s step) bool { return s.key != noKey && s.key != allKeys }) {
+	if slices.ContainsFunc(from, func(s Step) bool { return s.Key != noKey && s.Key != AllKeys }) {
 		r.add(hcl.Diagnostics{failure("Address with keys is not allowed", "A removed block names a whole module or resource, without the key of one instance.", &d.DefRange)})
 	} else if from != nil {
 		r.m.Removals = append(r.m.Removals, &Removal{from: from, destroy: r.flag(d.rules, "destroy"), isSet: d.rules["destroy"] != nil, at: d.DefRange})

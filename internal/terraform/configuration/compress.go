@@ -32,7 +32,7 @@ type ProposedMove struct {
 func (p *proposer) moves() []*statement {
 	var moves []*statement
 	isMoved := func(x *party) bool {
-		return slices.ContainsFunc(moves, func(s *statement) bool { return begins(x.at, s.from) })
+		return slices.ContainsFunc(moves, func(s *statement) bool { return HasPrefix(x.at, s.from) })
 	}
 	for _, x := range p.gone {
 		if x.partner == nil || isMoved(x) {
@@ -45,9 +45,9 @@ func (p *proposer) moves() []*statement {
 			continue
 		}
 		from, to := x.at, x.partner.at
-		if from[len(from)-1].key == noKey && to[len(to)-1].key == noKey {
+		if from[len(from)-1].Key == noKey && to[len(to)-1].Key == noKey {
 			// Without keys the block would name both resources as a whole. A key on the way says that one instance is meant.
-			between := withKey(to, markers.Index{Kind: markers.KeyIndex, Key: "moved"})
+			between := WithKey(to, markers.Index{Kind: markers.KeyIndex, Key: "moved"})
 			moves = append(moves, p.move(from, between))
 			from = between
 		}
@@ -55,8 +55,8 @@ func (p *proposer) moves() []*statement {
 	}
 	// A block that names a resource keeps the tools from the moves that they imply there.
 	for _, h := range p.stays {
-		block := withKey(h.steps, allKeys)
-		if h.implied && slices.ContainsFunc(moves, func(s *statement) bool { return begins(s.from, block) || begins(s.to, block) }) {
+		block := WithKey(h.steps, AllKeys)
+		if h.implied && slices.ContainsFunc(moves, func(s *statement) bool { return HasPrefix(s.from, block) || HasPrefix(s.to, block) }) {
 			moves = append(moves, p.move(h.origin, h.steps))
 		}
 	}
@@ -66,7 +66,7 @@ func (p *proposer) moves() []*statement {
 // throughModules rewrites the moves out of a renamed module instance as one move of the module, and moves within it.
 func (p *proposer) throughModules(moves []*statement) []*statement {
 	var out []*statement
-	renamed := map[step]bool{}
+	renamed := map[Step]bool{}
 	for _, s := range moves {
 		from, to := s.from[:1], s.to[:1]
 		if _, seen := renamed[from[0]]; !seen {
@@ -85,9 +85,9 @@ func (p *proposer) throughModules(moves []*statement) []*statement {
 }
 
 // isRenamed reports whether everything in one module instance moves to another, and nothing else does.
-func (p *proposer) isRenamed(from, to []step) bool {
+func (p *proposer) isRenamed(from, to []Step) bool {
 	return !p.after.root.declares(from) && !slices.ContainsFunc(p.gone, func(x *party) bool {
-		return begins(x.at, from) != (x.partner != nil && begins(x.partner.at, to))
+		return HasPrefix(x.at, from) != (x.partner != nil && HasPrefix(x.partner.at, to))
 	})
 }
 
@@ -98,12 +98,12 @@ func countBlocks(files []ProposedFile) (n int) {
 	return n
 }
 
-func (p *proposer) move(from, to []step) *statement {
+func (p *proposer) move(from, to []Step) *statement {
 	return &statement{module: p.after.tree.Root, from: from, to: to}
 }
 
 // ways are the moves of more than one instance that bring an address to another one, those of the most first.
-func (p *proposer) ways(from, to []step) []*statement {
+func (p *proposer) ways(from, to []Step) []*statement {
 	var out []*statement
 	for n := 0; ; n++ {
 		from, to := from[:len(from)-n], to[:len(to)-n]
@@ -111,8 +111,8 @@ func (p *proposer) ways(from, to []step) []*statement {
 		if n > 0 {
 			out = append(out, p.move(from, to))
 		}
-		if a.key == b.key {
-			out = append(out, p.move(withKey(from, allKeys), withKey(to, allKeys)))
+		if a.Key == b.Key {
+			out = append(out, p.move(WithKey(from, AllKeys), WithKey(to, AllKeys)))
 		}
 		if a != b || len(from) == 1 || len(to) == 1 {
 			slices.Reverse(out)
@@ -124,12 +124,12 @@ func (p *proposer) ways(from, to []step) []*statement {
 // holds tells whether all that begins with one end of a move has to go to the other, and nothing is there, has moved there or stays declared.
 func (p *proposer) holds(s *statement, isMoved func(*party) bool) bool {
 	return !p.after.root.declares(s.from) &&
-		!slices.ContainsFunc(p.stays, func(h *held) bool { return begins(h.steps, s.from) || begins(h.steps, s.to) }) &&
+		!slices.ContainsFunc(p.stays, func(h *held) bool { return HasPrefix(h.steps, s.from) || HasPrefix(h.steps, s.to) }) &&
 		!slices.ContainsFunc(p.gone, func(x *party) bool {
 			if to, ok := s.apply(x.at); ok {
-				return x.partner == nil || text(to) != x.partner.String()
+				return x.partner == nil || Format(to) != x.partner.String()
 			}
-			return x.partner != nil && begins(x.partner.at, s.to) && isMoved(x)
+			return x.partner != nil && HasPrefix(x.partner.at, s.to) && isMoved(x)
 		})
 }
 
@@ -140,7 +140,7 @@ func (p *proposer) place(moves []*statement, inside bool) []ProposedFile {
 	for _, s := range moves {
 		m, from, to := root, s.from, s.to
 		for inside && len(from) > 1 && len(to) > 1 && from[0] == to[0] {
-			name := strings.TrimPrefix(from[0].name, "module.")
+			name := strings.TrimPrefix(from[0].Name, "module.")
 			if m.Calls[name] == nil || !m.Calls[name].IsLocal() {
 				break
 			}
@@ -151,7 +151,7 @@ func (p *proposer) place(moves []*statement, inside bool) []ProposedFile {
 			f = &ProposedFile{Dir: m.Dir, Modules: []string{}}
 			files[m.Dir] = f
 		}
-		if block := (ProposedMove{text(from), text(to)}); !slices.Contains(f.Blocks, block) {
+		if block := (ProposedMove{Format(from), Format(to)}); !slices.Contains(f.Blocks, block) {
 			f.Blocks = append(f.Blocks, block)
 			f.moves = append(f.moves, &Move{from: asWritten(from), to: asWritten(to)})
 		}
@@ -161,7 +161,7 @@ func (p *proposer) place(moves []*statement, inside bool) []ProposedFile {
 		f := files[dir]
 		root.Walk(func(m *Module) {
 			if m.Dir == dir && m != root {
-				f.Modules = append(f.Modules, text(m.anywhere()))
+				f.Modules = append(f.Modules, Format(m.anywhere()))
 			}
 		})
 		for n, b := range f.Blocks {
@@ -177,9 +177,9 @@ func (p *proposer) place(moves []*statement, inside bool) []ProposedFile {
 }
 
 // asWritten is how an address is read again: without a key it names all instances.
-func asWritten(address []step) []step {
-	if address[len(address)-1].key == noKey {
-		return withKey(address, allKeys)
+func asWritten(address []Step) []Step {
+	if address[len(address)-1].Key == noKey {
+		return WithKey(address, AllKeys)
 	}
 	return address
 }

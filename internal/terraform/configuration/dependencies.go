@@ -39,7 +39,7 @@ func referencedNodes(m *Module, all ...hclsyntax.Expression) []node {
 
 // namesOutput reports whether the CLIs take a traversal for a reference to one output: module.m.o or module.m["k"].o.
 func namesOutput(t hcl.Traversal, output string) bool {
-	return nameAt(t, 2) == output || nameAt(t, 2) == "" && nameAt(t, 3) == output
+	return NameAt(t, 2) == output || NameAt(t, 2) == "" && NameAt(t, 3) == output
 }
 
 // dependenciesOf returns the nodes that a block names in any of its arguments, meta-arguments and nested blocks.

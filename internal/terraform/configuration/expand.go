@@ -31,7 +31,7 @@ func elements(value cty.Value) []Repetition {
 	out := []Repetition{}
 	for it := value.ElementIterator(); it.Next(); {
 		key, element := it.Element() // in a set both are the element
-		index, _ := keyOf(hcl.TraverseIndex{Key: key})
+		index, _ := KeyOf(hcl.TraverseIndex{Key: key})
 		out = append(out, Repetition{Index: index, key: key, element: element})
 	}
 	return out

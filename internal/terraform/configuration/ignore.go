@@ -40,7 +40,7 @@ func pathOf(t hcl.Traversal) cty.Path {
 		if index, ok := step.(hcl.TraverseIndex); ok {
 			path = path.Index(index.Key)
 		} else {
-			path = path.GetAttr(nameAt(t, n))
+			path = path.GetAttr(NameAt(t, n))
 		}
 	}
 	return path

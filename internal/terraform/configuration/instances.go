@@ -27,7 +27,7 @@ type ResourceInstance struct {
 }
 
 // String is the address as a state list shows it.
-func (r ResourceInstance) String() string { return text(stepsOf(r.Mode, r.Address)) }
+func (r ResourceInstance) String() string { return Format(Steps(r.Mode, r.Address)) }
 
 // StandsForAll tells whether nobody knows yet which instances there are in the place of this one.
 func (r ResourceInstance) StandsForAll() bool {

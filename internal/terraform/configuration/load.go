@@ -93,8 +93,8 @@ func load(t *Tree, dir string) (*Tree, hcl.Diagnostics) {
 	return t, diags
 }
 
-// Asks tells whether an expression of the tree asks for an attribute of this name, of whatever it may be.
-func (t *Tree) Asks(attribute string) bool { return t.asked[attribute] }
+// ReferencesAttribute tells whether an expression of the tree asks for an attribute of this name, of whatever it may be.
+func (t *Tree) ReferencesAttribute(attribute string) bool { return t.asked[attribute] }
 
 func (t *Tree) note(n hclsyntax.Node) {
 	var steps hcl.Traversal
@@ -116,8 +116,8 @@ func (t *Tree) note(n hclsyntax.Node) {
 		t.asked[literal(n.Key)] = true
 	}
 	for k, step := range steps {
-		index, _ := keyOf(step)
-		t.asked[cmp.Or(nameAt(steps, k), index.Key)] = true
+		index, _ := KeyOf(step)
+		t.asked[cmp.Or(NameAt(steps, k), index.Key)] = true
 	}
 }
 

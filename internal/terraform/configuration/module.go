@@ -143,8 +143,8 @@ type Resource struct {
 	Preconditions []Condition
 	// ProviderExpr is the provider's configuration that it names; nil where it names none.
 	ProviderExpr hcl.Expression
-	// Kept says that instances are forgotten where they would be destroyed: OpenTofu's destroy = false.
-	Kept bool
+	// SkipDestroy says that instances are forgotten where they would be destroyed: OpenTofu's destroy = false.
+	SkipDestroy bool
 	// Ignored are the arguments of ignore_changes; "all" stands for all.
 	Ignored []string
 	// IgnoredPaths are the full paths of ignore_changes; empty for "all".
@@ -157,9 +157,9 @@ type Resource struct {
 }
 
 // Reference is how expressions of the module name the resource, such as "aws_vpc.main" or "data.aws_ami.x".
-func (r *Resource) Reference() string { return reference(r.Mode, r.Type, r.Name) }
+func (r *Resource) Reference() string { return Reference(r.Mode, r.Type, r.Name) }
 
-func reference(mode Mode, typ, name string) string {
+func Reference(mode Mode, typ, name string) string {
 	if mode == Managed {
 		return typ + "." + name
 	}
@@ -168,23 +168,23 @@ func reference(mode Mode, typ, name string) string {
 
 // Move is a moved block.
 type Move struct {
-	from, to []step
+	from, to []Step
 	Range    hcl.Range
 }
 
 // Types are the resource types between which the block moves, "" where it moves a module.
 func (m *Move) Types() (from, to string) {
-	if isModule(m.from) {
+	if IsModule(m.from) {
 		return "", ""
 	}
-	_, a := addressOf(m.from)
-	_, b := addressOf(m.to)
+	_, a := FromSteps(m.from)
+	_, b := FromSteps(m.to)
 	return a.Type, b.Type
 }
 
 // Removal is a removed block.
 type Removal struct {
-	from []step
+	from []Step
 	// destroy tells whether what the block names is destroyed, and not only forgotten. Where the block does not say so itself, as isSet
 	// tells, OpenTofu forgets and Terraform destroys.
 	destroy, isSet bool
@@ -220,7 +220,7 @@ func (m *Module) Uses(variable string) bool {
 }
 
 func usesVariable(e hcl.Expression, name string) bool {
-	return slices.ContainsFunc(e.Variables(), func(t hcl.Traversal) bool { return t.RootName() == "var" && nameAt(t, 1) == name })
+	return slices.ContainsFunc(e.Variables(), func(t hcl.Traversal) bool { return t.RootName() == "var" && NameAt(t, 1) == name })
 }
 
 // Calls are the function calls in an expression. Texts of JSON, and names in its objects, are templates, and are taken apart as such.

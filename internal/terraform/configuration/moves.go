@@ -20,29 +20,29 @@ type Blocked struct {
 type statement struct {
 	module *Module
 	// from and to begin with the module, in any of its instances.
-	from, to []step
+	from, to []Step
 	at       hcl.Range
 	implied  bool
 }
 
-func (s *statement) String() string { return text(s.from) + " -> " + text(s.to) }
+func (s *statement) String() string { return Format(s.from) + " -> " + Format(s.to) }
 
 // anywhere are the steps to a module in any of its instances.
-func (m *Module) anywhere() []step {
-	var out []step
+func (m *Module) anywhere() []Step {
+	var out []Step
 	for _, name := range m.Path {
-		out = append(out, step{"module." + name, anyKey})
+		out = append(out, Step{"module." + name, AnyKey})
 	}
 	return out
 }
 
 // newStatement brings both sides to what they have in common: whole resources or calls where both can be, and single instances
 // otherwise.
-func newStatement(m *Module, from, to []step, at hcl.Range) *statement {
-	if isWhole(from) && !isWhole(to) {
-		from = withKey(from, noKey)
-	} else if isWhole(to) && !isWhole(from) {
-		to = withKey(to, noKey)
+func newStatement(m *Module, from, to []Step, at hcl.Range) *statement {
+	if IsBlock(from) && !IsBlock(to) {
+		from = WithKey(from, noKey)
+	} else if IsBlock(to) && !IsBlock(from) {
+		to = WithKey(to, noKey)
 	}
 	return &statement{module: m, from: slices.Concat(m.anywhere(), from), to: slices.Concat(m.anywhere(), to), at: at}
 }
@@ -58,13 +58,13 @@ func (m *Module) statements() []*statement {
 }
 
 // apply is where the statement brings an address.
-func (s *statement) apply(address []step) ([]step, bool) {
-	if !begins(address, s.from) {
+func (s *statement) apply(address []Step) ([]Step, bool) {
+	if !HasPrefix(address, s.from) {
 		return nil, false
 	}
 	to := s.to
-	if isWhole(to) {
-		to = withKey(to, address[len(s.from)-1].key)
+	if IsBlock(to) {
+		to = WithKey(to, address[len(s.from)-1].Key)
 	}
 	n := len(s.module.Path)
 	return slices.Concat(address[:n], to[n:], address[len(s.from):]), true
@@ -72,10 +72,10 @@ func (s *statement) apply(address []step) ([]step, bool) {
 
 // after tells whether the other statement has to be carried out first.
 func (s *statement) after(other *statement) bool {
-	if begins(s.from, other.to) && begins(other.to, s.from) {
+	if HasPrefix(s.from, other.to) && HasPrefix(other.to, s.from) {
 		return true // it goes on with the same thing
 	}
-	within := func(a, b []step) bool { return begins(a, b) && !begins(b, a) }
+	within := func(a, b []Step) bool { return HasPrefix(a, b) && !HasPrefix(b, a) }
 	if !within(s.from, other.to) && !within(s.to, other.to) && !within(other.from, s.from) && !within(other.to, s.from) {
 		return false
 	}
@@ -86,7 +86,7 @@ func (s *statement) after(other *statement) bool {
 
 // isNewKey tells whether the statement gives a module another key and no other name.
 func (s *statement) isNewKey() bool {
-	return isModule(s.from) && !isWhole(s.from) && slices.EqualFunc(s.from, s.to, func(a, b step) bool { return a.name == b.name })
+	return IsModule(s.from) && !IsBlock(s.from) && slices.EqualFunc(s.from, s.to, func(a, b Step) bool { return a.Name == b.Name })
 }
 
 // order puts the statements into the order in which they are carried out. A cycle is those that wait for each other.
@@ -129,8 +129,8 @@ var (
 func (t *Tree) implied(explicit []*statement) []*statement {
 	var out []*statement
 	add := func(m *Module, r Repeat, name string, at hcl.Range) {
-		whole := append(m.anywhere(), step{name, allKeys})
-		names := func(side []step) bool { return len(side) == len(whole) && begins(side, whole) }
+		whole := append(m.anywhere(), Step{name, AllKeys})
+		names := func(side []Step) bool { return len(side) == len(whole) && HasPrefix(side, whole) }
 		if r.Count == nil && r.ForEach != nil || slices.ContainsFunc(explicit, func(s *statement) bool { return names(s.from) || names(s.to) }) {
 			return
 		}
@@ -138,7 +138,7 @@ func (t *Tree) implied(explicit []*statement) []*statement {
 		if r.Count != nil {
 			from, to = noKey, zeroKey
 		}
-		out = append(out, &statement{module: m, from: withKey(whole, from), to: withKey(whole, to), at: at, implied: true})
+		out = append(out, &statement{module: m, from: WithKey(whole, from), to: WithKey(whole, to), at: at, implied: true})
 	}
 	t.Root.Walk(func(m *Module) {
 		for _, name := range sorted(m.Calls) {
@@ -156,9 +156,9 @@ func (t *Tree) implied(explicit []*statement) []*statement {
 // held is an object of a state, on its way to where the configuration has it.
 type held struct {
 	StateObject
-	steps []step
+	steps []Step
 	// origin is where the state has it, implied says that no moved block asked for its last move.
-	origin  []step
+	origin  []Step
 	implied bool
 }
 
@@ -179,25 +179,25 @@ func (t *Tree) Moved(s *State) *State {
 func (t *Tree) moved(s *State) ([]*held, map[string]Blocked) {
 	var out []*held
 	for _, o := range s.Objects {
-		at := stepsOf(o.Mode, o.Address)
+		at := Steps(o.Mode, o.Address)
 		out = append(out, &held{StateObject: o, steps: at, origin: at})
 	}
 	blocked := map[string]Blocked{}
 	explicit := t.Root.statements()
 	ordered, _ := order(slices.Concat(explicit, t.implied(explicit)))
 	for _, s := range ordered {
-		if !slices.ContainsFunc(out, func(h *held) bool { return begins(h.steps, s.from) }) {
+		if !slices.ContainsFunc(out, func(h *held) bool { return HasPrefix(h.steps, s.from) }) {
 			continue // as most that are implied
 		}
 		// What moves as one: the content of a module, a whole resource, or one instance.
-		unit := func(address []step) string {
+		unit := func(address []Step) string {
 			switch {
-			case isModule(s.from):
-				return text(address[:len(address)-1])
-			case isWhole(s.from):
-				return text(withKey(address, noKey))
+			case IsModule(s.from):
+				return Format(address[:len(address)-1])
+			case IsBlock(s.from):
+				return Format(WithKey(address, noKey))
 			}
-			return text(address)
+			return Format(address)
 		}
 		taken := map[string]bool{}
 		for _, h := range out {
@@ -211,7 +211,7 @@ func (t *Tree) moved(s *State) ([]*held, map[string]Blocked) {
 				blocked[unit(h.steps)] = Blocked{From: unit(h.steps), To: unit(to)}
 			default:
 				h.steps, h.implied = to, s.implied
-				h.Mode, h.Address = addressOf(to)
+				h.Mode, h.Address = FromSteps(to)
 			}
 		}
 	}
@@ -219,14 +219,14 @@ func (t *Tree) moved(s *State) ([]*held, map[string]Blocked) {
 }
 
 // forgets tells whether a removed block has an object forgotten, and whether there is one for it.
-func (t *Tree) forgets(address []step) (forgets, isRemoved bool) {
+func (t *Tree) forgets(address []Step) (forgets, isRemoved bool) {
 	t.Root.Walk(func(m *Module) {
 		for _, r := range m.Removals {
 			from := slices.Concat(m.anywhere(), r.from)
 			for n := range from {
-				from[n].key = anyKey
+				from[n].Key = AnyKey
 			}
-			if begins(address, from) {
+			if HasPrefix(address, from) {
 				forgets, isRemoved = !r.destroy && (r.isSet || t.tool == location.OpenTofu), true
 			}
 		}
@@ -235,12 +235,12 @@ func (t *Tree) forgets(address []step) (forgets, isRemoved bool) {
 }
 
 // find follows the names of an address to a resource, or to a module alone. Both are nil where nothing is declared there.
-func (m *Module) find(address []step) (*Module, *Resource) {
+func (m *Module) find(address []Step) (*Module, *Resource) {
 	for _, s := range address {
-		if r := m.Resources[s.name]; r != nil {
+		if r := m.Resources[s.Name]; r != nil {
 			return m, r
 		}
-		if m = m.Children[strings.TrimPrefix(s.name, "module.")]; m == nil {
+		if m = m.Children[strings.TrimPrefix(s.Name, "module.")]; m == nil {
 			return nil, nil
 		}
 	}

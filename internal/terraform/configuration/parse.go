@@ -222,8 +222,8 @@ func literal(e hcl.Expression) string {
 	return v.AsString()
 }
 
-// nameAt is the name that a step of a traversal is, "" for a key.
-func nameAt(t hcl.Traversal, n int) string {
+// NameAt is the name that a step of a traversal is, "" for a key.
+func NameAt(t hcl.Traversal, n int) string {
 	if n < len(t) {
 		switch step := t[n].(type) {
 		case hcl.TraverseRoot:

@@ -167,8 +167,8 @@ func (e *Evaluation) Plan(s *State) (*Plan, hcl.Diagnostics) {
 		c := Change{Action: Create, Address: address, at: r.Address}
 		if imports[address] {
 			c.Action = Adopt
-		} else if h != nil && text(h.origin) != address { // what was moved there is deposed
-			c.Previous = text(h.origin)
+		} else if h != nil && Format(h.origin) != address { // what was moved there is deposed
+			c.Previous = Format(h.origin)
 		}
 		p.Changes = append(p.Changes, c)
 	}
@@ -184,11 +184,11 @@ func (e *Evaluation) Plan(s *State) (*Plan, hcl.Diagnostics) {
 // change is what becomes of one object of the state: nothing, where it stays at its address.
 func (e *Evaluation) change(h *held, declared bool) []Change {
 	c := Change{Action: Keep, Address: h.String(), Deposed: h.Deposed, at: h.Address}
-	if origin := text(h.origin); origin != c.Address {
+	if origin := Format(h.origin); origin != c.Address {
 		c.Previous, c.Implied = origin, h.implied
 	}
 	_, r := e.tree.Root.find(h.steps)
-	kept := r != nil && r.Kept
+	kept := r != nil && r.SkipDestroy
 	switch {
 	case declared && h.Deposed == "" && h.Tainted && kept:
 		c.Action = Forget
@@ -201,7 +201,7 @@ func (e *Evaluation) change(h *held, declared bool) []Change {
 		}
 	default:
 		c.Action = Destroy
-		if forgets, isRemoved := e.tree.forgets(h.steps); forgets || !isRemoved && (kept || h.Kept) {
+		if forgets, isRemoved := e.tree.forgets(h.steps); forgets || !isRemoved && (kept || h.SkipDestroy) {
 			c.Action = Forget
 		}
 	}
@@ -238,8 +238,8 @@ func (i *Instance) importTargets(block *Import) (out []string) {
 	}
 	for _, rep := range reps {
 		if t, ok := i.traversal(block.To, rep); ok {
-			if address, d := parse(t); d == nil {
-				out = append(out, text(address))
+			if address, d := Parse(t); d == nil {
+				out = append(out, Format(address))
 			}
 		}
 	}

@@ -32,7 +32,7 @@ type Left struct {
 // party is one object that a plan destroys or adds.
 type party struct {
 	// at is where the object is after the moves that the configuration has already, or will be.
-	at []step
+	at []Step
 	// origin is its address in the configuration that declares it.
 	origin string
 	// likeness is what it is configured to be; nil where that is not known.
@@ -40,7 +40,7 @@ type party struct {
 	partner  *party
 }
 
-func (x *party) String() string { return text(x.at) }
+func (x *party) String() string { return Format(x.at) }
 
 func (x *party) said() string {
 	out := x.kind()
@@ -51,7 +51,7 @@ func (x *party) said() string {
 }
 
 func (x *party) kind() string {
-	_, a := addressOf(x.at)
+	_, a := FromSteps(x.at)
 	return a.Type
 }
 
@@ -113,7 +113,7 @@ func (e *Evaluation) StateOf() *State {
 	s := &State{}
 	for _, r := range e.List().Instances {
 		if r.Mode != Ephemeral {
-			s.Objects = append(s.Objects, StateObject{Mode: r.Mode, Address: r.Address, Kept: r.Resource.Kept})
+			s.Objects = append(s.Objects, StateObject{Mode: r.Mode, Address: r.Address, SkipDestroy: r.Resource.SkipDestroy})
 		}
 	}
 	return s
@@ -123,7 +123,7 @@ func (e *Evaluation) StateOf() *State {
 func (p *proposer) parties(base *Plan) {
 	isGone := map[string]bool{}
 	for _, c := range base.Changes {
-		x := &party{at: stepsOf(Managed, c.at), origin: c.Address}
+		x := &party{at: Steps(Managed, c.at), origin: c.Address}
 		switch {
 		case c.Deposed != "":
 		case c.Action == Destroy:
@@ -137,7 +137,7 @@ func (p *proposer) parties(base *Plan) {
 	for _, h := range objects {
 		if address := h.String(); !isGone[address] {
 			p.stays = append(p.stays, h)
-			p.was[text(h.origin)], p.is[address] = address, address
+			p.was[Format(h.origin)], p.is[address] = address, address
 		}
 	}
 }
@@ -147,7 +147,7 @@ func (p *proposer) parties(base *Plan) {
 func (p *proposer) match(open bool) bool {
 	p.portray(open)
 	modules := map[[2]string]bool{} // between which objects have moved
-	way := func(x, y *party) [2]string { return [2]string{text(x.at[:len(x.at)-1]), text(y.at[:len(y.at)-1])} }
+	way := func(x, y *party) [2]string { return [2]string{Format(x.at[:len(x.at)-1]), Format(y.at[:len(y.at)-1])} }
 	near := func(x, y *party) int {
 		if modules[way(x, y)] || modules[way(y, x)] {
 			return kinship(x.at, y.at) + 32
@@ -194,14 +194,14 @@ func nearest(x *party, from []*party, near func(a, b *party) int) *party {
 }
 
 // kinship counts the names and keys that two addresses have in common, from their ends. Those of the resource count most.
-func kinship(a, b []step) int {
+func kinship(a, b []Step) int {
 	n := 0
 	for k := range min(len(a), len(b)) {
 		x, y := a[len(a)-1-k], b[len(b)-1-k]
-		if x.name == y.name {
+		if x.Name == y.Name {
 			n += 16 >> min(k, 4)
 		}
-		if x.key == y.key && x.key != noKey {
+		if x.Key == y.Key && x.Key != noKey {
 			n += 16 >> min(k, 4)
 		}
 	}

@@ -26,7 +26,7 @@ func providerName(e hcl.Expression) (name string, key hcl.Expression) {
 		if index, ok := step.(hcl.TraverseIndex); ok {
 			key = &hclsyntax.LiteralValueExpr{Val: index.Key, SrcRange: index.SrcRange}
 		} else {
-			names = append(names, nameAt(hcl.Traversal{step}, 0))
+			names = append(names, NameAt(hcl.Traversal{step}, 0))
 		}
 	}
 	return strings.Join(names, "."), key

@@ -80,7 +80,7 @@ func BlockOf(a markers.Address) string {
 	for _, call := range a.Module {
 		b.WriteString("module." + call.Name + ".")
 	}
-	return b.String() + reference(Managed, a.Type, a.Name)
+	return b.String() + Reference(Managed, a.Type, a.Name)
 }
 
 // Resource returns the resource block of an instance address, or nil if it is not declared.

@@ -16,8 +16,8 @@ const (
 	KeyArgument     = "tofu_key"
 )
 
-// Said is what an instance says of its own address.
-type Said struct {
+// DeclaredAddress is what an instance says of its own address.
+type DeclaredAddress struct {
 	Address markers.Address
 	// At is the argument that says it; nil where none does.
 	At *hcl.Attribute
@@ -27,19 +27,19 @@ type Said struct {
 	Problem error
 }
 
-// ErrUnsaid is the problem of a block without the argument.
-var ErrUnsaid = errors.New("it is not there")
+// ErrNoAddress is the problem of a block without the argument.
+var ErrNoAddress = errors.New("it is not there")
 
 // IsKnown tells whether the whole address is known, or why it is none.
-func (s Said) IsKnown() bool { return s.Open == cty.NilVal }
+func (s DeclaredAddress) IsKnown() bool { return s.Open == cty.NilVal }
 
-// Says is what an instance says of its own address by tofu_address and tofu_key.
-func (r ResourceInstance) Says() Said {
+// DeclaredAddress is what an instance says of its own address by tofu_address and tofu_key.
+func (r ResourceInstance) DeclaredAddress() DeclaredAddress {
 	at, key := r.Resource.Args[AddressArgument], r.Resource.Args[KeyArgument]
 	if at == nil {
-		return Said{Problem: ErrUnsaid}
+		return DeclaredAddress{Problem: ErrNoAddress}
 	}
-	s := r.SaidBy(at, at.Expr)
+	s := r.AddressIn(at, at.Expr)
 	if key == nil || !s.IsKnown() || s.Problem != nil {
 		return s
 	}
@@ -50,9 +50,9 @@ func (r ResourceInstance) Says() Said {
 	return s
 }
 
-// SaidBy is what an expression in an argument says of the instance's address.
-func (r ResourceInstance) SaidBy(at *hcl.Attribute, expr hcl.Expression) Said {
-	s := Said{At: at}
+// AddressIn is what an expression in an argument says of the instance's address.
+func (r ResourceInstance) AddressIn(at *hcl.Attribute, expr hcl.Expression) DeclaredAddress {
+	s := DeclaredAddress{At: at}
 	if text, ok := s.read(r, expr); ok {
 		s.Address, s.Problem = markers.Parse(text)
 	} else if s.IsKnown() && s.Problem == nil {
@@ -61,33 +61,33 @@ func (r ResourceInstance) SaidBy(at *hcl.Attribute, expr hcl.Expression) Said {
 	return s
 }
 
-// SaidByTags returns the address in the final value of a tags argument, or false if that has no known ownership tags.
-func (r ResourceInstance) SaidByTags(at *hcl.Attribute) (Said, bool) {
+// AddressInTags returns the address in the final value of a tags argument, or false if that has no known ownership tags.
+func (r ResourceInstance) AddressInTags(at *hcl.Attribute) (DeclaredAddress, bool) {
 	value, _ := r.Module.Value(at.Expr, r.Repetition)
 	value, _ = value.UnmarkDeep()
 	value, err := convert.Convert(value, cty.Map(cty.String))
 	if err != nil || !value.IsKnown() || value.IsNull() {
-		return Said{}, false
+		return DeclaredAddress{}, false
 	}
 	tags := map[string]string{}
 	for key, v := range value.AsValueMap() {
 		if !v.IsKnown() && markers.IsKey(key, false) {
-			return Said{}, false
+			return DeclaredAddress{}, false
 		}
 		if v.IsKnown() && !v.IsNull() {
 			tags[key] = v.AsString()
 		}
 	}
 	observed := markers.Observe(tags, false)
-	s := Said{At: at, Address: observed.Address}
+	s := DeclaredAddress{At: at, Address: observed.Address}
 	if !observed.Decoded {
 		s.Problem = errors.New("the ownership tags are malformed")
 	}
-	return s, observed.Status != markers.StatusUnmarked
+	return s, observed.Status != markers.StatusUntagged
 }
 
 // read evaluates an expression as the provider reads it; false where it is no text, or not known.
-func (s *Said) read(r ResourceInstance, expr hcl.Expression) (string, bool) {
+func (s *DeclaredAddress) read(r ResourceInstance, expr hcl.Expression) (string, bool) {
 	value, ok := r.Module.Value(expr, r.Repetition)
 	plain, _ := value.Unmark()
 	text, err := convert.Convert(plain, cty.String)
@@ -109,7 +109,7 @@ func (s *Said) read(r ResourceInstance, expr hcl.Expression) (string, bool) {
 func (e *Evaluation) Misnamed() map[string]markers.Address {
 	out, all := map[string]markers.Address{}, e.List().Instances
 	for _, r := range all {
-		if s := r.Says(); r.Mode == Managed && s.IsKnown() && s.Problem == nil {
+		if s := r.DeclaredAddress(); r.Mode == Managed && s.IsKnown() && s.Problem == nil {
 			out[s.Address.Escaped()] = r.Address
 		}
 	}

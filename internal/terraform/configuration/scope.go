@@ -15,9 +15,9 @@ import (
 
 // resolve returns the names at the start of a traversal that lead to something declared, such as "var" and "x".
 func resolve(t hcl.Traversal) []string {
-	names := []string{nameAt(t, 0), nameAt(t, 1)}
+	names := []string{NameAt(t, 0), NameAt(t, 1)}
 	if slices.Contains([]string{"data", "ephemeral", "resource", "action"}, names[0]) {
-		names = append(names, nameAt(t, 2))
+		names = append(names, NameAt(t, 2))
 	}
 	return names
 }
@@ -44,9 +44,9 @@ func (m *Module) askedOf(t hcl.Traversal) string {
 		repeat = c.Repeat
 	}
 	if repeat.Count != nil || repeat.ForEach != nil { // the key comes first, and may be written like an attribute
-		return nameAt(t, len(names)+1)
+		return NameAt(t, len(names)+1)
 	}
-	return nameAt(t, len(names))
+	return NameAt(t, len(names))
 }
 
 // scope makes the values that the traversals of one expression need, and no others: one output of a module, one attribute of a resource.

@@ -25,8 +25,8 @@ const (
 func selectionOf(t hcl.Traversal) selection {
 	var out selection
 	for n, step := range t {
-		index, _ := keyOf(step)
-		out = append(out, cmp.Or(nameAt(t, n), index.Key, anyElement))
+		index, _ := KeyOf(step)
+		out = append(out, cmp.Or(NameAt(t, n), index.Key, anyElement))
 	}
 	return out
 }

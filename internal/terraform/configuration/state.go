@@ -39,8 +39,8 @@ type StateObject struct {
 	Deposed string
 	// Tainted says that the next plan replaces it.
 	Tainted bool
-	// Kept says that the block had destroy = false, so that it is forgotten where it would be destroyed.
-	Kept bool
+	// SkipDestroy says that the block had destroy = false, so that it is forgotten where it would be destroyed.
+	SkipDestroy bool
 	// Attributes are the object's values as the provider has written them, in JSON.
 	Attributes json.RawMessage
 	// Private is the provider's private data.
@@ -48,7 +48,7 @@ type StateObject struct {
 }
 
 // String is the address as a state list shows it.
-func (o StateObject) String() string { return text(stepsOf(o.Mode, o.Address)) }
+func (o StateObject) String() string { return Format(Steps(o.Mode, o.Address)) }
 
 type stateResource struct {
 	Module, Mode, Type, Name string
@@ -131,12 +131,12 @@ func (r stateResource) objects() ([]StateObject, error) {
 	if r.Mode == string(markers.Managed) {
 		mode = Managed
 	}
-	t, diags := hclsyntax.ParseTraversalAbs([]byte(strings.TrimPrefix(r.Module+"."+reference(mode, r.Type, r.Name), ".")), "", hcl.InitialPos)
+	t, diags := hclsyntax.ParseTraversalAbs([]byte(strings.TrimPrefix(r.Module+"."+Reference(mode, r.Type, r.Name), ".")), "", hcl.InitialPos)
 	if diags.HasErrors() {
 		return nil, diags
 	}
-	block, d := parse(t)
-	if d != nil || isModule(block) || !isWhole(block) {
+	block, d := Parse(t)
+	if d != nil || IsModule(block) || !IsBlock(block) {
 		return nil, errors.New("that is no address")
 	}
 	var out []StateObject
@@ -151,8 +151,8 @@ func (r stateResource) objects() ([]StateObject, error) {
 		default:
 			return nil, fmt.Errorf("the key %s is neither a whole number nor a text", i.IndexKey)
 		}
-		o := StateObject{Deposed: i.Deposed, Tainted: i.Status == "tainted", Kept: i.SkipDestroy, Attributes: i.Attributes, Private: i.Private}
-		o.Mode, o.Address = addressOf(withKey(block, key))
+		o := StateObject{Deposed: i.Deposed, Tainted: i.Status == "tainted", SkipDestroy: i.SkipDestroy, Attributes: i.Attributes, Private: i.Private}
+		o.Mode, o.Address = FromSteps(WithKey(block, key))
 		out = append(out, o)
 	}
 	return out, nil
@@ -161,14 +161,14 @@ func (r stateResource) objects() ([]StateObject, error) {
 // ParseInstance parses the address of a resource instance as the CLI prints it. Unlike markers.Parse it takes any key.
 func ParseInstance(address string) (Mode, markers.Address, error) {
 	t, diags := hclsyntax.ParseTraversalAbs([]byte(address), "", hcl.InitialPos)
-	steps, d := parse(t)
-	if diags.HasErrors() || d != nil || isModule(steps) || !utf8.ValidString(address) {
+	steps, d := Parse(t)
+	if diags.HasErrors() || d != nil || IsModule(steps) || !utf8.ValidString(address) {
 		return Managed, markers.Address{}, fmt.Errorf("%q is not the address of a resource instance", address)
 	}
-	if isWhole(steps) {
-		steps = withKey(steps, noKey)
+	if IsBlock(steps) {
+		steps = WithKey(steps, noKey)
 	}
-	mode, a := addressOf(steps)
+	mode, a := FromSteps(steps)
 	return mode, a, nil
 }
 

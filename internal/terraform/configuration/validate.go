@@ -56,37 +56,37 @@ func (e *Evaluation) CheckMoves() hcl.Diagnostics {
 	found := Findings{} // a block may be wrong in each instance of its module
 	e.tree.Root.Walk(func(m *Module) {
 		for _, move := range m.Moves {
-			if e.tree.tool == location.OpenTofu && (modeOf(move.from) == Ephemeral || modeOf(move.to) == Ephemeral) {
+			if e.tree.tool == location.OpenTofu && (ModeOf(move.from) == Ephemeral || ModeOf(move.to) == Ephemeral) {
 				found.Add(errorAt(move.Range, "Invalid address", "An ephemeral resource is not in the state, so it cannot be moved."))
 			}
 		}
 		for _, r := range m.Removals {
-			if modeOf(r.from) != Managed {
+			if ModeOf(r.from) != Managed {
 				found.Add(errorAt(r.at, "Invalid address", "A removed block can only name a managed resource or a module."))
 			} else if declared, _ := m.find(r.from); declared != nil {
-				found.Add(failure("Removed block still exists", fmt.Sprintf("%s is still declared. Remove its block, or this one.", text(r.from)), &r.at))
+				found.Add(failure("Removed block still exists", fmt.Sprintf("%s is still declared. Remove its block, or this one.", Format(r.from)), &r.at))
 			}
 		}
 	})
 	statements := e.tree.Root.statements()
 	ends := map[string]string{}
 	e.root.walk(nil, func(i *Instance) {
-		here := stepsTo(i.Path)
+		here := ModuleSteps(i.Path)
 		for _, s := range statements {
 			if s.module != i.Module {
 				continue
 			}
 			from, to := slices.Concat(here, s.from[len(here):]), slices.Concat(here, s.to[len(here):])
 			if exactly(from) == exactly(to) {
-				found.Add(failure("Redundant move statement", fmt.Sprintf("This moves %s to itself.", text(from)), &s.at))
+				found.Add(failure("Redundant move statement", fmt.Sprintf("This moves %s to itself.", Format(from)), &s.at))
 				continue
 			}
 			if e.root.declares(from) {
-				found.Add(failure("Moved object still exists", fmt.Sprintf("This moves %s away, which is still declared. Declare it as %s, or remove this block.", text(from), text(to)), &s.at))
+				found.Add(failure("Moved object still exists", fmt.Sprintf("This moves %s away, which is still declared. Declare it as %s, or remove this block.", Format(from), Format(to)), &s.at))
 			}
 			for end, other := range map[string]string{"from " + exactly(from): exactly(to), "to " + exactly(to): exactly(from)} {
 				if ends[end] != "" && ends[end] != other {
-					found.Add(failure("Ambiguous move statements", fmt.Sprintf("Another block moves %s elsewhere, or something else to %s. An address can have one object, and an object one address.", text(from), text(to)), &s.at))
+					found.Add(failure("Ambiguous move statements", fmt.Sprintf("Another block moves %s elsewhere, or something else to %s. An address can have one object, and an object one address.", Format(from), Format(to)), &s.at))
 				}
 				ends[end] = other
 			}
@@ -105,24 +105,24 @@ func (e *Evaluation) CheckMoves() hcl.Diagnostics {
 }
 
 // exactly is the text of an address that tells a whole call or resource from its one instance without a key.
-func exactly(address []step) string {
-	if isWhole(address) {
-		return text(address) + " (all)"
+func exactly(address []Step) string {
+	if IsBlock(address) {
+		return Format(address) + " (all)"
 	}
-	return text(address)
+	return Format(address)
 }
 
 // declares tells whether the module instance has what an address in it names: a whole call or resource, or one instance.
-func (i *Instance) declares(address []step) bool {
+func (i *Instance) declares(address []Step) bool {
 	first, rest := address[0], address[1:]
-	if r := i.Module.Resources[first.name]; r != nil {
-		return first.key == allKeys || slices.ContainsFunc(i.Expand(r).Instances, func(rep Repetition) bool { return rep.Index == first.key && !rep.unknown })
+	if r := i.Module.Resources[first.Name]; r != nil {
+		return first.Key == AllKeys || slices.ContainsFunc(i.Expand(r).Instances, func(rep Repetition) bool { return rep.Index == first.Key && !rep.unknown })
 	}
-	c := i.Module.Calls[strings.TrimPrefix(first.name, "module.")]
-	if c == nil || first.key == allKeys {
+	c := i.Module.Calls[strings.TrimPrefix(first.Name, "module.")]
+	if c == nil || first.Key == AllKeys {
 		return c != nil
 	}
 	return slices.ContainsFunc(i.Called(c), func(child *Instance) bool {
-		return child.rep.Index == first.key && !child.rep.unknown && (len(rest) == 0 || child.declares(rest))
+		return child.rep.Index == first.Key && !child.rep.unknown && (len(rest) == 0 || child.declares(rest))
 	})
 }

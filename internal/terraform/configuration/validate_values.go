@@ -91,7 +91,7 @@ func (i *Instance) rejectSelfReference(r *Resource, rep Repetition, expr hcl.Exp
 			continue
 		}
 		if len(t) > len(names) {
-			if key, ok := keyOf(t[len(names)]); ok && key != rep.Index {
+			if key, ok := KeyOf(t[len(names)]); ok && key != rep.Index {
 				continue
 			}
 		}

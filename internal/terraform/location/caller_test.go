@@ -16,7 +16,7 @@ func TestPlanFile(t *testing.T) {
 		{"tofu import a.b id", "", ""},
 	} {
 		t.Setenv("TF_CLI_ARGS_apply", c.env)
-		if got := (caller{args: strings.Fields(c.line)}).planFile(); got != c.want {
+		if got := (Caller{Args: strings.Fields(c.line)}).PlanFile(); got != c.want {
 			t.Errorf("%+v: got %q", c, got)
 		}
 	}
@@ -31,7 +31,7 @@ func TestTool(t *testing.T) {
 		{"/missing/tofu/terraform_1.15", "tf", Terraform},
 		{"", "Terraform.exe", Terraform},
 	} {
-		if got := (caller{executable: c.executable, args: []string{c.name}}).tool(); got != c.want {
+		if got := (Caller{Executable: c.executable, Args: []string{c.name}}).Tool(); got != c.want {
 			t.Errorf("%+v: got %v", c, got)
 		}
 	}

@@ -27,7 +27,7 @@ const (
 
 // client is a connection to the holder of a command. It is not safe for concurrent use.
 type client struct {
-	cli  caller
+	cli  Caller
 	conn net.Conn
 	in   *gob.Decoder
 	out  *gob.Encoder
@@ -36,7 +36,7 @@ type client struct {
 // send connects at first use. Only a request that stores something starts a holder.
 func (c *client) send(q request) (r response, err error) {
 	if c.conn == nil {
-		path, err := socketPath(c.cli.id)
+		path, err := socketPath(c.cli.ID)
 		if err != nil {
 			return r, err
 		}
@@ -78,16 +78,16 @@ func dial(path string) (net.Conn, error) {
 }
 
 // startHolder returns when the socket exists, whichever holder has created it.
-func startHolder(path string, cli caller) error {
-	if identify(cli.pid) != cli.id {
-		return fmt.Errorf("the CLI (process %d) has ended or cannot be inspected", cli.pid)
+func startHolder(path string, cli Caller) error {
+	if Identify(cli.PID) != cli.ID {
+		return fmt.Errorf("the CLI (process %d) has ended or cannot be inspected", cli.PID)
 	}
 	self, err := os.Executable()
 	if err != nil {
 		return err
 	}
 	// The holder inherits no standard stream, because the CLI waits until those of a provider are closed.
-	cmd := exec.Command(self, HolderCommand, path, strconv.Itoa(cli.pid), cli.id) //nolint:gosec // G204: this program.
+	cmd := exec.Command(self, HolderCommand, path, strconv.Itoa(cli.PID), cli.ID) //nolint:gosec // G204: this program.
 	cmd.Dir, cmd.SysProcAttr = filepath.Dir(path), detached()
 	if err := cmd.Start(); err != nil {
 		return err

@@ -38,7 +38,7 @@ func Hold(args []string) error {
 	}
 	go accept(listener, newStore())
 	go removeStaleSockets(filepath.Dir(args[0]))
-	for identify(pid) == args[2] {
+	for Identify(pid) == args[2] {
 		time.Sleep(watchPause)
 	}
 	return listener.Close() // which removes the socket

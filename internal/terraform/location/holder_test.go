@@ -42,14 +42,14 @@ func shortDir(t *testing.T, variable string) string {
 }
 
 // fakeCLI starts a process that stands for a CLI.
-func fakeCLI(t *testing.T) (cli caller, socket string, end func()) {
+func fakeCLI(t *testing.T) (cli Caller, socket string, end func()) {
 	t.Helper()
 	cmd := exec.Command("sleep", "600")
 	must(t, cmd.Start())
 	end = func() { _, _ = cmd.Process.Kill(), cmd.Wait() }
 	t.Cleanup(end)
-	cli = caller{pid: cmd.Process.Pid, id: identify(cmd.Process.Pid)}
-	socket, err := socketPath(cli.id)
+	cli = Caller{PID: cmd.Process.Pid, ID: Identify(cmd.Process.Pid)}
+	socket, err := socketPath(cli.ID)
 	must(t, err)
 	return cli, socket, end
 }
@@ -66,13 +66,13 @@ func eventually(t *testing.T, what string, done func() bool) {
 func TestHolderLivesAsLongAsItsCommand(t *testing.T) {
 	shortDir(t, "TMPDIR")
 	cli, socket, end := fakeCLI(t)
-	m := newMemory(t.TempDir(), cli)
+	m := NewMemory(t.TempDir(), cli)
 	if m.Fork().Planned("a") != "" || m.Err() != nil || exists(socket) {
 		t.Errorf("a read started the holder, or failed: %v", m.Err())
 	}
 	checkSharing(t, m)
 	other, _, _ := fakeCLI(t)
-	if o := newMemory(m.dataDir, other); !o.Once("warning") || o.Planned("a") != "" {
+	if o := NewMemory(m.dataDir, other); !o.Once("warning") || o.Planned("a") != "" {
 		t.Error("two commands in one directory share notes")
 	}
 
@@ -88,10 +88,10 @@ func TestHolderLivesAsLongAsItsCommand(t *testing.T) {
 func TestHolderSignals(t *testing.T) {
 	shortDir(t, "TMPDIR")
 	cli, socket, _ := fakeCLI(t)
-	holder := exec.Command(os.Args[0], HolderCommand, socket, strconv.Itoa(cli.pid), cli.id) //nolint:gosec // this test
+	holder := exec.Command(os.Args[0], HolderCommand, socket, strconv.Itoa(cli.PID), cli.ID) //nolint:gosec // this test
 	must(t, holder.Start())
 	eventually(t, "the holder listens", func() bool { return exists(socket) })
-	m := newMemory("", cli)
+	m := NewMemory("", cli)
 	m.Note("a", "1")
 	must(t, holder.Process.Signal(os.Interrupt))
 	must(t, holder.Process.Signal(syscall.SIGTERM))

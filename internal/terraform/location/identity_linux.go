@@ -8,9 +8,9 @@ import (
 	"sync"
 )
 
-// identify returns a text that is unique to a running process, or "" if it has ended. The start time is taken in clock
+// Identify returns a text that is unique to a running process, or "" if it has ended. The start time is taken in clock
 // ticks since boot: converted to a date, it varies between calls in a container.
-func identify(pid int) string {
+func Identify(pid int) string {
 	const state, startTime = 0, 19 // fields after the command name, see proc_pid_stat(5)
 	stat, err := os.ReadFile("/proc/" + strconv.Itoa(pid) + "/stat")
 	fields := strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:]))

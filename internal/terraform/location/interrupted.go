@@ -17,7 +17,7 @@ const lag = time.Hour
 
 // Begin records that the create of a resource instance is about to be sent.
 func (m *Memory) Begin(instance, binding string) error {
-	file := m.begun(instance)
+	file := m.journalFile(instance)
 	if file == "" {
 		return nil
 	}
@@ -29,14 +29,14 @@ func (m *Memory) Begin(instance, binding string) error {
 
 // Done records that the response has arrived.
 func (m *Memory) Done(instance string) {
-	if file := m.begun(instance); file != "" {
+	if file := m.journalFile(instance); file != "" {
 		_ = os.Remove(file)
 	}
 }
 
-// CutOff returns the binding of an interrupted create in this workspace, or "".
-func (m *Memory) CutOff(instance string) string {
-	file := m.begun(instance)
+// Interrupted returns the binding of an interrupted create in this workspace, or "".
+func (m *Memory) Interrupted(instance string) string {
+	file := m.journalFile(instance)
 	info, err := os.Stat(file)
 	if err != nil || time.Since(info.ModTime()) > lag {
 		return ""
@@ -45,7 +45,7 @@ func (m *Memory) CutOff(instance string) string {
 	return string(binding)
 }
 
-func (m *Memory) begun(instance string) string {
+func (m *Memory) journalFile(instance string) string {
 	if m == nil || m.dataDir == "" {
 		return ""
 	}

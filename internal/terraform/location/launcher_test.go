@@ -45,8 +45,8 @@ func TestSubcommand(t *testing.T) {
 	} {
 		words := strings.Fields(paths.Replace(c.line))
 		s := run(t)
-		s.caller.executable, s.caller.args = withoutLauncher(words[0], words[1:])
-		p, err := s.place()
+		s.caller.Executable, s.caller.Args = withoutLauncher(words[0], words[1:])
+		p, err := s.locate()
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -54,21 +54,21 @@ func TestSubcommand(t *testing.T) {
 			c.cli = filepath.Join(bin, c.cli)
 		}
 		unknown := c.verb == ""
-		if s.caller.verb() != c.verb || p.Executable != c.cli || p.UnknownCommand != unknown || (p.Unknown != "") != unknown {
-			t.Errorf("%s: subcommand %q, CLI %q, unknown: %q", c.line, s.caller.verb(), p.Executable, p.Unknown)
+		if s.caller.Subcommand() != c.verb || p.Executable != c.cli || p.UnknownCommand != unknown || (p.Unknown != "") != unknown {
+			t.Errorf("%s: subcommand %q, CLI %q, unknown: %q", c.line, s.caller.Subcommand(), p.Executable, p.Unknown)
 		}
 	}
 }
 
-func TestUnknownSubcommandHoldsNothing(t *testing.T) {
+func TestUnknownSubcommandAdoptsNothing(t *testing.T) {
 	s := run(t).backend(t, "s3", `{"bucket":"b","key":"k"}`)
-	known, unknown := placeOf(t, s), placeOf(t, s.args("emulator", "program", "test"))
-	for _, binding := range []string{"", "01@" + known.Word, "01@" + unknown.Word} {
-		if unknown.Holds(binding) {
+	known, unknown := locationOf(t, s), locationOf(t, s.args("emulator", "program", "test"))
+	for _, binding := range []string{"", "01@" + known.ID, "01@" + unknown.ID} {
+		if unknown.MayAdopt(binding) {
 			t.Errorf("a run with an unknown subcommand may adopt %q", binding)
 		}
 	}
-	if known.Holds("01@"+unknown.Word) || !unknown.IsUnknown() {
-		t.Errorf("the state may adopt what a possible test created: %s", unknown.Word)
+	if known.MayAdopt("01@"+unknown.ID) || !unknown.IsUnknown() {
+		t.Errorf("the state may adopt what a possible test created: %s", unknown.ID)
 	}
 }

@@ -24,7 +24,7 @@ type localState struct{ host, dir, file string }
 // otherwise accept the new resources of the state that kept it.
 func (b Backend) location(workspace string, local localState) (location string, known bool) {
 	released := b.releasedLocation(workspace, local)
-	refined := func(parts ...string) string { return word(b.kind(), workspace, append(parts, released)...) }
+	refined := func(parts ...string) string { return formatID(b.kind(), workspace, append(parts, released)...) }
 	switch b.kind() {
 	case "local", "cos", "gcs", "http", "oss":
 		return released, true
@@ -37,7 +37,7 @@ func (b Backend) location(workspace string, local localState) (location string, 
 	case "cloud", "remote":
 		host := strings.ToLower(cmp.Or(b.value("hostname", "TF_CLOUD_HOSTNAME"), defaultCloudHost))
 		if name, organization := b.workspace(workspace); host != defaultCloudHost {
-			return word("cloud", name, organization, host), true
+			return formatID("cloud", name, organization, host), true
 		}
 		return released, true
 	case "azurerm": // account names are unique in each Azure cloud
@@ -53,11 +53,11 @@ func (b Backend) location(workspace string, local localState) (location string, 
 		}
 		return refined(b.Setting("region"), b.Setting("workspace_key_prefix")), true
 	case "pg":
-		return word(b.Type, workspace, append(b.database(),
+		return formatID(b.Type, workspace, append(b.database(),
 			cmp.Or(b.value("schema_name", "PG_SCHEMA_NAME"), "terraform_remote_state"),
 			cmp.Or(b.value("table_name", "PG_TABLE_NAME"), "states"))...), true
 	case "kubernetes":
-		return word(b.Type, workspace, "cluster", b.cluster(local.dir),
+		return formatID(b.Type, workspace, "cluster", b.cluster(local.dir),
 			cmp.Or(b.value("namespace", "KUBE_NAMESPACE"), "default"), b.Setting("secret_suffix")), true
 	}
 	return refined(), false

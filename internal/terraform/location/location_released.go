@@ -41,7 +41,7 @@ func (b Backend) releasedLocations(workspace string, local localState) []string 
 func (b Backend) releasedLocation(workspace string, local localState) string {
 	if b.Type == "cloud" || b.Type == "remote" {
 		name, organization := b.workspace(workspace)
-		return word("cloud", name, organization)
+		return formatID("cloud", name, organization)
 	}
 	settings, remote := releasedSettings[b.Type]
 	if !remote {
@@ -54,7 +54,7 @@ func (b Backend) releasedLocation(workspace string, local localState) string {
 	if !remote {
 		parts = append(parts, local.host, local.dir, local.file)
 	}
-	return word(b.Type, workspace, parts...)
+	return formatID(b.Type, workspace, parts...)
 }
 
 // with returns a copy with another value of a setting.

@@ -76,7 +76,7 @@ clusters: [{name: one, cluster: {server: "https://one"}}, {name: two, cluster: {
 		for j, other := range states {
 			for _, a := range state {
 				for _, b := range other {
-					if got := placeOf(t, backendAt(t, a)).Holds("01@" + wordOf(t, backendAt(t, b))); got != (i == j) {
+					if got := locationOf(t, backendAt(t, a)).MayAdopt("01@" + idOf(t, backendAt(t, b))); got != (i == j) {
 						t.Errorf("%s\nadopts the resources of\n%s: %v", a, b, got)
 					}
 				}
@@ -110,19 +110,19 @@ func TestReleasedLocationsStayValid(t *testing.T) {
 		{`pg {"conn_str":"host=h~~password=p","schema_name":"s","table_name":"t"}`, "pg/default/cjq95deq", false},
 		{`kubernetes {"secret_suffix":"s","config_path":"c"} KUBE_NAMESPACE=n`, "kubernetes/default/dgb35j9q", false},
 	} {
-		p := placeOf(t, backendAt(t, c.backend))
-		if !p.Holds("01@"+c.released) || (p.Word == c.released) != c.unchanged || p.Unknown != "" {
-			t.Errorf("%s: is %s and %q, was %s", c.backend, p.Word, p.Earlier, c.released)
+		p := locationOf(t, backendAt(t, c.backend))
+		if !p.MayAdopt("01@"+c.released) || (p.ID == c.released) != c.unchanged || p.Unknown != "" {
+			t.Errorf("%s: is %s and %q, was %s", c.backend, p.ID, p.Earlier, c.released)
 		}
 	}
 }
 
 func TestUnknownBackends(t *testing.T) {
 	local := run(t)
-	before := placeOf(t, local)
+	before := locationOf(t, local)
 	for _, record := range []string{`{"backend":{"type":"new","config":{}}}`, `{"state_store":{"type":"x"}}`} {
-		if p := placeOf(t, local.with(t, "terraform.tfstate", record)); p.Unknown == "" || before.Is(p.Word) {
-			t.Errorf("%s: %s counts as known", record, p.Word)
+		if p := locationOf(t, local.with(t, "terraform.tfstate", record)); p.Unknown == "" || before.Is(p.ID) {
+			t.Errorf("%s: %s counts as known", record, p.ID)
 		}
 	}
 }

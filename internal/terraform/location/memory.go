@@ -37,8 +37,8 @@ func NewLocalMemory(dataDir string) *Memory {
 	return &Memory{dataDir: dataDir, workspace: workspace, process: rand.Text(), local: newStore()}
 }
 
-// newMemory returns the Memory of the command that the CLI is running.
-func newMemory(dataDir string, cli caller) *Memory {
+// NewMemory returns the Memory of the command that the CLI is running.
+func NewMemory(dataDir string, cli Caller) *Memory {
 	m := NewLocalMemory(dataDir)
 	m.process, m.holder = thisProcess, &client{cli: cli}
 	return m

@@ -57,7 +57,7 @@ func TestLocalMemory(t *testing.T) { checkSharing(t, NewLocalMemory(t.TempDir())
 func TestNilMemory(t *testing.T) {
 	var m *Memory
 	m.Note("a", "1")
-	if m.Begin("a", "1") != nil || m.Planned("a")+m.CutOff("a") != "" || m.Sync() != nil || !m.Once("a") || m.Err() != nil || m.Fork() != nil {
+	if m.Begin("a", "1") != nil || m.Planned("a")+m.Interrupted("a") != "" || m.Sync() != nil || !m.Once("a") || m.Err() != nil || m.Fork() != nil {
 		t.Error("a nil Memory is not empty")
 	}
 }
@@ -72,7 +72,7 @@ func TestInterruptedCreatesArePerWorkspace(t *testing.T) {
 		t.Fatal(err)
 	}
 	in("other").Done("aws_vpc.a")
-	if a, b := in("default").CutOff("aws_vpc.a"), in("other").CutOff("aws_vpc.a"); a != "one" || b != "" {
+	if a, b := in("default").Interrupted("aws_vpc.a"), in("other").Interrupted("aws_vpc.a"); a != "one" || b != "" {
 		t.Errorf("default has %q, other has %q", a, b)
 	}
 }

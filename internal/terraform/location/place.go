@@ -32,10 +32,10 @@ const (
 	Terraform
 )
 
-// Place is where a state lives.
-type Place struct {
-	// Word names it on objects, as BACKEND/WORKSPACE/HASH: short, without secrets, and the same for the same state.
-	Word string
+// Location is where a state lives.
+type Location struct {
+	// ID names it on objects, as BACKEND/WORKSPACE/HASH: short, without secrets, and the same for the same state.
+	ID string
 	// Earlier are other names of the same location, which earlier releases wrote.
 	Earlier []string
 	// Unknown is why the subcommand or the location of the state could not be established, or "".
@@ -49,7 +49,7 @@ type Place struct {
 	// Variables are the options -var and -var-file of the run, in their order.
 	Variables []Option
 	// Saved says that the run applies a plan that another one has made, and Part that it is for a part of the state alone.
-	Saved, Part bool
+	Saved, Targeted bool
 	// Executable is the path of the CLI, or "" if no CLI has started this process.
 	Executable string
 	// PlanFile is the saved plan being applied, and StateFile the value of -state. A relative path starts at the root
@@ -60,58 +60,58 @@ type Place struct {
 	// Memory is shared by the provider processes of the command; nil where there is no CLI.
 	Memory *Memory
 
-	from surroundings
+	from environment
 }
 
 // Here is the place of the run that started this process.
-func Here() (Place, error) {
+func Here() (Location, error) {
 	// Earlier versions left variable values in this file. A read-only data directory is no reason to fail.
 	_ = os.Remove(filepath.Join(DataDir("."), "tofu-estate.jsonl"))
 	return In(".")
 }
 
 // In is the place of a run in a folder.
-func In(dir string) (Place, error) {
+func In(dir string) (Location, error) {
 	dir, err := filepath.Abs(dir)
 	if err != nil {
-		return Place{}, fmt.Errorf("finding the folder of the configuration: %w", err)
+		return Location{}, fmt.Errorf("finding the folder of the configuration: %w", err)
 	}
 	if followed, err := filepath.EvalSymlinks(dir); err == nil {
 		dir = followed
 	}
 	host, err := os.Hostname()
 	if err != nil {
-		return Place{}, fmt.Errorf("finding the name of this machine: %w", err)
+		return Location{}, fmt.Errorf("finding the name of this machine: %w", err)
 	}
-	s := surroundings{dir: dir, host: host}
-	if startedByCLI() {
-		s.caller = parent()
+	s := environment{dir: dir, host: host}
+	if StartedProvider() {
+		s.caller = Parent()
 	}
-	return s.place()
+	return s.locate()
 }
 
-// surroundings are what a provider sees of the run that started it.
-type surroundings struct {
+// environment are what a provider sees of the run that started it.
+type environment struct {
 	dir, host string
-	caller    caller
+	caller    Caller
 }
 
-func (s surroundings) place() (p Place, err error) {
+func (s environment) locate() (p Location, err error) {
 	data := DataDir(s.dir)
-	if s.caller.id != "" {
-		p.Memory = newMemory(data, s.caller)
+	if s.caller.ID != "" {
+		p.Memory = NewMemory(data, s.caller)
 	}
-	p.Tool, p.Executable = s.caller.tool(), s.caller.cli()
-	p.PlanFile, p.StateFile = s.caller.planFile(), s.caller.option("state")
-	p.Began, p.Test, p.Saved = s.caller.began, s.caller.verb() == "test", p.PlanFile != ""
-	p.from, p.UnknownCommand = s, s.caller.id != "" && s.caller.verb() == ""
-	options, _ := s.caller.parse()
+	p.Tool, p.Executable = s.caller.Tool(), s.caller.Path()
+	p.PlanFile, p.StateFile = s.caller.PlanFile(), s.caller.Option("state")
+	p.Began, p.Test, p.Saved = s.caller.Began, s.caller.Subcommand() == "test", p.PlanFile != ""
+	p.from, p.UnknownCommand = s, s.caller.ID != "" && s.caller.Subcommand() == ""
+	options, _ := s.caller.Arguments()
 	for _, o := range options {
 		switch o.Name {
 		case "var", "var-file":
 			p.Variables = append(p.Variables, o)
 		case "target", "target-file", "exclude", "exclude-file":
-			p.Part = true
+			p.Targeted = true
 		}
 	}
 	workspace, err := Workspace(data)
@@ -128,11 +128,11 @@ func (s surroundings) place() (p Place, err error) {
 }
 
 // WithBackend returns the place with the location of the state in a backend and workspace.
-func (p Place) WithBackend(b Backend, workspace string) Place {
+func (p Location) WithBackend(b Backend, workspace string) Location {
 	s := p.from
 	p.Earlier, p.Unknown = nil, ""
 	if p.Test {
-		p.Word = word("test", workspace, s.host, s.caller.id)
+		p.ID = formatID("test", workspace, s.host, s.caller.ID)
 		return p
 	}
 	if remote, selected, ok := remoteRun(); ok {
@@ -141,21 +141,21 @@ func (p Place) WithBackend(b Backend, workspace string) Place {
 	local := localState{s.host, s.dir, p.StateFile}
 	released := b.releasedLocations(workspace, local)
 	var known bool
-	if p.Word, known = b.location(workspace, local); !known {
+	if p.ID, known = b.location(workspace, local); !known {
 		p.Unknown = fmt.Sprintf("this version does not know which settings of the backend %q identify a state", b.kind())
 	}
-	p.Earlier = slices.DeleteFunc(released, func(w string) bool { return w == p.Word })
+	p.Earlier = slices.DeleteFunc(released, func(w string) bool { return w == p.ID })
 	if p.UnknownCommand {
 		// A test would otherwise tag its resources for the real state, which could then adopt them.
-		p.Word, p.Earlier = word(unknownKind, workspace, p.Word), append(p.Earlier, p.Word)
-		p.Unknown = s.caller.whyUnknown()
+		p.ID, p.Earlier = formatID(unknownKind, workspace, p.ID), append(p.Earlier, p.ID)
+		p.Unknown = s.caller.WhyUnknown()
 	}
 	return p
 }
 
 // WithUnknownBackend returns the place of a run whose backend could not be established, for a reason.
-func (p Place) WithUnknownBackend(reason string) Place {
-	p.Word, p.Earlier, p.Unknown = word(unknownKind, "unknown", p.Word), nil, reason
+func (p Location) WithUnknownBackend(reason string) Location {
+	p.ID, p.Earlier, p.Unknown = formatID(unknownKind, "unknown", p.ID), nil, reason
 	return p
 }
 
@@ -163,7 +163,7 @@ func (p Place) WithUnknownBackend(reason string) Place {
 const unknownKind = "unknown"
 
 // IsUnknown reports whether the run's own bindings name no state location.
-func (p Place) IsUnknown() bool { return strings.HasPrefix(p.Word, unknownKind+"/") }
+func (p Location) IsUnknown() bool { return strings.HasPrefix(p.ID, unknownKind+"/") }
 
 // DataDir is where the tools, run in a folder, keep what init has found.
 func DataDir(dir string) string {
@@ -189,8 +189,8 @@ func Workspace(data string) (string, error) {
 // longestName bounds a workspace's name in a word. The hash holds it whole.
 const longestName = 64
 
-// word writes a place as a tag can carry it. Only the hash tells places apart; the rest is for people.
-func word(kind, workspace string, parts ...string) string {
+// formatID writes a place as a tag can carry it. Only the hash tells places apart; the rest is for people.
+func formatID(kind, workspace string, parts ...string) string {
 	sum := sha256.Sum256([]byte(strings.Join(append([]string{kind, workspace}, parts...), "\x00")))
 	hash := strings.ToLower(base32.HexEncoding.EncodeToString(sum[:5]))
 	readable := []rune(strings.Map(func(r rune) rune {
@@ -202,25 +202,25 @@ func word(kind, workspace string, parts ...string) string {
 	return kind + "/" + string(readable[:min(len(readable), longestName)]) + "/" + hash
 }
 
-// IsApart tells whether what carries this binding was made by this very run of test. That has a state for each module that it applies, all
+// IsFromThisTest tells whether what carries this binding was made by this very run of test. That has a state for each module that it applies, all
 // at this place, and their objects have nothing to do with each other.
-func (p Place) IsApart(binding string) bool {
-	return p.Test && markers.BindingPlace(binding) == p.Word
+func (p Location) IsFromThisTest(binding string) bool {
+	return p.Test && markers.BindingLocation(binding) == p.ID
 }
 
 // Is reports whether the location in a binding is that of this state.
-func (p Place) Is(location string) bool {
-	return location == p.Word || slices.Contains(p.Earlier, location)
+func (p Location) Is(location string) bool {
+	return location == p.ID || slices.Contains(p.Earlier, location)
 }
 
 // MayBeTest reports whether the run is a test, or cannot be told from one.
-func (p Place) MayBeTest() bool { return p.Test || p.UnknownCommand }
+func (p Location) MayBeTest() bool { return p.Test || p.UnknownCommand }
 
-// Holds tells whether a create of this run may take over what carries this binding: no state holds it, or the one at this place does,
+// MayAdopt tells whether a create of this run may take over what carries this binding: no state holds it, or the one at this place does,
 // which then was lost. What was there before a test no state of its may take.
-func (p Place) Holds(binding string) bool {
+func (p Location) MayAdopt(binding string) bool {
 	if binding == "" {
 		return !p.MayBeTest()
 	}
-	return !p.UnknownCommand && p.Is(markers.BindingPlace(binding))
+	return !p.UnknownCommand && p.Is(markers.BindingLocation(binding))
 }

@@ -10,13 +10,13 @@ import (
 
 // scene is a run with its variables, in pairs.
 type scene struct {
-	surroundings
+	environment
 	env []string
 }
 
 // run is a run of `tofu apply` in an empty folder, changed as a case wants it.
 func run(t *testing.T) scene {
-	return scene{surroundings: surroundings{dir: t.TempDir(), host: "mine", caller: caller{id: "1-2", args: []string{"tofu", "apply"}}}}
+	return scene{environment: environment{dir: t.TempDir(), host: "mine", caller: Caller{ID: "1-2", Args: []string{"tofu", "apply"}}}}
 }
 
 func (s scene) with(t *testing.T, file, text string) scene {
@@ -38,31 +38,31 @@ func (s scene) backend(t *testing.T, kind, config string) scene {
 
 func (s scene) variables(pairs ...string) scene { s.env = pairs; return s }
 
-func (s scene) args(args ...string) scene { s.caller.args = args; return s }
+func (s scene) args(args ...string) scene { s.caller.Args = args; return s }
 
-func wordOf(t *testing.T, s scene) string {
+func idOf(t *testing.T, s scene) string {
 	t.Helper()
-	return placeOf(t, s).Word
+	return locationOf(t, s).ID
 }
 
-func placeOf(t *testing.T, s scene) Place {
+func locationOf(t *testing.T, s scene) Location {
 	t.Helper()
 	for i := 0; i < len(s.env); i += 2 {
 		t.Setenv(s.env[i], s.env[i+1])
 		defer t.Setenv(s.env[i], "")
 	}
-	p, err := s.place()
+	p, err := s.locate()
 	if err != nil {
 		t.Fatal(err)
 	}
-	if p.Test != strings.HasPrefix(p.Word, "test/") || len(strings.Split(p.Word, "/")) != 3 {
+	if p.Test != strings.HasPrefix(p.ID, "test/") || len(strings.Split(p.ID, "/")) != 3 {
 		t.Errorf("%+v", p)
 	}
 	return p
 }
 
 // Two runs have one place exactly where they have one state.
-func TestPlaces(t *testing.T) {
+func TestLocations(t *testing.T) {
 	s3 := `{"bucket":"b","key":"k","secret_key":"old"}`
 	one, copied := run(t), run(t)
 	for name, c := range map[string]struct {
@@ -93,14 +93,14 @@ func TestPlaces(t *testing.T) {
 		},
 		"a backend that nobody knows": {run(t).backend(t, "new", `{}`), run(t).backend(t, "new", `{}`), false},
 	} {
-		if a, b := wordOf(t, c.a), wordOf(t, c.b); (a == b) != c.same {
+		if a, b := idOf(t, c.a), idOf(t, c.b); (a == b) != c.same {
 			t.Errorf("%s: %s and %s", name, a, b)
 		}
 	}
-	if got := wordOf(t, run(t).variables("TF_WORKSPACE", "prüfung 1~")); !strings.HasPrefix(got, "local/pr_fung_1_/") {
+	if got := idOf(t, run(t).variables("TF_WORKSPACE", "prüfung 1~")); !strings.HasPrefix(got, "local/pr_fung_1_/") {
 		t.Errorf("%s is no tag value everywhere", got)
 	}
-	if _, err := run(t).with(t, "terraform.tfstate", "{").place(); err == nil {
+	if _, err := run(t).with(t, "terraform.tfstate", "{").locate(); err == nil {
 		t.Error("a damaged record is read")
 	}
 }
@@ -116,7 +116,7 @@ func TestVariables(t *testing.T) {
 		{[]string{"tofu", "apply", "-json-into", "log"}, false, nil},
 		{[]string{"/opt/terraform", "apply", "-auto-approve", "plan"}, true, nil},
 	} {
-		p, err := run(t).args(c.args...).place()
+		p, err := run(t).args(c.args...).locate()
 		if err != nil || p.Saved != c.saved || !slices.Equal(p.Variables, c.want) || (p.Tool == Terraform) != (c.args[0] == "/opt/terraform") {
 			t.Errorf("%q: %+v, %v", c.args, p, err)
 		}

@@ -24,7 +24,7 @@ var errNoCLI = errors.New("the provider was not started directly by OpenTofu or 
 
 // Pull returns the output of `state pull` in a root module directory, or nothing if there is no state. It uses the
 // Executable, Tool and Variables of here.
-func Pull(ctx context.Context, dir string, here location.Place) ([]byte, error) {
+func Pull(ctx context.Context, dir string, here location.Location) ([]byte, error) {
 	return Open(dir, here).cliContext(ctx, "state", "pull")
 }
 

@@ -41,8 +41,8 @@ func indexDeclarations(tree *configuration.Tree, options configuration.Options) 
 	e := configuration.Evaluate(tree, options)
 	all, misnamed := map[string]Declaration{}, e.Misnamed()
 	for _, r := range e.List().Instances {
-		declared := r.Says()
-		if errors.Is(declared.Problem, configuration.ErrUnsaid) { // no tofu_address, as in most hashicorp/aws blocks
+		declared := r.DeclaredAddress()
+		if errors.Is(declared.Problem, configuration.ErrNoAddress) { // no tofu_address, as in most hashicorp/aws blocks
 			declared.Address = r.Address
 		} else if !declared.IsKnown() || declared.Problem != nil {
 			continue

@@ -41,13 +41,13 @@ resource "aws_vpc" "b" {
 	}
 	for _, c := range []struct {
 		address string
-		here    location.Place
+		here    location.Location
 		want    int
 	}{
-		{"estate_vpc.a", location.Place{Variables: []location.Option{{Name: "var", Value: "copies=1"}}}, 2},
-		{"estate_vpc.a", location.Place{Variables: []location.Option{{Name: "var", Value: "copies=0"}}}, 1},
-		{"estate_vpc.a", location.Place{Saved: true}, 1},
-		{"aws_vpc.a", location.Place{}, 2}, // a block without tofu_address declares its actual address
+		{"estate_vpc.a", location.Location{Variables: []location.Option{{Name: "var", Value: "copies=1"}}}, 2},
+		{"estate_vpc.a", location.Location{Variables: []location.Option{{Name: "var", Value: "copies=0"}}}, 1},
+		{"estate_vpc.a", location.Location{Saved: true}, 1},
+		{"aws_vpc.a", location.Location{}, 2}, // a block without tofu_address declares its actual address
 	} {
 		a, err := markers.Parse(c.address)
 		if err != nil {

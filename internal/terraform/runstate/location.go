@@ -21,7 +21,7 @@ const (
 
 // Here is place.Here, with the backend of the saved plan if one is being applied. The CLI writes the state there
 // however the directory was initialized.
-func Here() (location.Place, error) {
+func Here() (location.Location, error) {
 	here, err := location.Here()
 	if err != nil {
 		return here, err
@@ -29,7 +29,7 @@ func Here() (location.Place, error) {
 	return Open(".", here).location(), nil
 }
 
-func (r *Run) location() location.Place {
+func (r *Run) location() location.Location {
 	if !r.here.Saved {
 		return r.here
 	}

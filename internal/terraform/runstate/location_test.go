@@ -69,7 +69,7 @@ func TestLocationOfASavedPlan(t *testing.T) {
 		must(t, err)
 		return string(planArchive(t, "\x08\x03"+field(13, field(1, kind), field(2, field(1, string(encoded))), field(3, "default"))+more))
 	}
-	locate := func(record, plan string) location.Place {
+	locate := func(record, plan string) location.Location {
 		dir := t.TempDir()
 		write(t, dir, "main.tf", "terraform {\n backend \"s3\" {}\n}")
 		write(t, dir, ".terraform/terraform.tfstate", record)
@@ -78,7 +78,7 @@ func TestLocationOfASavedPlan(t *testing.T) {
 		here.Saved, here.PlanFile = plan != "", write(t, dir, "plan", plan)
 		return Open(dir, here).location()
 	}
-	s3, bucket := locate(initialized, "").Word, map[string]any{"bucket": "b", "key": "k"}
+	s3, bucket := locate(initialized, "").ID, map[string]any{"bucket": "b", "key": "k"}
 	for name, c := range map[string]struct {
 		record, plan  string
 		isS3, unknown bool
@@ -92,7 +92,7 @@ func TestLocationOfASavedPlan(t *testing.T) {
 		"encrypted, without a backend": {`{}`, "{}", false, true},
 	} {
 		if got := locate(c.record, c.plan); got.Is(s3) != c.isS3 || (got.Unknown != "") != c.unknown {
-			t.Errorf("%s: %s, unknown: %q", name, got.Word, got.Unknown)
+			t.Errorf("%s: %s, unknown: %q", name, got.ID, got.Unknown)
 		}
 	}
 }

@@ -21,7 +21,7 @@ import (
 // must not modify the results.
 type Run struct {
 	dir  string
-	here location.Place
+	here location.Location
 
 	plan   func() (*savedPlan, error)
 	config func() (loaded, error)
@@ -46,7 +46,7 @@ type Change struct {
 }
 
 // Open returns the command that runs in the root module directory dir.
-func Open(dir string, here location.Place) *Run {
+func Open(dir string, here location.Location) *Run {
 	r := &Run{dir: dir, here: here}
 	r.plan, r.config, r.state = sync.OnceValues(r.readPlan), sync.OnceValues(r.load), sync.OnceValues(r.readState)
 	return r

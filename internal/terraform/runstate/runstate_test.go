@@ -30,13 +30,13 @@ func TestValuesThatCannotBeKnown(t *testing.T) {
 	dir := t.TempDir()
 	write(t, dir, "main.tf", "variable \"a\" { default = \"x\" }\nvariable \"prompted\" {}")
 	for name, c := range map[string]struct {
-		here location.Place
+		here location.Location
 		want string
 	}{
-		"plan":            {location.Place{}, "x"},
-		"test":            {location.Place{Test: true}, "unknown"},
-		"unreadable plan": {location.Place{Saved: true, PlanFile: "missing"}, "unknown"},
-		"no regular file": {location.Place{Variables: []location.Option{{Name: "var-file", Value: os.DevNull}}}, "unknown"},
+		"plan":            {location.Location{}, "x"},
+		"test":            {location.Location{Test: true}, "unknown"},
+		"unreadable plan": {location.Location{Saved: true, PlanFile: "missing"}, "unknown"},
+		"no regular file": {location.Location{Variables: []location.Option{{Name: "var-file", Value: os.DevNull}}}, "unknown"},
 	} {
 		tree, options, err := Open(dir, c.here).Configuration()
 		must(t, err)
@@ -49,14 +49,14 @@ func TestValuesThatCannotBeKnown(t *testing.T) {
 func TestUnreadableStateIsNotEmpty(t *testing.T) {
 	cli := filepath.Join(t.TempDir(), "missing")
 	for name, c := range map[string]struct {
-		here    location.Place
+		here    location.Location
 		backend string
 	}{
-		"no CLI":       {location.Place{}, `{}`},
-		"test":         {location.Place{Executable: cli, Test: true}, `{}`},
-		"missing plan": {location.Place{Executable: cli, Saved: true, PlanFile: "missing"}, `{}`},
-		"failed pull":  {location.Place{Executable: cli}, `{"backend":{"type":"s3"}}`},
-		"state store":  {location.Place{Executable: cli}, `{"state_store":{"type":"x"}}`},
+		"no CLI":       {location.Location{}, `{}`},
+		"test":         {location.Location{Executable: cli, Test: true}, `{}`},
+		"missing plan": {location.Location{Executable: cli, Saved: true, PlanFile: "missing"}, `{}`},
+		"failed pull":  {location.Location{Executable: cli}, `{"backend":{"type":"s3"}}`},
+		"state store":  {location.Location{Executable: cli}, `{"state_store":{"type":"x"}}`},
 	} {
 		dir := t.TempDir()
 		write(t, dir, "main.tf", "")
@@ -73,7 +73,7 @@ func TestStateIsReadOncePerCommand(t *testing.T) {
 	memory := location.NewLocalMemory(dir)
 	for _, text := range []string{oneResource, `{"version":4}`} {
 		write(t, dir, "terraform.tfstate", text)
-		s, err := Open(dir, location.Place{Executable: "unused", Memory: memory.Fork()}).State()
+		s, err := Open(dir, location.Location{Executable: "unused", Memory: memory.Fork()}).State()
 		if err != nil || len(s.Objects) != 1 || string(s.Objects[0].Private) != "hi" {
 			t.Errorf("%v, %v", s, err)
 		}

@@ -151,7 +151,7 @@ func (r *Run) shownState(root shownModule) (*configuration.State, error) {
 	}
 	for i, o := range s.Objects {
 		same := byKey[objectKey(o)]
-		s.Objects[i].Private, s.Objects[i].Kept = same.Private, same.Kept
+		s.Objects[i].Private, s.Objects[i].SkipDestroy = same.Private, same.SkipDestroy
 	}
 	return s, nil
 }

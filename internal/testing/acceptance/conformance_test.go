@@ -108,7 +108,7 @@ func workspaceOf(name string) string { return strings.Split(name, "/")[1] }
 func (d *cliDriver) location(name string) string {
 	here, err := location.In(d.Dir)
 	must(d.t, err)
-	return here.WithBackend(location.Backend{Type: "local"}, workspaceOf(name)).Word
+	return here.WithBackend(location.Backend{Type: "local"}, workspaceOf(name)).ID
 }
 
 func (d *cliDriver) Apply(c conformance.Config, s conformance.State) conformance.Result {
@@ -129,7 +129,7 @@ func (d *cliDriver) command(c conformance.Config, s conformance.State, run func(
 	if c.Location.Test || c.Location.Unknown != "" {
 		d.t.Skip("a CLI cannot be given this location; see TestBehindALauncher")
 	}
-	w, workspace, file := *d.Workspace, workspaceOf(c.Location.Word), stateFile
+	w, workspace, file := *d.Workspace, workspaceOf(c.Location.ID), stateFile
 	if workspace != "default" {
 		file = filepath.Join(stateFile+".d", workspace, stateFile)
 	}

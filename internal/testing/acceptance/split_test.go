@@ -175,7 +175,7 @@ func TestSetupAfterASplit(t *testing.T) {
 		vpc := w.AWS.MustHold(t, "part", "estate_vpc", 1)[0]
 		_, err := w.AWS.EC2.CreateTags(ctx, &ec2.CreateTagsInput{ // as the adopt command of earlier releases did
 			Resources: []string{vpc.ID},
-			Tags:      ec2Tags(map[string]string{TagBinding: markers.NewBinding(markers.BindingPlace(vpc.Tags[TagBinding]))}),
+			Tags:      ec2Tags(map[string]string{TagBinding: markers.NewBinding(markers.BindingLocation(vpc.Tags[TagBinding]))}),
 		})
 		must(t, err)
 		mustRepairByAdoption(t, part, "1 of 1 resource instances would come back, and this state cannot update 1")

@@ -125,7 +125,7 @@ func mustBeMarked(t *testing.T, w *Workspace, alone map[string]Values) {
 		}
 		a, err := markers.Parse(address)
 		must(t, err)
-		class := markers.Classify(tags, markers.Question{Estates: []string{"shop"}, Address: a, Type: i.Type})
+		class := markers.Classify(tags, markers.Query{Estates: []string{"shop"}, Address: a, Type: i.Type})
 		if class.Observed.Binding != i.Text("tofu_binding") || i.Text("tofu_address") != "" && class.Kind != markers.Ours {
 			t.Errorf("%s (%s), bound by %q, has the tags %v", address, i.ID(), i.Text("tofu_binding"), tags)
 		}

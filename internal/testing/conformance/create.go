@@ -73,7 +73,7 @@ var createRules = []rule{
 	}},
 	{"a test adopts only when asked, and destroys nothing", tagged, func(d *directory) {
 		test := d.deploy().withoutState()
-		test.Location = location.Place{Word: "test/default/cccccccc", Test: true}
+		test.Location = location.Location{ID: "test/default/cccccccc", Test: true}
 		kind := d.Blocks[0].Kind
 		if d.driver.Traits().InfersAddresses && kind == Assigned {
 			test.apply().succeeds().leaves(2)

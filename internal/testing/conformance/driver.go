@@ -68,7 +68,7 @@ type Config struct {
 
 	Env map[string]string
 	// Location has only Word, Test, Unknown and UnknownCommand set.
-	Location  location.Place
+	Location  location.Location
 	NoRefresh bool
 	// Replace, if set, replaces every block.
 	Replace Replacement

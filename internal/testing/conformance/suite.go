@@ -39,7 +39,7 @@ func run(t *testing.T, newDriver func(*testing.T) Driver, within func(*testing.T
 			t.Run(r.name+"/"+string(kinds[len(kinds)-1]), func(t *testing.T) {
 				within(t, func(t *testing.T) {
 					d := &directory{t: t, driver: newDriver(t), Config: Config{Estate: "shop"}}
-					d.Location.Word = "s3/default/aaaaaaaa"
+					d.Location.ID = "s3/default/aaaaaaaa"
 					for _, kind := range kinds {
 						d.Blocks = append(d.Blocks, Block{Kind: kind, Name: "main", Value: "first"})
 					}
@@ -75,7 +75,7 @@ func (d *directory) withoutState() *directory {
 // otherWorkspace returns a copy with an empty state at another location.
 func (d *directory) otherWorkspace() *directory {
 	other := d.withoutState()
-	other.Location.Word = "s3/second/bbbbbbbb"
+	other.Location.ID = "s3/second/bbbbbbbb"
 	return other
 }
 
@@ -134,10 +134,10 @@ func (d *directory) setTag(key, value string) {
 func (d *directory) owns() {
 	d.t.Helper()
 	tags := markers.Observe(d.resource().Tags, false)
-	got := []string{tags.Estate, tags.Address.String(), markers.BindingPlace(tags.Binding)}
-	want := []string{d.Estate, d.driver.TypeName(d.Blocks[0].Kind) + "." + d.Blocks[0].Name, d.Location.Word}
+	got := []string{tags.Estate, tags.Address.String(), markers.BindingLocation(tags.Binding)}
+	want := []string{d.Estate, d.driver.TypeName(d.Blocks[0].Kind) + "." + d.Blocks[0].Name, d.Location.ID}
 	if location := d.driver.Traits().Location; location != nil {
-		want[2] = location(d.Location.Word)
+		want[2] = location(d.Location.ID)
 	}
 	if !slices.Equal(got, want) {
 		d.t.Fatalf("the tags name %q, want %q", got, want)

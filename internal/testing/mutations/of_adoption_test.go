@@ -6,13 +6,13 @@ const adoptFile = engineDir + "/adopt.go"
 var ofAdoption = []mutation{
 	{
 		breaks: "a new state takes over what the state of another place holds", section: 6, file: "internal/ownership/create.go",
-		old: `case c.Location.Holds(candidate.Binding):`,
-		new: `case c.Location.Holds(candidate.Binding), candidate.Binding != "":`,
+		old: `case c.Location.MayAdopt(candidate.Binding):`,
+		new: `case c.Location.MayAdopt(candidate.Binding), candidate.Binding != "":`,
 		dir: engineDir, tests: []string{"TestNewStateTakesNothing", "TestTestTakesNothing"},
 	},
 	{
 		breaks: "a test takes over what it has made itself for another module", section: 6, file: "internal/terraform/location/place.go",
-		old: `return p.Test && markers.BindingPlace(binding) == p.Word`,
+		old: `return p.Test && markers.BindingLocation(binding) == p.ID`,
 		new: `return false`,
 		dir: engineDir, tests: []string{"TestStatesOfOneTest"},
 	},

@@ -28,7 +28,7 @@ var ofCommands = []mutation{
 	},
 	{
 		breaks: "commands: the drill passes for a state that is locked out", section: 16, file: "internal/inventory/update.go",
-		old: `check.OnUpdate() == markers.Refuse`,
+		old: `check.OnUpdate() == markers.Reject`,
 		new: `check.OnUpdate() == markers.Fail`,
 		dir: "internal/inventory", tests: []string{"TestUpdateCheck"},
 	},

@@ -19,63 +19,56 @@ var ofMarkers = []mutation{
 	},
 	{
 		breaks: "the old entry of an adopted object destroys it", section: 6, file: judgeFile,
-		old: `Rebound: {read: Warn, update: Refuse, remove: Forget`,
-		new: `Rebound: {read: Warn, update: Refuse, remove: Go`,
+		old: `Rebound: {read: Warn, update: Reject, remove: Forget`,
+		new: `Rebound: {read: Warn, update: Reject, remove: Proceed`,
 		dir: markersDir, tests: []string{"TestVerdicts"},
 	},
 	{
 		breaks: "the old entry of an adopted object goes on changing it", section: 6, file: judgeFile,
-		old: `Rebound: {read: Warn, update: Refuse`,
-		new: `Rebound: {read: Warn, update: Go`,
+		old: `Rebound: {read: Warn, update: Reject`,
+		new: `Rebound: {read: Warn, update: Proceed`,
 		dir: markersDir, tests: []string{"TestVerdicts"},
 	},
 	{
 		breaks: "an entry that was imported and never applied destroys what another entry has bound", section: 9, file: judgeFile,
-		old: `OursUnexpected: {read: TakeNothing, update: GoRebind, remove: Forget`,
-		new: `OursUnexpected: {read: TakeNothing, update: GoRebind, remove: Go`,
+		old: `OursUnexpected: {read: ShowUnconfirmed, update: ProceedAndRebind, remove: Forget`,
+		new: `OursUnexpected: {read: ShowUnconfirmed, update: ProceedAndRebind, remove: Go`,
 		dir: markersDir, tests: []string{"TestVerdicts"},
 	},
 	{
 		breaks: "an object whose marker is gone, and that was bound once, is deleted", section: 9, file: judgeFile,
-		old: `Stripped: {read: ShowDrift, update: GoRewrite, remove: Refuse, imported: Fail},
-	// Imported`,
-		new: `Stripped: {read: ShowDrift, update: GoRewrite, remove: Go, imported: Fail},
-	// Imported`,
+		old: "TagsRemoved: {read: ShowDrift, update: ProceedAndRetag, remove: Reject, imported: Fail},\n\t// Imported",
+		new: "TagsRemoved: {read: ShowDrift, update: ProceedAndRetag, remove: Proceed, imported: Fail},\n\t// Imported",
 		dir: engineDir, tests: []string{"TestGuardTable"},
 	},
 	{
 		breaks: "an object with a damaged marker is deleted", section: 9, file: judgeFile,
-		old: `StrippedBound: {read: ShowDrift, update: GoRewrite, remove: Refuse`,
-		new: `StrippedBound: {read: ShowDrift, update: GoRewrite, remove: Go`,
+		old: `TagsRemovedBound: {read: ShowDrift, update: ProceedAndRetag, remove: Reject`,
+		new: `TagsRemovedBound: {read: ShowDrift, update: ProceedAndRetag, remove: Go`,
 		dir: markersDir, tests: []string{"TestVerdicts"},
 	},
 	{
 		breaks: "another instance's object is changed", section: 9, file: judgeFile,
-		old: `OtherInstance: {read: ShowDrift, update: Refuse`,
-		new: `OtherInstance: {read: ShowDrift, update: GoRewrite`,
+		old: `OtherInstance: {read: ShowDrift, update: Reject`,
+		new: `OtherInstance: {read: ShowDrift, update: ProceedAndRetag`,
 		dir: markersDir, tests: []string{"TestVerdicts"},
 	},
 	{
 		breaks: "another estate's object is changed", section: 9, file: judgeFile,
-		old: `OthersEstate: {read: ShowDrift, update: Refuse`,
-		new: `OthersEstate: {read: ShowDrift, update: GoRewrite`,
+		old: `OfOtherEstate: {read: ShowDrift, update: Reject`,
+		new: `OfOtherEstate: {read: ShowDrift, update: ProceedAndRetag`,
 		dir: markersDir, tests: []string{"TestVerdicts"},
 	},
 	{
 		breaks: "another estate's object is imported", section: 9, file: judgeFile,
-		old: `OthersEstate: {read: ShowDrift, update: Refuse, remove: Refuse, imported: Fail`,
-		new: `OthersEstate: {read: ShowDrift, update: Refuse, remove: Refuse, imported: Allow`,
+		old: `OfOtherEstate: {read: ShowDrift, update: Reject, remove: Reject, imported: Fail`,
+		new: `OfOtherEstate: {read: ShowDrift, update: Reject, remove: Reject, imported: Allow`,
 		dir: markersDir, tests: []string{"TestVerdicts"},
 	},
 	{
 		breaks: "a verdict that is in no table allows", section: 9, file: judgeFile,
 		old: `func (v Verdict) OnDelete() Action { return rows[v].remove }`,
-		new: `func (v Verdict) OnDelete() Action {
-	if r, ok := rows[v]; ok {
-		return r.remove
-	}
-	return Go
-}`,
+		new: "func (v Verdict) OnDelete() Action {\n\tif r, ok := rows[v]; ok {\n\t\treturn r.remove\n\t}\n\treturn Proceed\n}",
 		dir: markersDir, tests: []string{"TestVerdicts"},
 	},
 	{

@@ -39,8 +39,8 @@ var ofPlan = []mutation{
 	},
 	{
 		breaks: "a plan shows an update that the apply will refuse", section: 8, file: planUpdateFile,
-		old: `case changed && !replaced && check.OnUpdate() == markers.Refuse:`,
-		new: `case changed && !replaced && check.OnUpdate() == markers.Refuse && false:`,
+		old: `case changed && !replaced && check.OnUpdate() == markers.Reject:`,
+		new: `case changed && !replaced && check.OnUpdate() == markers.Reject && false:`,
 		dir: engineDir, tests: []string{"TestGuardTable"},
 	},
 	{

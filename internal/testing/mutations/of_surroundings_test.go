@@ -136,7 +136,7 @@ var ofSurroundings = []mutation{
 	},
 	{
 		breaks: "a merge keeps an address that both states used", section: 6, file: "internal/inventory/order.go",
-		old: `case live.Estate != o.Estate && !o.isHere(live.Binding):`,
+		old: `case live.Estate != o.Estate && !o.IsHere(live.Binding):`,
 		new: `case false:`,
 		dir: "internal/inventory", tests: []string{"TestMarkChanges"},
 	},

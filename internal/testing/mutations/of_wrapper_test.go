@@ -134,7 +134,7 @@ var ofWrapper = []mutation{
 	// The fence covers everything.
 	{
 		breaks: "wrapper: a state without bindings accepts that of an adoption", section: 14, file: wrapperDir + "/managed.go",
-		old: `binding = markers.NewTakeover(w.place.Word)`,
+		old: `binding = markers.NewTakeover(w.place.ID)`,
 		new: ``,
 		dir: wrapperDir, tests: []string{"TestOldStateWithoutBindingsDestroysNothing"},
 	},

@@ -116,7 +116,7 @@ func (l *Locator) OutlivesDestroy(a markers.Address) bool {
 		sets := func(name string, value cty.Value) bool {
 			return c.Resource.Args[name] != nil && c.argument(name, value.Type()).RawEquals(value)
 		}
-		return c != nil && (c.Resource.Kept || sets("skip_destroy", cty.True) ||
+		return c != nil && (c.Resource.SkipDestroy || sets("skip_destroy", cty.True) ||
 			sets(ownership.OnDestroyAttribute, cty.StringVal(ownership.DestroyKeep)))
 	})
 }

@@ -70,7 +70,7 @@ func (l *Locator) fillPlaceholders(r *configuration.Resource, address string) ma
 		out = map[string]cty.Value{}
 	}
 	for name, typ := range k.attributes {
-		if v, ok := out[name]; (!ok || !v.IsKnown()) && typ == cty.String && r.Args[name] == nil && l.tree.Asks(name) {
+		if v, ok := out[name]; (!ok || !v.IsKnown()) && typ == cty.String && r.Args[name] == nil && l.tree.ReferencesAttribute(name) {
 			out[name] = cty.StringVal(address + "." + name)
 		}
 	}

@@ -26,7 +26,7 @@ type Instance struct {
 
 func newInstance(r configuration.ResourceInstance) *Instance {
 	c := &Instance{ResourceInstance: r, name: r.String()}
-	if value := r.Says(); value.IsKnown() && value.Problem == nil {
+	if value := r.DeclaredAddress(); value.IsKnown() && value.Problem == nil {
 		c.written = value.Address.Escaped()
 	}
 	return c

@@ -17,7 +17,7 @@ import (
 )
 
 // newTestLocator is a locator in a folder with this configuration, for types that the test makes up.
-func newTestLocator(t *testing.T, files map[string]string, region string, here location.Place) *Locator {
+func newTestLocator(t *testing.T, files map[string]string, region string, here location.Location) *Locator {
 	t.Helper()
 	t.Chdir(t.TempDir())
 	for name, text := range files {
@@ -145,7 +145,7 @@ resource "aws_thing" "x" {
 resource "aws_thing" "away" {
   name = "away"
 }
-`}, "here", location.Place{Variables: []location.Option{{Name: "var", Value: "env=prod"}}})
+`}, "here", location.Location{Variables: []location.Option{{Name: "var", Value: "env=prod"}}})
 	str, null := cty.StringVal, cty.NullVal(cty.String)
 	ask := func(want string, given map[string]cty.Value) {
 		t.Helper()
@@ -200,7 +200,7 @@ resource "aws_thing" "twin" {
 resource "aws_thing" "new" {
   name = "one"
 }
-`}, "", location.Place{})
+`}, "", location.Location{})
 	for name, c := range map[string]struct{ was, says, want string }{
 		"a twin":               {"aws_thing.twin[1]", "twin", "aws_thing.twin[1]"},
 		"moved":                {"aws_thing.old", "one", "aws_thing.new"},
@@ -236,7 +236,7 @@ resource "aws_thing" "shut" {
   name   = "open"
   parent = aws_other.a.id
 }
-`}, "", location.Place{})
+`}, "", location.Location{})
 	l.Record(configuration.Managed, "aws_other", "aws_other.b", l.object(t, configuration.Managed, "aws_other", map[string]cty.Value{"id": cty.StringVal("id-b")}))
 	child := map[string]cty.Value{"parent": cty.StringVal("id-b")}
 	for want, given := range map[string]map[string]cty.Value{
@@ -261,7 +261,7 @@ resource "aws_thing" "b" {
   name   = aws_thing.a.password
   parent = aws_thing.a.id
 }
-`}, "", location.Place{})
+`}, "", location.Location{})
 	made := map[string]cty.Value{"id": cty.StringVal("id-a"), "password": cty.StringVal("hunter2")}
 	l.Record(configuration.Managed, "aws_thing", "aws_thing.a", l.object(t, configuration.Managed, "aws_thing", made))
 	if kept := upstream.AsObject([]byte(l.recorded["aws_thing.a"])); upstream.AsString(kept["id"]) != "id-a" || kept["password"] != nil {
@@ -278,7 +278,7 @@ variable "env" {
 resource "aws_thing" "a" {
   name = "${var.env}-a"
 }
-`}, "", location.Place{Saved: true})
+`}, "", location.Location{Saved: true})
 	given := l.object(t, configuration.Managed, "aws_thing", map[string]cty.Value{"name": cty.StringVal("prod-a")})
 	if got := addressOf(l, given, false); got != "aws_thing.a" {
 		t.Errorf("%q", got)

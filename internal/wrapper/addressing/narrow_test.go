@@ -29,7 +29,7 @@ resource "aws_thing" "x" {
   for_each = toset(["a", "b"])
   parent   = data.aws_zones.x[each.key].id
 }
-`}, "here", location.Place{})
+`}, "here", location.Location{})
 			id := cty.StringVal("id")
 			for _, key := range c.read {
 				names := cty.ListVal([]cty.Value{cty.StringVal(key)})

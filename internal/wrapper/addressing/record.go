@@ -88,7 +88,7 @@ func (l *Locator) referencedPart(mode configuration.Mode, typeName string, o ups
 	}
 	given := upstream.Object{}
 	for _, name := range kind.nonSensitive {
-		if v, ok := o[name]; ok && l.tree.Asks(name) {
+		if v, ok := o[name]; ok && l.tree.ReferencesAttribute(name) {
 			given[name] = v
 		}
 	}
@@ -156,7 +156,7 @@ func (l *Locator) recordedValue(r *configuration.Resource, address string) map[s
 		return nil
 	}
 	for name, typ := range kind.typ.AttributeTypes() {
-		if !l.tree.Asks(name) {
+		if !l.tree.ReferencesAttribute(name) {
 			continue
 		}
 		if v, err := ctymsgpack.Unmarshal(o[name], typ); err == nil {

@@ -60,7 +60,7 @@ func locateChild(t *testing.T, l *Locator, parent cty.Value) *Matches {
 }
 
 func TestRefreshedViewEqualsANewOne(t *testing.T) {
-	l := newTestLocator(t, map[string]string{"main.tf": everyKindOfReference, "m/main.tf": parentAndChild}, "", location.Place{})
+	l := newTestLocator(t, map[string]string{"main.tf": everyKindOfReference, "m/main.tf": parentAndChild}, "", location.Location{})
 	k := l.schemaOf(configuration.Managed, "aws_thing")
 	describe := func(v *view) (out []string) {
 		v.refresh()
@@ -108,7 +108,7 @@ func TestRefreshedViewEqualsANewOne(t *testing.T) {
 func newModuleLocator(t *testing.T, instances int) *Locator {
 	t.Helper()
 	root := fmt.Sprintf("module \"m\" {\n source = \"./m\"\n count = %d\n name = count.index\n}", instances)
-	return newTestLocator(t, map[string]string{"main.tf": root, "m/main.tf": parentAndChild}, "", location.Place{})
+	return newTestLocator(t, map[string]string{"main.tf": root, "m/main.tf": parentAndChild}, "", location.Location{})
 }
 
 func TestApplyEvaluatesEachInstanceAFewTimes(t *testing.T) {

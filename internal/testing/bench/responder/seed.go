@@ -68,7 +68,7 @@ func (s *Server) Copy(ids []string, rename func(string) string) func(string) str
 	}
 	for _, r := range s.find(where("id", ids...)) { // Parents are older, so they come first.
 		if binding := r.tags[markers.BindingKey]; binding != "" {
-			changed[binding] = markers.NewBinding(markers.BindingPlace(binding))
+			changed[binding] = markers.NewBinding(markers.BindingLocation(binding))
 		}
 		twin := s.add(r.kind, rename(r.id), rewriteAll(r.attributes), rewriteAll(r.tags))
 		twin.policies = maps.Clone(r.policies)
