@@ -16,7 +16,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/command"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/handoff"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/mirror"
 	"github.com/tofu-estate/terraform-provider-estate/internal/wrapper"
 )
@@ -47,8 +47,8 @@ func main() {
 	if len(os.Args) > 1 && os.Args[1] == upstream.GuardCommand {
 		os.Exit(status(upstream.Guard(os.Args[2:], os.Stdin)))
 	}
-	if len(os.Args) > 1 && os.Args[1] == location.HolderCommand {
-		os.Exit(status(location.Hold(os.Args[2:])))
+	if len(os.Args) > 1 && os.Args[1] == handoff.HolderCommand {
+		os.Exit(status(handoff.Hold(os.Args[2:])))
 	}
 	if mirror.Names(os.Args[0]) && len(os.Args) == 1 {
 		os.Exit(status(serveAWS()))

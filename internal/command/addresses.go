@@ -3,7 +3,7 @@ package command
 import (
 	"context"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
 type addressesCommand struct {
@@ -37,7 +37,7 @@ func (c *addressesCommand) run(ctx context.Context, in *invocation) (int, error)
 	}
 	addresses := []string{}
 	for _, r := range listing.Instances {
-		if r.Mode != configuration.Ephemeral { // these are never in a state
+		if r.Mode != addrs.Ephemeral { // these are never in a state
 			addresses = append(addresses, r.String())
 		}
 	}

@@ -8,21 +8,21 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // commandLines builds commands that work from the current directory. They omit -var options, which may be secret.
 type commandLines struct {
 	// tool starts a command of the CLI. files has the -var-file options, and dir is the last argument of this program.
 	tool, files, dir string
-	kind             location.Tool
+	kind             tfcli.Tool
 	// omitsVariables is set if the user gave -var options.
 	omitsVariables bool
 	// terragrunt is set in a Terragrunt unit or its working copy. The commands are then for the directory of the unit.
 	terragrunt bool
 }
 
-func (in *invocation) commandLines(cli string, e executable, variables []location.Option) commandLines {
+func (in *invocation) commandLines(cli string, e executable, variables []tfcli.Option) commandLines {
 	c := commandLines{tool: quoted(cmp.Or(cli, e.name())), kind: e.kind}
 	c.terragrunt = in.dir == "." && isWorkingCopy(in.dir) || lacksUnitBackend(in.dir)
 	switch {
@@ -44,7 +44,7 @@ func (in *invocation) commandLines(cli string, e executable, variables []locatio
 }
 
 // defaultLines is commandLines for a command without the -cli option.
-func (in *invocation) defaultLines(variables ...location.Option) commandLines {
+func (in *invocation) defaultLines(variables ...tfcli.Option) commandLines {
 	cli, _ := (&cliOptions{}).detectCLI(in.dir) // only its name is needed, which defaults to tofu
 	return in.commandLines("", cli, variables)
 }
@@ -54,7 +54,7 @@ func (c commandLines) cli(command string) string { return c.tool + " " + command
 
 // state returns a subcommand of the CLI's state command.
 func (c commandLines) state(name string) string {
-	if c.kind == location.OpenTofu { // its backend and state encryption may use variables
+	if c.kind == tfcli.OpenTofu { // its backend and state encryption may use variables
 		name += c.files
 	}
 	return c.tool + " state " + name

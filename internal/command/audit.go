@@ -6,6 +6,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
@@ -92,7 +93,7 @@ func (c *auditCommand) auditConfiguration(ctx context.Context, in *invocation) (
 // declared returns the AWS resources of a configuration.
 func declared(listing configuration.Listing) (all []inventory.StateResource) {
 	for _, i := range listing.Instances {
-		if typ := i.Address.Type; i.Mode == configuration.Managed && inventory.IsAWSType(typ) {
+		if typ := i.Address.Type; i.Mode == addrs.Managed && inventory.IsAWSType(typ) {
 			all = append(all, inventory.StateResource{Address: i.Address, Taggable: carriesTags(typ) || awstypes.Of(typ).TagBlocks})
 		}
 	}

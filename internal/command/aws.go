@@ -15,6 +15,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
@@ -85,7 +86,7 @@ func regionsOf(e *configuration.Evaluation, listing configuration.Listing) []str
 		out[""] = true
 	}
 	for _, i := range listing.Instances {
-		if i.Mode != configuration.Managed || !inventory.IsAWSType(i.Address.Type) {
+		if i.Mode != addrs.Managed || !inventory.IsAWSType(i.Address.Type) {
 			continue
 		}
 		if v, ok := i.Module.Argument(i.Resource, i.Repetition, "region"); ok {

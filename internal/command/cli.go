@@ -17,6 +17,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // Version is the version of this program. The main package sets it.
@@ -35,12 +36,12 @@ func (o *cliOptions) register(flags *flag.FlagSet) {
 // executable is an installed OpenTofu or Terraform.
 type executable struct {
 	path string
-	kind location.Tool
+	kind tfcli.Tool
 }
 
 // name returns the usual name of the command.
 func (e executable) name() string {
-	if e.kind == location.Terraform {
+	if e.kind == tfcli.Terraform {
 		return "terraform"
 	}
 	return "tofu"
@@ -61,7 +62,7 @@ func (o *cliOptions) detectCLI(dir string) (executable, error) {
 		var e executable
 		base := strings.ToLower(filepath.Base(name))
 		if !strings.Contains(base, "tofu") && (strings.Contains(base, "terraform") || used == "terraform") {
-			e.kind = location.Terraform
+			e.kind = tfcli.Terraform
 		}
 		e.path, err = filepath.Abs(path)
 		return e, err
@@ -83,7 +84,7 @@ func initializedBy(dir string) string {
 
 // pullState returns the backend's state, which is empty if there is none. It takes no lock. OpenTofu needs the
 // variables for backends and state encryption.
-func (in *invocation) pullState(ctx context.Context, e executable, variables []location.Option) ([]byte, error) {
+func (in *invocation) pullState(ctx context.Context, e executable, variables []tfcli.Option) ([]byte, error) {
 	_, end := in.progress("Pulling the state", 0)
 	defer end()
 	return runstate.Pull(ctx, in.dir, location.Location{Executable: e.path, Tool: e.kind, Variables: absolute(variables)})
@@ -99,7 +100,7 @@ func (o *configOptions) cliArguments() []string {
 }
 
 // absolute makes the paths of -var-file options absolute.
-func absolute(variables []location.Option) []location.Option {
+func absolute(variables []tfcli.Option) []tfcli.Option {
 	out := slices.Clone(variables)
 	for i, v := range out {
 		if path, err := filepath.Abs(v.Value); err == nil && v.Name == "var-file" {

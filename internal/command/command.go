@@ -15,7 +15,7 @@ import (
 	"github.com/hashicorp/cli"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // Exit statuses.
@@ -167,7 +167,7 @@ func (r *runner) parse(args []string) error {
 }
 
 // typedOptions splits options that have been parsed without an error. It leaves out those with an empty value.
-func (r *runner) typedOptions(args []string) (out []location.Option) {
+func (r *runner) typedOptions(args []string) (out []tfcli.Option) {
 	for i := 0; i < len(args) && args[i] != "--"; i++ {
 		name, value, inline := strings.Cut(strings.TrimLeft(args[i], "-"), "=")
 		b, ok := r.flags.Lookup(name).Value.(interface{ IsBoolFlag() bool })
@@ -177,7 +177,7 @@ func (r *runner) typedOptions(args []string) (out []location.Option) {
 			value = args[i]
 		}
 		if value != "" || isSwitch {
-			out = append(out, location.Option{Name: name, Value: value})
+			out = append(out, tfcli.Option{Name: name, Value: value})
 		}
 	}
 	return out

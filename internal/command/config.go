@@ -11,14 +11,14 @@ import (
 	"github.com/hashicorp/hcl/v2"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // configOptions are the options of commands that evaluate a configuration.
 type configOptions struct {
 	// variables are the -var and -var-file options, in command-line order.
-	variables []location.Option
-	tool      location.Tool
+	variables []tfcli.Option
+	tool      tfcli.Tool
 }
 
 func (o *configOptions) register(flags *flag.FlagSet) {
@@ -26,11 +26,11 @@ func (o *configOptions) register(flags *flag.FlagSet) {
 		if !strings.Contains(text, "=") {
 			return errors.New("expected NAME=VALUE")
 		}
-		o.variables = append(o.variables, location.Option{Name: "var", Value: text})
+		o.variables = append(o.variables, tfcli.Option{Name: "var", Value: text})
 		return nil
 	})
 	flags.Func("var-file", "Load input variables from `FILE`. Can be repeated.", func(path string) error {
-		o.variables = append(o.variables, location.Option{Name: "var-file", Value: path})
+		o.variables = append(o.variables, tfcli.Option{Name: "var-file", Value: path})
 		_, err := os.Stat(path)
 		return err
 	})
@@ -43,7 +43,7 @@ func (o *configOptions) registerTool(flags *flag.FlagSet) {
 	flags.BoolFunc("terraform", help, func(text string) error {
 		on, err := strconv.ParseBool(text)
 		if on {
-			o.tool = location.Terraform
+			o.tool = tfcli.Terraform
 		}
 		return err
 	})

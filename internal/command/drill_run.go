@@ -13,8 +13,10 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/drill"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // drillRun is what a drill has read from its directory.
@@ -23,7 +25,7 @@ type drillRun struct {
 	in         *invocation
 	executable executable
 	settings   providerSettings
-	state      *configuration.State
+	state      *tfstate.State
 	resources  []inventory.StateResource
 	location   location.Location
 	// names are the estates. The first one applies to provider blocks that set none.
@@ -47,12 +49,12 @@ func (d *drillRun) load(ctx context.Context) (err error) {
 	}
 	text, err := d.in.pullState(ctx, d.executable, d.variables)
 	if err == nil {
-		d.state, err = configuration.ParseState(text)
+		d.state, err = tfstate.Parse(text)
 	}
 	if err != nil {
 		return err
 	}
-	if !slices.ContainsFunc(d.state.Objects, func(o configuration.StateObject) bool { return o.Mode == configuration.Managed }) {
+	if !slices.ContainsFunc(d.state.Objects, func(o tfstate.Object) bool { return o.Mode == addrs.Managed }) {
 		return fmt.Errorf("the state has no resources, so there is nothing to compare with; check the selected workspace, "+
 			"or if the state is lost, see: %s recover -help", program)
 	}

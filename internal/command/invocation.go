@@ -11,7 +11,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 var errInterrupted = errors.New("interrupted")
@@ -20,7 +20,7 @@ var errInterrupted = errors.New("interrupted")
 type invocation struct {
 	description
 	// options are those of the command line, as they were typed. Value is "" for a switch.
-	options []location.Option
+	options []tfcli.Option
 	// args are the positional arguments before dir.
 	args []string
 	dir  string

@@ -10,6 +10,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
@@ -37,11 +38,11 @@ func takesAddress(r *configuration.Resource) bool {
 // it says nothing, and need not.
 func saysAddress(r configuration.ResourceInstance) (configuration.DeclaredAddress, bool) {
 	tags := r.Resource.Args[argTags]
-	if r.Mode == configuration.Managed && takesAddress(r.Resource) {
+	if r.Mode == addrs.Managed && takesAddress(r.Resource) {
 		return r.DeclaredAddress(), true
 	}
 	calls := markerCalls(tags)
-	if r.Mode != configuration.Managed || !strings.HasPrefix(r.Resource.Type, theirs) || len(calls) == 0 {
+	if r.Mode != addrs.Managed || !strings.HasPrefix(r.Resource.Type, theirs) || len(calls) == 0 {
 		return configuration.DeclaredAddress{}, false
 	}
 	if said, ok := r.AddressInTags(tags); ok {

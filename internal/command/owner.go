@@ -11,6 +11,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 const anywhereHelp = "Include resources that are tagged with another backend or workspace. " +
@@ -69,6 +70,6 @@ func (in *invocation) checkLocation() error {
 
 // hasDefaultBackend reports whether init has recorded no backend in dir.
 func hasDefaultBackend(dir string) bool {
-	backend, _ := location.ReadBackend(location.DataDir(dir)) // place.In reports a failure
+	backend, _ := location.ReadBackend(tfcli.DataDir(dir)) // place.In reports a failure
 	return backend.Type == "local" && backend.Config == nil && !backend.StateStore
 }

@@ -14,8 +14,8 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/mirror"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 type recoverCommand struct {
@@ -95,7 +95,7 @@ func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, 
 	if err != nil && path != "" {
 		return Failed, err
 	} else if err != nil { // a remote state counts as lost: import blocks for resources that it still has are ignored
-		state = &configuration.State{}
+		state = &tfstate.State{}
 	}
 	owner, err := c.owner(in)
 	if err != nil {

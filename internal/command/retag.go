@@ -12,7 +12,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // The help text that mark, mv, adopt and release share.
@@ -43,7 +43,7 @@ func (o *retagOptions) register(flags *flag.FlagSet) {
 type retagging struct {
 	resources []inventory.StateResource
 	order     inventory.Request
-	variables []location.Option
+	variables []tfcli.Option
 	// exclusive is set if no address may be written that another state uses in the estate.
 	exclusive bool
 	// beforeWrite follows a dry run that found changes, and afterWrite a successful write.

@@ -17,6 +17,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
@@ -75,7 +76,7 @@ func (p providerSettings) declared() func(markers.Address) bool {
 	known := sync.OnceValue(func() map[string]bool {
 		listing, out := p.evaluation.List(), map[string]bool{}
 		for _, i := range listing.Instances {
-			if i.Mode == configuration.Managed {
+			if i.Mode == addrs.Managed {
 				out[i.Address.Escaped()] = true
 			}
 		}
@@ -100,7 +101,7 @@ func (p providerSettings) apply(all []inventory.StateResource) {
 	providers := map[string]string{}
 	if len(p.blocks) > 0 {
 		for _, i := range p.evaluation.List().Instances {
-			if name, ok := i.Provider(); ok && i.Mode == configuration.Managed {
+			if name, ok := i.Provider(); ok && i.Mode == addrs.Managed {
 				providers[i.Address.Block().String()] = name
 			}
 		}
@@ -179,7 +180,7 @@ func readProviderBlock(m *configuration.Instance, block *configuration.Resource,
 		v, err := convert.Convert(v, typ)
 		return err == nil && (v.IsNull() || gocty.FromCtyValue(v, into) == nil)
 	}
-	b := providerBlock{name: block.Type, module: configuration.ModulePath(m.Path)}
+	b := providerBlock{name: block.Type, module: addrs.ModulePath(m.Path)}
 	var args ownership.Arguments
 	if estate := block.Args[ownership.EstateArgument]; estate != nil {
 		b.setsEstate, b.constant = true, len(estate.Expr.Variables()) == 0

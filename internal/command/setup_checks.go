@@ -13,8 +13,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 const wrongAccountSummary = "Wrong AWS account"
@@ -22,13 +22,13 @@ const wrongAccountSummary = "Wrong AWS account"
 // addPlanVariables adds the variables that TF_CLI_ARGS gives to a plan, which the command line overrides.
 func (c *setupCommand) addPlanVariables(dir string) error {
 	args, err := recovery.PlanVariables()
-	var options []location.Option
+	var options []tfcli.Option
 	for _, arg := range args {
 		name, value, _ := strings.Cut(strings.TrimPrefix(arg, "-"), "=")
 		if name == "var-file" && !filepath.IsAbs(value) {
 			value = filepath.Join(dir, value)
 		}
-		options = append(options, location.Option{Name: name, Value: value})
+		options = append(options, tfcli.Option{Name: name, Value: value})
 	}
 	c.variables = append(options, c.variables...)
 	return err
@@ -57,7 +57,7 @@ func (s *setupRun) checkWorkspaces(ctx context.Context) error {
 	if err != nil {
 		return ctx.Err() // some backends have no workspaces
 	}
-	selected, _ := location.Workspace(location.DataDir(s.in.dir)) // the CLI has just read it
+	selected, _ := tfcli.Workspace(tfcli.DataDir(s.in.dir)) // the CLI has just read it
 	others := slices.DeleteFunc(strings.Fields(list), func(name string) bool { return name == "*" || name == selected })
 	if len(others) == 0 {
 		return nil
@@ -89,7 +89,7 @@ func (s *setupRun) isUnused(ctx context.Context, workspace string) bool {
 	if err != nil {
 		return false
 	}
-	state, err := configuration.ParseState(text)
+	state, err := tfstate.Parse(text)
 	return err == nil && len(inventory.FromState(state)) == 0
 }
 

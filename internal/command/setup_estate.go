@@ -10,6 +10,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
@@ -50,7 +51,7 @@ func (s *setupRun) estatesByResource() map[string]string {
 	out := map[string]string{}
 	for _, i := range s.settings.evaluation.List().Instances {
 		name, inRoot := i.ProviderInstance()
-		if i.Mode != configuration.Managed || strings.Contains(name, "[") {
+		if i.Mode != addrs.Managed || strings.Contains(name, "[") {
 			continue
 		}
 		resource := i.Address.Block().String()

@@ -12,7 +12,6 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/install"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
@@ -49,7 +48,7 @@ func (s *setupRun) initialize(ctx context.Context) (bool, error) {
 	if err := s.inspect(platform); err != nil {
 		return false, err
 	}
-	i, pending := s.installation, filepath.Join(location.DataDir(s.in.dir), initPending)
+	i, pending := s.installation, filepath.Join(tfcli.DataDir(s.in.dir), initPending)
 	_, err := os.Stat(pending)
 	needsInit := err == nil || !i.Available() || !i.Usable && !i.Wrapped
 	var steps []setupStep

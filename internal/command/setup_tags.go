@@ -15,6 +15,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 const installOnlyHint = "To install the wrapper without access to the state or AWS, use -install-only"
@@ -111,7 +112,7 @@ func (s *setupRun) wrappedResources(ctx context.Context) ([]inventory.StateResou
 	if err != nil {
 		return nil, fmt.Errorf("reading the state: %w\n\n%s", err, installOnlyHint)
 	}
-	state, err := configuration.ParseState(text)
+	state, err := tfstate.Parse(text)
 	if err != nil {
 		return nil, err
 	}

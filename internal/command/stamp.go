@@ -18,7 +18,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/atomicfile"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 type stampCommand struct {
@@ -168,7 +168,7 @@ func (c *stampCommand) stamper(in *invocation) (*stamper, bool) {
 	s.supplement()
 	line := c.variables
 	if v := in.tree.Root.Variables[moduleVariable]; v != nil && v.Default == cty.NilVal { // a module that stands for the root, unless somebody says otherwise
-		line = append([]location.Option{{Name: "var", Value: moduleVariable + "="}}, line...)
+		line = append([]tfcli.Option{{Name: "var", Value: moduleVariable + "="}}, line...)
 	}
 	values, diags := configuration.ReadValues(in.tree, os.Environ(), line)
 	in.add(slices.DeleteFunc(diags, func(d *hcl.Diagnostic) bool { // addresses seldom need the values

@@ -10,6 +10,7 @@ import (
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
@@ -176,7 +177,7 @@ func carriesTags(typ string) bool {
 // wants tells whether a resource that says no address is to: one of hashicorp/aws that has tags. With -override it is one in our wrapper,
 // which finds the addresses of fetched modules by itself.
 func (s *stamper) wants(f *folder, r *configuration.Resource) bool {
-	return (s.tags || s.override && f.own && s.wrapped()) && r.Mode == configuration.Managed && !carriesMarker(r.Type) && carriesTags(r.Type)
+	return (s.tags || s.override && f.own && s.wrapped()) && r.Mode == addrs.Managed && !carriesMarker(r.Type) && carriesTags(r.Type)
 }
 
 // wrapped tells whether a provider block of hashicorp/aws names an estate, which our wrapper alone takes.

@@ -13,6 +13,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
@@ -169,7 +170,7 @@ func judgeCall(c caller) verdict {
 				out = wrong
 			case !value.IsKnown():
 				out = max(out, unknown)
-			case !value.RawEquals(cty.StringVal(configuration.ModulePath(child.Path))):
+			case !value.RawEquals(cty.StringVal(addrs.ModulePath(child.Path))):
 				out = wrong
 			}
 		}

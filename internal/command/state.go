@@ -10,8 +10,8 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // stdinPath is the value of -state that stands for stdin.
@@ -65,18 +65,18 @@ func interruptible[T any](ctx context.Context, read func() (T, error)) (T, error
 }
 
 // readState reads a state from a file or stdin. With no path, it reads the local backend of the loaded configuration.
-func (in *invocation) readState(ctx context.Context, path string) (*configuration.State, error) {
+func (in *invocation) readState(ctx context.Context, path string) (*tfstate.State, error) {
 	switch path {
 	case "":
 		return interruptible(ctx, in.tree.LocalState)
 	case stdinPath:
-		return interruptible(ctx, func() (*configuration.State, error) { return configuration.ReadStateFrom(stdin) })
+		return interruptible(ctx, func() (*tfstate.State, error) { return tfstate.Read(stdin) })
 	}
-	return interruptible(ctx, func() (*configuration.State, error) { return configuration.ReadState(path) })
+	return interruptible(ctx, func() (*tfstate.State, error) { return tfstate.ReadFile(path) })
 }
 
 // readResources returns the AWS resources of the state that -state selects. It is an error if there are none.
-func (in *invocation) readResources(ctx context.Context, path string, variables ...location.Option) ([]inventory.StateResource, error) {
+func (in *invocation) readResources(ctx context.Context, path string, variables ...tfcli.Option) ([]inventory.StateResource, error) {
 	if path = orPipe(ctx, path); path == "" {
 		tree, diags := (&configOptions{variables: variables}).loadTree(in.dir)
 		if in.tree = tree; diags.HasErrors() {
@@ -93,7 +93,7 @@ func (in *invocation) readResources(ctx context.Context, path string, variables 
 	return in.resourcesOf(ctx, state)
 }
 
-func (in *invocation) resourcesOf(ctx context.Context, state *configuration.State) ([]inventory.StateResource, error) {
+func (in *invocation) resourcesOf(ctx context.Context, state *tfstate.State) ([]inventory.StateResource, error) {
 	resources, err := interruptible(ctx, func() ([]inventory.StateResource, error) { return inventory.FromState(state), nil })
 	if err != nil {
 		return nil, err

@@ -6,19 +6,20 @@ import (
 	"fmt"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 const notCurrentSummary = "State is not the current one"
 
 // storedState returns the state that the backend has now. It runs the CLI only for a remote or encrypted state.
-func (in *invocation) storedState(ctx context.Context, variables []location.Option) (*configuration.State, error) {
+func (in *invocation) storedState(ctx context.Context, variables []tfcli.Option) (*tfstate.State, error) {
 	tree, diags := (&configOptions{variables: variables}).loadTree(in.dir)
 	if tree.Root == nil {
 		return nil, diags
 	}
-	if backend, err := location.ReadBackend(location.DataDir(in.dir)); err == nil && !backend.StateStore {
+	if backend, err := location.ReadBackend(tfcli.DataDir(in.dir)); err == nil && !backend.StateStore {
 		if state, err := interruptible(ctx, tree.LocalState); err == nil || ctx.Err() != nil {
 			return state, err
 		}
@@ -31,12 +32,12 @@ func (in *invocation) storedState(ctx context.Context, variables []location.Opti
 	if err != nil {
 		return nil, err
 	}
-	return configuration.ParseState(text)
+	return tfstate.Parse(text)
 }
 
 // currentState returns the state that -state or a pipe gives, or else the backend's. It rejects a copy that the backend
 // has superseded, because tags that were written since would be set back.
-func (in *invocation) currentState(ctx context.Context, path string, variables []location.Option) (*configuration.State, error) {
+func (in *invocation) currentState(ctx context.Context, path string, variables []tfcli.Option) (*tfstate.State, error) {
 	if path = orPipe(ctx, path); path == "" {
 		if err := in.checkUnit(); err != nil {
 			return nil, err
@@ -65,7 +66,7 @@ func (in *invocation) currentState(ctx context.Context, path string, variables [
 }
 
 // checkCurrent accepts a state if the backend has none, or has the same or an earlier version of it.
-func checkCurrent(given, stored *configuration.State) error {
+func checkCurrent(given, stored *tfstate.State) error {
 	const next = "No tags were changed. To use the backend's state, run the command without -state and without a pipe. If the " +
 		"given state is the right one, select its backend and workspace, or push it there first."
 	switch {
@@ -80,7 +81,7 @@ func checkCurrent(given, stored *configuration.State) error {
 }
 
 // currentResources returns the AWS resources of currentState. It is an error if there are none.
-func (in *invocation) currentResources(ctx context.Context, path string, variables ...location.Option) ([]inventory.StateResource, error) {
+func (in *invocation) currentResources(ctx context.Context, path string, variables ...tfcli.Option) ([]inventory.StateResource, error) {
 	state, err := in.currentState(ctx, path, variables)
 	if err != nil {
 		return nil, err

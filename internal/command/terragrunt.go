@@ -11,7 +11,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/install"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // terragruntExec runs a command where Terragrunt runs the CLI.
@@ -41,13 +41,13 @@ func bypassesTerragrunt(dir string) bool {
 		return false
 	}
 	// Before 1.0, Terragrunt initializes a unit without a source in the unit's own directory.
-	_, err := os.Stat(location.DataDir(dir))
+	_, err := os.Stat(tfcli.DataDir(dir))
 	return err != nil || containsAny(dir, ".terragrunt-cache") || !startedByTerragrunt()
 }
 
 // lacksUnitBackend reports whether dir is a unit whose backend is initialized elsewhere, or not at all.
 func lacksUnitBackend(dir string) bool {
-	_, err := os.Stat(location.DataDir(dir))
+	_, err := os.Stat(tfcli.DataDir(dir))
 	return bypassesTerragrunt(dir) && (err != nil || containsAny(dir, ".terragrunt-cache") && hasDefaultBackend(dir))
 }
 

@@ -11,8 +11,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/mirror"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // wrapperName makes this program serve hashicorp/aws.
@@ -62,7 +62,7 @@ type Installation struct {
 }
 
 // Inspect examines a root module's directory and changes nothing. A provider that fails verification is an error.
-func (m Machine) Inspect(dir string, tool location.Tool) (*Installation, error) {
+func (m Machine) Inspect(dir string, tool tfcli.Tool) (*Installation, error) {
 	locks, err := findLocks(dir, tool)
 	if err != nil || len(locks) == 0 {
 		return &Installation{}, err
@@ -70,7 +70,7 @@ func (m Machine) Inspect(dir string, tool location.Tool) (*Installation, error) 
 	l := locks[0]
 	i := &Installation{
 		Lock: l, locks: locks, machine: m,
-		dir:       filepath.Join(location.DataDir(dir), "providers", l.Source, l.Version, m.Platform),
+		dir:       filepath.Join(tfcli.DataDir(dir), "providers", l.Source, l.Version, m.Platform),
 		providers: cache(filepath.Join(m.Cache, "aws", l.Version, m.Platform)),
 		wrappers:  cache(filepath.Join(m.Cache, "wrapper")),
 		starters:  cache(filepath.Join(m.Cache, "starter")),

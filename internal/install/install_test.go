@@ -13,8 +13,8 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/mirror"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 const (
@@ -92,7 +92,7 @@ func (c *clone) lock() string {
 
 func (c *clone) inspect() *Installation {
 	c.t.Helper()
-	i, err := c.Inspect(c.dir, location.Terraform)
+	i, err := c.Inspect(c.dir, tfcli.Terraform)
 	must(c.t, err)
 	return i
 }
@@ -184,11 +184,11 @@ func TestInterruptedAfterEachStep(t *testing.T) {
 func TestUnverifiedProviderIsRejected(t *testing.T) {
 	c := newClone(t, linux, "")
 	write(t, mirror.Executable(c.shared), "something else")
-	if _, err := c.Inspect(c.dir, location.Terraform); err == nil || !strings.Contains(err.Error(), "matches no checksum") {
+	if _, err := c.Inspect(c.dir, tfcli.Terraform); err == nil || !strings.Contains(err.Error(), "matches no checksum") {
 		t.Errorf("a changed provider: %v", err)
 	}
 	c.setLock(strings.Replace(c.lock(), "6.0.0", "../..", 1))
-	if _, err := c.Inspect(c.dir, location.Terraform); err == nil {
+	if _, err := c.Inspect(c.dir, tfcli.Terraform); err == nil {
 		t.Error("a path is accepted as the version")
 	}
 }
@@ -252,7 +252,7 @@ func TestDevOverride(t *testing.T) {
 		`direct { exclude = ["hashicorp/aws"] }`:              "",
 	} {
 		write(t, file, "provider_installation {\n"+text+"\n}")
-		if _, got := DevOverride(location.Terraform); got != want {
+		if _, got := DevOverride(tfcli.Terraform); got != want {
 			t.Errorf("%s: got %q", text, got)
 		}
 	}

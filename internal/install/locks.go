@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/mirror"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // TerragruntUnit returns the directory of the unit whose working copy dir is, or "".
@@ -20,13 +20,13 @@ func TerragruntUnit(dir string) string {
 
 // findLocks returns the entry that a CLI uses in dir. In a Terragrunt working copy the unit's own entry follows, because
 // Terragrunt copies that file over the first.
-func findLocks(dir string, tool location.Tool) ([]mirror.Lock, error) {
+func findLocks(dir string, tool tfcli.Tool) ([]mirror.Lock, error) {
 	all, err := mirror.Locks(dir)
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}
 	used := all[max(0, slices.IndexFunc(all, func(l mirror.Lock) bool {
-		return strings.Contains(l.Source, ".terraform.") == (tool == location.Terraform)
+		return strings.Contains(l.Source, ".terraform.") == (tool == tfcli.Terraform)
 	}))]
 	var copies []mirror.Lock
 	if unit := TerragruntUnit(dir); unit != "" {

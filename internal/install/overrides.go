@@ -6,17 +6,17 @@ import (
 	"path/filepath"
 	"regexp"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 var devOverride = regexp.MustCompile(`(?m)^[^#/\n]*dev_overrides\s*\{(?:[^}]*\n)?\s*("(?:[^"/]+/)?hashicorp/aws"\s*=\s*"[^"]*")`)
 
 // DevOverride returns the CLI configuration file and its line that bypass the installed hashicorp/aws, if any. No other
 // part of a provider_installation block affects the launcher.
-func DevOverride(tool location.Tool) (file, line string) {
+func DevOverride(tool tfcli.Tool) (file, line string) {
 	home, _ := os.UserHomeDir()
 	names := []string{"tofu", "terraform"}
-	if tool == location.Terraform {
+	if tool == tfcli.Terraform {
 		names = names[1:]
 	}
 	for _, name := range names {

@@ -18,7 +18,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // StateResource is an object of AWS that a state holds.
@@ -59,11 +60,11 @@ func IsAWSType(typ string) bool {
 }
 
 // FromState are the objects of AWS that a state holds, without those that a replacement has left behind.
-func FromState(s *configuration.State) []StateResource {
+func FromState(s *tfstate.State) []StateResource {
 	var out []StateResource
 	for _, o := range s.Objects {
 		var a map[string]any
-		if o.Mode != configuration.Managed || o.Deposed != "" || !IsAWSType(o.Address.Type) || json.Unmarshal(o.Attributes, &a) != nil {
+		if o.Mode != addrs.Managed || o.Deposed != "" || !IsAWSType(o.Address.Type) || json.Unmarshal(o.Attributes, &a) != nil {
 			continue
 		}
 		texts := map[string]string{} // h keeps these, and the other attributes can be freed

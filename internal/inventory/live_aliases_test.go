@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 )
 
@@ -92,7 +92,7 @@ func TestOneResourceCountsOnce(t *testing.T) {
 				t.Errorf("%s, -estate %q: counted as %s, with the aliases %q", name, estate, o.ARN, o.Aliases)
 			}
 			recovery := Recovery{Owner: Owner{Estate: "shop", Location: location.Location{ID: "here"}}, Session: s}
-			found := recovery.Find(t.Context(), evaluate(t, "resource "+c.typeName+" a {}"), &configuration.State{}, live)
+			found := recovery.Find(t.Context(), evaluate(t, "resource "+c.typeName+" a {}"), &tfstate.State{}, live)
 			if found[0].ID != c.id {
 				t.Errorf("%s: recover finds %+v, want %q", name, found[0], c.id)
 			}
@@ -142,7 +142,7 @@ func TestClusterListedOnlyByResourceID(t *testing.T) {
 	}
 	s, live = listInOneRegion(t, tags, Scope{Estate: "shop"})
 	recovery := Recovery{Owner: Owner{Estate: "shop", Location: location.Location{ID: "here"}}, Session: s}
-	found := recovery.Find(t.Context(), evaluate(t, "resource aws_rds_cluster a {}"), &configuration.State{}, live)
+	found := recovery.Find(t.Context(), evaluate(t, "resource aws_rds_cluster a {}"), &tfstate.State{}, live)
 	if found[0].ID != "" || !strings.Contains(found[0].Why, "-state-out") {
 		t.Errorf("recover: %+v", found)
 	}

@@ -19,8 +19,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // recordedResource is a managed resource, with the ARNs that show its tags.
@@ -167,7 +167,7 @@ func wrongImports(t *testing.T, resources []recordedResource, listing tagsByARN,
 	}
 	s, live := listInOneRegion(t, listing, Scope{Estate: "shop", Known: known})
 	recovery := Recovery{Owner: Owner{Estate: "shop", Location: location.Location{ID: "here"}}, Session: s}
-	for _, i := range recovery.Find(t.Context(), evaluate(t, source), &configuration.State{}, live) {
+	for _, i := range recovery.Find(t.Context(), evaluate(t, source), &tfstate.State{}, live) {
 		if i.ID != want[i.Address] {
 			out = append(out, fmt.Sprintf("recover imports %q instead of %q: %s", i.ID, want[i.Address], i.Why))
 		}

@@ -13,8 +13,8 @@ import (
 	awsmiddleware "github.com/aws/aws-sdk-go-v2/aws/middleware"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 )
 
@@ -106,7 +106,7 @@ func TestRecoverImportsOnlyOriginals(t *testing.T) {
 		t.Errorf("unlisted: %v", live.Unlisted)
 	}
 	r := Recovery{Owner: Owner{Estate: "prod", Location: location.Location{ID: "here"}}, Session: s}
-	for _, i := range r.Find(t.Context(), evaluate(t, source), &configuration.State{}, live) {
+	for _, i := range r.Find(t.Context(), evaluate(t, source), &tfstate.State{}, live) {
 		got[i.Address] = i.ID
 	}
 	if !maps.Equal(got, want) {

@@ -8,8 +8,9 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 )
 
@@ -27,14 +28,14 @@ func ownershipTags(text string) values {
 // state builds a state from pairs of an address and its attributes in JSON.
 func state(t *testing.T, pairs ...string) []StateResource {
 	t.Helper()
-	s := &configuration.State{}
+	s := &tfstate.State{}
 	for i := 0; i < len(pairs); i += 2 {
 		a, err := markers.Parse(pairs[i])
 		if err != nil {
 			t.Fatal(err)
 		}
-		s.Objects = append(s.Objects, configuration.StateObject{
-			Mode: configuration.Managed, Address: a, Attributes: []byte(`{"tags":null,` + pairs[i+1] + "}"),
+		s.Objects = append(s.Objects, tfstate.Object{
+			Mode: addrs.Managed, Address: a, Attributes: []byte(`{"tags":null,` + pairs[i+1] + "}"),
 		})
 	}
 	return FromState(s)

@@ -15,7 +15,9 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // Recovery finds the import IDs of the resources that a state has lost. It starts no provider.
@@ -39,7 +41,7 @@ const defaultRouteTable = "aws_default_route_table"
 
 // Find returns the instances that are in the configuration but not in the state, in the order of "state list". Other
 // blocks refer to the resources that it finds, so it evaluates the configuration until it finds no more, or ctx ends.
-func (r Recovery) Find(ctx context.Context, e *configuration.Evaluation, s *configuration.State, live Listing) []Import {
+func (r Recovery) Find(ctx context.Context, e *configuration.Evaluation, s *tfstate.State, live Listing) []Import {
 	known, inState := stateValues(s)
 	seen := func(_ *configuration.Resource, address string) map[string]cty.Value { return known[address] }
 	home := arn.ARN{Partition: r.Session.Partition, Region: r.Session.Region, AccountID: r.Session.Account}
@@ -51,7 +53,7 @@ func (r Recovery) Find(ctx context.Context, e *configuration.Evaluation, s *conf
 			if ctx.Err() != nil {
 				return nil
 			}
-			if i.Mode != configuration.Managed || !IsAWSType(i.Address.Type) || inState[i.String()] {
+			if i.Mode != addrs.Managed || !IsAWSType(i.Address.Type) || inState[i.String()] {
 				continue
 			}
 			found, resource := r.resolve(ctx, resolver, i)
@@ -64,7 +66,7 @@ func (r Recovery) Find(ctx context.Context, e *configuration.Evaluation, s *conf
 			continue
 		}
 		for _, u := range listing.Unsettled {
-			if u.Mode == configuration.Managed {
+			if u.Mode == addrs.Managed {
 				out = append(out, Import{Address: u.Block, Why: "only a plan can determine its instances; use -state-out"})
 			}
 		}
@@ -73,7 +75,7 @@ func (r Recovery) Find(ctx context.Context, e *configuration.Evaluation, s *conf
 }
 
 // stateValues returns the attributes of a state's instances, and the set of their addresses.
-func stateValues(s *configuration.State) (values map[string]map[string]cty.Value, inState map[string]bool) {
+func stateValues(s *tfstate.State) (values map[string]map[string]cty.Value, inState map[string]bool) {
 	values, inState = map[string]map[string]cty.Value{}, map[string]bool{}
 	for _, o := range s.Objects {
 		inState[o.String()] = true

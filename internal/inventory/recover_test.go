@@ -8,6 +8,8 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 )
 
@@ -17,7 +19,7 @@ func evaluate(t *testing.T, source string) *configuration.Evaluation {
 	if err := os.WriteFile(filepath.Join(dir, "main.tf"), []byte(source), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	var tool location.Tool
+	var tool tfcli.Tool
 	tree, diags := configuration.Load(dir, tool)
 	if diags.HasErrors() {
 		t.Fatal(diags)
@@ -46,7 +48,7 @@ resource "aws_cloudfront_function" "theirs" { name = "f" }
 			"DescribeRouteTables": {"<routeTableSet><item><vpcId>vpc-1</vpcId></item></routeTableSet>"},
 		})
 		r, got := Recovery{Owner: Owner{Estate: "shop", Location: location.Location{ID: "here"}}, Session: s, BeforeV6: beforeV6}, values{}
-		for _, i := range r.Find(t.Context(), e, &configuration.State{}, live) {
+		for _, i := range r.Find(t.Context(), e, &tfstate.State{}, live) {
 			got[i.Address] = i.ID
 		}
 		want := values{

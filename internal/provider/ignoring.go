@@ -9,6 +9,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/convert"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
 )
@@ -93,7 +94,7 @@ func (g *ignoring) candidates(typeName string, arguments map[string]string) (out
 	var unexpanded []candidate
 	tree.Root.Walk(func(m *configuration.Module) {
 		for _, r := range m.Resources {
-			if r.Mode == configuration.Managed && r.Type == typeName && len(r.Ignored) > 0 {
+			if r.Mode == addrs.Managed && r.Type == typeName && len(r.Ignored) > 0 {
 				unexpanded = append(unexpanded, candidate{block: r})
 			}
 		}
@@ -101,7 +102,7 @@ func (g *ignoring) candidates(typeName string, arguments map[string]string) (out
 	if len(unexpanded) == 0 {
 		return nil
 	}
-	for _, r := range configuration.Evaluate(tree, options).Candidates(configuration.Managed, typeName) {
+	for _, r := range configuration.Evaluate(tree, options).Candidates(addrs.Managed, typeName) {
 		c := candidate{block: r.Resource, known: map[string]string{}}
 		for name := range arguments {
 			if value, ok := stringArgument(r, name); ok {

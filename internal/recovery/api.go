@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // Options select what Run rebuilds.
@@ -12,7 +13,7 @@ type Options struct {
 	Dir string
 	// CLI is the path of tofu or terraform, and Tool tells which of them it is.
 	CLI  string
-	Tool location.Tool
+	Tool tfcli.Tool
 	// Variables are the CLI's -var=… and -var-file=… arguments, in order. A relative path starts at Dir.
 	Variables []string
 	// Workspace overrides the one that is selected in Dir.

@@ -11,7 +11,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // This file decides whether what the resolver finds may enter the state.
@@ -73,10 +73,10 @@ func (s *awsSession) findTaggable(ctx context.Context, i *instance, q discovery.
 func (s *awsSession) movedAddresses(ctx context.Context, q discovery.Query) map[string]markers.Address {
 	moves, _ := s.moves.get(q.Type+" "+q.Region, func() (map[string]markers.Address, error) {
 		listing, err := s.Source.List(ctx, q.Type, q.Region) // the lookup reports a failure
-		var tagged configuration.State
+		var tagged tfstate.State
 		for _, tags := range listing.Tags {
 			if live := markers.Observe(tags, false); live.Decoded {
-				tagged.Objects = append(tagged.Objects, configuration.StateObject{Address: live.Address})
+				tagged.Objects = append(tagged.Objects, tfstate.Object{Address: live.Address})
 			}
 		}
 		out := map[string]markers.Address{}

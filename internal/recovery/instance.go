@@ -14,6 +14,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // allTags is the attribute that includes the provider's default tags.
@@ -138,7 +139,7 @@ func (i *instance) leaveOut(p *problem) { i.entry, i.found, i.restored, i.proble
 func (i *instance) stateObject() stateObject {
 	f := maps.Clone(i.entry)
 	f.set("sensitive_attributes", encodePaths(i.Sensitive))
-	return stateObject{configuration.StateObject{Address: i.Address}, i.Provider, f}
+	return stateObject{tfstate.Object{Address: i.Address}, i.Provider, f}
 }
 
 // argument returns a configured value. For allTags it returns the provider's default tags.

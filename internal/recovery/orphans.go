@@ -16,6 +16,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // probeSuffix completes the name of either provider to one of its resource types.
@@ -153,7 +154,7 @@ func (r *run) newOrphanSearch() *orphanSearch {
 		s.declared[addressKey(p.Address)], s.providers[p.Address.Block().String()] = true, p.Provider
 	}
 	for _, o := range r.prior.objects {
-		s.bindings[stringAttributes(o.StateObject).GetString(ownership.BindingAttribute)] = true
+		s.bindings[stringAttributes(o.Object).GetString(ownership.BindingAttribute)] = true
 	}
 	for _, i := range r.planned {
 		if s.declared[addressKey(i.taggedAddress())] = true; i.found != nil {
@@ -201,7 +202,7 @@ func (s *orphanSearch) consider(area searchArea, name string, live markers.Obser
 		return
 	}
 	a := live.Address
-	moved := s.tree.Moved(&configuration.State{Objects: []configuration.StateObject{{Address: a}}}).Objects[0].Address
+	moved := s.tree.Moved(&tfstate.State{Objects: []tfstate.Object{{Address: a}}}).Objects[0].Address
 	provider := s.providers[a.Block().String()]
 	switch _, invalid := markers.Parse(a.String()); {
 	case s.declared[addressKey(a)], s.declared[addressKey(moved)]:

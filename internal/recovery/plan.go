@@ -10,6 +10,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // This file runs one plan against the scratch state, and tells whether another would show more.
@@ -117,9 +118,9 @@ func (r *run) updateInstances() {
 // movePrior applies the moved blocks to the prior state, and returns its addresses. Left pending, the move of a block
 // would be prevented by a recovered instance at its destination. A move to another type is left to the provider.
 func (r *run) movePrior() map[string]bool {
-	var before configuration.State
+	var before tfstate.State
 	for _, o := range r.prior.objects {
-		before.Objects = append(before.Objects, o.StateObject)
+		before.Objects = append(before.Objects, o.Object)
 	}
 	addresses := map[string]bool{}
 	for n, moved := range r.tree.Moved(&before).Objects {

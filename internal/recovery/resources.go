@@ -13,7 +13,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // This file recovers AWS resources, whichever provider manages them.
@@ -128,7 +129,7 @@ func keyOf(typeName string, value upstream.Object) resourceKey {
 }
 
 // stringAttributes returns a stored object, with null for all but its strings.
-func stringAttributes(o configuration.StateObject) upstream.Object {
+func stringAttributes(o tfstate.Object) upstream.Object {
 	var attributes map[string]any
 	_ = json.Unmarshal(o.Attributes, &attributes) // a state from before Terraform 0.12 has none
 	out := upstream.Object{}
@@ -143,8 +144,8 @@ func (r *run) updateClaims() {
 	r.claimsVersion++
 	r.claimed = map[resourceKey]bool{}
 	for _, o := range r.prior.objects {
-		if o.Mode == configuration.Managed {
-			r.claimed[keyOf(o.Address.Type, stringAttributes(o.StateObject))] = true
+		if o.Mode == addrs.Managed {
+			r.claimed[keyOf(o.Address.Type, stringAttributes(o.Object))] = true
 		}
 	}
 	for _, i := range r.instances {

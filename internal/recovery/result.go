@@ -17,8 +17,9 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // finish turns the settled scratch state into the result.
@@ -117,7 +118,7 @@ func (r *run) report() []Instance {
 		}
 	}
 	for _, o := range r.prior.objects {
-		if name := o.String(); o.Mode == configuration.Managed && !listed[name] {
+		if name := o.String(); o.Mode == addrs.Managed && !listed[name] {
 			listed[name], out = true, append(out, Instance{Address: name, Type: o.Address.Type, Outcome: Kept})
 		}
 	}
@@ -190,13 +191,13 @@ func (r *run) unreachedBlocks() (out []Instance) {
 		known[i.Address.Block().String()] = true
 	}
 	for _, i := range listing.Instances {
-		if i.Mode == configuration.Managed && !known[i.Address.String()] {
+		if i.Mode == addrs.Managed && !known[i.Address.String()] {
 			add(i.Address, i.Address.String())
 		}
 	}
 	for _, block := range listing.Unsettled {
-		if block.Mode == configuration.Managed && !known[block.Block] {
-			_, a, _ := configuration.ParseInstance(block.Block) // a module call has no type
+		if block.Mode == addrs.Managed && !known[block.Block] {
+			_, a, _ := addrs.ParseInstance(block.Block) // a module call has no type
 			add(a, block.Block)
 		}
 	}
@@ -230,10 +231,10 @@ func (r *run) finalState(ctx context.Context) (*state, error) {
 	}
 	s.CLIVersion, s.Outputs = r.last.prior.CLIVersion, r.last.prior.Outputs
 	s.Serial, s.Lineage = s.Serial+1, cmp.Or(s.Lineage, uuid.NewString())
-	s.objects = slices.DeleteFunc(s.objects, func(o stateObject) bool { return o.Mode == configuration.Data })
+	s.objects = slices.DeleteFunc(s.objects, func(o stateObject) bool { return o.Mode == addrs.Data })
 	evaluated := map[string]stateObject{}
 	for _, o := range r.last.prior.objects {
-		if o.Mode == configuration.Data {
+		if o.Mode == addrs.Data {
 			s.objects = append(s.objects, o)
 		} else if o.Deposed == "" {
 			evaluated[o.String()] = o
@@ -255,7 +256,7 @@ func (r *run) finalState(ctx context.Context) (*state, error) {
 
 // command returns the name of the CLI, for messages.
 func (r *run) command() string {
-	if r.Tool == location.Terraform {
+	if r.Tool == tfcli.Terraform {
 		return "terraform"
 	}
 	return "tofu"

@@ -13,7 +13,7 @@ import (
 	"syscall"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 const (
@@ -107,13 +107,13 @@ func newRun(o Options) (r *run, err error) {
 	return r, nil
 }
 
-func (r *run) variableOptions() (options []location.Option) {
+func (r *run) variableOptions() (options []tfcli.Option) {
 	for _, argument := range r.Variables {
 		name, value, _ := strings.Cut(strings.TrimLeft(argument, "-"), "=")
 		if name == "var-file" {
 			value = r.path(value)
 		}
-		options = append(options, location.Option{Name: name, Value: value})
+		options = append(options, tfcli.Option{Name: name, Value: value})
 	}
 	return options
 }
@@ -132,8 +132,8 @@ func (r *run) start(ctx context.Context, dir string) error {
 	if err != nil {
 		return err
 	}
-	s, data := scratch(dir), location.DataDir(r.Dir)
-	selected, err := location.Workspace(data)
+	s, data := scratch(dir), tfcli.DataDir(r.Dir)
+	selected, err := tfcli.Workspace(data)
 	if err != nil {
 		return err
 	}

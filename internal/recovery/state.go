@@ -11,7 +11,7 @@ import (
 	ctyjson "github.com/zclconf/go-cty/cty/json"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // state is a state file in format 4.
@@ -30,7 +30,7 @@ type stateHeader struct {
 
 // stateObject is the current or a deposed object of an instance.
 type stateObject struct {
-	configuration.StateObject
+	tfstate.Object
 	// provider is "" where OpenTofu records it for each instance, among the fields.
 	provider string
 	// fields are written as they are, so that those of other CLI versions survive.
@@ -58,7 +58,7 @@ type stateResource struct {
 
 // parseState reads a state file. An empty text is an empty state.
 func parseState(text []byte) (*state, error) {
-	parsed, err := configuration.ParseState(text)
+	parsed, err := tfstate.Parse(text)
 	if err != nil {
 		return nil, err
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
@@ -20,7 +21,7 @@ func (r *run) sourcesOf(u use) []configuration.Source {
 	if !ok {
 		sources = slices.DeleteFunc(r.references.Sources(u.instance.Address, u.argument), func(s configuration.Source) bool {
 			isInput := s.Attribute != "" && !slices.Contains(randomAttributes, s.Attribute)
-			return s.Resource.Mode != configuration.Managed || randomTypes[s.Resource.Type] != nil && isInput
+			return s.Resource.Mode != addrs.Managed || randomTypes[s.Resource.Type] != nil && isInput
 		})
 		r.sources[key] = sources
 	}

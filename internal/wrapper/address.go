@@ -7,7 +7,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/wrapper/addressing"
 )
 
@@ -55,7 +55,7 @@ func (p *planRequest) currentAddress() markers.Address {
 	}
 	previous, _ := markers.Parse(p.subject().Address) // zero if there is none
 	if previous = firstAddress(p.written, previous, markers.Observe(p.private.Seen, false).Address); previous.IsZero() {
-		return addressing.Only(p.locator.Match(configuration.Managed, typeName, p.config, true))
+		return addressing.Only(p.locator.Match(addrs.Managed, typeName, p.config, true))
 	}
 	return p.locator.AfterMoves(typeName, p.config, previous)
 }
@@ -78,7 +78,7 @@ func (p *planRequest) possibleAddresses(address markers.Address) []markers.Addre
 		return []markers.Address{address}
 	}
 	var out []markers.Address
-	for _, instance := range p.locator.Match(configuration.Managed, p.in.TypeName, p.config, true) {
+	for _, instance := range p.locator.Match(addrs.Managed, p.in.TypeName, p.config, true) {
 		out = append(out, instance.Address)
 	}
 	return out

@@ -10,14 +10,15 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // cliState has the instances in the order of their creation.
-type cliState []configuration.StateObject
+type cliState []tfstate.Object
 
 func (s cliState) index(a markers.Address, deposed string) int {
-	return slices.IndexFunc(s, func(o configuration.StateObject) bool {
+	return slices.IndexFunc(s, func(o tfstate.Object) bool {
 		return o.Address.Type == a.Type && o.Deposed == deposed && o.Address.String() == a.String()
 	})
 }
@@ -50,7 +51,7 @@ func (p *cliPhase) load(c *cliChange) {
 func (p *cliPhase) store(c *cliChange, value cty.Value, private []byte) {
 	at := p.state.index(c.address, c.deposed)
 	if at < 0 {
-		at, p.state = len(p.state), append(p.state, configuration.StateObject{Address: c.address})
+		at, p.state = len(p.state), append(p.state, tfstate.Object{Address: c.address})
 	}
 	switch {
 	case value.IsNull():
@@ -107,7 +108,7 @@ func (p *cliPhase) planAll(blocks []*cliBlock) (changes []*cliChange) {
 		for _, c := range b.instances() {
 			declared[c.address.String()] = true
 			ok := !anyOf(p.failed, b.references) && (p.dir.targets == nil || slices.Contains(p.dir.targets, name))
-			if b.Mode == configuration.Data {
+			if b.Mode == addrs.Data {
 				ok = ok && p.readData(c, anyOf(changing, b.references))
 			} else {
 				ok = ok && p.refresh(c) && p.planInstance(c, p.dir.replaceAll || anyOf(changing, b.triggers))

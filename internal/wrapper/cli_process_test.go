@@ -21,6 +21,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // The cli_ files are a model of Terraform. It handles one root module with one provider configuration, and visits one
@@ -40,7 +42,7 @@ type cliBlock struct {
 }
 
 func loadCLIConfig(source string) (*cliConfig, hcl.Diagnostics) {
-	tree, diags := configuration.LoadSnapshot(".", location.Terraform, fstest.MapFS{
+	tree, diags := configuration.LoadSnapshot(".", tfcli.Terraform, fstest.MapFS{
 		"modules.json": {Data: []byte(`[{"Key":"","Dir":"."}]`)}, "m-/main.tf": {Data: []byte(source)},
 	})
 	if diags.HasErrors() {
@@ -99,11 +101,11 @@ func (c *cliCommand) Configuration() (*configuration.Tree, configuration.Options
 	return c.tree, configuration.Options{Values: configuration.KnownValues(c.tree, variables)}, c.configErr
 }
 
-func (c *cliCommand) State() (*configuration.State, error) {
+func (c *cliCommand) State() (*tfstate.State, error) {
 	if c.stateErr != nil {
 		return nil, c.stateErr
 	}
-	return &configuration.State{Objects: c.prior, Serial: c.serial}, nil
+	return &tfstate.State{Objects: c.prior, Serial: c.serial}, nil
 }
 
 func (c *cliCommand) Changes() ([]runstate.Change, error) { return c.changes, nil }

@@ -13,9 +13,11 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/handoff"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // workdir is a root module with its state. Tests change its fields between commands.
@@ -99,7 +101,7 @@ func (d *workdir) live(address string) *fakeResource {
 }
 
 func (d *workdir) newPlace() location.Location {
-	p := location.Location{ID: d.location, Tool: location.Terraform, Test: d.test, Targeted: d.targets != nil, Memory: location.NewLocalMemory(d.dataDir)}
+	p := location.Location{ID: d.location, Tool: tfcli.Terraform, Test: d.test, Targeted: d.targets != nil, Memory: handoff.NewLocalMemory(d.dataDir)}
 	if d.editPlace != nil {
 		d.editPlace(&p)
 	}
@@ -119,7 +121,7 @@ func (d *workdir) start() *cliPhase {
 	return d.startPhase(&cliCommand{
 		cliConfig: d.loaded, here: d.newPlace(), variables: d.variables, stateErr: d.stateErr,
 		configErr: d.configErr, misread: d.misread, serial: d.serial,
-		prior: d.loaded.tree.Moved(&configuration.State{Objects: d.state}).Objects,
+		prior: d.loaded.tree.Moved(&tfstate.State{Objects: d.state}).Objects,
 	}, &cliResult{t: d.t})
 }
 

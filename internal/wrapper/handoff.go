@@ -10,7 +10,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/handoff"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
 )
 
@@ -31,7 +31,7 @@ const (
 )
 
 type facts struct {
-	memory *location.Memory
+	memory *handoff.Memory
 	local  sync.Map
 }
 

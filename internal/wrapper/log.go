@@ -9,7 +9,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/wrapper/addressing"
 )
 
@@ -59,7 +59,7 @@ func (c *createRequest) logOutcome(result outcome) {
 func (c *createRequest) logSubject() diagnostics.Subject {
 	address := c.address
 	if !c.taggable && c.env.log.IsDebug() {
-		address = addressing.Only(c.locator.Match(configuration.Managed, c.typeName, c.config, false))
+		address = addressing.Only(c.locator.Match(addrs.Managed, c.typeName, c.config, false))
 	}
 	return diagnostics.Subject{Type: c.typeName, Address: address.String()}
 }

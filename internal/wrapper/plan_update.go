@@ -9,7 +9,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
 // planUpdate completes the upstream plan of an update, a replacement or no change.
@@ -59,7 +59,7 @@ func (p *planRequest) planUpdate(
 	case check.OnUpdate() != markers.Reject:
 		p.report(&out.Diagnostics, p.planTags(about, address, planned, updates)...)
 	}
-	p.locator.Record(configuration.Managed, typeName, address.String(), planned)
+	p.locator.Record(addrs.Managed, typeName, address.String(), planned)
 	return p.respond(out, planned), nil
 }
 

@@ -16,7 +16,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 var seedCount = flag.Int("seeds", 200, "the number of sequences that TestRandomSequences runs")
@@ -147,7 +147,7 @@ func (s *sequence) disturb() {
 // predatesProtection reports whether a state has a resource without its binding. The guarantees do not cover restoring
 // one: it cannot be told from the latest state after `mark -write`.
 func predatesProtection(state cliState) bool {
-	return slices.ContainsFunc(state, func(o configuration.StateObject) bool {
+	return slices.ContainsFunc(state, func(o tfstate.Object) bool {
 		return strings.Contains(string(o.Attributes), `"tofu_binding":null`)
 	})
 }
@@ -248,7 +248,7 @@ func (s *sequence) bareTwin() *workdir {
 		}
 		stored := maps.Clone(r.attributes)
 		maps.DeleteFunc(stored, func(_, value string) bool { return value == "" })
-		twin.state = append(twin.state, configuration.StateObject{Address: address, Attributes: must(json.Marshal(stored))})
+		twin.state = append(twin.state, tfstate.Object{Address: address, Attributes: must(json.Marshal(stored))})
 	}
 	return &twin
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
 // applyRequest is one ApplyResourceChange.
@@ -177,7 +177,7 @@ func (a *applyRequest) respond(out *tfplugin5.ApplyResourceChange_Response) *tfp
 		if a.prior == nil {
 			n.Unwritten, n.Reported = n.Binding != "" && len(n.Seen) == 0, n.Binding == "" && a.Estate != ""
 		}
-		a.locator.Record(configuration.Managed, typeName, a.address.String(), value)
+		a.locator.Record(addrs.Managed, typeName, a.address.String(), value)
 		a.recordParent(typeName, value, n.Seen,
 			parent{ours: true, fresh: a.prior == nil && n.Adopt == "", adopted: n.Adopt != ""})
 		value.Merge(a.added)

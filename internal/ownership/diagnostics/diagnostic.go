@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // Diagnostic is an error or a warning.
@@ -36,7 +36,7 @@ const (
 // Error returns an error. Empty paragraphs are left out.
 func Error(summary string, paragraphs ...string) *Diagnostic {
 	paragraphs = slices.DeleteFunc(slices.Clone(paragraphs), func(p string) bool { return p == "" })
-	return &Diagnostic{Summary: summary, Detail: forCLI(strings.Join(paragraphs, "\n\n"), location.RunningTool())}
+	return &Diagnostic{Summary: summary, Detail: forCLI(strings.Join(paragraphs, "\n\n"), tfcli.RunningTool())}
 }
 
 // Warning returns a warning. Empty paragraphs are left out.
@@ -65,8 +65,8 @@ func (d Diagnostic) in(g Group) *Diagnostic {
 var tofuCommand = regexp.MustCompile(`(?m)^(  +(?:env -u \S+ |\w+=(?:'[^']*'|\S)* )*)tofu( [a-z-])`)
 
 // forCLI rewrites the commands in a detail for a CLI.
-func forCLI(detail string, tool location.Tool) string {
-	if tool != location.Terraform {
+func forCLI(detail string, tool tfcli.Tool) string {
+	if tool != tfcli.Terraform {
 		return detail
 	}
 	return tofuCommand.ReplaceAllString(detail, "${1}terraform${2}")

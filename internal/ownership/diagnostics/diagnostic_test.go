@@ -12,7 +12,7 @@ import (
 
 	shellwords "github.com/mattn/go-shellwords"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 func TestCommandsNameTheRunningCLI(t *testing.T) {
@@ -24,7 +24,7 @@ func TestCommandsNameTheRunningCLI(t *testing.T) {
   CLI state pull | terraform-provider-estate mark -estate tofu -write
   tofu_address = "aws_vpc.tofu"
   - tofu in eu-west-1`
-	for tool, name := range map[location.Tool]string{location.OpenTofu: "tofu", location.Terraform: "terraform"} {
+	for tool, name := range map[tfcli.Tool]string{tfcli.OpenTofu: "tofu", tfcli.Terraform: "terraform"} {
 		if got := forCLI(strings.ReplaceAll(detail, "CLI", "tofu"), tool); got != strings.ReplaceAll(detail, "CLI", name) {
 			t.Errorf("for %s:\n%s", name, got)
 		}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
 // This file extends the fence to untaggable resources. If this state contains their parent, and the parent is tagged
@@ -44,7 +44,7 @@ func (w *Walk) readBindings() map[string][]stateBinding {
 			Binding string `json:"tofu_binding"`
 		}
 		typeName, native := strings.CutPrefix(o.Address.Type, ourPrefix)
-		if native && o.Mode == configuration.Managed && json.Unmarshal(o.Attributes, &is) == nil && is.Binding != "" {
+		if native && o.Mode == addrs.Managed && json.Unmarshal(o.Attributes, &is) == nil && is.Binding != "" {
 			key := parentKey(typeName, is.ID)
 			out[key] = append(out[key], stateBinding{o.String(), strings.TrimPrefix(is.Binding, unwritten), is.ARN})
 		}

@@ -6,25 +6,25 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/handoff"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 type fakeRun struct {
-	state   configuration.State
+	state   tfstate.State
 	changes []runstate.Change
 	err     error
 }
 
-func (r *fakeRun) State() (*configuration.State, error) { return &r.state, r.err }
-func (r *fakeRun) Changes() ([]runstate.Change, error)  { return r.changes, r.err }
+func (r *fakeRun) State() (*tfstate.State, error)      { return &r.state, r.err }
+func (r *fakeRun) Changes() ([]runstate.Change, error) { return r.changes, r.err }
 
 // beginCommand lets the provider read the state as it is now.
 func (c *core) beginCommand() *fakeRun {
 	r := &fakeRun{}
 	for address, e := range c.entries {
-		r.state.Objects = append(r.state.Objects, configuration.StateObject{
+		r.state.Objects = append(r.state.Objects, tfstate.Object{
 			Address: sure(markers.Parse(address)), Attributes: sure(json.Marshal(jsonOf(c.t, e.current.value))),
 		})
 	}
@@ -67,7 +67,7 @@ func TestChildrenOfAFencedParent(t *testing.T) {
 		w, c := outdated(t)
 		c.beginCommand().err = errors.New("locked")
 		c.remove(atJ)
-		c.provider.Place.Memory = location.NewLocalMemory(t.TempDir())
+		c.provider.Place.Memory = handoff.NewLocalMemory(t.TempDir())
 		p := c.plan()
 		c.provider.Place.Memory = c.provider.Place.Memory.Fork()
 		c.apply(p).wantWarning(t, "NOT destroyed", "g:j")

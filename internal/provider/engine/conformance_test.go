@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/handoff"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/conformance"
 )
 
@@ -78,7 +78,7 @@ func (d nativeDriver) command(c conformance.Config, s conformance.State, run fun
 	}
 	d.refresh, d.backwards = !c.NoRefresh, len(c.Blocks) == 0 // the parent's type sorts before the child's
 	d.provider.Place = c.Location
-	d.provider.Place.Memory = location.NewLocalMemory(d.t.TempDir())
+	d.provider.Place.Memory = handoff.NewLocalMemory(d.t.TempDir())
 	d.beginCommand()
 	d.world.forget()
 	defer d.world.lag.EndCommand()

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
 // An untaggable resource with a generated name, such as an inline policy, is recognized by its values alone. If they
@@ -27,7 +27,7 @@ func (w *Walk) readManaged() map[string]bool {
 	out := map[string]bool{}
 	for _, o := range state.Objects {
 		var attributes struct{ ID string }
-		if o.Mode == configuration.Managed && json.Unmarshal(o.Attributes, &attributes) == nil {
+		if o.Mode == addrs.Managed && json.Unmarshal(o.Attributes, &attributes) == nil {
 			_, typeName, _ := strings.Cut(o.Address.Type, "_")
 			out[parentKey(typeName, attributes.ID)] = true
 		}

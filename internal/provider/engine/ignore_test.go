@@ -6,14 +6,15 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/handoff"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // ignore gives every block this ignore_changes.
 func (c *core) ignore(list string) {
 	dir := c.t.TempDir()
 	err := os.WriteFile(filepath.Join(dir, "main.tf"), []byte("resource a b {\nlifecycle { ignore_changes = "+list+" }\n}"), 0o600)
-	tree, diags := configuration.Load(dir, location.OpenTofu)
+	tree, diags := configuration.Load(dir, tfcli.OpenTofu)
 	if err != nil || diags.HasErrors() {
 		c.t.Fatal(err, diags)
 	}
@@ -93,7 +94,7 @@ func TestReplacementDoesNotIgnoreChanges(t *testing.T) {
 	c.config[atA]["size"], c.cbd[atA] = 99, true
 	c.taint(atA)
 	c.ignore("[size]")
-	c.provider.Place.Memory = location.NewLocalMemory(t.TempDir())
+	c.provider.Place.Memory = handoff.NewLocalMemory(t.TempDir())
 	p := c.plan()
 	c.provider.Place.Memory = c.provider.Place.Memory.Fork()
 	if c.apply(p).wantNone(t); c.id(atA) == id {

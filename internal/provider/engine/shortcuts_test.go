@@ -3,7 +3,7 @@ package engine
 import (
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/handoff"
 )
 
 // exclusiveGadgets configures a widget that is applied first, and a gadget whose create rejects a name in use.
@@ -20,7 +20,7 @@ func exclusiveGadgets(t *testing.T) (*world, *core) {
 
 // planWithNotes plans for an apply in the same command.
 func (c *core) planWithNotes() *plan {
-	c.provider.Place.Memory = location.NewLocalMemory(c.t.TempDir())
+	c.provider.Place.Memory = handoff.NewLocalMemory(c.t.TempDir())
 	p := c.plan()
 	c.provider.Place.Memory = c.provider.Place.Memory.Fork()
 	c.world.forget()
@@ -88,7 +88,7 @@ func TestAdoptionsWithoutThePlansNotes(t *testing.T) {
 		w.addGadget("g", marked(atG, aBinding))
 		p := c.planWithNotes()
 		if lost {
-			c.provider.Place.Memory = location.NewLocalMemory(t.TempDir())
+			c.provider.Place.Memory = handoff.NewLocalMemory(t.TempDir())
 		}
 		c.apply(p).wantNone(t)
 		w.wantNever("gadget.Create")

@@ -10,7 +10,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/handoff"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/conformance"
 )
 
@@ -119,7 +119,7 @@ func TestStaleReadInAnotherProcessDeletesNothing(t *testing.T) {
 	for _, later := range []bool{false, true} {
 		withClock(t, func(t *testing.T, w *world, c *core, id string) {
 			old, deposed := w.thing("widget", id).tags, c.current(atA)
-			c.provider.Place.Memory = location.NewLocalMemory(t.TempDir())
+			c.provider.Place.Memory = handoff.NewLocalMemory(t.TempDir())
 			c.force[atA], c.cbd[atA] = true, true
 			c.mustApply()
 			if c.provider.Place.Memory = c.provider.Place.Memory.Fork(); later {
@@ -154,7 +154,7 @@ func TestEarlierBindingIsReadAgain(t *testing.T) {
 func TestLaterWriteOfAnotherStateOutranksOurs(t *testing.T) {
 	withClock(t, func(t *testing.T, w *world, c *core, id string) {
 		c.lose(atA)
-		c.provider.Place.Memory = location.NewLocalMemory(t.TempDir())
+		c.provider.Place.Memory = handoff.NewLocalMemory(t.TempDir())
 		c.mustApply()
 		c.provider.Place.Memory = c.provider.Place.Memory.Fork()
 		time.Sleep(time.Second)

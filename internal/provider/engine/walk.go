@@ -14,6 +14,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // Configuration is what Configure hands to the resources.
@@ -62,7 +63,7 @@ func (c *Configuration) SetOwnership(arguments ownership.Arguments, getenv func(
 
 // Run is the part of runstate.Run that the engine uses.
 type Run interface {
-	State() (*configuration.State, error)
+	State() (*tfstate.State, error)
 	Changes() ([]runstate.Change, error)
 }
 

@@ -11,12 +11,13 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // Compare checks a recovery against the real state, to which pending moved blocks must have been applied.
-func Compare(state *configuration.State, recovered *recovery.Result) (*Report, error) {
-	rebuilt, err := configuration.ParseState(recovered.State)
+func Compare(state *tfstate.State, recovered *recovery.Result) (*Report, error) {
+	rebuilt, err := tfstate.Parse(recovered.State)
 	if err != nil {
 		return nil, fmt.Errorf("reading the recovered state: %w", err)
 	}
@@ -51,19 +52,19 @@ type comparison struct {
 	results         map[string]recovery.Instance
 }
 
-func isCurrent(o configuration.StateObject) bool {
-	return o.Mode == configuration.Managed && o.Deposed == ""
+func isCurrent(o tfstate.Object) bool {
+	return o.Mode == addrs.Managed && o.Deposed == ""
 }
 
 // canonical returns an address with its keys quoted as package configuration does.
 func canonical(address string) string {
-	if mode, a, err := configuration.ParseInstance(address); err == nil {
-		return configuration.StateObject{Mode: mode, Address: a}.String()
+	if mode, a, err := addrs.ParseInstance(address); err == nil {
+		return tfstate.Object{Mode: mode, Address: a}.String()
 	}
 	return address
 }
 
-func decodeInstances(s *configuration.State) (map[string]attributes, error) {
+func decodeInstances(s *tfstate.State) (map[string]attributes, error) {
 	out := map[string]attributes{}
 	for _, o := range s.Objects {
 		if !isCurrent(o) {
@@ -80,7 +81,7 @@ func decodeInstances(s *configuration.State) (map[string]attributes, error) {
 	return out, nil
 }
 
-func (c comparison) judge(o configuration.StateObject) Instance {
+func (c comparison) judge(o tfstate.Object) Instance {
 	i := Instance{Instance: c.resultFor(o), address: o.Address}
 	i.Address, i.Type, i.ID = o.String(), o.Address.Type, ""
 	want, inAWS := c.actual[i.Address], inventory.IsAWSType(i.Type)
@@ -111,7 +112,7 @@ func (c comparison) judge(o configuration.StateObject) Instance {
 }
 
 // resultFor returns what the recovery reported for an instance, or for a block around it that could not be expanded.
-func (c comparison) resultFor(o configuration.StateObject) recovery.Instance {
+func (c comparison) resultFor(o tfstate.Object) recovery.Instance {
 	if result, ok := c.results[o.String()]; ok {
 		return result
 	}
@@ -141,7 +142,7 @@ func enclosingBlocks(a markers.Address) []string {
 }
 
 // addWarnings reports what the comparison of current instances does not cover.
-func (c comparison) addWarnings(r *Report, state *configuration.State) {
+func (c comparison) addWarnings(r *Report, state *tfstate.State) {
 	var deposed, tainted, updated, unapplied []string
 	known := map[string]bool{}
 	for _, o := range state.Objects {

@@ -11,7 +11,8 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // entry is an instance with its attributes in both states. It is absent from a state if they are "".
@@ -56,18 +57,18 @@ func must[T any](value T, err error) T {
 	return value
 }
 
-func compareEntries(t *testing.T) (*Report, *configuration.State) {
+func compareEntries(t *testing.T) (*Report, *tfstate.State) {
 	t.Helper()
-	state, recovery := &configuration.State{}, &recovery.Result{}
+	state, recovery := &tfstate.State{}, &recovery.Result{}
 	var resources []string
 	for _, e := range entries {
-		mode, a, err := configuration.ParseInstance(e.address)
+		mode, a, err := addrs.ParseInstance(e.address)
 		if err != nil {
 			t.Fatal(err)
 		}
 		if e.actual != "" {
 			values := must(json.Marshal(parseAttributes(e.actual)))
-			state.Objects = append(state.Objects, configuration.StateObject{Mode: mode, Address: a, Attributes: values})
+			state.Objects = append(state.Objects, tfstate.Object{Mode: mode, Address: a, Attributes: values})
 		}
 		if e.rebuilt != "" {
 			resources = append(resources, fmt.Sprintf(`{"mode":"managed","type":%q,"name":%q,"instances":[{"attributes":%s}]}`,
@@ -181,12 +182,12 @@ func TestAdviseOverridesAsLittleAsPossible(t *testing.T) {
 
 func TestRotatedSecretGetsAFixThatApplies(t *testing.T) {
 	const address = "aws_secretsmanager_secret_version.v"
-	mode, a, _ := configuration.ParseInstance(address)
+	mode, a, _ := addrs.ParseInstance(address)
 	for rebuilt, rotated := range map[string]bool{"secret_id=s id=s|2": true, "secret_id=t id=t|1": false} {
 		i := comparison{
 			actual:  map[string]attributes{address: parseAttributes("secret_id=s id=s|1")},
 			rebuilt: map[string]attributes{address: parseAttributes(rebuilt)},
-		}.judge(configuration.StateObject{Mode: mode, Address: a})
+		}.judge(tfstate.Object{Mode: mode, Address: a})
 		fixes := Advisor{}.otherFixes(i, inventory.StateResource{}, false)
 		if i.Outcome != Wrong || strings.Contains(fixes[0].Text, "ignore_changes") != rotated {
 			t.Errorf("%s: %s, %+v", rebuilt, i.Outcome, fixes)

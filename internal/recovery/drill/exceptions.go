@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
 // ExceptionsFile is the default name of the exceptions file, in the root module's directory.
@@ -56,7 +56,7 @@ func parsePattern(pattern string) func(Instance) bool {
 	if target, err := markers.ParseTarget(pattern); err == nil {
 		return func(i Instance) bool { return target.Covers(i.address) }
 	}
-	if _, _, err := configuration.ParseInstance(pattern); err == nil { // with a key that tags cannot store
+	if _, _, err := addrs.ParseInstance(pattern); err == nil { // with a key that tags cannot store
 		address := canonical(pattern)
 		return func(i Instance) bool { return i.Address == address }
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // Locked is the outcome of an instance whose resource this state cannot update, if nothing else fails the drill for it.
@@ -20,7 +20,7 @@ const UpdateRejected recovery.Cause = "update_rejected"
 
 // recoveredTags returns the ownership tags that the recovery has read from the resources of the real state, by address.
 // It used the credentials of the provider blocks, which may reach accounts that the environment's do not.
-func (r *Report) recoveredTags(rebuilt *configuration.State) map[string]map[string]string {
+func (r *Report) recoveredTags(rebuilt *tfstate.State) map[string]map[string]string {
 	seen := map[string]map[string]string{}
 	for _, h := range inventory.FromState(rebuilt) {
 		seen[h.Address.String()] = h.SeenTags()

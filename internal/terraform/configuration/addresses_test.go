@@ -10,14 +10,16 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 func (x tree) addresses(t *testing.T, dir string) []string {
 	t.Helper()
 	var out []string
 	for _, r := range x.evaluated(t, dir).List().Instances {
-		if r.Mode != configuration.Ephemeral {
+		if r.Mode != addrs.Ephemeral {
 			out = append(out, r.String())
 		}
 	}
@@ -134,7 +136,7 @@ const stateText = `{"version": 4, "resources": [
 
 // TestParseState reads all that plans need, and says what a file is that is no state.
 func TestParseState(t *testing.T) {
-	s, err := configuration.ParseState([]byte(stateText))
+	s, err := tfstate.Parse([]byte(stateText))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -154,7 +156,7 @@ func TestParseState(t *testing.T) {
 		`{"version": 4, "resources": [{"module": "module.a.t.b", "mode": "managed", "type": "t", "name": "a", "instances": [{}]}]}`: "that is no address",
 		`{"version": 4, "resources": [{"mode": "managed", "type": "t", "name": "a", "instances": [{"index_key": 1.5}]}]}`:           "the key 1.5",
 	} {
-		if _, err := configuration.ParseState([]byte(text)); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := tfstate.Parse([]byte(text)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v; want something about %q", text, err, want)
 		}
 	}

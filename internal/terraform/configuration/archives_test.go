@@ -13,7 +13,7 @@ import (
 	"golang.org/x/tools/txtar"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/clis"
 )
 
@@ -23,7 +23,7 @@ type tree struct {
 	name, comment string
 	files         map[string]string
 	// tool is the one whose rules hold.
-	tool location.Tool
+	tool tfcli.Tool
 }
 
 func trees(t *testing.T, dir string) []tree {
@@ -38,7 +38,7 @@ func trees(t *testing.T, dir string) []tree {
 		if err != nil {
 			t.Fatal(err)
 		}
-		x := tree{strings.TrimSuffix(filepath.Base(file), ".txtar"), string(archive.Comment), map[string]string{}, location.OpenTofu}
+		x := tree{strings.TrimSuffix(filepath.Base(file), ".txtar"), string(archive.Comment), map[string]string{}, tfcli.OpenTofu}
 		for _, f := range archive.Files {
 			x.files[f.Name] = string(f.Data)
 		}
@@ -82,13 +82,13 @@ func (x tree) write(t *testing.T, dir, from string) string {
 
 // options reads the values that the archive gives.
 func (x tree) options(loaded *configuration.Tree, dir string) (configuration.Options, error) {
-	var given []location.Option
+	var given []tfcli.Option
 	for _, a := range x.lines("arguments") {
 		name, text, _ := strings.Cut(strings.TrimPrefix(a, "-"), "=")
 		if name == "var-file" {
 			text = filepath.Join(dir, text)
 		}
-		given = append(given, location.Option{Name: name, Value: text})
+		given = append(given, tfcli.Option{Name: name, Value: text})
 	}
 	values, diags := configuration.ReadValues(loaded, x.lines("environment"), given)
 	o := configuration.Options{Values: values}

@@ -10,6 +10,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 )
 
@@ -106,7 +107,7 @@ func (d *draft) repeat() Repeat {
 func (r *reader) resource(d *draft) *Resource {
 	res := &Resource{Type: d.Labels[0], Name: d.Labels[1], Blocks: d.blocks, Range: d.DefRange, ProviderExpr: d.take("provider"), Preconditions: d.conditions}
 	if d.Type != "resource" {
-		res.Mode = Mode(d.Type)
+		res.Mode = addrs.Mode(d.Type)
 	}
 	res.Repeat, res.inCheck = d.repeat(), d.inCheck
 	res.CreatesFirst = r.flag(d.rules, "create_before_destroy")
@@ -141,7 +142,7 @@ func (r *reader) terraform(d *draft) {
 }
 
 // address reads an argument that is an address and no expression; nil where it is none.
-func (r *reader) address(d *draft, name string) []Step {
+func (r *reader) address(d *draft, name string) []addrs.Step {
 	if d.Args[name] == nil {
 		return nil
 	}
@@ -149,7 +150,7 @@ func (r *reader) address(d *draft, name string) []Step {
 	if r.add(diags); diags.HasErrors() {
 		return nil
 	}
-	out, wrong := Parse(t)
+	out, wrong := addrs.Parse(t)
 	if wrong != nil {
 		r.add(hcl.Diagnostics{wrong})
 	}
@@ -160,7 +161,7 @@ func (r *reader) moved(d *draft) {
 	from, to := r.address(d, "from"), r.address(d, "to")
 	switch {
 	case from == nil || to == nil:
-	case IsModule(from) != IsModule(to):
+	case addrs.IsModule(from) != addrs.IsModule(to):
 		r.add(hcl.Diagnostics{failure(`Invalid "moved" addresses`, `Either both "from" and "to" are modules, or both are resources.`, &d.DefRange)})
 	default:
 		r.m.Moves = append(r.m.Moves, &Move{from: from, to: to, Range: d.DefRange})
@@ -169,7 +170,7 @@ func (r *reader) moved(d *draft) {
 
 func (r *reader) removed(d *draft) {
 	from := r.address(d, "from")
-	if slices.ContainsFunc(from, func(s Step) bool { return s.Key != noKey && s.Key != AllKeys }) {
+	if slices.ContainsFunc(from, func(s addrs.Step) bool { return s.Key != noKey && s.Key != addrs.AllKeys }) {
 		r.add(hcl.Diagnostics{failure("Address with keys is not allowed", "A removed block names a whole module or resource, without the key of one instance.", &d.DefRange)})
 	} else if from != nil {
 		r.m.Removals = append(r.m.Removals, &Removal{from: from, destroy: r.flag(d.rules, "destroy"), isSet: d.rules["destroy"] != nil, at: d.DefRange})

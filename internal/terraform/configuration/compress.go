@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
 // This file makes few moved blocks of many moves of single objects.
@@ -32,7 +33,7 @@ type ProposedMove struct {
 func (p *proposer) moves() []*statement {
 	var moves []*statement
 	isMoved := func(x *party) bool {
-		return slices.ContainsFunc(moves, func(s *statement) bool { return HasPrefix(x.at, s.from) })
+		return slices.ContainsFunc(moves, func(s *statement) bool { return addrs.HasPrefix(x.at, s.from) })
 	}
 	for _, x := range p.gone {
 		if x.partner == nil || isMoved(x) {
@@ -47,7 +48,7 @@ func (p *proposer) moves() []*statement {
 		from, to := x.at, x.partner.at
 		if from[len(from)-1].Key == noKey && to[len(to)-1].Key == noKey {
 			// Without keys the block would name both resources as a whole. A key on the way says that one instance is meant.
-			between := WithKey(to, markers.Index{Kind: markers.KeyIndex, Key: "moved"})
+			between := addrs.WithKey(to, markers.Index{Kind: markers.KeyIndex, Key: "moved"})
 			moves = append(moves, p.move(from, between))
 			from = between
 		}
@@ -55,8 +56,8 @@ func (p *proposer) moves() []*statement {
 	}
 	// A block that names a resource keeps the tools from the moves that they imply there.
 	for _, h := range p.stays {
-		block := WithKey(h.steps, AllKeys)
-		if h.implied && slices.ContainsFunc(moves, func(s *statement) bool { return HasPrefix(s.from, block) || HasPrefix(s.to, block) }) {
+		block := addrs.WithKey(h.steps, addrs.AllKeys)
+		if h.implied && slices.ContainsFunc(moves, func(s *statement) bool { return addrs.HasPrefix(s.from, block) || addrs.HasPrefix(s.to, block) }) {
 			moves = append(moves, p.move(h.origin, h.steps))
 		}
 	}
@@ -66,7 +67,7 @@ func (p *proposer) moves() []*statement {
 // throughModules rewrites the moves out of a renamed module instance as one move of the module, and moves within it.
 func (p *proposer) throughModules(moves []*statement) []*statement {
 	var out []*statement
-	renamed := map[Step]bool{}
+	renamed := map[addrs.Step]bool{}
 	for _, s := range moves {
 		from, to := s.from[:1], s.to[:1]
 		if _, seen := renamed[from[0]]; !seen {
@@ -85,9 +86,9 @@ func (p *proposer) throughModules(moves []*statement) []*statement {
 }
 
 // isRenamed reports whether everything in one module instance moves to another, and nothing else does.
-func (p *proposer) isRenamed(from, to []Step) bool {
+func (p *proposer) isRenamed(from, to []addrs.Step) bool {
 	return !p.after.root.declares(from) && !slices.ContainsFunc(p.gone, func(x *party) bool {
-		return HasPrefix(x.at, from) != (x.partner != nil && HasPrefix(x.partner.at, to))
+		return addrs.HasPrefix(x.at, from) != (x.partner != nil && addrs.HasPrefix(x.partner.at, to))
 	})
 }
 
@@ -98,12 +99,12 @@ func countBlocks(files []ProposedFile) (n int) {
 	return n
 }
 
-func (p *proposer) move(from, to []Step) *statement {
+func (p *proposer) move(from, to []addrs.Step) *statement {
 	return &statement{module: p.after.tree.Root, from: from, to: to}
 }
 
 // ways are the moves of more than one instance that bring an address to another one, those of the most first.
-func (p *proposer) ways(from, to []Step) []*statement {
+func (p *proposer) ways(from, to []addrs.Step) []*statement {
 	var out []*statement
 	for n := 0; ; n++ {
 		from, to := from[:len(from)-n], to[:len(to)-n]
@@ -112,7 +113,7 @@ func (p *proposer) ways(from, to []Step) []*statement {
 			out = append(out, p.move(from, to))
 		}
 		if a.Key == b.Key {
-			out = append(out, p.move(WithKey(from, AllKeys), WithKey(to, AllKeys)))
+			out = append(out, p.move(addrs.WithKey(from, addrs.AllKeys), addrs.WithKey(to, addrs.AllKeys)))
 		}
 		if a != b || len(from) == 1 || len(to) == 1 {
 			slices.Reverse(out)
@@ -124,12 +125,12 @@ func (p *proposer) ways(from, to []Step) []*statement {
 // holds tells whether all that begins with one end of a move has to go to the other, and nothing is there, has moved there or stays declared.
 func (p *proposer) holds(s *statement, isMoved func(*party) bool) bool {
 	return !p.after.root.declares(s.from) &&
-		!slices.ContainsFunc(p.stays, func(h *held) bool { return HasPrefix(h.steps, s.from) || HasPrefix(h.steps, s.to) }) &&
+		!slices.ContainsFunc(p.stays, func(h *held) bool { return addrs.HasPrefix(h.steps, s.from) || addrs.HasPrefix(h.steps, s.to) }) &&
 		!slices.ContainsFunc(p.gone, func(x *party) bool {
 			if to, ok := s.apply(x.at); ok {
-				return x.partner == nil || Format(to) != x.partner.String()
+				return x.partner == nil || addrs.Format(to) != x.partner.String()
 			}
-			return x.partner != nil && HasPrefix(x.partner.at, s.to) && isMoved(x)
+			return x.partner != nil && addrs.HasPrefix(x.partner.at, s.to) && isMoved(x)
 		})
 }
 
@@ -151,7 +152,7 @@ func (p *proposer) place(moves []*statement, inside bool) []ProposedFile {
 			f = &ProposedFile{Dir: m.Dir, Modules: []string{}}
 			files[m.Dir] = f
 		}
-		if block := (ProposedMove{Format(from), Format(to)}); !slices.Contains(f.Blocks, block) {
+		if block := (ProposedMove{addrs.Format(from), addrs.Format(to)}); !slices.Contains(f.Blocks, block) {
 			f.Blocks = append(f.Blocks, block)
 			f.moves = append(f.moves, &Move{from: asWritten(from), to: asWritten(to)})
 		}
@@ -161,7 +162,7 @@ func (p *proposer) place(moves []*statement, inside bool) []ProposedFile {
 		f := files[dir]
 		root.Walk(func(m *Module) {
 			if m.Dir == dir && m != root {
-				f.Modules = append(f.Modules, Format(m.anywhere()))
+				f.Modules = append(f.Modules, addrs.Format(m.anywhere()))
 			}
 		})
 		for n, b := range f.Blocks {
@@ -177,9 +178,9 @@ func (p *proposer) place(moves []*statement, inside bool) []ProposedFile {
 }
 
 // asWritten is how an address is read again: without a key it names all instances.
-func asWritten(address []Step) []Step {
+func asWritten(address []addrs.Step) []addrs.Step {
 	if address[len(address)-1].Key == noKey {
-		return WithKey(address, AllKeys)
+		return addrs.WithKey(address, addrs.AllKeys)
 	}
 	return address
 }

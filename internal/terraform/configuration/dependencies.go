@@ -6,6 +6,8 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
 // This file models the dependency graph of the CLIs. Unlike the flow of values it takes every named value as a whole.
@@ -39,7 +41,7 @@ func referencedNodes(m *Module, all ...hclsyntax.Expression) []node {
 
 // namesOutput reports whether the CLIs take a traversal for a reference to one output: module.m.o or module.m["k"].o.
 func namesOutput(t hcl.Traversal, output string) bool {
-	return NameAt(t, 2) == output || NameAt(t, 2) == "" && NameAt(t, 3) == output
+	return addrs.NameAt(t, 2) == output || addrs.NameAt(t, 2) == "" && addrs.NameAt(t, 3) == output
 }
 
 // dependenciesOf returns the nodes that a block names in any of its arguments, meta-arguments and nested blocks.

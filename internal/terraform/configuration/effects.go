@@ -7,6 +7,7 @@ import (
 	"github.com/hashicorp/hcl/v2"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
 // effect is what the update of a resource does to a dependent block.
@@ -65,7 +66,7 @@ func (g *References) noteUses(sources sourceSet, e effect) {
 }
 
 func (g *References) noteDeferrals(n node) {
-	if n.resource().Mode == Managed {
+	if n.resource().Mode == addrs.Managed {
 		return
 	}
 	deferral := effect{dependent: n.String(), outcome: "defer " + n.String()}

@@ -10,6 +10,7 @@ import (
 	"github.com/zclconf/go-cty/cty/convert"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration/functions"
 )
 
@@ -31,7 +32,7 @@ func elements(value cty.Value) []Repetition {
 	out := []Repetition{}
 	for it := value.ElementIterator(); it.Next(); {
 		key, element := it.Element() // in a set both are the element
-		index, _ := KeyOf(hcl.TraverseIndex{Key: key})
+		index, _ := addrs.KeyOf(hcl.TraverseIndex{Key: key})
 		out = append(out, Repetition{Index: index, key: key, element: element})
 	}
 	return out

@@ -4,14 +4,16 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // requireRoundTrip fails unless the printed address of an instance parses to the same instance.
-func requireRoundTrip(t *testing.T, o StateObject) {
+func requireRoundTrip(t *testing.T, o tfstate.Object) {
 	t.Helper()
-	mode, address, err := ParseInstance(o.String())
-	if again := (StateObject{Mode: mode, Address: address}); err != nil || again.String() != o.String() {
+	mode, address, err := addrs.ParseInstance(o.String())
+	if again := (tfstate.Object{Mode: mode, Address: address}); err != nil || again.String() != o.String() {
 		t.Fatalf("%q parses to %q: %v", o, again, err)
 	}
 }
@@ -24,8 +26,8 @@ func FuzzParseInstance(f *testing.F) {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		if mode, address, err := ParseInstance(text); err == nil {
-			requireRoundTrip(t, StateObject{Mode: mode, Address: address})
+		if mode, address, err := addrs.ParseInstance(text); err == nil {
+			requireRoundTrip(t, tfstate.Object{Mode: mode, Address: address})
 		}
 	})
 }
@@ -39,12 +41,12 @@ func FuzzParseState(f *testing.F) {
 		f.Add([]byte(seed))
 	}
 	f.Fuzz(func(t *testing.T, text []byte) {
-		s, err := ParseState(text)
+		s, err := tfstate.Parse(text)
 		if err != nil {
 			return
 		}
 		for _, o := range s.Objects {
-			if mode, a, err := ParseInstance(o.String()); err != nil || mode != o.Mode || BlockOf(a) != BlockOf(o.Address) {
+			if mode, a, err := addrs.ParseInstance(o.String()); err != nil || mode != o.Mode || BlockOf(a) != BlockOf(o.Address) {
 				t.Fatalf("%q parses to %q: %v", o, a, err)
 			}
 		}
@@ -63,7 +65,7 @@ func FuzzLoad(f *testing.F) {
 		if isJSON {
 			name += ".json"
 		}
-		tree, diags := LoadSnapshot(dir, location.OpenTofu, fstest.MapFS{name: {Data: []byte(text)}})
+		tree, diags := LoadSnapshot(dir, tfcli.OpenTofu, fstest.MapFS{name: {Data: []byte(text)}})
 		if !diags.HasErrors() {
 			e := Evaluate(tree, Options{})
 			e.validateSyntax(tree.Root)

@@ -9,6 +9,8 @@ import (
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/convert"
 	"github.com/zclconf/go-cty/cty/gocty"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
 // ignoreAll is the keyword of ignore_changes that stands for every argument.
@@ -40,7 +42,7 @@ func pathOf(t hcl.Traversal) cty.Path {
 		if index, ok := step.(hcl.TraverseIndex); ok {
 			path = path.Index(index.Key)
 		} else {
-			path = path.GetAttr(NameAt(t, n))
+			path = path.GetAttr(addrs.NameAt(t, n))
 		}
 	}
 	return path

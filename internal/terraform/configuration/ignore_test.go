@@ -10,12 +10,12 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration/functions"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 func loadFiles(t *testing.T, files map[string]string) *configuration.Tree {
 	t.Helper()
-	loaded, diags := configuration.Load(tree{files: files}.write(t, t.TempDir(), ""), location.OpenTofu)
+	loaded, diags := configuration.Load(tree{files: files}.write(t, t.TempDir(), ""), tfcli.OpenTofu)
 	if diags.HasErrors() {
 		t.Fatal(diags)
 	}

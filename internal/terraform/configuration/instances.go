@@ -13,11 +13,12 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
 // ResourceInstance is one entry of the flat list.
 type ResourceInstance struct {
-	Mode Mode
+	Mode addrs.Mode
 	// Address is where the state will hold it; for data sources and ephemeral resources without their mode.
 	Address  markers.Address
 	Resource *Resource
@@ -27,7 +28,7 @@ type ResourceInstance struct {
 }
 
 // String is the address as a state list shows it.
-func (r ResourceInstance) String() string { return Format(Steps(r.Mode, r.Address)) }
+func (r ResourceInstance) String() string { return addrs.Format(addrs.Steps(r.Mode, r.Address)) }
 
 // StandsForAll tells whether nobody knows yet which instances there are in the place of this one.
 func (r ResourceInstance) StandsForAll() bool {
@@ -71,7 +72,7 @@ type Unsettled struct {
 	Block string
 	Expansion
 	// Mode is that of a resource, and Managed for a module.
-	Mode Mode
+	Mode addrs.Mode
 }
 
 // Covers tells whether an address is that of one of the block's instances, or of something in them.
@@ -88,14 +89,14 @@ func (e *Evaluation) List() Listing {
 		for _, reference := range sorted(i.Module.Resources) {
 			r := i.Module.Resources[reference]
 			if x := i.Expand(r); x.Unknown != nil {
-				out.Unsettled = append(out.Unsettled, Unsettled{Block: ModulePath(i.Path) + reference, Expansion: x, Mode: r.Mode})
+				out.Unsettled = append(out.Unsettled, Unsettled{Block: addrs.ModulePath(i.Path) + reference, Expansion: x, Mode: r.Mode})
 			} else {
 				out.Instances = append(out.Instances, i.Instances(r)...)
 			}
 		}
 		for _, name := range sorted(i.Module.Calls) {
 			if c := i.Module.Calls[name]; !isSettled(i, c) {
-				out.Unsettled = append(out.Unsettled, Unsettled{Block: ModulePath(i.Path) + "module." + name, Expansion: i.expansion("module."+name, c.Repeat)})
+				out.Unsettled = append(out.Unsettled, Unsettled{Block: addrs.ModulePath(i.Path) + "module." + name, Expansion: i.expansion("module."+name, c.Repeat)})
 			}
 		}
 	})
@@ -130,7 +131,7 @@ func (i *Instance) Instances(r *Resource) []ResourceInstance {
 // Candidates are the instances of a type, for who has a request and wants to know which one it may be for. Where only later values tell
 // which instances a block has, one stands for all of them. Modules without the type are not expanded. There are none where an
 // expansion is wrong, for some would be missing.
-func (e *Evaluation) Candidates(mode Mode, typ string) []ResourceInstance {
+func (e *Evaluation) Candidates(mode addrs.Mode, typ string) []ResourceInstance {
 	var out []ResourceInstance
 	isOne := func(r *Resource) bool { return r.Mode == mode && r.Type == typ }
 	leads := func(i *Instance, c *Call) (found bool) {
@@ -178,7 +179,7 @@ func (i *Instance) lacks(block string) bool {
 // compare is the order of a state list: shorter module paths first, then by each part; data sources before resources, no key before numbers,
 // and numbers before texts.
 func compare(a, b ResourceInstance) int {
-	modes := []Mode{Data, Managed, Ephemeral}
+	modes := []addrs.Mode{addrs.Data, addrs.Managed, addrs.Ephemeral}
 	steps := func(a, b markers.Step) int {
 		return cmp.Or(strings.Compare(a.Name, b.Name), cmp.Compare(a.Index.Kind, b.Index.Kind), cmp.Compare(a.Index.Number, b.Index.Number), strings.Compare(a.Index.Key, b.Index.Key))
 	}

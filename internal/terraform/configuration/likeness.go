@@ -12,6 +12,7 @@ import (
 	ctyjson "github.com/zclconf/go-cty/cty/json"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
 // Two objects are alike where type and arguments are equal. Both configurations are evaluated as if everything were there already: what
@@ -32,7 +33,7 @@ func (p *proposer) portray(open bool) {
 		seen := func(r *Resource, address string) map[string]cty.Value {
 			name := side.names[address]
 			switch {
-			case r.Mode != Managed:
+			case r.Mode != addrs.Managed:
 				name = string(r.Mode) + " " + r.Type
 			case name == "" && open:
 				name = "? " + r.Type

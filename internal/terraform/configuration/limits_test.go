@@ -15,6 +15,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 func TestEveryInputHasANestingLimit(t *testing.T) {
@@ -42,7 +43,7 @@ func TestEveryInputHasANestingLimit(t *testing.T) {
 			}
 		})
 	}
-	if _, err := configuration.ParseState([]byte(deep)); !errors.Is(err, input.ErrLimit) {
+	if _, err := tfstate.Parse([]byte(deep)); !errors.Is(err, input.ErrLimit) {
 		t.Errorf("state: %v", err)
 	}
 }
@@ -59,7 +60,7 @@ func TestEveryFileHasASizeLimit(t *testing.T) {
 		if _, diags := firstError(t, x, dir); !strings.Contains(diags.Error(), "larger than 64 MiB") {
 			t.Errorf("%s: %v", name, diags)
 		}
-		if _, err := configuration.ReadState(filepath.Join(dir, name)); !errors.Is(err, input.ErrLimit) {
+		if _, err := tfstate.ReadFile(filepath.Join(dir, name)); !errors.Is(err, input.ErrLimit) {
 			t.Errorf("%s as a state: %v", name, err)
 		}
 	}
@@ -90,7 +91,7 @@ func TestTryDoesNotHideALimit(t *testing.T) {
 
 func TestStateEncodings(t *testing.T) {
 	text := strings.NewReplacer("\n", "\r\n", `"k"`, `"größe 😀"`).Replace(stateText)
-	want, err := configuration.ParseState([]byte(text))
+	want, err := tfstate.Parse([]byte(text))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -104,11 +105,11 @@ func TestStateEncodings(t *testing.T) {
 			t.Fatal(err)
 		}
 		fromFile, fileErr := loadFiles(t, map[string]string{"main.tf": "", "terraform.tfstate": encoded}).LocalState()
-		fromStream, streamErr := configuration.ReadStateFrom(strings.NewReader(encoded))
+		fromStream, streamErr := tfstate.Read(strings.NewReader(encoded))
 		if !reflect.DeepEqual(fromFile, want) || !reflect.DeepEqual(fromStream, want) {
 			t.Errorf("%v: the states differ: %v, %v", charset, fileErr, streamErr)
 		}
-		if _, err := configuration.ParseState([]byte(encoded[:len(encoded)-1])); err == nil {
+		if _, err := tfstate.Parse([]byte(encoded[:len(encoded)-1])); err == nil {
 			t.Errorf("%v: a truncated state is accepted", charset)
 		}
 	}

@@ -16,7 +16,8 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // Tree is a configuration: the root module and all that it calls.
@@ -39,27 +40,27 @@ type Tree struct {
 	// workspace is the selected one.
 	workspace string
 	// tool is the one whose rules hold where the two differ.
-	tool location.Tool
+	tool tfcli.Tool
 	// snapshot replaces the files on disk if it is not nil.
 	snapshot fs.FS
 	// variables are the -var and -var-file options, for module sources.
-	variables []location.Option
+	variables []tfcli.Option
 	// typeCalls are the parts of type constraints that look like function calls, such as list(string).
 	typeCalls map[*hclsyntax.FunctionCallExpr]bool
 }
 
 // Load reads the module in dir and all modules that it calls as the tool does: local ones by their path, others where init has installed them. Files of the
 // names that follow are not read, but for those that init has fetched. The diagnostics say what cannot be read; the tree holds the rest.
-func Load(dir string, tool location.Tool, without ...string) (*Tree, hcl.Diagnostics) {
+func Load(dir string, tool tfcli.Tool, without ...string) (*Tree, hcl.Diagnostics) {
 	return LoadWith(dir, LoadOptions{Tool: tool, Without: without})
 }
 
 // LoadOptions are the options of LoadWith.
 type LoadOptions struct {
 	// Tool is the CLI whose rules apply where the two differ.
-	Tool location.Tool
+	Tool tfcli.Tool
 	// Variables are the -var and -var-file options. They are read only if a module source is not a literal.
-	Variables []location.Option
+	Variables []tfcli.Option
 	// Without are the names of files to skip, except in modules that init has installed.
 	Without []string
 }
@@ -75,7 +76,7 @@ func load(t *Tree, dir string) (*Tree, hcl.Diagnostics) {
 		t.rootDir = real // what is beside the root is beside the folder itself, and not beside a link to it
 	}
 	var err error
-	if t.workspace, err = location.Workspace(location.DataDir(dir)); err == nil {
+	if t.workspace, err = tfcli.Workspace(tfcli.DataDir(dir)); err == nil {
 		t.installed, err = t.installedModules(dir)
 	}
 	if err != nil {
@@ -116,8 +117,8 @@ func (t *Tree) note(n hclsyntax.Node) {
 		t.asked[literal(n.Key)] = true
 	}
 	for k, step := range steps {
-		index, _ := KeyOf(step)
-		t.asked[cmp.Or(NameAt(steps, k), index.Key)] = true
+		index, _ := addrs.KeyOf(step)
+		t.asked[cmp.Or(addrs.NameAt(steps, k), index.Key)] = true
 	}
 }
 
@@ -285,11 +286,11 @@ func (t *Tree) sources(m *Module) ([]string, error) {
 		if e.IsDir() || isIgnored || ext == "" || !m.IsFetched && slices.Contains(t.without, name) {
 			continue
 		}
-		if strings.HasPrefix(ext, ".tofu") && t.tool == location.Terraform { // which does not know them
+		if strings.HasPrefix(ext, ".tofu") && t.tool == tfcli.Terraform { // which does not know them
 			continue
 		}
 		// OpenTofu reads a.tofu in place of a.tf.
-		if strings.HasPrefix(ext, ".tf") && t.tool == location.OpenTofu && slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return e.Name() == stem+strings.Replace(ext, ".tf", ".tofu", 1) }) {
+		if strings.HasPrefix(ext, ".tf") && t.tool == tfcli.OpenTofu && slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return e.Name() == stem+strings.Replace(ext, ".tf", ".tofu", 1) }) {
 			continue
 		}
 		if path := filepath.Join(m.Dir, name); IsOverride(path) {

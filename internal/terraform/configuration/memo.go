@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
 // This file memoizes the results of an evaluation and tracks what each one used, so that a new value of one resource
@@ -53,7 +54,7 @@ func once[T any](i *Instance, name string, cycle T, compute func() T) T {
 func (e *Evaluation) reportCycle(at frame) {
 	var labels []string
 	for _, f := range append(slices.Clone(e.stack[max(slices.Index(e.stack, at), 0):]), at) {
-		labels = append(labels, ModulePath(f.module.Path)+f.name)
+		labels = append(labels, addrs.ModulePath(f.module.Path)+f.name)
 	}
 	e.report(cycleError(labels))
 }

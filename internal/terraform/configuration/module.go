@@ -9,6 +9,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/convert"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 )
 
@@ -121,22 +122,12 @@ type Call struct {
 	Range     hcl.Range
 }
 
-// Mode tells what kind of resource a block declares.
-type Mode string
-
-// Modes, as the first part of a reference.
-const (
-	Managed   Mode = ""
-	Data      Mode = "data"
-	Ephemeral Mode = "ephemeral"
-)
-
 // Resource is a resource, data or ephemeral block.
 type Resource struct {
 	Repeat
 	// In JSON nested blocks are among the arguments.
 	Arguments
-	Mode       Mode
+	Mode       addrs.Mode
 	Type, Name string
 	// Blocks are the nested blocks of HCL.
 	Blocks        []*hclsyntax.Block
@@ -157,34 +148,27 @@ type Resource struct {
 }
 
 // Reference is how expressions of the module name the resource, such as "aws_vpc.main" or "data.aws_ami.x".
-func (r *Resource) Reference() string { return Reference(r.Mode, r.Type, r.Name) }
-
-func Reference(mode Mode, typ, name string) string {
-	if mode == Managed {
-		return typ + "." + name
-	}
-	return string(mode) + "." + typ + "." + name
-}
+func (r *Resource) Reference() string { return addrs.Reference(r.Mode, r.Type, r.Name) }
 
 // Move is a moved block.
 type Move struct {
-	from, to []Step
+	from, to []addrs.Step
 	Range    hcl.Range
 }
 
 // Types are the resource types between which the block moves, "" where it moves a module.
 func (m *Move) Types() (from, to string) {
-	if IsModule(m.from) {
+	if addrs.IsModule(m.from) {
 		return "", ""
 	}
-	_, a := FromSteps(m.from)
-	_, b := FromSteps(m.to)
+	_, a := addrs.FromSteps(m.from)
+	_, b := addrs.FromSteps(m.to)
 	return a.Type, b.Type
 }
 
 // Removal is a removed block.
 type Removal struct {
-	from []Step
+	from []addrs.Step
 	// destroy tells whether what the block names is destroyed, and not only forgotten. Where the block does not say so itself, as isSet
 	// tells, OpenTofu forgets and Terraform destroys.
 	destroy, isSet bool
@@ -220,7 +204,7 @@ func (m *Module) Uses(variable string) bool {
 }
 
 func usesVariable(e hcl.Expression, name string) bool {
-	return slices.ContainsFunc(e.Variables(), func(t hcl.Traversal) bool { return t.RootName() == "var" && NameAt(t, 1) == name })
+	return slices.ContainsFunc(e.Variables(), func(t hcl.Traversal) bool { return t.RootName() == "var" && addrs.NameAt(t, 1) == name })
 }
 
 // Calls are the function calls in an expression. Texts of JSON, and names in its objects, are templates, and are taken apart as such.

@@ -7,7 +7,9 @@ import (
 	"github.com/hashicorp/hcl/v2"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // Blocked is a move that did not happen, because something is at its end already.
@@ -20,29 +22,29 @@ type Blocked struct {
 type statement struct {
 	module *Module
 	// from and to begin with the module, in any of its instances.
-	from, to []Step
+	from, to []addrs.Step
 	at       hcl.Range
 	implied  bool
 }
 
-func (s *statement) String() string { return Format(s.from) + " -> " + Format(s.to) }
+func (s *statement) String() string { return addrs.Format(s.from) + " -> " + addrs.Format(s.to) }
 
 // anywhere are the steps to a module in any of its instances.
-func (m *Module) anywhere() []Step {
-	var out []Step
+func (m *Module) anywhere() []addrs.Step {
+	var out []addrs.Step
 	for _, name := range m.Path {
-		out = append(out, Step{"module." + name, AnyKey})
+		out = append(out, addrs.Step{"module." + name, addrs.AnyKey})
 	}
 	return out
 }
 
 // newStatement brings both sides to what they have in common: whole resources or calls where both can be, and single instances
 // otherwise.
-func newStatement(m *Module, from, to []Step, at hcl.Range) *statement {
-	if IsBlock(from) && !IsBlock(to) {
-		from = WithKey(from, noKey)
-	} else if IsBlock(to) && !IsBlock(from) {
-		to = WithKey(to, noKey)
+func newStatement(m *Module, from, to []addrs.Step, at hcl.Range) *statement {
+	if addrs.IsBlock(from) && !addrs.IsBlock(to) {
+		from = addrs.WithKey(from, noKey)
+	} else if addrs.IsBlock(to) && !addrs.IsBlock(from) {
+		to = addrs.WithKey(to, noKey)
 	}
 	return &statement{module: m, from: slices.Concat(m.anywhere(), from), to: slices.Concat(m.anywhere(), to), at: at}
 }
@@ -58,13 +60,13 @@ func (m *Module) statements() []*statement {
 }
 
 // apply is where the statement brings an address.
-func (s *statement) apply(address []Step) ([]Step, bool) {
-	if !HasPrefix(address, s.from) {
+func (s *statement) apply(address []addrs.Step) ([]addrs.Step, bool) {
+	if !addrs.HasPrefix(address, s.from) {
 		return nil, false
 	}
 	to := s.to
-	if IsBlock(to) {
-		to = WithKey(to, address[len(s.from)-1].Key)
+	if addrs.IsBlock(to) {
+		to = addrs.WithKey(to, address[len(s.from)-1].Key)
 	}
 	n := len(s.module.Path)
 	return slices.Concat(address[:n], to[n:], address[len(s.from):]), true
@@ -72,10 +74,10 @@ func (s *statement) apply(address []Step) ([]Step, bool) {
 
 // after tells whether the other statement has to be carried out first.
 func (s *statement) after(other *statement) bool {
-	if HasPrefix(s.from, other.to) && HasPrefix(other.to, s.from) {
+	if addrs.HasPrefix(s.from, other.to) && addrs.HasPrefix(other.to, s.from) {
 		return true // it goes on with the same thing
 	}
-	within := func(a, b []Step) bool { return HasPrefix(a, b) && !HasPrefix(b, a) }
+	within := func(a, b []addrs.Step) bool { return addrs.HasPrefix(a, b) && !addrs.HasPrefix(b, a) }
 	if !within(s.from, other.to) && !within(s.to, other.to) && !within(other.from, s.from) && !within(other.to, s.from) {
 		return false
 	}
@@ -86,7 +88,7 @@ func (s *statement) after(other *statement) bool {
 
 // isNewKey tells whether the statement gives a module another key and no other name.
 func (s *statement) isNewKey() bool {
-	return IsModule(s.from) && !IsBlock(s.from) && slices.EqualFunc(s.from, s.to, func(a, b Step) bool { return a.Name == b.Name })
+	return addrs.IsModule(s.from) && !addrs.IsBlock(s.from) && slices.EqualFunc(s.from, s.to, func(a, b addrs.Step) bool { return a.Name == b.Name })
 }
 
 // order puts the statements into the order in which they are carried out. A cycle is those that wait for each other.
@@ -129,8 +131,8 @@ var (
 func (t *Tree) implied(explicit []*statement) []*statement {
 	var out []*statement
 	add := func(m *Module, r Repeat, name string, at hcl.Range) {
-		whole := append(m.anywhere(), Step{name, AllKeys})
-		names := func(side []Step) bool { return len(side) == len(whole) && HasPrefix(side, whole) }
+		whole := append(m.anywhere(), addrs.Step{name, addrs.AllKeys})
+		names := func(side []addrs.Step) bool { return len(side) == len(whole) && addrs.HasPrefix(side, whole) }
 		if r.Count == nil && r.ForEach != nil || slices.ContainsFunc(explicit, func(s *statement) bool { return names(s.from) || names(s.to) }) {
 			return
 		}
@@ -138,11 +140,11 @@ func (t *Tree) implied(explicit []*statement) []*statement {
 		if r.Count != nil {
 			from, to = noKey, zeroKey
 		}
-		out = append(out, &statement{module: m, from: WithKey(whole, from), to: WithKey(whole, to), at: at, implied: true})
+		out = append(out, &statement{module: m, from: addrs.WithKey(whole, from), to: addrs.WithKey(whole, to), at: at, implied: true})
 	}
 	t.Root.Walk(func(m *Module) {
 		for _, name := range sorted(m.Calls) {
-			if t.tool == location.OpenTofu {
+			if t.tool == tfcli.OpenTofu {
 				add(m, m.Calls[name].Repeat, "module."+name, m.Calls[name].Range)
 			}
 		}
@@ -155,49 +157,49 @@ func (t *Tree) implied(explicit []*statement) []*statement {
 
 // held is an object of a state, on its way to where the configuration has it.
 type held struct {
-	StateObject
-	steps []Step
+	tfstate.Object
+	steps []addrs.Step
 	// origin is where the state has it, implied says that no moved block asked for its last move.
-	origin  []Step
+	origin  []addrs.Step
 	implied bool
 }
 
 // moved is what a state holds, where the moves of the configuration bring it. What is in the way of a move stays, and so does what was to be
 // moved.
-func (e *Evaluation) moved(s *State) ([]*held, map[string]Blocked) { return e.tree.moved(s) }
+func (e *Evaluation) moved(s *tfstate.State) ([]*held, map[string]Blocked) { return e.tree.moved(s) }
 
 // Moved returns a copy of a state with the moved blocks and the implied moves applied to its addresses.
-func (t *Tree) Moved(s *State) *State {
+func (t *Tree) Moved(s *tfstate.State) *tfstate.State {
 	objects, _ := t.moved(s)
-	out := &State{Lineage: s.Lineage, Serial: s.Serial}
+	out := &tfstate.State{Lineage: s.Lineage, Serial: s.Serial}
 	for _, h := range objects {
-		out.Objects = append(out.Objects, h.StateObject)
+		out.Objects = append(out.Objects, h.Object)
 	}
 	return out
 }
 
-func (t *Tree) moved(s *State) ([]*held, map[string]Blocked) {
+func (t *Tree) moved(s *tfstate.State) ([]*held, map[string]Blocked) {
 	var out []*held
 	for _, o := range s.Objects {
-		at := Steps(o.Mode, o.Address)
-		out = append(out, &held{StateObject: o, steps: at, origin: at})
+		at := addrs.Steps(o.Mode, o.Address)
+		out = append(out, &held{Object: o, steps: at, origin: at})
 	}
 	blocked := map[string]Blocked{}
 	explicit := t.Root.statements()
 	ordered, _ := order(slices.Concat(explicit, t.implied(explicit)))
 	for _, s := range ordered {
-		if !slices.ContainsFunc(out, func(h *held) bool { return HasPrefix(h.steps, s.from) }) {
+		if !slices.ContainsFunc(out, func(h *held) bool { return addrs.HasPrefix(h.steps, s.from) }) {
 			continue // as most that are implied
 		}
 		// What moves as one: the content of a module, a whole resource, or one instance.
-		unit := func(address []Step) string {
+		unit := func(address []addrs.Step) string {
 			switch {
-			case IsModule(s.from):
-				return Format(address[:len(address)-1])
-			case IsBlock(s.from):
-				return Format(WithKey(address, noKey))
+			case addrs.IsModule(s.from):
+				return addrs.Format(address[:len(address)-1])
+			case addrs.IsBlock(s.from):
+				return addrs.Format(addrs.WithKey(address, noKey))
 			}
-			return Format(address)
+			return addrs.Format(address)
 		}
 		taken := map[string]bool{}
 		for _, h := range out {
@@ -211,7 +213,7 @@ func (t *Tree) moved(s *State) ([]*held, map[string]Blocked) {
 				blocked[unit(h.steps)] = Blocked{From: unit(h.steps), To: unit(to)}
 			default:
 				h.steps, h.implied = to, s.implied
-				h.Mode, h.Address = FromSteps(to)
+				h.Mode, h.Address = addrs.FromSteps(to)
 			}
 		}
 	}
@@ -219,15 +221,15 @@ func (t *Tree) moved(s *State) ([]*held, map[string]Blocked) {
 }
 
 // forgets tells whether a removed block has an object forgotten, and whether there is one for it.
-func (t *Tree) forgets(address []Step) (forgets, isRemoved bool) {
+func (t *Tree) forgets(address []addrs.Step) (forgets, isRemoved bool) {
 	t.Root.Walk(func(m *Module) {
 		for _, r := range m.Removals {
 			from := slices.Concat(m.anywhere(), r.from)
 			for n := range from {
-				from[n].Key = AnyKey
+				from[n].Key = addrs.AnyKey
 			}
-			if HasPrefix(address, from) {
-				forgets, isRemoved = !r.destroy && (r.isSet || t.tool == location.OpenTofu), true
+			if addrs.HasPrefix(address, from) {
+				forgets, isRemoved = !r.destroy && (r.isSet || t.tool == tfcli.OpenTofu), true
 			}
 		}
 	})
@@ -235,7 +237,7 @@ func (t *Tree) forgets(address []Step) (forgets, isRemoved bool) {
 }
 
 // find follows the names of an address to a resource, or to a module alone. Both are nil where nothing is declared there.
-func (m *Module) find(address []Step) (*Module, *Resource) {
+func (m *Module) find(address []addrs.Step) (*Module, *Resource) {
 	for _, s := range address {
 		if r := m.Resources[s.Name]; r != nil {
 			return m, r

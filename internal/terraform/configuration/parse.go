@@ -222,18 +222,6 @@ func literal(e hcl.Expression) string {
 	return v.AsString()
 }
 
-// NameAt is the name that a step of a traversal is, "" for a key.
-func NameAt(t hcl.Traversal, n int) string {
-	if n < len(t) {
-		switch step := t[n].(type) {
-		case hcl.TraverseRoot:
-			return step.Name
-		case hcl.TraverseAttr:
-			return step.Name
-		}
-	}
-	return ""
-}
 
 func sorted[T any](m map[string]T) []string { return slices.Sorted(maps.Keys(m)) }
 

@@ -10,6 +10,8 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // Action is what a plan does at an address.
@@ -123,7 +125,7 @@ func (c Counts) String() string {
 }
 
 // Plan compares the configuration with a state. With errors among the diagnostics there is no plan.
-func (e *Evaluation) Plan(s *State) (*Plan, hcl.Diagnostics) {
+func (e *Evaluation) Plan(s *tfstate.State) (*Plan, hcl.Diagnostics) {
 	diags := e.CheckMoves()
 	if diags.HasErrors() {
 		return nil, diags
@@ -135,7 +137,7 @@ func (e *Evaluation) Plan(s *State) (*Plan, hcl.Diagnostics) {
 	}
 	listing := e.List()
 	for _, u := range listing.Unsettled {
-		if u.Mode == Managed {
+		if u.Mode == addrs.Managed {
 			p.Undecided = append(p.Undecided, Undecided{Block: u.Block, Held: []string{}, Unknown: u.Unknown})
 		}
 	}
@@ -146,7 +148,7 @@ func (e *Evaluation) Plan(s *State) (*Plan, hcl.Diagnostics) {
 	current := map[string]*held{}
 	for _, h := range objects {
 		address := h.String()
-		if h.Mode != Managed {
+		if h.Mode != addrs.Managed {
 			continue
 		}
 		if n := slices.IndexFunc(p.Undecided, func(u Undecided) bool { return Unsettled{Block: u.Block}.Covers(address) }); n >= 0 {
@@ -161,14 +163,14 @@ func (e *Evaluation) Plan(s *State) (*Plan, hcl.Diagnostics) {
 	imports := e.imports()
 	for _, r := range listing.Instances {
 		h, address := current[r.String()], r.String()
-		if r.Mode != Managed || h != nil && h.Deposed == "" {
+		if r.Mode != addrs.Managed || h != nil && h.Deposed == "" {
 			continue
 		}
 		c := Change{Action: Create, Address: address, at: r.Address}
 		if imports[address] {
 			c.Action = Adopt
-		} else if h != nil && Format(h.origin) != address { // what was moved there is deposed
-			c.Previous = Format(h.origin)
+		} else if h != nil && addrs.Format(h.origin) != address { // what was moved there is deposed
+			c.Previous = addrs.Format(h.origin)
 		}
 		p.Changes = append(p.Changes, c)
 	}
@@ -184,7 +186,7 @@ func (e *Evaluation) Plan(s *State) (*Plan, hcl.Diagnostics) {
 // change is what becomes of one object of the state: nothing, where it stays at its address.
 func (e *Evaluation) change(h *held, declared bool) []Change {
 	c := Change{Action: Keep, Address: h.String(), Deposed: h.Deposed, at: h.Address}
-	if origin := Format(h.origin); origin != c.Address {
+	if origin := addrs.Format(h.origin); origin != c.Address {
 		c.Previous, c.Implied = origin, h.implied
 	}
 	_, r := e.tree.Root.find(h.steps)
@@ -219,7 +221,7 @@ func (e *Evaluation) imports() map[string]bool {
 	e.root.walk(hasImports, func(i *Instance) {
 		for _, block := range i.Module.Imports {
 			for _, address := range i.importTargets(block) {
-				out[ModulePath(i.Path)+address] = true
+				out[addrs.ModulePath(i.Path)+address] = true
 			}
 		}
 	})
@@ -238,8 +240,8 @@ func (i *Instance) importTargets(block *Import) (out []string) {
 	}
 	for _, rep := range reps {
 		if t, ok := i.traversal(block.To, rep); ok {
-			if address, d := Parse(t); d == nil {
-				out = append(out, Format(address))
+			if address, d := addrs.Parse(t); d == nil {
+				out = append(out, addrs.Format(address))
 			}
 		}
 	}

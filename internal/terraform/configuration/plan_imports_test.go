@@ -4,13 +4,13 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // This is not among the refactorings, because the CLIs before Terraform 1.16 reject it.
 func TestPlanImportsInModules(t *testing.T) {
-	x := tree{tool: location.Terraform, files: map[string]string{
+	x := tree{tool: tfcli.Terraform, files: map[string]string{
 		"main.tf": `
 module "outer" {
   source   = "./outer"
@@ -39,7 +39,7 @@ import {
 		`<= module.outer["a"].terraform_data.y["k"]`, `+ module.outer["b"].terraform_data.y["k"]`,
 		`<= module.outer["a"].module.inner.terraform_data.x`, `<= module.outer["b"].module.inner.terraform_data.x`,
 	})
-	if got := planned(t, x, x.write(t, t.TempDir(), ""), &configuration.State{}); !slices.Equal(got, want) {
+	if got := planned(t, x, x.write(t, t.TempDir(), ""), &tfstate.State{}); !slices.Equal(got, want) {
 		t.Errorf("got  %q\nwant %q", got, want)
 	}
 }

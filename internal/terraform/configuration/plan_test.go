@@ -13,11 +13,12 @@ import (
 	tfjson "github.com/hashicorp/terraform-json"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // planned are the lines of our plan, without what no tool shows.
-func planned(t *testing.T, x tree, dir string, s *configuration.State) []string {
+func planned(t *testing.T, x tree, dir string, s *tfstate.State) []string {
 	t.Helper()
 	plan, diags := x.evaluated(t, dir).Plan(s)
 	if diags.HasErrors() {
@@ -47,7 +48,7 @@ func TestPlan(t *testing.T) {
 			if !x.isFor(tool) {
 				continue
 			}
-			x.tool = map[string]location.Tool{"Terraform": location.Terraform}[tool]
+			x.tool = map[string]tfcli.Tool{"Terraform": tfcli.Terraform}[tool]
 			t.Run(x.name+"/"+tool, func(t *testing.T) {
 				before, after := x.write(t, t.TempDir(), "before/"), x.write(t, t.TempDir(), "after/")
 				s := x.evaluated(t, before).StateOf()

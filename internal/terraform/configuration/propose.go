@@ -8,6 +8,9 @@ import (
 	"strings"
 
 	"github.com/hashicorp/hcl/v2"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // Proposal is the moved blocks that turn a refactoring into moves.
@@ -32,7 +35,7 @@ type Left struct {
 // party is one object that a plan destroys or adds.
 type party struct {
 	// at is where the object is after the moves that the configuration has already, or will be.
-	at []Step
+	at []addrs.Step
 	// origin is its address in the configuration that declares it.
 	origin string
 	// likeness is what it is configured to be; nil where that is not known.
@@ -40,7 +43,7 @@ type party struct {
 	partner  *party
 }
 
-func (x *party) String() string { return Format(x.at) }
+func (x *party) String() string { return addrs.Format(x.at) }
 
 func (x *party) said() string {
 	out := x.kind()
@@ -51,14 +54,14 @@ func (x *party) said() string {
 }
 
 func (x *party) kind() string {
-	_, a := FromSteps(x.at)
+	_, a := addrs.FromSteps(x.at)
 	return a.Type
 }
 
 // proposer finds out which destroyed objects are the added ones.
 type proposer struct {
 	before, after *Evaluation
-	state         *State
+	state         *tfstate.State
 	gone, fresh   []*party
 	// was and is name the objects on both sides, by their addresses there. Objects that have no name yet are in neither.
 	was, is map[string]string
@@ -68,7 +71,7 @@ type proposer struct {
 
 // Propose compares the configuration before and after a refactoring over a state. Objects are taken for the same only where type and
 // arguments are equal, and where there is no doubt which is which.
-func Propose(before, after *Evaluation, s *State) (*Proposal, hcl.Diagnostics) {
+func Propose(before, after *Evaluation, s *tfstate.State) (*Proposal, hcl.Diagnostics) {
 	base, diags := after.Plan(s)
 	if diags.HasErrors() {
 		return nil, diags
@@ -109,11 +112,11 @@ func Propose(before, after *Evaluation, s *State) (*Proposal, hcl.Diagnostics) {
 func (p *Plan) rest() int { return p.Counts.Add + p.Counts.Destroy }
 
 // StateOf is the state that an apply of the configuration would leave.
-func (e *Evaluation) StateOf() *State {
-	s := &State{}
+func (e *Evaluation) StateOf() *tfstate.State {
+	s := &tfstate.State{}
 	for _, r := range e.List().Instances {
-		if r.Mode != Ephemeral {
-			s.Objects = append(s.Objects, StateObject{Mode: r.Mode, Address: r.Address, SkipDestroy: r.Resource.SkipDestroy})
+		if r.Mode != addrs.Ephemeral {
+			s.Objects = append(s.Objects, tfstate.Object{Mode: r.Mode, Address: r.Address, SkipDestroy: r.Resource.SkipDestroy})
 		}
 	}
 	return s
@@ -123,7 +126,7 @@ func (e *Evaluation) StateOf() *State {
 func (p *proposer) parties(base *Plan) {
 	isGone := map[string]bool{}
 	for _, c := range base.Changes {
-		x := &party{at: Steps(Managed, c.at), origin: c.Address}
+		x := &party{at: addrs.Steps(addrs.Managed, c.at), origin: c.Address}
 		switch {
 		case c.Deposed != "":
 		case c.Action == Destroy:
@@ -137,7 +140,7 @@ func (p *proposer) parties(base *Plan) {
 	for _, h := range objects {
 		if address := h.String(); !isGone[address] {
 			p.stays = append(p.stays, h)
-			p.was[Format(h.origin)], p.is[address] = address, address
+			p.was[addrs.Format(h.origin)], p.is[address] = address, address
 		}
 	}
 }
@@ -147,7 +150,9 @@ func (p *proposer) parties(base *Plan) {
 func (p *proposer) match(open bool) bool {
 	p.portray(open)
 	modules := map[[2]string]bool{} // between which objects have moved
-	way := func(x, y *party) [2]string { return [2]string{Format(x.at[:len(x.at)-1]), Format(y.at[:len(y.at)-1])} }
+	way := func(x, y *party) [2]string {
+		return [2]string{addrs.Format(x.at[:len(x.at)-1]), addrs.Format(y.at[:len(y.at)-1])}
+	}
 	near := func(x, y *party) int {
 		if modules[way(x, y)] || modules[way(y, x)] {
 			return kinship(x.at, y.at) + 32
@@ -194,7 +199,7 @@ func nearest(x *party, from []*party, near func(a, b *party) int) *party {
 }
 
 // kinship counts the names and keys that two addresses have in common, from their ends. Those of the resource count most.
-func kinship(a, b []Step) int {
+func kinship(a, b []addrs.Step) int {
 	n := 0
 	for k := range min(len(a), len(b)) {
 		x, y := a[len(a)-1-k], b[len(b)-1-k]

@@ -9,6 +9,7 @@ import (
 	"github.com/zclconf/go-cty/cty/convert"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
 // providerName is the text of a reference to a provider's configuration, and the key of one that stands for several, if any.
@@ -26,7 +27,7 @@ func providerName(e hcl.Expression) (name string, key hcl.Expression) {
 		if index, ok := step.(hcl.TraverseIndex); ok {
 			key = &hclsyntax.LiteralValueExpr{Val: index.Key, SrcRange: index.SrcRange}
 		} else {
-			names = append(names, NameAt(hcl.Traversal{step}, 0))
+			names = append(names, addrs.NameAt(hcl.Traversal{step}, 0))
 		}
 	}
 	return strings.Join(names, "."), key

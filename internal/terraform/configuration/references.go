@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
 // References is the static reference graph of a configuration. It knows blocks, not instances, and evaluates nothing.
@@ -80,7 +81,7 @@ func BlockOf(a markers.Address) string {
 	for _, call := range a.Module {
 		b.WriteString("module." + call.Name + ".")
 	}
-	return b.String() + Reference(Managed, a.Type, a.Name)
+	return b.String() + addrs.Reference(addrs.Managed, a.Type, a.Name)
 }
 
 // Resource returns the resource block of an instance address, or nil if it is not declared.
@@ -103,7 +104,7 @@ func (g *References) Sources(a markers.Address, argument string) []Source {
 	follow = func(n node, argument string) {
 		for s := range g.directSources(n, argument) {
 			found[s] = true
-			if followed[s.Block] || s.Resource.Mode == Managed && strings.HasPrefix(s.Resource.Type, "aws_") {
+			if followed[s.Block] || s.Resource.Mode == addrs.Managed && strings.HasPrefix(s.Resource.Type, "aws_") {
 				continue
 			}
 			followed[s.Block] = true

@@ -8,6 +8,7 @@ import (
 	"github.com/zclconf/go-cty/cty/convert"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
 // The arguments by which a block says its address.
@@ -109,12 +110,12 @@ func (s *DeclaredAddress) read(r ResourceInstance, expr hcl.Expression) (string,
 func (e *Evaluation) Misnamed() map[string]markers.Address {
 	out, all := map[string]markers.Address{}, e.List().Instances
 	for _, r := range all {
-		if s := r.DeclaredAddress(); r.Mode == Managed && s.IsKnown() && s.Problem == nil {
+		if s := r.DeclaredAddress(); r.Mode == addrs.Managed && s.IsKnown() && s.Problem == nil {
 			out[s.Address.Escaped()] = r.Address
 		}
 	}
 	for _, r := range all {
-		if r.Mode == Managed {
+		if r.Mode == addrs.Managed {
 			delete(out, r.Address.Escaped())
 		}
 	}

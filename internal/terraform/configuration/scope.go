@@ -8,6 +8,7 @@ import (
 	"github.com/hashicorp/hcl/v2"
 	"github.com/zclconf/go-cty/cty"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration/functions"
 )
 
@@ -15,9 +16,9 @@ import (
 
 // resolve returns the names at the start of a traversal that lead to something declared, such as "var" and "x".
 func resolve(t hcl.Traversal) []string {
-	names := []string{NameAt(t, 0), NameAt(t, 1)}
+	names := []string{addrs.NameAt(t, 0), addrs.NameAt(t, 1)}
 	if slices.Contains([]string{"data", "ephemeral", "resource", "action"}, names[0]) {
-		names = append(names, NameAt(t, 2))
+		names = append(names, addrs.NameAt(t, 2))
 	}
 	return names
 }
@@ -44,9 +45,9 @@ func (m *Module) askedOf(t hcl.Traversal) string {
 		repeat = c.Repeat
 	}
 	if repeat.Count != nil || repeat.ForEach != nil { // the key comes first, and may be written like an attribute
-		return NameAt(t, len(names)+1)
+		return addrs.NameAt(t, len(names)+1)
 	}
-	return NameAt(t, len(names))
+	return addrs.NameAt(t, len(names))
 }
 
 // scope makes the values that the traversals of one expression need, and no others: one output of a module, one attribute of a resource.

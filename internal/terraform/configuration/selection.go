@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"github.com/hashicorp/hcl/v2"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
 // selection is the part of a value that an expression uses: a path of attribute names, map keys and the special steps
@@ -25,8 +27,8 @@ const (
 func selectionOf(t hcl.Traversal) selection {
 	var out selection
 	for n, step := range t {
-		index, _ := KeyOf(step)
-		out = append(out, cmp.Or(NameAt(t, n), index.Key, anyElement))
+		index, _ := addrs.KeyOf(step)
+		out = append(out, cmp.Or(addrs.NameAt(t, n), index.Key, anyElement))
 	}
 	return out
 }

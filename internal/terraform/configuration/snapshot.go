@@ -10,12 +10,12 @@ import (
 	"github.com/hashicorp/hcl/v2"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // LoadSnapshot is Load for the configuration in a saved plan. The snapshot is the plan's tfconfig directory: a
 // modules.json, and a directory m-KEY for each module. Functions such as file still read from dir, as in the CLI.
-func LoadSnapshot(dir string, tool location.Tool, snapshot fs.FS) (*Tree, hcl.Diagnostics) {
+func LoadSnapshot(dir string, tool tfcli.Tool, snapshot fs.FS) (*Tree, hcl.Diagnostics) {
 	return load(&Tree{tool: tool, snapshot: snapshot}, dir)
 }
 
@@ -27,7 +27,7 @@ func (t *Tree) readManifest(dir string) (path string, text []byte, err error) {
 		text, err = input.ReadFS(t.snapshot, name, input.MaxSource)
 		return name, text, err
 	}
-	path = filepath.Join(location.DataDir(dir), "modules", name)
+	path = filepath.Join(tfcli.DataDir(dir), "modules", name)
 	text, err = input.ReadFile(path, input.MaxSource)
 	return path, text, err
 }

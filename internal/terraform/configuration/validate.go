@@ -9,8 +9,9 @@ import (
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/convert"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration/functions"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // Validate adds to the diagnostics what the CLIs would reject in validate or in the plan of an empty state, as far as
@@ -56,37 +57,37 @@ func (e *Evaluation) CheckMoves() hcl.Diagnostics {
 	found := Findings{} // a block may be wrong in each instance of its module
 	e.tree.Root.Walk(func(m *Module) {
 		for _, move := range m.Moves {
-			if e.tree.tool == location.OpenTofu && (ModeOf(move.from) == Ephemeral || ModeOf(move.to) == Ephemeral) {
+			if e.tree.tool == tfcli.OpenTofu && (addrs.ModeOf(move.from) == addrs.Ephemeral || addrs.ModeOf(move.to) == addrs.Ephemeral) {
 				found.Add(errorAt(move.Range, "Invalid address", "An ephemeral resource is not in the state, so it cannot be moved."))
 			}
 		}
 		for _, r := range m.Removals {
-			if ModeOf(r.from) != Managed {
+			if addrs.ModeOf(r.from) != addrs.Managed {
 				found.Add(errorAt(r.at, "Invalid address", "A removed block can only name a managed resource or a module."))
 			} else if declared, _ := m.find(r.from); declared != nil {
-				found.Add(failure("Removed block still exists", fmt.Sprintf("%s is still declared. Remove its block, or this one.", Format(r.from)), &r.at))
+				found.Add(failure("Removed block still exists", fmt.Sprintf("%s is still declared. Remove its block, or this one.", addrs.Format(r.from)), &r.at))
 			}
 		}
 	})
 	statements := e.tree.Root.statements()
 	ends := map[string]string{}
 	e.root.walk(nil, func(i *Instance) {
-		here := ModuleSteps(i.Path)
+		here := addrs.ModuleSteps(i.Path)
 		for _, s := range statements {
 			if s.module != i.Module {
 				continue
 			}
 			from, to := slices.Concat(here, s.from[len(here):]), slices.Concat(here, s.to[len(here):])
 			if exactly(from) == exactly(to) {
-				found.Add(failure("Redundant move statement", fmt.Sprintf("This moves %s to itself.", Format(from)), &s.at))
+				found.Add(failure("Redundant move statement", fmt.Sprintf("This moves %s to itself.", addrs.Format(from)), &s.at))
 				continue
 			}
 			if e.root.declares(from) {
-				found.Add(failure("Moved object still exists", fmt.Sprintf("This moves %s away, which is still declared. Declare it as %s, or remove this block.", Format(from), Format(to)), &s.at))
+				found.Add(failure("Moved object still exists", fmt.Sprintf("This moves %s away, which is still declared. Declare it as %s, or remove this block.", addrs.Format(from), addrs.Format(to)), &s.at))
 			}
 			for end, other := range map[string]string{"from " + exactly(from): exactly(to), "to " + exactly(to): exactly(from)} {
 				if ends[end] != "" && ends[end] != other {
-					found.Add(failure("Ambiguous move statements", fmt.Sprintf("Another block moves %s elsewhere, or something else to %s. An address can have one object, and an object one address.", Format(from), Format(to)), &s.at))
+					found.Add(failure("Ambiguous move statements", fmt.Sprintf("Another block moves %s elsewhere, or something else to %s. An address can have one object, and an object one address.", addrs.Format(from), addrs.Format(to)), &s.at))
 				}
 				ends[end] = other
 			}
@@ -105,21 +106,21 @@ func (e *Evaluation) CheckMoves() hcl.Diagnostics {
 }
 
 // exactly is the text of an address that tells a whole call or resource from its one instance without a key.
-func exactly(address []Step) string {
-	if IsBlock(address) {
-		return Format(address) + " (all)"
+func exactly(address []addrs.Step) string {
+	if addrs.IsBlock(address) {
+		return addrs.Format(address) + " (all)"
 	}
-	return Format(address)
+	return addrs.Format(address)
 }
 
 // declares tells whether the module instance has what an address in it names: a whole call or resource, or one instance.
-func (i *Instance) declares(address []Step) bool {
+func (i *Instance) declares(address []addrs.Step) bool {
 	first, rest := address[0], address[1:]
 	if r := i.Module.Resources[first.Name]; r != nil {
-		return first.Key == AllKeys || slices.ContainsFunc(i.Expand(r).Instances, func(rep Repetition) bool { return rep.Index == first.Key && !rep.unknown })
+		return first.Key == addrs.AllKeys || slices.ContainsFunc(i.Expand(r).Instances, func(rep Repetition) bool { return rep.Index == first.Key && !rep.unknown })
 	}
 	c := i.Module.Calls[strings.TrimPrefix(first.Name, "module.")]
-	if c == nil || first.Key == AllKeys {
+	if c == nil || first.Key == addrs.AllKeys {
 		return c != nil
 	}
 	return slices.ContainsFunc(i.Called(c), func(child *Instance) bool {

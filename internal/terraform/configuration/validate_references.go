@@ -6,6 +6,8 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
 // This file checks references without evaluating them, so it covers nested blocks and blocks that have no instance.
@@ -145,7 +147,7 @@ func (c referenceChecker) resourceAttribute(t hcl.Traversal) {
 	r, attribute := c.module.Resources[declaredName(names)], c.module.askedOf(t)
 	switch {
 	case r == nil:
-	case (r.Count != nil || r.ForEach != nil) && NameAt(t, len(names)) != "":
+	case (r.Count != nil || r.ForEach != nil) && addrs.NameAt(t, len(names)) != "":
 		c.fail(errorAt(t.SourceRange(), "Missing resource instance key",
 			"%s has count or for_each, so select an instance in brackets first.", r.Reference()))
 	case r.Type == builtinType && !slices.Contains(append([]string{"", "id", "output"}, builtinArguments...), attribute):
@@ -156,9 +158,9 @@ func (c referenceChecker) resourceAttribute(t hcl.Traversal) {
 // moduleOutput checks an argument that is nothing but a reference. Elsewhere, try or a condition may hide a missing output.
 func (c referenceChecker) moduleOutput(e hcl.Expression) {
 	t, _ := hcl.AbsTraversalForExpr(e)
-	child, output := c.module.Children[NameAt(t, 1)], c.module.askedOf(t)
-	if NameAt(t, 0) == "module" && child != nil && output != "" && child.Outputs[output] == nil {
-		c.fail(errorAt(t[len(t)-1].SourceRange(), "Unsupported attribute", "The module %q has no output %q.", NameAt(t, 1), output))
+	child, output := c.module.Children[addrs.NameAt(t, 1)], c.module.askedOf(t)
+	if addrs.NameAt(t, 0) == "module" && child != nil && output != "" && child.Outputs[output] == nil {
+		c.fail(errorAt(t[len(t)-1].SourceRange(), "Unsupported attribute", "The module %q has no output %q.", addrs.NameAt(t, 1), output))
 	}
 }
 

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // TestValidateAcceptsWhatTheCLIsApply uses the configurations that TestStateLists applies.
@@ -107,10 +107,10 @@ func TestUnknownSyntaxLoadsButDoesNotValidate(t *testing.T) {
 
 func TestVariableInModuleSource(t *testing.T) {
 	const installed = `{"Modules": [{"Key": "m", "Source": "./a", "Dir": "a"}]}`
-	option := []location.Option{{Name: "var", Value: "name=b"}}
+	option := []tfcli.Option{{Name: "var", Value: "name=b"}}
 	for _, c := range []struct {
 		manifest  string
-		variables []location.Option
+		variables []tfcli.Option
 		want      string
 	}{{"{}", nil, "Unknown module source"}, {"{}", option, "./b"}, {installed, nil, "./a"}, {installed, option, "./b"}} {
 		dir := tree{files: map[string]string{

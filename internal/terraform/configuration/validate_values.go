@@ -6,6 +6,7 @@ import (
 	"github.com/hashicorp/hcl/v2"
 	"github.com/zclconf/go-cty/cty"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration/functions"
 )
 
@@ -91,7 +92,7 @@ func (i *Instance) rejectSelfReference(r *Resource, rep Repetition, expr hcl.Exp
 			continue
 		}
 		if len(t) > len(names) {
-			if key, ok := KeyOf(t[len(names)]); ok && key != rep.Index {
+			if key, ok := addrs.KeyOf(t[len(names)]); ok && key != rep.Index {
 				continue
 			}
 		}

@@ -11,13 +11,14 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration/functions"
 )
 
 func (i *Instance) variable(v *Variable) cty.Value {
 	return once(i, "var."+v.Name, cty.DynamicVal, func() cty.Value {
 		if i.parent != nil && v.Name == i.e.Supposed.Path {
-			return cty.StringVal(ModulePath(i.Path))
+			return cty.StringVal(addrs.ModulePath(i.Path))
 		}
 		value, at := i.given(v)
 		if value == cty.NilVal || value.IsKnown() && value.IsNull() && !v.Nullable && v.Default != cty.NilVal {
@@ -160,7 +161,7 @@ func (i *Instance) Argument(r *Resource, rep Repetition, name string) (cty.Value
 // for. What the configuration says of them is known, and all else is not.
 func (i *Instance) resourceValue(r *Resource, wanted []string) cty.Value {
 	switch {
-	case r.Mode == Ephemeral:
+	case r.Mode == addrs.Ephemeral:
 		return i.Expand(r).assemble(func(Repetition) cty.Value { return cty.DynamicVal })
 	case r.Type == builtinType: // all of it is known, and who counts its attributes gets their number
 		wanted = []string{"id", "input", "output", "triggers_replace"}
@@ -169,7 +170,7 @@ func (i *Instance) resourceValue(r *Resource, wanted []string) cty.Value {
 	}
 	return once(i, r.Reference()+" ("+strings.Join(wanted, ", ")+")", cty.DynamicVal, func() cty.Value {
 		return i.Expand(r).assemble(func(rep Repetition) cty.Value {
-			if r.Mode == Data {
+			if r.Mode == addrs.Data {
 				return i.dataValue(r, rep, wanted)
 			}
 			attrs := map[string]cty.Value{}
@@ -224,7 +225,7 @@ func (i *Instance) seen(r *Resource, rep Repetition) map[string]cty.Value {
 	if i.e.Supposed.Seen == nil || rep.unknown {
 		return nil
 	}
-	address := ModulePath(i.Path) + r.Reference() + rep.Index.String()
+	address := addrs.ModulePath(i.Path) + r.Reference() + rep.Index.String()
 	i.e.useSeen(address)
 	return i.e.Supposed.Seen(r, address)
 }

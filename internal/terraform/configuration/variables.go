@@ -10,7 +10,7 @@ import (
 	"github.com/hashicorp/hcl/v2"
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // Values are those that a user gives for the root's variables, each with the place that an error in it is about.
@@ -23,7 +23,7 @@ type given struct {
 
 // ReadValues collects values in OpenTofu's order, the later ones first to hold: the environment's TF_VAR_ names, then
 // terraform.tfvars, terraform.tfvars.json, the *.auto.tfvars files by name, and last the command line's -var and -var-file as typed.
-func ReadValues(t *Tree, environment []string, line []location.Option) (Values, hcl.Diagnostics) {
+func ReadValues(t *Tree, environment []string, line []tfcli.Option) (Values, hcl.Diagnostics) {
 	out := Values{given: map[string]given{}}
 	var diags hcl.Diagnostics
 	for _, entry := range environment {

@@ -1,128 +1,138 @@
 package location
 
 import (
+	"errors"
+	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
-// backendAt parses "TYPE SETTINGS [NAME=value...]". The settings are JSON without spaces, in which ~~ stands for one.
-func backendAt(t *testing.T, line string) scene {
+// scene is a run with its variables, in pairs.
+type scene struct {
+	environment
+	env []string
+}
+
+// run is a run of `tofu apply` in an empty folder, changed as a case wants it.
+func run(t *testing.T) scene {
+	return scene{environment: environment{dir: t.TempDir(), host: "mine", caller: tfcli.Caller{ID: "1-2", Args: []string{"tofu", "apply"}}}}
+}
+
+func (s scene) with(t *testing.T, file, text string) scene {
 	t.Helper()
-	words := strings.Fields(line)
-	s := run(t).backend(t, words[0], strings.ReplaceAll(words[1], "~~", " "))
-	for _, variable := range words[2:] {
-		name, value, _ := strings.Cut(variable, "=")
-		s.env = append(s.env, name, value)
+	path := filepath.Join(s.dir, ".terraform", file)
+	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+		t.Fatal(err)
 	}
 	return s
 }
 
-func TestBackendsAreToldApart(t *testing.T) {
-	kubeconfig := func(current string) string {
-		path := filepath.Join(t.TempDir(), "config")
-		text := "current-context: " + current + `
-contexts: [{name: a, context: {cluster: one}}, {name: b, context: {cluster: two}}]
-clusters: [{name: one, cluster: {server: "https://one"}}, {name: two, cluster: {server: "https://two"}}]`
-		if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
-		return filepath.ToSlash(path)
-	}
-	// Each inner list describes one state in several ways.
-	states := [][]string{
-		{
-			`s3 {"bucket":"b","key":"k"}`, `s3 {"bucket":"b","key":"k","workspace_key_prefix":"team"}`,
-			`s3 {"bucket":"b","key":"k","endpoints":{"s3":"https://s3-fips.us-east-1.amazonaws.com"}}`,
-		},
-		{`s3 {"bucket":"b","key":"k"} TF_WORKSPACE=w`, `s3 {"bucket":"b","key":"k","workspace_key_prefix":"env:"} TF_WORKSPACE=w`},
-		{`s3 {"bucket":"b","key":"k","workspace_key_prefix":"team"} TF_WORKSPACE=w`},
-		{`s3 {"bucket":"c","key":"k","endpoints":{"s3":"https://one"}}`, `s3 {"bucket":"c","key":"k"} AWS_ENDPOINT_URL_S3=http://one/`},
-		{`s3 {"bucket":"c","key":"k","endpoint":"two"}`},
-		{
-			`pg {"conn_str":"postgres://u:old@h/d"}`, `pg {"conn_str":"host=h~~dbname='d'~~sslmode=require","table_name":"states"}`,
-			`pg {} PGHOST=h PGDATABASE=d`,
-		},
-		{`pg {"conn_str":"postgres://h/d","table_name":"other"}`, `pg {"conn_str":"postgres://h:5432/d"} PG_TABLE_NAME=other`},
-		{`pg {"conn_str":"postgres://h/d","schema_name":"other"}`},
-		{`pg {} PGHOST=other PGDATABASE=d`},
-		{`pg {"conn_str":"postgres://first@h"}`},
-		{`pg {"conn_str":"postgres://second@h"}`},
-		{
-			`kubernetes {"secret_suffix":"s","config_path":"` + kubeconfig("a") + `"}`,
-			`kubernetes {"secret_suffix":"s","config_context":"a"} KUBE_CONFIG_PATH=` + kubeconfig("b"),
-			`kubernetes {"secret_suffix":"s","host":"https://one","namespace":"default"}`,
-		},
-		{
-			`kubernetes {"secret_suffix":"s","config_paths":["` + kubeconfig("b") + `","` + kubeconfig("a") + `"]}`,
-			`kubernetes {"secret_suffix":"s","config_context_cluster":"two","config_path":"` + kubeconfig("a") + `"}`,
-		},
-		{`kubernetes {"secret_suffix":"s","config_path":"missing"}`},
-		{`kubernetes {"secret_suffix":"s","config_path":"missing","config_context":"a"}`},
-		{`consul {"path":"p"}`},
-		{`consul {"path":"p","datacenter":"second"}`},
-		{`oci {"namespace":"n","bucket":"b","region":"one"}`},
-		{`oci {"namespace":"n","bucket":"b","region":"two"}`},
-		{`azurerm {"storage_account_name":"a","environment":"china"}`},
-		{`azurerm {"storage_account_name":"a"} ARM_ENVIRONMENT=usgovernment`},
-		{
-			`cloud {"hostname":"one","organization":"o","workspaces":{"name":"w"}}`,
-			`local {} TFC_WORKSPACE_SLUG=o/w TF_VAR_ATLAS_ADDRESS=https://one`,
-		},
-		{`remote {"hostname":"two","organization":"o","workspaces":[{"name":"w"}]}`},
-	}
-	for i, state := range states {
-		for j, other := range states {
-			for _, a := range state {
-				for _, b := range other {
-					if got := locationOf(t, backendAt(t, a)).MayAdopt("01@" + idOf(t, backendAt(t, b))); got != (i == j) {
-						t.Errorf("%s\nadopts the resources of\n%s: %v", a, b, got)
-					}
-				}
-			}
-		}
-	}
+func (s scene) backend(t *testing.T, kind, config string) scene {
+	t.Helper()
+	return s.with(t, "terraform.tfstate", `{"version":3,"backend":{"type":"`+kind+`","config":`+config+`,"hash":7}}`)
 }
 
-// The locations were computed by 4cd5707.
-func TestReleasedLocationsStayValid(t *testing.T) {
-	for _, c := range []struct {
-		backend, released string
-		// unchanged is set if released versions also accept what this one writes.
-		unchanged bool
+func (s scene) variables(pairs ...string) scene { s.env = pairs; return s }
+
+func (s scene) args(args ...string) scene { s.caller.Args = args; return s }
+
+func idOf(t *testing.T, s scene) string {
+	t.Helper()
+	return locationOf(t, s).ID
+}
+
+func locationOf(t *testing.T, s scene) Location {
+	t.Helper()
+	for i := 0; i < len(s.env); i += 2 {
+		t.Setenv(s.env[i], s.env[i+1])
+		defer t.Setenv(s.env[i], "")
+	}
+	p, err := s.locate()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if p.Test != strings.HasPrefix(p.ID, "test/") || len(strings.Split(p.ID, "/")) != 3 {
+		t.Errorf("%+v", p)
+	}
+	return p
+}
+
+// Two runs have one place exactly where they have one state.
+func TestLocations(t *testing.T) {
+	s3 := `{"bucket":"b","key":"k","secret_key":"old"}`
+	one, copied := run(t), run(t)
+	for name, c := range map[string]struct {
+		a, b scene
+		same bool
 	}{
-		{`s3 {"bucket":"b","key":"k"}`, "s3/default/s06s66bf", true},
-		{`s3 {"bucket":"b","key":"k","workspace_key_prefix":"team"} TF_WORKSPACE=w`, "s3/w/oe0lshqc", true},
-		{`s3 {"bucket":"b","key":"k","workspace_key_prefix":"team"}`, "s3/default/tapa1nq7", false},
-		{`s3 {"bucket":"b","key":"k","workspace_key_prefix":"env:"} TF_WORKSPACE=w`, "s3/w/dj5nggk9", false},
-		{`s3 {"bucket":"b","key":"k","endpoints":{"s3":"https://one"}}`, "s3/default/s06s66bf", false},
-		{`gcs {"bucket":"b","prefix":"p"}`, "gcs/default/g3a1drq6", true},
-		{`http {"address":"https://u:p@h/s"}`, "http/default/0ek73fkq", true},
-		{`azurerm {"storage_account_name":"a","container_name":"c","key":"k"}`, "azurerm/default/npa9q48s", true},
-		{`cos {"bucket":"b","prefix":"p","key":"k"}`, "cos/default/ukealirc", true},
-		{`oss {"bucket":"b","prefix":"p","key":"k"}`, "oss/default/k50898nl", true},
-		{`cloud {"organization":"o","workspaces":{"name":"w"}}`, "cloud/w/anvvnbkr", true},
-		{`local {} TFC_WORKSPACE_SLUG=o/w TF_VAR_ATLAS_ADDRESS=https://app.terraform.io`, "cloud/w/anvvnbkr", true},
-		{`remote {"hostname":"one","organization":"o","workspaces":[{"prefix":"p-"}]} TF_WORKSPACE=w`, "cloud/p-w/6pfc2dla", false},
-		{`consul {"path":"p","datacenter":"d"} CONSUL_HTTP_ADDR=h`, "consul/default/suohhbo9", false},
-		{`oci {"namespace":"n","bucket":"b","key":"k","region":"r"}`, "oci/default/emssb5m5", false},
-		{`pg {"conn_str":"host=h~~password=p","schema_name":"s","table_name":"t"}`, "pg/default/cjq95deq", false},
-		{`kubernetes {"secret_suffix":"s","config_path":"c"} KUBE_NAMESPACE=n`, "kubernetes/default/dgb35j9q", false},
+		"a lost state":         {one, one, true},
+		"a copied folder":      {one, copied, false},
+		"another machine":      {one, func() scene { s := one; s.host = "yours"; return s }(), false},
+		"a second workspace":   {one, one.variables("TF_WORKSPACE", "new"), false},
+		"a selected workspace": {one, run(t).with(t, "environment", "new"), false},
+		"another file":         {one, one.args("tofu", "apply", "-state=other.tfstate"), false},
+		"another file, as two arguments, by the variable": {
+			one.args("tofu", "apply", "--state", "my other.tfstate"), one.variables("TF_CLI_ARGS_apply", `-lock=false "-state=my other.tfstate"`), true,
+		},
+		"test":                        {one, one.args("terraform", "-chdir=x", "test"), false},
+		"the same bucket from a copy": {run(t).backend(t, "s3", s3), run(t).backend(t, "s3", strings.Replace(s3, "old", "new", 1)), true},
+		"another key":                 {run(t).backend(t, "s3", s3), run(t).backend(t, "s3", `{"bucket":"b","key":"l"}`), false},
+		"an address with a password":  {run(t).backend(t, "http", `{"address":"https://me:old@h/s"}`), run(t).variables("TF_HTTP_ADDRESS", "https://h/s").backend(t, "http", `{}`), true},
+		"a connection with a password": {
+			run(t).backend(t, "pg", `{"conn_str":"host=h password=old dbname=d"}`), run(t).backend(t, "pg", `{"conn_str":"host=h password=new dbname=d"}`), true,
+		},
+		"HCP Terraform, here and there": {
+			run(t).backend(t, "cloud", `{"organization":"o","workspaces":{"name":"w"}}`), run(t).variables("TFC_WORKSPACE_SLUG", "o/w"), true,
+		},
+		"HCP Terraform by prefix": {
+			run(t).variables("TF_WORKSPACE", "w").backend(t, "remote", `{"organization":"o","workspaces":[{"prefix":"app-"}]}`), run(t).variables("TFC_WORKSPACE_SLUG", "o/app-w"), true,
+		},
+		"a backend that nobody knows": {run(t).backend(t, "new", `{}`), run(t).backend(t, "new", `{}`), false},
 	} {
-		p := locationOf(t, backendAt(t, c.backend))
-		if !p.MayAdopt("01@"+c.released) || (p.ID == c.released) != c.unchanged || p.Unknown != "" {
-			t.Errorf("%s: is %s and %q, was %s", c.backend, p.ID, p.Earlier, c.released)
+		if a, b := idOf(t, c.a), idOf(t, c.b); (a == b) != c.same {
+			t.Errorf("%s: %s and %s", name, a, b)
+		}
+	}
+	if got := idOf(t, run(t).variables("TF_WORKSPACE", "prüfung 1~")); !strings.HasPrefix(got, "local/pr_fung_1_/") {
+		t.Errorf("%s is no tag value everywhere", got)
+	}
+	if _, err := run(t).with(t, "terraform.tfstate", "{").locate(); err == nil {
+		t.Error("a damaged record is read")
+	}
+}
+
+// Options of a run say the values of variables, and a value that stands apart is no file of a plan.
+func TestVariables(t *testing.T) {
+	for _, c := range []struct {
+		args  []string
+		saved bool
+		want  []tfcli.Option
+	}{
+		{[]string{"tofu", "apply", "-var-file=f", "-auto-approve", "-var", "a=b=c"}, false, []tfcli.Option{{"var-file", "f"}, {"var", "a=b=c"}}},
+		{[]string{"tofu", "apply", "-json-into", "log"}, false, nil},
+		{[]string{"/opt/terraform", "apply", "-auto-approve", "plan"}, true, nil},
+	} {
+		p, err := run(t).args(c.args...).locate()
+		if err != nil || p.Saved != c.saved || !slices.Equal(p.Variables, c.want) || (p.Tool == tfcli.Terraform) != (c.args[0] == "/opt/terraform") {
+			t.Errorf("%q: %+v, %v", c.args, p, err)
 		}
 	}
 }
 
-func TestUnknownBackends(t *testing.T) {
-	local := run(t)
-	before := locationOf(t, local)
-	for _, record := range []string{`{"backend":{"type":"new","config":{}}}`, `{"state_store":{"type":"x"}}`} {
-		if p := locationOf(t, local.with(t, "terraform.tfstate", record)); p.Unknown == "" || before.Is(p.ID) {
-			t.Errorf("%s: %s counts as known", record, p.ID)
-		}
+func TestHereRemovesOldNotes(t *testing.T) {
+	t.Chdir(run(t).with(t, "tofu-estate.jsonl", "secret").dir)
+	if _, err := Here(); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := os.Stat(filepath.Join(".terraform", "tofu-estate.jsonl")); !errors.Is(err, fs.ErrNotExist) {
+		t.Errorf("the file is still there: %v", err)
 	}
 }

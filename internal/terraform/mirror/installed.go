@@ -15,7 +15,7 @@ import (
 
 	"golang.org/x/mod/semver"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 const (
@@ -114,7 +114,7 @@ func installed(dir string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	for _, folder := range []string{filepath.Join(location.DataDir(dir), "providers"), os.Getenv("TF_PLUGIN_CACHE_DIR")} {
+	for _, folder := range []string{filepath.Join(tfcli.DataDir(dir), "providers"), os.Getenv("TF_PLUGIN_CACHE_DIR")} {
 		if folder == "" {
 			continue
 		}

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // cliTimeout allows for a slow backend, and for `show` starting every provider.
@@ -48,7 +49,7 @@ func (r *Run) cliContext(ctx context.Context, verb, argument string, operands ..
 	for _, o := range options {
 		first = append(first, "-"+o.Name+"="+o.Value)
 	}
-	if r.here.Tool == location.Terraform {
+	if r.here.Tool == tfcli.Terraform {
 		first, second = second, first
 	}
 	command := []string{verb, argument, "-no-color"}

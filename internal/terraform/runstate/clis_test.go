@@ -25,15 +25,17 @@ import (
 	ctymsgpack "github.com/zclconf/go-cty/cty/msgpack"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/handoff"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/clis"
 )
 
 func TestMain(m *testing.M) {
 	var err error
 	switch {
-	case len(os.Args) > 2 && os.Args[1] == location.HolderCommand:
-		err = location.Hold(os.Args[2:])
+	case len(os.Args) > 2 && os.Args[1] == handoff.HolderCommand:
+		err = handoff.Hold(os.Args[2:])
 	case len(os.Args) > 2 && os.Args[1] == "probe":
 		err = probe(os.Args[2])
 	default:
@@ -55,7 +57,7 @@ func probe(file string) error {
 		return err
 	}
 	seen := variables(tree, options, "secret", "token")
-	seen["terraform"] = fmt.Sprint(here.Tool == location.Terraform)
+	seen["terraform"] = fmt.Sprint(here.Tool == tfcli.Terraform)
 	seen["child resources"] = fmt.Sprint(len(tree.Root.Children["child"].Resources))
 	for _, o := range state.Objects {
 		seen["state "+o.String()] = string(o.Private)

@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
@@ -47,7 +48,7 @@ func indexDeclarations(tree *configuration.Tree, options configuration.Options) 
 		} else if !declared.IsKnown() || declared.Problem != nil {
 			continue
 		}
-		if r.Mode == configuration.Managed {
+		if r.Mode == addrs.Managed {
 			key := declared.Address.Escaped()
 			all[key] = Declaration{all[key].Times + 1, all[key].CreatesFirst || r.Resource.CreatesFirst, misnamed[key]}
 		}

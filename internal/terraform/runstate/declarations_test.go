@@ -7,6 +7,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // The address of a copied block is found under another alias too, with the values that the command line gives to variables.
@@ -44,8 +45,8 @@ resource "aws_vpc" "b" {
 		here    location.Location
 		want    int
 	}{
-		{"estate_vpc.a", location.Location{Variables: []location.Option{{Name: "var", Value: "copies=1"}}}, 2},
-		{"estate_vpc.a", location.Location{Variables: []location.Option{{Name: "var", Value: "copies=0"}}}, 1},
+		{"estate_vpc.a", location.Location{Variables: []tfcli.Option{{Name: "var", Value: "copies=1"}}}, 2},
+		{"estate_vpc.a", location.Location{Variables: []tfcli.Option{{Name: "var", Value: "copies=0"}}}, 1},
 		{"estate_vpc.a", location.Location{Saved: true}, 1},
 		{"aws_vpc.a", location.Location{}, 2}, // a block without tofu_address declares its actual address
 	} {

@@ -10,7 +10,7 @@ import (
 	"github.com/zclconf/go-cty/cty/msgpack"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
 // Further field numbers in the CLIs' planfile.proto.
@@ -52,11 +52,11 @@ func ReadPlannedInstances(path string) (instances []PlannedInstance, priorState 
 	}
 	for _, raw := range root.fields[planChanges] {
 		resource := d.message(raw)
-		mode, address, err := configuration.ParseInstance(string(resource.last(resourceAddress)))
+		mode, address, err := addrs.ParseInstance(string(resource.last(resourceAddress)))
 		if err != nil {
 			return nil, nil, err
 		}
-		if mode == configuration.Managed && len(resource.last(resourceDeposed)) == 0 {
+		if mode == addrs.Managed && len(resource.last(resourceDeposed)) == 0 {
 			instance, err := d.plannedInstance(address, resource)
 			if err != nil {
 				return nil, nil, err

@@ -11,6 +11,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // Field numbers in the CLIs' planfile.proto. Only Terraform has a state store, which starts like a backend.
@@ -38,7 +39,7 @@ func (r *Run) location() location.Location {
 		return r.here.WithBackend(backend, workspace)
 	}
 	// The plan is encrypted, or State and Changes report it. Only init can have recorded the backend then.
-	recorded, _ := location.ReadBackend(location.DataDir(r.dir)) // place.Here has read it
+	recorded, _ := location.ReadBackend(tfcli.DataDir(r.dir)) // place.Here has read it
 	if tree, _ := configuration.Load(r.dir, r.here.Tool); tree != nil && lacksBackend(tree, recorded) {
 		return r.here.WithUnknownBackend("the backend in the saved plan cannot be read, and init was run with -backend=false")
 	}

@@ -13,14 +13,15 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // savedPlan is the content of a plan file.
 type savedPlan struct {
 	variables  map[string]cty.Value
 	changes    []Change
-	priorState func() (*configuration.State, error)
+	priorState func() (*tfstate.State, error)
 	// snapshot contains the configuration files. It is nil if the plan was read with `show`.
 	snapshot fs.FS
 }
@@ -107,7 +108,7 @@ func parseArchive(file []byte) (*savedPlan, error) {
 		return nil, err
 	}
 	p.snapshot = snapshot
-	p.priorState = func() (*configuration.State, error) { return configuration.ParseState(state) }
+	p.priorState = func() (*tfstate.State, error) { return tfstate.Parse(state) }
 	return p, nil
 }
 
@@ -148,8 +149,8 @@ func decodeVariable(raw []byte) (value cty.Value, err error) {
 }
 
 func (p *savedPlan) addChange(d *decoder, resource message) error {
-	mode, address, err := configuration.ParseInstance(string(resource.last(resourceAddress)))
-	if err != nil || mode != configuration.Managed || len(resource.last(resourceDeposed)) > 0 {
+	mode, address, err := addrs.ParseInstance(string(resource.last(resourceAddress)))
+	if err != nil || mode != addrs.Managed || len(resource.last(resourceDeposed)) > 0 {
 		return err
 	}
 	change := d.message(resource.last(resourceChange))

@@ -15,6 +15,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // Run is one CLI command. It reads everything at first use and only once, and is safe for concurrent use. Callers
@@ -25,7 +27,7 @@ type Run struct {
 
 	plan   func() (*savedPlan, error)
 	config func() (loaded, error)
-	state  func() (*configuration.State, error)
+	state  func() (*tfstate.State, error)
 }
 
 type loaded struct {
@@ -63,7 +65,7 @@ func (r *Run) Configuration() (*configuration.Tree, configuration.Options, error
 //
 // Without a saved plan, the first call in any process of the command reads the backend, and all later calls get that
 // result. Make the first call in the plan phase: during the apply the backend may already contain some changes.
-func (r *Run) State() (*configuration.State, error) { return r.state() }
+func (r *Run) State() (*tfstate.State, error) { return r.state() }
 
 // Changes returns what the saved plan being applied does to managed resources, without no-ops and deposed objects.
 // It returns nil if the command applies no saved plan.
@@ -120,7 +122,7 @@ func (r *Run) values(tree *configuration.Tree, p *savedPlan) (configuration.Valu
 }
 
 // variableOptions returns -var and -var-file, without files that cannot be read a second time, such as pipes.
-func (r *Run) variableOptions() (options []location.Option, complete bool) {
+func (r *Run) variableOptions() (options []tfcli.Option, complete bool) {
 	for _, o := range r.here.Variables {
 		if o.Name == "var-file" {
 			o.Value = r.path(o.Value)

@@ -7,7 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/handoff"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 const oneResource = `{"version":4,"resources":[{"mode":"managed","type":"a","name":"b","instances":[{"private":"aGk="}]}]}`
@@ -36,7 +38,7 @@ func TestValuesThatCannotBeKnown(t *testing.T) {
 		"plan":            {location.Location{}, "x"},
 		"test":            {location.Location{Test: true}, "unknown"},
 		"unreadable plan": {location.Location{Saved: true, PlanFile: "missing"}, "unknown"},
-		"no regular file": {location.Location{Variables: []location.Option{{Name: "var-file", Value: os.DevNull}}}, "unknown"},
+		"no regular file": {location.Location{Variables: []tfcli.Option{{Name: "var-file", Value: os.DevNull}}}, "unknown"},
 	} {
 		tree, options, err := Open(dir, c.here).Configuration()
 		must(t, err)
@@ -70,7 +72,7 @@ func TestUnreadableStateIsNotEmpty(t *testing.T) {
 func TestStateIsReadOncePerCommand(t *testing.T) {
 	dir := t.TempDir()
 	write(t, dir, "main.tf", "")
-	memory := location.NewLocalMemory(dir)
+	memory := handoff.NewLocalMemory(dir)
 	for _, text := range []string{oneResource, `{"version":4}`} {
 		write(t, dir, "terraform.tfstate", text)
 		s, err := Open(dir, location.Location{Executable: "unused", Memory: memory.Fork()}).State()

@@ -10,7 +10,8 @@ import (
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/msgpack"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // shownPlan is the output of `show -json PLANFILE`.
@@ -60,7 +61,7 @@ func (r *Run) showPlan() (*savedPlan, error) {
 	root := shown.PriorState.Values.RootModule
 	p := &savedPlan{
 		variables:  map[string]cty.Value{},
-		priorState: func() (*configuration.State, error) { return r.shownState(root) },
+		priorState: func() (*tfstate.State, error) { return r.shownState(root) },
 	}
 	for name, v := range shown.Variables {
 		p.variables[name] = valueOf(v.Value, nil)
@@ -79,7 +80,7 @@ func (p shownPlan) changes() (out []Change, err error) {
 			return nil, unknownAction(actions, r.Address)
 		}
 		c := Change{Create: slices.Contains(actions, "create"), Replace: len(actions) > 1}
-		if _, c.Address, err = configuration.ParseInstance(r.Address); err != nil {
+		if _, c.Address, err = addrs.ParseInstance(r.Address); err != nil {
 			return nil, err
 		}
 		if c.Create || slices.Contains(actions, "update") {
@@ -136,8 +137,8 @@ func valueOf(value, unknown any) cty.Value {
 }
 
 // shownState returns the prior state. `show` omits private data, so that comes from the backend.
-func (r *Run) shownState(root shownModule) (*configuration.State, error) {
-	s := &configuration.State{}
+func (r *Run) shownState(root shownModule) (*tfstate.State, error) {
+	s := &tfstate.State{}
 	if err := root.addTo(s); err != nil {
 		return nil, err
 	}
@@ -145,7 +146,7 @@ func (r *Run) shownState(root shownModule) (*configuration.State, error) {
 	if err != nil {
 		return nil, err
 	}
-	byKey := map[string]configuration.StateObject{}
+	byKey := map[string]tfstate.Object{}
 	for _, o := range stored.Objects {
 		byKey[objectKey(o)] = o
 	}
@@ -157,16 +158,16 @@ func (r *Run) shownState(root shownModule) (*configuration.State, error) {
 }
 
 // objectKey includes the id, because the running apply may already have replaced the object at an address.
-func objectKey(o configuration.StateObject) string {
+func objectKey(o tfstate.Object) string {
 	var attributes struct{ ID string }
 	_ = json.Unmarshal(o.Attributes, &attributes) // not every type has an id
 	return o.String() + " " + o.Deposed + " " + attributes.ID
 }
 
-func (m shownModule) addTo(s *configuration.State) (err error) {
+func (m shownModule) addTo(s *tfstate.State) (err error) {
 	for _, r := range m.Resources {
-		o := configuration.StateObject{Deposed: r.DeposedKey, Tainted: r.Tainted, Attributes: r.Values}
-		if o.Mode, o.Address, err = configuration.ParseInstance(r.Address); err != nil {
+		o := tfstate.Object{Deposed: r.DeposedKey, Tainted: r.Tainted, Attributes: r.Values}
+		if o.Mode, o.Address, err = addrs.ParseInstance(r.Address); err != nil {
 			return err
 		}
 		s.Objects = append(s.Objects, o)

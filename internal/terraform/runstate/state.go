@@ -13,6 +13,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 const (
@@ -23,7 +25,7 @@ const (
 	rereadPause = 20 * time.Millisecond
 )
 
-func (r *Run) readState() (*configuration.State, error) {
+func (r *Run) readState() (*tfstate.State, error) {
 	if r.here.Test {
 		return nil, errors.New("the test command keeps its state in memory, where a provider cannot read it")
 	}
@@ -38,7 +40,7 @@ func (r *Run) readState() (*configuration.State, error) {
 }
 
 // storedState returns the backend's state with the moves applied.
-func (r *Run) storedState() (*configuration.State, error) {
+func (r *Run) storedState() (*tfstate.State, error) {
 	if r.here.Executable == "" {
 		return nil, errNoCLI
 	}
@@ -46,13 +48,13 @@ func (r *Run) storedState() (*configuration.State, error) {
 	if err != nil {
 		return nil, err
 	}
-	var s *configuration.State
+	var s *tfstate.State
 	text, err := r.shared("state", func() (text []byte, err error) {
 		text, s, err = r.readBackend(tree)
 		return text, err
 	})
 	if err == nil && s == nil {
-		s, err = configuration.ParseState(text)
+		s, err = tfstate.Parse(text)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("reading the state: %w", err)
@@ -61,8 +63,8 @@ func (r *Run) storedState() (*configuration.State, error) {
 }
 
 // readBackend returns the stored state, and also its parsed form if that was needed to check it.
-func (r *Run) readBackend(tree *configuration.Tree) ([]byte, *configuration.State, error) {
-	backend, err := location.ReadBackend(location.DataDir(r.dir))
+func (r *Run) readBackend(tree *configuration.Tree) ([]byte, *tfstate.State, error) {
+	backend, err := location.ReadBackend(tfcli.DataDir(r.dir))
 	if err != nil {
 		return nil, nil, err
 	}
@@ -78,7 +80,7 @@ func (r *Run) readBackend(tree *configuration.Tree) ([]byte, *configuration.Stat
 	if err != nil {
 		return nil, nil, err
 	}
-	if s, err := configuration.ParseState(text); err == nil {
+	if s, err := tfstate.Parse(text); err == nil {
 		return text, s, nil
 	}
 	if r.here.StateFile != "" {

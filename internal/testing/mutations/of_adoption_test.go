@@ -11,7 +11,7 @@ var ofAdoption = []mutation{
 		dir: engineDir, tests: []string{"TestNewStateTakesNothing", "TestTestTakesNothing"},
 	},
 	{
-		breaks: "a test takes over what it has made itself for another module", section: 6, file: "internal/terraform/location/place.go",
+		breaks: "a test takes over what it has made itself for another module", section: 6, file: "internal/terraform/location/location.go",
 		old: `return p.Test && markers.BindingLocation(binding) == p.ID`,
 		new: `return false`,
 		dir: engineDir, tests: []string{"TestStatesOfOneTest"},

@@ -45,13 +45,13 @@ var ofRun = []mutation{
 		dir: engineDir, tests: []string{"TestChildrenOfAnOwnParent"},
 	},
 	{
-		breaks: "two commands use one holder process", section: 8, file: "internal/terraform/location/client.go",
+		breaks: "two commands use one holder process", section: 8, file: "internal/terraform/handoff/client.go",
 		old: `+ id))`,
 		new: `+ id[:0]))`,
 		dir: "internal/terraform/location", tests: []string{"TestHolderLivesAsLongAsItsCommand"},
 	},
 	{
-		breaks: "other users can reach the holder process", section: 13, file: "internal/terraform/location/client.go",
+		breaks: "other users can reach the holder process", section: 13, file: "internal/terraform/handoff/client.go",
 		old: ` || !isPrivate(info)`,
 		new: ``,
 		dir: "internal/terraform/location", tests: []string{"TestUnsuitableSocketDirectories"},

@@ -9,7 +9,7 @@ var ofSurroundings = []mutation{
 		dir: engineDir, tests: []string{"TestConformance"},
 	},
 	{
-		breaks: "the value of an unknown option is taken for the subcommand", section: 6, file: "internal/terraform/location/caller.go",
+		breaks: "the value of an unknown option is taken for the subcommand", section: 6, file: "internal/terraform/tfcli/caller.go",
 		old: `(!strings.HasPrefix(arg, "-") || !strings.Contains(arg, "="))`,
 		new: `!strings.HasPrefix(arg, "-")`,
 		dir: "internal/terraform/location", tests: []string{"TestSubcommand"},
@@ -21,13 +21,13 @@ var ofSurroundings = []mutation{
 		dir: "internal/wrapper", tests: []string{"TestUnknownCommandTakesNoUntaggedResource"},
 	},
 	{
-		breaks: "two tables of one database are one state location", section: 6, file: "internal/terraform/location/location.go",
+		breaks: "two tables of one database are one state location", section: 6, file: "internal/terraform/location/identity.go",
 		old: `b.value("table_name", "PG_TABLE_NAME")`,
 		new: `""`,
 		dir: "internal/terraform/location", tests: []string{"TestBackendsAreToldApart"},
 	},
 	{
-		breaks: "a state is locked out of what a released version tagged", section: 6, file: "internal/terraform/location/place.go",
+		breaks: "a state is locked out of what a released version tagged", section: 6, file: "internal/terraform/location/location.go",
 		old: ` || slices.Contains(p.Earlier, location)`,
 		new: ``,
 		dir: "internal/terraform/location", tests: []string{"TestReleasedLocationsStayValid"},

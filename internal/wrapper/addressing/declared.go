@@ -11,6 +11,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
@@ -53,7 +54,7 @@ func (l *Locator) declarations() *declarations {
 		d.references.Absent = d.evaluation.Absent
 		l.tree.Root.Walk(func(m *configuration.Module) {
 			for _, r := range m.Resources {
-				if r.Mode == configuration.Managed {
+				if r.Mode == addrs.Managed {
 					d.types = append(d.types, r.Type)
 				}
 			}
@@ -67,7 +68,7 @@ func (l *Locator) declarations() *declarations {
 func (d *declarations) of(typeName string) []*Instance {
 	all, ok := d.instances[typeName]
 	if !ok {
-		for _, r := range d.evaluation.Candidates(configuration.Managed, typeName) {
+		for _, r := range d.evaluation.Candidates(addrs.Managed, typeName) {
 			c := newInstance(r)
 			key := c.Address.Escaped()
 			if c.StandsForAll() {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
@@ -35,12 +36,12 @@ func (l *Locator) findIdentical(e *configuration.Evaluation) []markers.Address {
 		if !l.run.Schemas.Taggable(name) {
 			continue
 		}
-		for _, r := range e.Candidates(configuration.Managed, name) {
+		for _, r := range e.Candidates(addrs.Managed, name) {
 			if r.StandsForAll() || r.Resource.Args[ownership.AddressAttribute] != nil {
 				continue
 			}
 			by, _ := r.ProviderInstance()
-			value := by + " " + l.schemaOf(configuration.Managed, name).canonicalConfig(newInstance(r))
+			value := by + " " + l.schemaOf(addrs.Managed, name).canonicalConfig(newInstance(r))
 			byConfig[value] = append(byConfig[value], r.Address)
 		}
 	}
@@ -55,7 +56,7 @@ func (l *Locator) findIdentical(e *configuration.Evaluation) []markers.Address {
 
 // withPlaceholders is recordedValue with a unique placeholder for each computed string that is still unknown.
 func (l *Locator) withPlaceholders(r *configuration.Resource, address string) map[string]cty.Value {
-	if r.Mode != configuration.Managed {
+	if r.Mode != addrs.Managed {
 		return l.recordedValue(r, address)
 	}
 	return l.fillPlaceholders(r, address)

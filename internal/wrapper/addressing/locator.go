@@ -8,8 +8,9 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/handoff"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
 )
 
@@ -21,7 +22,7 @@ type Run struct {
 	ProviderConfig upstream.Object
 	// RecordValues enables the Record methods. Memory shares their values with the command's other processes.
 	RecordValues bool
-	Memory       *location.Memory
+	Memory       *handoff.Memory
 	// SavedChanges and State are set in the apply of a saved plan, and replace the values that its plan recorded.
 	SavedChanges func() map[string]runstate.Change
 	State        func() *State
@@ -90,7 +91,7 @@ func (l *Locator) refresh() {
 }
 
 // schemaOf returns the schema of a resource type or data source, or nil.
-func (l *Locator) schemaOf(mode configuration.Mode, typeName string) *blockSchema {
+func (l *Locator) schemaOf(mode addrs.Mode, typeName string) *blockSchema {
 	name := string(mode) + " " + typeName
 	if k, ok := l.blockSchemas[name]; ok {
 		return k
@@ -98,7 +99,7 @@ func (l *Locator) schemaOf(mode configuration.Mode, typeName string) *blockSchem
 	var k *blockSchema
 	if all, err := l.run.Schemas.Load(); err == nil {
 		types := all.ResourceSchemas
-		if mode == configuration.Data {
+		if mode == addrs.Data {
 			types = all.DataSourceSchemas
 		}
 		if s := types[typeName]; s != nil {
@@ -134,13 +135,13 @@ func (l *Locator) otherProviders() map[string]bool {
 
 // Match returns the instances that a request may be for. A block whose instance keys are unknown counts as one. If the
 // resource exists, the arguments in ignore_changes are not compared.
-func (l *Locator) Match(mode configuration.Mode, typeName string, config upstream.Object, exists bool) []*Instance {
+func (l *Locator) Match(mode addrs.Mode, typeName string, config upstream.Object, exists bool) []*Instance {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.match(mode, typeName, config, exists).Instances
 }
 
-func (l *Locator) match(mode configuration.Mode, typeName string, config upstream.Object, exists bool) *Matches {
+func (l *Locator) match(mode addrs.Mode, typeName string, config upstream.Object, exists bool) *Matches {
 	q, ok := newRequest(l.schemaOf(mode, typeName), config, exists)
 	if l.once.Do(l.load); l.tree == nil || !ok {
 		return newMatches(nil)
@@ -175,7 +176,7 @@ func Only(matches []*Instance) markers.Address {
 // AfterMoves infers the address of an existing resource from its previous one. That stays while the request may be for
 // it. Otherwise the block has moved, and the result is the only match or the zero address.
 func (l *Locator) AfterMoves(typeName string, config upstream.Object, was markers.Address) markers.Address {
-	matches := l.Match(configuration.Managed, typeName, config, true)
+	matches := l.Match(addrs.Managed, typeName, config, true)
 	name := was.String()
 	stays := func(r *Instance) bool {
 		return r.StandsForAll() || r.name == name

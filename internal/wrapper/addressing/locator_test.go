@@ -11,9 +11,10 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // newTestLocator is a locator in a folder with this configuration, for types that the test makes up.
@@ -50,11 +51,11 @@ func newTestLocator(t *testing.T, files map[string]string, region string, here l
 
 // addressOf returns the address of the one aws_thing that fits a request, or "".
 func addressOf(l *Locator, config upstream.Object, exists bool) string {
-	return Only(l.Match(configuration.Managed, "aws_thing", config, exists)).String()
+	return Only(l.Match(addrs.Managed, "aws_thing", config, exists)).String()
 }
 
 // object is a configuration or an object, null in all that is not given.
-func (l *Locator) object(t *testing.T, mode configuration.Mode, typeName string, given map[string]cty.Value) upstream.Object {
+func (l *Locator) object(t *testing.T, mode addrs.Mode, typeName string, given map[string]cty.Value) upstream.Object {
 	t.Helper()
 	typ := l.schemaOf(mode, typeName).typ
 	all := map[string]cty.Value{}
@@ -145,11 +146,11 @@ resource "aws_thing" "x" {
 resource "aws_thing" "away" {
   name = "away"
 }
-`}, "here", location.Location{Variables: []location.Option{{Name: "var", Value: "env=prod"}}})
+`}, "here", location.Location{Variables: []tfcli.Option{{Name: "var", Value: "env=prod"}}})
 	str, null := cty.StringVal, cty.NullVal(cty.String)
 	ask := func(want string, given map[string]cty.Value) {
 		t.Helper()
-		if got := addressOf(l, l.object(t, configuration.Managed, "aws_thing", given), false); got != want {
+		if got := addressOf(l, l.object(t, addrs.Managed, "aws_thing", given), false); got != want {
 			t.Errorf("%v is %q, want %q", given, got, want)
 		}
 	}
@@ -157,11 +158,11 @@ resource "aws_thing" "away" {
 	ask("", map[string]cty.Value{"name": str("zone-b")}) // how many there are is not known yet
 	ask("", parented)
 
-	l.RecordDataSource("aws_zones", l.object(t, configuration.Data, "aws_zones", nil), l.object(t, configuration.Data, "aws_zones", map[string]cty.Value{
+	l.RecordDataSource("aws_zones", l.object(t, addrs.Data, "aws_zones", nil), l.object(t, addrs.Data, "aws_zones", map[string]cty.Value{
 		"names": cty.ListVal([]cty.Value{str("zone-a"), str("zone-b")}),
 	}))
 	for name, id := range map[string]string{"a": "id-a", "b": "id-b"} {
-		l.Record(configuration.Managed, "aws_other", "aws_other."+name, l.object(t, configuration.Managed, "aws_other", map[string]cty.Value{"id": str(id)}))
+		l.Record(addrs.Managed, "aws_other", "aws_other."+name, l.object(t, addrs.Managed, "aws_other", map[string]cty.Value{"id": str(id)}))
 	}
 	ask("aws_thing.zone[1]", map[string]cty.Value{"name": str("zone-b")})
 	ask(`aws_thing.child["b"]`, parented)
@@ -176,7 +177,7 @@ resource "aws_thing" "away" {
 	ask("", map[string]cty.Value{"name": null})
 
 	// The tags of an object that exists are those that ignore_changes leaves on it.
-	tagged := l.object(t, configuration.Managed, "aws_thing", map[string]cty.Value{"name": str("prod-m"), "tags": cty.MapVal(map[string]cty.Value{"k": str("v")})})
+	tagged := l.object(t, addrs.Managed, "aws_thing", map[string]cty.Value{"name": str("prod-m"), "tags": cty.MapVal(map[string]cty.Value{"k": str("v")})})
 	if made, kept := addressOf(l, tagged, false), addressOf(l, tagged, true); made != "" || kept != "module.m.aws_thing.x" {
 		t.Errorf("with other tags a new object is %q, and an old one %q", made, kept)
 	}
@@ -211,7 +212,7 @@ resource "aws_thing" "new" {
 		if err != nil {
 			t.Fatal(err)
 		}
-		given := l.object(t, configuration.Managed, "aws_thing", map[string]cty.Value{"name": cty.StringVal(c.says)})
+		given := l.object(t, addrs.Managed, "aws_thing", map[string]cty.Value{"name": cty.StringVal(c.says)})
 		if got := l.AfterMoves("aws_thing", given, was).String(); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
@@ -237,18 +238,18 @@ resource "aws_thing" "shut" {
   parent = aws_other.a.id
 }
 `}, "", location.Location{})
-	l.Record(configuration.Managed, "aws_other", "aws_other.b", l.object(t, configuration.Managed, "aws_other", map[string]cty.Value{"id": cty.StringVal("id-b")}))
+	l.Record(addrs.Managed, "aws_other", "aws_other.b", l.object(t, addrs.Managed, "aws_other", map[string]cty.Value{"id": cty.StringVal("id-b")}))
 	child := map[string]cty.Value{"parent": cty.StringVal("id-b")}
 	for want, given := range map[string]map[string]cty.Value{
 		`aws_thing.child["b"]`: child,
 		"":                     {"name": cty.StringVal("open"), "parent": cty.StringVal("id-b")}, // nobody here sees what the pet is called
 	} {
-		config := l.object(t, configuration.Managed, "aws_thing", given)
+		config := l.object(t, addrs.Managed, "aws_thing", given)
 		if got := Only(l.MatchCreate("aws_thing", config, markers.Address{}, func() bool { return true }).Instances).String(); got != want {
 			t.Errorf("%v is %q, want %q", given, got, want)
 		}
 	}
-	if got := addressOf(l, l.object(t, configuration.Managed, "aws_thing", child), false); got != "" {
+	if got := addressOf(l, l.object(t, addrs.Managed, "aws_thing", child), false); got != "" {
 		t.Errorf("before all is there it is %q", got)
 	}
 }
@@ -263,7 +264,7 @@ resource "aws_thing" "b" {
 }
 `}, "", location.Location{})
 	made := map[string]cty.Value{"id": cty.StringVal("id-a"), "password": cty.StringVal("hunter2")}
-	l.Record(configuration.Managed, "aws_thing", "aws_thing.a", l.object(t, configuration.Managed, "aws_thing", made))
+	l.Record(addrs.Managed, "aws_thing", "aws_thing.a", l.object(t, addrs.Managed, "aws_thing", made))
 	if kept := upstream.AsObject([]byte(l.recorded["aws_thing.a"])); upstream.AsString(kept["id"]) != "id-a" || kept["password"] != nil {
 		t.Errorf("kept: %q", kept)
 	}
@@ -279,7 +280,7 @@ resource "aws_thing" "a" {
   name = "${var.env}-a"
 }
 `}, "", location.Location{Saved: true})
-	given := l.object(t, configuration.Managed, "aws_thing", map[string]cty.Value{"name": cty.StringVal("prod-a")})
+	given := l.object(t, addrs.Managed, "aws_thing", map[string]cty.Value{"name": cty.StringVal("prod-a")})
 	if got := addressOf(l, given, false); got != "aws_thing.a" {
 		t.Errorf("%q", got)
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
@@ -138,7 +139,7 @@ func (d *declarations) lostValue(state *State, c *Instance) string {
 // IsGenerated reports whether a value exists only in the state, and is different each time its resource is created.
 func IsGenerated(s configuration.Source) bool {
 	switch t := s.Resource.Type; {
-	case s.Resource.Mode != configuration.Managed, t == "time_sleep":
+	case s.Resource.Mode != addrs.Managed, t == "time_sleep":
 		return false
 	case t == "terraform_data", t == "null_resource":
 		return s.Attribute == "id"

@@ -9,6 +9,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
@@ -50,7 +51,7 @@ func (l *Locator) matchArguments(typeName string, q *createRequest) *Matches {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	var ok bool
-	q.request, ok = newRequest(l.schemaOf(configuration.Managed, typeName), q.config, false)
+	q.request, ok = newRequest(l.schemaOf(addrs.Managed, typeName), q.config, false)
 	if l.once.Do(l.load); l.tree == nil || !ok {
 		return newMatches(nil)
 	}
@@ -100,7 +101,7 @@ func (d *declarations) isKnownInPlan(q request, c *Instance, name string) bool {
 	typ, ok := q.attributes[name]
 	return ok && c.Resource.Args[name] != nil && c.argument(name, typ).IsWhollyKnown() &&
 		!slices.ContainsFunc(d.references.Sources(c.Address, name),
-			func(s configuration.Source) bool { return s.Resource.Mode != configuration.Data })
+			func(s configuration.Source) bool { return s.Resource.Mode != addrs.Data })
 }
 
 // matchesByChance reports whether an instance fits a request only if its name, which comes from another provider,

@@ -6,7 +6,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 )
 
@@ -34,10 +34,10 @@ resource "aws_thing" "x" {
 			for _, key := range c.read {
 				names := cty.ListVal([]cty.Value{cty.StringVal(key)})
 				l.RecordDataSource("aws_zones",
-					l.object(t, configuration.Data, "aws_zones", map[string]cty.Value{"names": names}),
-					l.object(t, configuration.Data, "aws_zones", map[string]cty.Value{"names": names, "id": id}))
+					l.object(t, addrs.Data, "aws_zones", map[string]cty.Value{"names": names}),
+					l.object(t, addrs.Data, "aws_zones", map[string]cty.Value{"names": names, "id": id}))
 			}
-			config := l.object(t, configuration.Managed, "aws_thing", map[string]cty.Value{"parent": id})
+			config := l.object(t, addrs.Managed, "aws_thing", map[string]cty.Value{"parent": id})
 			matches := l.MatchCreate("aws_thing", config, markers.Address{}, func() bool { return true })
 			if got := Only(matches.Instances).String(); got != c.want {
 				t.Errorf("the address is %q, want %q", got, c.want)

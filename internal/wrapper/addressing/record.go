@@ -8,6 +8,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
@@ -26,7 +27,7 @@ func (l *Locator) RecordDataSource(typeName string, config, result upstream.Obje
 	defer l.mu.Unlock()
 	m := newMatches(nil)
 	if l.run.RecordValues {
-		m = l.match(configuration.Data, typeName, config, false)
+		m = l.match(addrs.Data, typeName, config, false)
 	}
 	if len(m.Instances) == 0 || m.standsForAll {
 		if !l.unattributed[typeName] {
@@ -36,7 +37,7 @@ func (l *Locator) RecordDataSource(typeName string, config, result upstream.Obje
 		}
 		return
 	}
-	if value := l.referencedPart(configuration.Data, typeName, result); value != "" {
+	if value := l.referencedPart(addrs.Data, typeName, result); value != "" {
 		for _, c := range m.Instances {
 			l.store(c.name, value)
 		}
@@ -45,12 +46,12 @@ func (l *Locator) RecordDataSource(typeName string, config, result upstream.Obje
 
 // isUnread reports whether an instance is a data source that the CLI has certainly not read yet.
 func (l *Locator) isUnread(r *configuration.Resource, address string) bool {
-	return r.Mode == configuration.Data && l.run.SavedChanges == nil && !l.unattributed[r.Type] &&
+	return r.Mode == addrs.Data && l.run.SavedChanges == nil && !l.unattributed[r.Type] &&
 		l.run.Memory.Planned(unattributedPrefix+r.Type) == "" && l.recordedValue(r, address) == nil
 }
 
 // Record keeps the planned or applied value of an instance, for the expressions that refer to it.
-func (l *Locator) Record(mode configuration.Mode, typeName, address string, o upstream.Object) {
+func (l *Locator) Record(mode addrs.Mode, typeName, address string, o upstream.Object) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if value := l.referencedPart(mode, typeName, o); value != "" && address != "" {
@@ -62,7 +63,7 @@ func (l *Locator) Record(mode configuration.Mode, typeName, address string, o up
 // their values are unknown from then on.
 func (l *Locator) RecordCreate(typeName string, instances []*Instance, o upstream.Object) {
 	if !Only(instances).IsZero() {
-		l.Record(configuration.Managed, typeName, instances[0].name, o)
+		l.Record(addrs.Managed, typeName, instances[0].name, o)
 		return
 	}
 	l.mu.Lock()
@@ -77,7 +78,7 @@ func (l *Locator) RecordCreate(typeName string, instances []*Instance, o upstrea
 
 // referencedPart encodes a value without its sensitive and unreferenced attributes. It returns "" if the value is not to be
 // recorded.
-func (l *Locator) referencedPart(mode configuration.Mode, typeName string, o upstream.Object) string {
+func (l *Locator) referencedPart(mode addrs.Mode, typeName string, o upstream.Object) string {
 	if !l.run.RecordValues || o == nil {
 		return ""
 	}
@@ -123,8 +124,8 @@ func (l *Locator) Sync() {
 }
 
 // fromSavedPlan returns an instance's value as the plan file has it, or nil.
-func (l *Locator) fromSavedPlan(mode configuration.Mode, address string) upstream.Object {
-	if mode == configuration.Data {
+func (l *Locator) fromSavedPlan(mode addrs.Mode, address string) upstream.Object {
+	if mode == addrs.Data {
 		return l.run.State().data[address]
 	}
 	if change, ok := l.run.SavedChanges()[address]; ok {
@@ -161,7 +162,7 @@ func (l *Locator) recordedValue(r *configuration.Resource, address string) map[s
 		}
 		if v, err := ctymsgpack.Unmarshal(o[name], typ); err == nil {
 			out[name] = v
-		} else if r.Mode == configuration.Data { // the attribute was not recorded
+		} else if r.Mode == addrs.Data { // the attribute was not recorded
 			out[name] = cty.UnknownVal(typ)
 		}
 	}

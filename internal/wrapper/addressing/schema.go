@@ -6,12 +6,12 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
 // blockSchema is the schema of a resource, data source or provider block.
 type blockSchema struct {
-	mode       configuration.Mode
+	mode       addrs.Mode
 	name       string
 	typ        cty.Type
 	attributes map[string]cty.Type

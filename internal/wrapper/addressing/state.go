@@ -11,12 +11,14 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // StateSource reads the state of a run. runstate.Run implements it.
 type StateSource interface {
-	State() (*configuration.State, error)
+	State() (*tfstate.State, error)
 }
 
 // StateInstance is a resource instance in the prior state.
@@ -57,8 +59,8 @@ func ReadState(c StateSource, s *upstream.Schemas) *State {
 	for _, o := range state.Objects {
 		var attributes map[string]json.RawMessage
 		_ = json.Unmarshal(o.Attributes, &attributes) // a flatmap instance has none, and is known by its address alone
-		value := s.FromState(o.Address.Type, o.Mode == configuration.Data, attributes)
-		if o.Mode != configuration.Managed {
+		value := s.FromState(o.Address.Type, o.Mode == addrs.Data, attributes)
+		if o.Mode != addrs.Managed {
 			p.data[o.String()] = value
 			continue
 		}

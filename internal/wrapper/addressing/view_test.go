@@ -10,7 +10,9 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/handoff"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 )
 
@@ -55,13 +57,13 @@ func withID(id string) upstream.Object { return upstream.Object{"id": upstream.E
 
 func locateChild(t *testing.T, l *Locator, parent cty.Value) *Matches {
 	t.Helper()
-	config := l.object(t, configuration.Managed, "aws_thing", map[string]cty.Value{"parent": parent})
+	config := l.object(t, addrs.Managed, "aws_thing", map[string]cty.Value{"parent": parent})
 	return l.MatchCreate("aws_thing", config, markers.Address{}, func() bool { return false })
 }
 
 func TestRefreshedViewEqualsANewOne(t *testing.T) {
 	l := newTestLocator(t, map[string]string{"main.tf": everyKindOfReference, "m/main.tf": parentAndChild}, "", location.Location{})
-	k := l.schemaOf(configuration.Managed, "aws_thing")
+	k := l.schemaOf(addrs.Managed, "aws_thing")
 	describe := func(v *view) (out []string) {
 		v.refresh()
 		for _, c := range v.index(k).all {
@@ -79,9 +81,9 @@ func TestRefreshedViewEqualsANewOne(t *testing.T) {
 			value["id"] = upstream.Unknown
 		}
 		if n := random.IntN(len(addresses) + 1); n < len(addresses) {
-			l.Record(configuration.Managed, "aws_other", addresses[n], value)
+			l.Record(addrs.Managed, "aws_other", addresses[n], value)
 		} else {
-			l.Record(configuration.Data, "aws_zones", "data.aws_zones.all", value)
+			l.Record(addrs.Data, "aws_zones", "data.aws_zones.all", value)
 		}
 		v := []*view{l.current, l.soFar}[random.IntN(2)]
 		if got, want := describe(v), describe(&view{start: v.start}); !slices.Equal(got, want) {
@@ -90,7 +92,7 @@ func TestRefreshedViewEqualsANewOne(t *testing.T) {
 		for name, given := range map[string]cty.Value{
 			"parent": cty.StringVal(id), "rule": rule(id), "tags": cty.MapVal(map[string]cty.Value{"Name": cty.StringVal(id + "-0")}),
 		} {
-			q, _ := newRequest(k, l.object(t, configuration.Managed, "aws_thing", map[string]cty.Value{name: given}), false)
+			q, _ := newRequest(k, l.object(t, addrs.Managed, "aws_thing", map[string]cty.Value{name: given}), false)
 			found := slices.Collect(v.index(k).matching(q, l.isServed))
 			matched += len(found)
 			for _, c := range v.index(k).all {
@@ -127,7 +129,7 @@ func TestApplyEvaluatesEachInstanceAFewTimes(t *testing.T) {
 	}
 	for n := range instances {
 		module := fmt.Sprintf("module.m[%d]", n)
-		l.Record(configuration.Managed, "aws_other", module+".aws_other.parent", withID(module))
+		l.Record(addrs.Managed, "aws_other", module+".aws_other.parent", withID(module))
 		if got := Only(locateChild(t, l, cty.StringVal(module)).Instances).String(); got != module+".aws_thing.child" {
 			t.Fatalf("the child of %s is %q", module, got)
 		}
@@ -139,13 +141,13 @@ func TestApplyEvaluatesEachInstanceAFewTimes(t *testing.T) {
 
 func TestValueOfAnotherProcessLocatesAnInstance(t *testing.T) {
 	l := newModuleLocator(t, 3)
-	l.run.Memory = location.NewLocalMemory(".terraform")
+	l.run.Memory = handoff.NewLocalMemory(".terraform")
 	other := New(l.run)
 	other.run.Memory = l.run.Memory.Fork()
 	if m := locateChild(t, l, cty.StringVal("id")); len(m.Instances) != 3 {
 		t.Fatalf("before the parent exists: %v", m.Addresses)
 	}
-	other.Record(configuration.Managed, "aws_other", "module.m[1].aws_other.parent", withID("id"))
+	other.Record(addrs.Managed, "aws_other", "module.m[1].aws_other.parent", withID("id"))
 	l.Sync()
 	if m := locateChild(t, l, cty.StringVal("id")); Only(m.Instances).String() != "module.m[1].aws_thing.child" {
 		t.Errorf("after the parent's create: %v", m.Addresses)

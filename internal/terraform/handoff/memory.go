@@ -1,4 +1,4 @@
-package location
+package handoff
 
 import (
 	"crypto/rand"
@@ -6,6 +6,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // Memory shares notes between the provider processes of one CLI command. The CLI starts a process for each provider
@@ -33,12 +35,12 @@ var thisProcess = rand.Text()
 
 // NewLocalMemory returns a Memory that keeps its notes in this process.
 func NewLocalMemory(dataDir string) *Memory {
-	workspace, _ := Workspace(dataDir) // Here reports an unreadable data directory
+	workspace, _ := tfcli.Workspace(dataDir) // Here reports an unreadable data directory
 	return &Memory{dataDir: dataDir, workspace: workspace, process: rand.Text(), local: newStore()}
 }
 
 // NewMemory returns the Memory of the command that the CLI is running.
-func NewMemory(dataDir string, cli Caller) *Memory {
+func NewMemory(dataDir string, cli tfcli.Caller) *Memory {
 	m := NewLocalMemory(dataDir)
 	m.process, m.holder = thisProcess, &client{cli: cli}
 	return m

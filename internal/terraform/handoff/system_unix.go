@@ -1,6 +1,6 @@
 //go:build unix
 
-package location
+package handoff
 
 import (
 	"io/fs"

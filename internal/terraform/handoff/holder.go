@@ -1,4 +1,4 @@
-package location
+package handoff
 
 import (
 	"encoding/gob"
@@ -12,6 +12,8 @@ import (
 	"strconv"
 	"syscall"
 	"time"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // HolderCommand is the hidden subcommand that runs Hold.
@@ -38,7 +40,7 @@ func Hold(args []string) error {
 	}
 	go accept(listener, newStore())
 	go removeStaleSockets(filepath.Dir(args[0]))
-	for Identify(pid) == args[2] {
+	for tfcli.Identify(pid) == args[2] {
 		time.Sleep(watchPause)
 	}
 	return listener.Close() // which removes the socket

@@ -1,6 +1,6 @@
 //go:build unix
 
-package location
+package handoff
 
 import (
 	"net"
@@ -12,6 +12,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 func TestMain(m *testing.M) {
@@ -42,13 +44,13 @@ func shortDir(t *testing.T, variable string) string {
 }
 
 // fakeCLI starts a process that stands for a CLI.
-func fakeCLI(t *testing.T) (cli Caller, socket string, end func()) {
+func fakeCLI(t *testing.T) (cli tfcli.Caller, socket string, end func()) {
 	t.Helper()
 	cmd := exec.Command("sleep", "600")
 	must(t, cmd.Start())
 	end = func() { _, _ = cmd.Process.Kill(), cmd.Wait() }
 	t.Cleanup(end)
-	cli = Caller{PID: cmd.Process.Pid, ID: Identify(cmd.Process.Pid)}
+	cli = tfcli.Caller{PID: cmd.Process.Pid, ID: tfcli.Identify(cmd.Process.Pid)}
 	socket, err := socketPath(cli.ID)
 	must(t, err)
 	return cli, socket, end

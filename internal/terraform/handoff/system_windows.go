@@ -1,4 +1,4 @@
-package location
+package handoff
 
 import (
 	"io/fs"

@@ -1,9 +1,8 @@
-package location
+package handoff
 
 import (
 	"errors"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -74,12 +73,5 @@ func TestInterruptedCreatesArePerWorkspace(t *testing.T) {
 	in("other").Done("aws_vpc.a")
 	if a, b := in("default").Interrupted("aws_vpc.a"), in("other").Interrupted("aws_vpc.a"); a != "one" || b != "" {
 		t.Errorf("default has %q, other has %q", a, b)
-	}
-}
-
-func TestHereRemovesOldNotes(t *testing.T) {
-	t.Chdir(run(t).with(t, "tofu-estate.jsonl", "secret").dir)
-	if _, err := Here(); err != nil || exists(filepath.Join(".terraform", "tofu-estate.jsonl")) {
-		t.Errorf("the file is still there: %v", err)
 	}
 }

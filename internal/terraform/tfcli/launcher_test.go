@@ -1,4 +1,4 @@
-package location
+package tfcli
 
 import (
 	"os"
@@ -44,31 +44,13 @@ func TestSubcommand(t *testing.T) {
 		{"unreadable", "", ""},
 	} {
 		words := strings.Fields(paths.Replace(c.line))
-		s := run(t)
-		s.caller.Executable, s.caller.Args = withoutLauncher(words[0], words[1:])
-		p, err := s.locate()
-		if err != nil {
-			t.Fatal(err)
-		}
+		var caller Caller
+		caller.Executable, caller.Args = withoutLauncher(words[0], words[1:])
 		if c.cli != "" {
 			c.cli = filepath.Join(bin, c.cli)
 		}
-		unknown := c.verb == ""
-		if s.caller.Subcommand() != c.verb || p.Executable != c.cli || p.UnknownCommand != unknown || (p.Unknown != "") != unknown {
-			t.Errorf("%s: subcommand %q, CLI %q, unknown: %q", c.line, s.caller.Subcommand(), p.Executable, p.Unknown)
+		if caller.Subcommand() != c.verb || caller.Path() != c.cli {
+			t.Errorf("%s: subcommand %q, CLI %q", c.line, caller.Subcommand(), caller.Path())
 		}
-	}
-}
-
-func TestUnknownSubcommandAdoptsNothing(t *testing.T) {
-	s := run(t).backend(t, "s3", `{"bucket":"b","key":"k"}`)
-	known, unknown := locationOf(t, s), locationOf(t, s.args("emulator", "program", "test"))
-	for _, binding := range []string{"", "01@" + known.ID, "01@" + unknown.ID} {
-		if unknown.MayAdopt(binding) {
-			t.Errorf("a run with an unknown subcommand may adopt %q", binding)
-		}
-	}
-	if known.MayAdopt("01@"+unknown.ID) || !unknown.IsUnknown() {
-		t.Errorf("the state may adopt what a possible test created: %s", unknown.ID)
 	}
 }

@@ -1,4 +1,4 @@
-package location
+package handoff
 
 import (
 	"crypto/sha256"
@@ -13,6 +13,8 @@ import (
 	"path/filepath"
 	"strconv"
 	"time"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 const (
@@ -27,7 +29,7 @@ const (
 
 // client is a connection to the holder of a command. It is not safe for concurrent use.
 type client struct {
-	cli  Caller
+	cli  tfcli.Caller
 	conn net.Conn
 	in   *gob.Decoder
 	out  *gob.Encoder
@@ -78,8 +80,8 @@ func dial(path string) (net.Conn, error) {
 }
 
 // startHolder returns when the socket exists, whichever holder has created it.
-func startHolder(path string, cli Caller) error {
-	if Identify(cli.PID) != cli.ID {
+func startHolder(path string, cli tfcli.Caller) error {
+	if tfcli.Identify(cli.PID) != cli.ID {
 		return fmt.Errorf("the CLI (process %d) has ended or cannot be inspected", cli.PID)
 	}
 	self, err := os.Executable()

@@ -1,10 +1,15 @@
-package configuration
+// Package addrs parses and formats the addresses that states, plans and moved blocks use. Unlike package markers it
+// accepts every address that the CLIs do, including those of modules, of data sources and with keys that fit no tag.
+package addrs
 
 import (
+	"fmt"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -110,7 +115,10 @@ func KeyOf(t hcl.Traverser) (markers.Index, bool) {
 // Parse reads an address as moved, removed and import blocks write it. Where it ends without a key it names all instances.
 func Parse(t hcl.Traversal) ([]Step, *hcl.Diagnostic) {
 	at := t.SourceRange()
-	wrong := failure("Invalid address", "This is the address of no module and of no resource instance, such as module.net[\"a\"].aws_subnet.this[0].", &at)
+	wrong := &hcl.Diagnostic{
+		Severity: hcl.DiagError, Summary: "Invalid address", Subject: &at,
+		Detail: `Expected the address of a module or a resource instance, such as module.net["a"].aws_subnet.this[0].`,
+	}
 	var out []Step
 	for len(t) > 0 {
 		names := make([]string, 2)
@@ -132,4 +140,49 @@ func Parse(t hcl.Traversal) ([]Step, *hcl.Diagnostic) {
 		out = append(out, next)
 	}
 	return out, nil
+}
+
+// Mode tells what kind of resource a block declares.
+type Mode string
+
+// Modes, as the first part of a reference.
+const (
+	Managed   Mode = ""
+	Data      Mode = "data"
+	Ephemeral Mode = "ephemeral"
+)
+
+// Reference returns the name by which expressions refer to a resource, such as "data.aws_ami.x".
+func Reference(mode Mode, typ, name string) string {
+	if mode == Managed {
+		return typ + "." + name
+	}
+	return string(mode) + "." + typ + "." + name
+}
+
+// NameAt is the name that a step of a traversal is, "" for a key.
+func NameAt(t hcl.Traversal, n int) string {
+	if n < len(t) {
+		switch step := t[n].(type) {
+		case hcl.TraverseRoot:
+			return step.Name
+		case hcl.TraverseAttr:
+			return step.Name
+		}
+	}
+	return ""
+}
+
+// ParseInstance parses the address of a resource instance as the CLI prints it. Unlike markers.Parse it takes any key.
+func ParseInstance(address string) (Mode, markers.Address, error) {
+	t, diags := hclsyntax.ParseTraversalAbs([]byte(address), "", hcl.InitialPos)
+	steps, d := Parse(t)
+	if diags.HasErrors() || d != nil || IsModule(steps) || !utf8.ValidString(address) {
+		return Managed, markers.Address{}, fmt.Errorf("%q is not the address of a resource instance", address)
+	}
+	if IsBlock(steps) {
+		steps = WithKey(steps, markers.Index{})
+	}
+	mode, a := FromSteps(steps)
+	return mode, a, nil
 }
