@@ -22,8 +22,8 @@ type commandLines struct {
 	terragrunt bool
 }
 
-func (in *invocation) commandLines(cli string, e executable, variables []tfcli.Option) commandLines {
-	c := commandLines{tool: quoted(cmp.Or(cli, e.name())), kind: e.kind}
+func (in *invocation) commandLines(cli string, e tfcli.CLI, variables []tfcli.Option) commandLines {
+	c := commandLines{tool: quoted(cmp.Or(cli, e.Name())), kind: e.Tool}
 	c.terragrunt = in.dir == "." && isWorkingCopy(in.dir) || lacksUnitBackend(in.dir)
 	switch {
 	case c.terragrunt && in.dir == ".":
@@ -33,7 +33,7 @@ func (in *invocation) commandLines(cli string, e executable, variables []tfcli.O
 	case in.dir != ".":
 		c.tool, c.dir = c.tool+" -chdir="+quoted(in.dir), " "+quoted(in.dir)
 	}
-	for _, v := range absolute(variables) {
+	for _, v := range tfcli.ResolveFiles(".", variables) {
 		if v.Name == "var-file" {
 			c.files += " -var-file=" + quoted(v.Value)
 		} else {
@@ -45,7 +45,7 @@ func (in *invocation) commandLines(cli string, e executable, variables []tfcli.O
 
 // defaultLines is commandLines for a command without the -cli option.
 func (in *invocation) defaultLines(variables ...tfcli.Option) commandLines {
-	cli, _ := (&cliOptions{}).detectCLI(in.dir) // only its name is needed, which defaults to tofu
+	cli, _ := (&cliOptions{}).findCLI(in, nil) // only its name is needed, which defaults to tofu
 	return in.commandLines("", cli, variables)
 }
 

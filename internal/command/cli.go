@@ -1,22 +1,12 @@
 package command
 
 import (
-	"cmp"
 	"context"
-	"encoding/json"
+	"errors"
 	"flag"
 	"fmt"
-	"os"
-	"os/exec"
-	"path/filepath"
-	"regexp"
-	"slices"
 	"strings"
 
-	tfjson "github.com/hashicorp/terraform-json"
-
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
@@ -33,93 +23,31 @@ func (o *cliOptions) register(flags *flag.FlagSet) {
 		"initialized the directory.")
 }
 
-// executable is an installed OpenTofu or Terraform.
-type executable struct {
-	path string
-	kind tfcli.Tool
+// findCLI returns the CLI for the invocation's root module. The paths of -var-file start at the working directory.
+func (o *cliOptions) findCLI(in *invocation, variables []tfcli.Option) (tfcli.CLI, error) {
+	c, err := tfcli.Find(in.dir, o.cli)
+	if _, missing := errors.AsType[*tfcli.NotFoundError](err); missing {
+		err = fmt.Errorf("%w; add it to the PATH, or give its path with -cli", err)
+	}
+	c.Variables = tfcli.ResolveFiles(".", variables)
+	return c, err
 }
 
-// name returns the usual name of the command.
-func (e executable) name() string {
-	if e.kind == tfcli.Terraform {
-		return "terraform"
-	}
-	return "tofu"
-}
-
-// detectCLI finds the CLI for a root module. If the directory does not show which one it uses, OpenTofu is preferred.
-func (o *cliOptions) detectCLI(dir string) (executable, error) {
-	used := initializedBy(dir)
-	names := []string{"tofu", "terraform"}
-	if name := cmp.Or(o.cli, used); name != "" {
-		names = []string{name}
-	}
-	for _, name := range names {
-		path, err := exec.LookPath(name)
-		if err != nil {
-			continue
-		}
-		var e executable
-		base := strings.ToLower(filepath.Base(name))
-		if !strings.Contains(base, "tofu") && (strings.Contains(base, "terraform") || used == "terraform") {
-			e.kind = tfcli.Terraform
-		}
-		e.path, err = filepath.Abs(path)
-		return e, err
-	}
-	return executable{}, fmt.Errorf("cannot find the executable %s; add it to the PATH, or give its path with -cli",
-		strings.Join(names, " or "))
-}
-
-var lockFileHeader = regexp.MustCompile(`(?m)^#.*"(tofu|terraform) init"`)
-
-// initializedBy returns the name of the CLI that wrote a directory's dependency lock file, or "".
-func initializedBy(dir string) string {
-	text, _ := os.ReadFile(filepath.Join(dir, ".terraform.lock.hcl")) //nolint:gosec // G304: in the user's root module.
-	if match := lockFileHeader.FindSubmatch(text); match != nil {
-		return string(match[1])
-	}
-	return ""
-}
-
-// pullState returns the backend's state, which is empty if there is none. It takes no lock. OpenTofu needs the
-// variables for backends and state encryption.
-func (in *invocation) pullState(ctx context.Context, e executable, variables []tfcli.Option) ([]byte, error) {
+// pullState returns the backend's state, which is empty if there is none.
+func (in *invocation) pullState(ctx context.Context, c tfcli.CLI) ([]byte, error) {
 	_, end := in.progress("Pulling the state", 0)
 	defer end()
-	return runstate.Pull(ctx, in.dir, location.Location{Executable: e.path, Tool: e.kind, Variables: absolute(variables)})
-}
-
-// cliArguments returns the -var and -var-file options for a CLI that runs in another directory.
-func (o *configOptions) cliArguments() []string {
-	var args []string
-	for _, v := range absolute(o.variables) {
-		args = append(args, "-"+v.Name+"="+v.Value)
-	}
-	return args
-}
-
-// absolute makes the paths of -var-file options absolute.
-func absolute(variables []tfcli.Option) []tfcli.Option {
-	out := slices.Clone(variables)
-	for i, v := range out {
-		if path, err := filepath.Abs(v.Value); err == nil && v.Name == "var-file" {
-			out[i].Value = path
-		}
-	}
-	return out
+	return c.PullState(ctx)
 }
 
 // versions returns the versions of this program and, if the CLI reports them, of the CLI and hashicorp/aws.
-func (e executable) versions(ctx context.Context, dir string) []string {
+func versions(ctx context.Context, c tfcli.CLI) []string {
 	out := []string{program + " " + Version}
-	cmd := exec.CommandContext(ctx, e.path, "version", "-json") //nolint:gosec // G204: the user's own CLI.
-	cmd.Dir, cmd.Env = dir, append(os.Environ(), "CHECKPOINT_DISABLE=1")
-	var reported tfjson.VersionOutput
-	if text, err := cmd.Output(); err != nil || json.Unmarshal(text, &reported) != nil {
-		return append(out, e.name())
+	reported, err := c.Version(ctx)
+	if err != nil {
+		return append(out, c.Name())
 	}
-	out = append(out, e.name()+" "+reported.Version+" on "+reported.Platform)
+	out = append(out, c.Name()+" "+reported.Version+" on "+reported.Platform)
 	for source, version := range reported.ProviderSelections {
 		if strings.HasSuffix(source, "/hashicorp/aws") {
 			out = append(out, "hashicorp/aws "+version)

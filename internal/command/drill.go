@@ -142,7 +142,7 @@ func (d *drillRun) print(ctx context.Context, report *drill.Report) error {
 		d.in.print("Wrote the report to %s.", d.html)
 	}
 	if d.report != "" {
-		text := report.ByType(d.executable.versions(ctx, d.in.dir))
+		text := report.ByType(versions(ctx, d.executable))
 		if err := os.WriteFile(d.report, []byte(text), 0o666); err != nil { //nolint:gosec // G306: made to be published.
 			return err
 		}

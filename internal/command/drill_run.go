@@ -16,6 +16,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
@@ -23,7 +24,7 @@ import (
 type drillRun struct {
 	*drillCommand
 	in         *invocation
-	executable executable
+	executable tfcli.CLI
 	settings   providerSettings
 	state      *tfstate.State
 	resources  []inventory.StateResource
@@ -36,10 +37,10 @@ type drillRun struct {
 
 // load reads the configuration and the state, and determines the estate.
 func (d *drillRun) load(ctx context.Context) (err error) {
-	if d.executable, err = d.detectCLI(d.in.dir); err != nil {
+	if d.executable, err = d.findCLI(d.in, d.variables); err != nil {
 		return err
 	}
-	d.tool = d.executable.kind
+	d.tool = d.executable.Tool
 	if d.settings, err = d.readSettings(d.in); err != nil {
 		return err
 	}
@@ -47,9 +48,9 @@ func (d *drillRun) load(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	text, err := d.in.pullState(ctx, d.executable, d.variables)
+	text, err := d.in.pullState(ctx, d.executable)
 	if err == nil {
-		d.state, err = tfstate.Parse(text)
+		d.state, err = tfstate.OrEmpty(tfstate.Parse(text))
 	}
 	if err != nil {
 		return err
@@ -119,8 +120,7 @@ func (d *drillRun) findEstates(ctx context.Context) error {
 func (d *drillRun) compare(ctx context.Context) (*drill.Report, error) {
 	progress, end := d.in.rebuildProgress()
 	recovery, err := recovery.Run(ctx, recovery.Options{
-		Dir: d.in.dir, CLI: d.executable.path, Tool: d.tool, Variables: d.cliArguments(),
-		Estates: d.names[:1], Location: d.location, Anywhere: d.anywhere, Version: Version, Guard: true, Progress: progress,
+		CLI: d.executable, Estates: d.names[:1], Location: d.location, Anywhere: d.anywhere, Version: Version, Guard: true, Progress: progress,
 	})
 	end()
 	if err != nil {

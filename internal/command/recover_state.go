@@ -12,6 +12,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // rebuildState runs recover with -state-out.
@@ -23,7 +24,7 @@ func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int,
 	if err := checkNewFile(c.stateOut); err != nil {
 		return Failed, fmt.Errorf("-state-out: %w", err)
 	}
-	tool, err := c.detectCLI(in.dir)
+	tool, err := c.findCLI(in, c.variables)
 	if err != nil {
 		return Failed, err
 	}
@@ -33,7 +34,7 @@ func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int,
 	}
 	report, end := in.rebuildProgress()
 	result, err := recovery.Run(ctx, recovery.Options{
-		Dir: in.dir, CLI: tool.path, Tool: tool.kind, Variables: c.cliArguments(), Prior: prior,
+		CLI: tool, Prior: prior,
 		Estates: []string{owner.Estate}, Location: owner.Location, Anywhere: owner.Anywhere,
 		Orphans: c.orphans, Regions: c.regions, Version: Version, Guard: true, Progress: report,
 	})
@@ -53,12 +54,12 @@ func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int,
 }
 
 // remainingState returns the state that -state or a pipe gives, or else the backend's.
-func (c *recoverCommand) remainingState(ctx context.Context, in *invocation, tool executable) (text []byte, err error) {
+func (c *recoverCommand) remainingState(ctx context.Context, in *invocation, tool tfcli.CLI) (text []byte, err error) {
 	switch path := orPipe(ctx, c.state); path {
 	case "":
-		if text, err = in.pullState(ctx, tool, c.variables); err != nil {
+		if text, err = in.pullState(ctx, tool); err != nil {
 			err = fmt.Errorf("reading what remains of the state: %w\n\nIf the directory is not initialized, run `%s init`. "+
-				"To disregard the stored state, give an empty file as -state", err, tool.name())
+				"To disregard the stored state, give an empty file as -state", err, tool.Name())
 		}
 	case stdinPath:
 		text, err = interruptible(ctx, func() ([]byte, error) { return input.ReadAll(stdin, input.MaxState) })
@@ -161,7 +162,7 @@ func printRebuilt(in *invocation, result *recovery.Result) {
 	in.print("Instances: %s.", strings.Join(counts, ", "))
 }
 
-func (c *recoverCommand) printNextSteps(in *invocation, tool executable, complete bool) {
+func (c *recoverCommand) printNextSteps(in *invocation, tool tfcli.CLI, complete bool) {
 	lines, file := in.commandLines(c.cli, tool, c.variables), c.stateOut
 	if absolute, err := filepath.Abs(file); err == nil && (lines.dir != "" || lines.terragrunt) {
 		file = absolute

@@ -15,6 +15,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 type setupCommand struct {
@@ -88,7 +89,7 @@ type setupResult struct {
 type setupRun struct {
 	*setupCommand
 	in           *invocation
-	executable   executable
+	executable   tfcli.CLI
 	installation *install.Installation
 	settings     providerSettings
 	// severalEstates is true if the provider blocks set different estates.
@@ -126,10 +127,10 @@ func (c *setupCommand) run(ctx context.Context, in *invocation) (status int, err
 		}
 	}
 	s := &setupRun{setupCommand: c, in: in, result: setupResult{Written: c.write, Changes: []string{}}}
-	if s.executable, err = c.detectCLI(in.dir); err != nil {
+	if s.executable, err = c.findCLI(in, c.variables); err != nil {
 		return Failed, err
 	}
-	c.tool = s.executable.kind
+	c.tool = s.executable.Tool
 	status, err = s.execute(ctx)
 	in.result = s.result
 	if ctx.Err() != nil {

@@ -4,14 +4,11 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"os/exec"
-	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
@@ -21,16 +18,8 @@ const wrongAccountSummary = "Wrong AWS account"
 
 // addPlanVariables adds the variables that TF_CLI_ARGS gives to a plan, which the command line overrides.
 func (c *setupCommand) addPlanVariables(dir string) error {
-	args, err := recovery.PlanVariables()
-	var options []tfcli.Option
-	for _, arg := range args {
-		name, value, _ := strings.Cut(strings.TrimPrefix(arg, "-"), "=")
-		if name == "var-file" && !filepath.IsAbs(value) {
-			value = filepath.Join(dir, value)
-		}
-		options = append(options, tfcli.Option{Name: name, Value: value})
-	}
-	c.variables = append(options, c.variables...)
+	options, err := tfcli.PlanVariables()
+	c.variables = append(tfcli.ResolveFiles(dir, options), c.variables...)
 	return err
 }
 
@@ -53,12 +42,14 @@ func (s *setupRun) checkDrill() error {
 // checkWorkspaces stops before a name goes into the provider blocks that workspaces with resources would then share.
 func (s *setupRun) checkWorkspaces(ctx context.Context) error {
 	const summary = "Several workspaces"
-	list, err := s.runCLI(ctx, "workspace", "list")
+	_, end := s.in.progress("Running "+s.executable.Name()+" workspace", 0)
+	list, err := s.executable.Workspaces(ctx)
+	end()
 	if err != nil {
 		return ctx.Err() // some backends have no workspaces
 	}
 	selected, _ := tfcli.Workspace(tfcli.DataDir(s.in.dir)) // the CLI has just read it
-	others := slices.DeleteFunc(strings.Fields(list), func(name string) bool { return name == "*" || name == selected })
+	others := slices.DeleteFunc(list, func(name string) bool { return name == selected })
 	if len(others) == 0 {
 		return nil
 	}
@@ -83,13 +74,13 @@ func (s *setupRun) checkWorkspaces(ctx context.Context) error {
 func (s *setupRun) isUnused(ctx context.Context, workspace string) bool {
 	_, end := s.in.progress("Reading the state of "+workspace, 0)
 	defer end()
-	cmd := exec.Command(s.executable.path, "state", "pull") //nolint:gosec // G204: the user's own CLI.
-	cmd.Dir, cmd.Env = s.in.dir, append(os.Environ(), "TF_WORKSPACE="+workspace, "TF_INPUT=0")
-	text, err := tfcli.Output(ctx, cmd)
+	cli := s.executable
+	cli.Workspace = workspace
+	text, err := cli.PullState(ctx)
 	if err != nil {
 		return false
 	}
-	state, err := tfstate.Parse(text)
+	state, err := tfstate.OrEmpty(tfstate.Parse(text))
 	return err == nil && len(inventory.FromState(state)) == 0
 }
 

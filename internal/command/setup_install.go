@@ -1,15 +1,11 @@
 package command
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/install"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
@@ -29,22 +25,10 @@ func (s *setupRun) inspect(platform string) error {
 	return err
 }
 
-// cliPlatform returns the platform for which the CLI installs providers, or "" if it does not report one.
-func (s *setupRun) cliPlatform(ctx context.Context) string {
-	cmd := exec.Command(s.executable.path, "version", "-json") //nolint:gosec // G204: the user's own CLI.
-	// Terraform would otherwise ask a server for its newest version.
-	cmd.Dir, cmd.Env = s.in.dir, append(os.Environ(), "CHECKPOINT_DISABLE=1")
-	out, _ := tfcli.Output(ctx, cmd) // a CLI that does not run fails in a later step, with its own error
-	var version struct{ Platform string }
-	if start := bytes.IndexByte(out, '{'); start >= 0 { // a version manager may print before it
-		_ = json.NewDecoder(bytes.NewReader(out[start:])).Decode(&version)
-	}
-	return version.Platform
-}
-
 // initialize makes the directory fit to read the state. It returns false if that takes -write.
 func (s *setupRun) initialize(ctx context.Context) (bool, error) {
-	platform := s.cliPlatform(ctx)
+	version, _ := s.executable.Version(ctx) // a CLI that does not run fails in a later step, with its own error
+	platform := version.Platform
 	if err := s.inspect(platform); err != nil {
 		return false, err
 	}
@@ -57,7 +41,7 @@ func (s *setupRun) initialize(ctx context.Context) (bool, error) {
 	}
 	if needsInit {
 		steps = append(steps, setupStep{
-			changes: []string{fmt.Sprintf(`Run "%s init"`, s.executable.name())},
+			changes: []string{fmt.Sprintf(`Run "%s init"`, s.executable.Name())},
 			apply:   func() error { return s.runInit(ctx, pending) },
 		})
 	}
@@ -89,23 +73,12 @@ func (s *setupRun) runInit(ctx context.Context, pending string) error {
 			return err
 		}
 	}
-	if _, err := s.runCLI(ctx, append([]string{"init", "-input=false", "-no-color"}, s.cliArguments()...)...); err != nil {
-		return fmt.Errorf("%w\n\nRun \"%s init\" with the options that it needs, and then setup again", err, s.executable.name())
+	_, end := s.in.progress("Running "+s.executable.Name()+" init", 0)
+	defer end()
+	if err := s.executable.Init(ctx); err != nil {
+		return fmt.Errorf("%w\n\nRun \"%s init\" with the options that it needs, and then setup again", err, s.executable.Name())
 	}
 	return os.Remove(pending)
-}
-
-func (s *setupRun) runCLI(ctx context.Context, args ...string) (string, error) {
-	var stderr strings.Builder
-	_, end := s.in.progress("Running "+s.executable.name()+" "+args[0], 0)
-	defer end()
-	cmd := exec.Command(s.executable.path, args...) //nolint:gosec // G204: the user's own CLI.
-	cmd.Dir, cmd.Stderr = s.in.dir, &stderr
-	out, err := tfcli.Output(ctx, cmd)
-	if err != nil {
-		err = fmt.Errorf("%s %s: %w\n%s", s.executable.name(), args[0], err, strings.TrimSpace(stderr.String()))
-	}
-	return string(out), err
 }
 
 // cachedStep installs what the lock file selects from the cache. It comes before the checks, so it leaves the lock file as it is.
@@ -148,7 +121,7 @@ func (s *setupRun) installStep() setupStep {
 func (s *setupRun) warnAboutCLIConfiguration() {
 	if file, line := install.DevOverride(s.tool); file != "" && !s.undo {
 		s.in.warn("Provider development override", fmt.Sprintf("The provider_installation block in %s makes %s bypass "+
-			"the wrapper. Remove this line from dev_overrides:\n  %s", file, s.executable.name(), line))
+			"the wrapper. Remove this line from dev_overrides:\n  %s", file, s.executable.Name(), line))
 	}
 	if s.undo && s.installation.FromMirror() {
 		s.in.warn("Wrapper still installed by a mirror", "hashicorp/aws came from a mirror that contains the wrapper, which "+

@@ -108,11 +108,11 @@ func countResources(n int) string {
 
 // wrappedResources returns the hashicorp/aws resources in the state that have an estate, which is set in each.
 func (s *setupRun) wrappedResources(ctx context.Context) ([]inventory.StateResource, error) {
-	text, err := s.in.pullState(ctx, s.executable, s.variables)
+	text, err := s.in.pullState(ctx, s.executable)
 	if err != nil {
 		return nil, fmt.Errorf("reading the state: %w\n\n%s", err, installOnlyHint)
 	}
-	state, err := tfstate.Parse(text)
+	state, err := tfstate.OrEmpty(tfstate.Parse(text))
 	if err != nil {
 		return nil, err
 	}

@@ -70,9 +70,9 @@ func (in *invocation) readState(ctx context.Context, path string) (*tfstate.Stat
 	case "":
 		return interruptible(ctx, in.tree.LocalState)
 	case stdinPath:
-		return interruptible(ctx, func() (*tfstate.State, error) { return tfstate.Read(stdin) })
+		return interruptible(ctx, func() (*tfstate.State, error) { return tfstate.OrEmpty(tfstate.Read(stdin)) })
 	}
-	return interruptible(ctx, func() (*tfstate.State, error) { return tfstate.ReadFile(path) })
+	return interruptible(ctx, func() (*tfstate.State, error) { return tfstate.OrEmpty(tfstate.ReadFile(path)) })
 }
 
 // readResources returns the AWS resources of the state that -state selects. It is an error if there are none.

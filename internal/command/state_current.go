@@ -24,15 +24,15 @@ func (in *invocation) storedState(ctx context.Context, variables []tfcli.Option)
 			return state, err
 		}
 	}
-	cli, err := (&cliOptions{}).detectCLI(in.dir)
+	cli, err := (&cliOptions{}).findCLI(in, variables)
 	if err != nil {
 		return nil, errors.New("cannot pull the state, because the CLI that initialized the directory is not on the PATH")
 	}
-	text, err := in.pullState(ctx, cli, variables)
+	text, err := in.pullState(ctx, cli)
 	if err != nil {
 		return nil, err
 	}
-	return tfstate.Parse(text)
+	return tfstate.OrEmpty(tfstate.Parse(text))
 }
 
 // currentState returns the state that -state or a pipe gives, or else the backend's. It rejects a copy that the backend

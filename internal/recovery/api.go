@@ -9,15 +9,8 @@ import (
 
 // Options select what Run rebuilds.
 type Options struct {
-	// Dir is the root module's directory. It must be initialized.
-	Dir string
-	// CLI is the path of tofu or terraform, and Tool tells which of them it is.
-	CLI  string
-	Tool tfcli.Tool
-	// Variables are the CLI's -var=… and -var-file=… arguments, in order. A relative path starts at Dir.
-	Variables []string
-	// Workspace overrides the one that is selected in Dir.
-	Workspace string
+	// CLI is the user's CLI in the root module, which must be initialized.
+	CLI tfcli.CLI
 	// Estates are the estate's name and its previous names. Those that provider blocks set are added.
 	Estates []string
 	// Location is the backend and workspace, as bindings name them. Resources that are bound to another location are

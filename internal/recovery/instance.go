@@ -13,7 +13,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfplan"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
@@ -22,8 +22,8 @@ const allTags = "tags_all"
 
 // instance is a managed resource instance, and what has been found out about it.
 type instance struct {
-	// PlannedInstance is from the last plan that reached the instance.
-	runstate.PlannedInstance
+	// Change is from the last plan that reached the instance.
+	tfplan.Change
 	// name is the address, and block the same without instance keys.
 	name, block string
 	// resource is nil if no block declares the instance.
@@ -32,7 +32,7 @@ type instance struct {
 	kept bool
 
 	// entry is the instance in the scratch state, or nil. If isStandIn is set, the result will not have it.
-	entry     fields
+	entry     tfstate.Fields
 	isStandIn bool
 	method    Method
 	// problem is why the instance is left out.
@@ -125,21 +125,21 @@ type restored struct {
 }
 
 func (i *instance) setRestored(e *restored) {
-	i.restored, i.method, i.problem, i.entry = e, i.found.method, nil, fields{}
-	i.entry.set("schema_version", e.schemaVersion)
-	i.entry.set("attributes", decodeObject(e.value))
+	i.restored, i.method, i.problem, i.entry = e, i.found.method, nil, tfstate.Fields{}
+	i.entry.Set("schema_version", e.schemaVersion)
+	i.entry.Set("attributes", decodeObject(e.value))
 	if len(e.private) > 0 {
-		i.entry.set("private", e.private)
+		i.entry.Set("private", e.private)
 	}
 }
 
 func (i *instance) leaveOut(p *problem) { i.entry, i.found, i.restored, i.problem = nil, nil, nil, p }
 
 // stateObject returns the entry with what the plan adds to it.
-func (i *instance) stateObject() stateObject {
+func (i *instance) stateObject() tfstate.RawObject {
 	f := maps.Clone(i.entry)
-	f.set("sensitive_attributes", encodePaths(i.Sensitive))
-	return stateObject{tfstate.Object{Address: i.Address}, i.Provider, f}
+	f.Set("sensitive_attributes", tfstate.EncodePaths(i.Sensitive))
+	return tfstate.RawObject{Object: tfstate.Object{Address: i.Address}, Provider: i.Provider, Fields: f}
 }
 
 // argument returns a configured value. For allTags it returns the provider's default tags.

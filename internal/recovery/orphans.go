@@ -24,14 +24,14 @@ const probeSuffix = "_vpc"
 
 // providerProbes returns a made-up instance for each of our provider blocks in the root module. The CLI configures a
 // provider only if something uses it, and all its resources may be orphans.
-func (r *run) providerProbes() (out []stateObject) {
+func (r *run) providerProbes() (out []tfstate.RawObject) {
 	for reference, block := range r.tree.Root.Configurations {
 		name, _, _ := strings.Cut(reference, ".")
 		source := providerSource(r.tree.Root, name)
 		if kind := path.Base(source); r.Orphans && block.ForEach == nil && (kind == awsProvider || kind == nativeProvider) {
-			o := stateObject{provider: fmt.Sprintf("provider[%q]%s", source, reference[len(name):]), fields: fields{}}
+			o := tfstate.RawObject{Provider: fmt.Sprintf("provider[%q]%s", source, reference[len(name):]), Fields: tfstate.Fields{}}
 			o.Address = markers.Address{Type: kind + probeSuffix, Name: fmt.Sprintf("estate_recover_probe_%d", len(out))}
-			o.fields.set("attributes", map[string]string{"id": probeID})
+			o.Fields.Set("attributes", map[string]string{"id": probeID})
 			out = append(out, o)
 		}
 	}
@@ -153,7 +153,7 @@ func (r *run) newOrphanSearch() *orphanSearch {
 	for _, p := range r.last.instances {
 		s.declared[addressKey(p.Address)], s.providers[p.Address.Block().String()] = true, p.Provider
 	}
-	for _, o := range r.prior.objects {
+	for _, o := range r.prior.Objects {
 		s.bindings[stringAttributes(o.Object).GetString(ownership.BindingAttribute)] = true
 	}
 	for _, i := range r.planned {
@@ -247,6 +247,6 @@ func orderOrphans(orphans []*instance) {
 				dependencies[i.block] = upstream.Distinct(append(dependencies[i.block], other))
 			}
 		}
-		i.entry.set("dependencies", dependencies[i.block])
+		i.entry.Set("dependencies", dependencies[i.block])
 	}
 }

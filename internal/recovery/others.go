@@ -2,14 +2,12 @@ package recovery
 
 import (
 	"bytes"
-	"context"
 	"crypto/md5"  //nolint:gosec // G501: hashicorp/local records this checksum.
 	"crypto/sha1" //nolint:gosec // G505: hashicorp/local records this checksum.
 	"crypto/sha256"
 	"crypto/sha512"
 	"encoding/base64"
 	"encoding/binary"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -17,12 +15,13 @@ import (
 	"os"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/google/uuid"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // This file handles the resources of other providers.
@@ -120,8 +119,8 @@ func (i *instance) recreate(arguments upstream.Object, computed map[string]any, 
 			attributes[name] = value
 		}
 	}
-	i.entry, i.method, i.problem = fields{}, method, nil
-	i.entry.set("attributes", attributes)
+	i.entry, i.method, i.problem = tfstate.Fields{}, method, nil
+	i.entry.Set("attributes", attributes)
 }
 
 // standIn keeps an entry for the scratch state only, so that the data sources that depend on it are read.
@@ -157,7 +156,7 @@ func (r *run) recreateStateOnly(i *instance) {
 func (r *run) recreateFile(i *instance) {
 	arguments, known := i.knownArguments(slices.Collect(maps.Keys(fileChecksums(nil)))...)
 	read := func(argument string) ([]byte, error) {
-		return os.ReadFile(r.path(arguments.GetString(argument)))
+		return os.ReadFile(tfcli.Resolve(r.CLI.Dir, arguments.GetString(argument)))
 	}
 	var err error
 	content := []byte(arguments.GetString("content") + arguments.GetString("sensitive_content"))
@@ -185,32 +184,4 @@ func fileChecksums(content []byte) map[string]any {
 		"content_sha256": fmt.Sprintf("%x", sum256), "content_base64sha256": base64.StdEncoding.EncodeToString(sum256[:]),
 		"content_sha512": fmt.Sprintf("%x", sum512), "content_base64sha512": base64.StdEncoding.EncodeToString(sum512[:]),
 	}
-}
-
-// schemaVersions returns the schema version of each resource type of the installed providers.
-func (c *cli) schemaVersions(ctx context.Context) (map[string]int64, error) {
-	command := []string{"providers", "schema", "-json"}
-	out, err := c.run(ctx, command...)
-	if err != nil && len(c.variables) > 0 { // module sources may need them, and older CLIs reject them
-		out, err = c.run(ctx, append(command, c.variables...)...)
-	}
-	if err != nil {
-		return nil, err
-	}
-	var document struct {
-		Providers map[string]struct {
-			Resources map[string]struct{ Version int64 } `json:"resource_schemas"`
-		} `json:"provider_schemas"`
-	}
-	_, text, _ := strings.Cut("\n"+string(out), "\n{") // warnings may precede it
-	if err := json.NewDecoder(strings.NewReader("{" + text)).Decode(&document); err != nil {
-		return nil, fmt.Errorf("reading the provider schemas: %w", err)
-	}
-	versions := map[string]int64{}
-	for _, provider := range document.Providers {
-		for typeName, schema := range provider.Resources {
-			versions[typeName] = schema.Version
-		}
-	}
-	return versions, nil
 }

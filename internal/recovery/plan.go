@@ -4,23 +4,72 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/json"
+	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfplan"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // This file runs one plan against the scratch state, and tells whether another would show more.
+
+// plan is the result of one plan. If it has errors, it lacks the instances that failed and their dependents.
+type plan struct {
+	instances []tfplan.Change
+	// prior is the given state, to which the CLI has added data sources, outputs and dependencies.
+	prior  *tfstate.File
+	errors []string
+}
+
+// maxErrorsShown limits the errors of a plan in a message: one cause often fails every instance.
+const maxErrorsShown = 5
+
+func (p *plan) err() error {
+	if len(p.errors) == 0 {
+		return nil
+	}
+	return fmt.Errorf("the plan failed:\n\n%s", strings.Join(p.errors[:min(len(p.errors), maxErrorsShown)], "\n\n"))
+}
+
+// planWith evaluates the configuration against a state.
+func (r *run) planWith(ctx context.Context, s *tfstate.File) (*plan, error) {
+	text, err := s.Encode()
+	if err != nil {
+		return nil, err
+	}
+	path, failures, err := r.scratch.Plan(ctx, text)
+	if err != nil {
+		return nil, err
+	}
+	p := &plan{errors: failures}
+	file, err := tfplan.ReadFile(path)
+	if errors.Is(err, tfplan.ErrNoPlan) && len(failures) > 0 {
+		return nil, p.err()
+	}
+	if err == nil {
+		p.instances, err = file.Changes()
+	}
+	if err == nil {
+		text, err = file.PriorState()
+	}
+	if err != nil {
+		return nil, errors.Join(fmt.Errorf("reading the plan of %s: %w", r.CLI.Path, err), p.err())
+	}
+	p.prior, err = tfstate.ParseFile(text)
+	return p, err
+}
 
 // fingerprint is a hash of what a plan can see of an instance's entry.
 func (i *instance) fingerprint() string {
 	if i.entry == nil {
 		return ""
 	}
-	paths, _ := json.Marshal(encodePaths(i.Sensitive)) // its parts are JSON
+	paths, _ := json.Marshal(tfstate.EncodePaths(i.Sensitive)) // its parts are JSON
 	sum := sha256.Sum256(append(paths, i.entry["attributes"]...))
 	return string(sum[:])
 }
@@ -36,8 +85,8 @@ func (r *run) hasAdvanced() bool {
 }
 
 // scratchState returns the prior state with the entries rebuilt so far.
-func (r *run) scratchState(ctx context.Context) (_ *state, err error) {
-	s := &state{r.prior.stateHeader, slices.Clone(r.prior.objects)}
+func (r *run) scratchState(ctx context.Context) (_ *tfstate.File, err error) {
+	s := &tfstate.File{Header: r.prior.Header, Objects: slices.Clone(r.prior.Objects)}
 	for _, name := range slices.Sorted(maps.Keys(r.instances)) {
 		i := r.instances[name]
 		if i.entry == nil {
@@ -45,13 +94,13 @@ func (r *run) scratchState(ctx context.Context) (_ *state, err error) {
 		}
 		if i.request == nil {
 			if r.schemaVersions == nil {
-				if r.schemaVersions, err = r.cli.schemaVersions(ctx); err != nil {
+				if r.schemaVersions, err = r.scratch.SchemaVersions(ctx); err != nil {
 					return nil, err
 				}
 			}
-			i.entry.set("schema_version", r.schemaVersions[i.Address.Type])
+			i.entry.Set("schema_version", r.schemaVersions[i.Address.Type])
 		}
-		s.objects = append(s.objects, i.stateObject())
+		s.Objects = append(s.Objects, i.stateObject())
 	}
 	return s, nil
 }
@@ -71,10 +120,10 @@ func (r *run) plan(ctx context.Context) error {
 		}
 		i.written = now
 	}
-	s.objects = append(s.objects, r.providerProbes()...)
+	s.Objects = append(s.Objects, r.providerProbes()...)
 	r.server.beginPlan()
 	r.last = nil // to free its state
-	if r.last, err = r.cli.plan(ctx, s); err != nil {
+	if r.last, err = r.planWith(ctx, s); err != nil {
 		return err
 	}
 	r.changedValues = nil
@@ -97,7 +146,7 @@ func (r *run) updateInstances() {
 			i = &instance{name: name, block: configuration.BlockOf(p.Address), resource: r.references.Resource(p.Address)}
 			r.instances[name] = i
 		}
-		i.PlannedInstance, i.request = p, r.server.request(p.Private)
+		i.Change, i.request = p, r.server.request(p.Private)
 		if i.kept = inPrior[name] || inPrior[p.PreviousAddress]; i.kept && i.request != nil {
 			i.evidence = []upstream.Object{i.request.prior}
 		} else if i.request != nil && !p.Imported {
@@ -119,12 +168,12 @@ func (r *run) updateInstances() {
 // would be prevented by a recovered instance at its destination. A move to another type is left to the provider.
 func (r *run) movePrior() map[string]bool {
 	var before tfstate.State
-	for _, o := range r.prior.objects {
+	for _, o := range r.prior.Objects {
 		before.Objects = append(before.Objects, o.Object)
 	}
 	addresses := map[string]bool{}
 	for n, moved := range r.tree.Moved(&before).Objects {
-		o := &r.prior.objects[n]
+		o := &r.prior.Objects[n]
 		if moved.Address.Type == o.Address.Type {
 			o.Address = moved.Address
 		}

@@ -236,7 +236,7 @@ func (i *instance) shortcoming() *problem {
 	case len(e.replaces) > 0:
 		return partial(Mismatch, "It differs from the configuration in "+list(e.replaces)+", which cannot change in place.",
 			"The next apply replaces it.", "Check that the configuration and variables are those of the last apply.", remove)
-	case i.Replaced:
+	case i.Replace:
 		return partial(Dependency, "Something in its replace_triggered_by changes.", "The next apply replaces it.",
 			"To keep it, comment replace_triggered_by out for one apply.")
 	case row.Secret || row.GeneratedSecrets:

@@ -143,7 +143,7 @@ func stringAttributes(o tfstate.Object) upstream.Object {
 func (r *run) updateClaims() {
 	r.claimsVersion++
 	r.claimed = map[resourceKey]bool{}
-	for _, o := range r.prior.objects {
+	for _, o := range r.prior.Objects {
 		if o.Mode == addrs.Managed {
 			r.claimed[keyOf(o.Address.Type, stringAttributes(o.Object))] = true
 		}

@@ -19,7 +19,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // finish turns the settled scratch state into the result.
@@ -54,11 +54,11 @@ func (r *run) finish(ctx context.Context) (*Result, error) {
 	}
 	for _, i := range orphans {
 		result.Instances = append(result.Instances, r.describe(i))
-		s.objects = append(s.objects, i.stateObject())
+		s.Objects = append(s.Objects, i.stateObject())
 	}
 	slices.SortStableFunc(result.Instances, func(a, b Instance) int { return strings.Compare(a.Address, b.Address) })
 	result.Warnings = r.warnings
-	result.State, err = s.encode()
+	result.State, err = s.Encode()
 	return result, err
 }
 
@@ -117,7 +117,7 @@ func (r *run) report() []Instance {
 			listed[i.name], out = true, append(out, r.describe(i))
 		}
 	}
-	for _, o := range r.prior.objects {
+	for _, o := range r.prior.Objects {
 		if name := o.String(); o.Mode == addrs.Managed && !listed[name] {
 			listed[name], out = true, append(out, Instance{Address: name, Type: o.Address.Type, Outcome: Kept})
 		}
@@ -133,7 +133,7 @@ func (r *run) describe(i *instance) Instance {
 		p = importedByPlan()
 	}
 	if e := i.restored; e != nil {
-		out.ID, out.Replace = r.redact(e.value.ID()), len(e.replaces) > 0 || i.Replaced
+		out.ID, out.Replace = r.redact(e.value.ID()), len(e.replaces) > 0 || i.Replace
 		out.Changes = upstream.Distinct(slices.Concat(e.replaces, e.changes, e.unknown))
 		p = cmp.Or(p, i.shortcoming())
 	}
@@ -151,7 +151,7 @@ func (r *run) describe(i *instance) Instance {
 		out.Consequence += " That may change " + affected + ", in place or by replacing the resource."
 	}
 	for _, choice := range p.choices {
-		out.Choices = append(out.Choices, r.redact(strings.Replace(choice, ": tofu ", ": "+r.command()+" ", 1)))
+		out.Choices = append(out.Choices, r.redact(strings.Replace(choice, ": tofu ", ": "+r.CLI.Name()+" ", 1)))
 	}
 	return out
 }
@@ -176,7 +176,7 @@ func (r *run) affectedBy(source *instance) string {
 
 // unreachedBlocks lists the resource blocks of which a failed plan may have hidden instances.
 func (r *run) unreachedBlocks() (out []Instance) {
-	values, _ := configuration.ReadValues(r.tree, os.Environ(), r.variableOptions()) // the CLI has accepted them
+	values, _ := configuration.ReadValues(r.tree, os.Environ(), r.CLI.Variables) // the CLI has accepted them
 	listing := configuration.Evaluate(r.tree, configuration.Options{Values: values}).List()
 	add := func(a markers.Address, name string) {
 		i := &instance{name: name, problem: notReached()}
@@ -218,46 +218,38 @@ func (r *run) markUnfinished() {
 		}
 		if private, wrapped, err := ownership.SplitPrivate(i.restored.private); err == nil && wrapped.Binding != "" {
 			wrapped.Recovery = recovery
-			i.entry.set("private", wrapped.Join(private))
+			i.entry.Set("private", wrapped.Join(private))
 		}
 	}
 }
 
 // finalState adds to the scratch state what the CLI worked out in the last plan.
-func (r *run) finalState(ctx context.Context) (*state, error) {
+func (r *run) finalState(ctx context.Context) (*tfstate.File, error) {
 	s, err := r.scratchState(ctx)
 	if err != nil {
 		return nil, err
 	}
 	s.CLIVersion, s.Outputs = r.last.prior.CLIVersion, r.last.prior.Outputs
 	s.Serial, s.Lineage = s.Serial+1, cmp.Or(s.Lineage, uuid.NewString())
-	s.objects = slices.DeleteFunc(s.objects, func(o stateObject) bool { return o.Mode == addrs.Data })
-	evaluated := map[string]stateObject{}
-	for _, o := range r.last.prior.objects {
+	s.Objects = slices.DeleteFunc(s.Objects, func(o tfstate.RawObject) bool { return o.Mode == addrs.Data })
+	evaluated := map[string]tfstate.RawObject{}
+	for _, o := range r.last.prior.Objects {
 		if o.Mode == addrs.Data {
-			s.objects = append(s.objects, o)
+			s.Objects = append(s.Objects, o)
 		} else if o.Deposed == "" {
 			evaluated[o.String()] = o
 		}
 	}
-	for n, o := range s.objects {
+	for n, o := range s.Objects {
 		i, from := r.instances[o.String()], evaluated[o.String()]
-		if i == nil || i.kept || o.Deposed != "" || from.fields == nil {
+		if i == nil || i.kept || o.Deposed != "" || from.Fields == nil {
 			continue
 		}
-		s.objects[n].provider, s.objects[n].fields = from.provider, maps.Clone(from.fields)
-		maps.Copy(s.objects[n].fields, o.fields)
+		s.Objects[n].Provider, s.Objects[n].Fields = from.Provider, maps.Clone(from.Fields)
+		maps.Copy(s.Objects[n].Fields, o.Fields)
 		if i.resource != nil && i.resource.CreatesFirst {
-			s.objects[n].fields.set("create_before_destroy", true)
+			s.Objects[n].Fields.Set("create_before_destroy", true)
 		}
 	}
 	return s, nil
-}
-
-// command returns the name of the CLI, for messages.
-func (r *run) command() string {
-	if r.Tool == tfcli.Terraform {
-		return "terraform"
-	}
-	return "tofu"
 }

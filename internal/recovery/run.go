@@ -1,7 +1,6 @@
 package recovery
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,6 +13,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 const (
@@ -28,9 +28,9 @@ type run struct {
 	Options
 	tree       *configuration.Tree
 	references *configuration.References
-	cli        *cli
+	scratch    *tfcli.Scratch
 	server     *server
-	prior      *state
+	prior      *tfstate.File
 
 	// instances has all that any plan has shown, by address, and planned those of the last plan, sorted.
 	instances map[string]*instance
@@ -88,42 +88,23 @@ func Run(ctx context.Context, o Options) (_ *Result, err error) {
 func newRun(o Options) (r *run, err error) {
 	r = &run{Options: o, instances: map[string]*instance{}, sources: map[[2]string][]configuration.Source{}}
 	r.server = &server{run: r}
-	if r.Dir, err = filepath.Abs(o.Dir); err != nil {
+	if r.CLI.Dir, err = filepath.Abs(o.CLI.Dir); err != nil {
 		return nil, err
 	}
-	if r.prior, err = parseState(o.Prior); err != nil {
+	if r.prior, err = tfstate.ParseFile(o.Prior); err != nil {
 		return nil, fmt.Errorf("reading what remains of the state: %w", err)
 	}
-	fromEnvironment, err := planVariables(os.Getenv)
+	fromEnvironment, err := tfcli.PlanVariables()
 	if err != nil {
 		return nil, err
 	}
-	r.Variables = slices.Concat(fromEnvironment, o.Variables)
-	tree, diags := configuration.LoadWith(r.Dir, configuration.LoadOptions{Tool: o.Tool, Variables: r.variableOptions()})
+	r.CLI.Variables = tfcli.ResolveFiles(r.CLI.Dir, slices.Concat(fromEnvironment, o.CLI.Variables))
+	tree, diags := configuration.LoadWith(r.CLI.Dir, configuration.LoadOptions{Tool: r.CLI.Tool, Variables: r.CLI.Variables})
 	if diags.HasErrors() {
 		return nil, fmt.Errorf("loading the configuration: %w", diags)
 	}
 	r.tree, r.references = tree, configuration.NewReferences(tree)
 	return r, nil
-}
-
-func (r *run) variableOptions() (options []tfcli.Option) {
-	for _, argument := range r.Variables {
-		name, value, _ := strings.Cut(strings.TrimLeft(argument, "-"), "=")
-		if name == "var-file" {
-			value = r.path(value)
-		}
-		options = append(options, tfcli.Option{Name: name, Value: value})
-	}
-	return options
-}
-
-// path resolves a path as the CLI does.
-func (r *run) path(name string) string {
-	if filepath.IsAbs(name) {
-		return name
-	}
-	return filepath.Join(r.Dir, name)
 }
 
 // start prepares the scratch directory and serves our providers.
@@ -132,18 +113,12 @@ func (r *run) start(ctx context.Context, dir string) error {
 	if err != nil {
 		return err
 	}
-	s, data := scratch(dir), tfcli.DataDir(r.Dir)
-	selected, err := tfcli.Workspace(data)
+	r.progress(Progress{Step: "Starting providers"})
+	reattach, err := r.server.start(ctx, filepath.Join(dir, "socket"))
 	if err != nil {
 		return err
 	}
-	if err := s.copyDataDir(data); err != nil {
-		return fmt.Errorf("copying the data directory: %w", err)
-	}
-	r.progress(Progress{Step: "Starting providers"})
-	reattach, err := r.server.start(ctx, s.path("socket"))
-	env := cliEnvironment(s, cmp.Or(r.Workspace, selected), reattach)
-	r.cli = &cli{path: r.CLI, dir: r.Dir, scratch: s, variables: r.Variables, env: env}
+	r.scratch, err = tfcli.NewScratch(r.CLI, dir, reattach)
 	return err
 }
 

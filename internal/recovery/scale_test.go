@@ -11,6 +11,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // countingSession finds one subnet, and counts how often it is read again.
@@ -36,7 +37,7 @@ func TestResourceIsReadAgainOnlyIfAnAssumptionFails(t *testing.T) {
 		s := &countingSession{live: object(t, values{"id": "subnet-1", "vpc_id": "vpc-live"})}
 		i := newInstance(t, "aws_subnet.a")
 		i.request = &request{session: s}
-		r := &run{prior: &state{}, planned: []*instance{i}, sources: map[[2]string][]configuration.Source{{i.block, "vpc_id"}: nil}}
+		r := &run{prior: &tfstate.File{}, planned: []*instance{i}, sources: map[[2]string][]configuration.Source{{i.block, "vpc_id"}: nil}}
 		for _, i.trusted = range []upstream.Object{{"vpc_id": upstream.Unknown}, object(t, values{"vpc_id": vpc})} {
 			if err := r.recoverAWS(t.Context()); err != nil {
 				t.Fatal(err)

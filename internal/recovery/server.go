@@ -70,7 +70,7 @@ func (r *run) declaredTypes() (types, sources map[string]bool) {
 			sources[providerSource(m, name)] = true
 		}
 	})
-	for _, o := range r.prior.objects {
+	for _, o := range r.prior.Objects {
 		types[o.Address.Type] = true
 	}
 	return types, sources

@@ -22,6 +22,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/mirror"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/wrapper"
 )
 
@@ -39,11 +40,11 @@ type awsServer struct {
 }
 
 func (a *awsServer) load(ctx context.Context, types map[string]bool) error {
-	installed, path, err := mirror.ForDirectory(a.run.Dir)
+	installed, path, err := mirror.ForDirectory(a.run.CLI.Dir)
 	if errors.Is(err, mirror.ErrNotCached) {
 		return err
 	} else if err != nil {
-		return fmt.Errorf("%w; run `%s init` first", err, a.run.command())
+		return fmt.Errorf("%w; run `%s init` first", err, a.run.CLI.Name())
 	}
 	a.path = path
 	a.first = a.startUpstream()
@@ -206,7 +207,7 @@ func (a *awsServer) forCLI(typeName string, value *tfplugin5.DynamicValue, added
 
 // storedForUpstream removes the wrapper's attributes from a stored object, and returns them.
 func (a *awsServer) storedForUpstream(typeName string, stored *tfplugin5.RawState) upstream.Object {
-	var attributes fields
+	var attributes tfstate.Fields
 	if json.Unmarshal(stored.GetJson(), &attributes) != nil {
 		return nil // the flat map of an old state
 	}

@@ -20,8 +20,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfplan"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
@@ -90,7 +90,7 @@ type cliCommand struct {
 	stateErr  error
 	configErr error
 	misread   map[string]cty.Value
-	changes   []runstate.Change
+	changes   []tfplan.Change
 }
 
 func (c *cliCommand) Configuration() (*configuration.Tree, configuration.Options, error) {
@@ -108,7 +108,7 @@ func (c *cliCommand) State() (*tfstate.State, error) {
 	return &tfstate.State{Objects: c.prior, Serial: c.serial}, nil
 }
 
-func (c *cliCommand) Changes() ([]runstate.Change, error) { return c.changes, nil }
+func (c *cliCommand) Changes() ([]tfplan.Change, error) { return c.changes, nil }
 
 // cliPhase is a plan or an apply, each of which has a provider process of its own.
 type cliPhase struct {

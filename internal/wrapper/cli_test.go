@@ -15,8 +15,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/handoff"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfplan"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
@@ -153,13 +153,13 @@ func (d *workdir) applyPlan(plan *cliResult, saved bool) *cliResult {
 	}
 	result, c, before := *plan, *plan.plan.command, len(d.aws.journal)
 	if saved {
-		c.here, c.prior, c.changes, c.stateErr = d.newPlace(), plan.plan.state, []runstate.Change{}, nil
+		c.here, c.prior, c.changes, c.stateErr = d.newPlace(), plan.plan.state, []tfplan.Change{}, nil
 		c.here.Saved, c.here.Targeted = true, false
 		for _, change := range plan.changes {
 			if change.action == "no-op" || change.action == "read" || change.deposed != "" {
 				continue
 			}
-			stored := runstate.Change{Address: change.address, Replace: change.action == "replace", Private: change.private}
+			stored := tfplan.Change{Address: change.address, Replace: change.action == "replace", Private: change.private}
 			if stored.Create = stored.Replace || change.action == "create"; change.action != "delete" {
 				stored.After = toWire(change.after).Msgpack
 			}

@@ -16,6 +16,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfplan"
 	"github.com/tofu-estate/terraform-provider-estate/internal/wrapper/addressing"
 )
 
@@ -31,7 +32,7 @@ type account interface {
 type command interface {
 	runstate.ConfigurationSource
 	addressing.StateSource
-	Changes() ([]runstate.Change, error)
+	Changes() ([]tfplan.Change, error)
 }
 
 // environment connects the wrapper to everything but the upstream provider.

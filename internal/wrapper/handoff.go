@@ -11,7 +11,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/handoff"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfplan"
 )
 
 // A CLI starts one provider process for each provider configuration, for the plan and again for the apply. This file
@@ -65,12 +65,12 @@ type plannedCreate struct {
 }
 
 // savedChanges indexes the changes of a saved plan by address. It is nil in other commands.
-func savedChanges(c command) map[string]runstate.Change {
+func savedChanges(c command) map[string]tfplan.Change {
 	changes, err := c.Changes()
 	if err != nil || changes == nil {
 		return nil // the unreadable plan file is reported as an unreadable state
 	}
-	out := map[string]runstate.Change{}
+	out := map[string]tfplan.Change{}
 	for _, change := range changes {
 		out[change.Address.String()] = change
 	}
@@ -153,7 +153,7 @@ func (w *wrapper) recordedAt(address string) (plannedCreate, bool) {
 	return planned, err == nil
 }
 
-func savedIntent(change runstate.Change) ownership.Intent {
+func savedIntent(change tfplan.Change) ownership.Intent {
 	_, private, _ := ownership.SplitPrivate(change.Private) // a plan is applied by the provider version that wrote it
 	return private.Intent
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfplan"
 	"github.com/tofu-estate/terraform-provider-estate/internal/wrapper/addressing"
 )
 
@@ -41,7 +42,7 @@ type wrapper struct {
 	declaration func(markers.Address) runstate.Declaration
 	// These are computed at their first use.
 	state                             func() *addressing.State
-	saved                             func() map[string]runstate.Change
+	saved                             func() map[string]tfplan.Change
 	savedRecovery, recoveryUnfinished func() bool
 
 	slots slotTable

@@ -14,6 +14,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfplan"
 	"github.com/tofu-estate/terraform-provider-estate/internal/wrapper/addressing"
 )
 
@@ -22,7 +23,7 @@ func (w *wrapper) Configure(ctx context.Context, in *tfplugin5.Configure_Request
 	config, out := upstream.ObjectOf(in.Config), &tfplugin5.Configure_Response{}
 	here, err := w.env.place()
 	run := w.env.command(here)
-	w.saved = sync.OnceValue(func() map[string]runstate.Change { return savedChanges(run) })
+	w.saved = sync.OnceValue(func() map[string]tfplan.Change { return savedChanges(run) })
 	settings, invalid := readSettings(config.Extract(providerArguments), w.plannedVariables())
 	if len(invalid) > 0 {
 		return &tfplugin5.Configure_Response{Diagnostics: toProto(invalid...)}, nil

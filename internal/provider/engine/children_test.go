@@ -7,18 +7,18 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/handoff"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfplan"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 type fakeRun struct {
 	state   tfstate.State
-	changes []runstate.Change
+	changes []tfplan.Change
 	err     error
 }
 
-func (r *fakeRun) State() (*tfstate.State, error)      { return &r.state, r.err }
-func (r *fakeRun) Changes() ([]runstate.Change, error) { return r.changes, r.err }
+func (r *fakeRun) State() (*tfstate.State, error)    { return &r.state, r.err }
+func (r *fakeRun) Changes() ([]tfplan.Change, error) { return r.changes, r.err }
 
 // beginCommand lets the provider read the state as it is now.
 func (c *core) beginCommand() *fakeRun {

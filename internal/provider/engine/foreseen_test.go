@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfplan"
 )
 
 func TestSavedPlanKnowsItsAdoption(t *testing.T) {
@@ -14,7 +14,7 @@ func TestSavedPlanKnowsItsAdoption(t *testing.T) {
 	c.lose(atA)
 	p := c.plan()
 	w.erase("widget", id)
-	c.beginCommand().changes = []runstate.Change{{Address: sure(markers.Parse(atA)), Create: true, After: after}}
+	c.beginCommand().changes = []tfplan.Change{{Address: sure(markers.Parse(atA)), Create: true, After: after}}
 	c.provider.Place.Saved = true
 	c.apply(p).wantError(t, "Planned adoption no longer possible", id)
 	w.wantNoWrites()

@@ -14,6 +14,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfplan"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
@@ -64,7 +65,7 @@ func (c *Configuration) SetOwnership(arguments ownership.Arguments, getenv func(
 // Run is the part of runstate.Run that the engine uses.
 type Run interface {
 	State() (*tfstate.State, error)
-	Changes() ([]runstate.Change, error)
+	Changes() ([]tfplan.Change, error)
 }
 
 // declaration is what the configuration says of an address, nothing where it cannot be read.

@@ -17,7 +17,7 @@ import (
 
 // Compare checks a recovery against the real state, to which pending moved blocks must have been applied.
 func Compare(state *tfstate.State, recovered *recovery.Result) (*Report, error) {
-	rebuilt, err := tfstate.Parse(recovered.State)
+	rebuilt, err := tfstate.OrEmpty(tfstate.Parse(recovered.State))
 	if err != nil {
 		return nil, fmt.Errorf("reading the recovered state: %w", err)
 	}

@@ -151,9 +151,9 @@ func TestParseState(t *testing.T) {
 		t.Errorf("objects\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
 	}
 	for text, want := range map[string]string{
-		"resource {": "this is no state", "{}": "it has no version", `{"version": 3}`: "the state has version 3",
+		"resource {": "this is not a state", "{}": "it has no version", `{"version": 3}`: "the state has version 3",
 		`{"encrypted_data": "x"}`: "encrypted", `{"format_version": "1.0"}`: "show -json",
-		`{"version": 4, "resources": [{"module": "module.a.t.b", "mode": "managed", "type": "t", "name": "a", "instances": [{}]}]}`: "that is no address",
+		`{"version": 4, "resources": [{"module": "module.a.t.b", "mode": "managed", "type": "t", "name": "a", "instances": [{}]}]}`: "not a valid address",
 		`{"version": 4, "resources": [{"mode": "managed", "type": "t", "name": "a", "instances": [{"index_key": 1.5}]}]}`:           "the key 1.5",
 	} {
 		if _, err := tfstate.Parse([]byte(text)); err == nil || !strings.Contains(err.Error(), want) {

@@ -21,20 +21,28 @@ func (t *Tree) StatePath(local location.Backend) string {
 	return within(t.Root.Dir, path)
 }
 
-// LocalState reads the state that the tools keep beside the configuration. Where there is none yet it is empty.
-// A state that is kept elsewhere is an error, which says how to get it.
+// RemoteStateError means that only the CLI can read the state.
+type RemoteStateError struct{ Backend string }
+
+func (e *RemoteStateError) Error() string {
+	return fmt.Sprintf("the state is in the backend %q, which this command does not read; get it with "+
+		"`tofu state pull > FILE`, and give -state FILE", e.Backend)
+}
+
+// LocalState reads the state of the local backend, which is empty if it was never written. With another backend, the
+// error is a *RemoteStateError.
 func (t *Tree) LocalState() (*tfstate.State, error) {
 	backend, err := location.ReadBackend(tfcli.DataDir(t.Root.Dir))
 	if err != nil {
 		return nil, err
 	}
-	if backend.Config == nil && t.Root.Backend.Type != "" { // init has noted nothing
+	if backend.Config == nil && t.Root.Backend.Type != "" { // init has not recorded a backend
 		backend = t.Root.Backend
 	}
 	if backend.Type != "local" {
-		return nil, fmt.Errorf("the state is kept in the backend %q, which is not asked here; get it with `tofu state pull > FILE`, and give -state FILE", backend.Type)
+		return nil, &RemoteStateError{backend.Type}
 	}
-	s, err := tfstate.ReadFile(t.StatePath(backend))
+	s, err := tfstate.OrEmpty(tfstate.ReadFile(t.StatePath(backend)))
 	if errors.Is(err, fs.ErrNotExist) {
 		return &tfstate.State{}, nil
 	}

@@ -3,9 +3,7 @@ package runstate
 import (
 	"archive/zip"
 	"bytes"
-	"encoding/json"
 	"errors"
-	"fmt"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -20,46 +18,12 @@ func field(n protowire.Number, parts ...string) string {
 	return string(protowire.AppendString(protowire.AppendTag(nil, n, protowire.BytesType), strings.Join(parts, "")))
 }
 
-func change(address, action, more string) string {
-	return field(3, field(13, address), field(9, "\x08"+action), more)
-}
-
 func planArchive(t *testing.T, plan string) []byte {
 	t.Helper()
 	var file bytes.Buffer
 	w := zip.NewWriter(&file)
 	must(t, errors.Join(w.AddFS(fstest.MapFS{"tfplan": {Data: []byte(plan)}, "tfstate": {}}), w.Close()))
 	return file.Bytes()
-}
-
-func TestReplacementsThatForget(t *testing.T) {
-	for _, action := range []string{"\x09", "\x0a"} {
-		file := planArchive(t, "\x08\x03"+change("a.b", action, ""))
-		if p, err := parseArchive(file); err != nil || len(p.changes) != 1 || !p.changes[0].Create || !p.changes[0].Replace {
-			t.Errorf("action %q in a saved plan: %+v, %v", action, p, err)
-		}
-		instances, _, err := ReadPlannedInstances(write(t, t.TempDir(), "plan", string(file)))
-		if err != nil || len(instances) != 1 || !instances[0].Replaced || instances[0].Removed {
-			t.Errorf("action %q in a recovery: %+v, %v", action, instances, err)
-		}
-	}
-}
-
-func TestUnknownActionIsAnError(t *testing.T) {
-	file := planArchive(t, "\x08\x03"+change("a.b", "\x20", ""))
-	if _, _, err := ReadPlannedInstances(write(t, t.TempDir(), "plan", string(file))); err == nil || !strings.Contains(err.Error(), "a.b") {
-		t.Errorf("plan file: %v", err)
-	}
-	for actions, known := range map[string]bool{
-		`["forget","create"]`: true, `["no-op"]`: true, `["archive"]`: false, `["no-op","archive"]`: false, `[]`: false,
-	} {
-		var shown shownPlan
-		const text = `{"resource_changes":[{"address":"a.b","mode":"managed","change":{"actions":%s,"after":{}}}]}`
-		must(t, json.Unmarshal(fmt.Appendf(nil, text, actions), &shown))
-		if _, err := shown.changes(); (err == nil) != known {
-			t.Errorf("show -json with %s: %v", actions, err)
-		}
-	}
 }
 
 func TestLocationOfASavedPlan(t *testing.T) {
@@ -84,7 +48,7 @@ func TestLocationOfASavedPlan(t *testing.T) {
 		isS3, unknown bool
 	}{
 		"without a backend":            {`{}`, planned("s3", bucket, ""), true, false},
-		"with an unknown action":       {`{}`, planned("s3", bucket, change("a.b", "\x20", "")), true, false},
+		"with an unknown action":       {`{}`, planned("s3", bucket, field(3, field(13, "a.b"), field(9, "\x08\x20"))), true, false},
 		"for a local state":            {initialized, planned("local", map[string]any{"path": "x"}, ""), false, false},
 		"for an unknown backend":       {initialized, planned("new", bucket, ""), false, true},
 		"for a state store":            {initialized, string(planArchive(t, "\x08\x03"+field(29, field(1, "x"), field(3, "default")))), false, true},

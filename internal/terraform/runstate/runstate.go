@@ -6,16 +6,15 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
 	"strings"
 	"sync"
 
 	"github.com/hashicorp/hcl/v2"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfplan"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
@@ -25,7 +24,7 @@ type Run struct {
 	dir  string
 	here location.Location
 
-	plan   func() (*savedPlan, error)
+	plan   func() (*tfplan.Plan, error)
 	config func() (loaded, error)
 	state  func() (*tfstate.State, error)
 }
@@ -33,18 +32,6 @@ type Run struct {
 type loaded struct {
 	tree    *configuration.Tree
 	options configuration.Options
-}
-
-// Change is what a saved plan does to a resource instance.
-type Change struct {
-	Address markers.Address
-	// Create is set for a create and for a replacement, Replace only for the latter.
-	Create, Replace bool
-	// After is the planned value in the plugin protocol's MessagePack, with unknown values. It is nil if the instance
-	// is deleted or forgotten. In an encrypted plan, attributes of dynamic type lack their type.
-	After []byte
-	// Private is the planned private data. It is nil in an encrypted plan.
-	Private []byte
 }
 
 // Open returns the command that runs in the root module directory dir.
@@ -69,7 +56,7 @@ func (r *Run) State() (*tfstate.State, error) { return r.state() }
 
 // Changes returns what the saved plan being applied does to managed resources, without no-ops and deposed objects.
 // It returns nil if the command applies no saved plan.
-func (r *Run) Changes() ([]Change, error) {
+func (r *Run) Changes() ([]tfplan.Change, error) {
 	if !r.here.Saved {
 		return nil, nil
 	}
@@ -77,11 +64,11 @@ func (r *Run) Changes() ([]Change, error) {
 	if err != nil {
 		return nil, err
 	}
-	return p.changes, nil
+	return p.Changes, nil
 }
 
 func (r *Run) load() (loaded, error) {
-	var p *savedPlan
+	var p *tfplan.Plan
 	if r.here.Saved {
 		p, _ = r.plan() // State and Changes report the error; the directory still tells what needs no variable
 	}
@@ -94,9 +81,9 @@ func (r *Run) load() (loaded, error) {
 	return loaded{tree, configuration.Options{Values: values, Supposed: configuration.Supposed{Open: open}}}, nil
 }
 
-func (r *Run) loadTree(p *savedPlan) (*configuration.Tree, error) {
-	if p != nil && p.snapshot != nil {
-		tree, diags := configuration.LoadSnapshot(r.dir, r.here.Tool, p.snapshot)
+func (r *Run) loadTree(p *tfplan.Plan) (*configuration.Tree, error) {
+	if p != nil && p.Snapshot != nil {
+		tree, diags := configuration.LoadSnapshot(r.dir, r.here.Tool, p.Snapshot)
 		return tree, errors.Join(diags.Errs()...)
 	}
 	tree, diags := configuration.Load(r.dir, r.here.Tool)
@@ -104,12 +91,12 @@ func (r *Run) loadTree(p *savedPlan) (*configuration.Tree, error) {
 }
 
 // values returns false if any variable may have a value that cannot be seen from here.
-func (r *Run) values(tree *configuration.Tree, p *savedPlan) (configuration.Values, bool) {
+func (r *Run) values(tree *configuration.Tree, p *tfplan.Plan) (configuration.Values, bool) {
 	if p != nil {
-		return configuration.KnownValues(tree, p.variables), true
+		return configuration.KnownValues(tree, p.Variables), true
 	}
-	options, complete := r.variableOptions()
-	if r.here.Saved || r.here.Test || !complete {
+	options := tfcli.Rereadable(r.dir, r.here.Variables)
+	if r.here.Saved || r.here.Test || len(options) < len(r.here.Variables) {
 		return configuration.Values{}, false
 	}
 	values, diags := configuration.ReadValues(tree, os.Environ(), options)
@@ -121,29 +108,8 @@ func (r *Run) values(tree *configuration.Tree, p *savedPlan) (configuration.Valu
 	return values, true
 }
 
-// variableOptions returns -var and -var-file, without files that cannot be read a second time, such as pipes.
-func (r *Run) variableOptions() (options []tfcli.Option, complete bool) {
-	for _, o := range r.here.Variables {
-		if o.Name == "var-file" {
-			o.Value = r.path(o.Value)
-			if info, err := os.Stat(o.Value); err != nil || !info.Mode().IsRegular() {
-				continue
-			}
-		}
-		options = append(options, o)
-	}
-	return options, len(options) == len(r.here.Variables)
-}
-
 // path resolves a path of the command line.
-func (r *Run) path(name string) string {
-	if filepath.IsAbs(name) {
-		return name
-	}
-	dir, _ := filepath.Abs(r.dir) // place.Here has reported a missing working directory
-	// Join would remove a leading ".." before links in dir are followed.
-	return dir + string(filepath.Separator) + name
-}
+func (r *Run) path(name string) string { return tfcli.Resolve(r.dir, name) }
 
 // shared reads once for all processes of the command. A failure is shared too, so that plan and apply decide alike.
 func (r *Run) shared(key string, read func() ([]byte, error)) ([]byte, error) {

@@ -114,31 +114,7 @@ func TestStateFileBeingWritten(t *testing.T) {
 	}
 }
 
-func TestDocumentAmongWarnings(t *testing.T) {
-	if got, err := document([]byte("\nWarning: x {\n\n{\"a\":1}\nmore")); err != nil || string(got) != `{"a":1}` {
-		t.Errorf("%q, %v", got, err)
-	}
-	for _, out := range []string{"Usage: tofu", `{"a":`} {
-		if _, err := document([]byte(out)); err == nil {
-			t.Errorf("%q is accepted", out)
-		}
-	}
-}
 
-// These are the parts of the format that terraform_data does not produce.
-func TestParseArchive(t *testing.T) {
-	parse := func(plan string) (*savedPlan, error) { return parseArchive(planArchive(t, plan)) }
-	plan := "\x08\x03" + change("a.b", "\x07", field(10, "hi")) + change("a.b", "\x05", field(7, "deposed")) +
-		change("data.a.b", "\x02", "") + change("ephemeral.a.b", "\x09", "")
-	if p, err := parse(plan); err != nil || len(p.changes) != 1 || string(p.changes[0].Private) != "hi" || !p.changes[0].Replace {
-		t.Errorf("%+v, %v", p, err)
-	}
-	for _, unknown := range []string{"\x08\x04", plan[:len(plan)-1], plan + change("a.c", "\x20", ""), plan + change("", "\x01", "")} {
-		if _, err := parse(unknown); err == nil {
-			t.Errorf("%q is accepted", unknown)
-		}
-	}
-}
 
 func TestStateFileWithByteOrderMark(t *testing.T) {
 	text, err := readStateFile(write(t, t.TempDir(), "s", "\ufeff"+oneResource), writeTimeout)

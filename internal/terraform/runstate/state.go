@@ -36,7 +36,7 @@ func (r *Run) readState() (*tfstate.State, error) {
 	if err != nil {
 		return nil, err
 	}
-	return p.priorState() // to which the CLI has applied the moves
+	return p.PriorState() // to which the CLI has applied the moves
 }
 
 // storedState returns the backend's state with the moves applied.
@@ -54,7 +54,7 @@ func (r *Run) storedState() (*tfstate.State, error) {
 		return text, err
 	})
 	if err == nil && s == nil {
-		s, err = tfstate.Parse(text)
+		s, err = tfstate.OrEmpty(tfstate.Parse(text))
 	}
 	if err != nil {
 		return nil, fmt.Errorf("reading the state: %w", err)
@@ -69,7 +69,7 @@ func (r *Run) readBackend(tree *configuration.Tree) ([]byte, *tfstate.State, err
 		return nil, nil, err
 	}
 	if backend.Type != "local" || backend.StateStore || lacksBackend(tree, backend) {
-		text, err := r.cli("state", "pull")
+		text, err := r.ask(tfcli.CLI.PullState)
 		return text, nil, err
 	}
 	path := tree.StatePath(backend)
@@ -80,13 +80,13 @@ func (r *Run) readBackend(tree *configuration.Tree) ([]byte, *tfstate.State, err
 	if err != nil {
 		return nil, nil, err
 	}
-	if s, err := tfstate.Parse(text); err == nil {
+	if s, err := tfstate.OrEmpty(tfstate.Parse(text)); err == nil {
 		return text, s, nil
 	}
 	if r.here.StateFile != "" {
 		return nil, nil, fmt.Errorf("%s is encrypted or in another format, and `state pull` has no -state option", path)
 	}
-	if text, err = r.cli("state", "pull"); err == nil && len(text) == 0 {
+	if text, err = r.ask(tfcli.CLI.PullState); err == nil && len(text) == 0 {
 		return nil, nil, fmt.Errorf("`state pull` printed nothing, although %s is not empty", path)
 	}
 	return text, nil, err

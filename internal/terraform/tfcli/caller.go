@@ -12,7 +12,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/mattn/go-shellwords"
 	"github.com/shirou/gopsutil/v4/process"
 )
 
@@ -138,12 +137,14 @@ var valued = []string{
 // Option is an option of a command line, without its dashes.
 type Option struct{ Name, Value string }
 
-// Arguments splits the arguments of the subcommand. The CLI inserts TF_CLI_ARGS and then TF_CLI_ARGS_verb directly after
-// the subcommand, so the latter come first.
+// Arguments returns the options and operands of the subcommand, including those from the environment.
 func (c Caller) Arguments() (options []Option, operands []string) {
 	verb, typed := c.splitAtSubcommand()
-	args, _ := shellwords.Parse(os.Getenv("TF_CLI_ARGS_"+verb) + " " + os.Getenv("TF_CLI_ARGS")) // the CLI has accepted them
-	args = append(args, typed...)
+	args, _ := environmentArguments(verb) // the CLI has accepted them
+	return parseArguments(append(args, typed...))
+}
+
+func parseArguments(args []string) (options []Option, operands []string) {
 	for i := 0; i < len(args); i++ {
 		if args[i] == "--" {
 			return options, append(operands, args[i+1:]...)

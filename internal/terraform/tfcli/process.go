@@ -1,4 +1,3 @@
-// Package tfcli runs a CLI so that neither it nor its providers outlive an interrupted command.
 package tfcli
 
 import (
@@ -7,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"runtime"
+	"strings"
 	"time"
 
 	"github.com/shirou/gopsutil/v4/process"
@@ -16,9 +16,24 @@ import (
 // respond until it has finished.
 const stopTimeout = 2 * time.Second
 
-// Output is cmd.Output for a command without a context of its own. If ctx ends, the command is interrupted, and then
+// executable is the Runner that starts a process. Neither that nor its providers outlive an interrupted command.
+type executable string
+
+// Run implements Runner.
+func (e executable) Run(ctx context.Context, c Command) ([]byte, error) {
+	var stderr strings.Builder
+	cmd := exec.Command(string(e), c.Args...) //nolint:gosec // G204: the user's own CLI.
+	cmd.Dir, cmd.Env, cmd.Stderr = c.Dir, c.Env, &stderr
+	out, err := output(ctx, cmd)
+	if err != nil {
+		return out, &RunError{Err: err, Stderr: strings.TrimSpace(stderr.String())}
+	}
+	return out, nil
+}
+
+// output is cmd.Output for a command without a context of its own. If ctx ends, the command is interrupted, and then
 // killed with its descendants. It stays in this process group, so that credential helpers can use the terminal.
-func Output(ctx context.Context, cmd *exec.Cmd) ([]byte, error) {
+func output(ctx context.Context, cmd *exec.Cmd) ([]byte, error) {
 	if ctx.Err() != nil {
 		return nil, context.Cause(ctx)
 	}

@@ -27,7 +27,7 @@ func TestInterruptEndsDescendants(t *testing.T) {
 				_, _ = read.Read(make([]byte, 1))
 				cancel()
 			}()
-			if _, err := Output(ctx, cmd); !errors.Is(err, context.Canceled) {
+			if _, err := output(ctx, cmd); !errors.Is(err, context.Canceled) {
 				t.Errorf("got %v", err)
 			}
 			_ = write.Close()

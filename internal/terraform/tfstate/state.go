@@ -1,3 +1,4 @@
+// Package tfstate is the only package that reads or writes the state format.
 package tfstate
 
 import (
@@ -10,16 +11,17 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
+	tfjson "github.com/hashicorp/terraform-json"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
-// stateVersion is the one format of states that is read: the tools have written it since Terraform 0.12.
-const stateVersion = 4
+// version is the only supported format. Both CLIs have written it since Terraform 0.12.
+const version = 4
 
-// State is what a state file holds of resources and data sources.
+// State has the resources and data sources of a state.
 type State struct {
 	Objects []Object
 	// Lineage is the same in all versions of one state, and Serial grows with each of them.
@@ -27,37 +29,46 @@ type State struct {
 	Serial  uint64
 }
 
-// Object is one object of a state: the current one of an instance, or one that is deposed.
+// Object is the current or a deposed object of a resource instance.
 type Object struct {
 	Mode    addrs.Mode
 	Address markers.Address
-	// Deposed is the key of an object that a replacement has left behind; "" for the current one.
+	// Deposed is the key of an object that a replacement has left behind, or "" for the current one.
 	Deposed string
-	// Tainted says that the next plan replaces it.
 	Tainted bool
-	// SkipDestroy says that the block had destroy = false, so that it is forgotten where it would be destroyed.
+	// SkipDestroy is set if the block had destroy = false.
 	SkipDestroy bool
-	// Attributes are the object's values as the provider has written them, in JSON.
-	Attributes json.RawMessage
-	// Private is the provider's private data.
+	Attributes  json.RawMessage
+	// Private is the provider's private state.
 	Private []byte
 }
 
-// String is the address as a state list shows it.
+// String returns the address as `state list` shows it.
 func (o Object) String() string { return addrs.Format(addrs.Steps(o.Mode, o.Address)) }
 
-type stateResource struct {
-	Module, Mode, Type, Name string
-	Instances                []struct {
-		IndexKey        json.RawMessage `json:"index_key"`
-		Status, Deposed string
-		SkipDestroy     bool `json:"skip_destroy"`
-		Attributes      json.RawMessage
-		Private         []byte
+// ErrNoState means that a file or stream is empty. That is how the CLIs represent a state that was never written.
+var ErrNoState = errors.New("the state is empty")
+
+// ErrEncrypted is in the *UnusableError of a state that OpenTofu has encrypted.
+var ErrEncrypted = errors.New("the state is encrypted; give the output of `tofu state pull`, which decrypts it")
+
+// UnusableError is a state that is damaged, encrypted or in another format. It may have any resources, and so must
+// never be taken for an empty one.
+type UnusableError struct{ Err error }
+
+func (e *UnusableError) Error() string { return e.Err.Error() }
+
+func (e *UnusableError) Unwrap() error { return e.Err }
+
+// OrEmpty returns an empty state instead of ErrNoState.
+func OrEmpty(s *State, err error) (*State, error) {
+	if errors.Is(err, ErrNoState) {
+		return &State{}, nil
 	}
+	return s, err
 }
 
-// ReadFile reads a state file of either tool.
+// ReadFile is Parse for a file.
 func ReadFile(path string) (*State, error) {
 	text, err := input.ReadFile(path, input.MaxState)
 	if err != nil {
@@ -70,7 +81,7 @@ func ReadFile(path string) (*State, error) {
 	return s, nil
 }
 
-// Read reads a state from a stream, such as standard input.
+// Read is Parse for a stream, such as standard input.
 func Read(r io.Reader) (*State, error) {
 	text, err := input.ReadAll(r, input.MaxState)
 	if err != nil {
@@ -79,50 +90,69 @@ func Read(r io.Reader) (*State, error) {
 	return Parse(text)
 }
 
-// Parse parses a state file or the output of `state pull`, in any encoding that input.ToUTF8 converts.
+// Parse parses a state file or the output of `state pull`, in any encoding that input.ToUTF8 converts. Its error is
+// ErrNoState or an *UnusableError.
 func Parse(text []byte) (*State, error) {
-	text = input.ToUTF8(text)
+	if text = input.ToUTF8(text); len(bytes.TrimSpace(text)) == 0 {
+		return nil, ErrNoState
+	}
+	s, err := parse(text)
+	if err != nil {
+		return nil, &UnusableError{err}
+	}
+	return s, nil
+}
+
+func parse(text []byte) (*State, error) {
 	if err := input.CheckJSON(text); err != nil {
 		return nil, err
-	}
-	s := &State{}
-	if len(bytes.TrimSpace(text)) == 0 {
-		return s, nil // state pull prints nothing where there is no state yet
 	}
 	var file struct {
 		Version       *uint64
 		EncryptedData json.RawMessage `json:"encrypted_data"`
 		FormatVersion json.RawMessage `json:"format_version"`
-		Resources     []stateResource
+		Resources     []resource
 		Lineage       string
 		Serial        uint64
 	}
 	if err := json.Unmarshal(text, &file); err != nil {
-		return nil, fmt.Errorf("this is no state: %w", err)
+		return nil, fmt.Errorf("this is not a state: %w", err)
 	}
 	switch {
 	case file.EncryptedData != nil:
-		return nil, errors.New("the state is encrypted; give the output of `tofu state pull`, which decrypts it")
+		return nil, ErrEncrypted
 	case file.Version == nil && file.FormatVersion != nil:
-		return nil, errors.New("this is the output of `show -json` and no state; give the state's file, or the output of `state pull`")
+		return nil, errors.New("this is the output of `show -json`, not a state; give the state file, or the output of `state pull`")
 	case file.Version == nil:
-		return nil, errors.New("this is no state: it has no version")
-	case *file.Version != stateVersion:
-		return nil, fmt.Errorf("the state has version %d, and only version %d can be read; a plan and apply with a current tool rewrites an older one", *file.Version, stateVersion)
+		return nil, errors.New("this is not a state: it has no version")
+	case *file.Version != version:
+		return nil, fmt.Errorf("the state has version %d, and only version %d can be read; an apply with a current CLI "+
+			"upgrades an older one", *file.Version, version)
 	}
-	s.Lineage, s.Serial = file.Lineage, file.Serial
+	s := &State{Lineage: file.Lineage, Serial: file.Serial}
 	for _, r := range file.Resources {
 		objects, err := r.objects()
 		if err != nil {
-			return nil, fmt.Errorf("the state holds %s.%s in the module %q: %w", r.Type, r.Name, r.Module, err)
+			return nil, fmt.Errorf("the state contains %s.%s in the module %q: %w", r.Type, r.Name, r.Module, err)
 		}
 		s.Objects = append(s.Objects, objects...)
 	}
 	return s, nil
 }
 
-// objects are those of a block. Keys may be of any kind here, those that no marker can carry included.
-func (r stateResource) objects() ([]Object, error) {
+type resource struct {
+	Module, Mode, Type, Name string
+	Instances                []struct {
+		IndexKey        json.RawMessage `json:"index_key"`
+		Status, Deposed string
+		SkipDestroy     bool `json:"skip_destroy"`
+		Attributes      json.RawMessage
+		Private         []byte
+	}
+}
+
+// objects accepts every instance key, including those that do not fit a tag.
+func (r resource) objects() ([]Object, error) {
 	mode := addrs.Mode(r.Mode)
 	if r.Mode == string(markers.Managed) {
 		mode = addrs.Managed
@@ -133,7 +163,7 @@ func (r stateResource) objects() ([]Object, error) {
 	}
 	block, d := addrs.Parse(t)
 	if d != nil || addrs.IsModule(block) || !addrs.IsBlock(block) {
-		return nil, errors.New("that is no address")
+		return nil, errors.New("that is not a valid address")
 	}
 	var out []Object
 	for _, i := range r.Instances {
@@ -145,11 +175,37 @@ func (r stateResource) objects() ([]Object, error) {
 		case json.Unmarshal(i.IndexKey, &key.Key) == nil:
 			key.Kind = markers.KeyIndex
 		default:
-			return nil, fmt.Errorf("the key %s is neither a whole number nor a text", i.IndexKey)
+			return nil, fmt.Errorf("the key %s is neither a whole number nor a string", i.IndexKey)
 		}
 		o := Object{Deposed: i.Deposed, Tainted: i.Status == "tainted", SkipDestroy: i.SkipDestroy, Attributes: i.Attributes, Private: i.Private}
 		o.Mode, o.Address = addrs.FromSteps(addrs.WithKey(block, key))
 		out = append(out, o)
 	}
 	return out, nil
+}
+
+// FromJSON converts the root module of a state that `show -json` has printed. That has no private state.
+func FromJSON(root *tfjson.StateModule) (*State, error) {
+	s := &State{}
+	return s, s.addModule(root)
+}
+
+func (s *State) addModule(m *tfjson.StateModule) (err error) {
+	if m == nil {
+		return nil
+	}
+	for _, r := range m.Resources {
+		o := Object{Deposed: r.DeposedKey, Tainted: r.Tainted}
+		if o.Mode, o.Address, err = addrs.ParseInstance(r.Address); err != nil {
+			return &UnusableError{err}
+		}
+		o.Attributes, _ = json.Marshal(r.AttributeValues) // it was JSON
+		s.Objects = append(s.Objects, o)
+	}
+	for _, child := range m.ChildModules {
+		if err := s.addModule(child); err != nil {
+			return err
+		}
+	}
+	return nil
 }

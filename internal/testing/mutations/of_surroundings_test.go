@@ -33,7 +33,7 @@ var ofSurroundings = []mutation{
 		dir: "internal/terraform/location", tests: []string{"TestReleasedLocationsStayValid"},
 	},
 	{
-		breaks: "an unknown plan action counts as an update", section: 14, file: "internal/terraform/runstate/planfile.go",
+		breaks: "an unknown plan action counts as an update", section: 14, file: "internal/terraform/tfplan/planfile.go",
 		old: `return effect{}, unknownAction(action, address.String())`,
 		new: `return effect{}, nil`,
 		dir: "internal/terraform/runstate", tests: []string{"TestUnknownActionIsAnError"},

@@ -12,6 +12,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/handoff"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfplan"
 )
 
 // Run is what a Locator knows of the running command.
@@ -24,7 +25,7 @@ type Run struct {
 	RecordValues bool
 	Memory       *handoff.Memory
 	// SavedChanges and State are set in the apply of a saved plan, and replace the values that its plan recorded.
-	SavedChanges func() map[string]runstate.Change
+	SavedChanges func() map[string]tfplan.Change
 	State        func() *State
 }
 

@@ -1,19 +1,20 @@
-package command
+package tfcli
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"testing"
 )
 
-func TestDetectCLI(t *testing.T) {
-	enter(t, map[string]string{
+func TestFind(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for path, text := range map[string]string{
 		"both/tofu": "", "both/terraform": "", "one/terraform": "",
 		"by-terraform/.terraform.lock.hcl": `# Written by "terraform init".`,
 		"by-tofu/.terraform.lock.hcl":      `# Written by "tofu init".`,
-	})
-	for _, path := range []string{"both/tofu", "both/terraform", "one/terraform"} {
-		if err := os.Chmod(path, 0o700); err != nil {
+	} {
+		if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.WriteFile(path, []byte(text), 0o700)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -27,8 +28,8 @@ func TestDetectCLI(t *testing.T) {
 	} {
 		path, _ := filepath.Abs(c.path)
 		t.Setenv("PATH", path)
-		got, err := (&cliOptions{cli: c.flag}).detectCLI(c.dir)
-		if (err != nil) != (c.want == "") || err == nil && (got.name() != c.want || !filepath.IsAbs(got.path)) {
+		got, err := Find(c.dir, c.flag)
+		if (err != nil) != (c.want == "") || err == nil && (got.Name() != c.want || !filepath.IsAbs(got.Path)) {
 			t.Errorf("%+v: got %+v, %v", c, got, err)
 		}
 	}

@@ -1,4 +1,4 @@
-package recovery
+package tfcli
 
 import (
 	"encoding/json"

@@ -1,4 +1,4 @@
-package recovery
+package tfcli
 
 import (
 	"encoding/json"
@@ -9,20 +9,19 @@ import (
 	"path/filepath"
 )
 
-// scratch is a private directory with the state being rebuilt, its plans, and a data directory for the CLI. The CLI
-// runs in the user's own directory, so that paths in the configuration keep their values.
-type scratch string
+// scratchDir is the directory of a Scratch.
+type scratchDir string
 
-func (s scratch) path(names ...string) string {
+func (s scratchDir) path(names ...string) string {
 	return filepath.Join(string(s), filepath.Join(names...))
 }
 
-func (s scratch) dataDir() string   { return s.path("data") }
-func (s scratch) statePath() string { return s.path("state") }
-func (s scratch) planPath() string  { return s.path("plan") }
+func (s scratchDir) dataDir() string   { return s.path("data") }
+func (s scratchDir) statePath() string { return s.path("state") }
+func (s scratchDir) planPath() string  { return s.path("plan") }
 
 // copyDataDir gives the scratch data directory the providers and modules of the user's, and a local backend.
-func (s scratch) copyDataDir(from string) error {
+func (s scratchDir) copyDataDir(from string) error {
 	if err := os.Mkdir(s.dataDir(), 0o700); err != nil {
 		return err
 	}
@@ -42,7 +41,7 @@ func (s scratch) copyDataDir(from string) error {
 
 // redirectBackend copies the backend record that init wrote, with a local backend in it. Both CLIs use the recorded
 // backend as long as the recorded hash is that of the backend or cloud block, and otherwise ask for init.
-func (s scratch) redirectBackend(record string) error {
+func (s scratchDir) redirectBackend(record string) error {
 	text, err := os.ReadFile(record) //nolint:gosec // G304: the file that init writes.
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil

@@ -1,8 +1,6 @@
-package runstate
+package tfplan
 
 import (
-	"bytes"
-	"encoding/json"
 	"slices"
 	"strings"
 	"testing"
@@ -34,14 +32,15 @@ func planWithVariable(value string) []byte {
 const numberList = "\x92\xc4\x11" + `["list","number"]`
 
 func TestMalformedPlanVariables(t *testing.T) {
-	_, err := parsePlan(planWithVariable(numberList + "\x91\x01"))
-	must(t, err)
+	if _, err := readPlan(t, string(planWithVariable(numberList+"\x91\x01"))); err != nil {
+		t.Fatal(err)
+	}
 	for name, value := range map[string]string{
 		"NaN":              numberList + "\x91\xca\x7f\xc0\x00\x00",
 		"missing elements": numberList + "\xdd\x7f\xff\xff\xff",
 		"deep":             strings.Repeat("\x92\xc4\x09"+`"dynamic"`, 5000) + "\xc0",
 	} {
-		if _, err := parsePlan(planWithVariable(value)); err == nil {
+		if _, err := readPlan(t, string(planWithVariable(value))); err == nil {
 			t.Errorf("%s: accepted", name)
 		}
 	}
@@ -52,25 +51,18 @@ func FuzzParsePlan(f *testing.F) {
 	f.Add(planWithVariable(numberList + "\x91\x01"))
 	f.Add(planWithVariable("\xd4\x00\x00"))
 	f.Fuzz(func(t *testing.T, raw []byte) {
-		p, err := parsePlan(raw)
+		root, err := parseRoot(raw)
 		if err != nil {
 			return
 		}
-		for _, c := range p.changes {
+		file := &File{root: root}
+		_, _ = file.variables() // these must not panic
+		_, _, _ = file.Backend()
+		changes, _ := file.Changes()
+		for _, c := range changes {
 			if c.Address.Type == "" || c.Address.Name == "" || c.Replace && !c.Create {
 				t.Fatalf("invalid change %+v", c)
 			}
-		}
-	})
-}
-
-func FuzzDocument(f *testing.F) {
-	for _, seed := range []string{"", "Warning: x\n", "Warning: {\n" + oneResource + "\nmore", "{", "Error"} {
-		f.Add([]byte(seed))
-	}
-	f.Fuzz(func(t *testing.T, out []byte) {
-		if text, err := document(out); err == nil && text != nil && (!json.Valid(text) || !bytes.Contains(out, text)) {
-			t.Fatalf("extracted %q", text)
 		}
 	})
 }

@@ -1,0 +1,68 @@
+package tfcli
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// PullState returns the backend's state, or nothing if there is none. It takes no lock.
+func (c CLI) PullState(ctx context.Context) ([]byte, error) { return c.read(ctx, "state", "pull") }
+
+// ShowPlan returns a saved plan as JSON.
+func (c CLI) ShowPlan(ctx context.Context, path string) ([]byte, error) {
+	return c.read(ctx, "show", "-json", path)
+}
+
+// read runs a read-only subcommand, and returns the JSON that it prints, if any.
+//
+// OpenTofu needs variables for backends and encryption, and recent Terraform versions for module sources. Older
+// versions of both reject the options, so the other form is tried after a failure.
+func (c CLI) read(ctx context.Context, verb, argument string, operands ...string) ([]byte, error) {
+	// These are meant for the command that the user ran, or for a provider process of it.
+	env := environmentWithout("TF_CLI_ARGS", "TF_LOG", "TF_TEMP_LOG_PATH=", "TF_PLUGIN_MAGIC_COOKIE=", "PLUGIN_")
+	try := func(variables []string) ([]byte, error) {
+		out, err := c.run(ctx, env, slices.Concat([]string{verb, argument, "-no-color"}, variables, operands)...)
+		if e, ok := errors.AsType[*RunError](err); ok { // on one line, because it becomes part of a sentence
+			return nil, &RunError{Err: e.Err, Stderr: fmt.Sprintf("%.600s", strings.Join(strings.Fields(e.Stderr), " "))}
+		} else if err != nil {
+			return nil, err
+		}
+		return document(out)
+	}
+	var first, second []string
+	if first = Arguments(Rereadable(c.Dir, c.Variables)); c.Tool == Terraform {
+		first, second = second, first
+	}
+	out, err := try(first)
+	if err == nil {
+		return out, nil
+	}
+	if len(first)+len(second) > 0 {
+		if out, err := try(second); err == nil {
+			return out, nil
+		}
+	}
+	return nil, fmt.Errorf("running `%s %s`: %w", verb, argument, err)
+}
+
+var documentStart = regexp.MustCompile(`(?m)^\{`)
+
+// document returns the JSON object in a CLI's output, which may also contain warnings.
+func document(out []byte) ([]byte, error) {
+	at := documentStart.FindIndex(out)
+	if at == nil {
+		if len(bytes.TrimSpace(out)) > 0 && !bytes.Contains(out, []byte("Warning: ")) {
+			return nil, errors.New("the output is not JSON")
+		}
+		return nil, nil
+	}
+	var text json.RawMessage
+	err := json.NewDecoder(bytes.NewReader(out[at[0]:])).Decode(&text)
+	return text, err
+}

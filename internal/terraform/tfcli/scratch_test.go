@@ -1,0 +1,30 @@
+package tfcli
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+func TestWithoutEncryptionKeepsKeysAndEnforcement(t *testing.T) {
+	for _, current := range []string{
+		"key_provider \"pbkdf2\" \"k\" {}\nstate {\n method = method.aes_gcm.m\n enforced = true\n}",
+		`{"key_provider": {"pbkdf2": {"k": {}}}, "state": {"method": "method.aes_gcm.m", "enforced": true}}`,
+	} {
+		got := withoutEncryption(current)
+		for part, want := range map[string]int{"pbkdf2": 1, "enforced": 1, "aes_gcm": 0, plainMethod: 3} {
+			if strings.Count(got, part) != want {
+				t.Errorf("want %s %d times in:\n%s", part, want, got)
+			}
+		}
+	}
+}
+
+func TestPlanVariables(t *testing.T) {
+	t.Setenv("TF_CLI_ARGS_plan", `-target=a.b -var 'x=a b' -destroy`)
+	t.Setenv("TF_CLI_ARGS", "--var-file=f -lock=true")
+	got, err := PlanVariables()
+	if want := []Option{{"var", "x=a b"}, {"var-file", "f"}}; err != nil || !slices.Equal(got, want) {
+		t.Errorf("got %q and %v, want %q", got, err, want)
+	}
+}
