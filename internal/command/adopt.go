@@ -9,8 +9,10 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
@@ -60,7 +62,7 @@ func (c *adoptCommand) run(ctx context.Context, in *invocation) (int, error) {
 	if err != nil {
 		return Failed, fmt.Errorf("%q is not an ARN", name)
 	}
-	if types := imports.Types(name); len(types) > 0 && !slices.Contains(types, imports.Name(address.Type)) {
+	if types := imports.Types(name); len(types) > 0 && !slices.Contains(types, awstypes.Name(address.Type)) {
 		return Failed, fmt.Errorf("%s is the ARN of %s, not of %s", name, strings.Join(types, " or "), address.Type)
 	}
 	state, err := in.currentState(ctx, c.state, nil)
@@ -72,7 +74,7 @@ func (c *adoptCommand) run(ctx context.Context, in *invocation) (int, error) {
 		if h.Address.String() != address.String() {
 			return Failed, fmt.Errorf("the state has this resource as %s; use that address, or move it first", h.Address)
 		}
-		return c.retag(ctx, in, retagging{resources: []inventory.StateResource{h}, order: inventory.Request{From: c.from}})
+		return c.retag(ctx, in, retagging{resources: []inventory.StateResource{h}, order: retag.Request{From: c.from}})
 	}
 	next := "Next, import the resource into the state"
 	if id, err := imports.Of(address.Type, name); err == nil {
@@ -81,5 +83,5 @@ func (c *adoptCommand) run(ctx context.Context, in *invocation) (int, error) {
 		next += "; " + err.Error()
 	}
 	resources := []inventory.StateResource{{Address: address, ARN: parsed, ID: name, Region: parsed.Region, Taggable: true}}
-	return c.retag(ctx, in, retagging{resources: resources, order: inventory.Request{From: c.from}, afterWrite: next})
+	return c.retag(ctx, in, retagging{resources: resources, order: retag.Request{From: c.from}, afterWrite: next})
 }

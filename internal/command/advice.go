@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
@@ -82,7 +82,7 @@ func (c commandLines) transfer(estate string) string {
 }
 
 // printTransfer says how to take over the resources in the state that are tagged for other estates, if there are any.
-func (in *invocation) printTransfer(c commandLines, estate string, results []inventory.Result) {
+func (in *invocation) printTransfer(c commandLines, estate string, results []retag.Result) {
 	previous := map[string]bool{}
 	for _, r := range results {
 		if r.MovedFrom != "" {

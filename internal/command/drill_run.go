@@ -10,6 +10,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/drill"
@@ -97,7 +98,7 @@ func (d *drillRun) findEstates(ctx context.Context) error {
 		session, err := d.session()
 		if err == nil {
 			_, end := d.in.progress("Looking for ownership tags", 0)
-			name, err = inventory.Detect(ctx, session, d.resources)
+			name, err = retag.Detect(ctx, session, d.resources)
 			end()
 		}
 		if err != nil {
@@ -118,9 +119,11 @@ func (d *drillRun) findEstates(ctx context.Context) error {
 
 // compare runs the recovery, which gets nothing from the state, and checks its result.
 func (d *drillRun) compare(ctx context.Context) (*drill.Report, error) {
+	owner := d.owner()
+	owner.Anywhere = d.anywhere
 	progress, end := d.in.rebuildProgress()
 	recovery, err := recovery.Run(ctx, recovery.Options{
-		CLI: d.executable, Estates: d.names[:1], Location: d.location, Anywhere: d.anywhere, Version: Version, Guard: true, Progress: progress,
+		CLI: d.executable, Owner: owner, Version: Version, Guard: true, Progress: progress,
 	})
 	end()
 	if err != nil {
@@ -161,15 +164,15 @@ func (d *drillRun) checkUpdates(ctx context.Context, report *drill.Report) error
 	}
 	_, end := d.in.progress("Checking ownership", 0)
 	defer end()
-	check := inventory.UpdateCheck{Owner: d.owner(), Estates: d.names, Known: report.LiveTags, Session: d.session}
+	check := retag.UpdateCheck{Owner: d.owner(), Estates: d.names, Known: report.LiveTags, Session: d.session}
 	report.Reject(check.Run(ctx, all))
 	return nil
 }
 
 func isNative(h inventory.StateResource) bool { return strings.HasPrefix(h.Address.Type, ours) }
 
-func (d *drillRun) owner() inventory.Owner {
-	return inventory.Owner{Estate: d.names[0], Location: d.location}
+func (d *drillRun) owner() ownership.Owner {
+	return ownership.Owner{Estate: d.names[0], Location: d.location}
 }
 
 func (d *drillRun) advisor(ctx context.Context) drill.Advisor {
@@ -184,10 +187,10 @@ func (d *drillRun) advisor(ctx context.Context) drill.Advisor {
 		Owner: d.owner(), Resources: d.resources, Declared: d.settings.declared(),
 		Plan: lines.tool + " plan" + lines.files, Apply: lines.tool + " apply" + lines.files, StateRm: lines.state("rm"),
 		Mark: lines.mark, MarkNote: note, ExceptionsPath: d.exceptionsPath(d.in.dir),
-		Preview: func(order inventory.Request, resources []inventory.StateResource) []inventory.Result {
+		Preview: func(order retag.Request, resources []inventory.StateResource) []retag.Result {
 			session, err := d.session()
 			if err != nil {
-				return slices.Repeat([]inventory.Result{{Result: inventory.Failed, Why: err.Error()}}, len(resources))
+				return slices.Repeat([]retag.Result{{Result: retag.Failed, Why: err.Error()}}, len(resources))
 			}
 			step, end := d.in.tagProgress(false, len(resources))
 			defer end()

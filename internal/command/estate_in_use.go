@@ -9,6 +9,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 )
@@ -41,10 +42,10 @@ func describeElsewhere(name string, found []inventory.Elsewhere, here location.L
 
 // checkCollisions stops before mark writes an address that a resource of another state has in the estate. preview is the
 // result of a dry run.
-func (in *invocation) checkCollisions(ctx context.Context, session *awsclient.Session, r retagging, preview []inventory.Result) error {
+func (in *invocation) checkCollisions(ctx context.Context, session *awsclient.Session, r retagging, preview []retag.Result) error {
 	var changed []inventory.StateResource
 	for i, result := range preview {
-		if result.Result == inventory.Changed {
+		if result.Result == retag.Changed {
 			changed = append(changed, r.resources[i])
 		}
 	}
@@ -57,7 +58,7 @@ func (in *invocation) checkCollisions(ctx context.Context, session *awsclient.Se
 		in.warn(incompleteListingSummary, problems)
 	}
 	addresses := inventory.AddressesOf(changed)
-	found := slices.DeleteFunc(r.order.BoundElsewhere(session, live, r.resources), func(e inventory.Elsewhere) bool {
+	found := slices.DeleteFunc(inventory.BoundElsewhere(r.order.Owner, session, live, r.resources), func(e inventory.Elsewhere) bool {
 		return !e.Collides || !e.IsAt(addresses)
 	})
 	if len(found) == 0 {

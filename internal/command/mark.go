@@ -5,6 +5,7 @@ import (
 	"flag"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
@@ -81,7 +82,7 @@ func (c *markCommand) mark(ctx context.Context, in *invocation, resources []inve
 	if err := in.applySettings(ctx, settings, resources); err != nil {
 		return Failed, err
 	}
-	order := inventory.Request{Remove: c.remove, Readdress: c.readdress, InState: inventory.AddressesOf(resources)}
+	order := retag.Request{Remove: c.remove, Readdress: c.readdress, InState: inventory.AddressesOf(resources)}
 	order.Declared = settings.declared()
 	r := retagging{resources: resources, order: order, variables: c.variables, exclusive: !c.remove}
 	if !c.remove && !settings.wrapped(resources) {

@@ -6,8 +6,9 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
@@ -48,7 +49,7 @@ func (c *mvCommand) run(ctx context.Context, in *invocation) (int, error) {
 	}
 	next := fmt.Sprintf("If the state still has the old address, add a moved block or run:\n\n  %s %s %s",
 		in.defaultLines().state("mv"), quoted(from), quoted(to))
-	return c.retag(ctx, in, retagging{resources: moved, order: inventory.Request{Before: before}, afterWrite: next})
+	return c.retag(ctx, in, retagging{resources: moved, order: retag.Request{Before: before}, afterWrite: next})
 }
 
 // move returns the resources at either address, each with its new address. before maps new addresses to old ones.
@@ -68,7 +69,7 @@ func move(all []inventory.StateResource, from, to string) (moved []inventory.Sta
 		if err == nil {
 			h.Address, err = markers.Parse(to + rest)
 		}
-		if err == nil && imports.Name(was.Type) != imports.Name(h.Address.Type) {
+		if err == nil && awstypes.Name(was.Type) != awstypes.Name(h.Address.Type) {
 			err = errors.New("the resource type cannot change")
 		}
 		if err != nil {

@@ -7,8 +7,8 @@ import (
 	"os"
 	"slices"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
@@ -30,27 +30,27 @@ func (o *ownerOptions) register(flags *flag.FlagSet) {
 }
 
 // owner returns the estate, with the location of the state that belongs to the root module.
-func (o *ownerOptions) owner(in *invocation) (inventory.Owner, error) {
+func (o *ownerOptions) owner(in *invocation) (ownership.Owner, error) {
 	dir := in.dir
 	if o.estate == "" {
-		return inventory.Owner{}, errors.New("-estate is required; give the name that the provider block or TOFU_ESTATE sets")
+		return ownership.Owner{}, errors.New("-estate is required; give the name that the provider block or TOFU_ESTATE sets")
 	}
 	if err := markers.CheckEstate(o.estate); err != nil {
-		return inventory.Owner{}, fmt.Errorf("-estate: %w", err)
+		return ownership.Owner{}, fmt.Errorf("-estate: %w", err)
 	}
 	files, err := os.ReadDir(dir)
 	if err != nil {
-		return inventory.Owner{}, err
+		return ownership.Owner{}, err
 	}
 	if !slices.ContainsFunc(files, func(f os.DirEntry) bool { return configuration.IsConfiguration(f.Name()) }) {
 		if err := in.checkUnit(); err != nil {
-			return inventory.Owner{}, err
+			return ownership.Owner{}, err
 		}
-		return inventory.Owner{}, fmt.Errorf("the directory %q has no configuration files, so the state's backend is not "+
+		return ownership.Owner{}, fmt.Errorf("the directory %q has no configuration files, so the state's backend is not "+
 			"known; run the command in the root module's directory, or pass that as the last argument", dir)
 	}
 	here, err := location.In(dir)
-	return inventory.Owner{Estate: o.estate, Location: here, Anywhere: o.anywhere}, err
+	return ownership.Owner{Estate: o.estate, Location: here, Anywhere: o.anywhere}, err
 }
 
 // checkLocation returns an error if a command would take a local state for the one that the directory really uses.

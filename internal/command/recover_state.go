@@ -35,8 +35,7 @@ func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int,
 	report, end := in.rebuildProgress()
 	result, err := recovery.Run(ctx, recovery.Options{
 		CLI: tool, Prior: prior,
-		Estates: []string{owner.Estate}, Location: owner.Location, Anywhere: owner.Anywhere,
-		Orphans: c.orphans, Regions: c.regions, Version: Version, Guard: true, Progress: report,
+		Owner: owner, Orphans: c.orphans, Regions: c.regions, Version: Version, Guard: true, Progress: report,
 	})
 	if end(); err == nil {
 		err = writeNewFile(c.stateOut, result.State)

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 )
 
 type releaseCommand struct {
@@ -46,5 +47,5 @@ func (c *releaseCommand) run(ctx context.Context, in *invocation) (int, error) {
 	}
 	next := "To stop managing these resources, remove them from the configuration and run:\n\n  " +
 		in.defaultLines().state("rm") + " " + quoted(address)
-	return c.retag(ctx, in, retagging{resources: resources, order: inventory.Request{Remove: true}, afterWrite: next})
+	return c.retag(ctx, in, retagging{resources: resources, order: retag.Request{Remove: true}, afterWrite: next})
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
@@ -42,7 +43,7 @@ func (o *retagOptions) register(flags *flag.FlagSet) {
 // retagging is a change of ownership tags, with the advice to print around it.
 type retagging struct {
 	resources []inventory.StateResource
-	order     inventory.Request
+	order     retag.Request
 	variables []tfcli.Option
 	// exclusive is set if no address may be written that another state uses in the estate.
 	exclusive bool
@@ -50,8 +51,8 @@ type retagging struct {
 	beforeWrite, afterWrite string
 }
 
-func (r retagging) run(ctx context.Context, in *invocation, session *awsclient.Session, write bool) ([]inventory.Result, error) {
-	run := func(write bool) []inventory.Result {
+func (r retagging) run(ctx context.Context, in *invocation, session *awsclient.Session, write bool) ([]retag.Result, error) {
+	run := func(write bool) []retag.Result {
 		step, end := in.tagProgress(write, len(r.resources))
 		defer end()
 		return r.order.Run(ctx, session, r.resources, write, step)
@@ -60,7 +61,7 @@ func (r retagging) run(ctx context.Context, in *invocation, session *awsclient.S
 		return run(write), nil
 	}
 	preview := run(false)
-	if !slices.ContainsFunc(preview, func(r inventory.Result) bool { return r.Result == inventory.Changed }) {
+	if !slices.ContainsFunc(preview, func(r retag.Result) bool { return r.Result == retag.Changed }) {
 		return preview, nil
 	}
 	if err := in.checkCollisions(ctx, session, r, preview); err != nil || !write {
@@ -76,14 +77,14 @@ func isUnbound(h inventory.StateResource) bool { return h.Taggable && h.Binding 
 func (r retagging) leavesUnbound(ctx context.Context, in *invocation, session *awsclient.Session) bool {
 	r.resources = slices.DeleteFunc(slices.Clone(r.resources), func(h inventory.StateResource) bool { return !isUnbound(h) })
 	results, _ := r.run(ctx, in, session, false) // the run that follows reports an error
-	return slices.ContainsFunc(results, func(result inventory.Result) bool { return result.Result == inventory.Left })
+	return slices.ContainsFunc(results, func(result retag.Result) bool { return result.Result == retag.Left })
 }
 
 // warnAboutCopy names the resources that lose tags with another state location. A moved state and a copy look the same.
-func (r retagging) warnAboutCopy(in *invocation, results []inventory.Result) {
+func (r retagging) warnAboutCopy(in *invocation, results []retag.Result) {
 	var items []string
 	for i, result := range results {
-		if binding := r.resources[i].Binding; result.Result == inventory.Changed && r.order.MayBeCopy(binding) {
+		if binding := r.resources[i].Binding; result.Result == retag.Changed && r.order.IsElsewhere(binding) {
 			items = append(items, result.Address+": "+diagnostics.Location(markers.BindingLocation(binding)))
 		}
 	}
@@ -134,8 +135,8 @@ func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (
 		verb = "written"
 	}
 	in.print("Resources: %d %s, %d up to date, %d left alone, %d failed, %d untaggable.",
-		count[inventory.Changed], verb, count[inventory.Same], count[inventory.Left], count[inventory.Failed], count[inventory.Untagged])
-	if n := count[inventory.Skipped]; n > 0 {
+		count[retag.Changed], verb, count[retag.Same], count[retag.Left], count[retag.Failed], count[retag.Untagged])
+	if n := count[retag.Skipped]; n > 0 {
 		in.print("Skipped: %d, for the reasons above.", n)
 	}
 	if !r.order.Remove {
@@ -144,10 +145,10 @@ func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (
 	switch {
 	case ctx.Err() != nil:
 		return Failed, fmt.Errorf("%w; run the same command again to finish", errInterrupted)
-	case !o.write && count[inventory.Changed] > 0:
+	case !o.write && count[retag.Changed] > 0:
 		in.print("No tags were changed. To change them, add -write.%s", r.beforeWrite)
 		return Findings, nil
-	case count[inventory.Left]+count[inventory.Failed] > 0:
+	case count[retag.Left]+count[retag.Failed] > 0:
 		return Findings, nil
 	case o.write && r.afterWrite != "":
 		in.print("\n%s", r.afterWrite)
@@ -156,7 +157,7 @@ func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (
 }
 
 // printReasons lists the resources that were not tagged, up to maxListed for each reason.
-func printReasons(w io.Writer, results []inventory.Result) error {
+func printReasons(w io.Writer, results []retag.Result) error {
 	table, count := newTable(w), map[string]int{}
 	for _, r := range results {
 		if r.Why == "" {

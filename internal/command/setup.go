@@ -12,7 +12,9 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/install"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
@@ -80,9 +82,9 @@ func (c *setupCommand) register(flags *flag.FlagSet) {
 type setupResult struct {
 	Written bool `json:"written"`
 	// Changes are those that were made, or would be.
-	Changes   []string           `json:"changes"`
-	Resources []inventory.Result `json:"resources,omitempty"`
-	Drill     any                `json:"drill,omitempty"`
+	Changes   []string       `json:"changes"`
+	Resources []retag.Result `json:"resources,omitempty"`
+	Drill     any            `json:"drill,omitempty"`
 }
 
 // setupRun is one run of setup.
@@ -107,8 +109,8 @@ type setupRun struct {
 
 func (s *setupRun) lines() commandLines { return s.in.commandLines(s.cli, s.executable, s.variables) }
 
-func (s *setupRun) owner(estate string) inventory.Owner {
-	return inventory.Owner{Estate: estate, Location: s.here, Anywhere: s.anywhere}
+func (s *setupRun) owner(estate string) ownership.Owner {
+	return ownership.Owner{Estate: estate, Location: s.here, Anywhere: s.anywhere}
 }
 
 // setupStep is one piece of work, with the changes that it makes. Without changes it is skipped.
@@ -177,7 +179,7 @@ func (s *setupRun) execute(ctx context.Context) (int, error) {
 		return Failed, err
 	}
 	status := Fine
-	if s.count(inventory.Left)+s.count(inventory.Failed) > 0 || s.collides {
+	if s.count(retag.Left)+s.count(retag.Failed) > 0 || s.collides {
 		status = Findings
 	}
 	if err := ctx.Err(); err != nil {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
@@ -115,7 +116,7 @@ func (s *setupRun) isProtected() bool { return s.configuresEstate() || s.install
 func (s *setupRun) checkOtherOwners() error {
 	var left []string
 	for _, r := range s.result.Resources {
-		if r.Result == inventory.Left && r.ARN != "" { // its tags were read
+		if r.Result == retag.Left && r.ARN != "" { // its tags were read
 			left = append(left, r.Address+": "+r.Why)
 		}
 	}

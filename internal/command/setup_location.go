@@ -9,6 +9,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
@@ -31,8 +32,8 @@ func (s *setupRun) checkEstates(ctx context.Context, session *awsclient.Session,
 			continue
 		}
 		detail := s.describeEstateInUse(name, found)
-		established := s.count(inventory.Same) > 0 || slices.ContainsFunc(found, isInState)
-		if edits || s.count(inventory.Changed) > 0 || !established {
+		established := s.count(retag.Same) > 0 || slices.ContainsFunc(found, isInState)
+		if edits || s.count(retag.Changed) > 0 || !established {
 			return stop(estateInUseSummary, append(detail, "Nothing was changed. "+installOnlyHint+".")...)
 		}
 		s.in.warn(estateInUseSummary, strings.Join(detail, "\n\n"))
@@ -61,12 +62,12 @@ func (s *setupRun) boundElsewhere(ctx context.Context, session *awsclient.Sessio
 	switch {
 	case ctx.Err() != nil:
 		return nil, errInterrupted
-	case len(live.Unlisted) > 0 && s.count(inventory.Changed) > 0:
+	case len(live.Unlisted) > 0 && s.count(retag.Changed) > 0:
 		return nil, stop(incompleteListingSummary, problems, "Nothing was changed. Correct the cause, and run setup again.")
 	case len(live.Problems) > 0:
 		s.in.warn(incompleteListingSummary, problems)
 	}
-	return s.owner(name).BoundElsewhere(session, live, s.state), nil
+	return inventory.BoundElsewhere(s.owner(name), session, live, s.state), nil
 }
 
 // describeEstateInUse returns the paragraphs of the message. The tags cannot show whether the other location is another
@@ -116,7 +117,7 @@ func (s *setupRun) separateEstateAdvice(name string, found []inventory.Elsewhere
 	case slices.ContainsFunc(found, isInState):
 		out = append(out, "A copy must not keep the original's state, so start it with an empty one. To divide the resources "+
 			"between two states, follow "+diagnostics.TransferGuide+".")
-	case s.count(inventory.Same) > 0:
+	case s.count(retag.Same) > 0:
 		out = append(out, fmt.Sprintf("Setup then says how to change the tags that this state has written for %q to %q.", name, other))
 	}
 	return out

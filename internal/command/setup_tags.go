@@ -13,6 +13,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
@@ -66,15 +67,15 @@ func (s *setupRun) tagStep(ctx context.Context, edits bool) (setupStep, error) {
 		s.warnAboutUnlistedTags()
 	}
 	step := setupStep{apply: func() error {
-		before := s.count(inventory.Failed)
+		before := s.count(retag.Failed)
 		s.retag(ctx, resources, true)
-		if n := s.count(inventory.Failed) - before; n > 0 && s.undo { // the wrapper stays for as long as its tags do
+		if n := s.count(retag.Failed) - before; n > 0 && s.undo { // the wrapper stays for as long as its tags do
 			return fmt.Errorf("cannot change the tags of %s, so the wrapper is still installed. Correct the cause, or remove "+
 				"estate from the provider blocks and apply, which removes the tags. Then run the same command again", countResources(n))
 		}
 		return nil
 	}}
-	if n := s.count(inventory.Changed); n > 0 && s.undo {
+	if n := s.count(retag.Changed); n > 0 && s.undo {
 		step.changes = []string{"Remove the ownership tags from " + countResources(n)}
 	} else if n > 0 {
 		step.changes = []string{"Write ownership tags on " + countResources(n)}
@@ -87,7 +88,7 @@ func (s *setupRun) tagStep(ctx context.Context, edits bool) (setupStep, error) {
 func (s *setupRun) warnAboutUnlistedTags() {
 	var addresses []string
 	for _, r := range s.result.Resources {
-		if a, err := arn.Parse(r.ARN); err == nil && r.Result == inventory.Same && a.Service != "ec2" && !tagging.OneByOne(a) {
+		if a, err := arn.Parse(r.ARN); err == nil && r.Result == retag.Same && a.Service != "ec2" && !tagging.OneByOne(a) {
 			addresses = append(addresses, r.Address)
 		}
 	}
@@ -148,7 +149,7 @@ func (s *setupRun) retag(ctx context.Context, all []inventory.StateResource, wri
 	step, end := s.in.tagProgress(write, len(all))
 	defer end()
 	s.result.Resources = nil
-	order := inventory.Request{Remove: s.undo, OnlyHere: true, InState: inventory.AddressesOf(all), Declared: s.settings.declared()}
+	order := retag.Request{Remove: s.undo, OnlyHere: true, InState: inventory.AddressesOf(all), Declared: s.settings.declared()}
 	for _, name := range slices.Sorted(maps.Keys(byEstate)) {
 		order.Owner = s.owner(name)
 		s.result.Resources = append(s.result.Resources, order.Run(ctx, s.session, byEstate[name], write, step)...)
@@ -159,7 +160,7 @@ func (s *setupRun) retag(ctx context.Context, all []inventory.StateResource, wri
 func (s *setupRun) deniedReads(ctx context.Context, session *awsclient.Session, all []inventory.StateResource) []string {
 	_, end := s.in.progress("Checking permissions", 0)
 	defer end()
-	denied, tried, results := map[string]bool{}, map[string]bool{}, map[string]inventory.Result{}
+	denied, tried, results := map[string]bool{}, map[string]bool{}, map[string]retag.Result{}
 	note := func(_ map[string]map[string]string, err error) {
 		if awsclient.IsDenied(err) {
 			denied[cmp.Or(awsclient.DeniedAction(err), awsclient.Message(err))] = true
@@ -177,7 +178,7 @@ func (s *setupRun) deniedReads(ctx context.Context, session *awsclient.Session, 
 		if r.ARN == "" { // untaggable, or in another account
 			continue
 		}
-		if r.Result == inventory.Failed && first(at.Region+h.Address.Type) {
+		if r.Result == retag.Failed && first(at.Region+h.Address.Type) {
 			note(tagging.Read(ctx, at, []string{r.ARN}))
 		}
 		switch {
@@ -203,7 +204,7 @@ func (s *setupRun) count(result string) (n int) {
 }
 
 func (s *setupRun) printUntagged() error {
-	if s.in.json || !slices.ContainsFunc(s.result.Resources, func(r inventory.Result) bool { return r.Why != "" }) {
+	if s.in.json || !slices.ContainsFunc(s.result.Resources, func(r retag.Result) bool { return r.Why != "" }) {
 		return nil
 	}
 	s.in.print("\nThe tags of these resources stay as they are:")
@@ -211,7 +212,7 @@ func (s *setupRun) printUntagged() error {
 	if !s.undo {
 		s.in.printTransfer(s.lines(), cmp.Or(s.estate, "NAME"), s.result.Resources)
 	}
-	if s.write && s.count(inventory.Failed) > 0 {
+	if s.write && s.count(retag.Failed) > 0 {
 		s.in.print("\nFor those that failed, correct the cause and run this command again. Or, when it has finished, run\n"+
 			"\"%s\", which changes the tags through hashicorp/aws.", s.lines().cli("apply"))
 	}

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
-	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
@@ -19,18 +19,18 @@ const (
 // awaitListing waits until AWS lists the tags that were just written, because the drill finds resources by them. It
 // warns about those that are not listed within the limit.
 func (s *setupRun) awaitListing(ctx context.Context) error {
-	if s.count(inventory.Changed) == 0 {
+	if s.count(retag.Changed) == 0 {
 		return nil
 	}
 	deadline := time.Now().Add(s.wait)
-	pending, err := inventory.Unlisted(ctx, s.session, s.result.Resources)
+	pending, err := retag.Unlisted(ctx, s.session, s.result.Resources)
 	if len(pending) > 0 && s.wait > 0 {
 		s.in.print("\nWaiting up to %s until AWS lists the new tags of %s.", s.wait, countResources(len(pending)))
 		step, end := s.in.progress("Waiting for the tags to be listed", len(pending))
 		pause := firstPause
 		for len(pending) > 0 && !awsclient.IsDenied(err) && time.Now().Before(deadline) && sleep(ctx, min(pause, time.Until(deadline))) {
 			before := len(pending)
-			pending, err = inventory.Unlisted(ctx, s.session, pending)
+			pending, err = retag.Unlisted(ctx, s.session, pending)
 			step(before - len(pending))
 			pause = min(2*pause, longestPause)
 		}

@@ -22,7 +22,7 @@ func (a *Account) List(ctx context.Context, typeName, region string) (Listing, e
 	if err != nil || len(a.estates) == 0 {
 		return Listing{}, err
 	}
-	typeName = imports.Name(typeName)
+	typeName = awstypes.Name(typeName)
 	if service := awstypes.ServiceOf(typeName).Global; service != "" {
 		s = s.In(tagging.HomeRegion(s.Partition, service))
 	}

@@ -28,6 +28,7 @@ const (
 	Copied    = "copied"
 	Others    = "other"
 	Nobody    = "nobody"
+	Untagged = "untagged"
 )
 
 // Class describes a class.
@@ -198,7 +199,7 @@ func (o Entry) compareWithState(h StateResource) (class, why string) {
 	switch {
 	case c.Kind == markers.Untagged, tagrules.Of(h.Address.Type).Shared, tagrules.Of(o.address.Type).Shared:
 		return InState, ""
-	case h.Binding != "" && bindingID(c.Observed.Binding) != bindingID(h.Binding):
+	case h.Binding != "" && BindingID(c.Observed.Binding) != BindingID(h.Binding):
 		return Claimed, "another state has adopted it"
 	case h.Binding != "" && c.Observed.Binding != h.Binding:
 		return InState, "its binding was moved to the state at " + markers.BindingLocation(c.Observed.Binding)

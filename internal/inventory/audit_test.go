@@ -77,19 +77,3 @@ func TestAudit(t *testing.T) {
 		t.Errorf("the page has not one line for each object: %v\n%s", err, page)
 	}
 }
-
-// TestReleasedZone leaves a word on a zone, so that the next create of its address does not take it back.
-func TestReleasedZone(t *testing.T) {
-	zone := StateResource{Address: markers.Address{Type: "estate_route53_zone", Name: "a"}}
-	tags, err := markers.Marker{Estate: "shop", Address: zone.Address}.Tags()
-	if err != nil {
-		t.Fatal(err)
-	}
-	release := Request{Owner: Owner{Estate: "shop"}, Remove: true}
-	if c := release.change(zone, tags); len(c.Remove) != len(tags) || c.Set[markers.ReleasedKey] != "shop" {
-		t.Errorf("its tags change by %+v", c)
-	}
-	if c := release.change(zone, markers.Tags{markers.ReleasedKey: "shop"}); len(c.Remove)+len(c.Set) > 0 {
-		t.Errorf("once more they change by %+v", c)
-	}
-}

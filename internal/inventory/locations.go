@@ -11,6 +11,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/audit"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
 // Elsewhere is a resource of an estate whose binding names another state location.
@@ -28,7 +29,7 @@ type Elsewhere struct {
 func (e Elsewhere) IsAt(addresses Addresses) bool { return addresses[audit.Key(e.address)] }
 
 // BoundElsewhere returns the listed resources of the estate that are bound to other locations. all is the whole state.
-func (o Owner) BoundElsewhere(s *awsclient.Session, l Listing, all []StateResource) (out []Elsewhere) {
+func BoundElsewhere(o ownership.Owner, s *awsclient.Session, l Listing, all []StateResource) (out []Elsewhere) {
 	inState, bindings := map[string]bool{}, map[string]bool{}
 	for _, h := range all {
 		_, name := h.Session(s)
@@ -36,7 +37,7 @@ func (o Owner) BoundElsewhere(s *awsclient.Session, l Listing, all []StateResour
 	}
 	for name, tags := range l.Tags {
 		if a, _ := arn.Parse(name); inState[Key(a)] {
-			bindings[bindingID(markers.Observe(tags, a.Service == "iam").Binding)] = true
+			bindings[BindingID(markers.Observe(tags, a.Service == "iam").Binding)] = true
 		}
 	}
 	addresses, copies := AddressesOf(all), tagrules.Copies(l.Tags)
@@ -47,7 +48,7 @@ func (o Owner) BoundElsewhere(s *awsclient.Session, l Listing, all []StateResour
 		switch {
 		case live.Estate != o.Estate, location == "", o.IsHere(live.Binding), copies[name]:
 		case strings.HasPrefix(location, "test/"): // the state of a test ends with it
-		case !own && bindings[bindingID(live.Binding)]: // a replica, or a second ARN, of a resource in the state
+		case !own && bindings[BindingID(live.Binding)]: // a replica, or a second ARN, of a resource in the state
 		default:
 			collides := !own && live.Decoded && addresses[audit.Key(live.Address)]
 			out = append(out, Elsewhere{name, live.Address.String(), location, own, collides, live.Address})

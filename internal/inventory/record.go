@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/audit"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
@@ -23,8 +22,8 @@ type record struct {
 // readRecord reads the private state of an instance. If it has none, or that is not readable, the attributes are used.
 func (h StateResource) readRecord(private []byte, tags map[string]any) (r record) {
 	r.storedBinding, _ = tags[markers.BindingKey].(string)
-	address, _ := markers.Parse(h.attribute(ownership.AddressAttribute)) // zero if there is none
-	if key := h.attribute(ownership.KeyAttribute); key != "" && !address.IsZero() {
+	address, _ := markers.Parse(h.Attribute(ownership.AddressAttribute)) // zero if there is none
+	if key := h.Attribute(ownership.KeyAttribute); key != "" && !address.IsZero() {
 		address, _ = address.WithKey(key)
 	}
 	var keys map[string][]byte
@@ -36,9 +35,12 @@ func (h StateResource) readRecord(private []byte, tags map[string]any) (r record
 			return r
 		}
 	}
-	r.expected = r.wrapped.Expected("", address.String(), h.attribute(ownership.BindingAttribute))
+	r.expected = r.wrapped.Expected("", address.String(), h.Attribute(ownership.BindingAttribute))
 	return r
 }
+
+// Expected returns the ownership tags that the state wrote or accepted last.
+func (h StateResource) Expected() markers.Expectation { return h.record.expected }
 
 // SeenTags returns the ownership tags that the wrapper read last, or nil if the state does not record any.
 func (h StateResource) SeenTags() map[string]string { return h.record.wrapped.Seen }
@@ -59,30 +61,8 @@ func (h StateResource) BindingReplacedBy(live string) bool {
 	return live != "" && !markers.SameBinding(live, h.Binding)
 }
 
-// relocatedSince reports whether the binding was moved to another location after the state recorded it, as it is for
-// the copy that stays behind in the old backend. A change of estate is requested in previous_estates, and is exempt.
-func (o Request) relocatedSince(h StateResource, live markers.Observed) bool {
-	return h.Binding != "" && live.Binding != "" && live.Binding != h.Binding && !o.IsHere(live.Binding) &&
-		live.Estate == o.Estate && !o.Readdress
-}
-
-// readdressedSince reports whether an address tag that differs from the state's address is the newer of the two.
-func (o Request) readdressedSince(h StateResource, live markers.Observed) bool {
-	switch {
-	case h.RecordsAddress(live.Value): // the state was changed after it wrote the tag
-		return false
-	case h.RecordsAddress(h.Address.Escaped()): // the tag was changed after the state wrote it
-		return true
-	}
-	// A state that lacks an address that both the tags and the configuration have is from before that rename.
-	return o.Declared != nil && !o.InState[audit.Key(live.Address)] && o.Declared(live.Address)
-}
-
-// IsHere reports whether a binding names the location of this state.
-func (o Owner) IsHere(binding string) bool { return o.Location.Is(markers.BindingLocation(binding)) }
-
 // stateBinding returns the binding that the providers expect. The attribute can lag behind private state.
 func (h StateResource) stateBinding() string {
-	binding := cmp.Or(h.record.expected.Binding, h.attribute(ownership.BindingAttribute))
+	binding := cmp.Or(h.record.expected.Binding, h.Attribute(ownership.BindingAttribute))
 	return strings.TrimPrefix(binding, "unwritten:")
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
@@ -22,7 +23,7 @@ import (
 
 // Recovery finds the import IDs of the resources that a state has lost. It starts no provider.
 type Recovery struct {
-	Owner
+	ownership.Owner
 	Session *awsclient.Session
 	// BeforeV6 is set if the configuration is known to use a release of hashicorp/aws before version 6.
 	BeforeV6 bool

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
@@ -39,15 +40,15 @@ resource "aws_route" "a" {
 resource "aws_cloudfront_function" "theirs" { name = "f" }
 `)
 	live := Listing{Tags: tagsByARN{
-		canned.ARN("ec2", "vpc/vpc-1"):         ownershipTags("shop u@here aws_default_vpc.a"),
-		canned.ARN("ec2", "route-table/rtb-1"): ownershipTags("shop v@here aws_default_route_table.a"),
-		"arn:aws:cloudfront::1:function/f":     ownershipTags("shop w@there aws_cloudfront_function.theirs"),
+		canned.ARN("ec2", "vpc/vpc-1"):         canned.OwnershipTags("shop u@here aws_default_vpc.a"),
+		canned.ARN("ec2", "route-table/rtb-1"): canned.OwnershipTags("shop v@here aws_default_route_table.a"),
+		"arn:aws:cloudfront::1:function/f":     canned.OwnershipTags("shop w@there aws_cloudfront_function.theirs"),
 	}}
 	for beforeV6, vpc := range map[bool]string{true: "vpc-1", false: ""} {
 		s, _ := canned.New(t, canned.Answers{
 			"DescribeRouteTables": {"<routeTableSet><item><vpcId>vpc-1</vpcId></item></routeTableSet>"},
 		})
-		r, got := Recovery{Owner: Owner{Estate: "shop", Location: location.Location{ID: "here"}}, Session: s, BeforeV6: beforeV6}, values{}
+		r, got := Recovery{Owner: ownership.Owner{Estate: "shop", Location: location.Location{ID: "here"}}, Session: s, BeforeV6: beforeV6}, values{}
 		for _, i := range r.Find(t.Context(), e, &tfstate.State{}, live) {
 			got[i.Address] = i.ID
 		}

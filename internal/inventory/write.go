@@ -10,6 +10,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
 )
@@ -36,8 +37,8 @@ func WriteTags(
 
 // identify returns the id, ARN and region of a taggable resource. Held.in completes the ARN.
 func identify(typeName string, attribute func(name string) string) StateResource {
-	a := taggingARN(imports.Name(typeName), attribute)
-	return StateResource{ID: attribute("id"), ARN: a, Region: cmp.Or(a.Region, attribute("region")), attribute: attribute}
+	a := taggingARN(awstypes.Name(typeName), attribute)
+	return StateResource{ID: attribute("id"), ARN: a, Region: cmp.Or(a.Region, attribute("region")), Attribute: attribute}
 }
 
 var repeatedSlashes = regexp.MustCompile("/+")

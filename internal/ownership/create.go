@@ -135,7 +135,7 @@ func (c Create) CheckAdoption(candidate Candidate) *Conflict {
 		return nil
 	case candidate.Class.OtherPrefix:
 		reason = OtherProvider
-	case c.Location.MayAdopt(candidate.Binding):
+	case MayAdopt(c.Location, candidate.Binding):
 		return nil
 	case c.Location.Test:
 		reason = PredatesTest

@@ -3,7 +3,7 @@ package recovery
 import (
 	"slices"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
@@ -11,12 +11,8 @@ import (
 type Options struct {
 	// CLI is the user's CLI in the root module, which must be initialized.
 	CLI tfcli.CLI
-	// Estates are the estate's name and its previous names. Those that provider blocks set are added.
-	Estates []string
-	// Location is the backend and workspace, as bindings name them. Resources that are bound to another location are
-	// recovered only with Anywhere.
-	Location location.Location
-	Anywhere bool
+	// Owner is the state to recover. The estates and previous estates that provider blocks set count too.
+	ownership.Owner
 	// Prior is what remains of the state, as `state pull` prints it. It may be empty. Its instances are kept.
 	Prior []byte
 	// Orphans includes the estate's resources that no block declares, so that the next plan destroys them.

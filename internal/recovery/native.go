@@ -49,8 +49,8 @@ func (n *nativeServer) newSession(ctx context.Context, in *tfprotov6.ConfigurePr
 	}
 	s.schemas, s.connect = all.ResourceSchemas, n.connector(s.config, blockType, in.TerraformVersion)
 	config := maps.Clone(s.config)
-	if names := n.run.Estates; len(names) > 0 && upstream.IsNull(config[ownership.EstateArgument]) {
-		config[ownership.EstateArgument] = upstream.EncodeString(names[0])
+	if n.run.Estate != "" && upstream.IsNull(config[ownership.EstateArgument]) {
+		config[ownership.EstateArgument] = upstream.EncodeString(n.run.Estate)
 	}
 	out, err := s.provider.ConfigureProvider(ctx, &tfprotov6.ConfigureProviderRequest{
 		TerraformVersion: in.TerraformVersion, Config: nativeValue(config),

@@ -11,7 +11,6 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
-	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
@@ -199,21 +198,20 @@ func (r *run) findOutdated(ctx context.Context) error {
 func (r *run) estatesOf(config upstream.Object) []string {
 	own := cmp.Or(config.GetString(ownership.EstateArgument), os.Getenv(ownership.EstateVariable))
 	previous := upstream.AsStrings(config[ownership.PreviousEstatesArgument])
-	return upstream.Distinct(slices.Concat(r.Estates, []string{own}, previous))
+	return upstream.Distinct(append([]string{r.Estate, own}, previous...))
 }
 
 // checkOwner returns the problem with ownership tags that name another estate or another state. what names the tagged
 // resource at the start of a sentence.
 func (r *run) checkOwner(i *instance, what string, tags map[string]string) error {
-	live := markers.Observe(tags, false)
-	switch location := markers.BindingLocation(live.Binding); {
-	case live.Estate == "":
-	case !slices.Contains(r.estatesOf(i.request.session.providerConfig()), live.Estate):
-		return otherEstate(i, what, live.Estate)
-	case location != "" && !r.Location.Is(location) && !r.Anywhere:
-		return otherLocation(what, location, r.Location.ID)
+	switch other := r.Owner.Check(tags, r.estatesOf(i.request.session.providerConfig())...); {
+	case other == nil:
+		return nil
+	case other.Estate != "":
+		return otherEstate(i, what, other.Estate)
+	default:
+		return otherLocation(what, other.Location, r.Location.ID)
 	}
-	return nil
 }
 
 // dropUnowned leaves out the resources that no tags assign to this state, if the tagged ones all belong to another.

@@ -71,16 +71,16 @@ func (r *run) checkEstate() error {
 		}
 		config := i.request.session.providerConfig()
 		name := config.GetString(ownership.EstateArgument)
-		if name == "" || slices.Contains(r.Estates, name) {
+		if name == "" || name == r.Estate {
 			return nil
 		}
 		configured = append(configured, name)
 	}
-	if len(configured) == 0 || len(r.Estates) == 0 {
+	if len(configured) == 0 || r.Estate == "" {
 		return nil
 	}
 	return fmt.Errorf("the provider configuration sets the estate %s, not %s; check -estate, the variables and the workspace",
-		list(configured), list(r.Estates))
+		list(configured), r.Estate)
 }
 
 // accounts returns the accounts of the provider configurations, or nil if one is not known.

@@ -103,7 +103,7 @@ func (c *createRequest) stillOwned(ctx context.Context, live *discovery.Resource
 		return false
 	}
 	// An interrupted apply of the same saved plan has replaced the binding.
-	return live.Binding() == plannedBinding || c.place.MayAdopt(live.Binding()) && c.resolver.HasAddress(live.Tags, c.address)
+	return live.Binding() == plannedBinding || ownership.MayAdopt(c.place, live.Binding()) && c.resolver.HasAddress(live.Tags, c.address)
 }
 
 // adopt applies the update that the comparison planned, if any, and then binds the resource to this state. A failure

@@ -107,7 +107,7 @@ func (c *createRequest) journal(binding string) (done func(), err error) {
 func (c *createRequest) interrupted() string {
 	return cmp.Or(c.unfinished, memoize(&c.lookups, "interrupted "+c.journalKey(), func() string {
 		binding := c.place.Memory.Interrupted(c.journalKey())
-		if binding == "" || !c.place.MayAdopt(binding) {
+		if binding == "" || !ownership.MayAdopt(c.place, binding) {
 			return ""
 		}
 		if c.syncFacts(); c.ownsBinding(binding) {

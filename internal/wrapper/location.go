@@ -34,7 +34,7 @@ func (w *wrapper) relocated(binding string) string {
 
 // isRelocated reports whether live is a binding that was moved to this state's location, by any release.
 func (w *wrapper) isRelocated(binding, live string) bool {
-	return w.relocated(live) == w.relocated(binding) && w.place.Is(markers.BindingLocation(live))
+	return w.relocated(live) == w.relocated(binding) && ownership.IsHere(w.place, live)
 }
 
 // checkRun rejects a create that would get an existing resource, if the subcommand or the state location is not known.

@@ -91,7 +91,7 @@ func (c *createRequest) isSuperseded(tags map[string]string) bool {
 		func(i *addressing.StateInstance) bool {
 			boundAt, _ := markers.BindingTime(binding)
 			managedSince, _ := markers.BindingTime(i.Binding)
-			return !c.place.MayAdopt(binding) || boundAt.Before(managedSince)
+			return !ownership.MayAdopt(c.place, binding) || boundAt.Before(managedSince)
 		})
 }
 

@@ -6,6 +6,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
 // recordManaged notes a resource that the CLI presented as part of the state. That covers import blocks, and stands in
@@ -36,7 +37,7 @@ func (w *wrapper) ownsBinding(binding string) bool {
 	if binding == "" {
 		return false
 	}
-	if w.state().Bindings[binding] || w.facts.has(factManaged, binding) || w.place.IsFromThisTest(binding) {
+	if w.state().Bindings[binding] || w.facts.has(factManaged, binding) || ownership.IsFromThisTest(w.place, binding) {
 		return true
 	}
 	// Another provider process may have just written it. That one recorded it first, so one fetch is enough.

@@ -21,7 +21,7 @@ import (
 func (w *wrapper) isOrphan(tags map[string]string) bool {
 	binding := tags[markers.BindingKey]
 	return slices.Contains(w.Estates(), tags[markers.EstateKey]) && !w.ownsBinding(binding) &&
-		(w.place.MayAdopt(binding) || w.OnExisting == ownership.ExistingAdopt)
+		(ownership.MayAdopt(w.place, binding) || w.OnExisting == ownership.ExistingAdopt)
 }
 
 // hasLostResources reports whether a region has a live orphan that the configuration still wants.

@@ -10,7 +10,6 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
@@ -56,7 +55,7 @@ func (w *wrapper) parentKey(typeName, name string, o upstream.Object) [3]string 
 
 // parentType returns the name by which the table of untaggable types knows a parent's type.
 func parentType(typeName string) string {
-	return imports.Name(strings.Replace(typeName, "aws_default_", "aws_", 1))
+	return awstypes.Name(strings.Replace(typeName, "aws_default_", "aws_", 1))
 }
 
 // recordedParentOf returns the parent that the table names, if this process has met it.
@@ -155,7 +154,7 @@ func (w *wrapper) readParent(ctx context.Context, i *addressing.StateInstance) p
 
 // hasOtherOwner reports whether a parent is tagged for another estate, or for a state at another location.
 func (w *wrapper) hasOtherOwner(p parent) bool {
-	return !p.ours && p.estate != "" && (!slices.Contains(w.Estates(), p.estate) || !w.place.MayAdopt(p.binding))
+	return !p.ours && p.estate != "" && (!slices.Contains(w.Estates(), p.estate) || !ownership.MayAdopt(w.place, p.binding))
 }
 
 // whyNotOwned returns why a parent's children may not be adopted, or "". final is set if on_existing cannot overrule it.
@@ -169,7 +168,7 @@ func (w *wrapper) whyNotOwned(p parent) (why string, final bool) {
 		return "", false
 	case p.estate == "":
 		return "no tags show who owns it", false
-	case !w.place.MayAdopt(p.binding):
+	case !ownership.MayAdopt(w.place, p.binding):
 		return fmt.Sprintf("its parent is managed by the state at %q", markers.BindingLocation(p.binding)), false
 	}
 	return "", false

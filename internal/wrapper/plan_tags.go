@@ -42,7 +42,7 @@ func (p *planRequest) planTags(
 		} else if p.hasMoved(binding) {
 			diags, binding = p.warnIfMoved(about, binding, diagnostics.RebindsHere), p.relocated(binding)
 		}
-		if live := seen[markers.BindingKey]; live != "" && live != binding && !p.place.MayAdopt(live) {
+		if live := seen[markers.BindingKey]; live != "" && live != binding && !ownership.MayAdopt(p.place, live) {
 			flags = " -anywhere"
 		}
 		wanted = withSlot(p.ownershipTags(target, binding), seen[markers.SlotKey], typeName, planned)
@@ -84,7 +84,7 @@ func (w *wrapper) pendingTags() []string {
 		typeName := i.Address.Type
 		current := i.Binding == ""
 		if w.Estate != "" {
-			current = i.Private.Estate == w.Estate && w.place.MayAdopt(i.Binding) &&
+			current = i.Private.Estate == w.Estate && ownership.MayAdopt(w.place, i.Binding) &&
 				(i.Private.Address == "" || i.Private.Address == i.Address.String())
 		}
 		if !w.upstream.Schemas.Taggable(typeName) || current || i.Deposed || tagsAreFixed(typeName) ||

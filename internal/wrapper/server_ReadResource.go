@@ -154,7 +154,7 @@ func (w *wrapper) acceptTags(typeName string, value upstream.Object, n *ownershi
 			n.Estate, n.Unwritten = live.Estate, false
 		}
 		return
-	case binding == "" && (!w.place.Is(markers.BindingLocation(live.Binding)) || w.state().Bindings[live.Binding]):
+	case binding == "" && (!ownership.IsHere(w.place, live.Binding) || w.state().Bindings[live.Binding]):
 		return
 	case binding != "" && live.Binding != binding && !w.isRelocated(binding, live.Binding):
 		return

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -41,7 +41,7 @@ func (w *wrapper) verify(private ownership.WrappedState, added upstream.Object, 
 // tags to members and snapshots, and format 2 tagged the accepter of a peering connection.
 func (w *wrapper) hasInheritedTags(typeName string, tags map[string]string, binding string) bool {
 	live := markers.Observe(tags, false)
-	return live.Decoded && imports.Name(live.Address.Type) != imports.Name(typeName) && live.Binding != binding &&
+	return live.Decoded && awstypes.Name(live.Address.Type) != awstypes.Name(typeName) && live.Binding != binding &&
 		w.ownsBinding(live.Binding)
 }
 

@@ -18,8 +18,6 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 )
 
-// Name is awstypes.Name.
-func Name(resourceType string) string { return awstypes.Name(resourceType) }
 
 // Known tells whether the table has a type, so that Of has an answer for its ARNs or says why it has none.
 func Known(resourceType string) bool { return len(awstypes.Of(resourceType).ARNs) > 0 }
@@ -27,7 +25,7 @@ func Known(resourceType string) bool { return len(awstypes.Of(resourceType).ARNs
 // Of returns the string by which an object is imported as a resource of a type, such as "aws_sqs_queue". The error says why
 // there is none. A type estate_x takes what aws_x takes; whether the provider serves that type is not asked.
 func Of(resourceType, objectARN string) (string, error) {
-	name := Name(resourceType)
+	name := awstypes.Name(resourceType)
 	row := awstypes.Of(name)
 	rows := row.ARNs
 	documentation := "https://registry.terraform.io/providers/hashicorp/aws/latest/docs/resources/" + strings.TrimPrefix(name, "aws_") + "#import"

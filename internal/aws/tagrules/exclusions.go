@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
@@ -24,7 +24,7 @@ func ParseExclusions(types, addresses []string) (Exclusions, error) {
 		if !typePattern.MatchString(name) {
 			return Exclusions{}, fmt.Errorf("exclude_types: %q is not a resource type such as aws_s3_object", name)
 		}
-		e.types = append(e.types, imports.Name(name))
+		e.types = append(e.types, awstypes.Name(name))
 	}
 	for _, address := range addresses {
 		target, err := markers.ParseTarget(address)
@@ -39,6 +39,6 @@ func ParseExclusions(types, addresses []string) (Exclusions, error) {
 // Covers reports whether a resource is excluded. Addresses match as they do for -target. If a is zero, only the type
 // is compared.
 func (e Exclusions) Covers(typeName string, a markers.Address) bool {
-	return slices.Contains(e.types, imports.Name(typeName)) ||
+	return slices.Contains(e.types, awstypes.Name(typeName)) ||
 		slices.ContainsFunc(e.targets, func(t markers.Target) bool { return t.Covers(a) })
 }

@@ -22,7 +22,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 )
@@ -51,7 +51,7 @@ func (all served) of(kind string) engine.Type {
 
 // plain is a type's name without the prefix of its provider: aws_T and estate_T are one type, and so are two names that
 // hashicorp/aws has for one.
-func plain(kind string) string { return strings.TrimPrefix(imports.Name(kind), "aws_") }
+func plain(kind string) string { return strings.TrimPrefix(awstypes.Name(kind), "aws_") }
 
 // base is what the data sources share.
 type base struct {

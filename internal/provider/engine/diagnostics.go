@@ -10,6 +10,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
@@ -72,7 +73,7 @@ func badAttribute(about diagnostics.Subject, err error) diag.Diagnostic {
 
 // losesAddress reports that another run created a resource for the address first.
 func (r *managed) losesAddress(s *awsclient.Session, other *live, about diagnostics.Subject) diag.Diagnostic {
-	sameLocation := r.walk.Place.Is(markers.BindingLocation(markers.Observe(other.Tags, r.foldsCase()).Binding))
+	sameLocation := ownership.IsHere(r.walk.Place, markers.Observe(other.Tags, r.foldsCase()).Binding)
 	return Report(diagnostics.ConcurrentCreateLost(about, r.idOf(other.Key), r.describe(s, other)[0], sameLocation))
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
@@ -154,7 +155,7 @@ func (k *kind) isOlder(l *live, binding string) bool {
 
 // isApart tells whether the same run of test has made an object for another state.
 func (r *managed) isApart(l *live) bool {
-	return r.walk.Place.IsFromThisTest(markers.Observe(l.Tags, r.foldsCase()).Binding)
+	return ownership.IsFromThisTest(r.walk.Place, markers.Observe(l.Tags, r.foldsCase()).Binding)
 }
 
 // errGivesWay says that another run has made an object of the address, and that it is the one.

@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
@@ -149,15 +151,15 @@ func TestExceptions(t *testing.T) {
 func TestAdviseOverridesAsLittleAsPossible(t *testing.T) {
 	r, state := compareEntries(t)
 	Advisor{
-		Owner: inventory.Owner{Estate: "shop"}, Resources: inventory.FromState(state), Plan: "plan",
+		Owner: ownership.Owner{Estate: "shop"}, Resources: inventory.FromState(state), Plan: "plan",
 		Mark: func(options string) string { return options },
-		Preview: func(o inventory.Request, resources []inventory.StateResource) (out []inventory.Result) {
+		Preview: func(o retag.Request, resources []inventory.StateResource) (out []retag.Result) {
 			for _, h := range resources {
-				result := inventory.Left
+				result := retag.Left
 				if o.Anywhere || h.Address.Name == "stripped" || h.Address.Name == "swapped" && o.Readdress {
-					result = inventory.Changed
+					result = retag.Changed
 				}
-				out = append(out, inventory.Result{Result: result})
+				out = append(out, retag.Result{Result: result})
 			}
 			return out
 		},

@@ -10,17 +10,19 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 )
 
 // Advisor suggests fixes. It recommends the mark command only if a dry run shows that it would change the tags.
 type Advisor struct {
-	Owner inventory.Owner
+	Owner ownership.Owner
 	// Resources are those of the state as it is stored, before pending moved blocks.
 	Resources []inventory.StateResource
 	// Preview is a dry run of mark. It returns one result for each resource.
-	Preview func(inventory.Request, []inventory.StateResource) []inventory.Result
+	Preview func(retag.Request, []inventory.StateResource) []retag.Result
 	// Mark returns the command line of mark with these options. MarkNote is what to know before running it.
 	Mark     func(options string) string
 	MarkNote string
@@ -117,23 +119,23 @@ func (a Advisor) adviseTags(estate string, pending []*Instance, stored map[strin
 		for _, i := range pending {
 			resources = append(resources, stored[i.address.String()])
 		}
-		order := inventory.Request{
-			Owner:   inventory.Owner{Estate: estate, Location: a.Owner.Location, Anywhere: repair.anywhere},
+		order := retag.Request{
+			Owner:   ownership.Owner{Estate: estate, Location: a.Owner.Location, Anywhere: repair.anywhere},
 			InState: inventory.AddressesOf(a.Resources), Declared: a.Declared, Readdress: repair.readdress,
 		}
 		command := a.Mark("-estate " + estate + repair.options + " -write")
 		var rest []*Instance
 		for n, result := range a.Preview(order, resources) {
 			switch i := pending[n]; {
-			case result.Result == inventory.Changed:
+			case result.Result == retag.Changed:
 				i.Fixes = append(i.Fixes, Fix{repair.text + a.MarkNote, command})
 			case !i.fails():
-			case result.Result == inventory.Skipped:
+			case result.Result == retag.Skipped:
 				i.Fixes = append(i.Fixes, Fix{Text: "It gets no ownership tags: " + result.Why + ". " + a.acceptance(*i)})
-			case result.Result == inventory.Failed:
+			case result.Result == retag.Failed:
 				text := "Its tags could not be checked: " + result.Why + ". To check them again:"
 				i.Fixes = append(i.Fixes, Fix{text, a.Mark("-estate " + estate)})
-			case result.Result == inventory.Left && repair.readdress && i.Cause != recovery.OtherLocation:
+			case result.Result == retag.Left && repair.readdress && i.Cause != recovery.OtherLocation:
 				i.Fixes = append(i.Fixes, a.conflictFix(*i, result))
 			default:
 				rest = append(rest, i)
@@ -144,7 +146,7 @@ func (a Advisor) adviseTags(estate string, pending []*Instance, stored map[strin
 }
 
 // conflictFix is for a resource that mark leaves alone.
-func (a Advisor) conflictFix(i Instance, result inventory.Result) Fix {
+func (a Advisor) conflictFix(i Instance, result retag.Result) Fix {
 	if strings.HasPrefix(i.Type, "estate_") {
 		return Fix{"Its tags conflict with the state. A plan explains why, or shows a tag update to apply.", a.Plan}
 	}

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/htmlreport"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 )
@@ -59,7 +59,7 @@ type Instance struct {
 	UpdateRejected bool `json:"update_rejected,omitempty"`
 
 	address   markers.Address
-	rejection *inventory.Rejection
+	rejection *retag.Rejection
 	// comesBack is set if the instance is Locked, and would otherwise pass. adoptable is set if a lookup finds it by its tags.
 	comesBack, adoptable bool
 	// rotated is set for a version of a secret that is no longer the current one.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
@@ -35,8 +36,8 @@ func (r *Report) recoveredTags(rebuilt *tfstate.State) map[string]map[string]str
 }
 
 // Reject fails the instances that the state cannot update. No exception accepts that, so it must follow Accept.
-func (r *Report) Reject(rejected []inventory.Rejection, unread []string) {
-	byAddress := map[string]*inventory.Rejection{}
+func (r *Report) Reject(rejected []retag.Rejection, unread []string) {
+	byAddress := map[string]*retag.Rejection{}
 	for _, one := range rejected {
 		byAddress[one.Resource.Address.String()] = &one
 	}
@@ -59,7 +60,7 @@ func (r *Report) Reject(rejected []inventory.Rejection, unread []string) {
 }
 
 // rejectionReason has no binding in it, so that resources with the same problem are listed together.
-func rejectionReason(r *inventory.Rejection) string {
+func rejectionReason(r *retag.Rejection) string {
 	switch {
 	case r.Verdict != markers.Rebound:
 		return r.Class.Why

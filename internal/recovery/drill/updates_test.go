@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
@@ -26,7 +27,7 @@ func TestRejectedUpdateFailsTheDrill(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			r, state := compareEntries(t)
 			r.Accept(must(ParseExceptions(everything)))
-			r.Reject([]inventory.Rejection{{
+			r.Reject([]retag.Rejection{{
 				Resource: inventory.StateResource{Address: must(markers.Parse(c.address))},
 				Check:    ownership.Check{Verdict: c.verdict, Estate: "shop"}, Here: c.here, Replaced: c.replaced,
 			}}, nil)
@@ -35,8 +36,8 @@ func TestRejectedUpdateFailsTheDrill(t *testing.T) {
 			}
 			Advisor{
 				Resources: inventory.FromState(state), StateRm: "rm", Apply: "apply", Mark: func(options string) string { return options },
-				Preview: func(_ inventory.Request, all []inventory.StateResource) []inventory.Result {
-					return make([]inventory.Result, len(all))
+				Preview: func(_ retag.Request, all []inventory.StateResource) []retag.Result {
+					return make([]retag.Result, len(all))
 				},
 			}.Advise(r)
 			if text := r.Summary(); !strings.Contains(text, "    "+c.want+"\n") {

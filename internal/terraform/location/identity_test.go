@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
 )
 
 // backendAt parses "TYPE SETTINGS [NAME=value...]". The settings are JSON without spaces, in which ~~ stands for one.
@@ -76,7 +77,7 @@ clusters: [{name: one, cluster: {server: "https://one"}}, {name: two, cluster: {
 		for j, other := range states {
 			for _, a := range state {
 				for _, b := range other {
-					if got := locationOf(t, backendAt(t, a)).MayAdopt("01@" + idOf(t, backendAt(t, b))); got != (i == j) {
+					if got := locationOf(t, backendAt(t, a)).Is(idOf(t, backendAt(t, b))); got != (i == j) {
 						t.Errorf("%s\nadopts the resources of\n%s: %v", a, b, got)
 					}
 				}
@@ -111,7 +112,7 @@ func TestReleasedLocationsStayValid(t *testing.T) {
 		{`kubernetes {"secret_suffix":"s","config_path":"c"} KUBE_NAMESPACE=n`, "kubernetes/default/dgb35j9q", false},
 	} {
 		p := locationOf(t, backendAt(t, c.backend))
-		if !p.MayAdopt("01@"+c.released) || (p.ID == c.released) != c.unchanged || p.Unknown != "" {
+		if !p.Is(c.released) || (p.ID == c.released) != c.unchanged || p.Unknown != "" {
 			t.Errorf("%s: is %s and %q, was %s", c.backend, p.ID, p.Earlier, c.released)
 		}
 	}

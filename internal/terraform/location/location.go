@@ -17,7 +17,6 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/handoff"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
@@ -171,12 +170,6 @@ func formatID(kind, workspace string, parts ...string) string {
 	return kind + "/" + string(readable[:min(len(readable), longestName)]) + "/" + hash
 }
 
-// IsFromThisTest tells whether what carries this binding was made by this very run of test. That has a state for each module that it applies, all
-// at this place, and their objects have nothing to do with each other.
-func (p Location) IsFromThisTest(binding string) bool {
-	return p.Test && markers.BindingLocation(binding) == p.ID
-}
-
 // Is reports whether the location in a binding is that of this state.
 func (p Location) Is(location string) bool {
 	return location == p.ID || slices.Contains(p.Earlier, location)
@@ -184,12 +177,3 @@ func (p Location) Is(location string) bool {
 
 // MayBeTest reports whether the run is a test, or cannot be told from one.
 func (p Location) MayBeTest() bool { return p.Test || p.UnknownCommand }
-
-// MayAdopt tells whether a create of this run may take over what carries this binding: no state holds it, or the one at this place does,
-// which then was lost. What was there before a test no state of its may take.
-func (p Location) MayAdopt(binding string) bool {
-	if binding == "" {
-		return !p.MayBeTest()
-	}
-	return !p.UnknownCommand && p.Is(markers.BindingLocation(binding))
-}

@@ -6,8 +6,8 @@ const adoptFile = engineDir + "/adopt.go"
 var ofAdoption = []mutation{
 	{
 		breaks: "a new state takes over what the state of another place holds", section: 6, file: "internal/ownership/create.go",
-		old: `case c.Location.MayAdopt(candidate.Binding):`,
-		new: `case c.Location.MayAdopt(candidate.Binding), candidate.Binding != "":`,
+		old: `case ownership.MayAdopt(c.Location, candidate.Binding):`,
+		new: `case ownership.MayAdopt(c.Location, candidate.Binding), candidate.Binding != "":`,
 		dir: engineDir, tests: []string{"TestNewStateTakesNothing", "TestTestTakesNothing"},
 	},
 	{

@@ -3,7 +3,7 @@ package mutations
 // ofAliases break the rules by which one resource counts once, and two count twice.
 var ofAliases = []mutation{
 	{
-		breaks: "aliases: a cluster's resource ID counts as a second cluster", section: 3, file: "internal/inventory/live.go",
+		breaks: "aliases: a cluster's resource ID counts as a second cluster", section: 3, file: "internal/inventory/listing.go",
 		old: `l.foldAliases(ctx, s, scope.Known)`,
 		new: ``,
 		dir: "internal/inventory", tests: []string{"TestOneResourceCountsOnce", "TestRecordedListings"},

@@ -9,7 +9,7 @@ var ofCommands = []mutation{
 		dir: "internal/command", tests: []string{"TestOldCopyOfTheStateWritesNothing"},
 	},
 	{
-		breaks: "commands: a restored state sets an address back", section: 17, file: "internal/inventory/order.go",
+		breaks: "commands: a restored state sets an address back", section: 17, file: "internal/inventory/retag/request.go",
 		old: `case o.readdressedSince(h, live):`,
 		new: `case false:`,
 		dir: "internal/command", tests: []string{"TestRestoredStateWritesNothing"},
@@ -27,7 +27,7 @@ var ofCommands = []mutation{
 		dir: "internal/command", tests: []string{"TestAdoptKeepsTheBindingOfTheState"},
 	},
 	{
-		breaks: "commands: the drill passes for a state that is locked out", section: 16, file: "internal/inventory/update.go",
+		breaks: "commands: the drill passes for a state that is locked out", section: 16, file: "internal/inventory/retag/update.go",
 		old: `check.OnUpdate() == markers.Reject`,
 		new: `check.OnUpdate() == markers.Fail`,
 		dir: "internal/inventory", tests: []string{"TestUpdateCheck"},

@@ -111,14 +111,14 @@ var ofSurroundings = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestAddressFromBeforeAMoveIsNoRival"},
 	},
 	{
-		breaks: "a copy of a state removes the tags of the original", section: 6, file: "internal/inventory/order.go",
-		old: `, o.Remove && o.OnlyHere && o.MayBeCopy(live.Binding)`,
+		breaks: "a copy of a state removes the tags of the original", section: 6, file: "internal/inventory/retag/request.go",
+		old: `, o.Remove && o.OnlyHere && o.IsElsewhere(live.Binding)`,
 		new: ``,
 		dir: "internal/inventory", tests: []string{"TestMarkChanges"},
 	},
 	{
-		breaks: "setup tags with the location from before a move", section: 6, file: "internal/inventory/order.go",
-		old: ` || o.OnlyHere && live == "" && o.MayBeCopy(binding)`,
+		breaks: "setup tags with the location from before a move", section: 6, file: "internal/inventory/retag/request.go",
+		old: ` || o.OnlyHere && live == "" && o.IsElsewhere(binding)`,
 		new: ``,
 		dir: "internal/command", tests: []string{"TestUndoTakesTheEstateFromTheState"},
 	},
@@ -135,7 +135,7 @@ var ofSurroundings = []mutation{
 		dir: "internal/command", tests: []string{"TestUndoStopsIfTheEnvironmentSetsTheEstate"},
 	},
 	{
-		breaks: "a merge keeps an address that both states used", section: 6, file: "internal/inventory/order.go",
+		breaks: "a merge keeps an address that both states used", section: 6, file: "internal/inventory/retag/request.go",
 		old: `case live.Estate != o.Estate && !o.IsHere(live.Binding):`,
 		new: `case false:`,
 		dir: "internal/inventory", tests: []string{"TestMarkChanges"},

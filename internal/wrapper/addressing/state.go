@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -97,7 +97,7 @@ func (p *State) InstancesOf(typeName string, o upstream.Object) []*StateInstance
 	var out []*StateInstance
 	for _, id := range discovery.Identifiers(typeName, o) {
 		for _, i := range p.ByName[id] {
-			same := imports.Name(i.Address.Type) == imports.Name(typeName) &&
+			same := awstypes.Name(i.Address.Type) == awstypes.Name(typeName) &&
 				slices.Contains(discovery.Identifiers(typeName, i.Value), id)
 			if same && Agree(i.Value, o, "arn") && Agree(i.Value, o, "region") && !slices.Contains(out, i) {
 				out = append(out, i)

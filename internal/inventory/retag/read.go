@@ -1,4 +1,4 @@
-package inventory
+package retag
 
 import (
 	"cmp"
@@ -9,17 +9,18 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
 // readTags returns the live tags of each resource, or nil for one that has none. A failed call does not stop the
 // others: the first error is returned with what was read.
-func readTags(ctx context.Context, s *awsclient.Session, all []StateResource) ([]map[string]string, error) {
+func readTags(ctx context.Context, s *awsclient.Session, all []inventory.StateResource) ([]map[string]string, error) {
 	names, pending := make([]Result, len(all)), queues{}
 	for i, h := range all {
 		if at, name := h.Session(s); h.Taggable && h.ARN.Resource != "" {
 			names[i].ARN = name.String()
-			pending.add(at.Region, object{h, &names[i]})
+			pending.add(at.Region, object{StateResource: h, Result: &names[i]})
 		}
 	}
 	var failure error
@@ -50,7 +51,7 @@ func arnsOf(batch []object) []string {
 
 // Detect returns the estate that most of the resources are tagged with, or "" if none has ownership tags. It reads
 // them in batches, and stops once it has enough tags to outvote a few that another estate has adopted.
-func Detect(ctx context.Context, s *awsclient.Session, all []StateResource) (string, error) {
+func Detect(ctx context.Context, s *awsclient.Session, all []inventory.StateResource) (string, error) {
 	const enough = 25
 	var best string
 	var failure error
@@ -74,3 +75,5 @@ func Detect(ctx context.Context, s *awsclient.Session, all []StateResource) (str
 	}
 	return best, nil
 }
+
+type tagsByARN = map[string]map[string]string

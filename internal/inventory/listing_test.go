@@ -13,6 +13,7 @@ import (
 	awsmiddleware "github.com/aws/aws-sdk-go-v2/aws/middleware"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
@@ -105,7 +106,7 @@ func TestRecoverImportsOnlyOriginals(t *testing.T) {
 	if types := slices.Collect(maps.Keys(live.Unlisted)); !slices.Equal(types, []string{"aws_route53_zone"}) {
 		t.Errorf("unlisted: %v", live.Unlisted)
 	}
-	r := Recovery{Owner: Owner{Estate: "prod", Location: location.Location{ID: "here"}}, Session: s}
+	r := Recovery{Owner: ownership.Owner{Estate: "prod", Location: location.Location{ID: "here"}}, Session: s}
 	for _, i := range r.Find(t.Context(), evaluate(t, source), &tfstate.State{}, live) {
 		got[i.Address] = i.ID
 	}

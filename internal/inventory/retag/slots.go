@@ -1,4 +1,4 @@
-package inventory
+package retag
 
 import (
 	"cmp"
@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
@@ -15,7 +16,7 @@ type slotPlan map[string]*slotBlock
 
 // slotBlock assigns slots once, from the tags that all its members have before any of them is written.
 type slotBlock struct {
-	members []StateResource
+	members []inventory.StateResource
 	read    func() ([]map[string]string, error)
 	once    sync.Once
 	// slots are by index.
@@ -23,8 +24,8 @@ type slotBlock struct {
 }
 
 // planSlots covers the hashicorp/aws resources of a whole state. Native types assign their own slots.
-func planSlots(ctx context.Context, s *awsclient.Session, all []StateResource) slotPlan {
-	blocks := map[string][]StateResource{}
+func planSlots(ctx context.Context, s *awsclient.Session, all []inventory.StateResource) slotPlan {
+	blocks := map[string][]inventory.StateResource{}
 	for _, h := range all {
 		if block := h.Address.Block().String(); h.Address.Slotted() && !h.IsNative() {
 			blocks[block] = append(blocks[block], h)
@@ -32,7 +33,9 @@ func planSlots(ctx context.Context, s *awsclient.Session, all []StateResource) s
 	}
 	plan := slotPlan{}
 	for block, members := range blocks {
-		slices.SortFunc(members, func(a, b StateResource) int { return cmp.Compare(a.Address.Index.Number, b.Address.Index.Number) })
+		slices.SortFunc(members, func(a, b inventory.StateResource) int {
+			return cmp.Compare(a.Address.Index.Number, b.Address.Index.Number)
+		})
 		read := func() ([]map[string]string, error) { return readTags(ctx, s, members) }
 		plan[block] = &slotBlock{members: members, read: read}
 	}
@@ -81,7 +84,7 @@ func (p slotPlan) of(a markers.Address) *uint32 {
 }
 
 // assignSlots returns distinct slots for the members of a block. A member that is renamed keeps its slot if that is free.
-func assignSlots(members []StateResource, tags []map[string]string) map[uint64]uint32 {
+func assignSlots(members []inventory.StateResource, tags []map[string]string) map[uint64]uint32 {
 	out, taken := map[uint64]uint32{}, map[uint32]bool{}
 	var assigned []markers.SlotMember
 	assign := func(index uint64, slot uint32) {

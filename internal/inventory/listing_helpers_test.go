@@ -98,3 +98,8 @@ func declaredOnly(inState []StateResource) (out []StateResource) {
 	}
 	return out
 }
+
+func state(t *testing.T, pairs ...string) []StateResource {
+	t.Helper()
+	return FromState(canned.State(t, pairs...))
+}

@@ -1,13 +1,14 @@
-package inventory
+package retag
 
 import (
 	"context"
 	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/audit"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
@@ -16,7 +17,7 @@ import (
 // UpdateCheck finds the resources of a state whose update the providers would reject.
 type UpdateCheck struct {
 	// Owner has the state's location.
-	Owner
+	ownership.Owner
 	// Estates apply to resources whose provider block is not known.
 	Estates []string
 	// Known are live ownership tags by address. Session is opened to read those of the other resources.
@@ -26,7 +27,7 @@ type UpdateCheck struct {
 
 // Rejection is a resource that its state cannot update.
 type Rejection struct {
-	Resource StateResource
+	Resource inventory.StateResource
 	ownership.Check
 	// Here is set if the live binding names the location of the state.
 	Here bool
@@ -35,18 +36,18 @@ type Rejection struct {
 }
 
 // Run returns the rejections, and the addresses of the resources whose tags could not be read.
-func (c UpdateCheck) Run(ctx context.Context, all []StateResource) (rejected []Rejection, unread []string) {
-	inState, bindings := AddressesOf(all), map[string]bool{}
+func (c UpdateCheck) Run(ctx context.Context, all []inventory.StateResource) (rejected []Rejection, unread []string) {
+	inState, bindings := inventory.AddressesOf(all), map[string]bool{}
 	for _, h := range all {
 		bindings[h.Binding] = h.Binding != ""
 	}
-	judge := func(h StateResource, tags map[string]string) {
+	judge := func(h inventory.StateResource, tags map[string]string) {
 		if check := c.verify(h, tags, inState, bindings); check.OnUpdate() == markers.Reject {
 			live := check.Class.Observed.Binding
 			rejected = append(rejected, Rejection{h, check, c.IsHere(live), h.BindingReplacedBy(live)})
 		}
 	}
-	var rest []StateResource
+	var rest []inventory.StateResource
 	for _, h := range all {
 		if tags, known := c.Known[h.Address.String()]; !h.Taggable || tagrules.Of(h.Address.Type).Shared {
 			continue
@@ -66,34 +67,34 @@ func (c UpdateCheck) Run(ctx context.Context, all []StateResource) (rejected []R
 	}
 	for i, h := range rest {
 		switch {
-		case live[i] == nil && (err != nil || h.inOtherAccount(s)):
+		case live[i] == nil && (err != nil || inOtherAccount(h, s)):
 			unread = append(unread, h.Address.String())
-		case !h.predatesState(live[i]):
+		case !predatesState(h, live[i]):
 			judge(h, live[i])
 		}
 	}
 	return rejected, unread
 }
 
-func (h StateResource) inOtherAccount(s *awsclient.Session) bool {
+func inOtherAccount(h inventory.StateResource, s *awsclient.Session) bool {
 	return s.Account != "" && h.ARN.AccountID != "" && h.ARN.AccountID != s.Account
 }
 
 // predatesState reports whether the tagging API, which lags, still shows a binding from before the state's.
-func (h StateResource) predatesState(tags map[string]string) bool {
+func predatesState(h inventory.StateResource, tags map[string]string) bool {
 	listed, ok := markers.BindingTime(markers.Observe(tags, h.FoldsCase()).Binding)
 	own, ownOK := markers.BindingTime(h.Binding)
 	return h.ARN.Service != "ec2" && !tagging.OneByOne(h.ARN) && ok && ownOK && listed.Before(own)
 }
 
 // verify is the providers' check before an update. For hashicorp/aws it follows the refresh, which accepts some tags.
-func (c UpdateCheck) verify(h StateResource, tags map[string]string, inState Addresses, bindings map[string]bool) ownership.Check {
+func (c UpdateCheck) verify(h inventory.StateResource, tags map[string]string, inState inventory.Addresses, bindings map[string]bool) ownership.Check {
 	q := markers.Query{Estates: c.Estates, Address: h.Address, Type: h.Address.Type, FoldCase: h.FoldsCase()}
 	if h.Provider.Estate != "" {
 		q.Estates = []string{h.Provider.Estate}
 	}
 	q.Estates = slices.Concat(q.Estates, h.Provider.PreviousEstates)
-	expected, live := h.record.expected, markers.Observe(tags, h.FoldsCase())
+	expected, live := h.Expected(), markers.Observe(tags, h.FoldsCase())
 	expected.Binding = h.Binding
 	if h.IsNative() || !slices.Contains(q.Estates, live.Estate) {
 		return ownership.Verify(expected, q, tags)
@@ -107,7 +108,7 @@ func (c UpdateCheck) verify(h StateResource, tags map[string]string, inState Add
 	}
 	check := ownership.Verify(expected, q, tags)
 	switch {
-	case live.Decoded && imports.Name(live.Address.Type) != imports.Name(q.Type) && bindings[live.Binding]:
+	case live.Decoded && awstypes.Name(live.Address.Type) != awstypes.Name(q.Type) && bindings[live.Binding]:
 		check.Verdict = markers.OursBound // AWS copied them from another resource of the state
 	case live.Value == "" && expected.Address == "":
 		check.Verdict = ownership.VerdictByBinding(live.Binding, expected.Binding)

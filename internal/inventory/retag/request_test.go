@@ -1,4 +1,4 @@
-package inventory
+package retag
 
 import (
 	"cmp"
@@ -7,39 +7,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 )
-
-// ownershipTags turns "ESTATE BINDING [ADDRESS]" into tags. A dash omits one.
-func ownershipTags(text string) values {
-	tags, keys := values{}, []string{markers.EstateKey, markers.BindingKey, markers.AddressKeys[0]}
-	for i, value := range strings.Fields(text) {
-		if value != "-" {
-			tags[keys[i]] = value
-		}
-	}
-	return tags
-}
-
-// state builds a state from pairs of an address and its attributes in JSON.
-func state(t *testing.T, pairs ...string) []StateResource {
-	t.Helper()
-	s := &tfstate.State{}
-	for i := 0; i < len(pairs); i += 2 {
-		a, err := markers.Parse(pairs[i])
-		if err != nil {
-			t.Fatal(err)
-		}
-		s.Objects = append(s.Objects, tfstate.Object{
-			Mode: addrs.Managed, Address: a, Attributes: []byte(`{"tags":null,` + pairs[i+1] + "}"),
-		})
-	}
-	return FromState(s)
-}
 
 func TestMarkChanges(t *testing.T) {
 	const right = "shop u@here aws_vpc.a"
@@ -78,27 +51,27 @@ func TestMarkChanges(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			all := state(t, cmp.Or(c.address, "aws_vpc.a"), `"tofu_binding":"`+c.binding+`"`, "aws_vpc.b", `"id":"vpc-2"`)
-			h, tags := all[0], ownershipTags(c.live)
+			h, tags := all[0], canned.OwnershipTags(c.live)
 			h.Provider.PreviousEstates = []string{"store"}
-			order := Request{Owner: Owner{Estate: "shop", Location: location.Location{ID: "here"}, Anywhere: c.anywhere}, InState: AddressesOf(all)}
+			order := Request{Owner: ownership.Owner{Estate: "shop", Location: location.Location{ID: "here"}, Anywhere: c.anywhere}, InState: inventory.AddressesOf(all)}
 			order.Readdress = c.readdress
 			removal := order
 			removal.Remove = true
-			if got := removal.change(h, tags); (len(got.Remove) == len(tags)) != (c.want != "") {
+			if got := removal.change(h, nil, tags); (len(got.Remove) == len(tags)) != (c.want != "") {
 				t.Errorf("-remove: %+v", got)
 			}
 			removal.OnlyHere = true
 			removes := c.want != "" && (c.anywhere || !strings.Contains(c.live, "@there")) // otherwise this state may be a copy
-			if got := removal.change(h, tags); (len(got.Remove) == len(tags)) != removes {
+			if got := removal.change(h, nil, tags); (len(got.Remove) == len(tags)) != removes {
 				t.Errorf("-undo: %+v", got)
 			}
-			got := order.change(h, tags)
+			got := order.change(h, nil, tags)
 			maps.Copy(tags, got.Set)
-			if (got.Left != "") != (c.want == "") || len(got.Remove) > 0 || !maps.Equal(tags, ownershipTags(cmp.Or(c.want, c.live))) {
+			if (got.Left != "") != (c.want == "") || len(got.Remove) > 0 || !maps.Equal(tags, canned.OwnershipTags(cmp.Or(c.want, c.live))) {
 				t.Errorf("%+v results in %v", got, tags)
 			}
 			order.Anywhere = false
-			if again := order.change(h, tags); len(again.Set) > 0 || again.Left != got.Left {
+			if again := order.change(h, nil, tags); len(again.Set) > 0 || again.Left != got.Left {
 				t.Errorf("second run: %+v", again)
 			}
 		})
@@ -107,7 +80,7 @@ func TestMarkChanges(t *testing.T) {
 
 func TestMarkSkipsAndPrefersTheRequester(t *testing.T) {
 	var peering, object strings.Builder
-	for key, value := range ownershipTags("shop a@here aws_vpc_peering_connection_accepter.p") {
+	for key, value := range canned.OwnershipTags("shop a@here aws_vpc_peering_connection_accepter.p") {
 		fmt.Fprintf(&peering, "<item><resourceId>pcx-1</resourceId><key>%s</key><value>%s</value></item>", key, value)
 	}
 	for i := range 8 {
@@ -116,11 +89,11 @@ func TestMarkSkipsAndPrefersTheRequester(t *testing.T) {
 	all := state(t,
 		"aws_vpc_peering_connection_accepter.p", `"id":"pcx-1","tofu_binding":"a@here"`,
 		"aws_vpc_peering_connection.p", `"id":"pcx-1","tofu_binding":"r@here"`,
-		"aws_cloudformation_stack.s", `"id":"arn:aws:cloudformation:eu-west-1:`+account+`:stack/s/1"`,
+		"aws_cloudformation_stack.s", `"id":"arn:aws:cloudformation:eu-west-1:`+canned.Account+`:stack/s/1"`,
 		"aws_ssm_activation.a", `"id":"1"`,
 		"aws_s3_object.full", `"bucket":"files","key":"k"`,
-		"aws_iam_role.denied", `"arn":"arn:aws:iam::`+account+`:role/r"`,
-		"aws_iam_user.u", `"arn":"arn:aws:iam::`+account+`:user/u"`,
+		"aws_iam_role.denied", `"arn":"arn:aws:iam::`+canned.Account+`:role/r"`,
+		"aws_iam_user.u", `"arn":"arn:aws:iam::`+canned.Account+`:user/u"`,
 	)
 	for _, c := range []struct {
 		remove     bool
@@ -134,7 +107,7 @@ func TestMarkSkipsAndPrefersTheRequester(t *testing.T) {
 			"GetObjectTagging": {"<Tagging><TagSet>" + object.String() + "</TagSet></Tagging>"},
 			"ListRoleTags":     {"!403 AccessDenied no"}, "ListUserTags": {""}, "TagUser": {""},
 		})
-		order := Request{Owner: Owner{Estate: "shop", Location: location.Location{ID: "here"}}, Remove: c.remove}
+		order := Request{Owner: ownership.Owner{Estate: "shop", Location: location.Location{ID: "here"}}, Remove: c.remove}
 		var got []string
 		for _, r := range order.Run(t.Context(), s, all, true, func(int) {}) {
 			got = append(got, r.Result)
@@ -144,3 +117,26 @@ func TestMarkSkipsAndPrefersTheRequester(t *testing.T) {
 		}
 	}
 }
+
+// TestReleasedZone leaves a word on a zone, so that the next create of its address does not take it back.
+func TestReleasedZone(t *testing.T) {
+	zone := inventory.StateResource{Address: markers.Address{Type: "estate_route53_zone", Name: "a"}}
+	tags, err := markers.Marker{Estate: "shop", Address: zone.Address}.Tags()
+	if err != nil {
+		t.Fatal(err)
+	}
+	release := Request{Owner: ownership.Owner{Estate: "shop"}, Remove: true}
+	if c := release.change(zone, nil, tags); len(c.Remove) != len(tags) || c.Set[markers.ReleasedKey] != "shop" {
+		t.Errorf("its tags change by %+v", c)
+	}
+	if c := release.change(zone, nil, markers.Tags{markers.ReleasedKey: "shop"}); len(c.Remove)+len(c.Set) > 0 {
+		t.Errorf("once more they change by %+v", c)
+	}
+}
+
+func state(t *testing.T, pairs ...string) []inventory.StateResource {
+	t.Helper()
+	return inventory.FromState(canned.State(t, pairs...))
+}
+
+type values = map[string]string

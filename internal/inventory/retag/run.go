@@ -1,4 +1,4 @@
-package inventory
+package retag
 
 import (
 	"context"
@@ -6,11 +6,10 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/aws/aws-sdk-go-v2/aws/arn"
-
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 )
 
 // What has become of an object.
@@ -40,7 +39,7 @@ const interrupted = "interrupted"
 
 // Run reads the tags of objects and has them follow an order: each group of objects is read, and written right after. Without write it
 // only tells what it would do. Run again after it was cut off, it does the rest. step is called with the number of objects that are done.
-func (o Request) Run(ctx context.Context, s *awsclient.Session, all []StateResource, write bool, step func(int)) []Result {
+func (o Request) Run(ctx context.Context, s *awsclient.Session, all []inventory.StateResource, write bool, step func(int)) []Result {
 	out := make([]Result, len(all))
 	pending := o.triage(s, all, out)
 	for _, r := range out {
@@ -76,13 +75,13 @@ func (o Request) Run(ctx context.Context, s *awsclient.Session, all []StateResou
 }
 
 // triage fills in the results that need no call to AWS, and returns the other resources.
-func (o Request) triage(s *awsclient.Session, all []StateResource, out []Result) queues {
+func (o Request) triage(s *awsclient.Session, all []inventory.StateResource, out []Result) queues {
 	// Both ends of a cross-region peering have the same id, but separate tags.
-	identity := func(h StateResource) string {
+	identity := func(h inventory.StateResource) string {
 		at, name := h.Session(s)
-		return at.Region + " " + Key(name)
+		return at.Region + " " + inventory.Key(name)
 	}
-	accepters, primary := map[string]*StateResource{}, map[string]bool{}
+	accepters, primary := map[string]*inventory.StateResource{}, map[string]bool{}
 	for _, h := range all {
 		if tagrules.Of(h.Address.Type).Shared {
 			accepters[identity(h)] = &h
@@ -101,7 +100,7 @@ func (o Request) triage(s *awsclient.Session, all []StateResource, out []Result)
 		case skip != "" && (!read || h.ARN.Resource == "" || tagrules.Of(h.Address.Type).Shared && primary[id]):
 			r.Result, r.Why = Skipped, skip
 		case h.ARN.Resource == "":
-			r.Result, r.Why = Failed, ErrNoARN.Error()
+			r.Result, r.Why = Failed, inventory.ErrNoARN.Error()
 		case !o.Remove && h.Provider.Estate != "" && h.Provider.Estate != o.Estate:
 			r.Result, r.Why = Left, "its provider block sets another estate; use -estate "+h.Provider.Estate
 		case s.Account != "" && name.AccountID != "" && name.AccountID != s.Account:
@@ -109,24 +108,18 @@ func (o Request) triage(s *awsclient.Session, all []StateResource, out []Result)
 		case holders[id] != "":
 			r.Result, r.Why = Left, "the state holds it twice, also as "+holders[id]
 		default:
-			r.ARN, holders[id], h.accepter = name.String(), r.Address, accepters[id]
-			pending.add(at.Region, object{h, r})
+			r.ARN, holders[id] = name.String(), r.Address
+			pending.add(at.Region, object{h, r, accepters[id]})
 		}
 	}
 	return pending
 }
 
-// Key is the same for all ARNs of one object: hashicorp/aws and EC2 write some differently.
-func Key(a arn.ARN) string {
-	if a.Service == "ec2" {
-		return tagging.LastPart(a)
-	}
-	return a.String()
-}
-
 type object struct {
-	StateResource
+	inventory.StateResource
 	*Result
+	// accepter is another resource in the state that shares this one's tags.
+	accepter *inventory.StateResource
 }
 
 // update is a change that one call makes to some resources.
@@ -164,7 +157,7 @@ func (o Request) check(ctx context.Context, s *awsclient.Session, some []object)
 	alike := map[string]*update{}
 	for _, one := range some {
 		tags, r := all[one.Result.ARN], one.Result
-		c := o.change(one.StateResource, tags)
+		c := o.change(one.StateResource, one.accepter, tags)
 		switch skip, _ := o.skip(one.StateResource); {
 		case err != nil:
 			r.Result, r.Why = Failed, failureReason(err)

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
@@ -73,10 +74,10 @@ func TestOneResourceCountsOnce(t *testing.T) {
 	} {
 		address, tags := c.typeName+".a", tagsByARN{}
 		for _, name := range c.listed {
-			tags[name] = ownershipTags("shop u@here " + address)
+			tags[name] = canned.OwnershipTags("shop u@here " + address)
 		}
 		if c.last != "" {
-			tags[c.listed[len(c.listed)-1]] = ownershipTags(c.last)
+			tags[c.listed[len(c.listed)-1]] = canned.OwnershipTags(c.last)
 		}
 		inState := state(t, address, `"arn":"`+c.listed[0]+`","tofu_binding":"u@here"`)
 		want := map[string]int{InState: 1}
@@ -91,7 +92,7 @@ func TestOneResourceCountsOnce(t *testing.T) {
 			} else if o := objects[0]; c.collisions == 0 && (o.ARN != c.listed[0] || !slices.Equal(o.Aliases, c.listed[1:])) {
 				t.Errorf("%s, -estate %q: counted as %s, with the aliases %q", name, estate, o.ARN, o.Aliases)
 			}
-			recovery := Recovery{Owner: Owner{Estate: "shop", Location: location.Location{ID: "here"}}, Session: s}
+			recovery := Recovery{Owner: ownership.Owner{Estate: "shop", Location: location.Location{ID: "here"}}, Session: s}
 			found := recovery.Find(t.Context(), evaluate(t, "resource "+c.typeName+" a {}"), &tfstate.State{}, live)
 			if found[0].ID != c.id {
 				t.Errorf("%s: recover finds %+v, want %q", name, found[0], c.id)
@@ -110,7 +111,7 @@ func countClasses(objects []Entry) map[string]int {
 
 func TestReplicasWithoutPermissionToCheck(t *testing.T) {
 	table := canned.ARN("dynamodb", "table/carts")
-	own := ownershipTags("shop u@here aws_dynamodb_table.a")
+	own := canned.OwnershipTags("shop u@here aws_dynamodb_table.a")
 	denied := values{replicaRegion + " DescribeTable": "!AccessDeniedException no"}
 	const replicated = `,"replica":[{"region_name":"` + replicaRegion + `"}]`
 	for name, c := range map[string]struct {
@@ -123,7 +124,7 @@ func TestReplicasWithoutPermissionToCheck(t *testing.T) {
 		"only equal names": {"", "bank v@there aws_dynamodb_table.a", "", map[string]int{InState: 1, Others: 1}},
 	} {
 		known := state(t, "aws_dynamodb_table.a", `"arn":"`+table+`"`+c.attributes)
-		tags := tagsByARN{table: own, replicaOf(table): ownershipTags(c.replicaTags)}
+		tags := tagsByARN{table: own, replicaOf(table): canned.OwnershipTags(c.replicaTags)}
 		s, live := taggedAccount{t, tags, denied}.list(Scope{Known: known})
 		got, problems := countClasses(Audit(s, known, "", live)), strings.Join(live.Problems, "\n")
 		if !maps.Equal(got, c.want) || !strings.Contains(problems, c.problem) || c.problem == "" && problems != "" {
@@ -133,7 +134,7 @@ func TestReplicasWithoutPermissionToCheck(t *testing.T) {
 }
 
 func TestClusterListedOnlyByResourceID(t *testing.T) {
-	tags := tagsByARN{canned.ARN("rds", "cluster:cluster-qk3vw7zt5mhx2jrn4bpy6dsgle"): ownershipTags("shop u@here aws_rds_cluster.a")}
+	tags := tagsByARN{canned.ARN("rds", "cluster:cluster-qk3vw7zt5mhx2jrn4bpy6dsgle"): canned.OwnershipTags("shop u@here aws_rds_cluster.a")}
 	known := state(t, "aws_rds_cluster.a",
 		`"arn":"`+canned.ARN("rds", "cluster:orders")+`","cluster_resource_id":"cluster-QK3VW7ZT5MHX2JRN4BPY6DSGLE"`)
 	s, live := listInOneRegion(t, tags, Scope{Known: known})
@@ -141,7 +142,7 @@ func TestClusterListedOnlyByResourceID(t *testing.T) {
 		t.Errorf("audit: %v", got)
 	}
 	s, live = listInOneRegion(t, tags, Scope{Estate: "shop"})
-	recovery := Recovery{Owner: Owner{Estate: "shop", Location: location.Location{ID: "here"}}, Session: s}
+	recovery := Recovery{Owner: ownership.Owner{Estate: "shop", Location: location.Location{ID: "here"}}, Session: s}
 	found := recovery.Find(t.Context(), evaluate(t, "resource aws_rds_cluster a {}"), &tfstate.State{}, live)
 	if found[0].ID != "" || !strings.Contains(found[0].Why, "-state-out") {
 		t.Errorf("recover: %+v", found)

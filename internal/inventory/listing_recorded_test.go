@@ -19,8 +19,10 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 )
 
 // recordedResource is a managed resource, with the ARNs that show its tags.
@@ -121,7 +123,7 @@ func falseFindings(t *testing.T, resources []recordedResource) (out []string) {
 		binding := fmt.Sprintf("b%d@here", n)
 		entries = append(entries, r.address, fmt.Sprintf(`"arn":%q,"tofu_binding":%q`, r.arn, binding))
 		for _, name := range r.listedAs {
-			addressed[name] = ownershipTags("shop " + binding + " " + r.address)
+			addressed[name] = canned.OwnershipTags("shop " + binding + " " + r.address)
 			unaddressed[name] = map[string]string{markers.EstateKey: "shop", markers.BindingKey: binding}
 		}
 	}
@@ -166,7 +168,7 @@ func wrongImports(t *testing.T, resources []recordedResource, listing tagsByARN,
 		}
 	}
 	s, live := listInOneRegion(t, listing, Scope{Estate: "shop", Known: known})
-	recovery := Recovery{Owner: Owner{Estate: "shop", Location: location.Location{ID: "here"}}, Session: s}
+	recovery := Recovery{Owner: ownership.Owner{Estate: "shop", Location: location.Location{ID: "here"}}, Session: s}
 	for _, i := range recovery.Find(t.Context(), evaluate(t, source), &tfstate.State{}, live) {
 		if i.ID != want[i.Address] {
 			out = append(out, fmt.Sprintf("recover imports %q instead of %q: %s", i.ID, want[i.Address], i.Why))

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
@@ -54,9 +54,9 @@ func (h StateResource) aliases() (out []string) {
 		replica.Region = region
 		out = append(out, replica.String())
 	}
-	if h.ARN.Service == "rds" && h.attribute != nil && h.attribute("cluster_resource_id") != "" {
+	if h.ARN.Service == "rds" && h.Attribute != nil && h.Attribute("cluster_resource_id") != "" {
 		byID := h.ARN
-		byID.Resource = "cluster:" + strings.ToLower(h.attribute("cluster_resource_id"))
+		byID.Resource = "cluster:" + strings.ToLower(h.Attribute("cluster_resource_id"))
 		out = append(out, byID.String())
 	}
 	return out
@@ -66,7 +66,7 @@ func (h StateResource) aliases() (out []string) {
 // aws_dynamodb_table_replica. A replica can keep an address or binding that the original no longer has.
 func (h StateResource) isOtherInstance(tags map[string]string) bool {
 	m := markers.Observe(tags, false)
-	return m.Decoded && imports.Name(m.Address.Type) != imports.Name(h.Address.Type)
+	return m.Decoded && awstypes.Name(m.Address.Type) != awstypes.Name(h.Address.Type)
 }
 
 // replicaRegions returns the regions in the replica blocks of a secret's or table's attributes.

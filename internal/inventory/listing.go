@@ -11,7 +11,6 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
@@ -101,7 +100,7 @@ func List(ctx context.Context, s *awsclient.Session, scope Scope, step func(int)
 			problem := fmt.Sprintf("%s is not listed in full: %s", from.region, awsclient.Message(err))
 			l.Problems = append(l.Problems, problem)
 			for _, h := range scope.Known {
-				if h.Taggable && from.covers(imports.Name(h.Address.Type)) {
+				if h.Taggable && from.covers(awstypes.Name(h.Address.Type)) {
 					l.Unlisted[h.Address.Type] = problem
 				}
 			}
@@ -158,3 +157,6 @@ func (l *Listing) dropDeleted(ctx context.Context, s *awsclient.Session, scope S
 	}
 	maps.DeleteFunc(l.Tags, func(name string, _ map[string]string) bool { return deleted[name] })
 }
+
+// interrupted is the problem of a listing whose context has ended.
+const interrupted = "interrupted"

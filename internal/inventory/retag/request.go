@@ -1,4 +1,5 @@
-package inventory
+// Package retag changes ownership tags to match a state, for the commands mark, mv, adopt, release and setup.
+package retag
 
 import (
 	"cmp"
@@ -8,23 +9,15 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/audit"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 )
-
-// Owner is whose objects are meant: an estate's, whose state lives at a place.
-type Owner struct {
-	Estate   string
-	Location location.Location
-	// Anywhere takes those too whose tags say that a state at another place holds them: the state has moved since.
-	Anywhere bool
-}
 
 // Request has the marker of each object say the address that the object has in the state.
 type Request struct {
-	Owner
+	ownership.Owner
 	// From is another estate, whose objects are taken over.
 	From string
 	// Before are the addresses that objects had before a move, by those that they have now. What was never marked then stays so.
@@ -35,25 +28,13 @@ type Request struct {
 	// without tags gets this location.
 	OnlyHere bool
 	// InState is set if the order covers the whole state. An address tag that is not in it is out of date.
-	InState Addresses
+	InState inventory.Addresses
 	// Declared reports whether the configuration has an address. It may be nil.
 	Declared func(markers.Address) bool
 	// Readdress replaces an address or a location even if nothing shows that the state is newer than the tags.
 	Readdress bool
 
 	slots slotPlan
-}
-
-// Addresses is a set of resource addresses.
-type Addresses map[string]bool
-
-// AddressesOf returns the addresses of resources.
-func AddressesOf(all []StateResource) Addresses {
-	out := Addresses{}
-	for _, h := range all {
-		out[audit.Key(h.Address)] = true
-	}
-	return out
 }
 
 // Change is what becomes of an object's tags.
@@ -76,11 +57,11 @@ type Conflict struct {
 }
 
 // change tells what becomes of the tags that an object has. What is another estate's, another address's or another state's is left alone.
-func (o Request) change(h StateResource, tags map[string]string) Change {
+func (o Request) change(h inventory.StateResource, accepter *inventory.StateResource, tags map[string]string) Change {
 	kept, conflict := o.claim(h, tags)
-	if conflict.Left != "" && h.accepter != nil {
+	if conflict.Left != "" && accepter != nil {
 		// Earlier releases let an accepter overwrite the tags of the resource that it accepts.
-		if _, other := o.claim(*h.accepter, tags); other.Left == "" {
+		if _, other := o.claim(*accepter, tags); other.Left == "" {
 			conflict = Change{}
 		}
 	}
@@ -100,13 +81,13 @@ func (o Request) change(h StateResource, tags map[string]string) Change {
 	if h.Address.Slotted() {
 		m.Slot = kept.Slot
 	}
-	why := h.cannotTake(m, tags)
+	why := cannotTake(h, m, tags)
 	switch {
 	case why == "":
 		set, remove := m.Diff(tags, h.FoldsCase())
 		// A missing slot alone is no reason to write, so that tags from earlier releases stay up to date.
 		if len(set)+len(remove) > 0 {
-			if m.Slot = o.slots.of(h.Address); m.Slot != nil && h.cannotTake(m, tags) == "" {
+			if m.Slot = o.slots.of(h.Address); m.Slot != nil && cannotTake(h, m, tags) == "" {
 				set, remove = m.Diff(tags, h.FoldsCase())
 			}
 		}
@@ -122,7 +103,7 @@ func (o Request) change(h StateResource, tags map[string]string) Change {
 }
 
 // claim decides whether the order may change a resource's tags. It returns the values to keep, or else the conflict.
-func (o Request) claim(h StateResource, tags map[string]string) (kept markers.Observed, conflict Change) {
+func (o Request) claim(h inventory.StateResource, tags map[string]string) (kept markers.Observed, conflict Change) {
 	c := h.Classify(o.Estate, h.Address, tags)
 	if before, moved := o.Before[h.Address.String()]; moved && c.Kind != markers.Ours {
 		c = h.Classify(o.Estate, before, tags)
@@ -139,15 +120,15 @@ func (o Request) claim(h StateResource, tags map[string]string) (kept markers.Ob
 	case c.Kind == markers.OtherEstate && live.Estate == o.From:
 		return kept, conflict
 	case c.Kind == markers.OtherEstate:
-		return kept, h.ofOtherEstate(c)
-	case h.attribute != nil && h.BindingReplacedBy(live.Binding):
+		return kept, ofOtherEstate(h, c)
+	case h.Attribute != nil && h.BindingReplacedBy(live.Binding):
 		conflict.Left = "another state manages it (binding " + live.Binding + "), and this state is older than that"
 		conflict.Outdated = o.IsHere(live.Binding)
 		return kept, conflict
 	case o.relocatedSince(h, live):
 		return kept, outdated("its state was moved to " + markers.BindingLocation(live.Binding) + " after this one was " +
 			"written; only if this state is the current one, run mark with -anywhere -readdress")
-	case live.Binding != "" && !o.owns(h, live.Binding), o.Remove && o.OnlyHere && o.MayBeCopy(live.Binding):
+	case live.Binding != "" && !o.owns(h, live.Binding), o.Remove && o.OnlyHere && o.IsElsewhere(live.Binding):
 		return kept, Change{Left: "another state manages it (binding " + live.Binding + "); if you moved that state here, add -anywhere"}
 	case c.Kind == markers.Ours, o.mayReaddress(h, live):
 		return live, conflict
@@ -161,31 +142,13 @@ func (o Request) claim(h StateResource, tags map[string]string) (kept markers.Ob
 	return kept, Change{Left: c.Why}
 }
 
-// ofOtherEstate explains a resource that is tagged for another estate.
-func (h StateResource) ofOtherEstate(c markers.Classification) Change {
-	switch live := c.Observed; {
-	case h.attribute == nil: // it is not in the state
-		return Change{Left: fmt.Sprintf("%s; to take it from there, add -from %s", c.Why, live.Estate)}
-	case h.BindingReplacedBy(live.Binding):
-		return Change{Left: c.Why + ", whose state has adopted it"}
-	default:
-		why := c.Why + "; if it was moved here, list that in previous_estates"
-		return Change{Left: why, Conflict: Conflict{MovedFrom: live.Estate}}
-	}
-}
-
 // owns reports whether a live binding is this state's. The state may not yet record that the binding was moved here.
-func (o Request) owns(h StateResource, live string) bool {
-	return live == h.Binding || (o.Anywhere || o.IsHere(live)) && (h.attribute == nil || !h.BindingReplacedBy(live))
-}
-
-// MayBeCopy reports whether a binding names another location. A copy of a state has the bindings of the original.
-func (o Owner) MayBeCopy(binding string) bool {
-	return markers.BindingLocation(binding) != "" && !o.IsHere(binding) && !o.Anywhere
+func (o Request) owns(h inventory.StateResource, live string) bool {
+	return live == h.Binding || (o.Anywhere || o.IsHere(live)) && (h.Attribute == nil || !h.BindingReplacedBy(live))
 }
 
 // mayReaddress reports whether to replace a missing or different address, given that no other state's binding is there.
-func (o Request) mayReaddress(h StateResource, live markers.Observed) bool {
+func (o Request) mayReaddress(h inventory.StateResource, live markers.Observed) bool {
 	switch {
 	case o.Readdress && live.Estate != "" && (!h.IsNative() || o.InState[audit.Key(live.Address)]):
 		return true
@@ -204,28 +167,22 @@ func (o Request) mayReaddress(h StateResource, live markers.Observed) bool {
 }
 
 // binding returns the binding that a resource should have. live is its current one, if that is this state's.
-func (o Request) binding(h StateResource, live string) string {
+func (o Request) binding(h inventory.StateResource, live string) string {
 	binding := cmp.Or(live, h.Binding)
 	switch {
 	case binding == "":
 		return markers.NewBinding(o.Location.ID)
 	case h.IsNative() && h.Binding != "": // these types would treat a moved binding as another state's
 		return h.Binding
-	case (o.Anywhere || o.From != "" || o.OnlyHere && live == "" && o.MayBeCopy(binding)) && o.Location.ID != "":
-		return bindingID(binding) + "@" + o.Location.ID
+	case (o.Anywhere || o.From != "" || o.OnlyHere && live == "" && o.IsElsewhere(binding)) && o.Location.ID != "":
+		return inventory.BindingID(binding) + "@" + o.Location.ID
 	}
 	return binding
 }
 
-// bindingID returns the ULID of a binding, without the state location.
-func bindingID(binding string) string {
-	id, _, _ := strings.Cut(binding, "@")
-	return id
-}
-
 // skip returns why a resource is not tagged, whatever tags it has. read reports that its tags are needed all the same:
 // to remove earlier ones, or to confirm those that it got when it was created.
-func (o Request) skip(h StateResource) (why string, read bool) {
+func (o Request) skip(h inventory.StateResource) (why string, read bool) {
 	rules := tagrules.Of(h.Address.Type)
 	if rules.CreateOnly {
 		return "changing its tags would redeploy it", !o.Remove && h.Binding != ""
@@ -233,16 +190,40 @@ func (o Request) skip(h StateResource) (why string, read bool) {
 	return h.NeverTagged(), o.Remove && (rules.Shared || rules.Replaces || h.Refusal(0, nil) == "")
 }
 
-// NeverTagged returns why a resource gets no ownership tags even when it is created, or "".
-func (h StateResource) NeverTagged() string {
-	if h.Provider.Excluded {
-		return "the provider block excludes it"
+// relocatedSince reports whether the binding was moved to another location after the state recorded it, as it is for
+// the copy that stays behind in the old backend. A change of estate is requested in previous_estates, and is exempt.
+func (o Request) relocatedSince(h inventory.StateResource, live markers.Observed) bool {
+	return h.Binding != "" && live.Binding != "" && live.Binding != h.Binding && !o.IsHere(live.Binding) &&
+		live.Estate == o.Estate && !o.Readdress
+}
+
+// readdressedSince reports whether an address tag that differs from the state's address is the newer of the two.
+func (o Request) readdressedSince(h inventory.StateResource, live markers.Observed) bool {
+	switch {
+	case h.RecordsAddress(live.Value): // the state was changed after it wrote the tag
+		return false
+	case h.RecordsAddress(h.Address.Escaped()): // the tag was changed after the state wrote it
+		return true
 	}
-	return h.Refusal(0, nil)
+	// A state that lacks an address that both the tags and the configuration have is from before that rename.
+	return o.Declared != nil && !o.InState[audit.Key(live.Address)] && o.Declared(live.Address)
+}
+
+// ofOtherEstate explains a resource that is tagged for another estate.
+func ofOtherEstate(h inventory.StateResource, c markers.Classification) Change {
+	switch live := c.Observed; {
+	case h.Attribute == nil: // it is not in the state
+		return Change{Left: fmt.Sprintf("%s; to take it from there, add -from %s", c.Why, live.Estate)}
+	case h.BindingReplacedBy(live.Binding):
+		return Change{Left: c.Why + ", whose state has adopted it"}
+	default:
+		why := c.Why + "; if it was moved here, list that in previous_estates"
+		return Change{Left: why, Conflict: Conflict{MovedFrom: live.Estate}}
+	}
 }
 
 // cannotTake returns why a resource with these tags cannot take the ownership tags, or "".
-func (h StateResource) cannotTake(m markers.Marker, tags map[string]string) string {
+func cannotTake(h inventory.StateResource, m markers.Marker, tags map[string]string) string {
 	ownership, err := m.Tags()
 	if err != nil {
 		return err.Error()
@@ -255,23 +236,3 @@ func (h StateResource) cannotTake(m markers.Marker, tags map[string]string) stri
 	maps.DeleteFunc(others, func(key, _ string) bool { return strings.HasPrefix(key, "aws:") })
 	return h.Refusal(len(others), ownership)
 }
-
-func (h StateResource) Refusal(userTags int, ownership map[string]string) string {
-	attribute := h.attribute
-	if attribute == nil {
-		attribute = func(string) string { return "" }
-	}
-	return tagrules.Refusal(h.Address.Type, userTags, ownership, attribute)
-}
-
-// IsNative reports whether the resource is of one of this provider's own types.
-func (h StateResource) IsNative() bool { return strings.HasPrefix(h.Address.Type, "estate_") }
-
-// Classify tells what an object's tags are to who asks for an address of an estate.
-func (h StateResource) Classify(estate string, a markers.Address, tags map[string]string) markers.Classification {
-	estates := append([]string{estate}, h.Provider.PreviousEstates...)
-	return markers.Classify(tags, markers.Query{Estates: estates, Address: a, Type: a.Type, FoldCase: h.FoldsCase()})
-}
-
-// FoldsCase tells whether the object's service compares tag keys without case.
-func (h StateResource) FoldsCase() bool { return h.ARN.Service == "iam" }

@@ -1,4 +1,4 @@
-package inventory
+package retag
 
 import (
 	"context"
@@ -14,12 +14,14 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 )
 
 // countedModules returns a state of module instances, each with a subnet and a queue that have count = 1.
-func countedModules(t *testing.T, n int) []StateResource {
+func countedModules(t *testing.T, n int) []inventory.StateResource {
 	t.Helper()
 	var pairs []string
 	for i := range n {
@@ -43,8 +45,8 @@ func TestMarkUnderThrottling(t *testing.T) {
 			synctest.Wait() // only the backoff is left
 			cancel()
 		}()
-		all, s := countedModules(t, n), awsclient.New(aws.Config{HTTPClient: api}, account, canned.Region)
-		order := Request{Owner: Owner{Estate: "shop", Location: location.Location{ID: "here"}}, InState: AddressesOf(all)}
+		all, s := countedModules(t, n), awsclient.New(aws.Config{HTTPClient: api}, canned.Account, canned.Region)
+		order := Request{Owner: ownership.Owner{Estate: "shop", Location: location.Location{ID: "here"}}, InState: inventory.AddressesOf(all)}
 		got := map[string]int{}
 		for _, r := range order.Run(ctx, s, all, true, func(int) {}) {
 			got[r.Result+" "+r.Why]++

@@ -1,4 +1,4 @@
-package inventory
+package retag
 
 import (
 	"cmp"
@@ -7,7 +7,9 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 )
 
 func TestUpdateCheck(t *testing.T) {
@@ -39,8 +41,8 @@ func TestUpdateCheck(t *testing.T) {
 			all := state(t, address, `"tofu_binding":"`+c.binding+`"`, "aws_vpc.b", `"id":"vpc-2"`, "aws_subnet.s", `"tofu_binding":"s@here"`)
 			all[0].Provider.PreviousEstates = []string{"store"}
 			rejected, unread := UpdateCheck{
-				Owner: Owner{Location: location.Location{ID: "here"}}, Estates: []string{"shop"},
-				Known:   map[string]map[string]string{address: ownershipTags(c.live)},
+				Owner: ownership.Owner{Location: location.Location{ID: "here"}}, Estates: []string{"shop"},
+				Known:   map[string]map[string]string{address: canned.OwnershipTags(c.live)},
 				Session: func() (*awsclient.Session, error) { return nil, errors.New("no credentials") },
 			}.Run(t.Context(), all)
 			got := accepted

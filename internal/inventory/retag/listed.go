@@ -1,4 +1,4 @@
-package inventory
+package retag
 
 import (
 	"cmp"
@@ -7,9 +7,8 @@ import (
 	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
@@ -23,7 +22,7 @@ func identityOf(tags map[string]string, foldCase bool) identity {
 
 // written is a resource, with the tags that a write has given it.
 type written struct {
-	resource StateResource
+	resource inventory.StateResource
 	tags     identity
 }
 
@@ -36,19 +35,13 @@ func (c Change) applied(tags map[string]string) map[string]string {
 	return out
 }
 
-// ListingLags reports whether a recovery finds the resource through the tagging API, which lists new tags late.
-func (h StateResource) ListingLags() bool {
-	row := awstypes.Of(imports.Name(h.Address.Type))
-	return h.Taggable && h.ARN.Service != "ec2" && !row.S3Object && row.Listing == ""
-}
-
 // Unlisted returns the results of writes whose tags AWS does not show yet, where a recovery would look for them. After an
 // error, the result includes those that could not be checked.
 func Unlisted(ctx context.Context, s *awsclient.Session, results []Result) (pending []Result, err error) {
 	type query struct{ region, estate string }
 	listings := map[query]map[identity]bool{}
 	var direct []Result
-	var resources []StateResource
+	var resources []inventory.StateResource
 	for _, r := range results {
 		if r.Result != Changed || r.written == nil {
 			continue

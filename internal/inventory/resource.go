@@ -17,6 +17,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/audit"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
@@ -37,10 +38,8 @@ type StateResource struct {
 	// Provider is what the resource's provider block sets, if the caller has read it.
 	Provider Settings
 
-	// attribute returns a string attribute from the state. It is nil for a resource that is not from a state.
-	attribute func(name string) string
-	// accepter is another resource in the state that shares this one's tags.
-	accepter *StateResource
+	// Attribute returns a string attribute from the state. It is nil for a resource that is not from a state.
+	Attribute func(name string) string
 	// replicas are the regions to which the state replicates it.
 	replicas []string
 	record   record
@@ -125,4 +124,64 @@ func (h StateResource) Session(s *awsclient.Session) (*awsclient.Session, arn.AR
 		return s.In(cmp.Or(tagging.HomeRegion(s.Partition, a.Service), h.Region)), a
 	}
 	return s.In(h.Region), a
+}
+
+// NeverTagged returns why a resource gets no ownership tags even when it is created, or "".
+func (h StateResource) NeverTagged() string {
+	if h.Provider.Excluded {
+		return "the provider block excludes it"
+	}
+	return h.Refusal(0, nil)
+}
+
+func (h StateResource) Refusal(userTags int, ownership map[string]string) string {
+	attribute := h.Attribute
+	if attribute == nil {
+		attribute = func(string) string { return "" }
+	}
+	return tagrules.Refusal(h.Address.Type, userTags, ownership, attribute)
+}
+
+// IsNative reports whether the resource is of one of this provider's own types.
+func (h StateResource) IsNative() bool { return strings.HasPrefix(h.Address.Type, "estate_") }
+
+// Classify tells what an object's tags are to who asks for an address of an estate.
+func (h StateResource) Classify(estate string, a markers.Address, tags map[string]string) markers.Classification {
+	estates := append([]string{estate}, h.Provider.PreviousEstates...)
+	return markers.Classify(tags, markers.Query{Estates: estates, Address: a, Type: a.Type, FoldCase: h.FoldsCase()})
+}
+
+// FoldsCase tells whether the object's service compares tag keys without case.
+func (h StateResource) FoldsCase() bool { return h.ARN.Service == "iam" }
+
+// BindingID returns the ULID of a binding, without the state location.
+func BindingID(binding string) string {
+	id, _, _ := strings.Cut(binding, "@")
+	return id
+}
+
+// Key is the same for all ARNs of one object: hashicorp/aws and EC2 write some differently.
+func Key(a arn.ARN) string {
+	if a.Service == "ec2" {
+		return tagging.LastPart(a)
+	}
+	return a.String()
+}
+
+// ListingLags reports whether a recovery finds the resource through the tagging API, which lists new tags late.
+func (h StateResource) ListingLags() bool {
+	row := awstypes.Of(awstypes.Name(h.Address.Type))
+	return h.Taggable && h.ARN.Service != "ec2" && !row.S3Object && row.Listing == ""
+}
+
+// Addresses is a set of resource addresses.
+type Addresses map[string]bool
+
+// AddressesOf returns the addresses of resources.
+func AddressesOf(all []StateResource) Addresses {
+	out := Addresses{}
+	for _, h := range all {
+		out[audit.Key(h.Address)] = true
+	}
+	return out
 }
