@@ -11,6 +11,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
@@ -18,8 +19,7 @@ import (
 type Account struct {
 	open    func() (*awsclient.Session, error)
 	estates []string
-	// results has a *result for each resultKey.
-	results sync.Map
+	results memo.Cache
 }
 
 // New returns an Account that calls open when it first needs AWS. In its methods, region "" is the provider's.
@@ -49,32 +49,10 @@ func (a *Account) owns(tags map[string]string) bool {
 	return tagged && slices.Contains(a.estates, estate)
 }
 
-type resultKey[T any] struct{ region, name string }
-
-type result[T any] struct {
-	lock  chan struct{}
-	done  bool
-	value T
-	err   error
-}
-
 // once returns what load returned for a region and name. It keeps an error too, so that a denied listing is not
 // repeated for every resource, unless the caller's context ended.
 func once[T any](ctx context.Context, a *Account, region, name string, load func() (T, error)) (T, error) {
-	stored, _ := a.results.LoadOrStore(resultKey[T]{region, name}, &result[T]{lock: make(chan struct{}, 1)})
-	r, _ := stored.(*result[T])
-	select {
-	case r.lock <- struct{}{}:
-		defer func() { <-r.lock }()
-	case <-ctx.Done():
-		var none T
-		return none, ctx.Err()
-	}
-	if !r.done {
-		r.value, r.err = load()
-		r.done = r.err == nil || ctx.Err() == nil
-	}
-	return r.value, r.err
+	return memo.GetContext(ctx, &a.results, region+"\x00"+name, load)
 }
 
 // parallelCalls limits the concurrent calls of a lookup that needs one for each resource.

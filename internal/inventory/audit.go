@@ -28,7 +28,7 @@ const (
 	Copied    = "copied"
 	Others    = "other"
 	Nobody    = "nobody"
-	Untagged = "untagged"
+	Untagged  = "untagged"
 )
 
 // Class describes a class.

@@ -11,8 +11,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/wrapper"
@@ -27,13 +27,13 @@ type awsSession struct {
 	excluded         tagrules.Exclusions
 	ignoresOwnership bool
 
-	data    memo[*tfplugin5.ReadDataSource_Response]
-	creates memo[plannedCreate]
+	data    memo.Cache
+	creates memo.Cache
 	// reads has resources by their type, region and name, and moves the result of movedAddresses.
-	reads memo[*discovery.Resource]
-	moves memo[map[string]markers.Address]
+	reads memo.Cache
+	moves memo.Cache
 
-	unaddressed memo[*candidates]
+	unaddressed memo.Cache
 }
 
 func (a *awsServer) newSession(ctx context.Context, config upstream.Object, cliVersion string) (session, error) {
@@ -88,7 +88,7 @@ type plannedCreate struct{ value, private []byte }
 // planCreate returns a query with a configuration and its plan. After an error, the query lacks the plan.
 func (s *awsSession) planCreate(ctx context.Context, typeName string, config upstream.Object) (discovery.Query, error) {
 	q := discovery.Query{Type: typeName, Config: s.forUpstream(typeName, config)}
-	planned, err := s.creates.get(typeName+string(config.Encode()), func() (plannedCreate, error) {
+	planned, err := memo.Get(&s.creates, typeName+string(config.Encode()), func() (plannedCreate, error) {
 		value, private, err := s.Provider.PlanCreate(ctx, typeName, q.Config)
 		return plannedCreate{value.Encode(), private}, err
 	})

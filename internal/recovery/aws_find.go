@@ -10,6 +10,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
@@ -26,7 +27,7 @@ func (s *awsSession) find(ctx context.Context, i *instance) (*found, error) {
 		return nil, err
 	}
 	for _, name := range discovery.NamesOf(q.Type, f.State) { // so that its children need not read it again
-		_, _ = s.reads.get(readKey(q.Type, q.Region, name), func() (*discovery.Resource, error) { return f.Resource, nil })
+		_, _ = memo.Get(&s.reads, readKey(q.Type, q.Region, name), func() (*discovery.Resource, error) { return f.Resource, nil })
 	}
 	return f, nil
 }
@@ -71,7 +72,7 @@ func (s *awsSession) findTaggable(ctx context.Context, i *instance, q discovery.
 
 // movedAddresses maps the escaped destinations of moved blocks to the earlier addresses that tags still have.
 func (s *awsSession) movedAddresses(ctx context.Context, q discovery.Query) map[string]markers.Address {
-	moves, _ := s.moves.get(q.Type+" "+q.Region, func() (map[string]markers.Address, error) {
+	moves, _ := memo.Get(&s.moves, q.Type+" "+q.Region, func() (map[string]markers.Address, error) {
 		listing, err := s.Source.List(ctx, q.Type, q.Region) // the lookup reports a failure
 		var tagged tfstate.State
 		for _, tags := range listing.Tags {
@@ -165,7 +166,7 @@ func (s *awsSession) collectSiblings(ctx context.Context, i *instance, q discove
 		return arguments.IDPart(name)
 	})
 	for _, id := range ids {
-		f, readErr := s.reads.get(readKey(q.Type, q.Region, id), func() (*discovery.Resource, error) {
+		f, readErr := memo.Get(&s.reads, readKey(q.Type, q.Region, id), func() (*discovery.Resource, error) {
 			return s.ReadFirst(ctx, q, id)
 		})
 		if err = errors.Join(err, readErr); f != nil {
@@ -184,7 +185,7 @@ func (s *awsSession) checkParent(ctx context.Context, i *instance, q discovery.Q
 	if row.Parent == "" || id == "" || !s.MayReadParent(id, f.State) {
 		return nil
 	}
-	parent, err := s.reads.get(readKey(row.Parent, q.Region, id), func() (*discovery.Resource, error) {
+	parent, err := memo.Get(&s.reads, readKey(row.Parent, q.Region, id), func() (*discovery.Resource, error) {
 		return s.Import(ctx, row.Parent, id, q.Region)
 	})
 	if err != nil {

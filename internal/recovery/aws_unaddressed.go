@@ -10,6 +10,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 )
 
 // candidates are the unclaimed resources of one type and region that have this state's tags, but no address.
@@ -60,14 +61,14 @@ func (s *awsSession) candidatesFor(ctx context.Context, i *instance, q discovery
 	if l.Extended { // a search has added resources to the listing
 		key += fmt.Sprint(slices.Sorted(maps.Keys(l.Unaddressed())))
 	}
-	return s.unaddressed.get(key, func() (*candidates, error) {
+	return memo.Get(&s.unaddressed, key, func() (*candidates, error) {
 		var all []*discovery.Resource
 		copies := tagrules.Copies(l.Listed)
 		for _, name := range slices.Sorted(maps.Keys(l.Unaddressed())) {
 			if copies[name] {
 				continue
 			}
-			f, err := s.reads.get(readKey(q.Type, q.Region, name), func() (*discovery.Resource, error) {
+			f, err := memo.Get(&s.reads, readKey(q.Type, q.Region, name), func() (*discovery.Resource, error) {
 				return s.ReadListed(ctx, q, name)
 			})
 			// The listing of a type without an ARN format includes resources of other types.

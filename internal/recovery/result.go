@@ -15,6 +15,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
@@ -162,16 +163,15 @@ func (r *run) affectedBy(source *instance) string {
 		return ""
 	}
 	key := useKey(source.block, source.Address.Module) // references do not tell the instances of a block apart
-	text, _ := r.affected.get(key, func() (string, error) {
+	return memo.Value(&r.affected, key, func() string {
 		var out []string
 		for _, u := range r.usesOf(source) {
 			if i := u.instance; (i.kept || i.entry != nil) && slices.Contains(i.request.config.UnknownAttributes(), u.argument) {
 				out = append(out, u.String())
 			}
 		}
-		return list(out), nil
+		return list(out)
 	})
-	return text
 }
 
 // unreachedBlocks lists the resource blocks of which a failed plan may have hidden instances.

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
@@ -52,7 +53,7 @@ type run struct {
 	claimsVersion  int
 	schemaVersions map[string]int64
 	warnings       []string
-	affected       memo[string]
+	affected       memo.Cache
 	redactor       *strings.Replacer
 }
 

@@ -20,6 +20,7 @@ import (
 	"google.golang.org/grpc/stats"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
@@ -38,7 +39,7 @@ type server struct {
 	// lifetime is the context of the run, for connections to AWS that outlast a request.
 	lifetime context.Context
 	// sessions outlast a plan, so that providers are configured and data sources are read only once.
-	sessions memo[session]
+	sessions memo.Cache
 
 	mu       sync.Mutex
 	requests map[string]*request
@@ -150,7 +151,7 @@ func (s *server) closeSessions(unusedSince int) {
 			continue
 		}
 		delete(s.usedIn, key)
-		if old := s.sessions.remove(key); old != nil {
+		if old := memo.Remove[session](&s.sessions, key); old != nil {
 			closing.Go(old.close)
 		}
 	}
@@ -162,7 +163,7 @@ func (s *server) configure(ctx context.Context, config upstream.Object, open fun
 	s.mu.Lock()
 	s.usedIn[key] = s.run.plans
 	s.mu.Unlock()
-	configured, err := s.sessions.get(key, open)
+	configured, err := memo.Get(&s.sessions, key, open)
 	if err != nil && len(unknownSettings(config)) == 0 {
 		s.misconfigured.Store(true)
 	}

@@ -19,6 +19,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/mirror"
@@ -36,7 +37,7 @@ type awsServer struct {
 	firstTaken atomic.Bool
 	// served is the schema that the CLI sees. It has only the types in use, which saves seconds in each plan.
 	served   *tfplugin5.GetProviderSchema_Response
-	upgraded memo[*tfplugin5.DynamicValue]
+	upgraded memo.Cache
 }
 
 func (a *awsServer) load(ctx context.Context, types map[string]bool) error {

@@ -9,6 +9,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
@@ -16,7 +17,7 @@ func (s *awsSession) upgrade(
 	ctx context.Context, in *tfplugin5.UpgradeResourceState_Request,
 ) (*tfplugin5.UpgradeResourceState_Response, error) {
 	key := fmt.Sprint(in.TypeName, in.Version, string(in.RawState.GetJson()), in.RawState.GetFlatmap())
-	value, err := s.upgraded.get(key, func() (*tfplugin5.DynamicValue, error) {
+	value, err := memo.Get(&s.upgraded, key, func() (*tfplugin5.DynamicValue, error) {
 		added, out := s.storedForUpstream(in.TypeName, in.RawState), &tfplugin5.UpgradeResourceState_Response{}
 		err := s.Provider.Do(ctx, "UpgradeResourceState", in, out)
 		return s.forCLI(in.TypeName, out.UpgradedState, added), err
@@ -70,7 +71,7 @@ func (s *awsSession) read(
 func (s *awsSession) readData(
 	ctx context.Context, in *tfplugin5.ReadDataSource_Request,
 ) (*tfplugin5.ReadDataSource_Response, error) {
-	return s.data.get(in.TypeName+string(in.Config.GetMsgpack()), func() (*tfplugin5.ReadDataSource_Response, error) {
+	return memo.Get(&s.data, in.TypeName+string(in.Config.GetMsgpack()), func() (*tfplugin5.ReadDataSource_Response, error) {
 		out := &tfplugin5.ReadDataSource_Response{}
 		err := s.Provider.Call(ctx, "ReadDataSource", in, out)
 		if value := upstream.ObjectOf(out.State); value != nil && (s.wrapped || s.ignoresOwnership) {

@@ -13,6 +13,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
@@ -90,7 +91,7 @@ func (c *createRequest) journalKey() string {
 // journal records that a create has begun, and returns the function that records its end.
 func (c *createRequest) journal(binding string) (done func(), err error) {
 	key := c.journalKey()
-	running := memoize(&c.lookups, "journal "+key, func() *int { return new(int) })
+	running := memo.Value(&c.lookups, "journal "+key, func() *int { return new(int) })
 	c.interrupted() // before it is overwritten
 	defer c.lock("journal", key)()
 	*running++
@@ -105,7 +106,7 @@ func (c *createRequest) journal(binding string) (done func(), err error) {
 
 // interrupted returns the binding of a create of this instance that never finished, or "".
 func (c *createRequest) interrupted() string {
-	return cmp.Or(c.unfinished, memoize(&c.lookups, "interrupted "+c.journalKey(), func() string {
+	return cmp.Or(c.unfinished, memo.Value(&c.lookups, "interrupted "+c.journalKey(), func() string {
 		binding := c.place.Memory.Interrupted(c.journalKey())
 		if binding == "" || !ownership.MayAdopt(c.place, binding) {
 			return ""

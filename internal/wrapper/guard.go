@@ -10,6 +10,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
@@ -162,7 +163,7 @@ func (w *wrapper) lock(typeName, key string) func() {
 	if key == "" {
 		return func() {}
 	}
-	m := memoize(&w.lookups, "lock "+typeName+" "+key, func() *sync.Mutex { return &sync.Mutex{} })
+	m := memo.Value(&w.lookups, "lock "+typeName+" "+key, func() *sync.Mutex { return &sync.Mutex{} })
 	m.Lock()
 	return m.Unlock
 }

@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/handoff"
@@ -118,7 +119,7 @@ func (c *createRequest) recorded() (plannedCreate, bool) {
 	if len(addresses) == 1 {
 		return c.recordedAt(addresses[0].String())
 	}
-	merged := memoize(&c.matches().Memo, "recorded", func() *ownership.Intent { return c.mergedIntent(addresses) })
+	merged := memo.Value(&c.matches().Memo, "recorded", func() *ownership.Intent { return c.mergedIntent(addresses) })
 	if merged == nil {
 		return plannedCreate{}, false
 	}

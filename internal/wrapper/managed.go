@@ -5,6 +5,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
@@ -41,7 +42,7 @@ func (w *wrapper) ownsBinding(binding string) bool {
 		return true
 	}
 	// Another provider process may have just written it. That one recorded it first, so one fetch is enough.
-	return memoize(&w.lookups, "binding "+binding, func() bool {
+	return memo.Value(&w.lookups, "binding "+binding, func() bool {
 		w.syncFacts()
 		return w.facts.has(factManaged, binding)
 	})

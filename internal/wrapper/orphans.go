@@ -9,6 +9,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
@@ -26,7 +27,7 @@ func (w *wrapper) isOrphan(tags map[string]string) bool {
 
 // hasLostResources reports whether a region has a live orphan that the configuration still wants.
 func (w *wrapper) hasLostResources(region string) bool {
-	return memoize(&w.lookups, "lost "+region, func() bool {
+	return memo.Value(&w.lookups, "lost "+region, func() bool {
 		state := w.state()
 		if state.Err != nil {
 			return false
@@ -89,7 +90,7 @@ func (c *createRequest) orphansIn(l discovery.Lookup) []listedOrphan {
 	if l.Extended || len(l.Listed) == 0 {
 		return scan()
 	}
-	return memoize(&c.lookups, "orphans "+c.typeName+" "+c.region, scan)
+	return memo.Value(&c.lookups, "orphans "+c.typeName+" "+c.region, scan)
 }
 
 type readResult struct {
@@ -99,7 +100,7 @@ type readResult struct {
 
 // readOrphan reads a listed orphan. It returns nil if the resource is deleted or in the state after all.
 func (c *createRequest) readOrphan(ctx context.Context, name string) (*discovery.Resource, error) {
-	result := memoize(&c.lookups, fmt.Sprint("orphan ", c.typeName, " ", name, " ", c.planned != nil), func() readResult {
+	result := memo.Value(&c.lookups, fmt.Sprint("orphan ", c.typeName, " ", name, " ", c.planned != nil), func() readResult {
 		live, err := c.resolver.ReadListed(ctx, c.query(), name)
 		return readResult{live, err}
 	})
@@ -167,7 +168,7 @@ func (c *createRequest) instanceAt(a markers.Address) int {
 	if len(c.instances()) < worthSharing {
 		return find()
 	}
-	return memoize(&c.matches().Memo, "covers "+a.String(), find)
+	return memo.Value(&c.matches().Memo, "covers "+a.String(), find)
 }
 
 // resembles reports whether an orphan without a usable address could be this instance.

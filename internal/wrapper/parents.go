@@ -13,6 +13,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/wrapper/addressing"
@@ -77,7 +78,7 @@ func (w *wrapper) parentOf(ctx context.Context, row awstypes.Type, child upstrea
 	if !w.resolver.MayReadParent(id, child) {
 		return parent{}, nil
 	}
-	p := memoize(&w.lookups, fmt.Sprint("parent ", w.parentKey(row.Parent, id, child)), func() parent {
+	p := memo.Value(&w.lookups, fmt.Sprint("parent ", w.parentKey(row.Parent, id, child)), func() parent {
 		f, err := w.resolver.Import(ctx, row.Parent, id, w.resolver.RegionOf(child))
 		if f == nil {
 			return parent{err: err}
@@ -133,7 +134,7 @@ func (w *wrapper) readParent(ctx context.Context, i *addressing.StateInstance) p
 	if p, recorded := w.recordedParent(i.Address.Type, cmp.Or(i.Value.GetString("arn"), i.Value.ID()), i.Value); recorded {
 		return p
 	}
-	return memoize(&w.lookups, fmt.Sprintf("parent %p", i), func() parent {
+	return memo.Value(&w.lookups, fmt.Sprintf("parent %p", i), func() parent {
 		// What the plan's refresh saw stands in for a parent that belongs to another provider configuration.
 		p := parent{
 			estate: i.Private.Seen[markers.EstateKey], binding: i.Private.Seen[markers.BindingKey],

@@ -10,6 +10,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
@@ -64,7 +65,7 @@ func (w *wrapper) isUnfinished(r *ownership.Recovery) bool {
 	if r == nil || time.Since(time.Unix(r.Time, 0)) >= recoveryPeriod {
 		return false
 	}
-	lacking := memoize(&w.lookups, "lacking", func() bool {
+	lacking := memo.Value(&w.lookups, "lacking", func() bool {
 		missing, _ := w.locator.CountMissing(w.state())
 		return missing > 0 || w.locator.Err() != nil
 	})
@@ -72,7 +73,7 @@ func (w *wrapper) isUnfinished(r *ownership.Recovery) bool {
 }
 
 func (w *wrapper) newRecovery() *ownership.Recovery {
-	return memoize(&w.lookups, "recovery", func() *ownership.Recovery {
+	return memo.Value(&w.lookups, "recovery", func() *ownership.Recovery {
 		_, declared := w.locator.CountMissing(w.state())
 		return &ownership.Recovery{Time: time.Now().Unix(), Instances: w.locator.Fingerprint(), Count: declared}
 	})

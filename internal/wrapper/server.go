@@ -14,6 +14,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
@@ -51,8 +52,9 @@ type wrapper struct {
 	// reported has the groups of errors that were reported, declared the addresses that blocks set, and claims
 	// what creates have taken.
 	reported, declared, claims sync.Map
-	// parents is filled by recordParent, written by recordWritten, refreshed by ReadResource, and lookups by memoize.
-	parents, written, refreshed, lookups sync.Map
+	// parents is filled by recordParent, written by recordWritten, and refreshed by ReadResource.
+	parents, written, refreshed sync.Map
+	lookups                     memo.Cache
 }
 
 func newWrapper(aws *upstream.Provider, env environment) *wrapper {
@@ -138,13 +140,4 @@ func unary[In any, Out any, P interface {
 		}
 		return out, nil
 	}
-}
-
-// memoize computes a value once for each key, for all callers.
-func memoize[T any](m *sync.Map, key string, compute func() T) T {
-	stored, _ := m.LoadOrStore(key, sync.OnceValue(compute))
-	if once, ok := stored.(func() T); ok {
-		return once()
-	}
-	return compute()
 }

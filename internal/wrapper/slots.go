@@ -8,6 +8,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
@@ -106,7 +107,7 @@ func (c *createRequest) slotFor(ctx context.Context, binding, current string) st
 			c.onExisting() == ownership.ExistingCreate
 	}
 	if c.address.Slotted() && current == "" && mayBeOutside() {
-		memoize(&c.lookups, "members "+c.region+" "+c.address.Block().String(), func() bool {
+		memo.Value(&c.lookups, "members "+c.region+" "+c.address.Block().String(), func() bool {
 			c.reserveSlotsOutsideState(ctx)
 			return true
 		})
@@ -124,7 +125,7 @@ func (c *createRequest) reserveSlotsOutsideState(ctx context.Context) {
 		a.Type = c.typeName // aws_x and estate_x are one type
 		return a.Block().String()
 	}
-	byBlock := memoize(&c.lookups, "slotted "+c.typeName+" "+c.region, func() map[string][]string {
+	byBlock := memo.Value(&c.lookups, "slotted "+c.typeName+" "+c.region, func() map[string][]string {
 		out := map[string][]string{}
 		for name, tags := range listing.Tags {
 			if m := markers.Observe(tags, false); m.Slot != nil && !c.state().Bindings[m.Binding] {

@@ -10,6 +10,8 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/hashicorp/aws-sdk-go-base/v2/endpoints"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 )
 
 // Session is access to one AWS account in one region. It is safe for concurrent use.
@@ -38,7 +40,8 @@ type shared struct {
 	clients map[clientKey]any
 
 	// memos and kept are what Memo and Kept return.
-	memos, kept sync.Map
+	memos memo.Cache
+	kept  sync.Map
 }
 
 type clientKey struct {
@@ -125,17 +128,7 @@ func (endpointSource) GetUseDualStackEndpoint(context.Context) (aws.DualStackEnd
 // Memo caches the result of load by name and region until Forget. Concurrent callers share one call. An error is
 // returned to all of them, and is not cached.
 func Memo[T any](s *Session, name string, load func() (T, error)) (T, error) {
-	key, once := s.Region+" "+name, sync.OnceValues(load)
-	first, _ := s.shared.memos.LoadOrStore(key, &once)
-	ask, ok := first.(*func() (T, error))
-	if !ok {
-		ask = &once // the name is also used with another type
-	}
-	answer, err := (*ask)()
-	if err != nil {
-		s.shared.memos.CompareAndDelete(key, first)
-	}
-	return answer, err
+	return memo.Try(&s.shared.memos, s.Region+" "+name, load)
 }
 
 // Forget clears the cache of Memo. Call it after a write.

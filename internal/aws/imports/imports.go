@@ -18,7 +18,6 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 )
 
-
 // Known tells whether the table has a type, so that Of has an answer for its ARNs or says why it has none.
 func Known(resourceType string) bool { return len(awstypes.Of(resourceType).ARNs) > 0 }
 

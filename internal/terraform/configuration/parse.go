@@ -222,7 +222,6 @@ func literal(e hcl.Expression) string {
 	return v.AsString()
 }
 
-
 func sorted[T any](m map[string]T) []string { return slices.Sorted(maps.Keys(m)) }
 
 func errorAt(at hcl.Range, summary, format string, args ...any) *hcl.Diagnostic {

@@ -5,7 +5,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-
 )
 
 // backendAt parses "TYPE SETTINGS [NAME=value...]". The settings are JSON without spaces, in which ~~ stands for one.

@@ -5,7 +5,6 @@ import (
 	"testing"
 )
 
-
 func TestUnknownSubcommandIsReported(t *testing.T) {
 	for line, unknown := range map[string]bool{"tofu apply": false, "tofu stacks apply": true, "": true} {
 		s := run(t).args(strings.Fields(line)...)

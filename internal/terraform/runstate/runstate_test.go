@@ -114,8 +114,6 @@ func TestStateFileBeingWritten(t *testing.T) {
 	}
 }
 
-
-
 func TestStateFileWithByteOrderMark(t *testing.T) {
 	text, err := readStateFile(write(t, t.TempDir(), "s", "\ufeff"+oneResource), writeTimeout)
 	if err != nil || string(text) != oneResource {

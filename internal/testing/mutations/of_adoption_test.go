@@ -6,13 +6,13 @@ const adoptFile = engineDir + "/adopt.go"
 var ofAdoption = []mutation{
 	{
 		breaks: "a new state takes over what the state of another place holds", section: 6, file: "internal/ownership/create.go",
-		old: `case ownership.MayAdopt(c.Location, candidate.Binding):`,
-		new: `case ownership.MayAdopt(c.Location, candidate.Binding), candidate.Binding != "":`,
+		old: `case MayAdopt(c.Location, candidate.Binding):`,
+		new: `case MayAdopt(c.Location, candidate.Binding), candidate.Binding != "":`,
 		dir: engineDir, tests: []string{"TestNewStateTakesNothing", "TestTestTakesNothing"},
 	},
 	{
-		breaks: "a test takes over what it has made itself for another module", section: 6, file: "internal/terraform/location/location.go",
-		old: `return p.Test && markers.BindingLocation(binding) == p.ID`,
+		breaks: "a test takes over what it has made itself for another module", section: 6, file: "internal/ownership/owner.go",
+		old: `return l.Test && markers.BindingLocation(binding) == l.ID`,
 		new: `return false`,
 		dir: engineDir, tests: []string{"TestStatesOfOneTest"},
 	},

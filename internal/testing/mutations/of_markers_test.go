@@ -32,7 +32,7 @@ var ofMarkers = []mutation{
 	{
 		breaks: "an entry that was imported and never applied destroys what another entry has bound", section: 9, file: judgeFile,
 		old: `OursUnexpected: {read: ShowUnconfirmed, update: ProceedAndRebind, remove: Forget`,
-		new: `OursUnexpected: {read: ShowUnconfirmed, update: ProceedAndRebind, remove: Go`,
+		new: `OursUnexpected: {read: ShowUnconfirmed, update: ProceedAndRebind, remove: Proceed`,
 		dir: markersDir, tests: []string{"TestVerdicts"},
 	},
 	{
@@ -44,7 +44,7 @@ var ofMarkers = []mutation{
 	{
 		breaks: "an object with a damaged marker is deleted", section: 9, file: judgeFile,
 		old: `TagsRemovedBound: {read: ShowDrift, update: ProceedAndRetag, remove: Reject`,
-		new: `TagsRemovedBound: {read: ShowDrift, update: ProceedAndRetag, remove: Go`,
+		new: `TagsRemovedBound: {read: ShowDrift, update: ProceedAndRetag, remove: Proceed`,
 		dir: markersDir, tests: []string{"TestVerdicts"},
 	},
 	{
@@ -106,7 +106,7 @@ var ofMarkers = []mutation{
 		old: `case o.Status == StatusMalformed:
 		c.Kind, c.Why = Malformed, o.Problem`,
 		new: `case o.Status == StatusMalformed:
-		c.Kind, c.Why = Unmarked, o.Problem`,
+		c.Kind, c.Why = Untagged, o.Problem`,
 		dir: markersDir, tests: []string{"TestClassify", "TestVerdicts"},
 	},
 	{

@@ -34,9 +34,9 @@ var ofSurroundings = []mutation{
 	},
 	{
 		breaks: "an unknown plan action counts as an update", section: 14, file: "internal/terraform/tfplan/planfile.go",
-		old: `return effect{}, unknownAction(action, address.String())`,
-		new: `return effect{}, nil`,
-		dir: "internal/terraform/runstate", tests: []string{"TestUnknownActionIsAnError"},
+		old: `return c, unknownAction(action, address.String())`,
+		new: `return c, nil`,
+		dir: "internal/terraform/tfplan", tests: []string{"TestUnknownActionIsAnError"},
 	},
 	{
 		breaks: "a plan in another account creates everything again", section: 14, file: "internal/wrapper/account.go",

@@ -2,8 +2,8 @@ package addressing
 
 import (
 	"slices"
-	"sync"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
@@ -15,7 +15,7 @@ type Matches struct {
 	// Blocks has the first of the instances of each resource block.
 	Blocks []*Instance
 	// Memo is for what callers derive from the instances.
-	Memo sync.Map
+	Memo memo.Cache
 
 	names        map[string]bool
 	standsForAll bool
@@ -36,8 +36,12 @@ func newMatches(instances []*Instance) *Matches {
 
 // First reports whether this is the first call with the key.
 func (m *Matches) First(key string) bool {
-	_, known := m.Memo.LoadOrStore("first "+key, true)
-	return !known
+	first := false
+	memo.Value(&m.Memo, "first "+key, func() bool {
+		first = true
+		return true
+	})
+	return first
 }
 
 // mayInclude reports whether an instance of another evaluation may be one of the matches.

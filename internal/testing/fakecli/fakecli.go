@@ -1,0 +1,73 @@
+// Package fakecli is a tfcli.Runner that needs no executable.
+package fakecli
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"maps"
+	"runtime"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+)
+
+// CLI answers the subcommands that this program runs. It is safe for concurrent use, while its fields do not change.
+type CLI struct {
+	// States has the stored state of each workspace.
+	States map[string]string
+	// Subcommands replace or add subcommands, by their first word.
+	Subcommands map[string]func(context.Context, tfcli.Command) ([]byte, error)
+
+	mu    sync.Mutex
+	calls []string
+}
+
+// In returns the fake as OpenTofu in a directory.
+func (f *CLI) In(dir string) tfcli.CLI { return tfcli.CLI{Path: "tofu", Dir: dir, Runner: f} }
+
+// Calls returns the command lines that were run, without the program.
+func (f *CLI) Calls() []string {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return slices.Clone(f.calls)
+}
+
+// Run implements tfcli.Runner.
+func (f *CLI) Run(ctx context.Context, c tfcli.Command) ([]byte, error) {
+	f.mu.Lock()
+	f.calls = append(f.calls, strings.Join(c.Args, " "))
+	f.mu.Unlock()
+	if run := f.Subcommands[c.Args[0]]; run != nil {
+		return run(ctx, c)
+	}
+	switch strings.Join(c.Args[:min(len(c.Args), 2)], " ") {
+	case "version -json":
+		return json.Marshal(tfcli.Version{Version: "1.11.5", Platform: runtime.GOOS + "_" + runtime.GOARCH})
+	case "workspace list":
+		names := append(slices.Collect(maps.Keys(f.States)), "default")
+		return []byte(strings.Join(slices.Compact(slices.Sorted(slices.Values(names))), "\n")), nil
+	case "state pull":
+		selected, err := tfcli.Workspace(tfcli.DataDir(c.Dir))
+		return []byte(f.States[cmp.Or(Getenv(c, "TF_WORKSPACE"), selected)]), err
+	}
+	return nil, Failure("the fake CLI has no subcommand " + c.Args[0])
+}
+
+// Failure returns the error of a subcommand that prints a message and exits with 1.
+func Failure(stderr string) error {
+	return &tfcli.RunError{Err: errors.New("exit status 1"), Stderr: stderr}
+}
+
+// Getenv returns a variable of a command's environment.
+func Getenv(c tfcli.Command, name string) string {
+	for _, entry := range slices.Backward(c.Env) {
+		if value, ok := strings.CutPrefix(entry, name+"="); ok {
+			return value
+		}
+	}
+	return ""
+}
