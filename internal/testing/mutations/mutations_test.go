@@ -1,11 +1,11 @@
-// Package mutations breaks the rules of DESIGN.md one at a time and demands that tests notice: a rule whose code can be taken out without
-// a failing test is held by nothing. What is broken is chosen by hand, for what it would do to somebody's objects.
+// Package mutations breaks the safety rules one at a time, and requires that tests fail. There is a file for each area.
 //
-// Each mutation is a change of one place in the source and the tests that have to fail by it. The go command reads the changed file in
-// place of the real one, so that the tree is never written to. A mutation that does not compile, or whose tests panic, is not caught.
+// A mutation changes one place in the source, and names the tests that must notice. The go command reads the changed
+// file as an overlay, so the tree is never written to. A mutation that does not compile, or whose tests panic, is not
+// caught.
 //
-// `make mutations` tries them all, `make mutations RUN=fence` those whose description says so. To find the tests for a new mutation, leave
-// them out: all of its package then run, and those that fail are listed.
+// `make mutations` tries them all, and `make mutations RUN=fence` those with that word in their description. To find the
+// tests for a new mutation, leave them out: all tests of its package then run, and those that fail are listed.
 package mutations
 
 import (
@@ -25,8 +25,6 @@ import (
 type mutation struct {
 	// breaks says what the broken code does, in the words of somebody who has to live with it.
 	breaks string
-	// section is the section of DESIGN.md whose rule it breaks.
-	section int
 	// file is the source, from the root of the module.
 	file string
 	// old stands exactly once in the file, and becomes new.
@@ -38,7 +36,10 @@ type mutation struct {
 	tests []string
 }
 
-var catalogue = slices.Concat(ofMarkers, ofAbsence, ofCreate, ofAdoption, ofPlan, ofGuards, ofStaleReads, ofCalls, ofRun, ofWrapper, ofCost, ofCommands, ofAliases, ofInstallation, ofSurroundings)
+var catalogue = slices.Concat(
+	ofAWS, ofCommand, ofDiscovery, ofDrill, ofInstall, ofInventory, ofLib,
+	ofMarkers, ofOwnership, ofProvider, ofRecovery, ofServices, ofTerraform, ofWrapper,
+)
 
 func TestMain(m *testing.M) {
 	if err := os.Chdir(filepath.Join("..", "..", "..")); err != nil { // to the root of the module
@@ -65,7 +66,7 @@ func TestMutations(t *testing.T) {
 			failed, said := m.try(t)
 			missed := slices.DeleteFunc(slices.Clone(m.tests), func(test string) bool { return slices.Contains(failed, test) })
 			if len(m.tests) == 0 || len(missed) > 0 || strings.Contains(said, "\npanic: ") {
-				t.Errorf("§%d is not held: of the tests %v failed %v\n%s", m.section, m.tests, failed, said)
+				t.Errorf("not caught: of the tests %v, only %v failed\n%s", m.tests, failed, said)
 			}
 		})
 	}

@@ -1,0 +1,34 @@
+package mutations
+
+var ofOwnership = []mutation{
+	{
+		breaks: "a second candidate is passed over in silence", file: "internal/ownership/create.go",
+		old: `case len(matching) == 1:`,
+		new: `case len(matching) > 0:`,
+		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfMarkedTypes"},
+	},
+	{
+		breaks: "a new state takes over what the state of another place holds", file: "internal/ownership/create.go",
+		old: `case MayAdopt(c.Location, candidate.Binding):`,
+		new: `case MayAdopt(c.Location, candidate.Binding), candidate.Binding != "":`,
+		dir: "internal/provider/engine", tests: []string{"TestNewStateTakesNothing", "TestTestTakesNothing"},
+	},
+	{
+		breaks: "a test takes over what it has made itself for another module", file: "internal/ownership/owner.go",
+		old: `return l.Test && markers.BindingLocation(binding) == l.ID`,
+		new: `return false`,
+		dir: "internal/provider/engine", tests: []string{"TestStatesOfOneTest"},
+	},
+	{
+		breaks: "a run with an unknown subcommand adopts when on_existing asks", file: "internal/ownership/create.go",
+		old: `c.Explicit && !c.Location.UnknownCommand`,
+		new: `c.Explicit`,
+		dir: "internal/provider/engine", tests: []string{"TestConformance"},
+	},
+	{
+		breaks: "private state of a newer version is read", file: "internal/ownership/private.go",
+		old: `header.Version > PrivateVersion`,
+		new: `false`,
+		dir: "internal/provider/engine", tests: []string{"TestConformance"},
+	},
+}

@@ -1,0 +1,460 @@
+package mutations
+
+var ofProvider = []mutation{
+	{
+		breaks: "one address is claimed twice in a walk", file: "internal/provider/engine/create.go",
+		old: `c.s.Region); taken {`,
+		new: `c.s.Region); taken && false {`,
+		dir: "internal/provider/engine", tests: []string{"TestClaimsInCreate"},
+	},
+	{
+		breaks: "access denied means that there is no object", file: "internal/provider/engine/live.go",
+		old: `func isGone(err error) bool { return errors.Is(err, ErrNotFound) }`,
+		new: `func isGone(err error) bool { return errors.Is(err, ErrNotFound) || awsclient.IsDenied(err) }`,
+		dir: "internal/provider/engine", tests: []string{"TestNothingIsCreatedWhereALookUpFails", "TestGuardTable"},
+	},
+	{
+		breaks: "a page that fails ends the listing", file: "internal/provider/engine/index.go",
+		old: `found, err := awsclient.All(ix.list(ctx))`,
+		new: `found, err := awsclient.All(ix.list(ctx)); err = nil`,
+		dir: "internal/provider/engine", tests: []string{"TestNothingIsCreatedWhereALookUpFails"},
+	},
+	{
+		breaks: "a listing that stopped at its page limit counts as complete", file: "internal/provider/engine/index.go",
+		old: `ix.listed = err == nil`,
+		new: `ix.listed = true`,
+		dir: "internal/provider/engine", tests: []string{"TestCrowdedAccount"},
+	},
+	{
+		breaks: "an apply skips a lookup without the plan's decisions", file: "internal/provider/engine/shortcuts.go",
+		old: ` && c.fromPlan(t, plannedNote+c.fullName()) != ""`,
+		new: ``,
+		dir: "internal/provider/engine", tests: []string{"TestAdoptionsWithoutThePlansNotes"},
+	},
+	{
+		breaks: "an object that another account shares with us is adopted", file: "internal/provider/engine/find.go",
+		old: `if foreign(l, a.s) || a.isApart(l) {
+			continue
+		}
+		// What a state`,
+		new: `// What a state`,
+		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfMarkedTypes"},
+	},
+	{
+		breaks: "a name that another account holds is adopted", file: "internal/provider/engine/find.go",
+		old: `case foreign(l, a.s):
+		f.blocking, f.class = l, foreignClass(l)
+		return nil
+	case a.Tagged()`,
+		new: `case a.Tagged()`,
+		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfNamedTypes"},
+	},
+	{
+		breaks: "a predecessor is adopted, as if what differs could change", file: "internal/provider/engine/decide.go",
+		old: `Differences: a.explain(ctx, l, a.immutableDifferences(ctx, a.want.config, own, l)),`,
+		new: `Differences: a.explain(ctx, l, a.immutableDifferences(ctx, a.want.config, own, l))[:0],`,
+		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfMarkedTypes", "TestDerivedNameThatIsHeld"},
+	},
+	{
+		breaks: "an object that is being deleted is adopted", file: "internal/provider/engine/find.go",
+		old: `case Gone:
+		return nil
+	case Failed:`,
+		new: `case Failed:`,
+		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfMarkedTypes"},
+	},
+	{
+		breaks: "an object of ours with a malformed address does not stop a create", file: "internal/provider/engine/find.go",
+		old: `f.blocking, f.class = malformed.blocking, malformed.class`,
+		new: `_ = malformed`,
+		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfMarkedTypes"},
+	},
+	{
+		breaks: "an object that was released is taken back", file: "internal/provider/engine/find.go",
+		old: `return markers.IsKey(key, a.foldsCase()) }) {`,
+		new: `return key != markers.ReleasedKey && markers.IsKey(key, a.foldsCase()) }) {`,
+		dir: "internal/provider/engine", tests: []string{"TestReleasedIsNotCutOff"},
+	},
+	{
+		breaks: "an unmarked object under our name is adopted without being asked for", file: "internal/provider/engine/decide.go",
+		old: `markers.Untagged, !flag(a.plan[attrAdoptUnmarked]):`,
+		new: `markers.Untagged:`,
+		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfNamedTypes"},
+	},
+	{
+		breaks: "adopt_unmarked takes another estate's object too", file: "internal/provider/engine/decide.go",
+		old: `case f.class.Kind != markers.Untagged,`,
+		new: `case f.class.Kind != markers.Untagged && f.class.Kind != markers.OtherEstate,`,
+		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfNamedTypes"},
+	},
+	{
+		breaks: "a Composed object that says something else is overwritten", file: "internal/provider/engine/decide.go",
+		old: `a.want.named && a.want.mode == ownership.ExistingAdopt && len(m.Differences) == 0`,
+		new: `(a.want.named || a.want.mode != "") && len(m.Differences) == 0`,
+		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfComposedTypes"},
+	},
+	{
+		breaks: "what a plan did not show is done at apply", file: "internal/provider/engine/create.go",
+		old: `d = c.checkPlanned(verdict)`,
+		new: `d = nil`,
+		dir: "internal/provider/engine", tests: []string{"TestNamedCandidateIsGone"},
+	},
+	{
+		breaks: "one denial after a slow create taints a healthy object", file: "internal/provider/engine/own.go", needs: "time",
+		old: `var denied row`,
+		new: `denied := row{time.Now()}`,
+		dir: "internal/provider/engine", tests: []string{"TestDenialAfterALongCreate"},
+	},
+	{
+		breaks: "a new object is recorded only once everything has gone well", file: "internal/provider/engine/own.go",
+		old: `c.record(ctx, key, withoutUnknown(c.want.own))
+	var l *live`,
+		new: `var l *live`,
+		dir: "internal/provider/engine", tests: []string{"TestFreshCreateFailingAtEachStep"},
+	},
+	{
+		breaks: "what a create call answers is ours, whatever its marker says", file: "internal/provider/engine/own.go",
+		old: `case foreign(l, c.s):
+		return errTaken{foreignClass(l).Why}
+	case o.Status`,
+		new: `case true:
+		return nil
+	case o.Status`,
+		dir: "internal/provider/engine", tests: []string{"TestNamedCreateRaces"},
+	},
+	{
+		breaks: "an object that exists already is taken for the one of this call", file: "internal/provider/engine/make.go",
+		old: `markers.Observe(m.live.Tags, c.foldsCase()).Binding == c.marker.Binding ||`,
+		new: `m.live != nil ||`,
+		dir: "internal/provider/engine", tests: []string{"TestNamedCreateRaces"},
+	},
+	{
+		breaks: "a create call whose answer was lost is sent again", file: "internal/provider/engine/make.go",
+		old: `if !c.repeatable() {
+		ctx = awsclient.Unrepeated(ctx)
+	}`,
+		new: ``,
+		dir: "internal/provider/engine", tests: []string{"TestCreatesThatMayBeRepeated"},
+	},
+	{
+		breaks: "the client token is derived from the binding, which is new in each run", file: "internal/provider/engine/make.go",
+		old: `try := ""`,
+		new: `try := c.marker.Binding`,
+		dir: "internal/provider/engine", tests: []string{"TestTokenOfAWholeObject"},
+	},
+	{
+		breaks: "generated names are random", file: "internal/provider/engine/names.go", needs: "crypto/rand",
+		old: `seed, fmt.Sprint(n)}`,
+		new: `seed, fmt.Sprint(n), rand.Text()}`,
+		dir: "internal/provider/engine", tests: []string{"TestGeneratedNames"},
+	},
+	{
+		breaks: "a slot is the member's rank at its create", file: "internal/provider/engine/names.go",
+		old: `slot, err := markers.AssignSlot(a.Index.Number, members)`,
+		new: `slot, err := uint32(len(members)), error(nil)`,
+		dir: "internal/provider/engine", tests: []string{"TestSlotsInEveryOrder"},
+	},
+	{
+		breaks: "a member of a count is found by its slot instead of its address", file: "internal/provider/engine/find.go",
+		old: `var malformed finding`,
+		new: `var malformed finding
+	slot := term{bySlot, a.walk.estates()[0], blockName(a.want.address), a.want.address.Index.Number}
+	for _, l := range a.walk.index(a.kind, a.s).known(slot) {
+		if err := a.file(ctx, l, f); err != nil {
+			return err
+		}
+	}`,
+		dir: "internal/provider/engine", tests: []string{"TestSlotsOutOfOrder"},
+	},
+	{
+		breaks: "cost: a listing that stopped early counts as complete", file: "internal/provider/engine/index.go",
+		old: `ix.listed = err == nil`,
+		new: `ix.listed = true`,
+		dir: "internal/provider/engine", tests: []string{"TestCrowdedAccount"},
+	},
+	{
+		breaks: "cost: an apply skips a lookup without the plan's decisions", file: "internal/provider/engine/shortcuts.go",
+		old: ` && c.fromPlan(t, plannedNote+c.fullName()) != ""`,
+		new: ``,
+		dir: "internal/provider/engine", tests: []string{"TestAdoptionsWithoutThePlansNotes"},
+	},
+	{
+		breaks: "cost: the child of an existing parent counts as absent", file: "internal/provider/engine/shortcuts.go",
+		old: ` || !found.nothing() {`,
+		new: ` {`,
+		dir: "internal/provider/engine", tests: []string{"TestChildOfAnAbsentParentIsNotRead"},
+	},
+	{
+		breaks: "a block copied under an alias takes the object of the first", file: "internal/provider/engine/plan.go",
+		old: `c.walk.declaration(c.want.address).Times > 1`,
+		new: `c.walk.declaration(c.want.address).Times > 2`,
+		dir: "internal/provider/engine", tests: []string{"TestAddressUnderTwoAliases"},
+	},
+	{
+		breaks: "what a test has taken over is destroyed at its end", file: "internal/provider/engine/delete.go",
+		old: `case x.e.IsLent():
+		return`,
+		new: `case x.e.IsLent() && !x.walk.Place.Test:
+		return`,
+		dir: "internal/provider/engine", tests: []string{"TestTestTakesNothing"},
+	},
+	{
+		breaks: "an adoption keeps the binding of the entry before", file: "internal/provider/engine/adopt.go",
+		old: `bound, err := c.writeTags(`,
+		new: `if old := markers.Observe(l.Tags, c.foldsCase()).Binding; old != "" {
+			c.marker.Binding = old
+		}
+		bound, err := c.writeTags(`,
+		dir: "internal/provider/engine", tests: []string{"TestFenceKeepsAnAdoptedObjectAlive"},
+	},
+	{
+		breaks: "a failed adoption leaves a state, which the next apply destroys as tainted", file: "internal/provider/engine/adopt.go",
+		old: `return Report(diagnostics.AdoptionFailed`,
+		new: `c.record(ctx, d.adopt.live.Key, withoutUnknown(c.want.own))
+		return Report(diagnostics.AdoptionFailed`,
+		dir: "internal/provider/engine", tests: []string{"TestAdoptionFailingAtEachStep"},
+	},
+	{
+		breaks: "a failed adoption keeps its binding on the object", file: "internal/provider/engine/adopt.go",
+		old: `if err != nil {
+		c.giveBack(ctx, before)
+	}
+	return done, err`,
+		new: `return done, err`,
+		dir: "internal/provider/engine", tests: []string{"TestFailedAdoptionGivesTheBindingBack"},
+	},
+	{
+		breaks: "tags are not read again before an adoption", file: "internal/provider/engine/adopt.go",
+		old: `if c.Tier != Marked {
+		return found, nil
+	}`,
+		new: `if c.Tier != Marked || found != nil {
+		return found, nil
+	}`,
+		dir: "internal/provider/engine", tests: []string{"TestCandidateChangesBeforeItsAdoption"},
+	},
+	{
+		breaks: "an adopted object is not brought to what is planned", file: "internal/provider/engine/adopt.go",
+		old: `c.dueOnAdoption(ctx, target, l.Model))`,
+		new: `nil)`,
+		dir: "internal/provider/engine", tests: []string{"TestAdoptionSaysWhatAWSNeverShows", "TestAdoptionFailingAtEachStep"},
+	},
+	{
+		breaks: "tags that others wrote are removed", file: "internal/provider/engine/tags.go",
+		old: `for _, key := range sortedKeys(prior) {`,
+		new: `for _, key := range sortedKeys(now) {`,
+		dir: "internal/provider/engine", tests: []string{"TestTagsComeAndGo"},
+	},
+	{
+		breaks: "stale: a native replacement deletes the resource that it has just adopted", file: "internal/provider/engine/stale.go",
+		old: `return r.corrected(s, l), nil`, new: `return l, nil`,
+		dir: "internal/provider/engine", tests: []string{staleConformance, "TestBindingThatNeverShowsDeletesNothing"},
+	},
+	{
+		breaks: "stale: a native apply ends before its tags show, and the next command reads the old ones", file: "internal/provider/engine/stale.go",
+		old: `now, err := r.kind.get(ctx, s, l.Key)`, new: `now, err := &changed, error(nil)`,
+		dir: "internal/provider/engine", tests: []string{staleConformance},
+	},
+	{
+		breaks: "stale: a native replacement adopts the resource that it has just deleted", file: "internal/provider/engine/delete.go",
+		old: `x.walk.destroyed.put(x.id, binding)`, new: `_ = binding`,
+		dir: "internal/provider/engine", tests: []string{staleConformance},
+	},
+	{
+		breaks: "stale: a later native destroy of a deposed instance deletes its successor", file: "internal/provider/engine/delete.go",
+		old: `x.withSuccessor(l)`, new: `l.Tags`,
+		dir: "internal/provider/engine", tests: []string{"TestStaleReadInAnotherProcessDeletesNothing"},
+	},
+	{
+		breaks: "stale: an update ends with the values from before it", file: "internal/provider/engine/adopt.go",
+		old: `r.untilUpdated(ctx, s, key, plan, updated)`, new: `r.untilUpdated(ctx, s, key, plan, updated[:0])`,
+		dir: "internal/provider/engine", tests: []string{"TestUpdateWaitsUntilItShows"},
+	},
+	{
+		breaks: "a resource of this state counts as a concurrent create", file: "internal/provider/engine/own.go",
+		old: ` && !c.isInState(l)`,
+		new: ``,
+		dir: "internal/provider/engine", tests: []string{"TestAddressFromBeforeAMoveIsNoRival"},
+	},
+	{
+		breaks: "an adoption removes an ignored attribute that AWS does not return", file: "internal/provider/engine/adopt.go",
+		old: `c.withSettings(target)`,
+		new: `target`,
+		dir: "internal/provider/engine", tests: []string{"TestIgnoredSettingIsNotRemoved"},
+	},
+	{
+		breaks: "an adoption overwrites ignored values", file: "internal/provider/engine/ignore.go",
+		old: `if len(blocks) == 0 {`,
+		new: `if true {`,
+		dir: "internal/provider/engine", tests: []string{"TestAdoptionHonorsIgnoreChanges"},
+	},
+	{
+		breaks: "an adoption overwrites ignored tags", file: "internal/provider/engine/adopt.go",
+		old: `c.targetTags(l)`,
+		new: `c.plan[attrTagsAll]`,
+		dir: "internal/provider/engine", tests: []string{"TestAdoptionHonorsIgnoreChanges"},
+	},
+	{
+		breaks: "ignored values let an unrelated untaggable resource be adopted", file: "internal/provider/engine/decide.go",
+		old: `a.want.parent != ""`,
+		new: `true`,
+		dir: "internal/provider/engine", tests: []string{"TestIgnoreChangesOfUntaggableTypes"},
+	},
+	{
+		breaks: "the apply of a saved plan forgets its adoptions", file: "internal/provider/engine/foreseen.go",
+		old: `out[name] = id`,
+		new: `continue`,
+		dir: "internal/provider/engine", tests: []string{"TestSavedPlanKnowsItsAdoption"},
+	},
+	{
+		breaks: "an old state deletes the children of a fenced parent", file: "internal/provider/engine/children.go",
+		old: `return held[0].address`,
+		new: `return ""`,
+		dir: "internal/provider/engine", tests: []string{"TestChildrenOfAFencedParent"},
+	},
+	{
+		breaks: "a replaced parent counts as a fenced parent", file: "internal/provider/engine/children.go",
+		old: ` || w.shared(boundNote+binding) != ""`,
+		new: ``,
+		dir: "internal/provider/engine", tests: []string{"TestChildrenOfAnOwnParent"},
+	},
+	{
+		breaks: "a changed inline policy with a generated name is duplicated", file: "internal/provider/engine/decide.go",
+		old: `case len(f.unclaimed) > 0:`,
+		new: `case false:`,
+		dir: "internal/provider/engine", tests: []string{"TestChangedChildWithGeneratedNameIsNotDuplicated"},
+	},
+	{
+		breaks: "the id of an object that will be adopted is planned unknown, and its children are replaced", file: "internal/provider/engine/plan.go",
+		old: `c.plan[attrID] = str(c.idOf(l.Key))`,
+		new: `c.plan[attrID] = unknown(c.plan[attrID])`,
+		dir: "internal/provider/engine", tests: []string{"TestCandidateChangesBeforeItsAdoption"},
+	},
+	{
+		breaks: "a plan whose create adopts what another instance gives up goes through", file: "internal/provider/engine/plan.go",
+		old: `case c.Tagged() && given:`,
+		new: `case c.Tagged() && given && false:`,
+		dir: "internal/provider/engine", tests: []string{"TestRenameWithoutMoved"},
+	},
+	{
+		breaks: "one address on two instances is planned", file: "internal/provider/engine/schema.go",
+		old: `case !r.walk.declared.first(a.Escaped(), true):`,
+		new: `case !r.walk.declared.first(a.Escaped(), true) && false:`,
+		dir: "internal/provider/engine", tests: []string{"TestDuplicateAddresses"},
+	},
+	{
+		breaks: "two entries keep one object without tags", file: "internal/provider/engine/plan_update.go",
+		old: `taken || given {`,
+		new: `(taken || given) && false {`,
+		dir: "internal/provider/engine", tests: []string{"TestOneKeyInTwoEntries"},
+	},
+	{
+		breaks: "a plan shows an update that the apply will refuse", file: "internal/provider/engine/plan_update.go",
+		old: `case changed && !replaced && check.OnUpdate() == markers.Reject:`,
+		new: `case changed && !replaced && check.OnUpdate() == markers.Reject && false:`,
+		dir: "internal/provider/engine", tests: []string{"TestGuardTable"},
+	},
+	{
+		breaks: "a changed default region replaces an estate", file: "internal/provider/engine/plan_update.go",
+		old: `case session != nil && text(was) != session.Region:`,
+		new: `case session != nil && text(was) != session.Region:
+		u.plan[attrRegion] = str(session.Region)
+		u.replace = append(u.replace, attrRegion)
+		return nil`,
+		dir: "internal/provider/engine", tests: []string{"TestRegions"},
+	},
+	{
+		breaks: "a rename that was cut off leaves the old address expected for good", file: "internal/provider/engine/plan_update.go",
+		old: `writtenBinding(u.prior[attrBinding]) == "" || expectsOther(u.e, u.address)`,
+		new: `writtenBinding(u.prior[attrBinding]) == ""`,
+		dir: "internal/provider/engine", tests: []string{"TestRenameCutOff"},
+	},
+	{
+		breaks: "a changed resource is duplicated from an empty state", file: "internal/provider/engine/plan.go",
+		old: `len(managed) == 0`,
+		new: `false`,
+		dir: "internal/provider/engine", tests: []string{"TestChangedResourceIsNotDuplicatedFromAnEmptyState"},
+	},
+	{
+		breaks: "the guard believes the attributes, which a refresh has rewritten, instead of private state", file: "internal/provider/engine/guard.go",
+		old: `if e != nil {
+		return e.Expectation`,
+		new: `if e != nil && false {
+		return e.Expectation`,
+		dir: "internal/provider/engine", tests: []string{"TestRefreshDoesNotLaunderASwap"},
+	},
+	{
+		breaks: "a refresh takes the binding from the object", file: "internal/provider/engine/read.go",
+		old: `next[attrSlot] = rawSlot(o.Slot)
+	if o.Status`,
+		new: `next[attrSlot] = rawSlot(o.Slot)
+	next[attrBinding] = str(o.Binding)
+	if o.Status`,
+		dir: "internal/provider/engine", tests: []string{"TestRefreshBeforeADeleteWithoutPrivateState", "TestGuardTable"},
+	},
+	{
+		breaks: "an estate is worked on with another account's credentials", file: "internal/provider/engine/resource.go",
+		old: `r.account() != "" && h.e.Account != r.account() {`,
+		new: `r.account() != "" && h.e.Account != r.account() && false {`,
+		dir: "internal/provider/engine", tests: []string{"TestWrongAccount"},
+	},
+	{
+		breaks: "an update goes ahead whatever the verdict", file: "internal/provider/engine/update.go",
+		old: `if check.OnUpdate() == markers.Reject {`,
+		new: `if check.OnUpdate() == markers.Reject && false {`,
+		dir: "internal/provider/engine", tests: []string{"TestGuardTable"},
+	},
+	{
+		breaks: "the guard asks the listing instead of AWS", file: "internal/provider/engine/guard.go",
+		old: `l, err := h.get(ctx, h.s, h.key)`,
+		new: `l, err := h.walk.index(h.kind, h.s).read(ctx, h.key)`,
+		dir: "internal/provider/engine", tests: []string{"TestGuardsReadPastTheIndex"},
+	},
+	{
+		breaks: "a deletion that AWS refused for a while is repeated without a guard", file: "internal/provider/engine/delete.go",
+		old: `if again {`,
+		new: `if again && false {`,
+		dir: "internal/provider/engine", tests: []string{"TestEachTryOfADeleteIsGuarded", "TestGuardTable"},
+	},
+	{
+		breaks: "a name that somebody else has made anew is deleted", file: "internal/provider/engine/guard.go",
+		old: `l.Created.Unix() != e.Created`,
+		new: `l.Created.Unix() < e.Created`,
+		dir: "internal/provider/engine", tests: []string{"TestNamedObjectMadeAgainByAnother"},
+	},
+	{
+		breaks: "objects without tags are changed below another estate's parent", file: "internal/provider/engine/guard.go",
+		old: `if r.Parents == nil || key == nil {`,
+		new: `if r.Parents == nil || key == nil || key != nil {`,
+		dir: "internal/provider/engine", tests: []string{"TestParentsGuard"},
+	},
+	{
+		breaks: "the second half of a replacement deletes the object that the first has just made", file: "internal/provider/engine/delete.go",
+		old: `if x.walk.written.has(x.id) {`,
+		new: `if x.walk.written.has(x.id) && false {`,
+		dir: "internal/provider/engine", tests: []string{"TestComposedDeleteIsSkippedAfterItsOwnCreate"},
+	},
+	{
+		breaks: "an update that fails leaves state and object with different bindings", file: "internal/provider/engine/update.go",
+		old: `c.save(ctx, c.ownPart(c.prior))
+	}
+	if len(due)`,
+		new: `}
+	if len(due)`,
+		dir: "internal/provider/engine", tests: []string{"TestUpdateFailingAtEachStep"},
+	},
+	{
+		breaks: "release destroys the object", file: "internal/provider/engine/delete.go",
+		old: `case mode == ownership.DestroyRelease:`,
+		new: `case mode == ownership.DestroyRelease && false:`,
+		dir: "internal/provider/engine", tests: []string{"TestOnDestroy"},
+	},
+	{
+		breaks: "the objects of a renamed estate are another's", file: "internal/provider/engine/walk.go",
+		old: `return append([]string{w.Estate.ValueString()}, w.PreviousEstates...)`,
+		new: `return []string{w.Estate.ValueString()}`,
+		dir: "internal/provider/engine", tests: []string{"TestEstateRename"},
+	},
+}
+
+const staleConformance = "TestConformanceWithStaleReads"
