@@ -6,9 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 )
 
@@ -92,10 +89,8 @@ func TestOneResourceCountsOnce(t *testing.T) {
 			} else if o := objects[0]; c.collisions == 0 && (o.ARN != c.listed[0] || !slices.Equal(o.Aliases, c.listed[1:])) {
 				t.Errorf("%s, -estate %q: counted as %s, with the aliases %q", name, estate, o.ARN, o.Aliases)
 			}
-			recovery := Recovery{Owner: ownership.Owner{Estate: "shop", Location: location.Location{ID: "here"}}, Session: s}
-			found := recovery.Find(t.Context(), evaluate(t, "resource "+c.typeName+" a {}"), &tfstate.State{}, live)
-			if found[0].ID != c.id {
-				t.Errorf("%s: recover finds %+v, want %q", name, found[0], c.id)
+			if id, err := importID(t, s, live, "shop", c.typeName+".a"); id != c.id {
+				t.Errorf("%s: recover finds %q (%v), want %q", name, id, err, c.id)
 			}
 		}
 	}
@@ -142,9 +137,7 @@ func TestClusterListedOnlyByResourceID(t *testing.T) {
 		t.Errorf("audit: %v", got)
 	}
 	s, live = listInOneRegion(t, tags, Scope{Estate: "shop"})
-	recovery := Recovery{Owner: ownership.Owner{Estate: "shop", Location: location.Location{ID: "here"}}, Session: s}
-	found := recovery.Find(t.Context(), evaluate(t, "resource aws_rds_cluster a {}"), &tfstate.State{}, live)
-	if found[0].ID != "" || !strings.Contains(found[0].Why, "-state-out") {
-		t.Errorf("recover: %+v", found)
+	if id, err := importID(t, s, live, "shop", "aws_rds_cluster.a"); id != "" || !strings.Contains(err.Error(), "-state-out") {
+		t.Errorf("recover: %q, %v", id, err)
 	}
 }

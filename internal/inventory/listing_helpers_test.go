@@ -13,6 +13,9 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 )
 
@@ -102,4 +105,20 @@ func declaredOnly(inState []StateResource) (out []StateResource) {
 func state(t *testing.T, pairs ...string) []StateResource {
 	t.Helper()
 	return FromState(canned.State(t, pairs...))
+}
+
+// importID returns what a recovery without providers finds in a listing for an address, or why it finds nothing.
+func importID(t *testing.T, s *awsclient.Session, live Listing, estate, address string) (string, error) {
+	t.Helper()
+	a, err := markers.Parse(address)
+	if err != nil {
+		t.Fatal(err)
+	}
+	home := arn.ARN{Partition: s.Partition, Region: s.Region, AccountID: s.Account}
+	resolver := &discovery.Resolver{Source: discovery.NewSnapshot(home, live.Tags, live.Unlisted), Estates: []string{estate}}
+	result := resolver.Resolve(t.Context(), discovery.Query{Type: a.Type, Address: a, Config: upstream.Object{}})
+	if result.Resource == nil {
+		return "", result.Reason
+	}
+	return result.Resource.ImportID, nil
 }

@@ -19,9 +19,6 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 )
 
@@ -150,9 +147,9 @@ func falseFindings(t *testing.T, resources []recordedResource) (out []string) {
 // wrongImports checks the ARNs of types with a known format, and the import IDs that recover finds for them.
 func wrongImports(t *testing.T, resources []recordedResource, listing tagsByARN, known []StateResource) (out []string) {
 	t.Helper()
-	source, want := "", values{}
+	want := values{}
 	for _, r := range resources {
-		typeName, name, _ := strings.Cut(r.address, ".")
+		typeName, _, _ := strings.Cut(r.address, ".")
 		a, err := arn.Parse(r.arn)
 		if err != nil || !imports.CanBe(typeName, r.arn) {
 			out = append(out, fmt.Sprintf("%s is rejected as an ARN of %s", r.arn, typeName))
@@ -162,16 +159,15 @@ func wrongImports(t *testing.T, resources []recordedResource, listing tagsByARN,
 		}
 		incomplete := func(f *awstypes.ARN) bool { return f.Match(a) != nil && f.Incomplete != "" }
 		if id, err := imports.Of(typeName, r.arn); err == nil {
-			source, want[r.address] = source+fmt.Sprintf("resource %q %q {}\n", typeName, name), id
+			want[r.address] = id
 		} else if !slices.ContainsFunc(awstypes.Of(typeName).ARNs, incomplete) {
 			out = append(out, err.Error())
 		}
 	}
 	s, live := listInOneRegion(t, listing, Scope{Estate: "shop", Known: known})
-	recovery := Recovery{Owner: ownership.Owner{Estate: "shop", Location: location.Location{ID: "here"}}, Session: s}
-	for _, i := range recovery.Find(t.Context(), evaluate(t, source), &tfstate.State{}, live) {
-		if i.ID != want[i.Address] {
-			out = append(out, fmt.Sprintf("recover imports %q instead of %q: %s", i.ID, want[i.Address], i.Why))
+	for _, address := range slices.Sorted(maps.Keys(want)) {
+		if id, err := importID(t, s, live, "shop", address); id != want[address] {
+			out = append(out, fmt.Sprintf("recover imports %q instead of %q: %v", id, want[address], err))
 		}
 	}
 	return out

@@ -13,9 +13,6 @@ import (
 	awsmiddleware "github.com/aws/aws-sdk-go-v2/aws/middleware"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 )
 
@@ -96,9 +93,8 @@ func TestRecoverImportsOnlyOriginals(t *testing.T) {
 		"aws_db_instance.main": "main", "aws_cloudformation_stack.app": "app", "aws_autoscaling_group.web": "web",
 		"aws_ecs_service.old": "", "aws_iam_role.new": "", "aws_iam_policy.new": "", "aws_route53_zone.hidden": "",
 	}
-	source, scope := "", Scope{Regions: []string{"eu-west-1"}, Estate: "prod"}
+	scope := Scope{Regions: []string{"eu-west-1"}, Estate: "prod"}
 	for address := range want {
-		source += "resource " + strings.Replace(address, ".", " ", 1) + " {}\n"
 		scope.Known = append(scope.Known, state(t, address, `"id":""`)...)
 	}
 	s, got := busyAccount(t), values{}
@@ -106,9 +102,8 @@ func TestRecoverImportsOnlyOriginals(t *testing.T) {
 	if types := slices.Collect(maps.Keys(live.Unlisted)); !slices.Equal(types, []string{"aws_route53_zone"}) {
 		t.Errorf("unlisted: %v", live.Unlisted)
 	}
-	r := Recovery{Owner: ownership.Owner{Estate: "prod", Location: location.Location{ID: "here"}}, Session: s}
-	for _, i := range r.Find(t.Context(), evaluate(t, source), &tfstate.State{}, live) {
-		got[i.Address] = i.ID
+	for address := range want {
+		got[address], _ = importID(t, s, live, "prod", address)
 	}
 	if !maps.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
