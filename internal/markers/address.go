@@ -11,7 +11,7 @@ import (
 	"unicode/utf8"
 )
 
-// IndexKind says how an instance is told from its siblings.
+// IndexKind is the type of an instance key.
 type IndexKind int
 
 // The kinds of index.
@@ -24,24 +24,24 @@ const (
 // Index is the instance key of a module or resource; the zero value is no index.
 type Index struct {
 	Kind   IndexKind
-	Number uint64 // of a CountIndex; at most 1<<63 - 1, as in the tools
-	Key    string // of a KeyIndex
+	Number uint64 // for CountIndex; at most 1<<63 - 1, as in Terraform
+	Key    string // for KeyIndex
 }
 
-// Step is one module of a path.
+// Step is one module call in a module path.
 type Step struct {
 	Name  string
 	Index Index
 }
 
-// Address is the address of one managed resource instance. Two are the same when their String is.
+// Address is the address of a managed resource instance. Two addresses are equal if their Strings are.
 type Address struct {
 	Module     []Step
 	Type, Name string
 	Index      Index
 }
 
-// IsZero reports whether there is no address at all.
+// IsZero reports whether the address is unset.
 func (a Address) IsZero() bool {
 	return len(a.Module) == 0 && a.Type == "" && a.Name == "" && a.Index == Index{}
 }
@@ -58,7 +58,7 @@ func (a Address) String() string {
 	return block
 }
 
-// ModulePath is the address of the module that the instance is in; empty in the root module.
+// ModulePath returns the address of the module instance that contains the resource, or "" for the root module.
 func (a Address) ModulePath() string {
 	steps := make([]string, len(a.Module))
 	for i, s := range a.Module {
@@ -72,7 +72,7 @@ var goToHCL = strings.NewReplacer(
 	"${", "$${", "%{", "%%{", `\\`, `\\`, `\x`, `\u00`, `\a`, `\u0007`, `\b`, `\u0008`, `\v`, `\u000b`, `\f`, `\u000c`,
 )
 
-// String returns the index in its brackets, or nothing where there is none.
+// String returns the index in brackets, or "" for NoIndex.
 func (i Index) String() string {
 	switch i.Kind {
 	case CountIndex:
@@ -83,7 +83,8 @@ func (i Index) String() string {
 	return ""
 }
 
-// Text is the index as a tag shows it before escaping, where a number and its decimal string are one; empty for none.
+// Text returns the index as it appears in a tag before escaping, or "" for NoIndex. A number and its decimal string give
+// the same text.
 func (i Index) Text() string {
 	if i.Kind == CountIndex {
 		return strconv.FormatUint(i.Number, 10)
@@ -91,12 +92,12 @@ func (i Index) Text() string {
 	return i.Key
 }
 
-// WithKey returns the address with a tofu_key as its last index: the canonical decimal of a non-negative
-// 64-bit number is a count index, anything else a for_each key. The error says why there can be none: an
-// empty or refused key, an index that the address has already, or a result too long for its tags.
+// WithKey returns the address with a tofu_key as its instance key. The canonical decimal of a non-negative 64-bit number
+// is a count index, and anything else is a for_each key. It fails if the key is empty or invalid, if the address already
+// has an instance key, or if the result does not fit in the tags.
 func (a Address) WithKey(key string) (Address, error) {
 	if a.Index.Kind != NoIndex {
-		return Address{}, fmt.Errorf("the address already ends in the index %s, so no key may be added; give the index in one place", a.Index)
+		return Address{}, fmt.Errorf("the address already ends in the index %s, so no key may be added; set the index only once", a.Index)
 	}
 	if number, ok := decimal(key); ok {
 		a.Index = Index{Kind: CountIndex, Number: number}
@@ -111,28 +112,28 @@ func (a Address) WithKey(key string) (Address, error) {
 	return a, nil
 }
 
-// Block returns the address of the whole block: the same without the last index.
+// Block returns the address of the resource block, without the instance key.
 func (a Address) Block() Address {
 	a.Index = Index{}
 	return a
 }
 
-// Slotted reports whether the instance may be a count member, which alone has a slot. An index of the module does not
-// count, and an index above the highest slot is a for_each key that looks like one, such as an account id.
+// Slotted reports whether the instance may belong to a block with count. Only such an instance has a slot. Module indexes
+// do not matter, and an index above MaxSlot is a numeric for_each key, such as an account ID.
 func (a Address) Slotted() bool { return a.Index.Kind == CountIndex && a.Index.Number <= MaxSlot }
 
-// Escaped returns the address as a tag value, before it is cut into parts.
+// Escaped returns the address as a tag value, before it is split into parts.
 func (a Address) Escaped() string { return Escape(a.String()) }
 
-// SameAddress reports whether two addresses are equal, aws_T and estate_T being one type.
+// SameAddress reports whether two addresses are equal, treating aws_T and estate_T as one type.
 func SameAddress(a, b Address) bool {
 	return sameType(a.Type, b.Type) && a.Name == b.Name && a.Index == b.Index && slices.Equal(a.Module, b.Module)
 }
 
-// The prefixes that count as one: ours, and that of the provider which estates move over from.
+// The type prefixes of this provider and of hashicorp/aws. They are equivalent, so that an estate can migrate.
 const (
-	ourPrefix   = "estate_"
-	otherPrefix = "aws_"
+	estatePrefix = "estate_"
+	awsPrefix    = "aws_"
 )
 
 // sameType reports whether two types are equal or differ only as aws_T and estate_T.
@@ -142,31 +143,30 @@ func sameType(a, b string) bool {
 
 // swapPrefix returns estate_T for aws_T and the reverse, and any other type as it is.
 func swapPrefix(typ string) string {
-	if t, ok := strings.CutPrefix(typ, ourPrefix); ok && t != "" {
-		return otherPrefix + t
+	if t, ok := strings.CutPrefix(typ, estatePrefix); ok && t != "" {
+		return awsPrefix + t
 	}
-	if t, ok := strings.CutPrefix(typ, otherPrefix); ok && t != "" {
-		return ourPrefix + t
+	if t, ok := strings.CutPrefix(typ, awsPrefix); ok && t != "" {
+		return estatePrefix + t
 	}
 	return typ
 }
 
-// refusedInKeys are printing characters that a for_each key must not hold: quoting would have to escape them,
-// or they are the brackets that end a key.
-const refusedInKeys = `"\$%[]`
+// invalidKeyChars are the printable characters that a for_each key must not contain: those that quoting would have to
+// escape, and the brackets that delimit a key.
+const invalidKeyChars = `"\$%[]`
 
-// CheckKey returns why a string cannot be a for_each key, or nil: it is empty, is not UTF-8, or holds a
-// character that does not print or is one of " \ $ % [ ].
+// CheckKey validates a for_each key. A key must be non-empty, valid UTF-8 and printable, and contain none of " \ $ % [ ].
 func CheckKey(key string) error {
 	if key == "" {
-		return errors.New("the key is empty; leave it out where the block has neither count nor for_each")
+		return errors.New("the key is empty; omit it if the block has neither count nor for_each")
 	}
 	if !utf8.ValidString(key) {
 		return fmt.Errorf("the key %q is not valid UTF-8", key)
 	}
 	for _, r := range key {
 		switch {
-		case strings.ContainsRune(refusedInKeys, r):
+		case strings.ContainsRune(invalidKeyChars, r):
 			return fmt.Errorf("the key %q contains %q (%U), which a tag cannot store; choose another key", key, r, r)
 		case !unicode.IsPrint(r):
 			return fmt.Errorf("the key %q contains %U, which is not printable; choose another key", key, r)
@@ -175,17 +175,18 @@ func CheckKey(key string) error {
 	return nil
 }
 
-var estateForm = regexp.MustCompile(`^[a-z][a-z0-9-]{0,127}$`)
+var estatePattern = regexp.MustCompile(`^[a-z][a-z0-9-]{0,127}$`)
 
-// CheckEstate returns why a string cannot be an estate's name, or nil.
+// CheckEstate validates the name of an estate.
 func CheckEstate(name string) error {
-	if !estateForm.MatchString(name) {
-		return fmt.Errorf("the estate's name is %q; it has to be a lower-case letter, then lower-case letters, digits and hyphens, at most 128 characters", name)
+	if !estatePattern.MatchString(name) {
+		return fmt.Errorf("the estate's name is %q; it must start with a lower-case letter, "+
+			"contain only lower-case letters, digits and hyphens, and have at most 128 characters", name)
 	}
 	return nil
 }
 
-// decimal reads the canonical decimal of a non-negative number that fits the tools' signed 64 bits.
+// decimal parses the canonical decimal of a non-negative number that fits in Terraform's signed 64 bits.
 func decimal(s string) (uint64, bool) {
 	n, err := strconv.ParseUint(s, 10, 63)
 	return n, err == nil && strconv.FormatUint(n, 10) == s

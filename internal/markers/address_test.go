@@ -38,14 +38,14 @@ func TestParse(t *testing.T) {
 	}
 }
 
-// What is refused says how to write it. A marker that names another object than its author meant is worse than an error.
-func TestParseRefuses(t *testing.T) {
+// An invalid address is an error that says how to fix it. Guessing could tag a resource with an unintended address.
+func TestParseErrors(t *testing.T) {
 	for text, want := range map[string]string{
 		"": "address is empty", " estate_vpc.main": "a space", "estate_vpc": "ends too early", "estate_vpc.": "ends with a dot", "estate_vpc..main": "cannot be read",
 		"9vpc.main": "cannot be read", "estate_vpc.größe": "ASCII letters", "estate_vpc main": "cannot be read", "${var.module}estate_vpc.x": "a template belongs in the configuration",
 		"data.estate_vpc.main": "data addresses are not managed", "module.x.ephemeral.aws_x.main": "ephemeral addresses are not managed",
 		"module": "ends too early", "module[0].x.y": "without an attribute", "module.x": "ends in a module", "resource.estate_vpc.main": `leave out the leading "resource."`,
-		"estate_vpc.main.id": "without an attribute", "estate_vpc.main:a": "how a tag spells an index", "estate_vpc[0].main": "no resource type",
+		"estate_vpc.main.id": "without an attribute", "estate_vpc.main:a": "how a tag spells an index", "estate_vpc[0].main": "not a resource type",
 		"estate_vpc.main[0][1]": "one at most", "estate_vpc.main[]": "an index is a number or a key", "estate_vpc.main[a]": "an index is a number or a key",
 		"estate_vpc.main[-1]": "an index is a number or a key", "estate_vpc.main[01]": "leading zero", "estate_vpc.x[9223372036854775808]": "too large a number",
 		`estate_vpc.main["a]`: "an index is a number or a key", `estate_vpc.main[""]`: "key is empty", `estate_vpc.main["a\\b"]`: "a tag cannot store",
@@ -67,7 +67,7 @@ func TestWithKey(t *testing.T) {
 		{"0", "[0]", true},
 		{"12", "[12]", true},
 		{"4294967295", "[4294967295]", true},
-		{"111122223333", "[111122223333]", false}, // an account id: above the highest slot, so no count made it
+		{"111122223333", "[111122223333]", false}, // an account ID: above MaxSlot, so not a count index
 		{"9223372036854775807", "[9223372036854775807]", false},
 		{"9223372036854775808", `["9223372036854775808"]`, false},
 		{"00", `["00"]`, false},

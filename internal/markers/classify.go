@@ -5,51 +5,51 @@ import (
 	"slices"
 )
 
-// Query is what a reader asks of an object's tags.
+// Query describes the resource instance that tags are compared with.
 type Query struct {
-	Estates  []string // ours, then the previous ones
-	Address  Address  // the one asked for; zero where every instance of the type is
-	Type     string   // the full name of the type, as estate_vpc; empty admits every type
-	FoldCase bool     // whether the service folds the case of keys
+	Estates  []string // the current estate, then the previous ones
+	Address  Address  // the wanted instance; zero when listing all instances of the type
+	Type     string   // the full type name, such as estate_vpc; empty accepts every type
+	FoldCase bool     // whether the service ignores the case of keys
 }
 
-// Kind is what a set of tags means to one who asks.
+// Kind is the owner of a resource, relative to a Query.
 type Kind int
 
-// The meanings of a set of tags.
+// The kinds of owner.
 const (
-	Untagged     Kind = iota // nobody's: never changed, never deleted, reported
-	OtherEstate              // another estate's; its address is not looked at
-	Malformed                // an error by name: never guessed at, never treated as nobody's
-	OtherAddress             // our estate's, but another instance's
-	Ours                     // the one asked for
+	Untagged     Kind = iota // no owner: reported, but never changed or deleted
+	OtherEstate              // another estate; the address is ignored
+	Malformed                // reported as an error; the owner is never guessed, nor assumed to be absent
+	OtherAddress             // another instance in our estate
+	Ours                     // the wanted instance
 )
 
-// Classification is the meaning of a set of tags, and why.
+// Classification is the result of comparing tags with a Query.
 type Classification struct {
 	Kind     Kind
 	Observed Observed
-	Older    bool // an older escaping, the other prefix or a previous estate: rewritten at the next apply
-	// OtherPrefix says that the address names aws_T where estate_T was asked for, or the reverse.
+	Older    bool // the tags use an older escaping, the other prefix or a previous estate; the next apply rewrites them
+	// OtherPrefix is set if the tagged address has aws_T where the query has estate_T, or the reverse.
 	OtherPrefix bool
-	Why         string // a clause for a message; empty when there is nothing to say
+	Why         string // the reason, as a clause for a diagnostic; empty for an exact match
 }
 
-// Classify says what the tags of an object mean. There is one order of judging for every kind of type,
-// where the reference has two.
+// Classify determines the owner of a resource from its tags. It applies the same checks in the same order to all resource
+// types. The reference implementation has two orders.
 func Classify(tags map[string]string, q Query) Classification {
 	return q.classify(Observe(tags, q.FoldCase), q.Address.String())
 }
 
-// classify judges in this order: nobody's, malformed beyond reading, another estate's, no address, ours by
-// any of the addresses asked for, malformed in itself or by its type, another instance's.
+// classify checks, in this order: no estate, an unreadable estate, another estate, no address, a match with one of
+// addresses, a malformed address or one of the wrong type. Anything else belongs to another instance.
 func (q Query) classify(o Observed, addresses ...string) Classification {
 	c := Classification{Observed: o}
 	switch {
 	case o.Status == StatusUntagged:
 		c.Why = "it has no tofu-estate tag"
 		return c
-	case o.Estate == "": // the estate's own key is there twice
+	case o.Estate == "": // a key appears in two spellings
 		c.Kind, c.Why = Malformed, o.Problem
 		return c
 	case !slices.Contains(q.Estates, o.Estate):
@@ -69,7 +69,7 @@ func (q Query) classify(o Observed, addresses ...string) Classification {
 	switch {
 	case o.Status == StatusMalformed:
 		c.Kind, c.Why = Malformed, o.Problem
-	case !q.admits(valueType(o.Value)):
+	case !q.acceptsType(valueType(o.Value)):
 		c.Kind, c.Why = Malformed, fmt.Sprintf("its address %q names the type %s, and it is of the type %s", o.Value, valueType(o.Value), q.Type)
 	default:
 		shown := o.Value
@@ -81,15 +81,15 @@ func (q Query) classify(o Observed, addresses ...string) Classification {
 	return c
 }
 
-// admits tells whether an object of the type may carry an address of typ.
-func (q Query) admits(typ string) bool {
+// acceptsType reports whether a resource of the queried type may be tagged with an address of the type typ.
+func (q Query) acceptsType(typ string) bool {
 	return q.Type == "" || sameType(q.Type, typ)
 }
 
-// outdated says whether a marker that matches is to be rewritten all the same.
-func outdated(m Match, estate, ours string) (bool, string) {
+// outdated reports whether matching tags need to be rewritten, and why.
+func outdated(m Match, estate, current string) (bool, string) {
 	switch {
-	case estate != ours:
+	case estate != current:
 		return true, fmt.Sprintf("it is tagged with the previous estate %q", estate)
 	case m == Older:
 		return true, "its address is in an older escaping"

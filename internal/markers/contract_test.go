@@ -12,7 +12,7 @@ import (
 	"unicode/utf8"
 )
 
-// vector is an input of the reference implementation of the contract, with what it makes of it, by the names of the fields.
+// vector is an input of the reference implementation and its results, by field name.
 type vector map[string]any
 
 func (v vector) text(field string) string { return fmt.Sprint(v[field]) }
@@ -25,9 +25,9 @@ func (v vector) tags() map[string]string {
 	return tags
 }
 
-// agree compares the fields of our answers to a group of vectors. stricter are the fields in which we differ on purpose, by input: each has
-// to differ really.
-func agree(t *testing.T, group, input string, stricter map[string][]string, ours func(vector) vector) {
+// checkVectors compares our results with a group of vectors. stricter lists, by input, the fields in which we differ on
+// purpose. Each of them must actually differ.
+func checkVectors(t *testing.T, group, input string, stricter map[string][]string, ours func(vector) vector) {
 	t.Helper()
 	data, err := os.ReadFile("testdata/markers.json")
 	if err != nil {
@@ -40,22 +40,22 @@ func agree(t *testing.T, group, input string, stricter map[string][]string, ours
 	}
 	met := 0
 	for _, v := range vectors {
-		text, err := json.Marshal(ours(v)) // numbers and lists as the vectors have them
+		text, err := json.Marshal(ours(v)) // so that numbers and lists have the types that the vectors have
 		if err != nil {
 			t.Fatal(err)
 		}
-		var answer vector
-		if err := json.Unmarshal(text, &answer); err != nil {
+		var result vector
+		if err := json.Unmarshal(text, &result); err != nil {
 			t.Fatal(err)
 		}
-		for field, got := range answer {
+		for field, got := range result {
 			same := reflect.DeepEqual(got, v[field]) || got == false && v[field] == nil
 			differs := slices.Contains(stricter[v.text(input)], field)
 			if differs {
 				met++
 			}
 			if same == differs {
-				t.Errorf("%s %.80q: %s is %.80v, and the reference says %.80v", group, v[input], field, got, v[field])
+				t.Errorf("%s %.80q: %s is %.80v, and the reference has %.80v", group, v[input], field, got, v[field])
 			}
 		}
 	}
@@ -67,9 +67,10 @@ func agree(t *testing.T, group, input string, stricter map[string][]string, ours
 	}
 }
 
+// ks returns a key of n characters.
 func ks(n int) string { return strings.Repeat("k", n) }
 
-// unescaped is Unescape with the vectors' null.
+// unescaped is Unescape with nil for a failure, as in the vectors.
 func unescaped(value string) any {
 	if text, ok := Unescape(value); ok {
 		return text
@@ -78,36 +79,36 @@ func unescaped(value string) any {
 }
 
 func TestEscapeVectors(t *testing.T) {
-	// What does not fit is refused, where the reference cuts at four tags.
+	// We reject an address that does not fit. The reference truncates it to four tags.
 	cut := map[string][]string{
 		`aws_subnet.this["` + ks(1009) + `"]`:                  {"tags_needed"},
 		`aws_subnet.this["` + strings.Repeat("日", 1009) + `"]`: {"tags_needed"},
 	}
-	agree(t, "escape", "address", cut, func(v vector) vector {
+	checkVectors(t, "escape", "address", cut, func(v vector) vector {
 		address := v.text("address")
 		tag := Escape(address)
 		parts, _ := Split(tag)
 		chars := utf8.RuneCountInString(tag)
-		answer := vector{
+		result := vector{
 			"tag": tag, "chars": chars, "fits": chars <= MaxAddress, "tags_needed": len(parts), "valid_marker": WellFormed(tag),
 			"unescapes_to": unescaped(tag), "roundtrip": unescaped(tag) == address,
 		}
 		if v["legacy_tag"] != nil {
-			answer["legacy_tag"] = escapeOldest(address)
+			result["legacy_tag"] = escapeOldest(address)
 		}
-		return answer
+		return result
 	})
 }
 
 func TestUnescapeVectors(t *testing.T) {
-	agree(t, "unescape", "tag", nil, func(v vector) vector {
+	checkVectors(t, "unescape", "tag", nil, func(v vector) vector {
 		tag := v.text("tag")
 		return vector{"address": unescaped(tag), "canonical": Canonical(tag), "escape_of_tag_itself": Escape(tag), "valid_marker": WellFormed(tag)}
 	})
 }
 
 func TestKeyVectors(t *testing.T) {
-	answer := func(v vector) vector {
+	result := func(v vector) vector {
 		key := v["key"].(string)
 		var b strings.Builder
 		escapeKey(&b, key)
@@ -119,9 +120,9 @@ func TestKeyVectors(t *testing.T) {
 		}
 		return out
 	}
-	agree(t, "for_each_key_ascii", "key", nil, answer)
-	agree(t, "for_each_key", "key", nil, func(v vector) vector {
-		out := answer(v)
+	checkVectors(t, "for_each_key_ascii", "key", nil, result)
+	checkVectors(t, "for_each_key", "key", nil, func(v vector) vector {
+		out := result(v)
 		if out["valid"] == false {
 			return out
 		}
@@ -136,8 +137,8 @@ func TestKeyVectors(t *testing.T) {
 }
 
 func TestEstateAndSlotVectors(t *testing.T) {
-	agree(t, "estate", "name", nil, func(v vector) vector { return vector{"valid": CheckEstate(v["name"].(string)) == nil} })
-	agree(t, "slot", "value", nil, func(v vector) vector {
+	checkVectors(t, "estate", "name", nil, func(v vector) vector { return vector{"valid": CheckEstate(v["name"].(string)) == nil} })
+	checkVectors(t, "slot", "value", nil, func(v vector) vector {
 		n, err := ParseSlot(v["value"].(string))
 		if err != nil {
 			return vector{"valid": false}
@@ -147,12 +148,12 @@ func TestEstateAndSlotVectors(t *testing.T) {
 }
 
 func TestContinuationVectors(t *testing.T) {
-	// What does not fit is refused, where the reference writes what the four tags hold.
+	// We reject an address that does not fit. The reference writes as much as four tags can store.
 	cut := map[string][]string{}
 	for _, key := range []string{ks(1009), ks(1284), strings.Repeat("(", 146)} {
 		cut[`aws_subnet.this["`+key+`"]`] = []string{"tags", "chunk_chars", "chunk_bytes"}
 	}
-	agree(t, "continuation", "address", cut, func(v vector) vector {
+	checkVectors(t, "continuation", "address", cut, func(v vector) vector {
 		address := v.text("address")
 		value := Escape(address)
 		parts, _ := Split(value)
@@ -172,12 +173,12 @@ func TestContinuationVectors(t *testing.T) {
 }
 
 func TestMalformedVectors(t *testing.T) {
-	// A part that another follows is full.
+	// We require every part but the last to be full.
 	short := map[string][]string{
 		"short primary with -2 still concatenates": {"gathered", "normalized", "addressable", "malformed", "chain_corrupt"},
 		"-2 empty, -3 set":                         {"gathered", "normalized", "addressable", "malformed", "chain_corrupt"},
 	}
-	agree(t, "malformed", "why", short, func(v vector) vector {
+	checkVectors(t, "malformed", "why", short, func(v vector) vector {
 		gathered, err := collect(v.tags(), false).join()
 		o := Observe(v.tags(), false)
 		if (o.Status == StatusMalformed) != (o.Problem != "") {
@@ -191,7 +192,7 @@ func TestMalformedVectors(t *testing.T) {
 }
 
 func TestMatchVectors(t *testing.T) {
-	agree(t, "legacy_match", "observed", nil, func(v vector) vector {
+	checkVectors(t, "legacy_match", "observed", nil, func(v vector) vector {
 		m := Matches(v.text("observed"), v.text("declared"))
 		return vector{"matches": m == Current || m == Older && v["note"] != "current escaping"}
 	})
@@ -204,13 +205,14 @@ func TestClassifyVectors(t *testing.T) {
 	identity := map[Kind]string{
 		Untagged: "unowned_adoptable", OtherEstate: "unowned_in_the_way", Malformed: "unowned_malformed", OtherAddress: "unowned_wrong_address", Ours: "owned",
 	}
-	// An object that is read by its name is judged like one of a listing: without a whole address of its type it is adopted by nobody.
+	// A resource that is read by name is classified like a listed one: it is adopted only with a complete address of its
+	// type.
 	stricter := map[string][]string{
 		"map[tofu-address: tofu-estate:prod]": {"identity_path_verdict"}, "map[tofu-address:module.net.aws_vpc tofu-estate:prod]": {"identity_path_verdict"},
 	}
-	agree(t, "classify", "tags", stricter, func(v vector) vector {
+	checkVectors(t, "classify", "tags", stricter, func(v vector) vector {
 		a, err := Parse(v["declared"].([]any)[0].(string))
-		if err != nil { // of a name outside ASCII, which is never asked for
+		if err != nil { // a name that is not ASCII, which is never queried
 			return nil
 		}
 		kind := Classify(v.tags(), Query{Estates: []string{v.text("estate")}, Address: a, Type: v.text("live_type")}).Kind

@@ -10,13 +10,13 @@ import (
 	"unicode/utf8"
 )
 
-// Escape turns the text of an address into a tag value. It is a function on text and checks nothing; a text
-// without "[" comes back as it is, so that escaping twice changes nothing.
+// Escape turns the text of an address into a tag value, without validating it. A text without "[" is returned unchanged,
+// so Escape is idempotent.
 func Escape(text string) string { return escape(text, escapeKey) }
 
-// escape rewrites each quoted key, which is what stands between [" and the next "], and the brackets and
-// quotes around it. Quotes in a row before the closing bracket are part of it, as in the reference; only a
-// key that is refused could end in one.
+// escape rewrites each quoted key, which is the text between [" and the next "], and the brackets and quotes around it. As
+// in the reference implementation, all quotes directly before the closing bracket are dropped. Only an invalid key can end
+// in a quote.
 func escape(text string, key func(*strings.Builder, string)) string {
 	if !strings.Contains(text, "[") {
 		return text
@@ -43,8 +43,8 @@ func escape(text string, key func(*strings.Builder, string)) string {
 	return b.String()
 }
 
-// escapeKey writes a key with today's escaping. The contract states two passes; one does, as no pass
-// makes a character that the other changes.
+// escapeKey writes a key in the current escaping. The specification describes two passes. One is enough, because neither
+// pass produces a character that the other changes.
 func escapeKey(b *strings.Builder, key string) {
 	for _, r := range key {
 		switch {
@@ -56,7 +56,7 @@ func escapeKey(b *strings.Builder, key string) {
 			b.WriteString("@d")
 		case r == ':':
 			b.WriteString("@c")
-		case inTag(r):
+		case validInTag(r):
 			b.WriteRune(r)
 		default:
 			fmt.Fprintf(b, "+%06X", r)
@@ -64,18 +64,19 @@ func escapeKey(b *strings.Builder, key string) {
 	}
 }
 
-func inTag(r rune) bool {
+// validInTag reports whether AWS allows a character in a tag value.
+func validInTag(r rune) bool {
 	return unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune(" +-=._:/@", r)
 }
 
-// A replacer is costly to build.
+// The replacers are shared, because building one is expensive.
 var (
 	olderKey     = strings.NewReplacer("@", "@@", ".", "@d", ":", "@c", "[", ":", "]", "", `"`, "")
 	oldestText   = strings.NewReplacer("[", ":", "]", "", `"`, "")
 	unescapedKey = strings.NewReplacer("@@", "@", "@d", ".", "@c", ":")
 )
 
-// escapeOlder is the escaping before today's, which knew @@, @d and @c only.
+// escapeOlder is the previous escaping, which had only @@, @d and @c.
 func escapeOlder(text string) string {
 	return escape(text, func(b *strings.Builder, key string) {
 		_, _ = olderKey.WriteString(b, key)
@@ -87,17 +88,18 @@ func escapeOldest(text string) string {
 	return oldestText.Replace(text)
 }
 
-// shape is that of an escaped address: two or more segments joined by dots, each a name with an optional ":" and key.
-var shape = regexp.MustCompile(`^` + identifier + `(?::[^.:]+)?(?:\.` + identifier + `(?::[^.:]+)?)+$`)
+// escapedPattern matches an escaped address: two or more segments joined by dots, each a name with an optional ":" and
+// key.
+var escapedPattern = regexp.MustCompile(`^` + identifier + `(?::[^.:]+)?(?:\.` + identifier + `(?::[^.:]+)?)+$`)
 
-// WellFormed reports whether a value has the shape of an escaped address, and its length. It says nothing about
-// the sense of the segments.
+// WellFormed reports whether a value has the syntax of an escaped address, and is within the length limit. It does not
+// check that the segments form a resource address.
 func WellFormed(value string) bool {
-	return utf8.RuneCountInString(value) <= MaxAddress && shape.MatchString(value)
+	return utf8.RuneCountInString(value) <= MaxAddress && escapedPattern.MatchString(value)
 }
 
-// valueType returns the type that a well-formed value names: the first segment after the leading pairs of
-// "module" and a name, while two segments remain.
+// valueType returns the resource type in a well-formed value. It skips leading pairs of "module" and a name as long as two
+// segments remain.
 func valueType(value string) string {
 	segments := strings.Split(value, ".")
 	for len(segments) >= 4 && segments[0] == "module" {
@@ -106,16 +108,16 @@ func valueType(value string) string {
 	return segments[0]
 }
 
-// Decode reads an escaped address, for lists and messages; to decide whether an object belongs to a known
-// address, use Matches. It is false for a value that is not well-formed or has no address's shape. The type
-// is taken as it stands and keys are not checked, so that the result need not be one that Parse accepts.
+// Decode parses an escaped address, for lists and diagnostics. To decide whether a resource belongs to a known address,
+// use Matches. Decode returns false if the value is not well-formed or not a resource address. It validates neither the
+// type nor the keys, so Parse may reject the result.
 func Decode(value string) (Address, bool) {
 	if !WellFormed(value) {
 		return Address{}, false
 	}
 	segments := strings.Split(value, ".")
 	last := len(segments) - 1
-	if last%2 == 0 { // before the type there are pairs
+	if last%2 == 0 { // modules come in pairs of segments, as do type and name
 		return Address{}, false
 	}
 	a := Address{Type: segments[last-1]}
@@ -137,7 +139,7 @@ func Unescape(value string) (text string, ok bool) {
 	return a.String(), ok
 }
 
-// Canonical reports whether a value is today's escaping of the address that it decodes to.
+// Canonical reports whether a value is the current escaping of the address that it decodes to.
 func Canonical(value string) bool {
 	text, ok := Unescape(value)
 	return ok && Escape(text) == value
@@ -148,7 +150,7 @@ func decodeSegment(segment string) (string, Index) {
 	if !indexed {
 		return name, Index{}
 	}
-	key := inHex.ReplaceAllStringFunc(unescapedKey.Replace(escaped), func(s string) string {
+	key := plusEscape.ReplaceAllStringFunc(unescapedKey.Replace(escaped), func(s string) string {
 		code, err := strconv.ParseInt(s[1:], 16, 32)
 		if err != nil {
 			return "+" // it was doubled
@@ -161,5 +163,6 @@ func decodeSegment(segment string) (string, Index) {
 	return name, Index{Kind: KeyIndex, Key: key}
 }
 
-// inHex is a plus sign, or any other character, as the key of a tag has it. Another "+" stands for itself, as does an "@".
-var inHex = regexp.MustCompile(`\+(?:\+|[0-9A-Fa-f]{6})`)
+// plusEscape matches an escaped plus sign, or a character escaped in hexadecimal. Any other "+" is literal, like an "@"
+// that starts no escape.
+var plusEscape = regexp.MustCompile(`\+(?:\+|[0-9A-Fa-f]{6})`)

@@ -2,105 +2,109 @@ package markers
 
 import "fmt"
 
-// Expectation is what a state entry believes about its object.
+// Expectation is what the state records about the ownership tags of a resource instance.
 type Expectation struct {
-	Estate  string  `json:"estate"`  // for messages; what counts as ours are the estates that Judge is given
-	Address string  `json:"address"` // the resolved text. Empty: not to be trusted, so that only the planned address counts
+	Estate  string  `json:"estate"`  // for diagnostics only; Query.Estates determines which estates are ours
+	Address string  `json:"address"` // the resolved address; empty if it cannot be trusted, so that only the planned one counts
 	Slot    *uint32 `json:"slot,omitempty"`
-	Binding string  `json:"binding,omitempty"` // empty: never bound, as after an import
-	// Unwritten says that the binding was chosen and perhaps never written: the create was cut off before the tags.
+	Binding string  `json:"binding,omitempty"` // empty if the instance was never bound, as after an import
+	// Unwritten is set if the binding may never have been written, because the create was interrupted before tagging.
 	Unwritten bool `json:"unwritten,omitempty"`
-	// Seen is the binding that an entry without one of its own saw on the object when it was moved in.
+	// Seen is the binding that the resource had when it was moved to an instance that has no binding of its own.
 	Seen string `json:"seen,omitempty"`
 }
 
-// Verdict says what an object is to the state entry that names it.
+// Verdict is the relation between a remote object and the resource instance that refers to it.
 type Verdict int
 
-// The verdicts, each a row of the table below. Ours means: our estate or a previous one, and the address that
-// is expected or planned.
+// The verdicts. "Ours" means that the resource is tagged with our estate or a previous one, and with the expected or the
+// planned address.
 const (
-	NoVerdict        Verdict = iota // the zero value, which Judge never returns; nothing may be done on it
+	NoVerdict        Verdict = iota // never returned by Evaluate; rejects every operation
 	OursBound                       // ours, with our binding
-	OursUnbound                     // ours, no binding on it
-	Rebound                         // ours by address, but another state entry holds it
-	OursUnexpected                  // ours, a binding on it, and we have none
-	OursSeen                        // ours, and with the binding that it had when the entry was moved in
-	MovedBound                      // our estate and our binding, a third address
+	OursUnbound                     // ours, without a binding
+	Rebound                         // ours, but bound by another state or instance
+	OursUnexpected                  // ours, with a binding, while the state has none
+	OursSeen                        // ours, with the binding that it had when it was moved to this instance
+	MovedBound                      // our estate and our binding, but neither the expected nor the planned address
 	OtherInstance                   // our estate, another address, not our binding
-	OfOtherEstate                   // another estate's
-	TagsRemovedBound                // estate tag gone or marker malformed, with our binding
-	MalformedTags                   // malformed otherwise
-	TagsRemoved                     // unmarked, and we have bound it once
-	NeverTagged                     // unmarked, and we have never bound it
+	OfOtherEstate                   // owned by another estate
+	TagsRemovedBound                // no estate tag or malformed tags, but our binding
+	MalformedTags                   // malformed tags, without our binding
+	TagsRemoved                     // untagged, although we bound it earlier
+	NeverTagged                     // untagged, and never bound by us
 )
 
-// Action is what an operation does about a verdict.
+// Action is what an operation does for a verdict.
 type Action int
 
-// The actions. The zero value refuses.
+// The actions. The zero value rejects.
 const (
-	Reject           Action = iota // an error; the object and the state stay
-	Proceed                        // do it
-	ProceedAndRebind               // do it, and write a fresh binding
-	ProceedAndRetag                // do it, and write the whole marker: our binding, or a fresh one where we have none
-	Forget                         // drop it from state with one line that says that it was not destroyed
-	Clean                          // nothing to say
-	Warn                           // keep the state, and warn; no update is planned for this alone
-	ShowDrift                      // show what is observed
-	ShowNull                       // show no marker
-	ShowUnconfirmed                // show what is observed, and believe none of it: the next update binds
-	Allow                          // import; the plan shows the take-over
-	Fail                           // an error of the import
+	Reject           Action = iota // fail, and change neither the resource nor the state
+	Proceed                        // update or delete the resource
+	ProceedAndRebind               // update, and write a new binding
+	ProceedAndRetag                // update, and write all ownership tags, with our binding or else a new one
+	Forget                         // remove the instance from the state, and report that the resource was not destroyed
+	Clean                          // read, with nothing to report
+	Warn                           // keep the state and warn, without planning an update for this alone
+	ShowDrift                      // report the observed tags
+	ShowNull                       // report no ownership tags
+	ShowUnconfirmed                // report the observed tags without trusting them; the next update binds the resource
+	Allow                          // import; the plan shows the adoption
+	Fail                           // fail the import
 )
 
-// row is what the four operations do about one verdict.
-type row struct{ read, update, remove, imported Action }
+// actions are what the four operations do for one verdict.
+type actions struct{ read, update, remove, imported Action }
 
-// rows is the table of verdicts. An import has no expectation, so the rows that need one cannot be met there, and fail.
-var rows = map[Verdict]row{
+// actionsByVerdict is the ownership policy. An import has no Expectation, so verdicts that need one cannot occur there,
+// and fail it.
+var actionsByVerdict = map[Verdict]actions{
 	// The normal case.
 	OursBound: {read: Clean, update: Proceed, remove: Proceed, imported: Allow},
-	// Written by a tool that knows no bindings; only a different binding would mean that it was re-bound.
+	// Tagged by a tool that does not write bindings. Only a different binding would show another owner.
 	OursUnbound: {read: Warn, update: ProceedAndRebind, remove: Proceed, imported: Allow},
-	// Another entry adopted it: that one manages it now, so ours lets go of it without touching it.
+	// Another instance has adopted the resource and manages it now, so ours forgets it without changing it.
 	Rebound: {read: Warn, update: Reject, remove: Forget, imported: Allow},
-	// Imported or moved in: the update takes over openly, and fences off any other state that holds it.
-	// A delete does not: the binding may be that of another entry, of the very same run under create_before_destroy.
+	// Imported or moved. The update adopts the resource visibly, which locks out any other state that has it. A delete
+	// does not: the binding may be another instance's, even one of the same run under create_before_destroy.
 	OursUnexpected: {read: ShowUnconfirmed, update: ProceedAndRebind, remove: Forget, imported: Allow},
-	// Nobody has bound it since it was moved in.
+	// Nothing has bound the resource since it was moved.
 	OursSeen: {read: ShowUnconfirmed, update: ProceedAndRebind, remove: Proceed, imported: Fail},
-	// Somebody edited the address. It is ours still, but a delete waits until that is repaired.
+	// The address tag was edited. The resource is still ours, but the tag must be repaired before a delete.
 	MovedBound: {read: ShowDrift, update: ProceedAndRetag, remove: Reject, imported: Fail},
-	// Another instance's object. An import may name it; the plan after it refuses.
+	// Another instance manages the resource. It can be imported, but the following plan fails.
 	OtherInstance: {read: ShowDrift, update: Reject, remove: Reject, imported: Allow},
-	// Another estate's object is never touched, whatever its binding.
+	// A resource of another estate is never changed, whatever its binding.
 	OfOtherEstate: {read: ShowDrift, update: Reject, remove: Reject, imported: Fail},
-	// The binding proves that it was ours when the marker was damaged.
+	// The binding proves that the resource was ours when the tags were damaged.
 	TagsRemovedBound: {read: ShowDrift, update: ProceedAndRetag, remove: Reject, imported: Fail},
-	// Nothing proves whose it is.
+	// Nothing proves who owns the resource.
 	MalformedTags: {read: ShowDrift, update: Reject, remove: Reject, imported: Fail},
-	// Stripped or released. The plan shows the marker write; a delete wants that apply first.
+	// The tags were removed, or the resource was released. The plan shows the retagging, which must be applied before a
+	// delete.
 	TagsRemoved: {read: ShowDrift, update: ProceedAndRetag, remove: Reject, imported: Fail},
-	// Imported or moved in, and not marked yet.
+	// Imported or moved, and not tagged yet.
 	NeverTagged: {read: ShowNull, update: ProceedAndRetag, remove: Proceed, imported: Allow},
 }
 
 // OnRead returns what a Read does.
-func (v Verdict) OnRead() Action { return rows[v].read }
+func (v Verdict) OnRead() Action { return actionsByVerdict[v].read }
 
 // OnUpdate returns what an Update does.
-func (v Verdict) OnUpdate() Action { return rows[v].update }
+func (v Verdict) OnUpdate() Action { return actionsByVerdict[v].update }
 
 // OnDelete returns what a Delete does.
-func (v Verdict) OnDelete() Action { return rows[v].remove }
+func (v Verdict) OnDelete() Action { return actionsByVerdict[v].remove }
 
 // OnImport returns what an import does.
-func (v Verdict) OnImport() Action { return rows[v].imported }
+func (v Verdict) OnImport() Action { return actionsByVerdict[v].imported }
 
-// Evaluate says what an object is to the state entry that expects e. Both the expected address and the planned one, which is
-// what the question asks for, count as ours; either may be missing. A caller whose expected address comes from a refreshed
-// state, and who has no binding to show that it is not hearsay, leaves e.Address empty.
+// Evaluate compares the tags of a resource with what the state expects. Both the expected address and the planned one,
+// q.Address, count as ours, and either may be missing.
+//
+// The caller leaves e.Address empty if it comes from a refreshed state and no binding confirms it, because it may then be
+// a mere copy of the tags.
 func Evaluate(e Expectation, q Query, tags map[string]string) (Verdict, Classification) {
 	c := q.classify(Observe(tags, q.FoldCase), q.Address.String(), e.Address)
 	found := c.Observed.Binding
@@ -136,7 +140,7 @@ func Evaluate(e Expectation, q Query, tags map[string]string) (Verdict, Classifi
 		case found == "":
 			return TagsRemoved, c
 		}
-		// Not ours to repair: another entry bound it since, and then lost the estate tag.
+		// We must not repair this: another instance has bound the resource, which then lost its estate tag.
 		c.Why = fmt.Sprintf("it has no tofu-estate tag, and another state or instance has adopted it (%s, not %s)", found, e.Binding)
 		return MalformedTags, c
 	}

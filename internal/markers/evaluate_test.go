@@ -5,49 +5,49 @@ import (
 	"testing"
 )
 
-// TestVerdicts meets every row of the table of verdicts, with the actions of each spelled out once more.
+// TestVerdicts covers every verdict, and repeats its actions independently of the table.
 func TestVerdicts(t *testing.T) {
 	const expected, planned = "estate_vpc.was", "estate_vpc.main"
 	type tags map[string]string
-	marked := func(address, binding string) tags {
+	tagged := func(address, binding string) tags {
 		return tags{"tofu-estate": "prod", "tofu-address": address, "tofu-binding": binding}
 	}
-	met := map[Verdict]bool{}
+	covered := map[Verdict]bool{}
 	for _, c := range []struct {
 		name    string
-		binding string // the expected one; "unwritten:" and "seen:" before it say what else is expected
+		binding string // the expected binding; the prefixes "unwritten:" and "seen:" set those fields
 		tags    tags
 		want    Verdict
 		actions [4]Action // read, update, delete, import
 	}{
-		{"ours", "b1", marked(expected, "b1"), OursBound, [4]Action{Clean, Proceed, Proceed, Allow}},
-		{"ours by the plan", "b1", marked(planned, "b1"), OursBound, [4]Action{Clean, Proceed, Proceed, Allow}},
-		{"ours by prefix", "b1", marked("aws_vpc.was", "b1"), OursBound, [4]Action{Clean, Proceed, Proceed, Allow}},
-		{"no binding on it", "b1", marked(planned, ""), OursUnbound, [4]Action{Warn, ProceedAndRebind, Proceed, Allow}},
-		{"no binding at all", "", marked(planned, ""), OursUnbound, [4]Action{Warn, ProceedAndRebind, Proceed, Allow}},
-		{"another binding", "b1", marked(planned, "b2"), Rebound, [4]Action{Warn, Reject, Forget, Allow}},
-		{"any text is one", "b1", marked(expected, "?"), Rebound, [4]Action{Warn, Reject, Forget, Allow}},
-		{"imported", "", marked(planned, "b2"), OursUnexpected, [4]Action{ShowUnconfirmed, ProceedAndRebind, Forget, Allow}},
-		{"moved in, bound since", "seen:b1", marked(expected, "b2"), OursUnexpected, [4]Action{ShowUnconfirmed, ProceedAndRebind, Forget, Allow}},
-		{"moved in", "seen:b1", marked(expected, "b1"), OursSeen, [4]Action{ShowUnconfirmed, ProceedAndRebind, Proceed, Fail}},
-		{"cut off before the tags", "unwritten:b1", tags{"Name": "x"}, NeverTagged, [4]Action{ShowNull, ProceedAndRetag, Proceed, Allow}},
-		{"cut off, and bound by another without an estate", "unwritten:b1", tags{"tofu-binding": "b2"}, MalformedTags, [4]Action{ShowDrift, Reject, Reject, Fail}},
-		{"cut off behind the tags", "unwritten:b1", marked(expected, "b1"), OursBound, [4]Action{Clean, Proceed, Proceed, Allow}},
-		{"cut off, and adopted since", "unwritten:b1", marked(expected, "b2"), Rebound, [4]Action{Warn, Reject, Forget, Allow}},
-		{"third address, our binding", "b1", marked("estate_vpc.third", "b1"), MovedBound, [4]Action{ShowDrift, ProceedAndRetag, Reject, Fail}},
-		{"third address, other binding", "b1", marked("estate_vpc.third", "b2"), OtherInstance, [4]Action{ShowDrift, Reject, Reject, Allow}},
-		{"third address, no binding", "b1", marked("estate_vpc.third", ""), OtherInstance, [4]Action{ShowDrift, Reject, Reject, Allow}},
-		{"third address, never bound", "", marked("estate_vpc.third", "b2"), OtherInstance, [4]Action{ShowDrift, Reject, Reject, Allow}},
+		{"ours", "b1", tagged(expected, "b1"), OursBound, [4]Action{Clean, Proceed, Proceed, Allow}},
+		{"ours by the plan", "b1", tagged(planned, "b1"), OursBound, [4]Action{Clean, Proceed, Proceed, Allow}},
+		{"ours by prefix", "b1", tagged("aws_vpc.was", "b1"), OursBound, [4]Action{Clean, Proceed, Proceed, Allow}},
+		{"no binding on it", "b1", tagged(planned, ""), OursUnbound, [4]Action{Warn, ProceedAndRebind, Proceed, Allow}},
+		{"no binding at all", "", tagged(planned, ""), OursUnbound, [4]Action{Warn, ProceedAndRebind, Proceed, Allow}},
+		{"another binding", "b1", tagged(planned, "b2"), Rebound, [4]Action{Warn, Reject, Forget, Allow}},
+		{"any text is a binding", "b1", tagged(expected, "?"), Rebound, [4]Action{Warn, Reject, Forget, Allow}},
+		{"imported", "", tagged(planned, "b2"), OursUnexpected, [4]Action{ShowUnconfirmed, ProceedAndRebind, Forget, Allow}},
+		{"moved in, bound since", "seen:b1", tagged(expected, "b2"), OursUnexpected, [4]Action{ShowUnconfirmed, ProceedAndRebind, Forget, Allow}},
+		{"moved in", "seen:b1", tagged(expected, "b1"), OursSeen, [4]Action{ShowUnconfirmed, ProceedAndRebind, Proceed, Fail}},
+		{"interrupted before the tags", "unwritten:b1", tags{"Name": "x"}, NeverTagged, [4]Action{ShowNull, ProceedAndRetag, Proceed, Allow}},
+		{"interrupted, and bound by another without an estate", "unwritten:b1", tags{"tofu-binding": "b2"}, MalformedTags, [4]Action{ShowDrift, Reject, Reject, Fail}},
+		{"interrupted after the tags", "unwritten:b1", tagged(expected, "b1"), OursBound, [4]Action{Clean, Proceed, Proceed, Allow}},
+		{"interrupted, and adopted since", "unwritten:b1", tagged(expected, "b2"), Rebound, [4]Action{Warn, Reject, Forget, Allow}},
+		{"third address, our binding", "b1", tagged("estate_vpc.third", "b1"), MovedBound, [4]Action{ShowDrift, ProceedAndRetag, Reject, Fail}},
+		{"third address, other binding", "b1", tagged("estate_vpc.third", "b2"), OtherInstance, [4]Action{ShowDrift, Reject, Reject, Allow}},
+		{"third address, no binding", "b1", tagged("estate_vpc.third", ""), OtherInstance, [4]Action{ShowDrift, Reject, Reject, Allow}},
+		{"third address, never bound", "", tagged("estate_vpc.third", "b2"), OtherInstance, [4]Action{ShowDrift, Reject, Reject, Allow}},
 		{"another estate", "b1", tags{"tofu-estate": "dev", "tofu-address": planned, "tofu-binding": "b1"}, OfOtherEstate, [4]Action{ShowDrift, Reject, Reject, Fail}},
 		{"estate gone", "b1", tags{"tofu-address": planned, "tofu-binding": "b1"}, TagsRemovedBound, [4]Action{ShowDrift, ProceedAndRetag, Reject, Fail}},
-		{"malformed, our binding", "b1", marked("", "b1"), TagsRemovedBound, [4]Action{ShowDrift, ProceedAndRetag, Reject, Fail}},
-		{"wrong type, our binding", "b1", marked("estate_eip.x", "b1"), TagsRemovedBound, [4]Action{ShowDrift, ProceedAndRetag, Reject, Fail}},
-		{"malformed", "b1", marked("", "b2"), MalformedTags, [4]Action{ShowDrift, Reject, Reject, Fail}},
-		{"malformed, no binding", "b1", marked("x", ""), MalformedTags, [4]Action{ShowDrift, Reject, Reject, Fail}},
-		{"malformed, never bound", "", marked("x", ""), MalformedTags, [4]Action{ShowDrift, Reject, Reject, Fail}},
+		{"malformed, our binding", "b1", tagged("", "b1"), TagsRemovedBound, [4]Action{ShowDrift, ProceedAndRetag, Reject, Fail}},
+		{"wrong type, our binding", "b1", tagged("estate_eip.x", "b1"), TagsRemovedBound, [4]Action{ShowDrift, ProceedAndRetag, Reject, Fail}},
+		{"malformed", "b1", tagged("", "b2"), MalformedTags, [4]Action{ShowDrift, Reject, Reject, Fail}},
+		{"malformed, no binding", "b1", tagged("x", ""), MalformedTags, [4]Action{ShowDrift, Reject, Reject, Fail}},
+		{"malformed, never bound", "", tagged("x", ""), MalformedTags, [4]Action{ShowDrift, Reject, Reject, Fail}},
 		{"estate gone, bound by another", "b1", tags{"tofu-address": planned, "tofu-binding": "b2"}, MalformedTags, [4]Action{ShowDrift, Reject, Reject, Fail}},
 		{"stripped", "b1", tags{"Name": "x"}, TagsRemoved, [4]Action{ShowDrift, ProceedAndRetag, Reject, Fail}},
-		{"never marked", "", tags{"Name": "x"}, NeverTagged, [4]Action{ShowNull, ProceedAndRetag, Proceed, Allow}},
+		{"never tagged", "", tags{"Name": "x"}, NeverTagged, [4]Action{ShowNull, ProceedAndRetag, Proceed, Allow}},
 		{"estate gone, never bound", "", tags{"tofu-binding": "b2"}, NeverTagged, [4]Action{ShowNull, ProceedAndRetag, Proceed, Allow}},
 	} {
 		e := Expectation{Estate: "prod", Address: expected, Binding: c.binding}
@@ -59,16 +59,16 @@ func TestVerdicts(t *testing.T) {
 		if got != c.want {
 			t.Errorf("%s: verdict %d, want %d", c.name, got, c.want)
 		}
-		if actions := [4]Action{got.OnRead(), got.OnUpdate(), got.OnDelete(), got.OnImport()}; actions != c.actions {
-			t.Errorf("%s: actions %v, want %v", c.name, actions, c.actions)
+		if all := [4]Action{got.OnRead(), got.OnUpdate(), got.OnDelete(), got.OnImport()}; all != c.actions {
+			t.Errorf("%s: actions %v, want %v", c.name, all, c.actions)
 		}
 		if got >= Rebound && got != OursSeen && class.Why == "" {
 			t.Errorf("%s: no reason", c.name)
 		}
-		met[got] = true
+		covered[got] = true
 	}
-	if len(met) != len(rows) {
-		t.Errorf("%d of %d rows are met", len(met), len(rows))
+	if len(covered) != len(actionsByVerdict) {
+		t.Errorf("%d of %d verdicts are covered", len(covered), len(actionsByVerdict))
 	}
 	for _, v := range []Verdict{NoVerdict, -1, 99} {
 		if v.OnUpdate() != Reject || v.OnDelete() != Reject || v.OnRead() != Reject || v.OnImport() != Reject {
@@ -77,7 +77,7 @@ func TestVerdicts(t *testing.T) {
 	}
 }
 
-func TestJudgeAddresses(t *testing.T) {
+func TestEvaluateAddresses(t *testing.T) {
 	tags := map[string]string{"tofu-estate": "old", "tofu-address": "estate_vpc.was"}
 	estates := []string{"prod", "old"}
 	planned := mustParse(t, "estate_vpc.main")
@@ -89,7 +89,7 @@ func TestJudgeAddresses(t *testing.T) {
 	}{
 		"expected":            {Expectation{Address: "estate_vpc.was"}, Address{}, estates, OursUnbound},
 		"expected or planned": {Expectation{Address: "estate_vpc.was"}, planned, estates, OursUnbound},
-		"hearsay":             {Expectation{}, planned, estates, OtherInstance},
+		"untrusted address":   {Expectation{}, planned, estates, OtherInstance},
 		"neither":             {Expectation{}, Address{}, estates, OtherInstance},
 		"estate not ours":     {Expectation{Estate: "old", Address: "estate_vpc.was"}, planned, estates[:1], OfOtherEstate},
 		"no estates":          {Expectation{Address: "estate_vpc.was"}, planned, nil, OfOtherEstate},

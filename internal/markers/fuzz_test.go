@@ -15,7 +15,7 @@ var addressSeeds = []string{
 	"x.y:+", "x.y:+FFFFFF", "x.y:+00002", "x.y:@", "module.a:x.y.z", `x.y["a"]["b"]`, "a.b.c", "module.net.aws_vpc",
 }
 
-// sameForTags is the address with decimal keys as numbers, which is as much as a tag can tell.
+// sameForTags returns the address with decimal keys as numbers, because a tag does not distinguish them.
 func sameForTags(a Address) string {
 	fold := func(i Index) Index {
 		if n, ok := decimal(i.Key); ok && i.Kind == KeyIndex {
@@ -31,7 +31,7 @@ func sameForTags(a Address) string {
 	return b.String()
 }
 
-// FuzzAddress holds that parsing is the reverse of rendering, and decoding that of escaping, for all that Parse accepts.
+// FuzzAddress checks that parsing reverses rendering, and decoding reverses escaping, for every valid address.
 func FuzzAddress(f *testing.F) {
 	for _, s := range addressSeeds {
 		f.Add(s)
@@ -78,8 +78,8 @@ func FuzzAddress(f *testing.F) {
 	})
 }
 
-// FuzzDistinct holds that two addresses share a value only where they differ in x[2] and x["2"], and that an
-// older escaping never claims what is another address's today.
+// FuzzDistinct checks that two addresses share a tag value only if they differ as x[2] and x["2"] do, and that an older
+// escaping never matches the current escaping of another address.
 func FuzzDistinct(f *testing.F) {
 	f.Add("m", "a", "n", "b", "m", "a", "n", "c")
 	f.Add("m", "a.b", "n", "2", "m", "a@db", "n", "02")
@@ -112,8 +112,9 @@ func FuzzDistinct(f *testing.F) {
 	})
 }
 
-// FuzzJudge holds that any tags get a verdict with a row, and the rules that keep others' objects safe whatever the tags are.
-func FuzzJudge(f *testing.F) {
+// FuzzEvaluate checks that any tags get a verdict with actions, and that no tags allow a change to another owner's
+// resource.
+func FuzzEvaluate(f *testing.F) {
 	f.Add("prod", "estate_vpc.main", "", "3", "b1", "b1", "estate_vpc.main", "Tofu-Estate", "x", true)
 	f.Add("", "estate_vpc.main", "", "", "b2", "b1", "estate_vpc.main", "tofu-address-3", "x", false)
 	f.Add("dev", "estate_vpc.main", "b", "x", "b1", "b1", "", "Name", "", false)
@@ -132,8 +133,8 @@ func FuzzJudge(f *testing.F) {
 		planned := Address{Type: "estate_vpc", Name: "main"}
 		q := Query{Estates: []string{"prod", "old"}, Address: planned, Type: "estate_vpc", FoldCase: fold}
 		v, c := Evaluate(e, q, tags)
-		if _, ok := rows[v]; !ok {
-			t.Fatalf("verdict %d has no row", v)
+		if _, ok := actionsByVerdict[v]; !ok {
+			t.Fatalf("verdict %d has no actions", v)
 		}
 		if class := Classify(tags, q); class.Kind == Ours && !slices.Contains(slices.Collect(Spellings(q.Address)), Escape(class.Observed.Value)) {
 			t.Fatalf("a search leaves out %v, whose kind is %d", tags, class.Kind)
@@ -144,10 +145,10 @@ func FuzzJudge(f *testing.F) {
 		o := c.Observed
 		update, remove := v.OnUpdate(), v.OnDelete()
 		if o.Estate != "" && o.Estate != "prod" && o.Estate != "old" && (update != Reject || remove != Reject) {
-			t.Fatalf("another estate's object: verdict %d", v)
+			t.Fatalf("another estate's resource: verdict %d", v)
 		}
 		if o.Binding != "" && e.Binding != "" && o.Binding != e.Binding && (update != Reject || remove == Proceed) {
-			t.Fatalf("another entry's object: verdict %d", v)
+			t.Fatalf("another instance's resource: verdict %d", v)
 		}
 		if remove == Proceed && c.Kind != Ours && v != NeverTagged {
 			t.Fatalf("verdict %d deletes what is not ours", v)

@@ -1,9 +1,3 @@
-// Package markers is the tag contract (marker spec version 1): addresses, their escaping into tag values,
-// slots, bindings, and what a set of tags means to whoever asks.
-//
-// Where the provider is stricter than the reference implementation of the contract, the comment says
-// "stricter". The package does no I/O, knows no AWS service, and does not authenticate: whoever may
-// tag an object may claim it.
 package markers
 
 import (
@@ -11,51 +5,54 @@ import (
 	"strings"
 )
 
-// The keys of the marker tags, besides those in AddressKeys. They are case-sensitive, except where a service folds case itself
-// (IAM); there the caller passes foldCase, and two keys that differ only in case are one.
+// The keys of the ownership tags, in addition to AddressKeys. They are case-sensitive, except in a service that ignores
+// the case of keys (IAM). For such a service the caller passes foldCase.
 const (
-	// EstateKey is for the estate that owns the object: [a-z][a-z0-9-]{0,127}. None or empty: nobody's.
+	// EstateKey names the estate that owns the resource: [a-z][a-z0-9-]{0,127}. If it is missing or empty, there is no
+	// owner.
 	EstateKey = "tofu-estate"
-	// SlotKey is for a count member: a decimal without leading zeros, never held by two live objects of a block.
+	// SlotKey identifies an instance of a block with count. Its value is a decimal without leading zeros, and is unique
+	// among the block's existing resources.
 	SlotKey = "tofu-slot"
-	// BindingKey says which state entry holds the object: a lower-case ULID, new at each create and adoption, and the place of the state.
-	// It and PendingKey are additions of this provider, which other readers ignore.
+	// BindingKey identifies the instance in a state that manages the resource. Its value is a lower-case ULID, which is
+	// new at each create and adoption, and the state's location. BindingKey and PendingKey are extensions of this
+	// provider, which other implementations ignore.
 	BindingKey = "tofu-binding"
-	// PendingKey is for a word, while a create has steps left that no attribute shows.
+	// PendingKey is set while a create has steps left that no attribute shows.
 	PendingKey = "tofu-pending"
-	// ReleasedKey says that an object was let go of. It is no part of a marker: it stays where the marker goes, on objects
-	// that would else be taken for ones whose create was cut off before they could be tagged.
+	// ReleasedKey records that a resource was released. It is not part of a Marker: it stays when the ownership tags are
+	// removed, so that the resource is not mistaken for one whose create was interrupted before tagging.
 	ReleasedKey = "tofu-released"
 )
 
-// The limits of the contract, in Unicode code points unless the name says otherwise.
+// The limits of the specification. Lengths are in Unicode code points.
 const (
 	MaxValue   = 256                 // one tag value
-	MaxParts   = 4                   // tags that an address may take
+	MaxParts   = 4                   // the number of tags that an address may use
 	MaxAddress = MaxValue * MaxParts // an escaped address
 	MaxSlot    = 1<<32 - 1           // the highest slot number
 )
 
-// AddressKeys are the keys of the parts of an escaped address, in order: 256 characters each, and no more than are needed.
+// AddressKeys are the keys of the parts of an escaped address, in order. An address uses as few as it needs.
 var AddressKeys = [MaxParts]string{"tofu-address", "tofu-address-2", "tofu-address-3", "tofu-address-4"}
 
 var keys = append([]string{EstateKey, SlotKey, BindingKey, PendingKey}, AddressKeys[:]...)
 
-// Keys are the keys of all tags that a marker may have.
+// Keys returns the keys of all ownership tags.
 func Keys() []string { return slices.Clone(keys) }
 
-// Tags are tags as they are written to an object.
+// Tags are the tags to write to a resource.
 type Tags map[string]string
 
-// Filter says which objects a listing asks for.
+// Filter selects the resources of a listing.
 type Filter struct {
-	// Estates are the values of tofu-estate that are asked for; empty means all objects, marked or not.
+	// Estates are the accepted values of tofu-estate. If there are none, all resources match, including untagged ones.
 	Estates []string
-	// Address is the value of tofu-address that is asked for, the first part of a long one; empty means any.
+	// Address is the required value of tofu-address, which for a long address is its first part. Empty matches any.
 	Address string
 }
 
-// Matches reports whether an object with these tags is among those asked for.
+// Matches reports whether a resource with these tags passes the filter.
 func (f Filter) Matches(tags map[string]string, foldCase bool) bool {
 	estate, address := len(f.Estates) == 0, f.Address == ""
 	for key, value := range tags {
@@ -69,13 +66,13 @@ func (f Filter) Matches(tags map[string]string, foldCase bool) bool {
 	return estate && address
 }
 
-// IsKey reports whether key is one of the eight marker keys, or ReleasedKey: no user's tag.
+// IsKey reports whether key is reserved: it is the key of an ownership tag, or ReleasedKey.
 func IsKey(key string, foldCase bool) bool {
 	_, ok := markerKey(key, foldCase)
 	return ok
 }
 
-// Strip returns the user's tags: a copy without the marker keys, never nil.
+// Strip returns a copy of tags without the reserved keys. The result is never nil.
 func Strip(tags map[string]string, foldCase bool) map[string]string {
 	user := make(map[string]string, len(tags))
 	for key, value := range tags {
@@ -86,7 +83,7 @@ func Strip(tags map[string]string, foldCase bool) map[string]string {
 	return user
 }
 
-// markerKey returns the contract's spelling of a marker key.
+// markerKey returns the canonical spelling of a key, and whether the key is reserved.
 func markerKey(key string, foldCase bool) (string, bool) {
 	if foldCase {
 		key = strings.ToLower(key)

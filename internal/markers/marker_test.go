@@ -51,7 +51,7 @@ func TestFilter(t *testing.T) {
 		{[]string{"a"}, false, map[string]string{"tofu-slot": "a"}, false},
 	} {
 		if got := (Filter{Estates: c.estates}).Matches(c.tags, c.fold); got != c.want {
-			t.Errorf("%v admits %v: %v", c.estates, c.tags, got)
+			t.Errorf("%v matches %v: %v", c.estates, c.tags, got)
 		}
 	}
 }
@@ -73,7 +73,7 @@ func TestMarkerTags(t *testing.T) {
 		"address is empty":      {Estate: "prod"},
 		"no count member":       {Estate: "prod", Address: m.Address.Block(), Slot: slot(0)},
 		"tofu-binding: the val": {Estate: "prod", Address: m.Address, Binding: "a;b"},
-		"a tag holds 256":       {Estate: "prod", Address: m.Address, Pending: ks(257)},
+		"limit of a tag is 256": {Estate: "prod", Address: m.Address, Pending: ks(257)},
 		"contains '$'":          {Estate: "prod", Address: Address{Type: "a", Name: "b", Index: Index{Kind: KeyIndex, Key: "$"}}},
 	} {
 		if tags, err := m.Tags(); err == nil || tags != nil || !strings.Contains(err.Error(), want) {
@@ -122,7 +122,7 @@ func TestMarkerDiff(t *testing.T) {
 	}
 }
 
-// A Tagger that needs two calls removes first. What stands there in between is no address, least of all a third one.
+// A caller that needs two API calls removes first. The tags in between must not be readable as any address.
 func TestMarkerDiffOfALongAddress(t *testing.T) {
 	long, err := Marker{Estate: "prod", Address: mustParse(t, "module."+ks(254-len("module.")-len(".a.b"))+".a.b"+ks(40))}.Tags()
 	if err != nil || len(long) != 3 || !WellFormed(long[AddressKeys[0]]) {
@@ -141,10 +141,10 @@ func TestBinding(t *testing.T) {
 	before := time.Now().Truncate(time.Millisecond)
 	a, b := NewBinding(""), NewBinding("s3/default/1")
 	if at, ok := BindingTime(b); !ok || at.Before(before) || time.Since(at) > time.Minute || a == b[:len(a)] || BindingLocation(b) != "s3/default/1" {
-		t.Errorf("%s and %s, made at %v", a, b, at)
+		t.Errorf("%s and %s, created at %v", a, b, at)
 	}
 	if a != strings.ToLower(a) || checkValue(b) != nil {
-		t.Errorf("%s and %s are no tag values of the contract", a, b)
+		t.Errorf("%s and %s are not valid tag values", a, b)
 	}
 	for _, text := range []string{"", "x", a[:25], a + "0", "8" + a[1:], a[:25] + "u"} {
 		if _, ok := BindingTime(text); ok {

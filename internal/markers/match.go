@@ -5,19 +5,19 @@ import (
 	"maps"
 )
 
-// Match says how an observed value fits an address.
+// Match is the result of comparing a tag value with an address.
 type Match int
 
-// The ways in which a value fits an address. All but Current are reported, and rewritten at the next apply.
+// The kinds of match. Older and OtherPrefix are reported, and rewritten at the next apply.
 const (
 	NoMatch     Match = iota
-	Current           // today's escaping
+	Current           // the current escaping
 	Older             // one of the two older escapings
 	OtherPrefix       // any escaping of the address with aws_T for estate_T, or the reverse
 )
 
-// Matches says whether a joined address tag belongs to an address, given as text. It escapes the address and
-// compares, and never decodes and guesses.
+// Matches compares the joined address tags with the text of an address. It escapes the address instead of decoding the
+// tags, because decoding would have to guess.
 func Matches(observed, addressText string) Match {
 	value := Escape(observed)
 	if value != "" && value == Escape(addressText) {
@@ -29,8 +29,8 @@ func Matches(observed, addressText string) Match {
 // Spellings returns each Observed.Value that matches an address, for a lookup in an index.
 func Spellings(a Address) iter.Seq[string] { return maps.Keys(spellings(a.String())) }
 
-// spellings are the values by which a tag may say an address. An older escaping counts only when the value is
-// not today's escaping of some other address. Stricter: the aws_ and estate_ spelling of a type are one.
+// spellings returns the tag values that represent an address. An older escaping is included only if it is not the current
+// escaping of another address. Unlike in the reference implementation, aws_T and estate_T are one type.
 func spellings(text string) map[string]Match {
 	all := map[string]Match{}
 	add := func(text string, current, older Match) {
@@ -45,7 +45,7 @@ func spellings(text string) map[string]Match {
 		a.Type = swapPrefix(a.Type)
 		add(a.String(), OtherPrefix, OtherPrefix)
 	}
-	add(text, Current, Older) // the last word, also where no prefix was swapped
+	add(text, Current, Older) // added last, so that it wins if the type has no prefix to swap
 	delete(all, "")
 	return all
 }

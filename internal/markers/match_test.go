@@ -16,7 +16,7 @@ func TestMatchesPrefix(t *testing.T) {
 		{"estate_vpc.x", "aws_vpc.x", OtherPrefix},
 		{"module.m:a.aws_vpc.x:1", `module.m["a"].estate_vpc.x[1]`, OtherPrefix},
 		{"aws_subnet.x:10.0.0.0/16", `estate_subnet.x["10.0.0.0/16"]`, OtherPrefix},
-		{"aws_subnet.x:a@db", `estate_subnet.x["a@db"]`, NoMatch}, // today's escaping of ["a.b"]
+		{"aws_subnet.x:a@db", `estate_subnet.x["a@db"]`, NoMatch}, // the current escaping of ["a.b"]
 		{"aws_subnet.x:a@db", `estate_subnet.x["a.b"]`, OtherPrefix},
 		{"aws_subnet.x", "estate_vpc.x", NoMatch},
 		{"google_vpc.x", "estate_vpc.x", NoMatch},
@@ -24,10 +24,10 @@ func TestMatchesPrefix(t *testing.T) {
 		{`estate_vpc.x["a"]`, `estate_vpc.x["a"]`, Current},      // a bare address
 		{"estate_vpc.x:a.b", `estate_vpc.x["a.b"]`, Older},
 		{"estate_vpc.x:a(b", `estate_vpc.x["a(b"]`, Older},
-		{"module.a:x.module.b.t.n", `module.a["x.module.b"].t.n`, NoMatch}, // another address's today
+		{"module.a:x.module.b.t.n", `module.a["x.module.b"].t.n`, NoMatch}, // the current escaping of another address
 		{"estate_vpc.x", "", NoMatch},
 		{"", "", NoMatch},
-		{"aws_vpc.größe", "estate_vpc.größe", NoMatch}, // not an address of ours
+		{"aws_vpc.größe", "estate_vpc.größe", NoMatch}, // not a valid address
 	} {
 		if got := Matches(c.observed, c.address); got != c.want {
 			t.Errorf("Matches(%q, %q) = %d, want %d", c.observed, c.address, got, c.want)
@@ -35,7 +35,7 @@ func TestMatchesPrefix(t *testing.T) {
 	}
 }
 
-// TestMatchesWhole: an address is compared whole. One that is part of another, at any end, is another's.
+// TestMatchesWhole checks that an address does not match one that it is a prefix or a suffix of.
 func TestMatchesWhole(t *testing.T) {
 	const address = `module.m["a"].estate_vpc.x["b"]`
 	value := Escape(address)
@@ -44,10 +44,10 @@ func TestMatchesWhole(t *testing.T) {
 		strings.TrimSuffix(value, ":b"), value + "." + value, strings.ToUpper(value),
 	} {
 		if got := Matches(other, address); got != NoMatch {
-			t.Errorf("%q is taken for %s: %d", other, address, got)
+			t.Errorf("%q matches %s: %d", other, address, got)
 		}
 		if got := Matches(value, other); got != NoMatch {
-			t.Errorf("%q is taken for %q: %d", value, other, got)
+			t.Errorf("%q matches %q: %d", value, other, got)
 		}
 	}
 	if got := Matches(value, address); got != Current {
@@ -55,7 +55,7 @@ func TestMatchesWhole(t *testing.T) {
 	}
 }
 
-// TestDecodeLayers holds the order of the two layers, which no value of today's escaping shows.
+// TestDecodeLayers checks the order of the two decoding passes, which makes no difference for a canonical value.
 func TestDecodeLayers(t *testing.T) {
 	for value, want := range map[string]string{
 		"a.b:+000040d": `a.b["@d"]`, "a.b:+0000@d": `a.b["+0000."]`, "a.b:+@@+": `a.b["+@+"]`, "a.b:@@d": `a.b["@d"]`,

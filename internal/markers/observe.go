@@ -7,36 +7,36 @@ import (
 	"unicode/utf8"
 )
 
-// Status says how far the marker on an object can be read, by itself.
+// Status is the condition of a resource's ownership tags, regardless of who reads them.
 type Status int
 
-// The states of a marker.
+// The conditions of ownership tags.
 const (
-	StatusUntagged  Status = iota // no estate: nobody's
+	StatusUntagged  Status = iota // no estate, and so no owner
 	StatusTagged                  // an estate and a well-formed address
-	StatusMalformed               // an estate, and an address that is not; or a key in two spellings
+	StatusMalformed               // an estate and a missing or malformed address, or a key in two spellings
 )
 
-// String is the word for it, as functions and data sources say it.
+// String returns the status as provider functions and data sources report it.
 func (s Status) String() string { return [...]string{"unmarked", "marked", "malformed"}[s] }
 
-// Observed is what the tags on an object say.
+// Observed is the decoded ownership tags of a resource.
 type Observed struct {
 	Status  Status
 	Estate  string
-	Value   string  // the joined, escaped address; empty where the parts do not join
-	Address Address // what Value decodes to, for lists and messages
-	Decoded bool    // whether there is an Address
+	Value   string  // the joined, escaped address; empty if the parts cannot be joined
+	Address Address // the decoded Value, for lists and diagnostics
+	Decoded bool    // whether Address is set
 	Slot    *uint32
 	Binding string
 	Pending string
 
-	Problem     string // why the marker is malformed
-	SlotProblem string // why the slot tag is none; the marker is not malformed for that, the slot is just unknown
+	Problem     string // why Status is StatusMalformed
+	SlotProblem string // why the slot tag is invalid; the slot is then unknown, and Status is not affected
 }
 
-// Observe reads the tags of an object. It takes any tags, and needs to know neither estate nor type.
-// A malformed marker with a Value may still be the oldest escaping of an address that is asked for: see Classify.
+// Observe decodes the tags of a resource. It accepts any tags, and needs neither the estate nor the type. A malformed
+// result with a Value may still match an address in the oldest escaping: see Classify.
 func Observe(tags map[string]string, foldCase bool) Observed {
 	c := collect(tags, foldCase)
 	o := Observed{Estate: c.values[EstateKey], Binding: c.values[BindingKey], Pending: c.values[PendingKey]}
@@ -53,7 +53,7 @@ func Observe(tags map[string]string, foldCase bool) Observed {
 		o.Address, o.Decoded = Decode(o.Value)
 	}
 	switch {
-	case o.Estate == "" && c.twice == "":
+	case o.Estate == "" && c.duplicate == "":
 		o.Status = StatusUntagged
 	case err != nil:
 		o.Status, o.Problem = StatusMalformed, err.Error()
@@ -65,11 +65,11 @@ func Observe(tags map[string]string, foldCase bool) Observed {
 	return o
 }
 
-// errNoAddress is join's error where the first part is missing or empty and no other follows.
+// errNoAddress is returned by join if the first part is missing or empty, and no other follows.
 var errNoAddress = errors.New("tofu-address is missing or empty")
 
-// Split cuts an escaped address into the values of AddressKeys, MaxValue characters each. Stricter than the
-// reference, which cuts the excess off: a value that does not fit is an error that says its length.
+// Split splits an escaped address into the values of AddressKeys, of up to MaxValue characters each. It is stricter than
+// the reference implementation, which truncates: a value that does not fit is an error.
 func Split(value string) ([]string, error) {
 	if value == "" {
 		return nil, errNoAddress
@@ -84,14 +84,14 @@ func Split(value string) ([]string, error) {
 	return parts, nil
 }
 
-// collected are the marker tags of an object by the contract's spelling of their keys.
-type collected struct {
-	values map[string]string
-	twice  string // a key that is there in two spellings, of which neither value is kept
+// markerTags are the ownership tags of a resource, by the canonical spelling of their keys.
+type markerTags struct {
+	values    map[string]string
+	duplicate string // a key that appears in two spellings; neither value is kept
 }
 
-func collect(tags map[string]string, foldCase bool) collected {
-	c := collected{values: map[string]string{}}
+func collect(tags map[string]string, foldCase bool) markerTags {
+	c := markerTags{values: map[string]string{}}
 	seen := map[string]bool{}
 	for key, value := range tags {
 		k, ok := markerKey(key, foldCase)
@@ -100,8 +100,8 @@ func collect(tags map[string]string, foldCase bool) collected {
 		}
 		if seen[k] {
 			delete(c.values, k)
-			if c.twice == "" || k < c.twice {
-				c.twice = k
+			if c.duplicate == "" || k < c.duplicate {
+				c.duplicate = k
 			}
 			continue
 		}
@@ -111,12 +111,12 @@ func collect(tags map[string]string, foldCase bool) collected {
 	return c
 }
 
-// join returns the text in the address tags, not escaped yet. The error names a missing or empty address, a
-// gap between the parts, or, stricter than the reference, a part before the last one that is not full, which
-// a lost or stale tail leaves behind.
-func (c collected) join() (string, error) {
-	if c.twice != "" {
-		return "", fmt.Errorf("there are two tags whose keys differ from %s in case only", c.twice)
+// join concatenates the address tags, without escaping them. It fails for a missing or empty address, and for a gap
+// between the parts. It is stricter than the reference implementation: every part but the last must be full, because a
+// short one means that the later parts are damaged or left over from another address.
+func (c markerTags) join() (string, error) {
+	if c.duplicate != "" {
+		return "", fmt.Errorf("there are two tags whose keys differ from %s in case only", c.duplicate)
 	}
 	last := -1
 	for i, key := range AddressKeys {
@@ -128,10 +128,11 @@ func (c collected) join() (string, error) {
 	for i, key := range AddressKeys[:last+1] {
 		part, ok := c.values[key]
 		if !ok {
-			return "", fmt.Errorf("%s is missing while %s is there", key, AddressKeys[last])
+			return "", fmt.Errorf("%s is missing while %s is set", key, AddressKeys[last])
 		}
 		if n := utf8.RuneCountInString(part); i < last && n != MaxValue {
-			return "", fmt.Errorf("%s holds %d characters while %s follows; a part that another follows holds %d", key, n, AddressKeys[last], MaxValue)
+			return "", fmt.Errorf("%s has %d characters while %s follows; every part but the last must have %d",
+				key, n, AddressKeys[last], MaxValue)
 		}
 		text += part
 	}

@@ -10,9 +10,9 @@ import (
 
 const example = `estate_vpc.main or module.net["a"].estate_subnet.this[0]`
 
-// Parse reads the address of a managed resource instance. Stricter than the tools: names are ASCII, for_each
-// keys are those of CheckKey without escape sequences, and the escaped form must fit in its tags.
-// The error is a sentence for the person who wrote the address.
+// Parse parses the address of a managed resource instance. It is stricter than Terraform: names are ASCII, for_each keys
+// must pass CheckKey and have no escape sequences, and the escaped address must fit in the tags. The errors are written
+// for the author of the configuration.
 func Parse(text string) (Address, error) {
 	mode, a, err := ParseInstance(text)
 	if mode == Data || mode == Ephemeral {
@@ -21,7 +21,7 @@ func Parse(text string) (Address, error) {
 	return a, err
 }
 
-// Mode says what kind of block an address belongs to. Only managed objects carry markers.
+// Mode is the resource mode of an address. Only managed resources have ownership tags.
 type Mode string
 
 // The modes, as state files name them.
@@ -31,8 +31,8 @@ const (
 	Ephemeral Mode = "ephemeral"
 )
 
-// ParseInstance reads the address of any resource instance, data sources and ephemeral resources included. These two are never
-// written to tags, so that their length does not matter.
+// ParseInstance parses the address of any resource instance, including data sources and ephemeral resources. Their
+// addresses are never written to tags, so their length is not limited.
 func ParseInstance(text string) (Mode, Address, error) {
 	module, steps, err := parse(text)
 	if err != nil {
@@ -49,13 +49,13 @@ func ParseInstance(text string) (Mode, Address, error) {
 	case len(steps) < 2:
 		return mode, Address{}, errors.New("the address ends too early; write the type and the name of the resource, as in " + example)
 	case steps[0].Name == string(Data) || steps[0].Name == string(Ephemeral):
-		return mode, Address{}, fmt.Errorf("%s addresses hold no second %[1]s", steps[0].Name)
+		return mode, Address{}, fmt.Errorf("an address can contain %q only once, before the type", steps[0].Name)
 	case len(steps) > 2 && steps[0].Name == "resource":
 		return mode, Address{}, errors.New(`leave out the leading "resource.": an address starts with the type`)
 	case len(steps) > 2:
 		return mode, Address{}, fmt.Errorf("%q follows the resource; an address ends with the name or its index, without an attribute", steps[2].Name)
 	case steps[0].Index != Index{} || steps[0].Name == "module":
-		return mode, Address{}, fmt.Errorf("%s%s is no resource type; write one such as %s", steps[0].Name, steps[0].Index, example)
+		return mode, Address{}, fmt.Errorf("%s%s is not a resource type; write one such as %s", steps[0].Name, steps[0].Index, example)
 	}
 	a := Address{Module: module, Type: steps[0].Name, Name: steps[1].Name, Index: steps[1].Index}
 	if mode == Managed {
@@ -66,13 +66,13 @@ func ParseInstance(text string) (Mode, Address, error) {
 	return mode, a, nil
 }
 
-// identifier is the form of names: of a module, a type or a resource.
+// identifier is the pattern of a module name, a resource type or a resource name.
 const identifier = `[A-Za-z_][A-Za-z0-9_-]*`
 
-// step is a name with an index, if any: the number of a count or the quoted key of a for_each.
-var step = regexp.MustCompile(`^(` + identifier + `)(\[(?:([0-9]+)|"([^"]*)")\])?`)
+// stepPattern matches a name with an optional instance key: a count index or a quoted for_each key.
+var stepPattern = regexp.MustCompile(`^(` + identifier + `)(\[(?:([0-9]+)|"([^"]*)")\])?`)
 
-// parse reads the steps of an address that dots join, and parts those of its module from the others.
+// parse splits an address into its dot-separated steps, and separates the module path from the rest.
 func parse(text string) (module, steps []Step, _ error) {
 	switch {
 	case text == "":
@@ -82,9 +82,9 @@ func parse(text string) (module, steps []Step, _ error) {
 	}
 	for rest := "." + text; rest != ""; {
 		after, dotted := strings.CutPrefix(rest, ".")
-		m := step.FindStringSubmatch(after)
+		m := stepPattern.FindStringSubmatch(after)
 		if !dotted || m == nil {
-			return nil, nil, misspelled(rest)
+			return nil, nil, syntaxError(rest)
 		}
 		s := Step{Name: m[1]}
 		number, isNumber := decimal(m[3])
@@ -108,8 +108,8 @@ func parse(text string) (module, steps []Step, _ error) {
 	return module, steps, nil
 }
 
-// misspelled says what is wrong with the rest of an address, of which nothing can be read.
-func misspelled(rest string) error {
+// syntaxError explains why the rest of an address cannot be parsed.
+func syntaxError(rest string) error {
 	why := "it should be a dot and a name of ASCII letters, digits, \"_\" and \"-\""
 	switch {
 	case rest == ".":
@@ -132,15 +132,15 @@ func checkLength(value string) error {
 	return nil
 }
 
-// Target is what a user names to select instances: a module and all below it, a block, or one instance.
+// Target selects resource instances, like -target: a module with its descendants, a resource block, or one instance.
 type Target struct {
 	module    []Step
-	typ, name string // empty: everything in the module and below
+	typ, name string // empty selects the whole module and its descendants
 	index     Index
 }
 
-// ParseTarget reads a target, which is an address that may end in a module and may leave indexes out.
-// Without a module path, a resource is in the root module only.
+// ParseTarget parses a target: an address that may end in a module and may omit instance keys. A resource without a module
+// path is in the root module.
 func ParseTarget(text string) (Target, error) {
 	if module, steps, err := parse(text); err == nil && len(module) > 0 && len(steps) == 0 {
 		return Target{module: module}, nil
@@ -149,8 +149,8 @@ func ParseTarget(text string) (Target, error) {
 	return Target{module: a.Module, typ: a.Type, name: a.Name, index: a.Index}, err
 }
 
-// Covers reports whether the instance is among those that the target names. A number and its decimal string
-// are one index here, since tags do not tell them apart; aws_T and estate_T are one type.
+// Covers reports whether the target includes an instance. A number and its decimal string are the same key, because tags
+// do not distinguish them. aws_T and estate_T are the same type.
 func (t Target) Covers(a Address) bool {
 	if len(a.Module) < len(t.module) {
 		return false
@@ -166,7 +166,7 @@ func (t Target) Covers(a Address) bool {
 	return len(a.Module) == len(t.module) && sameType(t.typ, a.Type) && t.name == a.Name && covers(t.index, a.Index)
 }
 
-// covers reports whether an index in a target admits an instance's.
+// covers reports whether the index in a target includes that of an instance.
 func covers(want, got Index) bool {
 	return want.Kind == NoIndex || got.Kind != NoIndex && want.Text() == got.Text()
 }

@@ -5,10 +5,10 @@ import (
 	"strconv"
 )
 
-// errSlotsUsedUp is the error of a block that has been through every slot.
+// errSlotsUsedUp is returned for a block that has used every slot.
 var errSlotsUsedUp = fmt.Errorf("no slot is left: the next one would be above %d", uint32(MaxSlot))
 
-// ParseSlot reads the value of tofu-slot; the error says why it is none.
+// ParseSlot parses the value of tofu-slot.
 func ParseSlot(s string) (uint32, error) {
 	n, ok := decimal(s)
 	if !ok || n > MaxSlot {
@@ -20,16 +20,16 @@ func ParseSlot(s string) (uint32, error) {
 // FormatSlot returns the value of tofu-slot.
 func FormatSlot(slot uint32) string { return strconv.FormatUint(uint64(slot), 10) }
 
-// SlotMember is a count member whose slot is known: a live object, or one that is being created and has
-// reserved its slot.
+// SlotMember is an instance of a block with count whose slot is known: its resource exists, or is being created and has
+// reserved the slot.
 type SlotMember struct {
 	Index uint64
 	Slot  uint32
 }
 
-// AssignSlot returns the slot for the member that is to be created at an index: the index itself where that
-// keeps the order of the others, else one above the highest. A slot is never held twice, also not beside a
-// predecessor at the same index. It is an error past MaxSlot.
+// AssignSlot returns the slot for a new instance. That is its index if the slots then stay in the order of the indexes,
+// and otherwise one above the highest slot. No slot is assigned twice, even if the resource that has it is being replaced
+// at the same index. AssignSlot fails beyond MaxSlot.
 func AssignSlot(index uint64, members []SlotMember) (uint32, error) {
 	if index > MaxSlot {
 		return 0, fmt.Errorf("the index %d is above the highest slot, %d", index, uint32(MaxSlot))

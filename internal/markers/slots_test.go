@@ -17,10 +17,10 @@ func TestAssignSlot(t *testing.T) {
 		{MaxSlot + 1, nil, "above the highest slot"},
 		{1, []SlotMember{{0, 0}, {2, 2}}, "1"},
 		{1, []SlotMember{{0, 1}}, "2"},         // taken
-		{1, []SlotMember{{0, 5}}, "6"},         // a lower index holds a higher slot
-		{2, []SlotMember{{3, 0}}, "1"},         // a higher index holds a lower slot: already out of order
-		{1, []SlotMember{{1, 1}}, "2"},         // a predecessor at this index holds it
-		{1, []SlotMember{{0, 0}, {1, 7}}, "1"}, // a predecessor holds another one
+		{1, []SlotMember{{0, 5}}, "6"},         // a lower index has a higher slot
+		{2, []SlotMember{{3, 0}}, "1"},         // a higher index has a lower slot: already out of order
+		{1, []SlotMember{{1, 1}}, "2"},         // a predecessor at this index has it
+		{1, []SlotMember{{0, 0}, {1, 7}}, "1"}, // a predecessor has another one
 		{0, []SlotMember{{1, 1}, {2, 2}}, "0"}, // freed, and used again
 		{0, []SlotMember{{1, 0}, {2, 4}}, "5"}, // after a hole was bound by rank
 		{1, []SlotMember{{0, MaxSlot}}, "no slot is left"},
