@@ -17,6 +17,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration/hcledit"
 )
 
 const (
@@ -50,10 +51,10 @@ func (s *setupRun) editSteps() (steps []setupStep, err error) {
 	if err := check(tree); err != nil {
 		return nil, err
 	}
-	var files []*sourceFile
+	var files []*hcledit.File
 	for _, name := range slices.Sorted(maps.Keys(tree.Files)) {
 		if filepath.Dir(name) == filepath.Clean(tree.Root.Dir) && configuration.IsConfiguration(filepath.Base(name)) {
-			files = append(files, openSource(name, tree.Files[name].Bytes))
+			files = append(files, hcledit.Open(name, tree.Files[name].Bytes))
 		}
 	}
 	if name := missingDefaultProvider(tree.Root); name != "" && !s.undo {
@@ -61,7 +62,7 @@ func (s *setupRun) editSteps() (steps []setupStep, err error) {
 		if _, err := os.Lstat(path); err == nil {
 			return nil, fmt.Errorf("%s exists; add an empty provider %q block to it, and run setup again", path, name)
 		}
-		files = append(files, openSource(path, fmt.Appendf(nil, "provider %q {\n}\n", name)))
+		files = append(files, hcledit.Open(path, fmt.Appendf(nil, "provider %q {\n}\n", name)))
 	}
 	for _, file := range files {
 		step, err := s.editFile(file)
@@ -85,17 +86,17 @@ func missingDefaultProvider(m *configuration.Module) string {
 	return names[0]
 }
 
-func (s *setupRun) editFile(file *sourceFile) (step setupStep, err error) {
-	blocks := file.blocks()
+func (s *setupRun) editFile(file *hcledit.File) (step setupStep, err error) {
+	blocks := file.Blocks()
 	for _, key := range slices.Sorted(maps.Keys(blocks)) {
 		local, ok := strings.CutPrefix(key, "provider.")
 		if !ok || !isAWSProvider(s.in.tree.Root, local) {
 			continue
 		}
 		for _, block := range blocks[key] {
-			name := strings.TrimSuffix(local+"."+strings.Trim(block.argument("alias"), `"`), ".")
+			name := strings.TrimSuffix(local+"."+strings.Trim(block.Argument("alias"), `"`), ".")
 			if change := s.editBlock(file, name, block); change != "" {
-				step.changes = append(step.changes, fmt.Sprintf("%s provider %s in %s", change, name, file.name))
+				step.changes = append(step.changes, fmt.Sprintf("%s provider %s in %s", change, name, file.Name))
 			}
 		}
 	}
@@ -106,58 +107,55 @@ func (s *setupRun) editFile(file *sourceFile) (step setupStep, err error) {
 		return step, errNoEstate
 	}
 	if reason := whyNotEditable(file); reason != "" && s.undo {
-		return step, fmt.Errorf("%s %s. Make this change at its source:\n  %s\n%s", file.name, reason, strings.Join(step.changes, "\n  "),
+		return step, fmt.Errorf("%s %s. Make this change at its source:\n  %s\n%s", file.Name, reason, strings.Join(step.changes, "\n  "),
 			diagnostics.Advice("Then run", s.command("-estate "+cmp.Or(s.estate, "NAME")+" -undo -write")))
 	} else if reason != "" {
 		return step, fmt.Errorf("%s %s. Make this change at its source, with a different estate for each state, and run "+
-			"setup again with -estate:\n  %s", file.name, reason, strings.Join(step.changes, "\n  "))
+			"setup again with -estate:\n  %s", file.Name, reason, strings.Join(step.changes, "\n  "))
 	}
-	text, err := file.result()
-	step.apply = func() error { return atomicfile.Write(file.name, text) }
-	if filepath.Base(file.name) == providerFile && len(bytes.Fields(text)) == len(strings.Fields(`provider "aws" { }`)) {
-		step.apply = func() error { return os.Remove(file.name) }
+	text, err := file.Result()
+	step.apply = func() error { return atomicfile.Write(file.Name, text) }
+	if filepath.Base(file.Name) == providerFile && len(bytes.Fields(text)) == len(strings.Fields(`provider "aws" { }`)) {
+		step.apply = func() error { return os.Remove(file.Name) }
 	}
 	return step, err
 }
 
 // editBlock returns the start of a sentence that describes the change, or "" if there is none.
-func (s *setupRun) editBlock(file *sourceFile, name string, block blockEditor) string {
+func (s *setupRun) editBlock(file *hcledit.File, name string, block hcledit.Block) string {
 	if s.undo {
 		return removeWrapperArguments(block)
 	}
 	// An override file repeats the block. Only the first declaration is edited.
 	merged := s.in.tree.Root.Configurations[name]
-	if merged != nil && (merged.Args[ownership.EstateArgument] != nil || merged.Range.Filename != file.name) {
+	if merged != nil && (merged.Args[ownership.EstateArgument] != nil || merged.Range.Filename != file.Name) {
 		return ""
 	}
 	value := strconv.Quote(s.estate)
-	if !file.isJSON() {
+	if !file.IsJSON() {
 		value += setupComment
 	}
-	block.insert([]argument{{ownership.EstateArgument, value}})
+	block.Insert([]hcledit.Argument{{Name: ownership.EstateArgument, Expr: value}})
 	return fmt.Sprintf("Add estate = %q to", s.estate)
 }
 
-func removeWrapperArguments(block blockEditor) string {
-	names := slices.DeleteFunc(slices.Clone(wrapperProviderArguments), func(name string) bool { return block.argument(name) == "" })
+func removeWrapperArguments(block hcledit.Block) string {
+	names := slices.DeleteFunc(slices.Clone(wrapperProviderArguments), func(name string) bool { return block.Argument(name) == "" })
 	if len(names) == 0 {
 		return ""
 	}
 	for _, name := range names {
-		block.remove(name)
+		block.Remove(name)
 	}
-	if native, ok := block.(*sourceBlock); ok { // insert has added an empty line
-		header, body, _ := strings.Cut(native.text, "\n")
-		native.text = header + "\n" + strings.TrimPrefix(body, "\n")
-	}
+	block.RemoveLeadingEmptyLine() // Insert has added one
 	return "Remove " + strings.Join(names, ", ") + " from"
 }
 
-func whyNotEditable(file *sourceFile) string {
-	if info, err := os.Lstat(file.name); err == nil && info.Mode()&os.ModeSymlink != 0 {
+func whyNotEditable(file *hcledit.File) string {
+	if info, err := os.Lstat(file.Name); err == nil && info.Mode()&os.ModeSymlink != 0 {
 		return "is a symbolic link, which other configurations may share"
 	}
-	if isWorkingCopy(filepath.Dir(file.name)) || bytes.HasPrefix(file.source, []byte("# Generated by Terragrunt")) {
+	if isWorkingCopy(filepath.Dir(file.Name)) || bytes.HasPrefix(file.Source, []byte("# Generated by Terragrunt")) {
 		return "is written by Terragrunt"
 	}
 	return ""

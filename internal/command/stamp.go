@@ -111,14 +111,14 @@ func (s *stamper) results() ([]stamped, error) {
 	out := []stamped{}
 	for _, dir := range s.dirs() {
 		for _, f := range s.folders[dir].files {
-			text, err := f.result()
+			text, err := f.Result()
 			if err != nil {
-				return nil, fmt.Errorf("nothing was written, because the edited %s would be invalid: %w", f.name, err)
+				return nil, fmt.Errorf("nothing was written, because the edited %s would be invalid: %w", f.Name, err)
 			}
-			if bytes.Equal(text, f.source) {
+			if bytes.Equal(text, f.Source) {
 				continue
 			}
-			out = append(out, stamped{File: f.name, Diff: unified(f.name, f.source, text), text: text})
+			out = append(out, stamped{File: f.Name, Diff: unified(f.Name, f.Source, text), text: text})
 		}
 	}
 	return out, nil

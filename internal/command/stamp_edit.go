@@ -12,6 +12,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration/hcledit"
 )
 
 // stamp notes all changes in the files.
@@ -34,7 +35,7 @@ func (s *stamper) stamp() error {
 			continue
 		}
 		if f.needs && f.lacks && !s.override {
-			f.fileFor("variable").addVariable(moduleVariable)
+			f.fileFor("variable").AddVariable(moduleVariable)
 		}
 		for _, reference := range slices.Sorted(maps.Keys(f.verdicts)) {
 			s.stampResource(f, f.module().Resources[reference], f.verdicts[reference])
@@ -53,22 +54,22 @@ func (s *stamper) stamp() error {
 }
 
 // fileFor returns the file for a new block: one that has others of its type, or main.tf, or else the first.
-func (f *folder) fileFor(kind string) *sourceFile {
-	rank := func(file *sourceFile) int {
+func (f *folder) fileFor(kind string) *hcledit.File {
+	rank := func(file *hcledit.File) int {
 		switch {
-		case configuration.IsOverride(file.name):
+		case configuration.IsOverride(file.Name):
 			return 0
-		case file.declares(kind):
+		case file.Declares(kind):
 			return 3
-		case strings.HasPrefix(filepath.Base(file.name), "main."):
+		case strings.HasPrefix(filepath.Base(file.Name), "main."):
 			return 2
 		}
 		return 1
 	}
 	if len(f.files) == 0 {
-		f.files = append(f.files, openSource(filepath.Join(f.dir, "main.tf"), nil))
+		f.files = append(f.files, hcledit.Open(filepath.Join(f.dir, "main.tf"), nil))
 	}
-	return slices.MaxFunc(f.files, func(a, b *sourceFile) int { return rank(a) - rank(b) })
+	return slices.MaxFunc(f.files, func(a, b *hcledit.File) int { return rank(a) - rank(b) })
 }
 
 func (s *stamper) stampResource(f *folder, r *configuration.Resource, v verdict) {
@@ -82,7 +83,7 @@ func (s *stamper) stampResource(f *folder, r *configuration.Resource, v verdict)
 			"The address that %s declares cannot be evaluated offline, and was not changed.", r.Reference())
 	case v == right:
 	case takesAddress(r) || s.override:
-		s.say(f, "resource", []string{r.Type, r.Name}, argument{configuration.AddressArgument, address + `"`}, argument{configuration.KeyArgument, keyExpr})
+		s.say(f, "resource", []string{r.Type, r.Name}, hcledit.Argument{Name: configuration.AddressArgument, Expr: address + `"`}, hcledit.Argument{Name: configuration.KeyArgument, Expr: keyExpr})
 	default:
 		s.stampTags(f, r, address+index(r.Repeat)+`"`)
 	}
@@ -115,32 +116,32 @@ var behind = []string{"source", "version", "count", "for_each", configuration.Ad
 
 // say has a block give arguments: in what gives them now, or else in the first block, which needs what its schema requires, whatever override
 // files add. An argument without an expression is taken away.
-func (s *stamper) say(f *folder, kind string, labels []string, args ...argument) {
+func (s *stamper) say(f *folder, kind string, labels []string, args ...hcledit.Argument) {
 	if s.override {
 		f.override(kind, labels, args...)
 		return
 	}
 	blocks := f.blocks[kind+"."+strings.Join(labels, ".")]
-	var missing []argument
+	var missing []hcledit.Argument
 	for n, a := range args {
 		has := false
 		for _, b := range blocks {
 			switch {
-			case b.argument(a.name) == "":
+			case b.Argument(a.Name) == "":
 				continue
-			case a.expr == "":
-				b.remove(a.name)
+			case a.Expr == "":
+				b.Remove(a.Name)
 			default:
-				b.replace(a.name, a.expr)
+				b.Replace(a.Name, a.Expr)
 			}
 			has = true
 		}
-		if a.expr != "" && (!has || n == 0 && blocks[0].argument(a.name) == "") {
+		if a.Expr != "" && (!has || n == 0 && blocks[0].Argument(a.Name) == "") {
 			missing = append(missing, a)
 		}
 	}
 	if len(missing) > 0 {
-		blocks[0].insert(missing, behind...)
+		blocks[0].Insert(missing, behind...)
 	}
 }
 
@@ -150,7 +151,7 @@ func (s *stamper) stampCall(c caller) {
 		s.warn(c.call.Range, "Path is not known here",
 			"In the call of the module %q, %s cannot be evaluated offline, and was not changed.", c.call.Name, moduleVariable)
 	case wrong:
-		s.say(c.from, "module", []string{c.call.Name}, argument{moduleVariable, c.path()})
+		s.say(c.from, "module", []string{c.call.Name}, hcledit.Argument{Name: moduleVariable, Expr: c.path()})
 	}
 }
 
@@ -195,25 +196,25 @@ func (s *stamper) stampTags(f *folder, r *configuration.Resource, address string
 	blocks := f.blocks["resource."+r.Reference()]
 	b := blocks[0]
 	for _, other := range blocks {
-		if other.argument(argTags) != "" {
+		if other.Argument(argTags) != "" {
 			b = other
 		}
 	}
-	text := b.argument(argTags)
+	text := b.Argument(argTags)
 	expr, _ := hclsyntax.ParseExpression([]byte(text), "", hcl.InitialPos)
 	if calls := markerCalls(&hcl.Attribute{Expr: expr}); len(calls) > 0 {
-		b.replace(argTags, withAddress(text, calls, address, r.Count != nil))
+		b.Replace(argTags, withAddress(text, calls, address, r.Count != nil))
 		return
 	}
 	call := s.markerCall(f, r, address)
 	merge, ok := expr.(*hclsyntax.FunctionCallExpr)
 	switch {
 	case text == "":
-		b.insert([]argument{{argTags, call}}, append(slices.Collect(maps.Keys(r.Args)), "count", "for_each", "provider")...)
+		b.Insert([]hcledit.Argument{{Name: argTags, Expr: call}}, append(slices.Collect(maps.Keys(r.Args)), "count", "for_each", "provider")...)
 	case ok && merge.Name == "merge" && !merge.ExpandFinal && len(merge.Args) > 0:
-		b.replace(argTags, appendArgument(text, merge, call))
+		b.Replace(argTags, appendArgument(text, merge, call))
 	default:
-		b.replace(argTags, "merge("+text+", "+call+")")
+		b.Replace(argTags, "merge("+text+", "+call+")")
 	}
 }
 
@@ -261,12 +262,12 @@ func (s *stamper) require(f *folder, name string) {
 	if settings := f.blocks["terraform"]; len(settings) > 0 {
 		into := settings[0]
 		for _, b := range settings {
-			if b.hasRequirements() {
+			if b.HasRequirements() {
 				into = b
 			}
 		}
-		into.require(name, providerSource)
+		into.Require(name, providerSource)
 		return
 	}
-	f.fileFor("terraform").addRequirement(name, providerSource)
+	f.fileFor("terraform").AddRequirement(name, providerSource)
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration/hcledit"
 )
 
 // moduleVariable is the variable by which a module learns its own path.
@@ -42,9 +43,9 @@ type folder struct {
 	prefix    string
 	instances []*configuration.Instance
 	callers   []caller
-	files     []*sourceFile
+	files     []*hcledit.File
 	// blocks are those of the files by their names, of override files last.
-	blocks map[string][]blockEditor
+	blocks map[string][]hcledit.Block
 	// overrides are the blocks of the override file, which -override writes.
 	overrides *hclwrite.File
 	// verdicts are those on the resources that say an address, or ought to.
@@ -89,9 +90,9 @@ func (s *stamper) survey() {
 			if f == nil || !configuration.IsConfiguration(name) || configuration.IsOverride(name) != overrides {
 				continue
 			}
-			file := openSource(name, s.tree.Files[name].Bytes)
+			file := hcledit.Open(name, s.tree.Files[name].Bytes)
 			f.files = append(f.files, file)
-			for name, blocks := range file.blocks() {
+			for name, blocks := range file.Blocks() {
 				f.blocks[name] = append(f.blocks[name], blocks...)
 			}
 		}
@@ -113,7 +114,7 @@ func (s *stamper) visit(i *configuration.Instance, from *folder, by *configurati
 	if f == nil {
 		f = &folder{
 			dir: dir, root: from == nil, lacks: s.lacking[i.Module.Dir], prefix: "${var." + moduleVariable + "}",
-			blocks: map[string][]blockEditor{}, overrides: hclwrite.NewEmptyFile(), verdicts: map[string]verdict{},
+			blocks: map[string][]hcledit.Block{}, overrides: hclwrite.NewEmptyFile(), verdicts: map[string]verdict{},
 		}
 		s.folders[dir] = f
 	}

@@ -11,6 +11,8 @@ import (
 
 	"github.com/hashicorp/hcl/v2/hclwrite"
 	"github.com/zclconf/go-cty/cty"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration/hcledit"
 )
 
 // This file writes addresses into files of their own, which the tools merge into the blocks: nobody types or reads them.
@@ -23,12 +25,12 @@ const (
 
 const generated = "# Written by terraform-provider-estate stamp -override. Run it again after a change of blocks.\n"
 
-func (f *folder) override(kind string, labels []string, args ...argument) {
+func (f *folder) override(kind string, labels []string, args ...hcledit.Argument) {
 	f.overrides.Body().AppendNewline()
 	block := f.overrides.Body().AppendNewBlock(kind, labels).Body()
 	for _, a := range args {
-		if a.expr != "" {
-			block.SetAttributeRaw(a.name, hclwrite.Tokens{{Bytes: []byte(a.expr)}})
+		if a.Expr != "" {
+			block.SetAttributeRaw(a.Name, hclwrite.Tokens{{Bytes: []byte(a.Expr)}})
 		}
 	}
 }
@@ -43,7 +45,7 @@ func (s *stamper) generate() error {
 		// A call that gets its argument in an override file alone is refused where the variable has no default.
 		isBare := slices.ContainsFunc(f.callers, func(c caller) bool { return c.call.Lacks(moduleVariable) })
 		if f.needs && isBare && f.module().Variables[moduleVariable].Default == cty.NilVal {
-			f.override("variable", []string{moduleVariable}, argument{"default", `""`})
+			f.override("variable", []string{moduleVariable}, hcledit.Argument{Name: "default", Expr: `""`})
 		}
 		if err := f.write(overrideFile, string(hclwrite.Format(f.overrides.Bytes()))); err != nil {
 			return err
@@ -69,6 +71,6 @@ func (f *folder) write(name, text string) error {
 	case err == nil && name == variableFile && !strings.HasPrefix(string(source), generated):
 		return fmt.Errorf("%s is a file of yours, and -override needs its name for the variable %s; rename it, or declare the variable in it", path, moduleVariable)
 	}
-	f.files = append(f.files, &sourceFile{name: path, source: source, fileEditor: openNative(generated + text)})
+	f.files = append(f.files, hcledit.Overwrite(path, source, generated+text))
 	return nil
 }

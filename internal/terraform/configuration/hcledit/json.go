@@ -1,4 +1,4 @@
-package command
+package hcledit
 
 import (
 	"slices"
@@ -20,8 +20,8 @@ func openJSON(text string) *jsonFile {
 	return &jsonFile{original: text, found: jsonedit.New(text).Blocks(labels)}
 }
 
-func (f *jsonFile) blocks() map[string][]blockEditor {
-	out := map[string][]blockEditor{}
+func (f *jsonFile) Blocks() map[string][]Block {
+	out := map[string][]Block{}
 	for _, b := range f.found {
 		name := strings.Join(b.Path, ".")
 		out[name] = append(out[name], jsonBlock{b.Body})
@@ -29,13 +29,13 @@ func (f *jsonFile) blocks() map[string][]blockEditor {
 	return out
 }
 
-func (f *jsonFile) addVariable(name string) {
+func (f *jsonFile) AddVariable(name string) {
 	f.additions = append(f.additions, func(d *jsonedit.Document) {
 		d.Insert([]string{"variable", name, "type"}, `"string"`, "//", "terraform")
 	})
 }
 
-func (f *jsonFile) addRequirement(name, source string) {
+func (f *jsonFile) AddRequirement(name, source string) {
 	f.additions = append(f.additions, func(d *jsonedit.Document) {
 		d.Insert([]string{"terraform", requiredProviders, name, "source"}, `"`+source+`"`, "//")
 	})
@@ -57,20 +57,23 @@ func (f *jsonFile) text() string {
 
 type jsonBlock struct{ body *jsonedit.Document }
 
-func (b jsonBlock) argument(name string) string { return b.body.Argument(name) }
+func (b jsonBlock) Argument(name string) string { return b.body.Argument(name) }
 
-func (b jsonBlock) replace(name, expr string) { b.body.Replace(name, expr) }
+func (b jsonBlock) Replace(name, expr string) { b.body.Replace(name, expr) }
 
-func (b jsonBlock) remove(name string) { b.body.Remove(name) }
+func (b jsonBlock) Remove(name string) { b.body.Remove(name) }
 
-func (b jsonBlock) insert(args []argument, after ...string) {
+func (b jsonBlock) Insert(args []Argument, after ...string) {
 	for _, a := range slices.Backward(args) {
-		b.body.Insert([]string{a.name}, a.expr, after...)
+		b.body.Insert([]string{a.Name}, a.Expr, after...)
 	}
 }
 
-func (b jsonBlock) hasRequirements() bool { return b.argument(requiredProviders) != "" }
+// RemoveLeadingEmptyLine does nothing, because Insert adds no empty line in JSON.
+func (jsonBlock) RemoveLeadingEmptyLine() {}
 
-func (b jsonBlock) require(name, source string) {
+func (b jsonBlock) HasRequirements() bool { return b.Argument(requiredProviders) != "" }
+
+func (b jsonBlock) Require(name, source string) {
 	b.body.Insert([]string{requiredProviders, name, "source"}, `"`+source+`"`, "required_version")
 }

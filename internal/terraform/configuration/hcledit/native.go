@@ -1,4 +1,4 @@
-package command
+package hcledit
 
 import (
 	"fmt"
@@ -11,25 +11,23 @@ import (
 	"github.com/zclconf/go-cty/cty"
 )
 
-// This file changes blocks in the text of a file, and leaves the rest of it as it is: comments, order and layout.
-
 // nativeFile is the fileEditor for the native syntax. Its pieces are the top-level blocks and the text between them.
 type nativeFile struct {
-	pieces []*sourceBlock
+	pieces []*nativeBlock
 }
 
-// sourceBlock is a piece of a file, whose text may change.
-type sourceBlock struct {
-	// name is the block's type with its labels, such as "module.net"; "" for what is no block.
-	name      string
-	was, text string
+// nativeBlock is a piece of a file: a top-level block, or the text between two.
+type nativeBlock struct {
+	// name is the block's type with its labels, such as "module.net"; it is "" between blocks.
+	name           string
+	original, text string
 }
 
 func openNative(text string) *nativeFile {
 	f := &nativeFile{}
 	at := 0
 	cut := func(to int, name ...string) {
-		f.pieces = append(f.pieces, &sourceBlock{strings.Join(name, "."), text[at:to], text[at:to]})
+		f.pieces = append(f.pieces, &nativeBlock{strings.Join(name, "."), text[at:to], text[at:to]})
 		at = to
 	}
 	for _, b := range bodyOf(text).Blocks {
@@ -40,7 +38,7 @@ func openNative(text string) *nativeFile {
 	return f
 }
 
-// bodyOf reads a text. One that cannot be read is empty, and is found out before it is written.
+// bodyOf parses text. Invalid text gives an empty body; File.Result reports the error before anything is written.
 func bodyOf(text string) *hclsyntax.Body {
 	file, diags := hclsyntax.ParseConfig([]byte(text), "", hcl.InitialPos)
 	if body, ok := file.Body.(*hclsyntax.Body); ok && !diags.HasErrors() {
@@ -49,11 +47,11 @@ func bodyOf(text string) *hclsyntax.Body {
 	return &hclsyntax.Body{}
 }
 
-// text is that of the whole file. A block that was formatted as the tools do it is so afterwards.
+// text returns the whole file. An edited block that original in canonical format is formatted again.
 func (f *nativeFile) text() string {
 	var out strings.Builder
 	for _, p := range f.pieces {
-		if p.text != p.was && string(hclwrite.Format([]byte(p.was))) == p.was {
+		if p.text != p.original && string(hclwrite.Format([]byte(p.original))) == p.original {
 			p.text = string(hclwrite.Format([]byte(p.text)))
 		}
 		out.WriteString(p.text)
@@ -61,25 +59,25 @@ func (f *nativeFile) text() string {
 	return out.String()
 }
 
-func (f *nativeFile) blocks() map[string][]blockEditor {
-	out := map[string][]blockEditor{}
+func (f *nativeFile) Blocks() map[string][]Block {
+	out := map[string][]Block{}
 	for _, b := range f.pieces {
 		out[b.name] = append(out[b.name], b)
 	}
 	return out
 }
 
-func (f *nativeFile) addVariable(name string) {
+func (f *nativeFile) AddVariable(name string) {
 	f.add("variable", fmt.Sprintf("variable %q {\n  type = string\n}\n", name))
 }
 
-func (f *nativeFile) addRequirement(name, source string) {
-	b := &sourceBlock{text: "terraform {\n}"}
-	b.require(name, source)
+func (f *nativeFile) AddRequirement(name, source string) {
+	b := &nativeBlock{text: "terraform {\n}"}
+	b.Require(name, source)
 	f.add("terraform", b.text+"\n")
 }
 
-// lineEnd is where the line ends on which an offset lies, behind its newline.
+// lineEnd returns the offset after the newline of the line that contains offset.
 func lineEnd(text string, offset int) int {
 	if n := strings.IndexByte(text[offset:], '\n'); n >= 0 {
 		return offset + n + 1
@@ -87,7 +85,7 @@ func lineEnd(text string, offset int) int {
 	return len(text)
 }
 
-// add puts a new block behind the last one of its kind, or at the end.
+// add inserts a new block after the last one of its type, or at the end.
 func (f *nativeFile) add(kind, text string) {
 	into := f.pieces[len(f.pieces)-1]
 	at := len(into.text)
@@ -108,18 +106,18 @@ func (f *nativeFile) add(kind, text string) {
 	into.text = before + text + into.text[at:]
 }
 
-func (b *sourceBlock) is(kind string) bool { return strings.HasPrefix(b.name+".", kind+".") }
+func (b *nativeBlock) is(kind string) bool { return strings.HasPrefix(b.name+".", kind+".") }
 
-// parsed is the block as it is now.
-func (b *sourceBlock) parsed() *hclsyntax.Block {
+// parsed parses the current text of the block.
+func (b *nativeBlock) parsed() *hclsyntax.Block {
 	if body := bodyOf(b.text); len(body.Blocks) == 1 {
 		return body.Blocks[0]
 	}
 	return &hclsyntax.Block{Body: &hclsyntax.Body{}}
 }
 
-// argument is the text of an argument's expression; "" where the block has none.
-func (b *sourceBlock) argument(name string) string {
+// Argument returns the text of an argument's expression, or "" if it is not set.
+func (b *nativeBlock) Argument(name string) string {
 	a := b.parsed().Body.Attributes[name]
 	if a == nil {
 		return ""
@@ -127,8 +125,8 @@ func (b *sourceBlock) argument(name string) string {
 	return string(a.Expr.Range().SliceBytes([]byte(b.text)))
 }
 
-// replace gives an argument that the block has another expression.
-func (b *sourceBlock) replace(name, expr string) {
+// Replace sets the expression of an existing argument.
+func (b *nativeBlock) Replace(name, expr string) {
 	at := b.parsed().Body.Attributes[name].Expr.Range()
 	if strings.HasSuffix(b.text[at.Start.Byte:at.End.Byte], "\n") { // a heredoc
 		expr += "\n"
@@ -136,38 +134,38 @@ func (b *sourceBlock) replace(name, expr string) {
 	b.text = b.text[:at.Start.Byte] + expr + b.text[at.End.Byte:]
 }
 
-// remove takes an argument away, with its line.
-func (b *sourceBlock) remove(name string) {
-	b.lengthen()
+// Remove removes an argument and its line.
+func (b *nativeBlock) Remove(name string) {
+	b.expand()
 	at := b.parsed().Body.Attributes[name].SrcRange
 	b.text = b.text[:strings.LastIndexByte(b.text[:at.Start.Byte], '\n')+1] + b.text[lineEnd(b.text, at.End.Byte-1):]
 }
 
-// insert adds arguments, the longest name first, behind the last of those that are named, or at the top, and an empty line behind them.
-func (b *sourceBlock) insert(args []argument, after ...string) {
+// Insert aligns the arguments to the first name, and adds an empty line after them.
+func (b *nativeBlock) Insert(args []Argument, after ...string) {
 	var lines strings.Builder
 	for _, a := range args {
-		fmt.Fprintf(&lines, "  %-*s = %s\n", len(args[0].name), a.name, a.expr)
+		fmt.Fprintf(&lines, "  %-*s = %s\n", len(args[0].Name), a.Name, a.Expr)
 	}
-	b.lengthen()
-	now := b.parsed()
-	at := now.OpenBraceRange.End.Byte
+	b.expand()
+	block := b.parsed()
+	at := block.OpenBraceRange.End.Byte
 	for _, name := range after {
-		if a := now.Body.Attributes[name]; a != nil {
+		if a := block.Body.Attributes[name]; a != nil {
 			at = max(at, a.SrcRange.End.Byte)
 		}
 	}
-	at = lineEnd(b.text, at-1) // a heredoc ends behind its newline
+	at = lineEnd(b.text, at-1) // a heredoc ends after its newline
 	if rest := strings.TrimLeft(b.text[at:], " \t"); rest[0] != '\n' && rest[0] != '}' {
 		lines.WriteString("\n")
 	}
 	b.text = b.text[:at] + lines.String() + b.text[at:]
 }
 
-// lengthen gives a block that stands on one line a line for its braces each.
-func (b *sourceBlock) lengthen() {
-	if now := b.parsed(); !strings.Contains(b.text, "\n") {
-		open, closed := now.OpenBraceRange.End.Byte, now.CloseBraceRange.Start.Byte
+// expand puts the braces of a single-line block on lines of their own.
+func (b *nativeBlock) expand() {
+	if block := b.parsed(); !strings.Contains(b.text, "\n") {
+		open, closed := block.OpenBraceRange.End.Byte, block.CloseBraceRange.Start.Byte
 		inside := strings.TrimSpace(b.text[open:closed])
 		if inside != "" {
 			inside = "  " + inside + "\n"
@@ -176,15 +174,20 @@ func (b *sourceBlock) lengthen() {
 	}
 }
 
-func (b *sourceBlock) hasRequirements() bool {
+func (b *nativeBlock) RemoveLeadingEmptyLine() {
+	header, body, _ := strings.Cut(b.text, "\n")
+	b.text = header + "\n" + strings.TrimPrefix(body, "\n")
+}
+
+func (b *nativeBlock) HasRequirements() bool {
 	return slices.ContainsFunc(b.parsed().Body.Blocks, func(b *hclsyntax.Block) bool { return b.Type == requiredProviders })
 }
 
-func (b *sourceBlock) require(name, source string) {
-	b.lengthen()
+func (b *nativeBlock) Require(name, source string) {
+	b.expand()
 	file, diags := hclwrite.ParseConfig([]byte(b.text), "", hcl.InitialPos)
 	if diags.HasErrors() {
-		return // it parsed before, so that this does not happen
+		return // it parsed before, so this cannot happen
 	}
 	settings := file.Body().Blocks()[0].Body()
 	required := settings.FirstMatchingBlock(requiredProviders, nil)
