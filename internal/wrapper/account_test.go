@@ -10,6 +10,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
 )
 
 const otherAccountID = "222222222222"
@@ -17,7 +18,7 @@ const otherAccountID = "222222222222"
 // inOtherAccount returns a copy of the directory and its state, with credentials of an empty account.
 func (d *workdir) inOtherAccount() *workdir {
 	other := d.checkout()
-	other.aws = &fakeAWS{accountID: otherAccountID}
+	other.aws = &fakeaws.Account{ID: otherAccountID}
 	return other
 }
 
@@ -31,7 +32,7 @@ func TestWrongAccount(t *testing.T) {
 				for _, noRefresh := range []bool{false, true} {
 					other := d.inOtherAccount()
 					other.noRefresh = noRefresh
-					r := other.apply().stops("Wrong AWS account", fakeAccountID, otherAccountID)
+					r := other.apply().stops("Wrong AWS account", fakeaws.AccountID, otherAccountID)
 					r.require(strings.Count(r.String(), "Wrong AWS account") == 1, "one error for the whole plan")
 					other.destroy().stops("Wrong AWS account")
 				}
@@ -47,7 +48,7 @@ func TestWrongAccountWithAResourceOfTheSameName(t *testing.T) {
 	other := d.inOtherAccount()
 	other.state, other.bare = nil, true
 	other.apply().succeeds()
-	other.live("aws_iam_role.app").attributes["arn"] = "arn:aws:iam::" + otherAccountID + ":role/app"
+	other.live("aws_iam_role.app").Attributes["arn"] = "arn:aws:iam::" + otherAccountID + ":role/app"
 	other.state, other.bare = d.state, false
 	other.apply().stops("Wrong AWS account")
 }
@@ -64,19 +65,19 @@ func TestSavedPlanInTheWrongAccount(t *testing.T) {
 // A shared resource has its owner's account in its ARN.
 func TestResourceSharedByAnotherAccount(t *testing.T) {
 	d := newWorkdir(t, vpcBlock)
-	d.aws.accountID, d.bare = otherAccountID, true
+	d.aws.ID, d.bare = otherAccountID, true
 	d.apply().succeeds()
 	d.bare = false
 	d.apply().writesOnly()
-	d.aws.remove(d.live("aws_vpc.main"))
+	d.aws.Remove(d.live("aws_vpc.main"))
 	d.apply().writesOnly("create aws_vpc.main")
 }
 
 func TestWrongAccountInAResourceIdentity(t *testing.T) {
 	w := newWorkdir(t, "").inOtherAccount().start().wrapper
-	data := &tfplugin5.DynamicValue{Msgpack: must(msgpack.Marshal(map[string]string{"account_id": fakeAccountID}))}
+	data := &tfplugin5.DynamicValue{Msgpack: must(msgpack.Marshal(map[string]string{"account_id": fakeaws.AccountID}))}
 	stored := discovery.Resource{Identity: must(proto.Marshal(&tfplugin5.ResourceIdentityData{IdentityData: data}))}
-	if d := w.checkAccount(t.Context(), "aws_s3_bucket", &ownership.WrappedState{}, stored); d == nil || !strings.Contains(d.Detail, fakeAccountID) {
+	if d := w.checkAccount(t.Context(), "aws_s3_bucket", &ownership.WrappedState{}, stored); d == nil || !strings.Contains(d.Detail, fakeaws.AccountID) {
 		t.Errorf("got %+v", d)
 	}
 }

@@ -14,7 +14,7 @@ import (
 
 // markAddress writes the address tag as `mark -write` does for a resource that is already bound.
 func (d *workdir) markAddress(address string) {
-	d.live(address).tags["tofu-address"] = markers.Escape(address)
+	d.live(address).Tags["tofu-address"] = markers.Escape(address)
 }
 
 func TestApplySaysOnceThatAddressesNeedMark(t *testing.T) {
@@ -28,7 +28,7 @@ func TestApplySaysOnceThatAddressesNeedMark(t *testing.T) {
 
 		for _, index := range []string{"0", "1"} {
 			d.markAddress("aws_instance.twin[" + index + "]")
-			d.live("aws_instance.twin[" + index + "]").tags[markers.SlotKey] = index
+			d.live("aws_instance.twin[" + index + "]").Tags[markers.SlotKey] = index
 		}
 		d.apply().writesNothing().isEmpty()
 		d.destroy().writesOnly("delete aws_instance.twin[1]", "delete aws_instance.twin[0]", "delete aws_vpc.main")
@@ -52,7 +52,7 @@ func TestStateCorrectsAWrongInference(t *testing.T) {
 	}
 	d := newWorkdir(t, config)
 	d.variables, d.misread = names("a", "b"), names("b", "a")
-	d.apply().require(d.live("aws_sns_topic.t[0]").tags["tofu-address"] == "aws_sns_topic.t:1", "a wrong address")
+	d.apply().require(d.live("aws_sns_topic.t[0]").Tags["tofu-address"] == "aws_sns_topic.t:1", "a wrong address")
 	d.apply().writesOnly()
 	d.requireTagged("shop")
 	d.plan().isEmpty()

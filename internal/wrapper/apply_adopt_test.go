@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
 )
 
 // loseState applies the configuration, and then drops the state.
@@ -49,7 +50,7 @@ func TestRecoveryWritesOnlyTags(t *testing.T) {
 				d.loseState()
 				d.requireRecovery().warns("will be adopted")
 				d.requireTagged("shop")
-				d.destroy().succeeds().require(len(d.aws.resources) == 0, "everything destroyed")
+				d.destroy().succeeds().require(len(d.aws.Resources) == 0, "everything destroyed")
 			})
 		})
 	}
@@ -64,7 +65,7 @@ func TestRecoveryHonoursIgnoreChanges(t *testing.T) {
 			inBothModes(t, config, func(_ *testing.T, d *workdir) {
 				d.apply().succeeds()
 				w := d.live("aws_future_widget.w")
-				w.attributes["size"], w.tags["team"], d.live("aws_ssm_parameter.p").attributes["value"] = "7", "b", "secret"
+				w.Attributes["size"], w.Tags["team"], d.live("aws_ssm_parameter.p").Attributes["value"] = "7", "b", "secret"
 				d.edit("old", "new")
 				d.loseState()
 				d.requireRecovery()
@@ -99,7 +100,7 @@ func TestAdoptionMakesNoUnplannedChange(t *testing.T) {
 	inBothModes(t, topicBlock, func(_ *testing.T, d *workdir) {
 		d.loseState()
 		plan := d.plan()
-		d.live("aws_sns_topic.events").attributes["display_name"] = "changed since"
+		d.live("aws_sns_topic.events").Attributes["display_name"] = "changed since"
 		d.applyPlan(plan, d.saved).stops("display_name", "the plan did not show")
 	})
 }
@@ -107,14 +108,14 @@ func TestAdoptionMakesNoUnplannedChange(t *testing.T) {
 func TestFailedAdoptionCanBeRepeated(t *testing.T) {
 	d := newWorkdir(t, vpcBlock)
 	d.loseState()
-	d.aws.refusesTags = true
+	d.aws.RefusesTags = true
 	d.apply().stops("Adoption not finished")
-	d.aws.refusesTags = false
+	d.aws.RefusesTags = false
 	d.requireRecovery()
 }
 
 func TestRecoveryByNameWithoutListing(t *testing.T) {
-	for name, aws := range map[string]*fakeAWS{"lagging": {lagging: true}, "denied": {listError: errFakeDenied}} {
+	for name, aws := range map[string]*fakeaws.Account{"lagging": {Lagging: true}, "denied": {ListError: fakeaws.ErrDenied}} {
 		t.Run(name, func(t *testing.T) {
 			d := newWorkdir(t, bucketBlock+policyBlock+topicBlock)
 			d.aws = aws
@@ -131,12 +132,12 @@ func TestCrashAtEveryWrite(t *testing.T) {
 	for point := 1; point <= 10; point++ {
 		t.Run(fmt.Sprint(point), func(t *testing.T) {
 			d := newWorkdir(t, config)
-			d.aws.crashIn = point
+			d.aws.CrashIn = point
 			first := d.apply()
 			first.require(first.failed(), "a crash")
 			r := d.apply().succeeds()
 			r.require(len(first.effects())+len(r.effects()) == 5, "each resource written once, after %q", first.effects())
-			d.state, d.aws.crashIn = nil, point
+			d.state, d.aws.CrashIn = nil, point
 			r = d.apply()
 			r.require(len(r.effects()) == 0, "only tag writes")
 			d.requireRecovery()
@@ -147,8 +148,8 @@ func TestCrashAtEveryWrite(t *testing.T) {
 func TestCreateWhoseResponseIsLost(t *testing.T) {
 	for _, config := range []string{vpcBlock, bucketBlock} {
 		d := newWorkdir(t, config)
-		d.aws.losesResponse = true
-		d.apply().succeeds().require(len(d.aws.journal) == 1, "one write")
+		d.aws.LosesResponse = true
+		d.apply().succeeds().require(len(d.aws.Journal) == 1, "one write")
 		d.plan().isEmpty()
 	}
 }
@@ -158,7 +159,7 @@ func TestFormat2State(t *testing.T) {
 	d := newWorkdir(t, bucketBlock+policyBlock)
 	d.applyBare()
 	tags := map[string]string{"tofu-estate": "shop", "tofu-address": "aws_s3_bucket.data", "tofu-binding": binding}
-	d.live("aws_s3_bucket.data").tags = tags
+	d.live("aws_s3_bucket.data").Tags = tags
 	for i, stored := range []map[string]any{
 		{"seen": tags, "estate": "shop", "address": "aws_s3_bucket.data", "binding": binding, "adopt": "data", "unplaced": true},
 		{"under": binding, "adopt": "data"},
@@ -168,7 +169,7 @@ func TestFormat2State(t *testing.T) {
 	d.state[0].Attributes = fmt.Appendf(nil, `{"tofu_address":"aws_s3_bucket.data","tofu_binding":%q,%s`, binding, d.state[0].Attributes[1:])
 	old := d.checkout()
 	d.apply().isEmpty()
-	if private, n, _ := ownership.SplitPrivate(d.state[0].Private); string(private) != fakePrivate || n.Binding != binding {
+	if private, n, _ := ownership.SplitPrivate(d.state[0].Private); string(private) != fakeaws.Private || n.Binding != binding {
 		t.Errorf("the private state became %s and %+v", private, n)
 	}
 	d.state = nil

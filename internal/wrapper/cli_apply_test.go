@@ -10,6 +10,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
 )
 
 // applyAll destroys in reverse order, then creates and updates, and last destroys what create_before_destroy deposed.
@@ -17,7 +18,7 @@ import (
 func (p *cliPhase) applyAll(changes []*cliChange) {
 	defer func() {
 		if cause := recover(); cause != nil {
-			if err, _ := cause.(error); !errors.Is(err, errFakeCrash) {
+			if err, _ := cause.(error); !errors.Is(err, fakeaws.ErrCrash) {
 				panic(cause)
 			}
 			p.result.diagnostics = append(p.result.diagnostics, toProto(diagnostics.Error("Killed"))...)
@@ -90,12 +91,12 @@ func (p *cliPhase) applyInstance(c *cliChange) bool {
 }
 
 func (p *cliPhase) applyValue(c *cliChange, config cty.Value) bool {
-	p.dir.aws.caller = fakeCaller{p.dir.location, c.address.String()}
+	p.dir.aws.Caller = fakeaws.Caller{Location: p.dir.location, Address: c.address.String()}
 	out := &tfplugin5.ApplyResourceChange_Response{}
 	ok := p.call("ApplyResourceChange", &tfplugin5.ApplyResourceChange_Request{
-		TypeName: c.address.Type, PriorState: toWire(c.before), PlannedState: toWire(c.after), Config: toWire(config), PlannedPrivate: c.private,
+		TypeName: c.address.Type, PriorState: fakeaws.ToWire(c.before), PlannedState: fakeaws.ToWire(c.after), Config: fakeaws.ToWire(config), PlannedPrivate: c.private,
 	}, out)
-	value := fromWire(out.NewState, p.schema(c.address.Type))
+	value := fakeaws.FromWire(out.NewState, p.schema(c.address.Type))
 	switch {
 	case !ok && value.IsNull():
 		return false

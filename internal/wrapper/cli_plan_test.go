@@ -12,6 +12,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
 )
 
 // cliState has the instances in the order of their creation.
@@ -44,7 +45,7 @@ func (p *cliPhase) load(c *cliChange) {
 		p.call("UpgradeResourceState", &tfplugin5.UpgradeResourceState_Request{TypeName: c.address.Type, RawState: &tfplugin5.RawState{Json: p.state[at].Attributes}}, out)
 		c.private = p.state[at].Private
 	}
-	c.before = fromWire(out.UpgradedState, p.schema(c.address.Type))
+	c.before = fakeaws.FromWire(out.UpgradedState, p.schema(c.address.Type))
 }
 
 // store writes an instance to the state, or removes it if the value is null.
@@ -68,10 +69,10 @@ func (p *cliPhase) refresh(c *cliChange) bool {
 		return true
 	}
 	out := &tfplugin5.ReadResource_Response{}
-	if !p.call("ReadResource", &tfplugin5.ReadResource_Request{TypeName: c.address.Type, CurrentState: toWire(c.before), Private: c.private}, out) {
+	if !p.call("ReadResource", &tfplugin5.ReadResource_Request{TypeName: c.address.Type, CurrentState: fakeaws.ToWire(c.before), Private: c.private}, out) {
 		return false
 	}
-	c.before, c.private = fromWire(out.NewState, p.schema(c.address.Type)), out.Private
+	c.before, c.private = fakeaws.FromWire(out.NewState, p.schema(c.address.Type)), out.Private
 	p.store(c, c.before, c.private)
 	return true
 }
@@ -135,12 +136,12 @@ func (p *cliPhase) planAll(blocks []*cliBlock) (changes []*cliChange) {
 func (p *cliPhase) readData(c *cliChange, deferred bool) bool {
 	schema := wrappedSchemas().DataSourceSchemas[c.address.Type].Block
 	if deferred {
-		c.action, c.after = "read", cty.UnknownVal(blockType(schema))
+		c.action, c.after = "read", cty.UnknownVal(fakeaws.BlockType(schema))
 		return true
 	}
 	out := &tfplugin5.ReadDataSource_Response{}
-	ok := p.call("ReadDataSource", &tfplugin5.ReadDataSource_Request{TypeName: c.address.Type, Config: toWire(p.evaluate(c.block.Resource, schema, c.index))}, out)
-	c.action, c.after = "no-op", fromWire(out.State, schema)
+	ok := p.call("ReadDataSource", &tfplugin5.ReadDataSource_Request{TypeName: c.address.Type, Config: fakeaws.ToWire(p.evaluate(c.block.Resource, schema, c.index))}, out)
+	c.action, c.after = "no-op", fakeaws.FromWire(out.State, schema)
 	return ok
 }
 
@@ -148,7 +149,7 @@ func (p *cliPhase) planDelete(c *cliChange) bool {
 	c.action, c.after = "delete", cty.NullVal(c.before.Type())
 	out := &tfplugin5.PlanResourceChange_Response{}
 	ok := p.call("PlanResourceChange", &tfplugin5.PlanResourceChange_Request{
-		TypeName: c.address.Type, PriorState: toWire(c.before), Config: toWire(c.after), ProposedNewState: toWire(c.after), PriorPrivate: c.private,
+		TypeName: c.address.Type, PriorState: fakeaws.ToWire(c.before), Config: fakeaws.ToWire(c.after), ProposedNewState: fakeaws.ToWire(c.after), PriorPrivate: c.private,
 	}, out)
 	c.private = out.PlannedPrivate
 	return ok
@@ -157,7 +158,7 @@ func (p *cliPhase) planDelete(c *cliChange) bool {
 // planInstance decides the action of a declared instance. A replacement is planned twice, the second time as a create.
 func (p *cliPhase) planInstance(c *cliChange, triggered bool) bool {
 	config := p.evaluate(c.block.Resource, p.schema(c.address.Type), c.index)
-	if !p.call("ValidateResourceTypeConfig", &tfplugin5.ValidateResourceTypeConfig_Request{TypeName: c.address.Type, Config: toWire(config)}, &tfplugin5.ValidateResourceTypeConfig_Response{}) {
+	if !p.call("ValidateResourceTypeConfig", &tfplugin5.ValidateResourceTypeConfig_Request{TypeName: c.address.Type, Config: fakeaws.ToWire(config)}, &tfplugin5.ValidateResourceTypeConfig_Response{}) {
 		return false
 	}
 	out, ok := p.planValue(c, c.before, config)
@@ -192,12 +193,12 @@ func (p *cliPhase) planValue(c *cliChange, prior, written cty.Value) (*tfplugin5
 	}
 	out := &tfplugin5.PlanResourceChange_Response{}
 	if !p.call("PlanResourceChange", &tfplugin5.PlanResourceChange_Request{
-		TypeName: c.address.Type, PriorState: toWire(prior), Config: toWire(cty.ObjectVal(config)),
-		ProposedNewState: toWire(cty.ObjectVal(proposed)), PriorPrivate: c.private,
+		TypeName: c.address.Type, PriorState: fakeaws.ToWire(prior), Config: fakeaws.ToWire(cty.ObjectVal(config)),
+		ProposedNewState: fakeaws.ToWire(cty.ObjectVal(proposed)), PriorPrivate: c.private,
 	}, out) {
 		return out, false
 	}
-	if c.after, c.private = fromWire(out.PlannedState, schema), out.PlannedPrivate; out.LegacyTypeSystem {
+	if c.after, c.private = fakeaws.FromWire(out.PlannedState, schema), out.PlannedPrivate; out.LegacyTypeSystem {
 		c.after = c.block.IgnoreChanges(prior, c.after)
 	}
 	for _, a := range schema.Attributes {

@@ -17,12 +17,12 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
-	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfplan"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
 )
 
 // The cli_ files are a model of Terraform. It handles one root module with one provider configuration, and visits one
@@ -124,7 +124,7 @@ type cliPhase struct {
 }
 
 var wrappedSchemas = sync.OnceValue(func() *tfplugin5.GetProviderSchema_Response {
-	return must(newWrapper(upstream.New(nil, awsSchemas), environment{}).GetProviderSchema(context.Background(), nil))
+	return must(newWrapper(upstream.New(nil, fakeaws.Schemas), environment{}).GetProviderSchema(context.Background(), nil))
 })
 
 // startPhase starts and configures the provider.
@@ -138,16 +138,16 @@ func (d *workdir) startPhase(c *cliCommand, result *cliResult) *cliPhase {
 	}
 	here := c.here
 	here.Memory = here.Memory.Fork()
-	p.wrapper = newWrapper(upstream.New(fakeProvider{d.aws, awsSchemas}, awsSchemas), environment{
+	p.wrapper = newWrapper(upstream.New(d.aws.Provider(fakeaws.Schemas), fakeaws.Schemas), environment{
 		getenv:  func(name string) string { return d.env[name] },
 		place:   func() (location.Location, error) { return here, nil },
 		command: func(location.Location) command { return c },
 		log:     newDecisionLog(func(name string) string { return d.env[name] }, &result.log),
 		account: func(_ upstream.Object, _ string, estates []string) account {
-			return fakeAccount{d.aws, estates, map[string]discovery.Listing{}}
+			return d.aws.Source(estates)
 		},
 	})
-	config := toWire(p.evaluate(c.tree.Root.Configurations["aws"], wrappedSchemas().Provider.Block, 0))
+	config := fakeaws.ToWire(p.evaluate(c.tree.Root.Configurations["aws"], wrappedSchemas().Provider.Block, 0))
 	if p.call("PrepareProviderConfig", &tfplugin5.PrepareProviderConfig_Request{Config: config}, &tfplugin5.PrepareProviderConfig_Response{}) {
 		p.call("Configure", &tfplugin5.Configure_Request{Config: config}, &tfplugin5.Configure_Response{})
 	}
@@ -155,11 +155,11 @@ func (d *workdir) startPhase(c *cliCommand, result *cliResult) *cliPhase {
 }
 
 func (p *cliPhase) schema(typeName string) *tfplugin5.Schema_Block {
-	if b := randomSchemas.Block(typeName); b != nil {
+	if b := fakeaws.RandomSchemas.Block(typeName); b != nil {
 		return b
 	}
 	if p.wrapper == nil {
-		return awsSchemas.Block(typeName)
+		return fakeaws.Schemas.Block(typeName)
 	}
 	return wrappedSchemas().ResourceSchemas[typeName].Block
 }
@@ -168,10 +168,10 @@ func (p *cliPhase) schema(typeName string) *tfplugin5.Schema_Block {
 func (p *cliPhase) call(method string, in, out proto.Message) bool {
 	var err error
 	switch typed, ok := in.(interface{ GetTypeName() string }); {
-	case ok && randomSchemas.Block(typed.GetTypeName()) != nil:
-		err = fakeProvider{p.dir.random, randomSchemas}.Call(p.dir.t.Context(), method, in, out)
+	case ok && fakeaws.RandomSchemas.Block(typed.GetTypeName()) != nil:
+		err = p.dir.random.Provider(fakeaws.RandomSchemas).Call(p.dir.t.Context(), method, in, out)
 	case p.wrapper == nil:
-		err = fakeProvider{p.dir.aws, awsSchemas}.Call(p.dir.t.Context(), method, in, out)
+		err = p.dir.aws.Provider(fakeaws.Schemas).Call(p.dir.t.Context(), method, in, out)
 	default:
 		err = proto.Unmarshal(p.stream(method, in)[0], out)
 	}
@@ -233,7 +233,7 @@ func (s *cliStream) SendMsg(m any) error {
 
 // evaluate returns the configuration of an instance.
 func (p *cliPhase) evaluate(r *configuration.Resource, schema *tfplugin5.Schema_Block, index int) cty.Value {
-	values := nullAttributes(schema)
+	values := fakeaws.NullAttributes(schema)
 	for name, a := range r.Args {
 		var scope *hcl.EvalContext
 		if len(a.Expr.Variables()) > 0 {

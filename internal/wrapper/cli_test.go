@@ -18,12 +18,13 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfplan"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
 )
 
 // workdir is a root module with its state. Tests change its fields between commands.
 type workdir struct {
 	t           *testing.T
-	aws, random *fakeAWS
+	aws, random *fakeaws.Account
 	// provider is the body of the provider block, and config the rest of the file. In both ";" is a line break.
 	provider, config  string
 	state             cliState
@@ -52,7 +53,7 @@ const shopEstate = `estate = "shop"`
 
 func newWorkdir(t *testing.T, config string) *workdir {
 	return &workdir{
-		t: t, aws: &fakeAWS{}, random: &fakeAWS{}, provider: shopEstate, config: config,
+		t: t, aws: &fakeaws.Account{}, random: &fakeaws.Account{}, provider: shopEstate, config: config,
 		location: "s3/default/aaaaaaaa", dataDir: t.TempDir(), env: map[string]string{},
 	}
 }
@@ -91,9 +92,9 @@ func (d *workdir) edit(old, replacement string) {
 }
 
 // live returns the one resource that was created for an address.
-func (d *workdir) live(address string) *fakeResource {
+func (d *workdir) live(address string) *fakeaws.Resource {
 	d.t.Helper()
-	all := slices.DeleteFunc(slices.Clone(d.aws.resources), func(r *fakeResource) bool { return r.creator.address != address })
+	all := slices.DeleteFunc(slices.Clone(d.aws.Resources), func(r *fakeaws.Resource) bool { return r.Creator.Address != address })
 	if len(all) != 1 {
 		d.t.Fatalf("%s has %d live resources", address, len(all))
 	}
@@ -130,7 +131,7 @@ func (d *workdir) apply() *cliResult   { return d.applyPlan(d.makePlan(false), d
 func (d *workdir) destroy() *cliResult { return d.applyPlan(d.makePlan(true), d.saved) }
 
 func (d *workdir) makePlan(destroy bool) *cliResult {
-	before := len(d.aws.journal)
+	before := len(d.aws.Journal)
 	p := d.start()
 	switch {
 	case p.result.failed():
@@ -139,8 +140,8 @@ func (d *workdir) makePlan(destroy bool) *cliResult {
 	default:
 		p.result.changes = p.planAll(p.command.blocks)
 	}
-	if len(d.aws.journal) > before {
-		d.t.Fatalf("the plan wrote to AWS: %v", d.aws.journal[before:])
+	if len(d.aws.Journal) > before {
+		d.t.Fatalf("the plan wrote to AWS: %v", d.aws.Journal[before:])
 	}
 	p.result.plan = p
 	return p.result
@@ -151,7 +152,7 @@ func (d *workdir) applyPlan(plan *cliResult, saved bool) *cliResult {
 	if plan.failed() {
 		return plan
 	}
-	result, c, before := *plan, *plan.plan.command, len(d.aws.journal)
+	result, c, before := *plan, *plan.plan.command, len(d.aws.Journal)
 	if saved {
 		c.here, c.prior, c.changes, c.stateErr = d.newPlace(), plan.plan.state, []tfplan.Change{}, nil
 		c.here.Saved, c.here.Targeted = true, false
@@ -161,7 +162,7 @@ func (d *workdir) applyPlan(plan *cliResult, saved bool) *cliResult {
 			}
 			stored := tfplan.Change{Address: change.address, Replace: change.action == "replace", Private: change.private}
 			if stored.Create = stored.Replace || change.action == "create"; change.action != "delete" {
-				stored.After = toWire(change.after).Msgpack
+				stored.After = fakeaws.ToWire(change.after).Msgpack
 			}
 			c.changes = append(c.changes, stored)
 		}
@@ -171,14 +172,14 @@ func (d *workdir) applyPlan(plan *cliResult, saved bool) *cliResult {
 		p.applyAll(plan.changes)
 	}
 	d.serial++
-	d.state, d.aws.crashIn, result.writes = p.state, 0, d.aws.journal[before:]
+	d.state, d.aws.CrashIn, result.writes = p.state, 0, d.aws.Journal[before:]
 	return &result
 }
 
 func (d *workdir) importResource(address, id string) *cliResult {
 	p, c, out := d.start(), &cliChange{address: must(markers.Parse(address))}, &tfplugin5.ImportResourceState_Response{}
 	if p.call("ImportResourceState", &tfplugin5.ImportResourceState_Request{TypeName: c.address.Type, Id: id}, out) {
-		p.store(c, fromWire(out.ImportedResources[0].State, p.schema(c.address.Type)), out.ImportedResources[0].Private)
+		p.store(c, fakeaws.FromWire(out.ImportedResources[0].State, p.schema(c.address.Type)), out.ImportedResources[0].Private)
 		if p.refresh(c) && c.before.IsNull() {
 			d.t.Fatalf("cannot import %s: %s does not exist", address, id)
 		}
@@ -195,7 +196,7 @@ type cliResult struct {
 	plan        *cliPhase
 	changes     []*cliChange
 	diagnostics []*tfplugin5.Diagnostic
-	writes      []fakeWrite
+	writes      []fakeaws.Write
 	log         bytes.Buffer
 }
 
@@ -213,7 +214,7 @@ func (r *cliResult) actions() (out []string) {
 // effects returns the writes other than those of ownership tags.
 func (r *cliResult) effects() (out []string) {
 	for _, w := range r.writes {
-		if w.action != "tag" {
+		if w.Action != "tag" {
 			out = append(out, w.String())
 		}
 	}
@@ -281,4 +282,12 @@ func (r *cliResult) reports(severity tfplugin5.Diagnostic_Severity, texts ...str
 		r.require(strings.Contains(r.messages(severity), want), "%s with %q", severity, want)
 	}
 	return r
+}
+
+// must unwraps a result whose error is a fault of the test.
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/conformance"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
 )
 
 func TestConformance(t *testing.T) {
@@ -34,7 +35,7 @@ func TestConformanceWithStaleReads(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			conformance.RunStale(t, func(t *testing.T) conformance.Driver {
 				d := newWorkdir(t, "")
-				d.aws.lagging, d.aws.lag = true, &conformance.Lag[*fakeResource]{}
+				d.aws.Lagging, d.aws.Lag = true, &conformance.Lag[*fakeaws.Resource]{}
 				return wrappedDriver{d, types}
 			})
 		})
@@ -61,7 +62,7 @@ var conformanceTypes = kindTypes{
 func (d wrappedDriver) TypeName(k conformance.Kind) string { return d.types[k].name }
 
 func (d wrappedDriver) Traits() conformance.Traits {
-	return conformance.Traits{InfersAddresses: true, Overwrites: fakeTypes[d.TypeName(conformance.Named)].overwrites}
+	return conformance.Traits{InfersAddresses: true, Overwrites: fakeaws.Types[d.TypeName(conformance.Named)].Overwrites}
 }
 
 func (d wrappedDriver) Apply(c conformance.Config, s conformance.State) conformance.Result {
@@ -85,7 +86,7 @@ func (d wrappedDriver) command(c conformance.Config, s conformance.State, run fu
 		"estate": c.Estate, "previous_estates": c.PreviousEstates, "on_existing": c.OnExisting,
 	})
 	w.config, w.replaceAll = d.blocks(c), c.Replace != 0
-	defer w.aws.lag.EndCommand()
+	defer w.aws.Lag.EndCommand()
 	r := run(w)
 	return conformance.Result{
 		State: w.state, Instances: len(w.state), TagWrites: len(r.writes) - len(r.effects()), OtherWrites: len(r.effects()),
@@ -141,9 +142,9 @@ func (wrappedDriver) EditPrivate(s conformance.State, edit func([]byte) []byte) 
 
 func (d wrappedDriver) Resources() (all []conformance.Resource) {
 	for kind, t := range d.types {
-		for _, r := range d.aws.resources {
-			if r.typeName == t.name {
-				all = append(all, conformance.Resource{Kind: kind, ID: r.id(), Value: r.attributes[t.argument], Tags: maps.Clone(r.tags)})
+		for _, r := range d.aws.Resources {
+			if r.TypeName == t.name {
+				all = append(all, conformance.Resource{Kind: kind, ID: r.ID(), Value: r.Attributes[t.argument], Tags: maps.Clone(r.Tags)})
 			}
 		}
 	}
@@ -151,5 +152,5 @@ func (d wrappedDriver) Resources() (all []conformance.Resource) {
 }
 
 func (d wrappedDriver) SetTags(r conformance.Resource, tags map[string]string) {
-	d.aws.find(d.TypeName(r.Kind), r.ID, "").tags = tags
+	d.aws.Find(d.TypeName(r.Kind), r.ID, "").Tags = tags
 }

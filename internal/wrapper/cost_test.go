@@ -1,7 +1,6 @@
 package wrapper
 
 import (
-	"context"
 	"errors"
 	"strings"
 	"testing"
@@ -10,27 +9,15 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 )
 
-// count records a call, and holds it until its deadline if it is one of those that are throttled.
-func (f *fakeAWS) count(ctx context.Context, call string) error {
-	if f.calls == nil {
-		f.calls = map[string]int{}
-	}
-	if f.calls[call]++; f.throttled[call] > 0 {
-		f.throttled[call]--
-		<-ctx.Done()
-	}
-	return ctx.Err()
-}
-
 // wantCalls checks how often some calls were made since the last check.
 func (d *workdir) wantCalls(want map[string]int) {
 	d.t.Helper()
 	for call, n := range want {
-		if d.aws.calls[call] != n {
-			d.t.Errorf("%s: %d calls, want %d", call, d.aws.calls[call], n)
+		if d.aws.Calls[call] != n {
+			d.t.Errorf("%s: %d calls, want %d", call, d.aws.Calls[call], n)
 		}
 	}
-	clear(d.aws.calls)
+	clear(d.aws.Calls)
 }
 
 const (
@@ -72,7 +59,7 @@ func TestRecoveryReadsAgainOnlyForUnreadValues(t *testing.T) {
 	} {
 		d := newWorkdir(t, config)
 		d.loseState()
-		clear(d.aws.calls)
+		clear(d.aws.Calls)
 		d.plan().succeeds()
 		d.wantCalls(map[string]int{"ReadResource": reads})
 	}
@@ -86,7 +73,7 @@ func TestGeneratedNamesAreNotReadForEachInstance(t *testing.T) {
 		d := newWorkdir(t, `resource "aws_iam_role" "r" {; count = `+c.before+`; description = "r${count.index}"; }`)
 		d.apply().succeeds()
 		d.edit(c.before, c.after)
-		clear(d.aws.calls)
+		clear(d.aws.Calls)
 		d.plan().succeeds()
 		d.wantCalls(map[string]int{"ImportResourceState": c.reads})
 	}
@@ -95,15 +82,15 @@ func TestGeneratedNamesAreNotReadForEachInstance(t *testing.T) {
 func TestThrottledReads(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := newWorkdir(t, namedRole)
-		d.aws.throttled = map[string]int{"ReadResource": 1}
+		d.aws.Throttled = map[string]int{"ReadResource": 1}
 		d.plan().succeeds()
 		d.wantCalls(map[string]int{"ReadResource": 1}) // nothing suggests that it exists
 
 		d.loseState()
-		d.aws.throttled["ReadResource"] = 4
+		d.aws.Throttled["ReadResource"] = 4
 		d.apply().writesOnly()
 
-		d.aws.throttled["ReadResource"] = 5
+		d.aws.Throttled["ReadResource"] = 5
 		_, err := d.start().wrapper.resolver.ReadFirst(t.Context(), discovery.Query{Type: "aws_iam_role"}, "app", "wrong-guess")
 		if !errors.Is(err, discovery.ErrTimeout) {
 			t.Errorf("a timeout and a wrong guess gave the error %v", err)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
 )
 
 // supersede applies, and returns another directory that has since adopted everything from an empty state.
@@ -80,14 +81,14 @@ func TestFenceHoldsIfTagsCannotBeRead(t *testing.T) {
 	d := newWorkdir(t, bucketBlock+policyBlock)
 	d.apply().succeeds()
 	plan := d.makePlan(true)
-	d.aws.readErrors = map[string]error{"aws_s3_bucket": errFakeOutage}
+	d.aws.ReadErrors = map[string]error{"aws_s3_bucket": fakeaws.ErrOutage}
 	d.applyPlan(plan, true).stops("Unable to verify ownership")
 }
 
 func TestResourceOfAnotherEstateIsNotDestroyed(t *testing.T) {
 	d := newWorkdir(t, vpcBlock+subnetBlock)
 	d.apply().succeeds()
-	d.live("aws_vpc.main").tags[markers.EstateKey] = "bank"
+	d.live("aws_vpc.main").Tags[markers.EstateKey] = "bank"
 	d.destroy().stops("bank")
 }
 
@@ -139,7 +140,7 @@ func TestChildThatStaysBehindInASplit(t *testing.T) {
 	split := func(t *testing.T, config string) *workdir {
 		d := newWorkdir(t, role+policy)
 		d.apply().succeeds()
-		d.live("aws_iam_role.r").tags[markers.EstateKey] = "bank"
+		d.live("aws_iam_role.r").Tags[markers.EstateKey] = "bank"
 		d.state, d.config = d.state[1:], config
 		return d
 	}
@@ -160,7 +161,7 @@ func TestTestCommandSparesExistingResources(t *testing.T) {
 	run.test, run.location = true, "test/default/cccccccc"
 	run.plan().succeeds()
 	run.apply().stops("before this test")
-	run.importResource("aws_sns_topic.events", d.live("aws_sns_topic.events").id()).succeeds()
+	run.importResource("aws_sns_topic.events", d.live("aws_sns_topic.events").ID()).succeeds()
 	run.config += vpcBlock
 	run.apply().writesOnly("create aws_vpc.main")
 	run.destroy().writesOnly("delete aws_vpc.main")
@@ -172,7 +173,7 @@ func TestTestCommandRestoresTags(t *testing.T) {
 	d.apply().succeeds()
 	run := d.workspace()
 	run.test, run.location = true, "test/default/cccccccc"
-	run.importResource("aws_vpc.main", d.live("aws_vpc.main").id()).succeeds()
+	run.importResource("aws_vpc.main", d.live("aws_vpc.main").ID()).succeeds()
 	run.apply().writesOnly()
 	run.destroy().writesOnly()
 	d.requireTagged("shop")
@@ -208,7 +209,7 @@ func TestImportFromAnotherEstate(t *testing.T) {
 	d.apply().succeeds()
 	other := d.workspace()
 	other.provider = `estate = "bank"`
-	other.importResource("aws_vpc.main", d.live("aws_vpc.main").id())
+	other.importResource("aws_vpc.main", d.live("aws_vpc.main").ID())
 	other.apply().stops("Resource owned by another estate")
 	other.destroy().stops()
 }

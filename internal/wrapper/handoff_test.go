@@ -82,7 +82,7 @@ func TestNoValueIsWrittenToAFile(t *testing.T) {
 		})
 		return must(out, err)
 	}
-	d.aws.crashIn = 4
+	d.aws.CrashIn = 4
 	d.apply()
 	if left := files(); left == "" || strings.Contains(left, "hunter") {
 		t.Errorf("want a record of the unfinished create, without values: %q", left)

@@ -35,8 +35,8 @@ func TestUnknownCommandKeepsTheLocationInTheTags(t *testing.T) {
 	d.editPlace = withUnknownCommand
 	d.plan().isEmpty()
 	d.destroy().succeeds()
-	if len(d.aws.resources) > 0 {
-		t.Errorf("%d resources were not destroyed", len(d.aws.resources))
+	if len(d.aws.Resources) > 0 {
+		t.Errorf("%d resources were not destroyed", len(d.aws.Resources))
 	}
 }
 
@@ -54,11 +54,11 @@ func TestRepairedConflictWithoutARefresh(t *testing.T) {
 	d := newWorkdir(t, vpcBlock)
 	d.apply().succeeds()
 	vpc := d.live("aws_vpc.main")
-	ours := maps.Clone(vpc.tags)
-	vpc.tags[markers.EstateKey] = "bank"
+	ours := maps.Clone(vpc.Tags)
+	vpc.Tags[markers.EstateKey] = "bank"
 	d.state, d.noRefresh = d.plan().stops(`"bank"`).plan.state, true // as after apply -refresh-only
 	d.plan().stops(`"bank"`)
-	vpc.tags = ours
+	vpc.Tags = ours
 	d.plan().isEmpty()
 	d.destroy().writesOnly("delete aws_vpc.main")
 }

@@ -8,13 +8,14 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
 )
 
 // TestResolve tests the resolver as commands use it, with this package's fake provider.
 func TestResolve(t *testing.T) {
 	d := newWorkdir(t, mixedConfig+settingBlock)
 	d.loseState()
-	role := d.live("aws_iam_role.app").id()
+	role := d.live("aws_iam_role.app").ID()
 	resolver := d.start().wrapper.resolver
 	for _, c := range []struct {
 		address, arguments string
@@ -33,7 +34,7 @@ func TestResolve(t *testing.T) {
 		{"aws_future_setting.s", "target=account", discovery.Unknown, discovery.ErrNoIdentity},
 	} {
 		a := must(markers.Parse(c.address))
-		q := discovery.Query{Type: a.Type, Address: a, Config: upstream.EmptyConfig(awsSchemas.Block(a.Type))}
+		q := discovery.Query{Type: a.Type, Address: a, Config: upstream.EmptyConfig(fakeaws.Schemas.Block(a.Type))}
 		for argument := range strings.FieldsSeq(c.arguments) {
 			name, value, _ := strings.Cut(argument, "=")
 			q.Config[name] = upstream.EncodeString(value)
@@ -43,7 +44,7 @@ func TestResolve(t *testing.T) {
 			t.Errorf("%s: %s (%v), want %s (%v)", a, got.Status, got.Reason, c.status, c.reason)
 		} else if got.Status == discovery.Found {
 			state := must(resolver.AdoptedState(a.Type, must(resolver.Compare(t.Context(), q, got.Resource))))
-			if state.ID() != d.live(c.address).id() || state.GetString("password") != q.Config.GetString("password") {
+			if state.ID() != d.live(c.address).ID() || state.GetString("password") != q.Config.GetString("password") {
 				t.Errorf("%s has the state %q", a, state)
 			}
 		}

@@ -1,6 +1,10 @@
 package wrapper
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
+)
 
 const (
 	gadgetBlock = `resource "aws_future_widget" "g" { size = "g" }
@@ -30,10 +34,10 @@ func TestDerivedTypesRecover(t *testing.T) {
 }
 
 func TestDerivedLookupIsNotUsedInFirstDeployment(t *testing.T) {
-	for _, readError := range []error{nil, errFakeDenied} {
+	for _, readError := range []error{nil, fakeaws.ErrDenied} {
 		d := newWorkdir(t, optionsBlock)
 		d.loseState() // the setting exists, and nothing is tagged
-		d.aws.readErrors = map[string]error{"aws_future_options": readError}
+		d.aws.ReadErrors = map[string]error{"aws_future_options": readError}
 		r := d.apply().succeeds()
 		r.require(len(r.effects()) == 1 && len(r.diagnostics) == 0, "a create without diagnostics")
 	}
@@ -64,7 +68,7 @@ func TestDerivedLookupStopsInDoubt(t *testing.T) {
 			d.edit(`{ value = "a" }`, `{; value = "a"; password = "p"; }`)
 		}},
 		"AccessDenied": {partBlock, func(d *workdir) {
-			d.aws.readErrors = map[string]error{"aws_future_widget_part": errFakeDenied}
+			d.aws.ReadErrors = map[string]error{"aws_future_widget_part": fakeaws.ErrDenied}
 		}},
 		"cannot be told from others": {
 			config: tokenBlock + `resource "aws_future_widget_token" "u" {; widget_id = aws_future_widget.g.id; name = "t"; }`,
@@ -85,7 +89,7 @@ func TestDerivedLookupStopsInDoubt(t *testing.T) {
 }
 
 func TestWrappedSchemasKeepListResources(t *testing.T) {
-	if WrappedSchemas(must(awsSchemas.Load())).ListResourceSchemas["aws_future_widget_token"] == nil {
+	if WrappedSchemas(must(fakeaws.Schemas.Load())).ListResourceSchemas["aws_future_widget_token"] == nil {
 		t.Error("the schema of a list resource was dropped")
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
 )
 
 const (
@@ -72,7 +73,7 @@ func TestListedDeletedResourceDoesNotBlock(t *testing.T) {
 	t.Run("guessed import ID and no state", func(t *testing.T) {
 		d := newWorkdir(t, widgetBlock)
 		d.loseState()
-		d.aws.remove(d.live("aws_future_widget.w"))
+		d.aws.Remove(d.live("aws_future_widget.w"))
 		d.env[ownership.AllowCreateVariable] = allowAdvice.FindStringSubmatch(d.plan().stops("deleted or unreadable").String())[1]
 		d.apply().writesOnly("create aws_future_widget.w")
 	})
@@ -81,7 +82,7 @@ func TestListedDeletedResourceDoesNotBlock(t *testing.T) {
 func TestTimeoutIsNotAWrongGuess(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		d := newWorkdir(t, widgetBlock)
-		d.aws.throttled = map[string]int{"ReadResource": 5} // every attempt with the first ID
+		d.aws.Throttled = map[string]int{"ReadResource": 5} // every attempt with the first ID
 		_, err := d.start().wrapper.resolver.ReadListed(t.Context(), discovery.Query{Type: "aws_future_widget"}, "arn:aws:future:::widget/w1")
 		if !errors.Is(err, discovery.ErrTimeout) {
 			t.Errorf("a timeout and an empty read gave the error %v", err)
@@ -94,9 +95,9 @@ func TestHiddenDenialIsNotAbsence(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			d := newWorkdir(t, vpcBlock+bucketBlock)
 			d.loseState()
-			d.aws.lagging, d.aws.readErrors = lagging, map[string]error{"aws_s3_bucket": errFakeHidden}
+			d.aws.Lagging, d.aws.ReadErrors = lagging, map[string]error{"aws_s3_bucket": fakeaws.ErrHidden}
 			d.apply().stops("it exists, but hashicorp/aws cannot read it")
-			d.aws.readErrors = nil
+			d.aws.ReadErrors = nil
 			d.requireRecovery()
 		})
 	}
@@ -107,12 +108,12 @@ func TestHiddenDenialKeepsTheResourceInTheState(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			d := newWorkdir(t, bucketBlock)
 			d.apply().succeeds()
-			d.noRefresh, d.aws.readErrors = noRefresh, map[string]error{"aws_s3_bucket": errFakeHidden}
+			d.noRefresh, d.aws.ReadErrors = noRefresh, map[string]error{"aws_s3_bucket": fakeaws.ErrHidden}
 			d.destroy().stops("stays in the state", "it exists, but hashicorp/aws cannot read it")
-			d.aws.readErrors = nil
+			d.aws.ReadErrors = nil
 			d.checkout().plan().isEmpty()
 
-			d.aws.resources = nil // a bucket that was deleted is forgotten as usual
+			d.aws.Resources = nil // a bucket that was deleted is forgotten as usual
 			r := d.destroy().succeeds().writesNothing()
 			r.require(len(d.state) == 0, "an empty state")
 		})
@@ -122,9 +123,9 @@ func TestHiddenDenialKeepsTheResourceInTheState(t *testing.T) {
 func TestResponseOfAProxyIsNotAbsence(t *testing.T) {
 	d := newWorkdir(t, topicBlock)
 	d.loseState()
-	d.aws.tagListError, d.aws.readErrors = awsclient.ErrNotFromAWS, map[string]error{"aws_sns_topic": errFakeHidden}
+	d.aws.TagListError, d.aws.ReadErrors = awsclient.ErrNotFromAWS, map[string]error{"aws_sns_topic": fakeaws.ErrHidden}
 	d.apply().stops("not from AWS")
-	d.aws.tagListError, d.aws.readErrors = nil, nil
+	d.aws.TagListError, d.aws.ReadErrors = nil, nil
 	d.requireRecovery()
 }
 
@@ -132,7 +133,7 @@ func TestEmptySearchDoesNotReplaceAFailedListing(t *testing.T) {
 	d := newWorkdir(t, bucketBlock+`resource "aws_iam_role" "r" { name_prefix = "app-" }`)
 	d.loseState()
 	d.edit("app-", "api-")
-	d.aws.tagListError = errFakeDenied
+	d.aws.TagListError = fakeaws.ErrDenied
 	d.plan().stops("aws_iam_role.r", "it may exist already")
 }
 
@@ -140,24 +141,24 @@ func TestHiddenDenialOfAParentIsNotAbsence(t *testing.T) {
 	d := newWorkdir(t, vpcBlock+bucketBlock+policyBlock)
 	d.loseState()
 	d.config = vpcBlock + `resource "aws_s3_bucket_policy" "other" {; bucket = "data"; policy = "read"; }`
-	d.aws.readErrors = map[string]error{"aws_s3_bucket": errFakeHidden}
+	d.aws.ReadErrors = map[string]error{"aws_s3_bucket": fakeaws.ErrHidden}
 	d.apply().stops("aws_s3_bucket_policy.other", "it exists, but hashicorp/aws cannot read it")
 }
 
 func TestFailedCredentialsAreNotAbsence(t *testing.T) {
-	for name, aws := range map[string]fakeAWS{
-		"listed resource": {readErrors: map[string]error{"import aws_s3_bucket": errFakeSSO, "aws_s3_bucket": errFakeSSO}},
-		"named resource":  {lagging: true, readErrors: map[string]error{"import aws_s3_bucket": errFakeSSO}},
-		"listing":         {listError: errors.New("StatusCode: 403, RequestID: r, api error ExpiredToken: it is expired")},
+	for name, aws := range map[string]fakeaws.Account{
+		"listed resource": {ReadErrors: map[string]error{"import aws_s3_bucket": errFakeSSO, "aws_s3_bucket": errFakeSSO}},
+		"named resource":  {Lagging: true, ReadErrors: map[string]error{"import aws_s3_bucket": errFakeSSO}},
+		"listing":         {ListError: errors.New("StatusCode: 403, RequestID: r, api error ExpiredToken: it is expired")},
 	} {
 		t.Run(name, func(t *testing.T) {
 			config := bucketBlock
-			if aws.listError != nil {
+			if aws.ListError != nil {
 				config = vpcBlock
 			}
 			d := newWorkdir(t, config)
 			d.loseState()
-			d.aws, aws.resources = &aws, d.aws.resources
+			d.aws, aws.Resources = &aws, d.aws.Resources
 			d.plan().stops()
 		})
 	}
@@ -171,11 +172,11 @@ func TestParentInAnotherAccountIsNotRead(t *testing.T) {
 	} {
 		t.Run(parentType, func(t *testing.T) {
 			inBothModes(t, vpcBlock+config, func(_ *testing.T, d *workdir) {
-				d.aws.readErrors = map[string]error{parentType: errFakeDenied}
+				d.aws.ReadErrors = map[string]error{parentType: fakeaws.ErrDenied}
 				d.loseState()
-				for _, r := range d.aws.resources {
-					if strings.HasSuffix(r.typeName, "_association") {
-						r.attributes["owning_account"] = other
+				for _, r := range d.aws.Resources {
+					if strings.HasSuffix(r.TypeName, "_association") {
+						r.Attributes["owning_account"] = other
 					}
 				}
 				d.requireRecovery()
@@ -187,7 +188,7 @@ func TestParentInAnotherAccountIsNotRead(t *testing.T) {
 func TestParentInOurAccountIsStillRead(t *testing.T) {
 	d := newWorkdir(t, vpcBlock+`resource "aws_route53_zone_association" "x" {; zone_id = "Z9"; vpc_id = "vpc-9"; }`)
 	d.loseState()
-	d.live("aws_route53_zone_association.x").attributes["owning_account"] = fakeAccountID
-	d.aws.readErrors = map[string]error{"aws_route53_zone": errFakeDenied}
+	d.live("aws_route53_zone_association.x").Attributes["owning_account"] = fakeaws.AccountID
+	d.aws.ReadErrors = map[string]error{"aws_route53_zone": fakeaws.ErrDenied}
 	d.plan().reports(tfplugin5.Diagnostic_ERROR, "Recovery stopped", "AccessDenied")
 }

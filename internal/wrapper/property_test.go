@@ -17,6 +17,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
 )
 
 var seedCount = flag.Int("seeds", 200, "the number of sequences that TestRandomSequences runs")
@@ -103,8 +104,8 @@ func TestRandomSequences(t *testing.T) {
 
 // isProtected reports whether the guarantees about lost states and other owners apply.
 func (s *sequence) isProtected() bool {
-	return s.provider != "" && !slices.ContainsFunc(s.aws.resources, func(r *fakeResource) bool {
-		return !fakeTypes[r.typeName].untaggable && r.binding() == ""
+	return s.provider != "" && !slices.ContainsFunc(s.aws.Resources, func(r *fakeaws.Resource) bool {
+		return !fakeaws.Types[r.TypeName].Untaggable && r.Binding() == ""
 	})
 }
 
@@ -159,7 +160,7 @@ func (s *sequence) intrude() {
 	s.t.Logf("apply and destroy in a second workspace with {%s}", other.provider)
 	for _, r := range []*cliResult{other.apply(), other.destroy().succeeds()} {
 		for _, w := range r.writes {
-			r.require(w.resource.creator.location == other.location, "no write to the first workspace's resources")
+			r.require(w.Resource.Creator.Location == other.location, "no write to the first workspace's resources")
 		}
 	}
 }
@@ -174,13 +175,13 @@ func (s *sequence) run() {
 	s.t.Logf("run %d: destroy=%t saved=%t crashIn=%d healthy=%t", len(s.history), destroy, s.saved, crashIn, s.healthy)
 	plan, fenced, twin := s.makePlan(destroy), s.fenced(), s.bareTwin()
 	bare := twin.applyPlan(twin.makePlan(destroy), false).succeeds()
-	s.aws.crashIn = crashIn
+	s.aws.CrashIn = crashIn
 	r := s.applyPlan(plan, s.saved)
-	s.aws.crashIn, s.history = 0, append(s.history, s.state)
+	s.aws.CrashIn, s.history = 0, append(s.history, s.state)
 	s.t.Logf("  wrote %q, failed=%t", r.writes, r.failed())
 
 	for _, w := range r.writes {
-		r.require(!fenced[w.resource] && !fenced[w.resource.parent], "no write to what a later state has adopted: %s", w)
+		r.require(!fenced[w.Resource] && !fenced[w.Resource.Parent], "no write to what a later state has adopted: %s", w)
 	}
 	// A duplicate is a create that the bare provider does not make, and a harmful adoption is such an update.
 	expected := withoutNames(bare.effects())
@@ -194,7 +195,7 @@ func (s *sequence) run() {
 		r.require(slices.Equal(disruptions(r), disruptions(bare)), "the plan of the bare provider: %q", bare.actions())
 		r.require(s.provider == "" || s.isProtected(), "ownership tags on every resource")
 	}
-	s.healthy = !r.failed() && len(s.state) == len(s.aws.resources) && len(s.fenced()) == 0
+	s.healthy = !r.failed() && len(s.state) == len(s.aws.Resources) && len(s.fenced()) == 0
 	if s.healthy && (destroy || s.parts[0].removed || s.parts[1].removed) {
 		s.dataDir = s.t.TempDir() // an interrupted create that was never repeated would still count as evidence
 	}
@@ -217,8 +218,8 @@ func disruptions(r *cliResult) []string {
 }
 
 // fenced returns the resources that the state knows by another binding than they have.
-func (s *sequence) fenced() map[*fakeResource]bool {
-	out := map[*fakeResource]bool{}
+func (s *sequence) fenced() map[*fakeaws.Resource]bool {
+	out := map[*fakeaws.Resource]bool{}
 	for _, o := range s.state {
 		var stored struct {
 			ID      string `json:"id"`
@@ -227,7 +228,7 @@ func (s *sequence) fenced() map[*fakeResource]bool {
 		if err := json.Unmarshal(o.Attributes, &stored); err != nil {
 			s.t.Fatal(err)
 		}
-		if r := s.aws.find(o.Address.Type, stored.ID, ""); r != nil && stored.Binding != "" && r.binding() != stored.Binding {
+		if r := s.aws.Find(o.Address.Type, stored.ID, ""); r != nil && stored.Binding != "" && r.Binding() != stored.Binding {
 			out[r] = true
 		}
 	}
@@ -237,16 +238,16 @@ func (s *sequence) fenced() map[*fakeResource]bool {
 // bareTwin returns a copy of the account without ownership tags, and a state that has all its resources.
 func (s *sequence) bareTwin() *workdir {
 	twin := *s.workdir
-	twin.bare, twin.aws, twin.state = true, &fakeAWS{serial: s.aws.serial}, nil
-	copies := map[*fakeResource]*fakeResource{}
-	for _, r := range s.aws.resources {
-		copies[r] = &fakeResource{r.typeName, maps.Clone(r.attributes), userTags(r.tags), copies[r.parent], r.creator}
-		twin.aws.resources = append(twin.aws.resources, copies[r])
-		address := must(markers.Parse(renamedName.ReplaceAllString(r.creator.address, ".r0")))
+	twin.bare, twin.aws, twin.state = true, &fakeaws.Account{Serial: s.aws.Serial}, nil
+	copies := map[*fakeaws.Resource]*fakeaws.Resource{}
+	for _, r := range s.aws.Resources {
+		copies[r] = &fakeaws.Resource{r.TypeName, maps.Clone(r.Attributes), fakeaws.UserTags(r.Tags), copies[r.Parent], r.Creator}
+		twin.aws.Resources = append(twin.aws.Resources, copies[r])
+		address := must(markers.Parse(renamedName.ReplaceAllString(r.Creator.Address, ".r0")))
 		if at := twin.state.index(address, ""); at >= 0 { // an unfinished create_before_destroy
-			twin.state[at].Deposed = r.id()
+			twin.state[at].Deposed = r.ID()
 		}
-		stored := maps.Clone(r.attributes)
+		stored := maps.Clone(r.Attributes)
 		maps.DeleteFunc(stored, func(_, value string) bool { return value == "" })
 		twin.state = append(twin.state, tfstate.Object{Address: address, Attributes: must(json.Marshal(stored))})
 	}

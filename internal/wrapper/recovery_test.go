@@ -11,6 +11,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
 )
 
 const (
@@ -48,13 +49,13 @@ func (d *workdir) followAdvice(r *cliResult) {
 	address, id := match[1], match[2]
 	switch id {
 	case "RESULT":
-		id = d.random.resources[0].id()
+		id = d.random.Resources[0].ID()
 	case "ID":
-		id = d.live(address).id()
+		id = d.live(address).ID()
 	}
-	for _, live := range d.aws.resources {
-		if address == "ADDRESS" && live.id() == id {
-			address = live.creator.address
+	for _, live := range d.aws.Resources {
+		if address == "ADDRESS" && live.ID() == id {
+			address = live.Creator.Address
 		}
 	}
 	d.importResource(address, id).succeeds()
@@ -105,7 +106,7 @@ func TestReplacementAfterFinishedRecovery(t *testing.T) {
 		d.followAdvice(d.plan())
 		d.requireRecovery()
 		d.edit(`name = "ci"`, `name = "cd"`)
-		d.aws.remove(d.live("aws_future_widget.w"))
+		d.aws.Remove(d.live("aws_future_widget.w"))
 		d.apply().writesOnly("delete aws_iam_access_key.ci", "delete aws_iam_user.ci",
 			"create aws_future_widget.w", "create aws_iam_user.ci", "create aws_iam_access_key.ci")
 	})
@@ -198,19 +199,19 @@ func TestRecoveryCreatesChildrenOfNewResources(t *testing.T) {
 func TestFailedLookupIsNotAbsence(t *testing.T) {
 	for name, c := range map[string]struct {
 		config string
-		aws    fakeAWS
+		aws    fakeaws.Account
 	}{
-		"lagging listing":       {widgetBlock + vpcBlock, fakeAWS{lagging: true}},
-		"denied listing":        {bucketBlock + vpcBlock, fakeAWS{listError: errFakeDenied}},
-		"outage of the listing": {vpcBlock, fakeAWS{listError: errFakeOutage}},
-		"denied read":           {vpcBlock, fakeAWS{readErrors: map[string]error{"aws_vpc": errFakeDenied}}},
-		"failed read of child":  {bucketBlock + policyBlock, fakeAWS{readErrors: map[string]error{"aws_s3_bucket_policy": errFakeOutage}}},
+		"lagging listing":       {widgetBlock + vpcBlock, fakeaws.Account{Lagging: true}},
+		"denied listing":        {bucketBlock + vpcBlock, fakeaws.Account{ListError: fakeaws.ErrDenied}},
+		"outage of the listing": {vpcBlock, fakeaws.Account{ListError: fakeaws.ErrOutage}},
+		"denied read":           {vpcBlock, fakeaws.Account{ReadErrors: map[string]error{"aws_vpc": fakeaws.ErrDenied}}},
+		"failed read of child":  {bucketBlock + policyBlock, fakeaws.Account{ReadErrors: map[string]error{"aws_s3_bucket_policy": fakeaws.ErrOutage}}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := newWorkdir(t, c.config)
 			d.loseState()
 			working := d.aws
-			d.aws, c.aws.resources = &c.aws, working.resources
+			d.aws, c.aws.Resources = &c.aws, working.Resources
 			d.plan().stops()
 			d.aws = working
 			d.requireRecovery()
@@ -220,16 +221,16 @@ func TestFailedLookupIsNotAbsence(t *testing.T) {
 
 func TestFailedLookupDoesNotBlockNewResources(t *testing.T) {
 	d := newWorkdir(t, vpcBlock)
-	d.aws.listError = errFakeDenied
+	d.aws.ListError = fakeaws.ErrDenied
 	d.apply().writesOnly("create aws_vpc.main").warns("not checked")
-	d.aws.listError, d.config = errFakeOutage, d.config+widgetBlock
+	d.aws.ListError, d.config = fakeaws.ErrOutage, d.config+widgetBlock
 	d.apply().writesOnly("create aws_future_widget.w")
 }
 
 func TestInterruptedCreateIsEvidence(t *testing.T) {
 	for _, config := range []string{widgetBlock, settingBlock} {
 		d := newWorkdir(t, config)
-		d.aws.lagging, d.aws.crashIn = true, 2
+		d.aws.Lagging, d.aws.CrashIn = true, 2
 		d.apply()
 		d.followAdvice(d.apply().stops("Recovery stopped"))
 		d.requireRecovery()
@@ -247,11 +248,11 @@ func TestUnrecordedCreatesAreReportedOnce(t *testing.T) {
 
 // If no listing shows the loss, the evidence may come after an instance has been planned. The apply stops at it then.
 func TestLateEvidenceStopsTheApply(t *testing.T) {
-	for name, listError := range map[string]error{"lagging": nil, "denied": errFakeDenied} {
+	for name, listError := range map[string]error{"lagging": nil, "denied": fakeaws.ErrDenied} {
 		t.Run(name, func(t *testing.T) {
 			inBothModes(t, widgetBlock+bucketBlock, func(_ *testing.T, d *workdir) {
 				d.loseState()
-				d.aws.lagging, d.aws.listError = true, listError
+				d.aws.Lagging, d.aws.ListError = true, listError
 				for range 2 {
 					r := d.apply().reports(tfplugin5.Diagnostic_ERROR, "Recovery stopped", "aws_future_widget.w")
 					r.require(len(r.effects()) == 0, "only tag writes")
@@ -292,7 +293,7 @@ func TestUnreadableStateDuplicatesNothing(t *testing.T) {
 func TestRecoveryStopsAtDependencyThatLostItsTags(t *testing.T) {
 	inBothModes(t, vpcBlock+subnetBlock, func(_ *testing.T, d *workdir) {
 		d.loseState()
-		clear(d.live("aws_vpc.main").tags)
+		clear(d.live("aws_vpc.main").Tags)
 		d.followAdvice(d.apply().stops("aws_subnet.a[0]", "its vpc_id uses aws_vpc.main, which was not found"))
 		d.requireRecovery()
 		d.requireTagged("shop")
@@ -302,11 +303,11 @@ func TestRecoveryStopsAtDependencyThatLostItsTags(t *testing.T) {
 // A hosted zone is tagged in a second call, and its name is not unique.
 func TestCreateInterruptedBeforeItsTags(t *testing.T) {
 	inBothModes(t, `resource "aws_route53_zone" "z" { name = "example.com" }`, func(_ *testing.T, d *workdir) {
-		d.aws.dropsTags, d.aws.crashIn = true, 2
+		d.aws.DropsTags, d.aws.CrashIn = true, 2
 		d.apply()
-		d.aws.dropsTags = false
+		d.aws.DropsTags = false
 		d.workspace().plan().succeeds()
-		d.followAdvice(d.apply().stops("an interrupted run may have created " + d.live("aws_route53_zone.z").id()))
+		d.followAdvice(d.apply().stops("an interrupted run may have created " + d.live("aws_route53_zone.z").ID()))
 		d.requireRecovery()
 		d.requireTagged("shop")
 	})
@@ -319,13 +320,13 @@ func TestRecoveryOfAResourceWithoutItsTags(t *testing.T) {
 	)
 	loseTagsAndState := func(d *workdir, address string) {
 		d.loseState()
-		clear(d.live(address).tags)
+		clear(d.live(address).Tags)
 	}
 	for address, config := range map[string]string{"aws_iam_role.x": role, "aws_route53_zone.x": zone} {
 		t.Run(address, func(t *testing.T) {
 			inBothModes(t, vpcBlock+config, func(_ *testing.T, d *workdir) {
 				loseTagsAndState(d, address)
-				d.followAdvice(d.apply().stops("Recovery stopped", address, d.live(address).id()))
+				d.followAdvice(d.apply().stops("Recovery stopped", address, d.live(address).ID()))
 				d.requireRecovery()
 			})
 		})
@@ -334,7 +335,7 @@ func TestRecoveryOfAResourceWithoutItsTags(t *testing.T) {
 		d := newWorkdir(t, vpcBlock+role)
 		loseTagsAndState(d, "aws_iam_role.x")
 		d.edit(`"app"`, `"web"`)
-		d.plan().succeeds().warns("not found during recovery", d.live("aws_iam_role.x").id())
+		d.plan().succeeds().warns("not found during recovery", d.live("aws_iam_role.x").ID())
 	})
 	t.Run("no search", func(t *testing.T) {
 		d := newWorkdir(t, vpcBlock+`resource "aws_instance" "x" { ami = "ami-1" }`)

@@ -15,6 +15,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
 )
 
 // safeToForward says why an RPC needs no translation. One that carries a value or a schema of a managed resource or of
@@ -59,8 +60,8 @@ func TestEveryRPCIsTranslatedOrSafeToForward(t *testing.T) {
 func checkGenerated(t *testing.T, typeName string, v *tfplugin5.DynamicValue) {
 	t.Helper()
 	value, err := upstream.NewSchemas(func() (*tfplugin5.GetProviderSchema_Response, error) { return wrappedSchemas(), nil }).Decode(typeName, upstream.ObjectOf(v))
-	if err != nil || stringOf(value, "bucket") != "data" || bytes.Contains(v.Msgpack, []byte("tofu-")) ||
-		stringOf(value, ownership.AddressAttribute)+stringOf(value, ownership.BindingAttribute) != "" {
+	if err != nil || fakeaws.StringOf(value, "bucket") != "data" || bytes.Contains(v.Msgpack, []byte("tofu-")) ||
+		fakeaws.StringOf(value, ownership.AddressAttribute)+fakeaws.StringOf(value, ownership.BindingAttribute) != "" {
 		t.Errorf("%s: %q, %v", typeName, v.Msgpack, err)
 	}
 }
@@ -80,7 +81,7 @@ func TestGenerateResourceConfig(t *testing.T) {
 	d.apply().succeeds()
 	for _, c := range d.plan().succeeds().changes {
 		out := &tfplugin5.GenerateResourceConfig_Response{}
-		d.start().call("GenerateResourceConfig", &tfplugin5.GenerateResourceConfig_Request{TypeName: c.address.Type, State: toWire(c.after)}, out)
+		d.start().call("GenerateResourceConfig", &tfplugin5.GenerateResourceConfig_Request{TypeName: c.address.Type, State: fakeaws.ToWire(c.after)}, out)
 		checkGenerated(t, c.address.Type, out.Config)
 	}
 }
@@ -88,13 +89,13 @@ func TestGenerateResourceConfig(t *testing.T) {
 func TestUndecodablePlanIsNotADestroy(t *testing.T) {
 	d := newWorkdir(t, vpcBlock)
 	d.apply().succeeds()
-	prior := toWire(d.plan().changes[0].after)
+	prior := fakeaws.ToWire(d.plan().changes[0].after)
 	ctx := grpc.NewContextWithServerTransportStream(t.Context(), cliTransport{method: upstream.MethodPrefix + "ApplyResourceChange"})
 	err := d.start().wrapper.handle(nil, &cliStream{ctx: ctx, request: &tfplugin5.ApplyResourceChange_Request{
 		TypeName: "aws_vpc", PriorState: prior, PlannedState: &tfplugin5.DynamicValue{Msgpack: prior.Msgpack[:20]},
 	}})
-	if err == nil || !strings.Contains(err.Error(), "planned_state") || len(d.aws.resources) != 1 {
-		t.Errorf("error %v, and %d resources left", err, len(d.aws.resources))
+	if err == nil || !strings.Contains(err.Error(), "planned_state") || len(d.aws.Resources) != 1 {
+		t.Errorf("error %v, and %d resources left", err, len(d.aws.Resources))
 	}
 }
 

@@ -67,7 +67,7 @@ func TestExclusions(t *testing.T) {
 		for range 2 { // first as a create, then after they were tagged
 			d.provider = excluding
 			r := d.apply()
-			r.require(len(r.diagnostics) == 0 && d.live("aws_subnet.a[0]").binding() != "", "the other subnet tagged, and no warning")
+			r.require(len(r.diagnostics) == 0 && d.live("aws_subnet.a[0]").Binding() != "", "the other subnet tagged, and no warning")
 			d.requireUntagged("aws_subnet.a[1]")
 			d.requireUntagged("aws_sns_topic.events")
 			d.plan().isEmpty()

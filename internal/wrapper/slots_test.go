@@ -16,7 +16,7 @@ func (d *workdir) requireSlots(block string, want ...string) {
 	d.t.Helper()
 	var got []string
 	for index := range want {
-		got = append(got, d.live(fmt.Sprintf("%s[%d]", block, index)).tags[markers.SlotKey])
+		got = append(got, d.live(fmt.Sprintf("%s[%d]", block, index)).Tags[markers.SlotKey])
 	}
 	if !slices.Equal(got, want) {
 		d.t.Fatalf("%s has the slots %q, want %q", block, got, want)
@@ -26,11 +26,11 @@ func (d *workdir) requireSlots(block string, want ...string) {
 
 func TestSlotsFollowTheIndex(t *testing.T) {
 	inBothModes(t, vpcBlock+countBlock, func(_ *testing.T, d *workdir) {
-		d.apply().require(d.live("aws_vpc.main").tags[markers.SlotKey] == "", "no slot without count")
+		d.apply().require(d.live("aws_vpc.main").Tags[markers.SlotKey] == "", "no slot without count")
 		for _, change := range []func(){
 			func() { d.edit("count = 2", "count = 3") },
 			func() { d.edit("ami-", "new-") },
-			func() { d.aws.remove(d.live("aws_instance.n[1]")) },
+			func() { d.aws.Remove(d.live("aws_instance.n[1]")) },
 			func() { d.state = nil },
 			func() { d.destroy().succeeds() },
 		} {
@@ -50,8 +50,8 @@ func TestSlotIsNeverHeldTwice(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			inBothModes(t, countBlock, func(_ *testing.T, d *workdir) {
 				d.apply().succeeds()
-				d.aws.remove(d.live("aws_instance.n[0]"))
-				d.live("aws_instance.n[1]").tags[markers.SlotKey] = "0"
+				d.aws.Remove(d.live("aws_instance.n[0]"))
+				d.live("aws_instance.n[1]").Tags[markers.SlotKey] = "0"
 				prepare(d)
 				d.apply().writesOnly("create aws_instance.n[0]")
 				d.requireSlots("aws_instance.n", "1", "0")
@@ -81,8 +81,8 @@ func TestSlotDoesNotChooseBetweenDuplicates(t *testing.T) {
 func TestMissingSlotPlansNothing(t *testing.T) {
 	d := newWorkdir(t, countBlock)
 	d.apply().succeeds()
-	for _, r := range d.aws.resources {
-		delete(r.tags, markers.SlotKey)
+	for _, r := range d.aws.Resources {
+		delete(r.Tags, markers.SlotKey)
 	}
 	d.apply().writesNothing().isEmpty()
 	d.provider = `estate = "store"; previous_estates = ["shop"]`

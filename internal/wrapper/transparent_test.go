@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
 )
 
 const (
@@ -39,17 +40,17 @@ func (d *workdir) applyBare() {
 // requireTagged checks the ownership tags of every taggable resource.
 func (d *workdir) requireTagged(estate string) {
 	d.t.Helper()
-	for _, r := range d.aws.resources {
-		if !fakeTypes[r.typeName].untaggable && (r.tags[markers.EstateKey] != estate ||
-			r.tags["tofu-address"] != markers.Escape(r.creator.address) || markers.BindingLocation(r.binding()) != d.location) {
-			d.t.Fatalf("%s has the tags %v", r.creator.address, r.tags)
+	for _, r := range d.aws.Resources {
+		if !fakeaws.Types[r.TypeName].Untaggable && (r.Tags[markers.EstateKey] != estate ||
+			r.Tags["tofu-address"] != markers.Escape(r.Creator.Address) || markers.BindingLocation(r.Binding()) != d.location) {
+			d.t.Fatalf("%s has the tags %v", r.Creator.Address, r.Tags)
 		}
 	}
 }
 
 func (d *workdir) requireUntagged(address string) {
 	d.t.Helper()
-	if tags := d.live(address).tags; !maps.Equal(tags, userTags(tags)) {
+	if tags := d.live(address).Tags; !maps.Equal(tags, fakeaws.UserTags(tags)) {
 		d.t.Fatalf("%s has the tags %v", address, tags)
 	}
 }
@@ -57,7 +58,7 @@ func (d *workdir) requireUntagged(address string) {
 // mark writes the tags that `mark -write` would.
 func (d *workdir) mark(address string) {
 	m := markers.Marker{Estate: "shop", Address: must(markers.Parse(address)), Binding: markers.NewBinding(d.location)}
-	maps.Copy(d.live(address).tags, must(m.Tags()))
+	maps.Copy(d.live(address).Tags, must(m.Tags()))
 }
 
 func TestWrappedRunsWriteWhatBareRunsWrite(t *testing.T) {
@@ -102,14 +103,14 @@ func TestProtectionChangesOnlyTags(t *testing.T) {
 
 		d.edit(`"web"`, `"site"`)
 		d.config += `moved {; from = aws_launch_template.web; to = aws_launch_template.site; }`
-		d.live("aws_launch_template.web").creator.address = "aws_launch_template.site"
+		d.live("aws_launch_template.web").Creator.Address = "aws_launch_template.site"
 		d.apply().writesOnly()
 		d.requireTagged("store")
 
 		d.provider = ""
 		d.apply().writesOnly().warns("Ownership tags will be removed")
-		for _, r := range d.aws.resources {
-			d.requireUntagged(r.creator.address)
+		for _, r := range d.aws.Resources {
+			d.requireUntagged(r.Creator.Address)
 		}
 		d.plan().isEmpty()
 	})
@@ -143,14 +144,14 @@ func TestTagUpdateNeverCascades(t *testing.T) {
 func TestPlanAfterMarkIsEmpty(t *testing.T) {
 	d := newWorkdir(t, vpcBlock+subnetBlock+widgetBlock)
 	d.applyBare()
-	for _, r := range d.aws.resources {
-		d.mark(r.creator.address)
+	for _, r := range d.aws.Resources {
+		d.mark(r.Creator.Address)
 	}
 	d.apply().isEmpty()
 	d.plan().isEmpty()
 	d.provider = ""
-	for _, r := range d.aws.resources {
-		clear(r.tags) // mark -remove
+	for _, r := range d.aws.Resources {
+		clear(r.Tags) // mark -remove
 	}
 	d.plan().isEmpty()
 }
@@ -202,7 +203,7 @@ func TestResourcesThatCannotTakeTags(t *testing.T) {
 			d.apply().succeeds().warns("Resource left untagged", address)
 			d.requireUntagged(address)
 			d.plan().isEmpty()
-			d.destroy().succeeds().require(len(d.aws.resources) == 0, "everything destroyed")
+			d.destroy().succeeds().require(len(d.aws.Resources) == 0, "everything destroyed")
 			d.applyBare()
 			d.apply().writesOnly().warns("Resource left untagged", address)
 			d.requireUntagged(address)
@@ -252,7 +253,7 @@ func TestTagsThatAWSDoesNotKeep(t *testing.T) {
 	for _, name := range []string{"refused create", "refused update", "dropped create", "dropped update"} {
 		t.Run(name, func(t *testing.T) {
 			d := newWorkdir(t, topicBlock+widgetBlock)
-			d.aws.refusesTags, d.aws.dropsTags = strings.HasPrefix(name, "refused"), strings.HasPrefix(name, "dropped")
+			d.aws.RefusesTags, d.aws.DropsTags = strings.HasPrefix(name, "refused"), strings.HasPrefix(name, "dropped")
 			if strings.HasSuffix(name, "update") {
 				d.applyBare()
 			}
@@ -275,7 +276,7 @@ func TestCopiedTagsCauseNoError(t *testing.T) {
 		copier := d.workspace()
 		copier.edit(`"w"`, `"copy"`)
 		copier.applyBare()
-		maps.Copy(d.live("aws_future_widget.copy").tags, d.live("aws_future_widget.w").tags)
+		maps.Copy(d.live("aws_future_widget.copy").Tags, d.live("aws_future_widget.w").Tags)
 		d.plan().isEmpty()
 		d.config += settingBlock + `resource "aws_future_widget" "next" { size = "large" }`
 		d.apply().writesOnly("create aws_future_setting.s", "create aws_future_widget.next")

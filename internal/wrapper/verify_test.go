@@ -24,8 +24,8 @@ func TestInheritedTags(t *testing.T) {
 			d := newWorkdir(t, config)
 			d.apply().succeeds()
 			instance := d.live("aws_instance.web")
-			instance.tags = maps.Clone(d.live(c.from).tags)
-			instance.tags[markers.BindingKey] = cmp.Or(c.binding, instance.binding())
+			instance.Tags = maps.Clone(d.live(c.from).Tags)
+			instance.Tags[markers.BindingKey] = cmp.Or(c.binding, instance.Binding())
 			d.edit("small", "large")
 			if !c.accepted {
 				d.apply().stops("aws_instance.web")
@@ -34,7 +34,7 @@ func TestInheritedTags(t *testing.T) {
 			r := d.apply().writesOnly("update aws_instance.web instance_type")
 			r.require(len(r.writes) == 1, "no tag write")
 			d.plan().isEmpty()
-			d.destroy().succeeds().require(len(d.aws.resources) == 0, "everything destroyed")
+			d.destroy().succeeds().require(len(d.aws.Resources) == 0, "everything destroyed")
 		})
 	}
 }

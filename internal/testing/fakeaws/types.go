@@ -1,4 +1,4 @@
-package wrapper
+package fakeaws
 
 import (
 	"slices"
@@ -12,8 +12,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 )
 
-// fakeType describes a resource type of the fake provider. The names are real, so that the wrapper's tables apply.
-type fakeType struct {
+// Type describes a resource type of the fake provider. The names are real, so that the wrapper's tables apply.
+type Type struct {
 	// attributes lists NAME:FLAG,FLAG. An attribute is an optional string unless a flag says otherwise:
 	//
 	//	required, computed, writeonly, bool, map   as in a schema
@@ -27,9 +27,9 @@ type fakeType struct {
 	// parent is the attribute with the id of a resource that must exist, and whose deletion deletes this one.
 	parent string
 
-	untaggable, global, noImport bool
-	// overwrites is set if a create succeeds over an existing resource.
-	overwrites bool
+	Untaggable, global, noImport bool
+	// Overwrites is set if a create succeeds over an existing resource.
+	Overwrites bool
 	// framework types are held to their plans, and name region as a replace path in every update.
 	framework bool
 	// restarts is set if an update has a side effect even when only tags change.
@@ -44,14 +44,16 @@ type fakeType struct {
 	identity, list string
 }
 
+// AccountID and Region are where resources are created by default.
 const (
-	fakeAccountID = "111111111111"
-	fakeRegion    = "us-east-1"
-	regional      = ":{region}:" + fakeAccountID + ":"
+	AccountID     = "111111111111"
+	Region        = "us-east-1"
+	regional      = ":{region}:" + AccountID + ":"
 	generatedName = "name:generated,replace name_prefix:replace "
 )
 
-var fakeTypes = map[string]fakeType{
+// Types are the resource types, by name.
+var Types = map[string]Type{
 	"aws_vpc": {attributes: "cidr_block:replace instance_tenancy", id: "vpc-{n}", arn: "ec2" + regional + "vpc/{id}"},
 	"aws_subnet": {
 		attributes: "vpc_id:required,replace cidr_block:replace", id: "subnet-{n}", arn: "ec2" + regional + "subnet/{id}",
@@ -63,7 +65,7 @@ var fakeTypes = map[string]fakeType{
 	"aws_route_table": {attributes: "vpc_id:required,replace", id: "rtb-{n}", arn: "ec2" + regional + "route-table/{id}"},
 	"aws_route": {
 		attributes: "route_table_id:required,replace destination_cidr_block:replace gateway_id",
-		id:         "{route_table_id}_{destination_cidr_block}", parent: "route_table_id", untaggable: true,
+		id:         "{route_table_id}_{destination_cidr_block}", parent: "route_table_id", Untaggable: true,
 	},
 	"aws_vpc_security_group_ingress_rule": {
 		attributes: "cidr_ipv4 description", id: "sgr-{n}", arn: "ec2" + regional + "security-group-rule/{id}", framework: true,
@@ -71,41 +73,41 @@ var fakeTypes = map[string]fakeType{
 	"aws_vpc_peering_connection": {attributes: "peer_vpc_id:replace", id: "pcx-{n}"},
 	"aws_vpc_peering_connection_accepter": {
 		attributes: "vpc_peering_connection_id:required,replace", id: "{vpc_peering_connection_id}",
-		parent: "vpc_peering_connection_id", sharesTags: true, overwrites: true,
+		parent: "vpc_peering_connection_id", sharesTags: true, Overwrites: true,
 	},
 	"aws_vpn_gateway_route_propagation": {
 		attributes: "vpn_gateway_id:required,replace route_table_id:required,replace", id: "{vpn_gateway_id}_{route_table_id}",
-		parent: "route_table_id", untaggable: true, noImport: true, overwrites: true,
+		parent: "route_table_id", Untaggable: true, noImport: true, Overwrites: true,
 	},
 	"aws_ami_copy":  {attributes: "source_ami_id:replace,unreadable", id: "ami-{n}", noImport: true},
 	"aws_s3_bucket": {attributes: "bucket:replace force_destroy:unreadable", id: "{bucket}", arn: "s3:::{id}"},
 	"aws_s3_bucket_policy": {
-		attributes: "bucket:required,replace policy:required", id: "{bucket}", parent: "bucket", untaggable: true, overwrites: true,
+		attributes: "bucket:required,replace policy:required", id: "{bucket}", parent: "bucket", Untaggable: true, Overwrites: true,
 	},
 	"aws_s3_object": {
 		attributes: "bucket:required,replace key:required,replace content:unreadable", id: "{bucket}/{key}",
-		parent: "bucket", overwrites: true,
+		parent: "bucket", Overwrites: true,
 	},
 	"aws_s3vectors_vector_bucket": {
 		attributes: "vector_bucket_name:required,replace", id: "arn:aws:s3vectors" + regional + "bucket/{vector_bucket_name}",
 		arnName: "vector_bucket_arn", framework: true,
 	},
-	"aws_iam_role": {attributes: generatedName + "description", id: "{name}", arn: "iam::" + fakeAccountID + ":role/{id}", global: true},
+	"aws_iam_role": {attributes: generatedName + "description", id: "{name}", arn: "iam::" + AccountID + ":role/{id}", global: true},
 	"aws_iam_role_policy": {
 		attributes: generatedName + "role:required,replace policy:required", id: "{role}:{name}",
-		parent: "role", untaggable: true, overwrites: true, global: true,
+		parent: "role", Untaggable: true, Overwrites: true, global: true,
 	},
 	"aws_iam_role_policies_exclusive": {
-		attributes: "role_name:required,replace", id: "{role_name}", parent: "role_name", untaggable: true, overwrites: true, global: true,
+		attributes: "role_name:required,replace", id: "{role_name}", parent: "role_name", Untaggable: true, Overwrites: true, global: true,
 	},
-	"aws_iam_user": {attributes: "name:required,replace", id: "{name}", arn: "iam::" + fakeAccountID + ":user/{id}", global: true},
+	"aws_iam_user": {attributes: "name:required,replace", id: "{name}", arn: "iam::" + AccountID + ":user/{id}", global: true},
 	"aws_iam_access_key": {
-		attributes: "user:required,replace secret:computed,unreadable", id: "key-{n}", parent: "user", untaggable: true, global: true,
+		attributes: "user:required,replace secret:computed,unreadable", id: "key-{n}", parent: "user", Untaggable: true, global: true,
 	},
-	"aws_sns_topic": {attributes: generatedName + "display_name", id: "arn:aws:sns" + regional + "{name}", overwrites: true},
+	"aws_sns_topic": {attributes: generatedName + "display_name", id: "arn:aws:sns" + regional + "{name}", Overwrites: true},
 	"aws_ssm_parameter": {
 		attributes: "name:required,replace value:default value_wo:writeonly value_wo_version:unreadable has_value_wo:computed,bool,unreadable",
-		id:         "{name}", arn: "ssm" + regional + "parameter{id}", overwrites: true,
+		id:         "{name}", arn: "ssm" + regional + "parameter{id}", Overwrites: true,
 	},
 	"aws_db_instance": {
 		attributes: "identifier:replace instance_class password:unreadable snapshot_identifier:replace,unreadable",
@@ -121,36 +123,36 @@ var fakeTypes = map[string]fakeType{
 	"aws_appsync_graphql_api": {attributes: "name:required", id: "api{n}", arn: "appsync" + regional + "apis/{id}"},
 	"aws_route53_zone_association": {
 		attributes: "zone_id:required,replace vpc_id:required,replace owning_account:computed", id: "{zone_id}:{vpc_id}",
-		untaggable: true, global: true,
+		Untaggable: true, global: true,
 	},
 	"aws_kms_key":   {attributes: "description", id: "k{n}", arn: "kms" + regional + "key/{id}"},
-	"aws_kms_alias": {attributes: "name:required,replace target_key_id:required", id: "{name}", untaggable: true},
+	"aws_kms_alias": {attributes: "name:required,replace target_key_id:required", id: "{name}", Untaggable: true},
 
 	// These stand for types that no table knows.
 	"aws_future_widget":  {attributes: "size", id: "w{n}", arn: "future" + regional + "widget/{id}", framework: true},
-	"aws_future_setting": {attributes: "target:required value", id: "s{n}", untaggable: true},
+	"aws_future_setting": {attributes: "target:required value", id: "s{n}", Untaggable: true},
 	"aws_future_options": {
-		attributes: "value password:unreadable", id: "options", identity: "region", untaggable: true, overwrites: true,
+		attributes: "value password:unreadable", id: "options", identity: "region", Untaggable: true, Overwrites: true,
 	},
 	"aws_future_widget_part": {
 		attributes: "widget_id:required,replace name:required,replace value", id: "{widget_id}+{name}",
-		identity: "widget_id name region", untaggable: true,
+		identity: "widget_id name region", Untaggable: true,
 	},
 	"aws_future_widget_token": {
 		attributes: "widget_id:required,replace name:required", id: "t{n}",
-		identity: "id region", list: "widget_id:required region", untaggable: true,
+		identity: "id region", list: "widget_id:required region", Untaggable: true,
 	},
 	// No part of their ARNs is their import ID.
 	"aws_future_sprocket": {attributes: "size", id: "main,g{n}", arn: "future" + regional + "sprocket/g{n}", idSeparator: ","},
 	"aws_future_gizmo":    {attributes: "size", id: "main,z{n}", arn: "future" + regional + "gizmo/z{n}"},
 
-	"random_string": {attributes: "result:computed", id: "r{n}", untaggable: true, global: true},
+	"random_string": {attributes: "result:computed", id: "r{n}", Untaggable: true, global: true},
 }
 
 // fakeFlags has the flags of each attribute, by type and attribute.
 var fakeFlags = sync.OnceValue(func() map[string]map[string][]string {
 	all := map[string]map[string][]string{}
-	for typeName, t := range fakeTypes {
+	for typeName, t := range Types {
 		common := "id:default arn:computed "
 		if t.arnName != "" {
 			common = t.arnName + ":computed "
@@ -158,7 +160,7 @@ var fakeFlags = sync.OnceValue(func() map[string]map[string][]string {
 		if !t.global {
 			common += "region:default,replace "
 		}
-		if !t.untaggable {
+		if !t.Untaggable {
 			common += "tags:map tags_all:map,default "
 		}
 		all[typeName] = parseFlags(common + t.attributes)
@@ -206,7 +208,7 @@ func fakeSchemas(prefix string) *upstream.Schemas {
 	}
 	all.ListResourceSchemas = map[string]*tfplugin5.Schema{}
 	for typeName, attributes := range fakeFlags() {
-		if list := fakeTypes[typeName].list; list != "" {
+		if list := Types[typeName].list; list != "" {
 			all.ListResourceSchemas[typeName] = fakeSchema(parseFlags(list))
 		}
 		if strings.HasPrefix(typeName, prefix) {
@@ -216,7 +218,8 @@ func fakeSchemas(prefix string) *upstream.Schemas {
 	return upstream.NewSchemas(func() (*tfplugin5.GetProviderSchema_Response, error) { return all, nil })
 }
 
-var awsSchemas, randomSchemas = fakeSchemas("aws_"), fakeSchemas("random_")
+// Schemas are those of the fake hashicorp/aws, and RandomSchemas those of a provider that the wrapper does not see.
+var Schemas, RandomSchemas = fakeSchemas("aws_"), fakeSchemas("random_")
 
 // must unwraps a result whose error is a fault of the test.
 func must[T any](v T, err error) T {
@@ -228,7 +231,8 @@ func must[T any](v T, err error) T {
 
 var blockTypes sync.Map
 
-func blockType(b *tfplugin5.Schema_Block) cty.Type {
+// BlockType returns the type of a block's values.
+func BlockType(b *tfplugin5.Schema_Block) cty.Type {
 	t, ok := blockTypes.Load(b)
 	if !ok {
 		t = must(upstream.ImpliedType(b))
@@ -237,28 +241,30 @@ func blockType(b *tfplugin5.Schema_Block) cty.Type {
 	return t.(cty.Type)
 }
 
-func toWire(v cty.Value) *tfplugin5.DynamicValue {
+// ToWire encodes a value.
+func ToWire(v cty.Value) *tfplugin5.DynamicValue {
 	return &tfplugin5.DynamicValue{Msgpack: must(ctymsgpack.Marshal(v, v.Type()))}
 }
 
-// fromWire decodes strictly, as providers and CLIs do: a missing or extra attribute panics.
-func fromWire(v *tfplugin5.DynamicValue, b *tfplugin5.Schema_Block) cty.Value {
+// FromWire decodes strictly, as providers and CLIs do: a missing or extra attribute panics.
+func FromWire(v *tfplugin5.DynamicValue, b *tfplugin5.Schema_Block) cty.Value {
 	if len(v.GetMsgpack()) == 0 {
-		return cty.NullVal(blockType(b))
+		return cty.NullVal(BlockType(b))
 	}
-	return must(ctymsgpack.Unmarshal(v.Msgpack, blockType(b)))
+	return must(ctymsgpack.Unmarshal(v.Msgpack, BlockType(b)))
 }
 
-func nullAttributes(b *tfplugin5.Schema_Block) map[string]cty.Value {
+// NullAttributes returns a null for each attribute of a block.
+func NullAttributes(b *tfplugin5.Schema_Block) map[string]cty.Value {
 	out := map[string]cty.Value{}
-	for name, t := range blockType(b).AttributeTypes() {
+	for name, t := range BlockType(b).AttributeTypes() {
 		out[name] = cty.NullVal(t)
 	}
 	return out
 }
 
-// stringOf returns a string attribute, or "" if there is no known one.
-func stringOf(v cty.Value, name string) string {
+// StringOf returns a string attribute, or "" if there is no known one.
+func StringOf(v cty.Value, name string) string {
 	if v.IsNull() || !v.Type().HasAttribute(name) {
 		return ""
 	}

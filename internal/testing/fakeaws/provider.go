@@ -1,4 +1,4 @@
-package wrapper
+package fakeaws
 
 import (
 	"cmp"
@@ -19,17 +19,20 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 )
 
-// fakeProvider implements upstream. It imitates hashicorp/aws 6 over a fakeAWS.
-type fakeProvider struct {
-	*fakeAWS
+// Provider implements upstream.Transport. It imitates hashicorp/aws 6 over an Account.
+type Provider struct {
+	*Account
 	schemas *upstream.Schemas
 }
 
-// fakePrivate is the provider's own private state.
-const fakePrivate = `{"schema_version":"1"}`
+// Provider returns a provider with Schemas or RandomSchemas.
+func (f *Account) Provider(schemas *upstream.Schemas) Provider { return Provider{f, schemas} }
 
-// errFakeHidden is a failed read that the provider reports as absence.
-var errFakeHidden = errors.New("a hidden denial")
+// Private is the provider's own private state.
+const Private = `{"schema_version":"1"}`
+
+// ErrHidden is a failed read that the provider reports as absence.
+var ErrHidden = errors.New("a hidden denial")
 
 func errorDiagnostics(err error) []*tfplugin5.Diagnostic {
 	if err == nil {
@@ -38,7 +41,8 @@ func errorDiagnostics(err error) []*tfplugin5.Diagnostic {
 	return []*tfplugin5.Diagnostic{{Severity: tfplugin5.Diagnostic_ERROR, Summary: "AWS error", Detail: err.Error()}}
 }
 
-func (p fakeProvider) Call(ctx context.Context, method string, in, out proto.Message) error {
+// Call implements upstream.Transport.
+func (p Provider) Call(ctx context.Context, method string, in, out proto.Message) error {
 	if err := p.count(ctx, method); err != nil {
 		return err
 	}
@@ -50,23 +54,23 @@ func (p fakeProvider) Call(ctx context.Context, method string, in, out proto.Mes
 	proto.Reset(out)
 	switch method {
 	case "PrepareProviderConfig":
-		out.(*tfplugin5.PrepareProviderConfig_Response).PreparedConfig = toWire(fromWire(in.(*tfplugin5.PrepareProviderConfig_Request).Config, all.Provider.Block))
+		out.(*tfplugin5.PrepareProviderConfig_Response).PreparedConfig = ToWire(FromWire(in.(*tfplugin5.PrepareProviderConfig_Request).Config, all.Provider.Block))
 	case "Configure":
-		fromWire(in.(*tfplugin5.Configure_Request).Config, all.Provider.Block)
+		FromWire(in.(*tfplugin5.Configure_Request).Config, all.Provider.Block)
 	case "ValidateResourceTypeConfig":
-		fromWire(in.(*tfplugin5.ValidateResourceTypeConfig_Request).Config, b)
+		FromWire(in.(*tfplugin5.ValidateResourceTypeConfig_Request).Config, b)
 	case "UpgradeResourceState":
 		var stored map[string]json.RawMessage
 		if err := json.Unmarshal(in.(*tfplugin5.UpgradeResourceState_Request).RawState.Json, &stored); err != nil {
 			return err
 		}
-		values := nullAttributes(b)
+		values := NullAttributes(b)
 		for name, v := range values {
 			if stored[name] != nil && string(stored[name]) != "null" {
 				values[name] = must(ctyjson.Unmarshal(stored[name], v.Type()))
 			}
 		}
-		out.(*tfplugin5.UpgradeResourceState_Response).UpgradedState = toWire(cty.ObjectVal(values))
+		out.(*tfplugin5.UpgradeResourceState_Response).UpgradedState = ToWire(cty.ObjectVal(values))
 	case "GetResourceIdentitySchemas":
 		out.(*tfplugin5.GetResourceIdentitySchemas_Response).IdentitySchemas = fakeIdentitySchemas()
 	case "ImportResourceState":
@@ -79,14 +83,14 @@ func (p fakeProvider) Call(ctx context.Context, method string, in, out proto.Mes
 		proto.Merge(out, p.apply(in.(*tfplugin5.ApplyResourceChange_Request), b))
 	case "ReadDataSource":
 		q := in.(*tfplugin5.ReadDataSource_Request)
-		config := fromWire(q.Config, all.DataSourceSchemas[q.TypeName].Block)
+		config := FromWire(q.Config, all.DataSourceSchemas[q.TypeName].Block)
 		if r := p.lookUp(q.TypeName, config); r != nil {
-			out.(*tfplugin5.ReadDataSource_Response).State = toWire(r.readInto(config))
+			out.(*tfplugin5.ReadDataSource_Response).State = ToWire(r.readInto(config))
 		} else {
 			out.(*tfplugin5.ReadDataSource_Response).Diagnostics = errorDiagnostics(errors.New("no matching resource found"))
 		}
 	case "GenerateResourceConfig":
-		out.(*tfplugin5.GenerateResourceConfig_Response).Config = toWire(fromWire(in.(*tfplugin5.GenerateResourceConfig_Request).State, b))
+		out.(*tfplugin5.GenerateResourceConfig_Response).Config = ToWire(FromWire(in.(*tfplugin5.GenerateResourceConfig_Request).State, b))
 	default:
 		return fmt.Errorf("the fake provider has no method %s", method)
 	}
@@ -94,7 +98,7 @@ func (p fakeProvider) Call(ctx context.Context, method string, in, out proto.Mes
 }
 
 // Forward serves ListResource, and echoes the request of any other method.
-func (p fakeProvider) Forward(method string, stream grpc.ServerStream) error {
+func (p Provider) Forward(method string, stream grpc.ServerStream) error {
 	in, q := &upstream.Frame{}, &tfplugin5.ListResource_Request{}
 	if err := stream.RecvMsg(in); err != nil {
 		return err
@@ -103,77 +107,77 @@ func (p fakeProvider) Forward(method string, stream grpc.ServerStream) error {
 		return stream.SendMsg(in)
 	}
 	err := proto.Unmarshal(in.Data, q)
-	for _, r := range p.resources {
-		if r.typeName == q.TypeName {
-			value := r.readInto(cty.ObjectVal(nullAttributes(p.schemas.Block(q.TypeName))))
-			err = errors.Join(err, stream.SendMsg(&upstream.Frame{Data: must(proto.Marshal(&tfplugin5.ListResource_Event{Identity: r.identity(), ResourceObject: toWire(value)}))}))
+	for _, r := range p.Resources {
+		if r.TypeName == q.TypeName {
+			value := r.readInto(cty.ObjectVal(NullAttributes(p.schemas.Block(q.TypeName))))
+			err = errors.Join(err, stream.SendMsg(&upstream.Frame{Data: must(proto.Marshal(&tfplugin5.ListResource_Event{Identity: r.identity(), ResourceObject: ToWire(value)}))}))
 		}
 	}
 	return err
 }
 
-func idAttribute(typeName string) string { return cmp.Or(fakeTypes[typeName].arnName, "id") }
+func idAttribute(typeName string) string { return cmp.Or(Types[typeName].arnName, "id") }
 
-func (f *fakeAWS) lookUp(typeName string, state cty.Value) *fakeResource {
-	return f.find(typeName, stringOf(state, idAttribute(typeName)), stringOf(state, "region"))
+func (f *Account) lookUp(typeName string, state cty.Value) *Resource {
+	return f.Find(typeName, StringOf(state, idAttribute(typeName)), StringOf(state, "region"))
 }
 
 // readInto overwrites what AWS returns of a resource, and keeps the rest of a state.
-func (r *fakeResource) readInto(state cty.Value) cty.Value {
+func (r *Resource) readInto(state cty.Value) cty.Value {
 	values := state.AsValueMap()
 	for name, v := range values {
 		switch {
-		case name == "tags" && v.IsNull() && len(r.tags) == 0:
+		case name == "tags" && v.IsNull() && len(r.Tags) == 0:
 		case name == "tags", name == "tags_all":
-			values[name] = tagsValue(r.tags)
-		case hasFlag(r.typeName, name, "unreadable") && v.IsKnown():
-		case r.attributes[name] == "", name == "value" && values["has_value_wo"] == cty.True:
+			values[name] = tagsValue(r.Tags)
+		case hasFlag(r.TypeName, name, "unreadable") && v.IsKnown():
+		case r.Attributes[name] == "", name == "value" && values["has_value_wo"] == cty.True:
 			values[name] = cty.NullVal(v.Type())
 		default:
-			values[name] = cty.StringVal(r.attributes[name])
+			values[name] = cty.StringVal(r.Attributes[name])
 		}
 	}
 	return cty.ObjectVal(values)
 }
 
-func (p fakeProvider) importState(in *tfplugin5.ImportResourceState_Request, b *tfplugin5.Schema_Block) *tfplugin5.ImportResourceState_Response {
-	if fakeTypes[in.TypeName].noImport || b == nil {
+func (p Provider) importState(in *tfplugin5.ImportResourceState_Request, b *tfplugin5.Schema_Block) *tfplugin5.ImportResourceState_Response {
+	if Types[in.TypeName].noImport || b == nil {
 		return &tfplugin5.ImportResourceState_Response{Diagnostics: errorDiagnostics(fmt.Errorf("resource %s doesn't support import", in.TypeName))}
 	}
-	values, id := nullAttributes(b), fakeImportID(in)
-	if err := p.readErrors["import "+in.TypeName]; err != nil {
+	values, id := NullAttributes(b), fakeImportID(in)
+	if err := p.ReadErrors["import "+in.TypeName]; err != nil {
 		return &tfplugin5.ImportResourceState_Response{Diagnostics: errorDiagnostics(err)}
-	} else if !strings.Contains(id, fakeTypes[in.TypeName].idSeparator) {
+	} else if !strings.Contains(id, Types[in.TypeName].idSeparator) {
 		return &tfplugin5.ImportResourceState_Response{Diagnostics: errorDiagnostics(fmt.Errorf("unexpected format for ID (%q)", id))}
 	}
-	if before, region, ok := strings.Cut(id, "@"); ok && !fakeTypes[in.TypeName].global {
+	if before, region, ok := strings.Cut(id, "@"); ok && !Types[in.TypeName].global {
 		id, values["region"] = before, cty.StringVal(region)
 	}
 	values[idAttribute(in.TypeName)] = cty.StringVal(id)
 	return &tfplugin5.ImportResourceState_Response{ImportedResources: []*tfplugin5.ImportResourceState_ImportedResource{
-		{TypeName: in.TypeName, State: toWire(cty.ObjectVal(values)), Private: []byte(fakePrivate)},
+		{TypeName: in.TypeName, State: ToWire(cty.ObjectVal(values)), Private: []byte(Private)},
 	}}
 }
 
-func (p fakeProvider) read(in *tfplugin5.ReadResource_Request, b *tfplugin5.Schema_Block) *tfplugin5.ReadResource_Response {
-	err := p.readErrors[in.TypeName]
-	if err != nil && !errors.Is(err, errFakeHidden) {
+func (p Provider) read(in *tfplugin5.ReadResource_Request, b *tfplugin5.Schema_Block) *tfplugin5.ReadResource_Response {
+	err := p.ReadErrors[in.TypeName]
+	if err != nil && !errors.Is(err, ErrHidden) {
 		return &tfplugin5.ReadResource_Response{Diagnostics: errorDiagnostics(err)}
 	}
-	state := fromWire(in.CurrentState, b)
+	state := FromWire(in.CurrentState, b)
 	if r := p.shown(in.TypeName, state); r != nil && err == nil {
-		return &tfplugin5.ReadResource_Response{NewState: toWire(r.readInto(state)), Private: in.Private}
+		return &tfplugin5.ReadResource_Response{NewState: ToWire(r.readInto(state)), Private: in.Private}
 	}
-	return &tfplugin5.ReadResource_Response{NewState: toWire(cty.NullVal(state.Type()))}
+	return &tfplugin5.ReadResource_Response{NewState: ToWire(cty.NullVal(state.Type()))}
 }
 
-func (p fakeProvider) plan(in *tfplugin5.PlanResourceChange_Request, b *tfplugin5.Schema_Block) *tfplugin5.PlanResourceChange_Response {
-	t, prior, proposed := fakeTypes[in.TypeName], fromWire(in.PriorState, b), fromWire(in.ProposedNewState, b)
+func (p Provider) plan(in *tfplugin5.PlanResourceChange_Request, b *tfplugin5.Schema_Block) *tfplugin5.PlanResourceChange_Response {
+	t, prior, proposed := Types[in.TypeName], FromWire(in.PriorState, b), FromWire(in.ProposedNewState, b)
 	if proposed.IsNull() {
 		return &tfplugin5.PlanResourceChange_Response{PlannedState: in.ProposedNewState, PlannedPrivate: in.PriorPrivate}
 	}
-	out := &tfplugin5.PlanResourceChange_Response{PlannedPrivate: []byte(fakePrivate), LegacyTypeSystem: !t.framework}
-	config, values := fromWire(in.Config, b), proposed.AsValueMap()
+	out := &tfplugin5.PlanResourceChange_Response{PlannedPrivate: []byte(Private), LegacyTypeSystem: !t.framework}
+	config, values := FromWire(in.Config, b), proposed.AsValueMap()
 	for _, a := range b.Attributes {
 		name, v := a.Name, values[a.Name]
 		switch {
@@ -185,7 +189,7 @@ func (p fakeProvider) plan(in *tfplugin5.PlanResourceChange_Request, b *tfplugin
 				v = cty.True
 			}
 		case name == "region" && config.GetAttr(name).IsNull():
-			v = cty.StringVal(fakeRegion)
+			v = cty.StringVal(Region)
 		case name == "tags_all" && values["tags"].IsWhollyKnown():
 			v = tagsValue(tagsOf(proposed, "tags"))
 		case name == "tags_all", a.Computed && v.IsNull() && prior.IsNull():
@@ -198,17 +202,17 @@ func (p fakeProvider) plan(in *tfplugin5.PlanResourceChange_Request, b *tfplugin
 			out.RequiresReplace = append(out.RequiresReplace, &tfplugin5.AttributePath{Steps: []*tfplugin5.AttributePath_Step{{Selector: &tfplugin5.AttributePath_Step_AttributeName{AttributeName: name}}}})
 		}
 	}
-	out.PlannedState = toWire(cty.ObjectVal(values))
+	out.PlannedState = ToWire(cty.ObjectVal(values))
 	return out
 }
 
-func (p fakeProvider) apply(in *tfplugin5.ApplyResourceChange_Request, b *tfplugin5.Schema_Block) *tfplugin5.ApplyResourceChange_Response {
-	prior, planned, config := fromWire(in.PriorState, b), fromWire(in.PlannedState, b), fromWire(in.Config, b)
+func (p Provider) apply(in *tfplugin5.ApplyResourceChange_Request, b *tfplugin5.Schema_Block) *tfplugin5.ApplyResourceChange_Response {
+	prior, planned, config := FromWire(in.PriorState, b), FromWire(in.PlannedState, b), FromWire(in.Config, b)
 	r, err := p.lookUp(in.TypeName, prior), p.checkTags(in.TypeName, tagsOf(planned, "tags_all"))
 	switch {
 	case planned.IsNull():
 		if r != nil {
-			p.write(fakeWrite{action: "delete", resource: r}, func() { p.remove(r) })
+			p.write(Write{Action: "delete", Resource: r}, func() { p.Remove(r) })
 		}
 		return &tfplugin5.ApplyResourceChange_Response{NewState: in.PlannedState}
 	case err != nil:
@@ -220,19 +224,19 @@ func (p fakeProvider) apply(in *tfplugin5.ApplyResourceChange_Request, b *tfplug
 		p.update(r, prior, planned, config)
 	}
 	if err != nil {
-		return &tfplugin5.ApplyResourceChange_Response{NewState: toWire(prior), Private: in.PlannedPrivate, Diagnostics: errorDiagnostics(err)}
+		return &tfplugin5.ApplyResourceChange_Response{NewState: ToWire(prior), Private: in.PlannedPrivate, Diagnostics: errorDiagnostics(err)}
 	}
-	return &tfplugin5.ApplyResourceChange_Response{NewState: toWire(p.applied(r).readInto(planned)), Private: in.PlannedPrivate, LegacyTypeSystem: !fakeTypes[in.TypeName].framework}
+	return &tfplugin5.ApplyResourceChange_Response{NewState: ToWire(p.applied(r).readInto(planned)), Private: in.PlannedPrivate, LegacyTypeSystem: !Types[in.TypeName].framework}
 }
 
 // newResource fills in what AWS and the provider choose.
-func (p fakeProvider) newResource(typeName string, planned, config cty.Value) *fakeResource {
-	p.serial++
-	t, values := fakeTypes[typeName], map[string]string{"n": fmt.Sprintf("%08d", p.serial)}
+func (p Provider) newResource(typeName string, planned, config cty.Value) *Resource {
+	p.Serial++
+	t, values := Types[typeName], map[string]string{"n": fmt.Sprintf("%08d", p.Serial)}
 	for name := range fakeFlags()[typeName] {
-		values[name] = cmp.Or(stringOf(planned, name), stringOf(config, name+"_wo"))
+		values[name] = cmp.Or(StringOf(planned, name), StringOf(config, name+"_wo"))
 		if values[name] == "" && name != "arn" && !planned.GetAttr(name).IsKnown() {
-			values[name] = cmp.Or(stringOf(planned, name+"_prefix"), "terraform-") + values["n"]
+			values[name] = cmp.Or(StringOf(planned, name+"_prefix"), "terraform-") + values["n"]
 		}
 	}
 	expand := func(template string) string {
@@ -247,64 +251,64 @@ func (p fakeProvider) newResource(typeName string, planned, config cty.Value) *f
 	} else if t.arn != "" {
 		values["arn"] = "arn:aws:" + expand(t.arn)
 	}
-	return &fakeResource{typeName: typeName, attributes: values, tags: tagsOf(planned, "tags_all"), creator: p.caller}
+	return &Resource{TypeName: typeName, Attributes: values, Tags: tagsOf(planned, "tags_all"), Creator: p.Caller}
 }
 
-func (p fakeProvider) create(typeName string, planned, config cty.Value) (*fakeResource, error) {
-	t, r := fakeTypes[typeName], p.newResource(typeName, planned, config)
+func (p Provider) create(typeName string, planned, config cty.Value) (*Resource, error) {
+	t, r := Types[typeName], p.newResource(typeName, planned, config)
 	if t.parent != "" {
-		at := slices.IndexFunc(p.resources, func(other *fakeResource) bool { return other.id() == r.attributes[t.parent] })
+		at := slices.IndexFunc(p.Resources, func(other *Resource) bool { return other.ID() == r.Attributes[t.parent] })
 		if at < 0 {
 			return nil, errors.New("StatusCode: 404, NoSuchEntity")
 		}
-		if r.parent = p.resources[at]; t.sharesTags {
-			maps.Copy(r.parent.tags, r.tags)
-			r.tags = r.parent.tags
+		if r.Parent = p.Resources[at]; t.sharesTags {
+			maps.Copy(r.Parent.Tags, r.Tags)
+			r.Tags = r.Parent.Tags
 		}
 	}
-	switch old := p.find(typeName, r.id(), r.attributes["region"]); {
+	switch old := p.Find(typeName, r.ID(), r.Attributes["region"]); {
 	case old == nil:
-		p.write(fakeWrite{action: "create", resource: r}, func() { p.resources = append(p.resources, r) })
-	case t.overwrites:
-		if p.keepsTags {
-			r.tags = old.tags
+		p.write(Write{Action: "create", Resource: r}, func() { p.Resources = append(p.Resources, r) })
+	case t.Overwrites:
+		if p.KeepsTags {
+			r.Tags = old.Tags
 		}
-		p.write(fakeWrite{action: "overwrite", resource: old}, func() { old.attributes, old.tags = r.attributes, r.tags })
+		p.write(Write{Action: "overwrite", Resource: old}, func() { old.Attributes, old.Tags = r.Attributes, r.Tags })
 	default:
 		return nil, errors.New("StatusCode: 409, AlreadyExists")
 	}
-	if p.losesResponse {
-		p.losesResponse = false
-		return nil, errFakeOutage
+	if p.LosesResponse {
+		p.LosesResponse = false
+		return nil, ErrOutage
 	}
 	return r, nil
 }
 
 // update sends what differs between the prior and the planned state, whatever the live values are.
-func (p fakeProvider) update(r *fakeResource, prior, planned, config cty.Value) {
+func (p Provider) update(r *Resource, prior, planned, config cty.Value) {
 	sent := map[string]string{}
-	for name := range fakeFlags()[r.typeName] {
-		if planned.GetAttr(name).IsKnown() && stringOf(prior, name) != stringOf(planned, name) {
-			sent[name] = stringOf(planned, name)
+	for name := range fakeFlags()[r.TypeName] {
+		if planned.GetAttr(name).IsKnown() && StringOf(prior, name) != StringOf(planned, name) {
+			sent[name] = StringOf(planned, name)
 		}
 	}
 	if sent["value_wo_version"] != "" {
-		sent["value"] = stringOf(config, "value_wo")
+		sent["value"] = StringOf(config, "value_wo")
 	}
-	w := fakeWrite{action: "update", resource: r, changed: slices.Sorted(maps.Keys(sent))}
+	w := Write{Action: "update", Resource: r, Changed: slices.Sorted(maps.Keys(sent))}
 	before, after := tagsOf(prior, "tags_all"), tagsOf(planned, "tags_all")
-	if !maps.Equal(userTags(before), userTags(after)) {
-		w.changed = append(w.changed, "tags")
+	if !maps.Equal(UserTags(before), UserTags(after)) {
+		w.Changed = append(w.Changed, "tags")
 	}
-	if fakeTypes[r.typeName].restarts {
-		w.action = "restart"
-	} else if len(w.changed) == 0 && !maps.Equal(before, after) {
-		w.action = "tag"
+	if Types[r.TypeName].restarts {
+		w.Action = "restart"
+	} else if len(w.Changed) == 0 && !maps.Equal(before, after) {
+		w.Action = "tag"
 	}
 	p.write(w, func() {
-		maps.Copy(r.attributes, sent)
-		maps.DeleteFunc(r.tags, func(key, _ string) bool { return before[key] != "" && after[key] == "" })
+		maps.Copy(r.Attributes, sent)
+		maps.DeleteFunc(r.Tags, func(key, _ string) bool { return before[key] != "" && after[key] == "" })
 		maps.DeleteFunc(after, func(key, value string) bool { return before[key] == value })
-		maps.Copy(r.tags, after)
+		maps.Copy(r.Tags, after)
 	})
 }

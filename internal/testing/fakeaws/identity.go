@@ -1,4 +1,4 @@
-package wrapper
+package fakeaws
 
 import (
 	"strings"
@@ -12,7 +12,7 @@ import (
 
 func fakeIdentitySchemas() map[string]*tfplugin5.ResourceIdentitySchema {
 	all := map[string]*tfplugin5.ResourceIdentitySchema{}
-	for typeName, t := range fakeTypes {
+	for typeName, t := range Types {
 		schema := &tfplugin5.ResourceIdentitySchema{}
 		for name := range strings.FieldsSeq(t.identity) {
 			schema.IdentityAttributes = append(schema.IdentityAttributes, &tfplugin5.ResourceIdentitySchema_IdentityAttribute{
@@ -24,10 +24,10 @@ func fakeIdentitySchemas() map[string]*tfplugin5.ResourceIdentitySchema {
 	return all
 }
 
-func (r *fakeResource) identity() *tfplugin5.ResourceIdentityData {
+func (r *Resource) identity() *tfplugin5.ResourceIdentityData {
 	values := upstream.Object{}
-	for name := range strings.FieldsSeq(fakeTypes[r.typeName].identity) {
-		values[name] = upstream.EncodeString(r.attributes[name])
+	for name := range strings.FieldsSeq(Types[r.TypeName].identity) {
+		values[name] = upstream.EncodeString(r.Attributes[name])
 	}
 	return &tfplugin5.ResourceIdentityData{IdentityData: values.DynamicValue()}
 }
@@ -38,7 +38,7 @@ func fakeImportID(in *tfplugin5.ImportResourceState_Request) string {
 	if in.Id != "" || proto.Unmarshal(in.Identity, data) != nil {
 		return in.Id
 	}
-	format, values := fakeTypes[in.TypeName].id, upstream.ObjectOf(data.IdentityData)
+	format, values := Types[in.TypeName].id, upstream.ObjectOf(data.IdentityData)
 	if values["id"] != nil {
 		format = "{id}"
 	}
