@@ -6,6 +6,8 @@ package provider
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"slices"
 	"sync/atomic"
 
@@ -83,27 +85,45 @@ const Address = "registry.terraform.io/tofu-estate/estate"
 
 // Server returns what main serves: a factory of servers, each with a Provider of its own.
 func Server(version string) func() tfprotov6.ProviderServer {
-	return func() tfprotov6.ProviderServer { return New(version).server() }
+	return func() tfprotov6.ProviderServer { return NewServer(version) }
 }
 
-func (p *Provider) server() tfprotov6.ProviderServer {
+// NewServer returns a server for use in this process, which also offers Restore.
+func NewServer(version string) *ProtocolServer { return New(version).server() }
+
+func (p *Provider) server() *ProtocolServer {
 	server := providerserver.NewProtocol6(p)()
 	lists, _ := server.(tfprotov6.ListResourceServer) // the framework always implements it
-	return &watcher{ProviderServer: server, ListResourceServer: lists, saw: p.saw}
+	return &ProtocolServer{ProviderServer: server, ListResourceServer: lists, saw: p.saw, provider: p}
 }
 
-// watcher tells saw which objects the state holds. Core sends each state entry through UpgradeResourceState before
+// ProtocolServer tells saw which objects the state holds. Core sends each state entry through UpgradeResourceState before
 // anything else, also with -refresh=false, when no Read says so.
 //
 // The embedded interfaces hide the framework's other optional RPCs, such as actions, which the provider does not use.
-type watcher struct {
+type ProtocolServer struct {
 	tfprotov6.ProviderServer
 	tfprotov6.ListResourceServer
-	saw func(typeName, id, region string)
+	saw      func(typeName, id, region string)
+	provider *Provider
+}
+
+// Restore returns a resource instance for a rebuilt state: see engine.Type. The provider must be configured.
+func (w *ProtocolServer) Restore(ctx context.Context, typeName string, req engine.RestoreRequest) (*engine.Restored, error) {
+	walk := w.provider.walk.Load()
+	if walk == nil {
+		return nil, errors.New("the provider is not configured")
+	}
+	for _, t := range resourceTypes {
+		if typeName == TypeName+"_"+t.Name() {
+			return t.Restore(ctx, walk, req)
+		}
+	}
+	return nil, fmt.Errorf("the provider has no resource type %q", typeName)
 }
 
 // UpgradeResourceState implements tfprotov6.ResourceServer.
-func (w *watcher) UpgradeResourceState(ctx context.Context, req *tfprotov6.UpgradeResourceStateRequest) (
+func (w *ProtocolServer) UpgradeResourceState(ctx context.Context, req *tfprotov6.UpgradeResourceStateRequest) (
 	*tfprotov6.UpgradeResourceStateResponse, error,
 ) {
 	if req != nil {
@@ -113,7 +133,7 @@ func (w *watcher) UpgradeResourceState(ctx context.Context, req *tfprotov6.Upgra
 }
 
 // MoveResourceState implements tfprotov6.ResourceServer: OpenTofu sends an entry that moves across types here instead.
-func (w *watcher) MoveResourceState(ctx context.Context, req *tfprotov6.MoveResourceStateRequest) (
+func (w *ProtocolServer) MoveResourceState(ctx context.Context, req *tfprotov6.MoveResourceStateRequest) (
 	*tfprotov6.MoveResourceStateResponse, error,
 ) {
 	if req != nil {
@@ -127,7 +147,7 @@ var nothing = []byte{0xc0}
 
 // CallFunction implements tfprotov6.FunctionServer. OpenTofu 1.12 sends a null argument as a value without data, which the
 // framework takes for a broken request.
-func (w *watcher) CallFunction(ctx context.Context, req *tfprotov6.CallFunctionRequest) (*tfprotov6.CallFunctionResponse, error) {
+func (w *ProtocolServer) CallFunction(ctx context.Context, req *tfprotov6.CallFunctionRequest) (*tfprotov6.CallFunctionResponse, error) {
 	if req != nil {
 		whole := *req
 		whole.Arguments = slices.Clone(req.Arguments)
@@ -142,7 +162,7 @@ func (w *watcher) CallFunction(ctx context.Context, req *tfprotov6.CallFunctionR
 }
 
 // sees notes what a raw state holds. One that does not decode is the engine's to complain of.
-func (w *watcher) sees(typeName string, state *tfprotov6.RawState) {
+func (w *ProtocolServer) sees(typeName string, state *tfprotov6.RawState) {
 	if id, region := engine.HeldBy(state); id != "" {
 		w.saw(typeName, id, region)
 	}

@@ -42,35 +42,35 @@ func released[In, Out any](ctx context.Context, rpc func(context.Context, In) (O
 }
 
 // ValidateResourceConfig implements tfprotov6.ResourceServer.
-func (w *watcher) ValidateResourceConfig(ctx context.Context, req *tfprotov6.ValidateResourceConfigRequest) (
+func (w *ProtocolServer) ValidateResourceConfig(ctx context.Context, req *tfprotov6.ValidateResourceConfigRequest) (
 	*tfprotov6.ValidateResourceConfigResponse, error,
 ) {
 	return released(ctx, w.ProviderServer.ValidateResourceConfig, req)
 }
 
 // UpgradeResourceIdentity implements tfprotov6.ResourceServer.
-func (w *watcher) UpgradeResourceIdentity(ctx context.Context, req *tfprotov6.UpgradeResourceIdentityRequest) (
+func (w *ProtocolServer) UpgradeResourceIdentity(ctx context.Context, req *tfprotov6.UpgradeResourceIdentityRequest) (
 	*tfprotov6.UpgradeResourceIdentityResponse, error,
 ) {
 	return released(ctx, w.ProviderServer.UpgradeResourceIdentity, req)
 }
 
 // ReadResource implements tfprotov6.ResourceServer.
-func (w *watcher) ReadResource(ctx context.Context, req *tfprotov6.ReadResourceRequest) (
+func (w *ProtocolServer) ReadResource(ctx context.Context, req *tfprotov6.ReadResourceRequest) (
 	*tfprotov6.ReadResourceResponse, error,
 ) {
 	return released(ctx, w.ProviderServer.ReadResource, req)
 }
 
 // PlanResourceChange implements tfprotov6.ResourceServer.
-func (w *watcher) PlanResourceChange(ctx context.Context, req *tfprotov6.PlanResourceChangeRequest) (
+func (w *ProtocolServer) PlanResourceChange(ctx context.Context, req *tfprotov6.PlanResourceChangeRequest) (
 	*tfprotov6.PlanResourceChangeResponse, error,
 ) {
 	return released(ctx, w.ProviderServer.PlanResourceChange, req)
 }
 
 // ApplyResourceChange implements tfprotov6.ResourceServer.
-func (w *watcher) ApplyResourceChange(ctx context.Context, req *tfprotov6.ApplyResourceChangeRequest) (
+func (w *ProtocolServer) ApplyResourceChange(ctx context.Context, req *tfprotov6.ApplyResourceChangeRequest) (
 	*tfprotov6.ApplyResourceChangeResponse, error,
 ) {
 	return released(ctx, w.ProviderServer.ApplyResourceChange, req)

@@ -43,7 +43,7 @@ func TestWatcherTellsWhatTheStateHolds(t *testing.T) {
 			saw := func(typeName, id, region string) {
 				got = append(got, strings.Join([]string{typeName, id, region}, " "))
 			}
-			w := &watcher{ProviderServer: inner{}, saw: saw}
+			w := &ProtocolServer{ProviderServer: inner{}, saw: saw}
 			_, err := w.UpgradeResourceState(t.Context(), &tfprotov6.UpgradeResourceStateRequest{TypeName: "estate_vpc", RawState: test.state})
 			if !errors.Is(err, errInner) {
 				t.Errorf("the request did not reach the inner server: %v", err)

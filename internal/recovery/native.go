@@ -5,9 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"maps"
-	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
@@ -16,9 +14,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
-	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
@@ -27,14 +23,14 @@ import (
 // nativeSession is a configured native provider, in this process.
 type nativeSession struct {
 	parent   *nativeServer
-	provider tfprotov6.ProviderServer
+	provider *provider.ProtocolServer
 	schemas  map[string]*tfprotov6.Schema
 	config   upstream.Object
 	connect  func() (*awsclient.Session, error)
 }
 
 func (n *nativeServer) newSession(ctx context.Context, in *tfprotov6.ConfigureProviderRequest) (session, error) {
-	s := &nativeSession{parent: n, provider: provider.Server(n.run.Version)(), config: nativeObject(in.Config)}
+	s := &nativeSession{parent: n, provider: provider.NewServer(n.run.Version), config: nativeObject(in.Config)}
 	all, err := s.provider.GetProviderSchema(ctx, &tfprotov6.GetProviderSchemaRequest{})
 	if err != nil {
 		return nil, err
@@ -67,10 +63,6 @@ func (s *nativeSession) open() (*awsclient.Session, error) { return s.connect() 
 
 func (*nativeSession) close() {}
 
-// nativeListing matches the calls with which the native provider lists all resources of a type.
-var nativeListing = regexp.MustCompile(
-	`\b(Describe(Vpcs|Subnets|InternetGateways|SecurityGroups|Addresses|LogGroups)|List(Roles|Buckets|AllMyBuckets|HostedZones))\b`)
-
 func (s *nativeSession) find(ctx context.Context, i *instance) (*found, error) {
 	if i.resource != nil && i.trusted[configuration.AddressArgument] == nil {
 		return s.findUntaggable(ctx, i)
@@ -81,14 +73,13 @@ func (s *nativeSession) find(ctx context.Context, i *instance) (*found, error) {
 		}
 	}
 	address := i.taggedAddress()
-	f, tags, err := s.importResource(engine.WithArguments(ctx, i.trusted.GetString), i, address.String())
-	is := func(d *diagnostics.Diagnostic) bool { return err != nil && strings.HasPrefix(err.Error(), d.Summary) }
+	f, tags, err := s.importResource(ctx, i, address.String())
 	switch {
-	case is(diagnostics.ImportAddressNotFound(diagnostics.Subject{}, "", "")):
+	case errors.Is(err, engine.ErrNotFound):
 		return nil, notFound(i, "No live resource has its address tag.")
-	case is(diagnostics.Ambiguous(diagnostics.Subject{}, nil, "")):
+	case errors.Is(err, engine.ErrAmbiguous):
 		return nil, ambiguous(i, "Several resources are tagged with its address.")
-	case discovery.HidesResource(err) && nativeListing.MatchString(err.Error()):
+	case errors.Is(err, engine.ErrListing) && discovery.HidesResource(err):
 		return nil, listingError{err}
 	case err != nil:
 		return nil, err
@@ -126,21 +117,13 @@ func (s *nativeSession) importResource(
 	if region := i.trusted.GetString("region"); region != "" {
 		id += "@" + region
 	}
-	var tags map[string]string
-	ctx = engine.WithRestore(ctx, func(o markers.Observed) {
-		tags = map[string]string{markers.EstateKey: o.Estate, markers.BindingKey: o.Binding}
-	})
-	out, err := s.provider.ImportResourceState(ctx, &tfprotov6.ImportResourceStateRequest{TypeName: i.Address.Type, ID: id})
-	if err == nil {
-		err = nativeError(out.Diagnostics)
-	}
+	imported, err := s.provider.Restore(ctx, i.Address.Type, engine.RestoreRequest{ID: id, Argument: i.trusted.GetString})
 	if err != nil {
 		return nil, nil, err
 	}
-	imported := out.ImportedResources[0]
 	value, err := s.refresh(ctx, i, nativeObject(imported.State), imported.Private)
 	f := &discovery.Resource{ImportID: value.ID(), ARN: value.GetString("arn"), State: value, Private: imported.Private}
-	return f, tags, err
+	return f, imported.OwnerTags, err
 }
 
 func (s *nativeSession) refresh(

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"context"
+	"errors"
 	"regexp"
 	"slices"
 	"strings"
@@ -23,21 +24,52 @@ var regionSuffix = regexp.MustCompile(`@([a-z]{2,4}(?:-[a-z]+)+-\d+)$`)
 // the key. It leaves tofu_binding null, so that the plan shows the take-over as one update.
 func (r *managed) ImportState(ctx context.Context, req resource.ImportStateRequest, resp *resource.ImportStateResponse) {
 	about := diagnostics.Subject{Type: r.fullName(), ID: req.ID}
+	l, s, failure := r.locateImport(logContext(ctx, about), req, nil, about)
+	if failure != nil {
+		resp.Diagnostics.Append(failure.diagnostic)
+		return
+	}
+	resp.State.Raw = r.importedState(l, s).value(resp.State.Raw.Type())
+	r.setIdentity(resp.Identity, s.Region, l.Key)
+	resp.Diagnostics.Append(writeExpectation(ctx, resp.Private, r.importedPrivate(l))...)
+}
+
+// importError is a failed import. ImportState reports its diagnostic, and Restore returns it as an error.
+type importError struct {
+	diagnostic diag.Diagnostic
+	// reason is ErrNotFound, ErrAmbiguous, ErrListing, or nil for any other failure.
+	reason error
+}
+
+// Error leaves out the further paragraphs of the detail, whose advice is for the user of a CLI.
+func (e *importError) Error() string {
+	detail, _, _ := strings.Cut(e.diagnostic.Detail(), "\n\n")
+	return e.diagnostic.Summary() + ": " + detail
+}
+
+func (e *importError) Unwrap() error { return e.reason }
+
+// locateImport finds the resource to import and checks that it may be imported. argument is RestoreRequest.Argument.
+func (r *managed) locateImport(
+	ctx context.Context, req resource.ImportStateRequest, argument func(string) string, about diagnostics.Subject,
+) (*live, *awsclient.Session, *importError) {
 	if d := r.needSession(about); d != nil {
-		resp.Diagnostics.Append(d)
-		return
+		return nil, nil, &importError{diagnostic: d}
 	}
-	ctx = logContext(ctx, about)
-	l, s, d := r.findImport(ctx, req, about)
-	if d == nil {
-		about.ID = r.idOf(l.Key)
-		d = r.checkImport(l, s, about)
+	l, s, failure := r.findImport(ctx, req, argument, about)
+	if failure != nil {
+		return nil, nil, failure
 	}
-	if d != nil {
-		resp.Diagnostics.Append(d)
-		return
+	about.ID = r.idOf(l.Key)
+	if d := r.checkImport(l, s, about); d != nil {
+		return nil, nil, &importError{diagnostic: d}
 	}
 	r.walk.indexOf(r.kind, s, l.Key).put(l)
+	return l, s, nil
+}
+
+// importedState returns a state with only the key and the region. The refresh that follows reads the rest.
+func (r *managed) importedState(l *live, s *awsclient.Session) object {
 	state := r.decodeAttributes(nil)
 	for i, p := range r.Identity {
 		state[p.Attr] = str(l.Key[i])
@@ -46,24 +78,25 @@ func (r *managed) ImportState(ctx context.Context, req resource.ImportStateReque
 	if !r.Global {
 		state[attrRegion] = str(s.Region)
 	}
-	private, err := r.importedPrivate(ctx, l, s, state)
-	if err != nil {
-		resp.Diagnostics.Append(callFailed(about, "reading its parent", err))
-		return
-	}
-	resp.State.Raw = state.value(resp.State.Raw.Type())
-	r.setIdentity(resp.Identity, s.Region, l.Key)
-	resp.Diagnostics.Append(writeExpectation(ctx, resp.Private, private)...)
+	return state
+}
+
+// importedPrivate returns the private state of an import. A test runs the configuration's import blocks too, and would
+// destroy their resources at its end, so it only borrows them.
+func (r *managed) importedPrivate(l *live) ownership.NativeState {
+	return ownership.NativeState{Account: r.account(), Lent: r.loan(l)}
 }
 
 // findImport finds the object that an import names, by its identity, its address or its key.
-func (r *managed) findImport(ctx context.Context, req resource.ImportStateRequest, about diagnostics.Subject) (*live, *awsclient.Session, diag.Diagnostic) {
+func (r *managed) findImport(
+	ctx context.Context, req resource.ImportStateRequest, argument func(string) string, about diagnostics.Subject,
+) (*live, *awsclient.Session, *importError) {
 	var parts []string
 	var region string
 	if req.ID == "" && req.Identity != nil {
 		o := objectOf(req.Identity.Raw)
 		if account := text(o[attrAccountID]); account != "" && r.account() != "" && account != r.account() {
-			return nil, nil, Report(diagnostics.WrongAccount(about, account, r.account()))
+			return nil, nil, &importError{diagnostic: Report(diagnostics.WrongAccount(about, account, r.account()))}
 		}
 		for _, p := range r.Identity {
 			parts = append(parts, text(o[p.Attr]))
@@ -76,7 +109,7 @@ func (r *managed) findImport(ctx context.Context, req resource.ImportStateReques
 		}
 		id, forced := strings.CutPrefix(id, "id=")
 		if a, err := markers.Parse(id); err == nil && !forced && r.Tagged() && a.Type == r.fullName() {
-			return r.importAddress(ctx, a, r.session(region), about)
+			return r.importAddress(ctx, a, r.session(region), argument, about)
 		}
 		parts = strings.SplitN(id, r.Separator, len(r.Identity))
 		if r.ImportID != nil {
@@ -87,16 +120,16 @@ func (r *managed) findImport(ctx context.Context, req resource.ImportStateReques
 	copy(key, parts)
 	for i, p := range r.Identity {
 		if key[i] == "" && !p.Optional {
-			return nil, nil, Report(diagnostics.IncompleteImportID(about, p.Attr, r.keyForm()))
+			return nil, nil, &importError{diagnostic: Report(diagnostics.IncompleteImportID(about, p.Attr, r.keyForm()))}
 		}
 	}
 	s := r.session(region)
 	l, err := r.get(ctx, s, key)
 	switch {
 	case isGone(err):
-		return nil, nil, Report(diagnostics.ImportNotFound(about, s.Region, r.keyForm()))
+		return nil, nil, &importError{Report(diagnostics.ImportNotFound(about, s.Region, r.keyForm())), ErrNotFound}
 	case err != nil:
-		return nil, nil, callFailed(about, "reading the resource to import", err)
+		return nil, nil, &importError{diagnostic: callFailed(about, "reading the resource to import", err)}
 	}
 	return l, s, nil
 }
@@ -115,23 +148,29 @@ func (r *managed) keyForm() string {
 }
 
 // importAddress finds the one live object that carries an address.
-func (r *managed) importAddress(ctx context.Context, a markers.Address, s *awsclient.Session, about diagnostics.Subject) (*live, *awsclient.Session, diag.Diagnostic) {
-	if l := r.byConfiguredName(ctx, a, s); l != nil {
+func (r *managed) importAddress(
+	ctx context.Context, a markers.Address, s *awsclient.Session, argument func(string) string, about diagnostics.Subject,
+) (*live, *awsclient.Session, *importError) {
+	if l := r.byConfiguredName(ctx, a, s, argument); l != nil {
 		return l, s, nil
 	}
 	lives, err := r.walk.index(r.kind, s).search(ctx, addressTerms(r.question(a))...)
 	if err != nil {
-		return nil, nil, callFailed(about, "looking for the resource to import", err)
+		failure := &importError{diagnostic: callFailed(about, "looking for the resource to import", err)}
+		if errors.As(err, &listingError{}) {
+			failure.reason = ErrListing
+		}
+		return nil, nil, failure
 	}
 	found := slices.DeleteFunc(lives, func(l *live) bool { return !r.hasAddress(l, a, s) })
 	switch len(found) {
 	case 0:
-		return nil, nil, Report(diagnostics.ImportAddressNotFound(about, r.walk.Estate.ValueString(), s.Region))
+		return nil, nil, &importError{Report(diagnostics.ImportAddressNotFound(about, r.walk.Estate.ValueString(), s.Region)), ErrNotFound}
 	case 1:
 		return found[0], s, nil
 	}
 	about.Address = a.String()
-	return nil, nil, Report(diagnostics.Ambiguous(about, r.describe(s, found...), ""))
+	return nil, nil, &importError{Report(diagnostics.Ambiguous(about, r.describe(s, found...), "")), ErrAmbiguous}
 }
 
 // hasAddress reports whether a resource is alive, in this account, and tagged with the address.

@@ -139,6 +139,11 @@ func (ix *index) load(ctx context.Context) error {
 	}
 }
 
+// listingError marks the failure of a listing, as opposed to the read of one listed resource.
+type listingError struct{ error }
+
+func (e listingError) Unwrap() error { return e.error }
+
 // listingFlight is the key under which concurrent callers share a listing.
 const listingFlight = "list"
 
@@ -184,7 +189,7 @@ func (ix *index) search(ctx context.Context, terms ...term) (out []*live, _ erro
 func (ix *index) whenComplete(ctx context.Context, look func()) error {
 	for {
 		if err := ix.load(ctx); err != nil {
-			return err
+			return listingError{err}
 		}
 		ix.mu.Lock()
 		unread := ix.matchLocked([]term{{by: byUnreadTags}})

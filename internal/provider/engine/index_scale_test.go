@@ -92,8 +92,8 @@ func TestImportTriesTheConfiguredNameFirst(t *testing.T) {
 		w.addGadget("g", marked(atG, aBinding))
 		w.addGadget("theirs", map[string]string{"tofu-estate": "dev", "tofu-address": atG})
 		r := &managed{kind: kindOf(t, Of(taglessGadget(w))), walk: bareWalk()}
-		ctx := WithArguments(t.Context(), func(string) string { return configured })
-		l, _, d := r.importAddress(ctx, sure(markers.Parse(atG)), r.walk.Session, diagnostics.Subject{})
+		argument := func(string) string { return configured }
+		l, _, d := r.importAddress(t.Context(), sure(markers.Parse(atG)), r.walk.Session, argument, diagnostics.Subject{})
 		if d != nil || l.Key[0] != "g" || w.count("gadget.Fill") != reads {
 			t.Errorf("name %q: got %v, %v after %d reads of tags", configured, l, d, w.count("gadget.Fill"))
 		}

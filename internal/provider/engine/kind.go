@@ -33,6 +33,9 @@ type Type interface {
 	Regional() bool
 	// Entries lists the objects of the type in the session's region, in whatever state.
 	Entries(ctx context.Context, s *awsclient.Session, q Entries) ([]Entry, error)
+	// Restore returns a resource instance as a lost state had it. Unlike an import it keeps the resource's current
+	// binding, so the caller must check that OwnerTags are its own. It writes nothing to AWS.
+	Restore(ctx context.Context, w *Walk, req RestoreRequest) (*Restored, error)
 	// Resource returns a fresh framework resource.
 	Resource() resource.Resource
 	// DataSource returns a fresh framework data source.

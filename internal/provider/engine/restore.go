@@ -2,34 +2,97 @@ package engine
 
 import (
 	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+
+	"github.com/hashicorp/terraform-plugin-framework/resource"
+	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
-type restoreKey struct{}
+// Restore reports these, and ErrNotFound, through errors.Is.
+var (
+	// ErrAmbiguous means that several resources are tagged with the address.
+	ErrAmbiguous = errors.New("ambiguous address")
+	// ErrListing means that the type could not be listed, which affects every resource of the type.
+	ErrListing = errors.New("listing failed")
+)
 
-// WithRestore returns a context in which an import gives the state entry that a lost state had, with the live binding.
-// The import passes the resource's ownership tags, or its parent's, to report. The caller has to check that the binding
-// is its own.
-func WithRestore(ctx context.Context, report func(markers.Observed)) context.Context {
-	return context.WithValue(ctx, restoreKey{}, report)
+// RestoreRequest selects a resource for Restore.
+type RestoreRequest struct {
+	// ID is an import ID: an address or a key, with an optional region.
+	ID string
+	// Argument returns a configured string argument of the instance, or "" if it is not set or not known. It only
+	// speeds up the search by address. Optional.
+	Argument func(name string) string
 }
 
-type argumentsKey struct{}
+// Restored is a resource instance for a rebuilt state. Like an imported one, it is complete only after a refresh.
+type Restored struct {
+	State *tfprotov6.DynamicValue
+	// Private is the private state, encoded as in the plugin protocol.
+	Private []byte
+	// OwnerTags has the estate and binding tags of the resource, or of its parent if it is untaggable. It is nil if
+	// there is no parent.
+	OwnerTags markers.Tags
+}
 
-// WithArguments returns a context in which an import by address knows the instance's configured string arguments.
-// argument returns "" for one that is not set or not known.
-func WithArguments(ctx context.Context, argument func(name string) string) context.Context {
-	return context.WithValue(ctx, argumentsKey{}, argument)
+// Restore implements Type.
+func (k *kind) Restore(ctx context.Context, w *Walk, req RestoreRequest) (*Restored, error) {
+	r := &managed{kind: k, walk: w}
+	about := diagnostics.Subject{Type: r.fullName(), ID: req.ID}
+	ctx = logContext(ctx, about)
+	l, s, failure := r.locateImport(ctx, resource.ImportStateRequest{ID: req.ID}, req.Argument, about)
+	if failure != nil {
+		return nil, failure
+	}
+	out, state, private := &Restored{}, r.importedState(l, s), r.importedPrivate(l)
+	switch {
+	case r.Tagged():
+		o := markers.Observe(l.Tags, r.foldsCase())
+		out.OwnerTags = ownerTags(o)
+		private = r.expect(markers.Marker{Estate: o.Estate, Address: o.Address, Slot: o.Slot, Binding: o.Binding}, s)
+		if state[attrBinding] = str(o.Binding); r.Tier == Named && !l.Created.IsZero() {
+			private.Created = l.Created.Unix()
+		}
+	case r.Parents != nil:
+		parents, err := r.Parents(ctx, s, l.Key)
+		if err != nil {
+			about.ID = r.idOf(l.Key)
+			return nil, &importError{diagnostic: callFailed(about, "reading its parent", err)}
+		}
+		for _, p := range parents {
+			out.OwnerTags = ownerTags(markers.Observe(p.Tags, p.FoldsCase))
+		}
+	}
+	t := r.schema.Type().TerraformType(ctx)
+	encoded, err := tfprotov6.NewDynamicValue(t, state.value(t))
+	if err == nil {
+		// The framework does not export its encoding of private state, which is a JSON object of base64 values.
+		out.Private, err = json.Marshal(map[string][]byte{ownership.NativeStateKey: private.Encode()})
+	}
+	if err != nil {
+		return nil, fmt.Errorf("encoding the state of %s: %w", about, err)
+	}
+	out.State = &encoded
+	return out, nil
+}
+
+func ownerTags(o markers.Observed) markers.Tags {
+	return markers.Tags{markers.EstateKey: o.Estate, markers.BindingKey: o.Binding}
 }
 
 // byConfiguredName returns the resource that has both the configured name and the address, which a create would adopt
 // too, or nil. It serves the types whose search by tags costs a call for each resource of the account.
-func (r *managed) byConfiguredName(ctx context.Context, a markers.Address, s *awsclient.Session) *live {
-	argument, ok := ctx.Value(argumentsKey{}).(func(string) string)
-	if !ok || r.Tier != Named || r.Fill == nil || len(r.Identity) != 1 {
+func (r *managed) byConfiguredName(
+	ctx context.Context, a markers.Address, s *awsclient.Session, argument func(string) string,
+) *live {
+	if argument == nil || r.Tier != Named || r.Fill == nil || len(r.Identity) != 1 {
 		return nil
 	}
 	name := argument(r.Identity[0].Attr)
@@ -40,27 +103,4 @@ func (r *managed) byConfiguredName(ctx context.Context, a markers.Address, s *aw
 		return l
 	}
 	return nil // the search decides
-}
-
-// importedPrivate returns the private state of an import. Under WithRestore it also sets the binding in state.
-func (r *managed) importedPrivate(ctx context.Context, l *live, s *awsclient.Session, state object) (ownership.NativeState, error) {
-	// A test runs the import blocks of the configuration too, and would destroy at its end what they name.
-	private := ownership.NativeState{Account: r.account(), Lent: r.loan(l)}
-	report, restoring := ctx.Value(restoreKey{}).(func(markers.Observed))
-	switch {
-	case restoring && r.Tagged():
-		o := markers.Observe(l.Tags, r.foldsCase())
-		report(o)
-		private = r.expect(markers.Marker{Estate: o.Estate, Address: o.Address, Slot: o.Slot, Binding: o.Binding}, s)
-		if state[attrBinding] = str(o.Binding); r.Tier == Named && !l.Created.IsZero() {
-			private.Created = l.Created.Unix()
-		}
-	case restoring && r.Parents != nil:
-		parents, err := r.Parents(ctx, s, l.Key)
-		for _, p := range parents {
-			report(markers.Observe(p.Tags, p.FoldsCase))
-		}
-		return private, err
-	}
-	return private, nil
 }
