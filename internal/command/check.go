@@ -10,6 +10,7 @@ import (
 	"github.com/hashicorp/hcl/v2"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/declarations"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
@@ -101,7 +102,7 @@ func (c *checker) unsettled(supposing *configuration.Evaluation, blocks []config
 }
 
 func (c *checker) instance(r configuration.ResourceInstance) {
-	s, ok := saysAddress(r)
+	s, ok := taggableTypes().Address(r)
 	switch {
 	case !ok:
 	case errors.Is(s.Problem, configuration.ErrNoAddress):
@@ -139,12 +140,12 @@ func (c *checker) claim(r configuration.ResourceInstance, s configuration.Declar
 		c.find(at, "Address cannot be written", "The address of %s cannot be stored in tags: %s.", r, err)
 		return
 	}
-	if !isOwn(s, r) {
+	if !declarations.Matches(s, r) {
 		c.find(at, "Address of another block", "%s declares the address %s. Set its own address, or run: "+
 			"terraform-provider-estate stamp -write", r, s.Address)
 		return
 	}
-	key := asOurs(s.Address).Escaped()
+	key := declarations.AsNative(s.Address).Escaped()
 	if other, ok := c.said[key]; ok {
 		c.find(at, "Duplicate address", "%s and %s would have the same address tag. Rename one of the blocks.", r, other)
 		return

@@ -10,6 +10,7 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/provider/offline"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
@@ -65,7 +66,7 @@ func (o *configOptions) evaluate(in *invocation, dir string) (*configuration.Eva
 	if in.add(diags); in.diags.HasErrors() {
 		return nil, false
 	}
-	return configuration.Evaluate(tree, configuration.Options{Values: values, Functions: ownFunctions(tree)}), true
+	return configuration.Evaluate(tree, configuration.Options{Values: values, Functions: offline.Functions(tree)}), true
 }
 
 const evaluating = "Evaluating the configuration"

@@ -17,6 +17,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/declarations"
+	"github.com/tofu-estate/terraform-provider-estate/internal/provider/offline"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
@@ -60,7 +62,7 @@ func (o *configOptions) readSettings(in *invocation) (providerSettings, error) {
 			in.add(hcl.Diagnostics{&warning})
 		}
 	}
-	e := configuration.Evaluate(tree, configuration.Options{Values: values, Functions: ownFunctions(tree)})
+	e := configuration.Evaluate(tree, configuration.Options{Values: values, Functions: offline.Functions(tree)})
 	return newProviderSettings(e)
 }
 
@@ -137,7 +139,7 @@ func providerBlocks(m *configuration.Instance) ([]providerBlock, error) {
 	var out []providerBlock
 	for _, name := range slices.Sorted(maps.Keys(m.Module.Configurations)) {
 		local, _, _ := strings.Cut(name, ".")
-		own, _ := localName(m.Module)
+		own, _ := declarations.LocalName(m.Module)
 		if local != own && local != "aws" && !strings.HasSuffix(m.Module.Providers[local], "hashicorp/aws") {
 			continue
 		}

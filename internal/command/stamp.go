@@ -1,24 +1,16 @@
 package command
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"flag"
 	"fmt"
 	"os"
-	"path/filepath"
-	"slices"
 	"strings"
 
-	"github.com/hashicorp/hcl/v2"
-	"github.com/rogpeppe/go-internal/diff"
-	"github.com/zclconf/go-cty/cty"
-
-	"github.com/tofu-estate/terraform-provider-estate/internal/lib/atomicfile"
+	"github.com/tofu-estate/terraform-provider-estate/internal/install/stamp"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/provider/offline"
 )
 
 type stampCommand struct {
@@ -65,63 +57,34 @@ func (c *stampCommand) register(flags *flag.FlagSet) {
 		"or 'networking-${terraform.workspace}'.")
 }
 
-// stamped is what -json says of a file.
-type stamped struct {
-	File string `json:"file"`
-	Diff string `json:"diff"`
-	text []byte
-}
-
 func (c *stampCommand) run(_ context.Context, in *invocation) (int, error) {
 	if err := c.validate(); err != nil {
 		return Failed, err
 	}
-	s, ok := c.stamper(in)
-	if !ok {
-		return Failed, nil
-	}
-	if err := s.stamp(); err != nil {
+	result, err := stamp.Plan(stamp.Options{
+		Dir: in.dir, Tool: c.tool, Variables: c.variables, Environ: os.Environ(),
+		Tags: c.tags, Estate: c.estate, Override: c.override,
+		Types: taggableTypes(), Functions: offline.Functions,
+	})
+	in.tree = result.Tree
+	if in.add(result.Diagnostics); err != nil || in.diags.HasErrors() {
 		return Failed, err
 	}
-	if in.diags.HasErrors() {
-		return Failed, nil
-	}
-	results, err := s.results()
-	if err != nil {
-		return Failed, err
-	}
-	in.result = results
-	for _, r := range results {
+	in.result = result.Changes
+	for _, change := range result.Changes {
 		if !c.write {
-			in.print("%s", strings.TrimSuffix(r.Diff, "\n"))
+			in.print("%s", strings.TrimSuffix(change.Diff, "\n"))
 			continue
 		}
-		if err := atomicfile.Write(r.File, r.text); err != nil {
+		if err := change.Write(); err != nil {
 			return Failed, err
 		}
-		in.print("%s", r.File)
+		in.print("%s", change.File)
 	}
-	if !c.write && len(results) > 0 {
+	if !c.write && len(result.Changes) > 0 {
 		return Findings, nil
 	}
 	return Fine, nil
-}
-
-func (s *stamper) results() ([]stamped, error) {
-	out := []stamped{}
-	for _, dir := range s.dirs() {
-		for _, f := range s.folders[dir].files {
-			text, err := f.Result()
-			if err != nil {
-				return nil, fmt.Errorf("nothing was written, because the edited %s would be invalid: %w", f.Name, err)
-			}
-			if bytes.Equal(text, f.Source) {
-				continue
-			}
-			out = append(out, stamped{File: f.Name, Diff: unified(f.Name, f.Source, text), text: text})
-		}
-	}
-	return out, nil
 }
 
 func (c *stampCommand) validate() error {
@@ -143,54 +106,4 @@ func (c *stampCommand) validate() error {
 		return fmt.Errorf("-estate: %w", err)
 	}
 	return nil
-}
-
-// stamper reads the configuration, and evaluates it as if each module knew its path already.
-func (c *stampCommand) stamper(in *invocation) (*stamper, bool) {
-	var without []string
-	if c.override {
-		without = append(without, overrideFile) // which is written anew
-	}
-	tree, diags := configuration.LoadWith(in.dir, configuration.LoadOptions{
-		Tool: c.tool, Variables: c.variables, Without: without,
-	})
-	in.tree = tree
-	s := &stamper{invocation: in, stampCommand: c, folders: map[string]*folder{}, lacking: map[string]bool{}}
-	for _, d := range diags {
-		// What calls and modules lack of the variable is what will be added.
-		if variable, _ := configuration.Disagreement(d); variable != moduleVariable {
-			in.diags = append(in.diags, d)
-		}
-	}
-	if in.diags.HasErrors() {
-		return nil, false
-	}
-	s.supplement()
-	line := c.variables
-	if v := in.tree.Root.Variables[moduleVariable]; v != nil && v.Default == cty.NilVal { // a module that stands for the root, unless somebody says otherwise
-		line = append([]tfcli.Option{{Name: "var", Value: moduleVariable + "="}}, line...)
-	}
-	values, diags := configuration.ReadValues(in.tree, os.Environ(), line)
-	in.add(slices.DeleteFunc(diags, func(d *hcl.Diagnostic) bool { // addresses seldom need the values
-		_, ok := configuration.Disagreement(d)
-		return ok
-	}))
-	if in.diags.HasErrors() {
-		return nil, false
-	}
-	supposed := configuration.Supposed{Path: moduleVariable, Instances: true}
-	s.evaluation = configuration.Evaluate(in.tree, configuration.Options{Values: values, Functions: ownFunctions(in.tree), Supposed: supposed})
-	return s, true
-}
-
-func unified(name string, before, after []byte) string {
-	a, b := "a/"+filepath.ToSlash(name), "b/"+filepath.ToSlash(name)
-	if filepath.IsAbs(name) {
-		a, b = name, name
-	}
-	if len(before) == 0 {
-		a = os.DevNull
-	}
-	_, text, _ := bytes.Cut(diff.Diff(a, before, b, after), []byte("\n")) // the first line is a command, and no patch has it
-	return string(text)
 }
