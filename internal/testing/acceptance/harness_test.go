@@ -1,12 +1,11 @@
-// Package acceptance meets the real parts: it starts the AWS emulator, puts the fault proxy in front of it, and runs the OpenTofu and
-// Terraform command lines with the provider's own binary.
+// Package acceptance runs OpenTofu and Terraform with the provider's binary, against the AWS emulator behind the fault proxy.
 //
-// A Harness holds what the process needs once: the emulator, the provider and the CLIs. A Sandbox is an AWS account of its own behind a
-// proxy of its own, so that nothing of one test is seen by another. A Workspace is a folder
-// with a configuration and a state, run by one CLI.
+// A Harness contains what the process needs once: the emulator, the provider and the CLIs. A Sandbox is an AWS account with a
+// proxy of its own, which isolates one test from the others. A Workspace is a directory with a configuration and a state, for
+// one CLI.
 //
-// What is claimed about calls is counted in the proxy's journal, and what is claimed about objects is asked of the emulator by raw calls;
-// neither ever comes from the CLI's summary. `make demo` and `make types` are tests here too, which tell what they see.
+// Tests count calls in the proxy's journal, and read resources from the emulator with the SDK. They never rely on the CLI's
+// summary for either. `make demo` and `make types` also run tests of this package, which print their results.
 package acceptance
 
 import (

@@ -1,5 +1,5 @@
-// Package clis names the OpenTofu and Terraform command lines that the tests, the demo and the pages of docs/ are made with. Which
-// those are is decided in tools/clis.sh, for make too. It serves no part of the provider.
+// Package clis finds the OpenTofu and Terraform executables for the tests, the demo and the docs generator. tools/clis.sh
+// selects them, as it does for make.
 package clis
 
 import (

@@ -1,10 +1,9 @@
-// Command docs writes the registry's pages, docs/, from the provider's schema, templates/ and examples/. `make docs`
-// runs it. It works without a network: the schema comes from the CLI and the provider's own binary, and
-// tfplugindocs renders it.
+// Command docgen generates the registry's pages in docs/ from the provider's schema, templates/ and examples/. `make docs`
+// runs it. It needs no network: the CLI reads the schema from the provider's binary, and tfplugindocs renders it.
 //
-// What tfplugindocs cannot know is added here: the subcategory of a page, which is the Service of the type's
-// descriptor, and the IAM actions and policies of the guide on permissions. The tests of this package fail where docs/ is
-// not what would be written, and where a relative link of any page leads nowhere.
+// It adds what tfplugindocs cannot know: a page's subcategory, which is the Service of the type's descriptor, and the IAM
+// actions and policies in the permissions guide. The tests of this package fail if docs/ is out of date, or if a page has a
+// broken relative link.
 package main
 
 import (

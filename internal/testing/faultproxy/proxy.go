@@ -1,9 +1,9 @@
 // Package faultproxy is an HTTP proxy between an AWS client and an AWS API, for tests. It names each call as IAM does
-// ("ec2:CreateVpc"), keeps a journal of all calls, and applies faults to those that a rule selects ([Proxy.On]): AWS refuses, the answer
-// is lost, late or another one, or a function runs while AWS has acted and the client does not know.
+// ("ec2:CreateVpc"), keeps a journal of all calls, and applies faults to those that a rule selects ([Proxy.On]). A fault rejects
+// the call, drops, delays or replaces the response, or runs a function after AWS has acted and before the client knows.
 //
-// It reads the query, EC2 query, JSON and REST protocols. Of the REST services it names the operations of S3 and Route 53 that the tests
-// ask for, and calls others by method and path. Bodies are held in memory, and the journal grows without bound.
+// It reads the query, EC2 query, JSON and REST protocols. Of the REST services, it names the operations of S3 and Route 53 that
+// the tests need, and identifies others by method and path. Bodies are kept in memory, and the journal grows without bound.
 package faultproxy
 
 import (
