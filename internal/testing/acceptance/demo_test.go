@@ -121,7 +121,7 @@ func (d *demo) apply() {
 
 // add copies a file of a later step into the workspace.
 func (d *demo) add(step, file string) {
-	must(d.T, d.CopyFile(filepath.Join(d.source, "steps", step, file), file))
+	must(d.T, d.CopyFile(filepath.Join("testdata", "demo", filepath.Base(d.source), step, file), file))
 }
 
 func (d *demo) inventory() {

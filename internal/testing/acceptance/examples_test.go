@@ -26,19 +26,35 @@ import (
 // examplesDir holds the published examples.
 const examplesDir = "../../../examples"
 
-// unkept are the examples of which the emulator drops something; tests of requests and canned answers stand in.
-var unkept = []string{
-	"estate_vpc/full3", "estate_subnet/full3", "estate_subnet/full4", "estate_cloudwatch_log_group/full3", "estate_route53_zone/full4",
-	"estate_route53_record/full8", "estate_route53_record/full9", "estate_route53_record/full10",
+// notEmulated are the configurations with an argument that the emulator drops. Tests with canned responses cover those.
+var notEmulated = []string{
+	"estate_vpc/ipv6_border_group",
+	"estate_subnet/ipv6_only",
+	"estate_subnet/dns64",
+	"estate_cloudwatch_log_group/deletion_protection",
+	"estate_route53_zone/accelerated_recovery",
+	"estate_route53_record/geoproximity_coordinates",
+	"estate_route53_record/geoproximity_region",
+	"estate_route53_record/geoproximity_local_zone",
 }
 
-// TestExamples takes the published examples of all types through their life, as one estate: applied, read by data sources, lost and
-// found again, imported, and destroyed.
+// mustGlob returns the files that match a pattern, and fails the test if there are none.
+func mustGlob(t *testing.T, pattern ...string) []string {
+	t.Helper()
+	files, err := filepath.Glob(filepath.Join(pattern...))
+	if err != nil || len(files) == 0 {
+		t.Fatalf("no files match %s: %v", filepath.Join(pattern...), err)
+	}
+	return files
+}
+
+// TestExamples applies the published example of each type and its variants in testdata/resources, as one estate. It then
+// reads them with data sources, recovers a lost state, imports them, and destroys them.
 func TestExamples(t *testing.T) {
 	eachCLI(t, func(t *testing.T, w *Workspace) {
 		variables := makeWhatExamplesTake(t.Context(), t, w.AWS)
 		w.AWS.Regions = append(w.AWS.Regions, "us-west-2")
-		writeExamples(t, w, "examples", w.Account[8:], variables, func(name string) bool { return !slices.Contains(unkept, name) })
+		writeExamples(t, w, "examples", w.Account[8:], variables, func(name string) bool { return !slices.Contains(notEmulated, name) })
 		before := liveThrough(t, w, "examples")
 		mustAgree(t, w, "examples")
 		mustBePermitted(t, w)
@@ -90,17 +106,19 @@ var (
 	openVariable   = regexp.MustCompile(`(?m)^variable "(\w+)" {\n(?:  .*\n)*?}`)
 )
 
-// writeExamples writes one configuration in which each of the wanted examples is a module. Names have a number in place of
-// "example", and the suffix. What takes a variable that is neither given nor has a default is left out.
+// writeExamples writes one configuration with a module for each wanted example or variant. In names, a number and the suffix
+// replace "example". A file is left out if it has a required variable without a value.
 func writeExamples(t *testing.T, w *Workspace, estate, suffix string, variables map[string]string, wanted func(name string) bool) {
 	t.Helper()
-	files, err := filepath.Glob(filepath.Join(examplesDir, "resources", "*", "*.tf"))
-	must(t, err)
+	files := slices.Concat(
+		mustGlob(t, examplesDir, "resources", "*", "resource.tf"),
+		mustGlob(t, "testdata", "resources", "*", "*.tf"),
+	)
 	root := ProviderBlock(estate)
 	types := map[string]bool{}
 	for n, file := range files {
 		kind, name := filepath.Base(filepath.Dir(file)), strings.TrimSuffix(filepath.Base(file), ".tf")
-		if strings.HasPrefix(name, "import") || !wanted(kind+"/"+name) {
+		if !wanted(kind + "/" + name) {
 			continue
 		}
 		content, err := os.ReadFile(file)

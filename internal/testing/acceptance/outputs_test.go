@@ -63,8 +63,7 @@ func outputs(t *testing.T, w *Workspace) map[string]json.RawMessage {
 // TestFunctions evaluates the examples of all functions, each a module.
 func TestFunctions(t *testing.T) {
 	eachCLI(t, func(t *testing.T, w *Workspace) {
-		files, err := filepath.Glob(filepath.Join(examplesDir, "functions", "*", "function.tf"))
-		must(t, err)
+		files := mustGlob(t, examplesDir, "functions", "*", "function.tf")
 		root := ""
 		for _, file := range files {
 			name := filepath.Base(filepath.Dir(file))

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -19,7 +18,8 @@ func TestQueryNativeTypes(t *testing.T) {
 		ctx := t.Context()
 		variables := makeWhatExamplesTake(ctx, t, w.AWS)
 		writeExamples(t, w, "listed", w.Account[8:], variables, func(name string) bool {
-			return strings.HasSuffix(name, "/resource") || name == "estate_vpc/full" || name == "estate_iam_role_policy/full2"
+			return strings.HasSuffix(name, "/resource") ||
+				name == "estate_vpc/optional_arguments" || name == "estate_iam_role_policy/name_prefix"
 		})
 		w.Init(ctx).Must(t)
 		w.Apply(ctx).Must(t)
@@ -37,9 +37,7 @@ func TestQueryNativeTypes(t *testing.T) {
 
 		reader := w.NewWorkspace(w.CLI, t.TempDir())
 		start(t, reader, "listed", "")
-		examples, err := filepath.Glob(filepath.Join(examplesDir, "list-resources", "*", "*.tfquery.hcl"))
-		must(t, err)
-		for n, file := range examples {
+		for n, file := range mustGlob(t, examplesDir, "list-resources", "*", "*.tfquery.hcl") {
 			text, err := os.ReadFile(file)
 			must(t, err)
 			must(t, reader.Write(fmt.Sprintf("example%d.tfquery.hcl", n), string(text)))

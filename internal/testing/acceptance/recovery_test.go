@@ -12,7 +12,7 @@ import (
 
 // These tests play sections of the guide "Native types", each with its configuration in examples/recovery. A lost state is in TestExamples.
 
-// recoveryExample is the folder of a section's configuration.
+// recoveryExample is the directory of a section's configuration.
 func recoveryExample(names ...string) string {
 	return filepath.Join(append([]string{examplesDir, "recovery"}, names...)...)
 }
@@ -59,7 +59,7 @@ func TestRecoveryByHandOver(t *testing.T) {
 		delete(site, "estate_vpc.core")
 
 		mark := w.Proxy.Mark()
-		must(t, network.CopyFile(recoveryExample("hand-over", "network", "steps", "handed-over", "site.tf"), "site.tf"))
+		must(t, network.CopyFile(recoveryExample("hand-over", "network-after", "site.tf"), "site.tf"))
 		network.Apply(ctx).Must(t)
 		w.MustNotWrite(t, mark)
 		shop.Init(ctx).Must(t)
@@ -88,7 +88,7 @@ func TestRecoveryByRelease(t *testing.T) {
 		w.Init(ctx).Must(t)
 		w.Apply(ctx).Must(t)
 		mark := w.Proxy.Mark()
-		must(t, w.CopyFile(recoveryExample("release", "steps", "forgotten", "old.tf"), "old.tf"))
+		must(t, w.CopyFile(filepath.Join("testdata", "recovery", "removed_block.tf"), "old.tf"))
 		w.Apply(ctx).Must(t)
 		w.MustNotWrite(t, mark)
 		must(t, w.CopyFile(recoveryExample("release", "old.tf"), "old.tf"))

@@ -75,14 +75,12 @@ func (w *Workspace) CopyFile(from, file string) error {
 	return w.Write(file, string(text))
 }
 
-// CopyEstate copies a configuration of the repository with its modules. What stands in its folder steps stays out.
+// CopyEstate copies a configuration of the repository with its modules.
 func (w *Workspace) CopyEstate(dir string) error {
 	return filepath.WalkDir(dir, func(path string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
 			return err
-		case entry.IsDir() && entry.Name() == "steps":
-			return filepath.SkipDir
 		case entry.IsDir() || filepath.Ext(path) != ".tf":
 			return nil
 		}
