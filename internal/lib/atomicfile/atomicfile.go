@@ -1,4 +1,4 @@
-// Package atomicfile writes the files of a working directory.
+// Package atomicfile replaces files in a working directory without ever leaving them half written.
 package atomicfile
 
 import (

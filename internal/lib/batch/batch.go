@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-// Call answers distinct keys, given in no particular order. It may leave keys out of its result.
+// Call returns the values for distinct keys, which are in no particular order. It may leave keys out of its result.
 type Call[K comparable, V any] func(ctx context.Context, keys []K) (map[K]V, error)
 
 // Limits decide when a call starts.

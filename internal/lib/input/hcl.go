@@ -31,7 +31,7 @@ func checkHCL(src []byte, lex lexer, top level) error {
 	if countAny(src, "([{") <= MaxDepth && countAny(src, "[?!+-*/%<>=&|") <= MaxChain {
 		return nil // most files need no lexing
 	}
-	// The lexer returns all tokens at once, at about 100 bytes each. Growing prefixes keep a refusal cheap.
+	// The lexer returns all tokens at once, at about 100 bytes each. Growing prefixes keep a rejection cheap.
 	for size := firstPrefix; ; size *= 4 {
 		tokens, _ := lex(src[:min(size, len(src))], "", hcl.InitialPos)
 		n := nesting{levels: []level{top}}

@@ -1,4 +1,4 @@
-// Package tables reads what is known of AWS and stands in a table: YAML that is embedded beside the code that asks it.
+// Package tables decodes embedded YAML tables, such as those with facts about AWS resource types.
 package tables
 
 import (
@@ -8,8 +8,8 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// Of returns a table, which is read when it is first asked for. A word that T has no field for is a mistake in the table, as is what is no
-// YAML: it panics, and any test that asks shows it.
+// Of returns a function that decodes a table at its first call. Invalid YAML, or a key for which T has no field, is a bug
+// in the table: the function panics, so any test that uses the table fails.
 func Of[T any](text string) func() T {
 	return sync.OnceValue(func() (all T) {
 		strict := yaml.NewDecoder(strings.NewReader(text))

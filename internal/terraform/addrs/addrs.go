@@ -15,22 +15,23 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
-// Step is a part of an address: a module call or the resource, with its key. A move puts the steps of one beginning in the place of another,
-// and keeps the rest.
+// Step is one part of an address: a module call or the resource, with its instance key. A move replaces the leading steps
+// of an address, and keeps the rest.
 type Step struct {
-	// Name is what expressions call it, such as "module.net" or "data.aws_ami.x".
+	// Name is the name in expressions, such as "module.net" or "data.aws_ami.x".
 	Name string
 	Key  markers.Index
 }
 
-// Keys that no instance has.
+// Special keys, which no instance has.
 var (
-	// AllKeys is that of a call or a resource as a whole.
+	// AllKeys refers to a module call or a resource as a whole.
 	AllKeys = markers.Index{Kind: -1}
-	// AnyKey is like any other.
+	// AnyKey matches every key.
 	AnyKey = markers.Index{Kind: -2}
 )
 
+// ModuleSteps returns the steps of a module path.
 func ModuleSteps(path []markers.Step) []Step {
 	var out []Step
 	for _, s := range path {
@@ -39,6 +40,7 @@ func ModuleSteps(path []markers.Step) []Step {
 	return out
 }
 
+// Steps returns the steps of a resource instance address.
 func Steps(mode Mode, a markers.Address) []Step {
 	return append(ModuleSteps(a.Module), Step{Reference(mode, a.Type, a.Name), a.Index})
 }
@@ -54,7 +56,7 @@ func FromSteps(steps []Step) (Mode, markers.Address) {
 	return Mode(strings.Join(names, "")), a
 }
 
-// Format is an address as a state list shows it.
+// Format returns an address as `state list` prints it.
 func Format(steps []Step) string {
 	var out []string
 	for _, s := range steps {
@@ -63,7 +65,7 @@ func Format(steps []Step) string {
 	return strings.Join(out, ".")
 }
 
-// ModulePath is the text of a module path, with a dot at its end, and "" for the root.
+// ModulePath returns a module path with a trailing dot, or "" for the root module.
 func ModulePath(path []markers.Step) string {
 	if len(path) == 0 {
 		return ""
@@ -71,13 +73,14 @@ func ModulePath(path []markers.Step) string {
 	return Format(ModuleSteps(path)) + "."
 }
 
-// HasPrefix tells whether an address can begin with another one.
-func HasPrefix(address, with []Step) bool {
-	return len(address) >= len(with) && slices.EqualFunc(address[:len(with)], with, func(a, b Step) bool {
+// HasPrefix reports whether an address starts with prefix, taking AllKeys and AnyKey into account.
+func HasPrefix(address, prefix []Step) bool {
+	return len(address) >= len(prefix) && slices.EqualFunc(address[:len(prefix)], prefix, func(a, b Step) bool {
 		return a.Name == b.Name && (a.Key == b.Key || b.Key == AllKeys || a.Key == AnyKey || b.Key == AnyKey)
 	})
 }
 
+// IsModule reports whether an address ends in a module call.
 func IsModule(steps []Step) bool { return strings.HasPrefix(steps[len(steps)-1].Name, "module.") }
 
 // ModeOf returns the mode of a resource, and Managed for a module.
@@ -86,16 +89,17 @@ func ModeOf(steps []Step) Mode {
 	return mode
 }
 
-// IsBlock tells whether they name a call or a resource with all of its instances.
+// IsBlock reports whether an address refers to a module call or a resource as a whole, with all its instances.
 func IsBlock(steps []Step) bool { return steps[len(steps)-1].Key == AllKeys }
 
+// WithKey returns a copy of an address with another key in its last step.
 func WithKey(steps []Step, key markers.Index) []Step {
 	out := slices.Clone(steps)
 	out[len(out)-1].Key = key
 	return out
 }
 
-// KeyOf reads the index that a part of a traversal is.
+// KeyOf returns the instance key that a traversal step selects, or false if it selects none.
 func KeyOf(t hcl.Traverser) (markers.Index, bool) {
 	index, ok := t.(hcl.TraverseIndex)
 	if !ok || !index.Key.IsKnown() || index.Key.IsNull() { // the parser makes a malformed number unknown
@@ -112,10 +116,10 @@ func KeyOf(t hcl.Traverser) (markers.Index, bool) {
 	return markers.Index{}, false
 }
 
-// Parse reads an address as moved, removed and import blocks write it. Where it ends without a key it names all instances.
+// Parse parses an address in a moved, removed or import block. An address that ends without a key refers to all instances.
 func Parse(t hcl.Traversal) ([]Step, *hcl.Diagnostic) {
 	at := t.SourceRange()
-	wrong := &hcl.Diagnostic{
+	invalid := &hcl.Diagnostic{
 		Severity: hcl.DiagError, Summary: "Invalid address", Subject: &at,
 		Detail: `Expected the address of a module or a resource instance, such as module.net["a"].aws_subnet.this[0].`,
 	}
@@ -129,7 +133,7 @@ func Parse(t hcl.Traversal) ([]Step, *hcl.Diagnostic) {
 			names[n] = NameAt(t, n)
 		}
 		if slices.Contains(names, "") || len(out) > 0 && !IsModule(out) { // nothing follows a resource
-			return nil, wrong
+			return nil, invalid
 		}
 		next := Step{Name: strings.Join(names, ".")}
 		if t = t[len(names):]; len(t) == 0 {
@@ -142,10 +146,10 @@ func Parse(t hcl.Traversal) ([]Step, *hcl.Diagnostic) {
 	return out, nil
 }
 
-// Mode tells what kind of resource a block declares.
+// Mode is the resource mode: managed resource, data source or ephemeral resource.
 type Mode string
 
-// Modes, as the first part of a reference.
+// The modes. Their values are the prefixes of references.
 const (
 	Managed   Mode = ""
 	Data      Mode = "data"
@@ -160,7 +164,7 @@ func Reference(mode Mode, typ, name string) string {
 	return string(mode) + "." + typ + "." + name
 }
 
-// NameAt is the name that a step of a traversal is, "" for a key.
+// NameAt returns the name in the nth step of a traversal, or "" if that step is a key or does not exist.
 func NameAt(t hcl.Traversal, n int) string {
 	if n < len(t) {
 		switch step := t[n].(type) {

@@ -116,7 +116,7 @@ func startHolder(path string, cli tfcli.Caller) error {
 
 // socketPath returns the socket of a command, in the first directory that is private and has a short enough path.
 func socketPath(id string) (string, error) {
-	host, _ := os.Hostname() // Here reports a failure
+	host, _ := os.Hostname() // location.Here reports a failure
 	sum := sha256.Sum256([]byte(protocol + "\x00" + host + "\x00" + id))
 	problems := []error{errors.New("no directory is suitable for a socket")}
 	for _, parent := range socketParents() {

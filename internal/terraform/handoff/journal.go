@@ -12,8 +12,8 @@ import (
 // what it has created. The records have to outlive the command, so they are files: a hash names each, and it contains
 // only a binding.
 
-// lag is longer than AWS takes to list a new resource.
-const lag = time.Hour
+// listingDelay is longer than AWS takes to list a new resource.
+const listingDelay = time.Hour
 
 // Begin records that the create of a resource instance is about to be sent.
 func (m *Memory) Begin(instance, binding string) error {
@@ -38,7 +38,7 @@ func (m *Memory) Done(instance string) {
 func (m *Memory) Interrupted(instance string) string {
 	file := m.journalFile(instance)
 	info, err := os.Stat(file)
-	if err != nil || time.Since(info.ModTime()) > lag {
+	if err != nil || time.Since(info.ModTime()) > listingDelay {
 		return ""
 	}
 	binding, _ := os.ReadFile(file) //nolint:gosec // G304: the file that Begin has written.

@@ -10,9 +10,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
-// Memory shares notes between the provider processes of one CLI command. The CLI starts a process for each provider
-// configuration and phase, and passes nothing between them for a resource that is not in the state yet. Notes may
-// contain secrets, so they are never written to disk: a holder process keeps them until the command ends.
+// Memory shares notes between the provider processes of one CLI command.
 //
 // All methods are safe for concurrent use and on a nil Memory.
 type Memory struct {
@@ -35,7 +33,7 @@ var thisProcess = rand.Text()
 
 // NewLocalMemory returns a Memory that keeps its notes in this process.
 func NewLocalMemory(dataDir string) *Memory {
-	workspace, _ := tfcli.Workspace(dataDir) // Here reports an unreadable data directory
+	workspace, _ := tfcli.Workspace(dataDir) // location.Here reports an unreadable data directory
 	return &Memory{dataDir: dataDir, workspace: workspace, process: rand.Text(), local: newStore()}
 }
 

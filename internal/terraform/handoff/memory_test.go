@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-// checkSharing holds for a local store and for a holder.
+// checkSharing checks what a local store and a holder have in common.
 func checkSharing(t *testing.T, plan *Memory) {
 	t.Helper()
 	var first, computed atomic.Int32

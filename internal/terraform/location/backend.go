@@ -11,7 +11,7 @@ import (
 	"strings"
 )
 
-// Backend is where a state is kept, with its settings.
+// Backend is the type and the settings of a state backend.
 type Backend struct {
 	Type   string
 	Config map[string]any
@@ -19,7 +19,7 @@ type Backend struct {
 	StateStore bool `json:"-"`
 }
 
-// ReadBackend reads what init has written into the data directory of the configured backend; a local one without settings where there is none.
+// ReadBackend returns the backend that init has recorded in a data directory, or else a local one without settings.
 func ReadBackend(data string) (Backend, error) {
 	var record struct {
 		Backend    Backend
@@ -38,7 +38,7 @@ func ReadBackend(data string) (Backend, error) {
 	return record.Backend, nil
 }
 
-// remoteRun returns the backend of a run on HCP Terraform itself, which puts a local backend in place of its own.
+// remoteRun returns the backend of a remote run in HCP Terraform, which overrides the configured backend with a local one.
 func remoteRun() (b Backend, workspace string, ok bool) {
 	organization, workspace, ok := strings.Cut(os.Getenv("TFC_WORKSPACE_SLUG"), "/")
 	address := cmp.Or(os.Getenv("ATLAS_ADDRESS"), os.Getenv("TF_VAR_ATLAS_ADDRESS"))
@@ -52,7 +52,7 @@ func (b Backend) kind() string {
 	return b.Type
 }
 
-// Setting is one that is a text, "" for any other.
+// Setting returns a string setting, or "" if it is missing or has another type.
 func (b Backend) Setting(name string) string { return text(b.Config[name]) }
 
 // value returns a setting, or else the first of the environment variables that is set.
@@ -74,13 +74,13 @@ func (b Backend) block(name string) map[string]any {
 	return block
 }
 
-// workspace is the name that HCP Terraform has for the selected workspace, and its organization.
+// workspace returns the name of the selected workspace in HCP Terraform, and its organization.
 func (b Backend) workspace(selected string) (name, organization string) {
 	block := b.block("workspaces")
 	return cmp.Or(text(block["name"]), text(block["prefix"])+selected), b.value("organization", "TF_CLOUD_ORGANIZATION")
 }
 
-// text is a setting that is a text, "" for any other.
+// text returns v if it is a string, and "" otherwise.
 func text(v any) string {
 	s, _ := v.(string)
 	return s

@@ -13,15 +13,15 @@ const (
 	defaultCloudHost = "app.terraform.io"
 )
 
-// localState is what tells local states apart: the machine, the root module's directory and the value of -state.
+// localState distinguishes local states: the machine, the root module's directory and the value of -state.
 type localState struct{ host, dir, file string }
 
-// location names the state of a workspace. It hashes the settings by which one state differs from another, and leaves
-// out credentials, locks and encryption. known is false for a backend whose settings this version does not know.
+// location returns the ID of a workspace's state. It hashes the settings that distinguish one state from another, and
+// leaves out credentials, locks and encryption. known is false for a backend whose settings this version does not know.
 //
-// Where a released location already identifies the state, it is the result, so that a team can mix versions. Where it
-// could stand for several states, all of them get a new one: each still accepts the released location, and would
-// otherwise accept the new resources of the state that kept it.
+// If the ID of earlier releases already identifies the state, it is the result, so that a team can mix versions. If
+// several states could share that ID, all of them get a new one: each still accepts the released ID, and would otherwise
+// accept the new resources of the state that kept it.
 func (b Backend) location(workspace string, local localState) (location string, known bool) {
 	released := b.releasedLocation(workspace, local)
 	refined := func(parts ...string) string { return formatID(b.kind(), workspace, append(parts, released)...) }

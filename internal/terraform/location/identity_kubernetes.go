@@ -25,7 +25,7 @@ type kubeconfig struct {
 }
 
 // cluster identifies the cluster of a kubernetes backend by its address, because one kubeconfig file serves several
-// clusters, and each user has another file. If the files do not give the address, the settings stand in for it.
+// clusters, and each user has another file. If the files do not give the address, the settings are used instead.
 func (b Backend) cluster(dir string) string {
 	if host := b.value("host", "KUBE_HOST"); host != "" {
 		return host

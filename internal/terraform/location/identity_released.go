@@ -10,7 +10,7 @@ import (
 // This file computes state locations as 985db33 and 4cd5707 did. Resources are still tagged with them, so the results
 // must never change.
 
-// setting is an argument of a backend, and the environment variable that may stand in for it.
+// setting is an argument of a backend, and the environment variable that can supply it.
 type setting struct{ name, env string }
 
 // releasedSettings are the settings that were hashed, by backend type.
@@ -65,13 +65,14 @@ func (b Backend) with(name, value string) Backend {
 	return b
 }
 
-// withoutPassword takes user and password out of an address: they change, and no trace of them belongs on an object.
+// withoutPassword removes the user and the password from an address. They change, and nothing derived from them belongs in
+// a tag.
 func withoutPassword(s string) string {
 	if u, err := url.Parse(s); err == nil && u.User != nil {
 		u.User = nil
 		return u.String()
 	}
-	return strings.Join(slices.DeleteFunc(strings.Fields(s), func(word string) bool { // host=… password=…, as PostgreSQL takes it
-		return strings.HasPrefix(word, "password=") || strings.HasPrefix(word, "user=")
+	return strings.Join(slices.DeleteFunc(strings.Fields(s), func(field string) bool { // PostgreSQL's form
+		return strings.HasPrefix(field, "password=") || strings.HasPrefix(field, "user=")
 	}), " ")
 }

@@ -8,7 +8,7 @@ import (
 )
 
 // backendAt parses "TYPE SETTINGS [NAME=value...]". The settings are JSON without spaces, in which ~~ stands for one.
-func backendAt(t *testing.T, line string) scene {
+func backendAt(t *testing.T, line string) testRun {
 	t.Helper()
 	words := strings.Fields(line)
 	s := run(t).backend(t, words[0], strings.ReplaceAll(words[1], "~~", " "))

@@ -1,9 +1,11 @@
-// Package location tells where the state of the present run lives. Estate and address say which object an instance is; they do not
-// tell a state that was lost from one that is new. `test`, a second workspace and a copied folder begin with an empty state too,
-// and would destroy at their end what they took over. So the binding on each object names the place of the state that holds it.
+// Package location identifies the state that the current command uses: its backend and workspace.
 //
-// OpenTofu and Terraform tell a provider nothing of it. But they start it in the folder of the root module, whose data directory
-// names backend and workspace, and their own arguments can be read.
+// Estate and address identify a resource, but they do not distinguish a lost state from a new one. The test command, a
+// second workspace and a copied directory also start with an empty state, and would later destroy whatever they adopted.
+// The binding on each resource therefore includes the location of the state that manages it.
+//
+// The CLI does not tell a provider where the state is. But it starts the provider in the root module's directory, whose
+// data directory records the backend and the workspace, and its command line can be read.
 package location
 
 import (
@@ -21,143 +23,144 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
-// Location is where a state lives.
+// Location is where the state of a command is stored, and what else a provider can find out about that command.
 type Location struct {
-	// ID names it on objects, as BACKEND/WORKSPACE/HASH: short, without secrets, and the same for the same state.
+	// ID identifies the state in bindings, as BACKEND/WORKSPACE/HASH. It is short, stable and free of secrets.
 	ID string
-	// Earlier are other names of the same location, which earlier releases wrote.
+	// Earlier are the IDs that earlier releases wrote for the same state.
 	Earlier []string
 	// Unknown is why the subcommand or the location of the state could not be established, or "".
 	Unknown string
-	// UnknownCommand is set if it is the subcommand. The run may then be a test.
+	// UnknownCommand is set if the subcommand is unknown. The run may then be a test.
 	UnknownCommand bool
-	// Test says that the run is `test`, whose state is empty at first and destroyed at its end. Each has a place of its own.
+	// Test is set for the test command, whose state starts empty and is destroyed at the end. Each test run has its own
+	// ID.
 	Test bool
-	// Tool is the one that runs.
+	// Tool is the CLI that runs the command.
 	Tool tfcli.Tool
-	// Variables are the options -var and -var-file of the run, in their order.
+	// Variables are the -var and -var-file options, in order.
 	Variables []tfcli.Option
-	// Saved says that the run applies a plan that another one has made, and Part that it is for a part of the state alone.
+	// Saved is set if the command applies a saved plan. Targeted is set if it has -target, -exclude or their file forms.
 	Saved, Targeted bool
 	// Executable is the path of the CLI, or "" if no CLI has started this process.
 	Executable string
 	// PlanFile is the saved plan being applied, and StateFile the value of -state. A relative path starts at the root
 	// module's directory, also with -chdir.
 	PlanFile, StateFile string
-	// Began is when the run has begun: what is younger was made by it, in whichever process.
+	// Began is when the command started. A resource that is newer counts as created by one of its provider processes.
 	Began time.Time
-	// Memory is shared by the provider processes of the command; nil where there is no CLI.
+	// Memory is shared by the provider processes of the command. It is nil if no CLI has started this process.
 	Memory *handoff.Memory
 
-	from environment
+	env environment
 }
 
-// Here is the place of the run that started this process.
+// Here returns the location for the working directory.
 func Here() (Location, error) {
 	// Earlier versions left variable values in this file. A read-only data directory is no reason to fail.
 	_ = os.Remove(filepath.Join(tfcli.DataDir("."), "tofu-estate.jsonl"))
 	return In(".")
 }
 
-// In is the place of a run in a folder.
+// In returns the location for the root module in dir.
 func In(dir string) (Location, error) {
 	dir, err := filepath.Abs(dir)
 	if err != nil {
-		return Location{}, fmt.Errorf("finding the folder of the configuration: %w", err)
+		return Location{}, fmt.Errorf("finding the directory of the configuration: %w", err)
 	}
-	if followed, err := filepath.EvalSymlinks(dir); err == nil {
-		dir = followed
+	if resolved, err := filepath.EvalSymlinks(dir); err == nil {
+		dir = resolved
 	}
 	host, err := os.Hostname()
 	if err != nil {
 		return Location{}, fmt.Errorf("finding the name of this machine: %w", err)
 	}
-	s := environment{dir: dir, host: host}
+	env := environment{dir: dir, host: host}
 	if tfcli.StartedProvider() {
-		s.caller = tfcli.Parent()
+		env.caller = tfcli.Parent()
 	}
-	return s.locate()
+	return env.locate()
 }
 
-// environment are what a provider sees of the run that started it.
+// environment is what a provider can see of the command that started it.
 type environment struct {
 	dir, host string
 	caller    tfcli.Caller
 }
 
-func (s environment) locate() (p Location, err error) {
-	data := tfcli.DataDir(s.dir)
-	if s.caller.ID != "" {
-		p.Memory = handoff.NewMemory(data, s.caller)
+func (env environment) locate() (l Location, err error) {
+	data := tfcli.DataDir(env.dir)
+	if env.caller.ID != "" {
+		l.Memory = handoff.NewMemory(data, env.caller)
 	}
-	p.Tool, p.Executable = s.caller.Tool(), s.caller.Path()
-	p.PlanFile, p.StateFile = s.caller.PlanFile(), s.caller.Option("state")
-	p.Began, p.Test, p.Saved = s.caller.Began, s.caller.Subcommand() == "test", p.PlanFile != ""
-	p.from, p.UnknownCommand = s, s.caller.ID != "" && s.caller.Subcommand() == ""
-	options, _ := s.caller.Arguments()
+	l.Tool, l.Executable = env.caller.Tool(), env.caller.Path()
+	l.PlanFile, l.StateFile = env.caller.PlanFile(), env.caller.Option("state")
+	l.Began, l.Test, l.Saved = env.caller.Began, env.caller.Subcommand() == "test", l.PlanFile != ""
+	l.env, l.UnknownCommand = env, env.caller.ID != "" && env.caller.Subcommand() == ""
+	options, _ := env.caller.Arguments()
 	for _, o := range options {
 		switch o.Name {
 		case "var", "var-file":
-			p.Variables = append(p.Variables, o)
+			l.Variables = append(l.Variables, o)
 		case "target", "target-file", "exclude", "exclude-file":
-			p.Targeted = true
+			l.Targeted = true
 		}
 	}
 	workspace, err := tfcli.Workspace(data)
 	if err != nil {
-		return p, err
+		return l, err
 	}
 	var b Backend
-	if _, _, remote := remoteRun(); !p.Test && !remote {
+	if _, _, remote := remoteRun(); !l.Test && !remote {
 		if b, err = ReadBackend(data); err != nil {
-			return p, err
+			return l, err
 		}
 	}
-	return p.WithBackend(b, workspace), nil
+	return l.WithBackend(b, workspace), nil
 }
 
-// WithBackend returns the place with the location of the state in a backend and workspace.
-func (p Location) WithBackend(b Backend, workspace string) Location {
-	s := p.from
-	p.Earlier, p.Unknown = nil, ""
-	if p.Test {
-		p.ID = formatID("test", workspace, s.host, s.caller.ID)
-		return p
+// WithBackend returns a copy that identifies the state in the given backend and workspace.
+func (l Location) WithBackend(b Backend, workspace string) Location {
+	env := l.env
+	l.Earlier, l.Unknown = nil, ""
+	if l.Test {
+		l.ID = formatID("test", workspace, env.host, env.caller.ID)
+		return l
 	}
 	if remote, selected, ok := remoteRun(); ok {
 		b, workspace = remote, selected
 	}
-	local := localState{s.host, s.dir, p.StateFile}
+	local := localState{env.host, env.dir, l.StateFile}
 	released := b.releasedLocations(workspace, local)
 	var known bool
-	if p.ID, known = b.location(workspace, local); !known {
-		p.Unknown = fmt.Sprintf("this version does not know which settings of the backend %q identify a state", b.kind())
+	if l.ID, known = b.location(workspace, local); !known {
+		l.Unknown = fmt.Sprintf("this version does not know which settings of the backend %q identify a state", b.kind())
 	}
-	p.Earlier = slices.DeleteFunc(released, func(w string) bool { return w == p.ID })
-	if p.UnknownCommand {
+	l.Earlier = slices.DeleteFunc(released, func(id string) bool { return id == l.ID })
+	if l.UnknownCommand {
 		// A test would otherwise tag its resources for the real state, which could then adopt them.
-		p.ID, p.Earlier = formatID(unknownKind, workspace, p.ID), append(p.Earlier, p.ID)
-		p.Unknown = s.caller.WhyUnknown()
+		l.ID, l.Earlier = formatID(unknownKind, workspace, l.ID), append(l.Earlier, l.ID)
+		l.Unknown = env.caller.WhyUnknown()
 	}
-	return p
+	return l
 }
 
-// WithUnknownBackend returns the place of a run whose backend could not be established, for a reason.
-func (p Location) WithUnknownBackend(reason string) Location {
-	p.ID, p.Earlier, p.Unknown = formatID(unknownKind, "unknown", p.ID), nil, reason
-	return p
+// WithUnknownBackend returns a copy for a command whose backend could not be established, for the given reason.
+func (l Location) WithUnknownBackend(reason string) Location {
+	l.ID, l.Earlier, l.Unknown = formatID(unknownKind, "unknown", l.ID), nil, reason
+	return l
 }
 
-// unknownKind stands for the backend type in the bindings of a run that does not know where its state is.
+// unknownKind replaces the backend type in the bindings of a run that does not know where its state is.
 const unknownKind = "unknown"
 
 // IsUnknown reports whether the run's own bindings name no state location.
-func (p Location) IsUnknown() bool { return strings.HasPrefix(p.ID, unknownKind+"/") }
+func (l Location) IsUnknown() bool { return strings.HasPrefix(l.ID, unknownKind+"/") }
 
-// longestName bounds a workspace's name in a word. The hash holds it whole.
-const longestName = 64
+// maxWorkspaceName limits the readable workspace name in an ID. The hash covers the whole name.
+const maxWorkspaceName = 64
 
-// formatID writes a place as a tag can carry it. Only the hash tells places apart; the rest is for people.
+// formatID returns an ID that is valid in a tag. Only the hash distinguishes locations; the rest is for readers.
 func formatID(kind, workspace string, parts ...string) string {
 	sum := sha256.Sum256([]byte(strings.Join(append([]string{kind, workspace}, parts...), "\x00")))
 	hash := strings.ToLower(base32.HexEncoding.EncodeToString(sum[:5]))
@@ -167,13 +170,13 @@ func formatID(kind, workspace string, parts ...string) string {
 		}
 		return '_'
 	}, workspace))
-	return kind + "/" + string(readable[:min(len(readable), longestName)]) + "/" + hash
+	return kind + "/" + string(readable[:min(len(readable), maxWorkspaceName)]) + "/" + hash
 }
 
 // Is reports whether the location in a binding is that of this state.
-func (p Location) Is(location string) bool {
-	return location == p.ID || slices.Contains(p.Earlier, location)
+func (l Location) Is(location string) bool {
+	return location == l.ID || slices.Contains(l.Earlier, location)
 }
 
 // MayBeTest reports whether the run is a test, or cannot be told from one.
-func (p Location) MayBeTest() bool { return p.Test || p.UnknownCommand }
+func (l Location) MayBeTest() bool { return l.Test || l.UnknownCommand }

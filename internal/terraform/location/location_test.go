@@ -12,18 +12,18 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
-// scene is a run with its variables, in pairs.
-type scene struct {
+// testRun is a command and its environment variables, as pairs of name and value.
+type testRun struct {
 	environment
 	env []string
 }
 
-// run is a run of `tofu apply` in an empty folder, changed as a case wants it.
-func run(t *testing.T) scene {
-	return scene{environment: environment{dir: t.TempDir(), host: "mine", caller: tfcli.Caller{ID: "1-2", Args: []string{"tofu", "apply"}}}}
+// run returns `tofu apply` in an empty directory.
+func run(t *testing.T) testRun {
+	return testRun{environment: environment{dir: t.TempDir(), host: "mine", caller: tfcli.Caller{ID: "1-2", Args: []string{"tofu", "apply"}}}}
 }
 
-func (s scene) with(t *testing.T, file, text string) scene {
+func (s testRun) with(t *testing.T, file, text string) testRun {
 	t.Helper()
 	path := filepath.Join(s.dir, ".terraform", file)
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
@@ -35,21 +35,21 @@ func (s scene) with(t *testing.T, file, text string) scene {
 	return s
 }
 
-func (s scene) backend(t *testing.T, kind, config string) scene {
+func (s testRun) backend(t *testing.T, kind, config string) testRun {
 	t.Helper()
 	return s.with(t, "terraform.tfstate", `{"version":3,"backend":{"type":"`+kind+`","config":`+config+`,"hash":7}}`)
 }
 
-func (s scene) variables(pairs ...string) scene { s.env = pairs; return s }
+func (s testRun) variables(pairs ...string) testRun { s.env = pairs; return s }
 
-func (s scene) args(args ...string) scene { s.caller.Args = args; return s }
+func (s testRun) args(args ...string) testRun { s.caller.Args = args; return s }
 
-func idOf(t *testing.T, s scene) string {
+func idOf(t *testing.T, s testRun) string {
 	t.Helper()
 	return locationOf(t, s).ID
 }
 
-func locationOf(t *testing.T, s scene) Location {
+func locationOf(t *testing.T, s testRun) Location {
 	t.Helper()
 	for i := 0; i < len(s.env); i += 2 {
 		t.Setenv(s.env[i], s.env[i+1])
@@ -65,17 +65,17 @@ func locationOf(t *testing.T, s scene) Location {
 	return p
 }
 
-// Two runs have one place exactly where they have one state.
+// Two runs have the same ID if and only if they use the same state.
 func TestLocations(t *testing.T) {
 	s3 := `{"bucket":"b","key":"k","secret_key":"old"}`
 	one, copied := run(t), run(t)
 	for name, c := range map[string]struct {
-		a, b scene
+		a, b testRun
 		same bool
 	}{
 		"a lost state":         {one, one, true},
-		"a copied folder":      {one, copied, false},
-		"another machine":      {one, func() scene { s := one; s.host = "yours"; return s }(), false},
+		"a copied directory":   {one, copied, false},
+		"another machine":      {one, func() testRun { s := one; s.host = "yours"; return s }(), false},
 		"a second workspace":   {one, one.variables("TF_WORKSPACE", "new"), false},
 		"a selected workspace": {one, run(t).with(t, "environment", "new"), false},
 		"another file":         {one, one.args("tofu", "apply", "-state=other.tfstate"), false},
@@ -95,21 +95,21 @@ func TestLocations(t *testing.T) {
 		"HCP Terraform by prefix": {
 			run(t).variables("TF_WORKSPACE", "w").backend(t, "remote", `{"organization":"o","workspaces":[{"prefix":"app-"}]}`), run(t).variables("TFC_WORKSPACE_SLUG", "o/app-w"), true,
 		},
-		"a backend that nobody knows": {run(t).backend(t, "new", `{}`), run(t).backend(t, "new", `{}`), false},
+		"an unknown backend": {run(t).backend(t, "new", `{}`), run(t).backend(t, "new", `{}`), false},
 	} {
 		if a, b := idOf(t, c.a), idOf(t, c.b); (a == b) != c.same {
 			t.Errorf("%s: %s and %s", name, a, b)
 		}
 	}
 	if got := idOf(t, run(t).variables("TF_WORKSPACE", "prüfung 1~")); !strings.HasPrefix(got, "local/pr_fung_1_/") {
-		t.Errorf("%s is no tag value everywhere", got)
+		t.Errorf("%s is not a valid tag value in every service", got)
 	}
 	if _, err := run(t).with(t, "terraform.tfstate", "{").locate(); err == nil {
 		t.Error("a damaged record is read")
 	}
 }
 
-// Options of a run say the values of variables, and a value that stands apart is no file of a plan.
+// Options set variables, and an option's value in a separate argument is not mistaken for a plan file.
 func TestVariables(t *testing.T) {
 	for _, c := range []struct {
 		args  []string

@@ -1,4 +1,5 @@
-// Package mirror finds the hashicorp/aws that a user has installed, and packs it with this program into a mirror for the CLIs.
+// Package mirror finds the installed hashicorp/aws, and packs it with this program into a filesystem mirror. It also
+// defines the launcher that setup installs, and reads and updates the provider's entries in dependency lock files.
 package mirror
 
 import (
@@ -19,18 +20,18 @@ import (
 )
 
 const (
-	// program begins the name of every binary of hashicorp/aws, whose version follows.
+	// program is the prefix of the name of every hashicorp/aws binary. The version follows it.
 	program = "terraform-provider-aws"
 	source  = "hashicorp/aws"
-	// lockFile is where init writes which versions it has installed.
+	// lockFile is the name of the dependency lock file.
 	lockFile = ".terraform.lock.hcl"
-	// inside is the folder of a package of ours that holds the real provider.
-	inside = "hashicorp"
+	// bundleDir is the subdirectory of a mirror's package that contains the real provider.
+	bundleDir = "hashicorp"
 
 	platform = runtime.GOOS + "_" + runtime.GOARCH
 )
 
-// Names tells whether a program of this name is to serve hashicorp/aws: the CLIs start a provider by the name of its type.
+// Names reports whether a program with this name must serve hashicorp/aws. The CLI finds a provider by its file name.
 func Names(name string) bool { return strings.HasPrefix(filepath.Base(name), program) }
 
 // Inside returns the real provider behind a launcher or a mirror's wrapper, and "" for any other binary.
@@ -53,13 +54,13 @@ func Executable(dir string) string {
 }
 
 // bundled returns the real provider in a package that Pack has written, or "".
-func bundled(binary string) string { return Executable(filepath.Join(filepath.Dir(binary), inside)) }
+func bundled(binary string) string { return Executable(filepath.Join(filepath.Dir(binary), bundleDir)) }
 
-// childVariable names the binary of hashicorp/aws outright.
+// childVariable is the environment variable that overrides the path of the hashicorp/aws binary.
 const childVariable = "TOFU_ESTATE_AWS"
 
-// Find returns the binary of the real hashicorp/aws: the one that a variable names, that came in the package of this program, or that init
-// has installed for the configuration.
+// Find returns the binary of the real hashicorp/aws. It tries childVariable, then this program's own package, then what
+// init has installed in the working directory.
 func Find() (string, error) {
 	if path := os.Getenv(childVariable); path != "" {
 		return path, nil
@@ -107,27 +108,27 @@ func Installed(dir string) (string, error) {
 	return cmp.Or(Inside(binary), binary), nil
 }
 
-// installed is Installed, or the binary of ours that init has taken from a mirror. Where the folder has several versions, the lock file
-// chooses, or else the newest is meant; a cache is asked last.
+// installed returns the binary that init has installed as hashicorp/aws, which may be our wrapper. Of several versions it
+// takes the locked one, or else the newest. The plugin cache is searched last.
 func installed(dir string) (string, error) {
 	locked, err := readLock(dir)
 	if err != nil {
 		return "", err
 	}
-	for _, folder := range []string{filepath.Join(tfcli.DataDir(dir), "providers"), os.Getenv("TF_PLUGIN_CACHE_DIR")} {
-		if folder == "" {
+	for _, root := range []string{filepath.Join(tfcli.DataDir(dir), "providers"), os.Getenv("TF_PLUGIN_CACHE_DIR")} {
+		if root == "" {
 			continue
 		}
-		found, _ := fs.Glob(os.DirFS(folder), path.Join("*", source, "*", runtime.GOOS+"_*", program+"*"))
+		found, _ := fs.Glob(os.DirFS(root), path.Join("*", source, "*", runtime.GOOS+"_*", program+"*"))
 		found = slices.DeleteFunc(found, func(name string) bool {
 			_, ok := locked[versionOf(name)]
 			return len(locked) > 0 && !ok
 		})
 		if len(found) > 0 {
 			newest := slices.MaxFunc(found, func(a, b string) int {
-				return cmp.Or(semver.Compare("v"+versionOf(a), "v"+versionOf(b)), preference(folder, a)-preference(folder, b))
+				return cmp.Or(semver.Compare("v"+versionOf(a), "v"+versionOf(b)), preference(root, a)-preference(root, b))
 			})
-			return filepath.Join(folder, filepath.FromSlash(newest)), nil
+			return filepath.Join(root, filepath.FromSlash(newest)), nil
 		}
 	}
 	return "", errors.New("hashicorp/aws is not installed here")
@@ -145,5 +146,5 @@ func preference(dir, name string) int {
 	return 0
 }
 
-// versionOf is the version in the path of an installed binary.
+// versionOf returns the version in the path of an installed binary.
 func versionOf(name string) string { return path.Base(path.Dir(path.Dir(name))) }

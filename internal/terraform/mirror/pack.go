@@ -20,32 +20,33 @@ import (
 	"golang.org/x/mod/sumdb/dirhash"
 )
 
-// hosts are the registries that OpenTofu and Terraform put before a source without one.
+// hosts are the default registries of OpenTofu and Terraform.
 var hosts = []string{"registry.opentofu.org", "registry.terraform.io"}
 
-// Order says what a mirror is made of.
+// Order has the options of Pack.
 type Order struct {
-	// Dir is the mirror's folder.
+	// Dir is the mirror's directory.
 	Dir string
-	// Configuration is the folder whose installed hashicorp/aws is taken, and whose lock file has its checksum.
+	// Configuration is the working directory whose installed hashicorp/aws is used, and whose lock file has its checksum.
 	Configuration string
-	// From is a binary or an archive of hashicorp/aws to take instead, and Sums a file of checksums that names it. Both are optional.
+	// From is a binary or an archive of hashicorp/aws to use instead, and Sums a checksum file that lists it. Both are
+	// optional.
 	From, Sums string
 }
 
-// Packed is what a mirror was made of.
+// Packed describes the mirror that Pack has written.
 type Packed struct {
-	// Dir is the mirror's folder, as an absolute path.
+	// Dir is the absolute path of the mirror's directory.
 	Dir      string `json:"dir"`
 	Version  string `json:"version"`
 	Platform string `json:"platform"`
 	// From is the real provider, or the archive that it came in.
 	From string `json:"from"`
-	// Verified is the file that its checksum stands in, "" where none has it.
+	// Verified is the file that has the provider's checksum, or "" if none has.
 	Verified string `json:"verified_by"`
 }
 
-// Sources are the providers of the mirror, as the CLIs' configuration names them.
+// Sources returns the source addresses of the mirror's providers, for the CLI configuration.
 func Sources() []string {
 	var all []string
 	for _, host := range hosts {
@@ -54,7 +55,8 @@ func Sources() []string {
 	return all
 }
 
-// Pack makes a mirror in which hashicorp/aws is this program with the real one beside it. Until all is checked it writes nothing there.
+// Pack writes a mirror in which the hashicorp/aws package contains this program and the real provider. It changes nothing
+// in the mirror until all checks have passed.
 func Pack(o Order) (p Packed, err error) {
 	self, err := os.Executable()
 	if err != nil {
@@ -79,7 +81,7 @@ func Pack(o Order) (p Packed, err error) {
 	if p.Verified, err = o.verify(real, p.Version, self); err != nil {
 		return p, err
 	}
-	return p, write(p.Dir, p.Version, p.Platform, wrapped(self, real.binary))
+	return p, write(p.Dir, p.Version, p.Platform, wrappedFiles(self, real.binary))
 }
 
 // original is the hashicorp/aws that goes into a mirror.
@@ -87,7 +89,7 @@ type original struct {
 	binary string
 	// from is the binary, or the archive that it came in.
 	from string
-	// wrapper is the binary of ours beside which it lay, if it did.
+	// wrapper is our binary from the same package, if the provider came from one of ours.
 	wrapper string
 }
 
@@ -117,28 +119,28 @@ func (o Order) find(scratch string) (original, error) {
 	}
 	binaries, _ := filepath.Glob(filepath.Join(scratch, program+"*"))
 	if len(binaries) != 1 {
-		return original{}, fmt.Errorf("%s holds no hashicorp/aws: %d files are called %s", o.From, len(binaries), program)
+		return original{}, fmt.Errorf("%s does not contain hashicorp/aws: %d files are called %s", o.From, len(binaries), program)
 	}
 	return original{binary: binaries[0], from: o.From}, nil
 }
 
-// released is the name of a binary as hashicorp/aws releases it, with its version.
+// released matches the name of a released hashicorp/aws binary, and captures its version.
 var released = regexp.MustCompile(`^` + program + `_v(\d+\.\d+\.\d+(?:-[0-9A-Za-z.-]+)?)(?:_x\d+)?(?:\.exe)?$`)
 
-// check refuses a binary that is no hashicorp/aws for this machine, and returns its version and platform.
+// check rejects a binary that is not hashicorp/aws for this machine, and returns its version and platform.
 func check(binary string) (version, builtFor string, err error) {
 	name := released.FindStringSubmatch(filepath.Base(binary))
 	if name == nil {
 		return "", "", fmt.Errorf("%s: the version cannot be told. Give the file the name that it was released with, such as %s_v5.100.0_x5", binary, program)
 	}
 	if build, err := buildinfo.ReadFile(binary); err == nil {
-		return name[1], platformOf(build), suits(binary, build)
+		return name[1], platformOf(build), checkBuild(binary, build)
 	}
-	return name[1], platform, nil // it does not say what it was built from
+	return name[1], platform, nil // the binary has no build information
 }
 
-// suits rejects this program, and one for another operating system. Another architecture may be that of the CLI.
-func suits(binary string, build *buildinfo.BuildInfo) error {
+// checkBuild rejects this program, and a binary for another operating system. Another architecture may be that of the CLI.
+func checkBuild(binary string, build *buildinfo.BuildInfo) error {
 	if isThisProgram(build) {
 		return fmt.Errorf("%s is this program, and not the hashicorp/aws that it needs. Name the one that HashiCorp released:\n  -from %s_VERSION_%s.zip",
 			binary, program, platform)
@@ -160,8 +162,8 @@ func platformOf(build *buildinfo.BuildInfo) string {
 // licence is the other file of a released package.
 const licence = "LICENSE.txt"
 
-// bare is the package of a binary as it was released: paths by name.
-func bare(binary string) map[string]string {
+// releasedFiles returns the paths of the files of a released package, by their names in it.
+func releasedFiles(binary string) map[string]string {
 	files := map[string]string{filepath.Base(binary): binary}
 	beside := filepath.Join(filepath.Dir(binary), licence)
 	if _, err := os.Stat(beside); err == nil {
@@ -170,16 +172,17 @@ func bare(binary string) map[string]string {
 	return files
 }
 
-// wrapped is the package of the mirror: a binary of ours under the name of the real one, which stands in a folder beside it.
-func wrapped(wrapper, binary string) map[string]string {
+// wrappedFiles is releasedFiles for the mirror's package. Our binary has the name of the real one, which is in bundleDir.
+func wrappedFiles(wrapper, binary string) map[string]string {
 	files := map[string]string{filepath.Base(binary): wrapper}
-	for name, from := range bare(binary) {
-		files[path.Join(inside, name)] = from
+	for name, from := range releasedFiles(binary) {
+		files[path.Join(bundleDir, name)] = from
 	}
 	return files
 }
 
-// write puts a package into the mirror, under each host. The old one may be what the new one is made of, and so goes last.
+// write installs a package in the mirror, under each host. It removes the old package last, because the new one may be
+// copied from it.
 func write(dir, version, platform string, files map[string]string) (err error) {
 	stage := filepath.Join(dir, ".new")
 	if err := os.RemoveAll(stage); err != nil {
@@ -192,7 +195,7 @@ func write(dir, version, platform string, files map[string]string) (err error) {
 			if err := os.MkdirAll(filepath.Dir(to), 0o755); err != nil { //nolint:gosec // G301: others may run it.
 				return err
 			}
-			if i > 0 && os.Link(from, to) == nil { // 700 MB need not lie there twice
+			if i > 0 && os.Link(from, to) == nil { // a hard link saves 700 MB
 				continue
 			}
 			if err := CopyFile(to, from); err != nil {
@@ -230,11 +233,11 @@ func CopyFile(to, from string) (err error) {
 	return errors.Join(err, out.Close())
 }
 
-// verify looks for the original's checksum in the file that the user names, or else in the lock file of the configuration, and returns
-// the file that has it: "" where the lock file says nothing of this version. A checksum that differs is an error.
+// verify looks for the original's checksum in o.Sums, or else in the dependency lock file, and returns the file that has
+// it. The result is "" if the lock file has no entry for this version. A different checksum is an error.
 func (o Order) verify(real original, version, self string) (string, error) {
 	if o.Sums != "" {
-		return o.Sums, listed(o.Sums, real.from)
+		return o.Sums, verifySum(o.Sums, real.from)
 	}
 	locked, err := readLock(o.Configuration)
 	hashes, ok := locked[version]
@@ -242,9 +245,10 @@ func (o Order) verify(real original, version, self string) (string, error) {
 		return "", err
 	}
 	lock := filepath.Join(o.Configuration, lockFile)
-	packages := []map[string]string{bare(real.binary), wrapped(self, real.binary)} // the second where this mirror was made and locked before
+	// The second package matches if this mirror was packed and locked before.
+	packages := []map[string]string{releasedFiles(real.binary), wrappedFiles(self, real.binary)}
 	if real.wrapper != "" {
-		packages = append(packages, wrapped(real.wrapper, real.binary))
+		packages = append(packages, wrappedFiles(real.wrapper, real.binary))
 	}
 	for _, files := range packages {
 		if hash, err := packageHash(files); err != nil || slices.Contains(hashes, hash) {
@@ -261,12 +265,12 @@ func (o Order) verify(real original, version, self string) (string, error) {
 		"  terraform-provider-estate mirror -from FILE.zip -sums SHA256SUMS %[5]s", real.from, lock, version, platform, o.Dir)
 }
 
-// packageHash is the checksum of an unpacked package as lock files have it; files are paths by their name in the package.
+// packageHash returns the checksum of an unpacked package in the form of lock files. files has its paths by name.
 func packageHash(files map[string]string) (string, error) {
 	return dirhash.Hash1(slices.Collect(maps.Keys(files)), func(name string) (io.ReadCloser, error) { return os.Open(files[name]) })
 }
 
-// fileHash is the checksum of a file as releases list it.
+// fileHash returns the checksum of a file in the form of a release's SHA256SUMS.
 func fileHash(name string) (hash string, err error) {
 	file, err := os.Open(name) //nolint:gosec // G304: the user's own provider.
 	if err != nil {
@@ -278,8 +282,8 @@ func fileHash(name string) (hash string, err error) {
 	return hex.EncodeToString(sum.Sum(nil)), err
 }
 
-// listed looks a file up in a list of checksums: one a line, then the file's name.
-func listed(list, name string) error {
+// verifySum checks a file against a checksum file, in which each line has a checksum and a file name.
+func verifySum(list, name string) error {
 	text, err := os.ReadFile(list) //nolint:gosec // G304: the user's own list.
 	if err != nil {
 		return err

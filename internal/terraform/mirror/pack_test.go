@@ -16,7 +16,7 @@ import (
 
 const host = "registry.opentofu.org"
 
-// provide puts a stand-in for hashicorp/aws where init would, and returns its package.
+// provide installs a fake hashicorp/aws where init would, and returns its package.
 func provide(t *testing.T, configuration, version string) string {
 	t.Helper()
 	dir := filepath.Join(configuration, ".terraform", "providers", host, "hashicorp", "aws", version, platform)
@@ -27,7 +27,7 @@ func provide(t *testing.T, configuration, version string) string {
 
 func put(t *testing.T, name, text string) {
 	t.Helper()
-	err := errors.Join(os.MkdirAll(filepath.Dir(name), 0o755), os.WriteFile(name, []byte(text), 0o755)) //nolint:gosec // G703: of the test's own folder.
+	err := errors.Join(os.MkdirAll(filepath.Dir(name), 0o755), os.WriteFile(name, []byte(text), 0o755)) //nolint:gosec // G703: the test's own directory.
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -48,7 +48,7 @@ func hashOf(t *testing.T, dir string) string {
 	return hash
 }
 
-// TestPack makes a mirror of what init has installed, and again when init has installed it from there and locked it.
+// TestPack packs what init has installed, and packs again after init has installed and locked the mirror's package.
 func TestPack(t *testing.T) {
 	t.Setenv("TF_DATA_DIR", "")
 	t.Setenv("TF_PLUGIN_CACHE_DIR", "")
@@ -98,7 +98,7 @@ func TestPack(t *testing.T) {
 	}
 }
 
-// TestPackAnArchive takes a download, by the list of checksums that came with it.
+// TestPackAnArchive packs a downloaded archive, and verifies it with its checksum file.
 func TestPackAnArchive(t *testing.T) {
 	dir := t.TempDir()
 	archive, sums := filepath.Join(dir, "terraform-provider-aws_6.1.0_x.zip"), filepath.Join(dir, "SHA256SUMS")
@@ -132,7 +132,8 @@ func TestPackAnArchive(t *testing.T) {
 	}
 }
 
-// TestPackRefuses shows that nothing is written where the real provider is missing, another's or not what was locked.
+// TestPackRefuses checks that nothing is written if the real provider is missing, is another program, or is not the locked
+// one.
 func TestPackRefuses(t *testing.T) {
 	self, err := os.Executable()
 	if err != nil {

@@ -16,7 +16,7 @@ const (
 // Repair returns what to do about a binary of hashicorp/aws that does not start.
 func Repair(binary string) string {
 	dir := filepath.Dir(binary)
-	bundled := filepath.Base(dir) == inside
+	bundled := filepath.Base(dir) == bundleDir
 	if bundled {
 		dir = filepath.Dir(dir)
 	}

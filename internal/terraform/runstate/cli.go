@@ -13,8 +13,8 @@ const cliTimeout = 2 * time.Minute
 
 var errNoCLI = errors.New("the provider was not started directly by OpenTofu or Terraform, so it cannot read their data")
 
-// ask runs a read-only subcommand of the CLI. Its result is shared between requests, so none of them may cancel it.
-func (r *Run) ask(subcommand func(tfcli.CLI, context.Context) ([]byte, error)) ([]byte, error) {
+// runCLI runs a read-only subcommand of the CLI. Its result is shared between requests, so none of them may cancel it.
+func (r *Run) runCLI(subcommand func(tfcli.CLI, context.Context) ([]byte, error)) ([]byte, error) {
 	if r.here.Executable == "" {
 		return nil, errNoCLI
 	}

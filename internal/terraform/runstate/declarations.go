@@ -9,7 +9,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
-// Declaration is what the whole configuration declares about an address. The protocol carries none of it: each
+// Declaration is what the whole configuration declares about an address. The protocol sends none of it: each
 // provider alias is a separate process, and lifecycle blocks stay in the CLI.
 type Declaration struct {
 	// Times is the number of instances that declare the address.

@@ -10,7 +10,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
-// The address of a copied block is found under another alias too, with the values that the command line gives to variables.
+// A copied block's address is found even under another provider alias, using the variables from the command line.
 func TestDeclared(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()

@@ -33,7 +33,7 @@ func (r *Run) readPlan() (*tfplan.Plan, error) {
 // showPlan has the CLI decode the saved plan.
 func (r *Run) showPlan() (*tfplan.Plan, error) {
 	text, err := r.shared("plan", func() ([]byte, error) {
-		return r.ask(func(cli tfcli.CLI, ctx context.Context) ([]byte, error) {
+		return r.runCLI(func(cli tfcli.CLI, ctx context.Context) ([]byte, error) {
 			return cli.ShowPlan(ctx, r.path(r.here.PlanFile))
 		})
 	})

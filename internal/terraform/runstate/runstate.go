@@ -42,7 +42,7 @@ func Open(dir string, here location.Location) *Run {
 }
 
 // Configuration returns the configuration and the values of its variables. Both come from the saved plan if there is
-// one; if that is encrypted, the files come from the directory. Values that cannot be known are Supposed.Open.
+// one; if that is encrypted, the files come from the directory. Values that cannot be known evaluate as unknown.
 func (r *Run) Configuration() (*configuration.Tree, configuration.Options, error) {
 	l, err := r.config()
 	return l.tree, l.options, err
@@ -70,15 +70,15 @@ func (r *Run) Changes() ([]tfplan.Change, error) {
 func (r *Run) load() (loaded, error) {
 	var p *tfplan.Plan
 	if r.here.Saved {
-		p, _ = r.plan() // State and Changes report the error; the directory still tells what needs no variable
+		p, _ = r.plan() // State and Changes report the error; the directory still provides what needs no variable
 	}
 	tree, err := r.loadTree(p)
 	if err != nil {
 		return loaded{}, fmt.Errorf("reading the configuration: %w", err)
 	}
 	values, known := r.values(tree, p)
-	open := func(v *configuration.Variable) bool { return !known || tree.IsEphemeral(v) || values.Lacks(v) }
-	return loaded{tree, configuration.Options{Values: values, Supposed: configuration.Supposed{Open: open}}}, nil
+	isUnknown := func(v *configuration.Variable) bool { return !known || tree.IsEphemeral(v) || values.Lacks(v) }
+	return loaded{tree, configuration.Options{Values: values, Supposed: configuration.Supposed{Open: isUnknown}}}, nil
 }
 
 func (r *Run) loadTree(p *tfplan.Plan) (*configuration.Tree, error) {

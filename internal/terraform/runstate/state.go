@@ -69,7 +69,7 @@ func (r *Run) readBackend(tree *configuration.Tree) ([]byte, *tfstate.State, err
 		return nil, nil, err
 	}
 	if backend.Type != "local" || backend.StateStore || lacksBackend(tree, backend) {
-		text, err := r.ask(tfcli.CLI.PullState)
+		text, err := r.runCLI(tfcli.CLI.PullState)
 		return text, nil, err
 	}
 	path := tree.StatePath(backend)
@@ -86,7 +86,7 @@ func (r *Run) readBackend(tree *configuration.Tree) ([]byte, *tfstate.State, err
 	if r.here.StateFile != "" {
 		return nil, nil, fmt.Errorf("%s is encrypted or in another format, and `state pull` has no -state option", path)
 	}
-	if text, err = r.ask(tfcli.CLI.PullState); err == nil && len(text) == 0 {
+	if text, err = r.runCLI(tfcli.CLI.PullState); err == nil && len(text) == 0 {
 		return nil, nil, fmt.Errorf("`state pull` printed nothing, although %s is not empty", path)
 	}
 	return text, nil, err

@@ -20,13 +20,14 @@ type Caller struct {
 	PID int
 	// ID is unique to the command, and equal in all its provider processes.
 	ID string
-	// Began is when it has begun, or a second later: systems count from a whole one.
+	// Began is when the process started, or up to a second later: some systems count from a boot time in whole seconds.
 	Began      time.Time
 	Executable string
 	Args       []string
 }
 
-// Parent is the CLI. A shell in between is a script that wraps the provider. What cannot be read stays empty.
+// Parent returns the CLI process. It skips shells, which are scripts that wrap the provider. Fields that cannot be read
+// stay empty.
 func Parent() Caller {
 	c := inspect(os.Getppid())
 	for c.isShell() {
@@ -100,7 +101,7 @@ var subcommands = []string{"apply", "console", "destroy", "import", "plan", "que
 
 // splitAtSubcommand returns the subcommand and the arguments after it, or "" if it is not one of subcommands. An unknown option
 // before it may take the next argument as its value, so nothing after that counts.
-func (c Caller) splitAtSubcommand() (verb string, rest []string) {
+func (c Caller) splitAtSubcommand() (subcommand string, rest []string) {
 	for i := 1; i < len(c.Args); i++ {
 		switch arg := c.Args[i]; {
 		case slices.Contains(subcommands, arg):
@@ -123,13 +124,14 @@ func (c Caller) WhyUnknown() string {
 		filepath.Base(c.Args[0]))
 }
 
+// Subcommand returns the CLI's subcommand, or "" if it is not one that configures providers.
 func (c Caller) Subcommand() string {
-	verb, _ := c.splitAtSubcommand()
-	return verb
+	subcommand, _ := c.splitAtSubcommand()
+	return subcommand
 }
 
-// valued are the options whose value may be the next argument.
-var valued = []string{
+// optionsWithValue are the options whose value may be the next argument.
+var optionsWithValue = []string{
 	"backup", "chdir", "deprecation", "exclude", "exclude-file", "generate-config-out", "invoke", "json-into", "lock-timeout",
 	"out", "parallelism", "policies", "replace", "state", "state-out", "target", "target-file", "var", "var-file",
 }
@@ -139,8 +141,8 @@ type Option struct{ Name, Value string }
 
 // Arguments returns the options and operands of the subcommand, including those from the environment.
 func (c Caller) Arguments() (options []Option, operands []string) {
-	verb, typed := c.splitAtSubcommand()
-	args, _ := environmentArguments(verb) // the CLI has accepted them
+	subcommand, typed := c.splitAtSubcommand()
+	args, _ := environmentArguments(subcommand) // the CLI has accepted them
 	return parseArguments(append(args, typed...))
 }
 
@@ -154,7 +156,7 @@ func parseArguments(args []string) (options []Option, operands []string) {
 			continue
 		}
 		name, value, hasValue := strings.Cut(strings.TrimLeft(args[i], "-"), "=")
-		if !hasValue && slices.Contains(valued, name) && i+1 < len(args) {
+		if !hasValue && slices.Contains(optionsWithValue, name) && i+1 < len(args) {
 			i++
 			value = args[i]
 		}
@@ -171,7 +173,7 @@ func (c Caller) PlanFile() string {
 	return ""
 }
 
-// Option is the value of an option of the subcommand, "" where it is not given.
+// Option returns the value of an option of the subcommand, or "" if it is not set.
 func (c Caller) Option(name string) string {
 	options, _ := c.Arguments()
 	for _, o := range slices.Backward(options) { // the last one counts

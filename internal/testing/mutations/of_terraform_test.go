@@ -27,7 +27,7 @@ var ofTerraform = []mutation{
 	},
 	{
 		breaks: "a state is locked out of what a released version tagged", file: "internal/terraform/location/location.go",
-		old: ` || slices.Contains(p.Earlier, location)`,
+		old: ` || slices.Contains(l.Earlier, location)`,
 		new: ``,
 		dir: "internal/terraform/location", tests: []string{"TestReleasedLocationsStayValid"},
 	},

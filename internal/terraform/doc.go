@@ -1,0 +1,17 @@
+// Package terraform is the area for everything that Terraform and OpenTofu define: the language, addresses, states,
+// plans and the CLI. It has no code of its own. Its packages are:
+//
+//   - addrs parses and formats the addresses in states, plans and moved blocks.
+//   - configuration loads, evaluates and validates a configuration without the CLI.
+//   - configuration/functions implements the built-in functions of the language.
+//   - configuration/jsonedit edits files in HCL's JSON syntax.
+//   - handoff passes data between provider processes.
+//   - location identifies the backend and workspace of the current command.
+//   - mirror finds the installed hashicorp/aws, and packs it into a filesystem mirror.
+//   - runstate reads the configuration, state and saved plan of the command that started a provider.
+//   - tfcli runs the CLI, and inspects the one that started this process.
+//   - tfplan reads saved plans.
+//   - tfstate reads and writes states.
+//
+// They may import each other, markers and lib, and no other area.
+package terraform
