@@ -12,7 +12,6 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 func (x tree) addresses(t *testing.T, dir string) []string {
@@ -37,7 +36,7 @@ func TestAddresses(t *testing.T) {
 	}
 }
 
-// TestStateLists applies each tree with the real tools: their states list what the archive says.
+// TestStateLists applies each tree with the real CLIs, and compares `state list` with the archive.
 func TestStateLists(t *testing.T) {
 	eachTool(t, "trees", func(t *testing.T, c cli, x tree, dir string) {
 		c.apply(t, x, x.write(t, dir, ""))
@@ -47,7 +46,7 @@ func TestStateLists(t *testing.T) {
 	})
 }
 
-// TestLinks follows links before it looks for what is beside a module.
+// TestLinks checks that symbolic links are resolved before a relative module source is.
 func TestLinks(t *testing.T) {
 	const block = `resource "terraform_data" "a" { for_each = toset([path.module]) }`
 	x := tree{files: map[string]string{
@@ -69,7 +68,8 @@ func TestLinks(t *testing.T) {
 	}
 }
 
-// firstError checks a configuration, and returns where its first error is, as FILE:LINE, or a dash for one without a place.
+// firstError validates a configuration, and returns the position of its first error as FILE:LINE, or a dash if it has
+// none.
 func firstError(t *testing.T, x tree, dir string) (string, hcl.Diagnostics) {
 	t.Helper()
 	loaded, diags := configuration.Load(dir, x.tool)
@@ -98,7 +98,7 @@ func firstError(t *testing.T, x tree, dir string) (string, hcl.Diagnostics) {
 	return "", diags
 }
 
-// TestWrong holds each wrong configuration to the places of its first error.
+// TestWrong checks the position of the first error in each invalid configuration.
 func TestWrong(t *testing.T) {
 	for _, x := range trees(t, "wrong") {
 		t.Run(x.name, func(t *testing.T) {
@@ -109,60 +109,25 @@ func TestWrong(t *testing.T) {
 	}
 }
 
-// TestToolsRefuseWrong shows each wrong configuration to the real tools, whose plan must reject it.
+// TestToolsRefuseWrong checks that the real CLIs reject each invalid configuration.
 func TestToolsRefuseWrong(t *testing.T) {
 	eachTool(t, "wrong", func(t *testing.T, c cli, x tree, dir string) {
 		x.write(t, dir, "")
 		var out string
-		var refused error
+		var err error
 		if strings.Contains(x.files["main.tf"], `module "`) {
-			out, refused = c.run(t, dir, "get", "-no-color")
+			out, err = c.run(t, dir, "get", "-no-color")
 		}
-		if refused == nil {
-			out, refused = c.run(t, dir, append([]string{"plan", "-no-color", "-input=false"}, x.lines("arguments")...)...)
+		if err == nil {
+			out, err = c.run(t, dir, append([]string{"plan", "-no-color", "-input=false"}, x.lines("arguments")...)...)
 		}
-		if refused == nil || strings.Contains(out, "flag provided but not defined") {
+		if err == nil || strings.Contains(out, "flag provided but not defined") {
 			t.Errorf("%s does not reject the configuration:\n%s", c.Name, out)
 		}
 	})
 }
 
-const stateText = `{"version": 4, "resources": [
-  {"mode": "managed", "type": "t", "name": "a", "provider": "provider[\"x/y/z\"]", "instances": [{"attributes": {"id": "1"}}, {"deposed": "abcd"}]},
-  {"module": "module.m[\"a.b[0]\"].module.n[3]", "mode": "managed", "type": "t", "name": "b", "instances": [
-    {"index_key": "k", "status": "tainted"}, {"index_key": "\"${", "skip_destroy": true}, {"index_key": 12}]},
-  {"module": "module.m", "mode": "data", "type": "d", "name": "c", "instances": [{}]}
-]}`
-
-// TestParseState reads all that plans need, and says what a file is that is no state.
-func TestParseState(t *testing.T) {
-	s, err := tfstate.Parse([]byte(stateText))
-	if err != nil {
-		t.Fatal(err)
-	}
-	var got []string
-	for _, o := range s.Objects {
-		got = append(got, fmt.Sprintf("%s %s %v %v", o, o.Deposed, o.Tainted, o.SkipDestroy))
-	}
-	if want := []string{
-		`t.a  false false`, `t.a abcd false false`, `module.m["a.b[0]"].module.n[3].t.b["k"]  true false`,
-		`module.m["a.b[0]"].module.n[3].t.b["\"$${"]  false true`, `module.m["a.b[0]"].module.n[3].t.b[12]  false false`, `module.m.data.d.c  false false`,
-	}; !slices.Equal(got, want) {
-		t.Errorf("objects\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
-	}
-	for text, want := range map[string]string{
-		"resource {": "this is not a state", "{}": "it has no version", `{"version": 3}`: "the state has version 3",
-		`{"encrypted_data": "x"}`: "encrypted", `{"format_version": "1.0"}`: "show -json",
-		`{"version": 4, "resources": [{"module": "module.a.t.b", "mode": "managed", "type": "t", "name": "a", "instances": [{}]}]}`: "not a valid address",
-		`{"version": 4, "resources": [{"mode": "managed", "type": "t", "name": "a", "instances": [{"index_key": 1.5}]}]}`:           "the key 1.5",
-	} {
-		if _, err := tfstate.Parse([]byte(text)); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%s: %v; want something about %q", text, err, want)
-		}
-	}
-}
-
-// TestLocalState finds the state where a local backend keeps it, and says where it is kept otherwise.
+// TestLocalState checks that the state of a local backend is found, and that any other backend is named in the error.
 func TestLocalState(t *testing.T) {
 	for backend, want := range map[string]string{
 		"": "t.terr", `backend "local" { path = "kept/s.json" }`: "t.kept", `backend "s3" {}`: `"s3"`, `cloud {}`: `"cloud"`,

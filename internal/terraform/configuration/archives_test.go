@@ -17,12 +17,13 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/clis"
 )
 
-// tree is an archive of testdata: a configuration, or the folders "before" and "after" of a refactoring. What else it holds is told by the
-// tests that read it; "arguments" stand on the command line and "environment" are variables. The comment may say "only: OpenTofu".
+// tree is an archive in testdata: a configuration, or the directories "before" and "after" of a refactoring. The file
+// "arguments" has command-line arguments, and "environment" has variables. Each test describes the other files that it
+// reads. The archive's comment may contain "only: OpenTofu".
 type tree struct {
 	name, comment string
 	files         map[string]string
-	// tool is the one whose rules hold.
+	// tool is the CLI whose rules apply.
 	tool tfcli.Tool
 }
 
@@ -47,12 +48,12 @@ func trees(t *testing.T, dir string) []tree {
 	return out
 }
 
-// isFor tells whether the archive is meant for the tool.
+// isFor reports whether the archive applies to a CLI.
 func (x tree) isFor(tool string) bool {
 	return !strings.Contains(x.comment, "only: ") || strings.Contains(x.comment, "only: "+tool)
 }
 
-// lines are those of a file that is no configuration.
+// lines returns the lines of a file that is not configuration.
 func (x tree) lines(name string) []string {
 	text := strings.TrimSpace(x.files[name])
 	if text == "" {
@@ -61,7 +62,7 @@ func (x tree) lines(name string) []string {
 	return strings.Split(text, "\n")
 }
 
-// write puts the files into a folder; those in a folder of the archive alone, where one is named.
+// write writes the files into dir. If from is set, it writes only that directory of the archive.
 func (x tree) write(t *testing.T, dir, from string) string {
 	t.Helper()
 	for name, text := range x.files {
@@ -98,7 +99,7 @@ func (x tree) options(loaded *configuration.Tree, dir string) (configuration.Opt
 	return o, nil
 }
 
-// evaluated reads and evaluates the configuration in a folder.
+// evaluated loads and evaluates the configuration in dir.
 func (x tree) evaluated(t *testing.T, dir string) *configuration.Evaluation {
 	t.Helper()
 	loaded, diags := configuration.Load(dir, x.tool)
@@ -116,7 +117,7 @@ func (x tree) evaluated(t *testing.T, dir string) *configuration.Evaluation {
 	return e
 }
 
-// eachTool shows the archives of a folder that are meant for a tool to it, several at once and each in a folder of its own.
+// eachTool runs each CLI on the archives that apply to it, in parallel and in separate directories.
 func eachTool(t *testing.T, archives string, run func(t *testing.T, c cli, x tree, dir string)) {
 	t.Helper()
 	if os.Getenv("ESTATE_ACCEPTANCE") == "" {
@@ -139,7 +140,7 @@ func eachTool(t *testing.T, archives string, run func(t *testing.T, c cli, x tre
 	}
 }
 
-// cli is one of the tools, with the variables of an archive.
+// cli is a CLI with the environment variables of an archive.
 type cli struct {
 	clis.CLI
 	env []string
@@ -149,7 +150,7 @@ func (c cli) run(t *testing.T, dir string, args ...string) (string, error) {
 	t.Helper()
 	command := exec.CommandContext(context.WithoutCancel(t.Context()), c.Path, args...) //nolint:gosec // G204: the tool under test.
 	command.Dir = dir
-	// Nothing that the user has set for the tools may change what they say.
+	// The user's CLI settings must not affect the results.
 	command.Env = slices.DeleteFunc(os.Environ(), func(e string) bool { return strings.HasPrefix(e, "TF_") })
 	command.Env = append(command.Env, "TF_IN_AUTOMATION=1", "TF_CLI_CONFIG_FILE="+os.DevNull, "CHECKPOINT_DISABLE=1")
 	command.Env = append(command.Env, c.env...)
@@ -168,7 +169,7 @@ func (c cli) must(t *testing.T, dir string, args ...string) string {
 	return out
 }
 
-// apply makes what the configuration in a folder declares.
+// apply applies the configuration in dir.
 func (c cli) apply(t *testing.T, x tree, dir string) {
 	t.Helper()
 	c.must(t, dir, "init", "-no-color")

@@ -14,7 +14,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 )
 
-// This file has what each type of block says.
+// This file decodes each type of block.
 
 func (r *reader) variable(d *draft) *Variable {
 	v := &Variable{Name: d.Labels[0], Type: cty.DynamicPseudoType, Range: d.DefRange, Validations: d.conditions}
@@ -24,7 +24,7 @@ func (r *reader) variable(d *draft) *Variable {
 		var diags hcl.Diagnostics
 		v.Type, v.defaults, diags = constraint(typ)
 		r.add(diags)
-		v.written = !v.Type.IsPrimitiveType() // so "any" is told from no type at all
+		v.parseAsHCL = !v.Type.IsPrimitiveType() // true for "any", unlike for no type at all
 	}
 	if a := d.Args["default"]; a != nil {
 		value, diags := a.Expr.Value(nil)
@@ -32,7 +32,8 @@ func (r *reader) variable(d *draft) *Variable {
 		var err error
 		if v.Default, err = v.convert(value); err != nil {
 			at := a.Expr.Range()
-			r.add(hcl.Diagnostics{failure("Invalid default value for variable", "This default does not fit the variable's type: "+err.Error()+".", &at)})
+			r.add(hcl.Diagnostics{errorAt(at, "Invalid default value for variable",
+				"The default does not match the variable's type: %s.", err)})
 			v.Default = cty.DynamicVal
 		}
 	}
@@ -50,7 +51,7 @@ func (r *reader) output(d *draft) *Output {
 	return o
 }
 
-// constraint reads a type. A list or map that does not say of what is one of anything.
+// constraint parses a type constraint. A bare list or map means list(any) or map(any).
 func constraint(e hcl.Expression) (cty.Type, *typeexpr.Defaults, hcl.Diagnostics) {
 	if err := input.CheckExpression([]byte(literal(e))); err != nil { // in JSON a type is a string
 		return cty.DynamicPseudoType, nil, unreadable(fmt.Errorf("%s: %w", e.Range(), err))
@@ -71,7 +72,7 @@ func (r *reader) call(d *draft) *Call {
 	}
 	if providers := d.take("providers"); providers != nil {
 		c.Providers = map[string]hcl.Expression{}
-		pairs, _ := hcl.ExprMap(providers) // what is wrong with it is for the tools to say
+		pairs, _ := hcl.ExprMap(providers) // the CLI reports an invalid value
 		for _, pair := range pairs {
 			if name, _ := providerName(pair.Key); name != "" {
 				c.Providers[name] = pair.Value
@@ -98,7 +99,7 @@ func (d *draft) unescape() {
 
 func (d *draft) repeat() Repeat {
 	out := Repeat{Count: d.take("count"), ForEach: d.take("for_each")}
-	if a := d.rules["enabled"]; a != nil {
+	if a := d.lifecycle["enabled"]; a != nil {
 		out.Enabled = a.Expr
 	}
 	return out
@@ -110,8 +111,8 @@ func (r *reader) resource(d *draft) *Resource {
 		res.Mode = addrs.Mode(d.Type)
 	}
 	res.Repeat, res.inCheck = d.repeat(), d.inCheck
-	res.CreatesFirst = r.flag(d.rules, "create_before_destroy")
-	res.SkipDestroy = d.rules["destroy"] != nil && !r.flag(d.rules, "destroy")
+	res.CreatesFirst = r.flag(d.lifecycle, "create_before_destroy")
+	res.SkipDestroy = d.lifecycle["destroy"] != nil && !r.flag(d.lifecycle, "destroy")
 	res.Ignored, res.IgnoredPaths = readIgnored(d.bodies)
 	d.take("depends_on")
 	d.unescape()
@@ -130,7 +131,7 @@ func (r *reader) terraform(d *draft) {
 			continue
 		}
 		for name, a := range attrs {
-			r.m.Providers[name] = "hashicorp/" + name // the form of version 0.12: a version alone
+			r.m.Providers[name] = "hashicorp/" + name // Terraform 0.12 syntax has only a version
 			pairs, _ := hcl.ExprMap(a.Expr)
 			for _, pair := range pairs {
 				if hcl.ExprAsKeyword(pair.Key) == "source" || literal(pair.Key) == "source" {
@@ -141,7 +142,7 @@ func (r *reader) terraform(d *draft) {
 	}
 }
 
-// address reads an argument that is an address and no expression; nil where it is none.
+// address parses an argument that is a static address. It returns nil if the argument is missing or invalid.
 func (r *reader) address(d *draft, name string) []addrs.Step {
 	if d.Args[name] == nil {
 		return nil
@@ -150,9 +151,9 @@ func (r *reader) address(d *draft, name string) []addrs.Step {
 	if r.add(diags); diags.HasErrors() {
 		return nil
 	}
-	out, wrong := addrs.Parse(t)
-	if wrong != nil {
-		r.add(hcl.Diagnostics{wrong})
+	out, invalid := addrs.Parse(t)
+	if invalid != nil {
+		r.add(hcl.Diagnostics{invalid})
 	}
 	return out
 }
@@ -173,6 +174,8 @@ func (r *reader) removed(d *draft) {
 	if slices.ContainsFunc(from, func(s addrs.Step) bool { return s.Key != noKey && s.Key != addrs.AllKeys }) {
 		r.add(hcl.Diagnostics{failure("Address with keys is not allowed", "A removed block names a whole module or resource, without the key of one instance.", &d.DefRange)})
 	} else if from != nil {
-		r.m.Removals = append(r.m.Removals, &Removal{from: from, destroy: r.flag(d.rules, "destroy"), isSet: d.rules["destroy"] != nil, at: d.DefRange})
+		r.m.Removals = append(r.m.Removals, &Removal{
+			from: from, destroy: r.flag(d.lifecycle, "destroy"), isSet: d.lifecycle["destroy"] != nil, at: d.DefRange,
+		})
 	}
 }

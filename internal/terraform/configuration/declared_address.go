@@ -11,30 +11,30 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
-// The arguments by which a block says its address.
+// The arguments with which a resource block declares its address.
 const (
 	AddressArgument = "tofu_address"
 	KeyArgument     = "tofu_key"
 )
 
-// DeclaredAddress is what an instance says of its own address.
+// DeclaredAddress is the address that a resource instance declares for its ownership tags.
 type DeclaredAddress struct {
 	Address markers.Address
-	// At is the argument that says it; nil where none does.
+	// At is the argument that declares it, or nil.
 	At *hcl.Attribute
-	// Open is the value that is not known; cty.NilVal where all is.
+	// Open is the unknown value that the address depends on, or cty.NilVal.
 	Open cty.Value
-	// Problem is why it is no address.
+	// Problem is why the declaration is invalid.
 	Problem error
 }
 
-// ErrNoAddress is the problem of a block without the argument.
-var ErrNoAddress = errors.New("it is not there")
+// ErrNoAddress is the Problem of a block without tofu_address.
+var ErrNoAddress = errors.New("tofu_address is not set")
 
-// IsKnown tells whether the whole address is known, or why it is none.
+// IsKnown reports whether the declaration is known: it has either an Address or a Problem.
 func (s DeclaredAddress) IsKnown() bool { return s.Open == cty.NilVal }
 
-// DeclaredAddress is what an instance says of its own address by tofu_address and tofu_key.
+// DeclaredAddress evaluates the tofu_address and tofu_key of an instance.
 func (r ResourceInstance) DeclaredAddress() DeclaredAddress {
 	at, key := r.Resource.Args[AddressArgument], r.Resource.Args[KeyArgument]
 	if at == nil {
@@ -45,13 +45,13 @@ func (r ResourceInstance) DeclaredAddress() DeclaredAddress {
 		return s
 	}
 	s.At = key
-	if text, ok := s.read(r, key.Expr); ok { // null is no key
+	if text, ok := s.read(r, key.Expr); ok { // a null key is the same as none
 		s.Address, s.Problem = s.Address.WithKey(text)
 	}
 	return s
 }
 
-// AddressIn is what an expression in an argument says of the instance's address.
+// AddressIn evaluates an expression in the argument at as the instance's address.
 func (r ResourceInstance) AddressIn(at *hcl.Attribute, expr hcl.Expression) DeclaredAddress {
 	s := DeclaredAddress{At: at}
 	if text, ok := s.read(r, expr); ok {
@@ -87,16 +87,16 @@ func (r ResourceInstance) AddressInTags(at *hcl.Attribute) (DeclaredAddress, boo
 	return s, observed.Status != markers.StatusUntagged
 }
 
-// read evaluates an expression as the provider reads it; false where it is no text, or not known.
+// read evaluates an expression as the provider would receive it. It returns false unless the result is a known string.
 func (s *DeclaredAddress) read(r ResourceInstance, expr hcl.Expression) (string, bool) {
 	value, ok := r.Module.Value(expr, r.Repetition)
 	plain, _ := value.Unmark()
 	text, err := convert.Convert(plain, cty.String)
 	switch {
 	case !ok:
-		s.Problem = errors.New("it has no value")
+		s.Problem = errors.New("it cannot be evaluated")
 	case err != nil:
-		s.Problem = errors.New("it is no text")
+		s.Problem = errors.New("it is not a string")
 	case !text.IsKnown():
 		s.Open = value
 	case !text.IsNull():
@@ -105,8 +105,8 @@ func (s *DeclaredAddress) read(r ResourceInstance, expr hcl.Expression) (string,
 	return "", false
 }
 
-// Misnamed are the addresses that instances say of themselves, and that are no instance's own, each in its escaped form with the address of one
-// that says it: blocks that were renamed, and still say their old address.
+// Misnamed finds blocks that were renamed and still declare their old address. It maps each escaped declared address that
+// no instance actually has to an instance that declares it.
 func (e *Evaluation) Misnamed() map[string]markers.Address {
 	out, all := map[string]markers.Address{}, e.List().Instances
 	for _, r := range all {

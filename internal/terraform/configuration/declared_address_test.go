@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// TestMisnamed finds the blocks that still say the address of before a rename: their own, or their module's.
+// TestMisnamed finds blocks that still declare the address that they, or their module, had before a rename.
 func TestMisnamed(t *testing.T) {
 	x := tree{files: map[string]string{
 		"main.tf": `
@@ -31,8 +31,8 @@ variable "tofu_module" {}
 resource "aws_vpc" "v" { tofu_address = "${var.tofu_module}aws_vpc.v" }`,
 	}}
 	got := map[string]string{}
-	for said, own := range x.evaluated(t, x.write(t, t.TempDir(), "")).Misnamed() {
-		got[said] = own.String()
+	for declared, own := range x.evaluated(t, x.write(t, t.TempDir(), "")).Misnamed() {
+		got[declared] = own.String()
 	}
 	if want := map[string]string{"aws_vpc.old": "aws_vpc.new", "aws_vpc.keyed": "aws_vpc.keyless", "module.m.aws_vpc.v": `module.m["a"].aws_vpc.v`}; !reflect.DeepEqual(got, want) {
 		t.Errorf("it finds %v, want %v", got, want)

@@ -29,7 +29,7 @@ func referencedNodes(m *Module, all ...hclsyntax.Expression) []node {
 				out = append(out, node{m, declaredName(names)})
 				continue
 			}
-			if output := m.askedOf(t); child.Outputs[output] != nil && namesOutput(t, output) {
+			if output := m.selectedAttribute(t); child.Outputs[output] != nil && namesOutput(t, output) {
 				out = append(out, node{child, "output." + output})
 			} else {
 				out = append(out, node{child, moduleEnd})

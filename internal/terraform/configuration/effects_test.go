@@ -14,7 +14,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/clis"
 )
 
-func FromSteps(t *testing.T, text string) markers.Address {
+func parseAddress(t *testing.T, text string) markers.Address {
 	t.Helper()
 	a, err := markers.Parse(text)
 	if err != nil {
@@ -110,7 +110,7 @@ func TestUpdateEffect(t *testing.T) {
 	g := configuration.NewReferences(loaded)
 	g.Absent = configuration.Evaluate(loaded, configuration.Options{}).Absent
 	for name, c := range effectCases {
-		a := FromSteps(t, "module."+name+".terraform_data.t")
+		a := parseAddress(t, "module."+name+".terraform_data.t")
 		got := g.UpdateEffect(a)
 		if verb, _, _ := strings.Cut(strings.TrimPrefix(got, "an update would "), " "); verb != c.verb {
 			t.Errorf("%s: got %q, want %q", name, got, c.verb)
@@ -176,7 +176,7 @@ func TestUpdateEffectWithProviders(t *testing.T) {
 		{target + dependent("depends_on = [aws_x.y]", "for_each = { a = aws_x.y }"), ""},
 	} {
 		g := configuration.NewReferences(loadFiles(t, map[string]string{"main.tf": c[0]}))
-		if got := g.UpdateEffect(FromSteps(t, "aws_x.y[0]")); strings.TrimPrefix(got, "an update would ") != c[1] {
+		if got := g.UpdateEffect(parseAddress(t, "aws_x.y[0]")); strings.TrimPrefix(got, "an update would ") != c[1] {
 			t.Errorf("%s\ngot %q, want %q", c[0], got, c[1])
 		}
 	}

@@ -13,48 +13,49 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration/functions"
 )
 
-// Options are what an evaluation needs beside the files.
+// Options are the inputs of an evaluation other than the configuration files.
 type Options struct {
-	// Values are those of the root's variables.
+	// Values are the values of the root module's variables.
 	Values Values
-	// Functions are those of providers, by the names that expressions write.
+	// Functions are the provider-defined functions, by their names in expressions.
 	Functions map[string]function.Function
-	// Supposed is what is taken for granted beside them.
+	// Supposed replace or add to what the configuration determines.
 	Supposed Supposed
 }
 
-// Supposed is what an evaluation takes for granted, so that what a configuration says can be judged before all of it is right.
+// Supposed are values that an evaluation assumes, so that it can examine a configuration that is incomplete or depends on
+// a run.
 type Supposed struct {
-	// Path is the name of a variable that in every called module holds the module's own path, with a dot at its end, whatever
-	// the call gives for it.
+	// Path names a variable that evaluates, in every child module, to that module's path with a trailing dot, whatever the
+	// module block passes.
 	Path string
-	// Instances gives made-up ones to every block that has none, or of which only an apply can tell which it has.
+	// Instances invents instances for every block that has none, or whose instances are not known until apply.
 	Instances bool
-	// Seen gives attributes of a resource or data source that a run has planned, made or read already, by its address as a state
-	// list shows it; nil for one that it has not met. Nothing is asked where it is nil itself. If it is set, resources may
-	// exist already, so a reference to an argument in ignore_changes is unknown unless Seen gives it.
+	// Seen returns the attributes of a resource or data source that the run has already planned, created or read, and nil
+	// for any other. The address is as in `state list`. Seen may be nil. If it is set, resources may exist already, so a
+	// reference to an argument in ignore_changes is unknown unless Seen returns it.
 	Seen func(r *Resource, address string) map[string]cty.Value
 	// Outputs makes the output of terraform_data evaluate to its input, as it does after an apply.
 	Outputs bool
-	// Open tells of which variables of the root nobody knows the value here.
+	// Open selects the root module's variables whose values are unknown.
 	Open func(v *Variable) bool
 }
 
-// Evaluation is a tree with values: what each expression comes to in each instance of its module. It is worked out when it is
-// asked for, and once. It is not safe for concurrent use.
+// Evaluation computes the values of a tree's expressions in each module instance, on demand and only once. It is not safe
+// for concurrent use.
 type Evaluation struct {
 	Options
 	tree *Tree
 	root *Instance
-	// base holds the functions, and nothing else.
+	// base has only the functions.
 	base  *hcl.EvalContext
 	found Findings
-	// stack holds what is being worked out, outermost first.
+	// stack has the computations in progress, outermost first.
 	stack []frame
-	// computing is the innermost result in progress. seenResults has one for each address given to Supposed.Seen.
+	// computing is the innermost result in progress. seenResults has one for each address given to Assumptions.Seen.
 	computing   *result
 	seenResults map[string]*result
-	// incomplete says that an expansion was refused, so that instances may be missing.
+	// incomplete is set if an expansion was invalid, so that instances may be missing.
 	incomplete bool
 	uses       map[hcl.Expression][]hcl.Traversal
 	// uncomputed has the warning about each called function that is not implemented here.
@@ -75,10 +76,10 @@ func Evaluate(t *Tree, o Options) *Evaluation {
 	for _, name := range sorted(t.calls) {
 		if _, ok := e.base.Functions[name]; !ok {
 			at := t.calls[name]
-			e.base.Functions[name] = functions.Unsettled(name)
+			e.base.Functions[name] = functions.Unknown(name)
 			e.uncomputed[name] = &hcl.Diagnostic{
 				Severity: hcl.DiagWarning, Summary: "Function is not computed", Subject: &at,
-				Detail: fmt.Sprintf("The value of %s() is not known here, and neither is what is made of it.", name),
+				Detail: fmt.Sprintf("The value of %s() is not known here, and neither is any value derived from it.", name),
 			}
 			e.report(e.uncomputed[name])
 		}
@@ -87,35 +88,36 @@ func Evaluate(t *Tree, o Options) *Evaluation {
 	return e
 }
 
-// Supposing evaluates the same once more, with other things taken for granted.
+// Supposing returns a new evaluation of the same tree and values, with other assumptions.
 func (e *Evaluation) Supposing(s Supposed) *Evaluation {
 	o := e.Options
 	o.Supposed = s
 	return Evaluate(e.tree, o)
 }
 
-// Root is the root module's one instance.
+// Root returns the only instance of the root module.
 func (e *Evaluation) Root() *Instance { return e.root }
 
-// Diagnostics are what has been found so far.
+// Diagnostics returns the diagnostics found so far.
 func (e *Evaluation) Diagnostics() hcl.Diagnostics { return slices.Clone(e.found.All) }
 
 func (e *Evaluation) report(diags ...*hcl.Diagnostic) { e.found.Add(diags...) }
 
-// Findings are diagnostics, each there once, however many instances it holds for.
+// Findings are diagnostics without duplicates, which would otherwise appear once for each instance.
 type Findings struct {
 	All  hcl.Diagnostics
-	said map[string]bool
+	seen map[string]bool
 }
 
-// Add adds those that are new: others of their summary are about other places, or have none and say something else.
+// Add adds the diagnostics that are new. Two are the same if they have the same summary and source range, or, without a
+// range, the same summary and detail.
 func (f *Findings) Add(diags ...*hcl.Diagnostic) {
-	if f.said == nil {
-		f.said = map[string]bool{}
+	if f.seen == nil {
+		f.seen = map[string]bool{}
 	}
 	for _, d := range diags {
-		if key := findingKey(d); !f.said[key] {
-			f.said[key] = true
+		if key := findingKey(d); !f.seen[key] {
+			f.seen[key] = true
 			f.All = append(f.All, d)
 		}
 	}
@@ -128,10 +130,10 @@ func findingKey(d *hcl.Diagnostic) string {
 	return d.Summary + d.Detail
 }
 
-// Instance is one instance of a module: its variables have values.
+// Instance is one instance of a module, with values for its variables.
 type Instance struct {
 	Module *Module
-	// Path is the module part of the addresses of all that it holds.
+	// Path is the module path of everything in the instance.
 	Path []markers.Step
 
 	e      *Evaluation
@@ -142,8 +144,8 @@ type Instance struct {
 	memo map[string]*result
 }
 
-// eval evaluates an expression of this module, in a block with this repetition. What is wrong is reported, and then the value is
-// unknown.
+// eval evaluates an expression of this module, in the block instance rep. It reports errors, and then returns an unknown
+// value.
 func (i *Instance) eval(expr hcl.Expression, rep Repetition) cty.Value {
 	traversals, ok := i.e.uses[expr]
 	if !ok {
@@ -164,23 +166,23 @@ func (i *Instance) eval(expr hcl.Expression, rep Repetition) cty.Value {
 	if diags.HasErrors() {
 		return cty.DynamicVal
 	}
-	return told(value, traversals, ctx)
+	return markIfNeedsApply(value, traversals, ctx)
 }
 
-// Value evaluates an expression of the instance's module that stands in a block with this repetition. False says that it has no
-// value because something in it is wrong, which is not among the evaluation's diagnostics then.
+// Value evaluates an expression of this module, in the block instance rep. It returns false if there is an error, which it
+// does not add to the evaluation's diagnostics.
 func (i *Instance) Value(expr hcl.Expression, rep Repetition) (value cty.Value, ok bool) {
 	ok = i.e.attempt(func() { value = i.eval(expr, rep) })
 	return value, ok
 }
 
-// attempt forgets what is reported of something that turns out to be wrong.
-func (e *Evaluation) attempt(something func()) bool {
+// attempt runs evaluate. If that reports an error, it discards the new diagnostics and returns false.
+func (e *Evaluation) attempt(evaluate func()) bool {
 	before := len(e.found.All)
-	something()
+	evaluate()
 	if e.found.All[before:].HasErrors() {
 		for _, d := range e.found.All[before:] { // so that the next attempt fails too
-			delete(e.found.said, findingKey(d))
+			delete(e.found.seen, findingKey(d))
 		}
 		e.found.All = e.found.All[:before]
 		return false
@@ -188,33 +190,34 @@ func (e *Evaluation) attempt(something func()) bool {
 	return true
 }
 
-// byApply marks an unknown value that an apply alone can tell. One without it may be told by a plan: by what a data source reads, or a
-// default of a provider's schema.
+// byApply marks an unknown value that is not known until apply. A plan may know an unknown value without the mark, such as
+// the result of a data source or a default in a provider's schema.
 type byApply struct{}
 
-// NeedsApply tells whether a value is unknown, in part at least, and surely so for the plan of an empty state too.
+// NeedsApply reports whether a value is at least partly unknown, and certainly also is in a plan from an empty state.
 func NeedsApply(value cty.Value) bool {
 	_, marks := value.UnmarkDeep()
 	_, ok := marks[byApply{}]
 	return ok && !value.IsWhollyKnown()
 }
 
-// told marks an unknown result where an apply alone tells all that the expression refers to and nobody knows.
-func told(value cty.Value, traversals []hcl.Traversal, ctx *hcl.EvalContext) cty.Value {
+// markIfNeedsApply marks an unknown result with byApply if all the unknown values that its expression refers to have that
+// mark.
+func markIfNeedsApply(value cty.Value, traversals []hcl.Traversal, ctx *hcl.EvalContext) cty.Value {
 	if value.IsKnown() {
 		return value
 	}
 	value, marks := value.Unmark()
 	delete(marks, byApply{})
-	waits := false
+	needsApply := false
 	for _, t := range traversals {
 		v, _ := t.TraverseAbs(ctx)
 		if !v.IsKnown() && !v.HasMark(byApply{}) {
 			return value.WithMarks(marks)
 		}
-		waits = waits || !v.IsKnown()
+		needsApply = needsApply || !v.IsKnown()
 	}
-	if waits {
+	if needsApply {
 		value = value.Mark(byApply{})
 	}
 	return value.WithMarks(marks)

@@ -14,12 +14,13 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration/functions"
 )
 
-// Repetition is one instance of a block: its key, and what each and count stand for in it.
+// Repetition is one instance of a block: its key, and the values of each and count in it.
 type Repetition struct {
 	Index markers.Index
-	// number is count.index, key each.key and element each.value; cty.NilVal where the block does not repeat so.
+	// number is count.index, key is each.key and element is each.value. They are cty.NilVal if the block does not define
+	// them.
 	number, key, element cty.Value
-	// unknown says that nobody knows yet which instances there are, and that this one stands for all.
+	// unknown is set for a placeholder, which represents all instances while they are not known.
 	unknown bool
 }
 
@@ -27,7 +28,7 @@ func counted(n uint64) Repetition {
 	return Repetition{Index: markers.Index{Kind: markers.CountIndex, Number: n}, number: cty.NumberUIntVal(n)}
 }
 
-// elements are those of a value that is known, each as an instance.
+// elements returns an instance for each element of a known collection.
 func elements(value cty.Value) []Repetition {
 	out := []Repetition{}
 	for it := value.ElementIterator(); it.Next(); {
@@ -42,13 +43,13 @@ func (r Repetition) value(name string) cty.Value {
 	return map[string]cty.Value{"count.index": r.number, "each.key": r.key, "each.value": r.element}[name]
 }
 
-// Expansion is what count, for_each or enabled come to.
+// Expansion is the result of evaluating count, for_each or enabled.
 type Expansion struct {
-	// Instances are those that there are, in order.
+	// Instances are the block's instances, in order.
 	Instances []Repetition
-	// Unknown is the expression that is not settled here; Instances then holds one that stands for all.
+	// Unknown is the expression if its value is not known. Instances then has one placeholder.
 	Unknown hcl.Expression
-	// NeedsApply says that no plan of an empty state settles it either.
+	// NeedsApply is set if a plan from an empty state does not know the value either.
 	NeedsApply bool
 
 	shape shape
@@ -56,7 +57,7 @@ type Expansion struct {
 	invalid bool
 }
 
-// shape is what a reference to the whole is: one object, a list or a map.
+// shape is the type of a reference to the whole block: an object, a list, a map, or an object that may be null.
 type shape int
 
 const (
@@ -66,7 +67,7 @@ const (
 	optional
 )
 
-// expand works the arguments out. An error is reported, and then there are no instances.
+// expand evaluates the repetition arguments. It reports errors, and then returns no instances.
 func (i *Instance) expand(r Repeat) Expansion {
 	switch {
 	case r.Count != nil:
@@ -79,15 +80,17 @@ func (i *Instance) expand(r Repeat) Expansion {
 	return Expansion{Instances: []Repetition{{}}}
 }
 
-// expansionOf evaluates the argument that decides which instances there are, and takes the marks off it. Where it is not known, one
-// instance stands for all.
-func (i *Instance) expansionOf(expr hcl.Expression, argument string, shape shape, one Repetition, instances func(cty.Value) ([]Repetition, error)) Expansion {
+// expansionOf evaluates and unmarks the argument that determines the instances. If it is unknown, the only instance is
+// placeholder.
+func (i *Instance) expansionOf(
+	expr hcl.Expression, argument string, shape shape, placeholder Repetition, instances func(cty.Value) ([]Repetition, error),
+) Expansion {
 	out := Expansion{shape: shape}
 	raw := i.eval(expr, Repetition{})
 	value, marks := raw.Unmark()
 	var err error
 	switch _, secret := marks[functions.Sensitive]; {
-	case secret && argument != "count": // a number gives little away, and the tools take it
+	case secret && argument != "count": // the CLIs accept a sensitive count, which reveals little
 		err = errSecret
 	case value.IsKnown() && raw.HasMark(functions.Ephemeral):
 		err = errSecret
@@ -103,19 +106,19 @@ func (i *Instance) expansionOf(expr hcl.Expression, argument string, shape shape
 		return Expansion{shape: shape, invalid: true}
 	}
 	if out.Instances == nil {
-		one.unknown = true
-		out.Unknown, out.NeedsApply, out.Instances = expr, NeedsApply(raw), []Repetition{one}
+		placeholder.unknown = true
+		out.Unknown, out.NeedsApply, out.Instances = expr, NeedsApply(raw), []Repetition{placeholder}
 	}
 	return out
 }
 
 var (
-	errSecret = errors.New("a sensitive or ephemeral value, or one that is made of it, cannot say which instances there are: it would be shown in their addresses")
-	errNull   = errors.New("the value is null; where there shall be no instance, give 0 or an empty map")
+	errSecret = errors.New("the value is derived from a sensitive or ephemeral value, which instance addresses would reveal")
+	errNull   = errors.New("the value is null; for no instances, use 0 or an empty map")
 )
 
-// mostInstances is more than any plan gets through, and no more than memory holds.
-const mostInstances = 1_000_000
+// maxInstances is more than any plan can handle, and still fits in memory.
+const maxInstances = 1_000_000
 
 func count(value cty.Value) ([]Repetition, error) {
 	number, err := convert.Convert(value, cty.Number)
@@ -123,8 +126,8 @@ func count(value cty.Value) ([]Repetition, error) {
 		return nil, err
 	}
 	n, accuracy := number.AsBigFloat().Int64()
-	if accuracy != big.Exact || n < 0 || n > mostInstances {
-		return nil, fmt.Errorf("the value has to be a whole number from 0 to %d, and is %s", mostInstances, number.AsBigFloat().Text('g', -1))
+	if accuracy != big.Exact || n < 0 || n > maxInstances {
+		return nil, fmt.Errorf("the value must be a whole number from 0 to %d, but is %s", maxInstances, number.AsBigFloat().Text('g', -1))
 	}
 	out := make([]Repetition, n)
 	for k := range out {
@@ -139,9 +142,9 @@ func forEach(value cty.Value) ([]Repetition, error) {
 	case typ == cty.DynamicPseudoType && !value.IsKnown():
 		return nil, nil
 	case !typ.IsMapType() && !typ.IsSetType() && !typ.IsObjectType():
-		return nil, fmt.Errorf("the value has to be a map, or a set of strings; it is %s", typ.FriendlyName())
+		return nil, fmt.Errorf("the value must be a map or a set of strings, but is %s", typ.FriendlyName())
 	case typ.IsSetType() && typ.ElementType() != cty.String && typ.ElementType() != cty.DynamicPseudoType:
-		return nil, fmt.Errorf("a set has to hold strings; this one holds %s", typ.ElementType().FriendlyName())
+		return nil, fmt.Errorf("the elements of a set must be strings, but have the type %s", typ.ElementType().FriendlyName())
 	case !value.IsKnown() || typ.IsSetType() && !value.IsWhollyKnown():
 		return nil, nil
 	case typ.IsSetType() && value.HasElement(cty.NullVal(typ.ElementType())).True():
@@ -161,22 +164,22 @@ func enabled(value cty.Value) ([]Repetition, error) {
 	return []Repetition{}, nil
 }
 
-// supposedKey is a key that nobody has written anywhere.
-const supposedKey = "supposed-instance"
+// assumedKey is the key of an invented instance. No configuration is likely to use it.
+const assumedKey = "supposed-instance"
 
-// expansion adds the instances that are supposed.
+// expansion invents instances for a block that has none, or whose instances are not known, if s.Instances is set.
 func (s Supposed) expansion(x Expansion) Expansion {
 	if !s.Instances || x.Unknown == nil && len(x.Instances) > 0 {
 		return x
 	}
 	switch x.shape {
 	case list:
-		x.Instances = []Repetition{counted(0)} // the one that a count of 0 or 1 may have
+		x.Instances = []Repetition{counted(0)} // the only instance that a count of 0 or 1 can have
 		if x.Unknown != nil {
 			x.Instances = append(x.Instances, counted(1))
 		}
 	case keyed:
-		x.Instances = elements(cty.ObjectVal(map[string]cty.Value{supposedKey: cty.DynamicVal}))
+		x.Instances = elements(cty.ObjectVal(map[string]cty.Value{assumedKey: cty.DynamicVal}))
 	case single, optional:
 		x.Instances = []Repetition{{}}
 	}
@@ -184,7 +187,7 @@ func (s Supposed) expansion(x Expansion) Expansion {
 	return x
 }
 
-// assemble makes the value of a whole block of one value for each instance.
+// assemble combines the values of a block's instances into the value of the whole block.
 func (x Expansion) assemble(value func(Repetition) cty.Value) cty.Value {
 	switch {
 	case x.Unknown != nil || x.invalid:

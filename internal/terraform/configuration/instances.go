@@ -16,21 +16,21 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
-// ResourceInstance is one entry of the flat list.
+// ResourceInstance is one instance of a resource, data source or ephemeral resource.
 type ResourceInstance struct {
 	Mode addrs.Mode
-	// Address is where the state will hold it; for data sources and ephemeral resources without their mode.
+	// Address is the instance's address in the state, without its mode.
 	Address  markers.Address
 	Resource *Resource
-	// Module is the instance of the module that holds the block.
+	// Module is the module instance that contains the block.
 	Module *Instance
 	Repetition
 }
 
-// String is the address as a state list shows it.
+// String returns the address as `state list` prints it.
 func (r ResourceInstance) String() string { return addrs.Format(addrs.Steps(r.Mode, r.Address)) }
 
-// StandsForAll tells whether nobody knows yet which instances there are in the place of this one.
+// StandsForAll reports whether this instance represents all those of a count or for_each that is not known yet.
 func (r ResourceInstance) StandsForAll() bool {
 	for i := r.Module; i != nil; i = i.parent {
 		if i.rep.unknown {
@@ -40,52 +40,53 @@ func (r ResourceInstance) StandsForAll() bool {
 	return r.unknown
 }
 
-// HasBlock tells whether the instance's block holds one of this type, as it stands or made by a dynamic one.
+// HasBlock reports whether the resource has a nested block of this type, static or dynamic.
 func (r ResourceInstance) HasBlock(typ string) bool {
 	return slices.ContainsFunc(r.Resource.Blocks, func(b *hclsyntax.Block) bool {
 		return b.Type == typ || b.Type == "dynamic" && slices.Contains(b.Labels, typ)
 	})
 }
 
-// Blocks evaluates the nested blocks of an instance as the tools do, dynamic ones included. False says that they have no value here.
+// Blocks evaluates the nested blocks of an instance as the CLI does, including dynamic ones. It returns false if they
+// cannot be evaluated.
 func (r ResourceInstance) Blocks(spec hcldec.Spec) (cty.Value, bool) {
 	i, body := r.Module, &hclsyntax.Body{Blocks: r.Resource.Blocks, SrcRange: r.Resource.Range, EndRange: r.Resource.Range}
 	var ctx *hcl.EvalContext
-	var isThere bool
-	if !i.e.attempt(func() { ctx, isThere = i.scope(dynblock.VariablesHCLDec(body, spec), r.Repetition) }) || !isThere {
+	var ok bool
+	if !i.e.attempt(func() { ctx, ok = i.scope(dynblock.VariablesHCLDec(body, spec), r.Repetition) }) || !ok {
 		return cty.DynamicVal, false
 	}
 	value, diags := hcldec.Decode(dynblock.Expand(body, ctx), spec, ctx)
 	return value, !diags.HasErrors()
 }
 
-// Listing is the flat list of a configuration.
+// Listing is the flat list of a configuration's resource instances.
 type Listing struct {
 	Instances []ResourceInstance
-	// Unsettled are the blocks of which the configuration does not say what instances they have: nothing of them is among Instances.
+	// Unsettled are the blocks whose instances are not known. Instances has nothing from them.
 	Unsettled []Unsettled
 }
 
-// Unsettled is a block whose expansion is not known.
+// Unsettled is a resource or module block whose count, for_each or enabled is not known.
 type Unsettled struct {
-	// Block is its address without a key, of a resource or a module.
+	// Block is the address of the block, without an instance key.
 	Block string
 	Expansion
 	// Mode is that of a resource, and Managed for a module.
 	Mode addrs.Mode
 }
 
-// Covers tells whether an address is that of one of the block's instances, or of something in them.
+// Covers reports whether an address is an instance of the block, or is inside one.
 func (u Unsettled) Covers(address string) bool {
 	rest, ok := strings.CutPrefix(address, u.Block)
 	return ok && (rest == "" || rest[0] == '[' || rest[0] == '.')
 }
 
-// List expands the whole tree. What is wrong with an expansion is among the evaluation's diagnostics.
+// List expands the whole tree. Invalid expansions are added to the evaluation's diagnostics.
 func (e *Evaluation) List() Listing {
 	var out Listing
-	isSettled := func(i *Instance, c *Call) bool { return i.expansion("module."+c.Name, c.Repeat).Unknown == nil }
-	e.root.walk(isSettled, func(i *Instance) {
+	isKnown := func(i *Instance, c *Call) bool { return i.expansion("module."+c.Name, c.Repeat).Unknown == nil }
+	e.root.walk(isKnown, func(i *Instance) {
 		for _, reference := range sorted(i.Module.Resources) {
 			r := i.Module.Resources[reference]
 			if x := i.Expand(r); x.Unknown != nil {
@@ -95,7 +96,7 @@ func (e *Evaluation) List() Listing {
 			}
 		}
 		for _, name := range sorted(i.Module.Calls) {
-			if c := i.Module.Calls[name]; !isSettled(i, c) {
+			if c := i.Module.Calls[name]; !isKnown(i, c) {
 				out.Unsettled = append(out.Unsettled, Unsettled{Block: addrs.ModulePath(i.Path) + "module." + name, Expansion: i.expansion("module."+name, c.Repeat)})
 			}
 		}
@@ -104,7 +105,7 @@ func (e *Evaluation) List() Listing {
 	return out
 }
 
-// walk visits a module instance and those below it, parents first; into tells whether to follow a call, nil for all.
+// walk visits a module instance and its descendants, parents first. into selects the calls to follow; nil follows all.
 func (i *Instance) walk(into func(*Instance, *Call) bool, visit func(*Instance)) {
 	visit(i)
 	for _, name := range sorted(i.Module.Calls) {
@@ -116,7 +117,7 @@ func (i *Instance) walk(into func(*Instance, *Call) bool, visit func(*Instance))
 	}
 }
 
-// Instances are those of a block of this module, or the one that stands for all.
+// Instances returns the instances of a resource of this module, or one placeholder if they are not known.
 func (i *Instance) Instances(r *Resource) []ResourceInstance {
 	var out []ResourceInstance
 	for _, rep := range i.Expand(r).Instances {
@@ -128,23 +129,23 @@ func (i *Instance) Instances(r *Resource) []ResourceInstance {
 	return out
 }
 
-// Candidates are the instances of a type, for who has a request and wants to know which one it may be for. Where only later values tell
-// which instances a block has, one stands for all of them. Modules without the type are not expanded. There are none where an
-// expansion is wrong, for some would be missing.
+// Candidates returns the instances of a resource type, for matching a provider request with its instance. A block whose
+// instances are not known yet has one placeholder. Modules without the type are not expanded. If any expansion is invalid
+// the result is empty, because it could be incomplete.
 func (e *Evaluation) Candidates(mode addrs.Mode, typ string) []ResourceInstance {
 	var out []ResourceInstance
-	isOne := func(r *Resource) bool { return r.Mode == mode && r.Type == typ }
-	leads := func(i *Instance, c *Call) (found bool) {
+	isWanted := func(r *Resource) bool { return r.Mode == mode && r.Type == typ }
+	containsType := func(i *Instance, c *Call) (found bool) {
 		i.Module.Children[c.Name].Walk(func(m *Module) {
 			for _, r := range m.Resources {
-				found = found || isOne(r)
+				found = found || isWanted(r)
 			}
 		})
 		return found
 	}
-	e.root.walk(leads, func(i *Instance) {
+	e.root.walk(containsType, func(i *Instance) {
 		for _, reference := range sorted(i.Module.Resources) {
-			if r := i.Module.Resources[reference]; isOne(r) {
+			if r := i.Module.Resources[reference]; isWanted(r) {
 				out = append(out, i.Instances(r)...)
 			}
 		}
@@ -176,8 +177,8 @@ func (i *Instance) lacks(block string) bool {
 	return len(called) > 0 && !slices.ContainsFunc(called, func(child *Instance) bool { return !child.lacks(rest) })
 }
 
-// compare is the order of a state list: shorter module paths first, then by each part; data sources before resources, no key before numbers,
-// and numbers before texts.
+// compare orders instances like `state list`: shorter module paths first, then step by step. Data sources come before
+// managed resources, no key before numbers, and numbers before strings.
 func compare(a, b ResourceInstance) int {
 	modes := []addrs.Mode{addrs.Data, addrs.Managed, addrs.Ephemeral}
 	steps := func(a, b markers.Step) int {
@@ -192,18 +193,21 @@ func compare(a, b ResourceInstance) int {
 	)
 }
 
-// Diagnostics name the blocks whose instances are not known: an error where a plan cannot tell them either.
+// Diagnostics reports the blocks whose instances are not known: as an error if a plan cannot know them either, and
+// otherwise as a warning.
 func (l Listing) Diagnostics() hcl.Diagnostics {
 	var out hcl.Diagnostics
 	for _, u := range l.Unsettled {
 		at := u.Unknown.Range()
 		d := failure("Instances are not known before apply", fmt.Sprintf(
-			"What instances %s has depends on a value that only an apply can tell, so that nothing says their addresses beforehand, and a plan of an empty state stops here. "+
-				"Give it a value that the configuration knows, such as keys of a local map, and keep what AWS assigns for the arguments inside the block.", u.Block), &at)
+			"The count or for_each of %s is not known until apply, so a plan from an empty state fails here. "+
+				"Use a value that is known from the configuration, such as the keys of a local map, "+
+				"and use computed attributes only in the block's other arguments.", u.Block), &at)
 		if !u.NeedsApply {
 			d.Severity, d.Summary = hcl.DiagWarning, "Instances are not known here"
-			d.Detail = fmt.Sprintf("What instances %s has depends on a value that the configuration does not say, such as what a data source reads or a provider fills in. "+
-				"Where a plan knows it, nothing is wrong.", u.Block)
+			d.Detail = fmt.Sprintf("The count or for_each of %s depends on a value that is not in the configuration, "+
+				"such as the result of a data source or a provider's default. "+
+				"This is harmless if a plan knows the value.", u.Block)
 		}
 		out = append(out, d)
 	}

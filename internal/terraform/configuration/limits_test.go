@@ -4,14 +4,9 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
-	"reflect"
 	"strconv"
 	"strings"
 	"testing"
-
-	"golang.org/x/text/encoding"
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/encoding/unicode/utf32"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
@@ -86,31 +81,5 @@ func TestTryDoesNotHideALimit(t *testing.T) {
 	root := configuration.Evaluate(loaded, configuration.Options{}).Root()
 	if got, _ := root.Value(loaded.Root.Locals["v"], configuration.Repetition{}); got.IsKnown() {
 		t.Errorf("got a known %s", got.Type().FriendlyName())
-	}
-}
-
-func TestStateEncodings(t *testing.T) {
-	text := strings.NewReplacer("\n", "\r\n", `"k"`, `"größe 😀"`).Replace(stateText)
-	want, err := tfstate.Parse([]byte(text))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, charset := range []encoding.Encoding{
-		unicode.UTF8BOM, utf32.UTF32(utf32.LittleEndian, utf32.UseBOM), utf32.UTF32(utf32.BigEndian, utf32.UseBOM),
-		unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM),
-		unicode.UTF16(unicode.BigEndian, unicode.UseBOM), unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM),
-	} {
-		encoded, err := charset.NewEncoder().String(text)
-		if err != nil {
-			t.Fatal(err)
-		}
-		fromFile, fileErr := loadFiles(t, map[string]string{"main.tf": "", "terraform.tfstate": encoded}).LocalState()
-		fromStream, streamErr := tfstate.Read(strings.NewReader(encoded))
-		if !reflect.DeepEqual(fromFile, want) || !reflect.DeepEqual(fromStream, want) {
-			t.Errorf("%v: the states differ: %v, %v", charset, fileErr, streamErr)
-		}
-		if _, err := tfstate.Parse([]byte(encoded[:len(encoded)-1])); err == nil {
-			t.Errorf("%v: a truncated state is accepted", charset)
-		}
 	}
 }

@@ -20,26 +20,27 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
-// Tree is a configuration: the root module and all that it calls.
+// Tree is a configuration: the root module and its descendants.
 type Tree struct {
 	Root *Module
 	// Files are the sources that were read, for diagnostics to quote.
 	Files map[string]*hcl.File
 
 	parser *hclparse.Parser
-	// rootDir is the root's folder without links, installed where init has put the modules, as seen from there.
+	// rootDir is the root module's directory, with symbolic links resolved. installed has the modules that init has
+	// installed, with directories relative to rootDir.
 	rootDir   string
 	installed map[string]installedModule
-	// asked holds every attribute name that an expression of the tree asks for: a whole object may go through outputs and variables to
-	// any module.
-	asked map[string]bool
-	// calls are the functions that expressions call, each with its first place.
+	// attributeNames has every attribute name that any expression refers to. It covers the whole tree, because outputs and
+	// variables can pass a whole object to any module.
+	attributeNames map[string]bool
+	// calls are the functions that expressions call, each with the range of its first call.
 	calls map[string]hcl.Range
-	// without are the names of files of the user's that are not read.
+	// without are the names of the user's files to skip.
 	without []string
-	// workspace is the selected one.
+	// workspace is the selected workspace.
 	workspace string
-	// tool is the one whose rules hold where the two differ.
+	// tool is the CLI whose rules apply where the two differ.
 	tool tfcli.Tool
 	// snapshot replaces the files on disk if it is not nil.
 	snapshot fs.FS
@@ -49,8 +50,9 @@ type Tree struct {
 	typeCalls map[*hclsyntax.FunctionCallExpr]bool
 }
 
-// Load reads the module in dir and all modules that it calls as the tool does: local ones by their path, others where init has installed them. Files of the
-// names that follow are not read, but for those that init has fetched. The diagnostics say what cannot be read; the tree holds the rest.
+// Load reads the module in dir and its descendants as the given CLI does: local modules from their paths, and others from
+// where init has installed them. It skips files with the names in without, except in installed modules. The diagnostics
+// report what cannot be read, and the tree has the rest.
 func Load(dir string, tool tfcli.Tool, without ...string) (*Tree, hcl.Diagnostics) {
 	return LoadWith(dir, LoadOptions{Tool: tool, Without: without})
 }
@@ -71,9 +73,9 @@ func LoadWith(dir string, o LoadOptions) (*Tree, hcl.Diagnostics) {
 }
 
 func load(t *Tree, dir string) (*Tree, hcl.Diagnostics) {
-	t.parser, t.rootDir, t.asked, t.calls = hclparse.NewParser(), filepath.Clean(dir), map[string]bool{}, map[string]hcl.Range{}
+	t.parser, t.rootDir, t.attributeNames, t.calls = hclparse.NewParser(), filepath.Clean(dir), map[string]bool{}, map[string]hcl.Range{}
 	if real, err := filepath.EvalSymlinks(dir); err == nil {
-		t.rootDir = real // what is beside the root is beside the folder itself, and not beside a link to it
+		t.rootDir = real // ".." starts at the directory itself, not at a link to it
 	}
 	var err error
 	if t.workspace, err = tfcli.Workspace(tfcli.DataDir(dir)); err == nil {
@@ -83,7 +85,7 @@ func load(t *Tree, dir string) (*Tree, hcl.Diagnostics) {
 		return t, hcl.Diagnostics{failure("Data directory cannot be read", err.Error(), nil)}
 	}
 	t.Root = newModule(filepath.Clean(dir), nil)
-	t.Root.from = "."
+	t.Root.relativeDir = "."
 	diags := t.read(t.Root, nil)
 	t.Files, t.typeCalls = t.parser.Files(), map[*hclsyntax.FunctionCallExpr]bool{}
 	t.Root.Walk(func(m *Module) {
@@ -94,8 +96,8 @@ func load(t *Tree, dir string) (*Tree, hcl.Diagnostics) {
 	return t, diags
 }
 
-// ReferencesAttribute tells whether an expression of the tree asks for an attribute of this name, of whatever it may be.
-func (t *Tree) ReferencesAttribute(attribute string) bool { return t.asked[attribute] }
+// ReferencesAttribute reports whether any expression refers to an attribute with this name, of any object.
+func (t *Tree) ReferencesAttribute(attribute string) bool { return t.attributeNames[attribute] }
 
 func (t *Tree) note(n hclsyntax.Node) {
 	var steps hcl.Traversal
@@ -114,18 +116,18 @@ func (t *Tree) note(n hclsyntax.Node) {
 	case *hclsyntax.RelativeTraversalExpr:
 		steps = n.Traversal
 	case *hclsyntax.IndexExpr:
-		t.asked[literal(n.Key)] = true
+		t.attributeNames[literal(n.Key)] = true
 	}
 	for k, step := range steps {
 		index, _ := addrs.KeyOf(step)
-		t.asked[cmp.Or(addrs.NameAt(steps, k), index.Key)] = true
+		t.attributeNames[cmp.Or(addrs.NameAt(steps, k), index.Key)] = true
 	}
 }
 
 // installedModule is an entry of the manifest that init writes.
 type installedModule struct{ Key, Source, Dir string }
 
-// installedModules reads where init has put the modules, by the names of their calls.
+// installedModules reads init's module manifest, by the dot-separated names of the calls.
 func (t *Tree) installedModules(dir string) (map[string]installedModule, error) {
 	path, text, err := t.readManifest(dir)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -156,10 +158,10 @@ func within(dir, path string) string {
 	return filepath.Join(dir, path)
 }
 
-// beside is the folder that a module calls by a path, as seen from the root and without links: the tools follow them before they look for
-// what is next to a module.
-func (t *Tree) beside(m *Module, source string) string {
-	path := within(t.rootDir, filepath.Join(m.from, withSlashes(source)))
+// localModuleDir returns the directory of a local module source, relative to the root module. It resolves symbolic links,
+// as the CLIs do before they follow "..".
+func (t *Tree) localModuleDir(m *Module, source string) string {
+	path := within(t.rootDir, filepath.Join(m.relativeDir, withSlashes(source)))
 	if real, err := filepath.EvalSymlinks(path); err == nil {
 		path = real
 	}
@@ -171,14 +173,15 @@ func (t *Tree) beside(m *Module, source string) string {
 	return path
 }
 
-// read reads a module and its children. Callers are the folders on the way to it.
+// read reads a module and its descendants. callers are the directories of its ancestors.
 func (t *Tree) read(m *Module, callers []string) hcl.Diagnostics {
 	files, err := t.sources(m)
 	switch {
 	case err != nil:
 		return hcl.Diagnostics{failure("Module directory cannot be read", err.Error()+".", nil)}
 	case m == t.Root && (len(files) == 0 || IsOverride(files[0])):
-		return hcl.Diagnostics{failure("No configuration files", fmt.Sprintf("The folder %s holds no configuration: no file ends in .tf, .tofu, .tf.json or .tofu.json.", m.Dir), nil)}
+		return hcl.Diagnostics{failure("No configuration files",
+			fmt.Sprintf("The directory %s has no file that ends in .tf, .tofu, .tf.json or .tofu.json.", m.Dir), nil)}
 	}
 	r := &reader{m: m, drafts: map[string]*draft{}}
 	for _, file := range files {
@@ -205,7 +208,7 @@ func (t *Tree) child(m *Module, c *Call, callers []string) hcl.Diagnostics {
 	installed, ok := t.installed[strings.Join(path, ".")]
 	from := filepath.Clean(installed.Dir)
 	if c.IsLocal() && t.snapshot == nil {
-		from, ok = t.beside(m, c.Source), true
+		from, ok = t.localModuleDir(m, c.Source), true
 	}
 	dir := within(t.rootDir, from)
 	switch {
@@ -215,20 +218,21 @@ func (t *Tree) child(m *Module, c *Call, callers []string) hcl.Diagnostics {
 		return hcl.Diagnostics{errorAt(c.source.Range(), "Unknown module source",
 			"The source of the module %q is not a known string. Set its variables with -var or -var-file, or run: tofu init", c.Name)}
 	case !ok:
-		return hcl.Diagnostics{failure("Module not installed", fmt.Sprintf("The module %q is not in this folder's .terraform/modules. Run: tofu init", strings.Join(path, ".")), &c.Range)}
+		return hcl.Diagnostics{failure("Module not installed",
+			fmt.Sprintf("The module %q is not in this directory's .terraform/modules. Run: tofu init", strings.Join(path, ".")), &c.Range)}
 	case slices.Contains(callers, dir):
 		return hcl.Diagnostics{failure("Module calls itself", fmt.Sprintf("The module in %s calls itself, directly or through others.", dir), &c.Range)}
 	}
 	if info, err := os.Stat(dir); t.snapshot == nil && (err != nil || !info.IsDir()) {
-		return hcl.Diagnostics{failure("Unreadable module directory", fmt.Sprintf("There is no folder %s.", dir), &c.Range)}
+		return hcl.Diagnostics{failure("Unreadable module directory", fmt.Sprintf("There is no directory %s.", dir), &c.Range)}
 	}
 	child := newModule(dir, path)
-	child.from, child.IsFetched = from, m.IsFetched || !c.IsLocal()
+	child.relativeDir, child.IsFetched = from, m.IsFetched || !c.IsLocal()
 	m.Children[c.Name] = child
 	return append(t.read(child, callers), checkCall(c, child)...)
 }
 
-// IsLocal tells whether the call names a folder beside its module, and nothing that init has to fetch.
+// IsLocal reports whether the module's source is a local path, which init does not download.
 func (c *Call) IsLocal() bool {
 	source := withSlashes(c.Source)
 	return source == "." || source == ".." || strings.HasPrefix(source, "./") || strings.HasPrefix(source, "../")
@@ -237,7 +241,7 @@ func (c *Call) IsLocal() bool {
 // withSlashes normalizes a local source. The CLIs accept backslashes on every system.
 func withSlashes(source string) string { return strings.ReplaceAll(source, `\`, "/") }
 
-// checkCall holds the arguments of a call to the variables of the module.
+// checkCall checks the arguments of a module block against the module's variables.
 func checkCall(c *Call, child *Module) hcl.Diagnostics {
 	var diags hcl.Diagnostics
 	for _, name := range sorted(c.Args) {
@@ -245,34 +249,36 @@ func checkCall(c *Call, child *Module) hcl.Diagnostics {
 			continue
 		}
 		d := failure("Unsupported argument", fmt.Sprintf("The module %q has no variable %q.", c.Name, name), &c.Args[name].NameRange)
-		if !child.IsFetched { // else the variable cannot be added
-			d = about(name, d)
+		if !child.IsFetched { // a variable cannot be added to a downloaded module
+			d = withVariable(name, d)
 		}
 		diags = append(diags, d)
 	}
 	for _, name := range sorted(child.Variables) {
 		if child.Variables[name].Default == cty.NilVal && c.Lacks(name) {
-			diags = append(diags, about(name, failure("Missing required argument", fmt.Sprintf("The module %q needs a value for its variable %q, in the block itself.", c.Name, name), &c.Range)))
+			diags = append(diags, withVariable(name, failure("Missing required argument",
+				fmt.Sprintf("The module %q needs a value for its variable %q, in the block itself.", c.Name, name), &c.Range)))
 		}
 	}
 	return diags
 }
 
-// disagreement is the Extra of a diagnostic about a variable that is given no value, or a value that is given for no variable.
-type disagreement struct{ variable string }
+// variableMismatch is the Extra of a diagnostic about a required variable without a value, or a value without a variable.
+type variableMismatch struct{ variable string }
 
-func about(variable string, d *hcl.Diagnostic) *hcl.Diagnostic {
-	d.Extra = disagreement{variable}
+func withVariable(variable string, d *hcl.Diagnostic) *hcl.Diagnostic {
+	d.Extra = variableMismatch{variable}
 	return d
 }
 
-// Disagreement tells which variable lacks a value, or which value a variable, where that is what the diagnostic says.
+// Disagreement returns the variable's name if the diagnostic is about a required variable without a value, or a value
+// without a variable.
 func Disagreement(d *hcl.Diagnostic) (variable string, ok bool) {
-	x, ok := hcl.DiagnosticExtra[disagreement](d)
+	x, ok := hcl.DiagnosticExtra[variableMismatch](d)
 	return x.variable, ok
 }
 
-// sources are the configuration files of a folder, in the order in which they are read: those that override others last.
+// sources returns the configuration files of a module in the order in which they are read, with override files last.
 func (t *Tree) sources(m *Module) ([]string, error) {
 	entries, err := t.readDir(m)
 	if err != nil {
@@ -286,7 +292,7 @@ func (t *Tree) sources(m *Module) ([]string, error) {
 		if e.IsDir() || isIgnored || ext == "" || !m.IsFetched && slices.Contains(t.without, name) {
 			continue
 		}
-		if strings.HasPrefix(ext, ".tofu") && t.tool == tfcli.Terraform { // which does not know them
+		if strings.HasPrefix(ext, ".tofu") && t.tool == tfcli.Terraform { // Terraform ignores them
 			continue
 		}
 		// OpenTofu reads a.tofu in place of a.tf.
@@ -302,7 +308,7 @@ func (t *Tree) sources(m *Module) ([]string, error) {
 	return append(primary, overrides...), nil
 }
 
-// split returns a file's name without its extension, and the extension, "" where it is no configuration file.
+// split returns a file's name without its extension, and the extension. That is "" unless it is a configuration file.
 func split(path string) (stem, ext string) {
 	name := filepath.Base(path)
 	for _, ext := range []string{".tofu.json", ".tf.json", ".tofu", ".tf"} {
@@ -313,13 +319,13 @@ func split(path string) (stem, ext string) {
 	return name, ""
 }
 
-// IsConfiguration tells whether a file is one that declares something.
+// IsConfiguration reports whether a path names a configuration file.
 func IsConfiguration(path string) bool {
 	_, ext := split(path)
 	return ext != ""
 }
 
-// IsOverride tells whether a configuration file changes what others declare.
+// IsOverride reports whether a path names an override file.
 func IsOverride(path string) bool {
 	stem, ext := split(path)
 	return ext != "" && (stem == "override" || strings.HasSuffix(stem, "_override"))

@@ -11,11 +11,11 @@ import (
 // This file memoizes the results of an evaluation and tracks what each one used, so that a new value of one resource
 // invalidates only the results that depend on it.
 
-// result is one computation, or one value of Supposed.Seen.
+// result is one computation, or one value of Assumptions.Seen.
 type result struct {
 	// value is nil during the computation.
 	value any
-	// mutable is set if the result depends on Supposed.Seen. Only such results track their dependents.
+	// mutable is set if the result depends on Assumptions.Seen. Only such results track their dependents.
 	mutable, outdated bool
 	dependents        []*result
 	onChange          func()
@@ -76,7 +76,7 @@ func (e *Evaluation) use(r *result) {
 	r.dependents = append(r.dependents, e.computing)
 }
 
-// useSeen records that the current computation depends on what Supposed.Seen returns for an address.
+// useSeen records that the current computation depends on what Assumptions.Seen returns for an address.
 func (e *Evaluation) useSeen(address string) {
 	if e.seenResults[address] == nil {
 		e.seenResults[address] = &result{mutable: true}
@@ -117,7 +117,7 @@ func (r ResourceInstance) Watch(compute, onChange func()) {
 	}, onChange)
 }
 
-// Forget invalidates all results that depend on what Supposed.Seen has returned for an address. It returns false if the
+// Forget invalidates all results that depend on what Assumptions.Seen has returned for an address. It returns false if the
 // caller must start a new evaluation instead, because the new value may correct an invalid count or for_each.
 func (e *Evaluation) Forget(address string) bool {
 	r := e.seenResults[address]

@@ -13,22 +13,23 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 )
 
-// Module is one module as its files declare it. Nothing in it is evaluated but what has to be literal.
+// Module is one module as its files declare it. Only arguments that must be constant are evaluated.
 type Module struct {
-	// Dir is the module's folder, relative to the working directory or absolute, as the root's was given.
+	// Dir is the module's directory. Like the root module's, it is absolute or relative to the working directory.
 	Dir string
-	// from is the folder as seen from the root's, without links on the way: the path.module of the tools.
-	from string
-	// IsFetched says that the folder is not the user's: init has made it, and would undo a change.
+	// relativeDir is path.module: the directory relative to the root module's, with symbolic links resolved.
+	relativeDir string
+	// IsFetched is set if init has downloaded the module, and so would undo any change to it.
 	IsFetched bool
-	// Path holds the names of the calls that lead to it; empty for the root.
+	// Path has the names of the module calls that lead to the module. It is empty for the root module.
 	Path []string
 
 	Variables map[string]*Variable
 	Locals    map[string]hcl.Expression
 	Outputs   map[string]*Output
 	Calls     map[string]*Call
-	// Resources holds the managed resources, data sources and ephemeral ones by their reference, such as "data.aws_ami.x".
+	// Resources has the managed resources, data sources and ephemeral resources by their reference, such as
+	// "data.aws_ami.x".
 	Resources map[string]*Resource
 	Moves     []*Move
 	Removals  []*Removal
@@ -37,14 +38,14 @@ type Module struct {
 	Providers map[string]string
 	// Configurations are the provider blocks, by the names under which resources refer to them, such as "aws" and "aws.eu".
 	Configurations map[string]*Resource
-	// Backend is where the state is kept; of no type where nothing is said of it.
+	// Backend is the configured backend. Its Type is "" if there is none.
 	Backend location.Backend
 	// Children are the called modules, by the name of the call.
 	Children map[string]*Module
 
 	// files are the bodies of its files, those of override files last.
 	files bodies
-	// expressions are all that the module's blocks hold.
+	// expressions are all the expressions in the module's blocks.
 	expressions []hcl.Expression
 	// declarations are its blocks other than module calls, by names such as "var.x", "provider.aws.eu" and "aws_vpc.v".
 	declarations map[string]bodies
@@ -53,12 +54,12 @@ type Module struct {
 // Variable is an input variable.
 type Variable struct {
 	Name string
-	// Type is cty.DynamicPseudoType where none is declared.
+	// Type is cty.DynamicPseudoType if no type is declared.
 	Type     cty.Type
 	defaults *typeexpr.Defaults
-	// written says that a text from outside, such as one of the command line, is an expression, and not the value itself.
-	written bool
-	// Default is cty.NilVal where the variable is required.
+	// parseAsHCL is set if a value from the command line or the environment is an expression, and not a literal string.
+	parseAsHCL bool
+	// Default is cty.NilVal if the variable is required.
 	Default     cty.Value
 	Nullable    bool
 	Sensitive   bool
@@ -89,24 +90,24 @@ type Output struct {
 	typed *Variable
 }
 
-// Repeat is what makes several instances of a resource or module call, or none.
+// Repeat has the meta-arguments that determine the instances of a resource or module call.
 type Repeat struct {
-	// Count, ForEach and Enabled are the arguments; nil where they are not written.
+	// Count, ForEach and Enabled are nil if they are not set.
 	Count, ForEach, Enabled hcl.Expression
 }
 
-// Arguments are those of a block that its schema is for, in its files and in what overrides them.
+// Arguments are the arguments of a block other than its meta-arguments.
 type Arguments struct {
-	// Args are the ones that hold.
+	// Args are the effective arguments, after overrides.
 	Args map[string]*hcl.Attribute
-	// own are those of the block itself.
+	// own are the arguments of the original block.
 	own map[string]*hcl.Attribute
-	// bodies hold everything that is written, meta-arguments included.
+	// bodies contain everything that is written, including meta-arguments.
 	bodies bodies
 }
 
-// Lacks tells whether the block does not give an argument itself. The tools refuse one without what its schema requires, also
-// where an override file gives it.
+// Lacks reports whether the original block omits an argument. The CLIs reject a block without a required argument, even if
+// an override file sets it.
 func (a *Arguments) Lacks(name string) bool { return a.own[name] == nil }
 
 // Call is a module block. Its arguments are the values of variables.
@@ -117,7 +118,7 @@ type Call struct {
 	Source string
 	// source is the expression of Source.
 	source hcl.Expression
-	// Providers are the configurations of providers that it hands down, by their names in the module.
+	// Providers are the provider configurations that it passes to the module, by their names there.
 	Providers map[string]hcl.Expression
 	Range     hcl.Range
 }
@@ -125,18 +126,18 @@ type Call struct {
 // Resource is a resource, data or ephemeral block.
 type Resource struct {
 	Repeat
-	// In JSON nested blocks are among the arguments.
+	// In JSON syntax, nested blocks are among the arguments.
 	Arguments
 	Mode       addrs.Mode
 	Type, Name string
-	// Blocks are the nested blocks of HCL.
+	// Blocks are the nested blocks in native syntax.
 	Blocks        []*hclsyntax.Block
 	Preconditions []Condition
-	// ProviderExpr is the provider's configuration that it names; nil where it names none.
+	// ProviderExpr is the provider meta-argument, or nil.
 	ProviderExpr hcl.Expression
-	// SkipDestroy says that instances are forgotten where they would be destroyed: OpenTofu's destroy = false.
+	// SkipDestroy is set by OpenTofu's destroy = false, which forgets instances instead of destroying them.
 	SkipDestroy bool
-	// Ignored are the arguments of ignore_changes; "all" stands for all.
+	// Ignored are the arguments in ignore_changes, or just "all".
 	Ignored []string
 	// IgnoredPaths are the full paths of ignore_changes; empty for "all".
 	IgnoredPaths []cty.Path
@@ -147,7 +148,7 @@ type Resource struct {
 	inCheck bool
 }
 
-// Reference is how expressions of the module name the resource, such as "aws_vpc.main" or "data.aws_ami.x".
+// Reference returns the resource's name in expressions, such as "aws_vpc.main" or "data.aws_ami.x".
 func (r *Resource) Reference() string { return addrs.Reference(r.Mode, r.Type, r.Name) }
 
 // Move is a moved block.
@@ -156,7 +157,7 @@ type Move struct {
 	Range    hcl.Range
 }
 
-// Types are the resource types between which the block moves, "" where it moves a module.
+// Types returns the resource types at both ends of the move, or "" for the move of a module.
 func (m *Move) Types() (from, to string) {
 	if addrs.IsModule(m.from) {
 		return "", ""
@@ -169,13 +170,13 @@ func (m *Move) Types() (from, to string) {
 // Removal is a removed block.
 type Removal struct {
 	from []addrs.Step
-	// destroy tells whether what the block names is destroyed, and not only forgotten. Where the block does not say so itself, as isSet
-	// tells, OpenTofu forgets and Terraform destroys.
+	// destroy is lifecycle.destroy, and isSet whether the block sets it. By default OpenTofu forgets the resource, and
+	// Terraform destroys it.
 	destroy, isSet bool
 	at             hcl.Range
 }
 
-// Import is an import block. In its address a key may be an expression of each; ForEach is nil where the block stands for one object.
+// Import is an import block. An instance key in To may refer to each. ForEach is nil if the block imports one resource.
 type Import struct{ To, ForEach hcl.Expression }
 
 func newModule(dir string, path []string) *Module {
@@ -187,7 +188,7 @@ func newModule(dir string, path []string) *Module {
 	}
 }
 
-// Walk calls visit for the module and all below it, parents first; nil is one that could not be read.
+// Walk calls visit for the module and its descendants, parents first. It skips a nil module, which could not be read.
 func (m *Module) Walk(visit func(*Module)) {
 	if m == nil {
 		return
@@ -198,7 +199,7 @@ func (m *Module) Walk(visit func(*Module)) {
 	}
 }
 
-// Uses tells whether an expression of the module refers to the variable.
+// Uses reports whether an expression of the module refers to the variable.
 func (m *Module) Uses(variable string) bool {
 	return slices.ContainsFunc(m.expressions, func(e hcl.Expression) bool { return usesVariable(e, variable) })
 }
@@ -207,7 +208,7 @@ func usesVariable(e hcl.Expression, name string) bool {
 	return slices.ContainsFunc(e.Variables(), func(t hcl.Traversal) bool { return t.RootName() == "var" && addrs.NameAt(t, 1) == name })
 }
 
-// Calls are the function calls in an expression. Texts of JSON, and names in its objects, are templates, and are taken apart as such.
+// Calls returns the function calls in an expression. In JSON syntax, strings and object keys are parsed as templates.
 func Calls(e hcl.Expression) []*hclsyntax.FunctionCallExpr {
 	var out []*hclsyntax.FunctionCallExpr
 	visitNodes(e, func(n hclsyntax.Node) {
@@ -220,7 +221,7 @@ func Calls(e hcl.Expression) []*hclsyntax.FunctionCallExpr {
 
 func visitNodes(e hcl.Expression, visit func(hclsyntax.Node)) {
 	if node, ok := e.(hclsyntax.Expression); ok {
-		// The visitor returns no diagnostics, so that there are none.
+		// The visitor returns no diagnostics.
 		_ = hclsyntax.VisitAll(node, func(n hclsyntax.Node) hcl.Diagnostics { visit(n); return nil })
 		return
 	}
@@ -233,7 +234,7 @@ func visitNodes(e hcl.Expression, visit func(hclsyntax.Node)) {
 			visitNodes(parsed, visit)
 		}
 	}
-	// The walk's function returns no error, so that there is none.
+	// The callback returns no error.
 	_ = cty.Walk(value, func(_ cty.Path, v cty.Value) (bool, error) {
 		if v.Type().IsObjectType() {
 			for name := range v.Type().AttributeTypes() {

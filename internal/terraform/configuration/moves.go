@@ -12,16 +12,16 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
-// Blocked is a move that did not happen, because something is at its end already.
+// Blocked is a move that did not happen, because its destination is already in the state.
 type Blocked struct {
 	From string `json:"from"`
 	To   string `json:"to"`
 }
 
-// statement is a moved block, or one that the tools imagine. It holds in each instance of the module that declares it.
+// statement is a moved block, or a move that the CLI implies. It applies in each instance of the module that declares it.
 type statement struct {
 	module *Module
-	// from and to begin with the module, in any of its instances.
+	// from and to start with the path of the module, in any of its instances.
 	from, to []addrs.Step
 	at       hcl.Range
 	implied  bool
@@ -29,8 +29,8 @@ type statement struct {
 
 func (s *statement) String() string { return addrs.Format(s.from) + " -> " + addrs.Format(s.to) }
 
-// anywhere are the steps to a module in any of its instances.
-func (m *Module) anywhere() []addrs.Step {
+// anyInstance returns the steps that match every instance of a module.
+func (m *Module) anyInstance() []addrs.Step {
 	var out []addrs.Step
 	for _, name := range m.Path {
 		out = append(out, addrs.Step{"module." + name, addrs.AnyKey})
@@ -38,15 +38,15 @@ func (m *Module) anywhere() []addrs.Step {
 	return out
 }
 
-// newStatement brings both sides to what they have in common: whole resources or calls where both can be, and single instances
-// otherwise.
+// newStatement gives both ends the same granularity: whole resources or module calls if neither has a key, and single
+// instances otherwise.
 func newStatement(m *Module, from, to []addrs.Step, at hcl.Range) *statement {
 	if addrs.IsBlock(from) && !addrs.IsBlock(to) {
 		from = addrs.WithKey(from, noKey)
 	} else if addrs.IsBlock(to) && !addrs.IsBlock(from) {
 		to = addrs.WithKey(to, noKey)
 	}
-	return &statement{module: m, from: slices.Concat(m.anywhere(), from), to: slices.Concat(m.anywhere(), to), at: at}
+	return &statement{module: m, from: slices.Concat(m.anyInstance(), from), to: slices.Concat(m.anyInstance(), to), at: at}
 }
 
 func (m *Module) statements() []*statement {
@@ -59,7 +59,7 @@ func (m *Module) statements() []*statement {
 	return out
 }
 
-// apply is where the statement brings an address.
+// apply returns the address after the move, or false if the statement does not affect it.
 func (s *statement) apply(address []addrs.Step) ([]addrs.Step, bool) {
 	if !addrs.HasPrefix(address, s.from) {
 		return nil, false
@@ -72,44 +72,44 @@ func (s *statement) apply(address []addrs.Step) ([]addrs.Step, bool) {
 	return slices.Concat(address[:n], to[n:], address[len(s.from):]), true
 }
 
-// after tells whether the other statement has to be carried out first.
-func (s *statement) after(other *statement) bool {
+// dependsOn reports whether the other statement must be applied first.
+func (s *statement) dependsOn(other *statement) bool {
 	if addrs.HasPrefix(s.from, other.to) && addrs.HasPrefix(other.to, s.from) {
-		return true // it goes on with the same thing
+		return true // the moves form a chain
 	}
 	within := func(a, b []addrs.Step) bool { return addrs.HasPrefix(a, b) && !addrs.HasPrefix(b, a) }
 	if !within(s.from, other.to) && !within(s.to, other.to) && !within(other.from, s.from) && !within(other.to, s.from) {
 		return false
 	}
-	// A module that only changes its key is before and after what a block inside of it moves, since that block is there under either
-	// key. The outer one waits for nothing then.
+	// A move that only changes a module's key would come both before and after a move inside the module, because that one
+	// applies under either key. The outer move then depends on nothing.
 	return len(s.module.Path) >= len(other.module.Path) || !s.isNewKey()
 }
 
-// isNewKey tells whether the statement gives a module another key and no other name.
+// isNewKey reports whether the statement changes only the instance key of a module.
 func (s *statement) isNewKey() bool {
 	return addrs.IsModule(s.from) && !addrs.IsBlock(s.from) && slices.EqualFunc(s.from, s.to, func(a, b addrs.Step) bool { return a.Name == b.Name })
 }
 
-// order puts the statements into the order in which they are carried out. A cycle is those that wait for each other.
+// order sorts the statements into the order in which they are applied. cycle has those that depend on each other, if any.
 func order(statements []*statement) (ordered, cycle []*statement) {
 	const open, done = 1, 2
 	seen := map[*statement]int{}
-	var way []*statement
+	var path []*statement
 	var visit func(*statement)
 	visit = func(s *statement) {
 		seen[s] = open
-		way = append(way, s)
+		path = append(path, s)
 		for _, other := range statements {
 			switch {
-			case other == s || !s.after(other):
+			case other == s || !s.dependsOn(other):
 			case seen[other] == open:
-				cycle = slices.Clone(way[slices.Index(way, other):])
+				cycle = slices.Clone(path[slices.Index(path, other):])
 			case seen[other] == 0:
 				visit(other)
 			}
 		}
-		way = way[:len(way)-1]
+		path = path[:len(path)-1]
 		seen[s] = done
 		ordered = append(ordered, s)
 	}
@@ -126,12 +126,12 @@ var (
 	zeroKey = markers.Index{Kind: markers.CountIndex}
 )
 
-// implied are the statements that the tools add where count has come or gone: the instance without a key is the one with the key 0.
-// No moved block may name the thing, since its author may have meant another instance.
+// implied returns the moves that the CLI adds when count is added or removed, between no key and the key 0. There is none
+// for a block that a moved block names, because its author may have meant another instance.
 func (t *Tree) implied(explicit []*statement) []*statement {
 	var out []*statement
 	add := func(m *Module, r Repeat, name string, at hcl.Range) {
-		whole := append(m.anywhere(), addrs.Step{name, addrs.AllKeys})
+		whole := append(m.anyInstance(), addrs.Step{name, addrs.AllKeys})
 		names := func(side []addrs.Step) bool { return len(side) == len(whole) && addrs.HasPrefix(side, whole) }
 		if r.Count == nil && r.ForEach != nil || slices.ContainsFunc(explicit, func(s *statement) bool { return names(s.from) || names(s.to) }) {
 			return
@@ -155,18 +155,20 @@ func (t *Tree) implied(explicit []*statement) []*statement {
 	return out
 }
 
-// held is an object of a state, on its way to where the configuration has it.
-type held struct {
+// stateObject is a resource instance object in a state, with its address after the moves applied so far.
+type stateObject struct {
 	tfstate.Object
 	steps []addrs.Step
-	// origin is where the state has it, implied says that no moved block asked for its last move.
+	// origin is its address in the state. implied is set if its last move was implied, and not from a moved block.
 	origin  []addrs.Step
 	implied bool
 }
 
-// moved is what a state holds, where the moves of the configuration bring it. What is in the way of a move stays, and so does what was to be
-// moved.
-func (e *Evaluation) moved(s *tfstate.State) ([]*held, map[string]Blocked) { return e.tree.moved(s) }
+// moved applies the configuration's moves to the objects of a state. If a destination is occupied, both objects stay where
+// they are.
+func (e *Evaluation) moved(s *tfstate.State) ([]*stateObject, map[string]Blocked) {
+	return e.tree.moved(s)
+}
 
 // Moved returns a copy of a state with the moved blocks and the implied moves applied to its addresses.
 func (t *Tree) Moved(s *tfstate.State) *tfstate.State {
@@ -178,20 +180,20 @@ func (t *Tree) Moved(s *tfstate.State) *tfstate.State {
 	return out
 }
 
-func (t *Tree) moved(s *tfstate.State) ([]*held, map[string]Blocked) {
-	var out []*held
+func (t *Tree) moved(s *tfstate.State) ([]*stateObject, map[string]Blocked) {
+	var out []*stateObject
 	for _, o := range s.Objects {
 		at := addrs.Steps(o.Mode, o.Address)
-		out = append(out, &held{Object: o, steps: at, origin: at})
+		out = append(out, &stateObject{Object: o, steps: at, origin: at})
 	}
 	blocked := map[string]Blocked{}
 	explicit := t.Root.statements()
 	ordered, _ := order(slices.Concat(explicit, t.implied(explicit)))
 	for _, s := range ordered {
-		if !slices.ContainsFunc(out, func(h *held) bool { return addrs.HasPrefix(h.steps, s.from) }) {
-			continue // as most that are implied
+		if !slices.ContainsFunc(out, func(h *stateObject) bool { return addrs.HasPrefix(h.steps, s.from) }) {
+			continue // the usual case for an implied move
 		}
-		// What moves as one: the content of a module, a whole resource, or one instance.
+		// The unit of a move is the content of a module, a whole resource, or one instance.
 		unit := func(address []addrs.Step) string {
 			switch {
 			case addrs.IsModule(s.from):
@@ -220,11 +222,11 @@ func (t *Tree) moved(s *tfstate.State) ([]*held, map[string]Blocked) {
 	return out, blocked
 }
 
-// forgets tells whether a removed block has an object forgotten, and whether there is one for it.
+// forgets reports whether a removed block forgets an address instead of destroying it, and whether any covers it.
 func (t *Tree) forgets(address []addrs.Step) (forgets, isRemoved bool) {
 	t.Root.Walk(func(m *Module) {
 		for _, r := range m.Removals {
-			from := slices.Concat(m.anywhere(), r.from)
+			from := slices.Concat(m.anyInstance(), r.from)
 			for n := range from {
 				from[n].Key = addrs.AnyKey
 			}
@@ -236,7 +238,8 @@ func (t *Tree) forgets(address []addrs.Step) (forgets, isRemoved bool) {
 	return forgets, isRemoved
 }
 
-// find follows the names of an address to a resource, or to a module alone. Both are nil where nothing is declared there.
+// find returns the module and the resource that an address names, ignoring keys. The resource is nil for the address of a
+// module. Both are nil if the address is not declared.
 func (m *Module) find(address []addrs.Step) (*Module, *Resource) {
 	for _, s := range address {
 		if r := m.Resources[s.Name]; r != nil {

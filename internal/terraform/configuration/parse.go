@@ -12,8 +12,8 @@ import (
 	"github.com/zclconf/go-cty/cty"
 )
 
-// This file takes blocks apart. What a block must not hold, or hold twice, is for the tools to refuse: a later version of theirs may
-// well take it, and nothing could be said of a configuration that is right.
+// This file splits blocks into their parts. It leaves unexpected or duplicate content for the CLI to reject: a later
+// version may accept it, and a valid configuration must stay readable.
 
 func blocksOf(types ...string) *hcl.BodySchema {
 	out := &hcl.BodySchema{}
@@ -23,7 +23,7 @@ func blocksOf(types ...string) *hcl.BodySchema {
 	return out
 }
 
-// labels are those of the blocks that have some.
+// labels are the label names of the block types that have labels.
 var labels = map[string][]string{
 	"provider": {"name"}, "variable": {"name"}, "output": {"name"}, "module": {"name"}, "check": {"name"}, "backend": {"type"},
 	"resource": {"type", "name"}, "data": {"type", "name"}, "ephemeral": {"type", "name"}, "provisioner": {"type"},
@@ -32,21 +32,21 @@ var labels = map[string][]string{
 
 var fileSchema = blocksOf("terraform", "provider", "variable", "locals", "output", "module", "resource", "data", "ephemeral", "moved", "removed", "import", "check", "action")
 
-// nested are the blocks within others that are the language's own, and no schema's.
+// nested are the nested blocks that the language defines, as opposed to a provider's schema.
 var nested = map[string]*hcl.BodySchema{
 	"terraform": blocksOf("required_providers", "backend", "cloud", "state_store"), "variable": blocksOf("validation"), "output": blocksOf("precondition"),
 	"module": blocksOf("lifecycle", "_"), "resource": blocksOf("lifecycle", "provisioner", "connection", "_"), "data": blocksOf("lifecycle", "_"),
 	"ephemeral": blocksOf("lifecycle"), "removed": blocksOf("lifecycle"), "check": blocksOf("data"),
 }
 
-// draft is a block as it stands, with what override files say.
+// draft is a block that is not decoded yet, merged with its overrides.
 type draft struct {
 	*hcl.Block
 	Arguments
-	// rules are the arguments of lifecycle blocks, conditions those of its validations and preconditions.
-	rules      hcl.Attributes
+	// lifecycle has the arguments of its lifecycle blocks, and conditions its validations and preconditions.
+	lifecycle  hcl.Attributes
 	conditions []Condition
-	// nested are the language's own blocks in it, blocks the others.
+	// nested are the nested blocks that the language defines, and blocks are the others.
 	nested []*hcl.Block
 	blocks []*hclsyntax.Block
 	// inCheck is set for the data source of a check block.
@@ -55,7 +55,7 @@ type draft struct {
 
 type reader struct {
 	m *Module
-	// override says that the file changes what others have declared.
+	// override is set in an override file.
 	override bool
 	drafts   map[string]*draft
 	diags    hcl.Diagnostics
@@ -96,25 +96,25 @@ func (r *reader) file(body hcl.Body) {
 	}
 }
 
-// draft takes a block apart, in both syntaxes.
+// draft splits a block in either syntax into its parts.
 func (r *reader) draft(b *hcl.Block) *draft {
 	schema := cmp.Or(nested[b.Type], blocksOf())
 	content, remain, _ := b.Body.PartialContent(schema)
-	attrs, _ := remain.JustAttributes() // what stands beside blocks is returned with an error about them
+	attrs, _ := remain.JustAttributes() // returns the attributes even with an error about nested blocks
 	if attrs == nil {
 		attrs = hcl.Attributes{}
 	}
-	d := &draft{Block: b, Arguments: Arguments{Args: attrs, own: maps.Clone(attrs)}, nested: content.Blocks, rules: hcl.Attributes{}}
+	d := &draft{Block: b, Arguments: Arguments{Args: attrs, own: maps.Clone(attrs)}, nested: content.Blocks, lifecycle: hcl.Attributes{}}
 	d.bodies = bodies{b.Body}
-	d.judge(content.Blocks)
+	d.readNested(content.Blocks)
 	for name, a := range attrs {
-		if b.Type != "variable" && b.Type != "output" || name != "type" { // a type looks like calls of functions
+		if b.Type != "variable" && b.Type != "output" || name != "type" { // a type constraint looks like function calls
 			r.m.expressions = append(r.m.expressions, a.Expr)
 		}
 	}
 	if native, ok := b.Body.(*hclsyntax.Body); ok {
 		for _, inner := range native.Blocks {
-			// The visitor returns no diagnostics, so that there are none.
+			// The visitor returns no diagnostics.
 			_ = hclsyntax.VisitAll(inner.Body, func(n hclsyntax.Node) hcl.Diagnostics {
 				if a, ok := n.(*hclsyntax.Attribute); ok {
 					r.m.expressions = append(r.m.expressions, a.Expr)
@@ -129,8 +129,8 @@ func (r *reader) draft(b *hcl.Block) *draft {
 	return d
 }
 
-// judge notes what nested blocks say of the block's life, and what has to hold.
-func (d *draft) judge(blocks []*hcl.Block) {
+// readNested records the lifecycle arguments and the conditions in nested blocks.
+func (d *draft) readNested(blocks []*hcl.Block) {
 	for _, b := range blocks {
 		content, remain, _ := b.Body.PartialContent(blocksOf("precondition"))
 		attrs, _ := remain.JustAttributes()
@@ -138,13 +138,13 @@ func (d *draft) judge(blocks []*hcl.Block) {
 			d.conditions = append(d.conditions, Condition{condition.Expr, message.Expr})
 		}
 		if b.Type == "lifecycle" {
-			maps.Copy(d.rules, attrs)
-			d.judge(content.Blocks)
+			maps.Copy(d.lifecycle, attrs)
+			d.readNested(content.Blocks)
 		}
 	}
 }
 
-// declare keeps a block by its labels, or changes the one that an override file is about.
+// declare stores a block by its labels. In an override file it merges the block into the original.
 func (r *reader) declare(d *draft) {
 	key := d.Type
 	for _, label := range d.Labels {
@@ -163,7 +163,7 @@ func (r *reader) declare(d *draft) {
 	replaced := bodyExpressions(d.Body)
 	maps.DeleteFunc(old.Args, func(name string, _ *hcl.Attribute) bool { return replaced[name] != nil })
 	maps.Copy(old.Args, d.Args)
-	maps.Copy(old.rules, d.rules)
+	maps.Copy(old.lifecycle, d.lifecycle)
 	old.conditions = append(old.conditions, d.conditions...)
 	old.blocks = slices.Concat(slices.DeleteFunc(old.blocks, func(b *hclsyntax.Block) bool {
 		return replaced[b.Type] != nil || b.Type == "dynamic" && len(b.Labels) == 1 && replaced[b.Labels[0]] != nil
@@ -195,7 +195,7 @@ func (r *reader) finish() {
 	}
 }
 
-// take takes an argument of the language itself out of those of a schema; nil where it is not written.
+// take removes a meta-argument from Args and returns it, or nil if it is not set.
 func (d *draft) take(name string) hcl.Expression {
 	a := d.Args[name]
 	delete(d.Args, name)
@@ -213,7 +213,7 @@ func (r *reader) flag(attrs hcl.Attributes, name string) bool {
 	return out
 }
 
-// literal is the value of an expression that is a text without references, "" for any other.
+// literal returns the value of a constant string expression, and "" for any other.
 func literal(e hcl.Expression) string {
 	v, diags := e.Value(nil)
 	if diags.HasErrors() || v.IsNull() || !v.IsKnown() || v.Type() != cty.String {

@@ -17,17 +17,17 @@ import (
 // Action is what a plan does at an address.
 type Action string
 
-// The actions. What a provider would change in an object that stays is not known here.
+// The actions. There is no update, because only a provider can plan one.
 const (
 	Create  Action = "create"
 	Destroy Action = "delete"
-	// Forget takes an object out of the state and leaves it be.
+	// Forget removes an object from the state without destroying it.
 	Forget Action = "forget"
 	// Replace is for a tainted object.
 	Replace Action = "replace"
 	// Adopt is for an object that an import block brings into the state.
 	Adopt Action = "import"
-	// Keep is for an object that only has another address.
+	// Keep is for an object that only moves to another address.
 	Keep Action = "no-op"
 )
 
@@ -35,17 +35,17 @@ const (
 type Change struct {
 	Action  Action `json:"action"`
 	Address string `json:"address"`
-	// Previous is the address in the state, where that is another one.
+	// Previous is the address in the state, if it differs.
 	Previous string `json:"previous_address,omitempty"`
-	// Implied says that no moved block asked for the move.
+	// Implied is set if the move is implied, and not from a moved block.
 	Implied bool `json:"implied,omitempty"`
-	// Deposed is the key of the object, where it is not the current one.
+	// Deposed is the key of a deposed object.
 	Deposed string `json:"deposed,omitempty"`
 
 	at markers.Address
 }
 
-// String is the line of the change: a sign, the address, and where the object was before.
+// String formats the change as a sign, the address, and the previous address.
 func (c Change) String() string {
 	signs := map[Action]string{Create: "+", Destroy: "-", Forget: ".", Replace: "-/+", Keep: "->", Adopt: "<="}
 	var notes []string
@@ -64,26 +64,27 @@ func (c Change) String() string {
 	return signs[c.Action] + " " + c.Address + " (" + strings.Join(notes, ", ") + ")"
 }
 
-// Plan is what a configuration would do to a state, as far as addresses tell.
+// Plan is what a configuration would do to a state, judging by addresses alone.
 type Plan struct {
-	// Changes are in the order of a state list.
+	// Changes are in the order of `state list`.
 	Changes []Change  `json:"changes"`
 	Blocked []Blocked `json:"blocked"`
-	// Undecided are the blocks of which only an apply can tell the instances.
+	// Undecided are the blocks whose instances are not known.
 	Undecided []Undecided `json:"undecided"`
 	Counts    Counts      `json:"counts"`
 }
 
-// Undecided is a block of which nothing is concluded.
+// Undecided is a block whose instances are not known, so that no change can be planned for it.
 type Undecided struct {
 	Block string `json:"block"`
-	// Held are the addresses of the state that may be its.
+	// Held are the addresses in the state that may belong to the block.
 	Held []string `json:"held"`
 	// Unknown is the expression that decides which instances there are.
 	Unknown hcl.Expression `json:"-"`
 }
 
-// Counts are the sums of a plan. A replaced object counts as one to add and one to destroy, a move where the object stays.
+// Counts are the totals of a plan. A replacement counts as one add and one destroy. A move counts only if the instance
+// stays in the state.
 type Counts struct {
 	Add     int `json:"add"`
 	Destroy int `json:"destroy"`
@@ -112,7 +113,7 @@ func (c *Counts) add(x Change) {
 	}
 }
 
-// String is the line that ends a plan.
+// String returns the summary line of a plan.
 func (c Counts) String() string {
 	line := fmt.Sprintf("Plan: %d to add, %d to destroy, %d to move", c.Add, c.Destroy, c.Move)
 	if c.Forget > 0 {
@@ -124,7 +125,7 @@ func (c Counts) String() string {
 	return line + "."
 }
 
-// Plan compares the configuration with a state. With errors among the diagnostics there is no plan.
+// Plan compares the configuration with a state. The plan is nil if the diagnostics have errors.
 func (e *Evaluation) Plan(s *tfstate.State) (*Plan, hcl.Diagnostics) {
 	diags := e.CheckMoves()
 	if diags.HasErrors() {
@@ -145,7 +146,7 @@ func (e *Evaluation) Plan(s *tfstate.State) (*Plan, hcl.Diagnostics) {
 	for _, r := range listing.Instances {
 		declared[r.String()] = true
 	}
-	current := map[string]*held{}
+	current := map[string]*stateObject{}
 	for _, h := range objects {
 		address := h.String()
 		if h.Mode != addrs.Managed {
@@ -169,7 +170,7 @@ func (e *Evaluation) Plan(s *tfstate.State) (*Plan, hcl.Diagnostics) {
 		c := Change{Action: Create, Address: address, at: r.Address}
 		if imports[address] {
 			c.Action = Adopt
-		} else if h != nil && addrs.Format(h.origin) != address { // what was moved there is deposed
+		} else if h != nil && addrs.Format(h.origin) != address { // only a deposed object was moved there
 			c.Previous = addrs.Format(h.origin)
 		}
 		p.Changes = append(p.Changes, c)
@@ -183,8 +184,8 @@ func (e *Evaluation) Plan(s *tfstate.State) (*Plan, hcl.Diagnostics) {
 	return p, diags
 }
 
-// change is what becomes of one object of the state: nothing, where it stays at its address.
-func (e *Evaluation) change(h *held, declared bool) []Change {
+// change returns the changes for one object in the state, which are none if it stays at its address.
+func (e *Evaluation) change(h *stateObject, declared bool) []Change {
 	c := Change{Action: Keep, Address: h.String(), Deposed: h.Deposed, at: h.Address}
 	if origin := addrs.Format(h.origin); origin != c.Address {
 		c.Previous, c.Implied = origin, h.implied
@@ -234,7 +235,7 @@ func (i *Instance) importTargets(block *Import) (out []string) {
 	if block.ForEach != nil {
 		reps = nil
 		all, _ := i.eval(block.ForEach, Repetition{}).Unmark()
-		if all.IsWhollyKnown() && !all.IsNull() && all.CanIterateElements() { // a list, too
+		if all.IsWhollyKnown() && !all.IsNull() && all.CanIterateElements() { // unlike in a resource, a list is allowed
 			reps = elements(all)
 		}
 	}

@@ -17,7 +17,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
-// planned are the lines of our plan, without what no tool shows.
+// planned returns the lines of our plan, without what the CLIs do not show.
 func planned(t *testing.T, x tree, dir string, s *tfstate.State) []string {
 	t.Helper()
 	plan, diags := x.evaluated(t, dir).Plan(s)
@@ -32,7 +32,7 @@ func planned(t *testing.T, x tree, dir string, s *tfstate.State) []string {
 	return inOrder(out)
 }
 
-// want is what a tool plans in a refactoring.
+// want returns what a CLI plans for a refactoring.
 func (x tree) want(tool string) []string {
 	if _, ok := x.files["plan."+tool]; ok {
 		return inOrder(x.lines("plan." + tool))
@@ -40,8 +40,9 @@ func (x tree) want(tool string) []string {
 	return inOrder(x.lines("plan"))
 }
 
-// TestPlan plans each refactoring by the rules of both tools, over the state that an apply would leave: its "plan" has the lines, or
-// "plan.Terraform" where that one differs. "tainted" and "deposed" name instances that are, or have such an object, by then.
+// TestPlan plans each refactoring by the rules of both CLIs, from the state that an apply would leave. The file "plan" has
+// the expected lines, and "plan.Terraform" those for Terraform if they differ. "tainted" and "deposed" list the instances
+// that are tainted or have a deposed object.
 func TestPlan(t *testing.T) {
 	for _, x := range trees(t, "refactorings") {
 		for _, tool := range []string{"OpenTofu", "Terraform"} {
@@ -67,7 +68,7 @@ func TestPlan(t *testing.T) {
 	}
 }
 
-// show plans with the tool, and returns the lines of our plan that say the same.
+// show plans with the CLI, and returns the changes in the format of our plan.
 func (c cli) show(t *testing.T, x tree, dir string) []string {
 	t.Helper()
 	c.must(t, dir, "init", "-no-color")
@@ -94,7 +95,7 @@ func (c cli) show(t *testing.T, x tree, dir string) []string {
 	return inOrder(out)
 }
 
-// replaceFiles empties a folder of configuration and writes another one into it; the tool's own files stay.
+// replaceFiles replaces the configuration in dir, and keeps the CLI's own files.
 func (x tree) replaceFiles(t *testing.T, dir, by string) {
 	t.Helper()
 	entries, err := os.ReadDir(dir)
@@ -112,7 +113,7 @@ func (x tree) replaceFiles(t *testing.T, dir, by string) {
 	x.write(t, dir, by)
 }
 
-// TestToolsPlan applies each "before" with the real tools, and has them plan the "after".
+// TestToolsPlan applies each "before" with the real CLIs, and has them plan the "after".
 func TestToolsPlan(t *testing.T) {
 	eachTool(t, "refactorings", func(t *testing.T, c cli, x tree, dir string) {
 		if x.lines("deposed") != nil {
@@ -139,7 +140,7 @@ func propose(t *testing.T, x tree, before, after string) *configuration.Proposal
 	return p
 }
 
-// TestPropose compares with the "proposal" of the archives: the blocks, and what is left.
+// TestPropose compares the proposed blocks and the remaining changes with each archive's "proposal".
 func TestPropose(t *testing.T) {
 	for _, x := range trees(t, "proposals") {
 		t.Run(x.name, func(t *testing.T) {
@@ -170,7 +171,7 @@ func TestPropose(t *testing.T) {
 	}
 }
 
-// TestToolsTakeProposals has the real tools plan with what is proposed: they come to the same.
+// TestToolsTakeProposals checks that the real CLIs plan the same changes with the proposed blocks.
 func TestToolsTakeProposals(t *testing.T) {
 	eachTool(t, "proposals", func(t *testing.T, c cli, x tree, dir string) {
 		before := x.write(t, t.TempDir(), "before/")
@@ -193,9 +194,9 @@ func TestToolsTakeProposals(t *testing.T) {
 	})
 }
 
-// madeUp writes a configuration of modules and resources, single and keyed, whose objects have the arguments that are left, or new ones. No
-// two have the same.
-func madeUp(t *testing.T, r *rand.Rand, left []string) string {
+// randomConfiguration writes modules and resources, with and without keys. Each instance gets a distinct argument: one
+// from left, or a new one.
+func randomConfiguration(t *testing.T, r *rand.Rand, left []string) string {
 	t.Helper()
 	take := func() string {
 		if len(left) == 0 {
@@ -248,8 +249,8 @@ func madeUp(t *testing.T, r *rand.Rand, left []string) string {
 	return tree{files: files}.write(t, t.TempDir(), "")
 }
 
-// TestProposeRandom makes up refactorings: the same objects, in other modules and under other names and keys. It finds them again, and never
-// takes one for another.
+// TestProposeRandom generates refactorings that put the same instances in other modules, with other names and keys.
+// Propose must find them again, and never confuse two.
 func TestProposeRandom(t *testing.T) {
 	inputs := func(dir string) map[string]string {
 		out := map[string]string{}
@@ -262,13 +263,13 @@ func TestProposeRandom(t *testing.T) {
 	found := 0
 	for seed := range uint64(30) {
 		r := rand.New(rand.NewPCG(seed, 0)) //nolint:gosec // G404: the same ones each time.
-		before := madeUp(t, r, nil)
+		before := randomConfiguration(t, r, nil)
 		old := inputs(before)
 		var left []string
 		for address := range old {
 			left = append(left, old[address])
 		}
-		after := madeUp(t, r, inOrder(left))
+		after := randomConfiguration(t, r, inOrder(left))
 		current, there := inputs(after), map[string]string{}
 		for address, input := range current {
 			there[input] = address

@@ -15,87 +15,88 @@ import (
 
 // Proposal is the moved blocks that turn a refactoring into moves.
 type Proposal struct {
-	// Files are the folders of modules whose blocks are proposed, the root first.
+	// Files are the proposed blocks by module directory, the root module first.
 	Files []ProposedFile `json:"files"`
-	// Left is what the plan still adds and destroys, and why nothing was proposed for it.
+	// Left is what the plan still adds and destroys, with the reason why no move was proposed.
 	Left []Left `json:"left"`
-	// Before is the plan without the blocks, and After the one with them.
+	// Before counts the plan without the blocks, and After the plan with them.
 	Before Counts `json:"before"`
 	After  Counts `json:"after"`
-	// Plan is the one with the blocks.
+	// Plan is the plan with the blocks.
 	Plan *Plan `json:"-"`
 }
 
-// Left is a line of a plan that no proposal does away with.
+// Left is a create or destroy that no proposed block turns into a move.
 type Left struct {
 	Change
 	Reason string `json:"reason"`
 }
 
-// party is one object that a plan destroys or adds.
-type party struct {
-	// at is where the object is after the moves that the configuration has already, or will be.
+// candidate is a resource instance that the plan destroys or creates, and that may be one end of a move.
+type candidate struct {
+	// at is its address after the moved blocks that the configuration already has.
 	at []addrs.Step
 	// origin is its address in the configuration that declares it.
 	origin string
-	// likeness is what it is configured to be; nil where that is not known.
-	likeness map[string]string
-	partner  *party
+	// signature is its configuration, or nil if that is not known.
+	signature map[string]string
+	partner   *candidate
 }
 
-func (x *party) String() string { return addrs.Format(x.at) }
+func (x *candidate) String() string { return addrs.Format(x.at) }
 
-func (x *party) said() string {
-	out := x.kind()
-	for _, name := range sorted(x.likeness) {
-		out += "\n" + name + " = " + x.likeness[name]
+func (x *candidate) signatureKey() string {
+	out := x.resourceType()
+	for _, name := range sorted(x.signature) {
+		out += "\n" + name + " = " + x.signature[name]
 	}
 	return out
 }
 
-func (x *party) kind() string {
+func (x *candidate) resourceType() string {
 	_, a := addrs.FromSteps(x.at)
 	return a.Type
 }
 
-// proposer finds out which destroyed objects are the added ones.
+// proposer matches destroyed instances with created ones.
 type proposer struct {
-	before, after *Evaluation
-	state         *tfstate.State
-	gone, fresh   []*party
-	// was and is name the objects on both sides, by their addresses there. Objects that have no name yet are in neither.
-	was, is map[string]string
-	// stays are the objects that need no partner.
-	stays []*held
+	before, after      *Evaluation
+	state              *tfstate.State
+	destroyed, created []*candidate
+	// oldNames and newNames give the same name to an instance's address before and after. Unmatched instances are in
+	// neither.
+	oldNames, newNames map[string]string
+	// kept are the instances that stay, and so need no partner.
+	kept []*stateObject
 }
 
-// Propose compares the configuration before and after a refactoring over a state. Objects are taken for the same only where type and
-// arguments are equal, and where there is no doubt which is which.
+// Propose compares the configurations before and after a refactoring, given a state. It matches two instances only if
+// their types and arguments are equal, and the match is unambiguous.
 func Propose(before, after *Evaluation, s *tfstate.State) (*Proposal, hcl.Diagnostics) {
 	base, diags := after.Plan(s)
 	if diags.HasErrors() {
 		return nil, diags
 	}
-	p := &proposer{before: before, after: after, state: s, was: map[string]string{}, is: map[string]string{}}
-	p.parties(base)
+	p := &proposer{before: before, after: after, state: s, oldNames: map[string]string{}, newNames: map[string]string{}}
+	p.collectCandidates(base)
 	for p.match(false) || p.match(true) {
 		continue
 	}
-	p.portray(true)
-	for _, x := range p.gone { // what was paired while a reference was open has to hold now that it is not
-		if y := x.partner; y != nil && x.said() != y.said() {
+	p.computeSignatures(true)
+	for _, x := range p.destroyed { // a relaxed match must still be valid now that more references are resolved
+		if y := x.partner; y != nil && x.signatureKey() != y.signatureKey() {
 			x.partner, y.partner = nil, nil
 		}
 	}
 	best := &Proposal{Files: []ProposedFile{}, Left: []Left{}}
 	plan := base
 	moves := p.moves()
-	candidates := [][]ProposedFile{p.place(moves, true), p.place(moves, false)}
-	if shorter := p.place(p.throughModules(moves), true); countBlocks(shorter) < countBlocks(candidates[0]) {
+	candidates := [][]ProposedFile{p.assignToModules(moves, true), p.assignToModules(moves, false)}
+	if shorter := p.assignToModules(p.throughModules(moves), true); countBlocks(shorter) < countBlocks(candidates[0]) {
 		candidates = slices.Insert(candidates, 0, shorter)
 	}
 	for _, files := range candidates {
-		if next, ok := p.try(files); ok && next.rest() < plan.rest() {
+		if next, ok := p.try(files); ok && next.remaining() < plan.remaining() {
 			best.Files, plan = files, next
 		}
 	}
@@ -108,10 +109,10 @@ func Propose(before, after *Evaluation, s *tfstate.State) (*Proposal, hcl.Diagno
 	return best, diags
 }
 
-// rest is how many objects are still added and destroyed.
-func (p *Plan) rest() int { return p.Counts.Add + p.Counts.Destroy }
+// remaining returns the number of instances that are still added or destroyed.
+func (p *Plan) remaining() int { return p.Counts.Add + p.Counts.Destroy }
 
-// StateOf is the state that an apply of the configuration would leave.
+// StateOf returns the state that an apply of the configuration would leave.
 func (e *Evaluation) StateOf() *tfstate.State {
 	s := &tfstate.State{}
 	for _, r := range e.List().Instances {
@@ -122,71 +123,71 @@ func (e *Evaluation) StateOf() *tfstate.State {
 	return s
 }
 
-// parties collects what is destroyed and added, and names what stays.
-func (p *proposer) parties(base *Plan) {
-	isGone := map[string]bool{}
+// collectCandidates collects what is destroyed and created, and names what stays.
+func (p *proposer) collectCandidates(base *Plan) {
+	isDestroyed := map[string]bool{}
 	for _, c := range base.Changes {
-		x := &party{at: addrs.Steps(addrs.Managed, c.at), origin: c.Address}
+		x := &candidate{at: addrs.Steps(addrs.Managed, c.at), origin: c.Address}
 		switch {
 		case c.Deposed != "":
 		case c.Action == Destroy:
 			x.origin = cmp.Or(c.Previous, c.Address)
-			p.gone, isGone[c.Address] = append(p.gone, x), true
+			p.destroyed, isDestroyed[c.Address] = append(p.destroyed, x), true
 		case c.Action == Create:
-			p.fresh = append(p.fresh, x)
+			p.created = append(p.created, x)
 		}
 	}
 	objects, _ := p.after.moved(p.state)
 	for _, h := range objects {
-		if address := h.String(); !isGone[address] {
-			p.stays = append(p.stays, h)
-			p.was[addrs.Format(h.origin)], p.is[address] = address, address
+		if address := h.String(); !isDestroyed[address] {
+			p.kept = append(p.kept, h)
+			p.oldNames[addrs.Format(h.origin)], p.newNames[address] = address, address
 		}
 	}
 }
 
-// match makes partners of those that are alike, if each is the other's only or clearly nearest choice. It tells whether it made any. With
-// open, references to objects without a partner are taken for equal.
-func (p *proposer) match(open bool) bool {
-	p.portray(open)
-	modules := map[[2]string]bool{} // between which objects have moved
-	way := func(x, y *party) [2]string {
+// match pairs candidates with equal signatures, if each is the other's only or clearly nearest choice, and reports whether
+// it has paired any. With relaxed, references to unmatched resources count as equal.
+func (p *proposer) match(relaxed bool) bool {
+	p.computeSignatures(relaxed)
+	modules := map[[2]string]bool{} // pairs of modules between which instances have moved
+	modulePair := func(x, y *candidate) [2]string {
 		return [2]string{addrs.Format(x.at[:len(x.at)-1]), addrs.Format(y.at[:len(y.at)-1])}
 	}
-	near := func(x, y *party) int {
-		if modules[way(x, y)] || modules[way(y, x)] {
-			return kinship(x.at, y.at) + 32
+	near := func(x, y *candidate) int {
+		if modules[modulePair(x, y)] || modules[modulePair(y, x)] {
+			return similarity(x.at, y.at) + 32
 		}
-		return kinship(x.at, y.at)
+		return similarity(x.at, y.at)
 	}
-	alike := func(side []*party) map[string][]*party {
-		out := map[string][]*party{}
+	bySignature := func(side []*candidate) map[string][]*candidate {
+		out := map[string][]*candidate{}
 		for _, x := range side {
 			if x.partner != nil {
-				modules[way(x, x.partner)] = true
-			} else if x.likeness != nil {
-				out[x.said()] = append(out[x.said()], x)
+				modules[modulePair(x, x.partner)] = true
+			} else if x.signature != nil {
+				out[x.signatureKey()] = append(out[x.signatureKey()], x)
 			}
 		}
 		return out
 	}
-	found, gone, fresh := false, alike(p.gone), alike(p.fresh)
-	for _, said := range sorted(gone) {
-		for _, x := range gone[said] {
-			y := nearest(x, fresh[said], near)
-			if y == nil || nearest(y, gone[said], near) != x {
+	found, destroyed, created := false, bySignature(p.destroyed), bySignature(p.created)
+	for _, key := range sorted(destroyed) {
+		for _, x := range destroyed[key] {
+			y := nearest(x, created[key], near)
+			if y == nil || nearest(y, destroyed[key], near) != x {
 				continue
 			}
 			x.partner, y.partner, found = y, x, true
-			p.was[x.origin], p.is[y.origin] = y.String(), y.String()
+			p.oldNames[x.origin], p.newNames[y.origin] = y.String(), y.String()
 		}
 	}
 	return found
 }
 
-// nearest is the one that is nearer than all others; nil where there is none.
-func nearest(x *party, from []*party, near func(a, b *party) int) *party {
-	var best *party
+// nearest returns the candidate that is strictly nearer than all others, or nil.
+func nearest(x *candidate, from []*candidate, near func(a, b *candidate) int) *candidate {
+	var best *candidate
 	top := -1
 	for _, y := range from {
 		if n := near(x, y); n > top {
@@ -198,8 +199,8 @@ func nearest(x *party, from []*party, near func(a, b *party) int) *party {
 	return best
 }
 
-// kinship counts the names and keys that two addresses have in common, from their ends. Those of the resource count most.
-func kinship(a, b []addrs.Step) int {
+// similarity scores the names and keys that two addresses share, starting at their ends. Those of the resource count most.
+func similarity(a, b []addrs.Step) int {
 	n := 0
 	for k := range min(len(a), len(b)) {
 		x, y := a[len(a)-1-k], b[len(b)-1-k]
@@ -214,26 +215,28 @@ func kinship(a, b []addrs.Step) int {
 }
 
 func (p *proposer) reason(c Change) string {
-	side, others, verb := p.gone, p.fresh, "added"
+	side, others, verb := p.destroyed, p.created, "added"
 	if c.Action == Create {
-		side, others, verb = p.fresh, p.gone, "destroyed"
+		side, others, verb = p.created, p.destroyed, "destroyed"
 	}
-	n := slices.IndexFunc(side, func(x *party) bool { return x.String() == c.Address })
+	n := slices.IndexFunc(side, func(x *candidate) bool { return x.String() == c.Address })
 	switch {
 	case n < 0:
 		return "it is new in this plan"
-	case side[n].likeness == nil:
+	case side[n].signature == nil:
 		return "the configuration before does not declare it, so that its arguments are not known"
 	case side[n].partner != nil:
 		return "it is like " + side[n].partner.String() + ", but no moved block can lead from one to the other"
 	}
 	x := side[n]
-	differences := func(y *party) []string { return differ(x.likeness, y.likeness) }
-	others = slices.DeleteFunc(slices.Clone(others), func(y *party) bool { return y.kind() != x.kind() || y.likeness == nil || y.partner != nil })
+	differences := func(y *candidate) []string { return differingKeys(x.signature, y.signature) }
+	others = slices.DeleteFunc(slices.Clone(others), func(y *candidate) bool {
+		return y.resourceType() != x.resourceType() || y.signature == nil || y.partner != nil
+	})
 	if len(others) == 0 {
 		return fmt.Sprintf("nothing of its type is %s that has no partner already", verb)
 	}
-	near := slices.MinFunc(others, func(a, b *party) int { return len(differences(a)) - len(differences(b)) })
+	near := slices.MinFunc(others, func(a, b *candidate) int { return len(differences(a)) - len(differences(b)) })
 	if by := differences(near); len(by) > 0 {
 		return fmt.Sprintf("no %s object has its arguments; of those without a partner %s is nearest, which differs in %s", verb, near, strings.Join(by, ", "))
 	}
@@ -246,7 +249,7 @@ func (p *proposer) reason(c Change) string {
 	return "ambiguous: its arguments are those of " + strings.Join(same, ", ") + ", and of others like it"
 }
 
-func differ(a, b map[string]string) []string {
+func differingKeys(a, b map[string]string) []string {
 	all := maps.Clone(a)
 	maps.Copy(all, b)
 	return slices.DeleteFunc(sorted(all), func(name string) bool { return a[name] == b[name] })

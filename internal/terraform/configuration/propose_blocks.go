@@ -9,16 +9,16 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
-// This file makes few moved blocks of many moves of single objects.
+// This file combines the moves of single instances into as few moved blocks as possible.
 
-// ProposedFile holds blocks that belong to one module.
+// ProposedFile has the proposed blocks of one module.
 type ProposedFile struct {
-	// Dir is the module's folder.
+	// Dir is the module's directory.
 	Dir string `json:"dir"`
 	// Modules are the calls of the module, as addresses without keys; empty for the root.
 	Modules []string       `json:"modules"`
 	Blocks  []ProposedMove `json:"blocks"`
-	// Text is what to paste into a file of the module.
+	// Text is the source of the blocks, to paste into a file of the module.
 	Text  string `json:"text"`
 	moves []*Move
 }
@@ -29,33 +29,34 @@ type ProposedMove struct {
 	To   string `json:"to"`
 }
 
-// moves returns the statements that bring each instance to its partner.
+// moves returns the statements that move each instance to its partner.
 func (p *proposer) moves() []*statement {
 	var moves []*statement
-	isMoved := func(x *party) bool {
+	isMoved := func(x *candidate) bool {
 		return slices.ContainsFunc(moves, func(s *statement) bool { return addrs.HasPrefix(x.at, s.from) })
 	}
-	for _, x := range p.gone {
+	for _, x := range p.destroyed {
 		if x.partner == nil || isMoved(x) {
 			continue
 		}
-		all := p.ways(x.at, x.partner.at)
-		n := slices.IndexFunc(all, func(s *statement) bool { return p.holds(s, isMoved) })
+		all := p.broaderMoves(x.at, x.partner.at)
+		n := slices.IndexFunc(all, func(s *statement) bool { return p.canApply(s, isMoved) })
 		if n >= 0 {
 			moves = append(moves, all[n])
 			continue
 		}
 		from, to := x.at, x.partner.at
 		if from[len(from)-1].Key == noKey && to[len(to)-1].Key == noKey {
-			// Without keys the block would name both resources as a whole. A key on the way says that one instance is meant.
+			// Without keys the block would move the whole resource. An intermediate address with a key selects one
+			// instance.
 			between := addrs.WithKey(to, markers.Index{Kind: markers.KeyIndex, Key: "moved"})
 			moves = append(moves, p.move(from, between))
 			from = between
 		}
 		moves = append(moves, p.move(from, to))
 	}
-	// A block that names a resource keeps the tools from the moves that they imply there.
-	for _, h := range p.stays {
+	// A moved block that names a resource disables the CLI's implied move for it.
+	for _, h := range p.kept {
 		block := addrs.WithKey(h.steps, addrs.AllKeys)
 		if h.implied && slices.ContainsFunc(moves, func(s *statement) bool { return addrs.HasPrefix(s.from, block) || addrs.HasPrefix(s.to, block) }) {
 			moves = append(moves, p.move(h.origin, h.steps))
@@ -77,7 +78,7 @@ func (p *proposer) throughModules(moves []*statement) []*statement {
 			out = append(out, s)
 			continue
 		}
-		out = append(out, p.move(from, to)) // place drops the repetitions
+		out = append(out, p.move(from, to)) // assignToModules drops duplicates
 		if !slices.Equal(s.from[1:], s.to[1:]) {
 			out = append(out, p.move(slices.Concat(to, s.from[1:]), s.to))
 		}
@@ -87,7 +88,7 @@ func (p *proposer) throughModules(moves []*statement) []*statement {
 
 // isRenamed reports whether everything in one module instance moves to another, and nothing else does.
 func (p *proposer) isRenamed(from, to []addrs.Step) bool {
-	return !p.after.root.declares(from) && !slices.ContainsFunc(p.gone, func(x *party) bool {
+	return !p.after.root.declares(from) && !slices.ContainsFunc(p.destroyed, func(x *candidate) bool {
 		return addrs.HasPrefix(x.at, from) != (x.partner != nil && addrs.HasPrefix(x.partner.at, to))
 	})
 }
@@ -103,8 +104,8 @@ func (p *proposer) move(from, to []addrs.Step) *statement {
 	return &statement{module: p.after.tree.Root, from: from, to: to}
 }
 
-// ways are the moves of more than one instance that bring an address to another one, those of the most first.
-func (p *proposer) ways(from, to []addrs.Step) []*statement {
+// broaderMoves returns the moves of whole resources and modules that would take one address to another, broadest first.
+func (p *proposer) broaderMoves(from, to []addrs.Step) []*statement {
 	var out []*statement
 	for n := 0; ; n++ {
 		from, to := from[:len(from)-n], to[:len(to)-n]
@@ -122,11 +123,14 @@ func (p *proposer) ways(from, to []addrs.Step) []*statement {
 	}
 }
 
-// holds tells whether all that begins with one end of a move has to go to the other, and nothing is there, has moved there or stays declared.
-func (p *proposer) holds(s *statement, isMoved func(*party) bool) bool {
+// canApply reports whether a move is correct: everything under its source has its partner at the matching destination, the
+// source is no longer declared, and nothing else is at the destination or has moved there.
+func (p *proposer) canApply(s *statement, isMoved func(*candidate) bool) bool {
 	return !p.after.root.declares(s.from) &&
-		!slices.ContainsFunc(p.stays, func(h *held) bool { return addrs.HasPrefix(h.steps, s.from) || addrs.HasPrefix(h.steps, s.to) }) &&
-		!slices.ContainsFunc(p.gone, func(x *party) bool {
+		!slices.ContainsFunc(p.kept, func(h *stateObject) bool {
+			return addrs.HasPrefix(h.steps, s.from) || addrs.HasPrefix(h.steps, s.to)
+		}) &&
+		!slices.ContainsFunc(p.destroyed, func(x *candidate) bool {
 			if to, ok := s.apply(x.at); ok {
 				return x.partner == nil || addrs.Format(to) != x.partner.String()
 			}
@@ -134,9 +138,9 @@ func (p *proposer) holds(s *statement, isMoved func(*party) bool) bool {
 		})
 }
 
-// place writes the moves down: where they are the same in each instance of a module of this configuration, once in its folder, and else
-// in the root.
-func (p *proposer) place(moves []*statement, inside bool) []ProposedFile {
+// assignToModules groups the moves by the directory in which to declare them. With inside, a move within a local module is
+// declared once, in that module. All others are declared in the root module.
+func (p *proposer) assignToModules(moves []*statement, inside bool) []ProposedFile {
 	files, root := map[string]*ProposedFile{}, p.after.tree.Root
 	for _, s := range moves {
 		m, from, to := root, s.from, s.to
@@ -162,7 +166,7 @@ func (p *proposer) place(moves []*statement, inside bool) []ProposedFile {
 		f := files[dir]
 		root.Walk(func(m *Module) {
 			if m.Dir == dir && m != root {
-				f.Modules = append(f.Modules, addrs.Format(m.anywhere()))
+				f.Modules = append(f.Modules, addrs.Format(m.anyInstance()))
 			}
 		})
 		for n, b := range f.Blocks {
@@ -177,7 +181,7 @@ func (p *proposer) place(moves []*statement, inside bool) []ProposedFile {
 	return out
 }
 
-// asWritten is how an address is read again: without a key it names all instances.
+// asWritten returns an address as it is parsed from a moved block, where no key means all instances.
 func asWritten(address []addrs.Step) []addrs.Step {
 	if address[len(address)-1].Key == noKey {
 		return addrs.WithKey(address, addrs.AllKeys)
@@ -185,8 +189,8 @@ func asWritten(address []addrs.Step) []addrs.Step {
 	return address
 }
 
-// try plans with the blocks, as if they were written in the files. It is false where a plan refuses them, or where an object would become
-// another one than its partner.
+// try plans as if the blocks were in the configuration. It returns false if the plan rejects them, or if an instance would
+// move to an address other than its partner's.
 func (p *proposer) try(files []ProposedFile) (*Plan, bool) {
 	moves := map[string][]*Move{}
 	for _, f := range files {
@@ -199,7 +203,7 @@ func (p *proposer) try(files []ProposedFile) (*Plan, bool) {
 	if diags.HasErrors() {
 		return nil, false
 	}
-	for _, x := range p.fresh {
+	for _, x := range p.created {
 		for _, c := range plan.Changes {
 			if c.Address == x.String() && c.Action == Keep && (x.partner == nil || c.Previous != x.partner.origin) {
 				return nil, false

@@ -15,33 +15,34 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
-// Two objects are alike where type and arguments are equal. Both configurations are evaluated as if everything were there already: what
-// AWS assigns to an object is a text that names the object, alike before and after. So it does not matter in which module or words an
-// argument is written, only where it comes to.
+// Two resources match if their signatures, which are their types and arguments, are equal. Both configurations are
+// evaluated as if all resources existed: each computed attribute is a string that names its resource, with the same name
+// before and after. So only the value of an argument matters, not the module or the expression that it is written in.
 
-// markerPrefix starts the arguments that say where an object is declared. They change with its address.
-const markerPrefix = "tofu_"
+// ownershipPrefix starts the names of the ownership arguments, which change with the address.
+const ownershipPrefix = "tofu_"
 
-// portray works out what each party is configured to be. With open, all objects of a type that have no name yet are named alike.
-func (p *proposer) portray(open bool) {
+// computeSignatures computes the signature of each candidate. With relaxed, all unmatched resources of a type share one
+// name.
+func (p *proposer) computeSignatures(relaxed bool) {
 	for _, side := range []struct {
 		*Evaluation
-		parties []*party
-		names   map[string]string
-		sign    string
-	}{{p.before, p.gone, p.was, "- "}, {p.after, p.fresh, p.is, "+ "}} {
+		candidates []*candidate
+		names      map[string]string
+		sign       string
+	}{{p.before, p.destroyed, p.oldNames, "- "}, {p.after, p.created, p.newNames, "+ "}} {
 		seen := func(r *Resource, address string) map[string]cty.Value {
 			name := side.names[address]
 			switch {
 			case r.Mode != addrs.Managed:
 				name = string(r.Mode) + " " + r.Type
-			case name == "" && open:
+			case name == "" && relaxed:
 				name = "? " + r.Type
 			case name == "":
 				name = side.sign + address
 			}
 			out := map[string]cty.Value{}
-			for attribute := range side.tree.asked {
+			for attribute := range side.tree.attributeNames {
 				if r.Args[attribute] == nil {
 					out[attribute] = cty.StringVal("<" + name + ">." + attribute)
 				}
@@ -52,24 +53,24 @@ func (p *proposer) portray(open bool) {
 		for _, r := range side.Supposing(Supposed{Seen: seen}).List().Instances {
 			instances[r.String()] = r
 		}
-		for _, x := range side.parties {
+		for _, x := range side.candidates {
 			if r, ok := instances[x.origin]; ok {
-				x.likeness = likeness(r)
+				x.signature = signatureOf(r)
 			}
 		}
 	}
 }
 
-// likeness is what one instance of a resource is configured to be, by argument and nested block.
-func likeness(r ResourceInstance) map[string]string {
+// signatureOf returns the configuration of a resource instance, by argument and nested block.
+func signatureOf(r ResourceInstance) map[string]string {
 	out := map[string]string{}
 	for name, a := range r.Resource.Args {
-		if said := r.says(a.Expr); !strings.HasPrefix(name, markerPrefix) && said != "null" { // null is as if it were not there
-			out[name] = said
+		if value := r.render(a.Expr); !strings.HasPrefix(name, ownershipPrefix) && value != "null" { // null is the same as unset
+			out[name] = value
 		}
 	}
 	for n, b := range r.Resource.Blocks {
-		out[fmt.Sprintf("%s block %d", b.Type, n)] = r.nested(b)
+		out[fmt.Sprintf("%s block %d", b.Type, n)] = r.renderBlock(b)
 	}
 	if name, _ := r.Provider(); !strings.HasPrefix(r.Resource.Type, name+"_") {
 		out["provider"] = name
@@ -77,25 +78,26 @@ func likeness(r ResourceInstance) map[string]string {
 	return out
 }
 
-func (r ResourceInstance) nested(b *hclsyntax.Block) string {
+func (r ResourceInstance) renderBlock(b *hclsyntax.Block) string {
 	var parts []string
 	for _, name := range sorted(b.Body.Attributes) {
-		parts = append(parts, name+" = "+r.says(b.Body.Attributes[name].Expr))
+		parts = append(parts, name+" = "+r.render(b.Body.Attributes[name].Expr))
 	}
 	for _, inner := range b.Body.Blocks {
-		parts = append(parts, r.nested(inner))
+		parts = append(parts, r.renderBlock(inner))
 	}
 	return b.Type + " " + strings.Join(b.Labels, " ") + "{" + strings.Join(parts, "; ") + "}"
 }
 
-// says is the value of an expression as JSON, or its source where it has none here: in a dynamic block, say, or for a secret of a variable.
-func (r ResourceInstance) says(expr hcl.Expression) string {
+// render returns the value of an expression as JSON. If that is not known, as in a dynamic block or for a secret variable
+// that is not set, it returns the source text.
+func (r ResourceInstance) render(expr hcl.Expression) string {
 	if value, ok := r.Module.Value(expr, r.Repetition); ok && value.IsWhollyKnown() {
 		value, _ = value.UnmarkDeep()
 		var plain any
 		text, err := json.Marshal(ctyjson.SimpleJSONValue{Value: value})
 		if err == nil && json.Unmarshal(text, &plain) == nil {
-			if text, err = json.Marshal(unmarked(plain)); err == nil {
+			if text, err = json.Marshal(withoutAddressTags(plain)); err == nil {
 				return string(text)
 			}
 		}
@@ -107,19 +109,19 @@ func (r ResourceInstance) says(expr hcl.Expression) string {
 	return "?"
 }
 
-// unmarked is a value without the tags that say where an object is declared, as they change with its address.
-func unmarked(v any) any {
+// withoutAddressTags removes the address and slot tags from a value, because they change with the address.
+func withoutAddressTags(v any) any {
 	switch v := v.(type) {
 	case map[string]any:
 		for key, inner := range v {
-			v[key] = unmarked(inner)
+			v[key] = withoutAddressTags(inner)
 			if key == markers.SlotKey || slices.Contains(markers.AddressKeys[:], key) {
 				delete(v, key)
 			}
 		}
 	case []any:
 		for n := range v {
-			v[n] = unmarked(v[n])
+			v[n] = withoutAddressTags(v[n])
 		}
 	}
 	return v

@@ -12,7 +12,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
-// providerName is the text of a reference to a provider's configuration, and the key of one that stands for several, if any.
+// providerName returns the name in a reference to a provider configuration, and its instance key, if any.
 func providerName(e hcl.Expression) (name string, key hcl.Expression) {
 	e = unquoted(e)
 	if index, ok := e.(*hclsyntax.IndexExpr); ok {
@@ -33,8 +33,8 @@ func providerName(e hcl.Expression) (name string, key hcl.Expression) {
 	return strings.Join(names, "."), key
 }
 
-// Provider names the provider's configuration that an instance uses, as the root has it. It is false where a key tells which one, or
-// where a module brings its own.
+// Provider returns the root module's name for the provider configuration that an instance uses. It returns false if the
+// provider block has for_each, or if a child module configures the provider itself.
 func (r ResourceInstance) Provider() (string, bool) {
 	if name, ok := r.ProviderInstance(); ok && !strings.Contains(name, "[") {
 		return name, true

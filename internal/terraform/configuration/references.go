@@ -13,10 +13,10 @@ import (
 )
 
 // References is the static reference graph of a configuration. It knows blocks, not instances, and evaluates nothing.
-// Answers are computed on demand and memoized. It is not safe for concurrent use.
+// Results are computed on demand and memoized. It is not safe for concurrent use.
 type References struct {
 	// Absent reports that a block, named as in Source, has no instance. UpdateEffect and UsedWhole disregard such
-	// dependents. It may be nil, and its answers are not memoized.
+	// dependents. It may be nil, and its results are not memoized.
 	Absent func(block string) bool
 
 	parents map[*Module]*Module
@@ -26,7 +26,7 @@ type References struct {
 	arguments map[node]map[string][]hclsyntax.Expression
 	flows     map[flowKey]sourceSet
 	edges     map[node][]node
-	// effects are indexed by the updated block; nil until the first question.
+	// effects are indexed by the updated block; nil until the first use.
 	effects map[string][]effect
 }
 

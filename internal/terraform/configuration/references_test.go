@@ -41,7 +41,7 @@ func sources(t *testing.T, files map[string]string) string {
 	t.Helper()
 	files["declarations.tf"], files["m/main.tf"] = sourceDeclarations, sourceModule
 	var out []string
-	for _, s := range configuration.NewReferences(loadFiles(t, files)).Sources(FromSteps(t, "aws_x.y"), "v") {
+	for _, s := range configuration.NewReferences(loadFiles(t, files)).Sources(parseAddress(t, "aws_x.y"), "v") {
 		out = append(out, s.Block+":"+s.Attribute)
 	}
 	return strings.Join(out, " ")
@@ -109,10 +109,10 @@ func TestSourcesInJSONOverrides(t *testing.T) {
 
 func TestResourceOfAddress(t *testing.T) {
 	g := configuration.NewReferences(loadFiles(t, map[string]string{"main.tf": sourceDeclarations, "m/main.tf": sourceModule}))
-	if r := g.Resource(FromSteps(t, `module.m["k"].random_pet.p[1]`)); r == nil || r.Name != "p" {
+	if r := g.Resource(parseAddress(t, `module.m["k"].random_pet.p[1]`)); r == nil || r.Name != "p" {
 		t.Errorf("got %v for a declared resource", r)
 	}
-	if r := g.Resource(FromSteps(t, "aws_d.d")); r != nil {
+	if r := g.Resource(parseAddress(t, "aws_d.d")); r != nil {
 		t.Errorf("got %v for the name of a data source", r)
 	}
 }

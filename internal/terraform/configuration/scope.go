@@ -12,7 +12,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration/functions"
 )
 
-// This file finds what the names in an expression stand for.
+// This file resolves the references in expressions.
 
 // resolve returns the names at the start of a traversal that lead to something declared, such as "var" and "x".
 func resolve(t hcl.Traversal) []string {
@@ -35,8 +35,8 @@ func declaredName(names []string) string {
 	return strings.TrimPrefix(strings.Join(names, "."), "resource.")
 }
 
-// askedOf returns the attribute of a resource, or the output of a module, that a traversal names; "" for the whole.
-func (m *Module) askedOf(t hcl.Traversal) string {
+// selectedAttribute returns the resource attribute or module output that a traversal selects, or "" for the whole object.
+func (m *Module) selectedAttribute(t hcl.Traversal) string {
 	names := resolve(t)
 	var repeat Repeat
 	if r := m.Resources[declaredName(names)]; r != nil {
@@ -50,8 +50,8 @@ func (m *Module) askedOf(t hcl.Traversal) string {
 	return addrs.NameAt(t, len(names))
 }
 
-// scope makes the values that the traversals of one expression need, and no others: one output of a module, one attribute of a resource.
-// It is false where one of them refers to something that is not there, which has been reported.
+// scope evaluates only what the traversals of one expression need, down to a single output or attribute. If one refers to
+// something undeclared, it reports that and returns false.
 func (i *Instance) scope(traversals []hcl.Traversal, rep Repetition) (*hcl.EvalContext, bool) {
 	if len(traversals) == 0 {
 		return i.e.base, true
@@ -59,7 +59,7 @@ func (i *Instance) scope(traversals []hcl.Traversal, rep Repetition) (*hcl.EvalC
 	wanted := map[string][]string{}
 	for _, t := range traversals {
 		name := strings.Join(resolve(t), ".")
-		wanted[name] = append(wanted[name], i.Module.askedOf(t))
+		wanted[name] = append(wanted[name], i.Module.selectedAttribute(t))
 	}
 	values := namespace{}
 	for _, t := range traversals {
@@ -68,11 +68,11 @@ func (i *Instance) scope(traversals []hcl.Traversal, rep Repetition) (*hcl.EvalC
 		}
 		names := resolve(t)
 		name := strings.Join(names, ".")
-		asked := slices.Compact(slices.Sorted(slices.Values(wanted[name])))
-		if asked[0] == "" {
-			asked = nil
+		selected := slices.Compact(slices.Sorted(slices.Values(wanted[name])))
+		if selected[0] == "" {
+			selected = nil
 		}
-		value := i.referred(names, asked, rep)
+		value := i.referenceValue(names, selected, rep)
 		if value == cty.NilVal {
 			i.e.report(undeclared(t))
 			return nil, false
@@ -100,7 +100,7 @@ func undeclared(t hcl.Traversal) *hcl.Diagnostic {
 	return errorAt(t.SourceRange(), summary, "There is no %s here.", name)
 }
 
-// namespace holds values and namespaces by name.
+// namespace has values and nested namespaces, by name.
 type namespace map[string]any
 
 func (n namespace) put(value cty.Value, names ...string) {
@@ -108,7 +108,7 @@ func (n namespace) put(value cty.Value, names ...string) {
 		n[names[0]] = value
 		return
 	}
-	below, ok := n[names[0]].(namespace) // a root has paths of one length
+	below, ok := n[names[0]].(namespace) // all paths under one root have the same length
 	if !ok {
 		below = namespace{}
 		n[names[0]] = below
@@ -129,8 +129,8 @@ func (n namespace) variables() map[string]cty.Value {
 	return out
 }
 
-// referred is the value of what names lead to, with what is asked of it; cty.NilVal where there is no such thing.
-func (i *Instance) referred(names, asked []string, rep Repetition) cty.Value {
+// referenceValue returns the value that names refer to, with the selected attributes, or cty.NilVal if it is not declared.
+func (i *Instance) referenceValue(names, selected []string, rep Repetition) cty.Value {
 	switch name := names[1]; names[0] {
 	case "var":
 		if v := i.Module.Variables[name]; v != nil {
@@ -142,7 +142,7 @@ func (i *Instance) referred(names, asked []string, rep Repetition) cty.Value {
 		}
 	case "module":
 		if c := i.Module.Calls[name]; c != nil {
-			return i.callValue(c, asked)
+			return i.callValue(c, selected)
 		}
 	case "each", "count":
 		return rep.value(names[0] + "." + name)
@@ -158,7 +158,7 @@ func (i *Instance) referred(names, asked []string, rep Repetition) cty.Value {
 		return cty.DynamicVal
 	default:
 		if r := i.Module.Resources[declaredName(names)]; r != nil {
-			return i.resourceValue(r, asked)
+			return i.resourceValue(r, selected)
 		}
 	}
 	return cty.NilVal
@@ -167,7 +167,7 @@ func (i *Instance) referred(names, asked []string, rep Repetition) cty.Value {
 func (i *Instance) pathValue(name string) cty.Value {
 	switch name {
 	case "module":
-		return cty.StringVal(filepath.ToSlash(i.Module.from))
+		return cty.StringVal(filepath.ToSlash(i.Module.relativeDir))
 	case "root":
 		return cty.StringVal(".")
 	case "cwd":

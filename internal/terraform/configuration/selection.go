@@ -36,7 +36,7 @@ func selectionOf(t hcl.Traversal) selection {
 // stepOf returns the step that an index or key expression stands for.
 func stepOf(key hcl.Expression) string { return cmp.Or(literal(key), anyElement) }
 
-// under returns the selection as seen from a value that holds the present one at these steps.
+// under returns the selection as seen from a value that contains the current one at these steps.
 func (s selection) under(steps ...string) selection { return slices.Concat(selection(steps), s) }
 
 // inList returns what is selected of the elements of a list. Its keys count as its elements, since it may become a set.

@@ -23,9 +23,9 @@ func (e *Evaluation) Validate() {
 	e.validateCycles()
 }
 
-// hold evaluates a condition, and reports the author's message where it does not hold. At is where, unless that is nil: then it
-// is the condition.
-func (i *Instance) hold(c Condition, rep Repetition, summary string, at *hcl.Range) {
+// checkCondition evaluates a condition, and reports its error_message if it is false. The diagnostic's range is at, or the
+// condition's if at is nil.
+func (i *Instance) checkCondition(c Condition, rep Repetition, summary string, at *hcl.Range) {
 	if at == nil {
 		r := c.Condition.Range()
 		at = &r
@@ -34,25 +34,28 @@ func (i *Instance) hold(c Condition, rep Repetition, summary string, at *hcl.Ran
 	result, err := convert.Convert(plain, cty.Bool)
 	switch {
 	case err != nil || result.IsKnown() && result.IsNull():
-		i.e.report(failure("Invalid condition result", "A condition has to be true or false.", at))
+		i.e.report(failure("Invalid condition result", "A condition must be true or false.", at))
 	case result.IsKnown() && result.False():
 		i.e.report(failure(summary, i.message(c, rep), at))
 	}
 }
 
-// message is the author's own, as far as it can be shown.
+// message returns the error_message of a condition, unless it is sensitive or cannot be evaluated.
 func (i *Instance) message(c Condition, rep Repetition) string {
 	message := i.eval(c.Message, rep)
 	plain, _ := message.UnmarkDeep()
 	secret := message.HasMarkDeep(functions.Sensitive) || message.HasMarkDeep(functions.Ephemeral)
 	text, err := convert.Convert(plain, cty.String)
-	if secret || err != nil || !text.IsKnown() || text.IsNull() {
-		return fmt.Sprintf("The condition does not hold, and its message %s.", map[bool]string{true: "is made of sensitive values", false: "cannot be worked out"}[secret])
+	if secret {
+		return "The condition is false, and its error message contains sensitive values."
+	}
+	if err != nil || !text.IsKnown() || text.IsNull() {
+		return "The condition is false, and its error message cannot be evaluated."
 	}
 	return text.AsString()
 }
 
-// CheckMoves says what is wrong with the moved and removed blocks of the configuration, whatever the state holds.
+// CheckMoves validates the moved and removed blocks of the configuration, regardless of the state.
 func (e *Evaluation) CheckMoves() hcl.Diagnostics {
 	found := Findings{} // a block may be wrong in each instance of its module
 	e.tree.Root.Walk(func(m *Module) {
@@ -78,16 +81,20 @@ func (e *Evaluation) CheckMoves() hcl.Diagnostics {
 				continue
 			}
 			from, to := slices.Concat(here, s.from[len(here):]), slices.Concat(here, s.to[len(here):])
-			if exactly(from) == exactly(to) {
+			if endpointKey(from) == endpointKey(to) {
 				found.Add(failure("Redundant move statement", fmt.Sprintf("This moves %s to itself.", addrs.Format(from)), &s.at))
 				continue
 			}
 			if e.root.declares(from) {
-				found.Add(failure("Moved object still exists", fmt.Sprintf("This moves %s away, which is still declared. Declare it as %s, or remove this block.", addrs.Format(from), addrs.Format(to)), &s.at))
+				found.Add(errorAt(s.at, "Moved object still exists",
+					"This block moves %s, which is still declared. Declare it as %s, or remove this block.",
+					addrs.Format(from), addrs.Format(to)))
 			}
-			for end, other := range map[string]string{"from " + exactly(from): exactly(to), "to " + exactly(to): exactly(from)} {
+			for end, other := range map[string]string{"from " + endpointKey(from): endpointKey(to), "to " + endpointKey(to): endpointKey(from)} {
 				if ends[end] != "" && ends[end] != other {
-					found.Add(failure("Ambiguous move statements", fmt.Sprintf("Another block moves %s elsewhere, or something else to %s. An address can have one object, and an object one address.", addrs.Format(from), addrs.Format(to)), &s.at))
+					found.Add(errorAt(s.at, "Ambiguous move statements",
+						"Another block moves %s elsewhere, or something else to %s. Each move needs its own source and destination.",
+						addrs.Format(from), addrs.Format(to)))
 				}
 				ends[end] = other
 			}
@@ -99,21 +106,22 @@ func (e *Evaluation) CheckMoves() hcl.Diagnostics {
 			lines = append(lines, fmt.Sprintf("\n  - %s: %s", s.at, s))
 		}
 		found.Add(failure("Cyclic dependency in move statements",
-			"Each of these moves continues another one of them, so that nothing ever arrives:"+strings.Join(lines, "")+
-				"\nLet the last move of a chain end at an address that is still declared and that no other one starts from.", nil))
+			"These moves form a cycle, so they have no final address:"+strings.Join(lines, "")+
+				"\nA chain of moves must end at an address that is declared, and that no other block moves.", nil))
 	}
 	return found.All
 }
 
-// exactly is the text of an address that tells a whole call or resource from its one instance without a key.
-func exactly(address []addrs.Step) string {
+// endpointKey formats an address so that a whole module call or resource differs from its instance without a key.
+func endpointKey(address []addrs.Step) string {
 	if addrs.IsBlock(address) {
 		return addrs.Format(address) + " (all)"
 	}
 	return addrs.Format(address)
 }
 
-// declares tells whether the module instance has what an address in it names: a whole call or resource, or one instance.
+// declares reports whether the module instance declares a relative address: a whole module call or resource, or one
+// instance.
 func (i *Instance) declares(address []addrs.Step) bool {
 	first, rest := address[0], address[1:]
 	if r := i.Module.Resources[first.Name]; r != nil {

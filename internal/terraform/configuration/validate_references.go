@@ -144,7 +144,7 @@ func (c referenceChecker) isDeclared(names []string) bool {
 
 func (c referenceChecker) resourceAttribute(t hcl.Traversal) {
 	names := resolve(t)
-	r, attribute := c.module.Resources[declaredName(names)], c.module.askedOf(t)
+	r, attribute := c.module.Resources[declaredName(names)], c.module.selectedAttribute(t)
 	switch {
 	case r == nil:
 	case (r.Count != nil || r.ForEach != nil) && addrs.NameAt(t, len(names)) != "":
@@ -158,7 +158,7 @@ func (c referenceChecker) resourceAttribute(t hcl.Traversal) {
 // moduleOutput checks an argument that is nothing but a reference. Elsewhere, try or a condition may hide a missing output.
 func (c referenceChecker) moduleOutput(e hcl.Expression) {
 	t, _ := hcl.AbsTraversalForExpr(e)
-	child, output := c.module.Children[addrs.NameAt(t, 1)], c.module.askedOf(t)
+	child, output := c.module.Children[addrs.NameAt(t, 1)], c.module.selectedAttribute(t)
 	if addrs.NameAt(t, 0) == "module" && child != nil && output != "" && child.Outputs[output] == nil {
 		c.fail(errorAt(t[len(t)-1].SourceRange(), "Unsupported attribute", "The module %q has no output %q.", addrs.NameAt(t, 1), output))
 	}
@@ -166,7 +166,7 @@ func (c referenceChecker) moduleOutput(e hcl.Expression) {
 
 func (c referenceChecker) dependency(e hcl.Expression) {
 	t, diags := hcl.AbsTraversalForExpr(e)
-	if diags.HasErrors() || c.module.Resources[declaredName(resolve(t))] != nil && c.module.askedOf(t) != "" {
+	if diags.HasErrors() || c.module.Resources[declaredName(resolve(t))] != nil && c.module.selectedAttribute(t) != "" {
 		c.fail(errorAt(e.Range(), "Invalid depends_on reference", "Name a whole resource or module, without an attribute."))
 		return
 	}

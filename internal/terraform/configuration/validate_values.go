@@ -19,7 +19,7 @@ func (i *Instance) validate() {
 		i.validateVariable(i.Module.Variables[name])
 	}
 	for _, name := range sorted(i.Module.Locals) {
-		i.referred([]string{"local", name}, nil, Repetition{})
+		i.referenceValue([]string{"local", name}, nil, Repetition{})
 	}
 	for _, name := range sorted(i.Module.Resources) {
 		i.validateResource(i.Module.Resources[name])
@@ -36,7 +36,7 @@ func (i *Instance) validateVariable(v *Variable) {
 			"The variable %q is not nullable, so its default cannot be null.", v.Name))
 	}
 	value := i.variable(v)
-	_, at := i.given(v)
+	_, at := i.inputValue(v)
 	if !v.Ephemeral && certainlyMarked(value, functions.Ephemeral) {
 		i.e.report(errorAt(*at, ephemeralNotAllowed, "To accept this value, the variable %q needs: ephemeral = true", v.Name))
 	}
@@ -45,7 +45,7 @@ func (i *Instance) validateVariable(v *Variable) {
 			i.e.report(errorAt(c.Condition.Range(), "Invalid variable validation condition", "It must refer to var.%s.", v.Name))
 		}
 		if value.IsKnown() { // the CLIs skip an unknown value too
-			i.hold(c, Repetition{}, "Invalid value for variable", at)
+			i.checkCondition(c, Repetition{}, "Invalid value for variable", at)
 		}
 	}
 }
@@ -65,7 +65,7 @@ func (i *Instance) validateResource(r *Resource) {
 			}
 		}
 		for _, c := range r.Preconditions {
-			i.hold(c, rep, "Resource precondition failed", nil)
+			i.checkCondition(c, rep, "Resource precondition failed", nil)
 		}
 	}
 }
@@ -103,7 +103,7 @@ func (i *Instance) rejectSelfReference(r *Resource, rep Repetition, expr hcl.Exp
 func (i *Instance) validateOutput(name string, o *Output) {
 	value := i.output(name)
 	for _, c := range o.Preconditions {
-		i.hold(c, Repetition{}, "Module output value precondition failed", nil)
+		i.checkCondition(c, Repetition{}, "Module output value precondition failed", nil)
 	}
 	switch {
 	case !o.Ephemeral && certainlyMarked(value, functions.Ephemeral):

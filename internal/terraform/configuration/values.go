@@ -20,20 +20,21 @@ func (i *Instance) variable(v *Variable) cty.Value {
 		if i.parent != nil && v.Name == i.e.Supposed.Path {
 			return cty.StringVal(addrs.ModulePath(i.Path))
 		}
-		value, at := i.given(v)
+		value, at := i.inputValue(v)
 		if value == cty.NilVal || value.IsKnown() && value.IsNull() && !v.Nullable && v.Default != cty.NilVal {
 			value = v.Default
 		}
 		if value == cty.NilVal {
-			return cty.UnknownVal(v.Type) // it is required, which was said when the call or the values were read
+			return cty.UnknownVal(v.Type) // the missing value was reported when the call or the values were read
 		}
 		converted, err := v.convert(value)
 		switch {
 		case err != nil:
-			i.e.report(failure("Invalid value for input variable", fmt.Sprintf("The value of %q does not fit the variable's type: %s.", v.Name, err), at))
+			i.e.report(failure("Invalid value for input variable",
+				fmt.Sprintf("The value of %q does not match the variable's type: %s.", v.Name, err), at))
 			return cty.UnknownVal(v.Type)
 		case converted.IsKnown() && converted.IsNull() && !v.Nullable:
-			i.e.report(failure("Invalid value for input variable", fmt.Sprintf("The variable %q takes no null.", v.Name), at))
+			i.e.report(failure("Invalid value for input variable", fmt.Sprintf("The variable %q is not nullable.", v.Name), at))
 			return cty.UnknownVal(v.Type)
 		}
 		return withMarks(converted, v.Sensitive, v.Ephemeral)
@@ -50,8 +51,8 @@ func withMarks(value cty.Value, sensitive, ephemeral bool) cty.Value {
 	return value
 }
 
-// given is what the caller gives for a variable, cty.NilVal for nothing, and where.
-func (i *Instance) given(v *Variable) (cty.Value, *hcl.Range) {
+// inputValue returns the value that is passed for a variable, or cty.NilVal, and its source range.
+func (i *Instance) inputValue(v *Variable) (cty.Value, *hcl.Range) {
 	if i.parent == nil {
 		return i.e.rootValue(v)
 	}
@@ -63,7 +64,7 @@ func (i *Instance) given(v *Variable) (cty.Value, *hcl.Range) {
 	return i.parent.eval(a.Expr, i.rep), &at
 }
 
-// Given evaluates what the caller of this instance gives for a variable, as Value does; false where it gives nothing.
+// Given evaluates the module block's argument for a variable, as Value does. It returns false if there is none.
 func (i *Instance) Given(variable string) (cty.Value, bool) {
 	if i.parent == nil || i.call.Args[variable] == nil {
 		return cty.NilVal, false
@@ -99,7 +100,7 @@ func (i *Instance) expansion(name string, r Repeat) Expansion {
 	return once(i, name+expansionSuffix, cycle, func() Expansion { return i.e.Supposed.expansion(i.expand(r)) })
 }
 
-// Called are the instances of a module that a call of this instance makes.
+// Called returns the module instances of a module block in this instance.
 func (i *Instance) Called(c *Call) []*Instance {
 	child := i.Module.Children[c.Name]
 	if child == nil {
@@ -117,7 +118,7 @@ func (i *Instance) Called(c *Call) []*Instance {
 	})
 }
 
-// callValue is what a reference to a module call stands for: the outputs that are wanted, all of them for nil.
+// callValue returns the value of a reference to a module call, with the wanted outputs, or all if wanted is nil.
 func (i *Instance) callValue(c *Call, wanted []string) cty.Value {
 	child := i.Module.Children[c.Name]
 	if child == nil {
@@ -129,7 +130,7 @@ func (i *Instance) callValue(c *Call, wanted []string) cty.Value {
 	return once(i, "module."+c.Name+" ("+strings.Join(wanted, ", ")+")", cty.DynamicVal, func() cty.Value {
 		x, instances := i.expansion("module."+c.Name, c.Repeat), i.Called(c)
 		if len(child.Outputs) == 0 && len(instances) > 0 && x.shape != single {
-			return cty.DynamicVal // to OpenTofu such a call has no instances, to Terraform it has
+			return cty.DynamicVal // OpenTofu treats such a call as having no instances, and Terraform does not
 		}
 		n := -1
 		return x.assemble(func(Repetition) cty.Value {
@@ -145,7 +146,7 @@ func (i *Instance) callValue(c *Call, wanted []string) cty.Value {
 	})
 }
 
-// Argument is what one instance of a resource gives for an argument; false where it gives nothing.
+// Argument evaluates an argument of one resource instance. It returns false if the argument is not set.
 func (i *Instance) Argument(r *Resource, rep Repetition, name string) (cty.Value, bool) {
 	a := r.Args[name]
 	if a == nil {
@@ -157,16 +158,16 @@ func (i *Instance) Argument(r *Resource, rep Repetition, name string) (cty.Value
 	}), true
 }
 
-// resourceValue is what a reference to a resource stands for: the attributes that are wanted, or all that the tree ever asks
-// for. What the configuration says of them is known, and all else is not.
+// resourceValue returns the value of a reference to a resource, with the wanted attributes, or, if wanted is nil, all that
+// the tree refers to. Attributes that the configuration does not determine are unknown.
 func (i *Instance) resourceValue(r *Resource, wanted []string) cty.Value {
 	switch {
 	case r.Mode == addrs.Ephemeral:
 		return i.Expand(r).assemble(func(Repetition) cty.Value { return cty.DynamicVal })
-	case r.Type == builtinType: // all of it is known, and who counts its attributes gets their number
+	case r.Type == builtinType: // its schema is known, so the object is complete and its attributes can be counted
 		wanted = []string{"id", "input", "output", "triggers_replace"}
 	case wanted == nil:
-		wanted = sorted(i.e.tree.asked)
+		wanted = sorted(i.e.tree.attributeNames)
 	}
 	return once(i, r.Reference()+" ("+strings.Join(wanted, ", ")+")", cty.DynamicVal, func() cty.Value {
 		return i.Expand(r).assemble(func(rep Repetition) cty.Value {
@@ -186,10 +187,10 @@ func (i *Instance) resourceValue(r *Resource, wanted []string) cty.Value {
 	})
 }
 
-// builtinType is the one type that the tools bring themselves. Its values are what the configuration says.
+// builtinType is the only resource type that is built into the CLIs. The configuration determines its values.
 const builtinType = "terraform_data"
 
-// attribute is an attribute of a planned resource, as far as the configuration says it.
+// attribute returns an attribute of a planned resource, as far as the configuration determines it.
 func (i *Instance) attribute(r *Resource, rep Repetition, name string, seen map[string]cty.Value) cty.Value {
 	if value, ok := seen[name]; ok {
 		return value
@@ -214,13 +215,13 @@ func (i *Instance) attribute(r *Resource, rep Repetition, name string, seen map[
 		return value
 	case r.Type == builtinType:
 		return cty.UnknownVal(cty.String).RefineNotNull().Mark(byApply{})
-	case name == "id" || name == "arn": // no provider knows them of an object that is yet to be made
+	case name == "id" || name == "arn": // no provider knows these before the create
 		return cty.DynamicVal.Mark(byApply{})
 	}
-	return cty.DynamicVal // a provider may compute what is not given
+	return cty.DynamicVal // a provider may compute an argument that is not set
 }
 
-// seen is what a run has seen of an instance; nil where it has not.
+// seen returns the attributes that the run has seen of an instance, or nil.
 func (i *Instance) seen(r *Resource, rep Repetition) map[string]cty.Value {
 	if i.e.Supposed.Seen == nil || rep.unknown {
 		return nil
@@ -244,7 +245,8 @@ func (i *Instance) dataValue(r *Resource, rep Repetition, wanted []string) cty.V
 	return cty.ObjectVal(attrs)
 }
 
-// data is the unknown value of a data source that has not been seen. A plan reads it, unless an argument has to wait for an apply.
+// data returns the unknown value of a data source that has not been seen. A plan reads it, unless an argument is not known
+// until apply.
 func (i *Instance) data(r *Resource, rep Repetition) cty.Value {
 	return once(i, r.Reference()+rep.Index.String()+" (read)", cty.DynamicVal, func() cty.Value {
 		i.useExpansion(r.Reference())
@@ -254,7 +256,7 @@ func (i *Instance) data(r *Resource, rep Repetition) cty.Value {
 			}
 		}
 		for _, b := range r.Blocks {
-			if i.waits(b, rep) {
+			if i.blockNeedsApply(b, rep) {
 				return cty.DynamicVal.Mark(byApply{})
 			}
 		}
@@ -262,8 +264,9 @@ func (i *Instance) data(r *Resource, rep Repetition) cty.Value {
 	})
 }
 
-// waits tells whether an argument of a nested block needs an apply. Dynamic ones have names of their own, and are passed over.
-func (i *Instance) waits(b *hclsyntax.Block, rep Repetition) bool {
+// blockNeedsApply reports whether an argument of a nested block is not known until apply. It skips dynamic blocks, which
+// have their own scope.
+func (i *Instance) blockNeedsApply(b *hclsyntax.Block, rep Repetition) bool {
 	if b.Type == "dynamic" {
 		return false
 	}
@@ -272,5 +275,5 @@ func (i *Instance) waits(b *hclsyntax.Block, rep Repetition) bool {
 			return true
 		}
 	}
-	return slices.ContainsFunc(b.Body.Blocks, func(b *hclsyntax.Block) bool { return i.waits(b, rep) })
+	return slices.ContainsFunc(b.Body.Blocks, func(b *hclsyntax.Block) bool { return i.blockNeedsApply(b, rep) })
 }

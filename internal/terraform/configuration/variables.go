@@ -13,7 +13,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
-// Values are those that a user gives for the root's variables, each with the place that an error in it is about.
+// Values are the values that the user sets for the root module's variables, each with a source range for diagnostics.
 type Values struct{ given map[string]given }
 
 type given struct {
@@ -21,8 +21,8 @@ type given struct {
 	at hcl.Range
 }
 
-// ReadValues collects values in OpenTofu's order, the later ones first to hold: the environment's TF_VAR_ names, then
-// terraform.tfvars, terraform.tfvars.json, the *.auto.tfvars files by name, and last the command line's -var and -var-file as typed.
+// ReadValues collects values in the CLI's order, in which later ones win: TF_VAR_ environment variables, terraform.tfvars,
+// terraform.tfvars.json, the *.auto.tfvars files by name, and then -var and -var-file in the order of the command line.
 func ReadValues(t *Tree, environment []string, line []tfcli.Option) (Values, hcl.Diagnostics) {
 	out := Values{given: map[string]given{}}
 	var diags hcl.Diagnostics
@@ -48,7 +48,8 @@ func ReadValues(t *Tree, environment []string, line []tfcli.Option) (Values, hcl
 	}
 	for name, v := range t.Root.Variables {
 		if _, ok := out.given[name]; !ok && v.Default == cty.NilVal {
-			diags = append(diags, about(name, failure("No value for required variable", fmt.Sprintf("The variable %q has no default, and nothing gives it a value. Add: -var '%s=VALUE'", name, name), &v.Range)))
+			diags = append(diags, withVariable(name, failure("No value for required variable",
+				fmt.Sprintf("The variable %q has neither a value nor a default. Add: -var '%s=VALUE'", name, name), &v.Range)))
 		}
 	}
 	return out, diags
@@ -74,11 +75,11 @@ func (v Values) Lacks(of *Variable) bool {
 // IsEphemeral reports whether a variable of the root module is ephemeral.
 func (t *Tree) IsEphemeral(v *Variable) bool { return v.Ephemeral }
 
-// valueFiles are the files that are read without being asked for, in their order.
+// valueFiles returns the variable files that are loaded automatically, in order.
 func valueFiles(dir string) []string {
 	var out []string
 	for _, pattern := range []string{"terraform.tfvars", "terraform.tfvars.json", "*.auto.tfvars*"} {
-		names, _ := fs.Glob(os.DirFS(dir), pattern) // a folder that cannot be read was reported with its module
+		names, _ := fs.Glob(os.DirFS(dir), pattern) // an unreadable directory was reported with its module
 		for _, name := range names {
 			if strings.HasSuffix(name, ".tfvars") || strings.HasSuffix(name, ".tfvars.json") {
 				out = append(out, filepath.Join(dir, name))
@@ -88,16 +89,17 @@ func valueFiles(dir string) []string {
 	return out
 }
 
-// text takes a text for a variable: as it is, or as an expression where the type asks for one.
+// text sets a variable from a string, which is parsed as an expression if the variable's type requires that.
 func (v Values) text(of *Variable, text string) hcl.Diagnostics {
-	if !of.written {
+	if !of.parseAsHCL {
 		v.given[of.Name] = given{hcl.StaticExpr(cty.StringVal(text), of.Range), of.Range}
 		return nil
 	}
 	expr, diags := parseExpression(text, "<value for var."+of.Name+">", hcl.InitialPos)
 	if diags.HasErrors() {
 		v.given[of.Name] = given{hcl.StaticExpr(cty.DynamicVal, of.Range), of.Range}
-		return hcl.Diagnostics{failure("Invalid value for input variable", fmt.Sprintf("The text given for %q is no value of its type: %s", of.Name, diags[0].Detail), &of.Range)}
+		return hcl.Diagnostics{failure("Invalid value for input variable",
+			fmt.Sprintf("The value of %q is not a valid expression: %s", of.Name, diags[0].Detail), &of.Range)}
 	}
 	v.given[of.Name] = given{expr, of.Range}
 	return nil
@@ -123,7 +125,7 @@ func (v Values) file(t *Tree, path string) hcl.Diagnostics {
 	return diags
 }
 
-// rootValue is the value that a user gives for a variable of the root, and where; cty.NilVal for none.
+// rootValue returns the value that the user sets for a root module variable, or cty.NilVal, and its source range.
 func (e *Evaluation) rootValue(v *Variable) (cty.Value, *hcl.Range) {
 	g, ok := e.Values.given[v.Name]
 	switch {

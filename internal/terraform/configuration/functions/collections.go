@@ -11,7 +11,7 @@ import (
 
 var mapOfLists = cty.Map(cty.List(cty.String))
 
-var transpose = of(mapOfLists, params(mapOfLists, "values"), func(args []cty.Value) (cty.Value, error) {
+var transpose = newFunction(mapOfLists, params(mapOfLists, "values"), func(args []cty.Value) (cty.Value, error) {
 	if !args[0].IsWhollyKnown() {
 		return cty.UnknownVal(mapOfLists), nil
 	}
@@ -35,7 +35,7 @@ var matchKeys = function.New(&function.Spec{
 	Params: params(cty.List(cty.DynamicPseudoType), "values", "keys", "searchset"),
 	Type:   func(args []cty.Value) (cty.Type, error) { return args[0].Type(), nil },
 	Impl: func(args []cty.Value, result cty.Type) (cty.Value, error) {
-		if partial(args) {
+		if hasUnknown(args) {
 			return cty.UnknownVal(result), nil
 		}
 		common, _ := convert.UnifyUnsafe([]cty.Type{args[1].Type(), args[2].Type()})

@@ -10,7 +10,7 @@ import (
 
 // convertTo is Terraform's convert. Its second argument is a type constraint, which is not evaluated.
 var convertTo = function.New(&function.Spec{
-	Params: []function.Parameter{anything, {Name: "type", Type: customdecode.ExpressionType}},
+	Params: []function.Parameter{anyValue, {Name: "type", Type: customdecode.ExpressionType}},
 	Type:   function.StaticReturnType(cty.DynamicPseudoType),
 	Impl: func(args []cty.Value, _ cty.Type) (cty.Value, error) {
 		want, defaults, diags := typeexpr.TypeConstraintWithDefaults(customdecode.ExpressionFromVal(args[1]))
@@ -25,7 +25,7 @@ var convertTo = function.New(&function.Spec{
 	},
 })
 
-var ephemeralAsNull = marking(func(value cty.Value) cty.Value {
+var ephemeralAsNull = markFunction(func(value cty.Value) cty.Value {
 	out, _ := cty.Transform(value, func(_ cty.Path, v cty.Value) (cty.Value, error) { // the callback never fails
 		if !v.HasMark(Ephemeral) {
 			return v, nil

@@ -27,7 +27,7 @@ func decodeBase64(v cty.Value) ([]byte, error) {
 }
 
 // base64Decode replaces the library's function, which logs what it cannot decode.
-var base64Decode = of(cty.String, params(cty.String, "str"), func(args []cty.Value) (cty.Value, error) {
+var base64Decode = newFunction(cty.String, params(cty.String, "str"), func(args []cty.Value) (cty.Value, error) {
 	out, err := decodeBase64(args[0])
 	if err == nil && !utf8.Valid(out) {
 		err = function.NewArgErrorf(0, "the decoded bytes are not valid UTF-8")
@@ -35,7 +35,7 @@ var base64Decode = of(cty.String, params(cty.String, "str"), func(args []cty.Val
 	return cty.StringVal(string(out)), err
 })
 
-var base64Gunzip = of(cty.String, params(cty.String, "str"), func(args []cty.Value) (cty.Value, error) {
+var base64Gunzip = newFunction(cty.String, params(cty.String, "str"), func(args []cty.Value) (cty.Value, error) {
 	compressed, err := decodeBase64(args[0])
 	if err != nil {
 		return cty.NilVal, err
@@ -48,7 +48,7 @@ var base64Gunzip = of(cty.String, params(cty.String, "str"), func(args []cty.Val
 	return cty.StringVal(string(out)), err
 })
 
-var urlDecode = of(cty.String, params(cty.String, "str"), func(args []cty.Value) (cty.Value, error) {
+var urlDecode = newFunction(cty.String, params(cty.String, "str"), func(args []cty.Value) (cty.Value, error) {
 	out, err := url.QueryUnescape(args[0].AsString())
 	if err != nil {
 		return cty.NilVal, function.NewArgErrorf(0, "the string contains an invalid URL escape")
@@ -56,7 +56,7 @@ var urlDecode = of(cty.String, params(cty.String, "str"), func(args []cty.Value)
 	return cty.StringVal(out), nil
 })
 
-var textEncodeBase64 = of(cty.String, params(cty.String, "string", "encoding"), func(args []cty.Value) (cty.Value, error) {
+var textEncodeBase64 = newFunction(cty.String, params(cty.String, "string", "encoding"), func(args []cty.Value) (cty.Value, error) {
 	charset, err := ianaEncoding(args[1])
 	if err != nil {
 		return cty.NilVal, err
@@ -68,7 +68,7 @@ var textEncodeBase64 = of(cty.String, params(cty.String, "string", "encoding"), 
 	return cty.StringVal(base64.StdEncoding.EncodeToString(out)), nil
 })
 
-var textDecodeBase64 = of(cty.String, params(cty.String, "source", "encoding"), func(args []cty.Value) (cty.Value, error) {
+var textDecodeBase64 = newFunction(cty.String, params(cty.String, "source", "encoding"), func(args []cty.Value) (cty.Value, error) {
 	charset, err := ianaEncoding(args[1])
 	if err != nil {
 		return cty.NilVal, err

@@ -20,7 +20,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
 )
 
-// hashes make a hash and write it down. The function of strings has their name, and that of files the same after "file".
+// hashes are the hash functions and their encodings, by name. The variant for files has the prefix "file".
 var hashes = map[string]struct {
 	hash  func() hash.Hash
 	write func([]byte) string
@@ -30,18 +30,18 @@ var hashes = map[string]struct {
 	"sha256": {sha256.New, hex.EncodeToString}, "sha512": {sha512.New, hex.EncodeToString},
 }
 
-// files are the functions that depend on the working directory, and the hashes. Nothing is read from a pipe or a device: that would take from
-// whoever is to read it.
-func (dir base) files() map[string]function.Function {
+// files returns the functions that depend on the working directory, and the hash functions. They never read a pipe or a
+// device, which would consume the CLI's input.
+func (dir baseDir) files() map[string]function.Function {
 	out := map[string]function.Function{
-		"abspath": of(cty.String, params(cty.String, "path"), func(args []cty.Value) (cty.Value, error) {
+		"abspath": newFunction(cty.String, params(cty.String, "path"), func(args []cty.Value) (cty.Value, error) {
 			path, err := filepath.Abs(dir.locate(args[0].AsString()))
 			return cty.StringVal(filepath.ToSlash(path)), err
 		}),
-		"file":       unless(dir.isDevice, dir.reader(false)),
-		"filebase64": unless(dir.isDevice, dir.reader(true)),
+		"file":       unknownIf(dir.isDevice, dir.reader(false)),
+		"filebase64": unknownIf(dir.isDevice, dir.reader(true)),
 		"fileexists": filesystem.MakeFileExistsFunc(string(dir)),
-		"fileset":    unless(isOddPattern, filesystem.MakeFileSetFunc(string(dir))),
+		"fileset":    unknownIf(isUnportablePattern, filesystem.MakeFileSetFunc(string(dir))),
 	}
 	for name, d := range hashes {
 		digest := func(content io.Reader) (cty.Value, error) {
@@ -49,10 +49,10 @@ func (dir base) files() map[string]function.Function {
 			_, err := io.Copy(h, content)
 			return cty.StringVal(d.write(h.Sum(nil))), err
 		}
-		out[name] = of(cty.String, params(cty.String, "str"), func(args []cty.Value) (cty.Value, error) {
+		out[name] = newFunction(cty.String, params(cty.String, "str"), func(args []cty.Value) (cty.Value, error) {
 			return digest(strings.NewReader(args[0].AsString()))
 		})
-		out["file"+name] = unless(dir.isDevice, of(cty.String, params(cty.String, "path"), func(args []cty.Value) (cty.Value, error) {
+		out["file"+name] = unknownIf(dir.isDevice, newFunction(cty.String, params(cty.String, "path"), func(args []cty.Value) (cty.Value, error) {
 			file, err := os.Open(dir.expand(args[0])) // streamed, so that archives of any size can be hashed
 			if err != nil {
 				return cty.NilVal, err
@@ -65,9 +65,9 @@ func (dir base) files() map[string]function.Function {
 }
 
 // reader returns the function file or filebase64, with a size limit.
-func (dir base) reader(asBase64 bool) function.Function {
+func (dir baseDir) reader(asBase64 bool) function.Function {
 	read := filesystem.MakeFileFunc(string(dir), asBase64)
-	return of(cty.String, params(cty.String, "path"), func(args []cty.Value) (cty.Value, error) {
+	return newFunction(cty.String, params(cty.String, "path"), func(args []cty.Value) (cty.Value, error) {
 		if info, err := os.Stat(dir.expand(args[0])); err == nil {
 			if err := input.CheckSize(info.Size(), input.MaxSource); err != nil {
 				return cty.NilVal, err
@@ -78,21 +78,21 @@ func (dir base) reader(asBase64 bool) function.Function {
 }
 
 // expand resolves a path that may be relative or start with a tilde.
-func (dir base) expand(path cty.Value) string {
+func (dir baseDir) expand(path cty.Value) string {
 	if expanded, err := filesystem.PathExpandFunc.Call([]cty.Value{path}); err == nil {
 		path = expanded
 	}
 	return dir.locate(path.AsString())
 }
 
-func (dir base) locate(path string) string {
+func (dir baseDir) locate(path string) string {
 	if filepath.IsAbs(path) {
 		return path
 	}
 	return filepath.Join(string(dir), path)
 }
 
-func (dir base) isDevice(args []cty.Value) bool {
+func (dir baseDir) isDevice(args []cty.Value) bool {
 	path, _ := args[0].Unmark()
 	if !path.IsKnown() || path.IsNull() {
 		return false
@@ -101,8 +101,8 @@ func (dir base) isDevice(args []cty.Value) bool {
 	return err == nil && !info.Mode().IsRegular() && !info.IsDir()
 }
 
-// isOddPattern says whether the CLIs, which match with different releases of a library, may find different files.
-func isOddPattern(args []cty.Value) bool {
+// isUnportablePattern reports whether the CLIs, which use different versions of a glob library, may find different files.
+func isUnportablePattern(args []cty.Value) bool {
 	pattern, _ := args[1].Unmark()
 	return pattern.IsKnown() && !pattern.IsNull() && strings.ContainsAny(pattern.AsString(), `[{\`)
 }

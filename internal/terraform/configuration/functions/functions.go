@@ -1,13 +1,12 @@
-// Package functions holds the functions of the language that configurations are written in, as OpenTofu 1.12 and
-// Terraform 1.15 have them. Those of providers are a caller's to add.
+// Package functions implements the built-in functions of OpenTofu 1.12 and Terraform 1.15. The caller adds
+// provider-defined functions.
 //
-// They are for reading a configuration before any CLI has: without credentials, without other providers, without a network.
-// A function returns a value only where both CLIs return that value, and an error only where both refuse; where they differ,
-// or where only an apply can tell, the result is unknown. So what is known here is what the CLIs come to, and a caller may
-// rely on it, also through try and can.
+// They serve to evaluate a configuration without a CLI, credentials, providers or a network. A function returns a value
+// only if both CLIs return that value, and an error only if both fail. If they differ, or the value is not known until
+// apply, the result is unknown. A caller can therefore rely on every known result, including those of try and can.
 //
-// Most functions are those of go-cty and go-cty-funcs, which the CLIs use as well or have given away;
-// testdata/expressions.txt holds what both answer to those that are written here, or differ.
+// Most functions come from go-cty and go-cty-funcs, which the CLIs also use or which were extracted from them.
+// testdata/expressions.txt records the results of both CLIs for the functions that are implemented here or that differ.
 package functions
 
 import (
@@ -30,7 +29,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
 )
 
-// mark is the type of our marks, so that nobody else's is equal.
+// mark is the type of this package's marks, so that they equal no others.
 type mark string
 
 // Marks of the values that a configuration declares as sensitive or ephemeral. Neither kind may be printed.
@@ -39,30 +38,30 @@ const (
 	Ephemeral = mark("ephemeral")
 )
 
-// unsettled are the functions whose result is always unknown.
-var unsettled = []string{
+// alwaysUnknown are the functions whose result is always unknown.
+var alwaysUnknown = []string{
 	"bcrypt", "uuid", "plantimestamp", "timestamp", // differ in each run
 	"base64gzip", // depends on the Go release that built the CLI
 	"rsadecrypt", // its result is a secret, and identifies no resource
 }
 
-// base is the working directory of the CLI, which is the directory of the root module: relative paths start there, also in other modules.
-// Empty stands for the working directory of this process.
-type base string
+// baseDir is the CLI's working directory, which is that of the root module. Relative paths start there, even in other
+// modules. Empty means the working directory of this process.
+type baseDir string
 
-// Table returns the functions of the language by name, each also with the prefix core::, for a configuration whose root module is in dir. The map
-// is the caller's to add to.
+// Table returns the built-in functions by name, each also with the prefix core::, for the root module in dir. The caller
+// may modify the map.
 func Table(dir string) map[string]function.Function {
 	table := maps.Clone(language)
-	maps.Copy(table, base(dir).files())
-	for _, name := range unsettled {
-		table[name] = Unsettled(name)
+	maps.Copy(table, baseDir(dir).files())
+	for _, name := range alwaysUnknown {
+		table[name] = Unknown(name)
 	}
-	maps.Copy(table, base(dir).templates(table))
+	maps.Copy(table, baseDir(dir).templates(table))
 	return withPrefix(table)
 }
 
-// core is the prefix that the language's own functions may be called with.
+// core is the optional prefix of a built-in function.
 const core = "core::"
 
 func withPrefix(table map[string]function.Function) map[string]function.Function {
@@ -78,18 +77,20 @@ var language = map[string]function.Function{
 	"abs": stdlib.AbsoluteFunc, "ceil": stdlib.CeilFunc, "floor": stdlib.FloorFunc, "log": stdlib.LogFunc, "max": stdlib.MaxFunc,
 	"min": stdlib.MinFunc, "parseint": stdlib.ParseIntFunc, "pow": stdlib.PowFunc, "signum": stdlib.SignumFunc,
 
-	"chomp": stdlib.ChompFunc, "format": unless(nullish, stdlib.FormatFunc), "formatlist": unless(partial, stdlib.FormatListFunc),
-	"indent": stdlib.IndentFunc, "join": stdlib.JoinFunc, "lower": stdlib.LowerFunc, "regex": stdlib.RegexFunc,
+	"chomp": stdlib.ChompFunc, "format": unknownIf(hasUntyped, stdlib.FormatFunc),
+	"formatlist": unknownIf(hasUnknown, stdlib.FormatListFunc),
+	"indent":     stdlib.IndentFunc, "join": stdlib.JoinFunc, "lower": stdlib.LowerFunc, "regex": stdlib.RegexFunc,
 	"regexall": stdlib.RegexAllFunc, "replace": replace, "split": stdlib.SplitFunc, "strrev": stdlib.ReverseFunc,
 	"substr": stdlib.SubstrFunc, "title": stdlib.TitleFunc, "trim": stdlib.TrimFunc, "trimprefix": stdlib.TrimPrefixFunc,
 	"trimspace": stdlib.TrimSpaceFunc, "trimsuffix": stdlib.TrimSuffixFunc, "upper": stdlib.UpperFunc,
-	"startswith": compares(strings.HasPrefix), "endswith": compares(strings.HasSuffix), "strcontains": compares(strings.Contains),
+	"startswith": stringPredicate(strings.HasPrefix), "endswith": stringPredicate(strings.HasSuffix),
+	"strcontains": stringPredicate(strings.Contains),
 
 	"chunklist": stdlib.ChunklistFunc, "coalesce": collection.CoalesceFunc, "coalescelist": stdlib.CoalesceListFunc,
-	"compact": stdlib.CompactFunc, "concat": stdlib.ConcatFunc, "contains": unless(looksForNull, stdlib.ContainsFunc),
-	"distinct": stdlib.DistinctFunc, "element": unless(countsBack, stdlib.ElementFunc), "flatten": stdlib.FlattenFunc,
-	"keys": stdlib.KeysFunc, "merge": unless(allNull, stdlib.MergeFunc), "range": stdlib.RangeFunc,
-	"reverse": unless(isOpenSet, stdlib.ReverseListFunc), "setintersection": stdlib.SetIntersectionFunc,
+	"compact": stdlib.CompactFunc, "concat": stdlib.ConcatFunc, "contains": unknownIf(looksForNull, stdlib.ContainsFunc),
+	"distinct": stdlib.DistinctFunc, "element": unknownIf(hasNegativeIndex, stdlib.ElementFunc), "flatten": stdlib.FlattenFunc,
+	"keys": stdlib.KeysFunc, "merge": unknownIf(allNull, stdlib.MergeFunc), "range": stdlib.RangeFunc,
+	"reverse": unknownIf(isPartlyUnknownSet, stdlib.ReverseListFunc), "setintersection": stdlib.SetIntersectionFunc,
 	"setproduct": stdlib.SetProductFunc, "setsubtract": stdlib.SetSubtractFunc, "setunion": stdlib.SetUnionFunc, "sort": stdlib.SortFunc,
 	"values": stdlib.ValuesFunc, "zipmap": stdlib.ZipmapFunc, "length": length, "lookup": lookup, "slice": slice,
 	"alltrue": allTrue, "anytrue": anyTrue, "index": index, "one": one, "sum": sum,
@@ -98,14 +99,14 @@ var language = map[string]function.Function{
 	"tobool": to(cty.Bool), "tolist": to(cty.List(cty.DynamicPseudoType)),
 	"tomap": to(cty.Map(cty.DynamicPseudoType)), "tonumber": to(cty.Number),
 	"toset": to(cty.Set(cty.DynamicPseudoType)), "tostring": to(cty.String),
-	"sensitive": marking(func(v cty.Value) cty.Value { return v.Mark(Sensitive) }), "nonsensitive": marking(nonsensitive),
+	"sensitive": markFunction(func(v cty.Value) cty.Value { return v.Mark(Sensitive) }), "nonsensitive": markFunction(nonsensitive),
 	"issensitive": isSensitive, "ephemeralasnull": ephemeralAsNull, "convert": convertTo,
 
 	"base64decode": base64Decode, "base64encode": encoding.Base64EncodeFunc, "urlencode": encoding.URLEncodeFunc,
 	"csvdecode": stdlib.CSVDecodeFunc, "base64gunzip": base64Gunzip, "urldecode": urlDecode,
 	"textdecodebase64": textDecodeBase64, "textencodebase64": textEncodeBase64,
 	"jsondecode": withinLimits(input.CheckJSON, stdlib.JSONDecodeFunc), "jsonencode": stdlib.JSONEncodeFunc,
-	"yamldecode": withinLimits(input.CheckYAML, unless(mergesKeys, yaml.YAMLDecodeFunc)), "yamlencode": yaml.YAMLEncodeFunc,
+	"yamldecode": withinLimits(input.CheckYAML, unknownIf(mergesKeys, yaml.YAMLDecodeFunc)), "yamlencode": yaml.YAMLEncodeFunc,
 	"uuidv5": uuid.V5Func,
 
 	"cidrhost": ofPrefix(cty.String, cidr.HostFunc), "cidrsubnet": cidrSubnet,
@@ -116,9 +117,9 @@ var language = map[string]function.Function{
 	"basename": filesystem.BasenameFunc, "dirname": filesystem.DirnameFunc, "pathexpand": filesystem.PathExpandFunc,
 }
 
-// Unsettled returns a function that takes any arguments, and whose result is unknown in value and type. The marks of the
-// arguments are those of the result.
-func Unsettled(name string) function.Function {
+// Unknown returns a function that takes any arguments, and whose result has an unknown value and type, with the marks of
+// the arguments.
+func Unknown(name string) function.Function {
 	return function.New(&function.Spec{
 		Description: "The result of " + name + " is not known before an apply.",
 		VarParam: &function.Parameter{
@@ -129,12 +130,13 @@ func Unsettled(name string) function.Function {
 	})
 }
 
-// unless is a function but for arguments of which the CLIs, with their releases of the libraries, make different things.
-func unless(differs func(args []cty.Value) bool, f function.Function) function.Function {
-	open := Unsettled("this")
+// unknownIf returns f with an unknown result for the arguments on which the CLIs disagree, because they use different
+// library versions.
+func unknownIf(differs func(args []cty.Value) bool, f function.Function) function.Function {
+	unknown := Unknown("this")
 	by := func(args []cty.Value) function.Function {
 		if differs(args) {
-			return open
+			return unknown
 		}
 		return f
 	}
@@ -145,23 +147,24 @@ func unless(differs func(args []cty.Value) bool, f function.Function) function.F
 	})
 }
 
-func nullish(args []cty.Value) bool {
+func hasUntyped(args []cty.Value) bool {
 	return slices.ContainsFunc(args, func(v cty.Value) bool { return v.Type() == cty.DynamicPseudoType })
 }
 
-// partial also says whether an argument, or what it holds, is unknown: lists are then counted from different places.
-func partial(args []cty.Value) bool {
-	return nullish(args) || slices.ContainsFunc(args, func(v cty.Value) bool { return !v.IsWhollyKnown() })
+// hasUnknown reports whether an argument is untyped or partly unknown. The CLIs then determine the lengths of lists
+// differently.
+func hasUnknown(args []cty.Value) bool {
+	return hasUntyped(args) || slices.ContainsFunc(args, func(v cty.Value) bool { return !v.IsWhollyKnown() })
 }
 
 func looksForNull(args []cty.Value) bool { return args[1].IsNull() }
 
-func countsBack(args []cty.Value) bool {
+func hasNegativeIndex(args []cty.Value) bool {
 	i, _ := args[1].Unmark()
 	return args[0].Type().IsTupleType() && i.IsKnown() && i.LessThan(cty.Zero).True()
 }
 
-// allNull says whether nothing is merged, or an object that may turn out to be null.
+// allNull reports whether all arguments are null, or one is an unknown object that may be null.
 func allNull(args []cty.Value) bool {
 	return len(args) > 0 && !slices.ContainsFunc(args, func(v cty.Value) bool { return !v.IsNull() }) ||
 		slices.ContainsFunc(args, func(v cty.Value) bool {
@@ -170,9 +173,11 @@ func allNull(args []cty.Value) bool {
 		})
 }
 
-func isOpenSet(args []cty.Value) bool { return args[0].Type().IsSetType() && !args[0].IsWhollyKnown() }
+func isPartlyUnknownSet(args []cty.Value) bool {
+	return args[0].Type().IsSetType() && !args[0].IsWhollyKnown()
+}
 
-// mergesKeys says whether YAML may hold a merge key. Older releases of the library know only the simplest.
+// mergesKeys reports whether YAML may contain a merge key. Older versions of the library support only the simplest form.
 func mergesKeys(args []cty.Value) bool {
 	text, _ := args[0].Unmark()
 	return text.IsKnown() && !text.IsNull() && mergeKey.MatchString(text.AsString())

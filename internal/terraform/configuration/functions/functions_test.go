@@ -14,7 +14,7 @@ import (
 	ctyjson "github.com/zclconf/go-cty/cty/json"
 )
 
-// What stands for a value where there is an error instead, or none that is known.
+// The expected results for an error and for an unknown value.
 const (
 	refused = "refused"
 	unknown = "unknown"
@@ -46,8 +46,8 @@ func expressions(t *testing.T) []expected {
 	return out
 }
 
-// place makes the directory that the expressions are evaluated in.
-func place(t *testing.T) string {
+// testDir creates the directory in which the expressions are evaluated.
+func testDir(t *testing.T) string {
 	t.Helper()
 	dir, err := filepath.EvalSymlinks(t.TempDir())
 	if err != nil {
@@ -97,7 +97,7 @@ func parse(t *testing.T, text string) hclsyntax.Expression {
 	return expression
 }
 
-// pair puts a type and a value into one text that is the same for the same JSON.
+// pair formats a type and a value so that equal JSON gives equal strings.
 func pair(t *testing.T, parts ...json.RawMessage) string {
 	t.Helper()
 	var out []string
@@ -117,9 +117,9 @@ func pair(t *testing.T, parts ...json.RawMessage) string {
 	return strings.Join(out, " ")
 }
 
-// TestExpressions holds that our table makes of each expression what the CLIs make of it, or leaves it open where the list says so.
+// TestExpressions checks that each expression has the CLIs' result, or is unknown if the list expects that.
 func TestExpressions(t *testing.T) {
-	ctx := scope(t, place(t))
+	ctx := scope(t, testDir(t))
 	for _, e := range expressions(t) {
 		v, diags := parse(t, e.text).Value(ctx)
 		got := refused
@@ -157,8 +157,8 @@ func literals(e hclsyntax.Expression) []*hclsyntax.LiteralValueExpr {
 	return out
 }
 
-// admits says whether a value that may hold unknown parts leaves room for another one. Sets with unknown parts do: what their
-// elements come to cannot be told.
+// admits reports whether a partly unknown value could turn out to be full. A set with unknown parts always could, because
+// its elements cannot be compared.
 func admits(partial, full cty.Value) bool {
 	switch {
 	case !partial.IsKnown():
@@ -182,10 +182,10 @@ func admits(partial, full cty.Value) bool {
 	return true
 }
 
-// TestUnknownsAreSound puts unknown for each literal of each expression, one after the other. What a function says all the
-// same has to hold for whatever the literal may turn out to be, and so for the literal.
+// TestUnknownsAreSound replaces each literal of each expression with an unknown value, one at a time. Whatever a function
+// still returns must be true for any value, and so for the literal.
 func TestUnknownsAreSound(t *testing.T) {
-	ctx := scope(t, place(t))
+	ctx := scope(t, testDir(t))
 	for _, e := range expressions(t) {
 		whole, diags := parse(t, e.text).Value(ctx)
 		if whole, _ = whole.UnmarkDeep(); diags.HasErrors() || !whole.IsWhollyKnown() {

@@ -15,7 +15,7 @@ import (
 	"github.com/zclconf/go-cty/cty/gocty"
 )
 
-var cidrContains = of(cty.Bool, params(cty.String, "containing_prefix", "contained_ip_or_prefix"),
+var cidrContains = newFunction(cty.Bool, params(cty.String, "containing_prefix", "contained_ip_or_prefix"),
 	func(args []cty.Value) (cty.Value, error) {
 		outer, err := netip.ParsePrefix(withoutLeadingZeros(args[0]))
 		if err != nil {
@@ -53,7 +53,7 @@ func ofPrefix(result cty.Type, f function.Function) function.Function {
 	})
 }
 
-var cidrNetmask = of(cty.String, params(cty.String, "prefix"), func(args []cty.Value) (cty.Value, error) {
+var cidrNetmask = newFunction(cty.String, params(cty.String, "prefix"), func(args []cty.Value) (cty.Value, error) {
 	if strings.Contains(args[0].AsString(), ":") {
 		return cty.NilVal, function.NewArgErrorf(0, "only IPv4 prefixes have a netmask")
 	}
@@ -61,7 +61,7 @@ var cidrNetmask = of(cty.String, params(cty.String, "prefix"), func(args []cty.V
 })
 
 // cidrSubnet replaces the library's function, which is limited to 32 new bits.
-var cidrSubnet = of(cty.String, append(params(cty.String, "prefix"), params(cty.Number, "newbits", "netnum")...),
+var cidrSubnet = newFunction(cty.String, append(params(cty.String, "prefix"), params(cty.Number, "newbits", "netnum")...),
 	func(args []cty.Value) (cty.Value, error) {
 		_, prefix, err := net.ParseCIDR(withoutLeadingZeros(args[0]))
 		if err != nil {

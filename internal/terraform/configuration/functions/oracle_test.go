@@ -73,11 +73,11 @@ func runs(t *testing.T, dir, cli string, args ...string) []byte {
 	return out
 }
 
-// ask lets a CLI evaluate expressions. Each is an output in a tuple of one element, which is empty where it is an error. The
-// outputs are sensitive, as otherwise those that hold something sensitive would be refused.
+// ask has a CLI evaluate expressions. Each is an output with a tuple of one element, or of none after an error. The
+// outputs are sensitive, because the CLI would otherwise reject those with sensitive values.
 func ask(t *testing.T, cli string, asked []expected) []string {
 	t.Helper()
-	dir := place(t)
+	dir := testDir(t)
 	locals, err := os.ReadFile("testdata/locals.tf")
 	if err != nil {
 		t.Fatal(err)
@@ -86,7 +86,7 @@ func ask(t *testing.T, cli string, asked []expected) []string {
 	for i, e := range asked {
 		configuration += fmt.Sprintf("output \"e%d\" {\n  value     = try([%s], [])\n  sensitive = true\n}\n", i, e.text)
 	}
-	if err := os.WriteFile(filepath.Join(dir, "main.tf"), []byte(configuration), 0o600); err != nil { //nolint:gosec // a folder of the test
+	if err := os.WriteFile(filepath.Join(dir, "main.tf"), []byte(configuration), 0o600); err != nil { //nolint:gosec // the test's own directory
 		t.Fatal(err)
 	}
 	runs(t, dir, cli, "apply", "-auto-approve", "-input=false", "-no-color")

@@ -13,15 +13,15 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
 )
 
-// templates are the functions that render templates, which may call the functions of the table. OpenTofu lets a template render
-// another, Terraform does not: within a template these functions are unknown.
-func (dir base) templates(table map[string]function.Function) map[string]function.Function {
+// templates returns the template functions. A template may call the functions in table. OpenTofu lets a template render
+// another and Terraform does not, so inside a template these functions return unknown values.
+func (dir baseDir) templates(table map[string]function.Function) map[string]function.Function {
 	inside := maps.Clone(table)
 	for _, name := range []string{"templatefile", "templatestring"} {
-		inside[name] = Unsettled(name)
+		inside[name] = Unknown(name)
 	}
 	inside = withPrefix(inside)
-	// A template that is one interpolation has the type of what it holds.
+	// A template that consists of one interpolation has the type of its value.
 	template := func(from cty.Type, read func(cty.Value) (cty.Value, error)) function.Function {
 		return function.New(&function.Spec{
 			Params: []function.Parameter{{Name: "template", Type: from}, {Name: "vars", Type: cty.DynamicPseudoType}},
@@ -39,7 +39,9 @@ func (dir base) templates(table map[string]function.Function) map[string]functio
 	}
 	file := dir.reader(false)
 	return map[string]function.Function{
-		"templatefile": unless(dir.isDevice, template(cty.String, func(path cty.Value) (cty.Value, error) { return file.Call([]cty.Value{path}) })),
+		"templatefile": unknownIf(dir.isDevice, template(cty.String, func(path cty.Value) (cty.Value, error) {
+			return file.Call([]cty.Value{path})
+		})),
 		"templatestring": template(customdecode.ExpressionClosureType, func(closure cty.Value) (cty.Value, error) {
 			text, diags := customdecode.ExpressionClosureFromVal(closure).Value()
 			if diags.HasErrors() {
@@ -50,7 +52,8 @@ func (dir base) templates(table map[string]function.Function) map[string]functio
 	}
 }
 
-// render evaluates a template with nothing but its variables and the functions. What calls a function of a provider is unknown.
+// render evaluates a template with only its variables and the functions in scope. Provider-defined functions return
+// unknown values.
 func render(template string, vars cty.Value, table map[string]function.Function) (cty.Value, error) {
 	if err := input.CheckTemplate([]byte(template)); err != nil {
 		return cty.DynamicVal, err
@@ -60,7 +63,7 @@ func render(template string, vars cty.Value, table map[string]function.Function)
 		return cty.DynamicVal, diags
 	}
 	if t := vars.Type(); !t.IsMapType() && !t.IsObjectType() {
-		return cty.DynamicVal, function.NewArgErrorf(1, "the variables are no map")
+		return cty.DynamicVal, function.NewArgErrorf(1, "the variables must be a map or an object")
 	}
 	ctx := &hcl.EvalContext{Variables: vars.AsValueMap(), Functions: maps.Clone(table)}
 	for name := range ctx.Variables {
@@ -68,10 +71,10 @@ func render(template string, vars cty.Value, table map[string]function.Function)
 			return cty.DynamicVal, function.NewArgErrorf(1, "each key must be a valid variable name")
 		}
 	}
-	// The visitor returns no diagnostics, so that there are none.
+	// The visitor returns no diagnostics.
 	_ = hclsyntax.VisitAll(expression, func(n hclsyntax.Node) hcl.Diagnostics {
 		if call, ok := n.(*hclsyntax.FunctionCallExpr); ok && strings.Contains(call.Name, "::") && !strings.HasPrefix(call.Name, core) {
-			ctx.Functions[call.Name] = Unsettled(call.Name)
+			ctx.Functions[call.Name] = Unknown(call.Name)
 		}
 		return nil
 	})

@@ -7,7 +7,7 @@ import (
 	"github.com/zclconf/go-cty/cty/function"
 )
 
-var timeCmp = of(cty.Number, params(cty.String, "timestamp_a", "timestamp_b"), func(args []cty.Value) (cty.Value, error) {
+var timeCmp = newFunction(cty.Number, params(cty.String, "timestamp_a", "timestamp_b"), func(args []cty.Value) (cty.Value, error) {
 	parsed := make([]time.Time, len(args))
 	for i, arg := range args {
 		var err error

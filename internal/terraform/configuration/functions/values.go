@@ -12,8 +12,8 @@ import (
 	"github.com/zclconf/go-cty/cty/function/stdlib"
 )
 
-// of makes a function of known arguments that returns a value of one type, never null.
-func of(result cty.Type, params []function.Parameter, run func(args []cty.Value) (cty.Value, error)) function.Function {
+// newFunction returns a function that takes known arguments, and returns a non-null value of one type.
+func newFunction(result cty.Type, params []function.Parameter, run func(args []cty.Value) (cty.Value, error)) function.Function {
 	return function.New(&function.Spec{
 		Params: params, Type: function.StaticReturnType(result),
 		RefineResult: func(b *cty.RefinementBuilder) *cty.RefinementBuilder { return b.NotNull() },
@@ -29,14 +29,14 @@ func params(t cty.Type, names ...string) []function.Parameter {
 	return out
 }
 
-func compares(holds func(a, b string) bool) function.Function {
-	return of(cty.Bool, params(cty.String, "str", "part"), func(args []cty.Value) (cty.Value, error) {
-		return cty.BoolVal(holds(args[0].AsString(), args[1].AsString())), nil
+func stringPredicate(test func(a, b string) bool) function.Function {
+	return newFunction(cty.Bool, params(cty.String, "str", "part"), func(args []cty.Value) (cty.Value, error) {
+		return cty.BoolVal(test(args[0].AsString(), args[1].AsString())), nil
 	})
 }
 
-// replace takes what stands between two slashes for a regular expression.
-var replace = of(cty.String, params(cty.String, "str", "substr", "replace"), func(args []cty.Value) (cty.Value, error) {
+// replace treats a substring between slashes as a regular expression.
+var replace = newFunction(cty.String, params(cty.String, "str", "substr", "replace"), func(args []cty.Value) (cty.Value, error) {
 	what := args[1].AsString()
 	if len(what) > 1 && strings.HasPrefix(what, "/") && strings.HasSuffix(what, "/") {
 		return stdlib.RegexReplace(args[0], cty.StringVal(what[1:len(what)-1]), args[2])
@@ -44,7 +44,8 @@ var replace = of(cty.String, params(cty.String, "str", "substr", "replace"), fun
 	return stdlib.Replace(args[0], args[1], args[2])
 })
 
-// to makes the function that converts to a type. Elements keep their own marks, so that a map with a secret can be one of instances.
+// to returns a type conversion function. Elements keep their own marks, so that a map with a sensitive element can be used
+// in for_each.
 func to(want cty.Type) function.Function {
 	return function.New(&function.Spec{
 		Params: []function.Parameter{{Name: "v", Type: cty.DynamicPseudoType, AllowNull: true, AllowMarked: true, AllowDynamicType: true}},
@@ -53,16 +54,18 @@ func to(want cty.Type) function.Function {
 	})
 }
 
-// marking makes a function that leaves a value as it is but for its marks.
-func marking(change func(cty.Value) cty.Value) function.Function {
+// markFunction returns a function that changes only the marks of a value.
+func markFunction(change func(cty.Value) cty.Value) function.Function {
 	return function.New(&function.Spec{
-		Params: []function.Parameter{anything},
+		Params: []function.Parameter{anyValue},
 		Type:   func(args []cty.Value) (cty.Type, error) { return args[0].Type(), nil },
 		Impl:   func(args []cty.Value, _ cty.Type) (cty.Value, error) { return change(args[0]), nil },
 	})
 }
 
-var anything = function.Parameter{Name: "value", Type: cty.DynamicPseudoType, AllowNull: true, AllowUnknown: true, AllowDynamicType: true, AllowMarked: true}
+var anyValue = function.Parameter{
+	Name: "value", Type: cty.DynamicPseudoType, AllowNull: true, AllowUnknown: true, AllowDynamicType: true, AllowMarked: true,
+}
 
 // nonsensitive keeps other marks, and those of the elements.
 func nonsensitive(v cty.Value) cty.Value {
@@ -71,27 +74,28 @@ func nonsensitive(v cty.Value) cty.Value {
 	return bare.WithMarks(marks)
 }
 
-// isSensitive asks for the value's own mark, not for those of elements. What is unknown may yet become sensitive.
-var isSensitive = of(cty.Bool, []function.Parameter{anything}, func(args []cty.Value) (cty.Value, error) {
+// isSensitive checks the value's own mark, not those of its elements. An unknown value may still become sensitive.
+var isSensitive = newFunction(cty.Bool, []function.Parameter{anyValue}, func(args []cty.Value) (cty.Value, error) {
 	if !args[0].IsKnown() {
 		return cty.UnknownVal(cty.Bool), nil
 	}
 	return cty.BoolVal(args[0].HasMark(Sensitive)), nil
 })
 
-// length counts the elements of a collection, or the characters of a string as a reader would.
-var length = of(cty.Number, []function.Parameter{{Name: "value", Type: cty.DynamicPseudoType, AllowMarked: true}}, func(args []cty.Value) (n cty.Value, err error) {
-	value, marks := args[0].Unmark()
-	switch t := value.Type(); {
-	case t == cty.String:
-		n, err = stdlib.Strlen(value)
-	case t.IsObjectType():
-		n = cty.NumberIntVal(int64(len(t.AttributeTypes())))
-	default:
-		n, err = stdlib.Length(value)
-	}
-	return n.WithMarks(marks), err
-})
+// length counts the elements of a collection, or the grapheme clusters of a string.
+var length = newFunction(cty.Number, []function.Parameter{{Name: "value", Type: cty.DynamicPseudoType, AllowMarked: true}},
+	func(args []cty.Value) (n cty.Value, err error) {
+		value, marks := args[0].Unmark()
+		switch t := value.Type(); {
+		case t == cty.String:
+			n, err = stdlib.Strlen(value)
+		case t.IsObjectType():
+			n = cty.NumberIntVal(int64(len(t.AttributeTypes())))
+		default:
+			n, err = stdlib.Length(value)
+		}
+		return n.WithMarks(marks), err
+	})
 
 var lookup = function.New(&function.Spec{
 	Params: []function.Parameter{{Name: "inputMap", Type: cty.DynamicPseudoType, AllowMarked: true}, {Name: "key", Type: cty.String, AllowMarked: true}},
@@ -104,7 +108,7 @@ var lookup = function.New(&function.Spec{
 		key, keyMarks := args[1].Unmark()
 		t := from.Type()
 		if !t.IsMapType() && !t.IsObjectType() {
-			return cty.NilVal, function.NewArgErrorf(0, "this is no map")
+			return cty.NilVal, function.NewArgErrorf(0, "the argument must be a map or an object")
 		}
 		v, diags := hcl.Index(from, key, nil)
 		var err error
@@ -125,14 +129,18 @@ var lookup = function.New(&function.Spec{
 	},
 })
 
-// allTrue is false as soon as one element is, or is null; anyTrue is true as soon as one is.
+// allTrue is false if any element is false or null. anyTrue is true if any element is true.
 var (
-	allTrue = of(cty.Bool, params(cty.List(cty.Bool), "list"), func(args []cty.Value) (cty.Value, error) { return settle(args[0], cty.False) })
-	anyTrue = of(cty.Bool, params(cty.List(cty.Bool), "list"), func(args []cty.Value) (cty.Value, error) { return settle(args[0], cty.True) })
+	allTrue = newFunction(cty.Bool, params(cty.List(cty.Bool), "list"), func(args []cty.Value) (cty.Value, error) {
+		return shortCircuit(args[0], cty.False)
+	})
+	anyTrue = newFunction(cty.Bool, params(cty.List(cty.Bool), "list"), func(args []cty.Value) (cty.Value, error) {
+		return shortCircuit(args[0], cty.True)
+	})
 )
 
-// settle is a value where an element is it, and else the other one.
-func settle(list, by cty.Value) (cty.Value, error) {
+// shortCircuit returns by if any element equals it, and otherwise its negation, or unknown if an element is unknown.
+func shortCircuit(list, by cty.Value) (cty.Value, error) {
 	result := by.Not()
 	for _, v := range list.Elements() {
 		switch {
@@ -145,9 +153,9 @@ func settle(list, by cty.Value) (cty.Value, error) {
 	return result, nil
 }
 
-var index = of(cty.Number, params(cty.DynamicPseudoType, "list", "value"), func(args []cty.Value) (cty.Value, error) {
+var index = newFunction(cty.Number, params(cty.DynamicPseudoType, "list", "value"), func(args []cty.Value) (cty.Value, error) {
 	if t := args[0].Type(); !t.IsListType() && !t.IsTupleType() {
-		return cty.NilVal, function.NewArgErrorf(0, "this is no list or tuple")
+		return cty.NilVal, function.NewArgErrorf(0, "the argument must be a list or a tuple")
 	}
 	for i, v := range args[0].Elements() {
 		same, err := stdlib.Equal(v, args[1])
@@ -190,11 +198,11 @@ var one = function.New(&function.Spec{
 	},
 })
 
-var errNotOne = function.NewArgErrorf(0, "this is no list, set or tuple of at most one element")
+var errNotOne = function.NewArgErrorf(0, "the argument must be a list, set or tuple with at most one element")
 
-var sum = of(cty.Number, params(cty.DynamicPseudoType, "list"), func(args []cty.Value) (cty.Value, error) {
+var sum = newFunction(cty.Number, params(cty.DynamicPseudoType, "list"), func(args []cty.Value) (cty.Value, error) {
 	if t := args[0].Type(); !t.IsListType() && !t.IsSetType() && !t.IsTupleType() || args[0].LengthInt() == 0 {
-		return cty.NilVal, function.NewArgErrorf(0, "this is no list, set or tuple, or holds nothing to add")
+		return cty.NilVal, function.NewArgErrorf(0, "the argument must be a list, set or tuple that is not empty")
 	}
 	if !args[0].IsWhollyKnown() {
 		return cty.UnknownVal(cty.Number), nil
@@ -203,42 +211,42 @@ var sum = of(cty.Number, params(cty.DynamicPseudoType, "list"), func(args []cty.
 	for i, v := range args[0].AsValueSlice() {
 		number, err := convert.Convert(v, cty.Number)
 		if err != nil || number.IsNull() {
-			return cty.NilVal, function.NewArgErrorf(0, "element %d is no number", i)
+			return cty.NilVal, function.NewArgErrorf(0, "element %d is not a number", i)
 		}
 		result = result.Add(number)
 	}
 	return result, nil
 })
 
-// mostElements bounds the parts of lists that are not known.
-const mostElements = 1000
+// maxElements limits the length of a slice of an unknown list.
+const maxElements = 1000
 
-// slice has a length also where the list is not known: it is that long, or the CLIs refuse it. Many a configuration counts the
-// first availability zones so.
+// slice returns a result of known length even for an unknown list, because the CLIs fail if the list is too short. Many
+// configurations count the first availability zones this way.
 var slice = function.New(&function.Spec{
-	Params: []function.Parameter{anything, {Name: "start_index", Type: cty.Number}, {Name: "end_index", Type: cty.Number}},
+	Params: []function.Parameter{anyValue, {Name: "start_index", Type: cty.Number}, {Name: "end_index", Type: cty.Number}},
 	Type: func(args []cty.Value) (cty.Type, error) {
 		if args[0].Type() != cty.DynamicPseudoType {
 			return stdlib.SliceFunc.ReturnTypeForValues(args)
 		}
-		return partOfUnknown(args).Type(), nil
+		return sliceOfUnknown(args).Type(), nil
 	},
 	Impl: func(args []cty.Value, _ cty.Type) (cty.Value, error) {
 		if args[0].Type() != cty.DynamicPseudoType {
 			return stdlib.SliceFunc.Call(args)
 		}
-		return partOfUnknown(args).WithSameMarks(args[0]), nil
+		return sliceOfUnknown(args).WithSameMarks(args[0]), nil
 	},
 })
 
-func partOfUnknown(args []cty.Value) cty.Value {
+func sliceOfUnknown(args []cty.Value) cty.Value {
 	start, _ := args[1].Unmark()
 	end, _ := args[2].Unmark()
 	if !start.IsKnown() || !end.IsKnown() || start.LessThan(cty.Zero).True() {
 		return cty.DynamicVal
 	}
 	n, accuracy := end.Subtract(start).AsBigFloat().Int64()
-	if accuracy != 0 || n <= 0 || n > mostElements {
+	if accuracy != 0 || n <= 0 || n > maxElements {
 		return cty.DynamicVal
 	}
 	return cty.TupleVal(slices.Repeat([]cty.Value{cty.DynamicVal}, int(n)))
