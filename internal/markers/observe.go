@@ -31,6 +31,7 @@ type Observed struct {
 	Binding string
 	Pending string
 
+	// Provider functions and data sources return these two as values, so their wording must not change.
 	Problem     string // why Status is StatusMalformed
 	SlotProblem string // why the slot tag is invalid; the slot is then unknown, and Status is not affected
 }
@@ -128,10 +129,10 @@ func (c markerTags) join() (string, error) {
 	for i, key := range AddressKeys[:last+1] {
 		part, ok := c.values[key]
 		if !ok {
-			return "", fmt.Errorf("%s is missing while %s is set", key, AddressKeys[last])
+			return "", fmt.Errorf("%s is missing while %s is there", key, AddressKeys[last])
 		}
 		if n := utf8.RuneCountInString(part); i < last && n != MaxValue {
-			return "", fmt.Errorf("%s has %d characters while %s follows; every part but the last must have %d",
+			return "", fmt.Errorf("%s holds %d characters while %s follows; a part that another follows holds %d",
 				key, n, AddressKeys[last], MaxValue)
 		}
 		text += part

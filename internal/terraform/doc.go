@@ -4,6 +4,7 @@
 //   - addrs parses and formats the addresses in states, plans and moved blocks.
 //   - configuration loads, evaluates and validates a configuration without the CLI.
 //   - configuration/functions implements the built-in functions of the language.
+//   - configuration/hcledit edits the blocks of a configuration file, in either syntax.
 //   - configuration/jsonedit edits files in HCL's JSON syntax.
 //   - handoff passes data between provider processes.
 //   - location identifies the backend and workspace of the current command.

@@ -33,7 +33,7 @@ func (s *statement) String() string { return addrs.Format(s.from) + " -> " + add
 func (m *Module) anyInstance() []addrs.Step {
 	var out []addrs.Step
 	for _, name := range m.Path {
-		out = append(out, addrs.Step{"module." + name, addrs.AnyKey})
+		out = append(out, addrs.Step{Name: "module." + name, Key: addrs.AnyKey})
 	}
 	return out
 }
@@ -131,7 +131,7 @@ var (
 func (t *Tree) implied(explicit []*statement) []*statement {
 	var out []*statement
 	add := func(m *Module, r Repeat, name string, at hcl.Range) {
-		whole := append(m.anyInstance(), addrs.Step{name, addrs.AllKeys})
+		whole := append(m.anyInstance(), addrs.Step{Name: name, Key: addrs.AllKeys})
 		names := func(side []addrs.Step) bool { return len(side) == len(whole) && addrs.HasPrefix(side, whole) }
 		if r.Count == nil && r.ForEach != nil || slices.ContainsFunc(explicit, func(s *statement) bool { return names(s.from) || names(s.to) }) {
 			return

@@ -116,7 +116,9 @@ func TestVariables(t *testing.T) {
 		saved bool
 		want  []tfcli.Option
 	}{
-		{[]string{"tofu", "apply", "-var-file=f", "-auto-approve", "-var", "a=b=c"}, false, []tfcli.Option{{"var-file", "f"}, {"var", "a=b=c"}}},
+		{[]string{"tofu", "apply", "-var-file=f", "-auto-approve", "-var", "a=b=c"}, false, []tfcli.Option{
+			{Name: "var-file", Value: "f"}, {Name: "var", Value: "a=b=c"},
+		}},
 		{[]string{"tofu", "apply", "-json-into", "log"}, false, nil},
 		{[]string{"/opt/terraform", "apply", "-auto-approve", "plan"}, true, nil},
 	} {
