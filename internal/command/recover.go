@@ -6,14 +6,14 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2/hclwrite"
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/mirror"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
@@ -78,45 +78,46 @@ func (c *recoverCommand) run(ctx context.Context, in *invocation) (int, error) {
 		return Failed, errors.New("-orphans needs -state-out, because an import block needs a resource block")
 	}
 	status, err := c.findImports(ctx, in)
-	if status != Fine && ctx.Err() == nil { // a unit's own files can be enough, but if not, Terragrunt is the next step
-		err = cmp.Or(err, in.checkUnit())
+	// A unit's own files can be enough, but if not, Terragrunt is the next step.
+	switch unit, inUnit := errors.AsType[stopError](in.checkUnit()); {
+	case status == Fine, ctx.Err() != nil, !inUnit:
+	case status == Findings:
+		in.warn(unit.Summary, unit.Detail)
+	default:
+		err = cmp.Or(err, error(unit))
 	}
 	return status, err
 }
 
 // findImports runs recover without -state-out.
 func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, error) {
+	cli, _ := c.findCLI(in, nil) // it is not run, and without one the configuration is read as OpenTofu reads it
+	c.tool = cli.Tool
 	e, listing, ok := c.expand(ctx, in, in.dir)
 	if !ok {
 		return Failed, nil
 	}
-	path := orPipe(ctx, c.state)
-	state, err := in.readState(ctx, path)
-	if err != nil && path != "" {
+	state, err := c.priorState(ctx, in)
+	if err != nil {
 		return Failed, err
-	} else if err != nil { // a remote state counts as lost: import blocks for resources that it still has are ignored
-		state = &tfstate.State{}
 	}
 	owner, err := c.owner(in)
 	if err != nil {
 		return Failed, err
 	}
+	settings, _ := newProviderSettings(e) // its errors concern exclusions, which a plan reports
 	if len(c.regions) == 0 {
 		c.regions = regionsOf(e, listing)
 	}
-	scope := inventory.Scope{Regions: c.regions, Estate: owner.Estate, Only: []string{owner.Estate}, Known: declared(listing)}
-	session, live, err := in.listAWS(ctx, scope)
-	if err == nil && len(live.Unlisted) > 0 {
-		err = fmt.Errorf("resources of these types could not be listed, so an apply could create them a second time: %s",
-			strings.Join(slices.Sorted(maps.Keys(live.Unlisted)), ", "))
-	}
+	search, err := recovery.NewImportSearch(ctx, recovery.ImportOptions{
+		Owner: owner, PreviousEstates: previousEstates(settings, owner.Estate), Tree: in.tree, Evaluation: e, Prior: state,
+		Scope: inventory.Scope{Regions: c.regions, Known: declared(listing)}, List: in.listAWS,
+		BeforeV6: mirror.LockedBefore(in.dir, "6.0.0"),
+	})
 	if err != nil {
 		return Failed, err
 	}
-	recovery := inventory.Recovery{Owner: owner, Session: session, BeforeV6: mirror.LockedBefore(in.dir, "6.0.0")}
-	all, err := compute(ctx, in, "Matching resources", func() ([]inventory.Import, error) {
-		return recovery.Find(ctx, e, state, live), nil
-	})
+	all, err := compute(ctx, in, "Matching resources", func() ([]recovery.Import, error) { return search.Find(ctx) })
 	if err != nil {
 		return Failed, err
 	}
@@ -128,7 +129,22 @@ func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, 
 	return status, err
 }
 
-func (in *invocation) printImports(all []inventory.Import) (int, error) {
+// priorState returns the state that -state or a pipe gives, or else the local backend's. A state that only the CLI can read
+// counts as lost, which is safe: a plan ignores the import blocks of resources that it still has.
+func (c *recoverCommand) priorState(ctx context.Context, in *invocation) (*tfstate.State, error) {
+	path := orPipe(ctx, c.state)
+	state, err := in.readState(ctx, path)
+	if err == nil || path != "" || ctx.Err() != nil {
+		return state, err
+	}
+	if _, remote := errors.AsType[*configuration.RemoteStateError](err); remote || errors.Is(err, tfstate.ErrEncrypted) {
+		return &tfstate.State{}, nil
+	}
+	return nil, fmt.Errorf("reading what remains of the state: %w\n\nRestore the state from a backup, or move the file away and "+
+		"run this command again", err)
+}
+
+func (in *invocation) printImports(all []recovery.Import) (int, error) {
 	tagged, derived, notFound := 0, 0, newTable(in.errs)
 	for _, i := range all {
 		if i.ID == "" {
@@ -162,4 +178,14 @@ func importBlock(address, id string) []byte {
 	block.SetAttributeRaw("to", hclwrite.TokensForIdentifier(address))
 	block.SetAttributeValue("id", cty.StringVal(id))
 	return file.Bytes()
+}
+
+// previousEstates returns the previous_estates of the provider blocks that are for an estate.
+func previousEstates(p providerSettings, estate string) (names []string) {
+	for _, b := range p.blocks {
+		if !b.EstateUnknown && cmp.Or(b.Estate, estate) == estate {
+			names = append(names, b.PreviousEstates...)
+		}
+	}
+	return names
 }

@@ -16,6 +16,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 )
 
@@ -282,7 +283,7 @@ resource "aws_route53_record" "here" {
 		t.Fatal(err)
 	}
 	out, _ := must(t, Findings, "recover", "-estate", "shop", "-json", "dir")
-	var said struct{ Recover []inventory.Import }
+	var said struct{ Recover []recovery.Import }
 	if err := json.Unmarshal([]byte(out), &said); err != nil {
 		t.Fatal(err, out)
 	}

@@ -60,6 +60,7 @@ func (r *Resolver) matchListed(ctx context.Context, q Query) Lookup {
 
 func listedResource(q Query, name, id string, tags map[string]string) *Resource {
 	f := &Resource{ImportID: id, State: upstream.Object{"id": upstream.EncodeString(id)}, Tags: map[string]string{}}
+	f.State["tags_all"] = upstream.Null // a listing has only taggable resources
 	a, err := arn.Parse(name)
 	if err == nil {
 		f.ARN, f.State["arn"] = name, upstream.EncodeString(name)

@@ -23,6 +23,8 @@ type Options struct {
 	Version string
 	// Guard ends hashicorp/aws even if this process is killed. See upstream.Options.
 	Guard bool
+	// Environment, if set, replaces the installed hashicorp/aws and the network.
+	Environment Environment
 	// Progress, if set, is called as the work advances, by one goroutine at a time.
 	Progress func(Progress)
 }

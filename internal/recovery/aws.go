@@ -21,7 +21,7 @@ import (
 // awsSession is a configured hashicorp/aws.
 type awsSession struct {
 	*awsServer
-	discovery.Resolver
+	finder
 	config           upstream.Object
 	connect          func() (*awsclient.Session, error)
 	excluded         tagrules.Exclusions
@@ -29,15 +29,12 @@ type awsSession struct {
 
 	data    memo.Cache
 	creates memo.Cache
-	// reads has resources by their type, region and name, and moves the result of movedAddresses.
-	reads memo.Cache
-	moves memo.Cache
-
-	unaddressed memo.Cache
+	// reads has resources by their type, region and name.
+	reads, unaddressed memo.Cache
 }
 
 func (a *awsServer) newSession(ctx context.Context, config upstream.Object, cliVersion string) (session, error) {
-	s := &awsSession{awsServer: a, config: config}
+	s := &awsSession{awsServer: a, finder: finder{run: a.run}, config: config}
 	all, err := a.first.Schemas.Load()
 	if err != nil {
 		return nil, err
@@ -54,9 +51,10 @@ func (a *awsServer) newSession(ctx context.Context, config upstream.Object, cliV
 	}
 	s.connect = a.connector(config, blockType, cliVersion)
 	s.Estates = a.run.estatesOf(s.config)
-	s.Source, s.Provider = discovery.New(s.connect, s.Estates), a.first
+	s.Source, s.Provider = a.run.aws.Source(s.connect, s.Estates), a.first
 	if a.firstTaken.Swap(true) {
 		s.Provider = a.startUpstream()
+		s.Provider.Schemas = a.first.Schemas
 	}
 	return s, s.Provider.Configure(ctx, config, cliVersion)
 }
@@ -68,7 +66,7 @@ func (s *server) connector(config upstream.Object, blockType cty.Type, cliVersio
 		if err != nil {
 			return nil, err
 		}
-		return awsclient.OpenBlock(s.lifetime, block, s.run.Version, cliVersion)
+		return s.run.aws.Open(s.lifetime, block, cliVersion)
 	})
 }
 

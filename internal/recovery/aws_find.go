@@ -12,7 +12,6 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // This file decides whether what the resolver finds may enter the state.
@@ -36,26 +35,13 @@ func readKey(typeName, region, name string) string {
 	return strings.Join([]string{awstypes.Name(typeName), region, name}, " ")
 }
 
-func (s *awsSession) isClaimed(typeName string) func(*discovery.Resource) bool {
-	return func(f *discovery.Resource) bool { return s.run.claimed[keyOf(typeName, f.State)] }
-}
-
 func (s *awsSession) findTaggable(ctx context.Context, i *instance, q discovery.Query) (*found, error) {
-	q.Managed = s.isClaimed(q.Type)
-	result := s.Resolve(ctx, q)
-	if before, moved := s.movedAddresses(ctx, q)[i.Address.Escaped()]; moved && len(result.Matches) == 0 && i.resource != nil {
-		unread := result.Unreadable
-		q.Address = before
-		if result = s.Resolve(ctx, q); result.Unreadable == nil && unread != nil {
-			result.Unreadable, result.Reason = unread, unread
-		}
-	}
+	q, result := s.resolveTagged(ctx, i, q)
 	switch {
 	case discovery.HidesResource(result.Unreadable): // it may be the right one, even if another was read
 		return nil, result.Unreadable
 	case len(result.Matches) > 0:
-		f, err := s.chooseTagged(i, q, result.Matches)
-		return &found{Resource: f, method: ByTag, address: q.Address}, err
+		return s.chooseTagged(i, q, result.Matches)
 	case errors.Is(result.Reason, discovery.ErrNameTaken) && i.resource != nil:
 		return s.takeByName(ctx, i, q, result.Occupant)
 	case isFatal(result.Reason), result.Unreadable != nil, i.resource == nil:
@@ -68,44 +54,6 @@ func (s *awsSession) findTaggable(ctx context.Context, i *instance, q discovery.
 		return f, err
 	}
 	return nil, s.explain(i, q, result)
-}
-
-// movedAddresses maps the escaped destinations of moved blocks to the earlier addresses that tags still have.
-func (s *awsSession) movedAddresses(ctx context.Context, q discovery.Query) map[string]markers.Address {
-	moves, _ := memo.Get(&s.moves, q.Type+" "+q.Region, func() (map[string]markers.Address, error) {
-		listing, err := s.Source.List(ctx, q.Type, q.Region) // the lookup reports a failure
-		var tagged tfstate.State
-		for _, tags := range listing.Tags {
-			if live := markers.Observe(tags, false); live.Decoded {
-				tagged.Objects = append(tagged.Objects, tfstate.Object{Address: live.Address})
-			}
-		}
-		out := map[string]markers.Address{}
-		for n, moved := range s.run.tree.Moved(&tagged).Objects {
-			if before := tagged.Objects[n].Address; before.String() != moved.Address.String() {
-				out[moved.Address.Escaped()] = before
-			}
-		}
-		return out, err
-	})
-	return moves
-}
-
-// chooseTagged picks among the resources that have the instance's address.
-func (s *awsSession) chooseTagged(i *instance, q discovery.Query, tagged []*discovery.Resource) (*discovery.Resource, error) {
-	check := func(f *discovery.Resource) error { return s.run.checkOwner(i, f.ID(), f.Tags) }
-	ours := slices.DeleteFunc(slices.Clone(tagged), func(f *discovery.Resource) bool { return check(f) != nil })
-	switch len(ours) {
-	case 0:
-		return nil, check(tagged[0])
-	case 1:
-		return ours[0], nil
-	}
-	if s.Describe(q.Type).KeepsRevisions { // the newest binding is that of the current revision
-		byAge := func(a, b *discovery.Resource) int { return strings.Compare(a.Binding(), b.Binding()) }
-		return slices.MaxFunc(ours, byAge), nil
-	}
-	return nil, ambiguous(i, "Several resources are tagged with its address.", s.importIDs(q, ours...)...)
 }
 
 // takeByName decides on a resource that has the instance's name and not its address.
@@ -176,7 +124,7 @@ func (s *awsSession) collectSiblings(ctx context.Context, i *instance, q discove
 	return err
 }
 
-// checkParent notes the tags of a resource's parent, and rejects the resource if they name another owner.
+// checkParent reads a resource's parent for judgeByParent.
 func (s *awsSession) checkParent(ctx context.Context, i *instance, q discovery.Query, row awstypes.Type, f *found) error {
 	id := discovery.ParentID(row, q.Arguments())
 	if id == "" {
@@ -193,21 +141,7 @@ func (s *awsSession) checkParent(ctx context.Context, i *instance, q discovery.Q
 	} else if parent == nil {
 		return nil
 	}
-	f.parentTags = parent.Tags
-	err = s.run.checkOwner(i, "Its parent "+id, parent.Tags)
-	if p, ok := errors.AsType[*problem](err); ok && p.cause == OtherOwner {
-		p.ofSharedParent = true
-	}
-	return err
-}
-
-func (s *awsSession) importIDs(q discovery.Query, all ...*discovery.Resource) (ids []string) {
-	for _, f := range all {
-		if id := f.CommandID(); id != "" {
-			ids = append(ids, s.RegionalID(q.Type, id, q.Region))
-		}
-	}
-	return ids
+	return s.judgeByParent(i, f, id, parent.Tags)
 }
 
 // explain returns why a lookup identified no resource.

@@ -52,7 +52,7 @@ type searchArea struct {
 func (r *run) searchAreas() []searchArea {
 	areas := map[string]searchArea{}
 	for _, p := range r.last.instances {
-		req := r.server.request(p.Private)
+		req := p.request
 		if req == nil || len(unknownSettings(req.session.providerConfig())) > 0 || r.hasProviderKey(p.Provider) {
 			continue
 		}
@@ -181,7 +181,7 @@ func (s *orphanSearch) list(ctx context.Context, area searchArea) error {
 		return errors.New("the estate has no name")
 	}
 	scope := inventory.Scope{Regions: []string{account.In(area.region).Region}, Estate: names[0], Only: names}
-	listing := inventory.List(ctx, account, scope, func(int) {})
+	listing := s.aws.List(ctx, account, scope)
 	if len(listing.Problems) > 0 {
 		return errors.New(strings.Join(listing.Problems, "; "))
 	}

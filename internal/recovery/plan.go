@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -16,12 +15,21 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
-// This file runs one plan against the scratch state, and tells whether another would show more.
+// This file evaluates the configuration once, and tells whether another evaluation would show more.
 
-// plan is the result of one plan. If it has errors, it lacks the instances that failed and their dependents.
+// evaluator returns the instances of the configuration, given the prior state and the entries recovered so far.
+type evaluator func(context.Context) (*plan, error)
+
+// planned is an instance in a plan. Only those of our two providers have a request.
+type planned struct {
+	tfplan.Change
+	request *request
+}
+
+// plan is the result of one evaluation. If it has errors, it lacks the instances that failed and their dependents.
 type plan struct {
-	instances []tfplan.Change
-	// prior is the given state, to which the CLI has added data sources, outputs and dependencies.
+	instances []planned
+	// prior is the given state, to which the CLI has added data sources, outputs and dependencies. Only a CLI sets it.
 	prior  *tfstate.File
 	errors []string
 }
@@ -34,34 +42,6 @@ func (p *plan) err() error {
 		return nil
 	}
 	return fmt.Errorf("the plan failed:\n\n%s", strings.Join(p.errors[:min(len(p.errors), maxErrorsShown)], "\n\n"))
-}
-
-// planWith evaluates the configuration against a state.
-func (r *run) planWith(ctx context.Context, s *tfstate.File) (*plan, error) {
-	text, err := s.Encode()
-	if err != nil {
-		return nil, err
-	}
-	path, failures, err := r.scratch.Plan(ctx, text)
-	if err != nil {
-		return nil, err
-	}
-	p := &plan{errors: failures}
-	file, err := tfplan.ReadFile(path)
-	if errors.Is(err, tfplan.ErrNoPlan) && len(failures) > 0 {
-		return nil, p.err()
-	}
-	if err == nil {
-		p.instances, err = file.Changes()
-	}
-	if err == nil {
-		text, err = file.PriorState()
-	}
-	if err != nil {
-		return nil, errors.Join(fmt.Errorf("reading the plan of %s: %w", r.CLI.Path, err), p.err())
-	}
-	p.prior, err = tfstate.ParseFile(text)
-	return p, err
 }
 
 // fingerprint is a hash of what a plan can see of an instance's entry.
@@ -84,33 +64,11 @@ func (r *run) hasAdvanced() bool {
 	return len(r.changedValues) > 0
 }
 
-// scratchState returns the prior state with the entries rebuilt so far.
-func (r *run) scratchState(ctx context.Context) (_ *tfstate.File, err error) {
-	s := &tfstate.File{Header: r.prior.Header, Objects: slices.Clone(r.prior.Objects)}
-	for _, name := range slices.Sorted(maps.Keys(r.instances)) {
-		i := r.instances[name]
-		if i.entry == nil {
-			continue
-		}
-		if i.request == nil {
-			if r.schemaVersions == nil {
-				if r.schemaVersions, err = r.scratch.SchemaVersions(ctx); err != nil {
-					return nil, err
-				}
-			}
-			i.entry.Set("schema_version", r.schemaVersions[i.Address.Type])
-		}
-		s.Objects = append(s.Objects, i.stateObject())
-	}
-	return s, nil
-}
-
 // plan runs the next plan, and updates the instances from it.
-func (r *run) plan(ctx context.Context) error {
+func (r *run) plan(ctx context.Context, evaluate evaluator) (err error) {
 	r.plans++
-	r.planProgress(0)
-	s, err := r.scratchState(ctx)
-	if err != nil {
+	r.last = nil // to free its state
+	if r.last, err = evaluate(ctx); err != nil {
 		return err
 	}
 	for _, i := range r.instances {
@@ -119,12 +77,6 @@ func (r *run) plan(ctx context.Context) error {
 			i.rewrites = 0
 		}
 		i.written = now
-	}
-	s.Objects = append(s.Objects, r.providerProbes()...)
-	r.server.beginPlan()
-	r.last = nil // to free its state
-	if r.last, err = r.planWith(ctx, s); err != nil {
-		return err
 	}
 	r.changedValues = nil
 	r.updateInstances()
@@ -146,7 +98,7 @@ func (r *run) updateInstances() {
 			i = &instance{name: name, block: configuration.BlockOf(p.Address), resource: r.references.Resource(p.Address)}
 			r.instances[name] = i
 		}
-		i.Change, i.request = p, r.server.request(p.Private)
+		i.Change, i.request = p.Change, p.request
 		if i.kept = inPrior[name] || inPrior[p.PreviousAddress]; i.kept && i.request != nil {
 			i.evidence = []upstream.Object{i.request.prior}
 		} else if i.request != nil && !p.Imported {

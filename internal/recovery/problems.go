@@ -17,6 +17,8 @@ type problem struct {
 	cause               Cause
 	reason, consequence string
 	choices             []string
+	// brief is the reason and the next step as one clause, if the reason alone does not serve as that.
+	brief string
 	// outlastsImport is set if an import block does not solve it.
 	outlastsImport bool
 	// ofSharedParent is set if only the parent has another owner, as for a record in a shared zone. The wrapper imports those.
@@ -41,6 +43,9 @@ func sentence(err error) string {
 	text := strings.TrimSuffix(strings.Join(strings.Fields(err.Error()), " "), ".") + "."
 	return strings.ToUpper(text[:1]) + text[1:]
 }
+
+// clause is the reverse of sentence.
+func clause(text string) string { return strings.ToLower(text[:1]) + strings.TrimSuffix(text[1:], ".") }
 
 // maxListed limits the items of a list in a message.
 const maxListed = 8
@@ -142,8 +147,10 @@ func otherEstate(i *instance, what, estate string) *problem {
 
 func otherLocation(what, location, here string) *problem {
 	reason := fmt.Sprintf("%s is managed by the state at %s, and this one is at %s.", what, location, here)
-	return missing(OtherLocation, reason, mayDuplicate, "Run recover with the backend and workspace of that state.",
+	p := missing(OtherLocation, reason, mayDuplicate, "Run recover with the backend and workspace of that state.",
 		"If that state was moved here or no longer exists, run recover with -anywhere.")
+	p.brief = clause(reason) + "; if that state no longer exists, add -anywhere"
+	return p
 }
 
 func unknownArguments(i *instance, names []string) *problem {

@@ -223,7 +223,9 @@ func (r *run) dropUnowned() {
 		return
 	}
 	p := *r.planned[at].problem
-	p.reason, p.choices = "It has no tags, and the tagged resources are not this state's. "+p.reason, p.choices[:1]
+	const untagged = "It has no tags, and the tagged resources are not this state's."
+	p.brief = clause(untagged) + ": " + cmp.Or(p.brief, clause(p.reason))
+	p.reason, p.choices = untagged+" "+p.reason, p.choices[:1]
 	for _, i := range r.planned {
 		if i.found != nil {
 			i.leaveOut(&p)

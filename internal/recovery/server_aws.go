@@ -3,8 +3,6 @@ package recovery
 import (
 	"context"
 	"encoding/json"
-	"errors"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -20,9 +18,6 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/mirror"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/wrapper"
 )
@@ -30,8 +25,8 @@ import (
 // awsServer stands in for hashicorp/aws, wrapped or not.
 type awsServer struct {
 	*server
-	path    string
-	wrapped bool
+	startUpstream func() *upstream.Provider
+	wrapped       bool
 	// first answers the requests that need no configuration, and also serves the first provider block.
 	first      *upstream.Provider
 	firstTaken atomic.Bool
@@ -40,21 +35,14 @@ type awsServer struct {
 	upgraded memo.Cache
 }
 
-func (a *awsServer) load(ctx context.Context, types map[string]bool) error {
-	installed, path, err := mirror.ForDirectory(a.run.CLI.Dir)
-	if errors.Is(err, mirror.ErrNotCached) {
+func (a *awsServer) load(ctx context.Context, types map[string]bool) (err error) {
+	if a.startUpstream, a.wrapped, err = a.run.aws.Provider(ctx); err != nil {
 		return err
-	} else if err != nil {
-		return fmt.Errorf("%w; run `%s init` first", err, a.run.CLI.Name())
 	}
-	a.path = path
 	a.first = a.startUpstream()
 	defer context.AfterFunc(ctx, a.first.Close)() // loading the schemas takes no context
 	all, err := a.first.Schemas.Load()
 	if err != nil {
-		return err
-	}
-	if a.wrapped, err = a.isWrapper(ctx, installed); err != nil {
 		return err
 	}
 	a.served = schemasOf(all, types)
@@ -77,36 +65,6 @@ func schemasOf(all *tfplugin5.GetProviderSchema_Response, types map[string]bool)
 	maps.DeleteFunc(out.ResourceSchemas, unused)
 	maps.DeleteFunc(out.DataSourceSchemas, unused)
 	return proto.CloneOf(out)
-}
-
-// isWrapper reports whether the CLI normally runs hashicorp/aws inside our wrapper.
-func (a *awsServer) isWrapper(ctx context.Context, installed string) (bool, error) {
-	declared := false
-	a.run.tree.Root.Walk(func(m *configuration.Module) {
-		for reference, block := range m.Configurations {
-			name, _, _ := strings.Cut(reference, ".")
-			declared = declared || name == awsProvider && block.Args[ownership.EstateArgument] != nil
-		}
-	})
-	switch {
-	case declared, installed == "", mirror.Inside(installed) != "":
-		return true, nil
-	case installed == a.path:
-		return false, nil
-	}
-	p, schema := upstream.Open(installed, upstream.Options{Guard: a.run.Guard}), &tfplugin5.GetProviderSchema_Response{}
-	defer p.Close()
-	err := p.Transport.Call(ctx, "GetSchema", &tfplugin5.GetProviderSchema_Request{}, schema)
-	return upstream.EmptyConfig(schema.GetProvider().GetBlock())[ownership.EstateArgument] != nil, err
-}
-
-func (a *awsServer) startUpstream() *upstream.Provider {
-	env := append(withoutIgnoredTagVariables(), "TF_LOG_PROVIDER_AWS=off", "TF_LOG_SDK=off")
-	p := upstream.Open(a.path, upstream.Options{Env: env, Guard: a.run.Guard})
-	if a.first != nil {
-		p.Schemas = a.first.Schemas
-	}
-	return p
 }
 
 // forwarded are the RPCs of a plan that go to hashicorp/aws unchanged.

@@ -7,8 +7,11 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"os/signal"
+	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 	"time"
 
 	"github.com/google/uuid"
@@ -20,8 +23,65 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
+
+// Run rebuilds a state. It returns an error if the result could be incomplete without saying so, as after a denied listing.
+// When it returns, also because ctx has ended, it has stopped its processes and removed its files.
+func Run(ctx context.Context, o Options) (_ *Result, err error) {
+	r, err := newStateRun(o)
+	if err != nil {
+		return nil, err
+	}
+	// Neither a second Ctrl-C nor a closed terminal may leave secrets behind. nohup ignores SIGHUP.
+	signals := slices.DeleteFunc([]os.Signal{os.Interrupt, syscall.SIGHUP}, signal.Ignored)
+	ctx, stop := signal.NotifyContext(ctx, append(signals, syscall.SIGTERM)...)
+	defer stop()
+	dir, err := os.MkdirTemp("", "estate-")
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+	defer r.server.stop()
+	var result *Result
+	if err = r.start(ctx, dir); err == nil {
+		err = r.settle(ctx, r.evaluateWithCLI)
+	}
+	if err == nil {
+		result, err = r.finish(ctx)
+	}
+	if ctx.Err() != nil {
+		return nil, fmt.Errorf("interrupted: %w", context.Cause(ctx))
+	} else if err != nil {
+		return nil, errors.New(r.redact(err.Error()))
+	}
+	return result, nil
+}
+
+func newStateRun(o Options) (_ *run, err error) {
+	if o.CLI.Dir, err = filepath.Abs(o.CLI.Dir); err != nil {
+		return nil, err
+	}
+	prior, err := tfstate.ParseFile(o.Prior)
+	if err != nil {
+		return nil, fmt.Errorf("reading what remains of the state: %w", err)
+	}
+	fromEnvironment, err := tfcli.PlanVariables()
+	if err != nil {
+		return nil, err
+	}
+	o.CLI.Variables = tfcli.ResolveFiles(o.CLI.Dir, slices.Concat(fromEnvironment, o.CLI.Variables))
+	tree, diags := configuration.LoadWith(o.CLI.Dir, configuration.LoadOptions{Tool: o.CLI.Tool, Variables: o.CLI.Variables})
+	if diags.HasErrors() {
+		return nil, fmt.Errorf("loading the configuration: %w", diags)
+	}
+	r := newRun(o, tree, prior)
+	if r.server, r.aws = (&server{run: r}), o.Environment; r.aws == nil {
+		r.aws = installed{r}
+	}
+	return r, nil
+}
 
 // finish turns the settled scratch state into the result.
 func (r *run) finish(ctx context.Context) (*Result, error) {

@@ -1,0 +1,112 @@
+package recovery
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
+)
+
+// This file has the rules for tagged resources and for parents, which are the same for both outputs.
+
+// finder looks resources up through a resolver, which may have a provider or only a listing.
+type finder struct {
+	discovery.Resolver
+	run *run
+	// moves has the results of movedAddresses.
+	moves memo.Cache
+}
+
+// resolveTagged looks for the instance's address, and then for the one that a moved block has replaced. The query that
+// it returns has the address that it tried last.
+func (s *finder) resolveTagged(ctx context.Context, i *instance, q discovery.Query) (discovery.Query, discovery.Result) {
+	q.Managed = s.isClaimed(q.Type)
+	result := s.Resolve(ctx, q)
+	if len(result.Matches) > 0 || i.resource == nil {
+		return q, result
+	}
+	if before, moved := s.movedAddresses(ctx, q)[i.Address.Escaped()]; moved {
+		unread := result.Unreadable
+		q.Address = before
+		if result = s.Resolve(ctx, q); result.Unreadable == nil && unread != nil {
+			result.Unreadable, result.Reason = unread, unread
+		}
+	}
+	return q, result
+}
+
+func (s *finder) isClaimed(typeName string) func(*discovery.Resource) bool {
+	return func(f *discovery.Resource) bool { return s.run.claimed[keyOf(typeName, f.State)] }
+}
+
+// movedAddresses maps the escaped destinations of moved blocks to the earlier addresses that tags still have.
+func (s *finder) movedAddresses(ctx context.Context, q discovery.Query) map[string]markers.Address {
+	moves, _ := memo.Get(&s.moves, q.Type+" "+q.Region, func() (map[string]markers.Address, error) {
+		listing, err := s.Source.List(ctx, q.Type, q.Region) // the lookup reports a failure
+		var tagged tfstate.State
+		for _, tags := range listing.Tags {
+			if live := markers.Observe(tags, false); live.Decoded {
+				tagged.Objects = append(tagged.Objects, tfstate.Object{Address: live.Address})
+			}
+		}
+		out := map[string]markers.Address{}
+		for n, moved := range s.run.tree.Moved(&tagged).Objects {
+			if before := tagged.Objects[n].Address; before.String() != moved.Address.String() {
+				out[moved.Address.Escaped()] = before
+			}
+		}
+		return out, err
+	})
+	return moves
+}
+
+// chooseTagged picks among the resources that have the instance's address.
+func (s *finder) chooseTagged(i *instance, q discovery.Query, tagged []*discovery.Resource) (*found, error) {
+	check := func(f *discovery.Resource) error { return s.run.checkOwner(i, s.describe(f), f.Tags) }
+	ours := slices.DeleteFunc(slices.Clone(tagged), func(f *discovery.Resource) bool { return check(f) != nil })
+	switch len(ours) {
+	case 0:
+		return nil, check(tagged[0])
+	case 1:
+		return &found{Resource: ours[0], method: ByTag, address: q.Address}, nil
+	}
+	if s.Describe(q.Type).KeepsRevisions { // the newest binding is that of the current revision
+		byAge := func(a, b *discovery.Resource) int { return strings.Compare(a.Binding(), b.Binding()) }
+		return &found{Resource: slices.MaxFunc(ours, byAge), method: ByTag, address: q.Address}, nil
+	}
+	p := ambiguous(i, "Several resources are tagged with its address.", s.importIDs(q, ours...)...)
+	p.brief = s.Conclude(q, discovery.Lookup{Matches: ours}).Reason.Error()
+	return nil, p
+}
+
+func (s *finder) importIDs(q discovery.Query, all ...*discovery.Resource) (ids []string) {
+	for _, f := range all {
+		if id := f.CommandID(); id != "" {
+			ids = append(ids, s.RegionalID(q.Type, id, q.Region))
+		}
+	}
+	return ids
+}
+
+// describe names a resource in a message. Without a provider, its ID is only a guess at the one that a state would have.
+func (s *finder) describe(f *discovery.Resource) string {
+	if s.Provider == nil && f.ARN != "" {
+		return f.ARN
+	}
+	return f.ID()
+}
+
+// judgeByParent notes the tags of a resource's parent, and rejects the resource if they name another owner.
+func (s *finder) judgeByParent(i *instance, f *found, parentID string, tags map[string]string) error {
+	f.parentTags = tags
+	err := s.run.checkOwner(i, "Its parent "+parentID, tags)
+	if p, ok := errors.AsType[*problem](err); ok && p.cause == OtherOwner {
+		p.ofSharedParent = true
+	}
+	return err
+}

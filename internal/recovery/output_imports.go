@@ -1,0 +1,111 @@
+package recovery
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
+)
+
+// ImportOptions select what an ImportSearch looks for.
+type ImportOptions struct {
+	ownership.Owner
+	PreviousEstates []string
+	Tree            *configuration.Tree
+	// Evaluation is that of Tree.
+	Evaluation *configuration.Evaluation
+	// Prior is what remains of the state. Its instances need no import.
+	Prior *tfstate.State
+	// Scope has the regions to search, and the declared resources.
+	Scope inventory.Scope
+	// List connects to AWS and lists a scope.
+	List func(context.Context, inventory.Scope) (*awsclient.Session, inventory.Listing, error)
+	// BeforeV6 is set if the configuration is known to use a release of hashicorp/aws before version 6.
+	BeforeV6 bool
+}
+
+func (o ImportOptions) estates() []string { return upstream.Distinct(append([]string{o.Estate}, o.PreviousEstates...)) }
+
+// Import is the import ID of an instance, or the reason why it has none.
+type Import struct {
+	Address string `json:"address"`
+	ID      string `json:"id,omitempty"`
+	// Derived is set for an untaggable resource. Its ID comes from its arguments, and it may not exist.
+	Derived bool   `json:"derived,omitempty"`
+	Why     string `json:"why,omitempty"`
+}
+
+// ImportSearch is a recovery whose output is import blocks. It starts neither a CLI nor a provider.
+type ImportSearch struct {
+	run       *run
+	session   *listedSession
+	evaluator *builtinEvaluator
+}
+
+// NewImportSearch lists the estate's resources. It returns an error if a failed listing could hide one.
+func NewImportSearch(ctx context.Context, o ImportOptions) (*ImportSearch, error) {
+	o.Scope.Estate, o.Scope.Only = o.Estate, o.estates()
+	session, listing, err := o.List(ctx, o.Scope)
+	if err != nil {
+		return nil, err
+	}
+	if len(listing.Unlisted) > 0 {
+		return nil, fmt.Errorf("resources of these types could not be listed, so an apply could create them a second time: %s",
+			strings.Join(slices.Sorted(maps.Keys(listing.Unlisted)), ", "))
+	}
+	prior := &tfstate.File{}
+	for _, object := range o.Prior.Objects {
+		prior.Objects = append(prior.Objects, tfstate.RawObject{Object: object})
+	}
+	r := newRun(Options{Owner: o.Owner}, o.Tree, prior)
+	s := newListedSession(r, o, session, listing)
+	return &ImportSearch{r, s, newBuiltinEvaluator(r, o.Evaluation, s)}, nil
+}
+
+// Find returns the AWS resource instances that are in the configuration but not in the state, in the order of
+// `state list`.
+func (search *ImportSearch) Find(ctx context.Context) ([]Import, error) {
+	r, b := search.run, search.evaluator
+	if err := r.settle(ctx, b.evaluate); err != nil {
+		return nil, err
+	}
+	var out []Import
+	inPrior := r.movePrior()
+	for _, declared := range b.last.Instances {
+		switch name := declared.String(); {
+		case !isAWSResource(declared), inPrior[name]:
+		case b.invalid[name] != nil:
+			out = append(out, Import{Address: name, Why: "its arguments cannot be evaluated: " + b.invalid[name].Error()})
+		default:
+			out = append(out, search.session.importOf(ctx, r.instances[name]))
+		}
+	}
+	for _, u := range b.last.Unsettled {
+		if u.Mode == addrs.Managed {
+			out = append(out, Import{Address: u.Block, Why: "only a plan can determine its instances; use -state-out"})
+		}
+	}
+	return out, ctx.Err()
+}
+
+func (s *listedSession) importOf(ctx context.Context, i *instance) Import {
+	out, q := Import{Address: i.name}, s.query(i)
+	if p := i.problem; i.found == nil {
+		out.Derived, out.Why = s.Describe(q.Type).Untaggable(), cmp.Or(p.brief, clause(p.reason))
+	} else if id, err := s.importID(ctx, i.Address, i.found.Resource); err != nil {
+		out.Why = err.Error()
+	} else {
+		out.ID, out.Derived = s.RegionalID(q.Type, id, q.Region), i.found.Derived
+	}
+	return out
+}

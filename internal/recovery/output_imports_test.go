@@ -1,0 +1,41 @@
+package recovery
+
+import (
+	"context"
+	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
+)
+
+func TestRecoverDefaultResources(t *testing.T) {
+	p := newProject(t, `
+resource "aws_default_vpc" "a" {}
+resource "aws_vpc_dhcp_options_association" "a" { vpc_id = aws_default_vpc.a.id }
+resource "aws_default_route_table" "a" { default_route_table_id = aws_default_vpc.a.default_route_table_id }
+resource "aws_route" "a" {
+  route_table_id         = aws_default_route_table.a.id
+  destination_cidr_block = "0.0.0.0/0"
+}
+resource "aws_cloudfront_function" "theirs" { name = "f" }
+`)
+	live := inventory.Listing{Tags: map[string]map[string]string{
+		canned.ARN("ec2", "vpc/vpc-1"):         canned.OwnershipTags("shop u@" + here + " aws_default_vpc.a"),
+		canned.ARN("ec2", "route-table/rtb-1"): canned.OwnershipTags("shop v@" + here + " aws_default_route_table.a"),
+		"arn:aws:cloudfront::1:function/f":     canned.OwnershipTags("shop w@there aws_cloudfront_function.theirs"),
+	}}
+	for _, beforeV6 := range []bool{true, false} {
+		s, _ := canned.New(t, canned.Answers{
+			"DescribeRouteTables": {"<routeTableSet><item><vpcId>vpc-1</vpcId></item></routeTableSet>"},
+		})
+		list := func(context.Context, inventory.Scope) (*awsclient.Session, inventory.Listing, error) {
+			return s, live, nil
+		}
+		want := []string{"aws_vpc_dhcp_options_association.a", "vpc-1", "aws_default_route_table.a", "vpc-1", "aws_route.a", "rtb-1_0.0.0.0/0"}
+		if beforeV6 {
+			want = append(want, "aws_default_vpc.a", "vpc-1")
+		}
+		p.findImportsWith(ImportOptions{List: list, BeforeV6: beforeV6}).has(want...).explains("aws_cloudfront_function.theirs", "add -anywhere")
+	}
+}

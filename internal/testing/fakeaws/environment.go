@@ -1,0 +1,44 @@
+package fakeaws
+
+import (
+	"context"
+
+	"github.com/zclconf/go-cty/cty"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+)
+
+// Environment is a recovery.Environment with an account.
+type Environment struct {
+	Account *Account
+	// Bare is set if the CLI runs hashicorp/aws without the wrapper.
+	Bare bool
+}
+
+// Provider implements recovery.Environment.
+func (e Environment) Provider(context.Context) (func() *upstream.Provider, bool, error) {
+	return func() *upstream.Provider { return upstream.New(e.Account.Provider(Schemas), Schemas) }, !e.Bare, nil
+}
+
+// Open implements recovery.Environment.
+func (e Environment) Open(context.Context, cty.Value, string) (*awsclient.Session, error) {
+	return e.Account.Session(), nil
+}
+
+// Source implements recovery.Environment.
+func (e Environment) Source(_ func() (*awsclient.Session, error), estates []string) discovery.Source {
+	return e.Account.Source(estates)
+}
+
+// List implements recovery.Environment.
+func (e Environment) List(_ context.Context, _ *awsclient.Session, scope inventory.Scope) inventory.Listing {
+	return e.Account.Inventory(scope)
+}
+
+// OpenAndList serves as recovery.ImportOptions.List.
+func (e Environment) OpenAndList(_ context.Context, scope inventory.Scope) (*awsclient.Session, inventory.Listing, error) {
+	return e.Account.Session(), e.Account.Inventory(scope), nil
+}

@@ -1,0 +1,182 @@
+package fakecli
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"os"
+	"strings"
+
+	"github.com/zclconf/go-cty/cty"
+	"github.com/zclconf/go-cty/cty/convert"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
+)
+
+// WithPlans adds the subcommands of a recovery: plan, and providers schema. The plan evaluates the configuration with
+// package configuration. It asks the aws provider that TF_REATTACH_PROVIDERS names, has one configuration of it, and
+// supports neither nested blocks nor data sources.
+func (f *CLI) WithPlans() *CLI {
+	if f.Subcommands == nil {
+		f.Subcommands = map[string]func(context.Context, tfcli.Command) ([]byte, error){}
+	}
+	f.Subcommands["providers"] = func(context.Context, tfcli.Command) ([]byte, error) { return []byte("{}"), nil }
+	f.Subcommands["plan"] = func(ctx context.Context, c tfcli.Command) ([]byte, error) {
+		if err := plan(ctx, c); err != nil {
+			line, _ := json.Marshal(map[string]any{"diagnostic": map[string]string{"severity": "error", "summary": err.Error()}})
+			return line, Failure("")
+		}
+		return nil, nil
+	}
+	return f
+}
+
+// planner is one plan.
+type planner struct {
+	aws *awsClient
+	// stored has the attributes in the state, and values the planned values, both by address.
+	stored  map[string]json.RawMessage
+	values  map[string]cty.Value
+	changes []change
+}
+
+func plan(ctx context.Context, c tfcli.Command) error {
+	flags, variables := map[string]string{}, []tfcli.Option{}
+	for _, arg := range c.Args[1:] {
+		name, value, _ := strings.Cut(strings.TrimPrefix(arg, "-"), "=")
+		if flags[name] = value; name == "var" || name == "var-file" {
+			variables = append(variables, tfcli.Option{Name: name, Value: value})
+		}
+	}
+	text, err := os.ReadFile(flags["state"])
+	if err != nil {
+		return err
+	}
+	state, err := tfstate.Parse(text)
+	if err != nil {
+		return err
+	}
+	tree, diags := configuration.Load(c.Dir, tfcli.OpenTofu)
+	if diags.HasErrors() {
+		return diags
+	}
+	values, diags := configuration.ReadValues(tree, c.Env, variables)
+	if diags.HasErrors() {
+		return diags
+	}
+	e := configuration.Evaluate(tree, configuration.Options{Values: values})
+	p := &planner{stored: map[string]json.RawMessage{}}
+	if p.aws, err = connect(ctx, Getenv(c, "TF_REATTACH_PROVIDERS"), e.Root()); err != nil {
+		return err
+	}
+	defer p.aws.close()
+	state = tree.Moved(state)
+	for _, o := range state.Objects {
+		p.stored[o.String()] = o.Attributes
+	}
+	if err := p.planDeclared(ctx, e); err != nil {
+		return err
+	}
+	for _, o := range state.Objects {
+		if _, declared := p.values[o.String()]; !declared {
+			if err := p.planDelete(ctx, o.Address); err != nil {
+				return err
+			}
+		}
+	}
+	return writePlanFile(flags["out"], p.changes, text)
+}
+
+// planDeclared plans all instances until their values no longer change, which needs no dependency graph.
+func (p *planner) planDeclared(ctx context.Context, e *configuration.Evaluation) error {
+	for {
+		before := p.values
+		seen := func(_ *configuration.Resource, address string) map[string]cty.Value {
+			if value, ok := before[address]; ok {
+				return value.AsValueMap()
+			}
+			return nil
+		}
+		p.values, p.changes = map[string]cty.Value{}, nil
+		for _, i := range e.Supposing(configuration.Supposed{Seen: seen}).List().Instances {
+			c, err := p.planInstance(ctx, i)
+			if err != nil {
+				return fmt.Errorf("%s: %w", i, err)
+			}
+			p.values[i.String()], p.changes = c.after, append(p.changes, c)
+		}
+		if maps.EqualFunc(before, p.values, cty.Value.RawEquals) {
+			return nil
+		}
+	}
+}
+
+func (p *planner) planInstance(ctx context.Context, i configuration.ResourceInstance) (change, error) {
+	c, stored := change{address: i.Address, action: actionCreate}, p.stored[i.String()]
+	if stored != nil {
+		c.action = actionNoOp
+	}
+	typ, err := p.typeOf(i.Address.Type)
+	if err != nil {
+		return c, err
+	}
+	config, err := evaluate(i.Module, i.Resource, i.Repetition, typ)
+	if err != nil {
+		return c, err
+	}
+	if local, ok := localTypes[i.Address.Type]; ok {
+		c.after, err = local.plan(config, stored)
+	} else {
+		c.after, c.private, err = p.aws.plan(ctx, i.Address.Type, config, stored)
+	}
+	return c, err
+}
+
+func (p *planner) planDelete(ctx context.Context, a markers.Address) error {
+	typ, err := p.typeOf(a.Type)
+	c := change{address: a, action: actionDelete, after: cty.NullVal(typ)}
+	if _, local := localTypes[a.Type]; err == nil && !local {
+		_, c.private, err = p.aws.plan(ctx, a.Type, c.after, p.stored[a.String()])
+	}
+	p.changes = append(p.changes, c)
+	return err
+}
+
+func (p *planner) typeOf(name string) (cty.Type, error) {
+	if local, ok := localTypes[name]; ok {
+		return local.objectType(), nil
+	}
+	if schema := p.aws.schemas.ResourceSchemas[name]; schema != nil {
+		return upstream.ImpliedType(schema.Block)
+	}
+	return cty.DynamicPseudoType, fmt.Errorf("there is no resource type %s", name)
+}
+
+// evaluate returns the arguments of a block as a value of a type.
+func evaluate(m *configuration.Instance, r *configuration.Resource, rep configuration.Repetition, typ cty.Type) (cty.Value, error) {
+	values := map[string]cty.Value{}
+	for name, t := range typ.AttributeTypes() {
+		values[name] = cty.NullVal(t)
+	}
+	for name := range r.Args {
+		if !typ.HasAttribute(name) {
+			return cty.NilVal, fmt.Errorf("unsupported argument %s", name)
+		}
+		value, _ := m.Argument(r, rep, name)
+		if value == cty.NilVal {
+			value = cty.DynamicVal
+		}
+		value, _ = value.UnmarkDeep()
+		converted, err := convert.Convert(value, typ.AttributeType(name))
+		if err != nil {
+			return cty.NilVal, fmt.Errorf("%s: %w", name, err)
+		}
+		values[name] = converted
+	}
+	return cty.ObjectVal(values), nil
+}

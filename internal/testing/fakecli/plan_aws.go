@@ -1,0 +1,93 @@
+package fakecli
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+
+	"github.com/zclconf/go-cty/cty"
+	ctymsgpack "github.com/zclconf/go-cty/cty/msgpack"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/credentials/insecure"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+)
+
+// awsClient is a configured connection to the aws provider.
+type awsClient struct {
+	conn    *grpc.ClientConn
+	schemas *tfplugin5.GetProviderSchema_Response
+}
+
+func connect(ctx context.Context, reattach string, root *configuration.Instance) (*awsClient, error) {
+	var providers map[string]struct{ Addr struct{ String string } }
+	if err := json.Unmarshal([]byte(reattach), &providers); err != nil {
+		return nil, err
+	}
+	conn, err := grpc.NewClient("unix://"+providers["hashicorp/aws"].Addr.String, grpc.WithTransportCredentials(insecure.NewCredentials()))
+	if err != nil {
+		return nil, err
+	}
+	c := &awsClient{conn: conn, schemas: &tfplugin5.GetProviderSchema_Response{}}
+	if err := c.configure(ctx, root); err != nil {
+		c.close()
+		return nil, err
+	}
+	return c, nil
+}
+
+func (c *awsClient) close() { _ = c.conn.Close() }
+
+func (c *awsClient) call(ctx context.Context, method string, in proto.Message, out upstream.Response) error {
+	if err := c.conn.Invoke(ctx, upstream.MethodPrefix+method, in, out); err != nil {
+		return err
+	}
+	if upstream.HasErrors(out.GetDiagnostics()) {
+		return errors.New(upstream.ErrorText(out.GetDiagnostics()))
+	}
+	return nil
+}
+
+func encode(v cty.Value) *tfplugin5.DynamicValue {
+	raw, _ := ctymsgpack.Marshal(v, v.Type()) // it has no marks
+	return &tfplugin5.DynamicValue{Msgpack: raw}
+}
+
+func (c *awsClient) configure(ctx context.Context, root *configuration.Instance) error {
+	if err := c.call(ctx, "GetSchema", &tfplugin5.GetProviderSchema_Request{}, c.schemas); err != nil {
+		return err
+	}
+	typ, err := upstream.ImpliedType(c.schemas.GetProvider().GetBlock())
+	if err != nil {
+		return err
+	}
+	block := cmp.Or(root.Module.Configurations["aws"], &configuration.Resource{})
+	config, err := evaluate(root, block, configuration.Repetition{}, typ)
+	if err != nil {
+		return err
+	}
+	return c.call(ctx, "Configure", &tfplugin5.Configure_Request{Config: encode(config)}, &tfplugin5.Configure_Response{})
+}
+
+// plan returns the planned value and private state of an instance. stored is nil if it is not in the state.
+func (c *awsClient) plan(ctx context.Context, typeName string, config cty.Value, stored json.RawMessage) (cty.Value, []byte, error) {
+	prior := &tfplugin5.UpgradeResourceState_Response{UpgradedState: encode(cty.NullVal(config.Type()))}
+	if stored != nil {
+		in := &tfplugin5.UpgradeResourceState_Request{TypeName: typeName, RawState: &tfplugin5.RawState{Json: stored}}
+		if err := c.call(ctx, "UpgradeResourceState", in, prior); err != nil {
+			return cty.NilVal, nil, err
+		}
+	}
+	out := &tfplugin5.PlanResourceChange_Response{}
+	if err := c.call(ctx, "PlanResourceChange", &tfplugin5.PlanResourceChange_Request{
+		TypeName: typeName, PriorState: prior.UpgradedState, Config: encode(config), ProposedNewState: encode(config),
+	}, out); err != nil {
+		return cty.NilVal, nil, err
+	}
+	planned, err := ctymsgpack.Unmarshal(out.PlannedState.GetMsgpack(), config.Type())
+	return planned, out.PlannedPrivate, err
+}

@@ -1,0 +1,56 @@
+package fakecli
+
+import (
+	"archive/zip"
+	"bytes"
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"testing/fstest"
+
+	"github.com/zclconf/go-cty/cty"
+	"google.golang.org/protobuf/encoding/protowire"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+)
+
+// The numbers of actions in a plan file.
+const actionNoOp, actionCreate, actionDelete = 0, 1, 5
+
+// change is the plan of one instance.
+type change struct {
+	address markers.Address
+	action  uint64
+	after   cty.Value
+	private []byte
+}
+
+func bytesField(number protowire.Number, parts ...[]byte) []byte {
+	return protowire.AppendBytes(protowire.AppendTag(nil, number, protowire.BytesType), slices.Concat(parts...))
+}
+
+func numberField(number protowire.Number, value uint64) []byte {
+	return protowire.AppendVarint(protowire.AppendTag(nil, number, protowire.VarintType), value)
+}
+
+// writePlanFile writes the fields of the CLIs' planfile.proto that a recovery reads. Package tfplan names their numbers.
+func writePlanFile(path string, changes []change, state []byte) error {
+	message := numberField(1, 3)
+	for _, c := range changes {
+		provider, _, _ := strings.Cut(c.address.Type, "_")
+		message = append(message, bytesField(3,
+			bytesField(13, []byte(c.address.String())),
+			bytesField(8, fmt.Appendf(nil, "provider[%q]", "registry.opentofu.org/hashicorp/"+provider)),
+			bytesField(9, numberField(1, c.action), bytesField(2, bytesField(1, encode(c.after).Msgpack))),
+			bytesField(10, c.private),
+		)...)
+	}
+	var file bytes.Buffer
+	w := zip.NewWriter(&file)
+	if err := errors.Join(w.AddFS(fstest.MapFS{"tfplan": {Data: message}, "tfstate": {Data: state}}), w.Close()); err != nil {
+		return err
+	}
+	return os.WriteFile(path, file.Bytes(), 0o600)
+}
