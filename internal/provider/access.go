@@ -42,7 +42,7 @@ func toCty(v tftypes.Value) (cty.Value, error) {
 	return msgpack.Unmarshal(encoded.MsgPack, valueType)
 }
 
-// accessFailed reports an error of block.access or cloud.Open.
+// accessFailed reports an error of block.access or awsclient.Open.
 func accessFailed(err error) diag.Diagnostic {
 	problem, ok := errors.AsType[*awsclient.ConfigError](err)
 	if !ok {

@@ -15,16 +15,16 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 )
 
-// block is the provider block as the configuration writes it.
+// block is the configured provider block.
 type block struct {
 	raw tftypes.Value
-	// written holds the arguments and blocks by name; what is not known yet is unknown.
+	// values has the arguments and nested blocks by name. Some may be unknown.
 	written map[string]attr.Value
 	// unknown names the arguments whose values are not known yet, sorted.
 	unknown []string
 }
 
-// get returns an argument of the block, the zero value of T, which is null, where nothing is written.
+// get returns an argument of the block, or the zero value of T, which is null, if it is not set.
 func get[T attr.Value](b block, name string) T {
 	v, _ := b.written[name].(T)
 	return v
@@ -39,7 +39,7 @@ func (b block) texts(name string) []string {
 	return nil
 }
 
-// readBlock decodes the configuration; unknown values stay what they are.
+// readBlock decodes the configuration and keeps unknown values.
 func readBlock(ctx context.Context, config tfsdk.Config) (block, diag.Diagnostics) {
 	var whole types.Object
 	diags := config.Get(ctx, &whole)
@@ -58,8 +58,8 @@ func readBlock(ctx context.Context, config tfsdk.Config) (block, diag.Diagnostic
 	return b, diags
 }
 
-// nameOf writes a path as the configuration does, such as assume_role[0].role_arn. The members of a set have no
-// name, so that a path to one names the set.
+// nameOf formats a path as in the configuration, such as assume_role[0].role_arn. Set elements have no index, so their
+// path is that of the set.
 func nameOf(p *tftypes.AttributePath) string {
 	var b strings.Builder
 	for _, step := range p.Steps() {
@@ -92,19 +92,19 @@ func known(c collection) []string {
 	return out
 }
 
-// member returns an attribute of an object in a nested block, the zero value of T where it is missing.
+// member returns an attribute of a nested block, or the zero value of T if it is missing.
 func member[T attr.Value](o attr.Value, name string) T {
 	v, _ := attributes(o)[name].(T)
 	return v
 }
 
-// attributes returns a copy of the attributes of an object in a nested block.
+// attributes returns a copy of the attributes of a nested block.
 func attributes(o attr.Value) map[string]attr.Value {
 	object, _ := o.(types.Object)
 	return object.Attributes()
 }
 
-// first returns the only object of a block that may stand once, nil when it does not stand.
+// first returns a nested block that may appear at most once, or nil if it is absent.
 func first(l types.List) attr.Value {
 	if len(l.Elements()) == 0 {
 		return nil
@@ -120,7 +120,7 @@ const (
 	ignorePrefixesVariable = "TF_AWS_IGNORE_TAGS_KEY_PREFIXES"
 )
 
-// defaultTags returns default_tags.tags with those of the environment, over which they win. It may be null or unknown.
+// defaultTags merges default_tags.tags over the default tags of the environment. The result may be null or unknown.
 func (b block) defaultTags() types.Map {
 	configured := b.writtenTags()
 	variables := tagVariables()
@@ -135,7 +135,7 @@ func (b block) defaultTags() types.Map {
 	return types.MapValueMust(types.StringType, all)
 }
 
-// writtenTags returns default_tags.tags as the block has it.
+// configuredTags returns default_tags.tags without those of the environment.
 func (b block) writtenTags() types.Map {
 	if get[types.List](b, "default_tags").IsUnknown() {
 		return types.MapUnknown(types.StringType)
@@ -146,7 +146,7 @@ func (b block) writtenTags() types.Map {
 	return types.MapNull(types.StringType)
 }
 
-// tagSource says where a default tag stands.
+// tagSource names the argument or environment variable that sets a default tag.
 func (b block) tagSource(key string) string {
 	if _, written := b.writtenTags().Elements()[key]; written {
 		return "default_tags"
@@ -166,7 +166,7 @@ func tagVariables() map[string]string {
 	return found
 }
 
-// ignored returns ignore_tags' keys and key_prefixes, as far as they are known, with those of the environment.
+// ignored returns the known keys and key_prefixes of ignore_tags, with those of the environment.
 func (b block) ignored() (keys, prefixes []string) {
 	o := first(get[types.List](b, "ignore_tags"))
 	keys = append(known(member[types.Set](o, "keys")), listed(ignoreKeysVariable)...)
@@ -174,7 +174,7 @@ func (b block) ignored() (keys, prefixes []string) {
 	return keys, prefixes
 }
 
-// listed returns the members of a variable that is a list.
+// listVariable splits an environment variable at commas.
 func listed(variable string) []string {
 	var members []string
 	for member := range strings.SplitSeq(os.Getenv(variable), ",") {

@@ -26,7 +26,7 @@ func (b block) check(c *engine.Configuration) diag.Diagnostics {
 	return append(diags, b.checkTags()...)
 }
 
-// checkTags compares tag keys without case: default_tags and ignore_tags hold for IAM too, which folds it.
+// checkTags ignores the case of tag keys, because default_tags and ignore_tags also apply to IAM, which does.
 func (b block) checkTags() (diags diag.Diagnostics) {
 	keys, prefixes := b.ignored()
 	for _, key := range slices.Sorted(maps.Keys(b.defaultTags().Elements())) {

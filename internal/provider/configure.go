@@ -17,7 +17,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
 )
 
-// ValidateConfig implements provider.ProviderWithValidateConfig: it calls nothing and needs no environment.
+// ValidateConfig implements provider.ProviderWithValidateConfig. It makes no AWS call and requires no environment
+// variable.
 func (p *Provider) ValidateConfig(ctx context.Context, req provider.ValidateConfigRequest, resp *provider.ValidateConfigResponse) {
 	b, diags := readBlock(ctx, req.Config)
 	resp.Diagnostics.Append(diags...)
@@ -26,8 +27,8 @@ func (p *Provider) ValidateConfig(ctx context.Context, req provider.ValidateConf
 	}
 }
 
-// Configure implements provider.Provider. It hands an *engine.Walk to the resources. Where a value that AWS access
-// or the judgement of objects needs is unknown, the walk has no Session.
+// Configure implements provider.Provider. It passes an *engine.Walk to the resources. The walk has no Session if an
+// argument that AWS access or ownership checks depend on is unknown.
 func (p *Provider) Configure(ctx context.Context, req provider.ConfigureRequest, resp *provider.ConfigureResponse) {
 	b, diags := readBlock(ctx, req.Config)
 	resp.Diagnostics.Append(diags...)
@@ -43,10 +44,10 @@ func (p *Provider) Configure(ctx context.Context, req provider.ConfigureRequest,
 	resp.ResourceData, resp.DataSourceData, resp.ListResourceData = walk, walk, walk
 }
 
-// configuration checks the block and opens AWS; cli is the version of OpenTofu or Terraform.
+// configuration validates the block and opens an AWS session. cli is the version of OpenTofu or Terraform.
 func (p *Provider) configuration(ctx context.Context, b block, cli string, diags *diag.Diagnostics) engine.Configuration {
 	c := engine.Configuration{
-		Unknown:     slices.DeleteFunc(slices.Clone(b.unknown), isDefaultTag), // which may come as late as any tag
+		Unknown:     slices.DeleteFunc(slices.Clone(b.unknown), isDefaultTag), // any tag may be unknown until apply
 		DefaultTags: b.defaultTags(),
 	}
 	c.IgnoreKeys, c.IgnorePrefixes = b.ignored()
@@ -73,7 +74,7 @@ func (p *Provider) configuration(ctx context.Context, b block, cli string, diags
 		diags.Append(engine.Report(diagnostics.ProviderNotKnownYet(c.Unknown)))
 	}
 	if slices.ContainsFunc(c.Unknown, func(argument string) bool { return argument != "estate" }) {
-		return c // AWS access may need it, or telling our objects from others'
+		return c // AWS access or ownership checks may depend on it
 	}
 	settings, err := b.access()
 	if err != nil {

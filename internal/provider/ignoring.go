@@ -4,11 +4,11 @@ import (
 	"maps"
 	"slices"
 	"strconv"
-	"sync"
 
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/convert"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
@@ -19,8 +19,8 @@ import (
 type ignoring struct {
 	run *runstate.Run
 
-	mu     sync.Mutex
-	byType map[string][]pattern
+	// byType has the patterns of each resource type.
+	byType memo.Cache
 }
 
 // candidate is a resource instance with those identifying arguments that the configuration alone determines.
@@ -29,7 +29,7 @@ type candidate struct {
 	known map[string]string
 }
 
-// pattern holds the candidates of which the same arguments are known.
+// pattern has the candidates of which the same arguments are known.
 type pattern struct {
 	names []string
 	// blocks are keyed by the values of those arguments.
@@ -37,18 +37,14 @@ type pattern struct {
 }
 
 func newIgnoring(run *runstate.Run) *ignoring {
-	return &ignoring{run: run, byType: map[string][]pattern{}}
+	return &ignoring{run: run}
 }
 
 // blocks implements engine.Configuration.Ignoring.
 func (g *ignoring) blocks(typeName string, arguments map[string]string) (out []*configuration.Resource) {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	if _, ok := g.byType[typeName]; !ok {
-		g.byType[typeName] = patterns(g.candidates(typeName, arguments))
-	}
+	all := memo.Value(&g.byType, typeName, func() []pattern { return patterns(g.candidates(typeName, arguments)) })
 	var possible []*configuration.Resource
-	for _, p := range g.byType[typeName] {
+	for _, p := range all {
 		found := p.blocks[p.key(arguments)]
 		if len(found) > 0 && len(p.names) == len(arguments) { // a certain match
 			possible = found

@@ -1,7 +1,12 @@
-// Package provider is the provider as OpenTofu and Terraform see it: its schema, what Configure makes of the
-// provider block, the list of resource types, and the server around them. What a resource does is in the engine,
-// how AWS is reached in cloud. Each resource type has a data source of the same name.
-// Functions are in package functions.
+// Package provider is the native provider, which manages the estate_* resource types. This package has its schema, its
+// configuration, the list of resource types and the protocol server. Each resource type has a data source of the same
+// name.
+//
+// In the area below it, engine implements the lifecycle of all types, service describes each AWS type, and attrs builds
+// their attributes. datasources has the estate-wide data sources, and functions the provider-defined functions.
+//
+// The area may import inventory, discovery, ownership, aws, terraform, markers and lib. It must not import wrapper,
+// recovery, install or command.
 package provider
 
 import (
@@ -27,7 +32,7 @@ import (
 // TypeName is the prefix of all resource types.
 const TypeName = "estate"
 
-// Provider implements the framework's provider.Provider. One Provider serves one process; each Configure begins a
+// Provider implements the framework's provider.Provider. One Provider serves one process, and each Configure starts a
 // new walk.
 type Provider struct {
 	version string
@@ -97,8 +102,8 @@ func (p *Provider) server() *ProtocolServer {
 	return &ProtocolServer{ProviderServer: server, ListResourceServer: lists, saw: p.saw, provider: p}
 }
 
-// ProtocolServer tells saw which objects the state holds. Core sends each state entry through UpgradeResourceState before
-// anything else, also with -refresh=false, when no Read says so.
+// ProtocolServer wraps the framework's server, to tell the walk which resources are in the state. The CLI passes each
+// instance to UpgradeResourceState first, even with -refresh=false, when it never calls Read.
 //
 // The embedded interfaces hide the framework's other optional RPCs, such as actions, which the provider does not use.
 type ProtocolServer struct {
@@ -132,7 +137,8 @@ func (w *ProtocolServer) UpgradeResourceState(ctx context.Context, req *tfprotov
 	return released(ctx, w.ProviderServer.UpgradeResourceState, req)
 }
 
-// MoveResourceState implements tfprotov6.ResourceServer: OpenTofu sends an entry that moves across types here instead.
+// MoveResourceState implements tfprotov6.ResourceServer. OpenTofu calls it, instead of UpgradeResourceState, for an
+// instance that moves to another type.
 func (w *ProtocolServer) MoveResourceState(ctx context.Context, req *tfprotov6.MoveResourceStateRequest) (
 	*tfprotov6.MoveResourceStateResponse, error,
 ) {
@@ -142,11 +148,11 @@ func (w *ProtocolServer) MoveResourceState(ctx context.Context, req *tfprotov6.M
 	return w.ProviderServer.MoveResourceState(ctx, req)
 }
 
-// nothing is a null value of whatever type, in MessagePack.
+// msgpackNull is a null value of any type.
 var nothing = []byte{0xc0}
 
-// CallFunction implements tfprotov6.FunctionServer. OpenTofu 1.12 sends a null argument as a value without data, which the
-// framework takes for a broken request.
+// CallFunction implements tfprotov6.FunctionServer. OpenTofu 1.12 sends a null argument as a value without data, which
+// the framework rejects as malformed.
 func (w *ProtocolServer) CallFunction(ctx context.Context, req *tfprotov6.CallFunctionRequest) (*tfprotov6.CallFunctionResponse, error) {
 	if req != nil {
 		whole := *req
@@ -161,15 +167,15 @@ func (w *ProtocolServer) CallFunction(ctx context.Context, req *tfprotov6.CallFu
 	return w.ProviderServer.CallFunction(ctx, req)
 }
 
-// sees notes what a raw state holds. One that does not decode is the engine's to complain of.
+// recordState reports the resource in a raw state. It ignores one that does not decode, which the engine reports.
 func (w *ProtocolServer) sees(typeName string, state *tfprotov6.RawState) {
 	if id, region := engine.HeldBy(state); id != "" {
 		w.saw(typeName, id, region)
 	}
 }
 
-// saw passes on to the walk what the state holds. Terraform upgrades states in processes that it never configures;
-// those have no walk, and nothing to remember for it.
+// seenInState tells the walk that a resource is in the state. Terraform also upgrades states in processes that it never
+// configures, which have no walk.
 func (p *Provider) saw(typeName, id, region string) {
 	if walk := p.walk.Load(); walk != nil {
 		walk.SeenInState(typeName, id, region)

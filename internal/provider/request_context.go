@@ -8,9 +8,9 @@ import (
 )
 
 // The framework keeps the context of every request until the process ends, and with it the loggers and the gRPC stream.
-// So the RPCs that are called for each resource get a context that lets go of them.
+// So the RPCs that are called for each resource get a context that releases them.
 
-// requestContext has the values of a request until it is answered.
+// requestContext has the values of a request until its response is sent.
 type requestContext struct {
 	context.Context
 	values atomic.Pointer[context.Context]

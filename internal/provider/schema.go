@@ -15,8 +15,9 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
 )
 
-// configSchema is the provider block. Names, value types and block syntax are those of hashicorp/aws v6, so that a
-// block moves over by adding estate. What may also come from the environment is checked by check and by cloud.Open.
+// configSchema returns the schema of the provider block. Names, types and block syntax match hashicorp/aws v6, so that
+// a copied block only needs estate. Values that can also come from the environment are validated by check and
+// awsclient.Open.
 func configSchema() schema.Schema {
 	return schema.Schema{
 		MarkdownDescription: "Manages AWS resources that are tagged with their owner and address.",
@@ -31,7 +32,8 @@ func configSchema() schema.Schema {
 				"keys":         texts("Keys of tags to ignore, besides those in `TF_AWS_IGNORE_TAGS_KEYS`, which separates them by commas."),
 				"key_prefixes": texts("Prefixes of keys of tags to ignore, besides those in `TF_AWS_IGNORE_TAGS_KEY_PREFIXES`, which separates them by commas."),
 			}),
-			// No set, which it is in hashicorp/aws: the framework writes a set's member, all these attributes, into the path of each of them.
+			// hashicorp/aws uses a set. The framework would put the whole set element into the path of each of its
+			// attributes.
 			"endpoints": blocks("URLs of services that are not at AWS's own addresses. They win over `AWS_ENDPOINT_URL` and `AWS_ENDPOINT_URL_<SERVICE>`.", endpoints()),
 		},
 	}
@@ -116,7 +118,7 @@ func webIdentityArguments() map[string]schema.Attribute {
 	}
 }
 
-// endpoints are an argument for each service.
+// endpoints returns an argument for each service.
 func endpoints() map[string]schema.Attribute {
 	services := map[string]schema.Attribute{}
 	for _, name := range awsclient.EndpointNames() {
@@ -125,7 +127,7 @@ func endpoints() map[string]schema.Attribute {
 	return services
 }
 
-// blocks may stand several times, oneBlock once.
+// blocks returns a repeatable block. oneBlock returns one that may appear at most once.
 func blocks(doc string, attributes map[string]schema.Attribute) schema.ListNestedBlock {
 	return schema.ListNestedBlock{MarkdownDescription: doc, NestedObject: schema.NestedBlockObject{Attributes: attributes}}
 }

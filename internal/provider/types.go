@@ -11,10 +11,10 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service/s3"
 )
 
-// Types returns all resource types that the provider serves, for programs that go over them.
+// Types returns all resource types of the provider.
 func Types() []engine.Type { return slices.Clone(resourceTypes) }
 
-// resourceTypes are all resource types that the provider serves, by name.
+// resourceTypes is sorted by type name.
 var resourceTypes = []engine.Type{
 	logs.LogGroup,
 	ec2.EIP,

@@ -1,9 +1,9 @@
-// Package attrs builds the schema attributes of resource types and the values that they hold.
+// Package attrs builds the schema attributes and values of resource types.
 //
-// It holds constructors for attributes with their validators (schema.go), value types that compare by meaning (text.go), and carries
-// values between models and the AWS SDK's structures (this file).
+// It has attribute constructors and validators (schema.go), string types with semantic equality (text.go), and
+// conversions between models and AWS SDK structs (this file).
 //
-// It lacks plan modifiers: what a change of an attribute means is derived by the engine from the type's Updates.
+// It has no plan modifiers, because the engine derives the effect of a change from the type's Updates.
 package attrs
 
 import (
@@ -16,11 +16,11 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 )
 
-// A field of a model that is named as a field of the SDK's structures, but for case, is that field: VpcID is VpcId. FromAWS and ToAWS
-// carry it over. What AWS calls or words otherwise in one of them, a type carries itself.
+// FromAWS and ToAWS pair a model field with the SDK field of the same name, ignoring case: VpcID with VpcId. A resource
+// type converts the fields whose name or format differs itself.
 
-// FromAWS takes into a model what an answer, or a part of it, shows under the names of the model's fields. What it does not tell is
-// null; of a bool, false.
+// FromAWS copies the fields of a response, or of a part of one, into a model. A missing value becomes null, or false
+// for a bool.
 func FromAWS(model, answer any) {
 	to, from := reflect.ValueOf(model).Elem(), reflect.ValueOf(answer)
 	if from.Kind() == reflect.Pointer && from.IsNil() {
@@ -37,11 +37,11 @@ func named(in reflect.Value, name string) reflect.Value {
 	return in.FieldByNameFunc(func(s string) bool { return strings.EqualFold(s, name) })
 }
 
-// shown is what a field of an answer is in a field of a model.
+// modelValue converts a response field to the type of a model field.
 func shown(to, from reflect.Value) reflect.Value {
 	told, value, text := !from.IsZero(), reflect.Indirect(from), ""
 	if told {
-		text = value.String() // of anything else than a text it is not read
+		text = value.String() // used only for strings
 	}
 	switch to := to.Interface().(type) {
 	case types.Bool:
@@ -56,7 +56,7 @@ func shown(to, from reflect.Value) reflect.Value {
 	case interface{ answered(s string) attr.Value }:
 		return reflect.ValueOf(to.answered(text))
 	}
-	// A block that may be written once: a structure in the answer or, where the block has one attribute, its value.
+	// A block that appears at most once is a struct in the response, or a plain value if it has one attribute.
 	blocks := reflect.MakeSlice(to.Type(), 0, 1)
 	if !told {
 		return blocks
@@ -70,8 +70,8 @@ func shown(to, from reflect.Value) reflect.Value {
 	return reflect.Append(blocks, block.Elem())
 }
 
-// ToAWS fills the fields of a request that have the names of a model's fields: all of them, or those of the named attributes. What is
-// null, unknown or an empty text is left out, as Ptr does.
+// ToAWS copies the fields of a model into a request: all of them, or only the named attributes. Like Ptr, it omits
+// null, unknown and empty values.
 func ToAWS(request, model any, attributes ...string) {
 	to, from := reflect.ValueOf(request).Elem(), reflect.Indirect(reflect.ValueOf(model))
 	for i := range from.NumField() {
@@ -82,7 +82,7 @@ func ToAWS(request, model any, attributes ...string) {
 	}
 }
 
-// ask writes what a field of a model says, if anything, into a field of a request.
+// setRequestField copies a model field, if it is set, into a request field.
 func ask(to, from reflect.Value) {
 	value := said(from)
 	if !value.IsValid() {
@@ -119,8 +119,8 @@ func said(from reflect.Value) reflect.Value {
 	return from.Index(0)
 }
 
-// Ptr returns the string for a request, or nil when v is null, unknown or empty: AWS takes an absent parameter as "not said", and an
-// empty one mostly as an error.
+// Ptr returns the string for a request, or nil if v is null, unknown or empty. AWS treats an absent parameter as unset,
+// but usually rejects an empty one.
 func Ptr(v interface{ ValueString() string }) *string {
 	if s := v.ValueString(); s != "" {
 		return &s
@@ -128,7 +128,8 @@ func Ptr(v interface{ ValueString() string }) *string {
 	return nil
 }
 
-// String returns what AWS answered; null for nil and for "", with which EC2 and IAM say that there is nothing.
+// String converts a string of a response. It returns null for nil and for "", which EC2 and IAM return for unset
+// values.
 func String[S ~string](p *S) types.String {
 	if p == nil || *p == "" {
 		return types.StringNull()
@@ -143,8 +144,8 @@ const SuffixLength = 26
 // hexadecimal.
 var generatedName = regexp.MustCompile(`^(.*)([a-z2-7]{26}|[0-9a-f]{26})$`)
 
-// PrefixOf returns the prefix that name was generated from, null when it does not look generated. Like in
-// hashicorp/aws, a name_prefix is so known after an import, and asks for no replacement.
+// PrefixOf returns the prefix that name was generated from, or null if it does not look generated. As in hashicorp/aws,
+// this makes name_prefix known after an import, so that it forces no replacement.
 func PrefixOf(name string) types.String {
 	if m := generatedName.FindStringSubmatch(name); m != nil && m[1] != "" {
 		return types.StringValue(m[1])

@@ -18,44 +18,44 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
 )
 
-// The first sentence of every description says what the attribute is; the default follows where there is one.
-// The constructors are named for who decides the value: Required and Optional by the user, OptionalComputed by the
-// user or else by AWS, Default by the user or else by hashicorp/aws's default, Computed by AWS.
+// The first sentence of a description defines the attribute, and any default follows. A constructor's name shows who
+// sets the value: the user (Required, Optional), the user or else AWS (OptionalComputed), the user or else the default
+// of hashicorp/aws (Default), or AWS (Computed).
 
-// RequiredString returns a string attribute that must be given.
+// RequiredString returns a required string attribute.
 func RequiredString(doc string, v ...validator.String) schema.StringAttribute {
 	return schema.StringAttribute{Required: true, MarkdownDescription: doc, Validators: v}
 }
 
-// OptionalString returns a string attribute that may be left out.
+// OptionalString returns an optional string attribute.
 func OptionalString(doc string, v ...validator.String) schema.StringAttribute {
 	return schema.StringAttribute{Optional: true, MarkdownDescription: doc, Validators: v}
 }
 
-// OptionalComputedString returns a string attribute that AWS decides when it is left out.
+// OptionalComputedString returns a string attribute that AWS sets if it is omitted.
 func OptionalComputedString(doc string, v ...validator.String) schema.StringAttribute {
 	return schema.StringAttribute{Optional: true, Computed: true, MarkdownDescription: doc, Validators: v}
 }
 
-// DefaultString returns a string attribute with a default. A default of "" stands for attributes that AWS keeps
-// empty when they are left out, so that "" and nothing mean the same.
+// DefaultString returns a string attribute with a default. Use "" for attributes that AWS leaves empty when they are
+// omitted, so that "" and null are equivalent.
 func DefaultString(value, doc string, v ...validator.String) schema.StringAttribute {
 	a := OptionalComputedString(doc, v...)
 	a.Default = stringdefault.StaticString(value)
 	return a
 }
 
-// ComputedString returns a string attribute that only AWS decides.
+// ComputedString returns a read-only string attribute.
 func ComputedString(doc string) schema.StringAttribute {
 	return schema.StringAttribute{Computed: true, MarkdownDescription: doc}
 }
 
-// RequiredPolicy returns an attribute that holds a Policy and must be given.
+// RequiredPolicy returns a required Policy attribute.
 func RequiredPolicy(doc string, v ...validator.String) schema.StringAttribute {
 	return of[policy](RequiredString(doc, v...))
 }
 
-// OptionalComputedCIDR returns an attribute that holds a CIDR, which AWS decides when it is left out.
+// OptionalComputedCIDR returns a CIDR attribute that AWS sets if it is omitted.
 func OptionalComputedCIDR(doc string, v ...validator.String) schema.StringAttribute {
 	return of[cidr](OptionalComputedString(doc, v...))
 }
@@ -66,7 +66,7 @@ func of[G Grammar](a schema.StringAttribute) schema.StringAttribute {
 	return a
 }
 
-// OptionalComputedBool returns a bool attribute that AWS decides when it is left out.
+// OptionalComputedBool returns a bool attribute that AWS sets if it is omitted.
 func OptionalComputedBool(doc string, v ...validator.Bool) schema.BoolAttribute {
 	return schema.BoolAttribute{Optional: true, Computed: true, MarkdownDescription: doc, Validators: v}
 }
@@ -78,7 +78,7 @@ func DefaultBool(value bool, doc string, v ...validator.Bool) schema.BoolAttribu
 	return a
 }
 
-// OptionalInt64 returns a number attribute that may be left out.
+// OptionalInt64 returns an optional number attribute.
 func OptionalInt64(doc string, v ...validator.Int64) schema.Int64Attribute {
 	return schema.Int64Attribute{Optional: true, MarkdownDescription: doc, Validators: v}
 }
@@ -90,7 +90,7 @@ func DefaultInt64(value int64, doc string, v ...validator.Int64) schema.Int64Att
 	}
 }
 
-// OneBlock returns a block that may be written once.
+// OneBlock returns a block that may appear at most once.
 func OneBlock(doc string, attributes map[string]schema.Attribute, v ...validator.List) schema.ListNestedBlock {
 	return schema.ListNestedBlock{
 		MarkdownDescription: doc,
@@ -102,7 +102,7 @@ func OneBlock(doc string, attributes map[string]schema.Attribute, v ...validator
 // OneOf accepts the given values, such as those of an SDK enumeration.
 func OneOf[S ~string](values ...S) validator.String { return stringvalidator.OneOf(Texts(values)...) }
 
-// Texts are the values of an SDK enumeration as strings.
+// Texts converts the values of an SDK enumeration to strings.
 func Texts[S ~string](values []S) []string {
 	texts := make([]string, len(values))
 	for i, v := range values {
@@ -113,9 +113,9 @@ func Texts[S ~string](values []S) []string {
 
 // Validators of the library under shorter names.
 var (
-	// Length accepts strings of as many characters.
+	// Length accepts strings whose number of characters is in a range.
 	Length = stringvalidator.UTF8LengthBetween
-	// Matches accepts strings that a pattern matches; its second argument says in words what the pattern asks for.
+	// Matches accepts strings that match a pattern. Its second argument describes the pattern to the user.
 	Matches = stringvalidator.RegexMatches
 	// Between accepts numbers in a range.
 	Between = int64validator.Between
@@ -123,7 +123,8 @@ var (
 	OneOfInt64 = int64validator.OneOf
 )
 
-// NotEmpty refuses "", which hashicorp/aws took for nothing: AWS would show nothing, and every plan a change back.
+// NotEmpty rejects "", which hashicorp/aws treated as null. AWS would return no value, so every plan would show a
+// change.
 func NotEmpty() validator.String {
 	return stringvalidator.RegexMatches(regexp.MustCompile(`.`), "must not be empty; null leaves it out")
 }
@@ -138,18 +139,19 @@ func IsARN() validator.String {
 	}, "")
 }
 
-// IPRange accepts ranges of a family, "IPv4" or "IPv6", with a prefix of least to most bits.
+// IPRange accepts CIDR blocks of a family, "IPv4" or "IPv6", with a prefix length from least to most.
 func IPRange(family string, least, most int) validator.String {
 	return Valid(func(s string) error {
 		p, err := netip.ParsePrefix(s)
 		if err == nil && (p.Addr().Is4() != (family == "IPv4") || p.Bits() < least || p.Bits() > most) {
 			return fmt.Errorf("%q is no %s range between /%d and /%d", s, family, least, most)
 		}
-		return nil // what is no range at all is left to the CIDR type
+		return nil // the CIDR type reports syntax errors
 	}, "")
 }
 
-// Valid accepts the texts with which check finds nothing wrong. A message ends with the example, a line that is right, unless it is "".
+// Valid accepts the strings for which check returns nil. Its error ends with example, a valid line of configuration,
+// unless that is "".
 func Valid(check func(text string) error, example string) validator.String {
 	return valid{check, example}
 }
@@ -176,8 +178,8 @@ func (v valid) ValidateString(_ context.Context, req validator.StringRequest, re
 	}
 }
 
-// Relation is a rule between top-level attributes and blocks. It stands among the validators of one of them, whatever its
-// type: string, bool, number, list or set. Unknown values are given the benefit of the doubt.
+// Relation is a constraint between top-level attributes and blocks. It can be a validator of a string, bool, number,
+// list or set. Unknown values pass.
 type Relation interface {
 	validator.String
 	validator.Bool
@@ -186,19 +188,19 @@ type Relation interface {
 	validator.Set
 }
 
-// Conflicts refuses the attribute where one of the named ones is configured too.
+// Conflicts rejects the attribute if one of the named ones is also set.
 func Conflicts(names ...string) Relation { return relation(stringvalidator.ConflictsWith, names) }
 
-// Requires refuses the attribute where one of the named ones is not configured.
+// Requires rejects the attribute unless all the named ones are set.
 func Requires(names ...string) Relation { return relation(stringvalidator.AlsoRequires, names) }
 
-// AtLeastOneOf asks for the attribute or one of the named ones.
+// AtLeastOneOf requires the attribute or one of the named ones.
 func AtLeastOneOf(names ...string) Relation { return relation(stringvalidator.AtLeastOneOf, names) }
 
-// ExactlyOneOf asks for either the attribute or one of the named ones.
+// ExactlyOneOf requires exactly one of the attribute and the named ones.
 func ExactlyOneOf(names ...string) Relation { return relation(stringvalidator.ExactlyOneOf, names) }
 
-// relation makes a validator of the library what it is: one for attributes of each type.
+// relation exposes that the library's path validators work for attributes of every type.
 func relation(of func(...path.Expression) validator.String, names []string) Relation {
 	paths := make([]path.Expression, len(names))
 	for i, n := range names {

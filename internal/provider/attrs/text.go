@@ -19,26 +19,25 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 )
 
-// Grammar is what a kind of text means: which texts are well-formed, and which two say the same.
+// Grammar defines which strings are valid, and which are equivalent.
 type Grammar interface {
-	// check returns what is wrong with s.
+	// check returns an error if s is invalid.
 	check(s string) error
-	// same compares two well-formed texts by meaning.
+	// same reports whether two valid strings are equivalent.
 	same(a, b string) bool
-	// canonical is the spelling in which a state holds what AWS answered.
+	// canonical returns the form in which a value from AWS is saved in the state.
 	canonical(s string) string
 }
 
-// Text is a string value of grammar G: compared by meaning, so that the user's spelling stays where AWS answers in another one. The zero
-// value is null.
+// Text is a string value of grammar G. It has semantic equality, so that the configured form is kept when AWS returns
+// an equivalent one. The zero value is null.
 type Text[G Grammar] struct{ basetypes.StringValue }
 
 // TextType is the attribute type of Text[G].
 type TextType[G Grammar] struct{ basetypes.StringType }
 
 type (
-	// Policy is an IAM policy document, compared by what it allows: order, white space and lists of one do not
-	// count.
+	// Policy is an IAM policy document. Comparison ignores order, white space, and whether a single value is in a list.
 	Policy = Text[policy]
 	// CIDR is a range of IPv4 or IPv6 addresses, such as "10.0.0.0/16", without host bits.
 	CIDR = Text[cidr]
@@ -49,7 +48,7 @@ var (
 	_ basetypes.StringValuableWithSemanticEquals = Policy{}
 )
 
-// Answered returns a text as AWS answered it; null for nothing.
+// FromAWS converts a string that AWS returned. "" becomes null.
 func (Text[G]) Answered(s string) Text[G] {
 	var g G
 	s = g.canonical(s)
@@ -61,7 +60,7 @@ func (t Text[G]) answered(s string) attr.Value { return t.Answered(s) }
 // Type implements attr.Value.
 func (t Text[G]) Type(context.Context) attr.Type { return TextType[G]{} }
 
-// Equal implements attr.Value: equal to the byte.
+// Equal implements attr.Value. It compares bytes.
 func (t Text[G]) Equal(other attr.Value) bool {
 	o, ok := other.(Text[G])
 	return ok && t.StringValue.Equal(o.StringValue)
@@ -146,26 +145,26 @@ func (cidr) same(a, b string) bool {
 
 func (cidr) canonical(s string) string { return s }
 
-// DNSName is a domain name, compared as DNS does: without regard to case, to a dot at the end, and to whether a character
-// is written as itself or as an octal escape such as \052.
+// DNSName is a domain name. Comparison ignores case, a trailing dot, and whether a character is written as an octal
+// escape such as \052.
 type DNSName = Text[domain]
 
-// RequiredDNSName returns an attribute that holds a domain name and must be given.
+// RequiredDNSName returns a required DNSName attribute.
 func RequiredDNSName(doc string, v ...validator.String) schema.StringAttribute {
 	return of[domain](RequiredString(doc, v...))
 }
 
-// character is one of a domain name, or its octal escape.
+// character matches one character of a domain name, or an octal escape.
 var character = regexp.MustCompile(`(?s)\\[0-3][0-7]{2}|.`)
 
-// CanonicalName is the one spelling that all spellings of a domain name share: lower case, no dot at the end but for the
-// root's, and octal escapes for whatever Route 53 escapes, other than the asterisk of a wildcard.
+// CanonicalName normalizes a domain name: lower case, no trailing dot except for the root, and octal escapes for the
+// characters that Route 53 escapes, except the asterisk of a wildcard.
 func CanonicalName(name string) string {
 	if name == "." {
 		return name
 	}
 	name = character.ReplaceAllStringFunc(strings.TrimSuffix(name, "."), func(c string) string {
-		if c == "." { // one that is escaped belongs to a label
+		if c == "." { // an escaped dot is part of a label
 			return c
 		}
 		if code, err := strconv.ParseUint(strings.TrimPrefix(c, `\`), 8, 8); err == nil && len(c) > 1 {
@@ -191,7 +190,7 @@ var plain = regexp.MustCompile(`^[A-Za-z0-9_-]$`)
 
 type domain struct{}
 
-// nameLength is the longest name that Route 53 takes, with its escapes.
+// nameLength is the maximum length of a name in Route 53, including escapes.
 const nameLength = 1024
 
 func (domain) check(s string) error {

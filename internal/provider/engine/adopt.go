@@ -16,21 +16,21 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
-// adopt takes an existing object over: a fresh binding, the updates whose values differ, then state. A failed step
-// leaves no state: state would be saved as tainted, and the next apply would destroy the recovered object. The
-// marker is the record, and the next apply adopts again.
+// adopt writes a new binding to an existing resource, updates the attributes that differ, and then saves the state. A
+// failure saves no state, because the instance would be tainted and the next apply would destroy the recovered
+// resource. Its ownership tags remain, so the next apply adopts it again.
 func (c *creation) adopt(ctx context.Context, d decision) diag.Diagnostic {
 	c.about.ID = c.idOf(d.adopt.live.Key)
-	// What the plan did not know yet may bring two creates to one object at the same moment.
+	// Values that were unknown in the plan can lead two concurrent creates to the same resource.
 	if other, taken := c.walk.reserved.put(c.objectID(c.s, d.adopt.live.Key), c.about.Address); taken && c.Tagged() {
 		return Report(diagnostics.AdoptedTwice(c.about, other))
 	}
-	if text(c.plan[attrID]) == "" { // the plan did not say so
+	if text(c.plan[attrID]) == "" { // the plan did not show this adoption
 		c.walk.taken.put(c.objectID(c.s, d.adopt.live.Key), c.about.Address)
 		c.resp.Diagnostics.Append(c.adoption(d), c.adoptionChanges(ctx, d.adopt.live))
 	}
 	before, err := c.stillThere(ctx, d.adopt.live)
-	if isGone(err) { // the listing lags
+	if isGone(err) { // the listing was stale
 		return Report(diagnostics.PlannedGone(c.about, c.about.ID))
 	}
 	var l *live
@@ -46,7 +46,7 @@ func (c *creation) adopt(ctx context.Context, d decision) diag.Diagnostic {
 	return nil
 }
 
-// adoption is the warning of a decision to adopt.
+// adoptionWarning announces an adoption.
 func (a *attempt) adoption(d decision) diag.Diagnostic {
 	return Report(diagnostics.WillAdopt(a.about, diagnostics.Adoption{
 		Resource: d.adopt.Candidate, Tied: candidates(d.tied), Beside: candidates(d.beside),
@@ -54,8 +54,8 @@ func (a *attempt) adoption(d decision) diag.Diagnostic {
 	}))
 }
 
-// stillThere reads the tags of a listed object again: the listing may be minutes old, and the object another's by now. A
-// Named or Composed object was read a moment ago.
+// recheck reads the tags of a listed resource again, because the listing may be minutes old and the owner may have
+// changed. Resources of the other tiers have just been read.
 func (c *creation) stillThere(ctx context.Context, found *live) (*live, error) {
 	if c.Tier != Marked {
 		return found, nil
@@ -73,7 +73,7 @@ func (c *creation) stillThere(ctx context.Context, found *live) (*live, error) {
 	return &current, nil
 }
 
-// takeOver writes a fresh binding, the whole marker and the planned tags, waits for the object, and brings it to what is planned.
+// bindAndUpdate writes the ownership tags, with a new binding, and the planned tags. Then it updates the resource.
 func (c *creation) takeOver(ctx context.Context, before *live, cutOff bool) (*live, error) {
 	l := before
 	if c.Tagged() {
@@ -82,13 +82,13 @@ func (c *creation) takeOver(ctx context.Context, before *live, cutOff bool) (*li
 		if c.marker.Slot, err = c.walk.slotOf(ctx, c.kind, c.s, c.want.address, seen.Slot); err != nil {
 			return nil, fmt.Errorf("choosing a slot: %w", err)
 		}
-		// The sign of unfinished steps stays until they ran; a finished object gets none.
+		// tofu-pending stays until Finish has run. A finished resource does not get it.
 		if c.marker.Pending = ""; c.Finish != nil && cutOff || seen.Pending != "" {
 			c.marker.Pending = pendingCreate
 		}
 		bound, err := c.writeTags(ctx, c.s, l, c.marker, knownTags(c.targetTags(l)), nil)
 		if err != nil {
-			if awsclient.IsResponseLost(err) { // it may have been written
+			if awsclient.IsResponseLost(err) { // the write may have succeeded
 				c.giveBack(ctx, before)
 			}
 			return nil, err
@@ -102,7 +102,7 @@ func (c *creation) takeOver(ctx context.Context, before *live, cutOff bool) (*li
 	return done, err
 }
 
-// bring waits for an adopted object and brings it to what is planned. before has its tags as they were found.
+// updateAdopted waits for an adopted resource and updates it to match the plan. before has its original tags.
 func (c *creation) bring(ctx context.Context, l, before *live) (_ *live, err error) {
 	if l.State == Pending {
 		if l, err = c.untilReady(ctx, c.s, l.Key, false); err != nil {
@@ -116,8 +116,8 @@ func (c *creation) bring(ctx context.Context, l, before *live) (_ *live, err err
 	return l, c.finishUp(ctx, c.s, l.Key, c.want.own)
 }
 
-// giveBack writes the old binding again after an adoption that failed: under create_before_destroy the old entry stays in
-// state with it, and must not find itself fenced off.
+// restoreBinding writes the previous binding back after a failed adoption. With create_before_destroy the old instance
+// stays in the state with that binding, and must remain the owner.
 func (c *creation) giveBack(ctx context.Context, before *live) {
 	old := markers.Observe(before.Tags, c.foldsCase()).Binding
 	if !c.Tagged() || old == "" {
@@ -134,8 +134,8 @@ func (c *creation) giveBack(ctx context.Context, before *live) {
 	}
 }
 
-// dueOnAdoption are the attributes that an adoption brings to the plan: what differs, and what AWS never shows and the
-// configuration gives, which may differ.
+// changedOnAdoption returns the attributes that an adoption writes: those that differ, and configured ones that AWS
+// does not return, which may differ.
 func (k *kind) dueOnAdoption(ctx context.Context, plan, live tftypes.Value) []string {
 	due := k.differences(ctx, plan, live)
 	for _, name := range k.Settings {
@@ -146,7 +146,7 @@ func (k *kind) dueOnAdoption(ctx context.Context, plan, live tftypes.Value) []st
 	return due
 }
 
-// apply runs each Update that one of the due attributes concerns, in the descriptor's order, and waits until a read shows them.
+// applyUpdates runs the Updates that cover a due attribute, in the type's order, and waits until a read shows them.
 func (r *managed) apply(ctx context.Context, s *awsclient.Session, key Key, plan tftypes.Value, l *live, due []string) (*live, error) {
 	if len(due) == 0 {
 		return l, nil
@@ -170,12 +170,12 @@ func (r *managed) apply(ctx context.Context, s *awsclient.Session, key Key, plan
 	return r.untilUpdated(ctx, s, key, plan, updated)
 }
 
-// concerns tells whether one of the attributes belongs to the update.
+// covers reports whether the update changes one of the attributes.
 func (u Update[M]) concerns(names []string) bool {
 	return slices.ContainsFunc(names, func(name string) bool { return slices.Contains(u.Attrs, name) })
 }
 
-// finishUp runs the steps that no attribute shows, and takes the sign of them away.
+// runFinish runs the type's Finish and removes the tofu-pending tag.
 func (r *managed) finishUp(ctx context.Context, s *awsclient.Session, key Key, plan tftypes.Value) error {
 	if r.Finish == nil {
 		return nil

@@ -8,8 +8,9 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
-// This file extends the fence to untaggable resources. If this state contains their parent, and the parent is tagged
-// with another binding, another state has adopted the parent and its children with it.
+// A state is fenced off from a resource when another state has adopted it and written a new binding. This file extends
+// that to untaggable resources: if this state contains their parent, and the parent is tagged with another binding, the
+// other state has adopted the children too.
 
 // Prefixes of notes, each followed by a binding.
 const (
@@ -25,10 +26,10 @@ const deleting = "deleting"
 // stateBinding is the binding of a resource in the state.
 type stateBinding struct{ address, binding, arn string }
 
-// parentKey ignores case, as IAM does for the name of a role.
+// stateKey identifies a resource in the state. It ignores case, as IAM does for the name of a role.
 func parentKey(typeName, id string) string { return typeName + " " + strings.ToLower(id) }
 
-// readBindings indexes the state by parentKey. It returns nil if the state cannot be read.
+// readBindings indexes the state by stateKey. It returns nil if the state cannot be read.
 func (w *Walk) readBindings() map[string][]stateBinding {
 	if w.Run == nil {
 		return nil
@@ -52,7 +53,7 @@ func (w *Walk) readBindings() map[string][]stateBinding {
 	return out
 }
 
-// share records a note for this process and for the others of the command.
+// shareNote records a note for all provider processes of the command.
 func (w *Walk) share(key, value string) {
 	w.notes.put(key, value)
 	w.Place.Memory.Note(key, value)

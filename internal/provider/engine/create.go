@@ -12,26 +12,28 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
-// creation is one Create.
+// createApply is one call of Create.
 type creation struct {
 	attempt
 	resp *resource.CreateResponse
-	// marker is what the object is to carry, tags that and the planned tags, marked that it carries them.
+	// marker has the ownership tags to write, and tags adds the planned ones. tagsWritten is set once the resource has
+	// them.
 	marker markers.Marker
 	tags   markers.Tags
 	marked bool
-	// seen are the ids of the objects of the address that the look-up found, and twins are objects that have appeared since.
+	// seen has the IDs that the lookup found for the address, and concurrent the resources that have appeared since.
 	seen  []string
 	twins []*live
-	// What private state keeps: when the object came to be, that no other of its address was alive, and the binding that it had
-	// before a test took it over.
+	// These go into private state: the creation time, whether no other resource had the address, and the binding from
+	// before a test adopted the resource.
 	created int64
 	sole    bool
 	lent    *string
 }
 
-// Create implements resource.Resource. Prior state is empty, and nothing says why: a fresh create, a retry after a
-// crash and half of a replacement look alike. So it looks first, judges what is there, and adopts what is ours.
+// Create implements resource.Resource. A first create, a retry after a crash and the create of a replacement all arrive
+// without prior state and look the same. So it first looks for an existing resource, and adopts one that this instance
+// owns.
 func (r *managed) Create(ctx context.Context, req resource.CreateRequest, resp *resource.CreateResponse) {
 	plan := objectOf(req.Plan.Raw)
 	c := &creation{resp: resp, attempt: attempt{managed: r, plan: plan, about: r.subject(plan, "")}}
@@ -47,7 +49,7 @@ func (r *managed) Create(ctx context.Context, req resource.CreateRequest, resp *
 	resp.Diagnostics.Append(d)
 }
 
-// prepare resolves address, region and key, and claims the address.
+// prepare resolves the address, region and key, and claims the address for this walk.
 func (c *creation) prepare(config object) diag.Diagnostic {
 	c.walk.mutated.Store(true)
 	c.s = c.session(c.regionIn(c.plan))
@@ -73,7 +75,7 @@ func (c *creation) prepare(config object) diag.Diagnostic {
 		claimed = id.id + " " + id.region
 	}
 	if claimed == "" {
-		return nil // a derived key, which the look-up reserves
+		return nil // the lookup reserves a generated key
 	}
 	if where, taken := c.walk.claims.put(c.fullName()+" "+markers.Escape(claimed), c.s.Region); taken {
 		return Report(diagnostics.AddressClaimed(c.about, where, claimed))
@@ -81,10 +83,10 @@ func (c *creation) prepare(config object) diag.Diagnostic {
 	return nil
 }
 
-// pendingCreate is the value of tofu-pending until Finish ran.
+// pendingCreate is the value of tofu-pending until Finish has run.
 const pendingCreate = "create"
 
-// run looks, judges and acts.
+// run looks for an existing resource, and then adopts it or creates a new one.
 func (c *creation) run(ctx context.Context) diag.Diagnostic {
 	if !c.Tagged() && c.want.key != nil {
 		defer c.walk.turn(c.objectID(c.s, c.want.key))()
@@ -94,10 +96,10 @@ func (c *creation) run(ctx context.Context) diag.Diagnostic {
 	if d != nil {
 		return d
 	}
-	if c.want.key == nil && found.key != nil { // derived, of an object without tags
+	if c.want.key == nil && found.key != nil { // the generated key of an untaggable resource
 		defer c.walk.turn(c.objectID(c.s, found.key))()
 		if c.walk.deleted.has(c.objectID(c.s, found.key)) {
-			found = finding{key: found.key} // the entry that held it was faster; the name is free, and stays the one
+			found = finding{key: found.key} // its previous instance has just deleted it: reuse the name
 		}
 		c.walk.share(namedNote+parentKey(c.Name(), c.idOf(found.key)), "in use")
 		c.want.key = found.key
@@ -117,7 +119,7 @@ func (c *creation) run(ctx context.Context) diag.Diagnostic {
 	return c.make(ctx, found)
 }
 
-// judgeFound decides what a look-up means.
+// decideFound is decide, followed by the check that this run may adopt the resource.
 func (c *creation) judgeFound(ctx context.Context, f finding) (decision, diag.Diagnostic) {
 	c.seen, c.sole = f.seen, f.alive() == 0
 	d, problem := c.decide(ctx, f)
@@ -128,8 +130,9 @@ func (c *creation) judgeFound(ctx context.Context, f finding) (decision, diag.Di
 	return d, problem
 }
 
-// checkPlanned refuses to act on another object than the plan showed. An object without tags that this walk has deleted, for
-// the entry that held it before, is made again: it is known by its key, and all its values are planned.
+// checkPlanned fails if the decision is not the adoption that the plan showed. The exception is an untaggable resource
+// that this walk has deleted for its previous instance. It can be created again, because it has the same key and the
+// plan has all its values.
 func (c *creation) checkPlanned(d decision) diag.Diagnostic {
 	planned := text(c.plan[attrID])
 	switch {
@@ -141,7 +144,7 @@ func (c *creation) checkPlanned(d decision) diag.Diagnostic {
 	return Report(diagnostics.PlannedGone(c.about, planned))
 }
 
-// setName plans the derived name in the key of an object without tags.
+// setName puts the generated key of an untaggable resource into the plan.
 func (c *creation) setName(key Key) {
 	for i, p := range c.Identity {
 		c.plan[p.Attr] = str(key[i])
@@ -149,14 +152,14 @@ func (c *creation) setName(key Key) {
 	c.want.own = c.ownPart(c.plan)
 }
 
-// settled records an object that is what was planned.
+// saveFinal saves a resource that now matches the plan.
 func (c *creation) settled(ctx context.Context, l *live) {
 	c.walk.indexOf(c.kind, c.s, l.Key).put(l)
 	c.created = max(l.Created.Unix(), 0)
 	c.record(ctx, l.Key, c.completedOwn(ctx, c.want.own, l.Model))
 }
 
-// record sets state, identity and private state.
+// saveState sets the state, identity and private state of the response.
 func (c *creation) record(ctx context.Context, key Key, own tftypes.Value) {
 	binding := c.marker.Binding
 	if c.Tagged() && !c.marked {
@@ -183,7 +186,8 @@ func (c *creation) record(ctx context.Context, key Key, own tftypes.Value) {
 	c.resp.Diagnostics.Append(writeExpectation(ctx, c.resp.Private, e)...)
 }
 
-// completedOwn completes a plan from an object. Settings come from the plan alone, null where nobody gave them.
+// completedModel fills the unknown values of a plan from a live resource. ConfigOnly attributes come only from the
+// plan, and are null if not set.
 func (k *kind) completedOwn(ctx context.Context, plan, live tftypes.Value) tftypes.Value {
 	known := objectOf(plan)
 	for _, name := range k.Settings {

@@ -15,8 +15,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
-// reader is the framework data source of a kind: the engine looking at one object. It writes nothing, neither in AWS nor
-// in the registers of the walk: what a data source shows is held by nobody for it.
+// dataSource is the data source of a resource type. It changes nothing in AWS, and does not record the resource in the
+// walk as managed.
 type reader struct{ managed }
 
 var (
@@ -38,7 +38,8 @@ func (r *reader) Configure(_ context.Context, req datasource.ConfigureRequest, _
 	r.walk, _ = req.ProviderData.(*Walk)
 }
 
-// ValidateConfig implements datasource.DataSourceWithValidateConfig. That an object is asked for in one way, the schema sees to.
+// ValidateConfig implements datasource.DataSourceWithValidateConfig. The schema already checks that only one kind of
+// lookup is used.
 func (r *reader) ValidateConfig(_ context.Context, req datasource.ValidateConfigRequest, resp *datasource.ValidateConfigResponse) {
 	config := objectOf(req.Config.Raw)
 	for _, key := range sortedKeys(objectOf(config[attrTags])) {
@@ -52,8 +53,8 @@ func (r *reader) ValidateConfig(_ context.Context, req datasource.ValidateConfig
 	}
 }
 
-// addressIn is the address that is asked for. One of aws_T is read as estate_T: an estate that hashicorp/aws still manages says so, and
-// the marker contract takes the two for one type.
+// addressIn returns the requested address. It reads aws_T as estate_T, because an estate that hashicorp/aws manages is
+// tagged with the former, and ownership tags treat the two as one type.
 func (r *reader) addressIn(config object) (markers.Address, error) {
 	if a, err := markers.Parse(text(config[attrAddress])); err == nil && a.Type == awsPrefix+r.Name() {
 		a.Type = r.fullName()
@@ -62,27 +63,27 @@ func (r *reader) addressIn(config object) (markers.Address, error) {
 	return r.resolve(config)
 }
 
-// about is how messages call the data source; core adds where the block stands.
+// about names the data source in diagnostics. The CLI adds the source location.
 func (r *reader) about() diagnostics.Subject {
 	return diagnostics.Subject{Type: "data." + r.fullName()}
 }
 
-// inquiry is which object a data source asks for: by its key, its address, or by tags and filters that it must match.
+// dataQuery selects the resource of a data source by key, by address, or by tags and filters.
 type inquiry struct {
 	key     Key
 	address markers.Address
 	tags    map[string]string
 	filters []Filter
-	// estates are whose objects are asked for; none stands for everybody's.
+	// estates restricts the search. If it is empty, all resources are searched.
 	estates []string
 }
 
-// Read implements datasource.DataSource. Core calls it once every argument is known; the provider's own may not be.
+// Read implements datasource.DataSource. The CLI calls it once its arguments are known, but the provider's may not be.
 func (r *reader) Read(ctx context.Context, req datasource.ReadRequest, resp *datasource.ReadResponse) {
 	config := objectOf(req.Config.Raw)
 	q := inquiry{tags: knownTags(config[attrTags])}
 	q.key, _ = r.keyIn(config)
-	q.address, _ = r.addressIn(config) // ValidateConfig has read it
+	q.address, _ = r.addressIn(config) // ValidateConfig has checked it
 	for _, block := range elements(config[attrFilter]) {
 		f := Filter{Name: text(objectOf(block)["name"])}
 		for _, v := range elements(objectOf(block)["values"]) {
@@ -121,8 +122,8 @@ func (w *Walk) DeferRead(about diagnostics.Subject, req datasource.ReadRequest, 
 	resp.Diagnostics.Append(Report(diagnostics.ProviderUnknown(about, w.Unknown)))
 }
 
-// find returns the one living object of this account that is asked for, complete. The comparison is exact: filters of AWS are globs, and
-// listings may bring too much.
+// find returns the only matching resource of this account, with a complete model. It compares exactly, because AWS
+// filters are globs and a listing may return more than was requested.
 func (r *reader) find(ctx context.Context, s *awsclient.Session, q inquiry) (*live, diag.Diagnostic) {
 	lives, err := r.candidates(ctx, s, q)
 	var fit []*live
@@ -161,9 +162,9 @@ func (r *reader) find(ctx context.Context, s *awsclient.Session, q inquiry) (*li
 	return nil, Report(diagnostics.DataNotFound(r.about(), place, r.wording(q), not))
 }
 
-// candidates are the objects among which the one is. One listing serves all data sources of a plan, which changes nothing. One that is
-// read in an apply waited for some change: it sees AWS as it is now, and what this walk has made, whichever of AWS's servers does not know
-// it yet.
+// candidates returns the resources that may match. During a plan nothing changes, so all data sources share one
+// listing. A data source that is read during an apply depends on a change, so it reads AWS again, and also sees what
+// this walk has created even if AWS does not list that yet.
 func (r *reader) candidates(ctx context.Context, s *awsclient.Session, q inquiry) (lives []*live, err error) {
 	applying := r.walk.mutated.Load()
 	switch {
@@ -209,7 +210,7 @@ func (r *reader) candidates(ctx context.Context, s *awsclient.Session, q inquiry
 	return lives, nil
 }
 
-// answers tells whether an object is what is asked for.
+// matches reports whether a resource satisfies the query.
 func (r *reader) answers(q inquiry, l *live, class markers.Classification) bool {
 	if q.key != nil {
 		return true
@@ -223,7 +224,7 @@ func (r *reader) answers(q inquiry, l *live, class markers.Classification) bool 
 	})
 }
 
-// shown is the object as the data source shows it.
+// stateOf returns the data source's attributes for a resource.
 func (r *reader) shown(config object, s *awsclient.Session, l *live) object {
 	next, own := object{}, objectOf(l.Model)
 	for name, v := range config {
@@ -244,7 +245,7 @@ func (r *reader) shown(config object, s *awsclient.Session, l *live) object {
 	return next
 }
 
-// wording is what a data source asked for, as messages say it.
+// describeQuery describes a query for diagnostics.
 func (r *reader) wording(q inquiry) string {
 	if q.key != nil {
 		return "the key " + r.idOf(q.key)

@@ -13,13 +13,13 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 )
 
-// This file derives the schema of a data source from the one of its resource type.
+// This file derives the schema of a data source from that of its resource type.
 
-// attrFilter is the block by which types with Search are looked up.
+// attrFilter is the filter block of types that have Search.
 const attrFilter = "filter"
 
-// dataSchema is the schema of the type's data source: what AWS shows of the object, computed, and the arguments that
-// say which one is meant. What only steers a resource, and what AWS never shows, is left out.
+// dataSchema returns the schema of the data source: the lookup arguments, and the attributes that AWS returns, as
+// computed ones. It omits lifecycle arguments and ConfigOnly attributes.
 func (k *kind) dataSchema() data.Schema {
 	s := data.Schema{MarkdownDescription: k.dataDoc(), Attributes: map[string]data.Attribute{}, Blocks: map[string]data.Block{}}
 	for name, a := range dataAttributes(k.Attrs, k.Blocks) {
@@ -43,8 +43,8 @@ func (k *kind) dataSchema() data.Schema {
 	return s
 }
 
-// dataMarker adds what types with tags have. Their key is one attribute, and together these see to it that an object is asked for in one
-// way alone.
+// addTagLookup adds the attributes of taggable types, whose key is one attribute. Their validators allow exactly one
+// kind of lookup.
 func (k *kind) dataMarker(to map[string]data.Attribute) {
 	key := path.MatchRoot(k.Identity[0].Attr)
 	matching := []path.Expression{path.MatchRoot(attrTags)}
@@ -72,9 +72,9 @@ func (k *kind) dataMarker(to map[string]data.Attribute) {
 	}
 }
 
-// keyAttribute is a part of the key, which looks the object up.
+// keyAttribute turns a part of the key into a lookup argument.
 func (k *kind) keyAttribute(p Part, shown data.Attribute) data.Attribute {
-	a, _ := shown.(data.StringAttribute) // as all parts of keys are
+	a, _ := shown.(data.StringAttribute) // every part of a key is a string
 	a.Validators = []validator.String{stringvalidator.LengthAtLeast(1)}
 	a.Required, a.Optional = !k.Tagged() && !p.Optional, k.Tagged() || p.Optional
 	a.Computed = !a.Required
@@ -84,14 +84,14 @@ func (k *kind) keyAttribute(p Part, shown data.Attribute) data.Attribute {
 	return a
 }
 
-// lookUpText is a text that may be given to look an object up, and is shown in any case.
+// lookupString returns an optional lookup argument that is computed if it is not set.
 func lookUpText(doc string, v ...validator.String) data.StringAttribute {
 	return data.StringAttribute{
 		Optional: true, Computed: true, MarkdownDescription: doc, Validators: append(v, stringvalidator.LengthAtLeast(1)),
 	}
 }
 
-// filterBlock has the form that hashicorp/aws gave it.
+// filterBlock has the same shape as in hashicorp/aws.
 func filterBlock() data.Block {
 	return data.SetNestedBlock{
 		MarkdownDescription: "Filter for the service's list call. A resource must match all filters.",
@@ -104,7 +104,7 @@ func filterBlock() data.Block {
 	}
 }
 
-// dataDoc is the documentation: the first paragraph of the resource's, and how the object is found.
+// dataDoc returns the first paragraph of the resource's description, followed by the ways to look it up.
 func (k *kind) dataDoc() string {
 	what, _, _ := strings.Cut(k.Doc, "\n\n")
 	if !k.Tagged() {
@@ -114,7 +114,7 @@ func (k *kind) dataDoc() string {
 		"by `tags`%s. Exactly one resource must match. It can belong to another estate, whose state is not needed.", what, k.Identity[0].Attr, k.orFilter())
 }
 
-// orFilter continues "by tags" where the type has filters too.
+// orFilter continues "by tags" for types that also have filters.
 func (k *kind) orFilter() string {
 	if k.Search == nil {
 		return ""
@@ -122,7 +122,7 @@ func (k *kind) orFilter() string {
 	return " and `filter`"
 }
 
-// dataAttributes are attributes and blocks of one level, computed.
+// dataAttributes converts one level of attributes and blocks to computed attributes.
 func dataAttributes(attrs map[string]schema.Attribute, blocks map[string]schema.Block) map[string]data.Attribute {
 	out := map[string]data.Attribute{}
 	for name, a := range attrs {
@@ -138,7 +138,8 @@ func dataAttributes(attrs map[string]schema.Attribute, blocks map[string]schema.
 	return out
 }
 
-// dataAttribute is the computed attribute that shows what an attribute of a resource holds; nil for kinds that no type has.
+// dataAttribute converts a resource attribute to a computed one. It returns nil for attribute types that no resource
+// uses.
 func dataAttribute(a schema.Attribute) data.Attribute {
 	doc := shownDoc(a)
 	switch a := a.(type) {
@@ -156,7 +157,7 @@ func dataAttribute(a schema.Attribute) data.Attribute {
 	return nil
 }
 
-// dataOfBlock is the computed attribute that shows what a block holds: nobody writes one into a data source.
+// dataOfBlock converts a block to a computed nested attribute, because it cannot be configured in a data source.
 func dataOfBlock(b schema.Block) data.Attribute {
 	inner := func(o schema.NestedBlockObject) data.NestedAttributeObject {
 		return data.NestedAttributeObject{Attributes: dataAttributes(o.Attributes, o.Blocks)}
@@ -170,8 +171,8 @@ func dataOfBlock(b schema.Block) data.Attribute {
 	return nil
 }
 
-// shownDoc is what a description says of the value. The first sentence says what an attribute is; limits and defaults,
-// which are for who writes one, follow.
+// dataDescription shortens the description of an argument to its first sentence. The rest is about limits and defaults,
+// which matter only for setting it.
 func shownDoc(a schema.Attribute) string {
 	first, _, more := strings.Cut(a.GetMarkdownDescription(), ". ")
 	if more && (a.IsRequired() || a.IsOptional()) {

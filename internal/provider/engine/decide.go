@@ -11,16 +11,16 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
-// decision is what a create does with what was found.
+// decision is what a create does about the result of its lookup.
 type decision struct {
-	// adopt is the object to take over; nil means create.
+	// adopt is the resource to adopt, or nil to create one.
 	adopt *match
-	// tied carry the address too, but not the slot. beside are predecessors that stay, alike unmarked objects that look like the
-	// wanted one and are left alone.
+	// tied have the same address but another slot. beside are predecessors that remain. similar are resources without
+	// ownership tags that look like the desired one, and are left alone.
 	tied, beside, alike []match
 }
 
-// decide is the table of DESIGN.md, section 7, "Create": what only types of our own can meet, and for the rest the table of all types.
+// decide handles the cases that only native types have, and leaves the rest to ownership.Create.Decide.
 func (a *attempt) decide(ctx context.Context, f finding) (decision, diag.Diagnostic) {
 	switch {
 	case len(f.unclaimed) > 0:
@@ -42,7 +42,7 @@ func (a *attempt) decide(ctx context.Context, f finding) (decision, diag.Diagnos
 	return d, Report(diagnostics.Conflict(a.about, answer.Conflict))
 }
 
-// asks is a create as the table of all types takes it.
+// ownershipRequest describes this create to package ownership.
 func (a *attempt) asks() ownership.Create {
 	return ownership.Create{
 		Address: a.want.address, OnExisting: a.want.mode, FixedName: a.want.fixed, Location: a.walk.Place,
@@ -57,7 +57,7 @@ func pick(all []match, places []int) (out []match) {
 	return out
 }
 
-// decideBlocking handles an object that holds our name or range and is not ours.
+// decideBlocking handles a resource that has the desired name or range but that this instance does not own.
 func (a *attempt) decideBlocking(ctx context.Context, f finding) (decision, diag.Diagnostic) {
 	m := a.matched(ctx, f.blocking)
 	switch {
@@ -69,7 +69,8 @@ func (a *attempt) decideBlocking(ctx context.Context, f finding) (decision, diag
 	return decision{adopt: &m}, nil
 }
 
-// decideComposed adopts what is equal by meaning; anything else only where it was asked for by name.
+// decideUntaggable adopts a resource with equivalent values. It adopts one that differs only if the block asks for
+// that.
 func (a *attempt) decideComposed(ctx context.Context, m match) (decision, diag.Diagnostic) {
 	differs := a.differences(ctx, a.want.own, m.live.Model)
 	if a.want.parent != "" { // without a parent of this estate, equal values are the only evidence of ownership
@@ -84,7 +85,7 @@ func (a *attempt) decideComposed(ctx context.Context, m match) (decision, diag.D
 	return decision{}, Report(diagnostics.UntaggableDiffers(a.about, a.explain(ctx, m.live, differs)))
 }
 
-// decideAlike leaves look-alikes alone, unless the configuration asks for the one.
+// decideSimilar leaves similar resources alone, unless adopt_unmarked is set and exactly one fits.
 func (a *attempt) decideAlike(alike []match) (decision, diag.Diagnostic) {
 	switch {
 	case !flag(a.plan[attrAdoptUnmarked]):
@@ -97,7 +98,7 @@ func (a *attempt) decideAlike(alike []match) (decision, diag.Diagnostic) {
 	return decision{adopt: &alike[0]}, nil
 }
 
-// matched is an object as the table takes it.
+// newMatch describes a resource as a candidate for adoption.
 func (a *attempt) matched(ctx context.Context, l *live) match {
 	id := a.objectID(a.s, l.Key)
 	own := a.want.own
@@ -118,7 +119,7 @@ func (a *attempt) matched(ctx context.Context, l *live) match {
 	return m
 }
 
-// candidates returns the matches as package ownership takes them.
+// candidates converts matches for package ownership.
 func candidates(found []match) (out []ownership.Candidate) {
 	for _, m := range found {
 		out = append(out, m.Candidate)
@@ -126,7 +127,7 @@ func candidates(found []match) (out []ownership.Candidate) {
 	return out
 }
 
-// describe lists objects for a message: id, region and the times that AWS and the binding tell.
+// describe lists resources for a diagnostic, with their ID, region, creation time and binding time.
 func (r *managed) describe(s *awsclient.Session, lives ...*live) (out []string) {
 	const layout = "2006-01-02 15:04:05 UTC"
 	for _, l := range lives {
@@ -145,7 +146,7 @@ func (r *managed) describe(s *awsclient.Session, lives ...*live) (out []string) 
 	return out
 }
 
-// explain lists the attributes in which an object differs, with both values.
+// describeDifferences returns the live and the desired value of each attribute that differs.
 func (a *attempt) explain(ctx context.Context, l *live, differs []string) (out []ownership.Difference) {
 	types, is, planned := attributesOf(a.ownType()), objectOf(l.Model), objectOf(complete(ctx, a.ownType(), a.want.own, l.Model))
 	for _, name := range differs {

@@ -12,15 +12,15 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
-// deletion is one Delete.
+// deleteApply is one call of Delete.
 type deletion struct {
 	held
-	// claim is what the entry may claim of its object.
+	// expected is what the state expects of the ownership tags.
 	claim markers.Expectation
 }
 
-// Delete implements resource.Resource. It reads the object's tags immediately before it acts. The Delete of a tainted
-// object arrives without private state, so that the binding is asked of the state attribute too.
+// Delete implements resource.Resource. It reads the resource's tags immediately before it acts. The CLI sends no
+// private state for a tainted instance, so the binding may also come from tofu_binding.
 func (r *managed) Delete(ctx context.Context, req resource.DeleteRequest, resp *resource.DeleteResponse) {
 	prior := objectOf(req.State.Raw)
 	about := r.subject(prior, "")
@@ -32,7 +32,7 @@ func (r *managed) Delete(ctx context.Context, req resource.DeleteRequest, resp *
 	if d == nil {
 		r.walk.mutated.Store(true)
 		if h.e != nil && h.e.Address != "" {
-			h.about.Address = h.e.Address // the state's may be what a refresh has seen on the object
+			h.about.Address = h.e.Address // a refresh may have copied the live tag into the state
 		}
 		x := &deletion{held: h}
 		d = x.run(within(logContext(ctx, h.about), r.timeout(prior, "delete")))
@@ -40,17 +40,17 @@ func (r *managed) Delete(ctx context.Context, req resource.DeleteRequest, resp *
 	resp.Diagnostics.Append(d)
 }
 
-// run guards the object, then lets go of it or deletes it, as the state says.
+// run checks ownership, and then keeps, releases or deletes the resource, as tofu_on_destroy specifies.
 func (x *deletion) run(ctx context.Context) diag.Diagnostic {
 	mode := x.onDestroy(x.prior)
 	switch {
-	case x.e.IsLent(): // whatever the block says: nothing is destroyed, and its holder waits for it
+	case x.e.IsLent(): // overrides tofu_on_destroy: nothing is destroyed, and the owner needs its binding back
 	case mode == ownership.DestroyKeep:
 		return nil
 	case mode == ownership.DestroyRefuse:
 		return Report(diagnostics.DestroyRefused(x.about))
 	}
-	if x.Canonical != nil { // a walk that begins with this deletion has not been told the spelling that all entries share
+	if x.Canonical != nil { // if this is the walk's first call, the session does not know the canonical key yet
 		if _, err := x.get(ctx, x.s, x.key); notGone(err) != nil {
 			return callFailed(x.about, "deleting: reading it first (nothing was done)", err)
 		}
@@ -77,8 +77,8 @@ func (x *deletion) run(ctx context.Context) diag.Diagnostic {
 	return x.remove(ctx, l)
 }
 
-// onDestroy is what the state says that a destroy does, "" or "delete" for a deletion. A Setting that keeps the object is
-// stronger than these two, and gives way to what stops the destroy or takes the marker off.
+// onDestroy returns the destroy mode in the state. "" means delete. A true KeepFlag overrides a delete, but not the
+// modes that reject the destroy or release the resource.
 func (k *kind) onDestroy(prior object) string {
 	mode := text(prior[attrOnDestroy])
 	if (mode == "" || mode == ownership.DestroyDelete) && k.Keeps != "" && flag(prior[k.Keeps]) {
@@ -87,8 +87,8 @@ func (k *kind) onDestroy(prior object) string {
 	return mode
 }
 
-// guard reads the object, which is nil where it is gone, and asks whether it may be deleted: else an error, or a warning and the entry
-// is dropped.
+// guard reads the resource and checks that it may be deleted. It returns nil for a resource that no longer exists.
+// Otherwise an error stops the destroy, and a warning only removes the instance from the state.
 func (x *deletion) guard(ctx context.Context) (*live, diag.Diagnostic) {
 	l, d := x.read(ctx, deleting)
 	if d != nil || l == nil || !x.Tagged() {
@@ -101,13 +101,14 @@ func (x *deletion) guard(ctx context.Context) (*live, diag.Diagnostic) {
 	case action == markers.Proceed:
 		return l, nil
 	case action == markers.Forget || x.claim.Binding == "" && x.walk.written.has(x.id):
-		// The second is the old entry of a replacement that was imported and never applied: its successor has just adopted.
+		// The second case is an imported instance that is replaced before its first apply: its successor has just
+		// adopted the resource.
 		return nil, Report(diagnostics.NotDestroyed(x.about, check))
 	}
 	return nil, Report(diagnostics.DeleteRejected(x.about, check))
 }
 
-// endLoan ends the loan of an object that a test had taken over: it is not destroyed, and has its old binding again.
+// returnBorrowed restores the binding of a resource that a test had adopted, instead of destroying it.
 func (x *deletion) endLoan(ctx context.Context, l *live) diag.Diagnostic {
 	if x.Tagged() {
 		set, remove := markers.Tags{markers.BindingKey: *x.e.Lent}, []string(nil)
@@ -121,10 +122,10 @@ func (x *deletion) endLoan(ctx context.Context, l *live) diag.Diagnostic {
 	return Report(diagnostics.ReturnedByTest(x.about))
 }
 
-// release takes the marker off and leaves the object.
+// release removes the ownership tags and keeps the resource.
 func (x *deletion) release(ctx context.Context, l *live) diag.Diagnostic {
 	if x.TakesToken {
-		// First: without it an object whose marker is gone looks like one that was cut off before it had any.
+		// This comes first. Without it, a resource without ownership tags looks like an interrupted create.
 		var err error
 		if l, err = x.changeTags(ctx, x.s, l, markers.Tags{markers.ReleasedKey: x.walk.Estate.ValueString()}, nil); err != nil {
 			return callFailed(x.about, "marking it as released", err)
@@ -145,18 +146,18 @@ func (x *deletion) release(ctx context.Context, l *live) diag.Diagnostic {
 	return nil
 }
 
-// forget takes an object out of what the walk knows: a stale listing must not bring it back.
+// forget removes the resource from the walk, so that a stale listing cannot bring it back.
 func (x *deletion) forget(was *live) {
 	x.walk.removed(x.id, was)
 	x.walk.indexOf(x.kind, x.s, x.key).drop(x.key)
 }
 
-// remove deletes the object and waits until it is gone. AWS may refuse for minutes, while something depends on it; each
-// further try guards again, for the object may be another's by then.
+// remove deletes the resource and waits until it is gone. AWS may reject the call for minutes while something depends
+// on it. Each retry checks ownership again, because the owner may have changed.
 func (x *deletion) remove(ctx context.Context, l *live) diag.Diagnostic {
 	own := x.ownPart(x.prior)
 	var was *live
-	if !x.Tagged() { // a create for the same key may have to make it again as it was
+	if !x.Tagged() { // a create with the same key may need its values to create it again
 		whole, err := x.completed(ctx, x.s, l)
 		if err != nil {
 			return callFailed(x.about, "deleting: reading it first (nothing was done)", err)

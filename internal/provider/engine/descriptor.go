@@ -14,47 +14,47 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
-// ErrNotFound is what Get, Fill and Delete return, wrapped or bare, when the service itself said that
-// the object does not exist. Any other error, an access denial above all, is never taken for absence.
+// ErrNotFound is what Get, Fill and Delete return, possibly wrapped, when the service reports that the resource does
+// not exist. No other error counts as absence, least of all denied access.
 var ErrNotFound = errors.New("not found")
 
-// Tier says how objects of a type are found and what proves whose they are.
+// Tier is how the resources of a type are found, and what shows their owner.
 type Tier int
 
 const (
-	// Marked types get their key from AWS; objects are found by listing the type by marker.
+	// ByTags types get their key from AWS, and are found by searching for their ownership tags.
 	Marked Tier = iota + 1
-	// Named types have a key that the configuration names; the marker on what is found proves ownership.
+	// ByName types have a configured key. The ownership tags of the resource with that key show its owner.
 	Named
-	// Composed types carry no tags; their key is made of parents and arguments, and their parents guard them.
+	// Untaggable types have no tags. Their key consists of parents and arguments, and the parents' tags show the owner.
 	Composed
 )
 
-// Key identifies one object within its type, account and region: one value for each part of Identity.
-// An optional part that the object does not have is "".
+// Key identifies a resource within its type, account and region. It has one value for each part of Identity, which is
+// "" for an absent optional part.
 type Key []string
 
-// String joins the parts with ":" for messages and for the id of types with one part.
+// String joins the parts with ":", for messages and for the ID of types with one part.
 func (k Key) String() string { return strings.Join(k, ":") }
 
-// Token is the idempotency token of one create call: 64 characters of [0-9a-f]. The same instance, seeing the same
-// world, computes the same token in any process, so that a retry makes no second object.
+// Token is the idempotency token of a create call: 64 characters of [0-9a-f]. In the same situation, an instance
+// computes the same token in every process, so that a retry creates no duplicate.
 type Token string
 
 // Part is one attribute of a Key.
 type Part struct {
-	// Attr is the attribute's name; for a Marked type it is "id".
+	// Attr is the attribute's name, which is "id" for a ByTags type.
 	Attr string
-	// Optional parts may be absent from the object and from an import id.
+	// Optional parts may be absent from the resource and from an import ID.
 	Optional bool
-	// Prefix names the *_prefix attribute that the name is generated from when the configuration leaves it out;
-	// "" for parts that are never generated.
+	// Prefix names the *_prefix attribute from which the name is generated if it is not configured. It is "" for parts
+	// that are never generated.
 	Prefix string
 }
 
-// ResourceType describes one AWS resource type: data and a few functions. The engine derives every behaviour
-// from it. M is the model: a struct whose tfsdk tags are the type's own attributes and blocks; the engine's
-// attributes (id, region, tags, tags_all, timeouts and the tofu_ ones) are not part of it.
+// ResourceType describes an AWS resource type with data and a few functions, from which the engine derives all
+// behavior. M is the model: a struct whose tfsdk tags are the type's attributes and blocks. It excludes the attributes
+// that the engine adds: id, region, tags, tags_all, timeouts and those that start with tofu_.
 type ResourceType[M any] struct {
 	// Name is the type's name without the provider's prefix: "vpc" is estate_vpc.
 	Name string
@@ -62,111 +62,114 @@ type ResourceType[M any] struct {
 	Service string
 	// Doc is the documentation; its first sentence is the summary.
 	Doc string
-	// Tier says how objects are found.
+	// Tier is how resources are found.
 	Tier Tier
-	// Identity lists the attributes that form the Key, in import order. Marked types may leave it nil: "id".
+	// Identity lists the attributes of the Key, in import order. ByTags types may leave it nil, which means "id".
 	Identity []Part
-	// Separator stands between the parts of an import id and of the id attribute; ":" when empty.
+	// Separator joins the parts of an import ID and of the id attribute. The default is ":".
 	Separator string
-	// ImportID has a group for each part of an import id, where a part may hold the Separator. Optional.
+	// ImportID has a group for each part of an import ID, for types whose parts may contain the Separator. Optional.
 	ImportID *regexp.Regexp
-	// Attrs and Blocks are the schema, without the engine's own attributes.
+	// Attrs and Blocks are the schema, without the attributes that the engine adds.
 	Attrs  map[string]schema.Attribute
 	Blocks map[string]schema.Block
-	// Settings are attributes that Get never returns (force_destroy, ...): the state's value is kept. One that no
-	// Update names forces replacement, but for the first plan after an import, when its value is not known.
+	// ConfigOnly names the attributes that Get never returns, such as force_destroy. They keep their value in the
+	// state. A change of one that is in no Update forces replacement, except in the first plan after an import, when
+	// its prior value is not known.
 	Settings []string
-	// Tags writes tags to an object; nil exactly when the type cannot carry tags.
+	// Tags writes the tags of a resource. It is nil for Untaggable types, and only for them.
 	Tags Tagger
 	// Global types have no region.
 	Global bool
-	// ListsAll says that List walks the whole account, because the service cannot filter by tag: the engine
-	// then lists only as far as pagesWorth allows, unless it has to search by tag.
+	// ListsAll is set if List returns the whole account because the service cannot filter by tag. The engine then lists
+	// only as many pages as pagesWorth allows, unless it must search by tag.
 	ListsAll bool
-	// Generates is an attribute that the engine names, from Prefix and a hash, when the configuration leaves it out, on
-	// Marked types, whose key it is no part of (the name of a security group). Such a type needs Natural.
+	// GeneratedName is an attribute of a ByTags type, outside its key, that the engine generates from Prefix and a hash
+	// if it is not configured, such as the name of a security group. It requires FindConflict.
 	Generates *Part
-	// Overwrites names a bool among the Settings that, when true, says what on_existing = "adopt" says when written out:
-	// an object that holds another value may be overwritten (route53_record's allow_overwrite).
+	// OverwriteFlag names a ConfigOnly bool that, if true, acts like on_existing = "adopt" in the block: an existing
+	// resource with other values may be overwritten. An example is allow_overwrite of route53_record.
 	Overwrites string
-	// Keeps names a bool among the Settings that, when true, says what tofu_on_destroy = "keep" says: a destroy leaves the
-	// object where it is (cloudwatch_log_group's skip_destroy).
+	// KeepFlag names a ConfigOnly bool that, if true, acts like tofu_on_destroy = "keep". An example is skip_destroy of
+	// cloudwatch_log_group.
 	Keeps string
-	// TakesToken says that the create call takes no tags, which the engine writes next, but a Token, for which AWS makes one
-	// object however often it is called, and which it shows on the object (Live.Token). A Marked type without it is never
-	// created by a second call when the answer to the first is lost.
+	// TakesToken is set if the create call accepts a Token but no tags, which the engine writes next. AWS creates one
+	// resource for each token, however often it is called, and returns it in Live.Token. For other ByTags types, a
+	// create call whose response was lost is never repeated.
 	TakesToken bool
-	// Timeouts are v6's defaults. A zero entry means that v6 has none for the operation: it is then not in
-	// the timeouts block, and ten minutes hold.
+	// Timeouts are the defaults of hashicorp/aws v6. An operation for which that has none is zero: it is left out of
+	// the timeouts block, and gets ten minutes.
 	Timeouts Timeouts
 
-	// Get reads one object by key with its tags; ErrNotFound when the service says so. It may leave the rest to
-	// Fill by setting Partial, so that a guard that needs the tags alone costs one call.
+	// Get reads a resource and its tags by key, or returns ErrNotFound. It may set Partial and leave the rest to Fill,
+	// so that an ownership check costs one call.
 	Get func(ctx context.Context, s *awsclient.Session, k Key) (Live[M], error)
-	// List yields the objects of the type that the filter asks for. It may yield more: the engine filters again. A new
-	// object of a Marked type that takes no token is read back by a listing with an address in the filter, which should
-	// then be narrow. Required for types with tags.
+	// List yields the resources that match the filter. It may yield more, because the engine filters again. A new
+	// resource of a ByTags type without a token is read back with a filter by address, so that listing should be
+	// narrow. Required for taggable types.
 	List func(ctx context.Context, s *awsclient.Session, f markers.Filter) iter.Seq2[Live[M], error]
-	// Search yields the objects that all filters of the service's own listing fit, as List does, for the filter blocks of
-	// the data source. Optional; for services that list with filters (EC2).
+	// Search yields the resources that match all filter blocks of the data source. Optional, for services whose list
+	// calls take filters, such as EC2.
 	Search func(ctx context.Context, s *awsclient.Session, filters []Filter) iter.Seq2[Live[M], error]
-	// ListUnder yields all objects that share the first part of k, for types that AWS lists parent by parent: the engine
-	// reads the first few of a parent one by one, and lists it when more are asked for. Such types leave List nil, and
-	// their Lives are never Partial. Optional.
+	// ListByParent yields all resources that share the first part of k, for types that AWS lists for one parent at a
+	// time. The engine reads the first few of a parent individually, and lists when it needs more. Such types leave
+	// List nil, and never return a Partial resource. Optional.
 	ListUnder func(ctx context.Context, s *awsclient.Session, k Key) iter.Seq2[Live[M], error]
-	// Under is the name of the type, without prefix, whose id is the first part of the key: inventories list the objects of a
-	// type without tags under those of that type. Optional.
+	// ParentType is the type, without prefix, whose ID is the first part of the key. Inventories list untaggable
+	// resources under their parents. Optional.
 	Under string
-	// Canonical returns the spelling that all keys of one object share, where a configuration may spell keys in several
-	// ways ("www" and "WWW.example.com."). It makes no call, and knows what earlier calls of the Session have told. Get
-	// returns the Key as it is asked for it, and its parts in the Model likewise. Optional.
+	// Canonical normalizes a key that can be configured in several forms, such as "www" and "WWW.example.com.". It
+	// makes no call, but may use what earlier calls of the Session returned. Get returns the Key, and its parts in the
+	// Model, in the form that was requested. Optional.
 	Canonical func(s *awsclient.Session, k Key) Key
-	// Fill completes a Partial object. The engine asks for it where the whole is needed: List brings what a call tells of many at
-	// once. Nil when nothing is ever Partial.
+	// Fill completes a Partial resource. The engine calls it only when it needs the whole model, so that List can
+	// return just what one call shows of many resources. It is nil if no resource is ever Partial.
 	Fill func(ctx context.Context, s *awsclient.Session, live *Live[M]) error
-	// Create makes the object with all its tags and returns its key at once. The engine then reads the object
-	// and runs each Update whose attributes still differ.
+	// Create creates the resource with all its tags, and returns its key without waiting. The engine then reads the
+	// resource and runs each Update whose attributes still differ.
 	Create func(ctx context.Context, s *awsclient.Session, plan *M, tags markers.Tags, token Token) (Key, error)
 	// Updates are the in-place changes, applied in this order. A configurable attribute in none of them
 	// forces replacement.
 	Updates []Update[M]
-	// Replaces returns the attributes whose change from prior to plan forces replacement, where that depends on values.
-	// Optional.
+	// Replaces returns the attributes whose change from prior to plan forces replacement, if that depends on the
+	// values. Optional.
 	Replaces func(prior, plan *M) []string
-	// Delete starts the deletion; ErrNotFound is success. prior is what the state holds, with the Settings.
+	// Delete starts the deletion. ErrNotFound counts as success. prior is the state, including ConfigOnly attributes.
 	Delete func(ctx context.Context, s *awsclient.Session, k Key, prior *M) error
 	// Propagating describes the session's last change of a resource while it is in progress, and returns "" after that. The engine
 	// does not poll Get until then. Optional.
 	Propagating func(ctx context.Context, s *awsclient.Session, k Key) (reason string, err error)
-	// Natural finds who holds our unique name or range, for Marked types that have one. Optional.
+	// FindConflict returns the resource that has the planned unique name or range, for ByTags types with one. Optional.
 	Natural func(ctx context.Context, s *awsclient.Session, plan *M) (Key, error)
-	// Alike names the attributes in which a Marked object that is taken for another would have to equal it, such as a VPC's
-	// range, where AWS lets two objects be equal in them. A create that finds nothing of ours warns of unmarked objects that
-	// are, since the one may have lost its marker. Optional.
+	// SimilarBy names the attributes that tell resources of a ByTags type apart but that AWS does not require to be
+	// unique, such as the range of a VPC. A create that finds no owned resource warns about untagged ones that are
+	// equal in them, because one may have lost its ownership tags. Optional.
 	Alike []string
 	// ListOmits names attributes that are null in list results, and ListOmitsFalse those that are null instead of false.
 	// Terraform generates configuration from every value, and these would conflict with other arguments. Optional.
 	ListOmits, ListOmitsFalse []string
-	// Finish runs the steps of a create that no attribute shows, only after our own create. Optional; the
-	// object carries tofu-pending until it ran. It must be safe to run twice.
+	// Finish runs the steps of a create that no attribute reflects, and only for resources that the provider created.
+	// The resource is tagged with tofu-pending until it has run. It must be idempotent. Optional.
 	Finish func(ctx context.Context, s *awsclient.Session, k Key, plan *M) error
-	// Parents reads the tags of the objects that a Composed object belongs to. A parent that does not exist is left out.
+	// Parents reads the tags of the parents of an Untaggable resource. It omits a parent that does not exist.
 	Parents func(ctx context.Context, s *awsclient.Session, k Key) ([]Parent, error)
-	// Exists says whether err from Create means that an object of this name or token exists already.
+	// IsAlreadyExists reports whether an error of Create means that a resource with the name or token exists.
 	Exists func(err error) bool
-	// Exclusive says that AWS always rejects a create whose name or range is in use, with an error that Exists knows.
+	// Exclusive is set if AWS always rejects a create whose name or range is in use, with an error that IsAlreadyExists
+	// recognizes.
 	Exclusive bool
-	// Busy says whether err from Create, an Update or Delete is a passing one that is tried again until the
-	// operation's time-out (DependencyViolation on delete, a principal that IAM does not know yet, ...). One that is
-	// Obstructed by what does not go by itself is reported after some seconds.
+	// IsRetryable reports whether an error of Create, an Update or Delete is retried until the operation times out,
+	// such as a DependencyViolation or a principal that IAM does not know yet. An Obstructed error with a permanent
+	// obstacle is reported after a few seconds.
 	Busy func(err error) bool
-	// TooFresh says whether err from Create, an Update or Delete comes of a parent that AWS does not know, perhaps not yet: it
-	// is tried again for two minutes where this walk has made the parent, else for some seconds, and then reported. What wraps
-	// ErrNotFound is never asked about: Create and Updates return the absence of another object bare. Optional.
+	// IsParentNotFound reports whether an error of Create, an Update or Delete means that AWS does not know a parent,
+	// perhaps not yet. The call is retried for two minutes if this walk created the parent, and otherwise for a few
+	// seconds. It is never called for ErrNotFound, so Create and Updates must not use that for a missing parent.
+	// Optional.
 	TooFresh func(err error) bool
 }
 
-// Filter is one filter of a listing, in the service's own words: one of the values has to match.
+// Filter is a filter of the service's list call. One of its values must match.
 type Filter struct {
 	Name   string
 	Values []string
@@ -174,75 +177,74 @@ type Filter struct {
 
 // Update is one in-place change.
 type Update[M any] struct {
-	// Attrs are the names of attributes and blocks; Apply runs once if any of them differs.
+	// Attrs names attributes and blocks. Apply runs once if any of them differs.
 	Attrs []string
 	// Recomputes are computed attributes that the change may alter.
 	Recomputes []string
-	// Settle waits until the object is Ready before the next Update.
+	// WaitReady makes the engine wait until the resource is Ready before the next Update.
 	Settle bool
-	// Apply makes the change. prior is what the object shows now; plan holds no unknown values: what is left to
-	// AWS stands there as prior has it, so that a comparison of the two says what is asked for. Nil for Settings that AWS is not told of, such as
-	// force_destroy: the change is in place, and the state alone keeps it.
+	// Apply makes the change. prior has the live values. plan has no unknown values: those that are left to AWS are
+	// copied from prior, so the two differ only in what must change. Apply is nil for ConfigOnly attributes that are
+	// not sent to AWS, such as force_destroy, whose change updates only the state.
 	Apply func(ctx context.Context, s *awsclient.Session, k Key, prior, plan *M) error
 }
 
-// State is an object's place in its life.
+// State is the lifecycle status of a remote resource.
 type State int
 
 const (
-	// Ready objects serve.
+	// Ready resources are usable.
 	Ready State = iota
-	// Pending objects are on their way to Ready or Gone.
+	// Pending resources will become Ready or Gone.
 	Pending
-	// Failed objects will not become Ready by themselves.
+	// Failed resources will not become Ready by themselves.
 	Failed
-	// Gone objects are terminated, deleted or deleting; some still answer for a while.
+	// Gone resources are terminated, deleted or being deleted. AWS returns some of them for a while.
 	Gone
 )
 
-// Live is one object as AWS shows it.
+// Live is a resource as AWS returns it.
 type Live[M any] struct {
 	Key Key
-	// Owner is the account id, where a call can return another account's object; else "". OtherAccount says that it is not
-	// ours, where the service does not tell whose it is.
+	// Owner is the account ID if the call can return other accounts' resources, and otherwise "". It is OtherAccount if
+	// the service does not reveal which one.
 	Owner string
-	// Tags are all tags; nil means that this call did not tell.
+	// Tags has all tags. It is nil if the call did not return them.
 	Tags map[string]string
-	// State and Reason are AWS's, Reason in its words.
+	// State is the status in AWS, and Reason is AWS's explanation of it.
 	State  State
 	Reason string
-	// Token is the one that the create call carried, where AWS shows it: an untagged object with a token of ours was cut
-	// off before it could be tagged.
+	// Token is that of the create call, if AWS returns it. An untagged resource with one of our tokens is from a create
+	// that was interrupted before it wrote the tags.
 	Token Token
-	// Created is when the object came to be, zero where AWS does not tell.
+	// Created is the creation time, or zero if AWS does not return it.
 	Created time.Time
-	// MadeByAWS says that AWS made the object by itself, such as a default VPC or a role that is linked to a service. Only
-	// listings need to tell.
+	// CreatedByAWS is set for resources such as a default VPC or a service-linked role. Only listings need to set it.
 	MadeByAWS bool
-	// Partial says that Fill has not completed the Model yet.
+	// Partial is set until Fill has completed the Model.
 	Partial bool
 	Model   M
 }
 
-// OtherAccount is the Owner of an object of which the service tells no more than that it is not our account's.
+// OtherAccount is the Owner of a resource of which the service reveals only that another account owns it.
 const OtherAccount = "another account"
 
-// Parent is an object that a Composed object belongs to.
+// Parent is a resource that an Untaggable one belongs to.
 type Parent struct {
-	// Type is the resource type's name without prefix; ID is what messages call it.
+	// Type is the resource type without prefix. ID identifies the parent in diagnostics.
 	Type, ID string
 	Tags     map[string]string
-	// FoldsCase says that the parent's service compares tag keys without case (IAM).
+	// FoldsCase is set if the parent's service ignores the case of tag keys, as IAM does.
 	FoldsCase bool
 }
 
-// Timeouts are limits of operations.
+// Timeouts are the time limits of operations.
 type Timeouts struct{ Create, Read, Update, Delete time.Duration }
 
-// Tagger writes tags to objects of one API shape.
+// Tagger writes tags through one tagging API.
 type Tagger interface {
-	// Write sets and removes tags, removals first where the API needs two calls. Keys in neither stay.
+	// Write sets and removes tags, and leaves other keys alone. If the API needs two calls, it removes first.
 	Write(ctx context.Context, s *awsclient.Session, k Key, set markers.Tags, remove []string) error
-	// FoldsCase says that the service compares tag keys without case.
+	// FoldsCase reports whether the service ignores the case of tag keys.
 	FoldsCase() bool
 }

@@ -58,7 +58,7 @@ func callFailed(about diagnostics.Subject, doing string, err error) diag.Diagnos
 	return Report(diagnostics.Error("AWS call failed", fmt.Sprintf("%s: error while %s.", about, doing), awsclient.Reason(err), next))
 }
 
-// badAttribute reports a bad tofu_address or tofu_key, or one that is not known yet.
+// badAttribute reports a tofu_address or tofu_key that is invalid or not known yet.
 func badAttribute(about diagnostics.Subject, err error) diag.Diagnostic {
 	var a *attributeError
 	name := attrAddress
@@ -71,7 +71,7 @@ func badAttribute(about diagnostics.Subject, err error) diag.Diagnostic {
 	return Report(diagnostics.InvalidAddressArgument(about, name, err))
 }
 
-// losesAddress reports that another run created a resource for the address first.
+// lostRace reports that another run created a resource for the address first.
 func (r *managed) losesAddress(s *awsclient.Session, other *live, about diagnostics.Subject) diag.Diagnostic {
 	sameLocation := ownership.IsHere(r.walk.Place, markers.Observe(other.Tags, r.foldsCase()).Binding)
 	return Report(diagnostics.ConcurrentCreateLost(about, r.idOf(other.Key), r.describe(s, other)[0], sameLocation))

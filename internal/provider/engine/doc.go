@@ -1,14 +1,20 @@
-// Package engine turns the description of an AWS resource type into a framework resource: looking up, adopting,
-// creating, guarding, planning, importing and moving, each behaviour once for all types.
+// Package engine turns the description of an AWS resource type, a ResourceType, into a managed resource, a data source
+// and a list resource. The type supplies the AWS calls and the schema. The engine implements the lifecycle and all
+// diagnostics once for all types, and uses no AWS service client.
 //
-// The engine owns the lifecycle and every diagnostic; a type says what AWS calls there are and what its values
-// mean (see ResourceType). The rules that keep users' objects safe stand each in one place:
+// A create is in the files create_*.go:
 //
-//   - who owns an object: markers.Judge, asked by guard.go;
-//   - what a create does with what exists: find.go looks, decide.go judges, adopt.go, or make.go and own.go, act; create.go tells it;
-//   - what is believed of an object: guard.go, private state that Read never writes;
-//   - what is planned: plan.go, plan_update.go and values.go;
-//   - what one run knows of itself: walk.go.
+//   - create_plan.go plans it, and create_apply.go applies it.
+//   - Both look for an existing resource (create_lookup.go) and choose what to do about it (create_decide.go).
+//   - The apply then adopts that resource (create_adopt.go), or calls AWS (create_call.go) and completes the new
+//     resource (create_finish.go).
 //
-// The engine lacks anything of a single service: no AWS service client is used here.
+// The other rules that protect resources are also in one place each:
+//
+//   - guard.go checks ownership before an update or delete, against private state that Read never updates.
+//   - plan.go, plan_update.go and values.go plan updates, replacements and destroys.
+//   - walk.go has what the operations of one plan or apply share.
+//
+// A resource's model is the attributes that its type declares, without those that the engine adds. Its binding is the
+// ownership tag that each create or adoption generates and also saves in the state, which shows what state manages it.
 package engine

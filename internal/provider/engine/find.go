@@ -15,10 +15,11 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
-// This file is the look-up of a create: what exists already, and how it differs from what is wanted. Plan and Create ask it alike.
-// Any error stops: a denial, a time-out or a broken page is never "not found".
+// This file looks for the existing resources that matter to a create, in both plan and apply. Any error stops the
+// create: denied access, a timeout or a failed page never counts as "not found".
 
-// attempt is a create that is planned or made: it looks for what exists already, and judges it.
+// lookup is what the plan and the apply of a create share. It finds existing resources and decides what to do about
+// them.
 type attempt struct {
 	*managed
 	about diagnostics.Subject
@@ -27,64 +28,65 @@ type attempt struct {
 	s     *awsclient.Session
 }
 
-// wanted is what a create is to make.
+// desired is the resource that a create should produce.
 type wanted struct {
-	// own is the type's own part of the planned value, config what the configuration says of the whole.
+	// model is the planned model, and config the whole configuration.
 	own    tftypes.Value
 	config object
-	// key is nil where AWS assigns it, or where its name is derived and not chosen yet.
+	// key is nil if AWS assigns it, or if its name is generated and not chosen yet.
 	key     Key
 	address markers.Address
-	// parent is the binding on the marked parent of an object without tags.
+	// parentBinding is the binding of an untaggable resource's parent.
 	parent string
-	// mode is on_existing, named says that the block itself asks for it.
+	// mode is on_existing, and explicit is set if the block itself sets it.
 	mode  ownership.OnExisting
 	named bool
-	// fixed says that the name or range leaves room for one object alone.
+	// uniqueName is set if only one resource can have the name or range.
 	fixed bool
-	// acting says that the create follows: what exists is then read anew, and a derived key is reserved.
+	// applying is set in Create, which reads by key past the index and reserves a generated key.
 	acting bool
-	// skipName is set if a later step finds a resource that has the name or range: see shortcuts.go.
+	// skipName is set if a later step finds a resource that has the name or range: see create_shortcuts.go.
 	skipName bool
 	// replacing is set during the apply of a replacement.
 	replacing bool
 }
 
-// match is an object of ours that was found.
+// match is a resource that the lookup found.
 type match struct {
 	ownership.Candidate
 	live *live
-	// cutOff says that a create of this instance made it and was cut off before it could be tagged.
+	// interrupted is set if a create of this instance was interrupted before it could tag the resource.
 	cutOff bool
 }
 
-// finding is what a look-up found.
+// lookupResult is what a lookup found.
 type finding struct {
-	// ours are the living objects of ours that serve, failed is one that does not.
+	// owned are the usable resources of this instance, and failed is one that has failed.
 	ours   []match
 	failed *live
-	// blocking holds our name, range or, with a malformed marker, perhaps our address. class says whose it is.
+	// blocking has the desired name or range, or malformed ownership tags that may mean this address. class shows its
+	// owner.
 	blocking *live
 	class    markers.Classification
-	// alike are unmarked objects that look like the wanted one.
+	// similar are resources without ownership tags that look like the desired one.
 	alike []match
 	// unclaimed are the IDs of resources with generated names that may be this instance: see mayBeLost.
 	unclaimed []string
-	// seen are the ids of every object of ours, dead or alive.
+	// seen has the IDs of all resources of this instance, including deleted ones.
 	seen []string
-	// key is the derived key under which to create an object without tags.
+	// key is the generated key with which to create an untaggable resource.
 	key Key
 }
 
-// fits tells whether an object of ours can become what is wanted.
+// hasAdoptable reports whether an owned resource can be updated in place to the desired values.
 func (f *finding) fits() bool {
 	return slices.ContainsFunc(f.ours, func(m match) bool { return len(m.Differences) == 0 })
 }
 
-// nothing tells whether nothing alive was found.
+// isEmpty reports whether the lookup found no owned, failed or blocking resource.
 func (f *finding) nothing() bool { return len(f.ours) == 0 && f.blocking == nil && f.failed == nil }
 
-// alive is how many living objects of ours were found.
+// count returns how many resources of this instance exist.
 func (f *finding) alive() int {
 	if f.failed != nil {
 		return len(f.ours) + 1
@@ -92,8 +94,8 @@ func (f *finding) alive() int {
 	return len(f.ours)
 }
 
-// look searches for what exists already: by key where that is known, else by marker, and by what it says where there is none. Below
-// another estate's parent it looks for nothing.
+// find looks for an existing resource: by key if that is known, otherwise by ownership tags, or by its values if it is
+// untaggable. It fails without searching if the parent belongs to another estate.
 func (a *attempt) look(ctx context.Context, doing string) (f finding, d diag.Diagnostic) {
 	if a.want.skipName && a.want.key != nil {
 		return f, nil
@@ -116,13 +118,13 @@ func (a *attempt) look(ctx context.Context, doing string) (f finding, d diag.Dia
 	return f, nil
 }
 
-// question asks markers whether tags are those of the wanted instance.
+// tagQuery returns the query that classifies tags for an address of this type.
 func (r *managed) question(a markers.Address) markers.Query {
 	return markers.Query{Estates: r.walk.estates(), Address: a, Type: r.fullName(), FoldCase: r.foldsCase()}
 }
 
-// lookUnder reads the object under a key: now where the create follows, else through the index, so that the plan
-// of a whole lost state lists instead of asking one by one.
+// findByKey reads the resource with a key. An apply reads AWS directly. A plan uses the index, so that recovering a
+// whole state takes one listing instead of a read for each resource.
 func (a *attempt) lookUnder(ctx context.Context, key Key, f *finding) (err error) {
 	var l *live
 	if a.want.acting {
@@ -136,7 +138,7 @@ func (a *attempt) lookUnder(ctx context.Context, key Key, f *finding) (err error
 	return a.fileHolder(ctx, l, f)
 }
 
-// lookByMarker searches the listing of the type, then asks who holds the unique name or range.
+// findByTags searches the listing of the type, and then checks whether the unique name or range is in use.
 func (a *attempt) lookByMarker(ctx context.Context, f *finding) error {
 	terms := addressTerms(a.question(a.want.address))
 	for _, estate := range a.walk.estates() {
@@ -151,7 +153,7 @@ func (a *attempt) lookByMarker(ctx context.Context, f *finding) error {
 		if foreign(l, a.s) || a.isApart(l) {
 			continue
 		}
-		// What a state entry holds is that entry's: to repair, or to mark again where its block was renamed since.
+		// A resource in the state is left to its instance, which repairs its tags, or retags it after a rename.
 		held := a.walk.inState.has(a.objectID(a.s, l.Key))
 		switch class := markers.Classify(l.Tags, a.question(a.want.address)); {
 		case class.Kind == markers.Ours, class.Kind == markers.Untagged && a.cutOff(l) && (a.want.acting || !held):
@@ -176,12 +178,12 @@ func (a *attempt) lookByMarker(ctx context.Context, f *finding) error {
 	return err
 }
 
-// saysName tells whether the configuration gives a unique name or range beside the key.
+// hasUniqueName reports whether the configuration sets a unique name or range that is not the key.
 func (k *kind) saysName(config object) bool {
 	return k.Natural != nil && !k.derivesName(config) && k.ownPart(config).IsFullyKnown()
 }
 
-// lookNatural reads who holds our unique name or range.
+// findByUniqueName reads the resource that has the desired name or range.
 func (a *attempt) lookNatural(ctx context.Context, f *finding) error {
 	key, err := a.Natural(ctx, a.s, &a.want.own)
 	if err != nil || key == nil {
@@ -194,13 +196,14 @@ func (a *attempt) lookNatural(ctx context.Context, f *finding) error {
 	return a.fileHolder(ctx, l, f)
 }
 
-// lookDerived searches for an object without tags whose name is derived: what says the same under another derived name of the parent
-// is ours, unless a state entry holds it. Creates of one run take different ones. Else the first name that is free is the one.
+// findByGeneratedName looks for an untaggable resource with a generated name. A resource of the same parent with a
+// generated name and equivalent values counts as this instance's, unless it is in the state. Creates of one run never
+// choose the same one. If there is none, it chooses the first free name.
 func (a *attempt) lookDerived(ctx context.Context, f *finding) error {
 	prefix := a.prefixOf(a.plan)
 	seed, known := a.keyNamed(a.plan, prefix)
 	if !known {
-		return nil // a parent's name comes at apply
+		return nil // a parent's name is not known until apply
 	}
 	lives, err := a.walk.index(a.kind, a.s).search(ctx, term{by: byParent, value: seed[0]})
 	if err != nil {
@@ -222,7 +225,7 @@ func (a *attempt) lookDerived(ctx context.Context, f *finding) error {
 			siblings = append(siblings, l)
 		}
 	}
-	if gone, ok := a.walk.deletedChildren(seed[0]).find(func(id objectID, l *live) bool { // by the entry that held it before, whose block was renamed
+	if gone, ok := a.walk.deletedChildren(seed[0]).find(func(id objectID, l *live) bool { // deleted by its previous instance, whose block was renamed
 		return a.walk.deleted.has(id) && id.kind == a.fullName() && a.isSibling(l.Key, seed, prefix) && len(a.differences(ctx, a.want.own, l.Model)) == 0
 	}); ok {
 		f.key = gone.Key
@@ -234,7 +237,7 @@ func (a *attempt) lookDerived(ctx context.Context, f *finding) error {
 			continue
 		}
 		var now finding
-		if err := a.lookUnder(ctx, key, &now); err != nil { // the listing lags
+		if err := a.lookUnder(ctx, key, &now); err != nil { // the listing may be stale
 			return err
 		}
 		if now.nothing() || len(now.ours) > 0 && len(a.differences(ctx, a.want.own, now.ours[0].live.Model)) == 0 {
@@ -254,7 +257,7 @@ func (a *attempt) lookDerived(ctx context.Context, f *finding) error {
 	return fmt.Errorf("no free name was found in %d tries under the prefix %q", namesTried, prefix)
 }
 
-// fileHolder files whatever holds our key, name or range.
+// addExisting adds the resource that has the desired key, name or range to the result, as owned or as blocking.
 func (a *attempt) fileHolder(ctx context.Context, l *live, f *finding) error {
 	class := markers.Classify(l.Tags, a.question(a.want.address))
 	switch {
@@ -270,7 +273,7 @@ func (a *attempt) fileHolder(ctx context.Context, l *live, f *finding) error {
 	return a.file(ctx, l, f)
 }
 
-// file files an object of ours.
+// addOwned adds a resource of this instance to the result.
 func (a *attempt) file(ctx context.Context, l *live, f *finding) error {
 	f.seen = append(f.seen, a.idOf(l.Key))
 	switch l.State {
@@ -282,15 +285,15 @@ func (a *attempt) file(ctx context.Context, l *live, f *finding) error {
 	}
 	whole, err := a.walk.indexOf(a.kind, a.s, l.Key).completed(ctx, l)
 	if err != nil {
-		return notGone(err) // the listing lags
+		return notGone(err) // the listing may be stale
 	}
 	f.ours = append(f.ours, a.matched(ctx, whole))
 	return nil
 }
 
-// cutOff tells whether an object without a marker was made by a create of this instance: it carries the token of one, where
-// AWS shows tokens. Others may have tagged it since. One that carries any key of a marker was marked before: it was released, or
-// somebody has taken its estate's tag off, which says that it is not the one.
+// isInterruptedCreate reports whether a resource without ownership tags has a create token of this instance. Others may
+// have added their own tags since. A resource with any ownership tag does not qualify: it was tagged once, and was then
+// released or had its estate tag removed on purpose.
 func (a *attempt) cutOff(l *live) bool {
 	if l.Token == "" || slices.ContainsFunc(sortedKeys(l.Tags), func(key string) bool { return markers.IsKey(key, a.foldsCase()) }) {
 		return false
@@ -300,13 +303,13 @@ func (a *attempt) cutOff(l *live) bool {
 	})
 }
 
-// foreignClass is what an object of another account means, whatever its tags say.
+// foreignClass classifies a resource of another account, whatever its tags are.
 func foreignClass(l *live) markers.Classification {
 	return markers.Classification{Kind: markers.OtherEstate, Why: "it belongs to " + accountWords(l.Owner)}
 }
 
-// immutableDifferences returns the attributes in which an object differs and that no update changes. What AWS computes, and
-// what the configuration leaves to it, may be anything.
+// immutableDifferences returns the attributes that differ and cannot be updated in place. It ignores computed
+// attributes that the configuration leaves to AWS.
 func (k *kind) immutableDifferences(ctx context.Context, config object, plan tftypes.Value, l *live) []string {
 	out := slices.DeleteFunc(k.differences(ctx, plan, l.Model), func(name string) bool {
 		_, mutable := k.updateOf(name)
@@ -320,7 +323,7 @@ func (k *kind) immutableDifferences(ctx context.Context, config object, plan tft
 	return slices.Compact(out)
 }
 
-// leftToAWS tells whether an attribute is computed and the configuration does not give it.
+// leftToAWS reports whether an attribute is computed, has no default and is not configured.
 func (k *kind) leftToAWS(config object, name string) bool {
 	a, ok := k.Attrs[name]
 	if !ok || !a.IsComputed() || said(config[name]) {
@@ -330,14 +333,15 @@ func (k *kind) leftToAWS(config object, name string) bool {
 	return !has
 }
 
-// differences returns the attributes in which an object is not what the plan knows. What AWS never returns is not compared.
+// differences returns the attributes in which a resource differs from the known values of a plan, except ConfigOnly
+// ones.
 func (k *kind) differences(ctx context.Context, plan, live tftypes.Value) []string {
 	return slices.DeleteFunc(changes(ctx, k.ownType(), complete(ctx, k.ownType(), plan, live), live), k.isSetting)
 }
 
-// findAlike lists the living unmarked objects of this account that equal the wanted one, by meaning, in what tells objects of the type
-// apart: one may be it, if its marker was taken off and its state is lost. They are named in every plan, and taken over on request. What a
-// state entry of this walk holds is that entry's, and what was released is nobody's by intent.
+// findSimilar returns this account's resources without ownership tags whose SimilarBy attributes match the desired
+// ones. One of them may be this instance, if both its tags and its state were lost. Every plan reports them, and
+// adopt_unmarked adopts one. Resources that are in the state or were released on purpose are excluded.
 func (a *attempt) findAlike(ctx context.Context) (out []match, _ error) {
 	if len(a.Alike) == 0 || a.want.mode == ownership.ExistingCreate || a.want.acting && !flag(a.plan[attrAdoptUnmarked]) ||
 		slices.ContainsFunc(a.Alike, func(name string) bool { return !a.plan[name].IsFullyKnown() || a.plan[name].IsNull() }) {

@@ -2,16 +2,18 @@ package engine
 
 import (
 	"strings"
-	"sync"
 
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 )
 
 // This file tells an apply what its plan decided for a create. The CLI plans each resource again during the apply, in
 // another process, and passes nothing of the first result.
 
-// foreseen returns the id of the resource that the plan adopts, isReplaced, or "". t is the type of a planned value.
+// plannedDecision returns the ID of the resource that the plan adopts, isReplaced, or "". t is the type of a planned
+// value.
 func (a *attempt) foreseen(t tftypes.Type) string { return a.fromPlan(t, a.instance(a.plan)) }
 
 // fromPlan returns a note of the plan, or its equivalent from a saved plan.
@@ -19,10 +21,7 @@ func (a *attempt) fromPlan(t tftypes.Type, key string) string {
 	if !a.walk.Place.Saved || a.walk.Run == nil {
 		return a.walk.Place.Memory.Planned(key)
 	}
-	decisions := a.walk.saved.orPut(a.fullName(), func() func() map[string]string {
-		return sync.OnceValue(func() map[string]string { return a.savedDecisions(t) })
-	})
-	return decisions()[key]
+	return memo.Value(&a.walk.saved, a.fullName(), func() map[string]string { return a.savedDecisions(t) })[key]
 }
 
 // savedDecisions reads the decisions for this type from the saved plan. If that fails, the CLI still rejects a result

@@ -12,10 +12,10 @@ import (
 // An untaggable resource with a generated name, such as an inline policy, is recognized by its values alone. If they
 // changed while its state was lost, a create would duplicate it. This file finds the resources at which it must stop.
 
-// namedNote is the prefix of a note for a generated name that this command uses. The parentKey follows.
+// namedNote is the prefix of a note for a generated name that this command uses. The stateKey follows.
 const namedNote = "engine named "
 
-// readManaged returns the parentKey of every resource in the state, of either provider, or nil if it cannot be read.
+// readManaged returns the stateKey of every resource in the state, of either provider, or nil if it cannot be read.
 func (w *Walk) readManaged() map[string]bool {
 	if w.Run == nil {
 		return nil

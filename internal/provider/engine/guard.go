@@ -14,7 +14,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
-// loan is what a test notes of an object that it takes over, nil outside of tests.
+// borrowedBinding returns the binding to restore when a test that adopts the resource ends. It is nil outside tests.
 func (r *managed) loan(l *live) *string {
 	if !r.walk.Place.Test {
 		return nil
@@ -23,7 +23,7 @@ func (r *managed) loan(l *live) *string {
 	return &binding
 }
 
-// privateReader and privateWriter are the framework's private state, whose type it does not export.
+// privateReader and privateWriter abstract the framework's private state, whose type is not exported.
 type privateReader interface {
 	GetKey(ctx context.Context, key string) ([]byte, diag.Diagnostics)
 }
@@ -32,7 +32,7 @@ type privateWriter interface {
 	SetKey(ctx context.Context, key string, value []byte) diag.Diagnostics
 }
 
-// readExpectation returns what private state holds; nil where it is empty, as in the Delete of a tainted object.
+// readPrivate decodes private state. It returns nil if there is none, as in the Delete of a tainted instance.
 func readExpectation(ctx context.Context, private privateReader) (*ownership.NativeState, error) {
 	data, diags := private.GetKey(ctx, ownership.NativeStateKey)
 	if err := problems(diags); err != nil {
@@ -41,16 +41,16 @@ func readExpectation(ctx context.Context, private privateReader) (*ownership.Nat
 	return ownership.DecodeNativeState(data)
 }
 
-// writeExpectation saves e.
+// writePrivate saves e as private state.
 func writeExpectation(ctx context.Context, private privateWriter, e ownership.NativeState) diag.Diagnostics {
 	return private.SetKey(ctx, ownership.NativeStateKey, e.Encode())
 }
 
-// unwritten stands before the binding in tofu_binding while nothing says that it is on the object. A delete that comes without
-// private state then knows that an object without a marker is its own.
+// unwritten prefixes tofu_binding until the binding is known to be on the resource. It shows a Delete without private
+// state that the resource is its own although it has no ownership tags.
 const unwritten = "unwritten:"
 
-// writtenBinding is the binding that a state shows and that is on the object; "" where the next update is to write one.
+// writtenBinding returns the binding in tofu_binding, or "" if the next update has to write one.
 func writtenBinding(v tftypes.Value) string {
 	if b := text(v); !strings.HasPrefix(b, unwritten) {
 		return b
@@ -58,15 +58,16 @@ func writtenBinding(v tftypes.Value) string {
 	return ""
 }
 
-// expect is what an operation leaves behind.
+// privateState returns the private state for a resource with these ownership tags.
 func (r *managed) expect(m markers.Marker, s *awsclient.Session) ownership.NativeState {
 	return ownership.NativeState{Account: s.Account, Expectation: markers.Expectation{Estate: m.Estate, Address: m.Address.String(), Slot: m.Slot, Binding: m.Binding}}
 }
 
-// This file asks whether an object may be changed or deleted. ownership.Verify decides.
+// This file checks whether a resource may be updated or deleted. ownership.Verify decides.
 
-// believed is what a state entry may claim of its object. Where private state is empty the state's own words serve, but
-// its address only beside a binding: after an import, which has none, it is hearsay that the refresh has put there.
+// expectation returns the ownership tags that an instance expects. Without private state it uses the attributes, but
+// trusts the address only together with a binding. After an import there is no binding, and the address is only what
+// the refresh copied from the resource.
 func (r *managed) believed(e *ownership.NativeState, state object) markers.Expectation {
 	if e != nil {
 		return e.Expectation
@@ -82,8 +83,8 @@ func (r *managed) verify(e markers.Expectation, planned markers.Address, tags ma
 	return ownership.Verify(e, r.question(planned), tags)
 }
 
-// read reads the object of a state entry, immediately before something is done to it; nil stands for one that is gone. What is
-// another's whatever its tags say is refused.
+// read reads the instance's resource immediately before a change. It returns nil if the resource no longer exists, and
+// an error if something other than its tags shows that it has another owner.
 func (h *held) read(ctx context.Context, doing string) (*live, diag.Diagnostic) {
 	l, err := h.get(ctx, h.s, h.key)
 	if err == nil {
@@ -105,13 +106,13 @@ func (h *held) read(ctx context.Context, doing string) (*live, diag.Diagnostic) 
 	return l, d
 }
 
-// recreated tells whether the object is another one than the entry's, made under its name since. Its tags alone would not
-// say so: it may have none, like one of ours that was stripped.
+// recreated reports whether someone has created another resource under the instance's name. Tags cannot show that,
+// because it may have none, just like the original after its tags were removed.
 func (r *managed) recreated(e *ownership.NativeState, l *live) bool {
 	return r.Tier == Named && e != nil && e.Created != 0 && !l.Created.IsZero() && l.Created.Unix() != e.Created
 }
 
-// guardedKey is the key whose parents are asked for: where the name is derived, only its own part is not known yet.
+// guardedKey returns the key whose parents are checked. If the name is not generated yet, the other parts suffice.
 func (a *attempt) guardedKey() Key {
 	if a.want.key != nil || a.Parents == nil || a.namedPart() == nil {
 		return a.want.key
@@ -120,8 +121,8 @@ func (a *attempt) guardedKey() Key {
 	return key
 }
 
-// guardParents refuses an operation on a Composed object whose parent is another estate's, or fenced. It returns the binding on the parent,
-// which says what state holds the object too.
+// guardParents rejects an operation on an untaggable resource whose parent belongs to another estate or was adopted by
+// another state. It returns the parent's binding, which also shows what state manages the child.
 func (r *managed) guardParents(ctx context.Context, s *awsclient.Session, key Key, about diagnostics.Subject, doing string) (binding string, _ diag.Diagnostic) {
 	if r.Parents == nil || key == nil {
 		return "", nil

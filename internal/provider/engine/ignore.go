@@ -19,10 +19,10 @@ import (
 // This file works out what an adoption writes. The CLI plans it as a create, so it does not apply ignore_changes, and
 // requires the configured values in the plan and the new state. The next refresh reads the ignored ones.
 
-// target returns the type's own attributes as they should be after the adoption of l.
+// target returns the model as it should be after the adoption of l.
 func (a *attempt) target(l *live) tftypes.Value { return a.ignoreChanges(l, l.Model, a.want.own) }
 
-// withSettings restores ignored attributes that AWS does not return. They cause no update, but an update of a related
+// withConfigOnly restores ignored attributes that AWS does not return. They cause no update, but an update of a related
 // attribute would take their null for a removal.
 func (a *attempt) withSettings(target tftypes.Value) tftypes.Value {
 	out, configured := objectOf(target), objectOf(a.want.own)

@@ -17,11 +17,11 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
-// regionSuffix is the region of an import id: vpc-1@eu-west-1, or of another partition, vpc-1@eusc-de-east-1.
+// regionSuffix matches the region in an import ID, in any partition: vpc-1@eu-west-1, or vpc-1@eusc-de-east-1.
 var regionSuffix = regexp.MustCompile(`@([a-z]{2,4}(?:-[a-z]+)+-\d+)$`)
 
-// ImportState implements resource.ResourceWithImportState. An address of the block's own type is tried first; id=… forces
-// the key. It leaves tofu_binding null, so that the plan shows the take-over as one update.
+// ImportState implements resource.ResourceWithImportState. An import ID is read as an address of this type if possible,
+// and the prefix id= forces a key. tofu_binding stays null, so that the plan shows the adoption as an update.
 func (r *managed) ImportState(ctx context.Context, req resource.ImportStateRequest, resp *resource.ImportStateResponse) {
 	about := diagnostics.Subject{Type: r.fullName(), ID: req.ID}
 	l, s, failure := r.locateImport(logContext(ctx, about), req, nil, about)
@@ -87,7 +87,7 @@ func (r *managed) importedPrivate(l *live) ownership.NativeState {
 	return ownership.NativeState{Account: r.account(), Lent: r.loan(l)}
 }
 
-// findImport finds the object that an import names, by its identity, its address or its key.
+// findImport finds the resource to import by its identity, address or key.
 func (r *managed) findImport(
 	ctx context.Context, req resource.ImportStateRequest, argument func(string) string, about diagnostics.Subject,
 ) (*live, *awsclient.Session, *importError) {
@@ -134,7 +134,7 @@ func (r *managed) findImport(
 	return l, s, nil
 }
 
-// keyForm is an import id as messages describe it.
+// importIDFormat describes the import ID for diagnostics.
 func (r *managed) keyForm() string {
 	var parts []string
 	for _, p := range r.Identity {
@@ -147,7 +147,7 @@ func (r *managed) keyForm() string {
 	return form
 }
 
-// importAddress finds the one live object that carries an address.
+// importAddress finds the only resource that is tagged with an address.
 func (r *managed) importAddress(
 	ctx context.Context, a markers.Address, s *awsclient.Session, argument func(string) string, about diagnostics.Subject,
 ) (*live, *awsclient.Session, *importError) {
@@ -173,12 +173,12 @@ func (r *managed) importAddress(
 	return nil, nil, &importError{Report(diagnostics.Ambiguous(about, r.describe(s, found...), "")), ErrAmbiguous}
 }
 
-// hasAddress reports whether a resource is alive, in this account, and tagged with the address.
+// hasAddress reports whether a resource exists in this account and is tagged with the address.
 func (r *managed) hasAddress(l *live, a markers.Address, s *awsclient.Session) bool {
 	return l.State != Gone && !foreign(l, s) && markers.Classify(l.Tags, r.question(a)).Kind == markers.Ours
 }
 
-// checkImport refuses what may not be taken into a state.
+// checkImport rejects a resource that may not be imported.
 func (r *managed) checkImport(l *live, s *awsclient.Session, about diagnostics.Subject) diag.Diagnostic {
 	switch {
 	case l.State == Gone:
@@ -204,7 +204,7 @@ func objectTypes(v tftypes.Value) map[string]tftypes.Type {
 	return o.AttributeTypes
 }
 
-// emptyBlock is what a block that nobody wrote is: an empty collection, or null.
+// emptyBlock returns the value of a block that is not configured: an empty collection, or null.
 func emptyBlock(t tftypes.Type) tftypes.Value {
 	switch t.(type) {
 	case tftypes.List, tftypes.Set:

@@ -16,13 +16,13 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
-// index holds the objects of one type in one region: those that carry a marker of some estates, or all under one parent. One
-// listing serves all reads and look-ups of a walk, and is kept current with the walk's own writes. Guards never ask it.
+// index caches the resources of one type in one region: those of some estates, or those of one parent. One listing
+// serves all reads and lookups of a walk, and the walk's own writes keep it current. Ownership checks never use it.
 type index struct {
 	kind *kind
 	walk *Walk
 	s    *awsclient.Session
-	// list asks the service; nil where it does not list.
+	// list calls the service. It is nil if the type has no listing.
 	list func(context.Context) iter.Seq2[live, error]
 
 	flight singleflight.Group
@@ -35,13 +35,13 @@ type index struct {
 	byTerm map[term]map[*live]*markers.Observed
 }
 
-// indexKey names an index. of is what it holds: the objects of some estates, or of a parent.
+// indexKey identifies an index. scope is its estates or its parent.
 type indexKey struct{ kind, region, of string }
 
-// index returns the walk's index of our objects of a type in a region.
+// index returns the index of this estate's resources of a type in a region.
 func (w *Walk) index(k *kind, s *awsclient.Session) *index { return w.indexFor(k, s, w.estates()) }
 
-// indexFor returns an index of the objects of some estates; none stands for every object, marked or not.
+// indexFor returns the index of some estates' resources. With no estates it has all resources, tagged or not.
 func (w *Walk) indexFor(k *kind, s *awsclient.Session, estates []string) *index {
 	if k.ListsAll {
 		estates = nil // one listing serves all
@@ -49,7 +49,7 @@ func (w *Walk) indexFor(k *kind, s *awsclient.Session, estates []string) *index 
 	return w.indexes.orPut(indexKey{k.Name(), k.regionOf(s), strings.Join(estates, " ")}, func() *index { return newIndex(w, k, s, estates) })
 }
 
-// indexOf returns the index in which the object with a key stands.
+// indexOf returns the index that a key belongs to.
 func (w *Walk) indexOf(k *kind, s *awsclient.Session, key Key) *index {
 	if k.ListUnder == nil {
 		return w.index(k, s)
@@ -61,7 +61,7 @@ func (w *Walk) indexOf(k *kind, s *awsclient.Session, key Key) *index {
 	})
 }
 
-// newIndex makes an empty index of the objects of some estates.
+// newIndex returns an empty index of some estates' resources.
 func newIndex(w *Walk, k *kind, s *awsclient.Session, estates []string) *index {
 	ix := &index{kind: k, walk: w, s: s, byKey: map[string]*live{}, byTerm: map[term]map[*live]*markers.Observed{}}
 	if k.List != nil {
@@ -72,8 +72,8 @@ func newIndex(w *Walk, k *kind, s *awsclient.Session, estates []string) *index {
 	return ix
 }
 
-// read returns an object by key, in the spelling in which it is asked for: from the listing where it shows the object, else by Get,
-// which also settles what the listing did not show. A denied listing falls back to Get: the key is known.
+// read returns a resource with its key in the requested form. It uses the listing, and calls Get if the listing lacks
+// the resource or is denied.
 func (ix *index) read(ctx context.Context, key Key) (*live, error) {
 	l := ix.hit(key)
 	if l == nil {
@@ -94,7 +94,7 @@ func (ix *index) read(ctx context.Context, key Key) (*live, error) {
 	return ix.kind.spelled(l, key), nil
 }
 
-// id is the name under which the index holds an object.
+// id returns the key of a resource in byKey.
 func (ix *index) id(key Key) string { return ix.kind.canonicalKey(ix.s, key).String() }
 
 func (ix *index) hit(key Key) *live {
@@ -103,21 +103,21 @@ func (ix *index) hit(key Key) *live {
 	return ix.byKey[ix.id(key)]
 }
 
-// put records an object as the walk has just seen or left it.
+// put records a resource that the walk has just read or written.
 func (ix *index) put(l *live) {
 	ix.mu.Lock()
 	defer ix.mu.Unlock()
 	ix.setLocked(ix.id(l.Key), l)
 }
 
-// drop forgets an object that the walk deleted or released.
+// drop removes a resource that the walk deleted or released.
 func (ix *index) drop(key Key) {
 	ix.mu.Lock()
 	defer ix.mu.Unlock()
 	ix.setLocked(ix.id(key), nil)
 }
 
-// forget makes the next look-up list again.
+// forget empties the index, so that the next lookup lists again.
 func (ix *index) forget() {
 	ix.mu.Lock()
 	defer ix.mu.Unlock()
@@ -126,7 +126,7 @@ func (ix *index) forget() {
 	clear(ix.byTerm)
 }
 
-// load lists the type to its end, once.
+// load lists all pages, unless that has been done.
 func (ix *index) load(ctx context.Context) error {
 	for {
 		_, err, _ := ix.flight.Do(listingFlight, func() (any, error) { return nil, ix.fetch(ctx) })
@@ -153,7 +153,7 @@ func (ix *index) isListed() bool {
 	return ix.listed
 }
 
-// fetch makes the listing. A failed one is not kept. One that ends at a page limit serves reads, but no search.
+// fetch runs the listing. A failed one is discarded. One that stops at a page limit serves reads, but not searches.
 func (ix *index) fetch(ctx context.Context) error {
 	if ix.isListed() {
 		return nil
@@ -173,7 +173,7 @@ func (ix *index) fetch(ctx context.Context) error {
 	return err
 }
 
-// all returns the listed objects in the order of their keys, with their tags.
+// all returns all listed resources with their tags, sorted by key.
 func (ix *index) all(ctx context.Context) ([]*live, error) {
 	return ix.search(ctx, term{by: byNothing})
 }
@@ -207,12 +207,13 @@ func (ix *index) whenComplete(ctx context.Context, look func()) error {
 	}
 }
 
-// completedAtOnce is how many listed objects are completed at a time, where the service shows the tags of one a call.
+// completedAtOnce limits concurrent reads, for services that return the tags of one resource in each call.
 const completedAtOnce = 8
 
 // readTags completes resources that were listed without their tags, and drops those that no longer exist.
 func (ix *index) readTags(ctx context.Context, unread []*live) error {
-	// Without a context of its own: a completion that is shared with a read must not end with this look-up's error.
+	// The group has no context, because a read may share one of these calls and must not be canceled by this lookup's
+	// error.
 	var g errgroup.Group
 	var failed atomic.Bool
 	g.SetLimit(completedAtOnce)
@@ -239,7 +240,7 @@ func (ix *index) readTags(ctx context.Context, unread []*live) error {
 
 func byKey(a, b *live) int { return slices.Compare(a.Key, b.Key) }
 
-// completed returns a listed object with its model complete. It is read once, whoever else asks for it.
+// completed returns a listed resource with a complete model. Concurrent callers share one read.
 func (ix *index) completed(ctx context.Context, l *live) (*live, error) {
 	if !l.Partial {
 		return l, nil

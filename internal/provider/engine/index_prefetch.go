@@ -23,7 +23,7 @@ const (
 
 // budget is what the reads of an index have used.
 type budget struct {
-	// misses counts the reads that the index could not answer.
+	// misses counts the reads that missed the index.
 	misses int
 	// pages is the limit of the last listing, if that stopped early.
 	pages  int

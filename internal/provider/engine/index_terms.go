@@ -8,7 +8,7 @@ import (
 )
 
 // This file lets each instance find its few candidates in an index without a pass over all resources. A term only
-// narrows a search: the caller still judges what it gets.
+// narrows a search: the caller still checks the results.
 
 // term is a property of a resource that the index can search for.
 type term struct {
@@ -24,7 +24,7 @@ const (
 	byParent                     // an untaggable resource, by the first part of its key
 	byUnreadTags                 // listed without its tags
 	byNoOwner                    // without ownership tags
-	byOrigin                     // without ownership tags, by the half of its token that names the instance
+	byOrigin                     // without ownership tags, by the half of its token that identifies the instance
 	byMalformed                  // by estate, which is "" if that tag is malformed too
 	byAddress                    // by estate and escaped address
 	byBlock                      // a count member with a slot, by estate and blockName
@@ -32,7 +32,7 @@ const (
 	byDisplaced                  // as byBlock, if the slot is not its index
 )
 
-// terms returns the terms of a resource, and what its tags say.
+// terms returns the terms of a resource and its parsed ownership tags.
 func (k *kind) terms(l *live) (terms []term, o markers.Observed) {
 	terms = []term{{by: byNothing}}
 	switch o = markers.Observe(l.Tags, k.foldsCase()); {

@@ -12,36 +12,37 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
-// Entries says which objects of a type are listed.
+// Entries selects the resources of a type for an inventory.
 type Entries struct {
-	// Estates are those whose objects are asked for; none stands for every object, marked or not.
+	// Estates restricts the listing. If it is empty, all resources are listed, tagged or not.
 	Estates []string
-	// Parents are the ids of what objects without tags belong to.
+	// Parents are the IDs of the parents whose untaggable resources are listed.
 	Parents []string
-	// Tags returns the tags of the region's objects by ARN, as an API knows them that serves many services at once; those of the estates
-	// at least. It is asked for objects whose own listing leaves their tags out.
+	// Tags returns the tags of the region's resources by ARN, at least for those estates, from an API that covers many
+	// services. It is called for types whose own listing omits tags.
 	Tags func() (map[string]map[string]string, error)
 }
 
-// Entry is one object of an inventory.
+// Entry is one resource of an inventory.
 type Entry struct {
-	// Type is the resource type's full name, ID the string that its import takes, and its id.
+	// Type is the full name of the resource type. ID is both the id attribute and the import ID.
 	Type, ID string
-	// ARN is "" where the type has none.
+	// ARN is "" if the type has none.
 	ARN string
-	// Region is "" for global types. Account is "" where the provider was told not to ask for it.
+	// Region is "" for global types. Account is "" with skip_requesting_account_id.
 	Region, Account string
-	// Created is when the object came to be, zero where AWS does not tell.
+	// Created is the creation time, or zero if AWS does not return it.
 	Created time.Time
-	// State and Reason are AWS's.
+	// State is the status in AWS, and Reason is AWS's explanation of it.
 	State  State
 	Reason string
-	// Foreign says that the object belongs to another account, which lets this one see it; MadeByAWS that AWS made it by itself.
+	// Foreign is set for a resource that another account shares with this one, and CreatedByAWS for one that AWS
+	// created.
 	Foreign, MadeByAWS bool
-	// Tags are all tags, nil for types without tags. Marker is what they say.
+	// Tags has all tags, and is nil for untaggable types. Marker has the parsed ownership tags.
 	Tags   map[string]string
 	Marker markers.Observed
-	// Parent is the id of the object that an untagged object belongs to, ParentType its type; "" for types with tags.
+	// Parent and ParentType identify the parent of an untaggable resource. They are "" for taggable types.
 	Parent, ParentType string
 }
 
@@ -72,11 +73,11 @@ func (k *kind) taggedEntries(ctx context.Context, s *awsclient.Session, q Entrie
 	return out, nil
 }
 
-// bulkLag is how far the bulk API is taken to lag behind. It is minutes; nobody says how many.
+// bulkLag is a safe bound on how far the bulk tagging API lags behind. The lag is minutes, but is not documented.
 const bulkLag = time.Hour
 
-// told returns a listed object with its tags, which the service's listing leaves out. The bulk API tells those of all; an object
-// that it may not know yet, and every one where it cannot be asked, is read by itself.
+// withTags adds the tags that the service's listing omits, from the bulk API. It reads the resource itself if that API
+// fails, or may not know the resource yet.
 func (k *kind) told(ctx context.Context, s *awsclient.Session, l *live, all func() (map[string]map[string]string, error)) (*live, error) {
 	bulk, err := all()
 	tags, known := bulk[strings.TrimSuffix(text(objectOf(l.Model)["arn"]), ":*")]
@@ -84,7 +85,7 @@ func (k *kind) told(ctx context.Context, s *awsclient.Session, l *live, all func
 		return k.completed(ctx, s, l)
 	}
 	with := *l
-	with.Tags = map[string]string{} // known, even where it has none
+	with.Tags = map[string]string{} // not nil, which would mean unread
 	maps.Copy(with.Tags, tags)
 	return &with, nil
 }
@@ -115,7 +116,7 @@ func (k *kind) childrenOf(ctx context.Context, s *awsclient.Session, parents []s
 	for _, listing := range listings {
 		for l, err := range listing {
 			if isGone(err) {
-				break // the parent was deleted since it was listed, and all that belonged to it
+				break // the parent and its children were deleted since it was listed
 			}
 			if err != nil {
 				return out, err
@@ -128,7 +129,7 @@ func (k *kind) childrenOf(ctx context.Context, s *awsclient.Session, parents []s
 	return out, nil
 }
 
-// entry is a listed object as an inventory shows it.
+// entry converts a listed resource for an inventory.
 func (k *kind) entry(s *awsclient.Session, l *live) Entry {
 	e := Entry{
 		Type: k.fullName(), ID: k.idOf(l.Key), ARN: text(objectOf(l.Model)["arn"]), Region: k.regionOf(s), Account: cmp.Or(l.Owner, s.Account),

@@ -19,48 +19,48 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
-// Type is a resource type as the provider serves it; Of makes one from a descriptor.
+// Type is a resource type as the provider serves it. Of builds one from a ResourceType.
 type Type interface {
 	// Name is the type's name without the provider's prefix.
 	Name() string
 	// Service is the group of the type in the documentation, such as "VPC".
 	Service() string
-	// Tagged tells whether objects of the type carry tags, and so markers.
+	// Tagged reports whether resources of the type have tags, and so ownership tags.
 	Tagged() bool
-	// Under is the name, without prefix, of the type that objects of a type without tags belong to; "" where no listing asks for it.
+	// ParentType is the type, without prefix, of an untaggable resource's parent. It is "" if no listing needs it.
 	Under() string
-	// Regional tells whether objects of the type have a region.
+	// Regional reports whether resources of the type have a region.
 	Regional() bool
-	// Entries lists the objects of the type in the session's region, in whatever state.
+	// Entries lists the resources of the type in the session's region, whatever their status.
 	Entries(ctx context.Context, s *awsclient.Session, q Entries) ([]Entry, error)
 	// Restore returns a resource instance as a lost state had it. Unlike an import it keeps the resource's current
 	// binding, so the caller must check that OwnerTags are its own. It writes nothing to AWS.
 	Restore(ctx context.Context, w *Walk, req RestoreRequest) (*Restored, error)
-	// Resource returns a fresh framework resource.
+	// Resource returns a new framework resource.
 	Resource() resource.Resource
-	// DataSource returns a fresh framework data source.
+	// DataSource returns a new framework data source.
 	DataSource() datasource.DataSource
-	// Check finds what no compiler sees in a descriptor, and what would replace objects: names that are no attributes, and switches of the
-	// provider's own, such as force_destroy, that stand among the Settings or the Updates alone.
+	// Check finds mistakes in a ResourceType that the compiler misses and that could replace resources: names that are
+	// not attributes, and flags such as force_destroy that are in only one of ConfigOnly and Updates.
 	Check() error
 }
 
-// kind is a descriptor whose model is a raw value of the type's own attributes, so that the rest of the engine is written and
-// compiled once for all types.
+// kind implements Type. It is a ResourceType whose model is a tftypes.Value, so that the rest of the engine needs no
+// type parameters and is compiled once.
 type kind struct {
 	ResourceType[tftypes.Value]
-	// own is the schema of the type's own attributes, schema the whole one with the engine's, data the data source's.
+	// modelSchema has only the model, schema adds the engine's attributes, and data is that of the data source.
 	own, schema schema.Schema
 	data        data.Schema
-	// ownAttr and ownRaw are the type of own, which is costly to derive.
+	// modelAttrType and modelRawType cache the type of modelSchema, which is costly to derive.
 	ownAttr attr.Type
 	ownRaw  tftypes.Type
 }
 
-// live is an object with a raw model. It never changes once others can see it, so that it is read without a lock.
+// live is a remote resource with a raw model. It is immutable once it is shared, so it needs no lock.
 type live = Live[tftypes.Value]
 
-// Of makes a Type of a descriptor. It does not check it: Check does, for all types in one test.
+// Of builds a Type. It does not validate d: a test calls Check for all types.
 func Of[M any](d ResourceType[M]) Type {
 	k := &kind{own: schema.Schema{Attributes: d.Attrs, Blocks: d.Blocks}}
 	k.ownAttr = k.own.Type()
@@ -82,13 +82,13 @@ func (k *kind) Under() string   { return k.ResourceType.Under }
 func (k *kind) Tagged() bool    { return k.Tags != nil }
 func (k *kind) Regional() bool  { return !k.Global }
 
-// fullName is the type's name as configurations write it.
+// fullName returns the type's name with the provider's prefix.
 func (k *kind) fullName() string { return ourPrefix + k.Name() }
 
-// foldsCase tells whether the service compares tag keys without case.
+// foldsCase reports whether the service ignores the case of tag keys.
 func (k *kind) foldsCase() bool { return k.Tags != nil && k.Tags.FoldsCase() }
 
-// get reads an object; its model may be partial.
+// get reads a resource, whose model may be partial.
 func (k *kind) get(ctx context.Context, s *awsclient.Session, key Key) (*live, error) {
 	l, err := k.Get(ctx, s, key)
 	if err != nil {
@@ -97,10 +97,10 @@ func (k *kind) get(ctx context.Context, s *awsclient.Session, key Key) (*live, e
 	return &l, nil
 }
 
-// ownType is the attr.Type of the own attributes.
+// modelType returns the attr.Type of the model.
 func (k *kind) ownType() attr.Type { return k.ownAttr }
 
-// ownPart projects the own attributes out of a whole raw value.
+// modelPart extracts the model from all attributes of a resource.
 func (k *kind) ownPart(whole object) tftypes.Value {
 	out := object{}
 	for _, name := range k.ownNames() {
@@ -109,10 +109,10 @@ func (k *kind) ownPart(whole object) tftypes.Value {
 	return out.value(k.ownRaw)
 }
 
-// ownNames are the names of the own attributes and blocks.
+// modelNames returns the names of the model's attributes and blocks.
 func (k *kind) ownNames() []string { return append(sortedKeys(k.Attrs), sortedKeys(k.Blocks)...) }
 
-// put writes own attributes back into a whole raw value.
+// put copies the attributes of a model into o.
 func (o object) put(own tftypes.Value) {
 	for name, v := range objectOf(own) {
 		o[name] = v
@@ -145,7 +145,7 @@ func (k *kind) Check() error {
 	return nil
 }
 
-// isSetting tells whether the attribute is never read from AWS.
+// isConfigOnly reports whether the attribute is never read from AWS.
 func (k *kind) isSetting(name string) bool { return slices.Contains(k.Settings, name) }
 
 // updateOf returns the first Update that changes an attribute in place.
@@ -157,7 +157,7 @@ func (k *kind) updateOf(name string) (Update[tftypes.Value], bool) {
 	return k.Updates[i], true
 }
 
-// erase wraps the functions of a descriptor, so that they take and return raw models.
+// erase wraps the functions of a ResourceType so that they take and return raw models.
 func erase[M any](k *kind, d ResourceType[M]) ResourceType[tftypes.Value] {
 	out := ResourceType[tftypes.Value]{
 		Name: d.Name, Service: d.Service, Doc: d.Doc, Tier: d.Tier, Identity: d.Identity, Separator: d.Separator, ImportID: d.ImportID, Global: d.Global,
@@ -212,7 +212,7 @@ func eraseWrites[M any](k *kind, d ResourceType[M], out *ResourceType[tftypes.Va
 	}
 	if d.Replaces != nil {
 		out.Replaces = func(prior, plan *tftypes.Value) (names []string) {
-			_ = opened(k, func(m []*M) error { names = d.Replaces(m[0], m[1]); return nil }, prior, plan) // the next call meets an error again
+			_ = opened(k, func(m []*M) error { names = d.Replaces(m[0], m[1]); return nil }, prior, plan) // the next call reports the same error
 			return names
 		}
 	}
@@ -227,7 +227,7 @@ func eraseWrites[M any](k *kind, d ResourceType[M], out *ResourceType[tftypes.Va
 	}
 }
 
-// opened calls do with the models that raw own attributes hold; unknown values become null first.
+// withTypedModels decodes raw models and passes them to do. Unknown values become null.
 func opened[M any](k *kind, do func([]*M) error, own ...*tftypes.Value) error {
 	models := make([]*M, len(own))
 	for i, raw := range own {
@@ -240,7 +240,7 @@ func opened[M any](k *kind, do func([]*M) error, own ...*tftypes.Value) error {
 	return do(models)
 }
 
-// withModel is the same object with another model.
+// withModel returns a copy of a resource with another model.
 func withModel[A, B any](l Live[A], model B) Live[B] {
 	return Live[B]{
 		Key: l.Key, Owner: l.Owner, Tags: l.Tags, State: l.State, Reason: l.Reason, Token: l.Token, Created: l.Created,
@@ -248,7 +248,7 @@ func withModel[A, B any](l Live[A], model B) Live[B] {
 	}
 }
 
-// seal makes the model of an object a raw value.
+// encodeModel converts the model of a resource to a raw value.
 func seal[M any](k *kind, l Live[M]) (live, error) {
 	s := tfsdk.State{Schema: k.own, Raw: tftypes.NewValue(k.ownRaw, nil)}
 	if err := problems(s.Set(context.Background(), &l.Model)); err != nil {
@@ -257,7 +257,7 @@ func seal[M any](k *kind, l Live[M]) (live, error) {
 	return withModel(l, objectOf(s.Raw).value(k.ownRaw)), nil // all share one copy of the type
 }
 
-// listing does the same to what a listing yields, which ends with the first error; nil where a type has none.
+// encodeListing applies encodeModel to the results of a listing, and stops at the first error. It returns nil for nil.
 func listing[M, By any](
 	k *kind, list func(context.Context, *awsclient.Session, By) iter.Seq2[Live[M], error],
 ) func(context.Context, *awsclient.Session, By) iter.Seq2[live, error] {
@@ -279,7 +279,7 @@ func listing[M, By any](
 	}
 }
 
-// problems makes one error of the framework's.
+// firstError converts the first error diagnostic to an error.
 func problems(diags diag.Diagnostics) error {
 	if !diags.HasError() {
 		return nil

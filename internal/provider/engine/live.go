@@ -11,7 +11,7 @@ import (
 
 // This file reads and identifies one resource.
 
-// fresh reads an object now, past every index, with its model complete.
+// getComplete reads a resource directly from AWS, with a complete model.
 func (k *kind) fresh(ctx context.Context, s *awsclient.Session, key Key) (*live, error) {
 	l, err := k.get(ctx, s, key)
 	if err != nil {
@@ -20,7 +20,7 @@ func (k *kind) fresh(ctx context.Context, s *awsclient.Session, key Key) (*live,
 	return k.completed(ctx, s, l)
 }
 
-// completed returns an object with its model complete.
+// completed returns a resource with a complete model.
 func (k *kind) completed(ctx context.Context, s *awsclient.Session, l *live) (*live, error) {
 	if !l.Partial {
 		return l, nil
@@ -33,7 +33,7 @@ func (k *kind) completed(ctx context.Context, s *awsclient.Session, l *live) (*l
 	return &whole, nil
 }
 
-// canonicalKey is the spelling of a key that all spellings of it share, as far as the session knows.
+// canonicalKey normalizes a key, as far as the session's earlier calls allow.
 func (k *kind) canonicalKey(s *awsclient.Session, key Key) Key {
 	if k.Canonical == nil || key == nil {
 		return key
@@ -41,7 +41,7 @@ func (k *kind) canonicalKey(s *awsclient.Session, key Key) Key {
 	return k.Canonical(s, key)
 }
 
-// spelled returns the object with the given spelling of its key: a listing, or another entry's read, has its own.
+// withKey returns the resource with its key in the given form. A listing or another instance may have used another.
 func (k *kind) spelled(l *live, key Key) *live {
 	if k.Canonical == nil {
 		return l
@@ -57,12 +57,12 @@ func (k *kind) spelled(l *live, key Key) *live {
 	return &other
 }
 
-// objectID names an object of the type.
+// resourceID returns the ID under which the walk tracks a resource.
 func (k *kind) objectID(s *awsclient.Session, key Key) objectID {
 	return objectID{kind: k.fullName(), region: k.regionOf(s), id: k.idOf(k.canonicalKey(s, key))}
 }
 
-// regionOf is the session's region, "" for global types.
+// regionOf returns the session's region, or "" for global types.
 func (k *kind) regionOf(s *awsclient.Session) string {
 	if k.Global {
 		return ""
@@ -70,10 +70,10 @@ func (k *kind) regionOf(s *awsclient.Session) string {
 	return s.Region
 }
 
-// isGone tells whether err is the service's own word that the object does not exist.
+// isNotFound reports whether the service reported that the resource does not exist.
 func isGone(err error) bool { return errors.Is(err, ErrNotFound) }
 
-// notGone is err, nil where it says that the object does not exist.
+// ignoreNotFound returns err, or nil if it means that the resource does not exist.
 func notGone(err error) error {
 	if isGone(err) {
 		return nil
@@ -81,7 +81,7 @@ func notGone(err error) error {
 	return err
 }
 
-// foreign tells whether an object belongs to another account.
+// foreign reports whether a resource belongs to another account.
 func foreign(l *live, s *awsclient.Session) bool {
 	return l.Owner == OtherAccount || l.Owner != "" && s.Account != "" && l.Owner != s.Account
 }

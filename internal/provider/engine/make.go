@@ -15,19 +15,22 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
-// This file makes the create call and settles what its answer means.
+// This file makes the create call and handles its outcomes: success, "already exists" and a lost response.
 
 const (
-	// lostLimit is how long an object is looked for of which AWS says that it exists, or may exist.
+	// lostLimit is how long to search for a resource that AWS reports as existing, or that a lost call may have
+	// created.
 	lostLimit = 30 * time.Second
-	// reusedLimit is the same for the holder of a client token: one that does not show has been deleted, and AWS still remembers it.
+	// reusedLimit is the same for a client token in use. If its resource does not appear, that was deleted and AWS
+	// still remembers the token.
 	reusedLimit = 15 * time.Second
 	// tokensTried bounds the client tokens of one create.
 	tokensTried = 5
 )
 
-// make creates the object, under the planned name or the first derived one that is free. What AWS says exists already may be of our
-// own call, whose answer was lost, or of an earlier run, and is then judged like anything that a look-up finds.
+// create creates the resource with the planned name, or the first free generated one. If AWS reports that it already
+// exists, it is either from this call, whose response was lost, or from an earlier run. The latter is handled like the
+// result of a lookup.
 func (c *creation) make(ctx context.Context, found finding) diag.Diagnostic {
 	if d := c.newTags(ctx); d != nil {
 		return d
@@ -68,7 +71,7 @@ func (c *creation) make(ctx context.Context, found finding) diag.Diagnostic {
 	return callFailed(c.about, fmt.Sprintf("creating: each of %d names or tokens is taken", tries), last)
 }
 
-// newTags are all tags of the new object.
+// newTags computes all tags of the new resource.
 func (c *creation) newTags(ctx context.Context) diag.Diagnostic {
 	c.tags = markers.Tags{}
 	if !c.Tagged() {
@@ -88,8 +91,8 @@ func (c *creation) newTags(ctx context.Context) diag.Diagnostic {
 	return nil
 }
 
-// deriveName plans the n-th name. None of an object of ours is tried: one that is replaced holds its own until it is gone, and some
-// services answer a create of an existing name with the object.
+// useGeneratedName plans the n-th generated name, unless an owned resource has it. A resource that is being replaced
+// keeps its name until it is deleted, and some services respond to the create of an existing name with that resource.
 func (c *creation) deriveName(n int, found finding) bool {
 	part := c.namedPart()
 	name := generatedName(c.prefixOf(c.plan), c.s.Account, c.regionOf(c.s), c.marker.Estate, c.want.address.String(), n)
@@ -103,8 +106,8 @@ func (c *creation) deriveName(n int, found finding) bool {
 	return true
 }
 
-// token is the client token of the n-th call: the same in every process at first, so that a retry makes no second object, then one
-// that was never used.
+// token returns the client token of the n-th call. The first is the same in every process, so that a retry creates no
+// duplicate. The later ones have never been used.
 func (c *creation) token(n int) Token {
 	try := ""
 	if n > 0 {
@@ -113,7 +116,7 @@ func (c *creation) token(n int) Token {
 	return Token(originOf(c.kind, c.s, c.marker.Estate, c.want.address) + half(try))
 }
 
-// call makes the create call.
+// callCreate makes the create call.
 func (c *creation) call(ctx context.Context, token Token) (key Key, err error) {
 	if !c.repeatable() {
 		ctx = awsclient.Unrepeated(ctx)
@@ -125,10 +128,11 @@ func (c *creation) call(ctx context.Context, token Token) (key Key, err error) {
 	return key, err
 }
 
-// repeatable tells whether a second create call makes no second object: a name or a token admits one.
+// repeatable reports whether a name or a token keeps a repeated create call from creating a duplicate.
 func (c *creation) repeatable() bool { return c.Tier != Marked || c.TakesToken }
 
-// holder waits until the object shows of which AWS says that it exists, and files it. Only the holder of a token may stay away.
+// findExisting waits until the resource appears that AWS reported as existing. An empty result is an error, except for
+// a token, whose resource may have been deleted.
 func (c *creation) holder(ctx context.Context, token Token, cause error) (found finding, _ diag.Diagnostic) {
 	limit := c.walk.pause(lostLimit)
 	if c.TakesToken {
@@ -156,7 +160,7 @@ func (c *creation) holder(ctx context.Context, token Token, cause error) (found 
 	var late errTimeout
 	var obstructed errObstructed
 	switch {
-	case err == nil, c.TakesToken && errors.As(err, &late) && late.limit == limit: // and not the time-out of the whole
+	case err == nil, c.TakesToken && errors.As(err, &late) && late.limit == limit: // not the operation's timeout
 		return found, nil
 	case errors.As(err, &obstructed):
 		return found, Report(diagnostics.RangeInUse(c.about, obstacleLines(obstructed.by), awsclient.Reason(obstructed)))
@@ -164,7 +168,7 @@ func (c *creation) holder(ctx context.Context, token Token, cause error) (found 
 	return found, callFailed(c.about, "creating: looking up the owner of the existing resource", errors.Join(err, cause))
 }
 
-// lookByToken searches a new listing for the object that carries a token.
+// findByToken searches a new listing for the resource with a token.
 func (c *creation) lookByToken(ctx context.Context, token Token, f *finding) error {
 	ix := c.walk.index(c.kind, c.s)
 	ix.forget()
@@ -180,7 +184,7 @@ func (c *creation) lookByToken(ctx context.Context, token Token, f *finding) err
 	return nil
 }
 
-// ofThisCall is the object that this very call has made: it carries its binding or, where the tags come next, its token alone.
+// createdByThisCall returns the resource that has this call's binding, or its token if the tags are written later.
 func (c *creation) ofThisCall(found finding, token Token) *live {
 	for _, m := range found.ours {
 		if c.Tagged() && markers.Observe(m.live.Tags, c.foldsCase()).Binding == c.marker.Binding || m.cutOff && m.live.Token == token {
@@ -190,7 +194,7 @@ func (c *creation) ofThisCall(found finding, token Token) *live {
 	return nil
 }
 
-// takeHolder adopts what was found when the create call said that it exists, or reports why not.
+// adoptExisting adopts the resource that made the create call fail, or reports why it cannot.
 func (c *creation) takeHolder(ctx context.Context, found finding, cause error) diag.Diagnostic {
 	c.want.fixed = true
 	d, problem := c.judgeFound(ctx, found)
@@ -203,11 +207,11 @@ func (c *creation) takeHolder(ctx context.Context, found finding, cause error) d
 	return c.adopt(ctx, d)
 }
 
-// settleLost looks for the object of a create call whose answer was lost. It carries the binding of that very call. Where it
-// does not show, nothing is created again: the next apply finds it by its marker, or finds that there is none.
+// recoverLostResponse looks for a resource with this call's binding after the response was lost. It never repeats the
+// call: if nothing appears, the next apply finds the resource by its ownership tags, or finds that there is none.
 func (c *creation) settleLost(ctx context.Context, cause error) diag.Diagnostic {
 	var made *live
-	look := context.WithoutCancel(ctx) // an interrupt is what lost the answer, perhaps
+	look := context.WithoutCancel(ctx) // an interrupt may be what lost the response
 	err := c.walk.until(within(look, c.walk.pause(lostLimit)), func() (err error) {
 		if made, err = c.readByMarker(look); err == nil && made == nil {
 			return errNotYet{"the new resource is not listed yet"}

@@ -11,9 +11,9 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
-// This file holds what messages are made of: their subject, their parts, and values as a reader wants them.
+// This file formats values for diagnostics and logs.
 
-// accountWords names an object's owner.
+// describeAccount names the account that owns a resource.
 func accountWords(owner string) string {
 	if owner == OtherAccount {
 		return OtherAccount
@@ -30,7 +30,7 @@ func showValue(ctx context.Context, t attr.Type, v tftypes.Value) string {
 	return shown.String()
 }
 
-// text reads a string attribute; "" for null and unknown.
+// text returns the value of a string attribute, or "" if it is null or unknown.
 func text(v tftypes.Value) string {
 	var s string
 	if v.Type() != nil && v.IsKnown() && !v.IsNull() {
@@ -39,7 +39,7 @@ func text(v tftypes.Value) string {
 	return s
 }
 
-// str makes a raw string; "" becomes null.
+// str returns a string value, or null for "".
 func str(s string) tftypes.Value {
 	if s == "" {
 		return tftypes.NewValue(tftypes.String, nil)
@@ -56,7 +56,7 @@ func logContext(ctx context.Context, about diagnostics.Subject) context.Context 
 	return tflog.NewSubsystem(ctx, logSubsystem, tflog.WithRootFields(), tflog.WithLevelFromEnv("TF_LOG_PROVIDER_ESTATE_ENGINE"))
 }
 
-// logVerdict records what a guard found, which is what one asks first when an object was left alone.
+// logVerdict logs what an ownership check found, which explains why a resource was left alone.
 func logVerdict(ctx context.Context, class markers.Classification) {
 	tflog.SubsystemInfo(ctx, logSubsystem, "read the marker before acting", map[string]any{
 		"estate": class.Observed.Estate, "address": class.Observed.Value, "why": class.Why,

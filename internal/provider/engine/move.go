@@ -17,29 +17,30 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
-// This file is `moved` across types: from hashicorp/aws's type of the same name, and from types that the descriptor names.
+// This file implements moved blocks from hashicorp/aws's type of the same name, and from this provider in another
+// registry.
 
 const (
 	awsPrefix = "aws_"
 	ourPrefix = "estate_"
 )
 
-// MoveState implements resource.ResourceWithMoveState. It runs before Configure, in Terraform in a process of its own, so
-// that it works from the raw state alone. What it cannot tell from that is left to the Read that follows.
+// MoveState implements resource.ResourceWithMoveState. It runs before Configure, and Terraform runs it in a separate
+// process, so it has only the raw state. The Read that follows fills in the rest.
 func (r *managed) MoveState(context.Context) []resource.StateMover {
 	return []resource.StateMover{{StateMover: r.move}}
 }
 
-// move takes a state of this type, by type and by the provider's own part of its address: registries and mirrors differ. Anything
-// else is left to the framework's error.
+// move recognizes the source by its type and the end of its provider address, because registries and mirrors differ.
+// For any other source it sets nothing, and the framework reports an error.
 func (r *managed) move(ctx context.Context, req resource.MoveStateRequest, resp *resource.MoveStateResponse) {
 	var err error
-	from := "/hashicorp/" + req.SourceProviderAddress // OpenTofu before 1.12 says "aws" alone
+	from := "/hashicorp/" + req.SourceProviderAddress // OpenTofu before 1.12 sends only "aws"
 	switch {
 	case req.SourceTypeName == awsPrefix+r.Name() && strings.HasSuffix(from, "/hashicorp/aws"):
 		err = r.moveFromAWS(ctx, req, resp)
 	case req.SourceTypeName == r.fullName() && strings.HasSuffix(from, "/estate"):
-		// Ours, of another registry: the entry is the same, and binding and private state come along.
+		// This provider from another registry: keep the instance as it is, with its binding and private state.
 		if _, err = rawAttributes(req.SourceRawState); err != nil {
 			break
 		}
@@ -53,15 +54,15 @@ func (r *managed) move(ctx context.Context, req resource.MoveStateRequest, resp 
 	}
 }
 
-// moveFromAWS takes over a state of hashicorp/aws, of any of its versions. There is no binding, so that the next plan takes
-// over openly, by one change of tags.
+// moveFromAWS converts a state of any version of hashicorp/aws. It sets no binding, so that the next plan shows the
+// adoption as a change of tags.
 func (r *managed) moveFromAWS(ctx context.Context, req resource.MoveStateRequest, resp *resource.MoveStateResponse) error {
 	source, err := rawAttributes(req.SourceRawState)
 	if err != nil {
 		return err
 	}
 	for _, name := range []string{attrAddress, attrKey, attrOnDestroy, attrOnExisting, attrAdoptUnmarked} {
-		delete(source, name) // of a block that stood under the wrapper of hashicorp/aws
+		delete(source, name) // set if the block used the wrapper of hashicorp/aws
 	}
 	target := r.decodeAttributes(source)
 	r.settleMoved(ctx, target)
@@ -85,8 +86,8 @@ func (r *managed) moveFromAWS(ctx context.Context, req resource.MoveStateRequest
 	return nil
 }
 
-// decodeAttributes reads the attributes of a raw state one by one. One that is absent, or of another shape than the schema's, is null
-// and left to the refresh.
+// decodeAttributes decodes each attribute of a raw state separately. One that is absent or does not fit the schema
+// becomes null, and is left to the refresh.
 func (k *kind) decodeAttributes(state map[string]json.RawMessage) object {
 	whole := object{}
 	for name, t := range objectTypes(tftypes.NewValue(k.schema.Type().TerraformType(context.Background()), nil)) {
@@ -104,7 +105,7 @@ func (k *kind) decodeAttributes(state map[string]json.RawMessage) object {
 	return whole
 }
 
-// rekey makes the id that of the key, and says which part of the key a state lacks.
+// rekey sets id from the key, or reports which part of the key is missing.
 func (k *kind) rekey(whole object) error {
 	var key Key
 	for _, p := range k.Identity {
@@ -118,9 +119,9 @@ func (k *kind) rekey(whole object) error {
 	return nil
 }
 
-// settleMoved says what hashicorp/aws says in other words. It writes "" and 0 for what nobody configured, which an attribute
-// that AWS never shows would keep for ever, and which is no CIDR block and no ARN; it lacks attributes of other versions, for
-// which their default stands; and timeouts of which none is set are none.
+// normalizeMoved converts the conventions of hashicorp/aws. Its "" and 0 for unset arguments become null: they are not
+// valid CIDR blocks or ARNs, and would stay forever in an attribute that AWS never returns. Attributes that its version
+// lacked get their default, and an empty timeouts block becomes null.
 func (r *managed) settleMoved(ctx context.Context, target object) {
 	for name, a := range r.Attrs {
 		_, hasDefault := defaultOf(ctx, a)
@@ -137,13 +138,13 @@ func (r *managed) settleMoved(ctx context.Context, target object) {
 	}
 }
 
-// isZero tells whether v is the number 0. A false is left alone: somebody may have said it.
+// isZero reports whether v is the number 0. false does not count, because it may have been configured.
 func isZero(v tftypes.Value) bool {
 	var n *big.Float
 	return v.Type().Is(tftypes.Number) && v.As(&n) == nil && n != nil && n.Sign() == 0
 }
 
-// movedTags are all tags of a state that was moved in; one of before tags_all has tags alone.
+// movedTags returns all tags of a moved state. One from before tags_all existed has only tags.
 func movedTags(target object) map[string]string {
 	if target[attrTagsAll].IsNull() {
 		return knownTags(target[attrTags])
@@ -151,7 +152,7 @@ func movedTags(target object) map[string]string {
 	return knownTags(target[attrTagsAll])
 }
 
-// stripMoved takes the markers out of the tags. tags_all is never null: Read would take the state for an import.
+// stripMoved removes the ownership tags. It never leaves tags_all null, which Read would take for an import.
 func (r *managed) stripMoved(target object) {
 	target[attrTagsAll] = rawTags(movedTags(target))
 	for _, name := range []string{attrTags, attrTagsAll} {
@@ -161,10 +162,10 @@ func (r *managed) stripMoved(target object) {
 	}
 }
 
-// accountID is the form of an account in an ARN; AWS's own objects have none.
+// accountID matches the account in an ARN. Resources that AWS owns have none.
 var accountID = regexp.MustCompile(`^\d{12}$`)
 
-// placeInARN is where the object's ARN says that it is; "" for what it does not say, as for objects of IAM and Route 53.
+// accountAndRegion parses the state's ARN. A part that it lacks is "", as for IAM and Route 53 resources.
 func placeInARN(source map[string]json.RawMessage) (account, region string) {
 	var arn string
 	if json.Unmarshal(source["arn"], &arn) != nil {
@@ -180,7 +181,7 @@ func placeInARN(source map[string]json.RawMessage) (account, region string) {
 	return account, parts[3]
 }
 
-// rawAttributes takes a raw state apart. States of before Terraform 0.12 are no JSON.
+// rawAttributes splits a raw state into attributes. States from before Terraform 0.12 are not JSON.
 func rawAttributes(state *tfprotov6.RawState) (map[string]json.RawMessage, error) {
 	if state == nil || len(state.JSON) == 0 {
 		return nil, errors.New("it is empty, or written by Terraform 0.11")
@@ -192,7 +193,7 @@ func rawAttributes(state *tfprotov6.RawState) (map[string]json.RawMessage, error
 	return source, nil
 }
 
-// HeldBy returns the object that a raw state holds: its id, and its region where the state tells it.
+// IDFromState returns the ID in a raw state, and the region if the state shows it.
 func HeldBy(state *tfprotov6.RawState) (id, region string) {
 	source, err := rawAttributes(state)
 	if err != nil || json.Unmarshal(source[attrID], &id) != nil {

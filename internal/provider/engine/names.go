@@ -15,12 +15,13 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
-// This file derives what must come out the same in any process, so that a crash loses nothing: client tokens and generated names.
+// This file derives the values that must be the same in every process, so that a crash loses nothing: client tokens,
+// generated names and slots.
 
-// originOf is the half of a client token that names the instance. Where AWS shows tokens, an untagged object with it was made by
-// a create of this instance.
+// originOf returns the half of a client token that identifies the instance. An untagged resource with that half in its
+// token was created by this instance.
 func originOf(k *kind, s *awsclient.Session, estate string, a markers.Address) string {
-	return half(k.fullName(), s.Account, k.regionOf(s), estate, a.String()) // another default region makes it no other instance
+	return half(k.fullName(), s.Account, k.regionOf(s), estate, a.String()) // independent of the provider's default region
 }
 
 func half(words ...string) string {
@@ -31,9 +32,9 @@ func half(words ...string) string {
 const (
 	// originLength is the length of what originOf returns.
 	originLength = sha256.Size
-	// generatedLength is the length of what follows the prefix of a generated name, which v6 made 26 characters too.
+	// generatedLength is the length of a generated name after its prefix, as in hashicorp/aws v6.
 	generatedLength = 26
-	// defaultPrefix is hashicorp/aws's for objects that have neither name nor prefix.
+	// defaultPrefix is what hashicorp/aws uses if neither a name nor a prefix is set.
 	defaultPrefix = "terraform-"
 	// namesTried bounds the search for a free name.
 	namesTried = 100
@@ -45,7 +46,7 @@ func generatedName(prefix, account, region, estate, seed string, n int) string {
 	return prefix + strings.ToLower(base32.StdEncoding.EncodeToString(sum[:]))[:generatedLength]
 }
 
-// namedPart is the attribute that the engine can derive, of the key or not; nil where there is none.
+// generatedPart returns the attribute that the engine can generate, in the key or not, or nil.
 func (k *kind) namedPart() *Part {
 	for _, p := range k.Identity {
 		if p.Prefix != "" {
@@ -55,7 +56,7 @@ func (k *kind) namedPart() *Part {
 	return k.Generates
 }
 
-// derivesName tells whether the engine names the object: the configuration does not.
+// generatesName reports whether the configuration leaves the name to the engine.
 func (k *kind) derivesName(config object) bool {
 	p := k.namedPart()
 	return p != nil && !said(config[p.Attr])
@@ -69,14 +70,14 @@ func (k *kind) prefixOf(whole object) string {
 	return defaultPrefix
 }
 
-// keyNamed is the key with this name in place of the derived part; ok is false while another part is unknown.
+// keyNamed returns the key with name as its generated part. ok is false while another part is unknown.
 func (k *kind) keyNamed(whole object, name string) (key Key, ok bool) {
 	whole = maps.Clone(whole)
 	whole[k.namedPart().Attr] = str(name)
 	return k.keyIn(whole)
 }
 
-// isSibling tells whether a key differs from another one in the derived part alone, and looks derived too.
+// isSibling reports whether a key differs from another only in the generated part, and looks generated too.
 func (k *kind) isSibling(key, other Key, prefix string) bool {
 	for i, p := range k.Identity {
 		suffix, ok := strings.CutPrefix(key[i], prefix)
@@ -90,7 +91,7 @@ func (k *kind) isSibling(key, other Key, prefix string) bool {
 	return true
 }
 
-// slotBlock holds the slots that this walk has reserved for the members of one count block.
+// slotBlock has the slots that this walk has reserved for the instances of one block with count.
 type slotBlock struct {
 	mu       sync.Mutex
 	reserved map[uint64]uint32
@@ -98,8 +99,8 @@ type slotBlock struct {
 	displaced bool
 }
 
-// slotOf is the slot of a count member: the one that it has, else its index where that keeps the order of the live and reserved
-// members, else the highest + 1. Others have none.
+// slotOf returns the slot of a count instance, or nil for other instances. That is its current slot, else its index if
+// that preserves the order of the existing and reserved slots, else the highest slot plus one.
 func (w *Walk) slotOf(ctx context.Context, k *kind, s *awsclient.Session, a markers.Address, has *uint32) (*uint32, error) {
 	if !a.Slotted() {
 		return nil, nil
@@ -138,7 +139,7 @@ func (b *slotBlock) membersLocked(ix *index, a markers.Address) (members []marke
 		return nil
 	}
 	for _, estate := range estates {
-		// A predecessor at the same index counts too: no slot is ever held twice.
+		// A predecessor at the same index counts too, so that two resources never share a slot.
 		for l, o := range ix.byTerm[term{byBlock, estate, block, 0}] {
 			if l.State != Gone && !foreign(l, ix.s) && markers.SameAddress(o.Address.Block(), a.Block()) {
 				members = append(members, markers.SlotMember{Index: o.Address.Index.Number, Slot: *o.Slot})

@@ -10,25 +10,25 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
-// Obstacle is an object that keeps another from being made, changed or deleted.
+// Obstacle is a resource that prevents the create, update or deletion of another.
 type Obstacle struct {
-	// Kind is what it is, such as "subnet". ID names it, and Note says more, such as its range.
+	// Kind is a noun such as "subnet". Note adds detail to the ID, such as an address range.
 	Kind, ID, Note string
 	Tags           map[string]string
-	// Passes says that it goes away by itself: it is waited for.
+	// Transient is set if the obstacle goes away by itself, so that the engine waits for it.
 	Passes bool
 }
 
 func (o Obstacle) stays() bool { return !o.Passes }
 
-// Obstructed is a refusal that can find out what stands in the way, where AWS only says that something does.
+// Obstructed is an error that can look up its obstacles, for calls where AWS does not name them.
 type Obstructed interface {
 	error
-	// Obstacles lists what it finds. What cannot be listed is left out: AWS's words have to do then.
+	// Obstacles omits what cannot be listed. AWS's own message then has to suffice.
 	Obstacles(ctx context.Context) []Obstacle
 }
 
-// errObstructed is a refusal with what was found in the way, if anything.
+// errObstructed is an error with the obstacles that were found, if any.
 type errObstructed struct {
 	error
 	by []Obstacle
@@ -36,7 +36,8 @@ type errObstructed struct {
 
 func (e errObstructed) Unwrap() error { return e.error }
 
-// obstacles asks an error for what stands in the way, each once. A listing may still show what this walk has deleted.
+// obstacles returns the distinct obstacles of an error, except those that this walk has deleted and a listing still
+// shows.
 func (w *Walk) obstacles(ctx context.Context, err error) []Obstacle {
 	var obstructed Obstructed
 	if !errors.As(err, &obstructed) {
@@ -51,10 +52,10 @@ func (w *Walk) obstacles(ctx context.Context, err error) []Obstacle {
 	})
 }
 
-// obstaclesNamed is how many objects a message names.
+// obstaclesNamed is how many obstacles a diagnostic lists.
 const obstaclesNamed = 10
 
-// obstacleLines name objects, and whose they are.
+// obstacleLines describes obstacles and their owners.
 func obstacleLines(by []Obstacle) []string {
 	var lines []string
 	for i, o := range by {

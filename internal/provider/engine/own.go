@@ -14,23 +14,23 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
-// This file is what follows a create call. The id is in state before anything else is done; then the new object is read, marked where
-// the call took no tags, and brought to what is planned.
+// This file completes a resource after its create call. The ID is saved in the state first. Then the resource is read,
+// tagged if the call took no tags, and updated to match the plan.
 //
-// Two runs may make an object of one address at the same moment. Each looks and finds nothing, and where neither a name nor a token
-// keeps AWS from it, each makes one. Nothing can prevent that, for tags are no lock. So the new object is read back by its marker in
-// place of its id, which shows the other run's object too and costs no call more; and of the two the one with the older binding keeps
-// the address, by which both runs decide alike.
+// Two runs can create a resource for one address at the same time: both lookups find nothing, and AWS accepts both
+// calls unless a name or token prevents it. Tags are not a lock, so this can only be detected. The new resource is
+// therefore read back by its ownership tags instead of its ID, which shows the other run's resource at no extra cost.
+// The one with the older binding keeps the address, so both runs reach the same decision.
 
-// own records the new object in state, before any other call, so that a failure leaves a tainted entry and no orphan. Then it brings
-// the object to what is planned.
+// finishCreate saves the new resource in the state before any other call, so that a failure leaves a tainted instance
+// and not an orphan. Then it updates the resource to match the plan.
 func (c *creation) own(ctx context.Context, key Key) diag.Diagnostic {
 	c.about.ID = c.idOf(key)
 	c.walk.createdIDs.put(c.about.ID, true)
 	c.walk.wrote(c.objectID(c.s, key))
 	c.record(ctx, key, withoutUnknown(c.want.own))
 	var l *live
-	var denied row // counted from the first denial: the object may have been pending for long
+	var denied row // counted from the first "not found", because the resource may have been pending for long
 	err := c.walk.until(ctx, func() (err error) {
 		l, err = c.complete(ctx, key)
 		if !isGone(err) {
@@ -60,9 +60,9 @@ func (c *creation) own(ctx context.Context, key Key) diag.Diagnostic {
 	return nil
 }
 
-// complete waits for the new object, verifies its marker, runs the updates that the create call could not carry, and finishes.
+// configureNew waits for the new resource, verifies its ownership tags, and runs the remaining updates and Finish.
 func (c *creation) complete(ctx context.Context, key Key) (*live, error) {
-	if c.TakesToken && !c.marked { // the tags come next, before anything is waited for
+	if c.TakesToken && !c.marked { // write the tags before waiting for anything
 		l, err := c.get(ctx, c.s, key)
 		if err == nil {
 			err = c.mark(ctx, l)
@@ -89,8 +89,8 @@ func (c *creation) complete(ctx context.Context, key Key) (*live, error) {
 	return l, c.finishUp(ctx, c.s, key, c.want.own)
 }
 
-// mark sees to it that the new object carries its tags: the create call may take none, or its service drop them. Until they were
-// seen there, or written, the state says so: the entry of an object that was never marked can then be destroyed.
+// ensureTags writes any missing tags, because a create call may not accept them or the service may drop them. Until the
+// tags are read or written, the state records that, so that a resource that never got them can be destroyed.
 func (c *creation) mark(ctx context.Context, l *live) error {
 	if err := c.ownAnswer(l); err != nil {
 		return err
@@ -105,10 +105,10 @@ func (c *creation) mark(ctx context.Context, l *live) error {
 	return nil
 }
 
-// readBack waits for the new object.
+// readBack waits until the new resource is ready.
 func (c *creation) readBack(ctx context.Context, key Key) (*live, error) {
 	if !c.repeatable() {
-		// A listing that fails, or that does not show the object yet, says nothing: it is then read by its id.
+		// A listing that fails or lacks the resource proves nothing, so fall back to reading it by ID.
 		if l, err := c.readByMarker(ctx); err == nil && l != nil && l.State == Ready {
 			return c.completed(ctx, c.s, l)
 		}
@@ -116,8 +116,8 @@ func (c *creation) readBack(ctx context.Context, key Key) (*live, error) {
 	return c.untilReady(ctx, c.s, key, true)
 }
 
-// readByMarker lists what carries the address: the object of this very call, nil where it does not show, and those that have appeared
-// since this create looked, which it keeps as twins.
+// readByTags lists the resources with the address. It returns the one with this call's binding, or nil, and records
+// those that have appeared since the lookup as concurrent.
 func (c *creation) readByMarker(ctx context.Context) (own *live, _ error) {
 	c.twins = nil
 	filter := markers.Filter{Estates: []string{c.marker.Estate}, Address: c.tags[markers.AddressKeys[0]]}
@@ -134,7 +134,7 @@ func (c *creation) readByMarker(ctx context.Context) (own *live, _ error) {
 	return own, nil
 }
 
-// isTwin tells whether an object is another run's, made for this address since this create looked.
+// isConcurrentCreate reports whether another run has created the resource for this address since the lookup.
 func (c *creation) isTwin(l *live) bool {
 	return !foreign(l, c.s) && l.State != Gone && !c.isApart(l) && !slices.Contains(c.seen, c.idOf(l.Key)) && !c.walk.deleted.has(c.objectID(c.s, l.Key)) &&
 		markers.Classify(l.Tags, c.question(c.want.address)).Kind == markers.Ours && !c.isInState(l)
@@ -146,30 +146,31 @@ func (c *creation) isInState(l *live) bool {
 	return slices.ContainsFunc(c.walk.bindings()[parentKey(c.Name(), c.idOf(l.Key))], func(b stateBinding) bool { return b.binding == binding })
 }
 
-// isOlder tells whether an object was bound before the one with this binding. Bindings begin with their time, and no two are
-// equal, so that two runs agree whatever their clocks say. What has none was made by another tool, and decides nothing.
+// isOlder reports whether a resource's binding precedes the given one. Bindings start with their time and are unique,
+// so two runs agree even if their clocks do not. A resource without a binding is from another tool, and never wins.
 func (k *kind) isOlder(l *live, binding string) bool {
 	theirs := markers.Observe(l.Tags, k.foldsCase()).Binding
 	return theirs != "" && binding != "" && theirs < binding
 }
 
-// isApart tells whether the same run of test has made an object for another state.
+// isFromThisTest reports whether the same test command created the resource for another of its states.
 func (r *managed) isApart(l *live) bool {
 	return ownership.IsFromThisTest(r.walk.Place, markers.Observe(l.Tags, r.foldsCase()).Binding)
 }
 
-// errGivesWay says that another run has made an object of the address, and that it is the one.
+// errLostRace means that another run created a resource for the address and keeps it.
 type errGivesWay struct{ to *live }
 
 func (e errGivesWay) Error() string { return "another run created " + e.to.Key.String() }
 
-// errTaken says that a create call answered with an object that existed already and is not ours.
+// errPreexisting means that the create call returned an existing resource with another owner.
 type errTaken struct{ why string }
 
 func (e errTaken) Error() string { return "it existed already: " + e.why }
 
-// ownAnswer refuses an object that carries another marker than this very call's: some services answer a create of an
-// existing name, or a repeated token, with the object that is there. An unmarked one may have lost the tags of the call.
+// checkIsNew rejects a resource whose ownership tags are not from this call. Some services respond to an existing name
+// or a repeated token with the existing resource. An untagged one passes, because the call's tags may have been
+// dropped.
 func (c *creation) ownAnswer(l *live) error {
 	class := markers.Classify(l.Tags, c.question(c.want.address))
 	switch o := class.Observed; {

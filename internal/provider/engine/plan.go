@@ -16,8 +16,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
-// ModifyPlan implements resource.ResourceWithModifyPlan. It is the one place where anything is planned, for all types;
-// no type has plan modifiers of its own. It writes nothing.
+// ModifyPlan implements resource.ResourceWithModifyPlan. It does all planning for all types, none of which has plan
+// modifiers. It changes nothing in AWS.
 func (r *managed) ModifyPlan(ctx context.Context, req resource.ModifyPlanRequest, resp *resource.ModifyPlanResponse) {
 	if r.walk == nil {
 		return
@@ -39,7 +39,8 @@ func (r *managed) ModifyPlan(ctx context.Context, req resource.ModifyPlanRequest
 	}
 }
 
-// refuseRegion refuses a region that there is not: an endpoint that answers for whatever region would show an empty one.
+// checkRegion rejects a region that does not exist. A custom endpoint may accept any region, and would show it as
+// empty.
 func (r *managed) refuseRegion(config, plan tftypes.Value) diag.Diagnostic {
 	if r.Global || plan.IsNull() || r.walk.Session == nil {
 		return nil
@@ -52,7 +53,7 @@ func (r *managed) refuseRegion(config, plan tftypes.Value) diag.Diagnostic {
 	return nil
 }
 
-// planDestroy records that the plan gives up an object.
+// planDestroy records that the plan removes a resource from its instance.
 func (r *managed) planDestroy(ctx context.Context, req resource.ModifyPlanRequest, resp *resource.ModifyPlanResponse) {
 	prior := objectOf(req.State.Raw)
 	about := r.subject(prior, "")
@@ -68,7 +69,7 @@ func (r *managed) planDestroy(ctx context.Context, req resource.ModifyPlanReques
 	r.planHandOver(prior, about, &resp.Diagnostics)
 }
 
-// planHandOver refuses a plan in which another instance's create would adopt the object that this one gives up.
+// checkRemoval rejects a plan in which another instance would adopt or keep the resource that this one gives up.
 func (r *managed) planHandOver(prior object, about diagnostics.Subject, diags *diag.Diagnostics) {
 	key, ok := r.keyIn(prior)
 	if r.walk.Session == nil || !ok {
@@ -80,18 +81,18 @@ func (r *managed) planHandOver(prior object, about diagnostics.Subject, diags *d
 	if r.Tagged() && taken {
 		diags.Append(Report(diagnostics.RemovedAndAdopted(about, about.Address, taker)))
 	}
-	if _, kept := r.walk.planned(&r.walk.kept, id); kept { // an adoption in the same plan is a rename, which is safe in either order: see Delete
+	if _, kept := r.walk.planned(&r.walk.kept, id); kept { // unlike an adoption, which is a rename and safe in either order: see Delete
 		diags.Append(Report(diagnostics.ManagedTwice(about)))
 	}
 }
 
-// creating is the plan of an instance that has no prior state.
+// createPlan plans an instance that has no prior state.
 type creating struct {
 	attempt
 	resp *resource.ModifyPlanResponse
 }
 
-// planCreate plans an instance that has no prior state.
+// planCreate plans a create or an adoption.
 func (r *managed) planCreate(ctx context.Context, req resource.ModifyPlanRequest, resp *resource.ModifyPlanResponse) {
 	plan, config := objectOf(req.Plan.Raw), objectOf(req.Config.Raw)
 	c := &creating{resp: resp, attempt: attempt{managed: r, plan: plan, about: r.subject(plan, ""), want: wanted{config: config}}}
@@ -105,7 +106,7 @@ func (r *managed) planCreate(ctx context.Context, req resource.ModifyPlanRequest
 	resp.Diagnostics.Append(d)
 }
 
-// planMarker plans region, marker and tags.
+// planOwnership plans the region, the ownership attributes and the tags.
 func (c *creating) planMarker() (d diag.Diagnostic) {
 	if !c.Global && c.want.config[attrRegion].IsNull() && c.walk.Session != nil {
 		c.plan[attrRegion] = str(c.walk.Session.Region)
@@ -117,7 +118,7 @@ func (c *creating) planMarker() (d diag.Diagnostic) {
 		return d
 	}
 	if c.walk.declaration(c.want.address).Times > 1 {
-		return Report(diagnostics.DuplicateAddress(c.about)) // the other instance is that of an alias, in a process of its own
+		return Report(diagnostics.DuplicateAddress(c.about)) // the other instance has a provider alias, and so another process
 	}
 	c.plan[attrEstate] = c.plannedEstate()
 	c.plan[attrTagsAll] = planTagsAll(c.plan[attrTags], c.walk.DefaultTags)
@@ -128,13 +129,13 @@ func (c *creating) planMarker() (d diag.Diagnostic) {
 	return c.planTags(c.want.address, c.plan, nil, nil, c.about)
 }
 
-// run looks for what exists where that can be told, and plans accordingly.
+// run plans according to what exists, if enough is known for a lookup.
 func (c *creating) run(ctx context.Context, req resource.ModifyPlanRequest) diag.Diagnostic {
 	e, err := readExpectation(ctx, req.Private)
 	switch {
 	case err != nil:
 		return Report(diagnostics.UnreadableState(c.about, err))
-	case e != nil: // the second call of a replacement: core passes the prior instance's private state
+	case e != nil: // the second call for a replacement, in which the CLI passes the prior private state
 		c.note(isReplaced)
 		return c.planReplacement(c.plan, c.about)
 	case c.walk.Session == nil || c.walk.Estate.IsUnknown():
@@ -145,7 +146,7 @@ func (c *creating) run(ctx context.Context, req resource.ModifyPlanRequest) diag
 	c.want.own = c.ownPart(c.plan)
 	if c.Tier != Marked {
 		if c.want.key, c.want.fixed = c.keyIn(c.plan); !c.want.fixed && !c.namesLater() {
-			return nil // the key comes at apply
+			return nil // the key is not known until apply
 		}
 	}
 	foreseen := c.foreseen(req.Plan.Raw.Type())
@@ -157,16 +158,17 @@ func (c *creating) run(ctx context.Context, req resource.ModifyPlanRequest) diag
 	return c.planExisting(ctx, foreseen)
 }
 
-// namesLater tells whether the name is derived, and nothing that it is made of is unknown.
+// willGenerateName reports whether the name is generated from a known prefix.
 func (c *creating) namesLater() bool {
 	p := c.namedPart()
 	return p != nil && c.want.config[p.Attr].IsKnown() && c.want.config[p.Attr].IsNull() && c.want.config[p.Prefix].IsKnown()
 }
 
-// planExisting looks, judges, and plans an adoption or a create. foreseen is the object that the plan of this apply has adopted.
+// planExisting runs the lookup, and plans an adoption or a create. During an apply, plannedID is the resource that the
+// original plan adopts.
 func (c *creating) planExisting(ctx context.Context, foreseen string) diag.Diagnostic {
 	if !c.Tagged() && c.want.key != nil && c.walk.mutated.Load() {
-		defer c.walk.turn(c.objectID(c.s, c.want.key))() // its deletion for another entry may be under way
+		defer c.walk.turn(c.objectID(c.s, c.want.key))() // another instance may be deleting it
 	}
 	found, d := c.look(ctx, "planning")
 	if d != nil {
@@ -176,7 +178,7 @@ func (c *creating) planExisting(ctx context.Context, foreseen string) diag.Diagn
 	verdict, problem := c.decide(ctx, found)
 	switch {
 	case problem != nil && c.ownPredecessor(found):
-		// An object that this very plan replaces or has tainted stands in its own way until it is destroyed.
+		// The conflict is with a tainted or replaced resource, which this plan destroys.
 		c.note(isReplaced)
 		return nil
 	case problem != nil:
@@ -189,7 +191,7 @@ func (c *creating) planExisting(ctx context.Context, foreseen string) diag.Diagn
 	return c.planMaking(ctx, found, verdict)
 }
 
-// planMaking says what a create leaves beside the new object.
+// planNew plans a new resource, and reports the existing ones that would remain beside it.
 func (c *creating) planMaking(ctx context.Context, found finding, verdict decision) diag.Diagnostic {
 	c.planAgain(ctx, found)
 	switch {
@@ -219,7 +221,7 @@ func (c *creating) planMaking(ctx context.Context, found finding, verdict decisi
 	return Report(d)
 }
 
-// planTaking plans an adoption, unless another entry or another state has a say in it.
+// planAdopt plans an adoption, unless another instance or another state manages the resource.
 func (c *creating) planTaking(ctx context.Context, verdict decision, foreseen string) diag.Diagnostic {
 	id := c.objectID(c.s, verdict.adopt.live.Key)
 	c.about.ID = id.id
@@ -238,7 +240,7 @@ func (c *creating) planTaking(ctx context.Context, verdict decision, foreseen st
 		return Report(diagnostics.MayAdoptFromState(c.about))
 	}
 	if d := diagnostics.Conflict(c.about, c.asks().CheckAdoption(verdict.adopt.Candidate)); d != nil {
-		if c.walk.Place.Test { // the apply refuses, but a run of `test` that only plans does no harm
+		if c.walk.Place.Test { // the apply rejects it, but a test that only plans does no harm
 			return Report(d.AsWarning())
 		}
 		return c.reportOnce(d)
@@ -257,17 +259,18 @@ func (c *creating) planTaking(ctx context.Context, verdict decision, foreseen st
 	return c.adoption(verdict)
 }
 
-// isReplaced is what the plan of a replacement notes in place of an object's id. At apply its create looks like any other. Whatever
-// stands in its way then is for the create itself to refuse: under create_before_destroy core puts the entry of the old object
-// back only where that has failed, not where its plan has.
+// isReplaced is the note, in place of an ID, for the create of a replacement, which during the apply looks like any
+// other. A conflict must then be reported by Create and not by its plan: with create_before_destroy, the CLI restores
+// the deposed instance only if Create fails.
 const isReplaced = "replaced"
 
-// planAgain plans an object without tags that this apply has deleted for another entry, whose block was renamed: what was planned
-// was its adoption, with the values that it had, and core takes no others now. Create makes it again with them.
+// planRecreate handles an untaggable resource that this apply has deleted for the old instance of a renamed block. The
+// original plan showed an adoption with the resource's values, and the CLI accepts no others now. So it plans the same
+// values, and Create creates the resource again.
 func (c *creating) planAgain(ctx context.Context, found finding) {
 	key := c.want.key
 	if key == nil {
-		key = found.key // a derived name
+		key = found.key // a generated name
 	}
 	if c.Tagged() || key == nil {
 		return
@@ -279,8 +282,8 @@ func (c *creating) planAgain(ctx context.Context, found finding) {
 	c.planAdoption(ctx, c.spelled(l, key))
 }
 
-// holdNatural tells whether one of our own objects holds the unique name or range that the plan gives: no other can be made
-// beside it.
+// usesUniqueName reports whether an owned resource has the planned unique name or range, so that no second one can be
+// created.
 func (c *creating) holdNatural(ctx context.Context, ours []match) (bool, error) {
 	if !c.saysName(c.want.config) {
 		return false, nil
@@ -292,8 +295,8 @@ func (c *creating) holdNatural(ctx context.Context, ours []match) (bool, error) 
 	return slices.ContainsFunc(ours, func(m match) bool { return m.live.Key.String() == key.String() }), nil
 }
 
-// ownPredecessor tells whether everything that was found is held by a state entry of this walk, as the object of a tainted
-// or replaced instance under a fixed name is.
+// onlyPredecessors reports whether all resources that were found are in this state, as when an instance with a unique
+// name is tainted or replaced.
 func (c *creating) ownPredecessor(f finding) bool {
 	if f.blocking != nil && f.class.Kind != markers.Untagged {
 		return false
@@ -310,8 +313,8 @@ func allHeld(found []match) bool {
 	return !slices.ContainsFunc(found, func(m match) bool { return !m.InState })
 }
 
-// undecided tells whether an immutable attribute that the configuration gives is still unknown, so that candidate and
-// predecessor cannot be told apart yet.
+// hasUnknownImmutable reports whether a configured immutable attribute is still unknown. It is then too early to tell
+// whether the resource can be adopted or is a predecessor.
 func (c *creating) undecided(l *live) bool {
 	target := objectOf(c.target(l))
 	return slices.ContainsFunc(c.ownNames(), func(name string) bool {
@@ -320,9 +323,9 @@ func (c *creating) undecided(l *live) bool {
 	})
 }
 
-// planAdoption plans the values of the object that will be adopted. Were they left unknown, every child in state would see
-// its parent's id as unknown and be replaced. What the configuration says stays in its words: there is no prior value
-// whose words core would take.
+// planAdoptedValues plans the values of the resource to adopt. If they stayed unknown, every child in the state would
+// be replaced because of its parent's unknown ID. Configured values keep their exact form, since the CLI allows an
+// equivalent form only if it is the prior value.
 func (c *creating) planAdoption(ctx context.Context, l *live) {
 	types, is := attributesOf(c.ownType()), objectOf(l.Model)
 	recomputed := c.recomputed(c.dueOnAdoption(ctx, c.target(l), l.Model))
@@ -341,7 +344,7 @@ func (c *creating) planAdoption(ctx context.Context, l *live) {
 	}
 }
 
-// recomputed are the computed attributes that the updates of the due ones may change.
+// recomputed returns the computed attributes that an update of the due ones may change.
 func (k *kind) recomputed(due []string) (names []string) {
 	for _, u := range k.Updates {
 		if u.concerns(due) {
@@ -351,7 +354,7 @@ func (k *kind) recomputed(due []string) (names []string) {
 	return names
 }
 
-// plannedEstate is the provider's estate, unknown while the provider's configuration is.
+// plannedEstate returns the provider's estate, which may be unknown.
 func (r *managed) plannedEstate() tftypes.Value {
 	if r.walk.Estate.IsUnknown() {
 		return tftypes.NewValue(tftypes.String, tftypes.UnknownValue)

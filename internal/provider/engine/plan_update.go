@@ -15,7 +15,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
-// updating is the plan of an instance that has a prior state.
+// updatePlan plans an instance that has a prior state.
 type updating struct {
 	held
 	resp         *resource.ModifyPlanResponse
@@ -25,7 +25,7 @@ type updating struct {
 	replace []string
 }
 
-// planUpdate plans kept values, replacement, and what the guard would refuse.
+// planUpdate plans an update or a replacement, and reports what the apply would reject.
 func (r *managed) planUpdate(ctx context.Context, req resource.ModifyPlanRequest, resp *resource.ModifyPlanResponse) diag.Diagnostic {
 	plan, prior := objectOf(req.Plan.Raw), objectOf(req.State.Raw)
 	h, d := r.hold(ctx, prior, req.Private, r.subject(plan, text(prior[attrID])))
@@ -67,21 +67,21 @@ func (r *managed) planUpdate(ctx context.Context, req resource.ModifyPlanRequest
 	case len(u.replace) == 0:
 		r.walk.kept.put(u.id, u.about.Address)
 		_, given := r.walk.planned(&r.walk.givenUp, u.id)
-		if _, taken := r.walk.planned(&r.walk.taken, u.id); taken || given { // no tag could tell the two entries apart
+		if _, taken := r.walk.planned(&r.walk.taken, u.id); taken || given { // no tag could tell the two instances apart
 			return Report(diagnostics.ManagedTwice(u.about))
 		}
 	}
 	return nil
 }
 
-// planOwn settles the own attributes, and finds those that force replacement.
+// planModel plans the model, and finds the attributes that force replacement.
 func (u *updating) planOwn(ctx context.Context) {
 	was := u.ownPart(u.prior)
 	own := settle(ctx, u.ownType(), u.ownPart(u.config), u.ownPart(u.plan), was)
 	due := changes(ctx, u.ownType(), own, was)
 	for _, name := range due {
 		_, mutable := u.updateOf(name)
-		// What an import cannot read is taken on the configuration's word: replacing the object for it would destroy it.
+		// An import cannot read a ConfigOnly attribute, so trust the configuration instead of replacing the resource.
 		hearsay := u.isSetting(name) && u.Tagged() && u.prior[attrBinding].IsNull()
 		if !mutable && !hearsay {
 			u.replace = append(u.replace, name)
@@ -100,18 +100,18 @@ func (u *updating) planOwn(ctx context.Context) {
 	}
 }
 
-// planRegion serves an object in its own region. A region that the configuration gives is replaced as v6 does; a
-// provider default that has changed is an error, for it would replace a whole estate.
+// planRegion keeps a resource in its region. A change of the region argument forces replacement, as in hashicorp/aws
+// v6. A change of the provider's region is an error, because it would replace the whole estate.
 func (u *updating) planRegion() diag.Diagnostic {
 	was := u.prior[attrRegion]
 	switch session := u.walk.Session; {
 	case u.Global:
 	case !u.config[attrRegion].IsNull():
-		// A state that was moved in may not say where its object is: where the provider then read it.
+		// A moved state may have no region. The resource is then where the provider read it.
 		if !was.IsNull() && !u.plan[attrRegion].Equal(was) {
 			u.replace = append(u.replace, attrRegion)
 		}
-	case session != nil && was.IsNull(): // moved in, and not refreshed
+	case session != nil && was.IsNull(): // moved, and not refreshed since
 		u.plan[attrRegion] = str(session.Region)
 	case session != nil && text(was) != session.Region:
 		return Report(diagnostics.RegionChanged(u.about, text(was), session.Region))
@@ -121,7 +121,7 @@ func (u *updating) planRegion() diag.Diagnostic {
 	return nil
 }
 
-// planMarker plans the marker: observed values stay unless a write is due.
+// planOwnership plans the ownership attributes, which keep their values unless a write is due.
 func (u *updating) planMarker() {
 	u.plan[attrEstate] = u.plannedEstate()
 	u.plan[attrTagsAll] = planTagsAll(u.plan[attrTags], u.walk.DefaultTags)
@@ -141,8 +141,8 @@ func (u *updating) planMarker() {
 	}
 }
 
-// expectsOther tells whether private state expects another address than the planned one: a rename was cut off after its tag
-// write, and a refresh has hidden that since. An update makes good for it.
+// expectsOther reports whether private state has another address than the plan. That happens if a rename was
+// interrupted after it wrote the tags, and a refresh has since hidden the difference. An update repairs it.
 func expectsOther(e *ownership.NativeState, planned markers.Address) bool {
 	if e == nil || e.Address == "" {
 		return false
@@ -151,7 +151,7 @@ func expectsOther(e *ownership.NativeState, planned markers.Address) bool {
 	return err == nil && !markers.SameAddress(was, planned)
 }
 
-// keepsName tells whether the object that is to take another's place would have its unique name or range.
+// keepsName reports whether the replacement would have the same unique name or range.
 func (u *updating) keepsName(ctx context.Context) bool {
 	if u.Tier == Named {
 		key, known := u.keyIn(u.plan)
@@ -162,10 +162,11 @@ func (u *updating) keepsName(ctx context.Context) bool {
 	}
 	own := u.ownPart(u.plan)
 	key, err := u.Natural(ctx, u.s, &own)
-	return err == nil && slices.Equal(key, u.key) // where it cannot be told, the create is refused
+	return err == nil && slices.Equal(key, u.key) // after an error, the create reports any conflict
 }
 
-// planReplacement refuses replacements that would leave two holders or a taken name.
+// planReplacement rejects a replacement that would leave two resources with the address, or need a name that stays in
+// use.
 func (r *managed) planReplacement(prior object, about diagnostics.Subject) diag.Diagnostic {
 	mode := r.onDestroy(prior)
 	switch {
@@ -179,8 +180,8 @@ func (r *managed) planReplacement(prior object, about diagnostics.Subject) diag.
 	return Report(diagnostics.ReplacesKept(about, attrOnDestroy, strconv.Quote(mode), strconv.Quote(ownership.DestroyDelete)))
 }
 
-// planGuard says at plan what Update or Delete would refuse, from what Read saw in this walk. Without a Read the guard
-// meets it at apply.
+// planGuard reports at plan time what Update or Delete would reject, from what Read saw in this walk. Without a
+// refresh, the apply reports it.
 func (u *updating) planGuard(ctx context.Context, changed bool) {
 	replaced, diags := len(u.replace) > 0, &u.resp.Diagnostics
 	seen, ok := u.walk.observed.get(u.id)
@@ -208,15 +209,15 @@ func (u *updating) planGuard(ctx context.Context, changed bool) {
 		u.planHandOver(u.prior, diagnostics.Subject{Type: u.about.Type, Address: before, ID: u.about.ID}, diags)
 	}
 	if taker, taken := u.walk.planned(&u.walk.taken, u.id); taken && taker != u.address.String() && !diags.HasError() {
-		// Planned before this entry was met: the create of an instance whose token the untagged object carries.
+		// An instance that was planned earlier adopts this untagged resource, which has its create token.
 		diags.Append(Report(diagnostics.RemovedAndAdopted(u.about, u.about.Address, taker)))
 	}
 	diags.Append(u.planSecondHolder(ctx, seen.tags))
 }
 
-// planSecondHolder reports another live object with our address: taken, if no state entry of this walk holds it and this
-// instance is about to move there. If two runs have made one each, the one with the older binding keeps the address, and the
-// plan of the other is refused; else it is a warning.
+// checkSharedAddress reports another resource that is tagged with the planned address. That is an error if this
+// instance is moving to the address and the other resource is not in the state, or if two runs created one each and the
+// other has the older binding. Otherwise it is a warning.
 func (u *updating) planSecondHolder(ctx context.Context, tags map[string]string) (found diag.Diagnostic) {
 	moving := markers.Classify(tags, u.question(u.address)).Kind == markers.OtherAddress
 	ix := u.walk.index(u.kind, u.s)
@@ -237,8 +238,8 @@ func (u *updating) planSecondHolder(ctx context.Context, tags map[string]string)
 		held := u.walk.inState.has(other)
 		switch at := markers.BindingLocation(markers.Observe(l.Tags, u.foldsCase()).Binding); {
 		case moving && held, moving && at != "" && u.e != nil && at == markers.BindingLocation(u.e.Binding):
-			// An entry of this state, that the plan has yet to come to: members of a count move up one by one. Both were bound
-			// where the state lived then, which may be another place now.
+			// Another instance of this state, which the plan has not reached yet, as when count instances shift by one.
+			// Both bindings have the state's location at that time, which may have changed since.
 		case moving:
 			return Report(diagnostics.AddressInUse(u.about, other.id))
 		case u.Tier == Marked && u.e != nil && u.e.Sole && !held && u.isOlder(l, u.e.Binding):

@@ -14,8 +14,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
-// Read implements resource.Resource. It shows what the object shows and believes none of it: what is expected of the
-// object stays as it was written.
+// Read implements resource.Resource. It shows the live values, but never updates the ownership that the state expects.
 func (r *managed) Read(ctx context.Context, req resource.ReadRequest, resp *resource.ReadResponse) {
 	prior := objectOf(req.State.Raw)
 	about := r.subject(prior, "")
@@ -48,7 +47,7 @@ func (r *managed) Read(ctx context.Context, req resource.ReadRequest, resp *reso
 		return
 	case isGone(err) || err == nil && l.State == Gone:
 		resp.State.RemoveResource(ctx)
-		// Core hands the private state on to the plan of the create that follows, which would take it for the second half of a replacement.
+		// The CLI passes private state on to the plan of the following create, which would take it for a replacement.
 		resp.Diagnostics.Append(resp.Private.SetKey(ctx, ownership.NativeStateKey, []byte("null"))...)
 		return
 	case err != nil:
@@ -89,7 +88,7 @@ func (r *managed) refreshed(ctx context.Context, prior object, s *awsclient.Sess
 	return next
 }
 
-// keepIdentity fills the identity from the state, where the client keeps none and AWS cannot be asked.
+// keepIdentity fills the identity from the state, if the CLI sent none and AWS cannot be called.
 func (r *managed) keepIdentity(ctx context.Context, req resource.ReadRequest, resp *resource.ReadResponse, prior object) {
 	key, ok := r.keyIn(prior)
 	if resp.Identity == nil || !ok || !identityEmpty(resp.Identity.Raw) {
@@ -102,7 +101,7 @@ func (r *managed) keepIdentity(ctx context.Context, req resource.ReadRequest, re
 	resp.Identity.Raw = r.identityValue(account, r.regionIn(prior), key)
 }
 
-// imported tells whether a state is what ImportState left: it has nothing but its key.
+// imported reports whether a state is the result of ImportState, which has only the key.
 func (r *managed) imported(prior object) bool {
 	if r.Tagged() {
 		return prior[attrTagsAll].IsNull()
@@ -115,8 +114,8 @@ func (r *managed) imported(prior object) bool {
 	return false
 }
 
-// observedOwn is the own part as the object shows it, in the state's spelling where both mean the same. What AWS never
-// returns keeps the state's value; after an import it takes its schema default.
+// refreshedModel returns the live model, but keeps the state's form of equivalent values. ConfigOnly attributes keep
+// their value, or get their default after an import.
 func (r *managed) observedOwn(ctx context.Context, prior tftypes.Value, l *live, imported bool) tftypes.Value {
 	is, was := objectOf(l.Model), objectOf(prior)
 	for _, name := range r.Settings {
@@ -127,8 +126,8 @@ func (r *managed) observedOwn(ctx context.Context, prior tftypes.Value, l *live,
 	return keepText(ctx, r.ownType(), prior, is.value(l.Model.Type()))
 }
 
-// showMarker puts the observed marker into the tofu_ attributes. The address keeps the configuration's text while the
-// object matches it by any escaping. tofu_binding is not refreshed, ever.
+// showOwnership copies the live ownership tags into the tofu_ attributes. The address keeps its configured form while
+// the tag matches it in any escaping. tofu_binding is never refreshed.
 func (r *managed) showMarker(prior, next object, l *live) {
 	o := markers.Observe(l.Tags, r.foldsCase())
 	next[attrEstate] = str(o.Estate)
@@ -151,7 +150,7 @@ func (r *managed) showMarker(prior, next object, l *live) {
 	}
 }
 
-// indexText is an index as tofu_key says it.
+// indexText formats an index for tofu_key.
 func indexText(i markers.Index) string {
 	if i.Kind == markers.CountIndex {
 		return strconv.FormatUint(i.Number, 10)
@@ -159,7 +158,7 @@ func indexText(i markers.Index) string {
 	return i.Key
 }
 
-// identityEmpty tells whether an identity holds nothing, or is none.
+// identityEmpty reports whether an identity is null or has only null attributes.
 func identityEmpty(v tftypes.Value) bool {
 	for _, part := range objectOf(v) {
 		if !part.IsNull() {

@@ -20,7 +20,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
-// managed is the framework resource of a kind: the engine acting on one instance.
+// managedResource is the framework resource of a type.
 type managed struct {
 	*kind
 	walk *Walk
@@ -50,8 +50,8 @@ func (r *managed) IdentitySchema(_ context.Context, _ resource.IdentitySchemaReq
 	resp.IdentitySchema = r.identitySchema()
 }
 
-// UpgradeIdentity implements resource.ResourceWithUpgradeIdentity. A lower version is that of another type, which OpenTofu
-// hands over after a move; the next Read fills the identity.
+// UpgradeIdentity implements resource.ResourceWithUpgradeIdentity. A lower version is the identity of another type,
+// which OpenTofu passes on after a move. It is discarded, and the next Read sets the identity.
 func (r *managed) UpgradeIdentity(context.Context) map[int64]resource.IdentityUpgrader {
 	empty := func(_ context.Context, _ resource.UpgradeIdentityRequest, resp *resource.UpgradeIdentityResponse) {
 		resp.Identity.Raw = r.identityValue("", "", nil)
@@ -93,7 +93,7 @@ func (r *managed) resolve(whole object) (a markers.Address, err error) {
 	return a, nil
 }
 
-// knownAddress is the address of an instance, or what is wrong with it.
+// knownAddress is resolve with a diagnostic for an invalid or unknown address.
 func (r *managed) knownAddress(whole object, about diagnostics.Subject) (markers.Address, diag.Diagnostic) {
 	a, err := r.resolve(whole)
 	if err != nil {
@@ -108,13 +108,13 @@ type attributeError struct {
 	err  error
 }
 
-// errNotKnown says that an attribute's value comes at the apply.
+// errNotKnown means that an attribute's value is not known until apply.
 var errNotKnown = errors.New("it is known only after apply")
 
 func (e *attributeError) Error() string { return e.name + ": " + e.err.Error() }
 func (e *attributeError) Unwrap() error { return e.err }
 
-// stateAddress is the address that a state shows; "" where it shows none.
+// stateAddress returns the address in a state, or "".
 func (r *managed) stateAddress(whole object) string {
 	base := text(whole[attrAddress])
 	a, err := markers.Parse(base)
@@ -129,7 +129,7 @@ func (r *managed) stateAddress(whole object) string {
 	return a.String()
 }
 
-// subject is how messages call an instance and its object.
+// subject names an instance and its resource in diagnostics.
 func (r *managed) subject(whole object, id string) diagnostics.Subject {
 	s := diagnostics.Subject{Type: r.fullName(), Address: r.stateAddress(whole), ID: id}
 	if s.ID == "" {
@@ -141,7 +141,7 @@ func (r *managed) subject(whole object, id string) diagnostics.Subject {
 // session returns AWS access in a region.
 func (r *managed) session(region string) *awsclient.Session { return r.walk.Session.In(region) }
 
-// account is the account of the session, "" where the check is off.
+// account returns the session's account ID, or "" if it was not requested.
 func (r *managed) account() string {
 	if r.walk.Session == nil {
 		return ""
@@ -149,12 +149,12 @@ func (r *managed) account() string {
 	return r.walk.Session.Account
 }
 
-// held is the object of a state entry.
+// stateInstance is a resource instance in the state.
 type held struct {
 	*managed
 	prior object
 	about diagnostics.Subject
-	// e is what is believed of the object, nil where private state is empty.
+	// private is nil if the instance has no private state.
 	e   *ownership.NativeState
 	key Key
 	// s and id are empty while the provider's configuration is unknown.
@@ -162,7 +162,7 @@ type held struct {
 	id objectID
 }
 
-// hold finds the object that a state entry means, and refuses a session of another account than its own.
+// loadInstance decodes a prior state, and rejects credentials of another account than the one it records.
 func (r *managed) hold(ctx context.Context, prior object, private privateReader, about diagnostics.Subject) (h held, d diag.Diagnostic) {
 	h = held{managed: r, prior: prior, about: about}
 	var err error
@@ -183,16 +183,17 @@ func (r *managed) hold(ctx context.Context, prior object, private privateReader,
 	return h, nil
 }
 
-// isNowhere tells whether the state does not say where the object is: it was moved in, and not seen since.
+// lacksRegion reports whether the instance was moved from a state without a region, and has not been read since.
 func (h *held) isNowhere() bool { return !h.Global && h.prior[attrRegion].IsNull() }
 
-// notFoundAfterMove: such an object is not in the provider's region. To take that for a deletion would make a second one, or forget it.
+// notFoundAfterMove reports that such a resource is not in the provider's region. Treating it as deleted would
+// duplicate or orphan it.
 func (h *held) notFoundAfterMove() diag.Diagnostic {
 	h.about.ID = h.idOf(h.key)
 	return Report(diagnostics.NotFoundAfterMove(h.about, h.s.Region))
 }
 
-// needSession is the error of an operation that needs AWS while the provider's configuration is unknown.
+// needSession returns an error if the provider configuration is unknown, for operations that must call AWS.
 func (r *managed) needSession(about diagnostics.Subject) diag.Diagnostic {
 	if r.walk.Session == nil || r.walk.Estate.IsUnknown() {
 		return Report(diagnostics.ProviderUnknown(about, r.walk.Unknown))
@@ -200,7 +201,7 @@ func (r *managed) needSession(about diagnostics.Subject) diag.Diagnostic {
 	return nil
 }
 
-// onExisting is what a create does with an existing object; named says that its own block asks for it.
+// onExisting returns what a create does with an existing resource, and whether the block itself sets that.
 func (r *managed) onExisting(whole object) (mode ownership.OnExisting, named bool) {
 	if v := text(whole[attrOnExisting]); v != "" {
 		return ownership.OnExisting(v), true
@@ -214,7 +215,7 @@ func (r *managed) onExisting(whole object) (mode ownership.OnExisting, named boo
 	return ownership.ExistingAdopt, false
 }
 
-// flag reads a bool attribute; false for null and unknown.
+// flag returns the value of a bool attribute, or false if it is null or unknown.
 func flag(v tftypes.Value) bool {
 	var b bool
 	if v.Type() != nil && v.IsKnown() && !v.IsNull() {
@@ -223,7 +224,7 @@ func flag(v tftypes.Value) bool {
 	return b
 }
 
-// slotIn reads tofu_slot; nil where it says none.
+// slotIn returns the value of tofu_slot, or nil.
 func slotIn(v tftypes.Value) *uint32 {
 	var n big.Float
 	if v.Type() == nil || !v.IsKnown() || v.IsNull() || v.As(&n) != nil {
@@ -237,7 +238,7 @@ func slotIn(v tftypes.Value) *uint32 {
 	return &slot
 }
 
-// rawSlot makes a raw tofu_slot.
+// rawSlot returns a value for tofu_slot.
 func rawSlot(slot *uint32) tftypes.Value {
 	if slot == nil {
 		return tftypes.NewValue(tftypes.Number, nil)
@@ -245,14 +246,14 @@ func rawSlot(slot *uint32) tftypes.Value {
 	return tftypes.NewValue(tftypes.Number, int64(*slot))
 }
 
-// setIdentity writes the identity where the client asks for one.
+// setIdentity sets the identity, if the CLI supports identities.
 func (r *managed) setIdentity(identity *tfsdk.ResourceIdentity, region string, key Key) {
 	if identity != nil {
 		identity.Raw = r.identityValue(r.account(), region, key)
 	}
 }
 
-// defaultOf is the value that the schema gives an attribute where the configuration does not; ok is false where it gives none.
+// defaultOf returns the schema default of an attribute, and whether it has one.
 func defaultOf(ctx context.Context, a schema.Attribute) (v attr.Value, ok bool) {
 	switch a := a.(type) {
 	case schema.BoolAttribute:
@@ -277,7 +278,8 @@ func defaultOf(ctx context.Context, a schema.Attribute) (v attr.Value, ok bool) 
 	return nil, false
 }
 
-// rawDefault is the same as a raw value, null where there is none: what an import or a move gives an attribute that AWS never shows.
+// rawDefault returns the schema default as a raw value, or null. An import or a move uses it for attributes that AWS
+// never returns.
 func (k *kind) rawDefault(ctx context.Context, name string, like tftypes.Value) tftypes.Value {
 	if v, ok := defaultOf(ctx, k.Attrs[name]); ok {
 		if raw, err := v.ToTerraformValue(ctx); err == nil {

@@ -21,8 +21,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
-// This file lists the attributes that the engine brings to every type. None of the tofu_ ones reaches AWS as an
-// attribute of the object.
+// This file defines the attributes that the engine adds to every type. None of the tofu_ ones is sent to AWS as an
+// attribute of the resource.
 
 // Names of the engine's attributes.
 const (
@@ -42,7 +42,7 @@ const (
 	attrAccountID     = "account_id"
 )
 
-// wholeSchema adds the engine's attributes to the type's own.
+// wholeSchema adds the engine's attributes to those of the model.
 func (k *kind) wholeSchema() schema.Schema {
 	s := schema.Schema{
 		MarkdownDescription: k.Doc,
@@ -85,10 +85,10 @@ func (k *kind) wholeSchema() schema.Schema {
 	return s
 }
 
-// markerAttributes adds what types with tags have.
+// addTagAttributes adds the attributes of taggable types.
 func (k *kind) markerAttributes(to map[string]schema.Attribute) {
 	to[attrAddress] = schema.StringAttribute{
-		Optional: true, // for the CLIs, so that an override file may give it
+		Optional: true, // so that an override file can set it; ValidateConfig requires it
 		MarkdownDescription: "Address of the block, such as `" + k.fullName() + ".main`, prefixed in a module with the " +
 			"module's path: `${var.tofu_module}" + k.fullName() + ".main`. The resource is tagged with it. Set it " +
 			"in the block, or in the override file that `terraform-provider-estate stamp -override` writes.",
@@ -121,10 +121,10 @@ func (k *kind) markerAttributes(to map[string]schema.Attribute) {
 	}
 }
 
-// defaultTimeout holds where neither the configuration nor v6 says a limit.
+// defaultTimeout applies if neither the configuration nor the type sets one.
 const defaultTimeout = 10 * time.Minute
 
-// timeout returns the limit of an operation ("create", "read", ...) as whole says it.
+// timeout returns the time limit of an operation, such as "create".
 func (k *kind) timeout(whole object, operation string) time.Duration {
 	limit := map[string]time.Duration{
 		"create": k.Timeouts.Create, "read": k.Timeouts.Read, "update": k.Timeouts.Update, "delete": k.Timeouts.Delete,
@@ -140,11 +140,12 @@ func (k *kind) timeout(whole object, operation string) time.Duration {
 	return limit
 }
 
-// identityVersion is above every identity version of hashicorp/aws, whose highest is 1: OpenTofu hands the identity of a
-// moved entry on as it is, would misread it by our schema, and asks UpgradeIdentity only where the version is higher.
+// identityVersion is higher than every identity version of hashicorp/aws, whose highest is 1. OpenTofu passes on the
+// identity of a moved instance unchanged, and would decode it with our schema. It calls UpgradeIdentity only if our
+// version is higher.
 const identityVersion = 16
 
-// identitySchema is the resource identity: the key's parts, and where the object is.
+// identitySchema returns the schema of the resource identity: the key, the account and the region.
 func (k *kind) identitySchema() identityschema.Schema {
 	s := identityschema.Schema{Version: identityVersion, Attributes: map[string]identityschema.Attribute{
 		attrAccountID: identityschema.StringAttribute{OptionalForImport: true, Description: "Account of the resource."},
@@ -160,7 +161,7 @@ func (k *kind) identitySchema() identityschema.Schema {
 	return s
 }
 
-// identityValue is the raw identity of an object.
+// identityValue returns the identity of a resource.
 func (k *kind) identityValue(account, region string, key Key) tftypes.Value {
 	o := object{attrAccountID: str(account)}
 	if !k.Global {
@@ -176,7 +177,7 @@ func (k *kind) identityValue(account, region string, key Key) tftypes.Value {
 	return o.value(k.identitySchema().Type().TerraformType(context.Background()))
 }
 
-// keyIn reads the key from a whole raw value; ok is false while a part of it is unknown or missing.
+// keyIn reads the key from a resource's attributes. ok is false if a part is unknown or missing.
 func (k *kind) keyIn(whole object) (key Key, ok bool) {
 	for _, p := range k.Identity {
 		v, present := whole[p.Attr]
@@ -191,7 +192,7 @@ func (k *kind) keyIn(whole object) (key Key, ok bool) {
 	return key, true
 }
 
-// idOf is the id attribute of an object with this key.
+// idOf returns the id attribute for a key.
 func (k *kind) idOf(key Key) string {
 	parts := make([]string, 0, len(key))
 	for _, p := range key {
@@ -202,7 +203,7 @@ func (k *kind) idOf(key Key) string {
 	return strings.Join(parts, k.Separator)
 }
 
-// regionIn is the region that a whole raw value names, "" for global types.
+// regionIn returns the region attribute, or "" for global types.
 func (k *kind) regionIn(whole object) string {
 	if k.Global {
 		return ""
@@ -210,9 +211,8 @@ func (k *kind) regionIn(whole object) string {
 	return text(whole[attrRegion])
 }
 
-// ValidateConfig implements resource.ResourceWithValidateConfig. Core calls it once for each block before the provider is
-// configured, with unknown values, and once for each instance in a configured walk, which is where one address on
-// two instances shows.
+// ValidateConfig implements resource.ResourceWithValidateConfig. The CLI calls it for each block, with unknown values,
+// before it configures the provider. It calls it again for each instance afterwards, which reveals duplicate addresses.
 func (r *managed) ValidateConfig(_ context.Context, req resource.ValidateConfigRequest, resp *resource.ValidateConfigResponse) {
 	config := objectOf(req.Config.Raw)
 	about := r.subject(config, "")

@@ -40,9 +40,9 @@ func (c *creating) parentIsAbsent() bool {
 	return c.want.key != nil && !c.walk.mutated.Load() && c.walk.absent.has(objectID{ourPrefix + c.Under(), c.regionOf(c.s), c.want.key[0]})
 }
 
-// awsDecides reports whether the create call can serve as the lookup, because AWS rejects a name in use and make then
-// judges its holder. The name must be expected to be free, so that a recovery sends no create call: this command has
-// found it free, or has created the resource that contains it.
+// awsDecides reports whether the create call can serve as the lookup, because AWS rejects a name in use and create then
+// checks the resource that has it. The name must be expected to be free, so that a recovery sends no create call: this
+// command has found it free, or has created the resource that contains it.
 func (c *creation) awsDecides() bool {
 	switch {
 	case !c.Exclusive || text(c.plan[attrID]) != "" || flag(c.plan[attrAdoptUnmarked]):

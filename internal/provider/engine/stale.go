@@ -33,7 +33,7 @@ func (r *managed) get(ctx context.Context, s *awsclient.Session, key Key) (*live
 	return r.corrected(s, l), nil
 }
 
-// fresh is get with the model complete.
+// getComplete is get with a complete model.
 func (r *managed) fresh(ctx context.Context, s *awsclient.Session, key Key) (*live, error) {
 	l, err := r.get(ctx, s, key)
 	if err != nil {
@@ -85,7 +85,7 @@ func (r *managed) changeTags(ctx context.Context, s *awsclient.Session, l *live,
 	r.walk.untilShown(ctx, "its new tags", func() bool {
 		now, err := r.kind.get(ctx, s, l.Key)
 		if err != nil {
-			return !isGone(err) // the write has succeeded, whatever a read says
+			return !isGone(err) // the write has succeeded, even if a read fails
 		}
 		if _, stale := r.walk.writes.Correct(resource, now.Tags, r.foldsCase()); stale {
 			return false

@@ -18,13 +18,13 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
-// This file splits an object's tags into the marker's, the user's, the provider's defaults and everybody else's. The
-// provider changes and removes only keys that the configuration or its own prior state holds.
+// This file separates a resource's tags into ownership tags, configured tags, default tags and those of other tools.
+// The provider changes or removes only keys that are in the configuration or the prior state.
 
 var tagMapType = tftypes.Map{ElementType: tftypes.String}
 
-// planTagsAll merges default_tags and tags; a part that is unknown makes its element, or the whole, unknown. Null
-// values are left out.
+// planTagsAll merges default_tags and tags, and omits null values. An unknown element stays unknown, and an unknown map
+// makes the result unknown.
 func planTagsAll(tags tftypes.Value, defaults types.Map) tftypes.Value {
 	d, err := defaults.ToTerraformValue(context.Background())
 	if err != nil || !tags.IsKnown() || defaults.IsUnknown() {
@@ -53,7 +53,7 @@ func knownTags(v tftypes.Value) map[string]string {
 	return out
 }
 
-// rawTags makes a raw map; nil becomes null.
+// rawTags returns a map value, or null for nil.
 func rawTags(tags map[string]string) tftypes.Value {
 	if tags == nil {
 		return tftypes.NewValue(tagMapType, nil)
@@ -65,7 +65,7 @@ func rawTags(tags map[string]string) tftypes.Value {
 	return out.value(tagMapType)
 }
 
-// lookUpTag finds a tag by key, without case where the service folds it.
+// lookUpTag finds a tag by key, ignoring case if the service does.
 func (k *kind) lookUpTag(tags map[string]string, key string) (actual, value string, ok bool) {
 	if v, ok := tags[key]; ok {
 		return key, v, true
@@ -80,7 +80,7 @@ func (k *kind) lookUpTag(tags map[string]string, key string) (actual, value stri
 	return "", "", false
 }
 
-// userTags returns the tags that are nobody's but a user's: not the marker's, AWS's own or ignored ones.
+// userTags returns tags without the ownership tags, AWS's own tags and ignored tags.
 func (w *Walk) userTags(k *kind, tags map[string]string) map[string]string {
 	out := markers.Strip(tags, k.foldsCase())
 	for key := range out {
@@ -91,15 +91,14 @@ func (w *Walk) userTags(k *kind, tags map[string]string) map[string]string {
 	return out
 }
 
-// ignores tells whether ignore_tags names the key.
+// ignores reports whether ignore_tags matches the key.
 func (w *Walk) ignores(key string) bool {
 	return slices.Contains(w.IgnoreKeys, key) ||
 		slices.ContainsFunc(w.IgnorePrefixes, func(prefix string) bool { return strings.HasPrefix(key, prefix) })
 }
 
-// readTags returns tags and tags_all as a refresh shows them: the keys that the prior state holds, with the values
-// now on the object. An import, which has no prior tags_all, takes all user tags; those that a default says
-// already stay out of tags.
+// readTags refreshes tags and tags_all: the keys of the prior state get their live values. An import, which has no
+// prior tags_all, gets all user tags, but those that equal a default tag are left out of tags.
 func (r *managed) readTags(prior object, live map[string]string) (tags, all tftypes.Value) {
 	if !prior[attrTagsAll].IsNull() {
 		return r.observedTags(prior[attrTags], live), r.observedTags(prior[attrTagsAll], live)
@@ -119,7 +118,7 @@ func (r *managed) readTags(prior object, live map[string]string) (tags, all tfty
 	return rawTags(own), rawTags(user)
 }
 
-// observedTags returns the entries of a prior map as the object shows them now.
+// observedTags returns the live values for the keys of a prior map.
 func (k *kind) observedTags(prior tftypes.Value, live map[string]string) tftypes.Value {
 	if prior.IsNull() || !prior.IsKnown() {
 		return prior
@@ -137,8 +136,8 @@ func (k *kind) observedTags(prior tftypes.Value, live map[string]string) tftypes
 	return out.value(tagMapType)
 }
 
-// retag returns what brings the tags on an object to a marker and to the planned tags. wanted is the
-// planned tags_all, prior the state's.
+// diffTags returns the changes that give a resource the ownership tags m and the planned tags. wanted is the planned
+// tags_all, and prior is that of the state.
 func (k *kind) retag(m markers.Marker, wanted, prior, now map[string]string) (set markers.Tags, remove []string, _ error) {
 	set, remove = m.Diff(now, k.foldsCase())
 	if set == nil {
@@ -184,18 +183,18 @@ func (k *kind) tagsAfter(before map[string]string, set markers.Tags, remove []st
 	return after
 }
 
-// maxTags is how many tags an object may carry, with every service.
+// maxTags is the limit on a resource's tags in every service.
 const maxTags = 50
 
-// errTags says that an object would carry more.
+// errTooManyTags is the number of tags, above maxTags, that a resource would have.
 type errTags int
 
 func (n errTags) Error() string {
 	return fmt.Sprintf("it would have %d tags, and AWS allows %d", n, maxTags)
 }
 
-// writeTags brings an object's tags to a marker and the planned user tags in one call of the Tagger, and returns the object with
-// them. Nothing to change is no call.
+// writeTags writes the ownership tags and the planned tags in one call of the Tagger, or in none if they match already.
+// It returns the resource with its new tags.
 func (r *managed) writeTags(ctx context.Context, s *awsclient.Session, l *live, m markers.Marker, wanted, prior map[string]string) (*live, error) {
 	set, remove, err := r.retag(m, wanted, prior, l.Tags)
 	if err != nil || len(set)+len(remove) == 0 {
@@ -207,16 +206,16 @@ func (r *managed) writeTags(ctx context.Context, s *awsclient.Session, l *live, 
 	return l, nil
 }
 
-// tagLimit is how long a tag write is tried again. It is short: what was read of the object before it grows old.
+// tagLimit is how long a tag write is retried. It is short, because the ownership check before it gets stale.
 const tagLimit = time.Minute
 
-// tag writes tags, again while the type says that the service's refusal passes.
+// tag writes tags, and retries the errors that the type reports as retryable.
 func (r *managed) tag(ctx context.Context, s *awsclient.Session, key Key, set markers.Tags, remove []string) error {
 	return r.untilAccepted(within(ctx, tagLimit), tftypes.Value{}, func() error { return r.Tags.Write(ctx, s, key, set, remove) })
 }
 
-// planTags refuses early what AWS would refuse: an address that no tag can carry, and more tags than an object may have. prior are the
-// state's tags, live those of an existing object, which others may have put there.
+// planTags rejects at plan time what AWS would reject: an address that does not fit in tags, and too many tags. prior
+// has the state's tags, and live those of an existing resource, including tags of other tools.
 func (r *managed) planTags(a markers.Address, plan object, prior, live map[string]string, about diagnostics.Subject) diag.Diagnostic {
 	if !r.Tagged() || r.walk.Estate.IsUnknown() || !plan[attrTagsAll].IsKnown() {
 		return nil
@@ -233,7 +232,7 @@ func (r *managed) planTags(a markers.Address, plan object, prior, live map[strin
 	}
 	wanted := map[string]string{}
 	for key, v := range objectOf(plan[attrTagsAll]) {
-		wanted[key] = text(v) // one that is not known yet takes a tag too
+		wanted[key] = text(v) // an unknown value counts too
 	}
 	if _, _, err := r.retag(m, wanted, prior, live); err != nil {
 		return callFailed(about, "planning", err)

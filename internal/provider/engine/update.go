@@ -13,7 +13,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
-// change is one Update.
+// updateApply is one call of Update.
 type change struct {
 	held
 	resp         *resource.UpdateResponse
@@ -23,8 +23,8 @@ type change struct {
 	created      int64
 }
 
-// Update implements resource.Resource. It reads the object's tags immediately before it acts, and acts only where
-// the object is provably this entry's.
+// Update implements resource.Resource. It reads the resource's tags immediately before it acts, and acts only if they
+// show that this instance owns it.
 func (r *managed) Update(ctx context.Context, req resource.UpdateRequest, resp *resource.UpdateResponse) {
 	plan, prior := objectOf(req.Plan.Raw), objectOf(req.State.Raw)
 	about := r.subject(plan, text(prior[attrID]))
@@ -35,7 +35,7 @@ func (r *managed) Update(ctx context.Context, req resource.UpdateRequest, resp *
 	h, d := r.hold(ctx, prior, req.Private, about)
 	if d == nil {
 		r.walk.mutated.Store(true)
-		if prior[attrRegion].IsNull() { // moved in without it
+		if prior[attrRegion].IsNull() { // moved from a state without a region
 			h.s = r.session(r.regionIn(plan))
 		}
 		c := &change{held: h, resp: resp, plan: plan, config: objectOf(req.Config.Raw), own: r.ownPart(plan)}
@@ -44,7 +44,7 @@ func (r *managed) Update(ctx context.Context, req resource.UpdateRequest, resp *
 	resp.Diagnostics.Append(d)
 }
 
-// run finds out what AWS is to be told, guards the object and changes it.
+// run determines what must change in AWS, checks ownership, and updates the resource.
 func (c *change) run(ctx context.Context) diag.Diagnostic {
 	var due []string
 	for _, name := range changes(ctx, c.ownType(), c.own, c.ownPart(c.prior)) {
@@ -53,7 +53,7 @@ func (c *change) run(ctx context.Context) diag.Diagnostic {
 		}
 	}
 	if len(due) == 0 && !c.tagsDue() {
-		c.save(ctx, c.own) // words of the configuration alone
+		c.save(ctx, c.own) // only the state changes
 		return nil
 	}
 	l, d := c.guard(ctx, len(due) > 0)
@@ -66,7 +66,7 @@ func (c *change) run(ctx context.Context) diag.Diagnostic {
 	return nil
 }
 
-// tagsDue tells whether marker or tags are to be written.
+// tagsDue reports whether any tag must be written.
 func (c *change) tagsDue() bool {
 	if !c.Tagged() {
 		return false
@@ -79,8 +79,8 @@ func (c *change) tagsDue() bool {
 	return c.stateAddress(c.plan) != c.stateAddress(c.prior)
 }
 
-// guard reads the object and refuses what is not this entry's. One of which more than the tags are to be changed must be what the
-// plan has seen.
+// guard reads the resource and rejects it if this instance does not own it. If more than tags will change, its
+// immutable attributes must also still match the plan.
 func (c *change) guard(ctx context.Context, whole bool) (*live, diag.Diagnostic) {
 	l, d := c.read(ctx, "changing")
 	switch {
@@ -105,7 +105,7 @@ func (c *change) guard(ctx context.Context, whole bool) (*live, diag.Diagnostic)
 	return l, nil
 }
 
-// guardMarker asks whose the object is, and says what it is to carry.
+// guardTags checks the owner, and computes the ownership tags to write.
 func (c *change) guardMarker(ctx context.Context, l *live) diag.Diagnostic {
 	a, d := c.knownAddress(c.plan, c.about)
 	if d != nil {
@@ -131,8 +131,8 @@ func (c *change) guardMarker(ctx context.Context, l *live) diag.Diagnostic {
 	return nil
 }
 
-// change writes marker and tags, then makes the changes. What is written is recorded at once, so that a later failure
-// does not leave state and object with different bindings.
+// update writes the tags, and then runs the updates. It saves the state right after the tags, so that a later failure
+// cannot leave the state and the resource with different bindings.
 func (c *change) change(ctx context.Context, l *live, due []string) (err error) {
 	c.walk.wrote(c.objectID(c.s, c.key))
 	if c.Tagged() {
@@ -141,7 +141,7 @@ func (c *change) change(ctx context.Context, l *live, due []string) (err error) 
 		}
 		c.save(ctx, c.ownPart(c.prior))
 	}
-	if len(due) > 0 { // and what has drifted since the refresh, so that the state's words come true
+	if len(due) > 0 { // include drift since the refresh, so that the new state is accurate
 		if l, err = c.apply(ctx, c.s, c.key, c.own, l, append(due, c.differences(ctx, c.own, l.Model)...)); err != nil {
 			return err
 		}
@@ -159,7 +159,7 @@ func (c *change) change(ctx context.Context, l *live, due []string) (err error) 
 	return nil
 }
 
-// save sets state, identity and private state.
+// save sets the state, identity and private state of the response.
 func (c *change) save(ctx context.Context, own tftypes.Value) {
 	next := maps.Clone(c.plan)
 	next.put(own)
@@ -169,7 +169,7 @@ func (c *change) save(ctx context.Context, own tftypes.Value) {
 		next[attrSlot] = rawSlot(c.marker.Slot)
 		e := c.expect(c.marker, c.s)
 		e.Created = c.created
-		if c.e != nil { // the account stays known where a run does not ask for it
+		if c.e != nil { // keep the account if this run did not request it
 			e.Account, e.Lent, e.Sole = cmp.Or(e.Account, c.e.Account), c.e.Lent, c.e.Sole && c.e.Binding == c.marker.Binding
 		}
 		c.resp.Diagnostics.Append(writeExpectation(ctx, c.resp.Private, e)...)

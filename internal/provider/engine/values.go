@@ -11,15 +11,15 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 )
 
-// This file is the one place where values of configuration, plan, state and AWS are compared and merged. It walks raw values along
-// their attr.Type: texts, numbers and flags, lists and sets, and the objects in blocks. The framework compares by meaning only after
-// calls; core lets a plan repeat the prior value in place of an equivalent one, which is what removes differences of spelling.
+// This file compares and merges the values of configuration, plan, state and AWS, following their attr.Type through
+// collections and blocks. The framework applies semantic equality only to the results of calls. The CLI lets a plan
+// keep the prior value in place of an equivalent one, which is how a plan avoids showing a mere difference in form.
 
-// object is a raw object value taken apart.
+// attrMap has the attributes of an object value, or the elements of a map value.
 type object map[string]tftypes.Value
 
-// objectOf takes v apart; a null or unknown object has no attributes. The result is the caller's own: tftypes hands
-// out the value's inner map, and values are shared with the index and between calls.
+// attrsOf returns the attributes of v, or none if it is null or unknown. The result is a copy, because tftypes returns
+// its internal map, and values are shared with the index and between calls.
 func objectOf(v tftypes.Value) object {
 	o := object{}
 	if v.IsKnown() && !v.IsNull() {
@@ -28,12 +28,12 @@ func objectOf(v tftypes.Value) object {
 	return maps.Clone(o)
 }
 
-// value puts the object together again.
+// value converts the attributes back to a value.
 func (o object) value(t tftypes.Type) tftypes.Value {
 	return tftypes.NewValue(t, map[string]tftypes.Value(o))
 }
 
-// elements takes a list or set apart, into a slice of the caller's own.
+// elements returns a copy of the elements of a list or set.
 func elements(v tftypes.Value) []tftypes.Value {
 	var e []tftypes.Value
 	if v.IsKnown() && !v.IsNull() {
@@ -42,7 +42,7 @@ func elements(v tftypes.Value) []tftypes.Value {
 	return slices.Clone(e)
 }
 
-// attributesOf are the types of an object's attributes, nil for anything else.
+// attributeTypes returns the attribute types of an object type, or nil for other types.
 func attributesOf(t attr.Type) map[string]attr.Type {
 	if t, ok := t.(attr.TypeWithAttributeTypes); ok {
 		return t.AttributeTypes()
@@ -50,7 +50,7 @@ func attributesOf(t attr.Type) map[string]attr.Type {
 	return nil
 }
 
-// elementOf is the type of the elements of a list or set, nil for anything else.
+// elementType returns the element type of a list or set type, or nil for other types.
 func elementOf(t attr.Type) attr.Type {
 	if t, ok := t.(attr.TypeWithElementType); ok {
 		return t.ElementType()
@@ -58,16 +58,16 @@ func elementOf(t attr.Type) attr.Type {
 	return nil
 }
 
-// said tells whether the configuration gives a value here.
+// isSet reports whether a configuration value is unknown or not null.
 func said(config tftypes.Value) bool { return !config.IsKnown() || !config.IsNull() }
 
-// none returns a null of the same type.
+// nullOf returns a null of the type of v.
 func none(v tftypes.Value) tftypes.Value { return tftypes.NewValue(v.Type(), nil) }
 
-// unknown makes an unknown value like v.
+// unknownOf returns an unknown value of the type of v.
 func unknown(v tftypes.Value) tftypes.Value { return tftypes.NewValue(v.Type(), tftypes.UnknownValue) }
 
-// sameMeaning compares two known leaves.
+// semanticEqual compares two known primitive values.
 func sameMeaning(ctx context.Context, t attr.Type, a, b tftypes.Value) bool {
 	if a.Equal(b) {
 		return true
@@ -86,7 +86,7 @@ func sameMeaning(ctx context.Context, t attr.Type, a, b tftypes.Value) bool {
 	return same && !diags.HasError()
 }
 
-// agrees tells whether every known part of wanted holds for have. Null and a collection without elements mean the same.
+// agrees reports whether have matches every known part of wanted. Null equals an empty collection.
 func agrees(ctx context.Context, t attr.Type, wanted, have tftypes.Value) bool {
 	types, element := attributesOf(t), elementOf(t)
 	switch {
@@ -114,8 +114,8 @@ func agrees(ctx context.Context, t attr.Type, wanted, have tftypes.Value) bool {
 	return true
 }
 
-// opposite finds the element of a collection that stands for v, among those that stand for no other yet; -1 where none does. In a list it
-// is the next one. Elements of a set have no name, and are matched by what is known of them.
+// counterpart returns the index of the element in rest that corresponds to v, or -1. In a list that is the first one.
+// Set elements have no position, so they are matched by their known values.
 func opposite(ctx context.Context, t attr.Type, v tftypes.Value, rest []tftypes.Value) int {
 	if !t.TerraformType(ctx).Is(tftypes.Set{}) {
 		return min(len(rest), 1) - 1
@@ -123,8 +123,8 @@ func opposite(ctx context.Context, t attr.Type, v tftypes.Value, rest []tftypes.
 	return slices.IndexFunc(rest, func(other tftypes.Value) bool { return agrees(ctx, elementOf(t), v, other) })
 }
 
-// complete returns plan with its unknown parts taken from live, null where nothing there stands for them. What the plan knows stays byte
-// for byte.
+// complete returns plan with its unknown parts taken from live, or null if live has no counterpart. Known parts stay
+// exactly as they are.
 func complete(ctx context.Context, t attr.Type, plan, live tftypes.Value) tftypes.Value {
 	if !plan.IsKnown() {
 		return live
@@ -154,8 +154,8 @@ func complete(ctx context.Context, t attr.Type, plan, live tftypes.Value) tftype
 	return plan
 }
 
-// settle returns the planned attributes with the state's value wherever the configuration leaves the choice to the provider or says the
-// same in other words. Attributes are settled as a whole: one that changes in a part is planned as it is written.
+// keepPrior returns plan with the state's value for each attribute that is left to the provider or configured with an
+// equivalent value. An attribute that changes in any part is planned entirely as configured.
 func settle(ctx context.Context, t attr.Type, config, plan, state tftypes.Value) tftypes.Value {
 	types, says, was := attributesOf(t), objectOf(config), objectOf(state)
 	out := objectOf(plan)
@@ -168,7 +168,8 @@ func settle(ctx context.Context, t attr.Type, config, plan, state tftypes.Value)
 	return out.value(plan.Type())
 }
 
-// keepText returns live with prior's spelling wherever both mean the same, so that a refresh shows no change where there is none.
+// keepEquivalent returns live with the prior form of each equivalent attribute, so that a refresh shows no false
+// change.
 func keepText(ctx context.Context, t attr.Type, prior, live tftypes.Value) tftypes.Value {
 	types, was := attributesOf(t), objectOf(prior)
 	out := objectOf(live)
@@ -194,7 +195,8 @@ func withoutUnknown(v tftypes.Value) tftypes.Value {
 	return out
 }
 
-// changes returns the attributes and blocks in which plan and state differ in meaning. An unknown value counts as a change.
+// changes returns the attributes and blocks in which plan and state are not equivalent. An unknown value counts as a
+// change.
 func changes(ctx context.Context, t attr.Type, plan, state tftypes.Value) []string {
 	types, is, was := attributesOf(t), objectOf(plan), objectOf(state)
 	return slices.DeleteFunc(sortedKeys(is), func(name string) bool {
@@ -202,5 +204,5 @@ func changes(ctx context.Context, t attr.Type, plan, state tftypes.Value) []stri
 	})
 }
 
-// sortedKeys returns a map's keys in order: everything that walks a map for output does it in a repeatable way.
+// sortedKeys returns a map's keys in order, for deterministic output.
 func sortedKeys[M ~map[K]V, K cmp.Ordered, V any](m M) []K { return slices.Sorted(maps.Keys(m)) }

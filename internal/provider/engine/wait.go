@@ -13,20 +13,20 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 )
 
-// This file holds everything that waits. Pauses start at a second and grow to ten.
+// This file has all polling and retries. Pauses start at one second and grow to ten.
 
 const (
 	firstPause = time.Second
 	lastPause  = 10 * time.Second
 
-	// settlingLimit is how long AWS may take to know everywhere of what was made a moment ago: some calls deny it while others
-	// show it.
+	// settlingLimit is how long AWS may take to become consistent after a create. Until then, some calls find the
+	// resource and others do not.
 	settlingLimit = 2 * time.Minute
-	// graceLimit is how long a refusal is borne that will hardly pass.
+	// graceLimit is how long to retry an error that is probably permanent.
 	graceLimit = 5 * time.Second
 )
 
-// allowance is how long an operation may wait, and until when.
+// waitLimit is how long an operation may wait, and when that ends.
 type allowance struct {
 	limit time.Duration
 	end   time.Time
@@ -34,8 +34,8 @@ type allowance struct {
 
 type allowanceKey struct{}
 
-// within bounds what is waited for under ctx, all steps together; of two bounds the nearer one holds. It is no deadline of ctx,
-// which would cut off a create call that is under way and lose its answer.
+// within limits the total time of all waits under ctx. Of two limits, the earlier applies. It does not set a deadline
+// on ctx, which could interrupt a create call and lose its response.
 func within(ctx context.Context, limit time.Duration) context.Context {
 	a := allowance{limit, time.Now().Add(limit)}
 	if outer, ok := ctx.Value(allowanceKey{}).(allowance); ok && outer.end.Before(a.end) {
@@ -44,12 +44,12 @@ func within(ctx context.Context, limit time.Duration) context.Context {
 	return context.WithValue(ctx, allowanceKey{}, a)
 }
 
-// errNotYet says that a condition does not hold yet, with what was seen last.
+// errNotYet means that a condition is not met yet. It describes the last observation.
 type errNotYet struct{ seen string }
 
 func (e errNotYet) Error() string { return e.seen }
 
-// errTimeout says that a condition did not come to hold in time.
+// errTimeout means that a condition was not met in time.
 type errTimeout struct {
 	limit time.Duration
 	last  error
@@ -58,7 +58,8 @@ type errTimeout struct {
 func (e errTimeout) Error() string { return fmt.Sprintf("not done after %s: %s", e.limit, e.last) }
 func (e errTimeout) Unwrap() error { return e.last }
 
-// until calls check, once at least, until it returns nil or an error other than errNotYet, or the time of ctx is up.
+// until calls check at least once, until it returns something other than errNotYet or the limit set by within is
+// reached.
 func (w *Walk) until(ctx context.Context, check func() error) error {
 	allowed, ok := ctx.Value(allowanceKey{}).(allowance)
 	if !ok {
@@ -85,8 +86,8 @@ func (w *Walk) until(ctx context.Context, check func() error) error {
 	return err
 }
 
-// Passing is an error of Create, an Update or Delete that passes, whatever Busy says of it. The call is made again until the operation's
-// time-out or, where the same words may also mean what lasts, for as long as Within.
+// RetryableError marks an error of Create, an Update or Delete as retryable, whatever IsRetryable reports. The call is
+// retried until the operation times out. Set Within to stop earlier, if the same error can also be permanent.
 type Passing struct {
 	Err    error
 	Within time.Duration
@@ -95,10 +96,10 @@ type Passing struct {
 // Error implements error.
 func (p Passing) Error() string { return p.Err.Error() }
 
-// Unwrap returns what AWS said.
+// Unwrap returns the error of AWS.
 func (p Passing) Unwrap() error { return p.Err }
 
-// isNotYet tells whether a condition may still come to hold; one whose own time is up does not.
+// isNotYet reports whether a condition may still be met. That is false once a nested wait has timed out.
 func isNotYet(err error) bool {
 	var notYet errNotYet
 	var timeout errTimeout
@@ -125,8 +126,8 @@ func (k *kind) propagated(ctx context.Context, s *awsclient.Session, key Key) er
 	return err
 }
 
-// untilReady reads an object until it serves, and returns it complete. missing says that it may not show yet, because
-// this walk has just made it.
+// untilReady polls until a resource is ready, and returns it with a complete model. Set missing if this walk has just
+// created it, so that AWS may not find it yet.
 func (r *managed) untilReady(ctx context.Context, s *awsclient.Session, key Key, missing bool) (*live, error) {
 	var found *live
 	err := r.walk.until(ctx, func() error {
@@ -157,7 +158,7 @@ func (r *managed) untilReady(ctx context.Context, s *awsclient.Session, key Key,
 	return r.completed(ctx, s, found)
 }
 
-// untilGone reads an object until it no longer shows.
+// untilGone polls until a resource no longer exists.
 func (r *managed) untilGone(ctx context.Context, s *awsclient.Session, key Key) error {
 	return r.walk.until(ctx, func() error {
 		if err := r.propagated(ctx, s, key); err != nil {
@@ -170,7 +171,7 @@ func (r *managed) untilGone(ctx context.Context, s *awsclient.Session, key Key) 
 		case err != nil:
 			return err
 		case l.State == Gone || foreign(l, s):
-			return nil // the guard has just read it as ours, so that another account has its name now
+			return nil // it was ours a moment ago, so another account has taken its name
 		case l.State == Failed:
 			return fmt.Errorf("AWS reports that the deletion failed: %s", reasonOf(l))
 		}
@@ -178,10 +179,10 @@ func (r *managed) untilGone(ctx context.Context, s *awsclient.Session, key Key) 
 	})
 }
 
-// row counts from the first of the same answers in a row.
+// streak measures the time since the first of several equal responses.
 type row struct{ since time.Time }
 
-// exceeds adds an answer to the row, and tells whether they have come for longer than limit.
+// exceeds records a response, and reports whether the streak has lasted longer than limit.
 func (r *row) exceeds(limit time.Duration) bool {
 	if r.since.IsZero() {
 		r.since = time.Now()
@@ -189,8 +190,8 @@ func (r *row) exceeds(limit time.Duration) bool {
 	return time.Since(r.since) > limit
 }
 
-// untilAccepted makes a call again while the type says that its error is a passing one, and nothing shows that it is not. That
-// the object is gone never passes. own is what the call is made of.
+// untilAccepted retries a call while its error is retryable and no permanent obstacle is found. ErrNotFound is never
+// retried. model has the values that the call sends.
 func (r *managed) untilAccepted(ctx context.Context, own tftypes.Value, call func() error) error {
 	var last error
 	var busy, brief, fresh row
@@ -224,9 +225,9 @@ func (r *managed) untilAccepted(ctx context.Context, own tftypes.Value, call fun
 	return err
 }
 
-// patience is how long AWS may deny what a call names. What this walk has made it may deny for minutes. Of any other id an
-// error of the configuration is likelier: if another provider has made the object in the same apply, it has waited until AWS
-// showed it before it handed on the id.
+// parentWait returns how long to retry a call that refers to a resource that AWS does not find. That can last minutes
+// if this walk created it. For any other ID a configuration error is more likely, because another provider waits until
+// its resource is visible before it returns the ID.
 func (w *Walk) patience(own tftypes.Value) time.Duration {
 	if refersTo(own, &w.writtenIDs) {
 		return settlingLimit

@@ -8,6 +8,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
@@ -18,23 +19,23 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
-// Configuration is what Configure hands to the resources.
+// Configuration is what the provider's Configure passes to the resources.
 type Configuration struct {
-	// Session is AWS access; nil while settings that it needs are unknown at plan.
+	// Session is nil during a plan in which arguments for AWS access are unknown.
 	Session *awsclient.Session
 	// Unknown names the provider arguments whose values are not known yet, for messages.
 	Unknown []string
-	// Estate is the estate's name; unknown at plan when the argument is.
+	// Estate is the estate's name. It may be unknown during a plan.
 	Estate types.String
-	// PreviousEstates are names that count as ours.
+	// PreviousEstates are earlier names of the estate.
 	PreviousEstates []string
-	// OnExisting is the provider's on_existing or TOFU_ON_EXISTING, "" when neither was given.
+	// OnExisting is the provider's on_existing or TOFU_ON_EXISTING, or "" if neither is set.
 	OnExisting ownership.OnExisting
-	// DefaultTags may be null, unknown, or hold unknown values.
+	// DefaultTags may be null or unknown, or contain unknown values.
 	DefaultTags types.Map
-	// Place is where the state of this run lives.
+	// Location is the backend and workspace of this run's state.
 	Place location.Location
-	// Declared is what the files of the whole configuration say of an address. Optional.
+	// Declared returns how the configuration files declare an address. Optional.
 	Declared func(markers.Address) runstate.Declaration
 	// Instances estimates how many instances of a type the configuration has. It affects only speed. Optional.
 	Instances func(typeName string) int
@@ -68,7 +69,7 @@ type Run interface {
 	Changes() ([]tfplan.Change, error)
 }
 
-// declaration is what the configuration says of an address, nothing where it cannot be read.
+// declaration returns how the configuration declares an address, or the zero value if it cannot be read.
 func (w *Walk) declaration(a markers.Address) runstate.Declaration {
 	if w.Declared == nil || a.IsZero() {
 		return runstate.Declaration{}
@@ -76,26 +77,27 @@ func (w *Walk) declaration(a markers.Address) runstate.Declaration {
 	return w.Declared(a)
 }
 
-// Walk is one Configure: core makes one provider configuration for each of its walks (validate, plan, apply), so
-// that what one walk knows of itself lives here and nowhere else. It is safe for concurrent use.
+// Walk has everything that the operations of one graph walk share. The CLI configures the provider once for each walk:
+// validate, plan and apply. It is safe for concurrent use.
 type Walk struct {
 	Configuration
 
-	// declared are the addresses that ValidateConfig saw, claims those, and the ids of objects without tags, that Create has taken, with
-	// their region. reserved are the objects and the derived keys that one has taken, with its address.
+	// declared has the addresses that ValidateConfig saw. claims has the addresses, or the IDs of untaggable resources,
+	// that a Create has claimed, with their region. reserved has the resources and generated keys that a Create has
+	// chosen, with its address.
 	declared register[string, bool]
 	claims   register[string, string]
 	reserved register[objectID, string]
 	// reported are the groups of errors that reportOnce has seen.
 	reported register[diagnostics.Group, bool]
-	// inState are the objects that state entries of this walk hold, observed is what Read saw of them.
+	// inState has the resources that are in the state, and observed what Read saw of them.
 	inState  register[objectID, bool]
 	observed register[objectID, observation]
-	// taken and givenUp are hand-overs, with the address that takes or gives: see planned. kept are the objects without tags that
-	// a planned entry keeps.
+	// adopted and givenUp have the resources that an instance adopts or gives up, with its address: see planned. kept
+	// has the untaggable resources that a planned instance keeps.
 	taken, givenUp, kept register[objectID, string]
-	// written are the objects that this walk created, adopted or changed. deleted are those that it deleted or released, and what
-	// one without tags was; nil for any other.
+	// written has the resources that this walk created, adopted or updated. deleted has those that it deleted or
+	// released, with the last values of an untaggable one, and nil for others.
 	written register[objectID, bool]
 	deleted register[objectID, *live]
 	// writes has the ownership tags that this command has replaced, and destroyed the bindings of the resources that this walk deleted.
@@ -107,39 +109,39 @@ type Walk struct {
 	deletedUnder register[string, *register[objectID, *live]]
 	// absent has the resources that a plan read by name and did not find.
 	absent register[objectID, bool]
-	// turns are the locks of objects without tags, of which one operation at a time may act.
+	// locks serialize the operations on each untaggable resource.
 	turns register[objectID, *sync.Mutex]
-	// mutated says that Create, Update or Delete was called: it is an apply walk. read says that Read was: it is a plan walk.
+	// mutated is set by Create, Update and Delete, and shows an apply walk. read is set by Read, and shows a plan walk.
 	mutated, read atomic.Bool
 	// refreshing is set before the first Read calls AWS; read only after one has found its resource.
 	refreshing atomic.Bool
 
-	// notes are those that this process has shared, saved the decisions of a saved plan by resource type.
+	// notes has the notes that this process has shared, and savedPlan the decisions of a saved plan by resource type.
 	notes register[string, string]
-	saved register[string, func() map[string]string]
+	saved memo.Cache
 	// bindings caches readBindings.
 	bindings func() map[string][]stateBinding
-	// managed caches readManaged.
+	// managedKeys caches readManaged.
 	managed func() map[string]bool
 
-	// pace scales the pauses of waiting; 0 means 1.
+	// pace scales the pauses between polls. 0 means 1.
 	pace float64
 
 	indexes register[indexKey, *index]
 	blocks  register[string, *slotBlock]
 }
 
-// objectID names one object within the account.
+// resourceID identifies a resource within the account.
 type objectID struct{ kind, region, id string }
 
-// observation is what Read saw on an object.
+// observation is what Read saw of a resource.
 type observation struct {
 	tags map[string]string
-	// recreated says that it is another object under the entry's name.
+	// recreated is set if another resource now has the instance's name.
 	recreated bool
 }
 
-// NewWalk starts the registers of one Configure.
+// NewWalk returns the Walk for one call of Configure.
 func NewWalk(c Configuration) *Walk {
 	w := &Walk{Configuration: c, writes: ownership.NewWrites(c.Place.Memory)}
 	w.bindings = sync.OnceValue(w.readBindings)
@@ -147,23 +149,23 @@ func NewWalk(c Configuration) *Walk {
 	return w
 }
 
-// estates are the names that count as ours, the present one first.
+// estates returns the estate's current name, followed by its previous ones.
 func (w *Walk) estates() []string {
 	return append([]string{w.Estate.ValueString()}, w.PreviousEstates...)
 }
 
-// SeenInState records that a state entry holds an object: with -refresh=false no Read says so. typeName is the full
-// one, such as estate_vpc.
+// SeenInState records that a resource is in the state, which no Read reveals with -refresh=false. typeName has the
+// prefix, as in estate_vpc.
 func (w *Walk) SeenInState(typeName, id, region string) {
 	w.inState.put(objectID{typeName, region, id}, true)
-	if region == "" && w.Session != nil { // of a global type, or of an entry that was moved in without its region
+	if region == "" && w.Session != nil { // a global type, or an instance that was moved without its region
 		w.inState.put(objectID{typeName, w.Session.Region, id}, true)
 	}
 }
 
-// planned returns the address for which this plan takes an object, gives it up or keeps it. Whoever plans one of these notes it first,
-// so that of two the later one sees the other. In an apply walk the deposed half of a replacement is planned after its own create, which
-// is no conflict.
+// planned returns the address of the instance that adopts, gives up or keeps a resource in this plan. Each instance
+// records its own intent first, so that the later of two always sees the other. It finds nothing in an apply walk,
+// where a deposed instance is planned after its replacement was created, which is no conflict.
 func (w *Walk) planned(what *register[objectID, string], id objectID) (address string, ok bool) {
 	if w.mutated.Load() {
 		return "", false
@@ -171,15 +173,16 @@ func (w *Walk) planned(what *register[objectID, string], id objectID) (address s
 	return what.get(id)
 }
 
-// wrote records that this walk created, adopted or changed an object.
+// wrote records that this walk created, adopted or updated a resource.
 func (w *Walk) wrote(id objectID) {
 	w.written.put(id, true)
 	w.writtenIDs.put(id.id, true)
 	w.deleted.drop(id)
-	w.Session.Forget() // answers that are shared
+	w.Session.Forget() // cached responses are stale now
 }
 
-// removed records that this walk deleted or released an object: a stale listing may still show it. was is what one without tags was.
+// removed records that this walk deleted or released a resource, which a stale listing may still show. was has the last
+// values of an untaggable one.
 func (w *Walk) removed(id objectID, was *live) {
 	if was != nil {
 		w.deletedChildren(was.Key[0]).put(id, was)
@@ -193,16 +196,15 @@ func (w *Walk) deletedChildren(parent string) *register[objectID, *live] {
 	return w.deletedUnder.orPut(parent, func() *register[objectID, *live] { return &register[objectID, *live]{} })
 }
 
-// turn waits until no other operation of this walk acts on an object without tags, and returns how to end one's own. Nothing
-// but what this walk did tells whose such an object is, so that a create that takes it over and the delete of the entry that
-// held it before must not run at once: one sees it while the other takes it away.
+// lock serializes this walk's operations on an untaggable resource, and returns the function that unlocks it. Only the
+// walk's own records show its owner. Without the lock, a create could adopt it while its previous instance deletes it.
 func (w *Walk) turn(id objectID) (end func()) {
 	lock := w.turns.orPut(id, func() *sync.Mutex { return &sync.Mutex{} })
 	lock.Lock()
 	return lock.Unlock
 }
 
-// register is a map for concurrent use. Its zero value is empty.
+// syncMap is a typed sync.Map. Its zero value is empty.
 type register[K comparable, V any] struct{ m sync.Map }
 
 func (r *register[K, V]) get(key K) (V, bool) {
@@ -216,20 +218,20 @@ func (r *register[K, V]) has(key K) bool {
 	return ok
 }
 
-// first sets a value, and tells whether there was none.
+// first sets a value, and reports whether the key was new.
 func (r *register[K, V]) first(key K, v V) bool {
 	_, had := r.put(key, v)
 	return !had
 }
 
-// put sets a value, and returns the one before.
+// put sets a value, and returns the previous one.
 func (r *register[K, V]) put(key K, v V) (V, bool) {
 	old, had := r.m.Swap(key, v)
 	was, _ := old.(V)
 	return was, had
 }
 
-// orPut returns the value of a key, which is made at the first time.
+// orPut returns the value of a key, and stores the result of first if there is none.
 func (r *register[K, V]) orPut(key K, first func() V) V {
 	v, ok := r.m.Load(key)
 	if !ok {
@@ -241,7 +243,7 @@ func (r *register[K, V]) orPut(key K, first func() V) V {
 
 func (r *register[K, V]) drop(key K) { r.m.Delete(key) }
 
-// find returns one that fits.
+// find returns any value that satisfies fits.
 func (r *register[K, V]) find(fits func(K, V) bool) (found V, ok bool) {
 	r.m.Range(func(k, v any) bool {
 		key, _ := k.(K)

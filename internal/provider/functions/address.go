@@ -48,7 +48,7 @@ var buildAddress = &pure{
 		if err != nil {
 			return nil, wrong(3, err)
 		}
-		// Once more, with the key: whether it may be one, and the length.
+		// Parse again, to validate the key and the total length.
 		if _, err := markers.Parse(parsed.String()); err != nil {
 			return nil, wrong(3, err)
 		}
@@ -77,7 +77,7 @@ func indexOf(keys []types.Dynamic) (markers.Index, error) {
 	return markers.Index{}, errors.New("a key is a number or a string")
 }
 
-// step is a module of a path, instance what parse_address returns. Null is what an address does not have.
+// step is one module of a path, and instance is the result of parse_address. Absent parts are null.
 type (
 	step struct {
 		Name    string  `tfsdk:"name"`
@@ -127,7 +127,7 @@ var parseAddress = &pure{
 	},
 }
 
-// keyOf returns an index as text, and what it was.
+// keyOf returns an index as a string, and the name of its type.
 func keyOf(i markers.Index) (key, typ *string) {
 	word := map[markers.IndexKind]string{markers.CountIndex: "number", markers.KeyIndex: "string"}[i.Kind]
 	return said(i.Text()), said(word)

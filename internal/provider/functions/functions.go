@@ -1,9 +1,10 @@
-// Package functions are the provider's functions: the marker contract for configurations, whichever provider manages their
-// objects. A function depends on its arguments alone. The CLIs call functions in a process that is never configured, and in
-// several walks that have to agree, so that the estate is an argument and nothing is read from AWS or from the environment.
+// Package functions has the provider-defined functions, which expose the format of ownership tags to configurations of
+// any provider. A function depends only on its arguments. The CLIs call functions in an unconfigured process, and in
+// several walks that must agree, so the estate is an argument and nothing is read from AWS or the environment.
 //
-// What a marker means is package markers'; this package only translates. It finds no objects: that is what data sources do.
-// Two functions write policies about markers; what AWS lets a policy say about tags is in one table, services.
+// Package markers defines the format, and this package only converts values. Data sources, not functions, find
+// resources. Two functions generate policies from services.yaml, which lists the tag conditions that each service
+// supports.
 package functions
 
 import (
@@ -25,11 +26,11 @@ func All() []func() function.Function {
 	return out
 }
 
-// pure is one function: what it is called, what it takes and gives, and what it does.
+// pure is a provider-defined function.
 type pure struct {
 	name       string
 	definition function.Definition
-	// run takes the arguments, as the framework's reflection fills them in, and returns the result and a *function.FuncError.
+	// run receives the arguments as the framework decodes them, and returns the result and a *function.FuncError.
 	run any
 }
 
@@ -62,12 +63,12 @@ func (p *pure) Run(ctx context.Context, req function.RunRequest, resp *function.
 	}
 }
 
-// wrong is the error about the argument with this number, counted from 0, which the CLI shows under the argument.
+// argumentError returns an error that the CLI shows at an argument, counted from 0.
 func wrong(argument int64, err error) *function.FuncError {
 	return function.NewArgumentFuncError(argument, err.Error())
 }
 
-// listed reads the elements of the argument with this number, a list of strings of which none may be null.
+// stringList converts a list argument, and rejects null elements.
 func listed(argument int64, given []*string) ([]string, *function.FuncError) {
 	out := make([]string, len(given))
 	for i, element := range given {

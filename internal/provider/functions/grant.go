@@ -52,7 +52,7 @@ var grantPolicy = &pure{
 	},
 }
 
-// Grant is the policy that allows actions on what an estate owns.
+// Grant returns a policy that allows actions on an estate's resources.
 func Grant(estate string, actions []string) (string, error) {
 	wanted, err := lookUpAll(actions)
 	if err != nil {
@@ -65,17 +65,18 @@ func Grant(estate string, actions []string) (string, error) {
 	return policy, nil
 }
 
-// grant sorts actions into statements.
+// grant groups actions into statements.
 //
-// Every condition names a value that has to be there: StringEquals fails where the key is missing, so that a service or an
-// object without tags is denied. The one exception are calls that write tags on an object of the estate, which need not
-// write the estate's (IfExists), but if they do, in whichever case, then with its own name. ForAllValues is not used: it is
-// also true of a call without tags.
+// Every condition requires a value. StringEquals fails if the key is missing, so a service or resource without tags is
+// denied. The only exception is tagging a resource of the estate: the call need not set the estate tag (IfExists), but
+// if it does, with a key in any case, the value must be this estate. ForAllValues is not used, because it is also true
+// for a call without tags.
 //
-// A create of EC2 in a parent passes as two resources: the new one by the tag in the call, on the ARNs of its type alone,
-// the parent by the tag that it has. The second statement cannot let a new one pass: it has no tags but the call's.
+// IAM authorizes an EC2 create inside a parent as two resources: the new one by the tag in the request, only for ARNs
+// of its type, and the parent by its existing tag. The parent's statement cannot authorize the new resource, which has
+// no existing tags.
 func grant(estate string, wanted []action) []statement {
-	// The actions by the name of their statement and its resources, or the calls that a tag action of a new object belongs to.
+	// groups has the actions by statement ID and resources. For TagNew it has the create calls by tagging action.
 	groups := map[string]map[string][]string{}
 	add := func(sid, key, text string) {
 		if groups[sid] == nil {
@@ -131,7 +132,7 @@ func grant(estate string, wanted []action) []statement {
 	return out
 }
 
-// make adds a call of makes, and the action that writes the tags of what it makes.
+// addCreate adds a create action, and the action that tags the new resource.
 func (s service) make(a action, add func(sid, key, text string)) {
 	m := s.Makes[a.verb]
 	if m.In {
@@ -148,7 +149,7 @@ func (s service) make(a action, add func(sid, key, text string)) {
 	case m.New != "":
 		add("Create", s.arns(a.service, m.New), a.String())
 	default:
-		return // it makes nothing, and writes no tags
+		return // it creates nothing, and writes no tags
 	}
 	tagger := a.service + ":" + cmp.Or(m.Tag, strings.Fields(s.Tags)[0])
 	if s.CreateAction {
@@ -158,13 +159,13 @@ func (s service) make(a action, add func(sid, key, text string)) {
 	}
 }
 
-// The keys of IAM that policies about markers ask for. In such a key the name of a tag is compared without regard to case:
+// IAM condition keys. The tag name in such a key is case-insensitive:
 // https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_policies_condition-keys.html
 const (
-	resourceEstate = "aws:ResourceTag/" + markers.EstateKey // what the object carries
-	requestEstate  = "aws:RequestTag/" + markers.EstateKey  // what the call would write
+	resourceEstate = "aws:ResourceTag/" + markers.EstateKey // the resource's tag
+	requestEstate  = "aws:RequestTag/" + markers.EstateKey  // the tag in the request
 	tagKeys        = "aws:TagKeys"                          // which tags the call would write or remove
-	principalARN   = "aws:PrincipalArn"                     // who calls; for a session, its role
+	principalARN   = "aws:PrincipalArn"                     // the caller, or the role of a session
 )
 
 // The sizes that AWS allows. IAM does not count white space, Organizations does:
@@ -175,7 +176,7 @@ const (
 	maxServiceControlPolicy = 5120
 )
 
-// statement is one statement of a policy document, in the order in which its members are written.
+// statement is a statement of a policy document. Its fields are in output order.
 type statement struct {
 	Sid       string
 	Effect    string
@@ -184,11 +185,11 @@ type statement struct {
 	Condition condition `json:",omitempty"`
 }
 
-// condition maps operators to keys to values; all of it has to hold. encoding/json writes maps in the order of their keys.
+// condition maps operators to keys to values, all of which must match. encoding/json sorts the keys.
 type condition map[string]map[string][]string
 
-// document writes the statements as JSON without white space, which counts in some of AWS's limits, and which jsondecode
-// makes readable. Equal statements are equal text. What is longer than AWS allows for a kind of policy is an error.
+// document encodes a policy as deterministic JSON. It omits white space, which counts toward some AWS limits;
+// jsondecode makes it readable. A policy above the limit for its kind is an error.
 func document(statements []statement, kind string, limit int) (string, error) {
 	text, err := json.Marshal(struct {
 		Version   string
@@ -200,7 +201,7 @@ func document(statements []statement, kind string, limit int) (string, error) {
 	return string(text), err
 }
 
-// actions puts the service's name before each action of a list.
+// actions prefixes each action in a list with the service.
 func actions(service, list string) []string {
 	out := strings.Fields(list)
 	for i, action := range out {

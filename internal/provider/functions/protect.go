@@ -55,10 +55,10 @@ var protectPolicy = &pure{
 	},
 }
 
-// principalForm takes account and name with the wildcards of ArnLike, and the characters of IAM's names and paths.
+// principalForm matches a principal's ARN, with the wildcards of ArnLike in the account and name.
 var principalForm = regexp.MustCompile(`^arn:aws[a-z-]*:iam::(?:[0-9]{12}|[0-9*?]*\*[0-9*?]*):(?:root|(?:role|user)/([A-Za-z0-9+=,.@_/*?-]+))$`)
 
-// checkPrincipal is an error for what aws:PrincipalArn never is, and for what it always is.
+// checkPrincipal rejects an ARN that would never match aws:PrincipalArn, or always would.
 func checkPrincipal(arn string) error {
 	if strings.HasPrefix(arn, "arn:") && strings.Contains(arn, ":assumed-role/") {
 		return fmt.Errorf("%s is a session; name its role: arn:aws:iam::ACCOUNT:role/NAME, with its path", arn)
@@ -73,12 +73,12 @@ func checkPrincipal(arn string) error {
 	return nil
 }
 
-// protect denies all calls of the table that write or remove tags.
+// protect denies all calls in the table that write or remove ownership tags.
 //
-// ForAnyValue is false of a call that names no tags, so that creates without markers go on. Keys are compared without
-// regard to case, as IAM's own tags are, where UntagRole of TOFU-ESTATE removes tofu-estate; StringLike would miss that. The
-// tagging API (tag:TagResources) needs no statement: it also asks for the service's own action, which is denied. DeleteTags
-// without tags removes all, and has no keys that the first statement could see.
+// ForAnyValue is false for a call without tags, so untagged creates stay allowed. Keys are compared case-insensitively,
+// because UntagRole of TOFU-ESTATE removes tofu-estate, which StringLike would miss. The tagging API (tag:TagResources)
+// needs no statement, since it also requires the service's own action. DeleteTags without tags removes all of them, and
+// has no keys for the first statement to match.
 func protect(principals []string) []statement {
 	others := map[string][]string{principalARN: principals}
 	var keyed, whole, bare []string

@@ -16,59 +16,59 @@ import (
 //go:embed services.yaml
 var written string
 
-// services is the one table of what policies can say about tags.
+// services lists the tag conditions that each service supports.
 var services = tables.Of[map[string]service](written)
 
-// service is what IAM lets a policy say about the tags of one AWS service, an entry of services.yaml. Lists are names of actions, or of the
-// ends of ARNs, with spaces between them.
+// service is an entry of services.yaml. Its lists are action names or ARN suffixes, separated by spaces.
 type service struct {
-	// Page is the last part of the page's address.
+	// Page is the last part of the URL of the service's authorization reference.
 	Page string
-	// Tags and Untags write and remove tags, and take aws:TagKeys. The first of Tags is the one that creates need too.
+	// Tags and Untags write and remove tags, and support aws:TagKeys. Creates also need the first of Tags.
 	Tags, Untags string
-	// Whole are calls that write or remove tags and do not tell IAM which.
+	// Whole write or remove tags without telling IAM which.
 	Whole string
-	// Bare are those of Untags that remove all tags when they name none.
+	// Bare are those of Untags that remove all tags if none is named.
 	Bare string
-	// Deny is Tags and Untags once more, shorter, for a policy that denies them; empty where they are short.
+	// Deny abbreviates Tags and Untags for a policy that denies them. It is empty if they are short enough.
 	Deny string
-	// CreateAction says that the service tells IAM which create call the tags belong to, in SERVICE:CreateAction.
+	// CreateAction is set if the service supports the condition key SERVICE:CreateAction.
 	CreateAction bool `yaml:"create_action"`
 
-	// Blind says why tags open nothing, and what to do instead; with it, only reads can be granted.
+	// Blind explains why tags cannot grant access, and what to do instead. If it is set, only reads can be granted.
 	Blind string
-	// Reads show what an object is, and are allowed on every object: to tell an object that is absent from one that is
-	// somebody else's, a look-up has to see both. A star stands for whatever an action's name goes on with.
+	// Reads describe resources. They are allowed on all of them, because a lookup must tell an absent resource from
+	// another owner's. An entry may end in a wildcard.
 	Reads string
-	// Owned are changes, deletions, and reads of contents, whose every resource takes aws:ResourceTag.
+	// Owned are the updates, deletions and reads of content whose resources all support aws:ResourceTag.
 	Owned string
-	// Makes are the creates, and other calls that need more than owned ones.
+	// Makes are the creates, and other calls that need more statements than Owned ones.
 	Makes map[string]making
-	// Scope is region and account in the ARNs of new objects; empty means any of both.
+	// Scope is the region and account in the ARNs of new resources. Empty means any.
 	Scope string
-	// Refused are reasons worth telling, by lists of actions.
+	// Refused maps lists of actions to the reason why they cannot be granted.
 	Refused map[string]string
 }
 
-// making is what a create asks IAM about. The call is allowed when each of its resources is.
+// createRule lists the resources that IAM authorizes for a create. All of them must be allowed.
 type making struct {
-	// New are the ends of the ARNs of what is made: the call has to give it the estate's tag. One with "::" in it begins
-	// with the region. Anywhere is for calls that IAM asks about without a resource.
+	// New has the ARN suffixes of the new resource, for which the request must set the estate tag. One that contains
+	// "::" starts at the region. Anywhere is for calls that IAM authorizes without a resource.
 	New      string
 	Anywhere bool
-	// In says that the call names other objects as well, such as a parent, which have to carry the estate's tag.
+	// In is set if the call also refers to existing resources, such as a parent, which must have the estate tag.
 	In bool
-	// Inside is the same where IAM is asked about the parent alone: it has to carry the tag, and the call to give it.
+	// Inside is set if IAM authorizes only the parent. Both the parent and the request must have the estate tag.
 	Inside bool
-	// With are the ends of the ARNs of what is allowed as it is, since it carries no tags of ours and is not changed.
+	// With has the ARN suffixes of resources that are always allowed, because they have no ownership tags and are not
+	// changed.
 	With string
-	// Tag is the action that writes the tags, where it is not the service's first.
+	// Tag is the action that writes the tags, if it is not the first of the service's Tags.
 	Tag string
 }
 
 const reference = "https://docs.aws.amazon.com/service-authorization/latest/reference/"
 
-// action is one that the table knows, and the statement that grants it: Read, Own, Tag or Create.
+// action is an action in the table, with the statement that grants it: Read, Own, Tag or Create.
 type action struct{ service, verb, as string }
 
 func (a action) String() string { return a.service + ":" + a.verb }
@@ -115,13 +115,13 @@ func lookUp(text string) (a action, err error) {
 	return a, nil
 }
 
-// Blind is the error about an action of a service that lets no policy look at tags.
+// NoTagConditionsError is the error for an action of a service that supports no tag conditions.
 type Blind string
 
 // Error implements error.
 func (b Blind) Error() string { return string(b) }
 
-// lookUpAll looks every action up once, in order, and complains of all at once.
+// lookUpAll looks up the distinct actions in sorted order, and reports all errors together.
 func lookUpAll(given []string) (found []action, err error) {
 	var faults []error
 	for _, text := range slices.Compact(slices.Sorted(slices.Values(given))) {
@@ -131,7 +131,7 @@ func lookUpAll(given []string) (found []action, err error) {
 	return found, errors.Join(faults...)
 }
 
-// arns are the ARNs that end so, in whichever partition, with spaces between them.
+// arns expands ARN suffixes to ARNs in any partition, separated by spaces.
 func (s service) arns(name, ends string) string {
 	out := strings.Fields(ends)
 	for i, end := range out {

@@ -63,7 +63,7 @@ func slotOf(numbers []*big.Float) (*uint32, error) {
 	return &out, nil
 }
 
-// marker is what parse_marker returns. Null is what the tags do not say.
+// marker is the result of parse_marker. Absent values are null.
 type marker struct {
 	Status  string  `tfsdk:"status"`
 	Estate  *string `tfsdk:"estate"`
@@ -95,7 +95,7 @@ var parseMarker = &pure{
 	run: func(given map[string]*string) (any, *function.FuncError) {
 		tags := map[string]string{}
 		for key, v := range given {
-			if v != nil { // a null tag is one that hashicorp/aws leaves out
+			if v != nil { // hashicorp/aws omits null tags
 				tags[key] = *v
 			}
 		}
@@ -121,7 +121,7 @@ func read(o markers.Observed) marker {
 	return m
 }
 
-// said is null for what was not said.
+// nullIfEmpty returns nil for "".
 func said(text string) *string {
 	if text == "" {
 		return nil
