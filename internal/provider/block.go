@@ -19,21 +19,21 @@ import (
 type block struct {
 	raw tftypes.Value
 	// values has the arguments and nested blocks by name. Some may be unknown.
-	written map[string]attr.Value
+	values map[string]attr.Value
 	// unknown names the arguments whose values are not known yet, sorted.
 	unknown []string
 }
 
 // get returns an argument of the block, or the zero value of T, which is null, if it is not set.
 func get[T attr.Value](b block, name string) T {
-	v, _ := b.written[name].(T)
+	v, _ := b.values[name].(T)
 	return v
 }
 
 func (b block) text(name string) string { return get[types.String](b, name).ValueString() }
 
 func (b block) texts(name string) []string {
-	if c, ok := b.written[name].(collection); ok {
+	if c, ok := b.values[name].(collection); ok {
 		return known(c)
 	}
 	return nil
@@ -43,7 +43,7 @@ func (b block) texts(name string) []string {
 func readBlock(ctx context.Context, config tfsdk.Config) (block, diag.Diagnostics) {
 	var whole types.Object
 	diags := config.Get(ctx, &whole)
-	b := block{raw: config.Raw, written: whole.Attributes()}
+	b := block{raw: config.Raw, values: whole.Attributes()}
 	names := map[string]bool{}
 	err := tftypes.Walk(config.Raw, func(p *tftypes.AttributePath, v tftypes.Value) (bool, error) {
 		if !v.IsKnown() {
@@ -122,7 +122,7 @@ const (
 
 // defaultTags merges default_tags.tags over the default tags of the environment. The result may be null or unknown.
 func (b block) defaultTags() types.Map {
-	configured := b.writtenTags()
+	configured := b.configuredTags()
 	variables := tagVariables()
 	if len(variables) == 0 || configured.IsUnknown() {
 		return configured
@@ -136,7 +136,7 @@ func (b block) defaultTags() types.Map {
 }
 
 // configuredTags returns default_tags.tags without those of the environment.
-func (b block) writtenTags() types.Map {
+func (b block) configuredTags() types.Map {
 	if get[types.List](b, "default_tags").IsUnknown() {
 		return types.MapUnknown(types.StringType)
 	}
@@ -148,7 +148,7 @@ func (b block) writtenTags() types.Map {
 
 // tagSource names the argument or environment variable that sets a default tag.
 func (b block) tagSource(key string) string {
-	if _, written := b.writtenTags().Elements()[key]; written {
+	if _, written := b.configuredTags().Elements()[key]; written {
 		return "default_tags"
 	}
 	return defaultTagVariables + key
@@ -169,13 +169,13 @@ func tagVariables() map[string]string {
 // ignored returns the known keys and key_prefixes of ignore_tags, with those of the environment.
 func (b block) ignored() (keys, prefixes []string) {
 	o := first(get[types.List](b, "ignore_tags"))
-	keys = append(known(member[types.Set](o, "keys")), listed(ignoreKeysVariable)...)
-	prefixes = append(known(member[types.Set](o, "key_prefixes")), listed(ignorePrefixesVariable)...)
+	keys = append(known(member[types.Set](o, "keys")), listVariable(ignoreKeysVariable)...)
+	prefixes = append(known(member[types.Set](o, "key_prefixes")), listVariable(ignorePrefixesVariable)...)
 	return keys, prefixes
 }
 
 // listVariable splits an environment variable at commas.
-func listed(variable string) []string {
+func listVariable(variable string) []string {
 	var members []string
 	for member := range strings.SplitSeq(os.Getenv(variable), ",") {
 		if member = strings.TrimSpace(member); member != "" {

@@ -60,7 +60,7 @@ func (p *Provider) configuration(ctx context.Context, b block, cli string, diags
 		diags.Append(engine.Report(diagnostics.UnreadableDataDirectory(err)))
 	}
 	run := runstate.Open(".", here)
-	c.Place, c.Run, c.Declared, c.Ignoring = here, run, runstate.Declarations(run), newIgnoring(run).blocks
+	c.Location, c.Run, c.Declared, c.Ignoring = here, run, runstate.Declarations(run), newIgnoring(run).blocks
 	c.Instances = instanceCounter(run)
 	if diags.HasError() {
 		return c

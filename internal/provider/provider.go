@@ -99,7 +99,7 @@ func NewServer(version string) *ProtocolServer { return New(version).server() }
 func (p *Provider) server() *ProtocolServer {
 	server := providerserver.NewProtocol6(p)()
 	lists, _ := server.(tfprotov6.ListResourceServer) // the framework always implements it
-	return &ProtocolServer{ProviderServer: server, ListResourceServer: lists, saw: p.saw, provider: p}
+	return &ProtocolServer{ProviderServer: server, ListResourceServer: lists, seenInState: p.seenInState, provider: p}
 }
 
 // ProtocolServer wraps the framework's server, to tell the walk which resources are in the state. The CLI passes each
@@ -109,8 +109,8 @@ func (p *Provider) server() *ProtocolServer {
 type ProtocolServer struct {
 	tfprotov6.ProviderServer
 	tfprotov6.ListResourceServer
-	saw      func(typeName, id, region string)
-	provider *Provider
+	seenInState func(typeName, id, region string)
+	provider    *Provider
 }
 
 // Restore returns a resource instance for a rebuilt state: see engine.Type. The provider must be configured.
@@ -132,7 +132,7 @@ func (w *ProtocolServer) UpgradeResourceState(ctx context.Context, req *tfprotov
 	*tfprotov6.UpgradeResourceStateResponse, error,
 ) {
 	if req != nil {
-		w.sees(req.TypeName, req.RawState)
+		w.recordState(req.TypeName, req.RawState)
 	}
 	return released(ctx, w.ProviderServer.UpgradeResourceState, req)
 }
@@ -143,13 +143,13 @@ func (w *ProtocolServer) MoveResourceState(ctx context.Context, req *tfprotov6.M
 	*tfprotov6.MoveResourceStateResponse, error,
 ) {
 	if req != nil {
-		w.sees(req.TargetTypeName, req.SourceState)
+		w.recordState(req.TargetTypeName, req.SourceState)
 	}
 	return w.ProviderServer.MoveResourceState(ctx, req)
 }
 
 // msgpackNull is a null value of any type.
-var nothing = []byte{0xc0}
+var msgpackNull = []byte{0xc0}
 
 // CallFunction implements tfprotov6.FunctionServer. OpenTofu 1.12 sends a null argument as a value without data, which
 // the framework rejects as malformed.
@@ -159,7 +159,7 @@ func (w *ProtocolServer) CallFunction(ctx context.Context, req *tfprotov6.CallFu
 		whole.Arguments = slices.Clone(req.Arguments)
 		for i, argument := range whole.Arguments {
 			if argument == nil || len(argument.MsgPack) == 0 && len(argument.JSON) == 0 {
-				whole.Arguments[i] = &tfprotov6.DynamicValue{MsgPack: nothing}
+				whole.Arguments[i] = &tfprotov6.DynamicValue{MsgPack: msgpackNull}
 			}
 		}
 		req = &whole
@@ -168,15 +168,15 @@ func (w *ProtocolServer) CallFunction(ctx context.Context, req *tfprotov6.CallFu
 }
 
 // recordState reports the resource in a raw state. It ignores one that does not decode, which the engine reports.
-func (w *ProtocolServer) sees(typeName string, state *tfprotov6.RawState) {
-	if id, region := engine.HeldBy(state); id != "" {
-		w.saw(typeName, id, region)
+func (w *ProtocolServer) recordState(typeName string, state *tfprotov6.RawState) {
+	if id, region := engine.IDFromState(state); id != "" {
+		w.seenInState(typeName, id, region)
 	}
 }
 
 // seenInState tells the walk that a resource is in the state. Terraform also upgrades states in processes that it never
 // configures, which have no walk.
-func (p *Provider) saw(typeName, id, region string) {
+func (p *Provider) seenInState(typeName, id, region string) {
 	if walk := p.walk.Load(); walk != nil {
 		walk.SeenInState(typeName, id, region)
 	}

@@ -43,7 +43,7 @@ func TestWatcherTellsWhatTheStateHolds(t *testing.T) {
 			saw := func(typeName, id, region string) {
 				got = append(got, strings.Join([]string{typeName, id, region}, " "))
 			}
-			w := &ProtocolServer{ProviderServer: inner{}, saw: saw}
+			w := &ProtocolServer{ProviderServer: inner{}, seenInState: saw}
 			_, err := w.UpgradeResourceState(t.Context(), &tfprotov6.UpgradeResourceStateRequest{TypeName: "estate_vpc", RawState: test.state})
 			if !errors.Is(err, errInner) {
 				t.Errorf("the request did not reach the inner server: %v", err)
@@ -67,7 +67,7 @@ func TestWatcherTellsWhatTheStateHolds(t *testing.T) {
 // Terraform upgrades states in processes that it never configures.
 func TestUnconfiguredProviderRemembersNothing(t *testing.T) {
 	p := New("test")
-	p.saw("estate_vpc", "vpc-1", "eu-west-1")
+	p.seenInState("estate_vpc", "vpc-1", "eu-west-1")
 	if p.walk.Load() != nil {
 		t.Error("a walk without Configure")
 	}

@@ -21,51 +21,51 @@ import (
 
 // FromAWS copies the fields of a response, or of a part of one, into a model. A missing value becomes null, or false
 // for a bool.
-func FromAWS(model, answer any) {
-	to, from := reflect.ValueOf(model).Elem(), reflect.ValueOf(answer)
+func FromAWS(model, response any) {
+	to, from := reflect.ValueOf(model).Elem(), reflect.ValueOf(response)
 	if from.Kind() == reflect.Pointer && from.IsNil() {
 		from = reflect.New(from.Type().Elem())
 	}
 	for i := range to.NumField() {
-		if f := named(reflect.Indirect(from), to.Type().Field(i).Name); f.IsValid() {
-			to.Field(i).Set(shown(to.Field(i), f))
+		if f := fieldNamed(reflect.Indirect(from), to.Type().Field(i).Name); f.IsValid() {
+			to.Field(i).Set(modelValue(to.Field(i), f))
 		}
 	}
 }
 
-func named(in reflect.Value, name string) reflect.Value {
+func fieldNamed(in reflect.Value, name string) reflect.Value {
 	return in.FieldByNameFunc(func(s string) bool { return strings.EqualFold(s, name) })
 }
 
 // modelValue converts a response field to the type of a model field.
-func shown(to, from reflect.Value) reflect.Value {
-	told, value, text := !from.IsZero(), reflect.Indirect(from), ""
-	if told {
+func modelValue(to, from reflect.Value) reflect.Value {
+	present, value, text := !from.IsZero(), reflect.Indirect(from), ""
+	if present {
 		text = value.String() // used only for strings
 	}
 	switch to := to.Interface().(type) {
 	case types.Bool:
-		return reflect.ValueOf(types.BoolValue(told && value.Bool()))
+		return reflect.ValueOf(types.BoolValue(present && value.Bool()))
 	case types.Int64:
-		if !told {
+		if !present {
 			return reflect.ValueOf(to)
 		}
 		return reflect.ValueOf(types.Int64Value(value.Int()))
 	case types.String:
 		return reflect.ValueOf(String(&text))
-	case interface{ answered(s string) attr.Value }:
-		return reflect.ValueOf(to.answered(text))
+	case interface{ fromAWS(s string) attr.Value }:
+		return reflect.ValueOf(to.fromAWS(text))
 	}
 	// A block that appears at most once is a struct in the response, or a plain value if it has one attribute.
 	blocks := reflect.MakeSlice(to.Type(), 0, 1)
-	if !told {
+	if !present {
 		return blocks
 	}
 	block := reflect.New(to.Type().Elem())
 	if value.Kind() == reflect.Struct {
 		FromAWS(block.Interface(), value.Interface())
 	} else {
-		block.Elem().Field(0).Set(shown(block.Elem().Field(0), from))
+		block.Elem().Field(0).Set(modelValue(block.Elem().Field(0), from))
 	}
 	return reflect.Append(blocks, block.Elem())
 }
@@ -76,15 +76,15 @@ func ToAWS(request, model any, attributes ...string) {
 	to, from := reflect.ValueOf(request).Elem(), reflect.Indirect(reflect.ValueOf(model))
 	for i := range from.NumField() {
 		field := from.Type().Field(i)
-		if f := named(to, field.Name); f.IsValid() && (attributes == nil || slices.Contains(attributes, field.Tag.Get("tfsdk"))) {
-			ask(f, from.Field(i))
+		if f := fieldNamed(to, field.Name); f.IsValid() && (attributes == nil || slices.Contains(attributes, field.Tag.Get("tfsdk"))) {
+			setRequestField(f, from.Field(i))
 		}
 	}
 }
 
 // setRequestField copies a model field, if it is set, into a request field.
-func ask(to, from reflect.Value) {
-	value := said(from)
+func setRequestField(to, from reflect.Value) {
+	value := requestValue(from)
 	if !value.IsValid() {
 		return
 	}
@@ -96,15 +96,15 @@ func ask(to, from reflect.Value) {
 	case block && to.Kind() == reflect.Struct:
 		ToAWS(to.Addr().Interface(), value.Interface())
 	case block:
-		ask(to, value.Field(0))
+		setRequestField(to, value.Field(0))
 	case to.Kind() == reflect.Struct: // EC2 wraps the bools of its Modify calls
-		ask(to.FieldByName("Value"), from)
+		setRequestField(to.FieldByName("Value"), from)
 	default:
 		to.Set(value.Convert(to.Type()))
 	}
 }
 
-func said(from reflect.Value) reflect.Value {
+func requestValue(from reflect.Value) reflect.Value {
 	switch v := from.Interface().(type) {
 	case types.Bool:
 		return reflect.Indirect(reflect.ValueOf(v.ValueBoolPointer()))

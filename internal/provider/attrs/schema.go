@@ -135,7 +135,7 @@ func IsARN() validator.String {
 		if s == "" || arn.IsARN(s) {
 			return nil
 		}
-		return fmt.Errorf("%q is no ARN", s)
+		return fmt.Errorf("%q is not an ARN", s)
 	}, "")
 }
 
@@ -144,7 +144,7 @@ func IPRange(family string, least, most int) validator.String {
 	return Valid(func(s string) error {
 		p, err := netip.ParsePrefix(s)
 		if err == nil && (p.Addr().Is4() != (family == "IPv4") || p.Bits() < least || p.Bits() > most) {
-			return fmt.Errorf("%q is no %s range between /%d and /%d", s, family, least, most)
+			return fmt.Errorf("%q is not an %s range between /%d and /%d", s, family, least, most)
 		}
 		return nil // the CIDR type reports syntax errors
 	}, "")
@@ -206,5 +206,5 @@ func relation(of func(...path.Expression) validator.String, names []string) Rela
 	for i, n := range names {
 		paths[i] = path.MatchRoot(n)
 	}
-	return of(paths...).(Relation) //nolint:forcetypeassert,errcheck // Of another kind the provider would not begin, and no test either.
+	return of(paths...).(Relation) //nolint:forcetypeassert,errcheck // A wrong type would panic at startup, and in every test.
 }

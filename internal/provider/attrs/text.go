@@ -55,7 +55,7 @@ func (Text[G]) Answered(s string) Text[G] {
 	return Text[G]{String(&s)}
 }
 
-func (t Text[G]) answered(s string) attr.Value { return t.Answered(s) }
+func (t Text[G]) fromAWS(s string) attr.Value { return t.Answered(s) }
 
 // Type implements attr.Value.
 func (t Text[G]) Type(context.Context) attr.Type { return TextType[G]{} }
@@ -129,7 +129,7 @@ type cidr struct{}
 func (cidr) check(s string) error {
 	p, err := netip.ParsePrefix(s)
 	if err != nil {
-		return fmt.Errorf("%q is no CIDR block: %w", s, err)
+		return fmt.Errorf("%q is not a CIDR block: %w", s, err)
 	}
 	if p != p.Masked() {
 		return fmt.Errorf("the host bits of %q are set; %s is the range that contains it", s, p.Masked())

@@ -113,7 +113,7 @@ func situations() []situation {
 	like, keeps, refuses := conf{"size": 1, "label": "x", "adopt_unmarked": true}, conf{"size": 1, "tofu_on_destroy": "keep"}, conf{"size": 1, "tofu_on_destroy": "refuse"}
 	named, policy := conf{"name": "g-1"}, conf{"gadget": "g", "name": "j", "policy": "p"}
 	dev := tagsWith(marked(atA, otherBinding), "tofu-estate", "dev")
-	from := func(p location.Location) act { return func(s *scene) { s.c.provider.Place = p } }
+	from := func(p location.Location) act { return func(s *scene) { s.c.provider.Location = p } }
 	made := applies(atA, one)
 	return []situation{
 		// An entry whose object is another's, or looks so.
@@ -213,8 +213,8 @@ func situations() []situation {
 		// What the state or the configuration says.
 		{"Incomplete state", []act{made, func(s *scene) {
 			st := s.c.current(atA)
-			o := objectOf(st.value)
-			o[attrID] = none(o[attrID])
+			o := attrsOf(st.value)
+			o[attrID] = nullOf(o[attrID])
 			st.value = o.value(st.value.Type())
 		}, plans(atA, one)}},
 		{"Unreadable state", []act{made, func(s *scene) { // the entry stands for the one that is moved

@@ -27,7 +27,7 @@ const deleting = "deleting"
 type stateBinding struct{ address, binding, arn string }
 
 // stateKey identifies a resource in the state. It ignores case, as IAM does for the name of a role.
-func parentKey(typeName, id string) string { return typeName + " " + strings.ToLower(id) }
+func stateKey(typeName, id string) string { return typeName + " " + strings.ToLower(id) }
 
 // readBindings indexes the state by stateKey. It returns nil if the state cannot be read.
 func (w *Walk) readBindings() map[string][]stateBinding {
@@ -46,7 +46,7 @@ func (w *Walk) readBindings() map[string][]stateBinding {
 		}
 		typeName, native := strings.CutPrefix(o.Address.Type, ourPrefix)
 		if native && o.Mode == addrs.Managed && json.Unmarshal(o.Attributes, &is) == nil && is.Binding != "" {
-			key := parentKey(typeName, is.ID)
+			key := stateKey(typeName, is.ID)
 			out[key] = append(out[key], stateBinding{o.String(), strings.TrimPrefix(is.Binding, unwritten), is.ARN})
 		}
 	}
@@ -54,31 +54,31 @@ func (w *Walk) readBindings() map[string][]stateBinding {
 }
 
 // shareNote records a note for all provider processes of the command.
-func (w *Walk) share(key, value string) {
+func (w *Walk) shareNote(key, value string) {
 	w.notes.put(key, value)
-	w.Place.Memory.Note(key, value)
+	w.Location.Memory.Note(key, value)
 }
 
-func (w *Walk) shared(key string) string {
+func (w *Walk) sharedNote(key string) string {
 	if value, ok := w.notes.get(key); ok {
 		return value
 	}
-	w.Place.Memory.Sync()
-	return w.Place.Memory.Planned(key)
+	w.Location.Memory.Sync()
+	return w.Location.Memory.Planned(key)
 }
 
 // fencedParent returns the address of a parent that this state has lost to another, or "". binding is its tag.
 func (w *Walk) fencedParent(p Parent, binding string) string {
-	if binding == "" || w.shared(boundNote+binding) != "" {
+	if binding == "" || w.sharedNote(boundNote+binding) != "" {
 		return ""
 	}
 	all := w.bindings()
 	if all == nil {
-		return w.shared(fencedNote + binding)
+		return w.sharedNote(fencedNote + binding)
 	}
-	held := all[parentKey(p.Type, p.ID)]
-	if len(held) == 0 || slices.ContainsFunc(held, func(b stateBinding) bool { return b.binding == binding }) {
+	inState := all[stateKey(p.Type, p.ID)]
+	if len(inState) == 0 || slices.ContainsFunc(inState, func(b stateBinding) bool { return b.binding == binding }) {
 		return ""
 	}
-	return held[0].address
+	return inState[0].address
 }

@@ -49,7 +49,7 @@ func (d nativeDriver) Apply(c conformance.Config, s conformance.State) conforman
 		if len(p.errors()) > 0 {
 			return p.list
 		}
-		d.provider.Place.Memory = d.provider.Place.Memory.Fork()
+		d.provider.Location.Memory = d.provider.Location.Memory.Fork()
 		return slices.Concat(p.list, d.apply(p, deletesFirst).list)
 	})
 }
@@ -77,8 +77,8 @@ func (d nativeDriver) command(c conformance.Config, s conformance.State, run fun
 		d.force[prefix+b.Name], d.cbd[prefix+b.Name] = c.Replace != 0, c.Replace == conformance.CreateFirst
 	}
 	d.refresh, d.backwards = !c.NoRefresh, len(c.Blocks) == 0 // the parent's type sorts before the child's
-	d.provider.Place = c.Location
-	d.provider.Place.Memory = handoff.NewLocalMemory(d.t.TempDir())
+	d.provider.Location = c.Location
+	d.provider.Location.Memory = handoff.NewLocalMemory(d.t.TempDir())
 	d.beginCommand()
 	d.world.forget()
 	defer d.world.lag.EndCommand()

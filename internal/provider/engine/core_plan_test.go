@@ -282,7 +282,7 @@ func (s *session) planCall(m *messages, address string, prior tftypes.Value, pri
 		if !ok {
 			s.c.t.Fatalf("%s: replacement of %s", address, path)
 		}
-		if p, ok := objectOf(prior)[string(name)]; ok && !p.Equal(objectOf(out.value)[string(name)]) {
+		if p, ok := attrsOf(prior)[string(name)]; ok && !p.Equal(attrsOf(out.value)[string(name)]) {
 			out.replace = append(out.replace, string(name))
 		}
 	}
@@ -341,7 +341,7 @@ func (p *plan) attr(address, name string) tftypes.Value {
 // attribute is a top-level attribute of a value.
 func attribute(t testing.TB, v tftypes.Value, name string) tftypes.Value {
 	t.Helper()
-	a, ok := objectOf(v)[name]
+	a, ok := attrsOf(v)[name]
 	if !ok {
 		t.Fatalf("there is no attribute %s in %s", name, v)
 	}

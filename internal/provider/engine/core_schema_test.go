@@ -48,7 +48,7 @@ func levelOfAttributes(attributes []*tfprotov6.SchemaAttribute) coreLevel {
 
 // propose is core's ProposedNew: the configuration, with prior values where it leaves a computed attribute out.
 func (l coreLevel) propose(prior, config tftypes.Value) tftypes.Value {
-	was, out := objectOf(prior), objectOf(config)
+	was, out := attrsOf(prior), attrsOf(config)
 	for name, f := range l {
 		c, p := out[name], was[name]
 		switch {
@@ -65,10 +65,10 @@ func (l coreLevel) propose(prior, config tftypes.Value) tftypes.Value {
 				if at >= 0 && at < len(old) {
 					blocks[i] = f.inner.propose(old[at], b)
 					if f.set {
-						old[at] = none(b)
+						old[at] = nullOf(b)
 					}
 				} else {
-					blocks[i] = f.inner.propose(none(b), b)
+					blocks[i] = f.inner.propose(nullOf(b), b)
 				}
 			}
 			out[name] = tftypes.NewValue(c.Type(), blocks)
@@ -85,8 +85,8 @@ func (l coreLevel) cameFrom(prior, config tftypes.Value) bool {
 	if prior.IsNull() || !config.IsKnown() {
 		return false
 	}
-	conf := objectOf(config)
-	for name, p := range objectOf(prior) {
+	conf := attrsOf(config)
+	for name, p := range attrsOf(prior) {
 		if c := conf[name]; !p.Equal(c) && (!l[name].computed || !c.IsKnown() || !c.IsNull()) {
 			return false
 		}
@@ -96,7 +96,7 @@ func (l coreLevel) cameFrom(prior, config tftypes.Value) bool {
 
 // planFaults is core's AssertPlanValid: a plan says what the configuration says, or repeats the prior value.
 func (l coreLevel) planFaults(at string, prior, config, planned tftypes.Value) (faults []string) {
-	was, conf, is := objectOf(prior), objectOf(config), objectOf(planned)
+	was, conf, is := attrsOf(prior), attrsOf(config), attrsOf(planned)
 	for name, f := range l {
 		p, c, v, path := was[name], conf[name], is[name], at+"."+name
 		if f.block {
@@ -128,7 +128,7 @@ func (f coreField) blockFaults(at string, prior, config, planned tftypes.Value) 
 		if f.set || !conf[i].IsKnown() {
 			continue
 		}
-		p := none(is[i])
+		p := nullOf(is[i])
 		if i < len(was) {
 			p = was[i]
 		}
@@ -148,7 +148,7 @@ func disagrees(at string, promised, actual tftypes.Value) []string {
 	}
 	switch promised.Type().(type) {
 	case tftypes.Object, tftypes.Map:
-		was, is := objectOf(promised), objectOf(actual)
+		was, is := attrsOf(promised), attrsOf(actual)
 		if len(was) != len(is) {
 			return broken
 		}
@@ -181,7 +181,7 @@ func (l coreLevel) stateFaults(v tftypes.Value) (faults []string) {
 	if !v.IsFullyKnown() {
 		faults = append(faults, fmt.Sprintf("unknown values in state: %s", v))
 	}
-	for name, is := range objectOf(v) {
+	for name, is := range attrsOf(v) {
 		if l[name].block && is.IsNull() {
 			faults = append(faults, name+": null in place of blocks")
 		}
@@ -198,7 +198,7 @@ func jsonOf(t testing.TB, v tftypes.Value) any {
 	switch typ := v.Type().(type) {
 	case tftypes.Object, tftypes.Map:
 		out := map[string]any{}
-		for name, e := range objectOf(v) {
+		for name, e := range attrsOf(v) {
 			out[name] = jsonOf(t, e)
 		}
 		return out
@@ -239,7 +239,7 @@ func configured(t testing.TB, l coreLevel, typ tftypes.Type, v any) tftypes.Valu
 	case unknownWord:
 		return tftypes.NewValue(typ, tftypes.UnknownValue)
 	case conf:
-		out := object{}
+		out := attrMap{}
 		if m, ok := typ.(tftypes.Map); ok {
 			for key, e := range v {
 				out[key] = configured(t, l, m.ElementType, e)

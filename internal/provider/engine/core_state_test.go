@@ -106,7 +106,7 @@ func differing(a, b *stored) []string {
 		return []string{"one is gone"}
 	}
 	var out []string
-	was, is := objectOf(a.value), objectOf(b.value)
+	was, is := attrsOf(a.value), attrsOf(b.value)
 	for _, name := range sortedKeys(is) {
 		if !was[name].Equal(is[name]) {
 			out = append(out, name+": "+was[name].String()+" -> "+is[name].String())

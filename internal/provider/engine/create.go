@@ -13,35 +13,35 @@ import (
 )
 
 // createApply is one call of Create.
-type creation struct {
-	attempt
+type createApply struct {
+	lookup
 	resp *resource.CreateResponse
 	// marker has the ownership tags to write, and tags adds the planned ones. tagsWritten is set once the resource has
 	// them.
-	marker markers.Marker
-	tags   markers.Tags
-	marked bool
+	marker      markers.Marker
+	tags        markers.Tags
+	tagsWritten bool
 	// seen has the IDs that the lookup found for the address, and concurrent the resources that have appeared since.
-	seen  []string
-	twins []*live
+	seen       []string
+	concurrent []*live
 	// These go into private state: the creation time, whether no other resource had the address, and the binding from
 	// before a test adopted the resource.
-	created int64
-	sole    bool
-	lent    *string
+	created      int64
+	sole         bool
+	borrowedFrom *string
 }
 
 // Create implements resource.Resource. A first create, a retry after a crash and the create of a replacement all arrive
 // without prior state and look the same. So it first looks for an existing resource, and adopts one that this instance
 // owns.
-func (r *managed) Create(ctx context.Context, req resource.CreateRequest, resp *resource.CreateResponse) {
-	plan := objectOf(req.Plan.Raw)
-	c := &creation{resp: resp, attempt: attempt{managed: r, plan: plan, about: r.subject(plan, "")}}
-	resp.State.Raw = none(req.Plan.Raw)
+func (r *managedResource) Create(ctx context.Context, req resource.CreateRequest, resp *resource.CreateResponse) {
+	plan := attrsOf(req.Plan.Raw)
+	c := &createApply{resp: resp, lookup: lookup{managedResource: r, plan: plan, about: r.subject(plan, "")}}
+	resp.State.Raw = nullOf(req.Plan.Raw)
 	d := r.needSession(c.about)
 	if d == nil {
-		d = c.prepare(objectOf(req.Config.Raw))
-		c.want.replacing = c.foreseen(req.Plan.Raw.Type()) == isReplaced
+		d = c.prepare(attrsOf(req.Config.Raw))
+		c.want.replacing = c.plannedDecision(req.Plan.Raw.Type()) == isReplaced
 	}
 	if d == nil {
 		d = c.run(within(logContext(ctx, c.about), c.timeout(plan, "create")))
@@ -50,13 +50,13 @@ func (r *managed) Create(ctx context.Context, req resource.CreateRequest, resp *
 }
 
 // prepare resolves the address, region and key, and claims the address for this walk.
-func (c *creation) prepare(config object) diag.Diagnostic {
+func (c *createApply) prepare(config attrMap) diag.Diagnostic {
 	c.walk.mutated.Store(true)
 	c.s = c.session(c.regionIn(c.plan))
-	c.want = wanted{own: c.ownPart(c.plan), config: config, acting: true}
-	c.want.mode, c.want.named = c.onExisting(c.plan)
+	c.want = desired{model: c.modelPart(c.plan), config: config, applying: true}
+	c.want.mode, c.want.explicit = c.onExisting(c.plan)
 	if c.Tier != Marked {
-		c.want.key, c.want.fixed = c.keyIn(c.plan)
+		c.want.key, c.want.uniqueName = c.keyIn(c.plan)
 	}
 	claimed := ""
 	if c.Tagged() {
@@ -65,13 +65,13 @@ func (c *creation) prepare(config object) diag.Diagnostic {
 			return d
 		}
 		c.want.address, claimed = a, a.String()
-		c.marker = markers.Marker{Estate: c.walk.Estate.ValueString(), Address: a, Binding: markers.NewBinding(c.walk.Place.ID)}
-		c.walk.share(boundNote+c.marker.Binding, claimed)
+		c.marker = markers.Marker{Estate: c.walk.Estate.ValueString(), Address: a, Binding: markers.NewBinding(c.walk.Location.ID)}
+		c.walk.shareNote(boundNote+c.marker.Binding, claimed)
 		if c.Finish != nil {
 			c.marker.Pending = pendingCreate
 		}
 	} else if c.want.key != nil {
-		id := c.objectID(c.s, c.want.key)
+		id := c.resourceID(c.s, c.want.key)
 		claimed = id.id + " " + id.region
 	}
 	if claimed == "" {
@@ -87,45 +87,45 @@ func (c *creation) prepare(config object) diag.Diagnostic {
 const pendingCreate = "create"
 
 // run looks for an existing resource, and then adopts it or creates a new one.
-func (c *creation) run(ctx context.Context) diag.Diagnostic {
+func (c *createApply) run(ctx context.Context) diag.Diagnostic {
 	if !c.Tagged() && c.want.key != nil {
-		defer c.walk.turn(c.objectID(c.s, c.want.key))()
+		defer c.walk.lock(c.resourceID(c.s, c.want.key))()
 	}
 	c.want.skipName = c.awsDecides()
-	found, d := c.look(ctx, "creating")
+	found, d := c.find(ctx, "creating")
 	if d != nil {
 		return d
 	}
 	if c.want.key == nil && found.key != nil { // the generated key of an untaggable resource
-		defer c.walk.turn(c.objectID(c.s, found.key))()
-		if c.walk.deleted.has(c.objectID(c.s, found.key)) {
-			found = finding{key: found.key} // its previous instance has just deleted it: reuse the name
+		defer c.walk.lock(c.resourceID(c.s, found.key))()
+		if c.walk.deleted.has(c.resourceID(c.s, found.key)) {
+			found = lookupResult{key: found.key} // its previous instance has just deleted it: reuse the name
 		}
-		c.walk.share(namedNote+parentKey(c.Name(), c.idOf(found.key)), "in use")
+		c.walk.shareNote(namedNote+stateKey(c.Name(), c.idOf(found.key)), "in use")
 		c.want.key = found.key
 		c.setName(found.key)
 	}
-	verdict, d := c.judgeFound(ctx, found)
+	decided, d := c.decideFound(ctx, found)
 	if d == nil {
-		d = c.checkPlanned(verdict)
+		d = c.checkPlanned(decided)
 	}
 	if d != nil {
 		return d
 	}
-	tflog.SubsystemInfo(ctx, logSubsystem, "looked for an existing object", map[string]any{"adopts": verdict.adopt != nil, "seen": found.seen})
-	if verdict.adopt != nil {
-		return c.adopt(ctx, verdict)
+	tflog.SubsystemInfo(ctx, logSubsystem, "looked for an existing resource", map[string]any{"adopts": decided.adopt != nil, "seen": found.seen})
+	if decided.adopt != nil {
+		return c.adopt(ctx, decided)
 	}
-	return c.make(ctx, found)
+	return c.create(ctx, found)
 }
 
 // decideFound is decide, followed by the check that this run may adopt the resource.
-func (c *creation) judgeFound(ctx context.Context, f finding) (decision, diag.Diagnostic) {
-	c.seen, c.sole = f.seen, f.alive() == 0
+func (c *createApply) decideFound(ctx context.Context, f lookupResult) (decision, diag.Diagnostic) {
+	c.seen, c.sole = f.seen, f.count() == 0
 	d, problem := c.decide(ctx, f)
 	if problem == nil && d.adopt != nil {
-		c.sole = f.alive() <= 1
-		problem = Report(diagnostics.Conflict(c.about, c.asks().CheckAdoption(d.adopt.Candidate)))
+		c.sole = f.count() <= 1
+		problem = Report(diagnostics.Conflict(c.about, c.ownershipRequest().CheckAdoption(d.adopt.Candidate)))
 	}
 	return d, problem
 }
@@ -133,43 +133,43 @@ func (c *creation) judgeFound(ctx context.Context, f finding) (decision, diag.Di
 // checkPlanned fails if the decision is not the adoption that the plan showed. The exception is an untaggable resource
 // that this walk has deleted for its previous instance. It can be created again, because it has the same key and the
 // plan has all its values.
-func (c *creation) checkPlanned(d decision) diag.Diagnostic {
+func (c *createApply) checkPlanned(d decision) diag.Diagnostic {
 	planned := text(c.plan[attrID])
 	switch {
 	case planned == "" || d.adopt != nil && c.idOf(d.adopt.live.Key) == planned:
 		return nil
-	case !c.Tagged() && c.want.key != nil && d.adopt == nil && c.walk.deleted.has(c.objectID(c.s, c.want.key)):
+	case !c.Tagged() && c.want.key != nil && d.adopt == nil && c.walk.deleted.has(c.resourceID(c.s, c.want.key)):
 		return nil
 	}
 	return Report(diagnostics.PlannedGone(c.about, planned))
 }
 
 // setName puts the generated key of an untaggable resource into the plan.
-func (c *creation) setName(key Key) {
+func (c *createApply) setName(key Key) {
 	for i, p := range c.Identity {
 		c.plan[p.Attr] = str(key[i])
 	}
-	c.want.own = c.ownPart(c.plan)
+	c.want.model = c.modelPart(c.plan)
 }
 
 // saveFinal saves a resource that now matches the plan.
-func (c *creation) settled(ctx context.Context, l *live) {
+func (c *createApply) saveFinal(ctx context.Context, l *live) {
 	c.walk.indexOf(c.kind, c.s, l.Key).put(l)
 	c.created = max(l.Created.Unix(), 0)
-	c.record(ctx, l.Key, c.completedOwn(ctx, c.want.own, l.Model))
+	c.saveState(ctx, l.Key, c.completedModel(ctx, c.want.model, l.Model))
 }
 
 // saveState sets the state, identity and private state of the response.
-func (c *creation) record(ctx context.Context, key Key, own tftypes.Value) {
+func (c *createApply) saveState(ctx context.Context, key Key, model tftypes.Value) {
 	binding := c.marker.Binding
-	if c.Tagged() && !c.marked {
+	if c.Tagged() && !c.tagsWritten {
 		binding = unwritten + binding
 	}
-	whole := object{}
+	whole := attrMap{}
 	for name, v := range c.plan {
 		whole[name] = withoutUnknown(v)
 	}
-	whole.put(own)
+	whole.put(model)
 	whole[attrID] = str(c.idOf(key))
 	if !c.Global {
 		whole[attrRegion] = str(c.s.Region)
@@ -181,17 +181,17 @@ func (c *creation) record(ctx context.Context, key Key, own tftypes.Value) {
 	}
 	c.resp.State.Raw = whole.value(c.resp.State.Raw.Type())
 	c.setIdentity(c.resp.Identity, c.s.Region, key)
-	e := c.expect(c.marker, c.s)
-	e.Created, e.Unwritten, e.Sole, e.Lent = c.created, c.Tagged() && !c.marked, c.sole, c.lent
-	c.resp.Diagnostics.Append(writeExpectation(ctx, c.resp.Private, e)...)
+	e := c.privateState(c.marker, c.s)
+	e.Created, e.Unwritten, e.Sole, e.Lent = c.created, c.Tagged() && !c.tagsWritten, c.sole, c.borrowedFrom
+	c.resp.Diagnostics.Append(writePrivate(ctx, c.resp.Private, e)...)
 }
 
 // completedModel fills the unknown values of a plan from a live resource. ConfigOnly attributes come only from the
 // plan, and are null if not set.
-func (k *kind) completedOwn(ctx context.Context, plan, live tftypes.Value) tftypes.Value {
-	known := objectOf(plan)
+func (k *kind) completedModel(ctx context.Context, plan, live tftypes.Value) tftypes.Value {
+	known := attrsOf(plan)
 	for _, name := range k.Settings {
 		known[name] = withoutUnknown(known[name])
 	}
-	return complete(ctx, k.ownType(), known.value(plan.Type()), live)
+	return complete(ctx, k.modelType(), known.value(plan.Type()), live)
 }

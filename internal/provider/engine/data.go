@@ -17,32 +17,32 @@ import (
 
 // dataSource is the data source of a resource type. It changes nothing in AWS, and does not record the resource in the
 // walk as managed.
-type reader struct{ managed }
+type dataSource struct{ managedResource }
 
 var (
-	_ datasource.DataSourceWithConfigure      = (*reader)(nil)
-	_ datasource.DataSourceWithValidateConfig = (*reader)(nil)
+	_ datasource.DataSourceWithConfigure      = (*dataSource)(nil)
+	_ datasource.DataSourceWithValidateConfig = (*dataSource)(nil)
 )
 
-func (k *kind) DataSource() datasource.DataSource { return &reader{managed{kind: k}} }
+func (k *kind) DataSource() datasource.DataSource { return &dataSource{managedResource{kind: k}} }
 
-func (r *reader) Metadata(_ context.Context, _ datasource.MetadataRequest, resp *datasource.MetadataResponse) {
+func (r *dataSource) Metadata(_ context.Context, _ datasource.MetadataRequest, resp *datasource.MetadataResponse) {
 	resp.TypeName = r.fullName()
 }
 
-func (r *reader) Schema(_ context.Context, _ datasource.SchemaRequest, resp *datasource.SchemaResponse) {
+func (r *dataSource) Schema(_ context.Context, _ datasource.SchemaRequest, resp *datasource.SchemaResponse) {
 	resp.Schema = r.data
 }
 
-func (r *reader) Configure(_ context.Context, req datasource.ConfigureRequest, _ *datasource.ConfigureResponse) {
+func (r *dataSource) Configure(_ context.Context, req datasource.ConfigureRequest, _ *datasource.ConfigureResponse) {
 	r.walk, _ = req.ProviderData.(*Walk)
 }
 
 // ValidateConfig implements datasource.DataSourceWithValidateConfig. The schema already checks that only one kind of
 // lookup is used.
-func (r *reader) ValidateConfig(_ context.Context, req datasource.ValidateConfigRequest, resp *datasource.ValidateConfigResponse) {
-	config := objectOf(req.Config.Raw)
-	for _, key := range sortedKeys(objectOf(config[attrTags])) {
+func (r *dataSource) ValidateConfig(_ context.Context, req datasource.ValidateConfigRequest, resp *datasource.ValidateConfigResponse) {
+	config := attrsOf(req.Config.Raw)
+	for _, key := range sortedKeys(attrsOf(config[attrTags])) {
 		if markers.IsKey(key, r.foldsCase()) {
 			resp.Diagnostics.Append(Report(diagnostics.ReservedTag(r.about(), key)))
 		}
@@ -55,21 +55,21 @@ func (r *reader) ValidateConfig(_ context.Context, req datasource.ValidateConfig
 
 // addressIn returns the requested address. It reads aws_T as estate_T, because an estate that hashicorp/aws manages is
 // tagged with the former, and ownership tags treat the two as one type.
-func (r *reader) addressIn(config object) (markers.Address, error) {
+func (r *dataSource) addressIn(config attrMap) (markers.Address, error) {
 	if a, err := markers.Parse(text(config[attrAddress])); err == nil && a.Type == awsPrefix+r.Name() {
 		a.Type = r.fullName()
-		config = object{attrAddress: str(a.String()), attrKey: config[attrKey]}
+		config = attrMap{attrAddress: str(a.String()), attrKey: config[attrKey]}
 	}
 	return r.resolve(config)
 }
 
 // about names the data source in diagnostics. The CLI adds the source location.
-func (r *reader) about() diagnostics.Subject {
+func (r *dataSource) about() diagnostics.Subject {
 	return diagnostics.Subject{Type: "data." + r.fullName()}
 }
 
 // dataQuery selects the resource of a data source by key, by address, or by tags and filters.
-type inquiry struct {
+type dataQuery struct {
 	key     Key
 	address markers.Address
 	tags    map[string]string
@@ -79,26 +79,26 @@ type inquiry struct {
 }
 
 // Read implements datasource.DataSource. The CLI calls it once its arguments are known, but the provider's may not be.
-func (r *reader) Read(ctx context.Context, req datasource.ReadRequest, resp *datasource.ReadResponse) {
-	config := objectOf(req.Config.Raw)
-	q := inquiry{tags: knownTags(config[attrTags])}
+func (r *dataSource) Read(ctx context.Context, req datasource.ReadRequest, resp *datasource.ReadResponse) {
+	config := attrsOf(req.Config.Raw)
+	q := dataQuery{tags: knownTags(config[attrTags])}
 	q.key, _ = r.keyIn(config)
 	q.address, _ = r.addressIn(config) // ValidateConfig has checked it
 	for _, block := range elements(config[attrFilter]) {
-		f := Filter{Name: text(objectOf(block)["name"])}
-		for _, v := range elements(objectOf(block)["values"]) {
+		f := Filter{Name: text(attrsOf(block)["name"])}
+		for _, v := range elements(attrsOf(block)["values"]) {
 			f.Values = append(f.Values, text(v))
 		}
 		q.filters = append(q.filters, f)
 	}
 	estate := text(config[attrEstate])
-	own := estate == "" && !q.address.IsZero()
-	if r.walk.Session == nil || own && r.walk.Estate.IsUnknown() {
+	thisEstate := estate == "" && !q.address.IsZero()
+	if r.walk.Session == nil || thisEstate && r.walk.Estate.IsUnknown() {
 		r.walk.DeferRead(r.about(), req, resp)
 		return
 	}
 	switch {
-	case own || estate != "" && estate == r.walk.Estate.ValueString():
+	case thisEstate || estate != "" && estate == r.walk.Estate.ValueString():
 		q.estates = r.walk.estates()
 	case estate != "":
 		q.estates = []string{estate}
@@ -109,7 +109,7 @@ func (r *reader) Read(ctx context.Context, req datasource.ReadRequest, resp *dat
 		resp.Diagnostics.Append(d)
 		return
 	}
-	resp.State.Raw = r.shown(config, s, l).value(resp.State.Raw.Type())
+	resp.State.Raw = r.stateOf(config, s, l).value(resp.State.Raw.Type())
 }
 
 // DeferRead responds to the read of a data source while the provider block is unknown. It fails unless the CLI can
@@ -124,7 +124,7 @@ func (w *Walk) DeferRead(about diagnostics.Subject, req datasource.ReadRequest, 
 
 // find returns the only matching resource of this account, with a complete model. It compares exactly, because AWS
 // filters are globs and a listing may return more than was requested.
-func (r *reader) find(ctx context.Context, s *awsclient.Session, q inquiry) (*live, diag.Diagnostic) {
+func (r *dataSource) find(ctx context.Context, s *awsclient.Session, q dataQuery) (*live, diag.Diagnostic) {
 	lives, err := r.candidates(ctx, s, q)
 	var fit []*live
 	var not []string
@@ -132,11 +132,11 @@ func (r *reader) find(ctx context.Context, s *awsclient.Session, q inquiry) (*li
 		class := markers.Classify(l.Tags, markers.Query{Estates: q.estates, Address: q.address, Type: r.fullName(), FoldCase: r.foldsCase()})
 		damaged := !q.address.IsZero() && class.Kind == markers.Malformed
 		switch {
-		case !damaged && !r.answers(q, l, class), r.walk.deleted.has(r.objectID(s, l.Key)):
+		case !damaged && !r.matches(q, l, class), r.walk.deleted.has(r.resourceID(s, l.Key)):
 		case foreign(l, s):
-			not = append(not, r.idOf(l.Key)+" belongs to "+accountWords(l.Owner))
+			not = append(not, r.idOf(l.Key)+" belongs to "+describeAccount(l.Owner))
 		case l.State == Gone:
-			not = append(not, r.idOf(l.Key)+" is on its way out: "+reasonOf(l))
+			not = append(not, r.idOf(l.Key)+" is being deleted: "+reasonOf(l))
 		case damaged:
 			not = append(not, r.idOf(l.Key)+" has malformed ownership tags of that estate")
 		default:
@@ -144,7 +144,7 @@ func (r *reader) find(ctx context.Context, s *awsclient.Session, q inquiry) (*li
 		}
 	}
 	if len(fit) > 1 {
-		return nil, Report(diagnostics.DataAmbiguous(r.about(), r.wording(q), r.describe(s, fit...)))
+		return nil, Report(diagnostics.DataAmbiguous(r.about(), r.describeQuery(q), r.describe(s, fit...)))
 	}
 	if len(fit) == 1 {
 		var l *live
@@ -152,31 +152,31 @@ func (r *reader) find(ctx context.Context, s *awsclient.Session, q inquiry) (*li
 			return l, nil
 		}
 	}
-	if notGone(err) != nil {
+	if ignoreNotFound(err) != nil {
 		return nil, callFailed(r.about(), "looking for the resource", err)
 	}
-	place := s.Region
+	scope := s.Region
 	if r.Global {
-		place = "this account"
+		scope = "this account"
 	}
-	return nil, Report(diagnostics.DataNotFound(r.about(), place, r.wording(q), not))
+	return nil, Report(diagnostics.DataNotFound(r.about(), scope, r.describeQuery(q), not))
 }
 
 // candidates returns the resources that may match. During a plan nothing changes, so all data sources share one
 // listing. A data source that is read during an apply depends on a change, so it reads AWS again, and also sees what
 // this walk has created even if AWS does not list that yet.
-func (r *reader) candidates(ctx context.Context, s *awsclient.Session, q inquiry) (lives []*live, err error) {
+func (r *dataSource) candidates(ctx context.Context, s *awsclient.Session, q dataQuery) (lives []*live, err error) {
 	applying := r.walk.mutated.Load()
 	switch {
 	case q.key != nil:
 		var l *live
 		ix := r.walk.indexOf(r.kind, s, q.key)
 		if applying || r.walk.Estate.IsUnknown() {
-			l, err = r.fresh(ctx, s, q.key)
+			l, err = r.getComplete(ctx, s, q.key)
 		} else {
 			l, err = ix.read(ctx, q.key)
 		}
-		if mine := ix.hit(q.key); isGone(err) && mine != nil && r.walk.written.has(r.objectID(s, q.key)) {
+		if mine := ix.hit(q.key); isNotFound(err) && mine != nil && r.walk.written.has(r.resourceID(s, q.key)) {
 			l, err = mine, nil
 		}
 		if err != nil {
@@ -203,7 +203,7 @@ func (r *reader) candidates(ctx context.Context, s *awsclient.Session, q inquiry
 	listed := lives
 	for _, mine := range r.walk.index(r.kind, s).known(term{by: byNothing}) {
 		_, shows := slices.BinarySearchFunc(listed, mine, byKey)
-		if !shows && r.walk.written.has(r.objectID(s, mine.Key)) {
+		if !shows && r.walk.written.has(r.resourceID(s, mine.Key)) {
 			lives = append(lives, mine)
 		}
 	}
@@ -211,7 +211,7 @@ func (r *reader) candidates(ctx context.Context, s *awsclient.Session, q inquiry
 }
 
 // matches reports whether a resource satisfies the query.
-func (r *reader) answers(q inquiry, l *live, class markers.Classification) bool {
+func (r *dataSource) matches(q dataQuery, l *live, class markers.Classification) bool {
 	if q.key != nil {
 		return true
 	}
@@ -225,11 +225,11 @@ func (r *reader) answers(q inquiry, l *live, class markers.Classification) bool 
 }
 
 // stateOf returns the data source's attributes for a resource.
-func (r *reader) shown(config object, s *awsclient.Session, l *live) object {
-	next, own := object{}, objectOf(l.Model)
+func (r *dataSource) stateOf(config attrMap, s *awsclient.Session, l *live) attrMap {
+	next, model := attrMap{}, attrsOf(l.Model)
 	for name, v := range config {
 		next[name] = v
-		if is, ok := own[name]; ok {
+		if is, ok := model[name]; ok {
 			next[name] = is
 		}
 	}
@@ -238,7 +238,7 @@ func (r *reader) shown(config object, s *awsclient.Session, l *live) object {
 		next[attrRegion] = str(s.Region)
 	}
 	if r.Tagged() {
-		r.showMarker(config, next, l)
+		r.showOwnership(config, next, l)
 		next[attrBinding] = str(markers.Observe(l.Tags, r.foldsCase()).Binding)
 		next[attrTags] = rawTags(r.walk.userTags(r.kind, l.Tags))
 	}
@@ -246,7 +246,7 @@ func (r *reader) shown(config object, s *awsclient.Session, l *live) object {
 }
 
 // describeQuery describes a query for diagnostics.
-func (r *reader) wording(q inquiry) string {
+func (r *dataSource) describeQuery(q dataQuery) string {
 	if q.key != nil {
 		return "the key " + r.idOf(q.key)
 	}

@@ -23,7 +23,7 @@ const attrFilter = "filter"
 func (k *kind) dataSchema() data.Schema {
 	s := data.Schema{MarkdownDescription: k.dataDoc(), Attributes: map[string]data.Attribute{}, Blocks: map[string]data.Block{}}
 	for name, a := range dataAttributes(k.Attrs, k.Blocks) {
-		if !k.isSetting(name) {
+		if !k.isConfigOnly(name) {
 			s.Attributes[name] = a
 		}
 	}
@@ -32,10 +32,10 @@ func (k *kind) dataSchema() data.Schema {
 		s.Attributes[p.Attr] = k.keyAttribute(p, s.Attributes[p.Attr])
 	}
 	if !k.Global {
-		s.Attributes[attrRegion] = lookUpText("Region of the resource. Defaults to the provider's.")
+		s.Attributes[attrRegion] = lookupString("Region of the resource. Defaults to the provider's.")
 	}
 	if k.Tagged() {
-		k.dataMarker(s.Attributes)
+		k.addTagLookup(s.Attributes)
 	}
 	if k.Search != nil {
 		s.Blocks[attrFilter] = filterBlock()
@@ -45,16 +45,16 @@ func (k *kind) dataSchema() data.Schema {
 
 // addTagLookup adds the attributes of taggable types, whose key is one attribute. Their validators allow exactly one
 // kind of lookup.
-func (k *kind) dataMarker(to map[string]data.Attribute) {
+func (k *kind) addTagLookup(to map[string]data.Attribute) {
 	key := path.MatchRoot(k.Identity[0].Attr)
 	matching := []path.Expression{path.MatchRoot(attrTags)}
 	if k.Search != nil {
 		matching = append(matching, path.MatchRoot(attrFilter))
 	}
-	to[attrAddress] = lookUpText("Address that the resource is tagged with, such as `"+k.fullName()+".main`. Set it to look the resource up.", stringvalidator.ConflictsWith(append(matching, key)...))
-	to[attrKey] = lookUpText("Instance key of the block under `tofu_address`, where that has `for_each` or `count`.",
+	to[attrAddress] = lookupString("Address that the resource is tagged with, such as `"+k.fullName()+".main`. Set it to look the resource up.", stringvalidator.ConflictsWith(append(matching, key)...))
+	to[attrKey] = lookupString("Instance key of the block under `tofu_address`, where that has `for_each` or `count`.",
 		stringvalidator.AlsoRequires(path.MatchRoot(attrAddress)))
-	to[attrEstate] = lookUpText("Estate that the resource is tagged with. Defaults to the provider's in a lookup by "+
+	to[attrEstate] = lookupString("Estate that the resource is tagged with. Defaults to the provider's in a lookup by "+
 		"`tofu_address`. A lookup by `tags`"+k.orFilter()+" searches all estates by default.", stringvalidator.ConflictsWith(key))
 	to[attrBinding] = data.StringAttribute{
 		Computed: true, MarkdownDescription: "Binding that the resource is tagged with. It changes with each create and adoption.",
@@ -85,7 +85,7 @@ func (k *kind) keyAttribute(p Part, shown data.Attribute) data.Attribute {
 }
 
 // lookupString returns an optional lookup argument that is computed if it is not set.
-func lookUpText(doc string, v ...validator.String) data.StringAttribute {
+func lookupString(doc string, v ...validator.String) data.StringAttribute {
 	return data.StringAttribute{
 		Optional: true, Computed: true, MarkdownDescription: doc, Validators: append(v, stringvalidator.LengthAtLeast(1)),
 	}
@@ -141,7 +141,7 @@ func dataAttributes(attrs map[string]schema.Attribute, blocks map[string]schema.
 // dataAttribute converts a resource attribute to a computed one. It returns nil for attribute types that no resource
 // uses.
 func dataAttribute(a schema.Attribute) data.Attribute {
-	doc := shownDoc(a)
+	doc := dataDescription(a)
 	switch a := a.(type) {
 	case schema.BoolAttribute:
 		return data.BoolAttribute{Computed: true, MarkdownDescription: doc}
@@ -173,7 +173,7 @@ func dataOfBlock(b schema.Block) data.Attribute {
 
 // dataDescription shortens the description of an argument to its first sentence. The rest is about limits and defaults,
 // which matter only for setting it.
-func shownDoc(a schema.Attribute) string {
+func dataDescription(a schema.Attribute) string {
 	first, _, more := strings.Cut(a.GetMarkdownDescription(), ". ")
 	if more && (a.IsRequired() || a.IsOptional()) {
 		return first + "."

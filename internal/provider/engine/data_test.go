@@ -67,7 +67,7 @@ func TestDataShowsTheObject(t *testing.T) {
 		w.forget()
 		got := c.data("estate_widget", says)
 		got.wantNone(t)
-		is, state := objectOf(got.value), objectOf(c.current("estate_widget.a[1]").value)
+		is, state := attrsOf(got.value), attrsOf(c.current("estate_widget.a[1]").value)
 		for _, name := range []string{"arn", "color", "fingerprint", "label", "late", "size", "id", "region", "tofu_estate", "tofu_slot", "tofu_binding"} {
 			if !is[name].Equal(state[name]) {
 				t.Errorf("%s: %s is %s, the resource's is %s", name, name, is[name], state[name])
@@ -260,7 +260,7 @@ func TestDataInAnApply(t *testing.T) {
 	s.data("estate_widget", conf{"id": id}).wantText("id", id)
 
 	// What the walk deleted is gone, whatever a listing shows.
-	s.walk.removed(objectID{"estate_widget", testRegion, gone}, nil)
+	s.walk.removed(resourceID{"estate_widget", testRegion, gone}, nil)
 	s.data("estate_widget", conf{"tofu_address": atA, "tofu_estate": "network"}).wantError(t, "Resource not found")
 
 	// A listing that fails may hide a second one.

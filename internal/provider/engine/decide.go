@@ -17,49 +17,49 @@ type decision struct {
 	adopt *match
 	// tied have the same address but another slot. beside are predecessors that remain. similar are resources without
 	// ownership tags that look like the desired one, and are left alone.
-	tied, beside, alike []match
+	tied, beside, similar []match
 }
 
 // decide handles the cases that only native types have, and leaves the rest to ownership.Create.Decide.
-func (a *attempt) decide(ctx context.Context, f finding) (decision, diag.Diagnostic) {
+func (a *lookup) decide(ctx context.Context, f lookupResult) (decision, diag.Diagnostic) {
 	switch {
 	case len(f.unclaimed) > 0:
 		return decision{}, Report(diagnostics.GeneratedNameUnmatched(a.about, f.unclaimed))
-	case f.failed != nil && !f.fits() && (a.want.mode != ownership.ExistingCreate || a.want.fixed):
-		return decision{}, Report(diagnostics.ExistingFailed(a.about, a.idOf(f.failed.Key), f.failed.Reason, a.want.fixed))
-	case f.blocking != nil && (a.want.mode != ownership.ExistingCreate || a.want.fixed):
+	case f.failed != nil && !f.hasAdoptable() && (a.want.mode != ownership.ExistingCreate || a.want.uniqueName):
+		return decision{}, Report(diagnostics.ExistingFailed(a.about, a.idOf(f.failed.Key), f.failed.Reason, a.want.uniqueName))
+	case f.blocking != nil && (a.want.mode != ownership.ExistingCreate || a.want.uniqueName):
 		return a.decideBlocking(ctx, f)
-	case a.Tier == Composed && len(f.ours) > 0:
-		return a.decideComposed(ctx, f.ours[0])
-	case len(f.ours) == 0 && len(f.alike) > 0:
-		return a.decideAlike(f.alike)
+	case a.Tier == Composed && len(f.owned) > 0:
+		return a.decideUntaggable(ctx, f.owned[0])
+	case len(f.owned) == 0 && len(f.similar) > 0:
+		return a.decideSimilar(f.similar)
 	}
-	answer := a.asks().Decide(candidates(f.ours))
-	d := decision{tied: pick(f.ours, answer.Tied), beside: pick(f.ours, answer.Beside)}
-	if answer.Adopt >= 0 {
-		d.adopt = &f.ours[answer.Adopt]
+	result := a.ownershipRequest().Decide(candidates(f.owned))
+	d := decision{tied: pick(f.owned, result.Tied), beside: pick(f.owned, result.Beside)}
+	if result.Adopt >= 0 {
+		d.adopt = &f.owned[result.Adopt]
 	}
-	return d, Report(diagnostics.Conflict(a.about, answer.Conflict))
+	return d, Report(diagnostics.Conflict(a.about, result.Conflict))
 }
 
 // ownershipRequest describes this create to package ownership.
-func (a *attempt) asks() ownership.Create {
+func (a *lookup) ownershipRequest() ownership.Create {
 	return ownership.Create{
-		Address: a.want.address, OnExisting: a.want.mode, FixedName: a.want.fixed, Location: a.walk.Place,
-		Explicit: a.want.mode == ownership.ExistingAdopt && (a.want.named || a.walk.OnExisting == ownership.ExistingAdopt),
+		Address: a.want.address, OnExisting: a.want.mode, FixedName: a.want.uniqueName, Location: a.walk.Location,
+		Explicit: a.want.mode == ownership.ExistingAdopt && (a.want.explicit || a.walk.OnExisting == ownership.ExistingAdopt),
 	}
 }
 
-func pick(all []match, places []int) (out []match) {
-	for _, i := range places {
+func pick(all []match, indexes []int) (out []match) {
+	for _, i := range indexes {
 		out = append(out, all[i])
 	}
 	return out
 }
 
 // decideBlocking handles a resource that has the desired name or range but that this instance does not own.
-func (a *attempt) decideBlocking(ctx context.Context, f finding) (decision, diag.Diagnostic) {
-	m := a.matched(ctx, f.blocking)
+func (a *lookup) decideBlocking(ctx context.Context, f lookupResult) (decision, diag.Diagnostic) {
+	m := a.newMatch(ctx, f.blocking)
 	switch {
 	case f.class.Kind != markers.Untagged, !flag(a.plan[attrAdoptUnmarked]):
 		return decision{}, Report(diagnostics.NameOccupied(a.about, m.ID, f.class))
@@ -71,48 +71,48 @@ func (a *attempt) decideBlocking(ctx context.Context, f finding) (decision, diag
 
 // decideUntaggable adopts a resource with equivalent values. It adopts one that differs only if the block asks for
 // that.
-func (a *attempt) decideComposed(ctx context.Context, m match) (decision, diag.Diagnostic) {
-	differs := a.differences(ctx, a.want.own, m.live.Model)
-	if a.want.parent != "" { // without a parent of this estate, equal values are the only evidence of ownership
+func (a *lookup) decideUntaggable(ctx context.Context, m match) (decision, diag.Diagnostic) {
+	differs := a.differences(ctx, a.want.model, m.live.Model)
+	if a.want.parentBinding != "" { // without a parent of this estate, equal values are the only evidence of ownership
 		differs = a.differences(ctx, a.target(m.live), m.live.Model)
 	}
 	switch {
 	case a.want.mode == ownership.ExistingError:
-		return decision{}, Report(diagnostics.Conflict(a.about, a.asks().Decide(candidates([]match{m})).Conflict))
-	case len(differs) == 0, a.want.named && a.want.mode == ownership.ExistingAdopt && len(m.Differences) == 0:
+		return decision{}, Report(diagnostics.Conflict(a.about, a.ownershipRequest().Decide(candidates([]match{m})).Conflict))
+	case len(differs) == 0, a.want.explicit && a.want.mode == ownership.ExistingAdopt && len(m.Differences) == 0:
 		return decision{adopt: &m}, nil
 	}
-	return decision{}, Report(diagnostics.UntaggableDiffers(a.about, a.explain(ctx, m.live, differs)))
+	return decision{}, Report(diagnostics.UntaggableDiffers(a.about, a.describeDifferences(ctx, m.live, differs)))
 }
 
 // decideSimilar leaves similar resources alone, unless adopt_unmarked is set and exactly one fits.
-func (a *attempt) decideAlike(alike []match) (decision, diag.Diagnostic) {
+func (a *lookup) decideSimilar(similar []match) (decision, diag.Diagnostic) {
 	switch {
 	case !flag(a.plan[attrAdoptUnmarked]):
-		return decision{alike: alike}, nil
-	case len(alike) > 1:
-		return decision{}, Report(diagnostics.SeveralUntagged(a.about, candidates(alike)))
-	case len(alike[0].Differences) > 0:
-		return decision{}, Report(diagnostics.UntaggedDiffers(a.about, alike[0].Candidate))
+		return decision{similar: similar}, nil
+	case len(similar) > 1:
+		return decision{}, Report(diagnostics.SeveralUntagged(a.about, candidates(similar)))
+	case len(similar[0].Differences) > 0:
+		return decision{}, Report(diagnostics.UntaggedDiffers(a.about, similar[0].Candidate))
 	}
-	return decision{adopt: &alike[0]}, nil
+	return decision{adopt: &similar[0]}, nil
 }
 
 // newMatch describes a resource as a candidate for adoption.
-func (a *attempt) matched(ctx context.Context, l *live) match {
-	id := a.objectID(a.s, l.Key)
-	own := a.want.own
+func (a *lookup) newMatch(ctx context.Context, l *live) match {
+	id := a.resourceID(a.s, l.Key)
+	model := a.want.model
 	if !a.want.replacing && !a.walk.inState.has(id) { // ignore_changes does not apply to a replacement
-		own = a.target(l)
+		model = a.target(l)
 	}
 	m := match{live: l, Candidate: ownership.Candidate{
-		ID: id.id, Description: a.describe(a.s, l)[0], Binding: a.want.parent, InState: a.walk.inState.has(id),
-		Differences: a.explain(ctx, l, a.immutableDifferences(ctx, a.want.config, own, l)),
+		ID: id.id, Description: a.describe(a.s, l)[0], Binding: a.want.parentBinding, InState: a.walk.inState.has(id),
+		Differences: a.describeDifferences(ctx, l, a.immutableDifferences(ctx, a.want.config, model, l)),
 	}}
 	if a.Tagged() {
-		m.Class = markers.Classify(l.Tags, a.question(a.want.address))
+		m.Class = markers.Classify(l.Tags, a.tagQuery(a.want.address))
 		m.Binding = m.Class.Observed.Binding
-		if m.cutOff = a.cutOff(l); m.cutOff {
+		if m.interrupted = a.isInterruptedCreate(l); m.interrupted {
 			m.Description += ", not tagged: its client token shows an interrupted create of this address"
 		}
 	}
@@ -128,7 +128,7 @@ func candidates(found []match) (out []ownership.Candidate) {
 }
 
 // describe lists resources for a diagnostic, with their ID, region, creation time and binding time.
-func (r *managed) describe(s *awsclient.Session, lives ...*live) (out []string) {
+func (r *managedResource) describe(s *awsclient.Session, lives ...*live) (out []string) {
 	const layout = "2006-01-02 15:04:05 UTC"
 	for _, l := range lives {
 		line := r.idOf(l.Key)
@@ -147,8 +147,8 @@ func (r *managed) describe(s *awsclient.Session, lives ...*live) (out []string) 
 }
 
 // describeDifferences returns the live and the desired value of each attribute that differs.
-func (a *attempt) explain(ctx context.Context, l *live, differs []string) (out []ownership.Difference) {
-	types, is, planned := attributesOf(a.ownType()), objectOf(l.Model), objectOf(complete(ctx, a.ownType(), a.want.own, l.Model))
+func (a *lookup) describeDifferences(ctx context.Context, l *live, differs []string) (out []ownership.Difference) {
+	types, is, planned := attributeTypes(a.modelType()), attrsOf(l.Model), attrsOf(complete(ctx, a.modelType(), a.want.model, l.Model))
 	for _, name := range differs {
 		out = append(out, ownership.Difference{
 			ID: a.idOf(l.Key), Attr: name, Live: showValue(ctx, types[name], is[name]), Want: showValue(ctx, types[name], planned[name]),

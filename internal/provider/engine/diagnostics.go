@@ -30,7 +30,7 @@ func Report(d *diagnostics.Diagnostic) diag.Diagnostic {
 }
 
 // reportOnce is Report, but returns nil if an error of the same group has already failed this plan.
-func (r *managed) reportOnce(d *diagnostics.Diagnostic) diag.Diagnostic {
+func (r *managedResource) reportOnce(d *diagnostics.Diagnostic) diag.Diagnostic {
 	if d.Group != "" && !r.walk.reported.first(d.Group, true) {
 		return nil
 	}
@@ -40,7 +40,7 @@ func (r *managed) reportOnce(d *diagnostics.Diagnostic) diag.Diagnostic {
 // callFailed reports an AWS call or wait that failed.
 func callFailed(about diagnostics.Subject, doing string, err error) diag.Diagnostic {
 	next := "If the cause is in the configuration, correct it. Then run the command again; nothing has to be cleaned up first."
-	var tags errTags
+	var tags errTooManyTags
 	var obstructed errObstructed
 	switch {
 	case errors.As(err, &obstructed) && len(obstructed.by) > 0:
@@ -72,8 +72,8 @@ func badAttribute(about diagnostics.Subject, err error) diag.Diagnostic {
 }
 
 // lostRace reports that another run created a resource for the address first.
-func (r *managed) losesAddress(s *awsclient.Session, other *live, about diagnostics.Subject) diag.Diagnostic {
-	sameLocation := ownership.IsHere(r.walk.Place, markers.Observe(other.Tags, r.foldsCase()).Binding)
+func (r *managedResource) lostRace(s *awsclient.Session, other *live, about diagnostics.Subject) diag.Diagnostic {
+	sameLocation := ownership.IsHere(r.walk.Location, markers.Observe(other.Tags, r.foldsCase()).Binding)
 	return Report(diagnostics.ConcurrentCreateLost(about, r.idOf(other.Key), r.describe(s, other)[0], sameLocation))
 }
 

@@ -20,31 +20,31 @@ import (
 
 // lookup is what the plan and the apply of a create share. It finds existing resources and decides what to do about
 // them.
-type attempt struct {
-	*managed
+type lookup struct {
+	*managedResource
 	about diagnostics.Subject
-	plan  object
-	want  wanted
+	plan  attrMap
+	want  desired
 	s     *awsclient.Session
 }
 
 // desired is the resource that a create should produce.
-type wanted struct {
+type desired struct {
 	// model is the planned model, and config the whole configuration.
-	own    tftypes.Value
-	config object
+	model  tftypes.Value
+	config attrMap
 	// key is nil if AWS assigns it, or if its name is generated and not chosen yet.
 	key     Key
 	address markers.Address
 	// parentBinding is the binding of an untaggable resource's parent.
-	parent string
+	parentBinding string
 	// mode is on_existing, and explicit is set if the block itself sets it.
-	mode  ownership.OnExisting
-	named bool
+	mode     ownership.OnExisting
+	explicit bool
 	// uniqueName is set if only one resource can have the name or range.
-	fixed bool
+	uniqueName bool
 	// applying is set in Create, which reads by key past the index and reserves a generated key.
-	acting bool
+	applying bool
 	// skipName is set if a later step finds a resource that has the name or range: see create_shortcuts.go.
 	skipName bool
 	// replacing is set during the apply of a replacement.
@@ -56,20 +56,20 @@ type match struct {
 	ownership.Candidate
 	live *live
 	// interrupted is set if a create of this instance was interrupted before it could tag the resource.
-	cutOff bool
+	interrupted bool
 }
 
 // lookupResult is what a lookup found.
-type finding struct {
+type lookupResult struct {
 	// owned are the usable resources of this instance, and failed is one that has failed.
-	ours   []match
+	owned  []match
 	failed *live
 	// blocking has the desired name or range, or malformed ownership tags that may mean this address. class shows its
 	// owner.
 	blocking *live
 	class    markers.Classification
 	// similar are resources without ownership tags that look like the desired one.
-	alike []match
+	similar []match
 	// unclaimed are the IDs of resources with generated names that may be this instance: see mayBeLost.
 	unclaimed []string
 	// seen has the IDs of all resources of this instance, including deleted ones.
@@ -79,38 +79,40 @@ type finding struct {
 }
 
 // hasAdoptable reports whether an owned resource can be updated in place to the desired values.
-func (f *finding) fits() bool {
-	return slices.ContainsFunc(f.ours, func(m match) bool { return len(m.Differences) == 0 })
+func (f *lookupResult) hasAdoptable() bool {
+	return slices.ContainsFunc(f.owned, func(m match) bool { return len(m.Differences) == 0 })
 }
 
 // isEmpty reports whether the lookup found no owned, failed or blocking resource.
-func (f *finding) nothing() bool { return len(f.ours) == 0 && f.blocking == nil && f.failed == nil }
+func (f *lookupResult) isEmpty() bool {
+	return len(f.owned) == 0 && f.blocking == nil && f.failed == nil
+}
 
 // count returns how many resources of this instance exist.
-func (f *finding) alive() int {
+func (f *lookupResult) count() int {
 	if f.failed != nil {
-		return len(f.ours) + 1
+		return len(f.owned) + 1
 	}
-	return len(f.ours)
+	return len(f.owned)
 }
 
 // find looks for an existing resource: by key if that is known, otherwise by ownership tags, or by its values if it is
 // untaggable. It fails without searching if the parent belongs to another estate.
-func (a *attempt) look(ctx context.Context, doing string) (f finding, d diag.Diagnostic) {
+func (a *lookup) find(ctx context.Context, doing string) (f lookupResult, d diag.Diagnostic) {
 	if a.want.skipName && a.want.key != nil {
 		return f, nil
 	}
-	if a.want.parent, d = a.guardParents(ctx, a.s, a.guardedKey(), a.about, doing); d != nil {
+	if a.want.parentBinding, d = a.guardParents(ctx, a.s, a.guardedKey(), a.about, doing); d != nil {
 		return f, d
 	}
 	var err error
 	switch {
 	case a.want.key != nil:
-		err = a.lookUnder(ctx, a.want.key, &f)
+		err = a.findByKey(ctx, a.want.key, &f)
 	case a.Tagged():
-		err = a.lookByMarker(ctx, &f)
+		err = a.findByTags(ctx, &f)
 	default:
-		err = a.lookDerived(ctx, &f)
+		err = a.findByGeneratedName(ctx, &f)
 	}
 	if err != nil {
 		return f, callFailed(a.about, "looking for an existing resource (nothing was created)", err)
@@ -119,28 +121,28 @@ func (a *attempt) look(ctx context.Context, doing string) (f finding, d diag.Dia
 }
 
 // tagQuery returns the query that classifies tags for an address of this type.
-func (r *managed) question(a markers.Address) markers.Query {
+func (r *managedResource) tagQuery(a markers.Address) markers.Query {
 	return markers.Query{Estates: r.walk.estates(), Address: a, Type: r.fullName(), FoldCase: r.foldsCase()}
 }
 
 // findByKey reads the resource with a key. An apply reads AWS directly. A plan uses the index, so that recovering a
 // whole state takes one listing instead of a read for each resource.
-func (a *attempt) lookUnder(ctx context.Context, key Key, f *finding) (err error) {
+func (a *lookup) findByKey(ctx context.Context, key Key, f *lookupResult) (err error) {
 	var l *live
-	if a.want.acting {
-		l, err = a.fresh(ctx, a.s, key)
+	if a.want.applying {
+		l, err = a.getComplete(ctx, a.s, key)
 	} else {
 		l, err = a.walk.indexOf(a.kind, a.s, key).read(ctx, key)
 	}
 	if err != nil {
-		return notGone(err)
+		return ignoreNotFound(err)
 	}
-	return a.fileHolder(ctx, l, f)
+	return a.addExisting(ctx, l, f)
 }
 
 // findByTags searches the listing of the type, and then checks whether the unique name or range is in use.
-func (a *attempt) lookByMarker(ctx context.Context, f *finding) error {
-	terms := addressTerms(a.question(a.want.address))
+func (a *lookup) findByTags(ctx context.Context, f *lookupResult) error {
+	terms := addressTerms(a.tagQuery(a.want.address))
 	for _, estate := range a.walk.estates() {
 		terms = append(terms, term{by: byOrigin, value: originOf(a.kind, a.s, estate, a.want.address)})
 	}
@@ -148,58 +150,58 @@ func (a *attempt) lookByMarker(ctx context.Context, f *finding) error {
 	if err != nil {
 		return err
 	}
-	var malformed finding
+	var malformed lookupResult
 	for _, l := range lives {
-		if foreign(l, a.s) || a.isApart(l) {
+		if foreign(l, a.s) || a.isFromThisTest(l) {
 			continue
 		}
 		// A resource in the state is left to its instance, which repairs its tags, or retags it after a rename.
-		held := a.walk.inState.has(a.objectID(a.s, l.Key))
-		switch class := markers.Classify(l.Tags, a.question(a.want.address)); {
-		case class.Kind == markers.Ours, class.Kind == markers.Untagged && a.cutOff(l) && (a.want.acting || !held):
-			if err := a.file(ctx, l, f); err != nil {
+		inState := a.walk.inState.has(a.resourceID(a.s, l.Key))
+		switch class := markers.Classify(l.Tags, a.tagQuery(a.want.address)); {
+		case class.Kind == markers.Ours, class.Kind == markers.Untagged && a.isInterruptedCreate(l) && (a.want.applying || !inState):
+			if err := a.addOwned(ctx, l, f); err != nil {
 				return err
 			}
-		case class.Kind == markers.Malformed && l.State != Gone && !held && malformed.blocking == nil:
+		case class.Kind == markers.Malformed && l.State != Gone && !inState && malformed.blocking == nil:
 			malformed.blocking, malformed.class = l, class
 		}
 	}
-	if f.nothing() {
+	if f.isEmpty() {
 		f.blocking, f.class = malformed.blocking, malformed.class
 	}
-	if f.nothing() && !a.want.skipName && a.saysName(a.want.config) {
-		if err := a.lookNatural(ctx, f); err != nil {
+	if f.isEmpty() && !a.want.skipName && a.hasUniqueName(a.want.config) {
+		if err := a.findByUniqueName(ctx, f); err != nil {
 			return err
 		}
 	}
-	if f.nothing() {
-		f.alike, err = a.findAlike(ctx)
+	if f.isEmpty() {
+		f.similar, err = a.findSimilar(ctx)
 	}
 	return err
 }
 
 // hasUniqueName reports whether the configuration sets a unique name or range that is not the key.
-func (k *kind) saysName(config object) bool {
-	return k.Natural != nil && !k.derivesName(config) && k.ownPart(config).IsFullyKnown()
+func (k *kind) hasUniqueName(config attrMap) bool {
+	return k.Natural != nil && !k.generatesName(config) && k.modelPart(config).IsFullyKnown()
 }
 
 // findByUniqueName reads the resource that has the desired name or range.
-func (a *attempt) lookNatural(ctx context.Context, f *finding) error {
-	key, err := a.Natural(ctx, a.s, &a.want.own)
+func (a *lookup) findByUniqueName(ctx context.Context, f *lookupResult) error {
+	key, err := a.Natural(ctx, a.s, &a.want.model)
 	if err != nil || key == nil {
-		return notGone(err)
+		return ignoreNotFound(err)
 	}
-	l, err := a.fresh(ctx, a.s, key)
+	l, err := a.getComplete(ctx, a.s, key)
 	if err != nil {
-		return notGone(err)
+		return ignoreNotFound(err)
 	}
-	return a.fileHolder(ctx, l, f)
+	return a.addExisting(ctx, l, f)
 }
 
 // findByGeneratedName looks for an untaggable resource with a generated name. A resource of the same parent with a
 // generated name and equivalent values counts as this instance's, unless it is in the state. Creates of one run never
 // choose the same one. If there is none, it chooses the first free name.
-func (a *attempt) lookDerived(ctx context.Context, f *finding) error {
+func (a *lookup) findByGeneratedName(ctx context.Context, f *lookupResult) error {
 	prefix := a.prefixOf(a.plan)
 	seed, known := a.keyNamed(a.plan, prefix)
 	if !known {
@@ -212,45 +214,45 @@ func (a *attempt) lookDerived(ctx context.Context, f *finding) error {
 	taken := map[string]bool{}
 	var siblings []*live
 	for _, l := range lives {
-		id := a.objectID(a.s, l.Key)
+		id := a.resourceID(a.s, l.Key)
 		taken[id.id] = true
 		if !a.isSibling(l.Key, seed, prefix) || a.want.mode == ownership.ExistingCreate || a.walk.inState.has(id) {
 			continue
 		}
-		if len(a.differences(ctx, a.want.own, l.Model)) == 0 && (!a.want.acting || a.walk.reserved.first(id, "")) {
-			f.key, f.ours = l.Key, []match{a.matched(ctx, l)}
+		if len(a.differences(ctx, a.want.model, l.Model)) == 0 && (!a.want.applying || a.walk.reserved.first(id, "")) {
+			f.key, f.owned = l.Key, []match{a.newMatch(ctx, l)}
 			return nil
 		}
 		if !a.walk.reserved.has(id) {
 			siblings = append(siblings, l)
 		}
 	}
-	if gone, ok := a.walk.deletedChildren(seed[0]).find(func(id objectID, l *live) bool { // deleted by its previous instance, whose block was renamed
-		return a.walk.deleted.has(id) && id.kind == a.fullName() && a.isSibling(l.Key, seed, prefix) && len(a.differences(ctx, a.want.own, l.Model)) == 0
+	if gone, ok := a.walk.deletedChildren(seed[0]).find(func(id resourceID, l *live) bool { // deleted by its previous instance, whose block was renamed
+		return a.walk.deleted.has(id) && id.kind == a.fullName() && a.isSibling(l.Key, seed, prefix) && len(a.differences(ctx, a.want.model, l.Model)) == 0
 	}); ok {
 		f.key = gone.Key
 		return nil
 	}
 	for n := range namesTried {
 		key := a.generatedKey(a.walk.Estate.ValueString(), seed, n)
-		if id := a.objectID(a.s, key); taken[id.id] || a.walk.inState.has(id) || a.want.acting && !a.walk.reserved.first(id, "") {
+		if id := a.resourceID(a.s, key); taken[id.id] || a.walk.inState.has(id) || a.want.applying && !a.walk.reserved.first(id, "") {
 			continue
 		}
-		var now finding
-		if err := a.lookUnder(ctx, key, &now); err != nil { // the listing may be stale
+		var now lookupResult
+		if err := a.findByKey(ctx, key, &now); err != nil { // the listing may be stale
 			return err
 		}
-		if now.nothing() || len(now.ours) > 0 && len(a.differences(ctx, a.want.own, now.ours[0].live.Model)) == 0 {
+		if now.isEmpty() || len(now.owned) > 0 && len(a.differences(ctx, a.want.model, now.owned[0].live.Model)) == 0 {
 			*f = now
 			f.key = key
 			for _, l := range siblings {
-				if now.nothing() && a.mayBeLost(l, seed) {
+				if now.isEmpty() && a.mayBeLost(l, seed) {
 					f.unclaimed = append(f.unclaimed, a.idOf(l.Key))
 				}
 			}
 			return nil
 		}
-		for _, m := range now.ours {
+		for _, m := range now.owned {
 			siblings = append(siblings, m.live)
 		}
 	}
@@ -258,23 +260,23 @@ func (a *attempt) lookDerived(ctx context.Context, f *finding) error {
 }
 
 // addExisting adds the resource that has the desired key, name or range to the result, as owned or as blocking.
-func (a *attempt) fileHolder(ctx context.Context, l *live, f *finding) error {
-	class := markers.Classify(l.Tags, a.question(a.want.address))
+func (a *lookup) addExisting(ctx context.Context, l *live, f *lookupResult) error {
+	class := markers.Classify(l.Tags, a.tagQuery(a.want.address))
 	switch {
 	case l.State == Gone:
 		return nil
 	case foreign(l, a.s):
 		f.blocking, f.class = l, foreignClass(l)
 		return nil
-	case a.Tagged() && class.Kind != markers.Ours && !a.cutOff(l):
+	case a.Tagged() && class.Kind != markers.Ours && !a.isInterruptedCreate(l):
 		f.blocking, f.class = l, class
 		return nil
 	}
-	return a.file(ctx, l, f)
+	return a.addOwned(ctx, l, f)
 }
 
 // addOwned adds a resource of this instance to the result.
-func (a *attempt) file(ctx context.Context, l *live, f *finding) error {
+func (a *lookup) addOwned(ctx context.Context, l *live, f *lookupResult) error {
 	f.seen = append(f.seen, a.idOf(l.Key))
 	switch l.State {
 	case Gone:
@@ -285,16 +287,16 @@ func (a *attempt) file(ctx context.Context, l *live, f *finding) error {
 	}
 	whole, err := a.walk.indexOf(a.kind, a.s, l.Key).completed(ctx, l)
 	if err != nil {
-		return notGone(err) // the listing may be stale
+		return ignoreNotFound(err) // the listing may be stale
 	}
-	f.ours = append(f.ours, a.matched(ctx, whole))
+	f.owned = append(f.owned, a.newMatch(ctx, whole))
 	return nil
 }
 
 // isInterruptedCreate reports whether a resource without ownership tags has a create token of this instance. Others may
 // have added their own tags since. A resource with any ownership tag does not qualify: it was tagged once, and was then
 // released or had its estate tag removed on purpose.
-func (a *attempt) cutOff(l *live) bool {
+func (a *lookup) isInterruptedCreate(l *live) bool {
 	if l.Token == "" || slices.ContainsFunc(sortedKeys(l.Tags), func(key string) bool { return markers.IsKey(key, a.foldsCase()) }) {
 		return false
 	}
@@ -305,18 +307,18 @@ func (a *attempt) cutOff(l *live) bool {
 
 // foreignClass classifies a resource of another account, whatever its tags are.
 func foreignClass(l *live) markers.Classification {
-	return markers.Classification{Kind: markers.OtherEstate, Why: "it belongs to " + accountWords(l.Owner)}
+	return markers.Classification{Kind: markers.OtherEstate, Why: "it belongs to " + describeAccount(l.Owner)}
 }
 
 // immutableDifferences returns the attributes that differ and cannot be updated in place. It ignores computed
 // attributes that the configuration leaves to AWS.
-func (k *kind) immutableDifferences(ctx context.Context, config object, plan tftypes.Value, l *live) []string {
+func (k *kind) immutableDifferences(ctx context.Context, config attrMap, plan tftypes.Value, l *live) []string {
 	out := slices.DeleteFunc(k.differences(ctx, plan, l.Model), func(name string) bool {
 		_, mutable := k.updateOf(name)
 		return mutable || k.leftToAWS(config, name)
 	})
 	if k.Replaces != nil {
-		planned := complete(ctx, k.ownType(), plan, l.Model)
+		planned := complete(ctx, k.modelType(), plan, l.Model)
 		out = append(out, k.Replaces(&l.Model, &planned)...)
 	}
 	slices.Sort(out)
@@ -324,9 +326,9 @@ func (k *kind) immutableDifferences(ctx context.Context, config object, plan tft
 }
 
 // leftToAWS reports whether an attribute is computed, has no default and is not configured.
-func (k *kind) leftToAWS(config object, name string) bool {
+func (k *kind) leftToAWS(config attrMap, name string) bool {
 	a, ok := k.Attrs[name]
-	if !ok || !a.IsComputed() || said(config[name]) {
+	if !ok || !a.IsComputed() || isSet(config[name]) {
 		return false
 	}
 	_, has := defaultOf(context.Background(), a)
@@ -336,14 +338,14 @@ func (k *kind) leftToAWS(config object, name string) bool {
 // differences returns the attributes in which a resource differs from the known values of a plan, except ConfigOnly
 // ones.
 func (k *kind) differences(ctx context.Context, plan, live tftypes.Value) []string {
-	return slices.DeleteFunc(changes(ctx, k.ownType(), complete(ctx, k.ownType(), plan, live), live), k.isSetting)
+	return slices.DeleteFunc(changes(ctx, k.modelType(), complete(ctx, k.modelType(), plan, live), live), k.isConfigOnly)
 }
 
 // findSimilar returns this account's resources without ownership tags whose SimilarBy attributes match the desired
 // ones. One of them may be this instance, if both its tags and its state were lost. Every plan reports them, and
 // adopt_unmarked adopts one. Resources that are in the state or were released on purpose are excluded.
-func (a *attempt) findAlike(ctx context.Context) (out []match, _ error) {
-	if len(a.Alike) == 0 || a.want.mode == ownership.ExistingCreate || a.want.acting && !flag(a.plan[attrAdoptUnmarked]) ||
+func (a *lookup) findSimilar(ctx context.Context) (out []match, _ error) {
+	if len(a.Alike) == 0 || a.want.mode == ownership.ExistingCreate || a.want.applying && !flag(a.plan[attrAdoptUnmarked]) ||
 		slices.ContainsFunc(a.Alike, func(name string) bool { return !a.plan[name].IsFullyKnown() || a.plan[name].IsNull() }) {
 		return nil, nil
 	}
@@ -352,22 +354,22 @@ func (a *attempt) findAlike(ctx context.Context) (out []match, _ error) {
 	if err != nil {
 		return nil, err
 	}
-	types := attributesOf(a.ownType())
+	types := attributeTypes(a.modelType())
 	for _, l := range lives {
-		is := objectOf(l.Model)
+		is := attrsOf(l.Model)
 		differs := slices.ContainsFunc(a.Alike, func(name string) bool { return !agrees(ctx, types[name], a.plan[name], is[name]) })
 		_, released := l.Tags[markers.ReleasedKey]
-		if differs || foreign(l, a.s) || l.State == Gone || l.MadeByAWS || released || a.walk.inState.has(a.objectID(a.s, l.Key)) {
+		if differs || foreign(l, a.s) || l.State == Gone || l.MadeByAWS || released || a.walk.inState.has(a.resourceID(a.s, l.Key)) {
 			continue
 		}
 		whole, err := ix.completed(ctx, l)
-		if isGone(err) {
+		if isNotFound(err) {
 			continue
 		}
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, a.matched(ctx, whole))
+		out = append(out, a.newMatch(ctx, whole))
 	}
 	return out, nil
 }

@@ -14,19 +14,19 @@ import (
 
 // plannedDecision returns the ID of the resource that the plan adopts, isReplaced, or "". t is the type of a planned
 // value.
-func (a *attempt) foreseen(t tftypes.Type) string { return a.fromPlan(t, a.instance(a.plan)) }
+func (a *lookup) plannedDecision(t tftypes.Type) string { return a.fromPlan(t, a.instance(a.plan)) }
 
 // fromPlan returns a note of the plan, or its equivalent from a saved plan.
-func (a *attempt) fromPlan(t tftypes.Type, key string) string {
-	if !a.walk.Place.Saved || a.walk.Run == nil {
-		return a.walk.Place.Memory.Planned(key)
+func (a *lookup) fromPlan(t tftypes.Type, key string) string {
+	if !a.walk.Location.Saved || a.walk.Run == nil {
+		return a.walk.Location.Memory.Planned(key)
 	}
-	return memo.Value(&a.walk.saved, a.fullName(), func() map[string]string { return a.savedDecisions(t) })[key]
+	return memo.Value(&a.walk.savedPlan, a.fullName(), func() map[string]string { return a.savedDecisions(t) })[key]
 }
 
 // savedDecisions reads the decisions for this type from the saved plan. If that fails, the CLI still rejects a result
 // that differs from the plan, only with a less helpful message.
-func (r *managed) savedDecisions(t tftypes.Type) map[string]string {
+func (r *managedResource) savedDecisions(t tftypes.Type) map[string]string {
 	out := map[string]string{}
 	changes, err := r.walk.Run.Changes()
 	if err == nil && len(changes) > 0 {
@@ -41,7 +41,7 @@ func (r *managed) savedDecisions(t tftypes.Type) map[string]string {
 			delete(out, plannedNote+r.fullName())
 			continue
 		}
-		plan := objectOf(after)
+		plan := attrsOf(after)
 		switch name, id := r.instance(plan), text(plan[attrID]); {
 		case name == "":
 		case id != "":
@@ -54,10 +54,10 @@ func (r *managed) savedDecisions(t tftypes.Type) map[string]string {
 }
 
 // note records the decision for an apply in the same command.
-func (c *creating) note(what string) { c.walk.Place.Memory.Note(c.instance(c.plan), what) }
+func (c *createPlan) note(what string) { c.walk.Location.Memory.Note(c.instance(c.plan), what) }
 
 // instance names a planned resource by its address, or else by its key. It returns "" if that is not known yet.
-func (r *managed) instance(plan object) string {
+func (r *managedResource) instance(plan attrMap) string {
 	name := r.stateAddress(plan)
 	if !r.Tagged() {
 		key, known := r.keyIn(plan)

@@ -15,7 +15,7 @@ func TestSavedPlanKnowsItsAdoption(t *testing.T) {
 	p := c.plan()
 	w.erase("widget", id)
 	c.beginCommand().changes = []tfplan.Change{{Address: sure(markers.Parse(atA)), Create: true, After: after}}
-	c.provider.Place.Saved = true
+	c.provider.Location.Saved = true
 	c.apply(p).wantError(t, "Planned adoption no longer possible", id)
 	w.wantNoWrites()
 }

@@ -29,7 +29,7 @@ func (w *Walk) readManaged() map[string]bool {
 		var attributes struct{ ID string }
 		if o.Mode == addrs.Managed && json.Unmarshal(o.Attributes, &attributes) == nil {
 			_, typeName, _ := strings.Cut(o.Address.Type, "_")
-			out[parentKey(typeName, attributes.ID)] = true
+			out[stateKey(typeName, attributes.ID)] = true
 		}
 	}
 	return out
@@ -37,25 +37,25 @@ func (w *Walk) readManaged() map[string]bool {
 
 // mayBeLost reports whether a resource with a generated name and other values may be this instance. That takes evidence
 // of a lost state: this run adopts its parent, or this estate generated its name and the state lacks it.
-func (a *attempt) mayBeLost(l *live, seed Key) bool {
-	id := a.objectID(a.s, l.Key)
-	key := parentKey(a.Name(), id.id)
+func (a *lookup) mayBeLost(l *live, seed Key) bool {
+	id := a.resourceID(a.s, l.Key)
+	key := stateKey(a.Name(), id.id)
 	if a.want.mode == ownership.ExistingCreate || a.want.replacing || a.walk.inState.has(id) || a.walk.deleted.has(id) {
 		return false
 	}
-	managed := a.walk.managed()
-	if managed[key] || a.walk.shared(namedNote+key) != "" {
+	managed := a.walk.managedKeys()
+	if managed[key] || a.walk.sharedNote(namedNote+key) != "" {
 		return false
 	}
-	parent := objectID{ourPrefix + a.Under(), id.region, l.Key[0]}
-	if a.walk.taken.has(parent) && !a.walk.inState.has(parent) && !managed[parentKey(a.Under(), parent.id)] {
+	parent := resourceID{ourPrefix + a.Under(), id.region, l.Key[0]}
+	if a.walk.adopted.has(parent) && !a.walk.inState.has(parent) && !managed[stateKey(a.Under(), parent.id)] {
 		return true
 	}
 	return managed != nil && a.hasOwnName(l, seed)
 }
 
 // hasOwnName reports whether this estate, under any of its names, generates the name of a resource.
-func (a *attempt) hasOwnName(l *live, seed Key) bool {
+func (a *lookup) hasOwnName(l *live, seed Key) bool {
 	for _, estate := range a.walk.estates() {
 		for n := range namesTried {
 			if slices.Equal(l.Key, a.generatedKey(estate, seed, n)) {
@@ -67,7 +67,7 @@ func (a *attempt) hasOwnName(l *live, seed Key) bool {
 }
 
 // generatedKey returns the key with the n-th generated name. seed is the key with the prefix in place of the name.
-func (a *attempt) generatedKey(estate string, seed Key, n int) Key {
+func (a *lookup) generatedKey(estate string, seed Key, n int) Key {
 	key, _ := a.keyNamed(a.plan, generatedName(a.prefixOf(a.plan), a.s.Account, a.regionOf(a.s), estate, seed.String(), n))
 	return key
 }

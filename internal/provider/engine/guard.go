@@ -15,8 +15,8 @@ import (
 )
 
 // borrowedBinding returns the binding to restore when a test that adopts the resource ends. It is nil outside tests.
-func (r *managed) loan(l *live) *string {
-	if !r.walk.Place.Test {
+func (r *managedResource) borrowedBinding(l *live) *string {
+	if !r.walk.Location.Test {
 		return nil
 	}
 	binding := markers.Observe(l.Tags, r.foldsCase()).Binding
@@ -33,16 +33,16 @@ type privateWriter interface {
 }
 
 // readPrivate decodes private state. It returns nil if there is none, as in the Delete of a tainted instance.
-func readExpectation(ctx context.Context, private privateReader) (*ownership.NativeState, error) {
+func readPrivate(ctx context.Context, private privateReader) (*ownership.NativeState, error) {
 	data, diags := private.GetKey(ctx, ownership.NativeStateKey)
-	if err := problems(diags); err != nil {
+	if err := firstError(diags); err != nil {
 		return nil, err
 	}
 	return ownership.DecodeNativeState(data)
 }
 
 // writePrivate saves e as private state.
-func writeExpectation(ctx context.Context, private privateWriter, e ownership.NativeState) diag.Diagnostics {
+func writePrivate(ctx context.Context, private privateWriter, e ownership.NativeState) diag.Diagnostics {
 	return private.SetKey(ctx, ownership.NativeStateKey, e.Encode())
 }
 
@@ -59,7 +59,7 @@ func writtenBinding(v tftypes.Value) string {
 }
 
 // privateState returns the private state for a resource with these ownership tags.
-func (r *managed) expect(m markers.Marker, s *awsclient.Session) ownership.NativeState {
+func (r *managedResource) privateState(m markers.Marker, s *awsclient.Session) ownership.NativeState {
 	return ownership.NativeState{Account: s.Account, Expectation: markers.Expectation{Estate: m.Estate, Address: m.Address.String(), Slot: m.Slot, Binding: m.Binding}}
 }
 
@@ -68,7 +68,7 @@ func (r *managed) expect(m markers.Marker, s *awsclient.Session) ownership.Nativ
 // expectation returns the ownership tags that an instance expects. Without private state it uses the attributes, but
 // trusts the address only together with a binding. After an import there is no binding, and the address is only what
 // the refresh copied from the resource.
-func (r *managed) believed(e *ownership.NativeState, state object) markers.Expectation {
+func (r *managedResource) expectation(e *ownership.NativeState, state attrMap) markers.Expectation {
 	if e != nil {
 		return e.Expectation
 	}
@@ -79,27 +79,27 @@ func (r *managed) believed(e *ownership.NativeState, state object) markers.Expec
 }
 
 // verify compares live tags with what the state expects.
-func (r *managed) verify(e markers.Expectation, planned markers.Address, tags map[string]string) ownership.Check {
-	return ownership.Verify(e, r.question(planned), tags)
+func (r *managedResource) verify(e markers.Expectation, planned markers.Address, tags map[string]string) ownership.Check {
+	return ownership.Verify(e, r.tagQuery(planned), tags)
 }
 
 // read reads the instance's resource immediately before a change. It returns nil if the resource no longer exists, and
 // an error if something other than its tags shows that it has another owner.
-func (h *held) read(ctx context.Context, doing string) (*live, diag.Diagnostic) {
+func (h *stateInstance) read(ctx context.Context, doing string) (*live, diag.Diagnostic) {
 	l, err := h.get(ctx, h.s, h.key)
 	if err == nil {
 		l = h.rereadIfStale(ctx, l)
 	}
 	switch {
-	case isGone(err) && h.isNowhere():
+	case isNotFound(err) && h.lacksRegion():
 		return nil, h.notFoundAfterMove()
-	case isGone(err) || err == nil && l.State == Gone:
+	case isNotFound(err) || err == nil && l.State == Gone:
 		return nil, nil
 	case err != nil:
 		return nil, callFailed(h.about, doing+": reading it first (nothing was done)", err)
 	case foreign(l, h.s):
-		return nil, Report(diagnostics.ForeignAccount(h.about, accountWords(l.Owner), h.s.Account))
-	case h.recreated(h.e, l):
+		return nil, Report(diagnostics.ForeignAccount(h.about, describeAccount(l.Owner), h.s.Account))
+	case h.recreated(h.private, l):
 		return nil, Report(diagnostics.Recreated(h.about))
 	}
 	_, d := h.guardParents(ctx, h.s, h.key, h.about, doing)
@@ -108,13 +108,13 @@ func (h *held) read(ctx context.Context, doing string) (*live, diag.Diagnostic) 
 
 // recreated reports whether someone has created another resource under the instance's name. Tags cannot show that,
 // because it may have none, just like the original after its tags were removed.
-func (r *managed) recreated(e *ownership.NativeState, l *live) bool {
+func (r *managedResource) recreated(e *ownership.NativeState, l *live) bool {
 	return r.Tier == Named && e != nil && e.Created != 0 && !l.Created.IsZero() && l.Created.Unix() != e.Created
 }
 
 // guardedKey returns the key whose parents are checked. If the name is not generated yet, the other parts suffice.
-func (a *attempt) guardedKey() Key {
-	if a.want.key != nil || a.Parents == nil || a.namedPart() == nil {
+func (a *lookup) guardedKey() Key {
+	if a.want.key != nil || a.Parents == nil || a.generatedPart() == nil {
 		return a.want.key
 	}
 	key, _ := a.keyNamed(a.plan, a.prefixOf(a.plan))
@@ -123,16 +123,16 @@ func (a *attempt) guardedKey() Key {
 
 // guardParents rejects an operation on an untaggable resource whose parent belongs to another estate or was adopted by
 // another state. It returns the parent's binding, which also shows what state manages the child.
-func (r *managed) guardParents(ctx context.Context, s *awsclient.Session, key Key, about diagnostics.Subject, doing string) (binding string, _ diag.Diagnostic) {
+func (r *managedResource) guardParents(ctx context.Context, s *awsclient.Session, key Key, about diagnostics.Subject, doing string) (binding string, _ diag.Diagnostic) {
 	if r.Parents == nil || key == nil {
 		return "", nil
 	}
 	parents, err := r.Parents(ctx, s, key)
-	if notGone(err) != nil {
-		return "", callFailed(about, doing+": reading what it belongs to", err)
+	if ignoreNotFound(err) != nil {
+		return "", callFailed(about, doing+": reading its parent", err)
 	}
 	for _, p := range parents {
-		resource := writesKey(s, objectID{ourPrefix + p.Type, r.regionOf(s), p.ID}, p.FoldsCase)
+		resource := writesKey(s, resourceID{ourPrefix + p.Type, r.regionOf(s), p.ID}, p.FoldsCase)
 		switch o := markers.Observe(r.walk.correctedTags(resource, p.Tags, p.FoldsCase), p.FoldsCase); {
 		case o.Status == markers.StatusUntagged:
 		case slices.Contains(r.walk.estates(), o.Estate):

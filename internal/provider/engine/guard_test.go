@@ -92,7 +92,7 @@ func (tt guardCase) testRead(t *testing.T) {
 	if got := c.text(atA, attrAddress); got != tt.readAddress {
 		t.Errorf("tofu_address is %q, wanted %q", got, tt.readAddress)
 	}
-	if is := c.current(atA); !bytes.Equal(is.private, was.private) || !c.attr(atA, attrBinding).Equal(objectOf(was.value)[attrBinding]) {
+	if is := c.current(atA); !bytes.Equal(is.private, was.private) || !c.attr(atA, attrBinding).Equal(attrsOf(was.value)[attrBinding]) {
 		t.Error("the refresh changed what is believed")
 	}
 }

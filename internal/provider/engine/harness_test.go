@@ -421,10 +421,10 @@ func (s *session) wantIdentity(address string, id *tfprotov6.ResourceIdentityDat
 	}
 }
 
-func (s *session) identityParts(address string, id *tfprotov6.ResourceIdentityData) object {
+func (s *session) identityParts(address string, id *tfprotov6.ResourceIdentityData) attrMap {
 	s.c.t.Helper()
 	typ := s.identityType(s.c.typeOf(address))
-	return objectOf(sure(id.IdentityData.Unmarshal(typ)))
+	return attrsOf(sure(id.IdentityData.Unmarshal(typ)))
 }
 
 func (s *session) identityType(kind string) tftypes.Type { return s.c.identities[kind] }

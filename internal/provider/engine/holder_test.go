@@ -21,7 +21,7 @@ var (
 func living(t *testing.T) (*world, *core) {
 	w := newWorld(t)
 	c := newCore(t, w, Of(widgetType(w)), Of(gadgetType(w)), Of(jointType(w)))
-	c.provider.Place = here
+	c.provider.Location = here
 	c.set(atA, conf{"size": 1})
 	c.set(atG, conf{"name": "g"})
 	c.set(atJ, conf{"gadget": "g", "name": "j", "policy": "pq"})
@@ -35,7 +35,7 @@ func living(t *testing.T) (*world, *core) {
 func fresh(c *core, at location.Location) *core {
 	other := newCore(c.t, c.world, c.types...)
 	other.provider, other.config, other.order = c.provider, c.config, c.order
-	other.provider.Place = at
+	other.provider.Location = at
 	return other
 }
 
@@ -110,7 +110,7 @@ func TestTestTakesNothing(t *testing.T) {
 func TestStatesOfOneTest(t *testing.T) {
 	t.Parallel()
 	w, setup := widgets(t, conf{"size": 1})
-	setup.provider.Place = aTest
+	setup.provider.Location = aTest
 	setup.mustApply()
 	main := fresh(setup, aTest)
 	main.mustApply().wantQuiet(t)
@@ -149,7 +149,7 @@ func TestMembersMoveUp(t *testing.T) {
 	t.Parallel()
 	for _, backwards := range []bool{false, true} {
 		_, c := widgets(t, nil)
-		c.provider.Place, c.backwards = here, backwards
+		c.provider.Location, c.backwards = here, backwards
 		member := func(i int) string { return fmt.Sprintf("estate_widget.m[%d]", i) }
 		for i := range 4 {
 			c.set(member(i), conf{"size": 1})
@@ -161,7 +161,7 @@ func TestMembersMoveUp(t *testing.T) {
 			c.rename(member(i), member(i-1))
 		}
 		c.rename("estate_widget.aside", member(3))
-		c.provider.Place = there // so it is with a folder that has another name since
+		c.provider.Location = there // so it is with a folder that has another name since
 		p := c.plan()
 		p.wantNone(t)
 		c.apply(p).wantNone(t)

@@ -20,12 +20,12 @@ import (
 // requires the configured values in the plan and the new state. The next refresh reads the ignored ones.
 
 // target returns the model as it should be after the adoption of l.
-func (a *attempt) target(l *live) tftypes.Value { return a.ignoreChanges(l, l.Model, a.want.own) }
+func (a *lookup) target(l *live) tftypes.Value { return a.ignoreChanges(l, l.Model, a.want.model) }
 
 // withConfigOnly restores ignored attributes that AWS does not return. They cause no update, but an update of a related
 // attribute would take their null for a removal.
-func (a *attempt) withSettings(target tftypes.Value) tftypes.Value {
-	out, configured := objectOf(target), objectOf(a.want.own)
+func (a *lookup) withConfigOnly(target tftypes.Value) tftypes.Value {
+	out, configured := attrsOf(target), attrsOf(a.want.model)
 	for _, name := range a.Settings {
 		out[name] = configured[name]
 	}
@@ -33,17 +33,17 @@ func (a *attempt) withSettings(target tftypes.Value) tftypes.Value {
 }
 
 // targetTags returns the tags_all that the adoption of l writes.
-func (a *attempt) targetTags(l *live) tftypes.Value {
+func (a *lookup) targetTags(l *live) tftypes.Value {
 	t := tftypes.Object{AttributeTypes: map[string]tftypes.Type{attrTags: tagMapType}}
-	current := object{attrTags: rawTags(a.walk.userTags(a.kind, l.Tags))}
-	tags := a.ignoreChanges(l, current.value(t), object{attrTags: a.plan[attrTags]}.value(t))
-	return planTagsAll(objectOf(tags)[attrTags], a.walk.DefaultTags)
+	current := attrMap{attrTags: rawTags(a.walk.userTags(a.kind, l.Tags))}
+	tags := a.ignoreChanges(l, current.value(t), attrMap{attrTags: a.plan[attrTags]}.value(t))
+	return planTagsAll(attrsOf(tags)[attrTags], a.walk.DefaultTags)
 }
 
 // ignoreChanges returns planned with the ignored values taken from current. If several blocks may declare the
 // resource, what any of them ignores is left for the next plan to decide.
-func (a *attempt) ignoreChanges(l *live, current, planned tftypes.Value) tftypes.Value {
-	if a.walk.Ignoring == nil || a.cutOff(l) { // an interrupted create has yet to write its initial values
+func (a *lookup) ignoreChanges(l *live, current, planned tftypes.Value) tftypes.Value {
+	if a.walk.Ignoring == nil || a.isInterruptedCreate(l) { // an interrupted create has yet to write its initial values
 		return planned
 	}
 	blocks := a.walk.Ignoring(a.fullName(), a.identifyingArguments())
@@ -66,7 +66,7 @@ func (a *attempt) ignoreChanges(l *live, current, planned tftypes.Value) tftypes
 	return out
 }
 
-func (a *attempt) identifyingArguments() map[string]string {
+func (a *lookup) identifyingArguments() map[string]string {
 	if a.Tagged() {
 		return map[string]string{attrAddress: text(a.want.config[attrAddress]), attrKey: text(a.want.config[attrKey])}
 	}
@@ -89,17 +89,17 @@ func toCty(v tftypes.Value) (cty.Value, error) {
 
 // adoptionChanges names what the adoption of l writes besides ownership tags, or returns nil. It shows no values,
 // which may be sensitive. The summary names the resource because the CLI prints only one warning for each summary.
-func (a *attempt) adoptionChanges(ctx context.Context, l *live) diag.Diagnostic {
+func (a *lookup) adoptionChanges(ctx context.Context, l *live) diag.Diagnostic {
 	target := a.target(l)
-	names := a.dueOnAdoption(ctx, target, l.Model)
+	names := a.changedOnAdoption(ctx, target, l.Model)
 	for i, name := range names {
-		if a.isSetting(name) {
+		if a.isConfigOnly(name) {
 			names[i] += " (if it differs; AWS does not return it)"
 		}
 	}
-	for name, v := range objectOf(target) {
+	for name, v := range attrsOf(target) {
 		u, mutable := a.updateOf(name)
-		listed := a.isSetting(name) || slices.Contains(names, name)
+		listed := a.isConfigOnly(name) || slices.Contains(names, name)
 		if mutable && u.Apply != nil && !listed && !v.IsFullyKnown() && !a.want.config[name].IsFullyKnown() {
 			names = append(names, name+ifDifferent)
 		}
@@ -116,12 +116,12 @@ func (a *attempt) adoptionChanges(ctx context.Context, l *live) diag.Diagnostic 
 
 const ifDifferent = " (if it differs; known after apply)"
 
-func (a *attempt) changedTags(l *live) (names []string) {
+func (a *lookup) changedTags(l *live) (names []string) {
 	tags := a.targetTags(l)
 	if !tags.IsKnown() {
 		return []string{attrTags + ifDifferent}
 	}
-	for key, v := range objectOf(tags) {
+	for key, v := range attrsOf(tags) {
 		name := fmt.Sprintf("%s[%q]", attrTags, key)
 		switch _, current, ok := a.lookUpTag(l.Tags, key); {
 		case !v.IsKnown():

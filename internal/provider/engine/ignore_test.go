@@ -94,9 +94,9 @@ func TestReplacementDoesNotIgnoreChanges(t *testing.T) {
 	c.config[atA]["size"], c.cbd[atA] = 99, true
 	c.taint(atA)
 	c.ignore("[size]")
-	c.provider.Place.Memory = handoff.NewLocalMemory(t.TempDir())
+	c.provider.Location.Memory = handoff.NewLocalMemory(t.TempDir())
 	p := c.plan()
-	c.provider.Place.Memory = c.provider.Place.Memory.Fork()
+	c.provider.Location.Memory = c.provider.Location.Memory.Fork()
 	if c.apply(p).wantNone(t); c.id(atA) == id {
 		t.Error("the old resource was adopted")
 	}

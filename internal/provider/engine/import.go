@@ -22,7 +22,7 @@ var regionSuffix = regexp.MustCompile(`@([a-z]{2,4}(?:-[a-z]+)+-\d+)$`)
 
 // ImportState implements resource.ResourceWithImportState. An import ID is read as an address of this type if possible,
 // and the prefix id= forces a key. tofu_binding stays null, so that the plan shows the adoption as an update.
-func (r *managed) ImportState(ctx context.Context, req resource.ImportStateRequest, resp *resource.ImportStateResponse) {
+func (r *managedResource) ImportState(ctx context.Context, req resource.ImportStateRequest, resp *resource.ImportStateResponse) {
 	about := diagnostics.Subject{Type: r.fullName(), ID: req.ID}
 	l, s, failure := r.locateImport(logContext(ctx, about), req, nil, about)
 	if failure != nil {
@@ -31,7 +31,7 @@ func (r *managed) ImportState(ctx context.Context, req resource.ImportStateReque
 	}
 	resp.State.Raw = r.importedState(l, s).value(resp.State.Raw.Type())
 	r.setIdentity(resp.Identity, s.Region, l.Key)
-	resp.Diagnostics.Append(writeExpectation(ctx, resp.Private, r.importedPrivate(l))...)
+	resp.Diagnostics.Append(writePrivate(ctx, resp.Private, r.importedPrivate(l))...)
 }
 
 // importError is a failed import. ImportState reports its diagnostic, and Restore returns it as an error.
@@ -50,7 +50,7 @@ func (e *importError) Error() string {
 func (e *importError) Unwrap() error { return e.reason }
 
 // locateImport finds the resource to import and checks that it may be imported. argument is RestoreRequest.Argument.
-func (r *managed) locateImport(
+func (r *managedResource) locateImport(
 	ctx context.Context, req resource.ImportStateRequest, argument func(string) string, about diagnostics.Subject,
 ) (*live, *awsclient.Session, *importError) {
 	if d := r.needSession(about); d != nil {
@@ -69,7 +69,7 @@ func (r *managed) locateImport(
 }
 
 // importedState returns a state with only the key and the region. The refresh that follows reads the rest.
-func (r *managed) importedState(l *live, s *awsclient.Session) object {
+func (r *managedResource) importedState(l *live, s *awsclient.Session) attrMap {
 	state := r.decodeAttributes(nil)
 	for i, p := range r.Identity {
 		state[p.Attr] = str(l.Key[i])
@@ -83,18 +83,18 @@ func (r *managed) importedState(l *live, s *awsclient.Session) object {
 
 // importedPrivate returns the private state of an import. A test runs the configuration's import blocks too, and would
 // destroy their resources at its end, so it only borrows them.
-func (r *managed) importedPrivate(l *live) ownership.NativeState {
-	return ownership.NativeState{Account: r.account(), Lent: r.loan(l)}
+func (r *managedResource) importedPrivate(l *live) ownership.NativeState {
+	return ownership.NativeState{Account: r.account(), Lent: r.borrowedBinding(l)}
 }
 
 // findImport finds the resource to import by its identity, address or key.
-func (r *managed) findImport(
+func (r *managedResource) findImport(
 	ctx context.Context, req resource.ImportStateRequest, argument func(string) string, about diagnostics.Subject,
 ) (*live, *awsclient.Session, *importError) {
 	var parts []string
 	var region string
 	if req.ID == "" && req.Identity != nil {
-		o := objectOf(req.Identity.Raw)
+		o := attrsOf(req.Identity.Raw)
 		if account := text(o[attrAccountID]); account != "" && r.account() != "" && account != r.account() {
 			return nil, nil, &importError{diagnostic: Report(diagnostics.WrongAccount(about, account, r.account()))}
 		}
@@ -120,14 +120,14 @@ func (r *managed) findImport(
 	copy(key, parts)
 	for i, p := range r.Identity {
 		if key[i] == "" && !p.Optional {
-			return nil, nil, &importError{diagnostic: Report(diagnostics.IncompleteImportID(about, p.Attr, r.keyForm()))}
+			return nil, nil, &importError{diagnostic: Report(diagnostics.IncompleteImportID(about, p.Attr, r.importIDFormat()))}
 		}
 	}
 	s := r.session(region)
 	l, err := r.get(ctx, s, key)
 	switch {
-	case isGone(err):
-		return nil, nil, &importError{Report(diagnostics.ImportNotFound(about, s.Region, r.keyForm())), ErrNotFound}
+	case isNotFound(err):
+		return nil, nil, &importError{Report(diagnostics.ImportNotFound(about, s.Region, r.importIDFormat())), ErrNotFound}
 	case err != nil:
 		return nil, nil, &importError{diagnostic: callFailed(about, "reading the resource to import", err)}
 	}
@@ -135,7 +135,7 @@ func (r *managed) findImport(
 }
 
 // importIDFormat describes the import ID for diagnostics.
-func (r *managed) keyForm() string {
+func (r *managedResource) importIDFormat() string {
 	var parts []string
 	for _, p := range r.Identity {
 		parts = append(parts, strings.ToUpper(p.Attr))
@@ -148,13 +148,13 @@ func (r *managed) keyForm() string {
 }
 
 // importAddress finds the only resource that is tagged with an address.
-func (r *managed) importAddress(
+func (r *managedResource) importAddress(
 	ctx context.Context, a markers.Address, s *awsclient.Session, argument func(string) string, about diagnostics.Subject,
 ) (*live, *awsclient.Session, *importError) {
 	if l := r.byConfiguredName(ctx, a, s, argument); l != nil {
 		return l, s, nil
 	}
-	lives, err := r.walk.index(r.kind, s).search(ctx, addressTerms(r.question(a))...)
+	lives, err := r.walk.index(r.kind, s).search(ctx, addressTerms(r.tagQuery(a))...)
 	if err != nil {
 		failure := &importError{diagnostic: callFailed(about, "looking for the resource to import", err)}
 		if errors.As(err, &listingError{}) {
@@ -174,17 +174,17 @@ func (r *managed) importAddress(
 }
 
 // hasAddress reports whether a resource exists in this account and is tagged with the address.
-func (r *managed) hasAddress(l *live, a markers.Address, s *awsclient.Session) bool {
-	return l.State != Gone && !foreign(l, s) && markers.Classify(l.Tags, r.question(a)).Kind == markers.Ours
+func (r *managedResource) hasAddress(l *live, a markers.Address, s *awsclient.Session) bool {
+	return l.State != Gone && !foreign(l, s) && markers.Classify(l.Tags, r.tagQuery(a)).Kind == markers.Ours
 }
 
 // checkImport rejects a resource that may not be imported.
-func (r *managed) checkImport(l *live, s *awsclient.Session, about diagnostics.Subject) diag.Diagnostic {
+func (r *managedResource) checkImport(l *live, s *awsclient.Session, about diagnostics.Subject) diag.Diagnostic {
 	switch {
 	case l.State == Gone:
 		return Report(diagnostics.ImportBeingDeleted(about, reasonOf(l)))
 	case foreign(l, s):
-		return Report(diagnostics.ForeignAccount(about, accountWords(l.Owner), s.Account))
+		return Report(diagnostics.ForeignAccount(about, describeAccount(l.Owner), s.Account))
 	case !r.Tagged():
 		return nil
 	}
@@ -192,8 +192,8 @@ func (r *managed) checkImport(l *live, s *awsclient.Session, about diagnostics.S
 	if check.OnImport() == markers.Fail {
 		return Report(diagnostics.ImportRejected(about, check.Class))
 	}
-	if live := check.Class.Observed; !ownership.MayImport(r.walk.Place, live.Binding) {
-		return Report(diagnostics.UnknownRun(about, r.walk.Estate.ValueString(), r.walk.Place))
+	if live := check.Class.Observed; !ownership.MayImport(r.walk.Location, live.Binding) {
+		return Report(diagnostics.UnknownRun(about, r.walk.Estate.ValueString(), r.walk.Location))
 	}
 	return nil
 }

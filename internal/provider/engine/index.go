@@ -36,7 +36,7 @@ type index struct {
 }
 
 // indexKey identifies an index. scope is its estates or its parent.
-type indexKey struct{ kind, region, of string }
+type indexKey struct{ kind, region, scope string }
 
 // index returns the index of this estate's resources of a type in a region.
 func (w *Walk) index(k *kind, s *awsclient.Session) *index { return w.indexFor(k, s, w.estates()) }
@@ -85,13 +85,13 @@ func (ix *index) read(ctx context.Context, key Key) (*live, error) {
 	var err error
 	if l != nil {
 		l, err = ix.completed(ctx, l)
-	} else if l, err = ix.kind.fresh(ctx, ix.s, key); err == nil {
+	} else if l, err = ix.kind.getComplete(ctx, ix.s, key); err == nil {
 		ix.put(l)
 	}
 	if err != nil {
 		return nil, err
 	}
-	return ix.kind.spelled(l, key), nil
+	return ix.kind.withKey(l, key), nil
 }
 
 // id returns the key of a resource in byKey.
@@ -165,7 +165,7 @@ func (ix *index) fetch(ctx context.Context) error {
 	ix.mu.Lock()
 	defer ix.mu.Unlock()
 	for _, l := range found { // what this walk wrote or read meanwhile is newer than the listing
-		if _, newer := ix.byKey[ix.id(l.Key)]; !newer && !ix.walk.deleted.has(ix.kind.objectID(ix.s, l.Key)) {
+		if _, newer := ix.byKey[ix.id(l.Key)]; !newer && !ix.walk.deleted.has(ix.kind.resourceID(ix.s, l.Key)) {
 			ix.setLocked(ix.id(l.Key), &l)
 		}
 	}
@@ -223,13 +223,13 @@ func (ix *index) readTags(ctx context.Context, unread []*live) error {
 		}
 		g.Go(func() error {
 			_, err := ix.completed(ctx, l)
-			if notGone(err) != nil {
+			if ignoreNotFound(err) != nil {
 				failed.Store(true)
 				return err
 			}
 			ix.mu.Lock()
 			defer ix.mu.Unlock()
-			if id := ix.id(l.Key); isGone(err) && ix.byKey[id] == l {
+			if id := ix.id(l.Key); isNotFound(err) && ix.byKey[id] == l {
 				ix.setLocked(id, nil)
 			}
 			return nil

@@ -55,7 +55,7 @@ func (ix *index) prefetch(ctx context.Context) error {
 	if awsclient.IsDenied(err) || errors.Is(err, awsclient.ErrPageLimit) {
 		return nil
 	}
-	return notGone(err)
+	return ignoreNotFound(err)
 }
 
 func (ix *index) spent() budget {

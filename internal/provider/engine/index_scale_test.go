@@ -91,7 +91,7 @@ func TestImportTriesTheConfiguredNameFirst(t *testing.T) {
 		w := newWorld(t)
 		w.addGadget("g", marked(atG, aBinding))
 		w.addGadget("theirs", map[string]string{"tofu-estate": "dev", "tofu-address": atG})
-		r := &managed{kind: kindOf(t, Of(taglessGadget(w))), walk: bareWalk()}
+		r := &managedResource{kind: kindOf(t, Of(taglessGadget(w))), walk: bareWalk()}
 		argument := func(string) string { return configured }
 		l, _, d := r.importAddress(t.Context(), sure(markers.Parse(atG)), r.walk.Session, argument, diagnostics.Subject{})
 		if d != nil || l.Key[0] != "g" || w.count("gadget.Fill") != reads {
@@ -110,11 +110,11 @@ func TestLookupCostIsIndependentOfTheEstate(t *testing.T) {
 			w.addWidget(1, tags)
 		}
 		walk, next := bareWalk(), 1000
-		a := attempt{managed: &managed{kind: kindOf(t, Of(widgetType(w))), walk: walk}, s: walk.Session}
+		a := lookup{managedResource: &managedResource{kind: kindOf(t, Of(widgetType(w))), walk: walk}, s: walk.Session}
 		return testing.AllocsPerRun(20, func() {
 			next++
 			a.want.address = sure(markers.Parse(fmt.Sprintf("estate_widget.w[%d]", next)))
-			if err := a.lookByMarker(t.Context(), &finding{}); err != nil {
+			if err := a.findByTags(t.Context(), &lookupResult{}); err != nil {
 				t.Fatal(err)
 			}
 			sure(walk.slotOf(t.Context(), a.kind, a.s, a.want.address, nil))

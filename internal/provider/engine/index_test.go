@@ -66,13 +66,13 @@ func TestIndexPrefersTheWalksOwnWrites(t *testing.T) {
 	k, walk := kindOf(t, Of(widgetType(w))), bareWalk()
 	ix := walk.index(k, walk.Session)
 	w.then("widget.List", func(call) error {
-		l, err := k.fresh(context.Background(), walk.Session, Key{changed})
+		l, err := k.getComplete(context.Background(), walk.Session, Key{changed})
 		if err != nil {
 			return err
 		}
 		l.Tags = marked(atA, otherBinding)
 		ix.put(l)
-		walk.removed(k.objectID(walk.Session, Key{deleted}), nil)
+		walk.removed(k.resourceID(walk.Session, Key{deleted}), nil)
 		ix.drop(Key{deleted})
 		return nil
 	})
@@ -93,7 +93,7 @@ func TestListedObjectsAreFilledOnce(t *testing.T) {
 	for range 5 {
 		wg.Go(func() {
 			l, err := ix.read(context.Background(), Key{"g"})
-			if err != nil || l.Partial || text(objectOf(l.Model)["uid"]) == "" {
+			if err != nil || l.Partial || text(attrsOf(l.Model)["uid"]) == "" {
 				t.Errorf("%v, %v", l, err)
 			}
 		})
@@ -187,7 +187,7 @@ func TestIndexIsSafeForConcurrentUse(t *testing.T) {
 	walk := bareWalk()
 	ix := walk.index(kindOf(t, Of(taglessGadget(w))), walk.Session)
 	whole := func(l *live, err error) {
-		if err != nil || l.Partial || l.Tags == nil || text(objectOf(l.Model)["uid"]) == "" {
+		if err != nil || l.Partial || l.Tags == nil || text(attrsOf(l.Model)["uid"]) == "" {
 			t.Errorf("%+v, %v", l, err)
 		}
 	}
@@ -235,8 +235,8 @@ func TestListsUnderAParent(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if want := fmt.Sprint("J", i); l.Key[1] != want || text(objectOf(l.Model)["name"]) != want {
-			t.Errorf("asked for %s, and got %s, named %s", want, l.Key, objectOf(l.Model)["name"])
+		if want := fmt.Sprint("J", i); l.Key[1] != want || text(attrsOf(l.Model)["name"]) != want {
+			t.Errorf("asked for %s, and got %s, named %s", want, l.Key, attrsOf(l.Model)["name"])
 		}
 		if listed := w.count("joint.ListUnder") > 0; listed != (i >= readsBeforeListing) {
 			t.Fatalf("listed %t at read %d", listed, i)
@@ -250,7 +250,7 @@ func TestListsUnderAParent(t *testing.T) {
 	}
 	// What the listing does not show is settled by a read.
 	w.forget()
-	if _, err := read(Key{"g", "none"}); !isGone(err) || w.count("joint.Get") != 1 || w.count("joint.ListUnder") > 0 {
+	if _, err := read(Key{"g", "none"}); !isNotFound(err) || w.count("joint.Get") != 1 || w.count("joint.ListUnder") > 0 {
 		t.Errorf("%v after %d reads and %d listings", err, w.count("joint.Get"), w.count("joint.ListUnder"))
 	}
 }

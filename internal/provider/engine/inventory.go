@@ -60,10 +60,10 @@ func (k *kind) taggedEntries(ctx context.Context, s *awsclient.Session, q Entrie
 	for listed, err := range k.List(ctx, s, filter) {
 		l := &listed
 		if err == nil && l.Tags == nil {
-			l, err = k.told(ctx, s, l, q.Tags)
+			l, err = k.withTags(ctx, s, l, q.Tags)
 		}
 		switch {
-		case isGone(err):
+		case isNotFound(err):
 		case err != nil:
 			return out, err
 		case filter.Matches(l.Tags, k.foldsCase()):
@@ -78,9 +78,9 @@ const bulkLag = time.Hour
 
 // withTags adds the tags that the service's listing omits, from the bulk API. It reads the resource itself if that API
 // fails, or may not know the resource yet.
-func (k *kind) told(ctx context.Context, s *awsclient.Session, l *live, all func() (map[string]map[string]string, error)) (*live, error) {
+func (k *kind) withTags(ctx context.Context, s *awsclient.Session, l *live, all func() (map[string]map[string]string, error)) (*live, error) {
 	bulk, err := all()
-	tags, known := bulk[strings.TrimSuffix(text(objectOf(l.Model)["arn"]), ":*")]
+	tags, known := bulk[strings.TrimSuffix(text(attrsOf(l.Model)["arn"]), ":*")]
 	if young := time.Since(l.Created) < bulkLag; err != nil || !known && young {
 		return k.completed(ctx, s, l)
 	}
@@ -115,7 +115,7 @@ func (k *kind) childrenOf(ctx context.Context, s *awsclient.Session, parents []s
 	}
 	for _, listing := range listings {
 		for l, err := range listing {
-			if isGone(err) {
+			if isNotFound(err) {
 				break // the parent and its children were deleted since it was listed
 			}
 			if err != nil {
@@ -132,7 +132,7 @@ func (k *kind) childrenOf(ctx context.Context, s *awsclient.Session, parents []s
 // entry converts a listed resource for an inventory.
 func (k *kind) entry(s *awsclient.Session, l *live) Entry {
 	e := Entry{
-		Type: k.fullName(), ID: k.idOf(l.Key), ARN: text(objectOf(l.Model)["arn"]), Region: k.regionOf(s), Account: cmp.Or(l.Owner, s.Account),
+		Type: k.fullName(), ID: k.idOf(l.Key), ARN: text(attrsOf(l.Model)["arn"]), Region: k.regionOf(s), Account: cmp.Or(l.Owner, s.Account),
 		Created: l.Created, State: l.State, Reason: l.Reason, Foreign: foreign(l, s), MadeByAWS: l.MadeByAWS, Tags: l.Tags,
 	}
 	if k.Tagged() {

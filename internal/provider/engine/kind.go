@@ -50,11 +50,11 @@ type Type interface {
 type kind struct {
 	ResourceType[tftypes.Value]
 	// modelSchema has only the model, schema adds the engine's attributes, and data is that of the data source.
-	own, schema schema.Schema
-	data        data.Schema
+	modelSchema, schema schema.Schema
+	data                data.Schema
 	// modelAttrType and modelRawType cache the type of modelSchema, which is costly to derive.
-	ownAttr attr.Type
-	ownRaw  tftypes.Type
+	modelAttrType attr.Type
+	modelRawType  tftypes.Type
 }
 
 // live is a remote resource with a raw model. It is immutable once it is shared, so it needs no lock.
@@ -62,9 +62,9 @@ type live = Live[tftypes.Value]
 
 // Of builds a Type. It does not validate d: a test calls Check for all types.
 func Of[M any](d ResourceType[M]) Type {
-	k := &kind{own: schema.Schema{Attributes: d.Attrs, Blocks: d.Blocks}}
-	k.ownAttr = k.own.Type()
-	k.ownRaw = k.ownAttr.TerraformType(context.Background())
+	k := &kind{modelSchema: schema.Schema{Attributes: d.Attrs, Blocks: d.Blocks}}
+	k.modelAttrType = k.modelSchema.Type()
+	k.modelRawType = k.modelAttrType.TerraformType(context.Background())
 	k.ResourceType = erase(k, d)
 	if k.Separator == "" {
 		k.Separator = ":"
@@ -98,30 +98,30 @@ func (k *kind) get(ctx context.Context, s *awsclient.Session, key Key) (*live, e
 }
 
 // modelType returns the attr.Type of the model.
-func (k *kind) ownType() attr.Type { return k.ownAttr }
+func (k *kind) modelType() attr.Type { return k.modelAttrType }
 
 // modelPart extracts the model from all attributes of a resource.
-func (k *kind) ownPart(whole object) tftypes.Value {
-	out := object{}
-	for _, name := range k.ownNames() {
+func (k *kind) modelPart(whole attrMap) tftypes.Value {
+	out := attrMap{}
+	for _, name := range k.modelNames() {
 		out[name] = whole[name]
 	}
-	return out.value(k.ownRaw)
+	return out.value(k.modelRawType)
 }
 
 // modelNames returns the names of the model's attributes and blocks.
-func (k *kind) ownNames() []string { return append(sortedKeys(k.Attrs), sortedKeys(k.Blocks)...) }
+func (k *kind) modelNames() []string { return append(sortedKeys(k.Attrs), sortedKeys(k.Blocks)...) }
 
 // put copies the attributes of a model into o.
-func (o object) put(own tftypes.Value) {
-	for name, v := range objectOf(own) {
+func (o attrMap) put(model tftypes.Value) {
+	for name, v := range attrsOf(model) {
 		o[name] = v
 	}
 }
 
 func (k *kind) Check() error {
 	if k.Exclusive && (k.Exists == nil || k.Parents != nil) {
-		return fmt.Errorf("%s: an Exclusive type needs Exists, and cannot have Parents", k.fullName())
+		return fmt.Errorf("%s: an Exclusive type needs IsAlreadyExists, and cannot have Parents", k.fullName())
 	}
 	named := slices.Concat(k.Settings, k.Alike, k.ListOmits, k.ListOmitsFalse, []string{k.Overwrites, k.Keeps})
 	for _, u := range k.Updates {
@@ -131,22 +131,22 @@ func (k *kind) Check() error {
 		named = append(named, p.Attr, p.Prefix)
 	}
 	for _, name := range named {
-		if name != "" && name != attrID && !slices.Contains(k.ownNames(), name) {
-			return fmt.Errorf("%s: its descriptor names %s, which is no attribute", k.fullName(), name)
+		if name != "" && name != attrID && !slices.Contains(k.modelNames(), name) {
+			return fmt.Errorf("%s: its ResourceType names %s, which is not an attribute", k.fullName(), name)
 		}
 	}
 	for _, name := range sortedKeys(k.Attrs) {
 		u, updated := k.updateOf(name)
 		_, isSwitch := k.Attrs[name].(schema.BoolAttribute)
-		if untold := updated && u.Apply == nil; untold != (isSwitch && k.isSetting(name)) {
-			return fmt.Errorf("%s: %s has to stand among the Settings and in an Update without Apply, or in neither", k.fullName(), name)
+		if stateOnly := updated && u.Apply == nil; stateOnly != (isSwitch && k.isConfigOnly(name)) {
+			return fmt.Errorf("%s: %s must be in both ConfigOnly and an Update without Apply, or in neither", k.fullName(), name)
 		}
 	}
 	return nil
 }
 
 // isConfigOnly reports whether the attribute is never read from AWS.
-func (k *kind) isSetting(name string) bool { return slices.Contains(k.Settings, name) }
+func (k *kind) isConfigOnly(name string) bool { return slices.Contains(k.Settings, name) }
 
 // updateOf returns the first Update that changes an attribute in place.
 func (k *kind) updateOf(name string) (Update[tftypes.Value], bool) {
@@ -171,16 +171,16 @@ func erase[M any](k *kind, d ResourceType[M]) ResourceType[tftypes.Value] {
 		if err != nil {
 			return live{}, err
 		}
-		return seal(k, l)
+		return encodeModel(k, l)
 	}
-	out.List, out.ListUnder, out.Search = listing(k, d.List), listing(k, d.ListUnder), listing(k, d.Search)
+	out.List, out.ListUnder, out.Search = encodeListing(k, d.List), encodeListing(k, d.ListUnder), encodeListing(k, d.Search)
 	if d.Fill != nil {
 		out.Fill = func(ctx context.Context, s *awsclient.Session, l *live) error {
-			return opened(k, func(m []*M) error {
+			return withTypedModels(k, func(m []*M) error {
 				typed := withModel(*l, *m[0])
 				err := d.Fill(ctx, s, &typed)
 				if err == nil {
-					*l, err = seal(k, typed)
+					*l, err = encodeModel(k, typed)
 				}
 				return err
 			}, &l.Model)
@@ -193,26 +193,26 @@ func erase[M any](k *kind, d ResourceType[M]) ResourceType[tftypes.Value] {
 // eraseWrites wraps the functions that take a plan.
 func eraseWrites[M any](k *kind, d ResourceType[M], out *ResourceType[tftypes.Value]) {
 	out.Create = func(ctx context.Context, s *awsclient.Session, plan *tftypes.Value, t markers.Tags, token Token) (key Key, err error) {
-		err = opened(k, func(m []*M) (err error) { key, err = d.Create(ctx, s, m[0], t, token); return err }, plan)
+		err = withTypedModels(k, func(m []*M) (err error) { key, err = d.Create(ctx, s, m[0], t, token); return err }, plan)
 		return key, err
 	}
 	out.Delete = func(ctx context.Context, s *awsclient.Session, key Key, prior *tftypes.Value) error {
-		return opened(k, func(m []*M) error { return d.Delete(ctx, s, key, m[0]) }, prior)
+		return withTypedModels(k, func(m []*M) error { return d.Delete(ctx, s, key, m[0]) }, prior)
 	}
 	if d.Natural != nil {
 		out.Natural = func(ctx context.Context, s *awsclient.Session, plan *tftypes.Value) (key Key, err error) {
-			err = opened(k, func(m []*M) (err error) { key, err = d.Natural(ctx, s, m[0]); return err }, plan)
+			err = withTypedModels(k, func(m []*M) (err error) { key, err = d.Natural(ctx, s, m[0]); return err }, plan)
 			return key, err
 		}
 	}
 	if d.Finish != nil {
 		out.Finish = func(ctx context.Context, s *awsclient.Session, key Key, plan *tftypes.Value) error {
-			return opened(k, func(m []*M) error { return d.Finish(ctx, s, key, m[0]) }, plan)
+			return withTypedModels(k, func(m []*M) error { return d.Finish(ctx, s, key, m[0]) }, plan)
 		}
 	}
 	if d.Replaces != nil {
 		out.Replaces = func(prior, plan *tftypes.Value) (names []string) {
-			_ = opened(k, func(m []*M) error { names = d.Replaces(m[0], m[1]); return nil }, prior, plan) // the next call reports the same error
+			_ = withTypedModels(k, func(m []*M) error { names = d.Replaces(m[0], m[1]); return nil }, prior, plan) // the next call reports the same error
 			return names
 		}
 	}
@@ -220,7 +220,7 @@ func eraseWrites[M any](k *kind, d ResourceType[M], out *ResourceType[tftypes.Va
 		erased := Update[tftypes.Value]{Attrs: u.Attrs, Recomputes: u.Recomputes, Settle: u.Settle}
 		if u.Apply != nil {
 			erased.Apply = func(ctx context.Context, s *awsclient.Session, key Key, prior, plan *tftypes.Value) error {
-				return opened(k, func(m []*M) error { return u.Apply(ctx, s, key, m[0], m[1]) }, prior, plan)
+				return withTypedModels(k, func(m []*M) error { return u.Apply(ctx, s, key, m[0], m[1]) }, prior, plan)
 			}
 		}
 		out.Updates = append(out.Updates, erased)
@@ -228,12 +228,12 @@ func eraseWrites[M any](k *kind, d ResourceType[M], out *ResourceType[tftypes.Va
 }
 
 // withTypedModels decodes raw models and passes them to do. Unknown values become null.
-func opened[M any](k *kind, do func([]*M) error, own ...*tftypes.Value) error {
-	models := make([]*M, len(own))
-	for i, raw := range own {
+func withTypedModels[M any](k *kind, do func([]*M) error, model ...*tftypes.Value) error {
+	models := make([]*M, len(model))
+	for i, raw := range model {
 		models[i] = new(M)
-		p := tfsdk.Plan{Schema: k.own, Raw: withoutUnknown(*raw)}
-		if err := problems(p.Get(context.Background(), models[i])); err != nil {
+		p := tfsdk.Plan{Schema: k.modelSchema, Raw: withoutUnknown(*raw)}
+		if err := firstError(p.Get(context.Background(), models[i])); err != nil {
 			return fmt.Errorf("reading the model of %s: %w", k.fullName(), err)
 		}
 	}
@@ -249,16 +249,16 @@ func withModel[A, B any](l Live[A], model B) Live[B] {
 }
 
 // encodeModel converts the model of a resource to a raw value.
-func seal[M any](k *kind, l Live[M]) (live, error) {
-	s := tfsdk.State{Schema: k.own, Raw: tftypes.NewValue(k.ownRaw, nil)}
-	if err := problems(s.Set(context.Background(), &l.Model)); err != nil {
+func encodeModel[M any](k *kind, l Live[M]) (live, error) {
+	s := tfsdk.State{Schema: k.modelSchema, Raw: tftypes.NewValue(k.modelRawType, nil)}
+	if err := firstError(s.Set(context.Background(), &l.Model)); err != nil {
 		return live{}, fmt.Errorf("writing the model of %s: %w", k.fullName(), err)
 	}
-	return withModel(l, objectOf(s.Raw).value(k.ownRaw)), nil // all share one copy of the type
+	return withModel(l, attrsOf(s.Raw).value(k.modelRawType)), nil // all share one copy of the type
 }
 
 // encodeListing applies encodeModel to the results of a listing, and stops at the first error. It returns nil for nil.
-func listing[M, By any](
+func encodeListing[M, By any](
 	k *kind, list func(context.Context, *awsclient.Session, By) iter.Seq2[Live[M], error],
 ) func(context.Context, *awsclient.Session, By) iter.Seq2[live, error] {
 	if list == nil {
@@ -267,11 +267,11 @@ func listing[M, By any](
 	return func(ctx context.Context, s *awsclient.Session, by By) iter.Seq2[live, error] {
 		return func(yield func(live, error) bool) {
 			for l, err := range list(ctx, s, by) {
-				sealed := live{}
+				encoded := live{}
 				if err == nil {
-					sealed, err = seal(k, l)
+					encoded, err = encodeModel(k, l)
 				}
-				if !yield(sealed, err) || err != nil {
+				if !yield(encoded, err) || err != nil {
 					return
 				}
 			}
@@ -280,7 +280,7 @@ func listing[M, By any](
 }
 
 // firstError converts the first error diagnostic to an error.
-func problems(diags diag.Diagnostics) error {
+func firstError(diags diag.Diagnostics) error {
 	if !diags.HasError() {
 		return nil
 	}

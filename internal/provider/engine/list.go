@@ -19,14 +19,14 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
 )
 
-// lister is the list resource of a type, for terraform query. It only reads.
-type lister struct {
-	managed
+// listResource is the list resource of a type, for terraform query. It only reads.
+type listResource struct {
+	managedResource
 	// parent is the type whose tags decide which estate an untaggable resource belongs to.
 	parent *kind
 }
 
-var _ fwlist.ListResourceWithConfigure = (*lister)(nil)
+var _ fwlist.ListResourceWithConfigure = (*listResource)(nil)
 
 // ListResources returns a list resource for each type that has tags, or whose parent is among the types.
 func ListResources(types []Type) (all []func() fwlist.ListResource) {
@@ -38,14 +38,16 @@ func ListResources(types []Type) (all []func() fwlist.ListResource) {
 	}
 	for _, k := range byName {
 		if parent := byName[k.Under()]; k.Tagged() || parent != nil {
-			all = append(all, func() fwlist.ListResource { return &lister{managed: managed{kind: k}, parent: parent} })
+			all = append(all, func() fwlist.ListResource {
+				return &listResource{managedResource: managedResource{kind: k}, parent: parent}
+			})
 		}
 	}
 	return all
 }
 
 // ListResourceConfigSchema implements list.ListResource.
-func (r *lister) ListResourceConfigSchema(
+func (r *listResource) ListResourceConfigSchema(
 	_ context.Context, _ fwlist.ListResourceSchemaRequest, resp *fwlist.ListResourceSchemaResponse,
 ) {
 	resp.Schema.MarkdownDescription = fmt.Sprintf("Lists the `%s` resources that are tagged with an estate.", r.fullName())
@@ -70,9 +72,9 @@ func (r *lister) ListResourceConfigSchema(
 }
 
 // List implements list.ListResource.
-func (r *lister) List(ctx context.Context, req fwlist.ListRequest, stream *fwlist.ListResultsStream) {
+func (r *listResource) List(ctx context.Context, req fwlist.ListRequest, stream *fwlist.ListResultsStream) {
 	about := diagnostics.Subject{Type: "list." + r.fullName()}
-	s, found, problem := r.search(ctx, about, objectOf(req.Config.Raw))
+	s, found, problem := r.search(ctx, about, attrsOf(req.Config.Raw))
 	if problem != nil {
 		stream.Results = fwlist.ListResultsStreamDiagnostics(diag.Diagnostics{problem})
 		return
@@ -81,7 +83,7 @@ func (r *lister) List(ctx context.Context, req fwlist.ListRequest, stream *fwlis
 		var sent int64
 		for i, l := range found {
 			result, err := r.result(ctx, req, s, l)
-			if isGone(err) {
+			if isNotFound(err) {
 				continue
 			}
 			if err != nil {
@@ -100,7 +102,7 @@ func (r *lister) List(ctx context.Context, req fwlist.ListRequest, stream *fwlis
 }
 
 // search returns the resources that a list block selects, sorted, and the session of their region.
-func (r *lister) search(ctx context.Context, about diagnostics.Subject, config object) (*awsclient.Session, []*live, diag.Diagnostic) {
+func (r *listResource) search(ctx context.Context, about diagnostics.Subject, config attrMap) (*awsclient.Session, []*live, diag.Diagnostic) {
 	if d := r.needSession(about); d != nil {
 		return nil, nil, d
 	}
@@ -133,7 +135,7 @@ func (r *lister) search(ctx context.Context, about diagnostics.Subject, config o
 }
 
 // tagged returns this account's resources of a type that belong to the estates and are not being deleted.
-func (r *lister) tagged(ctx context.Context, k *kind, s *awsclient.Session, estates []string) ([]*live, error) {
+func (r *listResource) tagged(ctx context.Context, k *kind, s *awsclient.Session, estates []string) ([]*live, error) {
 	found, err := r.walk.indexFor(k, s, estates).all(ctx)
 	return slices.DeleteFunc(found, func(l *live) bool {
 		return l.State == Gone || foreign(l, s) || !slices.Contains(estates, markers.Observe(l.Tags, k.foldsCase()).Estate)
@@ -141,7 +143,7 @@ func (r *lister) tagged(ctx context.Context, k *kind, s *awsclient.Session, esta
 }
 
 // result describes a resource with the identity and the attributes that its import would have.
-func (r *lister) result(ctx context.Context, req fwlist.ListRequest, s *awsclient.Session, l *live) (fwlist.ListResult, error) {
+func (r *listResource) result(ctx context.Context, req fwlist.ListRequest, s *awsclient.Session, l *live) (fwlist.ListResult, error) {
 	result := req.NewListResult(ctx)
 	r.setIdentity(result.Identity, s.Region, l.Key)
 	result.DisplayName = r.idOf(l.Key)
@@ -158,7 +160,7 @@ func (r *lister) result(ctx context.Context, req fwlist.ListRequest, s *awsclien
 	attributes := r.refreshed(ctx, r.decodeAttributes(nil), s, l, true)
 	for name, value := range attributes {
 		if r.omits(name, value) {
-			attributes[name] = none(value)
+			attributes[name] = nullOf(value)
 		}
 	}
 	result.Resource.Raw = attributes.value(result.Resource.Raw.Type())
@@ -166,8 +168,8 @@ func (r *lister) result(ctx context.Context, req fwlist.ListRequest, s *awsclien
 }
 
 // omits reports whether an attribute would make a generated configuration invalid, as name_prefix does beside name.
-func (r *lister) omits(name string, value tftypes.Value) bool {
-	if part := r.namedPart(); part != nil && name == part.Prefix {
+func (r *listResource) omits(name string, value tftypes.Value) bool {
+	if part := r.generatedPart(); part != nil && name == part.Prefix {
 		return true
 	}
 	return slices.Contains(r.ListOmits, name) || slices.Contains(r.ListOmitsFalse, name) && !flag(value)

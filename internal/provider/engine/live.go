@@ -12,7 +12,7 @@ import (
 // This file reads and identifies one resource.
 
 // getComplete reads a resource directly from AWS, with a complete model.
-func (k *kind) fresh(ctx context.Context, s *awsclient.Session, key Key) (*live, error) {
+func (k *kind) getComplete(ctx context.Context, s *awsclient.Session, key Key) (*live, error) {
 	l, err := k.get(ctx, s, key)
 	if err != nil {
 		return nil, err
@@ -42,24 +42,24 @@ func (k *kind) canonicalKey(s *awsclient.Session, key Key) Key {
 }
 
 // withKey returns the resource with its key in the given form. A listing or another instance may have used another.
-func (k *kind) spelled(l *live, key Key) *live {
+func (k *kind) withKey(l *live, key Key) *live {
 	if k.Canonical == nil {
 		return l
 	}
-	other, own := *l, objectOf(l.Model)
+	other, model := *l, attrsOf(l.Model)
 	other.Key = key
 	for i, p := range k.Identity {
-		if !own[p.Attr].IsNull() {
-			own[p.Attr] = tftypes.NewValue(tftypes.String, key[i])
+		if !model[p.Attr].IsNull() {
+			model[p.Attr] = tftypes.NewValue(tftypes.String, key[i])
 		}
 	}
-	other.Model = own.value(l.Model.Type())
+	other.Model = model.value(l.Model.Type())
 	return &other
 }
 
 // resourceID returns the ID under which the walk tracks a resource.
-func (k *kind) objectID(s *awsclient.Session, key Key) objectID {
-	return objectID{kind: k.fullName(), region: k.regionOf(s), id: k.idOf(k.canonicalKey(s, key))}
+func (k *kind) resourceID(s *awsclient.Session, key Key) resourceID {
+	return resourceID{kind: k.fullName(), region: k.regionOf(s), id: k.idOf(k.canonicalKey(s, key))}
 }
 
 // regionOf returns the session's region, or "" for global types.
@@ -71,11 +71,11 @@ func (k *kind) regionOf(s *awsclient.Session) string {
 }
 
 // isNotFound reports whether the service reported that the resource does not exist.
-func isGone(err error) bool { return errors.Is(err, ErrNotFound) }
+func isNotFound(err error) bool { return errors.Is(err, ErrNotFound) }
 
 // ignoreNotFound returns err, or nil if it means that the resource does not exist.
-func notGone(err error) error {
-	if isGone(err) {
+func ignoreNotFound(err error) error {
+	if isNotFound(err) {
 		return nil
 	}
 	return err

@@ -31,40 +31,40 @@ const (
 // create creates the resource with the planned name, or the first free generated one. If AWS reports that it already
 // exists, it is either from this call, whose response was lost, or from an earlier run. The latter is handled like the
 // result of a lookup.
-func (c *creation) make(ctx context.Context, found finding) diag.Diagnostic {
+func (c *createApply) create(ctx context.Context, found lookupResult) diag.Diagnostic {
 	if d := c.newTags(ctx); d != nil {
 		return d
 	}
-	derived := c.want.key == nil && c.derivesName(c.want.config)
+	generated := c.want.key == nil && c.generatesName(c.want.config)
 	tries := 1
-	if derived {
+	if generated {
 		tries = namesTried
 	} else if c.TakesToken {
 		tries = tokensTried
 	}
 	var last error
 	for n := range tries {
-		if derived && !c.deriveName(n, found) {
+		if generated && !c.useGeneratedName(n, found) {
 			continue
 		}
 		token := c.token(n)
-		key, err := c.call(ctx, token)
+		key, err := c.callCreate(ctx, token)
 		switch {
 		case err == nil:
-			return c.own(ctx, key)
+			return c.finishCreate(ctx, key)
 		case !c.repeatable() && awsclient.IsResponseLost(err):
-			return c.settleLost(ctx, err)
+			return c.recoverLostResponse(ctx, err)
 		case c.Exists == nil || !c.Exists(err):
 			return callFailed(c.about, "creating", err)
 		}
-		there, problem := c.holder(ctx, token, err)
-		switch mine := c.ofThisCall(there, token); {
+		existing, problem := c.findExisting(ctx, token, err)
+		switch mine := c.createdByThisCall(existing, token); {
 		case problem != nil:
 			return problem
 		case mine != nil:
-			return c.own(ctx, mine.Key)
-		case tries == 1 || c.want.mode != ownership.ExistingCreate && (there.fits() || there.failed != nil):
-			return c.takeHolder(ctx, there, err)
+			return c.finishCreate(ctx, mine.Key)
+		case tries == 1 || c.want.mode != ownership.ExistingCreate && (existing.hasAdoptable() || existing.failed != nil):
+			return c.adoptExisting(ctx, existing, err)
 		}
 		last = err
 	}
@@ -72,7 +72,7 @@ func (c *creation) make(ctx context.Context, found finding) diag.Diagnostic {
 }
 
 // newTags computes all tags of the new resource.
-func (c *creation) newTags(ctx context.Context) diag.Diagnostic {
+func (c *createApply) newTags(ctx context.Context) diag.Diagnostic {
 	c.tags = markers.Tags{}
 	if !c.Tagged() {
 		return nil
@@ -93,22 +93,22 @@ func (c *creation) newTags(ctx context.Context) diag.Diagnostic {
 
 // useGeneratedName plans the n-th generated name, unless an owned resource has it. A resource that is being replaced
 // keeps its name until it is deleted, and some services respond to the create of an existing name with that resource.
-func (c *creation) deriveName(n int, found finding) bool {
-	part := c.namedPart()
+func (c *createApply) useGeneratedName(n int, found lookupResult) bool {
+	part := c.generatedPart()
 	name := generatedName(c.prefixOf(c.plan), c.s.Account, c.regionOf(c.s), c.marker.Estate, c.want.address.String(), n)
-	for _, m := range found.ours {
-		if text(objectOf(m.live.Model)[part.Attr]) == name {
+	for _, m := range found.owned {
+		if text(attrsOf(m.live.Model)[part.Attr]) == name {
 			return false
 		}
 	}
 	c.plan[part.Attr] = str(name)
-	c.want.own = c.ownPart(c.plan)
+	c.want.model = c.modelPart(c.plan)
 	return true
 }
 
 // token returns the client token of the n-th call. The first is the same in every process, so that a retry creates no
 // duplicate. The later ones have never been used.
-func (c *creation) token(n int) Token {
+func (c *createApply) token(n int) Token {
 	try := ""
 	if n > 0 {
 		try = fmt.Sprint(c.marker.Binding, n)
@@ -117,39 +117,39 @@ func (c *creation) token(n int) Token {
 }
 
 // callCreate makes the create call.
-func (c *creation) call(ctx context.Context, token Token) (key Key, err error) {
+func (c *createApply) callCreate(ctx context.Context, token Token) (key Key, err error) {
 	if !c.repeatable() {
 		ctx = awsclient.Unrepeated(ctx)
 	}
-	err = c.untilAccepted(ctx, c.want.own, func() (err error) {
-		key, err = c.kind.Create(ctx, c.s, &c.want.own, c.tags, token)
+	err = c.untilAccepted(ctx, c.want.model, func() (err error) {
+		key, err = c.kind.Create(ctx, c.s, &c.want.model, c.tags, token)
 		return err
 	})
 	return key, err
 }
 
 // repeatable reports whether a name or a token keeps a repeated create call from creating a duplicate.
-func (c *creation) repeatable() bool { return c.Tier != Marked || c.TakesToken }
+func (c *createApply) repeatable() bool { return c.Tier != Marked || c.TakesToken }
 
 // findExisting waits until the resource appears that AWS reported as existing. An empty result is an error, except for
 // a token, whose resource may have been deleted.
-func (c *creation) holder(ctx context.Context, token Token, cause error) (found finding, _ diag.Diagnostic) {
+func (c *createApply) findExisting(ctx context.Context, token Token, cause error) (found lookupResult, _ diag.Diagnostic) {
 	limit := c.walk.pause(lostLimit)
 	if c.TakesToken {
 		limit = c.walk.pause(reusedLimit)
 	}
 	key, _ := c.keyIn(c.plan)
 	err := c.walk.until(within(ctx, limit), func() (err error) {
-		found = finding{}
+		found = lookupResult{}
 		switch {
 		case c.TakesToken:
-			err = c.lookByToken(ctx, token, &found)
+			err = c.findByToken(ctx, token, &found)
 		case c.Natural != nil:
-			err = c.lookNatural(ctx, &found)
+			err = c.findByUniqueName(ctx, &found)
 		default:
-			err = c.lookUnder(ctx, key, &found)
+			err = c.findByKey(ctx, key, &found)
 		}
-		if err != nil || !found.nothing() {
+		if err != nil || !found.isEmpty() {
 			return err
 		}
 		if by := c.walk.obstacles(ctx, cause); len(by) > 0 {
@@ -169,7 +169,7 @@ func (c *creation) holder(ctx context.Context, token Token, cause error) (found 
 }
 
 // findByToken searches a new listing for the resource with a token.
-func (c *creation) lookByToken(ctx context.Context, token Token, f *finding) error {
+func (c *createApply) findByToken(ctx context.Context, token Token, f *lookupResult) error {
 	ix := c.walk.index(c.kind, c.s)
 	ix.forget()
 	lives, err := ix.all(ctx)
@@ -178,16 +178,16 @@ func (c *creation) lookByToken(ctx context.Context, token Token, f *finding) err
 	}
 	for _, l := range lives {
 		if l.Token == token {
-			return c.fileHolder(ctx, l, f)
+			return c.addExisting(ctx, l, f)
 		}
 	}
 	return nil
 }
 
 // createdByThisCall returns the resource that has this call's binding, or its token if the tags are written later.
-func (c *creation) ofThisCall(found finding, token Token) *live {
-	for _, m := range found.ours {
-		if c.Tagged() && markers.Observe(m.live.Tags, c.foldsCase()).Binding == c.marker.Binding || m.cutOff && m.live.Token == token {
+func (c *createApply) createdByThisCall(found lookupResult, token Token) *live {
+	for _, m := range found.owned {
+		if c.Tagged() && markers.Observe(m.live.Tags, c.foldsCase()).Binding == c.marker.Binding || m.interrupted && m.live.Token == token {
 			return m.live
 		}
 	}
@@ -195,9 +195,9 @@ func (c *creation) ofThisCall(found finding, token Token) *live {
 }
 
 // adoptExisting adopts the resource that made the create call fail, or reports why it cannot.
-func (c *creation) takeHolder(ctx context.Context, found finding, cause error) diag.Diagnostic {
-	c.want.fixed = true
-	d, problem := c.judgeFound(ctx, found)
+func (c *createApply) adoptExisting(ctx context.Context, found lookupResult, cause error) diag.Diagnostic {
+	c.want.uniqueName = true
+	d, problem := c.decideFound(ctx, found)
 	switch {
 	case problem != nil:
 		return problem
@@ -209,11 +209,11 @@ func (c *creation) takeHolder(ctx context.Context, found finding, cause error) d
 
 // recoverLostResponse looks for a resource with this call's binding after the response was lost. It never repeats the
 // call: if nothing appears, the next apply finds the resource by its ownership tags, or finds that there is none.
-func (c *creation) settleLost(ctx context.Context, cause error) diag.Diagnostic {
+func (c *createApply) recoverLostResponse(ctx context.Context, cause error) diag.Diagnostic {
 	var made *live
 	look := context.WithoutCancel(ctx) // an interrupt may be what lost the response
 	err := c.walk.until(within(look, c.walk.pause(lostLimit)), func() (err error) {
-		if made, err = c.readByMarker(look); err == nil && made == nil {
+		if made, err = c.readByTags(look); err == nil && made == nil {
 			return errNotYet{"the new resource is not listed yet"}
 		}
 		return err
@@ -221,5 +221,5 @@ func (c *creation) settleLost(ctx context.Context, cause error) diag.Diagnostic 
 	if err != nil {
 		return responseLost(c.about, cause, err)
 	}
-	return c.own(ctx, made.Key)
+	return c.finishCreate(ctx, made.Key)
 }

@@ -14,7 +14,7 @@ import (
 // This file formats values for diagnostics and logs.
 
 // describeAccount names the account that owns a resource.
-func accountWords(owner string) string {
+func describeAccount(owner string) string {
 	if owner == OtherAccount {
 		return OtherAccount
 	}
@@ -58,7 +58,7 @@ func logContext(ctx context.Context, about diagnostics.Subject) context.Context 
 
 // logVerdict logs what an ownership check found, which explains why a resource was left alone.
 func logVerdict(ctx context.Context, class markers.Classification) {
-	tflog.SubsystemInfo(ctx, logSubsystem, "read the marker before acting", map[string]any{
+	tflog.SubsystemInfo(ctx, logSubsystem, "read the ownership tags before acting", map[string]any{
 		"estate": class.Observed.Estate, "address": class.Observed.Value, "why": class.Why,
 	})
 }

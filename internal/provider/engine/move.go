@@ -27,13 +27,13 @@ const (
 
 // MoveState implements resource.ResourceWithMoveState. It runs before Configure, and Terraform runs it in a separate
 // process, so it has only the raw state. The Read that follows fills in the rest.
-func (r *managed) MoveState(context.Context) []resource.StateMover {
+func (r *managedResource) MoveState(context.Context) []resource.StateMover {
 	return []resource.StateMover{{StateMover: r.move}}
 }
 
 // move recognizes the source by its type and the end of its provider address, because registries and mirrors differ.
 // For any other source it sets nothing, and the framework reports an error.
-func (r *managed) move(ctx context.Context, req resource.MoveStateRequest, resp *resource.MoveStateResponse) {
+func (r *managedResource) move(ctx context.Context, req resource.MoveStateRequest, resp *resource.MoveStateResponse) {
 	var err error
 	from := "/hashicorp/" + req.SourceProviderAddress // OpenTofu before 1.12 sends only "aws"
 	switch {
@@ -56,7 +56,7 @@ func (r *managed) move(ctx context.Context, req resource.MoveStateRequest, resp 
 
 // moveFromAWS converts a state of any version of hashicorp/aws. It sets no binding, so that the next plan shows the
 // adoption as a change of tags.
-func (r *managed) moveFromAWS(ctx context.Context, req resource.MoveStateRequest, resp *resource.MoveStateResponse) error {
+func (r *managedResource) moveFromAWS(ctx context.Context, req resource.MoveStateRequest, resp *resource.MoveStateResponse) error {
 	source, err := rawAttributes(req.SourceRawState)
 	if err != nil {
 		return err
@@ -65,11 +65,11 @@ func (r *managed) moveFromAWS(ctx context.Context, req resource.MoveStateRequest
 		delete(source, name) // set if the block used the wrapper of hashicorp/aws
 	}
 	target := r.decodeAttributes(source)
-	r.settleMoved(ctx, target)
+	r.normalizeMoved(ctx, target)
 	if err := r.rekey(target); err != nil {
 		return err
 	}
-	account, region := placeInARN(source)
+	account, region := accountAndRegion(source)
 	if v, ok := target[attrRegion]; ok && text(v) == "" { // before v6
 		target[attrRegion] = str(region)
 	}
@@ -80,7 +80,7 @@ func (r *managed) moveFromAWS(ctx context.Context, req resource.MoveStateRequest
 			e.Address, e.Slot = o.Address.String(), o.Slot
 		}
 		r.stripMoved(target)
-		resp.Diagnostics.Append(writeExpectation(ctx, resp.TargetPrivate, e)...)
+		resp.Diagnostics.Append(writePrivate(ctx, resp.TargetPrivate, e)...)
 	}
 	resp.TargetState.Raw = target.value(resp.TargetState.Raw.Type())
 	return nil
@@ -88,8 +88,8 @@ func (r *managed) moveFromAWS(ctx context.Context, req resource.MoveStateRequest
 
 // decodeAttributes decodes each attribute of a raw state separately. One that is absent or does not fit the schema
 // becomes null, and is left to the refresh.
-func (k *kind) decodeAttributes(state map[string]json.RawMessage) object {
-	whole := object{}
+func (k *kind) decodeAttributes(state map[string]json.RawMessage) attrMap {
+	whole := attrMap{}
 	for name, t := range objectTypes(tftypes.NewValue(k.schema.Type().TerraformType(context.Background()), nil)) {
 		whole[name] = tftypes.NewValue(t, nil)
 		if raw, ok := state[name]; ok {
@@ -106,7 +106,7 @@ func (k *kind) decodeAttributes(state map[string]json.RawMessage) object {
 }
 
 // rekey sets id from the key, or reports which part of the key is missing.
-func (k *kind) rekey(whole object) error {
+func (k *kind) rekey(whole attrMap) error {
 	var key Key
 	for _, p := range k.Identity {
 		part := text(whole[p.Attr])
@@ -122,19 +122,19 @@ func (k *kind) rekey(whole object) error {
 // normalizeMoved converts the conventions of hashicorp/aws. Its "" and 0 for unset arguments become null: they are not
 // valid CIDR blocks or ARNs, and would stay forever in an attribute that AWS never returns. Attributes that its version
 // lacked get their default, and an empty timeouts block becomes null.
-func (r *managed) settleMoved(ctx context.Context, target object) {
+func (r *managedResource) normalizeMoved(ctx context.Context, target attrMap) {
 	for name, a := range r.Attrs {
 		_, hasDefault := defaultOf(ctx, a)
 		v, free := target[name], a.IsOptional() && !a.IsComputed()
 		if v.Type().Is(tftypes.String) && text(v) == "" && !hasDefault || free && isZero(v) {
-			target[name] = none(v)
+			target[name] = nullOf(v)
 		}
 		if target[name].IsNull() {
 			target[name] = r.rawDefault(ctx, name, target[name])
 		}
 	}
 	if v, ok := target[attrTimeouts]; ok && identityEmpty(v) {
-		target[attrTimeouts] = none(v)
+		target[attrTimeouts] = nullOf(v)
 	}
 }
 
@@ -145,7 +145,7 @@ func isZero(v tftypes.Value) bool {
 }
 
 // movedTags returns all tags of a moved state. One from before tags_all existed has only tags.
-func movedTags(target object) map[string]string {
+func movedTags(target attrMap) map[string]string {
 	if target[attrTagsAll].IsNull() {
 		return knownTags(target[attrTags])
 	}
@@ -153,7 +153,7 @@ func movedTags(target object) map[string]string {
 }
 
 // stripMoved removes the ownership tags. It never leaves tags_all null, which Read would take for an import.
-func (r *managed) stripMoved(target object) {
+func (r *managedResource) stripMoved(target attrMap) {
 	target[attrTagsAll] = rawTags(movedTags(target))
 	for _, name := range []string{attrTags, attrTagsAll} {
 		if !target[name].IsNull() {
@@ -166,7 +166,7 @@ func (r *managed) stripMoved(target object) {
 var accountID = regexp.MustCompile(`^\d{12}$`)
 
 // accountAndRegion parses the state's ARN. A part that it lacks is "", as for IAM and Route 53 resources.
-func placeInARN(source map[string]json.RawMessage) (account, region string) {
+func accountAndRegion(source map[string]json.RawMessage) (account, region string) {
 	var arn string
 	if json.Unmarshal(source["arn"], &arn) != nil {
 		return "", ""
@@ -194,13 +194,13 @@ func rawAttributes(state *tfprotov6.RawState) (map[string]json.RawMessage, error
 }
 
 // IDFromState returns the ID in a raw state, and the region if the state shows it.
-func HeldBy(state *tfprotov6.RawState) (id, region string) {
+func IDFromState(state *tfprotov6.RawState) (id, region string) {
 	source, err := rawAttributes(state)
 	if err != nil || json.Unmarshal(source[attrID], &id) != nil {
 		return "", ""
 	}
 	if json.Unmarshal(source[attrRegion], &region) != nil || region == "" {
-		_, region = placeInARN(source)
+		_, region = accountAndRegion(source)
 	}
 	return id, region
 }

@@ -109,8 +109,8 @@ func TestMoveInOtherWords(t *testing.T) {
 				p := c.plan()
 				p.wantNone(t)
 				p.want(atA, updates)
-				for name, v := range objectOf(p.changes[atA].value) {
-					was := objectOf(p.entries[atA].current.value)[name]
+				for name, v := range attrsOf(p.changes[atA].value) {
+					was := attrsOf(p.entries[atA].current.value)[name]
 					if !strings.HasPrefix(name, "tofu_") && v.IsKnown() && !was.IsNull() && !v.Equal(was) {
 						t.Errorf("refresh %t: %s changes from %s to %s", refresh, name, was, v)
 					}

@@ -47,7 +47,7 @@ func generatedName(prefix, account, region, estate, seed string, n int) string {
 }
 
 // generatedPart returns the attribute that the engine can generate, in the key or not, or nil.
-func (k *kind) namedPart() *Part {
+func (k *kind) generatedPart() *Part {
 	for _, p := range k.Identity {
 		if p.Prefix != "" {
 			return &p
@@ -57,23 +57,23 @@ func (k *kind) namedPart() *Part {
 }
 
 // generatesName reports whether the configuration leaves the name to the engine.
-func (k *kind) derivesName(config object) bool {
-	p := k.namedPart()
-	return p != nil && !said(config[p.Attr])
+func (k *kind) generatesName(config attrMap) bool {
+	p := k.generatedPart()
+	return p != nil && !isSet(config[p.Attr])
 }
 
 // prefixOf is the prefix of a generated name.
-func (k *kind) prefixOf(whole object) string {
-	if p := text(whole[k.namedPart().Prefix]); p != "" {
+func (k *kind) prefixOf(whole attrMap) string {
+	if p := text(whole[k.generatedPart().Prefix]); p != "" {
 		return p
 	}
 	return defaultPrefix
 }
 
 // keyNamed returns the key with name as its generated part. ok is false while another part is unknown.
-func (k *kind) keyNamed(whole object, name string) (key Key, ok bool) {
+func (k *kind) keyNamed(whole attrMap, name string) (key Key, ok bool) {
 	whole = maps.Clone(whole)
-	whole[k.namedPart().Attr] = str(name)
+	whole[k.generatedPart().Attr] = str(name)
 	return k.keyIn(whole)
 }
 

@@ -19,7 +19,7 @@ type Obstacle struct {
 	Passes bool
 }
 
-func (o Obstacle) stays() bool { return !o.Passes }
+func (o Obstacle) isPermanent() bool { return !o.Passes }
 
 // Obstructed is an error that can look up its obstacles, for calls where AWS does not name them.
 type Obstructed interface {
@@ -45,7 +45,7 @@ func (w *Walk) obstacles(ctx context.Context, err error) []Obstacle {
 	}
 	seen := map[string]bool{}
 	return slices.DeleteFunc(obstructed.Obstacles(ctx), func(o Obstacle) bool {
-		_, gone := w.deleted.find(func(id objectID, _ *live) bool { return id.id == o.ID })
+		_, gone := w.deleted.find(func(id resourceID, _ *live) bool { return id.id == o.ID })
 		again := seen[o.ID]
 		seen[o.ID] = true
 		return again || gone

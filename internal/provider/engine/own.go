@@ -24,48 +24,48 @@ import (
 
 // finishCreate saves the new resource in the state before any other call, so that a failure leaves a tainted instance
 // and not an orphan. Then it updates the resource to match the plan.
-func (c *creation) own(ctx context.Context, key Key) diag.Diagnostic {
+func (c *createApply) finishCreate(ctx context.Context, key Key) diag.Diagnostic {
 	c.about.ID = c.idOf(key)
 	c.walk.createdIDs.put(c.about.ID, true)
-	c.walk.wrote(c.objectID(c.s, key))
-	c.record(ctx, key, withoutUnknown(c.want.own))
+	c.walk.wrote(c.resourceID(c.s, key))
+	c.saveState(ctx, key, withoutUnknown(c.want.model))
 	var l *live
-	var denied row // counted from the first "not found", because the resource may have been pending for long
+	var notFound streak // counted from the first "not found", because the resource may have been pending for long
 	err := c.walk.until(ctx, func() (err error) {
-		l, err = c.complete(ctx, key)
-		if !isGone(err) {
+		l, err = c.configureNew(ctx, key)
+		if !isNotFound(err) {
 			return err
 		}
-		flickers := errNotYet{"AWS shows it and denies it in turn"}
-		if denied.exceeds(c.walk.pause(settlingLimit)) {
-			return errTimeout{settlingLimit, flickers}
+		inconsistent := errNotYet{"AWS finds it in some calls and not in others"}
+		if notFound.exceeds(c.walk.pause(settlingLimit)) {
+			return errTimeout{settlingLimit, inconsistent}
 		}
-		return flickers
+		return inconsistent
 	})
-	var taken errTaken
-	var gives errGivesWay
+	var preexisting errPreexisting
+	var lost errLostRace
 	switch {
-	case errors.As(err, &taken):
-		c.resp.State.Raw = none(c.resp.State.Raw)
-		return Report(diagnostics.CreateReturnedExisting(c.about, taken.why))
-	case errors.As(err, &gives):
-		return c.losesAddress(c.s, gives.to, c.about)
+	case errors.As(err, &preexisting):
+		c.resp.State.Raw = nullOf(c.resp.State.Raw)
+		return Report(diagnostics.CreateReturnedExisting(c.about, preexisting.why))
+	case errors.As(err, &lost):
+		return c.lostRace(c.s, lost.winner, c.about)
 	case err != nil:
 		return Report(diagnostics.CreateNotFinished(c.about, awsclient.Reason(err)))
 	}
-	c.settled(ctx, l)
-	if len(c.twins) > 0 {
-		return Report(diagnostics.ConcurrentCreateWon(c.about, c.describe(c.s, c.twins...)))
+	c.saveFinal(ctx, l)
+	if len(c.concurrent) > 0 {
+		return Report(diagnostics.ConcurrentCreateWon(c.about, c.describe(c.s, c.concurrent...)))
 	}
 	return nil
 }
 
 // configureNew waits for the new resource, verifies its ownership tags, and runs the remaining updates and Finish.
-func (c *creation) complete(ctx context.Context, key Key) (*live, error) {
-	if c.TakesToken && !c.marked { // write the tags before waiting for anything
+func (c *createApply) configureNew(ctx context.Context, key Key) (*live, error) {
+	if c.TakesToken && !c.tagsWritten { // write the tags before waiting for anything
 		l, err := c.get(ctx, c.s, key)
 		if err == nil {
-			err = c.mark(ctx, l)
+			err = c.ensureTags(ctx, l)
 		}
 		if err != nil {
 			return nil, err
@@ -73,43 +73,43 @@ func (c *creation) complete(ctx context.Context, key Key) (*live, error) {
 	}
 	l, err := c.readBack(ctx, key)
 	if err == nil && c.Tagged() {
-		err = c.mark(ctx, l)
+		err = c.ensureTags(ctx, l)
 	}
 	if err != nil {
 		return nil, err
 	}
-	for _, twin := range c.twins {
-		if c.isOlder(twin, c.marker.Binding) {
-			return nil, errGivesWay{twin}
+	for _, other := range c.concurrent {
+		if c.isOlder(other, c.marker.Binding) {
+			return nil, errLostRace{other}
 		}
 	}
-	if l, err = c.apply(ctx, c.s, key, c.want.own, l, c.differences(ctx, c.want.own, l.Model)); err != nil {
+	if l, err = c.applyUpdates(ctx, c.s, key, c.want.model, l, c.differences(ctx, c.want.model, l.Model)); err != nil {
 		return nil, err
 	}
-	return l, c.finishUp(ctx, c.s, key, c.want.own)
+	return l, c.runFinish(ctx, c.s, key, c.want.model)
 }
 
 // ensureTags writes any missing tags, because a create call may not accept them or the service may drop them. Until the
 // tags are read or written, the state records that, so that a resource that never got them can be destroyed.
-func (c *creation) mark(ctx context.Context, l *live) error {
-	if err := c.ownAnswer(l); err != nil {
+func (c *createApply) ensureTags(ctx context.Context, l *live) error {
+	if err := c.checkIsNew(l); err != nil {
 		return err
 	}
 	if _, err := c.writeTags(ctx, c.s, l, c.marker, knownTags(c.plan[attrTagsAll]), nil); err != nil {
 		return err
 	}
-	if !c.marked {
-		c.marked = true
-		c.record(ctx, l.Key, withoutUnknown(c.want.own))
+	if !c.tagsWritten {
+		c.tagsWritten = true
+		c.saveState(ctx, l.Key, withoutUnknown(c.want.model))
 	}
 	return nil
 }
 
 // readBack waits until the new resource is ready.
-func (c *creation) readBack(ctx context.Context, key Key) (*live, error) {
+func (c *createApply) readBack(ctx context.Context, key Key) (*live, error) {
 	if !c.repeatable() {
 		// A listing that fails or lacks the resource proves nothing, so fall back to reading it by ID.
-		if l, err := c.readByMarker(ctx); err == nil && l != nil && l.State == Ready {
+		if l, err := c.readByTags(ctx); err == nil && l != nil && l.State == Ready {
 			return c.completed(ctx, c.s, l)
 		}
 	}
@@ -118,32 +118,32 @@ func (c *creation) readBack(ctx context.Context, key Key) (*live, error) {
 
 // readByTags lists the resources with the address. It returns the one with this call's binding, or nil, and records
 // those that have appeared since the lookup as concurrent.
-func (c *creation) readByMarker(ctx context.Context) (own *live, _ error) {
-	c.twins = nil
+func (c *createApply) readByTags(ctx context.Context) (created *live, _ error) {
+	c.concurrent = nil
 	filter := markers.Filter{Estates: []string{c.marker.Estate}, Address: c.tags[markers.AddressKeys[0]]}
 	for l, err := range c.List(ctx, c.s, filter) {
 		switch {
 		case err != nil:
 			return nil, err
 		case markers.Observe(l.Tags, c.foldsCase()).Binding == c.marker.Binding:
-			own = &l
-		case c.isTwin(&l):
-			c.twins = append(c.twins, &l)
+			created = &l
+		case c.isConcurrentCreate(&l):
+			c.concurrent = append(c.concurrent, &l)
 		}
 	}
-	return own, nil
+	return created, nil
 }
 
 // isConcurrentCreate reports whether another run has created the resource for this address since the lookup.
-func (c *creation) isTwin(l *live) bool {
-	return !foreign(l, c.s) && l.State != Gone && !c.isApart(l) && !slices.Contains(c.seen, c.idOf(l.Key)) && !c.walk.deleted.has(c.objectID(c.s, l.Key)) &&
-		markers.Classify(l.Tags, c.question(c.want.address)).Kind == markers.Ours && !c.isInState(l)
+func (c *createApply) isConcurrentCreate(l *live) bool {
+	return !foreign(l, c.s) && l.State != Gone && !c.isFromThisTest(l) && !slices.Contains(c.seen, c.idOf(l.Key)) && !c.walk.deleted.has(c.resourceID(c.s, l.Key)) &&
+		markers.Classify(l.Tags, c.tagQuery(c.want.address)).Kind == markers.Ours && !c.isInState(l)
 }
 
 // isInState reports whether the state manages a resource. A listing can still show its address from before a move.
-func (c *creation) isInState(l *live) bool {
+func (c *createApply) isInState(l *live) bool {
 	binding := markers.Observe(l.Tags, c.foldsCase()).Binding
-	return slices.ContainsFunc(c.walk.bindings()[parentKey(c.Name(), c.idOf(l.Key))], func(b stateBinding) bool { return b.binding == binding })
+	return slices.ContainsFunc(c.walk.bindings()[stateKey(c.Name(), c.idOf(l.Key))], func(b stateBinding) bool { return b.binding == binding })
 }
 
 // isOlder reports whether a resource's binding precedes the given one. Bindings start with their time and are unique,
@@ -154,32 +154,32 @@ func (k *kind) isOlder(l *live, binding string) bool {
 }
 
 // isFromThisTest reports whether the same test command created the resource for another of its states.
-func (r *managed) isApart(l *live) bool {
-	return ownership.IsFromThisTest(r.walk.Place, markers.Observe(l.Tags, r.foldsCase()).Binding)
+func (r *managedResource) isFromThisTest(l *live) bool {
+	return ownership.IsFromThisTest(r.walk.Location, markers.Observe(l.Tags, r.foldsCase()).Binding)
 }
 
 // errLostRace means that another run created a resource for the address and keeps it.
-type errGivesWay struct{ to *live }
+type errLostRace struct{ winner *live }
 
-func (e errGivesWay) Error() string { return "another run created " + e.to.Key.String() }
+func (e errLostRace) Error() string { return "another run created " + e.winner.Key.String() }
 
 // errPreexisting means that the create call returned an existing resource with another owner.
-type errTaken struct{ why string }
+type errPreexisting struct{ why string }
 
-func (e errTaken) Error() string { return "it existed already: " + e.why }
+func (e errPreexisting) Error() string { return "it existed already: " + e.why }
 
 // checkIsNew rejects a resource whose ownership tags are not from this call. Some services respond to an existing name
 // or a repeated token with the existing resource. An untagged one passes, because the call's tags may have been
 // dropped.
-func (c *creation) ownAnswer(l *live) error {
-	class := markers.Classify(l.Tags, c.question(c.want.address))
+func (c *createApply) checkIsNew(l *live) error {
+	class := markers.Classify(l.Tags, c.tagQuery(c.want.address))
 	switch o := class.Observed; {
 	case foreign(l, c.s):
-		return errTaken{foreignClass(l).Why}
+		return errPreexisting{foreignClass(l).Why}
 	case o.Status == markers.StatusUntagged || o.Binding == c.marker.Binding:
 		return nil
 	case class.Kind == markers.Ours:
-		return errTaken{"another run has created it (its tofu-binding is " + cmp.Or(o.Binding, "missing") + ")"}
+		return errPreexisting{"another run has created it (its tofu-binding is " + cmp.Or(o.Binding, "missing") + ")"}
 	}
-	return errTaken{class.Why}
+	return errPreexisting{class.Why}
 }

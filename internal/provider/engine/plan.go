@@ -18,11 +18,11 @@ import (
 
 // ModifyPlan implements resource.ResourceWithModifyPlan. It does all planning for all types, none of which has plan
 // modifiers. It changes nothing in AWS.
-func (r *managed) ModifyPlan(ctx context.Context, req resource.ModifyPlanRequest, resp *resource.ModifyPlanResponse) {
+func (r *managedResource) ModifyPlan(ctx context.Context, req resource.ModifyPlanRequest, resp *resource.ModifyPlanResponse) {
 	if r.walk == nil {
 		return
 	}
-	if d := r.refuseRegion(req.Config.Raw, req.Plan.Raw); d != nil {
+	if d := r.checkRegion(req.Config.Raw, req.Plan.Raw); d != nil {
 		resp.Diagnostics.Append(d)
 		return
 	}
@@ -41,23 +41,23 @@ func (r *managed) ModifyPlan(ctx context.Context, req resource.ModifyPlanRequest
 
 // checkRegion rejects a region that does not exist. A custom endpoint may accept any region, and would show it as
 // empty.
-func (r *managed) refuseRegion(config, plan tftypes.Value) diag.Diagnostic {
+func (r *managedResource) checkRegion(config, plan tftypes.Value) diag.Diagnostic {
 	if r.Global || plan.IsNull() || r.walk.Session == nil {
 		return nil
 	}
-	region := objectOf(config)[attrRegion]
+	region := attrsOf(config)[attrRegion]
 	var bad *awsclient.ConfigError
 	if region.IsKnown() && !region.IsNull() && errors.As(r.walk.Session.CheckRegion(attrRegion, text(region)), &bad) {
-		return Report(diagnostics.Error(bad.Summary, fmt.Sprintf("%s: %s", r.subject(objectOf(plan), ""), bad.Cause), bad.Next))
+		return Report(diagnostics.Error(bad.Summary, fmt.Sprintf("%s: %s", r.subject(attrsOf(plan), ""), bad.Cause), bad.Next))
 	}
 	return nil
 }
 
 // planDestroy records that the plan removes a resource from its instance.
-func (r *managed) planDestroy(ctx context.Context, req resource.ModifyPlanRequest, resp *resource.ModifyPlanResponse) {
-	prior := objectOf(req.State.Raw)
+func (r *managedResource) planDestroy(ctx context.Context, req resource.ModifyPlanRequest, resp *resource.ModifyPlanResponse) {
+	prior := attrsOf(req.State.Raw)
 	about := r.subject(prior, "")
-	e, err := readExpectation(ctx, req.Private)
+	e, err := readPrivate(ctx, req.Private)
 	switch {
 	case err != nil:
 		resp.Diagnostics.Append(Report(diagnostics.UnreadableState(about, err)))
@@ -66,20 +66,20 @@ func (r *managed) planDestroy(ctx context.Context, req resource.ModifyPlanReques
 		resp.Diagnostics.Append(Report(diagnostics.DestroyRefused(about)))
 		return
 	}
-	r.planHandOver(prior, about, &resp.Diagnostics)
+	r.checkRemoval(prior, about, &resp.Diagnostics)
 }
 
 // checkRemoval rejects a plan in which another instance would adopt or keep the resource that this one gives up.
-func (r *managed) planHandOver(prior object, about diagnostics.Subject, diags *diag.Diagnostics) {
+func (r *managedResource) checkRemoval(prior attrMap, about diagnostics.Subject, diags *diag.Diagnostics) {
 	key, ok := r.keyIn(prior)
 	if r.walk.Session == nil || !ok {
 		return
 	}
-	id := r.objectID(r.session(r.regionIn(prior)), key)
+	id := r.resourceID(r.session(r.regionIn(prior)), key)
 	r.walk.givenUp.put(id, about.Address)
-	taker, taken := r.walk.planned(&r.walk.taken, id)
+	adopter, taken := r.walk.planned(&r.walk.adopted, id)
 	if r.Tagged() && taken {
-		diags.Append(Report(diagnostics.RemovedAndAdopted(about, about.Address, taker)))
+		diags.Append(Report(diagnostics.RemovedAndAdopted(about, about.Address, adopter)))
 	}
 	if _, kept := r.walk.planned(&r.walk.kept, id); kept { // unlike an adoption, which is a rename and safe in either order: see Delete
 		diags.Append(Report(diagnostics.ManagedTwice(about)))
@@ -87,18 +87,18 @@ func (r *managed) planHandOver(prior object, about diagnostics.Subject, diags *d
 }
 
 // createPlan plans an instance that has no prior state.
-type creating struct {
-	attempt
+type createPlan struct {
+	lookup
 	resp *resource.ModifyPlanResponse
 }
 
 // planCreate plans a create or an adoption.
-func (r *managed) planCreate(ctx context.Context, req resource.ModifyPlanRequest, resp *resource.ModifyPlanResponse) {
-	plan, config := objectOf(req.Plan.Raw), objectOf(req.Config.Raw)
-	c := &creating{resp: resp, attempt: attempt{managed: r, plan: plan, about: r.subject(plan, ""), want: wanted{config: config}}}
-	c.want.mode, c.want.named = r.onExisting(plan)
+func (r *managedResource) planCreate(ctx context.Context, req resource.ModifyPlanRequest, resp *resource.ModifyPlanResponse) {
+	plan, config := attrsOf(req.Plan.Raw), attrsOf(req.Config.Raw)
+	c := &createPlan{resp: resp, lookup: lookup{managedResource: r, plan: plan, about: r.subject(plan, ""), want: desired{config: config}}}
+	c.want.mode, c.want.explicit = r.onExisting(plan)
 	c.notePlanned()
-	d := c.planMarker()
+	d := c.planOwnership()
 	if d == nil {
 		d = c.run(ctx, req)
 		resp.Plan.Raw = plan.value(req.Plan.Raw.Type())
@@ -107,7 +107,7 @@ func (r *managed) planCreate(ctx context.Context, req resource.ModifyPlanRequest
 }
 
 // planOwnership plans the region, the ownership attributes and the tags.
-func (c *creating) planMarker() (d diag.Diagnostic) {
+func (c *createPlan) planOwnership() (d diag.Diagnostic) {
 	if !c.Global && c.want.config[attrRegion].IsNull() && c.walk.Session != nil {
 		c.plan[attrRegion] = str(c.walk.Session.Region)
 	}
@@ -122,16 +122,16 @@ func (c *creating) planMarker() (d diag.Diagnostic) {
 	}
 	c.plan[attrEstate] = c.plannedEstate()
 	c.plan[attrTagsAll] = planTagsAll(c.plan[attrTags], c.walk.DefaultTags)
-	c.plan[attrBinding] = unknown(c.plan[attrBinding])
+	c.plan[attrBinding] = unknownOf(c.plan[attrBinding])
 	if c.plan[attrSlot] = rawSlot(nil); c.want.address.Slotted() {
-		c.plan[attrSlot] = unknown(c.plan[attrSlot])
+		c.plan[attrSlot] = unknownOf(c.plan[attrSlot])
 	}
 	return c.planTags(c.want.address, c.plan, nil, nil, c.about)
 }
 
 // run plans according to what exists, if enough is known for a lookup.
-func (c *creating) run(ctx context.Context, req resource.ModifyPlanRequest) diag.Diagnostic {
-	e, err := readExpectation(ctx, req.Private)
+func (c *createPlan) run(ctx context.Context, req resource.ModifyPlanRequest) diag.Diagnostic {
+	e, err := readPrivate(ctx, req.Private)
 	switch {
 	case err != nil:
 		return Report(diagnostics.UnreadableState(c.about, err))
@@ -143,78 +143,78 @@ func (c *creating) run(ctx context.Context, req resource.ModifyPlanRequest) diag
 	case !c.Global && !c.plan[attrRegion].IsKnown():
 		return Report(diagnostics.CreateNotChecked(c.about, attrRegion))
 	}
-	c.want.own = c.ownPart(c.plan)
+	c.want.model = c.modelPart(c.plan)
 	if c.Tier != Marked {
-		if c.want.key, c.want.fixed = c.keyIn(c.plan); !c.want.fixed && !c.namesLater() {
+		if c.want.key, c.want.uniqueName = c.keyIn(c.plan); !c.want.uniqueName && !c.willGenerateName() {
 			return nil // the key is not known until apply
 		}
 	}
-	foreseen := c.foreseen(req.Plan.Raw.Type())
-	if foreseen == isReplaced {
+	earlier := c.plannedDecision(req.Plan.Raw.Type())
+	if earlier == isReplaced {
 		return nil
 	}
 	c.s = c.session(c.regionIn(c.plan))
 	c.want.skipName = c.parentIsAbsent() || c.createDecides(req.Plan.Raw.Type())
-	return c.planExisting(ctx, foreseen)
+	return c.planExisting(ctx, earlier)
 }
 
 // willGenerateName reports whether the name is generated from a known prefix.
-func (c *creating) namesLater() bool {
-	p := c.namedPart()
+func (c *createPlan) willGenerateName() bool {
+	p := c.generatedPart()
 	return p != nil && c.want.config[p.Attr].IsKnown() && c.want.config[p.Attr].IsNull() && c.want.config[p.Prefix].IsKnown()
 }
 
 // planExisting runs the lookup, and plans an adoption or a create. During an apply, plannedID is the resource that the
 // original plan adopts.
-func (c *creating) planExisting(ctx context.Context, foreseen string) diag.Diagnostic {
+func (c *createPlan) planExisting(ctx context.Context, plannedID string) diag.Diagnostic {
 	if !c.Tagged() && c.want.key != nil && c.walk.mutated.Load() {
-		defer c.walk.turn(c.objectID(c.s, c.want.key))() // another instance may be deleting it
+		defer c.walk.lock(c.resourceID(c.s, c.want.key))() // another instance may be deleting it
 	}
-	found, d := c.look(ctx, "planning")
+	found, d := c.find(ctx, "planning")
 	if d != nil {
 		return d
 	}
 	c.noteAbsent(found)
-	verdict, problem := c.decide(ctx, found)
+	decided, problem := c.decide(ctx, found)
 	switch {
-	case problem != nil && c.ownPredecessor(found):
+	case problem != nil && c.onlyPredecessors(found):
 		// The conflict is with a tainted or replaced resource, which this plan destroys.
 		c.note(isReplaced)
 		return nil
 	case problem != nil:
 		return problem
-	case verdict.adopt != nil:
-		return c.planTaking(ctx, verdict, foreseen)
-	case foreseen != "":
-		return Report(diagnostics.PlannedGone(c.about, foreseen))
+	case decided.adopt != nil:
+		return c.planAdopt(ctx, decided, plannedID)
+	case plannedID != "":
+		return Report(diagnostics.PlannedGone(c.about, plannedID))
 	}
-	return c.planMaking(ctx, found, verdict)
+	return c.planNew(ctx, found, decided)
 }
 
 // planNew plans a new resource, and reports the existing ones that would remain beside it.
-func (c *creating) planMaking(ctx context.Context, found finding, verdict decision) diag.Diagnostic {
-	c.planAgain(ctx, found)
+func (c *createPlan) planNew(ctx context.Context, found lookupResult, decided decision) diag.Diagnostic {
+	c.planRecreate(ctx, found)
 	switch {
-	case len(verdict.alike) > 0:
-		return Report(diagnostics.SimilarUntagged(c.about, candidates(verdict.alike)))
-	case allHeld(verdict.beside):
-		if len(verdict.beside) > 0 { // a tainted resource
+	case len(decided.similar) > 0:
+		return Report(diagnostics.SimilarUntagged(c.about, candidates(decided.similar)))
+	case allInState(decided.beside):
+		if len(decided.beside) > 0 { // a tainted resource
 			c.note(isReplaced)
 		}
 		return nil
 	}
-	if fixed, err := c.holdNatural(ctx, verdict.beside); err != nil {
+	if fixed, err := c.usesUniqueName(ctx, decided.beside); err != nil {
 		return callFailed(c.about, "checking whether its name or range is in use", err)
 	} else if fixed {
-		return Report(diagnostics.NeedsReplacement(c.about, candidates(verdict.beside)...))
+		return Report(diagnostics.NeedsReplacement(c.about, candidates(decided.beside)...))
 	}
 	if c.want.mode == ownership.ExistingCreate {
-		return Report(diagnostics.SecondResource(c.about, candidates(verdict.beside)))
+		return Report(diagnostics.SecondResource(c.about, candidates(decided.beside)))
 	}
-	d := diagnostics.TaggedDiffers(c.about, candidates(verdict.beside))
+	d := diagnostics.TaggedDiffers(c.about, candidates(decided.beside))
 	// In an apply, this may be the create of a replacement. An apply serves no Read, and an empty state replaces nothing.
-	managed := c.walk.managed()
-	emptyState := managed != nil && len(managed) == 0 && !c.walk.Place.Test
+	managed := c.walk.managedKeys()
+	emptyState := managed != nil && len(managed) == 0 && !c.walk.Location.Test
 	if c.walk.mutated.Load() || !c.walk.read.Load() && !emptyState {
 		d = d.AsWarning()
 	}
@@ -222,41 +222,41 @@ func (c *creating) planMaking(ctx context.Context, found finding, verdict decisi
 }
 
 // planAdopt plans an adoption, unless another instance or another state manages the resource.
-func (c *creating) planTaking(ctx context.Context, verdict decision, foreseen string) diag.Diagnostic {
-	id := c.objectID(c.s, verdict.adopt.live.Key)
+func (c *createPlan) planAdopt(ctx context.Context, decided decision, plannedID string) diag.Diagnostic {
+	id := c.resourceID(c.s, decided.adopt.live.Key)
 	c.about.ID = id.id
-	other, taken := c.walk.planned(&c.walk.taken, id)
-	c.walk.taken.put(id, c.about.Address)
-	giver, given := c.walk.planned(&c.walk.givenUp, id)
+	other, taken := c.walk.planned(&c.walk.adopted, id)
+	c.walk.adopted.put(id, c.about.Address)
+	previous, given := c.walk.planned(&c.walk.givenUp, id)
 	_, kept := c.walk.planned(&c.walk.kept, id)
 	switch {
 	case taken && other != c.about.Address:
 		return Report(diagnostics.AdoptedTwice(c.about, other))
 	case c.Tagged() && given:
-		return Report(diagnostics.RemovedAndAdopted(c.about, giver, c.about.Address))
+		return Report(diagnostics.RemovedAndAdopted(c.about, previous, c.about.Address))
 	case kept:
 		return Report(diagnostics.ManagedTwice(c.about))
 	case c.walk.inState.has(id):
 		return Report(diagnostics.MayAdoptFromState(c.about))
 	}
-	if d := diagnostics.Conflict(c.about, c.asks().CheckAdoption(verdict.adopt.Candidate)); d != nil {
-		if c.walk.Place.Test { // the apply rejects it, but a test that only plans does no harm
+	if d := diagnostics.Conflict(c.about, c.ownershipRequest().CheckAdoption(decided.adopt.Candidate)); d != nil {
+		if c.walk.Location.Test { // the apply rejects it, but a test that only plans does no harm
 			return Report(d.AsWarning())
 		}
 		return c.reportOnce(d)
 	}
-	c.resp.Diagnostics.Append(c.adoptionChanges(ctx, verdict.adopt.live))
-	if c.undecided(verdict.adopt.live) {
+	c.resp.Diagnostics.Append(c.adoptionChanges(ctx, decided.adopt.live))
+	if c.hasUnknownImmutable(decided.adopt.live) {
 		return Report(diagnostics.MayAdoptLater(c.about))
 	}
-	if d := c.planTags(c.want.address, c.plan, nil, verdict.adopt.live.Tags, c.about); d != nil {
+	if d := c.planTags(c.want.address, c.plan, nil, decided.adopt.live.Tags, c.about); d != nil {
 		return d
 	}
-	c.planAdoption(ctx, verdict.adopt.live)
-	if foreseen == "" {
+	c.planAdoptedValues(ctx, decided.adopt.live)
+	if plannedID == "" {
 		c.note(id.id)
 	}
-	return c.adoption(verdict)
+	return c.adoptionWarning(decided)
 }
 
 // isReplaced is the note, in place of an ID, for the create of a replacement, which during the apply looks like any
@@ -267,7 +267,7 @@ const isReplaced = "replaced"
 // planRecreate handles an untaggable resource that this apply has deleted for the old instance of a renamed block. The
 // original plan showed an adoption with the resource's values, and the CLI accepts no others now. So it plans the same
 // values, and Create creates the resource again.
-func (c *creating) planAgain(ctx context.Context, found finding) {
+func (c *createPlan) planRecreate(ctx context.Context, found lookupResult) {
 	key := c.want.key
 	if key == nil {
 		key = found.key // a generated name
@@ -275,49 +275,49 @@ func (c *creating) planAgain(ctx context.Context, found finding) {
 	if c.Tagged() || key == nil {
 		return
 	}
-	l, _ := c.walk.deleted.get(c.objectID(c.s, key))
-	if l == nil || len(c.differences(ctx, c.want.own, l.Model)) > 0 {
+	l, _ := c.walk.deleted.get(c.resourceID(c.s, key))
+	if l == nil || len(c.differences(ctx, c.want.model, l.Model)) > 0 {
 		return
 	}
-	c.planAdoption(ctx, c.spelled(l, key))
+	c.planAdoptedValues(ctx, c.withKey(l, key))
 }
 
 // usesUniqueName reports whether an owned resource has the planned unique name or range, so that no second one can be
 // created.
-func (c *creating) holdNatural(ctx context.Context, ours []match) (bool, error) {
-	if !c.saysName(c.want.config) {
+func (c *createPlan) usesUniqueName(ctx context.Context, owned []match) (bool, error) {
+	if !c.hasUniqueName(c.want.config) {
 		return false, nil
 	}
-	key, err := c.Natural(ctx, c.s, &c.want.own)
+	key, err := c.Natural(ctx, c.s, &c.want.model)
 	if err != nil || key == nil {
-		return false, notGone(err)
+		return false, ignoreNotFound(err)
 	}
-	return slices.ContainsFunc(ours, func(m match) bool { return m.live.Key.String() == key.String() }), nil
+	return slices.ContainsFunc(owned, func(m match) bool { return m.live.Key.String() == key.String() }), nil
 }
 
 // onlyPredecessors reports whether all resources that were found are in this state, as when an instance with a unique
 // name is tainted or replaced.
-func (c *creating) ownPredecessor(f finding) bool {
+func (c *createPlan) onlyPredecessors(f lookupResult) bool {
 	if f.blocking != nil && f.class.Kind != markers.Untagged {
 		return false
 	}
 	for _, l := range []*live{f.failed, f.blocking} {
-		if l != nil && !c.walk.inState.has(c.objectID(c.s, l.Key)) {
+		if l != nil && !c.walk.inState.has(c.resourceID(c.s, l.Key)) {
 			return false
 		}
 	}
-	return !f.nothing() && allHeld(f.ours)
+	return !f.isEmpty() && allInState(f.owned)
 }
 
-func allHeld(found []match) bool {
+func allInState(found []match) bool {
 	return !slices.ContainsFunc(found, func(m match) bool { return !m.InState })
 }
 
 // hasUnknownImmutable reports whether a configured immutable attribute is still unknown. It is then too early to tell
 // whether the resource can be adopted or is a predecessor.
-func (c *creating) undecided(l *live) bool {
-	target := objectOf(c.target(l))
-	return slices.ContainsFunc(c.ownNames(), func(name string) bool {
+func (c *createPlan) hasUnknownImmutable(l *live) bool {
+	target := attrsOf(c.target(l))
+	return slices.ContainsFunc(c.modelNames(), func(name string) bool {
 		_, mutable := c.updateOf(name)
 		return !mutable && !target[name].IsFullyKnown() && !c.want.config[name].IsFullyKnown()
 	})
@@ -326,13 +326,13 @@ func (c *creating) undecided(l *live) bool {
 // planAdoptedValues plans the values of the resource to adopt. If they stayed unknown, every child in the state would
 // be replaced because of its parent's unknown ID. Configured values keep their exact form, since the CLI allows an
 // equivalent form only if it is the prior value.
-func (c *creating) planAdoption(ctx context.Context, l *live) {
-	types, is := attributesOf(c.ownType()), objectOf(l.Model)
-	recomputed := c.recomputed(c.dueOnAdoption(ctx, c.target(l), l.Model))
-	for _, name := range c.ownNames() {
+func (c *createPlan) planAdoptedValues(ctx context.Context, l *live) {
+	types, is := attributeTypes(c.modelType()), attrsOf(l.Model)
+	recomputed := c.recomputed(c.changedOnAdoption(ctx, c.target(l), l.Model))
+	for _, name := range c.modelNames() {
 		switch v := c.plan[name]; {
 		case !c.want.config[name].IsFullyKnown(), !v.IsKnown() && slices.Contains(recomputed, name):
-		case c.isSetting(name):
+		case c.isConfigOnly(name):
 			c.plan[name] = withoutUnknown(v)
 		default:
 			c.plan[name] = complete(ctx, types[name], v, is[name])
@@ -347,7 +347,7 @@ func (c *creating) planAdoption(ctx context.Context, l *live) {
 // recomputed returns the computed attributes that an update of the due ones may change.
 func (k *kind) recomputed(due []string) (names []string) {
 	for _, u := range k.Updates {
-		if u.concerns(due) {
+		if u.covers(due) {
 			names = append(names, u.Recomputes...)
 		}
 	}
@@ -355,7 +355,7 @@ func (k *kind) recomputed(due []string) (names []string) {
 }
 
 // plannedEstate returns the provider's estate, which may be unknown.
-func (r *managed) plannedEstate() tftypes.Value {
+func (r *managedResource) plannedEstate() tftypes.Value {
 	if r.walk.Estate.IsUnknown() {
 		return tftypes.NewValue(tftypes.String, tftypes.UnknownValue)
 	}

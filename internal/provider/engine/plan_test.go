@@ -257,22 +257,22 @@ func TestOverwrites(t *testing.T) {
 	yes, no := tftypes.NewValue(tftypes.Bool, true), tftypes.NewValue(tftypes.Bool, false)
 	k := kindOf(t, Of(widgetType(newWorld(t))))
 	k.Overwrites = "force"
-	r := &managed{kind: k, walk: NewWalk(Configuration{OnExisting: ownership.ExistingError})}
+	r := &managedResource{kind: k, walk: NewWalk(Configuration{OnExisting: ownership.ExistingError})}
 	for _, tt := range []struct {
-		whole object
+		whole attrMap
 		mode  ownership.OnExisting
 		named bool
 	}{
-		{object{"force": yes}, ownership.ExistingAdopt, true},
-		{object{"force": no}, ownership.ExistingError, false},
-		{object{"force": yes, attrOnExisting: str("create")}, ownership.ExistingCreate, true},
+		{attrMap{"force": yes}, ownership.ExistingAdopt, true},
+		{attrMap{"force": no}, ownership.ExistingError, false},
+		{attrMap{"force": yes, attrOnExisting: str("create")}, ownership.ExistingCreate, true},
 	} {
 		if mode, named := r.onExisting(tt.whole); mode != tt.mode || named != tt.named {
 			t.Errorf("%v: got %s, %v", tt.whole, mode, named)
 		}
 	}
 	r.walk = NewWalk(Configuration{})
-	if mode, named := r.onExisting(object{"force": no}); mode != ownership.ExistingAdopt || named {
+	if mode, named := r.onExisting(attrMap{"force": no}); mode != ownership.ExistingAdopt || named {
 		t.Errorf("got %s, %v", mode, named)
 	}
 }

@@ -16,25 +16,25 @@ import (
 )
 
 // updatePlan plans an instance that has a prior state.
-type updating struct {
-	held
+type updatePlan struct {
+	stateInstance
 	resp         *resource.ModifyPlanResponse
-	config, plan object
+	config, plan attrMap
 	address      markers.Address
 	// replace are the attributes that force replacement.
 	replace []string
 }
 
 // planUpdate plans an update or a replacement, and reports what the apply would reject.
-func (r *managed) planUpdate(ctx context.Context, req resource.ModifyPlanRequest, resp *resource.ModifyPlanResponse) diag.Diagnostic {
-	plan, prior := objectOf(req.Plan.Raw), objectOf(req.State.Raw)
-	h, d := r.hold(ctx, prior, req.Private, r.subject(plan, text(prior[attrID])))
+func (r *managedResource) planUpdate(ctx context.Context, req resource.ModifyPlanRequest, resp *resource.ModifyPlanResponse) diag.Diagnostic {
+	plan, prior := attrsOf(req.Plan.Raw), attrsOf(req.State.Raw)
+	h, d := r.loadInstance(ctx, prior, req.Private, r.subject(plan, text(prior[attrID])))
 	if d != nil {
 		return d
 	}
-	u := &updating{held: h, resp: resp, config: objectOf(req.Config.Raw), plan: plan}
+	u := &updatePlan{stateInstance: h, resp: resp, config: attrsOf(req.Config.Raw), plan: plan}
 	plan[attrID] = prior[attrID]
-	u.planOwn(ctx)
+	u.planModel(ctx)
 	if d := u.planRegion(); d != nil {
 		return d
 	}
@@ -42,7 +42,7 @@ func (r *managed) planUpdate(ctx context.Context, req resource.ModifyPlanRequest
 		if u.address, d = r.knownAddress(plan, u.about); d != nil {
 			return d
 		}
-		u.planMarker()
+		u.planOwnership()
 		if d := r.planTags(u.address, plan, nil, nil, u.about); d != nil {
 			return d
 		}
@@ -67,7 +67,7 @@ func (r *managed) planUpdate(ctx context.Context, req resource.ModifyPlanRequest
 	case len(u.replace) == 0:
 		r.walk.kept.put(u.id, u.about.Address)
 		_, given := r.walk.planned(&r.walk.givenUp, u.id)
-		if _, taken := r.walk.planned(&r.walk.taken, u.id); taken || given { // no tag could tell the two instances apart
+		if _, taken := r.walk.planned(&r.walk.adopted, u.id); taken || given { // no tag could tell the two instances apart
 			return Report(diagnostics.ManagedTwice(u.about))
 		}
 	}
@@ -75,34 +75,34 @@ func (r *managed) planUpdate(ctx context.Context, req resource.ModifyPlanRequest
 }
 
 // planModel plans the model, and finds the attributes that force replacement.
-func (u *updating) planOwn(ctx context.Context) {
-	was := u.ownPart(u.prior)
-	own := settle(ctx, u.ownType(), u.ownPart(u.config), u.ownPart(u.plan), was)
-	due := changes(ctx, u.ownType(), own, was)
+func (u *updatePlan) planModel(ctx context.Context) {
+	was := u.modelPart(u.prior)
+	model := keepPrior(ctx, u.modelType(), u.modelPart(u.config), u.modelPart(u.plan), was)
+	due := changes(ctx, u.modelType(), model, was)
 	for _, name := range due {
 		_, mutable := u.updateOf(name)
 		// An import cannot read a ConfigOnly attribute, so trust the configuration instead of replacing the resource.
-		hearsay := u.isSetting(name) && u.Tagged() && u.prior[attrBinding].IsNull()
-		if !mutable && !hearsay {
+		unreadable := u.isConfigOnly(name) && u.Tagged() && u.prior[attrBinding].IsNull()
+		if !mutable && !unreadable {
 			u.replace = append(u.replace, name)
 		}
 	}
-	if u.Replaces != nil && own.IsFullyKnown() {
-		u.replace = append(u.replace, u.Replaces(&was, &own)...)
+	if u.Replaces != nil && model.IsFullyKnown() {
+		u.replace = append(u.replace, u.Replaces(&was, &model)...)
 	}
 	slices.Sort(u.replace)
 	u.replace = slices.Compact(u.replace)
-	u.plan.put(own)
+	u.plan.put(model)
 	for _, name := range u.recomputed(due) {
 		if u.config[name].IsNull() {
-			u.plan[name] = unknown(u.plan[name])
+			u.plan[name] = unknownOf(u.plan[name])
 		}
 	}
 }
 
 // planRegion keeps a resource in its region. A change of the region argument forces replacement, as in hashicorp/aws
 // v6. A change of the provider's region is an error, because it would replace the whole estate.
-func (u *updating) planRegion() diag.Diagnostic {
+func (u *updatePlan) planRegion() diag.Diagnostic {
 	was := u.prior[attrRegion]
 	switch session := u.walk.Session; {
 	case u.Global:
@@ -122,20 +122,20 @@ func (u *updating) planRegion() diag.Diagnostic {
 }
 
 // planOwnership plans the ownership attributes, which keep their values unless a write is due.
-func (u *updating) planMarker() {
+func (u *updatePlan) planOwnership() {
 	u.plan[attrEstate] = u.plannedEstate()
 	u.plan[attrTagsAll] = planTagsAll(u.plan[attrTags], u.walk.DefaultTags)
 	u.plan[attrBinding] = u.prior[attrBinding]
-	if writtenBinding(u.prior[attrBinding]) == "" || expectsOther(u.e, u.address) {
-		u.plan[attrBinding] = unknown(u.plan[attrBinding])
+	if writtenBinding(u.prior[attrBinding]) == "" || expectsOther(u.private, u.address) {
+		u.plan[attrBinding] = unknownOf(u.plan[attrBinding])
 	}
 	switch {
 	case !u.address.Slotted():
 		u.plan[attrSlot] = rawSlot(nil)
-	case u.e != nil && u.e.Slot != nil:
-		u.plan[attrSlot] = rawSlot(u.e.Slot)
+	case u.private != nil && u.private.Slot != nil:
+		u.plan[attrSlot] = rawSlot(u.private.Slot)
 	case u.prior[attrSlot].IsNull():
-		u.plan[attrSlot] = unknown(u.plan[attrSlot])
+		u.plan[attrSlot] = unknownOf(u.plan[attrSlot])
 	default:
 		u.plan[attrSlot] = u.prior[attrSlot]
 	}
@@ -152,22 +152,22 @@ func expectsOther(e *ownership.NativeState, planned markers.Address) bool {
 }
 
 // keepsName reports whether the replacement would have the same unique name or range.
-func (u *updating) keepsName(ctx context.Context) bool {
+func (u *updatePlan) keepsName(ctx context.Context) bool {
 	if u.Tier == Named {
 		key, known := u.keyIn(u.plan)
 		return known && slices.Equal(key, u.key)
 	}
-	if u.s == nil || !u.saysName(u.config) {
+	if u.s == nil || !u.hasUniqueName(u.config) {
 		return false
 	}
-	own := u.ownPart(u.plan)
-	key, err := u.Natural(ctx, u.s, &own)
+	model := u.modelPart(u.plan)
+	key, err := u.Natural(ctx, u.s, &model)
 	return err == nil && slices.Equal(key, u.key) // after an error, the create reports any conflict
 }
 
 // planReplacement rejects a replacement that would leave two resources with the address, or need a name that stays in
 // use.
-func (r *managed) planReplacement(prior object, about diagnostics.Subject) diag.Diagnostic {
+func (r *managedResource) planReplacement(prior attrMap, about diagnostics.Subject) diag.Diagnostic {
 	mode := r.onDestroy(prior)
 	switch {
 	case mode == ownership.DestroyRefuse:
@@ -182,12 +182,12 @@ func (r *managed) planReplacement(prior object, about diagnostics.Subject) diag.
 
 // planGuard reports at plan time what Update or Delete would reject, from what Read saw in this walk. Without a
 // refresh, the apply reports it.
-func (u *updating) planGuard(ctx context.Context, changed bool) {
+func (u *updatePlan) planGuard(ctx context.Context, changed bool) {
 	replaced, diags := len(u.replace) > 0, &u.resp.Diagnostics
 	seen, ok := u.walk.observed.get(u.id)
 	if ok {
-		believed := u.believed(u.e, u.prior)
-		check := u.verify(believed, u.address, seen.tags)
+		expected := u.expectation(u.private, u.prior)
+		check := u.verify(expected, u.address, seen.tags)
 		switch {
 		case seen.recreated:
 			diags.Append(Report(diagnostics.Recreated(u.about)))
@@ -202,24 +202,24 @@ func (u *updating) planGuard(ctx context.Context, changed bool) {
 		}
 	}
 	before := u.stateAddress(u.prior)
-	if u.e != nil && u.e.Address != "" {
-		before = u.e.Address
+	if u.private != nil && u.private.Address != "" {
+		before = u.private.Address
 	}
 	if was, err := markers.Parse(before); err == nil && !markers.SameAddress(was, u.address) {
-		u.planHandOver(u.prior, diagnostics.Subject{Type: u.about.Type, Address: before, ID: u.about.ID}, diags)
+		u.checkRemoval(u.prior, diagnostics.Subject{Type: u.about.Type, Address: before, ID: u.about.ID}, diags)
 	}
-	if taker, taken := u.walk.planned(&u.walk.taken, u.id); taken && taker != u.address.String() && !diags.HasError() {
+	if adopter, taken := u.walk.planned(&u.walk.adopted, u.id); taken && adopter != u.address.String() && !diags.HasError() {
 		// An instance that was planned earlier adopts this untagged resource, which has its create token.
-		diags.Append(Report(diagnostics.RemovedAndAdopted(u.about, u.about.Address, taker)))
+		diags.Append(Report(diagnostics.RemovedAndAdopted(u.about, u.about.Address, adopter)))
 	}
-	diags.Append(u.planSecondHolder(ctx, seen.tags))
+	diags.Append(u.checkSharedAddress(ctx, seen.tags))
 }
 
 // checkSharedAddress reports another resource that is tagged with the planned address. That is an error if this
 // instance is moving to the address and the other resource is not in the state, or if two runs created one each and the
 // other has the older binding. Otherwise it is a warning.
-func (u *updating) planSecondHolder(ctx context.Context, tags map[string]string) (found diag.Diagnostic) {
-	moving := markers.Classify(tags, u.question(u.address)).Kind == markers.OtherAddress
+func (u *updatePlan) checkSharedAddress(ctx context.Context, tags map[string]string) (found diag.Diagnostic) {
+	moving := markers.Classify(tags, u.tagQuery(u.address)).Kind == markers.OtherAddress
 	ix := u.walk.index(u.kind, u.s)
 	stoppedEarly := ix.spent().pages > 0
 	if !stoppedEarly && !ix.isListed() {
@@ -230,20 +230,20 @@ func (u *updating) planSecondHolder(ctx context.Context, tags map[string]string)
 			return callFailed(u.about, "checking whether its new address is in use", err)
 		}
 	}
-	for _, l := range ix.known(addressTerms(u.question(u.address))...) {
-		other := u.objectID(u.s, l.Key)
-		if other == u.id || l.State == Gone || foreign(l, u.s) || u.isApart(l) || markers.Classify(l.Tags, u.question(u.address)).Kind != markers.Ours {
+	for _, l := range ix.known(addressTerms(u.tagQuery(u.address))...) {
+		other := u.resourceID(u.s, l.Key)
+		if other == u.id || l.State == Gone || foreign(l, u.s) || u.isFromThisTest(l) || markers.Classify(l.Tags, u.tagQuery(u.address)).Kind != markers.Ours {
 			continue
 		}
-		held := u.walk.inState.has(other)
+		inState := u.walk.inState.has(other)
 		switch at := markers.BindingLocation(markers.Observe(l.Tags, u.foldsCase()).Binding); {
-		case moving && held, moving && at != "" && u.e != nil && at == markers.BindingLocation(u.e.Binding):
+		case moving && inState, moving && at != "" && u.private != nil && at == markers.BindingLocation(u.private.Binding):
 			// Another instance of this state, which the plan has not reached yet, as when count instances shift by one.
 			// Both bindings have the state's location at that time, which may have changed since.
 		case moving:
 			return Report(diagnostics.AddressInUse(u.about, other.id))
-		case u.Tier == Marked && u.e != nil && u.e.Sole && !held && u.isOlder(l, u.e.Binding):
-			return u.losesAddress(u.s, l, u.about)
+		case u.Tier == Marked && u.private != nil && u.private.Sole && !inState && u.isOlder(l, u.private.Binding):
+			return u.lostRace(u.s, l, u.about)
 		case found == nil:
 			found = Report(diagnostics.SharedAddress(u.about, other.id))
 		}

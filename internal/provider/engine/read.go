@@ -15,8 +15,8 @@ import (
 )
 
 // Read implements resource.Resource. It shows the live values, but never updates the ownership that the state expects.
-func (r *managed) Read(ctx context.Context, req resource.ReadRequest, resp *resource.ReadResponse) {
-	prior := objectOf(req.State.Raw)
+func (r *managedResource) Read(ctx context.Context, req resource.ReadRequest, resp *resource.ReadResponse) {
+	prior := attrsOf(req.State.Raw)
 	about := r.subject(prior, "")
 	if r.walk == nil || r.walk.Session == nil {
 		if r.walk != nil {
@@ -26,12 +26,12 @@ func (r *managed) Read(ctx context.Context, req resource.ReadRequest, resp *reso
 		return
 	}
 	ctx = logContext(ctx, about)
-	h, d := r.hold(ctx, prior, req.Private, about)
+	h, d := r.loadInstance(ctx, prior, req.Private, about)
 	if d != nil {
 		resp.Diagnostics.Append(d)
 		return
 	}
-	e, s, key := h.e, h.s, h.key
+	e, s, key := h.private, h.s, h.key
 	imported := r.imported(prior)
 	if resp.Identity != nil && (imported || identityEmpty(resp.Identity.Raw)) {
 		r.setIdentity(resp.Identity, s.Region, key)
@@ -42,10 +42,10 @@ func (r *managed) Read(ctx context.Context, req resource.ReadRequest, resp *reso
 		l = h.rereadIfStale(ctx, r.corrected(s, l))
 	}
 	switch {
-	case isGone(err) && h.isNowhere():
+	case isNotFound(err) && h.lacksRegion():
 		resp.Diagnostics.Append(h.notFoundAfterMove())
 		return
-	case isGone(err) || err == nil && l.State == Gone:
+	case isNotFound(err) || err == nil && l.State == Gone:
 		resp.State.RemoveResource(ctx)
 		// The CLI passes private state on to the plan of the following create, which would take it for a replacement.
 		resp.Diagnostics.Append(resp.Private.SetKey(ctx, ownership.NativeStateKey, []byte("null"))...)
@@ -54,7 +54,7 @@ func (r *managed) Read(ctx context.Context, req resource.ReadRequest, resp *reso
 		resp.Diagnostics.Append(callFailed(about, "reading (the state is unchanged)", err))
 		return
 	case foreign(l, s):
-		resp.Diagnostics.Append(Report(diagnostics.ForeignAccount(about, accountWords(l.Owner), s.Account)))
+		resp.Diagnostics.Append(Report(diagnostics.ForeignAccount(about, describeAccount(l.Owner), s.Account)))
 		return
 	}
 	r.walk.read.Store(true)
@@ -62,47 +62,47 @@ func (r *managed) Read(ctx context.Context, req resource.ReadRequest, resp *reso
 	r.walk.observed.put(h.id, observation{tags: l.Tags, recreated: r.recreated(e, l)})
 	next := r.refreshed(ctx, prior, s, l, imported)
 	if r.Tagged() {
-		check := r.verify(r.believed(e, prior), markers.Address{}, l.Tags)
+		check := r.verify(r.expectation(e, prior), markers.Address{}, l.Tags)
 		for _, warning := range diagnostics.ReadWarnings(about, check) {
 			resp.Diagnostics.Append(Report(warning))
 		}
 		if check.OnDelete() == markers.Forget {
-			r.walk.share(fencedNote+check.Class.Observed.Binding, about.Address)
+			r.walk.shareNote(fencedNote+check.Class.Observed.Binding, about.Address)
 		}
 	}
 	resp.State.Raw = next.value(req.State.Raw.Type())
 }
 
 // refreshed returns a state updated with the live values.
-func (r *managed) refreshed(ctx context.Context, prior object, s *awsclient.Session, l *live, imported bool) object {
+func (r *managedResource) refreshed(ctx context.Context, prior attrMap, s *awsclient.Session, l *live, imported bool) attrMap {
 	next := maps.Clone(prior)
-	next.put(r.observedOwn(ctx, r.ownPart(prior), l, imported))
+	next.put(r.refreshedModel(ctx, r.modelPart(prior), l, imported))
 	next[attrID] = str(r.idOf(l.Key))
 	if !r.Global {
 		next[attrRegion] = str(s.Region)
 	}
 	if r.Tagged() {
-		r.showMarker(prior, next, l)
+		r.showOwnership(prior, next, l)
 		next[attrTags], next[attrTagsAll] = r.readTags(prior, l.Tags)
 	}
 	return next
 }
 
 // keepIdentity fills the identity from the state, if the CLI sent none and AWS cannot be called.
-func (r *managed) keepIdentity(ctx context.Context, req resource.ReadRequest, resp *resource.ReadResponse, prior object) {
+func (r *managedResource) keepIdentity(ctx context.Context, req resource.ReadRequest, resp *resource.ReadResponse, prior attrMap) {
 	key, ok := r.keyIn(prior)
 	if resp.Identity == nil || !ok || !identityEmpty(resp.Identity.Raw) {
 		return
 	}
 	account := ""
-	if e, err := readExpectation(ctx, req.Private); err == nil && e != nil {
+	if e, err := readPrivate(ctx, req.Private); err == nil && e != nil {
 		account = e.Account
 	}
 	resp.Identity.Raw = r.identityValue(account, r.regionIn(prior), key)
 }
 
 // imported reports whether a state is the result of ImportState, which has only the key.
-func (r *managed) imported(prior object) bool {
+func (r *managedResource) imported(prior attrMap) bool {
 	if r.Tagged() {
 		return prior[attrTagsAll].IsNull()
 	}
@@ -116,19 +116,19 @@ func (r *managed) imported(prior object) bool {
 
 // refreshedModel returns the live model, but keeps the state's form of equivalent values. ConfigOnly attributes keep
 // their value, or get their default after an import.
-func (r *managed) observedOwn(ctx context.Context, prior tftypes.Value, l *live, imported bool) tftypes.Value {
-	is, was := objectOf(l.Model), objectOf(prior)
+func (r *managedResource) refreshedModel(ctx context.Context, prior tftypes.Value, l *live, imported bool) tftypes.Value {
+	is, was := attrsOf(l.Model), attrsOf(prior)
 	for _, name := range r.Settings {
 		if is[name] = was[name]; imported {
 			is[name] = r.rawDefault(ctx, name, is[name])
 		}
 	}
-	return keepText(ctx, r.ownType(), prior, is.value(l.Model.Type()))
+	return keepEquivalent(ctx, r.modelType(), prior, is.value(l.Model.Type()))
 }
 
 // showOwnership copies the live ownership tags into the tofu_ attributes. The address keeps its configured form while
 // the tag matches it in any escaping. tofu_binding is never refreshed.
-func (r *managed) showMarker(prior, next object, l *live) {
+func (r *managedResource) showOwnership(prior, next attrMap, l *live) {
 	o := markers.Observe(l.Tags, r.foldsCase())
 	next[attrEstate] = str(o.Estate)
 	next[attrSlot] = rawSlot(o.Slot)
@@ -160,7 +160,7 @@ func indexText(i markers.Index) string {
 
 // identityEmpty reports whether an identity is null or has only null attributes.
 func identityEmpty(v tftypes.Value) bool {
-	for _, part := range objectOf(v) {
+	for _, part := range attrsOf(v) {
 		if !part.IsNull() {
 			return false
 		}

@@ -21,38 +21,38 @@ import (
 )
 
 // managedResource is the framework resource of a type.
-type managed struct {
+type managedResource struct {
 	*kind
 	walk *Walk
 }
 
 var (
-	_ resource.ResourceWithConfigure       = (*managed)(nil)
-	_ resource.ResourceWithValidateConfig  = (*managed)(nil)
-	_ resource.ResourceWithModifyPlan      = (*managed)(nil)
-	_ resource.ResourceWithImportState     = (*managed)(nil)
-	_ resource.ResourceWithMoveState       = (*managed)(nil)
-	_ resource.ResourceWithIdentity        = (*managed)(nil)
-	_ resource.ResourceWithUpgradeIdentity = (*managed)(nil)
+	_ resource.ResourceWithConfigure       = (*managedResource)(nil)
+	_ resource.ResourceWithValidateConfig  = (*managedResource)(nil)
+	_ resource.ResourceWithModifyPlan      = (*managedResource)(nil)
+	_ resource.ResourceWithImportState     = (*managedResource)(nil)
+	_ resource.ResourceWithMoveState       = (*managedResource)(nil)
+	_ resource.ResourceWithIdentity        = (*managedResource)(nil)
+	_ resource.ResourceWithUpgradeIdentity = (*managedResource)(nil)
 )
 
-func (k *kind) Resource() resource.Resource { return &managed{kind: k} }
+func (k *kind) Resource() resource.Resource { return &managedResource{kind: k} }
 
-func (r *managed) Metadata(_ context.Context, req resource.MetadataRequest, resp *resource.MetadataResponse) {
+func (r *managedResource) Metadata(_ context.Context, req resource.MetadataRequest, resp *resource.MetadataResponse) {
 	resp.TypeName = req.ProviderTypeName + "_" + r.Name()
 }
 
-func (r *managed) Schema(_ context.Context, _ resource.SchemaRequest, resp *resource.SchemaResponse) {
+func (r *managedResource) Schema(_ context.Context, _ resource.SchemaRequest, resp *resource.SchemaResponse) {
 	resp.Schema = r.schema
 }
 
-func (r *managed) IdentitySchema(_ context.Context, _ resource.IdentitySchemaRequest, resp *resource.IdentitySchemaResponse) {
+func (r *managedResource) IdentitySchema(_ context.Context, _ resource.IdentitySchemaRequest, resp *resource.IdentitySchemaResponse) {
 	resp.IdentitySchema = r.identitySchema()
 }
 
 // UpgradeIdentity implements resource.ResourceWithUpgradeIdentity. A lower version is the identity of another type,
 // which OpenTofu passes on after a move. It is discarded, and the next Read sets the identity.
-func (r *managed) UpgradeIdentity(context.Context) map[int64]resource.IdentityUpgrader {
+func (r *managedResource) UpgradeIdentity(context.Context) map[int64]resource.IdentityUpgrader {
 	empty := func(_ context.Context, _ resource.UpgradeIdentityRequest, resp *resource.UpgradeIdentityResponse) {
 		resp.Identity.Raw = r.identityValue("", "", nil)
 	}
@@ -64,12 +64,12 @@ func (r *managed) UpgradeIdentity(context.Context) map[int64]resource.IdentityUp
 }
 
 // Configure implements resource.ResourceWithConfigure. In the validate walk there is no provider data.
-func (r *managed) Configure(_ context.Context, req resource.ConfigureRequest, _ *resource.ConfigureResponse) {
+func (r *managedResource) Configure(_ context.Context, req resource.ConfigureRequest, _ *resource.ConfigureResponse) {
 	r.walk, _ = req.ProviderData.(*Walk)
 }
 
 // resolve joins tofu_address and tofu_key. An error is an attributeError.
-func (r *managed) resolve(whole object) (a markers.Address, err error) {
+func (r *managedResource) resolve(whole attrMap) (a markers.Address, err error) {
 	for _, name := range []string{attrAddress, attrKey} {
 		if !whole[name].IsKnown() {
 			return a, &attributeError{name, errNotKnown}
@@ -94,7 +94,7 @@ func (r *managed) resolve(whole object) (a markers.Address, err error) {
 }
 
 // knownAddress is resolve with a diagnostic for an invalid or unknown address.
-func (r *managed) knownAddress(whole object, about diagnostics.Subject) (markers.Address, diag.Diagnostic) {
+func (r *managedResource) knownAddress(whole attrMap, about diagnostics.Subject) (markers.Address, diag.Diagnostic) {
 	a, err := r.resolve(whole)
 	if err != nil {
 		return a, badAttribute(about, err)
@@ -115,7 +115,7 @@ func (e *attributeError) Error() string { return e.name + ": " + e.err.Error() }
 func (e *attributeError) Unwrap() error { return e.err }
 
 // stateAddress returns the address in a state, or "".
-func (r *managed) stateAddress(whole object) string {
+func (r *managedResource) stateAddress(whole attrMap) string {
 	base := text(whole[attrAddress])
 	a, err := markers.Parse(base)
 	if err != nil {
@@ -130,7 +130,7 @@ func (r *managed) stateAddress(whole object) string {
 }
 
 // subject names an instance and its resource in diagnostics.
-func (r *managed) subject(whole object, id string) diagnostics.Subject {
+func (r *managedResource) subject(whole attrMap, id string) diagnostics.Subject {
 	s := diagnostics.Subject{Type: r.fullName(), Address: r.stateAddress(whole), ID: id}
 	if s.ID == "" {
 		s.ID = text(whole[attrID])
@@ -139,10 +139,10 @@ func (r *managed) subject(whole object, id string) diagnostics.Subject {
 }
 
 // session returns AWS access in a region.
-func (r *managed) session(region string) *awsclient.Session { return r.walk.Session.In(region) }
+func (r *managedResource) session(region string) *awsclient.Session { return r.walk.Session.In(region) }
 
 // account returns the session's account ID, or "" if it was not requested.
-func (r *managed) account() string {
+func (r *managedResource) account() string {
 	if r.walk.Session == nil {
 		return ""
 	}
@@ -150,27 +150,27 @@ func (r *managed) account() string {
 }
 
 // stateInstance is a resource instance in the state.
-type held struct {
-	*managed
-	prior object
+type stateInstance struct {
+	*managedResource
+	prior attrMap
 	about diagnostics.Subject
 	// private is nil if the instance has no private state.
-	e   *ownership.NativeState
-	key Key
+	private *ownership.NativeState
+	key     Key
 	// s and id are empty while the provider's configuration is unknown.
 	s  *awsclient.Session
-	id objectID
+	id resourceID
 }
 
 // loadInstance decodes a prior state, and rejects credentials of another account than the one it records.
-func (r *managed) hold(ctx context.Context, prior object, private privateReader, about diagnostics.Subject) (h held, d diag.Diagnostic) {
-	h = held{managed: r, prior: prior, about: about}
+func (r *managedResource) loadInstance(ctx context.Context, prior attrMap, private privateReader, about diagnostics.Subject) (h stateInstance, d diag.Diagnostic) {
+	h = stateInstance{managedResource: r, prior: prior, about: about}
 	var err error
-	if h.e, err = readExpectation(ctx, private); err != nil {
+	if h.private, err = readPrivate(ctx, private); err != nil {
 		return h, Report(diagnostics.UnreadableState(about, err))
 	}
-	if h.e != nil && h.e.Account != "" && r.account() != "" && h.e.Account != r.account() {
-		return h, Report(diagnostics.WrongAccount(about, h.e.Account, r.account()))
+	if h.private != nil && h.private.Account != "" && r.account() != "" && h.private.Account != r.account() {
+		return h, Report(diagnostics.WrongAccount(about, h.private.Account, r.account()))
 	}
 	var ok bool
 	if h.key, ok = r.keyIn(prior); !ok {
@@ -178,23 +178,23 @@ func (r *managed) hold(ctx context.Context, prior object, private privateReader,
 	}
 	if r.walk.Session != nil {
 		h.s = r.session(r.regionIn(prior))
-		h.id = r.objectID(h.s, h.key)
+		h.id = r.resourceID(h.s, h.key)
 	}
 	return h, nil
 }
 
 // lacksRegion reports whether the instance was moved from a state without a region, and has not been read since.
-func (h *held) isNowhere() bool { return !h.Global && h.prior[attrRegion].IsNull() }
+func (h *stateInstance) lacksRegion() bool { return !h.Global && h.prior[attrRegion].IsNull() }
 
 // notFoundAfterMove reports that such a resource is not in the provider's region. Treating it as deleted would
 // duplicate or orphan it.
-func (h *held) notFoundAfterMove() diag.Diagnostic {
+func (h *stateInstance) notFoundAfterMove() diag.Diagnostic {
 	h.about.ID = h.idOf(h.key)
 	return Report(diagnostics.NotFoundAfterMove(h.about, h.s.Region))
 }
 
 // needSession returns an error if the provider configuration is unknown, for operations that must call AWS.
-func (r *managed) needSession(about diagnostics.Subject) diag.Diagnostic {
+func (r *managedResource) needSession(about diagnostics.Subject) diag.Diagnostic {
 	if r.walk.Session == nil || r.walk.Estate.IsUnknown() {
 		return Report(diagnostics.ProviderUnknown(about, r.walk.Unknown))
 	}
@@ -202,7 +202,7 @@ func (r *managed) needSession(about diagnostics.Subject) diag.Diagnostic {
 }
 
 // onExisting returns what a create does with an existing resource, and whether the block itself sets that.
-func (r *managed) onExisting(whole object) (mode ownership.OnExisting, named bool) {
+func (r *managedResource) onExisting(whole attrMap) (mode ownership.OnExisting, explicit bool) {
 	if v := text(whole[attrOnExisting]); v != "" {
 		return ownership.OnExisting(v), true
 	}
@@ -247,7 +247,7 @@ func rawSlot(slot *uint32) tftypes.Value {
 }
 
 // setIdentity sets the identity, if the CLI supports identities.
-func (r *managed) setIdentity(identity *tfsdk.ResourceIdentity, region string, key Key) {
+func (r *managedResource) setIdentity(identity *tfsdk.ResourceIdentity, region string, key Key) {
 	if identity != nil {
 		identity.Raw = r.identityValue(r.account(), region, key)
 	}
@@ -286,5 +286,5 @@ func (k *kind) rawDefault(ctx context.Context, name string, like tftypes.Value) 
 			return raw
 		}
 	}
-	return none(like)
+	return nullOf(like)
 }

@@ -44,7 +44,7 @@ type Restored struct {
 
 // Restore implements Type.
 func (k *kind) Restore(ctx context.Context, w *Walk, req RestoreRequest) (*Restored, error) {
-	r := &managed{kind: k, walk: w}
+	r := &managedResource{kind: k, walk: w}
 	about := diagnostics.Subject{Type: r.fullName(), ID: req.ID}
 	ctx = logContext(ctx, about)
 	l, s, failure := r.locateImport(ctx, resource.ImportStateRequest{ID: req.ID}, req.Argument, about)
@@ -56,7 +56,7 @@ func (k *kind) Restore(ctx context.Context, w *Walk, req RestoreRequest) (*Resto
 	case r.Tagged():
 		o := markers.Observe(l.Tags, r.foldsCase())
 		out.OwnerTags = ownerTags(o)
-		private = r.expect(markers.Marker{Estate: o.Estate, Address: o.Address, Slot: o.Slot, Binding: o.Binding}, s)
+		private = r.privateState(markers.Marker{Estate: o.Estate, Address: o.Address, Slot: o.Slot, Binding: o.Binding}, s)
 		if state[attrBinding] = str(o.Binding); r.Tier == Named && !l.Created.IsZero() {
 			private.Created = l.Created.Unix()
 		}
@@ -89,7 +89,7 @@ func ownerTags(o markers.Observed) markers.Tags {
 
 // byConfiguredName returns the resource that has both the configured name and the address, which a create would adopt
 // too, or nil. It serves the types whose search by tags costs a call for each resource of the account.
-func (r *managed) byConfiguredName(
+func (r *managedResource) byConfiguredName(
 	ctx context.Context, a markers.Address, s *awsclient.Session, argument func(string) string,
 ) *live {
 	if argument == nil || r.Tier != Named || r.Fill == nil || len(r.Identity) != 1 {

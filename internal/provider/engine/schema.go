@@ -70,7 +70,7 @@ func (k *kind) wholeSchema() schema.Schema {
 	destroy := []string{ownership.DestroyDelete, ownership.DestroyKeep, ownership.DestroyRefuse}
 	if k.Tagged() {
 		destroy = append(destroy, ownership.DestroyRelease)
-		k.markerAttributes(s.Attributes)
+		k.addTagAttributes(s.Attributes)
 	}
 	s.Attributes[attrOnDestroy] = schema.StringAttribute{
 		Optional:   true,
@@ -86,7 +86,7 @@ func (k *kind) wholeSchema() schema.Schema {
 }
 
 // addTagAttributes adds the attributes of taggable types.
-func (k *kind) markerAttributes(to map[string]schema.Attribute) {
+func (k *kind) addTagAttributes(to map[string]schema.Attribute) {
 	to[attrAddress] = schema.StringAttribute{
 		Optional: true, // so that an override file can set it; ValidateConfig requires it
 		MarkdownDescription: "Address of the block, such as `" + k.fullName() + ".main`, prefixed in a module with the " +
@@ -125,7 +125,7 @@ func (k *kind) markerAttributes(to map[string]schema.Attribute) {
 const defaultTimeout = 10 * time.Minute
 
 // timeout returns the time limit of an operation, such as "create".
-func (k *kind) timeout(whole object, operation string) time.Duration {
+func (k *kind) timeout(whole attrMap, operation string) time.Duration {
 	limit := map[string]time.Duration{
 		"create": k.Timeouts.Create, "read": k.Timeouts.Read, "update": k.Timeouts.Update, "delete": k.Timeouts.Delete,
 	}[operation]
@@ -133,7 +133,7 @@ func (k *kind) timeout(whole object, operation string) time.Duration {
 		limit = defaultTimeout
 	}
 	if block, ok := whole[attrTimeouts]; ok {
-		if d, err := time.ParseDuration(text(objectOf(block)[operation])); err == nil && d > 0 {
+		if d, err := time.ParseDuration(text(attrsOf(block)[operation])); err == nil && d > 0 {
 			return d
 		}
 	}
@@ -163,7 +163,7 @@ func (k *kind) identitySchema() identityschema.Schema {
 
 // identityValue returns the identity of a resource.
 func (k *kind) identityValue(account, region string, key Key) tftypes.Value {
-	o := object{attrAccountID: str(account)}
+	o := attrMap{attrAccountID: str(account)}
 	if !k.Global {
 		o[attrRegion] = str(region)
 	}
@@ -178,7 +178,7 @@ func (k *kind) identityValue(account, region string, key Key) tftypes.Value {
 }
 
 // keyIn reads the key from a resource's attributes. ok is false if a part is unknown or missing.
-func (k *kind) keyIn(whole object) (key Key, ok bool) {
+func (k *kind) keyIn(whole attrMap) (key Key, ok bool) {
 	for _, p := range k.Identity {
 		v, present := whole[p.Attr]
 		if !present || !v.IsKnown() {
@@ -204,7 +204,7 @@ func (k *kind) idOf(key Key) string {
 }
 
 // regionIn returns the region attribute, or "" for global types.
-func (k *kind) regionIn(whole object) string {
+func (k *kind) regionIn(whole attrMap) string {
 	if k.Global {
 		return ""
 	}
@@ -213,13 +213,13 @@ func (k *kind) regionIn(whole object) string {
 
 // ValidateConfig implements resource.ResourceWithValidateConfig. The CLI calls it for each block, with unknown values,
 // before it configures the provider. It calls it again for each instance afterwards, which reveals duplicate addresses.
-func (r *managed) ValidateConfig(_ context.Context, req resource.ValidateConfigRequest, resp *resource.ValidateConfigResponse) {
-	config := objectOf(req.Config.Raw)
+func (r *managedResource) ValidateConfig(_ context.Context, req resource.ValidateConfigRequest, resp *resource.ValidateConfigResponse) {
+	config := attrsOf(req.Config.Raw)
 	about := r.subject(config, "")
 	if !r.Tagged() {
 		return
 	}
-	for _, key := range sortedKeys(objectOf(config[attrTags])) {
+	for _, key := range sortedKeys(attrsOf(config[attrTags])) {
 		switch {
 		case markers.IsKey(key, r.foldsCase()):
 			resp.Diagnostics.Append(Report(diagnostics.ReservedTag(about, key)))

@@ -13,42 +13,42 @@ const (
 )
 
 // notePlanned must precede the other notes of a plan, so that it is lost whenever one of them is.
-func (c *creating) notePlanned() {
+func (c *createPlan) notePlanned() {
 	if key := plannedNote + c.fullName(); !c.walk.mutated.Load() && !c.walk.notes.has(key) {
-		c.walk.Place.Memory.Note(key, "yes")
+		c.walk.Location.Memory.Note(key, "yes")
 		c.walk.notes.put(key, "yes")
 	}
 }
 
 // createDecides reports whether an apply is planning an instance again for which the plan showed no ID. The CLI then
 // accepts any ID, so the lookup can be left to Create, which follows at once.
-func (c *creating) createDecides(t tftypes.Type) bool {
-	return c.walk.mutated.Load() && c.instance(c.plan) != "" && c.foreseen(t) == "" && c.fromPlan(t, plannedNote+c.fullName()) != ""
+func (c *createPlan) createDecides(t tftypes.Type) bool {
+	return c.walk.mutated.Load() && c.instance(c.plan) != "" && c.plannedDecision(t) == "" && c.fromPlan(t, plannedNote+c.fullName()) != ""
 }
 
 // noteAbsent records that the name was free, for the resource's children and for the apply.
-func (c *creating) noteAbsent(found finding) {
-	if !c.Exclusive || c.want.key == nil || c.want.skipName || !found.nothing() {
+func (c *createPlan) noteAbsent(found lookupResult) {
+	if !c.Exclusive || c.want.key == nil || c.want.skipName || !found.isEmpty() {
 		return
 	}
-	c.walk.absent.put(c.objectID(c.s, c.want.key), true)
-	c.walk.Place.Memory.Note(absentNote+c.instance(c.plan), c.want.key.String())
+	c.walk.absent.put(c.resourceID(c.s, c.want.key), true)
+	c.walk.Location.Memory.Note(absentNote+c.instance(c.plan), c.want.key.String())
 }
 
 // parentIsAbsent reports whether this plan has read that the parent does not exist, so that its child cannot.
-func (c *creating) parentIsAbsent() bool {
-	return c.want.key != nil && !c.walk.mutated.Load() && c.walk.absent.has(objectID{ourPrefix + c.Under(), c.regionOf(c.s), c.want.key[0]})
+func (c *createPlan) parentIsAbsent() bool {
+	return c.want.key != nil && !c.walk.mutated.Load() && c.walk.absent.has(resourceID{ourPrefix + c.Under(), c.regionOf(c.s), c.want.key[0]})
 }
 
 // awsDecides reports whether the create call can serve as the lookup, because AWS rejects a name in use and create then
 // checks the resource that has it. The name must be expected to be free, so that a recovery sends no create call: this
 // command has found it free, or has created the resource that contains it.
-func (c *creation) awsDecides() bool {
+func (c *createApply) awsDecides() bool {
 	switch {
 	case !c.Exclusive || text(c.plan[attrID]) != "" || flag(c.plan[attrAdoptUnmarked]):
 		return false
 	case c.want.key != nil:
-		return c.walk.Place.Memory.Planned(absentNote+c.instance(c.plan)) == c.want.key.String()
+		return c.walk.Location.Memory.Planned(absentNote+c.instance(c.plan)) == c.want.key.String()
 	}
-	return refersTo(c.want.own, &c.walk.createdIDs)
+	return refersTo(c.want.model, &c.walk.createdIDs)
 }

@@ -20,9 +20,9 @@ func exclusiveGadgets(t *testing.T) (*world, *core) {
 
 // planWithNotes plans for an apply in the same command.
 func (c *core) planWithNotes() *plan {
-	c.provider.Place.Memory = handoff.NewLocalMemory(c.t.TempDir())
+	c.provider.Location.Memory = handoff.NewLocalMemory(c.t.TempDir())
 	p := c.plan()
-	c.provider.Place.Memory = c.provider.Place.Memory.Fork()
+	c.provider.Location.Memory = c.provider.Location.Memory.Fork()
 	c.world.forget()
 	return p
 }
@@ -88,7 +88,7 @@ func TestAdoptionsWithoutThePlansNotes(t *testing.T) {
 		w.addGadget("g", marked(atG, aBinding))
 		p := c.planWithNotes()
 		if lost {
-			c.provider.Place.Memory = handoff.NewLocalMemory(t.TempDir())
+			c.provider.Location.Memory = handoff.NewLocalMemory(t.TempDir())
 		}
 		c.apply(p).wantNone(t)
 		w.wantNever("gadget.Create")

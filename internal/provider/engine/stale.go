@@ -20,12 +20,12 @@ import (
 // The next command does not know that, so a write also waits until a read shows it.
 
 // get reads a resource, and corrects a response from before this command retagged or deleted it.
-func (r *managed) get(ctx context.Context, s *awsclient.Session, key Key) (*live, error) {
+func (r *managedResource) get(ctx context.Context, s *awsclient.Session, key Key) (*live, error) {
 	l, err := r.kind.get(ctx, s, key)
 	if err != nil {
 		return nil, err
 	}
-	id := r.objectID(s, key)
+	id := r.resourceID(s, key)
 	// Without a binding, the deleted resource cannot be told from one that was created under its name since.
 	if binding, ok := r.walk.destroyed.get(id); ok && binding == r.bindingOn(l) && (binding != "" || !r.walk.written.has(id)) {
 		return nil, fmt.Errorf("%w: this run has deleted it", ErrNotFound)
@@ -34,7 +34,7 @@ func (r *managed) get(ctx context.Context, s *awsclient.Session, key Key) (*live
 }
 
 // getComplete is get with a complete model.
-func (r *managed) fresh(ctx context.Context, s *awsclient.Session, key Key) (*live, error) {
+func (r *managedResource) getComplete(ctx context.Context, s *awsclient.Session, key Key) (*live, error) {
 	l, err := r.get(ctx, s, key)
 	if err != nil {
 		return nil, err
@@ -43,7 +43,7 @@ func (r *managed) fresh(ctx context.Context, s *awsclient.Session, key Key) (*li
 }
 
 // corrected returns a resource with the ownership tags that this command wrote, if it has those that were replaced.
-func (r *managed) corrected(s *awsclient.Session, l *live) *live {
+func (r *managedResource) corrected(s *awsclient.Session, l *live) *live {
 	if !r.Tagged() {
 		return l
 	}
@@ -54,7 +54,7 @@ func (r *managed) corrected(s *awsclient.Session, l *live) *live {
 
 func (w *Walk) correctedTags(resource string, read map[string]string, foldCase bool) map[string]string {
 	if w.mutated.Load() {
-		w.Place.Memory.Sync() // another provider configuration may have just written them
+		w.Location.Memory.Sync() // another provider configuration may have just written them
 	}
 	tags, _ := w.writes.Correct(resource, read, foldCase)
 	return tags
@@ -63,11 +63,11 @@ func (w *Walk) correctedTags(resource string, read map[string]string, foldCase b
 func (k *kind) bindingOn(l *live) string { return markers.Observe(l.Tags, k.foldsCase()).Binding }
 
 func (k *kind) writesKey(s *awsclient.Session, key Key) string {
-	return writesKey(s, k.objectID(s, key), k.foldsCase())
+	return writesKey(s, k.resourceID(s, key), k.foldsCase())
 }
 
 // writesKey names a resource in Walk.writes. IAM, which ignores the case of tag keys, ignores that of names too.
-func writesKey(s *awsclient.Session, id objectID, foldCase bool) string {
+func writesKey(s *awsclient.Session, id resourceID, foldCase bool) string {
 	if foldCase {
 		id.id = strings.ToLower(id.id)
 	}
@@ -75,7 +75,7 @@ func writesKey(s *awsclient.Session, id objectID, foldCase bool) string {
 }
 
 // changeTags sets and removes tags of a resource, waits until a read shows that, and returns the resource with them.
-func (r *managed) changeTags(ctx context.Context, s *awsclient.Session, l *live, set markers.Tags, remove []string) (*live, error) {
+func (r *managedResource) changeTags(ctx context.Context, s *awsclient.Session, l *live, set markers.Tags, remove []string) (*live, error) {
 	if err := r.tag(ctx, s, l.Key, set, remove); err != nil {
 		return nil, err
 	}
@@ -85,7 +85,7 @@ func (r *managed) changeTags(ctx context.Context, s *awsclient.Session, l *live,
 	r.walk.untilShown(ctx, "its new tags", func() bool {
 		now, err := r.kind.get(ctx, s, l.Key)
 		if err != nil {
-			return !isGone(err) // the write has succeeded, even if a read fails
+			return !isNotFound(err) // the write has succeeded, even if a read fails
 		}
 		if _, stale := r.walk.writes.Correct(resource, now.Tags, r.foldsCase()); stale {
 			return false
@@ -109,7 +109,7 @@ func (w *Walk) untilShown(ctx context.Context, what string, shown func() bool) {
 }
 
 // untilUpdated waits until a resource is ready and shows the planned values of the updated attributes.
-func (r *managed) untilUpdated(ctx context.Context, s *awsclient.Session, key Key, plan tftypes.Value, updated []string) (l *live, err error) {
+func (r *managedResource) untilUpdated(ctx context.Context, s *awsclient.Session, key Key, plan tftypes.Value, updated []string) (l *live, err error) {
 	r.walk.untilShown(ctx, "the update", func() bool {
 		l, err = r.untilReady(ctx, s, key, r.walk.createdIDs.has(r.idOf(key)))
 		return err != nil || !slices.ContainsFunc(r.differences(ctx, plan, l.Model), func(name string) bool { return slices.Contains(updated, name) })
@@ -118,16 +118,16 @@ func (r *managed) untilUpdated(ctx context.Context, s *awsclient.Session, key Ke
 }
 
 // rereadIfStale reads a resource again while it has an earlier binding than the one that its state has just recorded.
-func (h *held) rereadIfStale(ctx context.Context, l *live) *live {
+func (h *stateInstance) rereadIfStale(ctx context.Context, l *live) *live {
 	if !h.Tagged() {
 		return l
 	}
-	expected := h.believed(h.e, h.prior).Binding
+	expected := h.expectation(h.private, h.prior).Binding
 	if !ownership.MayBeStale(h.bindingOn(l), expected, time.Now()) {
 		return l
 	}
 	h.walk.untilShown(ctx, "the binding of this state", func() bool {
-		now, err := h.fresh(ctx, h.s, h.key)
+		now, err := h.getComplete(ctx, h.s, h.key)
 		if err == nil {
 			l = now
 		}
@@ -138,10 +138,10 @@ func (h *held) rereadIfStale(ctx context.Context, l *live) *live {
 
 // withSuccessor returns the tags of a resource with the binding of another instance in this state, if an earlier command
 // adopted the resource for that one and the read does not show it yet.
-func (x *deletion) withSuccessor(l *live) map[string]string {
+func (x *deleteApply) withSuccessor(l *live) map[string]string {
 	arn := text(x.prior["arn"])
-	for _, other := range x.walk.bindings()[parentKey(x.Name(), x.idOf(x.key))] {
-		if arn != "" && other.arn == arn && x.bindingOn(l) == x.claim.Binding && ownership.IsEarlier(x.claim.Binding, other.binding) {
+	for _, other := range x.walk.bindings()[stateKey(x.Name(), x.idOf(x.key))] {
+		if arn != "" && other.arn == arn && x.bindingOn(l) == x.expected.Binding && ownership.IsEarlier(x.expected.Binding, other.binding) {
 			return x.tagsAfter(l.Tags, markers.Tags{markers.BindingKey: other.binding}, nil)
 		}
 	}

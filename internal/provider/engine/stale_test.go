@@ -119,11 +119,11 @@ func TestStaleReadInAnotherProcessDeletesNothing(t *testing.T) {
 	for _, later := range []bool{false, true} {
 		withClock(t, func(t *testing.T, w *world, c *core, id string) {
 			old, deposed := w.thing("widget", id).tags, c.current(atA)
-			c.provider.Place.Memory = handoff.NewLocalMemory(t.TempDir())
+			c.provider.Location.Memory = handoff.NewLocalMemory(t.TempDir())
 			c.force[atA], c.cbd[atA] = true, true
 			c.mustApply()
-			if c.provider.Place.Memory = c.provider.Place.Memory.Fork(); later {
-				c.provider.Place.Memory = nil
+			if c.provider.Location.Memory = c.provider.Location.Memory.Fork(); later {
+				c.provider.Location.Memory = nil
 				c.beginCommand()
 			}
 			w.showTags(id, 1000, old)
@@ -154,9 +154,9 @@ func TestEarlierBindingIsReadAgain(t *testing.T) {
 func TestLaterWriteOfAnotherStateOutranksOurs(t *testing.T) {
 	withClock(t, func(t *testing.T, w *world, c *core, id string) {
 		c.lose(atA)
-		c.provider.Place.Memory = handoff.NewLocalMemory(t.TempDir())
+		c.provider.Location.Memory = handoff.NewLocalMemory(t.TempDir())
 		c.mustApply()
-		c.provider.Place.Memory = c.provider.Place.Memory.Fork()
+		c.provider.Location.Memory = c.provider.Location.Memory.Fork()
 		time.Sleep(time.Second)
 		w.retag("widget", id, tagsWith(w.thing("widget", id).tags, markers.BindingKey, markers.NewBinding("")))
 		c.destroy().wantWarning(t, "NOT destroyed")

@@ -30,9 +30,9 @@ func planTagsAll(tags tftypes.Value, defaults types.Map) tftypes.Value {
 	if err != nil || !tags.IsKnown() || defaults.IsUnknown() {
 		return tftypes.NewValue(tagMapType, tftypes.UnknownValue)
 	}
-	all := object{}
+	all := attrMap{}
 	for _, source := range []tftypes.Value{d, tags} {
-		for key, v := range objectOf(source) {
+		for key, v := range attrsOf(source) {
 			if v.IsKnown() && v.IsNull() {
 				continue
 			}
@@ -45,7 +45,7 @@ func planTagsAll(tags tftypes.Value, defaults types.Map) tftypes.Value {
 // knownTags returns the known entries of a raw map.
 func knownTags(v tftypes.Value) map[string]string {
 	out := map[string]string{}
-	for key, e := range objectOf(v) {
+	for key, e := range attrsOf(v) {
 		if e.IsKnown() && !e.IsNull() {
 			out[key] = text(e)
 		}
@@ -58,7 +58,7 @@ func rawTags(tags map[string]string) tftypes.Value {
 	if tags == nil {
 		return tftypes.NewValue(tagMapType, nil)
 	}
-	out := object{}
+	out := attrMap{}
 	for key, v := range tags {
 		out[key] = tftypes.NewValue(tftypes.String, v)
 	}
@@ -99,23 +99,23 @@ func (w *Walk) ignores(key string) bool {
 
 // readTags refreshes tags and tags_all: the keys of the prior state get their live values. An import, which has no
 // prior tags_all, gets all user tags, but those that equal a default tag are left out of tags.
-func (r *managed) readTags(prior object, live map[string]string) (tags, all tftypes.Value) {
+func (r *managedResource) readTags(prior attrMap, live map[string]string) (tags, all tftypes.Value) {
 	if !prior[attrTagsAll].IsNull() {
 		return r.observedTags(prior[attrTags], live), r.observedTags(prior[attrTagsAll], live)
 	}
 	user := r.walk.userTags(r.kind, live)
-	own, defaults := maps.Clone(user), map[string]string{}
+	explicit, defaults := maps.Clone(user), map[string]string{}
 	if d, err := r.walk.DefaultTags.ToTerraformValue(context.Background()); err == nil {
 		defaults = knownTags(d)
 	}
-	maps.DeleteFunc(own, func(key, v string) bool {
+	maps.DeleteFunc(explicit, func(key, v string) bool {
 		d, ok := defaults[key]
 		return ok && d == v
 	})
-	if len(own) == 0 {
-		own = nil
+	if len(explicit) == 0 {
+		explicit = nil
 	}
-	return rawTags(own), rawTags(user)
+	return rawTags(explicit), rawTags(user)
 }
 
 // observedTags returns the live values for the keys of a prior map.
@@ -123,8 +123,8 @@ func (k *kind) observedTags(prior tftypes.Value, live map[string]string) tftypes
 	if prior.IsNull() || !prior.IsKnown() {
 		return prior
 	}
-	out := object{}
-	for key, v := range objectOf(prior) {
+	out := attrMap{}
+	for key, v := range attrsOf(prior) {
 		if v.IsNull() {
 			out[key] = v
 			continue
@@ -138,7 +138,7 @@ func (k *kind) observedTags(prior tftypes.Value, live map[string]string) tftypes
 
 // diffTags returns the changes that give a resource the ownership tags m and the planned tags. wanted is the planned
 // tags_all, and prior is that of the state.
-func (k *kind) retag(m markers.Marker, wanted, prior, now map[string]string) (set markers.Tags, remove []string, _ error) {
+func (k *kind) diffTags(m markers.Marker, wanted, prior, now map[string]string) (set markers.Tags, remove []string, _ error) {
 	set, remove = m.Diff(now, k.foldsCase())
 	if set == nil {
 		set = markers.Tags{}
@@ -162,7 +162,7 @@ func (k *kind) retag(m markers.Marker, wanted, prior, now map[string]string) (se
 		}
 	}
 	if n > maxTags {
-		return nil, nil, errTags(n)
+		return nil, nil, errTooManyTags(n)
 	}
 	return set, remove, nil
 }
@@ -187,16 +187,16 @@ func (k *kind) tagsAfter(before map[string]string, set markers.Tags, remove []st
 const maxTags = 50
 
 // errTooManyTags is the number of tags, above maxTags, that a resource would have.
-type errTags int
+type errTooManyTags int
 
-func (n errTags) Error() string {
+func (n errTooManyTags) Error() string {
 	return fmt.Sprintf("it would have %d tags, and AWS allows %d", n, maxTags)
 }
 
 // writeTags writes the ownership tags and the planned tags in one call of the Tagger, or in none if they match already.
 // It returns the resource with its new tags.
-func (r *managed) writeTags(ctx context.Context, s *awsclient.Session, l *live, m markers.Marker, wanted, prior map[string]string) (*live, error) {
-	set, remove, err := r.retag(m, wanted, prior, l.Tags)
+func (r *managedResource) writeTags(ctx context.Context, s *awsclient.Session, l *live, m markers.Marker, wanted, prior map[string]string) (*live, error) {
+	set, remove, err := r.diffTags(m, wanted, prior, l.Tags)
 	if err != nil || len(set)+len(remove) == 0 {
 		return l, err
 	}
@@ -210,19 +210,19 @@ func (r *managed) writeTags(ctx context.Context, s *awsclient.Session, l *live, 
 const tagLimit = time.Minute
 
 // tag writes tags, and retries the errors that the type reports as retryable.
-func (r *managed) tag(ctx context.Context, s *awsclient.Session, key Key, set markers.Tags, remove []string) error {
+func (r *managedResource) tag(ctx context.Context, s *awsclient.Session, key Key, set markers.Tags, remove []string) error {
 	return r.untilAccepted(within(ctx, tagLimit), tftypes.Value{}, func() error { return r.Tags.Write(ctx, s, key, set, remove) })
 }
 
 // planTags rejects at plan time what AWS would reject: an address that does not fit in tags, and too many tags. prior
 // has the state's tags, and live those of an existing resource, including tags of other tools.
-func (r *managed) planTags(a markers.Address, plan object, prior, live map[string]string, about diagnostics.Subject) diag.Diagnostic {
+func (r *managedResource) planTags(a markers.Address, plan attrMap, prior, live map[string]string, about diagnostics.Subject) diag.Diagnostic {
 	if !r.Tagged() || r.walk.Estate.IsUnknown() || !plan[attrTagsAll].IsKnown() {
 		return nil
 	}
 	seen := markers.Observe(live, r.foldsCase())
 	m := markers.Marker{
-		Estate: r.walk.Estate.ValueString(), Address: a, Binding: cmp.Or(seen.Binding, markers.NewBinding(r.walk.Place.ID)), Pending: seen.Pending,
+		Estate: r.walk.Estate.ValueString(), Address: a, Binding: cmp.Or(seen.Binding, markers.NewBinding(r.walk.Location.ID)), Pending: seen.Pending,
 	}
 	if a.Slotted() {
 		m.Slot = new(uint32)
@@ -231,10 +231,10 @@ func (r *managed) planTags(a markers.Address, plan object, prior, live map[strin
 		return badAttribute(about, &attributeError{attrAddress, err})
 	}
 	wanted := map[string]string{}
-	for key, v := range objectOf(plan[attrTagsAll]) {
+	for key, v := range attrsOf(plan[attrTagsAll]) {
 		wanted[key] = text(v) // an unknown value counts too
 	}
-	if _, _, err := r.retag(m, wanted, prior, live); err != nil {
+	if _, _, err := r.diffTags(m, wanted, prior, live); err != nil {
 		return callFailed(about, "planning", err)
 	}
 	return nil

@@ -14,60 +14,60 @@ import (
 )
 
 // updateApply is one call of Update.
-type change struct {
-	held
+type updateApply struct {
+	stateInstance
 	resp         *resource.UpdateResponse
-	plan, config object
-	own          tftypes.Value
+	plan, config attrMap
+	model        tftypes.Value
 	marker       markers.Marker
 	created      int64
 }
 
 // Update implements resource.Resource. It reads the resource's tags immediately before it acts, and acts only if they
 // show that this instance owns it.
-func (r *managed) Update(ctx context.Context, req resource.UpdateRequest, resp *resource.UpdateResponse) {
-	plan, prior := objectOf(req.Plan.Raw), objectOf(req.State.Raw)
+func (r *managedResource) Update(ctx context.Context, req resource.UpdateRequest, resp *resource.UpdateResponse) {
+	plan, prior := attrsOf(req.Plan.Raw), attrsOf(req.State.Raw)
 	about := r.subject(plan, text(prior[attrID]))
 	if d := r.needSession(about); d != nil {
 		resp.Diagnostics.Append(d)
 		return
 	}
-	h, d := r.hold(ctx, prior, req.Private, about)
+	h, d := r.loadInstance(ctx, prior, req.Private, about)
 	if d == nil {
 		r.walk.mutated.Store(true)
 		if prior[attrRegion].IsNull() { // moved from a state without a region
 			h.s = r.session(r.regionIn(plan))
 		}
-		c := &change{held: h, resp: resp, plan: plan, config: objectOf(req.Config.Raw), own: r.ownPart(plan)}
+		c := &updateApply{stateInstance: h, resp: resp, plan: plan, config: attrsOf(req.Config.Raw), model: r.modelPart(plan)}
 		d = c.run(logContext(ctx, h.about))
 	}
 	resp.Diagnostics.Append(d)
 }
 
 // run determines what must change in AWS, checks ownership, and updates the resource.
-func (c *change) run(ctx context.Context) diag.Diagnostic {
+func (c *updateApply) run(ctx context.Context) diag.Diagnostic {
 	var due []string
-	for _, name := range changes(ctx, c.ownType(), c.own, c.ownPart(c.prior)) {
+	for _, name := range changes(ctx, c.modelType(), c.model, c.modelPart(c.prior)) {
 		if u, ok := c.updateOf(name); ok && u.Apply != nil {
 			due = append(due, name)
 		}
 	}
 	if len(due) == 0 && !c.tagsDue() {
-		c.save(ctx, c.own) // only the state changes
+		c.save(ctx, c.model) // only the state changes
 		return nil
 	}
 	l, d := c.guard(ctx, len(due) > 0)
 	if d != nil {
 		return d
 	}
-	if err := c.change(within(ctx, c.timeout(c.plan, "update")), l, due); err != nil {
+	if err := c.update(within(ctx, c.timeout(c.plan, "update")), l, due); err != nil {
 		return callFailed(c.about, "changing", err)
 	}
 	return nil
 }
 
 // tagsDue reports whether any tag must be written.
-func (c *change) tagsDue() bool {
+func (c *updateApply) tagsDue() bool {
 	if !c.Tagged() {
 		return false
 	}
@@ -81,13 +81,13 @@ func (c *change) tagsDue() bool {
 
 // guard reads the resource and rejects it if this instance does not own it. If more than tags will change, its
 // immutable attributes must also still match the plan.
-func (c *change) guard(ctx context.Context, whole bool) (*live, diag.Diagnostic) {
+func (c *updateApply) guard(ctx context.Context, whole bool) (*live, diag.Diagnostic) {
 	l, d := c.read(ctx, "changing")
 	switch {
 	case d == nil && l == nil:
 		return nil, Report(diagnostics.Gone(c.about))
 	case d == nil && c.Tagged():
-		d = c.guardMarker(ctx, l)
+		d = c.guardTags(ctx, l)
 	}
 	if d != nil {
 		return nil, d
@@ -99,20 +99,20 @@ func (c *change) guard(ctx context.Context, whole bool) (*live, diag.Diagnostic)
 	if err != nil {
 		return nil, callFailed(c.about, "changing: reading it first (nothing was done)", err)
 	}
-	if moved := c.immutableDifferences(ctx, c.config, c.own, l); len(moved) > 0 {
+	if moved := c.immutableDifferences(ctx, c.config, c.model, l); len(moved) > 0 {
 		return nil, Report(diagnostics.ChangedSincePlan(c.about, moved))
 	}
 	return l, nil
 }
 
 // guardTags checks the owner, and computes the ownership tags to write.
-func (c *change) guardMarker(ctx context.Context, l *live) diag.Diagnostic {
+func (c *updateApply) guardTags(ctx context.Context, l *live) diag.Diagnostic {
 	a, d := c.knownAddress(c.plan, c.about)
 	if d != nil {
 		return d
 	}
-	believed := c.believed(c.e, c.prior)
-	check := c.verify(believed, a, l.Tags)
+	expected := c.expectation(c.private, c.prior)
+	check := c.verify(expected, a, l.Tags)
 	logVerdict(ctx, check.Class)
 	if check.OnUpdate() == markers.Reject {
 		return Report(diagnostics.UpdateRejected(c.about, check))
@@ -122,7 +122,7 @@ func (c *change) guardMarker(ctx context.Context, l *live) diag.Diagnostic {
 		Estate: c.walk.Estate.ValueString(), Address: a, Binding: writtenBinding(c.prior[attrBinding]), Pending: check.Class.Observed.Pending,
 	}
 	if c.marker.Binding == "" {
-		c.marker.Binding = markers.NewBinding(c.walk.Place.ID)
+		c.marker.Binding = markers.NewBinding(c.walk.Location.ID)
 	}
 	var err error
 	if c.marker.Slot, err = c.walk.slotOf(ctx, c.kind, c.s, a, cmp.Or(slotIn(c.plan[attrSlot]), check.Class.Observed.Slot)); err != nil {
@@ -133,16 +133,16 @@ func (c *change) guardMarker(ctx context.Context, l *live) diag.Diagnostic {
 
 // update writes the tags, and then runs the updates. It saves the state right after the tags, so that a later failure
 // cannot leave the state and the resource with different bindings.
-func (c *change) change(ctx context.Context, l *live, due []string) (err error) {
-	c.walk.wrote(c.objectID(c.s, c.key))
+func (c *updateApply) update(ctx context.Context, l *live, due []string) (err error) {
+	c.walk.wrote(c.resourceID(c.s, c.key))
 	if c.Tagged() {
 		if l, err = c.writeTags(ctx, c.s, l, c.marker, knownTags(c.plan[attrTagsAll]), knownTags(c.prior[attrTagsAll])); err != nil {
 			return err
 		}
-		c.save(ctx, c.ownPart(c.prior))
+		c.save(ctx, c.modelPart(c.prior))
 	}
 	if len(due) > 0 { // include drift since the refresh, so that the new state is accurate
-		if l, err = c.apply(ctx, c.s, c.key, c.own, l, append(due, c.differences(ctx, c.own, l.Model)...)); err != nil {
+		if l, err = c.applyUpdates(ctx, c.s, c.key, c.model, l, append(due, c.differences(ctx, c.model, l.Model)...)); err != nil {
 			return err
 		}
 	}
@@ -151,28 +151,28 @@ func (c *change) change(ctx context.Context, l *live, due []string) (err error) 
 	}
 	c.walk.indexOf(c.kind, c.s, c.key).put(l)
 	if c.marker.Pending != "" {
-		if err := c.finishUp(ctx, c.s, c.key, c.own); err != nil {
+		if err := c.runFinish(ctx, c.s, c.key, c.model); err != nil {
 			return err
 		}
 	}
-	c.save(ctx, c.completedOwn(ctx, c.own, l.Model))
+	c.save(ctx, c.completedModel(ctx, c.model, l.Model))
 	return nil
 }
 
 // save sets the state, identity and private state of the response.
-func (c *change) save(ctx context.Context, own tftypes.Value) {
+func (c *updateApply) save(ctx context.Context, model tftypes.Value) {
 	next := maps.Clone(c.plan)
-	next.put(own)
+	next.put(model)
 	if c.marker.Estate != "" {
 		next[attrEstate] = str(c.marker.Estate)
 		next[attrBinding] = str(c.marker.Binding)
 		next[attrSlot] = rawSlot(c.marker.Slot)
-		e := c.expect(c.marker, c.s)
+		e := c.privateState(c.marker, c.s)
 		e.Created = c.created
-		if c.e != nil { // keep the account if this run did not request it
-			e.Account, e.Lent, e.Sole = cmp.Or(e.Account, c.e.Account), c.e.Lent, c.e.Sole && c.e.Binding == c.marker.Binding
+		if c.private != nil { // keep the account if this run did not request it
+			e.Account, e.Lent, e.Sole = cmp.Or(e.Account, c.private.Account), c.private.Lent, c.private.Sole && c.private.Binding == c.marker.Binding
 		}
-		c.resp.Diagnostics.Append(writeExpectation(ctx, c.resp.Private, e)...)
+		c.resp.Diagnostics.Append(writePrivate(ctx, c.resp.Private, e)...)
 	}
 	c.resp.State.Raw = next.value(c.resp.State.Raw.Type())
 	if c.resp.Identity != nil && identityEmpty(c.resp.Identity.Raw) {

@@ -16,12 +16,12 @@ import (
 // keep the prior value in place of an equivalent one, which is how a plan avoids showing a mere difference in form.
 
 // attrMap has the attributes of an object value, or the elements of a map value.
-type object map[string]tftypes.Value
+type attrMap map[string]tftypes.Value
 
 // attrsOf returns the attributes of v, or none if it is null or unknown. The result is a copy, because tftypes returns
 // its internal map, and values are shared with the index and between calls.
-func objectOf(v tftypes.Value) object {
-	o := object{}
+func attrsOf(v tftypes.Value) attrMap {
+	o := attrMap{}
 	if v.IsKnown() && !v.IsNull() {
 		_ = v.As((*map[string]tftypes.Value)(&o)) // cannot fail: every caller passes an object
 	}
@@ -29,7 +29,7 @@ func objectOf(v tftypes.Value) object {
 }
 
 // value converts the attributes back to a value.
-func (o object) value(t tftypes.Type) tftypes.Value {
+func (o attrMap) value(t tftypes.Type) tftypes.Value {
 	return tftypes.NewValue(t, map[string]tftypes.Value(o))
 }
 
@@ -43,7 +43,7 @@ func elements(v tftypes.Value) []tftypes.Value {
 }
 
 // attributeTypes returns the attribute types of an object type, or nil for other types.
-func attributesOf(t attr.Type) map[string]attr.Type {
+func attributeTypes(t attr.Type) map[string]attr.Type {
 	if t, ok := t.(attr.TypeWithAttributeTypes); ok {
 		return t.AttributeTypes()
 	}
@@ -51,7 +51,7 @@ func attributesOf(t attr.Type) map[string]attr.Type {
 }
 
 // elementType returns the element type of a list or set type, or nil for other types.
-func elementOf(t attr.Type) attr.Type {
+func elementType(t attr.Type) attr.Type {
 	if t, ok := t.(attr.TypeWithElementType); ok {
 		return t.ElementType()
 	}
@@ -59,16 +59,18 @@ func elementOf(t attr.Type) attr.Type {
 }
 
 // isSet reports whether a configuration value is unknown or not null.
-func said(config tftypes.Value) bool { return !config.IsKnown() || !config.IsNull() }
+func isSet(config tftypes.Value) bool { return !config.IsKnown() || !config.IsNull() }
 
 // nullOf returns a null of the type of v.
-func none(v tftypes.Value) tftypes.Value { return tftypes.NewValue(v.Type(), nil) }
+func nullOf(v tftypes.Value) tftypes.Value { return tftypes.NewValue(v.Type(), nil) }
 
 // unknownOf returns an unknown value of the type of v.
-func unknown(v tftypes.Value) tftypes.Value { return tftypes.NewValue(v.Type(), tftypes.UnknownValue) }
+func unknownOf(v tftypes.Value) tftypes.Value {
+	return tftypes.NewValue(v.Type(), tftypes.UnknownValue)
+}
 
 // semanticEqual compares two known primitive values.
-func sameMeaning(ctx context.Context, t attr.Type, a, b tftypes.Value) bool {
+func semanticEqual(ctx context.Context, t attr.Type, a, b tftypes.Value) bool {
 	if a.Equal(b) {
 		return true
 	}
@@ -88,14 +90,14 @@ func sameMeaning(ctx context.Context, t attr.Type, a, b tftypes.Value) bool {
 
 // agrees reports whether have matches every known part of wanted. Null equals an empty collection.
 func agrees(ctx context.Context, t attr.Type, wanted, have tftypes.Value) bool {
-	types, element := attributesOf(t), elementOf(t)
+	types, element := attributeTypes(t), elementType(t)
 	switch {
 	case !wanted.IsKnown():
 		return true
 	case element != nil:
 		rest := elements(have)
 		for _, v := range elements(wanted) {
-			i := opposite(ctx, t, v, rest)
+			i := counterpart(ctx, t, v, rest)
 			if i < 0 || !agrees(ctx, element, v, rest[i]) {
 				return false
 			}
@@ -103,10 +105,10 @@ func agrees(ctx context.Context, t attr.Type, wanted, have tftypes.Value) bool {
 		}
 		return have.IsKnown() && len(rest) == 0
 	case types == nil || wanted.IsNull() || have.IsNull():
-		return sameMeaning(ctx, t, wanted, have)
+		return semanticEqual(ctx, t, wanted, have)
 	}
-	is := objectOf(have)
-	for name, v := range objectOf(wanted) {
+	is := attrsOf(have)
+	for name, v := range attrsOf(wanted) {
 		if !agrees(ctx, types[name], v, is[name]) {
 			return false
 		}
@@ -116,11 +118,11 @@ func agrees(ctx context.Context, t attr.Type, wanted, have tftypes.Value) bool {
 
 // counterpart returns the index of the element in rest that corresponds to v, or -1. In a list that is the first one.
 // Set elements have no position, so they are matched by their known values.
-func opposite(ctx context.Context, t attr.Type, v tftypes.Value, rest []tftypes.Value) int {
+func counterpart(ctx context.Context, t attr.Type, v tftypes.Value, rest []tftypes.Value) int {
 	if !t.TerraformType(ctx).Is(tftypes.Set{}) {
 		return min(len(rest), 1) - 1
 	}
-	return slices.IndexFunc(rest, func(other tftypes.Value) bool { return agrees(ctx, elementOf(t), v, other) })
+	return slices.IndexFunc(rest, func(other tftypes.Value) bool { return agrees(ctx, elementType(t), v, other) })
 }
 
 // complete returns plan with its unknown parts taken from live, or null if live has no counterpart. Known parts stay
@@ -132,18 +134,18 @@ func complete(ctx context.Context, t attr.Type, plan, live tftypes.Value) tftype
 	if plan.IsNull() || live.IsNull() {
 		return withoutUnknown(plan)
 	}
-	if types := attributesOf(t); types != nil {
-		out, is := objectOf(plan), objectOf(live)
+	if types := attributeTypes(t); types != nil {
+		out, is := attrsOf(plan), attrsOf(live)
 		for name, v := range out {
 			out[name] = complete(ctx, types[name], v, is[name])
 		}
 		return out.value(plan.Type())
 	}
-	if element := elementOf(t); element != nil {
+	if element := elementType(t); element != nil {
 		out, rest := elements(plan), elements(live)
 		for i, v := range out {
-			with := none(v)
-			if j := opposite(ctx, t, v, rest); j >= 0 {
+			with := nullOf(v)
+			if j := counterpart(ctx, t, v, rest); j >= 0 {
 				with = rest[j]
 				rest = slices.Delete(rest, j, j+1)
 			}
@@ -156,12 +158,12 @@ func complete(ctx context.Context, t attr.Type, plan, live tftypes.Value) tftype
 
 // keepPrior returns plan with the state's value for each attribute that is left to the provider or configured with an
 // equivalent value. An attribute that changes in any part is planned entirely as configured.
-func settle(ctx context.Context, t attr.Type, config, plan, state tftypes.Value) tftypes.Value {
-	types, says, was := attributesOf(t), objectOf(config), objectOf(state)
-	out := objectOf(plan)
+func keepPrior(ctx context.Context, t attr.Type, config, plan, state tftypes.Value) tftypes.Value {
+	types, configured, was := attributeTypes(t), attrsOf(config), attrsOf(state)
+	out := attrsOf(plan)
 	for name, v := range out {
 		is := was[name]
-		if says[name].IsFullyKnown() && agrees(ctx, types[name], v, is) && (says[name].IsNull() || !is.IsNull()) {
+		if configured[name].IsFullyKnown() && agrees(ctx, types[name], v, is) && (configured[name].IsNull() || !is.IsNull()) {
 			out[name] = is
 		}
 	}
@@ -170,9 +172,9 @@ func settle(ctx context.Context, t attr.Type, config, plan, state tftypes.Value)
 
 // keepEquivalent returns live with the prior form of each equivalent attribute, so that a refresh shows no false
 // change.
-func keepText(ctx context.Context, t attr.Type, prior, live tftypes.Value) tftypes.Value {
-	types, was := attributesOf(t), objectOf(prior)
-	out := objectOf(live)
+func keepEquivalent(ctx context.Context, t attr.Type, prior, live tftypes.Value) tftypes.Value {
+	types, was := attributeTypes(t), attrsOf(prior)
+	out := attrsOf(live)
 	for name, v := range out {
 		if agrees(ctx, types[name], was[name], v) {
 			out[name] = was[name]
@@ -185,12 +187,12 @@ func keepText(ctx context.Context, t attr.Type, prior, live tftypes.Value) tftyp
 func withoutUnknown(v tftypes.Value) tftypes.Value {
 	out, err := tftypes.Transform(v, func(_ *tftypes.AttributePath, v tftypes.Value) (tftypes.Value, error) {
 		if !v.IsKnown() {
-			return none(v), nil
+			return nullOf(v), nil
 		}
 		return v, nil
 	})
 	if err != nil {
-		return none(v) // cannot happen: nulls fit every type
+		return nullOf(v) // cannot happen: nulls fit every type
 	}
 	return out
 }
@@ -198,7 +200,7 @@ func withoutUnknown(v tftypes.Value) tftypes.Value {
 // changes returns the attributes and blocks in which plan and state are not equivalent. An unknown value counts as a
 // change.
 func changes(ctx context.Context, t attr.Type, plan, state tftypes.Value) []string {
-	types, is, was := attributesOf(t), objectOf(plan), objectOf(state)
+	types, is, was := attributeTypes(t), attrsOf(plan), attrsOf(state)
 	return slices.DeleteFunc(sortedKeys(is), func(name string) bool {
 		return is[name].IsFullyKnown() && agrees(ctx, types[name], is[name], was[name])
 	})

@@ -65,7 +65,7 @@ func TestSettle(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got := settle(t.Context(), valuesT, rawValues(t, tt.attr, tt.config), rawValues(t, tt.attr, tt.plan), rawValues(t, tt.attr, tt.state))
+			got := keepPrior(t.Context(), valuesT, rawValues(t, tt.attr, tt.config), rawValues(t, tt.attr, tt.plan), rawValues(t, tt.attr, tt.state))
 			if want := rawValues(t, tt.attr, tt.want); !got.Equal(want) {
 				t.Errorf("\ngot    %s\nwanted %s", got, want)
 			}
@@ -106,7 +106,7 @@ func TestMeaning(t *testing.T) {
 			if tt.same {
 				want = was
 			}
-			if got := keepText(t.Context(), valuesT, was, live); !got.Equal(want) {
+			if got := keepEquivalent(t.Context(), valuesT, was, live); !got.Equal(want) {
 				t.Errorf("\ngot    %s\nwanted %s", got, want)
 			}
 		})

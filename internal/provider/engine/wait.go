@@ -27,21 +27,21 @@ const (
 )
 
 // waitLimit is how long an operation may wait, and when that ends.
-type allowance struct {
+type waitLimit struct {
 	limit time.Duration
 	end   time.Time
 }
 
-type allowanceKey struct{}
+type waitLimitKey struct{}
 
 // within limits the total time of all waits under ctx. Of two limits, the earlier applies. It does not set a deadline
 // on ctx, which could interrupt a create call and lose its response.
 func within(ctx context.Context, limit time.Duration) context.Context {
-	a := allowance{limit, time.Now().Add(limit)}
-	if outer, ok := ctx.Value(allowanceKey{}).(allowance); ok && outer.end.Before(a.end) {
+	a := waitLimit{limit, time.Now().Add(limit)}
+	if outer, ok := ctx.Value(waitLimitKey{}).(waitLimit); ok && outer.end.Before(a.end) {
 		return ctx
 	}
-	return context.WithValue(ctx, allowanceKey{}, a)
+	return context.WithValue(ctx, waitLimitKey{}, a)
 }
 
 // errNotYet means that a condition is not met yet. It describes the last observation.
@@ -61,9 +61,9 @@ func (e errTimeout) Unwrap() error { return e.last }
 // until calls check at least once, until it returns something other than errNotYet or the limit set by within is
 // reached.
 func (w *Walk) until(ctx context.Context, check func() error) error {
-	allowed, ok := ctx.Value(allowanceKey{}).(allowance)
+	allowed, ok := ctx.Value(waitLimitKey{}).(waitLimit)
 	if !ok {
-		allowed = allowance{defaultTimeout, time.Now().Add(defaultTimeout)}
+		allowed = waitLimit{defaultTimeout, time.Now().Add(defaultTimeout)}
 	}
 	pause := backoff.NewExponentialBackOff()
 	pause.InitialInterval, pause.MaxInterval, pause.RandomizationFactor = w.pause(firstPause), w.pause(lastPause), 0
@@ -128,7 +128,7 @@ func (k *kind) propagated(ctx context.Context, s *awsclient.Session, key Key) er
 
 // untilReady polls until a resource is ready, and returns it with a complete model. Set missing if this walk has just
 // created it, so that AWS may not find it yet.
-func (r *managed) untilReady(ctx context.Context, s *awsclient.Session, key Key, missing bool) (*live, error) {
+func (r *managedResource) untilReady(ctx context.Context, s *awsclient.Session, key Key, missing bool) (*live, error) {
 	var found *live
 	err := r.walk.until(ctx, func() error {
 		if err := r.propagated(ctx, s, key); err != nil {
@@ -136,7 +136,7 @@ func (r *managed) untilReady(ctx context.Context, s *awsclient.Session, key Key,
 		}
 		l, err := r.get(ctx, s, key)
 		switch {
-		case isGone(err) && missing:
+		case isNotFound(err) && missing:
 			return errNotYet{"AWS does not show it yet"}
 		case err != nil:
 			return err
@@ -159,14 +159,14 @@ func (r *managed) untilReady(ctx context.Context, s *awsclient.Session, key Key,
 }
 
 // untilGone polls until a resource no longer exists.
-func (r *managed) untilGone(ctx context.Context, s *awsclient.Session, key Key) error {
+func (r *managedResource) untilGone(ctx context.Context, s *awsclient.Session, key Key) error {
 	return r.walk.until(ctx, func() error {
 		if err := r.propagated(ctx, s, key); err != nil {
 			return err
 		}
 		l, err := r.kind.get(ctx, s, key) // r.get would hide it at once
 		switch {
-		case isGone(err):
+		case isNotFound(err):
 			return nil
 		case err != nil:
 			return err
@@ -180,10 +180,10 @@ func (r *managed) untilGone(ctx context.Context, s *awsclient.Session, key Key) 
 }
 
 // streak measures the time since the first of several equal responses.
-type row struct{ since time.Time }
+type streak struct{ since time.Time }
 
 // exceeds records a response, and reports whether the streak has lasted longer than limit.
-func (r *row) exceeds(limit time.Duration) bool {
+func (r *streak) exceeds(limit time.Duration) bool {
 	if r.since.IsZero() {
 		r.since = time.Now()
 	}
@@ -192,28 +192,28 @@ func (r *row) exceeds(limit time.Duration) bool {
 
 // untilAccepted retries a call while its error is retryable and no permanent obstacle is found. ErrNotFound is never
 // retried. model has the values that the call sends.
-func (r *managed) untilAccepted(ctx context.Context, own tftypes.Value, call func() error) error {
+func (r *managedResource) untilAccepted(ctx context.Context, model tftypes.Value, call func() error) error {
 	var last error
-	var busy, brief, fresh row
+	var busy, brief, fresh streak
 	w := r.walk
 	err := w.until(ctx, func() error {
 		last = call()
-		var passing Passing
+		var retryable Passing
 		switch {
-		case last == nil || isGone(last):
+		case last == nil || isNotFound(last):
 			return last
-		case errors.As(last, &passing) && passing.Within > 0:
-			if brief.exceeds(w.pause(passing.Within)) {
+		case errors.As(last, &retryable) && retryable.Within > 0:
+			if brief.exceeds(w.pause(retryable.Within)) {
 				return last
 			}
-		case passing.Err != nil || r.Busy != nil && r.Busy(last):
-			fresh = row{}
+		case retryable.Err != nil || r.Busy != nil && r.Busy(last):
+			fresh = streak{}
 			if busy.exceeds(w.pause(graceLimit)) {
-				if by := w.obstacles(ctx, last); slices.ContainsFunc(by, Obstacle.stays) {
+				if by := w.obstacles(ctx, last); slices.ContainsFunc(by, Obstacle.isPermanent) {
 					return errObstructed{last, by}
 				}
 			}
-		case r.TooFresh == nil || !r.TooFresh(last) || fresh.exceeds(w.pause(w.patience(own))):
+		case r.TooFresh == nil || !r.TooFresh(last) || fresh.exceeds(w.pause(w.parentWait(model))):
 			return last
 		}
 		return errNotYet{last.Error()}
@@ -228,16 +228,16 @@ func (r *managed) untilAccepted(ctx context.Context, own tftypes.Value, call fun
 // parentWait returns how long to retry a call that refers to a resource that AWS does not find. That can last minutes
 // if this walk created it. For any other ID a configuration error is more likely, because another provider waits until
 // its resource is visible before it returns the ID.
-func (w *Walk) patience(own tftypes.Value) time.Duration {
-	if refersTo(own, &w.writtenIDs) {
+func (w *Walk) parentWait(model tftypes.Value) time.Duration {
+	if refersTo(model, &w.writtenIDs) {
 		return settlingLimit
 	}
 	return graceLimit
 }
 
 // refersTo reports whether a value contains one of the IDs.
-func refersTo(own tftypes.Value, ids *register[string, bool]) (found bool) {
-	_ = tftypes.Walk(own, func(_ *tftypes.AttributePath, v tftypes.Value) (bool, error) { // the function returns no error
+func refersTo(model tftypes.Value, ids *syncMap[string, bool]) (found bool) {
+	_ = tftypes.Walk(model, func(_ *tftypes.AttributePath, v tftypes.Value) (bool, error) { // the function returns no error
 		found = found || ids.has(text(v))
 		return !found, nil
 	})

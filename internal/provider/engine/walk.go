@@ -34,7 +34,7 @@ type Configuration struct {
 	// DefaultTags may be null or unknown, or contain unknown values.
 	DefaultTags types.Map
 	// Location is the backend and workspace of this run's state.
-	Place location.Location
+	Location location.Location
 	// Declared returns how the configuration files declare an address. Optional.
 	Declared func(markers.Address) runstate.Declaration
 	// Instances estimates how many instances of a type the configuration has. It affects only speed. Optional.
@@ -85,54 +85,54 @@ type Walk struct {
 	// declared has the addresses that ValidateConfig saw. claims has the addresses, or the IDs of untaggable resources,
 	// that a Create has claimed, with their region. reserved has the resources and generated keys that a Create has
 	// chosen, with its address.
-	declared register[string, bool]
-	claims   register[string, string]
-	reserved register[objectID, string]
+	declared syncMap[string, bool]
+	claims   syncMap[string, string]
+	reserved syncMap[resourceID, string]
 	// reported are the groups of errors that reportOnce has seen.
-	reported register[diagnostics.Group, bool]
+	reported syncMap[diagnostics.Group, bool]
 	// inState has the resources that are in the state, and observed what Read saw of them.
-	inState  register[objectID, bool]
-	observed register[objectID, observation]
+	inState  syncMap[resourceID, bool]
+	observed syncMap[resourceID, observation]
 	// adopted and givenUp have the resources that an instance adopts or gives up, with its address: see planned. kept
 	// has the untaggable resources that a planned instance keeps.
-	taken, givenUp, kept register[objectID, string]
+	adopted, givenUp, kept syncMap[resourceID, string]
 	// written has the resources that this walk created, adopted or updated. deleted has those that it deleted or
 	// released, with the last values of an untaggable one, and nil for others.
-	written register[objectID, bool]
-	deleted register[objectID, *live]
+	written syncMap[resourceID, bool]
+	deleted syncMap[resourceID, *live]
 	// writes has the ownership tags that this command has replaced, and destroyed the bindings of the resources that this walk deleted.
 	writes    *ownership.Writes
-	destroyed register[objectID, string]
+	destroyed syncMap[resourceID, string]
 	// writtenIDs has the bare IDs that were ever in written, and createdIDs those of the resources that a create call returned.
-	writtenIDs, createdIDs register[string, bool]
+	writtenIDs, createdIDs syncMap[string, bool]
 	// deletedUnder has the untaggable resources that were ever in deleted, by the first part of their key.
-	deletedUnder register[string, *register[objectID, *live]]
+	deletedUnder syncMap[string, *syncMap[resourceID, *live]]
 	// absent has the resources that a plan read by name and did not find.
-	absent register[objectID, bool]
+	absent syncMap[resourceID, bool]
 	// locks serialize the operations on each untaggable resource.
-	turns register[objectID, *sync.Mutex]
+	locks syncMap[resourceID, *sync.Mutex]
 	// mutated is set by Create, Update and Delete, and shows an apply walk. read is set by Read, and shows a plan walk.
 	mutated, read atomic.Bool
 	// refreshing is set before the first Read calls AWS; read only after one has found its resource.
 	refreshing atomic.Bool
 
 	// notes has the notes that this process has shared, and savedPlan the decisions of a saved plan by resource type.
-	notes register[string, string]
-	saved memo.Cache
+	notes     syncMap[string, string]
+	savedPlan memo.Cache
 	// bindings caches readBindings.
 	bindings func() map[string][]stateBinding
 	// managedKeys caches readManaged.
-	managed func() map[string]bool
+	managedKeys func() map[string]bool
 
 	// pace scales the pauses between polls. 0 means 1.
 	pace float64
 
-	indexes register[indexKey, *index]
-	blocks  register[string, *slotBlock]
+	indexes syncMap[indexKey, *index]
+	blocks  syncMap[string, *slotBlock]
 }
 
 // resourceID identifies a resource within the account.
-type objectID struct{ kind, region, id string }
+type resourceID struct{ kind, region, id string }
 
 // observation is what Read saw of a resource.
 type observation struct {
@@ -143,9 +143,9 @@ type observation struct {
 
 // NewWalk returns the Walk for one call of Configure.
 func NewWalk(c Configuration) *Walk {
-	w := &Walk{Configuration: c, writes: ownership.NewWrites(c.Place.Memory)}
+	w := &Walk{Configuration: c, writes: ownership.NewWrites(c.Location.Memory)}
 	w.bindings = sync.OnceValue(w.readBindings)
-	w.managed = sync.OnceValue(w.readManaged)
+	w.managedKeys = sync.OnceValue(w.readManaged)
 	return w
 }
 
@@ -157,16 +157,16 @@ func (w *Walk) estates() []string {
 // SeenInState records that a resource is in the state, which no Read reveals with -refresh=false. typeName has the
 // prefix, as in estate_vpc.
 func (w *Walk) SeenInState(typeName, id, region string) {
-	w.inState.put(objectID{typeName, region, id}, true)
+	w.inState.put(resourceID{typeName, region, id}, true)
 	if region == "" && w.Session != nil { // a global type, or an instance that was moved without its region
-		w.inState.put(objectID{typeName, w.Session.Region, id}, true)
+		w.inState.put(resourceID{typeName, w.Session.Region, id}, true)
 	}
 }
 
 // planned returns the address of the instance that adopts, gives up or keeps a resource in this plan. Each instance
 // records its own intent first, so that the later of two always sees the other. It finds nothing in an apply walk,
 // where a deposed instance is planned after its replacement was created, which is no conflict.
-func (w *Walk) planned(what *register[objectID, string], id objectID) (address string, ok bool) {
+func (w *Walk) planned(what *syncMap[resourceID, string], id resourceID) (address string, ok bool) {
 	if w.mutated.Load() {
 		return "", false
 	}
@@ -174,7 +174,7 @@ func (w *Walk) planned(what *register[objectID, string], id objectID) (address s
 }
 
 // wrote records that this walk created, adopted or updated a resource.
-func (w *Walk) wrote(id objectID) {
+func (w *Walk) wrote(id resourceID) {
 	w.written.put(id, true)
 	w.writtenIDs.put(id.id, true)
 	w.deleted.drop(id)
@@ -183,7 +183,7 @@ func (w *Walk) wrote(id objectID) {
 
 // removed records that this walk deleted or released a resource, which a stale listing may still show. was has the last
 // values of an untaggable one.
-func (w *Walk) removed(id objectID, was *live) {
+func (w *Walk) removed(id resourceID, was *live) {
 	if was != nil {
 		w.deletedChildren(was.Key[0]).put(id, was)
 	}
@@ -192,47 +192,47 @@ func (w *Walk) removed(id objectID, was *live) {
 	w.Session.Forget()
 }
 
-func (w *Walk) deletedChildren(parent string) *register[objectID, *live] {
-	return w.deletedUnder.orPut(parent, func() *register[objectID, *live] { return &register[objectID, *live]{} })
+func (w *Walk) deletedChildren(parent string) *syncMap[resourceID, *live] {
+	return w.deletedUnder.orPut(parent, func() *syncMap[resourceID, *live] { return &syncMap[resourceID, *live]{} })
 }
 
 // lock serializes this walk's operations on an untaggable resource, and returns the function that unlocks it. Only the
 // walk's own records show its owner. Without the lock, a create could adopt it while its previous instance deletes it.
-func (w *Walk) turn(id objectID) (end func()) {
-	lock := w.turns.orPut(id, func() *sync.Mutex { return &sync.Mutex{} })
+func (w *Walk) lock(id resourceID) (end func()) {
+	lock := w.locks.orPut(id, func() *sync.Mutex { return &sync.Mutex{} })
 	lock.Lock()
 	return lock.Unlock
 }
 
 // syncMap is a typed sync.Map. Its zero value is empty.
-type register[K comparable, V any] struct{ m sync.Map }
+type syncMap[K comparable, V any] struct{ m sync.Map }
 
-func (r *register[K, V]) get(key K) (V, bool) {
+func (r *syncMap[K, V]) get(key K) (V, bool) {
 	v, ok := r.m.Load(key)
 	is, _ := v.(V)
 	return is, ok
 }
 
-func (r *register[K, V]) has(key K) bool {
+func (r *syncMap[K, V]) has(key K) bool {
 	_, ok := r.m.Load(key)
 	return ok
 }
 
 // first sets a value, and reports whether the key was new.
-func (r *register[K, V]) first(key K, v V) bool {
+func (r *syncMap[K, V]) first(key K, v V) bool {
 	_, had := r.put(key, v)
 	return !had
 }
 
 // put sets a value, and returns the previous one.
-func (r *register[K, V]) put(key K, v V) (V, bool) {
+func (r *syncMap[K, V]) put(key K, v V) (V, bool) {
 	old, had := r.m.Swap(key, v)
 	was, _ := old.(V)
 	return was, had
 }
 
 // orPut returns the value of a key, and stores the result of first if there is none.
-func (r *register[K, V]) orPut(key K, first func() V) V {
+func (r *syncMap[K, V]) orPut(key K, first func() V) V {
 	v, ok := r.m.Load(key)
 	if !ok {
 		v, _ = r.m.LoadOrStore(key, first())
@@ -241,10 +241,10 @@ func (r *register[K, V]) orPut(key K, first func() V) V {
 	return is
 }
 
-func (r *register[K, V]) drop(key K) { r.m.Delete(key) }
+func (r *syncMap[K, V]) drop(key K) { r.m.Delete(key) }
 
 // find returns any value that satisfies fits.
-func (r *register[K, V]) find(fits func(K, V) bool) (found V, ok bool) {
+func (r *syncMap[K, V]) find(fits func(K, V) bool) (found V, ok bool) {
 	r.m.Range(func(k, v any) bool {
 		key, _ := k.(K)
 		if found, _ = v.(V); fits(key, found) {

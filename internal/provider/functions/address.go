@@ -42,15 +42,15 @@ var buildAddress = &pure{
 			return nil, function.NewFuncError(fmt.Sprintf("%s: %s", block, err))
 		}
 		if parsed.Index.Kind != markers.NoIndex {
-			return nil, wrong(2, errors.New("the name contains an index; give it as the key"))
+			return nil, argumentError(2, errors.New("the name contains an index; give it as the key"))
 		}
 		parsed.Index, err = indexOf(keys)
 		if err != nil {
-			return nil, wrong(3, err)
+			return nil, argumentError(3, err)
 		}
 		// Parse again, to validate the key and the total length.
 		if _, err := markers.Parse(parsed.String()); err != nil {
-			return nil, wrong(3, err)
+			return nil, argumentError(3, err)
 		}
 		return parsed.String(), nil
 	},
@@ -70,7 +70,7 @@ func indexOf(keys []types.Dynamic) (markers.Index, error) {
 		number := key.ValueBigFloat()
 		index, exact := number.Uint64()
 		if !number.IsInt() || exact != big.Exact || index > math.MaxInt64 {
-			return markers.Index{}, fmt.Errorf("the index %s is no whole number from 0 to %d", number.Text('g', -1), math.MaxInt64)
+			return markers.Index{}, fmt.Errorf("the index %s is not a whole number from 0 to %d", number.Text('g', -1), math.MaxInt64)
 		}
 		return markers.Index{Kind: markers.CountIndex, Number: index}, nil
 	}
@@ -115,7 +115,7 @@ var parseAddress = &pure{
 	run: func(address string) (any, *function.FuncError) {
 		mode, parsed, err := markers.ParseInstance(address)
 		if err != nil {
-			return nil, wrong(0, err)
+			return nil, argumentError(0, err)
 		}
 		out := instance{Module: []step{}, Mode: string(mode), Type: parsed.Type, Name: parsed.Name}
 		out.Key, out.KeyType = keyOf(parsed.Index)
@@ -130,7 +130,7 @@ var parseAddress = &pure{
 // keyOf returns an index as a string, and the name of its type.
 func keyOf(i markers.Index) (key, typ *string) {
 	word := map[markers.IndexKind]string{markers.CountIndex: "number", markers.KeyIndex: "string"}[i.Kind]
-	return said(i.Text()), said(word)
+	return nullIfEmpty(i.Text()), nullIfEmpty(word)
 }
 
 var addressCovers = &pure{
@@ -149,11 +149,11 @@ var addressCovers = &pure{
 	run: func(target, address string) (any, *function.FuncError) {
 		selects, err := markers.ParseTarget(target)
 		if err != nil {
-			return nil, wrong(0, err)
+			return nil, argumentError(0, err)
 		}
 		parsed, err := markers.Parse(address)
 		if err != nil {
-			return nil, wrong(1, err)
+			return nil, argumentError(1, err)
 		}
 		return selects.Covers(parsed), nil
 	},
@@ -185,7 +185,7 @@ var unescapeAddress = &pure{
 	run: func(value string) (any, *function.FuncError) {
 		address, ok := markers.Unescape(value)
 		if !ok {
-			return nil, wrong(0, errors.New("the value is no escaped address; one looks like module.net:a.aws_subnet.this:0"))
+			return nil, argumentError(0, errors.New("the value is not an escaped address, such as module.net:a.aws_subnet.this:0"))
 		}
 		return address, nil
 	},

@@ -64,16 +64,16 @@ func (p *pure) Run(ctx context.Context, req function.RunRequest, resp *function.
 }
 
 // argumentError returns an error that the CLI shows at an argument, counted from 0.
-func wrong(argument int64, err error) *function.FuncError {
+func argumentError(argument int64, err error) *function.FuncError {
 	return function.NewArgumentFuncError(argument, err.Error())
 }
 
 // stringList converts a list argument, and rejects null elements.
-func listed(argument int64, given []*string) ([]string, *function.FuncError) {
+func stringList(argument int64, given []*string) ([]string, *function.FuncError) {
 	out := make([]string, len(given))
 	for i, element := range given {
 		if element == nil {
-			return nil, wrong(argument, fmt.Errorf("the element %d of the list, counted from 0, is null", i))
+			return nil, argumentError(argument, fmt.Errorf("the element %d of the list, counted from 0, is null", i))
 		}
 		out[i] = *element
 	}

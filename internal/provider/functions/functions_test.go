@@ -78,13 +78,13 @@ func TestFunctions(t *testing.T) {
 		{"marker_tags", []any{"prod", "aws_eip.nat[2]", 2}, `{"tofu-address":"aws_eip.nat:2","tofu-estate":"prod","tofu-slot":"2"}`},
 		{"marker_tags", []any{"Prod", "aws_vpc.main"}, "error: the estate"},
 		{"marker_tags", []any{"prod", "aws_vpc.main", 0}, "error: aws_vpc.main is no count member"},
-		{"marker_tags", []any{"prod", "aws_eip.nat[2]", 1.5}, "error: the slot 1.5 is no whole number"},
+		{"marker_tags", []any{"prod", "aws_eip.nat[2]", 1.5}, "error: the slot 1.5 is not a whole number"},
 		{"marker_tags", []any{"prod", "aws_eip.nat[2]", 1, 2}, "error: 2 slots were given"},
 
 		{"address", []any{"", "aws_vpc", "main", "0"}, `"aws_vpc.main[\"0\"]"`},
 		{"address", []any{`module.net["a"].module.b`, "aws_vpc", "main", "x y"}, `"module.net[\"a\"].module.b.aws_vpc.main[\"x y\"]"`},
 		{"address", []any{`module.net.`, "aws_vpc", "main"}, `"module.net.aws_vpc.main"`},
-		{"address", []any{"", "aws_vpc", "main", 1.5}, "error: the index 1.5 is no whole number"},
+		{"address", []any{"", "aws_vpc", "main", 1.5}, "error: the index 1.5 is not a whole number"},
 		{"address", []any{"", "aws_vpc", "main", `a"b`}, "error: the key"},
 		{"address", []any{"", "aws_vpc", "main[0]"}, "error: the name contains an index"},
 
@@ -101,7 +101,7 @@ func TestFunctions(t *testing.T) {
 
 		{"escape_address", []any{`aws_subnet.this["a.b(c"]`}, `"aws_subnet.this:a@db+000028c"`},
 		{"unescape_address", []any{"aws_subnet.this:a@db+000028c"}, `"aws_subnet.this[\"a.b(c\"]"`},
-		{"unescape_address", []any{"aws_subnet.this:"}, "error: the value is no escaped address"},
+		{"unescape_address", []any{"aws_subnet.this:"}, "error: the value is not an escaped address"},
 	} {
 		got := call(t, c.name, c.args...)
 		if got != c.want && (!strings.HasPrefix(c.want, "error: ") || !strings.HasPrefix(got, c.want)) {

@@ -34,19 +34,19 @@ var grantPolicy = &pure{
 		Return: function.StringReturn{},
 	},
 	run: func(estate string, elements []*string) (any, *function.FuncError) {
-		given, bad := listed(1, elements)
+		given, bad := stringList(1, elements)
 		if bad != nil {
 			return nil, bad
 		}
 		if err := markers.CheckEstate(estate); err != nil {
-			return nil, wrong(0, err)
+			return nil, argumentError(0, err)
 		}
 		if len(given) == 0 {
-			return nil, wrong(1, errors.New("no action is given, and a policy has to allow one"))
+			return nil, argumentError(1, errors.New("no action is given, and a policy has to allow one"))
 		}
 		policy, err := Grant(estate, given)
 		if err != nil {
-			return nil, wrong(1, err)
+			return nil, argumentError(1, err)
 		}
 		return policy, nil
 	},
@@ -86,7 +86,7 @@ func grant(estate string, wanted []action) []statement {
 	}
 	for _, a := range wanted {
 		if a.as == "Create" {
-			services()[a.service].make(a, add)
+			services()[a.service].addCreate(a, add)
 		} else {
 			add(a.as, "*", a.String())
 		}
@@ -133,7 +133,7 @@ func grant(estate string, wanted []action) []statement {
 }
 
 // addCreate adds a create action, and the action that tags the new resource.
-func (s service) make(a action, add func(sid, key, text string)) {
+func (s service) addCreate(a action, add func(sid, key, text string)) {
 	m := s.Makes[a.verb]
 	if m.In {
 		add("Own", "*", a.String())

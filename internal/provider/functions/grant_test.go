@@ -111,7 +111,7 @@ func TestGrantRefuses(t *testing.T) {
 		{"Prod", []string{"ec2:CreateVpc"}, []string{"the estate's name"}},
 		{"prod", nil, []string{"no action is given"}},
 		{"prod", []string{"ec2:*"}, []string{"ec2:*: a wildcard", "name each action"}},
-		{"prod", []string{"groundstation:CreateConfig"}, []string{"groundstation:CreateConfig: nothing is known", "policy of your own"}},
+		{"prod", []string{"groundstation:CreateConfig"}, []string{"groundstation:CreateConfig: the provider does not know", "policy of your own"}},
 		{"prod", []string{"ec2:CreateTransitGateway"}, []string{"ec2:CreateTransitGateway is not among", "list_amazonec2.html", "policy of your own"}},
 		{"prod", []string{"route53:CreateHostedZone"}, []string{"route53:CreateHostedZone: Route 53 lets no policy look at tags", "arn:aws:route53:::hostedzone/ID"}},
 		{"prod", []string{"iam:PassRole", "ec2:DescribeVpcs", "ec2:*"}, []string{"iam:PassRole: ", "ec2:*: "}},

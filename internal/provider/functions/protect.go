@@ -33,23 +33,23 @@ var protectPolicy = &pure{
 		Return: function.StringReturn{},
 	},
 	run: func(elements []*string) (any, *function.FuncError) {
-		principals, bad := listed(0, elements)
+		principals, bad := stringList(0, elements)
 		if bad != nil {
 			return nil, bad
 		}
 		if len(principals) == 0 {
-			return nil, wrong(0, errors.New("no principal is given, so not even the provider could write ownership tags"))
+			return nil, argumentError(0, errors.New("no principal is given, so not even the provider could write ownership tags"))
 		}
 		slices.Sort(principals)
 		principals = slices.Compact(principals)
 		for _, arn := range principals {
 			if err := checkPrincipal(arn); err != nil {
-				return nil, wrong(0, err)
+				return nil, argumentError(0, err)
 			}
 		}
 		policy, err := document(protect(principals), "a service control policy", maxServiceControlPolicy)
 		if err != nil {
-			return nil, wrong(0, fmt.Errorf("%w; name several principals by one ARN with a wildcard", err))
+			return nil, argumentError(0, fmt.Errorf("%w; name several principals by one ARN with a wildcard", err))
 		}
 		return policy, nil
 	},
@@ -65,10 +65,10 @@ func checkPrincipal(arn string) error {
 	}
 	parts := principalForm.FindStringSubmatch(arn)
 	if parts == nil {
-		return fmt.Errorf("%q is the ARN of no role or user; one looks like arn:aws:iam::111122223333:role/deploy", arn)
+		return fmt.Errorf("%q is not the ARN of a role or user, such as arn:aws:iam::111122223333:role/deploy", arn)
 	}
 	if parts[1] != "" && strings.Trim(parts[1], "*?/") == "" {
-		return fmt.Errorf("%s names everybody; give a part of the name", arn)
+		return fmt.Errorf("%s matches every principal; give a part of the name", arn)
 	}
 	return nil
 }

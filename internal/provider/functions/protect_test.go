@@ -103,10 +103,10 @@ func TestProtectOrderAndSize(t *testing.T) {
 func TestProtectRefuses(t *testing.T) {
 	for _, c := range []struct{ arn, want string }{
 		{"", "error: no principal is given"},
-		{"*", `error: "*" is the ARN of no role or user`},
-		{"arn:aws:iam::111122223333:group/x", "is the ARN of no role or user"},
+		{"*", `error: "*" is not the ARN of a role or user`},
+		{"arn:aws:iam::111122223333:group/x", "is not the ARN of a role or user"},
 		{"arn:aws:sts::111122223333:assumed-role/deploy/me", "is a session; name its role"},
-		{"arn:aws:iam::111122223333:role/*", "error: arn:aws:iam::111122223333:role/* names everybody"},
+		{"arn:aws:iam::111122223333:role/*", "error: arn:aws:iam::111122223333:role/* matches every principal"},
 	} {
 		arns := list(c.arn)
 		if c.arn == "" {

@@ -14,10 +14,10 @@ import (
 )
 
 //go:embed services.yaml
-var written string
+var servicesYAML string
 
 // services lists the tag conditions that each service supports.
-var services = tables.Of[map[string]service](written)
+var services = tables.Of[map[string]service](servicesYAML)
 
 // service is an entry of services.yaml. Its lists are action names or ARN suffixes, separated by spaces.
 type service struct {
@@ -42,7 +42,7 @@ type service struct {
 	// Owned are the updates, deletions and reads of content whose resources all support aws:ResourceTag.
 	Owned string
 	// Makes are the creates, and other calls that need more statements than Owned ones.
-	Makes map[string]making
+	Makes map[string]createRule
 	// Scope is the region and account in the ARNs of new resources. Empty means any.
 	Scope string
 	// Refused maps lists of actions to the reason why they cannot be granted.
@@ -50,7 +50,7 @@ type service struct {
 }
 
 // createRule lists the resources that IAM authorizes for a create. All of them must be allowed.
-type making struct {
+type createRule struct {
 	// New has the ARN suffixes of the new resource, for which the request must set the estate tag. One that contains
 	// "::" starts at the region. Anywhere is for calls that IAM authorizes without a resource.
 	New      string
@@ -78,16 +78,16 @@ var actionForm = regexp.MustCompile(`^([a-z][a-z0-9-]*):([A-Z][A-Za-z0-9]*)$`)
 // lookUp finds an action in the table. The error names the action and says what to do instead.
 func lookUp(text string) (a action, err error) {
 	if strings.ContainsAny(text, "*?") {
-		return a, fmt.Errorf("%s: a wildcard stands for actions of all kinds, and for those that AWS adds later; name each action", text)
+		return a, fmt.Errorf("%s: a wildcard matches actions of all kinds, and those that AWS adds later; name each action", text)
 	}
 	parts := actionForm.FindStringSubmatch(text)
 	if parts == nil {
-		return a, fmt.Errorf("%q is no action; one looks like ec2:CreateVpc", text)
+		return a, fmt.Errorf("%q is not an action, such as ec2:CreateVpc", text)
 	}
 	a.service, a.verb = parts[1], parts[2]
 	s, ok := services()[a.service]
 	if !ok {
-		return a, fmt.Errorf("%s: nothing is known here about tags in policies for %s; allow it in a policy of your own", a, a.service)
+		return a, fmt.Errorf("%s: the provider does not know the tag conditions of %s; allow it in a policy of your own", a, a.service)
 	}
 	in := func(list string) bool {
 		return slices.ContainsFunc(strings.Fields(list), func(entry string) bool { ok, _ := path.Match(entry, a.verb); return ok })
@@ -110,7 +110,7 @@ func lookUp(text string) (a action, err error) {
 	case s.Blind != "":
 		return a, Blind(fmt.Sprintf("%s: %s", a, s.Blind))
 	default:
-		return a, fmt.Errorf("%s is not among the actions that are known to go by tags; see %s, and allow it in a policy of your own", a, reference+s.Page)
+		return a, fmt.Errorf("%s is not known to support tag conditions; see %s, and allow it in a policy of your own", a, reference+s.Page)
 	}
 	return a, nil
 }

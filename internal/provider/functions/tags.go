@@ -30,19 +30,19 @@ var markerTags = &pure{
 	},
 	run: func(estate, address string, slots []*big.Float) (any, *function.FuncError) {
 		if err := markers.CheckEstate(estate); err != nil {
-			return nil, wrong(0, err)
+			return nil, argumentError(0, err)
 		}
 		parsed, err := markers.Parse(address)
 		if err != nil {
-			return nil, wrong(1, err)
+			return nil, argumentError(1, err)
 		}
 		slot, err := slotOf(slots)
 		if err != nil {
-			return nil, wrong(2, err)
+			return nil, argumentError(2, err)
 		}
 		tags, err := markers.Marker{Estate: estate, Address: parsed, Slot: slot}.Tags()
 		if err != nil {
-			return nil, wrong(2, err)
+			return nil, argumentError(2, err)
 		}
 		return map[string]string(tags), nil
 	},
@@ -51,13 +51,13 @@ var markerTags = &pure{
 func slotOf(numbers []*big.Float) (*uint32, error) {
 	switch {
 	case len(numbers) == 0:
-		return nil, nil //nolint:nilnil // No slot is an answer.
+		return nil, nil //nolint:nilnil // No slot is a valid result.
 	case len(numbers) > 1:
 		return nil, fmt.Errorf("%d slots were given, and a resource has one", len(numbers))
 	}
 	slot, _ := numbers[0].Uint64()
 	if !numbers[0].IsInt() || numbers[0].Sign() < 0 || slot > markers.MaxSlot {
-		return nil, fmt.Errorf("the slot %s is no whole number from 0 to %d", numbers[0].Text('g', -1), markers.MaxSlot)
+		return nil, fmt.Errorf("the slot %s is not a whole number from 0 to %d", numbers[0].Text('g', -1), markers.MaxSlot)
 	}
 	out := uint32(slot) //nolint:gosec // G115: at most MaxSlot.
 	return &out, nil
@@ -104,25 +104,25 @@ var parseMarker = &pure{
 }
 
 func read(o markers.Observed) marker {
-	m := marker{Status: o.Status.String(), Estate: said(o.Estate), Binding: said(o.Binding), Problem: said(o.Problem)}
+	m := marker{Status: o.Status.String(), Estate: nullIfEmpty(o.Estate), Binding: nullIfEmpty(o.Binding), Problem: nullIfEmpty(o.Problem)}
 	if o.Slot != nil {
 		slot := int64(*o.Slot)
 		m.Slot = &slot
 	}
 	switch {
 	case o.Decoded:
-		m.Address = said(o.Address.String())
+		m.Address = nullIfEmpty(o.Address.String())
 	case o.Status == markers.StatusTagged:
-		m.Problem = said("the tags hold no address that can be read back")
+		m.Problem = nullIfEmpty("the tags hold no address that can be read back")
 	}
 	if m.Problem == nil {
-		m.Problem = said(o.SlotProblem)
+		m.Problem = nullIfEmpty(o.SlotProblem)
 	}
 	return m
 }
 
 // nullIfEmpty returns nil for "".
-func said(text string) *string {
+func nullIfEmpty(text string) *string {
 	if text == "" {
 		return nil
 	}

@@ -9,8 +9,8 @@ var ofProvider = []mutation{
 	},
 	{
 		breaks: "access denied means that there is no object", file: "internal/provider/engine/live.go",
-		old: `func isGone(err error) bool { return errors.Is(err, ErrNotFound) }`,
-		new: `func isGone(err error) bool { return errors.Is(err, ErrNotFound) || awsclient.IsDenied(err) }`,
+		old: `func isNotFound(err error) bool { return errors.Is(err, ErrNotFound) }`,
+		new: `func isNotFound(err error) bool { return errors.Is(err, ErrNotFound) || awsclient.IsDenied(err) }`,
 		dir: "internal/provider/engine", tests: []string{"TestNothingIsCreatedWhereALookUpFails", "TestGuardTable"},
 	},
 	{
@@ -36,8 +36,8 @@ var ofProvider = []mutation{
 		old: `if foreign(l, a.s) || a.isApart(l) {
 			continue
 		}
-		// What a state`,
-		new: `// What a state`,
+		// A resource in the state`,
+		new: `// A resource in the state`,
 		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfMarkedTypes"},
 	},
 	{
@@ -51,8 +51,8 @@ var ofProvider = []mutation{
 	},
 	{
 		breaks: "a predecessor is adopted, as if what differs could change", file: "internal/provider/engine/decide.go",
-		old: `Differences: a.explain(ctx, l, a.immutableDifferences(ctx, a.want.config, own, l)),`,
-		new: `Differences: a.explain(ctx, l, a.immutableDifferences(ctx, a.want.config, own, l))[:0],`,
+		old: `Differences: a.describeDifferences(ctx, l, a.immutableDifferences(ctx, a.want.config, model, l)),`,
+		new: `Differences: a.describeDifferences(ctx, l, a.immutableDifferences(ctx, a.want.config, model, l))[:0],`,
 		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfMarkedTypes", "TestDerivedNameThatIsHeld"},
 	},
 	{
@@ -89,34 +89,31 @@ var ofProvider = []mutation{
 	},
 	{
 		breaks: "a Composed object that says something else is overwritten", file: "internal/provider/engine/decide.go",
-		old: `a.want.named && a.want.mode == ownership.ExistingAdopt && len(m.Differences) == 0`,
-		new: `(a.want.named || a.want.mode != "") && len(m.Differences) == 0`,
+		old: `a.want.explicit && a.want.mode == ownership.ExistingAdopt && len(m.Differences) == 0`,
+		new: `(a.want.explicit || a.want.mode != "") && len(m.Differences) == 0`,
 		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfComposedTypes"},
 	},
 	{
 		breaks: "what a plan did not show is done at apply", file: "internal/provider/engine/create.go",
-		old: `d = c.checkPlanned(verdict)`,
+		old: `d = c.checkPlanned(decided)`,
 		new: `d = nil`,
 		dir: "internal/provider/engine", tests: []string{"TestNamedCandidateIsGone"},
 	},
 	{
 		breaks: "one denial after a slow create taints a healthy object", file: "internal/provider/engine/own.go", needs: "time",
-		old: `var denied row`,
-		new: `denied := row{time.Now()}`,
+		old: `var notFound streak`,
+		new: `notFound := streak{time.Now()}`,
 		dir: "internal/provider/engine", tests: []string{"TestDenialAfterALongCreate"},
 	},
 	{
 		breaks: "a new object is recorded only once everything has gone well", file: "internal/provider/engine/own.go",
-		old: `c.record(ctx, key, withoutUnknown(c.want.own))
-	var l *live`,
+		old: "c.saveState(ctx, key, withoutUnknown(c.want.model))\n\tvar l *live",
 		new: `var l *live`,
 		dir: "internal/provider/engine", tests: []string{"TestFreshCreateFailingAtEachStep"},
 	},
 	{
 		breaks: "what a create call answers is ours, whatever its marker says", file: "internal/provider/engine/own.go",
-		old: `case foreign(l, c.s):
-		return errTaken{foreignClass(l).Why}
-	case o.Status`,
+		old: "case foreign(l, c.s):\n\t\treturn errPreexisting{foreignClass(l).Why}\n\tcase o.Status",
 		new: `case true:
 		return nil
 	case o.Status`,
@@ -156,14 +153,8 @@ var ofProvider = []mutation{
 	},
 	{
 		breaks: "a member of a count is found by its slot instead of its address", file: "internal/provider/engine/find.go",
-		old: `var malformed finding`,
-		new: `var malformed finding
-	slot := term{bySlot, a.walk.estates()[0], blockName(a.want.address), a.want.address.Index.Number}
-	for _, l := range a.walk.index(a.kind, a.s).known(slot) {
-		if err := a.file(ctx, l, f); err != nil {
-			return err
-		}
-	}`,
+		old: `var malformed lookupResult`,
+		new: "var malformed lookupResult\n\tslot := term{bySlot, a.walk.estates()[0], blockName(a.want.address), a.want.address.Index.Number}\n\tfor _, l := range a.walk.index(a.kind, a.s).known(slot) {\n\t\tif err := a.addOwned(ctx, l, f); err != nil {\n\t\t\treturn err\n\t\t}\n\t}",
 		dir: "internal/provider/engine", tests: []string{"TestSlotsOutOfOrder"},
 	},
 	{
@@ -180,7 +171,7 @@ var ofProvider = []mutation{
 	},
 	{
 		breaks: "cost: the child of an existing parent counts as absent", file: "internal/provider/engine/shortcuts.go",
-		old: ` || !found.nothing() {`,
+		old: ` || !found.isEmpty() {`,
 		new: ` {`,
 		dir: "internal/provider/engine", tests: []string{"TestChildOfAnAbsentParentIsNotRead"},
 	},
@@ -192,10 +183,8 @@ var ofProvider = []mutation{
 	},
 	{
 		breaks: "what a test has taken over is destroyed at its end", file: "internal/provider/engine/delete.go",
-		old: `case x.e.IsLent():
-		return`,
-		new: `case x.e.IsLent() && !x.walk.Place.Test:
-		return`,
+		old: "case x.private.IsLent():\n\t\treturn",
+		new: "case x.private.IsLent() && !x.walk.Location.Test:\n\t\treturn",
 		dir: "internal/provider/engine", tests: []string{"TestTestTakesNothing"},
 	},
 	{
@@ -210,16 +199,13 @@ var ofProvider = []mutation{
 	{
 		breaks: "a failed adoption leaves a state, which the next apply destroys as tainted", file: "internal/provider/engine/adopt.go",
 		old: `return Report(diagnostics.AdoptionFailed`,
-		new: `c.record(ctx, d.adopt.live.Key, withoutUnknown(c.want.own))
+		new: `c.saveState(ctx, d.adopt.live.Key, withoutUnknown(c.want.model))
 		return Report(diagnostics.AdoptionFailed`,
 		dir: "internal/provider/engine", tests: []string{"TestAdoptionFailingAtEachStep"},
 	},
 	{
 		breaks: "a failed adoption keeps its binding on the object", file: "internal/provider/engine/adopt.go",
-		old: `if err != nil {
-		c.giveBack(ctx, before)
-	}
-	return done, err`,
+		old: "if err != nil {\n\t\tc.restoreBinding(ctx, before)\n\t}\n\treturn done, err",
 		new: `return done, err`,
 		dir: "internal/provider/engine", tests: []string{"TestFailedAdoptionGivesTheBindingBack"},
 	},
@@ -235,7 +221,7 @@ var ofProvider = []mutation{
 	},
 	{
 		breaks: "an adopted object is not brought to what is planned", file: "internal/provider/engine/adopt.go",
-		old: `c.dueOnAdoption(ctx, target, l.Model))`,
+		old: `c.changedOnAdoption(ctx, target, l.Model))`,
 		new: `nil)`,
 		dir: "internal/provider/engine", tests: []string{"TestAdoptionSaysWhatAWSNeverShows", "TestAdoptionFailingAtEachStep"},
 	},
@@ -278,7 +264,7 @@ var ofProvider = []mutation{
 	},
 	{
 		breaks: "an adoption removes an ignored attribute that AWS does not return", file: "internal/provider/engine/adopt.go",
-		old: `c.withSettings(target)`,
+		old: `c.withConfigOnly(target)`,
 		new: `target`,
 		dir: "internal/provider/engine", tests: []string{"TestIgnoredSettingIsNotRemoved"},
 	},
@@ -296,7 +282,7 @@ var ofProvider = []mutation{
 	},
 	{
 		breaks: "ignored values let an unrelated untaggable resource be adopted", file: "internal/provider/engine/decide.go",
-		old: `a.want.parent != ""`,
+		old: `a.want.parentBinding != ""`,
 		new: `true`,
 		dir: "internal/provider/engine", tests: []string{"TestIgnoreChangesOfUntaggableTypes"},
 	},
@@ -308,13 +294,13 @@ var ofProvider = []mutation{
 	},
 	{
 		breaks: "an old state deletes the children of a fenced parent", file: "internal/provider/engine/children.go",
-		old: `return held[0].address`,
+		old: `return inState[0].address`,
 		new: `return ""`,
 		dir: "internal/provider/engine", tests: []string{"TestChildrenOfAFencedParent"},
 	},
 	{
 		breaks: "a replaced parent counts as a fenced parent", file: "internal/provider/engine/children.go",
-		old: ` || w.shared(boundNote+binding) != ""`,
+		old: ` || w.sharedNote(boundNote+binding) != ""`,
 		new: ``,
 		dir: "internal/provider/engine", tests: []string{"TestChildrenOfAnOwnParent"},
 	},
@@ -327,7 +313,7 @@ var ofProvider = []mutation{
 	{
 		breaks: "the id of an object that will be adopted is planned unknown, and its children are replaced", file: "internal/provider/engine/plan.go",
 		old: `c.plan[attrID] = str(c.idOf(l.Key))`,
-		new: `c.plan[attrID] = unknown(c.plan[attrID])`,
+		new: `c.plan[attrID] = unknownOf(c.plan[attrID])`,
 		dir: "internal/provider/engine", tests: []string{"TestCandidateChangesBeforeItsAdoption"},
 	},
 	{
@@ -365,7 +351,7 @@ var ofProvider = []mutation{
 	},
 	{
 		breaks: "a rename that was cut off leaves the old address expected for good", file: "internal/provider/engine/plan_update.go",
-		old: `writtenBinding(u.prior[attrBinding]) == "" || expectsOther(u.e, u.address)`,
+		old: `writtenBinding(u.prior[attrBinding]) == "" || expectsOther(u.private, u.address)`,
 		new: `writtenBinding(u.prior[attrBinding]) == ""`,
 		dir: "internal/provider/engine", tests: []string{"TestRenameCutOff"},
 	},
@@ -394,8 +380,8 @@ var ofProvider = []mutation{
 	},
 	{
 		breaks: "an estate is worked on with another account's credentials", file: "internal/provider/engine/resource.go",
-		old: `r.account() != "" && h.e.Account != r.account() {`,
-		new: `r.account() != "" && h.e.Account != r.account() && false {`,
+		old: `r.account() != "" && h.private.Account != r.account() {`,
+		new: `r.account() != "" && h.private.Account != r.account() && false {`,
 		dir: "internal/provider/engine", tests: []string{"TestWrongAccount"},
 	},
 	{
@@ -436,9 +422,7 @@ var ofProvider = []mutation{
 	},
 	{
 		breaks: "an update that fails leaves state and object with different bindings", file: "internal/provider/engine/update.go",
-		old: `c.save(ctx, c.ownPart(c.prior))
-	}
-	if len(due)`,
+		old: "c.save(ctx, c.modelPart(c.prior))\n\t}\n\tif len(due)",
 		new: `}
 	if len(due)`,
 		dir: "internal/provider/engine", tests: []string{"TestUpdateFailingAtEachStep"},
