@@ -2,7 +2,7 @@ package mutations
 
 var ofProvider = []mutation{
 	{
-		breaks: "one address is claimed twice in a walk", file: "internal/provider/engine/create.go",
+		breaks: "one address is claimed twice in a walk", file: "internal/provider/engine/create_apply.go",
 		old: `c.s.Region); taken {`,
 		new: `c.s.Region); taken && false {`,
 		dir: "internal/provider/engine", tests: []string{"TestClaimsInCreate"},
@@ -26,13 +26,13 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestCrowdedAccount"},
 	},
 	{
-		breaks: "an apply skips a lookup without the plan's decisions", file: "internal/provider/engine/shortcuts.go",
+		breaks: "an apply skips a lookup without the plan's decisions", file: "internal/provider/engine/create_shortcuts.go",
 		old: ` && c.fromPlan(t, plannedNote+c.fullName()) != ""`,
 		new: ``,
 		dir: "internal/provider/engine", tests: []string{"TestAdoptionsWithoutThePlansNotes"},
 	},
 	{
-		breaks: "an object that another account shares with us is adopted", file: "internal/provider/engine/find.go",
+		breaks: "an object that another account shares with us is adopted", file: "internal/provider/engine/create_lookup.go",
 		old: `if foreign(l, a.s) || a.isApart(l) {
 			continue
 		}
@@ -41,7 +41,7 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfMarkedTypes"},
 	},
 	{
-		breaks: "a name that another account holds is adopted", file: "internal/provider/engine/find.go",
+		breaks: "a name that another account holds is adopted", file: "internal/provider/engine/create_lookup.go",
 		old: `case foreign(l, a.s):
 		f.blocking, f.class = l, foreignClass(l)
 		return nil
@@ -50,13 +50,13 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfNamedTypes"},
 	},
 	{
-		breaks: "a predecessor is adopted, as if what differs could change", file: "internal/provider/engine/decide.go",
+		breaks: "a predecessor is adopted, as if what differs could change", file: "internal/provider/engine/create_decide.go",
 		old: `Differences: a.describeDifferences(ctx, l, a.immutableDifferences(ctx, a.want.config, model, l)),`,
 		new: `Differences: a.describeDifferences(ctx, l, a.immutableDifferences(ctx, a.want.config, model, l))[:0],`,
 		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfMarkedTypes", "TestDerivedNameThatIsHeld"},
 	},
 	{
-		breaks: "an object that is being deleted is adopted", file: "internal/provider/engine/find.go",
+		breaks: "an object that is being deleted is adopted", file: "internal/provider/engine/create_lookup.go",
 		old: `case Gone:
 		return nil
 	case Failed:`,
@@ -64,55 +64,55 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfMarkedTypes"},
 	},
 	{
-		breaks: "an object of ours with a malformed address does not stop a create", file: "internal/provider/engine/find.go",
+		breaks: "an object of ours with a malformed address does not stop a create", file: "internal/provider/engine/create_lookup.go",
 		old: `f.blocking, f.class = malformed.blocking, malformed.class`,
 		new: `_ = malformed`,
 		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfMarkedTypes"},
 	},
 	{
-		breaks: "an object that was released is taken back", file: "internal/provider/engine/find.go",
+		breaks: "an object that was released is taken back", file: "internal/provider/engine/create_lookup.go",
 		old: `return markers.IsKey(key, a.foldsCase()) }) {`,
 		new: `return key != markers.ReleasedKey && markers.IsKey(key, a.foldsCase()) }) {`,
 		dir: "internal/provider/engine", tests: []string{"TestReleasedIsNotCutOff"},
 	},
 	{
-		breaks: "an unmarked object under our name is adopted without being asked for", file: "internal/provider/engine/decide.go",
+		breaks: "an unmarked object under our name is adopted without being asked for", file: "internal/provider/engine/create_decide.go",
 		old: `markers.Untagged, !flag(a.plan[attrAdoptUnmarked]):`,
 		new: `markers.Untagged:`,
 		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfNamedTypes"},
 	},
 	{
-		breaks: "adopt_unmarked takes another estate's object too", file: "internal/provider/engine/decide.go",
+		breaks: "adopt_unmarked takes another estate's object too", file: "internal/provider/engine/create_decide.go",
 		old: `case f.class.Kind != markers.Untagged,`,
 		new: `case f.class.Kind != markers.Untagged && f.class.Kind != markers.OtherEstate,`,
 		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfNamedTypes"},
 	},
 	{
-		breaks: "a Composed object that says something else is overwritten", file: "internal/provider/engine/decide.go",
+		breaks: "a Composed object that says something else is overwritten", file: "internal/provider/engine/create_decide.go",
 		old: `a.want.explicit && a.want.mode == ownership.ExistingAdopt && len(m.Differences) == 0`,
 		new: `(a.want.explicit || a.want.mode != "") && len(m.Differences) == 0`,
 		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfComposedTypes"},
 	},
 	{
-		breaks: "what a plan did not show is done at apply", file: "internal/provider/engine/create.go",
+		breaks: "what a plan did not show is done at apply", file: "internal/provider/engine/create_apply.go",
 		old: `d = c.checkPlanned(decided)`,
 		new: `d = nil`,
 		dir: "internal/provider/engine", tests: []string{"TestNamedCandidateIsGone"},
 	},
 	{
-		breaks: "one denial after a slow create taints a healthy object", file: "internal/provider/engine/own.go", needs: "time",
+		breaks: "one denial after a slow create taints a healthy object", file: "internal/provider/engine/create_finish.go", needs: "time",
 		old: `var notFound streak`,
 		new: `notFound := streak{time.Now()}`,
 		dir: "internal/provider/engine", tests: []string{"TestDenialAfterALongCreate"},
 	},
 	{
-		breaks: "a new object is recorded only once everything has gone well", file: "internal/provider/engine/own.go",
+		breaks: "a new object is recorded only once everything has gone well", file: "internal/provider/engine/create_finish.go",
 		old: "c.saveState(ctx, key, withoutUnknown(c.want.model))\n\tvar l *live",
 		new: `var l *live`,
 		dir: "internal/provider/engine", tests: []string{"TestFreshCreateFailingAtEachStep"},
 	},
 	{
-		breaks: "what a create call answers is ours, whatever its marker says", file: "internal/provider/engine/own.go",
+		breaks: "what a create call answers is ours, whatever its marker says", file: "internal/provider/engine/create_finish.go",
 		old: "case foreign(l, c.s):\n\t\treturn errPreexisting{foreignClass(l).Why}\n\tcase o.Status",
 		new: `case true:
 		return nil
@@ -120,13 +120,13 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestNamedCreateRaces"},
 	},
 	{
-		breaks: "an object that exists already is taken for the one of this call", file: "internal/provider/engine/make.go",
+		breaks: "an object that exists already is taken for the one of this call", file: "internal/provider/engine/create_call.go",
 		old: `markers.Observe(m.live.Tags, c.foldsCase()).Binding == c.marker.Binding ||`,
 		new: `m.live != nil ||`,
 		dir: "internal/provider/engine", tests: []string{"TestNamedCreateRaces"},
 	},
 	{
-		breaks: "a create call whose answer was lost is sent again", file: "internal/provider/engine/make.go",
+		breaks: "a create call whose answer was lost is sent again", file: "internal/provider/engine/create_call.go",
 		old: `if !c.repeatable() {
 		ctx = awsclient.Unrepeated(ctx)
 	}`,
@@ -134,7 +134,7 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestCreatesThatMayBeRepeated"},
 	},
 	{
-		breaks: "the client token is derived from the binding, which is new in each run", file: "internal/provider/engine/make.go",
+		breaks: "the client token is derived from the binding, which is new in each run", file: "internal/provider/engine/create_call.go",
 		old: `try := ""`,
 		new: `try := c.marker.Binding`,
 		dir: "internal/provider/engine", tests: []string{"TestTokenOfAWholeObject"},
@@ -152,7 +152,7 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestSlotsInEveryOrder"},
 	},
 	{
-		breaks: "a member of a count is found by its slot instead of its address", file: "internal/provider/engine/find.go",
+		breaks: "a member of a count is found by its slot instead of its address", file: "internal/provider/engine/create_lookup.go",
 		old: `var malformed lookupResult`,
 		new: "var malformed lookupResult\n\tslot := term{bySlot, a.walk.estates()[0], blockName(a.want.address), a.want.address.Index.Number}\n\tfor _, l := range a.walk.index(a.kind, a.s).known(slot) {\n\t\tif err := a.addOwned(ctx, l, f); err != nil {\n\t\t\treturn err\n\t\t}\n\t}",
 		dir: "internal/provider/engine", tests: []string{"TestSlotsOutOfOrder"},
@@ -164,13 +164,13 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestCrowdedAccount"},
 	},
 	{
-		breaks: "cost: an apply skips a lookup without the plan's decisions", file: "internal/provider/engine/shortcuts.go",
+		breaks: "cost: an apply skips a lookup without the plan's decisions", file: "internal/provider/engine/create_shortcuts.go",
 		old: ` && c.fromPlan(t, plannedNote+c.fullName()) != ""`,
 		new: ``,
 		dir: "internal/provider/engine", tests: []string{"TestAdoptionsWithoutThePlansNotes"},
 	},
 	{
-		breaks: "cost: the child of an existing parent counts as absent", file: "internal/provider/engine/shortcuts.go",
+		breaks: "cost: the child of an existing parent counts as absent", file: "internal/provider/engine/create_shortcuts.go",
 		old: ` || !found.isEmpty() {`,
 		new: ` {`,
 		dir: "internal/provider/engine", tests: []string{"TestChildOfAnAbsentParentIsNotRead"},
@@ -188,7 +188,7 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestTestTakesNothing"},
 	},
 	{
-		breaks: "an adoption keeps the binding of the entry before", file: "internal/provider/engine/adopt.go",
+		breaks: "an adoption keeps the binding of the entry before", file: "internal/provider/engine/create_adopt.go",
 		old: `bound, err := c.writeTags(`,
 		new: `if old := markers.Observe(l.Tags, c.foldsCase()).Binding; old != "" {
 			c.marker.Binding = old
@@ -197,20 +197,20 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestFenceKeepsAnAdoptedObjectAlive"},
 	},
 	{
-		breaks: "a failed adoption leaves a state, which the next apply destroys as tainted", file: "internal/provider/engine/adopt.go",
+		breaks: "a failed adoption leaves a state, which the next apply destroys as tainted", file: "internal/provider/engine/create_adopt.go",
 		old: `return Report(diagnostics.AdoptionFailed`,
 		new: `c.saveState(ctx, d.adopt.live.Key, withoutUnknown(c.want.model))
 		return Report(diagnostics.AdoptionFailed`,
 		dir: "internal/provider/engine", tests: []string{"TestAdoptionFailingAtEachStep"},
 	},
 	{
-		breaks: "a failed adoption keeps its binding on the object", file: "internal/provider/engine/adopt.go",
+		breaks: "a failed adoption keeps its binding on the object", file: "internal/provider/engine/create_adopt.go",
 		old: "if err != nil {\n\t\tc.restoreBinding(ctx, before)\n\t}\n\treturn done, err",
 		new: `return done, err`,
 		dir: "internal/provider/engine", tests: []string{"TestFailedAdoptionGivesTheBindingBack"},
 	},
 	{
-		breaks: "tags are not read again before an adoption", file: "internal/provider/engine/adopt.go",
+		breaks: "tags are not read again before an adoption", file: "internal/provider/engine/create_adopt.go",
 		old: `if c.Tier != Marked {
 		return found, nil
 	}`,
@@ -220,7 +220,7 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestCandidateChangesBeforeItsAdoption"},
 	},
 	{
-		breaks: "an adopted object is not brought to what is planned", file: "internal/provider/engine/adopt.go",
+		breaks: "an adopted object is not brought to what is planned", file: "internal/provider/engine/create_adopt.go",
 		old: `c.changedOnAdoption(ctx, target, l.Model))`,
 		new: `nil)`,
 		dir: "internal/provider/engine", tests: []string{"TestAdoptionSaysWhatAWSNeverShows", "TestAdoptionFailingAtEachStep"},
@@ -252,60 +252,60 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestStaleReadInAnotherProcessDeletesNothing"},
 	},
 	{
-		breaks: "stale: an update ends with the values from before it", file: "internal/provider/engine/adopt.go",
+		breaks: "stale: an update ends with the values from before it", file: "internal/provider/engine/create_adopt.go",
 		old: `r.untilUpdated(ctx, s, key, plan, updated)`, new: `r.untilUpdated(ctx, s, key, plan, updated[:0])`,
 		dir: "internal/provider/engine", tests: []string{"TestUpdateWaitsUntilItShows"},
 	},
 	{
-		breaks: "a resource of this state counts as a concurrent create", file: "internal/provider/engine/own.go",
+		breaks: "a resource of this state counts as a concurrent create", file: "internal/provider/engine/create_finish.go",
 		old: ` && !c.isInState(l)`,
 		new: ``,
 		dir: "internal/provider/engine", tests: []string{"TestAddressFromBeforeAMoveIsNoRival"},
 	},
 	{
-		breaks: "an adoption removes an ignored attribute that AWS does not return", file: "internal/provider/engine/adopt.go",
+		breaks: "an adoption removes an ignored attribute that AWS does not return", file: "internal/provider/engine/create_adopt.go",
 		old: `c.withConfigOnly(target)`,
 		new: `target`,
 		dir: "internal/provider/engine", tests: []string{"TestIgnoredSettingIsNotRemoved"},
 	},
 	{
-		breaks: "an adoption overwrites ignored values", file: "internal/provider/engine/ignore.go",
+		breaks: "an adoption overwrites ignored values", file: "internal/provider/engine/create_ignore.go",
 		old: `if len(blocks) == 0 {`,
 		new: `if true {`,
 		dir: "internal/provider/engine", tests: []string{"TestAdoptionHonorsIgnoreChanges"},
 	},
 	{
-		breaks: "an adoption overwrites ignored tags", file: "internal/provider/engine/adopt.go",
+		breaks: "an adoption overwrites ignored tags", file: "internal/provider/engine/create_adopt.go",
 		old: `c.targetTags(l)`,
 		new: `c.plan[attrTagsAll]`,
 		dir: "internal/provider/engine", tests: []string{"TestAdoptionHonorsIgnoreChanges"},
 	},
 	{
-		breaks: "ignored values let an unrelated untaggable resource be adopted", file: "internal/provider/engine/decide.go",
+		breaks: "ignored values let an unrelated untaggable resource be adopted", file: "internal/provider/engine/create_decide.go",
 		old: `a.want.parentBinding != ""`,
 		new: `true`,
 		dir: "internal/provider/engine", tests: []string{"TestIgnoreChangesOfUntaggableTypes"},
 	},
 	{
-		breaks: "the apply of a saved plan forgets its adoptions", file: "internal/provider/engine/foreseen.go",
+		breaks: "the apply of a saved plan forgets its adoptions", file: "internal/provider/engine/create_notes.go",
 		old: `out[name] = id`,
 		new: `continue`,
 		dir: "internal/provider/engine", tests: []string{"TestSavedPlanKnowsItsAdoption"},
 	},
 	{
-		breaks: "an old state deletes the children of a fenced parent", file: "internal/provider/engine/children.go",
+		breaks: "an old state deletes the children of a fenced parent", file: "internal/provider/engine/guard_children.go",
 		old: `return inState[0].address`,
 		new: `return ""`,
 		dir: "internal/provider/engine", tests: []string{"TestChildrenOfAFencedParent"},
 	},
 	{
-		breaks: "a replaced parent counts as a fenced parent", file: "internal/provider/engine/children.go",
+		breaks: "a replaced parent counts as a fenced parent", file: "internal/provider/engine/guard_children.go",
 		old: ` || w.sharedNote(boundNote+binding) != ""`,
 		new: ``,
 		dir: "internal/provider/engine", tests: []string{"TestChildrenOfAnOwnParent"},
 	},
 	{
-		breaks: "a changed inline policy with a generated name is duplicated", file: "internal/provider/engine/decide.go",
+		breaks: "a changed inline policy with a generated name is duplicated", file: "internal/provider/engine/create_decide.go",
 		old: `case len(f.unclaimed) > 0:`,
 		new: `case false:`,
 		dir: "internal/provider/engine", tests: []string{"TestChangedChildWithGeneratedNameIsNotDuplicated"},
