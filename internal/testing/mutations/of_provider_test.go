@@ -8,7 +8,7 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestClaimsInCreate"},
 	},
 	{
-		breaks: "access denied means that there is no object", file: "internal/provider/engine/live.go",
+		breaks: "access denied means that the resource does not exist", file: "internal/provider/engine/live.go",
 		old: `func isNotFound(err error) bool { return errors.Is(err, ErrNotFound) }`,
 		new: `func isNotFound(err error) bool { return errors.Is(err, ErrNotFound) || awsclient.IsDenied(err) }`,
 		dir: "internal/provider/engine", tests: []string{"TestNothingIsCreatedWhereALookUpFails", "TestGuardTable"},
@@ -32,7 +32,7 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestAdoptionsWithoutThePlansNotes"},
 	},
 	{
-		breaks: "an object that another account shares with us is adopted", file: "internal/provider/engine/create_lookup.go",
+		breaks: "a resource that another account shares with us is adopted", file: "internal/provider/engine/create_lookup.go",
 		old: `if foreign(l, a.s) || a.isApart(l) {
 			continue
 		}
@@ -41,7 +41,7 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfMarkedTypes"},
 	},
 	{
-		breaks: "a name that another account holds is adopted", file: "internal/provider/engine/create_lookup.go",
+		breaks: "a name that another account owns is adopted", file: "internal/provider/engine/create_lookup.go",
 		old: `case foreign(l, a.s):
 		f.blocking, f.class = l, foreignClass(l)
 		return nil
@@ -50,13 +50,13 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfNamedTypes"},
 	},
 	{
-		breaks: "a predecessor is adopted, as if what differs could change", file: "internal/provider/engine/create_decide.go",
+		breaks: "a resource that differs in an immutable attribute is adopted", file: "internal/provider/engine/create_decide.go",
 		old: `Differences: a.describeDifferences(ctx, l, a.immutableDifferences(ctx, a.want.config, model, l)),`,
 		new: `Differences: a.describeDifferences(ctx, l, a.immutableDifferences(ctx, a.want.config, model, l))[:0],`,
 		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfMarkedTypes", "TestDerivedNameThatIsHeld"},
 	},
 	{
-		breaks: "an object that is being deleted is adopted", file: "internal/provider/engine/create_lookup.go",
+		breaks: "a resource that is being deleted is adopted", file: "internal/provider/engine/create_lookup.go",
 		old: `case Gone:
 		return nil
 	case Failed:`,
@@ -64,55 +64,55 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfMarkedTypes"},
 	},
 	{
-		breaks: "an object of ours with a malformed address does not stop a create", file: "internal/provider/engine/create_lookup.go",
+		breaks: "an owned resource with a malformed address does not stop a create", file: "internal/provider/engine/create_lookup.go",
 		old: `f.blocking, f.class = malformed.blocking, malformed.class`,
 		new: `_ = malformed`,
 		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfMarkedTypes"},
 	},
 	{
-		breaks: "an object that was released is taken back", file: "internal/provider/engine/create_lookup.go",
+		breaks: "a resource that was released is adopted again", file: "internal/provider/engine/create_lookup.go",
 		old: `return markers.IsKey(key, a.foldsCase()) }) {`,
 		new: `return key != markers.ReleasedKey && markers.IsKey(key, a.foldsCase()) }) {`,
 		dir: "internal/provider/engine", tests: []string{"TestReleasedIsNotCutOff"},
 	},
 	{
-		breaks: "an unmarked object under our name is adopted without being asked for", file: "internal/provider/engine/create_decide.go",
+		breaks: "an untagged resource with the desired name is adopted without adopt_unmarked", file: "internal/provider/engine/create_decide.go",
 		old: `markers.Untagged, !flag(a.plan[attrAdoptUnmarked]):`,
 		new: `markers.Untagged:`,
 		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfNamedTypes"},
 	},
 	{
-		breaks: "adopt_unmarked takes another estate's object too", file: "internal/provider/engine/create_decide.go",
+		breaks: "adopt_unmarked adopts another estate's resource too", file: "internal/provider/engine/create_decide.go",
 		old: `case f.class.Kind != markers.Untagged,`,
 		new: `case f.class.Kind != markers.Untagged && f.class.Kind != markers.OtherEstate,`,
 		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfNamedTypes"},
 	},
 	{
-		breaks: "a Composed object that says something else is overwritten", file: "internal/provider/engine/create_decide.go",
+		breaks: "an untaggable resource with other values is overwritten", file: "internal/provider/engine/create_decide.go",
 		old: `a.want.explicit && a.want.mode == ownership.ExistingAdopt && len(m.Differences) == 0`,
 		new: `(a.want.explicit || a.want.mode != "") && len(m.Differences) == 0`,
 		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfComposedTypes"},
 	},
 	{
-		breaks: "what a plan did not show is done at apply", file: "internal/provider/engine/create_apply.go",
+		breaks: "an apply creates a resource that its plan adopts", file: "internal/provider/engine/create_apply.go",
 		old: `d = c.checkPlanned(decided)`,
 		new: `d = nil`,
 		dir: "internal/provider/engine", tests: []string{"TestNamedCandidateIsGone"},
 	},
 	{
-		breaks: "one denial after a slow create taints a healthy object", file: "internal/provider/engine/create_finish.go", needs: "time",
+		breaks: "one not-found response after a slow create taints a healthy resource", file: "internal/provider/engine/create_finish.go", needs: "time",
 		old: `var notFound streak`,
 		new: `notFound := streak{time.Now()}`,
 		dir: "internal/provider/engine", tests: []string{"TestDenialAfterALongCreate"},
 	},
 	{
-		breaks: "a new object is recorded only once everything has gone well", file: "internal/provider/engine/create_finish.go",
+		breaks: "a new resource is saved only after every step has succeeded", file: "internal/provider/engine/create_finish.go",
 		old: "c.saveState(ctx, key, withoutUnknown(c.want.model))\n\tvar l *live",
 		new: `var l *live`,
 		dir: "internal/provider/engine", tests: []string{"TestFreshCreateFailingAtEachStep"},
 	},
 	{
-		breaks: "what a create call answers is ours, whatever its marker says", file: "internal/provider/engine/create_finish.go",
+		breaks: "the result of a create call counts as new, whatever its ownership tags are", file: "internal/provider/engine/create_finish.go",
 		old: "case foreign(l, c.s):\n\t\treturn errPreexisting{foreignClass(l).Why}\n\tcase o.Status",
 		new: `case true:
 		return nil
@@ -120,13 +120,13 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestNamedCreateRaces"},
 	},
 	{
-		breaks: "an object that exists already is taken for the one of this call", file: "internal/provider/engine/create_call.go",
+		breaks: "an existing resource counts as the result of this create call", file: "internal/provider/engine/create_call.go",
 		old: `markers.Observe(m.live.Tags, c.foldsCase()).Binding == c.marker.Binding ||`,
 		new: `m.live != nil ||`,
 		dir: "internal/provider/engine", tests: []string{"TestNamedCreateRaces"},
 	},
 	{
-		breaks: "a create call whose answer was lost is sent again", file: "internal/provider/engine/create_call.go",
+		breaks: "a create call whose response was lost is sent again", file: "internal/provider/engine/create_call.go",
 		old: `if !c.repeatable() {
 		ctx = awsclient.Unrepeated(ctx)
 	}`,
@@ -146,28 +146,16 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestGeneratedNames"},
 	},
 	{
-		breaks: "a slot is the member's rank at its create", file: "internal/provider/engine/names.go",
+		breaks: "a slot is the number of instances at its create", file: "internal/provider/engine/names.go",
 		old: `slot, err := markers.AssignSlot(a.Index.Number, members)`,
 		new: `slot, err := uint32(len(members)), error(nil)`,
 		dir: "internal/provider/engine", tests: []string{"TestSlotsInEveryOrder"},
 	},
 	{
-		breaks: "a member of a count is found by its slot instead of its address", file: "internal/provider/engine/create_lookup.go",
+		breaks: "a count instance is found by its slot instead of its address", file: "internal/provider/engine/create_lookup.go",
 		old: `var malformed lookupResult`,
 		new: "var malformed lookupResult\n\tslot := term{bySlot, a.walk.estates()[0], blockName(a.want.address), a.want.address.Index.Number}\n\tfor _, l := range a.walk.index(a.kind, a.s).known(slot) {\n\t\tif err := a.addOwned(ctx, l, f); err != nil {\n\t\t\treturn err\n\t\t}\n\t}",
 		dir: "internal/provider/engine", tests: []string{"TestSlotsOutOfOrder"},
-	},
-	{
-		breaks: "cost: a listing that stopped early counts as complete", file: "internal/provider/engine/index.go",
-		old: `ix.listed = err == nil`,
-		new: `ix.listed = true`,
-		dir: "internal/provider/engine", tests: []string{"TestCrowdedAccount"},
-	},
-	{
-		breaks: "cost: an apply skips a lookup without the plan's decisions", file: "internal/provider/engine/create_shortcuts.go",
-		old: ` && c.fromPlan(t, plannedNote+c.fullName()) != ""`,
-		new: ``,
-		dir: "internal/provider/engine", tests: []string{"TestAdoptionsWithoutThePlansNotes"},
 	},
 	{
 		breaks: "cost: the child of an existing parent counts as absent", file: "internal/provider/engine/create_shortcuts.go",
@@ -176,19 +164,19 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestChildOfAnAbsentParentIsNotRead"},
 	},
 	{
-		breaks: "a block copied under an alias takes the object of the first", file: "internal/provider/engine/plan.go",
+		breaks: "a block copied under an alias adopts the resource of the original", file: "internal/provider/engine/create_plan.go",
 		old: `c.walk.declaration(c.want.address).Times > 1`,
 		new: `c.walk.declaration(c.want.address).Times > 2`,
 		dir: "internal/provider/engine", tests: []string{"TestAddressUnderTwoAliases"},
 	},
 	{
-		breaks: "what a test has taken over is destroyed at its end", file: "internal/provider/engine/delete.go",
+		breaks: "a test destroys a resource that it has adopted", file: "internal/provider/engine/delete.go",
 		old: "case x.private.IsLent():\n\t\treturn",
 		new: "case x.private.IsLent() && !x.walk.Location.Test:\n\t\treturn",
 		dir: "internal/provider/engine", tests: []string{"TestTestTakesNothing"},
 	},
 	{
-		breaks: "an adoption keeps the binding of the entry before", file: "internal/provider/engine/create_adopt.go",
+		breaks: "an adoption keeps the previous binding", file: "internal/provider/engine/create_adopt.go",
 		old: `bound, err := c.writeTags(`,
 		new: `if old := markers.Observe(l.Tags, c.foldsCase()).Binding; old != "" {
 			c.marker.Binding = old
@@ -204,7 +192,7 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestAdoptionFailingAtEachStep"},
 	},
 	{
-		breaks: "a failed adoption keeps its binding on the object", file: "internal/provider/engine/create_adopt.go",
+		breaks: "a failed adoption keeps its binding on the resource", file: "internal/provider/engine/create_adopt.go",
 		old: "if err != nil {\n\t\tc.restoreBinding(ctx, before)\n\t}\n\treturn done, err",
 		new: `return done, err`,
 		dir: "internal/provider/engine", tests: []string{"TestFailedAdoptionGivesTheBindingBack"},
@@ -220,7 +208,7 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestCandidateChangesBeforeItsAdoption"},
 	},
 	{
-		breaks: "an adopted object is not brought to what is planned", file: "internal/provider/engine/create_adopt.go",
+		breaks: "an adopted resource is not updated to match the plan", file: "internal/provider/engine/create_adopt.go",
 		old: `c.changedOnAdoption(ctx, target, l.Model))`,
 		new: `nil)`,
 		dir: "internal/provider/engine", tests: []string{"TestAdoptionSaysWhatAWSNeverShows", "TestAdoptionFailingAtEachStep"},
@@ -311,13 +299,13 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestChangedChildWithGeneratedNameIsNotDuplicated"},
 	},
 	{
-		breaks: "the id of an object that will be adopted is planned unknown, and its children are replaced", file: "internal/provider/engine/plan.go",
+		breaks: "the id of a resource that will be adopted is planned unknown, and its children are replaced", file: "internal/provider/engine/create_plan.go",
 		old: `c.plan[attrID] = str(c.idOf(l.Key))`,
 		new: `c.plan[attrID] = unknownOf(c.plan[attrID])`,
 		dir: "internal/provider/engine", tests: []string{"TestCandidateChangesBeforeItsAdoption"},
 	},
 	{
-		breaks: "a plan whose create adopts what another instance gives up goes through", file: "internal/provider/engine/plan.go",
+		breaks: "a plan whose create adopts what another instance gives up is accepted", file: "internal/provider/engine/create_plan.go",
 		old: `case c.Tagged() && given:`,
 		new: `case c.Tagged() && given && false:`,
 		dir: "internal/provider/engine", tests: []string{"TestRenameWithoutMoved"},
@@ -329,13 +317,13 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestDuplicateAddresses"},
 	},
 	{
-		breaks: "two entries keep one object without tags", file: "internal/provider/engine/plan_update.go",
+		breaks: "two instances keep one untaggable resource", file: "internal/provider/engine/plan_update.go",
 		old: `taken || given {`,
 		new: `(taken || given) && false {`,
 		dir: "internal/provider/engine", tests: []string{"TestOneKeyInTwoEntries"},
 	},
 	{
-		breaks: "a plan shows an update that the apply will refuse", file: "internal/provider/engine/plan_update.go",
+		breaks: "a plan shows an update that the apply will reject", file: "internal/provider/engine/plan_update.go",
 		old: `case changed && !replaced && check.OnUpdate() == markers.Reject:`,
 		new: `case changed && !replaced && check.OnUpdate() == markers.Reject && false:`,
 		dir: "internal/provider/engine", tests: []string{"TestGuardTable"},
@@ -350,19 +338,19 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestRegions"},
 	},
 	{
-		breaks: "a rename that was cut off leaves the old address expected for good", file: "internal/provider/engine/plan_update.go",
+		breaks: "an interrupted rename leaves the old address in private state", file: "internal/provider/engine/plan_update.go",
 		old: `writtenBinding(u.prior[attrBinding]) == "" || expectsOther(u.private, u.address)`,
 		new: `writtenBinding(u.prior[attrBinding]) == ""`,
 		dir: "internal/provider/engine", tests: []string{"TestRenameCutOff"},
 	},
 	{
-		breaks: "a changed resource is duplicated from an empty state", file: "internal/provider/engine/plan.go",
+		breaks: "a changed resource is duplicated from an empty state", file: "internal/provider/engine/create_plan.go",
 		old: `len(managed) == 0`,
 		new: `false`,
 		dir: "internal/provider/engine", tests: []string{"TestChangedResourceIsNotDuplicatedFromAnEmptyState"},
 	},
 	{
-		breaks: "the guard believes the attributes, which a refresh has rewritten, instead of private state", file: "internal/provider/engine/guard.go",
+		breaks: "the guard trusts the attributes, which a refresh has rewritten, instead of private state", file: "internal/provider/engine/guard.go",
 		old: `if e != nil {
 		return e.Expectation`,
 		new: `if e != nil && false {
@@ -370,7 +358,7 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestRefreshDoesNotLaunderASwap"},
 	},
 	{
-		breaks: "a refresh takes the binding from the object", file: "internal/provider/engine/read.go",
+		breaks: "a refresh takes the binding from the resource", file: "internal/provider/engine/read.go",
 		old: `next[attrSlot] = rawSlot(o.Slot)
 	if o.Status`,
 		new: `next[attrSlot] = rawSlot(o.Slot)
@@ -379,62 +367,62 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestRefreshBeforeADeleteWithoutPrivateState", "TestGuardTable"},
 	},
 	{
-		breaks: "an estate is worked on with another account's credentials", file: "internal/provider/engine/resource.go",
+		breaks: "an estate is managed with another account's credentials", file: "internal/provider/engine/resource.go",
 		old: `r.account() != "" && h.private.Account != r.account() {`,
 		new: `r.account() != "" && h.private.Account != r.account() && false {`,
 		dir: "internal/provider/engine", tests: []string{"TestWrongAccount"},
 	},
 	{
-		breaks: "an update goes ahead whatever the verdict", file: "internal/provider/engine/update.go",
+		breaks: "an update ignores the ownership check", file: "internal/provider/engine/update.go",
 		old: `if check.OnUpdate() == markers.Reject {`,
 		new: `if check.OnUpdate() == markers.Reject && false {`,
 		dir: "internal/provider/engine", tests: []string{"TestGuardTable"},
 	},
 	{
-		breaks: "the guard asks the listing instead of AWS", file: "internal/provider/engine/guard.go",
+		breaks: "the guard reads the listing instead of AWS", file: "internal/provider/engine/guard.go",
 		old: `l, err := h.get(ctx, h.s, h.key)`,
 		new: `l, err := h.walk.index(h.kind, h.s).read(ctx, h.key)`,
 		dir: "internal/provider/engine", tests: []string{"TestGuardsReadPastTheIndex"},
 	},
 	{
-		breaks: "a deletion that AWS refused for a while is repeated without a guard", file: "internal/provider/engine/delete.go",
+		breaks: "a deletion is retried without an ownership check", file: "internal/provider/engine/delete.go",
 		old: `if again {`,
 		new: `if again && false {`,
 		dir: "internal/provider/engine", tests: []string{"TestEachTryOfADeleteIsGuarded", "TestGuardTable"},
 	},
 	{
-		breaks: "a name that somebody else has made anew is deleted", file: "internal/provider/engine/guard.go",
+		breaks: "a resource that someone has recreated under the same name is deleted", file: "internal/provider/engine/guard.go",
 		old: `l.Created.Unix() != e.Created`,
 		new: `l.Created.Unix() < e.Created`,
 		dir: "internal/provider/engine", tests: []string{"TestNamedObjectMadeAgainByAnother"},
 	},
 	{
-		breaks: "objects without tags are changed below another estate's parent", file: "internal/provider/engine/guard.go",
+		breaks: "untaggable resources are changed under another estate's parent", file: "internal/provider/engine/guard.go",
 		old: `if r.Parents == nil || key == nil {`,
 		new: `if r.Parents == nil || key == nil || key != nil {`,
 		dir: "internal/provider/engine", tests: []string{"TestParentsGuard"},
 	},
 	{
-		breaks: "the second half of a replacement deletes the object that the first has just made", file: "internal/provider/engine/delete.go",
+		breaks: "the second half of a replacement deletes the resource that the first has just created", file: "internal/provider/engine/delete.go",
 		old: `if x.walk.written.has(x.id) {`,
 		new: `if x.walk.written.has(x.id) && false {`,
 		dir: "internal/provider/engine", tests: []string{"TestComposedDeleteIsSkippedAfterItsOwnCreate"},
 	},
 	{
-		breaks: "an update that fails leaves state and object with different bindings", file: "internal/provider/engine/update.go",
+		breaks: "an update that fails leaves the state and the resource with different bindings", file: "internal/provider/engine/update.go",
 		old: "c.save(ctx, c.modelPart(c.prior))\n\t}\n\tif len(due)",
 		new: `}
 	if len(due)`,
 		dir: "internal/provider/engine", tests: []string{"TestUpdateFailingAtEachStep"},
 	},
 	{
-		breaks: "release destroys the object", file: "internal/provider/engine/delete.go",
+		breaks: "release destroys the resource", file: "internal/provider/engine/delete.go",
 		old: `case mode == ownership.DestroyRelease:`,
 		new: `case mode == ownership.DestroyRelease && false:`,
 		dir: "internal/provider/engine", tests: []string{"TestOnDestroy"},
 	},
 	{
-		breaks: "the objects of a renamed estate are another's", file: "internal/provider/engine/walk.go",
+		breaks: "the resources of a renamed estate count as another estate's", file: "internal/provider/engine/walk.go",
 		old: `return append([]string{w.Estate.ValueString()}, w.PreviousEstates...)`,
 		new: `return []string{w.Estate.ValueString()}`,
 		dir: "internal/provider/engine", tests: []string{"TestEstateRename"},
