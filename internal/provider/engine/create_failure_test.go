@@ -55,7 +55,7 @@ func TestNewObjectFlickers(t *testing.T) {
 		c.set(atA, conf{"size": 1, "late": true})
 		p := c.plan()
 		w.fail("widget.Late", -1, ErrNotFound)
-		c.apply(p).wantError(t, "Create not finished", "denies it", "tofu untaint")
+		c.apply(p).wantError(t, "Create not finished", "not in others", "tofu untaint")
 		if w.count("widget.Late") < 2 || !c.current(atA).tainted {
 			t.Errorf("calls: %v", w.writes())
 		}

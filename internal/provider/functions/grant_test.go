@@ -112,7 +112,7 @@ func TestGrantRefuses(t *testing.T) {
 		{"prod", nil, []string{"no action is given"}},
 		{"prod", []string{"ec2:*"}, []string{"ec2:*: a wildcard", "name each action"}},
 		{"prod", []string{"groundstation:CreateConfig"}, []string{"groundstation:CreateConfig: the provider does not know", "policy of your own"}},
-		{"prod", []string{"ec2:CreateTransitGateway"}, []string{"ec2:CreateTransitGateway is not among", "list_amazonec2.html", "policy of your own"}},
+		{"prod", []string{"ec2:CreateTransitGateway"}, []string{"ec2:CreateTransitGateway is not known", "list_amazonec2.html", "policy of your own"}},
 		{"prod", []string{"route53:CreateHostedZone"}, []string{"route53:CreateHostedZone: Route 53 lets no policy look at tags", "arn:aws:route53:::hostedzone/ID"}},
 		{"prod", []string{"iam:PassRole", "ec2:DescribeVpcs", "ec2:*"}, []string{"iam:PassRole: ", "ec2:*: "}},
 	} {

@@ -33,7 +33,7 @@ var ofProvider = []mutation{
 	},
 	{
 		breaks: "a resource that another account shares with us is adopted", file: "internal/provider/engine/create_lookup.go",
-		old: `if foreign(l, a.s) || a.isApart(l) {
+		old: `if foreign(l, a.s) || a.isFromThisTest(l) {
 			continue
 		}
 		// A resource in the state`,
