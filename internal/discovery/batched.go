@@ -7,21 +7,17 @@ import (
 	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
-	"github.com/aws/aws-sdk-go-v2/service/cloudwatchlogs"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/batch"
 )
 
 // This file has the reads that concurrent creates share. Nothing is cached: each call starts after its requests.
 
-const (
-	// batchWait is about the duration of one call.
-	batchWait = 100 * time.Millisecond
-	// logGroupsAtOnce is the most names that DescribeLogGroups accepts.
-	logGroupsAtOnce = 50
-)
+// batchWait is about the duration of one call.
+const batchWait = 100 * time.Millisecond
 
 // batches are the open batches of a region.
 type batches struct {
@@ -54,7 +50,7 @@ func (a *Account) IsNameFree(ctx context.Context, typeName, region, name string)
 	if b.logGroupsFailed.Load() {
 		return false
 	}
-	exists, err := b.logGroups.Do(ctx, name, batch.Limits{Size: logGroupsAtOnce, Wait: batchWait},
+	exists, err := b.logGroups.Do(ctx, name, batch.Limits{Size: awslist.LogGroupsAtOnce, Wait: batchWait},
 		func(ctx context.Context, names []string) (map[string]bool, error) {
 			return existingLogGroups(ctx, s, names)
 		})
@@ -64,12 +60,11 @@ func (a *Account) IsNameFree(ctx context.Context, typeName, region, name string)
 	return err == nil && !exists
 }
 
-// existingLogGroups returns which of up to logGroupsAtOnce names exist.
+// existingLogGroups returns which of up to awslist.LogGroupsAtOnce names exist.
 func existingLogGroups(ctx context.Context, s *awsclient.Session, names []string) (map[string]bool, error) {
 	out := map[string]bool{}
 	return out, eachToken(func(token *string) (*string, error) {
-		in := &cloudwatchlogs.DescribeLogGroupsInput{LogGroupIdentifiers: names, NextToken: token}
-		page, err := logsAPI(s).DescribeLogGroups(ctx, in)
+		page, err := awslist.LogGroupsNamed(ctx, s, names, token)
 		if err != nil {
 			return nil, err
 		}

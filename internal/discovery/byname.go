@@ -12,6 +12,10 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/cloudwatchlogs"
 	"github.com/aws/aws-sdk-go-v2/service/route53"
 	"github.com/aws/aws-sdk-go-v2/service/s3"
+	s3types "github.com/aws/aws-sdk-go-v2/service/s3/types"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
 )
 
 // hostedZones finds the public and private zones of a name. Route 53 lists all zones in order, starting at the name.
@@ -19,7 +23,7 @@ func hostedZones(ctx context.Context, q *query) error {
 	name := zoneName(q.value("name"))
 	in := &route53.ListHostedZonesByNameInput{DNSName: &name}
 	for {
-		page, err := route53API(q.session).ListHostedZonesByName(ctx, in)
+		page, err := awsclient.Route53(q.session).ListHostedZonesByName(ctx, in)
 		if err != nil {
 			return err
 		}
@@ -47,12 +51,8 @@ func buckets(ctx context.Context, q *query) error {
 	const pageSize = 10000 // S3 rejects unpaged listings in accounts with a higher bucket quota
 	s := q.session
 	names, err := once(ctx, q.account, s.Region, "buckets", func() (all []string, err error) {
-		p := s3.NewListBucketsPaginator(s3API(s), &s3.ListBucketsInput{BucketRegion: &s.Region, MaxBuckets: aws.Int32(pageSize)})
-		err = eachPage(ctx, p, func(page *s3.ListBucketsOutput) {
-			for _, bucket := range page.Buckets {
-				all = append(all, aws.ToString(bucket.Name))
-			}
-		})
+		in := &s3.ListBucketsInput{BucketRegion: &s.Region, MaxBuckets: aws.Int32(pageSize)}
+		err = awsclient.Each(awslist.Buckets(ctx, s3API(s), in), func(b s3types.Bucket) { all = append(all, aws.ToString(b.Name)) })
 		return all, err
 	})
 	for _, name := range names {
@@ -67,7 +67,7 @@ func queryDefinitions(ctx context.Context, q *query) error {
 	s, name := q.session, q.value("name")
 	return eachToken(func(token *string) (*string, error) {
 		in := &cloudwatchlogs.DescribeQueryDefinitionsInput{QueryDefinitionNamePrefix: &name, NextToken: token}
-		page, err := logsAPI(s).DescribeQueryDefinitions(ctx, in)
+		page, err := awsclient.Logs(s).DescribeQueryDefinitions(ctx, in)
 		if err != nil {
 			return nil, err
 		}

@@ -9,13 +9,11 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/apigatewayv2"
 	"github.com/aws/aws-sdk-go-v2/service/autoscaling"
 	"github.com/aws/aws-sdk-go-v2/service/cloudfront"
-	"github.com/aws/aws-sdk-go-v2/service/cloudwatchlogs"
 	"github.com/aws/aws-sdk-go-v2/service/ecs"
 	"github.com/aws/aws-sdk-go-v2/service/eventbridge"
 	"github.com/aws/aws-sdk-go-v2/service/globalaccelerator"
 	"github.com/aws/aws-sdk-go-v2/service/kms"
 	"github.com/aws/aws-sdk-go-v2/service/lambda"
-	"github.com/aws/aws-sdk-go-v2/service/route53"
 	"github.com/aws/aws-sdk-go-v2/service/route53resolver"
 	"github.com/aws/aws-sdk-go-v2/service/s3"
 	"github.com/aws/aws-sdk-go-v2/service/sns"
@@ -45,8 +43,6 @@ var (
 	gatewayV2API       = client("apigatewayv2", apigatewayv2.NewFromConfig)
 	kmsAPI             = client("kms", kms.NewFromConfig)
 	lambdaAPI          = client("lambda", lambda.NewFromConfig)
-	logsAPI            = client("logs", cloudwatchlogs.NewFromConfig)
-	route53API         = client("route53", route53.NewFromConfig)
 	route53ResolverAPI = client("route53resolver", route53resolver.NewFromConfig)
 	s3API              = client("s3", s3.NewFromConfig)
 	snsAPI             = client("sns", sns.NewFromConfig)

@@ -10,7 +10,6 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
-	"github.com/aws/aws-sdk-go-v2/service/cloudwatchlogs"
 	"github.com/aws/aws-sdk-go-v2/service/eventbridge"
 	"github.com/aws/aws-sdk-go-v2/service/kms"
 	"github.com/aws/aws-sdk-go-v2/service/lambda"
@@ -18,6 +17,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/sns"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 )
 
@@ -107,7 +107,7 @@ func withoutExistingLogGroups(ctx context.Context, s *awsclient.Session, arns []
 		}
 	}
 	for region, all := range byRegion {
-		for groups := range slices.Chunk(all, logGroupsAtOnce) {
+		for groups := range slices.Chunk(all, awslist.LogGroupsAtOnce) {
 			var names []string
 			for _, a := range groups {
 				names = append(names, logGroupName(a))
@@ -126,15 +126,15 @@ func withoutExistingLogGroups(ctx context.Context, s *awsclient.Session, arns []
 	return rest
 }
 
-// logGroupDeleted needs only the first page: groups are sorted by name, so an exact match comes first.
+// logGroupDeleted needs only the first group: they are sorted by name, so an exact match comes first.
 func logGroupDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
 	name := logGroupName(a)
-	out, err := logsAPI(s).DescribeLogGroups(ctx, &cloudwatchlogs.DescribeLogGroupsInput{LogGroupNamePrefix: &name})
-	return err == nil && (len(out.LogGroups) == 0 || aws.ToString(out.LogGroups[0].LogGroupName) != name), err
+	first, _, err := awsclient.First(awslist.LogGroups(ctx, s, &name))
+	return err == nil && aws.ToString(first.LogGroupName) != name, err
 }
 
 func zoneDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
-	_, err := route53API(s).GetHostedZone(ctx, &route53.GetHostedZoneInput{Id: aws.String(lastPart(a.Resource))})
+	_, err := awsclient.Route53(s).GetHostedZone(ctx, &route53.GetHostedZoneInput{Id: aws.String(lastPart(a.Resource))})
 	return false, err
 }
 

@@ -11,6 +11,7 @@ import (
 	ec2types "github.com/aws/aws-sdk-go-v2/service/ec2/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
 )
 
 // where returns one EC2 filter. Unlike an id parameter, a filter that matches nothing is not an error.
@@ -20,11 +21,8 @@ func where(name, value string) []ec2types.Filter {
 
 // findVPC returns the VPC that a filter selects, or an empty one.
 func findVPC(ctx context.Context, s *awsclient.Session, filter, value string) (ec2types.Vpc, error) {
-	out, err := awsclient.EC2(s).DescribeVpcs(ctx, &ec2.DescribeVpcsInput{Filters: where(filter, value)})
-	if err != nil || len(out.Vpcs) == 0 {
-		return ec2types.Vpc{}, err
-	}
-	return out.Vpcs[0], nil
+	vpc, _, err := awsclient.First(awslist.VPCs(ctx, s, nil, where(filter, value)...))
+	return vpc, err
 }
 
 func associated(state *ec2types.VpcCidrBlockState) bool {
@@ -65,14 +63,9 @@ func defaultVPC(ctx context.Context, q *query) error {
 
 func defaultSubnet(ctx context.Context, q *query) error {
 	filters := append(where("default-for-az", "true"), awsclient.EC2Filter("availability-zone", q.value("availability_zone")))
-	out, err := awsclient.EC2(q.session).DescribeSubnets(ctx, &ec2.DescribeSubnetsInput{Filters: filters})
-	if err != nil {
-		return err
-	}
-	for _, subnet := range out.Subnets {
+	return awsclient.Each(awslist.Subnets(ctx, q.session, nil, filters...), func(subnet ec2types.Subnet) {
 		q.add(aws.ToString(subnet.SubnetId))
-	}
-	return nil
+	})
 }
 
 func defaultSecurityGroup(ctx context.Context, q *query) error {
@@ -85,14 +78,9 @@ func defaultSecurityGroup(ctx context.Context, q *query) error {
 		id = *vpc.VpcId
 	}
 	filters := append(where("group-name", "default"), awsclient.EC2Filter("vpc-id", id))
-	out, err := awsclient.EC2(q.session).DescribeSecurityGroups(ctx, &ec2.DescribeSecurityGroupsInput{Filters: filters})
-	if err != nil {
-		return err
-	}
-	for _, group := range out.SecurityGroups {
+	return awsclient.Each(awslist.SecurityGroups(ctx, q.session, nil, filters...), func(group ec2types.SecurityGroup) {
 		q.add(aws.ToString(group.GroupId))
-	}
-	return nil
+	})
 }
 
 // keyPairs finds the names that an import needs. A listing has only the ids.
@@ -111,9 +99,8 @@ func keyPairs(ctx context.Context, q *query) error {
 
 func instanceDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
 	exists := awsclient.EC2Filter("instance-state-name", "pending", "running", "stopping", "stopped")
-	in := &ec2.DescribeInstancesInput{Filters: append(where("instance-id", lastPart(a.Resource)), exists)}
-	out, err := awsclient.EC2(s).DescribeInstances(ctx, in)
-	return err == nil && len(out.Reservations) == 0, err
+	_, found, err := awsclient.First(awslist.Reservations(ctx, s, awsclient.EC2Filter("instance-id", lastPart(a.Resource)), exists))
+	return err == nil && !found, err
 }
 
 // ended reports whether a state is that of a deleted resource, which EC2 keeps showing for a while.

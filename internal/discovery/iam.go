@@ -3,6 +3,7 @@ package discovery
 import (
 	"context"
 	"fmt"
+	"maps"
 	"strings"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
@@ -10,6 +11,7 @@ import (
 	iamtypes "github.com/aws/aws-sdk-go-v2/service/iam/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
@@ -22,26 +24,12 @@ var iamListings = map[string]func(context.Context, *Account, *awsclient.Session)
 	awstypes.ListPrincipals:       principalTags,
 }
 
-// principalTags lists roles and users. This is the only listing of IAM that includes tags.
+// principalTags lists the estates' roles and users.
 func principalTags(ctx context.Context, a *Account, s *awsclient.Session) (tagsByName, error) {
 	return once(ctx, a, "", "IAM principals", func() (tagsByName, error) {
-		out := tagsByName{}
-		add := func(name *string, list []iamtypes.Tag) { // IAM has no filter for tags
-			if tags := awsclient.TagMap(list); a.owns(tags) {
-				out[aws.ToString(name)] = tags
-			}
-		}
-		p := iam.NewGetAccountAuthorizationDetailsPaginator(awsclient.IAM(s), &iam.GetAccountAuthorizationDetailsInput{
-			Filter: []iamtypes.EntityType{iamtypes.EntityTypeRole, iamtypes.EntityTypeUser}, MaxItems: aws.Int32(tagging.IAMPage),
-		})
-		return out, eachPage(ctx, p, func(page *iam.GetAccountAuthorizationDetailsOutput) {
-			for _, role := range page.RoleDetailList {
-				add(role.Arn, role.Tags)
-			}
-			for _, user := range page.UserDetailList {
-				add(user.Arn, user.Tags)
-			}
-		})
+		all, err := tagging.Principals(ctx, s)
+		maps.DeleteFunc(all, func(_ string, tags map[string]string) bool { return !a.owns(tags) })
+		return all, err
 	})
 }
 
@@ -69,29 +57,25 @@ func instanceProfileTags(ctx context.Context, a *Account, s *awsclient.Session) 
 // iamKind is a type whose ARNs IAM lists for the whole account.
 type iamKind struct {
 	typeName string
-	list     func(ctx context.Context, c *iam.Client, add func(arn *string)) error
+	list     func(ctx context.Context, s *awsclient.Session, add func(arn *string)) error
 }
 
-var roles = iamKind{"aws_iam_role", func(ctx context.Context, c *iam.Client, add func(*string)) error {
-	p := iam.NewListRolesPaginator(c, &iam.ListRolesInput{MaxItems: aws.Int32(tagging.IAMPage)})
-	return eachPage(ctx, p, func(page *iam.ListRolesOutput) {
-		for _, role := range page.Roles {
-			add(role.Arn)
-		}
-	})
+var roles = iamKind{"aws_iam_role", func(ctx context.Context, s *awsclient.Session, add func(*string)) error {
+	return awsclient.Each(awslist.Roles(ctx, s), func(role iamtypes.Role) { add(role.Arn) })
 }}
 
-var policies = iamKind{"aws_iam_policy", func(ctx context.Context, c *iam.Client, add func(*string)) error {
-	in := &iam.ListPoliciesInput{Scope: iamtypes.PolicyScopeTypeLocal, MaxItems: aws.Int32(tagging.IAMPage)}
-	return eachPage(ctx, iam.NewListPoliciesPaginator(c, in), func(page *iam.ListPoliciesOutput) {
+var policies = iamKind{"aws_iam_policy", func(ctx context.Context, s *awsclient.Session, add func(*string)) error {
+	in := &iam.ListPoliciesInput{Scope: iamtypes.PolicyScopeTypeLocal, MaxItems: aws.Int32(awslist.IAMPage)}
+	return eachPage(ctx, iam.NewListPoliciesPaginator(awsclient.IAM(s), in), func(page *iam.ListPoliciesOutput) {
 		for _, policy := range page.Policies {
 			add(policy.Arn)
 		}
 	})
 }}
 
-var instanceProfiles = iamKind{"aws_iam_instance_profile", func(ctx context.Context, c *iam.Client, add func(*string)) error {
-	p := iam.NewListInstanceProfilesPaginator(c, &iam.ListInstanceProfilesInput{MaxItems: aws.Int32(tagging.IAMPage)})
+var instanceProfiles = iamKind{"aws_iam_instance_profile", func(ctx context.Context, s *awsclient.Session, add func(*string)) error {
+	in := &iam.ListInstanceProfilesInput{MaxItems: aws.Int32(awslist.IAMPage)}
+	p := iam.NewListInstanceProfilesPaginator(awsclient.IAM(s), in)
 	return eachPage(ctx, p, func(page *iam.ListInstanceProfilesOutput) {
 		for _, profile := range page.InstanceProfiles {
 			add(profile.Arn)
@@ -101,7 +85,7 @@ var instanceProfiles = iamKind{"aws_iam_instance_profile", func(ctx context.Cont
 
 func (k iamKind) arns(ctx context.Context, a *Account, s *awsclient.Session) ([]string, error) {
 	return once(ctx, a, "", k.typeName, func() (all []string, err error) {
-		err = k.list(ctx, awsclient.IAM(s), func(name *string) { all = append(all, aws.ToString(name)) })
+		err = k.list(ctx, s, func(name *string) { all = append(all, aws.ToString(name)) })
 		return all, err
 	})
 }
@@ -158,8 +142,9 @@ func serviceLinkedRoles(ctx context.Context, q *query) error {
 
 func rolePolicies(ctx context.Context, q *query) error {
 	role := q.value("role")
-	p := iam.NewListRolePoliciesPaginator(awsclient.IAM(q.session), &iam.ListRolePoliciesInput{RoleName: &role})
-	return eachPage(ctx, p, func(page *iam.ListRolePoliciesOutput) { q.addInline(role, page.PolicyNames) })
+	names, err := awsclient.All(awslist.RolePolicies(ctx, q.session, role))
+	q.addInline(role, names)
+	return err
 }
 
 func userPolicies(ctx context.Context, q *query) error {

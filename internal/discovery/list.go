@@ -57,7 +57,7 @@ func (a *Account) tagged(ctx context.Context, s *awsclient.Session, typeName str
 	case imports.OfEC2(typeName):
 		all, err = a.ec2Tags(ctx, s, typeName)
 	case awstypes.Of(typeName).Listing == awstypes.ListAutoScaling:
-		all, err = a.groupTags(ctx, s)
+		all, err = tagging.ScalingGroups(ctx, s, a.estates...)
 	case SlowListing(typeName):
 		all, err = iamListings[awstypes.Of(typeName).Listing](ctx, a, s)
 	default:

@@ -7,6 +7,8 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/service/route53"
 	"github.com/aws/aws-sdk-go-v2/service/route53resolver"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 )
 
 // delegationSets finds sets by their caller reference, which hashicorp/aws generates from reference_name.
@@ -17,7 +19,7 @@ func delegationSets(ctx context.Context, q *query) error {
 	prefix := q.value("reference_name") + "-" + defaultPrefix
 	return eachToken(func(token *string) (*string, error) {
 		in := &route53.ListReusableDelegationSetsInput{Marker: token}
-		page, err := route53API(q.session).ListReusableDelegationSets(ctx, in)
+		page, err := awsclient.Route53(q.session).ListReusableDelegationSets(ctx, in)
 		if err != nil {
 			return nil, err
 		}
@@ -32,7 +34,7 @@ func delegationSets(ctx context.Context, q *query) error {
 
 func queryLogs(ctx context.Context, q *query) error {
 	in := &route53.ListQueryLoggingConfigsInput{HostedZoneId: aws.String(q.value("zone_id"))}
-	p := route53.NewListQueryLoggingConfigsPaginator(route53API(q.session), in)
+	p := route53.NewListQueryLoggingConfigsPaginator(awsclient.Route53(q.session), in)
 	return eachPage(ctx, p, func(page *route53.ListQueryLoggingConfigsOutput) {
 		for _, config := range page.QueryLoggingConfigs {
 			q.add(aws.ToString(config.Id))

@@ -55,6 +55,9 @@ func sources(s *awsclient.Session, regions, only []string) []source {
 	global := func(ctx context.Context, s *awsclient.Session) (tagsByARN, error) {
 		return globalResources(ctx, s, only)
 	}
+	groups := func(ctx context.Context, s *awsclient.Session) (tagsByARN, error) {
+		return tagging.ScalingGroups(ctx, s)
+	}
 	isGroup := func(t string) bool { return awstypes.Of(t).Listing == awstypes.ListAutoScaling }
 	isPrincipal := func(t string) bool { return awstypes.Of(t).Listing == awstypes.ListPrincipals }
 	out := []source{{s.Region, tagging.Principals, isPrincipal}}
@@ -65,7 +68,7 @@ func sources(s *awsclient.Session, regions, only []string) []source {
 			return !isGroup(t) && !isPrincipal(t) && (home == region || home == "" && asked)
 		}
 		if asked {
-			out = append(out, source{region, regional, covers}, source{region, tagging.ScalingGroups, isGroup})
+			out = append(out, source{region, regional, covers}, source{region, groups, isGroup})
 		} else {
 			out = append(out, source{region, global, covers})
 		}

@@ -83,3 +83,11 @@ func All[T any](found iter.Seq2[T, error]) ([]T, error) {
 	err := Each(found, func(item T) { all = append(all, item) })
 	return all, err
 }
+
+// First returns the first item of a listing, and reads no page after that item's.
+func First[T any](listing iter.Seq2[T, error]) (item T, found bool, _ error) {
+	for first, err := range listing {
+		return first, err == nil, err
+	}
+	return item, false, nil
+}

@@ -38,7 +38,7 @@ func TestEveryCallIsListed(t *testing.T) {
 		listed[action] = true
 	}
 	calls := map[string]bool{}
-	for _, dir := range []string{"../../discovery", "../../provider/service", "../tagging"} {
+	for _, dir := range []string{"../../discovery", "../../provider/service", "../awslist", "../tagging"} {
 		err := filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
 			if err != nil || d.IsDir() || filepath.Ext(path) != ".go" || strings.HasSuffix(path, "_test.go") {
 				return err

@@ -91,18 +91,21 @@ func scalingGroupCalls(name string) direct {
 	}
 }
 
+// Route53Tags returns the tags of a hosted zone or a health check, or nil if the response has no tag set.
+func Route53Tags(ctx context.Context, s *awsclient.Session, kind r53types.TagResourceType, id string) (map[string]string, error) {
+	in := &route53.ListTagsForResourceInput{ResourceType: kind, ResourceId: &id}
+	out, err := awsclient.Route53(s).ListTagsForResource(ctx, in)
+	if err != nil || out.ResourceTagSet == nil {
+		return nil, err
+	}
+	return awsclient.TagMap(out.ResourceTagSet.Tags), nil
+}
+
 func route53Calls(kind r53types.TagResourceType, id string) direct {
 	const tagsPerCall = 10
-	client := func(s *awsclient.Session) *route53.Client {
-		return awsclient.Client(s, "route53", func(c aws.Config) *route53.Client { return route53.NewFromConfig(c) })
-	}
 	return direct{
 		read: func(ctx context.Context, s *awsclient.Session) (map[string]string, error) {
-			out, err := client(s).ListTagsForResource(ctx, &route53.ListTagsForResourceInput{ResourceType: kind, ResourceId: &id})
-			if err != nil || out.ResourceTagSet == nil {
-				return nil, err
-			}
-			return awsclient.TagMap(out.ResourceTagSet.Tags), nil
+			return Route53Tags(ctx, s, kind, id)
 		},
 		write: func(ctx context.Context, s *awsclient.Session, set markers.Tags, remove []string) error {
 			var changes []*route53.ChangeTagsForResourceInput
@@ -114,7 +117,7 @@ func route53Calls(kind r53types.TagResourceType, id string) direct {
 			}
 			for _, in := range changes {
 				in.ResourceType, in.ResourceId = kind, &id
-				if _, err := client(s).ChangeTagsForResource(ctx, in); err != nil {
+				if _, err := awsclient.Route53(s).ChangeTagsForResource(ctx, in); err != nil {
 					return err
 				}
 			}

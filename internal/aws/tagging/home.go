@@ -3,8 +3,11 @@ package tagging
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 )
 
 // globalServices lists the global services by partition and home region, under the names that their ARNs use.
@@ -46,4 +49,25 @@ func IsGlobal(a arn.ARN) bool {
 // HomeRegions returns the sorted home regions of a partition's global services.
 func HomeRegions(partition string) []string {
 	return slices.Sorted(maps.Keys(globalServices[partition]))
+}
+
+// HomeRegionOfType returns the region whose tagging API lists a global resource type, or "" for a regional type.
+func HomeRegionOfType(partition, typeName string) string {
+	if service := awstypes.ServiceOf(typeName).Global; service != "" {
+		return HomeRegion(partition, service)
+	}
+	_, name, _ := strings.Cut(typeName, "_")
+	if strings.HasPrefix(name, "route53_resolver_") {
+		return ""
+	}
+	word, _, _ := strings.Cut(name, "_")
+	word = strings.TrimSuffix(word, "config") // route53recoverycontrolconfig
+	for region, services := range globalServices[partition] {
+		for _, arnService := range services {
+			if strings.ReplaceAll(arnService, "-", "") == word {
+				return region
+			}
+		}
+	}
+	return ""
 }

@@ -3,79 +3,66 @@ package tagging
 import (
 	"context"
 	"fmt"
-	"strings"
+	"slices"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/service/autoscaling"
-	"github.com/aws/aws-sdk-go-v2/service/iam"
+	astypes "github.com/aws/aws-sdk-go-v2/service/autoscaling/types"
 	iamtypes "github.com/aws/aws-sdk-go-v2/service/iam/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
 // This file covers what a region's tagging API omits.
 
-// IAMPage is the largest page of IAM's listings.
-const IAMPage = 1000
-
-// Principals returns the tags of all IAM roles and users by ARN. With an error it returns what was listed before.
+// Principals returns the tags of all IAM roles and users by ARN: IAM has no filter for tags. With an error it returns a
+// partial result.
 func Principals(ctx context.Context, s *awsclient.Session) (map[string]map[string]string, error) {
 	out := map[string]map[string]string{}
-	p := iam.NewGetAccountAuthorizationDetailsPaginator(awsclient.IAM(s), &iam.GetAccountAuthorizationDetailsInput{
-		Filter: []iamtypes.EntityType{iamtypes.EntityTypeRole, iamtypes.EntityTypeUser}, MaxItems: aws.Int32(IAMPage),
+	all := awslist.Principals(ctx, s, iamtypes.EntityTypeRole, iamtypes.EntityTypeUser)
+	err := awsclient.Each(all, func(p awslist.Principal) {
+		countListed(ctx, 1)
+		if p.Role != nil {
+			out[aws.ToString(p.Role.Arn)] = awsclient.TagMap(p.Role.Tags)
+		} else {
+			out[aws.ToString(p.User.Arn)] = awsclient.TagMap(p.User.Tags)
+		}
 	})
-	for p.HasMorePages() {
-		page, err := p.NextPage(ctx)
-		if err != nil {
-			return out, fmt.Errorf("listing IAM's roles and users: %w", err)
-		}
-		countListed(ctx, len(page.RoleDetailList)+len(page.UserDetailList))
-		for _, r := range page.RoleDetailList {
-			out[aws.ToString(r.Arn)] = awsclient.TagMap(r.Tags)
-		}
-		for _, u := range page.UserDetailList {
-			out[aws.ToString(u.Arn)] = awsclient.TagMap(u.Tags)
-		}
+	if err != nil {
+		return out, fmt.Errorf("listing IAM's roles and users: %w", err)
 	}
 	return out, nil
 }
 
-// ScalingGroups returns the tags of the region's Auto Scaling groups by ARN, except those that are being deleted.
-func ScalingGroups(ctx context.Context, s *awsclient.Session) (map[string]map[string]string, error) {
+// ScalingGroups returns the tags of the region's Auto Scaling groups by ARN, except those that are being deleted. If
+// estates are given, only their groups are listed. With an error it returns a partial result.
+func ScalingGroups(ctx context.Context, s *awsclient.Session, estates ...string) (map[string]map[string]string, error) {
+	const valuesPerFilter, pageSize = 5, 100 // the API's limits
+	var requests []*autoscaling.DescribeAutoScalingGroupsInput
+	if len(estates) == 0 {
+		requests = append(requests, &autoscaling.DescribeAutoScalingGroupsInput{})
+	}
+	for some := range slices.Chunk(estates, valuesPerFilter) {
+		requests = append(requests, &autoscaling.DescribeAutoScalingGroupsInput{
+			Filters:    []astypes.Filter{{Name: aws.String("tag:" + markers.EstateKey), Values: some}},
+			MaxRecords: aws.Int32(pageSize),
+		})
+	}
 	out := map[string]map[string]string{}
-	p := autoscaling.NewDescribeAutoScalingGroupsPaginator(scalingClient(s), &autoscaling.DescribeAutoScalingGroupsInput{})
-	for p.HasMorePages() {
-		page, err := p.NextPage(ctx)
-		if err != nil {
-			return out, fmt.Errorf("listing Auto Scaling groups in %s: %w", s.Region, err)
-		}
-		for _, g := range page.AutoScalingGroups {
-			if aws.ToString(g.Status) == "" {
+	groupsOf := func(o *autoscaling.DescribeAutoScalingGroupsOutput) []astypes.AutoScalingGroup {
+		return o.AutoScalingGroups
+	}
+	for _, in := range requests {
+		for g, err := range awsclient.Pages(ctx, autoscaling.NewDescribeAutoScalingGroupsPaginator(scalingClient(s), in), groupsOf) {
+			if err != nil {
+				return out, fmt.Errorf("listing Auto Scaling groups in %s: %w", s.Region, err)
+			}
+			if aws.ToString(g.Status) == "" { // only a group that is being deleted has a status
 				out[aws.ToString(g.AutoScalingGroupARN)] = awsclient.TagMap(g.Tags)
 			}
 		}
 	}
 	return out, nil
-}
-
-// HomeRegionOfType returns the region whose tagging API lists a global resource type, or "" for a regional type.
-func HomeRegionOfType(partition, typeName string) string {
-	if service := awstypes.ServiceOf(typeName).Global; service != "" {
-		return HomeRegion(partition, service)
-	}
-	_, name, _ := strings.Cut(typeName, "_")
-	if strings.HasPrefix(name, "route53_resolver_") {
-		return ""
-	}
-	word, _, _ := strings.Cut(name, "_")
-	word = strings.TrimSuffix(word, "config") // route53recoverycontrolconfig
-	for region, services := range globalServices[partition] {
-		for _, arnService := range services {
-			if strings.ReplaceAll(arnService, "-", "") == word {
-				return region
-			}
-		}
-	}
-	return ""
 }

@@ -129,16 +129,6 @@ func marked(f markers.Filter) (by []engine.Filter) {
 	return by
 }
 
-// pageSize returns MaxResults for a listing of an estate or an account, which may time out without pages. Narrower
-// calls get none: EC2 rejects it with IDs, and may respond to a filter with many empty pages.
-func pageSize(ids []string, by []ec2types.Filter) *int32 {
-	narrow := func(f ec2types.Filter) bool { return aws.ToString(f.Name) != "tag:"+markers.EstateKey }
-	if len(ids) > 0 || slices.ContainsFunc(by, narrow) {
-		return nil
-	}
-	return aws.Int32(1000)
-}
-
 // asked returns the planned value for a request, nil where the plan leaves things as they are or to EC2.
 func asked(prior, plan types.String) *string {
 	if plan.ValueString() == prior.ValueString() {

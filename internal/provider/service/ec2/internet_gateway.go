@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"iter"
 	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
@@ -14,6 +13,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
@@ -47,12 +47,7 @@ has one should depend on the gateway, so that it is destroyed first.`,
 	TooFresh: vpcTooFresh,
 })
 
-var gateways = reader[ec2types.InternetGateway, internetGateway]{internetGateways, liveInternetGateway, nil}
-
-func internetGateways(ctx context.Context, s *awsclient.Session, ids []string, by ...ec2types.Filter) iter.Seq2[ec2types.InternetGateway, error] {
-	p := ec2.NewDescribeInternetGatewaysPaginator(awsclient.EC2(s), &ec2.DescribeInternetGatewaysInput{InternetGatewayIds: ids, Filters: by, MaxResults: pageSize(ids, by)})
-	return awsclient.Pages(ctx, p, func(o *ec2.DescribeInternetGatewaysOutput) []ec2types.InternetGateway { return o.InternetGateways })
-}
+var gateways = reader[ec2types.InternetGateway, internetGateway]{awslist.InternetGateways, liveInternetGateway, nil}
 
 func liveInternetGateway(s *awsclient.Session, g ec2types.InternetGateway) engine.Live[internetGateway] {
 	l := engine.Live[internetGateway]{

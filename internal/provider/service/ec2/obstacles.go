@@ -15,6 +15,7 @@ import (
 	ec2types "github.com/aws/aws-sdk-go-v2/service/ec2/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 )
 
@@ -60,14 +61,14 @@ func obstacle(kind string, id *string, note string, tags []ec2types.Tag) engine.
 func inVPC(ctx context.Context, s *awsclient.Session, vpc string) []engine.Obstacle {
 	by := awsclient.EC2Filter("vpc-id", vpc)
 	return slices.Concat(
-		obstacles(subnets(ctx, s, nil, by), func(n ec2types.Subnet) engine.Obstacle {
+		obstacles(awslist.Subnets(ctx, s, nil, by), func(n ec2types.Subnet) engine.Obstacle {
 			return obstacle("subnet", n.SubnetId, aws.ToString(n.CidrBlock), n.Tags)
 		}),
-		obstacles(internetGateways(ctx, s, nil, awsclient.EC2Filter("attachment.vpc-id", vpc)), func(g ec2types.InternetGateway) engine.Obstacle {
+		obstacles(awslist.InternetGateways(ctx, s, nil, awsclient.EC2Filter("attachment.vpc-id", vpc)), func(g ec2types.InternetGateway) engine.Obstacle {
 			return obstacle("internet gateway", g.InternetGatewayId, "", g.Tags)
 		}),
-		obstacles(securityGroups(ctx, s, nil, by), groupObstacle),
-		obstacles(routeTables(ctx, s, by), func(t ec2types.RouteTable) engine.Obstacle {
+		obstacles(awslist.SecurityGroups(ctx, s, nil, by), groupObstacle),
+		obstacles(awslist.RouteTables(ctx, s, by), func(t ec2types.RouteTable) engine.Obstacle {
 			if slices.ContainsFunc(t.Associations, func(a ec2types.RouteTableAssociation) bool { return aws.ToBool(a.Main) }) {
 				return engine.Obstacle{}
 			}
@@ -134,7 +135,7 @@ func networkInterfaces(ctx context.Context, s *awsclient.Session, by ...ec2types
 
 // overlapping lists the other subnets of a VPC that have a part of one of the ranges.
 func overlapping(ctx context.Context, s *awsclient.Session, vpc, self string, ranges ...string) []engine.Obstacle {
-	return obstacles(subnets(ctx, s, nil, awsclient.EC2Filter("vpc-id", vpc)), func(n ec2types.Subnet) engine.Obstacle {
+	return obstacles(awslist.Subnets(ctx, s, nil, awsclient.EC2Filter("vpc-id", vpc)), func(n ec2types.Subnet) engine.Obstacle {
 		theirs := []string{aws.ToString(n.CidrBlock)}
 		for _, b := range n.Ipv6CidrBlockAssociationSet {
 			theirs = append(theirs, aws.ToString(b.Ipv6CidrBlock))
@@ -174,8 +175,7 @@ func instances(ctx context.Context, s *awsclient.Session, ids []string) (found [
 		return nil, nil
 	}
 	list := func(by ...ec2types.Filter) iter.Seq2[ec2types.Reservation, error] {
-		p := ec2.NewDescribeInstancesPaginator(awsclient.EC2(s), &ec2.DescribeInstancesInput{Filters: by})
-		return awsclient.Pages(ctx, p, func(o *ec2.DescribeInstancesOutput) []ec2types.Reservation { return o.Reservations })
+		return awslist.Reservations(ctx, s, by...)
 	}
 	err = awsclient.Each(awsclient.EC2Filtered(list, awsclient.EC2Filter("instance-id", ids...)), func(r ec2types.Reservation) { found = append(found, r.Instances...) })
 	return found, err

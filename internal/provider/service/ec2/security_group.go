@@ -16,6 +16,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
@@ -81,12 +82,7 @@ the group. To replace a group that is in use, set ` + "`create_before_destroy`" 
 	TooFresh:  vpcTooFresh,
 })
 
-var groups = reader[ec2types.SecurityGroup, securityGroup]{securityGroups, liveSecurityGroup, nil}
-
-func securityGroups(ctx context.Context, s *awsclient.Session, ids []string, by ...ec2types.Filter) iter.Seq2[ec2types.SecurityGroup, error] {
-	p := ec2.NewDescribeSecurityGroupsPaginator(awsclient.EC2(s), &ec2.DescribeSecurityGroupsInput{GroupIds: ids, Filters: by, MaxResults: pageSize(ids, by)})
-	return awsclient.Pages(ctx, p, func(o *ec2.DescribeSecurityGroupsOutput) []ec2types.SecurityGroup { return o.SecurityGroups })
-}
+var groups = reader[ec2types.SecurityGroup, securityGroup]{awslist.SecurityGroups, liveSecurityGroup, nil}
 
 func liveSecurityGroup(_ *awsclient.Session, g ec2types.SecurityGroup) engine.Live[securityGroup] {
 	l := engine.Live[securityGroup]{
@@ -114,7 +110,7 @@ func holderOfGroupName(ctx context.Context, s *awsclient.Session, plan *security
 		return nil, nil
 	}
 	if vpc == "" {
-		found, err := awsclient.All(vpcs(ctx, s, nil, awsclient.EC2Filter("is-default", "true")))
+		found, err := awsclient.All(awslist.VPCs(ctx, s, nil, awsclient.EC2Filter("is-default", "true")))
 		if err != nil || len(found) == 0 {
 			return nil, err
 		}
@@ -124,7 +120,7 @@ func holderOfGroupName(ctx context.Context, s *awsclient.Session, plan *security
 	if _, taken := awsclient.Kept[takenNames](s).Load(name); !taken {
 		by = append(by, awsclient.EC2Filter("group-name", name))
 	}
-	for g, err := range securityGroups(ctx, s, nil, by...) {
+	for g, err := range awslist.SecurityGroups(ctx, s, nil, by...) {
 		if err != nil {
 			return nil, err
 		}
@@ -221,7 +217,7 @@ func lacksIPv6(ctx context.Context, s *awsclient.Session, id string) bool {
 	}
 	type answers struct{ sync.Map }
 	kept, _ := awsclient.Kept[answers](s).LoadOrStore(id, sync.OnceValue(func() bool {
-		found, err := awsclient.All(vpcs(ctx, s, []string{id}))
+		found, err := awsclient.All(awslist.VPCs(ctx, s, []string{id}))
 		return err == nil && len(found) == 1 && len(found[0].Ipv6CidrBlockAssociationSet) == 0
 	}))
 	ask, ok := kept.(func() bool)
@@ -271,7 +267,7 @@ func referring(ctx context.Context, s *awsclient.Session, id string) iter.Seq2[e
 	return func(yield func(ec2types.SecurityGroup, error) bool) {
 		seen := map[string]bool{id: true}
 		for _, name := range []string{"ip-permission.group-id", "egress.ip-permission.group-id"} {
-			for g, err := range securityGroups(ctx, s, nil, awsclient.EC2Filter(name, id)) {
+			for g, err := range awslist.SecurityGroups(ctx, s, nil, awsclient.EC2Filter(name, id)) {
 				if err == nil && seen[aws.ToString(g.GroupId)] {
 					continue
 				}

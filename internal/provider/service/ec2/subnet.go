@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"iter"
 	"math"
 	"slices"
 	"time"
@@ -16,6 +15,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
@@ -128,12 +128,7 @@ Lambda above all, leave in the subnet for a while, and deletes none of it.`,
 	TooFresh:       vpcTooFresh,
 })
 
-var ranges = reader[ec2types.Subnet, subnet]{subnets, liveSubnet, nil}
-
-func subnets(ctx context.Context, s *awsclient.Session, ids []string, by ...ec2types.Filter) iter.Seq2[ec2types.Subnet, error] {
-	p := ec2.NewDescribeSubnetsPaginator(awsclient.EC2(s), &ec2.DescribeSubnetsInput{SubnetIds: ids, Filters: by, MaxResults: pageSize(ids, by)})
-	return awsclient.Pages(ctx, p, func(o *ec2.DescribeSubnetsOutput) []ec2types.Subnet { return o.Subnets })
-}
+var ranges = reader[ec2types.Subnet, subnet]{awslist.Subnets, liveSubnet, nil}
 
 func liveSubnet(_ *awsclient.Session, n ec2types.Subnet) engine.Live[subnet] {
 	l := engine.Live[subnet]{
@@ -169,7 +164,7 @@ func holderOfRange(ctx context.Context, s *awsclient.Session, plan *subnet) (eng
 	if vpc == "" || cidr == "" {
 		return nil, nil
 	}
-	found, err := awsclient.All(subnets(ctx, s, nil, awsclient.EC2Filter("vpc-id", vpc), awsclient.EC2Filter("cidr-block", cidr)))
+	found, err := awsclient.All(awslist.Subnets(ctx, s, nil, awsclient.EC2Filter("vpc-id", vpc), awsclient.EC2Filter("cidr-block", cidr)))
 	if err != nil || len(found) == 0 {
 		return nil, err
 	}

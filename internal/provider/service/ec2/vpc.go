@@ -14,6 +14,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
@@ -128,12 +129,7 @@ var vpcUpdates = []engine.Update[vpc]{
 	{Attrs: ipv6Attrs, Recomputes: ipv6Recomputes, Settle: true, Apply: addVPCBlock},
 }
 
-var networks = reader[ec2types.Vpc, vpc]{vpcs, liveVPC, fillVPCs}
-
-func vpcs(ctx context.Context, s *awsclient.Session, ids []string, by ...ec2types.Filter) iter.Seq2[ec2types.Vpc, error] {
-	p := ec2.NewDescribeVpcsPaginator(awsclient.EC2(s), &ec2.DescribeVpcsInput{VpcIds: ids, Filters: by, MaxResults: pageSize(ids, by)})
-	return awsclient.Pages(ctx, p, func(o *ec2.DescribeVpcsOutput) []ec2types.Vpc { return o.Vpcs })
-}
+var networks = reader[ec2types.Vpc, vpc]{awslist.VPCs, liveVPC, fillVPCs}
 
 // liveVPC maps what DescribeVpcs shows; fillVPCs and fillVPC add the rest.
 func liveVPC(s *awsclient.Session, v ec2types.Vpc) engine.Live[vpc] {
@@ -167,10 +163,10 @@ func fillVPCs(ctx context.Context, s *awsclient.Session, live []*engine.Live[vpc
 		byID[l.Key.String()], ids.Values = &l.Model, append(ids.Values, l.Key.String())
 	}
 	mainTables := awsclient.EC2Filtered(func(by ...ec2types.Filter) iter.Seq2[ec2types.RouteTable, error] {
-		return routeTables(ctx, s, by...)
+		return awslist.RouteTables(ctx, s, by...)
 	}, ids, awsclient.EC2Filter("association.main", "true"))
 	defaultGroups := awsclient.EC2Filtered(func(by ...ec2types.Filter) iter.Seq2[ec2types.SecurityGroup, error] {
-		return securityGroups(ctx, s, nil, by...)
+		return awslist.SecurityGroups(ctx, s, nil, by...)
 	}, ids, awsclient.EC2Filter("group-name", "default"))
 	defaultACLs := awsclient.EC2Filtered(func(by ...ec2types.Filter) iter.Seq2[ec2types.NetworkAcl, error] {
 		return acls(ctx, s, by...)
@@ -191,11 +187,6 @@ func fillVPCs(ctx context.Context, s *awsclient.Session, live []*engine.Live[vpc
 				m.DefaultACL = attrs.String(a.NetworkAclId)
 			}
 		}))
-}
-
-func routeTables(ctx context.Context, s *awsclient.Session, by ...ec2types.Filter) iter.Seq2[ec2types.RouteTable, error] {
-	p := ec2.NewDescribeRouteTablesPaginator(awsclient.EC2(s), &ec2.DescribeRouteTablesInput{Filters: by})
-	return awsclient.Pages(ctx, p, func(o *ec2.DescribeRouteTablesOutput) []ec2types.RouteTable { return o.RouteTables })
 }
 
 func acls(ctx context.Context, s *awsclient.Session, by ...ec2types.Filter) iter.Seq2[ec2types.NetworkAcl, error] {

@@ -18,14 +18,12 @@ import (
 	iamtypes "github.com/aws/aws-sdk-go-v2/service/iam/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
 )
-
-// pageSize is the greatest MaxItems of IAM's listings.
-const pageSize = 1000
 
 const noEntity = "NoSuchEntity"
 
@@ -83,10 +81,13 @@ func listOf[M any](ctx context.Context, s *awsclient.Session, live func(iamtypes
 func roleDetails(ctx context.Context, s *awsclient.Session) ([]iamtypes.RoleDetail, error) {
 	for {
 		all, err := awsclient.Memo(s, "iam roles", func() ([]iamtypes.RoleDetail, error) {
-			p := iam.NewGetAccountAuthorizationDetailsPaginator(awsclient.IAM(s), &iam.GetAccountAuthorizationDetailsInput{
-				Filter: []iamtypes.EntityType{iamtypes.EntityTypeRole}, MaxItems: aws.Int32(pageSize),
+			var roles []iamtypes.RoleDetail
+			err := awsclient.Each(awslist.Principals(ctx, s, iamtypes.EntityTypeRole), func(p awslist.Principal) {
+				if p.Role != nil {
+					roles = append(roles, *p.Role)
+				}
 			})
-			return awsclient.All(awsclient.Pages(ctx, p, func(o *iam.GetAccountAuthorizationDetailsOutput) []iamtypes.RoleDetail { return o.RoleDetailList }))
+			return roles, err
 		})
 		if !errors.Is(err, awsclient.ErrPageLimit) || awsclient.IsLimited(ctx) { // otherwise the limit was another caller's
 			return all, err

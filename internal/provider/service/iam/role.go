@@ -16,6 +16,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
@@ -99,9 +100,8 @@ func getRole(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.Li
 
 // listRoles joins two listings: ListRoles tells neither tags nor boundary, and the other one neither description nor length of sessions.
 func listRoles(ctx context.Context, s *awsclient.Session, _ markers.Filter) iter.Seq2[engine.Live[role], error] {
-	p := iam.NewListRolesPaginator(awsclient.IAM(s), &iam.ListRolesInput{MaxItems: aws.Int32(pageSize)})
 	more := map[string]iamtypes.Role{}
-	err := awsclient.Each(awsclient.Pages(ctx, p, func(o *iam.ListRolesOutput) []iamtypes.Role { return o.Roles }), func(r iamtypes.Role) {
+	err := awsclient.Each(awslist.Roles(ctx, s), func(r iamtypes.Role) {
 		more[aws.ToString(r.RoleName)] = r
 	})
 	if err != nil {
@@ -220,8 +220,7 @@ func deleteRole(ctx context.Context, s *awsclient.Session, k engine.Key, prior *
 
 // policyRemovals are the calls that detach the managed policies of a role and delete its inline ones.
 func policyRemovals(ctx context.Context, s *awsclient.Session, role *string) (calls []func() error, _ error) {
-	attached := iam.NewListAttachedRolePoliciesPaginator(awsclient.IAM(s), &iam.ListAttachedRolePoliciesInput{RoleName: role})
-	err := awsclient.Each(awsclient.Pages(ctx, attached, attachedTo), func(p iamtypes.AttachedPolicy) {
+	err := awsclient.Each(attachedPolicies(ctx, s, &iam.ListAttachedRolePoliciesInput{RoleName: role}), func(p iamtypes.AttachedPolicy) {
 		calls = append(calls, func() error {
 			_, err := awsclient.IAM(s).DetachRolePolicy(ctx, &iam.DetachRolePolicyInput{RoleName: role, PolicyArn: p.PolicyArn})
 			return err
@@ -230,8 +229,7 @@ func policyRemovals(ctx context.Context, s *awsclient.Session, role *string) (ca
 	if err != nil {
 		return calls, err
 	}
-	inline := iam.NewListRolePoliciesPaginator(awsclient.IAM(s), &iam.ListRolePoliciesInput{RoleName: role})
-	err = awsclient.Each(awsclient.Pages(ctx, inline, func(o *iam.ListRolePoliciesOutput) []string { return o.PolicyNames }), func(name string) {
+	err = awsclient.Each(awslist.RolePolicies(ctx, s, *role), func(name string) {
 		calls = append(calls, func() error {
 			_, err := awsclient.IAM(s).DeleteRolePolicy(ctx, &iam.DeleteRolePolicyInput{RoleName: role, PolicyName: &name})
 			return err

@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
@@ -154,8 +155,8 @@ The role's ownership tags protect the attachment.`,
 
 // getRolePolicyAttachment searches the role's attachments: no call reads one.
 func getRolePolicyAttachment(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.Live[rolePolicyAttachment], error) {
-	p := iam.NewListAttachedRolePoliciesPaginator(awsclient.IAM(s), &iam.ListAttachedRolePoliciesInput{RoleName: &k[0], MaxItems: aws.Int32(pageSize)})
-	for policy, err := range awsclient.Pages(ctx, p, attachedTo) {
+	in := &iam.ListAttachedRolePoliciesInput{RoleName: &k[0], MaxItems: aws.Int32(awslist.IAMPage)}
+	for policy, err := range attachedPolicies(ctx, s, in) {
 		if err != nil {
 			return engine.Live[rolePolicyAttachment]{}, absent(err)
 		}
@@ -166,8 +167,11 @@ func getRolePolicyAttachment(ctx context.Context, s *awsclient.Session, k engine
 	return engine.Live[rolePolicyAttachment]{}, fmt.Errorf("%w: the role %s has no policy %s attached", engine.ErrNotFound, k[0], k[1])
 }
 
-func attachedTo(page *iam.ListAttachedRolePoliciesOutput) []iamtypes.AttachedPolicy {
-	return page.AttachedPolicies
+func attachedPolicies(
+	ctx context.Context, s *awsclient.Session, in *iam.ListAttachedRolePoliciesInput,
+) iter.Seq2[iamtypes.AttachedPolicy, error] {
+	p := iam.NewListAttachedRolePoliciesPaginator(awsclient.IAM(s), in)
+	return awsclient.Pages(ctx, p, func(o *iam.ListAttachedRolePoliciesOutput) []iamtypes.AttachedPolicy { return o.AttachedPolicies })
 }
 
 func listRolePolicyAttachments(ctx context.Context, s *awsclient.Session, _ markers.Filter) iter.Seq2[engine.Live[rolePolicyAttachment], error] {

@@ -5,16 +5,13 @@ import (
 	"slices"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
-	"github.com/aws/aws-sdk-go-v2/service/cloudwatchlogs"
 	logstypes "github.com/aws/aws-sdk-go-v2/service/cloudwatchlogs/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/batch"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
 )
-
-// namesAtOnce is the most names that DescribeLogGroups accepts.
-const namesAtOnce = 50
 
 // described is the result for one name. It is the zero value if the batch did not settle it.
 type described struct {
@@ -25,7 +22,7 @@ type described struct {
 // findInBatch is findLogGroup with one call for concurrent requests. If that fails, as it may under a policy that
 // names log groups, each request makes its own.
 func findInBatch(ctx context.Context, s *awsclient.Session, name string) (logstypes.LogGroup, error) {
-	limits := batch.Limits{Size: namesAtOnce, Wait: service.BatchWait}
+	limits := batch.Limits{Size: awslist.LogGroupsAtOnce, Wait: service.BatchWait}
 	found, err := awsclient.Kept[batch.Group[string, described]](s).Do(ctx, name, limits,
 		func(ctx context.Context, names []string) (map[string]described, error) {
 			return describeNames(ctx, s, names)
@@ -45,7 +42,7 @@ func describeNames(ctx context.Context, s *awsclient.Session, names []string) (m
 		return nil, nil
 	}
 	slices.Sort(names)
-	page, err := api(s).DescribeLogGroups(ctx, &cloudwatchlogs.DescribeLogGroupsInput{LogGroupIdentifiers: names})
+	page, err := awslist.LogGroupsNamed(ctx, s, names, nil)
 	if err != nil {
 		return nil, err
 	}

@@ -21,6 +21,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
@@ -112,9 +113,7 @@ func (r retention) ValidateInt64(ctx context.Context, req validator.Int64Request
 	}
 }
 
-func api(s *awsclient.Session) *cloudwatchlogs.Client {
-	return awsclient.Client(s, "logs", func(c aws.Config) *cloudwatchlogs.Client { return cloudwatchlogs.NewFromConfig(c) })
-}
+func api(s *awsclient.Session) *cloudwatchlogs.Client { return awsclient.Logs(s) }
 
 func absent(err error) error { return service.Absent(err, "ResourceNotFoundException") }
 
@@ -136,7 +135,7 @@ func getLogGroup(ctx context.Context, s *awsclient.Session, k engine.Key) (engin
 
 // findLogGroup searches the groups whose names begin with name, for no call reads one.
 func findLogGroup(ctx context.Context, s *awsclient.Session, name string) (logstypes.LogGroup, error) {
-	for g, err := range describeLogGroups(ctx, s, &name) {
+	for g, err := range awslist.LogGroups(ctx, s, &name) {
 		if err != nil || aws.ToString(g.LogGroupName) == name {
 			return g, absent(err)
 		}
@@ -148,15 +147,9 @@ func noSuchGroup(name string) error {
 	return fmt.Errorf("%w: no log group is called %s", engine.ErrNotFound, name)
 }
 
-// describeLogGroups yields the groups whose names begin with prefix, all where it is nil.
-func describeLogGroups(ctx context.Context, s *awsclient.Session, prefix *string) iter.Seq2[logstypes.LogGroup, error] {
-	p := cloudwatchlogs.NewDescribeLogGroupsPaginator(api(s), &cloudwatchlogs.DescribeLogGroupsInput{LogGroupNamePrefix: prefix})
-	return awsclient.Pages(ctx, p, func(o *cloudwatchlogs.DescribeLogGroupsOutput) []logstypes.LogGroup { return o.LogGroups })
-}
-
 // listLogGroups leaves the tags out, which fillLogGroup adds.
 func listLogGroups(ctx context.Context, s *awsclient.Session, _ markers.Filter) iter.Seq2[engine.Live[logGroup], error] {
-	return awsclient.Map(describeLogGroups(ctx, s, nil), func(g logstypes.LogGroup) (engine.Live[logGroup], error) {
+	return awsclient.Map(awslist.LogGroups(ctx, s, nil), func(g logstypes.LogGroup) (engine.Live[logGroup], error) {
 		l := liveLogGroup(g)
 		l.Partial = true
 		return l, nil

@@ -30,9 +30,7 @@ const changeLimit = 30 * time.Minute
 
 const noZone = "NoSuchHostedZone"
 
-func api(s *awsclient.Session) *route53.Client {
-	return awsclient.Client(s, "route53", func(c aws.Config) *route53.Client { return route53.NewFromConfig(c) })
-}
+func api(s *awsclient.Session) *route53.Client { return awsclient.Route53(s) }
 
 func absent(err error) error { return service.Absent(err, noZone) }
 

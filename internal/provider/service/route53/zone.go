@@ -1,7 +1,6 @@
 package route53
 
 import (
-	"cmp"
 	"context"
 	"iter"
 	"maps"
@@ -17,6 +16,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
@@ -121,13 +121,11 @@ func getZone(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.Li
 }
 
 func readTags(ctx context.Context, s *awsclient.Session, id string) (map[string]string, error) {
-	out, err := api(s).ListTagsForResource(ctx, &route53.ListTagsForResourceInput{
-		ResourceType: r53types.TagResourceTypeHostedzone, ResourceId: &id,
-	})
-	if err != nil {
-		return nil, absent(err)
+	tags, err := tagging.Route53Tags(ctx, s, r53types.TagResourceTypeHostedzone, id)
+	if tags == nil && err == nil { // to the engine, nil means that they were not read
+		tags = map[string]string{}
 	}
-	return awsclient.TagMap(cmp.Or(out.ResourceTagSet, &r53types.ResourceTagSet{}).Tags), nil
+	return tags, absent(err)
 }
 
 // listZones leaves out networks, name servers and delegation set, which fillZone adds.
@@ -201,20 +199,19 @@ func fillZone(ctx context.Context, s *awsclient.Session, l *engine.Live[zone]) e
 		return nil
 	}
 	name := l.Model.Name.ValueString()
-	out, err := api(s).ListResourceRecordSets(ctx, &route53.ListResourceRecordSetsInput{
+	in := &route53.ListResourceRecordSetsInput{
 		HostedZoneId: &id, StartRecordName: &name, StartRecordType: r53types.RRTypeNs, MaxItems: aws.Int32(1),
-	})
-	if err != nil {
-		return absent(err)
 	}
-	for _, r := range out.ResourceRecordSets {
-		if r.Type == r53types.RRTypeNs && isApex(&r, name) {
-			var servers []string
-			for _, v := range r.ResourceRecords {
-				servers = append(servers, aws.ToString(v.Value))
-			}
-			l.Model.serve(servers)
+	r, found, err := awsclient.First(recordsOf(ctx, s, in))
+	if !found {
+		return err
+	}
+	if r.Type == r53types.RRTypeNs && isApex(&r, name) {
+		var servers []string
+		for _, v := range r.ResourceRecords {
+			servers = append(servers, aws.ToString(v.Value))
 		}
+		l.Model.serve(servers)
 	}
 	return nil
 }

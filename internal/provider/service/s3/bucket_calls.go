@@ -12,6 +12,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
@@ -38,7 +39,7 @@ func getBucket(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.
 // listBuckets lists the account's buckets in the session's region. The listing shows no tags, so that fillBucket adds
 // them to the buckets that are asked for.
 func listBuckets(ctx context.Context, s *awsclient.Session, _ markers.Filter) iter.Seq2[engine.Live[bucket], error] {
-	all := buckets(ctx, s, &s3.ListBucketsInput{BucketRegion: aws.String(s.Region), MaxBuckets: aws.Int32(1000)})
+	all := awslist.Buckets(ctx, api(s), &s3.ListBucketsInput{BucketRegion: aws.String(s.Region), MaxBuckets: aws.Int32(1000)})
 	return awsclient.Map(all, func(b s3types.Bucket) (engine.Live[bucket], error) {
 		name := aws.ToString(b.Name)
 		l := engine.Live[bucket]{Key: engine.Key{name}, Owner: s.Account, Partial: true, Model: modelOf(s, name)}

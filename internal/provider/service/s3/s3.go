@@ -8,7 +8,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"iter"
 	"maps"
 	"net/http"
 	"regexp"
@@ -29,6 +28,7 @@ import (
 	smithyhttp "github.com/aws/smithy-go/transport/http"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
@@ -105,12 +105,8 @@ func byOurPolicies(err error) bool {
 
 // isOurs looks for a bucket among those of our own account, in all regions.
 func isOurs(ctx context.Context, s *awsclient.Session, bucket string) (bool, error) {
-	all, err := awsclient.All(buckets(ctx, s, &s3.ListBucketsInput{Prefix: aws.String(bucket)}))
+	all, err := awsclient.All(awslist.Buckets(ctx, api(s), &s3.ListBucketsInput{Prefix: aws.String(bucket)}))
 	return slices.ContainsFunc(all, func(b s3types.Bucket) bool { return aws.ToString(b.Name) == bucket }), err
-}
-
-func buckets(ctx context.Context, s *awsclient.Session, in *s3.ListBucketsInput) iter.Seq2[s3types.Bucket, error] {
-	return awsclient.Pages(ctx, s3.NewListBucketsPaginator(api(s), in), func(o *s3.ListBucketsOutput) []s3types.Bucket { return o.Buckets })
 }
 
 // regionOf is the bucket's region where an error answer tells it: S3 sends requests to the wrong region away with it.
