@@ -22,14 +22,14 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 )
 
-// own wraps this package's clients. A session keeps one client of each Go type, and the native resource types
+// privateClient wraps this package's clients. A session keeps one client of each Go type, and the native resource types
 // configure some of theirs differently.
-type own[C any] struct{ client C }
+type privateClient[C any] struct{ client C }
 
 // client returns the accessor of a service's client. endpoint is the service's name in the endpoints block.
 func client[C, O any](endpoint string, build func(aws.Config, ...func(*O)) C) func(*awsclient.Session) C {
 	return func(s *awsclient.Session) C {
-		return awsclient.Client(s, endpoint, func(c aws.Config) own[C] { return own[C]{build(c)} }).client
+		return awsclient.Client(s, endpoint, func(c aws.Config) privateClient[C] { return privateClient[C]{build(c)} }).client
 	}
 }
 

@@ -167,14 +167,14 @@ func classifyListing(live Listing, declared audit.Estate) []Entry {
 		}
 		findings, _ := estate.Classify(resources)
 		for i, r := range resources {
-			out = append(out, newObject(r, findings[i]))
+			out = append(out, newEntry(r, findings[i]))
 		}
 	}
 	slices.SortFunc(out, func(a, b Entry) int { return strings.Compare(a.ARN, b.ARN) })
 	return out
 }
 
-func newObject(r audit.Resource, f audit.Finding) Entry {
+func newEntry(r audit.Resource, f audit.Finding) Entry {
 	a, _ := arn.Parse(r.ARN)
 	o := Entry{ARN: r.ARN, ID: tagging.LastPart(a), Region: a.Region, Estate: r.Marker.Estate, Tags: r.Tags, key: Key(a), finding: f}
 	if m := r.Marker; m.Decoded && m.Estate != "" {

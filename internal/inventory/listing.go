@@ -114,15 +114,15 @@ func List(ctx context.Context, s *awsclient.Session, scope Scope, step func(int)
 		l.Problems = []string{interrupted}
 		return l
 	}
-	l.askIAM(ctx, s, scope.Estate)
+	l.listThroughIAM(ctx, s, scope.Estate)
 	l.foldAliases(ctx, s, scope.Known)
 	l.dropDeleted(ctx, s, scope)
 	slices.Sort(l.Problems)
 	return l
 }
 
-// askIAM lists policies and instance profiles through IAM if their home region failed. Region-deny policies exempt IAM.
-func (l *Listing) askIAM(ctx context.Context, s *awsclient.Session, estate string) {
+// listThroughIAM lists policies and instance profiles through IAM if their home region failed. Region-deny policies exempt IAM.
+func (l *Listing) listThroughIAM(ctx context.Context, s *awsclient.Session, estate string) {
 	account := discovery.New(func() (*awsclient.Session, error) { return s, nil }, []string{estate})
 	for typeName := range l.Unlisted {
 		if estate == "" || !discovery.SlowListing(typeName) {

@@ -23,7 +23,7 @@ func Known(resourceType string) bool { return len(awstypes.Of(resourceType).ARNs
 
 // Of returns the string by which an object is imported as a resource of a type, such as "aws_sqs_queue". The error says why
 // there is none. A type estate_x takes what aws_x takes; whether the provider serves that type is not asked.
-func Of(resourceType, objectARN string) (string, error) {
+func Of(resourceType, resourceARN string) (string, error) {
 	name := awstypes.Name(resourceType)
 	row := awstypes.Of(name)
 	rows := row.ARNs
@@ -36,9 +36,9 @@ func Of(resourceType, objectARN string) (string, error) {
 	case len(rows) == 0:
 		return "", fmt.Errorf("what import wants for %q is not known here: see %s", resourceType, documentation)
 	}
-	a, err := arn.Parse(objectARN)
+	a, err := arn.Parse(resourceARN)
 	if err != nil {
-		return "", fmt.Errorf("%q is no ARN", objectARN)
+		return "", fmt.Errorf("%q is no ARN", resourceARN)
 	}
 	for _, r := range rows {
 		parts := r.Match(a)
@@ -52,21 +52,21 @@ func Of(resourceType, objectARN string) (string, error) {
 		if missing != "" {
 			return "", fmt.Errorf("import wants the %s, and %s tells none", missing, a)
 		}
-		return forOurs(resourceType, id), nil
+		return escapeForNative(resourceType, id), nil
 	}
-	if others := Types(objectARN); len(others) > 0 {
-		return "", fmt.Errorf("%s is of %s, not of %s", objectARN, strings.Join(others, " or "), resourceType)
+	if others := Types(resourceARN); len(others) > 0 {
+		return "", fmt.Errorf("%s is of %s, not of %s", resourceARN, strings.Join(others, " or "), resourceType)
 	}
 	var forms []string
 	for _, r := range rows {
 		forms = append(forms, r.String())
 	}
-	return "", fmt.Errorf("%s is not of %s, whose ARNs are %s", objectARN, resourceType, strings.Join(forms, " or "))
+	return "", fmt.Errorf("%s is not of %s, whose ARNs are %s", resourceARN, resourceType, strings.Join(forms, " or "))
 }
 
-// forOurs marks a key that an import of this provider would take for something else: it tries an address of the type
+// escapeForNative marks a key that an import of this provider would take for something else: it tries an address of the type
 // first, and id= says that what follows is the key. A log group may be named like an address, a role id=x.
-func forOurs(resourceType, id string) string {
+func escapeForNative(resourceType, id string) string {
 	if strings.HasPrefix(resourceType, "estate_") && (strings.HasPrefix(id, "id=") || strings.Contains(id, resourceType+".")) {
 		return "id=" + id
 	}
@@ -76,8 +76,8 @@ func forOurs(resourceType, id string) string {
 // Types returns the resource types of hashicorp/aws to which an ARN may belong, sorted; none where it knows none. They are
 // several where ARNs do not differ, such as those of a VPC and of the default VPC, and those of the database engines. A type
 // whose import id the ARN does not tell is among them.
-func Types(objectARN string) []string {
-	a, err := arn.Parse(objectARN)
+func Types(resourceARN string) []string {
+	a, err := arn.Parse(resourceARN)
 	if err != nil {
 		return nil
 	}
@@ -91,8 +91,8 @@ func OfEC2(resourceType string) bool {
 
 // Parts are the arguments and ids that an ARN tells of an object of a type, by their names in the type's arguments; none where the ARN is not
 // of the type.
-func Parts(resourceType, objectARN string) map[string]string {
-	a, err := arn.Parse(objectARN)
+func Parts(resourceType, resourceARN string) map[string]string {
+	a, err := arn.Parse(resourceARN)
 	if err != nil {
 		return nil
 	}

@@ -21,8 +21,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
-// direct reads and writes the tags of one resource through its own service. write removes before it sets.
-type direct struct {
+// directAPI reads and writes the tags of one resource through its own service. write removes before it sets.
+type directAPI struct {
 	read  func(ctx context.Context, s *awsclient.Session) (map[string]string, error)
 	write func(ctx context.Context, s *awsclient.Session, set markers.Tags, remove []string) error
 }
@@ -35,7 +35,7 @@ func OneByOne(a arn.ARN) bool {
 	return ok
 }
 
-func directCalls(a arn.ARN) (direct, bool) {
+func directCalls(a arn.ARN) (directAPI, bool) {
 	kind, rest, _ := strings.Cut(a.Resource, "/")
 	switch {
 	case a.Service == "iam":
@@ -51,7 +51,7 @@ func directCalls(a arn.ARN) (direct, bool) {
 		a.Resource = kind + "/" + name
 		return objectCalls(a.String(), key), isObject
 	}
-	return direct{}, false
+	return directAPI{}, false
 }
 
 func scalingClient(s *awsclient.Session) *autoscaling.Client {
@@ -59,9 +59,9 @@ func scalingClient(s *awsclient.Session) *autoscaling.Client {
 }
 
 // scalingGroupCalls never propagates tags to instances, which would then claim the group's address.
-func scalingGroupCalls(name string) direct {
+func scalingGroupCalls(name string) directAPI {
 	const kind = "auto-scaling-group"
-	return direct{
+	return directAPI{
 		read: func(ctx context.Context, s *awsclient.Session) (map[string]string, error) {
 			p := autoscaling.NewDescribeTagsPaginator(scalingClient(s), &autoscaling.DescribeTagsInput{
 				Filters: []astypes.Filter{{Name: aws.String(kind), Values: []string{name}}},
@@ -101,9 +101,9 @@ func Route53Tags(ctx context.Context, s *awsclient.Session, kind r53types.TagRes
 	return awsclient.TagMap(out.ResourceTagSet.Tags), nil
 }
 
-func route53Calls(kind r53types.TagResourceType, id string) direct {
+func route53Calls(kind r53types.TagResourceType, id string) directAPI {
 	const tagsPerCall = 10
-	return direct{
+	return directAPI{
 		read: func(ctx context.Context, s *awsclient.Session) (map[string]string, error) {
 			return Route53Tags(ctx, s, kind, id)
 		},
@@ -146,7 +146,7 @@ func inBucketRegion(s *awsclient.Session, call func(*s3.Client) error) error {
 }
 
 // objectCalls merges a change into the object's current tags, because S3 can only replace the whole set.
-func objectCalls(bucket, key string) direct {
+func objectCalls(bucket, key string) directAPI {
 	read := func(ctx context.Context, s *awsclient.Session) (tags map[string]string, err error) {
 		err = inBucketRegion(s, func(c *s3.Client) error {
 			out, err := c.GetObjectTagging(ctx, &s3.GetObjectTaggingInput{Bucket: &bucket, Key: &key})
@@ -177,5 +177,5 @@ func objectCalls(bucket, key string) direct {
 			return err
 		})
 	}
-	return direct{read, write}
+	return directAPI{read, write}
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // iamCalls returns the tag calls for a kind of IAM resource, as its ARN spells the kind.
-func iamCalls(kind string, a arn.ARN) (direct, bool) {
+func iamCalls(kind string, a arn.ARN) (directAPI, bool) {
 	type c = *iam.Client
 	name, full := LastPart(a), a.String()
 	switch kind {
@@ -38,7 +38,7 @@ func iamCalls(kind string, a arn.ARN) (direct, bool) {
 	case "mfa":
 		return iamDirect("SerialNumber", full, c.ListMFADeviceTags, c.TagMFADevice, c.UntagMFADevice), true
 	}
-	return direct{}, false
+	return directAPI{}, false
 }
 
 type iamCall[In, Out any] = func(*iam.Client, context.Context, *In, ...func(*iam.Options)) (*Out, error)
@@ -46,8 +46,8 @@ type iamCall[In, Out any] = func(*iam.Client, context.Context, *In, ...func(*iam
 // iamDirect adapts the three tag calls of one kind. Kinds differ only in the input field that identifies the resource.
 func iamDirect[L, LO, T, TO, U, UO any](
 	field, id string, list iamCall[L, LO], tag iamCall[T, TO], untag iamCall[U, UO],
-) direct {
-	return direct{
+) directAPI {
+	return directAPI{
 		read: func(ctx context.Context, s *awsclient.Session) (map[string]string, error) {
 			out, err := list(awsclient.IAM(s), ctx, iamInput[L](map[string]any{field: &id})) // one page fits all 50 tags
 			if err != nil {

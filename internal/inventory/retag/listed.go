@@ -46,18 +46,18 @@ func Unlisted(ctx context.Context, s *awsclient.Session, results []Result) (pend
 		if r.Result != Changed || r.written == nil {
 			continue
 		}
-		h := r.written.resource
-		if !h.ListingLags() {
-			direct, resources = append(direct, r), append(resources, h)
+		res := r.written.resource
+		if !res.ListingLags() {
+			direct, resources = append(direct, r), append(resources, res)
 			continue
 		}
-		at, _ := h.Session(s)
+		at, _ := res.Session(s)
 		q := query{at.Region, r.written.tags.estate}
 		if listings[q] == nil {
 			found, failure := tagging.Resources(ctx, at, []string{q.estate})
 			listings[q], err = map[identity]bool{}, cmp.Or(err, failure)
 			for _, tags := range found { // by tags, because a listing may spell the ARN differently
-				listings[q][identityOf(tags, h.FoldsCase())] = true
+				listings[q][identityOf(tags, res.FoldsCase())] = true
 			}
 		}
 		if !listings[q][r.written.tags] {

@@ -21,9 +21,9 @@ type queue struct {
 }
 
 // queues are worked on concurrently, so that a throttled API does not delay the others.
-type queues map[queue][]object
+type queues map[queue][]target
 
-func (all queues) add(region string, one object) {
+func (all queues) add(region string, one target) {
 	q := queue{region, tagging.WriteAPI(one.StateResource.ARN), tagging.OneByOne(one.StateResource.ARN)}
 	all[q] = append(all[q], one)
 }
@@ -31,7 +31,7 @@ func (all queues) add(region string, one object) {
 // eachBatch calls work for each group of resources that one call reads, until ctx ends. work returns the writes for
 // its group. With writing set, a batch is not read until the writes before it have started, so that the tags that
 // allow a write are recent.
-func (all queues) eachBatch(ctx context.Context, s *awsclient.Session, writing bool, work func(*awsclient.Session, []object) []func()) {
+func (all queues) eachBatch(ctx context.Context, s *awsclient.Session, writing bool, work func(*awsclient.Session, []target) []func()) {
 	var running sync.WaitGroup
 	for q, resources := range all {
 		running.Go(func() {

@@ -46,9 +46,9 @@ func TestMarkUnderThrottling(t *testing.T) {
 			cancel()
 		}()
 		all, s := countedModules(t, n), awsclient.New(aws.Config{HTTPClient: api}, canned.Account, canned.Region)
-		order := Request{Owner: ownership.Owner{Estate: "shop", Location: location.Location{ID: "here"}}, InState: inventory.AddressesOf(all)}
+		req := Request{Owner: ownership.Owner{Estate: "shop", Location: location.Location{ID: "here"}}, InState: inventory.AddressesOf(all)}
 		got := map[string]int{}
-		for _, r := range order.Run(ctx, s, all, true, func(int) {}) {
+		for _, r := range req.Run(ctx, s, all, true, func(int) {}) {
 			got[r.Result+" "+r.Why]++
 		}
 		if want := (map[string]int{"changed ": n, "failed interrupted": n}); !maps.Equal(got, want) {

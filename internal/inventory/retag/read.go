@@ -17,16 +17,16 @@ import (
 // others: the first error is returned with what was read.
 func readTags(ctx context.Context, s *awsclient.Session, all []inventory.StateResource) ([]map[string]string, error) {
 	names, pending := make([]Result, len(all)), queues{}
-	for i, h := range all {
-		if at, name := h.Session(s); h.Taggable && h.ARN.Resource != "" {
+	for i, res := range all {
+		if at, name := res.Session(s); res.Taggable && res.ARN.Resource != "" {
 			names[i].ARN = name.String()
-			pending.add(at.Region, object{StateResource: h, Result: &names[i]})
+			pending.add(at.Region, target{StateResource: res, Result: &names[i]})
 		}
 	}
 	var failure error
 	byARN := tagsByARN{}
 	var mu sync.Mutex
-	pending.eachBatch(ctx, s, false, func(s *awsclient.Session, batch []object) []func() {
+	pending.eachBatch(ctx, s, false, func(s *awsclient.Session, batch []target) []func() {
 		tags, err := tagging.Read(ctx, s, arnsOf(batch))
 		mu.Lock()
 		defer mu.Unlock()
@@ -41,7 +41,7 @@ func readTags(ctx context.Context, s *awsclient.Session, all []inventory.StateRe
 	return out, cmp.Or(failure, ctx.Err())
 }
 
-func arnsOf(batch []object) []string {
+func arnsOf(batch []target) []string {
 	var out []string
 	for _, one := range batch {
 		out = append(out, one.Result.ARN)

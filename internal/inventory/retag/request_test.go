@@ -51,27 +51,27 @@ func TestMarkChanges(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			all := state(t, cmp.Or(c.address, "aws_vpc.a"), `"tofu_binding":"`+c.binding+`"`, "aws_vpc.b", `"id":"vpc-2"`)
-			h, tags := all[0], canned.OwnershipTags(c.live)
-			h.Provider.PreviousEstates = []string{"store"}
-			order := Request{Owner: ownership.Owner{Estate: "shop", Location: location.Location{ID: "here"}, Anywhere: c.anywhere}, InState: inventory.AddressesOf(all)}
-			order.Readdress = c.readdress
-			removal := order
+			res, tags := all[0], canned.OwnershipTags(c.live)
+			res.Provider.PreviousEstates = []string{"store"}
+			req := Request{Owner: ownership.Owner{Estate: "shop", Location: location.Location{ID: "here"}, Anywhere: c.anywhere}, InState: inventory.AddressesOf(all)}
+			req.Readdress = c.readdress
+			removal := req
 			removal.Remove = true
-			if got := removal.change(h, nil, tags); (len(got.Remove) == len(tags)) != (c.want != "") {
+			if got := removal.change(res, nil, tags); (len(got.Remove) == len(tags)) != (c.want != "") {
 				t.Errorf("-remove: %+v", got)
 			}
 			removal.OnlyHere = true
 			removes := c.want != "" && (c.anywhere || !strings.Contains(c.live, "@there")) // otherwise this state may be a copy
-			if got := removal.change(h, nil, tags); (len(got.Remove) == len(tags)) != removes {
+			if got := removal.change(res, nil, tags); (len(got.Remove) == len(tags)) != removes {
 				t.Errorf("-undo: %+v", got)
 			}
-			got := order.change(h, nil, tags)
+			got := req.change(res, nil, tags)
 			maps.Copy(tags, got.Set)
 			if (got.Left != "") != (c.want == "") || len(got.Remove) > 0 || !maps.Equal(tags, canned.OwnershipTags(cmp.Or(c.want, c.live))) {
 				t.Errorf("%+v results in %v", got, tags)
 			}
-			order.Anywhere = false
-			if again := order.change(h, nil, tags); len(again.Set) > 0 || again.Left != got.Left {
+			req.Anywhere = false
+			if again := req.change(res, nil, tags); len(again.Set) > 0 || again.Left != got.Left {
 				t.Errorf("second run: %+v", again)
 			}
 		})
@@ -107,9 +107,9 @@ func TestMarkSkipsAndPrefersTheRequester(t *testing.T) {
 			"GetObjectTagging": {"<Tagging><TagSet>" + object.String() + "</TagSet></Tagging>"},
 			"ListRoleTags":     {"!403 AccessDenied no"}, "ListUserTags": {""}, "TagUser": {""},
 		})
-		order := Request{Owner: ownership.Owner{Estate: "shop", Location: location.Location{ID: "here"}}, Remove: c.remove}
+		req := Request{Owner: ownership.Owner{Estate: "shop", Location: location.Location{ID: "here"}}, Remove: c.remove}
 		var got []string
-		for _, r := range order.Run(t.Context(), s, all, true, func(int) {}) {
+		for _, r := range req.Run(t.Context(), s, all, true, func(int) {}) {
 			got = append(got, r.Result)
 		}
 		if calls := strings.Join(api.Calls(), "\n"); strings.Join(got, " ") != c.want || !strings.Contains(calls, c.call) {

@@ -50,9 +50,9 @@ func (o Request) Run(ctx context.Context, s *awsclient.Session, all []inventory.
 	if write && o.InState != nil {
 		o.slots = planSlots(ctx, s, all)
 	}
-	pending.eachBatch(ctx, s, write, func(s *awsclient.Session, batch []object) (writes []func()) {
+	pending.eachBatch(ctx, s, write, func(s *awsclient.Session, batch []target) (writes []func()) {
 		done := len(batch)
-		for _, u := range o.check(ctx, s, batch) {
+		for _, u := range o.planBatch(ctx, s, batch) {
 			if !write {
 				u.record(nil)
 				continue
@@ -77,45 +77,45 @@ func (o Request) Run(ctx context.Context, s *awsclient.Session, all []inventory.
 // triage fills in the results that need no call to AWS, and returns the other resources.
 func (o Request) triage(s *awsclient.Session, all []inventory.StateResource, out []Result) queues {
 	// Both ends of a cross-region peering have the same id, but separate tags.
-	identity := func(h inventory.StateResource) string {
-		at, name := h.Session(s)
+	identity := func(res inventory.StateResource) string {
+		at, name := res.Session(s)
 		return at.Region + " " + inventory.Key(name)
 	}
 	accepters, primary := map[string]*inventory.StateResource{}, map[string]bool{}
-	for _, h := range all {
-		if tagrules.Of(h.Address.Type).Shared {
-			accepters[identity(h)] = &h
-		} else if h.Taggable {
-			primary[identity(h)] = true
+	for _, res := range all {
+		if tagrules.Of(res.Address.Type).Shared {
+			accepters[identity(res)] = &res
+		} else if res.Taggable {
+			primary[identity(res)] = true
 		}
 	}
 	pending, holders := queues{}, map[string]string{}
-	for i, h := range all {
-		at, name := h.Session(s)
-		id, r := identity(h), &out[i]
-		r.Address, r.ID = h.Address.String(), h.ID
-		switch skip, read := o.skip(h); {
-		case !h.Taggable:
+	for i, res := range all {
+		at, name := res.Session(s)
+		id, r := identity(res), &out[i]
+		r.Address, r.ID = res.Address.String(), res.ID
+		switch skip, read := o.skip(res); {
+		case !res.Taggable:
 			r.Result = Untagged
-		case skip != "" && (!read || h.ARN.Resource == "" || tagrules.Of(h.Address.Type).Shared && primary[id]):
+		case skip != "" && (!read || res.ARN.Resource == "" || tagrules.Of(res.Address.Type).Shared && primary[id]):
 			r.Result, r.Why = Skipped, skip
-		case h.ARN.Resource == "":
+		case res.ARN.Resource == "":
 			r.Result, r.Why = Failed, inventory.ErrNoARN.Error()
-		case !o.Remove && h.Provider.Estate != "" && h.Provider.Estate != o.Estate:
-			r.Result, r.Why = Left, "its provider block sets another estate; use -estate "+h.Provider.Estate
+		case !o.Remove && res.Provider.Estate != "" && res.Provider.Estate != o.Estate:
+			r.Result, r.Why = Left, "its provider block sets another estate; use -estate "+res.Provider.Estate
 		case s.Account != "" && name.AccountID != "" && name.AccountID != s.Account:
 			r.Result, r.Why = Left, fmt.Sprintf("it is in the account %s, and the credentials are of %s", name.AccountID, s.Account)
 		case holders[id] != "":
 			r.Result, r.Why = Left, "the state holds it twice, also as "+holders[id]
 		default:
 			r.ARN, holders[id] = name.String(), r.Address
-			pending.add(at.Region, object{h, r, accepters[id]})
+			pending.add(at.Region, target{res, r, accepters[id]})
 		}
 	}
 	return pending
 }
 
-type object struct {
+type target struct {
 	inventory.StateResource
 	*Result
 	// accepter is another resource in the state that shares this one's tags.
@@ -125,7 +125,7 @@ type object struct {
 // update is a change that one call makes to some resources.
 type update struct {
 	Change
-	resources []object
+	resources []target
 }
 
 // record sets the results from the errors of a write.
@@ -145,14 +145,14 @@ func failureReason(err error) string {
 	return awsclient.Message(err)
 }
 
-// check reads the tags of a batch. It returns the updates that they allow, and sets the results of the other resources.
-func (o Request) check(ctx context.Context, s *awsclient.Session, some []object) (updates []*update) {
+// planBatch reads the tags of a batch. It returns the updates that they allow, and sets the results of the other resources.
+func (o Request) planBatch(ctx context.Context, s *awsclient.Session, some []target) (updates []*update) {
 	all, err := tagging.Read(ctx, s, arnsOf(some))
 	if half := len(some) / 2; half > 0 && awsclient.HasCode(err, "InvalidParameterException") { // one unsupported ARN fails the call
-		return append(o.check(ctx, s, some[:half]), o.check(ctx, s, some[half:])...)
+		return append(o.planBatch(ctx, s, some[:half]), o.planBatch(ctx, s, some[half:])...)
 	}
 	if err == nil {
-		o.slots.offer(some, all)
+		o.slots.assignFromBatch(some, all)
 	}
 	alike := map[string]*update{}
 	for _, one := range some {

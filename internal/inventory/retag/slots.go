@@ -26,9 +26,9 @@ type slotBlock struct {
 // planSlots covers the hashicorp/aws resources of a whole state. Native types assign their own slots.
 func planSlots(ctx context.Context, s *awsclient.Session, all []inventory.StateResource) slotPlan {
 	blocks := map[string][]inventory.StateResource{}
-	for _, h := range all {
-		if block := h.Address.Block().String(); h.Address.Slotted() && !h.IsNative() {
-			blocks[block] = append(blocks[block], h)
+	for _, res := range all {
+		if block := res.Address.Block().String(); res.Address.Slotted() && !res.IsNative() {
+			blocks[block] = append(blocks[block], res)
 		}
 	}
 	plan := slotPlan{}
@@ -42,8 +42,8 @@ func planSlots(ctx context.Context, s *awsclient.Session, all []inventory.StateR
 	return plan
 }
 
-// offer assigns the slots of the blocks that are wholly in a batch, which then need no read of their own.
-func (p slotPlan) offer(batch []object, live tagsByARN) {
+// assignFromBatch assigns the slots of the blocks that are wholly in a batch, which then need no read of their own.
+func (p slotPlan) assignFromBatch(batch []target, live tagsByARN) {
 	byBlock := map[*slotBlock]map[uint64]map[string]string{}
 	for _, one := range batch {
 		a := one.StateResource.Address
@@ -59,8 +59,8 @@ func (p slotPlan) offer(batch []object, live tagsByARN) {
 			continue
 		}
 		var tags []map[string]string
-		for _, h := range b.members {
-			tags = append(tags, byIndex[h.Address.Index.Number])
+		for _, res := range b.members {
+			tags = append(tags, byIndex[res.Address.Index.Number])
 		}
 		b.once.Do(func() { b.slots = assignSlots(b.members, tags) })
 	}
@@ -92,15 +92,15 @@ func assignSlots(members []inventory.StateResource, tags []map[string]string) ma
 		assigned = append(assigned, markers.SlotMember{Index: index, Slot: slot})
 	}
 	for _, renamed := range []bool{false, true} {
-		for i, h := range members {
-			live := markers.Observe(tags[i], h.FoldsCase())
-			if live.Slot != nil && !taken[*live.Slot] && renamed == (live.Value != h.Address.Escaped()) {
-				assign(h.Address.Index.Number, *live.Slot)
+		for i, res := range members {
+			live := markers.Observe(tags[i], res.FoldsCase())
+			if live.Slot != nil && !taken[*live.Slot] && renamed == (live.Value != res.Address.Escaped()) {
+				assign(res.Address.Index.Number, *live.Slot)
 			}
 		}
 	}
-	for _, h := range members {
-		index := h.Address.Index.Number
+	for _, res := range members {
+		index := res.Address.Index.Number
 		if _, done := out[index]; done {
 			continue
 		}

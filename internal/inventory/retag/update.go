@@ -38,23 +38,23 @@ type Rejection struct {
 // Run returns the rejections, and the addresses of the resources whose tags could not be read.
 func (c UpdateCheck) Run(ctx context.Context, all []inventory.StateResource) (rejected []Rejection, unread []string) {
 	inState, bindings := inventory.AddressesOf(all), map[string]bool{}
-	for _, h := range all {
-		bindings[h.Binding] = h.Binding != ""
+	for _, res := range all {
+		bindings[res.Binding] = res.Binding != ""
 	}
-	judge := func(h inventory.StateResource, tags map[string]string) {
-		if check := c.verify(h, tags, inState, bindings); check.OnUpdate() == markers.Reject {
+	judge := func(res inventory.StateResource, tags map[string]string) {
+		if check := c.verify(res, tags, inState, bindings); check.OnUpdate() == markers.Reject {
 			live := check.Class.Observed.Binding
-			rejected = append(rejected, Rejection{h, check, c.IsHere(live), h.BindingReplacedBy(live)})
+			rejected = append(rejected, Rejection{res, check, c.IsHere(live), res.BindingReplacedBy(live)})
 		}
 	}
 	var rest []inventory.StateResource
-	for _, h := range all {
-		if tags, known := c.Known[h.Address.String()]; !h.Taggable || tagrules.Of(h.Address.Type).Shared {
+	for _, res := range all {
+		if tags, known := c.Known[res.Address.String()]; !res.Taggable || tagrules.Of(res.Address.Type).Shared {
 			continue
 		} else if known {
-			judge(h, tags)
+			judge(res, tags)
 		} else {
-			rest = append(rest, h)
+			rest = append(rest, res)
 		}
 	}
 	if len(rest) == 0 {
@@ -65,45 +65,45 @@ func (c UpdateCheck) Run(ctx context.Context, all []inventory.StateResource) (re
 	if err == nil {
 		live, err = readTags(ctx, s, rest)
 	}
-	for i, h := range rest {
+	for i, res := range rest {
 		switch {
-		case live[i] == nil && (err != nil || inOtherAccount(h, s)):
-			unread = append(unread, h.Address.String())
-		case !predatesState(h, live[i]):
-			judge(h, live[i])
+		case live[i] == nil && (err != nil || inOtherAccount(res, s)):
+			unread = append(unread, res.Address.String())
+		case !predatesState(res, live[i]):
+			judge(res, live[i])
 		}
 	}
 	return rejected, unread
 }
 
-func inOtherAccount(h inventory.StateResource, s *awsclient.Session) bool {
-	return s.Account != "" && h.ARN.AccountID != "" && h.ARN.AccountID != s.Account
+func inOtherAccount(res inventory.StateResource, s *awsclient.Session) bool {
+	return s.Account != "" && res.ARN.AccountID != "" && res.ARN.AccountID != s.Account
 }
 
 // predatesState reports whether the tagging API, which lags, still shows a binding from before the state's.
-func predatesState(h inventory.StateResource, tags map[string]string) bool {
-	listed, ok := markers.BindingTime(markers.Observe(tags, h.FoldsCase()).Binding)
-	own, ownOK := markers.BindingTime(h.Binding)
-	return h.ARN.Service != "ec2" && !tagging.OneByOne(h.ARN) && ok && ownOK && listed.Before(own)
+func predatesState(res inventory.StateResource, tags map[string]string) bool {
+	listed, ok := markers.BindingTime(markers.Observe(tags, res.FoldsCase()).Binding)
+	own, ownOK := markers.BindingTime(res.Binding)
+	return res.ARN.Service != "ec2" && !tagging.OneByOne(res.ARN) && ok && ownOK && listed.Before(own)
 }
 
 // verify is the providers' check before an update. For hashicorp/aws it follows the refresh, which accepts some tags.
-func (c UpdateCheck) verify(h inventory.StateResource, tags map[string]string, inState inventory.Addresses, bindings map[string]bool) ownership.Check {
-	q := markers.Query{Estates: c.Estates, Address: h.Address, Type: h.Address.Type, FoldCase: h.FoldsCase()}
-	if h.Provider.Estate != "" {
-		q.Estates = []string{h.Provider.Estate}
+func (c UpdateCheck) verify(res inventory.StateResource, tags map[string]string, inState inventory.Addresses, bindings map[string]bool) ownership.Check {
+	q := markers.Query{Estates: c.Estates, Address: res.Address, Type: res.Address.Type, FoldCase: res.FoldsCase()}
+	if res.Provider.Estate != "" {
+		q.Estates = []string{res.Provider.Estate}
 	}
-	q.Estates = slices.Concat(q.Estates, h.Provider.PreviousEstates)
-	expected, live := h.Expected(), markers.Observe(tags, h.FoldsCase())
-	expected.Binding = h.Binding
-	if h.IsNative() || !slices.Contains(q.Estates, live.Estate) {
+	q.Estates = slices.Concat(q.Estates, res.Provider.PreviousEstates)
+	expected, live := res.Expected(), markers.Observe(tags, res.FoldsCase())
+	expected.Binding = res.Binding
+	if res.IsNative() || !slices.Contains(q.Estates, live.Estate) {
 		return ownership.Verify(expected, q, tags)
 	}
-	switch replaced := h.BindingReplacedBy(live.Binding); {
-	case replaced && h.Binding == "" && !bindings[live.Binding]:
+	switch replaced := res.BindingReplacedBy(live.Binding); {
+	case replaced && res.Binding == "" && !bindings[live.Binding]:
 		expected.Binding = ownership.LostBinding
 	case replaced, !c.IsHere(live.Binding):
-	case h.Binding != "", !inState[audit.Key(live.Address)]: // the mark command wrote them
+	case res.Binding != "", !inState[audit.Key(live.Address)]: // the mark command wrote them
 		expected.Binding = live.Binding
 	}
 	check := ownership.Verify(expected, q, tags)

@@ -28,7 +28,7 @@ func TestSurveyCountsAResourceOnce(t *testing.T) {
 			"DescribeSecret": {"", c.describeReplica},
 		})
 		q := query{estates: []string{"prod"}, regions: []string{home, global}, types: []string{"aws_rds_cluster", "aws_secretsmanager_secret"}}
-		seen, listings := newSurvey(q, nil, &engine.Walk{Configuration: engine.Configuration{Session: s}}).see(t.Context())
+		seen, listings := newSurvey(q, nil, &engine.Walk{Configuration: engine.Configuration{Session: s}}).run(t.Context())
 		var got []string
 		for _, one := range seen {
 			got = append(got, one.ARN)

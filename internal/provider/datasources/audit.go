@@ -50,10 +50,10 @@ const defaultGrace = 15 * time.Minute
 
 // Schema implements datasource.DataSource.
 func (d *auditSource) Schema(_ context.Context, _ datasource.SchemaRequest, resp *datasource.SchemaResponse) {
-	findings := objectAttributes("type", "id", "arn", "import_id", "region", "account", "created", "verified")
-	findings["class"] = text("Class of the finding, from the table above.")
-	findings["address"] = text("Tagged or declared address; null if there is no valid one.")
-	findings["reason"] = text("Why it is of this class.")
+	findings := resourceAttributes("type", "id", "arn", "import_id", "region", "account", "created", "verified")
+	findings["class"] = computedString("Class of the finding, from the table above.")
+	findings["address"] = computedString("Tagged or declared address; null if there is no valid one.")
+	findings["reason"] = computedString("Why it is of this class.")
 	resp.Schema = schema.Schema{
 		MarkdownDescription: "Compares the addresses that an estate declares with the resources in AWS.\n\n" +
 			"Each listed resource, and each declared address without a resource, is a finding of one class:\n\n" + classesDoc() +
@@ -115,12 +115,12 @@ func (d *auditSource) Read(ctx context.Context, req datasource.ReadRequest, resp
 	if isSet(m.Grace) {
 		grace, _ = time.ParseDuration(m.Grace.ValueString())
 	}
-	q := query{estates: d.estates(m.Estate.ValueString()), regions: d.regions(m.Regions), everybody: true}
+	q := query{estates: d.estates(m.Estate.ValueString()), regions: d.regions(m.Regions), allOwners: true}
 	a := auditor{
-		estates: q.estates, addresses: declared(m.Addresses), grace: grace, now: time.Now(), home: d.walk.Session.Region, served: d.served,
+		estates: q.estates, addresses: declared(m.Addresses), grace: grace, now: time.Now(), home: d.walk.Session.Region, native: d.nativeTypes,
 		partition: d.walk.Session.Partition, regions: q.regions,
 	}
-	a.seen, m.Coverage = newSurvey(q, d.served, d.walk).see(ctx)
+	a.resources, m.Coverage = newSurvey(q, d.nativeTypes, d.walk).run(ctx)
 	a.listings = m.Coverage
 	m.Findings = a.run()
 	m.Counts = map[string]int64{}
@@ -131,7 +131,7 @@ func (d *auditSource) Read(ctx context.Context, req datasource.ReadRequest, resp
 		m.Counts[f.Class]++
 	}
 	resp.Diagnostics.Append(resp.State.Set(ctx, &m)...)
-	resp.Diagnostics.Append(d.nobody(m.Estate, q.regions, a.seen)...)
+	resp.Diagnostics.Append(d.warnIfEmpty(m.Estate, q.regions, a.resources)...)
 	if failed := incomplete(m.Coverage); len(failed) > 0 {
 		resp.Diagnostics.AddWarning("Incomplete audit", "These listings failed, and what they would show is of the class unscanned:\n"+strings.Join(failed, "\n"))
 	}

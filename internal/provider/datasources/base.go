@@ -30,32 +30,34 @@ import (
 // DataSources returns the constructors of the package's data sources, over the types that the provider serves.
 func DataSources(types []engine.Type) []func() datasource.DataSource {
 	return []func() datasource.DataSource{
-		func() datasource.DataSource { return &inventorySource{base: base{served: types, name: "inventory"}} },
-		func() datasource.DataSource { return &objectSource{base: base{served: types, name: "object"}} },
-		func() datasource.DataSource { return &auditSource{base: base{served: types, name: "audit"}} },
+		func() datasource.DataSource {
+			return &inventorySource{base: base{nativeTypes: types, name: "inventory"}}
+		},
+		func() datasource.DataSource { return &objectSource{base: base{nativeTypes: types, name: "object"}} },
+		func() datasource.DataSource { return &auditSource{base: base{nativeTypes: types, name: "audit"}} },
 	}
 }
 
-// served are the types that the provider serves.
-type served []engine.Type
+// nativeTypes are the types that the provider serves.
+type nativeTypes []engine.Type
 
-// of is the served type of that name, with whichever prefix; nil where it is not served.
-func (all served) of(kind string) engine.Type {
+// nativeType is the served type of that name, with whichever prefix; nil where it is not served.
+func (all nativeTypes) nativeType(kind string) engine.Type {
 	for _, t := range all {
-		if t.Name() == plain(kind) {
+		if t.Name() == baseType(kind) {
 			return t
 		}
 	}
 	return nil
 }
 
-// plain is a type's name without the prefix of its provider: aws_T and estate_T are one type, and so are two names that
+// baseType is a type's name without the prefix of its provider: aws_T and estate_T are one type, and so are two names that
 // hashicorp/aws has for one.
-func plain(kind string) string { return strings.TrimPrefix(awstypes.Name(kind), "aws_") }
+func baseType(kind string) string { return strings.TrimPrefix(awstypes.Name(kind), "aws_") }
 
 // base is what the data sources share.
 type base struct {
-	served
+	nativeTypes
 	name string
 	walk *engine.Walk
 }
@@ -107,10 +109,10 @@ func (b *base) regions(asked []string) []string {
 	return slices.Sorted(slices.Values(asked)) // of a set
 }
 
-// nobody warns where another estate was asked for by name and nothing of it was seen: a name with a slip of the pen looks so too.
-func (b *base) nobody(asked types.String, regions []string, seen []*sighting) diag.Diagnostics {
+// warnIfEmpty warns where another estate was asked for by name and nothing of it was seen: a name with a slip of the pen looks so too.
+func (b *base) warnIfEmpty(asked types.String, regions []string, seen []*listedResource) diag.Diagnostics {
 	name := asked.ValueString()
-	if name == "" || name == b.walk.Estate.ValueString() || slices.ContainsFunc(seen, func(s *sighting) bool { return s.Marker.Estate == name }) {
+	if name == "" || name == b.walk.Estate.ValueString() || slices.ContainsFunc(seen, func(s *listedResource) bool { return s.Marker.Estate == name }) {
 		return nil
 	}
 	return diag.Diagnostics{diag.NewAttributeWarningDiagnostic(path.Root("tofu_estate"), "No resources in the estate", fmt.Sprintf(

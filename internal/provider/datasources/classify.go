@@ -37,8 +37,8 @@ type auditor struct {
 	grace     time.Duration
 	now       time.Time
 	home      string
-	served    served
-	seen      []*sighting
+	native    nativeTypes
+	resources []*listedResource
 	listings  []coverage
 	// partition and regions are those of the query, without the home regions of global services.
 	partition string
@@ -47,7 +47,7 @@ type auditor struct {
 
 // run returns a finding for each resource that has a class, and for each declared address without a resource.
 func (a *auditor) run() []finding {
-	taggable := slices.DeleteFunc(slices.Clone(a.seen), func(s *sighting) bool { return s.parent != nil || s.Tags == nil })
+	taggable := slices.DeleteFunc(slices.Clone(a.resources), func(s *listedResource) bool { return s.parent != nil || s.Tags == nil })
 	resources := make([]audit.Resource, len(taggable))
 	for i, s := range taggable {
 		resources[i] = s.resource()
@@ -69,7 +69,7 @@ func (a *auditor) run() []finding {
 	return out
 }
 
-func (s *sighting) resource() audit.Resource {
+func (s *listedResource) resource() audit.Resource {
 	return audit.Resource{
 		Name: s.String(), ARN: s.ARN, Type: s.Type, Region: s.Region, Account: s.Account, Tags: s.Tags, Marker: s.Marker,
 		Created: s.Created, OtherAccount: s.Foreign, ServiceMade: s.MadeByAWS, Inherited: s.inherited, Deleted: s.gone,
@@ -77,31 +77,31 @@ func (s *sighting) resource() audit.Resource {
 }
 
 // copied reports whether the ownership tags were written for another resource.
-func (s *sighting) copied() bool { return s.resource().IsCopy() }
+func (s *listedResource) copied() bool { return s.resource().IsCopy() }
 
 // absent classifies a declared address that no living object carries.
 func (a *auditor) absent(address markers.Address) finding {
-	f := finding{identity: identity{Verified: new(bool)}, Class: "missing", Address: known(address.String()), Type: known(address.Type), Reason: "No resource is tagged with this address."}
-	if why := a.blind(address); why != "" {
-		f.Class, f.Reason = "unscanned", capital(why)
+	f := finding{identity: identity{Verified: new(bool)}, Class: "missing", Address: stringOrNull(address.String()), Type: stringOrNull(address.Type), Reason: "No resource is tagged with this address."}
+	if why := a.whyUnscanned(address); why != "" {
+		f.Class, f.Reason = "unscanned", sentence(why)
 	}
 	return f
 }
 
-// blind says why the listings could not have shown an object of the address, "" where they would have.
-func (a *auditor) blind(address markers.Address) string {
-	own := slices.ContainsFunc(a.listings, func(c coverage) bool { return c.of(address.Type) })
+// whyUnscanned says why the listings could not have shown an object of the address, "" where they would have.
+func (a *auditor) whyUnscanned(address markers.Address) string {
+	own := slices.ContainsFunc(a.listings, func(c coverage) bool { return c.isOfType(address.Type) })
 	home := tagging.HomeRegionOfType(a.partition, address.Type)
 	inTagging := func(c coverage) bool { // a tagging API listing that would show the resource
 		region := c.Region.ValueString()
 		return c.Type.IsNull() && (region == home || home == "" && slices.Contains(a.regions, region))
 	}
 	for _, c := range a.listings {
-		if !c.Complete && (c.of(address.Type) || inTagging(c) && !own) {
+		if !c.Complete && (c.isOfType(address.Type) || inTagging(c) && !own) {
 			return "its listing failed: " + c.Problem.ValueString()
 		}
 	}
-	switch t, rules := a.served.of(address.Type), tagrules.Of(address.Type); {
+	switch t, rules := a.native.nativeType(address.Type), tagrules.Of(address.Type); {
 	case rules.Shared || rules.Replaces:
 		return "resources of its type get no ownership tags"
 	case !own && home != "" && !slices.ContainsFunc(a.listings, inTagging):
@@ -115,16 +115,16 @@ func (a *auditor) blind(address markers.Address) string {
 }
 
 // finding is an object in its class.
-func (a *auditor) finding(s *sighting, class, why string) finding {
-	o := s.show(a.home)
-	return finding{identity: o.identity, Class: class, Address: o.Address, Type: o.Type, Created: o.Created, Reason: capital(why)}
+func (a *auditor) finding(s *listedResource, class, why string) finding {
+	o := s.model(a.home)
+	return finding{identity: o.identity, Class: class, Address: o.Address, Type: o.Type, Created: o.Created, Reason: sentence(why)}
 }
 
-// capital makes a sentence of a clause.
-func capital(why string) string { return begun(why) + "." }
+// sentence makes a sentence of a clause.
+func sentence(why string) string { return capitalize(why) + "." }
 
-// begun is a text that begins with a capital. Texts quote what AWS and configurations say, whatever character that begins with.
-func begun(text string) string {
+// capitalize is a text that begins with a capital. Texts quote what AWS and configurations say, whatever character that begins with.
+func capitalize(text string) string {
 	first, size := utf8.DecodeRuneInString(text)
 	if size == 0 || first == utf8.RuneError {
 		return text

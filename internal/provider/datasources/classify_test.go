@@ -30,8 +30,8 @@ func binding(at time.Time, salt string) string {
 }
 
 // seen is a living object of the estate prod, verified, in eu-west-1; edits change it.
-func seen(kind, id, address string, edits ...func(*sighting)) *sighting {
-	s := &sighting{verified: true, Entry: engine.Entry{
+func seen(kind, id, address string, edits ...func(*listedResource)) *listedResource {
+	s := &listedResource{verified: true, Entry: engine.Entry{
 		Type: kind, ID: id, ARN: "arn:aws:ec2:eu-west-1:1:x/" + id, Region: "eu-west-1", Account: "1",
 		Created: noon.Add(-24 * time.Hour), Tags: map[string]string{"tofu-estate": "prod", "tofu-address": markers.Escape(address)},
 	}}
@@ -42,13 +42,15 @@ func seen(kind, id, address string, edits ...func(*sighting)) *sighting {
 	return s
 }
 
-func tag(key, value string) func(*sighting) { return func(s *sighting) { s.Tags[key] = value } }
+func tag(key, value string) func(*listedResource) {
+	return func(s *listedResource) { s.Tags[key] = value }
+}
 
-func boundAt(at time.Time, salt string) func(*sighting) {
+func boundAt(at time.Time, salt string) func(*listedResource) {
 	return tag("tofu-binding", binding(at, salt))
 }
 
-func untagged(s *sighting) { s.Tags = map[string]string{} }
+func untagged(s *listedResource) { s.Tags = map[string]string{} }
 
 // servedType is a type as far as an audit asks it.
 type servedType struct {
@@ -63,22 +65,22 @@ func (s servedType) Tagged() bool  { return s.tagged }
 
 func TestAudit(t *testing.T) {
 	hour, day := noon.Add(-time.Hour), noon.Add(-24*time.Hour)
-	vpc := func(id, address string, edits ...func(*sighting)) *sighting {
+	vpc := func(id, address string, edits ...func(*listedResource)) *listedResource {
 		return seen("estate_vpc", id, address, edits...)
 	}
-	role := &sighting{Entry: engine.Entry{Type: "estate_iam_role", ID: "app", Tags: map[string]string{"tofu-estate": "prod", "tofu-address": "aws_iam_role.app"}, Created: day}, verified: true}
+	role := &listedResource{Entry: engine.Entry{Type: "estate_iam_role", ID: "app", Tags: map[string]string{"tofu-estate": "prod", "tofu-address": "aws_iam_role.app"}, Created: day}, verified: true}
 	role.Marker = markers.Observe(role.Tags, true)
 	a := auditor{
 		estates: []string{"prod", "prod-old"}, grace: 15 * time.Minute, now: noon, home: "eu-west-1",
-		served: []engine.Type{servedType{name: "vpc", tagged: true}, servedType{name: "iam_role", tagged: true}, servedType{name: "iam_role_policy"}, servedType{name: "subnet", tagged: true}},
-		seen: []*sighting{
+		native: []engine.Type{servedType{name: "vpc", tagged: true}, servedType{name: "iam_role", tagged: true}, servedType{name: "iam_role_policy"}, servedType{name: "subnet", tagged: true}},
+		resources: []*listedResource{
 			vpc("bound", "aws_vpc.bound"), // declared as estate_vpc
 			vpc("previous", "estate_vpc.previous", tag("tofu-estate", "prod-old")),
 			vpc("orphan", "estate_vpc.orphan"),
-			vpc("young", "estate_vpc.young", func(s *sighting) { s.Created = noon.Add(-time.Minute) }),
+			vpc("young", "estate_vpc.young", func(s *listedResource) { s.Created = noon.Add(-time.Minute) }),
 			vpc("youngbound", "estate_vpc.youngbound", boundAt(noon.Add(-time.Minute), "a")),
 			vpc("west", "estate_vpc.twice", boundAt(day, "a")),
-			vpc("east", "estate_vpc.twice", boundAt(hour, "b"), func(s *sighting) { s.Region = "us-east-1" }),
+			vpc("east", "estate_vpc.twice", boundAt(hour, "b"), func(s *listedResource) { s.Region = "us-east-1" }),
 			vpc("race1", "estate_vpc.race", boundAt(hour, "a")),
 			vpc("race2", "estate_vpc.race", boundAt(hour.Add(time.Second), "b")),
 			vpc("noword1", "estate_vpc.noword"),
@@ -89,18 +91,18 @@ func TestAudit(t *testing.T) {
 			vpc("short", "estate_vpc.short", tag("tofu-address-2", "x")),
 			vpc("empty", ""),
 			vpc("theirs", "estate_vpc.bound", tag("tofu-estate", "other")),
-			vpc("shared", "estate_vpc.bound", func(s *sighting) { s.Foreign, s.Account = true, "2" }),
+			vpc("shared", "estate_vpc.bound", func(s *listedResource) { s.Foreign, s.Account = true, "2" }),
 			vpc("wrongtype", "estate_subnet.a"),
-			vpc("default", "", untagged, func(s *sighting) { s.MadeByAWS = true }),
-			vpc("adopted-default", "estate_vpc.default", func(s *sighting) { s.MadeByAWS = true }),
+			vpc("default", "", untagged, func(s *listedResource) { s.MadeByAWS = true }),
+			vpc("adopted-default", "estate_vpc.default", func(s *listedResource) { s.MadeByAWS = true }),
 			vpc("released", "", untagged, tag(markers.ReleasedKey, "yes")),
 			vpc("nobodys", "", untagged),
-			vpc("ending", "estate_vpc.ending", func(s *sighting) { s.gone = "it is being deleted" }),
+			vpc("ending", "estate_vpc.ending", func(s *listedResource) { s.gone = "it is being deleted" }),
 			role,
 		},
 		listings: []coverage{
-			listed("estate_vpc", "eu-west-1", 1, nil), listed("estate_iam_role", "", 1, nil), listed("estate_iam_role_policy", "", 1, nil),
-			listed("estate_subnet", "eu-west-1", 0, errors.New("denied")), listed("", "eu-west-1", 0, nil),
+			newCoverage("estate_vpc", "eu-west-1", 1, nil), newCoverage("estate_iam_role", "", 1, nil), newCoverage("estate_iam_role_policy", "", 1, nil),
+			newCoverage("estate_subnet", "eu-west-1", 0, errors.New("denied")), newCoverage("", "eu-west-1", 0, nil),
 		},
 	}
 	for _, text := range []string{

@@ -24,13 +24,13 @@ var _ datasource.DataSourceWithConfigure = (*inventorySource)(nil)
 
 // inventoryModel is the data source's configuration and state.
 type inventoryModel struct {
-	Estate   types.String `tfsdk:"tofu_estate"`
-	Regions  []string     `tfsdk:"regions"`
-	Target   types.String `tfsdk:"target"`
-	Types    []string     `tfsdk:"types"`
-	Status   types.String `tfsdk:"status"`
-	Objects  []object     `tfsdk:"objects"`
-	Coverage []coverage   `tfsdk:"coverage"`
+	Estate   types.String    `tfsdk:"tofu_estate"`
+	Regions  []string        `tfsdk:"regions"`
+	Target   types.String    `tfsdk:"target"`
+	Types    []string        `tfsdk:"types"`
+	Status   types.String    `tfsdk:"status"`
+	Objects  []resourceModel `tfsdk:"objects"`
+	Coverage []coverage      `tfsdk:"coverage"`
 }
 
 // Schema implements datasource.DataSource.
@@ -66,7 +66,7 @@ func (d *inventorySource) Schema(_ context.Context, _ datasource.SchemaRequest, 
 			},
 			"objects": schema.ListNestedAttribute{
 				Computed: true, MarkdownDescription: "The resources, sorted by type, region and id.",
-				NestedObject: schema.NestedAttributeObject{Attributes: objectAttributes()},
+				NestedObject: schema.NestedAttributeObject{Attributes: resourceAttributes()},
 			},
 			"coverage": coverageAttribute(),
 		},
@@ -111,16 +111,16 @@ func (d *inventorySource) Read(ctx context.Context, req datasource.ReadRequest, 
 			"and status = \"unmarked\" selects resources without them. Remove one of them.")
 		return
 	}
-	seen, listings := newSurvey(q, d.served, d.walk).see(ctx)
-	m.Objects, m.Coverage = []object{}, listings
+	seen, listings := newSurvey(q, d.nativeTypes, d.walk).run(ctx)
+	m.Objects, m.Coverage = []resourceModel{}, listings
 	for _, s := range seen {
-		if s.Foreign || !wanted(s, status) || isSet(m.Target) && !s.under(target) {
+		if s.Foreign || !hasStatus(s, status) || isSet(m.Target) && !s.isTargeted(target) {
 			continue
 		}
-		m.Objects = append(m.Objects, s.show(d.walk.Session.Region))
+		m.Objects = append(m.Objects, s.model(d.walk.Session.Region))
 	}
 	resp.Diagnostics.Append(resp.State.Set(ctx, &m)...)
-	resp.Diagnostics.Append(d.nobody(m.Estate, q.regions, seen)...)
+	resp.Diagnostics.Append(d.warnIfEmpty(m.Estate, q.regions, seen)...)
 	if failed := incomplete(m.Coverage); len(failed) > 0 {
 		resp.Diagnostics.AddWarning("Incomplete inventory", "These listings failed, so resources may be missing:\n"+
 			strings.Join(failed, "\n")+"\n\nAllow the missing actions, or list only the types that you need:\n"+
@@ -128,8 +128,8 @@ func (d *inventorySource) Read(ctx context.Context, req datasource.ReadRequest, 
 	}
 }
 
-// wanted tells whether an object has the status that is asked for.
-func wanted(s *sighting, status string) bool {
+// hasStatus tells whether an object has the status that is asked for.
+func hasStatus(s *listedResource, status string) bool {
 	is := s.status()
 	switch status {
 	case "":
@@ -140,10 +140,10 @@ func wanted(s *sighting, status string) bool {
 	return is == status
 }
 
-// under tells whether a target selects an object. One without tags goes with the object that it belongs to.
-func (s *sighting) under(t markers.Target) bool {
+// isTargeted tells whether a target selects an object. One without tags goes with the object that it belongs to.
+func (s *listedResource) isTargeted(t markers.Target) bool {
 	if s.parent != nil {
-		return s.parent.under(t)
+		return s.parent.isTargeted(t)
 	}
 	return s.Marker.Decoded && t.Covers(s.Marker.Address)
 }

@@ -28,8 +28,8 @@ const statusesDoc = "| Status | Meaning | Listed by default |\n" +
 	"| `unmarked` | Has no estate tag, and was not created by AWS itself | no |\n" +
 	"| `gone` | Being deleted, or deleted but still listed | no |"
 
-// object is one object as the data sources show it. Null is what the object does not have, or what is not known.
-type object struct {
+// resourceModel is one object as the data sources show it. Null is what the object does not have, or what is not known.
+type resourceModel struct {
 	identity
 	Address    types.String      `tfsdk:"address"`
 	ModulePath types.String      `tfsdk:"module_path"`
@@ -54,33 +54,33 @@ type identity struct {
 	Verified *bool        `tfsdk:"verified"`
 }
 
-// text is an attribute of an answer.
-func text(doc string) schema.Attribute {
+// computedString is an attribute of an answer.
+func computedString(doc string) schema.Attribute {
 	return schema.StringAttribute{Computed: true, MarkdownDescription: doc}
 }
 
-// objectAttributes is the schema of object, or of some of its attributes.
-func objectAttributes(some ...string) map[string]schema.Attribute {
+// resourceAttributes is the schema of object, or of some of its attributes.
+func resourceAttributes(some ...string) map[string]schema.Attribute {
 	all := map[string]schema.Attribute{
-		"address":     text("Tagged address; null if there is no valid one."),
-		"module_path": text("Address of the module in it, empty for the root module; null without an address."),
-		"type": text("Resource type that the address names; without an address that of the resource, with the " +
+		"address":     computedString("Tagged address; null if there is no valid one."),
+		"module_path": computedString("Address of the module in it, empty for the root module; null without an address."),
+		"type": computedString("Resource type that the address names; without an address that of the resource, with the " +
 			"prefix `estate_` where this provider serves it. Null where neither is known."),
-		"name": text("Name of the block; null without an address."),
-		"key":  text("Instance key of `count` or `for_each`, as a string; null without one."),
+		"name": computedString("Name of the block; null without an address."),
+		"key":  computedString("Instance key of `count` or `for_each`, as a string; null without one."),
 		"slot": schema.Int64Attribute{Computed: true, MarkdownDescription: "Number that no other member of the same " +
 			"`count` has; null without the tag."},
-		"estate":    text("Estate that owns the resource; null without ownership tags."),
-		"arn":       text("ARN; null for types that have none."),
-		"id":        text("ID of the resource; null if only the tagging API listed it. Use `arn` or `import_id` then."),
-		"import_id": text("Import ID, with `@REGION` outside the provider's region; null if it is not known."),
-		"region":    text("Region; null for global types."),
-		"account":   text("Account ID; null if it is not known."),
-		"created":   text("Time of creation, in RFC 3339; null if it is not known."),
-		"status":    text("One of `" + strings.Join(statuses, "`, `") + "`."),
+		"estate":    computedString("Estate that owns the resource; null without ownership tags."),
+		"arn":       computedString("ARN; null for types that have none."),
+		"id":        computedString("ID of the resource; null if only the tagging API listed it. Use `arn` or `import_id` then."),
+		"import_id": computedString("Import ID, with `@REGION` outside the provider's region; null if it is not known."),
+		"region":    computedString("Region; null for global types."),
+		"account":   computedString("Account ID; null if it is not known."),
+		"created":   computedString("Time of creation, in RFC 3339; null if it is not known."),
+		"status":    computedString("One of `" + strings.Join(statuses, "`, `") + "`."),
 		"verified": schema.BoolAttribute{Computed: true, MarkdownDescription: "Whether the service's own listing showed " +
 			"the resource. False for those that the Resource Groups Tagging API alone showed, which lags by minutes."},
-		"problem": text("What is wrong with the resource or its ownership tags, or why there is no `import_id`; else null."),
+		"problem": computedString("What is wrong with the resource or its ownership tags, or why there is no `import_id`; else null."),
 		"tags": schema.MapAttribute{Computed: true, ElementType: types.StringType, MarkdownDescription: "Tags, without ownership tags; null " +
 			"for types without tags."},
 	}
@@ -89,7 +89,7 @@ func objectAttributes(some ...string) map[string]schema.Attribute {
 }
 
 // status says what a sighting is.
-func (s *sighting) status() string {
+func (s *listedResource) status() string {
 	switch {
 	case s.gone != "":
 		return "gone"
@@ -99,22 +99,22 @@ func (s *sighting) status() string {
 	return s.Marker.Status.String()
 }
 
-// show is a sighting as a data source shows it. home is the provider's region.
-func (s *sighting) show(home string) object {
-	o := object{
-		identity: identity{ID: known(s.ID), ARN: known(s.ARN), Region: known(s.Region), Account: known(s.Account), Verified: &s.verified},
-		Estate:   known(s.Marker.Estate), Type: known(s.Type), Status: s.status(),
-		Problem: known(cmp.Or(s.gone, s.Marker.Problem, s.Marker.SlotProblem)),
+// model is a sighting as a data source shows it. home is the provider's region.
+func (s *listedResource) model(home string) resourceModel {
+	o := resourceModel{
+		identity: identity{ID: stringOrNull(s.ID), ARN: stringOrNull(s.ARN), Region: stringOrNull(s.Region), Account: stringOrNull(s.Account), Verified: &s.verified},
+		Estate:   stringOrNull(s.Marker.Estate), Type: stringOrNull(s.Type), Status: s.status(),
+		Problem: stringOrNull(cmp.Or(s.gone, s.Marker.Problem, s.Marker.SlotProblem)),
 	}
 	if s.Tags != nil {
 		o.Tags = markers.Strip(s.Tags, s.foldsCase())
 	}
 	if !s.Created.IsZero() {
-		o.Created = known(s.Created.UTC().Format(time.RFC3339))
+		o.Created = stringOrNull(s.Created.UTC().Format(time.RFC3339))
 	}
 	if a := s.Marker.Address; s.Marker.Decoded && s.Marker.Estate != "" {
-		o.Address, o.Type, o.Name = known(a.String()), known(a.Type), known(a.Name)
-		o.ModulePath, o.Key = types.StringValue(a.ModulePath()), known(a.Index.Text())
+		o.Address, o.Type, o.Name = stringOrNull(a.String()), stringOrNull(a.Type), stringOrNull(a.Name)
+		o.ModulePath, o.Key = types.StringValue(a.ModulePath()), stringOrNull(a.Index.Text())
 		if s.Marker.Slot != nil {
 			slot := int64(*s.Marker.Slot)
 			o.Slot = &slot
@@ -123,19 +123,19 @@ func (s *sighting) show(home string) object {
 	id, err := s.importID()
 	switch {
 	case err != nil && o.Problem.IsNull():
-		o.Problem = known(err.Error())
+		o.Problem = stringOrNull(err.Error())
 	case err == nil:
 		if s.Region != "" && s.Region != home {
 			id += "@" + s.Region
 		}
-		o.ImportID = known(id)
+		o.ImportID = stringOrNull(id)
 	}
 	return o
 }
 
 // importID is what an import of the object wants, as the resource type that its address names, else as the type that it is of.
 // What has no ARN is of a served type, whose id it is.
-func (s *sighting) importID() (string, error) {
+func (s *listedResource) importID() (string, error) {
 	typ := cmp.Or(s.Marker.Address.Type, s.Type)
 	switch {
 	case s.inherited:
@@ -149,10 +149,10 @@ func (s *sighting) importID() (string, error) {
 }
 
 // foldsCase tells whether the object's service compares tag keys without case: IAM alone does.
-func (s *sighting) foldsCase() bool { return strings.HasPrefix(plain(s.Type), "iam_") }
+func (s *listedResource) foldsCase() bool { return strings.HasPrefix(baseType(s.Type), "iam_") }
 
-// known is null for a text that is not there.
-func known(text string) types.String { return attrs.String(&text) }
+// stringOrNull is null for a text that is not there.
+func stringOrNull(text string) types.String { return attrs.String(&text) }
 
 // coverage is one listing that a survey made, or could not make. That of the tagging API has no type.
 type coverage struct {
@@ -170,25 +170,25 @@ func coverageAttribute() schema.Attribute {
 		Computed:            true,
 		MarkdownDescription: "Each listing that was attempted. A type or region that is absent here was not searched.",
 		NestedObject: schema.NestedAttributeObject{Attributes: map[string]schema.Attribute{
-			"type":   text("Resource type; null for the tagging API, which serves many."),
-			"region": text("Region; null for global types."),
-			"api":    text("`service`, the service's own listing, or `tagging`, the Resource Groups Tagging API."),
+			"type":   computedString("Resource type; null for the tagging API, which serves many."),
+			"region": computedString("Region; null for global types."),
+			"api":    computedString("`service`, the service's own listing, or `tagging`, the Resource Groups Tagging API."),
 			"objects": schema.Int64Attribute{Computed: true, MarkdownDescription: "How many resources it showed that no " +
 				"other listing had."},
 			"complete": schema.BoolAttribute{Computed: true, MarkdownDescription: "Whether it answered in full."},
-			"problem":  text("Why it did not, with the permission that is missing; else null."),
+			"problem":  computedString("Why it did not, with the permission that is missing; else null."),
 		}},
 	}
 }
 
-// listed is the coverage of a listing that was made.
-func listed(kind, region string, objects int, err error) coverage {
-	c := coverage{Type: known(kind), Region: known(region), API: "service", Objects: int64(objects), Complete: err == nil}
+// newCoverage is the coverage of a listing that was made.
+func newCoverage(kind, region string, objects int, err error) coverage {
+	c := coverage{Type: stringOrNull(kind), Region: stringOrNull(region), API: "service", Objects: int64(objects), Complete: err == nil}
 	if kind == "" {
 		c.API = "tagging"
 	}
 	if err != nil {
-		c.Problem = known(strings.ReplaceAll(awsclient.Reason(err), "\n", " "))
+		c.Problem = stringOrNull(strings.ReplaceAll(awsclient.Reason(err), "\n", " "))
 	}
 	return c
 }

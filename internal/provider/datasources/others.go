@@ -21,40 +21,40 @@ import (
 // stale is said of what only the tagging API shows, though its service was asked.
 const stale = "the tagging API still shows it, and its service does not"
 
-// others are the objects of estates that the tagging API alone knows: of types that are not served, and of served ones that
+// fromTaggingAPI are the objects of estates that the tagging API alone knows: of types that are not served, and of served ones that
 // their own listing did not show.
-func (v *survey) others(ctx context.Context, seen []*sighting, made []coverage) (out []*sighting, listings []coverage) {
+func (v *survey) fromTaggingAPI(ctx context.Context, seen []*listedResource, covered []coverage) (out []*listedResource, listings []coverage) {
 	known := map[string]bool{}
 	for _, s := range seen {
 		known[s.ARN] = true
 	}
-	for _, region := range v.asked() {
+	for _, region := range v.taggingRegions() {
 		session := v.walk.Session.In(region)
 		hits, err := v.tags(ctx, session)
 		if awsclient.IsDenied(err) && v.optional(region) {
 			continue
 		}
-		var found []*sighting
+		var found []*listedResource
 		for _, name := range slices.Sorted(maps.Keys(hits)) {
-			s := v.hit(name, region, hits[name])
+			s := v.fromTags(name, region, hits[name])
 			mine := markers.Filter{Estates: v.estates}.Matches(hits[name], s.foldsCase())
-			if known[name] || !mine || s.Region != "" && !slices.Contains(v.regions, s.Region) || !v.asks(cmp.Or(s.Type, s.Marker.Address.Type)) {
+			if known[name] || !mine || s.Region != "" && !slices.Contains(v.regions, s.Region) || !v.includes(cmp.Or(s.Type, s.Marker.Address.Type)) {
 				continue
 			}
 			known[name] = true
-			if slices.ContainsFunc(made, func(c coverage) bool { return c.shows(s) }) {
+			if slices.ContainsFunc(covered, func(c coverage) bool { return c.covers(s) }) {
 				s.gone = stale
 			}
 			found = append(found, s)
 		}
-		err = cmp.Or(err, v.verify(ctx, session, found), v.markDeleted(ctx, session, found))
-		out, listings = append(out, found...), append(listings, listed("", region, len(found), err))
+		err = cmp.Or(err, v.verifyInstances(ctx, session, found), v.markDeleted(ctx, session, found))
+		out, listings = append(out, found...), append(listings, newCoverage("", region, len(found), err))
 	}
 	return out, listings
 }
 
-// asked are the regions in which the tagging API is asked: those of the query, and the home regions of its types.
-func (v *survey) asked() []string {
+// taggingRegions are the regions in which the tagging API is asked: those of the query, and the home regions of its types.
+func (v *survey) taggingRegions() []string {
 	out, partition := slices.Clone(v.regions), v.walk.Session.Partition
 	for _, region := range tagging.HomeRegions(partition) {
 		homed := func(kind string) bool { return tagging.HomeRegionOfType(partition, kind) == region }
@@ -76,8 +76,8 @@ func (v *survey) optional(region string) bool {
 const scalingGroup = "aws_autoscaling_group"
 
 // scalingGroups lists the estates' Auto Scaling groups, which the tagging API omits.
-func (v *survey) scalingGroups(ctx context.Context) (out []*sighting, made []coverage) {
-	if !v.asks(scalingGroup) {
+func (v *survey) scalingGroups(ctx context.Context) (out []*listedResource, covered []coverage) {
+	if !v.includes(scalingGroup) {
 		return nil, nil
 	}
 	for _, region := range v.regions {
@@ -86,18 +86,18 @@ func (v *survey) scalingGroups(ctx context.Context) (out []*sighting, made []cov
 			return tagging.ScalingGroups(ctx, session)
 		})
 		for name, tags := range all {
-			if s := v.hit(name, region, tags); slices.Contains(v.estates, s.Marker.Estate) {
+			if s := v.fromTags(name, region, tags); slices.Contains(v.estates, s.Marker.Estate) {
 				_, s.ID, _ = strings.Cut(name, "/")
 				s.verified, out = true, append(out, s)
 			}
 		}
-		made = append(made, listed(scalingGroup, region, len(out)-before, err))
+		covered = append(covered, newCoverage(scalingGroup, region, len(out)-before, err))
 	}
-	return out, made
+	return out, covered
 }
 
 // markDeleted asks the services about resources that only the tagging API shows. The permissions for this are optional.
-func (v *survey) markDeleted(ctx context.Context, session *awsclient.Session, found []*sighting) error {
+func (v *survey) markDeleted(ctx context.Context, session *awsclient.Session, found []*listedResource) error {
 	var names []string
 	for _, s := range found {
 		if !s.verified && s.gone == "" {
@@ -116,9 +116,9 @@ func (v *survey) markDeleted(ctx context.Context, session *awsclient.Session, fo
 	return err
 }
 
-// hit is an object as the tagging API shows it.
-func (v *survey) hit(name, region string, tags map[string]string) *sighting {
-	s := &sighting{Entry: engine.Entry{ARN: name, Region: region, Tags: tags, Marker: markers.Observe(tags, false)}}
+// fromTags is an object as the tagging API shows it.
+func (v *survey) fromTags(name, region string, tags map[string]string) *listedResource {
+	s := &listedResource{Entry: engine.Entry{ARN: name, Region: region, Tags: tags, Marker: markers.Observe(tags, false)}}
 	if parsed, err := arn.Parse(name); err == nil {
 		s.Region, s.Account = parsed.Region, parsed.AccountID
 	}
@@ -131,13 +131,13 @@ func (v *survey) hit(name, region string, tags map[string]string) *sighting {
 func (v *survey) typeOf(name, addressed string) string {
 	all := imports.Types(name)
 	for _, kind := range all {
-		if plain(kind) == plain(addressed) {
+		if baseType(kind) == baseType(addressed) {
 			return kind
 		}
 	}
 	for _, kind := range all {
-		if v.of(kind) != nil {
-			return "estate_" + plain(kind)
+		if v.nativeType(kind) != nil {
+			return "estate_" + baseType(kind)
 		}
 	}
 	if len(all) == 1 {
@@ -146,19 +146,19 @@ func (v *survey) typeOf(name, addressed string) string {
 	return ""
 }
 
-// of tells whether a listing is that of a type.
-func (c coverage) of(kind string) bool {
-	return !c.Type.IsNull() && plain(c.Type.ValueString()) == plain(kind)
+// isOfType tells whether a listing is that of a type.
+func (c coverage) isOfType(kind string) bool {
+	return !c.Type.IsNull() && baseType(c.Type.ValueString()) == baseType(kind)
 }
 
-// shows tells whether the object's own service was asked where the object would be, and answered in full.
-func (c coverage) shows(s *sighting) bool {
-	return c.Complete && c.of(s.Type) && (c.Region.IsNull() || c.Region.ValueString() == s.Region)
+// covers tells whether the object's own service was asked where the object would be, and answered in full.
+func (c coverage) covers(s *listedResource) bool {
+	return c.Complete && c.isOfType(s.Type) && (c.Region.IsNull() || c.Region.ValueString() == s.Region)
 }
 
-// verify asks EC2 about instances. One that has ended, or does not exist, is gone.
-func (v *survey) verify(ctx context.Context, session *awsclient.Session, found []*sighting) error {
-	byID := map[string]*sighting{}
+// verifyInstances asks EC2 about instances. One that has ended, or does not exist, is gone.
+func (v *survey) verifyInstances(ctx context.Context, session *awsclient.Session, found []*listedResource) error {
+	byID := map[string]*listedResource{}
 	for _, s := range found {
 		if id := imports.Parts("aws_instance", s.ARN)["id"]; id != "" {
 			byID[id] = s

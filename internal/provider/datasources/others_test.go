@@ -19,12 +19,12 @@ func TestAuditOfCopiesAndDeniedHomeRegions(t *testing.T) {
 		"DescribeServices":          {`{"services":[{"status":"INACTIVE"}]}`},
 		"DescribeAutoScalingGroups": {canned.TaggedScalingGroup},
 	})
-	q := query{estates: []string{"prod"}, regions: []string{home}, everybody: true}
+	q := query{estates: []string{"prod"}, regions: []string{home}, allOwners: true}
 	a := auditor{estates: q.estates, regions: q.regions, partition: "aws", now: noon, addresses: declared([]string{
 		"aws_sqs_queue.twin[0]", "aws_sns_topic.new", "aws_autoscaling_group.web", "aws_autoscaling_group.new",
 		"aws_cloudfront_distribution.a", "aws_globalaccelerator_accelerator.a",
 	})}
-	a.seen, a.listings = newSurvey(q, nil, &engine.Walk{Configuration: engine.Configuration{Session: s}}).see(t.Context())
+	a.resources, a.listings = newSurvey(q, nil, &engine.Walk{Configuration: engine.Configuration{Session: s}}).run(t.Context())
 	var got []string
 	for _, f := range a.run() {
 		name := cmp.Or(f.ARN.ValueString(), f.Address.ValueString())
@@ -44,7 +44,7 @@ func TestAuditOfCopiesAndDeniedHomeRegions(t *testing.T) {
 	if failed := incomplete(a.listings); len(failed) != 1 || !strings.Contains(failed[0], global) {
 		t.Errorf("warnings: %q", failed)
 	}
-	if slices.ContainsFunc(a.seen, func(s *sighting) bool { return s.status() == "marked" && !s.Marker.Decoded }) {
+	if slices.ContainsFunc(a.resources, func(s *listedResource) bool { return s.status() == "marked" && !s.Marker.Decoded }) {
 		t.Error("a resource without an address is marked")
 	}
 }

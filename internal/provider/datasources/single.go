@@ -45,7 +45,7 @@ func (d *objectSource) Schema(_ context.Context, _ datasource.SchemaRequest, res
 		},
 		"regions": regionsAttribute(),
 	}
-	maps.Copy(attributes, objectAttributes("id", "arn", "import_id", "region", "account", "slot", "verified", "tags"))
+	maps.Copy(attributes, resourceAttributes("id", "arn", "import_id", "region", "account", "slot", "verified", "tags"))
 	resp.Schema = schema.Schema{
 		MarkdownDescription: "Finds the resource of any type that is tagged with an address. Exactly one resource must match.",
 		Attributes:          attributes,
@@ -58,7 +58,7 @@ func (d *objectSource) findable(text string) error {
 	if err != nil {
 		return err
 	}
-	if t := d.of(address.Type); t != nil && !t.Tagged() {
+	if t := d.nativeType(address.Type); t != nil && !t.Tagged() {
 		return fmt.Errorf("%s is untaggable, and so has no address tag; read one by the arguments of its own data source, "+
 			"data \"estate_%s\" %q {}",
 			address.Type, t.Name(), address.Name)
@@ -75,16 +75,16 @@ func (d *objectSource) Read(ctx context.Context, req datasource.ReadRequest, res
 	address, _ := markers.Parse(m.Address.ValueString())
 	q := query{
 		estates: d.estates(m.Estate.ValueString()), regions: d.regions(m.Regions), types: []string{address.Type},
-		ownOnly: d.of(address.Type) != nil,
+		nativeOnly: d.nativeType(address.Type) != nil,
 	}
-	seen, listings := newSurvey(q, d.served, d.walk).see(ctx)
+	seen, listings := newSurvey(q, d.nativeTypes, d.walk).run(ctx)
 	failed := incomplete(listings)
 	result, found := resolve(address, q.estates, seen, len(failed) > 0)
 	wanted := fmt.Sprintf("the address %s of the estate %q", address, q.estates[0])
 	var problem *diagnostics.Diagnostic
 	switch {
 	case result.Status == discovery.Found:
-		o := found[0].show(d.walk.Session.Region)
+		o := found[0].model(d.walk.Session.Region)
 		m.identity, m.Slot, m.Tags = o.identity, o.Slot, o.Tags
 		resp.Diagnostics.Append(resp.State.Set(ctx, &m)...)
 		if len(failed) > 0 {
@@ -105,7 +105,7 @@ func (d *objectSource) Read(ctx context.Context, req datasource.ReadRequest, res
 }
 
 // resolve puts a survey to the shared resolver, and returns its result with the sightings that have the address.
-func resolve(a markers.Address, estates []string, seen []*sighting, incomplete bool) (_ discovery.Result, found []*sighting) {
+func resolve(a markers.Address, estates []string, seen []*listedResource, incomplete bool) (_ discovery.Result, found []*listedResource) {
 	resolver := discovery.Resolver{Estates: estates}
 	lookup := discovery.Lookup{Listed: map[string]map[string]string{}}
 	if incomplete {
@@ -125,7 +125,7 @@ func resolve(a markers.Address, estates []string, seen []*sighting, incomplete b
 }
 
 // String names the object as messages do.
-func (s *sighting) String() string {
+func (s *listedResource) String() string {
 	name := cmp.Or(s.ARN, s.ID)
 	if s.Region != "" {
 		name += " in " + s.Region

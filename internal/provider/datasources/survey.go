@@ -25,17 +25,17 @@ type query struct {
 	regions []string
 	// types are the types asked for, by full name, aws_ and estate_ alike; none stands for all.
 	types []string
-	// everybody asks for the objects of the served types whoever's they are, and of the estates for the others.
-	everybody bool
-	// ownOnly leaves the tagging API out: the listings of the types' own services settle what is asked.
-	ownOnly bool
+	// allOwners asks for the objects of the served types whoever's they are, and of the estates for the others.
+	allOwners bool
+	// nativeOnly leaves the tagging API out: the listings of the types' own services settle what is asked.
+	nativeOnly bool
 }
 
-// sighting is one object that a survey saw. Its Type has the prefix estate_ where it is served and else aws_; "" where the survey cannot tell.
-type sighting struct {
+// listedResource is one object that a survey saw. Its Type has the prefix estate_ where it is served and else aws_; "" where the survey cannot tell.
+type listedResource struct {
 	engine.Entry
 	// parent is the object that one without tags belongs to.
-	parent *sighting
+	parent *listedResource
 	// verified says that the service's own listing showed the object, gone that it is on its way out, with the reason.
 	verified bool
 	gone     string
@@ -46,7 +46,7 @@ type sighting struct {
 // survey sees what is asked for, in the services' listings and in the tagging API. Sightings and listings are sorted.
 type survey struct {
 	query
-	served
+	nativeTypes
 	walk *engine.Walk
 	// tags are those of a region's objects by ARN, as the tagging API has them.
 	tags func(ctx context.Context, s *awsclient.Session) (map[string]map[string]string, error)
@@ -56,30 +56,30 @@ type survey struct {
 	deleted func(ctx context.Context, s *awsclient.Session, arns []string) (map[string]bool, error)
 }
 
-func newSurvey(q query, types served, walk *engine.Walk) *survey {
+func newSurvey(q query, types nativeTypes, walk *engine.Walk) *survey {
 	tags := func(ctx context.Context, s *awsclient.Session) (map[string]map[string]string, error) {
 		return awsclient.Memo(s, "tags of "+strings.Join(q.owners(), " "), func() (map[string]map[string]string, error) {
 			return tagging.Resources(ctx, s, q.owners())
 		})
 	}
-	return &survey{query: q, served: types, walk: walk, tags: tags, instances: ec2.Instances, deleted: discovery.Deleted}
+	return &survey{query: q, nativeTypes: types, walk: walk, tags: tags, instances: ec2.Instances, deleted: discovery.Deleted}
 }
 
 // owners are the estates whose objects of served types are asked for; none stands for everybody.
 func (q query) owners() []string {
-	if q.everybody {
+	if q.allOwners {
 		return nil
 	}
 	return q.estates
 }
 
-func (v *survey) see(ctx context.Context) ([]*sighting, []coverage) {
-	entries, listings := v.list(ctx)
-	seen := sightings(entries)
-	if len(v.estates) > 0 && !v.ownOnly {
-		groups, made := v.scalingGroups(ctx)
-		seen, listings = append(seen, groups...), append(listings, made...)
-		others, asked := v.others(ctx, seen, listings)
+func (v *survey) run(ctx context.Context) ([]*listedResource, []coverage) {
+	entries, listings := v.listNative(ctx)
+	seen := fromEntries(entries)
+	if len(v.estates) > 0 && !v.nativeOnly {
+		groups, covered := v.scalingGroups(ctx)
+		seen, listings = append(seen, groups...), append(listings, covered...)
+		others, asked := v.fromTaggingAPI(ctx, seen, listings)
 		seen, listings = append(seen, others...), append(listings, asked...)
 	}
 	tags := map[string]map[string]string{}
@@ -87,17 +87,17 @@ func (v *survey) see(ctx context.Context) ([]*sighting, []coverage) {
 		tags[s.ARN] = s.Tags
 	}
 	aliases, failed := discovery.Aliases(ctx, v.walk.Session, tags, nil)
-	seen = slices.DeleteFunc(seen, func(s *sighting) bool { return aliases[s.ARN] != "" })
+	seen = slices.DeleteFunc(seen, func(s *listedResource) bool { return aliases[s.ARN] != "" })
 	copies := tagrules.Copies(tags)
 	for _, s := range seen {
 		s.inherited = copies[s.ARN]
 		if err := failed[s.ARN]; err != nil {
-			listings = append(listings, listed(s.Type, s.Region, 0, err))
+			listings = append(listings, newCoverage(s.Type, s.Region, 0, err))
 		}
 	}
 	// What was listed for the sake of what belongs to it alone was not asked for.
-	seen = slices.DeleteFunc(seen, func(s *sighting) bool { return s.verified && s.Type != "" && !v.asks(s.Type) })
-	slices.SortStableFunc(seen, func(a, b *sighting) int {
+	seen = slices.DeleteFunc(seen, func(s *listedResource) bool { return s.verified && s.Type != "" && !v.includes(s.Type) })
+	slices.SortStableFunc(seen, func(a, b *listedResource) int {
 		return cmp.Or(cmp.Compare(a.Type, b.Type), cmp.Compare(a.Region, b.Region), cmp.Compare(a.ID, b.ID), cmp.Compare(a.ARN, b.ARN))
 	})
 	listings = append(listings, v.unlisted()...)
@@ -110,9 +110,9 @@ func (v *survey) see(ctx context.Context) ([]*sighting, []coverage) {
 // listingsAtOnce is how many listings run at a time.
 const listingsAtOnce = 8
 
-// list asks the services for their own listings, one for each type and region. Objects of types without tags are listed under the listed
+// listNative asks the services for their own listings, one for each type and region. Objects of types without tags are listed under the listed
 // objects that they belong to. Every listing that failed is told: an inventory with a silent gap would be taken for the truth.
-func (v *survey) list(ctx context.Context) (entries []engine.Entry, made []coverage) {
+func (v *survey) listNative(ctx context.Context) (entries []engine.Entry, covered []coverage) {
 	var mu sync.Mutex
 	for _, tagged := range []bool{true, false} {
 		parents := map[[2]string][]string{} // by type and region
@@ -123,7 +123,7 @@ func (v *survey) list(ctx context.Context) (entries []engine.Entry, made []cover
 		}
 		var g errgroup.Group
 		g.SetLimit(listingsAtOnce)
-		for _, t := range v.wanted() {
+		for _, t := range v.wantedTypes() {
 			regions := v.regions
 			if !t.Regional() {
 				regions = []string{""} // the provider's region serves it
@@ -140,25 +140,25 @@ func (v *survey) list(ctx context.Context) (entries []engine.Entry, made []cover
 					mu.Lock()
 					defer mu.Unlock()
 					entries = append(entries, found...)
-					made = append(made, listed("estate_"+t.Name(), region, len(found), err))
+					covered = append(covered, newCoverage("estate_"+t.Name(), region, len(found), err))
 					return nil
 				})
 			}
 		}
 		_ = g.Wait() // every error is in its listing
 	}
-	return entries, made
+	return entries, covered
 }
 
-// wanted are the served types that are asked for, and those that asked ones without tags belong to.
-func (v *survey) wanted() []engine.Type {
+// wantedTypes are the served types that are asked for, and those that asked ones without tags belong to.
+func (v *survey) wantedTypes() []engine.Type {
 	under := map[string]bool{}
-	for _, t := range v.served {
-		if v.asks("estate_" + t.Name()) {
+	for _, t := range v.nativeTypes {
+		if v.includes("estate_" + t.Name()) {
 			under[t.Name()], under[t.Under()] = true, true
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(v.served), func(t engine.Type) bool { return !under[t.Name()] })
+	return slices.DeleteFunc(slices.Clone(v.nativeTypes), func(t engine.Type) bool { return !under[t.Name()] })
 }
 
 // unlisted are the types that are asked for and that nothing lists, so that no answer is not taken for none.
@@ -167,12 +167,12 @@ func (v *survey) unlisted() []coverage {
 	for _, kind := range v.types {
 		why := notShown
 		switch {
-		case v.of(kind) != nil, len(v.estates) > 0 && (inTaggingAPI(kind) || plain(kind) == plain(scalingGroup)):
+		case v.nativeType(kind) != nil, len(v.estates) > 0 && (inTaggingAPI(kind) || baseType(kind) == baseType(scalingGroup)):
 			continue
 		case len(v.estates) == 0:
 			why = "unmarked objects are listed of types that this provider serves alone"
 		}
-		out = append(out, coverage{Type: known(kind), API: "tagging", Problem: known(why)})
+		out = append(out, coverage{Type: stringOrNull(kind), API: "tagging", Problem: stringOrNull(why)})
 	}
 	return out
 }
@@ -186,21 +186,21 @@ const notShown = "the tagging API is not known to show objects of its type"
 
 // inTaggingAPI tells whether the tagging API is known to show objects of a type.
 func inTaggingAPI(kind string) bool {
-	return imports.Known("aws_"+plain(kind)) && !slices.Contains(notInTaggingAPI, plain(kind))
+	return imports.Known("aws_"+baseType(kind)) && !slices.Contains(notInTaggingAPI, baseType(kind))
 }
 
-// asks tells whether the query wants a type.
-func (q query) asks(kind string) bool {
-	return len(q.types) == 0 || slices.ContainsFunc(q.types, func(t string) bool { return plain(t) == plain(kind) })
+// includes tells whether the query wants a type.
+func (q query) includes(kind string) bool {
+	return len(q.types) == 0 || slices.ContainsFunc(q.types, func(t string) bool { return baseType(t) == baseType(kind) })
 }
 
-// sightings are what the engine listed. Objects without tags find the one that they belong to.
-func sightings(entries []engine.Entry) []*sighting {
-	var out []*sighting
-	byID := map[[3]string]*sighting{}
+// fromEntries are what the engine listed. Objects without tags find the one that they belong to.
+func fromEntries(entries []engine.Entry) []*listedResource {
+	var out []*listedResource
+	byID := map[[3]string]*listedResource{}
 	for _, e := range entries {
 		e.ARN = strings.TrimSuffix(e.ARN, ":*")
-		s := &sighting{Entry: e, verified: true}
+		s := &listedResource{Entry: e, verified: true}
 		if e.State == engine.Gone {
 			s.gone = cmp.Or(e.Reason, "it is being deleted")
 		}

@@ -29,7 +29,7 @@ func tagged(estate, address string) map[string]string {
 // surveyOf is a survey of the estate prod whose tagging API answers from a table, by region.
 func surveyOf(answers map[string]map[string]map[string]string) *survey {
 	v := newSurvey(query{estates: []string{"prod"}, regions: []string{home}},
-		served{servedType{name: "vpc", tagged: true}, servedType{name: "iam_role", tagged: true}, servedType{name: "iam_role_policy", under: "iam_role"}},
+		nativeTypes{servedType{name: "vpc", tagged: true}, servedType{name: "iam_role", tagged: true}, servedType{name: "iam_role_policy", under: "iam_role"}},
 		&engine.Walk{Configuration: engine.Configuration{Session: awsclient.New(aws.Config{}, account, home)}})
 	v.tags = func(_ context.Context, s *awsclient.Session) (map[string]map[string]string, error) {
 		if answers[s.Region] == nil {
@@ -42,7 +42,7 @@ func surveyOf(answers map[string]map[string]map[string]string) *survey {
 }
 
 // describe is a sighting in a word or two.
-func describe(s *sighting) string {
+func describe(s *listedResource) string {
 	out := s.Type + " " + s.ARN[strings.LastIndexAny(s.ARN, ":/")+1:]
 	if s.gone != "" {
 		out += " gone"
@@ -76,26 +76,26 @@ func TestWhatTheTaggingAPIAloneKnows(t *testing.T) {
 		}
 		return map[string]string{"i-lives": "", "i-ended": "it is terminated"}, nil
 	}
-	seen := []*sighting{{Entry: engine.Entry{ARN: ec2 + "vpc/vpc-seen", Type: "estate_vpc"}}}
+	seen := []*listedResource{{Entry: engine.Entry{ARN: ec2 + "vpc/vpc-seen", Type: "estate_vpc"}}}
 	for name, c := range map[string]struct {
 		listings []coverage
 		types    []string
 		want     []string
 	}{
 		"its own listing says that it is gone": {
-			listings: []coverage{listed("estate_vpc", home, 1, nil)},
+			listings: []coverage{newCoverage("estate_vpc", home, 1, nil)},
 			want: []string{
 				"aws_cloudfront_distribution EDF", "aws_instance i-ended gone verified", "aws_instance i-lives verified",
 				"aws_instance i-nowhere gone verified", "aws_sqs_queue jobs", "aws_vpc vpc-ghost gone",
 			},
 		},
 		"its own listing failed": {
-			listings: []coverage{listed("estate_vpc", home, 0, errors.New("denied"))},
+			listings: []coverage{newCoverage("estate_vpc", home, 0, errors.New("denied"))},
 			types:    []string{"estate_vpc"},
 			want:     []string{"aws_vpc vpc-ghost"},
 		},
 		"its own listing was of another region": {
-			listings: []coverage{listed("estate_vpc", global, 1, nil)},
+			listings: []coverage{newCoverage("estate_vpc", global, 1, nil)},
 			types:    []string{"aws_vpc"},
 			want:     []string{"aws_vpc vpc-ghost"},
 		},
@@ -103,7 +103,7 @@ func TestWhatTheTaggingAPIAloneKnows(t *testing.T) {
 	} {
 		v := surveyOf(answers)
 		v.types, v.instances = c.types, instances
-		found, listings := v.others(t.Context(), seen, c.listings)
+		found, listings := v.fromTaggingAPI(t.Context(), seen, c.listings)
 		var got []string
 		for _, s := range found {
 			got = append(got, describe(s))
@@ -129,7 +129,7 @@ func TestTaggingAPIFails(t *testing.T) {
 	v.instances = func(context.Context, *awsclient.Session, []string) (map[string]string, error) {
 		return nil, errors.New("lost")
 	}
-	found, listings := v.others(t.Context(), nil, nil)
+	found, listings := v.fromTaggingAPI(t.Context(), nil, nil)
 	if len(found) != 1 || found[0].gone != "" || found[0].verified {
 		t.Errorf("found %v; what could not be verified is neither verified nor gone", found)
 	}
@@ -186,28 +186,28 @@ func TestTypeOf(t *testing.T) {
 func TestWhatAnInventoryShows(t *testing.T) {
 	role := seen("estate_iam_role", "app", "module.a.aws_iam_role.app")
 	for name, c := range map[string]struct {
-		s      *sighting
+		s      *listedResource
 		status string
 		// first says that it is listed without a status, asked that it is with its own one, under that module.a selects it.
 		first, asked, under bool
 	}{
 		"marked":             {role, "marked", true, true, true},
 		"marked elsewhere":   {seen("estate_vpc", "vpc-1", "module.ab.aws_vpc.x"), "marked", true, true, false},
-		"under a parent":     {&sighting{Entry: engine.Entry{Type: "estate_iam_role_policy", ID: "app:p"}, parent: role, verified: true}, "by_parent", true, true, true},
+		"under a parent":     {&listedResource{Entry: engine.Entry{Type: "estate_iam_role_policy", ID: "app:p"}, parent: role, verified: true}, "by_parent", true, true, true},
 		"malformed":          {seen("estate_vpc", "vpc-1", "", tag("tofu-address-2", "x")), "malformed", true, true, false},
-		"gone":               {seen("estate_vpc", "vpc-1", "module.a.aws_vpc.x", func(s *sighting) { s.gone = "it is being deleted" }), "gone", false, true, true},
+		"gone":               {seen("estate_vpc", "vpc-1", "module.a.aws_vpc.x", func(s *listedResource) { s.gone = "it is being deleted" }), "gone", false, true, true},
 		"nobody's":           {seen("estate_vpc", "vpc-1", "", untagged), "unmarked", false, true, false},
-		"made by AWS":        {seen("estate_vpc", "vpc-1", "", untagged, func(s *sighting) { s.MadeByAWS = true }), "unmarked", false, false, false},
-		"a parent that ends": {&sighting{parent: role, gone: "it is being deleted"}, "gone", false, true, true},
+		"made by AWS":        {seen("estate_vpc", "vpc-1", "", untagged, func(s *listedResource) { s.MadeByAWS = true }), "unmarked", false, false, false},
+		"a parent that ends": {&listedResource{parent: role, gone: "it is being deleted"}, "gone", false, true, true},
 	} {
 		if is := c.s.status(); is != c.status {
 			t.Errorf("%s: the status is %s, want %s", name, is, c.status)
 		}
-		if first, asked := wanted(c.s, ""), wanted(c.s, c.status); first != c.first || asked != c.asked {
+		if first, asked := hasStatus(c.s, ""), hasStatus(c.s, c.status); first != c.first || asked != c.asked {
 			t.Errorf("%s: listed without a status %v, with its own %v; want %v, %v", name, first, asked, c.first, c.asked)
 		}
 		for _, other := range statuses {
-			if other != c.status && wanted(c.s, other) {
+			if other != c.status && hasStatus(c.s, other) {
 				t.Errorf("%s is listed as %s", name, other)
 			}
 		}
@@ -215,7 +215,7 @@ func TestWhatAnInventoryShows(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if under := c.s.under(target); under != c.under {
+		if under := c.s.isTargeted(target); under != c.under {
 			t.Errorf("%s: module.a selects it: %v, want %v", name, under, c.under)
 		}
 	}
@@ -224,11 +224,11 @@ func TestWhatAnInventoryShows(t *testing.T) {
 // TestYoungByTheLaterTime shows that the grace period counts from the creation where that is later than the binding, as after a
 // restored copy of the tags; and that holders in two accounts are no replacement.
 func TestYoungByTheLaterTime(t *testing.T) {
-	lastClass := func(all ...*sighting) string {
-		a := auditor{estates: []string{"prod"}, grace: time.Hour, now: noon, seen: all}
+	lastClass := func(all ...*listedResource) string {
+		a := auditor{estates: []string{"prod"}, grace: time.Hour, now: noon, resources: all}
 		return a.run()[len(all)-1].Class
 	}
-	s := seen("estate_vpc", "vpc-1", "aws_vpc.a", boundAt(noon.Add(-48*time.Hour), "a"), func(s *sighting) { s.Created = noon.Add(-time.Minute) })
+	s := seen("estate_vpc", "vpc-1", "aws_vpc.a", boundAt(noon.Add(-48*time.Hour), "a"), func(s *listedResource) { s.Created = noon.Add(-time.Minute) })
 	if class := lastClass(s); class != "young" {
 		t.Errorf("an object of a minute with an old binding is %s", class)
 	}

@@ -26,14 +26,14 @@ func Absent(err error, codes ...string) error {
 	return err
 }
 
-// Says tells whether an error has the code and, in the service's words, the phrase: some codes stand for passing and lasting causes
+// HasMessage tells whether an error has the code and, in the service's words, the phrase: some codes stand for passing and lasting causes
 // alike.
-func Says(err error, code, phrase string) bool {
+func HasMessage(err error, code, phrase string) bool {
 	return awsclient.HasCode(err, code) && strings.Contains(awsclient.Message(err), phrase)
 }
 
-// Together adds to what a listing yields what a few calls tell of all of it.
-func Together[M any](found iter.Seq2[engine.Live[M], error], add func([]*engine.Live[M]) error) iter.Seq2[engine.Live[M], error] {
+// FillAll adds to what a listing yields what a few calls tell of all of it.
+func FillAll[M any](found iter.Seq2[engine.Live[M], error], add func([]*engine.Live[M]) error) iter.Seq2[engine.Live[M], error] {
 	return func(yield func(engine.Live[M], error) bool) {
 		var all []*engine.Live[M]
 		err := awsclient.Each(found, func(l engine.Live[M]) { all = append(all, &l) })

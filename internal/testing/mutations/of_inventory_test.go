@@ -27,7 +27,7 @@ var ofInventory = []mutation{
 	},
 	{
 		breaks: "commands: a restored state sets an address back", file: "internal/inventory/retag/request.go",
-		old: `case o.readdressedSince(h, live):`,
+		old: `case o.readdressedSince(res, live):`,
 		new: `case false:`,
 		dir: "internal/command", tests: []string{"TestRestoredStateWritesNothing"},
 	},

@@ -194,22 +194,22 @@ func TestHolders(t *testing.T) {
 		},
 	})
 	wildcard, within, plan := securityGroup{GroupName: str("*")}, securityGroup{GroupName: str("web"), VpcID: str("vpc-1")}, subnet{VpcID: str("vpc-1"), CidrBlock: ipRange("10.0.1.0/24")}
-	if k, err := holderOfGroupName(t.Context(), s, &wildcard); err != nil || !slices.Equal(k, engine.Key{"sg-2"}) {
+	if k, err := findGroupByName(t.Context(), s, &wildcard); err != nil || !slices.Equal(k, engine.Key{"sg-2"}) {
 		t.Errorf("in the default VpcID: got %s, %v", k, err)
 	}
-	if k, err := holderOfGroupName(t.Context(), s, &wildcard); err != nil || k != nil {
+	if k, err := findGroupByName(t.Context(), s, &wildcard); err != nil || k != nil {
 		t.Errorf("without a default VpcID: got %s, %v", k, err)
 	}
-	if _, err := holderOfGroupName(t.Context(), s, &within); err == nil {
+	if _, err := findGroupByName(t.Context(), s, &within); err == nil {
 		t.Error("a denial reads as a free name")
 	}
-	if k, err := holderOfRange(t.Context(), s, &plan); err != nil || !slices.Equal(k, engine.Key{"subnet-2"}) {
+	if k, err := findSubnetByRange(t.Context(), s, &plan); err != nil || !slices.Equal(k, engine.Key{"subnet-2"}) {
 		t.Errorf("got %s, %v", k, err)
 	}
-	if _, err := holderOfRange(t.Context(), s, &plan); err == nil {
+	if _, err := findSubnetByRange(t.Context(), s, &plan); err == nil {
 		t.Error("a denial reads as a free range")
 	}
-	if k, err := holderOfRange(t.Context(), s, &subnet{VpcID: str("vpc-1")}); err != nil || k != nil || len(server.Calls()) != 6 {
+	if k, err := findSubnetByRange(t.Context(), s, &subnet{VpcID: str("vpc-1")}); err != nil || k != nil || len(server.Calls()) != 6 {
 		t.Errorf("a range that AWS is to pick: got %s, %v after %q", k, err, server.Calls())
 	}
 }

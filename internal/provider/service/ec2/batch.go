@@ -35,7 +35,7 @@ func (r reader[T, M]) listInBatch(ctx context.Context, s *awsclient.Session, of 
 			estates, addresses = append(estates, o.estate), append(addresses, o.address)
 		}
 		slices.Sort(addresses)
-		by := append(marked(markers.Filter{Estates: slices.Compact(estates)}), engine.Filter{Name: "tag:" + markers.AddressKeys[0], Values: addresses})
+		by := append(tagFilters(markers.Filter{Estates: slices.Compact(estates)}), engine.Filter{Name: "tag:" + markers.AddressKeys[0], Values: addresses})
 		out := map[owner][]engine.Live[M]{}
 		return out, awsclient.Each(r.listBy(ctx, s, by), func(l engine.Live[M]) {
 			o := owner{l.Tags[markers.EstateKey], l.Tags[markers.AddressKeys[0]]}

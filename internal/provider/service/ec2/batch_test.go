@@ -37,7 +37,7 @@ func TestNewResourcesAreReadInOneCall(t *testing.T) {
 	answers := canned.Answers{"DescribeSubnets": {"<subnetSet>" + item("a1") + item("b1") + item("b2") + "</subnetSet>"}}
 	calls := concurrently(t, answers, func(t *testing.T, s *awsclient.Session, name string) {
 		got, filter := "", markers.Filter{Estates: []string{"prod"}, Address: name}
-		err := awsclient.Each(ranges.list(t.Context(), s, filter), func(l engine.Live[subnet]) { got += l.Key[0] })
+		err := awsclient.Each(subnetReader.list(t.Context(), s, filter), func(l engine.Live[subnet]) { got += l.Key[0] })
 		if want := map[string]string{"a": "a1", "b": "b1b2"}[name]; got != want || err != nil {
 			t.Errorf("%s: got %q, %v, want %q", name, got, err, want)
 		}
@@ -49,7 +49,7 @@ func TestNewResourcesAreReadInOneCall(t *testing.T) {
 
 func TestEstateIsListedInPages(t *testing.T) {
 	s, server := canned.New(t, canned.Answers{"DescribeSubnets": {"<nextToken>n</nextToken>", ""}})
-	if _, err := awsclient.All(ranges.list(t.Context(), s, markers.Filter{Estates: []string{"prod"}})); err != nil {
+	if _, err := awsclient.All(subnetReader.list(t.Context(), s, markers.Filter{Estates: []string{"prod"}})); err != nil {
 		t.Fatal(err)
 	}
 	const first = "DescribeSubnets Filter.1.Name=tag:tofu-estate Filter.1.Value.1=prod MaxResults=1000"

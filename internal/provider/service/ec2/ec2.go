@@ -29,8 +29,8 @@ func absent(err error) error {
 // busyDependency waits for what still hangs on the object.
 func busyDependency(err error) bool { return awsclient.HasCode(err, "DependencyViolation") }
 
-// vpcTooFresh tells whether a call does not know the VPC: one that was made a moment ago is not known everywhere.
-func vpcTooFresh(err error) bool { return awsclient.HasCode(err, "InvalidVpcID.NotFound") }
+// vpcNotVisibleYet tells whether a call does not know the VPC: one that was made a moment ago is not known everywhere.
+func vpcNotVisibleYet(err error) bool { return awsclient.HasCode(err, "InvalidVpcID.NotFound") }
 
 // Tags writes the tags of everything that the EC2 API makes, by id. EC2 has a code for each kind of object that does not exist.
 var Tags = service.Tagger{
@@ -52,21 +52,21 @@ func absentToTag(err error) error {
 	return err
 }
 
-// specification is the tags of a create call.
-func specification(kind ec2types.ResourceType, tags markers.Tags) []ec2types.TagSpecification {
+// tagSpecification is the tags of a create call.
+func tagSpecification(kind ec2types.ResourceType, tags markers.Tags) []ec2types.TagSpecification {
 	return []ec2types.TagSpecification{{ResourceType: kind, Tags: awsclient.TagList[ec2types.Tag](tags)}}
 }
 
 // reader reads a type: by one of EC2's Describe calls, with ids or filters, and by what an item of its answer shows.
 type reader[T, M any] struct {
 	describe func(ctx context.Context, s *awsclient.Session, ids []string, by ...ec2types.Filter) iter.Seq2[T, error]
-	live     func(*awsclient.Session, T) engine.Live[M]
-	// more adds what other calls tell of many objects at once. Optional.
-	more func(ctx context.Context, s *awsclient.Session, live []*engine.Live[M]) error
+	convert  func(*awsclient.Session, T) engine.Live[M]
+	// fillAll adds what other calls tell of many objects at once. Optional.
+	fillAll func(ctx context.Context, s *awsclient.Session, live []*engine.Live[M]) error
 }
 
-// of makes a type that is read so.
-func (r reader[T, M]) of(t engine.ResourceType[M]) engine.Type {
+// resourceType makes a type that is read so.
+func (r reader[T, M]) resourceType(t engine.ResourceType[M]) engine.Type {
 	t.Tier, t.Tags, t.Get, t.List, t.Search = engine.Marked, Tags, r.get, r.list, r.search
 	return engine.Of(t)
 }
@@ -86,7 +86,7 @@ func (r reader[T, M]) list(ctx context.Context, s *awsclient.Session, f markers.
 	if f.Address != "" && len(f.Estates) == 1 {
 		return r.listInBatch(ctx, s, owner{f.Estates[0], f.Address})
 	}
-	return r.listBy(ctx, s, marked(f))
+	return r.listBy(ctx, s, tagFilters(f))
 }
 
 // listBy lists by ownership tags. It may yield more than the filters match.
@@ -111,15 +111,15 @@ func ec2Filters(filters []engine.Filter) []ec2types.Filter {
 // converted yields the resources of a listing.
 func (r reader[T, M]) converted(ctx context.Context, s *awsclient.Session, items iter.Seq2[T, error]) iter.Seq2[engine.Live[M], error] {
 	found := awsclient.Map(items, func(item T) (engine.Live[M], error) { return r.current(s, item), nil })
-	if r.more == nil {
+	if r.fillAll == nil {
 		return found
 	}
-	return service.Together(found, func(all []*engine.Live[M]) error { return r.more(ctx, s, all) })
+	return service.FillAll(found, func(all []*engine.Live[M]) error { return r.fillAll(ctx, s, all) })
 }
 
-// marked are the filters of a listing: the estates and the address that are asked for, or everything. Neither names of
+// tagFilters are the filters of a listing: the estates and the address that are asked for, or everything. Neither names of
 // estates nor escaped addresses hold the characters that EC2 takes for wildcards.
-func marked(f markers.Filter) (by []engine.Filter) {
+func tagFilters(f markers.Filter) (by []engine.Filter) {
 	if len(f.Estates) > 0 {
 		by = append(by, engine.Filter{Name: "tag:" + markers.EstateKey, Values: f.Estates})
 	}
@@ -129,25 +129,25 @@ func marked(f markers.Filter) (by []engine.Filter) {
 	return by
 }
 
-// asked returns the planned value for a request, nil where the plan leaves things as they are or to EC2.
-func asked(prior, plan types.String) *string {
+// changedValue returns the planned value for a request, nil where the plan leaves things as they are or to EC2.
+func changedValue(prior, plan types.String) *string {
 	if plan.ValueString() == prior.ValueString() {
 		return nil
 	}
 	return attrs.Ptr(plan)
 }
 
-// askedBlock is the IPv6 block that the plan names, nil where it is the present one or left to EC2.
-func askedBlock(prior, plan attrs.CIDR) *string {
+// changedBlock is the IPv6 block that the plan names, nil where it is the present one or left to EC2.
+func changedBlock(prior, plan attrs.CIDR) *string {
 	if same, _ := plan.StringSemanticEquals(context.Background(), prior); same {
 		return nil
 	}
 	return attrs.Ptr(plan)
 }
 
-// showBlock tells whether an object has an IPv6 block, by the state of their association, and notes that a change of it is on its
+// observeBlock tells whether an object has an IPv6 block, by the state of their association, and notes that a change of it is on its
 // way. Old blocks show for a while.
-func showBlock[M any](l *engine.Live[M], block *string, state string) bool {
+func observeBlock[M any](l *engine.Live[M], block *string, state string) bool {
 	if strings.HasSuffix(state, "associating") && l.State == engine.Ready {
 		l.State, l.Reason = engine.Pending, fmt.Sprintf("the IPv6 block %s is %s", aws.ToString(block), state)
 	}

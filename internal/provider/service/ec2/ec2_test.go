@@ -35,7 +35,7 @@ func TestAbsence(t *testing.T) {
 		"!InvalidVpcID.Malformed Invalid id":                                       false,
 	} {
 		s, server := canned.New(t, canned.Answers{"DescribeVpcs": {answer}})
-		if _, err := networks.get(t.Context(), s, engine.Key{"vpc-1"}); err == nil || errors.Is(err, engine.ErrNotFound) != gone {
+		if _, err := vpcReader.get(t.Context(), s, engine.Key{"vpc-1"}); err == nil || errors.Is(err, engine.ErrNotFound) != gone {
 			t.Errorf("%s: got %v, gone should be %t", answer, err, gone)
 		}
 		server.Want("DescribeVpcs VpcId.1=vpc-1")
@@ -45,8 +45,8 @@ func TestAbsence(t *testing.T) {
 // A listing asks for the estates and the address; the filters of a data source go to EC2 as they stand.
 func TestFilters(t *testing.T) {
 	s, server := canned.New(t, canned.Answers{"DescribeVpcs": {"<vpcSet/>", "<vpcSet/>"}})
-	_, marked := awsclient.All(networks.list(t.Context(), s, markers.Filter{Estates: []string{"prod", "old"}, Address: "estate_vpc.a:0"}))
-	_, named := awsclient.All(networks.search(t.Context(), s, []engine.Filter{{Name: "tag:Name", Values: []string{"a", "b"}}}))
+	_, marked := awsclient.All(vpcReader.list(t.Context(), s, markers.Filter{Estates: []string{"prod", "old"}, Address: "estate_vpc.a:0"}))
+	_, named := awsclient.All(vpcReader.search(t.Context(), s, []engine.Filter{{Name: "tag:Name", Values: []string{"a", "b"}}}))
 	if err := errors.Join(marked, named); err != nil {
 		t.Error(err)
 	}

@@ -44,7 +44,7 @@ type eip struct {
 }
 
 // EIP is an Elastic IP address.
-var EIP = eips.of(engine.ResourceType[eip]{
+var EIP = eipReader.resourceType(engine.ResourceType[eip]{
 	Name:    "eip",
 	Service: "EC2",
 	Doc: `An Elastic IP address: a public IPv4 address that stays with the account until it is released.
@@ -99,15 +99,15 @@ created elsewhere, such as a NAT gateway, is shown and left alone. EC2 returns n
 // replacesEIP tells whether the address is another one than the argument asks for. EC2 does not show the argument again, but
 // what came of it: in the public address, or in that of the Outpost or Wavelength Zone.
 func replacesEIP(prior, plan *eip) []string {
-	asked := plan.Address.ValueString()
+	wanted := plan.Address.ValueString()
 	have := []string{prior.PublicIP.ValueString(), prior.CustomerOwnedIP.ValueString(), prior.CarrierIP.ValueString()}
-	if asked == "" || have[0] == "" || slices.Contains(have, asked) {
+	if wanted == "" || have[0] == "" || slices.Contains(have, wanted) {
 		return nil
 	}
 	return []string{"address"}
 }
 
-var eips = reader[ec2types.Address, eip]{addresses, liveEIP, fillEIPs}
+var eipReader = reader[ec2types.Address, eip]{addresses, liveEIP, fillEIPs}
 
 // addresses makes one call: DescribeAddresses has no pages.
 func addresses(ctx context.Context, s *awsclient.Session, ids []string, by ...ec2types.Filter) iter.Seq2[ec2types.Address, error] {
@@ -203,7 +203,7 @@ func fillPTR(ctx context.Context, s *awsclient.Session, live []*engine.Live[eip]
 }
 
 func createEIP(ctx context.Context, s *awsclient.Session, plan *eip, tags markers.Tags, _ engine.Token) (engine.Key, error) {
-	in := &ec2.AllocateAddressInput{Domain: ec2types.DomainTypeVpc, TagSpecifications: specification(ec2types.ResourceTypeElasticIp, tags)}
+	in := &ec2.AllocateAddressInput{Domain: ec2types.DomainTypeVpc, TagSpecifications: tagSpecification(ec2types.ResourceTypeElasticIp, tags)}
 	attrs.ToAWS(in, plan)
 	out, err := awsclient.EC2(s).AllocateAddress(ctx, in)
 	if err != nil {
@@ -214,7 +214,7 @@ func createEIP(ctx context.Context, s *awsclient.Session, plan *eip, tags marker
 
 // associateEIP moves the address in one call: what has it keeps it until the new association is made, for which an instance may have to start.
 func associateEIP(ctx context.Context, s *awsclient.Session, k engine.Key, prior, plan *eip) error {
-	in := target(prior, plan)
+	in := associationRequest(prior, plan)
 	if in == nil {
 		return nil
 	}
@@ -226,13 +226,13 @@ func associateEIP(ctx context.Context, s *awsclient.Session, k engine.Key, prior
 	return err // not absent: a new address may take a moment to be known here, which Busy waits for
 }
 
-// target says what to associate with, nil when it is so already. An instance and its interface are shown together, so
+// associationRequest says what to associate with, nil when it is so already. An instance and its interface are shown together, so
 // the one that the plan does not change is what the old association was, and is not asked for. Where the plan
 // changes neither, the interface stays and only its private address is another.
-func target(prior, plan *eip) *ec2.AssociateAddressInput {
+func associationRequest(prior, plan *eip) *ec2.AssociateAddressInput {
 	in := &ec2.AssociateAddressInput{
-		InstanceId:         asked(prior.InstanceID, plan.InstanceID),
-		NetworkInterfaceId: asked(prior.NetworkInterfaceID, plan.NetworkInterfaceID),
+		InstanceId:         changedValue(prior.InstanceID, plan.InstanceID),
+		NetworkInterfaceId: changedValue(prior.NetworkInterfaceID, plan.NetworkInterfaceID),
 		PrivateIpAddress:   attrs.Ptr(plan.AssociatePrivateIP),
 	}
 	if in.InstanceId != nil || in.NetworkInterfaceId != nil {
@@ -257,7 +257,7 @@ func deleteEIP(ctx context.Context, s *awsclient.Session, k engine.Key, prior *e
 		}
 	}
 	// What EC2 says of an address for a while after the NAT gateway or load balancer that used it was deleted, and of one in use by such.
-	if service.Says(err, "AuthFailure", "permission to access the specified resource") || awsclient.HasCode(err, "InvalidNetworkInterfaceID.NotFound") {
+	if service.HasMessage(err, "AuthFailure", "permission to access the specified resource") || awsclient.HasCode(err, "InvalidNetworkInterfaceID.NotFound") {
 		return engine.Passing{Err: err, Within: 2 * time.Minute}
 	}
 	return absent(err)
@@ -265,5 +265,5 @@ func deleteEIP(ctx context.Context, s *awsclient.Session, k engine.Key, prior *e
 
 // busyEIP waits until the address is known where it is associated, and until the instance runs.
 func busyEIP(err error) bool {
-	return awsclient.HasCode(err, "InvalidAllocationID.NotFound") || service.Says(err, "InvalidInstanceID", "pending instance")
+	return awsclient.HasCode(err, "InvalidAllocationID.NotFound") || service.HasMessage(err, "InvalidInstanceID", "pending instance")
 }

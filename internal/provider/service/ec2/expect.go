@@ -28,7 +28,7 @@ func expect[M any](s *awsclient.Session, id, what string, shown func(*M) bool) {
 
 // current converts an item of a response. It is pending if it does not show what is expected yet.
 func (r reader[T, M]) current(s *awsclient.Session, item T) engine.Live[M] {
-	l := r.live(s, item)
+	l := r.convert(s, item)
 	kept, _ := awsclient.Kept[expectations](s).Load(l.Key.String())
 	if e, ok := kept.(expectation[M]); ok && l.State == engine.Ready && time.Now().Before(e.until) && !e.shown(&l.Model) {
 		l.State, l.Reason = engine.Pending, "EC2 does not show "+e.what+" yet"

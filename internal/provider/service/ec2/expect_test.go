@@ -39,24 +39,24 @@ func TestPendingUntilAChangeShows(t *testing.T) {
 	}{
 		"AssociateAddress": {"<associationId>new</associationId>", address("old"), address("new"), func(ctx context.Context, s *awsclient.Session) error {
 			return associateEIP(ctx, s, k, &eip{NetworkInterfaceID: str("eni")}, &eip{AssociatePrivateIP: str("10.0.0.2")})
-		}, stateReader(eips)},
+		}, stateReader(eipReader)},
 		"CreateVpc": {"<vpc><vpcId>x</vpcId></vpc>", vpcWith(""), vpcWith(block), func(ctx context.Context, s *awsclient.Session) error {
 			_, err := createVPC(ctx, s, generated, nil, "")
 			return err
-		}, stateReader(networks)},
+		}, stateReader(vpcReader)},
 		"AssociateVpcCidrBlock": {associated, vpcWith(""), vpcWith(block), func(ctx context.Context, s *awsclient.Session) error {
 			return addVPCBlock(ctx, s, k, &vpc{}, generated)
-		}, stateReader(networks)},
+		}, stateReader(vpcReader)},
 		"DisassociateVpcCidrBlock": {"", vpcWith(block), vpcWith(""), func(ctx context.Context, s *awsclient.Session) error {
 			return dropVPCBlock(ctx, s, k, &vpc{AssociationID: str("a")}, &vpc{})
-		}, stateReader(networks)},
+		}, stateReader(vpcReader)},
 		"CreateSubnet": {"<subnet><subnetId>x</subnetId></subnet>", subnetWith(""), subnetWith(block), func(ctx context.Context, s *awsclient.Session) error {
 			_, err := createSubnet(ctx, s, ranged, nil, "")
 			return err
-		}, stateReader(ranges)},
+		}, stateReader(subnetReader)},
 		"DisassociateSubnetCidrBlock": {"", subnetWith(block), subnetWith(""), func(ctx context.Context, s *awsclient.Session) error {
 			return dropSubnetBlock(ctx, s, k, &subnet{AssociationID: str("a")}, ranged)
-		}, stateReader(ranges)},
+		}, stateReader(subnetReader)},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			answers := canned.Answers{action: {c.response}}

@@ -26,7 +26,7 @@ type internetGateway struct {
 }
 
 // InternetGateway is the way from a VPC to the internet.
-var InternetGateway = gateways.of(engine.ResourceType[internetGateway]{
+var InternetGateway = gatewayReader.resourceType(engine.ResourceType[internetGateway]{
 	Name:    "internet_gateway",
 	Service: "VPC",
 	Doc: `An internet gateway: connects a VPC to the internet.
@@ -44,10 +44,10 @@ has one should depend on the gateway, so that it is destroyed first.`,
 	Updates:  []engine.Update[internetGateway]{{Attrs: []string{"vpc_id"}, Apply: moveInternetGateway}},
 	Delete:   deleteInternetGateway,
 	Busy:     busyInternetGateway,
-	TooFresh: vpcTooFresh,
+	TooFresh: vpcNotVisibleYet,
 })
 
-var gateways = reader[ec2types.InternetGateway, internetGateway]{awslist.InternetGateways, liveInternetGateway, nil}
+var gatewayReader = reader[ec2types.InternetGateway, internetGateway]{awslist.InternetGateways, liveInternetGateway, nil}
 
 func liveInternetGateway(s *awsclient.Session, g ec2types.InternetGateway) engine.Live[internetGateway] {
 	l := engine.Live[internetGateway]{
@@ -73,7 +73,7 @@ func liveInternetGateway(s *awsclient.Session, g ec2types.InternetGateway) engin
 // createInternetGateway leaves it to the engine to attach the gateway next.
 func createInternetGateway(ctx context.Context, s *awsclient.Session, _ *internetGateway, tags markers.Tags, _ engine.Token) (engine.Key, error) {
 	out, err := awsclient.EC2(s).CreateInternetGateway(ctx, &ec2.CreateInternetGatewayInput{
-		TagSpecifications: specification(ec2types.ResourceTypeInternetGateway, tags),
+		TagSpecifications: tagSpecification(ec2types.ResourceTypeInternetGateway, tags),
 	})
 	if err != nil {
 		return nil, err
@@ -83,7 +83,7 @@ func createInternetGateway(ctx context.Context, s *awsclient.Session, _ *interne
 
 // moveInternetGateway detaches the gateway, and attaches it to the VPC that the plan names.
 func moveInternetGateway(ctx context.Context, s *awsclient.Session, k engine.Key, prior, plan *internetGateway) error {
-	vpc := asked(prior.VpcID, plan.VpcID)
+	vpc := changedValue(prior.VpcID, plan.VpcID)
 	if vpc == nil {
 		return nil
 	}
@@ -93,7 +93,7 @@ func moveInternetGateway(ctx context.Context, s *awsclient.Session, k engine.Key
 	_, err := awsclient.EC2(s).AttachInternetGateway(ctx, &ec2.AttachInternetGatewayInput{InternetGatewayId: &k[0], VpcId: vpc})
 	if awsclient.HasCode(err, "Resource.AlreadyAssociated") {
 		// The answer to an earlier call of ours may have been lost.
-		if l, readErr := gateways.get(ctx, s, k); readErr == nil && l.Model.VpcID.Equal(plan.VpcID) {
+		if l, readErr := gatewayReader.get(ctx, s, k); readErr == nil && l.Model.VpcID.Equal(plan.VpcID) {
 			return nil
 		}
 	}

@@ -20,7 +20,7 @@ func TestLongestAddressIsListed(t *testing.T) {
 	s, server := canned.New(t, canned.Answers{"DescribeInternetGateways": {
 		"<internetGatewaySet>" + gateway("igw-1", address[1:]+"b") + gateway("igw-2", address) + "</internetGatewaySet>",
 	}})
-	found, err := awsclient.All(gateways.list(t.Context(), s, markers.Filter{Estates: []string{"prod"}, Address: address}))
+	found, err := awsclient.All(gatewayReader.list(t.Context(), s, markers.Filter{Estates: []string{"prod"}, Address: address}))
 	if err != nil || len(found) != 1 || found[0].Key.String() != "igw-2" {
 		t.Errorf("got %v, %v", found, err)
 	}
@@ -39,7 +39,7 @@ func TestGroupNameInAnotherCaseIsFound(t *testing.T) {
 	if _, err := createSecurityGroup(t.Context(), s, plan, nil, ""); err == nil {
 		t.Fatal("the create succeeded")
 	}
-	if key, err := holderOfGroupName(t.Context(), s, plan); err != nil || !slices.Equal(key, engine.Key{"sg-2"}) {
+	if key, err := findGroupByName(t.Context(), s, plan); err != nil || !slices.Equal(key, engine.Key{"sg-2"}) {
 		t.Errorf("got %v, %v", key, err)
 	}
 	if call := server.Calls()[1]; strings.Contains(call, "group-name") {

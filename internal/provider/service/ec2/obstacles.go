@@ -158,15 +158,15 @@ func overlap(a, b string) bool {
 // Instances tells which of these instances there are in the session's region: "" of one that lives, and why one has ended.
 func Instances(ctx context.Context, s *awsclient.Session, ids []string) (map[string]string, error) {
 	found, err := instances(ctx, s, ids)
-	there := map[string]string{}
+	reasons := map[string]string{}
 	for _, i := range found {
 		why := ""
 		if state, over := stateOf(i); over {
 			why = "the instance is " + state
 		}
-		there[aws.ToString(i.InstanceId)] = why
+		reasons[aws.ToString(i.InstanceId)] = why
 	}
-	return there, err
+	return reasons, err
 }
 
 // instances finds instances by id. It asks by filter: by id, one unknown instance would fail the call.

@@ -42,7 +42,7 @@ var groupName = regexp.MustCompile(`^([^s]|s$|s[^g]|sg$|sg[^-])`)
 const groupNameRule = "must not begin with sg-, as the ids of security groups do"
 
 // SecurityGroup is a set of rules for the traffic of network interfaces.
-var SecurityGroup = groups.of(engine.ResourceType[securityGroup]{
+var SecurityGroup = groupReader.resourceType(engine.ResourceType[securityGroup]{
 	Name:    "security_group",
 	Service: "VPC",
 	Doc: `A security group: rules for the traffic of network interfaces.
@@ -74,15 +74,15 @@ the group. To replace a group that is in use, set ` + "`create_before_destroy`" 
 	Create:    createSecurityGroup,
 	Updates:   []engine.Update[securityGroup]{{Attrs: []string{"revoke_rules_on_delete"}}},
 	Delete:    deleteSecurityGroup,
-	Natural:   holderOfGroupName,
+	Natural:   findGroupByName,
 	Finish:    revokeDefaultEgress,
 	Exclusive: true,
 	Exists:    groupNameTaken,
 	Busy:      busySecurityGroup,
-	TooFresh:  vpcTooFresh,
+	TooFresh:  vpcNotVisibleYet,
 })
 
-var groups = reader[ec2types.SecurityGroup, securityGroup]{awslist.SecurityGroups, liveSecurityGroup, nil}
+var groupReader = reader[ec2types.SecurityGroup, securityGroup]{awslist.SecurityGroups, liveSecurityGroup, nil}
 
 func liveSecurityGroup(_ *awsclient.Session, g ec2types.SecurityGroup) engine.Live[securityGroup] {
 	l := engine.Live[securityGroup]{
@@ -103,8 +103,8 @@ func groupNameTaken(err error) bool { return awsclient.HasCode(err, "InvalidGrou
 // match the case, so these are searched among all groups of the VPC.
 type takenNames struct{ sync.Map }
 
-// holderOfGroupName finds the group that has the name in the VPC. Names may hold what EC2's filters take for wildcards.
-func holderOfGroupName(ctx context.Context, s *awsclient.Session, plan *securityGroup) (engine.Key, error) {
+// findGroupByName finds the group that has the name in the VPC. Names may hold what EC2's filters take for wildcards.
+func findGroupByName(ctx context.Context, s *awsclient.Session, plan *securityGroup) (engine.Key, error) {
 	name, vpc := plan.GroupName.ValueString(), plan.VpcID.ValueString()
 	if name == "" {
 		return nil, nil
@@ -132,7 +132,7 @@ func holderOfGroupName(ctx context.Context, s *awsclient.Session, plan *security
 }
 
 func createSecurityGroup(ctx context.Context, s *awsclient.Session, plan *securityGroup, tags markers.Tags, _ engine.Token) (engine.Key, error) {
-	in := &ec2.CreateSecurityGroupInput{TagSpecifications: specification(ec2types.ResourceTypeSecurityGroup, tags)}
+	in := &ec2.CreateSecurityGroupInput{TagSpecifications: tagSpecification(ec2types.ResourceTypeSecurityGroup, tags)}
 	attrs.ToAWS(in, plan)
 	out, err := awsclient.EC2(s).CreateSecurityGroup(ctx, in)
 	if groupNameTaken(err) {
@@ -203,7 +203,7 @@ func revokeDefaultEgress(ctx context.Context, s *awsclient.Session, k engine.Key
 			GroupId: &k[0], IpPermissions: []ec2types.IpPermission{rule},
 		})
 		// A VPC without IPv6 has no such rule, and some regions do not take the range for one.
-		if err != nil && !noSuchRule(err) && !service.Says(err, "InvalidParameterValue", "remote-ipv6-range") {
+		if err != nil && !noSuchRule(err) && !service.HasMessage(err, "InvalidParameterValue", "remote-ipv6-range") {
 			return fmt.Errorf("revoking the rule that AWS gave the new group: %w", absent(err))
 		}
 	}

@@ -48,7 +48,7 @@ type subnet struct {
 }
 
 // Subnet is a range of addresses of a VPC, in one Availability Zone.
-var Subnet = ranges.of(engine.ResourceType[subnet]{
+var Subnet = subnetReader.resourceType(engine.ResourceType[subnet]{
 	Name:    "subnet",
 	Service: "VPC",
 	Doc: `A subnet: a range of a VPC's addresses, in one Availability Zone.
@@ -121,14 +121,14 @@ Lambda above all, leave in the subnet for a while, and deletes none of it.`,
 	Updates:        subnetUpdates,
 	Replaces:       replacesSubnet,
 	Delete:         deleteSubnet,
-	Natural:        holderOfRange,
+	Natural:        findSubnetByRange,
 	Exclusive:      true,
 	Exists:         rangeTaken,
 	Busy:           busyDependency,
-	TooFresh:       vpcTooFresh,
+	TooFresh:       vpcNotVisibleYet,
 })
 
-var ranges = reader[ec2types.Subnet, subnet]{awslist.Subnets, liveSubnet, nil}
+var subnetReader = reader[ec2types.Subnet, subnet]{awslist.Subnets, liveSubnet, nil}
 
 func liveSubnet(_ *awsclient.Session, n ec2types.Subnet) engine.Live[subnet] {
 	l := engine.Live[subnet]{
@@ -151,15 +151,15 @@ func liveSubnet(_ *awsclient.Session, n ec2types.Subnet) engine.Live[subnet] {
 	}
 	for _, b := range n.Ipv6CidrBlockAssociationSet {
 		state := cmp.Or(b.Ipv6CidrBlockState, &ec2types.SubnetCidrBlockState{}).State
-		if showBlock(&l, b.Ipv6CidrBlock, string(state)) && l.Model.AssociationID.IsNull() {
+		if observeBlock(&l, b.Ipv6CidrBlock, string(state)) && l.Model.AssociationID.IsNull() {
 			attrs.FromAWS(&l.Model, b)
 		}
 	}
 	return l
 }
 
-// holderOfRange finds the subnet that has the IPv4 range in the VPC. IPv6 blocks are not looked for: they may change.
-func holderOfRange(ctx context.Context, s *awsclient.Session, plan *subnet) (engine.Key, error) {
+// findSubnetByRange finds the subnet that has the IPv4 range in the VPC. IPv6 blocks are not looked for: they may change.
+func findSubnetByRange(ctx context.Context, s *awsclient.Session, plan *subnet) (engine.Key, error) {
 	vpc, cidr := plan.VpcID.ValueString(), plan.CidrBlock.ValueString()
 	if vpc == "" || cidr == "" {
 		return nil, nil
@@ -176,7 +176,7 @@ func holderOfRange(ctx context.Context, s *awsclient.Session, plan *subnet) (eng
 func rangeTaken(err error) bool { return awsclient.HasCode(err, "InvalidSubnet.Conflict") }
 
 func createSubnet(ctx context.Context, s *awsclient.Session, plan *subnet, tags markers.Tags, _ engine.Token) (engine.Key, error) {
-	in := &ec2.CreateSubnetInput{TagSpecifications: specification(ec2types.ResourceTypeSubnet, tags)}
+	in := &ec2.CreateSubnetInput{TagSpecifications: tagSpecification(ec2types.ResourceTypeSubnet, tags)}
 	attrs.ToAWS(in, plan)
 	out, err := awsclient.EC2(s).CreateSubnet(ctx, in)
 	if rangeTaken(err) {
@@ -219,10 +219,10 @@ func switches(on bool) []engine.Update[subnet] {
 
 // setting changes an attribute, and with it what belongs to it, where the plan is one of those that are meant: EC2 takes one setting a
 // call.
-func setting(meant func(plan *subnet) bool, attribute string, with ...string) engine.Update[subnet] {
+func setting(applies func(plan *subnet) bool, attribute string, with ...string) engine.Update[subnet] {
 	all := append([]string{attribute}, with...)
 	return engine.Update[subnet]{Attrs: all, Recomputes: with, Apply: func(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *subnet) error {
-		if meant != nil && !meant(plan) {
+		if applies != nil && !applies(plan) {
 			return nil
 		}
 		in := &ec2.ModifySubnetAttributeInput{SubnetId: &k[0]}
@@ -240,7 +240,7 @@ func setting(meant func(plan *subnet) bool, attribute string, with ...string) en
 
 // dropSubnetBlock starts to take the present IPv6 block away where the plan names another one.
 func dropSubnetBlock(ctx context.Context, s *awsclient.Session, k engine.Key, prior, plan *subnet) error {
-	if prior.AssociationID.IsNull() || askedBlock(prior.Ipv6CidrBlock, plan.Ipv6CidrBlock) == nil {
+	if prior.AssociationID.IsNull() || changedBlock(prior.Ipv6CidrBlock, plan.Ipv6CidrBlock) == nil {
 		return nil
 	}
 	_, err := awsclient.EC2(s).DisassociateSubnetCidrBlock(ctx, &ec2.DisassociateSubnetCidrBlockInput{AssociationId: attrs.Ptr(prior.AssociationID)})
@@ -253,7 +253,7 @@ func dropSubnetBlock(ctx context.Context, s *awsclient.Session, k engine.Key, pr
 
 // addSubnetBlock starts to give the subnet the IPv6 block that the plan names.
 func addSubnetBlock(ctx context.Context, s *awsclient.Session, k engine.Key, prior, plan *subnet) error {
-	block := askedBlock(prior.Ipv6CidrBlock, plan.Ipv6CidrBlock)
+	block := changedBlock(prior.Ipv6CidrBlock, plan.Ipv6CidrBlock)
 	if block == nil {
 		return nil
 	}
@@ -278,7 +278,7 @@ func addSubnetBlock(ctx context.Context, s *awsclient.Session, k engine.Key, pri
 // replacesSubnet lets the IPv6 block change in place only while no interface got an address from it unasked, like
 // hashicorp/aws: EC2 keeps a block that is in use.
 func replacesSubnet(prior, plan *subnet) []string {
-	if !prior.AssignIpv6AddressOnCreation.ValueBool() || askedBlock(prior.Ipv6CidrBlock, plan.Ipv6CidrBlock) == nil {
+	if !prior.AssignIpv6AddressOnCreation.ValueBool() || changedBlock(prior.Ipv6CidrBlock, plan.Ipv6CidrBlock) == nil {
 		return nil
 	}
 	return []string{"ipv6_cidr_block"}

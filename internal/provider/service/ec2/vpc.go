@@ -54,7 +54,7 @@ var ipv6Attrs = []string{
 var ipv6Recomputes = []string{"ipv6_association_id", "ipv6_cidr_block", "ipv6_cidr_block_network_border_group"}
 
 // VPC is a virtual private cloud.
-var VPC = networks.of(engine.ResourceType[vpc]{
+var VPC = vpcReader.resourceType(engine.ResourceType[vpc]{
 	Name:    "vpc",
 	Service: "VPC",
 	Doc: `A virtual private cloud: an isolated network with address ranges of its own.
@@ -129,7 +129,7 @@ var vpcUpdates = []engine.Update[vpc]{
 	{Attrs: ipv6Attrs, Recomputes: ipv6Recomputes, Settle: true, Apply: addVPCBlock},
 }
 
-var networks = reader[ec2types.Vpc, vpc]{awslist.VPCs, liveVPC, fillVPCs}
+var vpcReader = reader[ec2types.Vpc, vpc]{awslist.VPCs, liveVPC, fillVPCs}
 
 // liveVPC maps what DescribeVpcs shows; fillVPCs and fillVPC add the rest.
 func liveVPC(s *awsclient.Session, v ec2types.Vpc) engine.Live[vpc] {
@@ -144,7 +144,7 @@ func liveVPC(s *awsclient.Session, v ec2types.Vpc) engine.Live[vpc] {
 	}
 	for _, b := range v.Ipv6CidrBlockAssociationSet {
 		state := cmp.Or(b.Ipv6CidrBlockState, &ec2types.VpcCidrBlockState{}).State
-		if showBlock(&l, b.Ipv6CidrBlock, string(state)) && l.Model.AssociationID.IsNull() {
+		if observeBlock(&l, b.Ipv6CidrBlock, string(state)) && l.Model.AssociationID.IsNull() {
 			attrs.FromAWS(&l.Model, b)
 			l.Model.AmazonProvidedIpv6CidrBlock = types.BoolValue(aws.ToString(b.Ipv6Pool) == "Amazon")
 			l.Model.Ipv6CidrBlockNetworkBorderGroup = attrs.String(b.NetworkBorderGroup)
@@ -217,7 +217,7 @@ func fillVPC(ctx context.Context, s *awsclient.Session, l *engine.Live[vpc]) err
 }
 
 func createVPC(ctx context.Context, s *awsclient.Session, plan *vpc, tags markers.Tags, _ engine.Token) (engine.Key, error) {
-	in := &ec2.CreateVpcInput{TagSpecifications: specification(ec2types.ResourceTypeVpc, tags)}
+	in := &ec2.CreateVpcInput{TagSpecifications: tagSpecification(ec2types.ResourceTypeVpc, tags)}
 	attrs.ToAWS(in, plan)
 	out, err := awsclient.EC2(s).CreateVpc(ctx, in)
 	if err != nil {
@@ -231,9 +231,9 @@ func createVPC(ctx context.Context, s *awsclient.Session, plan *vpc, tags marker
 }
 
 // setVPC changes an attribute where the plan is one of those that are meant: EC2 takes one setting a call.
-func setVPC(attribute string, meant func(plan *vpc) bool) engine.Update[vpc] {
+func setVPC(attribute string, applies func(plan *vpc) bool) engine.Update[vpc] {
 	return engine.Update[vpc]{Attrs: []string{attribute}, Apply: func(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *vpc) error {
-		if meant != nil && !meant(plan) {
+		if applies != nil && !applies(plan) {
 			return nil
 		}
 		in := &ec2.ModifyVpcAttributeInput{VpcId: &k[0]}
@@ -273,13 +273,13 @@ func addVPCBlock(ctx context.Context, s *awsclient.Session, k engine.Key, prior,
 	switch {
 	case plan.AmazonProvidedIpv6CidrBlock.ValueBool():
 		in.AmazonProvidedIpv6CidrBlock = aws.Bool(true)
-		in.Ipv6CidrBlockNetworkBorderGroup = asked(prior.Ipv6CidrBlockNetworkBorderGroup, plan.Ipv6CidrBlockNetworkBorderGroup)
+		in.Ipv6CidrBlockNetworkBorderGroup = changedValue(prior.Ipv6CidrBlockNetworkBorderGroup, plan.Ipv6CidrBlockNetworkBorderGroup)
 	case plan.Ipv6IpamPoolID.ValueString() != "":
 		if keeps, err := keepsBlock(ctx, s, k, prior, plan); keeps || err != nil {
 			return err
 		}
 		attrs.ToAWS(in, plan, "ipv6_ipam_pool_id", "ipv6_netmask_length")
-		in.Ipv6CidrBlock = askedBlock(prior.Ipv6CidrBlock, plan.Ipv6CidrBlock)
+		in.Ipv6CidrBlock = changedBlock(prior.Ipv6CidrBlock, plan.Ipv6CidrBlock)
 	default:
 		return nil
 	}
@@ -297,7 +297,7 @@ func addVPCBlock(ctx context.Context, s *awsclient.Session, k engine.Key, prior,
 // cut off everything that uses it.
 func keepsBlock(ctx context.Context, s *awsclient.Session, k engine.Key, prior, plan *vpc) (bool, error) {
 	if prior.AssociationID.IsNull() || prior.AmazonProvidedIpv6CidrBlock.ValueBool() || attrs.Ptr(plan.Ipv6IpamPoolID) == nil ||
-		askedBlock(prior.Ipv6CidrBlock, plan.Ipv6CidrBlock) != nil {
+		changedBlock(prior.Ipv6CidrBlock, plan.Ipv6CidrBlock) != nil {
 		return false, nil
 	}
 	p := ec2.NewGetIpamPoolAllocationsPaginator(awsclient.EC2(s), &ec2.GetIpamPoolAllocationsInput{IpamPoolId: attrs.Ptr(plan.Ipv6IpamPoolID)})
@@ -323,5 +323,5 @@ func deleteVPC(ctx context.Context, s *awsclient.Session, k engine.Key, _ *vpc) 
 
 // busyVPC waits for what still lives in the VPC, and for IPAM, which hears of an account a little late.
 func busyVPC(err error) bool {
-	return busyDependency(err) || service.Says(err, "UnsupportedOperation", "is not monitored by IPAM")
+	return busyDependency(err) || service.HasMessage(err, "UnsupportedOperation", "is not monitored by IPAM")
 }

@@ -36,17 +36,17 @@ func absent(err error) error {
 	return service.Absent(err, noEntity)
 }
 
-// tooFresh tells whether a call does not know the role or policy that it names: one that was made a moment ago is not known
+// notVisibleYet tells whether a call does not know the role or policy that it names: one that was made a moment ago is not known
 // everywhere. AWS's own policies always are.
-func tooFresh(err error) bool {
+func notVisibleYet(err error) bool {
 	return awsclient.HasCode(err, noEntity) && !strings.Contains(awsclient.Message(err), ":iam::aws:policy/")
 }
 
 // busy tells whether another change of the same role is under way.
 func busy(err error) bool { return awsclient.HasCode(err, "ConcurrentModification") }
 
-// document decodes a policy: IAM answers the JSON as it would stand in a URL.
-func document(p *string) (attrs.Policy, error) {
+// decodePolicy decodes a policy: IAM answers the JSON as it would stand in a URL.
+func decodePolicy(p *string) (attrs.Policy, error) {
 	text, err := url.PathUnescape(aws.ToString(p))
 	if err != nil {
 		return attrs.Policy{}, fmt.Errorf("decoding the policy document that IAM answered: %w", err)
@@ -54,13 +54,13 @@ func document(p *string) (attrs.Policy, error) {
 	return attrs.Policy{}.Answered(inJSONEncodeOrder(text)), nil
 }
 
-// listOf lists what live makes of each role of the account. GetAccountAuthorizationDetails is asked once for all types that show a part
+// listFromRoles lists what live makes of each role of the account. GetAccountAuthorizationDetails is asked once for all types that show a part
 // of a role.
-func listOf[M any](ctx context.Context, s *awsclient.Session, live func(iamtypes.RoleDetail) ([]engine.Live[M], error)) iter.Seq2[engine.Live[M], error] {
+func listFromRoles[M any](ctx context.Context, s *awsclient.Session, convert func(iamtypes.RoleDetail) ([]engine.Live[M], error)) iter.Seq2[engine.Live[M], error] {
 	return func(yield func(engine.Live[M], error) bool) {
 		all, err := roleDetails(ctx, s)
 		for _, r := range all {
-			parts, err := live(r)
+			parts, err := convert(r)
 			if err != nil {
 				yield(engine.Live[M]{}, err)
 				return

@@ -112,11 +112,11 @@ func TestTooFresh(t *testing.T) {
 	_, attach := createRolePolicyAttachment(t.Context(), s, &rolePolicyAttachment{RoleName: types.StringValue("app"), PolicyArn: types.StringValue(readOnly)}, nil, "")
 	bound := setRoleBoundary(t.Context(), s, engine.Key{"app"}, nil, &role{Boundary: types.StringValue("arn:aws:iam::111122223333:policy/new")})
 	for _, err := range []error{put, attach, bound} {
-		if !tooFresh(err) || errors.Is(err, engine.ErrNotFound) {
+		if !notVisibleYet(err) || errors.Is(err, engine.ErrNotFound) {
 			t.Errorf("got %v, want the bare error", err)
 		}
 	}
-	if tooFresh(&smithy.GenericAPIError{Code: "NoSuchEntity", Message: "Policy arn:aws:iam::aws:policy/Slip does not exist or is not attachable"}) {
+	if notVisibleYet(&smithy.GenericAPIError{Code: "NoSuchEntity", Message: "Policy arn:aws:iam::aws:policy/Slip does not exist or is not attachable"}) {
 		t.Error("a policy of AWS's own that does not exist is waited for")
 	}
 }

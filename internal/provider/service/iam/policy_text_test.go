@@ -40,7 +40,7 @@ func TestPolicyTextReadFromIAM(t *testing.T) {
 		`{"Version":"2012-10-17","Statement":[]}`:    `{"Statement":[],"Version":"2012-10-17"}`,
 		`{"Version": "2012-10-17", "Statement": []}`: `{"Version": "2012-10-17", "Statement": []}`,
 	} {
-		if got, err := document(&stored); err != nil || got.ValueString() != read {
+		if got, err := decodePolicy(&stored); err != nil || got.ValueString() != read {
 			t.Errorf("%s is read as %s, %v", stored, got, err)
 		}
 	}

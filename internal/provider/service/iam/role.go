@@ -87,7 +87,7 @@ role has unmanaged policies, unless ` + "`force_detach_policies`" + ` is on.`,
 	Exclusive: true,
 	Exists:    func(err error) bool { return awsclient.HasCode(err, "EntityAlreadyExists") },
 	Busy:      busy,
-	TooFresh:  tooFresh,
+	TooFresh:  notVisibleYet,
 })
 
 func getRole(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.Live[role], error) {
@@ -107,7 +107,7 @@ func listRoles(ctx context.Context, s *awsclient.Session, _ markers.Filter) iter
 	if err != nil {
 		return func(yield func(engine.Live[role], error) bool) { yield(engine.Live[role]{}, err) }
 	}
-	return listOf(ctx, s, func(d iamtypes.RoleDetail) ([]engine.Live[role], error) {
+	return listFromRoles(ctx, s, func(d iamtypes.RoleDetail) ([]engine.Live[role], error) {
 		r := more[aws.ToString(d.RoleName)]
 		l, err := liveRole(iamtypes.Role{
 			Arn: d.Arn, AssumeRolePolicyDocument: d.AssumeRolePolicyDocument, CreateDate: d.CreateDate, Description: r.Description,
@@ -118,7 +118,7 @@ func listRoles(ctx context.Context, s *awsclient.Session, _ markers.Filter) iter
 }
 
 func liveRole(r iamtypes.Role) (engine.Live[role], error) {
-	trust, err := document(r.AssumeRolePolicyDocument)
+	trust, err := decodePolicy(r.AssumeRolePolicyDocument)
 	if err != nil {
 		return engine.Live[role]{}, err
 	}
@@ -145,12 +145,12 @@ func createRole(ctx context.Context, s *awsclient.Session, plan *role, tags mark
 	}
 	attrs.ToAWS(in, plan)
 	_, err := awsclient.IAM(s).CreateRole(ctx, in)
-	return engine.Key{plan.RoleName.ValueString()}, settling(err)
+	return engine.Key{plan.RoleName.ValueString()}, retryWhilePropagating(err)
 }
 
 func setRoleTrust(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *role) error {
 	_, err := awsclient.IAM(s).UpdateAssumeRolePolicy(ctx, &iam.UpdateAssumeRolePolicyInput{RoleName: &k[0], PolicyDocument: policyText(plan.TrustPolicy)})
-	return settling(absent(err))
+	return retryWhilePropagating(absent(err))
 }
 
 // updateRole says both: UpdateRole resets a session length that it is not told.
@@ -170,11 +170,11 @@ func setRoleBoundary(ctx context.Context, s *awsclient.Session, k engine.Key, _,
 	return absent(err)
 }
 
-// settling gives IAM time to know everywhere of a principal that was made a moment ago, or of policies that were taken off a role.
+// retryWhilePropagating gives IAM time to know everywhere of a principal that was made a moment ago, or of policies that were taken off a role.
 // It refuses a principal that does not exist in the same words, and a role that has policies.
-func settling(err error) error {
+func retryWhilePropagating(err error) error {
 	switch {
-	case service.Says(err, "MalformedPolicyDocument", "Invalid principal in policy"):
+	case service.HasMessage(err, "MalformedPolicyDocument", "Invalid principal in policy"):
 		return engine.Passing{Err: err, Within: 2 * time.Minute}
 	case awsclient.HasCode(err, "DeleteConflict"):
 		return engine.Passing{Err: err, Within: 30 * time.Second}
@@ -196,7 +196,7 @@ func deleteRole(ctx context.Context, s *awsclient.Session, k engine.Key, prior *
 	case failure != nil && (force || !awsclient.IsDenied(failure)): // whoever cannot see the policies has IAM's word
 		return absent(failure)
 	case len(removals) > 0 && !force:
-		return settling(err)
+		return retryWhilePropagating(err)
 	}
 	p := iam.NewListInstanceProfilesForRolePaginator(awsclient.IAM(s), &iam.ListInstanceProfilesForRoleInput{RoleName: in.RoleName})
 	profiles := awsclient.Pages(ctx, p, func(o *iam.ListInstanceProfilesForRoleOutput) []iamtypes.InstanceProfile { return o.InstanceProfiles })
@@ -215,7 +215,7 @@ func deleteRole(ctx context.Context, s *awsclient.Session, k engine.Key, prior *
 		}
 	}
 	_, err = awsclient.IAM(s).DeleteRole(ctx, in)
-	return settling(absent(err))
+	return retryWhilePropagating(absent(err))
 }
 
 // policyRemovals are the calls that detach the managed policies of a role and delete its inline ones.

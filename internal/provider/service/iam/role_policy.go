@@ -60,7 +60,7 @@ The role's ownership tags protect it.`,
 	Under:    "iam_role",
 	Parents:  rolePolicyParents,
 	Busy:     busy,
-	TooFresh: tooFresh,
+	TooFresh: notVisibleYet,
 })
 
 func getRolePolicy(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.Live[rolePolicy], error) {
@@ -72,7 +72,7 @@ func getRolePolicy(ctx context.Context, s *awsclient.Session, k engine.Key) (eng
 }
 
 func listRolePolicies(ctx context.Context, s *awsclient.Session, _ markers.Filter) iter.Seq2[engine.Live[rolePolicy], error] {
-	return listOf(ctx, s, func(r iamtypes.RoleDetail) (all []engine.Live[rolePolicy], _ error) {
+	return listFromRoles(ctx, s, func(r iamtypes.RoleDetail) (all []engine.Live[rolePolicy], _ error) {
 		for _, p := range r.RolePolicyList {
 			l, err := liveRolePolicy(aws.ToString(r.RoleName), aws.ToString(p.PolicyName), p.PolicyDocument)
 			if err != nil {
@@ -85,7 +85,7 @@ func listRolePolicies(ctx context.Context, s *awsclient.Session, _ markers.Filte
 }
 
 func liveRolePolicy(role, name string, text *string) (engine.Live[rolePolicy], error) {
-	policy, err := document(text)
+	policy, err := decodePolicy(text)
 	return engine.Live[rolePolicy]{Key: engine.Key{role, name}, Model: rolePolicy{
 		PolicyName: types.StringValue(name), NamePrefix: attrs.PrefixOf(name), PolicyDocument: policy, RoleName: types.StringValue(role),
 	}}, err
@@ -150,7 +150,7 @@ The role's ownership tags protect the attachment.`,
 	Under:    "iam_role",
 	Parents:  rolePolicyParents,
 	Busy:     busy,
-	TooFresh: tooFresh,
+	TooFresh: notVisibleYet,
 })
 
 // getRolePolicyAttachment searches the role's attachments: no call reads one.
@@ -175,7 +175,7 @@ func attachedPolicies(
 }
 
 func listRolePolicyAttachments(ctx context.Context, s *awsclient.Session, _ markers.Filter) iter.Seq2[engine.Live[rolePolicyAttachment], error] {
-	return listOf(ctx, s, func(r iamtypes.RoleDetail) (all []engine.Live[rolePolicyAttachment], _ error) {
+	return listFromRoles(ctx, s, func(r iamtypes.RoleDetail) (all []engine.Live[rolePolicyAttachment], _ error) {
 		for _, p := range r.AttachedManagedPolicies {
 			all = append(all, liveRolePolicyAttachment(aws.ToString(r.RoleName), aws.ToString(p.PolicyArn)))
 		}

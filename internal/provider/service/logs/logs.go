@@ -97,7 +97,7 @@ every plan then as a change back.`,
 	Exclusive: true,
 	Exists:    func(err error) bool { return awsclient.HasCode(err, "ResourceAlreadyExistsException") },
 	Busy:      busy,
-	TooFresh:  tooFresh,
+	TooFresh:  tagsNotVisibleYet,
 })
 
 // retention accepts AWS's steps, and none in the class DELIVERY, whose events AWS keeps for two days.
@@ -121,8 +121,10 @@ func absent(err error) error { return service.Absent(err, "ResourceNotFoundExcep
 // (LimitExceededException) does not pass by itself.
 func busy(err error) bool { return awsclient.HasCode(err, "OperationAbortedException") }
 
-// tooFresh tells whether a policy that goes by tags may not have heard of those of a new group yet: its retention is what follows the create.
-func tooFresh(err error) bool { return awsclient.DeniedAction(err) == "logs:PutRetentionPolicy" }
+// tagsNotVisibleYet tells whether a policy that goes by tags may not have heard of those of a new group yet: its retention is what follows the create.
+func tagsNotVisibleYet(err error) bool {
+	return awsclient.DeniedAction(err) == "logs:PutRetentionPolicy"
+}
 
 func getLogGroup(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.Live[logGroup], error) {
 	g, err := findInBatch(ctx, s, k.String())

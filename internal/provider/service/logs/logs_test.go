@@ -96,7 +96,7 @@ func TestGetLogGroup(t *testing.T) {
 // A policy may go by tags that a group has had for a moment alone. That the group may not be made is a denial like any other.
 func TestTooFresh(t *testing.T) {
 	for action, want := range map[string]bool{"PutRetentionPolicy": true, "CreateLogGroup": false} {
-		if err := (&smithy.GenericAPIError{Code: "AccessDeniedException", Message: "User: u is not authorized to perform: logs:" + action}); tooFresh(err) != want {
+		if err := (&smithy.GenericAPIError{Code: "AccessDeniedException", Message: "User: u is not authorized to perform: logs:" + action}); tagsNotVisibleYet(err) != want {
 			t.Errorf("%v: should be borne: %t", err, want)
 		}
 	}

@@ -35,8 +35,8 @@ func (q *pollQueue) wait(ctx context.Context) error {
 
 // propagating describes the change or the deletion of a zone or a record while it has not reached all name servers.
 func propagating(ctx context.Context, s *awsclient.Session, k engine.Key) (string, error) {
-	for _, object := range []string{k.String(), deleted(k)} {
-		if _, reason, err := arrival(ctx, s, object); reason != "" || err != nil {
+	for _, resource := range []string{k.String(), deletionKey(k)} {
+		if _, reason, err := changeStatus(ctx, s, resource); reason != "" || err != nil {
 			return reason, err
 		}
 	}

@@ -19,10 +19,10 @@ func TestParallelChangesArePolledWithinTheRateLimit(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		answers := append(slices.Repeat([]string{getChange("PENDING")}, 30), slices.Repeat([]string{getChange("INSYNC")}, 10)...)
 		s, server := canned.New(t, canned.Answers{"GetChange": answers})
-		remember(s).zones.Store("Z1", "example.com")
+		cacheOf(s).zones.Store("Z1", "example.com")
 		var records sync.WaitGroup
 		for _, name := range strings.Split("abcdefghij", "") {
-			changed(s, "Z1:"+name+".example.com:A:", &r53types.ChangeInfo{Id: aws.String(name), Status: "PENDING"})
+			trackChange(s, "Z1:"+name+".example.com:A:", &r53types.ChangeInfo{Id: aws.String(name), Status: "PENDING"})
 			records.Go(func() {
 				for reason := "not asked"; reason != ""; {
 					reason, _ = recordPropagating(t.Context(), s, engine.Key{"Z1", name, "A", ""})

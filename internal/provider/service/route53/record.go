@@ -140,7 +140,7 @@ requests a second; a refresh of more than eight records lists their zones in pag
 	Under:       "route53_zone",
 	Parents:     recordParents,
 	Exists:      recordExists,
-	TooFresh:    recordTooFresh,
+	TooFresh:    recordNotReadyYet,
 })
 
 // policyBlocks are the routing policies that have a block.

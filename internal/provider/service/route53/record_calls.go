@@ -24,20 +24,20 @@ import (
 func canonicalRecord(s *awsclient.Session, k engine.Key) engine.Key {
 	id := zoneID(k[0])
 	name := attrs.CanonicalName(k[1])
-	if zone := remember(s).zoneName(id); zone != "" {
+	if zone := cacheOf(s).zoneName(id); zone != "" {
 		name = absolute(name, zone)
 	}
 	return engine.Key{id, name, k[2], k[3]}
 }
 
-// place asks for the zone of a key and returns the key in its canonical spelling.
-func place(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.Key, error) {
-	_, err := askZoneName(ctx, s, zoneID(k[0]))
+// resolveKey asks for the zone of a key and returns the key in its canonical spelling.
+func resolveKey(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.Key, error) {
+	_, err := lookUpZoneName(ctx, s, zoneID(k[0]))
 	return canonicalRecord(s, k), absent(err)
 }
 
 func getRecord(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.Live[record], error) {
-	at, err := place(ctx, s, k)
+	at, err := resolveKey(ctx, s, k)
 	if err != nil {
 		return engine.Live[record]{}, err
 	}
@@ -46,7 +46,7 @@ func getRecord(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.
 		return engine.Live[record]{}, err
 	}
 	l := liveRecord(k, *r)
-	if _, left := remember(s).left.Load(at.String()); left {
+	if _, released := cacheOf(s).released.Load(at.String()); released {
 		l.State, l.Reason = engine.Gone, "Route 53 keeps this record of the zone, and it was let go of"
 	}
 	return l, nil
@@ -88,7 +88,7 @@ func recordsOf(ctx context.Context, s *awsclient.Session, in *route53.ListResour
 }
 
 func listRecords(ctx context.Context, s *awsclient.Session, k engine.Key) iter.Seq2[engine.Live[record], error] {
-	at, err := place(ctx, s, k)
+	at, err := resolveKey(ctx, s, k)
 	if err != nil {
 		return func(yield func(engine.Live[record], error) bool) { yield(engine.Live[record]{}, err) }
 	}
@@ -99,41 +99,43 @@ func listRecords(ctx context.Context, s *awsclient.Session, k engine.Key) iter.S
 }
 
 // change makes changes of one zone's records, all or none, for which an object is to wait.
-func change(ctx context.Context, s *awsclient.Session, zone, object string, changes ...r53types.Change) error {
+func change(ctx context.Context, s *awsclient.Session, zone, resource string, changes ...r53types.Change) error {
 	out, err := api(s).ChangeResourceRecordSets(ctx, &route53.ChangeResourceRecordSetsInput{
 		HostedZoneId: &zone, ChangeBatch: &r53types.ChangeBatch{Changes: changes},
 	})
-	if refusal, ok := errors.AsType[*r53types.InvalidChangeBatch](err); ok && len(refusal.Messages) > 0 {
-		refusal.Message = aws.String(strings.Join(refusal.Messages, "; ")) // Route 53 words it in a list, one for each change
+	if rejection, ok := errors.AsType[*r53types.InvalidChangeBatch](err); ok && len(rejection.Messages) > 0 {
+		rejection.Message = aws.String(strings.Join(rejection.Messages, "; ")) // Route 53 words it in a list, one for each change
 	}
 	if err == nil {
-		changed(s, object, out.ChangeInfo)
+		trackChange(s, resource, out.ChangeInfo)
 	}
 	return err
 }
 
-// refused is Route 53's one code for all reasons against a change of records; the words tell them apart.
-const refused = "InvalidChangeBatch"
+// invalidChangeBatch is Route 53's one code for all reasons against a change of records; the words tell them apart.
+const invalidChangeBatch = "InvalidChangeBatch"
 
 // recordExists tells whether a create met a record of its own name, type and set identifier.
-func recordExists(err error) bool { return service.Says(err, refused, "but it already exists") }
+func recordExists(err error) bool {
+	return service.HasMessage(err, invalidChangeBatch, "but it already exists")
+}
 
-// recordTooFresh waits a moment for a zone that was just made, and for a record of another type, such as the CNAME in place of which this one
+// recordNotReadyYet waits a moment for a zone that was just made, and for a record of another type, such as the CNAME in place of which this one
 // comes: the same run may be deleting it.
-func recordTooFresh(err error) bool {
-	return awsclient.HasCode(err, noZone) || service.Says(err, refused, "conflict")
+func recordNotReadyYet(err error) bool {
+	return awsclient.HasCode(err, noZone) || service.HasMessage(err, invalidChangeBatch, "conflict")
 }
 
 // createRecord never overwrites: Route 53 refuses the CREATE of what is there. That it does not know the zone is an error as
 // others are: of a new zone it passes.
 func createRecord(ctx context.Context, s *awsclient.Session, plan *record, _ markers.Tags, _ engine.Token) (engine.Key, error) {
 	k := engine.Key{plan.ZoneID.ValueString(), plan.Name.ValueString(), plan.Type.ValueString(), plan.SetIdentifier.ValueString()}
-	if _, err := askZoneName(ctx, s, zoneID(k[0])); err != nil {
+	if _, err := lookUpZoneName(ctx, s, zoneID(k[0])); err != nil {
 		return nil, err
 	}
 	at := canonicalRecord(s, k)
 	action := r53types.ChangeActionCreate
-	if _, left := remember(s).left.LoadAndDelete(at.String()); left {
+	if _, released := cacheOf(s).released.LoadAndDelete(at.String()); released {
 		action = r53types.ChangeActionUpsert // this run has let go of it
 	}
 	return k, change(ctx, s, at[0], at.String(), r53types.Change{Action: action, ResourceRecordSet: recordSet(plan, at[1])})
@@ -142,7 +144,7 @@ func createRecord(ctx context.Context, s *awsclient.Session, plan *record, _ mar
 // setRecord replaces the record in one step where its routing policy becomes another: Route 53 would take an UPSERT for the
 // create of a record that conflicts with the old one.
 func setRecord(ctx context.Context, s *awsclient.Session, k engine.Key, prior, plan *record) error {
-	at, err := place(ctx, s, k)
+	at, err := resolveKey(ctx, s, k)
 	if err != nil {
 		return err
 	}
@@ -164,7 +166,7 @@ func setRecord(ctx context.Context, s *awsclient.Session, k engine.Key, prior, p
 // deleteRecord reads the record first: Route 53 deletes only what is told to the letter. The zone's own NS and SOA records
 // stay.
 func deleteRecord(ctx context.Context, s *awsclient.Session, k engine.Key, _ *record) error {
-	at, err := place(ctx, s, k)
+	at, err := resolveKey(ctx, s, k)
 	if err != nil {
 		return err
 	}
@@ -172,13 +174,13 @@ func deleteRecord(ctx context.Context, s *awsclient.Session, k engine.Key, _ *re
 	if err != nil {
 		return err
 	}
-	if isApex(now, remember(s).zoneName(at[0])) {
-		remember(s).left.Store(at.String(), true)
+	if isApex(now, cacheOf(s).zoneName(at[0])) {
+		cacheOf(s).released.Store(at.String(), true)
 		return nil
 	}
-	err = change(ctx, s, at[0], deleted(at), r53types.Change{Action: r53types.ChangeActionDelete, ResourceRecordSet: now})
-	if service.Says(err, refused, "but it was not found") {
-		return service.Absent(err, refused)
+	err = change(ctx, s, at[0], deletionKey(at), r53types.Change{Action: r53types.ChangeActionDelete, ResourceRecordSet: now})
+	if service.HasMessage(err, invalidChangeBatch, "but it was not found") {
+		return service.Absent(err, invalidChangeBatch)
 	}
 	return absent(err)
 }

@@ -152,7 +152,7 @@ func TestChangeRecord(t *testing.T) {
 	if err := errors.Join(setRecord(t.Context(), s, k, weight(1), weight(2)), setRecord(t.Context(), s, k, weight(2), &near)); err != nil {
 		t.Error(err)
 	}
-	if _, err := createRecord(t.Context(), s, weight(2), nil, ""); !recordExists(err) || recordTooFresh(err) {
+	if _, err := createRecord(t.Context(), s, weight(2), nil, ""); !recordExists(err) || recordNotReadyYet(err) {
 		t.Errorf("got %v", err)
 	}
 	const name, own = "<Name>www.example.com</Name>", "<SetIdentifier>one</SetIdentifier><Type>A</Type>"
@@ -204,7 +204,7 @@ func TestNewRecordIsTooFresh(t *testing.T) {
 	s, _ := canned.New(t, canned.Answers{"GetHostedZone": {gone, oneZone()}, "ChangeResourceRecordSets": {gone, fromCNAME, toCNAME}})
 	m := plain(nil)
 	for range 4 {
-		if _, err := createRecord(t.Context(), s, &m, nil, ""); !recordTooFresh(err) || recordExists(err) || errors.Is(err, engine.ErrNotFound) {
+		if _, err := createRecord(t.Context(), s, &m, nil, ""); !recordNotReadyYet(err) || recordExists(err) || errors.Is(err, engine.ErrNotFound) {
 			t.Errorf("got %v", err)
 		}
 	}

@@ -37,34 +37,34 @@ func absent(err error) error { return service.Absent(err, noZone) }
 // zoneID takes a zone's id out of the form that Route 53 answers, "/hostedzone/Z1".
 func zoneID(id string) string { return strings.TrimPrefix(id, "/hostedzone/") }
 
-// memory is what the session has to remember.
-type memory struct {
+// sessionCache is what the session has to remember.
+type sessionCache struct {
 	// zones are the canonical names of zones by id; they never change.
 	zones sync.Map
 	// changes are the ids of the last change of each object, by the canonical key, until it has arrived.
 	changes sync.Map
-	// asked are the zones for which this session has asked Route 53 for accelerated recovery or the end of it.
-	asked sync.Map
-	// left are records that Route 53 does not let go of, and that this session has let go of in its place.
-	left sync.Map
+	// recoveryRequested are the zones for which this session has asked Route 53 for accelerated recovery or the end of it.
+	recoveryRequested sync.Map
+	// released are records that Route 53 does not let go of, and that this session has let go of in its place.
+	released sync.Map
 	// tagReads has a *tagReads for each zone.
 	tagReads sync.Map
 	polls    pollQueue
 }
 
-func remember(s *awsclient.Session) *memory { return awsclient.Kept[memory](s) }
+func cacheOf(s *awsclient.Session) *sessionCache { return awsclient.Kept[sessionCache](s) }
 
 // zoneName is the canonical name of a zone, "" until a call has told it.
-func (m *memory) zoneName(id string) string {
+func (m *sessionCache) zoneName(id string) string {
 	name, _ := m.zones.Load(id)
 	text, _ := name.(string)
 	return text
 }
 
-// askZoneName returns the canonical name of a zone, asking for it once a session. The zone may be another object than the one at
+// lookUpZoneName returns the canonical name of a zone, asking for it once a session. The zone may be another object than the one at
 // hand: its absence is not that object's.
-func askZoneName(ctx context.Context, s *awsclient.Session, id string) (string, error) {
-	if name := remember(s).zoneName(id); name != "" {
+func lookUpZoneName(ctx context.Context, s *awsclient.Session, id string) (string, error) {
+	if name := cacheOf(s).zoneName(id); name != "" {
 		return name, nil
 	}
 	return awsclient.Memo(s, "route53 zone "+id, func() (string, error) {
@@ -73,30 +73,30 @@ func askZoneName(ctx context.Context, s *awsclient.Session, id string) (string, 
 			return "", err
 		}
 		name := attrs.CanonicalName(aws.ToString(out.HostedZone.Name))
-		remember(s).zones.Store(id, name)
+		cacheOf(s).zones.Store(id, name)
 		return name, nil
 	})
 }
 
-// deleted is the name under which the deletion of an object is waited for: an object may be made again while it is on its
+// deletionKey is the name under which the deletion of an object is waited for: an object may be made again while it is on its
 // way.
-func deleted(k engine.Key) string { return "deletion of " + k.String() }
+func deletionKey(k engine.Key) string { return "deletion of " + k.String() }
 
-// changed records the change that an object is to wait for.
-func changed(s *awsclient.Session, object string, c *r53types.ChangeInfo) {
+// trackChange records the change that an object is to wait for.
+func trackChange(s *awsclient.Session, resource string, c *r53types.ChangeInfo) {
 	if c != nil && c.Id != nil && c.Status != r53types.ChangeStatusInsync {
-		remember(s).changes.Store(object, strings.TrimPrefix(*c.Id, "/change/"))
+		cacheOf(s).changes.Store(resource, strings.TrimPrefix(*c.Id, "/change/"))
 	}
 }
 
-// arrival says whether the last change that this session made of an object is still on its way to the name servers.
-func arrival(ctx context.Context, s *awsclient.Session, object string) (engine.State, string, error) {
-	found, _ := remember(s).changes.Load(object)
+// changeStatus says whether the last change that this session made of an object is still on its way to the name servers.
+func changeStatus(ctx context.Context, s *awsclient.Session, resource string) (engine.State, string, error) {
+	found, _ := cacheOf(s).changes.Load(resource)
 	id, _ := found.(string)
 	if id == "" {
 		return engine.Ready, "", nil
 	}
-	if err := remember(s).polls.wait(ctx); err != nil {
+	if err := cacheOf(s).polls.wait(ctx); err != nil {
 		return engine.Ready, "", err
 	}
 	out, err := api(s).GetChange(ctx, &route53.GetChangeInput{Id: &id})
@@ -107,7 +107,7 @@ func arrival(ctx context.Context, s *awsclient.Session, object string) (engine.S
 	case out.ChangeInfo.Status != r53types.ChangeStatusInsync:
 		return engine.Pending, "the change " + id + " has not reached all name servers", nil
 	}
-	remember(s).changes.CompareAndDelete(object, id)
+	cacheOf(s).changes.CompareAndDelete(resource, id)
 	return engine.Ready, "", nil
 }
 
@@ -151,7 +151,7 @@ type tagReads = batch.Group[string, map[string]string]
 // readTagsInBatch reads a zone's tags once for the records that ask at the same time. The call starts after each of
 // them has asked.
 func readTagsInBatch(ctx context.Context, s *awsclient.Session, id string) (map[string]string, error) {
-	kept, _ := remember(s).tagReads.LoadOrStore(id, new(tagReads))
+	kept, _ := cacheOf(s).tagReads.LoadOrStore(id, new(tagReads))
 	group, _ := kept.(*tagReads)
 	return group.Do(ctx, id, batch.Limits{Wait: service.BatchWait}, func(ctx context.Context, _ []string) (map[string]map[string]string, error) {
 		tags, err := readTags(ctx, s, id)

@@ -58,18 +58,18 @@ func TestArrival(t *testing.T) {
 	pending := func(id string) *r53types.ChangeInfo {
 		return &r53types.ChangeInfo{Id: aws.String("/change/" + id), Status: "PENDING"}
 	}
-	changed(s, "Z1", pending("C1"))
-	changed(s, "Z1", nil)
+	trackChange(s, "Z1", pending("C1"))
+	trackChange(s, "Z1", nil)
 	for _, want := range []struct {
 		state engine.State
 		fails bool
 	}{{engine.Pending, false}, {engine.Ready, true}, {engine.Ready, false}, {engine.Ready, false}} {
-		if state, reason, err := arrival(t.Context(), s, "Z1"); state != want.state || (err != nil) != want.fails || (reason == "") == (state == engine.Pending) {
+		if state, reason, err := changeStatus(t.Context(), s, "Z1"); state != want.state || (err != nil) != want.fails || (reason == "") == (state == engine.Pending) {
 			t.Errorf("got %v %q, %v, want %+v", state, reason, err, want)
 		}
 	}
-	changed(s, "Z2", pending("C2"))
-	if state, _, err := arrival(t.Context(), s, "Z2"); state != engine.Ready || err != nil {
+	trackChange(s, "Z2", pending("C2"))
+	if state, _, err := changeStatus(t.Context(), s, "Z2"); state != engine.Ready || err != nil {
 		t.Errorf("a change that AWS has forgotten: got %v, %v", state, err)
 	}
 	const ask = "GetChange GET /2013-04-01/change/"

@@ -211,7 +211,7 @@ func fillZone(ctx context.Context, s *awsclient.Session, l *engine.Live[zone]) e
 		for _, v := range r.ResourceRecords {
 			servers = append(servers, aws.ToString(v.Value))
 		}
-		l.Model.serve(servers)
+		l.Model.setNameServers(servers)
 	}
 	return nil
 }
@@ -219,7 +219,7 @@ func fillZone(ctx context.Context, s *awsclient.Session, l *engine.Live[zone]) e
 // liveZone is what both a listing and a read show of a zone.
 func liveZone(s *awsclient.Session, z r53types.HostedZone) engine.Live[zone] {
 	id := zoneID(aws.ToString(z.Id))
-	remember(s).zones.Store(id, attrs.CanonicalName(aws.ToString(z.Name)))
+	cacheOf(s).zones.Store(id, attrs.CanonicalName(aws.ToString(z.Name)))
 	l := engine.Live[zone]{Key: engine.Key{id}, Token: engine.Token(aws.ToString(z.CallerReference))}
 	l.Model = zone{
 		ARN:         types.StringValue(arn.ARN{Partition: s.Partition, Service: "route53", Resource: "hostedzone/" + id}.String()),
@@ -238,21 +238,21 @@ func liveZone(s *awsclient.Session, z r53types.HostedZone) engine.Live[zone] {
 			r53types.AcceleratedRecoveryStatusEnabled, r53types.AcceleratedRecoveryStatusDisableFailed:
 			l.Model.Accelerated = types.BoolValue(true)
 		}
-		l.State, l.Reason = recovery(s, id, z.Features)
+		l.State, l.Reason = recoveryState(s, id, z.Features)
 	}
 	return l
 }
 
-// recovery is the state of a zone whose accelerated recovery is being switched. A failure counts for the run that asked
+// recoveryState is the state of a zone whose accelerated recovery is being switched. A failure counts for the run that asked
 // for the change; to others the zone serves as before.
-func recovery(s *awsclient.Session, id string, f *r53types.HostedZoneFeatures) (engine.State, string) {
-	_, asked := remember(s).asked.Load(id)
+func recoveryState(s *awsclient.Session, id string, f *r53types.HostedZoneFeatures) (engine.State, string) {
+	_, requested := cacheOf(s).recoveryRequested.Load(id)
 	status := string(f.AcceleratedRecoveryStatus)
 	reason := "accelerated recovery is " + status
 	switch {
 	case strings.HasPrefix(status, "ENABLING"), strings.HasPrefix(status, "DISABLING"):
 		return engine.Pending, reason
-	case asked && strings.HasSuffix(status, "FAILED"):
+	case requested && strings.HasSuffix(status, "FAILED"):
 		if f.FailureReasons != nil {
 			reason += ": " + aws.ToString(f.FailureReasons.AcceleratedRecovery)
 		}
@@ -266,15 +266,15 @@ func describeZone(z *zone, out *route53.GetHostedZoneOutput) {
 	if out.DelegationSet != nil {
 		id := strings.TrimPrefix(aws.ToString(out.DelegationSet.Id), "/delegationset/")
 		z.DelegationSet = attrs.String(&id)
-		z.serve(out.DelegationSet.NameServers)
+		z.setNameServers(out.DelegationSet.NameServers)
 	}
 	for _, v := range out.VPCs {
 		z.VPCs = append(z.VPCs, zoneVPC{ID: attrs.String(v.VPCId), Region: attrs.String(&v.VPCRegion)})
 	}
 }
 
-// serve records the name servers, of which Route 53 names the primary one first.
-func (z *zone) serve(servers []string) {
+// setNameServers records the name servers, of which Route 53 names the primary one first.
+func (z *zone) setNameServers(servers []string) {
 	if len(servers) > 0 {
 		z.PrimaryServer = types.StringValue(servers[0])
 	}

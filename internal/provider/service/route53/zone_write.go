@@ -35,7 +35,7 @@ func createZone(ctx context.Context, s *awsclient.Session, plan *zone, _ markers
 		return nil, err
 	}
 	id := zoneID(aws.ToString(out.HostedZone.Id))
-	changed(s, id, out.ChangeInfo)
+	trackChange(s, id, out.ChangeInfo)
 	return engine.Key{id}, nil
 }
 
@@ -58,7 +58,7 @@ func setZoneVPCs(ctx context.Context, s *awsclient.Session, k engine.Key, prior,
 		if err != nil {
 			return fmt.Errorf("associating %s: %w", v.ID.ValueString(), err)
 		}
-		changed(s, k.String(), out.ChangeInfo)
+		trackChange(s, k.String(), out.ChangeInfo)
 	}
 	for _, v := range without(prior.VPCs, plan.VPCs) {
 		out, err := api(s).DisassociateVPCFromHostedZone(ctx, &route53.DisassociateVPCFromHostedZoneInput{
@@ -67,7 +67,7 @@ func setZoneVPCs(ctx context.Context, s *awsclient.Session, k engine.Key, prior,
 		if err != nil {
 			return fmt.Errorf("disassociating %s: %w", v.ID.ValueString(), err)
 		}
-		changed(s, k.String(), out.ChangeInfo)
+		trackChange(s, k.String(), out.ChangeInfo)
 	}
 	return nil
 }
@@ -80,7 +80,7 @@ func without(a, b []zoneVPC) []zoneVPC {
 }
 
 func setZoneRecovery(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *zone) error {
-	remember(s).asked.Store(k.String(), true)
+	cacheOf(s).recoveryRequested.Store(k.String(), true)
 	_, err := api(s).UpdateHostedZoneFeatures(ctx, &route53.UpdateHostedZoneFeaturesInput{
 		HostedZoneId: &k[0], EnableAcceleratedRecovery: plan.Accelerated.ValueBoolPointer(),
 	})
@@ -91,12 +91,12 @@ func setZoneRecovery(ctx context.Context, s *awsclient.Session, k engine.Key, _,
 // records go, so that a zone which may not be deleted keeps its records, and so does one whose parent zone still vouches for its key. Each step
 // waits for the name servers to have heard of the one before.
 func deleteZone(ctx context.Context, s *awsclient.Session, k engine.Key, prior *zone) error {
-	if state, reason, err := arrival(ctx, s, k[0]); err != nil || state != engine.Ready {
+	if state, reason, err := changeStatus(ctx, s, k[0]); err != nil || state != engine.Ready {
 		return cmp.Or(err, error(engine.Passing{Err: errors.New(reason)}))
 	}
 	out, err := api(s).DeleteHostedZone(ctx, &route53.DeleteHostedZoneInput{Id: &k[0]})
 	if err == nil {
-		changed(s, deleted(k), out.ChangeInfo)
+		trackChange(s, deletionKey(k), out.ChangeInfo)
 	}
 	if !prior.ForceDestroy.ValueBool() || !awsclient.HasCode(err, "HostedZoneNotEmpty") {
 		return absent(err)
@@ -111,7 +111,7 @@ func deleteZone(ctx context.Context, s *awsclient.Session, k engine.Key, prior *
 
 // emptyZone deletes records but for the zone's own NS and SOA, as many as one change takes, if there are any.
 func emptyZone(ctx context.Context, s *awsclient.Session, id string, _ *zone) (bool, error) {
-	name, err := askZoneName(ctx, s, id)
+	name, err := lookUpZoneName(ctx, s, id)
 	if err != nil {
 		return false, absent(err)
 	}
@@ -171,7 +171,7 @@ func unsignZone(ctx context.Context, s *awsclient.Session, id string, prior *zon
 	case err != nil:
 		return false, fmt.Errorf("ending the signing of the zone: %w", err)
 	}
-	changed(s, id, done.ChangeInfo)
+	trackChange(s, id, done.ChangeInfo)
 	return true, nil
 }
 
@@ -188,13 +188,13 @@ func deleteKey(ctx context.Context, s *awsclient.Session, id string, keys []r53t
 		if err != nil {
 			return false, fmt.Errorf("deleting the key-signing key %s of the zone: %w", aws.ToString(name), err)
 		}
-		changed(s, id, out.ChangeInfo)
+		trackChange(s, id, out.ChangeInfo)
 	default:
 		out, err := api(s).DeactivateKeySigningKey(ctx, &route53.DeactivateKeySigningKeyInput{HostedZoneId: &id, Name: name})
 		if err != nil {
 			return false, fmt.Errorf("deactivating the key-signing key %s of the zone: %w", aws.ToString(name), err)
 		}
-		changed(s, id, out.ChangeInfo)
+		trackChange(s, id, out.ChangeInfo)
 	}
 	return true, nil
 }
@@ -202,6 +202,6 @@ func deleteKey(ctx context.Context, s *awsclient.Session, id string, keys []r53t
 // unsigned tells whether Route 53 says that the zone cannot be signed, or is not: one that was imported may be private without our
 // knowledge, and a partition may have no DNSSEC, which Route 53 says in the code of a denial.
 func unsigned(err error) bool {
-	return awsclient.HasCode(err, "DNSSECNotFound") || service.Says(err, "InvalidArgument", "private") ||
-		service.Says(err, "AccessDenied", "not available for the current AWS account")
+	return awsclient.HasCode(err, "DNSSECNotFound") || service.HasMessage(err, "InvalidArgument", "private") ||
+		service.HasMessage(err, "AccessDenied", "not available for the current AWS account")
 }

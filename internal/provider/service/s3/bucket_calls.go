@@ -27,7 +27,7 @@ func getBucket(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.
 	if l.Tags, err = readTags(ctx, s, name); err == nil {
 		return l, nil
 	}
-	foreign, err := refused(ctx, s, name, err)
+	foreign, err := explainError(ctx, s, name, err)
 	if foreign {
 		return engine.Live[bucket]{
 			Key: k, Owner: engine.OtherAccount, Tags: map[string]string{}, Model: bucket{Name: types.StringValue(name)},
@@ -61,7 +61,7 @@ func fillBucket(ctx context.Context, s *awsclient.Session, l *engine.Live[bucket
 	if l.Model.Region.IsNull() {
 		out, err := api(s).HeadBucket(ctx, &s3.HeadBucketInput{Bucket: &name})
 		if err != nil {
-			foreign, err := refused(ctx, s, name, err)
+			foreign, err := explainError(ctx, s, name, err)
 			if foreign { // whose tags could be read by a provider that does not know its own account
 				err = fmt.Errorf("the bucket %s belongs to another account", name)
 			}
@@ -70,7 +70,7 @@ func fillBucket(ctx context.Context, s *awsclient.Session, l *engine.Live[bucket
 		l.Model.Region = attrs.String(out.BucketRegion)
 	}
 	if region := l.Model.Region.ValueString(); region != "" && region != s.Region {
-		return elsewhere(name, region, s.Region)
+		return wrongRegionError(name, region, s.Region)
 	}
 	lock, err := objectLock(ctx, s, name)
 	l.Model.ObjectLock = types.BoolValue(lock)
@@ -110,9 +110,9 @@ func createBucket(ctx context.Context, s *awsclient.Session, plan *bucket, tags 
 		CreateBucketConfiguration:  configuration(s.Region, tags),
 	}
 	namespace := namespaceOf(name, s.Region)
-	if asked := plan.Namespace.ValueString(); asked != "" && asked != string(namespace) {
+	if wanted := plan.Namespace.ValueString(); wanted != "" && wanted != string(namespace) {
 		return nil, fmt.Errorf("bucket_namespace is %q, and %q is a name of the namespace %q: names of the account's own "+
-			"namespace, and no others, end in -%s-%s-an", asked, name, namespace, s.Account, s.Region)
+			"namespace, and no others, end in -%s-%s-an", wanted, name, namespace, s.Account, s.Region)
 	}
 	if namespace == s3types.BucketNamespaceAccountRegional {
 		in.BucketNamespace = namespace
@@ -124,7 +124,7 @@ func createBucket(ctx context.Context, s *awsclient.Session, plan *bucket, tags 
 	if !free && len(tags) == 0 {
 		return nil, errExists
 	}
-	if _, err = api(s).CreateBucket(ctx, in); len(tags) > 0 && refusesTags(err) {
+	if _, err = api(s).CreateBucket(ctx, in); len(tags) > 0 && rejectsTags(err) {
 		err = createUntagged(ctx, s, in, free, err)
 	}
 	if err != nil {
@@ -134,14 +134,14 @@ func createBucket(ctx context.Context, s *awsclient.Session, plan *bucket, tags 
 }
 
 // createUntagged makes the call again without the tags, for which it was refused.
-func createUntagged(ctx context.Context, s *awsclient.Session, in *s3.CreateBucketInput, free bool, refusal error) error {
+func createUntagged(ctx context.Context, s *awsclient.Session, in *s3.CreateBucketInput, free bool, rejection error) error {
 	if !free {
 		return fmt.Errorf("S3 takes no tags with the bucket, and without them it would hand out one that exists; "+
-			"allow s3:TagResource, or s3:ListBucket to tell whether it does: %w", refusal)
+			"allow s3:TagResource, or s3:ListBucket to tell whether it does: %w", rejection)
 	}
 	in.CreateBucketConfiguration = configuration(s.Region, nil)
 	if _, err := api(s).CreateBucket(ctx, in); err != nil {
-		return fmt.Errorf("%w (this call was made without tags, since S3 said before: %s)", err, awsclient.Message(refusal))
+		return fmt.Errorf("%w (this call was made without tags, since S3 said before: %s)", err, awsclient.Message(rejection))
 	}
 	return nil
 }
@@ -161,9 +161,9 @@ func configuration(region string, tags markers.Tags) *s3types.CreateBucketConfig
 	return c
 }
 
-// refusesTags tells whether a create failed for the tags in it: regions and partitions where S3 does not know them there call
+// rejectsTags tells whether a create failed for the tags in it: regions and partitions where S3 does not know them there call
 // the argument unsupported or the body malformed, and policies may lack the action that they need beside s3:CreateBucket.
-func refusesTags(err error) bool {
+func rejectsTags(err error) bool {
 	return awsclient.HasCode(err, "UnsupportedArgument", "MalformedXML") || awsclient.DeniedAction(err) == "s3:TagResource"
 }
 

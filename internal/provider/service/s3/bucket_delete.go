@@ -51,7 +51,7 @@ func emptyBucket(ctx context.Context, s *awsclient.Session, bucket *string, lock
 		if err != nil || len(all) == 0 {
 			return err
 		}
-		first := named(all[0])
+		first := describeVersion(all[0])
 		if first == before {
 			return engine.Passing{Err: fmt.Errorf("S3 has deleted objects, and still lists %s", first)}
 		}
@@ -104,18 +104,18 @@ func deleteVersions(ctx context.Context, s *awsclient.Session, bucket *string, a
 	for _, failed := range out.Errors {
 		o := s3types.ObjectIdentifier{Key: failed.Key, VersionId: failed.VersionId}
 		code := aws.ToString(failed.Code)
-		says := fmt.Sprintf("S3 did not delete the object %s: %s: %s", named(o), code, aws.ToString(failed.Message))
+		message := fmt.Sprintf("S3 did not delete the object %s: %s: %s", describeVersion(o), code, aws.ToString(failed.Message))
 		switch {
 		case slices.Contains([]string{"InternalError", "ServiceUnavailable", "SlowDown"}, code):
-			passing = engine.Passing{Err: errors.New(says)}
+			passing = engine.Passing{Err: errors.New(message)}
 		case locked && code == "AccessDenied":
-			if err := release(ctx, s, bucket, o); err != nil {
+			if err := deleteWithLegalHold(ctx, s, bucket, o); err != nil {
 				return err
 			}
 		default:
 			// As an answer to the call, so that a message about a denial can name the missing action.
 			return &smithy.OperationError{
-				ServiceID: s3.ServiceID, OperationName: "DeleteObjects", Err: &smithy.GenericAPIError{Code: code, Message: says},
+				ServiceID: s3.ServiceID, OperationName: "DeleteObjects", Err: &smithy.GenericAPIError{Code: code, Message: message},
 			}
 		}
 	}
@@ -127,14 +127,14 @@ func outsideXML(r rune) bool {
 	return r < ' ' && !strings.ContainsRune("\t\n\r", r) || r == '\uFFFE' || r == '\uFFFF'
 }
 
-// release takes the legal hold off a locked version, which is one of the reasons for a denial, and deletes it.
-func release(ctx context.Context, s *awsclient.Session, bucket *string, o s3types.ObjectIdentifier) error {
+// deleteWithLegalHold takes the legal hold off a locked version, which is one of the reasons for a denial, and deletes it.
+func deleteWithLegalHold(ctx context.Context, s *awsclient.Session, bucket *string, o s3types.ObjectIdentifier) error {
 	_, err := api(s).PutObjectLegalHold(ctx, &s3.PutObjectLegalHoldInput{
 		Bucket: bucket, Key: o.Key, VersionId: o.VersionId,
 		LegalHold: &s3types.ObjectLockLegalHold{Status: s3types.ObjectLockLegalHoldStatusOff},
 	})
 	if err != nil {
-		return fmt.Errorf("taking the legal hold off the object %s: %w", named(o), err)
+		return fmt.Errorf("taking the legal hold off the object %s: %w", describeVersion(o), err)
 	}
 	return deleteVersion(ctx, s, bucket, o, true)
 }
@@ -144,7 +144,7 @@ func deleteVersion(ctx context.Context, s *awsclient.Session, bucket *string, o 
 		Bucket: bucket, Key: o.Key, VersionId: o.VersionId, BypassGovernanceRetention: bypass(locked),
 	})
 	if err != nil {
-		return fmt.Errorf("deleting the object %s: %w", named(o), err)
+		return fmt.Errorf("deleting the object %s: %w", describeVersion(o), err)
 	}
 	return nil
 }
@@ -157,6 +157,6 @@ func bypass(locked bool) *bool {
 	return aws.Bool(true)
 }
 
-func named(o s3types.ObjectIdentifier) string {
+func describeVersion(o s3types.ObjectIdentifier) string {
 	return fmt.Sprintf("%q (version %s)", aws.ToString(o.Key), aws.ToString(o.VersionId))
 }

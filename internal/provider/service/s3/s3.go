@@ -50,14 +50,14 @@ func api(s *awsclient.Session) *s3.Client {
 	return awsclient.Client(s, "s3", func(c aws.Config) *s3.Client {
 		return s3.NewFromConfig(c, func(o *s3.Options) {
 			o.UsePathStyle = s.PathStyle()
-			o.APIOptions = append(slices.Clone(o.APIOptions), nameOwner(s.Account))
+			o.APIOptions = append(slices.Clone(o.APIOptions), addExpectedOwner(s.Account))
 		})
 	})
 }
 
-// nameOwner adds the expected owner to requests, before they are signed, but to those that are about no existing bucket. It is not
+// addExpectedOwner adds the expected owner to requests, before they are signed, but to those that are about no existing bucket. It is not
 // known to a provider that was told not to ask for its account.
-func nameOwner(account string) func(*middleware.Stack) error {
+func addExpectedOwner(account string) func(*middleware.Stack) error {
 	return func(stack *middleware.Stack) error {
 		return stack.Build.Add(middleware.BuildMiddlewareFunc("ExpectedBucketOwner",
 			func(ctx context.Context, in middleware.BuildInput, next middleware.BuildHandler) (middleware.BuildOutput, middleware.Metadata, error) {
@@ -73,13 +73,13 @@ func nameOwner(account string) func(*middleware.Stack) error {
 	}
 }
 
-// refused says what an error of a call about a bucket means: that there is no such bucket, that it is in another region,
+// explainError says what an error of a call about a bucket means: that there is no such bucket, that it is in another region,
 // or that it is another account's (foreign). Any other error is returned as it is.
-func refused(ctx context.Context, s *awsclient.Session, bucket string, err error) (foreign bool, _ error) {
+func explainError(ctx context.Context, s *awsclient.Session, bucket string, err error) (foreign bool, _ error) {
 	if region := regionOf(err); region != "" && region != s.Region {
-		return false, elsewhere(bucket, region, s.Region)
+		return false, wrongRegionError(bucket, region, s.Region)
 	}
-	if !awsclient.IsDenied(err) || byOurPolicies(err) {
+	if !awsclient.IsDenied(err) || deniedByCallerPolicy(err) {
 		return false, absent(err)
 	}
 	// S3 answers a missing permission and an unexpected owner alike. Only the list of our own buckets tells them apart.
@@ -96,10 +96,10 @@ func refused(ctx context.Context, s *awsclient.Session, bucket string, err error
 	return true, nil
 }
 
-// byOurPolicies tells whether S3 says that it is the caller's own policies that forbid a call. It says which policies do for
+// deniedByCallerPolicy tells whether S3 says that it is the caller's own policies that forbid a call. It says which policies do for
 // buckets of the caller's account and organization alone, and not in answers to HEAD ("Troubleshoot access denied errors in
 // Amazon S3", S3's user guide).
-func byOurPolicies(err error) bool {
+func deniedByCallerPolicy(err error) bool {
 	return strings.Contains(awsclient.Message(err), "identity-based policy")
 }
 
@@ -111,14 +111,14 @@ func isOurs(ctx context.Context, s *awsclient.Session, bucket string) (bool, err
 
 // regionOf is the bucket's region where an error answer tells it: S3 sends requests to the wrong region away with it.
 func regionOf(err error) string {
-	if answer, ok := errors.AsType[*awshttp.ResponseError](err); ok && answer.Response != nil {
-		return answer.Response.Header.Get("X-Amz-Bucket-Region")
+	if response, ok := errors.AsType[*awshttp.ResponseError](err); ok && response.Response != nil {
+		return response.Response.Header.Get("X-Amz-Bucket-Region")
 	}
 	return ""
 }
 
-// elsewhere refuses a bucket of another region: its name is taken, and what is done here would not reach it.
-func elsewhere(bucket, region, here string) error {
+// wrongRegionError refuses a bucket of another region: its name is taken, and what is done here would not reach it.
+func wrongRegionError(bucket, region, here string) error {
 	return fmt.Errorf("the bucket %q exists in %s, and was looked for in %s: set region = %q on the resource, or use another name",
 		bucket, region, here, region)
 }
@@ -150,7 +150,7 @@ func (t bucketTags) Write(ctx context.Context, s *awsclient.Session, k engine.Ke
 		return writeTagSet(ctx, s, k.String(), set, remove)
 	}
 	err := t.Tagger.Write(ctx, s, k, set, remove)
-	if !leavesToS3(err) {
+	if !shouldFallBackToS3(err) {
 		return err
 	}
 	whole := writeTagSet(ctx, s, k.String(), set, remove)
@@ -160,12 +160,12 @@ func (t bucketTags) Write(ctx context.Context, s *awsclient.Session, k engine.Ke
 	return whole
 }
 
-// leavesToS3 tells whether S3 itself may do what S3 Control did not: regions and partitions without these calls answer 405 or
+// shouldFallBackToS3 tells whether S3 itself may do what S3 Control did not: regions and partitions without these calls answer 405 or
 // 501, policies that were written before them deny them, and what only resembles S3 looks for a bucket of the path's name.
 // That a bucket is gone is for S3 to say.
-func leavesToS3(err error) bool {
-	answer, ok := errors.AsType[*awshttp.ResponseError](err)
-	unknown := ok && slices.Contains([]int{http.StatusMethodNotAllowed, http.StatusNotImplemented}, answer.HTTPStatusCode())
+func shouldFallBackToS3(err error) bool {
+	response, ok := errors.AsType[*awshttp.ResponseError](err)
+	unknown := ok && slices.Contains([]int{http.StatusMethodNotAllowed, http.StatusNotImplemented}, response.HTTPStatusCode())
 	return unknown || awsclient.IsDenied(err) || awsclient.HasCode(err, "NoSuchBucket", "NoSuchResource")
 }
 
