@@ -1,5 +1,3 @@
-// Package discovery finds existing AWS resources that a state may have lost. List finds them by their ownership
-// tags, and Search by a block's arguments. It only reads, and reports a failed lookup as an error, never as absence.
 package discovery
 
 import (

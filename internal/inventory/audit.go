@@ -76,48 +76,48 @@ type Entry struct {
 func Audit(s *awsclient.Session, known []StateResource, estate string, live Listing) []Entry {
 	declared := declaredEstate(estate, known)
 	byKey, byAddress := map[string]Entry{}, map[string]Entry{}
-	for _, o := range classifyListing(live, declared) {
+	for _, entry := range classifyListing(live, declared) {
 		// Both ends of a cross-region peering have one ID. The requester's tags count.
-		if first := byKey[o.key]; first.Estate == "" || tagrules.Of(first.Type).Shared {
-			byKey[o.key] = o
+		if first := byKey[entry.key]; first.Estate == "" || tagrules.Of(first.Type).Shared {
+			byKey[entry.key] = entry
 		}
-		if a := o.finding.Declared; !a.IsZero() && byAddress[audit.Key(a)].ARN == "" {
-			byAddress[audit.Key(a)] = o
+		if a := entry.finding.Declared; !a.IsZero() && byAddress[audit.Key(a)].ARN == "" {
+			byAddress[audit.Key(a)] = entry
 		}
 	}
 	var out []Entry
 	matched, ours := map[string]bool{}, map[string]bool{estate: true}
-	for _, h := range known {
-		o, listed := byAddress[audit.Key(h.Address)]
-		if _, name := h.Session(s); !listed {
-			o, listed = byKey[Key(name)]
+	for _, res := range known {
+		entry, listed := byAddress[audit.Key(res.Address)]
+		if _, name := res.Session(s); !listed {
+			entry, listed = byKey[Key(name)]
 		}
 		switch {
-		case !h.Taggable:
-			o = Entry{Class: Untagged, Region: h.Region}
+		case !res.Taggable:
+			entry = Entry{Class: Untagged, Region: res.Region}
 		case !listed:
-			o = Entry{Class: Unseen, Region: h.Region, Why: live.whyUnlisted(h)}
-			if estate != "" && o.Why == "" {
-				o.Class = Missing
+			entry = Entry{Class: Unseen, Region: res.Region, Why: live.whyUnlisted(res)}
+			if estate != "" && entry.Why == "" {
+				entry.Class = Missing
 			}
-		case o.finding.Class == audit.Copied:
-			matched[o.key], o.Class = true, InState
+		case entry.finding.Class == audit.Copied:
+			matched[entry.key], entry.Class = true, InState
 		default:
-			matched[o.key], ours[o.Estate] = true, true
-			o.Class, o.Why = o.compareWithState(h)
+			matched[entry.key], ours[entry.Estate] = true, true
+			entry.Class, entry.Why = entry.compareWithState(res)
 		}
-		o.Address, o.Type, o.ID, o.address = h.Address.String(), h.Address.Type, cmp.Or(h.ID, o.ID), h.Address
-		out = append(out, o)
+		entry.Address, entry.Type, entry.ID, entry.address = res.Address.String(), res.Address.Type, cmp.Or(res.ID, entry.ID), res.Address
+		out = append(out, entry)
 	}
-	for _, o := range byKey {
-		if !matched[o.key] && !isServiceRole(o.ARN) {
-			o.Class, o.Why = o.classifyUnmatched(ours[o.Estate] || slices.Contains(declared.Names, o.Estate))
-			out = append(out, o)
+	for _, entry := range byKey {
+		if !matched[entry.key] && !isServiceRole(entry.ARN) {
+			entry.Class, entry.Why = entry.classifyUnmatched(ours[entry.Estate] || slices.Contains(declared.Names, entry.Estate))
+			out = append(out, entry)
 		}
 	}
-	for i, o := range out {
-		out[i].Aliases = live.Aliases[o.ARN]
-		if others := o.finding.Duplicates; len(others) > 0 && o.Class != Claimed {
+	for i, entry := range out {
+		out[i].Aliases = live.Aliases[entry.ARN]
+		if others := entry.finding.Duplicates; len(others) > 0 && entry.Class != Claimed {
 			out[i].Class, out[i].Why = Collision, "same address as "+strings.Join(others, " and ")
 		}
 	}
@@ -133,11 +133,11 @@ func declaredEstate(name string, known []StateResource) audit.Estate {
 		return audit.Estate{}
 	}
 	e := audit.Estate{Names: []string{name}, Untagged: map[string]bool{}}
-	for _, h := range known {
-		e.Declared = append(e.Declared, h.Address)
-		e.Untagged[audit.Key(h.Address)] = !h.Taggable || h.NeverTagged() != ""
-		for _, previous := range h.Provider.PreviousEstates {
-			if cmp.Or(h.Provider.Estate, name) == name && !slices.Contains(e.Names, previous) {
+	for _, res := range known {
+		e.Declared = append(e.Declared, res.Address)
+		e.Untagged[audit.Key(res.Address)] = !res.Taggable || res.NeverTagged() != ""
+		for _, previous := range res.Provider.PreviousEstates {
+			if cmp.Or(res.Provider.Estate, name) == name && !slices.Contains(e.Names, previous) {
 				e.Names = append(e.Names, previous)
 			}
 		}
@@ -176,56 +176,56 @@ func classifyListing(live Listing, declared audit.Estate) []Entry {
 
 func newEntry(r audit.Resource, f audit.Finding) Entry {
 	a, _ := arn.Parse(r.ARN)
-	o := Entry{ARN: r.ARN, ID: tagging.LastPart(a), Region: a.Region, Estate: r.Marker.Estate, Tags: r.Tags, key: Key(a), finding: f}
+	entry := Entry{ARN: r.ARN, ID: tagging.LastPart(a), Region: a.Region, Estate: r.Marker.Estate, Tags: r.Tags, key: Key(a), finding: f}
 	if m := r.Marker; m.Decoded && m.Estate != "" {
-		o.address, o.Address, o.Type = m.Address, m.Address.String(), m.Address.Type
+		entry.address, entry.Address, entry.Type = m.Address, m.Address.String(), m.Address.Type
 	} else if types := awstypes.WithARN(a); len(types) > 0 {
-		o.Type = types[0]
+		entry.Type = types[0]
 	}
-	return o
+	return entry
 }
 
 // whyUnlisted returns why a resource could exist without being listed, or "".
-func (l *Listing) whyUnlisted(h StateResource) string {
-	if awstypes.Of(h.Address.Type).S3Object {
+func (l *Listing) whyUnlisted(res StateResource) string {
+	if awstypes.Of(res.Address.Type).S3Object {
 		return "AWS does not list S3 objects by their tags"
 	}
-	return cmp.Or(l.Unlisted[h.Address.Type], h.NeverTagged())
+	return cmp.Or(l.Unlisted[res.Address.Type], res.NeverTagged())
 }
 
 // compareWithState compares a resource's tags with its entry in the state.
-func (o Entry) compareWithState(h StateResource) (class, why string) {
-	c := h.Classify(o.Estate, h.Address, o.Tags)
+func (entry Entry) compareWithState(res StateResource) (class, why string) {
+	c := res.Classify(entry.Estate, res.Address, entry.Tags)
 	switch {
-	case c.Kind == markers.Untagged, tagrules.Of(h.Address.Type).Shared, tagrules.Of(o.address.Type).Shared:
+	case c.Kind == markers.Untagged, tagrules.Of(res.Address.Type).Shared, tagrules.Of(entry.address.Type).Shared:
 		return InState, ""
-	case h.Binding != "" && BindingID(c.Observed.Binding) != BindingID(h.Binding):
+	case res.Binding != "" && BindingID(c.Observed.Binding) != BindingID(res.Binding):
 		return Claimed, "another state has adopted it"
-	case h.Binding != "" && c.Observed.Binding != h.Binding:
+	case res.Binding != "" && c.Observed.Binding != res.Binding:
 		return InState, "its binding was moved to the state at " + markers.BindingLocation(c.Observed.Binding)
-	case h.Binding != "" && c.Kind == markers.OtherAddress && !h.IsNative():
+	case res.Binding != "" && c.Kind == markers.OtherAddress && !res.IsNative():
 		return InState, "its address tag is out of date; run mark"
 	case c.Kind != markers.Ours && c.Observed.Value != "": // identical instances may have no address tag
-		return Claimed, fmt.Sprintf("it is tagged as %s of the estate %s", c.Observed.Value, o.Estate)
+		return Claimed, fmt.Sprintf("it is tagged as %s of the estate %s", c.Observed.Value, entry.Estate)
 	}
 	return InState, ""
 }
 
 // classifyUnmatched classifies a resource that is not in the states or the configuration.
-func (o Entry) classifyUnmatched(ours bool) (class, why string) {
-	switch stack, group := o.Tags["aws:cloudformation:stack-name"], o.Tags["aws:autoscaling:groupName"]; {
-	case o.Estate == "" && group != "":
+func (entry Entry) classifyUnmatched(ours bool) (class, why string) {
+	switch stack, group := entry.Tags["aws:cloudformation:stack-name"], entry.Tags["aws:autoscaling:groupName"]; {
+	case entry.Estate == "" && group != "":
 		return Nobody, "created by the Auto Scaling group " + group
-	case o.Estate == "" && stack != "":
+	case entry.Estate == "" && stack != "":
 		return Nobody, "created by the CloudFormation stack " + stack
-	case o.Estate == "":
+	case entry.Estate == "":
 		return Nobody, ""
-	case o.finding.Class == audit.Copied:
+	case entry.finding.Class == audit.Copied:
 		return Copied, ""
 	case !ours:
 		return Others, ""
-	case o.finding.Class == audit.Malformed:
-		return Orphan, o.finding.Reason
+	case entry.finding.Class == audit.Malformed:
+		return Orphan, entry.finding.Reason
 	}
 	return Orphan, ""
 }

@@ -19,7 +19,7 @@ import (
 
 type tagsByARN = map[string]map[string]string
 
-// Scope says what Live lists, and what the caller is looking for.
+// Scope describes what List lists, and what the caller is looking for.
 type Scope struct {
 	Regions []string
 	// Estate is "" if Known comes from states.
@@ -102,9 +102,9 @@ func List(ctx context.Context, s *awsclient.Session, scope Scope, step func(int)
 			}
 			problem := fmt.Sprintf("%s is not listed in full: %s", from.region, awsclient.Message(err))
 			l.Problems = append(l.Problems, problem)
-			for _, h := range scope.Known {
-				if h.Taggable && from.covers(awstypes.Name(h.Address.Type)) {
-					l.Unlisted[h.Address.Type] = problem
+			for _, res := range scope.Known {
+				if res.Taggable && from.covers(awstypes.Name(res.Address.Type)) {
+					l.Unlisted[res.Address.Type] = problem
 				}
 			}
 		})
@@ -139,8 +139,8 @@ func (l *Listing) listThroughIAM(ctx context.Context, s *awsclient.Session, esta
 // be reported or imported: tagged with an estate of the scope, and in no state.
 func (l *Listing) dropDeleted(ctx context.Context, s *awsclient.Session, scope Scope) {
 	inState, estates := map[string]bool{}, map[string]bool{scope.Estate: true}
-	for _, h := range scope.Known {
-		_, name := h.Session(s)
+	for _, res := range scope.Known {
+		_, name := res.Session(s)
 		inState[Key(name)] = true
 	}
 	copies := tagrules.Copies(l.Tags)

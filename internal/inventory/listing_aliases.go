@@ -17,18 +17,18 @@ import (
 // foldAliases leaves one ARN of each resource in Tags, and moves its second ARNs and its replicas to Aliases.
 func (l *Listing) foldAliases(ctx context.Context, s *awsclient.Session, known []StateResource) {
 	inState := map[string]bool{}
-	for _, h := range known {
-		inState[h.ARN.String()] = true
+	for _, res := range known {
+		inState[res.ARN.String()] = true
 	}
 	l.Aliases = map[string][]string{}
 	fold := func(alias, name string) {
 		l.Aliases[name] = append(l.Aliases[name], alias)
 		delete(l.Tags, alias)
 	}
-	for _, h := range known { // this needs no call, and works if the resource itself is not listed
-		for _, alias := range h.aliases() {
-			if tags, listed := l.Tags[alias]; listed && !inState[alias] && !h.isOtherInstance(tags) {
-				fold(alias, h.ARN.String())
+	for _, res := range known { // this needs no call, and works if the resource itself is not listed
+		for _, alias := range res.aliases() {
+			if tags, listed := l.Tags[alias]; listed && !inState[alias] && !res.isOtherInstance(tags) {
+				fold(alias, res.ARN.String())
 			}
 		}
 	}
@@ -48,15 +48,15 @@ func (l *Listing) foldAliases(ctx context.Context, s *awsclient.Session, known [
 }
 
 // aliases returns the other ARNs of a resource, as far as the state records them.
-func (h StateResource) aliases() (out []string) {
-	for _, region := range h.replicas {
-		replica := h.ARN
+func (res StateResource) aliases() (out []string) {
+	for _, region := range res.replicas {
+		replica := res.ARN
 		replica.Region = region
 		out = append(out, replica.String())
 	}
-	if h.ARN.Service == "rds" && h.Attribute != nil && h.Attribute("cluster_resource_id") != "" {
-		byID := h.ARN
-		byID.Resource = "cluster:" + strings.ToLower(h.Attribute("cluster_resource_id"))
+	if res.ARN.Service == "rds" && res.Attribute != nil && res.Attribute("cluster_resource_id") != "" {
+		byID := res.ARN
+		byID.Resource = "cluster:" + strings.ToLower(res.Attribute("cluster_resource_id"))
 		out = append(out, byID.String())
 	}
 	return out
@@ -64,9 +64,9 @@ func (h StateResource) aliases() (out []string) {
 
 // isOtherInstance reports whether a replica's tags show that another block manages it, such as one of
 // aws_dynamodb_table_replica. A replica can keep an address or binding that the original no longer has.
-func (h StateResource) isOtherInstance(tags map[string]string) bool {
+func (res StateResource) isOtherInstance(tags map[string]string) bool {
 	m := markers.Observe(tags, false)
-	return m.Decoded && awstypes.Name(m.Address.Type) != awstypes.Name(h.Address.Type)
+	return m.Decoded && awstypes.Name(m.Address.Type) != awstypes.Name(res.Address.Type)
 }
 
 // replicaRegions returns the regions in the replica blocks of a secret's or table's attributes.

@@ -31,8 +31,8 @@ func (e Elsewhere) IsAt(addresses Addresses) bool { return addresses[audit.Key(e
 // BoundElsewhere returns the listed resources of the estate that are bound to other locations. all is the whole state.
 func BoundElsewhere(o ownership.Owner, s *awsclient.Session, l Listing, all []StateResource) (out []Elsewhere) {
 	inState, bindings := map[string]bool{}, map[string]bool{}
-	for _, h := range all {
-		_, name := h.Session(s)
+	for _, res := range all {
+		_, name := res.Session(s)
 		inState[Key(name)] = true
 	}
 	for name, tags := range l.Tags {
@@ -66,8 +66,8 @@ func InOtherAccounts(s *awsclient.Session, all []StateResource) bool {
 // Accounts returns the sorted accounts that the ARNs in a state name.
 func Accounts(all []StateResource) []string {
 	accounts := map[string]bool{}
-	for _, h := range all {
-		accounts[h.ARN.AccountID] = true
+	for _, res := range all {
+		accounts[res.ARN.AccountID] = true
 	}
 	delete(accounts, "")
 	return slices.Sorted(maps.Keys(accounts))

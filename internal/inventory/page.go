@@ -19,23 +19,23 @@ func WritePage(path string, all []Entry) error {
 	for _, class := range Classes {
 		shown := htmlreport.Class{Name: class.Name, Help: class.Description, Tone: class.tone()}
 		page.Classes = append(page.Classes, shown)
-		for _, o := range all {
-			if o.Class != class.Name {
+		for _, entry := range all {
+			if entry.Class != class.Name {
 				continue
 			}
 			var group *htmlreport.Group
 			switch {
 			case class.NeedsAttention:
-				group = problems.Child(o.Class)
+				group = problems.Child(entry.Class)
 				group.Help, group.Open = class.Description, true
 			case class.Known:
-				group = managed.Module(o.address)
-			case o.Estate != "":
-				group = others.Child("estate " + o.Estate)
+				group = managed.Module(entry.address)
+			case entry.Estate != "":
+				group = others.Child("estate " + entry.Estate)
 			default:
-				group = others.Child("unowned " + o.Type)
+				group = others.Child("unowned " + entry.Type)
 			}
-			group.Rows = append(group.Rows, o.row(shown))
+			group.Rows = append(group.Rows, entry.row(shown))
 		}
 	}
 	page.Heading = fmt.Sprintf("Resources that need attention: %d of %d", problems.Size(), len(all))
@@ -54,17 +54,17 @@ func (c Class) tone() htmlreport.Tone {
 	return ""
 }
 
-func (o Entry) row(class htmlreport.Class) htmlreport.Row {
+func (entry Entry) row(class htmlreport.Class) htmlreport.Row {
 	row := htmlreport.Row{
-		Class: class, Name: cmp.Or(o.Address, o.Type, "?"), ID: o.ID, Tooltip: o.ARN,
-		Keywords: strings.Join(append([]string{o.ARN}, o.Aliases...), " "),
-		Notes:    []htmlreport.Note{{Text: o.Why}},
+		Class: class, Name: cmp.Or(entry.Address, entry.Type, "?"), ID: entry.ID, Tooltip: entry.ARN,
+		Keywords: strings.Join(append([]string{entry.ARN}, entry.Aliases...), " "),
+		Notes:    []htmlreport.Note{{Text: entry.Why}},
 	}
-	if o.Address == "" {
-		row.ID = o.ARN
+	if entry.Address == "" {
+		row.ID = entry.ARN
 	}
-	for _, key := range slices.Sorted(maps.Keys(o.Tags)) {
-		row.Keywords += " " + key + "=" + o.Tags[key]
+	for _, key := range slices.Sorted(maps.Keys(entry.Tags)) {
+		row.Keywords += " " + key + "=" + entry.Tags[key]
 	}
 	return row
 }

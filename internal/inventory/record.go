@@ -20,14 +20,14 @@ type record struct {
 }
 
 // readRecord reads the private state of an instance. If it has none, or that is not readable, the attributes are used.
-func (h StateResource) readRecord(private []byte, tags map[string]any) (r record) {
+func (res StateResource) readRecord(private []byte, tags map[string]any) (r record) {
 	r.storedBinding, _ = tags[markers.BindingKey].(string)
-	address, _ := markers.Parse(h.Attribute(ownership.AddressAttribute)) // zero if there is none
-	if key := h.Attribute(ownership.KeyAttribute); key != "" && !address.IsZero() {
+	address, _ := markers.Parse(res.Attribute(ownership.AddressAttribute)) // zero if there is none
+	if key := res.Attribute(ownership.KeyAttribute); key != "" && !address.IsZero() {
 		address, _ = address.WithKey(key)
 	}
 	var keys map[string][]byte
-	if !h.IsNative() {
+	if !res.IsNative() {
 		_, r.wrapped, _ = ownership.SplitPrivate(private)
 	} else if json.Unmarshal(private, &keys) == nil {
 		if s, _ := ownership.DecodeNativeState(keys[ownership.NativeStateKey]); s != nil {
@@ -35,34 +35,34 @@ func (h StateResource) readRecord(private []byte, tags map[string]any) (r record
 			return r
 		}
 	}
-	r.expected = r.wrapped.Expected("", address.String(), h.Attribute(ownership.BindingAttribute))
+	r.expected = r.wrapped.Expected("", address.String(), res.Attribute(ownership.BindingAttribute))
 	return r
 }
 
 // Expected returns the ownership tags that the state wrote or accepted last.
-func (h StateResource) Expected() markers.Expectation { return h.record.expected }
+func (res StateResource) Expected() markers.Expectation { return res.record.expected }
 
 // SeenTags returns the ownership tags that the wrapper read last, or nil if the state does not record any.
-func (h StateResource) SeenTags() map[string]string { return h.record.wrapped.Seen }
+func (res StateResource) SeenTags() map[string]string { return res.record.wrapped.Seen }
 
 // RecordedEstate returns the estate that the state wrote last, or "" if it does not record one.
-func (h StateResource) RecordedEstate() string { return h.record.expected.Estate }
+func (res StateResource) RecordedEstate() string { return res.record.expected.Estate }
 
 // RecordsAddress reports whether the state wrote or accepted an address tag with this value.
-func (h StateResource) RecordsAddress(value string) bool {
-	return h.record.expected.Address != "" && markers.Matches(value, h.record.expected.Address) != markers.NoMatch
+func (res StateResource) RecordsAddress(value string) bool {
+	return res.record.expected.Address != "" && markers.Matches(value, res.record.expected.Address) != markers.NoMatch
 }
 
 // BindingReplacedBy reports whether the live binding has replaced the one that the state knew.
-func (h StateResource) BindingReplacedBy(live string) bool {
-	if h.Binding == "" {
-		return h.record.wrapped.MissedTakeover(live, h.record.storedBinding)
+func (res StateResource) BindingReplacedBy(live string) bool {
+	if res.Binding == "" {
+		return res.record.wrapped.MissedTakeover(live, res.record.storedBinding)
 	}
-	return live != "" && !markers.SameBinding(live, h.Binding)
+	return live != "" && !markers.SameBinding(live, res.Binding)
 }
 
 // stateBinding returns the binding that the providers expect. The attribute can lag behind private state.
-func (h StateResource) stateBinding() string {
-	binding := cmp.Or(h.record.expected.Binding, h.Attribute(ownership.BindingAttribute))
+func (res StateResource) stateBinding() string {
+	binding := cmp.Or(res.record.expected.Binding, res.Attribute(ownership.BindingAttribute))
 	return strings.TrimPrefix(binding, "unwritten:")
 }

@@ -27,15 +27,15 @@ func WriteTags(
 	if len(set)+len(remove) == 0 {
 		return nil
 	}
-	h := identify(typeName, attribute)
-	if h.ARN.Resource == "" {
+	res := identify(typeName, attribute)
+	if res.ARN.Resource == "" {
 		return ErrNoARN
 	}
-	s, name := h.Session(s)
+	s, name := res.Session(s)
 	return tagging.Write(ctx, s, []string{name.String()}, set, remove)[name.String()]
 }
 
-// identify returns the id, ARN and region of a taggable resource. Held.in completes the ARN.
+// identify returns the id, ARN and region of a taggable resource. StateResource.Session completes the ARN.
 func identify(typeName string, attribute func(name string) string) StateResource {
 	a := taggingARN(awstypes.Name(typeName), attribute)
 	return StateResource{ID: attribute("id"), ARN: a, Region: cmp.Or(a.Region, attribute("region")), Attribute: attribute}

@@ -90,7 +90,7 @@ func Unrepeated(ctx context.Context) context.Context {
 func MayRepeat(ctx context.Context) bool { return ctx.Value(unrepeated{}) == nil }
 
 // IsResponseLost reports whether a call may have been carried out although it failed: the connection broke after the
-// request was sent, its time was up, the answer cannot be read, or the service failed inside (5xx, but for throttling).
+// request was sent, its time was up, the response cannot be read, or the service failed (5xx, except for throttling).
 func IsResponseLost(err error) bool {
 	if connect, ok := errors.AsType[*net.OpError](err); ok && (connect.Op == "dial" || connect.Op == "proxyconnect") {
 		return false // nothing was sent

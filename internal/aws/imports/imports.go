@@ -1,11 +1,11 @@
-// Package imports tells what the import of a resource type wants, given the ARN of an object or the arguments that name it.
+// Package imports derives the import ID of a resource from its ARN, or from the arguments that name it.
 //
-// It is for lists of objects that were found by their tags, where the ARN is all that is known of them, and for objects that no list
-// shows. The ids are those of hashicorp/aws v6. All that is known is in package awstypes.
+// It serves resources that were found by their tags, of which only the ARN is known, and resources that no listing shows.
+// The IDs are those of hashicorp/aws v6. The facts about each type are in package awstypes.
 //
-// The package does no I/O, so that it cannot tell whether the object exists, whether it is its VPC's default one, or which engine a
-// database runs. An id holds no region: for another one than the provider's the caller adds @REGION, where the type is a regional one.
-// That a type stands here does not say that the Resource Groups Tagging API lists it: its GetResources leaves out IAM's roles and users
+// The package does no I/O, so it cannot tell whether a resource exists, whether it is a VPC's default one, or which engine
+// a database runs. An ID has no region: for a regional type outside the provider's region, the caller appends @REGION. A
+// known type is not necessarily listed by the Resource Groups Tagging API, whose GetResources omits IAM roles and users
 // and Auto Scaling groups (https://docs.aws.amazon.com/resourcegroupstagging/latest/APIReference/supported-services.html).
 package imports
 
@@ -18,11 +18,11 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 )
 
-// Known tells whether the table has a type, so that Of has an answer for its ARNs or says why it has none.
+// Known reports whether a type's ARN formats are known, so that Of can return an ID or explain why the ARN gives none.
 func Known(resourceType string) bool { return len(awstypes.Of(resourceType).ARNs) > 0 }
 
-// Of returns the string by which an object is imported as a resource of a type, such as "aws_sqs_queue". The error says why
-// there is none. A type estate_x takes what aws_x takes; whether the provider serves that type is not asked.
+// Of returns the ID that imports a resource as a type such as "aws_sqs_queue". The error explains why there is none.
+// estate_T has the same IDs as aws_T, whether or not that native type exists.
 func Of(resourceType, resourceARN string) (string, error) {
 	name := awstypes.Name(resourceType)
 	row := awstypes.Of(name)
@@ -64,8 +64,8 @@ func Of(resourceType, resourceARN string) (string, error) {
 	return "", fmt.Errorf("%s is not of %s, whose ARNs are %s", resourceARN, resourceType, strings.Join(forms, " or "))
 }
 
-// escapeForNative marks a key that an import of this provider would take for something else: it tries an address of the type
-// first, and id= says that what follows is the key. A log group may be named like an address, a role id=x.
+// escapeForNative adds the prefix id= to an ID that the import of a native type would misread, since it tries an address
+// first. A log group can be named like an address, and a role can be named id=x.
 func escapeForNative(resourceType, id string) string {
 	if strings.HasPrefix(resourceType, "estate_") && (strings.HasPrefix(id, "id=") || strings.Contains(id, resourceType+".")) {
 		return "id=" + id
@@ -73,9 +73,9 @@ func escapeForNative(resourceType, id string) string {
 	return id
 }
 
-// Types returns the resource types of hashicorp/aws to which an ARN may belong, sorted; none where it knows none. They are
-// several where ARNs do not differ, such as those of a VPC and of the default VPC, and those of the database engines. A type
-// whose import id the ARN does not tell is among them.
+// Types returns the sorted resource types of hashicorp/aws that an ARN can belong to. There are several if their ARNs look
+// the same, as for a VPC and the default VPC, or for the database engines. It includes types whose import ID cannot be
+// derived from the ARN.
 func Types(resourceARN string) []string {
 	a, err := arn.Parse(resourceARN)
 	if err != nil {
@@ -84,13 +84,12 @@ func Types(resourceARN string) []string {
 	return awstypes.WithARN(a)
 }
 
-// OfEC2 tells whether objects of a type are made by EC2's API, as far as the table and the names of types say.
+// OfEC2 reports whether a type belongs to the EC2 API, as far as the table and its name show.
 func OfEC2(resourceType string) bool {
 	return awstypes.Of(resourceType).IDPrefix != "" || awstypes.ServiceOf(resourceType).EC2
 }
 
-// Parts are the arguments and ids that an ARN tells of an object of a type, by their names in the type's arguments; none where the ARN is not
-// of the type.
+// Parts returns the arguments and IDs in the ARN of a resource, by argument name, or nil if the ARN is not of the type.
 func Parts(resourceType, resourceARN string) map[string]string {
 	a, err := arn.Parse(resourceARN)
 	if err != nil {

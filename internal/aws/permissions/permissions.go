@@ -1,9 +1,10 @@
 // Package permissions knows which IAM actions the calls of AWS APIs need, and which of them the provider's resource types use.
 //
-// Most calls need one action, which has the call's name. The others stand in actions.yaml, each with where that is written: in AWS's
-// Service Authorization Reference (https://docs.aws.amazon.com/service-authorization/latest/reference/), whose pages list API operations
-// with the actions that they authorize, or in the operation's own page of the API reference. Messages about denials, the fault proxy's
-// denials and the guide for users all ask here. It knows the operations that the provider calls; of others it gives the name.
+// Most calls need one action, which has the call's name. The others are in actions.yaml, each with its source: AWS's
+// Service Authorization Reference (https://docs.aws.amazon.com/service-authorization/latest/reference/), whose pages list
+// API operations with the actions that they authorize, or the operation's page in the API reference. Messages about
+// denials, the fault proxy and the user guide all use this package. It knows the operations that the provider calls, and
+// assumes the call's name for any other.
 package permissions
 
 import (
@@ -50,19 +51,19 @@ func Needed(service, operation string, names []string) []string {
 	})
 }
 
-// Reads tells whether an action changes nothing.
+// Reads reports whether an action changes nothing.
 func Reads(action string) bool {
 	_, name, _ := strings.Cut(action, ":")
 	return slices.ContainsFunc([]string{"Get", "GET", "List", "Describe"}, func(verb string) bool { return strings.HasPrefix(name, verb) })
 }
 
-// Need are actions that a resource type needs.
+// Need is a set of actions that a resource type needs.
 type Need struct {
 	// Actions are their names in policies, with spaces between them.
 	Actions string
-	// For names the arguments that ask for them; empty where every object of the type does.
+	// For names the arguments that make them necessary. It is empty if every resource of the type needs them.
 	For []string
-	// Why says for those that are listed by hand what the emulator lacks to show them.
+	// Why is set for actions that are listed by hand, and explains why the emulator cannot show them.
 	Why string
 }
 

@@ -15,7 +15,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
-// resourcesPage is the most that one page holds:
+// resourcesPage is the largest page of GetResources:
 // https://docs.aws.amazon.com/resourcegroupstagging/latest/APIReference/API_GetResources.html
 const resourcesPage = 100
 

@@ -15,19 +15,21 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
-// Request has the marker of each object say the address that the object has in the state.
+// Request updates the ownership tags of resources to match their addresses in a state.
 type Request struct {
 	ownership.Owner
-	// From is another estate, whose objects are taken over.
+	// From is another estate, whose resources are adopted.
 	From string
-	// Before are the addresses that objects had before a move, by those that they have now. What was never marked then stays so.
+	// Before maps the current addresses of moved resources to their previous ones. If it is set, a resource without
+	// ownership tags gets none.
 	Before map[string]markers.Address
-	// Remove takes the markers off.
+	// Remove removes the ownership tags.
 	Remove bool
-	// OnlyHere distrusts a binding in the state that names another location: Remove leaves such tags, and a resource
-	// without tags gets this location.
+	// OnlyHere is for a state that may be a copy, or may have moved since its last apply. A binding that names another
+	// location then proves nothing, although the state records it. So Remove leaves a resource with such a binding alone,
+	// and a resource without tags is bound to this location instead of the recorded one.
 	OnlyHere bool
-	// InState is set if the order covers the whole state. An address tag that is not in it is out of date.
+	// InState is set if the request covers the whole state. An address tag that is not in it is out of date.
 	InState inventory.Addresses
 	// Declared reports whether the configuration has an address. It may be nil.
 	Declared func(markers.Address) bool
@@ -37,14 +39,14 @@ type Request struct {
 	slots slotPlan
 }
 
-// Change is what becomes of an object's tags.
+// Change is the decision about one resource's tags.
 type Change struct {
 	Set    markers.Tags
 	Remove []string
-	// Left says why the object is left alone.
+	// Left is the reason why the resource is left alone.
 	Left string
 	Conflict
-	// Skipped says why the resource cannot take the tags.
+	// Skipped is the reason why the resource cannot take the tags.
 	Skipped string
 }
 
@@ -56,28 +58,28 @@ type Conflict struct {
 	MovedFrom string `json:"-"`
 }
 
-// change tells what becomes of the tags that an object has. What is another estate's, another address's or another state's is left alone.
-func (o Request) change(res inventory.StateResource, accepter *inventory.StateResource, tags map[string]string) Change {
-	kept, conflict := o.checkOwner(res, tags)
+// change decides how a resource's tags change. A resource of another estate, address or state is left alone.
+func (req Request) change(res inventory.StateResource, accepter *inventory.StateResource, tags map[string]string) Change {
+	kept, conflict := req.checkOwner(res, tags)
 	if conflict.Left != "" && accepter != nil {
 		// Earlier releases let an accepter overwrite the tags of the resource that it accepts.
-		if _, other := o.checkOwner(*accepter, tags); other.Left == "" {
+		if _, other := req.checkOwner(*accepter, tags); other.Left == "" {
 			conflict = Change{}
 		}
 	}
 	if conflict.Left != "" {
 		return conflict
 	}
-	if o.Remove {
+	if req.Remove {
 		out := Change{Remove: slices.DeleteFunc(slices.Sorted(maps.Keys(tags)), func(key string) bool {
 			return key == markers.ReleasedKey || !markers.IsKey(key, res.FoldsCase())
 		})}
-		if res.Address.Type == "estate_route53_zone" && tags[markers.ReleasedKey] == "" { // else a create of ours takes it for one that was cut off
-			out.Set = markers.Tags{markers.ReleasedKey: o.Estate}
+		if res.Address.Type == "estate_route53_zone" && tags[markers.ReleasedKey] == "" { // or a create would take it for an interrupted one
+			out.Set = markers.Tags{markers.ReleasedKey: req.Estate}
 		}
 		return out
 	}
-	m := markers.Marker{Estate: o.Estate, Address: res.Address, Binding: o.binding(res, kept.Binding), Pending: kept.Pending}
+	m := markers.Marker{Estate: req.Estate, Address: res.Address, Binding: req.binding(res, kept.Binding), Pending: kept.Pending}
 	if res.Address.Slotted() {
 		m.Slot = kept.Slot
 	}
@@ -87,7 +89,7 @@ func (o Request) change(res inventory.StateResource, accepter *inventory.StateRe
 		set, remove := m.Diff(tags, res.FoldsCase())
 		// A missing slot alone is no reason to write, so that tags from earlier releases stay up to date.
 		if len(set)+len(remove) > 0 {
-			if m.Slot = o.slots.of(res.Address); m.Slot != nil && whyCannotTag(res, m, tags) == "" {
+			if m.Slot = req.slots.of(res.Address); m.Slot != nil && whyCannotTag(res, m, tags) == "" {
 				set, remove = m.Diff(tags, res.FoldsCase())
 			}
 		}
@@ -102,39 +104,39 @@ func (o Request) change(res inventory.StateResource, accepter *inventory.StateRe
 	return Change{Skipped: why}
 }
 
-// checkOwner decides whether the order may change a resource's tags. It returns the values to keep, or else the conflict.
-func (o Request) checkOwner(res inventory.StateResource, tags map[string]string) (kept markers.Observed, conflict Change) {
-	c := res.Classify(o.Estate, res.Address, tags)
-	if before, moved := o.Before[res.Address.String()]; moved && c.Kind != markers.Ours {
-		c = res.Classify(o.Estate, before, tags)
+// checkOwner decides whether the request may change a resource's tags. It returns the values to keep, or else the conflict.
+func (req Request) checkOwner(res inventory.StateResource, tags map[string]string) (kept markers.Observed, conflict Change) {
+	c := res.Classify(req.Estate, res.Address, tags)
+	if before, moved := req.Before[res.Address.String()]; moved && c.Kind != markers.Ours {
+		c = res.Classify(req.Estate, before, tags)
 	}
 	live := c.Observed
 	outdated := func(why string) Change { return Change{Left: why, Conflict: Conflict{Outdated: true}} }
 	switch {
 	case res.Binding == ownership.LostBinding:
 		return kept, outdated("another state has adopted it since this state was written")
-	case c.Kind == markers.Untagged && o.Before != nil:
+	case c.Kind == markers.Untagged && req.Before != nil:
 		return kept, Change{Left: "it has no ownership tags"}
-	case c.Kind == markers.Untagged && (live.Binding == "" || o.owns(res, live.Binding)):
+	case c.Kind == markers.Untagged && (live.Binding == "" || req.owns(res, live.Binding)):
 		return markers.Observed{Slot: live.Slot, Pending: live.Pending}, conflict
-	case c.Kind == markers.OtherEstate && live.Estate == o.From:
+	case c.Kind == markers.OtherEstate && live.Estate == req.From:
 		return kept, conflict
 	case c.Kind == markers.OtherEstate:
 		return kept, ofOtherEstate(res, c)
 	case res.Attribute != nil && res.BindingReplacedBy(live.Binding):
 		conflict.Left = "another state manages it (binding " + live.Binding + "), and this state is older than that"
-		conflict.Outdated = o.IsHere(live.Binding)
+		conflict.Outdated = req.IsHere(live.Binding)
 		return kept, conflict
-	case o.relocatedSince(res, live):
+	case req.relocatedSince(res, live):
 		return kept, outdated("its state was moved to " + markers.BindingLocation(live.Binding) + " after this one was " +
 			"written; only if this state is the current one, run mark with -anywhere -readdress")
-	case live.Binding != "" && !o.owns(res, live.Binding), o.Remove && o.OnlyHere && o.IsElsewhere(live.Binding):
+	case live.Binding != "" && !req.owns(res, live.Binding), req.Remove && req.OnlyHere && req.IsElsewhere(live.Binding):
 		return kept, Change{Left: "another state manages it (binding " + live.Binding + "); if you moved that state here, add -anywhere"}
-	case c.Kind == markers.Ours, o.mayReaddress(res, live):
+	case c.Kind == markers.Ours, req.mayReaddress(res, live):
 		return live, conflict
-	case c.Kind == markers.OtherAddress && !res.IsNative() && o.readdressedSince(res, live):
+	case c.Kind == markers.OtherAddress && !res.IsNative() && req.readdressedSince(res, live):
 		return kept, outdated(c.Why + ", and that tag is newer than the state; only if the state is current, run mark with -readdress")
-	case c.Kind == markers.OtherAddress && o.InState[audit.Key(live.Address)]:
+	case c.Kind == markers.OtherAddress && req.InState[audit.Key(live.Address)]:
 		return kept, Change{Left: c.Why + ", which is also in the state; if the state is current, run mark with -readdress"}
 	case c.Kind == markers.OtherAddress:
 		return kept, Change{Left: fmt.Sprintf("%s; if that was renamed: mv '%s' '%s'", c.Why, live.Address, res.Address)}
@@ -143,14 +145,14 @@ func (o Request) checkOwner(res inventory.StateResource, tags map[string]string)
 }
 
 // owns reports whether a live binding is this state's. The state may not yet record that the binding was moved here.
-func (o Request) owns(res inventory.StateResource, live string) bool {
-	return live == res.Binding || (o.Anywhere || o.IsHere(live)) && (res.Attribute == nil || !res.BindingReplacedBy(live))
+func (req Request) owns(res inventory.StateResource, live string) bool {
+	return live == res.Binding || (req.Anywhere || req.IsHere(live)) && (res.Attribute == nil || !res.BindingReplacedBy(live))
 }
 
 // mayReaddress reports whether to replace a missing or different address, given that no other state's binding is there.
-func (o Request) mayReaddress(res inventory.StateResource, live markers.Observed) bool {
+func (req Request) mayReaddress(res inventory.StateResource, live markers.Observed) bool {
 	switch {
-	case o.Readdress && live.Estate != "" && (!res.IsNative() || o.InState[audit.Key(live.Address)]):
+	case req.Readdress && live.Estate != "" && (!res.IsNative() || req.InState[audit.Key(live.Address)]):
 		return true
 	case live.Binding == "" || live.Estate == "":
 		return false
@@ -158,47 +160,47 @@ func (o Request) mayReaddress(res inventory.StateResource, live markers.Observed
 		return true
 	case res.IsNative(): // its tofu_address argument decides
 		return false
-	case live.Estate != o.Estate && !o.IsHere(live.Binding): // the address is one of the state that it was moved from
+	case live.Estate != req.Estate && !req.IsHere(live.Binding): // the address is one of the state that it was moved from
 		return !res.RecordsAddress(res.Address.Escaped())
-	case o.readdressedSince(res, live):
+	case req.readdressedSince(res, live):
 		return false
 	}
-	return res.RecordsAddress(live.Value) || o.InState != nil && !o.InState[audit.Key(live.Address)]
+	return res.RecordsAddress(live.Value) || req.InState != nil && !req.InState[audit.Key(live.Address)]
 }
 
 // binding returns the binding that a resource should have. live is its current one, if that is this state's.
-func (o Request) binding(res inventory.StateResource, live string) string {
+func (req Request) binding(res inventory.StateResource, live string) string {
 	binding := cmp.Or(live, res.Binding)
 	switch {
 	case binding == "":
-		return markers.NewBinding(o.Location.ID)
+		return markers.NewBinding(req.Location.ID)
 	case res.IsNative() && res.Binding != "": // these types would treat a moved binding as another state's
 		return res.Binding
-	case (o.Anywhere || o.From != "" || o.OnlyHere && live == "" && o.IsElsewhere(binding)) && o.Location.ID != "":
-		return inventory.BindingID(binding) + "@" + o.Location.ID
+	case (req.Anywhere || req.From != "" || req.OnlyHere && live == "" && req.IsElsewhere(binding)) && req.Location.ID != "":
+		return inventory.BindingID(binding) + "@" + req.Location.ID
 	}
 	return binding
 }
 
 // skip returns why a resource is not tagged, whatever tags it has. read reports that its tags are needed all the same:
 // to remove earlier ones, or to confirm those that it got when it was created.
-func (o Request) skip(res inventory.StateResource) (why string, read bool) {
+func (req Request) skip(res inventory.StateResource) (why string, read bool) {
 	rules := tagrules.Of(res.Address.Type)
 	if rules.CreateOnly {
-		return "changing its tags would redeploy it", !o.Remove && res.Binding != ""
+		return "changing its tags would redeploy it", !req.Remove && res.Binding != ""
 	}
-	return res.NeverTagged(), o.Remove && (rules.Shared || rules.Replaces || res.Refusal(0, nil) == "")
+	return res.NeverTagged(), req.Remove && (rules.Shared || rules.Replaces || res.Refusal(0, nil) == "")
 }
 
 // relocatedSince reports whether the binding was moved to another location after the state recorded it, as it is for
 // the copy that stays behind in the old backend. A change of estate is requested in previous_estates, and is exempt.
-func (o Request) relocatedSince(res inventory.StateResource, live markers.Observed) bool {
-	return res.Binding != "" && live.Binding != "" && live.Binding != res.Binding && !o.IsHere(live.Binding) &&
-		live.Estate == o.Estate && !o.Readdress
+func (req Request) relocatedSince(res inventory.StateResource, live markers.Observed) bool {
+	return res.Binding != "" && live.Binding != "" && live.Binding != res.Binding && !req.IsHere(live.Binding) &&
+		live.Estate == req.Estate && !req.Readdress
 }
 
 // readdressedSince reports whether an address tag that differs from the state's address is the newer of the two.
-func (o Request) readdressedSince(res inventory.StateResource, live markers.Observed) bool {
+func (req Request) readdressedSince(res inventory.StateResource, live markers.Observed) bool {
 	switch {
 	case res.RecordsAddress(live.Value): // the state was changed after it wrote the tag
 		return false
@@ -206,7 +208,7 @@ func (o Request) readdressedSince(res inventory.StateResource, live markers.Obse
 		return true
 	}
 	// A state that lacks an address that both the tags and the configuration have is from before that rename.
-	return o.Declared != nil && !o.InState[audit.Key(live.Address)] && o.Declared(live.Address)
+	return req.Declared != nil && !req.InState[audit.Key(live.Address)] && req.Declared(live.Address)
 }
 
 // ofOtherEstate explains a resource that is tagged for another estate.

@@ -12,17 +12,17 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 )
 
-// What has become of an object.
+// The outcomes for a resource.
 const (
-	Changed  = "changed"  // its tags say it now, or would
-	Same     = "same"     // they said it before
-	Left     = "left"     // it is somebody else's
-	Untagged = "untagged" // its type carries no tags
+	Changed  = "changed"  // its tags were written, or would be
+	Same     = "same"     // its tags were up to date
+	Left     = "left"     // it has another owner
+	Untagged = "untagged" // its type does not support tags
 	Skipped  = "skipped"  // it is excluded, or cannot take the tags
 	Failed   = "failed"
 )
 
-// Result is what has become of one object, and why.
+// Result is the outcome for one resource, and its reason.
 type Result struct {
 	Address string `json:"address"`
 	ID      string `json:"id"`
@@ -37,22 +37,23 @@ type Result struct {
 // interrupted is the reason for the work that was not done because its context ended.
 const interrupted = "interrupted"
 
-// Run reads the tags of objects and has them follow an order: each group of objects is read, and written right after. Without write it
-// only tells what it would do. Run again after it was cut off, it does the rest. step is called with the number of objects that are done.
-func (o Request) Run(ctx context.Context, s *awsclient.Session, all []inventory.StateResource, write bool, step func(int)) []Result {
+// Run applies the request to resources, in batches. Each batch is written right after its tags are read. Without write it
+// only reports what it would do. After an interruption, another run does the rest. step receives the number of resources
+// that have just finished.
+func (req Request) Run(ctx context.Context, s *awsclient.Session, all []inventory.StateResource, write bool, step func(int)) []Result {
 	out := make([]Result, len(all))
-	pending := o.triage(s, all, out)
+	pending := req.triage(s, all, out)
 	for _, r := range out {
 		if r.Result != "" {
 			step(1)
 		}
 	}
-	if write && o.InState != nil {
-		o.slots = planSlots(ctx, s, all)
+	if write && req.InState != nil {
+		req.slots = planSlots(ctx, s, all)
 	}
 	pending.eachBatch(ctx, s, write, func(s *awsclient.Session, batch []target) (writes []func()) {
 		done := len(batch)
-		for _, u := range o.planBatch(ctx, s, batch) {
+		for _, u := range req.planBatch(ctx, s, batch) {
 			if !write {
 				u.record(nil)
 				continue
@@ -75,7 +76,7 @@ func (o Request) Run(ctx context.Context, s *awsclient.Session, all []inventory.
 }
 
 // triage fills in the results that need no call to AWS, and returns the other resources.
-func (o Request) triage(s *awsclient.Session, all []inventory.StateResource, out []Result) queues {
+func (req Request) triage(s *awsclient.Session, all []inventory.StateResource, out []Result) queues {
 	// Both ends of a cross-region peering have the same id, but separate tags.
 	identity := func(res inventory.StateResource) string {
 		at, name := res.Session(s)
@@ -89,32 +90,33 @@ func (o Request) triage(s *awsclient.Session, all []inventory.StateResource, out
 			primary[identity(res)] = true
 		}
 	}
-	pending, holders := queues{}, map[string]string{}
+	pending, firstAddress := queues{}, map[string]string{}
 	for i, res := range all {
 		at, name := res.Session(s)
 		id, r := identity(res), &out[i]
 		r.Address, r.ID = res.Address.String(), res.ID
-		switch skip, read := o.skip(res); {
+		switch skip, read := req.skip(res); {
 		case !res.Taggable:
 			r.Result = Untagged
 		case skip != "" && (!read || res.ARN.Resource == "" || tagrules.Of(res.Address.Type).Shared && primary[id]):
 			r.Result, r.Why = Skipped, skip
 		case res.ARN.Resource == "":
 			r.Result, r.Why = Failed, inventory.ErrNoARN.Error()
-		case !o.Remove && res.Provider.Estate != "" && res.Provider.Estate != o.Estate:
+		case !req.Remove && res.Provider.Estate != "" && res.Provider.Estate != req.Estate:
 			r.Result, r.Why = Left, "its provider block sets another estate; use -estate "+res.Provider.Estate
 		case s.Account != "" && name.AccountID != "" && name.AccountID != s.Account:
 			r.Result, r.Why = Left, fmt.Sprintf("it is in the account %s, and the credentials are of %s", name.AccountID, s.Account)
-		case holders[id] != "":
-			r.Result, r.Why = Left, "the state holds it twice, also as "+holders[id]
+		case firstAddress[id] != "":
+			r.Result, r.Why = Left, "the state holds it twice, also as "+firstAddress[id]
 		default:
-			r.ARN, holders[id] = name.String(), r.Address
+			r.ARN, firstAddress[id] = name.String(), r.Address
 			pending.add(at.Region, target{res, r, accepters[id]})
 		}
 	}
 	return pending
 }
 
+// target is a resource whose tags are read, with the place for its result.
 type target struct {
 	inventory.StateResource
 	*Result
@@ -146,24 +148,24 @@ func failureReason(err error) string {
 }
 
 // planBatch reads the tags of a batch. It returns the updates that they allow, and sets the results of the other resources.
-func (o Request) planBatch(ctx context.Context, s *awsclient.Session, some []target) (updates []*update) {
+func (req Request) planBatch(ctx context.Context, s *awsclient.Session, some []target) (updates []*update) {
 	all, err := tagging.Read(ctx, s, arnsOf(some))
 	if half := len(some) / 2; half > 0 && awsclient.HasCode(err, "InvalidParameterException") { // one unsupported ARN fails the call
-		return append(o.planBatch(ctx, s, some[:half]), o.planBatch(ctx, s, some[half:])...)
+		return append(req.planBatch(ctx, s, some[:half]), req.planBatch(ctx, s, some[half:])...)
 	}
 	if err == nil {
-		o.slots.assignFromBatch(some, all)
+		req.slots.assignFromBatch(some, all)
 	}
-	alike := map[string]*update{}
+	byChange := map[string]*update{}
 	for _, one := range some {
 		tags, r := all[one.Result.ARN], one.Result
-		c := o.change(one.StateResource, one.accepter, tags)
-		switch skip, _ := o.skip(one.StateResource); {
+		c := req.change(one.StateResource, one.accepter, tags)
+		switch skip, _ := req.skip(one.StateResource); {
 		case err != nil:
 			r.Result, r.Why = Failed, failureReason(err)
-		case skip != "" && !o.Remove && c.Left+c.Skipped == "" && len(c.Set)+len(c.Remove) == 0:
+		case skip != "" && !req.Remove && c.Left+c.Skipped == "" && len(c.Set)+len(c.Remove) == 0:
 			r.Result = Same
-		case skip != "" && (!o.Remove || len(c.Remove) == 0):
+		case skip != "" && (!req.Remove || len(c.Remove) == 0):
 			r.Result, r.Why = Skipped, skip
 		case c.Skipped != "":
 			r.Result, r.Why = Skipped, c.Skipped
@@ -178,11 +180,11 @@ func (o Request) planBatch(ctx context.Context, s *awsclient.Session, some []tar
 		default:
 			r.written = &written{one.StateResource, identityOf(c.applied(tags), one.FoldsCase())}
 			same := fmt.Sprint(c.Set, c.Remove)
-			if alike[same] == nil || len(alike[same].resources) == tagging.WriteAtOnce {
-				alike[same] = &update{Change: c}
-				updates = append(updates, alike[same])
+			if byChange[same] == nil || len(byChange[same].resources) == tagging.WriteAtOnce {
+				byChange[same] = &update{Change: c}
+				updates = append(updates, byChange[same])
 			}
-			alike[same].resources = append(alike[same].resources, one)
+			byChange[same].resources = append(byChange[same].resources, one)
 		}
 	}
 	return updates

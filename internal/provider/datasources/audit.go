@@ -18,7 +18,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
 )
 
-// auditSource is data.estate_audit: what is declared beside what lives.
+// auditSource is data.estate_audit: the declared addresses compared with what exists.
 type auditSource struct{ base }
 
 var _ datasource.DataSourceWithConfigure = (*auditSource)(nil)
@@ -34,7 +34,7 @@ type auditModel struct {
 	Coverage  []coverage       `tfsdk:"coverage"`
 }
 
-// finding is one object, or one declared address without an object, in its class.
+// finding is one resource, or one declared address without a resource, with its class.
 type finding struct {
 	identity
 	Class   string       `tfsdk:"class"`
@@ -44,8 +44,8 @@ type finding struct {
 	Reason  string       `tfsdk:"reason"`
 }
 
-// defaultGrace is how old an object has to be before it counts as an orphan. An apply marks an object in its create call, and
-// may declare its address to nobody until it is over.
+// defaultGrace is the age at which an undeclared resource counts as an orphan. An apply tags a resource when it creates
+// it, and the address may not be in any state until the apply ends.
 const defaultGrace = 15 * time.Minute
 
 // Schema implements datasource.DataSource.
@@ -94,7 +94,7 @@ func (d *auditSource) Schema(_ context.Context, _ datasource.SchemaRequest, resp
 	}
 }
 
-// declared are the addresses of managed objects among those of a state: data sources and ephemeral resources have no objects.
+// declared returns the addresses of managed resources. Data sources and ephemeral resources have no remote objects.
 func declared(all []string) []markers.Address {
 	var out []markers.Address
 	for _, text := range all {

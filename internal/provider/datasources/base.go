@@ -1,12 +1,11 @@
-// Package datasources has the data sources that show an estate as a whole: what lives in an account and whose it is
-// (estate_inventory), one object by its address (estate_object), and how what lives agrees with what is declared
-// (estate_audit).
+// Package datasources has the data sources that cover a whole estate: estate_inventory lists resources and their owners,
+// estate_object finds one resource by its address, and estate_audit compares what exists with what is declared.
 //
-// Objects of the provider's own types come from their services' listings, and are right as of now. Objects of every other type
-// come from the Resource Groups Tagging API, whose index lags: they are marked as not verified, but for instances, of which EC2
-// tells. Each listing, and each that failed, is named in the result.
+// Resources of native types come from their services' listings, which are current. All others come from the Resource
+// Groups Tagging API, which lags, and are reported as not verified. EC2 instances are the exception: EC2 confirms them.
+// The result names every listing, including those that failed.
 //
-// The package writes nothing and decides nothing about objects: resources never ask it.
+// The package only reads, and no managed resource depends on it.
 package datasources
 
 import (
@@ -27,7 +26,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 )
 
-// DataSources returns the constructors of the package's data sources, over the types that the provider serves.
+// DataSources returns the constructors of the package's data sources, for the provider's native types.
 func DataSources(types []engine.Type) []func() datasource.DataSource {
 	return []func() datasource.DataSource{
 		func() datasource.DataSource {
@@ -38,10 +37,10 @@ func DataSources(types []engine.Type) []func() datasource.DataSource {
 	}
 }
 
-// nativeTypes are the types that the provider serves.
+// nativeTypes are the provider's own resource types.
 type nativeTypes []engine.Type
 
-// nativeType is the served type of that name, with whichever prefix; nil where it is not served.
+// nativeType returns the native type of that name, with either prefix, or nil if there is none.
 func (all nativeTypes) nativeType(kind string) engine.Type {
 	for _, t := range all {
 		if t.Name() == baseType(kind) {
@@ -51,8 +50,8 @@ func (all nativeTypes) nativeType(kind string) engine.Type {
 	return nil
 }
 
-// baseType is a type's name without the prefix of its provider: aws_T and estate_T are one type, and so are two names that
-// hashicorp/aws has for one.
+// baseType returns a type's name without the provider's prefix. aws_T and estate_T have the same base type, and so do two
+// names that hashicorp/aws has for one type.
 func baseType(kind string) string { return strings.TrimPrefix(awstypes.Name(kind), "aws_") }
 
 // base is what the data sources share.
@@ -76,7 +75,7 @@ func (b *base) subject() diagnostics.Subject {
 	return diagnostics.Subject{Type: "data.estate_" + b.name}
 }
 
-// begin reads the configuration into m, and says whether the listings can be asked in the regions.
+// begin reads the configuration into m, and reports whether the regions can be listed.
 func (b *base) begin(ctx context.Context, req datasource.ReadRequest, resp *datasource.ReadResponse, m any, regions *[]string) bool {
 	if resp.Diagnostics.Append(req.Config.Get(ctx, m)...); resp.Diagnostics.HasError() {
 		return false
@@ -85,7 +84,7 @@ func (b *base) begin(ctx context.Context, req datasource.ReadRequest, resp *data
 		b.walk.DeferRead(b.subject(), req, resp)
 		return false
 	}
-	for _, region := range *regions { // an endpoint that answers for whatever region would show an empty one
+	for _, region := range *regions { // a custom endpoint would accept any region, and list it as empty
 		if bad, ok := errors.AsType[*awsclient.ConfigError](b.walk.Session.CheckRegion("regions", region)); ok {
 			resp.Diagnostics.AddAttributeError(path.Root("regions"), bad.Summary, bad.Detail())
 		}
@@ -93,7 +92,7 @@ func (b *base) begin(ctx context.Context, req datasource.ReadRequest, resp *data
 	return !resp.Diagnostics.HasError()
 }
 
-// estates are the names that count as the estate that was asked for: the provider's own one has earlier names.
+// estates returns the names of the requested estate. For the provider's own estate, they include previous_estates.
 func (b *base) estates(asked string) []string {
 	if own := b.walk.Estate.ValueString(); asked == "" || asked == own {
 		return append([]string{own}, b.walk.PreviousEstates...)
@@ -101,15 +100,15 @@ func (b *base) estates(asked string) []string {
 	return []string{asked}
 }
 
-// regions are those asked for, else the provider's.
+// regions returns the requested regions, or else the provider's.
 func (b *base) regions(asked []string) []string {
 	if len(asked) == 0 {
 		return []string{b.walk.Session.Region}
 	}
-	return slices.Sorted(slices.Values(asked)) // of a set
+	return slices.Sorted(slices.Values(asked)) // a set has no order
 }
 
-// warnIfEmpty warns where another estate was asked for by name and nothing of it was seen: a name with a slip of the pen looks so too.
+// warnIfEmpty warns if another estate was requested by name and has no resources, because the name may be misspelled.
 func (b *base) warnIfEmpty(asked types.String, regions []string, seen []*listedResource) diag.Diagnostics {
 	name := asked.ValueString()
 	if name == "" || name == b.walk.Estate.ValueString() || slices.ContainsFunc(seen, func(s *listedResource) bool { return s.Marker.Estate == name }) {

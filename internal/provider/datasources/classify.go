@@ -79,7 +79,7 @@ func (s *listedResource) resource() audit.Resource {
 // copied reports whether the ownership tags were written for another resource.
 func (s *listedResource) copied() bool { return s.resource().IsCopy() }
 
-// absent classifies a declared address that no living object carries.
+// absent classifies a declared address that no existing resource is tagged with.
 func (a *auditor) absent(address markers.Address) finding {
 	f := finding{identity: identity{Verified: new(bool)}, Class: "missing", Address: stringOrNull(address.String()), Type: stringOrNull(address.Type), Reason: "No resource is tagged with this address."}
 	if why := a.whyUnscanned(address); why != "" {
@@ -88,7 +88,7 @@ func (a *auditor) absent(address markers.Address) finding {
 	return f
 }
 
-// whyUnscanned says why the listings could not have shown an object of the address, "" where they would have.
+// whyUnscanned returns why the listings could not have shown a resource with the address, or "" if they would have.
 func (a *auditor) whyUnscanned(address markers.Address) string {
 	own := slices.ContainsFunc(a.listings, func(c coverage) bool { return c.isOfType(address.Type) })
 	home := tagging.HomeRegionOfType(a.partition, address.Type)
@@ -114,7 +114,7 @@ func (a *auditor) whyUnscanned(address markers.Address) string {
 	return notShown
 }
 
-// finding is an object in its class.
+// finding returns the finding for a resource.
 func (a *auditor) finding(s *listedResource, class, why string) finding {
 	o := s.model(a.home)
 	return finding{identity: o.identity, Class: class, Address: o.Address, Type: o.Type, Created: o.Created, Reason: sentence(why)}
@@ -123,7 +123,7 @@ func (a *auditor) finding(s *listedResource, class, why string) finding {
 // sentence makes a sentence of a clause.
 func sentence(why string) string { return capitalize(why) + "." }
 
-// capitalize is a text that begins with a capital. Texts quote what AWS and configurations say, whatever character that begins with.
+// capitalize upper-cases the first character, which may be any rune: texts quote AWS and configurations.
 func capitalize(text string) string {
 	first, size := utf8.DecodeRuneInString(text)
 	if size == 0 || first == utf8.RuneError {

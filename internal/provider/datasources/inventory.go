@@ -17,7 +17,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
 )
 
-// inventorySource is data.estate_inventory: what lives in an account, as a list.
+// inventorySource is data.estate_inventory: the list of an account's resources.
 type inventorySource struct{ base }
 
 var _ datasource.DataSourceWithConfigure = (*inventorySource)(nil)
@@ -88,8 +88,8 @@ func regionsAttribute() schema.Attribute {
 	}
 }
 
-// typeName is the form of a resource type's name. Types of other providers have no objects in AWS, and a name without its prefix
-// would find none.
+// typeName validates the name of a resource type. A type of another provider, or a name without its prefix, would silently
+// match nothing.
 var typeName = stringvalidator.RegexMatches(regexp.MustCompile(`^(aws|estate)_[a-z0-9_]+$`), `must be a resource type of AWS with its prefix, such as "aws_vpc"`)
 
 func isSet(s types.String) bool { return !s.IsNull() && !s.IsUnknown() }
@@ -128,7 +128,7 @@ func (d *inventorySource) Read(ctx context.Context, req datasource.ReadRequest, 
 	}
 }
 
-// hasStatus tells whether an object has the status that is asked for.
+// hasStatus reports whether a resource has the requested status.
 func hasStatus(s *listedResource, status string) bool {
 	is := s.status()
 	switch status {
@@ -140,7 +140,7 @@ func hasStatus(s *listedResource, status string) bool {
 	return is == status
 }
 
-// isTargeted tells whether a target selects an object. One without tags goes with the object that it belongs to.
+// isTargeted reports whether a target selects a resource. An untaggable resource follows its parent.
 func (s *listedResource) isTargeted(t markers.Target) bool {
 	if s.parent != nil {
 		return s.parent.isTargeted(t)
@@ -148,7 +148,7 @@ func (s *listedResource) isTargeted(t markers.Target) bool {
 	return s.Marker.Decoded && t.Covers(s.Marker.Address)
 }
 
-// incomplete are the listings that failed, a line each.
+// incomplete returns a line for each listing that failed.
 func incomplete(all []coverage) []string {
 	var out []string
 	for _, c := range all {

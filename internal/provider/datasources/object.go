@@ -17,7 +17,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
 )
 
-// statuses are those of an object, in the attribute status, and statusesDoc their table for the documentation.
+// statuses are the values of the status attribute, and statusesDoc is their table for the documentation.
 var statuses = []string{"marked", "malformed", "by_parent", "unmarked", "gone"}
 
 const statusesDoc = "| Status | Meaning | Listed by default |\n" +
@@ -28,7 +28,8 @@ const statusesDoc = "| Status | Meaning | Listed by default |\n" +
 	"| `unmarked` | Has no estate tag, and was not created by AWS itself | no |\n" +
 	"| `gone` | Being deleted, or deleted but still listed | no |"
 
-// resourceModel is one object as the data sources show it. Null is what the object does not have, or what is not known.
+// resourceModel is one resource in the result of a data source. An attribute is null if the resource lacks it, or it is
+// not known.
 type resourceModel struct {
 	identity
 	Address    types.String      `tfsdk:"address"`
@@ -44,7 +45,7 @@ type resourceModel struct {
 	Tags       map[string]string `tfsdk:"tags"`
 }
 
-// identity is which object it is in AWS.
+// identity identifies a resource in AWS.
 type identity struct {
 	ID       types.String `tfsdk:"id"`
 	ARN      types.String `tfsdk:"arn"`
@@ -54,12 +55,12 @@ type identity struct {
 	Verified *bool        `tfsdk:"verified"`
 }
 
-// computedString is an attribute of an answer.
+// computedString returns the schema of a computed string.
 func computedString(doc string) schema.Attribute {
 	return schema.StringAttribute{Computed: true, MarkdownDescription: doc}
 }
 
-// resourceAttributes is the schema of object, or of some of its attributes.
+// resourceAttributes returns the schema of resourceModel, or of some of its attributes.
 func resourceAttributes(some ...string) map[string]schema.Attribute {
 	all := map[string]schema.Attribute{
 		"address":     computedString("Tagged address; null if there is no valid one."),
@@ -88,7 +89,7 @@ func resourceAttributes(some ...string) map[string]schema.Attribute {
 	return all
 }
 
-// status says what a sighting is.
+// status returns the value of the status attribute.
 func (s *listedResource) status() string {
 	switch {
 	case s.gone != "":
@@ -99,7 +100,7 @@ func (s *listedResource) status() string {
 	return s.Marker.Status.String()
 }
 
-// model is a sighting as a data source shows it. home is the provider's region.
+// model converts a resource for the result of a data source. home is the provider's region.
 func (s *listedResource) model(home string) resourceModel {
 	o := resourceModel{
 		identity: identity{ID: stringOrNull(s.ID), ARN: stringOrNull(s.ARN), Region: stringOrNull(s.Region), Account: stringOrNull(s.Account), Verified: &s.verified},
@@ -133,8 +134,8 @@ func (s *listedResource) model(home string) resourceModel {
 	return o
 }
 
-// importID is what an import of the object wants, as the resource type that its address names, else as the type that it is of.
-// What has no ARN is of a served type, whose id it is.
+// importID returns the import ID for the type in the resource's address, or else for its own type. A resource without an
+// ARN is of a native type, and is imported by its ID.
 func (s *listedResource) importID() (string, error) {
 	typ := cmp.Or(s.Marker.Address.Type, s.Type)
 	switch {
@@ -148,10 +149,10 @@ func (s *listedResource) importID() (string, error) {
 	return imports.Of(typ, s.ARN)
 }
 
-// foldsCase tells whether the object's service compares tag keys without case: IAM alone does.
+// foldsCase reports whether the resource's service compares tag keys without regard to case. Only IAM does.
 func (s *listedResource) foldsCase() bool { return strings.HasPrefix(baseType(s.Type), "iam_") }
 
-// stringOrNull is null for a text that is not there.
+// stringOrNull returns null for an empty string.
 func stringOrNull(text string) types.String { return attrs.String(&text) }
 
 // coverage is one listing that a survey made, or could not make. That of the tagging API has no type.
@@ -181,7 +182,7 @@ func coverageAttribute() schema.Attribute {
 	}
 }
 
-// newCoverage is the coverage of a listing that was made.
+// newCoverage returns the coverage of a listing that was attempted.
 func newCoverage(kind, region string, objects int, err error) coverage {
 	c := coverage{Type: stringOrNull(kind), Region: stringOrNull(region), API: "service", Objects: int64(objects), Complete: err == nil}
 	if kind == "" {

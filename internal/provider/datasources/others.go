@@ -16,13 +16,13 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 )
 
-// This file finds resources of types that the provider does not serve.
+// This file finds resources of types that are not native.
 
-// stale is said of what only the tagging API shows, though its service was asked.
+// stale is the reason for a resource that the tagging API lists, and its own service does not.
 const stale = "the tagging API still shows it, and its service does not"
 
-// fromTaggingAPI are the objects of estates that the tagging API alone knows: of types that are not served, and of served ones that
-// their own listing did not show.
+// fromTaggingAPI returns the estates' resources that only the tagging API lists: those of other types, and those of native
+// types that their own listing lacked.
 func (v *survey) fromTaggingAPI(ctx context.Context, seen []*listedResource, covered []coverage) (out []*listedResource, listings []coverage) {
 	known := map[string]bool{}
 	for _, s := range seen {
@@ -53,7 +53,7 @@ func (v *survey) fromTaggingAPI(ctx context.Context, seen []*listedResource, cov
 	return out, listings
 }
 
-// taggingRegions are the regions in which the tagging API is asked: those of the query, and the home regions of its types.
+// taggingRegions returns the regions in which the tagging API is called: those of the query, and the home regions of its types.
 func (v *survey) taggingRegions() []string {
 	out, partition := slices.Clone(v.regions), v.walk.Session.Partition
 	for _, region := range tagging.HomeRegions(partition) {
@@ -65,7 +65,7 @@ func (v *survey) taggingRegions() []string {
 	return out
 }
 
-// optional reports whether a denied region is left out without a warning. That holds for a secondary home region that
+// optional reports whether a denied region is left out without a warning. That applies to a secondary home region that
 // nothing in the query names: few accounts use its services, and no grant overrides a region-deny policy.
 func (v *survey) optional(region string) bool {
 	return len(v.types) == 0 && !slices.Contains(v.regions, region) &&
@@ -116,7 +116,7 @@ func (v *survey) markDeleted(ctx context.Context, session *awsclient.Session, fo
 	return err
 }
 
-// fromTags is an object as the tagging API shows it.
+// fromTags returns a resource of which only the ARN and the tags are known.
 func (v *survey) fromTags(name, region string, tags map[string]string) *listedResource {
 	s := &listedResource{Entry: engine.Entry{ARN: name, Region: region, Tags: tags, Marker: markers.Observe(tags, false)}}
 	if parsed, err := arn.Parse(name); err == nil {
@@ -126,8 +126,8 @@ func (v *survey) fromTags(name, region string, tags map[string]string) *listedRe
 	return s
 }
 
-// typeOf is the type of the object with an ARN. One ARN may fit several types, of which the address may choose, and then what
-// is served; "" where neither does.
+// typeOf returns the type of the resource with an ARN. If several types fit, it prefers that of the address, and then a
+// native one. It returns "" if neither decides.
 func (v *survey) typeOf(name, addressed string) string {
 	all := imports.Types(name)
 	for _, kind := range all {
@@ -146,12 +146,12 @@ func (v *survey) typeOf(name, addressed string) string {
 	return ""
 }
 
-// isOfType tells whether a listing is that of a type.
+// isOfType reports whether a listing is that of a type.
 func (c coverage) isOfType(kind string) bool {
 	return !c.Type.IsNull() && baseType(c.Type.ValueString()) == baseType(kind)
 }
 
-// covers tells whether the object's own service was asked where the object would be, and answered in full.
+// covers reports whether this is a complete listing of the resource's type and region.
 func (c coverage) covers(s *listedResource) bool {
 	return c.Complete && c.isOfType(s.Type) && (c.Region.IsNull() || c.Region.ValueString() == s.Region)
 }

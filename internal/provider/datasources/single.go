@@ -20,7 +20,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 )
 
-// objectSource is data.estate_object: the one object that carries an address, whatever its type.
+// objectSource is data.estate_object: the one resource, of any type, that is tagged with an address.
 type objectSource struct{ base }
 
 var _ datasource.DataSourceWithConfigure = (*objectSource)(nil)
@@ -52,7 +52,7 @@ func (d *objectSource) Schema(_ context.Context, _ datasource.SchemaRequest, res
 	}
 }
 
-// findable refuses an address of a type whose objects carry no address.
+// findable rejects the address of an untaggable type.
 func (d *objectSource) findable(text string) error {
 	address, err := markers.Parse(text)
 	if err != nil {
@@ -104,7 +104,7 @@ func (d *objectSource) Read(ctx context.Context, req datasource.ReadRequest, res
 	resp.Diagnostics.Append(engine.Report(problem))
 }
 
-// resolve puts a survey to the shared resolver, and returns its result with the sightings that have the address.
+// resolve passes a survey's resources to the shared resolver, and returns its result with those that have the address.
 func resolve(a markers.Address, estates []string, seen []*listedResource, incomplete bool) (_ discovery.Result, found []*listedResource) {
 	resolver := discovery.Resolver{Estates: estates}
 	lookup := discovery.Lookup{Listed: map[string]map[string]string{}}
@@ -124,7 +124,7 @@ func resolve(a markers.Address, estates []string, seen []*listedResource, incomp
 	return resolver.Conclude(discovery.Query{Type: a.Type, Address: a}, lookup), found
 }
 
-// String names the object as messages do.
+// String names the resource in messages.
 func (s *listedResource) String() string {
 	name := cmp.Or(s.ARN, s.ID)
 	if s.Region != "" {

@@ -20,39 +20,42 @@ import (
 
 // query is what a survey looks for.
 type query struct {
-	// estates are whose objects are asked for; none stands for all objects of the served types, and for no others.
+	// estates are the owners of interest. If empty, all resources of native types are listed, and no others.
 	estates []string
 	regions []string
-	// types are the types asked for, by full name, aws_ and estate_ alike; none stands for all.
+	// types are full type names, with either prefix. If empty, all types are listed.
 	types []string
-	// allOwners asks for the objects of the served types whoever's they are, and of the estates for the others.
+	// allOwners lists native types regardless of their owner. Other types are still limited to the estates.
 	allOwners bool
-	// nativeOnly leaves the tagging API out: the listings of the types' own services settle what is asked.
+	// nativeOnly skips the tagging API, because the services' own listings cover the query.
 	nativeOnly bool
 }
 
-// listedResource is one object that a survey saw. Its Type has the prefix estate_ where it is served and else aws_; "" where the survey cannot tell.
+// listedResource is one resource that a survey found. Its Type has the prefix estate_ if it is native, and otherwise aws_.
+// It is "" if the type is not known.
 type listedResource struct {
 	engine.Entry
-	// parent is the object that one without tags belongs to.
+	// parent is set for an untaggable resource.
 	parent *listedResource
-	// verified says that the service's own listing showed the object, gone that it is on its way out, with the reason.
+	// verified is set if the service's own listing showed the resource. gone is the reason why it counts as deleted, or
+	// "".
 	verified bool
 	gone     string
-	// inherited says that AWS copied the ownership tags from another resource.
+	// inherited is set if AWS copied the ownership tags from another resource.
 	inherited bool
 }
 
-// survey sees what is asked for, in the services' listings and in the tagging API. Sightings and listings are sorted.
+// survey runs a query against the services' listings and the tagging API. Its resources and listings are sorted.
 type survey struct {
 	query
 	nativeTypes
 	walk *engine.Walk
-	// tags are those of a region's objects by ARN, as the tagging API has them.
+	// tags returns the tags that the tagging API lists in a region, by ARN.
 	tags func(ctx context.Context, s *awsclient.Session) (map[string]map[string]string, error)
-	// instances tells which instances there are and, of those that have ended, why they still show: AWS shows them for a while.
+	// instances returns the EC2 instances that exist, and the reason for those that have ended: EC2 lists them for a
+	// while.
 	instances func(ctx context.Context, s *awsclient.Session, ids []string) (map[string]string, error)
-	// deleted tells which of the other listed resources no longer exist.
+	// deleted returns which of the other listed resources no longer exist.
 	deleted func(ctx context.Context, s *awsclient.Session, arns []string) (map[string]bool, error)
 }
 
@@ -65,7 +68,7 @@ func newSurvey(q query, types nativeTypes, walk *engine.Walk) *survey {
 	return &survey{query: q, nativeTypes: types, walk: walk, tags: tags, instances: ec2.Instances, deleted: discovery.Deleted}
 }
 
-// owners are the estates whose objects of served types are asked for; none stands for everybody.
+// owners returns the estates to which the listings of native types are limited, or nil for no limit.
 func (q query) owners() []string {
 	if q.allOwners {
 		return nil
@@ -95,7 +98,7 @@ func (v *survey) run(ctx context.Context) ([]*listedResource, []coverage) {
 			listings = append(listings, newCoverage(s.Type, s.Region, 0, err))
 		}
 	}
-	// What was listed for the sake of what belongs to it alone was not asked for.
+	// Drop the parents that were listed only to find their untaggable resources.
 	seen = slices.DeleteFunc(seen, func(s *listedResource) bool { return s.verified && s.Type != "" && !v.includes(s.Type) })
 	slices.SortStableFunc(seen, func(a, b *listedResource) int {
 		return cmp.Or(cmp.Compare(a.Type, b.Type), cmp.Compare(a.Region, b.Region), cmp.Compare(a.ID, b.ID), cmp.Compare(a.ARN, b.ARN))
@@ -110,8 +113,8 @@ func (v *survey) run(ctx context.Context) ([]*listedResource, []coverage) {
 // listingsAtOnce is how many listings run at a time.
 const listingsAtOnce = 8
 
-// listNative asks the services for their own listings, one for each type and region. Objects of types without tags are listed under the listed
-// objects that they belong to. Every listing that failed is told: an inventory with a silent gap would be taken for the truth.
+// listNative runs one listing for each native type and region. Untaggable resources are listed under their listed parents.
+// Every failed listing is reported, because an inventory with a silent gap would be taken for complete.
 func (v *survey) listNative(ctx context.Context) (entries []engine.Entry, covered []coverage) {
 	var mu sync.Mutex
 	for _, tagged := range []bool{true, false} {
@@ -150,7 +153,7 @@ func (v *survey) listNative(ctx context.Context) (entries []engine.Entry, covere
 	return entries, covered
 }
 
-// wantedTypes are the served types that are asked for, and those that asked ones without tags belong to.
+// wantedTypes returns the requested native types, and the parent types of the untaggable ones.
 func (v *survey) wantedTypes() []engine.Type {
 	under := map[string]bool{}
 	for _, t := range v.nativeTypes {
@@ -161,7 +164,7 @@ func (v *survey) wantedTypes() []engine.Type {
 	return slices.DeleteFunc(slices.Clone(v.nativeTypes), func(t engine.Type) bool { return !under[t.Name()] })
 }
 
-// unlisted are the types that are asked for and that nothing lists, so that no answer is not taken for none.
+// unlisted returns the requested types that no listing covers, so that an empty result is not taken for absence.
 func (v *survey) unlisted() []coverage {
 	var out []coverage
 	for _, kind := range v.types {
@@ -177,24 +180,24 @@ func (v *survey) unlisted() []coverage {
 	return out
 }
 
-// notInTaggingAPI are types with tags whose objects its GetResources leaves out:
+// notInTaggingAPI are the taggable types that GetResources omits:
 // https://docs.aws.amazon.com/resourcegroupstagging/latest/APIReference/supported-services.html
 var notInTaggingAPI = []string{"iam_user", "iam_role", "autoscaling_group"}
 
-// notShown is what is said of types that are not known to be in the tagging API.
+// notShown is the reason for types that are not known to be in the tagging API.
 const notShown = "the tagging API is not known to show objects of its type"
 
-// inTaggingAPI tells whether the tagging API is known to show objects of a type.
+// inTaggingAPI reports whether the tagging API is known to list resources of a type.
 func inTaggingAPI(kind string) bool {
 	return imports.Known("aws_"+baseType(kind)) && !slices.Contains(notInTaggingAPI, baseType(kind))
 }
 
-// includes tells whether the query wants a type.
+// includes reports whether the query covers a type.
 func (q query) includes(kind string) bool {
 	return len(q.types) == 0 || slices.ContainsFunc(q.types, func(t string) bool { return baseType(t) == baseType(kind) })
 }
 
-// fromEntries are what the engine listed. Objects without tags find the one that they belong to.
+// fromEntries converts what the engine listed, and links untaggable resources to their parents.
 func fromEntries(entries []engine.Entry) []*listedResource {
 	var out []*listedResource
 	byID := map[[3]string]*listedResource{}

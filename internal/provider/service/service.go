@@ -17,8 +17,8 @@ import (
 // BatchWait is how long a request waits for others that can share its call. It is about the latency of one call.
 const BatchWait = 50 * time.Millisecond
 
-// Absent adds engine.ErrNotFound to an error that has one of the codes: a service's own words for what does not exist. Any other
-// error, an access denial above all, is no absence.
+// Absent adds engine.ErrNotFound to an error that has one of the codes by which a service reports a missing resource. No
+// other error means absence, least of all a denial.
 func Absent(err error, codes ...string) error {
 	if awsclient.HasCode(err, codes...) {
 		return fmt.Errorf("%w: %w", engine.ErrNotFound, err)
@@ -26,13 +26,13 @@ func Absent(err error, codes ...string) error {
 	return err
 }
 
-// HasMessage tells whether an error has the code and, in the service's words, the phrase: some codes stand for passing and lasting causes
-// alike.
+// HasMessage reports whether an error has the code, and the phrase in its message. Some codes cover both temporary and
+// permanent causes.
 func HasMessage(err error, code, phrase string) bool {
 	return awsclient.HasCode(err, code) && strings.Contains(awsclient.Message(err), phrase)
 }
 
-// FillAll adds to what a listing yields what a few calls tell of all of it.
+// FillAll collects a listing, lets add complete all its resources in a few calls, and then yields them.
 func FillAll[M any](found iter.Seq2[engine.Live[M], error], add func([]*engine.Live[M]) error) iter.Seq2[engine.Live[M], error] {
 	return func(yield func(engine.Live[M], error) bool) {
 		var all []*engine.Live[M]
@@ -52,12 +52,12 @@ func FillAll[M any](found iter.Seq2[engine.Live[M], error], add func([]*engine.L
 	}
 }
 
-// Tagger writes tags by two calls. It removes before it sets, so that an address that needs fewer tags than the one before is
-// never read together with a left-over part of that one.
+// Tagger writes tags in two calls. It removes before it sets, so that a shorter address is never read together with a
+// leftover part of the previous one.
 type Tagger struct {
 	Remove func(ctx context.Context, s *awsclient.Session, k engine.Key, keys []string) error
 	Set    func(ctx context.Context, s *awsclient.Session, k engine.Key, tags markers.Tags) error
-	// IgnoresCase says that the service compares keys without case.
+	// IgnoresCase is set if the service compares keys without regard to case.
 	IgnoresCase bool
 }
 

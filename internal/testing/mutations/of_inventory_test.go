@@ -3,19 +3,19 @@ package mutations
 var ofInventory = []mutation{
 	{
 		breaks: "a copy of a state removes the tags of the original", file: "internal/inventory/retag/request.go",
-		old: `, o.Remove && o.OnlyHere && o.IsElsewhere(live.Binding)`,
+		old: `, req.Remove && req.OnlyHere && req.IsElsewhere(live.Binding)`,
 		new: ``,
 		dir: "internal/inventory/retag", tests: []string{"TestMarkChanges"},
 	},
 	{
 		breaks: "setup tags with the location from before a move", file: "internal/inventory/retag/request.go",
-		old: ` || o.OnlyHere && live == "" && o.IsElsewhere(binding)`,
+		old: ` || req.OnlyHere && live == "" && req.IsElsewhere(binding)`,
 		new: ``,
 		dir: "internal/command", tests: []string{"TestUndoTakesTheEstateFromTheState"},
 	},
 	{
 		breaks: "a merge keeps an address that both states used", file: "internal/inventory/retag/request.go",
-		old: `case live.Estate != o.Estate && !o.IsHere(live.Binding):`,
+		old: `case live.Estate != req.Estate && !req.IsHere(live.Binding):`,
 		new: `case false:`,
 		dir: "internal/inventory/retag", tests: []string{"TestMarkChanges"},
 	},
@@ -27,7 +27,7 @@ var ofInventory = []mutation{
 	},
 	{
 		breaks: "commands: a restored state sets an address back", file: "internal/inventory/retag/request.go",
-		old: `case o.readdressedSince(res, live):`,
+		old: `case req.readdressedSince(res, live):`,
 		new: `case false:`,
 		dir: "internal/command", tests: []string{"TestRestoredStateWritesNothing"},
 	},

@@ -1,5 +1,5 @@
 // Package ec2 describes the resource types of the EC2 API: VPCs with their subnets, security groups and internet
-// gateways, and Elastic IP addresses. This file holds what they share.
+// gateways, and Elastic IP addresses. This file has what they share.
 package ec2
 
 import (
@@ -26,13 +26,13 @@ func absent(err error) error {
 		"InvalidInternetGatewayID.NotFound", "InvalidSecurityGroupID.NotFound")
 }
 
-// busyDependency waits for what still hangs on the object.
+// busyDependency reports whether other resources still depend on this one.
 func busyDependency(err error) bool { return awsclient.HasCode(err, "DependencyViolation") }
 
-// vpcNotVisibleYet tells whether a call does not know the VPC: one that was made a moment ago is not known everywhere.
+// vpcNotVisibleYet reports whether a call does not find the VPC, which may be too new to be visible everywhere.
 func vpcNotVisibleYet(err error) bool { return awsclient.HasCode(err, "InvalidVpcID.NotFound") }
 
-// Tags writes the tags of everything that the EC2 API makes, by id. EC2 has a code for each kind of object that does not exist.
+// Tags writes the tags of any EC2 resource, by ID. EC2 has a separate "not found" code for each kind.
 var Tags = service.Tagger{
 	Remove: func(ctx context.Context, s *awsclient.Session, k engine.Key, keys []string) error {
 		if slices.Equal(keys, []string{markers.PendingKey}) && clearPendingInBatch(ctx, s, k.String()) {
@@ -52,20 +52,21 @@ func absentToTag(err error) error {
 	return err
 }
 
-// tagSpecification is the tags of a create call.
+// tagSpecification returns the tags for a create call.
 func tagSpecification(kind ec2types.ResourceType, tags markers.Tags) []ec2types.TagSpecification {
 	return []ec2types.TagSpecification{{ResourceType: kind, Tags: awsclient.TagList[ec2types.Tag](tags)}}
 }
 
-// reader reads a type: by one of EC2's Describe calls, with ids or filters, and by what an item of its answer shows.
+// reader reads the resources of one type. describe makes its Describe call, with IDs or filters, and convert maps an item
+// of the response.
 type reader[T, M any] struct {
 	describe func(ctx context.Context, s *awsclient.Session, ids []string, by ...ec2types.Filter) iter.Seq2[T, error]
 	convert  func(*awsclient.Session, T) engine.Live[M]
-	// fillAll adds what other calls tell of many objects at once. Optional.
+	// fillAll adds attributes that other calls return for many resources at once. It is optional.
 	fillAll func(ctx context.Context, s *awsclient.Session, live []*engine.Live[M]) error
 }
 
-// resourceType makes a type that is read so.
+// resourceType completes a type with this reader's calls.
 func (r reader[T, M]) resourceType(t engine.ResourceType[M]) engine.Type {
 	t.Tier, t.Tags, t.Get, t.List, t.Search = engine.Marked, Tags, r.get, r.list, r.search
 	return engine.Of(t)
@@ -95,7 +96,7 @@ func (r reader[T, M]) listBy(ctx context.Context, s *awsclient.Session, filters 
 	return r.converted(ctx, s, awsclient.EC2Filtered(describe, ec2Filters(filters)...))
 }
 
-// search hands on the filters of a data source: they are EC2's own.
+// search passes the filters of a data source to EC2 unchanged.
 func (r reader[T, M]) search(ctx context.Context, s *awsclient.Session, filters []engine.Filter) iter.Seq2[engine.Live[M], error] {
 	return r.converted(ctx, s, r.describe(ctx, s, nil, ec2Filters(filters)...))
 }
@@ -117,8 +118,8 @@ func (r reader[T, M]) converted(ctx context.Context, s *awsclient.Session, items
 	return service.FillAll(found, func(all []*engine.Live[M]) error { return r.fillAll(ctx, s, all) })
 }
 
-// tagFilters are the filters of a listing: the estates and the address that are asked for, or everything. Neither names of
-// estates nor escaped addresses hold the characters that EC2 takes for wildcards.
+// tagFilters returns the filters for the estates and the address of a listing, or none to list everything. Neither estate
+// names nor escaped addresses contain EC2's wildcard characters.
 func tagFilters(f markers.Filter) (by []engine.Filter) {
 	if len(f.Estates) > 0 {
 		by = append(by, engine.Filter{Name: "tag:" + markers.EstateKey, Values: f.Estates})
@@ -129,7 +130,7 @@ func tagFilters(f markers.Filter) (by []engine.Filter) {
 	return by
 }
 
-// changedValue returns the planned value for a request, nil where the plan leaves things as they are or to EC2.
+// changedValue returns the planned value for a request, or nil if it is unchanged or left to EC2.
 func changedValue(prior, plan types.String) *string {
 	if plan.ValueString() == prior.ValueString() {
 		return nil
@@ -137,7 +138,7 @@ func changedValue(prior, plan types.String) *string {
 	return attrs.Ptr(plan)
 }
 
-// changedBlock is the IPv6 block that the plan names, nil where it is the present one or left to EC2.
+// changedBlock returns the planned IPv6 block, or nil if it is unchanged or left to EC2.
 func changedBlock(prior, plan attrs.CIDR) *string {
 	if same, _ := plan.StringSemanticEquals(context.Background(), prior); same {
 		return nil
@@ -145,8 +146,8 @@ func changedBlock(prior, plan attrs.CIDR) *string {
 	return attrs.Ptr(plan)
 }
 
-// observeBlock tells whether an object has an IPv6 block, by the state of their association, and notes that a change of it is on its
-// way. Old blocks show for a while.
+// observeBlock reports whether an association state means that the resource has the IPv6 block, and marks the resource as
+// pending while that changes. EC2 lists former blocks for a while.
 func observeBlock[M any](l *engine.Live[M], block *string, state string) bool {
 	if strings.HasSuffix(state, "associating") && l.State == engine.Ready {
 		l.State, l.Reason = engine.Pending, fmt.Sprintf("the IPv6 block %s is %s", aws.ToString(block), state)
@@ -154,7 +155,7 @@ func observeBlock[M any](l *engine.Live[M], block *string, state string) bool {
 	return !slices.Contains([]string{"disassociating", "disassociated", "failing", "failed"}, state)
 }
 
-// arnOf is the ARN of an object with which EC2 tells none.
+// arnOf builds the ARN of a resource for which EC2 returns none.
 func arnOf(s *awsclient.Session, account, kind string, id *string) types.String {
 	return types.StringValue(fmt.Sprintf("arn:%s:ec2:%s:%s:%s/%s", s.Partition, s.Region, account, kind, aws.ToString(id)))
 }

@@ -96,8 +96,8 @@ created elsewhere, such as a NAT gateway, is shown and left alone. EC2 returns n
 	Busy:     busyEIP,
 })
 
-// replacesEIP tells whether the address is another one than the argument asks for. EC2 does not show the argument again, but
-// what came of it: in the public address, or in that of the Outpost or Wavelength Zone.
+// replacesEIP forces a replacement if the address differs from the address argument. EC2 does not return the argument,
+// only its result: the public address, or that of the Outpost or Wavelength Zone.
 func replacesEIP(prior, plan *eip) []string {
 	wanted := plan.Address.ValueString()
 	have := []string{prior.PublicIP.ValueString(), prior.CustomerOwnedIP.ValueString(), prior.CarrierIP.ValueString()}
@@ -139,7 +139,7 @@ func liveEIP(s *awsclient.Session, a ec2types.Address) engine.Live[eip] {
 	return l
 }
 
-// dnsName builds the name that DNS gives an address; EC2 does not tell it with the address.
+// dnsName builds the name that DNS gives an address; EC2 does not return it with the address.
 func dnsName(prefix string, ip *string, zone string) types.String {
 	if aws.ToString(ip) == "" {
 		return types.StringNull()
@@ -158,8 +158,8 @@ func dnsZones(s *awsclient.Session) (private, public string) {
 // addressesAtOnce is how many addresses are read in one call.
 const addressesAtOnce = 200
 
-// fillEIPs adds the reverse DNS names. One address that is gone fails a whole call; then each is asked for alone, and that one keeps
-// no name: the next Get of it says that it is gone.
+// fillEIPs adds the reverse DNS names. One deleted address fails the whole call. Each is then read alone, and the deleted
+// one gets no name: its next Get reports that it is gone.
 func fillEIPs(ctx context.Context, s *awsclient.Session, live []*engine.Live[eip]) error {
 	for _, l := range live {
 		l.Partial = false
@@ -212,7 +212,8 @@ func createEIP(ctx context.Context, s *awsclient.Session, plan *eip, tags marker
 	return engine.Key{aws.ToString(out.AllocationId)}, nil
 }
 
-// associateEIP moves the address in one call: what has it keeps it until the new association is made, for which an instance may have to start.
+// associateEIP moves the address in one call, so that the old association lasts until the new one is made. That may have
+// to wait for an instance to start.
 func associateEIP(ctx context.Context, s *awsclient.Session, k engine.Key, prior, plan *eip) error {
 	in := associationRequest(prior, plan)
 	if in == nil {
@@ -226,9 +227,9 @@ func associateEIP(ctx context.Context, s *awsclient.Session, k engine.Key, prior
 	return err // not absent: a new address may take a moment to be known here, which Busy waits for
 }
 
-// associationRequest says what to associate with, nil when it is so already. An instance and its interface are shown together, so
-// the one that the plan does not change is what the old association was, and is not asked for. Where the plan
-// changes neither, the interface stays and only its private address is another.
+// associationRequest returns what to associate the address with, or nil if nothing has to change. EC2 shows an instance
+// and its interface together, so the one that the plan leaves unchanged belongs to the old association and is omitted. If
+// the plan changes neither, only the private address on the same interface changes.
 func associationRequest(prior, plan *eip) *ec2.AssociateAddressInput {
 	in := &ec2.AssociateAddressInput{
 		InstanceId:         changedValue(prior.InstanceID, plan.InstanceID),
@@ -238,7 +239,7 @@ func associationRequest(prior, plan *eip) *ec2.AssociateAddressInput {
 	if in.InstanceId != nil || in.NetworkInterfaceId != nil {
 		return in
 	}
-	// An import does not know the private address that was asked for: it may be the present one.
+	// After an import the state lacks associate_with_private_ip, so the planned value may be the current one.
 	in.NetworkInterfaceId = attrs.Ptr(prior.NetworkInterfaceID)
 	if in.NetworkInterfaceId == nil || in.PrivateIpAddress != nil && *in.PrivateIpAddress == prior.PrivateIPAddress.ValueString() {
 		return nil
@@ -250,20 +251,21 @@ func deleteEIP(ctx context.Context, s *awsclient.Session, k engine.Key, prior *e
 	in := &ec2.ReleaseAddressInput{AllocationId: &k[0], NetworkBorderGroup: attrs.Ptr(prior.NetworkBorderGroup)}
 	_, err := awsclient.EC2(s).ReleaseAddress(ctx, in)
 	association := attrs.Ptr(prior.AssociationID)
-	if association != nil && awsclient.HasCode(err, "InvalidIPAddress.InUse") { // only then: what uses an address that may not be released keeps it
+	if association != nil && awsclient.HasCode(err, "InvalidIPAddress.InUse") { // not earlier: a denied release must keep the association
 		_, err = awsclient.EC2(s).DisassociateAddress(ctx, &ec2.DisassociateAddressInput{AssociationId: association})
 		if err == nil || awsclient.HasCode(err, "InvalidAssociationID.NotFound") {
 			_, err = awsclient.EC2(s).ReleaseAddress(ctx, in)
 		}
 	}
-	// What EC2 says of an address for a while after the NAT gateway or load balancer that used it was deleted, and of one in use by such.
+	// EC2 returns these errors while a NAT gateway or load balancer uses the address, and for a while after that is
+	// deleted.
 	if service.HasMessage(err, "AuthFailure", "permission to access the specified resource") || awsclient.HasCode(err, "InvalidNetworkInterfaceID.NotFound") {
 		return engine.Passing{Err: err, Within: 2 * time.Minute}
 	}
 	return absent(err)
 }
 
-// busyEIP waits until the address is known where it is associated, and until the instance runs.
+// busyEIP reports whether a new address is not visible yet, or the instance is not running yet.
 func busyEIP(err error) bool {
 	return awsclient.HasCode(err, "InvalidAllocationID.NotFound") || service.HasMessage(err, "InvalidInstanceID", "pending instance")
 }

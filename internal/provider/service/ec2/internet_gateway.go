@@ -25,7 +25,7 @@ type internetGateway struct {
 	VpcID   types.String `tfsdk:"vpc_id"`
 }
 
-// InternetGateway is the way from a VPC to the internet.
+// InternetGateway connects a VPC to the internet.
 var InternetGateway = gatewayReader.resourceType(engine.ResourceType[internetGateway]{
 	Name:    "internet_gateway",
 	Service: "VPC",
@@ -64,7 +64,7 @@ func liveInternetGateway(s *awsclient.Session, g ec2types.InternetGateway) engin
 			l.State, l.Reason = engine.Pending, fmt.Sprintf("the gateway is %s: %s", a.State, aws.ToString(a.VpcId))
 		}
 		if a.State != ec2types.AttachmentStatusDetaching && l.Model.VpcID.IsNull() {
-			l.Model.VpcID = attrs.String(a.VpcId) // EC2 says "available" of an attachment that serves
+			l.Model.VpcID = attrs.String(a.VpcId) // EC2 reports a working attachment as "available"
 		}
 	}
 	return l
@@ -92,7 +92,7 @@ func moveInternetGateway(ctx context.Context, s *awsclient.Session, k engine.Key
 	}
 	_, err := awsclient.EC2(s).AttachInternetGateway(ctx, &ec2.AttachInternetGatewayInput{InternetGatewayId: &k[0], VpcId: vpc})
 	if awsclient.HasCode(err, "Resource.AlreadyAssociated") {
-		// The answer to an earlier call of ours may have been lost.
+		// The response to an earlier attempt may have been lost.
 		if l, readErr := gatewayReader.get(ctx, s, k); readErr == nil && l.Model.VpcID.Equal(plan.VpcID) {
 			return nil
 		}
@@ -113,7 +113,8 @@ func detachInternetGateway(ctx context.Context, s *awsclient.Session, k engine.K
 	})
 }
 
-// deleteInternetGateway detaches the gateway where EC2 says that this alone keeps it: one that may not be deleted goes on serving its VPC.
+// deleteInternetGateway detaches the gateway only after EC2 reports a dependency, so that a gateway whose deletion is
+// denied stays attached.
 func deleteInternetGateway(ctx context.Context, s *awsclient.Session, k engine.Key, prior *internetGateway) error {
 	in := &ec2.DeleteInternetGatewayInput{InternetGatewayId: &k[0]}
 	_, err := awsclient.EC2(s).DeleteInternetGateway(ctx, in)
@@ -125,8 +126,8 @@ func deleteInternetGateway(ctx context.Context, s *awsclient.Session, k engine.K
 	return absent(err)
 }
 
-// busyInternetGateway waits while public addresses of the VPC are in use, and until a new gateway is known where it is
-// attached. One that a deletion does not find is gone.
+// busyInternetGateway reports whether public addresses of the VPC are in use, or a new gateway is not visible yet. A
+// gateway that a delete does not find is gone.
 func busyInternetGateway(err error) bool {
 	return busyDependency(err) || awsclient.HasCode(err, "InvalidInternetGatewayID.NotFound") && !errors.Is(err, engine.ErrNotFound)
 }

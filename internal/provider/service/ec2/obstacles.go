@@ -19,9 +19,9 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 )
 
-// This file finds what keeps an object from being made or deleted: EC2 says only that there is something.
+// This file finds what blocks a create or a delete. EC2 only reports that something does.
 
-// obstructedError is a refusal with how to find its cause.
+// obstructedError is an error of EC2 with a function that finds its cause.
 type obstructedError struct {
 	error
 	find func(context.Context) []engine.Obstacle
@@ -34,7 +34,7 @@ func (e obstructedError) Unwrap() error { return e.error }
 // Obstacles implements engine.Obstructed.
 func (e obstructedError) Obstacles(ctx context.Context) []engine.Obstacle { return e.find(ctx) }
 
-// obstructed adds to a refusal how to find its cause.
+// obstructed attaches to an error the function that finds its cause.
 func obstructed(err error, find func(context.Context) []engine.Obstacle) error {
 	if err == nil || errors.Is(err, engine.ErrNotFound) {
 		return err
@@ -42,10 +42,10 @@ func obstructed(err error, find func(context.Context) []engine.Obstacle) error {
 	return obstructedError{err, find}
 }
 
-// obstacles describes what a listing yields, until it fails; one without an id is none.
+// obstacles describes the items of a listing up to its first error. An obstacle without an ID is dropped.
 func obstacles[T any](found iter.Seq2[T, error], describe func(T) engine.Obstacle) []engine.Obstacle {
 	var out []engine.Obstacle
-	_ = awsclient.Each(found, func(item T) { // what could not be listed is not named, and the refusal stays what it is
+	_ = awsclient.Each(found, func(item T) { // a failed listing only makes the original error less detailed
 		if o := describe(item); o.ID != "" {
 			out = append(out, o)
 		}
@@ -57,7 +57,7 @@ func obstacle(kind string, id *string, note string, tags []ec2types.Tag) engine.
 	return engine.Obstacle{Kind: kind, ID: aws.ToString(id), Note: note, Tags: awsclient.TagMap(tags)}
 }
 
-// inVPC lists what has to go before the VPC. EC2 deletes the group, route table and ACL with it that it made with it.
+// inVPC lists what must be deleted before the VPC. EC2 deletes the default security group, route table and ACL itself.
 func inVPC(ctx context.Context, s *awsclient.Session, vpc string) []engine.Obstacle {
 	by := awsclient.EC2Filter("vpc-id", vpc)
 	return slices.Concat(
@@ -95,8 +95,8 @@ func usingGroup(ctx context.Context, s *awsclient.Session, id string) []engine.O
 	return append(interfaces(ctx, s, awsclient.EC2Filter("group-id", id)), obstacles(referring(ctx, s, id), groupObstacle)...)
 }
 
-// withPublicAddress lists the interfaces for which a gateway cannot be detached. What has a public address names no gateway, so
-// that one run may delete both at once: all of them are waited for.
+// withPublicAddress lists the interfaces that prevent detaching a gateway. Their resources do not refer to the gateway, so
+// one run may delete both concurrently, and all of them are waited for.
 func withPublicAddress(ctx context.Context, s *awsclient.Session, vpc string) []engine.Obstacle {
 	found := interfaces(ctx, s, awsclient.EC2Filter("vpc-id", vpc), awsclient.EC2Filter("association.public-ip", "*"))
 	for i := range found {
@@ -110,8 +110,8 @@ func interfaces(ctx context.Context, s *awsclient.Session, by ...ec2types.Filter
 	var ids []string
 	found := obstacles(networkInterfaces(ctx, s, by...), func(n ec2types.NetworkInterface) engine.Obstacle {
 		o := obstacle("network interface", n.NetworkInterfaceId, fmt.Sprintf("%s, %s", cmp.Or(aws.ToString(n.Description), string(n.InterfaceType)), n.Status), n.TagSet)
-		// It goes without anybody's doing where it is an instance's, and where an AWS service made it: Lambda's go up to 45 minutes
-		// after the function.
+		// An interface disappears by itself if it belongs to an instance or an AWS service. Lambda deletes its own up to
+		// 45 minutes after the function.
 		o.Passes = aws.ToBool(n.RequesterManaged) || strings.HasPrefix(aws.ToString(n.Description), "AWS Lambda VPC ENI")
 		if n.Attachment != nil && n.Attachment.InstanceId != nil {
 			ids, o.Passes = append(ids, *n.Attachment.InstanceId), true
@@ -155,7 +155,8 @@ func overlap(a, b string) bool {
 	return err == nil && other == nil && x.Overlaps(y)
 }
 
-// Instances tells which of these instances there are in the session's region: "" of one that lives, and why one has ended.
+// Instances returns those of the instances that EC2 lists in the session's region, each with the reason why it has ended,
+// or "" if it has not.
 func Instances(ctx context.Context, s *awsclient.Session, ids []string) (map[string]string, error) {
 	found, err := instances(ctx, s, ids)
 	reasons := map[string]string{}
@@ -169,7 +170,7 @@ func Instances(ctx context.Context, s *awsclient.Session, ids []string) (map[str
 	return reasons, err
 }
 
-// instances finds instances by id. It asks by filter: by id, one unknown instance would fail the call.
+// instances finds instances by id. It uses a filter, because one unknown ID would fail a call with IDs.
 func instances(ctx context.Context, s *awsclient.Session, ids []string) (found []ec2types.Instance, err error) {
 	if len(ids) == 0 {
 		return nil, nil
@@ -181,7 +182,8 @@ func instances(ctx context.Context, s *awsclient.Session, ids []string) (found [
 	return found, err
 }
 
-// stateOf tells the state of an instance, and whether it is terminated, or soon: EC2 shows it for about an hour more, with its tags.
+// stateOf returns the state of an instance, and whether it is terminated or shutting down. EC2 then lists it, with its
+// tags, for about another hour.
 func stateOf(i ec2types.Instance) (name string, ended bool) {
 	state := cmp.Or(i.State, &ec2types.InstanceState{}).Name
 	return string(state), state == ec2types.InstanceStateNameTerminated || state == ec2types.InstanceStateNameShuttingDown

@@ -94,7 +94,7 @@ func liveSecurityGroup(_ *awsclient.Session, g ec2types.SecurityGroup) engine.Li
 	return l
 }
 
-// isDefault tells the group that AWS makes with a VPC: no other may take its name.
+// isDefault reports whether this is the group that AWS creates with a VPC. No other group can have its name.
 func isDefault(g ec2types.SecurityGroup) bool { return aws.ToString(g.GroupName) == "default" }
 
 func groupNameTaken(err error) bool { return awsclient.HasCode(err, "InvalidGroup.Duplicate") }
@@ -103,7 +103,7 @@ func groupNameTaken(err error) bool { return awsclient.HasCode(err, "InvalidGrou
 // match the case, so these are searched among all groups of the VPC.
 type takenNames struct{ sync.Map }
 
-// findGroupByName finds the group that has the name in the VPC. Names may hold what EC2's filters take for wildcards.
+// findGroupByName finds the group that has the name in the VPC. A name may contain EC2's wildcard characters.
 func findGroupByName(ctx context.Context, s *awsclient.Session, plan *securityGroup) (engine.Key, error) {
 	name, vpc := plan.GroupName.ValueString(), plan.VpcID.ValueString()
 	if name == "" {
@@ -144,8 +144,8 @@ func createSecurityGroup(ctx context.Context, s *awsclient.Session, plan *securi
 	return engine.Key{aws.ToString(out.GroupId)}, nil
 }
 
-// deleteSecurityGroup takes the rules away, where the configuration asked for it, only from a group that nothing but rules can keep:
-// what has the group would lose its traffic, and the group would stay.
+// deleteSecurityGroup honors revoke_rules_on_delete only if no interface uses the group. Otherwise the interface would
+// lose its traffic, and the group would still not be deleted.
 func deleteSecurityGroup(ctx context.Context, s *awsclient.Session, k engine.Key, prior *securityGroup) error {
 	in := &ec2.DeleteSecurityGroupInput{GroupId: &k[0]}
 	_, err := awsclient.EC2(s).DeleteSecurityGroup(ctx, in)
@@ -163,8 +163,8 @@ func deleteSecurityGroup(ctx context.Context, s *awsclient.Session, k engine.Key
 	return obstructed(absent(err), func(ctx context.Context) []engine.Obstacle { return usingGroup(ctx, s, k.String()) })
 }
 
-// busySecurityGroup waits for interfaces and rules that use the group, and lists the rules again where one of them went
-// while they were revoked.
+// busySecurityGroup reports whether interfaces or rules still use the group, or a rule disappeared during the revocation,
+// so that the rules must be listed again.
 func busySecurityGroup(err error) bool {
 	return busyDependency(err) || awsclient.HasCode(err, "InvalidGroup.InUse") || noSuchRule(err)
 }
@@ -172,10 +172,10 @@ func busySecurityGroup(err error) bool {
 // anyProtocol is how EC2 writes "all protocols and ports".
 const anyProtocol = "-1"
 
-// revokeDefaultEgress takes the rules away by which AWS lets a new group send everything to everywhere. It may run
-// again when somebody has made such a rule on purpose since: one with tags or a description is theirs. The rules of a
-// group that is a moment old may not show yet, so each is revoked whether it shows or not. The IPv6 rule is skipped only
-// if the IPv4 rule shows without it, and the VPC has no IPv6 block.
+// revokeDefaultEgress revokes the rules that allow a new group all outbound traffic. It may run again after a user has
+// added such a rule on purpose, so one with tags or a description is kept. The rules of a new group may not be visible
+// yet, so each is revoked whether it is listed or not. The IPv6 rule is skipped only if the IPv4 rule is listed without
+// it, and the VPC has no IPv6 block.
 func revokeDefaultEgress(ctx context.Context, s *awsclient.Session, k engine.Key, plan *securityGroup) error {
 	found, err := rulesInBatch(ctx, s, k.String())
 	if err != nil {
@@ -202,7 +202,7 @@ func revokeDefaultEgress(ctx context.Context, s *awsclient.Session, k engine.Key
 		_, err := awsclient.EC2(s).RevokeSecurityGroupEgress(ctx, &ec2.RevokeSecurityGroupEgressInput{
 			GroupId: &k[0], IpPermissions: []ec2types.IpPermission{rule},
 		})
-		// A VPC without IPv6 has no such rule, and some regions do not take the range for one.
+		// A VPC without IPv6 has no such rule, and some regions reject the range.
 		if err != nil && !noSuchRule(err) && !service.HasMessage(err, "InvalidParameterValue", "remote-ipv6-range") {
 			return fmt.Errorf("revoking the rule that AWS gave the new group: %w", absent(err))
 		}
@@ -215,8 +215,8 @@ func lacksIPv6(ctx context.Context, s *awsclient.Session, id string) bool {
 	if id == "" {
 		return false
 	}
-	type answers struct{ sync.Map }
-	kept, _ := awsclient.Kept[answers](s).LoadOrStore(id, sync.OnceValue(func() bool {
+	type results struct{ sync.Map }
+	kept, _ := awsclient.Kept[results](s).LoadOrStore(id, sync.OnceValue(func() bool {
 		found, err := awsclient.All(awslist.VPCs(ctx, s, []string{id}))
 		return err == nil && len(found) == 1 && len(found[0].Ipv6CidrBlockAssociationSet) == 0
 	}))
@@ -235,7 +235,7 @@ func rules(ctx context.Context, s *awsclient.Session, groups ...string) iter.Seq
 	})
 }
 
-// revokeAllRules takes away all rules of the group, and those of other groups that refer to it.
+// revokeAllRules revokes all rules of the group, and those of other groups that refer to it.
 func revokeAllRules(ctx context.Context, s *awsclient.Session, id string) error {
 	all := []string{id}
 	err := awsclient.Each(referring(ctx, s, id), func(g ec2types.SecurityGroup) { all = append(all, aws.ToString(g.GroupId)) })
@@ -243,7 +243,7 @@ func revokeAllRules(ctx context.Context, s *awsclient.Session, id string) error 
 		return err
 	}
 	for _, group := range all {
-		ids := map[bool][]string{} // of rules, by whether they are for what goes out
+		ids := map[bool][]string{} // rule IDs, by whether they are egress rules
 		err := awsclient.Each(rules(ctx, s, group), func(r ec2types.SecurityGroupRule) {
 			if group == id || r.ReferencedGroupInfo != nil && aws.ToString(r.ReferencedGroupInfo.GroupId) == id {
 				ids[aws.ToBool(r.IsEgress)] = append(ids[aws.ToBool(r.IsEgress)], aws.ToString(r.SecurityGroupRuleId))

@@ -171,8 +171,8 @@ func findSubnetByRange(ctx context.Context, s *awsclient.Session, plan *subnet) 
 	return engine.Key{aws.ToString(found[0].SubnetId)}, nil
 }
 
-// rangeTaken tells whether a create was refused since a subnet has the range, or a part of it. One that another run has made
-// since the look-up shows by its range.
+// rangeTaken reports whether a create failed because another subnet overlaps the range. If another run has created that
+// subnet since the lookup, it is found by its range.
 func rangeTaken(err error) bool { return awsclient.HasCode(err, "InvalidSubnet.Conflict") }
 
 func createSubnet(ctx context.Context, s *awsclient.Session, plan *subnet, tags markers.Tags, _ engine.Token) (engine.Key, error) {
@@ -194,8 +194,8 @@ func createSubnet(ctx context.Context, s *awsclient.Session, plan *subnet, tags 
 	return engine.Key{id}, nil
 }
 
-// subnetUpdates keep EC2's order: what needs an IPv6 block is switched off before the block goes, and on after the new
-// one came.
+// subnetUpdates follow the order that EC2 requires: settings that need an IPv6 block are switched off before the block is
+// removed, and on after the new one is added.
 var subnetUpdates = slices.Concat(switches(false), []engine.Update[subnet]{
 	{Attrs: []string{"ipv6_cidr_block"}, Recomputes: []string{"ipv6_cidr_block_association_id"}, Settle: true, Apply: dropSubnetBlock},
 	{Attrs: []string{"ipv6_cidr_block"}, Recomputes: []string{"ipv6_cidr_block_association_id"}, Settle: true, Apply: addSubnetBlock},
@@ -217,8 +217,8 @@ func switches(on bool) []engine.Update[subnet] {
 	}
 }
 
-// setting changes an attribute, and with it what belongs to it, where the plan is one of those that are meant: EC2 takes one setting a
-// call.
+// setting returns the update of one attribute and those that belong with it: EC2 accepts one setting per call. If applies
+// is set, the update is made only for the plans that it accepts.
 func setting(applies func(plan *subnet) bool, attribute string, with ...string) engine.Update[subnet] {
 	all := append([]string{attribute}, with...)
 	return engine.Update[subnet]{Attrs: all, Recomputes: with, Apply: func(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *subnet) error {
@@ -238,7 +238,7 @@ func setting(applies func(plan *subnet) bool, attribute string, with ...string) 
 	}}
 }
 
-// dropSubnetBlock starts to take the present IPv6 block away where the plan names another one.
+// dropSubnetBlock starts to remove the current IPv6 block if the plan has another one.
 func dropSubnetBlock(ctx context.Context, s *awsclient.Session, k engine.Key, prior, plan *subnet) error {
 	if prior.AssociationID.IsNull() || changedBlock(prior.Ipv6CidrBlock, plan.Ipv6CidrBlock) == nil {
 		return nil
@@ -266,8 +266,8 @@ func addSubnetBlock(ctx context.Context, s *awsclient.Session, k engine.Key, pri
 		})
 	}
 	if awsclient.HasCode(err, "InvalidSubnet.Conflict", "CidrLimitExceeded") {
-		// A subnet has one block, and its former one may still count when it no longer shows. EC2's reference names neither code for this
-		// call; both are what it says elsewhere of a block that is in the way.
+		// A subnet can have one block, and its former one may still count after it is no longer listed. EC2's reference
+		// names neither code for this call; they are what other calls return for a conflicting block.
 		return engine.Passing{Err: obstructed(err, func(ctx context.Context) []engine.Obstacle {
 			return overlapping(ctx, s, prior.VpcID.ValueString(), k.String(), *block)
 		})}
@@ -275,8 +275,8 @@ func addSubnetBlock(ctx context.Context, s *awsclient.Session, k engine.Key, pri
 	return absent(err)
 }
 
-// replacesSubnet lets the IPv6 block change in place only while no interface got an address from it unasked, like
-// hashicorp/aws: EC2 keeps a block that is in use.
+// replacesSubnet changes the IPv6 block in place only if interfaces do not get addresses from it automatically, like
+// hashicorp/aws: EC2 does not remove a block that is in use.
 func replacesSubnet(prior, plan *subnet) []string {
 	if !prior.AssignIpv6AddressOnCreation.ValueBool() || changedBlock(prior.Ipv6CidrBlock, plan.Ipv6CidrBlock) == nil {
 		return nil

@@ -118,7 +118,7 @@ EC2 lists.`,
 })
 
 var vpcUpdates = []engine.Update[vpc]{
-	// Host names need DNS support: they go before it, and come after it.
+	// Host names need DNS support: they are switched off before it, and on after it.
 	setVPC("enable_dns_hostnames", func(plan *vpc) bool { return !plan.EnableDNSHostnames.ValueBool() }),
 	setVPC("enable_dns_support", nil),
 	setVPC("enable_dns_hostnames", func(plan *vpc) bool { return plan.EnableDNSHostnames.ValueBool() }),
@@ -194,7 +194,7 @@ func acls(ctx context.Context, s *awsclient.Session, by ...ec2types.Filter) iter
 	return awsclient.Pages(ctx, p, func(o *ec2.DescribeNetworkAclsOutput) []ec2types.NetworkAcl { return o.NetworkAcls })
 }
 
-// fillVPC reads the settings that EC2 answers one by one.
+// fillVPC reads the settings that take a call each.
 func fillVPC(ctx context.Context, s *awsclient.Session, l *engine.Live[vpc]) error {
 	if l.Model.MainRoutes.IsNull() { // it was not listed
 		if err := fillVPCs(ctx, s, []*engine.Live[vpc]{l}); err != nil {
@@ -230,7 +230,8 @@ func createVPC(ctx context.Context, s *awsclient.Session, plan *vpc, tags marker
 	return engine.Key{id}, nil
 }
 
-// setVPC changes an attribute where the plan is one of those that are meant: EC2 takes one setting a call.
+// setVPC returns the update of one attribute: EC2 accepts one setting per call. If applies is set, the update is made only
+// for the plans that it accepts.
 func setVPC(attribute string, applies func(plan *vpc) bool) engine.Update[vpc] {
 	return engine.Update[vpc]{Attrs: []string{attribute}, Apply: func(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *vpc) error {
 		if applies != nil && !applies(plan) {
@@ -243,7 +244,7 @@ func setVPC(attribute string, applies func(plan *vpc) bool) engine.Update[vpc] {
 	}}
 }
 
-// setVPCTenancy is only asked for the change that EC2 makes in place; see replacesVPC.
+// setVPCTenancy is only called for the change that EC2 makes in place; see replacesVPC.
 func setVPCTenancy(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *vpc) error {
 	_, err := awsclient.EC2(s).ModifyVpcTenancy(ctx, &ec2.ModifyVpcTenancyInput{
 		VpcId: &k[0], InstanceTenancy: ec2types.VpcTenancy(plan.InstanceTenancy.ValueString()),
@@ -251,7 +252,7 @@ func setVPCTenancy(ctx context.Context, s *awsclient.Session, k engine.Key, _, p
 	return absent(err)
 }
 
-// dropVPCBlock starts to take the present IPv6 block away, unless it is what the plan asks for.
+// dropVPCBlock starts to remove the current IPv6 block, unless the plan keeps it.
 func dropVPCBlock(ctx context.Context, s *awsclient.Session, k engine.Key, prior, plan *vpc) error {
 	if prior.AssociationID.IsNull() {
 		return nil
@@ -292,9 +293,9 @@ func addVPCBlock(ctx context.Context, s *awsclient.Session, k engine.Key, prior,
 	return absent(err)
 }
 
-// keepsBlock reports whether the VPC has a block of the planned pool and the plan names no other one. EC2 does not
-// show the pool with the VPC, so that after an import the pool looks new; taking the block away for that would
-// cut off everything that uses it.
+// keepsBlock reports whether the VPC has a block of the planned pool and the plan names no other one. EC2 does not return
+// the pool with the VPC, so after an import the pool looks new. Removing the block for that would disconnect everything
+// that uses it.
 func keepsBlock(ctx context.Context, s *awsclient.Session, k engine.Key, prior, plan *vpc) (bool, error) {
 	if prior.AssociationID.IsNull() || prior.AmazonProvidedIpv6CidrBlock.ValueBool() || attrs.Ptr(plan.Ipv6IpamPoolID) == nil ||
 		changedBlock(prior.Ipv6CidrBlock, plan.Ipv6CidrBlock) != nil {
@@ -321,7 +322,7 @@ func deleteVPC(ctx context.Context, s *awsclient.Session, k engine.Key, _ *vpc) 
 	return obstructed(absent(err), func(ctx context.Context) []engine.Obstacle { return inVPC(ctx, s, k.String()) })
 }
 
-// busyVPC waits for what still lives in the VPC, and for IPAM, which hears of an account a little late.
+// busyVPC reports whether the VPC still contains resources, or IPAM does not monitor the account yet.
 func busyVPC(err error) bool {
 	return busyDependency(err) || service.HasMessage(err, "UnsupportedOperation", "is not monitored by IPAM")
 }

@@ -27,7 +27,7 @@ import (
 
 const noEntity = "NoSuchEntity"
 
-// namePattern holds the characters that names of roles and policies may have.
+// namePattern matches the characters that names of roles and policies may have.
 var namePattern = regexp.MustCompile(`^[\w+=,.@-]*$`)
 
 const nameRule = "must consist of letters, digits and _+=,.@-"
@@ -36,16 +36,16 @@ func absent(err error) error {
 	return service.Absent(err, noEntity)
 }
 
-// notVisibleYet tells whether a call does not know the role or policy that it names: one that was made a moment ago is not known
-// everywhere. AWS's own policies always are.
+// notVisibleYet reports whether a call does not find its role or policy, which may be too new to be visible everywhere.
+// That never applies to AWS managed policies.
 func notVisibleYet(err error) bool {
 	return awsclient.HasCode(err, noEntity) && !strings.Contains(awsclient.Message(err), ":iam::aws:policy/")
 }
 
-// busy tells whether another change of the same role is under way.
+// busy reports whether another change of the same role is under way.
 func busy(err error) bool { return awsclient.HasCode(err, "ConcurrentModification") }
 
-// decodePolicy decodes a policy: IAM answers the JSON as it would stand in a URL.
+// decodePolicy decodes a policy document, which IAM returns URL-encoded.
 func decodePolicy(p *string) (attrs.Policy, error) {
 	text, err := url.PathUnescape(aws.ToString(p))
 	if err != nil {
@@ -54,8 +54,8 @@ func decodePolicy(p *string) (attrs.Policy, error) {
 	return attrs.Policy{}.Answered(inJSONEncodeOrder(text)), nil
 }
 
-// listFromRoles lists what live makes of each role of the account. GetAccountAuthorizationDetails is asked once for all types that show a part
-// of a role.
+// listFromRoles lists the resources that convert derives from each role of the account. All types that represent a part of
+// a role share one listing.
 func listFromRoles[M any](ctx context.Context, s *awsclient.Session, convert func(iamtypes.RoleDetail) ([]engine.Live[M], error)) iter.Seq2[engine.Live[M], error] {
 	return func(yield func(engine.Live[M], error) bool) {
 		all, err := roleDetails(ctx, s)

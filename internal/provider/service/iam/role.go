@@ -98,7 +98,8 @@ func getRole(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.Li
 	return liveRole(*out.Role)
 }
 
-// listRoles joins two listings: ListRoles tells neither tags nor boundary, and the other one neither description nor length of sessions.
+// listRoles joins two listings: ListRoles lacks the tags and the boundary, and GetAccountAuthorizationDetails the
+// description and the session duration.
 func listRoles(ctx context.Context, s *awsclient.Session, _ markers.Filter) iter.Seq2[engine.Live[role], error] {
 	more := map[string]iamtypes.Role{}
 	err := awsclient.Each(awslist.Roles(ctx, s), func(r iamtypes.Role) {
@@ -153,7 +154,7 @@ func setRoleTrust(ctx context.Context, s *awsclient.Session, k engine.Key, _, pl
 	return retryWhilePropagating(absent(err))
 }
 
-// updateRole says both: UpdateRole resets a session length that it is not told.
+// updateRole sends both attributes, because UpdateRole resets an omitted session duration.
 func updateRole(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *role) error {
 	in := &iam.UpdateRoleInput{RoleName: &k[0], Description: aws.String("")}
 	attrs.ToAWS(in, plan, "description", "max_session_duration")
@@ -170,8 +171,9 @@ func setRoleBoundary(ctx context.Context, s *awsclient.Session, k engine.Key, _,
 	return absent(err)
 }
 
-// retryWhilePropagating gives IAM time to know everywhere of a principal that was made a moment ago, or of policies that were taken off a role.
-// It refuses a principal that does not exist in the same words, and a role that has policies.
+// retryWhilePropagating marks the errors as temporary that IAM returns until a new principal, or the removal of a role's
+// policies, has propagated. A principal that does not exist and a role that has policies cause the same errors, so the
+// wait is limited.
 func retryWhilePropagating(err error) error {
 	switch {
 	case service.HasMessage(err, "MalformedPolicyDocument", "Invalid principal in policy"):
@@ -182,8 +184,8 @@ func retryWhilePropagating(err error) error {
 	return err
 }
 
-// deleteRole takes the role out of its instance profiles and, where the configuration asked for it, frees it from its policies, if IAM says
-// that these alone keep it. A role that stays, since it may not be deleted or has other policies, goes on serving.
+// deleteRole removes the role from its instance profiles and, with force_detach_policies, removes its policies. It does so
+// only after IAM reports a conflict, so that a role keeps working if its deletion is denied or blocked by other policies.
 func deleteRole(ctx context.Context, s *awsclient.Session, k engine.Key, prior *role) error {
 	in := &iam.DeleteRoleInput{RoleName: &k[0]}
 	_, err := awsclient.IAM(s).DeleteRole(ctx, in)
@@ -193,7 +195,7 @@ func deleteRole(ctx context.Context, s *awsclient.Session, k engine.Key, prior *
 	force := prior.ForceDetach.ValueBool()
 	removals, failure := policyRemovals(ctx, s, in.RoleName)
 	switch {
-	case failure != nil && (force || !awsclient.IsDenied(failure)): // whoever cannot see the policies has IAM's word
+	case failure != nil && (force || !awsclient.IsDenied(failure)): // a caller that may not list policies gets IAM's own error
 		return absent(failure)
 	case len(removals) > 0 && !force:
 		return retryWhilePropagating(err)
@@ -210,7 +212,7 @@ func deleteRole(ctx context.Context, s *awsclient.Session, k engine.Key, prior *
 		return absent(err)
 	}
 	for _, remove := range removals {
-		if err := remove(); err != nil && !awsclient.HasCode(err, noEntity) { // what has gone already is no error
+		if err := remove(); err != nil && !awsclient.HasCode(err, noEntity) { // it may be gone already
 			return err
 		}
 	}

@@ -99,7 +99,7 @@ func createRolePolicy(ctx context.Context, s *awsclient.Session, plan *rolePolic
 	return engine.Key{plan.RoleName.ValueString(), plan.PolicyName.ValueString()}, err
 }
 
-// setRolePolicy makes the same call, which replaces a policy that is there.
+// setRolePolicy makes the same call, which replaces an existing policy.
 func setRolePolicy(ctx context.Context, s *awsclient.Session, _ engine.Key, _, plan *rolePolicy) error {
 	_, err := createRolePolicy(ctx, s, plan, nil, "")
 	return absent(err)
@@ -135,7 +135,7 @@ var RolePolicyAttachment = engine.Of(engine.ResourceType[rolePolicyAttachment]{
 The role's ownership tags protect the attachment.`,
 	Tier:      engine.Composed,
 	Identity:  []engine.Part{{Attr: "role"}, {Attr: "policy_arn"}},
-	Separator: "/", // as in hashicorp/aws: a role's name holds none, the ARN some
+	Separator: "/", // as in hashicorp/aws: only the ARN can contain a slash
 	Global:    true,
 	ListsAll:  true,
 	Attrs: map[string]schema.Attribute{

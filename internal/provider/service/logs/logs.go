@@ -1,6 +1,6 @@
 // Package logs describes the resource types of the CloudWatch Logs API: log groups.
 //
-// CloudWatch Logs has no idempotency tokens, cannot filter a listing by tag, and shows the tags of one object a call.
+// CloudWatch Logs has no idempotency tokens, cannot filter a listing by tag, and returns the tags of one resource per call.
 package logs
 
 import (
@@ -42,7 +42,7 @@ type logGroup struct {
 // groupNameLength is the longest name of a log group.
 const groupNameLength = 512
 
-// groupNamePattern holds the characters that names of log groups may have.
+// groupNamePattern matches the characters that names of log groups may have.
 var groupNamePattern = regexp.MustCompile(`^[\w./#-]*$`)
 
 const groupNameRule = "must consist of letters, digits and _./#-"
@@ -117,11 +117,12 @@ func api(s *awsclient.Session) *cloudwatchlogs.Client { return awsclient.Logs(s)
 
 func absent(err error) error { return service.Absent(err, "ResourceNotFoundException") }
 
-// busy tells whether another change of the same object, a deletion among them, is under way. A quota that is used up
-// (LimitExceededException) does not pass by itself.
+// busy reports whether another change of the same resource, such as its deletion, is in progress. An exhausted quota
+// (LimitExceededException) is not temporary.
 func busy(err error) bool { return awsclient.HasCode(err, "OperationAbortedException") }
 
-// tagsNotVisibleYet tells whether a policy that goes by tags may not have heard of those of a new group yet: its retention is what follows the create.
+// tagsNotVisibleYet reports whether a policy with tag conditions may not see a new group's tags yet. Setting the retention
+// is the call that follows the create.
 func tagsNotVisibleYet(err error) bool {
 	return awsclient.DeniedAction(err) == "logs:PutRetentionPolicy"
 }
@@ -135,7 +136,7 @@ func getLogGroup(ctx context.Context, s *awsclient.Session, k engine.Key) (engin
 	return l, fillLogGroup(ctx, s, &l)
 }
 
-// findLogGroup searches the groups whose names begin with name, for no call reads one.
+// findLogGroup searches the groups whose names begin with name, because no call reads a single one.
 func findLogGroup(ctx context.Context, s *awsclient.Session, name string) (logstypes.LogGroup, error) {
 	for g, err := range awslist.LogGroups(ctx, s, &name) {
 		if err != nil || aws.ToString(g.LogGroupName) == name {
@@ -166,7 +167,7 @@ func fillLogGroup(ctx context.Context, s *awsclient.Session, l *engine.Live[logG
 	}
 	l.Tags = out.Tags
 	if l.Tags == nil {
-		l.Tags = map[string]string{} // told, and none
+		l.Tags = map[string]string{} // nil would mean that they were not read
 	}
 	return nil
 }
@@ -182,7 +183,7 @@ func liveLogGroup(g logstypes.LogGroup) engine.Live[logGroup] {
 	l.Model.NamePrefix = attrs.PrefixOf(aws.ToString(g.LogGroupName))
 	l.Model.Retention = types.Int64Value(int64(aws.ToInt32(g.RetentionInDays)))
 	if g.LogGroupClass == logstypes.LogGroupClassDelivery {
-		// AWS shows 2, which no configuration may ask for, and refuses to set or delete it.
+		// AWS shows 2, which no configuration may set, and rejects a call that sets or deletes it.
 		l.Model.Retention = types.Int64Value(0)
 	}
 	return l
@@ -208,8 +209,7 @@ var groupTags = service.Tagger{
 	},
 }
 
-// groupARN names a log group for the calls about tags. Where the provider was told not to ask for the account, the group
-// tells.
+// groupARN returns the ARN for tag calls. With skip_requesting_account_id, it is read from the group.
 func groupARN(ctx context.Context, s *awsclient.Session, k engine.Key) (string, error) {
 	if s.Account != "" {
 		return fmt.Sprintf("arn:%s:logs:%s:%s:log-group:%s", s.Partition, s.Region, s.Account, k), nil
@@ -236,7 +236,7 @@ func setRetention(ctx context.Context, s *awsclient.Session, k engine.Key, _, pl
 	return absent(err)
 }
 
-// setGroupKey need not return errors bare: a key that is missing is an InvalidParameterException.
+// setGroupKey can use absent, because a missing key is reported as InvalidParameterException.
 func setGroupKey(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *logGroup) error {
 	var err error
 	if key := attrs.Ptr(plan.KmsKeyID); key != nil {

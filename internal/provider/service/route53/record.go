@@ -94,7 +94,7 @@ requests a second; a refresh of more than eight records lists their zones in pag
 	Tier:      engine.Composed,
 	Identity:  []engine.Part{{Attr: "zone_id"}, {Attr: "name"}, {Attr: "type"}, {Attr: "set_identifier", Optional: true}},
 	Separator: "_",
-	ImportID:  regexp.MustCompile(`^([^_]*)_(.*?)_(` + strings.Join(attrs.Texts(r53types.RRType("").Values()), "|") + `)(?:_(.*))?$`), // names may hold some too
+	ImportID:  regexp.MustCompile(`^([^_]*)_(.*?)_(` + strings.Join(attrs.Texts(r53types.RRType("").Values()), "|") + `)(?:_(.*))?$`), // names may contain underscores too
 	Global:    true,
 	Timeouts:  engine.Timeouts{Create: changeLimit, Update: changeLimit, Delete: changeLimit},
 	Attrs: map[string]schema.Attribute{

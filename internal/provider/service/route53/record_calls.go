@@ -20,7 +20,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
 )
 
-// canonicalRecord completes a relative name, once a call has told the zone's.
+// canonicalRecord completes a relative name, once the zone's name is known.
 func canonicalRecord(s *awsclient.Session, k engine.Key) engine.Key {
 	id := zoneID(k[0])
 	name := attrs.CanonicalName(k[1])
@@ -30,7 +30,7 @@ func canonicalRecord(s *awsclient.Session, k engine.Key) engine.Key {
 	return engine.Key{id, name, k[2], k[3]}
 }
 
-// resolveKey asks for the zone of a key and returns the key in its canonical spelling.
+// resolveKey looks up the zone's name, and returns the key in canonical form.
 func resolveKey(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.Key, error) {
 	_, err := lookUpZoneName(ctx, s, zoneID(k[0]))
 	return canonicalRecord(s, k), absent(err)
@@ -52,7 +52,7 @@ func getRecord(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.
 	return l, nil
 }
 
-// findRecord reads one record by its canonical key, past every memory.
+// findRecord reads one record by its canonical key, without any cache.
 func findRecord(ctx context.Context, s *awsclient.Session, at engine.Key) (*r53types.ResourceRecordSet, error) {
 	in := &route53.ListResourceRecordSetsInput{
 		HostedZoneId: &at[0], StartRecordName: &at[1], StartRecordType: r53types.RRType(at[2]),
@@ -98,13 +98,13 @@ func listRecords(ctx context.Context, s *awsclient.Session, k engine.Key) iter.S
 	})
 }
 
-// change makes changes of one zone's records, all or none, for which an object is to wait.
+// change applies changes to one zone's records, all or none, and tracks them for a resource.
 func change(ctx context.Context, s *awsclient.Session, zone, resource string, changes ...r53types.Change) error {
 	out, err := api(s).ChangeResourceRecordSets(ctx, &route53.ChangeResourceRecordSetsInput{
 		HostedZoneId: &zone, ChangeBatch: &r53types.ChangeBatch{Changes: changes},
 	})
 	if rejection, ok := errors.AsType[*r53types.InvalidChangeBatch](err); ok && len(rejection.Messages) > 0 {
-		rejection.Message = aws.String(strings.Join(rejection.Messages, "; ")) // Route 53 words it in a list, one for each change
+		rejection.Message = aws.String(strings.Join(rejection.Messages, "; ")) // Route 53 returns a message for each change
 	}
 	if err == nil {
 		trackChange(s, resource, out.ChangeInfo)
@@ -112,22 +112,22 @@ func change(ctx context.Context, s *awsclient.Session, zone, resource string, ch
 	return err
 }
 
-// invalidChangeBatch is Route 53's one code for all reasons against a change of records; the words tell them apart.
+// invalidChangeBatch is Route 53's code for every rejected change of records. Only the message tells the causes apart.
 const invalidChangeBatch = "InvalidChangeBatch"
 
-// recordExists tells whether a create met a record of its own name, type and set identifier.
+// recordExists reports whether a create found a record with the same name, type and set identifier.
 func recordExists(err error) bool {
 	return service.HasMessage(err, invalidChangeBatch, "but it already exists")
 }
 
-// recordNotReadyYet waits a moment for a zone that was just made, and for a record of another type, such as the CNAME in place of which this one
-// comes: the same run may be deleting it.
+// recordNotReadyYet reports whether a create failed because a new zone is not visible yet, or because of a record of
+// another type, such as a CNAME that this one replaces. The same run may be deleting that record.
 func recordNotReadyYet(err error) bool {
 	return awsclient.HasCode(err, noZone) || service.HasMessage(err, invalidChangeBatch, "conflict")
 }
 
-// createRecord never overwrites: Route 53 refuses the CREATE of what is there. That it does not know the zone is an error as
-// others are: of a new zone it passes.
+// createRecord never overwrites, because Route 53 rejects the CREATE of an existing record. A missing zone is an ordinary
+// error and not absence: for a new zone it is temporary.
 func createRecord(ctx context.Context, s *awsclient.Session, plan *record, _ markers.Tags, _ engine.Token) (engine.Key, error) {
 	k := engine.Key{plan.ZoneID.ValueString(), plan.Name.ValueString(), plan.Type.ValueString(), plan.SetIdentifier.ValueString()}
 	if _, err := lookUpZoneName(ctx, s, zoneID(k[0])); err != nil {
@@ -136,12 +136,12 @@ func createRecord(ctx context.Context, s *awsclient.Session, plan *record, _ mar
 	at := canonicalRecord(s, k)
 	action := r53types.ChangeActionCreate
 	if _, released := cacheOf(s).released.LoadAndDelete(at.String()); released {
-		action = r53types.ChangeActionUpsert // this run has let go of it
+		action = r53types.ChangeActionUpsert // this run has destroyed it, and Route 53 has kept it
 	}
 	return k, change(ctx, s, at[0], at.String(), r53types.Change{Action: action, ResourceRecordSet: recordSet(plan, at[1])})
 }
 
-// setRecord replaces the record in one step where its routing policy becomes another: Route 53 would take an UPSERT for the
+// setRecord replaces the record in one step if its routing policy changes: Route 53 would take an UPSERT for the
 // create of a record that conflicts with the old one.
 func setRecord(ctx context.Context, s *awsclient.Session, k engine.Key, prior, plan *record) error {
 	at, err := resolveKey(ctx, s, k)
@@ -163,7 +163,7 @@ func setRecord(ctx context.Context, s *awsclient.Session, k engine.Key, prior, p
 	return absent(change(ctx, s, at[0], at.String(), changes...))
 }
 
-// deleteRecord reads the record first: Route 53 deletes only what is told to the letter. The zone's own NS and SOA records
+// deleteRecord reads the record first, because Route 53 deletes only an exact match. The zone's own NS and SOA records
 // stay.
 func deleteRecord(ctx context.Context, s *awsclient.Session, k engine.Key, _ *record) error {
 	at, err := resolveKey(ctx, s, k)
@@ -209,18 +209,18 @@ func absolute(name, zone string) string {
 	return name + "." + zone
 }
 
-// isApex tells whether a record is one of the two that Route 53 gives to each zone and never lets go of.
+// isApex reports whether a record is the zone's own NS or SOA record, which Route 53 never deletes.
 func isApex(r *r53types.ResourceRecordSet, zone string) bool {
 	return (r.Type == r53types.RRTypeNs || r.Type == r53types.RRTypeSoa) && r.SetIdentifier == nil &&
 		attrs.CanonicalName(aws.ToString(r.Name)) == zone
 }
 
-// quoted tells whether Route 53 wants values in quotes, which the configuration has without.
+// quoted reports whether Route 53 needs quotes around the values, which the configuration omits.
 func quoted(r *r53types.ResourceRecordSet) bool {
 	return r.Type == r53types.RRTypeTxt || r.Type == r53types.RRTypeSpf
 }
 
-// recordSet is what a model asks for under an absolute name.
+// recordSet converts a model to a record with an absolute name.
 func recordSet(m *record, name string) *r53types.ResourceRecordSet {
 	r := &r53types.ResourceRecordSet{}
 	attrs.ToAWS(r, m)
@@ -237,7 +237,7 @@ func recordSet(m *record, name string) *r53types.ResourceRecordSet {
 	return r
 }
 
-// policyOf tells which routing policy a record has.
+// policyOf returns which routing policy a record has.
 func policyOf(r *r53types.ResourceRecordSet) [7]bool {
 	return [...]bool{
 		r.CidrRoutingConfig != nil, r.Failover != "", r.GeoLocation != nil, r.GeoProximityLocation != nil, r.Region != "",
@@ -245,7 +245,7 @@ func policyOf(r *r53types.ResourceRecordSet) [7]bool {
 	}
 }
 
-// liveRecord is what Route 53 shows, under the key by which it was asked for.
+// liveRecord converts a record of Route 53. It keeps the key by which the record was requested.
 func liveRecord(k engine.Key, r r53types.ResourceRecordSet) engine.Live[record] {
 	if near := r.GeoProximityLocation; near != nil {
 		near.Bias = cmp.Or(near.Bias, aws.Int32(0))

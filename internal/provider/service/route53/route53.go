@@ -1,8 +1,8 @@
 // Package route53 describes the resource types of the Route 53 API: hosted zones and the records in them.
 //
-// Route 53 takes five requests a second from an account, and one change of a zone at a time. The SDK waits for either, and listings are few:
-// zones with their tags in batches, records a zone at a time. A change that Route 53 accepts reaches its name servers within a minute or so;
-// until then the engine waits, and polls only the change.
+// Route 53 allows an account five requests a second, and one change of a zone at a time. The SDK retries for both, and
+// listings are few: zones with their tags in batches, and records a zone at a time. An accepted change reaches the name
+// servers in about a minute. Until then the engine waits, and polls only the change.
 package route53
 
 import (
@@ -25,7 +25,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
 )
 
-// changeLimit is how long hashicorp/aws waits for a change to arrive.
+// changeLimit is how long hashicorp/aws waits for a change to propagate.
 const changeLimit = 30 * time.Minute
 
 const noZone = "NoSuchHostedZone"
@@ -34,18 +34,18 @@ func api(s *awsclient.Session) *route53.Client { return awsclient.Route53(s) }
 
 func absent(err error) error { return service.Absent(err, noZone) }
 
-// zoneID takes a zone's id out of the form that Route 53 answers, "/hostedzone/Z1".
+// zoneID extracts a zone's ID from the form that Route 53 returns, "/hostedzone/Z1".
 func zoneID(id string) string { return strings.TrimPrefix(id, "/hostedzone/") }
 
-// sessionCache is what the session has to remember.
+// sessionCache is what this package keeps for a session.
 type sessionCache struct {
 	// zones are the canonical names of zones by id; they never change.
 	zones sync.Map
-	// changes are the ids of the last change of each object, by the canonical key, until it has arrived.
+	// changes are the ids of the last change of each resource, by canonical key, until it has propagated.
 	changes sync.Map
-	// recoveryRequested are the zones for which this session has asked Route 53 for accelerated recovery or the end of it.
+	// recoveryRequested has the zones whose accelerated recovery this session has switched on or off.
 	recoveryRequested sync.Map
-	// released are records that Route 53 does not let go of, and that this session has let go of in its place.
+	// released has the records that this session has destroyed although Route 53 cannot delete them.
 	released sync.Map
 	// tagReads has a *tagReads for each zone.
 	tagReads sync.Map
@@ -54,15 +54,15 @@ type sessionCache struct {
 
 func cacheOf(s *awsclient.Session) *sessionCache { return awsclient.Kept[sessionCache](s) }
 
-// zoneName is the canonical name of a zone, "" until a call has told it.
+// zoneName is the canonical name of a zone, or "" if no call has returned it yet.
 func (m *sessionCache) zoneName(id string) string {
 	name, _ := m.zones.Load(id)
 	text, _ := name.(string)
 	return text
 }
 
-// lookUpZoneName returns the canonical name of a zone, asking for it once a session. The zone may be another object than the one at
-// hand: its absence is not that object's.
+// lookUpZoneName returns the canonical name of a zone, with one call per session. It does not report absence, because the
+// caller's resource may be a record and not the zone.
 func lookUpZoneName(ctx context.Context, s *awsclient.Session, id string) (string, error) {
 	if name := cacheOf(s).zoneName(id); name != "" {
 		return name, nil
@@ -78,18 +78,18 @@ func lookUpZoneName(ctx context.Context, s *awsclient.Session, id string) (strin
 	})
 }
 
-// deletionKey is the name under which the deletion of an object is waited for: an object may be made again while it is on its
-// way.
+// deletionKey is the key under which a deletion is tracked. It differs from the resource's own, because the resource may
+// be created again while its deletion propagates.
 func deletionKey(k engine.Key) string { return "deletion of " + k.String() }
 
-// trackChange records the change that an object is to wait for.
+// trackChange records the change that a resource must wait for.
 func trackChange(s *awsclient.Session, resource string, c *r53types.ChangeInfo) {
 	if c != nil && c.Id != nil && c.Status != r53types.ChangeStatusInsync {
 		cacheOf(s).changes.Store(resource, strings.TrimPrefix(*c.Id, "/change/"))
 	}
 }
 
-// changeStatus says whether the last change that this session made of an object is still on its way to the name servers.
+// changeStatus reports whether this session's last change of a resource is still propagating to the name servers.
 func changeStatus(ctx context.Context, s *awsclient.Session, resource string) (engine.State, string, error) {
 	found, _ := cacheOf(s).changes.Load(resource)
 	id, _ := found.(string)
@@ -101,7 +101,7 @@ func changeStatus(ctx context.Context, s *awsclient.Session, resource string) (e
 	}
 	out, err := api(s).GetChange(ctx, &route53.GetChangeInput{Id: &id})
 	switch {
-	case awsclient.HasCode(err, "NoSuchChange"): // AWS forgets changes that have long arrived
+	case awsclient.HasCode(err, "NoSuchChange"): // AWS forgets changes that propagated long ago
 	case err != nil:
 		return engine.Ready, "", fmt.Errorf("asking for the change %s: %w", id, err)
 	case out.ChangeInfo.Status != r53types.ChangeStatusInsync:
@@ -114,8 +114,8 @@ func changeStatus(ctx context.Context, s *awsclient.Session, resource string) (e
 // tagsPage is the most zones whose tags one call shows, and the most tags that one call changes.
 const tagsPage = 10
 
-// zoneTags writes the tags of zones. Marker keys are set first, all in one call, so that a zone that was cut off between two has its
-// whole marker or no tag.
+// zoneTags writes the tags of zones. The ownership tags are set first, in one call, so that an interruption leaves a zone
+// with all of them or with no tags.
 var zoneTags = service.Tagger{
 	Remove: func(ctx context.Context, s *awsclient.Session, k engine.Key, keys []string) error {
 		for some := range slices.Chunk(keys, tagsPage) {
@@ -126,11 +126,11 @@ var zoneTags = service.Tagger{
 		return nil
 	},
 	Set: func(ctx context.Context, s *awsclient.Session, k engine.Key, tags markers.Tags) error {
-		marked := func(t r53types.Tag) bool { return markers.IsKey(aws.ToString(t.Key), false) }
+		isOwnership := func(t r53types.Tag) bool { return markers.IsKey(aws.ToString(t.Key), false) }
 		all := awsclient.TagList[r53types.Tag](tags)
-		others := slices.DeleteFunc(slices.Clone(all), marked)
-		marker := slices.DeleteFunc(all, func(t r53types.Tag) bool { return !marked(t) })
-		for some := range slices.Chunk(append(marker, others...), tagsPage) {
+		others := slices.DeleteFunc(slices.Clone(all), isOwnership)
+		first := slices.DeleteFunc(all, func(t r53types.Tag) bool { return !isOwnership(t) })
+		for some := range slices.Chunk(append(first, others...), tagsPage) {
 			if err := changeTags(ctx, s, k, some, nil); err != nil {
 				return err
 			}

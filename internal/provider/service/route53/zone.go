@@ -40,7 +40,7 @@ type zoneVPC struct {
 	Region types.String `tfsdk:"vpc_region"`
 }
 
-// private tells whether the zone answers to networks alone: only such a zone has any.
+// private reports whether the zone is private. Only a private zone has VPCs.
 func (z *zone) private() bool { return len(z.VPCs) > 0 }
 
 // idLength is the longest id of a zone, and of a delegation set.
@@ -128,7 +128,7 @@ func readTags(ctx context.Context, s *awsclient.Session, id string) (map[string]
 	return tags, absent(err)
 }
 
-// listZones leaves out networks, name servers and delegation set, which fillZone adds.
+// listZones leaves out VPCs, name servers and delegation set, which fillZone adds.
 func listZones(ctx context.Context, s *awsclient.Session, _ markers.Filter) iter.Seq2[engine.Live[zone], error] {
 	p := route53.NewListHostedZonesPaginator(api(s), &route53.ListHostedZonesInput{MaxItems: aws.Int32(100)})
 	batches := awsclient.Pages(ctx, p, func(o *route53.ListHostedZonesOutput) [][]r53types.HostedZone {
@@ -147,7 +147,7 @@ func listZones(ctx context.Context, s *awsclient.Session, _ markers.Filter) iter
 			for _, z := range some {
 				l := liveZone(s, z)
 				l.Partial, l.Tags = true, tags[l.Key.String()]
-				if l.Tags != nil && !yield(l, nil) { // without them it has gone since
+				if l.Tags != nil && !yield(l, nil) { // a zone without them has been deleted since
 					return
 				}
 			}
@@ -155,8 +155,8 @@ func listZones(ctx context.Context, s *awsclient.Session, _ markers.Filter) iter
 	}
 }
 
-// tagsOfZones reads the tags of up to ten zones by id. Where one of them has gone, Route 53 refuses the whole call, so that each is
-// asked for alone; that one is left out.
+// tagsOfZones reads the tags of up to ten zones, by ID. One deleted zone fails the whole call. Each is then read alone,
+// and the deleted one is omitted.
 func tagsOfZones(ctx context.Context, s *awsclient.Session, zones []r53types.HostedZone) (map[string]map[string]string, error) {
 	in := &route53.ListTagsForResourcesInput{ResourceType: r53types.TagResourceTypeHostedzone}
 	for _, z := range zones {
@@ -185,7 +185,7 @@ func tagsOfZones(ctx context.Context, s *awsclient.Session, zones []r53types.Hos
 	return tags, nil
 }
 
-// fillZone adds what a listing leaves out. A private zone has no delegation set: its NS record says who serves it.
+// fillZone adds what a listing leaves out. A private zone has no delegation set: its NS record has the name servers.
 func fillZone(ctx context.Context, s *awsclient.Session, l *engine.Live[zone]) error {
 	id := l.Key.String()
 	if l.Model.NameServers == nil && !l.Model.private() {
@@ -243,8 +243,8 @@ func liveZone(s *awsclient.Session, z r53types.HostedZone) engine.Live[zone] {
 	return l
 }
 
-// recoveryState is the state of a zone whose accelerated recovery is being switched. A failure counts for the run that asked
-// for the change; to others the zone serves as before.
+// recoveryState returns the state of a zone whose accelerated recovery is being switched. A failure counts only for the
+// run that requested the change: for others the zone works as before.
 func recoveryState(s *awsclient.Session, id string, f *r53types.HostedZoneFeatures) (engine.State, string) {
 	_, requested := cacheOf(s).recoveryRequested.Load(id)
 	status := string(f.AcceleratedRecoveryStatus)

@@ -19,7 +19,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
 )
 
-// createZone makes the zone without tags, which the call does not take, and with one network at most.
+// createZone creates the zone without tags, which the call does not accept, and with at most one VPC.
 func createZone(ctx context.Context, s *awsclient.Session, plan *zone, _ markers.Tags, token engine.Token) (engine.Key, error) {
 	in := &route53.CreateHostedZoneInput{
 		CallerReference:  aws.String(string(token)),
@@ -39,7 +39,7 @@ func createZone(ctx context.Context, s *awsclient.Session, plan *zone, _ markers
 	return engine.Key{id}, nil
 }
 
-// network is a VPC as calls name it; one without a region is in the provider's.
+// network converts a VPC for a request. One without a region is in the provider's.
 func network(s *awsclient.Session, v zoneVPC) *r53types.VPC {
 	return &r53types.VPC{VPCId: attrs.Ptr(v.ID), VPCRegion: r53types.VPCRegion(cmp.Or(v.Region.ValueString(), s.Region))}
 }
@@ -51,7 +51,7 @@ func setZoneComment(ctx context.Context, s *awsclient.Session, k engine.Key, _, 
 	return absent(err)
 }
 
-// setZoneVPCs associates before it disassociates: a private zone is never without a network.
+// setZoneVPCs associates before it disassociates: a private zone is never without a VPC.
 func setZoneVPCs(ctx context.Context, s *awsclient.Session, k engine.Key, prior, plan *zone) error {
 	for _, v := range without(plan.VPCs, prior.VPCs) {
 		out, err := api(s).AssociateVPCWithHostedZone(ctx, &route53.AssociateVPCWithHostedZoneInput{HostedZoneId: &k[0], VPC: network(s, v)})
@@ -72,7 +72,7 @@ func setZoneVPCs(ctx context.Context, s *awsclient.Session, k engine.Key, prior,
 	return nil
 }
 
-// without returns the networks of a that are not in b.
+// without returns the VPCs of a that are not in b.
 func without(a, b []zoneVPC) []zoneVPC {
 	return slices.DeleteFunc(slices.Clone(a), func(v zoneVPC) bool {
 		return slices.ContainsFunc(b, func(w zoneVPC) bool { return v.ID.Equal(w.ID) })
@@ -87,9 +87,9 @@ func setZoneRecovery(ctx context.Context, s *awsclient.Session, k engine.Key, _,
 	return absent(err)
 }
 
-// deleteZone deletes the zone. Where Route 53 says that it is not empty, and force_destroy is on, the signing of answers ends first and then the
-// records go, so that a zone which may not be deleted keeps its records, and so does one whose parent zone still vouches for its key. Each step
-// waits for the name servers to have heard of the one before.
+// deleteZone deletes the zone. With force_destroy, and only after Route 53 reports that the zone is not empty, it disables
+// DNSSEC and then deletes the records. A zone therefore keeps its records if its deletion is denied, or if its parent zone
+// still has a DS record for its key. Each step waits until the previous one has propagated.
 func deleteZone(ctx context.Context, s *awsclient.Session, k engine.Key, prior *zone) error {
 	if state, reason, err := changeStatus(ctx, s, k[0]); err != nil || state != engine.Ready {
 		return cmp.Or(err, error(engine.Passing{Err: errors.New(reason)}))
@@ -109,7 +109,8 @@ func deleteZone(ctx context.Context, s *awsclient.Session, k engine.Key, prior *
 	return err
 }
 
-// emptyZone deletes records but for the zone's own NS and SOA, as many as one change takes, if there are any.
+// emptyZone deletes as many records as fit in one change, except the zone's own NS and SOA. It reports whether there were
+// any.
 func emptyZone(ctx context.Context, s *awsclient.Session, id string, _ *zone) (bool, error) {
 	name, err := lookUpZoneName(ctx, s, id)
 	if err != nil {
@@ -142,13 +143,14 @@ func emptyZone(ctx context.Context, s *awsclient.Session, id string, _ *zone) (b
 	return true, nil
 }
 
-// What one change of records may hold, with room to spare: Route 53 takes 1000 values of 32000 characters in all.
+// The limits of one change, with a margin: Route 53 accepts 1000 values and 32000 characters in all.
 const (
 	batchValues     = 900
 	batchCharacters = 30000
 )
 
-// unsignZone ends the signing of answers, and then deletes the keys for it, which keep the zone too, one call at a time. Private zones have neither.
+// unsignZone disables DNSSEC signing, and then deletes the signing keys, which also block the zone's deletion. It makes
+// one change per call. Private zones have neither.
 func unsignZone(ctx context.Context, s *awsclient.Session, id string, prior *zone) (bool, error) {
 	if prior.private() {
 		return false, nil
@@ -166,7 +168,7 @@ func unsignZone(ctx context.Context, s *awsclient.Session, id string, prior *zon
 	switch {
 	case unsigned(err), awsclient.HasCode(err, noZone):
 		return false, nil
-	case awsclient.HasCode(err, "KeySigningKeyInParentDSRecord"): // which was deleted a moment ago, or is there
+	case awsclient.HasCode(err, "KeySigningKeyInParentDSRecord"): // the DS record may just have been deleted
 		return false, engine.Passing{Err: err, Within: 5 * time.Minute}
 	case err != nil:
 		return false, fmt.Errorf("ending the signing of the zone: %w", err)
@@ -199,8 +201,8 @@ func deleteKey(ctx context.Context, s *awsclient.Session, id string, keys []r53t
 	return true, nil
 }
 
-// unsigned tells whether Route 53 says that the zone cannot be signed, or is not: one that was imported may be private without our
-// knowledge, and a partition may have no DNSSEC, which Route 53 says in the code of a denial.
+// unsigned reports whether an error means that the zone is not signed, or cannot be. An imported zone may be private
+// without the state showing it, and a partition without DNSSEC reports that as a denial.
 func unsigned(err error) bool {
 	return awsclient.HasCode(err, "DNSSECNotFound") || service.HasMessage(err, "InvalidArgument", "private") ||
 		service.HasMessage(err, "AccessDenied", "not available for the current AWS account")

@@ -34,7 +34,8 @@ type bucket struct {
 const longestName = 63
 
 var (
-	// oldPattern holds names that buckets of before 2018 may have, in us-east-1; namePattern those that new ones may have.
+	// oldPattern matches the names that buckets created in us-east-1 before 2018 may have, and namePattern those of new
+	// buckets.
 	oldPattern    = regexp.MustCompile(`^[0-9A-Za-z._-]+$`)
 	namePattern   = regexp.MustCompile(`^[a-z0-9]([a-z0-9-]|\.[a-z0-9-])*$`)
 	prefixPattern = regexp.MustCompile(`^[a-z0-9]([a-z0-9-]|\.[a-z0-9-])*\.?$`)
@@ -108,18 +109,18 @@ writes. Nor are tags changed one by one where ` + "`endpoints`" + ` names an add
 	Busy:     busy,
 })
 
-// exists tells whether a create met a bucket, of whatever account.
+// exists reports whether a create found a bucket of that name, in any account.
 func exists(err error) bool {
 	return errors.Is(err, errExists) || awsclient.HasCode(err, "BucketAlreadyExists", "BucketAlreadyOwnedByYou")
 }
 
-// busy waits for a create or delete of the same name that S3 has not settled yet.
+// busy reports whether a create or delete of the same name is still in progress.
 func busy(err error) bool { return awsclient.HasCode(err, "OperationAborted") }
 
 // regionalSuffix is the end of names in the account's own namespace of a region.
 var regionalSuffix = regexp.MustCompile(`-[0-9]{12}(-[a-z0-9-]+)-an$`)
 
-// namespaceOf tells the namespace that a name belongs to, which no call shows.
+// namespaceOf derives the namespace from a name, because no call returns it.
 func namespaceOf(name, region string) s3types.BucketNamespace {
 	if m := regionalSuffix.FindStringSubmatch(name); m != nil && strings.TrimPrefix(m[1], "-") == region {
 		return s3types.BucketNamespaceAccountRegional
@@ -146,7 +147,7 @@ func modelOf(s *awsclient.Session, name string) bucket {
 
 func arnOf(s *awsclient.Session, name string) string { return "arn:" + s.Partition + ":s3:::" + name }
 
-// websiteZones are the Route 53 zones of the S3 website endpoints by region, for alias records. No call tells them: they
+// websiteZones are the Route 53 zones of the S3 website endpoints by region, for alias records. No call returns them: they
 // are those of https://docs.aws.amazon.com/general/latest/gr/s3.html#s3_website_region_endpoints, and a region that is
 // not here yet has none.
 //

@@ -18,8 +18,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 )
 
-// getBucket reads the tags, which is all that a guard needs; fillBucket adds the rest. A bucket has no time of creation
-// here: the one that ListBuckets shows changes with the bucket's policy.
+// getBucket reads the tags, which is all that an ownership check needs; fillBucket adds the rest. It reports no creation
+// time, because the one in ListBuckets changes with the bucket's policy.
 func getBucket(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.Live[bucket], error) {
 	name := k.String()
 	l := engine.Live[bucket]{Key: k, Owner: s.Account, Partial: true, Model: modelOf(s, name)}
@@ -62,7 +62,7 @@ func fillBucket(ctx context.Context, s *awsclient.Session, l *engine.Live[bucket
 		out, err := api(s).HeadBucket(ctx, &s3.HeadBucketInput{Bucket: &name})
 		if err != nil {
 			foreign, err := explainError(ctx, s, name, err)
-			if foreign { // whose tags could be read by a provider that does not know its own account
+			if foreign { // its tags were readable, because the provider does not know its own account
 				err = fmt.Errorf("the bucket %s belongs to another account", name)
 			}
 			return err
@@ -80,7 +80,7 @@ func fillBucket(ctx context.Context, s *awsclient.Session, l *engine.Live[bucket
 func objectLock(ctx context.Context, s *awsclient.Session, name string) (bool, error) {
 	out, err := api(s).GetObjectLockConfiguration(ctx, &s3.GetObjectLockConfigurationInput{Bucket: &name})
 	switch {
-	// S3's words for a bucket without object lock, and for a region that lacks it.
+	// S3's codes for a bucket without object lock, and for a region that lacks it.
 	case awsclient.HasCode(err, "ObjectLockConfigurationNotFoundError", "MethodNotAllowed", "NotImplemented"):
 		return false, nil
 	case err != nil:
@@ -94,11 +94,11 @@ func objectLock(ctx context.Context, s *awsclient.Session, name string) (bool, e
 // bucket's access control list. It is also the one that no location constraint names.
 const lenientRegion = "us-east-1"
 
-// errExists says of the lenient region what S3 itself says elsewhere: BucketAlreadyOwnedByYou.
+// errExists replaces BucketAlreadyOwnedByYou in the lenient region, where S3 does not return it.
 var errExists = errors.New("a bucket of this name exists already")
 
-// createBucket hands S3 the tags with the bucket. Where it takes none there, or drops them as some emulators do, the engine
-// writes them afterwards.
+// createBucket sends the tags with the create. If S3 rejects them, or drops them as some emulators do, the engine writes
+// them afterwards.
 func createBucket(ctx context.Context, s *awsclient.Session, plan *bucket, tags markers.Tags, _ engine.Token) (engine.Key, error) {
 	name := plan.Name.ValueString()
 	if !namePattern.MatchString(name) {
@@ -133,7 +133,7 @@ func createBucket(ctx context.Context, s *awsclient.Session, plan *bucket, tags 
 	return engine.Key{name}, nil
 }
 
-// createUntagged makes the call again without the tags, for which it was refused.
+// createUntagged repeats a create without the tags for which it was rejected.
 func createUntagged(ctx context.Context, s *awsclient.Session, in *s3.CreateBucketInput, free bool, rejection error) error {
 	if !free {
 		return fmt.Errorf("S3 takes no tags with the bucket, and without them it would hand out one that exists; "+
@@ -146,13 +146,13 @@ func createUntagged(ctx context.Context, s *awsclient.Session, in *s3.CreateBuck
 	return nil
 }
 
-// configuration is the body of a create, nil where nothing is to be said: S3 takes no empty one.
+// configuration returns the body of a create, or nil if it would be empty, which S3 rejects.
 func configuration(region string, tags markers.Tags) *s3types.CreateBucketConfiguration {
 	if region == lenientRegion && len(tags) == 0 {
 		return nil
 	}
 	c := &s3types.CreateBucketConfiguration{}
-	if len(tags) > 0 { // an empty set would be sent too, and refused like any other
+	if len(tags) > 0 { // an empty set would be sent too, and rejected like any other
 		c.Tags = awsclient.TagList[s3types.Tag](tags)
 	}
 	if region != lenientRegion {
@@ -161,15 +161,16 @@ func configuration(region string, tags markers.Tags) *s3types.CreateBucketConfig
 	return c
 }
 
-// rejectsTags tells whether a create failed for the tags in it: regions and partitions where S3 does not know them there call
-// the argument unsupported or the body malformed, and policies may lack the action that they need beside s3:CreateBucket.
+// rejectsTags reports whether a create failed because of its tags. Regions and partitions without that feature report an
+// unsupported argument or a malformed body, and a policy may allow s3:CreateBucket without s3:TagResource.
 func rejectsTags(err error) bool {
 	return awsclient.HasCode(err, "UnsupportedArgument", "MalformedXML") || awsclient.DeniedAction(err) == "s3:TagResource"
 }
 
-// stillFree asks for the name immediately before a create in the lenient region, and errs where it is taken. An unmarked
-// bucket that was made since the engine looked would otherwise pass for the new one, and be tagged. What remains is the
-// moment between two calls. A denial that tells no region, as those about buckets do, says nothing: not free, and no error.
+// stillFree checks the name immediately before a create in the lenient region, and fails if it is taken. An untagged
+// bucket that was created since the engine's lookup would otherwise be taken for the new one, and be tagged. Only the
+// moment between the two calls remains. A denial without a region is not about the bucket, and proves nothing: the result
+// is false, without an error.
 func stillFree(ctx context.Context, s *awsclient.Session, name string) (free bool, _ error) {
 	if s.Region != lenientRegion {
 		return true, nil
@@ -181,7 +182,7 @@ func stillFree(ctx context.Context, s *awsclient.Session, name string) (free boo
 	case err == nil || regionOf(err) != "":
 		return false, errExists // the engine reads it and finds out whose it is
 	case awsclient.IsDenied(err):
-		return false, nil // a create with tags is refused where there is a bucket, in this region too
+		return false, nil // a create with tags fails for an existing bucket, even in this region
 	}
 	return false, err
 }

@@ -17,8 +17,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 )
 
-// deleteBucket deletes the bucket. Where S3 says that its objects alone keep it, and the configuration asked for it, they go before: the
-// objects of a bucket that may not be deleted stay.
+// deleteBucket deletes the bucket. With force_destroy it deletes the objects, but only after S3 reports that the bucket is
+// not empty, so that a bucket whose deletion is denied keeps them.
 func deleteBucket(ctx context.Context, s *awsclient.Session, k engine.Key, prior *bucket) error {
 	in := &s3.DeleteBucketInput{Bucket: &k[0]}
 	_, err := api(s).DeleteBucket(ctx, in)
@@ -42,7 +42,7 @@ func deleteBucket(ctx context.Context, s *awsclient.Session, k engine.Key, prior
 // emptyBucket deletes all versions of all objects, and their delete markers, a page of the listing at a time, until there is none.
 func emptyBucket(ctx context.Context, s *awsclient.Session, bucket *string, locked bool) error {
 	for before := ""; ; {
-		// Keys may hold what XML cannot, so that they are asked for as they would stand in a URL.
+		// Keys may contain characters that XML cannot represent, so they are requested URL-encoded.
 		page, err := api(s).ListObjectVersions(ctx, &s3.ListObjectVersionsInput{Bucket: bucket, EncodingType: s3types.EncodingTypeUrl})
 		if err != nil {
 			return fmt.Errorf("listing the objects: %w", err)
@@ -62,7 +62,7 @@ func emptyBucket(ctx context.Context, s *awsclient.Session, bucket *string, lock
 	}
 }
 
-// versionsOf are the versions and delete markers of a page.
+// versionsOf returns the versions and delete markers of a page.
 func versionsOf(page *s3.ListObjectVersionsOutput) ([]s3types.ObjectIdentifier, error) {
 	var all []s3types.ObjectIdentifier
 	for _, v := range page.Versions {
@@ -81,7 +81,7 @@ func versionsOf(page *s3.ListObjectVersionsOutput) ([]s3types.ObjectIdentifier, 
 	return all, nil
 }
 
-// deleteVersions deletes a page of versions: in one call, but for keys that XML cannot hold.
+// deleteVersions deletes a page of versions: in one call, except for keys that XML cannot represent.
 func deleteVersions(ctx context.Context, s *awsclient.Session, bucket *string, all []s3types.ObjectIdentifier, locked bool) error {
 	var plain []s3types.ObjectIdentifier
 	for _, o := range all {
@@ -100,7 +100,7 @@ func deleteVersions(ctx context.Context, s *awsclient.Session, bucket *string, a
 	if err != nil {
 		return fmt.Errorf("deleting objects: %w", err)
 	}
-	var passing error // the others come first: what does not pass needs no waiting
+	var passing error // returned last, because a permanent error makes waiting pointless
 	for _, failed := range out.Errors {
 		o := s3types.ObjectIdentifier{Key: failed.Key, VersionId: failed.VersionId}
 		code := aws.ToString(failed.Code)
@@ -113,7 +113,7 @@ func deleteVersions(ctx context.Context, s *awsclient.Session, bucket *string, a
 				return err
 			}
 		default:
-			// As an answer to the call, so that a message about a denial can name the missing action.
+			// Returned as an error of the call, so that a message about a denial can name the missing action.
 			return &smithy.OperationError{
 				ServiceID: s3.ServiceID, OperationName: "DeleteObjects", Err: &smithy.GenericAPIError{Code: code, Message: message},
 			}
@@ -122,12 +122,12 @@ func deleteVersions(ctx context.Context, s *awsclient.Session, bucket *string, a
 	return passing
 }
 
-// outsideXML tells whether a character must not stand in XML 1.0.
+// outsideXML reports whether a character is not allowed in XML 1.0.
 func outsideXML(r rune) bool {
 	return r < ' ' && !strings.ContainsRune("\t\n\r", r) || r == '\uFFFE' || r == '\uFFFF'
 }
 
-// deleteWithLegalHold takes the legal hold off a locked version, which is one of the reasons for a denial, and deletes it.
+// deleteWithLegalHold removes a locked version's legal hold, which is one of the reasons for a denial, and deletes it.
 func deleteWithLegalHold(ctx context.Context, s *awsclient.Session, bucket *string, o s3types.ObjectIdentifier) error {
 	_, err := api(s).PutObjectLegalHold(ctx, &s3.PutObjectLegalHoldInput{
 		Bucket: bucket, Key: o.Key, VersionId: o.VersionId,
@@ -149,7 +149,7 @@ func deleteVersion(ctx context.Context, s *awsclient.Session, bucket *string, o 
 	return nil
 }
 
-// bypass asks to go past retention in governance mode. In a bucket without object lock S3 knows no such thing.
+// bypass overrides retention in governance mode. S3 does not accept that for a bucket without object lock.
 func bypass(locked bool) *bool {
 	if !locked {
 		return nil

@@ -1,7 +1,7 @@
 // Package s3 describes the resource types of the S3 API: buckets.
 //
-// A bucket's name is unique among all accounts of a partition, so that every call names the account that the bucket must belong
-// to, and a refusal is examined for whose the bucket is.
+// A bucket's name is unique among all accounts of a partition. Every call therefore names the expected owner, and a denial
+// is examined to find out whether the bucket is another account's.
 package s3
 
 import (
@@ -43,9 +43,9 @@ func absent(err error) error {
 	return service.Absent(err, "NoSuchBucket")
 }
 
-// api returns the session's one client of S3. Each of its calls names the account that the bucket must belong to, so that S3 refuses,
-// with status 403, to read or change a bucket of another one: the owner of a bucket that holds our name could put our tags on it and
-// let us read them.
+// api returns the session's S3 client. Each of its calls names the expected owner, so that S3 responds with status 403 for
+// a bucket of another account. That account could otherwise create a bucket with our name and our tags, and let us read
+// them.
 func api(s *awsclient.Session) *s3.Client {
 	return awsclient.Client(s, "s3", func(c aws.Config) *s3.Client {
 		return s3.NewFromConfig(c, func(o *s3.Options) {
@@ -55,8 +55,8 @@ func api(s *awsclient.Session) *s3.Client {
 	})
 }
 
-// addExpectedOwner adds the expected owner to requests, before they are signed, but to those that are about no existing bucket. It is not
-// known to a provider that was told not to ask for its account.
+// addExpectedOwner adds the expected owner to requests about an existing bucket, before they are signed. With
+// skip_requesting_account_id the account is not known.
 func addExpectedOwner(account string) func(*middleware.Stack) error {
 	return func(stack *middleware.Stack) error {
 		return stack.Build.Add(middleware.BuildMiddlewareFunc("ExpectedBucketOwner",
@@ -73,8 +73,8 @@ func addExpectedOwner(account string) func(*middleware.Stack) error {
 	}
 }
 
-// explainError says what an error of a call about a bucket means: that there is no such bucket, that it is in another region,
-// or that it is another account's (foreign). Any other error is returned as it is.
+// explainError interprets the error of a call about a bucket: the bucket does not exist, is in another region, or is
+// another account's (foreign). Any other error is returned unchanged.
 func explainError(ctx context.Context, s *awsclient.Session, bucket string, err error) (foreign bool, _ error) {
 	if region := regionOf(err); region != "" && region != s.Region {
 		return false, wrongRegionError(bucket, region, s.Region)
@@ -82,7 +82,7 @@ func explainError(ctx context.Context, s *awsclient.Session, bucket string, err 
 	if !awsclient.IsDenied(err) || deniedByCallerPolicy(err) {
 		return false, absent(err)
 	}
-	// S3 answers a missing permission and an unexpected owner alike. Only the list of our own buckets tells them apart.
+	// S3 responds alike to a missing permission and an unexpected owner. Only the list of our own buckets tells them apart.
 	ours, unknown := isOurs(ctx, s, bucket)
 	switch {
 	case unknown != nil:
@@ -96,9 +96,9 @@ func explainError(ctx context.Context, s *awsclient.Session, bucket string, err 
 	return true, nil
 }
 
-// deniedByCallerPolicy tells whether S3 says that it is the caller's own policies that forbid a call. It says which policies do for
-// buckets of the caller's account and organization alone, and not in answers to HEAD ("Troubleshoot access denied errors in
-// Amazon S3", S3's user guide).
+// deniedByCallerPolicy reports whether S3 attributes a denial to the caller's own policies. It does so only for buckets of
+// the caller's account and organization, and never for HEAD ("Troubleshoot access denied errors in Amazon S3", S3 user
+// guide).
 func deniedByCallerPolicy(err error) bool {
 	return strings.Contains(awsclient.Message(err), "identity-based policy")
 }
@@ -109,7 +109,8 @@ func isOurs(ctx context.Context, s *awsclient.Session, bucket string) (bool, err
 	return slices.ContainsFunc(all, func(b s3types.Bucket) bool { return aws.ToString(b.Name) == bucket }), err
 }
 
-// regionOf is the bucket's region where an error answer tells it: S3 sends requests to the wrong region away with it.
+// regionOf returns the bucket's region from an error response, or "". S3 includes it when a request went to the wrong
+// region.
 func regionOf(err error) string {
 	if response, ok := errors.AsType[*awshttp.ResponseError](err); ok && response.Response != nil {
 		return response.Response.Header.Get("X-Amz-Bucket-Region")
@@ -117,15 +118,15 @@ func regionOf(err error) string {
 	return ""
 }
 
-// wrongRegionError refuses a bucket of another region: its name is taken, and what is done here would not reach it.
+// wrongRegionError rejects a bucket in another region: its name is taken, and calls in this region would not reach it.
 func wrongRegionError(bucket, region, here string) error {
 	return fmt.Errorf("the bucket %q exists in %s, and was looked for in %s: set region = %q on the resource, or use another name",
 		bucket, region, here, region)
 }
 
-// tags writes the tags of buckets. S3 Control changes single ones; where it cannot or may not, S3 itself writes the whole set, which
-// is read, merged and put back, with the tags of others and of AWS in it. What somebody else writes between those two calls is
-// lost, and no condition on the call can prevent it.
+// tags writes the tags of buckets. S3 Control changes single tags. If it is unavailable or denied, the whole set is read,
+// merged and written through S3, including the tags of others and of AWS. A write by someone else between those two calls
+// is lost, and S3 has no condition that prevents it.
 var tags = bucketTags{service.Tagger{
 	Remove: func(ctx context.Context, s *awsclient.Session, k engine.Key, keys []string) error {
 		_, err := control(s).UntagResource(ctx, &s3control.UntagResourceInput{
@@ -160,9 +161,9 @@ func (t bucketTags) Write(ctx context.Context, s *awsclient.Session, k engine.Ke
 	return whole
 }
 
-// shouldFallBackToS3 tells whether S3 itself may do what S3 Control did not: regions and partitions without these calls answer 405 or
-// 501, policies that were written before them deny them, and what only resembles S3 looks for a bucket of the path's name.
-// That a bucket is gone is for S3 to say.
+// shouldFallBackToS3 reports whether S3 may succeed where S3 Control failed. Regions and partitions without these calls
+// respond with 405 or 501, older policies deny them, and S3-compatible services take the path for a bucket name. Only S3
+// can confirm that a bucket is gone.
 func shouldFallBackToS3(err error) bool {
 	response, ok := errors.AsType[*awshttp.ResponseError](err)
 	unknown := ok && slices.Contains([]int{http.StatusMethodNotAllowed, http.StatusNotImplemented}, response.HTTPStatusCode())
@@ -217,8 +218,8 @@ func readTags(ctx context.Context, s *awsclient.Session, bucket string) (map[str
 	return awsclient.TagMap(out.TagSet), nil
 }
 
-// control returns the session's one client of S3 Control; nil where the account is not known, which every call names, and
-// where S3 has an endpoint of its own and S3 Control has none: they would be two services.
+// control returns the session's S3 Control client. It returns nil if the account, which every call needs, is not known, or
+// if only S3 has a custom endpoint: the two would then be different services.
 func control(s *awsclient.Session) *s3control.Client {
 	if s.Account == "" {
 		return nil
@@ -234,8 +235,8 @@ func control(s *awsclient.Session) *s3control.Client {
 	return client
 }
 
-// withoutAccount calls endpoints that are not AWS's own without the account in the host's name. AWS's, those of VPCs among them, answer
-// under a name for each account; 127.0.0.1 and others do not, and find the account in the header.
+// withoutAccount omits the account from the host name of endpoints that are not AWS's. Those of AWS, including VPC
+// endpoints, have a name for each account. Others, such as 127.0.0.1, read the account from the header.
 type withoutAccount struct{ s3control.EndpointResolverV2 }
 
 var amazonHost = regexp.MustCompile(`\.(amazonaws\.|api\.aws\b)`)
