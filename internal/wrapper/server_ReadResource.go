@@ -154,9 +154,7 @@ func (w *wrapper) acceptTags(typeName string, value upstream.Object, n *ownershi
 			n.Estate, n.Unwritten = live.Estate, false
 		}
 		return
-	case binding == "" && (!ownership.IsHere(w.place, live.Binding) || w.state().Bindings[live.Binding]):
-		return
-	case binding != "" && live.Binding != binding && !w.isRelocated(binding, live.Binding):
+	case !ownership.AcceptsBinding(w.place, binding, live.Binding, binding == "" && w.state().Bindings[live.Binding]):
 		return
 	}
 	address := w.state().AddressOf(typeName, value)

@@ -88,7 +88,9 @@ func predatesState(res inventory.StateResource, tags map[string]string) bool {
 }
 
 // verify is the providers' check before an update. For hashicorp/aws it follows the refresh, which accepts some tags.
-func (c UpdateCheck) verify(res inventory.StateResource, tags map[string]string, inState inventory.Addresses, bindings map[string]bool) ownership.Check {
+func (c UpdateCheck) verify(
+	res inventory.StateResource, tags map[string]string, inState inventory.Addresses, bindings map[string]bool,
+) ownership.Check {
 	q := markers.Query{Estates: c.Estates, Address: res.Address, Type: res.Address.Type, FoldCase: res.FoldsCase()}
 	if res.Provider.Estate != "" {
 		q.Estates = []string{res.Provider.Estate}
@@ -102,8 +104,7 @@ func (c UpdateCheck) verify(res inventory.StateResource, tags map[string]string,
 	switch replaced := res.BindingReplacedBy(live.Binding); {
 	case replaced && res.Binding == "" && !bindings[live.Binding]:
 		expected.Binding = ownership.LostBinding
-	case replaced, !c.IsHere(live.Binding):
-	case res.Binding != "", !inState[audit.Key(live.Address)]: // the mark command wrote them
+	case !replaced && ownership.AcceptsBinding(c.Location, res.Binding, live.Binding, inState[audit.Key(live.Address)]):
 		expected.Binding = live.Binding
 	}
 	check := ownership.Verify(expected, q, tags)
