@@ -41,3 +41,14 @@ func TestDeletedKeepsWhatItCannotCheck(t *testing.T) {
 		t.Errorf("got %v, %v", got, err)
 	}
 }
+
+func TestEmptyPageIsNotADeletion(t *testing.T) {
+	s, _ := canned.New(t, canned.Answers{
+		"DescribeLogGroups": {`{"nextToken":"n"}`, `{"logGroups":[{"logGroupName":"/a"}],"nextToken":"unread"}`},
+		"DescribeInstances": {"<nextToken>n</nextToken>", "<reservationSet><item/></reservationSet>"},
+	})
+	got, err := Deleted(t.Context(), s, []string{regional("logs", "log-group:/a"), regional("ec2", "instance/i-1")})
+	if len(got) > 0 || err != nil {
+		t.Errorf("got %v, %v", got, err)
+	}
+}

@@ -3,6 +3,7 @@ package tagging
 import (
 	"context"
 	"fmt"
+	"maps"
 	"net/http"
 	"strings"
 	"testing"
@@ -59,4 +60,67 @@ func TestInterruptDoesNotSplitAChange(t *testing.T) {
 		Write(ctx, s, []string{canned.ARN("ec2", "vpc/"+id)}, markers.Tags{"new": "1"}, []string{"old"})
 	}
 	api.Want("DeleteTags ResourceId.1=vpc-started Tag.1.Key=old", "CreateTags ResourceId.1=vpc-started Tag.1.Key=new Tag.1.Value=1")
+}
+
+// oneOfEachAPI has a resource for each way to write tags.
+var oneOfEachAPI = []string{canned.ARN("ec2", "vpc/vpc-1"), canned.ARN("rds", "db:a"), "arn:aws:iam::" + canned.Account + ":role/r"}
+
+// A change can remove and set the same key, so the order decides the result.
+func TestWriteRemovesBeforeItSets(t *testing.T) {
+	s, store := canned.NewTagStore(t)
+	for _, name := range oneOfEachAPI {
+		store.Put(name, markers.Tags{"both": "1", "old": "1", "user": "1"})
+	}
+	failed := Write(t.Context(), s, oneOfEachAPI, markers.Tags{"both": "2"}, []string{"both", "old"})
+	got, err := Read(t.Context(), s, oneOfEachAPI)
+	for _, name := range oneOfEachAPI {
+		if err != nil || failed[name] != nil || !maps.Equal(got[name], markers.Tags{"both": "2", "user": "1"}) {
+			t.Errorf("%s has the tags %v: %v, %v", name, got[name], failed[name], err)
+		}
+	}
+}
+
+func TestWriteSetsNothingAfterAFailedRemoval(t *testing.T) {
+	s, store := canned.NewTagStore(t)
+	store.Fail = func(c canned.TagCall, _ string) string {
+		if len(c.Remove) > 0 {
+			return "AccessDenied"
+		}
+		return ""
+	}
+	for _, name := range oneOfEachAPI {
+		store.Put(name, markers.Tags{"old": "1"})
+		failed := Write(t.Context(), s, []string{name}, markers.Tags{"new": "1"}, []string{"old"})
+		if got := store.Tags(name); failed[name] == nil || !maps.Equal(got, markers.Tags{"old": "1"}) {
+			t.Errorf("%s has the tags %v: %v", name, got, failed[name])
+		}
+	}
+}
+
+func TestWriteReportsEachResourceOfABatch(t *testing.T) {
+	s, store := canned.NewTagStore(t)
+	var all []string
+	for _, name := range oneOfEachAPI {
+		store.Put(name, nil)
+		all = append(all, name, name+"-deleted")
+	}
+	failed := Write(t.Context(), s, all, markers.Tags{"new": "1"}, nil)
+	for _, name := range oneOfEachAPI {
+		if failed[name] != nil || failed[name+"-deleted"] == nil || store.Tags(name)["new"] != "1" {
+			t.Errorf("%s has the tags %v; failed: %v", name, store.Tags(name), failed)
+		}
+	}
+}
+
+func TestReadTellsADenialFromAbsence(t *testing.T) {
+	for _, name := range oneOfEachAPI {
+		s, store := canned.NewTagStore(t)
+		if got, err := Read(t.Context(), s, []string{name}); len(got) > 0 || err != nil {
+			t.Errorf("%s does not exist: %v, %v", name, got, err)
+		}
+		store.Fail = func(canned.TagCall, string) string { return "AccessDenied" }
+		if got, err := Read(t.Context(), s, []string{name}); !awsclient.IsDenied(err) {
+			t.Errorf("%s is denied: %v, %v", name, got, err)
+		}
+	}
 }

@@ -2,7 +2,7 @@
 // keep or cannot be made to answer. Test only.
 //
 // It speaks the protocols of EC2 and IAM (query), CloudWatch Logs (JSON), and S3 and Route 53 (XML over REST). It lacks
-// state: what was created is not found unless the list says so.
+// state: what was created is not found unless the list says so. TagStore is the exception, for tags.
 package canned
 
 import (

@@ -33,4 +33,34 @@ var ofAWS = []mutation{
 		new: `if !MayRepeat(ctx) && IsResponseLost(err) && false {`,
 		dir: "internal/aws/awsclient", tests: []string{"TestUnrepeated"},
 	},
+	{
+		breaks: "tagging: tags are set before others are removed", file: "internal/aws/tagging/write.go",
+		old: `{{remove: remove}, {set: set}}`,
+		new: `{{set: set}, {remove: remove}}`,
+		dir: "internal/aws/tagging", tests: []string{"TestWriteRemovesBeforeItSets"},
+	},
+	{
+		breaks: "tagging: tags are set after a failed removal", file: "internal/aws/tagging/write.go",
+		old: `return failed[name] != nil })`,
+		new: `return false })`,
+		dir: "internal/aws/tagging", tests: []string{"TestWriteSetsNothingAfterAFailedRemoval"},
+	},
+	{
+		breaks: "tagging: one EC2 resource fails its whole batch", file: "internal/aws/tagging/write.go",
+		old: `if len(keys) > 1 {`,
+		new: `if false {`,
+		dir: "internal/aws/tagging", tests: []string{"TestWriteReportsEachResourceOfABatch"},
+	},
+	{
+		breaks: "tagging: a denied read counts as absence", file: "internal/aws/tagging/arns.go",
+		old: `!awsclient.HasCode(err, notFoundCodes...)`,
+		new: `false`,
+		dir: "internal/aws/tagging", tests: []string{"TestReadTellsADenialFromAbsence"},
+	},
+	{
+		breaks: "tagging: a partial listing of roles counts as complete", file: "internal/aws/tagging/omitted.go",
+		old: `return out, fmt.Errorf("listing IAM's roles and users: %w", err)`,
+		new: `return out, nil`,
+		dir: "internal/aws/tagging", tests: []string{"TestListingThatFailsOnALaterPageIsAnError"},
+	},
 }
