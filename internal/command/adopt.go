@@ -74,7 +74,7 @@ func (c *adoptCommand) run(ctx context.Context, in *invocation) (int, error) {
 		if h.Address.String() != address.String() {
 			return Failed, fmt.Errorf("the state has this resource as %s; use that address, or move it first", h.Address)
 		}
-		return c.retag(ctx, in, retagging{resources: []inventory.StateResource{h}, order: retag.Request{From: c.from}})
+		return c.retag(ctx, in, retagging{resources: []inventory.StateResource{h}, request: retag.Request{From: c.from}})
 	}
 	next := "Next, import the resource into the state"
 	if id, err := imports.Of(address.Type, name); err == nil {
@@ -83,5 +83,5 @@ func (c *adoptCommand) run(ctx context.Context, in *invocation) (int, error) {
 		next += "; " + err.Error()
 	}
 	resources := []inventory.StateResource{{Address: address, ARN: parsed, ID: name, Region: parsed.Region, Taggable: true}}
-	return c.retag(ctx, in, retagging{resources: resources, order: retag.Request{From: c.from}, afterWrite: next})
+	return c.retag(ctx, in, retagging{resources: resources, request: retag.Request{From: c.from}, afterWrite: next})
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
@@ -79,12 +80,12 @@ func (c *auditCommand) auditConfiguration(ctx context.Context, in *invocation) (
 		return Failed, nil
 	}
 	in.add(listing.Diagnostics())
-	settings, err := newProviderSettings(e)
+	settings, err := providerconfig.New(e)
 	if err != nil || in.diags.HasErrors() {
 		return Failed, err
 	}
-	scope := inventory.Scope{Estate: c.estate, Regions: regionsOf(e, listing), Known: declared(listing)}
-	if err := in.applySettings(ctx, settings, scope.Known); err != nil {
+	scope := inventory.Scope{Estate: c.estate, Regions: providerconfig.Regions(e, listing), Known: declared(listing)}
+	if err := settings.Apply(ctx, ui{in}, scope.Known); err != nil {
 		return Failed, err
 	}
 	return c.inventory(ctx, in, scope, listing.Unsettled)

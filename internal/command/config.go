@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -10,6 +11,7 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/offline"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
@@ -86,4 +88,13 @@ func (o *configOptions) expand(
 	}
 	in.add(e.Diagnostics())
 	return e, listing, !in.diags.HasErrors()
+}
+
+// readSettings loads the provider blocks, and adds the warnings about the configuration.
+func (o *configOptions) readSettings(in *invocation) (providerconfig.Settings, error) {
+	options := configuration.LoadOptions{Tool: o.tool, Variables: o.variables}
+	settings, warnings, err := providerconfig.Load(in.dir, options, offline.Functions)
+	in.tree = cmp.Or(settings.Tree, in.tree)
+	in.add(warnings)
+	return settings, err
 }

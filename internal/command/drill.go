@@ -3,16 +3,17 @@ package command
 import (
 	"cmp"
 	"context"
-	"errors"
 	"flag"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/drill"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 type drillCommand struct {
@@ -66,36 +67,51 @@ func (c *drillCommand) register(flags *flag.FlagSet) {
 }
 
 func (c *drillCommand) run(ctx context.Context, in *invocation) (int, error) {
-	if c.estate != "" {
-		if err := markers.CheckEstate(c.estate); err != nil {
-			return Failed, fmt.Errorf("-estate: %w", err)
-		}
-	}
-	exceptions, err := c.readExceptions(in.dir)
-	if err = cmp.Or(in.checkUnit(), err, checkOutputs(c.html, c.report)); err != nil {
-		return Failed, err
-	}
-	d := &drillRun{drillCommand: c, in: in}
-	var report *drill.Report
-	if err = d.load(ctx); err == nil {
-		report, err = d.compare(ctx)
-	}
-	if err == nil {
-		report.Accept(exceptions)
-		err = d.checkUpdates(ctx, report)
-	}
-	if err == nil {
-		d.advisor(ctx).Advise(report)
+	report, err := c.drill(ctx, in)
+	if report != nil {
+		in.result = report
 	}
 	switch {
-	case ctx.Err() != nil:
-		return Failed, errInterrupted
 	case err != nil:
 		return Failed, err
 	case !report.Passed:
-		return Findings, d.print(ctx, report)
+		return Findings, nil
 	}
-	return Fine, d.print(ctx, report)
+	return Fine, nil
+}
+
+// drill runs a drill and prints its report. The report is also returned if only its files could not be written.
+func (c *drillCommand) drill(ctx context.Context, in *invocation) (*drill.Report, error) {
+	if c.estate != "" {
+		if err := markers.CheckEstate(c.estate); err != nil {
+			return nil, fmt.Errorf("-estate: %w", err)
+		}
+	}
+	exceptions, path, err := drill.ReadExceptions(in.dir, c.accept)
+	if err = cmp.Or(in.checkUnit(), err, checkOutputs(c.html, c.report)); err != nil {
+		return nil, err
+	}
+	cli, err := c.findCLI(in, c.variables)
+	if err != nil {
+		return nil, err
+	}
+	c.tool = cli.Tool
+	report, err := drill.Run(ctx, drill.Options{
+		CLI: cli, Estate: c.estate, Anywhere: c.anywhere, Exceptions: exceptions, ExceptionsPath: path,
+		ReadSettings: func() (providerconfig.Settings, error) { return c.readSettings(in) },
+		OpenAWS:      openAWS,
+		Recover: func(ctx context.Context, o recovery.Options) (*recovery.Result, error) {
+			progress, end := in.rebuildProgress()
+			defer end()
+			o.Version, o.Guard, o.Progress = Version, true, progress
+			return recovery.Run(ctx, o)
+		},
+		Commands: diagnostics.NewCommands(cli, c.cli, c.variables), UI: ui{in},
+	})
+	if err != nil {
+		return nil, err
+	}
+	return report, c.print(ctx, in, cli, report)
 }
 
 // checkOutputs finds a mistyped directory before the drill has spent minutes.
@@ -108,45 +124,23 @@ func checkOutputs(paths ...string) error {
 	return nil
 }
 
-func (c *drillCommand) exceptionsPath(dir string) string {
-	return cmp.Or(c.accept, filepath.Join(dir, drill.ExceptionsFile))
-}
-
-func (c *drillCommand) readExceptions(dir string) ([]drill.Exception, error) {
-	const maxSize = 16 << 20
-	path := c.exceptionsPath(dir)
-	text, err := input.ReadFile(path, maxSize)
-	if errors.Is(err, fs.ErrNotExist) && c.accept == "" {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, fmt.Errorf("reading the exceptions: %w", err)
-	}
-	exceptions, err := drill.ParseExceptions(string(input.ToUTF8(text)))
-	if err != nil {
-		return nil, fmt.Errorf("%s, %w", path, err)
-	}
-	return exceptions, nil
-}
-
-func (d *drillRun) print(ctx context.Context, report *drill.Report) error {
-	d.in.result = report
+func (c *drillCommand) print(ctx context.Context, in *invocation, cli tfcli.CLI, report *drill.Report) error {
 	for _, w := range report.Warnings {
-		d.in.warn(w.Summary, w.Detail)
+		in.warn(w.Summary, w.Detail)
 	}
-	d.in.print("%s", report.Summary())
-	if d.html != "" {
-		if err := report.Page().WriteFile(d.html); err != nil {
+	in.print("%s", report.Summary())
+	if c.html != "" {
+		if err := report.Page().WriteFile(c.html); err != nil {
 			return err
 		}
-		d.in.print("Wrote the report to %s.", d.html)
+		in.print("Wrote the report to %s.", c.html)
 	}
-	if d.report != "" {
-		text := report.ByType(versions(ctx, d.executable))
-		if err := os.WriteFile(d.report, []byte(text), 0o666); err != nil { //nolint:gosec // G306: made to be published.
+	if c.report != "" {
+		text := report.ByType(versions(ctx, cli))
+		if err := os.WriteFile(c.report, []byte(text), 0o666); err != nil { //nolint:gosec // G306: made to be published.
 			return err
 		}
-		d.in.print("Wrote the results by type to %s.", d.report)
+		in.print("Wrote the results by type to %s.", c.report)
 	}
 	return nil
 }

@@ -11,6 +11,8 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
 )
 
 // Each command is interrupted at its first throttled call.
@@ -33,7 +35,7 @@ func TestInterruptUnderThrottling(t *testing.T) {
 			r := newRunner(c, &out, io.Discard)
 			noErrors(t, r.parse(strings.Fields("-json "+args)))
 			status, err := c.run(ctx, r.in)
-			if r.in.finish(status, err) != Failed || !errors.Is(err, errInterrupted) || !json.Valid(out.Bytes()) {
+			if r.in.finish(status, err) != Failed || !errors.Is(err, console.ErrInterrupted) || !json.Valid(out.Bytes()) {
 				t.Errorf("got %v, and the output %s", err, &out)
 			}
 			if files, _ := os.ReadDir("."); len(files) != 2 {
@@ -51,7 +53,7 @@ func TestInterruptAbandonsAComputation(t *testing.T) {
 		<-t.Context().Done() // it does not end before the test
 		return 0, nil
 	})
-	if !errors.Is(err, errInterrupted) {
+	if !errors.Is(err, console.ErrInterrupted) {
 		t.Errorf("got %v", err)
 	}
 }

@@ -14,8 +14,6 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
-var errInterrupted = errors.New("interrupted")
-
 // invocation is one run of a command: its arguments, and the output that it collects.
 type invocation struct {
 	description
@@ -40,18 +38,9 @@ func (in *invocation) warn(summary, detail string) {
 	in.add(hcl.Diagnostics{{Severity: hcl.DiagWarning, Summary: summary, Detail: detail}})
 }
 
-// stopError is an error with a summary of its own.
-type stopError struct{ *diagnostics.Diagnostic }
-
-func (e stopError) Error() string { return e.Summary + ": " + e.Detail }
-
-// stop returns an error that is printed as a diagnostic. Empty paragraphs are left out.
-func stop(summary string, paragraphs ...string) error {
-	return stopError{diagnostics.Error(summary, paragraphs...)}
-}
-
+// fail adds an error to the diagnostics. One that is a diagnostic keeps its summary.
 func (in *invocation) fail(err error) {
-	if e, ok := errors.AsType[stopError](err); ok {
+	if e, ok := errors.AsType[*diagnostics.Diagnostic](err); ok {
 		in.add(hcl.Diagnostics{{Severity: hcl.DiagError, Summary: e.Summary, Detail: e.Detail}})
 		return
 	}

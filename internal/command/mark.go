@@ -69,23 +69,17 @@ func (c *markCommand) run(ctx context.Context, in *invocation) (int, error) {
 	if err != nil {
 		return Failed, err
 	}
-	return c.mark(ctx, in, resources)
-}
-
-// mark tags the resources of a whole state, prints the results and sets in.result. Other commands can call it with a
-// state that they have read themselves.
-func (c *markCommand) mark(ctx context.Context, in *invocation, resources []inventory.StateResource) (int, error) {
 	settings, err := c.readSettings(in)
 	if err != nil {
 		return Failed, err
 	}
-	if err := in.applySettings(ctx, settings, resources); err != nil {
+	if err := settings.Apply(ctx, ui{in}, resources); err != nil {
 		return Failed, err
 	}
-	order := retag.Request{Remove: c.remove, Readdress: c.readdress, InState: inventory.AddressesOf(resources)}
-	order.Declared = settings.declared()
-	r := retagging{resources: resources, order: order, variables: c.variables, exclusive: !c.remove}
-	if !c.remove && !settings.wrapped(resources) {
+	request := retag.Request{Remove: c.remove, Readdress: c.readdress, InState: inventory.AddressesOf(resources)}
+	request.Declared = settings.Declared()
+	r := retagging{resources: resources, request: request, variables: c.variables, exclusive: !c.remove}
+	if !c.remove && !settings.Wrapped(resources) {
 		r.beforeWrite = "\n" + ignoreTags
 	}
 	return c.retag(ctx, in, r)

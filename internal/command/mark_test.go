@@ -9,19 +9,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/mark"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faketopics"
 )
-
-// topicState is a state of SNS topics that have no binding.
-func topicState(names ...string) string {
-	var resources []string
-	for _, name := range names {
-		resources = append(resources, fmt.Sprintf(
-			`{"mode":"managed","type":"aws_sns_topic","name":%q,"instances":[{"attributes":{"arn":%q,"tags":null}}]}`, name, topic(name)))
-	}
-	return `{"version":4,"resources":[` + strings.Join(resources, ",") + `]}`
-}
 
 func TestMarkFollowsProviderBlocks(t *testing.T) {
 	enter(t, map[string]string{"terraform.tfstate": topicState("new", "old", "excluded", "aliased"), "main.tf": `
@@ -48,21 +41,21 @@ resource "aws_sns_topic" "aliased" { provider = aws.other }
 	}
 	fake, binding := startFake(t), markers.NewBinding(here.ID)
 	old := map[string]string{markers.EstateKey: "store", markers.BindingKey: binding}
-	fake.tags = map[string]map[string]string{topic("old"): old}
+	fake.Tags = map[string]map[string]string{topic("old"): old}
 	const skip = "-var=skip=aws_sns_topic.excluded"
 
 	if _, errs := must(t, Failed, "mark", "-estate=shop", "-write"); !strings.Contains(errs, "exclude_addresses") {
 		t.Errorf("without the variable: %s", errs)
 	}
-	if out, _ := must(t, Findings, "mark", "-estate=shpo", "-write", skip); fake.done > 0 {
+	if out, _ := must(t, Findings, "mark", "-estate=shpo", "-write", skip); fake.Writes > 0 {
 		t.Errorf("a mistyped estate was written: %s", out)
 	}
 	if out, errs := must(t, Findings, "mark", "-estate=shop", skip); strings.Contains(out, "ignore_tags") || errs != "" {
 		t.Errorf("wrong advice for the wrapper: %s%s", out, errs)
 	}
 	out, _ := must(t, Fine, "mark", "-estate=shop", "-write", skip)
-	if strings.Count(out, "excludes it") != 2 || len(fake.tags) != 2 || len(fake.tags[topic("new")]) != 3 {
-		t.Errorf("tags %v after:\n%s", fake.tags, out)
+	if strings.Count(out, "excludes it") != 2 || len(fake.Tags) != 2 || len(fake.Tags[topic("new")]) != 3 {
+		t.Errorf("tags %v after:\n%s", fake.Tags, out)
 	}
 	if old[markers.EstateKey] != "shop" || old[markers.BindingKey] != binding {
 		t.Errorf("after the rename: %v", old)
@@ -111,7 +104,7 @@ func TestMarkAssignsAddressesAndSlots(t *testing.T) {
 		"renamed":              {"old:0/4 old:1/5 old:2/6", "a:0/4 a:1/5 a:2/6"},
 		"moved between blocks": {"old:1/1 a:1/1 a:2/2", "a:0/0 a:1/1 a:2/2"},
 	} {
-		fake.tags = map[string]map[string]string{}
+		fake.Tags = map[string]map[string]string{}
 		for i, member := range strings.Fields(c.before) {
 			tags := map[string]string{markers.EstateKey: "shop", markers.BindingKey: markers.NewBinding(here.ID)}
 			address, slot, _ := strings.Cut(member, "/")
@@ -121,12 +114,12 @@ func TestMarkAssignsAddressesAndSlots(t *testing.T) {
 			if slot != "" {
 				tags[markers.SlotKey] = slot
 			}
-			fake.tags[topic(strconv.Itoa(i))] = tags
+			fake.Tags[topic(strconv.Itoa(i))] = tags
 		}
 		must(t, Fine, "mark", "-estate=shop", "-write")
 		must(t, Fine, "mark", "-estate=shop")
 		for i, want := range strings.Fields(c.after) {
-			tags := fake.tags[topic(strconv.Itoa(i))]
+			tags := fake.Tags[topic(strconv.Itoa(i))]
 			if got := tags[markers.AddressKeys[0]] + "/" + tags[markers.SlotKey]; got != "aws_sns_topic."+want {
 				t.Errorf("%s: member %d has %s, want %s", name, i, got, want)
 			}
@@ -136,7 +129,7 @@ func TestMarkAssignsAddressesAndSlots(t *testing.T) {
 
 // TestMarkKeepsReleasedResults covers inputs from before mark read provider blocks and skipped resources.
 func TestMarkKeepsReleasedResults(t *testing.T) {
-	const stack = "arn:aws:cloudformation:eu-west-1:" + account + ":stack/s/1"
+	const stack = "arn:aws:cloudformation:eu-west-1:" + canned.Account + ":stack/s/1"
 	stackState := `{"version":4,"resources":[{"mode":"managed","type":"aws_cloudformation_stack","name":"s","instances":[` +
 		`{"attributes":{"id":"` + stack + `","tags":null,"tofu_binding":"u@here"}}]}]}`
 	for name, c := range map[string]struct {
@@ -152,7 +145,7 @@ func TestMarkKeepsReleasedResults(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			enter(t, map[string]string{"main.tf": c.config, "a.tfstate": c.state})
-			startFake(t).tags = map[string]map[string]string{stack: {
+			startFake(t).Tags = map[string]map[string]string{stack: {
 				markers.EstateKey: "shop", markers.AddressKeys[0]: "aws_cloudformation_stack.s", markers.BindingKey: "u@here",
 			}}
 			out, _ := must(t, c.status, "mark", "-estate=shop", "-state=a.tfstate", "-write", "-json")
@@ -166,18 +159,18 @@ func TestMarkKeepsReleasedResults(t *testing.T) {
 func TestMarkStopsAtAddressesOfAnotherState(t *testing.T) {
 	enter(t, map[string]string{"terraform.tfstate": topicState("a", "b"), "main.tf": ""})
 	fake := startFake(t)
-	fake.tags = map[string]map[string]string{topic("theirs"): topicTags("shop", "a", markers.NewBinding("s3/default/1"))}
+	fake.Tags = map[string]map[string]string{topic("theirs"): topicTags("shop", "a", markers.NewBinding("s3/default/1"))}
 	_, errs := must(t, Failed, "mark", "-estate=shop", "-write")
-	if !strings.Contains(errs, estateInUseSummary) || !strings.Contains(errs, "mark -estate shop-2 -write") || fake.done > 0 {
-		t.Fatalf("after %d writes: %s", fake.done, errs)
+	if !strings.Contains(errs, mark.EstateInUseSummary) || !strings.Contains(errs, "mark -estate shop-2 -write") || fake.Writes > 0 {
+		t.Fatalf("after %d writes: %s", fake.Writes, errs)
 	}
 	must(t, Fine, "mark", "-estate=shop-2", "-write")
 
 	// A collision that exists already does not keep either state from tagging its other resources.
-	fake.tags[topic("a")] = topicTags("shop", "a", markers.NewBinding(currentLocation(t)))
-	delete(fake.tags, topic("b"))
+	fake.Tags[topic("a")] = topicTags("shop", "a", markers.NewBinding(currentLocation(t)))
+	delete(fake.Tags, topic("b"))
 	must(t, Fine, "mark", "-estate=shop", "-write")
-	if got := fake.tags[topic("b")][markers.EstateKey]; got != "shop" {
+	if got := fake.Tags[topic("b")][markers.EstateKey]; got != "shop" {
 		t.Errorf("b has the estate %q", got)
 	}
 }
@@ -209,12 +202,12 @@ func TestMarkNeedsTheLocationOfTheState(t *testing.T) {
 			fake := enterInitialized(t, files)
 			noErrors(t, os.RemoveAll(".terraform"))
 			args := []string{"mark", "-estate=shop", "-state=pulled.tfstate", "-write"}
-			if _, errs := must(t, Failed, args...); !strings.Contains(errs, want) || fake.done > 0 {
-				t.Fatalf("after %d writes: %s", fake.done, errs)
+			if _, errs := must(t, Failed, args...); !strings.Contains(errs, want) || fake.Writes > 0 {
+				t.Fatalf("after %d writes: %s", fake.Writes, errs)
 			}
 			write(t, ".terraform/terraform.tfstate", `{"backend":{"type":"s3","config":{"bucket":"b","key":"k"}}}`)
 			must(t, Fine, args...)
-			if got := fake.tags[topic("a")][markers.BindingKey]; !strings.Contains(got, "@s3/") {
+			if got := fake.Tags[topic("a")][markers.BindingKey]; !strings.Contains(got, "@s3/") {
 				t.Errorf("the binding is %q", got)
 			}
 		})
@@ -245,14 +238,14 @@ func TestRemovingTagsOfAnotherLocationWarns(t *testing.T) {
 	const original, warning = "u@s3/default/1", "State was moved or copied"
 	for _, args := range []string{"mark -estate=shop -remove -write", "release -estate=shop -write aws_sns_topic.a"} {
 		t.Run(args, func(t *testing.T) {
-			state := versionedState(t, "x", 1, instance{"a", "a", "a", original})
+			state := versionedState(t, "x", 1, faketopics.Bound("a", original))
 			fake := enterInitialized(t, map[string]string{"main.tf": "", "terraform.tfstate": state})
-			fake.tags[topic("a")] = topicTags("shop", "a", original)
-			if _, errs := must(t, Fine, strings.Fields(args)...); !strings.Contains(errs, warning) || len(fake.tags[topic("a")]) > 0 {
-				t.Fatalf("the tags are %v after:\n%s", fake.tags[topic("a")], errs)
+			fake.Tags[topic("a")] = topicTags("shop", "a", original)
+			if _, errs := must(t, Fine, strings.Fields(args)...); !strings.Contains(errs, warning) || len(fake.Tags[topic("a")]) > 0 {
+				t.Fatalf("the tags are %v after:\n%s", fake.Tags[topic("a")], errs)
 			}
 			must(t, Fine, "mark", "-estate=shop", "-write")
-			if got := fake.tags[topic("a")]; got[markers.BindingKey] != original {
+			if got := fake.Tags[topic("a")]; got[markers.BindingKey] != original {
 				t.Errorf("mark restored %v", got)
 			}
 			if _, errs := must(t, Findings, "mark", "-estate=shop", "-remove", "-anywhere"); errs != "" {
@@ -267,12 +260,12 @@ func TestRemovingTagsWithoutInit(t *testing.T) {
 	const binding = "u@s3/default/1"
 	for _, unit := range []string{"terragrunt.hcl", "README"} {
 		fake := enterInitialized(t, map[string]string{
-			"main.tf": "terraform {\nbackend \"s3\" {}\n}", unit: "", "s.tfstate": versionedState(t, "x", 1, instance{"a", "a", "a", binding}),
+			"main.tf": "terraform {\nbackend \"s3\" {}\n}", unit: "", "s.tfstate": versionedState(t, "x", 1, faketopics.Bound("a", binding)),
 		})
 		noErrors(t, os.RemoveAll(".terraform"))
-		fake.tags[topic("a")] = topicTags("shop", "a", binding)
+		fake.Tags[topic("a")] = topicTags("shop", "a", binding)
 		_, errs := must(t, Fine, "mark", "-estate=shop", "-state=s.tfstate", "-remove", "-write")
-		if got := fake.tags[topic("a")]; len(got) > 0 || strings.Contains(errs, "moved or copied") {
+		if got := fake.Tags[topic("a")]; len(got) > 0 || strings.Contains(errs, "moved or copied") {
 			t.Errorf("with %s, the tags are %v after:\n%s", unit, got, errs)
 		}
 	}
@@ -283,11 +276,11 @@ func TestCommandsInAUnitWithAGivenState(t *testing.T) {
 	fake := enterInitialized(t, map[string]string{
 		"s.tfstate": topicState("a"), "source/terragrunt.hcl": "", "own/terragrunt.hcl": "", "own/main.tf": `resource "aws_sns_topic" "a" {}`,
 	})
-	fake.tags[topic("a")] = topicTags("shop", "a", "u@s3/default/1")
+	fake.Tags[topic("a")] = topicTags("shop", "a", "u@s3/default/1")
 	for _, unit := range []string{" own", " source"} {
 		for _, args := range []string{release + " aws_sns_topic.a", "recover -estate=shop"} {
-			if _, errs := must(t, Failed, strings.Fields(args+unit)...); !strings.Contains(errs, terragruntSummary) || fake.done > 0 {
-				t.Errorf("%s in%s, after %d writes: %s", args, unit, fake.done, errs)
+			if _, errs := must(t, Failed, strings.Fields(args+unit)...); !strings.Contains(errs, "Directory is a Terragrunt unit") || fake.Writes > 0 {
+				t.Errorf("%s in%s, after %d writes: %s", args, unit, fake.Writes, errs)
 			}
 		}
 	}

@@ -88,13 +88,5 @@ provider_installation {
 
 3. In its provider "aws" block, name the estate that owns its resources:
 
-  estate = "networking-prod"`, dir, strings.Join(sources, ", "), quoted(dir))
-}
-
-// quoted quotes a word for a POSIX shell, if needed.
-func quoted(path string) string {
-	if strings.ContainsAny(path, " '\"$&;()*?[]\\") {
-		return diagnostics.ShellQuote(path)
-	}
-	return path
+  estate = "networking-prod"`, dir, strings.Join(sources, ", "), diagnostics.Quote(dir))
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
 type mvCommand struct {
@@ -48,8 +49,8 @@ func (c *mvCommand) run(ctx context.Context, in *invocation) (int, error) {
 		return Failed, fmt.Errorf("cannot move %s to %s: %w", from, to, err)
 	}
 	next := fmt.Sprintf("If the state still has the old address, add a moved block or run:\n\n  %s %s %s",
-		in.defaultLines().state("mv"), quoted(from), quoted(to))
-	return c.retag(ctx, in, retagging{resources: moved, order: retag.Request{Before: before}, afterWrite: next})
+		in.defaultCommands().State("mv"), diagnostics.Quote(from), diagnostics.Quote(to))
+	return c.retag(ctx, in, retagging{resources: moved, request: retag.Request{Before: before}, afterWrite: next})
 }
 
 // move returns the resources at either address, each with its new address. before maps new addresses to old ones.

@@ -9,9 +9,10 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/terragrunt"
 )
 
 const anywhereHelp = "Include resources that are tagged with another backend or workspace. " +
@@ -53,12 +54,22 @@ func (o *ownerOptions) owner(in *invocation) (ownership.Owner, error) {
 	return ownership.Owner{Estate: o.estate, Location: here, Anywhere: o.anywhere}, err
 }
 
+// checkUnit stops a command that needs the backend in a Terragrunt unit that does not have it.
+func (in *invocation) checkUnit() error {
+	if terragrunt.Inspect(in.dir) != terragrunt.UnitWithoutBackend {
+		return nil
+	}
+	return diagnostics.TerragruntUnit(
+		"Terragrunt runs the CLI with a backend and provider blocks that this command does not see here. Nothing was changed.",
+		in.typed().UnderTerragrunt("Run it through Terragrunt, without a pipe"))
+}
+
 // checkLocation returns an error if a command would take a local state for the one that the directory really uses.
 func (in *invocation) checkLocation() error {
 	if err := in.checkUnit(); err != nil {
 		return err
 	}
-	if !hasDefaultBackend(in.dir) {
+	if !location.HasDefaultBackend(in.dir) {
 		return nil
 	}
 	if tree, _ := (&configOptions{}).loadTree(in.dir); tree.Root != nil && !slices.Contains([]string{"", "local"}, tree.Root.Backend.Type) {
@@ -66,10 +77,4 @@ func (in *invocation) checkLocation() error {
 			"command again", tree.Root.Backend.Type)
 	}
 	return nil
-}
-
-// hasDefaultBackend reports whether init has recorded no backend in dir.
-func hasDefaultBackend(dir string) bool {
-	backend, _ := location.ReadBackend(tfcli.DataDir(dir)) // place.In reports a failure
-	return backend.Type == "local" && backend.Config == nil && !backend.StateStore
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/mattn/go-isatty"
 	"github.com/schollz/progressbar/v3"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 )
 
@@ -55,14 +56,6 @@ func (in *invocation) progress(what string, total int) (step func(int), end func
 	return func(n int) { done.Add(int64(n)) }, func() { close(ended) }
 }
 
-// compute shows a step that takes no context, and abandons it if ctx ends. work must not use the invocation, or
-// change anything outside this process.
-func compute[T any](ctx context.Context, in *invocation, what string, work func() (T, error)) (T, error) {
-	_, end := in.progress(what, 0)
-	defer end()
-	return interruptible(ctx, work)
-}
-
 // rebuildProgress shows the steps of a recovery one after the other.
 func (in *invocation) rebuildProgress() (report func(recovery.Progress), end func()) {
 	var last recovery.Progress
@@ -78,10 +71,7 @@ func (in *invocation) rebuildProgress() (report func(recovery.Progress), end fun
 	}, func() { endStep() }
 }
 
-// tagProgress is progress for a change of tags, or for its preview.
-func (in *invocation) tagProgress(write bool, total int) (step func(int), end func()) {
-	if write {
-		return in.progress("Writing tags", total)
-	}
-	return in.progress("Checking tags", total)
+// compute is console.Compute with the output of an invocation.
+func compute[T any](ctx context.Context, in *invocation, what string, work func() (T, error)) (T, error) {
+	return console.Compute(ctx, ui{in}, what, work)
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
 type releaseCommand struct {
@@ -46,6 +47,6 @@ func (c *releaseCommand) run(ctx context.Context, in *invocation) (int, error) {
 		return Failed, fmt.Errorf("the state has no AWS resource at %s", address)
 	}
 	next := "To stop managing these resources, remove them from the configuration and run:\n\n  " +
-		in.defaultLines().state("rm") + " " + quoted(address)
-	return c.retag(ctx, in, retagging{resources: resources, order: retag.Request{Remove: true}, afterWrite: next})
+		in.defaultCommands().State("rm") + " " + diagnostics.Quote(address)
+	return c.retag(ctx, in, retagging{resources: resources, request: retag.Request{Remove: true}, afterWrite: next})
 }

@@ -1,18 +1,17 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"flag"
-	"fmt"
 	"io"
 	"maps"
 	"slices"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/mark"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
-	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
@@ -43,7 +42,7 @@ func (o *retagOptions) register(flags *flag.FlagSet) {
 // retagging is a change of ownership tags, with the advice to print around it.
 type retagging struct {
 	resources []inventory.StateResource
-	order     retag.Request
+	request   retag.Request
 	variables []tfcli.Option
 	// exclusive is set if no address may be written that another state uses in the estate.
 	exclusive bool
@@ -51,80 +50,30 @@ type retagging struct {
 	beforeWrite, afterWrite string
 }
 
-func (r retagging) run(ctx context.Context, in *invocation, session *awsclient.Session, write bool) ([]retag.Result, error) {
-	run := func(write bool) []retag.Result {
-		step, end := in.tagProgress(write, len(r.resources))
-		defer end()
-		return r.order.Run(ctx, session, r.resources, write, step)
-	}
-	if !r.exclusive {
-		return run(write), nil
-	}
-	preview := run(false)
-	if !slices.ContainsFunc(preview, func(r retag.Result) bool { return r.Result == retag.Changed }) {
-		return preview, nil
-	}
-	if err := in.checkCollisions(ctx, session, r, preview); err != nil || !write {
-		return preview, err
-	}
-	return run(true), nil
-}
-
-// isUnbound reports whether only the location in a resource's tags can show that they are this state's.
-func isUnbound(h inventory.StateResource) bool { return h.Taggable && h.Binding == "" }
-
-// leavesUnbound reports whether a dry run leaves an unbound resource alone.
-func (r retagging) leavesUnbound(ctx context.Context, in *invocation, session *awsclient.Session) bool {
-	r.resources = slices.DeleteFunc(slices.Clone(r.resources), func(h inventory.StateResource) bool { return !isUnbound(h) })
-	results, _ := r.run(ctx, in, session, false) // the run that follows reports an error
-	return slices.ContainsFunc(results, func(result retag.Result) bool { return result.Result == retag.Left })
-}
-
-// warnAboutCopy names the resources that lose tags with another state location. A moved state and a copy look the same.
-func (r retagging) warnAboutCopy(in *invocation, results []retag.Result) {
-	var items []string
-	for i, result := range results {
-		if binding := r.resources[i].Binding; result.Result == retag.Changed && r.order.IsElsewhere(binding) {
-			items = append(items, result.Address+": "+diagnostics.Location(markers.BindingLocation(binding)))
-		}
-	}
-	if len(items) > 0 {
-		in.warn("State was moved or copied", diagnostics.Listed("The tags to remove name another state location:", abridged(items))+
-			"\n\nIf this state is a copy, they are the original's. To restore them after -write, run mark in the original's "+
-			"directory and workspace. If the state was moved here, there is nothing to do.")
-	}
-}
-
 // retag makes or previews a change, prints the results and returns the exit status.
 func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (int, error) {
-	writesLocation := !r.order.Remove && (o.anywhere || r.order.From != "" || slices.ContainsFunc(r.resources, isUnbound))
-	unknownLocation := in.checkLocation()
-	if unknownLocation != nil && writesLocation {
-		return Failed, unknownLocation
+	change := mark.Change{
+		Resources: r.resources, Request: r.request, Exclusive: r.exclusive,
+		UnknownLocation: in.checkLocation(), Commands: in.defaultCommands(r.variables...),
 	}
 	var err error
-	if r.order.Owner, err = o.owner(in); err != nil {
+	change.Request.Owner, err = o.owner(in)
+	change.Request.Anywhere = o.anywhere // also after an error, which matters less than an unknown location
+	if err = cmp.Or(change.CheckLocation(), err); err != nil {
 		return Failed, err
 	}
 	session, err := openAWS(ctx, inventory.Regions(r.resources)[0])
 	if err != nil {
 		return Failed, err
 	}
-	if unknownLocation != nil && r.leavesUnbound(ctx, in, session) {
-		return Failed, unknownLocation
-	}
-	results, err := r.run(ctx, in, session, o.write)
+	results, err := change.Run(ctx, ui{in}, session, o.write)
 	if err != nil {
 		return Failed, err
 	}
-	if r.order.Remove && unknownLocation == nil {
-		r.warnAboutCopy(in, results)
-	}
+	change.WarnAboutCopy(ui{in}, results)
 	in.result = map[string]any{"written": o.write, "objects": results}
-	if !in.json {
-		if err := printReasons(in.out, results); err != nil {
-			return Failed, err
-		}
+	if err := (ui{in}).PrintReasons(results); err != nil {
+		return Failed, err
 	}
 	count := map[string]int{}
 	for _, result := range results {
@@ -139,12 +88,12 @@ func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (
 	if n := count[retag.Skipped]; n > 0 {
 		in.print("Skipped: %d, for the reasons above.", n)
 	}
-	if !r.order.Remove {
-		in.printTransfer(in.defaultLines(r.variables...), o.estate, results)
+	if !r.request.Remove {
+		mark.PrintTransfer(ui{in}, change.Commands, o.estate, results)
 	}
 	switch {
 	case ctx.Err() != nil:
-		return Failed, fmt.Errorf("%w; run the same command again to finish", errInterrupted)
+		return Failed, console.ErrUnfinished
 	case !o.write && count[retag.Changed] > 0:
 		in.print("No tags were changed. To change them, add -write.%s", r.beforeWrite)
 		return Findings, nil

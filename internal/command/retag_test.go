@@ -4,14 +4,10 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
-	"io"
 	"maps"
-	"net/http"
-	"net/http/httptest"
 	"reflect"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
@@ -19,86 +15,6 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 )
-
-const account = "111122223333"
-
-func topic(name string) string { return "arn:aws:sns:eu-west-1:" + account + ":" + name }
-
-// awsFake answers as AWS does of topics and their tags, until a number of writes is done: then it refuses everything, as if the command that
-// asks had been killed.
-type awsFake struct {
-	mu   sync.Mutex
-	tags map[string]map[string]string
-	// left is how many writes are to come, done how many there were.
-	left, done int
-}
-
-func (c *awsFake) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	body, _ := io.ReadAll(r.Body)
-	if strings.Contains(string(body), "agResource&") { // topics are then tagged through the tagging API
-		http.Error(w, "<ErrorResponse><Error><Code>AuthorizationError</Code></Error></ErrorResponse>", http.StatusForbidden)
-		return
-	}
-	if strings.Contains(string(body), "Action=") { // neither EC2 nor IAM has anything
-		_, _ = fmt.Fprintf(w, "<R><GetCallerIdentityResult><Arn>arn:aws:iam::%[1]s:user/a</Arn><Account>%[1]s</Account></GetCallerIdentityResult><GetAccountAuthorizationDetailsResult/>"+
-			"<DescribeAutoScalingGroupsResult/><GetTopicAttributesResult/></R>", account)
-		return
-	}
-	var in struct {
-		ResourceARNList, TagKeys []string
-		Tags                     map[string]string
-	}
-	_ = json.Unmarshal(body, &in)
-	w.Header().Set("Content-Type", "application/x-amz-json-1.1")
-	if c.left == 0 {
-		w.WriteHeader(http.StatusBadRequest)
-		_, _ = w.Write([]byte(`{"__type":"AccessDeniedException"}`))
-		return
-	}
-	list := []any{}
-	if strings.HasSuffix(r.Header.Get("X-Amz-Target"), ".GetResources") {
-		if in.ResourceARNList == nil {
-			in.ResourceARNList = slices.Collect(maps.Keys(c.tags))
-		}
-		for _, name := range in.ResourceARNList {
-			tags := []any{}
-			for key, value := range c.tags[name] {
-				tags = append(tags, map[string]string{"Key": key, "Value": value})
-			}
-			if len(tags) > 0 {
-				list = append(list, map[string]any{"ResourceARN": name, "Tags": tags})
-			}
-		}
-	} else {
-		c.left--
-		c.done++
-		for _, name := range in.ResourceARNList {
-			if c.tags[name] == nil {
-				c.tags[name] = map[string]string{}
-			}
-			maps.Copy(c.tags[name], in.Tags)
-			for _, key := range in.TagKeys {
-				delete(c.tags[name], key)
-			}
-		}
-	}
-	_ = json.NewEncoder(w).Encode(map[string]any{"ResourceTagMappingList": list})
-}
-
-// startFake starts one that the environment leads to.
-func startFake(t *testing.T) *awsFake {
-	t.Helper()
-	fake := &awsFake{left: -1}
-	server := httptest.NewServer(fake)
-	t.Cleanup(server.Close)
-	for name, value := range map[string]string{"ENDPOINT_URL": server.URL, "REGION": "eu-west-1", "ACCESS_KEY_ID": "a", "SECRET_ACCESS_KEY": "b"} {
-		t.Setenv("AWS_"+name, value)
-	}
-	t.Setenv("AWS_EC2_METADATA_DISABLED", "true")
-	return fake
-}
 
 // marked are the tags of an object that is in an estate, by the text "ESTATE MODULE PLACE"; "" is nobody's.
 func marked(t *testing.T, name, text string) map[string]string {
@@ -161,7 +77,7 @@ func TestCutOff(t *testing.T) {
 	} {
 		t.Run(args, func(t *testing.T) {
 			reset := func() {
-				fake.tags = map[string]map[string]string{
+				fake.Tags = map[string]map[string]string{
 					topic("a"): marked(t, "a", c.before), topic("b"): marked(t, "b", c.before),
 					topic("bank"): marked(t, "bank", "bank module.net"+here), topic("renamed"): marked(t, "renamed", "shop module.third"+here),
 					topic("copied"): marked(t, "copied", "shop module.net there"),
@@ -169,15 +85,15 @@ func TestCutOff(t *testing.T) {
 			}
 			// run returns how many writes there were.
 			run := func(left int, more ...string) int {
-				fake.left, fake.done = left, 0
+				fake.WritesLeft, fake.Writes = left, 0
 				verb, rest, _ := strings.Cut(args, " ")
 				var out, errs bytes.Buffer
 				Run(slices.Concat([]string{verb, "-estate", "shop", "-state", "a.tfstate"}, more, strings.Fields(rest)), &out, &errs)
 				t.Log(out.String(), errs.String())
-				return fake.done
+				return fake.Writes
 			}
 			reset()
-			want := maps.Clone(fake.tags)
+			want := maps.Clone(fake.Tags)
 			for _, name := range strings.Fields(c.named) {
 				want[topic(name)] = marked(t, name, c.after)
 			}
@@ -188,7 +104,7 @@ func TestCutOff(t *testing.T) {
 				reset()
 				whole := run(cut, "-write") < cut
 				run(-1, "-write")
-				if got := seen(fake.tags); !reflect.DeepEqual(got, seen(want)) {
+				if got := seen(fake.Tags); !reflect.DeepEqual(got, seen(want)) {
 					t.Fatalf("cut off after %d writes, and run again: the tags say\n%v\nwant\n%v", cut, got, seen(want))
 				}
 				if n := run(-1, "-write"); n > 0 {
@@ -267,19 +183,19 @@ resource "aws_route53_record" "here" {
 		t.Fatal(err)
 	}
 	fake := startFake(t)
-	fake.tags = map[string]map[string]string{}
+	fake.Tags = map[string]map[string]string{}
 	for object, address := range map[string]string{"a": "here", "b": "twice", "c": "twice", "d": "copied", "e": "listed[\"a\"]", "f": "far", "g": "open[\"a\"]", "h": "gone"} {
 		a, err := markers.Parse("aws_sns_topic." + address)
 		if err != nil {
 			t.Fatal(err)
 		}
 		at := map[bool]string{true: "elsewhere", false: where.ID}[object == "d"]
-		if fake.tags[topic(object)], err = (markers.Marker{Estate: "shop", Address: a, Binding: markers.NewBinding(at)}).Tags(); err != nil {
+		if fake.Tags[topic(object)], err = (markers.Marker{Estate: "shop", Address: a, Binding: markers.NewBinding(at)}).Tags(); err != nil {
 			t.Fatal(err)
 		}
 	}
 	zone := markers.Marker{Estate: "shop", Address: markers.Address{Type: "aws_route53_zone", Name: "here"}}
-	if fake.tags["arn:aws:route53:::hostedzone/Z1"], err = zone.Tags(); err != nil {
+	if fake.Tags["arn:aws:route53:::hostedzone/Z1"], err = zone.Tags(); err != nil {
 		t.Fatal(err)
 	}
 	out, _ := must(t, Findings, "recover", "-estate", "shop", "-json", "dir")

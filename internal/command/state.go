@@ -9,6 +9,7 @@ import (
 	"os"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
@@ -32,7 +33,7 @@ func orPipe(ctx context.Context, path string) string {
 	if path != "" || err != nil || info.Mode()&os.ModeNamedPipe == 0 {
 		return path
 	}
-	if _, err := interruptible(ctx, func() ([]byte, error) { return stdin.Peek(1) }); err != nil {
+	if _, err := console.Interruptible(ctx, func() ([]byte, error) { return stdin.Peek(1) }); err != nil {
 		return ""
 	}
 	return stdinPath
@@ -45,34 +46,15 @@ func isStateFile(f *os.File) bool {
 	return bytes.Contains(input.ToUTF8(start[:n]), []byte(`"lineage"`))
 }
 
-// interruptible waits for work that cannot be cancelled, or until the context ends.
-func interruptible[T any](ctx context.Context, read func() (T, error)) (T, error) {
-	var value, zero T
-	done := make(chan error, 1)
-	go func() {
-		var err error
-		value, err = read()
-		done <- err
-	}()
-	select {
-	case err := <-done:
-		if ctx.Err() == nil {
-			return value, err
-		}
-	case <-ctx.Done():
-	}
-	return zero, errInterrupted
-}
-
 // readState reads a state from a file or stdin. With no path, it reads the local backend of the loaded configuration.
 func (in *invocation) readState(ctx context.Context, path string) (*tfstate.State, error) {
 	switch path {
 	case "":
-		return interruptible(ctx, in.tree.LocalState)
+		return console.Interruptible(ctx, in.tree.LocalState)
 	case stdinPath:
-		return interruptible(ctx, func() (*tfstate.State, error) { return tfstate.OrEmpty(tfstate.Read(stdin)) })
+		return console.Interruptible(ctx, func() (*tfstate.State, error) { return tfstate.OrEmpty(tfstate.Read(stdin)) })
 	}
-	return interruptible(ctx, func() (*tfstate.State, error) { return tfstate.OrEmpty(tfstate.ReadFile(path)) })
+	return console.Interruptible(ctx, func() (*tfstate.State, error) { return tfstate.OrEmpty(tfstate.ReadFile(path)) })
 }
 
 // readResources returns the AWS resources of the state that -state selects. It is an error if there are none.
@@ -94,7 +76,7 @@ func (in *invocation) readResources(ctx context.Context, path string, variables 
 }
 
 func (in *invocation) resourcesOf(ctx context.Context, state *tfstate.State) ([]inventory.StateResource, error) {
-	resources, err := interruptible(ctx, func() ([]inventory.StateResource, error) { return inventory.FromState(state), nil })
+	resources, err := console.Interruptible(ctx, func() ([]inventory.StateResource, error) { return inventory.FromState(state), nil })
 	if err != nil {
 		return nil, err
 	}
@@ -103,3 +85,4 @@ func (in *invocation) resourcesOf(ctx context.Context, state *tfstate.State) ([]
 	}
 	return resources, nil
 }
+

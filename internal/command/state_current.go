@@ -6,12 +6,12 @@ import (
 	"fmt"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/mark"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
-
-const notCurrentSummary = "State is not the current one"
 
 // storedState returns the state that the backend has now. It runs the CLI only for a remote or encrypted state.
 func (in *invocation) storedState(ctx context.Context, variables []tfcli.Option) (*tfstate.State, error) {
@@ -20,7 +20,7 @@ func (in *invocation) storedState(ctx context.Context, variables []tfcli.Option)
 		return nil, diags
 	}
 	if backend, err := location.ReadBackend(tfcli.DataDir(in.dir)); err == nil && !backend.StateStore {
-		if state, err := interruptible(ctx, tree.LocalState); err == nil || ctx.Err() != nil {
+		if state, err := console.Interruptible(ctx, tree.LocalState); err == nil || ctx.Err() != nil {
 			return state, err
 		}
 	}
@@ -56,28 +56,13 @@ func (in *invocation) currentState(ctx context.Context, path string, variables [
 	stored, err := in.storedState(ctx, variables)
 	switch {
 	case ctx.Err() != nil:
-		return nil, errInterrupted
+		return nil, console.ErrInterrupted
 	case err != nil:
 		in.warn("State not compared with the backend", fmt.Sprintf("The backend's state could not be read, so only the tags "+
 			"show whether the given state is an old copy: %s", err))
 		return given, nil
 	}
-	return given, checkCurrent(given, stored)
-}
-
-// checkCurrent accepts a state if the backend has none, or has the same or an earlier version of it.
-func checkCurrent(given, stored *tfstate.State) error {
-	const next = "No tags were changed. To use the backend's state, run the command without -state and without a pipe. If the " +
-		"given state is the right one, select its backend and workspace, or push it there first."
-	switch {
-	case given.Lineage == stored.Lineage && given.Serial < stored.Serial:
-		return stop(notCurrentSummary, fmt.Sprintf("The given state is an old copy: its serial is %d, and the backend has %d.",
-			given.Serial, stored.Serial), next)
-	case given.Lineage != stored.Lineage && len(stored.Objects) > 0:
-		return stop(notCurrentSummary, fmt.Sprintf("The given state is no version of the backend's: its lineage is %q, and the backend "+
-			"has %q.", given.Lineage, stored.Lineage), next)
-	}
-	return nil
+	return given, mark.CheckCurrent(given, stored)
 }
 
 // currentResources returns the AWS resources of currentState. It is an error if there are none.

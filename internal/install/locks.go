@@ -1,22 +1,13 @@
 package install
 
 import (
-	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/mirror"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/terragrunt"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
-
-// TerragruntUnit returns the directory of the unit whose working copy dir is, or "".
-func TerragruntUnit(dir string) string {
-	dir, _ = filepath.Abs(dir)
-	if unit, _, ok := strings.Cut(dir, filepath.FromSlash("/.terragrunt-cache/")); ok {
-		return unit
-	}
-	return ""
-}
 
 // findLocks returns the entry that a CLI uses in dir. In a Terragrunt working copy the unit's own entry follows, because
 // Terragrunt copies that file over the first.
@@ -29,7 +20,7 @@ func findLocks(dir string, tool tfcli.Tool) ([]mirror.Lock, error) {
 		return strings.Contains(l.Source, ".terraform.") == (tool == tfcli.Terraform)
 	}))]
 	var copies []mirror.Lock
-	if unit := TerragruntUnit(dir); unit != "" {
+	if unit := terragrunt.UnitOf(dir); unit != "" {
 		copies, err = mirror.Locks(unit)
 	}
 	copies = slices.DeleteFunc(copies, func(l mirror.Lock) bool { return l.Source != used.Source || l.Version != used.Version })

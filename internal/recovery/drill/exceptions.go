@@ -1,10 +1,15 @@
 package drill
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
+	"io/fs"
+	"path/filepath"
 	"regexp"
 	"strings"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
@@ -25,6 +30,24 @@ var (
 	exceptionLine = regexp.MustCompile(`^((?:"(?:\\.|[^"\\])*"|[^\s"#])*)(\s+wrong)?\s*(?:#.*)?$`)
 	resourceType  = regexp.MustCompile(`^[a-z][a-z0-9-]*(_[a-z0-9]+)+$`)
 )
+
+// ReadExceptions reads the exceptions file that the user has chosen. If that is "", it reads the one in the root
+// module's directory, which need not exist.
+func ReadExceptions(dir, chosen string) (exceptions []Exception, path string, err error) {
+	const maxSize = 16 << 20
+	path = cmp.Or(chosen, filepath.Join(dir, ExceptionsFile))
+	text, err := input.ReadFile(path, maxSize)
+	if errors.Is(err, fs.ErrNotExist) && chosen == "" {
+		return nil, path, nil
+	}
+	if err != nil {
+		return nil, path, fmt.Errorf("reading the exceptions: %w", err)
+	}
+	if exceptions, err = ParseExceptions(string(input.ToUTF8(text))); err != nil {
+		return nil, path, fmt.Errorf("%s, %w", path, err)
+	}
+	return exceptions, path, nil
+}
 
 // ParseExceptions reads an exceptions file. Each line has a resource type or an address as for -target, optionally
 // followed by the word "wrong". A number sign starts a comment.

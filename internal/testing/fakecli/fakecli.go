@@ -6,11 +6,17 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
+	"io"
 	"maps"
+	"os"
 	"runtime"
 	"slices"
 	"strings"
 	"sync"
+	"testing"
+
+	"golang.org/x/mod/sumdb/dirhash"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
@@ -70,4 +76,30 @@ func Getenv(c tfcli.Command, name string) string {
 		}
 	}
 	return ""
+}
+
+// AWSPackage is the directory into which init installs hashicorp/aws.
+const AWSPackage = ".terraform/providers/registry.opentofu.org/hashicorp/aws/6.0.0/" + runtime.GOOS + "_" + runtime.GOARCH
+
+// InstallAWS does what init does for a stand-in of hashicorp/aws, in the working directory. It keeps a lock file and a
+// package that exist.
+func InstallAWS(t *testing.T) {
+	t.Helper()
+	const binary, content = "terraform-provider-aws", "aws"
+	hash, err := dirhash.Hash1([]string{binary}, func(string) (io.ReadCloser, error) {
+		return io.NopCloser(strings.NewReader(content)), nil
+	})
+	err = errors.Join(err, os.MkdirAll(AWSPackage, 0o700))
+	for name, text := range map[string]string{
+		AWSPackage + "/" + binary: content,
+		".terraform.lock.hcl": fmt.Sprintf("provider %q {\n  version = \"6.0.0\"\n  hashes = [\n    %q,\n  ]\n}\n",
+			"registry.opentofu.org/hashicorp/aws", hash),
+	} {
+		if _, missing := os.Stat(name); missing != nil {
+			err = errors.Join(err, os.WriteFile(name, []byte(text), 0o600))
+		}
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
 }

@@ -1,4 +1,4 @@
-package command
+package setup
 
 import (
 	"cmp"
@@ -15,30 +15,30 @@ import (
 )
 
 // chooseEstate determines the estate of provider blocks that set none. It stays "" if the others name several.
-func (s *setupRun) chooseEstate() error {
+func (s *run) chooseEstate() error {
 	var names []string
-	for _, b := range s.settings.blocks {
+	for _, b := range s.settings.Blocks {
 		switch {
-		case b.native || !b.setsEstate || slices.Contains(names, b.Estate):
+		case b.Native || !b.SetsEstate || slices.Contains(names, b.Estate):
 		case b.EstateUnknown:
-			return fmt.Errorf("the estate of provider %s%s is not known; set its variables with -var or -var-file", b.module, b.name)
-		case b.Estate != "" && !s.undo && markers.CheckEstate(b.Estate) != nil:
-			return fmt.Errorf("provider %s%s: %w", b.module, b.name, markers.CheckEstate(b.Estate))
+			return fmt.Errorf("the estate of provider %s%s is not known; set its variables with -var or -var-file", b.Module, b.Name)
+		case b.Estate != "" && !s.Undo && markers.CheckEstate(b.Estate) != nil:
+			return fmt.Errorf("provider %s%s: %w", b.Module, b.Name, markers.CheckEstate(b.Estate))
 		case b.Estate != "":
 			names = append(names, b.Estate)
-		case !s.undo:
-			return fmt.Errorf("the estate of provider %s%s is empty or invalid; correct or remove the argument", b.module, b.name)
+		case !s.Undo:
+			return fmt.Errorf("the estate of provider %s%s is empty or invalid; correct or remove the argument", b.Module, b.Name)
 		}
 	}
 	s.severalEstates = len(names) > 1
 	switch {
-	case s.estate != "" && len(names) > 0 && !slices.Contains(names, s.estate):
+	case s.Estate != "" && len(names) > 0 && !slices.Contains(names, s.Estate):
 		return fmt.Errorf("the configuration sets the estate %s, not %s; omit -estate, or to rename the estate, edit the "+
-			"provider block and list the old name in previous_estates", strings.Join(names, " and "), s.estate)
+			"provider block and list the old name in previous_estates", strings.Join(names, " and "), s.Estate)
 	case len(names) == 1:
-		s.estate = names[0]
-	case s.undo:
-		s.estate = cmp.Or(s.estate, os.Getenv(ownership.EstateVariable))
+		s.Estate = names[0]
+	case s.Undo:
+		s.Estate = cmp.Or(s.Estate, os.Getenv(ownership.EstateVariable))
 	}
 	return nil
 }
@@ -47,37 +47,37 @@ var errNoEstate = errors.New("-estate is required: choose a name that no other s
 
 // estatesByResource returns the estate that each resource will have, if its provider block is known. It is "" for a
 // block in a child module that sets none.
-func (s *setupRun) estatesByResource() map[string]string {
+func (s *run) estatesByResource() map[string]string {
 	out := map[string]string{}
-	for _, i := range s.settings.evaluation.List().Instances {
+	for _, i := range s.settings.Evaluation.List().Instances {
 		name, inRoot := i.ProviderInstance()
 		if i.Mode != addrs.Managed || strings.Contains(name, "[") {
 			continue
 		}
 		resource := i.Address.Block().String()
 		if inRoot {
-			out[resource] = s.estate
+			out[resource] = s.Estate
 		}
-		for _, b := range s.settings.blocks { // parents come first
-			own := inRoot && b.module == "" && b.name == name && b.Estate != ""
-			enclosing := !inRoot && b.module != "" && strings.HasPrefix(i.Address.String(), b.module)
-			if !b.native && (own || enclosing) {
+		for _, b := range s.settings.Blocks { // parents come first
+			own := inRoot && b.Module == "" && b.Name == name && b.Estate != ""
+			enclosing := !inRoot && b.Module != "" && strings.HasPrefix(i.Address.String(), b.Module)
+			if !b.Native && (own || enclosing) {
 				out[resource] = b.Estate
 			}
 		}
 	}
-	for _, b := range s.settings.blocks {
-		if !b.native && b.module != "" && !b.setsEstate && !s.undo {
-			s.in.warn("Provider block in a child module", fmt.Sprintf("%s has its own block for provider %s, so setup does not "+
+	for _, b := range s.settings.Blocks {
+		if !b.Native && b.Module != "" && !b.SetsEstate && !s.Undo {
+			s.UI.Warn("Provider block in a child module", fmt.Sprintf("%s has its own block for provider %s, so setup does not "+
 				"tag its resources. Other configurations may share the module. Remove the block, or set its estate from a "+
-				"variable, and run setup again.", strings.TrimSuffix(b.module, "."), b.name))
+				"variable, and run setup again.", strings.TrimSuffix(b.Module, "."), b.Name))
 		}
 	}
 	return out
 }
 
-func (s *setupRun) warnWithoutEstate() {
-	tree, _ := s.loadTree(s.in.dir) // errors are for the plan to report
+func (s *run) warnWithoutEstate() {
+	tree, _ := s.loadTree() // errors are for the plan to report
 	if tree.Root == nil || os.Getenv(ownership.EstateVariable) != "" {
 		return
 	}
@@ -86,7 +86,7 @@ func (s *setupRun) warnWithoutEstate() {
 			return
 		}
 	}
-	s.in.warn("No estate configured", "No aws provider block of the root module sets estate, so the wrapper neither tags nor "+
+	s.UI.Warn("No estate configured", "No aws provider block of the root module sets estate, so the wrapper neither tags nor "+
 		"protects resources. Run:\n  "+s.command("-estate NAME -write"))
 }
 

@@ -1,4 +1,4 @@
-package command
+package setup
 
 import (
 	"context"
@@ -7,25 +7,25 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/mark"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/terragrunt"
 )
 
 // checkEstates stops at an estate whose resources are bound to another state location. It only warns if the estate is
 // this state's already and nothing would be added to it, as in a new clone after the state was moved.
-func (s *setupRun) checkEstates(ctx context.Context, session *awsclient.Session, edits bool) error {
-	if inventory.InOtherAccounts(session, s.state) { // where the name may well be in use for another deployment
+func (s *run) checkEstates(ctx context.Context, edits bool) error {
+	if inventory.InOtherAccounts(s.session, s.state) { // where the name may well be in use for another deployment
 		return nil
 	}
 	for _, name := range s.estateNames() {
-		found, err := s.boundElsewhere(ctx, session, name)
+		found, err := s.boundElsewhere(ctx, name)
 		if err != nil {
 			return err
 		}
-		if s.anywhere {
+		if s.Anywhere {
 			found = slices.DeleteFunc(found, func(e inventory.Elsewhere) bool { return !e.Collides })
 		}
 		if len(found) == 0 {
@@ -34,9 +34,9 @@ func (s *setupRun) checkEstates(ctx context.Context, session *awsclient.Session,
 		detail := s.describeEstateInUse(name, found)
 		established := s.count(retag.Same) > 0 || slices.ContainsFunc(found, isInState)
 		if edits || s.count(retag.Changed) > 0 || !established {
-			return stop(estateInUseSummary, append(detail, "Nothing was changed. "+installOnlyHint+".")...)
+			return diagnostics.Error(mark.EstateInUseSummary, append(detail, "Nothing was changed. "+installOnlyHint+".")...)
 		}
-		s.in.warn(estateInUseSummary, strings.Join(detail, "\n\n"))
+		s.UI.Warn(mark.EstateInUseSummary, strings.Join(detail, "\n\n"))
 		s.collides = s.collides || slices.ContainsFunc(found, collides)
 	}
 	return nil
@@ -46,9 +46,9 @@ func isInState(e inventory.Elsewhere) bool { return e.InState }
 func collides(e inventory.Elsewhere) bool  { return e.Collides }
 
 // estateNames returns the estates that the configuration has after setup, including those of native provider blocks.
-func (s *setupRun) estateNames() []string {
-	names := map[string]bool{s.estate: true}
-	for _, b := range s.settings.blocks {
+func (s *run) estateNames() []string {
+	names := map[string]bool{s.Estate: true}
+	for _, b := range s.settings.Blocks {
 		names[b.Estate] = true
 	}
 	delete(names, "")
@@ -56,42 +56,38 @@ func (s *setupRun) estateNames() []string {
 }
 
 // boundElsewhere lists an estate in the regions of the state and the configuration.
-func (s *setupRun) boundElsewhere(ctx context.Context, session *awsclient.Session, name string) ([]inventory.Elsewhere, error) {
-	regions := slices.Concat(inventory.Regions(s.state), regionsOf(s.settings.evaluation, configuration.Listing{}))
-	live, problems := s.in.listEstate(ctx, session, name, regions, s.state)
-	switch {
-	case ctx.Err() != nil:
-		return nil, errInterrupted
-	case len(live.Unlisted) > 0 && s.count(retag.Changed) > 0:
-		return nil, stop(incompleteListingSummary, problems, "Nothing was changed. Correct the cause, and run setup again.")
-	case len(live.Problems) > 0:
-		s.in.warn(incompleteListingSummary, problems)
+func (s *run) boundElsewhere(ctx context.Context, name string) ([]inventory.Elsewhere, error) {
+	search := mark.Search{
+		Owner: s.owner(name), State: s.state, Regions: slices.Concat(inventory.Regions(s.state), s.settings.Regions()),
 	}
-	return inventory.BoundElsewhere(s.owner(name), session, live, s.state), nil
+	if s.count(retag.Changed) > 0 {
+		search.IfUnlisted = "Nothing was changed. Correct the cause, and run setup again."
+	}
+	return search.Run(ctx, s.UI, s.session)
 }
 
 // describeEstateInUse returns the paragraphs of the message. The tags cannot show whether the other location is another
 // deployment or where this one used to be, so it has the steps for both.
-func (s *setupRun) describeEstateInUse(name string, found []inventory.Elsewhere) []string {
-	out := append([]string{describeElsewhere(name, found, s.here)}, s.separateEstateAdvice(name, found)...)
+func (s *run) describeEstateInUse(name string, found []inventory.Elsewhere) []string {
+	out := append([]string{mark.DescribeElsewhere(s.owner(name), found)}, s.separateEstateAdvice(name, found)...)
 	same := "If it is the same deployment, and its state was moved here or lost"
 	if slices.ContainsFunc(found, collides) {
 		same = "This state has other resources at the same addresses, so it was not simply moved here. If the other state no " +
 			"longer exists, remove the tofu-estate tag from the resources above. Then run"
 	}
 	out = append(out, diagnostics.Advice(same, s.again("-anywhere")))
-	if s.lines().omitsVariables {
+	if s.commands().OmitsVariables {
 		out = append(out, "Add your -var options to these commands.")
 	}
 	return out
 }
 
-func (s *setupRun) separateEstateAdvice(name string, found []inventory.Elsewhere) []string {
+func (s *run) separateEstateAdvice(name string, found []inventory.Elsewhere) []string {
 	const separate = "If this is a separate deployment, such as another environment or a copy, give it an estate of its own"
 	other := name + "-2"
 	var out []string
 	switch workspace := diagnostics.OtherWorkspace(found[0].Location, s.here.ID); {
-	case isWorkingCopy(s.in.dir):
+	case terragrunt.Inspect(s.dir) == terragrunt.WorkingCopy:
 		out = []string{
 			diagnostics.Advice(separate+" in the provider block that this unit generates or contains", fmt.Sprintf("estate = %q", other)),
 			diagnostics.Advice("Then run in the unit", s.command("-write")),
@@ -103,7 +99,7 @@ func (s *setupRun) separateEstateAdvice(name string, found []inventory.Elsewhere
 			diagnostics.Advice(separate+" in the provider blocks", "estate = "+diagnostics.EstateByWorkspace(name, workspace, selected)),
 			diagnostics.Advice("Then run", s.command("-write")),
 		}
-	case s.configuresEstate():
+	case s.settings.ConfiguresWrapper():
 		out = []string{
 			diagnostics.Advice(separate+". Where deployments share the files, use a variable in the provider blocks",
 				"estate = var.estate"),
@@ -123,19 +119,15 @@ func (s *setupRun) separateEstateAdvice(name string, found []inventory.Elsewhere
 	return out
 }
 
-func (s *setupRun) configuresEstate() bool {
-	return slices.ContainsFunc(s.settings.blocks, func(b providerBlock) bool { return b.setsEstate && !b.native })
-}
-
 // again returns the command line that repeats this setup with another option.
-func (s *setupRun) again(option string) string {
-	if !s.configuresEstate() && s.estate != "" {
-		option = "-estate " + s.estate + " " + option
+func (s *run) again(option string) string {
+	if !s.settings.ConfiguresWrapper() && s.Estate != "" {
+		option = "-estate " + s.Estate + " " + option
 	}
 	return s.command(option + " -write")
 }
 
 // command returns the command line of setup with options.
-func (s *setupRun) command(options string) string {
-	return s.lines().own("setup", s.cliOption()+options)
+func (s *run) command(options string) string {
+	return s.commands().Setup(options)
 }

@@ -1,4 +1,4 @@
-package command
+package setup
 
 import (
 	"bytes"
@@ -18,13 +18,16 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration/hcledit"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/terragrunt"
 )
 
 const (
+	// awsPrefix starts the resource types of hashicorp/aws.
+	awsPrefix = "aws_"
 	// providerFile is created if the root module has no default provider block.
 	providerFile = "estate_provider.tf"
 	// setupComment appears in the CLI's "Unsupported argument" error, which quotes the line, in a clone without the wrapper.
-	setupComment = " # requires: " + program + " setup -write"
+	setupComment = " # requires: " + diagnostics.Program + " setup -write"
 )
 
 // The arguments that hashicorp/aws rejects without the wrapper.
@@ -39,13 +42,13 @@ var (
 )
 
 // editSteps returns one step for each file whose provider blocks change.
-func (s *setupRun) editSteps() (steps []setupStep, err error) {
-	tree := s.in.tree
-	if _, diags := s.loadTree(s.in.dir); diags.HasErrors() {
+func (s *run) editSteps() (steps []step, err error) {
+	tree := s.settings.Tree
+	if _, diags := s.loadTree(); diags.HasErrors() {
 		return nil, fmt.Errorf("the configuration does not load: %w", diags)
 	}
 	check := checkIgnoredTags
-	if s.undo {
+	if s.Undo {
 		check = checkRemovable
 	}
 	if err := check(tree); err != nil {
@@ -57,20 +60,20 @@ func (s *setupRun) editSteps() (steps []setupStep, err error) {
 			files = append(files, hcledit.Open(name, tree.Files[name].Bytes))
 		}
 	}
-	if name := missingDefaultProvider(tree.Root); name != "" && !s.undo {
-		path := filepath.Join(s.in.dir, providerFile)
+	if name := missingDefaultProvider(tree.Root); name != "" && !s.Undo {
+		path := filepath.Join(s.dir, providerFile)
 		if _, err := os.Lstat(path); err == nil {
 			return nil, fmt.Errorf("%s exists; add an empty provider %q block to it, and run setup again", path, name)
 		}
 		files = append(files, hcledit.Open(path, fmt.Appendf(nil, "provider %q {\n}\n", name)))
 	}
 	for _, file := range files {
-		step, err := s.editFile(file)
+		edit, err := s.editFile(file)
 		if err != nil {
 			return nil, err
 		}
-		if len(step.changes) > 0 {
-			steps = append(steps, step)
+		if len(edit.changes) > 0 {
+			steps = append(steps, edit)
 		}
 	}
 	return steps, nil
@@ -86,57 +89,57 @@ func missingDefaultProvider(m *configuration.Module) string {
 	return names[0]
 }
 
-func (s *setupRun) editFile(file *hcledit.File) (step setupStep, err error) {
+func (s *run) editFile(file *hcledit.File) (edit step, err error) {
 	blocks := file.Blocks()
 	for _, key := range slices.Sorted(maps.Keys(blocks)) {
 		local, ok := strings.CutPrefix(key, "provider.")
-		if !ok || !isAWSProvider(s.in.tree.Root, local) {
+		if !ok || !isAWSProvider(s.settings.Tree.Root, local) {
 			continue
 		}
 		for _, block := range blocks[key] {
 			name := strings.TrimSuffix(local+"."+strings.Trim(block.Argument("alias"), `"`), ".")
 			if change := s.editBlock(file, name, block); change != "" {
-				step.changes = append(step.changes, fmt.Sprintf("%s provider %s in %s", change, name, file.Name))
+				edit.changes = append(edit.changes, fmt.Sprintf("%s provider %s in %s", change, name, file.Name))
 			}
 		}
 	}
-	if len(step.changes) == 0 {
-		return step, nil
+	if len(edit.changes) == 0 {
+		return edit, nil
 	}
-	if s.estate == "" && !s.undo {
-		return step, errNoEstate
+	if s.Estate == "" && !s.Undo {
+		return edit, errNoEstate
 	}
-	if reason := whyNotEditable(file); reason != "" && s.undo {
-		return step, fmt.Errorf("%s %s. Make this change at its source:\n  %s\n%s", file.Name, reason, strings.Join(step.changes, "\n  "),
-			diagnostics.Advice("Then run", s.command("-estate "+cmp.Or(s.estate, "NAME")+" -undo -write")))
+	if reason := whyNotEditable(file); reason != "" && s.Undo {
+		return edit, fmt.Errorf("%s %s. Make this change at its source:\n  %s\n%s", file.Name, reason, strings.Join(edit.changes, "\n  "),
+			diagnostics.Advice("Then run", s.command("-estate "+cmp.Or(s.Estate, "NAME")+" -undo -write")))
 	} else if reason != "" {
-		return step, fmt.Errorf("%s %s. Make this change at its source, with a different estate for each state, and run "+
-			"setup again with -estate:\n  %s", file.Name, reason, strings.Join(step.changes, "\n  "))
+		return edit, fmt.Errorf("%s %s. Make this change at its source, with a different estate for each state, and run "+
+			"setup again with -estate:\n  %s", file.Name, reason, strings.Join(edit.changes, "\n  "))
 	}
 	text, err := file.Result()
-	step.apply = func() error { return atomicfile.Write(file.Name, text) }
+	edit.apply = func() error { return atomicfile.Write(file.Name, text) }
 	if filepath.Base(file.Name) == providerFile && len(bytes.Fields(text)) == len(strings.Fields(`provider "aws" { }`)) {
-		step.apply = func() error { return os.Remove(file.Name) }
+		edit.apply = func() error { return os.Remove(file.Name) }
 	}
-	return step, err
+	return edit, err
 }
 
 // editBlock returns the start of a sentence that describes the change, or "" if there is none.
-func (s *setupRun) editBlock(file *hcledit.File, name string, block hcledit.Block) string {
-	if s.undo {
+func (s *run) editBlock(file *hcledit.File, name string, block hcledit.Block) string {
+	if s.Undo {
 		return removeWrapperArguments(block)
 	}
 	// An override file repeats the block. Only the first declaration is edited.
-	merged := s.in.tree.Root.Configurations[name]
+	merged := s.settings.Tree.Root.Configurations[name]
 	if merged != nil && (merged.Args[ownership.EstateArgument] != nil || merged.Range.Filename != file.Name) {
 		return ""
 	}
-	value := strconv.Quote(s.estate)
+	value := strconv.Quote(s.Estate)
 	if !file.IsJSON() {
 		value += setupComment
 	}
 	block.Insert([]hcledit.Argument{{Name: ownership.EstateArgument, Expr: value}})
-	return fmt.Sprintf("Add estate = %q to", s.estate)
+	return fmt.Sprintf("Add estate = %q to", s.Estate)
 }
 
 func removeWrapperArguments(block hcledit.Block) string {
@@ -155,7 +158,7 @@ func whyNotEditable(file *hcledit.File) string {
 	if info, err := os.Lstat(file.Name); err == nil && info.Mode()&os.ModeSymlink != 0 {
 		return "is a symbolic link, which other configurations may share"
 	}
-	if isWorkingCopy(filepath.Dir(file.Name)) || bytes.HasPrefix(file.Source, []byte("# Generated by Terragrunt")) {
+	if terragrunt.Inspect(filepath.Dir(file.Name)) == terragrunt.WorkingCopy || bytes.HasPrefix(file.Source, []byte("# Generated by Terragrunt")) {
 		return "is written by Terragrunt"
 	}
 	return ""
@@ -197,7 +200,7 @@ func checkRemovable(tree *configuration.Tree) error {
 	}
 	tree.Root.Walk(func(m *configuration.Module) {
 		for _, r := range m.Resources {
-			if strings.HasPrefix(r.Type, theirs) {
+			if strings.HasPrefix(r.Type, awsPrefix) {
 				find(r, wrapperResourceArguments)
 			}
 		}

@@ -1,0 +1,231 @@
+package drill
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/mark"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
+)
+
+// Options select what Run checks.
+type Options struct {
+	// CLI is the user's CLI in the root module, which must be initialized.
+	CLI tfcli.CLI
+	// Estate is "" to use that of the provider blocks, the environment or the tags.
+	Estate string
+	// Anywhere includes resources that are bound to another state location.
+	Anywhere bool
+	// Exceptions are those of the file ExceptionsPath, which may not exist yet.
+	Exceptions     []Exception
+	ExceptionsPath string
+
+	// ReadSettings loads the configuration.
+	ReadSettings func() (providerconfig.Settings, error)
+	// OpenAWS opens a session with the environment's credentials.
+	OpenAWS func(ctx context.Context, region string) (*awsclient.Session, error)
+	// Recover is recovery.Run, with the options that concern the process added.
+	Recover  func(context.Context, recovery.Options) (*recovery.Result, error)
+	Commands diagnostics.Commands
+	UI       console.UI
+}
+
+// Run recovers the state without using it, compares the two, and suggests fixes. It only reads.
+func Run(ctx context.Context, o Options) (report *Report, err error) {
+	d := &run{Options: o}
+	if err = d.load(ctx); err == nil {
+		report, err = d.compare(ctx)
+	}
+	if err == nil {
+		report.Accept(o.Exceptions)
+		err = d.checkUpdates(ctx, report)
+	}
+	if err == nil {
+		d.advisor(ctx).Advise(report)
+	}
+	switch {
+	case ctx.Err() != nil:
+		return nil, console.ErrInterrupted
+	case err != nil:
+		return nil, err
+	}
+	return report, nil
+}
+
+// run is what a drill has read from its directory.
+type run struct {
+	Options
+	settings  providerconfig.Settings
+	state     *tfstate.State
+	resources []inventory.StateResource
+	location  location.Location
+	// names are the estates. The first one applies to provider blocks that set none.
+	names []string
+	// session uses the environment's credentials, as mark does. It is opened only to find the estate or a fix.
+	session func() (*awsclient.Session, error)
+}
+
+// load reads the configuration and the state, and determines the estate.
+func (d *run) load(ctx context.Context) (err error) {
+	if d.settings, err = d.ReadSettings(); err != nil {
+		return err
+	}
+	here, err := location.In(d.CLI.Dir)
+	if err != nil {
+		return err
+	}
+	_, end := d.UI.Progress("Pulling the state", 0)
+	text, err := d.CLI.PullState(ctx)
+	end()
+	if err == nil {
+		d.state, err = tfstate.OrEmpty(tfstate.Parse(text))
+	}
+	if err != nil {
+		return err
+	}
+	if !slices.ContainsFunc(d.state.Objects, func(o tfstate.Object) bool { return o.Mode == addrs.Managed }) {
+		return fmt.Errorf("the state has no resources, so there is nothing to compare with; check the selected workspace, "+
+			"or if the state is lost, see: %s recover -help", diagnostics.Program)
+	}
+	d.location, d.resources, d.settings.VariablesSet = here, inventory.FromState(d.state), true
+	if err := d.settings.Apply(ctx, d.UI, d.resources); err != nil {
+		return err
+	}
+	d.session = sync.OnceValues(func() (*awsclient.Session, error) {
+		return d.OpenAWS(ctx, d.settings.MainRegion(d.resources))
+	})
+	return d.findEstates(ctx)
+}
+
+func (d *run) findEstates(ctx context.Context) error {
+	add := func(name string) {
+		if name != "" && !slices.Contains(d.names, name) {
+			d.names = append(d.names, name)
+		}
+	}
+	add(d.Estate)
+	blocks := d.settings.Blocks
+	usesVariable := func(b providerconfig.Block) bool { return b.Estate == "" && !b.EstateUnknown }
+	if d.Estate == "" && (len(blocks) == 0 || slices.ContainsFunc(blocks, usesVariable)) {
+		environment, invalid := ownership.ReadSettings(ownership.Arguments{}, os.Getenv)
+		if len(invalid) > 0 {
+			return invalid[0]
+		}
+		add(environment.Estate)
+	}
+	for _, b := range blocks {
+		add(b.Estate)
+	}
+	if len(d.names) == 0 && len(d.resources) > 0 {
+		var name string
+		session, err := d.session()
+		if err == nil {
+			_, end := d.UI.Progress("Looking for ownership tags", 0)
+			name, err = retag.Detect(ctx, session, d.resources)
+			end()
+		}
+		if err != nil {
+			return fmt.Errorf("cannot read the estate's name from the tags; set it with -estate: %s", awsclient.Message(err))
+		}
+		add(name)
+	}
+	if len(d.names) == 0 {
+		// The location ends with a hash, so no other state is offered the same name.
+		add("estate-" + d.location.ID[strings.LastIndex(d.location.ID, "/")+1:])
+		d.UI.Warn("No estate found", fmt.Sprintf("No resource in the state has ownership tags, and no estate is configured. "+
+			"To install the wrapper and write the tags, run:\n\n  %s\n\n"+
+			"The fixes are for use without the wrapper, and use the name %q. To choose another, use -estate.",
+			d.Commands.Setup("-estate NAME -write"), d.names[0]))
+	}
+	return nil
+}
+
+// compare runs the recovery, which gets nothing from the state, and checks its result.
+func (d *run) compare(ctx context.Context) (*Report, error) {
+	owner := d.owner()
+	owner.Anywhere = d.Anywhere
+	recovered, err := d.Recover(ctx, recovery.Options{CLI: d.CLI, Owner: owner})
+	if err != nil {
+		return nil, err
+	}
+	if err := checkAccounts(inventory.Accounts(d.resources), recovered.Accounts); err != nil {
+		return nil, err
+	}
+	report, err := console.Compute(ctx, d.UI, "Comparing the states", func() (*Report, error) {
+		return Compare(d.settings.Tree.Moved(d.state), recovered)
+	})
+	if err != nil {
+		return nil, err
+	}
+	report.Estates = d.names
+	return report, nil
+}
+
+// checkAccounts stops a drill that has searched none of the state's accounts, because its fixes would not apply.
+func checkAccounts(inState, searched []string) error {
+	if len(inState) == 0 || len(searched) == 0 || slices.ContainsFunc(searched, func(a string) bool { return slices.Contains(inState, a) }) {
+		return nil
+	}
+	return diagnostics.Error("Wrong AWS account", fmt.Sprintf("The state's resources are in the account %s, and the providers are configured for "+
+		"the account %s.", strings.Join(inState, ", "), strings.Join(searched, ", ")),
+		"Check the credentials, the variables and the workspace, and run the drill again.")
+}
+
+// checkUpdates fails the instances whose update the providers would reject. hashicorp/aws alone rejects none.
+func (d *run) checkUpdates(ctx context.Context, report *Report) error {
+	all := inventory.FromState(d.settings.Tree.Moved(d.state))
+	if !d.settings.Wrapped(slices.DeleteFunc(slices.Clone(all), inventory.StateResource.IsNative)) {
+		all = slices.DeleteFunc(all, func(r inventory.StateResource) bool { return !r.IsNative() })
+	}
+	if err := d.settings.Apply(ctx, d.UI, all); err != nil {
+		return err
+	}
+	_, end := d.UI.Progress("Checking ownership", 0)
+	defer end()
+	check := retag.UpdateCheck{Owner: d.owner(), Estates: d.names, Known: report.LiveTags, Session: d.session}
+	report.Reject(check.Run(ctx, all))
+	return nil
+}
+
+func (d *run) owner() ownership.Owner {
+	return ownership.Owner{Estate: d.names[0], Location: d.location}
+}
+
+func (d *run) advisor(ctx context.Context) Advisor {
+	var note string
+	if d.Commands.OmitsVariables {
+		note = " Add the drill's -var options to the mark command."
+	}
+	if !d.settings.Wrapped(d.resources) {
+		note += ` The aws provider block must have ignore_tags { key_prefixes = ["tofu-"] }, or an apply removes the tags.`
+	}
+	return Advisor{
+		Owner: d.owner(), Resources: d.resources, Declared: d.settings.Declared(),
+		Plan: d.Commands.CLI("plan"), Apply: d.Commands.CLI("apply"), StateRm: d.Commands.State("rm"),
+		Mark: d.Commands.Mark, MarkNote: note, ExceptionsPath: d.ExceptionsPath,
+		Preview: func(request retag.Request, resources []inventory.StateResource) []retag.Result {
+			session, err := d.session()
+			if err != nil {
+				return slices.Repeat([]retag.Result{{Result: retag.Failed, Why: err.Error()}}, len(resources))
+			}
+			step, end := mark.Progress(d.UI, false, len(resources))
+			defer end()
+			return request.Run(ctx, session, resources, false, step)
+		},
+	}
+}
