@@ -117,7 +117,8 @@ func (d *auditSource) Read(ctx context.Context, req datasource.ReadRequest, resp
 	}
 	q := query{estates: d.estates(m.Estate.ValueString()), regions: d.regions(m.Regions), allOwners: true}
 	a := auditor{
-		estates: q.estates, addresses: declared(m.Addresses), grace: grace, now: time.Now(), home: d.walk.Session.Region, native: d.nativeTypes,
+		estates: q.estates, addresses: declared(m.Addresses), grace: grace, now: time.Now(),
+		home: d.walk.Session.Region, native: d.nativeTypes,
 		partition: d.walk.Session.Partition, regions: q.regions,
 	}
 	a.resources, m.Coverage = newSurvey(q, d.nativeTypes, d.walk).run(ctx)

@@ -63,8 +63,10 @@ func (a *auditor) run() []finding {
 		out = append(out, a.absent(address))
 	}
 	slices.SortFunc(out, func(x, y finding) int {
-		return cmp.Or(cmp.Compare(x.Class, y.Class), cmp.Compare(x.Type.ValueString(), y.Type.ValueString()), cmp.Compare(x.Address.ValueString(), y.Address.ValueString()),
-			cmp.Compare(x.Region.ValueString(), y.Region.ValueString()), cmp.Compare(x.ID.ValueString(), y.ID.ValueString()), cmp.Compare(x.ARN.ValueString(), y.ARN.ValueString()))
+		return cmp.Or(cmp.Compare(x.Class, y.Class), cmp.Compare(x.Type.ValueString(), y.Type.ValueString()),
+			cmp.Compare(x.Address.ValueString(), y.Address.ValueString()),
+			cmp.Compare(x.Region.ValueString(), y.Region.ValueString()), cmp.Compare(x.ID.ValueString(), y.ID.ValueString()),
+			cmp.Compare(x.ARN.ValueString(), y.ARN.ValueString()))
 	})
 	return out
 }

@@ -103,8 +103,11 @@ func (s *listedResource) status() string {
 // model converts a resource for the result of a data source. home is the provider's region.
 func (s *listedResource) model(home string) resourceModel {
 	o := resourceModel{
-		identity: identity{ID: stringOrNull(s.ID), ARN: stringOrNull(s.ARN), Region: stringOrNull(s.Region), Account: stringOrNull(s.Account), Verified: &s.verified},
-		Estate:   stringOrNull(s.Marker.Estate), Type: stringOrNull(s.Type), Status: s.status(),
+		identity: identity{
+			ID: stringOrNull(s.ID), ARN: stringOrNull(s.ARN), Region: stringOrNull(s.Region),
+			Account: stringOrNull(s.Account), Verified: &s.verified,
+		},
+		Estate: stringOrNull(s.Marker.Estate), Type: stringOrNull(s.Type), Status: s.status(),
 		Problem: stringOrNull(cmp.Or(s.gone, s.Marker.Problem, s.Marker.SlotProblem)),
 	}
 	if s.Tags != nil {

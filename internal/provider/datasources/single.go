@@ -105,7 +105,9 @@ func (d *objectSource) Read(ctx context.Context, req datasource.ReadRequest, res
 }
 
 // resolve passes a survey's resources to the shared resolver, and returns its result with those that have the address.
-func resolve(a markers.Address, estates []string, seen []*listedResource, incomplete bool) (_ discovery.Result, found []*listedResource) {
+func resolve(
+	a markers.Address, estates []string, seen []*listedResource, incomplete bool,
+) (_ discovery.Result, found []*listedResource) {
 	resolver := discovery.Resolver{Estates: estates}
 	lookup := discovery.Lookup{Listed: map[string]map[string]string{}}
 	if incomplete {

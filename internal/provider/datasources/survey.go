@@ -105,7 +105,8 @@ func (v *survey) run(ctx context.Context) ([]*listedResource, []coverage) {
 	})
 	listings = append(listings, v.unlisted()...)
 	slices.SortFunc(listings, func(a, b coverage) int {
-		return cmp.Or(cmp.Compare(a.API, b.API), cmp.Compare(a.Type.ValueString(), b.Type.ValueString()), cmp.Compare(a.Region.ValueString(), b.Region.ValueString()))
+		return cmp.Or(cmp.Compare(a.API, b.API), cmp.Compare(a.Type.ValueString(), b.Type.ValueString()),
+			cmp.Compare(a.Region.ValueString(), b.Region.ValueString()))
 	})
 	return seen, listings
 }

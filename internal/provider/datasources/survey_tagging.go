@@ -23,7 +23,9 @@ const stale = "the tagging API still shows it, and its service does not"
 
 // fromTaggingAPI returns the estates' resources that only the tagging API lists: those of other types, and those of native
 // types that their own listing lacked.
-func (v *survey) fromTaggingAPI(ctx context.Context, seen []*listedResource, covered []coverage) (out []*listedResource, listings []coverage) {
+func (v *survey) fromTaggingAPI(
+	ctx context.Context, seen []*listedResource, covered []coverage,
+) (out []*listedResource, listings []coverage) {
 	known := map[string]bool{}
 	for _, s := range seen {
 		known[s.ARN] = true

@@ -61,12 +61,13 @@ func rulesInBatch(ctx context.Context, s *awsclient.Session, group string) ([]ec
 	type ruleReads struct {
 		batch.Group[string, []ec2types.SecurityGroupRule]
 	}
-	return awsclient.Kept[ruleReads](s).Do(ctx, group, batchLimits(), func(ctx context.Context, groups []string) (map[string][]ec2types.SecurityGroupRule, error) {
-		out := map[string][]ec2types.SecurityGroupRule{}
-		return out, awsclient.Each(rules(ctx, s, groups...), func(r ec2types.SecurityGroupRule) {
-			out[aws.ToString(r.GroupId)] = append(out[aws.ToString(r.GroupId)], r)
+	return awsclient.Kept[ruleReads](s).Do(ctx, group, batchLimits(),
+		func(ctx context.Context, groups []string) (map[string][]ec2types.SecurityGroupRule, error) {
+			out := map[string][]ec2types.SecurityGroupRule{}
+			return out, awsclient.Each(rules(ctx, s, groups...), func(r ec2types.SecurityGroupRule) {
+				out[aws.ToString(r.GroupId)] = append(out[aws.ToString(r.GroupId)], r)
+			})
 		})
-	})
 }
 
 // clearPendingInBatch reports whether a shared call has removed tofu-pending. If not, the caller makes its own call,

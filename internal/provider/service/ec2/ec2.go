@@ -110,7 +110,9 @@ func ec2Filters(filters []engine.Filter) []ec2types.Filter {
 }
 
 // converted yields the resources of a listing.
-func (r reader[T, M]) converted(ctx context.Context, s *awsclient.Session, items iter.Seq2[T, error]) iter.Seq2[engine.Live[M], error] {
+func (r reader[T, M]) converted(
+	ctx context.Context, s *awsclient.Session, items iter.Seq2[T, error],
+) iter.Seq2[engine.Live[M], error] {
 	found := awsclient.Map(items, func(item T) (engine.Live[M], error) { return r.current(s, item), nil })
 	if r.fillAll == nil {
 		return found

@@ -71,7 +71,9 @@ func liveInternetGateway(s *awsclient.Session, g ec2types.InternetGateway) engin
 }
 
 // createInternetGateway leaves it to the engine to attach the gateway next.
-func createInternetGateway(ctx context.Context, s *awsclient.Session, _ *internetGateway, tags markers.Tags, _ engine.Token) (engine.Key, error) {
+func createInternetGateway(
+	ctx context.Context, s *awsclient.Session, _ *internetGateway, tags markers.Tags, _ engine.Token,
+) (engine.Key, error) {
 	out, err := awsclient.EC2(s).CreateInternetGateway(ctx, &ec2.CreateInternetGatewayInput{
 		TagSpecifications: tagSpecification(ec2types.ResourceTypeInternetGateway, tags),
 	})
@@ -104,7 +106,9 @@ func detachInternetGateway(ctx context.Context, s *awsclient.Session, k engine.K
 	if attrs.Ptr(prior.VpcID) == nil {
 		return nil
 	}
-	_, err := awsclient.EC2(s).DetachInternetGateway(ctx, &ec2.DetachInternetGatewayInput{InternetGatewayId: &k[0], VpcId: attrs.Ptr(prior.VpcID)})
+	_, err := awsclient.EC2(s).DetachInternetGateway(ctx, &ec2.DetachInternetGatewayInput{
+		InternetGatewayId: &k[0], VpcId: attrs.Ptr(prior.VpcID),
+	})
 	if awsclient.HasCode(err, "Gateway.NotAttached") {
 		return nil
 	}

@@ -130,7 +130,9 @@ func interfaces(ctx context.Context, s *awsclient.Session, by ...ec2types.Filter
 
 func networkInterfaces(ctx context.Context, s *awsclient.Session, by ...ec2types.Filter) iter.Seq2[ec2types.NetworkInterface, error] {
 	p := ec2.NewDescribeNetworkInterfacesPaginator(awsclient.EC2(s), &ec2.DescribeNetworkInterfacesInput{Filters: by})
-	return awsclient.Pages(ctx, p, func(o *ec2.DescribeNetworkInterfacesOutput) []ec2types.NetworkInterface { return o.NetworkInterfaces })
+	return awsclient.Pages(ctx, p, func(o *ec2.DescribeNetworkInterfacesOutput) []ec2types.NetworkInterface {
+		return o.NetworkInterfaces
+	})
 }
 
 // overlapping lists the other subnets of a VPC that have a part of one of the ranges.
@@ -178,7 +180,9 @@ func instances(ctx context.Context, s *awsclient.Session, ids []string) (found [
 	list := func(by ...ec2types.Filter) iter.Seq2[ec2types.Reservation, error] {
 		return awslist.Reservations(ctx, s, by...)
 	}
-	err = awsclient.Each(awsclient.EC2Filtered(list, awsclient.EC2Filter("instance-id", ids...)), func(r ec2types.Reservation) { found = append(found, r.Instances...) })
+	err = awsclient.Each(awsclient.EC2Filtered(list, awsclient.EC2Filter("instance-id", ids...)), func(r ec2types.Reservation) {
+		found = append(found, r.Instances...)
+	})
 	return found, err
 }
 

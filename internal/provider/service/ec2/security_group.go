@@ -131,7 +131,9 @@ func findGroupByName(ctx context.Context, s *awsclient.Session, plan *securityGr
 	return nil, nil
 }
 
-func createSecurityGroup(ctx context.Context, s *awsclient.Session, plan *securityGroup, tags markers.Tags, _ engine.Token) (engine.Key, error) {
+func createSecurityGroup(
+	ctx context.Context, s *awsclient.Session, plan *securityGroup, tags markers.Tags, _ engine.Token,
+) (engine.Key, error) {
 	in := &ec2.CreateSecurityGroupInput{TagSpecifications: tagSpecification(ec2types.ResourceTypeSecurityGroup, tags)}
 	attrs.ToAWS(in, plan)
 	out, err := awsclient.EC2(s).CreateSecurityGroup(ctx, in)
@@ -250,10 +252,14 @@ func revokeAllRules(ctx context.Context, s *awsclient.Session, id string) error 
 			}
 		})
 		if err == nil && ids[true] != nil {
-			_, err = awsclient.EC2(s).RevokeSecurityGroupEgress(ctx, &ec2.RevokeSecurityGroupEgressInput{GroupId: &group, SecurityGroupRuleIds: ids[true]})
+			_, err = awsclient.EC2(s).RevokeSecurityGroupEgress(ctx, &ec2.RevokeSecurityGroupEgressInput{
+				GroupId: &group, SecurityGroupRuleIds: ids[true],
+			})
 		}
 		if err == nil && ids[false] != nil {
-			_, err = awsclient.EC2(s).RevokeSecurityGroupIngress(ctx, &ec2.RevokeSecurityGroupIngressInput{GroupId: &group, SecurityGroupRuleIds: ids[false]})
+			_, err = awsclient.EC2(s).RevokeSecurityGroupIngress(ctx, &ec2.RevokeSecurityGroupIngressInput{
+				GroupId: &group, SecurityGroupRuleIds: ids[false],
+			})
 		}
 		if err != nil && !awsclient.HasCode(err, "InvalidGroup.NotFound", "InvalidSecurityGroupID.NotFound") { // one that is gone has no rules
 			return fmt.Errorf("revoking rules of %s: %w", group, err)

@@ -132,7 +132,8 @@ var subnetReader = reader[ec2types.Subnet, subnet]{awslist.Subnets, liveSubnet, 
 
 func liveSubnet(_ *awsclient.Session, n ec2types.Subnet) engine.Live[subnet] {
 	l := engine.Live[subnet]{
-		Key: engine.Key{aws.ToString(n.SubnetId)}, Owner: aws.ToString(n.OwnerId), Tags: awsclient.TagMap(n.Tags), MadeByAWS: aws.ToBool(n.DefaultForAz),
+		Key: engine.Key{aws.ToString(n.SubnetId)}, Owner: aws.ToString(n.OwnerId), Tags: awsclient.TagMap(n.Tags),
+		MadeByAWS: aws.ToBool(n.DefaultForAz),
 	}
 	attrs.FromAWS(&l.Model, n)
 	if aws.ToInt32(n.EnableLniAtDeviceIndex) == 0 {
@@ -243,7 +244,9 @@ func dropSubnetBlock(ctx context.Context, s *awsclient.Session, k engine.Key, pr
 	if prior.AssociationID.IsNull() || changedBlock(prior.Ipv6CidrBlock, plan.Ipv6CidrBlock) == nil {
 		return nil
 	}
-	_, err := awsclient.EC2(s).DisassociateSubnetCidrBlock(ctx, &ec2.DisassociateSubnetCidrBlockInput{AssociationId: attrs.Ptr(prior.AssociationID)})
+	_, err := awsclient.EC2(s).DisassociateSubnetCidrBlock(ctx, &ec2.DisassociateSubnetCidrBlockInput{
+		AssociationId: attrs.Ptr(prior.AssociationID),
+	})
 	if err != nil && !awsclient.HasCode(err, "InvalidSubnetCidrBlockAssociationID.NotFound") {
 		return err
 	}

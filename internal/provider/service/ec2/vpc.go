@@ -206,7 +206,9 @@ func fillVPC(ctx context.Context, s *awsclient.Session, l *engine.Live[vpc]) err
 		ec2types.VpcAttributeNameEnableDnsSupport:                 &l.Model.EnableDNSSupport,
 		ec2types.VpcAttributeNameEnableNetworkAddressUsageMetrics: &l.Model.EnableNetworkAddressUsageMetrics,
 	} {
-		out, err := awsclient.EC2(s).DescribeVpcAttribute(ctx, &ec2.DescribeVpcAttributeInput{VpcId: aws.String(l.Key.String()), Attribute: name})
+		out, err := awsclient.EC2(s).DescribeVpcAttribute(ctx, &ec2.DescribeVpcAttributeInput{
+			VpcId: aws.String(l.Key.String()), Attribute: name,
+		})
 		if err != nil {
 			return absent(err)
 		}
@@ -260,7 +262,9 @@ func dropVPCBlock(ctx context.Context, s *awsclient.Session, k engine.Key, prior
 	if keeps, err := keepsBlock(ctx, s, k, prior, plan); keeps || err != nil {
 		return err
 	}
-	_, err := awsclient.EC2(s).DisassociateVpcCidrBlock(ctx, &ec2.DisassociateVpcCidrBlockInput{AssociationId: attrs.Ptr(prior.AssociationID)})
+	_, err := awsclient.EC2(s).DisassociateVpcCidrBlock(ctx, &ec2.DisassociateVpcCidrBlockInput{
+		AssociationId: attrs.Ptr(prior.AssociationID),
+	})
 	if err != nil && !awsclient.HasCode(err, "InvalidVpcCidrBlockAssociationID.NotFound") {
 		return err
 	}
@@ -301,8 +305,12 @@ func keepsBlock(ctx context.Context, s *awsclient.Session, k engine.Key, prior, 
 		changedBlock(prior.Ipv6CidrBlock, plan.Ipv6CidrBlock) != nil {
 		return false, nil
 	}
-	p := ec2.NewGetIpamPoolAllocationsPaginator(awsclient.EC2(s), &ec2.GetIpamPoolAllocationsInput{IpamPoolId: attrs.Ptr(plan.Ipv6IpamPoolID)})
-	all, err := awsclient.All(awsclient.Pages(ctx, p, func(o *ec2.GetIpamPoolAllocationsOutput) []ec2types.IpamPoolAllocation { return o.IpamPoolAllocations }))
+	p := ec2.NewGetIpamPoolAllocationsPaginator(awsclient.EC2(s), &ec2.GetIpamPoolAllocationsInput{
+		IpamPoolId: attrs.Ptr(plan.Ipv6IpamPoolID),
+	})
+	all, err := awsclient.All(awsclient.Pages(ctx, p, func(o *ec2.GetIpamPoolAllocationsOutput) []ec2types.IpamPoolAllocation {
+		return o.IpamPoolAllocations
+	}))
 	return slices.ContainsFunc(all, func(a ec2types.IpamPoolAllocation) bool {
 		return aws.ToString(a.ResourceId) == k.String() && aws.ToString(a.Cidr) == prior.Ipv6CidrBlock.ValueString()
 	}), err

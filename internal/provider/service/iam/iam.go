@@ -56,7 +56,9 @@ func decodePolicy(p *string) (attrs.Policy, error) {
 
 // listFromRoles lists the resources that convert derives from each role of the account. All types that represent a part of
 // a role share one listing.
-func listFromRoles[M any](ctx context.Context, s *awsclient.Session, convert func(iamtypes.RoleDetail) ([]engine.Live[M], error)) iter.Seq2[engine.Live[M], error] {
+func listFromRoles[M any](
+	ctx context.Context, s *awsclient.Session, convert func(iamtypes.RoleDetail) ([]engine.Live[M], error),
+) iter.Seq2[engine.Live[M], error] {
 	return func(yield func(engine.Live[M], error) bool) {
 		all, err := roleDetails(ctx, s)
 		for _, r := range all {

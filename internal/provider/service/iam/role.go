@@ -112,7 +112,8 @@ func listRoles(ctx context.Context, s *awsclient.Session, _ markers.Filter) iter
 		r := more[aws.ToString(d.RoleName)]
 		l, err := liveRole(iamtypes.Role{
 			Arn: d.Arn, AssumeRolePolicyDocument: d.AssumeRolePolicyDocument, CreateDate: d.CreateDate, Description: r.Description,
-			MaxSessionDuration: r.MaxSessionDuration, Path: d.Path, PermissionsBoundary: d.PermissionsBoundary, RoleId: d.RoleId, RoleName: d.RoleName, Tags: d.Tags,
+			MaxSessionDuration: r.MaxSessionDuration, Path: d.Path, PermissionsBoundary: d.PermissionsBoundary, RoleId: d.RoleId,
+			RoleName: d.RoleName, Tags: d.Tags,
 		})
 		return []engine.Live[role]{l}, err
 	})
@@ -142,7 +143,8 @@ func liveRole(r iamtypes.Role) (engine.Live[role], error) {
 
 func createRole(ctx context.Context, s *awsclient.Session, plan *role, tags markers.Tags, _ engine.Token) (engine.Key, error) {
 	in := &iam.CreateRoleInput{
-		AssumeRolePolicyDocument: policyText(plan.TrustPolicy), PermissionsBoundary: attrs.Ptr(plan.Boundary), Tags: awsclient.TagList[iamtypes.Tag](tags),
+		AssumeRolePolicyDocument: policyText(plan.TrustPolicy), PermissionsBoundary: attrs.Ptr(plan.Boundary),
+		Tags: awsclient.TagList[iamtypes.Tag](tags),
 	}
 	attrs.ToAWS(in, plan)
 	_, err := awsclient.IAM(s).CreateRole(ctx, in)
@@ -150,7 +152,9 @@ func createRole(ctx context.Context, s *awsclient.Session, plan *role, tags mark
 }
 
 func setRoleTrust(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *role) error {
-	_, err := awsclient.IAM(s).UpdateAssumeRolePolicy(ctx, &iam.UpdateAssumeRolePolicyInput{RoleName: &k[0], PolicyDocument: policyText(plan.TrustPolicy)})
+	_, err := awsclient.IAM(s).UpdateAssumeRolePolicy(ctx, &iam.UpdateAssumeRolePolicyInput{
+		RoleName: &k[0], PolicyDocument: policyText(plan.TrustPolicy),
+	})
 	return retryWhilePropagating(absent(err))
 }
 
@@ -164,7 +168,9 @@ func updateRole(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan
 
 func setRoleBoundary(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *role) error {
 	if boundary := attrs.Ptr(plan.Boundary); boundary != nil {
-		_, err := awsclient.IAM(s).PutRolePermissionsBoundary(ctx, &iam.PutRolePermissionsBoundaryInput{RoleName: &k[0], PermissionsBoundary: boundary})
+		_, err := awsclient.IAM(s).PutRolePermissionsBoundary(ctx, &iam.PutRolePermissionsBoundaryInput{
+			RoleName: &k[0], PermissionsBoundary: boundary,
+		})
 		return err // not absent: it may be the policy that does not exist
 	}
 	_, err := awsclient.IAM(s).DeleteRolePermissionsBoundary(ctx, &iam.DeleteRolePermissionsBoundaryInput{RoleName: &k[0]})
@@ -201,10 +207,14 @@ func deleteRole(ctx context.Context, s *awsclient.Session, k engine.Key, prior *
 		return retryWhilePropagating(err)
 	}
 	p := iam.NewListInstanceProfilesForRolePaginator(awsclient.IAM(s), &iam.ListInstanceProfilesForRoleInput{RoleName: in.RoleName})
-	profiles := awsclient.Pages(ctx, p, func(o *iam.ListInstanceProfilesForRoleOutput) []iamtypes.InstanceProfile { return o.InstanceProfiles })
+	profiles := awsclient.Pages(ctx, p, func(o *iam.ListInstanceProfilesForRoleOutput) []iamtypes.InstanceProfile {
+		return o.InstanceProfiles
+	})
 	err = awsclient.Each(profiles, func(p iamtypes.InstanceProfile) {
 		removals = append(removals, func() error {
-			_, err := awsclient.IAM(s).RemoveRoleFromInstanceProfile(ctx, &iam.RemoveRoleFromInstanceProfileInput{InstanceProfileName: p.InstanceProfileName, RoleName: in.RoleName})
+			_, err := awsclient.IAM(s).RemoveRoleFromInstanceProfile(ctx, &iam.RemoveRoleFromInstanceProfileInput{
+				InstanceProfileName: p.InstanceProfileName, RoleName: in.RoleName,
+			})
 			return err
 		})
 	})

@@ -91,7 +91,9 @@ func liveRolePolicy(role, name string, text *string) (engine.Live[rolePolicy], e
 	}}, err
 }
 
-func createRolePolicy(ctx context.Context, s *awsclient.Session, plan *rolePolicy, _ markers.Tags, _ engine.Token) (engine.Key, error) {
+func createRolePolicy(
+	ctx context.Context, s *awsclient.Session, plan *rolePolicy, _ markers.Tags, _ engine.Token,
+) (engine.Key, error) {
 	in := &iam.PutRolePolicyInput{}
 	attrs.ToAWS(in, plan)
 	in.PolicyDocument = policyText(plan.PolicyDocument)
@@ -174,7 +176,9 @@ func attachedPolicies(
 	return awsclient.Pages(ctx, p, func(o *iam.ListAttachedRolePoliciesOutput) []iamtypes.AttachedPolicy { return o.AttachedPolicies })
 }
 
-func listRolePolicyAttachments(ctx context.Context, s *awsclient.Session, _ markers.Filter) iter.Seq2[engine.Live[rolePolicyAttachment], error] {
+func listRolePolicyAttachments(
+	ctx context.Context, s *awsclient.Session, _ markers.Filter,
+) iter.Seq2[engine.Live[rolePolicyAttachment], error] {
 	return listFromRoles(ctx, s, func(r iamtypes.RoleDetail) (all []engine.Live[rolePolicyAttachment], _ error) {
 		for _, p := range r.AttachedManagedPolicies {
 			all = append(all, liveRolePolicyAttachment(aws.ToString(r.RoleName), aws.ToString(p.PolicyArn)))

@@ -191,7 +191,9 @@ func recordBlocks() map[string]schema.Block {
 			"weight": schema.Int64Attribute{Required: true, MarkdownDescription: "Weight of the record among those of its name and type, up to 255."},
 		}),
 	} {
-		others := slices.DeleteFunc(append([]string{"multivalue_answer_routing_policy"}, policyBlocks...), func(other string) bool { return other == name })
+		others := slices.DeleteFunc(append([]string{"multivalue_answer_routing_policy"}, policyBlocks...), func(other string) bool {
+			return other == name
+		})
 		policy.Validators = append(policy.Validators, attrs.Conflicts(others...), attrs.Requires("set_identifier"))
 		blocks[name] = policy
 	}

@@ -73,7 +73,9 @@ func findRecord(ctx context.Context, s *awsclient.Session, at engine.Key) (*r53t
 	return nil, fmt.Errorf("%w: the zone has no such record", engine.ErrNotFound)
 }
 
-func recordsOf(ctx context.Context, s *awsclient.Session, in *route53.ListResourceRecordSetsInput) iter.Seq2[r53types.ResourceRecordSet, error] {
+func recordsOf(
+	ctx context.Context, s *awsclient.Session, in *route53.ListResourceRecordSetsInput,
+) iter.Seq2[r53types.ResourceRecordSet, error] {
 	p := route53.NewListResourceRecordSetsPaginator(api(s), in)
 	all := awsclient.Pages(ctx, p, func(o *route53.ListResourceRecordSetsOutput) []r53types.ResourceRecordSet {
 		return o.ResourceRecordSets
@@ -92,7 +94,8 @@ func listRecords(ctx context.Context, s *awsclient.Session, k engine.Key) iter.S
 	if err != nil {
 		return func(yield func(engine.Live[record], error) bool) { yield(engine.Live[record]{}, err) }
 	}
-	return awsclient.Map(recordsOf(ctx, s, &route53.ListResourceRecordSetsInput{HostedZoneId: &at[0]}), func(r r53types.ResourceRecordSet) (engine.Live[record], error) {
+	all := recordsOf(ctx, s, &route53.ListResourceRecordSetsInput{HostedZoneId: &at[0]})
+	return awsclient.Map(all, func(r r53types.ResourceRecordSet) (engine.Live[record], error) {
 		name := attrs.CanonicalName(aws.ToString(r.Name))
 		return liveRecord(engine.Key{at[0], name, string(r.Type), aws.ToString(r.SetIdentifier)}, r), nil
 	})

@@ -54,7 +54,9 @@ func setZoneComment(ctx context.Context, s *awsclient.Session, k engine.Key, _, 
 // setZoneVPCs associates before it disassociates: a private zone is never without a VPC.
 func setZoneVPCs(ctx context.Context, s *awsclient.Session, k engine.Key, prior, plan *zone) error {
 	for _, v := range without(plan.VPCs, prior.VPCs) {
-		out, err := api(s).AssociateVPCWithHostedZone(ctx, &route53.AssociateVPCWithHostedZoneInput{HostedZoneId: &k[0], VPC: network(s, v)})
+		out, err := api(s).AssociateVPCWithHostedZone(ctx, &route53.AssociateVPCWithHostedZoneInput{
+			HostedZoneId: &k[0], VPC: network(s, v),
+		})
 		if err != nil {
 			return fmt.Errorf("associating %s: %w", v.ID.ValueString(), err)
 		}

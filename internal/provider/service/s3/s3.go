@@ -197,7 +197,9 @@ func writeTagSet(ctx context.Context, s *awsclient.Session, bucket string, set m
 		_, err = api(s).DeleteBucketTagging(ctx, &s3.DeleteBucketTaggingInput{Bucket: &bucket})
 	default:
 		// AWS's own tags (aws:…) go along unchanged: S3 takes a set without them for an attempt to remove them.
-		_, err = api(s).PutBucketTagging(ctx, &s3.PutBucketTaggingInput{Bucket: &bucket, Tagging: &s3types.Tagging{TagSet: awsclient.TagList[s3types.Tag](tags)}})
+		_, err = api(s).PutBucketTagging(ctx, &s3.PutBucketTaggingInput{
+			Bucket: &bucket, Tagging: &s3types.Tagging{TagSet: awsclient.TagList[s3types.Tag](tags)},
+		})
 	}
 	if err != nil {
 		return fmt.Errorf("writing all tags: %w", absent(err))
