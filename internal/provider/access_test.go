@@ -24,7 +24,7 @@ func list(elements ...tftypes.Value) tftypes.Value {
 	return tftypes.NewValue(tftypes.List{ElementType: tftypes.String}, elements)
 }
 
-// everything sets each argument that is about AWS access, to a value of its own.
+// everything sets each argument for AWS access to a distinct value.
 func everything() values {
 	return values{
 		"region": str("eu-west-1"), "profile": str("a profile"), "access_key": str("AKIAUSER"), "secret_key": str("s"), "token": str("t"),
@@ -52,10 +52,10 @@ func everything() values {
 // ourOwn are the arguments that hashicorp/aws does not have.
 var ourOwn = []string{"estate", "on_existing", "previous_estates"}
 
-// notAccess are the arguments that cloud.Config does not know.
+// notAccess are the arguments that awsclient.Config does not have.
 var notAccess = append([]string{"default_tags", "ignore_tags"}, ourOwn...)
 
-func TestAccessHoldsEveryArgument(t *testing.T) {
+func TestAccessHasEveryArgument(t *testing.T) {
 	kind := configSchema().Type().TerraformType(t.Context()).(tftypes.Object)
 	set := everything()
 	for name := range kind.AttributeTypes {
@@ -106,8 +106,8 @@ func TestOpen(t *testing.T) {
 	}
 }
 
-// TestEndpointsAreReadAtOnce counts allocations, which no busy machine changes: 70,000 for the list that the block is, two million and
-// seconds for a set.
+// TestEndpointsAreReadAtOnce counts allocations, which do not depend on load: 70,000 with the block as a list, and two
+// million, taking seconds, as a set.
 func TestEndpointsAreReadAtOnce(t *testing.T) {
 	bareEnvironment(t)
 	server, config := serve(t, New("test"), plain("http://127.0.0.1:1", nil))
@@ -121,7 +121,7 @@ func TestEndpointsAreReadAtOnce(t *testing.T) {
 	}
 }
 
-// The versions of the provider and of the CLI are told on the wire.
+// The user agent has the versions of the provider and the CLI.
 func TestUserAgentOfConfigure(t *testing.T) {
 	bareEnvironment(t)
 	var agent string

@@ -19,7 +19,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
-// values are the arguments of a provider block; what is left out is null, blocks are empty.
+// values are the arguments of a provider block. Omitted ones are null, and omitted blocks are empty.
 type values map[string]tftypes.Value
 
 var unknownText = tftypes.NewValue(tftypes.String, tftypes.UnknownValue)
@@ -52,7 +52,7 @@ func dict(tags map[string]string) tftypes.Value {
 	return tftypes.NewValue(tftypes.Map{ElementType: tftypes.String}, m)
 }
 
-// blockOf marks the content of a nested block that stands once; objectOf completes it.
+// blockOf marks the content of a single nested block for objectOf.
 func blockOf(content ...values) tftypes.Value {
 	var members []tftypes.Value
 	for _, c := range content {
@@ -114,7 +114,7 @@ func objectOf(t *testing.T, kind tftypes.Object, v values) tftypes.Value {
 	return tftypes.NewValue(kind, full)
 }
 
-// configure sends the block through the protocol server, as core does.
+// configure sends the block through the protocol server, as the CLI does.
 func configure(t *testing.T, p *Provider, v values) []*tfprotov6.Diagnostic {
 	t.Helper()
 	server, config := serve(t, p, v)
@@ -138,7 +138,7 @@ func serve(t *testing.T, p *Provider, v values) (tfprotov6.ProviderServer, *tfpr
 	return p.server(), &config
 }
 
-// bareEnvironment hides whatever the machine has set for AWS or for us, until the test ends.
+// bareEnvironment hides the machine's AWS and provider settings until the test ends.
 func bareEnvironment(t *testing.T) {
 	t.Helper()
 	for _, entry := range os.Environ() {
@@ -156,7 +156,7 @@ func bareEnvironment(t *testing.T) {
 	t.Setenv("AWS_EC2_METADATA_DISABLED", "true")
 }
 
-// startSTS serves account 111122223333, or the error code, and returns the URL and what was asked of it.
+// startSTS serves account 111122223333, or the error code, and returns its URL and the requests that it received.
 func startSTS(t *testing.T, code string) (url string, asked *[]string) {
 	t.Helper()
 	asked = new([]string)
@@ -182,7 +182,7 @@ func startSTS(t *testing.T, code string) (url string, asked *[]string) {
 	return server.URL, asked
 }
 
-// one asserts that there is exactly one diagnostic and that it says what, why and what next.
+// one asserts that there is exactly one diagnostic, and that it gives the problem, its cause and the next step.
 func one(t *testing.T, diags []*tfprotov6.Diagnostic, severity tfprotov6.DiagnosticSeverity, at, summary string, texts ...string) {
 	t.Helper()
 	if len(diags) != 1 {
@@ -214,7 +214,7 @@ func render(diags []*tfprotov6.Diagnostic) string {
 	return b.String()
 }
 
-func TestConfigureRefuses(t *testing.T) {
+func TestConfigureErrors(t *testing.T) {
 	for name, test := range map[string]struct {
 		change  values
 		env     map[string]string
@@ -268,7 +268,7 @@ func TestConfigureRefuses(t *testing.T) {
 	}
 }
 
-func TestConfigureHandsOverAWalk(t *testing.T) {
+func TestConfigureStartsAWalk(t *testing.T) {
 	bareEnvironment(t)
 	url, asked := startSTS(t, "")
 	p := New("test")
@@ -390,7 +390,7 @@ func TestAccountCheckOff(t *testing.T) {
 	}
 }
 
-// Validate knows no environment: no estate is fine there, a wrong one is not.
+// Validation may run without the environment, so a missing estate is valid. An invalid one is not.
 func TestValidate(t *testing.T) {
 	for name, test := range map[string]struct {
 		change  values

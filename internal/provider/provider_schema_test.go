@@ -8,7 +8,8 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 )
 
-// otherwise are arguments and blocks of the provider that are of another kind here than in hashicorp/aws, "" for none, each with the reason.
+// otherwise has the arguments and blocks of the provider whose kind differs from hashicorp/aws, each with the reason.
+// "" means absent.
 var otherwise = map[string]string{
 	// A configuration writes both in the same way, and the framework takes seconds to read a set of such members.
 	"endpoints": "LIST",
@@ -17,7 +18,8 @@ var otherwise = map[string]string{
 	"tag_policy_compliance": "",
 }
 
-// TestProviderSchemaIsThatOfAWS holds the promise that a provider block moves over by adding estate. All is optional there and here.
+// TestProviderSchemaIsThatOfAWS checks that a provider block of hashicorp/aws only needs estate. Everything is optional
+// in both.
 func TestProviderSchemaIsThatOfAWS(t *testing.T) {
 	got := map[string]string{}
 	var sensitive []string

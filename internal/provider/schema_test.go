@@ -14,9 +14,9 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
 )
 
-// differences are where a type is not what hashicorp/aws 5.32 has, each with the reason or the page that says so. "+" marks
-// what is added, "-" what is left out, "~" what is another kind of attribute. A default of ours is none, though it makes the attribute
-// computed.
+// differences lists where a type differs from hashicorp/aws 5.32, each with a reason or a reference. "+" marks an
+// addition, "-" an omission, and "~" another kind of attribute. A default is no difference, although it makes the
+// attribute computed.
 var differences = map[string]string{
 	"+ aws_cloudwatch_log_group.deletion_protection_enabled": "v6: registry page of aws_cloudwatch_log_group",
 	"- aws_eip.vpc":                                        "deprecated; domain says it",
@@ -57,7 +57,7 @@ var differences = map[string]string{
 	"~ aws_subnet.ipv6_cidr_block":                         "v6: computed too, since a pool of IPAM may provide it",
 }
 
-// kindOf says what a configuration may do with an attribute.
+// kindOf describes how an attribute can be configured.
 func kindOf(required, optional, computed bool) string {
 	var words []string
 	for word, holds := range map[string]bool{"required": required, "optional": optional, "computed": computed} {
@@ -69,8 +69,8 @@ func kindOf(required, optional, computed bool) string {
 	return strings.Join(words, " ")
 }
 
-// TestSchemasAreThoseOfAWS compares every type with the one of hashicorp/aws, so that a configuration moves over by its prefix. A
-// difference needs a reason, and a reason that is no longer true fails.
+// TestSchemasAreThoseOfAWS compares every type with that of hashicorp/aws, so that a configuration only needs another
+// prefix. A difference needs a reason, and an obsolete reason fails.
 func TestSchemasAreThoseOfAWS(t *testing.T) {
 	theirs := readAWSSchemas(t).Types
 	met := map[string]bool{}
@@ -127,7 +127,7 @@ func TestSchemasAreThoseOfAWS(t *testing.T) {
 	}
 }
 
-// engineOwn tells whether the engine brings the attribute to every type.
+// engineOwn reports whether the engine adds the attribute to every type.
 func engineOwn(name string) bool {
 	return strings.HasPrefix(name, "tofu_") || slices.Contains([]string{"id", "region", "on_existing", "adopt_unmarked", "restore", "tags", "tags_all"}, name)
 }

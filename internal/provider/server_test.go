@@ -11,7 +11,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 )
 
-// inner stands for the framework's server, which has no types in this test.
+// inner replaces the framework's server, which has no types in this test.
 type inner struct{ tfprotov6.ProviderServer }
 
 var errInner = errors.New("answer of the inner server")
@@ -24,7 +24,7 @@ func (inner) MoveResourceState(context.Context, *tfprotov6.MoveResourceStateRequ
 	return nil, errInner
 }
 
-func TestWatcherTellsWhatTheStateHolds(t *testing.T) {
+func TestServerRecordsResourcesInState(t *testing.T) {
 	for name, test := range map[string]struct {
 		state *tfprotov6.RawState
 		want  []string
@@ -52,7 +52,7 @@ func TestWatcherTellsWhatTheStateHolds(t *testing.T) {
 				t.Errorf("got %q, want %q", got, test.want)
 			}
 
-			// What moves in from another type is seen as an entry of this one.
+			// An instance that moves from another type counts as one of this type.
 			got = nil
 			_, err = w.MoveResourceState(t.Context(), &tfprotov6.MoveResourceStateRequest{
 				SourceTypeName: "aws_vpc", TargetTypeName: "estate_vpc", SourceState: test.state,

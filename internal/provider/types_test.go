@@ -8,7 +8,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 )
 
-// TestTypesCheck runs the descriptor self-check of every type; its errors name the type.
+// TestTypesCheck runs Check for every type. Its errors name the type.
 func TestTypesCheck(t *testing.T) {
 	if len(resourceTypes) == 0 {
 		t.Fatal("no types are registered")
@@ -20,7 +20,7 @@ func TestTypesCheck(t *testing.T) {
 	}
 }
 
-// TestDefaultsAreDocumented holds that an attribute's description tells the default that the schema has.
+// TestDefaultsAreDocumented checks that an attribute's description gives its default.
 func TestDefaultsAreDocumented(t *testing.T) {
 	for _, typ := range resourceTypes {
 		for name, a := range schemaOf(t, typ).Attributes {
@@ -40,7 +40,8 @@ func TestDefaultsAreDocumented(t *testing.T) {
 	}
 }
 
-// TestTypesHaveImportIDs holds that the table of import ids knows each type: how it is told by an ARN, or that it has none.
+// TestTypesHaveImportIDs checks that the table of import IDs has each type, with its ARN format or the fact that it has
+// none.
 func TestTypesHaveImportIDs(t *testing.T) {
 	for _, typ := range resourceTypes {
 		name, want := "estate_"+typ.Name(), " is imported by its arguments"

@@ -28,8 +28,8 @@ func TestPrefixOf(t *testing.T) {
 
 type state string
 
-// answer is made as the SDK's structures are.
-type answer struct {
+// response has the shape of an SDK struct.
+type response struct {
 	CidrBlock *string
 	Ipv4Pool  *string
 	Size      *int32
@@ -55,19 +55,19 @@ type model struct {
 	Own types.String `tfsdk:"own"`
 }
 
-// What an answer shows can be asked for in the same words, whatever is told, and a request says no more than is meant.
+// Values round-trip from a response to a request, and a request has only the values that are set.
 func TestModelsAndAWS(t *testing.T) {
-	full := answer{
+	full := response{
 		CidrBlock: aws.String("10.0.0.0/16"), Ipv4Pool: aws.String("p"), Size: aws.Int32(7), State: "ready", Enabled: aws.Bool(true),
 		Place: &struct{ Zone *string }{aws.String("z")}, Weight: aws.Int64(0),
 	}
-	for name, want := range map[string]answer{"full": full, "empty": {Enabled: aws.Bool(false)}} {
+	for name, want := range map[string]response{"full": full, "empty": {Enabled: aws.Bool(false)}} {
 		m := model{Own: types.StringValue("kept")}
 		attrs.FromAWS(&m, &want)
 		if want.Ipv4Pool == nil {
 			m.IPv4Pool = types.StringUnknown() // whose own pointer points to "", which would reach AWS
 		}
-		var got answer
+		var got response
 		attrs.ToAWS(&got, &m)
 		if diff := cmp.Diff(want, got); diff != "" || m.Own.ValueString() != "kept" {
 			t.Errorf("%s: %+v, want - got +\n%s", name, m, diff)

@@ -36,7 +36,7 @@ func TestStringValidators(t *testing.T) {
 		{attrs.IPRange("IPv4", 16, 28), types.StringValue("10.0.0.0/16"), ""},
 		{attrs.IPRange("IPv4", 16, 28), types.StringValue("10.0.0.0/15"), "is not an IPv4 range between /16 and /28"},
 		{attrs.IPRange("IPv4", 16, 28), types.StringValue("2600::/20"), "is not an IPv4 range"},
-		{attrs.IPRange("IPv4", 16, 28), types.StringValue("what"), ""}, // the CIDR type says so
+		{attrs.IPRange("IPv4", 16, 28), types.StringValue("what"), ""}, // the CIDR type reports it
 		{attrs.IPRange("IPv4", 16, 28), types.StringUnknown(), ""},
 		{attrs.IPRange("IPv6", 44, 56), types.StringValue("2600::/56"), ""},
 		{attrs.IPRange("IPv6", 44, 56), types.StringValue("2600::/57"), "is not an IPv6 range between /44 and /56"},

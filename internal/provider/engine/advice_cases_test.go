@@ -13,17 +13,17 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
 )
 
-// scene is where a message comes: the first widget is widget-1, and said is what the last run has said.
+// scene is the setting of a diagnostic. The first widget is widget-1, and said has the diagnostics of the last run.
 type scene struct {
 	w    *world
 	c    *core
 	said *messages
 }
 
-// act is one thing that happens before the message comes.
+// act is one step that leads to the diagnostic.
 type act func(s *scene)
 
-// situation is one in which the message of this summary comes.
+// situation produces the diagnostic with a summary.
 type situation struct {
 	says string
 	acts []act
@@ -38,24 +38,24 @@ func (s situation) meet(t *testing.T) (*core, *messages) {
 	return at.c, at.said
 }
 
-// plans and applies are runs with a block that says this; without words the block is out.
-func plans(address string, says conf) act {
+// plans and applies run with a block that has these arguments, or without the block if there are none.
+func plans(address string, arguments conf) act {
 	return func(s *scene) {
-		if s.c.remove(address); says != nil {
-			s.c.set(address, maps.Clone(says))
+		if s.c.remove(address); arguments != nil {
+			s.c.set(address, maps.Clone(arguments))
 		}
 		s.said = &s.c.plan().messages
 	}
 }
 
-func applies(address string, says conf) act {
+func applies(address string, arguments conf) act {
 	return func(s *scene) {
-		plans(address, says)(s)
+		plans(address, arguments)(s)
 		s.said = &s.c.apply(s.c.plan()).messages
 	}
 }
 
-// overtaken is an apply of a plan that something has overtaken.
+// overtaken applies a plan after something has changed.
 func overtaken(happens func(w *world)) act {
 	return func(s *scene) {
 		s.c.config[atA]["label"] = "y"
@@ -89,19 +89,19 @@ func refusing(s *scene) { s.c.provider.OnExisting = ownership.ExistingError }
 
 func replacedFirst(s *scene) { s.c.cbd[atA], s.c.force[atA] = true, true }
 
-// atOnce is another run that makes an object of the address in the same moment.
+// atOnce is another run that creates a resource for the address at the same time.
 func atOnce(binding string) act {
 	return func(s *scene) {
 		s.w.then("widget.Create", func(call) error { s.w.addWidget(1, marked(atA, binding)); return nil })
 	}
 }
 
-// retagged changes one tag, so that the binding stays.
+// retagged changes one tag, and keeps the binding.
 func retagged(key, value string) act {
 	return func(s *scene) { tagged(tagsWith(s.w.thing("widget", "widget-1").tags, key, value))(s) }
 }
 
-// hangsOn is a refusal that names what hangs on the object.
+// hangsOn is an error that names the resource's dependents.
 type hangsOn struct{ error }
 
 func (h hangsOn) Unwrap() error { return h.error }
@@ -116,14 +116,14 @@ func situations() []situation {
 	from := func(p location.Location) act { return func(s *scene) { s.c.provider.Location = p } }
 	made := applies(atA, one)
 	return []situation{
-		// An entry whose object is another's, or looks so.
+		// An instance whose resource has, or seems to have, another owner.
 		{"Resource managed by another state", []act{made, func(s *scene) { // an older state was restored
 			old := maps.Clone(s.c.entries)
 			s.c.lose(atA)
 			s.c.mustApply()
 			s.c.entries = old
 		}, plans(atA, changed)}},
-		{"Resource managed by another state", []act{from(here), made, func(s *scene) { // another state has taken it over
+		{"Resource managed by another state", []act{from(here), made, func(s *scene) { // another state has adopted it
 			other := fresh(s.c, there)
 			other.provider.OnExisting = ownership.ExistingAdopt
 			other.mustApply()
@@ -152,7 +152,7 @@ func situations() []situation {
 		{"Destroy refused", []act{applies(atA, refuses), func(s *scene) { s.said = &s.c.destroy().messages }}},
 		{"Destroy refused", []act{applies(atA, refuses), plans(atA, nil)}},
 		{"Destroy refused", []act{applies(atA, refuses), plans(atA, two)}},
-		// The plan has read another entry before: it knows that it is one, and is stricter.
+		// After another instance was read, the provider knows that this is a plan walk, and is stricter.
 		{"Replacement of a kept resource", []act{applies(atB, keeps), made, plans(atB, two)}},
 		{"Replacement of a kept resource", []act{
 			applies(atG, conf{"name": "g-1", "tofu_on_destroy": "keep"}), plans(atG, conf{"name": "g-1", "path": "/new/"}),
@@ -165,7 +165,7 @@ func situations() []situation {
 		{"Existing estate_widget may be adopted", []act{made, tainted, func(s *scene) { s.c.cbd[atA] = true }, plans(atA, one)}},
 		{"Resource removed and adopted in one plan", []act{made, func(s *scene) { s.c.remove(atA) }, plans(atB, conf{"size": 1, "tofu_address": atA})}},
 
-		// What is in the way of a create.
+		// Resources that block a create.
 		{"Resource managed as aws_widget", []act{found(1, marked("aws_widget.a", "")), plans(atA, one)}},
 		{"Existing resource has malformed ownership tags", []act{found(1, marked("nonsense", "")), plans(atA, one)}},
 		{"Existing estate_widget differs", []act{found(2, marked(atA, "")), plans(atA, one)}},
@@ -187,8 +187,8 @@ func situations() []situation {
 		}},
 		{"Existing resource has failed", []act{found(1, marked(atA, aBinding)), state("widget", "widget-1", Failed), plans(atA, one)}},
 
-		// Runs that were cut off or overtaken.
-		{"Resource removed and adopted in one plan", []act{made, func(s *scene) { // a replacement was cut off
+		// Runs that were interrupted, or whose plan is stale.
+		{"Resource removed and adopted in one plan", []act{made, func(s *scene) { // a replacement was interrupted
 			e := s.c.entries[atA]
 			e.deposed, e.current = []*stored{e.current}, nil
 		}, plans(atA, one)}},
@@ -210,14 +210,14 @@ func situations() []situation {
 			w.edit("widget", "widget-1", func(th *thing) { th.model = &widget{Size: types.Int64Value(2)} })
 		})}},
 
-		// What the state or the configuration says.
+		// Problems in the state or the configuration.
 		{"Incomplete state", []act{made, func(s *scene) {
 			st := s.c.current(atA)
 			o := attrsOf(st.value)
 			o[attrID] = nullOf(o[attrID])
 			st.value = o.value(st.value.Type())
 		}, plans(atA, one)}},
-		{"Unreadable state", []act{made, func(s *scene) { // the entry stands for the one that is moved
+		{"Unreadable state", []act{made, func(s *scene) { // this instance plays the one that is moved
 			s.said = &s.c.moveIn(atA, awsProvider, "aws_widget", map[string]any{"size": 1}).messages
 		}}},
 		{"Resource not found after a move", []act{found(2, nil), func(s *scene) {

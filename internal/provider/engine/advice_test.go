@@ -13,8 +13,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
-// Each way out of each message, followed to the letter where the message comes, works, destroys nothing and doubles nothing unless it
-// says so, and leaves nothing to do. Those that destroy come last.
+// Every remedy in every diagnostic works if it is followed literally. It destroys or duplicates nothing unless it warns
+// of that, and leaves an empty plan. Remedies that destroy come last.
 func TestAdvice(t *testing.T) {
 	t.Parallel()
 	for _, s := range situations() {
@@ -22,11 +22,11 @@ func TestAdvice(t *testing.T) {
 			destroyed := false
 			for i, n := 0, 1; i < n; i++ {
 				c, said := s.meet(t)
-				at := slices.IndexFunc(said.list, func(m message) bool { return m.summary == s.says && len(waysOf(m.detail)) > 0 })
+				at := slices.IndexFunc(said.list, func(m message) bool { return m.summary == s.says && len(remediesOf(m.detail)) > 0 })
 				if at < 0 {
 					t.Fatalf("no way out in %v", said.list)
 				}
-				ways := waysOf(said.list[at].detail)
+				ways := remediesOf(said.list[at].detail)
 				n = len(ways)
 				t.Run(ways[i].lines[0], func(t *testing.T) {
 					c.t, c.world.t = t, t
@@ -42,22 +42,23 @@ func TestAdvice(t *testing.T) {
 	}
 }
 
-// way is one way out that a message offers: lines to paste, and the sentence before them. Prose separates ways.
-type way struct {
+// remedy is one solution that a diagnostic offers: a sentence, and the lines to paste after it. Prose separates
+// remedies.
+type remedy struct {
 	prose string
 	lines []string
 }
 
-func waysOf(detail string) []way {
-	var ways []way
+func remediesOf(detail string) []remedy {
+	var ways []remedy
 	prose, open := "", false
 	for _, line := range strings.Split(detail, "\n") {
 		if !strings.HasPrefix(line, "  ") || strings.HasPrefix(line, "  - ") {
 			prose, open = line[strings.LastIndex(line, ". ")+1:], false
 			continue
 		}
-		if !open && !strings.HasPrefix(prose, "Then ") { // which continues the way before it
-			ways, open = append(ways, way{prose: prose}), true
+		if !open && !strings.HasPrefix(prose, "Then ") { // it continues the previous remedy
+			ways, open = append(ways, remedy{prose: prose}), true
 		}
 		line, _, _ = strings.Cut(strings.TrimSpace(line), "    #")
 		ways[len(ways)-1].lines = append(ways[len(ways)-1].lines, line)
@@ -65,17 +66,17 @@ func waysOf(detail string) []way {
 	return ways
 }
 
-// follower is a reader of a message who does what it says.
+// follower is a user who follows the advice of a diagnostic.
 type follower struct {
 	*core
 	said message
-	// applied says that the last line was an apply; from is the first half of a moved block.
+	// applied is set if the last line was an apply. from is the first half of a moved block.
 	applied bool
 	from    string
 }
 
-// try follows a way and judges what came of it.
-func (f *follower) try(w way) (destroys bool) {
+// try follows a remedy and checks the result.
+func (f *follower) try(w remedy) (destroys bool) {
 	f.t.Helper()
 	defer func() {
 		if f.t.Failed() {
@@ -83,9 +84,9 @@ func (f *follower) try(w way) (destroys bool) {
 		}
 	}()
 	f.world.calm()
-	before := f.world.living()
+	before := f.world.existing()
 	f.follow(w)
-	after := f.world.living()
+	after := f.world.existing()
 	for key, old := range before {
 		if destroys = destroys || after[key] == nil; after[key] == nil && !regexp.MustCompile(`destroyed|replace`).MatchString(w.prose) {
 			f.t.Errorf("%s is gone, and %q does not say so", old.id, w.prose)
@@ -100,8 +101,8 @@ func (f *follower) try(w way) (destroys bool) {
 	return destroys
 }
 
-// living are the living objects as they are now.
-func (w *world) living() map[string]*thing {
+// existing returns the resources that exist now.
+func (w *world) existing() map[string]*thing {
 	out := map[string]*thing{}
 	for key, th := range w.things {
 		if now := *th; now.state != Gone {
@@ -111,7 +112,7 @@ func (w *world) living() map[string]*thing {
 	return out
 }
 
-// isOf tells whether an object had the address that a new one has. Where its tags do not say it, the message has named it.
+// isOf reports whether a resource had the address of a new one, according to its tags or else the diagnostic.
 func (f *follower) isOf(old, now *thing) bool {
 	is, was := now.tags["tofu-address"], old.tags["tofu-address"]
 	if _, err := markers.Parse(was); err == nil {
@@ -120,8 +121,8 @@ func (f *follower) isOf(old, now *thing) bool {
 	return old.kind == now.kind && is == f.said.address && strings.Contains(f.said.detail, old.id)
 }
 
-// follow does what the sentence asks for by hand, then the lines. One that is no apply at the end is followed by one.
-func (f *follower) follow(w way) {
+// follow does the manual steps of the sentence, and then runs the lines. It adds an apply if they do not end in one.
+func (f *follower) follow(w remedy) {
 	f.t.Helper()
 	for asked, deed := range map[string]func(){
 		"remove the block":         func() { f.remove(f.said.address) },
@@ -146,7 +147,7 @@ func (f *follower) follow(w way) {
 	f.force = map[string]bool{}
 }
 
-// do is one line. The only apply that destroys what it was not asked to is one with -replace: no message offers it.
+// do runs one line. Only an apply with -replace destroys more than was asked for, and no diagnostic suggests that.
 func (f *follower) do(line string) {
 	f.t.Helper()
 	for form, deed := range map[string]func(a []string){
@@ -192,7 +193,7 @@ func (f *follower) moved(from, to string) {
 	f.moveIn(to, awsProvider, "aws_widget", map[string]any{"id": th.id, "size": 1, "region": th.region, "tags_all": th.tags}).wantNone(f.t)
 }
 
-// write puts an argument into the provider's block, or into that of the instance that the message is about.
+// write adds an argument to the provider block, or to the block of the diagnostic's instance.
 func (f *follower) write(name, text string) {
 	f.t.Helper()
 	var v any

@@ -70,7 +70,7 @@ func (d nativeDriver) command(c conformance.Config, s conformance.State, run fun
 	d.entries, d.config = cloneEntries(s), map[string]conf{}
 	for _, b := range c.Blocks {
 		prefix := d.TypeName(b.Kind) + "."
-		if d.holds(prefix + b.MovedFrom) {
+		if d.hasInstance(prefix + b.MovedFrom) {
 			d.rename(prefix+b.MovedFrom, prefix+b.Name)
 		}
 		d.set(prefix+b.Name, conformanceArguments(b))
@@ -140,7 +140,7 @@ func (nativeDriver) EditPrivate(s conformance.State, edit func([]byte) []byte) c
 }
 
 func (d nativeDriver) Resources() (all []conformance.Resource) {
-	for _, th := range d.world.living() {
+	for _, th := range d.world.existing() {
 		r := conformance.Resource{ID: th.id, Tags: maps.Clone(th.tags)}
 		switch model := th.model.(type) {
 		case *widget:

@@ -7,27 +7,26 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 )
 
-// This file is how core applies, imports, moves and destroys.
+// This file imitates how Terraform core applies, imports, moves and destroys.
 
-// run is what an apply, import or destroy said.
+// run has the diagnostics of an apply, import or destroy.
 type run struct{ messages }
 
-// step is one thing that an apply does; a replacement has two.
+// step is one operation of an apply. A replacement has two.
 type step struct {
 	address string
 	action  action
-	// again is what was planned, old the object to delete.
+	// again is what was planned, and old the instance to delete.
 	again *planned
 	old   *stored
 	part  string // "delete", "create", "update", "deposed"
 }
 
-// apply applies a plan: first the refreshed state takes effect, then each change. arrange, where given, puts the steps
-// into another order than that of the instances.
+// apply saves the refreshed state, and then applies each change. arrange, if given, reorders the steps.
 func (c *core) apply(p *plan, arrange ...func([]*step) []*step) *run {
 	c.t.Helper()
 	p.wantNone(c.t)
-	c.entries = map[string]*entry{} // the plan's own stay, so that it can be applied again
+	c.entries = map[string]*entry{} // leave the plan unchanged, so that it can be applied again
 	for address, e := range p.entries {
 		c.entries[address] = &entry{current: e.current, deposed: slices.Clone(e.deposed)}
 	}
@@ -77,7 +76,7 @@ func (c *core) apply(p *plan, arrange ...func([]*step) []*step) *run {
 	return r
 }
 
-// steps are what becomes of one planned instance.
+// steps returns the operations for one planned instance.
 func (c *core) steps(p *plan, address string) []*step {
 	ch, e := p.changes[address], p.entries[address]
 	if ch == nil {
@@ -138,7 +137,7 @@ func (s *session) do(r *run, st *step) bool {
 	case "update":
 		return s.applyConfigured(r, st, e, e.current)
 	case "delete":
-		// The private state is the plan's: empty for a tainted object, which was planned without prior.
+		// The private state is the plan's. It is empty for a tainted instance, which was planned without prior state.
 		s.upgrade(s.c.typeOf(st.address), e.current)
 		left, ok := s.remove(r, st.address, e.current, st.again.private)
 		e.current = left
@@ -172,7 +171,7 @@ func (s *session) applyConfigured(r *run, st *step, e *entry, current *stored) b
 		return false
 	}
 	if faults := disagrees("", st.again.value, again.value); len(faults) > 0 {
-		// "Provider produced inconsistent final plan": an error that the user sees, and sometimes ought to.
+		// "Provider produced inconsistent final plan" is an error for the user, and some tests expect it.
 		r.take(st.address, []*tfprotov6.Diagnostic{{
 			Severity: tfprotov6.DiagnosticSeverityError, Summary: "Provider produced inconsistent final plan", Detail: faults[0],
 		}})
@@ -210,7 +209,7 @@ func (s *session) applyConfigured(r *run, st *step, e *entry, current *stored) b
 	return !failed
 }
 
-// remove deletes an object; what is left in the state is returned.
+// remove deletes a resource, and returns what remains in the state.
 func (s *session) remove(r *run, address string, st *stored, private []byte) (*stored, bool) {
 	s.c.t.Helper()
 	kind := s.c.typeOf(address)
@@ -308,7 +307,7 @@ func (c *core) destroy() *run {
 	return r
 }
 
-// importID imports into the state, as the import command does: by id, or by identity where id is "".
+// importID does what the import command does: by ID, or by identity if id is "".
 func (c *core) importID(address, id string, identity conf) *run {
 	c.t.Helper()
 	r := &run{}
@@ -345,7 +344,7 @@ func (s *session) importID(m *messages, address, id string, identity conf) *stor
 	return st
 }
 
-// moveIn moves an instance in from another provider's type, whose state is given as Go values.
+// moveIn moves an instance from another provider's type, whose state is given as Go values.
 func (c *core) moveIn(address, sourceProvider, sourceType string, state map[string]any) *run {
 	c.t.Helper()
 	r, s, kind := &run{}, c.start(false), c.typeOf(address)

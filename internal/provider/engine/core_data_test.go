@@ -7,52 +7,52 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 )
 
-// This file is how core reads data sources.
+// This file imitates how Terraform core reads data sources.
 
-// shown is what the read of a data source said.
-type shown struct {
+// dataResult is the result of reading a data source.
+type dataResult struct {
 	messages
 	t     testing.TB
 	value tftypes.Value
 }
 
 // data reads a data source as a plan does: it validates it unconfigured, then reads it in a walk of its own.
-func (c *core) data(kind string, says conf) *shown {
+func (c *core) data(kind string, arguments conf) *dataResult {
 	c.t.Helper()
-	out := &shown{t: c.t}
+	out := &dataResult{t: c.t}
 	s := c.start(false)
-	if s.validateData(&out.messages, kind, says) {
+	if s.validateData(&out.messages, kind, arguments) {
 		return out
 	}
-	return c.start(true).data(kind, says)
+	return c.start(true).data(kind, arguments)
 }
 
-func (s *session) dataConfig(kind string, says conf) tftypes.Value {
+func (s *session) dataConfig(kind string, arguments conf) tftypes.Value {
 	s.c.t.Helper()
 	level, ok := s.c.dataLevels[kind]
 	if !ok {
 		s.c.t.Fatalf("there is no data source %s", kind)
 	}
-	return configured(s.c.t, level, s.c.dataTypes[kind], says)
+	return configured(s.c.t, level, s.c.dataTypes[kind], arguments)
 }
 
-func (s *session) validateData(m *messages, kind string, says conf) (failed bool) {
+func (s *session) validateData(m *messages, kind string, arguments conf) (failed bool) {
 	s.c.t.Helper()
 	resp := sure(s.server.ValidateDataResourceConfig(s.c.t.Context(), &tfprotov6.ValidateDataResourceConfigRequest{
-		TypeName: kind, Config: s.c.dynamic(s.dataConfig(kind, says)),
+		TypeName: kind, Config: s.c.dynamic(s.dataConfig(kind, arguments)),
 	}))
 	return m.take("data."+kind, resp.Diagnostics)
 }
 
-// data reads a data source in this walk: core validates once more, reads, and checks the answer.
-func (s *session) data(kind string, says conf) *shown {
+// data reads a data source in this walk: core validates again, reads, and checks the response.
+func (s *session) data(kind string, arguments conf) *dataResult {
 	s.c.t.Helper()
-	out := &shown{t: s.c.t}
-	if s.validateData(&out.messages, kind, says) {
+	out := &dataResult{t: s.c.t}
+	if s.validateData(&out.messages, kind, arguments) {
 		return out
 	}
 	resp := sure(s.server.ReadDataSource(s.c.t.Context(), &tfprotov6.ReadDataSourceRequest{
-		TypeName: kind, Config: s.c.dynamic(s.dataConfig(kind, says)),
+		TypeName: kind, Config: s.c.dynamic(s.dataConfig(kind, arguments)),
 	}))
 	if out.take("data."+kind, resp.Diagnostics) {
 		return out
@@ -66,14 +66,14 @@ func (s *session) data(kind string, says conf) *shown {
 }
 
 // attr is an attribute of what was read.
-func (o *shown) attr(name string) tftypes.Value {
+func (o *dataResult) attr(name string) tftypes.Value {
 	o.t.Helper()
 	o.wantNone(o.t)
 	return attribute(o.t, o.value, name)
 }
 
-// wantText fails the test unless the attribute is this text; "" stands for null.
-func (o *shown) wantText(name, want string) {
+// wantText fails the test unless the attribute has this value. "" means null.
+func (o *dataResult) wantText(name, want string) {
 	o.t.Helper()
 	if got := o.attr(name); !got.Equal(str(want)) {
 		o.t.Errorf("%s is %s, wanted %q", name, got, want)

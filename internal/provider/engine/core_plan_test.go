@@ -8,7 +8,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 )
 
-// This file is how core plans.
+// This file imitates how Terraform core plans.
 
 // action is what a plan does with an instance.
 type action string
@@ -21,11 +21,12 @@ const (
 	destroys action = "delete"
 )
 
-// plan is a plan: saved, so that it can be applied later or not at all.
+// plan is a saved plan, which can be applied later.
 type plan struct {
 	messages
 	c *core
-	// entries is the refreshed state, changes what is to be done, by address; deposed what becomes of the left-overs.
+	// entries is the refreshed state, and changes has the planned actions by address, including those for deposed
+	// instances.
 	entries map[string]*entry
 	changes map[string]*planned
 	order   []string
@@ -41,11 +42,11 @@ type planned struct {
 	identity *tfprotov6.ResourceIdentityData
 	// replace are the attributes that force replacement.
 	replace []string
-	// deposed are the planned deletions of left-overs.
+	// deposed are the planned deletions of deposed instances.
 	deposed []*planned
 }
 
-// plan makes the walks of a plan: validate, then plan.
+// plan runs the walks of a plan: validate, then plan.
 func (c *core) plan() *plan {
 	c.t.Helper()
 	p := &plan{c: c, entries: map[string]*entry{}, changes: map[string]*planned{}, refreshed: map[string]bool{}}
@@ -118,7 +119,7 @@ func (p *plan) entry(address string) *entry {
 	return e
 }
 
-// read upgrades and refreshes what the state holds of an instance, or imports it; false stops the instance.
+// read upgrades and refreshes an instance, or imports it. It returns false if the instance cannot be planned.
 func (s *session) read(p *plan, address string) bool {
 	s.c.t.Helper()
 	e := p.entry(address)
@@ -150,7 +151,7 @@ func (s *session) read(p *plan, address string) bool {
 	return true
 }
 
-// refresh upgrades one object and reads it, unless -refresh=false; nil is an object that is gone.
+// refresh upgrades an instance and reads it, unless -refresh=false. It returns nil if the resource no longer exists.
 func (s *session) refresh(m *messages, address string, st *stored) (*stored, bool) {
 	s.c.t.Helper()
 	kind := s.c.typeOf(address)
@@ -183,7 +184,7 @@ func (s *session) readOne(m *messages, address string, st *stored) (*stored, boo
 	return &stored{value: v, private: resp.Private, identity: resp.NewIdentity, tainted: st.tainted}, true
 }
 
-// planInstance plans one instance and its left-overs.
+// planInstance plans an instance and its deposed predecessors.
 func (s *session) planInstance(p *plan, address string) *planned {
 	s.c.t.Helper()
 	e := p.entry(address)
@@ -217,7 +218,7 @@ func (s *session) planInstance(p *plan, address string) *planned {
 	return d
 }
 
-// planConfigured plans an instance that the configuration has: core's plan, with the second call of a replacement.
+// planConfigured plans a configured instance as core does, including the second call for a replacement.
 func (s *session) planConfigured(m *messages, address string, current *stored, force bool) (*planned, bool) {
 	s.c.t.Helper()
 	kind := s.c.typeOf(address)
@@ -289,7 +290,7 @@ func (s *session) planCall(m *messages, address string, prior tftypes.Value, pri
 	return out, false
 }
 
-// planDestroy plans the deletion of one object.
+// planDestroy plans the deletion of one instance.
 func (s *session) planDestroy(m *messages, address string, st *stored) (*planned, bool) {
 	s.c.t.Helper()
 	kind := s.c.typeOf(address)

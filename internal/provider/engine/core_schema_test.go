@@ -10,16 +10,17 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 )
 
-// This file is what a core does with a schema: it proposes new states, and checks what a provider plans and returns.
+// This file imitates how Terraform core uses a schema: to propose new states, and to check what a provider returns.
 
-// coreLevel is one object of a schema: its attributes and blocks.
+// coreLevel is one nesting level of a schema, with its attributes and blocks.
 type coreLevel map[string]coreField
 
 type coreField struct {
 	computed, optional bool
-	// inner is what a nested attribute or block holds, nil for a plain attribute.
+	// inner is the content of a nested attribute or block, and nil for a plain attribute.
 	inner coreLevel
-	// block says that it is a list or, with set, a set of blocks. The one single block is timeouts, a plain object to this core.
+	// block is set for a list of blocks, or with set for a set of them. timeouts, the only single block, counts as an
+	// object.
 	block, set bool
 }
 
@@ -79,8 +80,7 @@ func (l coreLevel) propose(prior, config tftypes.Value) tftypes.Value {
 	return out.value(config.Type())
 }
 
-// cameFrom tells whether a prior set element may be what became of a configured one: it differs in computed
-// attributes alone that the configuration leaves out.
+// cameFrom reports whether a prior set element differs from a configured one only in omitted computed attributes.
 func (l coreLevel) cameFrom(prior, config tftypes.Value) bool {
 	if prior.IsNull() || !config.IsKnown() {
 		return false
@@ -94,7 +94,7 @@ func (l coreLevel) cameFrom(prior, config tftypes.Value) bool {
 	return true
 }
 
-// planFaults is core's AssertPlanValid: a plan says what the configuration says, or repeats the prior value.
+// planFaults is core's AssertPlanValid: a planned value must be the configured or the prior one.
 func (l coreLevel) planFaults(at string, prior, config, planned tftypes.Value) (faults []string) {
 	was, conf, is := attrsOf(prior), attrsOf(config), attrsOf(planned)
 	for name, f := range l {
@@ -137,7 +137,7 @@ func (f coreField) blockFaults(at string, prior, config, planned tftypes.Value) 
 	return faults
 }
 
-// disagrees is core's AssertObjectCompatible: it returns where a later value breaks what an earlier one promised.
+// disagrees is core's AssertObjectCompatible: it returns where a later value contradicts a known earlier one.
 func disagrees(at string, promised, actual tftypes.Value) []string {
 	if !promised.IsKnown() {
 		return nil
@@ -176,7 +176,7 @@ func disagrees(at string, promised, actual tftypes.Value) []string {
 	return nil
 }
 
-// stateFaults checks what may be in a state: nothing unknown, and no null in place of blocks.
+// stateFaults checks that a state has no unknown value, and no null in place of blocks.
 func (l coreLevel) stateFaults(v tftypes.Value) (faults []string) {
 	if !v.IsFullyKnown() {
 		faults = append(faults, fmt.Sprintf("unknown values in state: %s", v))
@@ -189,7 +189,7 @@ func (l coreLevel) stateFaults(v tftypes.Value) (faults []string) {
 	return faults
 }
 
-// jsonOf is a value as a state file holds it.
+// jsonOf encodes a value as in a state file.
 func jsonOf(t testing.TB, v tftypes.Value) any {
 	t.Helper()
 	if v.IsNull() {
@@ -227,12 +227,12 @@ func jsonOf(t testing.TB, v tftypes.Value) any {
 // conf is a configuration: attribute and block names with Go values. Lists and sets are []any, maps and objects conf.
 type conf = map[string]any
 
-// notYet stands for a value that is known only after apply.
+// notYet represents a value that is known only after apply.
 const notYet = unknownWord("known after apply")
 
 type unknownWord string
 
-// configured makes a raw value of a Go one. What an object leaves out is null, or an empty collection of blocks.
+// configured converts a Go value to a raw one. Omitted attributes are null, and omitted blocks are empty.
 func configured(t testing.TB, l coreLevel, typ tftypes.Type, v any) tftypes.Value {
 	t.Helper()
 	switch v := v.(type) {

@@ -8,9 +8,9 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
-// This file is what a test sees of the state, and does to it by hand.
+// This file lets tests inspect and edit the state.
 
-// rename is a moved block within one type: state, private state and identity go along.
+// rename is a moved block within one type, which keeps the state, private state and identity.
 func (c *core) rename(from, to string) {
 	c.t.Helper()
 	if c.entries[to] != nil || c.entries[from] == nil {
@@ -18,13 +18,14 @@ func (c *core) rename(from, to string) {
 	}
 	c.entries[to] = c.entries[from]
 	delete(c.entries, from)
-	if says, ok := c.config[from]; ok {
-		c.config[to] = says
+	if arguments, ok := c.config[from]; ok {
+		c.config[to] = arguments
 		delete(c.config, from)
 	}
 }
 
-// taint marks an instance for replacement, untaint takes that back; lose takes it out of the state (state rm, a crash).
+// taint marks an instance for replacement, and untaint undoes that. lose removes it from the state, like state rm or a
+// crash.
 func (c *core) taint(address string)   { c.current(address).tainted = true }
 func (c *core) untaint(address string) { c.current(address).tainted = false }
 
@@ -36,7 +37,7 @@ func (c *core) lose(address string) {
 	delete(c.entries, address)
 }
 
-// current is the object that the state holds for an instance.
+// current returns an instance in the state.
 func (c *core) current(address string) *stored {
 	c.t.Helper()
 	if e := c.entries[address]; e != nil && e.current != nil {
@@ -46,8 +47,8 @@ func (c *core) current(address string) *stored {
 	return nil
 }
 
-// holds tells whether the state holds an instance.
-func (c *core) holds(address string) bool {
+// hasInstance reports whether an instance is in the state.
+func (c *core) hasInstance(address string) bool {
 	e := c.entries[address]
 	return e != nil && e.current != nil
 }
@@ -64,13 +65,13 @@ func (c *core) text(address, name string) string {
 	return text(c.attr(address, name))
 }
 
-// id is the id of the object that the state holds.
+// id returns the ID of an instance in the state.
 func (c *core) id(address string) string {
 	c.t.Helper()
 	return c.text(address, attrID)
 }
 
-// expectation is what private state holds, nil where that is empty.
+// expectation returns the private state, or nil if it is empty.
 func (c *core) expectation(address string) *ownership.NativeState {
 	c.t.Helper()
 	var private map[string][]byte
@@ -100,7 +101,7 @@ func (c *core) setPrivate(address, raw string) {
 	c.current(address).private = sure(json.Marshal(map[string][]byte{ownership.NativeStateKey: []byte(raw)}))
 }
 
-// differing shows in which attributes two objects differ.
+// differing shows in which attributes two values differ.
 func differing(a, b *stored) []string {
 	if a == nil || b == nil {
 		return []string{"one is gone"}

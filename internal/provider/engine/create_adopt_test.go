@@ -10,7 +10,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
-// adoptable is a world with an object that an adoption must change in several steps, on each of which it may fail.
+// adoptable returns a world with a resource whose adoption takes several steps, each of which can fail.
 func adoptable(t *testing.T) (*world, *core, string) {
 	w, c := widgets(t, nil)
 	id := w.addWidget(1, tagsWith(marked(atA, aBinding), "Owner", "somebody"))
@@ -18,8 +18,7 @@ func adoptable(t *testing.T) (*world, *core, string) {
 	return w, c, id
 }
 
-// An adoption that fails at any call leaves no state, so that nothing is tainted, and the next apply goes on. The calls
-// are those that an adoption without faults makes.
+// An adoption that fails at any of its calls saves no state, so nothing is tainted and the next apply continues.
 func TestAdoptionFailingAtEachStep(t *testing.T) {
 	t.Parallel()
 	w, c, id := adoptable(t)
@@ -67,9 +66,9 @@ func TestAdoptionFailingAtEachStep(t *testing.T) {
 	}
 }
 
-// Under create_before_destroy the old entry stays in the state where the adoption of its own object fails: it gets its
-// binding back, and goes on.
-func TestFailedAdoptionGivesTheBindingBack(t *testing.T) {
+// With create_before_destroy, the old instance stays in the state if the adoption of its resource fails, so it must get
+// its binding back.
+func TestFailedAdoptionRestoresTheBinding(t *testing.T) {
 	t.Parallel()
 	for name, fail := range map[string]func(w *world){
 		"an update is denied":                 func(w *world) { w.on("widget.Label", times(-1, denied("Label"))) },
@@ -122,8 +121,9 @@ func TestFailedAdoptionGivesTheBindingBack(t *testing.T) {
 	})
 }
 
-// What AWS never shows, and the configuration gives, may differ: an adoption says it, as an import's first apply does.
-func TestAdoptionSaysWhatAWSNeverShows(t *testing.T) {
+// A configured attribute that AWS never returns may differ, so an adoption writes it, as does the first apply after an
+// import.
+func TestAdoptionWritesConfigOnlyAttributes(t *testing.T) {
 	t.Parallel()
 	for _, imported := range []bool{false, true} {
 		w, c, id := appliedWidget(t)
@@ -142,17 +142,17 @@ func TestAdoptionSaysWhatAWSNeverShows(t *testing.T) {
 	w, c, _ := appliedWidget(t)
 	c.lose(atA)
 	c.mustApply()
-	w.wantNever("widget.Hint") // the configuration gives none
+	w.wantNever("widget.Hint") // it is not configured
 }
 
-// The candidate of a plan vanishes, changes or is another's by the time of the apply. That lists the type once, and may adopt the object
-// minutes later: it is read again. Nothing is changed, and an error says so.
+// The planned resource is deleted, changed or gets another owner before the apply adopts it. The apply's listing may be
+// minutes old, so it reads the resource again, and fails without changing anything.
 func TestCandidateChangesBeforeItsAdoption(t *testing.T) {
 	t.Parallel()
 	const inconsistent, unfinished = "Provider produced inconsistent final plan", "Adoption not finished"
 	for name, tt := range map[string]struct {
 		change func(*thing)
-		// listed is the error where the apply's listing shows the change, read that where only the adoption meets it.
+		// listed is the error if the apply's listing shows the change, and read the error if only the adoption sees it.
 		listed, read string
 	}{
 		"another estate's":  {func(th *thing) { th.tags = tagsWith(marked(atB, otherBinding), "tofu-estate", "dev") }, inconsistent, unfinished},
@@ -170,7 +170,7 @@ func TestCandidateChangesBeforeItsAdoption(t *testing.T) {
 				first, second := w.addWidget(1, marked(atA, aBinding)), w.addWidget(1, marked(atB, aBinding))
 				c.set(atA, conf{"size": 1, "color": "red"})
 				c.set(atB, conf{"size": 1, "color": "red"})
-				c.order = []string{atA, atB} // the first makes the listing
+				c.order = []string{atA, atB} // the first instance triggers the listing
 				p := c.plan()
 				p.wantText(atB, "id", second)
 				var changed *thing
@@ -199,7 +199,7 @@ func TestCandidateChangesBeforeItsAdoption(t *testing.T) {
 	}
 }
 
-// An object with a name is read by that, and may go between the plan and the create of an apply. What was to be adopted is not made anew.
+// A named resource can disappear between the apply's plan and its create. A planned adoption never becomes a create.
 func TestNamedCandidateIsGone(t *testing.T) {
 	t.Parallel()
 	w, c := gadgets(t, conf{"name": "g"})
@@ -214,15 +214,15 @@ func TestNamedCandidateIsGone(t *testing.T) {
 	w.wantNever("gadget.Create")
 }
 
-// What looks like the wanted object and has no marker is named, and taken over on request alone.
-func TestLookAlikes(t *testing.T) {
+// A similar resource without ownership tags is reported, and adopted only on request.
+func TestSimilarUntaggedResources(t *testing.T) {
 	t.Parallel()
 	unmarked := map[string]string{"Name": "x"}
 	for name, tt := range map[string]struct {
 		says  conf
 		mode  ownership.OnExisting
 		found func(w *world) (adopts string)
-		// refused is an error of the plan, warned what it warns of.
+		// refused is the plan's error, and warned its warning.
 		refused, warned []string
 	}{
 		"one": {
@@ -262,7 +262,7 @@ func TestLookAlikes(t *testing.T) {
 	}
 }
 
-// likeWidget is a widget that is told from others by its label, which need not be unique.
+// likeWidget is a widget whose label tells it apart, but need not be unique.
 func likeWidget(w *world) ResourceType[widget] {
 	d := widgetType(w)
 	d.Alike = []string{"label"}

@@ -8,14 +8,14 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
-// rivals are one world with two such states, whose plans were both made when there was nothing.
+// rivals are two such states in one world, both planned while nothing existed.
 type rivals struct {
 	w        *world
 	one, two *core
 	p1, p2   *plan
 }
 
-// gates hold the first and the second call of an op until a channel is closed, and tell when they come.
+// gates block the first and the second call of an op until a channel is closed, and signal when they arrive.
 func (r *rivals) gates(op string, first, second <-chan struct{}) (came [2]chan struct{}) {
 	came = [2]chan struct{}{make(chan struct{}), make(chan struct{})}
 	var mu sync.Mutex
@@ -50,10 +50,10 @@ func (r *rivals) run(came [2]chan struct{}, onFirst, onSecond func()) (one, two 
 
 var open = func() chan struct{} { c := make(chan struct{}); close(c); return c }()
 
-// orders are those in which both runs look before either creates.
+// orders are the interleavings in which both runs do their lookup before either creates.
 var orders = map[string]struct {
 	run func(r *rivals) (one, two *run)
-	// told says whether the apply of the first, and of the second, meets the other's object.
+	// told is whether the first and the second apply see the other's resource.
 	told [2]bool
 }{
 	"the older creates first": {func(r *rivals) (one, two *run) {
@@ -77,8 +77,8 @@ var orders = map[string]struct {
 	}, [2]bool{true, true}},
 }
 
-// Both make an object. The one with the older binding goes on and says so, the other stops, and neither touches the other's
-// object. The next plan of each says it again, whoever noticed during the apply.
+// Both runs create a resource. The one with the older binding continues with a warning, the other fails, and neither
+// changes the other's resource. The next plan of each reports it again, whether or not its apply noticed.
 func TestTwoCreatesAtOnce(t *testing.T) {
 	t.Parallel()
 	for name, tt := range orders {
@@ -120,9 +120,9 @@ func TestTwoCreatesAtOnce(t *testing.T) {
 	}
 }
 
-// An update keeps in mind that the object was the only one; another tool's object, or one that this state holds, decides
-// nothing.
-func TestWhatDoesNotGiveWay(t *testing.T) {
+// An update keeps the record that the resource was the only one. A resource of another tool or of this state never
+// wins.
+func TestResourcesThatWinNoRace(t *testing.T) {
 	t.Parallel()
 	w, c, id := appliedWidget(t)
 	c.set(atA, conf{"size": 1, "label": "x"})
@@ -132,12 +132,12 @@ func TestWhatDoesNotGiveWay(t *testing.T) {
 	w.retag("widget", other, marked(atA, ""))
 	c.plan().wantWarningOnly(t, "Second resource with the address", id, other)
 
-	// Of several the one that comes first decides.
+	// Among several, the oldest decides.
 	w.addWidget(1, marked(atA, youngerBinding))
 	w.retag("widget", w.addWidget(1, nil), marked(atA, otherBinding))
 	c.plan().wantError(t, "Multiple resources with one address", id, w.ids("widget")[3])
 
-	// Made beside another on purpose: nobody gives way to that one.
+	// A resource that was created beside another on purpose does not lose to it.
 	w, c, _ = appliedWidget(t)
 	c.lose(atA)
 	c.provider.OnExisting = ownership.ExistingCreate
@@ -145,7 +145,7 @@ func TestWhatDoesNotGiveWay(t *testing.T) {
 	c.provider.OnExisting = ""
 	c.plan().wantWarningOnly(t, append(w.ids("widget"), "Second resource with the address")...)
 
-	// So it is with what an adoption passed over.
+	// Nor does one lose to a resource that its adoption passed over.
 	w, c = widgets(t, nil)
 	larger, fits := w.addWidget(2, marked(atA, aBinding)), w.addWidget(1, marked(atA, otherBinding))
 	c.set(atA, conf{"size": 1})

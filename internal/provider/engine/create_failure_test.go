@@ -11,12 +11,12 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
-// errLost is the error of a call whose answer did not come; such a call may have been carried out.
+// errLost is the error of a call without a response, which may have taken effect.
 var errLost = fmt.Errorf("creating: %w", context.DeadlineExceeded)
 
-// For a minute or two after a create some calls deny that the object exists while others show it: that is waited out, and
-// taints nothing.
-func TestNewObjectFlickers(t *testing.T) {
+// For a minute or two after a create, some calls find the resource and others do not. The provider waits, and taints
+// nothing.
+func TestNewResourceIsEventuallyConsistent(t *testing.T) {
 	t.Parallel()
 	for name, tt := range map[string]struct {
 		op    string
@@ -29,7 +29,7 @@ func TestNewObjectFlickers(t *testing.T) {
 			p := c.plan()
 			denied := 0
 			w.on(tt.op, func(call) error {
-				// Read by its marker it shows, and then by its id it does not; the update is through by then.
+				// It is found by its tags, and then not by its ID, after the update has succeeded.
 				if denied < tt.times {
 					denied++
 					return ErrNotFound
@@ -62,15 +62,15 @@ func TestNewObjectFlickers(t *testing.T) {
 	})
 }
 
-// The answer of a create call is lost that takes no token: it is not made again. The object is known by the binding of that
-// very call, now or at the next apply.
-func TestLostAnswerWithoutAToken(t *testing.T) {
+// A create call without a token is not repeated if its response is lost. The resource is recognized by that call's
+// binding, now or in the next apply.
+func TestLostResponseWithoutAToken(t *testing.T) {
 	t.Parallel()
 	start := func(t *testing.T) (*world, *core, *plan) {
 		w, c := widgets(t, nil)
 		c.pace = 1e-2
 		c.set(atA, conf{"size": 1, "late": true})
-		// What carries our address and another binding is not of this call.
+		// A resource with the same address and another binding is not from this call.
 		w.addWidget(2, marked(atA, otherBinding))
 		p := c.plan()
 		w.forget()
@@ -127,8 +127,7 @@ func TestLostAnswerWithoutAToken(t *testing.T) {
 	})
 }
 
-// The SDK is told not to send a create call again where a second one would make a second object: where neither a name nor a
-// token admits one.
+// The SDK must not retry a create call if neither a name nor a token prevents a duplicate.
 func TestCreatesThatMayBeRepeated(t *testing.T) {
 	t.Parallel()
 	for name, want := range map[string]bool{"without a token": false, "with a token": true, "by name": true} {
@@ -160,7 +159,7 @@ func TestCreatesThatMayBeRepeated(t *testing.T) {
 	}
 }
 
-// A fresh create that fails later is in the state as tainted, with its id and binding; `untaint` and apply go on with it.
+// A create that fails after its call is saved as tainted, with its ID and binding. `untaint` and apply complete it.
 func TestFreshCreateFailingAtEachStep(t *testing.T) {
 	t.Parallel()
 	declare := func(t *testing.T) (*world, *core) {
@@ -177,7 +176,7 @@ func TestFreshCreateFailingAtEachStep(t *testing.T) {
 		t.Fatalf("a create makes the calls %v", steps)
 	}
 	for at := range 2 * len(steps) {
-		i, step, onwards := at/2, steps[at/2], at%2 == 1 // that call fails alone, or all from it on
+		i, step, onwards := at/2, steps[at/2], at%2 == 1 // only that call fails, or all from that one on
 		t.Run(fmt.Sprint(step.op, " ", onwards), func(t *testing.T) {
 			w, c := declare(t)
 			p := c.plan()
@@ -207,7 +206,7 @@ func TestFreshCreateFailingAtEachStep(t *testing.T) {
 				t.Fatal("it is not tainted")
 			}
 			w.wantIDs("widget", id)
-			// Before the object was read nothing says that the create call's tags are on it.
+			// Until the resource is read, nothing shows that it has the create call's tags.
 			if got := strings.TrimPrefix(c.text(atA, attrBinding), unwritten); got != w.tag("widget", id, "tofu-binding") {
 				t.Fatalf("the state says the binding %s", got)
 			}
@@ -221,7 +220,7 @@ func TestFreshCreateFailingAtEachStep(t *testing.T) {
 	}
 }
 
-// AWS takes its time to show a new object; a create that AWS gives up is tainted, and replaced by the next apply.
+// A create waits until AWS shows the resource. One that fails in AWS is tainted, and the next apply replaces it.
 func TestFreshCreateWaits(t *testing.T) {
 	t.Parallel()
 	w, c := widgets(t, conf{"size": 1})

@@ -4,7 +4,7 @@ import (
 	"testing"
 )
 
-// The provider dies before or between the last steps: the adoption makes them good, and only where the sign is.
+// The provider dies before or during the last steps. An adoption runs them, but only if the resource has tofu-pending.
 func TestCrashBeforeFinish(t *testing.T) {
 	t.Parallel()
 	for name, tt := range map[string]struct {
@@ -38,7 +38,7 @@ func TestCrashBeforeFinish(t *testing.T) {
 	}
 }
 
-// A finished object is somebody's settled work: an adoption leaves those steps alone.
+// An adoption does not repeat those steps for a finished resource.
 func TestAdoptionDoesNotFinishWhatIsFinished(t *testing.T) {
 	t.Parallel()
 	w, c := groupCore(t, conf{"size": 1})
@@ -52,7 +52,7 @@ func TestAdoptionDoesNotFinishWhatIsFinished(t *testing.T) {
 	if w.tag("group", id, "tofu-pending") != "" {
 		t.Error("an adoption says that steps are left")
 	}
-	// Where the sign is, as on an object whose create was cut off and that was untainted, an update finishes.
+	// An update runs them if tofu-pending is set, as after an interrupted create and untaint.
 	w.retag("group", id, tagsWith(w.thing("group", id).tags, "tofu-pending", "create"))
 	c.plan().wantWarningOnly(t, "Creation not finished", atGroup, "tofu-pending", "such as a tag, and apply")
 	c.config[atGroup]["tags"] = conf{"Name": "f"}

@@ -54,7 +54,7 @@ func TestAdoptionHonorsIgnoreChanges(t *testing.T) {
 	}
 }
 
-func TestIgnoredSettingIsNotRemoved(t *testing.T) {
+func TestIgnoredConfigOnlyIsNotRemoved(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	d := widgetType(w)

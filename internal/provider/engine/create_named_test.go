@@ -11,7 +11,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
-// Every row of the table of a create, for a type that is found by its name: the plan refuses what the create would.
+// Every outcome of a create, for a type that is found by name. The plan rejects whatever the create would.
 func TestCreateTableOfNamedTypes(t *testing.T) {
 	t.Parallel()
 	ours := marked(atG, aBinding)
@@ -111,7 +111,7 @@ func TestCreateTableOfNamedTypes(t *testing.T) {
 	}
 }
 
-// Another process makes the object between our look and our call.
+// Another process creates the resource between the lookup and the create call.
 func TestNamedCreateRaces(t *testing.T) {
 	t.Parallel()
 	race := func(t *testing.T, w *world, tags map[string]string) {
@@ -141,7 +141,7 @@ func TestNamedCreateRaces(t *testing.T) {
 	t.Run("our own call whose answer was lost", func(t *testing.T) {
 		w := newWorld(t)
 		d := gadgetType(w)
-		// The SDK asks again after a lost answer, and is told that the name is taken.
+		// The SDK retries after a lost response, and is told that the name is in use.
 		create := d.Create
 		d.Create = func(ctx context.Context, s *awsclient.Session, plan *gadget, tags markers.Tags, token Token) (Key, error) {
 			if _, err := create(ctx, s, plan, tags, token); err != nil {
@@ -155,7 +155,7 @@ func TestNamedCreateRaces(t *testing.T) {
 		w.wantNever("tags.Write")
 		c.wantOwn(atG, "gadget", "g")
 	})
-	// A service whose create call succeeds on an existing name: what turns out to be somebody else's is not touched.
+	// The create call succeeds for an existing name. A resource that turns out to have another owner is not changed.
 	for name, tags := range map[string]map[string]string{
 		"another estate's": {"tofu-estate": "dev", "tofu-address": atG}, "another address's": marked("estate_gadget.h", aBinding),
 		"malformed": marked("nonsense", aBinding), "another process's": marked(atG, aBinding),
@@ -188,9 +188,9 @@ func carelessGadget(w *world) ResourceType[gadget] {
 	return d
 }
 
-// A fixed name that an object of ours holds, which cannot become what is wanted, stops the create at once: in a replacement
-// that creates first, and in the plan already where the state is lost.
-func TestFixedNameOfAPredecessor(t *testing.T) {
+// An owned resource has the unique name but cannot be updated to match. The create fails at once in a replacement that
+// creates first, and the plan fails if the state was lost.
+func TestUniqueNameOfAPredecessor(t *testing.T) {
 	t.Parallel()
 	for name, arrange := range map[string]func(*core){
 		"created first": func(c *core) { c.cbd[atGroup] = true },
@@ -219,7 +219,7 @@ func TestFixedNameOfAPredecessor(t *testing.T) {
 			w.wantIDs("group", id)
 		})
 	}
-	// In default order the old one makes room, unless it stays.
+	// In the default order the old resource is deleted first, unless it is kept.
 	w, c := groupCore(t, conf{"name": "web", "size": 1, "tofu_on_destroy": "release"})
 	c.mustApply()
 	c.set(atGroup, conf{"name": "web", "size": 2, "tofu_on_destroy": "release"})
@@ -235,11 +235,11 @@ func TestFixedNameOfAPredecessor(t *testing.T) {
 
 const atGroup = "estate_group.g"
 
-func groupCore(t *testing.T, says conf) (*world, *core) {
+func groupCore(t *testing.T, arguments conf) (*world, *core) {
 	t.Helper()
 	w := newWorld(t)
 	c := newCore(t, w, Of(groupType(w)))
-	c.set(atGroup, says)
+	c.set(atGroup, arguments)
 	return w, c
 }
 

@@ -10,8 +10,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
-// Every row of the table of a create, for a type that is found by its marker. found puts the objects into the world and
-// returns the id of the one that is adopted, if one is.
+// Every outcome of a create, for a type that is found by its tags. found adds the existing resources, and returns the
+// ID of the one to adopt, if any.
 func TestCreateTableOfMarkedTypes(t *testing.T) {
 	t.Parallel()
 	ours := marked(atA, aBinding)
@@ -21,7 +21,7 @@ func TestCreateTableOfMarkedTypes(t *testing.T) {
 		says  conf
 		mode  ownership.OnExisting
 		found func(w *world) string
-		// refused is an error at plan and at apply, applyOnly an error that plan does not have.
+		// refused is an error in both plan and apply. applyOnly is an error that only the apply reports.
 		refused []string
 		warned  []string
 		never   []string
@@ -166,7 +166,7 @@ func TestCreateTableOfMarkedTypes(t *testing.T) {
 	}
 }
 
-// metByAWidget is atEachMoment for estate_widget.a. found returns the id of the object that is adopted; "" where one is made.
+// metByAWidget is atEachMoment for estate_widget.a. found returns the ID of the resource to adopt, or "" for a create.
 func metByAWidget(t *testing.T, start func() (*world, *core), found func(*world) string, refused, warned []string) {
 	t.Helper()
 	var adopts string
@@ -222,8 +222,8 @@ func (w *world) addLabelled(size int64, tags map[string]string) string {
 	return id
 }
 
-// Predecessors only: a walk that knows of nothing warns; one that certainly plans refuses; one in which the state holds
-// the predecessor is silent.
+// If only predecessors exist, a walk that may be an apply warns, and one that is certainly a plan fails. If the
+// predecessor is in the state, there is no diagnostic.
 func TestPredecessorsAtPlan(t *testing.T) {
 	t.Parallel()
 	w, c := widgets(t, nil)
@@ -239,7 +239,7 @@ func TestPredecessorsAtPlan(t *testing.T) {
 	c.refresh = false
 	c.plan().wantWarningOnly(t, "Existing estate_widget differs", atA, id)
 
-	// The object is this entry's own: tainted, and changed in what cannot be changed in place.
+	// The instance's own resource is tainted, and differs in an immutable attribute.
 	w, c, _ = appliedWidget(t)
 	c.taint(atA)
 	c.config[atA]["size"] = 2
@@ -254,13 +254,13 @@ func TestPredecessorsAtPlan(t *testing.T) {
 	}
 }
 
-// Not found is the service's own word. Whatever else a look-up meets, nothing is created.
-func TestNothingIsCreatedWhereALookUpFails(t *testing.T) {
+// Only the service can report absence. After any other error of the lookup, nothing is created.
+func TestNothingIsCreatedAfterAFailedLookup(t *testing.T) {
 	t.Parallel()
 	for name, tt := range map[string]struct {
 		address string
 		says    conf
-		// op is the call that fails, always, or once after so many that pass.
+		// op is the call that fails: always, or once after a number of successes.
 		op     string
 		passes int
 	}{

@@ -20,7 +20,7 @@ func lateCore(t *testing.T) (*world, *core) {
 	return w, c
 }
 
-// wantMarked fails unless the object carries marker and tags.
+// wantMarked fails unless the resource has its ownership tags and configured tags.
 func wantMarked(t *testing.T, w *world, id string) {
 	t.Helper()
 	if tags := w.thing("lot", id).tags; tags["tofu-estate"] != testEstate || tags["tofu-address"] != atL || tags["Name"] != "x" {
@@ -28,8 +28,9 @@ func wantMarked(t *testing.T, w *world, id string) {
 	}
 }
 
-// The process dies between the create call and the tags: the next one knows the object by its token, in the plan too.
-func TestCutOffBeforeTheTags(t *testing.T) {
+// The process dies between the create call and the tag write. The next plan and apply recognize the resource by its
+// token.
+func TestCreateInterruptedBeforeTheTags(t *testing.T) {
 	t.Parallel()
 	w, c := lateCore(t)
 	w.drop("lot.Create", 1, errBroken)
@@ -51,9 +52,9 @@ func TestCutOffBeforeTheTags(t *testing.T) {
 	}
 }
 
-// Who created an untagged object shows in its token alone: another address's, another estate's and one that was tagged
-// once are left alone.
-func TestUntaggedObjectsOfOthers(t *testing.T) {
+// Only its token shows who created an untagged resource. Those of another address or estate, and those that were once
+// tagged, are left alone.
+func TestUntaggedResourcesOfOthers(t *testing.T) {
 	t.Parallel()
 	k := kindOf(t, Of(lotType(newWorld(t))))
 	token := func(region, estate, address string) Token {
@@ -83,8 +84,8 @@ func TestUntaggedObjectsOfOthers(t *testing.T) {
 	}
 }
 
-// A released object looks like one that was cut off, but for the sign that the release leaves. It is not taken back.
-func TestReleasedIsNotCutOff(t *testing.T) {
+// Only the release tag tells a released resource from an interrupted create. It is not adopted again.
+func TestReleasedIsNotAnInterruptedCreate(t *testing.T) {
 	t.Parallel()
 	w, c := lateCore(t)
 	c.set(atL, conf{"size": 1, "tofu_on_destroy": "release"})
@@ -100,7 +101,7 @@ func TestReleasedIsNotCutOff(t *testing.T) {
 	if c.id(atL) == id {
 		t.Fatal("it was taken back")
 	}
-	// Whoever asks for it by its id gets it, and the sign goes.
+	// An import by ID adopts it, and removes that tag.
 	c.lose(atL)
 	w.erase("lot", w.ids("lot")[1])
 	c.importID(atL, "id="+id, nil).wantNone(t)
@@ -111,13 +112,14 @@ func TestReleasedIsNotCutOff(t *testing.T) {
 	c.mustBeClean()
 }
 
-// A was renamed to B, and somebody took the tags off the object, which A's create made. A new block A does not get it.
-func TestStrippedObjectOfAnotherEntry(t *testing.T) {
+// A was renamed to B, and someone removed the tags from the resource that A had created. A new block A does not adopt
+// it.
+func TestUntaggedResourceOfAnotherInstance(t *testing.T) {
 	t.Parallel()
 	for _, refresh := range []bool{true, false} {
 		for _, order := range [][]string{{atL, "estate_lot.m"}, {"estate_lot.m", atL}} {
 			if !refresh && order[0] == "estate_lot.m" {
-				continue // the apply meets no entry that does not change: DESIGN.md, section 7
+				continue // an apply does not visit unchanged instances
 			}
 			w, c := lateCore(t)
 			c.mustApply()
@@ -140,8 +142,8 @@ func TestStrippedObjectOfAnotherEntry(t *testing.T) {
 	}
 }
 
-// The tags of a create were denied. Under create_before_destroy the next run adopts the very object, whose old entry must then
-// let go of it: in the same run, or in a later one.
+// The tag write of a create was denied. With create_before_destroy the next run adopts the same resource, which the old
+// instance must then give up, in that run or a later one.
 func TestUnwrittenBindingIsFenced(t *testing.T) {
 	t.Parallel()
 	for name, replace := range map[string]func(*core){
@@ -174,8 +176,8 @@ func TestUnwrittenBindingIsFenced(t *testing.T) {
 	}
 }
 
-// The zone of an earlier run was tagged whole, its state was lost, and the listing lags: it is adopted, not another owner's.
-func TestTokenOfAWholeObject(t *testing.T) {
+// An earlier run created and tagged the zone, its state was lost, and the listing is stale. The zone is still adopted.
+func TestTokenOfATaggedResource(t *testing.T) {
 	t.Parallel()
 	w, c := lateCore(t)
 	c.killed[atL] = true
@@ -190,7 +192,7 @@ func TestTokenOfAWholeObject(t *testing.T) {
 	w.wantIDs("lot", id)
 }
 
-// The time-out of the create ends before the listing has had the time to show the zone of an earlier run: no second one is made.
+// The create times out before the listing could show the zone of an earlier run. No second one is created.
 func TestTokenWithoutTime(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -206,7 +208,7 @@ func TestTokenWithoutTime(t *testing.T) {
 	w.wantIDs("lot", w.ids("lot")[0])
 }
 
-// An object whose tags were denied is in state without a binding, so that its entry can be replaced, or kept.
+// A resource whose tag write was denied is saved without a binding, so that the instance can be replaced or kept.
 func TestDeniedTags(t *testing.T) {
 	t.Parallel()
 	for _, keep := range []bool{false, true} {
@@ -233,7 +235,8 @@ func TestDeniedTags(t *testing.T) {
 	}
 }
 
-// The answer is lost and the call repeated below us: the object with the very token is this call's, and no adoption.
+// The response is lost and the SDK repeats the call. The resource with the same token is this call's, and not an
+// adoption.
 func TestRepeatedCallWithToken(t *testing.T) {
 	t.Parallel()
 	w, c := lateCore(t)
@@ -244,7 +247,7 @@ func TestRepeatedCallWithToken(t *testing.T) {
 	c.mustBeClean()
 }
 
-// Another process has made it and is about to tag it: whoever tags first holds it, and the other takes no state.
+// Another process has created it and is about to tag it. The first to tag it owns it, and the other saves no state.
 func TestTaggedByAnotherProcessFirst(t *testing.T) {
 	t.Parallel()
 	w, c := lateCore(t)
@@ -262,8 +265,8 @@ func TestTaggedByAnotherProcessFirst(t *testing.T) {
 	}
 }
 
-// AWS remembers the token of a deleted object: the create takes another, however often that happened.
-func TestTokenOfADeletedObject(t *testing.T) {
+// AWS remembers the token of a deleted resource. The create uses another one, however often that has happened.
+func TestTokenOfADeletedResource(t *testing.T) {
 	t.Parallel()
 	w, c := lateCore(t)
 	for range 3 {

@@ -13,7 +13,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 )
 
-// of marks an object as another estate's.
+// of returns the ownership tags of another estate's resource.
 func of(estate string, tags map[string]string) map[string]string {
 	return tagsWith(tags, "tofu-estate", estate)
 }
@@ -48,8 +48,8 @@ func searchable(w *world) ResourceType[widget] {
 	return d
 }
 
-// A data source shows what the resource's own state shows, and what is on the object besides.
-func TestDataShowsTheObject(t *testing.T) {
+// A data source shows the same values as the resource's state, and its other tags too.
+func TestDataShowsTheResource(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	c := newCore(t, w)
@@ -59,13 +59,13 @@ func TestDataShowsTheObject(t *testing.T) {
 	c.mustApply()
 	id, binding := c.id("estate_widget.a[1]"), c.text("estate_widget.a[1]", attrBinding)
 	c.provider.IgnoreKeys = []string{"Skip"}
-	for name, says := range map[string]conf{
+	for name, arguments := range map[string]conf{
 		"by key":     {"id": id},
 		"by address": {"tofu_address": atA, "tofu_key": "1"},
 		"by tags":    {"tags": conf{"Name": "a"}},
 	} {
 		w.forget()
-		got := c.data("estate_widget", says)
+		got := c.data("estate_widget", arguments)
 		got.wantNone(t)
 		is, state := attrsOf(got.value), attrsOf(c.current("estate_widget.a[1]").value)
 		for _, name := range []string{"arn", "color", "fingerprint", "label", "late", "size", "id", "region", "tofu_estate", "tofu_slot", "tofu_binding"} {
@@ -93,8 +93,8 @@ func TestDataShowsTheObject(t *testing.T) {
 	got.wantText("tofu_key", "1")
 }
 
-// What is dead, another account's or in another region is no answer; what cannot be read is named.
-func TestDataPassesOver(t *testing.T) {
+// Resources that are deleted, or in another account or region, do not match. Unreadable ones are reported.
+func TestDataSkipsUnusableResources(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	c := newCore(t, w)
@@ -125,7 +125,7 @@ func TestDataPassesOver(t *testing.T) {
 	w.wantNoWrites()
 }
 
-// By filters of the service's own, with tags beside them.
+// Lookup by the service's filters, combined with tags.
 func TestDataByFilter(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -149,7 +149,7 @@ func TestDataByFilter(t *testing.T) {
 	w.wantNoWrites()
 }
 
-// Named, Composed and Setting objects are read by their keys.
+// Named and untaggable resources are read by their keys.
 func TestDataByKey(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -170,7 +170,7 @@ func TestDataByKey(t *testing.T) {
 	c.data("estate_gadget", conf{"name": "x"}).wantError(t, "AWS call failed", "AccessDenied")
 }
 
-// Exactly one way, each in its own form; unknown arguments are no error before they are known.
+// Exactly one kind of lookup is allowed, with valid arguments. Unknown arguments pass validation.
 func TestDataArguments(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -201,13 +201,13 @@ func TestDataArguments(t *testing.T) {
 			got.wantError(t, tt.want...)
 		})
 	}
-	for name, says := range map[string]conf{
+	for name, arguments := range map[string]conf{
 		"address": {"tofu_address": notYet}, "key": {"tofu_address": atA, "tofu_key": notYet}, "estate": {"tofu_address": atA, "tofu_estate": notYet},
 		"id": {"id": notYet}, "id beside an address": {"id": notYet, "tofu_address": atA}, "tags": {"tags": notYet}, "a tag": {"tags": conf{"a": notYet}},
 		"filter": {"filter": notYet}, "values": {"filter": []any{conf{"name": "a", "values": notYet}}},
 	} {
 		var m messages
-		if c.start(false).validateData(&m, kind, says); len(m.list) > 0 {
+		if c.start(false).validateData(&m, kind, arguments); len(m.list) > 0 {
 			t.Errorf("unknown %s: %v", name, m.list)
 		}
 	}
@@ -220,7 +220,7 @@ func TestDataArguments(t *testing.T) {
 	}
 }
 
-// In an apply a data source waited for a change: it sees what this walk made, and what others did meanwhile.
+// A data source that is read during an apply sees what this walk has created, and what others have changed meanwhile.
 func TestDataInAnApply(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -235,7 +235,7 @@ func TestDataInAnApply(t *testing.T) {
 	s.data("estate_widget", conf{"id": id}).wantText("color", "grey")
 	s.data("estate_gadget", conf{"tofu_address": atG}).wantText("name", "g")
 
-	// Another type's call, or another provider, has changed the object since.
+	// Another type's call, or another provider, has changed the resource since.
 	paint := func(id, color string) {
 		w.edit("widget", id, remodel(func(m *widget) { m.Color = types.StringValue(color) }))
 	}
@@ -244,7 +244,7 @@ func TestDataInAnApply(t *testing.T) {
 	paint(id, "blue")
 	s.data("estate_widget", conf{"tofu_address": atA}).wantText("color", "blue")
 
-	// Each look at another estate is a new one.
+	// Each lookup in another estate lists again.
 	asked := conf{"tofu_address": atB, "tofu_estate": "network"}
 	s.data("estate_widget", asked).wantText("id", theirs)
 	w.erase("widget", theirs)
@@ -253,13 +253,13 @@ func TestDataInAnApply(t *testing.T) {
 	paint(successor, "green")
 	s.data("estate_widget", asked).wantText("color", "green")
 
-	// A server of AWS that does not know the new object yet hides it from nobody.
+	// A stale response does not hide the new resource.
 	w.edit("widget", id, func(th *thing) { th.hidden = 1 })
 	s.data("estate_widget", conf{"tofu_address": atA}).wantText("id", id)
 	w.edit("widget", id, func(th *thing) { th.hidden = 1 })
 	s.data("estate_widget", conf{"id": id}).wantText("id", id)
 
-	// What the walk deleted is gone, whatever a listing shows.
+	// What the walk has deleted stays absent, whatever a listing shows.
 	s.walk.removed(resourceID{"estate_widget", testRegion, gone}, nil)
 	s.data("estate_widget", conf{"tofu_address": atA, "tofu_estate": "network"}).wantError(t, "Resource not found")
 
@@ -268,7 +268,7 @@ func TestDataInAnApply(t *testing.T) {
 	s.data("estate_widget", conf{"tofu_address": atA}).wantError(t, "AWS call failed", "AccessDenied")
 }
 
-// Without a known configuration of the provider nothing can be read.
+// Nothing can be read while the provider configuration is unknown.
 func TestDataOfAnUnknownProvider(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -276,13 +276,13 @@ func TestDataOfAnUnknownProvider(t *testing.T) {
 	id := w.addWidget(1, of("network", marked(atA, aBinding)))
 	configured := c.provider
 	c.provider.Session, c.provider.Unknown = nil, []string{"region"}
-	for _, says := range []conf{{"id": id}, {"tofu_address": atA, "tofu_estate": "network"}, {"tags": conf{"Name": "a"}}} {
-		c.data("estate_widget", says).wantError(t, "Provider configuration unknown", "region", "tofu apply -target")
+	for _, arguments := range []conf{{"id": id}, {"tofu_address": atA, "tofu_estate": "network"}, {"tags": conf{"Name": "a"}}} {
+		c.data("estate_widget", arguments).wantError(t, "Provider configuration unknown", "region", "tofu apply -target")
 	}
 	if n := w.count("widget."); n > 0 {
 		t.Errorf("%d calls", n)
 	}
-	// The estate alone matters to what is asked for by it.
+	// An unknown estate matters only to lookups that need it.
 	c.provider = configured
 	c.provider.Estate, c.provider.Unknown = types.StringUnknown(), []string{"estate"}
 	c.data("estate_widget", conf{"tofu_address": atA}).wantError(t, "Provider configuration unknown", "estate")

@@ -8,7 +8,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 )
 
-// An estate is renamed by one tag write for each object, and goes on where it was interrupted.
+// An estate is renamed with one tag write for each resource, and an interrupted rename can be continued.
 func TestEstateRename(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -20,7 +20,7 @@ func TestEstateRename(t *testing.T) {
 	was := map[string]string{atA: c.id(atA), atB: c.id(atB)}
 	c.provider.Estate = types.StringValue("live")
 
-	// Without the old name everything is refused.
+	// Without the old name, every change is rejected.
 	p := c.plan()
 	p.wantError(t, "Estate renamed", `previous_estates = ["prod"]`)
 	if n := len(p.errors()); n != 1 {
@@ -76,7 +76,7 @@ func TestEstateRename(t *testing.T) {
 	c.mustBeClean()
 }
 
-// Another account than the one that the object is in: an error in every operation, before any call.
+// Credentials of another account are an error in every operation, before any call.
 func TestWrongAccount(t *testing.T) {
 	t.Parallel()
 	w, c, id := appliedWidget(t)
@@ -93,10 +93,10 @@ func TestWrongAccount(t *testing.T) {
 	c.apply(change).wantError(t, words...)
 	c.apply(deletion).wantError(t, words...)
 	c.destroy().wantError(t, words...)
-	if !c.holds(atA) || len(w.journal) > 0 {
+	if !c.hasInstance(atA) || len(w.journal) > 0 {
 		t.Errorf("calls: %v", w.journal)
 	}
-	// So it is with what was imported and needs no apply: it is not taken for deleted.
+	// That includes an imported resource that needs no apply, which must not count as deleted.
 	w, c = jointWorld(t)
 	w.addJoint("g", "j", "p q")
 	c.importID(atJ, "g:j", nil).wantNone(t)
@@ -104,7 +104,7 @@ func TestWrongAccount(t *testing.T) {
 	w.erase("joint", "g:j")
 	c.plan().wantError(t, "Wrong AWS account", testAccount, foreignAccountID)
 
-	// The check is off where the account is not asked for.
+	// The check is off if the account ID is not requested.
 	w, c, id = appliedWidget(t)
 	c.config[atA]["label"] = "x"
 	c.account("")
@@ -116,7 +116,7 @@ func TestWrongAccount(t *testing.T) {
 	c.plan().wantError(t, words...)
 }
 
-// The region of an object is its own, whatever the provider's default is now.
+// A resource stays in its region when the provider's region changes.
 func TestRegions(t *testing.T) {
 	t.Parallel()
 	t.Run("default of the provider", func(t *testing.T) {
@@ -180,8 +180,8 @@ func TestRegions(t *testing.T) {
 	})
 }
 
-// An empty region is no region: it would be the provider's for the calls, and another object's place for the registers. Nor is
-// one that AWS has not: an endpoint that answers for every name would show it empty.
+// An empty region is invalid: calls would use the provider's, but the walk would track another. So is a region that AWS
+// does not have, which an endpoint that accepts any name would show as empty.
 func TestNoRegion(t *testing.T) {
 	t.Parallel()
 	w, c := widgets(t, nil)
@@ -196,15 +196,15 @@ func TestNoRegion(t *testing.T) {
 	c.plan().wantError(t, atA, "Unknown AWS region", "eu-nowhere-9", "skip_region_validation")
 }
 
-// keepingWidget is a widget whose force says what tofu_on_destroy = "keep" says.
+// keepingWidget is a widget whose force acts like tofu_on_destroy = "keep".
 func keepingWidget(w *world) ResourceType[widget] {
 	d := widgetType(w)
 	d.Keeps = "force"
 	return d
 }
 
-// What a destroy does is said by the state, so that it holds when the block is gone. A Setting that keeps the object holds beside every
-// tofu_on_destroy that would delete it.
+// The destroy mode comes from the state, so that it applies after the block is removed. A keep flag overrides every
+// tofu_on_destroy that would delete the resource.
 func TestOnDestroy(t *testing.T) {
 	t.Parallel()
 	for _, tt := range []struct {
@@ -244,7 +244,7 @@ func TestOnDestroy(t *testing.T) {
 	}
 }
 
-// While the provider's configuration is unknown nothing is read, and what there is to find is left to the apply.
+// While the provider configuration is unknown, nothing is read, and lookups are left to the apply.
 func TestUnknownConfiguration(t *testing.T) {
 	t.Parallel()
 	for name, unknown := range map[string]func(*Configuration){

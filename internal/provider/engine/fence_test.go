@@ -4,8 +4,8 @@ import (
 	"testing"
 )
 
-// create_before_destroy with -replace or a taint makes core create beside and delete the old object. The create finds
-// that very object; the fence is what keeps the delete off it.
+// With create_before_destroy, -replace or a taint makes core create first and then delete the old instance. The create
+// adopts the same resource, and only its new binding keeps the delete from destroying it.
 func TestFenceKeepsAnAdoptedObjectAlive(t *testing.T) {
 	t.Parallel()
 	for name, ask := range map[string]func(*core){
@@ -39,8 +39,8 @@ func TestFenceKeepsAnAdoptedObjectAlive(t *testing.T) {
 	}
 }
 
-// A refresh comes between: it must not take the binding of whoever adopted the object into the state, where the Delete of a
-// tainted object would find it as its own.
+// A refresh in between must not copy the adopter's binding into the state, where the Delete of a tainted instance would
+// take it for its own.
 func TestRefreshBeforeADeleteWithoutPrivateState(t *testing.T) {
 	t.Parallel()
 	w, c, id := appliedWidget(t)
@@ -54,7 +54,7 @@ func TestRefreshBeforeADeleteWithoutPrivateState(t *testing.T) {
 	w.wantIDs("widget", id)
 }
 
-// What another instance of the same run does to an object after the listing is met by the guard, which reads fresh.
+// The ownership check reads AWS directly, so it sees what another instance of the run changed after the listing.
 func TestGuardsReadPastTheIndex(t *testing.T) {
 	t.Parallel()
 	steal := func(w *world, id string) {
@@ -67,7 +67,7 @@ func TestGuardsReadPastTheIndex(t *testing.T) {
 		w, c, id := appliedWidget(t)
 		c.set(atB, conf{"size": 1})
 		c.config[atA]["label"] = "x"
-		c.order = []string{atB, atA} // the create lists the type, then somebody re-binds a
+		c.order = []string{atB, atA} // the create lists the type, and then a gets another binding
 		p := c.plan()
 		steal(w, id)
 		c.apply(p).wantError(t, "Resource managed by another state", id)

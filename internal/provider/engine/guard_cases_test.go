@@ -4,25 +4,26 @@ import (
 	"maps"
 )
 
-// guardCase is a row of the guard's table, with what each operation does about it.
+// guardCase is one state of the ownership tags, with the expected result of each operation.
 type guardCase struct {
 	name string
-	// imported says that the state comes from an import: it has never bound the object.
+	// imported is set if the state comes from an import, and so has no binding.
 	imported bool
-	// disturb makes the object what the row says; nil leaves it alone.
+	// disturb changes the resource for this case. nil leaves it alone.
 	disturb func(w *world, id string)
-	// read: the words of a warning or error, and the marker that the state then shows.
+	// For a read: the words of a warning or error, and the ownership that the state then shows.
 	readErr, readWarn       []string
 	readEstate, readAddress string
 	removed                 bool
-	// planErr and updateErr are the words of a refusal at plan and apply; none: the change is made.
+	// planErr and updateErr are the words of the errors in plan and apply. Without them, the update succeeds.
 	planErr, updateErr []string
-	// fresh says that the update writes another binding than the object had.
+	// fresh is set if the update writes a new binding.
 	fresh bool
-	// deleteErr refuses, deleteWarn lets go without deleting; neither: it is deleted.
+	// deleteErr rejects the delete, and deleteWarn only removes the instance from the state. With neither, it is
+	// deleted.
 	deleteErr, deleteWarn []string
 	importErr             []string
-	// noImport and noDelete are rows that an operation cannot meet.
+	// noImport and noDelete mark cases that cannot occur in that operation.
 	noImport, noDelete bool
 }
 

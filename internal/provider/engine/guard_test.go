@@ -9,7 +9,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
-// guardCore is a core with a state as the row wants it, and the object as it is before the disturbance.
+// guardCore returns a core with the state for a case, before the resource is disturbed.
 func guardCore(t *testing.T, tt guardCase) (*world, *core, string) {
 	t.Helper()
 	w, c, id := appliedWidget(t)
@@ -33,7 +33,7 @@ func (tt guardCase) disturbLater(w *world, id string) {
 	}
 }
 
-// unchanged returns a check that an object is still what it is now.
+// unchanged returns a check that a resource has not changed since this call.
 func unchanged(w *world, id string) func(t *testing.T) {
 	was := w.thing("widget", id)
 	return func(t *testing.T) {
@@ -45,7 +45,7 @@ func unchanged(w *world, id string) func(t *testing.T) {
 	}
 }
 
-// Every row of the table, through the protocol: a refused operation changes neither the object nor the state.
+// Every case, through the protocol. A rejected operation changes neither the resource nor the state.
 func TestGuardTable(t *testing.T) {
 	t.Parallel()
 	for _, tt := range guardCases() {
@@ -85,7 +85,7 @@ func (tt guardCase) testRead(t *testing.T) {
 	} else {
 		r.wantQuiet(t)
 	}
-	// Read shows what it sees, and believes none of it.
+	// Read shows the live tags, but does not update the expected ones.
 	if got := c.text(atA, attrEstate); got != tt.readEstate {
 		t.Errorf("tofu_estate is %q, wanted %q", got, tt.readEstate)
 	}
@@ -97,7 +97,7 @@ func (tt guardCase) testRead(t *testing.T) {
 	}
 }
 
-// What Update would refuse, a plan refuses first.
+// The plan rejects whatever Update would.
 func (tt guardCase) testPlan(t *testing.T) {
 	w, c, id := guardCore(t, tt)
 	tt.disturbLater(w, id)
@@ -125,7 +125,7 @@ func (tt guardCase) testPlan(t *testing.T) {
 func (tt guardCase) testUpdate(t *testing.T) {
 	w, c, id := guardCore(t, tt)
 	if tt.imported && tt.planErr != nil {
-		return // the plan refuses, and nothing can be changed after the import
+		return // the plan fails, and nothing can be changed after the import
 	}
 	before := ""
 	if th := w.thing("widget", id); th != nil {
@@ -160,8 +160,8 @@ func (tt guardCase) testUpdate(t *testing.T) {
 	c.mustBeClean()
 }
 
-// The object is met as the row says when the delete begins, or at its second try, since AWS may refuse a delete for minutes. That of a
-// tainted object comes without private state, so that the state's own words serve.
+// The resource is disturbed before the delete, or before its retry, since AWS may reject a delete for minutes. The
+// delete of a tainted instance has no private state, and relies on the attributes.
 func (tt guardCase) testDelete(t *testing.T) {
 	if tt.noDelete {
 		return
@@ -190,14 +190,14 @@ func (tt guardCase) testDelete(t *testing.T) {
 				happens()
 				return errBusy
 			}); tt.imported {
-				return // and is refused before the first
+				return // it is rejected before the first try
 			}
 			r := c.apply(p)
 			switch {
 			case tt.deleteErr != nil:
 				r.wantError(t, append(tt.deleteErr, atA, id)...)
 				same(t)
-				if !c.holds(atA) {
+				if !c.hasInstance(atA) {
 					t.Error("it was dropped from the state")
 				}
 			case tt.deleteWarn != nil:
@@ -241,8 +241,8 @@ func (tt guardCase) testImport(t *testing.T) {
 	}
 }
 
-// A swap of two markers by hand is not laundered by a refresh: what is believed stays in private state.
-func TestRefreshDoesNotLaunderASwap(t *testing.T) {
+// A refresh does not legitimize a manual swap of two resources' tags, because the expected ones are in private state.
+func TestRefreshDoesNotAcceptSwappedTags(t *testing.T) {
 	t.Parallel()
 	w, c, a := appliedWidget(t)
 	c.set(atB, conf{"size": 1})
@@ -261,7 +261,7 @@ func TestRefreshDoesNotLaunderASwap(t *testing.T) {
 	w.wantIDs("widget", a, b)
 }
 
-// A state that a newer version wrote is not guessed at, in any operation.
+// Every operation rejects private state from a newer version.
 func TestNewerPrivateState(t *testing.T) {
 	t.Parallel()
 	w, c, id := appliedWidget(t)
@@ -291,7 +291,7 @@ func TestNewerPrivateState(t *testing.T) {
 	c.refreshOnly().wantError(t, "Unreadable state", atA)
 }
 
-// So it is with an object without tags, whose parent is another estate's by then.
+// The same applies to an untaggable resource whose parent has moved to another estate meanwhile.
 func TestEachTryOfADeleteIsGuarded(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -310,14 +310,14 @@ func TestEachTryOfADeleteIsGuarded(t *testing.T) {
 	w.fail("joint.Delete", 1, errBusy)
 	c.apply(p).wantError(t, "Parent of another estate", `"dev"`)
 	w.wantIDs("joint", "g:j")
-	if w.count("joint.Delete") != 1 || !c.holds(atJ) {
+	if w.count("joint.Delete") != 1 || !c.hasInstance(atJ) {
 		t.Errorf("calls: %v", w.writes())
 	}
 }
 
-// A named object is deleted and made again by somebody else: the state's entry speaks of one that is gone, whatever the
-// tags of the new one are.
-func TestNamedObjectMadeAgainByAnother(t *testing.T) {
+// Someone deletes a named resource and creates another with that name. The state does not own the new one, whatever its
+// tags are.
+func TestNamedResourceRecreatedByAnother(t *testing.T) {
 	t.Parallel()
 	for name, tags := range map[string]func(old map[string]string) map[string]string{
 		"unmarked":             func(map[string]string) map[string]string { return map[string]string{"owner": "team-b"} },
@@ -330,7 +330,7 @@ func TestNamedObjectMadeAgainByAnother(t *testing.T) {
 			"adopted": func(c *core) { c.mustApply(); c.lose(atG); c.mustApply() },
 			"changed": func(c *core) {
 				c.mustApply()
-				e := c.expectation(atG) // as a version left it that did not know when the object was made
+				e := c.expectation(atG) // as written by a version that did not record the creation time
 				c.setPrivate(atG, `{"v":1,"estate":"prod","address":"`+atG+`","binding":"`+e.Binding+`","account":"`+testAccount+`"}`)
 				c.config[atG]["purpose"] = "both"
 				c.mustApply()
@@ -356,7 +356,7 @@ func TestNamedObjectMadeAgainByAnother(t *testing.T) {
 				c.config[atG]["path"] = "/new/" // a replacement would delete it
 				c.plan().wantError(t, "Resource recreated outside this state", atG)
 				w.wantNoWrites()
-				if is := w.thing("gadget", "g"); is == nil || is.model != now.model || !c.holds(atG) {
+				if is := w.thing("gadget", "g"); is == nil || is.model != now.model || !c.hasInstance(atG) {
 					t.Errorf("it was touched: %+v", is)
 				}
 			})

@@ -25,9 +25,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
-// core is a miniature of OpenTofu's and Terraform's: it holds a configuration and a state, plans and applies through
-// the protocol server, and checks what a core checks. A fault that core itself would report fails the test; a
-// provider's errors are in the plan and run values, for the test to ask.
+// core imitates Terraform core. It has a configuration and a state, plans and applies through the protocol server, and
+// makes core's checks. A violation of those fails the test. The provider's own errors are in the plan and run values.
 //
 //	w := newWorld(t)
 //	c := newCore(t, w)
@@ -35,38 +34,39 @@ import (
 //	c.mustApply()                       // plan and apply
 //	c.plan().want("estate_widget.a", noop)
 //
-// tofu_address and tofu_key follow the address unless the configuration says them.
+// tofu_address and tofu_key follow the address unless the configuration sets them.
 type core struct {
 	t     testing.TB
 	world *world
 	types []Type
 	// provider is the configuration of every walk from now on.
 	provider Configuration
-	// config holds the instances by address, entries the state.
+	// config has the instances by address, and entries the state.
 	config  map[string]conf
 	entries map[string]*entry
-	// cbd are the instances with create_before_destroy, force those that -replace names, imports ids by address.
+	// cbd are the instances with create_before_destroy, force those that -replace names, and imports the import IDs by
+	// address.
 	cbd, force map[string]bool
 	imports    map[string]string
 
-	// order is the order of instances in every walk, those that it leaves out after it by address; backwards turns
-	// the order around. readsFirst makes all reads of a plan walk before its plans.
+	// order is the order of instances in every walk. Others follow, sorted by address. backwards reverses the order,
+	// and readsFirst does all reads of a plan walk before its plans.
 	order                 []string
 	backwards, readsFirst bool
 	// refresh is false for -refresh=false.
 	refresh bool
 	// parallel walks the instances of plans and applies at once.
 	parallel bool
-	// killed are instances whose answer of Apply never comes back: the provider was killed.
+	// killed are the instances whose apply never responds, as if the provider was killed.
 	killed map[string]bool
-	// pace scales the pauses of waiting; 0 waits hardly at all, so that no limit leaves room for a second try.
+	// pace scales the pauses between polls. 0 makes them so short that no limit leaves room for a retry.
 	pace float64
 	// last is the newest walk, session the newest session.
 	last    *Walk
 	session *session
 
 	mu sync.Mutex
-	// What every provider server says alike is asked once.
+	// Schemas are the same for every server, so they are requested once.
 	levels     map[string]coreLevel
 	valueTypes map[string]tftypes.Type
 	identities map[string]tftypes.Type
@@ -80,7 +80,7 @@ type entry struct {
 	deposed []*stored
 }
 
-// stored is one object in a state.
+// stored is one current or deposed instance in a state.
 type stored struct {
 	value    tftypes.Value
 	private  []byte
@@ -105,8 +105,8 @@ func newCore(t testing.TB, w *world, kinds ...Type) *core {
 	}
 }
 
-// set declares an instance, or changes what its block says.
-func (c *core) set(address string, says conf) { c.config[address] = says }
+// set declares an instance, or changes its arguments.
+func (c *core) set(address string, arguments conf) { c.config[address] = arguments }
 
 // remove takes an instance out of the configuration.
 func (c *core) remove(address string) { delete(c.config, address) }
@@ -121,7 +121,7 @@ func (c *core) account(id string) {
 	c.provider.Session = awsclient.New(aws.Config{}, id, c.provider.Session.Region)
 }
 
-// fakeProvider serves the types; each Configure makes a walk.
+// fakeProvider serves the types. Each Configure starts a walk.
 type fakeProvider struct {
 	c    *core
 	walk *Walk
@@ -157,17 +157,17 @@ func (p *fakeProvider) DataSources(context.Context) []func() datasource.DataSour
 	return out
 }
 
-// session is one walk of core: a provider process of its own.
+// session is one walk of core, with its own provider process.
 type session struct {
 	c      *core
 	server tfprotov6.ProviderServer
 	walk   *Walk // nil in an unconfigured walk
 	levels map[string]coreLevel
-	// remains are the private states of objects that a refresh found gone, which core hands on to the plan.
+	// remains has the private states of resources that a refresh found deleted, which core passes on to the plan.
 	remains map[string][]byte
 }
 
-// start makes a provider server, configured unless this is a validate walk.
+// start starts a provider server, and configures it unless this is a validate walk.
 func (c *core) start(configure bool) *session {
 	c.t.Helper()
 	ctx := c.t.Context()
@@ -212,7 +212,7 @@ func (c *core) must(what string, diags []*tfprotov6.Diagnostic) {
 	}
 }
 
-// sure is the answer of a call that has no reason to fail.
+// sure returns the result of a call that must not fail.
 func sure[T any](answer T, err error) T {
 	if err != nil {
 		panic(err)
@@ -252,24 +252,24 @@ func (s *session) decode(kind string, d *tfprotov6.DynamicValue) tftypes.Value {
 
 func (s *session) null(kind string) tftypes.Value { return tftypes.NewValue(s.valueType(kind), nil) }
 
-// configOf is the configuration of an instance as the protocol carries it; null where there is none.
+// configOf returns the configuration of an instance as a protocol value, or null if it has none.
 func (s *session) configOf(address string) tftypes.Value {
 	kind := s.c.typeOf(address)
-	says, ok := s.c.config[address]
+	arguments, ok := s.c.config[address]
 	if !ok {
 		return s.null(kind)
 	}
-	says = maps.Clone(says)
+	arguments = maps.Clone(arguments)
 	if _, tagged := s.levels[kind][attrAddress]; tagged {
 		a := sure(markers.Parse(address))
-		if _, said := says[attrAddress]; !said {
-			says[attrAddress] = a.Block().String()
-			if _, said := says[attrKey]; !said && a.Index.Kind != markers.NoIndex {
-				says[attrKey] = indexText(a.Index)
+		if _, said := arguments[attrAddress]; !said {
+			arguments[attrAddress] = a.Block().String()
+			if _, said := arguments[attrKey]; !said && a.Index.Kind != markers.NoIndex {
+				arguments[attrKey] = indexText(a.Index)
 			}
 		}
 	}
-	return configured(s.c.t, s.levels[kind], s.valueType(kind), says)
+	return configured(s.c.t, s.levels[kind], s.valueType(kind), arguments)
 }
 
 // addresses are all instances of configuration and state, in the order of walks.
@@ -326,7 +326,7 @@ func (m message) String() string {
 	return fmt.Sprintf("%s: error=%t: %s\n%s", m.address, m.err, m.summary, m.detail)
 }
 
-// take keeps diagnostics and tells whether one is an error.
+// take collects diagnostics, and reports whether one is an error.
 func (m *messages) take(address string, diags []*tfprotov6.Diagnostic) (failed bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -353,14 +353,14 @@ func (m *messages) of(isErr bool) []message {
 	return out
 }
 
-// has tells whether some message holds all words, in summary, detail or address.
+// has reports whether a message contains all words in its summary, detail or address.
 func has(list []message, words ...string) bool {
 	return slices.ContainsFunc(list, func(m message) bool {
 		return !slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(m.String(), w) })
 	})
 }
 
-// wantError fails the test unless there is an error that holds the words.
+// wantError fails the test unless an error contains the words.
 func (m *messages) wantError(t testing.TB, words ...string) {
 	t.Helper()
 	if !has(m.errors(), words...) {
@@ -368,7 +368,7 @@ func (m *messages) wantError(t testing.TB, words ...string) {
 	}
 }
 
-// wantWarning fails the test unless there is a warning that holds the words.
+// wantWarning fails the test unless a warning contains the words.
 func (m *messages) wantWarning(t testing.TB, words ...string) {
 	t.Helper()
 	if !has(m.warnings(), words...) {
@@ -384,7 +384,7 @@ func (m *messages) wantNone(t testing.TB) {
 	}
 }
 
-// upgrade sends a state entry through UpgradeResourceState as every walk does, and tells the walk like the real server.
+// upgrade passes an instance to UpgradeResourceState as every walk does, and informs the walk like the real server.
 func (s *session) upgrade(kind string, st *stored) tftypes.Value {
 	s.c.t.Helper()
 	raw := sure(json.Marshal(jsonOf(s.c.t, st.value)))

@@ -4,7 +4,7 @@ import (
 	"testing"
 )
 
-// An import takes nothing over by itself: the plan after it shows one update, which writes a fresh binding.
+// An import changes no tags. The next plan shows one update, which writes a new binding.
 func TestImportForms(t *testing.T) {
 	t.Parallel()
 	for name, tt := range map[string]struct {
@@ -53,8 +53,9 @@ func TestImportForms(t *testing.T) {
 	}
 }
 
-// What an import cannot take: nothing, several, dead, another account's, another estate's, malformed, a bad id.
-func TestImportRefusals(t *testing.T) {
+// An import fails for no match, several, a deleted one, another account's or estate's, malformed tags, and an invalid
+// ID.
+func TestImportErrors(t *testing.T) {
 	t.Parallel()
 	for name, tt := range map[string]struct {
 		id       string
@@ -94,8 +95,8 @@ func TestImportRefusals(t *testing.T) {
 	}
 }
 
-// Parts of a key come in their order, and types without tags need no take-over.
-func TestImportOfComposedTypes(t *testing.T) {
+// The parts of a key are in order, and untaggable types need no adoption.
+func TestImportOfUntaggableTypes(t *testing.T) {
 	t.Parallel()
 	w, c := jointWorld(t)
 	w.addJoint("g", "j", "p q")
@@ -121,8 +122,8 @@ func TestImportOfComposedTypes(t *testing.T) {
 	w.wantNoWrites()
 }
 
-// Imported, and replaced under create_before_destroy before anything was applied: the create adopts the very object, and the
-// old entry lets go of it. A refusal would leave a deposed entry that no later run could get rid of.
+// An imported instance is replaced with create_before_destroy before any apply. The create adopts the same resource,
+// and the old instance must give it up. An error would leave a deposed instance that no later run could remove.
 func TestImportThenReplaceCreatedFirst(t *testing.T) {
 	t.Parallel()
 	w, c, id := appliedWidget(t)

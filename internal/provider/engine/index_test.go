@@ -32,7 +32,7 @@ func kindOf(t *testing.T, typ Type) *kind {
 	return k
 }
 
-// All reads and look-ups of a walk share one listing, also when they come at once.
+// All reads and lookups of a walk share one listing, even if they are concurrent.
 func TestOneListingForAWalk(t *testing.T) {
 	t.Parallel()
 	for _, parallel := range []bool{false, true} {
@@ -52,13 +52,13 @@ func TestOneListingForAWalk(t *testing.T) {
 		if lists, gets := w.count("widget.List"), w.count("widget.Get"); lists != 1 || gets != 0 {
 			t.Errorf("parallel %t: %d listings and %d reads for 20 refreshes", parallel, lists, gets)
 		}
-		// A new walk trusts nothing of an older one.
+		// A new walk reuses nothing from an older one.
 		w.retag("widget", c.id("estate_widget.w[7]"), nil)
 		c.plan().want("estate_widget.w[7]", updates)
 	}
 }
 
-// What the walk itself wrote is newer than a listing that was under way, and what it deleted does not come back.
+// The walk's own writes outrank a listing that was in progress, and what it deleted does not come back.
 func TestIndexPrefersTheWalksOwnWrites(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -82,8 +82,8 @@ func TestIndexPrefersTheWalksOwnWrites(t *testing.T) {
 	}
 }
 
-// What a listing does not tell of an object is asked for once, and then kept.
-func TestListedObjectsAreFilledOnce(t *testing.T) {
+// What a listing omits is read once and then cached.
+func TestListedResourcesAreFilledOnce(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.addGadget("g", marked(atG, aBinding))
@@ -109,7 +109,7 @@ func TestListedObjectsAreFilledOnce(t *testing.T) {
 	}
 }
 
-// A listing that tells no tags is no reason to miss an object: they come with the rest of it.
+// A listing without tags must not hide a resource. Fill reads them.
 func TestListingWithoutTags(t *testing.T) {
 	t.Parallel()
 	const atH = "estate_gadget.h"
@@ -119,7 +119,7 @@ func TestListingWithoutTags(t *testing.T) {
 	c.set(atG, conf{"name_prefix": "p-"})
 	c.mustApply()
 	id := c.id(atG)
-	c.rename(atG, atH) // the name is no longer the one that the address derives
+	c.rename(atG, atH) // the name is not the one that is generated for the address
 	c.mustApply()
 	c.mustBeClean()
 
@@ -141,7 +141,7 @@ func TestListingWithoutTags(t *testing.T) {
 	c.mustApply()
 	c.mustBeClean()
 
-	// Tags that cannot be read are no sign that nothing is there.
+	// Unreadable tags do not mean that nothing exists.
 	c.lose(atH)
 	w.forget()
 	w.fail("gadget.Fill", -1, denied("Fill"))
@@ -150,7 +150,7 @@ func TestListingWithoutTags(t *testing.T) {
 	w.wantNoWrites()
 }
 
-// taglessGadget is a gadget whose listing tells no tags: Fill brings them.
+// taglessGadget is a gadget whose listing omits tags, which Fill reads.
 func taglessGadget(w *world) ResourceType[gadget] {
 	d := gadgetType(w)
 	list, fill := d.List, d.Fill
@@ -176,7 +176,7 @@ func taglessGadget(w *world) ResourceType[gadget] {
 	return d
 }
 
-// Reads, listings and look-ups that start over, all at once: nobody ever sees half an object, or an empty account.
+// Concurrent reads, listings and resets never expose a partial resource or an empty account.
 func TestIndexIsSafeForConcurrentUse(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -204,7 +204,7 @@ func TestIndexIsSafeForConcurrentUse(t *testing.T) {
 		all.Go(func() {
 			for range 200 {
 				lives, err := ix.all(context.Background())
-				if err != nil || len(lives) != gadgets { // an emptied index would let a create make a second object
+				if err != nil || len(lives) != gadgets { // an emptied index would cause a duplicate
 					t.Errorf("%d of %d objects are listed, %v", len(lives), gadgets, err)
 				}
 				for _, l := range lives {
@@ -216,7 +216,7 @@ func TestIndexIsSafeForConcurrentUse(t *testing.T) {
 	all.Wait()
 }
 
-// The objects of a parent are read one by one at first, and then listed once; each keeps its own spelling.
+// The children of a parent are read individually at first, and then listed once. Each keeps the form of its key.
 func TestListsUnderAParent(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -248,7 +248,7 @@ func TestListsUnderAParent(t *testing.T) {
 	if lists, gets := w.count("joint.ListUnder"), w.count("joint.Get"); lists != 1 || gets != readsBeforeListing+1 {
 		t.Errorf("%d listings and %d reads", lists, gets)
 	}
-	// What the listing does not show is settled by a read.
+	// A resource that is missing from the listing is read directly.
 	w.forget()
 	if _, err := read(Key{"g", "none"}); !isNotFound(err) || w.count("joint.Get") != 1 || w.count("joint.ListUnder") > 0 {
 		t.Errorf("%v after %d reads and %d listings", err, w.count("joint.Get"), w.count("joint.ListUnder"))

@@ -10,14 +10,15 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
 )
 
-// The places of two states, and of a run of test.
+// The locations of two states and of a test run.
 var (
 	here  = location.Location{ID: "s3/default/1"}
 	there = location.Location{ID: "s3/new/2"}
 	aTest = location.Location{ID: "test/default/3", Test: true}
 )
 
-// living is an applied estate of each kind of type, whose state lives here. A state that is lost finds all of it again.
+// living returns an applied estate with each kind of type, whose state is at the location here. All of it can be
+// recovered.
 func living(t *testing.T) (*world, *core) {
 	w := newWorld(t)
 	c := newCore(t, w, Of(widgetType(w)), Of(gadgetType(w)), Of(jointType(w)))
@@ -31,7 +32,7 @@ func living(t *testing.T) (*world, *core) {
 	return w, c
 }
 
-// fresh is an empty state at another place, under the same configuration.
+// fresh returns an empty state at another location, with the same configuration.
 func fresh(c *core, at location.Location) *core {
 	other := newCore(c.t, c.world, c.types...)
 	other.provider, other.config, other.order = c.provider, c.config, c.order
@@ -52,7 +53,7 @@ func TestNewStateTakesNothing(t *testing.T) {
 	}
 	w.wantNoWrites()
 
-	// The objects appear after the plan: the create itself refuses.
+	// If the resources appear after the plan, the create itself fails.
 	empty := newWorld(t)
 	second := fresh(c, there)
 	second.types = []Type{Of(widgetType(empty))}
@@ -78,11 +79,12 @@ func TestTestTakesNothing(t *testing.T) {
 	test.apply(p).wantError(t, "Resource managed by another state", atA)
 	w.wantNoWrites()
 
-	// What it takes over on purpose, or by an import block of the configuration, it gives back, whatever the blocks say of a destroy.
+	// A test restores the binding of what it adopts explicitly or through an import block, whatever the destroy mode
+	// is.
 	for _, mode := range []any{nil, "keep", "refuse"} {
 		for _, imports := range []bool{false, true} {
-			for _, says := range c.config {
-				says["tofu_on_destroy"] = mode
+			for _, arguments := range c.config {
+				arguments["tofu_on_destroy"] = mode
 			}
 			c.mustApply()
 			test = fresh(c, aTest)
@@ -106,7 +108,8 @@ func TestTestTakesNothing(t *testing.T) {
 	}
 }
 
-// A test has a state for each module that its runs apply. What one of them has made is nothing to another that says the same address.
+// A test has a state for each module that it applies. One of them ignores the resources of another with the same
+// address.
 func TestStatesOfOneTest(t *testing.T) {
 	t.Parallel()
 	w, setup := widgets(t, conf{"size": 1})
@@ -122,7 +125,7 @@ func TestStatesOfOneTest(t *testing.T) {
 	w.wantIDs("widget")
 }
 
-// A block that was copied under an alias of the provider says the address of the first, whose process does not see it.
+// A block that was copied to a provider alias has the address of the original, which is in another process.
 func TestAddressUnderTwoAliases(t *testing.T) {
 	t.Parallel()
 	w, c := living(t)
@@ -132,8 +135,8 @@ func TestAddressUnderTwoAliases(t *testing.T) {
 	w.wantNoWrites()
 }
 
-// The state holds an object that is gone, and another carries the address: the plan says that it adopts.
-func TestAdoptionInPlaceOfAGoneObject(t *testing.T) {
+// The resource in the state was deleted, and another has its address. The plan shows an adoption.
+func TestAdoptionInPlaceOfADeletedResource(t *testing.T) {
 	t.Parallel()
 	w, c := living(t)
 	w.erase("widget", c.id(atA))
@@ -143,9 +146,9 @@ func TestAdoptionInPlaceOfAGoneObject(t *testing.T) {
 	p.wantText(atA, "id", other)
 }
 
-// Members of a count change places by `state mv`. Each moves to an address that another object still carries, whose entry the plan
-// may not have come to yet.
-func TestMembersMoveUp(t *testing.T) {
+// Count instances shift by `state mv`. Each moves to an address that another resource still has, whose instance the
+// plan may not have reached yet.
+func TestCountInstancesShift(t *testing.T) {
 	t.Parallel()
 	for _, backwards := range []bool{false, true} {
 		_, c := widgets(t, nil)
@@ -161,7 +164,7 @@ func TestMembersMoveUp(t *testing.T) {
 			c.rename(member(i), member(i-1))
 		}
 		c.rename("estate_widget.aside", member(3))
-		c.provider.Location = there // so it is with a folder that has another name since
+		c.provider.Location = there // likewise after the directory was renamed
 		p := c.plan()
 		p.wantNone(t)
 		c.apply(p).wantNone(t)

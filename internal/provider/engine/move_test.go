@@ -12,13 +12,13 @@ import (
 
 const awsProvider = "registry.terraform.io/hashicorp/aws"
 
-// A resource of hashicorp/aws moves in with the markers that its tags carry, without a configured provider.
+// A resource of hashicorp/aws is moved with its ownership tags, without a configured provider.
 func TestMoveFromAWS(t *testing.T) {
 	t.Parallel()
 	for name, tt := range map[string]struct {
 		tags map[string]string
 		want markers.Expectation
-		// binding is the one on the object, which somebody else gave it.
+		// binding is the resource's, which another state wrote.
 		refused bool
 	}{
 		"marked by hashicorp/aws": {tags: marked("aws_widget.a", ""), want: markers.Expectation{Estate: testEstate, Address: "aws_widget.a"}},
@@ -73,9 +73,9 @@ func TestMoveFromAWS(t *testing.T) {
 	}
 }
 
-// What hashicorp/aws writes for what nobody configured must not show as a change: "" and 0, an attribute that the version
-// did not have, timeouts without a value. What was configured must come along.
-func TestMoveInOtherWords(t *testing.T) {
+// What hashicorp/aws saves for unset arguments must not show as a change: "" and 0, an attribute that its version
+// lacked, and empty timeouts. Configured values must be kept.
+func TestMoveNormalizesUnsetValues(t *testing.T) {
 	t.Parallel()
 	for name, test := range map[string]struct {
 		state map[string]any
@@ -102,9 +102,9 @@ func TestMoveInOtherWords(t *testing.T) {
 				state := map[string]any{"id": id, "size": 1, "color": "grey", "arn": "arn:widget/found", "late": false, "tags": tags, "tags_all": tags}
 				maps.Copy(state, test.state)
 				c.moveIn(atA, awsProvider, "aws_widget", state).wantNone(t)
-				says := maps.Clone(test.says)
-				says["size"], says["tags"] = 1, conf{"Name": "a"}
-				c.set(atA, says)
+				arguments := maps.Clone(test.says)
+				arguments["size"], arguments["tags"] = 1, conf{"Name": "a"}
+				c.set(atA, arguments)
 				c.refresh = refresh
 				p := c.plan()
 				p.wantNone(t)
@@ -130,8 +130,8 @@ func TestMoveInOtherWords(t *testing.T) {
 	}
 }
 
-// IAM folds the case of tag keys, and so does what a move takes for markers; a name serves where there is no id; a state of
-// before tags_all is no import, whose settings would be forgotten.
+// A move ignores the case of tag keys as IAM does, and uses the name if there is no ID. A state from before tags_all
+// must not count as an import, which would reset its ConfigOnly attributes.
 func TestMoveOfANamedType(t *testing.T) {
 	t.Parallel()
 	w, c := gadgets(t, nil)
@@ -160,8 +160,8 @@ func TestMoveOfANamedType(t *testing.T) {
 	c.mustBeClean()
 }
 
-// The ARN says the account and the region of a state that has neither. An entry of another account is refused, one of
-// another region is read there.
+// The ARN supplies the account and region if the state has neither. An instance of another account is rejected, and one
+// of another region is read there.
 func TestMoveByARN(t *testing.T) {
 	t.Parallel()
 	arn := func(region, account string) string { return "arn:aws:test:" + region + ":" + account + ":widget/w" }
@@ -196,8 +196,8 @@ func TestMoveByARN(t *testing.T) {
 	}
 }
 
-// An object that is not where the provider works is no deleted one while its state does not say where it is: the next
-// apply would make a second.
+// If the state has no region, a resource that is missing from the provider's region does not count as deleted. The next
+// apply would create a duplicate.
 func TestMoveToTheWrongRegion(t *testing.T) {
 	t.Parallel()
 	w, c := widgets(t, nil)
@@ -209,11 +209,11 @@ func TestMoveToTheWrongRegion(t *testing.T) {
 
 	// Nor does a destroy forget it.
 	c.refresh = false
-	if c.destroy().wantError(t, "Resource not found after a move", id); !c.holds(atA) {
+	if c.destroy().wantError(t, "Resource not found after a move", id); !c.hasInstance(atA) {
 		t.Error("it was forgotten")
 	}
 
-	// Without a refresh, the region that the block gives is the object's.
+	// Without a refresh, the configured region is taken as the resource's.
 	c.set(atA, conf{"size": 1, "region": otherPlace})
 	p := c.plan()
 	p.wantNone(t)
@@ -221,7 +221,7 @@ func TestMoveToTheWrongRegion(t *testing.T) {
 	c.apply(p).wantNone(t)
 	c.wantOwn(atA, "widget", id)
 
-	// A state that says the region says that the object was deleted.
+	// If the state has the region, the resource counts as deleted.
 	state["region"] = testRegion
 	c.refresh = true
 	c.moveIn(atA, awsProvider, "aws_widget", state).wantNone(t)
@@ -229,8 +229,8 @@ func TestMoveToTheWrongRegion(t *testing.T) {
 	c.plan().want(atA, creates)
 }
 
-// Moved in, and replaced under create_before_destroy in the first apply: the create adopts the very object, and the old entry,
-// which has no binding, must let go of it. So must one whose object another state has bound since.
+// A moved instance is replaced with create_before_destroy in its first apply. The create adopts the same resource,
+// which the old instance, without a binding, must give up. So must one whose resource another state has bound since.
 func TestMovedInIsFenced(t *testing.T) {
 	t.Parallel()
 	for _, binding := range []string{"", aBinding} {

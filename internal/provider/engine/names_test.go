@@ -10,7 +10,7 @@ func gadgetName(prefix, address string, n int) string {
 	return generatedName(prefix, testAccount, "", testEstate, address, n)
 }
 
-// Names that are not given are derived, the same in every process.
+// Names that are not configured are generated, identically in every process.
 func TestGeneratedNames(t *testing.T) {
 	t.Parallel()
 	first, second := gadgetName("g-", atG, 0), gadgetName("g-", atG, 1)
@@ -19,7 +19,7 @@ func TestGeneratedNames(t *testing.T) {
 		found func(w *world)
 		want  string
 		fails []string
-		// made tells whether it is created.
+		// made is set if it is created.
 		made bool
 	}{
 		"free":                               {found: func(*world) {}, want: first, made: true},
@@ -69,7 +69,7 @@ func TestGeneratedNames(t *testing.T) {
 			}
 			w.wantIDs("gadget", before...)
 			c.mustBeClean()
-			// The state is lost: the same object is found.
+			// After the state is lost, the same resource is found.
 			c.lose(atG)
 			w.forget()
 			c.mustApply()
@@ -79,11 +79,11 @@ func TestGeneratedNames(t *testing.T) {
 	}
 }
 
-// A name that is no part of the key is derived too, and costs no call.
-func TestDerivedNameOfAMarkedObject(t *testing.T) {
+// A name that is not part of the key is generated too, and costs no call.
+func TestGeneratedNameOutsideTheKey(t *testing.T) {
 	t.Parallel()
-	for prefix, says := range map[string]conf{"terraform-": {}, "web-": {"name_prefix": "web-"}} {
-		w, c := groupCore(t, says)
+	for prefix, arguments := range map[string]conf{"terraform-": {}, "web-": {"name_prefix": "web-"}} {
+		w, c := groupCore(t, arguments)
 		p := c.plan()
 		p.wantUnknown(atGroup, "name")
 		c.apply(p).wantNone(t)
@@ -102,8 +102,8 @@ func TestDerivedNameOfAMarkedObject(t *testing.T) {
 	}
 }
 
-// A name that somebody else holds is passed over; one that is ours is not even tried.
-func TestDerivedNameThatIsHeld(t *testing.T) {
+// A name that another owner uses is skipped. That of an owned resource is not even tried.
+func TestGeneratedNameInUse(t *testing.T) {
 	t.Parallel()
 	w, c := groupCore(t, conf{"size": 1})
 	w.add(thing{kind: "group", region: testRegion, model: &group{Name: types.StringValue(groupName("terraform-", 0))}})
@@ -127,9 +127,9 @@ func TestDerivedNameThatIsHeld(t *testing.T) {
 	}
 }
 
-// An earlier run was killed after the create call, and the listing does not show the group yet. AWS says that the derived name
-// is taken: by ours, which is adopted, or by one that does not show at all, which stops the create.
-func TestDerivedNameOfAKilledRun(t *testing.T) {
+// An earlier run was killed after the create call, and the listing does not show the group yet. AWS reports that the
+// generated name is in use. If the group is ours it is adopted, and if it never appears the create fails.
+func TestGeneratedNameOfAKilledRun(t *testing.T) {
 	t.Parallel()
 	for _, shows := range []bool{true, false} {
 		w, c := groupCore(t, conf{"size": 1})

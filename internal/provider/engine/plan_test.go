@@ -12,19 +12,19 @@ import (
 )
 
 // newWidget has one widget created, and an empty journal.
-func newWidget(t *testing.T, says conf, kinds ...Type) (*world, *core) {
+func newWidget(t *testing.T, arguments conf, kinds ...Type) (*world, *core) {
 	t.Helper()
 	w := newWorld(t)
 	if len(kinds) == 0 {
 		kinds = []Type{Of(widgetType(w))}
 	}
-	return w, bareWidget(t, w, says, kinds...)
+	return w, bareWidget(t, w, arguments, kinds...)
 }
 
-func bareWidget(t *testing.T, w *world, says conf, kinds ...Type) *core {
+func bareWidget(t *testing.T, w *world, arguments conf, kinds ...Type) *core {
 	t.Helper()
 	c := newCore(t, w, kinds...)
-	c.set(atA, says)
+	c.set(atA, arguments)
 	c.mustApply()
 	c.mustBeClean()
 	w.forget()
@@ -108,8 +108,9 @@ func TestReplacement(t *testing.T) {
 	}
 }
 
-// A setting that no Update names forces replacement, but not for the first plan after an import: nobody knows its value.
-func TestSettingWithoutUpdate(t *testing.T) {
+// A ConfigOnly attribute without an Update forces replacement, except in the first plan after an import, when its value
+// is not known.
+func TestConfigOnlyWithoutUpdate(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	d := widgetType(w)
@@ -148,7 +149,7 @@ func TestAdoptionWithUnknownValue(t *testing.T) {
 	c.mustBeClean()
 }
 
-// What AWS computes may change between a plan and its apply: that is no reason to refuse an update.
+// A computed value may change between plan and apply, which must not fail an update.
 func TestComputedValueDriftsBeforeAnUpdate(t *testing.T) {
 	t.Parallel()
 	edit := func(w *world, id string, change func(*widget)) {
@@ -170,7 +171,7 @@ func TestComputedValueDriftsBeforeAnUpdate(t *testing.T) {
 			t.Errorf("the arn is %s", got)
 		}
 
-		// What the configuration says and no update changes is another matter.
+		// A change of a configured immutable attribute does fail it.
 		c.config[atA]["label"] = "y"
 		p = c.plan()
 		edit(w, id, func(is *widget) { is.Size = types.Int64Value(7) })
@@ -179,7 +180,7 @@ func TestComputedValueDriftsBeforeAnUpdate(t *testing.T) {
 		w.wantNoWrites()
 	}
 
-	// It makes no predecessor of an object either.
+	// Nor does a computed value make a resource a predecessor.
 	w, c, id := appliedWidget(t)
 	c.lose(atA)
 	p := c.plan()
@@ -190,12 +191,12 @@ func TestComputedValueDriftsBeforeAnUpdate(t *testing.T) {
 	}
 }
 
-// An update that fails in the middle keeps what is known, and the binding of the state is the object's.
+// An update that fails halfway saves what is known, and the state has the resource's binding.
 func TestUpdateFailingAtEachStep(t *testing.T) {
 	t.Parallel()
-	says := conf{"size": 1, "color": "red", "label": "x", "late": true, "tags": conf{"Name": "a"}}
+	arguments := conf{"size": 1, "color": "red", "label": "x", "late": true, "tags": conf{"Name": "a"}}
 	w, c, _ := appliedWidget(t)
-	c.set(atA, says)
+	c.set(atA, arguments)
 	p := c.plan()
 	w.forget()
 	c.apply(p).wantNone(t)
@@ -215,7 +216,7 @@ func TestUpdateFailingAtEachStep(t *testing.T) {
 					c.importID(atA, id, nil).wantNone(t)
 				}
 				before := w.tag("widget", id, "tofu-binding")
-				c.set(atA, says)
+				c.set(atA, arguments)
 				p := c.plan()
 				n := 0
 				w.on("*", func(call) error {
@@ -229,7 +230,8 @@ func TestUpdateFailingAtEachStep(t *testing.T) {
 				if c.current(atA).tainted || c.id(atA) != id {
 					t.Fatal("the entry is tainted or another one")
 				}
-				// An entry that was imported has a binding as soon as the object has it: a destroy would let go of the object else.
+				// An imported instance must save its binding as soon as the resource has it. Otherwise a destroy would
+				// only forget it.
 				if b, now := c.text(atA, attrBinding), w.tag("widget", id, "tofu-binding"); b != now && (b != "" || now != before) {
 					t.Errorf("the binding in the state is %q, the object's %q", b, now)
 				}
@@ -242,7 +244,7 @@ func TestUpdateFailingAtEachStep(t *testing.T) {
 	}
 }
 
-// with returns a copy of c that says more.
+// with returns a copy of c with more arguments.
 func with(c conf, more conf) conf {
 	out := maps.Clone(c)
 	for k, v := range more {
@@ -251,7 +253,7 @@ func with(c conf, more conf) conf {
 	return out
 }
 
-// allow_overwrite and its like say what on_existing = "adopt" says, and on_existing itself wins.
+// Flags such as allow_overwrite act like on_existing = "adopt", but on_existing itself takes precedence.
 func TestOverwrites(t *testing.T) {
 	t.Parallel()
 	yes, no := tftypes.NewValue(tftypes.Bool, true), tftypes.NewValue(tftypes.Bool, false)

@@ -10,15 +10,15 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 )
 
-// A block was renamed without `moved`: its entry is given up, and another instance is created.
+// A block is renamed without `moved`, so one instance is removed and another is created.
 func TestRenameWithoutMoved(t *testing.T) {
 	t.Parallel()
 	for _, order := range [][]string{{atA, atB}, {atB, atA}} {
 		for _, readsFirst := range []bool{false, true} {
-			rename := func(t *testing.T, says conf) (*world, *core, string) {
+			rename := func(t *testing.T, arguments conf) (*world, *core, string) {
 				w, c, id := appliedWidget(t)
 				c.remove(atA)
-				c.set(atB, says)
+				c.set(atB, arguments)
 				c.order, c.readsFirst = order, readsFirst
 				return w, c, id
 			}
@@ -61,7 +61,7 @@ func TestRenameWithoutMoved(t *testing.T) {
 	}
 }
 
-// Two entries swap their addresses: each object is known by its id and binding.
+// Two instances swap their addresses. Each resource is identified by its ID and binding.
 func TestSwapOfAddresses(t *testing.T) {
 	t.Parallel()
 	for _, order := range [][]string{{atA, atB}, {atB, atA}} {
@@ -71,7 +71,7 @@ func TestSwapOfAddresses(t *testing.T) {
 		b := c.id(atB)
 		w.forget()
 		c.config[atA]["tofu_address"], c.config[atB]["tofu_address"] = atB, atA
-		// Before the other entry was read nothing says that one holds the other object.
+		// Until the other instance is read, nothing shows that its resource is in the state.
 		c.order = order
 		c.plan().wantError(t, "Address in use", order[0], "temporary one")
 		c.readsFirst = true
@@ -90,7 +90,7 @@ func TestSwapOfAddresses(t *testing.T) {
 	}
 }
 
-// A rename onto an address that a live object outside every state carries would leave two holders.
+// A rename to the address of a resource outside the state would leave two resources with that address.
 func TestRenameOntoALiveAddress(t *testing.T) {
 	t.Parallel()
 	w, c, id := appliedWidget(t)
@@ -128,17 +128,17 @@ func TestDuplicateAddresses(t *testing.T) {
 	c.mustBeClean()
 }
 
-// What neither validation nor plan saw, the claim of Create stops: one address makes one object in a run, and one object is
-// taken over for one address.
+// Create catches what validation and plan missed: in one run, an address gets one resource, and a resource is adopted
+// for one address.
 func TestClaimsInCreate(t *testing.T) {
 	t.Parallel()
 	w, c := widgets(t, nil)
 	s := c.start(true)
 	c.provider.OnExisting = ownership.ExistingCreate
-	create := func(address string, says conf) *messages {
+	create := func(address string, arguments conf) *messages {
 		t.Helper()
 		m, null := &messages{}, s.null(c.typeOf(address))
-		c.set(address, says)
+		c.set(address, arguments)
 		p, failed := s.planCall(m, address, null, nil, nil)
 		if failed {
 			return m
@@ -159,18 +159,18 @@ func TestClaimsInCreate(t *testing.T) {
 	w, c = gadgets(t, nil)
 	s = c.start(true)
 	w.addGadget("g", nil)
-	says := conf{"name": "g", "adopt_unmarked": true}
-	w.on("tags.Write", func(call) error { // the second looks before the first has marked the object
+	arguments := conf{"name": "g", "adopt_unmarked": true}
+	w.on("tags.Write", func(call) error { // the second does its lookup before the first has tagged the resource
 		w.calm()
-		create("estate_gadget.h", says).wantError(t, "One resource matches two instances", atG)
+		create("estate_gadget.h", arguments).wantError(t, "One resource matches two instances", atG)
 		return nil
 	})
-	create(atG, says).wantNone(t)
+	create(atG, arguments).wantNone(t)
 }
 
-// A rename whose answer is lost after AWS wrote the tags: the refresh then shows what the configuration says, and only
-// private state still expects the old address. Without an update for that alone no destroy would ever be allowed.
-func TestRenameCutOff(t *testing.T) {
+// The response of a rename is lost after AWS wrote the tags. The refresh then matches the configuration, and only
+// private state has the old address. Without an update to repair that, every destroy would be rejected.
+func TestInterruptedRename(t *testing.T) {
 	t.Parallel()
 	w, c, id := appliedWidget(t)
 	c.rename(atA, atB)

@@ -14,7 +14,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
-// This file holds what the scenarios of the safety rules have in common.
+// This file has the helpers that the tests of the safety rules share.
 
 const (
 	atA = "estate_widget.a"
@@ -28,27 +28,27 @@ const (
 // foreignAccountID is an account that is not ours.
 const foreignAccountID = "222222222222"
 
-// widgets is a core of widgets alone, whose instance estate_widget.a says this; with nil there is none yet.
-func widgets(t testing.TB, says conf) (*world, *core) {
+// widgets returns a core with only widgets, and estate_widget.a configured with these arguments unless they are nil.
+func widgets(t testing.TB, arguments conf) (*world, *core) {
 	w := newWorld(t)
 	c := newCore(t, w, Of(widgetType(w)))
-	if says != nil {
-		c.set(atA, says)
+	if arguments != nil {
+		c.set(atA, arguments)
 	}
 	return w, c
 }
 
-// gadgets is the same of estate_gadget.g.
-func gadgets(t testing.TB, says conf) (*world, *core) {
+// gadgets does the same for estate_gadget.g.
+func gadgets(t testing.TB, arguments conf) (*world, *core) {
 	w := newWorld(t)
 	c := newCore(t, w, Of(gadgetType(w)))
-	if says != nil {
-		c.set(atG, says)
+	if arguments != nil {
+		c.set(atG, arguments)
 	}
 	return w, c
 }
 
-// appliedWidget is a world with the instance estate_widget.a applied; its id comes along, and the journal is empty.
+// appliedWidget returns a world with estate_widget.a applied and an empty journal, and the widget's ID.
 func appliedWidget(t testing.TB) (*world, *core, string) {
 	t.Helper()
 	w, c := widgets(t, conf{"size": 1})
@@ -57,7 +57,7 @@ func appliedWidget(t testing.TB) (*world, *core, string) {
 	return w, c, c.id(atA)
 }
 
-// marked are the tags of an object of the test estate with a binding.
+// marked returns the ownership tags of a resource of the test estate.
 func marked(address, binding string) map[string]string {
 	tags := map[string]string{"tofu-estate": testEstate, "tofu-address": markers.Escape(address), "tofu-binding": binding}
 	maps.DeleteFunc(tags, func(_, v string) bool { return v == "" })
@@ -73,15 +73,15 @@ func tagsWith(tags map[string]string, key, value string) map[string]string {
 	return tags
 }
 
-// otherBinding is a binding that no state of a test holds, aBinding one that a test gives, both older than those of creates,
-// and youngerBinding one that comes after them.
+// otherBinding is in no state of a test, and aBinding is one that a test sets. Both are older than the bindings of
+// creates, and youngerBinding is newer.
 const (
 	otherBinding   = "01h00000000000000000000000"
 	aBinding       = "01j00000000000000000000000"
 	youngerBinding = "7zzzzzzzzzzzzzzzzzzzzzzzzz"
 )
 
-// addWidget puts a widget into the world that no call of ours made.
+// addWidget adds a widget that the provider did not create.
 func (w *world) addWidget(size int64, tags map[string]string) string {
 	return w.add(thing{kind: "widget", region: testRegion, tags: tags, model: &widget{
 		Size: types.Int64Value(size), Color: types.StringValue("grey"), Late: types.BoolValue(false),
@@ -89,27 +89,27 @@ func (w *world) addWidget(size int64, tags map[string]string) string {
 	}})
 }
 
-// addGadget puts a gadget into the world that no call of ours made.
+// addGadget adds a gadget that the provider did not create.
 func (w *world) addGadget(name string, tags map[string]string) {
 	w.add(thing{kind: "gadget", id: name, tags: tags, model: &gadget{
 		Name: types.StringValue(name), Path: types.StringValue("/"), UID: types.StringValue("uid-found"), NamePrefix: prefixIn(name),
 	}})
 }
 
-// addJoint puts a joint into the world that no call of ours made.
+// addJoint adds a joint that the provider did not create.
 func (w *world) addJoint(gadget, name, policy string) {
 	w.add(thing{kind: "joint", id: gadget + ":" + name, model: &joint{
-		Gadget: types.StringValue(gadget), Name: types.StringValue(name), Policy: folded{types.StringValue(policy)}.answer(),
+		Gadget: types.StringValue(gadget), Name: types.StringValue(name), Policy: folded{types.StringValue(policy)}.normalized(),
 	}})
 }
 
-// retag replaces the tags of an object behind the provider's back.
+// retag replaces the tags of a resource outside the provider.
 func (w *world) retag(kind, id string, tags map[string]string) {
 	w.t.Helper()
 	w.edit(kind, id, func(th *thing) { th.tags = maps.Clone(tags) })
 }
 
-// tag is a tag that an object carries now.
+// tag returns the current value of a resource's tag.
 func (w *world) tag(kind, id, key string) string {
 	w.t.Helper()
 	th := w.thing(kind, id)
@@ -119,7 +119,7 @@ func (w *world) tag(kind, id, key string) string {
 	return th.tags[key]
 }
 
-// called tells whether a call was made on an object.
+// called reports whether a call was made for a resource.
 func (w *world) called(op, id string) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -137,7 +137,7 @@ func (w *world) together(op string, n int) {
 	})
 }
 
-// wantIDs fails the test unless exactly these objects of a kind live.
+// wantIDs fails the test unless exactly these resources of a kind exist.
 func (w *world) wantIDs(kind string, want ...string) {
 	w.t.Helper()
 	got := w.ids(kind)
@@ -164,7 +164,7 @@ func (w *world) wantNever(op string) {
 	}
 }
 
-// wantOwn fails the test unless the state holds this object under the binding that the object carries.
+// wantOwn fails the test unless the state has this resource, with the binding that it is tagged with.
 func (c *core) wantOwn(address, kind, id string) {
 	c.t.Helper()
 	if got := c.id(address); got != id {
@@ -176,10 +176,10 @@ func (c *core) wantOwn(address, kind, id string) {
 	}
 }
 
-// wantGone fails the test if the state holds an instance.
+// wantGone fails the test if the instance is in the state.
 func (c *core) wantGone(address string) {
 	c.t.Helper()
-	if c.holds(address) {
+	if c.hasInstance(address) {
 		c.t.Fatalf("the state holds %s: %s", address, c.current(address).value)
 	}
 }
@@ -207,7 +207,7 @@ func denied(op string) error {
 	return &smithy.OperationError{ServiceID: "Test", OperationName: op, Err: &smithy.GenericAPIError{Code: "AccessDenied", Message: "no " + op + " for you"}}
 }
 
-// breakages are the ways in which a look-up does not tell whether something exists.
+// breakages are the failures after which a lookup cannot know whether a resource exists.
 func breakages() map[string]error {
 	return map[string]error{
 		"denied": denied("look-up"), "throttled": throttled(), "no answer": fmt.Errorf("reading: %w", errBroken),
@@ -215,8 +215,9 @@ func breakages() map[string]error {
 	}
 }
 
-// atEachMoment lets what a create meets be there before the plan, come after it, and come between the last plan call and the create's
-// own look, which is the second call of op; "" for a type whose listing serves both. It is refused with these words, or else apply is called.
+// atEachMoment makes an existing resource appear before the plan, after it, and between the last plan call and the
+// create's own lookup. That lookup is the second call of op, which is "" for a type whose listing serves both. It
+// expects an error with these words, or else calls apply.
 func atEachMoment(
 	t *testing.T, start func() (*world, *core), found func(*world), op string, refused, warned []string, apply func(*world, *core, *plan),
 ) {

@@ -9,7 +9,7 @@ import (
 
 func member(i int) string { return fmt.Sprintf("estate_widget.pool[%d]", i) }
 
-// slotsOf are the slots of the living widgets by address tag.
+// slotsOf returns the slots of the existing widgets by address tag.
 func (w *world) slotsOf() map[string]string {
 	out := map[string]string{}
 	for _, id := range w.ids("widget") {
@@ -33,8 +33,8 @@ func pool(t *testing.T, indexes ...int) (*world, *core) {
 	return w, c
 }
 
-// In whatever order members are created, also at once, each slot is given once and the order of slots is that of indexes
-// where the create that comes first leaves room.
+// In any order of creates, even concurrent, each slot is assigned once. Slots follow the order of indexes if the first
+// create leaves room.
 func TestSlotsInEveryOrder(t *testing.T) {
 	t.Parallel()
 	for _, order := range [][]int{{0, 1, 2}, {0, 2, 1}, {1, 0, 2}, {1, 2, 0}, {2, 0, 1}, {2, 1, 0}} {
@@ -88,7 +88,7 @@ func TestCountToForEach(t *testing.T) {
 	}
 }
 
-// Two objects carry one member's address: the slot says which is the one.
+// Two resources have one count instance's address. The slot decides between them.
 func TestSlotBreaksATie(t *testing.T) {
 	t.Parallel()
 	w, c := pool(t, 1)
@@ -104,7 +104,7 @@ func TestSlotBreaksATie(t *testing.T) {
 	c.plan().wantError(t, "Multiple resources with one address", a, b)
 }
 
-// A slot that is out of order with its index gives way to the next free one; none is held twice.
+// An index that would be out of order as a slot gets the next free one. No slot is shared.
 func TestSlotsOutOfOrder(t *testing.T) {
 	t.Parallel()
 	w, c := pool(t, 0, 1)
@@ -112,7 +112,7 @@ func TestSlotsOutOfOrder(t *testing.T) {
 	c.mustApply()
 	w.wantSlots(map[string]string{"estate_widget.pool:0": "1", "estate_widget.pool:1": "2", "estate_widget.pool:2": "0"})
 
-	// Objects of other blocks, estates, accounts and the dead hold no slot of this one.
+	// Deleted resources, and those of other blocks, estates or accounts, occupy no slot of this block.
 	w, c = pool(t, 0)
 	slot := func(tags map[string]string) map[string]string { return tagsWith(tags, "tofu-slot", "0") }
 	w.addWidget(1, slot(marked("estate_widget.other[0]", aBinding)))

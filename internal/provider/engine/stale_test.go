@@ -164,7 +164,7 @@ func TestLaterWriteOfAnotherStateOutranksOurs(t *testing.T) {
 	})
 }
 
-func TestAddressFromBeforeAMoveIsNoRival(t *testing.T) {
+func TestAddressFromBeforeAMoveIsNoConcurrentCreate(t *testing.T) {
 	withClock(t, func(_ *testing.T, w *world, c *core, id string) {
 		const moved = "estate_widget.old"
 		old, arguments := w.thing("widget", id).tags, maps.Clone(c.config[atA])

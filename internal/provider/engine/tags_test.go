@@ -27,7 +27,7 @@ func defaultTags(t *testing.T, of conf) types.Map {
 	return types.MapValueMust(types.StringType, m)
 }
 
-// wantTags fails the test unless the object carries exactly these user tags, and the state shows tags and tags_all.
+// wantTags fails the test unless the resource has exactly these user tags, and the state has these tags and tags_all.
 func (c *core) wantTags(address string, onObject map[string]string, tags, all conf) {
 	c.t.Helper()
 	kind := c.typeOf(address)[len("estate_"):]
@@ -75,7 +75,7 @@ func TestDefaultTags(t *testing.T) {
 	c.wantTags(atA, map[string]string{"team": "a", "both": "mine", "Name": "n"}, conf{"Name": "n", "both": "mine"}, all)
 	c.mustBeClean()
 
-	// A changed default changes tags_all alone: it is no diff of the user's own tags.
+	// A changed default changes only tags_all, and not tags.
 	c.provider.DefaultTags = defaultTags(t, conf{"team": "b", "new": "x"})
 	p := c.plan()
 	p.want(atA, updates)
@@ -87,14 +87,14 @@ func TestDefaultTags(t *testing.T) {
 	c.wantTags(atA, map[string]string{"team": "b", "both": "mine", "Name": "n", "new": "x"}, conf{"Name": "n", "both": "mine"}, all)
 	c.mustBeClean()
 
-	// Without defaults their keys go, and the user's stay.
+	// Removing the defaults removes their keys, and keeps the user's.
 	c.provider.DefaultTags = types.MapNull(types.StringType)
 	c.mustApply()
 	c.wantTags(atA, map[string]string{"both": "mine", "Name": "n"}, conf{"Name": "n", "both": "mine"}, conf{"Name": "n", "both": "mine"})
 	c.mustBeClean()
 }
 
-// What is unknown of tags at plan is known at apply; what is known already is promised.
+// Tags that are unknown in the plan are resolved in the apply, and known ones keep their planned value.
 func TestUnknownTags(t *testing.T) {
 	t.Parallel()
 	for name, tt := range map[string]struct {
@@ -171,11 +171,11 @@ func TestForbiddenTagKeys(t *testing.T) {
 			w := newWorld(t)
 			c := newCore(t, w)
 			c.provider.IgnoreKeys, c.provider.IgnorePrefixes = []string{"skip"}, []string{"kubernetes.io/"}
-			says := conf{"tags": conf{tt.key: "v"}}
+			arguments := conf{"tags": conf{tt.key: "v"}}
 			if c.typeOf(tt.address) == "estate_widget" {
-				says["size"] = 1
+				arguments["size"] = 1
 			}
-			c.set(tt.address, says)
+			c.set(tt.address, arguments)
 			c.plan().wantError(t, tt.words...)
 			if len(w.journal) > 0 {
 				t.Errorf("calls %v", w.journal)
@@ -187,7 +187,7 @@ func TestForbiddenTagKeys(t *testing.T) {
 	c.mustBeClean()
 }
 
-// An import takes all user tags into tags, but those that a default says already, that are ignored, or AWS's own.
+// An import puts all user tags into tags, except ignored ones, AWS's own, and those that equal a default.
 func TestTagsOfAnImport(t *testing.T) {
 	t.Parallel()
 	w, c := newWidget(t, conf{"size": 1, "tags": conf{"Name": "n"}})
@@ -211,7 +211,7 @@ func TestTagsOfAnImport(t *testing.T) {
 	}
 }
 
-// More tags than AWS takes are an error of the plan, and of the apply that finds foreign tags on the object.
+// Too many tags are an error in the plan, or in the apply if others have tagged the resource.
 func TestTooManyTags(t *testing.T) {
 	t.Parallel()
 	many := conf{}
@@ -231,7 +231,7 @@ func TestTooManyTags(t *testing.T) {
 	c.set(atA, conf{"size": 1, "tags": with(many, conf{"k1": "w"})})
 	c.plan().wantError(t, "Too many tags", id, "51 tags", "AWS allows 50", "or from the resource")
 
-	// A tag that is put on it after the plan is met before the write.
+	// A tag that is added after the plan is noticed before the write.
 	w.edit("widget", id, func(th *thing) { delete(th.tags, "foreign") })
 	p := c.plan()
 	w.edit("widget", id, func(th *thing) { th.tags["foreign"] = "x" })

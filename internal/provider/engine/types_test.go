@@ -22,16 +22,16 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
-// This file holds the types of the tests. Each stands for a kind that the engine treats in its own way:
+// This file has the resource types of the tests, one for each case that the engine distinguishes:
 //
-//	widget   like a VPC: found by its marker, made a second time by a second call
-//	group    like a security group: a unique name beside the key, which the engine may derive, and steps after the create
+//	widget   like a VPC: found by its tags, and duplicated by a second call
+//	group    like a security group: a unique name beside the key, which the engine may generate, and steps after the create
 //	lot      like a hosted zone: tags after the create, a token that the service remembers and shows, and blocks
-//	gadget   like a role: found by its name, which may be derived
-//	joint    like a role's policy: without tags, guarded by its gadget, its name may be derived
+//	gadget   like a role: found by its name, which may be generated
+//	joint    like a role's policy: without tags, guarded by its gadget, its name may be generated
 
-// inWorld gives a descriptor the calls that read, make and delete objects in a world. named is the key that a plan gives, nil where
-// the service assigns it; made is what the service makes of a plan.
+// inWorld adds the calls that read, create and delete resources in a world. named returns the planned key, and is nil
+// if the service assigns it. made returns what the service creates from a plan.
 func inWorld[M any](w *world, d ResourceType[M], named func(*M) Key, made func(*M) M) ResourceType[M] {
 	kind := d.Name
 	place := func(s *awsclient.Session) string {
@@ -80,7 +80,7 @@ func inWorld[M any](w *world, d ResourceType[M], named func(*M) Key, made func(*
 				}
 			}
 			if err != nil {
-				yield(Live[M]{}, err) // a lost answer breaks the listing behind its first page
+				yield(Live[M]{}, err) // a lost response fails the listing after its first page
 			}
 		}
 	}
@@ -114,7 +114,7 @@ func inWorld[M any](w *world, d ResourceType[M], named func(*M) Key, made func(*
 	return d
 }
 
-// liveOf is an object as a read shows it now.
+// liveOf returns a resource as a read shows it now.
 func liveOf[M any](th *thing) Live[M] {
 	state, reason := th.shown()
 	return Live[M]{
@@ -122,7 +122,7 @@ func liveOf[M any](th *thing) Live[M] {
 	}
 }
 
-// editing is the Apply of an Update that changes the model of an object.
+// editing returns the Apply of an Update that changes a resource's model.
 func editing[M any](w *world, kind, op string, change func(th *thing, is, plan *M)) func(context.Context, *awsclient.Session, Key, *M, *M) error {
 	return func(_ context.Context, s *awsclient.Session, k Key, _, plan *M) error {
 		return w.call(kind+"."+op, s.Region, k.String(), func() error {
@@ -141,7 +141,7 @@ func editing[M any](w *world, kind, op string, change func(th *thing, is, plan *
 	}
 }
 
-// remodel changes the model of an object.
+// remodel changes a resource's model.
 func remodel[M any](change func(*M)) func(*thing) {
 	return func(th *thing) {
 		is := *modelOf[M](th)
@@ -214,13 +214,13 @@ func widgetType(w *world) ResourceType[widget] {
 				is.Label, is.Fingerprint = plan.Label, types.StringValue("fp-"+plan.Label.ValueString())
 			})},
 			{Attrs: []string{"late"}, Apply: edit("Late", func(is, plan *widget) { is.Late = plan.Late })},
-			{Attrs: []string{"rule"}, Apply: edit("Rule", func(is, plan *widget) { is.Rule = plan.Rule.answer() })},
+			{Attrs: []string{"rule"}, Apply: edit("Rule", func(is, plan *widget) { is.Rule = plan.Rule.normalized() })},
 			{Attrs: []string{"hint"}, Apply: editing(w, "widget", "Hint", func(th *thing, _, plan *widget) { th.secret = plan.Hint.ValueString() })},
 			{Attrs: []string{"force"}},
 		},
 	}, nil, func(plan *widget) widget {
 		is := widget{
-			Size: plan.Size, Color: plan.Color, Label: plan.Label, Rule: plan.Rule.answer(), Late: types.BoolValue(false),
+			Size: plan.Size, Color: plan.Color, Label: plan.Label, Rule: plan.Rule.normalized(), Late: types.BoolValue(false),
 			ARN: types.StringValue(fmt.Sprintf("arn:widget/%d", w.serial+1)), Fingerprint: types.StringValue("fp-" + plan.Label.ValueString()),
 		}
 		if is.Color.IsNull() {
@@ -292,12 +292,12 @@ type net struct {
 	Zone types.String `tfsdk:"zone"`
 }
 
-// answerNets is what the service makes of nets: it picks zones, and shows them in another order.
-func answerNets(plan *lot) lot {
+// netsFromService returns nets as the service stores them: it picks zones, and changes their order.
+func netsFromService(plan *lot) lot {
 	is := *plan
 	is.Nets = nil
 	for _, n := range slices.Backward(plan.Nets) {
-		if n.Name = n.Name.answer(); n.Zone.IsNull() {
+		if n.Name = n.Name.normalized(); n.Zone.IsNull() {
 			n.Zone = types.StringValue("z-" + n.Name.ValueString())
 		}
 		is.Nets = append(is.Nets, n)
@@ -315,9 +315,9 @@ func lotType(w *world) ResourceType[lot] {
 			"name": schema.StringAttribute{Required: true, CustomType: foldedType{}, MarkdownDescription: "Name."}, "zone": either("Zone"),
 		}}}},
 		Updates: []Update[lot]{{
-			Attrs: []string{"nets"}, Apply: editing(w, "lot", "Nets", func(_ *thing, is, plan *lot) { is.Nets = answerNets(plan).Nets }),
+			Attrs: []string{"nets"}, Apply: editing(w, "lot", "Nets", func(_ *thing, is, plan *lot) { is.Nets = netsFromService(plan).Nets }),
 		}},
-	}, nil, answerNets)
+	}, nil, netsFromService)
 	create := d.Create
 	d.Create = func(ctx context.Context, s *awsclient.Session, plan *lot, _ markers.Tags, token Token) (Key, error) {
 		w.mu.Lock()
@@ -340,7 +340,7 @@ type gadget struct {
 	UID        types.String `tfsdk:"uid"`
 }
 
-// gadgetType is global, its listing tells no model, and its service folds the case of tag keys.
+// gadgetType is global, its listing returns no model, and its service ignores the case of tag keys.
 func gadgetType(w *world) ResourceType[gadget] {
 	d := inWorld(w, ResourceType[gadget]{
 		Name: "gadget", Tier: Named, Global: true, Tags: worldTagger{folds: true}, Exists: alreadyExists,
@@ -398,7 +398,7 @@ type joint struct {
 	Weight types.Int64  `tfsdk:"weight"`
 }
 
-// jointType overwrites what exists, like IAM: it has no Exists.
+// jointType overwrites an existing resource, like IAM, so it has no IsAlreadyExists.
 func jointType(w *world) ResourceType[joint] {
 	d := inWorld(w, ResourceType[joint]{
 		Name: "joint", Tier: Composed, Global: true, Under: "gadget",
@@ -409,7 +409,7 @@ func jointType(w *world) ResourceType[joint] {
 			"weight": schema.Int64Attribute{Optional: true, MarkdownDescription: "Weight, immutable."},
 		},
 		Updates: []Update[joint]{{
-			Attrs: []string{"policy"}, Apply: editing(w, "joint", "Policy", func(_ *thing, is, plan *joint) { is.Policy = plan.Policy.answer() }),
+			Attrs: []string{"policy"}, Apply: editing(w, "joint", "Policy", func(_ *thing, is, plan *joint) { is.Policy = plan.Policy.normalized() }),
 		}},
 		Parents: func(_ context.Context, _ *awsclient.Session, k Key) (ps []Parent, err error) {
 			return ps, w.call("joint.Parents", "", k[0], func() error {
@@ -421,13 +421,13 @@ func jointType(w *world) ResourceType[joint] {
 		},
 	}, func(plan *joint) Key { return Key{plan.Gadget.ValueString(), plan.Name.ValueString()} }, func(plan *joint) joint {
 		is := *plan
-		is.Policy, is.Prefix = plan.Policy.answer(), prefixIn(plan.Name.ValueString())
+		is.Policy, is.Prefix = plan.Policy.normalized(), prefixIn(plan.Name.ValueString())
 		return is
 	})
 	return d
 }
 
-// folded is a string value that means the same in any case and with any white space; AWS answers it in lower case.
+// folded is a string value whose case and white space do not matter. AWS returns it in lower case.
 type folded struct{ basetypes.StringValue }
 
 type foldedType struct{ basetypes.StringType }
@@ -462,8 +462,8 @@ func (t foldedType) ValueFromTerraform(ctx context.Context, raw tftypes.Value) (
 	return folded{s}, err
 }
 
-// answer is the text as AWS gives it back.
-func (f folded) answer() folded {
+// normalized returns the text as AWS does.
+func (f folded) normalized() folded {
 	if f.IsNull() || f.IsUnknown() {
 		return folded{basetypes.NewStringNull()}
 	}
@@ -486,7 +486,7 @@ func (g worldTagger) Write(_ context.Context, s *awsclient.Session, k Key, set m
 		if err != nil {
 			return err
 		}
-		th.tags = maps.Clone(th.tags) // a live object of an earlier read keeps its own
+		th.tags = maps.Clone(th.tags) // the result of an earlier read keeps its own map
 		for _, key := range remove {
 			delete(th.tags, key)
 		}

@@ -24,8 +24,8 @@ func jointWorld(t *testing.T) (*world, *core) {
 	return w, c
 }
 
-// An object without a marker is ours only where it says the same; to overwrite another one somebody must ask by name.
-func TestCreateTableOfComposedTypes(t *testing.T) {
+// An untaggable resource is adopted only if its values are equivalent. Overwriting another takes an explicit argument.
+func TestCreateTableOfUntaggableTypes(t *testing.T) {
 	t.Parallel()
 	const id = "g:j"
 	heavy := func(w *world) {
@@ -98,8 +98,8 @@ func TestCreateTableOfComposedTypes(t *testing.T) {
 	}
 }
 
-// No tag can fence an object without tags: a delete of what this run has created or adopted is left out.
-func TestComposedDeleteIsSkippedAfterItsOwnCreate(t *testing.T) {
+// An untaggable resource has no binding to protect it, so a run does not delete one that it has created or adopted.
+func TestUntaggableDeleteIsSkippedAfterItsOwnCreate(t *testing.T) {
 	t.Parallel()
 	for name, ask := range map[string]func(*core){
 		"-replace": func(c *core) { c.force[atJ] = true },
@@ -129,7 +129,7 @@ func TestComposedDeleteIsSkippedAfterItsOwnCreate(t *testing.T) {
 	}
 }
 
-// Parents guard what has no marker, in every operation that changes something.
+// The parent's tags protect an untaggable resource in every operation that changes something.
 func TestParentsGuard(t *testing.T) {
 	t.Parallel()
 	w, c := appliedJoint(t)
@@ -145,13 +145,13 @@ func TestParentsGuard(t *testing.T) {
 	w.deny("joint.Parents")
 	c.apply(deletion).wantError(t, "AWS call failed", "AccessDenied")
 	w.wantNoWrites()
-	if !c.holds(atJ) {
+	if !c.hasInstance(atJ) {
 		t.Error("it was dropped from the state")
 	}
 }
 
-// Derived names of objects without tags: parallel creates of one run take different ones, and find their own again.
-func TestComposedGeneratedNames(t *testing.T) {
+// Parallel creates of untaggable resources get different generated names, and each finds its own again.
+func TestUntaggableGeneratedNames(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	c := newCore(t, w, Of(jointType(w)))
@@ -162,7 +162,7 @@ func TestComposedGeneratedNames(t *testing.T) {
 	}
 	c.parallel = true
 	p := c.plan()
-	w.together("joint.Create", 3) // each has looked before the first name is taken
+	w.together("joint.Create", 3) // each has done its lookup before the first name is used
 	c.apply(p).wantNone(t)
 	w.calm()
 	c.mustBeClean()
@@ -173,7 +173,7 @@ func TestComposedGeneratedNames(t *testing.T) {
 	if len(ids) != 3 || len(w.ids("joint")) != 3 {
 		t.Fatalf("names: %v", ids)
 	}
-	// The whole state is lost, and the instances come in every order.
+	// The whole state is lost, and the instances are planned in every order.
 	c.parallel = false
 	for i := range addresses {
 		w.forget()
@@ -191,8 +191,8 @@ func TestComposedGeneratedNames(t *testing.T) {
 	}
 }
 
-// A name that the listing does not show yet is passed over, whatever holds it.
-func TestDerivedNameOfAFailedObject(t *testing.T) {
+// A name in use is skipped even if the listing does not show it yet.
+func TestGeneratedNameOfAFailedResource(t *testing.T) {
 	t.Parallel()
 	w, c := jointWorld(t)
 	name := func(n int) string {
@@ -205,7 +205,7 @@ func TestDerivedNameOfAFailedObject(t *testing.T) {
 	w.wantIDs("joint", "g:"+name(0), "g:"+name(1))
 }
 
-// appliedJoint is a world with the instance estate_joint.j applied under a gadget of ours.
+// appliedJoint returns a world with estate_joint.j applied under a gadget of this estate.
 func appliedJoint(t *testing.T) (*world, *core) {
 	t.Helper()
 	w, c := jointWorld(t)
@@ -228,8 +228,8 @@ func eachOrder(t *testing.T, test func(t *testing.T, arrange func(*core))) {
 	}
 }
 
-// Two entries hold one key, and one of them goes.
-func TestOneKeyInTwoEntries(t *testing.T) {
+// Two instances have one key, and one of them is removed.
+func TestOneKeyInTwoInstances(t *testing.T) {
 	t.Parallel()
 	eachOrder(t, func(t *testing.T, arrange func(*core)) {
 		w, c := appliedJoint(t)
@@ -238,7 +238,7 @@ func TestOneKeyInTwoEntries(t *testing.T) {
 		c.plan().wantError(t, "One resource managed twice", "g:j")
 		w.wantNoWrites()
 
-		// Both go: then the object goes with them.
+		// If both are removed, the resource is deleted.
 		c.remove(atJ)
 		c.mustApply()
 		w.wantIDs("joint")
@@ -247,18 +247,18 @@ func TestOneKeyInTwoEntries(t *testing.T) {
 	})
 }
 
-// Two new blocks say one key: one gets it, the other is told.
+// Two new blocks have one key: one gets it, and the other fails.
 func TestTwoNewBlocksWithOneKey(t *testing.T) {
 	t.Parallel()
 	w, c := jointWorld(t)
 	c.set(atK, conf{"gadget": "g", "name": "j", "policy": "P Q"})
 	c.apply(c.plan()).wantError(t, "Duplicate address", "g:j", "Nothing was created")
 	w.wantIDs("joint", "g:j")
-	if w.count("joint.Create") != 1 || c.holds(atJ) == c.holds(atK) {
+	if w.count("joint.Create") != 1 || c.hasInstance(atJ) == c.hasInstance(atK) {
 		t.Errorf("calls: %v", w.writes())
 	}
 
-	// The same key in another region is another object.
+	// The same key in another region is another resource.
 	w = newWorld(t)
 	d := jointType(w)
 	d.Global = false
@@ -266,14 +266,14 @@ func TestTwoNewBlocksWithOneKey(t *testing.T) {
 	c.set(atJ, conf{"gadget": "g", "name": "j", "policy": "P Q"})
 	c.set(atK, conf{"gadget": "g", "name": "j", "policy": "P Q", "region": otherPlace})
 	c.mustApply()
-	if !c.holds(atJ) || !c.holds(atK) {
+	if !c.hasInstance(atJ) || !c.hasInstance(atK) {
 		t.Error("one of them is not in the state")
 	}
 	c.mustBeClean()
 }
 
-// A rename without `moved` keeps the object, or makes it again at once: no apply ends without it.
-func TestComposedRenameWithoutMoved(t *testing.T) {
+// A rename without `moved` keeps the resource, or creates it again in the same apply.
+func TestUntaggableRenameWithoutMoved(t *testing.T) {
 	t.Parallel()
 	eachOrder(t, func(t *testing.T, arrange func(*core)) {
 		for _, reversed := range []bool{false, true} {
@@ -302,21 +302,21 @@ func TestComposedRenameWithoutMoved(t *testing.T) {
 	})
 }
 
-// A derived name is found by its content while the object lives, and made again under the same name when it has just gone.
-func TestDerivedRenameWithoutMoved(t *testing.T) {
+// A resource with a generated name is found by its values, and created again under that name if it was just deleted.
+func TestGeneratedNameRenameWithoutMoved(t *testing.T) {
 	t.Parallel()
 	const atX, atY = "estate_joint.x", "estate_joint.y"
 	for _, deleteFirst := range []bool{false, true} {
 		w := newWorld(t)
 		c := newCore(t, w, Of(jointType(w)))
 		w.addGadget("g", nil)
-		says := conf{"gadget": "g", "name_prefix": "s-", "policy": "x"}
-		c.set(atX, says)
+		arguments := conf{"gadget": "g", "name_prefix": "s-", "policy": "x"}
+		c.set(atX, arguments)
 		c.mustApply()
 		id := c.id(atX)
 		c.remove(atX)
-		c.set(atY, says)
-		c.order = []string{atY, atX} // the create is planned before the old entry is met
+		c.set(atY, arguments)
+		c.order = []string{atY, atX} // the create is planned before the old instance
 		r := c.apply(c.plan(), func(steps []*step) []*step {
 			if deleteFirst {
 				slices.Reverse(steps)
@@ -330,7 +330,7 @@ func TestDerivedRenameWithoutMoved(t *testing.T) {
 	}
 }
 
-// folding is a joint whose name may be written in any case, and whose service lists the joints of one gadget at a time.
+// folding is a joint whose name is case-insensitive, and whose service lists the joints of one gadget at a time.
 func folding(w *world) ResourceType[joint] {
 	d := jointType(w)
 	get, create, del := d.Get, d.Create, d.Delete
@@ -377,8 +377,8 @@ func folding(w *world) ResourceType[joint] {
 	return d
 }
 
-// learning is a joint whose spellings the session learns with the first read, as those of records with the name of their
-// zone: a process that begins with a deletion does not know them yet.
+// learning is a joint whose canonical key the session learns from the first read, like a record and the name of its
+// zone. A process that starts with a delete does not know it yet.
 func learning(w *world) ResourceType[joint] {
 	d := folding(w)
 	type lesson struct{ learnt atomic.Bool }
@@ -398,9 +398,8 @@ func learning(w *world) ResourceType[joint] {
 	return d
 }
 
-// One object under two spellings is one object to the run: the delete of the old spelling must not take what the create of
-// the new one has adopted.
-func TestRespelledKey(t *testing.T) {
+// Two forms of one key are one resource: the delete of the old form must not remove what the new one has adopted.
+func TestEquivalentKey(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	c := newCore(t, w, Of(gadgetType(w)), Of(folding(w)))
@@ -424,17 +423,18 @@ func TestRespelledKey(t *testing.T) {
 	c.mustBeClean()
 }
 
-// Create and delete of one object take turns although the delete, which comes first in its process, knows another spelling.
-func TestRenameOfALearntSpelling(t *testing.T) {
+// The create and the delete of one resource are serialized, even if the delete comes first and has another form of the
+// key.
+func TestRenameBeforeTheCanonicalKeyIsKnown(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	c := newCore(t, w, Of(gadgetType(w)), Of(learning(w)))
 	w.addGadget("g", nil)
-	says := conf{"gadget": "g", "name": "Jay", "policy": "p"}
-	c.set(atJ, says)
+	arguments := conf{"gadget": "g", "name": "Jay", "policy": "p"}
+	c.set(atJ, arguments)
 	c.mustApply()
 	c.remove(atJ)
-	c.set(atK, says)
+	c.set(atK, arguments)
 	p := c.plan()
 	p.wantNone(t)
 	c.parallel = true
@@ -450,7 +450,7 @@ func TestRenameOfALearntSpelling(t *testing.T) {
 	if r := c.apply(p); len(r.errors()) > 0 {
 		t.Errorf("%v", r.errors())
 	}
-	if c.holds(atK) && len(w.ids("joint")) != 1 {
+	if c.hasInstance(atK) && len(w.ids("joint")) != 1 {
 		t.Errorf("the state holds an object, and there are %v", w.ids("joint"))
 	}
 }

@@ -21,7 +21,7 @@ var (
 	}}
 )
 
-// given is a part as a configuration says it, expected as the framework plans it, made as AWS answers it.
+// given is a part as it is configured, expected as the framework plans it, and made as AWS returns it.
 func given(name string) conf     { return conf{"name": name} }
 func expected(name string) conf  { return conf{"name": name, "uid": notYet} }
 func made(name, uid string) conf { return conf{"name": name, "uid": uid} }
@@ -34,7 +34,7 @@ func rawValues(t *testing.T, name string, v any) tftypes.Value {
 	return configured(t, nil, valuesT.TerraformType(t.Context()), conf{name: v})
 }
 
-func TestSettle(t *testing.T) {
+func TestKeepPrior(t *testing.T) {
 	t.Parallel()
 	for name, tt := range map[string]struct {
 		attr                      string
@@ -73,7 +73,7 @@ func TestSettle(t *testing.T) {
 	}
 }
 
-// What means the same is no change, and keeps its spelling.
+// An equivalent value is no change, and keeps its form.
 func TestMeaning(t *testing.T) {
 	t.Parallel()
 	for name, tt := range map[string]struct {
@@ -144,8 +144,8 @@ func TestComplete(t *testing.T) {
 	}
 }
 
-// TestBlocks: what a service picks in a block that the configuration leaves out shows in no plan, and what it is told of one block
-// leaves the others as they are.
+// TestBlocks checks that values the service picks within a block cause no diff, and that a change of one block leaves
+// the others alone.
 func TestBlocks(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

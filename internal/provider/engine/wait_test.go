@@ -11,9 +11,9 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 )
 
-// A parent that this walk has made may be denied for minutes, and any other one for a moment: its id is wrong, most likely. The call itself
-// may know how long is long enough.
-func TestTooFresh(t *testing.T) {
+// A missing parent is retried for minutes if this walk created it, and otherwise briefly, because its ID is probably
+// wrong. The call's error can also set the limit.
+func TestParentNotFoundIsRetried(t *testing.T) {
 	t.Parallel()
 	errParent := &smithy.GenericAPIError{Code: "NoSuchParent", Message: "it does not exist"}
 	start := func() (*world, *core) {
@@ -57,8 +57,8 @@ func TestTooFresh(t *testing.T) {
 	}
 }
 
-// An object that was pending for longer than AWS may deny a new one is not lost by a denial after that.
-func TestDenialAfterALongCreate(t *testing.T) {
+// A resource that was pending for longer than settlingLimit survives a "not found" after that.
+func TestNotFoundAfterALongCreate(t *testing.T) {
 	t.Parallel()
 	w, c := widgets(t, nil)
 	c.pace = 1e-3
@@ -75,8 +75,9 @@ func TestDenialAfterALongCreate(t *testing.T) {
 	}
 }
 
-// A time-out bounds all steps together, and cuts off no call: one that takes longer keeps its object, which is read once more.
-func TestTimeoutOfTheWhole(t *testing.T) {
+// A timeout limits all steps together, but interrupts no call. A slower call keeps its resource, which is read once
+// more.
+func TestTimeoutCoversAllSteps(t *testing.T) {
 	t.Parallel()
 	w, c := widgets(t, nil)
 	c.pace = 1e-3
@@ -92,7 +93,7 @@ func TestTimeoutOfTheWhole(t *testing.T) {
 	}
 }
 
-// obstructed is a refusal that finds out its cause.
+// obstructed is an error that can look up its obstacles.
 type obstructed struct {
 	error
 	by []Obstacle
@@ -102,8 +103,8 @@ func (o obstructed) Unwrap() error { return o.error }
 
 func (o obstructed) Obstacles(context.Context) []Obstacle { return slices.Clone(o.by) }
 
-// What goes by itself is waited for. What does not ends a deletion soon, and is named with its owner; so is what is left when
-// the time is up.
+// A transient obstacle is waited for. A permanent one soon ends the deletion, and is reported with its owner, as is any
+// that remains at the timeout.
 func TestObstacles(t *testing.T) {
 	t.Parallel()
 	w, c, id := appliedWidget(t)
@@ -131,7 +132,7 @@ func TestObstacles(t *testing.T) {
 	c.destroy().wantNone(t)
 }
 
-// AWS says that the range exists. Where the type finds what has a part of it, that is told at once.
+// AWS reports that the range exists. If the type finds an overlapping resource, that is reported at once.
 func TestRangeInUse(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

@@ -15,7 +15,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/conformance"
 )
 
-// world is an AWS in memory: objects by type, region and key, a journal of calls, and ways to disturb them.
+// world is an in-memory AWS, with resources by type, region and key, a journal of calls, and fault injection.
 type world struct {
 	t testing.TB
 
@@ -41,7 +41,7 @@ func (c call) isWrite() bool {
 	return !slices.Contains([]string{"Get", "List", "Find", "Search", "Fill", "Natural", "Parents"}, verb)
 }
 
-// thing is one object. model is a pointer to the type's model.
+// thing is one remote resource. model points to the type's model.
 type thing struct {
 	kind, region, id string
 	model            any
@@ -51,7 +51,7 @@ type thing struct {
 	reason           string
 	created          time.Time
 	token            Token
-	secret           string // what AWS was told last and never shows
+	secret           string // the last value sent, which AWS never returns
 	// hidden is the number of reads and listings that do not show it yet, pending that of reads that show it Pending.
 	hidden, pending int
 }
@@ -72,8 +72,8 @@ func newWorld(t testing.TB) *world {
 
 func thingKey(kind, region, id string) string { return kind + " " + region + " " + id }
 
-// call journals a call and runs work between the hooks. An error of a hook before it keeps the work undone, one after
-// it is an answer that got lost. "*" hooks every call.
+// call journals a call and runs work between the hooks. An error of a hook before it skips the work, and one after it
+// is a lost response. "*" hooks every call.
 func (w *world) call(op, region, id string, work func() error) error {
 	c := call{op, region, id}
 	w.mu.Lock()
@@ -117,7 +117,7 @@ func (w *world) then(op string, hook func(call) error) {
 	w.after[op] = append(w.after[op], hook)
 }
 
-// calm takes all hooks away.
+// calm removes all hooks.
 func (w *world) calm() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -128,10 +128,10 @@ func (w *world) calm() {
 // fail makes the next n calls of op fail before they do anything.
 func (w *world) fail(op string, n int, err error) { w.on(op, times(n, err)) }
 
-// drop makes the next n calls of op do their work and lose the answer.
+// drop makes the next n calls of op take effect and lose their response.
 func (w *world) drop(op string, n int, err error) { w.then(op, times(n, err)) }
 
-// deny refuses every call of op.
+// deny fails every call of op with AccessDenied.
 func (w *world) deny(op string) {
 	w.on(op, func(call) error {
 		return &smithy.GenericAPIError{Code: "AccessDenied", Message: "no " + op + " for you"}
@@ -165,7 +165,7 @@ func hasCode(err error, code string) bool {
 	return errors.As(err, &api) && api.ErrorCode() == code
 }
 
-// add puts an object into the world, made by nobody's call. It returns its id.
+// add adds a resource without a call, and returns its ID.
 func (w *world) add(th thing) string {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -188,7 +188,7 @@ func (w *world) addLocked(th *thing) string {
 	return th.id
 }
 
-// find returns an object that exists and shows; it counts hidden and pending down where asked.
+// findLocked returns a resource that exists and is visible. A read counts hidden and pending down.
 func (w *world) findLocked(kind, region, id string, reading bool) (*thing, error) {
 	th, ok := w.things[thingKey(kind, region, id)]
 	if !ok {
@@ -201,7 +201,7 @@ func (w *world) findLocked(kind, region, id string, reading bool) (*thing, error
 	return th, nil
 }
 
-// shown is an object's state as a read sees it.
+// shown returns a resource's status as a read sees it.
 func (th *thing) shown() (State, string) {
 	if th.pending > 0 {
 		th.pending--
@@ -210,7 +210,7 @@ func (th *thing) shown() (State, string) {
 	return th.state, th.reason
 }
 
-// listLocked returns the objects of a kind in a region that show, oldest first.
+// listLocked returns the visible resources of a kind in a region, oldest first.
 func (w *world) listLocked(kind, region string) []*thing {
 	var out []*thing
 	for _, th := range w.things {
@@ -227,7 +227,7 @@ func (w *world) listLocked(kind, region string) []*thing {
 	return out
 }
 
-// thing returns a copy of the object with this id, whatever its region; nil where there is none.
+// thing returns a copy of the resource with this ID in any region, or nil.
 func (w *world) thing(kind, id string) *thing {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -241,7 +241,7 @@ func (w *world) thing(kind, id string) *thing {
 	return nil
 }
 
-// edit changes an object behind the provider's back.
+// edit changes a resource outside the provider.
 func (w *world) edit(kind, id string, change func(*thing)) {
 	w.t.Helper()
 	w.mu.Lock()
@@ -255,14 +255,14 @@ func (w *world) edit(kind, id string, change func(*thing)) {
 	w.t.Fatalf("there is no %s %s", kind, id)
 }
 
-// erase makes an object vanish.
+// erase deletes a resource outside the provider.
 func (w *world) erase(kind, id string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	maps.DeleteFunc(w.things, func(_ string, th *thing) bool { return th.kind == kind && th.id == id })
 }
 
-// ids returns the ids of the living objects of a kind, oldest first.
+// ids returns the IDs of the existing resources of a kind, oldest first.
 func (w *world) ids(kind string) []string {
 	w.mu.Lock()
 	defer w.mu.Unlock()

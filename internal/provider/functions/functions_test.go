@@ -10,7 +10,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 )
 
-// call runs a function as the framework's server does, and returns its result in the framework's own spelling, or the error.
+// call runs a function as the framework's server does, and returns the result as the framework prints it, or the error.
 func call(t *testing.T, name string, args ...any) string {
 	t.Helper()
 	for _, make := range All() {

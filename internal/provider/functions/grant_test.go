@@ -47,7 +47,7 @@ var (
 	plain  = map[string]string{"Name": "x"}
 )
 
-// TestGrantReaches asks one policy about single resources of calls.
+// TestGrantReaches evaluates one policy for single resources of calls.
 func TestGrantReaches(t *testing.T) {
 	policy := policyOf(t, "grant_policy", "prod", list("ec2:DescribeVpcs", "ec2:DeleteVpc", "ec2:CreateVpc", "ec2:CreateSubnet", "ec2:CreateTags",
 		"ec2:DeleteTags", "ec2:AuthorizeSecurityGroupIngress", "ec2:ModifySecurityGroupRules", "ec2:GetPasswordData", "ec2:RunInstances",
@@ -58,51 +58,51 @@ func TestGrantReaches(t *testing.T) {
 	for _, c := range []struct {
 		name  string
 		may   bool
-		asked asked
+		asked authRequest
 	}{
-		{"what the list does not name", false, asked{action: "ec2:DeleteSubnet", resource: subnetARN, has: ours}},
+		{"what the list does not name", false, authRequest{action: "ec2:DeleteSubnet", resource: subnetARN, has: ours}},
 
-		{"see another's", true, asked{action: "ec2:DescribeVpcs", resource: "*"}},
-		{"read another's contents", false, asked{action: "ec2:GetPasswordData", resource: "arn:aws:ec2:eu-west-1:1:instance/i", has: theirs}},
+		{"see another's", true, authRequest{action: "ec2:DescribeVpcs", resource: "*"}},
+		{"read another's contents", false, authRequest{action: "ec2:GetPasswordData", resource: "arn:aws:ec2:eu-west-1:1:instance/i", has: theirs}},
 
-		{"delete ours", true, asked{action: "ec2:DeleteVpc", resource: vpcARN, has: ours}},
-		{"delete another's", false, asked{action: "ec2:DeleteVpc", resource: vpcARN, has: theirs}},
+		{"delete ours", true, authRequest{action: "ec2:DeleteVpc", resource: vpcARN, has: ours}},
+		{"delete another's", false, authRequest{action: "ec2:DeleteVpc", resource: vpcARN, has: theirs}},
 
-		{"create", true, asked{action: "ec2:CreateVpc", resource: vpcARN, gives: ours}},
-		{"create for another", false, asked{action: "ec2:CreateVpc", resource: vpcARN, gives: theirs}},
-		{"create a key without tags", false, asked{action: "kms:CreateKey", resource: "*"}},
+		{"create", true, authRequest{action: "ec2:CreateVpc", resource: vpcARN, gives: ours}},
+		{"create for another", false, authRequest{action: "ec2:CreateVpc", resource: vpcARN, gives: theirs}},
+		{"create a key without tags", false, authRequest{action: "kms:CreateKey", resource: "*"}},
 
-		{"the new subnet", true, asked{action: "ec2:CreateSubnet", resource: subnetARN, gives: ours}},
-		{"its VPC", true, asked{action: "ec2:CreateSubnet", resource: vpcARN, has: ours}},
-		{"another's VPC, asked about with the tags of the call", false, asked{action: "ec2:CreateSubnet", resource: vpcARN, has: theirs, gives: ours}},
-		{"a node group in another's cluster", false, asked{action: "eks:CreateNodegroup", resource: clusterA, has: theirs, gives: ours}},
+		{"the new subnet", true, authRequest{action: "ec2:CreateSubnet", resource: subnetARN, gives: ours}},
+		{"its VPC", true, authRequest{action: "ec2:CreateSubnet", resource: vpcARN, has: ours}},
+		{"another's VPC, asked about with the tags of the call", false, authRequest{action: "ec2:CreateSubnet", resource: vpcARN, has: theirs, gives: ours}},
+		{"a node group in another's cluster", false, authRequest{action: "eks:CreateNodegroup", resource: clusterA, has: theirs, gives: ours}},
 
-		{"a node group for another", false, asked{action: "eks:CreateNodegroup", resource: clusterA, has: ours, gives: theirs}},
-		{"change a rule of another's group", false, asked{action: "ec2:ModifySecurityGroupRules", resource: groupARN, has: theirs}},
-		{"a rule in another's group", false, asked{action: "ec2:AuthorizeSecurityGroupIngress", resource: groupARN, has: theirs, gives: ours}},
+		{"a node group for another", false, authRequest{action: "eks:CreateNodegroup", resource: clusterA, has: ours, gives: theirs}},
+		{"change a rule of another's group", false, authRequest{action: "ec2:ModifySecurityGroupRules", resource: groupARN, has: theirs}},
+		{"a rule in another's group", false, authRequest{action: "ec2:AuthorizeSecurityGroupIngress", resource: groupARN, has: theirs, gives: ours}},
 
-		{"start from an image", true, asked{action: "ec2:RunInstances", resource: imageARN}},
-		{"a default parameter group", true, asked{action: "rds:CreateDBInstance", resource: "arn:aws:rds:eu-west-1:1:pg:default.postgres17"}},
-		{"another's parameter group", false, asked{action: "rds:CreateDBInstance", resource: "arn:aws:rds:eu-west-1:1:pg:x", gives: ours, has: theirs}},
-		{"another's key, under its alias", false, asked{action: "kms:DeleteAlias", resource: keyARN, has: theirs}},
+		{"start from an image", true, authRequest{action: "ec2:RunInstances", resource: imageARN}},
+		{"a default parameter group", true, authRequest{action: "rds:CreateDBInstance", resource: "arn:aws:rds:eu-west-1:1:pg:default.postgres17"}},
+		{"another's parameter group", false, authRequest{action: "rds:CreateDBInstance", resource: "arn:aws:rds:eu-west-1:1:pg:x", gives: ours, has: theirs}},
+		{"another's key, under its alias", false, authRequest{action: "kms:DeleteAlias", resource: keyARN, has: theirs}},
 
-		{"tag at a create", true, asked{action: "ec2:CreateTags", resource: vpcARN, gives: ours, other: creation}},
-		{"tag at a create that the list does not name", false, asked{action: "ec2:CreateTags", resource: diskARN, gives: ours, other: strange}},
-		{"tag ours", true, asked{action: "ec2:CreateTags", resource: vpcARN, has: ours, gives: plain}},
-		{"give ours away", false, asked{action: "ec2:CreateTags", resource: vpcARN, has: ours, gives: theirs}},
-		{"give ours away, in capitals", false, asked{action: "ec2:CreateTags", resource: vpcARN, has: ours, gives: map[string]string{"Tofu-Estate": "other"}}},
-		{"take nobody's", false, asked{action: "ec2:CreateTags", resource: vpcARN, has: plain, gives: ours}},
-		{"untag another's", false, asked{action: "ec2:DeleteTags", resource: vpcARN, has: theirs, keys: []string{"tofu-estate"}}},
+		{"tag at a create", true, authRequest{action: "ec2:CreateTags", resource: vpcARN, gives: ours, other: creation}},
+		{"tag at a create that the list does not name", false, authRequest{action: "ec2:CreateTags", resource: diskARN, gives: ours, other: strange}},
+		{"tag ours", true, authRequest{action: "ec2:CreateTags", resource: vpcARN, has: ours, gives: plain}},
+		{"give ours away", false, authRequest{action: "ec2:CreateTags", resource: vpcARN, has: ours, gives: theirs}},
+		{"give ours away, in capitals", false, authRequest{action: "ec2:CreateTags", resource: vpcARN, has: ours, gives: map[string]string{"Tofu-Estate": "other"}}},
+		{"take nobody's", false, authRequest{action: "ec2:CreateTags", resource: vpcARN, has: plain, gives: ours}},
+		{"untag another's", false, authRequest{action: "ec2:DeleteTags", resource: vpcARN, has: theirs, keys: []string{"tofu-estate"}}},
 
-		{"tag a new role, whose tags count as its own", true, asked{action: "iam:TagRole", resource: roleARN, has: ours, gives: ours}},
+		{"tag a new role, whose tags count as its own", true, authRequest{action: "iam:TagRole", resource: roleARN, has: ours, gives: ours}},
 	} {
-		if got := answer(t, policy, c.asked) == "Allow"; got != c.may {
+		if got := evaluate(t, policy, c.asked) == "Allow"; got != c.may {
 			t.Errorf("%s: allowed is %v", c.name, got)
 		}
 	}
 }
 
-func TestGrantRefuses(t *testing.T) {
+func TestGrantErrors(t *testing.T) {
 	for _, c := range []struct {
 		estate  string
 		actions []string
@@ -128,7 +128,7 @@ func TestGrantRefuses(t *testing.T) {
 	}
 }
 
-// TestGrantSize: IAM takes 6144 characters of a managed policy, which all changes of EC2 and IAM fit in.
+// TestGrantSize checks that all changes of EC2 and IAM fit in the 6144 characters of a managed policy.
 func TestGrantSize(t *testing.T) {
 	changes := slices.Concat(actions("ec2", services()["ec2"].Owned), actions("iam", services()["iam"].Owned))
 	policyOf(t, "grant_policy", "prod", list(changes...))
@@ -139,7 +139,7 @@ func TestGrantSize(t *testing.T) {
 	}
 }
 
-// TestGrantTable: each entry of the table is one that an action can reach, and the guide names its service.
+// TestGrantTable checks that each entry of the table is reachable, and that the guide names its service.
 func TestGrantTable(t *testing.T) {
 	guide, err := os.ReadFile("../../../templates/guides/permissions.md.tmpl")
 	if err != nil {

@@ -8,11 +8,12 @@ import (
 	"testing"
 )
 
-// asked is one question that a service puts to IAM: may this action be done to this resource? A call with several resources
-// puts one for each, and goes on when all are answered with yes.
-type asked struct {
+// authRequest asks IAM whether an action is allowed on a resource. A call with several resources makes one for each,
+// and needs all to be allowed.
+type authRequest struct {
 	action, resource string
-	// has are the tags of the resource, gives those of the call, keys the tags that it names, where the service tells.
+	// has are the resource's tags, gives the request's tags, and keys the tag keys that it names, if the service passes
+	// them.
 	has, gives map[string]string
 	keys       []string
 	// other are further keys of the context.
@@ -20,7 +21,7 @@ type asked struct {
 }
 
 // context is what the conditions of a policy are compared with, by keys in lower case.
-func (a asked) context() map[string][]string {
+func (a authRequest) context() map[string][]string {
 	out := map[string][]string{}
 	for key, value := range a.has {
 		out[strings.ToLower("aws:ResourceTag/"+key)] = []string{value}
@@ -37,9 +38,9 @@ func (a asked) context() map[string][]string {
 	return out
 }
 
-// answer is the Effect of the statements that apply, a denial before all, or nothing. It is IAM's published evaluation as far as
-// these policies go, and fails the test for an operator that it does not know.
-func answer(t *testing.T, policy string, a asked) string {
+// evaluate returns the Effect of the matching statements, or "". A denial wins. It follows IAM's published evaluation
+// as far as these policies need, and fails the test for an unknown operator.
+func evaluate(t *testing.T, policy string, a authRequest) string {
 	t.Helper()
 	var doc struct {
 		Version   string
@@ -50,15 +51,15 @@ func answer(t *testing.T, policy string, a asked) string {
 	}
 	effect := ""
 	for _, s := range doc.Statement {
-		if some(s.Action, a.action, like) && some(s.Resource, a.resource, like) && holds(t, s.Condition, a.context()) && effect != "Deny" {
+		if some(s.Action, a.action, like) && some(s.Resource, a.resource, like) && satisfies(t, s.Condition, a.context()) && effect != "Deny" {
 			effect = s.Effect
 		}
 	}
 	return effect
 }
 
-// holds evaluates a condition: all keys of all operators.
-func holds(t *testing.T, c condition, context map[string][]string) bool {
+// satisfies evaluates a condition: all keys of all operators.
+func satisfies(t *testing.T, c condition, context map[string][]string) bool {
 	t.Helper()
 	for operator, keys := range c {
 		for key, wanted := range keys {
@@ -86,12 +87,12 @@ func holds(t *testing.T, c condition, context map[string][]string) bool {
 	return true
 }
 
-// some tells whether one of the patterns takes the text.
+// some reports whether one of the patterns matches the text.
 func some(patterns []string, text string, takes func(pattern, text string) bool) bool {
 	return slices.ContainsFunc(patterns, func(p string) bool { return takes(p, text) })
 }
 
-// like compares with wildcards; a star of these policies never has to keep to its part of an ARN.
+// like matches wildcards. In these policies a star may span the parts of an ARN.
 func like(pattern, text string) bool {
 	if pattern == "" {
 		return text == ""

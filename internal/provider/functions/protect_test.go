@@ -25,29 +25,29 @@ const (
 	somebody = "arn:aws:iam::111122223333:role/somebody"
 )
 
-// TestProtectDenies asks the policy about calls of a principal that it names and of one that it does not.
+// TestProtectDenies evaluates the policy for a principal that it names, and for one that it does not.
 func TestProtectDenies(t *testing.T) {
 	policy := policyOf(t, "protect_policy", list(deploy, "arn:aws:iam::*:role/ci/estate-*"))
 	type call struct {
 		name  string
 		deny  bool
-		asked asked
+		asked authRequest
 	}
 	cases := []call{
-		{"a tag of their own", false, asked{action: "ec2:CreateTags", resource: vpcARN, gives: plain}},
-		{"all tags at once", true, asked{action: "ec2:DeleteTags", resource: vpcARN}},
-		{"one tag of several", true, asked{action: "ec2:CreateTags", resource: vpcARN, gives: map[string]string{"Name": "x", "tofu-slot": "1"}}},
-		{"a marker of IAM in other letters", true, asked{action: "iam:UntagRole", resource: roleARN, keys: []string{"TOFU-Estate"}}},
-		{"a tag that only begins so", false, asked{action: "ec2:CreateTags", resource: vpcARN, keys: []string{"tofu-estate-note"}}},
-		{"a zone's tags", true, asked{action: "route53:ChangeTagsForResource", resource: "arn:aws:route53:::hostedzone/Z"}},
-		{"a bucket's tag set", true, asked{action: "s3:PutBucketTagging", resource: "arn:aws:s3:::b"}},
+		{"a tag of their own", false, authRequest{action: "ec2:CreateTags", resource: vpcARN, gives: plain}},
+		{"all tags at once", true, authRequest{action: "ec2:DeleteTags", resource: vpcARN}},
+		{"one tag of several", true, authRequest{action: "ec2:CreateTags", resource: vpcARN, gives: map[string]string{"Name": "x", "tofu-slot": "1"}}},
+		{"a marker of IAM in other letters", true, authRequest{action: "iam:UntagRole", resource: roleARN, keys: []string{"TOFU-Estate"}}},
+		{"a tag that only begins so", false, authRequest{action: "ec2:CreateTags", resource: vpcARN, keys: []string{"tofu-estate-note"}}},
+		{"a zone's tags", true, authRequest{action: "route53:ChangeTagsForResource", resource: "arn:aws:route53:::hostedzone/Z"}},
+		{"a bucket's tag set", true, authRequest{action: "s3:PutBucketTagging", resource: "arn:aws:s3:::b"}},
 	}
 	for _, key := range []string{markers.AddressKeys[1], markers.SlotKey, markers.BindingKey, markers.PendingKey, markers.ReleasedKey} {
-		cases = append(cases, call{key, true, asked{action: "ec2:CreateTags", resource: "*", keys: []string{"Name", key}}})
+		cases = append(cases, call{key, true, authRequest{action: "ec2:CreateTags", resource: "*", keys: []string{"Name", key}}})
 	}
 	for name, s := range services() {
 		for _, action := range slices.Concat(actions(name, s.Tags), actions(name, s.Untags), actions(name, s.Whole)) {
-			cases = append(cases, call{action, true, asked{action: action, resource: "*", keys: []string{"tofu-estate"}}})
+			cases = append(cases, call{action, true, authRequest{action: action, resource: "*", keys: []string{"tofu-estate"}}})
 		}
 	}
 	for _, c := range cases {
@@ -56,15 +56,16 @@ func TestProtectDenies(t *testing.T) {
 			deploy: true, "arn:aws:iam::444455556666:role/ci/estate-prod": true,
 		} {
 			c.asked.other = map[string]string{"aws:PrincipalArn": principal}
-			if got, want := answer(t, policy, c.asked) == "Deny", c.deny && !named; got != want {
+			if got, want := evaluate(t, policy, c.asked) == "Deny", c.deny && !named; got != want {
 				t.Errorf("%s by %s: denied is %v", c.name, principal, got)
 			}
 		}
 	}
 }
 
-// TestProtectHoldsNoMore: nothing is denied but calls that write or remove tags, each once, and nothing is allowed.
-func TestProtectHoldsNoMore(t *testing.T) {
+// TestProtectDeniesOnlyTagCalls checks that the policy denies only calls that write or remove tags, each once, and
+// allows nothing.
+func TestProtectDeniesOnlyTagCalls(t *testing.T) {
 	var seen []string
 	for _, s := range protect([]string{deploy}) {
 		if s.Effect != "Deny" || len(s.Condition["ArnNotLike"][principalARN]) != 1 {
@@ -100,7 +101,7 @@ func TestProtectOrderAndSize(t *testing.T) {
 	}
 }
 
-func TestProtectRefuses(t *testing.T) {
+func TestProtectErrors(t *testing.T) {
 	for _, c := range []struct{ arn, want string }{
 		{"", "error: no principal is given"},
 		{"*", `error: "*" is not the ARN of a role or user`},

@@ -1,8 +1,8 @@
-# What IAM lets a policy say about the tags of each AWS service, from its page of the Service Authorization Reference. Only what that page
-# states is here: an action that no list names cannot be granted by tag. The type service in services.go says what each word means.
+# The tag conditions that IAM supports for each AWS service, from its page in the Service Authorization Reference. An action
+# that no list names cannot be granted by tag. The type service in services.go documents the fields.
 #
-# That a create with tags passes as one on an object that has them already (aws:ResourceTag holds the new tags then) is stated for all
-# services that take the key, in the page on global condition keys, and relied on where the service has no CreateAction.
+# A create with tags is authorized as if the resource already had them: aws:ResourceTag has the new tags. The page on global
+# condition keys states that for all services that support the key. Services without CreateAction rely on it.
 
 dynamodb:
   page: list_amazondynamodb.html
@@ -49,7 +49,7 @@ ec2:
     UpdateSecurityGroupRuleDescriptionsIngress
   makes:
     AllocateAddress: {new: elastic-ip/*}
-    # The rules are asked about only where the call tags them.
+    # IAM authorizes the rules only if the call tags them.
     AuthorizeSecurityGroupEgress: {new: security-group-rule/*, in: true}
     AuthorizeSecurityGroupIngress: {new: security-group-rule/*, in: true}
     CreateDhcpOptions: {new: dhcp-options/*}
@@ -72,9 +72,9 @@ ec2:
     CreateVpcEndpoint: {new: vpc-endpoint/*, in: true}
     CreateVpcPeeringConnection: {new: vpc-peering-connection/*, in: true}
     ImportKeyPair: {new: key-pair/*}
-    # Rules have tags only where a call gave them some; the group that they are in has to be the estate's.
+    # Rules have tags only if a call set some, so their group must belong to the estate.
     ModifySecurityGroupRules: {in: true, with: security-group-rule/*}
-    # Images are mostly of others, who would have to tag them.
+    # Images mostly belong to other accounts, which would have to tag them.
     RunInstances: {new: instance/* network-interface/* volume/*, in: true, with: '*::image/*'}
 
 ecr:
@@ -322,7 +322,7 @@ ssm:
     CreateDocument: {new: document/*}
     CreateMaintenanceWindow: {anywhere: true}
     CreatePatchBaseline: {anywhere: true}
-    # Creates and overwrites. SSM refuses an overwrite that brings tags.
+    # Creates and overwrites. SSM rejects an overwrite with tags.
     PutParameter: {new: parameter/*, in: true}
 
 sts:
@@ -334,7 +334,7 @@ tag:
   blind: the tagging API also asks for the service's own action, and goes by no tags itself; name that action here, and allow this one in a policy of your own
   reads: GetResources GetTagKeys GetTagValues
 
-# Services that are only kept from changing markers.
+# Services that appear only in the policy that protects ownership tags.
 acm: {page: list_awscertificatemanager.html, tags: AddTagsToCertificate, untags: RemoveTagsFromCertificate}
 autoscaling: {page: list_amazonec2autoscaling.html, tags: CreateOrUpdateTags, untags: DeleteTags}
 backup: {page: list_awsbackup.html, tags: TagResource, untags: UntagResource}

@@ -11,13 +11,13 @@ var ofProvider = []mutation{
 		breaks: "access denied means that the resource does not exist", file: "internal/provider/engine/live.go",
 		old: `func isNotFound(err error) bool { return errors.Is(err, ErrNotFound) }`,
 		new: `func isNotFound(err error) bool { return errors.Is(err, ErrNotFound) || awsclient.IsDenied(err) }`,
-		dir: "internal/provider/engine", tests: []string{"TestNothingIsCreatedWhereALookUpFails", "TestGuardTable"},
+		dir: "internal/provider/engine", tests: []string{"TestNothingIsCreatedAfterAFailedLookup", "TestGuardTable"},
 	},
 	{
 		breaks: "a page that fails ends the listing", file: "internal/provider/engine/index.go",
 		old: `found, err := awsclient.All(ix.list(ctx))`,
 		new: `found, err := awsclient.All(ix.list(ctx)); err = nil`,
-		dir: "internal/provider/engine", tests: []string{"TestNothingIsCreatedWhereALookUpFails"},
+		dir: "internal/provider/engine", tests: []string{"TestNothingIsCreatedAfterAFailedLookup"},
 	},
 	{
 		breaks: "a listing that stopped at its page limit counts as complete", file: "internal/provider/engine/index.go",
@@ -53,7 +53,7 @@ var ofProvider = []mutation{
 		breaks: "a resource that differs in an immutable attribute is adopted", file: "internal/provider/engine/create_decide.go",
 		old: `Differences: a.describeDifferences(ctx, l, a.immutableDifferences(ctx, a.want.config, model, l)),`,
 		new: `Differences: a.describeDifferences(ctx, l, a.immutableDifferences(ctx, a.want.config, model, l))[:0],`,
-		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfMarkedTypes", "TestDerivedNameThatIsHeld"},
+		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfMarkedTypes", "TestGeneratedNameInUse"},
 	},
 	{
 		breaks: "a resource that is being deleted is adopted", file: "internal/provider/engine/create_lookup.go",
@@ -73,7 +73,7 @@ var ofProvider = []mutation{
 		breaks: "a resource that was released is adopted again", file: "internal/provider/engine/create_lookup.go",
 		old: `return markers.IsKey(key, a.foldsCase()) }) {`,
 		new: `return key != markers.ReleasedKey && markers.IsKey(key, a.foldsCase()) }) {`,
-		dir: "internal/provider/engine", tests: []string{"TestReleasedIsNotCutOff"},
+		dir: "internal/provider/engine", tests: []string{"TestReleasedIsNotAnInterruptedCreate"},
 	},
 	{
 		breaks: "an untagged resource with the desired name is adopted without adopt_unmarked", file: "internal/provider/engine/create_decide.go",
@@ -91,7 +91,7 @@ var ofProvider = []mutation{
 		breaks: "an untaggable resource with other values is overwritten", file: "internal/provider/engine/create_decide.go",
 		old: `a.want.explicit && a.want.mode == ownership.ExistingAdopt && len(m.Differences) == 0`,
 		new: `(a.want.explicit || a.want.mode != "") && len(m.Differences) == 0`,
-		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfComposedTypes"},
+		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfUntaggableTypes"},
 	},
 	{
 		breaks: "an apply creates a resource that its plan adopts", file: "internal/provider/engine/create_apply.go",
@@ -103,7 +103,7 @@ var ofProvider = []mutation{
 		breaks: "one not-found response after a slow create taints a healthy resource", file: "internal/provider/engine/create_finish.go", needs: "time",
 		old: `var notFound streak`,
 		new: `notFound := streak{time.Now()}`,
-		dir: "internal/provider/engine", tests: []string{"TestDenialAfterALongCreate"},
+		dir: "internal/provider/engine", tests: []string{"TestNotFoundAfterALongCreate"},
 	},
 	{
 		breaks: "a new resource is saved only after every step has succeeded", file: "internal/provider/engine/create_finish.go",
@@ -137,7 +137,7 @@ var ofProvider = []mutation{
 		breaks: "the client token is derived from the binding, which is new in each run", file: "internal/provider/engine/create_call.go",
 		old: `try := ""`,
 		new: `try := c.marker.Binding`,
-		dir: "internal/provider/engine", tests: []string{"TestTokenOfAWholeObject"},
+		dir: "internal/provider/engine", tests: []string{"TestTokenOfATaggedResource"},
 	},
 	{
 		breaks: "generated names are random", file: "internal/provider/engine/names.go", needs: "crypto/rand",
@@ -195,7 +195,7 @@ var ofProvider = []mutation{
 		breaks: "a failed adoption keeps its binding on the resource", file: "internal/provider/engine/create_adopt.go",
 		old: "if err != nil {\n\t\tc.restoreBinding(ctx, before)\n\t}\n\treturn done, err",
 		new: `return done, err`,
-		dir: "internal/provider/engine", tests: []string{"TestFailedAdoptionGivesTheBindingBack"},
+		dir: "internal/provider/engine", tests: []string{"TestFailedAdoptionRestoresTheBinding"},
 	},
 	{
 		breaks: "tags are not read again before an adoption", file: "internal/provider/engine/create_adopt.go",
@@ -211,7 +211,7 @@ var ofProvider = []mutation{
 		breaks: "an adopted resource is not updated to match the plan", file: "internal/provider/engine/create_adopt.go",
 		old: `c.changedOnAdoption(ctx, target, l.Model))`,
 		new: `nil)`,
-		dir: "internal/provider/engine", tests: []string{"TestAdoptionSaysWhatAWSNeverShows", "TestAdoptionFailingAtEachStep"},
+		dir: "internal/provider/engine", tests: []string{"TestAdoptionWritesConfigOnlyAttributes", "TestAdoptionFailingAtEachStep"},
 	},
 	{
 		breaks: "tags that others wrote are removed", file: "internal/provider/engine/tags.go",
@@ -248,13 +248,13 @@ var ofProvider = []mutation{
 		breaks: "a resource of this state counts as a concurrent create", file: "internal/provider/engine/create_finish.go",
 		old: ` && !c.isInState(l)`,
 		new: ``,
-		dir: "internal/provider/engine", tests: []string{"TestAddressFromBeforeAMoveIsNoRival"},
+		dir: "internal/provider/engine", tests: []string{"TestAddressFromBeforeAMoveIsNoConcurrentCreate"},
 	},
 	{
 		breaks: "an adoption removes an ignored attribute that AWS does not return", file: "internal/provider/engine/create_adopt.go",
 		old: `c.withConfigOnly(target)`,
 		new: `target`,
-		dir: "internal/provider/engine", tests: []string{"TestIgnoredSettingIsNotRemoved"},
+		dir: "internal/provider/engine", tests: []string{"TestIgnoredConfigOnlyIsNotRemoved"},
 	},
 	{
 		breaks: "an adoption overwrites ignored values", file: "internal/provider/engine/create_ignore.go",
@@ -320,7 +320,7 @@ var ofProvider = []mutation{
 		breaks: "two instances keep one untaggable resource", file: "internal/provider/engine/plan_update.go",
 		old: `taken || given {`,
 		new: `(taken || given) && false {`,
-		dir: "internal/provider/engine", tests: []string{"TestOneKeyInTwoEntries"},
+		dir: "internal/provider/engine", tests: []string{"TestOneKeyInTwoInstances"},
 	},
 	{
 		breaks: "a plan shows an update that the apply will reject", file: "internal/provider/engine/plan_update.go",
@@ -341,7 +341,7 @@ var ofProvider = []mutation{
 		breaks: "an interrupted rename leaves the old address in private state", file: "internal/provider/engine/plan_update.go",
 		old: `writtenBinding(u.prior[attrBinding]) == "" || expectsOther(u.private, u.address)`,
 		new: `writtenBinding(u.prior[attrBinding]) == ""`,
-		dir: "internal/provider/engine", tests: []string{"TestRenameCutOff"},
+		dir: "internal/provider/engine", tests: []string{"TestInterruptedRename"},
 	},
 	{
 		breaks: "a changed resource is duplicated from an empty state", file: "internal/provider/engine/create_plan.go",
@@ -355,7 +355,7 @@ var ofProvider = []mutation{
 		return e.Expectation`,
 		new: `if e != nil && false {
 		return e.Expectation`,
-		dir: "internal/provider/engine", tests: []string{"TestRefreshDoesNotLaunderASwap"},
+		dir: "internal/provider/engine", tests: []string{"TestRefreshDoesNotAcceptSwappedTags"},
 	},
 	{
 		breaks: "a refresh takes the binding from the resource", file: "internal/provider/engine/read.go",
@@ -394,7 +394,7 @@ var ofProvider = []mutation{
 		breaks: "a resource that someone has recreated under the same name is deleted", file: "internal/provider/engine/guard.go",
 		old: `l.Created.Unix() != e.Created`,
 		new: `l.Created.Unix() < e.Created`,
-		dir: "internal/provider/engine", tests: []string{"TestNamedObjectMadeAgainByAnother"},
+		dir: "internal/provider/engine", tests: []string{"TestNamedResourceRecreatedByAnother"},
 	},
 	{
 		breaks: "untaggable resources are changed under another estate's parent", file: "internal/provider/engine/guard.go",
@@ -406,7 +406,7 @@ var ofProvider = []mutation{
 		breaks: "the second half of a replacement deletes the resource that the first has just created", file: "internal/provider/engine/delete.go",
 		old: `if x.walk.written.has(x.id) {`,
 		new: `if x.walk.written.has(x.id) && false {`,
-		dir: "internal/provider/engine", tests: []string{"TestComposedDeleteIsSkippedAfterItsOwnCreate"},
+		dir: "internal/provider/engine", tests: []string{"TestUntaggableDeleteIsSkippedAfterItsOwnCreate"},
 	},
 	{
 		breaks: "an update that fails leaves the state and the resource with different bindings", file: "internal/provider/engine/update.go",
