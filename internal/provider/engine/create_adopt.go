@@ -110,7 +110,8 @@ func (c *createApply) updateAdopted(ctx context.Context, l, before *live) (_ *li
 		}
 	}
 	target := c.ignoreChanges(before, l.Model, c.want.model)
-	if l, err = c.applyUpdates(ctx, c.s, l.Key, c.withConfigOnly(target), l, c.changedOnAdoption(ctx, target, l.Model)); err != nil || c.marker.Pending == "" {
+	if l, err = c.applyUpdates(ctx, c.s, l.Key, c.withConfigOnly(target), l,
+		c.changedOnAdoption(ctx, target, l.Model)); err != nil || c.marker.Pending == "" {
 		return l, err
 	}
 	return l, c.runFinish(ctx, c.s, l.Key, c.want.model)
@@ -147,7 +148,9 @@ func (k *kind) changedOnAdoption(ctx context.Context, plan, live tftypes.Value) 
 }
 
 // applyUpdates runs the Updates that cover a due attribute, in the type's order, and waits until a read shows them.
-func (r *managedResource) applyUpdates(ctx context.Context, s *awsclient.Session, key Key, plan tftypes.Value, l *live, due []string) (*live, error) {
+func (r *managedResource) applyUpdates(
+	ctx context.Context, s *awsclient.Session, key Key, plan tftypes.Value, l *live, due []string,
+) (*live, error) {
 	if len(due) == 0 {
 		return l, nil
 	}

@@ -112,7 +112,8 @@ func (c *createApply) run(ctx context.Context) diag.Diagnostic {
 	if d != nil {
 		return d
 	}
-	tflog.SubsystemInfo(ctx, logSubsystem, "looked for an existing resource", map[string]any{"adopts": decided.adopt != nil, "seen": found.seen})
+	tflog.SubsystemInfo(ctx, logSubsystem, "looked for an existing resource",
+		map[string]any{"adopts": decided.adopt != nil, "seen": found.seen})
 	if decided.adopt != nil {
 		return c.adopt(ctx, decided)
 	}

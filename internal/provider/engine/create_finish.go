@@ -136,7 +136,8 @@ func (c *createApply) readByTags(ctx context.Context) (created *live, _ error) {
 
 // isConcurrentCreate reports whether another run has created the resource for this address since the lookup.
 func (c *createApply) isConcurrentCreate(l *live) bool {
-	return !foreign(l, c.s) && l.State != Gone && !c.isFromThisTest(l) && !slices.Contains(c.seen, c.idOf(l.Key)) && !c.walk.deleted.has(c.resourceID(c.s, l.Key)) &&
+	return !foreign(l, c.s) && l.State != Gone && !c.isFromThisTest(l) && !slices.Contains(c.seen, c.idOf(l.Key)) &&
+		!c.walk.deleted.has(c.resourceID(c.s, l.Key)) &&
 		markers.Classify(l.Tags, c.tagQuery(c.want.address)).Kind == markers.Ours && !c.isInState(l)
 }
 

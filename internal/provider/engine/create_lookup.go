@@ -158,7 +158,8 @@ func (a *lookup) findByTags(ctx context.Context, f *lookupResult) error {
 		// A resource in the state is left to its instance, which repairs its tags, or retags it after a rename.
 		inState := a.walk.inState.has(a.resourceID(a.s, l.Key))
 		switch class := markers.Classify(l.Tags, a.tagQuery(a.want.address)); {
-		case class.Kind == markers.Ours, class.Kind == markers.Untagged && a.isInterruptedCreate(l) && (a.want.applying || !inState):
+		case class.Kind == markers.Ours, class.Kind == markers.Untagged && a.isInterruptedCreate(l) &&
+			(a.want.applying || !inState):
 			if err := a.addOwned(ctx, l, f); err != nil {
 				return err
 			}
@@ -227,15 +228,18 @@ func (a *lookup) findByGeneratedName(ctx context.Context, f *lookupResult) error
 			siblings = append(siblings, l)
 		}
 	}
-	if gone, ok := a.walk.deletedChildren(seed[0]).find(func(id resourceID, l *live) bool { // deleted by its previous instance, whose block was renamed
-		return a.walk.deleted.has(id) && id.kind == a.fullName() && a.isSibling(l.Key, seed, prefix) && len(a.differences(ctx, a.want.model, l.Model)) == 0
+	// Deleted by its previous instance, whose block was renamed.
+	if gone, ok := a.walk.deletedChildren(seed[0]).find(func(id resourceID, l *live) bool {
+		return a.walk.deleted.has(id) && id.kind == a.fullName() && a.isSibling(l.Key, seed, prefix) &&
+			len(a.differences(ctx, a.want.model, l.Model)) == 0
 	}); ok {
 		f.key = gone.Key
 		return nil
 	}
 	for n := range namesTried {
 		key := a.generatedKey(a.walk.Estate.ValueString(), seed, n)
-		if id := a.resourceID(a.s, key); taken[id.id] || a.walk.inState.has(id) || a.want.applying && !a.walk.reserved.first(id, "") {
+		if id := a.resourceID(a.s, key); taken[id.id] || a.walk.inState.has(id) || a.want.applying &&
+			!a.walk.reserved.first(id, "") {
 			continue
 		}
 		var now lookupResult
@@ -359,7 +363,8 @@ func (a *lookup) findSimilar(ctx context.Context) (out []match, _ error) {
 		is := attrsOf(l.Model)
 		differs := slices.ContainsFunc(a.Alike, func(name string) bool { return !agrees(ctx, types[name], a.plan[name], is[name]) })
 		_, released := l.Tags[markers.ReleasedKey]
-		if differs || foreign(l, a.s) || l.State == Gone || l.MadeByAWS || released || a.walk.inState.has(a.resourceID(a.s, l.Key)) {
+		if differs || foreign(l, a.s) || l.State == Gone || l.MadeByAWS || released ||
+			a.walk.inState.has(a.resourceID(a.s, l.Key)) {
 			continue
 		}
 		whole, err := ix.completed(ctx, l)

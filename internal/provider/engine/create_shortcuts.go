@@ -23,7 +23,8 @@ func (c *createPlan) notePlanned() {
 // createDecides reports whether an apply is planning an instance again for which the plan showed no ID. The CLI then
 // accepts any ID, so the lookup can be left to Create, which follows at once.
 func (c *createPlan) createDecides(t tftypes.Type) bool {
-	return c.walk.mutated.Load() && c.instance(c.plan) != "" && c.plannedDecision(t) == "" && c.fromPlan(t, plannedNote+c.fullName()) != ""
+	return c.walk.mutated.Load() && c.instance(c.plan) != "" &&
+		c.plannedDecision(t) == "" && c.fromPlan(t, plannedNote+c.fullName()) != ""
 }
 
 // noteAbsent records that the name was free, for the resource's children and for the apply.
@@ -37,7 +38,8 @@ func (c *createPlan) noteAbsent(found lookupResult) {
 
 // parentIsAbsent reports whether this plan has read that the parent does not exist, so that its child cannot.
 func (c *createPlan) parentIsAbsent() bool {
-	return c.want.key != nil && !c.walk.mutated.Load() && c.walk.absent.has(resourceID{ourPrefix + c.Under(), c.regionOf(c.s), c.want.key[0]})
+	return c.want.key != nil && !c.walk.mutated.Load() &&
+		c.walk.absent.has(resourceID{ourPrefix + c.Under(), c.regionOf(c.s), c.want.key[0]})
 }
 
 // awsDecides reports whether the create call can serve as the lookup, because AWS rejects a name in use and create then

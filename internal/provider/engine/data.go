@@ -129,7 +129,8 @@ func (r *dataSource) find(ctx context.Context, s *awsclient.Session, q dataQuery
 	var fit []*live
 	var not []string
 	for _, l := range lives {
-		class := markers.Classify(l.Tags, markers.Query{Estates: q.estates, Address: q.address, Type: r.fullName(), FoldCase: r.foldsCase()})
+		class := markers.Classify(l.Tags, markers.Query{Estates: q.estates, Address: q.address, Type: r.fullName(),
+			FoldCase: r.foldsCase()})
 		damaged := !q.address.IsZero() && class.Kind == markers.Malformed
 		switch {
 		case !damaged && !r.matches(q, l, class), r.walk.deleted.has(r.resourceID(s, l.Key)):
@@ -192,7 +193,8 @@ func (r *dataSource) candidates(ctx context.Context, s *awsclient.Session, q dat
 		}
 		return lives, nil
 	case !applying && !q.address.IsZero():
-		return r.walk.indexFor(r.kind, s, q.estates).search(ctx, addressTerms(markers.Query{Estates: q.estates, Address: q.address})...)
+		return r.walk.indexFor(r.kind, s, q.estates).search(ctx,
+			addressTerms(markers.Query{Estates: q.estates, Address: q.address})...)
 	case !applying:
 		return r.walk.indexFor(r.kind, s, q.estates).all(ctx)
 	}
@@ -218,10 +220,11 @@ func (r *dataSource) matches(q dataQuery, l *live, class markers.Classification)
 	if !q.address.IsZero() {
 		return class.Kind == markers.Ours
 	}
-	return (markers.Filter{Estates: q.estates}).Matches(l.Tags, r.foldsCase()) && !slices.ContainsFunc(sortedKeys(q.tags), func(key string) bool {
-		_, value, ok := r.lookUpTag(l.Tags, key)
-		return !ok || value != q.tags[key]
-	})
+	return (markers.Filter{Estates: q.estates}).Matches(l.Tags, r.foldsCase()) &&
+		!slices.ContainsFunc(sortedKeys(q.tags), func(key string) bool {
+			_, value, ok := r.lookUpTag(l.Tags, key)
+			return !ok || value != q.tags[key]
+		})
 }
 
 // stateOf returns the data source's attributes for a resource.

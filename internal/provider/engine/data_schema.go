@@ -164,9 +164,11 @@ func dataOfBlock(b schema.Block) data.Attribute {
 	}
 	switch b := b.(type) {
 	case schema.ListNestedBlock:
-		return data.ListNestedAttribute{Computed: true, MarkdownDescription: b.MarkdownDescription, NestedObject: inner(b.NestedObject)}
+		return data.ListNestedAttribute{Computed: true, MarkdownDescription: b.MarkdownDescription,
+			NestedObject: inner(b.NestedObject)}
 	case schema.SetNestedBlock:
-		return data.SetNestedAttribute{Computed: true, MarkdownDescription: b.MarkdownDescription, NestedObject: inner(b.NestedObject)}
+		return data.SetNestedAttribute{Computed: true, MarkdownDescription: b.MarkdownDescription,
+			NestedObject: inner(b.NestedObject)}
 	}
 	return nil
 }

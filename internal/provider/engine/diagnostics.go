@@ -51,11 +51,13 @@ func callFailed(about diagnostics.Subject, doing string, err error) diag.Diagnos
 	case awsclient.IsExpired(err):
 		next = "Renew the credentials and run the command again."
 	case awsclient.IsDenied(err):
-		next = fmt.Sprintf("Allow the action %s to the role or user that runs this, and run the command again.", cmp.Or(awsclient.DeniedAction(err), "above"))
+		next = fmt.Sprintf("Allow the action %s to the role or user that runs this, and run the command again.",
+			cmp.Or(awsclient.DeniedAction(err), "above"))
 	case awsclient.IsUnreachable(err):
 		next = "Check endpoints, AWS_ENDPOINT_URL, the region and the proxy settings, and run the command again; nothing has to be cleaned up first."
 	}
-	return Report(diagnostics.Error("AWS call failed", fmt.Sprintf("%s: error while %s.", about, doing), awsclient.Reason(err), next))
+	return Report(diagnostics.Error("AWS call failed", fmt.Sprintf("%s: error while %s.", about, doing), awsclient.Reason(err),
+		next))
 }
 
 // badAttribute reports a tofu_address or tofu_key that is invalid or not known yet.

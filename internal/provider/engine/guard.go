@@ -60,7 +60,8 @@ func writtenBinding(v tftypes.Value) string {
 
 // privateState returns the private state for a resource with these ownership tags.
 func (r *managedResource) privateState(m markers.Marker, s *awsclient.Session) ownership.NativeState {
-	return ownership.NativeState{Account: s.Account, Expectation: markers.Expectation{Estate: m.Estate, Address: m.Address.String(), Slot: m.Slot, Binding: m.Binding}}
+	return ownership.NativeState{Account: s.Account,
+		Expectation: markers.Expectation{Estate: m.Estate, Address: m.Address.String(), Slot: m.Slot, Binding: m.Binding}}
 }
 
 // This file checks whether a resource may be updated or deleted. ownership.Verify decides.
@@ -123,7 +124,9 @@ func (a *lookup) guardedKey() Key {
 
 // guardParents rejects an operation on an untaggable resource whose parent belongs to another estate or was adopted by
 // another state. It returns the parent's binding, which also shows what state manages the child.
-func (r *managedResource) guardParents(ctx context.Context, s *awsclient.Session, key Key, about diagnostics.Subject, doing string) (binding string, _ diag.Diagnostic) {
+func (r *managedResource) guardParents(
+	ctx context.Context, s *awsclient.Session, key Key, about diagnostics.Subject, doing string,
+) (binding string, _ diag.Diagnostic) {
 	if r.Parents == nil || key == nil {
 		return "", nil
 	}

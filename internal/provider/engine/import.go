@@ -165,7 +165,8 @@ func (r *managedResource) importAddress(
 	found := slices.DeleteFunc(lives, func(l *live) bool { return !r.hasAddress(l, a, s) })
 	switch len(found) {
 	case 0:
-		return nil, nil, &importError{Report(diagnostics.ImportAddressNotFound(about, r.walk.Estate.ValueString(), s.Region)), ErrNotFound}
+		return nil, nil, &importError{Report(diagnostics.ImportAddressNotFound(about, r.walk.Estate.ValueString(), s.Region)),
+			ErrNotFound}
 	case 1:
 		return found[0], s, nil
 	}

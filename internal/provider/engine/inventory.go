@@ -132,7 +132,8 @@ func (k *kind) childrenOf(ctx context.Context, s *awsclient.Session, parents []s
 // entry converts a listed resource for an inventory.
 func (k *kind) entry(s *awsclient.Session, l *live) Entry {
 	e := Entry{
-		Type: k.fullName(), ID: k.idOf(l.Key), ARN: text(attrsOf(l.Model)["arn"]), Region: k.regionOf(s), Account: cmp.Or(l.Owner, s.Account),
+		Type: k.fullName(), ID: k.idOf(l.Key), ARN: text(attrsOf(l.Model)["arn"]), Region: k.regionOf(s),
+		Account: cmp.Or(l.Owner, s.Account),
 		Created: l.Created, State: l.State, Reason: l.Reason, Foreign: foreign(l, s), MadeByAWS: l.MadeByAWS, Tags: l.Tags,
 	}
 	if k.Tagged() {

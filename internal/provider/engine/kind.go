@@ -160,7 +160,8 @@ func (k *kind) updateOf(name string) (Update[tftypes.Value], bool) {
 // erase wraps the functions of a ResourceType so that they take and return raw models.
 func erase[M any](k *kind, d ResourceType[M]) ResourceType[tftypes.Value] {
 	out := ResourceType[tftypes.Value]{
-		Name: d.Name, Service: d.Service, Doc: d.Doc, Tier: d.Tier, Identity: d.Identity, Separator: d.Separator, ImportID: d.ImportID, Global: d.Global,
+		Name: d.Name, Service: d.Service, Doc: d.Doc, Tier: d.Tier, Identity: d.Identity, Separator: d.Separator,
+		ImportID: d.ImportID, Global: d.Global,
 		Attrs: d.Attrs, Blocks: d.Blocks, Settings: d.Settings, Timeouts: d.Timeouts, Tags: d.Tags, TakesToken: d.TakesToken,
 		Generates: d.Generates, Overwrites: d.Overwrites, Keeps: d.Keeps, Alike: d.Alike, ListsAll: d.ListsAll, Under: d.Under,
 		Canonical: d.Canonical, Parents: d.Parents, Exists: d.Exists, Busy: d.Busy, TooFresh: d.TooFresh,
@@ -192,7 +193,8 @@ func erase[M any](k *kind, d ResourceType[M]) ResourceType[tftypes.Value] {
 
 // eraseWrites wraps the functions that take a plan.
 func eraseWrites[M any](k *kind, d ResourceType[M], out *ResourceType[tftypes.Value]) {
-	out.Create = func(ctx context.Context, s *awsclient.Session, plan *tftypes.Value, t markers.Tags, token Token) (key Key, err error) {
+	out.Create = func(ctx context.Context, s *awsclient.Session, plan *tftypes.Value, t markers.Tags, token Token) (key Key,
+		err error) {
 		err = withTypedModels(k, func(m []*M) (err error) { key, err = d.Create(ctx, s, m[0], t, token); return err }, plan)
 		return key, err
 	}
@@ -212,7 +214,8 @@ func eraseWrites[M any](k *kind, d ResourceType[M], out *ResourceType[tftypes.Va
 	}
 	if d.Replaces != nil {
 		out.Replaces = func(prior, plan *tftypes.Value) (names []string) {
-			_ = withTypedModels(k, func(m []*M) error { names = d.Replaces(m[0], m[1]); return nil }, prior, plan) // the next call reports the same error
+			// The next call reports the same error.
+			_ = withTypedModels(k, func(m []*M) error { names = d.Replaces(m[0], m[1]); return nil }, prior, plan)
 			return names
 		}
 	}

@@ -102,7 +102,9 @@ func (r *listResource) List(ctx context.Context, req fwlist.ListRequest, stream 
 }
 
 // search returns the resources that a list block selects, sorted, and the session of their region.
-func (r *listResource) search(ctx context.Context, about diagnostics.Subject, config attrMap) (*awsclient.Session, []*live, diag.Diagnostic) {
+func (r *listResource) search(
+	ctx context.Context, about diagnostics.Subject, config attrMap,
+) (*awsclient.Session, []*live, diag.Diagnostic) {
 	if d := r.needSession(about); d != nil {
 		return nil, nil, d
 	}
@@ -143,7 +145,9 @@ func (r *listResource) tagged(ctx context.Context, k *kind, s *awsclient.Session
 }
 
 // result describes a resource with the identity and the attributes that its import would have.
-func (r *listResource) result(ctx context.Context, req fwlist.ListRequest, s *awsclient.Session, l *live) (fwlist.ListResult, error) {
+func (r *listResource) result(
+	ctx context.Context, req fwlist.ListRequest, s *awsclient.Session, l *live,
+) (fwlist.ListResult, error) {
 	result := req.NewListResult(ctx)
 	r.setIdentity(result.Identity, s.Region, l.Key)
 	result.DisplayName = r.idOf(l.Key)

@@ -79,7 +79,8 @@ func (r *managedResource) checkRemoval(prior attrMap, about diagnostics.Subject,
 	if r.Tagged() && taken {
 		diags.Append(Report(diagnostics.RemovedAndAdopted(about, about.Address, adopter)))
 	}
-	if _, kept := r.walk.planned(&r.walk.kept, id); kept { // unlike an adoption, which is a rename and safe in either order: see Delete
+	// Unlike an adoption, which is a rename and safe in either order: see Delete.
+	if _, kept := r.walk.planned(&r.walk.kept, id); kept {
 		diags.Append(Report(diagnostics.ManagedTwice(about)))
 	}
 }

@@ -26,7 +26,9 @@ type updatePlan struct {
 }
 
 // planUpdate plans an update or a replacement, and reports what the apply would reject.
-func (r *managedResource) planUpdate(ctx context.Context, req resource.ModifyPlanRequest, resp *resource.ModifyPlanResponse) diag.Diagnostic {
+func (r *managedResource) planUpdate(
+	ctx context.Context, req resource.ModifyPlanRequest, resp *resource.ModifyPlanResponse,
+) diag.Diagnostic {
 	plan, prior := attrsOf(req.Plan.Raw), attrsOf(req.State.Raw)
 	h, d := r.loadInstance(ctx, prior, req.Private, r.subject(plan, text(prior[attrID])))
 	if d != nil {
@@ -54,7 +56,8 @@ func (r *managedResource) planUpdate(ctx context.Context, req resource.ModifyPla
 	if len(u.replace) > 0 {
 		resp.Diagnostics.Append(r.planReplacement(prior, u.about))
 		if r.Tier == Marked && r.onDestroy(prior) == ownership.DestroyRelease && u.keepsName(ctx) {
-			resp.Diagnostics.Append(Report(diagnostics.ReplacesKept(u.about, attrOnDestroy, strconv.Quote(ownership.DestroyRelease), strconv.Quote(ownership.DestroyDelete))))
+			resp.Diagnostics.Append(Report(diagnostics.ReplacesKept(u.about, attrOnDestroy,
+				strconv.Quote(ownership.DestroyRelease), strconv.Quote(ownership.DestroyDelete))))
 		}
 		if r.walk.declaration(u.address).CreatesFirst && u.keepsName(ctx) {
 			resp.Diagnostics.Append(Report(diagnostics.ReplacementNeedsName(u.about, u.replace)))
@@ -232,7 +235,8 @@ func (u *updatePlan) checkSharedAddress(ctx context.Context, tags map[string]str
 	}
 	for _, l := range ix.known(addressTerms(u.tagQuery(u.address))...) {
 		other := u.resourceID(u.s, l.Key)
-		if other == u.id || l.State == Gone || foreign(l, u.s) || u.isFromThisTest(l) || markers.Classify(l.Tags, u.tagQuery(u.address)).Kind != markers.Ours {
+		if other == u.id || l.State == Gone || foreign(l, u.s) || u.isFromThisTest(l) ||
+			markers.Classify(l.Tags, u.tagQuery(u.address)).Kind != markers.Ours {
 			continue
 		}
 		inState := u.walk.inState.has(other)

@@ -82,7 +82,8 @@ func (r *managedResource) resolve(whole attrMap) (a markers.Address, err error) 
 		return a, &attributeError{attrAddress, err}
 	}
 	if a.Type != r.fullName() {
-		return a, &attributeError{attrAddress, fmt.Errorf("it names the type %s, and this block is of the type %s", a.Type, r.fullName())}
+		return a, &attributeError{attrAddress,
+			fmt.Errorf("it names the type %s, and this block is of the type %s", a.Type, r.fullName())}
 	}
 	if whole[attrKey].IsNull() {
 		return a, nil
@@ -163,7 +164,9 @@ type stateInstance struct {
 }
 
 // loadInstance decodes a prior state, and rejects credentials of another account than the one it records.
-func (r *managedResource) loadInstance(ctx context.Context, prior attrMap, private privateReader, about diagnostics.Subject) (h stateInstance, d diag.Diagnostic) {
+func (r *managedResource) loadInstance(
+	ctx context.Context, prior attrMap, private privateReader, about diagnostics.Subject,
+) (h stateInstance, d diag.Diagnostic) {
 	h = stateInstance{managedResource: r, prior: prior, about: about}
 	var err error
 	if h.private, err = readPrivate(ctx, private); err != nil {

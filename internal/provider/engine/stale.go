@@ -75,7 +75,9 @@ func writesKey(s *awsclient.Session, id resourceID, foldCase bool) string {
 }
 
 // changeTags sets and removes tags of a resource, waits until a read shows that, and returns the resource with them.
-func (r *managedResource) changeTags(ctx context.Context, s *awsclient.Session, l *live, set markers.Tags, remove []string) (*live, error) {
+func (r *managedResource) changeTags(
+	ctx context.Context, s *awsclient.Session, l *live, set markers.Tags, remove []string,
+) (*live, error) {
 	if err := r.tag(ctx, s, l.Key, set, remove); err != nil {
 		return nil, err
 	}
@@ -109,7 +111,9 @@ func (w *Walk) untilShown(ctx context.Context, what string, shown func() bool) {
 }
 
 // untilUpdated waits until a resource is ready and shows the planned values of the updated attributes.
-func (r *managedResource) untilUpdated(ctx context.Context, s *awsclient.Session, key Key, plan tftypes.Value, updated []string) (l *live, err error) {
+func (r *managedResource) untilUpdated(
+	ctx context.Context, s *awsclient.Session, key Key, plan tftypes.Value, updated []string,
+) (l *live, err error) {
 	r.walk.untilShown(ctx, "the update", func() bool {
 		l, err = r.untilReady(ctx, s, key, r.walk.createdIDs.has(r.idOf(key)))
 		return err != nil || !slices.ContainsFunc(r.differences(ctx, plan, l.Model), func(name string) bool { return slices.Contains(updated, name) })
@@ -141,7 +145,8 @@ func (h *stateInstance) rereadIfStale(ctx context.Context, l *live) *live {
 func (x *deleteApply) withSuccessor(l *live) map[string]string {
 	arn := text(x.prior["arn"])
 	for _, other := range x.walk.bindings()[stateKey(x.Name(), x.idOf(x.key))] {
-		if arn != "" && other.arn == arn && x.bindingOn(l) == x.expected.Binding && ownership.IsEarlier(x.expected.Binding, other.binding) {
+		if arn != "" && other.arn == arn && x.bindingOn(l) == x.expected.Binding &&
+			ownership.IsEarlier(x.expected.Binding, other.binding) {
 			return x.tagsAfter(l.Tags, markers.Tags{markers.BindingKey: other.binding}, nil)
 		}
 	}

@@ -195,7 +195,9 @@ func (n errTooManyTags) Error() string {
 
 // writeTags writes the ownership tags and the planned tags in one call of the Tagger, or in none if they match already.
 // It returns the resource with its new tags.
-func (r *managedResource) writeTags(ctx context.Context, s *awsclient.Session, l *live, m markers.Marker, wanted, prior map[string]string) (*live, error) {
+func (r *managedResource) writeTags(
+	ctx context.Context, s *awsclient.Session, l *live, m markers.Marker, wanted, prior map[string]string,
+) (*live, error) {
 	set, remove, err := r.diffTags(m, wanted, prior, l.Tags)
 	if err != nil || len(set)+len(remove) == 0 {
 		return l, err
@@ -216,13 +218,16 @@ func (r *managedResource) tag(ctx context.Context, s *awsclient.Session, key Key
 
 // planTags rejects at plan time what AWS would reject: an address that does not fit in tags, and too many tags. prior
 // has the state's tags, and live those of an existing resource, including tags of other tools.
-func (r *managedResource) planTags(a markers.Address, plan attrMap, prior, live map[string]string, about diagnostics.Subject) diag.Diagnostic {
+func (r *managedResource) planTags(
+	a markers.Address, plan attrMap, prior, live map[string]string, about diagnostics.Subject,
+) diag.Diagnostic {
 	if !r.Tagged() || r.walk.Estate.IsUnknown() || !plan[attrTagsAll].IsKnown() {
 		return nil
 	}
 	seen := markers.Observe(live, r.foldsCase())
 	m := markers.Marker{
-		Estate: r.walk.Estate.ValueString(), Address: a, Binding: cmp.Or(seen.Binding, markers.NewBinding(r.walk.Location.ID)), Pending: seen.Pending,
+		Estate: r.walk.Estate.ValueString(), Address: a, Binding: cmp.Or(seen.Binding, markers.NewBinding(r.walk.Location.ID)),
+		Pending: seen.Pending,
 	}
 	if a.Slotted() {
 		m.Slot = new(uint32)

@@ -119,13 +119,15 @@ func (c *updateApply) guardTags(ctx context.Context, l *live) diag.Diagnostic {
 	}
 	c.created = max(l.Created.Unix(), 0)
 	c.marker = markers.Marker{
-		Estate: c.walk.Estate.ValueString(), Address: a, Binding: writtenBinding(c.prior[attrBinding]), Pending: check.Class.Observed.Pending,
+		Estate: c.walk.Estate.ValueString(), Address: a, Binding: writtenBinding(c.prior[attrBinding]),
+		Pending: check.Class.Observed.Pending,
 	}
 	if c.marker.Binding == "" {
 		c.marker.Binding = markers.NewBinding(c.walk.Location.ID)
 	}
 	var err error
-	if c.marker.Slot, err = c.walk.slotOf(ctx, c.kind, c.s, a, cmp.Or(slotIn(c.plan[attrSlot]), check.Class.Observed.Slot)); err != nil {
+	if c.marker.Slot, err = c.walk.slotOf(ctx, c.kind, c.s, a,
+		cmp.Or(slotIn(c.plan[attrSlot]), check.Class.Observed.Slot)); err != nil {
 		return callFailed(c.about, "choosing a slot (nothing was changed)", err)
 	}
 	return nil
@@ -136,7 +138,8 @@ func (c *updateApply) guardTags(ctx context.Context, l *live) diag.Diagnostic {
 func (c *updateApply) update(ctx context.Context, l *live, due []string) (err error) {
 	c.walk.wrote(c.resourceID(c.s, c.key))
 	if c.Tagged() {
-		if l, err = c.writeTags(ctx, c.s, l, c.marker, knownTags(c.plan[attrTagsAll]), knownTags(c.prior[attrTagsAll])); err != nil {
+		if l, err = c.writeTags(ctx, c.s, l, c.marker, knownTags(c.plan[attrTagsAll]),
+			knownTags(c.prior[attrTagsAll])); err != nil {
 			return err
 		}
 		c.save(ctx, c.modelPart(c.prior))
@@ -170,7 +173,8 @@ func (c *updateApply) save(ctx context.Context, model tftypes.Value) {
 		e := c.privateState(c.marker, c.s)
 		e.Created = c.created
 		if c.private != nil { // keep the account if this run did not request it
-			e.Account, e.Lent, e.Sole = cmp.Or(e.Account, c.private.Account), c.private.Lent, c.private.Sole && c.private.Binding == c.marker.Binding
+			e.Account, e.Lent, e.Sole = cmp.Or(e.Account, c.private.Account), c.private.Lent, c.private.Sole &&
+				c.private.Binding == c.marker.Binding
 		}
 		c.resp.Diagnostics.Append(writePrivate(ctx, c.resp.Private, e)...)
 	}
