@@ -110,8 +110,8 @@ func (c *createApply) updateAdopted(ctx context.Context, l, before *live) (_ *li
 		}
 	}
 	target := c.ignoreChanges(before, l.Model, c.want.model)
-	if l, err = c.applyUpdates(ctx, c.s, l.Key, c.withConfigOnly(target), l,
-		c.changedOnAdoption(ctx, target, l.Model)); err != nil || c.marker.Pending == "" {
+	l, err = c.applyUpdates(ctx, c.s, l.Key, c.withConfigOnly(target), l, c.changedOnAdoption(ctx, target, l.Model))
+	if err != nil || c.marker.Pending == "" {
 		return l, err
 	}
 	return l, c.runFinish(ctx, c.s, l.Key, c.want.model)

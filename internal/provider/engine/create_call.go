@@ -187,8 +187,8 @@ func (c *createApply) findByToken(ctx context.Context, token Token, f *lookupRes
 // createdByThisCall returns the resource that has this call's binding, or its token if the tags are written later.
 func (c *createApply) createdByThisCall(found lookupResult, token Token) *live {
 	for _, m := range found.owned {
-		if c.Tagged() && markers.Observe(m.live.Tags, c.foldsCase()).Binding == c.marker.Binding || m.interrupted &&
-			m.live.Token == token {
+		if c.Tagged() && markers.Observe(m.live.Tags, c.foldsCase()).Binding == c.marker.Binding ||
+			m.interrupted && m.live.Token == token {
 			return m.live
 		}
 	}

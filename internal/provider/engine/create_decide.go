@@ -148,8 +148,8 @@ func (r *managedResource) describe(s *awsclient.Session, lives ...*live) (out []
 
 // describeDifferences returns the live and the desired value of each attribute that differs.
 func (a *lookup) describeDifferences(ctx context.Context, l *live, differs []string) (out []ownership.Difference) {
-	types, is, planned := attributeTypes(a.modelType()), attrsOf(l.Model), attrsOf(complete(ctx, a.modelType(), a.want.model,
-		l.Model))
+	types, is := attributeTypes(a.modelType()), attrsOf(l.Model)
+	planned := attrsOf(complete(ctx, a.modelType(), a.want.model, l.Model))
 	for _, name := range differs {
 		out = append(out, ownership.Difference{
 			ID: a.idOf(l.Key), Attr: name, Live: showValue(ctx, types[name], is[name]),

@@ -158,8 +158,8 @@ func (a *lookup) findByTags(ctx context.Context, f *lookupResult) error {
 		// A resource in the state is left to its instance, which repairs its tags, or retags it after a rename.
 		inState := a.walk.inState.has(a.resourceID(a.s, l.Key))
 		switch class := markers.Classify(l.Tags, a.tagQuery(a.want.address)); {
-		case class.Kind == markers.Ours, class.Kind == markers.Untagged && a.isInterruptedCreate(l) &&
-			(a.want.applying || !inState):
+		case class.Kind == markers.Ours,
+			class.Kind == markers.Untagged && a.isInterruptedCreate(l) && (a.want.applying || !inState):
 			if err := a.addOwned(ctx, l, f); err != nil {
 				return err
 			}
@@ -228,7 +228,7 @@ func (a *lookup) findByGeneratedName(ctx context.Context, f *lookupResult) error
 			siblings = append(siblings, l)
 		}
 	}
-	// Deleted by its previous instance, whose block was renamed.
+	// After a rename of the block, its previous instance may have just deleted the resource.
 	if gone, ok := a.walk.deletedChildren(seed[0]).find(func(id resourceID, l *live) bool {
 		return a.walk.deleted.has(id) && id.kind == a.fullName() && a.isSibling(l.Key, seed, prefix) &&
 			len(a.differences(ctx, a.want.model, l.Model)) == 0
@@ -238,8 +238,8 @@ func (a *lookup) findByGeneratedName(ctx context.Context, f *lookupResult) error
 	}
 	for n := range namesTried {
 		key := a.generatedKey(a.walk.Estate.ValueString(), seed, n)
-		if id := a.resourceID(a.s, key); taken[id.id] || a.walk.inState.has(id) || a.want.applying &&
-			!a.walk.reserved.first(id, "") {
+		if id := a.resourceID(a.s, key); taken[id.id] || a.walk.inState.has(id) ||
+			a.want.applying && !a.walk.reserved.first(id, "") {
 			continue
 		}
 		var now lookupResult

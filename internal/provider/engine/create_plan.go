@@ -21,8 +21,9 @@ type createPlan struct {
 // planCreate plans a create or an adoption.
 func (r *managedResource) planCreate(ctx context.Context, req resource.ModifyPlanRequest, resp *resource.ModifyPlanResponse) {
 	plan, config := attrsOf(req.Plan.Raw), attrsOf(req.Config.Raw)
-	c := &createPlan{resp: resp, lookup: lookup{managedResource: r, plan: plan, about: r.subject(plan, ""),
-		want: desired{config: config}}}
+	c := &createPlan{resp: resp, lookup: lookup{
+		managedResource: r, plan: plan, about: r.subject(plan, ""), want: desired{config: config},
+	}}
 	c.want.mode, c.want.explicit = r.onExisting(plan)
 	c.notePlanned()
 	d := c.planOwnership()

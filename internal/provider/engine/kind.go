@@ -193,8 +193,9 @@ func erase[M any](k *kind, d ResourceType[M]) ResourceType[tftypes.Value] {
 
 // eraseWrites wraps the functions that take a plan.
 func eraseWrites[M any](k *kind, d ResourceType[M], out *ResourceType[tftypes.Value]) {
-	out.Create = func(ctx context.Context, s *awsclient.Session, plan *tftypes.Value, t markers.Tags, token Token) (key Key,
-		err error) {
+	out.Create = func(
+		ctx context.Context, s *awsclient.Session, plan *tftypes.Value, t markers.Tags, token Token,
+	) (key Key, err error) {
 		err = withTypedModels(k, func(m []*M) (err error) { key, err = d.Create(ctx, s, m[0], t, token); return err }, plan)
 		return key, err
 	}

@@ -94,8 +94,8 @@ func (k *kind) decodeAttributes(state map[string]json.RawMessage) attrMap {
 		whole[name] = tftypes.NewValue(t, nil)
 		if raw, ok := state[name]; ok {
 			//nolint:staticcheck // the only reader of a state that has no schema of its own
-			if v, err := tftypes.ValueFromJSONWithOpts(raw, t,
-				tftypes.ValueFromJSONOpts{IgnoreUndefinedAttributes: true}); err == nil {
+			v, err := tftypes.ValueFromJSONWithOpts(raw, t, tftypes.ValueFromJSONOpts{IgnoreUndefinedAttributes: true})
+			if err == nil {
 				whole[name] = v
 			}
 		}

@@ -79,7 +79,7 @@ func (r *managedResource) checkRemoval(prior attrMap, about diagnostics.Subject,
 	if r.Tagged() && taken {
 		diags.Append(Report(diagnostics.RemovedAndAdopted(about, about.Address, adopter)))
 	}
-	// Unlike an adoption, which is a rename and safe in either order: see Delete.
+	// For an untaggable resource, an adoption in the same plan is a rename, which is safe in either order: see Delete.
 	if _, kept := r.walk.planned(&r.walk.kept, id); kept {
 		diags.Append(Report(diagnostics.ManagedTwice(about)))
 	}

@@ -79,8 +79,8 @@ func (k *kind) wholeSchema() schema.Schema {
 			"before you remove the block.",
 	}
 	t := k.Timeouts
-	if opts := (timeouts.Opts{Create: t.Create > 0, Read: t.Read > 0, Update: t.Update > 0,
-		Delete: t.Delete > 0}); opts != (timeouts.Opts{}) {
+	opts := timeouts.Opts{Create: t.Create > 0, Read: t.Read > 0, Update: t.Update > 0, Delete: t.Delete > 0}
+	if opts != (timeouts.Opts{}) {
 		s.Blocks[attrTimeouts] = timeouts.Block(context.Background(), opts)
 	}
 	return s
