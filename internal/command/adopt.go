@@ -70,11 +70,11 @@ func (c *adoptCommand) run(ctx context.Context, in *invocation) (int, error) {
 		return Failed, err
 	}
 	// A new binding would keep the state from updating a resource that it has already.
-	if h, inState := inventory.Find(inventory.FromState(state), parsed); inState {
-		if h.Address.String() != address.String() {
-			return Failed, fmt.Errorf("the state has this resource as %s; use that address, or move it first", h.Address)
+	if resource, inState := inventory.Find(inventory.FromState(state), parsed); inState {
+		if resource.Address.String() != address.String() {
+			return Failed, fmt.Errorf("the state has this resource as %s; use that address, or move it first", resource.Address)
 		}
-		return c.retag(ctx, in, retagging{resources: []inventory.StateResource{h}, request: retag.Request{From: c.from}})
+		return c.retag(ctx, in, retagging{resources: []inventory.StateResource{resource}, request: retag.Request{From: c.from}})
 	}
 	next := "Next, import the resource into the state"
 	if id, err := imports.Of(address.Type, name); err == nil {

@@ -15,6 +15,3 @@ func (in *invocation) defaultCommands(variables ...tfcli.Option) diagnostics.Com
 	cli, _ := (&cliOptions{}).findCLI(in, nil) // only its name is needed, which defaults to tofu
 	return diagnostics.NewCommands(cli, "", variables)
 }
-
-
-

@@ -95,7 +95,8 @@ func (c *auditCommand) auditConfiguration(ctx context.Context, in *invocation) (
 func declared(listing configuration.Listing) (all []inventory.StateResource) {
 	for _, i := range listing.Instances {
 		if typ := i.Address.Type; i.Mode == addrs.Managed && inventory.IsAWSType(typ) {
-			all = append(all, inventory.StateResource{Address: i.Address, Taggable: taggableTypes().IsTaggable(typ) || awstypes.Of(typ).TagBlocks})
+			taggable := taggableTypes().IsTaggable(typ) || awstypes.Of(typ).TagBlocks
+			all = append(all, inventory.StateResource{Address: i.Address, Taggable: taggable})
 		}
 	}
 	return all

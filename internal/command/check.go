@@ -56,14 +56,14 @@ func (cmd *checkCommand) run(_ context.Context, in *invocation) (int, error) {
 	listing := e.List()
 	in.add(e.Diagnostics())
 	in.add(e.CheckMoves())
-	c := checker{said: map[string]configuration.ResourceInstance{}, broken: in.diags.HasErrors()}
+	c := checker{byAddress: map[string]configuration.ResourceInstance{}, hasErrors: in.diags.HasErrors()}
 	for _, r := range listing.Instances {
 		c.instance(r)
 	}
-	marked := len(c.said)
-	if !c.broken && len(listing.Unsettled) > 0 {
+	marked := len(c.byAddress)
+	if !c.hasErrors && len(listing.Unsettled) > 0 {
 		c.found.Add(listing.Diagnostics()...)
-		c.unsettled(e.Supposing(configuration.Supposed{Instances: true}), listing.Unsettled)
+		c.unexpanded(e.Supposing(configuration.Supposed{Instances: true}), listing.Unsettled)
 	}
 	in.tree.Root.Walk(c.moves)
 	slices.SortStableFunc(c.found.All, func(a, b *hcl.Diagnostic) int {
@@ -78,22 +78,29 @@ func (cmd *checkCommand) run(_ context.Context, in *invocation) (int, error) {
 	return Fine, nil
 }
 
+// The prefixes of this provider's types and of those of hashicorp/aws.
+const (
+	nativePrefix = "estate_"
+	awsPrefix    = "aws_"
+)
+
+// checker collects the findings about declared addresses.
 type checker struct {
-	// said are the instances by the address that their objects will carry.
-	said  map[string]configuration.ResourceInstance
-	found configuration.Findings
-	// broken says that errors were found before: what is unknown then may be so for them.
-	broken bool
+	// byAddress has the instances by the address that their resources will be tagged with.
+	byAddress map[string]configuration.ResourceInstance
+	found     configuration.Findings
+	// hasErrors is set if errors were found before, which may be why a value is unknown.
+	hasErrors bool
 }
 
 func (c *checker) find(at hcl.Range, summary, format string, args ...any) {
 	c.found.Add(about(hcl.DiagError, at, summary, format, args...))
 }
 
-// unsettled looks at what made-up instances of blocks would say.
-func (c *checker) unsettled(supposing *configuration.Evaluation, blocks []configuration.Unsettled) {
-	c.broken = true // a value may be unknown since the instance is none
-	for _, r := range supposing.List().Instances {
+// unexpanded checks placeholder instances of the blocks whose count or for_each is not known.
+func (c *checker) unexpanded(assuming *configuration.Evaluation, blocks []configuration.Unsettled) {
+	c.hasErrors = true // a value may be unknown because the instance is only a placeholder
+	for _, r := range assuming.List().Instances {
 		address := r.String()
 		if slices.ContainsFunc(blocks, func(u configuration.Unsettled) bool { return u.Covers(address) }) {
 			c.instance(r)
@@ -120,10 +127,10 @@ func (c *checker) instance(r configuration.ResourceInstance) {
 	}
 }
 
-// unknown reports an argument whose address is not known. It is a finding where a plan cannot tell it either.
+// unknown reports an argument whose address is not known. It is an error if a plan cannot know it either.
 func (c *checker) unknown(r configuration.ResourceInstance, s configuration.DeclaredAddress) {
 	switch {
-	case c.broken:
+	case c.hasErrors:
 	case configuration.NeedsApply(s.Open):
 		c.find(s.At.Expr.Range(), "Address is not known before apply", "The %s of %s is known only after apply, so the "+
 			"resource cannot be found after a lost state. Build it from literals, variables, each.key and count.index.", s.At.Name, r)
@@ -133,7 +140,7 @@ func (c *checker) unknown(r configuration.ResourceInstance, s configuration.Decl
 	}
 }
 
-// claim holds an address that was said to the instance's own, and to those that others have said.
+// claim checks that a declared address is the instance's own, and that no other instance declares it.
 func (c *checker) claim(r configuration.ResourceInstance, s configuration.DeclaredAddress) {
 	at := s.At.Expr.Range()
 	if _, err := (markers.Marker{Estate: "check", Address: r.Address}).Tags(); err != nil {
@@ -146,22 +153,22 @@ func (c *checker) claim(r configuration.ResourceInstance, s configuration.Declar
 		return
 	}
 	key := declarations.AsNative(s.Address).Escaped()
-	if other, ok := c.said[key]; ok {
+	if other, ok := c.byAddress[key]; ok {
 		c.find(at, "Duplicate address", "%s and %s would have the same address tag. Rename one of the blocks.", r, other)
 		return
 	}
-	c.said[key] = r
+	c.byAddress[key] = r
 }
 
-// moves finds moved blocks that this provider refuses: an object comes from its own type, or from that of hashicorp/aws.
+// moves finds moved blocks that this provider rejects. It accepts only the same type, or its hashicorp/aws equivalent.
 func (c *checker) moves(m *configuration.Module) {
 	for _, move := range m.Moves {
 		from, to := move.Types()
-		name, isOurs := strings.CutPrefix(to, ours)
-		if !isOurs || from == "" || from == to || from == theirs+name {
+		name, isNative := strings.CutPrefix(to, nativePrefix)
+		if !isNative || from == "" || from == to || from == awsPrefix+name {
 			continue
 		}
 		c.find(move.Range, "Type cannot be moved", "%s accepts a move only from %s, not from %s. Use an import block and a "+
-			"removed block instead.", to, theirs+name, from)
+			"removed block instead.", to, awsPrefix+name, from)
 	}
 }

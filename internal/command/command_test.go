@@ -14,7 +14,7 @@ import (
 	"golang.org/x/tools/txtar"
 )
 
-// enter writes files into a new folder and makes it the working one.
+// enter writes files into a new directory and makes it the working directory.
 func enter(t testing.TB, files map[string]string) {
 	t.Helper()
 	t.Chdir(t.TempDir())
@@ -38,7 +38,7 @@ func must(t testing.TB, status int, args ...string) (out, errs string) {
 	return o.String(), strings.Join(strings.Fields(e.String()), " ")
 }
 
-// eachArchive runs a test with the files of each archive of a folder of testdata.
+// eachArchive runs a test with the files of each archive in a directory of testdata.
 func eachArchive(t *testing.T, dir string, test func(t *testing.T, files map[string]string)) {
 	t.Helper()
 	archives, err := filepath.Glob(filepath.Join("testdata", dir, "*.txtar"))
@@ -58,8 +58,8 @@ func eachArchive(t *testing.T, dir string, test func(t *testing.T, files map[str
 	}
 }
 
-// taken takes a file out of an archive, and returns its lines.
-func taken(files map[string]string, name string) []string {
+// takeLines removes a file from an archive, and returns its lines.
+func takeLines(files map[string]string, name string) []string {
 	text := strings.TrimSpace(files[name])
 	delete(files, name)
 	if text == "" {
@@ -68,10 +68,10 @@ func taken(files map[string]string, name string) []string {
 	return strings.Split(text, "\n")
 }
 
-// TestCheck holds each archive to what check finds in it: nothing, or findings in their order.
+// TestCheck compares the findings in each archive with its file "want", in order.
 func TestCheck(t *testing.T) {
 	eachArchive(t, "check", func(t *testing.T, files map[string]string) {
-		want, status := taken(files, "want"), Fine
+		want, status := takeLines(files, "want"), Fine
 		for _, line := range want {
 			if !strings.Contains(line, " warning: ") {
 				status = Findings
@@ -79,12 +79,12 @@ func TestCheck(t *testing.T) {
 		}
 		enter(t, files)
 		out, _ := must(t, status, "check", "-json")
-		var said struct{ Diagnostics []tfjson.Diagnostic }
-		if err := json.Unmarshal([]byte(out), &said); err != nil {
+		var result struct{ Diagnostics []tfjson.Diagnostic }
+		if err := json.Unmarshal([]byte(out), &result); err != nil {
 			t.Fatal(err, out)
 		}
 		var got []string
-		for _, d := range said.Diagnostics {
+		for _, d := range result.Diagnostics {
 			if d.Severity == "warning" {
 				d.Summary = "warning: " + d.Summary
 			}
@@ -96,8 +96,8 @@ func TestCheck(t *testing.T) {
 	})
 }
 
-// TestRefusedArguments shows that a wrong command line says how to do it.
-func TestRefusedArguments(t *testing.T) {
+// TestRejectedArguments checks that the error about a command line explains the mistake.
+func TestRejectedArguments(t *testing.T) {
 	for args, want := range map[string]string{
 		"addresses -nope":               "not defined: -nope",
 		"addresses a b":                 `unexpected argument "b"`,
@@ -120,7 +120,7 @@ func TestRefusedArguments(t *testing.T) {
 		"plan -state there-is-none.json .":                                     "No configuration files",
 	} {
 		if out, errs := must(t, Failed, strings.Fields(args)...); out != "" || !strings.Contains(errs, want) {
-			t.Errorf("%s says %q, want %q", args, errs, want)
+			t.Errorf("%s prints %q, want %q", args, errs, want)
 		}
 	}
 }
@@ -132,17 +132,17 @@ func TestAddresses(t *testing.T) {
 	if out, _ := must(t, Fine, "addresses", "-var", "n=x"); out != want {
 		t.Errorf("it prints\n%s", out)
 	}
-	var said struct{ Addresses []string }
+	var result struct{ Addresses []string }
 	out, _ := must(t, Fine, "addresses", "-json", "-var=n=x")
-	if err := json.Unmarshal([]byte(out), &said); err != nil || strings.Join(said.Addresses, "\n")+"\n" != want {
+	if err := json.Unmarshal([]byte(out), &result); err != nil || strings.Join(result.Addresses, "\n")+"\n" != want {
 		t.Errorf("%v %s", err, out)
 	}
 	if _, errs := must(t, Failed, "addresses"); !strings.Contains(errs, "No value for required variable") {
-		t.Errorf("it says %s", errs)
+		t.Errorf("it prints %s", errs)
 	}
 }
 
-// TestManyFindings writes some errors of a kind and one warning, and counts the others.
+// TestManyFindings checks that only some errors of a kind and one warning are printed, and the rest are counted.
 func TestManyFindings(t *testing.T) {
 	open := ""
 	for n := range 50 {
@@ -157,15 +157,15 @@ func TestManyFindings(t *testing.T) {
 	}
 }
 
-// TestSecretsAreNotPrinted finds what is wrong with a sensitive value, and does not show it.
+// TestSecretsAreNotPrinted checks that an error about a sensitive value does not show the value.
 func TestSecretsAreNotPrinted(t *testing.T) {
 	enter(t, map[string]string{"main.tf": "variable \"s\" {\n  default   = \"hush\"\n  sensitive = true\n}\nlocals {\n  a = regex(\"z\", var.s)\n}\n", "s.auto.tfvars": "s = \"hush\""})
 	if _, errs := must(t, Findings, "check"); !strings.Contains(errs, "Error in function call") || strings.Contains(strings.ReplaceAll(errs, `default = "hush"`, ""), "hush") {
-		t.Errorf("it says %s", errs)
+		t.Errorf("it prints %s", errs)
 	}
 }
 
-// unmarked is a file of so many networks that do not say their address.
+// unmarked is a configuration of n VPCs that do not declare their address.
 func unmarked(n int) string {
 	var b strings.Builder
 	for k := range n {

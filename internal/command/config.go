@@ -8,6 +8,7 @@ import (
 	"os"
 	"strconv"
 	"strings"
+	"sync"
 
 	"github.com/hashicorp/hcl/v2"
 
@@ -56,6 +57,9 @@ func (o *configOptions) registerTool(flags *flag.FlagSet) {
 func (o *configOptions) loadTree(dir string) (*configuration.Tree, hcl.Diagnostics) {
 	return configuration.LoadWith(dir, configuration.LoadOptions{Tool: o.tool, Variables: o.variables})
 }
+
+// taggableTypes tells which resource types have tags, without an installed provider.
+var taggableTypes = sync.OnceValue(offline.Types)
 
 // evaluate loads the configuration in dir and its variables. It returns false if there are error diagnostics.
 func (o *configOptions) evaluate(in *invocation, dir string) (*configuration.Evaluation, bool) {

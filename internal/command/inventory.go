@@ -27,9 +27,9 @@ func (o *inventoryOptions) register(flags *flag.FlagSet) {
 	flags.StringVar(&o.html, "html", "", htmlHelp)
 }
 
-// inventory lists, classifies and reports the resources of a scope. unsettled are blocks whose instances are unknown.
+// inventory lists, classifies and reports the resources of a scope. unexpanded are blocks whose instances are unknown.
 func (o *inventoryOptions) inventory(
-	ctx context.Context, in *invocation, scope inventory.Scope, unsettled []configuration.Unsettled,
+	ctx context.Context, in *invocation, scope inventory.Scope, unexpanded []configuration.Unsettled,
 ) (int, error) {
 	if len(o.regions) > 0 {
 		scope.Regions = o.regions
@@ -40,33 +40,33 @@ func (o *inventoryOptions) inventory(
 	if err != nil {
 		return Failed, err
 	}
-	objects, err := compute(ctx, in, "Classifying resources", func() ([]inventory.Entry, error) {
+	entries, err := compute(ctx, in, "Classifying resources", func() ([]inventory.Entry, error) {
 		return inventory.Audit(session, scope.Known, scope.Estate, live), nil
 	})
 	if err != nil {
 		return Failed, err
 	}
-	for i, f := range objects {
-		covers := func(u configuration.Unsettled) bool { return u.Covers(f.Address) }
-		if f.Class == inventory.Orphan && slices.ContainsFunc(unsettled, covers) {
-			objects[i].Class, objects[i].Why = inventory.InState, "its block is declared, but the instance keys are not known"
+	for i, entry := range entries {
+		covers := func(u configuration.Unsettled) bool { return u.Covers(entry.Address) }
+		if entry.Class == inventory.Orphan && slices.ContainsFunc(unexpanded, covers) {
+			entries[i].Class, entries[i].Why = inventory.InState, "its block is declared, but the instance keys are not known"
 		}
 	}
-	in.result = objects
+	in.result = entries
 	if o.html != "" {
-		if err := inventory.WritePage(o.html, objects); err != nil {
+		if err := inventory.WritePage(o.html, entries); err != nil {
 			return Failed, err
 		}
 		in.print("Wrote the report to %s.", o.html)
 	}
 	byClass := map[string][]inventory.Entry{}
-	for _, f := range objects {
-		byClass[f.Class] = append(byClass[f.Class], f)
+	for _, entry := range entries {
+		byClass[entry.Class] = append(byClass[entry.Class], entry)
 	}
 	if !in.json {
 		table := newTable(in.out)
 		if o.by != "" {
-			printByTag(table, objects, o.by)
+			printByTag(table, entries, o.by)
 		} else {
 			printByClass(table, byClass, len(scope.Known) > 0)
 		}
@@ -86,11 +86,11 @@ func (o *inventoryOptions) inventory(
 }
 
 // printByTag counts the resources for each value of a tag.
-func printByTag(table io.Writer, objects []inventory.Entry, tag string) {
+func printByTag(table io.Writer, entries []inventory.Entry, tag string) {
 	all, managed := map[string]int{}, map[string]int{}
-	for _, f := range objects {
-		value := cmp.Or(f.Tags[tag], "(not set)")
-		if all[value]++; f.Class == inventory.InState {
+	for _, entry := range entries {
+		value := cmp.Or(entry.Tags[tag], "(not set)")
+		if all[value]++; entry.Class == inventory.InState {
 			managed[value]++
 		}
 	}
@@ -104,24 +104,24 @@ func printByTag(table io.Writer, objects []inventory.Entry, tag string) {
 // printByClass lists the resources of each class. A comparison only counts those that are as expected.
 func printByClass(table io.Writer, byClass map[string][]inventory.Entry, compares bool) {
 	for _, class := range inventory.Classes {
-		objects := byClass[class.Name]
-		if len(objects) == 0 {
+		entries := byClass[class.Name]
+		if len(entries) == 0 {
 			continue
 		}
-		say(table, "%s: %d, %s\n", class.Name, len(objects), class.Description)
+		say(table, "%s: %d, %s\n", class.Name, len(entries), class.Description)
 		if compares && (class.Known && !class.NeedsAttention || class.Name == inventory.Copied) {
 			continue
 		}
-		for i, f := range objects {
+		for i, entry := range entries {
 			if compares && i == maxListed {
-				say(table, "  and %d more (see -json or -html)\n", len(objects)-maxListed)
+				say(table, "  and %d more (see -json or -html)\n", len(entries)-maxListed)
 				break
 			}
-			name := f.ID
-			if f.Address == "" {
-				name = cmp.Or(f.ARN, f.ID)
+			name := entry.ID
+			if entry.Address == "" {
+				name = cmp.Or(entry.ARN, entry.ID)
 			}
-			say(table, "  %s\t%s\t%s\t%s\n", cmp.Or(f.Address, f.Type, "?"), name, f.Estate, f.Why)
+			say(table, "  %s\t%s\t%s\t%s\n", cmp.Or(entry.Address, entry.Type, "?"), name, entry.Estate, entry.Why)
 		}
 	}
 }

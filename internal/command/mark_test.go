@@ -287,7 +287,7 @@ func TestCommandsInAUnitWithAGivenState(t *testing.T) {
 	must(t, Fine, "recover", "-estate=shop", "-anywhere", "own")
 	out, _ := must(t, Fine, strings.Fields(release+" -anywhere aws_sns_topic.a own")...)
 	if !strings.Contains(out, "terragrunt --working-dir own state rm aws_sns_topic.a") {
-		t.Errorf("release says: %s", out)
+		t.Errorf("release prints: %s", out)
 	}
 }
 

@@ -56,9 +56,9 @@ func (c *mvCommand) run(ctx context.Context, in *invocation) (int, error) {
 // move returns the resources at either address, each with its new address. before maps new addresses to old ones.
 func move(all []inventory.StateResource, from, to string) (moved []inventory.StateResource, before map[string]markers.Address, err error) {
 	before = map[string]markers.Address{}
-	for _, h := range all {
-		rest, ok := cutAddress(h.Address, from)
-		if there, is := cutAddress(h.Address, to); is && (!ok || len(there) < len(rest)) {
+	for _, r := range all {
+		rest, ok := cutAddress(r.Address, from)
+		if there, is := cutAddress(r.Address, to); is && (!ok || len(there) < len(rest)) {
 			rest, ok = there, true // the state has been moved
 		} else if strings.HasPrefix(to, from+"[") && strings.HasPrefix(rest, "[") {
 			ok = false // a sibling of the instance that gains a key
@@ -68,18 +68,18 @@ func move(all []inventory.StateResource, from, to string) (moved []inventory.Sta
 		}
 		was, err := markers.Parse(from + rest)
 		if err == nil {
-			h.Address, err = markers.Parse(to + rest)
+			r.Address, err = markers.Parse(to + rest)
 		}
-		if err == nil && awstypes.Name(was.Type) != awstypes.Name(h.Address.Type) {
+		if err == nil && awstypes.Name(was.Type) != awstypes.Name(r.Address.Type) {
 			err = errors.New("the resource type cannot change")
 		}
 		if err != nil {
 			return nil, nil, err
 		}
-		if _, twice := before[h.Address.String()]; twice {
-			return nil, nil, fmt.Errorf("the state has another resource at %s", h.Address)
+		if _, twice := before[r.Address.String()]; twice {
+			return nil, nil, fmt.Errorf("the state has another resource at %s", r.Address)
 		}
-		before[h.Address.String()], moved = was, append(moved, h)
+		before[r.Address.String()], moved = was, append(moved, r)
 	}
 	if len(moved) == 0 {
 		err = errors.New("the state has no resource at either address")

@@ -9,7 +9,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
-// stateWith is a state with one object of each of these names.
+// stateWith is a state with one resource for each of these names.
 func stateWith(names ...string) string {
 	var resources []string
 	for _, name := range names {
@@ -18,7 +18,7 @@ func stateWith(names ...string) string {
 	return `{"version": 4, "resources": [` + strings.Join(resources, ",") + `]}`
 }
 
-// TestPlan says what becomes of a state, by the rules of either tool.
+// TestPlan covers the rules of both OpenTofu and Terraform.
 func TestPlan(t *testing.T) {
 	enter(t, map[string]string{
 		"main.tf": `resource "terraform_data" "new" {}
@@ -49,7 +49,7 @@ removed {
 	}
 }
 
-// TestPlanJSON has all of a plan in one object: also blocks of which nothing is concluded, and moves that something is in the way of.
+// TestPlanJSON includes blocks whose instances are not known, and blocked moves.
 func TestPlanJSON(t *testing.T) {
 	enter(t, map[string]string{
 		"main.tf": `resource "terraform_data" "new" {}
@@ -80,7 +80,7 @@ moved {
 	}
 }
 
-// TestMoved prints blocks to paste, what is left and the plan with them.
+// TestMoved checks the proposed blocks, the unmatched changes and the resulting plan.
 func TestMoved(t *testing.T) {
 	call := "module \"m\" {\n  source   = \"./m\"\n  for_each = { k = 1 }\n}\n"
 	enter(t, map[string]string{
@@ -112,7 +112,7 @@ moved {
 	if out != want {
 		t.Errorf("it prints\n%s\nwant\n%s", out, want)
 	}
-	// What is printed is a file of configuration as it stands.
+	// The output is a valid configuration file.
 	blocks, _, _ := strings.Cut(out, "# new/m/")
 	if err := os.WriteFile("new/moved.tf", []byte(blocks), 0o600); err != nil {
 		t.Fatal(err)

@@ -16,7 +16,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 )
 
-// marked are the tags of an object that is in an estate, by the text "ESTATE MODULE PLACE"; "" is nobody's.
+// marked returns the tags of a topic from "ESTATE MODULE LOCATION". For "", it has no owner.
 func marked(t *testing.T, name, text string) map[string]string {
 	t.Helper()
 	tags := map[string]string{"Team": "web"}
@@ -36,8 +36,8 @@ func marked(t *testing.T, name, text string) map[string]string {
 	return tags
 }
 
-// seen is what the tags of all objects say; a binding says only where it was made.
-func seen(all map[string]map[string]string) map[string]string {
+// summarize describes the tags of each resource. Of a binding it keeps only the location.
+func summarize(all map[string]map[string]string) map[string]string {
 	out := map[string]string{}
 	for name, tags := range all {
 		o := markers.Observe(tags, false)
@@ -46,9 +46,9 @@ func seen(all map[string]map[string]string) map[string]string {
 	return out
 }
 
-// TestCutOff cuts off each command that writes markers after each of its writes. Run again, it comes to what it was asked for, and what is
-// somebody else's is never written.
-func TestCutOff(t *testing.T) {
+// TestInterruptedWrites interrupts each command that writes tags after each of its writes. A second run must finish the
+// work, and no run may change the resources of another owner.
+func TestInterruptedWrites(t *testing.T) {
 	names := []string{"a", "b", "bank", "copied", "hidden", "renamed"} // no listing shows the tags of the hidden one
 	var resources []string
 	for _, name := range names {
@@ -63,7 +63,7 @@ func TestCutOff(t *testing.T) {
 	here, long := " "+where.ID, "module."+strings.Repeat("x", 300) // whose addresses take two tags
 
 	for args, c := range map[string]struct {
-		// before is what the objects a and b carry, and after what those that are named carry in the end.
+		// The topics a and b start with the tags before. Those that are named end with the tags after.
 		before, after, named string
 	}{
 		"mark":                       {"", "shop module.net" + here, "a b renamed"},
@@ -104,8 +104,8 @@ func TestCutOff(t *testing.T) {
 				reset()
 				whole := run(cut, "-write") < cut
 				run(-1, "-write")
-				if got := seen(fake.Tags); !reflect.DeepEqual(got, seen(want)) {
-					t.Fatalf("cut off after %d writes, and run again: the tags say\n%v\nwant\n%v", cut, got, seen(want))
+				if got := summarize(fake.Tags); !reflect.DeepEqual(got, summarize(want)) {
+					t.Fatalf("interrupted after %d writes, and run again: the tags are\n%v\nwant\n%v", cut, got, summarize(want))
 				}
 				if n := run(-1, "-write"); n > 0 {
 					t.Fatalf("a third run writes %d times", n)
@@ -118,12 +118,13 @@ func TestCutOff(t *testing.T) {
 	}
 }
 
-// TestMove follows an address in a state that has been moved already, or not yet. A count that has come adds instances that nobody has moved.
+// TestMove follows an address in a state that has been moved already, or not yet. A new count adds instances that
+// have not moved.
 func TestMove(t *testing.T) {
 	if _, _, err := move([]inventory.StateResource{{Address: markers.Address{Type: "aws_eip", Name: "a"}}}, "aws_eip.a", "aws_vpc.a"); err == nil {
 		t.Error("an address becomes a VPC")
 	}
-	for _, c := range []struct{ held, from, to, want string }{
+	for _, c := range []struct{ state, from, to, want string }{
 		{"aws_eip.a aws_eip.b", "aws_eip.a", "aws_eip.c", "aws_eip.a -> aws_eip.c"},
 		{"aws_eip.a", "aws_eip.a", "aws_eip.a[0]", "aws_eip.a -> aws_eip.a[0]"},
 		{"aws_eip.a[0] aws_eip.a[1]", "aws_eip.a", "aws_eip.a[0]", "aws_eip.a -> aws_eip.a[0]"},
@@ -131,7 +132,7 @@ func TestMove(t *testing.T) {
 		{"module.m[0].aws_eip.a module.m[1].aws_eip.a", "module.m", "module.m[0]", "module.m.aws_eip.a -> module.m[0].aws_eip.a"},
 	} {
 		var all []inventory.StateResource
-		for _, text := range strings.Fields(c.held) {
+		for _, text := range strings.Fields(c.state) {
 			a, err := markers.Parse(text)
 			if err != nil {
 				t.Fatal(err)
@@ -144,13 +145,13 @@ func TestMove(t *testing.T) {
 			got = append(got, fmt.Sprintf("%s -> %s", before[h.Address.String()], h.Address))
 		}
 		if err != nil || strings.Join(got, ", ") != c.want {
-			t.Errorf("%s, from %s to %s: %q, %v", c.held, c.from, c.to, got, err)
+			t.Errorf("%s, from %s to %s: %q, %v", c.state, c.from, c.to, got, err)
 		}
 	}
 }
 
-// TestRecover finds what a half-lost state lacks. An id that another block refers to comes from tags, or from what is left of the state; what the
-// configuration does not tell is named, and never left out.
+// TestRecover finds what a partly lost state lacks. An ID that another block refers to comes from tags, or from the
+// rest of the state. An instance that the configuration does not identify is reported, and never left out.
 func TestRecover(t *testing.T) {
 	const kept = `{"version":4,"resources":[{"mode":"managed","type":"aws_sns_topic","name":"kept","instances":[{"attributes":{"arn":"kept-arn"}}]}]}`
 	enter(t, map[string]string{"dir/terraform.tfstate": kept, "state/terraform.tfstate": kept, "dir/names": "a", "wrong/main.tf": `resource "aws_sns_topic" "a" { for_each = 7 }`, "dir/main.tf": `
@@ -184,13 +185,13 @@ resource "aws_route53_record" "here" {
 	}
 	fake := startFake(t)
 	fake.Tags = map[string]map[string]string{}
-	for object, address := range map[string]string{"a": "here", "b": "twice", "c": "twice", "d": "copied", "e": "listed[\"a\"]", "f": "far", "g": "open[\"a\"]", "h": "gone"} {
+	for name, address := range map[string]string{"a": "here", "b": "twice", "c": "twice", "d": "copied", "e": "listed[\"a\"]", "f": "far", "g": "open[\"a\"]", "h": "gone"} {
 		a, err := markers.Parse("aws_sns_topic." + address)
 		if err != nil {
 			t.Fatal(err)
 		}
-		at := map[bool]string{true: "elsewhere", false: where.ID}[object == "d"]
-		if fake.Tags[topic(object)], err = (markers.Marker{Estate: "shop", Address: a, Binding: markers.NewBinding(at)}).Tags(); err != nil {
+		at := map[bool]string{true: "elsewhere", false: where.ID}[name == "d"]
+		if fake.Tags[topic(name)], err = (markers.Marker{Estate: "shop", Address: a, Binding: markers.NewBinding(at)}).Tags(); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -199,12 +200,12 @@ resource "aws_route53_record" "here" {
 		t.Fatal(err)
 	}
 	out, _ := must(t, Findings, "recover", "-estate", "shop", "-json", "dir")
-	var said struct{ Recover []recovery.Import }
-	if err := json.Unmarshal([]byte(out), &said); err != nil {
+	var result struct{ Recover []recovery.Import }
+	if err := json.Unmarshal([]byte(out), &result); err != nil {
 		t.Fatal(err, out)
 	}
 	got := map[string]string{}
-	for _, i := range said.Recover {
+	for _, i := range result.Recover {
 		if got[i.Address] = i.ID; (i.ID == "") != (i.Why != "") {
 			t.Errorf("%+v", i)
 		}
@@ -225,10 +226,10 @@ resource "aws_route53_record" "here" {
 	}
 	for _, verb := range []string{"recover", "audit"} { // an instance that is missing for an error would be made twice, or taken for an orphan
 		if _, errs := must(t, Failed, verb, "-estate", "shop", "wrong"); !strings.Contains(errs, "Invalid for_each argument") {
-			t.Errorf("%s says %s", verb, errs)
+			t.Errorf("%s prints %s", verb, errs)
 		}
 	}
 	if _, errs := must(t, Failed, "mark", "-estate", "shop", "-state", "state/terraform.tfstate", "state"); !strings.Contains(errs, "has no configuration files") {
-		t.Errorf("it marks for a state in another folder: %s", errs)
+		t.Errorf("it marks for a state in another directory: %s", errs)
 	}
 }

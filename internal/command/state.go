@@ -85,4 +85,3 @@ func (in *invocation) resourcesOf(ctx context.Context, state *tfstate.State) ([]
 	}
 	return resources, nil
 }
-

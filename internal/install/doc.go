@@ -1,7 +1,13 @@
-// Package install installs the wrapper in a working directory, and removes it.
+// Package install is the area for changes to a user's working directory. Its packages are:
+//
+//   - install itself, which installs the wrapper and removes it.
+//   - setup, which does that, sets the estate in the provider blocks and tags the resources, after checking that it is safe.
+//   - stamp, which edits a configuration so that each resource declares its address.
+//
+// They may import each other, and every area but command.
 //
 // The hashicorp/aws that init has installed is verified against the dependency lock file and copied to a per-user cache.
-// A launcher takes its place in the data directory. Later runs of init keep the launcher, because its checksum is added
+// A launcher replaces it in the data directory. Later runs of init keep the launcher, because its checksum is added
 // to the lock file. Installation methods, the plugin cache and upgrades therefore need no configuration.
 //
 // The launcher contains no path and no build of this program, so a team shares one checksum. Windows cannot run it, and

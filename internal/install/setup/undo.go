@@ -48,8 +48,9 @@ func (s *run) checkOtherOwners() error {
 	if len(left) == 0 || !s.isProtected() {
 		return nil
 	}
-	return diagnostics.Error("Resource has another owner", diagnostics.Listed("The tags of these resources do not show that this state manages "+
-		"them. Without the wrapper, an apply could change or destroy them. Nothing was changed.", diagnostics.Abridged(left)),
+	return diagnostics.Error("Resource has another owner",
+		diagnostics.Listed("The tags of these resources do not show that this state manages them. "+
+			"Without the wrapper, an apply could change or destroy them. Nothing was changed.", diagnostics.Abridged(left)),
 		"If this is an old state or a copy, use the current one in its own directory and workspace.",
 		diagnostics.Advice("If a resource belongs to another state, remove its block and run", s.commands().State("rm")+" ADDRESS"),
 		diagnostics.Advice("If this state was moved here, and the old location is no longer used, run", s.again("-anywhere -undo")))

@@ -53,16 +53,16 @@ var repairs = []repair{
 // Advise sets the fixes of the instances that fail the drill, or that come back although their tags are incomplete.
 func (a Advisor) Advise(r *Report) {
 	stored := map[string]inventory.StateResource{}
-	for _, h := range a.Resources {
-		stored[h.Address.String()] = h
+	for _, resource := range a.Resources {
+		stored[resource.Address.String()] = resource
 	}
 	a.adviseRejected(r)
 	var moved []*Instance
 	byEstate := map[string][]*Instance{}
 	for n := range r.Instances {
 		i := &r.Instances[n]
-		h, isStored := stored[i.address.String()]
-		if len(i.Fixes) > 0 || !i.fails() && (i.Accepted || !h.Taggable || i.Method != recovery.ByArguments) {
+		resource, isStored := stored[i.address.String()]
+		if len(i.Fixes) > 0 || !i.fails() && (i.Accepted || !resource.Taggable || i.Method != recovery.ByArguments) {
 			continue
 		}
 		if i.Cause == recovery.OtherLocation {
@@ -73,10 +73,10 @@ func (a Advisor) Advise(r *Report) {
 			i.Fixes = []Fix{{"Check that the drill has the same variables as an apply, then review the pending changes.", a.Plan}}
 		case inventory.IsAWSType(i.Type) && !isStored:
 			i.Fixes = []Fix{{"Its move to this address is pending. Review and apply it, then run the drill again.", a.Plan}}
-		case i.Cause == recovery.OtherLocation && h.Taggable && strings.HasPrefix(i.Type, "estate_"): // mark cannot move these
+		case i.Cause == recovery.OtherLocation && resource.Taggable && strings.HasPrefix(i.Type, "estate_"): // mark cannot move these
 			moved = append(moved, i)
-		case h.Taggable && i.Outcome != recovery.Partial:
-			estate := cmp.Or(h.Provider.Estate, a.Owner.Estate)
+		case resource.Taggable && i.Outcome != recovery.Partial:
+			estate := cmp.Or(resource.Provider.Estate, a.Owner.Estate)
 			byEstate[estate] = append(byEstate[estate], i)
 		}
 	}
@@ -119,13 +119,13 @@ func (a Advisor) adviseTags(estate string, pending []*Instance, stored map[strin
 		for _, i := range pending {
 			resources = append(resources, stored[i.address.String()])
 		}
-		order := retag.Request{
+		request := retag.Request{
 			Owner:   ownership.Owner{Estate: estate, Location: a.Owner.Location, Anywhere: repair.anywhere},
 			InState: inventory.AddressesOf(a.Resources), Declared: a.Declared, Readdress: repair.readdress,
 		}
 		command := a.Mark("-estate " + estate + repair.options + " -write")
 		var rest []*Instance
-		for n, result := range a.Preview(order, resources) {
+		for n, result := range a.Preview(request, resources) {
 			switch i := pending[n]; {
 			case result.Result == retag.Changed:
 				i.Fixes = append(i.Fixes, Fix{repair.text + a.MarkNote, command})
@@ -154,8 +154,8 @@ func (a Advisor) conflictFix(i Instance, result retag.Result) Fix {
 }
 
 // otherFixes are for instances whose own tags are not the problem. repairable is set if other instances have a fix.
-func (a Advisor) otherFixes(i Instance, h inventory.StateResource, repairable bool) []Fix {
-	taggable := h.Taggable
+func (a Advisor) otherFixes(i Instance, resource inventory.StateResource, repairable bool) []Fix {
+	taggable := resource.Taggable
 	const others = "Start with the resources that it depends on, then run the drill again."
 	var fix Fix
 	cause := i.Cause
@@ -191,7 +191,7 @@ func (a Advisor) otherFixes(i Instance, h inventory.StateResource, repairable bo
 		}
 	case recovery.NotFound, recovery.Mismatch, recovery.OtherOwner, OtherValue:
 		fix = Fix{"Check for drift or changes that are not applied.", a.Plan}
-		if cause == recovery.NotFound && h.ListingLags() {
+		if cause == recovery.NotFound && resource.ListingLags() {
 			fix.Text += " New tags can take some minutes to be listed."
 		}
 		if repairable && !taggable {

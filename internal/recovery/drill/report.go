@@ -1,6 +1,6 @@
-// Package drill answers "what if this state were lost today?". It compares a state with the one that package rebuild
-// recovered without it, and reports each instance with its fix. No report contains an attribute value other than the ID
-// of an AWS resource.
+// Package drill answers "what if this state were lost today?". It compares a state with the one that a recovery
+// finds without it, and reports each instance with its fix. No report contains an attribute value other than the ID of
+// an AWS resource. Run is the entry point.
 package drill
 
 import (
@@ -15,7 +15,7 @@ import (
 )
 
 // Wrong is the outcome of an instance that is recovered as another resource, or with another value. A recovery cannot
-// detect this itself. The other outcomes are those of package rebuild.
+// detect this itself. The other outcomes are those of package recovery.
 const Wrong recovery.Outcome = "wrong"
 
 // The causes that only a comparison with the state shows.

@@ -178,11 +178,13 @@ func (d *run) compare(ctx context.Context) (*Report, error) {
 
 // checkAccounts stops a drill that has searched none of the state's accounts, because its fixes would not apply.
 func checkAccounts(inState, searched []string) error {
-	if len(inState) == 0 || len(searched) == 0 || slices.ContainsFunc(searched, func(a string) bool { return slices.Contains(inState, a) }) {
+	isInState := func(account string) bool { return slices.Contains(inState, account) }
+	if len(inState) == 0 || len(searched) == 0 || slices.ContainsFunc(searched, isInState) {
 		return nil
 	}
-	return diagnostics.Error("Wrong AWS account", fmt.Sprintf("The state's resources are in the account %s, and the providers are configured for "+
-		"the account %s.", strings.Join(inState, ", "), strings.Join(searched, ", ")),
+	return diagnostics.Error("Wrong AWS account",
+		fmt.Sprintf("The state's resources are in the account %s, and the providers are configured for the account %s.",
+			strings.Join(inState, ", "), strings.Join(searched, ", ")),
 		"Check the credentials, the variables and the workspace, and run the drill again.")
 }
 

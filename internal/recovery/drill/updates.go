@@ -23,8 +23,8 @@ const UpdateRejected recovery.Cause = "update_rejected"
 // It used the credentials of the provider blocks, which may reach accounts that the environment's do not.
 func (r *Report) recoveredTags(rebuilt *tfstate.State) map[string]map[string]string {
 	seen := map[string]map[string]string{}
-	for _, h := range inventory.FromState(rebuilt) {
-		seen[h.Address.String()] = h.SeenTags()
+	for _, resource := range inventory.FromState(rebuilt) {
+		seen[resource.Address.String()] = resource.SeenTags()
 	}
 	out := map[string]map[string]string{}
 	for _, i := range r.Instances {

@@ -21,7 +21,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
-// CLI answers the subcommands that this program runs. It is safe for concurrent use, while its fields do not change.
+// CLI responds to the subcommands that this program runs. It is safe for concurrent use, while its fields do not change.
 type CLI struct {
 	// States has the stored state of each workspace.
 	States map[string]string
