@@ -21,7 +21,7 @@ var ofInstall = []mutation{
 	},
 	{
 		breaks: "setup: an undo without an estate checks no owner", file: "internal/install/setup/tags.go",
-		old: `cmp.Or(estate, h.RecordedEstate())`,
+		old: `cmp.Or(estate, resource.RecordedEstate())`,
 		new: `cmp.Or(estate, "")`,
 		dir: "internal/install/setup", tests: []string{"TestUndoTakesTheEstateFromTheState"},
 	},
@@ -40,7 +40,7 @@ var ofInstall = []mutation{
 	{
 		breaks: "setup: an undo goes on in another account", file: "internal/install/setup/undo.go",
 		old: `if inventory.InOtherAccounts(s.session, s.state) &&`,
-		new: `if false &&`,
+		new: `if false && inventory.InOtherAccounts(s.session, s.state) &&`,
 		dir: "internal/install/setup", tests: []string{"TestUndoStopsInAnotherAccount"},
 	},
 	{
