@@ -45,6 +45,8 @@ type Resolver struct {
 type Query struct {
 	Type    string
 	Address markers.Address
+	// MovedFrom are the instance's earlier addresses, the latest first. They count if no resource has Address.
+	MovedFrom []markers.Address
 	// Region is the result of RegionOf.
 	Region string
 	// Config is the configuration, and Planned the provider's plan for a new resource. Both are in the provider's own
@@ -131,15 +133,19 @@ type Lookup struct {
 	// Doubt is why finding nothing does not prove absence.
 	Doubt error
 
-	unaddressed tagsByName
+	// Address is the one that tagged Matches have: that of the query, or an earlier one.
+	Address markers.Address
+
+	// listing is the shared one, if the type was listed.
+	listing Listing
 }
 
 // Unaddressed returns those of Listed that have no address tag. Callers must not modify it.
 func (l Lookup) Unaddressed() map[string]map[string]string {
-	if l.unaddressed == nil || l.Extended {
+	if l.listing.unaddressed == nil || l.Extended {
 		return unaddressed(l.Listed)
 	}
-	return l.unaddressed
+	return l.listing.unaddressed
 }
 
 // Result is what a Resolver found out about an instance.

@@ -20,10 +20,10 @@ import (
 func (r *Resolver) lookUpListed(ctx context.Context, q Query) Lookup {
 	row := r.Describe(q.Type)
 	if !row.Untaggable() {
-		return r.matchListed(ctx, q)
+		return r.followMoves(ctx, q, r.matchListed)
 	}
 	if len(row.ARNs) > 0 { // the type takes tags in later versions of the provider
-		if l := r.matchListed(ctx, q); len(l.Matches) > 0 || l.Unreadable != nil || errors.As(l.Doubt, &ListingError{}) {
+		if l := r.followMoves(ctx, q, r.matchListed); len(l.Matches) > 0 || l.Unreadable != nil || errors.As(l.Doubt, &ListingError{}) {
 			return l
 		}
 	}
@@ -36,7 +36,7 @@ func (r *Resolver) matchListed(ctx context.Context, q Query) Lookup {
 		return Lookup{Doubt: ListingError{err}}
 	}
 	listing, err := r.Source.List(ctx, q.Type, q.Region)
-	l := Lookup{Listed: listing.Tags, unaddressed: listing.unaddressed}
+	l := Lookup{Listed: listing.Tags, listing: listing}
 	if err != nil {
 		l.Doubt = ListingError{err}
 	} else if !listing.Complete {

@@ -37,6 +37,10 @@ func (r *Resolver) listedWithAddress(q Query, listing Listing) []string {
 // LookUpTagged finds the live resources that an instance of a taggable type may be. Listings only suggest resources:
 // the tags that count are read from the resource itself.
 func (r *Resolver) LookUpTagged(ctx context.Context, q Query) Lookup {
+	return r.followMoves(ctx, q, r.lookUpAddress)
+}
+
+func (r *Resolver) lookUpAddress(ctx context.Context, q Query) Lookup {
 	var l Lookup
 	if upstream.IsUnknown(q.Config["region"]) {
 		return Lookup{Doubt: ErrUnknownArgument}
@@ -49,7 +53,7 @@ func (r *Resolver) LookUpTagged(ctx context.Context, q Query) Lookup {
 		}
 	}
 	listing, listErr := r.Source.List(ctx, q.Type, q.Region)
-	l.Listed, l.unaddressed, l.Extended = listing.Tags, listing.unaddressed, false
+	l.Listed, l.listing, l.Extended = listing.Tags, listing, false
 	for _, name := range r.listedWithAddress(q, listing) {
 		f, err := r.ReadListed(ctx, q, name)
 		if l.Unreadable == nil || errors.Is(l.Unreadable, ErrMayBeDeleted) {

@@ -7,9 +7,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
-	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // This file has the rules for tagged resources and for parents, which are the same for both outputs.
@@ -18,51 +16,29 @@ import (
 type finder struct {
 	discovery.Resolver
 	run *run
-	// moves has the results of movedAddresses.
-	moves memo.Cache
 }
 
-// resolveTagged looks for the instance's address, and then for the one that a moved block has replaced. The query that
-// it returns has the address that it tried last.
+// resolveTagged looks for the instance's address, or else an earlier one, among the resources that are not in the state.
+// The query that it returns has the address that it found.
 func (s *finder) resolveTagged(ctx context.Context, i *instance, q discovery.Query) (discovery.Query, discovery.Result) {
-	q.Managed = s.isClaimed(q.Type)
+	q.Managed, q.MovedFrom = s.isClaimed(q.Type), s.run.earlierAddresses(i)
 	result := s.Resolve(ctx, q)
-	if len(result.Matches) > 0 || i.resource == nil {
-		return q, result
-	}
-	if before, moved := s.movedAddresses(ctx, q)[i.Address.Escaped()]; moved {
-		unread := result.Unreadable
-		q.Address = before
-		if result = s.Resolve(ctx, q); result.Unreadable == nil && unread != nil {
-			result.Unreadable, result.Reason = unread, unread
-		}
+	if len(result.Matches) > 0 && !result.Address.IsZero() {
+		q.Address = result.Address
 	}
 	return q, result
 }
 
-func (s *finder) isClaimed(typeName string) func(*discovery.Resource) bool {
-	return func(f *discovery.Resource) bool { return s.run.claimed[keyOf(typeName, f.State)] }
+// earlierAddresses returns the addresses that the tags may still have, if the state was lost before a move was applied.
+func (r *run) earlierAddresses(i *instance) []markers.Address {
+	if i.resource == nil {
+		return nil
+	}
+	return r.movedFrom(i.Address)
 }
 
-// movedAddresses maps the escaped destinations of moved blocks to the earlier addresses that tags still have.
-func (s *finder) movedAddresses(ctx context.Context, q discovery.Query) map[string]markers.Address {
-	moves, _ := memo.Get(&s.moves, q.Type+" "+q.Region, func() (map[string]markers.Address, error) {
-		listing, err := s.Source.List(ctx, q.Type, q.Region) // the lookup reports a failure
-		var tagged tfstate.State
-		for _, tags := range listing.Tags {
-			if live := markers.Observe(tags, false); live.Decoded {
-				tagged.Objects = append(tagged.Objects, tfstate.Object{Address: live.Address})
-			}
-		}
-		out := map[string]markers.Address{}
-		for n, moved := range s.run.tree.Moved(&tagged).Objects {
-			if before := tagged.Objects[n].Address; before.String() != moved.Address.String() {
-				out[moved.Address.Escaped()] = before
-			}
-		}
-		return out, err
-	})
-	return moves
+func (s *finder) isClaimed(typeName string) func(*discovery.Resource) bool {
+	return func(f *discovery.Resource) bool { return s.run.claimed[keyOf(typeName, f.State)] }
 }
 
 // chooseTagged picks among the resources that have the instance's address.

@@ -12,6 +12,7 @@ import (
 	ctyjson "github.com/zclconf/go-cty/cty/json"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
@@ -74,6 +75,16 @@ func (s *nativeSession) find(ctx context.Context, i *instance) (*found, error) {
 	}
 	address := i.taggedAddress()
 	f, tags, err := s.importResource(ctx, i, address.String())
+	for _, earlier := range s.parent.run.earlierAddresses(i) {
+		if !errors.Is(err, engine.ErrNotFound) {
+			break
+		}
+		// The provider takes aws_T for estate_T in tags, but not in an import ID.
+		if address = earlier; awstypes.Name(earlier.Type) == awstypes.Name(i.Address.Type) {
+			address.Type = i.Address.Type
+			f, tags, err = s.importResource(ctx, i, address.String())
+		}
+	}
 	switch {
 	case errors.Is(err, engine.ErrNotFound):
 		return nil, notFound(i, "No live resource has its address tag.")

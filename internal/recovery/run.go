@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
@@ -23,6 +24,7 @@ type run struct {
 	Options
 	tree       *configuration.Tree
 	references *configuration.References
+	movedFrom  func(markers.Address) []markers.Address
 	scratch    *tfcli.Scratch
 	server     *server
 	aws        Environment
@@ -54,7 +56,7 @@ type run struct {
 
 func newRun(o Options, tree *configuration.Tree, prior *tfstate.File) *run {
 	return &run{
-		Options: o, tree: tree, references: configuration.NewReferences(tree), prior: prior,
+		Options: o, tree: tree, references: configuration.NewReferences(tree), movedFrom: tree.MovedFrom(), prior: prior,
 		instances: map[string]*instance{}, sources: map[[2]string][]configuration.Source{},
 	}
 }

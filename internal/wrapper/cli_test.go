@@ -109,9 +109,13 @@ func (d *workdir) newPlace() location.Location {
 	return p
 }
 
+func (d *workdir) source() string {
+	return strings.ReplaceAll(`provider "aws" {;`+d.provider+";};"+d.config+";", ";", "\n")
+}
+
 // start begins a command and its first phase.
 func (d *workdir) start() *cliPhase {
-	source := strings.ReplaceAll(`provider "aws" {;`+d.provider+";};"+d.config+";", ";", "\n")
+	source := d.source()
 	if d.loaded == nil || d.loaded.source != source {
 		loaded, diags := loadCLIConfig(source)
 		if diags.HasErrors() {

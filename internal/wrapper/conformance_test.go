@@ -74,7 +74,8 @@ func (d wrappedDriver) Import(c conformance.Config, s conformance.State, id stri
 	return d.command(c, s, func(w *workdir) *cliResult { return w.importResource(address, id) })
 }
 
-func (d wrappedDriver) command(c conformance.Config, s conformance.State, run func(*workdir) *cliResult) conformance.Result {
+// configured returns a directory with a configuration and a state.
+func (d wrappedDriver) configured(c conformance.Config, s conformance.State) *workdir {
 	w := d.checkout()
 	state, _ := s.(cliState)
 	w.state, w.env, w.noRefresh = slices.Clone(state), c.Env, c.NoRefresh
@@ -86,6 +87,11 @@ func (d wrappedDriver) command(c conformance.Config, s conformance.State, run fu
 		"estate": c.Estate, "previous_estates": c.PreviousEstates, "on_existing": c.OnExisting,
 	})
 	w.config, w.replaceAll = d.blocks(c), c.Replace != 0
+	return w
+}
+
+func (d wrappedDriver) command(c conformance.Config, s conformance.State, run func(*workdir) *cliResult) conformance.Result {
+	w := d.configured(c, s)
 	defer w.aws.Lag.EndCommand()
 	r := run(w)
 	return conformance.Result{

@@ -2,6 +2,7 @@ package runstate
 
 import (
 	"errors"
+	"slices"
 	"sync"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -18,6 +19,9 @@ type Declaration struct {
 	CreatesFirst bool
 	// Own is the actual address of the declaring instance, if that is a different one.
 	Own markers.Address
+	// MovedFrom are the earlier addresses of the declaring instance, the latest first, unless an instance declares them.
+	// If the state was lost before a move was applied, the tags still have one of them.
+	MovedFrom []markers.Address
 }
 
 // ConfigurationSource loads the configuration of a run. Run implements it.
@@ -40,7 +44,7 @@ func Declarations(source ConfigurationSource) func(markers.Address) Declaration 
 
 func indexDeclarations(tree *configuration.Tree, options configuration.Options) map[string]Declaration {
 	e := configuration.Evaluate(tree, options)
-	all, misnamed := map[string]Declaration{}, e.Misnamed()
+	all, misnamed, movedFrom := map[string]Declaration{}, e.Misnamed(), tree.MovedFrom()
 	for _, r := range e.List().Instances {
 		declared := r.DeclaredAddress()
 		if errors.Is(declared.Problem, configuration.ErrNoAddress) { // no tofu_address, as in most hashicorp/aws blocks
@@ -50,8 +54,12 @@ func indexDeclarations(tree *configuration.Tree, options configuration.Options) 
 		}
 		if r.Mode == addrs.Managed {
 			key := declared.Address.Escaped()
-			all[key] = Declaration{all[key].Times + 1, all[key].CreatesFirst || r.Resource.CreatesFirst, misnamed[key]}
+			all[key] = Declaration{all[key].Times + 1, all[key].CreatesFirst || r.Resource.CreatesFirst, misnamed[key], movedFrom(r.Address)}
 		}
+	}
+	for key, d := range all {
+		d.MovedFrom = slices.DeleteFunc(d.MovedFrom, func(a markers.Address) bool { return all[a.Escaped()].Times > 0 })
+		all[key] = d
 	}
 	return all
 }

@@ -1,4 +1,5 @@
-// Package conformance is one suite of ownership rules that both the native provider and the wrapper must pass. Each
+// Package conformance is one suite of ownership rules that both the native provider and the wrapper must pass, and
+// both outputs of the recover command where they concern recovery. Each provider
 // runs it in process, through a Driver over its own fake CLI and fake account, and the acceptance tests run it with a real CLI.
 package conformance
 

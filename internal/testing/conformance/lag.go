@@ -80,4 +80,6 @@ func (l *Lag[T]) EndCommand() {
 }
 
 // RunStale is Run for drivers that put a Lag before their account. Waiting takes no real time.
-func RunStale(t *testing.T, newDriver func(*testing.T) Driver) { run(t, newDriver, synctest.Test) }
+func RunStale(t *testing.T, newDriver func(*testing.T) Driver) {
+	run(t, providerRules, func(t *testing.T) *directory { return newDirectory(t, newDriver(t)) }, synctest.Test)
+}

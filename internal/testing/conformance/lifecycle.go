@@ -42,10 +42,4 @@ var lifecycleRules = []rule{
 		d.PreviousEstates = nil
 		d.owns()
 	}},
-	{"a recovery finds previous_estates", every, func(d *directory) {
-		lost := d.deploy().withoutState()
-		lost.Estate, lost.PreviousEstates = "store", []string{"shop"}
-		lost.apply().writesOnlyTags()
-		lost.owns()
-	}},
 }

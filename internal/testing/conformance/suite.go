@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 )
 
 // rule is one ownership rule. It is checked once for each layout.
@@ -28,18 +29,21 @@ var (
 	every     = slices.Concat(tagged, withChild)
 )
 
+var providerRules = slices.Concat(createRules, fenceRules, lifecycleRules, recoveryRules, replaceRules, settingsRules)
+
 // Run checks every rule, each with a new driver.
 func Run(t *testing.T, newDriver func(*testing.T) Driver) {
-	run(t, newDriver, func(t *testing.T, test func(*testing.T)) { test(t) })
+	run(t, providerRules, func(t *testing.T) *directory { return newDirectory(t, newDriver(t)) }, directly)
 }
 
-func run(t *testing.T, newDriver func(*testing.T) Driver, within func(*testing.T, func(*testing.T))) {
-	for _, r := range slices.Concat(createRules, fenceRules, lifecycleRules, replaceRules, settingsRules) {
+func directly(t *testing.T, test func(*testing.T)) { test(t) }
+
+func run(t *testing.T, rules []rule, start func(*testing.T) *directory, within func(*testing.T, func(*testing.T))) {
+	for _, r := range rules {
 		for _, kinds := range r.layouts {
 			t.Run(r.name+"/"+string(kinds[len(kinds)-1]), func(t *testing.T) {
 				within(t, func(t *testing.T) {
-					d := &directory{t: t, driver: newDriver(t), Config: Config{Estate: "shop"}}
-					d.Location.ID = "s3/default/aaaaaaaa"
+					d := start(t)
 					for _, kind := range kinds {
 						d.Blocks = append(d.Blocks, Block{Kind: kind, Name: "main", Value: "first"})
 					}
@@ -50,12 +54,18 @@ func run(t *testing.T, newDriver func(*testing.T) Driver, within func(*testing.T
 	}
 }
 
+func newDirectory(t *testing.T, driver Driver) *directory {
+	return &directory{t: t, driver: driver, Config: Config{Estate: "shop", Location: location.Location{ID: "s3/default/aaaaaaaa"}}}
+}
+
 // directory is a root module with its state.
 type directory struct {
 	Config
 	t      *testing.T
 	driver Driver
 	state  State
+	// recoverWith is nil if a plain apply recovers.
+	recoverWith func(Config, State) Result
 }
 
 // deploy applies the configuration for the first time.
