@@ -278,8 +278,10 @@ func TestCommandsInAUnitWithAGivenState(t *testing.T) {
 	})
 	fake.Tags[topic("a")] = topicTags("shop", "a", "u@s3/default/1")
 	for _, unit := range []string{" own", " source"} {
-		for _, args := range []string{release + " aws_sns_topic.a", "recover -estate=shop"} {
-			if _, errs := must(t, Failed, strings.Fields(args+unit)...); !strings.Contains(errs, "Directory is a Terragrunt unit") || fake.Writes > 0 {
+		// The unit's own files let recover run, and it keeps the exit status of an incomplete recovery.
+		recovered := map[string]int{" own": Findings, " source": Failed}[unit]
+		for args, status := range map[string]int{release + " aws_sns_topic.a": Failed, "recover -estate=shop": recovered} {
+			if _, errs := must(t, status, strings.Fields(args+unit)...); !strings.Contains(errs, "Directory is a Terragrunt unit") || fake.Writes > 0 {
 				t.Errorf("%s in%s, after %d writes: %s", args, unit, fake.Writes, errs)
 			}
 		}

@@ -30,6 +30,14 @@ type Scope struct {
 	Only []string
 }
 
+// estates returns the estates that the scope names.
+func (s Scope) estates() []string {
+	if s.Estate == "" || slices.Contains(s.Only, s.Estate) {
+		return s.Only
+	}
+	return append([]string{s.Estate}, s.Only...)
+}
+
 // Listing is what exists in AWS.
 type Listing struct {
 	// Tags has each resource once, by ARN. Aliases has the second ARNs and the replicas that were listed for it.
@@ -114,7 +122,7 @@ func List(ctx context.Context, s *awsclient.Session, scope Scope, step func(int)
 		l.Problems = []string{interrupted}
 		return l
 	}
-	l.listThroughIAM(ctx, s, scope.Estate)
+	l.listThroughIAM(ctx, s, scope.estates())
 	l.foldAliases(ctx, s, scope.Known)
 	l.dropDeleted(ctx, s, scope)
 	slices.Sort(l.Problems)
@@ -122,10 +130,10 @@ func List(ctx context.Context, s *awsclient.Session, scope Scope, step func(int)
 }
 
 // listThroughIAM lists policies and instance profiles through IAM if their home region failed. Region-deny policies exempt IAM.
-func (l *Listing) listThroughIAM(ctx context.Context, s *awsclient.Session, estate string) {
-	account := discovery.New(func() (*awsclient.Session, error) { return s, nil }, []string{estate})
+func (l *Listing) listThroughIAM(ctx context.Context, s *awsclient.Session, estates []string) {
+	account := discovery.New(func() (*awsclient.Session, error) { return s, nil }, estates)
 	for typeName := range l.Unlisted {
-		if estate == "" || !discovery.SlowListing(typeName) {
+		if len(estates) == 0 || !discovery.SlowListing(typeName) {
 			continue
 		}
 		if found, err := account.List(ctx, typeName, ""); err == nil { // otherwise the type stays unlisted
@@ -138,7 +146,10 @@ func (l *Listing) listThroughIAM(ctx context.Context, s *awsclient.Session, esta
 // dropDeleted removes deleted resources that AWS still lists. A check costs a call, so it covers only those that would
 // be reported or imported: tagged with an estate of the scope, and in no state.
 func (l *Listing) dropDeleted(ctx context.Context, s *awsclient.Session, scope Scope) {
-	inState, estates := map[string]bool{}, map[string]bool{scope.Estate: true}
+	inState, estates := map[string]bool{}, map[string]bool{}
+	for _, name := range scope.estates() {
+		estates[name] = true
+	}
 	for _, res := range scope.Known {
 		_, name := res.Session(s)
 		inState[Key(name)] = true

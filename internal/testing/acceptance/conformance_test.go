@@ -31,13 +31,12 @@ import (
 // stale reads and a lagging tagging API. CI runs the same rules in process, in TestConformanceWithStaleReads.
 func TestConformanceBehindProxy(t *testing.T) {
 	exhaustive(t)
-	roles := typeNames{conformance.Assigned: "vpc", conformance.Named: "iam_role", conformance.Child: "iam_role_policy"}
 	for name, c := range map[string]struct {
 		provider string
 		types    typeNames
 	}{
-		"native":  {"estate", roles},
-		"wrapped": {"aws", roles},
+		"native":  {"estate", roleTypes},
+		"wrapped": {"aws", roleTypes},
 		// VPCs and roles are listed by their own services, and topics by the tagging API.
 		"wrapped topics": {"aws", typeNames{conformance.Named: topicType}},
 	} {
@@ -54,6 +53,8 @@ func TestConformanceBehindProxy(t *testing.T) {
 
 // typeNames are resource types without the provider's prefix.
 type typeNames map[conformance.Kind]string
+
+var roleTypes = typeNames{conformance.Assigned: "vpc", conformance.Named: "iam_role", conformance.Child: "iam_role_policy"}
 
 const topicType = "sns_topic"
 
@@ -370,3 +371,4 @@ func (d *cliDriver) tag(r conformance.Resource, key, value string) (err error) {
 	}
 	return err
 }
+

@@ -9,7 +9,7 @@ import (
 type Recoverer interface {
 	Driver
 	// Recover runs the command on what remains of a state, with -anywhere if OnExisting is "adopt". For import blocks
-	// it then imports what they name. It does not apply.
+	// it then imports what they name, if there are any.
 	Recover(Config, State, Output) Result
 }
 

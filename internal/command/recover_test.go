@@ -1,0 +1,43 @@
+package command
+
+import (
+	"os"
+	"strings"
+	"testing"
+)
+
+func TestRecoverTellsADamagedStateFromALostOne(t *testing.T) {
+	const config, remote = `resource "aws_sns_topic" "a" {}`, "\nterraform {\n backend \"s3\" {}\n}"
+	fake := enterInitialized(t, map[string]string{
+		"damaged/main.tf": config, "damaged/terraform.tfstate": topicState("a")[:40],
+		"empty/main.tf": config, "empty/terraform.tfstate": "",
+		"encrypted/main.tf": config, "encrypted/terraform.tfstate": `{"encrypted_data":"x"}`,
+		"remote/main.tf": config + remote, "remote/terraform.tfstate": "{",
+	})
+	fake.Tags[topic("a")] = topicTags("shop", "a", "u@s3/default/1")
+	for _, dir := range []string{"empty", "encrypted", "remote"} {
+		if out, _ := must(t, Fine, "recover", "-estate=shop", "-anywhere", dir); !strings.Contains(out, topic("a")) {
+			t.Errorf("%s: %s", dir, out)
+		}
+	}
+	if out, errs := must(t, Failed, "recover", "-estate=shop", "-anywhere", "damaged"); out != "" || !strings.Contains(errs, "move the file away") {
+		t.Errorf("printed %q and %s", out, errs)
+	}
+	noErrors(t, os.Rename("damaged/terraform.tfstate", "damaged.tfstate"))
+	must(t, Fine, "recover", "-estate=shop", "-anywhere", "damaged")
+}
+
+func TestRecoverUsesThePreviousEstatesOfItsOwnEstate(t *testing.T) {
+	fake := enterInitialized(t, map[string]string{"main.tf": `
+provider "aws" {
+  estate           = "store"
+  previous_estates = ["shop"]
+}
+resource "aws_sns_topic" "a" {}`})
+	fake.Tags[topic("a")] = topicTags("shop", "a", "u@s3/default/1")
+	for estate, status := range map[string]int{"store": Fine, "shop": Fine, "bank": Findings} {
+		if out, _ := must(t, status, "recover", "-anywhere", "-estate", estate); strings.Contains(out, topic("a")) != (status == Fine) {
+			t.Errorf("-estate %s: %s", estate, out)
+		}
+	}
+}
