@@ -6,8 +6,10 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/handoff"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/conformance"
 )
 
@@ -75,6 +77,14 @@ func (d nativeDriver) command(c conformance.Config, s conformance.State, run fun
 		}
 		d.set(prefix+b.Name, conformanceArguments(b))
 		d.force[prefix+b.Name], d.cbd[prefix+b.Name] = c.Replace != 0, c.Replace == conformance.CreateFirst
+	}
+	d.provider.Declared = func(a markers.Address) (declared runstate.Declaration) {
+		for _, b := range c.Blocks {
+			if b.MovedFrom != "" && a.Type == d.TypeName(b.Kind) {
+				declared.MovedFrom = []markers.Address{{Type: a.Type, Name: b.MovedFrom}}
+			}
+		}
+		return declared
 	}
 	d.refresh, d.backwards = !c.NoRefresh, len(c.Blocks) == 0 // the parent's type sorts before the child's
 	d.provider.Location = c.Location

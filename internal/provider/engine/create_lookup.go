@@ -114,6 +114,9 @@ func (a *lookup) find(ctx context.Context, doing string) (f lookupResult, d diag
 	default:
 		err = a.findByGeneratedName(ctx, &f)
 	}
+	if err == nil && a.Tagged() {
+		err = a.findMoved(ctx, &f)
+	}
 	if err != nil {
 		return f, callFailed(a.about, "looking for an existing resource (nothing was created)", err)
 	}

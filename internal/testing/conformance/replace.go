@@ -13,6 +13,13 @@ var replaceRules = withAndWithoutRefresh([]rule{
 		d.deploy().replace(CreateFirst).leaves(1)
 		d.owns()
 	}},
+	{"a replacement that creates first does not take its moved predecessor for a lost resource", assigned, func(d *directory) {
+		old := d.deploy().resource().ID
+		o := d.moved().replace(CreateFirst).succeeds()
+		o.leaves(1)
+		o.require(d.resource().ID != old, "a new resource")
+		d.owns()
+	}},
 	{"a replacement that destroys first creates everything again", every, func(d *directory) {
 		before := d.deploy().binding()
 		o := d.replace(DestroyFirst).succeeds()

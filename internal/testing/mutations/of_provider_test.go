@@ -427,6 +427,12 @@ var ofProvider = []mutation{
 		new: `return []string{w.Estate.ValueString()}`,
 		dir: "internal/provider/engine", tests: []string{"TestEstateRename"},
 	},
+	{
+		breaks: "recovery: an apply duplicates the native resource of a moved block", file: "internal/provider/engine/create_moved.go",
+		old: `if moved.hasAdoptable() {`,
+		new: `if false {`,
+		dir: "internal/provider/engine", tests: []string{"TestConformance"},
+	},
 }
 
 const staleConformance = "TestConformanceWithStaleReads"

@@ -335,4 +335,10 @@ var ofWrapper = []mutation{
 		new: `false &&`,
 		dir: "internal/wrapper", tests: []string{"TestUnrecordedCreatesAreReportedOnce"},
 	},
+	{
+		breaks: "recovery: a wrapped apply ignores a moved block", file: "internal/wrapper/lookup.go",
+		old: `q.MovedFrom = c.declaration(c.address).MovedFrom`,
+		new: `q.MovedFrom = nil`,
+		dir: "internal/wrapper", tests: []string{"TestConformance"},
+	},
 }
