@@ -29,32 +29,142 @@ linters:
   settings:
     depguard:
       rules:
-        # The laboratory breaks things; the pages of docs/ are made with it, and no part of the product is.
-        product:
-          files: ["!$test", "!**/internal/testing/**", "!**/internal/testing/docgen/**"]
-          deny:
-            - pkg: github.com/tofu-estate/terraform-provider-estate/internal/testing
-              desc: serves tests only
-        # The native provider is a front end. Only main, the docs generator and the commands use its schemas and functions.
-        shared:
-          files:
-            - "**/internal/**"
-            - "!$test"
-            - "!**/internal/provider/**"
-            - "!**/internal/command/**"
-            - "!**/internal/recovery/**" # runs the native provider in process
-            - "!**/internal/testing/docgen/**"
-            - "!**/internal/testing/**"
-          deny:
-            - pkg: github.com/tofu-estate/terraform-provider-estate/internal/provider
-              desc: move shared code to cloud, discovery or ownership
+        # Each area imports only itself and the areas that its package comment names. DESIGN.md has the diagram.
+        command:
+          files: ["**/internal/command/**", "!$test"]
+          deny: [&testing {pkg: github.com/tofu-estate/terraform-provider-estate/internal/testing, desc: serves tests only}]
+        main:
+          files: ["!**/internal/**", "!$test"]
+          deny: [*testing]
+        install:
+          files: ["**/internal/install/**", "!$test"]
+          list-mode: lax
+          deny: [&other-areas {pkg: github.com/tofu-estate/terraform-provider-estate/internal/, desc: areas import downward only}]
+          allow:
+            - github.com/tofu-estate/terraform-provider-estate/internal/install
+            - github.com/tofu-estate/terraform-provider-estate/internal/recovery
+            - github.com/tofu-estate/terraform-provider-estate/internal/inventory
+            - github.com/tofu-estate/terraform-provider-estate/internal/discovery
+            - github.com/tofu-estate/terraform-provider-estate/internal/ownership
+            - github.com/tofu-estate/terraform-provider-estate/internal/aws
+            - github.com/tofu-estate/terraform-provider-estate/internal/terraform
+            - github.com/tofu-estate/terraform-provider-estate/internal/markers
+            - github.com/tofu-estate/terraform-provider-estate/internal/lib
+        recovery:
+          files: ["**/internal/recovery/**", "!$test"]
+          list-mode: lax
+          deny: [*other-areas]
+          allow:
+            - github.com/tofu-estate/terraform-provider-estate/internal/recovery
+            - github.com/tofu-estate/terraform-provider-estate/internal/provider
+            - github.com/tofu-estate/terraform-provider-estate/internal/wrapper
+            - github.com/tofu-estate/terraform-provider-estate/internal/inventory
+            - github.com/tofu-estate/terraform-provider-estate/internal/discovery
+            - github.com/tofu-estate/terraform-provider-estate/internal/ownership
+            - github.com/tofu-estate/terraform-provider-estate/internal/aws
+            - github.com/tofu-estate/terraform-provider-estate/internal/terraform
+            - github.com/tofu-estate/terraform-provider-estate/internal/markers
+            - github.com/tofu-estate/terraform-provider-estate/internal/lib
+        provider:
+          files: ["**/internal/provider/**", "!$test"]
+          list-mode: lax
+          deny: [*other-areas]
+          allow:
+            - github.com/tofu-estate/terraform-provider-estate/internal/provider
+            - github.com/tofu-estate/terraform-provider-estate/internal/inventory
+            - github.com/tofu-estate/terraform-provider-estate/internal/discovery
+            - github.com/tofu-estate/terraform-provider-estate/internal/ownership
+            - github.com/tofu-estate/terraform-provider-estate/internal/aws
+            - github.com/tofu-estate/terraform-provider-estate/internal/terraform
+            - github.com/tofu-estate/terraform-provider-estate/internal/markers
+            - github.com/tofu-estate/terraform-provider-estate/internal/lib
+        wrapper:
+          files: ["**/internal/wrapper/**", "!$test"]
+          list-mode: lax
+          deny: [*other-areas]
+          allow:
+            - github.com/tofu-estate/terraform-provider-estate/internal/wrapper
+            - github.com/tofu-estate/terraform-provider-estate/internal/inventory
+            - github.com/tofu-estate/terraform-provider-estate/internal/discovery
+            - github.com/tofu-estate/terraform-provider-estate/internal/ownership
+            - github.com/tofu-estate/terraform-provider-estate/internal/aws
+            - github.com/tofu-estate/terraform-provider-estate/internal/terraform
+            - github.com/tofu-estate/terraform-provider-estate/internal/markers
+            - github.com/tofu-estate/terraform-provider-estate/internal/lib
+        inventory:
+          files: ["**/internal/inventory/**", "!$test"]
+          list-mode: lax
+          deny: [*other-areas]
+          allow:
+            - github.com/tofu-estate/terraform-provider-estate/internal/inventory
+            - github.com/tofu-estate/terraform-provider-estate/internal/discovery
+            - github.com/tofu-estate/terraform-provider-estate/internal/ownership
+            - github.com/tofu-estate/terraform-provider-estate/internal/aws
+            - github.com/tofu-estate/terraform-provider-estate/internal/terraform
+            - github.com/tofu-estate/terraform-provider-estate/internal/markers
+            - github.com/tofu-estate/terraform-provider-estate/internal/lib
+        discovery:
+          files: ["**/internal/discovery/**", "!$test"]
+          list-mode: lax
+          deny: [*other-areas]
+          allow:
+            - github.com/tofu-estate/terraform-provider-estate/internal/discovery
+            - github.com/tofu-estate/terraform-provider-estate/internal/ownership
+            - github.com/tofu-estate/terraform-provider-estate/internal/aws
+            - github.com/tofu-estate/terraform-provider-estate/internal/terraform
+            - github.com/tofu-estate/terraform-provider-estate/internal/markers
+            - github.com/tofu-estate/terraform-provider-estate/internal/lib
+        ownership:
+          files: ["**/internal/ownership/**", "!$test"]
+          list-mode: lax
+          deny: [*other-areas]
+          allow:
+            - github.com/tofu-estate/terraform-provider-estate/internal/ownership
+            - github.com/tofu-estate/terraform-provider-estate/internal/aws
+            - github.com/tofu-estate/terraform-provider-estate/internal/terraform
+            - github.com/tofu-estate/terraform-provider-estate/internal/markers
+            - github.com/tofu-estate/terraform-provider-estate/internal/lib
+        aws:
+          files: ["**/internal/aws/**", "!$test"]
+          list-mode: lax
+          deny: [*other-areas]
+          allow:
+            - github.com/tofu-estate/terraform-provider-estate/internal/aws
+            - github.com/tofu-estate/terraform-provider-estate/internal/terraform
+            - github.com/tofu-estate/terraform-provider-estate/internal/markers
+            - github.com/tofu-estate/terraform-provider-estate/internal/lib
+        terraform:
+          files: ["**/internal/terraform/**", "!$test"]
+          list-mode: lax
+          deny: [*other-areas]
+          allow:
+            - github.com/tofu-estate/terraform-provider-estate/internal/terraform
+            - github.com/tofu-estate/terraform-provider-estate/internal/markers
+            - github.com/tofu-estate/terraform-provider-estate/internal/lib
+        markers:
+          files: ["**/internal/markers/**", "!$test"]
+          list-mode: lax
+          deny: [*other-areas]
+          allow:
+            - github.com/tofu-estate/terraform-provider-estate/internal/markers
+        lib:
+          files: ["**/internal/lib/**", "!$test"]
+          list-mode: lax
+          deny: [*other-areas]
+          allow:
+            - github.com/tofu-estate/terraform-provider-estate/internal/lib
         protocol-free:
-          files: ["**/internal/ownership/**", "**/internal/ownership/diagnostics/**", "**/internal/markers/**"]
+          files: ["**/internal/ownership/**", "**/internal/markers/**"]
           deny:
             - pkg: github.com/hashicorp/terraform-plugin-
               desc: rules and messages serve every front end
             - pkg: github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream
               desc: rules and messages serve every front end
+        one-cli-runner:
+          files: ["**/internal/**", "!$test", "!**/internal/testing/**", "!**/tfcli/**", "!**/handoff/**", "!**/upstream/**"]
+          deny:
+            - pkg: os/exec
+              desc: run the CLI through package tfcli
     errcheck:
       check-type-assertions: true
       # Closing what was only read from loses nothing.

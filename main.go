@@ -50,7 +50,7 @@ func main() {
 	if len(os.Args) > 1 && os.Args[1] == handoff.HolderCommand {
 		os.Exit(status(handoff.Hold(os.Args[2:])))
 	}
-	if mirror.Names(os.Args[0]) && len(os.Args) == 1 {
+	if mirror.IsProviderName(os.Args[0]) && len(os.Args) == 1 {
 		os.Exit(status(serveAWS()))
 	}
 	os.Exit(run(os.Args[1:], os.Stdout, os.Stderr, serve))

@@ -46,7 +46,7 @@ func (c *addressesCommand) run(ctx context.Context, in *invocation) (int, error)
 		in.print("%s", a)
 	}
 	in.add(listing.Diagnostics())
-	if len(listing.Unsettled) > 0 {
+	if len(listing.Unexpanded) > 0 {
 		return Findings, nil
 	}
 	return Fine, nil

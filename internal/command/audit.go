@@ -88,7 +88,7 @@ func (c *auditCommand) auditConfiguration(ctx context.Context, in *invocation) (
 	if err := settings.Apply(ctx, ui{in}, scope.Known); err != nil {
 		return Failed, err
 	}
-	return c.inventory(ctx, in, scope, listing.Unsettled)
+	return c.inventory(ctx, in, scope, listing.Unexpanded)
 }
 
 // declared returns the AWS resources of a configuration.

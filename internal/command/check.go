@@ -61,9 +61,9 @@ func (cmd *checkCommand) run(_ context.Context, in *invocation) (int, error) {
 		c.instance(r)
 	}
 	marked := len(c.byAddress)
-	if !c.hasErrors && len(listing.Unsettled) > 0 {
+	if !c.hasErrors && len(listing.Unexpanded) > 0 {
 		c.found.Add(listing.Diagnostics()...)
-		c.unexpanded(e.Supposing(configuration.Supposed{Instances: true}), listing.Unsettled)
+		c.unexpanded(e.WithAssumptions(configuration.Assumptions{Instances: true}), listing.Unexpanded)
 	}
 	in.tree.Root.Walk(c.moves)
 	slices.SortStableFunc(c.found.All, func(a, b *hcl.Diagnostic) int {
@@ -98,11 +98,11 @@ func (c *checker) find(at hcl.Range, summary, format string, args ...any) {
 }
 
 // unexpanded checks placeholder instances of the blocks whose count or for_each is not known.
-func (c *checker) unexpanded(assuming *configuration.Evaluation, blocks []configuration.Unsettled) {
+func (c *checker) unexpanded(assuming *configuration.Evaluation, blocks []configuration.UnexpandedBlock) {
 	c.hasErrors = true // a value may be unknown because the instance is only a placeholder
 	for _, r := range assuming.List().Instances {
 		address := r.String()
-		if slices.ContainsFunc(blocks, func(u configuration.Unsettled) bool { return u.Covers(address) }) {
+		if slices.ContainsFunc(blocks, func(u configuration.UnexpandedBlock) bool { return u.Covers(address) }) {
 			c.instance(r)
 		}
 	}
@@ -131,7 +131,7 @@ func (c *checker) instance(r configuration.ResourceInstance) {
 func (c *checker) unknown(r configuration.ResourceInstance, s configuration.DeclaredAddress) {
 	switch {
 	case c.hasErrors:
-	case configuration.NeedsApply(s.Open):
+	case configuration.NeedsApply(s.Unknown):
 		c.find(s.At.Expr.Range(), "Address is not known before apply", "The %s of %s is known only after apply, so the "+
 			"resource cannot be found after a lost state. Build it from literals, variables, each.key and count.index.", s.At.Name, r)
 	default:

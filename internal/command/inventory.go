@@ -29,7 +29,7 @@ func (o *inventoryOptions) register(flags *flag.FlagSet) {
 
 // inventory lists, classifies and reports the resources of a scope. unexpanded are blocks whose instances are unknown.
 func (o *inventoryOptions) inventory(
-	ctx context.Context, in *invocation, scope inventory.Scope, unexpanded []configuration.Unsettled,
+	ctx context.Context, in *invocation, scope inventory.Scope, unexpanded []configuration.UnexpandedBlock,
 ) (int, error) {
 	if len(o.regions) > 0 {
 		scope.Regions = o.regions
@@ -47,7 +47,7 @@ func (o *inventoryOptions) inventory(
 		return Failed, err
 	}
 	for i, entry := range entries {
-		covers := func(u configuration.Unsettled) bool { return u.Covers(entry.Address) }
+		covers := func(u configuration.UnexpandedBlock) bool { return u.Covers(entry.Address) }
 		if entry.Class == inventory.Orphan && slices.ContainsFunc(unexpanded, covers) {
 			entries[i].Class, entries[i].Why = inventory.InState, "its block is declared, but the instance keys are not known"
 		}

@@ -45,7 +45,7 @@ func (c *mirrorCommand) register(flags *flag.FlagSet) {
 }
 
 func (c *mirrorCommand) run(_ context.Context, in *invocation) (int, error) {
-	packed, err := mirror.Pack(mirror.Order{Dir: in.args[0], Configuration: in.dir, From: c.from, Sums: c.sums})
+	packed, err := mirror.Pack(mirror.PackOptions{Dir: in.args[0], Configuration: in.dir, From: c.from, Sums: c.sums})
 	if err != nil {
 		return Failed, err
 	}

@@ -82,10 +82,10 @@ func (c *movedCommand) run(ctx context.Context, in *invocation) (int, error) {
 		}
 		in.print("# %s%s\n\n%s", filepath.Join(f.Dir, "moved.tf"), also, f.Text)
 	}
-	for _, l := range p.Left {
+	for _, l := range p.Unmatched {
 		in.print("# %s: %s", l.Change, l.Reason)
 	}
-	for _, u := range p.Plan.Undecided {
+	for _, u := range p.Plan.Unplanned {
 		in.print("# ? %s: its instances are known only after apply", u.Block)
 	}
 	if len(p.Files) == 0 {
@@ -93,7 +93,7 @@ func (c *movedCommand) run(ctx context.Context, in *invocation) (int, error) {
 	}
 	in.print("# Without the blocks: %s", p.Before)
 	in.print("# With the blocks:    %s", p.After)
-	if len(p.Left)+len(p.Plan.Undecided) > 0 {
+	if len(p.Unmatched)+len(p.Plan.Unplanned) > 0 {
 		return Findings, nil
 	}
 	return Fine, nil

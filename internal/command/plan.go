@@ -66,8 +66,8 @@ func (c *planCommand) run(ctx context.Context, in *invocation) (int, error) {
 	for _, c := range plan.Changes {
 		in.print("%s", c)
 	}
-	for _, u := range plan.Undecided {
-		in.print("? %s (%d in the state)", u.Block, len(u.Held))
+	for _, u := range plan.Unplanned {
+		in.print("? %s (%d in the state)", u.Block, len(u.InState))
 		in.add(hcl.Diagnostics{about(hcl.DiagWarning, u.Unknown.Range(), "Instances are not known",
 			"The instances of %s depend on a value that is not in the configuration, so they were not compared.", u.Block)})
 	}
@@ -79,7 +79,7 @@ func (c *planCommand) run(ctx context.Context, in *invocation) (int, error) {
 		in.warn("Moves are blocked",
 			"These moves will not happen, because their destinations are already in the state:"+strings.Join(lines, ""))
 	}
-	if len(plan.Changes)+len(plan.Undecided) == 0 {
+	if len(plan.Changes)+len(plan.Unplanned) == 0 {
 		in.print("No changes: every address of the state is declared, and every declared address is in the state.")
 		return Fine, nil
 	}

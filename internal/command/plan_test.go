@@ -122,7 +122,7 @@ moved {
 
 	out, _ = must(t, Findings, "moved", "-json", "-state", "s.json", "old", "new")
 	var result struct{ Moved configuration.Proposal }
-	if err := json.Unmarshal([]byte(out), &result); err != nil || result.Moved.After.Add != 1 || len(result.Moved.Left) != 1 || result.Moved.Left[0].Reason == "" {
+	if err := json.Unmarshal([]byte(out), &result); err != nil || result.Moved.After.Add != 1 || len(result.Moved.Unmatched) != 1 || result.Moved.Unmatched[0].Reason == "" {
 		t.Errorf("%v %s", err, out)
 	}
 }

@@ -12,6 +12,8 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/mirror"
@@ -79,7 +81,7 @@ func (c *recoverCommand) run(ctx context.Context, in *invocation) (int, error) {
 	}
 	status, err := c.findImports(ctx, in)
 	// A unit's own files can be enough, but if not, Terragrunt is the next step.
-	switch unit, inUnit := errors.AsType[stopError](in.checkUnit()); {
+	switch unit, inUnit := errors.AsType[*diagnostics.Diagnostic](in.checkUnit()); {
 	case status == Fine, ctx.Err() != nil, !inUnit:
 	case status == Findings:
 		in.warn(unit.Summary, unit.Detail)
@@ -105,12 +107,12 @@ func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, 
 	if err != nil {
 		return Failed, err
 	}
-	settings, _ := newProviderSettings(e) // its errors concern exclusions, which a plan reports
+	settings, _ := providerconfig.New(e) // its errors concern exclusions, which a plan reports
 	if len(c.regions) == 0 {
-		c.regions = regionsOf(e, listing)
+		c.regions = providerconfig.Regions(e, listing)
 	}
 	search, err := recovery.NewImportSearch(ctx, recovery.ImportOptions{
-		Owner: owner, PreviousEstates: previousEstates(settings, owner.Estate), Tree: in.tree, Evaluation: e, Prior: state,
+		Owner: owner, PreviousEstates: settings.PreviousEstates(owner.Estate), Tree: in.tree, Evaluation: e, Prior: state,
 		Scope: inventory.Scope{Regions: c.regions, Known: declared(listing)}, List: in.listAWS,
 		BeforeV6: mirror.LockedBefore(in.dir, "6.0.0"),
 	})
@@ -178,14 +180,4 @@ func importBlock(address, id string) []byte {
 	block.SetAttributeRaw("to", hclwrite.TokensForIdentifier(address))
 	block.SetAttributeValue("id", cty.StringVal(id))
 	return file.Bytes()
-}
-
-// previousEstates returns the previous_estates of the provider blocks that are for an estate.
-func previousEstates(p providerSettings, estate string) (names []string) {
-	for _, b := range p.blocks {
-		if !b.EstateUnknown && cmp.Or(b.Estate, estate) == estate {
-			names = append(names, b.PreviousEstates...)
-		}
-	}
-	return names
 }

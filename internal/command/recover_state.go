@@ -10,7 +10,9 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
@@ -61,7 +63,7 @@ func (c *recoverCommand) remainingState(ctx context.Context, in *invocation, too
 				"To disregard the stored state, give an empty file as -state", err, tool.Name())
 		}
 	case stdinPath:
-		text, err = interruptible(ctx, func() ([]byte, error) { return input.ReadAll(stdin, input.MaxState) })
+		text, err = console.Interruptible(ctx, func() ([]byte, error) { return input.ReadAll(stdin, input.MaxState) })
 	default:
 		text, err = input.ReadFile(path, input.MaxState)
 	}
@@ -162,12 +164,12 @@ func printRebuilt(in *invocation, result *recovery.Result) {
 }
 
 func (c *recoverCommand) printNextSteps(in *invocation, tool tfcli.CLI, complete bool) {
-	lines, file := in.commandLines(c.cli, tool, c.variables), c.stateOut
-	if absolute, err := filepath.Abs(file); err == nil && (lines.dir != "" || lines.terragrunt) {
+	lines, file := diagnostics.NewCommands(tool, c.cli, c.variables), c.stateOut
+	if absolute, err := filepath.Abs(file); err == nil && lines.ChangeDirectory() {
 		file = absolute
 	}
 	in.print("\nWrote %s. It is not encrypted and may contain secrets; delete it after you have run:\n\n"+
-		"  %s %s\n  %s", c.stateOut, lines.state("push"), quoted(file), lines.cli("plan"))
+		"  %s %s\n  %s", c.stateOut, lines.State("push"), diagnostics.Quote(file), lines.CLI("plan"))
 	if !complete {
 		in.print("\nDo not apply before you have dealt with the instances listed above.")
 	}

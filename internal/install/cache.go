@@ -65,7 +65,7 @@ func (c cache) sound(hash string) bool {
 		if err != nil || entry.IsDir() {
 			return err
 		}
-		if !entry.Type().IsRegular() || hasOtherLinks(name) || mirror.Names(name) && !isExecutable(name) {
+		if !entry.Type().IsRegular() || hasOtherLinks(name) || mirror.IsProviderName(name) && !isExecutable(name) {
 			return fs.ErrInvalid
 		}
 		return nil

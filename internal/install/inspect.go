@@ -95,7 +95,7 @@ func (i *Installation) Available() bool { return i.source != "" }
 
 // FromMirror reports whether the provider came from a mirror that has the wrapper in it.
 func (i *Installation) FromMirror() bool {
-	return i.Available() && mirror.Inside(mirror.Executable(i.source)) != ""
+	return i.Available() && mirror.Unwrap(mirror.Executable(i.source)) != ""
 }
 
 func (i *Installation) findSource() (err error) {
@@ -143,6 +143,6 @@ func (i *Installation) target() mirror.Target {
 	provider := mirror.Executable(i.providers.path(i.sourceHash))
 	return mirror.Target{
 		Wrapper:  filepath.Join(i.starters.path(i.starterHash), wrapperName),
-		Provider: cmp.Or(mirror.Inside(provider), provider),
+		Provider: cmp.Or(mirror.Unwrap(provider), provider),
 	}
 }

@@ -148,7 +148,7 @@ func TestOneLockFileServesATeam(t *testing.T) {
 	}
 
 	pc.install()
-	if text, err := os.ReadFile(mirror.Inside(mirror.Executable(pc.inspect().dir))); string(text) != "aws for "+windows {
+	if text, err := os.ReadFile(mirror.Unwrap(mirror.Executable(pc.inspect().dir))); string(text) != "aws for "+windows {
 		t.Errorf("on Windows the wrapper finds %q (%v)", text, err)
 	}
 	first.setLock(pc.lock())

@@ -3,7 +3,8 @@
 // name.
 //
 // In the area below it, engine implements the lifecycle of all types, service describes each AWS type, and attrs builds
-// their attributes. datasources has the estate-wide data sources, and functions the provider-defined functions.
+// their attributes. datasources has the estate-wide data sources, functions the provider-defined functions, and
+// offline what commands need of the provider without configuring it.
 //
 // The area may import inventory, discovery, ownership, aws, terraform, markers and lib. It must not import wrapper,
 // recovery, install or command.

@@ -103,6 +103,8 @@ type Instance struct {
 	// Changes are the arguments that the next plan changes. Replace is set if it replaces the resource.
 	Changes []string `json:"changes,omitempty"`
 	Replace bool     `json:"replace,omitempty"`
+	// ReadFailed is set if the cause is Unreadable because of a denial or an outage, and not because of a wrong import ID.
+	ReadFailed bool `json:"-"`
 }
 
 // NeedsAttention reports whether the instance did not come back whole.

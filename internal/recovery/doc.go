@@ -1,9 +1,17 @@
-// Package recovery reconstructs a lost state from a configuration and the AWS account. It only reads.
+// Package recovery is the area that reconstructs a lost state from a configuration and the AWS account. It only reads.
+// Package drill, below it, compares the result with a state that is not lost. The area may import every other one but
+// install and command.
 //
-// The user's own CLI evaluates the configuration. It plans against a scratch state, and each plan shows further
-// instances with their addresses and arguments. Their live resources are added to the state, until a plan shows nothing
-// new. The CLI is never asked to apply, and never contacts the backend.
+// One engine (run.go) evaluates the configuration, finds the resources of the instances that this shows, and repeats that
+// until nothing changes. Its rules are in resources.go, find.go and random.go. It has two outputs:
 //
-// In those plans this process stands in for hashicorp/aws and for the native provider (server*.go). It records the
-// configuration of each instance, and plans no change for those in the state, so that their dependents see live values.
+//	Output                             Evaluator            Sessions
+//	A state, output_state.go           evaluate_cli.go      aws*.go, native.go
+//	Import blocks, output_imports.go   evaluate_builtin.go  listed.go
+//
+// For a state, the user's own CLI plans against a scratch state. It is never asked to apply, and never contacts the
+// backend. In those plans this process stands in for hashicorp/aws and for the native provider (server*.go). It records
+// the configuration of each instance, and plans no change for those in the state, so that their dependents see live values.
+//
+// Import blocks need neither a CLI nor providers. Package configuration evaluates, and one listing stands in for all reads.
 package recovery

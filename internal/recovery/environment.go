@@ -58,7 +58,7 @@ func (e installed) isWrapper(ctx context.Context, selected, bare string) (bool, 
 		}
 	})
 	switch {
-	case declared, selected == "", mirror.Inside(selected) != "":
+	case declared, selected == "", mirror.Unwrap(selected) != "":
 		return true, nil
 	case selected == bare:
 		return false, nil

@@ -42,7 +42,7 @@ func newBuiltinEvaluator(r *run, e *configuration.Evaluation, s session) *builti
 func (b *builtinEvaluator) evaluate(ctx context.Context) (*plan, error) {
 	known := b.knownValues()
 	seen := func(_ *configuration.Resource, address string) map[string]cty.Value { return known[address] }
-	b.last, b.invalid = b.evaluation.Supposing(configuration.Supposed{Seen: seen}).List(), map[string]error{}
+	b.last, b.invalid = b.evaluation.WithAssumptions(configuration.Assumptions{Seen: seen}).List(), map[string]error{}
 	p := &plan{}
 	for _, i := range b.last.Instances {
 		if err := ctx.Err(); err != nil {

@@ -34,7 +34,9 @@ type ImportOptions struct {
 	BeforeV6 bool
 }
 
-func (o ImportOptions) estates() []string { return upstream.Distinct(append([]string{o.Estate}, o.PreviousEstates...)) }
+func (o ImportOptions) estates() []string {
+	return upstream.Distinct(append([]string{o.Estate}, o.PreviousEstates...))
+}
 
 // Import is the import ID of an instance, or the reason why it has none.
 type Import struct {
@@ -90,7 +92,7 @@ func (search *ImportSearch) Find(ctx context.Context) ([]Import, error) {
 			out = append(out, search.session.importOf(ctx, r.instances[name]))
 		}
 	}
-	for _, u := range b.last.Unsettled {
+	for _, u := range b.last.Unexpanded {
 		if u.Mode == addrs.Managed {
 			out = append(out, Import{Address: u.Block, Why: "only a plan can determine its instances; use -state-out"})
 		}

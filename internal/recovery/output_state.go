@@ -205,6 +205,7 @@ func (r *run) describe(i *instance) Instance {
 		p = provisionerWouldRun()
 	}
 	out.Outcome, out.Cause, out.Reason, out.Consequence = p.outcome, p.cause, r.redact(p.reason), p.consequence
+	out.ReadFailed = p.readFailed
 	if p.outcome == Missing && p.cause != Provisioner && i.hasProvisioner() {
 		out.Consequence += " Its provisioner runs again."
 	}
@@ -255,7 +256,7 @@ func (r *run) unreachedBlocks() (out []Instance) {
 			add(i.Address, i.Address.String())
 		}
 	}
-	for _, block := range listing.Unsettled {
+	for _, block := range listing.Unexpanded {
 		if block.Mode == addrs.Managed && !known[block.Block] {
 			_, a, _ := addrs.ParseInstance(block.Block) // a module call has no type
 			add(a, block.Block)
@@ -307,7 +308,7 @@ func (r *run) finalState(ctx context.Context) (*tfstate.File, error) {
 		}
 		s.Objects[n].Provider, s.Objects[n].Fields = from.Provider, maps.Clone(from.Fields)
 		maps.Copy(s.Objects[n].Fields, o.Fields)
-		if i.resource != nil && i.resource.CreatesFirst {
+		if i.resource != nil && i.resource.CreateBeforeDestroy {
 			s.Objects[n].Fields.Set("create_before_destroy", true)
 		}
 	}

@@ -52,7 +52,10 @@ func TestDeniedReadCostsOneInstance(t *testing.T) {
 	p.own("aws_vpc.main", vpcArgs)
 	id := p.own("aws_iam_role.app", "name=app")
 	p.aws.ReadErrors = map[string]error{"aws_vpc": fakeaws.ErrDenied}
-	p.rebuildState().has("aws_iam_role.app", id).reports("aws_vpc.main", Missing, Unreadable)
+	r := p.rebuildState().has("aws_iam_role.app", id).reports("aws_vpc.main", Missing, Unreadable)
+	if !r.instance("aws_vpc.main").ReadFailed {
+		t.Error("the denial is not told from a wrong import ID")
+	}
 }
 
 func TestFailedCredentialsEndTheRecovery(t *testing.T) {

@@ -19,6 +19,8 @@ type problem struct {
 	choices             []string
 	// brief is the reason and the next step as one clause, if the reason alone does not serve as that.
 	brief string
+	// readFailed is Instance.ReadFailed.
+	readFailed bool
 	// outlastsImport is set if an import block does not solve it.
 	outlastsImport bool
 	// ofSharedParent is set if only the parent has another owner, as for a record in a shared zone. The wrapper imports those.
@@ -109,6 +111,7 @@ func noIdentity(i *instance, reason string) *problem {
 
 func unreadable(i *instance, err error) *problem {
 	p := missing(Unreadable, sentence(err), createdAgain(i))
+	p.readFailed = discovery.HidesResource(err)
 	switch {
 	case discovery.IsDenied(err.Error()):
 		p.choices = []string{deniedChoice, importChoice(i)}
@@ -126,8 +129,10 @@ const deniedChoice = "If a policy in your account can allow the denied call, all
 
 // unchecked is for an instance of the prior state whose lookup has failed.
 func unchecked(err error) *problem {
-	return partial(Unreadable, "It is kept from the remaining state, but could not be checked. "+sentence(err),
+	p := partial(Unreadable, "It is kept from the remaining state, but could not be checked. "+sentence(err),
 		"If that state is out of date, the next apply may duplicate the resource.", "Resolve the error, and run recover again.")
+	p.readFailed = discovery.HidesResource(err)
+	return p
 }
 
 // stateOnlyValue is for a resource that is otherwise safe to create again.
@@ -238,8 +243,10 @@ func (i *instance) shortcoming() *problem {
 	}
 	switch {
 	case e.failure != nil:
-		return partial(Unreadable, "It could not be compared with the configuration. "+sentence(e.failure),
+		p := partial(Unreadable, "It could not be compared with the configuration. "+sentence(e.failure),
 			"The state has only what an import reads, so the next apply may change or replace it.", "Review it in the plan.")
+		p.readFailed = discovery.HidesResource(e.failure)
+		return p
 	case len(e.replaces) > 0:
 		return partial(Mismatch, "It differs from the configuration in "+list(e.replaces)+", which cannot change in place.",
 			"The next apply replaces it.", "Check that the configuration and variables are those of the last apply.", remove)

@@ -40,7 +40,7 @@ func configuredAddress(typeName string, added upstream.Object) string {
 
 // tagAddress returns an address that was not written in its block if it may go into a tag, and else the zero address.
 func (w *wrapper) tagAddress(a markers.Address) markers.Address {
-	if _, err := markers.Parse(a.String()); err != nil || !w.FindAddresses || w.place.Test {
+	if _, err := markers.Parse(a.String()); err != nil || !w.FindAddresses || w.location.Test {
 		return markers.Address{}
 	}
 	return a
@@ -62,7 +62,7 @@ func (p *planRequest) currentAddress() markers.Address {
 
 // warnOfMissingAddress warns, once in a command, of a new resource that needs the mark command for its address tag.
 func (a *applyRequest) warnOfMissingAddress(c *createRequest) *diagnostics.Diagnostic {
-	if a.private.Binding == "" || !a.address.IsZero() || !a.FindAddresses || a.place.Test || tagsAreFixed(c.typeName) {
+	if a.private.Binding == "" || !a.address.IsZero() || !a.FindAddresses || a.location.Test || tagsAreFixed(c.typeName) {
 		return nil
 	}
 	unfitForTag := c.isLocated() && a.tagAddress(c.addresses()[0]).IsZero()

@@ -81,7 +81,7 @@ func (a *applyRequest) adoptPlanned(ctx context.Context, c *createRequest) *tfpl
 	if !tagsAreFixed(c.typeName) && c.taggable && !c.leftUntagged() {
 		binding = c.newBinding(binding)
 	}
-	if a.place.Test {
+	if a.location.Test {
 		before := m.Live.Binding()
 		a.private.Lent = &before
 	} else if !planned.IfExists && !c.locator.OutlivesDestroy(c.address) {
@@ -103,7 +103,7 @@ func (c *createRequest) stillOwned(ctx context.Context, live *discovery.Resource
 		return false
 	}
 	// An interrupted apply of the same saved plan has replaced the binding.
-	return live.Binding() == plannedBinding || ownership.MayAdopt(c.place, live.Binding()) && c.resolver.HasAddress(live.Tags, c.address)
+	return live.Binding() == plannedBinding || ownership.MayAdopt(c.location, live.Binding()) && c.resolver.HasAddress(live.Tags, c.address)
 }
 
 // adopt applies the update that the comparison planned, if any, and then binds the resource to this state. A failure
@@ -137,7 +137,7 @@ func (a *applyRequest) adopt(
 		return a.fail(diagnostics.AdoptionFailed(about, err.Error()))
 	}
 	if c.interrupted() != "" {
-		c.place.Memory.Done(c.journalKey())
+		c.location.Memory.Done(c.journalKey())
 	}
 	if tagrules.Of(c.typeName).Shared {
 		binding = ""

@@ -36,7 +36,7 @@ func (a *applyRequest) create(ctx context.Context, c *createRequest) (*tfplugin5
 		}
 		a.private.Adopt = ""
 	}
-	if c.taggable && a.state().Err != nil && !a.place.Test && c.onExisting() != ownership.ExistingCreate {
+	if c.taggable && a.state().Err != nil && !a.location.Test && c.onExisting() != ownership.ExistingCreate {
 		listing, _ := a.account.List(ctx, c.typeName, c.region) // the plan has reported a failure
 		if problem := c.checkOrphans(ctx, discovery.Lookup{Listed: listing.Tags}).diagnostic; problem != nil {
 			return a.fail(problem), nil
@@ -62,7 +62,7 @@ func (a *applyRequest) create(ctx context.Context, c *createRequest) (*tfplugin5
 	if err != nil {
 		return nil, err
 	}
-	if unrecorded != nil && a.Estate != "" && a.place.Memory.Once("create not recorded") {
+	if unrecorded != nil && a.Estate != "" && a.location.Memory.Once("create not recorded") {
 		a.report(&out.Diagnostics, diagnostics.CreateNotRecorded(a.about, unrecorded))
 	}
 	created := upstream.ObjectOf(out.NewState)
@@ -95,11 +95,11 @@ func (c *createRequest) journal(binding string) (done func(), err error) {
 	c.interrupted() // before it is overwritten
 	defer c.lock("journal", key)()
 	*running++
-	err = c.place.Memory.Begin(key, binding)
+	err = c.location.Memory.Begin(key, binding)
 	return func() {
 		defer c.lock("journal", key)()
 		if *running--; *running == 0 {
-			c.place.Memory.Done(key)
+			c.location.Memory.Done(key)
 		}
 	}, err
 }
@@ -107,8 +107,8 @@ func (c *createRequest) journal(binding string) (done func(), err error) {
 // interrupted returns the binding of a create of this instance that never finished, or "".
 func (c *createRequest) interrupted() string {
 	return cmp.Or(c.unfinished, memo.Value(&c.lookups, "interrupted "+c.journalKey(), func() string {
-		binding := c.place.Memory.Interrupted(c.journalKey())
-		if binding == "" || !ownership.MayAdopt(c.place, binding) {
+		binding := c.location.Memory.Interrupted(c.journalKey())
+		if binding == "" || !ownership.MayAdopt(c.location, binding) {
 			return ""
 		}
 		if c.syncFacts(); c.ownsBinding(binding) {

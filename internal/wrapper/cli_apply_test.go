@@ -28,7 +28,7 @@ func (p *cliPhase) applyAll(changes []*cliChange) {
 	for _, c := range slices.Backward(changes) {
 		if c.deposed != "" {
 			deposed = append(deposed, *c)
-		} else if c.action == "delete" || c.action == "replace" && !c.block.CreatesFirst {
+		} else if c.action == "delete" || c.action == "replace" && !c.block.CreateBeforeDestroy {
 			p.destroyInstance(*c)
 		}
 	}
@@ -42,7 +42,7 @@ func (p *cliPhase) applyAll(changes []*cliChange) {
 		case !ok, c.action == "no-op":
 		case c.action == "read":
 			ok = p.readData(&c, false)
-		case c.action == "replace" && c.block.CreatesFirst:
+		case c.action == "replace" && c.block.CreateBeforeDestroy:
 			at := p.state.index(c.address, "")
 			p.state[at].Deposed = rand.Text()
 			if ok = p.applyInstance(&c); ok {

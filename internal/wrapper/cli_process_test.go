@@ -139,10 +139,10 @@ func (d *workdir) startPhase(c *cliCommand, result *cliResult) *cliPhase {
 	here := c.here
 	here.Memory = here.Memory.Fork()
 	p.wrapper = newWrapper(upstream.New(d.aws.Provider(fakeaws.Schemas), fakeaws.Schemas), environment{
-		getenv:  func(name string) string { return d.env[name] },
-		place:   func() (location.Location, error) { return here, nil },
-		command: func(location.Location) command { return c },
-		log:     newDecisionLog(func(name string) string { return d.env[name] }, &result.log),
+		getenv:   func(name string) string { return d.env[name] },
+		location: func() (location.Location, error) { return here, nil },
+		command:  func(location.Location) command { return c },
+		log:      newDecisionLog(func(name string) string { return d.env[name] }, &result.log),
 		account: func(_ upstream.Object, _ string, estates []string) account {
 			return d.aws.Source(estates)
 		},

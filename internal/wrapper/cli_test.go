@@ -38,8 +38,8 @@ type workdir struct {
 	bare, saved, test, noRefresh bool
 	// replaceAll is -replace for every instance.
 	replaceAll bool
-	// editPlace, if set, changes what the wrapper knows about the run.
-	editPlace func(*location.Location)
+	// editLocation, if set, changes what the wrapper knows about the run.
+	editLocation func(*location.Location)
 	// stateErr is why the wrapper cannot read the state.
 	stateErr error
 	// configErr is why it cannot load the configuration. misread, if set, are the variables as it sees them.
@@ -101,10 +101,10 @@ func (d *workdir) live(address string) *fakeaws.Resource {
 	return all[0]
 }
 
-func (d *workdir) newPlace() location.Location {
+func (d *workdir) newLocation() location.Location {
 	p := location.Location{ID: d.location, Tool: tfcli.Terraform, Test: d.test, Targeted: d.targets != nil, Memory: handoff.NewLocalMemory(d.dataDir)}
-	if d.editPlace != nil {
-		d.editPlace(&p)
+	if d.editLocation != nil {
+		d.editLocation(&p)
 	}
 	return p
 }
@@ -124,7 +124,7 @@ func (d *workdir) start() *cliPhase {
 		d.loaded = loaded
 	}
 	return d.startPhase(&cliCommand{
-		cliConfig: d.loaded, here: d.newPlace(), variables: d.variables, stateErr: d.stateErr,
+		cliConfig: d.loaded, here: d.newLocation(), variables: d.variables, stateErr: d.stateErr,
 		configErr: d.configErr, misread: d.misread, serial: d.serial,
 		prior: d.loaded.tree.Moved(&tfstate.State{Objects: d.state}).Objects,
 	}, &cliResult{t: d.t})
@@ -158,7 +158,7 @@ func (d *workdir) applyPlan(plan *cliResult, saved bool) *cliResult {
 	}
 	result, c, before := *plan, *plan.plan.command, len(d.aws.Journal)
 	if saved {
-		c.here, c.prior, c.changes, c.stateErr = d.newPlace(), plan.plan.state, []tfplan.Change{}, nil
+		c.here, c.prior, c.changes, c.stateErr = d.newLocation(), plan.plan.state, []tfplan.Change{}, nil
 		c.here.Saved, c.here.Targeted = true, false
 		for _, change := range plan.changes {
 			if change.action == "no-op" || change.action == "read" || change.deposed != "" {

@@ -80,7 +80,7 @@ func (d wrappedDriver) configured(c conformance.Config, s conformance.State) *wo
 	state, _ := s.(cliState)
 	w.state, w.env, w.noRefresh = slices.Clone(state), c.Env, c.NoRefresh
 	w.location, w.test, w.saved = c.Location.ID, c.Location.Test, d.saved && !c.Location.Test
-	w.editPlace = func(p *location.Location) {
+	w.editLocation = func(p *location.Location) {
 		p.Unknown, p.UnknownCommand = c.Location.Unknown, c.Location.UnknownCommand
 	}
 	w.provider = hclArguments(map[string]any{

@@ -13,7 +13,7 @@ func (w *wrapper) report(to *[]*tfplugin5.Diagnostic, diags ...*diagnostics.Diag
 		if d == nil {
 			continue
 		}
-		if d.Group != "" && !w.applying.Load() && !w.place.Saved {
+		if d.Group != "" && !w.applying.Load() && !w.location.Saved {
 			if _, repeated := w.reported.LoadOrStore(d.Group, true); repeated {
 				continue
 			}

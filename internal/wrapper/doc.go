@@ -11,8 +11,9 @@
 //	The run         managed.go (what the state has), handoff.go (from plan to apply)
 //	Tags            tags.go, address.go, slots.go
 //	Failing closed  lookup.go, recovery.go, orphans.go
-//	The fence       verify.go, guard.go, parents.go
+//	Other owners    verify.go, guard.go, parents.go
 //	Output          diagnostics.go, log.go
 //
-// Package upstream talks to hashicorp/aws, locate finds addresses, and discovery finds live resources.
+// Package addressing, below this one, finds the address of a request. The area may import inventory, discovery, ownership,
+// aws, terraform, markers and lib.
 package wrapper

@@ -37,11 +37,11 @@ type command interface {
 
 // environment connects the wrapper to everything but the upstream provider.
 type environment struct {
-	getenv  func(string) string
-	place   func() (location.Location, error)
-	command func(location.Location) command
-	log     hclog.Logger
-	account func(providerConfig upstream.Object, cliVersion string, estateNames []string) account
+	getenv   func(string) string
+	location func() (location.Location, error)
+	command  func(location.Location) command
+	log      hclog.Logger
+	account  func(providerConfig upstream.Object, cliVersion string, estateNames []string) account
 	// showLimit is how long to wait until a read shows a tag write.
 	showLimit time.Duration
 }
@@ -51,10 +51,10 @@ func processEnvironment(s *upstream.Schemas, version string) environment {
 	return environment{
 		showLimit: ownership.ShowLimit,
 
-		getenv:  os.Getenv,
-		place:   runstate.Here,
-		command: func(here location.Location) command { return runstate.Open(".", here) },
-		log:     newDecisionLog(os.Getenv, os.Stderr),
+		getenv:   os.Getenv,
+		location: runstate.Here,
+		command:  func(here location.Location) command { return runstate.Open(".", here) },
+		log:      newDecisionLog(os.Getenv, os.Stderr),
 		account: func(config upstream.Object, cliVersion string, estateNames []string) account {
 			session := sync.OnceValues(func() (*awsclient.Session, error) {
 				all, err := s.Load()

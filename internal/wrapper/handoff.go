@@ -93,7 +93,7 @@ func (w *wrapper) plannedVariables() func(string) string {
 // record hands a decision to the apply. An ambiguous request is recorded for every instance that it may be.
 func (c *createRequest) record(planned plannedCreate) {
 	raw, err := json.Marshal(planned)
-	if err != nil || c.place.Test { // the runs of a test are one command, with many plans
+	if err != nil || c.location.Test { // the runs of a test are one command, with many plans
 		return
 	}
 	prefix := "ambiguous "
@@ -102,11 +102,11 @@ func (c *createRequest) record(planned plannedCreate) {
 	}
 	if c.matches().First(string(raw)) {
 		for _, address := range c.addresses() {
-			c.place.Memory.Note(prefix+address.String(), string(raw))
+			c.location.Memory.Note(prefix+address.String(), string(raw))
 		}
 	}
 	if !c.isLocated() && !c.address.IsZero() {
-		c.place.Memory.Note("create "+c.address.String(), string(raw))
+		c.location.Memory.Note("create "+c.address.String(), string(raw))
 	}
 }
 
@@ -149,7 +149,7 @@ func (w *wrapper) recordedAt(address string) (plannedCreate, bool) {
 		return plannedCreate{Value: change.After, Intent: n}, true
 	}
 	var planned plannedCreate
-	raw := cmp.Or(w.place.Memory.Planned("create "+address), w.place.Memory.Planned("ambiguous "+address))
+	raw := cmp.Or(w.location.Memory.Planned("create "+address), w.location.Memory.Planned("ambiguous "+address))
 	err := json.Unmarshal([]byte(raw), &planned)
 	return planned, err == nil
 }

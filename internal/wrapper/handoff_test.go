@@ -101,7 +101,7 @@ func TestCreateByAnotherProviderProcessIsNoOrphan(t *testing.T) {
 	isOrphan := func(binding string) bool {
 		return alias.isOrphan(map[string]string{markers.EstateKey: alias.Estate, markers.BindingKey: binding})
 	}
-	if !isOrphan(markers.NewBinding(alias.place.ID)) {
+	if !isOrphan(markers.NewBinding(alias.location.ID)) {
 		t.Error("a resource of an earlier command is not an orphan")
 	}
 	if isOrphan(first.wrapper.newBinding("")) {

@@ -23,7 +23,7 @@ func TestUnknownCommandTakesNoUntaggedResource(t *testing.T) {
 			d := newWorkdir(t, bucketBlock+policyBlock+namedTopic)
 			d.bare = true
 			d.apply().succeeds()
-			d.bare, d.state, d.config, d.editPlace = false, nil, config, withUnknownCommand
+			d.bare, d.state, d.config, d.editLocation = false, nil, config, withUnknownCommand
 			d.apply().stops(unknownRunError)
 		})
 	}
@@ -32,7 +32,7 @@ func TestUnknownCommandTakesNoUntaggedResource(t *testing.T) {
 func TestUnknownCommandKeepsTheLocationInTheTags(t *testing.T) {
 	d := newWorkdir(t, mixedConfig)
 	d.apply().succeeds()
-	d.editPlace = withUnknownCommand
+	d.editLocation = withUnknownCommand
 	d.plan().isEmpty()
 	d.destroy().succeeds()
 	if len(d.aws.Resources) > 0 {
@@ -43,7 +43,7 @@ func TestUnknownCommandKeepsTheLocationInTheTags(t *testing.T) {
 func TestLocationOfAnEarlierRelease(t *testing.T) {
 	d := newWorkdir(t, mixedConfig)
 	d.apply().succeeds()
-	d.editPlace = func(p *location.Location) { p.ID, p.Earlier = "s3/default/dddddddd", []string{p.ID} }
+	d.editLocation = func(p *location.Location) { p.ID, p.Earlier = "s3/default/dddddddd", []string{p.ID} }
 	d.plan().isEmpty()
 	d.state = nil
 	d.apply().writesOnly()

@@ -31,7 +31,7 @@ func (c *createRequest) query() discovery.Query {
 func (c *createRequest) lookUp(ctx context.Context) discovery.Result {
 	q := c.query()
 	note := c.freeNameNote()
-	if named, _ := c.resolver.NamedID(q); named == c.place.Memory.Planned(note) {
+	if named, _ := c.resolver.NamedID(q); named == c.location.Memory.Planned(note) {
 		q.FreeName = named
 	}
 	// An empty state may have lost a resource of another name, which only a listing finds.
@@ -50,7 +50,7 @@ func (c *createRequest) lookUp(ctx context.Context) discovery.Result {
 	c.logLookup(result)
 	listingFailed := result.Listed == nil && !q.SearchFirst
 	if result.Status == discovery.Absent && !listingFailed && result.FreeName != q.FreeName {
-		c.place.Memory.Note(note, result.FreeName)
+		c.location.Memory.Note(note, result.FreeName)
 	}
 	return result
 }
@@ -59,7 +59,7 @@ func (c *createRequest) lookUp(ctx context.Context) discovery.Result {
 // instance's name or address. That apply need not look again if AWS rejects a name that has been taken since. The key is
 // "" for any other create. A saved plan carries no notes: an earlier apply of it may have created the resource.
 func (c *createRequest) freeNameNote() string {
-	if c.address.IsZero() || !c.isUnique() || c.place.MayBeTest() || c.onExisting() != "" {
+	if c.address.IsZero() || !c.isUnique() || c.location.MayBeTest() || c.onExisting() != "" {
 		return ""
 	}
 	return "free name " + c.region + " " + c.address.String()
@@ -94,7 +94,7 @@ func (c *createRequest) isSuperseded(tags map[string]string) bool {
 		func(i *addressing.StateInstance) bool {
 			boundAt, _ := markers.BindingTime(binding)
 			managedSince, _ := markers.BindingTime(i.Binding)
-			return !ownership.MayAdopt(c.place, binding) || boundAt.Before(managedSince)
+			return !ownership.MayAdopt(c.location, binding) || boundAt.Before(managedSince)
 		})
 }
 

@@ -38,7 +38,7 @@ func (w *wrapper) ownsBinding(binding string) bool {
 	if binding == "" {
 		return false
 	}
-	if w.state().Bindings[binding] || w.facts.has(factManaged, binding) || ownership.IsFromThisTest(w.place, binding) {
+	if w.state().Bindings[binding] || w.facts.has(factManaged, binding) || ownership.IsFromThisTest(w.location, binding) {
 		return true
 	}
 	// Another provider process may have just written it. That one recorded it first, so one fetch is enough.
@@ -50,9 +50,9 @@ func (w *wrapper) ownsBinding(binding string) bool {
 
 // newBinding returns a binding for this state. previous is the one that it replaces, if any.
 func (w *wrapper) newBinding(previous string) string {
-	binding := markers.NewBinding(w.place.ID)
-	if previous != "" && !w.place.Test { // a test restores the previous one
-		binding = markers.NewTakeover(w.place.ID)
+	binding := markers.NewBinding(w.location.ID)
+	if previous != "" && !w.location.Test { // a test restores the previous one
+		binding = markers.NewTakeover(w.location.ID)
 	}
 	w.facts.set(factManaged, binding)
 	return binding

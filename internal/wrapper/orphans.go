@@ -22,7 +22,7 @@ import (
 func (w *wrapper) isOrphan(tags map[string]string) bool {
 	binding := tags[markers.BindingKey]
 	return slices.Contains(w.Estates(), tags[markers.EstateKey]) && !w.ownsBinding(binding) &&
-		(ownership.MayAdopt(w.place, binding) || w.OnExisting == ownership.ExistingAdopt)
+		(ownership.MayAdopt(w.location, binding) || w.OnExisting == ownership.ExistingAdopt)
 }
 
 // hasLostResources reports whether a region has a live orphan that the configuration still wants.
@@ -51,7 +51,7 @@ func (w *wrapper) hasLostResourcesOf(typeName, region string) bool {
 	listing, err := w.account.List(context.Background(), typeName, region) // a failed listing is no evidence
 	probe := &createRequest{wrapper: w, typeName: typeName, region: region, config: upstream.Object{}}
 	orphans := probe.orphansIn(discovery.Lookup{Listed: listing.Tags})
-	if len(orphans) == 0 && err == nil && discovery.SlowListing(typeName) && home.AccountID != "" && !w.place.Test {
+	if len(orphans) == 0 && err == nil && discovery.SlowListing(typeName) && home.AccountID != "" && !w.location.Test {
 		w.facts.set(factNoOrphans, scope...)
 	}
 	for _, o := range orphans {
@@ -133,7 +133,7 @@ func (c *createRequest) checkOrphans(ctx context.Context, l discovery.Lookup) ou
 		about := c.subject("")
 		if at >= 0 {
 			about.Address = tagged.String()
-			if !c.instances()[at].StandsForAll() { // a tag does not tell the key "0" from the index 0
+			if !c.instances()[at].IsPlaceholder() { // a tag does not tell the key "0" from the index 0
 				about.Address = c.instances()[at].Address.String()
 			}
 		}

@@ -155,7 +155,7 @@ func (w *wrapper) readParent(ctx context.Context, i *addressing.StateInstance) p
 
 // hasOtherOwner reports whether a parent is tagged for another estate, or for a state at another location.
 func (w *wrapper) hasOtherOwner(p parent) bool {
-	return !p.ours && p.estate != "" && (!slices.Contains(w.Estates(), p.estate) || !ownership.MayAdopt(w.place, p.binding))
+	return !p.ours && p.estate != "" && (!slices.Contains(w.Estates(), p.estate) || !ownership.MayAdopt(w.location, p.binding))
 }
 
 // whyNotOwned returns why a parent's children may not be adopted, or "". final is set if on_existing cannot overrule it.
@@ -169,7 +169,7 @@ func (w *wrapper) whyNotOwned(p parent) (why string, final bool) {
 		return "", false
 	case p.estate == "":
 		return "no tags show who owns it", false
-	case !ownership.MayAdopt(w.place, p.binding):
+	case !ownership.MayAdopt(w.location, p.binding):
 		return fmt.Sprintf("its parent is managed by the state at %q", markers.BindingLocation(p.binding)), false
 	}
 	return "", false

@@ -11,7 +11,7 @@ import (
 )
 
 func TestComposedTakenFromItsOwnParentAlone(t *testing.T) {
-	w := &wrapper{Settings: ownership.Settings{Estate: "shop"}, place: location.Location{ID: "s3/default/here"}}
+	w := &wrapper{Settings: ownership.Settings{Estate: "shop"}, location: location.Location{ID: "s3/default/here"}}
 	here, there := markers.NewBinding("s3/default/here"), markers.NewBinding("s3/other/there")
 	for name, c := range map[string]struct {
 		p    parent

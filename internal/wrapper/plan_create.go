@@ -137,7 +137,7 @@ func (c *createRequest) planCreate(
 		return &tfplugin5.PlanResourceChange_Response{Diagnostics: c.plan.Diagnostics}, err
 	}
 	// Locating an instance is costly, and untaggable ones need it only in a recovery.
-	tracked := c.taggable || c.recoveryPlanned() || c.recoveryUnfinished() || c.place.Saved
+	tracked := c.taggable || c.recoveryPlanned() || c.recoveryUnfinished() || c.location.Saved
 	var first plannedCreate
 	var replan bool
 	if tracked {
@@ -157,7 +157,7 @@ func (c *createRequest) planCreate(
 		tracked = true
 		first, replan = c.recorded()
 	}
-	replan = replan || c.applying.Load() || c.place.Saved || c.facts.has(factEstateUnknown)
+	replan = replan || c.applying.Load() || c.location.Saved || c.facts.has(factEstateUnknown)
 	next, value := ownership.Intent{
 		Deferred: result.deferred, Allowed: c.allowed, InState: c.inState, Target: c.address.String(),
 		PlannedIn: c.accountID(),
@@ -165,7 +165,7 @@ func (c *createRequest) planCreate(
 	switch m := result.adopt; {
 	case result.stops():
 		next.Error = []string{result.diagnostic.Summary, result.diagnostic.Detail}
-		if c.place.Test { // a test may plan what it may not apply
+		if c.location.Test { // a test may plan what it may not apply
 			result.diagnostic = result.diagnostic.AsWarning()
 		}
 	case m != nil:
@@ -173,7 +173,7 @@ func (c *createRequest) planCreate(
 		next.Adopt, next.Seeded, next.Holder, next.IfExists = m.Live.ImportID, m.Live.Seeded, m.Live.Binding(),
 			result.ifExists
 		next.Changes = slices.Concat(m.Changes, m.Unknown)
-		next.Located = !c.place.Test && (c.isLocated() || !upstream.IsNull(c.arguments[ownership.AddressAttribute]))
+		next.Located = !c.location.Test && (c.isLocated() || !upstream.IsNull(c.arguments[ownership.AddressAttribute]))
 		switch {
 		case !replan && next.Located && !result.ifExists:
 			value = c.adoptedValue(m)
@@ -266,13 +266,13 @@ func (c *createRequest) createWarnings() []*diagnostics.Diagnostic {
 	if c.taggable && !c.isExcluded(c.typeName, c.addresses()...) {
 		if reason := c.tagRefusal(c.typeName, c.planned, c.address); reason != "" {
 			out = append(out, diagnostics.LeftUntagged(c.subject(""), reason))
-		} else if c.address.IsZero() && c.FindAddresses && !c.place.Test && c.facts.once("twins") {
+		} else if c.address.IsZero() && c.FindAddresses && !c.location.Test && c.facts.once("twins") {
 			if identical := slices.DeleteFunc(c.locator.Identical(), c.state().Has); len(identical) > 0 {
 				out = append(out, diagnostics.IdenticalInstances(identical, c.Estate))
 			}
 		}
 	}
-	if err := errors.Join(c.state().Err, c.place.Memory.Err()); err != nil && !c.place.Test && c.facts.once("limited") {
+	if err := errors.Join(c.state().Err, c.location.Memory.Err()); err != nil && !c.location.Test && c.facts.once("limited") {
 		out = append(out, diagnostics.LimitedChecks(err))
 	}
 	return out

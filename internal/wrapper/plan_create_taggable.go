@@ -20,7 +20,7 @@ import (
 // decideTaggable decides the create of a resource whose type takes tags.
 func (c *createRequest) decideTaggable(ctx context.Context) outcome {
 	// the other instance may belong to another provider process
-	if !c.address.IsZero() && c.declaration(c.address).Times > 1 {
+	if !c.address.IsZero() && c.declaration(c.address).Count > 1 {
 		return outcome{
 			diagnostic: diagnostics.DuplicateAddress(diagnostics.Subject{Type: c.typeName, Address: c.address.String()}),
 		}
@@ -133,11 +133,11 @@ func (c *createRequest) decideOccupied(ctx context.Context, f *discovery.Resourc
 			return outcome{diagnostic: diagnostics.NameOwned(c.subject(f.ImportID), class.Why)}
 		}
 		return c.choose(ctx, []*discovery.Resource{f}, true) // the name identifies it
-	case addressing.IsDefaultResource(c.typeName), c.place.Test && c.facts.has(factCreated, c.typeName, f.ID()):
+	case addressing.IsDefaultResource(c.typeName), c.location.Test && c.facts.has(factCreated, c.typeName, f.ID()):
 		return outcome{}
-	case c.place.Test:
+	case c.location.Test:
 		return outcome{diagnostic: diagnostics.ExistedBeforeTest(c.subject(f.ImportID))}
-	case c.place.UnknownCommand: // some creates return the existing resource
+	case c.location.UnknownCommand: // some creates return the existing resource
 		return outcome{diagnostic: c.checkRun(f)}
 	case c.leftUntagged() && c.underOtherOwner(ctx):
 		return outcome{
@@ -213,7 +213,7 @@ func (c *createRequest) choose(ctx context.Context, live []*discovery.Resource, 
 // rules returns the create as the decision table of all types takes it.
 func (c *createRequest) rules() ownership.Create {
 	return ownership.Create{
-		Address: c.address, Location: c.place,
+		Address: c.address, Location: c.location,
 		OnExisting: cmp.Or(c.onExisting(), ownership.ExistingAdopt), Explicit: c.onExisting() == ownership.ExistingAdopt,
 	}
 }

@@ -21,7 +21,7 @@ func (c *createRequest) decideUnreadable(ctx context.Context, l discovery.Result
 		return outcome{diagnostic: diagnostics.ListedUnreadable(c.subject(""), l.Unreadable, c.createAnyway())}
 	}
 	result := c.decideUnmatched(ctx, l)
-	if result == (outcome{}) && !c.place.Test && !c.inState && !c.isReplacement() {
+	if result == (outcome{}) && !c.location.Test && !c.inState && !c.isReplacement() {
 		result.diagnostic = diagnostics.ListedMayBeDeleted(c.subject(""), l.Unreadable)
 	}
 	return result
@@ -36,7 +36,7 @@ func (c *createRequest) mayExist(readErr error, createdHere bool) bool {
 	}
 	// A state that has created and destroyed the resource has been written at least twice. A saved plan has passed this check.
 	const afterDestroy = 2
-	isNewState := c.state().IsEmpty() && c.state().Serial < afterDestroy && !c.place.Test && !c.place.Saved
+	isNewState := c.state().IsEmpty() && c.state().Serial < afterDestroy && !c.location.Test && !c.location.Saved
 	return createdHere && isNewState || c.recovering()
 }
 

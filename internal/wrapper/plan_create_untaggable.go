@@ -34,7 +34,7 @@ func (c *createRequest) decideUntaggable(ctx context.Context) outcome {
 	}
 	recovering := p.adopted || c.recovering()
 	repeatable := row.Idempotent() && row.DataSource == nil && discovery.KeyOf(row, c.query().Arguments()) != ""
-	if (repeatable || row.Secret) && !recovering && !c.hasOtherOwner(p) && !c.place.MayBeTest() {
+	if (repeatable || row.Secret) && !recovering && !c.hasOtherOwner(p) && !c.location.MayBeTest() {
 		return outcome{}
 	}
 	l := c.lookUp(ctx)
@@ -124,11 +124,11 @@ func (c *createRequest) decideExisting(row awstypes.Type, m *discovery.Compariso
 	}
 	conflict := diagnostics.AdoptionBlocker{Owner: owner, Differences: differences(m), Final: final || len(m.Replaces) > 0}
 	switch {
-	case c.place.UnknownCommand && !p.ours:
+	case c.location.UnknownCommand && !p.ours:
 		return outcome{diagnostic: c.checkRun(m.Live)}
 	case owner != "" && c.hasOtherOwner(p) && (row.Idempotent() || overwrites(c.config)):
 		return outcome{diagnostic: diagnostics.WouldOverwrite(about, conflict)}
-	case owner != "" && c.place.Test:
+	case owner != "" && c.location.Test:
 		return outcome{diagnostic: diagnostics.ExistedBeforeTest(about)}
 	case recovering && owner != "":
 		return c.stop("it exists already, and "+conflict.String(), c.importCommand(m.Live))

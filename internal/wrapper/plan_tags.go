@@ -21,7 +21,7 @@ func (p *planRequest) planTags(
 		return nil
 	}
 	target := firstAddress(p.written, p.tagAddress(address))
-	if target.IsZero() && !p.place.Test && p.resolver.HasAddress(seen, address) {
+	if target.IsZero() && !p.location.Test && p.resolver.HasAddress(seen, address) {
 		target = address // inference is off, and the mark command has written it
 	}
 	var wanted map[string]string
@@ -37,12 +37,12 @@ func (p *planRequest) planTags(
 	default:
 		// A local state's location is its machine and directory, and changes with every checkout.
 		if from := markers.BindingLocation(binding); strings.HasPrefix(from, "local/") &&
-			strings.HasPrefix(p.place.ID, "local/") {
+			strings.HasPrefix(p.location.ID, "local/") {
 			diags = p.warnIfMoved(about, binding, diagnostics.StaysBoundElsewhere(p.Estate))
 		} else if p.hasMoved(binding) {
 			diags, binding = p.warnIfMoved(about, binding, diagnostics.RebindsHere), p.relocated(binding)
 		}
-		if live := seen[markers.BindingKey]; live != "" && live != binding && !ownership.MayAdopt(p.place, live) {
+		if live := seen[markers.BindingKey]; live != "" && live != binding && !ownership.MayAdopt(p.location, live) {
 			flags = " -anywhere"
 		}
 		wanted = withSlot(p.ownershipTags(target, binding), seen[markers.SlotKey], typeName, planned)
@@ -53,7 +53,7 @@ func (p *planRequest) planTags(
 	if binding == "" && wanted == nil || binding != "" && wanted != nil && maps.Equal(seen, wanted) {
 		return diags
 	}
-	if !updates && !p.place.Test {
+	if !updates && !p.location.Test {
 		if effect := p.locator.UpdateEffect(p.possibleAddresses(address)...); effect != "" {
 			p.logDecision("Left tag change to the mark command", about, "reason", effect)
 			if wanted == nil && p.Estate != "" || !p.facts.once("tags not written") {
@@ -84,7 +84,7 @@ func (w *wrapper) pendingTags() []string {
 		typeName := i.Address.Type
 		current := i.Binding == ""
 		if w.Estate != "" {
-			current = i.Private.Estate == w.Estate && ownership.MayAdopt(w.place, i.Binding) &&
+			current = i.Private.Estate == w.Estate && ownership.MayAdopt(w.location, i.Binding) &&
 				(i.Private.Address == "" || i.Private.Address == i.Address.String())
 		}
 		if !w.upstream.Schemas.Taggable(typeName) || current || i.Deposed || tagsAreFixed(typeName) ||

@@ -23,7 +23,7 @@ import (
 
 // recovering reports whether there is evidence that this instance may exist outside the state.
 func (c *createRequest) recovering() bool {
-	if c.place.Test {
+	if c.location.Test {
 		return false
 	}
 	if c.interrupted() != "" {

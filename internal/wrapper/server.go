@@ -33,7 +33,7 @@ type wrapper struct {
 
 	// The fields from here on are set by Configure.
 	ownership.Settings
-	place    location.Location
+	location location.Location
 	account  account
 	resolver *discovery.Resolver
 	locator  *addressing.Locator

@@ -21,7 +21,7 @@ import (
 // Configure begins a plan or an apply. Nothing is read from the directory or from AWS until a request needs it.
 func (w *wrapper) Configure(ctx context.Context, in *tfplugin5.Configure_Request) (*tfplugin5.Configure_Response, error) {
 	config, out := upstream.ObjectOf(in.Config), &tfplugin5.Configure_Response{}
-	here, err := w.env.place()
+	here, err := w.env.location()
 	run := w.env.command(here)
 	w.saved = sync.OnceValue(func() map[string]tfplan.Change { return savedChanges(run) })
 	settings, invalid := readSettings(config.Extract(providerArguments), w.plannedVariables())
@@ -39,7 +39,7 @@ func (w *wrapper) Configure(ctx context.Context, in *tfplugin5.Configure_Request
 	if err != nil && w.Estate != "" {
 		w.report(&out.Diagnostics, diagnostics.UnreadableDataDirectory(err))
 	}
-	w.place, w.facts.memory, w.declaration = here, here.Memory, runstate.Declarations(run)
+	w.location, w.facts.memory, w.declaration = here, here.Memory, runstate.Declarations(run)
 	w.account = w.env.account(config, in.TerraformVersion, w.Estates())
 	w.resolver = &discovery.Resolver{Source: w.account, Provider: w.upstream, Estates: w.Estates()}
 	w.writes, w.resolver.Correct = ownership.NewWrites(here.Memory), w.corrected

@@ -29,7 +29,7 @@ func (w *wrapper) ImportResourceState(
 	}
 	for _, r := range out.ImportedResources {
 		taggable := w.upstream.Schemas.Taggable(r.TypeName)
-		if !taggable && w.place.Test && w.Estate != "" { // ReadResource does this for taggable types
+		if !taggable && w.location.Test && w.Estate != "" { // ReadResource does this for taggable types
 			r.Private = ownership.WrappedState{Lent: new(string)}.Join(r.Private)
 		}
 		if o := upstream.ObjectOf(r.State); o != nil && taggable {

@@ -34,7 +34,7 @@ func (w *wrapper) PlanResourceChange(
 	if err != nil {
 		return nil, err
 	}
-	if w.Estate != "" && !w.place.Test && w.locator.Err() != nil && w.facts.once("configuration") {
+	if w.Estate != "" && !w.location.Test && w.locator.Err() != nil && w.facts.once("configuration") {
 		w.report(&out.Diagnostics, diagnostics.AddressesNotInferred(w.locator.Err()))
 	}
 	if len(w.Variables) > 0 {

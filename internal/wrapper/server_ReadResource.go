@@ -56,12 +56,12 @@ func (w *wrapper) ReadResource(
 	}
 	w.recordSeen(in.TypeName, like, added, &n, now.StripTags(like))
 	if n.Imported && w.Estate != "" {
-		if !ownership.MayImport(w.place, n.Seen[markers.BindingKey]) {
-			w.report(&out.Diagnostics, diagnostics.UnknownRun(diagnostics.Subject{Type: in.TypeName, ID: now.ID()}, w.Estate, w.place))
+		if !ownership.MayImport(w.location, n.Seen[markers.BindingKey]) {
+			w.report(&out.Diagnostics, diagnostics.UnknownRun(diagnostics.Subject{Type: in.TypeName, ID: now.ID()}, w.Estate, w.location))
 		}
 		w.recordManaged(in.TypeName, now, "")
 		w.recordAccount(&n, now)
-		if before := n.Seen[markers.BindingKey]; w.place.Test { // a test applies the configuration's import blocks too
+		if before := n.Seen[markers.BindingKey]; w.location.Test { // a test applies the configuration's import blocks too
 			tags := n.Seen
 			n.Lent, n.LentTags = &before, &tags
 		} else if w.isOrphan(n.Seen) {
@@ -142,7 +142,7 @@ func (w *wrapper) acceptTags(typeName string, value upstream.Object, n *ownershi
 	if w.Estate == "" && !w.EstateUnknown && len(n.Seen) == 0 && binding != "" { // mark -remove
 		n.Estate, n.Address, n.Binding, arguments[ownership.BindingAttribute] = "", "", "", upstream.Null
 	}
-	if w.Estate == "" || w.place.Test || live.Binding == "" || !slices.Contains(w.Estates(), live.Estate) ||
+	if w.Estate == "" || w.location.Test || live.Binding == "" || !slices.Contains(w.Estates(), live.Estate) ||
 		tagrules.Of(typeName).Shared {
 		return
 	}
@@ -154,7 +154,7 @@ func (w *wrapper) acceptTags(typeName string, value upstream.Object, n *ownershi
 			n.Estate, n.Unwritten = live.Estate, false
 		}
 		return
-	case !ownership.AcceptsBinding(w.place, binding, live.Binding, binding == "" && w.state().Bindings[live.Binding]):
+	case !ownership.AcceptsBinding(w.location, binding, live.Binding, binding == "" && w.state().Bindings[live.Binding]):
 		return
 	}
 	address := w.state().AddressOf(typeName, value)
@@ -184,7 +184,7 @@ func (w *wrapper) acceptTags(typeName string, value upstream.Object, n *ownershi
 func (w *wrapper) reportUntagged(
 	typeName string, value upstream.Object, n *ownership.WrappedState,
 ) []*diagnostics.Diagnostic {
-	if w.Estate == "" || n.Binding != "" || n.Reported || w.place.Test {
+	if w.Estate == "" || n.Binding != "" || n.Reported || w.location.Test {
 		return nil
 	}
 	address := w.state().AddressOf(typeName, value)

@@ -36,7 +36,7 @@ func (w *wrapper) ValidateResourceTypeConfig(
 	default:
 		if _, declared := w.declared.LoadOrStore(address.Escaped(), true); declared {
 			w.report(&out.Diagnostics, diagnostics.DuplicateAddress(about))
-		} else if own := w.declaration(address).Own; !own.IsZero() && w.FindAddresses && !w.place.Test {
+		} else if own := w.declaration(address).Actual; !own.IsZero() && w.FindAddresses && !w.location.Test {
 			w.report(&out.Diagnostics, diagnostics.AddressMismatch(about, own))
 		}
 	}

@@ -66,7 +66,7 @@ func (t *slotTable) rivals(a markers.Address, binding string) (members []markers
 // recordSlot tells the apply if a refresh has found another slot, or none.
 func (w *wrapper) recordSlot(stored, live map[string]string) {
 	if stored[markers.SlotKey] != live[markers.SlotKey] {
-		w.place.Memory.Note(slotNote+stored[markers.BindingKey], cmp.Or(live[markers.SlotKey], "none"))
+		w.location.Memory.Note(slotNote+stored[markers.BindingKey], cmp.Or(live[markers.SlotKey], "none"))
 	}
 }
 
@@ -84,7 +84,7 @@ func (w *wrapper) reserveSlot(a markers.Address, binding, current string) string
 		t.taken, t.shifted = map[blockIndex]bool{}, map[string]bool{}
 		for _, i := range w.state().Managed {
 			if i.Binding != "" {
-				t.add(i.Address, i.Binding, cmp.Or(w.place.Memory.Planned(slotNote+i.Binding),
+				t.add(i.Address, i.Binding, cmp.Or(w.location.Memory.Planned(slotNote+i.Binding),
 					i.Private.Seen[markers.SlotKey]))
 			}
 		}

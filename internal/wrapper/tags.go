@@ -28,7 +28,7 @@ func tagsAreFixed(typeName string) bool {
 
 // tagRefusal returns why a resource cannot take ownership tags, or "".
 func (w *wrapper) tagRefusal(typeName string, o upstream.Object, a markers.Address) string {
-	return tagrules.Refusal(typeName, o.TagCount(), w.ownershipTags(a, markers.NewBinding(w.place.ID)), o.GetString)
+	return tagrules.Refusal(typeName, o.TagCount(), w.ownershipTags(a, markers.NewBinding(w.location.ID)), o.GetString)
 }
 
 // isExcluded reports whether the provider block excludes a resource, whichever of the addresses it has.

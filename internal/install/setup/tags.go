@@ -152,7 +152,7 @@ func (s *run) retag(ctx context.Context, all []inventory.StateResource, write bo
 	advance, end := mark.Progress(s.UI, write, len(all))
 	defer end()
 	s.result.Resources = nil
-	request := retag.Request{Remove: s.Undo, OnlyHere: true, InState: inventory.AddressesOf(all), Declared: s.settings.Declared()}
+	request := retag.Request{Remove: s.Undo, DistrustOtherLocation: true, InState: inventory.AddressesOf(all), Declared: s.settings.Declared()}
 	for _, name := range slices.Sorted(maps.Keys(byEstate)) {
 		request.Owner = s.owner(name)
 		s.result.Resources = append(s.result.Resources, request.Run(ctx, s.session, byEstate[name], write, advance)...)

@@ -15,7 +15,7 @@ func (s *stamper) alreadyCorrect() map[string]bool {
 	}
 	current := *s
 	current.directories, current.warnings = map[string]*directory{}, configuration.Findings{}
-	current.evaluation = s.evaluation.Supposing(configuration.Supposed{Instances: true})
+	current.evaluation = s.evaluation.WithAssumptions(configuration.Assumptions{Instances: true})
 	current.survey()
 	correct := map[string]bool{}
 	for dir, d := range current.directories {

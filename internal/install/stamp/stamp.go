@@ -89,7 +89,7 @@ func (s *stamper) load() {
 	tree, diags := configuration.LoadWith(s.opts.Dir, options)
 	s.tree = tree
 	s.diags = slices.DeleteFunc(diags, func(d *hcl.Diagnostic) bool { // a missing tofu_module is about to be added
-		variable, _ := configuration.Disagreement(d)
+		variable, _ := configuration.MismatchedVariable(d)
 		return variable == moduleVariable
 	})
 }
@@ -104,7 +104,7 @@ func (s *stamper) evaluate() {
 	}
 	values, diags := configuration.ReadValues(s.tree, s.opts.Environ, variables)
 	s.diags = append(s.diags, slices.DeleteFunc(diags, func(d *hcl.Diagnostic) bool { // addresses seldom need the values
-		_, ok := configuration.Disagreement(d)
+		_, ok := configuration.MismatchedVariable(d)
 		return ok
 	})...)
 	if s.diags.HasErrors() {
@@ -112,7 +112,7 @@ func (s *stamper) evaluate() {
 	}
 	s.evaluation = configuration.Evaluate(s.tree, configuration.Options{
 		Values: values, Functions: s.opts.Functions(s.tree),
-		Supposed: configuration.Supposed{Path: moduleVariable, Instances: true},
+		Assumptions: configuration.Assumptions{PathVariable: moduleVariable, Instances: true},
 	})
 }
 

@@ -3,6 +3,7 @@
 package providerconfig
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -93,6 +94,16 @@ func (p Settings) ConfiguresWrapper() bool {
 	return slices.ContainsFunc(p.Blocks, func(b Block) bool { return b.SetsEstate && !b.Native })
 }
 
+// PreviousEstates returns the previous_estates of the provider blocks that are for an estate.
+func (p Settings) PreviousEstates(estate string) (names []string) {
+	for _, b := range p.Blocks {
+		if !b.EstateUnknown && cmp.Or(b.Estate, estate) == estate {
+			names = append(names, b.PreviousEstates...)
+		}
+	}
+	return names
+}
+
 // Wrapped reports whether the provider maintains ownership tags itself. Only then does a state record bindings.
 func (p Settings) Wrapped(resources []inventory.StateResource) bool {
 	return os.Getenv(ownership.EstateVariable) != "" || p.ConfiguresWrapper() ||
@@ -108,7 +119,7 @@ func (p Settings) Declared() func(markers.Address) bool {
 				out[i.Address.Escaped()] = true
 			}
 		}
-		for _, block := range listing.Unsettled {
+		for _, block := range listing.Unexpanded {
 			out["in "+block.Block] = true
 		}
 		return out

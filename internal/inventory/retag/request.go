@@ -25,10 +25,10 @@ type Request struct {
 	Before map[string]markers.Address
 	// Remove removes the ownership tags.
 	Remove bool
-	// OnlyHere is for a state that may be a copy, or may have moved since its last apply. A binding that names another
+	// DistrustOtherLocation is for a state that may be a copy, or may have moved since its last apply. A binding that names another
 	// location then proves nothing, although the state records it. So Remove leaves a resource with such a binding alone,
 	// and a resource without tags is bound to this location instead of the recorded one.
-	OnlyHere bool
+	DistrustOtherLocation bool
 	// InState is set if the request covers the whole state. An address tag that is not in it is out of date.
 	InState inventory.Addresses
 	// Declared reports whether the configuration has an address. It may be nil.
@@ -130,7 +130,7 @@ func (req Request) checkOwner(res inventory.StateResource, tags map[string]strin
 	case req.relocatedSince(res, live):
 		return kept, outdated("its state was moved to " + markers.BindingLocation(live.Binding) + " after this one was " +
 			"written; only if this state is the current one, run mark with -anywhere -readdress")
-	case live.Binding != "" && !req.owns(res, live.Binding), req.Remove && req.OnlyHere && req.IsElsewhere(live.Binding):
+	case live.Binding != "" && !req.owns(res, live.Binding), req.Remove && req.DistrustOtherLocation && req.IsElsewhere(live.Binding):
 		return kept, Change{Left: "another state manages it (binding " + live.Binding + "); if you moved that state here, add -anywhere"}
 	case c.Kind == markers.Ours, req.mayReaddress(res, live):
 		return live, conflict
@@ -176,7 +176,7 @@ func (req Request) binding(res inventory.StateResource, live string) string {
 		return markers.NewBinding(req.Location.ID)
 	case res.IsNative() && res.Binding != "": // these types would treat a moved binding as another state's
 		return res.Binding
-	case (req.Anywhere || req.From != "" || req.OnlyHere && live == "" && req.IsElsewhere(binding)) && req.Location.ID != "":
+	case (req.Anywhere || req.From != "" || req.DistrustOtherLocation && live == "" && req.IsElsewhere(binding)) && req.Location.ID != "":
 		return inventory.BindingID(binding) + "@" + req.Location.ID
 	}
 	return binding

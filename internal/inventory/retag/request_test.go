@@ -60,7 +60,7 @@ func TestMarkChanges(t *testing.T) {
 			if got := removal.change(res, nil, tags); (len(got.Remove) == len(tags)) != (c.want != "") {
 				t.Errorf("-remove: %+v", got)
 			}
-			removal.OnlyHere = true
+			removal.DistrustOtherLocation = true
 			removes := c.want != "" && (c.anywhere || !strings.Contains(c.live, "@there")) // otherwise this state may be a copy
 			if got := removal.change(res, nil, tags); (len(got.Remove) == len(tags)) != removes {
 				t.Errorf("-undo: %+v", got)

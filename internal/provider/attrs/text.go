@@ -49,13 +49,13 @@ var (
 )
 
 // FromAWS converts a string that AWS returned. "" becomes null.
-func (Text[G]) Answered(s string) Text[G] {
+func (Text[G]) FromAWS(s string) Text[G] {
 	var g G
 	s = g.canonical(s)
 	return Text[G]{String(&s)}
 }
 
-func (t Text[G]) fromAWS(s string) attr.Value { return t.Answered(s) }
+func (t Text[G]) fromAWS(s string) attr.Value { return t.FromAWS(s) }
 
 // Type implements attr.Value.
 func (t Text[G]) Type(context.Context) attr.Type { return TextType[G]{} }

@@ -11,9 +11,9 @@ import (
 )
 
 func TestMeaning(t *testing.T) {
-	policy := func(s string) basetypes.StringValuableWithSemanticEquals { return attrs.Policy{}.Answered(s) }
-	cidr := func(s string) basetypes.StringValuableWithSemanticEquals { return attrs.CIDR{}.Answered(s) }
-	domain := func(s string) basetypes.StringValuableWithSemanticEquals { return attrs.DNSName{}.Answered(s) }
+	policy := func(s string) basetypes.StringValuableWithSemanticEquals { return attrs.Policy{}.FromAWS(s) }
+	cidr := func(s string) basetypes.StringValuableWithSemanticEquals { return attrs.CIDR{}.FromAWS(s) }
+	domain := func(s string) basetypes.StringValuableWithSemanticEquals { return attrs.DNSName{}.FromAWS(s) }
 	const one = `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":["s3:Get","s3:Put"],"Resource":"*"}]}`
 	tests := []struct {
 		name string

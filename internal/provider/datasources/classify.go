@@ -74,7 +74,7 @@ func (a *auditor) run() []finding {
 func (s *listedResource) resource() audit.Resource {
 	return audit.Resource{
 		Name: s.String(), ARN: s.ARN, Type: s.Type, Region: s.Region, Account: s.Account, Tags: s.Tags, Marker: s.Marker,
-		Created: s.Created, OtherAccount: s.Foreign, ServiceMade: s.MadeByAWS, Inherited: s.inherited, Deleted: s.gone,
+		Created: s.Created, OtherAccount: s.Foreign, ServiceMade: s.CreatedByAWS, Inherited: s.inherited, Deleted: s.gone,
 	}
 }
 

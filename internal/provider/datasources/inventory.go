@@ -135,7 +135,7 @@ func hasStatus(s *listedResource, status string) bool {
 	case "":
 		return is == "marked" || is == "malformed" || is == "by_parent"
 	case "unmarked":
-		return is == "unmarked" && !s.MadeByAWS
+		return is == "unmarked" && !s.CreatedByAWS
 	}
 	return is == status
 }

@@ -132,14 +132,14 @@ func (v *survey) listNative(ctx context.Context) (entries []engine.Entry, covere
 			if !t.Regional() {
 				regions = []string{""} // the provider's region serves it
 			}
-			if t.Tagged() != tagged || !tagged && t.Under() == "" {
+			if t.Tagged() != tagged || !tagged && t.ParentType() == "" {
 				continue
 			}
 			for _, region := range regions {
 				g.Go(func() error {
 					s := v.walk.Session.In(region)
 					found, err := t.Entries(ctx, s, engine.Entries{
-						Estates: v.owners(), Parents: parents[[2]string{"estate_" + t.Under(), region}], Tags: sync.OnceValues(func() (map[string]map[string]string, error) { return v.tags(ctx, s) }),
+						Estates: v.owners(), Parents: parents[[2]string{"estate_" + t.ParentType(), region}], Tags: sync.OnceValues(func() (map[string]map[string]string, error) { return v.tags(ctx, s) }),
 					})
 					mu.Lock()
 					defer mu.Unlock()
@@ -159,7 +159,7 @@ func (v *survey) wantedTypes() []engine.Type {
 	under := map[string]bool{}
 	for _, t := range v.nativeTypes {
 		if v.includes("estate_" + t.Name()) {
-			under[t.Name()], under[t.Under()] = true, true
+			under[t.Name()], under[t.ParentType()] = true, true
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(v.nativeTypes), func(t engine.Type) bool { return !under[t.Name()] })

@@ -197,7 +197,7 @@ func TestWhatAnInventoryShows(t *testing.T) {
 		"malformed":          {seen("estate_vpc", "vpc-1", "", tag("tofu-address-2", "x")), "malformed", true, true, false},
 		"gone":               {seen("estate_vpc", "vpc-1", "module.a.aws_vpc.x", func(s *listedResource) { s.gone = "it is being deleted" }), "gone", false, true, true},
 		"nobody's":           {seen("estate_vpc", "vpc-1", "", untagged), "unmarked", false, true, false},
-		"made by AWS":        {seen("estate_vpc", "vpc-1", "", untagged, func(s *listedResource) { s.MadeByAWS = true }), "unmarked", false, false, false},
+		"made by AWS":        {seen("estate_vpc", "vpc-1", "", untagged, func(s *listedResource) { s.CreatedByAWS = true }), "unmarked", false, false, false},
 		"a parent that ends": {&listedResource{parent: role, gone: "it is being deleted"}, "gone", false, true, true},
 	} {
 		if is := c.s.status(); is != c.status {

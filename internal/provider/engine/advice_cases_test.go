@@ -158,7 +158,9 @@ func situations() []situation {
 			applies(atG, conf{"name": "g-1", "tofu_on_destroy": "keep"}), plans(atG, conf{"name": "g-1", "path": "/new/"}),
 		}},
 		{"Name in use", []act{applies(atG, named), func(s *scene) {
-			s.c.cbd[atG], s.c.provider.Declared = true, func(markers.Address) runstate.Declaration { return runstate.Declaration{Times: 1, CreatesFirst: true} }
+			s.c.cbd[atG], s.c.provider.Declared = true, func(markers.Address) runstate.Declaration {
+				return runstate.Declaration{Count: 1, CreateBeforeDestroy: true}
+			}
 		}, plans(atG, conf{"name": "g-1", "path": "/new/"})}},
 		{"Resource in use", []act{made, fails("widget.Delete", hangsOn{errBusy}), applies(atA, nil)}},
 		{"Existing estate_widget will be adopted", []act{made, replacedFirst, applies(atA, one)}},

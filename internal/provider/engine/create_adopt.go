@@ -57,7 +57,7 @@ func (a *lookup) adoptionWarning(d decision) diag.Diagnostic {
 // recheck reads the tags of a listed resource again, because the listing may be minutes old and the owner may have
 // changed. Resources of the other tiers have just been read.
 func (c *createApply) recheck(ctx context.Context, found *live) (*live, error) {
-	if c.Tier != Marked {
+	if c.Tier != ByTags {
 		return found, nil
 	}
 	now, err := c.get(ctx, c.s, found.Key)
@@ -139,7 +139,7 @@ func (c *createApply) restoreBinding(ctx context.Context, before *live) {
 // does not return, which may differ.
 func (k *kind) changedOnAdoption(ctx context.Context, plan, live tftypes.Value) []string {
 	due := k.differences(ctx, plan, live)
-	for _, name := range k.Settings {
+	for _, name := range k.ConfigOnly {
 		if u, ok := k.updateOf(name); ok && u.Apply != nil && !attrsOf(plan)[name].IsNull() {
 			due = append(due, name)
 		}
@@ -164,7 +164,7 @@ func (r *managedResource) applyUpdates(
 		if err != nil {
 			return nil, fmt.Errorf("changing %s: %w", strings.Join(u.Attrs, ", "), err)
 		}
-		if updated = append(updated, u.Attrs...); u.Settle {
+		if updated = append(updated, u.Attrs...); u.WaitReady {
 			if _, err := r.untilReady(ctx, s, key, false); err != nil {
 				return nil, err
 			}

@@ -265,6 +265,6 @@ func TestSimilarUntaggedResources(t *testing.T) {
 // likeWidget is a widget whose label tells it apart, but need not be unique.
 func likeWidget(w *world) ResourceType[widget] {
 	d := widgetType(w)
-	d.Alike = []string{"label"}
+	d.SimilarBy = []string{"label"}
 	return d
 }

@@ -55,7 +55,7 @@ func (c *createApply) prepare(config attrMap) diag.Diagnostic {
 	c.s = c.session(c.regionIn(c.plan))
 	c.want = desired{model: c.modelPart(c.plan), config: config, applying: true}
 	c.want.mode, c.want.explicit = c.onExisting(c.plan)
-	if c.Tier != Marked {
+	if c.Tier != ByTags {
 		c.want.key, c.want.uniqueName = c.keyIn(c.plan)
 	}
 	claimed := ""
@@ -191,7 +191,7 @@ func (c *createApply) saveState(ctx context.Context, key Key, model tftypes.Valu
 // plan, and are null if not set.
 func (k *kind) completedModel(ctx context.Context, plan, live tftypes.Value) tftypes.Value {
 	known := attrsOf(plan)
-	for _, name := range k.Settings {
+	for _, name := range k.ConfigOnly {
 		known[name] = withoutUnknown(known[name])
 	}
 	return complete(ctx, k.modelType(), known.value(plan.Type()), live)

@@ -54,7 +54,7 @@ func (c *createApply) create(ctx context.Context, found lookupResult) diag.Diagn
 			return c.finishCreate(ctx, key)
 		case !c.repeatable() && awsclient.IsResponseLost(err):
 			return c.recoverLostResponse(ctx, err)
-		case c.Exists == nil || !c.Exists(err):
+		case c.IsAlreadyExists == nil || !c.IsAlreadyExists(err):
 			return callFailed(c.about, "creating", err)
 		}
 		existing, problem := c.findExisting(ctx, token, err)
@@ -129,7 +129,7 @@ func (c *createApply) callCreate(ctx context.Context, token Token) (key Key, err
 }
 
 // repeatable reports whether a name or a token keeps a repeated create call from creating a duplicate.
-func (c *createApply) repeatable() bool { return c.Tier != Marked || c.TakesToken }
+func (c *createApply) repeatable() bool { return c.Tier != ByTags || c.TakesToken }
 
 // findExisting waits until the resource appears that AWS reported as existing. An empty result is an error, except for
 // a token, whose resource may have been deleted.
@@ -144,7 +144,7 @@ func (c *createApply) findExisting(ctx context.Context, token Token, cause error
 		switch {
 		case c.TakesToken:
 			err = c.findByToken(ctx, token, &found)
-		case c.Natural != nil:
+		case c.FindConflict != nil:
 			err = c.findByUniqueName(ctx, &found)
 		default:
 			err = c.findByKey(ctx, key, &found)

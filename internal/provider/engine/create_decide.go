@@ -29,7 +29,7 @@ func (a *lookup) decide(ctx context.Context, f lookupResult) (decision, diag.Dia
 		return decision{}, Report(diagnostics.ExistingFailed(a.about, a.idOf(f.failed.Key), f.failed.Reason, a.want.uniqueName))
 	case f.blocking != nil && (a.want.mode != ownership.ExistingCreate || a.want.uniqueName):
 		return a.decideBlocking(ctx, f)
-	case a.Tier == Composed && len(f.owned) > 0:
+	case a.Tier == Untaggable && len(f.owned) > 0:
 		return a.decideUntaggable(ctx, f.owned[0])
 	case len(f.owned) == 0 && len(f.similar) > 0:
 		return a.decideSimilar(f.similar)

@@ -47,8 +47,8 @@ func (a *lookup) mayBeLost(l *live, seed Key) bool {
 	if managed[key] || a.walk.sharedNote(namedNote+key) != "" {
 		return false
 	}
-	parent := resourceID{ourPrefix + a.Under(), id.region, l.Key[0]}
-	if a.walk.adopted.has(parent) && !a.walk.inState.has(parent) && !managed[stateKey(a.Under(), parent.id)] {
+	parent := resourceID{ourPrefix + a.ParentType(), id.region, l.Key[0]}
+	if a.walk.adopted.has(parent) && !a.walk.inState.has(parent) && !managed[stateKey(a.ParentType(), parent.id)] {
 		return true
 	}
 	return managed != nil && a.hasOwnName(l, seed)

@@ -26,7 +26,7 @@ func (a *lookup) target(l *live) tftypes.Value { return a.ignoreChanges(l, l.Mod
 // attribute would take their null for a removal.
 func (a *lookup) withConfigOnly(target tftypes.Value) tftypes.Value {
 	out, configured := attrsOf(target), attrsOf(a.want.model)
-	for _, name := range a.Settings {
+	for _, name := range a.ConfigOnly {
 		out[name] = configured[name]
 	}
 	return out.value(target.Type())

@@ -186,12 +186,12 @@ func (a *lookup) findByTags(ctx context.Context, f *lookupResult) error {
 
 // hasUniqueName reports whether the configuration sets a unique name or range that is not the key.
 func (k *kind) hasUniqueName(config attrMap) bool {
-	return k.Natural != nil && !k.generatesName(config) && k.modelPart(config).IsFullyKnown()
+	return k.FindConflict != nil && !k.generatesName(config) && k.modelPart(config).IsFullyKnown()
 }
 
 // findByUniqueName reads the resource that has the desired name or range.
 func (a *lookup) findByUniqueName(ctx context.Context, f *lookupResult) error {
-	key, err := a.Natural(ctx, a.s, &a.want.model)
+	key, err := a.FindConflict(ctx, a.s, &a.want.model)
 	if err != nil || key == nil {
 		return ignoreNotFound(err)
 	}
@@ -352,8 +352,8 @@ func (k *kind) differences(ctx context.Context, plan, live tftypes.Value) []stri
 // ones. One of them may be this instance, if both its tags and its state were lost. Every plan reports them, and
 // adopt_unmarked adopts one. Resources that are in the state or were released on purpose are excluded.
 func (a *lookup) findSimilar(ctx context.Context) (out []match, _ error) {
-	if len(a.Alike) == 0 || a.want.mode == ownership.ExistingCreate || a.want.applying && !flag(a.plan[attrAdoptUnmarked]) ||
-		slices.ContainsFunc(a.Alike, func(name string) bool { return !a.plan[name].IsFullyKnown() || a.plan[name].IsNull() }) {
+	if len(a.SimilarBy) == 0 || a.want.mode == ownership.ExistingCreate || a.want.applying && !flag(a.plan[attrAdoptUnmarked]) ||
+		slices.ContainsFunc(a.SimilarBy, func(name string) bool { return !a.plan[name].IsFullyKnown() || a.plan[name].IsNull() }) {
 		return nil, nil
 	}
 	ix := a.walk.indexFor(a.kind, a.s, nil)
@@ -364,9 +364,9 @@ func (a *lookup) findSimilar(ctx context.Context) (out []match, _ error) {
 	types := attributeTypes(a.modelType())
 	for _, l := range lives {
 		is := attrsOf(l.Model)
-		differs := slices.ContainsFunc(a.Alike, func(name string) bool { return !agrees(ctx, types[name], a.plan[name], is[name]) })
+		differs := slices.ContainsFunc(a.SimilarBy, func(name string) bool { return !agrees(ctx, types[name], a.plan[name], is[name]) })
 		_, released := l.Tags[markers.ReleasedKey]
-		if differs || foreign(l, a.s) || l.State == Gone || l.MadeByAWS || released ||
+		if differs || foreign(l, a.s) || l.State == Gone || l.CreatedByAWS || released ||
 			a.walk.inState.has(a.resourceID(a.s, l.Key)) {
 			continue
 		}

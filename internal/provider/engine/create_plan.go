@@ -45,7 +45,7 @@ func (c *createPlan) planOwnership() (d diag.Diagnostic) {
 	if c.want.address, d = c.knownAddress(c.plan, c.about); d != nil {
 		return d
 	}
-	if c.walk.declaration(c.want.address).Times > 1 {
+	if c.walk.declaration(c.want.address).Count > 1 {
 		return Report(diagnostics.DuplicateAddress(c.about)) // the other instance has a provider alias, and so another process
 	}
 	c.plan[attrEstate] = c.plannedEstate()
@@ -72,7 +72,7 @@ func (c *createPlan) run(ctx context.Context, req resource.ModifyPlanRequest) di
 		return Report(diagnostics.CreateNotChecked(c.about, attrRegion))
 	}
 	c.want.model = c.modelPart(c.plan)
-	if c.Tier != Marked {
+	if c.Tier != ByTags {
 		if c.want.key, c.want.uniqueName = c.keyIn(c.plan); !c.want.uniqueName && !c.willGenerateName() {
 			return nil // the key is not known until apply
 		}
@@ -216,7 +216,7 @@ func (c *createPlan) usesUniqueName(ctx context.Context, owned []match) (bool, e
 	if !c.hasUniqueName(c.want.config) {
 		return false, nil
 	}
-	key, err := c.Natural(ctx, c.s, &c.want.model)
+	key, err := c.FindConflict(ctx, c.s, &c.want.model)
 	if err != nil || key == nil {
 		return false, ignoreNotFound(err)
 	}

@@ -39,7 +39,7 @@ func (c *createPlan) noteAbsent(found lookupResult) {
 // parentIsAbsent reports whether this plan has read that the parent does not exist, so that its child cannot.
 func (c *createPlan) parentIsAbsent() bool {
 	return c.want.key != nil && !c.walk.mutated.Load() &&
-		c.walk.absent.has(resourceID{ourPrefix + c.Under(), c.regionOf(c.s), c.want.key[0]})
+		c.walk.absent.has(resourceID{ourPrefix + c.ParentType(), c.regionOf(c.s), c.want.key[0]})
 }
 
 // awsDecides reports whether the create call can serve as the lookup, because AWS rejects a name in use and create then

@@ -12,7 +12,7 @@ import (
 
 // Every outcome of a create, for a type that is found by its tags. found adds the existing resources, and returns the
 // ID of the one to adopt, if any.
-func TestCreateTableOfMarkedTypes(t *testing.T) {
+func TestCreateTableOfTypesFoundByTags(t *testing.T) {
 	t.Parallel()
 	ours := marked(atA, aBinding)
 	overDelivered := func(tags map[string]string) map[string]string { return tagsWith(tags, "over-deliver", "yes") }
@@ -197,8 +197,8 @@ func metByAWidget(t *testing.T, start func() (*world, *core), found func(*world)
 // uniqueWidget is a widget whose label is unique in its region.
 func uniqueWidget(w *world) ResourceType[widget] {
 	d := widgetType(w)
-	d.Exists = alreadyExists
-	d.Natural = func(_ context.Context, s *awsclient.Session, plan *widget) (k Key, err error) {
+	d.IsAlreadyExists = alreadyExists
+	d.FindConflict = func(_ context.Context, s *awsclient.Session, plan *widget) (k Key, err error) {
 		return k, w.call("widget.Natural", s.Region, plan.Label.ValueString(), func() error {
 			for _, th := range w.listLocked("widget", s.Region) {
 				if !plan.Label.IsNull() && modelOf[widget](th).Label.Equal(plan.Label) {

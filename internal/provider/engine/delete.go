@@ -81,7 +81,7 @@ func (x *deleteApply) run(ctx context.Context) diag.Diagnostic {
 // modes that reject the destroy or release the resource.
 func (k *kind) onDestroy(prior attrMap) string {
 	mode := text(prior[attrOnDestroy])
-	if (mode == "" || mode == ownership.DestroyDelete) && k.Keeps != "" && flag(prior[k.Keeps]) {
+	if (mode == "" || mode == ownership.DestroyDelete) && k.KeepFlag != "" && flag(prior[k.KeepFlag]) {
 		return ownership.DestroyKeep
 	}
 	return mode
@@ -170,7 +170,7 @@ func (x *deleteApply) remove(ctx context.Context, l *live) diag.Diagnostic {
 	err := x.untilAccepted(ctx, model, func() error {
 		if again {
 			if err := x.propagated(ctx, x.s, x.key); isNotYet(err) {
-				return Passing{Err: errors.New(err.Error())}
+				return RetryableError{Err: errors.New(err.Error())}
 			} else if err != nil {
 				return err
 			}

@@ -199,7 +199,7 @@ func TestNoRegion(t *testing.T) {
 // keepingWidget is a widget whose force acts like tofu_on_destroy = "keep".
 func keepingWidget(w *world) ResourceType[widget] {
 	d := widgetType(w)
-	d.Keeps = "force"
+	d.KeepFlag = "force"
 	return d
 }
 

@@ -6,7 +6,7 @@ import (
 
 // With create_before_destroy, -replace or a taint makes core create first and then delete the old instance. The create
 // adopts the same resource, and only its new binding keeps the delete from destroying it.
-func TestFenceKeepsAnAdoptedObjectAlive(t *testing.T) {
+func TestOutdatedBindingDestroysNothing(t *testing.T) {
 	t.Parallel()
 	for name, ask := range map[string]func(*core){
 		"-replace": func(c *core) { c.force[atA] = true },

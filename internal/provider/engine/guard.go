@@ -110,7 +110,7 @@ func (h *stateInstance) read(ctx context.Context, doing string) (*live, diag.Dia
 // recreated reports whether someone has created another resource under the instance's name. Tags cannot show that,
 // because it may have none, just like the original after its tags were removed.
 func (r *managedResource) recreated(e *ownership.NativeState, l *live) bool {
-	return r.Tier == Named && e != nil && e.Created != 0 && !l.Created.IsZero() && l.Created.Unix() != e.Created
+	return r.Tier == ByName && e != nil && e.Created != 0 && !l.Created.IsZero() && l.Created.Unix() != e.Created
 }
 
 // guardedKey returns the key whose parents are checked. If the name is not generated yet, the other parts suffice.

@@ -296,7 +296,7 @@ func TestEachTryOfADeleteIsGuarded(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	d := jointType(w)
-	d.Busy = isBusy
+	d.IsRetryable = isBusy
 	c := newCore(t, w, Of(d))
 	w.addGadget("g", nil)
 	c.set(atJ, conf{"gadget": "g", "name": "j", "policy": "P"})

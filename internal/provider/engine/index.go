@@ -51,12 +51,12 @@ func (w *Walk) indexFor(k *kind, s *awsclient.Session, estates []string) *index 
 
 // indexOf returns the index that a key belongs to.
 func (w *Walk) indexOf(k *kind, s *awsclient.Session, key Key) *index {
-	if k.ListUnder == nil {
+	if k.ListByParent == nil {
 		return w.index(k, s)
 	}
 	return w.indexes.orPut(indexKey{k.Name(), k.regionOf(s), k.canonicalKey(s, key)[0]}, func() *index {
 		ix := newIndex(w, k, s, nil)
-		ix.list = func(ctx context.Context) iter.Seq2[live, error] { return k.ListUnder(ctx, s, key) }
+		ix.list = func(ctx context.Context) iter.Seq2[live, error] { return k.ListByParent(ctx, s, key) }
 		return ix
 	})
 }

@@ -67,7 +67,7 @@ func (ix *index) spent() budget {
 // pagesWorth returns how many pages to list after a number of misses.
 func (ix *index) pagesWorth(misses int) int {
 	k, instances := ix.kind, 0
-	if !k.ListsAll && k.ListUnder == nil {
+	if !k.ListsAll && k.ListByParent == nil {
 		return allPages
 	}
 	if ix.walk.Instances != nil {
@@ -76,9 +76,9 @@ func (ix *index) pagesWorth(misses int) int {
 	switch {
 	case misses <= readsBeforeListing && (instances <= readsBeforeListing || !ix.walk.refreshing.Load()):
 		return 0 // only a refresh is sure to read all instances
-	case k.Tier == Marked: // only the listing shows a second resource with the same address
+	case k.Tier == ByTags: // only the listing shows a second resource with the same address
 		return allPages
-	case k.ListUnder != nil && misses <= readsBeforeListing: // the instances may belong to other parents
+	case k.ListByParent != nil && misses <= readsBeforeListing: // the instances may belong to other parents
 		return 1
 	case misses > instances:
 		return 1 + misses/missesPerPage

@@ -38,7 +38,7 @@ type Entry struct {
 	Reason string
 	// Foreign is set for a resource that another account shares with this one, and CreatedByAWS for one that AWS
 	// created.
-	Foreign, MadeByAWS bool
+	Foreign, CreatedByAWS bool
 	// Tags has all tags, and is nil for untaggable types. Marker has the parsed ownership tags.
 	Tags   map[string]string
 	Marker markers.Observed
@@ -94,7 +94,7 @@ func (k *kind) untaggedEntries(ctx context.Context, s *awsclient.Session, parent
 	children, err := k.childrenOf(ctx, s, parents)
 	for _, l := range children {
 		e := k.entry(s, l)
-		e.Parent, e.ParentType = k.canonicalKey(s, l.Key)[0], ourPrefix+k.Under()
+		e.Parent, e.ParentType = k.canonicalKey(s, l.Key)[0], ourPrefix+k.ParentType()
 		out = append(out, e)
 	}
 	return out, err
@@ -109,8 +109,8 @@ func (k *kind) childrenOf(ctx context.Context, s *awsclient.Session, parents []s
 	isParent := map[string]bool{}
 	for _, parent := range parents {
 		isParent[parent] = true
-		if k.ListUnder != nil {
-			listings = append(listings, k.ListUnder(ctx, s, append(Key{parent}, make(Key, len(k.Identity)-1)...)))
+		if k.ListByParent != nil {
+			listings = append(listings, k.ListByParent(ctx, s, append(Key{parent}, make(Key, len(k.Identity)-1)...)))
 		}
 	}
 	for _, listing := range listings {
@@ -134,7 +134,7 @@ func (k *kind) entry(s *awsclient.Session, l *live) Entry {
 	e := Entry{
 		Type: k.fullName(), ID: k.idOf(l.Key), ARN: text(attrsOf(l.Model)["arn"]), Region: k.regionOf(s),
 		Account: cmp.Or(l.Owner, s.Account),
-		Created: l.Created, State: l.State, Reason: l.Reason, Foreign: foreign(l, s), MadeByAWS: l.MadeByAWS, Tags: l.Tags,
+		Created: l.Created, State: l.State, Reason: l.Reason, Foreign: foreign(l, s), CreatedByAWS: l.CreatedByAWS, Tags: l.Tags,
 	}
 	if k.Tagged() {
 		e.Marker = markers.Observe(l.Tags, k.foldsCase())

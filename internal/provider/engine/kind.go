@@ -28,7 +28,7 @@ type Type interface {
 	// Tagged reports whether resources of the type have tags, and so ownership tags.
 	Tagged() bool
 	// ParentType is the type, without prefix, of an untaggable resource's parent. It is "" if no listing needs it.
-	Under() string
+	ParentType() string
 	// Regional reports whether resources of the type have a region.
 	Regional() bool
 	// Entries lists the resources of the type in the session's region, whatever their status.
@@ -76,11 +76,11 @@ func Of[M any](d ResourceType[M]) Type {
 	return k
 }
 
-func (k *kind) Name() string    { return k.ResourceType.Name }
-func (k *kind) Service() string { return k.ResourceType.Service }
-func (k *kind) Under() string   { return k.ResourceType.Under }
-func (k *kind) Tagged() bool    { return k.Tags != nil }
-func (k *kind) Regional() bool  { return !k.Global }
+func (k *kind) Name() string       { return k.ResourceType.Name }
+func (k *kind) Service() string    { return k.ResourceType.Service }
+func (k *kind) ParentType() string { return k.ResourceType.ParentType }
+func (k *kind) Tagged() bool       { return k.Tags != nil }
+func (k *kind) Regional() bool     { return !k.Global }
 
 // fullName returns the type's name with the provider's prefix.
 func (k *kind) fullName() string { return ourPrefix + k.Name() }
@@ -120,10 +120,10 @@ func (o attrMap) put(model tftypes.Value) {
 }
 
 func (k *kind) Check() error {
-	if k.Exclusive && (k.Exists == nil || k.Parents != nil) {
+	if k.Exclusive && (k.IsAlreadyExists == nil || k.Parents != nil) {
 		return fmt.Errorf("%s: an Exclusive type needs IsAlreadyExists, and cannot have Parents", k.fullName())
 	}
-	named := slices.Concat(k.Settings, k.Alike, k.ListOmits, k.ListOmitsFalse, []string{k.Overwrites, k.Keeps})
+	named := slices.Concat(k.ConfigOnly, k.SimilarBy, k.ListOmits, k.ListOmitsFalse, []string{k.OverwriteFlag, k.KeepFlag})
 	for _, u := range k.Updates {
 		named = slices.Concat(named, u.Attrs, u.Recomputes)
 	}
@@ -146,7 +146,7 @@ func (k *kind) Check() error {
 }
 
 // isConfigOnly reports whether the attribute is never read from AWS.
-func (k *kind) isConfigOnly(name string) bool { return slices.Contains(k.Settings, name) }
+func (k *kind) isConfigOnly(name string) bool { return slices.Contains(k.ConfigOnly, name) }
 
 // updateOf returns the first Update that changes an attribute in place.
 func (k *kind) updateOf(name string) (Update[tftypes.Value], bool) {
@@ -162,9 +162,9 @@ func erase[M any](k *kind, d ResourceType[M]) ResourceType[tftypes.Value] {
 	out := ResourceType[tftypes.Value]{
 		Name: d.Name, Service: d.Service, Doc: d.Doc, Tier: d.Tier, Identity: d.Identity, Separator: d.Separator,
 		ImportID: d.ImportID, Global: d.Global,
-		Attrs: d.Attrs, Blocks: d.Blocks, Settings: d.Settings, Timeouts: d.Timeouts, Tags: d.Tags, TakesToken: d.TakesToken,
-		Generates: d.Generates, Overwrites: d.Overwrites, Keeps: d.Keeps, Alike: d.Alike, ListsAll: d.ListsAll, Under: d.Under,
-		Canonical: d.Canonical, Parents: d.Parents, Exists: d.Exists, Busy: d.Busy, TooFresh: d.TooFresh,
+		Attrs: d.Attrs, Blocks: d.Blocks, ConfigOnly: d.ConfigOnly, Timeouts: d.Timeouts, Tags: d.Tags, TakesToken: d.TakesToken,
+		GeneratedName: d.GeneratedName, OverwriteFlag: d.OverwriteFlag, KeepFlag: d.KeepFlag, SimilarBy: d.SimilarBy, ListsAll: d.ListsAll, ParentType: d.ParentType,
+		Canonical: d.Canonical, Parents: d.Parents, IsAlreadyExists: d.IsAlreadyExists, IsRetryable: d.IsRetryable, IsParentNotFound: d.IsParentNotFound,
 		Exclusive: d.Exclusive, Propagating: d.Propagating, ListOmits: d.ListOmits, ListOmitsFalse: d.ListOmitsFalse,
 	}
 	out.Get = func(ctx context.Context, s *awsclient.Session, key Key) (live, error) {
@@ -174,7 +174,7 @@ func erase[M any](k *kind, d ResourceType[M]) ResourceType[tftypes.Value] {
 		}
 		return encodeModel(k, l)
 	}
-	out.List, out.ListUnder, out.Search = encodeListing(k, d.List), encodeListing(k, d.ListUnder), encodeListing(k, d.Search)
+	out.List, out.ListByParent, out.Search = encodeListing(k, d.List), encodeListing(k, d.ListByParent), encodeListing(k, d.Search)
 	if d.Fill != nil {
 		out.Fill = func(ctx context.Context, s *awsclient.Session, l *live) error {
 			return withTypedModels(k, func(m []*M) error {
@@ -202,9 +202,9 @@ func eraseWrites[M any](k *kind, d ResourceType[M], out *ResourceType[tftypes.Va
 	out.Delete = func(ctx context.Context, s *awsclient.Session, key Key, prior *tftypes.Value) error {
 		return withTypedModels(k, func(m []*M) error { return d.Delete(ctx, s, key, m[0]) }, prior)
 	}
-	if d.Natural != nil {
-		out.Natural = func(ctx context.Context, s *awsclient.Session, plan *tftypes.Value) (key Key, err error) {
-			err = withTypedModels(k, func(m []*M) (err error) { key, err = d.Natural(ctx, s, m[0]); return err }, plan)
+	if d.FindConflict != nil {
+		out.FindConflict = func(ctx context.Context, s *awsclient.Session, plan *tftypes.Value) (key Key, err error) {
+			err = withTypedModels(k, func(m []*M) (err error) { key, err = d.FindConflict(ctx, s, m[0]); return err }, plan)
 			return key, err
 		}
 	}
@@ -221,7 +221,7 @@ func eraseWrites[M any](k *kind, d ResourceType[M], out *ResourceType[tftypes.Va
 		}
 	}
 	for _, u := range d.Updates {
-		erased := Update[tftypes.Value]{Attrs: u.Attrs, Recomputes: u.Recomputes, Settle: u.Settle}
+		erased := Update[tftypes.Value]{Attrs: u.Attrs, Recomputes: u.Recomputes, WaitReady: u.WaitReady}
 		if u.Apply != nil {
 			erased.Apply = func(ctx context.Context, s *awsclient.Session, key Key, prior, plan *tftypes.Value) error {
 				return withTypedModels(k, func(m []*M) error { return u.Apply(ctx, s, key, m[0], m[1]) }, prior, plan)
@@ -248,7 +248,7 @@ func withTypedModels[M any](k *kind, do func([]*M) error, model ...*tftypes.Valu
 func withModel[A, B any](l Live[A], model B) Live[B] {
 	return Live[B]{
 		Key: l.Key, Owner: l.Owner, Tags: l.Tags, State: l.State, Reason: l.Reason, Token: l.Token, Created: l.Created,
-		MadeByAWS: l.MadeByAWS, Partial: l.Partial, Model: model,
+		CreatedByAWS: l.CreatedByAWS, Partial: l.Partial, Model: model,
 	}
 }
 

@@ -37,7 +37,7 @@ func ListResources(types []Type) (all []func() fwlist.ListResource) {
 		}
 	}
 	for _, k := range byName {
-		if parent := byName[k.Under()]; k.Tagged() || parent != nil {
+		if parent := byName[k.ParentType()]; k.Tagged() || parent != nil {
 			all = append(all, func() fwlist.ListResource {
 				return &listResource{managedResource: managedResource{kind: k}, parent: parent}
 			})

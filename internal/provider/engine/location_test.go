@@ -40,7 +40,7 @@ func fresh(c *core, at location.Location) *core {
 	return other
 }
 
-func TestNewStateTakesNothing(t *testing.T) {
+func TestNewStateAdoptsNothing(t *testing.T) {
 	t.Parallel()
 	w, c := living(t)
 	for _, a := range []string{atA, atG, atJ} {
@@ -69,7 +69,7 @@ func TestNewStateTakesNothing(t *testing.T) {
 	c.plan().wantWarning(t, "Resource managed by another state", atA, "later version of this state", "tofu state rm", "tofu apply")
 }
 
-func TestTestTakesNothing(t *testing.T) {
+func TestTestAdoptsNothing(t *testing.T) {
 	t.Parallel()
 	w, c := living(t)
 	test := fresh(c, aTest)
@@ -130,7 +130,7 @@ func TestAddressUnderTwoAliases(t *testing.T) {
 	t.Parallel()
 	w, c := living(t)
 	copied := fresh(c, here)
-	copied.provider.Declared = func(markers.Address) runstate.Declaration { return runstate.Declaration{Times: 2} }
+	copied.provider.Declared = func(markers.Address) runstate.Declaration { return runstate.Declaration{Count: 2} }
 	copied.plan().wantError(t, "Duplicate address", atA)
 	w.wantNoWrites()
 }

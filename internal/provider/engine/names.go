@@ -53,7 +53,7 @@ func (k *kind) generatedPart() *Part {
 			return &p
 		}
 	}
-	return k.Generates
+	return k.GeneratedName
 }
 
 // generatesName reports whether the configuration leaves the name to the engine.

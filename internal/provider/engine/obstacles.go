@@ -16,10 +16,10 @@ type Obstacle struct {
 	Kind, ID, Note string
 	Tags           map[string]string
 	// Transient is set if the obstacle goes away by itself, so that the engine waits for it.
-	Passes bool
+	Transient bool
 }
 
-func (o Obstacle) isPermanent() bool { return !o.Passes }
+func (o Obstacle) isPermanent() bool { return !o.Transient }
 
 // Obstructed is an error that can look up its obstacles, for calls where AWS does not name them.
 type Obstructed interface {

@@ -258,7 +258,7 @@ func TestOverwrites(t *testing.T) {
 	t.Parallel()
 	yes, no := tftypes.NewValue(tftypes.Bool, true), tftypes.NewValue(tftypes.Bool, false)
 	k := kindOf(t, Of(widgetType(newWorld(t))))
-	k.Overwrites = "force"
+	k.OverwriteFlag = "force"
 	r := &managedResource{kind: k, walk: NewWalk(Configuration{OnExisting: ownership.ExistingError})}
 	for _, tt := range []struct {
 		whole attrMap

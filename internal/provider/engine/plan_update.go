@@ -55,11 +55,11 @@ func (r *managedResource) planUpdate(
 	}
 	if len(u.replace) > 0 {
 		resp.Diagnostics.Append(r.planReplacement(prior, u.about))
-		if r.Tier == Marked && r.onDestroy(prior) == ownership.DestroyRelease && u.keepsName(ctx) {
+		if r.Tier == ByTags && r.onDestroy(prior) == ownership.DestroyRelease && u.keepsName(ctx) {
 			resp.Diagnostics.Append(Report(diagnostics.ReplacesKept(u.about, attrOnDestroy,
 				strconv.Quote(ownership.DestroyRelease), strconv.Quote(ownership.DestroyDelete))))
 		}
-		if r.walk.declaration(u.address).CreatesFirst && u.keepsName(ctx) {
+		if r.walk.declaration(u.address).CreateBeforeDestroy && u.keepsName(ctx) {
 			resp.Diagnostics.Append(Report(diagnostics.ReplacementNeedsName(u.about, u.replace)))
 		}
 	}
@@ -156,7 +156,7 @@ func expectsOther(e *ownership.NativeState, planned markers.Address) bool {
 
 // keepsName reports whether the replacement would have the same unique name or range.
 func (u *updatePlan) keepsName(ctx context.Context) bool {
-	if u.Tier == Named {
+	if u.Tier == ByName {
 		key, known := u.keyIn(u.plan)
 		return known && slices.Equal(key, u.key)
 	}
@@ -164,7 +164,7 @@ func (u *updatePlan) keepsName(ctx context.Context) bool {
 		return false
 	}
 	model := u.modelPart(u.plan)
-	key, err := u.Natural(ctx, u.s, &model)
+	key, err := u.FindConflict(ctx, u.s, &model)
 	return err == nil && slices.Equal(key, u.key) // after an error, the create reports any conflict
 }
 
@@ -175,10 +175,10 @@ func (r *managedResource) planReplacement(prior attrMap, about diagnostics.Subje
 	switch {
 	case mode == ownership.DestroyRefuse:
 		return Report(diagnostics.DestroyRefused(about))
-	case mode != ownership.DestroyKeep && (mode != ownership.DestroyRelease || r.Tier == Marked):
+	case mode != ownership.DestroyKeep && (mode != ownership.DestroyRelease || r.Tier == ByTags):
 		return nil
 	case text(prior[attrOnDestroy]) != mode:
-		return Report(diagnostics.ReplacesKept(about, r.Keeps, "true", "false"))
+		return Report(diagnostics.ReplacesKept(about, r.KeepFlag, "true", "false"))
 	}
 	return Report(diagnostics.ReplacesKept(about, attrOnDestroy, strconv.Quote(mode), strconv.Quote(ownership.DestroyDelete)))
 }
@@ -246,7 +246,7 @@ func (u *updatePlan) checkSharedAddress(ctx context.Context, tags map[string]str
 			// Both bindings have the state's location at that time, which may have changed since.
 		case moving:
 			return Report(diagnostics.AddressInUse(u.about, other.id))
-		case u.Tier == Marked && u.private != nil && u.private.Sole && !inState && u.isOlder(l, u.private.Binding):
+		case u.Tier == ByTags && u.private != nil && u.private.Sole && !inState && u.isOlder(l, u.private.Binding):
 			return u.lostRace(u.s, l, u.about)
 		case found == nil:
 			found = Report(diagnostics.SharedAddress(u.about, other.id))

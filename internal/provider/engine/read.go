@@ -118,7 +118,7 @@ func (r *managedResource) imported(prior attrMap) bool {
 // their value, or get their default after an import.
 func (r *managedResource) refreshedModel(ctx context.Context, prior tftypes.Value, l *live, imported bool) tftypes.Value {
 	is, was := attrsOf(l.Model), attrsOf(prior)
-	for _, name := range r.Settings {
+	for _, name := range r.ConfigOnly {
 		if is[name] = was[name]; imported {
 			is[name] = r.rawDefault(ctx, name, is[name])
 		}

@@ -209,7 +209,7 @@ func (r *managedResource) onExisting(whole attrMap) (mode ownership.OnExisting, 
 	if v := text(whole[attrOnExisting]); v != "" {
 		return ownership.OnExisting(v), true
 	}
-	if r.Overwrites != "" && flag(whole[r.Overwrites]) {
+	if r.OverwriteFlag != "" && flag(whole[r.OverwriteFlag]) {
 		return ownership.ExistingAdopt, true
 	}
 	if r.walk.OnExisting != "" {

@@ -23,11 +23,11 @@ type Tier int
 
 const (
 	// ByTags types get their key from AWS, and are found by searching for their ownership tags.
-	Marked Tier = iota + 1
+	ByTags Tier = iota + 1
 	// ByName types have a configured key. The ownership tags of the resource with that key show its owner.
-	Named
+	ByName
 	// Untaggable types have no tags. Their key consists of parents and arguments, and the parents' tags show the owner.
-	Composed
+	Untaggable
 )
 
 // Key identifies a resource within its type, account and region. It has one value for each part of Identity, which is
@@ -76,7 +76,7 @@ type ResourceType[M any] struct {
 	// ConfigOnly names the attributes that Get never returns, such as force_destroy. They keep their value in the
 	// state. A change of one that is in no Update forces replacement, except in the first plan after an import, when
 	// its prior value is not known.
-	Settings []string
+	ConfigOnly []string
 	// Tags writes the tags of a resource. It is nil for Untaggable types, and only for them.
 	Tags Tagger
 	// Global types have no region.
@@ -86,13 +86,13 @@ type ResourceType[M any] struct {
 	ListsAll bool
 	// GeneratedName is an attribute of a ByTags type, outside its key, that the engine generates from Prefix and a hash
 	// if it is not configured, such as the name of a security group. It requires FindConflict.
-	Generates *Part
+	GeneratedName *Part
 	// OverwriteFlag names a ConfigOnly bool that, if true, acts like on_existing = "adopt" in the block: an existing
 	// resource with other values may be overwritten. An example is allow_overwrite of route53_record.
-	Overwrites string
+	OverwriteFlag string
 	// KeepFlag names a ConfigOnly bool that, if true, acts like tofu_on_destroy = "keep". An example is skip_destroy of
 	// cloudwatch_log_group.
-	Keeps string
+	KeepFlag string
 	// TakesToken is set if the create call accepts a Token but no tags, which the engine writes next. AWS creates one
 	// resource for each token, however often it is called, and returns it in Live.Token. For other ByTags types, a
 	// create call whose response was lost is never repeated.
@@ -114,10 +114,10 @@ type ResourceType[M any] struct {
 	// ListByParent yields all resources that share the first part of k, for types that AWS lists for one parent at a
 	// time. The engine reads the first few of a parent individually, and lists when it needs more. Such types leave
 	// List nil, and never return a Partial resource. Optional.
-	ListUnder func(ctx context.Context, s *awsclient.Session, k Key) iter.Seq2[Live[M], error]
+	ListByParent func(ctx context.Context, s *awsclient.Session, k Key) iter.Seq2[Live[M], error]
 	// ParentType is the type, without prefix, whose ID is the first part of the key. Inventories list untaggable
 	// resources under their parents. Optional.
-	Under string
+	ParentType string
 	// Canonical normalizes a key that can be configured in several forms, such as "www" and "WWW.example.com.". It
 	// makes no call, but may use what earlier calls of the Session returned. Get returns the Key, and its parts in the
 	// Model, in the form that was requested. Optional.
@@ -140,11 +140,11 @@ type ResourceType[M any] struct {
 	// does not poll Get until then. Optional.
 	Propagating func(ctx context.Context, s *awsclient.Session, k Key) (reason string, err error)
 	// FindConflict returns the resource that has the planned unique name or range, for ByTags types with one. Optional.
-	Natural func(ctx context.Context, s *awsclient.Session, plan *M) (Key, error)
+	FindConflict func(ctx context.Context, s *awsclient.Session, plan *M) (Key, error)
 	// SimilarBy names the attributes that tell resources of a ByTags type apart but that AWS does not require to be
 	// unique, such as the range of a VPC. A create that finds no owned resource warns about untagged ones that are
 	// equal in them, because one may have lost its ownership tags. Optional.
-	Alike []string
+	SimilarBy []string
 	// ListOmits names attributes that are null in list results, and ListOmitsFalse those that are null instead of false.
 	// Terraform generates configuration from every value, and these would conflict with other arguments. Optional.
 	ListOmits, ListOmitsFalse []string
@@ -154,19 +154,19 @@ type ResourceType[M any] struct {
 	// Parents reads the tags of the parents of an Untaggable resource. It omits a parent that does not exist.
 	Parents func(ctx context.Context, s *awsclient.Session, k Key) ([]Parent, error)
 	// IsAlreadyExists reports whether an error of Create means that a resource with the name or token exists.
-	Exists func(err error) bool
+	IsAlreadyExists func(err error) bool
 	// Exclusive is set if AWS always rejects a create whose name or range is in use, with an error that IsAlreadyExists
 	// recognizes.
 	Exclusive bool
 	// IsRetryable reports whether an error of Create, an Update or Delete is retried until the operation times out,
 	// such as a DependencyViolation or a principal that IAM does not know yet. An Obstructed error with a permanent
 	// obstacle is reported after a few seconds.
-	Busy func(err error) bool
+	IsRetryable func(err error) bool
 	// IsParentNotFound reports whether an error of Create, an Update or Delete means that AWS does not know a parent,
 	// perhaps not yet. The call is retried for two minutes if this walk created the parent, and otherwise for a few
 	// seconds. It is never called for ErrNotFound, so Create and Updates must not use that for a missing parent.
 	// Optional.
-	TooFresh func(err error) bool
+	IsParentNotFound func(err error) bool
 }
 
 // Filter is a filter of the service's list call. One of its values must match.
@@ -182,7 +182,7 @@ type Update[M any] struct {
 	// Recomputes are computed attributes that the change may alter.
 	Recomputes []string
 	// WaitReady makes the engine wait until the resource is Ready before the next Update.
-	Settle bool
+	WaitReady bool
 	// Apply makes the change. prior has the live values. plan has no unknown values: those that are left to AWS are
 	// copied from prior, so the two differ only in what must change. Apply is nil for ConfigOnly attributes that are
 	// not sent to AWS, such as force_destroy, whose change updates only the state.
@@ -220,7 +220,7 @@ type Live[M any] struct {
 	// Created is the creation time, or zero if AWS does not return it.
 	Created time.Time
 	// CreatedByAWS is set for resources such as a default VPC or a service-linked role. Only listings need to set it.
-	MadeByAWS bool
+	CreatedByAWS bool
 	// Partial is set until Fill has completed the Model.
 	Partial bool
 	Model   M

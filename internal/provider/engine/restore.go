@@ -57,7 +57,7 @@ func (k *kind) Restore(ctx context.Context, w *Walk, req RestoreRequest) (*Resto
 		o := markers.Observe(l.Tags, r.foldsCase())
 		out.OwnerTags = ownerTags(o)
 		private = r.privateState(markers.Marker{Estate: o.Estate, Address: o.Address, Slot: o.Slot, Binding: o.Binding}, s)
-		if state[attrBinding] = str(o.Binding); r.Tier == Named && !l.Created.IsZero() {
+		if state[attrBinding] = str(o.Binding); r.Tier == ByName && !l.Created.IsZero() {
 			private.Created = l.Created.Unix()
 		}
 	case r.Parents != nil:
@@ -92,7 +92,7 @@ func ownerTags(o markers.Observed) markers.Tags {
 func (r *managedResource) byConfiguredName(
 	ctx context.Context, a markers.Address, s *awsclient.Session, argument func(string) string,
 ) *live {
-	if argument == nil || r.Tier != Named || r.Fill == nil || len(r.Identity) != 1 {
+	if argument == nil || r.Tier != ByName || r.Fill == nil || len(r.Identity) != 1 {
 		return nil
 	}
 	name := argument(r.Identity[0].Attr)

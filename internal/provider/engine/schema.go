@@ -240,7 +240,7 @@ func (r *managedResource) ValidateConfig(_ context.Context, req resource.Validat
 	case r.walk == nil:
 	case !r.walk.declared.first(a.Escaped(), true): // x[2] and x["2"] share one tag value
 		resp.Diagnostics.Append(Report(diagnostics.DuplicateAddress(about)))
-	case !r.walk.declaration(a).Own.IsZero():
-		resp.Diagnostics.Append(Report(diagnostics.AddressMismatch(about, r.walk.declaration(a).Own)))
+	case !r.walk.declaration(a).Actual.IsZero():
+		resp.Diagnostics.Append(Report(diagnostics.AddressMismatch(about, r.walk.declaration(a).Actual)))
 	}
 }

@@ -89,7 +89,7 @@ func inWorld[M any](w *world, d ResourceType[M], named func(*M) Key, made func(*
 			k = named(plan)
 		}
 		return k, w.call(kind+".Create", place(s), k.String(), func() error {
-			if _, taken := w.things[thingKey(kind, place(s), k.String())]; taken && k != nil && d.Exists != nil {
+			if _, taken := w.things[thingKey(kind, place(s), k.String())]; taken && k != nil && d.IsAlreadyExists != nil {
 				return errExists
 			}
 			is := made(plan)
@@ -110,7 +110,7 @@ func inWorld[M any](w *world, d ResourceType[M], named func(*M) Key, made func(*
 	if d.Tags != nil {
 		d.Tags = worldTagger{w: w, kind: kind, folds: d.Tags.FoldsCase(), place: place}
 	}
-	d.Service, d.Doc, d.Busy = "Test", "A "+kind+".", isBusy
+	d.Service, d.Doc, d.IsRetryable = "Test", "A "+kind+".", isBusy
 	return d
 }
 
@@ -192,7 +192,7 @@ func widgetType(w *world) ResourceType[widget] {
 		return editing(w, "widget", op, func(_ *thing, is, plan *widget) { change(is, plan) })
 	}
 	return inWorld(w, ResourceType[widget]{
-		Name: "widget", Tier: Marked, Tags: worldTagger{},
+		Name: "widget", Tier: ByTags, Tags: worldTagger{},
 		Attrs: map[string]schema.Attribute{
 			"arn":         computed("ARN"),
 			"color":       either("Color"),
@@ -206,8 +206,8 @@ func widgetType(w *world) ResourceType[widget] {
 			"rule":  schema.StringAttribute{Optional: true, CustomType: foldedType{}, MarkdownDescription: "Rule."},
 			"size":  schema.Int64Attribute{Required: true, MarkdownDescription: "Size, immutable."},
 		},
-		Settings: []string{"force", "hint"},
-		Timeouts: Timeouts{Create: time.Minute, Update: time.Minute, Delete: time.Minute},
+		ConfigOnly: []string{"force", "hint"},
+		Timeouts:   Timeouts{Create: time.Minute, Update: time.Minute, Delete: time.Minute},
 		Updates: []Update[widget]{
 			{Attrs: []string{"color"}, Apply: edit("Color", func(is, plan *widget) { is.Color = plan.Color })},
 			{Attrs: []string{"label"}, Recomputes: []string{"fingerprint"}, Apply: edit("Label", func(is, plan *widget) {
@@ -238,8 +238,8 @@ type group struct {
 
 func groupType(w *world) ResourceType[group] {
 	d := inWorld(w, ResourceType[group]{
-		Name: "group", Tier: Marked, Tags: worldTagger{}, Exists: alreadyExists,
-		Generates: &Part{Attr: "name", Prefix: "name_prefix"},
+		Name: "group", Tier: ByTags, Tags: worldTagger{}, IsAlreadyExists: alreadyExists,
+		GeneratedName: &Part{Attr: "name", Prefix: "name_prefix"},
 		Attrs: map[string]schema.Attribute{
 			"name": either("Name"), "name_prefix": either("Prefix"),
 			"size": schema.Int64Attribute{Optional: true, MarkdownDescription: "Size, immutable."},
@@ -265,7 +265,7 @@ func groupType(w *world) ResourceType[group] {
 		}
 		return create(ctx, s, plan, tags, token)
 	}
-	d.Natural = func(_ context.Context, s *awsclient.Session, plan *group) (k Key, err error) {
+	d.FindConflict = func(_ context.Context, s *awsclient.Session, plan *group) (k Key, err error) {
 		return k, w.call("group.Natural", s.Region, plan.Name.ValueString(), func() error {
 			th := named(s, plan.Name)
 			if th == nil || th.hidden > 0 {
@@ -307,7 +307,7 @@ func netsFromService(plan *lot) lot {
 
 func lotType(w *world) ResourceType[lot] {
 	d := inWorld(w, ResourceType[lot]{
-		Name: "lot", Tier: Marked, Tags: worldTagger{}, TakesToken: true, ListsAll: true, Exists: alreadyExists, Alike: []string{"name"},
+		Name: "lot", Tier: ByTags, Tags: worldTagger{}, TakesToken: true, ListsAll: true, IsAlreadyExists: alreadyExists, SimilarBy: []string{"name"},
 		Attrs: map[string]schema.Attribute{
 			"name": optional("Name, immutable"), "size": schema.Int64Attribute{Optional: true, MarkdownDescription: "Size, immutable."},
 		},
@@ -343,7 +343,7 @@ type gadget struct {
 // gadgetType is global, its listing returns no model, and its service ignores the case of tag keys.
 func gadgetType(w *world) ResourceType[gadget] {
 	d := inWorld(w, ResourceType[gadget]{
-		Name: "gadget", Tier: Named, Global: true, Tags: worldTagger{folds: true}, Exists: alreadyExists,
+		Name: "gadget", Tier: ByName, Global: true, Tags: worldTagger{folds: true}, IsAlreadyExists: alreadyExists,
 		Identity: []Part{{Attr: "name", Prefix: "name_prefix"}},
 		Attrs: map[string]schema.Attribute{
 			"name": either("Name"), "name_prefix": either("Prefix"), "purpose": optional("Purpose"), "uid": computed("Unique id"),
@@ -401,7 +401,7 @@ type joint struct {
 // jointType overwrites an existing resource, like IAM, so it has no IsAlreadyExists.
 func jointType(w *world) ResourceType[joint] {
 	d := inWorld(w, ResourceType[joint]{
-		Name: "joint", Tier: Composed, Global: true, Under: "gadget",
+		Name: "joint", Tier: Untaggable, Global: true, ParentType: "gadget",
 		Identity: []Part{{Attr: "gadget"}, {Attr: "name", Prefix: "name_prefix"}},
 		Attrs: map[string]schema.Attribute{
 			"gadget": required("Gadget"), "name": either("Name"), "name_prefix": either("Prefix"),

@@ -351,7 +351,7 @@ func folding(w *world) ResourceType[joint] {
 		return del(ctx, s, fold(k), prior)
 	}
 	d.List = nil
-	d.ListUnder = func(_ context.Context, _ *awsclient.Session, k Key) iter.Seq2[Live[joint], error] {
+	d.ListByParent = func(_ context.Context, _ *awsclient.Session, k Key) iter.Seq2[Live[joint], error] {
 		return func(yield func(Live[joint], error) bool) {
 			var found []Live[joint]
 			err := w.call("joint.ListUnder", "", k[0], func() error {

@@ -88,16 +88,16 @@ func (w *Walk) until(ctx context.Context, check func() error) error {
 
 // RetryableError marks an error of Create, an Update or Delete as retryable, whatever IsRetryable reports. The call is
 // retried until the operation times out. Set Within to stop earlier, if the same error can also be permanent.
-type Passing struct {
+type RetryableError struct {
 	Err    error
 	Within time.Duration
 }
 
 // Error implements error.
-func (p Passing) Error() string { return p.Err.Error() }
+func (p RetryableError) Error() string { return p.Err.Error() }
 
 // Unwrap returns the error of AWS.
-func (p Passing) Unwrap() error { return p.Err }
+func (p RetryableError) Unwrap() error { return p.Err }
 
 // isNotYet reports whether a condition may still be met. That is false once a nested wait has timed out.
 func isNotYet(err error) bool {
@@ -198,7 +198,7 @@ func (r *managedResource) untilAccepted(ctx context.Context, model tftypes.Value
 	w := r.walk
 	err := w.until(ctx, func() error {
 		last = call()
-		var retryable Passing
+		var retryable RetryableError
 		switch {
 		case last == nil || isNotFound(last):
 			return last
@@ -206,14 +206,14 @@ func (r *managedResource) untilAccepted(ctx context.Context, model tftypes.Value
 			if brief.exceeds(w.pause(retryable.Within)) {
 				return last
 			}
-		case retryable.Err != nil || r.Busy != nil && r.Busy(last):
+		case retryable.Err != nil || r.IsRetryable != nil && r.IsRetryable(last):
 			fresh = streak{}
 			if busy.exceeds(w.pause(graceLimit)) {
 				if by := w.obstacles(ctx, last); slices.ContainsFunc(by, Obstacle.isPermanent) {
 					return errObstructed{last, by}
 				}
 			}
-		case r.TooFresh == nil || !r.TooFresh(last) || fresh.exceeds(w.pause(w.parentWait(model))):
+		case r.IsParentNotFound == nil || !r.IsParentNotFound(last) || fresh.exceeds(w.pause(w.parentWait(model))):
 			return last
 		}
 		return errNotYet{last.Error()}

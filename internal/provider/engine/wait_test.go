@@ -19,7 +19,7 @@ func TestParentNotFoundIsRetried(t *testing.T) {
 	start := func() (*world, *core) {
 		w := newWorld(t)
 		d := widgetType(w)
-		d.TooFresh = func(err error) bool { return hasCode(err, "NoSuchParent") }
+		d.IsParentNotFound = func(err error) bool { return hasCode(err, "NoSuchParent") }
 		c := newCore(t, w, Of(d), Of(gadgetType(w)))
 		c.pace = 1e-2
 		c.set(atA, conf{"size": 1, "late": true, "label": "parent"})
@@ -42,8 +42,8 @@ func TestParentNotFoundIsRetried(t *testing.T) {
 	}
 
 	w, c = start()
-	w.fail("widget.Create", 5, Passing{Err: errBroken})
-	w.fail("widget.Late", -1, Passing{Err: errParent, Within: time.Second})
+	w.fail("widget.Create", 5, RetryableError{Err: errBroken})
+	w.fail("widget.Late", -1, RetryableError{Err: errParent, Within: time.Second})
 	c.apply(c.plan()).wantError(t, "Create not finished", "NoSuchParent: it does not exist")
 	if made, late := w.count("widget.Create"), w.count("widget.Late"); made != 6 || late < 2 || late > 4 {
 		t.Errorf("%d calls for what passes, and %d for what did not within its time", made, late)
@@ -109,7 +109,7 @@ func TestObstacles(t *testing.T) {
 	t.Parallel()
 	w, c, id := appliedWidget(t)
 	c.pace = 1e-3
-	passing := Obstacle{Kind: "network interface", ID: "net-1", Note: "of a service", Passes: true}
+	passing := Obstacle{Kind: "network interface", ID: "net-1", Note: "of a service", Transient: true}
 	staying := Obstacle{Kind: "subnet", ID: "subnet-1", Tags: map[string]string{"tofu-estate": "dev", "tofu-address": "estate_subnet.a"}}
 
 	w.fail("widget.Delete", -1, obstructed{errBusy, []Obstacle{passing, staying}})
@@ -137,8 +137,8 @@ func TestRangeInUse(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	d := widgetType(w)
-	d.Exists = alreadyExists
-	d.Natural = func(context.Context, *awsclient.Session, *widget) (Key, error) {
+	d.IsAlreadyExists = alreadyExists
+	d.FindConflict = func(context.Context, *awsclient.Session, *widget) (Key, error) {
 		return nil, w.call("widget.Natural", testRegion, "", func() error { return nil })
 	}
 	c := newCore(t, w, Of(d))

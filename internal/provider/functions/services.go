@@ -108,7 +108,7 @@ func lookUp(text string) (a action, err error) {
 	case in(s.Reads):
 		a.as = "Read"
 	case s.Blind != "":
-		return a, Blind(fmt.Sprintf("%s: %s", a, s.Blind))
+		return a, NoTagConditionsError(fmt.Sprintf("%s: %s", a, s.Blind))
 	default:
 		return a, fmt.Errorf("%s is not known to support tag conditions; see %s, and allow it in a policy of your own", a, reference+s.Page)
 	}
@@ -116,10 +116,10 @@ func lookUp(text string) (a action, err error) {
 }
 
 // NoTagConditionsError is the error for an action of a service that supports no tag conditions.
-type Blind string
+type NoTagConditionsError string
 
 // Error implements error.
-func (b Blind) Error() string { return string(b) }
+func (b NoTagConditionsError) Error() string { return string(b) }
 
 // lookUpAll looks up the distinct actions in sorted order, and reports all errors together.
 func lookUpAll(given []string) (found []action, err error) {

@@ -2,13 +2,11 @@ package drill
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -202,7 +200,7 @@ func (a Advisor) otherFixes(i Instance, resource inventory.StateResource, repair
 			return []Fix{{Text: text}, {Text: a.acceptance(i)}}
 		}
 	case recovery.Unreadable:
-		if !discovery.HidesResource(errors.New(i.Reason)) {
+		if !i.ReadFailed {
 			fix.Text = "Keep an import block for it in the configuration, with the ID that the documentation of its type describes."
 			return []Fix{fix, {Text: a.acceptance(i)}}
 		}

@@ -111,8 +111,8 @@ func (x tree) evaluated(t *testing.T, dir string) *configuration.Evaluation {
 		t.Fatal(err)
 	}
 	e := configuration.Evaluate(loaded, o)
-	if listing := e.List(); len(listing.Unsettled) > 0 || e.Diagnostics().HasErrors() {
-		t.Fatal(listing.Unsettled, e.Diagnostics())
+	if listing := e.List(); len(listing.Unexpanded) > 0 || e.Diagnostics().HasErrors() {
+		t.Fatal(listing.Unexpanded, e.Diagnostics())
 	}
 	return e
 }

@@ -111,7 +111,7 @@ func (r *reader) resource(d *draft) *Resource {
 		res.Mode = addrs.Mode(d.Type)
 	}
 	res.Repeat, res.inCheck = d.repeat(), d.inCheck
-	res.CreatesFirst = r.flag(d.lifecycle, "create_before_destroy")
+	res.CreateBeforeDestroy = r.flag(d.lifecycle, "create_before_destroy")
 	res.SkipDestroy = d.lifecycle["destroy"] != nil && !r.flag(d.lifecycle, "destroy")
 	res.Ignored, res.IgnoredPaths = readIgnored(d.bodies)
 	d.take("depends_on")

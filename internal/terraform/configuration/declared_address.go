@@ -22,8 +22,8 @@ type DeclaredAddress struct {
 	Address markers.Address
 	// At is the argument that declares it, or nil.
 	At *hcl.Attribute
-	// Open is the unknown value that the address depends on, or cty.NilVal.
-	Open cty.Value
+	// Unknown is the unknown value that the address depends on, or cty.NilVal.
+	Unknown cty.Value
 	// Problem is why the declaration is invalid.
 	Problem error
 }
@@ -32,7 +32,7 @@ type DeclaredAddress struct {
 var ErrNoAddress = errors.New("tofu_address is not set")
 
 // IsKnown reports whether the declaration is known: it has either an Address or a Problem.
-func (s DeclaredAddress) IsKnown() bool { return s.Open == cty.NilVal }
+func (s DeclaredAddress) IsKnown() bool { return s.Unknown == cty.NilVal }
 
 // DeclaredAddress evaluates the tofu_address and tofu_key of an instance.
 func (r ResourceInstance) DeclaredAddress() DeclaredAddress {
@@ -98,7 +98,7 @@ func (s *DeclaredAddress) read(r ResourceInstance, expr hcl.Expression) (string,
 	case err != nil:
 		s.Problem = errors.New("it is not a string")
 	case !text.IsKnown():
-		s.Open = value
+		s.Unknown = value
 	case !text.IsNull():
 		return text.AsString(), true
 	}

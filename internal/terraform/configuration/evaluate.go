@@ -19,16 +19,16 @@ type Options struct {
 	Values Values
 	// Functions are the provider-defined functions, by their names in expressions.
 	Functions map[string]function.Function
-	// Supposed replace or add to what the configuration determines.
-	Supposed Supposed
+	// Assumptions replace or add to what the configuration determines.
+	Assumptions Assumptions
 }
 
-// Supposed are values that an evaluation assumes, so that it can examine a configuration that is incomplete or depends on
+// Assumptions are values that an evaluation assumes, so that it can examine a configuration that is incomplete or depends on
 // a run.
-type Supposed struct {
-	// Path names a variable that evaluates, in every child module, to that module's path with a trailing dot, whatever the
+type Assumptions struct {
+	// PathVariable names a variable that evaluates, in every child module, to that module's path with a trailing dot, whatever the
 	// module block passes.
-	Path string
+	PathVariable string
 	// Instances invents instances for every block that has none, or whose instances are not known until apply.
 	Instances bool
 	// Seen returns the attributes of a resource or data source that the run has already planned, created or read, and nil
@@ -37,8 +37,8 @@ type Supposed struct {
 	Seen func(r *Resource, address string) map[string]cty.Value
 	// Outputs makes the output of terraform_data evaluate to its input, as it does after an apply.
 	Outputs bool
-	// Open selects the root module's variables whose values are unknown.
-	Open func(v *Variable) bool
+	// IsUnknown selects the root module's variables whose values are unknown.
+	IsUnknown func(v *Variable) bool
 }
 
 // Evaluation computes the values of a tree's expressions in each module instance, on demand and only once. It is not safe
@@ -88,10 +88,10 @@ func Evaluate(t *Tree, o Options) *Evaluation {
 	return e
 }
 
-// Supposing returns a new evaluation of the same tree and values, with other assumptions.
-func (e *Evaluation) Supposing(s Supposed) *Evaluation {
+// WithAssumptions returns a new evaluation of the same tree and values, with other assumptions.
+func (e *Evaluation) WithAssumptions(s Assumptions) *Evaluation {
 	o := e.Options
-	o.Supposed = s
+	o.Assumptions = s
 	return Evaluate(e.tree, o)
 }
 

@@ -38,7 +38,7 @@ resource "terraform_data" "frozen" {
 
 // TestOnlyCertainValuesAreKnown expects an unknown value where the expected one is empty.
 func TestOnlyCertainValuesAreKnown(t *testing.T) {
-	supposed := configuration.Supposed{Outputs: true, Seen: func(r *configuration.Resource, _ string) map[string]cty.Value {
+	supposed := configuration.Assumptions{Outputs: true, Seen: func(r *configuration.Resource, _ string) map[string]cty.Value {
 		if r.Name != "seen" {
 			return nil
 		}
@@ -67,7 +67,7 @@ func TestOnlyCertainValuesAreKnown(t *testing.T) {
 		{`try(aws_x.wrong[0].id, "")`, ``},
 	} {
 		loaded := loadFiles(t, map[string]string{"main.tf": partlyKnown + block("locals", "v = "+c[0])})
-		e := configuration.Evaluate(loaded, configuration.Options{Supposed: supposed})
+		e := configuration.Evaluate(loaded, configuration.Options{Assumptions: supposed})
 		got, _ := e.Root().Value(loaded.Root.Locals["v"], configuration.Repetition{})
 		if c[1] == "" && got.IsKnown() || c[1] != "" && !got.RawEquals(constant(t, c[1])) {
 			t.Errorf("%s: got %#v, want %q", c[0], got, c[1])

@@ -168,7 +168,7 @@ func enabled(value cty.Value) ([]Repetition, error) {
 const assumedKey = "supposed-instance"
 
 // expansion invents instances for a block that has none, or whose instances are not known, if s.Instances is set.
-func (s Supposed) expansion(x Expansion) Expansion {
+func (s Assumptions) expansion(x Expansion) Expansion {
 	if !s.Instances || x.Unknown == nil && len(x.Instances) > 0 {
 		return x
 	}

@@ -30,8 +30,8 @@ type ResourceInstance struct {
 // String returns the address as `state list` prints it.
 func (r ResourceInstance) String() string { return addrs.Format(addrs.Steps(r.Mode, r.Address)) }
 
-// StandsForAll reports whether this instance represents all those of a count or for_each that is not known yet.
-func (r ResourceInstance) StandsForAll() bool {
+// IsPlaceholder reports whether this instance represents all those of a count or for_each that is not known yet.
+func (r ResourceInstance) IsPlaceholder() bool {
 	for i := r.Module; i != nil; i = i.parent {
 		if i.rep.unknown {
 			return true
@@ -63,12 +63,12 @@ func (r ResourceInstance) Blocks(spec hcldec.Spec) (cty.Value, bool) {
 // Listing is the flat list of a configuration's resource instances.
 type Listing struct {
 	Instances []ResourceInstance
-	// Unsettled are the blocks whose instances are not known. Instances has nothing from them.
-	Unsettled []Unsettled
+	// Unexpanded are the blocks whose instances are not known. Instances has nothing from them.
+	Unexpanded []UnexpandedBlock
 }
 
-// Unsettled is a resource or module block whose count, for_each or enabled is not known.
-type Unsettled struct {
+// UnexpandedBlock is a resource or module block whose count, for_each or enabled is not known.
+type UnexpandedBlock struct {
 	// Block is the address of the block, without an instance key.
 	Block string
 	Expansion
@@ -77,7 +77,7 @@ type Unsettled struct {
 }
 
 // Covers reports whether an address is an instance of the block, or is inside one.
-func (u Unsettled) Covers(address string) bool {
+func (u UnexpandedBlock) Covers(address string) bool {
 	rest, ok := strings.CutPrefix(address, u.Block)
 	return ok && (rest == "" || rest[0] == '[' || rest[0] == '.')
 }
@@ -90,14 +90,14 @@ func (e *Evaluation) List() Listing {
 		for _, reference := range sorted(i.Module.Resources) {
 			r := i.Module.Resources[reference]
 			if x := i.Expand(r); x.Unknown != nil {
-				out.Unsettled = append(out.Unsettled, Unsettled{Block: addrs.ModulePath(i.Path) + reference, Expansion: x, Mode: r.Mode})
+				out.Unexpanded = append(out.Unexpanded, UnexpandedBlock{Block: addrs.ModulePath(i.Path) + reference, Expansion: x, Mode: r.Mode})
 			} else {
 				out.Instances = append(out.Instances, i.Instances(r)...)
 			}
 		}
 		for _, name := range sorted(i.Module.Calls) {
 			if c := i.Module.Calls[name]; !isKnown(i, c) {
-				out.Unsettled = append(out.Unsettled, Unsettled{Block: addrs.ModulePath(i.Path) + "module." + name, Expansion: i.expansion("module."+name, c.Repeat)})
+				out.Unexpanded = append(out.Unexpanded, UnexpandedBlock{Block: addrs.ModulePath(i.Path) + "module." + name, Expansion: i.expansion("module."+name, c.Repeat)})
 			}
 		}
 	})
@@ -197,7 +197,7 @@ func compare(a, b ResourceInstance) int {
 // otherwise as a warning.
 func (l Listing) Diagnostics() hcl.Diagnostics {
 	var out hcl.Diagnostics
-	for _, u := range l.Unsettled {
+	for _, u := range l.Unexpanded {
 		at := u.Unknown.Range()
 		d := failure("Instances are not known before apply", fmt.Sprintf(
 			"The count or for_each of %s is not known until apply, so a plan from an empty state fails here. "+

@@ -271,9 +271,9 @@ func withVariable(variable string, d *hcl.Diagnostic) *hcl.Diagnostic {
 	return d
 }
 
-// Disagreement returns the variable's name if the diagnostic is about a required variable without a value, or a value
+// MismatchedVariable returns the variable's name if the diagnostic is about a required variable without a value, or a value
 // without a variable.
-func Disagreement(d *hcl.Diagnostic) (variable string, ok bool) {
+func MismatchedVariable(d *hcl.Diagnostic) (variable string, ok bool) {
 	x, ok := hcl.DiagnosticExtra[variableMismatch](d)
 	return x.variable, ok
 }

@@ -141,9 +141,9 @@ type Resource struct {
 	Ignored []string
 	// IgnoredPaths are the full paths of ignore_changes; empty for "all".
 	IgnoredPaths []cty.Path
-	// CreatesFirst is create_before_destroy.
-	CreatesFirst bool
-	Range        hcl.Range
+	// CreateBeforeDestroy is create_before_destroy.
+	CreateBeforeDestroy bool
+	Range               hcl.Range
 	// inCheck is set for the data source of a check block.
 	inCheck bool
 }

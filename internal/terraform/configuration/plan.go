@@ -69,16 +69,16 @@ type Plan struct {
 	// Changes are in the order of `state list`.
 	Changes []Change  `json:"changes"`
 	Blocked []Blocked `json:"blocked"`
-	// Undecided are the blocks whose instances are not known.
-	Undecided []Undecided `json:"undecided"`
-	Counts    Counts      `json:"counts"`
+	// Unplanned are the blocks whose instances are not known.
+	Unplanned []UnplannedBlock `json:"undecided"`
+	Counts    Counts           `json:"counts"`
 }
 
-// Undecided is a block whose instances are not known, so that no change can be planned for it.
-type Undecided struct {
+// UnplannedBlock is a block whose instances are not known, so that no change can be planned for it.
+type UnplannedBlock struct {
 	Block string `json:"block"`
-	// Held are the addresses in the state that may belong to the block.
-	Held []string `json:"held"`
+	// InState are the addresses in the state that may belong to the block.
+	InState []string `json:"held"`
 	// Unknown is the expression that decides which instances there are.
 	Unknown hcl.Expression `json:"-"`
 }
@@ -132,14 +132,14 @@ func (e *Evaluation) Plan(s *tfstate.State) (*Plan, hcl.Diagnostics) {
 		return nil, diags
 	}
 	objects, blocked := e.moved(s)
-	p := &Plan{Changes: []Change{}, Blocked: []Blocked{}, Undecided: []Undecided{}}
+	p := &Plan{Changes: []Change{}, Blocked: []Blocked{}, Unplanned: []UnplannedBlock{}}
 	for _, key := range sorted(blocked) {
 		p.Blocked = append(p.Blocked, blocked[key])
 	}
 	listing := e.List()
-	for _, u := range listing.Unsettled {
+	for _, u := range listing.Unexpanded {
 		if u.Mode == addrs.Managed {
-			p.Undecided = append(p.Undecided, Undecided{Block: u.Block, Held: []string{}, Unknown: u.Unknown})
+			p.Unplanned = append(p.Unplanned, UnplannedBlock{Block: u.Block, InState: []string{}, Unknown: u.Unknown})
 		}
 	}
 	declared := map[string]bool{}
@@ -152,8 +152,8 @@ func (e *Evaluation) Plan(s *tfstate.State) (*Plan, hcl.Diagnostics) {
 		if h.Mode != addrs.Managed {
 			continue
 		}
-		if n := slices.IndexFunc(p.Undecided, func(u Undecided) bool { return Unsettled{Block: u.Block}.Covers(address) }); n >= 0 {
-			p.Undecided[n].Held = append(p.Undecided[n].Held, address)
+		if n := slices.IndexFunc(p.Unplanned, func(u UnplannedBlock) bool { return UnexpandedBlock{Block: u.Block}.Covers(address) }); n >= 0 {
+			p.Unplanned[n].InState = append(p.Unplanned[n].InState, address)
 			continue
 		}
 		if h.Deposed == "" || current[address] == nil {

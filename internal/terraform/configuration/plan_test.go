@@ -161,7 +161,7 @@ func TestPropose(t *testing.T) {
 					got = append(got, b.From+" -> "+b.To)
 				}
 			}
-			for _, l := range p.Left {
+			for _, l := range p.Unmatched {
 				got = append(got, "left "+l.Change.String()+": "+l.Reason)
 			}
 			if got = append(got, p.After.String()); !slices.Equal(got, x.lines("proposal")) {
@@ -282,7 +282,7 @@ func TestProposeRandom(t *testing.T) {
 				}
 			}
 		}
-		for _, l := range p.Left {
+		for _, l := range p.Unmatched {
 			to, ok := there[old[l.Address]]
 			if _, stays := old[to]; ok && !stays && l.Action == configuration.Destroy {
 				t.Errorf("%d: %s is not found again at %s: %s", seed, l.Address, to, l.Reason)

@@ -17,8 +17,8 @@ import (
 type Proposal struct {
 	// Files are the proposed blocks by module directory, the root module first.
 	Files []ProposedFile `json:"files"`
-	// Left is what the plan still adds and destroys, with the reason why no move was proposed.
-	Left []Left `json:"left"`
+	// Unmatched is what the plan still adds and destroys, with the reason why no move was proposed.
+	Unmatched []UnmatchedChange `json:"left"`
 	// Before counts the plan without the blocks, and After the plan with them.
 	Before Counts `json:"before"`
 	After  Counts `json:"after"`
@@ -26,8 +26,8 @@ type Proposal struct {
 	Plan *Plan `json:"-"`
 }
 
-// Left is a create or destroy that no proposed block turns into a move.
-type Left struct {
+// UnmatchedChange is a create or destroy that no proposed block turns into a move.
+type UnmatchedChange struct {
 	Change
 	Reason string `json:"reason"`
 }
@@ -88,7 +88,7 @@ func Propose(before, after *Evaluation, s *tfstate.State) (*Proposal, hcl.Diagno
 			x.partner, y.partner = nil, nil
 		}
 	}
-	best := &Proposal{Files: []ProposedFile{}, Left: []Left{}}
+	best := &Proposal{Files: []ProposedFile{}, Unmatched: []UnmatchedChange{}}
 	plan := base
 	moves := p.moves()
 	candidates := [][]ProposedFile{p.assignToModules(moves, true), p.assignToModules(moves, false)}
@@ -103,7 +103,7 @@ func Propose(before, after *Evaluation, s *tfstate.State) (*Proposal, hcl.Diagno
 	best.Before, best.After, best.Plan = base.Counts, plan.Counts, plan
 	for _, c := range plan.Changes {
 		if c.Deposed == "" && (c.Action == Create || c.Action == Destroy) {
-			best.Left = append(best.Left, Left{c, p.reason(c)})
+			best.Unmatched = append(best.Unmatched, UnmatchedChange{c, p.reason(c)})
 		}
 	}
 	return best, diags

@@ -50,7 +50,7 @@ func (p *proposer) computeSignatures(relaxed bool) {
 			return out
 		}
 		instances := map[string]ResourceInstance{}
-		for _, r := range side.Supposing(Supposed{Seen: seen}).List().Instances {
+		for _, r := range side.WithAssumptions(Assumptions{Seen: seen}).List().Instances {
 			instances[r.String()] = r
 		}
 		for _, x := range side.candidates {

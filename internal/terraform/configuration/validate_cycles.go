@@ -7,15 +7,18 @@ import (
 	"github.com/hashicorp/hcl/v2"
 )
 
-const cycleSummary = "Cycle"
+// cycleExtra is the Extra of a diagnostic about a dependency cycle.
+type cycleExtra struct{}
 
 func cycleError(path []string) *hcl.Diagnostic {
-	return failure(cycleSummary, "These depend on each other: "+strings.Join(path, " -> ")+".", nil)
+	d := failure("Cycle", "These depend on each other: "+strings.Join(path, " -> ")+".", nil)
+	d.Extra = cycleExtra{}
+	return d
 }
 
 // validateCycles reports cycles in the dependency graph. The CLIs reject them even if no value depends on itself.
 func (e *Evaluation) validateCycles() {
-	if slices.ContainsFunc(e.found.All, func(d *hcl.Diagnostic) bool { return d.Summary == cycleSummary }) {
+	if slices.ContainsFunc(e.found.All, func(d *hcl.Diagnostic) bool { return d.Extra == (cycleExtra{}) }) {
 		return
 	}
 	g, finished := NewReferences(e.tree), map[node]bool{}

@@ -17,7 +17,7 @@ import (
 
 func (i *Instance) variable(v *Variable) cty.Value {
 	return once(i, "var."+v.Name, cty.DynamicVal, func() cty.Value {
-		if i.parent != nil && v.Name == i.e.Supposed.Path {
+		if i.parent != nil && v.Name == i.e.Assumptions.PathVariable {
 			return cty.StringVal(addrs.ModulePath(i.Path))
 		}
 		value, at := i.inputValue(v)
@@ -97,7 +97,7 @@ const expansionSuffix = " (expansion)"
 
 func (i *Instance) expansion(name string, r Repeat) Expansion {
 	cycle := Expansion{Unknown: hcl.StaticExpr(cty.DynamicVal, hcl.Range{}), shape: keyed}
-	return once(i, name+expansionSuffix, cycle, func() Expansion { return i.e.Supposed.expansion(i.expand(r)) })
+	return once(i, name+expansionSuffix, cycle, func() Expansion { return i.e.Assumptions.expansion(i.expand(r)) })
 }
 
 // Called returns the module instances of a module block in this instance.
@@ -196,12 +196,12 @@ func (i *Instance) attribute(r *Resource, rep Repetition, name string, seen map[
 		return value
 	}
 	value, given := i.Argument(r, rep, name)
-	switch mayExist := i.e.Supposed.Seen != nil; {
+	switch mayExist := i.e.Assumptions.Seen != nil; {
 	case given && value.HasMarkDeep(functions.Ephemeral): // a write-only argument is not stored
 		return cty.DynamicVal
 	case mayExist && r.ignores(name), mayExist && given && r.Type != builtinType && dependsOnSchema(r.Args[name], value):
 		return cty.DynamicVal
-	case r.Type == builtinType && name == "output" && (i.e.Supposed.Outputs || mayExist && r.ignores("input")):
+	case r.Type == builtinType && name == "output" && (i.e.Assumptions.Outputs || mayExist && r.ignores("input")):
 		return i.attribute(r, rep, "input", seen)
 	case r.Type == builtinType && name == "output":
 		if input, ok := i.Argument(r, rep, "input"); ok && !(input.IsKnown() && input.IsNull()) {
@@ -223,12 +223,12 @@ func (i *Instance) attribute(r *Resource, rep Repetition, name string, seen map[
 
 // seen returns the attributes that the run has seen of an instance, or nil.
 func (i *Instance) seen(r *Resource, rep Repetition) map[string]cty.Value {
-	if i.e.Supposed.Seen == nil || rep.unknown {
+	if i.e.Assumptions.Seen == nil || rep.unknown {
 		return nil
 	}
 	address := addrs.ModulePath(i.Path) + r.Reference() + rep.Index.String()
 	i.e.useSeen(address)
-	return i.e.Supposed.Seen(r, address)
+	return i.e.Assumptions.Seen(r, address)
 }
 
 // dataValue is the object of a data source. Wanted attributes that have not been seen are unknown.

@@ -129,7 +129,7 @@ func (v Values) file(t *Tree, path string) hcl.Diagnostics {
 func (e *Evaluation) rootValue(v *Variable) (cty.Value, *hcl.Range) {
 	g, ok := e.Values.given[v.Name]
 	switch {
-	case e.Supposed.Open != nil && e.Supposed.Open(v):
+	case e.Assumptions.IsUnknown != nil && e.Assumptions.IsUnknown(v):
 		return cty.UnknownVal(v.Type), &v.Range
 	case !ok:
 		return cty.NilVal, &v.Range

@@ -31,11 +31,11 @@ const (
 	platform = runtime.GOOS + "_" + runtime.GOARCH
 )
 
-// Names reports whether a program with this name must serve hashicorp/aws. The CLI finds a provider by its file name.
-func Names(name string) bool { return strings.HasPrefix(filepath.Base(name), program) }
+// IsProviderName reports whether a program with this name must serve hashicorp/aws. The CLI finds a provider by its file name.
+func IsProviderName(name string) bool { return strings.HasPrefix(filepath.Base(name), program) }
 
-// Inside returns the real provider behind a launcher or a mirror's wrapper, and "" for any other binary.
-func Inside(binary string) string {
+// Unwrap returns the real provider behind a launcher or a mirror's wrapper, and "" for any other binary.
+func Unwrap(binary string) string {
 	if IsLauncher(binary) {
 		return ReadTarget(filepath.Dir(binary)).Provider
 	}
@@ -46,7 +46,7 @@ func Inside(binary string) string {
 func Executable(dir string) string {
 	entries, _ := os.ReadDir(dir)
 	for _, entry := range entries {
-		if Names(entry.Name()) && !entry.IsDir() {
+		if IsProviderName(entry.Name()) && !entry.IsDir() {
 			return filepath.Join(dir, entry.Name())
 		}
 	}
@@ -69,7 +69,7 @@ func Find() (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if packed := Inside(self); packed != "" {
+	if packed := Unwrap(self); packed != "" {
 		return packed, nil
 	}
 	installed, err := Installed(".")
@@ -92,7 +92,7 @@ func ForDirectory(dir string) (binary, upstream string, err error) {
 	if path := os.Getenv(childVariable); path != "" {
 		return binary, path, nil
 	}
-	upstream = Inside(binary)
+	upstream = Unwrap(binary)
 	if _, err := os.Stat(upstream); errors.Is(err, fs.ErrNotExist) && IsLauncher(binary) {
 		return "", "", ErrNotCached
 	}
@@ -105,7 +105,7 @@ func Installed(dir string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return cmp.Or(Inside(binary), binary), nil
+	return cmp.Or(Unwrap(binary), binary), nil
 }
 
 // installed returns the binary that init has installed as hashicorp/aws, which may be our wrapper. Of several versions it

@@ -23,8 +23,8 @@ import (
 // hosts are the default registries of OpenTofu and Terraform.
 var hosts = []string{"registry.opentofu.org", "registry.terraform.io"}
 
-// Order has the options of Pack.
-type Order struct {
+// PackOptions has the options of Pack.
+type PackOptions struct {
 	// Dir is the mirror's directory.
 	Dir string
 	// Configuration is the working directory whose installed hashicorp/aws is used, and whose lock file has its checksum.
@@ -57,7 +57,7 @@ func Sources() []string {
 
 // Pack writes a mirror in which the hashicorp/aws package contains this program and the real provider. It changes nothing
 // in the mirror until all checks have passed.
-func Pack(o Order) (p Packed, err error) {
+func Pack(o PackOptions) (p Packed, err error) {
 	self, err := os.Executable()
 	if err != nil {
 		return p, err
@@ -94,14 +94,14 @@ type original struct {
 }
 
 // find looks for the original; an archive is unpacked in scratch.
-func (o Order) find(scratch string) (original, error) {
+func (o PackOptions) find(scratch string) (original, error) {
 	switch {
 	case o.From == "":
 		binary, err := installed(o.Configuration)
 		if err != nil {
 			return original{}, fmt.Errorf("%w. Install it:\n  tofu init\nor name what you have downloaded:\n  terraform-provider-estate mirror -from FILE.zip %s", err, o.Dir)
 		}
-		if real := Inside(binary); real != "" {
+		if real := Unwrap(binary); real != "" {
 			return original{binary: real, from: real, wrapper: binary}, nil
 		}
 		return original{binary: binary, from: binary}, nil
@@ -235,7 +235,7 @@ func CopyFile(to, from string) (err error) {
 
 // verify looks for the original's checksum in o.Sums, or else in the dependency lock file, and returns the file that has
 // it. The result is "" if the lock file has no entry for this version. A different checksum is an error.
-func (o Order) verify(real original, version, self string) (string, error) {
+func (o PackOptions) verify(real original, version, self string) (string, error) {
 	if o.Sums != "" {
 		return o.Sums, verifySum(o.Sums, real.from)
 	}

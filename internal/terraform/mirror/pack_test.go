@@ -65,7 +65,7 @@ func TestPack(t *testing.T) {
 		t.Errorf("without a lock file %s is meant, %v", newest, err)
 	}
 	lock(t, configuration, "5.10.0", real)
-	order := Order{Dir: dir, Configuration: configuration}
+	order := PackOptions{Dir: dir, Configuration: configuration}
 	packed, err := Pack(order)
 	if err != nil {
 		t.Fatal(err)
@@ -76,7 +76,7 @@ func TestPack(t *testing.T) {
 	var hashes []string
 	for _, s := range Sources() {
 		target := filepath.Join(dir, filepath.FromSlash(s), "5.10.0", platform)
-		inner := Inside(filepath.Join(target, program+"_v5.10.0_x5"))
+		inner := Unwrap(filepath.Join(target, program+"_v5.10.0_x5"))
 		if got, err := os.ReadFile(inner); err != nil || string(got) != "#!/bin/sh\necho 5.10.0\n" {
 			t.Errorf("%s: %q, %v", inner, got, err)
 		}
@@ -122,7 +122,7 @@ func TestPackAnArchive(t *testing.T) {
 		t.Fatal(err)
 	}
 	put(t, sums, fmt.Sprintf("%064d  other.zip\n%x  %s\n", 0, sha256.Sum256(text), filepath.Base(archive)))
-	order := Order{Dir: filepath.Join(dir, "mirror"), Configuration: dir, From: archive, Sums: sums}
+	order := PackOptions{Dir: filepath.Join(dir, "mirror"), Configuration: dir, From: archive, Sums: sums}
 	if packed, err := Pack(order); err != nil || packed.Version != "6.1.0" || packed.Verified != sums {
 		t.Errorf("packed %+v, %v", packed, err)
 	}
@@ -140,35 +140,35 @@ func TestPackRefuses(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, test := range map[string]struct {
-		prepare func(t *testing.T, configuration string) Order
+		prepare func(t *testing.T, configuration string) PackOptions
 		want    string
 	}{
-		"nothing installed": {func(*testing.T, string) Order { return Order{} }, "tofu init"},
-		"another checksum": {func(t *testing.T, dir string) Order {
+		"nothing installed": {func(*testing.T, string) PackOptions { return PackOptions{} }, "tofu init"},
+		"another checksum": {func(t *testing.T, dir string) PackOptions {
 			lock(t, dir, "5.10.0", t.TempDir())
 			provide(t, dir, "5.10.0")
-			return Order{}
+			return PackOptions{}
 		}, "checksums"},
-		"not in the list": {func(t *testing.T, dir string) Order {
+		"not in the list": {func(t *testing.T, dir string) PackOptions {
 			put(t, filepath.Join(dir, "sums"), "")
 			provide(t, dir, "5.10.0")
-			return Order{Sums: filepath.Join(dir, "sums")}
+			return PackOptions{Sums: filepath.Join(dir, "sums")}
 		}, "names no"},
-		"not what is listed": {func(t *testing.T, dir string) Order {
+		"not what is listed": {func(t *testing.T, dir string) PackOptions {
 			put(t, filepath.Join(dir, "sums"), fmt.Sprintf("%064d  %s_v5.10.0_x5\n", 0, program))
 			provide(t, dir, "5.10.0")
-			return Order{Sums: filepath.Join(dir, "sums")}
+			return PackOptions{Sums: filepath.Join(dir, "sums")}
 		}, "is not the file"},
-		"this program": {func(t *testing.T, dir string) Order {
+		"this program": {func(t *testing.T, dir string) PackOptions {
 			from := filepath.Join(dir, program+"_v5.10.0")
 			if err := os.Symlink(self, from); err != nil {
 				t.Fatal(err)
 			}
-			return Order{From: from}
+			return PackOptions{From: from}
 		}, "is this program"},
-		"no version": {func(t *testing.T, dir string) Order {
+		"no version": {func(t *testing.T, dir string) PackOptions {
 			put(t, filepath.Join(dir, program), "")
-			return Order{From: filepath.Join(dir, program)}
+			return PackOptions{From: filepath.Join(dir, program)}
 		}, "version"},
 	} {
 		t.Run(name, func(t *testing.T) {

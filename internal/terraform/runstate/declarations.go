@@ -13,12 +13,12 @@ import (
 // Declaration is what the whole configuration declares about an address. The protocol sends none of it: each
 // provider alias is a separate process, and lifecycle blocks stay in the CLI.
 type Declaration struct {
-	// Times is the number of instances that declare the address.
-	Times int
-	// CreatesFirst is set if the block itself has create_before_destroy. It does not reflect dependent blocks.
-	CreatesFirst bool
-	// Own is the actual address of the declaring instance, if that is a different one.
-	Own markers.Address
+	// Count is the number of instances that declare the address.
+	Count int
+	// CreateBeforeDestroy is set if the block itself has create_before_destroy. It does not reflect dependent blocks.
+	CreateBeforeDestroy bool
+	// Actual is the actual address of the declaring instance, if that is a different one.
+	Actual markers.Address
 	// MovedFrom are the earlier addresses of the declaring instance, the latest first, unless an instance declares them.
 	// If the state was lost before a move was applied, the tags still have one of them.
 	MovedFrom []markers.Address
@@ -54,11 +54,11 @@ func indexDeclarations(tree *configuration.Tree, options configuration.Options) 
 		}
 		if r.Mode == addrs.Managed {
 			key := declared.Address.Escaped()
-			all[key] = Declaration{all[key].Times + 1, all[key].CreatesFirst || r.Resource.CreatesFirst, misnamed[key], movedFrom(r.Address)}
+			all[key] = Declaration{all[key].Count + 1, all[key].CreateBeforeDestroy || r.Resource.CreateBeforeDestroy, misnamed[key], movedFrom(r.Address)}
 		}
 	}
 	for key, d := range all {
-		d.MovedFrom = slices.DeleteFunc(d.MovedFrom, func(a markers.Address) bool { return all[a.Escaped()].Times > 0 })
+		d.MovedFrom = slices.DeleteFunc(d.MovedFrom, func(a markers.Address) bool { return all[a.Escaped()].Count > 0 })
 		all[key] = d
 	}
 	return all

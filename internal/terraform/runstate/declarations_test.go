@@ -54,7 +54,7 @@ resource "aws_vpc" "b" {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := Declarations(Open(dir, c.here))(a).Times; got != c.want {
+		if got := Declarations(Open(dir, c.here))(a).Count; got != c.want {
 			t.Errorf("%s, with %+v: %d instances, want %d", c.address, c.here, got, c.want)
 		}
 	}

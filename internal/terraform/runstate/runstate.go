@@ -78,7 +78,7 @@ func (r *Run) load() (loaded, error) {
 	}
 	values, known := r.values(tree, p)
 	isUnknown := func(v *configuration.Variable) bool { return !known || tree.IsEphemeral(v) || values.Lacks(v) }
-	return loaded{tree, configuration.Options{Values: values, Supposed: configuration.Supposed{Open: isUnknown}}}, nil
+	return loaded{tree, configuration.Options{Values: values, Assumptions: configuration.Assumptions{IsUnknown: isUnknown}}}, nil
 }
 
 func (r *Run) loadTree(p *tfplan.Plan) (*configuration.Tree, error) {
@@ -101,7 +101,7 @@ func (r *Run) values(tree *configuration.Tree, p *tfplan.Plan) (configuration.Va
 	}
 	values, diags := configuration.ReadValues(tree, os.Environ(), options)
 	for _, d := range diags {
-		if _, prompted := configuration.Disagreement(d); d.Severity == hcl.DiagError && !prompted {
+		if _, prompted := configuration.MismatchedVariable(d); d.Severity == hcl.DiagError && !prompted {
 			return values, false
 		}
 	}

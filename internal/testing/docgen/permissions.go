@@ -145,7 +145,7 @@ func writeSection(b *strings.Builder, typ string, needs []permissions.Need) erro
 		b.WriteString("\n")
 	}
 	policy, err := functions.Grant(exampleEstate, actions)
-	if blind := functions.Blind(""); errors.As(err, &blind) {
+	if blind := functions.NoTagConditionsError(""); errors.As(err, &blind) {
 		return nil
 	} else if err != nil {
 		return err

@@ -103,7 +103,7 @@ func (p *planner) planDeclared(ctx context.Context, e *configuration.Evaluation)
 			return nil
 		}
 		p.values, p.changes = map[string]cty.Value{}, nil
-		for _, i := range e.Supposing(configuration.Supposed{Seen: seen}).List().Instances {
+		for _, i := range e.WithAssumptions(configuration.Assumptions{Seen: seen}).List().Instances {
 			c, err := p.planInstance(ctx, i)
 			if err != nil {
 				return fmt.Errorf("%s: %w", i, err)

@@ -3,13 +3,13 @@ package mutations
 var ofInventory = []mutation{
 	{
 		breaks: "a copy of a state removes the tags of the original", file: "internal/inventory/retag/request.go",
-		old: `, req.Remove && req.OnlyHere && req.IsElsewhere(live.Binding)`,
+		old: `, req.Remove && req.DistrustOtherLocation && req.IsElsewhere(live.Binding)`,
 		new: ``,
 		dir: "internal/inventory/retag", tests: []string{"TestMarkChanges"},
 	},
 	{
 		breaks: "setup tags with the location from before a move", file: "internal/inventory/retag/request.go",
-		old: ` || req.OnlyHere && live == "" && req.IsElsewhere(binding)`,
+		old: ` || req.DistrustOtherLocation && live == "" && req.IsElsewhere(binding)`,
 		new: ``,
 		dir: "internal/command", tests: []string{"TestUndoTakesTheEstateFromTheState"},
 	},

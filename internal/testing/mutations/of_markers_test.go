@@ -5,7 +5,7 @@ var ofMarkers = []mutation{
 		breaks: "no fence: bindings are not compared", file: "internal/markers/evaluate.go",
 		old: `same := found != "" && found == e.Binding`,
 		new: `same := found != ""`,
-		dir: "internal/provider/engine", tests: []string{"TestFenceKeepsAnAdoptedObjectAlive", "TestGuardTable"},
+		dir: "internal/provider/engine", tests: []string{"TestOutdatedBindingDestroysNothing", "TestGuardTable"},
 	},
 	{
 		breaks: "the old instance of an adopted resource destroys it", file: "internal/markers/evaluate.go",

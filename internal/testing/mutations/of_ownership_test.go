@@ -5,13 +5,13 @@ var ofOwnership = []mutation{
 		breaks: "a second candidate is passed over in silence", file: "internal/ownership/create.go",
 		old: `case len(matching) == 1:`,
 		new: `case len(matching) > 0:`,
-		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfMarkedTypes"},
+		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfTypesFoundByTags"},
 	},
 	{
 		breaks: "a new state takes over what the state of another place holds", file: "internal/ownership/create.go",
 		old: `case MayAdopt(c.Location, candidate.Binding):`,
 		new: `case MayAdopt(c.Location, candidate.Binding), candidate.Binding != "":`,
-		dir: "internal/provider/engine", tests: []string{"TestNewStateTakesNothing", "TestTestTakesNothing"},
+		dir: "internal/provider/engine", tests: []string{"TestNewStateAdoptsNothing", "TestTestAdoptsNothing"},
 	},
 	{
 		breaks: "a test takes over what it has made itself for another module", file: "internal/ownership/owner.go",

@@ -38,7 +38,7 @@ var ofProvider = []mutation{
 		}
 		// A resource in the state`,
 		new: `// A resource in the state`,
-		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfMarkedTypes"},
+		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfTypesFoundByTags"},
 	},
 	{
 		breaks: "a name that another account owns is adopted", file: "internal/provider/engine/create_lookup.go",
@@ -53,7 +53,7 @@ var ofProvider = []mutation{
 		breaks: "a resource that differs in an immutable attribute is adopted", file: "internal/provider/engine/create_decide.go",
 		old: `Differences: a.describeDifferences(ctx, l, a.immutableDifferences(ctx, a.want.config, model, l)),`,
 		new: `Differences: a.describeDifferences(ctx, l, a.immutableDifferences(ctx, a.want.config, model, l))[:0],`,
-		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfMarkedTypes", "TestGeneratedNameInUse"},
+		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfTypesFoundByTags", "TestGeneratedNameInUse"},
 	},
 	{
 		breaks: "a resource that is being deleted is adopted", file: "internal/provider/engine/create_lookup.go",
@@ -61,13 +61,13 @@ var ofProvider = []mutation{
 		return nil
 	case Failed:`,
 		new: `case Failed:`,
-		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfMarkedTypes"},
+		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfTypesFoundByTags"},
 	},
 	{
 		breaks: "an owned resource with a malformed address does not stop a create", file: "internal/provider/engine/create_lookup.go",
 		old: `f.blocking, f.class = malformed.blocking, malformed.class`,
 		new: `_ = malformed`,
-		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfMarkedTypes"},
+		dir: "internal/provider/engine", tests: []string{"TestCreateTableOfTypesFoundByTags"},
 	},
 	{
 		breaks: "a resource that was released is adopted again", file: "internal/provider/engine/create_lookup.go",
@@ -165,15 +165,15 @@ var ofProvider = []mutation{
 	},
 	{
 		breaks: "a block copied under an alias adopts the resource of the original", file: "internal/provider/engine/create_plan.go",
-		old: `c.walk.declaration(c.want.address).Times > 1`,
-		new: `c.walk.declaration(c.want.address).Times > 2`,
+		old: `c.walk.declaration(c.want.address).Count > 1`,
+		new: `c.walk.declaration(c.want.address).Count > 2`,
 		dir: "internal/provider/engine", tests: []string{"TestAddressUnderTwoAliases"},
 	},
 	{
 		breaks: "a test destroys a resource that it has adopted", file: "internal/provider/engine/delete.go",
 		old: "case x.private.IsLent():\n\t\treturn",
 		new: "case x.private.IsLent() && !x.walk.Location.Test:\n\t\treturn",
-		dir: "internal/provider/engine", tests: []string{"TestTestTakesNothing"},
+		dir: "internal/provider/engine", tests: []string{"TestTestAdoptsNothing"},
 	},
 	{
 		breaks: "an adoption keeps the previous binding", file: "internal/provider/engine/create_adopt.go",
@@ -182,7 +182,7 @@ var ofProvider = []mutation{
 			c.marker.Binding = old
 		}
 		bound, err := c.writeTags(`,
-		dir: "internal/provider/engine", tests: []string{"TestFenceKeepsAnAdoptedObjectAlive"},
+		dir: "internal/provider/engine", tests: []string{"TestOutdatedBindingDestroysNothing"},
 	},
 	{
 		breaks: "a failed adoption leaves a state, which the next apply destroys as tainted", file: "internal/provider/engine/create_adopt.go",
@@ -199,12 +199,8 @@ var ofProvider = []mutation{
 	},
 	{
 		breaks: "tags are not read again before an adoption", file: "internal/provider/engine/create_adopt.go",
-		old: `if c.Tier != Marked {
-		return found, nil
-	}`,
-		new: `if c.Tier != Marked || found != nil {
-		return found, nil
-	}`,
+		old: "if c.Tier != ByTags {\n\t\treturn found, nil\n\t}",
+		new: "if c.Tier != ByTags || found != nil {\n\t\treturn found, nil\n\t}",
 		dir: "internal/provider/engine", tests: []string{"TestCandidateChangesBeforeItsAdoption"},
 	},
 	{

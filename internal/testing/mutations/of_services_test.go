@@ -3,7 +3,7 @@ package mutations
 var ofServices = []mutation{
 	{
 		breaks: "a bucket is replaced where force_destroy changes", file: "internal/provider/service/s3/bucket.go",
-		old: `Updates:  []engine.Update[bucket]{{Attrs: []string{"force_destroy"}}},`,
+		old: `Updates:         []engine.Update[bucket]{{Attrs: []string{"force_destroy"}}},`,
 		new: ``,
 		dir: "internal/provider", tests: []string{"TestTypesCheck"},
 	},

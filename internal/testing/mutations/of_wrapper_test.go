@@ -27,13 +27,13 @@ var ofWrapper = []mutation{
 	},
 	{
 		breaks: "cost: a name that no plan has read counts as free", file: "internal/wrapper/lookup.go",
-		old: `named == c.place.Memory.Planned(note)`,
+		old: `named == c.location.Memory.Planned(note)`,
 		new: `note != ""`,
 		dir: "internal/wrapper", tests: []string{"TestSavedPlanAdoptsWhatItsFirstApplyCreated"},
 	},
 	{
 		breaks: "wrapper: a tag update is planned although dependents react to it", file: "internal/wrapper/plan_tags.go",
-		old: `!updates && !p.place.Test {`,
+		old: `!updates && !p.location.Test {`,
 		new: `false {`,
 		dir: "internal/wrapper", tests: []string{"TestTagUpdateNeverCascades"},
 	},
@@ -136,13 +136,13 @@ var ofWrapper = []mutation{
 	},
 	{
 		breaks: "wrapper: an interrupted create is forgotten", file: "internal/wrapper/apply_create.go",
-		old: `err = c.place.Memory.Begin(key, binding)`,
+		old: `err = c.location.Memory.Begin(key, binding)`,
 		new: ``,
 		dir: "internal/wrapper", tests: []string{"TestInterruptedCreateIsEvidence"},
 	},
 	{
 		breaks: "wrapper: a state without bindings accepts that of an adoption", file: "internal/wrapper/managed.go",
-		old: `binding = markers.NewTakeover(w.place.ID)`,
+		old: `binding = markers.NewTakeover(w.location.ID)`,
 		new: ``,
 		dir: "internal/wrapper", tests: []string{"TestOldStateWithoutBindingsDestroysNothing"},
 	},
@@ -277,7 +277,7 @@ var ofWrapper = []mutation{
 	},
 	{
 		breaks: "a possible test takes an untagged resource by its name", file: "internal/wrapper/plan_create_taggable.go",
-		old: `case c.place.UnknownCommand:`,
+		old: `case c.location.UnknownCommand:`,
 		new: `case false:`,
 		dir: "internal/wrapper", tests: []string{"TestUnknownCommandTakesNoUntaggedResource"},
 	},

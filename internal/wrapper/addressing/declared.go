@@ -46,7 +46,7 @@ func inspect[T any](l *Locator, question func(*declarations) T) (result T) {
 func (l *Locator) declarations() *declarations {
 	if l.declared == nil {
 		options := l.options
-		options.Supposed.Seen = nil
+		options.Assumptions.Seen = nil
 		d := &declarations{
 			evaluation: configuration.Evaluate(l.tree, options), references: configuration.NewReferences(l.tree),
 			instances: map[string][]*Instance{}, positions: map[[2]string]int{}, lacking: map[blockInState]bool{},
@@ -71,7 +71,7 @@ func (d *declarations) of(typeName string) []*Instance {
 		for _, r := range d.evaluation.Candidates(addrs.Managed, typeName) {
 			c := newInstance(r)
 			key := c.Address.Escaped()
-			if c.StandsForAll() {
+			if c.IsPlaceholder() {
 				key = anyInstance + configuration.BlockOf(c.Address)
 			}
 			for _, key := range upstream.Distinct([]string{key, c.written}) {

@@ -37,7 +37,7 @@ func (l *Locator) findIdentical(e *configuration.Evaluation) []markers.Address {
 			continue
 		}
 		for _, r := range e.Candidates(addrs.Managed, name) {
-			if r.StandsForAll() || r.Resource.Args[ownership.AddressAttribute] != nil {
+			if r.IsPlaceholder() || r.Resource.Args[ownership.AddressAttribute] != nil {
 				continue
 			}
 			by, _ := r.ProviderInstance()

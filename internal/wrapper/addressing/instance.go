@@ -89,7 +89,7 @@ func (c *Instance) Covers(a markers.Address) bool {
 		return false
 	case c.written == a.Escaped():
 		return true
-	case c.StandsForAll():
+	case c.IsPlaceholder():
 		return configuration.BlockOf(c.Address) == configuration.BlockOf(a)
 	}
 	return c.Address.Name == a.Name && c.Address.Escaped() == a.Escaped()
@@ -97,7 +97,7 @@ func (c *Instance) Covers(a markers.Address) bool {
 
 // isMissing reports whether the state certainly lacks an instance.
 func (c *Instance) isMissing(state *State) bool {
-	if c.StandsForAll() {
+	if c.IsPlaceholder() {
 		return !state.Blocks[configuration.BlockOf(c.Address)]
 	}
 	return !state.Has(c.Address)

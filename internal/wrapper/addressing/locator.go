@@ -77,7 +77,7 @@ func (l *Locator) load() {
 	if l.err = err; err != nil {
 		return
 	}
-	options.Supposed.Outputs = true
+	options.Assumptions.Outputs = true
 	l.tree, l.options = tree, options
 }
 
@@ -168,7 +168,7 @@ func (l *Locator) isServed(c *Instance) bool { return !l.others[c.provider] }
 
 // Only returns the address of the only match, and otherwise the zero address.
 func Only(matches []*Instance) markers.Address {
-	if len(matches) == 1 && !matches[0].StandsForAll() {
+	if len(matches) == 1 && !matches[0].IsPlaceholder() {
 		return matches[0].Address
 	}
 	return markers.Address{}
@@ -180,7 +180,7 @@ func (l *Locator) AfterMoves(typeName string, config upstream.Object, was marker
 	matches := l.Match(addrs.Managed, typeName, config, true)
 	name := was.String()
 	stays := func(r *Instance) bool {
-		return r.StandsForAll() || r.name == name
+		return r.IsPlaceholder() || r.name == name
 	}
 	switch {
 	case len(matches) == 0 || slices.ContainsFunc(matches, stays):

@@ -25,7 +25,7 @@ func newMatches(instances []*Instance) *Matches {
 	m, blocks := &Matches{Instances: slices.Clip(instances), names: map[string]bool{}}, map[string]bool{}
 	for _, c := range instances {
 		m.Addresses, m.names[c.name] = append(m.Addresses, c.Address), true
-		m.standsForAll = m.standsForAll || c.StandsForAll()
+		m.standsForAll = m.standsForAll || c.IsPlaceholder()
 		if block := configuration.BlockOf(c.Address); !blocks[block] {
 			blocks[block], m.Blocks = true, append(m.Blocks, c)
 		}

@@ -25,7 +25,7 @@ func (l *Locator) MissingTypes(state *State) []string {
 			switch {
 			case !upstream.IsTaggable(all.GetResourceSchemas()[typeName]):
 			case !slices.ContainsFunc(d.of(typeName),
-				func(c *Instance) bool { return c.StandsForAll() || c.isMissing(state) }):
+				func(c *Instance) bool { return c.IsPlaceholder() || c.isMissing(state) }):
 			case discovery.SlowListing(typeName):
 				slow = append(slow, typeName)
 			default:
@@ -44,7 +44,7 @@ func (l *Locator) CountMissing(state *State) (missing, declared int) {
 				if c.isMissing(state) {
 					missing++
 				}
-				if !c.StandsForAll() {
+				if !c.IsPlaceholder() {
 					declared++
 				}
 			}
@@ -107,7 +107,7 @@ func (l *Locator) Unrecoverable(state *State, excluded tagrules.Exclusions, desc
 			}
 		}
 		for address := range identical { // their number may depend on a data source
-			if a, err := markers.Parse(address); err == nil && !state.Has(a) && d.at(a) != nil && d.at(a).StandsForAll() {
+			if a, err := markers.Parse(address); err == nil && !state.Has(a) && d.at(a) != nil && d.at(a).IsPlaceholder() {
 				out = append(out, address+": another instance has the same arguments")
 			}
 		}

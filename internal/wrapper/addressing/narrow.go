@@ -43,7 +43,7 @@ func (q *createRequest) hasWrittenAddress(c *Instance) bool { return c.written =
 
 // mayBeCreated is false for an instance that the saved plan does not create.
 func (l *Locator) mayBeCreated(c *Instance) bool {
-	return l.run.SavedChanges == nil || c.StandsForAll() || l.run.SavedChanges()[c.name].Create
+	return l.run.SavedChanges == nil || c.IsPlaceholder() || l.run.SavedChanges()[c.name].Create
 }
 
 // matchArguments decodes the request, and compares it with the current view.
@@ -81,7 +81,7 @@ func (d *declarations) narrowBySources(q *createRequest, matches []*Instance) []
 		return !slices.ContainsFunc(q.unknowns, func(name string) bool { return d.isKnownInPlan(q.request, c, name) })
 	})
 	if slices.ContainsFunc(matches, func(c *Instance) bool {
-		return !c.StandsForAll() && len(q.unevaluatedArguments(c)) == 0
+		return !c.IsPlaceholder() && len(q.unevaluatedArguments(c)) == 0
 	}) {
 		return narrow(matches, func(c *Instance) bool { return !d.matchesByChance(q.request, c) })
 	}

@@ -19,7 +19,7 @@ type view struct {
 func (l *Locator) newView(values func(*configuration.Resource, string) map[string]cty.Value) *view {
 	return &view{start: func() *configuration.Evaluation {
 		options := l.options
-		options.Supposed.Seen = values
+		options.Assumptions.Seen = values
 		return configuration.Evaluate(l.tree, options)
 	}}
 }

@@ -122,7 +122,7 @@ func TestDeleteEIP(t *testing.T) {
 		if len(server.Calls()) != tt.calls {
 			t.Errorf("%s: calls %q", name, server.Calls())
 		}
-		if _, passes := errors.AsType[engine.Passing](err); err == nil || passes != tt.passes || errors.Is(err, engine.ErrNotFound) != tt.gone {
+		if _, passes := errors.AsType[engine.RetryableError](err); err == nil || passes != tt.passes || errors.Is(err, engine.ErrNotFound) != tt.gone {
 			t.Errorf("%s: got %v", name, err)
 		}
 	}

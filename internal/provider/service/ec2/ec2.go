@@ -68,7 +68,7 @@ type reader[T, M any] struct {
 
 // resourceType completes a type with this reader's calls.
 func (r reader[T, M]) resourceType(t engine.ResourceType[M]) engine.Type {
-	t.Tier, t.Tags, t.Get, t.List, t.Search = engine.Marked, Tags, r.get, r.list, r.search
+	t.Tier, t.Tags, t.Get, t.List, t.Search = engine.ByTags, Tags, r.get, r.list, r.search
 	return engine.Of(t)
 }
 

@@ -24,7 +24,7 @@ func session() *awsclient.Session {
 
 func str(s string) types.String { return types.StringValue(s) }
 
-func ipRange(s string) attrs.CIDR { return attrs.CIDR{}.Answered(s) }
+func ipRange(s string) attrs.CIDR { return attrs.CIDR{}.FromAWS(s) }
 
 // What EC2 did not say is not absence: above all a denial is not.
 func TestAbsence(t *testing.T) {

@@ -78,8 +78,8 @@ created elsewhere, such as a NAT gateway, is shown and left alone. EC2 returns n
 		"public_ipv4_pool": attrs.OptionalComputedString(
 			"ID of the pool that the address comes from, or `amazon`. Amazon's own pool when unset.", attrs.NotEmpty()),
 	},
-	Settings: []string{"address", "associate_with_private_ip"},
-	Timeouts: engine.Timeouts{Read: 15 * time.Minute, Update: 5 * time.Minute, Delete: 3 * time.Minute},
+	ConfigOnly: []string{"address", "associate_with_private_ip"},
+	Timeouts:   engine.Timeouts{Read: 15 * time.Minute, Update: 5 * time.Minute, Delete: 3 * time.Minute},
 	Fill: func(ctx context.Context, s *awsclient.Session, l *engine.Live[eip]) error {
 		return fillEIPs(ctx, s, []*engine.Live[eip]{l})
 	},
@@ -91,9 +91,9 @@ created elsewhere, such as a NAT gateway, is shown and left alone. EC2 returns n
 		},
 		Apply: associateEIP,
 	}},
-	Replaces: replacesEIP,
-	Delete:   deleteEIP,
-	Busy:     busyEIP,
+	Replaces:    replacesEIP,
+	Delete:      deleteEIP,
+	IsRetryable: busyEIP,
 })
 
 // replacesEIP forces a replacement if the address differs from the address argument. EC2 does not return the argument,
@@ -260,7 +260,7 @@ func deleteEIP(ctx context.Context, s *awsclient.Session, k engine.Key, prior *e
 	// EC2 returns these errors while a NAT gateway or load balancer uses the address, and for a while after that is
 	// deleted.
 	if service.HasMessage(err, "AuthFailure", "permission to access the specified resource") || awsclient.HasCode(err, "InvalidNetworkInterfaceID.NotFound") {
-		return engine.Passing{Err: err, Within: 2 * time.Minute}
+		return engine.RetryableError{Err: err, Within: 2 * time.Minute}
 	}
 	return absent(err)
 }

@@ -39,12 +39,12 @@ has one should depend on the gateway, so that it is destroyed first.`,
 		"owner_id": attrs.ComputedString("Account that owns the internet gateway."),
 		"vpc_id":   attrs.OptionalComputedString("ID of the VPC to attach to.", attrs.NotEmpty()),
 	},
-	Timeouts: engine.Timeouts{Create: 20 * time.Minute, Update: 20 * time.Minute, Delete: 20 * time.Minute},
-	Create:   createInternetGateway,
-	Updates:  []engine.Update[internetGateway]{{Attrs: []string{"vpc_id"}, Apply: moveInternetGateway}},
-	Delete:   deleteInternetGateway,
-	Busy:     busyInternetGateway,
-	TooFresh: vpcNotVisibleYet,
+	Timeouts:         engine.Timeouts{Create: 20 * time.Minute, Update: 20 * time.Minute, Delete: 20 * time.Minute},
+	Create:           createInternetGateway,
+	Updates:          []engine.Update[internetGateway]{{Attrs: []string{"vpc_id"}, Apply: moveInternetGateway}},
+	Delete:           deleteInternetGateway,
+	IsRetryable:      busyInternetGateway,
+	IsParentNotFound: vpcNotVisibleYet,
 })
 
 var gatewayReader = reader[ec2types.InternetGateway, internetGateway]{awslist.InternetGateways, liveInternetGateway, nil}

@@ -148,7 +148,7 @@ func TestAddSubnetBlockTooSoon(t *testing.T) {
 	} {
 		s, _ := canned.New(t, canned.Answers{"AssociateSubnetCidrBlock": {"!" + code + " no"}})
 		err := addSubnetBlock(t.Context(), s, engine.Key{"subnet-1"}, &subnet{}, &subnet{Ipv6CidrBlock: ipRange("2600:2::/64")})
-		if _, waited := errors.AsType[engine.Passing](err); waited != passes || awsclient.Code(err) != code {
+		if _, waited := errors.AsType[engine.RetryableError](err); waited != passes || awsclient.Code(err) != code {
 			t.Errorf("%s: got %v", code, err)
 		}
 	}

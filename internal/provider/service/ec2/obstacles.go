@@ -100,7 +100,7 @@ func usingGroup(ctx context.Context, s *awsclient.Session, id string) []engine.O
 func withPublicAddress(ctx context.Context, s *awsclient.Session, vpc string) []engine.Obstacle {
 	found := interfaces(ctx, s, awsclient.EC2Filter("vpc-id", vpc), awsclient.EC2Filter("association.public-ip", "*"))
 	for i := range found {
-		found[i].Passes = true
+		found[i].Transient = true
 	}
 	return found
 }
@@ -112,9 +112,9 @@ func interfaces(ctx context.Context, s *awsclient.Session, by ...ec2types.Filter
 		o := obstacle("network interface", n.NetworkInterfaceId, fmt.Sprintf("%s, %s", cmp.Or(aws.ToString(n.Description), string(n.InterfaceType)), n.Status), n.TagSet)
 		// An interface disappears by itself if it belongs to an instance or an AWS service. Lambda deletes its own up to
 		// 45 minutes after the function.
-		o.Passes = aws.ToBool(n.RequesterManaged) || strings.HasPrefix(aws.ToString(n.Description), "AWS Lambda VPC ENI")
+		o.Transient = aws.ToBool(n.RequesterManaged) || strings.HasPrefix(aws.ToString(n.Description), "AWS Lambda VPC ENI")
 		if n.Attachment != nil && n.Attachment.InstanceId != nil {
-			ids, o.Passes = append(ids, *n.Attachment.InstanceId), true
+			ids, o.Transient = append(ids, *n.Attachment.InstanceId), true
 		}
 		return o
 	})
@@ -122,7 +122,7 @@ func interfaces(ctx context.Context, s *awsclient.Session, by ...ec2types.Filter
 	for _, i := range using {
 		state, ended := stateOf(i)
 		o := obstacle("instance", i.InstanceId, state, i.Tags)
-		o.Passes = ended
+		o.Transient = ended
 		found = append(found, o)
 	}
 	return found

@@ -39,16 +39,16 @@ func TestObstacles(t *testing.T) {
 	dev := map[string]string{"tofu-estate": "dev"}
 	none := map[string]string{}
 	used := []engine.Obstacle{
-		{Kind: "network interface", ID: "eni-1", Note: "AWS Lambda VPC ENI-f, in-use", Tags: none, Passes: true},
-		{Kind: "network interface", ID: "eni-2", Note: "ELB app/a, in-use", Tags: none, Passes: true},
+		{Kind: "network interface", ID: "eni-1", Note: "AWS Lambda VPC ENI-f, in-use", Tags: none, Transient: true},
+		{Kind: "network interface", ID: "eni-2", Note: "ELB app/a, in-use", Tags: none, Transient: true},
 		{Kind: "network interface", ID: "eni-3", Note: "interface, available", Tags: dev},
-		{Kind: "network interface", ID: "eni-4", Note: "interface, in-use", Tags: none, Passes: true},
+		{Kind: "network interface", ID: "eni-4", Note: "interface, in-use", Tags: none, Transient: true},
 		{Kind: "instance", ID: "i-1", Note: "running", Tags: dev},
-		{Kind: "instance", ID: "i-2", Note: "shutting-down", Tags: none, Passes: true},
+		{Kind: "instance", ID: "i-2", Note: "shutting-down", Tags: none, Transient: true},
 	}
 	waited := slices.Clone(used)
 	for i := range waited {
-		waited[i].Passes = true
+		waited[i].Transient = true
 	}
 	first := engine.Obstacle{Kind: "subnet", ID: "subnet-1", Note: "10.0.0.0/20", Tags: dev}
 	groups := "<securityGroupInfo><item><groupId>sg-0</groupId><groupName>default</groupName></item>" +

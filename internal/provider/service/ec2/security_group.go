@@ -68,18 +68,18 @@ the group. To replace a group that is in use, set ` + "`create_before_destroy`" 
 				"Default `false`."),
 		"vpc_id": attrs.OptionalComputedString("ID of the VPC. The region's default VPC when unset.", attrs.NotEmpty()),
 	},
-	Settings:  []string{"revoke_rules_on_delete"},
-	Generates: &engine.Part{Attr: "name", Prefix: "name_prefix"},
-	Timeouts:  engine.Timeouts{Create: 10 * time.Minute, Delete: 15 * time.Minute},
-	Create:    createSecurityGroup,
-	Updates:   []engine.Update[securityGroup]{{Attrs: []string{"revoke_rules_on_delete"}}},
-	Delete:    deleteSecurityGroup,
-	Natural:   findGroupByName,
-	Finish:    revokeDefaultEgress,
-	Exclusive: true,
-	Exists:    groupNameTaken,
-	Busy:      busySecurityGroup,
-	TooFresh:  vpcNotVisibleYet,
+	ConfigOnly:       []string{"revoke_rules_on_delete"},
+	GeneratedName:    &engine.Part{Attr: "name", Prefix: "name_prefix"},
+	Timeouts:         engine.Timeouts{Create: 10 * time.Minute, Delete: 15 * time.Minute},
+	Create:           createSecurityGroup,
+	Updates:          []engine.Update[securityGroup]{{Attrs: []string{"revoke_rules_on_delete"}}},
+	Delete:           deleteSecurityGroup,
+	FindConflict:     findGroupByName,
+	Finish:           revokeDefaultEgress,
+	Exclusive:        true,
+	IsAlreadyExists:  groupNameTaken,
+	IsRetryable:      busySecurityGroup,
+	IsParentNotFound: vpcNotVisibleYet,
 })
 
 var groupReader = reader[ec2types.SecurityGroup, securityGroup]{awslist.SecurityGroups, liveSecurityGroup, nil}
@@ -87,8 +87,8 @@ var groupReader = reader[ec2types.SecurityGroup, securityGroup]{awslist.Security
 func liveSecurityGroup(_ *awsclient.Session, g ec2types.SecurityGroup) engine.Live[securityGroup] {
 	l := engine.Live[securityGroup]{
 		Key: engine.Key{aws.ToString(g.GroupId)}, Owner: aws.ToString(g.OwnerId), Tags: awsclient.TagMap(g.Tags),
-		MadeByAWS: isDefault(g),
-		Model:     securityGroup{NamePrefix: attrs.PrefixOf(aws.ToString(g.GroupName))},
+		CreatedByAWS: isDefault(g),
+		Model:        securityGroup{NamePrefix: attrs.PrefixOf(aws.ToString(g.GroupName))},
 	}
 	attrs.FromAWS(&l.Model, g)
 	return l

@@ -113,19 +113,19 @@ Lambda above all, leave in the subnet for a while, and deletes none of it.`,
 			attrs.OneOf(ec2types.HostnameTypeIpName, ec2types.HostnameTypeResourceName)),
 		"vpc_id": attrs.RequiredString("ID of the VPC.", attrs.NotEmpty()),
 	},
-	ListOmits:      []string{"availability_zone_id"},
-	ListOmitsFalse: []string{"map_customer_owned_ip_on_launch"},
-	Settings:       []string{"ipv4_ipam_pool_id", "ipv4_netmask_length", "ipv6_ipam_pool_id", "ipv6_netmask_length"},
-	Timeouts:       engine.Timeouts{Create: 10 * time.Minute, Delete: 20 * time.Minute},
-	Create:         createSubnet,
-	Updates:        subnetUpdates,
-	Replaces:       replacesSubnet,
-	Delete:         deleteSubnet,
-	Natural:        findSubnetByRange,
-	Exclusive:      true,
-	Exists:         rangeTaken,
-	Busy:           busyDependency,
-	TooFresh:       vpcNotVisibleYet,
+	ListOmits:        []string{"availability_zone_id"},
+	ListOmitsFalse:   []string{"map_customer_owned_ip_on_launch"},
+	ConfigOnly:       []string{"ipv4_ipam_pool_id", "ipv4_netmask_length", "ipv6_ipam_pool_id", "ipv6_netmask_length"},
+	Timeouts:         engine.Timeouts{Create: 10 * time.Minute, Delete: 20 * time.Minute},
+	Create:           createSubnet,
+	Updates:          subnetUpdates,
+	Replaces:         replacesSubnet,
+	Delete:           deleteSubnet,
+	FindConflict:     findSubnetByRange,
+	Exclusive:        true,
+	IsAlreadyExists:  rangeTaken,
+	IsRetryable:      busyDependency,
+	IsParentNotFound: vpcNotVisibleYet,
 })
 
 var subnetReader = reader[ec2types.Subnet, subnet]{awslist.Subnets, liveSubnet, nil}
@@ -133,7 +133,7 @@ var subnetReader = reader[ec2types.Subnet, subnet]{awslist.Subnets, liveSubnet, 
 func liveSubnet(_ *awsclient.Session, n ec2types.Subnet) engine.Live[subnet] {
 	l := engine.Live[subnet]{
 		Key: engine.Key{aws.ToString(n.SubnetId)}, Owner: aws.ToString(n.OwnerId), Tags: awsclient.TagMap(n.Tags),
-		MadeByAWS: aws.ToBool(n.DefaultForAz),
+		CreatedByAWS: aws.ToBool(n.DefaultForAz),
 	}
 	attrs.FromAWS(&l.Model, n)
 	if aws.ToInt32(n.EnableLniAtDeviceIndex) == 0 {
@@ -198,8 +198,8 @@ func createSubnet(ctx context.Context, s *awsclient.Session, plan *subnet, tags 
 // subnetUpdates follow the order that EC2 requires: settings that need an IPv6 block are switched off before the block is
 // removed, and on after the new one is added.
 var subnetUpdates = slices.Concat(switches(false), []engine.Update[subnet]{
-	{Attrs: []string{"ipv6_cidr_block"}, Recomputes: []string{"ipv6_cidr_block_association_id"}, Settle: true, Apply: dropSubnetBlock},
-	{Attrs: []string{"ipv6_cidr_block"}, Recomputes: []string{"ipv6_cidr_block_association_id"}, Settle: true, Apply: addSubnetBlock},
+	{Attrs: []string{"ipv6_cidr_block"}, Recomputes: []string{"ipv6_cidr_block_association_id"}, WaitReady: true, Apply: dropSubnetBlock},
+	{Attrs: []string{"ipv6_cidr_block"}, Recomputes: []string{"ipv6_cidr_block_association_id"}, WaitReady: true, Apply: addSubnetBlock},
 }, switches(true), []engine.Update[subnet]{
 	setting(nil, "enable_resource_name_dns_a_record_on_launch"),
 	setting(nil, "private_dns_hostname_type_on_launch"),
@@ -271,7 +271,7 @@ func addSubnetBlock(ctx context.Context, s *awsclient.Session, k engine.Key, pri
 	if awsclient.HasCode(err, "InvalidSubnet.Conflict", "CidrLimitExceeded") {
 		// A subnet can have one block, and its former one may still count after it is no longer listed. EC2's reference
 		// names neither code for this call; they are what other calls return for a conflicting block.
-		return engine.Passing{Err: obstructed(err, func(ctx context.Context) []engine.Obstacle {
+		return engine.RetryableError{Err: obstructed(err, func(ctx context.Context) []engine.Obstacle {
 			return overlapping(ctx, s, prior.VpcID.ValueString(), k.String(), *block)
 		})}
 	}

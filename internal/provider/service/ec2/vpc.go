@@ -106,15 +106,15 @@ EC2 lists.`,
 		"main_route_table_id": attrs.ComputedString("ID of the VPC's main route table."),
 		"owner_id":            attrs.ComputedString("Account that owns the VPC."),
 	},
-	ListOmits: []string{"ipv6_cidr_block"},
-	Settings:  []string{"ipv4_ipam_pool_id", "ipv4_netmask_length", "ipv6_ipam_pool_id", "ipv6_netmask_length"},
-	Alike:     []string{"cidr_block"},
-	Fill:      fillVPC,
-	Create:    createVPC,
-	Updates:   vpcUpdates,
-	Replaces:  replacesVPC,
-	Delete:    deleteVPC,
-	Busy:      busyVPC,
+	ListOmits:   []string{"ipv6_cidr_block"},
+	ConfigOnly:  []string{"ipv4_ipam_pool_id", "ipv4_netmask_length", "ipv6_ipam_pool_id", "ipv6_netmask_length"},
+	SimilarBy:   []string{"cidr_block"},
+	Fill:        fillVPC,
+	Create:      createVPC,
+	Updates:     vpcUpdates,
+	Replaces:    replacesVPC,
+	Delete:      deleteVPC,
+	IsRetryable: busyVPC,
 })
 
 var vpcUpdates = []engine.Update[vpc]{
@@ -125,8 +125,8 @@ var vpcUpdates = []engine.Update[vpc]{
 	setVPC("enable_network_address_usage_metrics", nil),
 	{Attrs: []string{"instance_tenancy"}, Apply: setVPCTenancy},
 	// The new block must wait until the old one is gone.
-	{Attrs: ipv6Attrs, Recomputes: ipv6Recomputes, Settle: true, Apply: dropVPCBlock},
-	{Attrs: ipv6Attrs, Recomputes: ipv6Recomputes, Settle: true, Apply: addVPCBlock},
+	{Attrs: ipv6Attrs, Recomputes: ipv6Recomputes, WaitReady: true, Apply: dropVPCBlock},
+	{Attrs: ipv6Attrs, Recomputes: ipv6Recomputes, WaitReady: true, Apply: addVPCBlock},
 }
 
 var vpcReader = reader[ec2types.Vpc, vpc]{awslist.VPCs, liveVPC, fillVPCs}
@@ -135,8 +135,8 @@ var vpcReader = reader[ec2types.Vpc, vpc]{awslist.VPCs, liveVPC, fillVPCs}
 func liveVPC(s *awsclient.Session, v ec2types.Vpc) engine.Live[vpc] {
 	l := engine.Live[vpc]{
 		Key: engine.Key{aws.ToString(v.VpcId)}, Owner: aws.ToString(v.OwnerId), Tags: awsclient.TagMap(v.Tags), Partial: true,
-		MadeByAWS: aws.ToBool(v.IsDefault),
-		Model:     vpc{ARN: arnOf(s, aws.ToString(v.OwnerId), "vpc", v.VpcId), AmazonProvidedIpv6CidrBlock: types.BoolValue(false)},
+		CreatedByAWS: aws.ToBool(v.IsDefault),
+		Model:        vpc{ARN: arnOf(s, aws.ToString(v.OwnerId), "vpc", v.VpcId), AmazonProvidedIpv6CidrBlock: types.BoolValue(false)},
 	}
 	attrs.FromAWS(&l.Model, v)
 	if v.State == ec2types.VpcStatePending {

@@ -51,7 +51,7 @@ func decodePolicy(p *string) (attrs.Policy, error) {
 	if err != nil {
 		return attrs.Policy{}, fmt.Errorf("decoding the policy document that IAM answered: %w", err)
 	}
-	return attrs.Policy{}.Answered(inJSONEncodeOrder(text)), nil
+	return attrs.Policy{}.FromAWS(inJSONEncodeOrder(text)), nil
 }
 
 // listFromRoles lists the resources that convert derives from each role of the account. All types that represent a part of

@@ -107,7 +107,7 @@ func TestTooFresh(t *testing.T) {
 	s, _ := canned.New(t, canned.Answers{
 		"PutRolePolicy": {"!NoSuchEntity no role"}, "AttachRolePolicy": {"!NoSuchEntity no policy"}, "PutRolePermissionsBoundary": {"!NoSuchEntity no policy"},
 	})
-	inline := &rolePolicy{RoleName: types.StringValue("app"), PolicyName: types.StringValue("read"), PolicyDocument: attrs.Policy{}.Answered("{}")}
+	inline := &rolePolicy{RoleName: types.StringValue("app"), PolicyName: types.StringValue("read"), PolicyDocument: attrs.Policy{}.FromAWS("{}")}
 	_, put := createRolePolicy(t.Context(), s, inline, nil, "")
 	_, attach := createRolePolicyAttachment(t.Context(), s, &rolePolicyAttachment{RoleName: types.StringValue("app"), PolicyArn: types.StringValue(readOnly)}, nil, "")
 	bound := setRoleBoundary(t.Context(), s, engine.Key{"app"}, nil, &role{Boundary: types.StringValue("arn:aws:iam::111122223333:policy/new")})
@@ -162,7 +162,7 @@ func TestDeleteRole(t *testing.T) {
 		t.Errorf("got %v, want the denial", err)
 	}
 	err := deleteRole(t.Context(), s, k, &role{})
-	if _, waited := errors.AsType[engine.Passing](err); !waited || !awsclient.HasCode(err, "DeleteConflict") {
+	if _, waited := errors.AsType[engine.RetryableError](err); !waited || !awsclient.HasCode(err, "DeleteConflict") {
 		t.Errorf("got %v, want the conflict, which may come of policies that have just gone", err)
 	}
 	for _, prior := range []*role{force, {}} { // the second may not see policies
@@ -190,11 +190,11 @@ func TestUpdateRole(t *testing.T) {
 		t.Error(err)
 	}
 	server.Want("UpdateRole Description= MaxSessionDuration=7200 RoleName=app")
-	plan := &role{RoleName: types.StringValue("app"), TrustPolicy: attrs.Policy{}.Answered("{}")}
+	plan := &role{RoleName: types.StringValue("app"), TrustPolicy: attrs.Policy{}.FromAWS("{}")}
 	_, created := createRole(t.Context(), s, plan, nil, "")
 	changed, broken := setRoleTrust(t.Context(), s, engine.Key{"app"}, nil, plan), setRoleTrust(t.Context(), s, engine.Key{"app"}, nil, plan)
 	for err, want := range map[error]time.Duration{created: 2 * time.Minute, changed: 2 * time.Minute, broken: 0} {
-		if passing, _ := errors.AsType[engine.Passing](err); passing.Within != want {
+		if passing, _ := errors.AsType[engine.RetryableError](err); passing.Within != want {
 			t.Errorf("%v is borne for %s", err, passing.Within)
 		}
 	}

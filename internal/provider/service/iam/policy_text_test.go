@@ -20,7 +20,7 @@ func TestPolicyTextSentToIAM(t *testing.T) {
 		` {"Statement": [1], "Statement": [2]}`:                                 `{"Statement":[1],"Statement":[2]}`,
 	} {
 		s, server := canned.New(t, canned.Answers{"CreateRole": {""}, "UpdateAssumeRolePolicy": {""}, "PutRolePolicy": {"", ""}})
-		name, text, key := types.StringValue("app"), attrs.Policy{}.Answered(written), engine.Key{"app"}
+		name, text, key := types.StringValue("app"), attrs.Policy{}.FromAWS(written), engine.Key{"app"}
 		trusted, inline := &role{RoleName: name, TrustPolicy: text}, &rolePolicy{RoleName: name, PolicyName: name, PolicyDocument: text}
 		_, roleErr := createRole(t.Context(), s, trusted, nil, "")
 		_, policyErr := createRolePolicy(t.Context(), s, inline, nil, "")

@@ -50,7 +50,7 @@ A refresh of more than a few roles lists those of the account, because IAM canno
 it stops early, and reads the rest one by one. Inline policies and
 attachments are resources of their own. A destroy removes the role from its instance profiles. It fails if the
 role has unmanaged policies, unless ` + "`force_detach_policies`" + ` is on.`,
-	Tier:     engine.Named,
+	Tier:     engine.ByName,
 	Identity: []engine.Part{{Attr: "name", Prefix: "name_prefix"}},
 	Tags:     RoleTags,
 	Global:   true,
@@ -73,21 +73,21 @@ role has unmanaged policies, unless ` + "`force_detach_policies`" + ` is on.`,
 		"permissions_boundary": attrs.DefaultString("", "ARN of the policy that bounds the role's permissions. Default none.", attrs.IsARN()),
 		"unique_id":            attrs.ComputedString("ID that no other role ever has, even of the same name."),
 	},
-	Settings: []string{"force_detach_policies"},
-	Get:      getRole,
-	List:     listRoles,
-	Create:   createRole,
+	ConfigOnly: []string{"force_detach_policies"},
+	Get:        getRole,
+	List:       listRoles,
+	Create:     createRole,
 	Updates: []engine.Update[role]{
 		{Attrs: []string{"assume_role_policy"}, Apply: setRoleTrust},
 		{Attrs: []string{"description", "max_session_duration"}, Apply: updateRole},
 		{Attrs: []string{"permissions_boundary"}, Apply: setRoleBoundary},
 		{Attrs: []string{"force_detach_policies"}},
 	},
-	Delete:    deleteRole,
-	Exclusive: true,
-	Exists:    func(err error) bool { return awsclient.HasCode(err, "EntityAlreadyExists") },
-	Busy:      busy,
-	TooFresh:  notVisibleYet,
+	Delete:           deleteRole,
+	Exclusive:        true,
+	IsAlreadyExists:  func(err error) bool { return awsclient.HasCode(err, "EntityAlreadyExists") },
+	IsRetryable:      busy,
+	IsParentNotFound: notVisibleYet,
 })
 
 func getRole(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.Live[role], error) {
@@ -127,7 +127,7 @@ func liveRole(r iamtypes.Role) (engine.Live[role], error) {
 	l := engine.Live[role]{
 		Key: engine.Key{aws.ToString(r.RoleName)}, Tags: awsclient.TagMap(r.Tags), Created: aws.ToTime(r.CreateDate),
 		// Service-linked roles: https://docs.aws.amazon.com/IAM/latest/UserGuide/id_roles_create-service-linked-role.html
-		MadeByAWS: strings.HasPrefix(aws.ToString(r.Path), "/aws-service-role/"),
+		CreatedByAWS: strings.HasPrefix(aws.ToString(r.Path), "/aws-service-role/"),
 	}
 	attrs.FromAWS(&l.Model, r)
 	l.Model.TrustPolicy = trust
@@ -183,9 +183,9 @@ func setRoleBoundary(ctx context.Context, s *awsclient.Session, k engine.Key, _,
 func retryWhilePropagating(err error) error {
 	switch {
 	case service.HasMessage(err, "MalformedPolicyDocument", "Invalid principal in policy"):
-		return engine.Passing{Err: err, Within: 2 * time.Minute}
+		return engine.RetryableError{Err: err, Within: 2 * time.Minute}
 	case awsclient.HasCode(err, "DeleteConflict"):
-		return engine.Passing{Err: err, Within: 30 * time.Second}
+		return engine.RetryableError{Err: err, Within: 30 * time.Second}
 	}
 	return err
 }

@@ -36,7 +36,7 @@ var RolePolicy = engine.Of(engine.ResourceType[rolePolicy]{
 	Doc: `An inline policy of an IAM role.
 
 The role's ownership tags protect it.`,
-	Tier: engine.Composed,
+	Tier: engine.Untaggable,
 	Identity: []engine.Part{
 		{Attr: "role"},
 		{Attr: "name", Prefix: "name_prefix"},
@@ -52,15 +52,15 @@ The role's ownership tags protect it.`,
 		"role": attrs.RequiredString("Name of the role; not its ARN.",
 			attrs.Length(1, roleNameLength), attrs.Matches(namePattern, nameRule)),
 	},
-	Get:      getRolePolicy,
-	List:     listRolePolicies,
-	Create:   createRolePolicy,
-	Updates:  []engine.Update[rolePolicy]{{Attrs: []string{"policy"}, Apply: setRolePolicy}},
-	Delete:   deleteRolePolicy,
-	Under:    "iam_role",
-	Parents:  rolePolicyParents,
-	Busy:     busy,
-	TooFresh: notVisibleYet,
+	Get:              getRolePolicy,
+	List:             listRolePolicies,
+	Create:           createRolePolicy,
+	Updates:          []engine.Update[rolePolicy]{{Attrs: []string{"policy"}, Apply: setRolePolicy}},
+	Delete:           deleteRolePolicy,
+	ParentType:       "iam_role",
+	Parents:          rolePolicyParents,
+	IsRetryable:      busy,
+	IsParentNotFound: notVisibleYet,
 })
 
 func getRolePolicy(ctx context.Context, s *awsclient.Session, k engine.Key) (engine.Live[rolePolicy], error) {
@@ -135,7 +135,7 @@ var RolePolicyAttachment = engine.Of(engine.ResourceType[rolePolicyAttachment]{
 	Doc: `The attachment of a managed policy to an IAM role. The policy can have any owner.
 
 The role's ownership tags protect the attachment.`,
-	Tier:      engine.Composed,
+	Tier:      engine.Untaggable,
 	Identity:  []engine.Part{{Attr: "role"}, {Attr: "policy_arn"}},
 	Separator: "/", // as in hashicorp/aws: only the ARN can contain a slash
 	Global:    true,
@@ -145,14 +145,14 @@ The role's ownership tags protect the attachment.`,
 		"role": attrs.RequiredString("Name of the role; not its ARN.",
 			attrs.Length(1, roleNameLength), attrs.Matches(namePattern, nameRule)),
 	},
-	Get:      getRolePolicyAttachment,
-	List:     listRolePolicyAttachments,
-	Create:   createRolePolicyAttachment,
-	Delete:   deleteRolePolicyAttachment,
-	Under:    "iam_role",
-	Parents:  rolePolicyParents,
-	Busy:     busy,
-	TooFresh: notVisibleYet,
+	Get:              getRolePolicyAttachment,
+	List:             listRolePolicyAttachments,
+	Create:           createRolePolicyAttachment,
+	Delete:           deleteRolePolicyAttachment,
+	ParentType:       "iam_role",
+	Parents:          rolePolicyParents,
+	IsRetryable:      busy,
+	IsParentNotFound: notVisibleYet,
 })
 
 // getRolePolicyAttachment searches the role's attachments: no call reads one.

@@ -91,7 +91,7 @@ SOA records of the zone itself can be overwritten, and stay when the resource is
 A change of routing policy deletes and creates the record in one step, so that it is never missing; one of type or set
 identifier is a replacement, where hashicorp/aws makes it in one step too. Route 53 takes five
 requests a second; a refresh of more than eight records lists their zones in pages of 300.`,
-	Tier:      engine.Composed,
+	Tier:      engine.Untaggable,
 	Identity:  []engine.Part{{Attr: "zone_id"}, {Attr: "name"}, {Attr: "type"}, {Attr: "set_identifier", Optional: true}},
 	Separator: "_",
 	ImportID:  regexp.MustCompile(`^([^_]*)_(.*?)_(` + strings.Join(attrs.Texts(r53types.RRType("").Values()), "|") + `)(?:_(.*))?$`), // names may contain underscores too
@@ -120,11 +120,11 @@ requests a second; a refresh of more than eight records lists their zones in pag
 	},
 	Blocks:         recordBlocks(),
 	ListOmitsFalse: []string{"multivalue_answer_routing_policy"},
-	Settings:       []string{"allow_overwrite"},
-	Overwrites:     "allow_overwrite",
+	ConfigOnly:     []string{"allow_overwrite"},
+	OverwriteFlag:  "allow_overwrite",
 	Canonical:      canonicalRecord,
 	Get:            getRecord,
-	ListUnder:      listRecords,
+	ListByParent:   listRecords,
 	Create:         createRecord,
 	Updates: []engine.Update[record]{
 		{
@@ -135,12 +135,12 @@ requests a second; a refresh of more than eight records lists their zones in pag
 		},
 		{Attrs: []string{"allow_overwrite"}},
 	},
-	Delete:      deleteRecord,
-	Propagating: recordPropagating,
-	Under:       "route53_zone",
-	Parents:     recordParents,
-	Exists:      recordExists,
-	TooFresh:    recordNotReadyYet,
+	Delete:           deleteRecord,
+	Propagating:      recordPropagating,
+	ParentType:       "route53_zone",
+	Parents:          recordParents,
+	IsAlreadyExists:  recordExists,
+	IsParentNotFound: recordNotReadyYet,
 })
 
 // policyBlocks are the routing policies that have a block.

@@ -74,7 +74,7 @@ func TestRecordSetRoundTrip(t *testing.T) {
 		}
 	}
 	alias := plain(func(m *record) {
-		m.AliasTarget = []aliasTarget{{types.BoolValue(true), attrs.DNSName{}.Answered("lb.example.net"), text("Z2")}}
+		m.AliasTarget = []aliasTarget{{types.BoolValue(true), attrs.DNSName{}.FromAWS("lb.example.net"), text("Z2")}}
 	})
 	if got := liveRecord(engine.Key{"Z1", "www", "A", ""}, *recordSet(&alias, "www.example.com")).Model; !got.TTL.IsNull() || !cmp.Equal(got.AliasTarget, alias.AliasTarget) {
 		t.Errorf("an alias has its target's TTL: %+v", got)

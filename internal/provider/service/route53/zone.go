@@ -58,7 +58,7 @@ create is interrupted before that, the zone is found by its caller reference.
 Route 53 takes five requests a second. A refresh costs two calls a zone, three for a private one. A look-up, and a refresh
 of more than eight zones, list the account: a call for each hundred zones and one for the tags of each ten, then one or two
 for each zone that is asked for.`,
-	Tier:       engine.Marked,
+	Tier:       engine.ByTags,
 	Tags:       zoneTags,
 	TakesToken: true,
 	Global:     true,
@@ -90,21 +90,21 @@ for each zone that is asked for.`,
 			"vpc_region": attrs.OptionalComputedString("Region of the VPC. Default the provider's.", attrs.NotEmpty()),
 		}},
 	}},
-	Settings: []string{"force_destroy"},
-	Get:      getZone,
-	List:     listZones,
-	Alike:    []string{"name"},
-	Fill:     fillZone,
-	Create:   createZone,
+	ConfigOnly: []string{"force_destroy"},
+	Get:        getZone,
+	List:       listZones,
+	SimilarBy:  []string{"name"},
+	Fill:       fillZone,
+	Create:     createZone,
 	Updates: []engine.Update[zone]{
 		{Attrs: []string{"comment"}, Apply: setZoneComment},
 		{Attrs: []string{"vpc"}, Apply: setZoneVPCs},
 		{Attrs: []string{"enable_accelerated_recovery"}, Apply: setZoneRecovery},
 		{Attrs: []string{"force_destroy"}},
 	},
-	Delete:      deleteZone,
-	Propagating: propagating,
-	Exists:      func(err error) bool { return awsclient.HasCode(err, "HostedZoneAlreadyExists") },
+	Delete:          deleteZone,
+	Propagating:     propagating,
+	IsAlreadyExists: func(err error) bool { return awsclient.HasCode(err, "HostedZoneAlreadyExists") },
 })
 
 // getZone leaves the name servers of a private zone to fillZone.
@@ -225,7 +225,7 @@ func liveZone(s *awsclient.Session, z r53types.HostedZone) engine.Live[zone] {
 		ARN:         types.StringValue(arn.ARN{Partition: s.Partition, Service: "route53", Resource: "hostedzone/" + id}.String()),
 		Comment:     types.StringValue(""),
 		Accelerated: types.BoolValue(false),
-		Name:        attrs.DNSName{}.Answered(aws.ToString(z.Name)),
+		Name:        attrs.DNSName{}.FromAWS(aws.ToString(z.Name)),
 		VPCs:        []zoneVPC{},
 		ZoneID:      types.StringValue(id),
 	}

@@ -40,7 +40,7 @@ func TestDeleteZone(t *testing.T) {
 	}
 	for call, want := range []string{"AccessDenied", "HostedZoneNotEmpty", "C3", "HostedZoneNotEmpty", "HostedZoneNotEmpty", "HostedZoneNotEmpty", ""} {
 		err := deleteZone(t.Context(), s, k, &zone{ForceDestroy: types.BoolValue(true)})
-		if _, passes := errors.AsType[engine.Passing](err); passes != (call > 0 && want != "") || !strings.Contains(fmt.Sprint(err), want) {
+		if _, passes := errors.AsType[engine.RetryableError](err); passes != (call > 0 && want != "") || !strings.Contains(fmt.Sprint(err), want) {
 			t.Fatalf("call %d: got %v, want %q", call, err, want)
 		}
 	}

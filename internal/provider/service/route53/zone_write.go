@@ -94,7 +94,7 @@ func setZoneRecovery(ctx context.Context, s *awsclient.Session, k engine.Key, _,
 // still has a DS record for its key. Each step waits until the previous one has propagated.
 func deleteZone(ctx context.Context, s *awsclient.Session, k engine.Key, prior *zone) error {
 	if state, reason, err := changeStatus(ctx, s, k[0]); err != nil || state != engine.Ready {
-		return cmp.Or(err, error(engine.Passing{Err: errors.New(reason)}))
+		return cmp.Or(err, error(engine.RetryableError{Err: errors.New(reason)}))
 	}
 	out, err := api(s).DeleteHostedZone(ctx, &route53.DeleteHostedZoneInput{Id: &k[0]})
 	if err == nil {
@@ -105,7 +105,7 @@ func deleteZone(ctx context.Context, s *awsclient.Session, k engine.Key, prior *
 	}
 	for _, step := range []func(context.Context, *awsclient.Session, string, *zone) (changes bool, _ error){unsignZone, emptyZone} {
 		if changes, failure := step(ctx, s, k[0], prior); changes || failure != nil {
-			return cmp.Or(failure, error(engine.Passing{Err: err}))
+			return cmp.Or(failure, error(engine.RetryableError{Err: err}))
 		}
 	}
 	return err
@@ -171,7 +171,7 @@ func unsignZone(ctx context.Context, s *awsclient.Session, id string, prior *zon
 	case unsigned(err), awsclient.HasCode(err, noZone):
 		return false, nil
 	case awsclient.HasCode(err, "KeySigningKeyInParentDSRecord"): // the DS record may just have been deleted
-		return false, engine.Passing{Err: err, Within: 5 * time.Minute}
+		return false, engine.RetryableError{Err: err, Within: 5 * time.Minute}
 	case err != nil:
 		return false, fmt.Errorf("ending the signing of the zone: %w", err)
 	}

@@ -71,7 +71,7 @@ A bucket is created with its tags, and later they are changed one by one. That n
 Where S3 lacks these or denies them, the tags follow the create, and are written as a whole: read, merged and written, so that
 a concurrent tag write may be lost. A bucket with attribute-based access control switched on takes no such
 writes. Nor are tags changed one by one where ` + "`endpoints`" + ` names an address of ` + "`s3` and none of `s3control`" + `.`,
-	Tier:     engine.Named,
+	Tier:     engine.ByName,
 	Identity: []engine.Part{{Attr: "bucket", Prefix: "bucket_prefix"}},
 	Tags:     tags,
 	ListsAll: true,
@@ -97,16 +97,16 @@ writes. Nor are tags changed one by one where ` + "`endpoints`" + ` names an add
 		"object_lock_enabled": attrs.OptionalComputedBool(
 			"Whether object lock is on, which switches versioning on too. Default `false`."),
 	},
-	Settings: []string{"force_destroy"},
-	Timeouts: engine.Timeouts{Create: 20 * time.Minute, Read: 20 * time.Minute, Update: 20 * time.Minute, Delete: time.Hour},
-	Get:      getBucket,
-	List:     listBuckets,
-	Fill:     fillBucket,
-	Create:   createBucket,
-	Updates:  []engine.Update[bucket]{{Attrs: []string{"force_destroy"}}},
-	Delete:   deleteBucket,
-	Exists:   exists,
-	Busy:     busy,
+	ConfigOnly:      []string{"force_destroy"},
+	Timeouts:        engine.Timeouts{Create: 20 * time.Minute, Read: 20 * time.Minute, Update: 20 * time.Minute, Delete: time.Hour},
+	Get:             getBucket,
+	List:            listBuckets,
+	Fill:            fillBucket,
+	Create:          createBucket,
+	Updates:         []engine.Update[bucket]{{Attrs: []string{"force_destroy"}}},
+	Delete:          deleteBucket,
+	IsAlreadyExists: exists,
+	IsRetryable:     busy,
 })
 
 // exists reports whether a create found a bucket of that name, in any account.

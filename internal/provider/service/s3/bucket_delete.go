@@ -30,7 +30,7 @@ func deleteBucket(ctx context.Context, s *awsclient.Session, k engine.Key, prior
 	}
 	switch {
 	case awsclient.HasCode(err, "BucketNotEmpty") && force:
-		return engine.Passing{Err: fmt.Errorf("objects are written to the bucket while it is emptied, and it stays for the moment: %w", err)}
+		return engine.RetryableError{Err: fmt.Errorf("objects are written to the bucket while it is emptied, and it stays for the moment: %w", err)}
 	case awsclient.HasCode(err, "BucketNotEmpty"):
 		return fmt.Errorf("the bucket contains objects, or old versions of them, and force_destroy is off. Empty it, or "+
 			"set force_destroy = true and apply before the destroy. S3 error: %s", awsclient.Message(err))
@@ -53,7 +53,7 @@ func emptyBucket(ctx context.Context, s *awsclient.Session, bucket *string, lock
 		}
 		first := describeVersion(all[0])
 		if first == before {
-			return engine.Passing{Err: fmt.Errorf("S3 has deleted objects, and still lists %s", first)}
+			return engine.RetryableError{Err: fmt.Errorf("S3 has deleted objects, and still lists %s", first)}
 		}
 		before = first
 		if err := deleteVersions(ctx, s, bucket, all, locked); err != nil {
@@ -107,7 +107,7 @@ func deleteVersions(ctx context.Context, s *awsclient.Session, bucket *string, a
 		message := fmt.Sprintf("S3 did not delete the object %s: %s: %s", describeVersion(o), code, aws.ToString(failed.Message))
 		switch {
 		case slices.Contains([]string{"InternalError", "ServiceUnavailable", "SlowDown"}, code):
-			passing = engine.Passing{Err: errors.New(message)}
+			passing = engine.RetryableError{Err: errors.New(message)}
 		case locked && code == "AccessDenied":
 			if err := deleteWithLegalHold(ctx, s, bucket, o); err != nil {
 				return err

@@ -259,7 +259,7 @@ func TestDeleteBucket(t *testing.T) {
 			err := deleteBucket(t.Context(), s, engine.Key{"b"}, &bucket{ForceDestroy: types.BoolValue(tt.force), ObjectLock: types.BoolValue(tt.lock)})
 			says(t, err, tt.says...)
 			server.Want(append([]string{delBucket}, tt.calls...)...)
-			if _, passes := errors.AsType[engine.Passing](err); passes != tt.again || name == "forced and gone" && !errors.Is(err, engine.ErrNotFound) {
+			if _, passes := errors.AsType[engine.RetryableError](err); passes != tt.again || name == "forced and gone" && !errors.Is(err, engine.ErrNotFound) {
 				t.Errorf("got %v", err)
 			}
 		})
