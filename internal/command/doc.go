@@ -1,5 +1,5 @@
 // Package command is the area for the command-line interface of the provider's binary. It parses flags, connects the lower
-// areas to the real CLI, AWS and terminal, and prints their results. It may import every other area, and none imports it.
+// areas to the real CLI, AWS and terminal, and prints their results. It may import every area but testing, and none imports it.
 //
 // Each command is a struct that has its own options and implements the command interface, in a file of its name.
 // Options that several commands share are small structs that they embed. To add a command, list it in commands.

@@ -4,7 +4,7 @@
 //   - setup, which does that, sets the estate in the provider blocks and tags the resources, after checking that it is safe.
 //   - stamp, which edits a configuration so that each resource declares its address.
 //
-// They may import each other, and every area but command, provider and wrapper.
+// They may import each other, and every area but command, provider, wrapper and testing.
 //
 // The hashicorp/aws that init has installed is verified against the dependency lock file and copied to a per-user cache.
 // A launcher replaces it in the data directory. Later runs of init keep the launcher, because its checksum is added

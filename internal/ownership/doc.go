@@ -2,7 +2,7 @@
 // create does about an existing resource, whether a resource may be updated or destroyed, and what private state
 // records for that.
 //
-// It does no I/O and uses no plugin framework types. Decisions are values; package diagnostics, below it, turns
+// This package does no I/O and uses no plugin framework types. Decisions are values; package diagnostics, below it, turns
 // them into text. Package declarations reads what resource blocks declare about their ownership tags.
 //
 // The area may import aws, terraform, markers and lib, but no plugin SDK, because it serves both providers.

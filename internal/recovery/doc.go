@@ -1,9 +1,10 @@
 // Package recovery is the area that reconstructs a lost state from a configuration and the AWS account. It only reads.
 // Package drill, below it, compares the result with a state that is not lost. The area may import every other one but
-// install and command.
+// install, command and testing.
 //
 // One engine (run.go) evaluates the configuration, finds the resources of the instances that this shows, and repeats that
-// until nothing changes. Its rules are in resources.go, find.go and random.go. It has two outputs:
+// until nothing changes. Its rules are in resources.go, find.go and random.go, and orphans.go finds what no block
+// declares. It has two outputs:
 //
 //	Output                             Evaluator            Sessions
 //	A state, output_state.go           evaluate_cli.go      aws*.go, native.go
