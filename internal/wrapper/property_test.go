@@ -241,7 +241,10 @@ func (s *sequence) bareTwin() *workdir {
 	twin.bare, twin.aws, twin.state = true, &fakeaws.Account{Serial: s.aws.Serial}, nil
 	copies := map[*fakeaws.Resource]*fakeaws.Resource{}
 	for _, r := range s.aws.Resources {
-		copies[r] = &fakeaws.Resource{r.TypeName, maps.Clone(r.Attributes), fakeaws.UserTags(r.Tags), copies[r.Parent], r.Creator}
+		copies[r] = &fakeaws.Resource{
+			TypeName: r.TypeName, Attributes: maps.Clone(r.Attributes), Tags: fakeaws.UserTags(r.Tags),
+			Parent: copies[r.Parent], Creator: r.Creator,
+		}
 		twin.aws.Resources = append(twin.aws.Resources, copies[r])
 		address := must(markers.Parse(renamedName.ReplaceAllString(r.Creator.Address, ".r0")))
 		if at := twin.state.index(address, ""); at >= 0 { // an unfinished create_before_destroy

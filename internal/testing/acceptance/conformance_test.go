@@ -371,4 +371,3 @@ func (d *cliDriver) tag(r conformance.Resource, key, value string) (err error) {
 	}
 	return err
 }
-

@@ -49,8 +49,6 @@ type Account struct {
 	CrashIn int
 	// Calls counts the calls by name. throttled is how many of the next ones time out.
 	Calls, Throttled map[string]int
-
-	mu sync.Mutex
 }
 
 // Caller is the state location and the address for which a write is made.
@@ -264,17 +262,20 @@ func (a Source) WriteTags(_ context.Context, typeName string, attribute func(str
 }
 
 // count records a call, and holds it until its deadline if it is one of those that are throttled.
+// counting guards Calls and Throttled. It is not a field, because tests copy accounts.
+var counting sync.Mutex
+
 func (f *Account) count(ctx context.Context, call string) error {
-	f.mu.Lock()
-	defer f.mu.Unlock()
+	counting.Lock()
+	defer counting.Unlock()
 	if f.Calls == nil {
 		f.Calls = map[string]int{}
 	}
 	if f.Calls[call]++; f.Throttled[call] > 0 {
 		f.Throttled[call]--
-		f.mu.Unlock()
+		counting.Unlock()
 		<-ctx.Done()
-		f.mu.Lock()
+		counting.Lock()
 	}
 	return ctx.Err()
 }

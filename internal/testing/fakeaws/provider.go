@@ -54,14 +54,14 @@ func (p Provider) Call(ctx context.Context, method string, in, out proto.Message
 	proto.Reset(out)
 	switch method {
 	case "PrepareProviderConfig":
-		out.(*tfplugin5.PrepareProviderConfig_Response).PreparedConfig = ToWire(FromWire(in.(*tfplugin5.PrepareProviderConfig_Request).Config, all.Provider.Block))
+		as[*tfplugin5.PrepareProviderConfig_Response](out).PreparedConfig = ToWire(FromWire(as[*tfplugin5.PrepareProviderConfig_Request](in).Config, all.Provider.Block))
 	case "Configure":
-		FromWire(in.(*tfplugin5.Configure_Request).Config, all.Provider.Block)
+		FromWire(as[*tfplugin5.Configure_Request](in).Config, all.Provider.Block)
 	case "ValidateResourceTypeConfig":
-		FromWire(in.(*tfplugin5.ValidateResourceTypeConfig_Request).Config, b)
+		FromWire(as[*tfplugin5.ValidateResourceTypeConfig_Request](in).Config, b)
 	case "UpgradeResourceState":
 		var stored map[string]json.RawMessage
-		if err := json.Unmarshal(in.(*tfplugin5.UpgradeResourceState_Request).RawState.Json, &stored); err != nil {
+		if err := json.Unmarshal(as[*tfplugin5.UpgradeResourceState_Request](in).RawState.Json, &stored); err != nil {
 			return err
 		}
 		values := NullAttributes(b)
@@ -70,27 +70,27 @@ func (p Provider) Call(ctx context.Context, method string, in, out proto.Message
 				values[name] = must(ctyjson.Unmarshal(stored[name], v.Type()))
 			}
 		}
-		out.(*tfplugin5.UpgradeResourceState_Response).UpgradedState = ToWire(cty.ObjectVal(values))
+		as[*tfplugin5.UpgradeResourceState_Response](out).UpgradedState = ToWire(cty.ObjectVal(values))
 	case "GetResourceIdentitySchemas":
-		out.(*tfplugin5.GetResourceIdentitySchemas_Response).IdentitySchemas = fakeIdentitySchemas()
+		as[*tfplugin5.GetResourceIdentitySchemas_Response](out).IdentitySchemas = fakeIdentitySchemas()
 	case "ImportResourceState":
-		proto.Merge(out, p.importState(in.(*tfplugin5.ImportResourceState_Request), b))
+		proto.Merge(out, p.importState(as[*tfplugin5.ImportResourceState_Request](in), b))
 	case "ReadResource":
-		proto.Merge(out, p.read(in.(*tfplugin5.ReadResource_Request), b))
+		proto.Merge(out, p.read(as[*tfplugin5.ReadResource_Request](in), b))
 	case "PlanResourceChange":
-		proto.Merge(out, p.plan(in.(*tfplugin5.PlanResourceChange_Request), b))
+		proto.Merge(out, p.plan(as[*tfplugin5.PlanResourceChange_Request](in), b))
 	case "ApplyResourceChange":
-		proto.Merge(out, p.apply(in.(*tfplugin5.ApplyResourceChange_Request), b))
+		proto.Merge(out, p.apply(as[*tfplugin5.ApplyResourceChange_Request](in), b))
 	case "ReadDataSource":
-		q := in.(*tfplugin5.ReadDataSource_Request)
+		q := as[*tfplugin5.ReadDataSource_Request](in)
 		config := FromWire(q.Config, all.DataSourceSchemas[q.TypeName].Block)
 		if r := p.lookUp(q.TypeName, config); r != nil {
-			out.(*tfplugin5.ReadDataSource_Response).State = ToWire(r.readInto(config))
+			as[*tfplugin5.ReadDataSource_Response](out).State = ToWire(r.readInto(config))
 		} else {
-			out.(*tfplugin5.ReadDataSource_Response).Diagnostics = errorDiagnostics(errors.New("no matching resource found"))
+			as[*tfplugin5.ReadDataSource_Response](out).Diagnostics = errorDiagnostics(errors.New("no matching resource found"))
 		}
 	case "GenerateResourceConfig":
-		out.(*tfplugin5.GenerateResourceConfig_Response).Config = ToWire(FromWire(in.(*tfplugin5.GenerateResourceConfig_Request).State, b))
+		as[*tfplugin5.GenerateResourceConfig_Response](out).Config = ToWire(FromWire(as[*tfplugin5.GenerateResourceConfig_Request](in).State, b))
 	default:
 		return fmt.Errorf("the fake provider has no method %s", method)
 	}

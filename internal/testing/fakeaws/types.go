@@ -1,6 +1,7 @@
 package fakeaws
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"sync"
@@ -219,7 +220,10 @@ func fakeSchemas(prefix string) *upstream.Schemas {
 }
 
 // Schemas are those of the fake hashicorp/aws, and RandomSchemas those of a provider that the wrapper does not see.
-var Schemas, RandomSchemas = fakeSchemas("aws_"), fakeSchemas("random_")
+var (
+	Schemas       = fakeSchemas("aws_")
+	RandomSchemas = fakeSchemas("random_")
+)
 
 // must unwraps a result whose error is a fault of the test.
 func must[T any](v T, err error) T {
@@ -227,6 +231,15 @@ func must[T any](v T, err error) T {
 		panic(err)
 	}
 	return v
+}
+
+// as is a type assertion whose failure is a fault of the test.
+func as[T any](v any) T {
+	out, ok := v.(T)
+	if !ok {
+		panic(fmt.Sprintf("got a %T, want a %T", v, out))
+	}
+	return out
 }
 
 var blockTypes sync.Map
@@ -238,7 +251,7 @@ func BlockType(b *tfplugin5.Schema_Block) cty.Type {
 		t = must(upstream.ImpliedType(b))
 		blockTypes.Store(b, t)
 	}
-	return t.(cty.Type)
+	return as[cty.Type](t)
 }
 
 // ToWire encodes a value.
