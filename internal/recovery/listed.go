@@ -2,6 +2,7 @@ package recovery
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
@@ -67,7 +68,12 @@ func (s *listedSession) find(ctx context.Context, i *instance) (*found, error) {
 	}
 	f, row := &found{Resource: result.Matches[0], method: ByArguments, shareable: true}, s.Describe(q.Type)
 	if id := discovery.ParentID(row, q.Config); row.Parent != "" && id != "" {
-		return f, s.judgeByParent(i, f, id, s.parentsOf(ctx, row.Parent, q.Region)[id])
+		err := s.judgeByParent(i, f, id, s.parentsOf(ctx, row.Parent, q.Region)[id])
+		if p, ok := errors.AsType[*problem](err); ok && p.ofSharedParent {
+			p.brief = fmt.Sprintf("%s; if this state managed it all the same, add an import block with the ID %s",
+				clause(p.reason), s.RegionalID(q.Type, f.ImportID, q.Region))
+		}
+		return f, err
 	}
 	return f, nil
 }

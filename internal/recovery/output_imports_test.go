@@ -39,3 +39,10 @@ resource "aws_cloudfront_function" "theirs" { name = "f" }
 		p.findImportsWith(ImportOptions{List: list, BeforeV6: beforeV6}).has(want...).explains("aws_cloudfront_function.theirs", "add -anywhere")
 	}
 }
+
+func TestChildOfASharedParentIsNamedWithItsID(t *testing.T) {
+	t.Parallel()
+	p := newProject(t, policy)
+	p.add("aws_iam_role", tagged("bank", "aws_iam_role.app", here), "name=app")
+	p.findImports().has().explains("aws_iam_role_policy.app", "add an import block with the ID "+p.addPolicy())
+}

@@ -39,7 +39,7 @@ func (c *createRequest) lookUp(ctx context.Context) discovery.Result {
 	q.AlwaysSearch = c.onExisting() == ownership.ExistingCreate
 	q.ProbablyNew = func() bool { return !c.recovering() }
 	q.FindUntagged = c.stateWasLost
-	if !c.address.IsZero() {
+	if c.taggable && !c.address.IsZero() {
 		q.MovedFrom = c.declaration(c.address).MovedFrom
 	}
 	find := c.resolver.LookUpUntaggable

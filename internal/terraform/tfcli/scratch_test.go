@@ -1,6 +1,7 @@
 package tfcli
 
 import (
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -26,5 +27,14 @@ func TestPlanVariables(t *testing.T) {
 	got, err := PlanVariables()
 	if want := []Option{{"var", "x=a b"}, {"var-file", "f"}}; err != nil || !slices.Equal(got, want) {
 		t.Errorf("got %q and %v, want %q", got, err, want)
+	}
+}
+
+func TestResolveKeepsAParentDirectoryForTheSystem(t *testing.T) {
+	dir := t.TempDir()
+	for name, want := range map[string]string{"./a": dir + "/a", "../a": dir + "/../a", dir: dir} {
+		if got := Resolve(dir, name); filepath.ToSlash(got) != filepath.ToSlash(want) {
+			t.Errorf("%s: got %s, want %s", name, got, want)
+		}
 	}
 }

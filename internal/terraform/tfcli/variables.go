@@ -23,6 +23,9 @@ func Resolve(dir, name string) string {
 		return name
 	}
 	dir, _ = filepath.Abs(dir) // the caller has already needed the working directory
+	if filepath.IsLocal(name) {
+		return filepath.Join(dir, name)
+	}
 	// Join would remove a leading ".." before links in dir are followed.
 	return dir + string(filepath.Separator) + name
 }

@@ -11,7 +11,7 @@ var ofInventory = []mutation{
 		breaks: "setup tags with the location from before a move", file: "internal/inventory/retag/request.go",
 		old: ` || req.DistrustOtherLocation && live == "" && req.IsElsewhere(binding)`,
 		new: ``,
-		dir: "internal/command", tests: []string{"TestUndoTakesTheEstateFromTheState"},
+		dir: "internal/install/setup", tests: []string{"TestUndoTakesTheEstateFromTheState"},
 	},
 	{
 		breaks: "a merge keeps an address that both states used", file: "internal/inventory/retag/request.go",
