@@ -22,6 +22,21 @@ func Verify(expected markers.Expectation, q markers.Query, tags map[string]strin
 	return c
 }
 
+// VerifyMoved is Verify for a planned address that may replace earlier ones. A state records the address from before a
+// move, but an import records none, so the earlier addresses count for it.
+func VerifyMoved(expected markers.Expectation, q markers.Query, tags map[string]string, earlier func() []markers.Address) Check {
+	check := Verify(expected, q, tags)
+	if q.Address.IsZero() || !check.ImportNotApplied() || expected.Binding != "" {
+		return check
+	}
+	for _, q.Address = range earlier() {
+		if moved := Verify(expected, q, tags); moved.Class.Kind == markers.Ours {
+			return moved
+		}
+	}
+	return check
+}
+
 // VerdictByBinding judges a resource of this estate that has no address tag.
 func VerdictByBinding(live, expected string) markers.Verdict {
 	switch {

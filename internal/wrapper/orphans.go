@@ -81,7 +81,7 @@ func (c *createRequest) orphansIn(l discovery.Lookup) []listedOrphan {
 			if !c.isOrphan(l.Listed[name]) {
 				continue
 			}
-			if a := markers.Observe(l.Listed[name], false).Address; a.IsZero() || a.Type == c.typeName && !c.state().Has(a) {
+			if a := c.afterMoves(markers.Observe(l.Listed[name], false).Address); a.IsZero() || a.Type == c.typeName && !c.state().Has(a) {
 				out = append(out, listedOrphan{name, a})
 			}
 		}
@@ -91,6 +91,14 @@ func (c *createRequest) orphansIn(l discovery.Lookup) []listedOrphan {
 		return scan()
 	}
 	return memo.Value(&c.lookups, "orphans "+c.typeName+" "+c.region, scan)
+}
+
+// afterMoves returns the address to which a moved block gives an orphan, or else the one in its tags.
+func (w *wrapper) afterMoves(tagged markers.Address) markers.Address {
+	if to := w.declaration(tagged).MovedTo; !to.IsZero() && !w.state().Has(to) {
+		return to
+	}
+	return tagged
 }
 
 type readResult struct {

@@ -19,7 +19,7 @@ func (w *wrapper) verify(private ownership.WrappedState, added upstream.Object, 
 		q.Estates = []string{cmp.Or(private.Estate, private.Seen[markers.EstateKey])}
 	}
 	expected := private.Expected(w.Estate, configuredAddress(q.Type, added), added.GetString(ownership.BindingAttribute))
-	check := ownership.Verify(expected, q, private.Seen)
+	check := ownership.VerifyMoved(expected, q, private.Seen, func() []markers.Address { return w.declaration(q.Address).MovedFrom })
 	live := check.Class.Observed
 	ourEstate := live.Estate != "" && slices.Contains(q.Estates, live.Estate)
 	switch {

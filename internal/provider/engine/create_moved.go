@@ -27,7 +27,7 @@ func (a *lookup) findMoved(ctx context.Context, f *lookupResult) error {
 				return err
 			}
 		}
-		if moved.hasAdoptable() {
+		if len(moved.owned) > 0 {
 			*f = moved
 			return nil
 		}

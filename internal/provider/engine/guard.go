@@ -81,7 +81,9 @@ func (r *managedResource) expectation(e *ownership.NativeState, state attrMap) m
 
 // verify compares live tags with what the state expects.
 func (r *managedResource) verify(e markers.Expectation, planned markers.Address, tags map[string]string) ownership.Check {
-	return ownership.Verify(e, r.tagQuery(planned), tags)
+	return ownership.VerifyMoved(e, r.tagQuery(planned), tags, func() []markers.Address {
+		return r.walk.declaration(planned).MovedFrom
+	})
 }
 
 // read reads the instance's resource immediately before a change. It returns nil if the resource no longer exists, and

@@ -22,6 +22,8 @@ type Declaration struct {
 	// MovedFrom are the earlier addresses of the declaring instance, the latest first, unless an instance declares them.
 	// If the state was lost before a move was applied, the tags still have one of them.
 	MovedFrom []markers.Address
+	// MovedTo is set if the address is not declared itself, but is in the MovedFrom of another.
+	MovedTo markers.Address
 }
 
 // ConfigurationSource loads the configuration of a run. Run implements it.
@@ -45,6 +47,7 @@ func Declarations(source ConfigurationSource) func(markers.Address) Declaration 
 func indexDeclarations(tree *configuration.Tree, options configuration.Options) map[string]Declaration {
 	e := configuration.Evaluate(tree, options)
 	all, misnamed, movedFrom := map[string]Declaration{}, e.Misnamed(), tree.MovedFrom()
+	var addresses []markers.Address
 	for _, r := range e.List().Instances {
 		declared := r.DeclaredAddress()
 		if errors.Is(declared.Problem, configuration.ErrNoAddress) { // no tofu_address, as in most hashicorp/aws blocks
@@ -54,12 +57,20 @@ func indexDeclarations(tree *configuration.Tree, options configuration.Options) 
 		}
 		if r.Mode == addrs.Managed {
 			key := declared.Address.Escaped()
-			all[key] = Declaration{all[key].Count + 1, all[key].CreateBeforeDestroy || r.Resource.CreateBeforeDestroy, misnamed[key], movedFrom(r.Address)}
+			all[key] = Declaration{
+				Count: all[key].Count + 1, CreateBeforeDestroy: all[key].CreateBeforeDestroy || r.Resource.CreateBeforeDestroy,
+				Actual: misnamed[key], MovedFrom: movedFrom(r.Address),
+			}
+			addresses = append(addresses, declared.Address)
 		}
 	}
-	for key, d := range all {
+	for _, to := range addresses {
+		d := all[to.Escaped()]
 		d.MovedFrom = slices.DeleteFunc(d.MovedFrom, func(a markers.Address) bool { return all[a.Escaped()].Count > 0 })
-		all[key] = d
+		all[to.Escaped()] = d
+		for _, from := range d.MovedFrom {
+			all[from.Escaped()] = Declaration{MovedTo: to}
+		}
 	}
 	return all
 }

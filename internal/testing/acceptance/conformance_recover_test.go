@@ -45,6 +45,9 @@ func (d *cliDriver) Recover(c conformance.Config, s conformance.State, output co
 		}
 		must(d.t, w.Write("recovered.tf", r.Stdout))
 		defer func() { must(d.t, os.Remove(filepath.Join(w.Dir, "recovered.tf"))) }()
-		return w.Apply(ctx)
+		if r = w.Apply(ctx); r.Err == nil {
+			w.Plan(ctx).MustBeEmpty(d.t) // one apply imports, and writes the tags
+		}
+		return r
 	})
 }

@@ -34,6 +34,11 @@ var lifecycleRules = []rule{
 		d.owns()
 		d.withoutState().apply().writesOnlyTags()
 	}},
+	{"an import accepts the address that a moved block replaces", tagged, func(d *directory) {
+		lost := d.deploy().withoutState().moved()
+		lost.with("tofu_address", d.driver.TypeName(d.Blocks[0].Kind)+".renamed").importAndApply().writesOnlyTags()
+		lost.owns()
+	}},
 	{"renaming the estate needs previous_estates", every, func(d *directory) {
 		d.deploy().Estate = "store"
 		d.apply().stops("Estate renamed")

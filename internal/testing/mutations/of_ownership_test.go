@@ -31,4 +31,10 @@ var ofOwnership = []mutation{
 		new: `false`,
 		dir: "internal/provider/engine", tests: []string{"TestConformance"},
 	},
+	{
+		breaks: "moved: an import block is rejected", file: "internal/ownership/check.go",
+		old: `moved.Class.Kind == markers.Ours {`,
+		new: `moved.Class.Kind == markers.Ours && false {`,
+		dir: "internal/provider/engine", tests: []string{"TestConformance"},
+	},
 }

@@ -425,9 +425,15 @@ var ofProvider = []mutation{
 	},
 	{
 		breaks: "recovery: an apply duplicates the native resource of a moved block", file: "internal/provider/engine/create_moved.go",
-		old: `if moved.hasAdoptable() {`,
+		old: `if len(moved.owned) > 0 {`,
 		new: `if false {`,
 		dir: "internal/provider/engine", tests: []string{"TestConformance"},
+	},
+	{
+		breaks: "moved: a predecessor goes unnoticed", file: "internal/provider/engine/create_moved.go",
+		old: `if len(moved.owned) > 0 {`,
+		new: `if moved.hasAdoptable() {`,
+		dir: "internal/provider/engine", tests: []string{"TestMovedResourceThatNeedsReplacementIsNotDuplicated"},
 	},
 }
 

@@ -341,4 +341,10 @@ var ofWrapper = []mutation{
 		new: `q.MovedFrom = nil`,
 		dir: "internal/wrapper", tests: []string{"TestConformance"},
 	},
+	{
+		breaks: "moved: its resource is offered to another instance", file: "internal/wrapper/orphans.go",
+		old: `!to.IsZero() && !w.state().Has(to) {`,
+		new: `!to.IsZero() && false {`,
+		dir: "internal/wrapper", tests: []string{"TestOrphanOfAMovedBlockIsNotOfferedToAnotherInstance"},
+	},
 }
