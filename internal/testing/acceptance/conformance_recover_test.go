@@ -36,7 +36,8 @@ func (d *cliDriver) Recover(c conformance.Config, s conformance.State, output co
 			return w.Run(ctx, "state", "push", rebuiltFile)
 		})
 	}
-	return d.command(c, s, func(w *Workspace) Result {
+	var imported *Workspace
+	result := d.command(c, s, func(w *Workspace) Result {
 		r := withProgram(w, w.program(own)).Run(ctx, args...)
 		if r.Exit > 1 {
 			return r
@@ -46,8 +47,12 @@ func (d *cliDriver) Recover(c conformance.Config, s conformance.State, output co
 		must(d.t, w.Write("recovered.tf", r.Stdout))
 		defer func() { must(d.t, os.Remove(filepath.Join(w.Dir, "recovered.tf"))) }()
 		if r = w.Apply(ctx); r.Err == nil {
-			w.Plan(ctx).MustBeEmpty(d.t) // one apply imports, and writes the tags
+			imported = w
 		}
 		return r
 	})
+	if imported != nil { // one apply imports and writes the tags; reads are stale only during a command
+		imported.Plan(ctx).MustBeEmpty(d.t)
+	}
+	return result
 }
