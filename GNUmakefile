@@ -51,10 +51,14 @@ snapshot:
 lint: $(LINTER)
 	GOLANGCI_LINT_CACHE=$(CACHE)/golangci-lint $(LINTER) run --allow-parallel-runners ./...
 
+# The packages with files for other systems than Linux, which no test compiles.
+PER_SYSTEM := ./internal/install ./internal/terraform/handoff ./internal/terraform/tfcli
+
 # All of moto counts as Any, because the emulator's fixes replace their methods on purpose.
 typecheck: $(MYPY)
 	$(MYPY) --strict --ignore-missing-imports --allow-subclassing-any --no-warn-return-any \
 		--cache-dir $(CACHE)/mypy-cache $$(git ls-files '*.py')
+	for os in darwin windows; do GOOS=$$os go build $(PER_SYSTEM) || exit; done
 
 # Each test that needs a CLI goes through one of those that are here. test-all takes both, and has the long runs; PART=3/12 is a part of them.
 # SAFETY=1 adds the long tests of ownership, denial and recovery to make test, as CI does.

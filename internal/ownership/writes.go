@@ -19,7 +19,7 @@ const ShowLimit = 30 * time.Second
 // recentLimit is how long after it was written a binding may be missing from reads.
 const recentLimit = 5 * time.Minute
 
-// Notes are shared by the provider processes of one command. See place.Memory.
+// Notes are shared by the provider processes of one command. See handoff.Memory.
 type Notes interface {
 	Note(key, value string)
 	Planned(key string) string

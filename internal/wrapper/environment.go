@@ -20,7 +20,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/wrapper/addressing"
 )
 
-// account is what the wrapper asks AWS directly. See discovery.Account and estates.WriteTags.
+// account is what the wrapper asks AWS directly. See discovery.Account and inventory.WriteTags.
 type account interface {
 	discovery.Source
 	Bound(ctx context.Context, region, binding string) ([]string, error)

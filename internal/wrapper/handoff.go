@@ -16,7 +16,7 @@ import (
 )
 
 // A CLI starts one provider process for each provider configuration, for the plan and again for the apply. This file
-// carries what they must agree on: through place.Memory within a command, and through the plan file between commands.
+// carries what they must agree on: through handoff.Memory within a command, and through the plan file between commands.
 
 // A fact is something that any process of the command has observed about the subject that follows it.
 type fact string

@@ -8,8 +8,8 @@ import (
 	"github.com/shirou/gopsutil/v4/process"
 )
 
-// identify returns a text that is unique to a running process, or "" if it has ended.
-func identify(pid int) string {
+// Identify returns a text that is unique to a running process, or "" if it has ended.
+func Identify(pid int) string {
 	p, err := process.NewProcess(int32(pid)) //nolint:gosec // process ids fit
 	if err != nil {
 		return ""

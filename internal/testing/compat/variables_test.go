@@ -25,7 +25,7 @@ func TestVariables(t *testing.T) {
 
 var (
 	variableLiteral = regexp.MustCompile(`"((?:TOFU|TFC?)_[A-Z0-9_]+)"`)
-	notProduct      = regexp.MustCompile(`^(\..+|lab|acceptance|docs|tools|testdata)$`)
+	notProduct      = regexp.MustCompile(`^(\..+|lab|testing|acceptance|docs|tools|testdata)$`)
 )
 
 func variablesInSource(t *testing.T) (names []string) {
