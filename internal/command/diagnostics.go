@@ -11,9 +11,6 @@ import (
 
 const width = 100
 
-func about(severity hcl.DiagnosticSeverity, at hcl.Range, summary, format string, args ...any) *hcl.Diagnostic {
-	return &hcl.Diagnostic{Severity: severity, Summary: summary, Detail: fmt.Sprintf(format, args...), Subject: &at}
-}
 
 // maxListed is how many findings of one kind are printed. The rest are counted.
 const maxListed = 20

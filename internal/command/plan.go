@@ -68,8 +68,10 @@ func (c *planCommand) run(ctx context.Context, in *invocation) (int, error) {
 	}
 	for _, u := range plan.Unplanned {
 		in.print("? %s (%d in the state)", u.Block, len(u.InState))
-		in.add(hcl.Diagnostics{about(hcl.DiagWarning, u.Unknown.Range(), "Instances are not known",
-			"The instances of %s depend on a value that is not in the configuration, so they were not compared.", u.Block)})
+		in.add(hcl.Diagnostics{{
+			Severity: hcl.DiagWarning, Summary: "Instances are not known", Subject: u.Unknown.Range().Ptr(),
+			Detail: "The instances of " + u.Block + " depend on a value that is not in the configuration, so they were not compared.",
+		}})
 	}
 	if len(plan.Blocked) > 0 {
 		var lines []string

@@ -3,9 +3,7 @@ package command
 import (
 	"context"
 	"fmt"
-	"slices"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
@@ -39,10 +37,7 @@ func (c *releaseCommand) run(ctx context.Context, in *invocation) (int, error) {
 	if err != nil {
 		return Failed, err
 	}
-	resources = slices.DeleteFunc(resources, func(h inventory.StateResource) bool {
-		_, within := cutAddress(h.Address, address)
-		return !within
-	})
+	resources = retag.Within(resources, address)
 	if len(resources) == 0 {
 		return Failed, fmt.Errorf("the state has no AWS resource at %s", address)
 	}

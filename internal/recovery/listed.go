@@ -7,10 +7,10 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
-	"github.com/aws/aws-sdk-go-v2/service/ec2"
 	"github.com/vmihailenco/msgpack/v5"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
@@ -121,13 +121,14 @@ func (s *listedSession) vpcOfRouteTable(ctx context.Context, table *discovery.Re
 	name, _ := arn.Parse(table.ARN) // listings contain only ARNs
 	regional := s.session.In(name.Region)
 	return awsclient.Memo(regional, "VPC of "+table.ImportID, func() (string, error) {
-		out, err := awsclient.EC2(regional).DescribeRouteTables(ctx, &ec2.DescribeRouteTablesInput{RouteTableIds: []string{table.ImportID}})
-		if err != nil {
-			return "", fmt.Errorf("its import ID is the VPC of %s, which could not be read: %s", table.ImportID, awsclient.Message(err))
+		for t, err := range awslist.RouteTables(ctx, regional, awsclient.EC2Filter("route-table-id", table.ImportID)) {
+			if err != nil {
+				return "", fmt.Errorf("its import ID is the VPC of %s, which could not be read: %s", table.ImportID, awsclient.Message(err))
+			}
+			if aws.ToString(t.RouteTableId) == table.ImportID {
+				return aws.ToString(t.VpcId), nil
+			}
 		}
-		if len(out.RouteTables) == 0 {
-			return "", fmt.Errorf("%s no longer exists", table.ImportID)
-		}
-		return aws.ToString(out.RouteTables[0].VpcId), nil
+		return "", fmt.Errorf("%s no longer exists", table.ImportID)
 	})
 }

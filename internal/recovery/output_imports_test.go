@@ -27,7 +27,7 @@ resource "aws_cloudfront_function" "theirs" { name = "f" }
 	}}
 	for _, beforeV6 := range []bool{true, false} {
 		s, _ := canned.New(t, canned.Answers{
-			"DescribeRouteTables": {"<routeTableSet><item><vpcId>vpc-1</vpcId></item></routeTableSet>"},
+			"DescribeRouteTables": {"<routeTableSet><item><routeTableId>rtb-1</routeTableId><vpcId>vpc-1</vpcId></item></routeTableSet>"},
 		})
 		list := func(context.Context, inventory.Scope) (*awsclient.Session, inventory.Listing, error) {
 			return s, live, nil

@@ -1,5 +1,5 @@
 // Package declarations reads the address that a resource block declares for itself: in tofu_address and tofu_key, or in a
-// call of marker_tags in its tags. The check command reports wrong addresses with it, and stamp corrects them.
+// call of marker_tags in its tags. Check reports wrong addresses, and the stamp command corrects them.
 package declarations
 
 import (
