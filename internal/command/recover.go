@@ -123,6 +123,9 @@ func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, 
 	if err != nil {
 		return Failed, err
 	}
+	for _, detail := range search.Warnings() {
+		in.warn("Warning from the recovery", detail)
+	}
 	in.result = all
 	status, err := in.printImports(all)
 	if status != Fine && !in.json {

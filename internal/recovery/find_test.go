@@ -1,6 +1,7 @@
 package recovery
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
@@ -102,6 +103,34 @@ func TestPreviousEstatesAreRecovered(t *testing.T) {
 		run().has("aws_iam_role.app", retagged)
 		p.provider += `;previous_estates = ["old"]`
 		run().has("aws_iam_role.app", retagged, "aws_vpc.main", network)
+	})
+}
+
+// An environment that was given its own estate keeps the shared name in previous_estates, while another still uses it.
+func TestPreviousEstateOfAnotherStateIsReported(t *testing.T) {
+	bothOutputs(t, vpc+role, func(p *project, run func() *recovered) {
+		p.provider += `;previous_estates = ["old"]`
+		ours := p.add("aws_iam_role", tagged("old", "aws_iam_role.app", here), "name=app")
+		network := p.add("aws_vpc", tagged("old", "aws_vpc.main", elsewhere), vpcArgs)
+		warns := func(r *recovered, want bool) {
+			p.t.Helper()
+			const text = `previous estate "old" whose tags do not name this state: aws_vpc.main. If`
+			if strings.Contains(strings.Join(r.warnings, "\n"), text) != want || !want && len(r.warnings) > 0 {
+				p.t.Errorf("got the warnings %q; want one about aws_vpc.main: %t", r.warnings, want)
+			}
+		}
+		retag := func(estate, at string) { p.aws.Find("aws_vpc", network, "").Tags = tagged(estate, "aws_vpc.main", at) }
+		warns(run().has("aws_iam_role.app", ours), false)
+		retag("old", "") // a binding in format 1
+		warns(run().has("aws_iam_role.app", ours, "aws_vpc.main", network), true)
+		p.Anywhere = true
+		retag("shop", elsewhere)
+		warns(run().has("aws_iam_role.app", ours, "aws_vpc.main", network), false)
+		retag("old", elsewhere)
+		warns(run().has("aws_iam_role.app", ours, "aws_vpc.main", network), true)
+
+		p.provider = `estate = "shop"` // as the warning advises
+		run().has()
 	})
 }
 

@@ -101,6 +101,7 @@ type recovered struct {
 	err error
 	// ids has the ID of each instance that was recovered, and reasons the explanation for each other one.
 	ids, reasons map[string]string
+	warnings     []string
 	// The rest is set only for a state.
 	result *Result
 	state  *tfstate.State
@@ -125,6 +126,7 @@ func (p *project) rebuildState() *recovered {
 	var err error
 	out.state, err = tfstate.Parse(out.result.State)
 	p.check(err)
+	out.warnings = out.result.Warnings
 	for _, i := range out.result.Instances {
 		out.reasons[i.Address] = i.Reason
 	}
@@ -165,6 +167,7 @@ func (p *project) findImportsWith(o ImportOptions) *recovered {
 	}
 	imports, err := search.Find(p.t.Context())
 	p.check(err)
+	out.warnings = search.Warnings()
 	for _, i := range imports {
 		if i.ID != "" {
 			out.ids[i.Address] = i.ID

@@ -81,6 +81,7 @@ func (search *ImportSearch) Find(ctx context.Context) ([]Import, error) {
 	if err := r.settle(ctx, b.evaluate); err != nil {
 		return nil, err
 	}
+	r.warnAboutPreviousEstates()
 	var out []Import
 	inPrior := r.movePrior()
 	for _, declared := range b.last.Instances {
@@ -99,6 +100,9 @@ func (search *ImportSearch) Find(ctx context.Context) ([]Import, error) {
 	}
 	return out, ctx.Err()
 }
+
+// Warnings returns what Find has to report about the search as a whole.
+func (search *ImportSearch) Warnings() []string { return search.run.warnings }
 
 func (s *listedSession) importOf(ctx context.Context, i *instance) Import {
 	out, q := Import{Address: i.name}, s.query(i)

@@ -100,6 +100,7 @@ func (r *run) finish(ctx context.Context) (*Result, error) {
 		result.Instances = append(result.Instances, r.unreachedBlocks()...)
 	}
 	r.warnIfNothingFound()
+	r.warnAboutPreviousEstates()
 	if !result.Complete() {
 		result.Accounts = r.accounts()
 	}

@@ -5,12 +5,14 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"maps"
 	"os"
 	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
@@ -211,6 +213,26 @@ func (r *run) checkOwner(i *instance, what string, tags map[string]string) error
 		return otherEstate(i, what, other.Estate)
 	default:
 		return otherLocation(what, other.Location, r.Location.ID)
+	}
+}
+
+// warnAboutPreviousEstates names the resources that were found under an earlier name of the estate, unless their bindings
+// show that this state managed them. Another environment may still use that name.
+func (r *run) warnAboutPreviousEstates() {
+	byEstate := map[string][]string{}
+	for _, i := range r.planned {
+		if i.kept || i.found == nil || i.found.method != ByTag || r.IsHere(i.found.Binding()) {
+			continue
+		}
+		previous := upstream.AsStrings(i.request.session.providerConfig()[ownership.PreviousEstatesArgument])
+		if estate := i.found.Tags[markers.EstateKey]; estate != r.Estate && slices.Contains(previous, estate) {
+			byEstate[estate] = append(byEstate[estate], i.name)
+		}
+	}
+	for _, estate := range slices.Sorted(maps.Keys(byEstate)) {
+		r.warn("These instances have resources of the previous estate %q whose tags do not name this state: %s. If another "+
+			"state still manages them, discard this result, remove %[1]q from previous_estates, and run recover again.",
+			estate, list(byEstate[estate]))
 	}
 }
 

@@ -104,6 +104,12 @@ var ofRecovery = []mutation{
 		dir: "internal/recovery", tests: []string{"TestChildOfAnotherOwnerIsNotRecovered"},
 	},
 	{
+		breaks: "recovery: another state's resource in a previous estate is taken silently", file: "internal/recovery/resources.go",
+		old: `estate != r.Estate && slices.Contains(previous, estate) {`,
+		new: `estate == r.Estate && slices.Contains(previous, estate) {`,
+		dir: "internal/recovery", tests: []string{"TestPreviousEstateOfAnotherStateIsReported"},
+	},
+	{
 		breaks: "recovery: a second workspace gets the untaggable resources", file: "internal/recovery/run.go",
 		old: `r.guessIntegers, r.dropUnowned, `,
 		new: `r.guessIntegers, `,
