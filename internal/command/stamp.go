@@ -90,7 +90,7 @@ func (c *stampCommand) run(_ context.Context, in *invocation) (int, error) {
 func (c *stampCommand) validate() error {
 	switch {
 	case c.tags && c.override:
-		return errors.New("-override leaves tags alone; run the two one after the other")
+		return errors.New("-override and -tags cannot be combined; run stamp once with each")
 	case !c.tags && c.estate != "":
 		return errors.New("-estate names the estate in the calls that -tags adds; add -tags")
 	case c.tags && c.estate == "":
@@ -100,7 +100,7 @@ func (c *stampCommand) validate() error {
 	}
 	plain := strings.NewReplacer("${terraform.workspace}", "workspace", "${tofu.workspace}", "workspace").Replace(c.estate)
 	if strings.Contains(plain, "${") {
-		return fmt.Errorf("-estate is %s; every module knows ${terraform.workspace}, and nothing else", c.estate)
+		return fmt.Errorf("-estate is %s; its only allowed interpolation is ${terraform.workspace}", c.estate)
 	}
 	if err := markers.CheckEstate(plain); err != nil {
 		return fmt.Errorf("-estate: %w", err)

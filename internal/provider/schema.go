@@ -63,8 +63,8 @@ func arguments() map[string]schema.Attribute {
 		"retry_mode":                         text("How calls are tried again: `standard` (default) or `adaptive`. Also `AWS_RETRY_MODE`.", attrs.OneOf("standard", "adaptive")),
 		"token_bucket_rate_limiter_capacity": number("Tokens that the calls of one service and region may spend on being tried again: a further try costs 5, after a time-out 10. Without it there is no bound."),
 		"skip_credentials_validation":        flag("Do not check the credentials by a call to STS."),
-		"skip_metadata_api_check":            text("`true` keeps away from the EC2 metadata service, `false` insists on it."),
-		"skip_region_validation":             flag("Take regions that this version of the provider does not know."),
+		"skip_metadata_api_check":            text("`true` disables the EC2 metadata service, and `false` enables it."),
+		"skip_region_validation":             flag("Accept regions that this version of the provider does not know."),
 		"skip_requesting_account_id": flag("Do not ask for the account id. The check that resources are in the " +
 			"account of the state is then off."),
 		"ec2_metadata_service_endpoint": text("URL of the EC2 metadata service. Also `AWS_EC2_METADATA_SERVICE_ENDPOINT`, and that alone where the region comes from there too.",

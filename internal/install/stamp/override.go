@@ -68,7 +68,7 @@ func (d *directory) setGenerated(name, text string) error {
 	case err != nil && !errors.Is(err, fs.ErrNotExist):
 		return err
 	case err == nil && name == variableFile && !strings.HasPrefix(string(source), generatedHeader):
-		return fmt.Errorf("%s is a file of yours, and -override needs its name for the variable %s; rename it, or declare "+
+		return fmt.Errorf("%s already exists, and -override needs that file name for the variable %s; rename it, or declare "+
 			"the variable in it", path, moduleVariable)
 	}
 	d.files = append(d.files, hcledit.Overwrite(path, source, generatedHeader+text))

@@ -214,7 +214,7 @@ func TestStampOverwritesNoFile(t *testing.T) {
 	files := map[string]string{"main.tf": "module \"m\" {\n  source = \"./m\"\n}\n", "m/estate.tf": unstampedVPC}
 	enter(t, files)
 	result, err := plan(Options{Override: true})
-	if err == nil || !strings.Contains(err.Error(), "m/estate.tf is a file of yours") || result.Changes != nil {
+	if err == nil || !strings.Contains(err.Error(), "m/estate.tf already exists") || result.Changes != nil {
 		t.Errorf("got %v and %v", result.Changes, err)
 	}
 	wantFiles(t, files)

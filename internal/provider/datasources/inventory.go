@@ -75,7 +75,7 @@ func (d *inventorySource) Schema(_ context.Context, _ datasource.SchemaRequest, 
 
 func estateAttribute() schema.Attribute {
 	return schema.StringAttribute{
-		Optional: true, MarkdownDescription: "Estate that is asked for; the provider's, with its `previous_estates`, when unset.",
+		Optional: true, MarkdownDescription: "Estate to search. Defaults to the provider's, with its `previous_estates`.",
 		Validators: []validator.String{attrs.Valid(markers.CheckEstate, `tofu_estate = "networking-prod"`)},
 	}
 }

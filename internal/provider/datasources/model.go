@@ -179,8 +179,8 @@ func coverageAttribute() schema.Attribute {
 			"api":    computedString("`service`, the service's own listing, or `tagging`, the Resource Groups Tagging API."),
 			"objects": schema.Int64Attribute{Computed: true, MarkdownDescription: "How many resources it showed that no " +
 				"other listing had."},
-			"complete": schema.BoolAttribute{Computed: true, MarkdownDescription: "Whether it answered in full."},
-			"problem":  computedString("Why it did not, with the permission that is missing; else null."),
+			"complete": schema.BoolAttribute{Computed: true, MarkdownDescription: "Whether the listing is complete."},
+			"problem":  computedString("Why the listing is incomplete, with the missing permission; otherwise null."),
 		}},
 	}
 }

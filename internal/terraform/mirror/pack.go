@@ -131,7 +131,7 @@ var released = regexp.MustCompile(`^` + program + `_v(\d+\.\d+\.\d+(?:-[0-9A-Za-
 func check(binary string) (version, builtFor string, err error) {
 	name := released.FindStringSubmatch(filepath.Base(binary))
 	if name == nil {
-		return "", "", fmt.Errorf("%s: the version cannot be told. Give the file the name that it was released with, such as %s_v5.100.0_x5", binary, program)
+		return "", "", fmt.Errorf("%s: the file name has no version. Rename it to the name of the release, such as %s_v5.100.0_x5", binary, program)
 	}
 	if build, err := buildinfo.ReadFile(binary); err == nil {
 		return name[1], platformOf(build), checkBuild(binary, build)
@@ -142,11 +142,11 @@ func check(binary string) (version, builtFor string, err error) {
 // checkBuild rejects this program, and a binary for another operating system. Another architecture may be that of the CLI.
 func checkBuild(binary string, build *buildinfo.BuildInfo) error {
 	if isThisProgram(build) {
-		return fmt.Errorf("%s is this program, and not the hashicorp/aws that it needs. Name the one that HashiCorp released:\n  -from %s_VERSION_%s.zip",
+		return fmt.Errorf("%s is this program, not hashicorp/aws. Use HashiCorp's release:\n  -from %s_VERSION_%s.zip",
 			binary, program, platform)
 	}
 	if is := platformOf(build); !strings.HasPrefix(is, runtime.GOOS+"_") {
-		return fmt.Errorf("%s is for %s, and this program for %s. Name the one for %[3]s", binary, is, platform)
+		return fmt.Errorf("%s is for %s, but this program is for %s. Use the release for %[3]s", binary, is, platform)
 	}
 	return nil
 }
@@ -260,7 +260,7 @@ func (o PackOptions) verify(real original, version, self string) (string, error)
 			return lock, err
 		}
 	}
-	return "", fmt.Errorf("%s is not what %s has checksums of for hashicorp/aws %s. Nothing was written. If only those of %s are missing there, add them:\n"+
+	return "", fmt.Errorf("%s does not match the checksums in %s for hashicorp/aws %s. Nothing was written. If the checksums for %s are missing, add them:\n"+
 		"  tofu providers lock -platform=%[4]s hashicorp/aws\nElse name the release, with the list of checksums that came with it:\n"+
 		"  terraform-provider-estate mirror -from FILE.zip -sums SHA256SUMS %[5]s", real.from, lock, version, platform, o.Dir)
 }
@@ -296,7 +296,7 @@ func verifySum(list, name string) error {
 		if sum, err := fileHash(name); err != nil || strings.EqualFold(sum, fields[0]) {
 			return err
 		}
-		return fmt.Errorf("%s is not the file that %s has the checksum of. Nothing was written. Download it again", name, list)
+		return fmt.Errorf("%s does not match its checksum in %s. Nothing was written. Download it again", name, list)
 	}
-	return fmt.Errorf("%s names no %s. Nothing was written. Name the file that the list is about:\n  -from FILE", list, filepath.Base(name))
+	return fmt.Errorf("%s has no checksum for %s. Nothing was written. Use a file that it lists:\n  -from FILE", list, filepath.Base(name))
 }

@@ -153,12 +153,12 @@ func TestPackRefuses(t *testing.T) {
 			put(t, filepath.Join(dir, "sums"), "")
 			provide(t, dir, "5.10.0")
 			return PackOptions{Sums: filepath.Join(dir, "sums")}
-		}, "names no"},
+		}, "has no checksum for"},
 		"not what is listed": {func(t *testing.T, dir string) PackOptions {
 			put(t, filepath.Join(dir, "sums"), fmt.Sprintf("%064d  %s_v5.10.0_x5\n", 0, program))
 			provide(t, dir, "5.10.0")
 			return PackOptions{Sums: filepath.Join(dir, "sums")}
-		}, "is not the file"},
+		}, "does not match its checksum"},
 		"this program": {func(t *testing.T, dir string) PackOptions {
 			from := filepath.Join(dir, program+"_v5.10.0")
 			if err := os.Symlink(self, from); err != nil {

@@ -53,7 +53,7 @@ The address may be associated with an instance or a network interface. Where nei
 created elsewhere, such as a NAT gateway, is shown and left alone. EC2 returns neither ` + "`address`" + ` nor
 ` + "`associate_with_private_ip`" + `, so they show the configured values. ` + "`public_ip` and `private_ip`" + ` show the live ones.`,
 	Attrs: map[string]schema.Attribute{
-		"address":       attrs.OptionalString("Address to take from a pool of one's own, or to get back after it was released."),
+		"address":       attrs.OptionalString("Address to allocate from your own pool, or to recover after it was released."),
 		"allocation_id": attrs.ComputedString("ID of the allocation; the same as `id`."),
 		"arn":           attrs.ComputedString("ARN of the address."),
 		"associate_with_private_ip": attrs.OptionalString(

@@ -151,13 +151,13 @@ var policyBlocks = []string{
 
 func recordBlocks() map[string]schema.Block {
 	text := func(doc string) schema.StringAttribute { return attrs.OptionalString(doc, attrs.NotEmpty()) }
-	near := attrs.OneBlock("The place to which users have to be near.", map[string]schema.Attribute{
+	near := attrs.OneBlock("Routes by the distance between the user and a location.", map[string]schema.Attribute{
 		"aws_region":       text("Name of a region."),
 		"bias":             attrs.DefaultInt64(0, "How much larger or smaller the area is to be, from -99 to 99. Default `0`.", attrs.Between(-99, 99)),
 		"local_zone_group": text("Name of a local zone group."),
 	})
 	near.NestedObject.Blocks = map[string]schema.Block{"coordinates": schema.SetNestedBlock{
-		MarkdownDescription: "The place, where it is neither a region nor a local zone.",
+		MarkdownDescription: "Coordinates of the location, if it is neither a region nor a local zone.",
 		NestedObject: schema.NestedBlockObject{Attributes: map[string]schema.Attribute{
 			"latitude":  attrs.RequiredString("Degrees to the north, with two decimals at most.", attrs.NotEmpty()),
 			"longitude": attrs.RequiredString("Degrees to the east, with two decimals at most.", attrs.NotEmpty()),
@@ -178,7 +178,7 @@ func recordBlocks() map[string]schema.Block {
 		"failover_routing_policy": attrs.OneBlock("Whether the record is the primary or the secondary.", map[string]schema.Attribute{
 			"type": attrs.RequiredString("`PRIMARY` or `SECONDARY`.", attrs.OneOf(r53types.ResourceRecordSetFailover("").Values()...)),
 		}),
-		"geolocation_routing_policy": attrs.OneBlock("Where users are that get the record.", map[string]schema.Attribute{
+		"geolocation_routing_policy": attrs.OneBlock("Routes by the location of the user.", map[string]schema.Attribute{
 			"continent":   text("Two letters of a continent."),
 			"country":     text("Two letters of a country; `*` for all others."),
 			"subdivision": text("Code of a part of the country."),

@@ -85,7 +85,7 @@ writes. Nor are tags changed one by one where ` + "`endpoints`" + ` names an add
 			attrs.Conflicts("bucket_prefix")),
 		"bucket_domain_name": attrs.ComputedString("Domain name of the bucket, without its region."),
 		"bucket_namespace": attrs.OptionalComputedString("Namespace of the name: `global`, or `account-regional` for a name "+
-			"that ends in `-ACCOUNT-REGION-an`, which no other account can take. Needs `bucket`. Default: the one that the name is of.",
+			"that ends in `-ACCOUNT-REGION-an`, which no other account can take. Needs `bucket`. Defaults to the namespace that the name implies.",
 			attrs.OneOf(s3types.BucketNamespaceAccountRegional, s3types.BucketNamespaceGlobal), attrs.Requires("bucket")),
 		"bucket_prefix": attrs.OptionalComputedString("Start of the generated name, up to 37 characters. Default `terraform-`.",
 			attrs.Length(1, longestName-attrs.SuffixLength), attrs.Matches(prefixPattern, nameRule)),

@@ -102,7 +102,7 @@ var errExists = errors.New("a bucket of this name exists already")
 func createBucket(ctx context.Context, s *awsclient.Session, plan *bucket, tags markers.Tags, _ engine.Token) (engine.Key, error) {
 	name := plan.Name.ValueString()
 	if !namePattern.MatchString(name) {
-		return nil, fmt.Errorf("the name %q %s: S3 has buckets of other names from before 2018, and makes none", name, nameRule)
+		return nil, fmt.Errorf("the name %q %s: S3 accepts other names only for buckets from before 2018", name, nameRule)
 	}
 	in := &s3.CreateBucketInput{
 		Bucket:                     &name,
@@ -141,7 +141,7 @@ func createUntagged(ctx context.Context, s *awsclient.Session, in *s3.CreateBuck
 	}
 	in.CreateBucketConfiguration = configuration(s.Region, nil)
 	if _, err := api(s).CreateBucket(ctx, in); err != nil {
-		return fmt.Errorf("%w (this call was made without tags, since S3 said before: %s)", err, awsclient.Message(rejection))
+		return fmt.Errorf("%w (this call was sent without tags, because S3 rejected the first one: %s)", err, awsclient.Message(rejection))
 	}
 	return nil
 }

@@ -30,7 +30,7 @@ func deleteBucket(ctx context.Context, s *awsclient.Session, k engine.Key, prior
 	}
 	switch {
 	case awsclient.HasCode(err, "BucketNotEmpty") && force:
-		return engine.RetryableError{Err: fmt.Errorf("objects are written to the bucket while it is emptied, and it stays for the moment: %w", err)}
+		return engine.RetryableError{Err: fmt.Errorf("the bucket was not deleted, because objects were written to it while it was being emptied: %w", err)}
 	case awsclient.HasCode(err, "BucketNotEmpty"):
 		return fmt.Errorf("the bucket contains objects, or old versions of them, and force_destroy is off. Empty it, or "+
 			"set force_destroy = true and apply before the destroy. S3 error: %s", awsclient.Message(err))

@@ -87,7 +87,7 @@ func explainError(ctx context.Context, s *awsclient.Session, bucket string, err 
 	switch {
 	case unknown != nil:
 		return false, fmt.Errorf("the name %q belongs to a bucket of another account, or %s is not allowed: "+
-			"S3 refuses both alike, and %s, which tells them apart, failed (%s). Use another name in the first case, "+
+			"S3 returns the same error for both, and %s, which tells them apart, failed (%s). Use another name in the first case, "+
 			"and allow the action in the second. S3 error: %s",
 			bucket, awsclient.DeniedAction(err), "s3:ListAllMyBuckets", awsclient.Message(unknown), awsclient.Message(err))
 	case ours:
