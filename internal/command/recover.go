@@ -123,8 +123,8 @@ func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, 
 	if err != nil {
 		return Failed, err
 	}
-	for _, detail := range search.Warnings() {
-		in.warn("Warning from the recovery", detail)
+	for _, detail := range search.PreviousEstateWarnings() {
+		in.warn("Resources of a previous estate", detail)
 	}
 	in.result = all
 	status, err := in.printImports(all)

@@ -7,6 +7,7 @@ import (
 
 // Create is a resource instance that is about to be created.
 type Create struct {
+	Estate     string
 	Address    markers.Address
 	OnExisting OnExisting
 	// Explicit is set if the user asked for "adopt", in the resource, the provider block or the environment. Only then

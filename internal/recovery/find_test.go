@@ -1,7 +1,6 @@
 package recovery
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
@@ -112,25 +111,29 @@ func TestPreviousEstateOfAnotherStateIsReported(t *testing.T) {
 		p.provider += `;previous_estates = ["old"]`
 		ours := p.add("aws_iam_role", tagged("old", "aws_iam_role.app", here), "name=app")
 		network := p.add("aws_vpc", tagged("old", "aws_vpc.main", elsewhere), vpcArgs)
-		warns := func(r *recovered, want bool) {
-			p.t.Helper()
-			const text = `previous estate "old" whose tags do not name this state: aws_vpc.main. If`
-			if strings.Contains(strings.Join(r.warnings, "\n"), text) != want || !want && len(r.warnings) > 0 {
-				p.t.Errorf("got the warnings %q; want one about aws_vpc.main: %t", r.warnings, want)
-			}
-		}
+		const warning = `previous estate "old" whose tags do not name this state: aws_vpc.main. If`
 		retag := func(estate, at string) { p.aws.Find("aws_vpc", network, "").Tags = tagged(estate, "aws_vpc.main", at) }
-		warns(run().has("aws_iam_role.app", ours), false)
+		run().has("aws_iam_role.app", ours).warnsOfNothing()
 		retag("old", "") // a binding in format 1
-		warns(run().has("aws_iam_role.app", ours, "aws_vpc.main", network), true)
+		run().has("aws_iam_role.app", ours, "aws_vpc.main", network).warns(warning)
 		p.Anywhere = true
 		retag("shop", elsewhere)
-		warns(run().has("aws_iam_role.app", ours, "aws_vpc.main", network), false)
+		run().has("aws_iam_role.app", ours, "aws_vpc.main", network).warnsOfNothing()
 		retag("old", elsewhere)
-		warns(run().has("aws_iam_role.app", ours, "aws_vpc.main", network), true)
+		run().has("aws_iam_role.app", ours, "aws_vpc.main", network).warns(warning)
 
 		p.provider = `estate = "shop"` // as the warning advises
 		run().has()
+	})
+}
+
+func TestChildInAPreviousEstateIsReported(t *testing.T) {
+	bothOutputs(t, policy, func(p *project, run func() *recovered) {
+		p.provider += `;previous_estates = ["old"]`
+		p.Anywhere = true
+		p.add("aws_iam_role", tagged("old", "aws_iam_role.app", elsewhere), "name=app")
+		id := p.addPolicy()
+		run().has("aws_iam_role_policy.app", id).warns("do not name this state: aws_iam_role_policy.app. If")
 	})
 }
 

@@ -167,7 +167,7 @@ func (p *project) findImportsWith(o ImportOptions) *recovered {
 	}
 	imports, err := search.Find(p.t.Context())
 	p.check(err)
-	out.warnings = search.Warnings()
+	out.warnings = search.PreviousEstateWarnings()
 	for _, i := range imports {
 		if i.ID != "" {
 			out.ids[i.Address] = i.ID
@@ -211,6 +211,21 @@ func (r *recovered) explains(address, text string) *recovered {
 		r.t.Errorf("%s: got the reason %q, want %q in it", address, r.reasons[address], text)
 	}
 	return r
+}
+
+// warns requires a warning that contains a text.
+func (r *recovered) warns(text string) {
+	r.t.Helper()
+	if !strings.Contains(strings.Join(r.warnings, "\n"), text) {
+		r.t.Errorf("got the warnings %q, want %q in one", r.warnings, text)
+	}
+}
+
+func (r *recovered) warnsOfNothing() {
+	r.t.Helper()
+	if len(r.warnings) > 0 {
+		r.t.Errorf("got the warnings %q, want none", r.warnings)
+	}
 }
 
 // fails requires an error that contains a text, and no output.

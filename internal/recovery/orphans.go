@@ -136,6 +136,8 @@ type orphanSearch struct {
 	*run
 	// declared has escaped addresses, and bindings those of the resources in the state.
 	declared, bindings map[string]bool
+	// locations has the state locations in those bindings.
+	locations map[string]bool
 	// providers has the provider configuration of each block. A state has one for all instances.
 	providers map[string]string
 	// seen has the ARNs and the addresses of the orphans.
@@ -148,7 +150,7 @@ type orphanSearch struct {
 func (r *run) newOrphanSearch() *orphanSearch {
 	s := &orphanSearch{
 		run: r, declared: map[string]bool{}, bindings: map[string]bool{}, providers: map[string]string{},
-		seen: map[string]bool{}, skipped: map[string]string{},
+		locations: map[string]bool{}, seen: map[string]bool{}, skipped: map[string]string{},
 	}
 	for _, p := range r.last.instances {
 		s.declared[addressKey(p.Address)], s.providers[p.Address.Block().String()] = true, p.Provider
@@ -162,6 +164,9 @@ func (r *run) newOrphanSearch() *orphanSearch {
 		}
 	}
 	delete(s.bindings, "")
+	for binding := range s.bindings {
+		s.locations[markers.BindingLocation(binding)] = true
+	}
 	return s
 }
 
@@ -208,6 +213,11 @@ func (s *orphanSearch) consider(area searchArea, name string, live markers.Obser
 	case s.declared[addressKey(a)], s.declared[addressKey(moved)]:
 	case invalid != nil:
 		s.skipped[name] = "It has no valid address tag."
+	case s.mayBelongToPreviousEstate(area.session, live):
+		s.skipped[name] = fmt.Sprintf("It is tagged with the previous estate %q, and another state may manage it.", live.Estate)
+	case s.isOfUnrelatedState(live.Binding):
+		s.skipped[name] = fmt.Sprintf("It is bound to the state at %s, which managed none of the declared resources.",
+			markers.BindingLocation(live.Binding))
 	case !strings.HasPrefix(a.Type, area.prefix), provider != "" && provider != area.provider:
 		s.skipped[name] = "No provider configuration fits " + a.String() + "."
 	case s.seen[a.String()]:
@@ -220,6 +230,13 @@ func (s *orphanSearch) consider(area searchArea, name string, live markers.Obser
 		s.seen[i.name] = true
 		delete(s.skipped, name)
 	}
+}
+
+// isOfUnrelatedState reports whether a binding names a location that no resource of this state was bound to. -anywhere
+// accepts every location, but two states can share an estate. Without any such resource, there is nothing to compare.
+func (s *orphanSearch) isOfUnrelatedState(binding string) bool {
+	at := markers.BindingLocation(binding)
+	return s.Anywhere && at != "" && !s.IsHere(binding) && len(s.locations) > 0 && !s.locations[at]
 }
 
 // orderOrphans makes each orphan depend on those whose ID or ARN it contains, so that it is destroyed before them.

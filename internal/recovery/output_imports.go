@@ -101,8 +101,8 @@ func (search *ImportSearch) Find(ctx context.Context) ([]Import, error) {
 	return out, ctx.Err()
 }
 
-// Warnings returns what Find has to report about the search as a whole.
-func (search *ImportSearch) Warnings() []string { return search.run.warnings }
+// PreviousEstateWarnings names the instances for which Find has returned a resource that another state may manage.
+func (search *ImportSearch) PreviousEstateWarnings() []string { return search.run.warnings }
 
 func (s *listedSession) importOf(ctx context.Context, i *instance) Import {
 	out, q := Import{Address: i.name}, s.query(i)

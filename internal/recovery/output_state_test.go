@@ -144,6 +144,32 @@ func TestOrphansAreIncludedOnlyWhenAsked(t *testing.T) {
 	p.rebuildState().has("aws_vpc.main", network, "aws_subnet.gone", orphan).reports("aws_subnet.gone", Orphan, "")
 }
 
+// After a split, or in an environment that got its own estate, another state still uses the previous name.
+func TestResourcesOfAPreviousEstateAreOrphansOnlyIfBoundHere(t *testing.T) {
+	t.Parallel()
+	for _, anywhere := range []bool{false, true} {
+		p := newProject(t, vpc)
+		p.provider += `;previous_estates = ["old"]`
+		p.Orphans, p.Anywhere = true, anywhere
+		network := p.own("aws_vpc.main", vpcArgs)
+		orphan := p.add("aws_subnet", tagged("old", "aws_subnet.gone", here), "vpc_id="+network)
+		p.add("aws_subnet", tagged("old", "aws_subnet.theirs", elsewhere), "vpc_id="+network)
+		p.add("aws_subnet", tagged("old", "aws_subnet.unlocated", ""), "vpc_id="+network)
+		p.rebuildState().has("aws_vpc.main", network, "aws_subnet.gone", orphan).warns(`tagged with the previous estate "old"`)
+	}
+}
+
+func TestOrphansComeOnlyFromTheLocationsOfRecoveredResources(t *testing.T) {
+	t.Parallel()
+	const third = "s3/third/cccccccc"
+	p := newProject(t, vpc)
+	p.Orphans, p.Anywhere = true, true
+	network := p.add("aws_vpc", tagged("shop", "aws_vpc.main", elsewhere), vpcArgs)
+	orphan := p.add("aws_subnet", tagged("shop", "aws_subnet.gone", elsewhere), "vpc_id="+network)
+	p.add("aws_subnet", tagged("shop", "aws_subnet.theirs", third), "vpc_id="+network)
+	p.rebuildState().has("aws_vpc.main", network, "aws_subnet.gone", orphan).warns("bound to the state at " + third)
+}
+
 // The next apply would destroy them, although one of them is the instance's resource.
 func TestAmbiguousResourcesAreNotOrphans(t *testing.T) {
 	t.Parallel()

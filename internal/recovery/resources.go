@@ -216,22 +216,29 @@ func (r *run) checkOwner(i *instance, what string, tags map[string]string) error
 	}
 }
 
-// warnAboutPreviousEstates names the resources that were found under an earlier name of the estate, unless their bindings
-// show that this state managed them. Another environment may still use that name.
+// mayBelongToPreviousEstate reports whether tags have an earlier name of the estate, which another environment may
+// still use, and no binding that shows that this state wrote them.
+func (r *run) mayBelongToPreviousEstate(s session, live markers.Observed) bool {
+	previous := upstream.AsStrings(s.providerConfig()[ownership.PreviousEstatesArgument])
+	return live.Estate != r.Estate && slices.Contains(previous, live.Estate) && !r.IsHere(live.Binding)
+}
+
+// warnAboutPreviousEstates names the recovered instances whose resource, or its parent, may belong to a previous estate.
 func (r *run) warnAboutPreviousEstates() {
 	byEstate := map[string][]string{}
 	for _, i := range r.planned {
-		if i.kept || i.found == nil || i.found.method != ByTag || r.IsHere(i.found.Binding()) {
+		if i.kept || i.found == nil {
 			continue
 		}
-		previous := upstream.AsStrings(i.request.session.providerConfig()[ownership.PreviousEstatesArgument])
-		if estate := i.found.Tags[markers.EstateKey]; estate != r.Estate && slices.Contains(previous, estate) {
-			byEstate[estate] = append(byEstate[estate], i.name)
+		for _, tags := range []map[string]string{i.found.Tags, i.found.parentTags} {
+			if live := markers.Observe(tags, false); r.mayBelongToPreviousEstate(i.request.session, live) {
+				byEstate[live.Estate] = append(byEstate[live.Estate], i.name)
+			}
 		}
 	}
 	for _, estate := range slices.Sorted(maps.Keys(byEstate)) {
 		r.warn("These instances have resources of the previous estate %q whose tags do not name this state: %s. If another "+
-			"state still manages them, discard this result, remove %[1]q from previous_estates, and run recover again.",
+			"state still manages them, delete this result, remove %[1]q from previous_estates, and run recover again.",
 			estate, list(byEstate[estate]))
 	}
 }

@@ -213,7 +213,7 @@ func (c *createRequest) choose(ctx context.Context, live []*discovery.Resource, 
 // rules returns the create as the decision table of all types takes it.
 func (c *createRequest) rules() ownership.Create {
 	return ownership.Create{
-		Address: c.address, Location: c.location,
+		Estate: c.Estate, Address: c.address, Location: c.location,
 		OnExisting: cmp.Or(c.onExisting(), ownership.ExistingAdopt), Explicit: c.onExisting() == ownership.ExistingAdopt,
 	}
 }

@@ -40,7 +40,7 @@ func Conflict(about Subject, c *ownership.Conflict) *Diagnostic {
 	case ownership.UnknownRun:
 		return UnknownRun(existing, estate, c.Create.Location)
 	default:
-		return otherState(existing, estate, markers.BindingLocation(first.Binding), c.Create.Location.ID)
+		return otherState(existing, first, c.Create)
 	}
 }
 
@@ -104,16 +104,22 @@ func predatesTest(about Subject, estate string) *Diagnostic {
 	).in(GroupOtherState)
 }
 
-func otherState(about Subject, estate, owner, current string) *Diagnostic {
+func otherState(about Subject, found ownership.Candidate, create ownership.Create) *Diagnostic {
+	estate, owner, current := cmp.Or(found.Class.Observed.Estate, create.Estate), markers.BindingLocation(found.Binding), create.Location.ID
 	separate := strconv.Quote(estate + "-copy")
 	if name := OtherWorkspace(owner, current); name != "" {
 		separate = EstateByWorkspace(estate, name, OtherWorkspace(current, owner))
 	}
+	separate = Advice("If this is a separate deployment, such as a workspace, a Terragrunt unit, a copy or a preview, give it "+
+		"an estate of its own", "estate = "+separate)
+	if estate != create.Estate {
+		separate = fmt.Sprintf("It is tagged with the previous estate %q. If a separate deployment still uses that name, remove it "+
+			"from previous_estates, once the tags of this state's resources have the current one.", estate)
+	}
 	return Error(otherStateSummary,
 		fmt.Sprintf("%s belongs to %s; this run uses %s. No resource of that state was adopted or created again.",
 			about, Location(owner), Location(current)),
-		Advice("If this is a separate deployment, such as a workspace, a Terragrunt unit, a copy or a preview, give it "+
-			"an estate of its own", "estate = "+separate),
+		separate,
 		Advice("If it is the same deployment, and its state was lost or moved, adopt its resources once", applyAdopting),
 		"To move only some resources from that state to this one, follow "+TransferGuide+".",
 	).in(GroupOtherState)

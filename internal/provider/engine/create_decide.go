@@ -45,7 +45,8 @@ func (a *lookup) decide(ctx context.Context, f lookupResult) (decision, diag.Dia
 // ownershipRequest describes this create to package ownership.
 func (a *lookup) ownershipRequest() ownership.Create {
 	return ownership.Create{
-		Address: a.want.address, OnExisting: a.want.mode, FixedName: a.want.uniqueName, Location: a.walk.Location,
+		Estate: a.walk.Estate.ValueString(), Address: a.want.address, Location: a.walk.Location,
+		OnExisting: a.want.mode, FixedName: a.want.uniqueName,
 		Explicit: a.want.mode == ownership.ExistingAdopt && (a.want.explicit || a.walk.OnExisting == ownership.ExistingAdopt),
 	}
 }

@@ -71,6 +71,14 @@ var createRules = []rule{
 		other.apply().writesOnlyTags()
 		other.owns()
 	}},
+	{"a previous estate that another state still uses", assigned, func(d *directory) {
+		other := d.deploy().otherWorkspace()
+		other.Estate, other.PreviousEstates = "staging", []string{"shop"}
+		other.apply().stops("previous_estates")
+		other.PreviousEstates = nil
+		other.apply().leaves(2)
+		d.destroy().leaves(1)
+	}},
 	{"a test adopts only when asked, and destroys nothing", tagged, func(d *directory) {
 		test := d.deploy().withoutState()
 		test.Location = location.Location{ID: "test/default/cccccccc", Test: true}

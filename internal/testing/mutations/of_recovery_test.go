@@ -105,9 +105,27 @@ var ofRecovery = []mutation{
 	},
 	{
 		breaks: "recovery: another state's resource in a previous estate is taken silently", file: "internal/recovery/resources.go",
-		old: `estate != r.Estate && slices.Contains(previous, estate) {`,
-		new: `estate == r.Estate && slices.Contains(previous, estate) {`,
+		old: `{i.found.Tags, i.found.parentTags}`,
+		new: `{i.found.parentTags}`,
 		dir: "internal/recovery", tests: []string{"TestPreviousEstateOfAnotherStateIsReported"},
+	},
+	{
+		breaks: "recovery: a child in a previous estate is taken silently", file: "internal/recovery/resources.go",
+		old: `{i.found.Tags, i.found.parentTags}`,
+		new: `{i.found.Tags}`,
+		dir: "internal/recovery", tests: []string{"TestChildInAPreviousEstateIsReported"},
+	},
+	{
+		breaks: "recovery: another state's resource in a previous estate is an orphan", file: "internal/recovery/orphans.go",
+		old: `case s.mayBelongToPreviousEstate(area.session, live):`,
+		new: `case false:`,
+		dir: "internal/recovery", tests: []string{"TestResourcesOfAPreviousEstateAreOrphansOnlyIfBoundHere"},
+	},
+	{
+		breaks: "recovery: with -anywhere, the resources of a third state are orphans", file: "internal/recovery/orphans.go",
+		old: `case s.isOfUnrelatedState(live.Binding):`,
+		new: `case false:`,
+		dir: "internal/recovery", tests: []string{"TestOrphansComeOnlyFromTheLocationsOfRecoveredResources"},
 	},
 	{
 		breaks: "recovery: a second workspace gets the untaggable resources", file: "internal/recovery/run.go",
