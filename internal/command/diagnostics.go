@@ -11,7 +11,6 @@ import (
 
 const width = 100
 
-
 // maxListed is how many findings of one kind are printed. The rest are counted.
 const maxListed = 20
 
