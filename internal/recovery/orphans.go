@@ -110,6 +110,7 @@ func (r *run) findOrphans(ctx context.Context) ([]*instance, error) {
 			return nil, fmt.Errorf("looking for orphans: %w", err)
 		}
 	}
+	search.dropMixedLocations()
 	err := r.each(ctx, "Reading orphans", search.orphans, func(ctx context.Context, i *instance) (err error) {
 		if i.found, err = i.request.session.find(ctx, i); err != nil {
 			return err
@@ -138,6 +139,8 @@ type orphanSearch struct {
 	declared, bindings map[string]bool
 	// locations has the state locations in those bindings.
 	locations map[string]bool
+	// boundTo has the state location of each orphan whose binding names one.
+	boundTo map[*instance]string
 	// providers has the provider configuration of each block. A state has one for all instances.
 	providers map[string]string
 	// seen has the ARNs and the addresses of the orphans.
@@ -150,7 +153,7 @@ type orphanSearch struct {
 func (r *run) newOrphanSearch() *orphanSearch {
 	s := &orphanSearch{
 		run: r, declared: map[string]bool{}, bindings: map[string]bool{}, providers: map[string]string{},
-		locations: map[string]bool{}, seen: map[string]bool{}, skipped: map[string]string{},
+		locations: map[string]bool{}, boundTo: map[*instance]string{}, seen: map[string]bool{}, skipped: map[string]string{},
 	}
 	for _, p := range r.last.instances {
 		s.declared[addressKey(p.Address)], s.providers[p.Address.Block().String()] = true, p.Provider
@@ -229,14 +232,35 @@ func (s *orphanSearch) consider(area searchArea, name string, live markers.Obser
 		s.orphans, s.seen[name], s.providers[a.Block().String()] = append(s.orphans, i), true, area.provider
 		s.seen[i.name] = true
 		delete(s.skipped, name)
+		if at := markers.BindingLocation(live.Binding); at != "" {
+			s.boundTo[i] = at
+		}
 	}
 }
 
 // isOfUnrelatedState reports whether a binding names a location that no resource of this state was bound to. -anywhere
-// accepts every location, but two states can share an estate. Without any such resource, there is nothing to compare.
+// accepts every location, but two states can share an estate. Without any such resource, dropMixedLocations decides.
 func (s *orphanSearch) isOfUnrelatedState(binding string) bool {
 	at := markers.BindingLocation(binding)
 	return s.Anywhere && at != "" && !s.IsHere(binding) && len(s.locations) > 0 && !s.locations[at]
+}
+
+// dropMixedLocations skips the orphans of other locations if they come from several states, and no declared resource
+// shows which of those was lost.
+func (s *orphanSearch) dropMixedLocations() {
+	all := upstream.Distinct(slices.Collect(maps.Values(s.boundTo)))
+	if !s.Anywhere || len(s.locations) > 0 || len(all) < 2 {
+		return
+	}
+	s.orphans = slices.DeleteFunc(s.orphans, func(i *instance) bool {
+		at, bound := s.boundTo[i]
+		if !bound || s.Location.Is(at) {
+			return false
+		}
+		s.skipped[i.name] = fmt.Sprintf("It is bound to the state at %s, and several states use this estate. If that is the "+
+			"lost one, declare one of its resources and run recover again.", at)
+		return true
+	})
 }
 
 // orderOrphans makes each orphan depend on those whose ID or ARN it contains, so that it is destroyed before them.

@@ -159,9 +159,23 @@ func TestResourcesOfAPreviousEstateAreOrphansOnlyIfBoundHere(t *testing.T) {
 	}
 }
 
+const third = "s3/third/cccccccc"
+
+func TestOrphansOfSeveralStatesNeedADeclaredResource(t *testing.T) {
+	t.Parallel()
+	p := newProject(t, "")
+	p.Orphans, p.Anywhere = true, true
+	network := p.add("aws_vpc", tagged("shop", "aws_vpc.main", elsewhere), vpcArgs)
+	orphan := p.add("aws_subnet", tagged("shop", "aws_subnet.gone", elsewhere), "vpc_id="+network)
+	p.rebuildState().has("aws_vpc.main", network, "aws_subnet.gone", orphan)
+	p.add("aws_subnet", tagged("shop", "aws_subnet.theirs", third), "vpc_id="+network)
+	p.rebuildState().has().warns("several states use this estate")
+	p.config = vpc // as the warning advises
+	p.rebuildState().has("aws_vpc.main", network, "aws_subnet.gone", orphan)
+}
+
 func TestOrphansComeOnlyFromTheLocationsOfRecoveredResources(t *testing.T) {
 	t.Parallel()
-	const third = "s3/third/cccccccc"
 	p := newProject(t, vpc)
 	p.Orphans, p.Anywhere = true, true
 	network := p.add("aws_vpc", tagged("shop", "aws_vpc.main", elsewhere), vpcArgs)

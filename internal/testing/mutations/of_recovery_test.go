@@ -128,6 +128,12 @@ var ofRecovery = []mutation{
 		dir: "internal/recovery", tests: []string{"TestOrphansComeOnlyFromTheLocationsOfRecoveredResources"},
 	},
 	{
+		breaks: "recovery: without a declared resource, the resources of several states are orphans", file: "internal/recovery/orphans.go",
+		old: `|| len(all) < 2 {`,
+		new: `|| len(all) < 3 {`,
+		dir: "internal/recovery", tests: []string{"TestOrphansOfSeveralStatesNeedADeclaredResource"},
+	},
+	{
 		breaks: "recovery: a second workspace gets the untaggable resources", file: "internal/recovery/run.go",
 		old: `r.guessIntegers, r.dropUnowned, `,
 		new: `r.guessIntegers, `,
