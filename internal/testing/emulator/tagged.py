@@ -1,12 +1,20 @@
 """The resources that AWS's tagging API serves and moto's does not, with access to their tags."""
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from typing import Any
 
 from moto.core.base_backend import BackendDict
 
 Tags = dict[str, str]
+
+
+def as_dict(pairs: Iterable[dict[str, str]] | None) -> Tags:
+    return {pair["Key"]: pair.get("Value", "") for pair in pairs or []}
+
+
+def as_pairs(tags: Tags) -> list[dict[str, str]]:
+    return [{"Key": key, "Value": value} for key, value in tags.items()]
 
 
 @dataclass
@@ -33,11 +41,10 @@ def in_pairs(model: Any) -> Resource:
     keyed = isinstance(model.tags, dict)
 
     def replace(new: Tags) -> None:
-        pairs = [{"Key": key, "Value": value} for key, value in new.items()]
+        pairs = as_pairs(new)
         model.tags = {pair["Key"].lower(): pair for pair in pairs} if keyed else pairs
 
-    current = model.tags.values() if keyed else model.tags or []
-    return Resource(model.arn, {pair["Key"]: pair["Value"] for pair in current}, replace)
+    return Resource(model.arn, as_dict(model.tags.values() if keyed else model.tags), replace)
 
 
 def apigatewayv2(backend: Any) -> Iterator[Resource]:
@@ -108,6 +115,7 @@ SERVICES: dict[str, Callable[[Any], Iterator[Resource]]] = {
     "servicediscovery": lambda b: (in_tagger(m.arn, b.tagger) for m in values(b.namespaces, b.services)),
     "sqs": lambda b: (in_dict(m.queue_arn, m.tags) for m in values(b.queues)),
     "ssm": ssm,
+    "ssoadmin": lambda b: map(in_pairs, b.permission_sets),
 }
 
 
