@@ -10,6 +10,21 @@ from moto.resourcegroupstaggingapi.models import ResourceGroupsTaggingAPIBackend
 import tagged
 from patching import Method, wrap
 
+# AWS lists the resources of these services, but only their own operations write tags. Source: the managed policy
+# ResourceGroupsTaggingAPITagUntagSupportedResources has none of their actions. By the Resource Groups User Guide, it covers all
+# services that TagResources supports except API Gateway, CloudFormation, CodeBuild and Service Catalog.
+LISTED_ONLY = {"application-autoscaling", "budgets", "scheduler", "shield", "sso"}
+
+
+def writable(backend: Any) -> dict[str, tagged.Resource]:
+    known = tagged.resources(backend.account_id, backend.region_name)
+    return {arn: resource for arn, resource in known.items() if arn.split(":")[2] not in LISTED_ONLY}
+
+
+def is_cloudfront(arn: str) -> bool:
+    """moto has CloudFront in every region. By "Supported resources" in the Resource Groups User Guide, it is in us-east-1."""
+    return arn.startswith("arn:aws:cloudfront:")
+
 
 def resource_type(arn: str) -> str:
     """Returns the type as the ARN spells it, such as logs:log-group. moto has spellings of its own."""
@@ -29,6 +44,8 @@ def _get_resources_generator(
     for arn, resource in tagged.resources(self.account_id, self.region_name).items():
         if resource.tags:
             found.setdefault(arn, TaggedResource(arn, resource.tags, resource_type(arn)))
+    if self.region_name != "us-east-1":
+        found = {arn: entry for arn, entry in found.items() if not is_cloudfront(arn)}
     has_tags = make_tag_matcher(tag_filters)
     for arn, entry in found.items():
         has_type = any(match_resource_type(t, resource_type_filters) for t in (entry.resource_type, resource_type(arn)))
@@ -38,12 +55,13 @@ def _get_resources_generator(
 
 @wrap(Backend)
 def _get_backend_for_resource(self: Any, original: Method, arn: str) -> Any:
-    return None if ":autoScalingGroup:" in arn else original(arn)
+    elsewhere = is_cloudfront(arn) and self.region_name != "us-east-1"
+    return None if elsewhere or ":autoScalingGroup:" in arn else original(arn)
 
 
 @wrap(Backend)
 def tag_resources(self: Any, original: Method, resource_arns: list[str], tags: tagged.Tags) -> Any:
-    known = tagged.resources(self.account_id, self.region_name)
+    known = writable(self)
     for arn in known.keys() & resource_arns:
         known[arn].replace_tags(known[arn].tags | tags)
     return original([arn for arn in resource_arns if arn not in known], tags)
@@ -51,7 +69,7 @@ def tag_resources(self: Any, original: Method, resource_arns: list[str], tags: t
 
 @wrap(Backend)
 def untag_resources(self: Any, original: Method, resource_arn_list: list[str], tag_keys: list[str]) -> Any:
-    known = tagged.resources(self.account_id, self.region_name)
+    known = writable(self)
     for arn in known.keys() & resource_arn_list:
         known[arn].replace_tags({key: value for key, value in known[arn].tags.items() if key not in tag_keys})
     return original([arn for arn in resource_arn_list if arn not in known], tag_keys)

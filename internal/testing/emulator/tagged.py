@@ -1,4 +1,8 @@
-"""The resources that AWS's tagging API serves and moto's does not, with access to their tags."""
+"""The resources that AWS's tagging API serves and moto's does not, with access to their tags.
+
+Source: "Services that support the Resource Groups Tagging API" in its API reference. GetResources supports all types but IAM
+users, IAM roles and Auto Scaling groups.
+"""
 
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
@@ -47,10 +51,60 @@ def in_pairs(model: Any) -> Resource:
     return Resource(model.arn, as_dict(model.tags.values() if keyed else model.tags), replace)
 
 
+def in_attribute(arn: str, model: Any) -> Resource:
+    """For a model whose tags are a dictionary, None or absent."""
+    return Resource(arn, dict(getattr(model, "tags", None) or {}), lambda new: setattr(model, "tags", new))
+
+
+def prefix(backend: Any, service: str) -> str:
+    return f"arn:{backend.partition}:{service}:{backend.region_name}:{backend.account_id}"
+
+
+def apigateway(backend: Any) -> Iterator[Resource]:
+    models_by_path = {
+        "apikeys": backend.keys,
+        "domainnames": backend.domain_names,
+        "restapis": backend.apis,
+        "usageplans": backend.usage_plans,
+        "vpclinks": backend.vpc_links,
+    } | {f"restapis/{api.id}/stages": api.stages for api in backend.apis.values()}
+    for path, models in models_by_path.items():
+        for name, model in models.items():
+            yield in_attribute(f"arn:{backend.partition}:apigateway:{backend.region_name}::/{path}/{name}", model)
+
+
 def apigatewayv2(backend: Any) -> Iterator[Resource]:
+    yield from (in_attribute(domain.domain_name_arn, domain) for domain in backend.domain_names.values())
+    yield from (in_tagger(link.arn, backend.tagger) for link in backend.vpc_links.values())
     for api in backend.apis.values():
         yield in_tagger(api.arn, backend.tagger)
         yield from (in_dict(f"{api.arn}/stages/{name}", stage.tags) for name, stage in api.stages.items())
+
+
+def backup(backend: Any) -> Iterator[Resource]:
+    yield from (in_tagger(m.backup_plan_arn, backend.tagger) for m in backend.plans.values() if not m.deletion_date)
+    yield from (in_tagger(m.backup_vault_arn, backend.tagger) for m in backend.vaults.values())
+    yield from (in_tagger(m.report_plan_arn, backend.tagger) for m in backend.report_plans.values())
+
+
+def batch(backend: Any) -> Iterator[Resource]:
+    models = values(backend._compute_environments, backend._job_queues, backend._job_definitions, backend._scheduling_policies)
+    return (in_tagger(model.arn, backend.tagger) for model in models)
+
+
+def budgets(backend: Any) -> Iterator[Resource]:
+    for account, models in backend.budgets.items():
+        yield from (in_attribute(f"arn:aws:budgets::{account}:budget/{name}", model) for name, model in models.items())
+
+
+def cloudwatch(backend: Any) -> Iterator[Resource]:
+    yield from (in_tagger(alarm.alarm_arn, backend.tagger) for alarm in backend.alarms.values())
+    yield from (in_tagger(rule.rule_arn, backend.tagger) for rule in backend.insight_rules.values())
+
+
+def cognitoidentity(backend: Any) -> Iterator[Resource]:
+    for name, pool in backend.identity_pools.items():
+        yield in_attribute(f"{prefix(backend, 'cognito-identity')}:identitypool/{name}", pool)
 
 
 def ec2(backend: Any) -> Iterator[Resource]:
@@ -65,9 +119,8 @@ def ec2(backend: Any) -> Iterator[Resource]:
         "vpc-endpoint": backend.vpc_end_points,
         "vpn-gateway": backend.vpn_gateways,
     }
-    prefix = f"arn:{backend.partition}:ec2:{backend.region_name}:{backend.account_id}"
     for kind, ids in ids_by_type.items():
-        yield from (in_dict(f"{prefix}:{kind}/{i}", backend.tags[i]) for i in ids if i)
+        yield from (in_dict(f"{prefix(backend, 'ec2')}:{kind}/{i}", backend.tags[i]) for i in ids if i)
 
 
 def elbv2(backend: Any) -> Iterator[Resource]:
@@ -75,6 +128,13 @@ def elbv2(backend: Any) -> Iterator[Resource]:
     rules = [rule for listener in listeners for rule in listener.rules.values()]
     for model in *backend.load_balancers.values(), *backend.target_groups.values(), *listeners, *rules:
         yield in_tagger(model.arn, backend.tagging_service)
+
+
+def guardduty(backend: Any) -> Iterator[Resource]:
+    for detector in backend.detectors.values():
+        arn = f"{prefix(backend, 'guardduty')}:detector/{detector.id}"
+        yield in_attribute(arn, detector)
+        yield from (in_attribute(f"{arn}/filter/{name}", model) for name, model in detector.filters.items())
 
 
 def iam(backend: Any) -> Iterator[Resource]:
@@ -94,39 +154,66 @@ def ssm(backend: Any) -> Iterator[Resource]:
             yield in_dict(f"{backend.ssm_prefix}/{name.lstrip('/')}", backend._resource_tags["Parameter"][name])
 
 
+def wafv2(backend: Any) -> Iterator[Resource]:
+    models = values(backend.wacls, backend.ip_sets, backend.rule_groups, backend.regex_pattern_sets)
+    return (in_tagger(model.arn, backend.tagging_service) for model in models)
+
+
 def values(*collections: Any) -> list[Any]:
     return [model for collection in collections for model in collection.values()]
 
 
 SERVICES: dict[str, Callable[[Any], Iterator[Resource]]] = {
+    "apigateway": apigateway,
     "apigatewayv2": apigatewayv2,
+    "applicationautoscaling": lambda b: (in_attribute(m.arn, m) for m in values(*b.targets.values())),
     "awslambda": lambda b: (in_dict(m.arn, m.tags) for m in values(b._event_source_mappings)),
+    "backup": backup,
+    "batch": batch,
+    "budgets": budgets,
+    "cloudtrail": lambda b: (in_tagger(m.arn, b.tagging_service) for m in values(b.trails)),
+    "cloudwatch": cloudwatch,
+    "cognitoidentity": cognitoidentity,
+    "cognitoidp": lambda b: (in_dict(m.arn, m.extended_config.setdefault("UserPoolTags", {})) for m in values(b.user_pools)),
     "ec2": ec2,
     "ecr": lambda b: (in_tagger(m.arn, b.tagger) for m in values(b.repositories)),
     "eks": lambda b: (in_dict(m.arn, m.tags) for m in values(b.clusters)),
     "elbv2": elbv2,
     "events": lambda b: (in_tagger(m.arn, b.tagger) for bus in values(b.event_buses) for m in values(bus.rules)),
+    "guardduty": guardduty,
     "iam": iam,
+    "organizations": lambda b: (in_attribute(m.arn, m) for m in b.accounts + b.ou + b.policies),
+    "ram": lambda b: (in_attribute(m.arn, m) for m in b.resource_shares if m.status != "DELETED"),
     "rds": lambda b: map(in_pairs, values(b.subnet_groups, b.db_parameter_groups, b.option_groups)),
     "redshift": lambda b: map(in_pairs, values(b.subnet_groups)),
     "resourcegroups": lambda b: (in_dict(m.arn, m.tags) for m in values(b.groups.by_arn)),
     "route53": route53,
     "route53resolver": lambda b: (in_tagger(m.arn, b.tagger) for m in values(b.resolver_endpoints, b.resolver_rules)),
     "servicediscovery": lambda b: (in_tagger(m.arn, b.tagger) for m in values(b.namespaces, b.services)),
+    "shield": lambda b: (in_tagger(m.protection_arn, b.tagger) for m in values(b.protections)),
     "sqs": lambda b: (in_dict(m.queue_arn, m.tags) for m in values(b.queues)),
     "ssm": ssm,
     "ssoadmin": lambda b: map(in_pairs, b.permission_sets),
+    "wafv2": wafv2,
 }
+
+
+def package(cls: type) -> str:
+    """Names the service of a backend's class. Unlike service_name, it is unique."""
+    return cls.__module__.split(".")[1]
+
+
+def of_backend(backend: Any) -> Iterator[Resource]:
+    return SERVICES[package(type(backend))](backend)
 
 
 def resources(account: str, region: str) -> dict[str, Resource]:
     """Returns the resources of a region by ARN. Those of global services are in us-east-1."""
     found: dict[str, Resource] = {}
     for backends in list(BackendDict._instances):
-        package = backends.backend.__module__.split(".")[1]  # Unlike service_name, it is unique.
-        if package not in SERVICES or account not in backends:
+        if package(backends.backend) not in SERVICES or account not in backends:
             continue
         for location, backend in list(backends[account].items()):
             if region == ("us-east-1" if location == "aws" else location):
-                found |= {resource.arn: resource for resource in SERVICES[package](backend)}
+                found |= {resource.arn: resource for resource in of_backend(backend)}
     return found

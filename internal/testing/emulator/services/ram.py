@@ -1,0 +1,93 @@
+"""Corrections to Resource Access Manager.
+
+Source: botocore's model of ram.
+"""
+
+from typing import Any
+
+from moto.ram import urls
+from moto.ram.models import ResourceShare
+from moto.ram.responses import ResourceAccessManagerResponse as Response
+
+from operations import Document, find, operation, route
+from patching import Method, wrap
+
+route(urls, Response)
+
+
+def share(response: Any, request: Document) -> Any:
+    shares = {share.arn: share for share in response.ram_backend.resource_shares if share.status != "DELETED"}
+    return find(shares, request["resourceShareArn"], "UnknownResourceException")
+
+
+def as_dict(pairs: list[dict[str, str]]) -> dict[str, str]:
+    return {pair["key"]: pair.get("value", "") for pair in pairs}
+
+
+@wrap(ResourceShare, "__init__")
+def create(self: Any, original: Method, *args: Any, **request: Any) -> None:
+    original(*args, **request)
+    self.tags = as_dict(request.get("tags", []))
+
+
+@wrap(ResourceShare)
+def describe(self: Any, original: Method) -> Document:
+    return original() | {"tags": [{"key": key, "value": value} for key, value in self.tags.items()]}
+
+
+@operation(Response)
+def get_resource_shares(self: Any, request: Document) -> Document:
+    """Applies the filters, which moto ignores."""
+
+    def matches(found: Document) -> bool:
+        return (
+            found["resourceShareArn"] in request.get("resourceShareArns", [found["resourceShareArn"]])
+            and request.get("name") in (None, found["name"])
+            and request.get("resourceShareStatus") in (None, found["status"])
+        )
+
+    return {"resourceShares": list(filter(matches, self.ram_backend.get_resource_shares(request["resourceOwner"])["resourceShares"]))}
+
+
+@operation(Response)
+def tag_resource(self: Any, request: Document) -> None:
+    share(self, request).tags.update(as_dict(request["tags"]))
+
+
+@operation(Response)
+def untag_resource(self: Any, request: Document) -> None:
+    for key in request["tagKeys"]:
+        share(self, request).tags.pop(key, None)
+
+
+@operation(Response)
+def list_resource_share_permissions(self: Any, request: Document) -> Document:
+    """Returns none: the emulator does not attach the default permission of a resource type."""
+    share(self, request)
+    return {"permissions": []}
+
+
+@operation(Response)
+def associate_resource_share(self: Any, request: Document) -> Document:
+    found = share(self, request)
+    found.add_principals([principal for principal in request.get("principals", []) if principal not in found.principals])
+    found.add_resources([arn for arn in request.get("resourceArns", []) if arn not in found.resource_arns])
+    return associations(request, "ASSOCIATING")
+
+
+@operation(Response)
+def disassociate_resource_share(self: Any, request: Document) -> Document:
+    found = share(self, request)
+    found.principals = [principal for principal in found.principals if principal not in request.get("principals", [])]
+    found.resource_arns = [arn for arn in found.resource_arns if arn not in request.get("resourceArns", [])]
+    return associations(request, "DISASSOCIATING")
+
+
+def associations(request: Document, status: str) -> Document:
+    return {
+        "resourceShareAssociations": [
+            {"resourceShareArn": request["resourceShareArn"], "associatedEntity": entity, "associationType": kind, "status": status}
+            for kind, member in (("PRINCIPAL", "principals"), ("RESOURCE", "resourceArns"))
+            for entity in request.get(member, [])
+        ]
+    }
