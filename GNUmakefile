@@ -33,7 +33,7 @@ export CGO_ENABLED := 0
 ENVIRONMENT = ESTATE_ACCEPTANCE=1 ESTATE_MOTO=$(MOTO) ESTATE_PROVIDER=$(PROVIDER) ESTATE_TFPLUGINDOCS=$(DOCS) \
 	ESTATE_AWS=$(AWS) ESTATE_PLUGINS=$(PLUGINS)
 
-.PHONY: build install snapshot lint typecheck test test-all race mutations demo corpus bench types docs testacc sweep clean prerequisites providers
+.PHONY: build install snapshot lint typecheck test test-all race mutations demo corpus bench types import-ids docs testacc sweep clean prerequisites providers
 
 build:
 	@mkdir -p $(CACHE)/bin
@@ -98,6 +98,12 @@ docs: $(TOFU) $(DOCS) build
 # those taggable types through the emulator and reports in .cache/types-survey.md; TYPES=all takes a quarter of an hour.
 types: prerequisites
 	@cd $(TESTING)/acceptance && $(ENVIRONMENT) ESTATE_WRITE_TYPES=1 ESTATE_TYPES=$(TYPES) go test -count=1 -timeout 60m -run '^TestTypes(Page)?$$'
+
+# Compares the type table's import IDs with the documentation in CHECKOUT, a checkout of the installed version of hashicorp/aws,
+# and writes the marks that `make types` shows. ALL=1 prints every verdict.
+import-ids: $(if $(CHECKOUT),prerequisites)
+	$(if $(CHECKOUT),,$(error usage: make import-ids CHECKOUT=DIR [ALL=1]))
+	@$(ENVIRONMENT) go run $(TESTING)/importids/verify $(if $(ALL),-all) -marks $(TESTING)/importids/marks.yaml $(CHECKOUT)
 
 # Runs the TestAcc tests in the AWS account that ESTATE_TESTACC_ACCOUNT names, and no other. RUN=NAME first sweeps what an
 # interrupted run left. Three tests at a time stay within the default quota of five VPCs.

@@ -163,3 +163,53 @@ func httpDeployments(ctx context.Context, q *query) error {
 		return page.NextToken, nil
 	})
 }
+
+func httpModels(ctx context.Context, q *query) error {
+	api := q.value("api_id")
+	return eachToken(func(token *string) (*string, error) {
+		page, err := gatewayV2API(q.session).GetModels(ctx, &apigatewayv2.GetModelsInput{ApiId: &api, NextToken: token})
+		if err != nil {
+			return nil, err
+		}
+		for _, model := range page.Items {
+			if q.allows("name", model.Name) {
+				q.add(api + "/" + aws.ToString(model.ModelId))
+			}
+		}
+		return page.NextToken, nil
+	})
+}
+
+func httpRouteResponses(ctx context.Context, q *query) error {
+	api, route := q.value("api_id"), q.value("route_id")
+	return eachToken(func(token *string) (*string, error) {
+		in := &apigatewayv2.GetRouteResponsesInput{ApiId: &api, RouteId: &route, NextToken: token}
+		page, err := gatewayV2API(q.session).GetRouteResponses(ctx, in)
+		if err != nil {
+			return nil, err
+		}
+		for _, response := range page.Items {
+			if q.allows("route_response_key", response.RouteResponseKey) {
+				q.add(api + "/" + route + "/" + aws.ToString(response.RouteResponseId))
+			}
+		}
+		return page.NextToken, nil
+	})
+}
+
+func httpIntegrationResponses(ctx context.Context, q *query) error {
+	api, integration := q.value("api_id"), q.value("integration_id")
+	return eachToken(func(token *string) (*string, error) {
+		in := &apigatewayv2.GetIntegrationResponsesInput{ApiId: &api, IntegrationId: &integration, NextToken: token}
+		page, err := gatewayV2API(q.session).GetIntegrationResponses(ctx, in)
+		if err != nil {
+			return nil, err
+		}
+		for _, response := range page.Items {
+			if q.allows("integration_response_key", response.IntegrationResponseKey) {
+				q.add(api + "/" + integration + "/" + aws.ToString(response.IntegrationResponseId))
+			}
+		}
+		return page.NextToken, nil
+	})
+}

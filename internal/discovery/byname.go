@@ -99,3 +99,11 @@ func accountSetting(_ context.Context, q *query) error {
 	q.add(id)
 	return nil
 }
+
+// standardsSubscription makes no call: a subscription's ARN ends with the name and version of its standard.
+func standardsSubscription(_ context.Context, q *query) error {
+	_, standard, _ := strings.Cut(q.value("standards_arn"), "/")
+	s := q.session
+	q.add("arn:" + s.Partition + ":securityhub:" + s.Region + ":" + s.Account + ":subscription/" + standard)
+	return nil
+}

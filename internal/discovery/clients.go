@@ -8,6 +8,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/apigateway"
 	"github.com/aws/aws-sdk-go-v2/service/apigatewayv2"
 	"github.com/aws/aws-sdk-go-v2/service/autoscaling"
+	"github.com/aws/aws-sdk-go-v2/service/backup"
 	"github.com/aws/aws-sdk-go-v2/service/cloudfront"
 	"github.com/aws/aws-sdk-go-v2/service/ecs"
 	"github.com/aws/aws-sdk-go-v2/service/eventbridge"
@@ -36,6 +37,7 @@ func client[C, O any](endpoint string, build func(aws.Config, ...func(*O)) C) fu
 var (
 	acceleratorAPI     = client("globalaccelerator", globalaccelerator.NewFromConfig)
 	autoscalingAPI     = client("autoscaling", autoscaling.NewFromConfig)
+	backupAPI          = client("backup", backup.NewFromConfig)
 	cloudfrontAPI      = client("cloudfront", cloudfront.NewFromConfig)
 	ecsAPI             = client("ecs", ecs.NewFromConfig)
 	eventsAPI          = client("events", eventbridge.NewFromConfig)

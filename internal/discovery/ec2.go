@@ -132,3 +132,16 @@ func peeringDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool,
 	exists := func(p ec2types.VpcPeeringConnection) bool { return p.Status == nil || !ended(p.Status.Code) }
 	return err == nil && !slices.ContainsFunc(out.VpcPeeringConnections, exists), err
 }
+
+func aclAssociations(ctx context.Context, q *query) error {
+	in := &ec2.DescribeNetworkAclsInput{Filters: where("association.subnet-id", q.value("subnet_id"))}
+	return eachPage(ctx, ec2.NewDescribeNetworkAclsPaginator(awsclient.EC2(q.session), in), func(page *ec2.DescribeNetworkAclsOutput) {
+		for _, acl := range page.NetworkAcls {
+			for _, a := range acl.Associations {
+				if q.allows("subnet_id", a.SubnetId) && q.allows("network_acl_id", acl.NetworkAclId) {
+					q.add(aws.ToString(a.NetworkAclAssociationId))
+				}
+			}
+		}
+	})
+}

@@ -214,6 +214,8 @@ var validValues = map[string]string{
 	"aws_security_group_rule.type":                        "ingress",
 	"aws_transfer_user.id":                                "a/b",
 
+	"aws_wafv2_web_acl_rule_group_association.rule_group_reference": "one of two blocks",
+
 	"access_point_arn":            regional("s3", "accesspoint/a"),
 	"contact_identifier":          "ACCOUNT_PRIMARY",
 	"graph_arn":                   regional("detective", "graph:1"),

@@ -29,6 +29,11 @@ var (
 func (r *Resolver) ReadListed(ctx context.Context, q Query, name string) (*Resource, error) {
 	q.ProbablyNew = nil
 	ids, certain := r.listedIDs(ctx, q, name)
+	if c := imports.Listed(q.Type, name, q.Config.IDPart); c.ID != "" && slices.Contains(ids, c.ID) && (c.FromARN || c.Evident) {
+		ids = append([]string{c.ID}, ids...)
+	} else if f, err := r.readByListedID(ctx, q, name, c); f != nil || err != nil {
+		return f, err
+	}
 	f, empty, err := r.readEach(ctx, q, ids)
 	if f != nil {
 		return f, nil
@@ -50,6 +55,19 @@ func (r *Resolver) ReadListed(ctx context.Context, q Query, name string) (*Resou
 		return nil, fmt.Errorf("%s is listed, but %w: %w", name, ErrImportID, ErrMayBeDeleted)
 	}
 	return nil, fmt.Errorf("%w: %w", ErrImportID, err)
+}
+
+// readByListedID returns the listed resource if the type table's ID leads to it. The arguments in that ID may have changed
+// since the resource was created, so it means nothing if the read finds none, or another.
+func (r *Resolver) readByListedID(ctx context.Context, q Query, name string, c imports.Candidate) (*Resource, error) {
+	f, err := r.ReadFirst(ctx, q, c.ID)
+	switch {
+	case f != nil && (c.FromARN || strings.EqualFold(f.ARN, name)):
+		return f, nil
+	case HidesResource(err):
+		return nil, err
+	}
+	return nil, nil
 }
 
 // listedIDs returns the import IDs to try for a listed resource. certain is the one that is known to be right, or "".

@@ -146,5 +146,8 @@ func ImportID(typeName, arnOrEC2ID, account string, config upstream.Object) (str
 	if (a.Service == "ec2" || a.Service == "" && imports.OfEC2(typeName)) && !importedByName {
 		return lastPart(arnOrEC2ID), nil
 	}
+	if c := imports.Listed(typeName, arnOrEC2ID, config.IDPart); c.Evident {
+		return c.ID, nil
+	}
 	return "", err
 }

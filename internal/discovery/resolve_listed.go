@@ -97,5 +97,5 @@ func deriveFromArguments(row awstypes.Type, values awstypes.Values) Lookup {
 	if _, known := values(missing); !known {
 		reason = ErrUnknownArgument
 	}
-	return Lookup{Doubt: fmt.Errorf("%w: its import ID is %s, and needs %s", reason, row.ImportID, missing)}
+	return Lookup{Doubt: fmt.Errorf("%w: its import ID is %s, and needs %s", reason, row.ImportID, strings.TrimSuffix(missing, "="))}
 }

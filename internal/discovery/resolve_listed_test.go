@@ -31,6 +31,7 @@ func TestResolveWithoutProvider(t *testing.T) {
 		ec2 + "subnet/subnet-1": owned("shop", ""),
 		ec2 + "key-pair/key-1":  owned("shop", "aws_key_pair.k"),
 		"arn:aws:cloudfront::123456789012:function/tagged": owned("shop", "aws_cloudfront_function.f"),
+		"arn:aws:budgets::123456789012:budget/monthly":     owned("shop", "aws_budgets_budget.b"),
 		"arn:aws:iam::123456789012:role/app":               {"Tofu-Estate": "shop", "Tofu-Address": "aws_iam_role.app"},
 	}, map[string]string{"aws_instance": "access denied"})}
 	type arguments = map[string]cty.Value
@@ -58,6 +59,11 @@ func TestResolveWithoutProvider(t *testing.T) {
 			"network_acl_id": cty.StringVal("acl-1"), "rule_number": cty.NumberIntVal(100), "protocol": cty.StringVal("tcp"),
 		}, Found, "acl-1:100:tcp:false"},
 		{"aws_s3_bucket_policy.p", arguments{"bucket": cty.DynamicVal}, Unknown, ErrUnknownArgument.Error()},
+		{"aws_route53_record.apex", arguments{
+			"zone_id": cty.StringVal("Z1"), "name": cty.StringVal(""), "type": cty.StringVal("A"),
+		}, Found, "Z1__A"},
+		{"aws_budgets_budget.b", arguments{"name": cty.StringVal("monthly")}, Found, "123456789012:monthly"},
+		{"aws_budgets_budget.b", arguments{"name": cty.StringVal("renamed")}, Unknown, "is tagged with its address, but"},
 		{"aws_iam_access_key.ci", nil, Unknown, ErrNoIdentity.Error()},
 	} {
 		address, err := markers.Parse(c.address)

@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/vmihailenco/msgpack/v5"
+
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
@@ -245,8 +247,9 @@ func (r *Resolver) searchDataSources(ctx context.Context, q Query, sources ...st
 func dataSourceQuery(source *tfplugin5.Schema_Block, arguments upstream.Object) (upstream.Object, error) {
 	query, selects := upstream.EmptyConfig(source), false
 	for _, a := range source.GetAttributes() {
+		// A resource with name = "" gets a generated name, so finding none by "" would prove nothing.
 		switch v := arguments[a.Name]; {
-		case !upstream.IsNull(v) && (a.Required || a.Optional) && a.Name != "tags" && a.Name != "tags_all":
+		case !upstream.IsNull(v) && !isEmptyString(v) && (a.Required || a.Optional) && a.Name != "tags" && a.Name != "tags_all":
 			query[a.Name], selects = v, selects || a.Name != "region"
 		case a.Required:
 			return nil, ErrUnsupported
@@ -259,4 +262,9 @@ func dataSourceQuery(source *tfplugin5.Schema_Block, arguments upstream.Object) 
 		return nil, ErrUnknownArgument
 	}
 	return query, nil
+}
+
+func isEmptyString(raw []byte) bool {
+	var s *string
+	return msgpack.Unmarshal(raw, &s) == nil && s != nil && *s == ""
 }

@@ -50,6 +50,9 @@ func TestSearch(t *testing.T) {
 	cidr := func(id, block, state string) string {
 		return element("item", element("associationId", id)+element("cidrBlock", block)+element("cidrBlockState", element("state", state)))
 	}
+	aclAssociation := func(id, subnet string) string {
+		return element("item", element("networkAclAssociationId", id)+element("subnetId", subnet))
+	}
 	for _, c := range []struct {
 		typeName, arguments, want, action string
 		pages                             []string
@@ -104,6 +107,29 @@ func TestSearch(t *testing.T) {
 			element("vpcSet", element("item", element("cidrBlock", "10.0.0.0/16")+element("cidrBlockAssociationSet",
 				cidr("a", "10.0.0.0/16", "associated")+cidr("b", "10.1.0.0/16", "disassociated")+cidr("c", "10.1.0.0/16", "associated")))),
 		}},
+		{"aws_network_acl_association", "network_acl_id=acl-1 subnet_id=s-1", "b", "DescribeNetworkAcls", []string{
+			element("networkAclSet", element("item", element("networkAclId", "acl-1")+element("associationSet",
+				aclAssociation("a", "s-2")+aclAssociation("b", "s-1")))),
+		}},
+		{"aws_network_acl_association", "network_acl_id=acl-1 subnet_id=s-1", "", "DescribeNetworkAcls", []string{
+			element("networkAclSet", element("item", element("networkAclId", "acl-2")+element("associationSet", aclAssociation("b", "s-1")))),
+		}},
+		{"aws_backup_selection", "plan_id=p name=daily", "p|2", "ListBackupSelections", []string{
+			`{"BackupSelectionsList":[{"SelectionId":"1","SelectionName":"weekly"}],"NextToken":"n"}`,
+			`{"BackupSelectionsList":[{"SelectionId":"2","SelectionName":"daily"}]}`,
+		}},
+		{"aws_securityhub_standards_subscription", "standards_arn=arn:aws:securityhub:::ruleset/cis/v/1.2.0",
+			regional("securityhub", "subscription/cis/v/1.2.0"), "", nil},
+		{"aws_apigatewayv2_model", "api_id=a name=m", "a/2", "GetModels", []string{
+			`{"items":[{"modelId":"1","name":"other"}],"nextToken":"n"}`, `{"items":[{"modelId":"2","name":"m"}]}`,
+		}},
+		{"aws_apigatewayv2_route_response", "api_id=a route_id=r route_response_key=k", "a/r/2", "GetRouteResponses", []string{
+			`{"items":[{"routeResponseId":"1","routeResponseKey":"other"},{"routeResponseId":"2","routeResponseKey":"k"}]}`,
+		}},
+		{"aws_apigatewayv2_integration_response", "api_id=a integration_id=i integration_response_key=k", "a/i/2",
+			"GetIntegrationResponses", []string{
+				`{"items":[{"integrationResponseId":"1"},{"integrationResponseId":"2","integrationResponseKey":"k"}]}`,
+			}},
 		{"aws_api_gateway_resource", "rest_api_id=a parent_id=p path_part=x", "a/2", "GetResources", []string{
 			`{"item":[{"id":"1","parentId":"q","pathPart":"x"}],"position":"n"}`, `{"item":[{"id":"2","parentId":"p","pathPart":"x"}]}`,
 		}},

@@ -3,6 +3,7 @@ package discovery
 import (
 	"errors"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -68,6 +69,12 @@ func (p *realProvider) checkColumns(t *testing.T, row awstypes.Type) {
 		t.Errorf("%s: its parent %s is not a taggable type", row.Name, row.Parent)
 	}
 	names := slices.Concat(row.LookupArguments(), awstypes.Placeholders(row.ParentID), []string{row.TagID, row.IDAlias, row.UniqueWith})
+	names = append(names, slices.DeleteFunc(awstypes.Placeholders(row.ListedID), func(name string) bool {
+		return name == "arn" || name == "id"
+	})...)
+	if row.ListedID != "" && !schemas.Taggable(row.Name) {
+		t.Errorf("%s takes no tags, so it is never listed", row.Name)
+	}
 	if len(row.NamedBy) > 0 { // later formats may be for version 5
 		names = append(names, awstypes.Placeholders(row.NamedBy[0])...)
 	}
@@ -104,10 +111,15 @@ func hasPath(b *tfplugin5.Schema_Block, path string) bool {
 func (p *realProvider) checkLookup(t *testing.T, row awstypes.Type) {
 	used := append(row.LookupArguments(), "region")
 	config := p.example(t, row.Name, false, func(name string) bool {
-		optional := strings.Contains(row.ImportID, "{"+name+"}]")
+		optional := regexp.MustCompile(`\{` + name + `(\.\w+)?\}\]`).MatchString(row.ImportID)
 		return p.Provider.Schemas.Attribute(row.Name, name).GetRequired() || validValues[row.Name+"."+name] != "" ||
 			!optional && slices.ContainsFunc(used, func(path string) bool { return strings.HasPrefix(path+".", name+".") })
 	})
+	for _, name := range used {
+		if strings.Contains(row.ImportID, "{"+name+"=}") {
+			config[name] = plain(t, map[string]any{name: ""})[name]
+		}
+	}
 	l := p.LookUpUntaggable(t.Context(), Query{Type: row.Name, Config: config, Planned: config})
 	if row.Search != "" && errors.Is(l.Doubt, ErrNoIdentity) {
 		return // searches do not use the provider
@@ -123,6 +135,12 @@ func (p *realProvider) checkLookup(t *testing.T, row awstypes.Type) {
 // checkImportFromARN verifies that the provider accepts the import ID that each format of an ARN gives.
 func (p *realProvider) checkImportFromARN(t *testing.T, row awstypes.Type) {
 	values := func(name string) (string, bool) { return exampleString(row.Name, name), true }
+	if id := imports.Listed(row.Name, regional("service", "kind/id"), values).ID; id != "" && row.ListedID != "{arn}" {
+		// Its absence is never relied on, so only a rejection of the ID is a fault.
+		if f, err := p.Import(t.Context(), row.Name, id, ""); f != nil || err != nil && !IsDenied(err.Error()) {
+			t.Errorf("%s: a denied import of %q gave the error %v", row.Name, id, err)
+		}
+	}
 	for _, f := range row.ARNs {
 		id, err := imports.Of(row.Name, regional(f.Service(), awstypes.Fill(f.Resource(), values)))
 		if err != nil {

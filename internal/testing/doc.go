@@ -14,6 +14,7 @@
 //   - fakecli is a CLI runner that needs no executable, and can plan.
 //   - faketopics serves SNS topics and their tags, for the tests of setup and drill.
 //   - faultproxy records AWS calls and injects faults.
+//   - importids compares import IDs with the documentation of hashicorp/aws; importids/verify is its program.
 //   - mutations breaks each safety rule in turn, and requires that a test fails.
 //   - sandbox provides an AWS account, emulated or real, that a test may fill and empty.
 package testing

@@ -9,17 +9,19 @@ import (
 )
 
 // placeholder captures the text and name of [text{name}], or the name and suffix of {name}.
-var placeholder = regexp.MustCompile(`\[([^\[{]*)\{([\w@]+\??)\}\]|\{([\w@]+(?:\.\w+)*\??)([+:/]|\.\.\.)?\}`)
+var placeholder = regexp.MustCompile(`\[([^\[{]*)\{([\w@.]+\??)\}\]|\{([\w@]+(?:\.\w+)*[?=]?)([+:/]|\.\.\.)?\}`)
 
 // Values returns the value of a placeholder, "" if it is unset. known is false if only the apply will know it.
 type Values = func(name string) (value string, known bool)
 
-// Fill replaces the placeholders of a format. It returns "" if a value is unknown, or required and unset.
+// Fill replaces the placeholders of a format. It returns "" if a value is unknown, or required and unset. An empty
+// string counts as unset, as in hashicorp/aws, which also stores it for optional arguments that a block omits.
 //
 //	{x}      the argument x; the elements of a list are joined with "_"
 //	{x.y}    the argument y of the block x
 //	{x@y}    in the DynamoDB item x, the value of the key that the argument y names
 //	{x?}     the word x, if that argument is true
+//	{x=}     the required argument x, for which hashicorp/aws takes an empty string as a value
 //	{x/}     a path with a final slash, or nothing
 //	[,{x}]   a comma and x, or nothing if x is unset
 func Fill(format string, values Values) string {
@@ -39,7 +41,7 @@ func Expand(format string, values Values) (out, missing string) {
 			value = strings.Trim(value, "/")
 		}
 		switch {
-		case !known, value == "" && !optional && !isPath:
+		case !known, value == "" && !optional && !isPath && !strings.HasSuffix(m[3], "="):
 			missing = m[2] + m[3]
 			return ""
 		case value == "":
@@ -68,7 +70,7 @@ func valueOf(name string, values Values) (value string, known bool) {
 func Placeholders(formats ...string) []string {
 	var names []string
 	for _, m := range placeholder.FindAllStringSubmatch(strings.Join(formats, " "), -1) {
-		names = append(names, strings.Split(strings.TrimSuffix(m[2]+m[3], "?"), "@")...)
+		names = append(names, strings.Split(strings.TrimRight(m[2]+m[3], "?="), "@")...)
 	}
 	return names
 }

@@ -32,6 +32,7 @@ func TestRowsAreConsistent(t *testing.T) {
 			"an alias has no other column":   r.AliasOf != "" && !reflect.DeepEqual(r, Type{Name: r.Name, AliasOf: r.AliasOf}),
 			"same_arn_as leads to no arn":    r.SameARNAs != "" && Of(r.SameARNAs).ARNs == nil,
 			"an EC2 arn goes with id_prefix": inEC2 != (r.IDPrefix != ""),
+			"both arn and listed_id":         r.ARNs != nil && r.ListedID != "",
 			"parent goes with parent_id":     (r.Parent == "") != (r.ParentID == ""),
 			"both import_id and state_id":    r.ImportID != "" && r.StateID != "",
 			"a new secret is not idempotent": r.Secret && r.Idempotent(),

@@ -17,6 +17,9 @@ type Type struct {
 
 	// ARNs are the formats of the type's ARNs. The first also gives the import ID that a block's arguments name.
 	ARNs []*ARN `yaml:"arn"`
+	// ListedID is the import ID of a listed resource whose ARN has no format here. It uses arguments, the placeholders of
+	// WithParts and {id}, the end of the ARN. It is only tried: a read with it that finds nothing proves nothing.
+	ListedID string `yaml:"listed_id"`
 	// SameARNAs is a type whose ARNs have the same format, but which may be imported differently.
 	SameARNAs string `yaml:"same_arn_as"`
 	// IDPrefix begins the IDs of an EC2 type, such as "sg". EC2 lists tags by ID.

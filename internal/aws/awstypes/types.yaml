@@ -25,6 +25,7 @@ aws_ami_from_instance: {same_arn_as: aws_ami}
 aws_ami_launch_permission:
   import_id: '[{account_id}][{group}][{organization_arn}][{organizational_unit_arn}]/{image_id}'
 aws_amplify_backend_environment: {import_id: '{app_id}/{environment_name}'}
+aws_amplify_branch: {listed_id: '{app_id}/{branch_name}'}
 aws_amplify_domain_association: {import_id: '{app_id}/{domain_name}'}
 aws_api_gateway_account: {import_id: api-gateway-account, create: idempotent}
 aws_api_gateway_api_key: {arn: [{format: 'apigateway:/apikeys/{id}', import_id: '{id}'}]}
@@ -49,6 +50,7 @@ aws_api_gateway_domain_name:
   arn:
     - {format: 'apigateway:/domainnames/{domain_name+}', import_id: '{domain_name}'}
     - {format: 'apigateway:/domainnames/{domain_name+}+{id}', import_id: '{domain_name}/{id}'}
+aws_api_gateway_domain_name_access_association: {listed_id: '{arn}'}
 aws_api_gateway_gateway_response:
   import_id: '{rest_api_id}/{response_type}'
   parent: aws_api_gateway_rest_api
@@ -112,7 +114,13 @@ aws_apigatewayv2_integration:
   parent_id: '{api_id}'
   create: new
   recreated: another integration is created
+aws_apigatewayv2_integration_response:
+  search: http_integration_responses
+  parent: aws_apigatewayv2_api
+  parent_id: '{api_id}'
+aws_apigatewayv2_model: {search: http_models, parent: aws_apigatewayv2_api, parent_id: '{api_id}'}
 aws_apigatewayv2_route: {search: http_routes, parent: aws_apigatewayv2_api, parent_id: '{api_id}', create: new}
+aws_apigatewayv2_route_response: {search: http_route_responses, parent: aws_apigatewayv2_api, parent_id: '{api_id}'}
 aws_apigatewayv2_stage:
   arn: [{format: 'apigateway:/apis/{api_id}/stages/{name}', import_id: '{api_id}/{name}'}]
   tag_update: plain
@@ -139,20 +147,44 @@ aws_appautoscaling_target:
 aws_appconfig_configuration_profile:
   arn:
     - {format: 'appconfig:application/{application_id}/configurationprofile/{id}', import_id: '{id}:{application_id}'}
+aws_appconfig_deployment: {listed_id: '{application_id}/{environment_id}/{id}'}
+aws_appconfig_environment: {listed_id: '{id}:{application_id}'}
+aws_appfabric_app_bundle: {listed_id: '{arn}'}
+aws_appfabric_ingestion: {listed_id: '{app_bundle_arn},{arn}'}
+aws_appflow_flow: {listed_id: '{name}'}
+aws_appintegrations_event_integration: {listed_id: '{name}'}
+aws_applicationinsights_application: {listed_id: '{resource_group_name}'}
+aws_appmesh_gateway_route: {listed_id: '{mesh_name}/{virtual_gateway_name}/{name}'}
+aws_appmesh_mesh: {listed_id: '{name}'}
+aws_appmesh_route: {listed_id: '{mesh_name}/{virtual_router_name}/{name}'}
+aws_appmesh_virtual_gateway: {listed_id: '{mesh_name}/{name}'}
+aws_appmesh_virtual_node: {listed_id: '{mesh_name}/{name}'}
+aws_appmesh_virtual_router: {listed_id: '{mesh_name}/{name}'}
+aws_appmesh_virtual_service: {listed_id: '{mesh_name}/{name}'}
+aws_apprunner_auto_scaling_configuration_version: {listed_id: '{arn}'}
+aws_apprunner_connection: {listed_id: '{connection_name}'}
 aws_apprunner_custom_domain_association: {import_id: '{domain_name},{service_arn}'}
 aws_apprunner_default_auto_scaling_configuration_version: {import_id: '{region}'}
 aws_apprunner_deployment: {unrecoverable: it stores the result of an action}
+aws_apprunner_observability_configuration: {listed_id: '{arn}'}
+aws_apprunner_service: {listed_id: '{arn}'}
+aws_apprunner_vpc_connector: {listed_id: '{arn}'}
+aws_apprunner_vpc_ingress_connection: {listed_id: '{arn}'}
 aws_appstream_directory_config: {import_id: '{directory_name}'}
 aws_appstream_fleet_stack_association: {import_id: '{fleet_name}/{stack_name}'}
+aws_appstream_image_builder: {listed_id: '{name}'}
 aws_appstream_user: {import_id: '{user_name}/{authentication_type}'}
 aws_appstream_user_stack_association: {import_id: '{user_name}/{authentication_type}/{stack_name}'}
 aws_appsync_api: {arn: [{format: 'appsync:apis/{id}', import_id: '{id}'}]}
 aws_appsync_api_cache: {import_id: '{api_id}', parent: aws_appsync_graphql_api}
+aws_appsync_channel_namespace: {listed_id: '{api_id},{name}'}
 aws_appsync_datasource: {import_id: '{api_id}-{name}', parent: aws_appsync_graphql_api}
 aws_appsync_domain_name: {import_id: '{domain_name}'}
 aws_appsync_domain_name_api_association: {import_id: '{domain_name}'}
 aws_appsync_graphql_api: {arn: [{format: 'appsync:apis/{id}', import_id: '{id}'}]}
 aws_appsync_resolver: {import_id: '{api_id}-{type}-{field}', parent: aws_appsync_graphql_api}
+aws_arcregionswitch_plan: {listed_id: '{arn}'}
+aws_athena_capacity_reservation: {listed_id: '{name}'}
 aws_athena_data_catalog: {arn: [{format: 'athena:datacatalog/{name...}', import_id: '{name}'}]}
 aws_athena_database: {import_id: '{name}', create: new}
 aws_athena_named_query:
@@ -202,7 +234,9 @@ aws_autoscalingplans_scaling_plan: {import_id: '{name}'}
 aws_backup_global_settings: {import_id: '{account}'}
 aws_backup_logically_air_gapped_vault: {same_arn_as: aws_backup_vault}
 aws_backup_plan: {arn: [{format: 'backup:backup-plan:{id}', import_id: '{id}'}]}
+aws_backup_restore_testing_plan: {listed_id: '{name}'}
 aws_backup_restore_testing_selection: {import_id: '{name}:{restore_testing_plan_name}'}
+aws_backup_selection: {search: backup_selections, parent: aws_backup_plan, parent_id: '{plan_id}'}
 aws_backup_vault: {arn: [{format: 'backup:backup-vault:{name}', import_id: '{name}'}], tag_update: plain, hides_denial: true}
 aws_backup_vault_lock_configuration: {import_id: '{backup_vault_name}'}
 aws_backup_vault_notifications: {import_id: '{backup_vault_name}'}
@@ -215,9 +249,26 @@ aws_batch_job_definition:
   tag_update: plain
 aws_batch_job_queue: {arn: [{format: 'batch:job-queue/{name}', import_id: '{arn}'}]}
 aws_batch_scheduling_policy: {arn: [{format: 'batch:scheduling-policy/{name}', import_id: '{arn}'}]}
+aws_bcmdataexports_export: {listed_id: '{arn}'}
+aws_bedrock_guardrail: {listed_id: '{id},DRAFT'}
+aws_bedrock_inference_profile: {listed_id: '{name}'}
+aws_bedrock_provisioned_model_throughput: {listed_id: '{arn}'}
+aws_bedrockagent_agent_alias: {listed_id: '{id},{agent_id}'}
 aws_bedrockagent_agent_knowledge_base_association: {import_id: '{agent_id},DRAFT,{knowledge_base_id}'}
+aws_bedrockagentcore_agent_runtime_endpoint: {listed_id: '{agent_runtime_id},{name}'}
+aws_bedrockagentcore_api_key_credential_provider: {listed_id: '{name}'}
+aws_bedrockagentcore_oauth2_credential_provider: {listed_id: '{name}'}
 aws_bedrockagentcore_workload_identity: {import_id: '{name}'}
+aws_billing_view: {listed_id: '{arn}'}
+aws_budgets_budget: {listed_id: '{account}:{name}'}
+aws_budgets_budget_action: {listed_id: '{account}:{id}:{budget_name}'}
+aws_ce_anomaly_monitor: {listed_id: '{arn}'}
+aws_ce_anomaly_subscription: {listed_id: '{arn}'}
 aws_ce_cost_allocation_tag: {import_id: '{tag_key}'}
+aws_ce_cost_category: {listed_id: '{arn}'}
+aws_chatbot_slack_channel_configuration: {listed_id: '{arn}'}
+aws_chatbot_teams_channel_configuration: {listed_id: '{team_id}'}
+aws_chime_voice_connector: {listed_id: '{name}'}
 aws_chime_voice_connector_logging:
   unrecoverable: 'a read through hashicorp/aws does not reliably tell whether it exists'
 aws_chime_voice_connector_origination:
@@ -225,6 +276,7 @@ aws_chime_voice_connector_origination:
 aws_chime_voice_connector_streaming: {import_id: '{voice_connector_id}'}
 aws_chime_voice_connector_termination:
   unrecoverable: 'a read through hashicorp/aws does not reliably tell whether it exists'
+aws_chimesdkmediapipelines_media_insights_pipeline_configuration: {listed_id: '{arn}'}
 aws_cloud9_environment_membership: {import_id: '{environment_id}#{user_arn}'}
 aws_cloudformation_stack:
   arn: [{format: 'cloudformation:stack/{name}/{id}', import_id: '{name}'}]
@@ -280,6 +332,7 @@ aws_cloudfrontkeyvaluestore_keys_exclusive: {import_id: '{key_value_store_arn}',
 aws_cloudsearch_domain: {import_id: '{name}'}
 aws_cloudsearch_domain_service_access_policy: {import_id: '{domain_name}'}
 aws_cloudtrail: {arn: [{format: 'cloudtrail:trail/{name}', import_id: '{arn}'}], tag_update: plain}
+aws_cloudtrail_event_data_store: {listed_id: '{arn}'}
 aws_cloudtrail_organization_delegated_admin_account: {import_id: '{account_id}'}
 aws_cloudwatch_alarm_mute_rule: {named_by: ['{name}']}
 aws_cloudwatch_composite_alarm: {arn: [{format: 'cloudwatch:alarm:{alarm_name...}', import_id: '{alarm_name}'}]}
@@ -316,7 +369,7 @@ aws_cloudwatch_event_target:
   parent_id: '{event_bus_name}/{rule}'
   create: idempotent
 aws_cloudwatch_log_account_policy: {import_id: '{policy_name}:{policy_type}'}
-aws_cloudwatch_log_anomaly_detector: {hides_denial: true}
+aws_cloudwatch_log_anomaly_detector: {listed_id: '{arn}', hides_denial: true}
 aws_cloudwatch_log_data_protection_policy:
   import_id: '{log_group_name}'
   parent: aws_cloudwatch_log_group
@@ -352,8 +405,18 @@ aws_cloudwatch_query_definition:
   search: query_definitions
   create: new
   recreated: another query of the same name may be made
+aws_codeartifact_domain: {listed_id: '{arn}'}
+aws_codeartifact_domain_permissions_policy:
+  import_id: 'arn:{partition}:codeartifact:{region}:{domain_owner}:domain/{domain}'
+  defaults: {domain_owner: '{account}'}
+aws_codeartifact_repository: {listed_id: '{arn}'}
+aws_codeartifact_repository_permissions_policy:
+  import_id: 'arn:{partition}:codeartifact:{region}:{domain_owner}:repository/{domain}/{repository}'
+  defaults: {domain_owner: '{account}'}
+aws_codebuild_fleet: {listed_id: '{arn}'}
 # Its update resends settings, so tag_update is not plain.
 aws_codebuild_project: {arn: [{format: 'codebuild:project/{name}', import_id: '{arn}'}]}
+aws_codebuild_report_group: {listed_id: '{arn}'}
 aws_codebuild_webhook: {import_id: '{project_name}', parent: aws_codebuild_project, create: new}
 aws_codecommit_approval_rule_template: {import_id: '{name}'}
 aws_codecommit_approval_rule_template_association: {import_id: '{approval_rule_template_name},{repository_name}'}
@@ -362,14 +425,19 @@ aws_codecommit_repository:
   tag_update: plain
 aws_codecommit_trigger: {state_id: '{repository_name}'}
 aws_codeconnections_connection: {arn: [{format: 'codeconnections:connection/{id}', import_id: '{arn}'}]}
+aws_codeconnections_host: {listed_id: '{arn}'}
 aws_codedeploy_app: {arn: [{format: 'codedeploy:application:{name}', import_id: '{name}'}]}
 aws_codedeploy_deployment_config: {import_id: '{deployment_config_name}'}
 aws_codedeploy_deployment_group:
   arn:
     - format: 'codedeploy:deploymentgroup:{app_name}/{deployment_group_name}'
       import_id: '{app_name}:{deployment_group_name}'
+aws_codegurureviewer_repository_association: {listed_id: '{arn}'}
 aws_codepipeline: {arn: [{format: 'codepipeline:{name}', import_id: '{name}'}], tag_update: plain}
+aws_codepipeline_custom_action_type: {listed_id: '{category}/{provider_name}/{version}'}
 aws_codepipeline_webhook: {arn: [{format: 'codepipeline:webhook:{name}', import_id: '{arn}'}]}
+aws_codestarconnections_connection: {listed_id: '{arn}'}
+aws_codestarnotifications_notification_rule: {listed_id: '{arn}'}
 aws_cognito_identity_pool: {arn: [{format: 'cognito-identity:identitypool/{id...}', import_id: '{id}'}]}
 aws_cognito_identity_pool_provider_principal_tag: {import_id: '{identity_pool_id}:{identity_provider_name}'}
 aws_cognito_identity_pool_roles_attachment: {import_id: '{identity_pool_id}'}
@@ -395,6 +463,8 @@ aws_cognito_user_pool_domain:
   parent_id: '{user_pool_id}'
   create: new
 aws_cognito_user_pool_ui_customization: {import_id: '{user_pool_id},{client_id}', defaults: {client_id: ALL}}
+aws_comprehend_document_classifier: {listed_id: '{arn}'}
+aws_comprehend_entity_recognizer: {listed_id: '{arn}'}
 aws_computeoptimizer_enrollment_status: {import_id: '{account}'}
 aws_config_aggregate_authorization:
   arn: [{format: 'config:aggregation-authorization/{account_id}/{authorized}', import_id: '{account_id}:{authorized}'}]
@@ -411,18 +481,45 @@ aws_config_configuration_aggregator:
       import_id: '{name}'
       incomplete: 'it is the name of the aggregator, and the ARN holds an id'
 aws_config_organization_conformance_pack: {import_id: '{name}', create: idempotent}
+aws_config_retention_configuration: {import_id: default}
+aws_connect_contact_flow: {listed_id: '{instance_id}:{id}'}
+aws_connect_contact_flow_module: {listed_id: '{instance_id}:{id}'}
+aws_connect_hours_of_operation: {listed_id: '{instance_id}:{id}'}
 aws_connect_lambda_function_association: {import_id: '{instance_id},{function_arn}'}
 aws_connect_phone_number_contact_flow_association: {import_id: '{phone_number_id},{instance_id},{contact_flow_id}'}
+aws_connect_queue: {listed_id: '{instance_id}:{id}'}
+aws_connect_quick_connect: {listed_id: '{instance_id}:{id}'}
+aws_connect_routing_profile: {listed_id: '{instance_id}:{id}'}
+aws_connect_security_profile: {listed_id: '{instance_id}:{id}'}
+aws_connect_user: {listed_id: '{instance_id}:{id}'}
+aws_connect_user_hierarchy_group: {listed_id: '{instance_id}:{id}'}
 aws_connect_user_hierarchy_structure: {import_id: '{instance_id}'}
+aws_connect_vocabulary: {listed_id: '{instance_id}:{id}'}
+aws_controltower_baseline: {listed_id: '{arn}'}
 aws_controltower_control: {import_id: '{target_identifier},{control_identifier}'}
 aws_costoptimizationhub_enrollment_status: {import_id: '{account}'}
 aws_costoptimizationhub_preferences: {import_id: '{account}'}
 aws_cur_report_definition: {named_by: ['{report_name}']}
 aws_customer_gateway: {arn: [{format: 'ec2:customer-gateway/{id}', import_id: '{id}'}], id_prefix: cgw}
+aws_dataexchange_revision: {listed_id: '{data_set_id}:{id}'}
 aws_datapipeline_pipeline: {max_tags: 10}
 aws_datapipeline_pipeline_definition: {import_id: '{pipeline_id}'}
+aws_datasync_agent: {listed_id: '{arn}'}
+aws_datasync_location_azure_blob: {listed_id: '{arn}'}
+aws_datasync_location_efs: {listed_id: '{arn}'}
+aws_datasync_location_fsx_lustre_file_system: {listed_id: '{arn}#{fsx_filesystem_arn}'}
+aws_datasync_location_fsx_ontap_file_system: {listed_id: '{arn}#{storage_virtual_machine_arn}'}
+aws_datasync_location_fsx_openzfs_file_system: {listed_id: '{arn}#{fsx_filesystem_arn}'}
+aws_datasync_location_fsx_windows_file_system: {listed_id: '{arn}#{fsx_filesystem_arn}'}
+aws_datasync_location_hdfs: {listed_id: '{arn}'}
+aws_datasync_location_nfs: {listed_id: '{arn}'}
+aws_datasync_location_object_storage: {listed_id: '{arn}'}
+aws_datasync_location_s3: {listed_id: '{arn}'}
+aws_datasync_location_smb: {listed_id: '{arn}'}
+aws_datasync_task: {listed_id: '{arn}'}
 aws_datazone_asset_type: {import_id: '{domain_identifier},{name}'}
 aws_datazone_environment_blueprint_configuration: {unrecoverable: 'a failed import can crash hashicorp/aws'}
+aws_dax_cluster: {listed_id: '{cluster_name}'}
 aws_dax_parameter_group: {import_id: '{name}'}
 aws_dax_subnet_group: {import_id: '{name}'}
 aws_db_cluster_snapshot:
@@ -446,6 +543,7 @@ aws_db_proxy:
       import_id: '{name}'
       incomplete: 'it is the name of the proxy, and the ARN holds an id'
 aws_db_proxy_default_target_group: {import_id: '{db_proxy_name}'}
+aws_db_proxy_endpoint: {listed_id: '{db_proxy_name}/{db_proxy_endpoint_name}'}
 aws_db_proxy_target:
   import_id: '{db_proxy_name}/{target_group_name}[/RDS_INSTANCE/{db_instance_identifier}][/TRACKED_CLUSTER/{db_cluster_identifier}]'
 aws_db_snapshot: {arn: [{format: 'rds:snapshot:{db_snapshot_identifier...}', import_id: '{db_snapshot_identifier}'}]}
@@ -476,10 +574,16 @@ aws_default_vpc:
   search: default_vpc
   no_import: true
 aws_default_vpc_dhcp_options: {arn: [{format: 'ec2:dhcp-options/{id}', import_id: '{id}'}], id_prefix: dopt}
+aws_detective_graph: {listed_id: '{arn}'}
 aws_detective_invitation_accepter: {import_id: '{graph_arn}'}
 aws_detective_member: {import_id: '{graph_arn}/{account_id}'}
 aws_detective_organization_admin_account: {import_id: '{account_id}'}
 aws_detective_organization_configuration: {import_id: '{graph_arn}'}
+aws_devicefarm_device_pool: {listed_id: '{arn}'}
+aws_devicefarm_instance_profile: {listed_id: '{arn}'}
+aws_devicefarm_network_profile: {listed_id: '{arn}'}
+aws_devicefarm_project: {listed_id: '{arn}'}
+aws_devicefarm_test_grid_project: {listed_id: '{arn}'}
 aws_directory_service_conditional_forwarder: {import_id: '{directory_id}:{remote_domain_name}'}
 aws_directory_service_directory: {arn: [{format: 'ds:directory/{id}', import_id: '{id}'}]}
 aws_directory_service_log_subscription:
@@ -490,9 +594,18 @@ aws_directory_service_radius_settings:
   import_id: '{directory_id}'
   parent: aws_directory_service_directory
   create: new
+aws_directory_service_region: {listed_id: '{directory_id},{region_name}'}
 aws_directory_service_shared_directory_accepter: {import_id: '{shared_directory_id}'}
 aws_directory_service_trust: {unrecoverable: 'a failed import can crash hashicorp/aws'}
 aws_dlm_lifecycle_policy: {arn: [{format: 'dlm:policy/{id}', import_id: '{id}'}], tag_update: plain}
+aws_dms_certificate: {listed_id: '{certificate_id}'}
+aws_dms_endpoint: {listed_id: '{endpoint_id}'}
+aws_dms_event_subscription: {listed_id: '{name}'}
+aws_dms_replication_config: {listed_id: '{arn}'}
+aws_dms_replication_instance: {listed_id: '{replication_instance_id}'}
+aws_dms_replication_subnet_group: {listed_id: '{replication_subnet_group_id}'}
+aws_dms_replication_task: {listed_id: '{replication_task_id}'}
+aws_dms_s3_endpoint: {listed_id: '{endpoint_id}'}
 aws_docdb_cluster: {arn: [{format: 'rds:cluster:{cluster_identifier}', import_id: '{cluster_identifier}'}]}
 aws_docdb_cluster_instance: {arn: [{format: 'rds:db:{identifier}', import_id: '{identifier}'}]}
 aws_docdb_cluster_parameter_group: {arn: [{format: 'rds:cluster-pg:{name}', import_id: '{name}'}]}
@@ -500,6 +613,7 @@ aws_docdb_cluster_snapshot: {import_id: '{db_cluster_snapshot_identifier}'}
 aws_docdb_event_subscription: {arn: [{format: 'rds:es:{name}', import_id: '{name}'}]}
 aws_docdb_global_cluster: {import_id: '{global_cluster_identifier}'}
 aws_docdb_subnet_group: {arn: [{format: 'rds:subgrp:{name}', import_id: '{name}'}]}
+aws_docdbelastic_cluster: {listed_id: '{arn}'}
 aws_dsql_cluster_peering: {import_id: '{identifier}'}
 aws_dx_gateway_association: {import_id: '{dx_gateway_id}/{associated_gateway_id}'}
 aws_dx_hosted_private_virtual_interface_accepter: {named_by: ['{virtual_interface_id}']}
@@ -588,6 +702,7 @@ aws_ecr_replication_configuration: {import_id: '{account}'}
 aws_ecr_repository: {arn: [{format: 'ecr:repository/{name...}', import_id: '{name}'}], tag_update: plain, unique_with: name}
 aws_ecr_repository_creation_template: {import_id: '{prefix}'}
 aws_ecr_repository_policy: {import_id: '{repository}', parent: aws_ecr_repository, create: idempotent}
+aws_ecrpublic_repository: {listed_id: '{repository_name}'}
 aws_ecrpublic_repository_policy: {import_id: '{repository_name}'}
 aws_ecs_account_setting_default: {import_id: '{name}'}
 aws_ecs_capacity_provider: {arn: [{format: 'ecs:capacity-provider/{name}', import_id: '{arn}'}], tag_update: plain}
@@ -595,7 +710,7 @@ aws_ecs_cluster: {arn: [{format: 'ecs:cluster/{name}', import_id: '{name}'}], ta
 aws_ecs_cluster_capacity_providers: {import_id: '{cluster_name}', parent: aws_ecs_cluster, create: idempotent}
 # Its update always updates the daemon.
 aws_ecs_daemon: {tag_update: direct_only}
-aws_ecs_express_gateway_service: {same_arn_as: aws_ecs_service}
+aws_ecs_express_gateway_service: {listed_id: '{arn}', same_arn_as: aws_ecs_service}
 aws_ecs_service:
   arn:
     - format: 'ecs:service/{name}'
@@ -668,6 +783,7 @@ aws_eks_node_group:
   tag_update: plain
 aws_eks_pod_identity_association:
   arn: [{format: 'eks:podidentityassociation/{cluster}/{id}', import_id: '{cluster},{id}'}]
+aws_elastic_beanstalk_application: {listed_id: '{name}'}
 aws_elasticache_cluster:
   arn: [{format: 'elasticache:cluster:{cluster_id}', import_id: '{cluster_id}'}]
   tag_update: plain
@@ -695,6 +811,16 @@ aws_emr_managed_scaling_policy: {import_id: '{cluster_id}'}
 aws_emr_security_configuration: {import_id: '{name}'}
 aws_emr_studio_session_mapping: {import_id: '{studio_id}:{identity_type}:{identity_id}'}
 aws_emrcontainers_job_template: {tag_update: replaces}
+aws_evidently_feature: {listed_id: '{name}:{project}'}
+aws_evidently_launch: {listed_id: '{name}:{project}'}
+aws_evidently_project: {listed_id: '{arn}'}
+aws_evidently_segment: {listed_id: '{arn}'}
+aws_finspace_kx_cluster: {listed_id: '{environment_id},{name}'}
+aws_finspace_kx_database: {listed_id: '{environment_id},{name}'}
+aws_finspace_kx_dataview: {listed_id: '{environment_id},{database_name},{name}'}
+aws_finspace_kx_scaling_group: {listed_id: '{environment_id},{name}'}
+aws_finspace_kx_user: {listed_id: '{environment_id},{name}'}
+aws_finspace_kx_volume: {listed_id: '{environment_id},{name}'}
 aws_fis_experiment_template: {tag_update: replaces}
 aws_fis_target_account_configuration: {import_id: '{account_id},{experiment_template_id}'}
 aws_flow_log: {arn: [{format: 'ec2:vpc-flow-log/{id}', import_id: '{id}'}], id_prefix: fl, tag_update: plain}
@@ -704,7 +830,13 @@ aws_fsx_ontap_file_system: {arn: [{format: 'fsx:file-system/{id}', import_id: '{
 aws_fsx_openzfs_file_system: {arn: [{format: 'fsx:file-system/{id}', import_id: '{id}'}]}
 aws_fsx_s3_access_point_attachment: {import_id: '{name}'}
 aws_fsx_windows_file_system: {arn: [{format: 'fsx:file-system/{id}', import_id: '{id}'}]}
+aws_gamelift_game_server_group: {listed_id: '{game_server_group_name}'}
+aws_gamelift_game_session_queue: {listed_id: '{name}'}
+aws_glacier_vault: {listed_id: '{name}'}
 aws_glacier_vault_lock: {import_id: '{vault_name}'}
+aws_globalaccelerator_accelerator: {listed_id: '{arn}'}
+aws_globalaccelerator_cross_account_attachment: {listed_id: '{arn}'}
+aws_globalaccelerator_custom_routing_accelerator: {listed_id: '{arn}'}
 aws_globalaccelerator_endpoint_group:
   key: '{listener_arn}[ {endpoint_group_region}]'
   search: endpoint_groups
@@ -713,6 +845,7 @@ aws_globalaccelerator_listener:
   search: accelerator_listeners
   parent: aws_globalaccelerator_accelerator
   parent_id: '{accelerator_arn}'
+aws_glue_catalog: {listed_id: '{name}'}
 aws_glue_catalog_database:
   arn: [{format: 'glue:database/{name...}', import_id: '{account}:{name}'}]
   named_by: ['{catalog_id}:{name}']
@@ -734,6 +867,8 @@ aws_glue_connection:
   tag_update: plain
 aws_glue_crawler: {arn: [{format: 'glue:crawler/{name...}', import_id: '{name}'}]}
 aws_glue_data_catalog_encryption_settings: {import_id: '{catalog_id}', defaults: {catalog_id: '{account}'}}
+aws_glue_data_quality_ruleset: {listed_id: '{name}'}
+aws_glue_dev_endpoint: {listed_id: '{name}'}
 aws_glue_job: {arn: [{format: 'glue:job/{name...}', import_id: '{name}'}]}
 aws_glue_partition_index:
   import_id: '{catalog_id}:{database_name}:{table_name}:{partition_index.index_name}'
@@ -741,6 +876,7 @@ aws_glue_partition_index:
   parent: aws_glue_catalog_database
   parent_id: '{catalog_id}:{database_name}'
 aws_glue_registry: {arn: [{format: 'glue:registry/{registry_name...}', import_id: '{arn}'}]}
+aws_glue_schema: {listed_id: '{arn}'}
 aws_glue_security_configuration: {import_id: '{name}'}
 aws_glue_trigger: {arn: [{format: 'glue:trigger/{name...}', import_id: '{name}'}]}
 aws_glue_user_defined_function:
@@ -761,13 +897,16 @@ aws_grafana_workspace_saml_configuration: {import_id: '{workspace_id}'}
 aws_grafana_workspace_service_account_token: {secret: true}
 aws_guardduty_detector: {arn: [{format: 'guardduty:detector/{id}', import_id: '{id}'}], tag_update: plain}
 aws_guardduty_detector_feature: {state_id: '{detector_id}/{name}'}
+aws_guardduty_filter: {listed_id: '{detector_id}:{name}'}
 aws_guardduty_invite_accepter: {import_id: '{detector_id}'}
+aws_guardduty_ipset: {listed_id: '{detector_id}:{id}'}
 aws_guardduty_malware_protection_plan: {arn: [{format: 'guardduty:malware-protection-plan/{id}', import_id: '{id}'}]}
 aws_guardduty_member: {import_id: '{detector_id}:{account_id}'}
 aws_guardduty_organization_admin_account: {import_id: '{admin_account_id}', create: new}
 aws_guardduty_organization_configuration: {import_id: '{detector_id}'}
 aws_guardduty_organization_configuration_feature: {state_id: '{detector_id}/{name}'}
-aws_guardduty_publishing_destination: {tag_update: replaces}
+aws_guardduty_publishing_destination: {listed_id: '{detector_id}:{id}', tag_update: replaces}
+aws_guardduty_threatintelset: {listed_id: '{detector_id}:{id}'}
 aws_iam_access_key:
   search: access_keys
   parent: aws_iam_user
@@ -848,6 +987,7 @@ aws_iam_user_policy_attachments_exclusive:
   create: idempotent
   exclusive: true
 aws_iam_user_ssh_key: {search: ssh_keys, parent: aws_iam_user, parent_id: '{username}', create: new}
+aws_iam_virtual_mfa_device: {listed_id: '{arn}'}
 aws_identitystore_group:
   data_source:
     name: aws_identitystore_group
@@ -867,9 +1007,19 @@ aws_identitystore_user:
     name: aws_identitystore_user
     arguments: '{"identity_store_id":"{identity_store_id}","alternate_identifier":[{"unique_attribute":[{"attribute_path":"UserName","attribute_value":"{user_name}"}]}]}'
     import_id: '{identity_store_id}/{user_id}'
+aws_imagebuilder_component: {listed_id: '{arn}'}
+aws_imagebuilder_container_recipe: {listed_id: '{arn}'}
+aws_imagebuilder_distribution_configuration: {listed_id: '{arn}'}
+aws_imagebuilder_image: {listed_id: '{arn}'}
+aws_imagebuilder_image_pipeline: {listed_id: '{arn}'}
+aws_imagebuilder_image_recipe: {listed_id: '{arn}'}
+aws_imagebuilder_infrastructure_configuration: {listed_id: '{arn}'}
+aws_imagebuilder_lifecycle_policy: {listed_id: '{arn}'}
+aws_imagebuilder_workflow: {listed_id: '{arn}'}
 aws_inspector2_delegated_admin_account: {import_id: '{account_id}'}
+aws_inspector2_filter: {listed_id: '{arn}'}
 aws_inspector2_member_association: {import_id: '{account_id}'}
-aws_inspector_assessment_template: {max_tags: 10}
+aws_inspector_assessment_template: {listed_id: '{arn}', max_tags: 10}
 aws_inspector_resource_group: {tag_update: replaces}
 # Its update also handles the tags of its volumes, so tag_update is not plain.
 aws_instance: {arn: [{format: 'ec2:instance/{id}', import_id: '{id}'}], id_prefix: i}
@@ -881,13 +1031,31 @@ aws_internet_gateway_attachment:
   import_id: '{internet_gateway_id}:{vpc_id}'
   parent: aws_internet_gateway
   create: new
+aws_internetmonitor_monitor: {listed_id: '{monitor_name}'}
+aws_invoicing_invoice_unit: {listed_id: '{arn}'}
+aws_iot_authorizer: {listed_id: '{name}'}
+aws_iot_billing_group: {listed_id: '{name}'}
+aws_iot_domain_configuration: {listed_id: '{name}'}
 aws_iot_logging_options: {state_id: '{region}'}
+aws_iot_policy: {listed_id: '{name}'}
 aws_iot_policy_attachment: {state_id: '{policy}|{target}'}
+aws_iot_provisioning_template: {listed_id: '{name}'}
+aws_iot_role_alias: {listed_id: '{alias}'}
 aws_iot_thing: {import_id: '{name}'}
+aws_iot_thing_group: {listed_id: '{name}'}
 aws_iot_thing_group_membership: {import_id: '{thing_group_name}/{thing_name}'}
 aws_iot_thing_principal_attachment: {state_id: '{thing}|{principal}'}
-aws_ivs_playback_key_pair: {tag_update: replaces}
-aws_ivs_recording_configuration: {tag_update: replaces}
+aws_iot_thing_type: {listed_id: '{name}'}
+aws_iot_topic_rule: {listed_id: '{name}'}
+aws_ivs_channel: {listed_id: '{arn}'}
+aws_ivs_playback_key_pair: {listed_id: '{arn}', tag_update: replaces}
+aws_ivs_recording_configuration: {listed_id: '{arn}', tag_update: replaces}
+aws_ivschat_logging_configuration: {listed_id: '{arn}'}
+aws_ivschat_room: {listed_id: '{arn}'}
+aws_kendra_data_source: {listed_id: '{id}/{index_id}'}
+aws_kendra_faq: {listed_id: '{id}/{index_id}'}
+aws_kendra_query_suggestions_block_list: {listed_id: '{id}/{index_id}'}
+aws_kendra_thesaurus: {listed_id: '{id}/{index_id}'}
 aws_key_pair:
   arn:
     - format: 'ec2:key-pair/{id}'
@@ -898,10 +1066,16 @@ aws_key_pair:
   tag_id: key_pair_id
   search: key_pairs
   unique_with: key_name
+aws_keyspaces_keyspace: {listed_id: '{name}'}
+aws_keyspaces_table: {listed_id: '{keyspace_name}/{table_name}'}
+aws_kinesis_analytics_application: {listed_id: '{arn}'}
 aws_kinesis_firehose_delivery_stream:
   arn: [{format: 'firehose:deliverystream/{name}', import_id: '{arn}'}]
   tag_update: plain
 aws_kinesis_stream: {arn: [{format: 'kinesis:stream/{name}', import_id: '{name}'}], tag_update: plain}
+aws_kinesis_stream_consumer: {listed_id: '{arn}'}
+aws_kinesis_video_stream: {listed_id: '{arn}'}
+aws_kinesisanalyticsv2_application: {listed_id: '{arn}'}
 aws_kinesisanalyticsv2_application_snapshot: {import_id: '{application_name}/{snapshot_name}'}
 aws_kms_alias:
   import_id: '{name}'
@@ -939,6 +1113,8 @@ aws_lakeformation_lf_tag_expression:
 aws_lakeformation_permissions: {state_id: '{principal}', create: harmless, recreated: what is granted stays so}
 aws_lakeformation_resource: {state_id: '{arn}'}
 aws_lambda_alias: {import_id: '{function_name}/{name}', parent: aws_lambda_function, create: new}
+aws_lambda_capacity_provider: {listed_id: '{name}'}
+aws_lambda_code_signing_config: {listed_id: '{arn}'}
 aws_lambda_event_source_mapping:
   arn: [{format: 'lambda:event-source-mapping:{id}', import_id: '{id}'}]
   tag_update: plain
@@ -1012,10 +1188,19 @@ aws_lex_slot_type: {import_id: '{name}'}
 aws_lexv2models_bot_locale: {import_id: '{locale_id},{bot_id},{bot_version}'}
 aws_licensemanager_association: {import_id: '{resource_arn},{license_configuration_arn}'}
 aws_licensemanager_grant_accepter: {import_id: '{grant_arn}'}
+aws_licensemanager_license_configuration: {listed_id: '{arn}'}
+aws_lightsail_bucket: {listed_id: '{name}'}
 aws_lightsail_bucket_access_key: {secret: true}
 aws_lightsail_bucket_resource_access: {import_id: '{bucket_name},{resource_name}'}
+aws_lightsail_certificate: {listed_id: '{name}'}
+aws_lightsail_container_service: {listed_id: '{name}'}
+aws_lightsail_database: {listed_id: '{relational_database_name}'}
+aws_lightsail_disk: {listed_id: '{name}'}
 aws_lightsail_disk_attachment: {import_id: '{disk_name},{instance_name}'}
-aws_lightsail_domain_entry: {import_id: '{name},{domain_name},{type},{target}'}
+aws_lightsail_distribution: {listed_id: '{name}'}
+aws_lightsail_domain_entry: {import_id: '{name=},{domain_name},{type},{target}'}
+aws_lightsail_instance: {listed_id: '{name}'}
+aws_lightsail_lb: {listed_id: '{name}'}
 aws_lightsail_lb_attachment: {import_id: '{lb_name},{instance_name}'}
 aws_lightsail_lb_certificate: {import_id: '{lb_name},{name}'}
 aws_lightsail_lb_certificate_attachment: {import_id: '{lb_name},{certificate_name}'}
@@ -1024,24 +1209,46 @@ aws_lightsail_lb_stickiness_policy: {import_id: '{lb_name}'}
 aws_lightsail_static_ip: {import_id: '{name}'}
 aws_lightsail_static_ip_attachment: {import_id: '{static_ip_name}'}
 aws_load_balancer_policy: {state_id: '{load_balancer_name}:{policy_name}'}
+aws_location_geofence_collection: {listed_id: '{collection_name}'}
+aws_location_map: {listed_id: '{map_name}'}
+aws_location_place_index: {listed_id: '{index_name}'}
+aws_location_route_calculator: {listed_id: '{calculator_name}'}
+aws_location_tracker: {listed_id: '{tracker_name}'}
 aws_location_tracker_association: {import_id: '{tracker_name}|{consumer_arn}'}
 aws_macie2_account: {import_id: '{account}'}
+aws_macie2_member: {listed_id: '{account_id}'}
 aws_macie2_organization_admin_account: {import_id: '{admin_account_id}'}
 aws_main_route_table_association: {unrecoverable: only the state has the route table to restore}
+aws_media_convert_queue: {listed_id: '{name}'}
+aws_media_package_channel: {listed_id: '{channel_id}'}
+aws_media_packagev2_channel_group: {listed_id: '{name}'}
+aws_media_store_container: {listed_id: '{name}'}
 aws_media_store_container_policy:
   unrecoverable: 'a read through hashicorp/aws does not reliably tell whether it exists'
 aws_medialive_multiplex_program: {import_id: '{program_name}/{multiplex_id}'}
+aws_memorydb_acl: {listed_id: '{name}'}
 aws_memorydb_cluster: {arn: [{format: 'memorydb:cluster/{name}', import_id: '{name}'}]}
+aws_memorydb_parameter_group: {listed_id: '{name}'}
+aws_memorydb_snapshot: {listed_id: '{name}'}
+aws_memorydb_subnet_group: {listed_id: '{name}'}
+aws_memorydb_user: {listed_id: '{user_name}'}
 aws_mq_broker: {arn: [{format: 'mq:broker:{name}:{id}', import_id: '{id}'}], hides_denial: true}
 aws_msk_cluster: {arn: [{format: 'kafka:cluster/{cluster_name}/{id}', import_id: '{arn}'}]}
 aws_msk_cluster_policy: {import_id: '{cluster_arn}'}
 aws_msk_configuration: {data_source: {name: aws_msk_configuration, arguments: '{"name":"{name}"}', import_id: '{arn}'}}
+aws_msk_replicator: {listed_id: '{arn}'}
 aws_msk_scram_secret_association: {import_id: '{cluster_arn}'}
 aws_msk_serverless_cluster: {arn: [{format: 'kafka:cluster/{cluster_name}/{id}', import_id: '{arn}'}]}
 aws_msk_single_scram_secret_association: {import_id: '{cluster_arn},{secret_arn}'}
+aws_msk_vpc_connection: {listed_id: '{arn}'}
+aws_mskconnect_connector: {listed_id: '{arn}'}
+aws_mskconnect_custom_plugin: {listed_id: '{arn}'}
+aws_mskconnect_worker_configuration: {listed_id: '{arn}'}
+aws_mwaa_environment: {listed_id: '{name}'}
 aws_nat_gateway: {arn: [{format: 'ec2:natgateway/{id}', import_id: '{id}'}], id_prefix: nat}
 aws_nat_gateway_eip_association: {import_id: '{nat_gateway_id},{allocation_id}'}
 aws_neptune_cluster: {arn: [{format: 'rds:cluster:{cluster_identifier}', import_id: '{cluster_identifier}'}]}
+aws_neptune_cluster_endpoint: {listed_id: '{cluster_identifier}:{cluster_endpoint_identifier}'}
 aws_neptune_cluster_instance: {arn: [{format: 'rds:db:{identifier}', import_id: '{identifier}'}]}
 aws_neptune_cluster_parameter_group: {arn: [{format: 'rds:cluster-pg:{name}', import_id: '{name}'}]}
 aws_neptune_cluster_snapshot: {import_id: '{db_cluster_snapshot_identifier}'}
@@ -1050,6 +1257,11 @@ aws_neptune_global_cluster: {import_id: '{global_cluster_identifier}'}
 aws_neptune_parameter_group: {arn: [{format: 'rds:pg:{name}', import_id: '{name}'}]}
 aws_neptune_subnet_group: {arn: [{format: 'rds:subgrp:{name}', import_id: '{name}'}]}
 aws_network_acl: {arn: [{format: 'ec2:network-acl/{id}', import_id: '{id}'}], id_prefix: acl}
+aws_network_acl_association:
+  key: '{network_acl_id} {subnet_id}'
+  search: acl_associations
+  parent: aws_subnet
+  parent_id: '{subnet_id}'
 aws_network_acl_rule:
   import_id: '{network_acl_id}:{rule_number}:{protocol}:{egress}'
   defaults: {egress: 'false'}
@@ -1062,30 +1274,49 @@ aws_network_interface_attachment:
     arguments: '{"id":"{network_interface_id}"}'
     import_id: '{attachment.attachment_id}'
 aws_network_interface_sg_attachment: {import_id: '{network_interface_id}_{security_group_id}'}
+aws_networkfirewall_firewall: {listed_id: '{arn}'}
+aws_networkfirewall_firewall_policy: {listed_id: '{arn}'}
 aws_networkfirewall_logging_configuration:
   import_id: '{firewall_arn}'
   parent: aws_networkfirewall_firewall
   create: idempotent
 aws_networkfirewall_resource_policy: {import_id: '{resource_arn}'}
+aws_networkfirewall_rule_group: {listed_id: '{arn}'}
+aws_networkfirewall_tls_inspection_configuration: {listed_id: '{arn}'}
+aws_networkfirewall_vpc_endpoint_association: {listed_id: '{arn}'}
 aws_networkflowmonitor_monitor:
   arn: [{format: 'networkflowmonitor:monitor/{monitor_name}', import_id: '{monitor_name}'}]
 aws_networkflowmonitor_scope: {arn: [{format: 'networkflowmonitor:scope/{id}', import_id: '{id}'}]}
 aws_networkmanager_attachment_routing_policy_label: {import_id: '{core_network_id},{attachment_id}'}
+aws_networkmanager_connection: {listed_id: '{arn}'}
 aws_networkmanager_core_network_policy_attachment: {import_id: '{core_network_id}'}
 aws_networkmanager_customer_gateway_association: {import_id: '{global_network_id},{customer_gateway_arn}'}
+aws_networkmanager_device: {listed_id: '{arn}'}
+aws_networkmanager_link: {listed_id: '{arn}'}
 aws_networkmanager_link_association: {import_id: '{global_network_id},{link_id},{device_id}'}
+aws_networkmanager_site: {listed_id: '{arn}'}
 aws_networkmanager_transit_gateway_connect_peer_association:
   import_id: '{global_network_id},{transit_gateway_connect_peer_arn}'
 aws_networkmanager_transit_gateway_registration: {import_id: '{global_network_id},{transit_gateway_arn}'}
+aws_networkmonitor_monitor: {listed_id: '{monitor_name}'}
+aws_networkmonitor_probe: {listed_id: '{monitor_name},{id}'}
 aws_notifications_channel_association: {import_id: '{notification_configuration_arn},{arn}'}
 aws_notifications_managed_notification_account_contact_association:
   import_id: '{managed_notification_configuration_arn},{contact_identifier}'
 aws_notifications_managed_notification_additional_channel_association:
   import_id: '{managed_notification_arn},{channel_arn}'
+aws_notifications_notification_configuration: {listed_id: '{arn}'}
 aws_notifications_notification_hub: {import_id: '{notification_hub_region}'}
 aws_notifications_organizational_unit_association:
   import_id: '{notification_configuration_arn},{organizational_unit_id}'
+aws_notificationscontacts_email_contact: {listed_id: '{arn}'}
+aws_oam_link: {listed_id: '{arn}'}
+aws_oam_sink: {listed_id: '{arn}'}
 aws_oam_sink_policy: {import_id: '{sink_identifier}'}
+aws_observabilityadmin_centralization_rule_for_organization: {listed_id: '{rule_name}'}
+aws_observabilityadmin_telemetry_pipeline: {listed_id: '{arn}'}
+aws_observabilityadmin_telemetry_rule: {listed_id: '{rule_name}'}
+aws_observabilityadmin_telemetry_rule_for_organization: {listed_id: '{rule_name}'}
 aws_opensearch_authorize_vpc_endpoint_access: {import_id: '{domain_name},{account}'}
 aws_opensearch_domain: {arn: [{format: 'es:domain/{domain_name}', import_id: '{domain_name}'}], tag_update: plain}
 aws_opensearch_domain_policy: {state_id: 'esd-policy-{domain_name}'}
@@ -1101,6 +1332,7 @@ aws_organizations_organizational_unit:
   arn: [{format: 'organizations:ou/{organization}/{id}', import_id: '{id}'}]
   tag_update: plain
 aws_organizations_tag: {import_id: '{resource_id},{key}'}
+aws_paymentcryptography_key: {listed_id: '{arn}'}
 aws_paymentcryptography_key_alias: {import_id: '{alias_name}'}
 aws_pinpoint_adm_channel: {import_id: '{application_id}', parent: aws_pinpoint_app}
 aws_pinpoint_apns_channel: {import_id: '{application_id}', parent: aws_pinpoint_app}
@@ -1109,9 +1341,12 @@ aws_pinpoint_apns_voip_channel: {import_id: '{application_id}', parent: aws_pinp
 aws_pinpoint_apns_voip_sandbox_channel: {import_id: '{application_id}', parent: aws_pinpoint_app}
 aws_pinpoint_baidu_channel: {import_id: '{application_id}', parent: aws_pinpoint_app}
 aws_pinpoint_email_channel: {import_id: '{application_id}', parent: aws_pinpoint_app}
+aws_pinpoint_email_template: {listed_id: '{template_name}'}
 aws_pinpoint_event_stream: {import_id: '{application_id}', parent: aws_pinpoint_app}
 aws_pinpoint_gcm_channel: {import_id: '{application_id}', parent: aws_pinpoint_app}
 aws_pinpoint_sms_channel: {import_id: '{application_id}', parent: aws_pinpoint_app}
+aws_pinpointsmsvoicev2_configuration_set: {listed_id: '{name}'}
+aws_pinpointsmsvoicev2_opt_out_list: {listed_id: '{name}'}
 aws_pipes_pipe: {arn: [{format: 'pipes:pipe/{name}', import_id: '{name}'}]}
 aws_placement_group:
   arn:
@@ -1122,10 +1357,18 @@ aws_placement_group:
   tag_id: placement_group_id
 aws_prometheus_alert_manager_definition: {import_id: '{workspace_id}'}
 aws_prometheus_resource_policy: {import_id: '{workspace_id}'}
+aws_prometheus_rule_group_namespace: {listed_id: '{arn}'}
 aws_prometheus_scraper: {arn: [{format: 'aps:scraper/{id}', import_id: '{id}'}]}
 aws_prometheus_workspace_configuration: {import_id: '{workspace_id}'}
+aws_qldb_ledger: {listed_id: '{name}'}
 aws_quicksight_account_settings: {import_id: '{aws_account_id}', defaults: {aws_account_id: '{account}'}}
 aws_quicksight_account_subscription: {import_id: '{aws_account_id}', defaults: {aws_account_id: '{account}'}}
+aws_quicksight_analysis: {listed_id: '{account},{analysis_id}'}
+aws_quicksight_custom_permissions: {listed_id: '{account},{custom_permissions_name}'}
+aws_quicksight_dashboard: {listed_id: '{account},{dashboard_id}'}
+aws_quicksight_data_set: {listed_id: '{account},{data_set_id}'}
+aws_quicksight_data_source: {listed_id: '{account}/{data_source_id}'}
+aws_quicksight_folder: {listed_id: '{account},{folder_id}'}
 aws_quicksight_folder_membership:
   import_id: '{aws_account_id},{folder_id},{member_type},{member_id}'
   defaults: {aws_account_id: '{account}'}
@@ -1143,6 +1386,7 @@ aws_quicksight_ingestion:
   defaults: {aws_account_id: '{account}'}
 aws_quicksight_ip_restriction: {import_id: '{aws_account_id}', defaults: {aws_account_id: '{account}'}}
 aws_quicksight_key_registration: {import_id: '{aws_account_id}', defaults: {aws_account_id: '{account}'}}
+aws_quicksight_namespace: {listed_id: '{account},{namespace}'}
 aws_quicksight_refresh_schedule:
   import_id: '{aws_account_id},{data_set_id},{schedule_id}'
   defaults: {aws_account_id: '{account}'}
@@ -1152,12 +1396,16 @@ aws_quicksight_role_custom_permission:
 aws_quicksight_role_membership:
   import_id: '{aws_account_id},{namespace},{role},{member_name}'
   defaults: {aws_account_id: '{account}', namespace: default}
+aws_quicksight_template: {listed_id: '{account},{template_id}'}
 aws_quicksight_template_alias:
   import_id: '{aws_account_id},{template_id},{alias_name}'
   defaults: {aws_account_id: '{account}'}
+aws_quicksight_theme: {listed_id: '{account},{theme_id}'}
 aws_quicksight_user_custom_permission:
   import_id: '{aws_account_id},{namespace},{user_name}'
   defaults: {aws_account_id: '{account}', namespace: default}
+aws_quicksight_vpc_connection: {listed_id: '{account},{vpc_connection_id}'}
+aws_ram_permission: {listed_id: '{arn}'}
 aws_ram_principal_association:
   import_id: '{resource_share_arn},{principal}'
   parent: aws_ram_resource_share
@@ -1166,6 +1414,7 @@ aws_ram_resource_association:
   import_id: '{resource_share_arn},{resource_arn}'
   parent: aws_ram_resource_share
   create: new
+aws_ram_resource_share: {listed_id: '{arn}'}
 aws_ram_resource_share_accepter: {import_id: '{share_arn}'}
 aws_ram_resource_share_associations_exclusive:
   import_id: '{resource_share_arn}'
@@ -1177,20 +1426,30 @@ aws_rds_cluster:
   arn: [{format: 'rds:cluster:{cluster_identifier}', import_id: '{cluster_identifier}'}]
   tag_update: plain
 aws_rds_cluster_activity_stream: {import_id: '{resource_arn}'}
+aws_rds_cluster_endpoint: {listed_id: '{cluster_endpoint_identifier}'}
 aws_rds_cluster_instance: {arn: [{format: 'rds:db:{identifier}', import_id: '{identifier}'}], tag_update: plain}
 aws_rds_cluster_parameter_group: {arn: [{format: 'rds:cluster-pg:{name}', import_id: '{name}'}], tag_update: plain}
 aws_rds_cluster_role_association: {import_id: '{db_cluster_identifier},{role_arn}', parent: aws_rds_cluster}
 aws_rds_cluster_snapshot_copy: {same_arn_as: aws_db_cluster_snapshot}
+aws_rds_custom_db_engine_version: {listed_id: '{engine}:{engine_version}'}
 aws_rds_export_task: {import_id: '{export_task_identifier}'}
 aws_rds_global_cluster:
   arn: [{format: 'rds:global-cluster:{global_cluster_identifier}', import_id: '{global_cluster_identifier}'}]
 aws_rds_instance_state: {import_id: '{identifier}'}
+aws_rds_integration: {listed_id: '{arn}'}
+aws_rds_shard_group: {listed_id: '{db_shard_group_identifier}'}
 aws_redshift_authentication_profile: {import_id: '{authentication_profile_name}'}
 aws_redshift_cluster: {arn: [{format: 'redshift:cluster:{cluster_identifier}', import_id: '{cluster_identifier}'}]}
 aws_redshift_cluster_iam_roles: {import_id: '{cluster_identifier}'}
+aws_redshift_cluster_snapshot: {listed_id: '{snapshot_identifier}'}
 aws_redshift_data_share_authorization: {import_id: '{data_share_arn},{consumer_identifier}'}
 aws_redshift_endpoint_access: {import_id: '{endpoint_name}'}
 aws_redshift_endpoint_authorization: {import_id: '{account}:{cluster_identifier}'}
+aws_redshift_event_subscription: {listed_id: '{name}'}
+aws_redshift_hsm_client_certificate: {listed_id: '{hsm_client_certificate_identifier}'}
+aws_redshift_hsm_configuration: {listed_id: '{hsm_configuration_identifier}'}
+aws_redshift_idc_application: {listed_id: '{arn}'}
+aws_redshift_integration: {listed_id: '{arn}'}
 aws_redshift_logging: {import_id: '{cluster_identifier}'}
 aws_redshift_namespace_registration:
   unrecoverable: 'a read through hashicorp/aws does not reliably tell whether it exists'
@@ -1199,14 +1458,23 @@ aws_redshift_partner: {import_id: '{account_id}:{cluster_identifier}:{database_n
 aws_redshift_resource_policy: {import_id: '{resource_arn}'}
 aws_redshift_scheduled_action: {import_id: '{name}'}
 aws_redshift_snapshot_copy: {import_id: '{cluster_identifier}'}
+aws_redshift_snapshot_copy_grant: {listed_id: '{snapshot_copy_grant_name}'}
+aws_redshift_snapshot_schedule: {listed_id: '{identifier}'}
 aws_redshift_snapshot_schedule_association: {import_id: '{cluster_identifier}/{schedule_identifier}'}
 aws_redshift_subnet_group: {arn: [{format: 'redshift:subnetgroup:{name}', import_id: '{name}'}]}
 aws_redshiftdata_statement: {unrecoverable: it stores the result of an action}
 aws_redshiftserverless_custom_domain_association: {import_id: '{workgroup_name},{custom_domain_name}'}
 aws_redshiftserverless_endpoint_access: {import_id: '{endpoint_name}'}
+aws_redshiftserverless_namespace: {listed_id: '{namespace_name}'}
 aws_redshiftserverless_resource_policy: {import_id: '{resource_arn}'}
 aws_redshiftserverless_snapshot: {import_id: '{snapshot_name}'}
-aws_resourceexplorer2_view: {hides_denial: true}
+aws_redshiftserverless_workgroup: {listed_id: '{workgroup_name}'}
+aws_rekognition_collection: {listed_id: '{collection_id}'}
+aws_rekognition_project: {listed_id: '{name}'}
+aws_rekognition_stream_processor: {listed_id: '{name}'}
+aws_resiliencehub_resiliency_policy: {listed_id: '{arn}'}
+aws_resourceexplorer2_index: {listed_id: '{arn}'}
+aws_resourceexplorer2_view: {listed_id: '{arn}', hides_denial: true}
 aws_resourcegroups_group: {arn: [{format: 'resource-groups:group/{name}', import_id: '{name}'}], tag_update: plain}
 aws_resourcegroups_resource: {import_id: '{group_arn},{resource_arn}'}
 aws_rolesanywhere_profile: {arn: [{format: 'rolesanywhere:profile/{id}', import_id: '{id}'}]}
@@ -1224,7 +1492,7 @@ aws_route53_health_check:
 aws_route53_hosted_zone_dnssec: {import_id: '{hosted_zone_id}', parent: aws_route53_zone, create: idempotent}
 aws_route53_key_signing_key: {import_id: '{hosted_zone_id},{name}', parent: aws_route53_zone, create: new}
 aws_route53_query_log: {search: query_logs, parent: aws_route53_zone, parent_id: '{zone_id}'}
-aws_route53_record: {import_id: '{zone_id}_{name}_{type}[_{set_identifier}]', parent: aws_route53_zone, create: new}
+aws_route53_record: {import_id: '{zone_id}_{name=}_{type}[_{set_identifier}]', parent: aws_route53_zone, create: new}
 aws_route53_records_exclusive: {import_id: '{zone_id}', parent: aws_route53_zone, create: idempotent, exclusive: true}
 aws_route53_resolver_endpoint: {arn: [{format: 'route53resolver:resolver-endpoint/{id}', import_id: '{id}'}]}
 aws_route53_resolver_firewall_domain_list:
@@ -1257,14 +1525,24 @@ aws_route53_zone_association:
   key: '{zone_id}:{vpc_id}'
   parent: aws_route53_zone
   create: new
+aws_route53domains_domain: {listed_id: '{domain_name}'}
 aws_route53domains_registered_domain: {named_by: ['{domain_name}']}
+aws_route53recoverycontrolconfig_cluster: {listed_id: '{arn}'}
+aws_route53recoverycontrolconfig_control_panel: {listed_id: '{arn}'}
+aws_route53recoverycontrolconfig_safety_rule: {listed_id: '{arn}'}
+aws_route53recoveryreadiness_cell: {listed_id: '{cell_name}'}
+aws_route53recoveryreadiness_readiness_check: {listed_id: '{readiness_check_name}'}
+aws_route53recoveryreadiness_recovery_group: {listed_id: '{recovery_group_name}'}
+aws_route53recoveryreadiness_resource_set: {listed_id: '{resource_set_name}'}
 aws_route_table: {arn: [{format: 'ec2:route-table/{id}', import_id: '{id}'}], id_prefix: rtb, tag_update: plain}
 aws_route_table_association:
   import_id: '[{subnet_id}][{gateway_id}]/{route_table_id}'
   parent: aws_route_table
   parent_id: '{route_table_id}'
   create: new
+aws_rum_app_monitor: {listed_id: '{name}'}
 aws_rum_metrics_destination: {import_id: '{app_monitor_name}'}
+aws_s3_access_point: {listed_id: '{account}:{name}'}
 aws_s3_account_public_access_block: {import_id: '{account_id}', search: account_setting, create: idempotent}
 aws_s3_bucket: {arn: [{format: 's3:{bucket}', import_id: '{bucket}'}], tag_update: plain, search: buckets, hides_denial: true}
 aws_s3_bucket_abac: {import_id: '{bucket}[,{expected_bucket_owner}]'}
@@ -1314,8 +1592,12 @@ aws_s3_directory_bucket: {named_by: ['{bucket}']}
 # Its data source downloads the content, which a refresh does not.
 aws_s3_object: {named_by: ['{bucket}/{key}'], import_first: true, tag_update: plain, max_tags: 10, s3_object: true}
 aws_s3_object_copy: {named_by: ['{bucket}/{key}'], max_tags: 10, s3_object: true, no_import: true}
+aws_s3control_access_grant: {listed_id: '{account},{id}'}
+aws_s3control_access_grants_instance: {listed_id: '{account}'}
 aws_s3control_access_grants_instance_resource_policy: {import_id: '{account_id}', defaults: {account_id: '{account}'}}
+aws_s3control_access_grants_location: {listed_id: '{account},{id}'}
 aws_s3control_access_point_policy: {import_id: '{access_point_arn}'}
+aws_s3control_bucket: {listed_id: '{arn}'}
 aws_s3control_bucket_lifecycle_configuration: {import_id: '{bucket}'}
 aws_s3control_bucket_policy: {import_id: '{bucket}'}
 aws_s3control_directory_bucket_access_point_scope: {import_id: '{name},{account_id}'}
@@ -1344,10 +1626,38 @@ aws_s3vectors_vector_bucket_policy:
   import_id: '{vector_bucket_arn}'
   parent: aws_s3vectors_vector_bucket
   create: idempotent
+aws_sagemaker_algorithm: {listed_id: '{algorithm_name}'}
+aws_sagemaker_app: {listed_id: '{arn}'}
+aws_sagemaker_app_image_config: {listed_id: '{app_image_config_name}'}
+aws_sagemaker_code_repository: {listed_id: '{code_repository_name}'}
+aws_sagemaker_data_quality_job_definition: {listed_id: '{name}'}
 aws_sagemaker_device: {import_id: '{device_fleet_name}/{device.device_name}'}
-aws_sagemaker_labeling_job: {tag_update: replaces}
+aws_sagemaker_device_fleet: {listed_id: '{device_fleet_name}'}
+aws_sagemaker_endpoint: {listed_id: '{name}'}
+aws_sagemaker_endpoint_configuration: {listed_id: '{name}'}
+aws_sagemaker_feature_group: {listed_id: '{feature_group_name}'}
+aws_sagemaker_flow_definition: {listed_id: '{flow_definition_name}'}
+aws_sagemaker_hub: {listed_id: '{hub_name}'}
+aws_sagemaker_human_task_ui: {listed_id: '{human_task_ui_name}'}
+aws_sagemaker_hyper_parameter_tuning_job: {listed_id: '{name}'}
+aws_sagemaker_image: {listed_id: '{image_name}'}
+aws_sagemaker_labeling_job: {listed_id: '{labeling_job_name}', tag_update: replaces}
+aws_sagemaker_mlflow_app: {listed_id: '{arn}'}
+aws_sagemaker_model: {listed_id: '{name}'}
+aws_sagemaker_model_card: {listed_id: '{model_card_name}'}
+aws_sagemaker_model_package_group: {listed_id: '{model_package_group_name}'}
 aws_sagemaker_model_package_group_policy: {import_id: '{model_package_group_name}'}
+aws_sagemaker_monitoring_schedule: {listed_id: '{name}'}
+aws_sagemaker_notebook_instance: {listed_id: '{name}'}
+aws_sagemaker_notebook_instance_lifecycle_configuration: {listed_id: '{name}'}
+aws_sagemaker_pipeline: {listed_id: '{pipeline_name}'}
+aws_sagemaker_project: {listed_id: '{project_name}'}
+aws_sagemaker_space: {listed_id: '{arn}'}
+aws_sagemaker_studio_lifecycle_config: {listed_id: '{studio_lifecycle_config_name}'}
+aws_sagemaker_training_job: {listed_id: '{training_job_name}'}
+aws_sagemaker_user_profile: {listed_id: '{arn}'}
 aws_sagemaker_workforce: {import_id: '{workforce_name}'}
+aws_sagemaker_workteam: {listed_id: '{workteam_name}'}
 aws_scheduler_schedule:
   import_id: '{group_name}/{name}'
   search: schedule
@@ -1357,7 +1667,9 @@ aws_scheduler_schedule_group:
   arn: [{format: 'scheduler:schedule-group/{name}', import_id: '{name}'}]
   tag_update: plain
 aws_schemas_discoverer: {arn: [{format: 'schemas:discoverer/{id}', import_id: '{id}'}]}
+aws_schemas_registry: {listed_id: '{name}'}
 aws_schemas_registry_policy: {import_id: '{registry_name}'}
+aws_schemas_schema: {listed_id: '{name}/{registry_name}'}
 aws_secretsmanager_secret: {arn: [{format: 'secretsmanager:secret:{id...}', import_id: '{arn}'}], tag_update: plain}
 aws_secretsmanager_secret_policy: {import_id: '{secret_arn}', parent: aws_secretsmanager_secret, create: idempotent}
 aws_secretsmanager_secret_rotation:
@@ -1388,10 +1700,17 @@ aws_security_group_rule:
   parent: aws_security_group
   create: new
 aws_securityhub_account: {import_id: '{account}'}
+aws_securityhub_account_v2: {listed_id: '{arn}'}
+aws_securityhub_action_target: {import_id: 'arn:{partition}:securityhub:{region}:{account}:action/custom/{identifier}'}
+aws_securityhub_aggregator_v2: {listed_id: '{arn}'}
+aws_securityhub_automation_rule: {listed_id: '{arn}'}
+aws_securityhub_automation_rule_v2: {listed_id: '{arn}'}
 aws_securityhub_invite_accepter: {import_id: '{account}'}
 aws_securityhub_member: {import_id: '{account_id}'}
 aws_securityhub_organization_configuration: {import_id: '{account}'}
+aws_securityhub_standards_subscription: {key: '{standards_arn}', search: standards_subscription}
 aws_securitylake_custom_log_source: {import_id: '{source_name}'}
+aws_securitylake_data_lake: {listed_id: '{arn}'}
 aws_serverlessapplicationrepository_cloudformation_stack:
   same_arn_as: aws_cloudformation_stack
   tag_update: create_only
@@ -1440,9 +1759,12 @@ aws_sesv2_configuration_set:
   tag_update: plain
 aws_sesv2_configuration_set_event_destination: {import_id: '{configuration_set_name}|{event_destination_name}'}
 aws_sesv2_dedicated_ip_assignment: {import_id: '{ip},{destination_pool_name}'}
+aws_sesv2_dedicated_ip_pool: {listed_id: '{pool_name}'}
+aws_sesv2_email_identity: {listed_id: '{email_identity}'}
 aws_sesv2_email_identity_feedback_attributes: {import_id: '{email_identity}'}
 aws_sesv2_email_identity_mail_from_attributes: {import_id: '{email_identity}'}
 aws_sesv2_email_identity_policy: {import_id: '{email_identity}|{policy_name}'}
+aws_sesv2_tenant: {listed_id: '{tenant_name}'}
 aws_sesv2_tenant_resource_association: {import_id: '{tenant_name}|{resource_arn}'}
 aws_sfn_activity: {arn: [{format: 'states:activity:{name}', import_id: '{arn}'}]}
 aws_sfn_state_machine: {arn: [{format: 'states:stateMachine:{name}', import_id: '{arn}'}], tag_update: plain}
@@ -1451,6 +1773,7 @@ aws_shield_drt_access_log_bucket_association: {import_id: '{log_bucket}'}
 aws_shield_drt_access_role_arn_association: {import_id: '{account}', create: harmless, recreated: an account has one}
 aws_shield_proactive_engagement: {import_id: '{account}'}
 aws_shield_protection: {arn: [{format: 'shield:protection/{id}', import_id: '{id}'}]}
+aws_shield_protection_group: {listed_id: '{protection_group_id}'}
 aws_shield_protection_health_check_association: {import_id: '{shield_protection_id}+{health_check_arn}'}
 aws_shield_subscription: {import_id: '{account}'}
 aws_signer_signing_job:
@@ -1497,12 +1820,17 @@ aws_ssm_parameter:
 aws_ssm_patch_baseline: {arn: [{format: 'ssm:patchbaseline/{id}', import_id: '{id}'}]}
 aws_ssm_resource_data_sync: {import_id: '{name}'}
 aws_ssm_service_setting: {import_id: '{setting_id}'}
+aws_ssmcontacts_contact: {listed_id: '{arn}'}
 aws_ssmcontacts_plan: {import_id: '{contact_id}'}
+aws_ssmcontacts_rotation: {listed_id: '{arn}'}
+aws_ssmincidents_response_plan: {listed_id: '{arn}'}
+aws_ssmquicksetup_configuration_manager: {listed_id: '{arn}'}
 aws_ssoadmin_account_assignment:
   import_id: '{principal_id},{principal_type},{target_id},{target_type},{permission_set_arn},{instance_arn}'
   parent: aws_ssoadmin_permission_set
   parent_id: '{permission_set_arn},{instance_arn}'
   create: new
+aws_ssoadmin_application: {listed_id: '{arn}'}
 aws_ssoadmin_application_access_scope: {import_id: '{application_arn},{scope}'}
 aws_ssoadmin_application_assignment: {import_id: '{application_arn},{principal_id},{principal_type}'}
 aws_ssoadmin_customer_managed_policy_attachment:
@@ -1537,13 +1865,33 @@ aws_ssoadmin_permissions_boundary_attachment:
   import_id: '{permission_set_arn},{instance_arn}'
   parent: aws_ssoadmin_permission_set
   parent_id: '{permission_set_arn},{instance_arn}'
+aws_ssoadmin_trusted_token_issuer: {listed_id: '{arn}'}
 aws_storagegateway_cache: {import_id: '{gateway_arn}:{disk_id}'}
+aws_storagegateway_cached_iscsi_volume: {listed_id: '{arn}'}
+aws_storagegateway_file_system_association: {listed_id: '{arn}'}
+aws_storagegateway_gateway: {listed_id: '{arn}'}
+aws_storagegateway_nfs_file_share: {listed_id: '{arn}'}
+aws_storagegateway_smb_file_share: {listed_id: '{arn}'}
+aws_storagegateway_stored_iscsi_volume: {listed_id: '{arn}'}
+aws_storagegateway_tape_pool: {listed_id: '{arn}'}
 aws_storagegateway_upload_buffer: {import_id: '{gateway_arn}:{disk_id}'}
 aws_storagegateway_working_storage: {import_id: '{gateway_arn}:{disk_id}'}
 # Its update can change an IPv6 block that is not in the configuration, so tag_update is not plain.
 aws_subnet: {arn: [{format: 'ec2:subnet/{id}', import_id: '{id}'}], id_prefix: subnet, unique_with: cidr_block}
+aws_swf_domain: {listed_id: '{name}'}
+aws_synthetics_canary: {listed_id: '{name}'}
+aws_synthetics_group: {listed_id: '{name}'}
 aws_synthetics_group_association: {import_id: '{canary_arn},{group_name}'}
+aws_timestreamquery_scheduled_query: {listed_id: '{arn}'}
+aws_timestreamwrite_database: {listed_id: '{database_name}'}
+aws_timestreamwrite_table: {listed_id: '{table_name}:{database_name}'}
+aws_transcribe_language_model: {listed_id: '{model_name}'}
+aws_transcribe_medical_vocabulary: {listed_id: '{vocabulary_name}'}
+aws_transcribe_vocabulary: {listed_id: '{vocabulary_name}'}
+aws_transcribe_vocabulary_filter: {listed_id: '{vocabulary_filter_name}'}
 aws_transfer_access: {import_id: '{server_id}/{external_id}'}
+aws_transfer_agreement: {listed_id: '{server_id}/{id}'}
+aws_transfer_host_key: {listed_id: '{server_id},{id}'}
 aws_transfer_server: {arn: [{format: 'transfer:server/{id}', import_id: '{id}'}], tag_update: plain}
 aws_transfer_ssh_key:
   search: transfer_keys
@@ -1570,6 +1918,7 @@ aws_vpc_dhcp_options: {arn: [{format: 'ec2:dhcp-options/{id}', import_id: '{id}'
 aws_vpc_dhcp_options_association: {import_id: '{vpc_id}', parent: aws_vpc, create: idempotent}
 # Its update may accept a pending connection, so tag_update is not plain.
 aws_vpc_endpoint: {arn: [{format: 'ec2:vpc-endpoint/{id}', import_id: '{id}'}], id_prefix: vpce}
+aws_vpc_endpoint_connection_accepter: {import_id: '{vpc_endpoint_service_id}_{vpc_endpoint_id}'}
 aws_vpc_endpoint_policy: {import_id: '{vpc_endpoint_id}', parent: aws_vpc_endpoint, create: idempotent}
 aws_vpc_endpoint_private_dns: {import_id: '{vpc_endpoint_id}'}
 aws_vpc_endpoint_route_table_association:
@@ -1626,6 +1975,8 @@ aws_vpc_security_group_vpc_association:
   parent: aws_security_group
   create: new
 aws_vpclattice_auth_policy: {import_id: '{resource_identifier}'}
+aws_vpclattice_listener: {listed_id: '{service_identifier}/{id}'}
+aws_vpclattice_listener_rule: {listed_id: '{service_identifier}/{listener_identifier}/{id}'}
 aws_vpclattice_resource_policy: {import_id: '{resource_arn}'}
 aws_vpclattice_service: {arn: [{format: 'vpc-lattice:service/{id}', import_id: '{id}'}]}
 aws_vpclattice_service_network: {arn: [{format: 'vpc-lattice:servicenetwork/{id}', import_id: '{id}'}]}
@@ -1670,6 +2021,21 @@ aws_wafv2_web_acl:
   tag_update: plain
 aws_wafv2_web_acl_association: {import_id: '{web_acl_arn},{resource_arn}', create: idempotent}
 aws_wafv2_web_acl_logging_configuration: {import_id: '{resource_arn}', create: idempotent}
+aws_wafv2_web_acl_rule_group_association:
+  import_id: '{web_acl_arn},{rule_name}[,custom,{rule_group_reference.arn}][,managed,{managed_rule_group.vendor_name}][:{managed_rule_group.name}][:{managed_rule_group.version}]'
+aws_workspaces_directory: {listed_id: '{directory_id}'}
+aws_workspacesweb_browser_settings: {listed_id: '{arn}'}
 aws_workspacesweb_browser_settings_association: {import_id: '{browser_settings_arn},{portal_arn}'}
+aws_workspacesweb_data_protection_settings: {listed_id: '{arn}'}
+aws_workspacesweb_identity_provider: {listed_id: '{arn}'}
+aws_workspacesweb_ip_access_settings: {listed_id: '{arn}'}
+aws_workspacesweb_network_settings: {listed_id: '{arn}'}
+aws_workspacesweb_portal: {listed_id: '{arn}'}
+aws_workspacesweb_session_logger: {listed_id: '{arn}'}
 aws_workspacesweb_session_logger_association: {import_id: '{session_logger_arn},{portal_arn}'}
+aws_workspacesweb_trust_store: {listed_id: '{arn}'}
 aws_workspacesweb_trust_store_association: {import_id: '{trust_store_arn},{portal_arn}'}
+aws_workspacesweb_user_access_logging_settings: {listed_id: '{arn}'}
+aws_workspacesweb_user_settings: {listed_id: '{arn}'}
+aws_xray_group: {listed_id: '{arn}'}
+aws_xray_sampling_rule: {listed_id: '{rule_name}'}

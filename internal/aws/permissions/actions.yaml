@@ -16,9 +16,12 @@ renamed:
   apigateway:GetApiMappings: apigateway:GET
   apigateway:GetAuthorizers: apigateway:GET
   apigateway:GetDeployments: apigateway:GET
+  apigateway:GetIntegrationResponses: apigateway:GET
   apigateway:GetIntegrations: apigateway:GET
+  apigateway:GetModels: apigateway:GET
   apigateway:GetRequestValidators: apigateway:GET
   apigateway:GetResources: apigateway:GET
+  apigateway:GetRouteResponses: apigateway:GET
   apigateway:GetRoutes: apigateway:GET
 
 # Actions that a call needs beside its own, if the request has a parameter or a header whose name holds a word.
@@ -44,10 +47,10 @@ further:
 
 # The actions with which existing resources of hashicorp/aws are found. A run needs only those of its own types.
 discovery: >-
-  apigateway:GET autoscaling:DescribeAutoScalingGroups autoscaling:DescribeTrafficSources cloudfront:ListKeyGroups
-  cloudfront:ListOriginAccessControls cloudfront:ListPublicKeys dynamodb:DescribeTable
-  ec2:DescribeCustomerGateways ec2:DescribeInstances
-  ec2:DescribeKeyPairs ec2:DescribeNatGateways ec2:DescribeSecurityGroups ec2:DescribeSubnets ec2:DescribeTags
+  apigateway:GET autoscaling:DescribeAutoScalingGroups autoscaling:DescribeTrafficSources backup:ListBackupSelections
+  cloudfront:ListKeyGroups cloudfront:ListOriginAccessControls cloudfront:ListPublicKeys dynamodb:DescribeTable
+  ec2:DescribeCustomerGateways ec2:DescribeInstances ec2:DescribeKeyPairs ec2:DescribeNatGateways
+  ec2:DescribeNetworkAcls ec2:DescribeSecurityGroups ec2:DescribeSubnets ec2:DescribeTags
   ec2:DescribeVolumes ec2:DescribeVpcPeeringConnections ec2:DescribeVpcs ecs:DescribeClusters ecs:DescribeServices
   ecs:DescribeTaskDefinition events:DescribeRule events:ListTargetsByRule globalaccelerator:ListEndpointGroups
   globalaccelerator:ListListeners iam:GetAccountAuthorizationDetails iam:GetInstanceProfile iam:GetPolicy

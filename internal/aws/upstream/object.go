@@ -82,7 +82,10 @@ func (o Object) IDPart(name string) (word string, known bool) {
 		}
 		return AsObject(raw).IDPart(rest)
 	}
-	raw := o[strings.TrimSuffix(name, "?")]
+	raw := o[strings.TrimRight(name, "?=")]
+	if strings.HasSuffix(name, "=") && IsNull(raw) { // "" would name another resource
+		return "", false
+	}
 	var v any
 	if hasUnknown(raw) || len(raw) > 0 && msgpack.Unmarshal(raw, &v) != nil {
 		return "", false

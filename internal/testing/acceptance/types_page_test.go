@@ -13,12 +13,17 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/importids"
 )
 
 // classification has the resource types of one hashicorp/aws, by class and by the reason why they are not recoverable.
 type classification struct {
 	Version          string
 	Classes, Reasons map[string][]string
+	// Tagged and Untagged have the recoverable types by what is known about their import IDs.
+	Tagged, Untagged map[string][]string
+	// Documented is the version whose documentation the import IDs were compared with.
+	Documented string
 }
 
 func classifyTypes(t *testing.T, path string) classification {
@@ -31,11 +36,18 @@ func classifyTypes(t *testing.T, path string) classification {
 	all, err := r.Provider.Schemas.Load()
 	must(t, err)
 	c := classification{Version: version[1], Classes: map[string][]string{}, Reasons: map[string][]string{}}
+	marks := importids.Recorded()
+	c.Tagged, c.Untagged, c.Documented = map[string][]string{}, map[string][]string{}, marks.Version
 	for _, name := range slices.Sorted(maps.Keys(all.ResourceSchemas)) {
 		schema, err := r.Schema(t.Context(), name)
 		must(t, err)
 		class, reason := awstypes.Classify(name, schema)
 		c.Classes[string(class)] = append(c.Classes[string(class)], name)
+		if evidence := importEvidence(marks.Verdict(name), awstypes.Derive(name, schema)); class == awstypes.ByTag {
+			c.Tagged[evidence] = append(c.Tagged[evidence], name)
+		} else if class != awstypes.NotRecoverable {
+			c.Untagged[evidence] = append(c.Untagged[evidence], name)
+		}
 		if (class == awstypes.NotRecoverable) != (reason != "") {
 			t.Errorf("%s is %q, with the reason %q", name, class, reason)
 		} else if reason != "" {
@@ -43,6 +55,21 @@ func classifyTypes(t *testing.T, path string) classification {
 		}
 	}
 	return c
+}
+
+// importEvidence returns the row of the guide's table of import IDs that a type counts in.
+func importEvidence(verdict importids.Verdict, row awstypes.Type) string {
+	switch {
+	case verdict == importids.NoImport, row.StateID != "", row.NoImport:
+		return "none"
+	case verdict != importids.Unchecked:
+		return map[importids.Verdict]string{importids.Verified: "verified", importids.Assumed: "assumed"}[verdict]
+	case row.ByIdentity, row.ByList:
+		return "identity"
+	case len(importids.Formats(row)) > 0, row.Search != "":
+		return "unconfirmed"
+	}
+	return "guessed"
 }
 
 // typeList returns names as a wrapped paragraph.

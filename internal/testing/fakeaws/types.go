@@ -146,6 +146,8 @@ var Types = map[string]Type{
 	// No part of their ARNs is their import ID.
 	"aws_future_sprocket": {attributes: "size", id: "main,g{n}", arn: "future" + regional + "sprocket/g{n}", idSeparator: ","},
 	"aws_future_gizmo":    {attributes: "size", id: "main,z{n}", arn: "future" + regional + "gizmo/z{n}"},
+	// Its import ID is an argument that its ARN lacks.
+	"aws_dms_endpoint": {attributes: "endpoint_id:required,replace", id: "{endpoint_id}", arn: "dms" + regional + "endpoint:E{n}"},
 
 	"random_string": {attributes: "result:computed", id: "r{n}", Untaggable: true, global: true},
 }

@@ -38,7 +38,7 @@ type mutation struct {
 
 var catalogue = slices.Concat(
 	ofAWS, ofCommand, ofDiscovery, ofDrill, ofInstall, ofInventory, ofLib,
-	ofMarkers, ofOwnership, ofProvider, ofRecovery, ofServices, ofTerraform, ofWrapper,
+	ofMarkers, ofOwnership, ofProvider, ofRecovery, ofServices, ofTerraform, ofTypes, ofWrapper,
 )
 
 func TestMain(m *testing.M) {
