@@ -6,9 +6,11 @@ DOCS     := $(CACHE)/bin/tfplugindocs
 # OpenTofu where it is built here; empty where the CLIs on the PATH will do.
 TOFU     := $(filter $(CACHE)/bin/tofu,$(shell tools/clis.sh))
 
-MOTO_VERSION := 5.2.5
-MOTO         := $(CACHE)/moto
-MOTO_READY   := $(MOTO)/ready-$(MOTO_VERSION)
+# The AWS CLI is beside the emulator, for the tests that follow printed steps.
+MOTO_VERSION   := 5.2.5
+AWSCLI_VERSION := 1.46.3
+MOTO           := $(CACHE)/moto
+MOTO_READY     := $(MOTO)/ready-$(MOTO_VERSION)-$(AWSCLI_VERSION)
 
 MYPY_VERSION := 1.18.2
 MYPY         := $(CACHE)/mypy-$(MYPY_VERSION)/bin/mypy
@@ -137,9 +139,9 @@ $(CACHE)/bin/tofu:
 	tools/tofu/build.sh $@
 
 $(MOTO_READY):
-	@echo "==> installing the AWS emulator (moto $(MOTO_VERSION)) in .cache/moto, once; about a minute"
+	@echo "==> installing the AWS emulator (moto $(MOTO_VERSION)) and the AWS CLI in .cache/moto, once; about a minute"
 	python3 -m venv $(MOTO)
-	$(MOTO)/bin/pip install --quiet --disable-pip-version-check 'moto[server]==$(MOTO_VERSION)'
+	$(MOTO)/bin/pip install --quiet --disable-pip-version-check 'moto[server]==$(MOTO_VERSION)' awscli==$(AWSCLI_VERSION)
 	@touch $@
 
 $(MYPY):

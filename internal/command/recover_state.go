@@ -8,13 +8,34 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
+	"time"
 
+	"github.com/zclconf/go-cty/cty"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/command/storedstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/provider/offline"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
+
+// rebuilt is the result of recover with -state-out.
+type rebuilt struct {
+	// Result is nil if the backend must be repaired before a recovery.
+	*recovery.Result
+	// File is "" if none was written.
+	File    string              `json:"state_file,omitempty"`
+	Backend *storedstate.Stored `json:"backend"`
+	Steps   []storedstate.Step  `json:"next_steps"`
+}
 
 // rebuildState runs recover with -state-out.
 func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int, error) {
@@ -29,47 +50,126 @@ func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int,
 	if err != nil {
 		return Failed, err
 	}
-	prior, err := c.remainingState(ctx, in, tool)
+	stored, prior, err := c.remainingState(ctx, in, tool, owner.Estate)
 	if err != nil {
 		return Failed, err
 	}
+	next, out := c.newNextSteps(in, tool, owner, stored), &rebuilt{Backend: stored}
+	repairFirst := func(cause string) (int, error) {
+		in.result, out.Steps = out, next.beforeRecovery()
+		printNextSteps(in, out)
+		return Failed, diagnostics.Error("Backend must be repaired first", cause, "No state was written. Follow the steps above.")
+	}
+	if stored.NeedsRepair {
+		return repairFirst("Only the CLI can read the stored state, and it does not while the digest differs.")
+	}
 	report, end := in.rebuildProgress()
-	result, err := recovery.Run(ctx, recovery.Options{
+	out.Result, err = recovery.Run(ctx, recovery.Options{
 		CLI: tool, Prior: prior,
 		Owner: owner, Orphans: c.orphans, Regions: c.regions, Version: Version, Guard: true, Progress: report,
 	})
-	if end(); err == nil {
-		err = writeNewFile(c.stateOut, result.State)
+	if end(); err != nil && ctx.Err() == nil && stored.StopsInit() && !hasProviders(in.dir) {
+		return repairFirst(fmt.Sprintf("No providers are installed, and init fails on this backend. The recovery failed: %s", err))
+	}
+	if err == nil {
+		err = c.writeState(out, next)
 	}
 	if err != nil {
 		return Failed, fmt.Errorf("no state was written: %w", err)
 	}
-	in.result = result
-	printRebuilt(in, result)
-	c.printNextSteps(in, tool, result.Complete())
-	if !result.Complete() {
+	in.result = out
+	printRebuilt(in, out.Result)
+	printNextSteps(in, out)
+	if !out.Complete() {
 		return Findings, nil
 	}
 	return Fine, nil
 }
 
-// remainingState returns the state that -state or a pipe gives, or else the backend's.
-func (c *recoverCommand) remainingState(ctx context.Context, in *invocation, tool tfcli.CLI) (text []byte, err error) {
-	switch path := orPipe(ctx, c.state); path {
-	case "":
-		if text, err = in.pullState(ctx, tool); err != nil {
-			err = fmt.Errorf("reading what remains of the state: %w\n\nIf the directory is not initialized, run `%s init`. "+
-				"To disregard the stored state, give an empty file as -state", err, tool.Name())
-		}
-	case stdinPath:
-		text, err = console.Interruptible(ctx, func() ([]byte, error) { return input.ReadAll(stdin, input.MaxState) })
-	default:
-		text, err = input.ReadFile(path, input.MaxState)
-	}
+func hasProviders(dir string) bool {
+	entries, _ := os.ReadDir(filepath.Join(tfcli.DataDir(dir), "providers"))
+	return len(entries) > 0
+}
+
+// writeState writes the rebuilt state unless nothing was found, and adds the steps that follow.
+func (c *recoverCommand) writeState(out *rebuilt, next recoverySteps) error {
+	state, err := tfstate.ParseFile(out.State)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	return input.ToUTF8(text), nil
+	if foundNothing(out.Result, state) {
+		out.Steps = next.afterNothingFound(out.Result)
+		return nil
+	}
+	out.File, out.Steps = c.stateOut, next.afterRecovery(out.Result, state)
+	return writeNewFile(c.stateOut, out.State)
+}
+
+// foundNothing reports whether a state is not worth a push. Instances that exist only in the state are no sign that the
+// right account was searched, so they and outputs count only if nothing is missing.
+func foundNothing(result *recovery.Result, state *tfstate.File) bool {
+	if result.Complete() {
+		return len(state.Objects)+len(state.Outputs) == 0
+	}
+	return !slices.ContainsFunc(result.Instances, func(i recovery.Instance) bool {
+		return i.Outcome != recovery.Missing && i.Outcome != recovery.Harmless && i.Method != recovery.Recreated
+	})
+}
+
+// digestDelay is ample for the call that writes a digest to follow the one that writes the state.
+const digestDelay = 3 * time.Second
+
+// remainingState inspects the backend, and returns the state whose instances are kept: the one that -state or a pipe
+// gives, or else the stored one if it is this configuration's.
+func (c *recoverCommand) remainingState(
+	ctx context.Context, in *invocation, tool tfcli.CLI, estate string,
+) (*storedstate.Stored, []byte, error) {
+	o := storedstate.Options{CLI: tool, Pause: digestDelay}
+	o.Open = func(ctx context.Context, block cty.Value) (*awsclient.Session, error) {
+		return awsclient.OpenBlock(ctx, block, Version, "")
+	}
+	fromEnvironment, err := tfcli.PlanVariables()
+	if err != nil {
+		return nil, nil, err
+	}
+	o.CLI.Variables = slices.Concat(tfcli.ResolveFiles(in.dir, fromEnvironment), tool.Variables)
+	load := configuration.LoadOptions{Tool: tool.Tool, Variables: o.CLI.Variables}
+	settings, _, err := providerconfig.Load(in.dir, load, offline.Functions) // the recovery reports other errors
+	if settings.Tree == nil {
+		return nil, nil, fmt.Errorf("loading the configuration: %w", err)
+	}
+	o.Tree, o.Estates = settings.Tree, []string{estate, os.Getenv(ownership.EstateVariable)}
+	for _, b := range settings.Blocks {
+		o.Estates, o.PreviousEstates = append(o.Estates, b.Estate), append(o.PreviousEstates, b.PreviousEstates...)
+	}
+
+	var given []byte
+	if path := orPipe(ctx, c.state); path != "" {
+		if given, err = readGivenState(ctx, path); err == nil {
+			o.Given, err = tfstate.OrEmpty(tfstate.Parse(given))
+		}
+		if err != nil {
+			return nil, nil, fmt.Errorf("reading what remains of the state: %w", err)
+		}
+		if doubt := storedstate.Doubt(o); doubt != "" {
+			in.warn("Given state may be unrelated", "Its instances are kept, as you asked, but "+doubt+". If it is another "+
+				"configuration's, delete the result, because the next apply could destroy its resources.")
+		}
+	}
+	_, end := in.progress("Reading the backend", 0)
+	defer end()
+	stored, err := storedstate.Inspect(ctx, o)
+	if err != nil || o.Given != nil {
+		return stored, given, err
+	}
+	return stored, stored.Remaining, nil
+}
+
+func readGivenState(ctx context.Context, path string) ([]byte, error) {
+	if path == stdinPath {
+		return console.Interruptible(ctx, func() ([]byte, error) { return input.ReadAll(stdin, input.MaxState) })
+	}
+	return input.ReadFile(path, input.MaxState)
 }
 
 // checkNewFile reports what would make writeNewFile fail, before the work that precedes it.
@@ -112,16 +212,4 @@ func writeNewFile(path string, content []byte) (err error) {
 		return errors.Join(err, os.Remove(path))
 	}
 	return nil
-}
-
-func (c *recoverCommand) printNextSteps(in *invocation, tool tfcli.CLI, complete bool) {
-	lines, file := diagnostics.NewCommands(tool, c.cli, c.variables), c.stateOut
-	if absolute, err := filepath.Abs(file); err == nil && lines.ChangeDirectory() {
-		file = absolute
-	}
-	in.print("\nWrote %s. It is not encrypted and may contain secrets; delete it after you have run:\n\n"+
-		"  %s %s\n  %s", c.stateOut, lines.State("push"), diagnostics.Quote(file), lines.CLI("plan"))
-	if !complete {
-		in.print("\nDo not apply before you have dealt with the instances listed above.")
-	}
 }

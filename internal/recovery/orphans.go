@@ -9,13 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
-	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
@@ -87,10 +82,12 @@ func (r *run) hasProviderKey(provider string) bool {
 // findOrphans returns the resources that are tagged for this state with an address that nothing declares.
 func (r *run) findOrphans(ctx context.Context) ([]*instance, error) {
 	if !r.Orphans {
+		r.warnAboutOldAddresses(ctx)
 		return nil, nil
 	}
 	if len(r.last.errors) > 0 {
-		r.warn("Orphans were not included, because a failed plan does not show which instances are declared.")
+		r.warn("Orphans were not included, because a failed plan does not show which instances are declared. Resolve its " +
+			"errors, and run recover again.")
 		return nil, nil
 	}
 	r.progress(Progress{Step: "Looking for orphans"})
@@ -98,20 +95,11 @@ func (r *run) findOrphans(ctx context.Context) ([]*instance, error) {
 	if len(areas) == 0 {
 		return nil, errors.New("orphans need an aws or estate provider block without for_each in the root module")
 	}
-	r.updateClaims()
-	for _, i := range r.planned {
-		if i.Imported && i.request != nil { // its tags may still have an earlier address
-			r.claimed[keyOf(i.Address.Type, i.request.prior)] = true
-		}
+	search, err := r.listOrphans(ctx, areas)
+	if err != nil {
+		return nil, fmt.Errorf("looking for orphans: %w", err)
 	}
-	search := r.newOrphanSearch()
-	for _, area := range areas {
-		if err := search.list(ctx, area); err != nil {
-			return nil, fmt.Errorf("looking for orphans: %w", err)
-		}
-	}
-	search.dropMixedLocations()
-	err := r.each(ctx, "Reading orphans", search.orphans, func(ctx context.Context, i *instance) (err error) {
+	err = r.each(ctx, "Reading orphans", search.orphans, func(ctx context.Context, i *instance) (err error) {
 		if i.found, err = i.request.session.find(ctx, i); err != nil {
 			return err
 		}
@@ -119,7 +107,7 @@ func (r *run) findOrphans(ctx context.Context) ([]*instance, error) {
 	})
 	orphans := slices.DeleteFunc(search.orphans, func(i *instance) bool {
 		if i.entry == nil {
-			search.skipped[i.name] = i.problem.reason
+			search.skipped[i.name] = skipReason(i.problem)
 		}
 		return i.entry == nil
 	})
@@ -133,134 +121,43 @@ func (r *run) findOrphans(ctx context.Context) ([]*instance, error) {
 	return orphans, err
 }
 
-type orphanSearch struct {
-	*run
-	// declared has escaped addresses, and bindings those of the resources in the state.
-	declared, bindings map[string]bool
-	// locations has the state locations in those bindings.
-	locations map[string]bool
-	// boundTo has the state location of each orphan whose binding names one.
-	boundTo map[*instance]string
-	// providers has the provider configuration of each block. A state has one for all instances.
-	providers map[string]string
-	// seen has the ARNs and the addresses of the orphans.
-	seen    map[string]bool
-	orphans []*instance
-	// skipped has a reason for each resource that may be an orphan, and is not included.
-	skipped map[string]string
-}
-
-func (r *run) newOrphanSearch() *orphanSearch {
-	s := &orphanSearch{
-		run: r, declared: map[string]bool{}, bindings: map[string]bool{}, providers: map[string]string{},
-		locations: map[string]bool{}, boundTo: map[*instance]string{}, seen: map[string]bool{}, skipped: map[string]string{},
-	}
-	for _, p := range r.last.instances {
-		s.declared[addressKey(p.Address)], s.providers[p.Address.Block().String()] = true, p.Provider
-	}
-	for _, o := range r.prior.Objects {
-		s.bindings[stringAttributes(o.Object).GetString(ownership.BindingAttribute)] = true
-	}
+// listOrphans finds the candidates in listings, and reads none of them.
+func (r *run) listOrphans(ctx context.Context, areas []searchArea) (*orphanSearch, error) {
+	r.updateClaims()
 	for _, i := range r.planned {
-		if s.declared[addressKey(i.taggedAddress())] = true; i.found != nil {
-			s.bindings[i.found.Binding()] = true
+		if i.Imported && i.request != nil { // its tags may still have an earlier address
+			r.claimed[keyOf(i.Address.Type, i.request.prior)] = true
 		}
 	}
-	delete(s.bindings, "")
-	for binding := range s.bindings {
-		s.locations[markers.BindingLocation(binding)] = true
-	}
-	return s
-}
-
-// addressKey is the same for addresses that tags do not tell apart.
-func addressKey(a markers.Address) string {
-	a.Type = awstypes.Name(a.Type)
-	return a.Escaped()
-}
-
-func (s *orphanSearch) list(ctx context.Context, area searchArea) error {
-	account, err := area.session.open()
-	if err != nil {
-		return err
-	}
-	names := s.estatesOf(area.session.providerConfig())
-	if len(names) == 0 {
-		return errors.New("the estate has no name")
-	}
-	scope := inventory.Scope{Regions: []string{account.In(area.region).Region}, Estate: names[0], Only: names}
-	listing := s.aws.List(ctx, account, scope)
-	if len(listing.Problems) > 0 {
-		return errors.New(strings.Join(listing.Problems, "; "))
-	}
-	copies := tagrules.Copies(listing.Tags)
-	for _, name := range slices.Sorted(maps.Keys(listing.Tags)) {
-		live := markers.Observe(listing.Tags[name], false)
-		if slices.Contains(names, live.Estate) && !copies[name] && !s.seen[name] && !s.bindings[live.Binding] {
-			s.consider(area, name, live)
+	search := r.newOrphanSearch()
+	for _, area := range areas {
+		if err := search.list(ctx, area); err != nil {
+			return nil, err
 		}
 	}
-	return nil
+	search.dropMixedLocations()
+	return search, nil
 }
 
-// consider adds a listed resource to the orphans, or notes why an area's provider cannot take it.
-func (s *orphanSearch) consider(area searchArea, name string, live markers.Observed) {
-	if !live.Decoded {
-		s.skipped[name] = "It has no valid address tag."
-		return
-	}
-	a := live.Address
-	moved := s.tree.Moved(&tfstate.State{Objects: []tfstate.Object{{Address: a}}}).Objects[0].Address
-	provider := s.providers[a.Block().String()]
-	switch _, invalid := markers.Parse(a.String()); {
-	case s.declared[addressKey(a)], s.declared[addressKey(moved)]:
-	case invalid != nil:
-		s.skipped[name] = "It has no valid address tag."
-	case s.mayBelongToPreviousEstate(area.session, live):
-		s.skipped[name] = fmt.Sprintf("It is tagged with the previous estate %q, and another state may manage it.", live.Estate)
-	case s.isOfUnrelatedState(live.Binding):
-		s.skipped[name] = fmt.Sprintf("It is bound to the state at %s, which managed none of the declared resources.",
-			markers.BindingLocation(live.Binding))
-	case !strings.HasPrefix(a.Type, area.prefix), provider != "" && provider != area.provider:
-		s.skipped[name] = "No provider configuration fits " + a.String() + "."
-	case s.seen[a.String()]:
-		s.skipped[name] = "Another resource is also tagged as " + a.String() + "."
-	default:
-		i := &instance{name: a.String(), block: configuration.BlockOf(a)}
-		i.Address, i.Provider, i.request = a, area.provider, &request{session: area.session}
-		i.trusted = upstream.Object{"region": upstream.EncodeString(area.region)}
-		s.orphans, s.seen[name], s.providers[a.Block().String()] = append(s.orphans, i), true, area.provider
-		s.seen[i.name] = true
-		delete(s.skipped, name)
-		if at := markers.BindingLocation(live.Binding); at != "" {
-			s.boundTo[i] = at
-		}
-	}
-}
+// The next steps for a resource that is not included as an orphan.
+const (
+	importIfOurs = " If it is this state's, declare it in a resource block and import it."
+	checkOther   = " Leave it to that state. If no state manages it any more, declare it in a resource block and import it."
+)
 
-// isOfUnrelatedState reports whether a binding names a location that no resource of this state was bound to. -anywhere
-// accepts every location, but two states can share an estate. Without any such resource, dropMixedLocations decides.
-func (s *orphanSearch) isOfUnrelatedState(binding string) bool {
-	at := markers.BindingLocation(binding)
-	return s.Anywhere && at != "" && !s.IsHere(binding) && len(s.locations) > 0 && !s.locations[at]
-}
-
-// dropMixedLocations skips the orphans of other locations if they come from several states, and no declared resource
-// shows which of those was lost.
-func (s *orphanSearch) dropMixedLocations() {
-	all := upstream.Distinct(slices.Collect(maps.Values(s.boundTo)))
-	if !s.Anywhere || len(s.locations) > 0 || len(all) < 2 {
-		return
+// skipReason returns why an orphan that was read is not included, and the next step.
+func skipReason(p *problem) string {
+	switch p.cause {
+	case OtherLocation:
+		return p.reason + " If that state was moved here or no longer exists, add -anywhere."
+	case OtherOwner:
+		return p.reason + checkOther
+	case NotFound:
+		return p.reason + " It may have been deleted, and needs nothing then." + importIfOurs
+	case Unreadable:
+		return p.reason + " Resolve that and run recover again, or declare it in a resource block and import it."
 	}
-	s.orphans = slices.DeleteFunc(s.orphans, func(i *instance) bool {
-		at, bound := s.boundTo[i]
-		if !bound || s.Location.Is(at) {
-			return false
-		}
-		s.skipped[i.name] = fmt.Sprintf("It is bound to the state at %s, and several states use this estate. If that is the "+
-			"lost one, declare one of its resources and run recover again.", at)
-		return true
-	})
+	return p.reason + importIfOurs
 }
 
 // orderOrphans makes each orphan depend on those whose ID or ARN it contains, so that it is destroyed before them.

@@ -2,7 +2,9 @@ package diagnostics
 
 import (
 	"cmp"
+	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -23,6 +25,9 @@ type Commands struct {
 	// files has the -var-file options, dir is the last argument of this program, and cliOption its -cli option.
 	files, dir, cliOption string
 	kind                  tfcli.Tool
+	variables             []tfcli.Option
+	// environment has the assignments that start each command of the CLI or of this program.
+	environment string
 	// terragrunt is set in a Terragrunt unit or its working copy. The commands are then for the directory of the unit.
 	terragrunt bool
 }
@@ -34,7 +39,7 @@ func NewCommands(cli tfcli.CLI, typed string, variables []tfcli.Option) Commands
 		c.cliOption = "-cli " + Quote(typed) + " "
 	}
 	kind := terragrunt.Inspect(dir)
-	c.terragrunt = dir == "." && kind == terragrunt.WorkingCopy || kind == terragrunt.UnitWithoutBackend
+	c.terragrunt = dir == "." && (kind == terragrunt.WorkingCopy || terragrunt.RunsIn(dir)) || kind == terragrunt.UnitWithoutBackend
 	switch {
 	case c.terragrunt && dir == ".":
 		c.Tool = "terragrunt"
@@ -43,6 +48,7 @@ func NewCommands(cli tfcli.CLI, typed string, variables []tfcli.Option) Commands
 	case dir != ".":
 		c.Tool, c.dir = c.Tool+" -chdir="+Quote(dir), " "+Quote(dir)
 	}
+	c.variables = variables
 	for _, v := range tfcli.ResolveFiles(".", variables) {
 		if v.Name == "var-file" {
 			c.files += " -var-file=" + Quote(v.Value)
@@ -53,6 +59,39 @@ func NewCommands(cli tfcli.CLI, typed string, variables []tfcli.Option) Commands
 	return c
 }
 
+var notInShellName = regexp.MustCompile(`\W`)
+
+// InFull returns the commands for a sequence that writes a state, and so must not fall back on a default. They repeat the
+// environment variables that select the state. They take the value of each -var option from one of the returned shell
+// variables, and fail if that is not set.
+func (c Commands) InFull() (_ Commands, shellVariables []string) {
+	if c.files, c.OmitsVariables = "", false; c.ChangeDirectory() {
+		c.variables = tfcli.ResolveFiles(".", c.variables)
+	}
+	for _, v := range c.variables {
+		if v.Name == "var-file" {
+			c.files += " -var-file=" + Quote(v.Value)
+			continue
+		}
+		name, _, _ := strings.Cut(v.Value, "=")
+		source := "TF_VAR_" + notInShellName.ReplaceAllString(name, "_")
+		c.files += " -var " + Quote(name) + `="${` + source + `?}"`
+		if !slices.Contains(shellVariables, source) {
+			shellVariables = append(shellVariables, source)
+		}
+	}
+	for _, name := range []string{"TF_DATA_DIR", "TF_WORKSPACE"} {
+		if value := os.Getenv(name); value != "" {
+			c.environment += name + "=" + Quote(value) + " "
+		}
+	}
+	c.Tool = c.environment + c.Tool
+	return c, shellVariables
+}
+
+// InUnit reports whether the commands are for the directory of a Terragrunt unit.
+func (c Commands) InUnit() bool { return c.terragrunt }
+
 // ChangeDirectory reports whether the commands run in another directory, so that a path in them must be absolute.
 func (c Commands) ChangeDirectory() bool { return c.dir != "" || c.terragrunt }
 
@@ -60,11 +99,14 @@ func (c Commands) ChangeDirectory() bool { return c.dir != "" || c.terragrunt }
 func (c Commands) CLI(command string) string { return c.Tool + " " + command + c.files }
 
 // State returns a subcommand of the CLI's state command.
-func (c Commands) State(name string) string {
+func (c Commands) State(name string) string { return c.Backend("state " + name) }
+
+// Backend returns a command of the CLI that uses the backend, and evaluates no resources.
+func (c Commands) Backend(command string) string {
 	if c.kind == tfcli.OpenTofu { // its backend and state encryption may use variables
-		name += c.files
+		command += c.files
 	}
-	return c.Tool + " state " + name
+	return c.Tool + " " + command
 }
 
 // Setup returns the setup command with options.
@@ -87,7 +129,22 @@ func (c Commands) own(name, options string) string {
 	if c.terragrunt {
 		return c.Tool + " exec --in-download-dir -- " + line // where Terragrunt runs the CLI
 	}
-	return line
+	return c.environment + line
+}
+
+// Again returns a command line as the user typed it, with further options and without a pipe.
+func (c Commands) Again(l CommandLine, more ...string) string {
+	var words []string
+	for _, o := range l.Options {
+		switch {
+		case o.Name == "var", o.Name == "var-file", o.Name == "state" && o.Value == "-":
+		case o.Value == "":
+			words = append(words, "-"+o.Name)
+		default:
+			words = append(words, "-"+o.Name+"="+Quote(o.Value))
+		}
+	}
+	return c.own(l.Name, strings.Join(append(words, more...), " "))
 }
 
 // CommandLine is a command of this program as the user typed it.
@@ -137,7 +194,7 @@ func TerragruntUnit(paragraphs ...string) *Diagnostic {
 
 // Quote quotes a word for a POSIX shell, if needed.
 func Quote(word string) string {
-	if strings.ContainsAny(word, " '\"$&;()*?[]\\") {
+	if strings.ContainsAny(word, " \t\n'\"`$&;|<>(){}*?[]\\#!") || strings.HasPrefix(word, "~") {
 		return ShellQuote(word)
 	}
 	return word

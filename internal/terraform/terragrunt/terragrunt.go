@@ -50,6 +50,11 @@ func Inspect(dir string) Kind {
 	return None
 }
 
+// RunsIn reports whether Terragrunt has started this process in the directory of a unit, where it also runs the CLI.
+func RunsIn(dir string) bool {
+	return containsAny(dir, "terragrunt.hcl", "terragrunt.hcl.json") && Inspect(dir) == None
+}
+
 // UnitOf returns the directory of the unit whose working copy dir is, or "".
 func UnitOf(dir string) string {
 	dir, _ = filepath.Abs(dir)

@@ -43,7 +43,7 @@ var lockFileHeader = regexp.MustCompile(`(?m)^#.*"(tofu|terraform) init"`)
 
 // initializedBy returns the name of the CLI that wrote a directory's dependency lock file, or "".
 func initializedBy(dir string) string {
-	text, _ := os.ReadFile(filepath.Join(dir, ".terraform.lock.hcl")) //nolint:gosec // G304: in the user's root module.
+	text, _ := os.ReadFile(filepath.Join(dir, lockFile)) //nolint:gosec // G304: in the user's root module.
 	if match := lockFileHeader.FindSubmatch(text); match != nil {
 		return string(match[1])
 	}

@@ -22,7 +22,8 @@ func (c CLI) ShowPlan(ctx context.Context, path string) ([]byte, error) {
 // read runs a read-only subcommand, and returns the JSON that it prints, if any.
 //
 // OpenTofu needs variables for backends and encryption, and recent Terraform versions for module sources. Older
-// versions of both reject the options, so the other form is tried after a failure.
+// versions of both reject the options, so the other form is tried after a failure. Variables are left out only after such a
+// rejection: their defaults may name another state or another key.
 func (c CLI) read(ctx context.Context, verb, argument string, operands ...string) ([]byte, error) {
 	// These are meant for the command that the user ran, or for a provider process of it.
 	env := environmentWithout("TF_CLI_ARGS", "TF_LOG", "TF_TEMP_LOG_PATH=", "TF_PLUGIN_MAGIC_COOKIE=", "PLUGIN_")
@@ -43,13 +44,15 @@ func (c CLI) read(ctx context.Context, verb, argument string, operands ...string
 	if err == nil {
 		return out, nil
 	}
-	if len(first)+len(second) > 0 {
+	if len(second) > 0 || len(first) > 0 && rejectedOption.MatchString(err.Error()) {
 		if out, err := try(second); err == nil {
 			return out, nil
 		}
 	}
 	return nil, fmt.Errorf("running `%s %s`: %w", verb, argument, err)
 }
+
+var rejectedOption = regexp.MustCompile(`flag provided but not defined|Usage: `)
 
 var documentStart = regexp.MustCompile(`(?m)^\{`)
 

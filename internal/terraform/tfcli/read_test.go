@@ -2,7 +2,10 @@ package tfcli
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
+	"errors"
+	"slices"
 	"testing"
 )
 
@@ -26,4 +29,23 @@ func FuzzDocument(f *testing.F) {
 			t.Fatalf("extracted %q", text)
 		}
 	})
+}
+
+// failingWithVariables fails with its text if it gets any, and otherwise prints a state.
+type failingWithVariables string
+
+func (f failingWithVariables) Run(_ context.Context, c Command) ([]byte, error) {
+	if slices.Contains(c.Args, "-var=key=prod") {
+		return nil, &RunError{Err: errors.New("exit status 1"), Stderr: string(f)}
+	}
+	return []byte("{}"), nil
+}
+
+func TestVariablesAreLeftOutOnlyIfRejected(t *testing.T) {
+	for stderr, reads := range map[string]bool{"flag provided but not defined: -var": true, "decryption failed": false} {
+		cli := CLI{Variables: []Option{{Name: "var", Value: "key=prod"}}, Runner: failingWithVariables(stderr)}
+		if _, err := cli.PullState(t.Context()); (err == nil) != reads {
+			t.Errorf("after %q, the error is %v", stderr, err)
+		}
+	}
 }

@@ -96,6 +96,11 @@ func (s *Scratch) SchemaVersions(ctx context.Context) (map[string]int64, error) 
 	if err != nil && len(s.cli.Variables) > 0 { // module sources may need them, and older CLIs reject them
 		out, err = s.run(ctx, append(command, Arguments(s.cli.Variables)...)...)
 	}
+	if err != nil && ctx.Err() == nil {
+		if isolated, failure := s.lockedSchemas(ctx, command); failure == nil {
+			out, err = isolated, nil
+		}
+	}
 	if err != nil {
 		return nil, err
 	}

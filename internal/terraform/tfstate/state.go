@@ -52,6 +52,9 @@ var ErrNoState = errors.New("the state is empty")
 // ErrEncrypted is in the *UnusableError of a state that OpenTofu has encrypted.
 var ErrEncrypted = errors.New("the state is encrypted; give the output of `tofu state pull`, which decrypts it")
 
+// ErrVersion is in the *UnusableError of a state in an older or newer format, which is not damaged.
+var ErrVersion = fmt.Errorf("only version %d can be read", version)
+
 // UnusableError is a state that is damaged, encrypted or in another format. It may have any resources, and so must
 // never be taken for an empty one.
 type UnusableError struct{ Err error }
@@ -126,8 +129,8 @@ func parse(text []byte) (*State, error) {
 	case file.Version == nil:
 		return nil, errors.New("this is not a state: it has no version")
 	case *file.Version != version:
-		return nil, fmt.Errorf("the state has version %d, and only version %d can be read; an apply with a current CLI "+
-			"upgrades an older one", *file.Version, version)
+		return nil, fmt.Errorf("the state has version %d, and %w; an apply with a current CLI upgrades an older one",
+			*file.Version, ErrVersion)
 	}
 	s := &State{Lineage: file.Lineage, Serial: file.Serial}
 	for _, r := range file.Resources {

@@ -32,6 +32,8 @@ func (d *cliDriver) Recover(c conformance.Config, s conformance.State, output co
 			must(d.t, os.RemoveAll(filepath.Join(w.Dir, rebuiltFile)))
 			if r := withProgram(w, w.program(own)).Run(ctx, append(args, "-state-out", rebuiltFile)...); r.Exit > 1 {
 				return r
+			} else if _, err := os.Stat(filepath.Join(w.Dir, rebuiltFile)); err != nil { // nothing was found
+				return Result{}
 			}
 			return w.Run(ctx, "state", "push", rebuiltFile)
 		})

@@ -43,15 +43,16 @@ func runRebuild(t *testing.T, w *Workspace, args ...string) Result {
 		t.Errorf("recover left files behind:\n%s", diff)
 	}
 	must(t, os.RemoveAll(temporary))
-	if info, err := os.Stat(filepath.Join(w.Dir, rebuiltFile)); (err == nil) != (r.Exit == 0 || r.Exit == 1) {
-		t.Fatalf("exit status %d does not fit the file: %v\n%s%s", r.Exit, err, r.Stdout, r.Stderr)
+	reported := strings.Contains(r.Stdout, "Wrote "+rebuiltFile) || strings.Contains(r.Stdout, `"state_file"`)
+	if info, err := os.Stat(filepath.Join(w.Dir, rebuiltFile)); (err == nil) != reported || reported && r.Exit > 1 {
+		t.Fatalf("the output or the exit status %d does not fit the file: %v\n%s%s", r.Exit, err, r.Stdout, r.Stderr)
 	} else if err == nil && info.Mode().Perm() != 0o600 {
 		t.Errorf("the file has mode %v", info.Mode())
 	}
 	return r
 }
 
-// rebuildAndPush recovers the state with an exit status, pushes it, and returns the report by address.
+// rebuildAndPush recovers the state with an exit status, pushes it if any was found, and returns the report by address.
 func rebuildAndPush(t *testing.T, w *Workspace, exit int, args ...string) map[string]recovery.Instance {
 	t.Helper()
 	r := runRebuild(t, w, append(args, "-json")...)
@@ -63,7 +64,9 @@ func rebuildAndPush(t *testing.T, w *Workspace, exit int, args ...string) map[st
 	}
 	must(t, json.Unmarshal([]byte(r.Stdout), &output))
 	t.Logf("%d plans, warnings: %q", output.Result.Plans, output.Result.Warnings)
-	w.Run(t.Context(), "state", "push", rebuiltFile).Must(t)
+	if _, err := os.Stat(filepath.Join(w.Dir, rebuiltFile)); err == nil {
+		w.Run(t.Context(), "state", "push", rebuiltFile).Must(t)
+	}
 	report := map[string]recovery.Instance{}
 	for _, i := range output.Result.Instances {
 		report[i.Address] = i

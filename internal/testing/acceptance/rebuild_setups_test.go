@@ -91,9 +91,12 @@ inputs = { cidr = "10.0.0.0/16" }
 		terragrunt.Apply(ctx).Must(t)
 		lost := pullOutline(t, terragrunt)
 		must(t, w.ForgetState())
-		terragrunt.Run(ctx, "exec", "--in-download-dir", "--",
-			w.program(own), "recover", "-estate", "shop", "-cli", w.CLI.Path, "-state-out", file).Must(t)
-		terragrunt.Run(ctx, "state", "push", file).Must(t)
+		must(t, w.SetStateText(unrelatedState))
+		followSteps(t, w, terragrunt.Run(ctx, "exec", "--in-download-dir", "--",
+			w.program(own), "recover", "-estate", "shop", "-cli", w.CLI.Path, "-state-out", file).Must(t)).Must(t)
+		if takeCopy(t, w) != unrelatedState {
+			t.Error("the copy is not what was stored")
+		}
 		mustBeRestored(t, terragrunt, lost)
 	})
 }

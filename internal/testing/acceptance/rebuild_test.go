@@ -94,8 +94,8 @@ resource "terraform_data" "each" {
 }`)
 		mustHaveCauses(t, rebuildAndPush(t, w, 1),
 			map[string]string{"random_pet.lost": "missing unsolved", "terraform_data.each": "missing dependency"})
-		if state := w.MustState(t); len(state) > 0 {
-			t.Errorf("the state has %v", state)
+		if _, err := os.Stat(filepath.Join(w.Dir, rebuiltFile)); err == nil {
+			t.Errorf("a state was written: %v", w.MustState(t))
 		}
 	})
 }

@@ -37,7 +37,7 @@ type mutation struct {
 }
 
 var catalogue = slices.Concat(
-	ofAWS, ofCommand, ofDiscovery, ofDrill, ofInstall, ofInventory, ofLib,
+	ofAWS, ofBackend, ofCommand, ofDiscovery, ofDrill, ofInstall, ofInventory, ofLib,
 	ofMarkers, ofOwnership, ofProvider, ofRecovery, ofServices, ofTerraform, ofTypes, ofWrapper,
 )
 

@@ -116,19 +116,19 @@ var ofRecovery = []mutation{
 		dir: "internal/recovery", tests: []string{"TestChildInAPreviousEstateIsReported"},
 	},
 	{
-		breaks: "recovery: another state's resource in a previous estate is an orphan", file: "internal/recovery/orphans.go",
+		breaks: "recovery: another state's resource in a previous estate is an orphan", file: "internal/recovery/orphans_search.go",
 		old: `case s.mayBelongToPreviousEstate(area.session, live):`,
 		new: `case false:`,
 		dir: "internal/recovery", tests: []string{"TestResourcesOfAPreviousEstateAreOrphansOnlyIfBoundHere"},
 	},
 	{
-		breaks: "recovery: with -anywhere, the resources of a third state are orphans", file: "internal/recovery/orphans.go",
+		breaks: "recovery: with -anywhere, the resources of a third state are orphans", file: "internal/recovery/orphans_search.go",
 		old: `case s.isOfUnrelatedState(live.Binding):`,
 		new: `case false:`,
 		dir: "internal/recovery", tests: []string{"TestOrphansComeOnlyFromTheLocationsOfRecoveredResources"},
 	},
 	{
-		breaks: "recovery: without a declared resource, the resources of several states are orphans", file: "internal/recovery/orphans.go",
+		breaks: "recovery: without a declared resource, the resources of several states are orphans", file: "internal/recovery/orphans_search.go",
 		old: `|| len(all) < 2 {`,
 		new: `|| len(all) < 3 {`,
 		dir: "internal/recovery", tests: []string{"TestOrphansOfSeveralStatesNeedADeclaredResource"},
@@ -224,7 +224,7 @@ var ofRecovery = []mutation{
 		dir: "internal/recovery", tests: []string{"TestOrphansAreIncludedOnlyWhenAsked"},
 	},
 	{
-		breaks: "recovery: the resource of a moved block is destroyed as an orphan", file: "internal/recovery/orphans.go",
+		breaks: "recovery: the resource of a moved block is destroyed as an orphan", file: "internal/recovery/orphans_search.go",
 		old: `case s.declared[addressKey(a)], s.declared[addressKey(moved)]:`,
 		new: `case s.declared[addressKey(a)], s.declared[addressKey(moved)] && false:`,
 		dir: "internal/recovery", tests: []string{"TestAmbiguousResourcesAreNotOrphans"},

@@ -1,0 +1,184 @@
+package command
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/mitchellh/go-wordwrap"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/command/storedstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/terragrunt"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
+)
+
+// recoverySteps builds what follows recover -state-out.
+type recoverySteps struct {
+	stored *storedstate.Stored
+	owner  ownership.Owner
+	lines  diagnostics.Commands
+	typed  diagnostics.CommandLine
+	// preamble tells where the commands run, and which shell variables they need.
+	preamble string
+	// file is the rebuilt state, and copies begins the names of the copies of the backend's contents.
+	file, copies string
+}
+
+func (c *recoverCommand) newNextSteps(in *invocation, tool tfcli.CLI, owner ownership.Owner, stored *storedstate.Stored) recoverySteps {
+	options := c.variables
+	if stored.Encrypted { // the key may depend on variables that the environment gives only to a plan
+		fromEnvironment, _ := tfcli.PlanVariables() // they have been read before
+		options = slices.Concat(tfcli.ResolveFiles(in.dir, fromEnvironment), options)
+	}
+	lines, variables := diagnostics.NewCommands(tool, c.cli, options).InFull()
+	n := recoverySteps{stored: stored, owner: owner, lines: lines, typed: in.typed(), file: c.stateOut}
+	if absolute, err := filepath.Abs(n.file); err == nil && lines.ChangeDirectory() {
+		n.file = absolute
+	}
+	dir := filepath.Dir(n.file)
+	if unit := terragrunt.UnitOf(dir); unit != "" { // a working copy is disposable
+		dir = unit
+	}
+	n.copies = filepath.Join(dir, "stored-"+time.Now().UTC().Format("20060102-150405"))
+	if lines.InUnit() {
+		n.preamble = "Run the commands in the directory of the Terragrunt unit. "
+	}
+	if len(variables) > 0 {
+		n.preamble += "The values of your -var options are not printed: first set " + strings.Join(variables, ", ") + " to them. "
+	}
+	return n
+}
+
+// list joins steps, and puts the preamble before the first.
+func (n recoverySteps) list(before []storedstate.Step, more ...storedstate.Step) []storedstate.Step {
+	steps := slices.Concat(before, more)
+	steps[0].Text = n.preamble + steps[0].Text
+	return steps
+}
+
+func step(text string, commands ...string) storedstate.Step {
+	return storedstate.Step{Text: text, Commands: commands}
+}
+
+func (n recoverySteps) beforeRecovery() []storedstate.Step {
+	return n.list(n.stored.Repair(n.lines, n.copies),
+		step("Finish the initialization, and recover again.", n.lines.Backend("init"), n.lines.Again(n.typed)))
+}
+
+// afterNothingFound changes nothing in the backend, because there is no state to put there.
+func (n recoverySteps) afterNothingFound(result *recovery.Result) []storedstate.Step {
+	isElsewhere := func(i recovery.Instance) bool { return i.Cause == recovery.OtherLocation }
+	switch {
+	case result.Complete() && !slices.ContainsFunc(n.typed.Options, func(o tfcli.Option) bool { return o.Name == "orphans" }):
+		return n.list(nil, step("The configuration declares nothing to recover. To include the estate's resources that no block "+
+			"declares, so that the next apply destroys them:", n.lines.Again(n.typed, "-orphans")))
+	case slices.ContainsFunc(result.Instances, isElsewhere):
+		return n.list(nil,
+			step("The resources are bound to another state. Check the backend's settings and the workspace, and if they are "+
+				"mistyped, correct them and run init with -reconfigure."),
+			step("Only if that state was moved here or no longer exists:", n.lines.Again(n.typed, "-anywhere")))
+	}
+	return n.list(nil, step("Check the estate's name, the AWS account, the region, the workspace and the variables, and deal with "+
+		"what is listed above. An import needs no push. Then recover again:", n.lines.Again(n.typed)))
+}
+
+func (n recoverySteps) afterRecovery(result *recovery.Result, state *tfstate.File) []storedstate.Step {
+	steps := append(n.stored.Repair(n.lines, n.copies), n.stored.Push(n.lines, n.copies, n.file))
+	options := "-estate " + diagnostics.Quote(n.owner.Estate)
+	switch elsewhere, renamed := n.staleTags(state); {
+	case elsewhere:
+		steps = append(steps, step("Write this state's location into the ownership tags. Until then a plan takes the state for a "+
+			"copy, and the next recovery needs -anywhere too.", n.lines.Mark(options+" -anywhere -write")))
+	case renamed:
+		steps = append(steps, step("Write the current addresses into the ownership tags.", n.lines.Mark(options+" -write")))
+	}
+	text := "Check the plan, and then delete " + n.file + "."
+	if !result.Complete() {
+		text += " Do not apply before you have dealt with the instances listed above."
+	}
+	return n.list(steps, step(text, n.lines.CLI("plan")))
+}
+
+// staleTags reports whether the tags of a resource may name another location, or do name an earlier address. Without the
+// wrapper, a state does not record them.
+func (n recoverySteps) staleTags(file *tfstate.File) (elsewhere, renamed bool) {
+	state := &tfstate.State{}
+	for _, o := range file.Objects {
+		state.Objects = append(state.Objects, o.Object)
+	}
+	for _, r := range inventory.FromState(state) {
+		elsewhere = elsewhere || n.owner.Anywhere && r.Taggable && !n.owner.IsHere(r.Binding)
+		tagged := r.SeenTags()
+		renamed = renamed || tagged[markers.EstateKey] == n.owner.Estate &&
+			markers.Matches(markers.Observe(tagged, false).Value, r.Address.Escaped()) == markers.NoMatch
+	}
+	return elsewhere, renamed
+}
+
+func printNextSteps(in *invocation, out *rebuilt) {
+	paragraph := func(text string) { in.print("\n%s", wordwrap.WrapString(text, width)) }
+	if len(out.Backend.Findings) > 0 {
+		paragraph("The backend was not changed. In " + out.Backend.Location + ":")
+	}
+	for _, f := range out.Backend.Findings {
+		in.print("- %s", strings.ReplaceAll(wordwrap.WrapString(f.Detail, width-2), "\n", "\n  "))
+	}
+	for _, text := range out.Backend.Unchecked {
+		paragraph(text)
+	}
+	if out.File != "" && (len(out.Backend.Findings) > 0 || !out.Complete()) {
+		paragraph("Wrote " + out.File + ". It is not encrypted and may contain secrets. Delete it before you run recover again.")
+	} else if out.File != "" {
+		paragraph("Wrote " + out.File + ". It is not encrypted and may contain secrets.")
+	} else if out.Result != nil {
+		paragraph("Nothing was found, so no file was written, and there is nothing to push.")
+	}
+	for n, s := range out.Steps {
+		paragraph(fmt.Sprintf("Step %d. %s", n+1, s.Text))
+		if len(s.Commands) > 0 {
+			in.print("")
+		}
+		for _, line := range strings.Split(strings.Join(s.Commands, "\n"), "\n") {
+			if line != "" {
+				in.print("%s", foldCommand("  "+line))
+			}
+		}
+	}
+}
+
+// foldCommand breaks a long command with backslashes, before an operator or a long option outside quotes.
+func foldCommand(line string) string {
+	var parts []string
+	start, quote := 0, byte(0)
+	for at := 0; at < len(line); at++ {
+		switch c, rest := line[at], line[at:]; {
+		case c == '\\' && quote != '\'':
+			at++
+		case c == quote:
+			quote = 0
+		case quote != 0:
+		case c == '\'' || c == '"':
+			quote = c
+		case strings.HasPrefix(rest, " --"), strings.HasPrefix(rest, " && "), strings.HasPrefix(rest, " |"), strings.HasPrefix(rest, " > "):
+			parts, start = append(parts, line[start:at]), at
+		}
+	}
+	parts = append(parts, line[start:])
+	const continuation, indent = ` \`, "     "
+	folded, column := parts[0], len(parts[0])
+	for _, part := range parts[1:] {
+		if len(line) > width && (column+len(part)+len(continuation) > width || strings.HasPrefix(part, " && ")) {
+			folded, column = folded+continuation+"\n"+indent, len(indent)
+		}
+		folded, column = folded+part, column+len(part)
+	}
+	return folded
+}

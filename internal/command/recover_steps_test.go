@@ -1,0 +1,58 @@
+package command
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
+)
+
+func TestFoldedCommandKeepsItsWords(t *testing.T) {
+	quoted := `'` + strings.Repeat("a --b ", 10) + `'\''x --y'`
+	line := "  test -s a && aws --key " + quoted + ` --query "a | b --c"` + strings.Repeat(" --region eu-west-1", 9)
+	folded := foldCommand(line)
+	if strings.ReplaceAll(folded, " \\\n     ", "") != line || !strings.Contains(folded, quoted) {
+		t.Errorf("the command has changed:\n%s", folded)
+	}
+	for line := range strings.SplitSeq(folded, "\n") {
+		if len(line) > width {
+			t.Errorf("too long: %s", line)
+		}
+	}
+}
+
+func TestStepsRepeatTheWorkspaceAndNoValue(t *testing.T) {
+	enter(t, nil)
+	t.Setenv("TF_WORKSPACE", "prod")
+	variables := []tfcli.Option{{Name: "var", Value: "db-password=hunter2"}, {Name: "var-file", Value: "a b.tfvars"}}
+	lines, names := diagnostics.NewCommands(tfcli.CLI{Dir: ".", Tool: tfcli.Terraform}, "", variables).InFull()
+	want := `TF_WORKSPACE=prod terraform state pull | TF_WORKSPACE=prod terraform-provider-estate mark -write ` +
+		`-var db-password="${TF_VAR_db_password?}" -var-file='a b.tfvars'`
+	if got := lines.Mark("-write"); got != want || len(names) != 1 {
+		t.Errorf("got %s and %q, want %s", got, names, want)
+	}
+}
+
+func TestStateWithoutAFoundResourceIsNotWritten(t *testing.T) {
+	missing := recovery.Instance{Outcome: recovery.Missing}
+	recreated := recovery.Instance{Outcome: recovery.Recovered, Method: recovery.Recreated}
+	for _, c := range []struct {
+		instances []recovery.Instance
+		objects   int
+		want      bool
+	}{
+		{nil, 0, true},
+		{[]recovery.Instance{missing, recreated}, 1, true},
+		{[]recovery.Instance{recreated}, 1, false},
+		{[]recovery.Instance{missing, {Outcome: recovery.Kept}}, 1, false},
+		{[]recovery.Instance{missing, {Outcome: recovery.Partial, Method: recovery.ByTag}}, 1, false},
+	} {
+		state := &tfstate.File{Objects: make([]tfstate.RawObject, c.objects)}
+		if got := foundNothing(&recovery.Result{Instances: c.instances}, state); got != c.want {
+			t.Errorf("%+v: got %t", c.instances, got)
+		}
+	}
+}

@@ -1,0 +1,136 @@
+package storedstate
+
+import (
+	"cmp"
+	"context"
+	"crypto/md5" //nolint:gosec // G501: the S3 backend's checksum.
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"time"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+)
+
+// store is one workspace of a backend. Its methods other than read return commands for the user.
+type store interface {
+	read(ctx context.Context) contents
+	// save copies the contents to files whose names start with prefix, the state to prefix+stateSuffix.
+	save(c contents, prefix string) []Step
+	// unchanged is a condition: the copy exists, and the state has not been written since.
+	unchanged(c contents, saved string) string
+	// clear removes the state, if it is unchanged.
+	clear(c contents, saved string) Step
+	// backups tells where an earlier version may be.
+	backups() Step
+}
+
+const stateSuffix = ".tfstate"
+
+// contents are what a direct read has found.
+type contents struct {
+	// known is set if the state was read, or does not exist.
+	known bool
+	state []byte
+	// missingWorkspace is set if a workspace other than the default one has no state.
+	missingWorkspace bool
+	etag, digest     string
+	locks            []lock
+	unchecked        []string
+}
+
+func (c contents) digestDiffers() bool {
+	return c.known && c.digest != "" && (len(c.state) == 0 || c.digest != digestOf(c.state))
+}
+
+func digestOf(data []byte) string {
+	sum := md5.Sum(data) //nolint:gosec // G401: the S3 backend's checksum.
+	return hex.EncodeToString(sum[:])
+}
+
+// newStored chooses the store for the backend that init has recorded.
+func newStored(o Options) (*Stored, error) {
+	data := tfcli.DataDir(o.CLI.Dir)
+	backend, err := location.ReadBackend(data)
+	if err != nil {
+		return nil, err
+	}
+	workspace, err := tfcli.Workspace(data)
+	if err != nil {
+		return nil, err
+	}
+	configured := cmp.Or(o.Tree.Root.Backend.Type, "local")
+	s := &Stored{Type: backend.Type, Findings: []Finding{}}
+	switch {
+	case backend.Type == "s3":
+		bucket := newS3Store(backend, workspace, o.Open)
+		s.store, s.Location = bucket, "s3://"+bucket.path()
+	case backend.Type == "local" && configured == "local" && !backend.StateStore:
+		file := localStore(o.Tree.StatePath(backend))
+		s.store, s.Location = file, string(file)
+	default:
+		s.store, s.Location = otherStore{}, fmt.Sprintf("the state of the workspace %q", workspace)
+	}
+	return s, nil
+}
+
+// lock is what the CLI records about the holder of a lock.
+type lock struct {
+	ID, Operation, Who string
+	Created            time.Time
+	// place names where it is. save copies it to the file that is appended, and remove deletes it without the CLI.
+	place, save, remove string
+}
+
+var lockID = regexp.MustCompile(`^\w[\w.:-]*$`)
+
+// parseLock accepts any text, because a lock that cannot be parsed still locks.
+func parseLock(text []byte, place string) (l lock) {
+	if json.Unmarshal(text, &l) != nil || !lockID.MatchString(l.ID) {
+		l = lock{}
+	}
+	l.place = place
+	return l
+}
+
+func (l lock) describe() string {
+	if l.ID == "" {
+		return "There is a lock in " + l.place + ", which does not name its holder."
+	}
+	return fmt.Sprintf("There is a lock in %s. %q took it at %s for %q, with the ID %s.",
+		l.place, l.Who, l.Created.UTC().Format("2006-01-02 15:04 MST"), l.Operation, l.ID)
+}
+
+// ifNew returns a command that runs only if a copy does not exist yet, so that repeating the steps cannot overwrite it.
+func ifNew(file, command string) string {
+	return "test ! -s " + diagnostics.Quote(file) + " && " + command
+}
+
+// otherStore is a backend that only the CLI reads.
+type otherStore struct{}
+
+func (otherStore) read(context.Context) contents { return contents{} }
+
+func (otherStore) save(_ contents, prefix string) []Step {
+	return []Step{{Text: "Download the stored state to " + prefix + stateSuffix + " with the backend's own tools, because the " +
+		"CLI cannot read it."}}
+}
+
+func (otherStore) unchanged(_ contents, saved string) string {
+	return "test -s " + diagnostics.Quote(saved)
+}
+
+func (otherStore) clear(contents, string) Step {
+	return Step{Text: "When you have the copy, delete the stored state of this workspace with the backend's own tools. The CLI " +
+		"does not push over a state that it cannot read, even with -force."}
+}
+
+func (otherStore) backups() Step {
+	return Step{Text: "Look for an earlier version in the backend, or in its backups. " + useBackup}
+}
+
+const useBackup = "It has the values that exist nowhere else. If there is a sound one, download it, and run recover again with " +
+	"that file as -state."

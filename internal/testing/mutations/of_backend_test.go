@@ -1,0 +1,58 @@
+package mutations
+
+var ofBackend = []mutation{
+	{
+		breaks: "backend: an unrelated state is merged into the rebuilt one", file: "internal/command/storedstate/related.go",
+		old: `case reason != "":`,
+		new: `case reason != "" && false:`,
+		dir: "internal/command/storedstate", tests: []string{"TestOnlyThisConfigurationsStateIsKept"},
+	},
+	{
+		breaks: "backend: a previous estate's state counts as this one", file: "internal/command/storedstate/related.go",
+		old: `slices.Contains(o.Estates, estate)`,
+		new: `slices.Contains(slices.Concat(o.Estates, o.PreviousEstates), estate)`,
+		dir: "internal/command/storedstate", tests: []string{"TestOnlyThisConfigurationsStateIsKept"},
+	},
+	{
+		breaks: "backend: a failed read counts as a lost state", file: "internal/command/storedstate/inspect.go",
+		old: `case o.Given != nil:`,
+		new: `case o.Given != nil || err != nil:`,
+		dir: "internal/command/storedstate", tests: []string{"TestFailedReadIsNotDamage"},
+	},
+	{
+		breaks: "backend: a write in flight counts as a leftover digest", file: "internal/command/storedstate/inspect.go",
+		old: `if second.digest != first.digest ||`,
+		new: `if`,
+		dir: "internal/command/storedstate", tests: []string{"TestWriteInFlightIsNotDamage"},
+	},
+	{
+		breaks: "backend: recover has the CLI create a missing workspace", file: "internal/command/storedstate/inspect.go",
+		old: `case c.missingWorkspace:`,
+		new: `case false:`,
+		dir: "internal/command/storedstate", tests: []string{"TestMissingWorkspaceIsNotPulled"},
+	},
+	{
+		breaks: "backend: the steps empty a state that was written since", file: "internal/command/storedstate/s3_commands.go",
+		old: `arguments := s.objectOptions(s.key, c.etag)`,
+		new: `arguments := s.objectOptions(s.key, "")`,
+		dir: "internal/command/storedstate", tests: []string{"TestClearingIsConditionalAndRemovesTheDigest"},
+	},
+	{
+		breaks: "backend: a push is forced without a copy", file: "internal/command/storedstate/steps.go",
+		old: `s.store.unchanged(s.contents, prefix+stateSuffix) + " && " + `,
+		new: ``,
+		dir: "internal/command/storedstate", tests: []string{"TestStepsFitTheBackendIfAStateIsGiven"},
+	},
+	{
+		breaks: "backend: a state is pulled with the defaults of its variables", file: "internal/terraform/tfcli/read.go",
+		old: ` && rejectedOption.MatchString(err.Error())`,
+		new: ``,
+		dir: "internal/terraform/tfcli", tests: []string{"TestVariablesAreLeftOutOnlyIfRejected"},
+	},
+	{
+		breaks: "backend: the advice moves another state's resource", file: "internal/recovery/orphans_renamed.go",
+		old: `at != "" && !r.Anywhere && !r.Location.Is(at)`,
+		new: `at == "-"`,
+		dir: "internal/recovery", tests: []string{"TestResourceUnderAnOldAddressIsNamed"},
+	},
+}
