@@ -1,7 +1,8 @@
 # Which IAM actions calls of AWS's APIs need, and which of them the provider's resource types use.
 
 # IAM's words for services that are called otherwise by the SDK, in lower case without spaces, or in signatures.
-services: {apigatewayv2: apigateway, cloudwatchlogs: logs, eventbridge: events, resourcegroupstaggingapi: tag, s3control: s3, tagging: tag}
+services: {apigatewayv2: apigateway, applicationautoscaling: application-autoscaling, cloudwatchlogs: logs, eventbridge: events,
+  resourcegroupstaggingapi: tag, s3control: s3, ssoadmin: sso, tagging: tag}
 
 # Calls whose action has another name, from AWS's Service Authorization Reference (SAR), "Actions, resources, and condition keys for Amazon S3";
 # what DELETE does to a sub-resource needs the action of its PUT.

@@ -21,6 +21,9 @@ var more = []string{
 	"s3:DeleteObjectTagging", "s3:GetObjectTagging", "s3:PutObjectTagging",
 	"ecs:TagResource", "ecs:UntagResource", "events:TagResource", "events:UntagResource", "kms:TagResource", "kms:UntagResource",
 	"lambda:TagResource", "lambda:UntagResource", "sns:TagResource", "sns:UntagResource", "sqs:TagQueue", "sqs:UntagQueue",
+	"application-autoscaling:TagResource", "application-autoscaling:UntagResource", "budgets:TagResource", "budgets:UntagResource",
+	"scheduler:TagResource", "scheduler:UntagResource", "shield:TagResource", "shield:UntagResource",
+	"sso:TagResource", "sso:UntagResource",
 }
 
 // TestEveryCallIsListed reads from the source which API operations the types and the taggers call, and finds those whose action

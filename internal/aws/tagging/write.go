@@ -26,7 +26,7 @@ const finishTimeout = 5 * time.Second
 
 // WriteAPI names the API whose rate limit applies when one resource's tags are written.
 func WriteAPI(a arn.ARN) string {
-	if a.Service == "ec2" || OneByOne(a) || serviceWriters[a.Service] != nil {
+	if a.Service == "ec2" || OneByOne(a) || serviceWriters[a.Service] != nil || requiredWriters[a.Service] != nil {
 		return a.Service
 	}
 	return "tagging"
@@ -45,6 +45,8 @@ func Write(ctx context.Context, s *awsclient.Session, arns []string, set markers
 		a, _ := arn.Parse(name) // the tagging API rejects an invalid ARN
 		if a.Service == "ec2" {
 			ids[LastPart(a)] = name
+		} else if requiredWriters[a.Service] != nil {
+			maps.Copy(failed, writeResources(ctx, s, []string{name}, set, remove))
 		} else if kind, ok := directCalls(a); !ok {
 			others = append(others, name)
 		} else if err := kind.write(ctx, s, set, remove); err != nil {
@@ -93,6 +95,13 @@ type blockedServices struct{ sync.Map }
 // apply tries the service's own call for a single resource, and otherwise uses the tagging API.
 func (c change) apply(ctx context.Context, s *awsclient.Session, arns []string) map[string]error {
 	a, _ := arn.Parse(arns[0]) // the tagging API rejects an invalid ARN
+	if write := requiredWriters[a.Service]; write != nil {
+		// The tagging API may reach the service after all. If not, the service's own error says more.
+		if err := write(ctx, s, a, c); err != nil && len(c.throughTaggingAPI(ctx, s, arns)) > 0 {
+			return map[string]error{arns[0]: fmt.Errorf("writing tags: %w", err)}
+		}
+		return nil
+	}
 	write, blocked := serviceWriters[a.Service], awsclient.Kept[blockedServices](s)
 	if _, isBlocked := blocked.Load(a.Service); isBlocked || write == nil || len(arns) > 1 {
 		return c.throughTaggingAPI(ctx, s, arns)

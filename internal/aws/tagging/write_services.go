@@ -22,10 +22,12 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 )
 
+type serviceWriter func(context.Context, *awsclient.Session, arn.ARN, change) error
+
 // serviceWriters are the services' own tag calls, by the service's name in an ARN. Each has its own rate limit, while
 // the tagging API allows five writes a second for all services together:
 // https://docs.aws.amazon.com/tag-editor/latest/userguide/reference.html
-var serviceWriters = map[string]func(context.Context, *awsclient.Session, arn.ARN, change) error{
+var serviceWriters = map[string]serviceWriter{
 	"ecs": writeECS, "events": writeEvents, "kms": writeKMS, "lambda": writeLambda, "logs": writeLogs, "sns": writeSNS,
 	"sqs": writeSQS,
 }
@@ -33,14 +35,14 @@ var serviceWriters = map[string]func(context.Context, *awsclient.Session, arn.AR
 // writer is a separate type because a session keeps one client per type, and the native types configure theirs.
 type writer[C any] struct{ api C }
 
-func writeClient[C, O any](s *awsclient.Session, a arn.ARN, build func(aws.Config, ...func(*O)) C) C {
-	return awsclient.Client(s, a.Service, func(c aws.Config) writer[C] { return writer[C]{build(c)} }).api
+func writeClient[C, O any](s *awsclient.Session, endpoint string, build func(aws.Config, ...func(*O)) C) C {
+	return awsclient.Client(s, endpoint, func(c aws.Config) writer[C] { return writer[C]{build(c)} }).api
 }
 
 func errorOf[T any](_ T, err error) error { return err }
 
 func writeECS(ctx context.Context, s *awsclient.Session, a arn.ARN, c change) error {
-	api := writeClient(s, a, ecs.NewFromConfig)
+	api := writeClient(s, a.Service, ecs.NewFromConfig)
 	name := a.String()
 	if len(c.remove) > 0 {
 		return errorOf(api.UntagResource(ctx, &ecs.UntagResourceInput{ResourceArn: &name, TagKeys: c.remove}))
@@ -49,7 +51,7 @@ func writeECS(ctx context.Context, s *awsclient.Session, a arn.ARN, c change) er
 }
 
 func writeEvents(ctx context.Context, s *awsclient.Session, a arn.ARN, c change) error {
-	api := writeClient(s, a, eventbridge.NewFromConfig)
+	api := writeClient(s, a.Service, eventbridge.NewFromConfig)
 	name := a.String()
 	if len(c.remove) > 0 {
 		return errorOf(api.UntagResource(ctx, &eventbridge.UntagResourceInput{ResourceARN: &name, TagKeys: c.remove}))
@@ -58,7 +60,7 @@ func writeEvents(ctx context.Context, s *awsclient.Session, a arn.ARN, c change)
 }
 
 func writeKMS(ctx context.Context, s *awsclient.Session, a arn.ARN, c change) error {
-	api := writeClient(s, a, kms.NewFromConfig)
+	api := writeClient(s, a.Service, kms.NewFromConfig)
 	name := a.String()
 	if len(c.remove) > 0 {
 		return errorOf(api.UntagResource(ctx, &kms.UntagResourceInput{KeyId: &name, TagKeys: c.remove}))
@@ -71,7 +73,7 @@ func writeKMS(ctx context.Context, s *awsclient.Session, a arn.ARN, c change) er
 }
 
 func writeLambda(ctx context.Context, s *awsclient.Session, a arn.ARN, c change) error {
-	api := writeClient(s, a, lambda.NewFromConfig)
+	api := writeClient(s, a.Service, lambda.NewFromConfig)
 	name := a.String()
 	if len(c.remove) > 0 {
 		return errorOf(api.UntagResource(ctx, &lambda.UntagResourceInput{Resource: &name, TagKeys: c.remove}))
@@ -80,7 +82,7 @@ func writeLambda(ctx context.Context, s *awsclient.Session, a arn.ARN, c change)
 }
 
 func writeLogs(ctx context.Context, s *awsclient.Session, a arn.ARN, c change) error {
-	api := writeClient(s, a, cloudwatchlogs.NewFromConfig)
+	api := writeClient(s, a.Service, cloudwatchlogs.NewFromConfig)
 	name := strings.TrimSuffix(a.String(), ":*")
 	if len(c.remove) > 0 {
 		return errorOf(api.UntagResource(ctx, &cloudwatchlogs.UntagResourceInput{ResourceArn: &name, TagKeys: c.remove}))
@@ -89,7 +91,7 @@ func writeLogs(ctx context.Context, s *awsclient.Session, a arn.ARN, c change) e
 }
 
 func writeSNS(ctx context.Context, s *awsclient.Session, a arn.ARN, c change) error {
-	api := writeClient(s, a, sns.NewFromConfig)
+	api := writeClient(s, a.Service, sns.NewFromConfig)
 	name := a.String()
 	if len(c.remove) > 0 {
 		return errorOf(api.UntagResource(ctx, &sns.UntagResourceInput{ResourceArn: &name, TagKeys: c.remove}))
@@ -98,7 +100,7 @@ func writeSNS(ctx context.Context, s *awsclient.Session, a arn.ARN, c change) er
 }
 
 func writeSQS(ctx context.Context, s *awsclient.Session, a arn.ARN, c change) error {
-	api := writeClient(s, a, sqs.NewFromConfig)
+	api := writeClient(s, a.Service, sqs.NewFromConfig)
 	name := fmt.Sprintf("https://sqs.%s.%s/%s/%s", a.Region, s.DNSSuffix(), a.AccountID, a.Resource)
 	if len(c.remove) > 0 {
 		return errorOf(api.UntagQueue(ctx, &sqs.UntagQueueInput{QueueUrl: &name, TagKeys: c.remove}))

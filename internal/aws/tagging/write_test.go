@@ -28,6 +28,24 @@ func TestWriteFallsBackToTheTaggingAPI(t *testing.T) {
 	}
 }
 
+func TestWriteCallsServicesThatTheTaggingAPIDoesNotTag(t *testing.T) {
+	const set = "arn:aws:sso:::permissionSet/ssoins-1/ps-1"
+	all := []string{set}
+	for _, service := range []string{"application-autoscaling", "budgets", "scheduler", "shield"} {
+		all = append(all, canned.ARN(service, "kind/a"))
+	}
+	s, api := canned.New(t, canned.Answers{"UntagResource": make([]string, len(all)), "TagResource": make([]string, len(all))})
+	failed := Write(t.Context(), s, all, markers.Tags{"new": "1"}, []string{"old"})
+	if calls := api.Calls(); len(failed) > 0 || len(calls) != 2*len(all) || !strings.Contains(calls[1], "sso:::instance/ssoins-1") {
+		t.Errorf("failed: %v, calls: %q", failed, calls)
+	}
+
+	s, _ = canned.New(t, canned.Answers{"TagResource": {"!AccessDenied sso:TagResource"}, "TagResources": {"!InvalidParameterException no"}})
+	if err := Write(t.Context(), s, all[:1], markers.Tags{"new": "1"}, nil)[set]; !awsclient.IsDenied(err) {
+		t.Errorf("a denied write gave %v", err)
+	}
+}
+
 func TestWriteRetriesThrottledResources(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		done, busy, full := canned.ARN("rds", "db:done"), canned.ARN("rds", "db:busy"), canned.ARN("rds", "db:full")

@@ -38,3 +38,12 @@ func TestApexRecordAndPermissionSet(t *testing.T) {
 	long(t)
 	recoverTypes(t, "types-recovered/apex_record.tf", "types-recovered/permission_set.tf")
 }
+
+// TestServiceTypes recovers the types that the emulator's own tests create.
+func TestServiceTypes(t *testing.T) {
+	exhaustive(t)
+	for _, path := range mustGlob(t, "testdata", "emulator", "*.tf") {
+		name := filepath.Base(path)
+		t.Run(name, func(t *testing.T) { recoverTypes(t, filepath.Join("emulator", name)) })
+	}
+}
