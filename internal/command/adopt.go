@@ -65,7 +65,7 @@ func (c *adoptCommand) run(ctx context.Context, in *invocation) (int, error) {
 	if types := imports.Types(name); len(types) > 0 && !slices.Contains(types, awstypes.Name(address.Type)) {
 		return Failed, fmt.Errorf("%s is the ARN of %s, not of %s", name, strings.Join(types, " or "), address.Type)
 	}
-	state, err := in.currentState(ctx, c.state, nil)
+	state, err := in.currentState(ctx, c.state, c.variables)
 	if err != nil {
 		return Failed, err
 	}

@@ -1,11 +1,15 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"flag"
+	"slices"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/access"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
@@ -24,11 +28,11 @@ func (*auditCommand) describe() description {
 		synopsis: "Compare states or a configuration with the resources in AWS",
 		operands: []operand{dirOperand},
 		details: `
-Lists every AWS resource that has tags, and reports who owns it and whether it is in the given
-states. With -estate, compares with the configuration instead, and reads no state. Only reads from
-AWS. Listings that fail are reported as a warning.
+Lists every AWS resource that has tags, and reports who owns it and whether it is in the backend's
+state, or in the given ones. With -estate, compares with the configuration instead. Only reads from
+AWS, in the accounts of the provider blocks. Listings that fail are reported as a warning.
 
-These classes need attention:
+These classes need attention, unless they concern only other estates:
 
   claimed    in the state, but tagged with another owner
   collision  tagged with the same address as another resource
@@ -38,8 +42,8 @@ These classes need attention:
 		success:  "Nothing needs attention.",
 		findings: "Some resources need attention or, with -estate, could not be listed.",
 		examples: []string{
-			"tofu state pull | terraform-provider-estate audit",
-			"tofu state pull | terraform-provider-estate audit -by Repository -html audit.html",
+			"terraform-provider-estate audit",
+			"terraform-provider-estate audit -by Repository -html audit.html",
 			"terraform-provider-estate audit -state network.tfstate -state shop.tfstate -json",
 			"terraform-provider-estate audit -estate platform-prod",
 		},
@@ -63,18 +67,34 @@ func (c *auditCommand) run(ctx context.Context, in *invocation) (int, error) {
 	if len(c.states) == 0 {
 		c.states = []string{""}
 	}
-	var scope inventory.Scope
+	var states [][]inventory.StateResource
 	for _, path := range c.states {
 		resources, err := in.readResources(ctx, path, c.variables...)
 		if err != nil {
 			return Failed, err
 		}
-		scope.Known = append(scope.Known, resources...)
+		states = append(states, resources)
 	}
-	return c.inventory(ctx, in, scope, nil)
+	settings := in.optionalSettings(ctx)
+	accounts := in.accounts(settings, c.regions...)
+	var main *awsclient.Session
+	for _, resources := range states { // each may be in another account
+		if err := settings.ApplyAccess(ctx, ui{in}, resources); err != nil {
+			return Failed, err
+		}
+		session, err := accounts.Assign(ctx, resources)
+		if err != nil {
+			return Failed, err
+		}
+		main = cmp.Or(main, session)
+	}
+	return c.inventory(ctx, in, accounts.Areas(main, slices.Concat(states...)), "", nil)
 }
 
 func (c *auditCommand) auditConfiguration(ctx context.Context, in *invocation) (int, error) {
+	if err := c.addPlanVariables(in.dir); err != nil {
+		return Failed, err
+	}
 	e, listing, ok := c.expand(ctx, in, in.dir)
 	if !ok {
 		return Failed, nil
@@ -84,11 +104,24 @@ func (c *auditCommand) auditConfiguration(ctx context.Context, in *invocation) (
 	if err != nil || in.diags.HasErrors() {
 		return Failed, err
 	}
-	scope := inventory.Scope{Estate: c.estate, Regions: providerconfig.Regions(e, listing), Known: declared(listing)}
-	if err := settings.Apply(ctx, ui{in}, scope.Known); err != nil {
+	areas, err := in.declaredAreas(ctx, in.accounts(settings, c.regions...), listing)
+	if err != nil {
 		return Failed, err
 	}
-	return c.inventory(ctx, in, scope, listing.Unexpanded)
+	return c.inventory(ctx, in, areas, c.estate, listing.Unexpanded)
+}
+
+// declaredAreas connects to the accounts of a configuration, and returns them with their declared resources.
+func (in *invocation) declaredAreas(ctx context.Context, accounts *access.Accounts, listing configuration.Listing) ([]inventory.Area, error) {
+	resources := declared(listing)
+	if err := accounts.Settings.Apply(ctx, ui{in}, resources); err != nil {
+		return nil, err
+	}
+	main, err := accounts.Assign(ctx, resources)
+	if err != nil {
+		return nil, err
+	}
+	return accounts.DeclaredAreas(ctx, main, resources), nil
 }
 
 // declared returns the AWS resources of a configuration.

@@ -94,11 +94,42 @@ func (o *configOptions) expand(
 	return e, listing, !in.diags.HasErrors()
 }
 
-// readSettings loads the provider blocks, and adds the warnings about the configuration.
-func (o *configOptions) readSettings(in *invocation) (providerconfig.Settings, error) {
-	options := configuration.LoadOptions{Tool: o.tool, Variables: o.variables}
+// readSettings loads the provider blocks with the variables of a plan, and adds the warnings about the configuration. It
+// runs the CLI only for an estate that depends on a data source or the state.
+func (in *invocation) readSettings(ctx context.Context) (providerconfig.Settings, error) {
+	fromEnvironment, err := tfcli.PlanVariables()
+	if err != nil {
+		return providerconfig.Settings{}, err
+	}
+	cli, _ := tfcli.Find(in.dir, in.option("cli")) // without one, the configuration is read as OpenTofu reads it
+	options := configuration.LoadOptions{Tool: cli.Tool, Variables: append(tfcli.ResolveFiles(in.dir, fromEnvironment), in.variables()...)}
 	settings, warnings, err := providerconfig.Load(in.dir, options, offline.Functions)
 	in.tree = cmp.Or(settings.Tree, in.tree)
-	in.add(warnings)
+	if !in.readBefore {
+		in.add(warnings)
+	}
+	in.readBefore = true
+	for i, b := range settings.Blocks {
+		if b.EstateUnknown && len(settings.UnsetVariables) == 0 && err == nil {
+			settings.Blocks[i], _ = in.evaluateBlock(ctx, settings, b) // whoever needs the name reports that it is not known
+		}
+	}
 	return settings, err
+}
+
+// optionalSettings is readSettings for a command that also works without a configuration, or with one that is not valid.
+func (in *invocation) optionalSettings(ctx context.Context) providerconfig.Settings {
+	before := in.diags
+	settings, err := in.readSettings(ctx)
+	if in.diags = before; err != nil {
+		return providerconfig.Settings{}
+	}
+	return settings
+}
+
+// addPlanVariables adds the variables that TF_CLI_ARGS gives to a plan, which the command line overrides.
+func (o *configOptions) addPlanVariables(dir string) error {
+	options, err := tfcli.PlanVariables()
+	o.variables = append(tfcli.ResolveFiles(dir, options), o.variables...)
+	return err
 }

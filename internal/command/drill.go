@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/access"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
@@ -95,11 +96,10 @@ func (c *drillCommand) drill(ctx context.Context, in *invocation) (*drill.Report
 	if err != nil {
 		return nil, err
 	}
-	c.tool = cli.Tool
 	report, err := drill.Run(ctx, drill.Options{
 		CLI: cli, Estate: c.estate, Anywhere: c.anywhere, Exceptions: exceptions, ExceptionsPath: path,
-		ReadSettings: func() (providerconfig.Settings, error) { return c.readSettings(in) },
-		OpenAWS:      openAWS,
+		ReadSettings: func() (providerconfig.Settings, error) { return in.readSettings(ctx) },
+		Accounts:     func(s providerconfig.Settings) *access.Accounts { return in.accounts(s) },
 		Recover: func(ctx context.Context, o recovery.Options) (*recovery.Result, error) {
 			progress, end := in.rebuildProgress()
 			defer end()

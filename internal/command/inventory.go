@@ -27,21 +27,17 @@ func (o *inventoryOptions) register(flags *flag.FlagSet) {
 	flags.StringVar(&o.html, "html", "", htmlHelp)
 }
 
-// inventory lists, classifies and reports the resources of a scope. unexpanded are blocks whose instances are unknown.
+// inventory lists, classifies and reports the resources of some accounts. estate is "" unless their known resources are those
+// of its configuration, in which the blocks unexpanded have unknown instances.
 func (o *inventoryOptions) inventory(
-	ctx context.Context, in *invocation, scope inventory.Scope, unexpanded []configuration.UnexpandedBlock,
+	ctx context.Context, in *invocation, areas []inventory.Area, estate string, unexpanded []configuration.UnexpandedBlock,
 ) (int, error) {
-	if len(o.regions) > 0 {
-		scope.Regions = o.regions
-	} else if len(scope.Regions) == 0 {
-		scope.Regions = inventory.Regions(scope.Known)
-	}
-	session, live, err := in.listAWS(ctx, scope)
+	live, err := in.list(ctx, areas, estate, nil)
 	if err != nil {
 		return Failed, err
 	}
 	entries, err := compute(ctx, in, "Classifying resources", func() ([]inventory.Entry, error) {
-		return inventory.Audit(session, scope.Known, scope.Estate, live), nil
+		return inventory.Audit(estate, live...), nil
 	})
 	if err != nil {
 		return Failed, err
@@ -63,24 +59,27 @@ func (o *inventoryOptions) inventory(
 	for _, entry := range entries {
 		byClass[entry.Class] = append(byClass[entry.Class], entry)
 	}
+	var known []inventory.StateResource
+	for _, area := range areas {
+		known = append(known, area.Known...)
+	}
 	if !in.json {
 		table := newTable(in.out)
 		if o.by != "" {
 			printByTag(table, entries, o.by)
 		} else {
-			printByClass(table, byClass, len(scope.Known) > 0)
+			printByClass(table, byClass, len(known) > 0)
 		}
 		if err := table.Flush(); err != nil {
 			return Failed, err
 		}
 	}
-	if scope.Estate != "" && len(live.Unlisted) > 0 { // declared resources could not be checked
-		return Findings, nil
+	isUnreachable := func(res inventory.StateResource) bool { return res.Access.Err != nil }
+	if estate != "" && (len(inventory.UnlistedTypes(live)) > 0 || slices.ContainsFunc(known, isUnreachable)) {
+		return Findings, nil // declared resources could not be checked
 	}
-	for _, class := range inventory.Classes {
-		if class.NeedsAttention && len(scope.Known) > 0 && len(byClass[class.Name]) > 0 {
-			return Findings, nil
-		}
+	if len(known) > 0 && slices.ContainsFunc(entries, inventory.Entry.NeedsAttention) {
+		return Findings, nil
 	}
 	return Fine, nil
 }
@@ -109,6 +108,12 @@ func printByClass(table io.Writer, byClass map[string][]inventory.Entry, compare
 			continue
 		}
 		say(table, "%s: %d, %s\n", class.Name, len(entries), class.Description)
+		if compares && class.NeedsAttention && !slices.ContainsFunc(entries, inventory.Entry.NeedsAttention) {
+			say(table, "  These are of other estates, and do not fail the audit.\n")
+		}
+		if class.Name == inventory.Unseen {
+			printReasonCounts(table, entries)
+		}
 		if compares && (class.Known && !class.NeedsAttention || class.Name == inventory.Copied) {
 			continue
 		}
@@ -123,5 +128,16 @@ func printByClass(table io.Writer, byClass map[string][]inventory.Entry, compare
 			}
 			say(table, "  %s\t%s\t%s\t%s\n", cmp.Or(entry.Address, entry.Type, "?"), name, entry.Estate, entry.Why)
 		}
+	}
+}
+
+// printReasonCounts prints each reason once, with the number of entries that have it.
+func printReasonCounts(w io.Writer, entries []inventory.Entry) {
+	count := map[string]int{}
+	for _, entry := range entries {
+		count[entry.Why]++
+	}
+	for _, why := range slices.Sorted(maps.Keys(count)) {
+		say(w, "  %d: %s\n", count[why], why)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"text/tabwriter"
 
 	"github.com/hashicorp/hcl/v2"
@@ -30,6 +31,25 @@ type invocation struct {
 	diags hcl.Diagnostics
 	// result is what -json prints under the command's name.
 	result any
+	// readBefore is set once the warnings about the configuration have been added.
+	readBefore bool
+	// evaluated is set once the CLI has been asked for the values of provider blocks.
+	evaluated *evaluatedBlocks
+}
+
+// option returns the last value of an option, or "".
+func (in *invocation) option(name string) (value string) {
+	for _, o := range in.options {
+		if o.Name == name {
+			value = o.Value
+		}
+	}
+	return value
+}
+
+// variables returns the -var and -var-file options, in order.
+func (in *invocation) variables() []tfcli.Option {
+	return slices.DeleteFunc(slices.Clone(in.options), func(o tfcli.Option) bool { return o.Name != "var" && o.Name != "var-file" })
 }
 
 func (in *invocation) add(diags hcl.Diagnostics) { in.diags = append(in.diags, diags...) }

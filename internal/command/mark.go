@@ -24,7 +24,6 @@ Do not add it if the provider block sets estate, or TOFU_ESTATE is set: the wrap
 `
 
 type markCommand struct {
-	configOptions
 	retagOptions
 	remove, readdress bool
 }
@@ -44,20 +43,18 @@ the estate or apply a moved block. After moving the state to another backend, ad
 After moving resources here from another state, also list their estate in previous_estates, as in
 ` + diagnostics.TransferGuide + `.
 
-Credentials come from the environment: run it once for each AWS account. Variables are needed only
-if exclude_types, exclude_addresses or previous_estates use them.
+Variables are needed only if the provider blocks use them.
 ` + retagDetails + ignoreTags,
 		success:  retagSuccess,
 		findings: retagFindings,
 		examples: []string{
-			"tofu state pull | terraform-provider-estate mark -estate platform-prod",
-			"tofu state pull | terraform-provider-estate mark -estate platform-prod -write",
+			"terraform-provider-estate mark -write",
+			"terraform-provider-estate mark -estate platform-prod -var-file prod.tfvars",
 		},
 	}
 }
 
 func (c *markCommand) register(flags *flag.FlagSet) {
-	c.configOptions.register(flags)
 	c.retagOptions.register(flags)
 	flags.BoolVar(&c.remove, "remove", false, "Remove the ownership tags instead.")
 	flags.BoolVar(&c.readdress, "readdress", false, "Also replace addresses and, with -anywhere, locations that may be newer "+
@@ -69,7 +66,7 @@ func (c *markCommand) run(ctx context.Context, in *invocation) (int, error) {
 	if err != nil {
 		return Failed, err
 	}
-	settings, err := c.readSettings(in)
+	settings, err := in.readSettings(ctx)
 	if err != nil {
 		return Failed, err
 	}
@@ -78,7 +75,7 @@ func (c *markCommand) run(ctx context.Context, in *invocation) (int, error) {
 	}
 	request := retag.Request{Remove: c.remove, Readdress: c.readdress, InState: inventory.AddressesOf(resources)}
 	request.Declared = settings.Declared()
-	r := retagging{resources: resources, request: request, variables: c.variables, exclusive: !c.remove}
+	r := retagging{resources: resources, request: request, settings: &settings, exclusive: !c.remove}
 	if !c.remove && !settings.Wrapped(resources) {
 		r.beforeWrite = "\n" + ignoreTags
 	}

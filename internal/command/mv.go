@@ -35,7 +35,7 @@ state, which it does not change. After a moved block is applied, "mark" corrects
 
 func (c *mvCommand) run(ctx context.Context, in *invocation) (int, error) {
 	from, to := in.args[0], in.args[1]
-	resources, err := in.currentResources(ctx, c.state)
+	resources, err := in.currentResources(ctx, c.state, c.variables...)
 	if err != nil {
 		return Failed, err
 	}
@@ -44,6 +44,6 @@ func (c *mvCommand) run(ctx context.Context, in *invocation) (int, error) {
 		return Failed, fmt.Errorf("cannot move %s to %s: %w", from, to, err)
 	}
 	next := fmt.Sprintf("If the state still has the old address, add a moved block or run:\n\n  %s %s %s",
-		in.defaultCommands().State("mv"), diagnostics.Quote(from), diagnostics.Quote(to))
+		in.defaultCommands(c.variables...).State("mv"), diagnostics.Quote(from), diagnostics.Quote(to))
 	return c.retag(ctx, in, retagging{resources: moved, request: retag.Request{Before: before}, afterWrite: next})
 }

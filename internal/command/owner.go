@@ -1,11 +1,13 @@
 package command
 
 import (
-	"errors"
+	"cmp"
+	"context"
 	"flag"
 	"fmt"
 	"os"
 	"slices"
+	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
@@ -25,18 +27,15 @@ type ownerOptions struct {
 }
 
 func (o *ownerOptions) register(flags *flag.FlagSet) {
-	flags.StringVar(&o.estate, "estate", "", "`NAME` of the estate, such as platform-prod. Required.")
+	flags.StringVar(&o.estate, "estate", "", "`NAME` of the estate. Defaults to the one in the provider blocks or in TOFU_ESTATE.")
 	flags.StringVar(&o.state, "state", "", stateHelp)
 	flags.BoolVar(&o.anywhere, "anywhere", false, anywhereHelp)
 }
 
 // owner returns the estate, with the location of the state that belongs to the root module.
-func (o *ownerOptions) owner(in *invocation) (ownership.Owner, error) {
+func (o *ownerOptions) owner(ctx context.Context, in *invocation) (ownership.Owner, error) {
 	dir := in.dir
-	if o.estate == "" {
-		return ownership.Owner{}, errors.New("-estate is required; give the name that the provider block or TOFU_ESTATE sets")
-	}
-	if err := markers.CheckEstate(o.estate); err != nil {
+	if err := markers.CheckEstate(o.estate); o.estate != "" && err != nil {
 		return ownership.Owner{}, fmt.Errorf("-estate: %w", err)
 	}
 	files, err := os.ReadDir(dir)
@@ -50,8 +49,40 @@ func (o *ownerOptions) owner(in *invocation) (ownership.Owner, error) {
 		return ownership.Owner{}, fmt.Errorf("the directory %q has no configuration files, so the state's backend is not "+
 			"known; run the command in the root module's directory, or pass that as the last argument", dir)
 	}
+	if o.estate == "" {
+		if o.estate, err = in.configuredEstate(ctx); err != nil {
+			return ownership.Owner{}, cmp.Or(in.checkUnit(), err)
+		}
+	}
 	here, err := location.In(dir)
 	return ownership.Owner{Estate: o.estate, Location: here, Anywhere: o.anywhere}, err
+}
+
+// configuredEstate returns the one estate that a plan would use.
+func (in *invocation) configuredEstate(ctx context.Context) (string, error) {
+	const summary = "Estate is not known"
+	settings, err := in.readSettings(ctx)
+	if err != nil {
+		return "", err
+	}
+	for _, b := range settings.Blocks {
+		if b.EstateUnknown {
+			return "", diagnostics.Error(summary, fmt.Sprintf("The estate of provider %s cannot be evaluated.", b.Address()),
+				"Set its variables with -var or -var-file, as for a plan, or give the name with -estate.")
+		}
+	}
+	switch names, err := settings.Estates(); {
+	case err != nil:
+		return "", err
+	case len(names) == 0:
+		return "", diagnostics.Error(summary, "Neither a provider block nor TOFU_ESTATE sets an estate, so -estate is required.",
+			diagnostics.Advice("To see the estates that resources are tagged with, run", program+" list -by "+markers.EstateKey))
+	case len(names) > 1 && in.option("state-out") == "": // a rebuilt state has the resources of all
+		return "", diagnostics.Error(summary, "The provider blocks set several estates: "+strings.Join(names, ", ")+".",
+			"Run this command once for each, with -estate.")
+	default:
+		return names[0], markers.CheckEstate(names[0])
+	}
 }
 
 // checkUnit stops a command that needs the backend in a Terragrunt unit that does not have it.

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"strings"
 
 	"github.com/hashicorp/hcl/v2/hclwrite"
 	"github.com/zclconf/go-cty/cty"
@@ -50,8 +49,8 @@ Whatever does not come back is listed, with its consequence and your choices.
 		success:  "Every resource was found.",
 		findings: "Some resources were not recovered, or not whole. -state-out still writes its file.",
 		examples: []string{
+			"terraform-provider-estate recover -state-out recovered.tfstate",
 			"terraform-provider-estate recover -estate platform-prod > recovered.tf && tofu plan",
-			"terraform-provider-estate recover -estate platform-prod -state-out recovered.tfstate",
 		},
 	}
 }
@@ -95,6 +94,9 @@ func (c *recoverCommand) run(ctx context.Context, in *invocation) (int, error) {
 func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, error) {
 	cli, _ := c.findCLI(in, nil) // it is not run, and without one the configuration is read as OpenTofu reads it
 	c.tool = cli.Tool
+	if err := c.addPlanVariables(in.dir); err != nil {
+		return Failed, err
+	}
 	e, listing, ok := c.expand(ctx, in, in.dir)
 	if !ok {
 		return Failed, nil
@@ -103,17 +105,24 @@ func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, 
 	if err != nil {
 		return Failed, err
 	}
-	owner, err := c.owner(in)
+	owner, err := c.owner(ctx, in)
 	if err != nil {
 		return Failed, err
 	}
 	settings, _ := providerconfig.New(e) // its errors concern exclusions, which a plan reports
-	if len(c.regions) == 0 {
-		c.regions = providerconfig.Regions(e, listing)
+	accounts := in.accounts(settings, c.regions...)
+	areas, err := in.declaredAreas(ctx, accounts, listing)
+	if err != nil {
+		return Failed, err
 	}
 	search, err := recovery.NewImportSearch(ctx, recovery.ImportOptions{
 		Owner: owner, PreviousEstates: settings.PreviousEstates(owner.Estate), Tree: in.tree, Evaluation: e, Prior: state,
-		Scope: inventory.Scope{Regions: c.regions, Known: declared(listing)}, List: in.listAWS,
+		List: func(ctx context.Context, estates []string) ([]inventory.Listed, error) {
+			return in.list(ctx, areas, owner.Estate, estates)
+		},
+		Access: func(i configuration.ResourceInstance) inventory.Access {
+			return accounts.Assigned(providerconfig.BlockOf(i))
+		},
 		BeforeV6: mirror.LockedBefore(in.dir, "6.0.0"),
 	})
 	if err != nil {
@@ -129,12 +138,12 @@ func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, 
 	in.result = all
 	status, err := in.printImports(all)
 	if status != Fine && !in.json {
-		say(in.errs, "Searched %s. To search other regions, use -region.\n", strings.Join(c.regions, ", "))
+		say(in.errs, "%s\n", searched(areas))
 	}
 	return status, err
 }
 
-// priorState returns the state that -state or a pipe gives, or else the local backend's. A state that only the CLI can read
+// priorState returns the state that -state or a pipe gives, or else the backend's. A state that the CLI cannot pull
 // counts as lost, which is safe: a plan ignores the import blocks of resources that it still has.
 func (c *recoverCommand) priorState(ctx context.Context, in *invocation) (*tfstate.State, error) {
 	path := orPipe(ctx, c.state)
@@ -143,7 +152,10 @@ func (c *recoverCommand) priorState(ctx context.Context, in *invocation) (*tfsta
 		return state, err
 	}
 	if _, remote := errors.AsType[*configuration.RemoteStateError](err); remote || errors.Is(err, tfstate.ErrEncrypted) {
-		return &tfstate.State{}, nil
+		if state, err = in.storedState(ctx, c.variables); err != nil {
+			return &tfstate.State{}, ctx.Err()
+		}
+		return state, nil
 	}
 	return nil, fmt.Errorf("reading what remains of the state: %w\n\nRestore the state from a backup, or move the file away and "+
 		"run this command again", err)

@@ -39,7 +39,7 @@ type rebuilt struct {
 
 // rebuildState runs recover with -state-out.
 func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int, error) {
-	owner, err := c.owner(in)
+	owner, err := c.owner(ctx, in)
 	if err = cmp.Or(err, in.checkUnit()); err != nil {
 		return Failed, err
 	}

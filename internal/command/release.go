@@ -33,7 +33,7 @@ Removes the ownership tags from the resources at ADDRESS. Does not destroy them 
 
 func (c *releaseCommand) run(ctx context.Context, in *invocation) (int, error) {
 	address := in.args[0]
-	resources, err := in.currentResources(ctx, c.state)
+	resources, err := in.currentResources(ctx, c.state, c.variables...)
 	if err != nil {
 		return Failed, err
 	}
@@ -42,6 +42,6 @@ func (c *releaseCommand) run(ctx context.Context, in *invocation) (int, error) {
 		return Failed, fmt.Errorf("the state has no AWS resource at %s", address)
 	}
 	next := "To stop managing these resources, remove them from the configuration and run:\n\n  " +
-		in.defaultCommands().State("rm") + " " + diagnostics.Quote(address)
+		in.defaultCommands(c.variables...).State("rm") + " " + diagnostics.Quote(address)
 	return c.retag(ctx, in, retagging{resources: resources, request: retag.Request{Remove: true}, afterWrite: next})
 }

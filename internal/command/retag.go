@@ -10,9 +10,9 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/mark"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // The help text that mark, mv, adopt and release share.
@@ -28,14 +28,14 @@ the state, and an old copy of the backend's state is an error. If interrupted, r
 
 // retagOptions are the options of commands that change ownership tags.
 type retagOptions struct {
+	configOptions
 	ownerOptions
 	write bool
 }
 
 func (o *retagOptions) register(flags *flag.FlagSet) {
+	o.configOptions.register(flags)
 	o.ownerOptions.register(flags)
-	flags.Lookup("state").Usage = "Read the state from `FILE`, or from stdin if it is \"-\". Defaults to a piped state, or " +
-		"else that of the backend."
 	flags.BoolVar(&o.write, "write", false, "Change the tags in AWS.")
 }
 
@@ -43,7 +43,8 @@ func (o *retagOptions) register(flags *flag.FlagSet) {
 type retagging struct {
 	resources []inventory.StateResource
 	request   retag.Request
-	variables []tfcli.Option
+	// settings have been applied to the resources. If they are nil, only the credentials of the provider blocks are used.
+	settings *providerconfig.Settings
 	// exclusive is set if no address may be written that another state uses in the estate.
 	exclusive bool
 	// beforeWrite follows a dry run that found changes, and afterWrite a successful write.
@@ -54,19 +55,21 @@ type retagging struct {
 func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (int, error) {
 	change := mark.Change{
 		Resources: r.resources, Request: r.request, Exclusive: r.exclusive,
-		UnknownLocation: in.checkLocation(), Commands: in.defaultCommands(r.variables...),
+		UnknownLocation: in.checkLocation(), Commands: in.defaultCommands(o.variables...),
 	}
 	var err error
-	change.Request.Owner, err = o.owner(in)
+	change.Request.Owner, err = o.owner(ctx, in)
 	change.Request.Anywhere = o.anywhere // also after an error, which matters less than an unknown location
 	if err = cmp.Or(change.CheckLocation(), err); err != nil {
 		return Failed, err
 	}
-	session, err := openAWS(ctx, inventory.Regions(r.resources)[0])
-	if err != nil {
-		return Failed, err
+	if r.settings == nil {
+		r.settings = new(in.optionalSettings(ctx))
+		if err := r.settings.ApplyAccess(ctx, ui{in}, r.resources); err != nil {
+			return Failed, err
+		}
 	}
-	results, err := change.Run(ctx, ui{in}, session, o.write)
+	results, err := change.Run(ctx, ui{in}, in.accounts(*r.settings), o.write)
 	if err != nil {
 		return Failed, err
 	}

@@ -7,9 +7,9 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/install"
 	"github.com/tofu-estate/terraform-provider-estate/internal/install/setup"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/access"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/drill"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 type setupCommand struct {
@@ -40,9 +40,8 @@ unit, and if a variable is missing or a read is denied.
 Run it again in each new clone, after deleting .terraform, and after upgrading hashicorp/aws or this
 program. It runs "init" if hashicorp/aws is not installed. It is safe to interrupt and repeat.
 
-Give it the same variables as a plan. Credentials for the tags come from the environment. The CLI
-configuration is not changed. hashicorp/aws is stored once, in the user's cache directory or in
-` + install.CacheVariable + `.
+Give it the same variables and credentials as a plan. The CLI configuration is not changed.
+hashicorp/aws is stored once, in the user's cache directory or in ` + install.CacheVariable + `.
 `,
 		success:  "Nothing is left to do.",
 		findings: "There are changes to write, some resources were not tagged, or the drill did not pass.",
@@ -73,8 +72,9 @@ func (c *setupCommand) register(flags *flag.FlagSet) {
 func (c *setupCommand) run(ctx context.Context, in *invocation) (status int, err error) {
 	o := setup.Options{
 		Estate: c.estate, Write: c.write, Undo: c.undo, InstallOnly: c.installOnly, Anywhere: c.anywhere, Wait: c.wait,
-		CommandLine: in.typed(), CLIOption: c.cli, Machine: install.ThisMachine, OpenAWS: openAWS, UI: ui{in},
-		ReadSettings: func() (providerconfig.Settings, error) { return c.readSettings(in) },
+		CommandLine: in.typed(), CLIOption: c.cli, Machine: install.ThisMachine, UI: ui{in},
+		ReadSettings: func() (providerconfig.Settings, error) { return in.readSettings(ctx) },
+		Accounts:     func(s providerconfig.Settings) *access.Accounts { return in.accounts(s) },
 		Drill: func(ctx context.Context) (*drill.Report, error) {
 			return (&drillCommand{configOptions: c.configOptions, cliOptions: c.cliOptions}).drill(ctx, in)
 		},
@@ -90,7 +90,7 @@ func (c *setupCommand) run(ctx context.Context, in *invocation) (status int, err
 	if o.CLI, err = c.findCLI(in, c.variables); err != nil {
 		return Failed, err
 	}
-	c.tool, o.Variables = o.CLI.Tool, c.variables
+	o.Variables = c.variables
 	result, err := setup.Run(ctx, o)
 	in.result = result
 	switch {
@@ -100,11 +100,4 @@ func (c *setupCommand) run(ctx context.Context, in *invocation) (status int, err
 		return Findings, nil
 	}
 	return Fine, nil
-}
-
-// addPlanVariables adds the variables that TF_CLI_ARGS gives to a plan, which the command line overrides.
-func (c *setupCommand) addPlanVariables(dir string) error {
-	options, err := tfcli.PlanVariables()
-	c.variables = append(tfcli.ResolveFiles(dir, options), c.variables...)
-	return err
 }

@@ -4,13 +4,12 @@ import (
 	"bufio"
 	"bytes"
 	"context"
-	"errors"
-	"fmt"
 	"os"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
@@ -19,7 +18,7 @@ import (
 const stdinPath = "-"
 
 const stateHelp = "Read the state from `FILE`, or from stdin if it is \"-\". Defaults to a piped state, or else that of " +
-	"the local backend."
+	"the backend."
 
 // stdin is buffered so that orPipe can peek at it.
 var stdin = bufio.NewReader(os.Stdin)
@@ -57,14 +56,11 @@ func (in *invocation) readState(ctx context.Context, path string) (*tfstate.Stat
 	return console.Interruptible(ctx, func() (*tfstate.State, error) { return tfstate.OrEmpty(tfstate.ReadFile(path)) })
 }
 
-// readResources returns the AWS resources of the state that -state selects. It is an error if there are none.
+// readResources returns the AWS resources of the state that -state or a pipe gives, or else of the backend's. It is an error
+// if there are none.
 func (in *invocation) readResources(ctx context.Context, path string, variables ...tfcli.Option) ([]inventory.StateResource, error) {
 	if path = orPipe(ctx, path); path == "" {
-		tree, diags := (&configOptions{variables: variables}).loadTree(in.dir)
-		if in.tree = tree; diags.HasErrors() {
-			in.add(diags)
-			return nil, errors.New("cannot find the state, because the configuration does not load; use -state FILE")
-		}
+		return in.currentResources(ctx, path, variables...)
 	}
 	_, end := in.progress("Reading the state", 0)
 	defer end()
@@ -81,7 +77,8 @@ func (in *invocation) resourcesOf(ctx context.Context, state *tfstate.State) ([]
 		return nil, err
 	}
 	if len(resources) == 0 {
-		return nil, fmt.Errorf("the state contains no AWS resources; try: tofu state pull | %s %s", program, in.name)
+		return nil, diagnostics.Error("State has no AWS resources", "Check the backend and the selected workspace, or give another state "+
+			"with -state.", diagnostics.Advice("If the state is lost, see", program+" recover -help"))
 	}
 	return resources, nil
 }

@@ -24,7 +24,7 @@ func (in *invocation) storedState(ctx context.Context, variables []tfcli.Option)
 			return state, err
 		}
 	}
-	cli, err := (&cliOptions{}).findCLI(in, variables)
+	cli, err := (&cliOptions{cli: in.option("cli")}).findCLI(in, variables)
 	if err != nil {
 		return nil, errors.New("cannot pull the state, because the CLI that initialized the directory is not on the PATH")
 	}

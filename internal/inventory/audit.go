@@ -9,7 +9,6 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
@@ -70,53 +69,37 @@ type Entry struct {
 	// key is the same for all ARNs of the resource.
 	key     string
 	finding audit.Finding
+	// unrelated is set for a resource that is neither known nor of a known resource's estate.
+	unrelated bool
 }
 
-// Audit compares a listing with the resources of states or, if estate is set, of that estate's configuration.
-func Audit(s *awsclient.Session, known []StateResource, estate string, live Listing) []Entry {
-	declared := declaredEstate(estate, known)
-	byKey, byAddress := map[string]Entry{}, map[string]Entry{}
-	for _, entry := range classifyListing(live, declared) {
-		// Both ends of a cross-region peering have one ID. The requester's tags count.
-		if first := byKey[entry.key]; first.Estate == "" || tagrules.Of(first.Type).Shared {
-			byKey[entry.key] = entry
-		}
-		if a := entry.finding.Declared; !a.IsZero() && byAddress[audit.Key(a)].ARN == "" {
-			byAddress[audit.Key(a)] = entry
-		}
+// NeedsAttention reports whether the entry is a finding that involves the given states or estate.
+func (entry Entry) NeedsAttention() bool {
+	return !entry.unrelated && slices.ContainsFunc(Classes, func(c Class) bool { return c.Name == entry.Class && c.NeedsAttention })
+}
+
+// Audit compares listings with the resources of states or, if estate is set, of that estate's configuration. An address may
+// be used once in each account.
+func Audit(estate string, all ...Listed) []Entry {
+	var known []StateResource
+	for _, l := range all {
+		known = append(known, l.Known...)
 	}
-	var out []Entry
-	matched, ours := map[string]bool{}, map[string]bool{estate: true}
-	for _, res := range known {
-		entry, listed := byAddress[audit.Key(res.Address)]
-		if _, name := res.Session(s); !listed {
-			entry, listed = byKey[Key(name)]
-		}
-		switch {
-		case !res.Taggable:
-			entry = Entry{Class: Untagged, Region: res.Region}
-		case !listed:
-			entry = Entry{Class: Unseen, Region: res.Region, Why: live.whyUnlisted(res)}
-			if estate != "" && entry.Why == "" {
-				entry.Class = Missing
-			}
-		case entry.finding.Class == audit.Copied:
-			matched[entry.key], entry.Class = true, InState
-		default:
-			matched[entry.key], ours[entry.Estate] = true, true
-			entry.Class, entry.Why = entry.compareWithState(res)
-		}
-		entry.Address, entry.Type, entry.ID, entry.address = res.Address.String(), res.Address.Type, cmp.Or(res.ID, entry.ID), res.Address
+	a := auditor{declared: declaredEstate(estate, known), ours: map[string]bool{}}
+	for _, name := range a.declared.Names {
+		a.ours[name] = true
+	}
+	var out, unmatched []Entry
+	for _, l := range all {
+		matched, rest := a.match(l)
+		out, unmatched = append(out, matched...), append(unmatched, rest...)
+	}
+	for _, entry := range unmatched {
+		entry.Class, entry.Why = entry.classifyUnmatched(a.ours[entry.Estate])
+		entry.unrelated = !a.ours[entry.Estate]
 		out = append(out, entry)
 	}
-	for _, entry := range byKey {
-		if !matched[entry.key] && !isServiceRole(entry.ARN) {
-			entry.Class, entry.Why = entry.classifyUnmatched(ours[entry.Estate] || slices.Contains(declared.Names, entry.Estate))
-			out = append(out, entry)
-		}
-	}
 	for i, entry := range out {
-		out[i].Aliases = live.Aliases[entry.ARN]
 		if others := entry.finding.Duplicates; len(others) > 0 && entry.Class != Claimed {
 			out[i].Class, out[i].Why = Collision, "same address as "+strings.Join(others, " and ")
 		}
@@ -125,6 +108,70 @@ func Audit(s *awsclient.Session, known []StateResource, estate string, live List
 		return cmp.Or(strings.Compare(a.Address, b.Address), strings.Compare(a.ARN, b.ARN), strings.Compare(a.ID, b.ID))
 	})
 	return out
+}
+
+// auditor has what the accounts of an audit share.
+type auditor struct {
+	declared audit.Estate
+	// ours are the estates of the known resources.
+	ours map[string]bool
+}
+
+// match returns an entry for each known resource of an account, and the listed resources that are not among them.
+func (a auditor) match(l Listed) (known, unmatched []Entry) {
+	byKey, byAddress := map[string]Entry{}, map[string]Entry{}
+	for _, entry := range classifyListing(l.Listing, a.declared) {
+		entry.Aliases = l.Aliases[entry.ARN]
+		// Both ends of a cross-region peering have one ID. The requester's tags count.
+		if first := byKey[entry.key]; first.Estate == "" || tagrules.Of(first.Type).Shared {
+			byKey[entry.key] = entry
+		}
+		if address := entry.finding.Declared; !address.IsZero() && byAddress[audit.Key(address)].ARN == "" {
+			byAddress[audit.Key(address)] = entry
+		}
+	}
+	matched := map[string]bool{}
+	for _, res := range l.Known {
+		entry, listed := byAddress[audit.Key(res.Address)]
+		if _, name := res.Session(l.Session); !listed {
+			entry, listed = byKey[Key(name)]
+		}
+		switch {
+		case !res.Taggable:
+			entry = Entry{Class: Untagged, Region: res.Region}
+		case res.Access.Err != nil:
+			entry = Entry{Class: Unseen, Region: res.Region, Why: res.Access.Err.Error()}
+		case !listed:
+			entry = Entry{Class: Unseen, Region: res.Region, Why: l.whyUnlisted(res)}
+			if len(a.declared.Names) > 0 && entry.Why == "" {
+				entry.Class = Missing
+			}
+			entry.Why = cmp.Or(entry.Why, "searched "+l.Area.String())
+		case entry.finding.Class == audit.Copied:
+			matched[entry.key], entry.Class = true, InState
+		default:
+			matched[entry.key] = true
+			entry.Class, entry.Why = entry.compareWithState(res)
+			a.ours[entry.Estate] = a.ours[entry.Estate] || entry.showsEstateOf(res)
+		}
+		entry.Address, entry.Type, entry.ID, entry.address = res.Address.String(), res.Address.Type, cmp.Or(res.ID, entry.ID), res.Address
+		known = append(known, entry)
+	}
+	for _, entry := range byKey {
+		if !matched[entry.key] && !isServiceRole(entry.ARN) {
+			unmatched = append(unmatched, entry)
+		}
+	}
+	return known, unmatched
+}
+
+// showsEstateOf reports whether the estate in a resource's tags is that of its state. The tags of an accepter may be the
+// requester's, and an estate that has taken a resource over has resources of its own.
+func (entry Entry) showsEstateOf(res StateResource) bool {
+	if recorded := cmp.Or(res.Provider.Estate, res.RecordedEstate()); recorded != "" && entry.Estate == recorded {
+		return true
+	}
+	return entry.Estate != "" && entry.Class != Claimed && tagrules.Of(res.Address.Type).Shared == tagrules.Of(entry.address.Type).Shared
 }
 
 // declaredEstate is zero if name is "": the resources of a state are matched by ARN, not by address.
@@ -186,7 +233,10 @@ func newEntry(r audit.Resource, f audit.Finding) Entry {
 }
 
 // whyUnlisted returns why a resource could exist without being listed, or "".
-func (l *Listing) whyUnlisted(res StateResource) string {
+func (l Listed) whyUnlisted(res StateResource) string {
+	if res.InOtherAccount(l.Session) {
+		return fmt.Sprintf("it is in the account %s, and the credentials are of %s", res.ARN.AccountID, l.Session.Account)
+	}
 	if awstypes.Of(res.Address.Type).S3Object {
 		return "AWS does not list S3 objects by their tags"
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 )
 
 const account = "111122223333"
@@ -52,7 +53,7 @@ func TestAudit(t *testing.T) {
 	live["arn:aws:iam::"+account+":role/aws-service-role/x.amazonaws.com/X"] = nil
 
 	got := map[string]string{}
-	objects := Audit(awsclient.New(aws.Config{}, account, "eu-west-1"), all, "", Listing{Tags: live})
+	objects := Audit("", Listed{Area{awsclient.New(aws.Config{}, account, "eu-west-1"), []string{"eu-west-1"}, all}, Listing{Tags: live}})
 	for _, o := range objects {
 		got[o.ID] = o.Class
 	}
@@ -75,5 +76,37 @@ func TestAudit(t *testing.T) {
 	page, err := os.ReadFile(file) //nolint:gosec // G304: just written.
 	if err != nil || strings.Count(string(page), "<li ") != len(want) || strings.Contains(string(page), "=<b>") {
 		t.Errorf("the page has not one line for each object: %v\n%s", err, page)
+	}
+}
+
+func TestOnlyFindingsOfTheGivenStatesNeedAttention(t *testing.T) {
+	vpc := func(id string) string { return canned.ARN("ec2", "vpc/"+id) }
+	s := awsclient.New(aws.Config{}, canned.Account, canned.Region)
+	for name, c := range map[string]struct {
+		own   string
+		other map[string]string
+		want  string
+	}{
+		"collision in another estate": {"shop u aws_vpc.a", map[string]string{"x": "bank v aws_vpc.x", "y": "bank w aws_vpc.x"}, ""},
+		"collision in this estate":    {"shop u aws_vpc.a", map[string]string{"x": "shop v aws_vpc.a"}, "collision collision"},
+		"orphan":                      {"shop u aws_vpc.a", map[string]string{"x": "shop v aws_vpc.x"}, "orphan"},
+		"taken by another estate":     {"bank u aws_vpc.b", map[string]string{"x": "bank v aws_vpc.x"}, "claimed"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			live := Listing{Tags: tagsByARN{vpc("a"): canned.OwnershipTags(c.own)}}
+			for id, tags := range c.other {
+				live.Tags[vpc(id)] = canned.OwnershipTags(tags)
+			}
+			known := FromState(canned.State(t, "aws_vpc.a", `"id":"a"`))
+			var got []string
+			for _, entry := range Audit("", Listed{Area{Session: s, Known: known}, live}) {
+				if entry.NeedsAttention() {
+					got = append(got, entry.Class)
+				}
+			}
+			if strings.Join(got, " ") != c.want {
+				t.Errorf("%q need attention, want %q", got, c.want)
+			}
+		})
 	}
 }

@@ -4,10 +4,11 @@
 //
 // The area has these further packages:
 //
+//   - access opens the AWS session of each provider block, and divides resources among their accounts.
 //   - audit classifies listed resources by their ownership tags, for the audit command and the estate_audit data source.
 //   - htmlreport renders a list of resources as an HTML page.
 //   - mark has what the mark and setup commands share around retag: their checks and their progress.
-//   - providerconfig reads the ownership settings and regions of provider blocks.
+//   - providerconfig reads the ownership and access settings of provider blocks.
 //   - retag changes ownership tags to match a state.
 //
 // Nothing here prints, and only retag and WriteTags change anything in AWS.

@@ -83,7 +83,7 @@ func TestOneResourceCountsOnce(t *testing.T) {
 		}
 		for estate, known := range map[string][]StateResource{"": inState, "shop": declaredOnly(inState)} {
 			s, live := taggedAccount{t, tags, c.responses}.list(Scope{Estate: estate, Known: known})
-			objects := Audit(s, known, estate, live)
+			objects := Audit(estate, Listed{Area{Session: s, Known: known}, live})
 			if got := countClasses(objects); !maps.Equal(got, want) || len(live.Problems) > 0 {
 				t.Errorf("%s, -estate %q: %v, problems %q", name, estate, got, live.Problems)
 			} else if o := objects[0]; c.collisions == 0 && (o.ARN != c.listed[0] || !slices.Equal(o.Aliases, c.listed[1:])) {
@@ -121,7 +121,7 @@ func TestReplicasWithoutPermissionToCheck(t *testing.T) {
 		known := state(t, "aws_dynamodb_table.a", `"arn":"`+table+`"`+c.attributes)
 		tags := tagsByARN{table: own, replicaOf(table): canned.OwnershipTags(c.replicaTags)}
 		s, live := taggedAccount{t, tags, denied}.list(Scope{Known: known})
-		got, problems := countClasses(Audit(s, known, "", live)), strings.Join(live.Problems, "\n")
+		got, problems := countClasses(Audit("", Listed{Area{Session: s, Known: known}, live})), strings.Join(live.Problems, "\n")
 		if !maps.Equal(got, c.want) || !strings.Contains(problems, c.problem) || c.problem == "" && problems != "" {
 			t.Errorf("%s: %v, problems %q", name, got, problems)
 		}
@@ -133,7 +133,7 @@ func TestClusterListedOnlyByResourceID(t *testing.T) {
 	known := state(t, "aws_rds_cluster.a",
 		`"arn":"`+canned.ARN("rds", "cluster:orders")+`","cluster_resource_id":"cluster-QK3VW7ZT5MHX2JRN4BPY6DSGLE"`)
 	s, live := listInOneRegion(t, tags, Scope{Known: known})
-	if got := countClasses(Audit(s, known, "", live)); !maps.Equal(got, map[string]int{Unseen: 1}) {
+	if got := countClasses(Audit("", Listed{Area{Session: s, Known: known}, live})); !maps.Equal(got, map[string]int{Unseen: 1}) {
 		t.Errorf("audit: %v", got)
 	}
 	s, live = listInOneRegion(t, tags, Scope{Estate: "shop"})

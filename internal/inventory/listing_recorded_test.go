@@ -129,7 +129,7 @@ func falseFindings(t *testing.T, resources []recordedResource) (out []string) {
 		for estate, known := range map[string][]StateResource{"": inState, "shop": declaredOnly(inState)} {
 			s, live := listInOneRegion(t, listing, Scope{Estate: estate, Known: known})
 			managed := 0
-			for _, o := range Audit(s, known, estate, live) {
+			for _, o := range Audit(estate, Listed{Area{Session: s, Known: known}, live}) {
 				if o.Class == InState {
 					managed++
 				} else if o.Class != Copied {

@@ -79,7 +79,7 @@ func TestAuditReportsNothingFalse(t *testing.T) {
 	for estate, known := range map[string][]StateResource{"": all, "prod": declared} {
 		s, got := busyAccount(t), map[string]int{}
 		live := List(t.Context(), s, Scope{Regions: []string{s.Region}, Estate: estate, Known: known}, func(int) {})
-		for _, o := range Audit(s, known, estate, live) {
+		for _, o := range Audit(estate, Listed{Area{Session: s, Known: known}, live}) {
 			got[o.Class]++
 		}
 		if !maps.Equal(got, map[string]int{InState: 5, Copied: 5, Unseen: 2}) || len(live.Problems) != 1 {

@@ -1,6 +1,7 @@
 package inventory
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -57,10 +58,16 @@ func BoundElsewhere(o ownership.Owner, s *awsclient.Session, l Listing, all []St
 	return out
 }
 
-// InOtherAccounts reports whether the ARNs in a state name accounts, and none of them is that of the session.
+// InOtherAccounts reports whether the ARNs in a state name accounts, and no resource's session is of its account.
 func InOtherAccounts(s *awsclient.Session, all []StateResource) bool {
-	accounts := Accounts(all)
-	return s.Account != "" && len(accounts) > 0 && !slices.Contains(accounts, s.Account)
+	isReached := func(res StateResource) bool { return res.ARN.AccountID != "" && !res.InOtherAccount(s) }
+	return len(Accounts(all)) > 0 && !slices.ContainsFunc(all, isReached)
+}
+
+// InOtherAccount reports whether the resource's ARN names another account than that of its session.
+func (res StateResource) InOtherAccount(s *awsclient.Session) bool {
+	s = cmp.Or(res.Access.Session, s)
+	return s.Account != "" && res.ARN.AccountID != "" && res.ARN.AccountID != s.Account
 }
 
 // Accounts returns the sorted accounts that the ARNs in a state name.

@@ -25,10 +25,10 @@ func WritePage(path string, all []Entry) error {
 			}
 			var group *htmlreport.Group
 			switch {
-			case class.NeedsAttention:
+			case entry.NeedsAttention():
 				group = problems.Child(entry.Class)
 				group.Help, group.Open = class.Description, true
-			case class.Known:
+			case class.Known && !entry.unrelated:
 				group = managed.Module(entry.address)
 			case entry.Estate != "":
 				group = others.Child("estate " + entry.Estate)

@@ -33,6 +33,10 @@ type StateResource struct {
 	Taggable, Tagged bool
 	// Provider is what the resource's provider block sets, if the caller has read it.
 	Provider Settings
+	// ProviderConfig is the provider configuration that the state records, or "".
+	ProviderConfig string
+	// Access is set by package access.
+	Access Access
 
 	// Attribute returns a string attribute from the state. It is nil for a resource that is not from a state.
 	Attribute func(name string) string
@@ -47,6 +51,14 @@ type Settings struct {
 	Estate          string
 	PreviousEstates []string
 	Excluded        bool
+	// Block is the address of the provider block whose credentials reach the resource, or "" if that is not known.
+	Block string
+}
+
+// Access is the session of one resource, or the reason why it has none. If it is zero, the command's main session applies.
+type Access struct {
+	Session *awsclient.Session
+	Err     error
 }
 
 // IsAWSType reports whether a resource type is one of hashicorp/aws or of this provider.
@@ -71,7 +83,7 @@ func FromState(s *tfstate.State) []StateResource {
 		res := identify(o.Address.Type, func(name string) string { return texts[name] })
 		_, hasTags := a["tags"]
 		tags, _ := a["tags_all"].(map[string]any)
-		res.Address = o.Address
+		res.Address, res.ProviderConfig = o.Address, o.ProviderConfig
 		res.record = res.readRecord(o.Private, tags)
 		res.Binding = res.stateBinding()
 		res.Taggable, res.Tagged = hasTags || awstypes.Of(o.Address.Type).TagBlocks, len(tags) > 0
@@ -109,8 +121,9 @@ func Regions(all []StateResource) []string {
 	return slices.SortedFunc(maps.Keys(count), func(a, b string) int { return cmp.Or(count[b]-count[a], strings.Compare(a, b)) })
 }
 
-// Session returns the session for the resource's tag calls, and its complete ARN.
+// Session returns the session for the resource's tag calls, and its complete ARN. s is the main session.
 func (res StateResource) Session(s *awsclient.Session) (*awsclient.Session, arn.ARN) {
+	s = cmp.Or(res.Access.Session, s)
 	a := res.ARN
 	a.Partition = cmp.Or(a.Partition, s.Partition)
 	if a.Service == "ec2" {

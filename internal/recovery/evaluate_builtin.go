@@ -2,6 +2,7 @@ package recovery
 
 import (
 	"context"
+	"fmt"
 
 	"github.com/zclconf/go-cty/cty"
 	ctyjson "github.com/zclconf/go-cty/cty/json"
@@ -18,17 +19,20 @@ import (
 type builtinEvaluator struct {
 	run        *run
 	evaluation *configuration.Evaluation
-	session    session
+	sessionOf  func(configuration.ResourceInstance) (*listedSession, error)
 	// stored has the attributes of the prior state's objects, in their order.
 	stored []map[string]cty.Value
 
-	// last is the result of the last evaluation, and invalid has the instances that it left out.
-	last    configuration.Listing
-	invalid map[string]error
+	// last is the result of the last evaluation, invalid has the instances that it left out, and sessions the others.
+	last     configuration.Listing
+	invalid  map[string]error
+	sessions map[string]*listedSession
 }
 
-func newBuiltinEvaluator(r *run, e *configuration.Evaluation, s session) *builtinEvaluator {
-	b := &builtinEvaluator{run: r, evaluation: e, session: s, stored: make([]map[string]cty.Value, len(r.prior.Objects))}
+func newBuiltinEvaluator(
+	r *run, e *configuration.Evaluation, sessionOf func(configuration.ResourceInstance) (*listedSession, error),
+) *builtinEvaluator {
+	b := &builtinEvaluator{run: r, evaluation: e, sessionOf: sessionOf, stored: make([]map[string]cty.Value, len(r.prior.Objects))}
 	for n, o := range r.prior.Objects {
 		var v ctyjson.SimpleJSONValue
 		if o.Deposed == "" && v.UnmarshalJSON(o.Attributes) == nil && v.Type().IsObjectType() {
@@ -43,6 +47,7 @@ func (b *builtinEvaluator) evaluate(ctx context.Context) (*plan, error) {
 	known := b.knownValues()
 	seen := func(_ *configuration.Resource, address string) map[string]cty.Value { return known[address] }
 	b.last, b.invalid = b.evaluation.WithAssumptions(configuration.Assumptions{Seen: seen}).List(), map[string]error{}
+	b.sessions = map[string]*listedSession{}
 	p := &plan{}
 	for _, i := range b.last.Instances {
 		if err := ctx.Err(); err != nil {
@@ -52,9 +57,12 @@ func (b *builtinEvaluator) evaluate(ctx context.Context) (*plan, error) {
 			continue
 		}
 		if config, err := argumentsOf(i); err != nil {
-			b.invalid[i.String()] = err
+			b.invalid[i.String()] = fmt.Errorf("its arguments cannot be evaluated: %w", err)
+		} else if s, err := b.sessionOf(i); err != nil {
+			b.invalid[i.String()] = fmt.Errorf("it was not looked up: %w", err)
 		} else {
-			p.instances = append(p.instances, planned{tfplan.Change{Address: i.Address}, &request{session: b.session, config: config}})
+			b.sessions[i.String()] = s
+			p.instances = append(p.instances, planned{tfplan.Change{Address: i.Address}, &request{session: s, config: config}})
 		}
 	}
 	return p, nil

@@ -141,7 +141,7 @@ func (p *project) rebuildState() *recovered {
 // findImports runs a recovery whose output is import blocks.
 func (p *project) findImports() *recovered {
 	p.t.Helper()
-	return p.findImportsWith(ImportOptions{List: fakeaws.Environment{Account: p.aws}.OpenAndList})
+	return p.findImportsWith(ImportOptions{})
 }
 
 func (p *project) findImportsWith(o ImportOptions) *recovered {
@@ -153,9 +153,12 @@ func (p *project) findImportsWith(o ImportOptions) *recovered {
 	prior, err := tfstate.OrEmpty(tfstate.Parse(p.Prior))
 	p.check(err)
 	o.Owner, o.Tree, o.Evaluation, o.Prior = p.Owner, tree, configuration.Evaluate(tree, configuration.Options{}), prior
-	o.Scope.Regions = []string{fakeaws.Region}
+	environment := fakeaws.Environment{Account: p.aws}
 	for _, i := range o.Evaluation.List().Instances {
-		o.Scope.Known = append(o.Scope.Known, inventory.StateResource{Address: i.Address, Taggable: true})
+		environment.Declared = append(environment.Declared, inventory.StateResource{Address: i.Address, Taggable: true})
+	}
+	if o.List == nil {
+		o.List = environment.OpenAndList
 	}
 	if strings.Contains(p.provider, `previous_estates = ["old"]`) {
 		o.PreviousEstates = []string{"old"}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
@@ -18,6 +19,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
 // listedSession stands for both providers where neither is installed. It finds resources in a listing, and derives the
@@ -28,6 +30,26 @@ type listedSession struct {
 	beforeV6 bool
 	// parents has the results of parentsOf.
 	parents memo.Cache
+}
+
+// listedSessions returns a function that gives an instance the session of its provider block's account and region.
+func listedSessions(r *run, o ImportOptions, all []inventory.Listed) func(configuration.ResourceInstance) (*listedSession, error) {
+	var sessions memo.Cache
+	return func(i configuration.ResourceInstance) (*listedSession, error) {
+		access := inventory.Access{Session: all[0].Session}
+		if o.Access != nil {
+			access = o.Access(i)
+		}
+		if access.Err != nil {
+			return nil, access.Err
+		}
+		s := access.Session
+		n := slices.IndexFunc(all, func(l inventory.Listed) bool { return l.Session.Account == s.Account })
+		if n < 0 {
+			return nil, fmt.Errorf("the account %s was not listed; use -state-out", s.Account)
+		}
+		return memo.Value(&sessions, s.Account+" "+s.Region, func() *listedSession { return newListedSession(r, o, s, all[n].Listing) }), nil
+	}
 }
 
 func newListedSession(r *run, o ImportOptions, session *awsclient.Session, listing inventory.Listing) *listedSession {

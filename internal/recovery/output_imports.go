@@ -4,11 +4,8 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
@@ -26,10 +23,10 @@ type ImportOptions struct {
 	Evaluation *configuration.Evaluation
 	// Prior is what remains of the state. Its instances need no import.
 	Prior *tfstate.State
-	// Scope has the regions to search, and the declared resources.
-	Scope inventory.Scope
-	// List connects to AWS and lists a scope.
-	List func(context.Context, inventory.Scope) (*awsclient.Session, inventory.Listing, error)
+	// List returns the resources of some estates, in each account that the configuration uses.
+	List func(ctx context.Context, estates []string) ([]inventory.Listed, error)
+	// Access returns the session of an instance's provider block. If it is nil, all use that of the first listing.
+	Access func(configuration.ResourceInstance) inventory.Access
 	// BeforeV6 is set if the configuration is known to use a release of hashicorp/aws before version 6.
 	BeforeV6 bool
 }
@@ -50,28 +47,25 @@ type Import struct {
 // ImportSearch is a recovery whose output is import blocks. It starts neither a CLI nor a provider.
 type ImportSearch struct {
 	run       *run
-	session   *listedSession
 	evaluator *builtinEvaluator
 }
 
 // NewImportSearch lists the estate's resources. It returns an error if a failed listing could hide one.
 func NewImportSearch(ctx context.Context, o ImportOptions) (*ImportSearch, error) {
-	o.Scope.Estate, o.Scope.Only = o.Estate, o.estates()
-	session, listing, err := o.List(ctx, o.Scope)
+	listed, err := o.List(ctx, o.estates())
 	if err != nil {
 		return nil, err
 	}
-	if len(listing.Unlisted) > 0 {
+	if unlisted := inventory.UnlistedTypes(listed); len(unlisted) > 0 {
 		return nil, fmt.Errorf("resources of these types could not be listed, so an apply could create them a second time: %s",
-			strings.Join(slices.Sorted(maps.Keys(listing.Unlisted)), ", "))
+			strings.Join(unlisted, ", "))
 	}
 	prior := &tfstate.File{}
 	for _, object := range o.Prior.Objects {
 		prior.Objects = append(prior.Objects, tfstate.RawObject{Object: object})
 	}
 	r := newRun(Options{Owner: o.Owner}, o.Tree, prior)
-	s := newListedSession(r, o, session, listing)
-	return &ImportSearch{r, s, newBuiltinEvaluator(r, o.Evaluation, s)}, nil
+	return &ImportSearch{r, newBuiltinEvaluator(r, o.Evaluation, listedSessions(r, o, listed))}, nil
 }
 
 // Find returns the AWS resource instances that are in the configuration but not in the state, in the order of
@@ -88,9 +82,9 @@ func (search *ImportSearch) Find(ctx context.Context) ([]Import, error) {
 		switch name := declared.String(); {
 		case !isAWSResource(declared), inPrior[name]:
 		case b.invalid[name] != nil:
-			out = append(out, Import{Address: name, Why: "its arguments cannot be evaluated: " + b.invalid[name].Error()})
+			out = append(out, Import{Address: name, Why: b.invalid[name].Error()})
 		default:
-			out = append(out, search.session.importOf(ctx, r.instances[name]))
+			out = append(out, b.sessions[name].importOf(ctx, r.instances[name]))
 		}
 	}
 	for _, u := range b.last.Unexpanded {

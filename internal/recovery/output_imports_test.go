@@ -4,7 +4,6 @@ import (
 	"context"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 )
@@ -29,7 +28,7 @@ resource "aws_cloudfront_function" "theirs" { name = "f" }
 		s, _ := canned.New(t, canned.Answers{
 			"DescribeRouteTables": {"<routeTableSet><item><routeTableId>rtb-1</routeTableId><vpcId>vpc-1</vpcId></item></routeTableSet>"},
 		})
-		list := func(context.Context, inventory.Scope) (*awsclient.Session, inventory.Listing, error) {
+		list := func(context.Context, []string) ([]inventory.Listed, error) {
 			return s, live, nil
 		}
 		want := []string{"aws_vpc_dhcp_options_association.a", "vpc-1", "aws_default_route_table.a", "vpc-1", "aws_route.a", "rtb-1_0.0.0.0/0"}

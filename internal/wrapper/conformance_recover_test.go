@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
@@ -76,7 +75,7 @@ func (d recoverer) importBlocks(dir string, owner ownership.Owner, c conformance
 	search, err := recovery.NewImportSearch(d.t.Context(), recovery.ImportOptions{
 		Owner: owner, PreviousEstates: c.PreviousEstates, Prior: &tfstate.State{Objects: d.Objects(s)},
 		Tree: tree, Evaluation: configuration.Evaluate(tree, configuration.Options{}),
-		Scope: inventory.Scope{Regions: []string{fakeaws.Region}}, List: fakeaws.Environment{Account: d.Account()}.OpenAndList,
+		List: fakeaws.Environment{Account: d.Account()}.OpenAndList,
 	})
 	d.check(err)
 	imports, err := search.Find(d.t.Context())

@@ -27,6 +27,8 @@ func (p *planRequest) planTags(
 	var wanted map[string]string
 	flags := ""
 	switch {
+	case p.Estate == "" && binding != "" && p.locator.HasBlockWithoutEstate(p.possibleAddresses(address)...):
+		return nil // setup has tagged it, and protection has not been turned off
 	case p.Estate == "":
 		flags = " -remove"
 	case p.isExcluded(typeName, address):

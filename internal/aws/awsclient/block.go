@@ -58,6 +58,11 @@ func DecodeConfig(block cty.Value) (Config, error) {
 	return c, nil
 }
 
+// IsAccessArgument reports whether DecodeConfig reads an argument or nested block of a provider block.
+func IsAccessArgument(name string) bool {
+	return new(Config).fields()[name] != nil || name == "assume_role" || name == webIdentityBlock || name == "endpoints"
+}
+
 // fields maps the top-level arguments to the fields that take their values.
 func (c *Config) fields() map[string]any {
 	return map[string]any{

@@ -77,6 +77,12 @@ func (s *Session) In(region string) *Session {
 	return &other
 }
 
+// Credentials is comparable, and the same for the sessions of all regions of one Open.
+type Credentials struct{ shared *shared }
+
+// Credentials identifies what the session signs its calls with.
+func (s *Session) Credentials() Credentials { return Credentials{s.shared} }
+
 // CheckRegion validates the region in an argument, unless skip_region_validation is set.
 func (s *Session) CheckRegion(argument, region string) error {
 	return Config{SkipRegionValidation: s.shared.anyRegion}.checkRegion(argument, region)

@@ -8,9 +8,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
@@ -45,35 +46,30 @@ func (s *run) chooseEstate() error {
 
 var errNoEstate = errors.New("-estate is required: choose a name that no other state uses, such as -estate platform-prod")
 
-// estatesByResource returns the estate that each resource will have, if its provider block is known. It is "" for a
-// block in a child module that sets none.
-func (s *run) estatesByResource() map[string]string {
-	out := map[string]string{}
-	for _, i := range s.settings.Evaluation.List().Instances {
-		name, inRoot := i.ProviderInstance()
-		if i.Mode != addrs.Managed || strings.Contains(name, "[") {
-			continue
-		}
-		resource := i.Address.Block().String()
-		if inRoot {
-			out[resource] = s.Estate
-		}
-		for _, b := range s.settings.Blocks { // parents come first
-			own := inRoot && b.Module == "" && b.Name == name && b.Estate != ""
-			enclosing := !inRoot && b.Module != "" && strings.HasPrefix(i.Address.String(), b.Module)
-			if !b.Native && (own || enclosing) {
-				out[resource] = b.Estate
-			}
-		}
+// usesRootBlock reports whether the provider block of a resource is known to be in the root module, where setup sets estate.
+func usesRootBlock(r inventory.StateResource) bool {
+	return r.Provider.Block != "" && !strings.HasPrefix(r.Provider.Block, "module.")
+}
+
+// warnAboutChildBlocks names the provider blocks that setup does not edit, because other configurations may share their modules.
+func (s *run) warnAboutChildBlocks() {
+	if s.Undo || os.Getenv(ownership.EstateVariable) != "" {
+		return
 	}
+	var names []string
+	managing := s.settings.ManagedRegions()
 	for _, b := range s.settings.Blocks {
-		if !b.Native && b.Module != "" && !b.SetsEstate && !s.Undo {
-			s.UI.Warn("Provider block in a child module", fmt.Sprintf("%s has its own block for provider %s, so setup does not "+
-				"tag its resources. Other configurations may share the module. Remove the block, or set its estate from a "+
-				"variable, and run setup again.", strings.TrimSuffix(b.Module, "."), b.Name))
+		if !b.Native && b.Module != "" && !b.SetsEstate && managing[b.Address()] != nil {
+			names = append(names, b.Address())
 		}
 	}
-	return out
+	if len(names) > 0 {
+		s.UI.Warn("Provider block in a child module", diagnostics.Listed("Setup does not edit these provider blocks, because other "+
+			"configurations may share their modules:", diagnostics.Abridged(names))+"\n\n"+
+			diagnostics.Advice("Their new resources get no ownership tags, and the wrapper checks none of theirs. To change that, add "+
+				"this line to each block, with a variable for the name if the module is shared",
+				fmt.Sprintf("estate = %q", cmp.Or(s.Estate, "NAME"))))
+	}
 }
 
 func (s *run) warnWithoutEstate() {

@@ -55,15 +55,13 @@ func (s *run) estateNames() []string {
 	return slices.Sorted(maps.Keys(names))
 }
 
-// boundElsewhere lists an estate in the regions of the state and the configuration.
+// boundElsewhere lists an estate in the accounts and regions of the state and the configuration.
 func (s *run) boundElsewhere(ctx context.Context, name string) ([]inventory.Elsewhere, error) {
-	search := mark.Search{
-		Owner: s.owner(name), State: s.state, Regions: slices.Concat(inventory.Regions(s.state), s.settings.Regions()),
-	}
+	search := mark.Search{Owner: s.owner(name), Areas: s.areas}
 	if s.count(retag.Changed) > 0 {
 		search.IfUnlisted = "Nothing was changed. Correct the cause, and run setup again."
 	}
-	return search.Run(ctx, s.UI, s.session)
+	return search.Run(ctx, s.UI)
 }
 
 // describeEstateInUse returns the paragraphs of the message. The tags cannot show whether the other location is another

@@ -15,6 +15,7 @@ import (
 	"github.com/zclconf/go-cty/cty/function"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/install"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/access"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
@@ -120,7 +121,10 @@ func (u *transcript) PrintReasons(results []retag.Result) error {
 
 // options reads the arguments of the setup command, so that tests can follow the commands that messages suggest.
 func (f *fixture) options(args string, ui UI) Options {
-	o := Options{UI: ui, OpenAWS: f.Open}
+	o := Options{UI: ui}
+	o.Accounts = func(s providerconfig.Settings) *access.Accounts {
+		return access.New(access.Options{Settings: s, Open: f.Open, UI: ui})
+	}
 	flags := flag.NewFlagSet("setup", flag.ContinueOnError)
 	flags.StringVar(&o.Estate, "estate", "", "")
 	flags.DurationVar(&o.Wait, "wait", 0, "")

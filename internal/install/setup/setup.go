@@ -16,6 +16,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/install"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/access"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
@@ -46,8 +47,8 @@ type Options struct {
 	Machine func(platform string) (install.Machine, error)
 	// ReadSettings loads the configuration. It is called after init, which installs the modules.
 	ReadSettings func() (providerconfig.Settings, error)
-	// OpenAWS opens a session with the environment's credentials.
-	OpenAWS func(ctx context.Context, region string) (*awsclient.Session, error)
+	// Accounts returns the sessions of the provider blocks.
+	Accounts func(providerconfig.Settings) *access.Accounts
 	// Drill runs a drill and prints its report.
 	Drill func(context.Context) (*drill.Report, error)
 	UI    UI
@@ -84,9 +85,11 @@ type run struct {
 	// emptyState is true if the state was read, and has no AWS resources.
 	emptyState bool
 	// state has all AWS resources of the state, which is at the location here.
-	state   []inventory.StateResource
-	here    location.Location
+	state []inventory.StateResource
+	here  location.Location
+	// session is the main one, and areas are the accounts of the state and the configuration.
 	session *awsclient.Session
+	areas   []inventory.Area
 	// collides is true if another state has resources with the same estate and address.
 	collides bool
 	result   Result

@@ -3,6 +3,7 @@ package setup
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -25,7 +26,8 @@ const installOnlyHint = "To install the wrapper without access to the state or A
 
 // previewTags reads the state and the tags, and makes the checks that need them. It returns the resources to tag.
 func (s *run) previewTags(ctx context.Context, edits bool) ([]inventory.StateResource, error) {
-	resources, err := s.wrappedResources(ctx)
+	err := s.readState(ctx)
+	resources := s.wrappedResources()
 	if err != nil || len(resources) == 0 && s.Undo {
 		return nil, err
 	}
@@ -37,13 +39,17 @@ func (s *run) previewTags(ctx context.Context, edits bool) ([]inventory.StateRes
 			return nil, err
 		}
 	}
-	switch s.session, err = s.OpenAWS(ctx, s.settings.MainRegion(resources)); {
+	switch err = s.connect(ctx); {
 	case err != nil && len(resources) == 0 && ctx.Err() == nil: // no tags are written, and a plan checks each create
 		s.UI.Warn(mark.IncompleteListingSummary, "Another state may use the estate already. AWS could not be asked: "+err.Error())
 		return nil, nil
 	case err != nil:
-		return nil, fmt.Errorf("%w\n\n%s", err, installOnlyHint)
+		if d, ok := errors.AsType[*diagnostics.Diagnostic](err); ok {
+			err = diagnostics.Error(d.Summary, d.Detail, "Nothing was changed. "+installOnlyHint+".")
+		}
+		return nil, err
 	}
+	resources = s.wrappedResources() // now with their sessions
 	s.retag(ctx, resources, false)
 	if ctx.Err() != nil {
 		return nil, console.ErrInterrupted
@@ -56,6 +62,16 @@ func (s *run) previewTags(ctx context.Context, edits bool) ([]inventory.StateRes
 		return resources, s.checkUndo()
 	}
 	return resources, s.checkEstates(ctx, edits)
+}
+
+// connect opens the session of each provider block. It fails unless all resources that get tags can be reached.
+func (s *run) connect(ctx context.Context) (err error) {
+	accounts := s.Accounts(s.settings)
+	accounts.AllOrNothing = true
+	if s.session, err = accounts.Assign(ctx, s.state); err == nil && !s.Undo {
+		s.areas = accounts.DeclaredAreas(ctx, s.session, s.state)
+	}
+	return err
 }
 
 // tagStep returns the step that changes the tags. edits is set if provider blocks change too.
@@ -108,39 +124,43 @@ func countResources(n int) string {
 	return fmt.Sprintf("%d resources", n)
 }
 
-// wrappedResources returns the hashicorp/aws resources in the state that have an estate, which is set in each.
-func (s *run) wrappedResources(ctx context.Context) ([]inventory.StateResource, error) {
+// readState sets s.state. Each resource has the estate that it gets, or "".
+func (s *run) readState(ctx context.Context) error {
 	_, end := s.UI.Progress("Pulling the state", 0)
 	text, err := s.CLI.PullState(ctx)
 	end()
 	if err != nil {
-		return nil, fmt.Errorf("reading the state: %w\n\n%s", err, installOnlyHint)
+		return fmt.Errorf("reading the state: %w\n\n%s", err, installOnlyHint)
 	}
 	state, err := tfstate.OrEmpty(tfstate.Parse(text))
 	if err != nil {
-		return nil, err
+		return err
 	}
 	all := inventory.FromState(state)
 	s.settings.VariablesSet = true
 	if err := s.settings.Apply(ctx, s.UI, all); err != nil {
-		return nil, err
+		return err
 	}
-	declared := s.estatesByResource()
+	s.warnAboutChildBlocks()
 	s.state, s.emptyState = all, len(all) == 0
-	var out []inventory.StateResource
-	for _, resource := range all {
-		estate, ok := declared[resource.Address.Block().String()]
-		if !ok && !s.severalEstates || s.Undo && estate == "" {
-			estate = s.Estate
+	for i, resource := range all {
+		estate := cmp.Or(resource.Provider.Estate, s.Estate)
+		if resource.Provider.Estate == "" && s.severalEstates && !s.Undo && !usesRootBlock(resource) {
+			estate = "" // any of them may be meant
 		}
 		if s.Undo && s.installation.Wrapped { // TOFU_ESTATE may be set only where applies run
 			estate = cmp.Or(estate, resource.RecordedEstate())
 		}
-		if resource.Provider.Estate = estate; estate != "" && strings.HasPrefix(resource.Address.Type, awsPrefix) {
-			out = append(out, resource)
+		if !resource.IsNative() {
+			all[i].Provider.Estate = estate
 		}
 	}
-	return out, nil
+	return nil
+}
+
+// wrappedResources returns the hashicorp/aws resources in the state that have an estate.
+func (s *run) wrappedResources() []inventory.StateResource {
+	return slices.DeleteFunc(slices.Clone(s.state), func(r inventory.StateResource) bool { return r.IsNative() || r.Provider.Estate == "" })
 }
 
 // retag does the work of mark for each estate, and records the results.
@@ -164,12 +184,7 @@ func (s *run) deniedReads(ctx context.Context, all []inventory.StateResource) []
 	_, end := s.UI.Progress("Checking permissions", 0)
 	defer end()
 	denied, tried, results := map[string]bool{}, map[string]bool{}, map[string]retag.Result{}
-	note := func(_ map[string]map[string]string, err error) {
-		if awsclient.IsDenied(err) {
-			denied[cmp.Or(awsclient.DeniedAction(err), awsclient.Message(err))] = true
-		}
-	}
-	first := func(call string) bool {
+	isFirst := func(call string) bool {
 		defer func() { tried[call] = true }()
 		return !tried[call]
 	}
@@ -177,7 +192,14 @@ func (s *run) deniedReads(ctx context.Context, all []inventory.StateResource) []
 		results[r.Address] = r
 	}
 	for _, resource := range all {
-		r, at := results[resource.Address.String()], s.session.In(resource.Region)
+		r, at := results[resource.Address.String()], cmp.Or(resource.Access.Session, s.session).In(resource.Region)
+		first := func(call string) bool { return isFirst(resource.Provider.Block + " " + call) }
+		note := func(_ map[string]map[string]string, err error) {
+			if awsclient.IsDenied(err) {
+				denied[fmt.Sprintf("%s, for provider %s in the account %s", cmp.Or(awsclient.DeniedAction(err), awsclient.Message(err)),
+					cmp.Or(resource.Provider.Block, "aws"), at.Account)] = true
+			}
+		}
 		if r.ARN == "" { // untaggable, or in another account
 			continue
 		}

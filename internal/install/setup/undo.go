@@ -15,10 +15,7 @@ func (s *run) checkUndo() error {
 	if inventory.InOtherAccounts(s.session, s.state) && s.isProtected() {
 		return diagnostics.Error("Wrong AWS account", fmt.Sprintf("The credentials are of the account %s, which has none of the state's "+
 			"resources, so their tags cannot be removed. Nothing was changed.", s.session.Account),
-			"Put credentials of the resources' account into the environment, and run this command again.",
-			diagnostics.Advice("If only the provider blocks can reach that account, remove estate from them, and unset "+
-				"TOFU_ESTATE. Then let the wrapper remove the tags, and remove the wrapper", s.commands().CLI("apply"),
-				s.command("-undo -write")))
+			"Use the credentials and variables of a plan, and run this command again.")
 	}
 	var outdated []string
 	for _, r := range s.result.Resources {

@@ -1,13 +1,11 @@
 package mark
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
@@ -25,33 +23,31 @@ const (
 type Search struct {
 	// Owner is the estate, with the location of this state.
 	Owner ownership.Owner
-	// State has the resources of this state. "" among the Regions is that of the session.
-	State   []inventory.StateResource
-	Regions []string
+	// Areas are the accounts to search, with the resources of this state.
+	Areas []inventory.Area
 	// IfUnlisted, if set, makes it an error that a type cannot be listed, and ends its message. Otherwise that is a warning.
 	IfUnlisted string
 }
 
 // Run returns the resources of the estate that are bound to other state locations.
-func (s Search) Run(ctx context.Context, ui console.UI, session *awsclient.Session) ([]inventory.Elsewhere, error) {
+func (s Search) Run(ctx context.Context, ui console.UI) (found []inventory.Elsewhere, err error) {
 	name := s.Owner.Estate
-	scope := inventory.Scope{Estate: name, Known: s.State, Only: []string{name}}
-	for _, region := range s.Regions {
-		scope.Regions = append(scope.Regions, cmp.Or(region, session.Region))
-	}
 	step, end := ui.Progress("Listing the estate "+name, -1)
-	live := inventory.List(ctx, session, scope, step)
+	live := inventory.ListAreas(ctx, s.Areas, name, []string{name}, step)
 	end()
-	problems := "Another state may use the estate " + name + " already:\n" + diagnostics.Bullets(live.Problems)
+	problems := "Another state may use the estate " + name + " already:\n" + diagnostics.Bullets(inventory.Problems(live))
 	switch {
 	case ctx.Err() != nil:
 		return nil, console.ErrUnfinished
-	case len(live.Unlisted) > 0 && s.IfUnlisted != "":
+	case len(inventory.UnlistedTypes(live)) > 0 && s.IfUnlisted != "":
 		return nil, diagnostics.Error(IncompleteListingSummary, problems, s.IfUnlisted)
-	case len(live.Problems) > 0:
+	case len(inventory.Problems(live)) > 0:
 		ui.Warn(IncompleteListingSummary, problems)
 	}
-	return inventory.BoundElsewhere(s.Owner, session, live, s.State), nil
+	for _, l := range live {
+		found = append(found, inventory.BoundElsewhere(s.Owner, l.Session, l.Listing, l.Known)...)
+	}
+	return found, nil
 }
 
 // DescribeElsewhere returns the paragraph that lists what a Search has found.
@@ -65,15 +61,15 @@ func DescribeElsewhere(o ownership.Owner, found []inventory.Elsewhere) string {
 }
 
 // checkCollisions stops before a change writes an address that a resource of another state has in the estate.
-func (c Change) checkCollisions(ctx context.Context, ui console.UI, session *awsclient.Session, preview []retag.Result) error {
+func (c Change) checkCollisions(ctx context.Context, ui console.UI, areas []inventory.Area, preview []retag.Result) error {
 	var changed []inventory.StateResource
 	for i, result := range preview {
 		if result.Result == retag.Changed {
 			changed = append(changed, c.Resources[i])
 		}
 	}
-	search := Search{Owner: c.Request.Owner, State: c.Resources, Regions: inventory.Regions(c.Resources)}
-	found, err := search.Run(ctx, ui, session)
+	search := Search{Owner: c.Request.Owner, Areas: areas}
+	found, err := search.Run(ctx, ui)
 	addresses := inventory.AddressesOf(changed)
 	found = slices.DeleteFunc(found, func(e inventory.Elsewhere) bool { return !e.Collides || !e.IsAt(addresses) })
 	if len(found) == 0 {

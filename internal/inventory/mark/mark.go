@@ -7,8 +7,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/access"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -38,7 +38,11 @@ func (c Change) CheckLocation() error {
 func isUnbound(r inventory.StateResource) bool { return r.Taggable && r.Binding == "" }
 
 // Run makes the change, or previews it unless write is set. It returns one result for each resource.
-func (c Change) Run(ctx context.Context, ui console.UI, session *awsclient.Session, write bool) ([]retag.Result, error) {
+func (c Change) Run(ctx context.Context, ui console.UI, accounts *access.Accounts, write bool) ([]retag.Result, error) {
+	session, err := accounts.Assign(ctx, c.Resources)
+	if err != nil {
+		return nil, err
+	}
 	run := func(write bool) []retag.Result {
 		step, end := Progress(ui, write, len(c.Resources))
 		defer end()
@@ -58,7 +62,7 @@ func (c Change) Run(ctx context.Context, ui console.UI, session *awsclient.Sessi
 		if !slices.ContainsFunc(preview, func(r retag.Result) bool { return r.Result == retag.Changed }) {
 			return preview, nil
 		}
-		if err := c.checkCollisions(ctx, ui, session, preview); err != nil {
+		if err := c.checkCollisions(ctx, ui, accounts.Areas(session, c.Resources), preview); err != nil {
 			return nil, err
 		}
 	}

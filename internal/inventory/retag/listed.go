@@ -38,7 +38,7 @@ func (c Change) applied(tags map[string]string) map[string]string {
 // Unlisted returns the results of writes whose tags AWS does not show yet, where a recovery would look for them. After an
 // error, the result includes those that could not be checked.
 func Unlisted(ctx context.Context, s *awsclient.Session, results []Result) (pending []Result, err error) {
-	type query struct{ region, estate string }
+	type query struct{ account, region, estate string }
 	listings := map[query]map[identity]bool{}
 	var direct []Result
 	var resources []inventory.StateResource
@@ -52,7 +52,7 @@ func Unlisted(ctx context.Context, s *awsclient.Session, results []Result) (pend
 			continue
 		}
 		at, _ := res.Session(s)
-		q := query{at.Region, r.written.tags.estate}
+		q := query{at.Account, at.Region, r.written.tags.estate}
 		if listings[q] == nil {
 			found, failure := tagging.Resources(ctx, at, []string{q.estate})
 			listings[q], err = map[identity]bool{}, cmp.Or(err, failure)

@@ -16,6 +16,7 @@ const parallelCalls = 8
 
 // queue identifies the resources that share a rate limit, and are read in the same way.
 type queue struct {
+	credentials awsclient.Credentials
 	region, api string
 	oneByOne    bool
 }
@@ -23,15 +24,15 @@ type queue struct {
 // queues are worked on concurrently, so that a throttled API does not delay the others.
 type queues map[queue][]target
 
-func (all queues) add(region string, one target) {
-	q := queue{region, tagging.WriteAPI(one.StateResource.ARN), tagging.OneByOne(one.StateResource.ARN)}
+func (all queues) add(one target) {
+	q := queue{one.session.Credentials(), one.session.Region, tagging.WriteAPI(one.StateResource.ARN), tagging.OneByOne(one.StateResource.ARN)}
 	all[q] = append(all[q], one)
 }
 
 // eachBatch calls work for each group of resources that one call reads, until ctx ends. work returns the writes for
 // its group. With writing set, a batch is not read until the writes before it have started, so that the tags that
 // allow a write are recent.
-func (all queues) eachBatch(ctx context.Context, s *awsclient.Session, writing bool, work func(*awsclient.Session, []target) []func()) {
+func (all queues) eachBatch(ctx context.Context, writing bool, work func(*awsclient.Session, []target) []func()) {
 	var running sync.WaitGroup
 	for q, resources := range all {
 		running.Go(func() {
@@ -54,7 +55,7 @@ func (all queues) eachBatch(ctx context.Context, s *awsclient.Session, writing b
 			}
 			for batch := range slices.Chunk(resources, size) {
 				start(&reads, func() {
-					for _, write := range work(s.In(q.region), batch) {
+					for _, write := range work(batch[0].session, batch) {
 						if q.oneByOne {
 							write()
 						} else {

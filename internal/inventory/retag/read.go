@@ -16,17 +16,19 @@ import (
 // readTags returns the live tags of each resource, or nil for one that has none. A failed call does not stop the
 // others: the first error is returned with what was read.
 func readTags(ctx context.Context, s *awsclient.Session, all []inventory.StateResource) ([]map[string]string, error) {
+	var failure error
 	names, pending := make([]Result, len(all)), queues{}
 	for i, res := range all {
-		if at, name := res.Session(s); res.Taggable && res.ARN.Resource != "" {
+		if at, name := res.Session(s); res.Access.Err != nil && res.Taggable {
+			failure = res.Access.Err
+		} else if res.Taggable && res.ARN.Resource != "" {
 			names[i].ARN = name.String()
-			pending.add(at.Region, target{StateResource: res, Result: &names[i]})
+			pending.add(target{StateResource: res, Result: &names[i], session: at})
 		}
 	}
-	var failure error
 	byARN := tagsByARN{}
 	var mu sync.Mutex
-	pending.eachBatch(ctx, s, false, func(s *awsclient.Session, batch []target) []func() {
+	pending.eachBatch(ctx, false, func(s *awsclient.Session, batch []target) []func() {
 		tags, err := tagging.Read(ctx, s, arnsOf(batch))
 		mu.Lock()
 		defer mu.Unlock()

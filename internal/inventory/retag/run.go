@@ -51,7 +51,7 @@ func (req Request) Run(ctx context.Context, s *awsclient.Session, all []inventor
 	if write && req.InState != nil {
 		req.slots = planSlots(ctx, s, all)
 	}
-	pending.eachBatch(ctx, s, write, func(s *awsclient.Session, batch []target) (writes []func()) {
+	pending.eachBatch(ctx, write, func(s *awsclient.Session, batch []target) (writes []func()) {
 		done := len(batch)
 		for _, u := range req.planBatch(ctx, s, batch) {
 			if !write {
@@ -77,10 +77,10 @@ func (req Request) Run(ctx context.Context, s *awsclient.Session, all []inventor
 
 // triage fills in the results that need no call to AWS, and returns the other resources.
 func (req Request) triage(s *awsclient.Session, all []inventory.StateResource, out []Result) queues {
-	// Both ends of a cross-region peering have the same id, but separate tags.
+	// Both ends of a peering between regions or accounts have the same id, but separate tags.
 	identity := func(res inventory.StateResource) string {
 		at, name := res.Session(s)
-		return at.Region + " " + inventory.Key(name)
+		return at.Account + " " + at.Region + " " + inventory.Key(name)
 	}
 	accepters, primary := map[string]*inventory.StateResource{}, map[string]bool{}
 	for _, res := range all {
@@ -104,13 +104,15 @@ func (req Request) triage(s *awsclient.Session, all []inventory.StateResource, o
 			r.Result, r.Why = Failed, inventory.ErrNoARN.Error()
 		case !req.Remove && res.Provider.Estate != "" && res.Provider.Estate != req.Estate:
 			r.Result, r.Why = Left, "its provider block sets another estate; use -estate "+res.Provider.Estate
-		case s.Account != "" && name.AccountID != "" && name.AccountID != s.Account:
-			r.Result, r.Why = Left, fmt.Sprintf("it is in the account %s, and the credentials are of %s", name.AccountID, s.Account)
+		case res.Access.Err != nil:
+			r.Result, r.Why = Left, res.Access.Err.Error()
+		case res.InOtherAccount(s):
+			r.Result, r.Why = Left, fmt.Sprintf("it is in the account %s, and the credentials are of %s", name.AccountID, at.Account)
 		case firstAddress[id] != "":
 			r.Result, r.Why = Left, "the state holds it twice, also as "+firstAddress[id]
 		default:
 			r.ARN, firstAddress[id] = name.String(), r.Address
-			pending.add(at.Region, target{res, r, accepters[id]})
+			pending.add(target{res, r, at, accepters[id]})
 		}
 	}
 	return pending
@@ -120,6 +122,7 @@ func (req Request) triage(s *awsclient.Session, all []inventory.StateResource, o
 type target struct {
 	inventory.StateResource
 	*Result
+	session *awsclient.Session
 	// accepter is another resource in the state that shares this one's tags.
 	accepter *inventory.StateResource
 }
@@ -170,7 +173,8 @@ func (req Request) planBatch(ctx context.Context, s *awsclient.Session, some []t
 		case c.Skipped != "":
 			r.Result, r.Why = Skipped, c.Skipped
 		case tags == nil && tagging.OneByOne(one.StateResource.ARN):
-			r.Result, r.Why = Failed, "it does not exist; to update the state, run: tofu apply -refresh-only"
+			r.Result, r.Why = Failed, fmt.Sprintf("it does not exist in the account %s (%s); to update the state, run: "+
+				"tofu apply -refresh-only", s.Account, s.Region)
 		case tags == nil && one.Tagged && one.StateResource.ARN.Service != "ec2": // another owner's would not be seen either
 			r.Result, r.Why = Failed, "AWS's tagging API does not list its tags; try again in a few minutes, or change them in an apply"
 		case c.Left != "":

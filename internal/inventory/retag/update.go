@@ -20,9 +20,10 @@ type UpdateCheck struct {
 	ownership.Owner
 	// Estates apply to resources whose provider block is not known.
 	Estates []string
-	// Known are live ownership tags by address. Session is opened to read those of the other resources.
+	// Known are live ownership tags by address. Connect is called to read those of the other resources. It sets
+	// their access, and returns the main session.
 	Known   map[string]map[string]string
-	Session func() (*awsclient.Session, error)
+	Connect func([]inventory.StateResource) (*awsclient.Session, error)
 }
 
 // Rejection is a resource that its state cannot update.
@@ -60,24 +61,20 @@ func (c UpdateCheck) Run(ctx context.Context, all []inventory.StateResource) (re
 	if len(rest) == 0 {
 		return rejected, nil
 	}
-	s, err := c.Session()
+	s, err := c.Connect(rest)
 	live := make([]map[string]string, len(rest))
 	if err == nil {
 		live, err = readTags(ctx, s, rest)
 	}
 	for i, res := range rest {
 		switch {
-		case live[i] == nil && (err != nil || inOtherAccount(res, s)):
+		case live[i] == nil && (err != nil || res.InOtherAccount(s)):
 			unread = append(unread, res.Address.String())
 		case !predatesState(res, live[i]):
 			judge(res, live[i])
 		}
 	}
 	return rejected, unread
-}
-
-func inOtherAccount(res inventory.StateResource, s *awsclient.Session) bool {
-	return s.Account != "" && res.ARN.AccountID != "" && res.ARN.AccountID != s.Account
 }
 
 // predatesState reports whether the tagging API, which lags, still shows a binding from before the state's.

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
@@ -43,7 +44,7 @@ func TestUpdateCheck(t *testing.T) {
 			rejected, unread := UpdateCheck{
 				Owner: ownership.Owner{Location: location.Location{ID: "here"}}, Estates: []string{"shop"},
 				Known:   map[string]map[string]string{address: canned.OwnershipTags(c.live)},
-				Session: func() (*awsclient.Session, error) { return nil, errors.New("no credentials") },
+				Connect: func([]inventory.StateResource) (*awsclient.Session, error) { return nil, errors.New("no credentials") },
 			}.Run(t.Context(), all)
 			got := accepted
 			for _, r := range rejected {

@@ -3,13 +3,12 @@ package drill
 import (
 	"context"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/access"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/mark"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
@@ -37,8 +36,8 @@ type Options struct {
 
 	// ReadSettings loads the configuration.
 	ReadSettings func() (providerconfig.Settings, error)
-	// OpenAWS opens a session with the environment's credentials.
-	OpenAWS func(ctx context.Context, region string) (*awsclient.Session, error)
+	// Accounts returns the sessions of the provider blocks.
+	Accounts func(providerconfig.Settings) *access.Accounts
 	// Recover is recovery.Run, with the options that concern the process added.
 	Recover  func(context.Context, recovery.Options) (*recovery.Result, error)
 	Commands diagnostics.Commands
@@ -76,8 +75,8 @@ type run struct {
 	location  location.Location
 	// names are the estates. The first one applies to provider blocks that set none.
 	names []string
-	// session uses the environment's credentials, as mark does. It is opened only to find the estate or a fix.
-	session func() (*awsclient.Session, error)
+	// accounts are connected to only to find the estate or a fix.
+	accounts *access.Accounts
 }
 
 // load reads the configuration and the state, and determines the estate.
@@ -106,9 +105,7 @@ func (d *run) load(ctx context.Context) (err error) {
 	if err := d.settings.Apply(ctx, d.UI, d.resources); err != nil {
 		return err
 	}
-	d.session = sync.OnceValues(func() (*awsclient.Session, error) {
-		return d.OpenAWS(ctx, d.settings.MainRegion(d.resources))
-	})
+	d.accounts = d.Accounts(d.settings)
 	return d.findEstates(ctx)
 }
 
@@ -119,21 +116,19 @@ func (d *run) findEstates(ctx context.Context) error {
 		}
 	}
 	add(d.Estate)
-	blocks := d.settings.Blocks
-	usesVariable := func(b providerconfig.Block) bool { return b.Estate == "" && !b.EstateUnknown }
-	if d.Estate == "" && (len(blocks) == 0 || slices.ContainsFunc(blocks, usesVariable)) {
-		environment, invalid := ownership.ReadSettings(ownership.Arguments{}, os.Getenv)
-		if len(invalid) > 0 {
-			return invalid[0]
+	if d.Estate == "" {
+		configured, err := d.settings.Estates()
+		if err != nil {
+			return err
 		}
-		add(environment.Estate)
+		d.names = configured
 	}
-	for _, b := range blocks {
+	for _, b := range d.settings.Blocks {
 		add(b.Estate)
 	}
 	if len(d.names) == 0 && len(d.resources) > 0 {
 		var name string
-		session, err := d.session()
+		session, err := d.accounts.Assign(ctx, d.resources)
 		if err == nil {
 			_, end := d.UI.Progress("Looking for ownership tags", 0)
 			name, err = retag.Detect(ctx, session, d.resources)
@@ -199,7 +194,8 @@ func (d *run) checkUpdates(ctx context.Context, report *Report) error {
 	}
 	_, end := d.UI.Progress("Checking ownership", 0)
 	defer end()
-	check := retag.UpdateCheck{Owner: d.owner(), Estates: d.names, Known: report.LiveTags, Session: d.session}
+	check := retag.UpdateCheck{Owner: d.owner(), Estates: d.names, Known: report.LiveTags}
+	check.Connect = func(rest []inventory.StateResource) (*awsclient.Session, error) { return d.accounts.Assign(ctx, rest) }
 	report.Reject(check.Run(ctx, all))
 	return nil
 }
@@ -221,9 +217,9 @@ func (d *run) advisor(ctx context.Context) Advisor {
 		Plan: d.Commands.CLI("plan"), Apply: d.Commands.CLI("apply"), StateRm: d.Commands.State("rm"),
 		Mark: d.Commands.Mark, MarkNote: note, ExceptionsPath: d.ExceptionsPath,
 		Preview: func(request retag.Request, resources []inventory.StateResource) []retag.Result {
-			session, err := d.session()
+			session, err := d.accounts.Assign(ctx, resources)
 			if err != nil {
-				return slices.Repeat([]retag.Result{{Result: retag.Failed, Why: err.Error()}}, len(resources))
+				return slices.Repeat([]retag.Result{{Result: retag.Failed, Why: strings.SplitN(err.Error(), "\n", 2)[0]}}, len(resources))
 			}
 			step, end := mark.Progress(d.UI, false, len(resources))
 			defer end()

@@ -13,6 +13,7 @@ import (
 	"github.com/zclconf/go-cty/cty/function"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/access"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
@@ -58,7 +59,7 @@ func enter(t *testing.T, main string) *fixture {
 	f.aws.Tags[faketopics.ARN("a")] = faketopics.Tags("shop", "a", f.binding)
 	f.recovers(faketopics.State("a"), recovered(recovery.ByTag))
 	f.Options = Options{
-		CLI: f.cli.In("."), OpenAWS: f.aws.Open, UI: f, Commands: diagnostics.NewCommands(f.cli.In("."), "", nil),
+		CLI: f.cli.In("."), Accounts: f.accounts(f.aws.Open), UI: f, Commands: diagnostics.NewCommands(f.cli.In("."), "", nil),
 		ReadSettings: func() (providerconfig.Settings, error) {
 			noFunctions := func(*configuration.Tree) map[string]function.Function { return nil }
 			settings, _, err := providerconfig.Load(".", configuration.LoadOptions{}, noFunctions)
@@ -139,7 +140,7 @@ func TestDeniedTagsAreNoMissingEstate(t *testing.T) {
 	f := enter(t, `provider "aws" {}`)
 	f.cli.States["default"] = faketopics.State("a")
 	session, _ := canned.New(t, canned.Answers{"GetResources": {canned.RegionDenied}})
-	f.OpenAWS = func(context.Context, string) (*awsclient.Session, error) { return session, nil }
+	f.Accounts = f.accounts(func(context.Context, awsclient.Config) (*awsclient.Session, error) { return session, nil })
 	if _, err := Run(t.Context(), f.Options); err == nil || !strings.Contains(err.Error(), "set it with -estate") {
 		t.Errorf("got %v", err)
 	}
@@ -230,5 +231,11 @@ func TestDrillShowsNoSecrets(t *testing.T) {
 	text := report.Summary() + string(must(json.Marshal(report)))
 	if strings.Contains(text, "hush") || !strings.Contains(text, "random_string.s") || !strings.Contains(text, "Add the drill's -var options") {
 		t.Error(text)
+	}
+}
+
+func (f *fixture) accounts(open func(context.Context, awsclient.Config) (*awsclient.Session, error)) func(providerconfig.Settings) *access.Accounts {
+	return func(s providerconfig.Settings) *access.Accounts {
+		return access.New(access.Options{Settings: s, Open: open, UI: f})
 	}
 }

@@ -20,7 +20,6 @@ const Locked recovery.Outcome = "locked"
 const UpdateRejected recovery.Cause = "update_rejected"
 
 // recoveredTags returns the ownership tags that the recovery has read from the resources of the real state, by address.
-// It used the credentials of the provider blocks, which may reach accounts that the environment's do not.
 func (r *Report) recoveredTags(rebuilt *tfstate.State) map[string]map[string]string {
 	seen := map[string]map[string]string{}
 	for _, resource := range inventory.FromState(rebuilt) {
@@ -54,8 +53,7 @@ func (r *Report) Reject(rejected []retag.Rejection, unread []string) {
 		}
 		i.Reason = strings.TrimSpace("This state cannot update it: " + rejectionReason(i.rejection) + ". " + i.Reason)
 	}
-	r.warnAbout(unread, "Updates not checked", "The credentials in the environment cannot read the tags of these resources, so "+
-		"the state may be unable to update them")
+	r.warnAbout(unread, "Updates not checked", "The tags of these resources cannot be read, so the state may be unable to update them")
 	r.tally()
 }
 

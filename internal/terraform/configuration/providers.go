@@ -45,7 +45,16 @@ func (r ResourceInstance) Provider() (string, bool) {
 // ProviderInstance is like Provider, but includes the key of a provider block with for_each: aws.r["eu-west-1"]. It
 // returns false if the key is not known, or if a called module configures the provider itself.
 func (r ResourceInstance) ProviderInstance() (string, bool) {
-	name, _, _ := strings.Cut(r.Resource.Type, "_")
+	if module, name, ok := r.ProviderBlock(); ok && module == "" {
+		return name, true
+	}
+	return "", false
+}
+
+// ProviderBlock is like ProviderInstance, but also finds a block in a child module. module is "" or a prefix of addresses,
+// such as "module.net.".
+func (r ResourceInstance) ProviderBlock() (module, name string, ok bool) {
+	name, _, _ = strings.Cut(r.Resource.Type, "_")
 	var index markers.Index
 	e, rep := r.Resource.ProviderExpr, r.Repetition
 	for i := r.Module; ; i = i.parent {
@@ -58,18 +67,30 @@ func (r ResourceInstance) ProviderInstance() (string, bool) {
 			value, _ = value.Unmark()
 			value, err := convert.Convert(value, cty.String)
 			if err != nil || !value.IsKnown() || value.IsNull() {
-				return "", false
+				return "", "", false
 			}
 			index = markers.Index{Kind: markers.KeyIndex, Key: value.AsString()}
 		}
-		if i.parent == nil {
-			return name + index.String(), true
-		}
-		if i.Module.Configurations[name] != nil {
-			return "", false
+		if i.parent == nil || i.Configures(name) {
+			return addrs.ModulePath(i.Path), name + index.String(), true
 		}
 		e, rep = i.call.Providers[name], i.rep
 	}
+}
+
+// Configures reports whether the module has a provider block of its own with a name such as "aws.eu". An empty block for
+// which the module call passes a configuration is only a proxy.
+func (i *Instance) Configures(name string) bool {
+	block := i.Module.Configurations[name]
+	if block == nil || i.parent == nil || i.call.Providers[name] == nil {
+		return block != nil
+	}
+	for argument := range block.Args {
+		if argument != "alias" && argument != "version" {
+			return true
+		}
+	}
+	return len(block.Blocks) > 0
 }
 
 // ProviderInstances returns the instances of the root module's provider blocks, by the names that ProviderInstance gives.

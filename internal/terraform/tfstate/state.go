@@ -3,6 +3,7 @@ package tfstate
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -41,6 +42,8 @@ type Object struct {
 	Attributes  json.RawMessage
 	// Private is the provider's private state.
 	Private []byte
+	// ProviderConfig is the provider configuration that last wrote it, as the state names it. It may be "".
+	ProviderConfig string
 }
 
 // String returns the address as `state list` shows it.
@@ -145,9 +148,11 @@ func parse(text []byte) (*State, error) {
 
 type resource struct {
 	Module, Mode, Type, Name string
+	Provider                 string
 	Instances                []struct {
 		IndexKey        json.RawMessage `json:"index_key"`
 		Status, Deposed string
+		Provider        string
 		SkipDestroy     bool `json:"skip_destroy"`
 		Attributes      json.RawMessage
 		Private         []byte
@@ -182,6 +187,7 @@ func (r resource) objects() ([]Object, error) {
 		}
 		o := Object{Deposed: i.Deposed, Tainted: i.Status == "tainted", SkipDestroy: i.SkipDestroy, Attributes: i.Attributes, Private: i.Private}
 		o.Mode, o.Address = addrs.FromSteps(addrs.WithKey(block, key))
+		o.ProviderConfig = cmp.Or(i.Provider, r.Provider)
 		out = append(out, o)
 	}
 	return out, nil

@@ -58,10 +58,7 @@ func TestWrappedWrongAccount(t *testing.T) {
 	eachWrapped(t, onlyVpc(""), func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		w.Apply(ctx).Must(t)
-		account, err := harness.NewSandbox()
-		must(t, err)
-		t.Cleanup(account.Close)
-		other := account.NewWorkspace(w.CLI, w.Dir)
+		other := otherAccount(t).NewWorkspace(w.CLI, w.Dir)
 		other.TakeAWS(wrapped)
 
 		other.Plan(ctx).MustFail(t, "Wrong AWS account", w.Account, other.Account, "state rm 'aws_vpc.a'")

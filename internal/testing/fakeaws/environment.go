@@ -16,6 +16,8 @@ type Environment struct {
 	Account *Account
 	// Bare is set if the CLI runs hashicorp/aws without the wrapper.
 	Bare bool
+	// Declared are the known resources of OpenAndList.
+	Declared []inventory.StateResource
 }
 
 // Provider implements recovery.Environment.
@@ -39,6 +41,8 @@ func (e Environment) List(_ context.Context, _ *awsclient.Session, scope invento
 }
 
 // OpenAndList serves as recovery.ImportOptions.List.
-func (e Environment) OpenAndList(_ context.Context, scope inventory.Scope) (*awsclient.Session, inventory.Listing, error) {
-	return e.Account.Session(), e.Account.Inventory(scope), nil
+func (e Environment) OpenAndList(_ context.Context, estates []string) ([]inventory.Listed, error) {
+	area := inventory.Area{Session: e.Account.Session(), Regions: []string{Region}, Known: e.Declared}
+	scope := inventory.Scope{Regions: area.Regions, Estate: estates[0], Known: area.Known, Only: estates}
+	return []inventory.Listed{{Area: area, Listing: e.Account.Inventory(scope)}}, nil
 }

@@ -40,8 +40,8 @@ type AWS struct {
 func New() *AWS { return &AWS{Tags: map[string]map[string]string{}, WritesLeft: -1} }
 
 // Open returns a session that reaches the account without a network.
-func (a *AWS) Open(_ context.Context, region string) (*awsclient.Session, error) {
-	region = cmp.Or(region, canned.Region)
+func (a *AWS) Open(_ context.Context, c awsclient.Config) (*awsclient.Session, error) {
+	region := cmp.Or(c.Region, canned.Region)
 	return awsclient.New(aws.Config{
 		Region:       region,
 		BaseEndpoint: aws.String("http://127.0.0.1"),

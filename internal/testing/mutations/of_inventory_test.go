@@ -81,8 +81,8 @@ var ofInventory = []mutation{
 	},
 	{
 		breaks: "retag: a namesake in another account is tagged", file: "internal/inventory/retag/run.go",
-		old: `name.AccountID != s.Account:`,
-		new: `false:`,
+		old: `case res.InOtherAccount(s):`,
+		new: `case false:`,
 		dir: "internal/inventory/retag", tests: []string{"TestResourceOfAnotherAccountIsLeftAlone"},
 	},
 	{

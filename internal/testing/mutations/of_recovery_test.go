@@ -51,8 +51,8 @@ var ofRecovery = []mutation{
 	},
 	{
 		breaks: "recovery: a denied listing leaves import blocks", file: "internal/recovery/output_imports.go",
-		old: `if len(listing.Unlisted) > 0 {`,
-		new: `if false {`,
+		old: `len(unlisted) > 0 {`,
+		new: `false {`,
 		dir: "internal/recovery", tests: []string{"TestDeniedListingEndsTheRecovery"},
 	},
 	{
@@ -87,8 +87,8 @@ var ofRecovery = []mutation{
 	},
 	{
 		breaks: "recovery: previous estates are not listed for import blocks", file: "internal/recovery/output_imports.go",
-		old: `o.Scope.Only = o.Estate, o.estates()`,
-		new: `o.Scope.Only = o.Estate, o.estates()[:1]`,
+		old: `o.List(ctx, o.estates())`,
+		new: `o.List(ctx, o.estates()[:1])`,
 		dir: "internal/recovery", tests: []string{"TestPreviousEstatesAreRecovered"},
 	},
 	{

@@ -33,7 +33,10 @@ func (e *Emulator) NewAccount() *Account {
 	server := httptest.NewServer(&httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) {
 		// The Host header stays as it is, because S3 reads the bucket from it.
 		r.Out.URL.Scheme, r.Out.URL.Host, _ = strings.Cut(e.URL, "://")
-		r.Out.Header.Set("X-Moto-Account-Id", id)
+		// The emulator knows the account of a role that it has let a caller assume.
+		if !strings.Contains(r.In.Header.Get("Authorization"), "Credential=ASIA") {
+			r.Out.Header.Set("X-Moto-Account-Id", id)
+		}
 	}})
 	return &Account{Server: server, ID: id, Clients: newClients(aws.Config{
 		Region:       Region,

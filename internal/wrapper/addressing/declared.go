@@ -177,3 +177,27 @@ func (l *Locator) Sources(addresses []markers.Address, argument string) []config
 // IsDefaultResource reports whether a type manages what AWS provides: its create makes no second resource, and its
 // destroy leaves the resource with its tags.
 func IsDefaultResource(typeName string) bool { return strings.HasPrefix(typeName, "aws_default_") }
+
+// HasBlockWithoutEstate reports whether the root module sets an estate, and one of the instances is in a child module with a
+// provider block of its own that sets none.
+func (l *Locator) HasBlockWithoutEstate(addresses ...markers.Address) bool {
+	hasBlock := func(m *configuration.Module, withEstate bool) bool {
+		for name, block := range m.Configurations {
+			if name, _, _ = strings.Cut(name, "."); name == "aws" && (block.Args[ownership.EstateArgument] != nil) == withEstate {
+				return true
+			}
+		}
+		return false
+	}
+	return inspect(l, func(*declarations) bool {
+		return hasBlock(l.tree.Root, true) && slices.ContainsFunc(addresses, func(a markers.Address) bool {
+			m := l.tree.Root
+			for _, step := range a.Module {
+				if m = m.Children[step.Name]; m == nil || hasBlock(m, false) {
+					return m != nil
+				}
+			}
+			return false
+		})
+	})
+}
