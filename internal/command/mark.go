@@ -76,7 +76,12 @@ func (c *markCommand) run(ctx context.Context, in *invocation) (int, error) {
 	request := retag.Request{Remove: c.remove, Readdress: c.readdress, InState: inventory.AddressesOf(resources)}
 	request.Declared = settings.Declared()
 	r := retagging{resources: resources, request: request, settings: &settings, exclusive: !c.remove}
-	if !c.remove && !settings.Wrapped(resources) {
+	switch removing := settings.RemovingBlocks(resources); {
+	case c.remove, settings.Wrapped(resources), len(removing) == 0:
+	case settings.IgnoresOwnership():
+		in.warn("Ownership tags are not ignored", diagnostics.Listed("An apply removes the ownership tags from the resources of "+
+			"these provider blocks:", removing)+"\n\n"+diagnostics.Advice("Add this to each", `ignore_tags { key_prefixes = ["tofu-"] }`))
+	default:
 		r.beforeWrite = "\n" + ignoreTags
 	}
 	return c.retag(ctx, in, r)

@@ -17,7 +17,7 @@ type setupCommand struct {
 	cliOptions
 	estate                   string
 	write, undo, installOnly bool
-	anywhere                 bool
+	anywhere, tagsOnly       bool
 	wait                     time.Duration
 }
 
@@ -34,6 +34,9 @@ Shows these changes, and makes them with -write:
   3. Adds estate to the aws provider blocks of the root module.
   4. Tags the resources in the state, as "mark" does, waits until they are listed, and runs "drill".
 
+With -tags-only, step 3 adds ignore_tags instead, and hashicorp/aws stays as it is. Run setup
+without that option to move to the wrapper later.
+
 It stops before the first change if another backend or workspace uses the estate, in a Terragrunt
 unit, and if a variable is missing or a read is denied.
 
@@ -48,6 +51,7 @@ hashicorp/aws is stored once, in the user's cache directory or in ` + install.Ca
 		examples: []string{
 			"terraform-provider-estate setup -estate shop",
 			"terraform-provider-estate setup -estate shop -write",
+			"terraform-provider-estate setup -tags-only -estate shop -write",
 			"terraform-provider-estate setup -install-only -write",
 			"terraform-provider-estate setup -undo -write",
 		},
@@ -61,9 +65,11 @@ func (c *setupCommand) register(flags *flag.FlagSet) {
 	flags.StringVar(&c.estate, "estate", "", "`NAME` of the estate, such as platform-prod. Required unless a provider "+
 		"block sets it.")
 	flags.BoolVar(&c.write, "write", false, "Make the changes.")
-	flags.BoolVar(&c.undo, "undo", false, "Remove the tags, the provider arguments and the wrapper instead.")
+	flags.BoolVar(&c.undo, "undo", false, "Remove the tags, the provider arguments and any wrapper instead.")
 	flags.BoolVar(&c.installOnly, "install-only", false, "Stop after step 2, without reading the state or tags. For CI "+
 		"jobs and hooks.")
+	flags.BoolVar(&c.tagsOnly, "tags-only", false, "Write the tags and add ignore_tags to the provider blocks, without the "+
+		"wrapper. Run \"mark\" after each apply to keep the tags current.")
 	flags.BoolVar(&c.anywhere, "anywhere", false, anywhereHelp)
 	flags.DurationVar(&c.wait, "wait", setup.DefaultWait, "Wait at most `DURATION` until AWS lists the new tags, before the drill. "+
 		"Defaults to 5m.")
@@ -71,12 +77,17 @@ func (c *setupCommand) register(flags *flag.FlagSet) {
 
 func (c *setupCommand) run(ctx context.Context, in *invocation) (status int, err error) {
 	o := setup.Options{
-		Estate: c.estate, Write: c.write, Undo: c.undo, InstallOnly: c.installOnly, Anywhere: c.anywhere, Wait: c.wait,
+		Estate: c.estate, Write: c.write, Undo: c.undo, InstallOnly: c.installOnly, TagsOnly: c.tagsOnly,
+		Anywhere: c.anywhere, Wait: c.wait,
 		CommandLine: in.typed(), CLIOption: c.cli, Machine: install.ThisMachine, UI: ui{in},
 		ReadSettings: func() (providerconfig.Settings, error) { return in.readSettings(ctx) },
 		Accounts:     func(s providerconfig.Settings) *access.Accounts { return in.accounts(s) },
 		Drill: func(ctx context.Context) (*drill.Report, error) {
-			return (&drillCommand{configOptions: c.configOptions, cliOptions: c.cliOptions}).drill(ctx, in)
+			d := &drillCommand{configOptions: c.configOptions, cliOptions: c.cliOptions}
+			if c.tagsOnly { // no provider block has the name
+				d.estate = c.estate
+			}
+			return d.drill(ctx, in)
 		},
 	}
 	if err := o.Validate(); err != nil { // these errors matter more than a missing CLI

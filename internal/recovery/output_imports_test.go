@@ -29,7 +29,7 @@ resource "aws_cloudfront_function" "theirs" { name = "f" }
 			"DescribeRouteTables": {"<routeTableSet><item><routeTableId>rtb-1</routeTableId><vpcId>vpc-1</vpcId></item></routeTableSet>"},
 		})
 		list := func(context.Context, []string) ([]inventory.Listed, error) {
-			return s, live, nil
+			return []inventory.Listed{{Area: inventory.Area{Session: s}, Listing: live}}, nil
 		}
 		want := []string{"aws_vpc_dhcp_options_association.a", "vpc-1", "aws_default_route_table.a", "vpc-1", "aws_route.a", "rtb-1_0.0.0.0/0"}
 		if beforeV6 {

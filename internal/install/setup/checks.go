@@ -25,6 +25,9 @@ func (o Options) Validate() error {
 	if o.Undo && o.InstallOnly {
 		return errors.New("-undo and -install-only cannot be combined")
 	}
+	if o.TagsOnly && o.InstallOnly {
+		return errors.New("-tags-only and -install-only cannot be combined")
+	}
 	if err := markers.CheckEstate(o.Estate); o.Estate != "" && err != nil {
 		return fmt.Errorf("-estate: %w", err)
 	}
@@ -42,7 +45,7 @@ func (o Options) Validate() error {
 // terragruntError names the command that works in a unit.
 func (o Options) terragruntError() error {
 	first := "Set estate in the provider block that the unit generates or contains, add the hook"
-	if o.Undo || o.InstallOnly {
+	if o.Undo || o.InstallOnly || o.TagsOnly {
 		first = "Follow the steps"
 	}
 	var leftover string

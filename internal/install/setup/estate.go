@@ -53,22 +53,26 @@ func usesRootBlock(r inventory.StateResource) bool {
 
 // warnAboutChildBlocks names the provider blocks that setup does not edit, because other configurations may share their modules.
 func (s *run) warnAboutChildBlocks() {
-	if s.Undo || os.Getenv(ownership.EstateVariable) != "" {
+	if s.Undo || os.Getenv(ownership.EstateVariable) != "" && !s.TagsOnly {
 		return
+	}
+	effect, line := "Their new resources get no ownership tags, and the wrapper protects none of theirs. To change that, add this "+
+		"line to each block, with a variable for the name if the module is shared", fmt.Sprintf("estate = %q", cmp.Or(s.Estate, "NAME"))
+	if s.TagsOnly {
+		effect, line = "Their resources are not tagged, because an apply would remove the tags. Add this to each block, and run "+
+			"setup again", ignoreTags
 	}
 	var names []string
 	managing := s.settings.ManagedRegions()
 	for _, b := range s.settings.Blocks {
-		if !b.Native && b.Module != "" && !b.SetsEstate && managing[b.Address()] != nil {
+		if !b.Native && b.Module != "" && !b.SetsEstate && (!s.TagsOnly || !b.IgnoresOwnership) && managing[b.Address()] != nil {
 			names = append(names, b.Address())
 		}
 	}
 	if len(names) > 0 {
 		s.UI.Warn("Provider block in a child module", diagnostics.Listed("Setup does not edit these provider blocks, because other "+
 			"configurations may share their modules:", diagnostics.Abridged(names))+"\n\n"+
-			diagnostics.Advice("Their new resources get no ownership tags, and the wrapper checks none of theirs. To change that, add "+
-				"this line to each block, with a variable for the name if the module is shared",
-				fmt.Sprintf("estate = %q", cmp.Or(s.Estate, "NAME"))))
+			diagnostics.Advice(effect, line))
 	}
 }
 

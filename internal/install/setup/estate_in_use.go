@@ -85,6 +85,8 @@ func (s *run) separateEstateAdvice(name string, found []inventory.Elsewhere) []s
 	other := name + "-2"
 	var out []string
 	switch workspace := diagnostics.OtherWorkspace(found[0].Location, s.here.ID); {
+	case s.TagsOnly:
+		out = []string{diagnostics.Advice(separate, s.command("-estate "+other+" -write"))}
 	case terragrunt.Inspect(s.dir) == terragrunt.WorkingCopy:
 		out = []string{
 			diagnostics.Advice(separate+" in the provider block that this unit generates or contains", fmt.Sprintf("estate = %q", other)),
@@ -127,5 +129,8 @@ func (s *run) again(option string) string {
 
 // command returns the command line of setup with options.
 func (s *run) command(options string) string {
+	if s.TagsOnly {
+		options = "-tags-only " + options
+	}
 	return s.commands().Setup(options)
 }

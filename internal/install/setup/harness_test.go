@@ -128,7 +128,9 @@ func (f *fixture) options(args string, ui UI) Options {
 	flags := flag.NewFlagSet("setup", flag.ContinueOnError)
 	flags.StringVar(&o.Estate, "estate", "", "")
 	flags.DurationVar(&o.Wait, "wait", 0, "")
-	for name, value := range map[string]*bool{"write": &o.Write, "undo": &o.Undo, "install-only": &o.InstallOnly, "anywhere": &o.Anywhere} {
+	for name, value := range map[string]*bool{
+		"write": &o.Write, "undo": &o.Undo, "install-only": &o.InstallOnly, "anywhere": &o.Anywhere, "tags-only": &o.TagsOnly,
+	} {
 		flags.BoolVar(value, name, false, "")
 	}
 	flags.Func("var", "", func(text string) error {

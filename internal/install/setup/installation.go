@@ -84,7 +84,7 @@ func (s *run) runInit(ctx context.Context, pending string) error {
 // cachedStep installs what the lock file selects from the cache. It comes before the checks, so it leaves the lock file as it is.
 func (s *run) cachedStep() step {
 	i := s.installation
-	if s.InstallOnly || !s.Undo && len(i.LockChanges(true)) == 0 {
+	if s.InstallOnly || !s.Undo && !s.TagsOnly && len(i.LockChanges(true)) == 0 {
 		return s.installStep()
 	}
 	if len(i.LockChanges(true)) == 0 {
@@ -96,6 +96,9 @@ func (s *run) cachedStep() step {
 // installStep installs or removes the wrapper, with its checksum.
 func (s *run) installStep() step {
 	i := s.installation
+	if s.TagsOnly && !s.Undo {
+		return step{}
+	}
 	work, lockChange := step{apply: i.Install}, "Add the wrapper's checksum to "
 	if s.Undo {
 		work.apply, lockChange = i.Uninstall, "Remove the wrapper's checksum from "

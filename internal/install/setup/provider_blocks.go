@@ -11,8 +11,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/hashicorp/hcl/v2"
-
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/atomicfile"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
@@ -47,11 +45,7 @@ func (s *run) editSteps() (steps []step, err error) {
 	if _, diags := s.loadTree(); diags.HasErrors() {
 		return nil, fmt.Errorf("the configuration does not load: %w", diags)
 	}
-	check := checkIgnoredTags
-	if s.Undo {
-		check = checkRemovable
-	}
-	if err := check(tree); err != nil {
+	if err := checkRemovable(tree); err != nil && s.Undo {
 		return nil, err
 	}
 	var files []*hcledit.File
@@ -98,8 +92,14 @@ func (s *run) editFile(file *hcledit.File) (edit step, err error) {
 		}
 		for _, block := range blocks[key] {
 			name := strings.TrimSuffix(local+"."+strings.Trim(block.Argument("alias"), `"`), ".")
-			if change := s.editBlock(file, name, block); change != "" {
-				edit.changes = append(edit.changes, fmt.Sprintf("%s provider %s in %s", change, name, file.Name))
+			ignoring, err := s.editIgnoredTags(file, name, block)
+			if err != nil {
+				return edit, err
+			}
+			for _, change := range []string{s.editBlock(file, name, block), ignoring} {
+				if change != "" {
+					edit.changes = append(edit.changes, fmt.Sprintf("%s provider %s in %s", change, name, file.Name))
+				}
 			}
 		}
 	}
@@ -112,6 +112,9 @@ func (s *run) editFile(file *hcledit.File) (edit step, err error) {
 	if reason := whyNotEditable(file); reason != "" && s.Undo {
 		return edit, fmt.Errorf("%s %s. Make this change at its source:\n  %s\n%s", file.Name, reason, strings.Join(edit.changes, "\n  "),
 			diagnostics.Advice("Then run", s.command("-estate "+cmp.Or(s.Estate, "NAME")+" -undo -write")))
+	} else if reason != "" && s.TagsOnly {
+		return edit, fmt.Errorf("%s %s. Make this change at its source, and run setup again:\n  %s", file.Name, reason,
+			strings.Join(edit.changes, "\n  "))
 	} else if reason != "" {
 		return edit, fmt.Errorf("%s %s. Make this change at its source, with a different estate for each state, and run "+
 			"setup again with -estate:\n  %s", file.Name, reason, strings.Join(edit.changes, "\n  "))
@@ -131,7 +134,7 @@ func (s *run) editBlock(file *hcledit.File, name string, block hcledit.Block) st
 	}
 	// An override file repeats the block. Only the first declaration is edited.
 	merged := s.settings.Tree.Root.Configurations[name]
-	if merged != nil && (merged.Args[ownership.EstateArgument] != nil || merged.Range.Filename != file.Name) {
+	if s.TagsOnly || merged != nil && (merged.Args[ownership.EstateArgument] != nil || merged.Range.Filename != file.Name) {
 		return ""
 	}
 	value := strconv.Quote(s.Estate)
@@ -163,30 +166,6 @@ func whyNotEditable(file *hcledit.File) string {
 		return "is written by Terragrunt"
 	}
 	return ""
-}
-
-// checkIgnoredTags rejects the ignore_tags block that mark recommends for use without the wrapper.
-func checkIgnoredTags(tree *configuration.Tree) error {
-	const name = "ignore_tags"
-	for _, provider := range slices.Sorted(maps.Keys(tree.Root.Configurations)) {
-		var ranges []hcl.Range
-		block := tree.Root.Configurations[provider]
-		if a := block.Args[name]; a != nil { // JSON
-			ranges = append(ranges, a.Range)
-		}
-		for _, nested := range block.Blocks {
-			if nested.Type == name {
-				ranges = append(ranges, nested.Range())
-			}
-		}
-		for _, at := range ranges {
-			if isAWSProvider(tree.Root, provider) && bytes.Contains(at.SliceBytes(tree.Files[at.Filename].Bytes), []byte(`"tofu-"`)) {
-				return fmt.Errorf(`%s:%d: ignore_tags would hide the ownership tags from the wrapper; remove "tofu-" from it, `+
-					"and run setup again before the next apply", at.Filename, at.Start.Line)
-			}
-		}
-	}
-	return nil
 }
 
 // checkRemovable rejects a configuration that would still need the wrapper after -undo.

@@ -1,4 +1,5 @@
-// Package setup installs the wrapper in a root module, sets its estate and tags its resources, or undoes that.
+// Package setup installs the wrapper in a root module, sets its estate and tags its resources, or undoes that. It can also
+// write the tags without the wrapper.
 //
 // A run first makes every check, which yields a list of steps, and then performs them. Only what it takes to read the
 // state, such as init, comes before the checks. Each step can be interrupted and repeated.
@@ -33,6 +34,8 @@ type Options struct {
 	// Estate is "" to use the one that the provider blocks set.
 	Estate                             string
 	Write, Undo, InstallOnly, Anywhere bool
+	// TagsOnly has hashicorp/aws ignore the ownership tags, instead of installing the wrapper.
+	TagsOnly bool
 	// Wait limits the time until AWS lists the new tags.
 	Wait time.Duration
 	// Variables are those of a plan. A relative path starts at the working directory.
@@ -140,6 +143,7 @@ func (s *run) execute(ctx context.Context) (finished bool, err error) {
 	if err != nil {
 		return false, err
 	}
+	usedWrapper := s.installation.Wrapped || s.settings.ConfiguresWrapper() || !s.settings.IgnoresOwnership()
 	if err = s.UI.Flush(); err == nil { // a warning is of most use before the changes
 		err = s.perform(ctx, steps...)
 	}
@@ -158,6 +162,10 @@ func (s *run) execute(ctx context.Context) (finished bool, err error) {
 	case !s.Write:
 		s.UI.Print("\nNothing was changed. To make these changes, add -write.")
 		return false, nil
+	case s.Undo && !usedWrapper:
+		s.UI.Print("\nThe ownership tags are removed. Commit any changed files, and remove the mark command from your pipeline.")
+	case s.TagsOnly && !s.Undo:
+		s.printPipelineStep()
 	case s.Undo:
 		s.UI.Print("\nThe wrapper is removed. Commit the changed files, and run \"%s init\" in other clones.\n"+
 			"Then run \"%s\": \"%[1]s show\" fails while the state has the wrapper's attributes.",
@@ -176,9 +184,11 @@ func (s *run) execute(ctx context.Context) (finished bool, err error) {
 }
 
 // plan makes every check before the first change. The order of the steps keeps the directory valid between them: the
-// wrapper is installed whenever estate is set, and estate is set whenever tags exist.
+// wrapper is installed whenever estate is set, and estate or ignore_tags is set whenever tags exist.
 func (s *run) plan(ctx context.Context) (steps []step, err error) {
-	s.warnAboutCLIConfiguration()
+	if !s.TagsOnly {
+		s.warnAboutCLIConfiguration()
+	}
 	if s.InstallOnly {
 		s.warnWithoutEstate()
 		return []step{s.installStep()}, nil
@@ -189,11 +199,14 @@ func (s *run) plan(ctx context.Context) (steps []step, err error) {
 	if err := s.chooseEstate(); err != nil {
 		return nil, err
 	}
+	if err := s.checkTagsOnly(); s.TagsOnly && err != nil {
+		return nil, err
+	}
 	edits, err := s.editSteps()
 	if err != nil {
 		return nil, err
 	}
-	if len(edits) > 0 {
+	if len(edits) > 0 && (!s.TagsOnly || s.Undo) { // ignore_tags has no name in it
 		if err := s.checkWorkspaces(ctx); err != nil {
 			return nil, err
 		}
@@ -228,7 +241,7 @@ func (s *run) perform(ctx context.Context, steps ...step) error {
 func (s *run) drill(ctx context.Context) (passed bool, err error) {
 	s.UI.Print("\nChecking what would come back if the state were lost:\n")
 	if s.result.Drill, err = s.Drill(ctx); err != nil {
-		return false, fmt.Errorf("the wrapper is installed, but the drill could not run: %w", err)
+		return false, fmt.Errorf("the changes are made, but the drill could not run: %w", err)
 	}
 	return s.result.Drill.Passed, nil
 }

@@ -27,6 +27,9 @@ const installOnlyHint = "To install the wrapper without access to the state or A
 // previewTags reads the state and the tags, and makes the checks that need them. It returns the resources to tag.
 func (s *run) previewTags(ctx context.Context, edits bool) ([]inventory.StateResource, error) {
 	err := s.readState(ctx)
+	if err == nil {
+		err = s.detectEstate(ctx)
+	}
 	resources := s.wrappedResources()
 	if err != nil || len(resources) == 0 && s.Undo {
 		return nil, err
@@ -147,6 +150,8 @@ func (s *run) readState(ctx context.Context) error {
 		estate := cmp.Or(resource.Provider.Estate, s.Estate)
 		if resource.Provider.Estate == "" && s.severalEstates && !s.Undo && !usesRootBlock(resource) {
 			estate = "" // any of them may be meant
+		} else if !s.keepsTags(resource) {
+			estate = ""
 		}
 		if s.Undo && s.installation.Wrapped { // TOFU_ESTATE may be set only where applies run
 			estate = cmp.Or(estate, resource.RecordedEstate())
@@ -238,8 +243,10 @@ func (s *run) printUntagged() error {
 		mark.PrintTransfer(s.UI, s.commands(), cmp.Or(s.Estate, "NAME"), s.result.Resources)
 	}
 	if s.Write && s.count(retag.Failed) > 0 {
-		s.UI.Print("\nFor those that failed, correct the cause and run this command again. Or, when it has finished, run\n"+
-			"\"%s\", which changes the tags through hashicorp/aws.", s.commands().CLI("apply"))
+		s.UI.Print("\nFor those that failed, correct the cause and run this command again.")
+		if !s.TagsOnly {
+			s.UI.Print("Or, when it has finished, let hashicorp/aws change their tags:\n\n  %s", s.commands().CLI("apply"))
+		}
 	}
 	return err
 }

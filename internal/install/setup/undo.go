@@ -15,7 +15,10 @@ func (s *run) checkUndo() error {
 	if inventory.InOtherAccounts(s.session, s.state) && s.isProtected() {
 		return diagnostics.Error("Wrong AWS account", fmt.Sprintf("The credentials are of the account %s, which has none of the state's "+
 			"resources, so their tags cannot be removed. Nothing was changed.", s.session.Account),
-			"Use the credentials and variables of a plan, and run this command again.")
+			"Use the credentials and variables of a plan, and run this command again.",
+			diagnostics.Advice("If only a pipeline can reach that account, remove estate from the provider blocks, and unset "+
+				"TOFU_ESTATE. Then let the wrapper remove the tags there, and remove the wrapper", s.commands().CLI("apply"),
+				s.command("-undo -write")))
 	}
 	var outdated []string
 	for _, r := range s.result.Resources {
@@ -32,7 +35,9 @@ func (s *run) checkUndo() error {
 }
 
 // isProtected reports whether an undo has more to remove than tags. The estate may come from TOFU_ESTATE.
-func (s *run) isProtected() bool { return s.settings.ConfiguresWrapper() || s.installation.Wrapped }
+func (s *run) isProtected() bool {
+	return s.settings.ConfiguresWrapper() || s.installation.Wrapped || s.settings.IgnoresOwnership()
+}
 
 // checkOtherOwners stops an undo that would take away what keeps this state from destroying the resources of another one.
 func (s *run) checkOtherOwners() error {
@@ -47,7 +52,7 @@ func (s *run) checkOtherOwners() error {
 	}
 	return diagnostics.Error("Resource has another owner",
 		diagnostics.Listed("The tags of these resources do not show that this state manages them. "+
-			"Without the wrapper, an apply could change or destroy them. Nothing was changed.", diagnostics.Abridged(left)),
+			"After the undo, an apply could change or destroy them. Nothing was changed.", diagnostics.Abridged(left)),
 		"If this is an old state or a copy, use the current one in its own directory and workspace.",
 		diagnostics.Advice("If a resource belongs to another state, remove its block and run", s.commands().State("rm")+" ADDRESS"),
 		diagnostics.Advice("If this state was moved here, and the old location is no longer used, run", s.again("-anywhere -undo")))

@@ -69,6 +69,7 @@ func readProviderBlock(m *configuration.Instance, block *configuration.Resource,
 		return err == nil && (v.IsNull() || gocty.FromCtyValue(v, into) == nil)
 	}
 	b := Block{Name: block.Type, Module: addrs.ModulePath(m.Path), Key: rep.Index.String(), Access: accessArguments(m, block, rep)}
+	b.IgnoresOwnership = ignoresOwnership(m, block, rep)
 	var args ownership.Arguments
 	if estate := block.Args[ownership.EstateArgument]; estate != nil {
 		b.SetsEstate, b.constant = true, len(estate.Expr.Variables()) == 0
@@ -118,6 +119,31 @@ func accessArguments(m *configuration.Instance, block *configuration.Resource, r
 	}
 	out, _ := cty.ObjectVal(values).UnmarkDeep()
 	return out
+}
+
+// The nested block and its argument with which hashicorp/aws leaves tags alone, and the prefix of all ownership tags.
+const (
+	IgnoreBlock, IgnoreArgument = "ignore_tags", "key_prefixes"
+	IgnoredPrefix               = "tofu-"
+)
+
+func ignoresOwnership(m *configuration.Instance, block *configuration.Resource, rep configuration.Repetition) (ignores bool) {
+	value := nestedBlocks(m, block, rep, IgnoreBlock)
+	if a := block.Args[IgnoreBlock]; a != nil { // JSON
+		value, _ = m.Value(a.Expr, rep)
+	}
+	value, _ = value.UnmarkDeep()
+	_ = cty.Walk(value, func(path cty.Path, v cty.Value) (bool, error) { // the function returns no error
+		isPrefix := slices.ContainsFunc(path, func(step cty.PathStep) bool {
+			attribute, _ := step.(cty.GetAttrStep)
+			return attribute.Name == IgnoreArgument
+		})
+		if isPrefix && v.Type() == cty.String && v.IsKnown() && !v.IsNull() && v.AsString() != "" {
+			ignores = ignores || strings.HasPrefix(IgnoredPrefix, v.AsString())
+		}
+		return true, nil
+	})
+	return ignores
 }
 
 func blockType(b *hclsyntax.Block) string {

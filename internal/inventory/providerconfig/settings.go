@@ -32,6 +32,8 @@ type Block struct {
 	Native bool
 	// SetsEstate is true if the block has an estate argument, and constant if that uses no variables.
 	SetsEstate, constant bool
+	// IgnoresOwnership is true if ignore_tags covers the ownership tags, as it must without the wrapper.
+	IgnoresOwnership bool
 	// source is that of the provider, as the module names it.
 	source string
 }
@@ -102,6 +104,24 @@ func missingVariable(tree *configuration.Tree, d *hcl.Diagnostic) (name string, 
 // ConfiguresWrapper reports whether a block of hashicorp/aws has an estate argument.
 func (p Settings) ConfiguresWrapper() bool {
 	return slices.ContainsFunc(p.Blocks, func(b Block) bool { return b.SetsEstate && !b.Native })
+}
+
+// IgnoresOwnership reports whether a block of hashicorp/aws in the root module ignores the ownership tags.
+func (p Settings) IgnoresOwnership() bool {
+	return slices.ContainsFunc(p.Blocks, func(b Block) bool { return b.IgnoresOwnership && b.Module == "" && !b.Native })
+}
+
+// RemovingBlocks returns the provider blocks whose applies would remove ownership tags from resources, if hashicorp/aws runs
+// without the wrapper.
+func (p Settings) RemovingBlocks(resources []inventory.StateResource) (addresses []string) {
+	for _, r := range resources {
+		block := cmp.Or(r.Provider.Block, "aws")
+		ignores := func(b Block) bool { return b.IgnoresOwnership && b.Address() == block }
+		if r.Taggable && !r.IsNative() && !slices.Contains(addresses, block) && !slices.ContainsFunc(p.Blocks, ignores) {
+			addresses = append(addresses, block)
+		}
+	}
+	return addresses
 }
 
 // PreviousEstates returns the previous_estates of the provider blocks that are for an estate.

@@ -209,7 +209,7 @@ func (d *run) advisor(ctx context.Context) Advisor {
 	if d.Commands.OmitsVariables {
 		note = " Add the drill's -var options to the mark command."
 	}
-	if !d.settings.Wrapped(d.resources) {
+	if !d.settings.Wrapped(d.resources) && len(d.settings.RemovingBlocks(d.resources)) > 0 {
 		note += ` The aws provider block must have ignore_tags { key_prefixes = ["tofu-"] }, or an apply removes the tags.`
 	}
 	return Advisor{

@@ -35,6 +35,10 @@ type Block interface {
 	Insert(args []Argument, after ...string)
 	// RemoveLeadingEmptyLine removes an empty line after the opening brace, which Insert and Remove can leave.
 	RemoveLeadingEmptyLine()
+	// AddElement adds a string to a list in a nested block, and creates both if necessary. RemoveElement is its reverse. They
+	// return false, and change nothing, if the list is not written out in a single block.
+	AddElement(l NestedList, element string) bool
+	RemoveElement(l NestedList, element string) bool
 	// HasRequirements and Require read and extend the required_providers of a terraform block.
 	HasRequirements() bool
 	Require(name, source string)
