@@ -23,7 +23,8 @@ func findExamples(corpus string, selected []string) ([]string, error) {
 		if name := entry.Name(); path != "." && (name == "modules" || name[0] == '_' || name[0] == '.') {
 			return fs.SkipDir
 		}
-		if len(configurationFiles(filepath.Join(corpus, path))) > 0 {
+		_, noManifest := os.Stat(filepath.Join(corpus, path, manifestFile))
+		if noManifest == nil || len(configurationFiles(filepath.Join(corpus, path))) > 0 {
 			found = append(found, path)
 			return fs.SkipDir
 		}

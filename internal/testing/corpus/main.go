@@ -25,11 +25,14 @@ Runs a copy of each configuration in DIR against the AWS emulator, along these r
   1     bare apply, bare plan, protection on, plan, lost state, apply, plan, destroy
   2     the same from a wrapped first apply
   3     wrapped apply, mark -write, plan, drill, lost state, recover -state-out, state push, plan, destroy
+  roots prerequisites, bare apply and plan with the configuration's own roles, profiles and S3 backend,
+        setup -write, lost state, and in a new clone setup -install-only, recover -state-out, state push, plan
   bare  hashicorp/aws alone, to check that a configuration works on the emulator
 
-A configuration is a topmost directory with .tf files. Directories named "modules", "_*" or ".*" are not searched.
-Put variable values in *.auto.tfvars. The state is always local. Provisioners do run: use configurations you trust.
-Except in route 3, a file NAME.pinned replaces NAME, for example to put a constant in place of a random name.
+A configuration is a topmost directory with .tf files or a corpus.yaml. Directories named "modules", "_*" or ".*" are not
+searched. Put variable values in *.auto.tfvars. Provisioners do run: use configurations you trust.
+In routes 1, 2 and bare, a file NAME.pinned replaces NAME, for example to put a constant in place of a random name.
+Only route roots keeps an S3 backend, and applies the prerequisites in _before. docs/guides/corpus.md describes its files.
 
 A route ends as whole (all resources recovered), stopped (the recovery plan refused, without a write),
 incomplete (recover listed what it could not bring back) or failed.
@@ -79,7 +82,7 @@ func parseFlags() options {
 	flag.StringVar(&o.baselines, "baselines", "", "save what the bare provider does in this `directory`, "+
 		"for later runs of route 2;\nempty it when the corpus, the emulator or hashicorp/aws changes")
 	flag.IntVar(&o.jobs, "j", 4, "how many configurations run at once")
-	flag.BoolVar(&o.destroy, "destroy", true, "end each route with a destroy")
+	flag.BoolVar(&o.destroy, "destroy", true, "end each route but roots with a destroy")
 	flag.BoolVar(&o.drill, "drill", true, "run drill in route 3")
 	flag.BoolVar(&o.hold, "hold", false, "stop route 3 after mark, and keep the emulators running until interrupted")
 	flag.StringVar(&o.resume, "resume", "", "run the rest of route 3, without the destroy, in the `directory` of a -hold")

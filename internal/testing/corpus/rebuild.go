@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -74,7 +73,7 @@ func (r *route) rebuildState(ctx context.Context) error {
 func (r *route) report(ctx context.Context, command string, args ...string) (report, error) {
 	s := r.run(ctx, command, r.tools.provider, append([]string{command, "-json", "-cli", r.tools.cli}, args...)...)
 	r.checkReadOnly(s)
-	if exit, ok := errors.AsType[*exec.ExitError](s.err); s.err != nil && (!ok || exit.ExitCode() != 1) {
+	if !s.completed() {
 		return nil, s.err
 	}
 	parsed, err := parseReport(s.output)
@@ -92,13 +91,14 @@ func parseReport(output string) (report, error) {
 	var document struct {
 		Drill, Recover struct{ Instances []reportEntry }
 	}
-	start := max(strings.Index("\n"+output, "\n{"), 0) // The output includes stderr.
-	if err := json.NewDecoder(strings.NewReader(output[start:])).Decode(&document); err != nil {
+	if err := decodeOutput(output, &document); err != nil {
 		return nil, err
 	}
-	parsed := report{}
-	for _, entry := range slices.Concat(document.Drill.Instances, document.Recover.Instances) {
-		parsed[entry.Address] = entry
-	}
-	return parsed, nil
+	return newReport(slices.Concat(document.Drill.Instances, document.Recover.Instances)), nil
+}
+
+// decodeOutput reads the JSON object in a command's output, which includes stderr.
+func decodeOutput(output string, into any) error {
+	start := max(strings.Index("\n"+output, "\n{"), 0)
+	return json.NewDecoder(strings.NewReader(output[start:])).Decode(into)
 }

@@ -20,6 +20,14 @@ type report map[string]reportEntry
 
 type reportEntry struct{ Address, Outcome, Cause, Reason string }
 
+func newReport(entries []reportEntry) report {
+	r := report{}
+	for _, entry := range entries {
+		r[entry.Address] = entry
+	}
+	return r
+}
+
 // listed describes the instances that need the user's attention.
 func (r report) listed() []string {
 	var out []string
@@ -102,4 +110,21 @@ func (r *result) checkSamePlan(before, after step) {
 	for _, difference := range differences {
 		r.notes = append(r.notes, after.name+": "+difference)
 	}
+}
+
+// checkLastPlan is checkSamePlan for a plan that may fail. That is an error unless recover has listed an instance.
+func (r *result) checkLastPlan(before, after step) error {
+	if after.err == nil {
+		r.checkSamePlan(before, after)
+		if r.lastPlan = "same"; r.planDifferences > 0 {
+			r.lastPlan = "differs"
+		}
+		return nil
+	}
+	if r.lastPlan = "fails"; len(r.listed) == 0 {
+		return after.err
+	}
+	r.checkReadOnly(after)
+	r.notes = append(r.notes, after.err.Error())
+	return nil
 }

@@ -16,6 +16,9 @@ const (
 	applies    = "applies" // The bare route and a held one recover nothing.
 )
 
+// notRun fills a cell of the table if the route ended before that step.
+const notRun = "not run"
+
 // result collects the findings of one route.
 type result struct {
 	exampleName, routeName string
@@ -24,11 +27,13 @@ type result struct {
 	problems, stops, notes []string
 	wallTime, cpuTime      time.Duration
 
-	// The rest is for route 3.
+	// The rest is for routes 3 and roots.
 	held               bool
 	wrong, missing     int // AWS instances.
 	drilled, predicted int // Instances of all providers.
 	planDifferences    int
+	lastPlan           string   // Whether it is the same, differs or fails.
+	leftOut            int      // Instances of the original that the configuration lacks.
 	listed             []string // What recover could not bring back.
 }
 
@@ -44,6 +49,17 @@ func (r *result) outcome() string {
 		return applies
 	}
 	return whole
+}
+
+// drillVerdict tells whether the drill predicted the outcome of every instance.
+func (r *result) drillVerdict() string {
+	switch {
+	case r.drilled == 0:
+		return notRun
+	case r.predicted < r.drilled:
+		return "wrong"
+	}
+	return "right"
 }
 
 // fail records a problem, if there are findings.

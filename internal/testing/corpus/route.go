@@ -19,9 +19,10 @@ const (
 	routeExisting = "1"
 	routeNew      = "2"
 	routeRebuild  = "3"
+	routeRoots    = "roots"
 )
 
-var allRoutes = []string{routeBare, routeExisting, routeNew, routeRebuild}
+var allRoutes = []string{routeBare, routeExisting, routeNew, routeRebuild, routeRoots}
 
 // route takes one configuration from an empty account to its destroy. A method returns an error if the route cannot go
 // on, and records any other problem in the result.
@@ -75,6 +76,9 @@ func routeDir(work, example, route string) string {
 }
 
 func (r *route) follow(ctx context.Context, e *emulator) (err error) {
+	if r.manifest, err = readManifest(filepath.Join(r.tools.corpus, r.example)); err != nil {
+		return err
+	}
 	if r.proxy, err = faultproxy.Start(e.url); err != nil {
 		return err
 	}
@@ -96,6 +100,8 @@ func (r *route) stages(e *emulator) []stage {
 		return []stage{r.checkout, r.createMarked, func(context.Context) error { return r.hold(e) }}
 	case r.tools.resume != "":
 		return []stage{r.checkout, r.resume, r.rebuildState}
+	case r.routeName == routeRoots:
+		return append([]stage{reset}, r.rootStages(e)...)
 	}
 	return map[string][]stage{
 		routeBare:     {reset, r.checkout, r.measureBaseline, r.destroy},

@@ -3,6 +3,8 @@ package main
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
+	"os/exec"
 	"slices"
 	"strings"
 
@@ -26,19 +28,23 @@ type step struct {
 	plan           plan
 	planFile       string
 	changedOutputs []string
+	outputs        map[string]json.RawMessage // Those of an apply, unless they are sensitive.
 }
 
 type diagnostic struct{ Severity, Summary, Detail, Address string }
 
 // parseOutput reads the CLI's machine-readable output.
 func parseOutput(output []byte) step {
-	s := step{output: string(output), plan: plan{}}
+	s := step{output: string(output), plan: plan{}, outputs: map[string]json.RawMessage{}}
 	for line := range bytes.Lines(output) {
 		var message struct {
 			Type       string
 			Diagnostic diagnostic
-			Outputs    map[string]struct{ Action string }
-			Change     struct {
+			Outputs    map[string]struct {
+				Action string
+				Value  json.RawMessage
+			}
+			Change struct {
 				Action   string
 				Resource struct{ Addr string }
 			}
@@ -52,6 +58,11 @@ func parseOutput(output []byte) step {
 			s.changedOutputs = slices.DeleteFunc(sortedKeys(message.Outputs), func(name string) bool {
 				return message.Outputs[name].Action == "noop"
 			})
+			for name, output := range message.Outputs {
+				if output.Value != nil {
+					s.outputs[name] = output.Value
+				}
+			}
 		case message.Type == "planned_change":
 			s.plan[message.Change.Resource.Addr] = change{Action: message.Change.Action}
 		}
@@ -68,6 +79,12 @@ func (s step) messages(severity string) []string {
 		}
 	}
 	return out
+}
+
+// completed reports whether a command of terraform-provider-estate ran to its end, with or without findings.
+func (s step) completed() bool {
+	exit, ok := errors.AsType[*exec.ExitError](s.err)
+	return s.err == nil || ok && exit.ExitCode() == 1
 }
 
 func (s step) reports(summary string) bool {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"text/tabwriter"
@@ -19,32 +20,41 @@ func tables(results []*result) string {
 	return text.String()
 }
 
-// column is a number that is printed for each example, and summed.
+// column is printed for each example. Numbers are summed, and words are counted.
 type column struct {
 	title string
-	value func(*result) int
+	value func(*result) any
 }
 
 func columns(route string) []column {
 	all := []column{
-		{"AWS instances", func(r *result) int { return r.instances }},
-		{"Same id", func(r *result) int { return r.recovered }},
+		{"AWS instances", func(r *result) any { return r.instances }},
+		{"Same id", func(r *result) any { return r.recovered }},
 	}
-	if route == routeRebuild {
+	switch route {
+	case routeRoots:
 		all = append(all,
-			column{"Wrong", func(r *result) int { return r.wrong }},
-			column{"Missing", func(r *result) int { return r.missing }},
-			column{"Plan differences", func(r *result) int { return r.planDifferences }},
-			column{"Drilled", func(r *result) int { return r.drilled }},
-			column{"Predicted", func(r *result) int { return r.predicted }},
+			column{"Wrong", func(r *result) any { return r.wrong }},
+			column{"Missing", func(r *result) any { return r.missing }},
+			column{"Plan", func(r *result) any { return cmp.Or(r.lastPlan, notRun) }},
+			column{"Drill", func(r *result) any { return r.drillVerdict() }},
+			column{"Left out", func(r *result) any { return r.leftOut }},
 		)
-	} else {
+	case routeRebuild:
 		all = append(all,
-			column{"Tag writes", func(r *result) int { return r.tagWrites }},
-			column{"Drift writes", func(r *result) int { return r.driftWrites }},
+			column{"Wrong", func(r *result) any { return r.wrong }},
+			column{"Missing", func(r *result) any { return r.missing }},
+			column{"Plan differences", func(r *result) any { return r.planDifferences }},
+			column{"Drilled", func(r *result) any { return r.drilled }},
+			column{"Predicted", func(r *result) any { return r.predicted }},
+		)
+	default:
+		all = append(all,
+			column{"Tag writes", func(r *result) any { return r.tagWrites }},
+			column{"Drift writes", func(r *result) any { return r.driftWrites }},
 		)
 	}
-	return append(all, column{"CPU seconds", func(r *result) int { return int(r.cpuTime.Seconds()) }})
+	return append(all, column{"CPU seconds", func(r *result) any { return int(r.cpuTime.Seconds()) }})
 }
 
 func table(results []*result, columns []column) string {
@@ -58,7 +68,7 @@ func table(results []*result, columns []column) string {
 	}
 	row("Example", "Outcome", func(c column) any { return c.title })
 	row("---", "---", func(column) any { return "--:" })
-	sums, outcomes := map[string]int{}, map[string]int{}
+	outcomes := map[string]int{}
 	for _, r := range results {
 		outcome := r.outcome()
 		outcomes[outcome]++
@@ -66,16 +76,33 @@ func table(results []*result, columns []column) string {
 			reason, _, _ := strings.Cut(r.problems[0], "\n")
 			outcome += ": " + strings.ReplaceAll(reason, "|", `\|`)
 		}
-		row(r.exampleName, outcome, func(c column) any {
-			sums[c.title] += c.value(r)
-			return c.value(r)
-		})
+		row(r.exampleName, outcome, func(c column) any { return c.value(r) })
 	}
-	var counts []string
-	for _, outcome := range sortedKeys(outcomes) {
-		counts = append(counts, fmt.Sprint(outcomes[outcome], " ", outcome))
-	}
-	row("Total", strings.Join(counts, ", "), func(c column) any { return sums[c.title] })
+	row("Total", listCounts(outcomes), func(c column) any { return c.total(results) })
 	_ = aligned.Flush()
 	return text.String()
+}
+
+func (c column) total(results []*result) any {
+	sum, words := 0, map[string]int{}
+	for _, r := range results {
+		switch value := c.value(r).(type) {
+		case int:
+			sum += value
+		case string:
+			words[value]++
+		}
+	}
+	if len(words) > 0 {
+		return listCounts(words)
+	}
+	return sum
+}
+
+func listCounts(counts map[string]int) string {
+	var out []string
+	for _, word := range sortedKeys(counts) {
+		out = append(out, fmt.Sprint(counts[word], " ", word))
+	}
+	return strings.Join(out, ", ")
 }

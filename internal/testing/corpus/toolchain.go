@@ -8,15 +8,18 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"runtime"
+	"slices"
 	"strings"
 	"sync"
 )
 
-// The two ways to run hashicorp/aws.
+// The ways to run hashicorp/aws.
 const (
-	bare    = "bare"
-	wrapped = "wrapped"
+	bare     = "bare"
+	wrapped  = "wrapped"
+	mirrored = "mirrored" // Installed by init, so that setup can wrap it.
 )
 
 const estate = "corpus"
@@ -44,6 +47,11 @@ func newToolchain(o options, work string) (*toolchain, error) {
 			return nil, fmt.Errorf("%s must name an existing path (see -help): %w", name, err)
 		}
 		if *path, err = filepath.Abs(os.Getenv(name)); err != nil {
+			return nil, err
+		}
+	}
+	if slices.Contains(o.routes, routeRoots) {
+		if err := t.mirror(); err != nil {
 			return nil, err
 		}
 	}
@@ -80,6 +88,23 @@ func (t *toolchain) install(mode, program string) error {
 		os.Symlink(program, filepath.Join(t.path(mode), "terraform-provider-aws")),
 		os.WriteFile(t.path(mode+".tfrc"), []byte(config+"  }\n}\n"), 0o644),
 	)
+}
+
+// mirror writes a CLI configuration in which filesystem mirrors stand in for the registries.
+func (t *toolchain) mirror() error {
+	name := filepath.Base(t.aws)
+	version := regexp.MustCompile(`\d+\.\d+\.\d+`).FindString(name)
+	if version == "" {
+		return fmt.Errorf("route %s needs the version in the name of ESTATE_AWS, as in terraform-provider-aws_v6.0.0", routeRoots)
+	}
+	for _, host := range []string{"registry.terraform.io", "registry.opentofu.org"} {
+		dir := filepath.Join(t.path(mirrored), host, "hashicorp", "aws", version, runtime.GOOS+"_"+runtime.GOARCH)
+		if err := errors.Join(os.MkdirAll(dir, 0o755), os.Symlink(t.aws, filepath.Join(dir, name))); err != nil {
+			return err
+		}
+	}
+	const config = "provider_installation {\n  filesystem_mirror { path = %q }\n  filesystem_mirror { path = %q }\n}\n"
+	return os.WriteFile(t.path(mirrored+".tfrc"), fmt.Appendf(nil, config, t.path(mirrored), t.plugins), 0o644)
 }
 
 // environment returns a command's whole environment. It has none of the user's credentials.

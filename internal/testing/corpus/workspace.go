@@ -17,31 +17,57 @@ const stateFile = "terraform.tfstate"
 
 // workspace runs commands in a copy of one configuration.
 type workspace struct {
-	tools   *toolchain
-	proxy   *faultproxy.Proxy
-	example string
-	logs    string // The directory for logs and plan files.
-	home    string // The directory for the copy of the corpus. A resumed run uses the held one, whose path is in the tags.
-	mode    string // Either bare or wrapped.
-	pinned  bool   // Whether the .pinned files apply.
-	steps   int
-	cpu     time.Duration
+	tools     *toolchain
+	proxy     *faultproxy.Proxy
+	example   string
+	logs      string // The directory for logs and plan files.
+	home      string // The directory for the copy of the corpus. A resumed run uses the held one, whose path is in the tags.
+	mode      string // How hashicorp/aws is run.
+	pinned    bool   // Whether the .pinned files apply.
+	manifest  manifest
+	variables []string // What overrides the toolchain's environment.
+	steps     int
+	cpu       time.Duration
 }
 
-func (w *workspace) dir() string       { return filepath.Join(w.home, "corpus", w.example) }
+func (w *workspace) dir() string       { return filepath.Join(w.home, "corpus", w.example, w.manifest.Root) }
 func (w *workspace) statePath() string { return filepath.Join(w.dir(), stateFile) }
 
 // checkout replaces the working directory with a fresh copy, which has no state and no local data of the wrapper.
-// The whole corpus is copied, because a configuration may use modules anywhere in it.
 func (w *workspace) checkout(ctx context.Context) error {
-	root := filepath.Join(w.home, "corpus")
-	err := errors.Join(os.MkdirAll(w.logs, 0o755), os.RemoveAll(root), copyTree(w.tools.corpus, root))
+	err := w.copyFiles()
 	if w.pinned {
 		err = errors.Join(err, pin(w.dir()))
 	}
 	if err := errors.Join(err, localize(w.dir())); err != nil {
 		return err
 	}
+	return w.getModules(ctx)
+}
+
+// checkoutAdapted is checkout for a configuration that keeps its backend and its profiles.
+func (w *workspace) checkoutAdapted(ctx context.Context) error {
+	if err := errors.Join(w.copyFiles(), adapt(filepath.Join(w.home, "corpus"))); err != nil {
+		return err
+	}
+	if err := w.getModules(ctx); err != nil {
+		return err
+	}
+	return adapt(w.dir()) // The downloaded modules have version constraints too.
+}
+
+// copyFiles copies a directory with a manifest, or else the whole corpus, because modules may be anywhere in it.
+func (w *workspace) copyFiles() error {
+	root, part := filepath.Join(w.home, "corpus"), "."
+	if w.manifest.exists {
+		part = w.example
+	}
+	return errors.Join(
+		os.MkdirAll(w.logs, 0o755), os.RemoveAll(root), copyTree(filepath.Join(w.tools.corpus, part), filepath.Join(root, part)),
+	)
+}
+
+func (w *workspace) getModules(ctx context.Context) error {
 	get := exec.CommandContext(ctx, w.tools.cli, "get", "-no-color")
 	get.Dir = w.dir()
 	get.Env = append(os.Environ(), "TF_DATA_DIR=.terraform", "CHECKPOINT_DISABLE=1") // Remote modules need the user's settings.
@@ -68,7 +94,7 @@ func (w *workspace) run(ctx context.Context, name, program string, args ...strin
 	ctx, cancel := context.WithTimeout(ctx, w.tools.timeout)
 	defer cancel()
 	command := exec.CommandContext(ctx, program, args...)
-	command.Dir, command.Env = w.dir(), w.tools.environment(w.mode, w.proxy.URL())
+	command.Dir, command.Env = w.dir(), append(w.tools.environment(w.mode, w.proxy.URL()), w.variables...)
 	command.Stdout, command.Stderr = log, log
 	command.Cancel = func() error { return command.Process.Signal(os.Interrupt) } // Lets the CLI stop its providers.
 	command.WaitDelay = time.Minute
@@ -93,9 +119,9 @@ func (w *workspace) cli(ctx context.Context, name, verb string, args ...string) 
 }
 
 // plan saves a plan, and finds the attributes that it changes.
-func (w *workspace) plan(ctx context.Context, name string) step {
+func (w *workspace) plan(ctx context.Context, name string, args ...string) step {
 	file := filepath.Join(w.logs, fmt.Sprintf("%02d.tfplan", w.steps+1))
-	s := w.cli(ctx, name, "plan", "-out="+file)
+	s := w.cli(ctx, name, "plan", append([]string{"-out=" + file}, args...)...)
 	if s.err == nil {
 		s.planFile, s.err = file, s.plan.readAttributes(file)
 	}

@@ -1,0 +1,112 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/clis"
+)
+
+// The root module in testdata checks for itself that each of its credentials leads to the right account.
+func TestRootsRoute(t *testing.T) {
+	if os.Getenv("ESTATE_ALL") == "" || os.Getenv("ESTATE_PROVIDER") == "" {
+		t.Skip("a long run: make test SAFETY=1")
+	}
+	corpus, err := filepath.Abs("testdata")
+	must(t, err)
+	t.Chdir(filepath.Join("..", "..", ".."))
+	found, err := clis.Find(t.Context(), ".")
+	must(t, err)
+	if len(found) == 0 {
+		t.Skip("needs Terraform or OpenTofu")
+	}
+	logs := t.TempDir()
+	results, err := runCorpus(t.Context(), options{
+		corpus: corpus, cli: found[0].Path, keep: logs, routes: []string{routeRoots}, jobs: 1, timeout: 10 * time.Minute,
+	})
+	must(t, err)
+	equal(t, len(results), 1)
+	results[0].cpuTime = 0
+	const want = "| shop | 3 | 3 | 0 | 0 | same | right | 2 | 0 | whole |"
+	if got := tables(results); !strings.Contains(strings.Join(strings.Fields(got), " "), want) {
+		t.Fatalf("want the row %s in\n%s", want, got)
+	}
+
+	// A state that had survived would give the same row, but would keep its lineage.
+	var lineages [2]struct{ Lineage string }
+	for i, name := range []string{"lost.tfstate", "pushed.tfstate"} {
+		paths, err := filepath.Glob(filepath.Join(routeDir(filepath.Join(logs, "*"), "shop", routeRoots), name))
+		must(t, err)
+		content, err := os.ReadFile(paths[0])
+		must(t, err, decodeOutput(string(content), &lineages[i]))
+	}
+	if lineages[0] == lineages[1] {
+		t.Error("the state was not lost")
+	}
+}
+
+func TestAdaptSource(t *testing.T) {
+	for source, want := range map[string]string{
+		`terraform { required_version = "1.2.3" }`:                           `terraform { }`,
+		"terraform {\n backend \"http\" {}\n cloud {}\n}":                    `terraform { }`,
+		"terraform {\n backend \"s3\" {\n key = 1\n endpoints = {}\n}\n}":    `terraform { backend "s3" { key = 1 } }`,
+		"provider \"aws\" {\n version = 2\n profile = 1\n endpoints {}\n}":   `provider "aws" { profile = 1 }`,
+		"module \"m\" {\n version = 2\n}":                                    `module "m" { version = 2 }`,
+		"terraform {\n required_providers { a = \"2\" }\n}":                  `terraform { required_providers { a = ">= 0.0.0" } }`,
+		"terraform {\n required_providers { a = {version = 2, b = c.d} }\n}": `terraform { required_providers { a = {version = ">= 0.0.0", b = c.d} } }`,
+		`terraform { invalid`:                                                `terraform { invalid`,
+	} {
+		equal(t, strings.Join(strings.Fields(string(adaptSource([]byte(source)))), " "), want)
+	}
+}
+
+func TestReadManifest(t *testing.T) {
+	for content, want := range map[string]string{
+		"workspaces: a":           "field workspaces not found",
+		"root: ../other":          "not inside the directory",
+		"account: 7":              "12 digits",
+		"profiles: {a: }":         "profile a",
+		"left_out: [{what: WAF}]": "no count",
+	} {
+		_, err := readManifest(tree(t, map[string]string{manifestFile: content}))
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want an error with %q", content, err, want)
+		}
+	}
+	m, err := readManifest(tree(t, map[string]string{manifestFile: "account: 012345670123"}))
+	must(t, err)
+	equal(t, m.Account, "012345670123")
+}
+
+func TestLastPlan(t *testing.T) {
+	changed, broken := step{plan: plan{"a.b": {Action: "create"}}}, step{err: os.ErrInvalid}
+	for _, c := range []struct {
+		after   step
+		listed  []string
+		verdict string
+		failed  bool
+	}{
+		{step{}, nil, "same", false},
+		{changed, nil, "differs", true},
+		{changed, []string{"a.b"}, "differs", false},
+		{broken, nil, "fails", true},
+		{broken, []string{"a.b"}, "fails", false},
+	} {
+		r := result{listed: c.listed}
+		err := r.checkLastPlan(step{}, c.after)
+		equal(t, r.lastPlan, c.verdict)
+		equal(t, err != nil || r.outcome() == failed, c.failed)
+	}
+}
+
+func TestDrillVerdict(t *testing.T) {
+	var r result
+	equal(t, r.drillVerdict(), notRun)
+	for claimed, want := range map[string]string{instanceMissing: "right", instanceRecovered: "wrong"} {
+		r.checkPrediction(map[string]string{"a.b": instanceMissing}, report{"a.b": {Outcome: claimed}})
+		equal(t, r.drillVerdict(), want)
+	}
+}

@@ -1,0 +1,15 @@
+terraform {
+  backend "s3" {
+    bucket  = "shop-states"
+    key     = "names.tfstate"
+    profile = "states"
+  }
+}
+
+variable "queues" {
+  type = list(string)
+}
+
+output "queue" {
+  value = var.queues[0]
+}
