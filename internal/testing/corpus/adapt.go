@@ -46,12 +46,14 @@ func adaptSource(source []byte) []byte {
 			}
 			edits = append(edits, removals(nested.Body, "endpoint", "endpoints", "dynamodb_endpoint", "iam_endpoint",
 				"sts_endpoint", "shared_config_files", "shared_credentials_file", "shared_credentials_files")...)
+			edits = append(edits, pathStyle(nested, "use_path_style")...)
 		}
 	}
 	for _, block := range blocks(body, "provider") {
 		edits = append(edits, removals(block.Body, "version")...)
 		if slices.Contains(block.Labels, "aws") {
 			edits = append(edits, removals(block.Body, "endpoints", "shared_config_files", "shared_credentials_files", "estate")...)
+			edits = append(edits, pathStyle(block, "s3_use_path_style")...)
 		}
 	}
 	slices.SortFunc(edits, func(a, b edit) int { return cmp.Compare(b.at.Start.Byte, a.at.Start.Byte) })
@@ -80,6 +82,20 @@ func unpinned(settings *hclsyntax.Body) []edit {
 		}
 	}
 	return edits
+}
+
+// pathStyle sets an argument that keeps bucket names out of host names. Over plain HTTP, the SDK would put a name with
+// dots in front of the emulator's IP address. A block with only an alias stays so, because a caller can pass it a provider.
+func pathStyle(block *hclsyntax.Block, argument string) []edit {
+	arguments := block.Body.Attributes
+	settings := len(arguments) + len(block.Body.Blocks)
+	if arguments["alias"] != nil {
+		settings--
+	}
+	if settings == 0 || arguments[argument] != nil || arguments["force_path_style"] != nil {
+		return nil
+	}
+	return []edit{{block.OpenBraceRange, "{\n"}, {block.CloseBraceRange, "\n  " + argument + " = true\n}"}}
 }
 
 // removals deletes arguments and nested blocks by name.

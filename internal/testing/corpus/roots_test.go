@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -49,17 +50,20 @@ func TestRootsRoute(t *testing.T) {
 }
 
 func TestAdaptSource(t *testing.T) {
-	for source, want := range map[string]string{
-		`terraform { required_version = "1.2.3" }`:                           `terraform { }`,
-		"terraform {\n backend \"http\" {}\n cloud {}\n}":                    `terraform { }`,
-		"terraform {\n backend \"s3\" {\n key = 1\n endpoints = {}\n}\n}":    `terraform { backend "s3" { key = 1 } }`,
-		"provider \"aws\" {\n version = 2\n profile = 1\n endpoints {}\n}":   `provider "aws" { profile = 1 }`,
-		"module \"m\" {\n version = 2\n}":                                    `module "m" { version = 2 }`,
-		"terraform {\n required_providers { a = \"2\" }\n}":                  `terraform { required_providers { a = ">= 0.0.0" } }`,
-		"terraform {\n required_providers { a = {version = 2, b = c.d} }\n}": `terraform { required_providers { a = {version = ">= 0.0.0", b = c.d} } }`,
-		`terraform { invalid`:                                                `terraform { invalid`,
+	const settings, provider = "terraform {\n%s\n}", "provider \"aws\" {\n%s\n}"
+	for _, c := range []struct{ block, body, want string }{
+		{settings, `required_version = "1.2.3"`, ""},
+		{settings, "backend \"http\" {}\ncloud {}", ""},
+		{settings, `backend "s3" { endpoints = {} }`, `backend "s3" { use_path_style = true }`},
+		{settings, `required_providers { a = "2" }`, `required_providers { a = ">= 0.0.0" }`},
+		{settings, `required_providers { a = {version = 2, b = c.d} }`, `required_providers { a = {version = ">= 0.0.0", b = c.d} }`},
+		{settings, "required_version invalid", "required_version invalid"},
+		{provider, "version = 2\nprofile = 1\nendpoints {}", "profile = 1 s3_use_path_style = true"},
+		{provider, "alias = 1", "alias = 1"},
+		{provider, "s3_use_path_style = false", "s3_use_path_style = false"},
 	} {
-		equal(t, strings.Join(strings.Fields(string(adaptSource([]byte(source)))), " "), want)
+		got := adaptSource(fmt.Appendf(nil, c.block, c.body))
+		equal(t, strings.Fields(string(got)), strings.Fields(fmt.Sprintf(c.block, c.want)))
 	}
 }
 

@@ -2,7 +2,7 @@ terraform {
   required_version = "1.0.0"
 
   backend "s3" {
-    bucket         = "shop-states"
+    bucket         = "shop.states"
     dynamodb_table = "locks"
     assume_role    = { role_arn = "arn:aws:iam::333333333333:role/state" }
   }
@@ -17,7 +17,7 @@ variable "topic" {}
 
 data "terraform_remote_state" "names" {
   backend = "s3"
-  config  = { bucket = "shop-states", key = "names.tfstate", profile = "states" }
+  config  = { bucket = "shop-names", key = "names.tfstate", profile = "states" }
 }
 
 # This exists already, and is imported.

@@ -1,6 +1,6 @@
 terraform {
   backend "s3" {
-    bucket  = "shop-states"
+    bucket  = "shop-names"
     key     = "names.tfstate"
     profile = "states"
   }
