@@ -92,7 +92,7 @@ func (w writes) total() int {
 }
 
 var (
-	readOperation = regexp.MustCompile(`^(Validate|POST /(get|list)-)`) // Reads that the proxy takes for writes.
+	readOperation = regexp.MustCompile(`^(Validate|Admin(Get|List)|POST /(get|list)-)`) // Reads that the proxy takes for writes.
 	tagOperation  = regexp.MustCompile(`^((Tag|Untag)[A-Z]\w*|\w+Tags((To|From|For)\w+)?|\w+Tagging)$`)
 	tagPath       = regexp.MustCompile(`^[A-Z]+ (/[^/]*\d[^/]*)?/(tags|tagging|resource-tags)(/|$)`)
 	generatedID   = regexp.MustCompile(`[^/]*([0-9a-f]{8}|[0-9A-Z]{12})[^/]*`)

@@ -97,3 +97,8 @@ func TestStopped(t *testing.T) {
 	r.checkReadOnly(writing("ec2:CreateTags"))
 	equal(t, r.outcome(), failed)
 }
+
+func TestAdminReadsAreNotWrites(t *testing.T) {
+	_, others := countWrites(writing("cognito-idp:AdminGetUser", "cognito-idp:AdminListGroupsForUser", "cognito-idp:AdminCreateUser").calls)
+	equal(t, others, writes{"cognito-idp:AdminCreateUser": 1})
+}
