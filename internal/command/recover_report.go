@@ -2,8 +2,10 @@ package command
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 )
 
@@ -14,43 +16,135 @@ var rebuiltSections = []struct {
 }{
 	{recovery.Recovered, "recovered", ""},
 	{recovery.Kept, "kept from the remaining state", ""},
-	{recovery.Harmless, "left to the next apply", "Left to the next apply, without harm"},
-	{recovery.Orphan, "orphaned", "Orphans"},
-	{recovery.Partial, "recovered with problems", "Recovered with problems"},
 	{recovery.Missing, "not recovered", "Not recovered"},
+	{recovery.Partial, "recovered with problems", "Recovered with problems"},
+	{recovery.Orphan, "orphaned", "Orphans"},
+	{recovery.Harmless, "left to the next apply", "Left to the next apply, without harm"},
 }
 
-func printRebuilt(in *invocation, result *recovery.Result) {
-	byOutcome := map[recovery.Outcome][]recovery.Instance{}
-	var changing, counts []string
-	for _, i := range result.Instances {
-		byOutcome[i.Outcome] = append(byOutcome[i.Outcome], i)
-		if i.Outcome == recovery.Recovered && len(i.Changes) > 0 {
-			changing = append(changing, fmt.Sprintf("  %s: %s\n", i.Address, strings.Join(i.Changes, ", ")))
-		}
-	}
-	if len(changing) > 0 {
-		in.print("Recovered, but the next apply may update or replace them for these arguments:\n\n%s", strings.Join(changing, ""))
-	}
+func printRebuilt(in *invocation, result *recovery.Result, lines diagnostics.Commands) {
+	in.print("%s", rebuiltReport(result, lines))
+}
+
+// rebuiltReport has the counts, then each root cause once, and then the next plan.
+func rebuiltReport(result *recovery.Result, lines diagnostics.Commands) string {
+	followers, folded := recovery.Followers(result.Instances)
+	var counts, parts []string
 	for _, section := range rebuiltSections {
-		all := byOutcome[section.outcome]
+		all := slices.DeleteFunc(slices.Clone(result.Instances), func(i recovery.Instance) bool { return i.Outcome != section.outcome })
 		if len(all) > 0 || section.outcome == recovery.Recovered {
 			counts = append(counts, fmt.Sprintf("%d %s", len(all), section.count))
 		}
+		all = slices.DeleteFunc(all, func(i recovery.Instance) bool { return folded[i.Address] })
 		if len(all) == 0 || section.heading == "" {
 			continue
 		}
-		in.print("%s:\n", section.heading)
-		for _, i := range all {
-			in.print("  %s\n    %s\n    %s", strings.TrimSuffix(i.Address+" ("+i.ID+")", " ()"), i.Reason, i.Consequence)
-			for _, choice := range i.Choices {
-				in.print("    - %s", choice)
-			}
-			in.print("")
+		parts = append(parts, section.heading+":")
+		for _, group := range byExplanation(all) {
+			parts = append(parts, explainGroup(group, followers, lines))
 		}
 	}
-	for _, warning := range result.Warnings {
-		in.print("Warning: %s\n", warning)
+	if result.NextPlan != nil {
+		parts = append(parts, result.NextPlan.Describe("The next plan"))
 	}
-	in.print("Instances: %s.", strings.Join(counts, ", "))
+	if changed := changedInstances(result.Instances); len(changed) > 0 {
+		parts = append(parts, "These are in the state, and the next apply changes them:\n\n"+strings.Join(abridge(changed, 2), "\n"))
+	}
+	for _, warning := range result.Warnings {
+		parts = append(parts, wrapProse("Warning: "+warning))
+	}
+	headline := recovery.Paragraph(0, "Instances: "+strings.Join(counts, ", ")+".")
+	return strings.Join(append([]string{headline}, parts...), "\n\n")
+}
+
+// shownSteps returns one fix for each situation: the choices up to the first that has no condition.
+func shownSteps(i recovery.Instance) []recovery.Step {
+	isConditional := func(s recovery.Step) bool {
+		return strings.HasPrefix(s.Text, "If ") || strings.HasPrefix(s.Text, "Only if ")
+	}
+	for n, step := range i.Steps {
+		if !isConditional(step) {
+			return i.Steps[:n+1]
+		}
+	}
+	return i.Steps
+}
+
+// byExplanation groups the instances that differ only in their commands.
+func byExplanation(all []recovery.Instance) (groups [][]recovery.Instance) {
+	position := map[string]int{}
+	for _, i := range all {
+		key := i.Reason + i.Consequence
+		for _, step := range shownSteps(i) {
+			key += "\n" + step.Text
+		}
+		if _, ok := position[key]; !ok {
+			position[key], groups = len(groups), append(groups, nil)
+		}
+		groups[position[key]] = append(groups[position[key]], i)
+	}
+	return groups
+}
+
+func explainGroup(group []recovery.Instance, followers map[string][]string, lines diagnostics.Commands) string {
+	var names, following []string
+	for _, i := range group {
+		names = append(names, recovery.Paragraph(2, strings.TrimSuffix(i.Address+" ("+i.ID+")", " ()")))
+		following = append(following, followers[i.Address]...)
+	}
+	out := append(abridge(names, 2), recovery.Paragraph(4, group[0].Reason+" "+group[0].Consequence))
+	if len(following) > 0 {
+		out = append(out, recovery.Paragraph(4, recovery.DescribeFollowers(following)))
+	}
+	for n, step := range shownSteps(group[0]) {
+		label := "Fix: "
+		if n > 0 {
+			label = "Or: "
+		}
+		if step.Command == "" {
+			out = append(out, recovery.Paragraph(4, label+step.Text))
+			continue
+		}
+		var commands []string
+		for _, i := range group {
+			commands = append(commands, "      "+commandLine(lines, i.Steps[n].Command))
+		}
+		out = append(append(out, recovery.Paragraph(4, label+step.Text+":")), abridge(commands, 6)...)
+	}
+	if len(following) > 0 && group[0].Outcome == recovery.Missing {
+		out = append(out, recovery.Paragraph(4, "Once it is in the state, run recover again for what follows from it."))
+	}
+	return strings.Join(out, "\n")
+}
+
+// commandLine completes the arguments of the CLI with the directory and the variable files.
+func commandLine(lines diagnostics.Commands, arguments string) string {
+	subcommand, rest, _ := strings.Cut(arguments, " ")
+	if subcommand == "state" {
+		subcommand, rest, _ = strings.Cut(rest, " ")
+		return lines.State(subcommand) + " " + rest
+	}
+	return lines.CLI(subcommand) + " " + rest
+}
+
+// changedInstances lists the replacements, and then the updates.
+func changedInstances(all []recovery.Instance) []string {
+	var replaced, updated []string
+	for _, i := range all {
+		name := strings.TrimSuffix(i.Address+": "+strings.Join(i.Changes, ", "), ": ")
+		switch {
+		case i.Action == recovery.Replace || i.Replace:
+			replaced = append(replaced, recovery.Paragraph(2, "replace "+name))
+		case i.Action == recovery.Update || i.Action == "" && len(i.Changes) > 0:
+			updated = append(updated, recovery.Paragraph(2, "update  "+name))
+		}
+	}
+	return append(replaced, updated...)
+}
+
+func abridge(lines []string, indent int) []string {
+	if len(lines) <= maxListed {
+		return lines
+	}
+	return append(lines[:maxListed:maxListed], recovery.Paragraph(indent, fmt.Sprintf("and %d more (see -json)", len(lines)-maxListed)))
 }

@@ -78,7 +78,7 @@ func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int,
 		return Failed, fmt.Errorf("no state was written: %w", err)
 	}
 	in.result = out
-	printRebuilt(in, out.Result)
+	printRebuilt(in, out.Result, next.lines)
 	printNextSteps(in, out)
 	if !out.Complete() {
 		return Findings, nil

@@ -61,6 +61,8 @@ type Method string
 const (
 	ByTag       Method = "tag"
 	ByArguments Method = "arguments"
+	// ByReference is for a resource whose ID a tagged resource was created with.
+	ByReference Method = "reference"
 	// Solved is for a random value that was found in the attributes of live resources.
 	Solved Method = "solved"
 	// Recreated is for a resource that exists only in the state, such as terraform_data. Its id may be a new one.
@@ -86,6 +88,39 @@ const (
 	OtherProvider Cause = "other_provider"
 )
 
+// Action is what a plan does to an instance.
+type Action string
+
+// The actions. A plan that leaves an instance as it is has none.
+const (
+	Create       Action = "create"
+	Update       Action = "update"
+	Replace      Action = "replace"
+	Destroy      Action = "destroy"
+	Forget       Action = "forget"
+	ImportAction Action = "import"
+	// Fail means that the plan reports an error in the instance's block.
+	Fail Action = "fail"
+)
+
+// NextPlan is the result of a plan against the rebuilt state. It is made by the user's CLI and providers, but without the
+// wrapper and without a refresh.
+type NextPlan struct {
+	// Actions counts the instances. If there are errors, it lacks those that failed and their dependents.
+	Actions map[Action]int `json:"actions"`
+	Errors  []string       `json:"errors,omitempty"`
+	// Distinct has only the first of the errors with the same block and summary.
+	Distinct []string `json:"-"`
+	// MayStop is set if the plan creates resources through the wrapper, which stops at one that may exist, or adopts it.
+	MayStop bool `json:"may_stop,omitempty"`
+}
+
+// Step is a choice in two parts. Command is "" or the arguments of the CLI, such as "state rm 'aws_vpc.main'".
+type Step struct{ Text, Command string }
+
+// Notice is a warning with its summary.
+type Notice struct{ Summary, Detail string }
+
 // Instance is the result for one managed resource instance. No field contains a secret.
 type Instance struct {
 	Address string  `json:"address"`
@@ -103,6 +138,22 @@ type Instance struct {
 	// Changes are the arguments that the next plan changes. Replace is set if it replaces the resource.
 	Changes []string `json:"changes,omitempty"`
 	Replace bool     `json:"replace,omitempty"`
+	// Action is what the next plan does to it. Effect is the worst that the loss of its value does to existing resources
+	// in that plan: Update, Replace or Fail.
+	Action Action `json:"action,omitempty"`
+	Effect Action `json:"effect,omitempty"`
+	// FollowsFrom is the root cause, if that is elsewhere: another instance, or what a plan fails at, such as a data source.
+	FollowsFrom string `json:"follows_from,omitempty"`
+	// Account and Region are where a resource that was not found was looked for.
+	Account string `json:"account,omitempty"`
+	Region  string `json:"region,omitempty"`
+	// Solved names the secret attributes that were found in other resources, or follow from one that was.
+	Solved []string `json:"solved,omitempty"`
+	// Steps are the Choices for a terminal, and Sources the blocks whose values its arguments use.
+	Steps   []Step   `json:"-"`
+	Sources []string `json:"-"`
+	// PlanRemedy is what gets a plan past the failure that FollowsFrom names, as the start of a sentence.
+	PlanRemedy string `json:"-"`
 	// ReadFailed is set if the cause is Unreadable because of a denial or an outage, and not because of a wrong import ID.
 	ReadFailed bool `json:"-"`
 }
@@ -118,6 +169,10 @@ type Result struct {
 	Instances []Instance `json:"instances"`
 	// Warnings are about the run as a whole.
 	Warnings []string `json:"warnings,omitempty"`
+	// Notices are the same with their summaries.
+	Notices []Notice `json:"-"`
+	// NextPlan is nil if that plan could not be run.
+	NextPlan *NextPlan `json:"next_plan,omitempty"`
 	// Plans is the number of plans that were run.
 	Plans int `json:"plans"`
 	// Accounts are the AWS accounts that were searched. It is nil if the result is complete, or one of them is not known.

@@ -53,12 +53,21 @@ func (r *run) scratchState(ctx context.Context) (_ *tfstate.File, err error) {
 
 // evaluateWithCLI is an evaluator that runs a plan against the scratch state.
 func (r *run) evaluateWithCLI(ctx context.Context) (*plan, error) {
-	r.planProgress(0)
 	s, err := r.scratchState(ctx)
 	if err != nil {
 		return nil, err
 	}
 	s.Objects = append(s.Objects, r.providerProbes()...)
+	p, err := r.planAgainst(ctx, s)
+	if err != nil {
+		return nil, err
+	}
+	return p, nil
+}
+
+// planAgainst runs a plan. If that fails before it has planned anything, it returns both the plan and an error.
+func (r *run) planAgainst(ctx context.Context, s *tfstate.File) (*plan, error) {
+	r.planProgress(0)
 	r.server.beginPlan()
 	text, err := s.Encode()
 	if err != nil {
@@ -71,7 +80,7 @@ func (r *run) evaluateWithCLI(ctx context.Context) (*plan, error) {
 	p := &plan{errors: failures}
 	file, err := tfplan.ReadFile(path)
 	if errors.Is(err, tfplan.ErrNoPlan) && len(failures) > 0 {
-		return nil, p.err()
+		return p, p.err()
 	}
 	var changes []tfplan.Change
 	if err == nil {
@@ -86,6 +95,8 @@ func (r *run) evaluateWithCLI(ctx context.Context) (*plan, error) {
 	for _, c := range changes {
 		p.instances = append(p.instances, planned{c, r.server.request(c.Private)})
 	}
-	p.prior, err = tfstate.ParseFile(text)
-	return p, err
+	if p.prior, err = tfstate.ParseFile(text); err != nil {
+		return nil, err
+	}
+	return p, nil
 }

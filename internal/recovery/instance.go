@@ -61,6 +61,11 @@ type awsInstance struct {
 
 	found    *found
 	restored *restored
+	// stored are the searches for the secrets of the resource whose ID is secretsOf.
+	stored    []*randomValue
+	secretsOf string
+	// wasReferenced is set once the ID that other resources refer to has been tried.
+	wasReferenced bool
 	// evidence are the live values that the instance has, or may have.
 	evidence []upstream.Object
 	// searchedWith and restoredWith are the inputs of the last lookup and the last restore.
@@ -127,7 +132,7 @@ type restored struct {
 func (i *instance) setRestored(e *restored) {
 	i.restored, i.method, i.problem, i.entry = e, i.found.method, nil, tfstate.Fields{}
 	i.entry.Set("schema_version", e.schemaVersion)
-	i.entry.Set("attributes", decodeObject(e.value))
+	i.writeAttributes()
 	if len(e.private) > 0 {
 		i.entry.Set("private", e.private)
 	}
@@ -163,6 +168,14 @@ func (i *instance) differsIn(argument string) bool {
 	}
 	argument = strings.Replace(argument, allTags, "tags", 1)
 	return i.restored != nil && slices.Contains(slices.Concat(i.restored.changes, i.restored.replaces), argument)
+}
+
+// values returns the searches for what only the state had of an instance.
+func (i *instance) values() []*randomValue {
+	if i.random != nil {
+		return []*randomValue{i.random}
+	}
+	return i.stored
 }
 
 func (i *instance) isIdentified() bool { return i.kept || i.found != nil }

@@ -10,16 +10,13 @@ import (
 	"os/signal"
 	"path/filepath"
 	"slices"
-	"strings"
 	"syscall"
 	"time"
 
 	"github.com/google/uuid"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
-	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
-	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
-	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
@@ -91,35 +88,32 @@ func (r *run) finish(ctx context.Context) (*Result, error) {
 	if err := r.findOutdated(ctx); err != nil {
 		return nil, err
 	}
-	result := &Result{Plans: r.plans, Instances: r.report()}
-	if err := r.last.err(); err != nil {
-		if result.Complete() || r.server.misconfigured.Load() || discovery.HidesResource(errors.New(strings.Join(r.last.errors, "\n"))) {
-			return nil, err // no lost value explains it
-		}
-		r.warn("With the rebuilt state, %s", err)
-		result.Instances = append(result.Instances, r.unreachedBlocks()...)
+	if err := r.checkFailures(); err != nil {
+		return nil, err
 	}
+	unreached := r.unreached()
 	r.warnIfNothingFound()
 	r.warnAboutPreviousEstates()
-	if !result.Complete() {
-		result.Accounts = r.accounts()
-	}
 	orphans, err := r.findOrphans(ctx)
 	if err != nil {
 		return nil, err
 	}
 	r.progress(Progress{Step: "Assembling the state"})
-	r.markUnfinished()
+	r.markUnfinished(unreached)
 	s, err := r.finalState(ctx)
 	if err != nil {
 		return nil, err
 	}
 	for _, i := range orphans {
-		result.Instances = append(result.Instances, r.describe(i))
 		s.Objects = append(s.Objects, i.stateObject())
 	}
-	slices.SortStableFunc(result.Instances, func(a, b Instance) int { return strings.Compare(a.Address, b.Address) })
-	result.Warnings = r.warnings
+	r.checkNextPlan(ctx, s)
+	result := &Result{Plans: r.plans, NextPlan: r.next.summary, Instances: r.report(slices.Concat(unreached, orphans))}
+	if !result.Complete() {
+		result.Accounts = r.accounts()
+	}
+	r.warnAboutFailures(result.Instances)
+	result.Warnings, result.Notices = r.warnings, r.notices
 	result.State, err = s.Encode()
 	return result, err
 }
@@ -161,119 +155,15 @@ func (r *run) accounts() []string {
 	return upstream.Distinct(all)
 }
 
-func (r *run) warnIfNothingFound() {
-	isAbsent := func(i *instance) bool { return i.problem != nil && i.problem.cause == NotFound }
-	if slices.ContainsFunc(r.planned, isAbsent) && !slices.ContainsFunc(r.planned, (*instance).isIdentified) {
-		r.warn("No resource of the estate was found. Check its name, the AWS account and the region.")
-	}
-}
-
-func (r *run) warn(format string, args ...any) {
-	r.warnings = append(r.warnings, r.redact(fmt.Sprintf(format, args...)))
-}
-
-func (r *run) report() []Instance {
-	out, listed := []Instance{}, map[string]bool{}
-	for _, i := range r.instances {
-		if !i.kept || i.problem != nil {
-			listed[i.name], out = true, append(out, r.describe(i))
-		}
-	}
-	for _, o := range r.prior.Objects {
-		if name := o.String(); o.Mode == addrs.Managed && !listed[name] {
-			listed[name], out = true, append(out, Instance{Address: name, Type: o.Address.Type, Outcome: Kept})
-		}
-	}
-	return out
-}
-
-func (r *run) describe(i *instance) Instance {
-	out, p := Instance{Address: i.name, Type: i.Address.Type, Outcome: Recovered}, i.problem
-	if i.entry != nil {
-		out.Method = i.method
-	} else if i.Imported && p.cause != OtherLocation && (p.cause != OtherOwner || p.ofSharedParent) && !p.outlastsImport {
-		p = importedByPlan()
-	}
-	if e := i.restored; e != nil {
-		out.ID, out.Replace = r.redact(e.value.ID()), len(e.replaces) > 0 || i.Replace
-		out.Changes = upstream.Distinct(slices.Concat(e.replaces, e.changes, e.unknown))
-		p = cmp.Or(p, i.shortcoming())
-	}
-	if p == nil {
-		return out
-	}
-	if p.outcome == Harmless && !i.Imported && i.hasProvisioner() {
-		p = provisionerWouldRun()
-	}
-	out.Outcome, out.Cause, out.Reason, out.Consequence = p.outcome, p.cause, r.redact(p.reason), p.consequence
-	out.ReadFailed = p.readFailed
-	if p.outcome == Missing && p.cause != Provisioner && i.hasProvisioner() {
-		out.Consequence += " Its provisioner runs again."
-	}
-	if affected := r.affectedBy(i); affected != "" {
-		out.Consequence += " That may change " + affected + ", in place or by replacing the resource."
-	}
-	for _, choice := range p.choices {
-		out.Choices = append(out.Choices, r.redact(strings.Replace(choice, ": tofu ", ": "+r.CLI.Name()+" ", 1)))
-	}
-	return out
-}
-
-// affectedBy lists the arguments of existing resources that are unknown because an instance is left out.
-func (r *run) affectedBy(source *instance) string {
-	if source.entry != nil {
-		return ""
-	}
-	key := useKey(source.block, source.Address.Module) // references do not tell the instances of a block apart
-	return memo.Value(&r.affected, key, func() string {
-		var out []string
-		for _, u := range r.usesOf(source) {
-			if i := u.instance; (i.kept || i.entry != nil) && slices.Contains(i.request.config.UnknownAttributes(), u.argument) {
-				out = append(out, u.String())
-			}
-		}
-		return list(out)
-	})
-}
-
-// unreachedBlocks lists the resource blocks of which a failed plan may have hidden instances.
-func (r *run) unreachedBlocks() (out []Instance) {
-	values, _ := configuration.ReadValues(r.tree, os.Environ(), r.CLI.Variables) // the CLI has accepted them
-	listing := configuration.Evaluate(r.tree, configuration.Options{Values: values}).List()
-	add := func(a markers.Address, name string) {
-		i := &instance{name: name, problem: notReached()}
-		i.Address = a
-		out = append(out, r.describe(i))
-	}
-	known := r.movePrior()
-	for name := range r.instances {
-		known[name] = true
-	}
-	for _, i := range r.planned {
-		known[i.Address.Block().String()] = true
-	}
-	for _, i := range listing.Instances {
-		if i.Mode == addrs.Managed && !known[i.Address.String()] {
-			add(i.Address, i.Address.String())
-		}
-	}
-	for _, block := range listing.Unexpanded {
-		if block.Mode == addrs.Managed && !known[block.Block] {
-			_, a, _ := addrs.ParseInstance(block.Block) // a module call has no type
-			add(a, block.Block)
-		}
-	}
-	return out
-}
-
 // markUnfinished tells the wrapper that instances are still lost, so that its plans stop at a create that could
 // duplicate one.
-func (r *run) markUnfinished() {
+func (r *run) markUnfinished(unreached []*instance) {
 	isLost := func(i *instance) bool { return i.request != nil && i.problem != nil && i.problem.outcome == Missing }
-	if r.server.aws == nil || !r.server.aws.wrapped || !slices.ContainsFunc(r.planned, isLost) {
+	mayBeAWS := func(i *instance) bool { return i.Address.Type == "" || inventory.IsAWSType(i.Address.Type) } // or a module
+	if r.server.aws == nil || !r.server.aws.wrapped || !slices.ContainsFunc(r.planned, isLost) && !slices.ContainsFunc(unreached, mayBeAWS) {
 		return
 	}
-	recovery := &ownership.Recovery{Time: time.Now().Unix(), Count: len(r.instances)}
+	recovery := &ownership.Recovery{Time: time.Now().Unix(), Count: len(r.instances) + len(unreached)}
 	for _, i := range r.planned {
 		if i.restored == nil {
 			continue

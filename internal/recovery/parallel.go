@@ -25,6 +25,10 @@ func (r *run) progress(p Progress) {
 }
 
 func (r *run) planProgress(planned int) {
+	if r.server.checking.Load() {
+		r.progress(Progress{"Checking the next plan", planned, -1})
+		return
+	}
 	r.progress(Progress{fmt.Sprintf("Evaluating the configuration (pass %d)", r.plans), planned, -1})
 }
 

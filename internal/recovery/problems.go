@@ -25,6 +25,10 @@ type problem struct {
 	outlastsImport bool
 	// ofSharedParent is set if only the parent has another owner, as for a record in a shared zone. The wrapper imports those.
 	ofSharedParent bool
+	// unreached is set if a failed plan has hidden the instance, and unexpanded if that stands for a whole block.
+	unreached, unexpanded bool
+	// planRemedy is Instance.PlanRemedy.
+	planRemedy string
 }
 
 func (p *problem) Error() string { return p.reason }
@@ -76,6 +80,8 @@ func importChoices(ids []string) func(*instance) string {
 const (
 	mayDuplicate = "The next apply tries to create it. If it exists, that fails, overwrites it or creates a duplicate."
 	retryChoice  = "Push the state, resolve the other instances in this list, and run recover again."
+	acceptChoice = "Accept a new value, after reviewing the plan."
+	// ignoreChoice stays only if the next plan shows that it works, and then names the arguments.
 	ignoreChoice = "To keep the live values, add the arguments that use it to ignore_changes."
 )
 
@@ -87,6 +93,10 @@ func createdAgain(i *instance) string {
 }
 
 func notFound(i *instance, reason string, similar ...string) *problem {
+	if len(similar) > 0 {
+		reason = "No resource is tagged with its address. One or more without ownership tags fit its arguments, which does not " +
+			"show whose they are."
+	}
 	return missing(NotFound, reason, createdAgain(i), importChoice(i, similar...),
 		"If it was never created, let the next apply create it.")
 }
@@ -130,7 +140,10 @@ const deniedChoice = "If a policy in your account can allow the denied call, all
 // unchecked is for an instance of the prior state whose lookup has failed.
 func unchecked(err error) *problem {
 	p := partial(Unreadable, "It is kept from the remaining state, but could not be checked. "+sentence(err),
-		"If that state is out of date, the next apply may duplicate the resource.", "Resolve the error, and run recover again.")
+		"If that state is out of date, the next apply may duplicate the resource.", "The error may be temporary. Run recover again.")
+	if discovery.IsDenied(err.Error()) {
+		p.choices = []string{deniedChoice}
+	}
 	p.readFailed = discovery.HidesResource(err)
 	return p
 }
@@ -139,7 +152,7 @@ func unchecked(err error) *problem {
 func stateOnlyValue(reason string) *problem {
 	p := missing(Secret, reason, "The next apply creates it again, and may store another value.",
 		"Restore it from a backup of the state, or set the argument to the earlier value for one apply.", ignoreChoice,
-		"Or accept a new value, after reviewing the plan.")
+		acceptChoice)
 	p.outlastsImport = true
 	return p
 }
@@ -152,7 +165,7 @@ func otherEstate(i *instance, what, estate string) *problem {
 
 func otherLocation(what, location, here string) *problem {
 	reason := fmt.Sprintf("%s is managed by the state at %s, and this one is at %s.", what, location, here)
-	p := missing(OtherLocation, reason, mayDuplicate, "Run recover with the backend and workspace of that state.",
+	p := missing(OtherLocation, reason, mayDuplicate, "If that is the lost state, run recover with its backend and workspace.",
 		"If that state was moved here or no longer exists, run recover with -anywhere.")
 	p.brief = clause(reason) + "; if that state no longer exists, add -anywhere"
 	return p
@@ -169,7 +182,9 @@ func unknownProvider(names []string) *problem {
 }
 
 func notReached() *problem {
-	return missing(Dependency, "The plan failed before it reached this resource.", mayDuplicate, retryChoice)
+	p := missing(Dependency, "The plan failed before it reached this resource.", mayDuplicate, retryChoice)
+	p.unreached = true
+	return p
 }
 
 func importedByPlan() *problem {
@@ -188,7 +203,7 @@ func keepValueChoice(i *instance) string {
 func unsolved(v *randomValue, planFailed bool) *problem {
 	i := v.owner
 	p := missing(Unsolved, "No attribute that AWS returns shows its whole value.", "The next apply generates a new value.",
-		keepValueChoice(i), ignoreChoice, "Or accept a new value, after reviewing the plan.")
+		keepValueChoice(i), ignoreChoice, acceptChoice)
 	if len(v.conflicts) > 0 {
 		p.reason = "Its uses do not agree on one value: " + list(v.conflicts) + "."
 		return p
@@ -224,47 +239,13 @@ func ofOtherProvider(i *instance) *problem {
 	switch prefix, _, _ := strings.Cut(i.Address.Type, "_"); prefix {
 	case "tls":
 		return missing(Secret, "Its key or certificate existed only in the state.", "The next apply generates a new one.",
-			keepValueChoice(i), ignoreChoice, "Or accept a new one, after reviewing the plan.")
+			keepValueChoice(i), ignoreChoice, acceptChoice)
 	case "random", "time":
 		return missing(Unsolved, "Its value existed only in the state.", "The next apply generates a new value.",
-			keepValueChoice(i), ignoreChoice, "Or accept a new value, after reviewing the plan.")
+			keepValueChoice(i), ignoreChoice, acceptChoice)
 	}
 	return missing(OtherProvider, "It belongs to another provider, whose resources cannot be looked up.", mayDuplicate,
 		importChoice(i))
-}
-
-// shortcoming returns what is wrong with the entry of a recovered AWS instance, or nil.
-func (i *instance) shortcoming() *problem {
-	e, row := i.restored, awstypes.Of(i.Address.Type)
-	remove := "If it is the wrong resource, push the state and remove it from there: tofu state rm " + diagnostics.ShellQuote(i.name)
-	var lost []string
-	for argument, source := range i.lost {
-		lost = append(lost, source+" in "+argument)
-	}
-	switch {
-	case e.failure != nil:
-		p := partial(Unreadable, "It could not be compared with the configuration. "+sentence(e.failure),
-			"The state has only what an import reads, so the next apply may change or replace it.", "Review it in the plan.")
-		p.readFailed = discovery.HidesResource(e.failure)
-		return p
-	case len(e.replaces) > 0:
-		return partial(Mismatch, "It differs from the configuration in "+list(e.replaces)+", which cannot change in place.",
-			"The next apply replaces it.", "Check that the configuration and variables are those of the last apply.", remove)
-	case i.Replace:
-		return partial(Dependency, "Something in its replace_triggered_by changes.", "The next apply replaces it.",
-			"To keep it, comment replace_triggered_by out for one apply.")
-	case row.Secret || row.GeneratedSecrets:
-		return partial(Secret, "AWS returns its secret only once.",
-			"The secret stays valid, but is null in the state and wherever the configuration uses it.", ignoreChoice,
-			"To get a new secret and revoke the old one: tofu apply -replace="+diagnostics.ShellQuote(i.name))
-	case len(lost) > 0:
-		return partial(Dependency, "It uses a value that existed only in the state: "+list(lost)+".",
-			"The next apply changes or replaces it.", ignoreChoice)
-	case len(e.changes) > 0 && !i.found.hasOwner():
-		return partial(Mismatch, "No tags show its owner, and it differs from the configuration in "+list(e.changes)+".",
-			"The next apply changes it.", "Check that no other configuration manages it.", remove)
-	}
-	return nil
 }
 
 func outdated(i *instance, id string) *problem {

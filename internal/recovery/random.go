@@ -23,10 +23,12 @@ const (
 // maxTrials limits the candidates that are tried for one value. Each takes a plan or two.
 const maxTrials = maxEnumerated + 1
 
-// randomValue is the search for the value of one instance.
+// randomValue is the search for the value of one instance, or for one secret of an AWS instance.
 type randomValue struct {
 	generator
-	owner     *instance
+	owner *instance
+	// attribute names the secret. It is "" for a random_* instance, which has arguments.
+	attribute string
 	arguments upstream.Object
 	stage     stage
 	// value is in the scratch state: the placeholder, or the candidate being tried.
@@ -100,15 +102,20 @@ func (r *run) placeRandom(i *instance, arguments upstream.Object) {
 	}
 }
 
-// setValue changes a value in the scratch state. "" removes the instance.
+// setValue changes a value in the scratch state. "" removes the secret or the instance.
 func (r *run) setValue(v *randomValue, value string) {
 	r.changedValues = append(r.changedValues, v)
 	if v.value = value; value == "" {
 		v.stage = abandoned
-		v.owner.leaveOut(unsolved(v, r.last.err() != nil))
-		return
 	}
-	v.owner.recreate(v.arguments, v.attributes(value), Solved)
+	switch {
+	case v.attribute != "":
+		v.owner.writeAttributes()
+	case value == "":
+		v.owner.leaveOut(unsolved(v, r.last.err() != nil))
+	default:
+		v.owner.recreate(v.arguments, v.attributes(value), Solved)
+	}
 }
 
 // forgetStaleUses has instances looked up again whose entry may still reflect an earlier value: those that a rejected
@@ -116,8 +123,13 @@ func (r *run) setValue(v *randomValue, value string) {
 func (r *run) forgetStaleUses() {
 	for _, v := range r.changedValues {
 		rejected := len(v.tried) > 1 || len(v.tried) == 1 && v.stage == abandoned
-		for _, u := range r.usesOf(v.owner) {
-			if i := u.instance; !i.kept && (i.ignores(u.argument) || rejected && i.method == ByArguments) {
+		for _, u := range r.usesOfValue(v) {
+			i := u.instance
+			stale := i.ignores(u.argument) || rejected && i.method == ByArguments
+			if v.attribute != "" { // a plan without the secret may not reach the instance again
+				stale = rejected && len(u.live()) == 0
+			}
+			if stale && !i.kept {
 				i.forget()
 			}
 		}
@@ -132,8 +144,10 @@ func (r *run) valuesAt(s stage) []*randomValue {
 		changed[v] = true
 	}
 	for _, i := range r.planned {
-		if i.random != nil && i.entry != nil && i.random.stage == s && !changed[i.random] {
-			out = append(out, i.random)
+		for _, v := range i.values() {
+			if i.entry != nil && v.stage == s && !changed[v] {
+				out = append(out, v)
+			}
 		}
 	}
 	return out
@@ -143,7 +157,7 @@ func (r *run) valuesAt(s stage) []*randomValue {
 func (r *run) proposeValues() {
 	values, usedIn := r.valuesAt(searching), map[use][]*randomValue{}
 	for _, v := range values {
-		for _, u := range r.usesOf(v.owner) {
+		for _, u := range r.witnesses(v) {
 			usedIn[u] = append(usedIn[u], v)
 		}
 	}
@@ -200,9 +214,10 @@ func (r *run) tryNext(v *randomValue) {
 // rejectCandidates moves on from each candidate that a use contradicts, or that none confirms.
 // The plan must have settled.
 func (r *run) rejectCandidates() {
+	var rejected []*randomValue
 	for _, v := range r.valuesAt(trying) {
 		contradicted := false
-		for _, u := range r.usesOf(v.owner) {
+		for _, u := range r.witnesses(v) {
 			effect, live := v.effectOn(u), u.live()
 			switch {
 			case len(effect) == 0, len(effect.containing(unknownLeaf)) > 0, !u.instance.isIdentified():
@@ -214,9 +229,15 @@ func (r *run) rejectCandidates() {
 				v.confirmed = v.confirmed || len(live.containing(v.texts(v.value)...)) > 0
 			}
 		}
-		if contradicted || !v.confirmed {
-			r.tryNext(v)
+		if objection := r.objectionTo(v); objection != "" {
+			contradicted, v.conflicts = true, append(v.conflicts, objection)
 		}
+		if contradicted || !v.confirmed {
+			rejected = append(rejected, v)
+		}
+	}
+	for _, v := range rejected { // only now, because two secrets can contradict each other
+		r.tryNext(v)
 	}
 }
 
@@ -255,11 +276,13 @@ func (r *run) guessIntegers() {
 	}
 }
 
-// abandonValues gives up the values that no use has suggested.
+// abandonValues gives up the values that no use has suggested, and the secrets that a failed plan has left unconfirmed.
 func (r *run) abandonValues() {
 	for _, i := range r.instances {
-		if i.random != nil && i.random.stage == searching {
-			r.setValue(i.random, "")
+		for _, v := range i.values() {
+			if v.stage == searching || v.stage == trying && !v.confirmed && v.attribute != "" {
+				r.setValue(v, "")
+			}
 		}
 	}
 }

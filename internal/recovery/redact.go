@@ -2,6 +2,7 @@ package recovery
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -13,7 +14,7 @@ import (
 // minSecretLength keeps sensitive values such as "1" and "true" from garbling every message.
 const minSecretLength = 6
 
-// redact removes solved passwords and sensitive arguments from a text. IDs and the errors of providers can quote them.
+// redact removes solved secrets and sensitive arguments from a text. IDs and the errors of providers can quote them.
 // It is for the end of a run: it collects the secrets at its first call.
 func (r *run) redact(text string) string {
 	if r.redactor == nil {
@@ -31,11 +32,14 @@ func (r *run) redact(text string) string {
 }
 
 func (i *instance) secrets() (out []string) {
-	if v := i.random; v != nil && i.Address.Type == "random_password" {
+	for _, v := range i.values() {
 		for _, candidate := range v.tried {
-			out = append(out, v.texts(candidate)...)
+			if v.attribute != "" || i.Address.Type == "random_password" {
+				out = append(out, v.texts(candidate)...)
+			}
 		}
 	}
+	out = slices.AppendSeq(out, maps.Values(i.secretValues()))
 	if i.request == nil {
 		return out
 	}

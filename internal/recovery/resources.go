@@ -237,7 +237,7 @@ func (r *run) warnAboutPreviousEstates() {
 		}
 	}
 	for _, estate := range slices.Sorted(maps.Keys(byEstate)) {
-		r.warn("These instances have resources of the previous estate %q whose tags do not name this state: %s. If another "+
+		r.warnAs("Resources of a previous estate", "These instances have resources of the previous estate %q whose tags do not name this state: %s. If another "+
 			"state still manages them, delete this result, remove %[1]q from previous_estates, and run recover again.",
 			estate, list(byEstate[estate]))
 	}

@@ -50,8 +50,13 @@ type run struct {
 	claimsVersion  int
 	schemaVersions map[string]int64
 	warnings       []string
-	affected       memo.Cache
-	redactor       *strings.Replacer
+	notices        []Notice
+	// lacksSecret is indexed by block and attribute.
+	lacksSecret map[[2]string]bool
+	next        nextPlan
+	// derived has what the report works out from the settled run.
+	derived  memo.Cache
+	redactor *strings.Replacer
 }
 
 func newRun(o Options, tree *configuration.Tree, prior *tfstate.File) *run {
@@ -67,10 +72,15 @@ func (r *run) settle(ctx context.Context, evaluate evaluator) error {
 		if err := r.plan(ctx, evaluate); err != nil {
 			return err
 		}
+		r.indexSecrets()
 		r.maskPlaceholders()
 		if err := r.recoverAWS(ctx); err != nil {
 			return err
 		}
+		if err := r.findReferenced(ctx); err != nil {
+			return err
+		}
+		r.placeSecrets()
 		for _, i := range r.planned {
 			if !i.kept && i.request == nil {
 				r.recoverOther(i)
@@ -89,7 +99,7 @@ func (r *run) settle(ctx context.Context, evaluate evaluator) error {
 func (r *run) advance() {
 	r.proposeValues()
 	// Each of these gives something up, and so waits until nothing else advances.
-	for _, step := range []func(){r.rejectCandidates, r.guessIntegers, r.dropUnowned, r.giveUp} {
+	for _, step := range []func(){r.rejectReferenced, r.rejectCandidates, r.guessIntegers, r.dropUnowned, r.giveUp} {
 		if !r.hasAdvanced() {
 			step()
 		}

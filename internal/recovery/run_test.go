@@ -46,7 +46,7 @@ func TestReportHidesSensitiveArguments(t *testing.T) {
 	i := newInstance(t, "aws_x.x")
 	i.request = &request{config: object(t, values{"name": "public", "auth": []any{values{"token": "hunter22"}}})}
 	i.Sensitive = []cty.Path{cty.GetAttrPath("auth").IndexInt(0).GetAttr("token")}
-	i.leaveOut(notFound(i, "public hunter22", "public/hunter22"))
+	i.leaveOut(ambiguous(i, "public hunter22", "public/hunter22"))
 	r := &run{instances: map[string]*instance{i.name: i}}
 	text, _ := json.Marshal(r.describe(i))
 	if strings.Contains(string(text), "hunter22") || !strings.Contains(string(text), "public/") {

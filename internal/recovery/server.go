@@ -45,8 +45,11 @@ type server struct {
 	requests map[string]*request
 	// usedIn has the number of the last plan that configured each session.
 	usedIn map[string]int
-	// misconfigured is set if a provider rejected a fully known block in the last plan, as for its credentials.
+	// misconfigured is set if a provider rejected a fully known block in the last plan, as for its credentials, or
+	// if those failed later.
 	misconfigured atomic.Bool
+	// checking is set for the plan against the finished state.
+	checking atomic.Bool
 }
 
 // providerSource returns the source address of a module's provider.

@@ -41,6 +41,10 @@ func (a *awsServer) load(ctx context.Context, types map[string]bool) (err error)
 	}
 	a.first = a.startUpstream()
 	defer context.AfterFunc(ctx, a.first.Close)() // loading the schemas takes no context
+	return a.serveTypes(types)
+}
+
+func (a *awsServer) serveTypes(types map[string]bool) error {
 	all, err := a.first.Schemas.Load()
 	if err != nil {
 		return err
@@ -79,6 +83,10 @@ func (a *awsServer) handle(_ any, stream grpc.ServerStream) error {
 	switch method := strings.TrimPrefix(full, upstream.MethodPrefix); {
 	case method == "GetSchema":
 		return stream.SendMsg(a.served)
+	case method == "ValidateResourceTypeConfig" && a.checking.Load():
+		return a.validate(stream)
+	case method == "ValidateDataSourceConfig" && a.checking.Load():
+		return a.first.Forward(full, stream)
 	case method == "Stop", method == "PrepareProviderConfig", strings.HasPrefix(method, "Validate"):
 		return stream.SendMsg(&upstream.Frame{}) // a placeholder need not be a valid value
 	case method == "Configure":

@@ -64,6 +64,9 @@ func (s *awsSession) read(
 	in.CurrentState = s.forUpstream(in.TypeName, upstream.ObjectOf(in.CurrentState)).DynamicValue()
 	out := &tfplugin5.ReadResource_Response{}
 	err := s.Provider.Call(ctx, "ReadResource", in, out)
+	if value := upstream.ObjectOf(out.NewState); value != nil && s.checking.Load() && (s.wrapped || s.ignoresOwnership) {
+		out.NewState = value.WithTags(nil).DynamicValue()
+	}
 	out.NewState = s.forCLI(in.TypeName, out.NewState, nil)
 	return out, err
 }
@@ -71,7 +74,7 @@ func (s *awsSession) read(
 func (s *awsSession) readData(
 	ctx context.Context, in *tfplugin5.ReadDataSource_Request,
 ) (*tfplugin5.ReadDataSource_Response, error) {
-	return memo.Get(&s.data, in.TypeName+string(in.Config.GetMsgpack()), func() (*tfplugin5.ReadDataSource_Response, error) {
+	out, err := memo.Get(&s.data, in.TypeName+string(in.Config.GetMsgpack()), func() (*tfplugin5.ReadDataSource_Response, error) {
 		out := &tfplugin5.ReadDataSource_Response{}
 		err := s.Provider.Call(ctx, "ReadDataSource", in, out)
 		if value := upstream.ObjectOf(out.State); value != nil && (s.wrapped || s.ignoresOwnership) {
@@ -79,10 +82,14 @@ func (s *awsSession) readData(
 		}
 		return out, err
 	})
+	if err == nil && discovery.CredentialsFailed(upstream.ErrorText(out.Diagnostics)) {
+		s.misconfigured.Store(true)
+	}
+	return out, err
 }
 
-// plan records the request, and plans no change to an existing instance. The CLI accepts that only from a provider
-// with the legacy type system.
+// plan records the request. Until the state is finished, it plans no change to an existing instance. The CLI accepts that
+// only from a provider with the legacy type system.
 func (s *awsSession) plan(
 	ctx context.Context, in *tfplugin5.PlanResourceChange_Request,
 ) (*tfplugin5.PlanResourceChange_Response, error) {
@@ -97,6 +104,8 @@ func (s *awsSession) plan(
 		if out.Diagnostics = errorDiagnostics(err); err == nil {
 			out.PlannedState = s.forCLI(in.TypeName, q.Planned.DynamicValue(), r.config)
 		}
+	} else if s.checking.Load() {
+		return out, s.planUpdate(ctx, in, out)
 	}
 	return out, nil
 }

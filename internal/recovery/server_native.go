@@ -48,10 +48,13 @@ func (n *nativeServer) ConfigureProvider(
 	return out, nil
 }
 
-// ValidateResourceConfig accepts everything, because a placeholder need not be a valid value.
-func (*nativeServer) ValidateResourceConfig(
-	context.Context, *tfprotov6.ValidateResourceConfigRequest,
+// ValidateResourceConfig accepts everything until the state is finished, because a placeholder need not be a valid value.
+func (n *nativeServer) ValidateResourceConfig(
+	ctx context.Context, in *tfprotov6.ValidateResourceConfigRequest,
 ) (*tfprotov6.ValidateResourceConfigResponse, error) {
+	if n.checking.Load() {
+		return n.ProviderServer.ValidateResourceConfig(ctx, in)
+	}
 	return &tfprotov6.ValidateResourceConfigResponse{}, nil
 }
 
@@ -109,6 +112,8 @@ func (n *nativeServer) PlanResourceChange(
 		planned, err := planNative(ctx, n.ProviderServer, in.TypeName, r.config)
 		out.PlannedState = nativeValue(planned)
 		return out, err
+	} else if n.checking.Load() {
+		return out, s.planUpdate(ctx, in, out)
 	}
 	return out, nil
 }

@@ -74,6 +74,14 @@ func (r *run) usesOf(source *instance) []use {
 	return out
 }
 
+// usesOfValue returns the arguments that may use a value.
+func (r *run) usesOfValue(v *randomValue) []use {
+	if v.attribute != "" {
+		return r.usesOfSecret(v.owner, v.attribute)
+	}
+	return r.usesOf(v.owner)
+}
+
 // useKey names a block within an instance of some of the module calls around it. No value can pass between different
 // instances of one call.
 func useKey(block string, calls []markers.Step) string {
@@ -102,7 +110,7 @@ func (r *run) maskPlaceholders() {
 		}
 	}
 	for _, v := range r.valuesAt(searching) {
-		for _, u := range r.usesOf(v.owner) {
+		for _, u := range r.usesOfValue(v) {
 			u.instance.usesPlaceholder = true
 			if i := u.instance; !upstream.IsNull(i.trusted[u.argument]) && len(u.planned()) > 0 {
 				i.distrust(u.argument)
@@ -139,8 +147,10 @@ func (r *run) maskLostValues(i *instance) {
 // isLost reports whether an attribute has another value in the rebuilt state than it had before.
 func (r *run) isLost(s configuration.Source) bool {
 	typeName := s.Resource.Type
-	isSecret := strings.Contains(s.Attribute, "secret") || strings.Contains(s.Attribute, "password")
+	if lacks, searched := r.lacksSecret[[2]string{s.Block, s.Attribute}]; searched {
+		return lacks
+	}
 	lost := s.Attribute == "id" && stateOnlyTypes[typeName] != nil || s.Attribute == "bcrypt_hash" ||
-		awstypes.Of(typeName).GeneratedSecrets && isSecret
+		awstypes.Of(typeName).GeneratedSecrets && isSecretName(s.Attribute)
 	return lost && r.rebuiltBlocks[s.Block]
 }

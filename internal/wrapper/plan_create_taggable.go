@@ -60,7 +60,7 @@ func (c *createRequest) decideUnmatched(ctx context.Context, l discovery.Result)
 	if !known && c.mayBeUntagged() {
 		l.Doubt = discovery.ErrUnknownArgument
 	} else if named == "" && c.mayBeUntagged() {
-		l.Doubt = errors.New("it may lack ownership tags, and has no name to look it up by")
+		l.Doubt = errors.New("it may lack ownership tags, and its arguments alone do not tell it from similar resources")
 	}
 	switch {
 	case addressing.IsDefaultResource(c.typeName):

@@ -60,6 +60,14 @@ func (w *wrapper) stateHasRecovery() bool {
 	})
 }
 
+// lostState tells a state that the recover command wrote by its record, which has no fingerprint of the instances.
+func (c *createRequest) lostState() diagnostics.LostState {
+	rebuilt := slices.ContainsFunc(c.state().Managed, func(i *addressing.StateInstance) bool {
+		return c.isUnfinished(i.Private.Recovery) && i.Private.Recovery.Instances == ""
+	})
+	return diagnostics.LostState{Estate: c.Estate, Rebuilt: rebuilt}
+}
+
 // isUnfinished reports whether the state may still lack an instance that was declared when a recovery began.
 func (w *wrapper) isUnfinished(r *ownership.Recovery) bool {
 	if r == nil || time.Since(time.Unix(r.Time, 0)) >= recoveryPeriod {
@@ -101,7 +109,7 @@ func (c *createRequest) unverified(doubt error) outcome {
 	}
 	if argument, source := c.lostSource(c.config.UnknownAttributes()); source != "" && !c.isAllowed() {
 		return outcome{
-			diagnostic: c.stopped(diagnostics.ValueLost(c.subject(""), c.Estate, argument, source,
+			diagnostic: c.stopped(diagnostics.ValueLost(c.subject(""), c.lostState(), argument, source,
 				diagnostics.ImportCommand(c.subject(""), ""), c.createAnyway())),
 		}
 	}
@@ -164,15 +172,15 @@ func (c *createRequest) checkAdoption(m *discovery.Comparison) *diagnostics.Diag
 	case newSource != "" && c.taggable && !c.allowCreateCovers(newSource):
 		reason := fmt.Sprintf("it exists, but its %s uses %s, which was not found and may have lost its tags",
 			newArgument, newSource)
-		return c.stopped(diagnostics.RecoveryStopped(about, c.Estate, reason,
+		return c.stopped(diagnostics.RecoveryStopped(about, c.lostState(), reason,
 			[]string{diagnostics.ImportCommand(diagnostics.Subject{Address: newSource}, "")},
 			diagnostics.AllowCreateAdvice(newSource)))
 	case source != "" && (c.interrupted() == "" || c.interrupted() != m.Live.Binding() ||
 		!slices.Contains(m.Changes, argument)):
-		return c.stopped(diagnostics.ValueLost(about, c.Estate, argument, source, c.importCommand(m.Live), ""))
+		return c.stopped(diagnostics.ValueLost(about, c.lostState(), argument, source, c.importCommand(m.Live), ""))
 	case len(m.Changes) > 0 && len(c.instances()) == 0:
 		reason := differences(m) + ", and its block was not found, so its ignore_changes cannot be applied"
-		return c.stopped(diagnostics.RecoveryStopped(about, c.Estate, reason, []string{c.importCommand(m.Live)}, ""))
+		return c.stopped(diagnostics.RecoveryStopped(about, c.lostState(), reason, []string{c.importCommand(m.Live)}, ""))
 	}
 	return nil
 }
@@ -197,14 +205,14 @@ func (c *createRequest) stop(reason string, commands ...string) outcome {
 		commands = []string{diagnostics.ImportCommand(c.subject(""), "")}
 	}
 	return outcome{
-		diagnostic: c.stopped(diagnostics.RecoveryStopped(c.subject(""), c.Estate, reason, commands, c.createAnyway())),
+		diagnostic: c.stopped(diagnostics.RecoveryStopped(c.subject(""), c.lostState(), reason, commands, c.createAnyway())),
 	}
 }
 
 func (c *createRequest) stopAtReplacement(m *discovery.Comparison) outcome {
 	if argument, source := c.findSource(m.Replaces, addressing.IsGenerated); source != "" && !c.isAllowed() {
 		return outcome{
-			diagnostic: c.stopped(diagnostics.ValueLost(c.subject(m.Live.ID()), c.Estate, argument, source,
+			diagnostic: c.stopped(diagnostics.ValueLost(c.subject(m.Live.ID()), c.lostState(), argument, source,
 				c.importCommand(m.Live), c.createAnyway())),
 		}
 	}

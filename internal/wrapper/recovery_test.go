@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -348,4 +349,18 @@ func TestRecoveryOfAResourceWithoutItsTags(t *testing.T) {
 		r := d.plan().succeeds()
 		r.require(r.messages(tfplugin5.Diagnostic_WARNING) == "", "no warning")
 	})
+}
+
+func TestStopDoesNotAdviseTheRecoveryThatWroteTheState(t *testing.T) {
+	d := newWorkdir(t, vpcBlock+settingBlock)
+	d.loseState()
+	d.targets = []string{"aws_vpc.main"}
+	d.apply().writesOnly()
+	d.targets = nil
+	d.plan().stops("aws_future_setting.s", "recover -estate shop")
+	private, wrapped, _ := ownership.SplitPrivate(d.state[0].Private)
+	wrapped.Recovery.Instances = "" // as the recover command records it
+	d.state[0].Private = wrapped.Join(private)
+	r := d.plan().stops("aws_future_setting.s", "The recover command wrote this state", "tofu import")
+	r.require(!strings.Contains(r.messages(tfplugin5.Diagnostic_ERROR), "recover -estate"), "no advice to recover")
 }

@@ -93,11 +93,24 @@ func ListedMayBeDeleted(about Subject, err error) *Diagnostic {
 		Advice("If it was not deleted, import it before you apply", ImportCommand(about, "")))
 }
 
+// LostState is what is known about a state that lacks instances.
+type LostState struct {
+	Estate string
+	// Rebuilt is set if the recover command wrote the state, and reported instances that it did not find.
+	Rebuilt bool
+}
+
+const alreadyRebuilt = "The recover command wrote this state, and its report says why it left instances out. If you have " +
+	"removed that cause since, repeat the command."
+
 // RecoveryStopped reports a create that might duplicate a resource of a lost state.
-func RecoveryStopped(about Subject, estate, reason string, imports []string, createAnyway string) *Diagnostic {
-	return Error("Recovery stopped",
-		fmt.Sprintf("%s was not created: %s.", about, strings.TrimSuffix(reason, ".")),
-		"The state seems to be lost, out of date, or left by an interrupted run. "+rebuildAdvice(estate),
+func RecoveryStopped(about Subject, state LostState, reason string, imports []string, createAnyway string) *Diagnostic {
+	what := fmt.Sprintf("%s was not created: %s.", about, strings.TrimSuffix(reason, "."))
+	if state.Rebuilt {
+		return Error("Recovery stopped", what, alreadyRebuilt, Advice("Otherwise import what exists", imports...), createAnyway)
+	}
+	return Error("Recovery stopped", what,
+		"The state seems to be lost, out of date, or left by an interrupted run. "+state.advice(),
 		Advice("Or import what exists", imports...), createAnyway)
 }
 
@@ -113,7 +126,7 @@ func NotFoundInRecovery(about Subject, imports []string) *Diagnostic {
 }
 
 // ValueLost reports an argument that uses a generated value, such as a random_id, that was lost with the state.
-func ValueLost(about Subject, estate, argument, source, importSelf, createAnyway string) *Diagnostic {
+func ValueLost(about Subject, state LostState, argument, source, importSelf, createAnyway string) *Diagnostic {
 	generator, _ := markers.Parse(source) // without a type, no import is suggested
 	advice, command := KeepValue(Subject{Type: generator.Type, Address: source})
 	keep := "Or, if you know the value, " + advice + "."
@@ -123,13 +136,16 @@ func ValueLost(about Subject, estate, argument, source, importSelf, createAnyway
 	return Error("Recovery stopped",
 		fmt.Sprintf("%s was not adopted or created: its argument %s uses %s, whose value existed only in the "+
 			"state. A new value would duplicate the resource or change that argument.", about, argument, source),
-		rebuildAdvice(estate), keep,
+		state.advice(), keep,
 		Advice("To use a new value, import the resource, and review the update or replacement in the next plan",
 			importSelf),
 		createAnyway)
 }
 
-func rebuildAdvice(estate string) string {
+func (s LostState) advice() string {
+	if s.Rebuilt {
+		return alreadyRebuilt
+	}
 	return Advice("Restore the latest version of the state if you have it. Otherwise rebuild it, which only reads AWS",
-		"terraform-provider-estate recover -estate "+estate+" -state-out recovered.tfstate")
+		"terraform-provider-estate recover -estate "+s.Estate+" -state-out recovered.tfstate")
 }

@@ -31,14 +31,14 @@ func Compare(state *tfstate.State, recovered *recovery.Result) (*Report, error) 
 	for _, i := range recovered.Instances {
 		c.results[canonical(i.Address)] = i
 	}
-	r := &Report{Instances: []Instance{}}
+	r := &Report{Instances: []Instance{}, NextPlan: recovered.NextPlan}
 	for _, o := range state.Objects {
 		if isCurrent(o) {
 			r.Instances = append(r.Instances, c.judge(o))
 		}
 	}
-	for _, detail := range recovered.Warnings {
-		r.Warnings = append(r.Warnings, Warning{Summary: "Warning from the recovery", Detail: detail})
+	for _, notice := range recovered.Notices {
+		r.Warnings = append(r.Warnings, Warning(notice))
 	}
 	r.LiveTags = r.recoveredTags(rebuilt)
 	c.addWarnings(r, state)
@@ -103,7 +103,7 @@ func (c comparison) judge(o tfstate.Object) Instance {
 		if i.RecoveredID == i.ID {
 			i.ID, i.RecoveredID = cmp.Or(want.text("arn"), i.ID), cmp.Or(got.text("arn"), i.ID)
 		}
-	case !inAWS && !sameValue(want, got):
+	case !inAWS && !sameValue(want, got), slices.ContainsFunc(i.Solved, want.contradicts(got)):
 		i.Outcome, i.Cause, i.Choices = Wrong, OtherValue, nil
 		i.Reason = "The value that the recovery derives from AWS differs from the one in the state."
 		i.Consequence = "Outputs and other uses of the value would change."
@@ -143,7 +143,7 @@ func enclosingBlocks(a markers.Address) []string {
 
 // addWarnings reports what the comparison of current instances does not cover.
 func (c comparison) addWarnings(r *Report, state *tfstate.State) {
-	var deposed, tainted, updated, unapplied []string
+	var deposed, tainted, updated, replaced, unapplied []string
 	known := map[string]bool{}
 	for _, o := range state.Objects {
 		if o.Deposed != "" {
@@ -156,7 +156,9 @@ func (c comparison) addWarnings(r *Report, state *tfstate.State) {
 		for _, address := range append(enclosingBlocks(i.address), i.Address) {
 			known[address] = true
 		}
-		if len(i.Changes) > 0 && !i.lost() {
+		if i.Replace && !i.lost() {
+			replaced = append(replaced, i.Address)
+		} else if len(i.Changes) > 0 && !i.lost() {
 			updated = append(updated, i.Address)
 		}
 	}
@@ -165,8 +167,9 @@ func (c comparison) addWarnings(r *Report, state *tfstate.State) {
 			unapplied = append(unapplied, address)
 		}
 	}
-	r.warnAbout(updated, "Resources would be updated", "These come back, but the plan after the recovery changes them. "+
-		"The cause is an instance that does not come back, or a change that today's plan shows too")
+	const cause = "The cause is an instance that does not come back, or a change that today's plan shows too"
+	r.warnAbout(replaced, "Resources would be replaced", "These come back, but the plan after the recovery replaces them. "+cause)
+	r.warnAbout(updated, "Resources would be updated", "These come back, but the plan after the recovery updates them in place. "+cause)
 	r.warnAbout(deposed, "Deposed objects are not recovered", "Run apply to finish the replacement of these instances")
 	r.warnAbout(tainted, "Tainted status is not recovered", "After a recovery, these instances would no longer be tainted")
 	r.warnAbout(unapplied, "Configuration is not fully applied", "These instances are not in the state, and were not checked")

@@ -169,7 +169,7 @@ func TestAdviseOverridesAsLittleAsPossible(t *testing.T) {
 	}
 	want := map[string]string{
 		"stripped": "-estate shop -write", "swapped": "-estate shop -readdress -write",
-		"elsewhere": "-estate shop -anywhere -write", "removed": "plan",
+		"elsewhere": "-estate shop -anywhere -write", "removed": "plan", "b": "plan", "c": "plan",
 	}
 	for _, i := range r.Instances {
 		var commands string

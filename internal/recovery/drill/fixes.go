@@ -12,6 +12,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
 // Advisor suggests fixes. It recommends the mark command only if a dry run shows that it would change the tags.
@@ -84,11 +85,45 @@ func (a Advisor) Advise(r *Report) {
 	}
 	r.warnAboutIncompleteTags()
 	repairable := slices.ContainsFunc(r.Instances, func(i Instance) bool { return i.fails() && len(i.Fixes) > 0 })
-	for n, i := range r.Instances {
-		if i.fails() && len(i.Fixes) == 0 {
-			r.Instances[n].Fixes = a.otherFixes(i, stored[i.address.String()], repairable)
+	failing := map[string]string{} // each failing instance, and for each block the first that is missing or wrong
+	for _, i := range slices.Backward(r.Instances) {
+		if i.fails() {
+			failing[i.Address] = i.Address
+		}
+		if i.fails() && (i.Outcome == recovery.Missing || i.Outcome == Wrong) {
+			failing["block "+configuration.BlockOf(i.address)] = i.Address
 		}
 	}
+	for n := range r.Instances {
+		i := &r.Instances[n]
+		if i.acceptance = a.acceptance(*i); !i.fails() || len(i.Fixes) > 0 {
+			continue
+		}
+		resource := stored[i.address.String()]
+		if root := i.rootAmong(failing, resource.Taggable); root != "" {
+			i.FollowsFrom, i.follows = root, true
+			i.Fixes = []Fix{{Text: "Start with " + root + ", on which it depends, then run the drill again."}, {Text: i.acceptance}}
+		} else {
+			i.Fixes = a.otherFixes(*i, resource, repairable)
+		}
+	}
+}
+
+// rootAmong returns the failing instance from which this one's problem follows, or "".
+func (i Instance) rootAmong(failing map[string]string, taggable bool) string {
+	if root := failing[i.FollowsFrom]; root != "" && root != i.Address {
+		return root
+	}
+	byParent := []recovery.Cause{recovery.Ambiguous, recovery.NotFound, recovery.Mismatch, recovery.OtherOwner, OtherResource}
+	if taggable || i.rotated || !slices.Contains(byParent, i.Cause) {
+		return ""
+	}
+	for _, block := range i.Sources { // its arguments led to the wrong parent, or to none
+		if root := failing["block "+block]; root != "" && root != i.Address {
+			return root
+		}
+	}
+	return ""
 }
 
 func (r *Report) warnAboutIncompleteTags() {
@@ -148,13 +183,13 @@ func (a Advisor) conflictFix(i Instance, result retag.Result) Fix {
 	if strings.HasPrefix(i.Type, "estate_") {
 		return Fix{"Its tags conflict with the state. A plan explains why, or shows a tag update to apply.", a.Plan}
 	}
-	return Fix{Text: "Resolve what keeps the mark command from tagging it: " + result.Why + "."}
+	return Fix{Text: "The mark command does not tag it, because " + result.Why + ". If it belongs in this state, keep an import " +
+		"block for it in the configuration. Otherwise remove it from the state and the configuration."}
 }
 
 // otherFixes are for instances whose own tags are not the problem. repairable is set if other instances have a fix.
 func (a Advisor) otherFixes(i Instance, resource inventory.StateResource, repairable bool) []Fix {
 	taggable := resource.Taggable
-	const others = "Start with the resources that it depends on, then run the drill again."
 	var fix Fix
 	cause := i.Cause
 	if i.Type == "random_password" && cause == recovery.Secret {
@@ -162,7 +197,14 @@ func (a Advisor) otherFixes(i Instance, resource inventory.StateResource, repair
 	}
 	switch cause {
 	case recovery.Dependency:
-		return []Fix{{Text: others}, {Text: a.acceptance(i)}}
+		return a.dependencyFixes(i)
+	case recovery.Secret:
+		fix.Text = a.acceptance(i)
+		if i.Outcome == recovery.Partial {
+			text := "Store the secret where a recovery can read it, such as in an aws_ssm_parameter of type SecureString " +
+				"without ignore_changes."
+			return []Fix{{Text: text}, fix}
+		}
 	case recovery.Unsolved:
 		fix.Text = "Store the value where a recovery can read it, such as in an aws_ssm_parameter of type SecureString."
 		if repairable {
@@ -170,6 +212,9 @@ func (a Advisor) otherFixes(i Instance, resource inventory.StateResource, repair
 		}
 		if !strings.HasPrefix(i.Type, "random_") {
 			fix.Text = "Write its value into the configuration."
+		}
+		if i.Effect == recovery.Update && i.Cause == recovery.Unsolved {
+			return []Fix{{Text: fmt.Sprintf("If that update does no harm, add the address to %s.", a.ExceptionsPath)}, fix}
 		}
 		return []Fix{fix, {Text: a.acceptance(i)}}
 	case recovery.NoIdentity, recovery.OtherProvider:
@@ -182,8 +227,6 @@ func (a Advisor) otherFixes(i Instance, resource inventory.StateResource, repair
 		case taggable:
 			fix.Text = "Its own tags are correct. Use the audit command to find the other resource with this address, " +
 				"and correct or remove the tofu-* tags of that one."
-		case repairable:
-			fix.Text = others
 		default:
 			fix.Text = "Give it an argument that distinguishes it from similar resources, such as a description."
 		}
@@ -192,8 +235,9 @@ func (a Advisor) otherFixes(i Instance, resource inventory.StateResource, repair
 		if cause == recovery.NotFound && resource.ListingLags() {
 			fix.Text += " New tags can take some minutes to be listed."
 		}
-		if repairable && !taggable {
-			fix = Fix{Text: others}
+		if cause == recovery.NotFound && !taggable {
+			text := "If a plan shows no change to it, the lookup does not find it: keep an import block for it in the configuration."
+			return []Fix{{Text: text}, fix, {Text: a.acceptance(i)}}
 		} else if cause == recovery.OtherOwner && !taggable {
 			text := "It has no tags of its own to show whose it is. If it belongs in this state, keep an import block for it " +
 				"in the configuration."
@@ -210,6 +254,18 @@ func (a Advisor) otherFixes(i Instance, resource inventory.StateResource, repair
 		fix.Text = a.acceptance(i)
 	}
 	return []Fix{fix}
+}
+
+// dependencyFixes are for an instance that depends on no instance that fails the drill.
+func (a Advisor) dependencyFixes(i Instance) []Fix {
+	accept := Fix{Text: a.acceptance(i)}
+	switch {
+	case i.PlanRemedy != "":
+		return []Fix{{Text: i.PlanRemedy + ". Then run the drill again."}, accept}
+	case i.FollowsFrom != "" || i.Outcome == recovery.Partial: // the loss that it follows from is accepted, or harmless
+		return []Fix{accept}
+	}
+	return []Fix{{Text: "If its type supports import, keep an import block for it in the configuration."}, accept}
 }
 
 func (a Advisor) acceptance(i Instance) string {

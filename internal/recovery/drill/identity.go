@@ -52,6 +52,11 @@ func sameValue(want, got attributes) bool {
 	})
 }
 
+// contradicts returns whether an attribute has another value elsewhere. After an import, a state lacks the secrets.
+func (a attributes) contradicts(other attributes) func(name string) bool {
+	return func(name string) bool { return a.text(name) != "" && a.text(name) != other.text(name) }
+}
+
 // sameResource reports whether two state entries describe one AWS resource.
 //
 // The id attribute alone does not decide that. Different resources share an id if it is a name within a parent or a

@@ -64,6 +64,9 @@ type Instance struct {
 	comesBack, adoptable bool
 	// rotated is set for a version of a secret that is no longer the current one.
 	rotated bool
+	// follows is set if its only fix is that of FollowsFrom. acceptance is the text of the fix that accepts its loss.
+	follows    bool
+	acceptance string
 }
 
 // lost reports whether the instance would not come back whole, or is out of the reach of its state already.
@@ -86,6 +89,8 @@ type Report struct {
 	// Counts has the number of instances for each outcome. Accepted ones are counted only as "accepted".
 	Counts    map[string]int `json:"counts"`
 	Instances []Instance     `json:"instances"`
+	// NextPlan is the plan after the recovery. It is nil if that could not be run.
+	NextPlan *recovery.NextPlan `json:"next_plan,omitempty"`
 	// Warnings do not fail the drill.
 	Warnings []Warning `json:"-"`
 	// LiveTags are the ownership tags that the recovery has read, by address.

@@ -5,39 +5,79 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mitchellh/go-wordwrap"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 )
 
-const textWidth = 100
-
-// Summary returns the report for a terminal. Instances that fail in the same way are listed together.
+// Summary returns the report for a terminal: the counts, each root cause once, and the plan after a recovery. Instances
+// that fail in the same way are listed together.
 func (r *Report) Summary() string {
-	var lines, counts []string
+	counts := []string{recovery.Paragraph(0, r.headline()+".")}
+	var failing []recovery.Instance
+	for _, i := range r.Instances {
+		if i.fails() {
+			failing = append(failing, i.asCause())
+		}
+	}
+	followers, folded := recovery.Followers(failing)
+	var causes []string
 	for _, class := range classes {
 		if n := r.Counts[class.Name]; n > 0 {
 			counts = append(counts, fmt.Sprintf("%6d %-9s  %s", n, class.Name, class.Help))
 		}
 		var explanations []string
-		names := map[string][]string{}
+		groups := map[string][]Instance{}
 		for _, i := range r.Instances {
-			if !i.fails() || i.class() != class.Name {
+			if !i.fails() || i.class() != class.Name || folded[i.Address] {
 				continue
 			}
-			text := i.explanation()
-			if names[text] == nil {
+			text := i.problem() + i.advice()
+			if groups[text] == nil {
 				explanations = append(explanations, text)
 			}
-			names[text] = append(names[text], strings.TrimSpace(fmt.Sprintf("%-7s  %s  %s", class.Name, i.Address, i.ids())))
+			groups[text] = append(groups[text], i)
 		}
 		for _, text := range explanations {
-			lines = append(lines, names[text][:min(len(names[text]), maxListed)]...)
-			if more := len(names[text]) - maxListed; more > 0 {
-				lines = append(lines, fmt.Sprintf("%-7s  and %d more (see -json or -html)", class.Name, more))
-			}
-			lines = append(lines, text)
+			causes = append(causes, explain(groups[text], followers))
 		}
 	}
-	return strings.Join(slices.Concat(lines, []string{r.headline() + "."}, counts), "\n")
+	if at := slices.IndexFunc(r.Instances, Instance.mayBeAccepted); at >= 0 {
+		causes = append(causes, recovery.Paragraph(0, "If an instance need not come back: "+r.Instances[at].acceptance))
+	}
+	if p := r.NextPlan; p != nil && len(p.Errors)+len(p.Actions) > 0 {
+		causes = append(causes, p.Describe("The plan after a recovery"))
+	}
+	return strings.Join(append([]string{strings.Join(counts, "\n")}, causes...), "\n\n")
+}
+
+// asCause returns the instance as a root cause if it has a problem or a fix of its own, such as missing tags.
+func (i Instance) asCause() recovery.Instance {
+	if !i.follows {
+		i.FollowsFrom = ""
+	}
+	return i.Instance
+}
+
+func explain(group []Instance, followers map[string][]string) string {
+	var lines, following []string
+	for n, i := range group {
+		following = append(following, followers[i.Address]...)
+		line := fmt.Sprintf("%-7s  %s", i.class(), i.Address)
+		if n >= maxListed {
+			continue
+		} else if whole := strings.TrimSpace(line + "  " + i.ids()); recovery.Paragraph(0, whole) == whole || i.ids() == "" {
+			lines = append(lines, whole)
+		} else {
+			lines = append(lines, line, recovery.Paragraph(len("missing  "), i.ids()))
+		}
+	}
+	if more := len(group) - maxListed; more > 0 {
+		lines = append(lines, fmt.Sprintf("%-7s  and %d more (see -json or -html)", group[0].class(), more))
+	}
+	lines = append(lines, recovery.Paragraph(2, group[0].problem()))
+	if len(following) > 0 {
+		lines = append(lines, recovery.Paragraph(2, recovery.DescribeFollowers(following)))
+	}
+	return strings.Join(lines, "\n") + group[0].advice()
 }
 
 func (i Instance) ids() string {
@@ -62,15 +102,20 @@ func fixLabel(n int) string {
 	return "Fix"
 }
 
-func (i Instance) explanation() string {
-	paragraph := func(text string) string {
-		return "  " + strings.ReplaceAll(wordwrap.WrapString(strings.TrimSpace(text), textWidth-2), "\n", "\n  ") + "\n"
-	}
-	out := paragraph(i.problem())
+// mayBeAccepted reports whether an exception is an alternative to the instance's fix. The report says that only once.
+func (i Instance) mayBeAccepted() bool {
+	return i.fails() && len(i.Fixes) > 1 && i.Fixes[len(i.Fixes)-1].Text == i.acceptance
+}
+
+// advice returns the lines of the fixes, each after a line break.
+func (i Instance) advice() (out string) {
 	for n, fix := range i.Fixes {
-		out += paragraph(fixLabel(n) + ": " + fix.Text)
+		if n == len(i.Fixes)-1 && i.mayBeAccepted() {
+			continue
+		}
+		out += "\n" + recovery.Paragraph(2, fixLabel(n)+": "+fix.Text)
 		if fix.Command != "" {
-			out += "    " + fix.Command + "\n"
+			out += "\n    " + fix.Command
 		}
 	}
 	return out

@@ -40,7 +40,7 @@ func TestRejectedUpdateFailsTheDrill(t *testing.T) {
 					return make([]retag.Result, len(all))
 				},
 			}.Advise(r)
-			if text := r.Summary(); !strings.Contains(text, "    "+c.want+"\n") {
+			if text := r.Summary() + "\n"; !strings.Contains(text, "    "+c.want+"\n") {
 				t.Errorf("want the command %q:\n%s", c.want, text)
 			}
 		})

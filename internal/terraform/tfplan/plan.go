@@ -34,6 +34,12 @@ type Change struct {
 	Create, Replace bool
 	// Removed is set if the plan destroys or forgets the instance.
 	Unchanged, Removed, Imported bool
+	// Forgotten is set if a removal leaves the resource alone.
+	Forgotten bool
+	// Before is the prior value of an update or a replacement, in the encoding of After.
+	Before []byte
+	// Replacing are the top-level attributes that force a replacement.
+	Replacing []string
 	// After is the planned value in the plugin protocol's MessagePack, with unknown values. It is nil if Removed is set.
 	// In a plan from ParseJSON, attributes of dynamic type lack their type.
 	After []byte

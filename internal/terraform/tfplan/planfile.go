@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"slices"
 
 	"github.com/vmihailenco/msgpack/v5"
 	"github.com/zclconf/go-cty/cty"
@@ -31,6 +32,7 @@ const (
 	changeAction, changeValues                                        = 1, 2
 	valueMsgpack                                                      = 1
 	resourceProvider, resourcePreviousAddress                         = 8, 14
+	resourceRequiredReplace                                           = 11
 	changeAfterSensitive, changeImporting                             = 4, 5
 	pathSteps, stepAttribute, stepKey                                 = 1, 1, 2
 	// Only Terraform has a state store, which starts like a backend.
@@ -177,11 +179,21 @@ func (d *decoder) change(address markers.Address, resource message) (Change, err
 	case actionCreate:
 		c.Create = true
 	case actionDelete, actionForget:
-		c.Removed, c.After = true, nil
+		c.Removed, c.Forgotten, c.After = true, action == actionForget, nil
 	case actionDeleteThenCreate, actionCreateThenDelete, actionCreateThenForget, actionForgetThenCreate:
 		c.Create, c.Replace = true, true
 	default:
 		return c, unknownAction(action, address.String())
+	}
+	if values := change.fields[changeValues]; len(values) > 1 {
+		c.Before = d.message(values[0]).last(valueMsgpack)
+	}
+	for _, raw := range resource.fields[resourceRequiredReplace] {
+		if path := d.path(raw); len(path) > 0 {
+			if first, ok := path[0].(cty.GetAttrStep); ok && !slices.Contains(c.Replacing, first.Name) {
+				c.Replacing = append(c.Replacing, first.Name)
+			}
+		}
 	}
 	for _, raw := range change.fields[changeAfterSensitive] {
 		c.Sensitive = append(c.Sensitive, d.path(raw))

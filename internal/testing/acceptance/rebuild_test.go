@@ -63,13 +63,11 @@ func TestRebuildListsWhatIsLost(t *testing.T) {
 			t.Error("the report contains a secret")
 		}
 		mustHaveCauses(t, rebuildAndPush(t, w, 1), map[string]string{
-			"aws_iam_access_key.ci":    "partial secret",
-			"aws_ssm_parameter.secret": "partial dependency",
-			"null_resource.migration":  "missing provisioner",
-			"random_id.disputed":       "missing unsolved",
-			"random_integer.window":    "missing unsolved",
-			"random_password.hashed":   "missing secret",
-			"tls_private_key.deploy":   "missing secret",
+			"null_resource.migration": "missing provisioner",
+			"random_id.disputed":      "missing unsolved",
+			"random_integer.window":   "missing unsolved",
+			"random_password.hashed":  "missing secret",
+			"tls_private_key.deploy":  "missing secret",
 		})
 		rebuilt := w.MustState(t)
 		if len(rebuilt) != len(lost)-5 || rebuilt["aws_ssm_parameter.secret"].Text("value") != secret {

@@ -103,7 +103,8 @@ var Types = map[string]Type{
 	},
 	"aws_iam_user": {attributes: "name:required,replace", id: "{name}", arn: "iam::" + AccountID + ":user/{id}", global: true},
 	"aws_iam_access_key": {
-		attributes: "user:required,replace secret:computed,unreadable", id: "key-{n}", parent: "user", Untaggable: true, global: true,
+		attributes: "user:required,replace secret:computed,unreadable ses_smtp_password_v4:computed,unreadable",
+		id:         "key-{n}", parent: "user", Untaggable: true, global: true,
 	},
 	"aws_sns_topic": {attributes: generatedName + "display_name", id: "arn:aws:sns" + regional + "{name}", Overwrites: true},
 	"aws_ssm_parameter": {
@@ -120,8 +121,9 @@ var Types = map[string]Type{
 	"aws_fis_experiment_template": {
 		attributes: "description tags:map,replace", id: "EXT{n}", arn: "fis" + regional + "experiment-template/{id}",
 	},
-	"aws_route53_zone":        {attributes: "name:required,replace", id: "Z{n}", arn: "route53:::hostedzone/{id}", global: true},
-	"aws_appsync_graphql_api": {attributes: "name:required", id: "api{n}", arn: "appsync" + regional + "apis/{id}"},
+	"aws_route53_delegation_set": {attributes: "reference_name:replace", id: "N{n}", Untaggable: true, global: true},
+	"aws_route53_zone":           {attributes: "name:required,replace delegation_set_id:replace comment", id: "Z{n}", arn: "route53:::hostedzone/{id}", global: true},
+	"aws_appsync_graphql_api":    {attributes: "name:required", id: "api{n}", arn: "appsync" + regional + "apis/{id}"},
 	"aws_route53_zone_association": {
 		attributes: "zone_id:required,replace vpc_id:required,replace owning_account:computed", id: "{zone_id}:{vpc_id}",
 		Untaggable: true, global: true,

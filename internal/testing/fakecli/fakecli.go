@@ -27,6 +27,8 @@ type CLI struct {
 	States map[string]string
 	// Subcommands replace or add subcommands, by their first word.
 	Subcommands map[string]func(context.Context, tfcli.Command) ([]byte, error)
+	// Failures makes plans fail at resource and data blocks of the root module, such as "data.x.y", with these errors.
+	Failures map[string]string
 
 	mu    sync.Mutex
 	calls []string

@@ -6,13 +6,16 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"path/filepath"
 	"strings"
 
+	tfjson "github.com/hashicorp/terraform-json"
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/convert"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
@@ -20,16 +23,20 @@ import (
 
 // WithPlans adds the subcommands of a recovery: plan, and providers schema. The plan evaluates the configuration with
 // package configuration. It asks the aws provider that TF_REATTACH_PROVIDERS names, has one configuration of it, and
-// supports neither nested blocks nor data sources.
+// supports no nested blocks. The values of data sources are unknown.
 func (f *CLI) WithPlans() *CLI {
 	if f.Subcommands == nil {
 		f.Subcommands = map[string]func(context.Context, tfcli.Command) ([]byte, error){}
 	}
 	f.Subcommands["providers"] = func(context.Context, tfcli.Command) ([]byte, error) { return []byte("{}"), nil }
 	f.Subcommands["plan"] = func(ctx context.Context, c tfcli.Command) ([]byte, error) {
-		if err := plan(ctx, c); err != nil {
+		p := &planner{stored: map[string]json.RawMessage{}, failures: f.Failures}
+		if err := p.plan(ctx, c); err != nil {
 			line, _ := json.Marshal(map[string]any{"diagnostic": map[string]string{"severity": "error", "summary": err.Error()}})
 			return line, Failure("")
+		}
+		if len(p.output) > 0 {
+			return p.output, Failure("")
 		}
 		return nil, nil
 	}
@@ -43,9 +50,13 @@ type planner struct {
 	stored  map[string]json.RawMessage
 	values  map[string]cty.Value
 	changes []change
+	// failures are CLI.Failures, and output has their diagnostics. skips reports whether they hide a block.
+	failures map[string]string
+	output   []byte
+	skips    func(markers.Address) bool
 }
 
-func plan(ctx context.Context, c tfcli.Command) error {
+func (p *planner) plan(ctx context.Context, c tfcli.Command) error {
 	flags, variables := map[string]string{}, []tfcli.Option{}
 	for _, arg := range c.Args[1:] {
 		name, value, _ := strings.Cut(strings.TrimPrefix(arg, "-"), "=")
@@ -70,7 +81,7 @@ func plan(ctx context.Context, c tfcli.Command) error {
 		return diags
 	}
 	e := configuration.Evaluate(tree, configuration.Options{Values: values})
-	p := &planner{stored: map[string]json.RawMessage{}}
+	p.fail(tree)
 	if p.aws, err = connect(ctx, Getenv(c, "TF_REATTACH_PROVIDERS"), e.Root()); err != nil {
 		return err
 	}
@@ -83,13 +94,34 @@ func plan(ctx context.Context, c tfcli.Command) error {
 		return err
 	}
 	for _, o := range state.Objects {
-		if _, declared := p.values[o.String()]; !declared {
+		if _, declared := p.values[o.String()]; !declared && !p.skips(o.Address) {
 			if err := p.planDelete(ctx, o.Address); err != nil {
 				return err
 			}
 		}
 	}
 	return writePlanFile(flags["out"], p.changes, text)
+}
+
+// fail reports the failures, each at the header of its block.
+func (p *planner) fail(tree *configuration.Tree) {
+	references := configuration.NewReferences(tree)
+	p.skips = func(a markers.Address) bool {
+		for block := range p.failures {
+			if references.Prerequisites(tree.Root, configuration.BlockOf(a))[block] {
+				return true
+			}
+		}
+		return false
+	}
+	for block, summary := range p.failures {
+		at := tree.Root.Resources[block].Range
+		line, _ := json.Marshal(map[string]tfjson.Diagnostic{"diagnostic": { // it has only text and numbers
+			Severity: tfjson.DiagnosticSeverityError, Summary: summary,
+			Range: &tfjson.Range{Filename: filepath.Base(at.Filename), Start: tfjson.Pos(at.Start)},
+		}})
+		p.output = append(append(p.output, line...), '\n')
+	}
 }
 
 // planDeclared plans all instances until their values no longer change, which needs no dependency graph.
@@ -104,6 +136,9 @@ func (p *planner) planDeclared(ctx context.Context, e *configuration.Evaluation)
 		}
 		p.values, p.changes = map[string]cty.Value{}, nil
 		for _, i := range e.WithAssumptions(configuration.Assumptions{Seen: seen}).List().Instances {
+			if i.Mode != addrs.Managed || p.skips(i.Address) {
+				continue
+			}
 			c, err := p.planInstance(ctx, i)
 			if err != nil {
 				return fmt.Errorf("%s: %w", i, err)
@@ -132,7 +167,7 @@ func (p *planner) planInstance(ctx context.Context, i configuration.ResourceInst
 	if local, ok := localTypes[i.Address.Type]; ok {
 		c.after, err = local.plan(config, stored)
 	} else {
-		c.after, c.private, err = p.aws.plan(ctx, i.Address.Type, config, stored)
+		err = p.aws.plan(ctx, &c, config, stored)
 	}
 	return c, err
 }
@@ -141,7 +176,7 @@ func (p *planner) planDelete(ctx context.Context, a markers.Address) error {
 	typ, err := p.typeOf(a.Type)
 	c := change{address: a, action: actionDelete, after: cty.NullVal(typ)}
 	if _, local := localTypes[a.Type]; err == nil && !local {
-		_, c.private, err = p.aws.plan(ctx, a.Type, c.after, p.stored[a.String()])
+		err = p.aws.plan(ctx, &c, c.after, p.stored[a.String()])
 	}
 	p.changes = append(p.changes, c)
 	return err

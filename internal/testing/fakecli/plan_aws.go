@@ -73,21 +73,37 @@ func (c *awsClient) configure(ctx context.Context, root *configuration.Instance)
 	return c.call(ctx, "Configure", &tfplugin5.Configure_Request{Config: encode(config)}, &tfplugin5.Configure_Response{})
 }
 
-// plan returns the planned value and private state of an instance. stored is nil if it is not in the state.
-func (c *awsClient) plan(ctx context.Context, typeName string, config cty.Value, stored json.RawMessage) (cty.Value, []byte, error) {
+// plan completes the change of an instance. stored is nil if it is not in the state.
+func (c *awsClient) plan(ctx context.Context, planned *change, config cty.Value, stored json.RawMessage) error {
+	typeName := planned.address.Type
 	prior := &tfplugin5.UpgradeResourceState_Response{UpgradedState: encode(cty.NullVal(config.Type()))}
 	if stored != nil {
 		in := &tfplugin5.UpgradeResourceState_Request{TypeName: typeName, RawState: &tfplugin5.RawState{Json: stored}}
 		if err := c.call(ctx, "UpgradeResourceState", in, prior); err != nil {
-			return cty.NilVal, nil, err
+			return err
 		}
 	}
-	out := &tfplugin5.PlanResourceChange_Response{}
-	if err := c.call(ctx, "PlanResourceChange", &tfplugin5.PlanResourceChange_Request{
-		TypeName: typeName, PriorState: prior.UpgradedState, Config: encode(config), ProposedNewState: encode(config),
-	}, out); err != nil {
-		return cty.NilVal, nil, err
+	before, err := ctymsgpack.Unmarshal(prior.UpgradedState.GetMsgpack(), config.Type())
+	if err != nil {
+		return err
 	}
-	planned, err := ctymsgpack.Unmarshal(out.PlannedState.GetMsgpack(), config.Type())
-	return planned, out.PlannedPrivate, err
+	proposed, out := config, &tfplugin5.PlanResourceChange_Response{}
+	isUpdate := !before.IsNull() && !config.IsNull()
+	if isUpdate {
+		proposed = upstream.ProposedNewState(c.schemas.ResourceSchemas[typeName].Block)(config, before)
+	}
+	if err := c.call(ctx, "PlanResourceChange", &tfplugin5.PlanResourceChange_Request{
+		TypeName: typeName, PriorState: prior.UpgradedState, Config: encode(config), ProposedNewState: encode(proposed),
+	}, out); err != nil {
+		return err
+	}
+	planned.private = out.PlannedPrivate
+	planned.after, err = ctymsgpack.Unmarshal(out.PlannedState.GetMsgpack(), config.Type())
+	if err == nil && isUpdate && !planned.after.RawEquals(before) {
+		planned.action, planned.before = actionUpdate, before
+		if planned.replacing = upstream.ReplacingAttributes(out.RequiresReplace, before, planned.after); len(planned.replacing) > 0 {
+			planned.action = actionReplace
+		}
+	}
+	return err
 }

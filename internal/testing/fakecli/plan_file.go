@@ -17,7 +17,7 @@ import (
 )
 
 // The numbers of actions in a plan file.
-const actionNoOp, actionCreate, actionDelete = 0, 1, 5
+const actionNoOp, actionCreate, actionUpdate, actionDelete, actionReplace = 0, 1, 3, 5, 6
 
 // change is the plan of one instance.
 type change struct {
@@ -25,6 +25,9 @@ type change struct {
 	action  uint64
 	after   cty.Value
 	private []byte
+	// before is set for an update and a replacement, and replacing has the attributes that force the latter.
+	before    cty.Value
+	replacing []string
 }
 
 func bytesField(number protowire.Number, parts ...[]byte) []byte {
@@ -40,11 +43,18 @@ func writePlanFile(path string, changes []change, state []byte) error {
 	message := numberField(1, 3)
 	for _, c := range changes {
 		provider, _, _ := strings.Cut(c.address.Type, "_")
+		var before, replacing []byte
+		if c.before != cty.NilVal {
+			before = bytesField(2, bytesField(1, encode(c.before).Msgpack))
+		}
+		for _, name := range c.replacing {
+			replacing = append(replacing, bytesField(11, bytesField(1, bytesField(1, []byte(name))))...)
+		}
 		message = append(message, bytesField(3,
 			bytesField(13, []byte(c.address.String())),
 			bytesField(8, fmt.Appendf(nil, "provider[%q]", "registry.opentofu.org/hashicorp/"+provider)),
-			bytesField(9, numberField(1, c.action), bytesField(2, bytesField(1, encode(c.after).Msgpack))),
-			bytesField(10, c.private),
+			bytesField(9, numberField(1, c.action), before, bytesField(2, bytesField(1, encode(c.after).Msgpack))),
+			bytesField(10, c.private), replacing,
 		)...)
 	}
 	var file bytes.Buffer

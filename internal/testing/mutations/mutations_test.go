@@ -38,7 +38,7 @@ type mutation struct {
 
 var catalogue = slices.Concat(
 	ofAWS, ofBackend, ofCommand, ofDiscovery, ofDrill, ofInstall, ofInventory, ofLib,
-	ofMarkers, ofOwnership, ofProvider, ofRecovery, ofServices, ofTerraform, ofTypes, ofWrapper,
+	ofMarkers, ofOutcome, ofOwnership, ofProvider, ofRecovery, ofServices, ofTerraform, ofTypes, ofWrapper,
 )
 
 func TestMain(m *testing.M) {

@@ -213,7 +213,7 @@ var ofRecovery = []mutation{
 	},
 	{
 		breaks: "recovery: an incomplete state lets the wrapper create duplicates", file: "internal/recovery/output_state.go",
-		old: "\tr.markUnfinished()\n",
+		old: "\tr.markUnfinished(unreached)\n",
 		new: ``,
 		dir: "internal/recovery", tests: []string{"TestIncompleteStateKeepsTheWrapperCautious"},
 	},
@@ -230,7 +230,7 @@ var ofRecovery = []mutation{
 		dir: "internal/recovery", tests: []string{"TestAmbiguousResourcesAreNotOrphans"},
 	},
 	{
-		breaks: "recovery: a replacement is not reported", file: "internal/recovery/problems.go",
+		breaks: "recovery: a replacement is not reported", file: "internal/recovery/shortcomings.go",
 		old: `case len(e.replaces) > 0:`,
 		new: `case false:`,
 		dir: "internal/recovery", tests: []string{"TestDifferenceThatForcesReplacementIsReported"},

@@ -1,0 +1,86 @@
+package recovery
+
+import (
+	"context"
+
+	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
+	"google.golang.org/grpc"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
+)
+
+// This file has the RPCs that the providers themselves answer when the next plan is checked. None of them writes.
+
+// beginCheck prepares the plan against a finished state, whose orphans may have types that no block has.
+func (s *server) beginCheck(state *tfstate.File) {
+	s.checking.Store(true)
+	if s.aws == nil {
+		return
+	}
+	types, _ := s.run.declaredTypes()
+	for _, o := range state.Objects {
+		types[o.Address.Type] = true
+	}
+	_ = s.aws.serveTypes(types) // the schemas are loaded
+}
+
+// wraps reports whether the user's plans put the wrapper between the CLI and the provider of a session.
+func (s *server) wraps(one session) bool {
+	_, isAWS := one.(*awsSession)
+	return isAWS && s.aws.wrapped
+}
+
+// validate needs no session, because the CLIs also validate before they configure providers.
+func (a *awsServer) validate(stream grpc.ServerStream) error {
+	in, out := &tfplugin5.ValidateResourceTypeConfig_Request{}, &tfplugin5.ValidateResourceTypeConfig_Response{}
+	if err := stream.RecvMsg(in); err != nil {
+		return err
+	}
+	in.Config = a.forUpstream(in.TypeName, upstream.ObjectOf(in.Config)).DynamicValue()
+	if err := a.first.Call(stream.Context(), "ValidateResourceTypeConfig", in, out); err != nil {
+		return err
+	}
+	return stream.SendMsg(out)
+}
+
+// planUpdate completes a response with what hashicorp/aws plans for an existing instance.
+func (s *awsSession) planUpdate(
+	ctx context.Context, in *tfplugin5.PlanResourceChange_Request, out *tfplugin5.PlanResourceChange_Response,
+) (err error) {
+	prior := upstream.ObjectOf(in.PriorState)
+	for _, value := range []**tfplugin5.DynamicValue{&in.PriorState, &in.Config, &in.ProposedNewState} {
+		*value = s.forUpstream(in.TypeName, upstream.ObjectOf(*value)).DynamicValue()
+	}
+	if in.PriorPrivate, _, err = ownership.SplitPrivate(in.PriorPrivate); err != nil {
+		return err
+	}
+	planned := &tfplugin5.PlanResourceChange_Response{}
+	if err := s.Provider.Call(ctx, "PlanResourceChange", in, planned); err != nil {
+		return err
+	}
+	if out.Diagnostics = planned.Diagnostics; !upstream.HasErrors(out.Diagnostics) {
+		out.PlannedState, out.RequiresReplace = s.forCLI(in.TypeName, planned.PlannedState, prior), planned.RequiresReplace
+	}
+	return nil
+}
+
+// planUpdate does the same for a native type. The provider is asked only about a difference, because its plan of an
+// update reads AWS.
+func (s *nativeSession) planUpdate(
+	ctx context.Context, in *tfprotov6.PlanResourceChangeRequest, out *tfprotov6.PlanResourceChangeResponse,
+) error {
+	if leavesOf(in.PriorState.MsgPack).equal(leavesOf(in.ProposedNewState.MsgPack)) {
+		return nil
+	}
+	planned, err := s.provider.PlanResourceChange(ctx, in)
+	if err != nil {
+		return err
+	}
+	if out.Diagnostics = planned.Diagnostics; nativeError(out.Diagnostics) == nil {
+		out.PlannedState, out.RequiresReplace = planned.PlannedState, planned.RequiresReplace
+	}
+	return nil
+}
