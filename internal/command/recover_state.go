@@ -58,16 +58,20 @@ func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int,
 	repairFirst := func(cause string) (int, error) {
 		in.result, out.Steps = out, next.beforeRecovery()
 		printNextSteps(in, out)
-		return Failed, diagnostics.Error("Backend must be repaired first", cause, "No state was written. Follow the steps above.")
+		return Failed, diagnostics.Error("Backend must be repaired first", cause, "No state was written. Follow the printed steps.")
 	}
 	if stored.NeedsRepair {
 		return repairFirst("Only the CLI can read the stored state, and it does not while the digest differs.")
 	}
 	report, end := in.rebuildProgress()
-	out.Result, err = recovery.Run(ctx, recovery.Options{
+	options := recovery.Options{
 		CLI: tool, Prior: prior,
 		Owner: owner, Orphans: c.orphans, Regions: c.regions, Version: Version, Guard: true, Progress: report,
-	})
+	}
+	if out.Result, err = recovery.Run(ctx, options); err == nil && stored.Reconsider(owner, countDisplaced(out.Result)) {
+		options.Prior = nil
+		out.Result, err = recovery.Run(ctx, options)
+	}
 	if end(); err != nil && ctx.Err() == nil && stored.StopsInit() && !hasProviders(in.dir) {
 		return repairFirst(fmt.Sprintf("No providers are installed, and init fails on this backend. The recovery failed: %s", err))
 	}
@@ -84,6 +88,16 @@ func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int,
 		return Findings, nil
 	}
 	return Fine, nil
+}
+
+// countDisplaced counts the kept instances whose address another resource is tagged with.
+func countDisplaced(result *recovery.Result) (n int) {
+	for _, i := range result.Instances {
+		if i.Outcome == recovery.Partial && i.Cause == recovery.Mismatch && i.Method == "" {
+			n++
+		}
+	}
+	return n
 }
 
 func hasProviders(dir string) bool {

@@ -52,6 +52,8 @@ const (
 	Unrelated Kind = "unrelated"
 	// Undeclared is a state that is kept, although some of its instances may be another configuration's.
 	Undeclared Kind = "undeclared"
+	// OtherLocation is a state that is kept, although it was moved or copied here.
+	OtherLocation Kind = "other_location"
 	// Disregarded is a sound state that is newer than the given one, or of another lineage.
 	Disregarded Kind = "disregarded"
 	// Unreadable is a failed read, which shows nothing about the state.

@@ -13,8 +13,10 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
@@ -161,6 +163,30 @@ func TestOnlyThisConfigurationsStateIsKept(t *testing.T) {
 				t.Errorf("the push is forced:\n%s", script(s))
 			}
 		})
+	}
+}
+
+func TestAnotherEnvironmentsStateIsDropped(t *testing.T) {
+	const here = "s3/default/aaaaaaaa"
+	for _, c := range []struct {
+		boundTo           string
+		displaced         int
+		anywhere, dropped bool
+	}{
+		{"s3/staging/bbbbbbbb", 2, false, true},
+		{"s3/staging/bbbbbbbb", 1, false, false},
+		{"s3/staging/bbbbbbbb", 2, true, false},
+		{here, 2, false, false},
+	} {
+		attributes := `"tags": {}, "tofu_binding": "b@` + c.boundTo + `", "id"`
+		s := &Stored{Remaining: []byte(strings.ReplaceAll(stateOf("aws_vpc.main", "aws_eip.nat"), `"id"`, attributes))}
+		owner := ownership.Owner{Location: location.Location{ID: here}, Anywhere: c.anywhere}
+		if got := s.Reconsider(owner, c.displaced); got != c.dropped || s.Has(Unrelated) != got || (s.Remaining == nil) != got {
+			t.Errorf("%+v: got %t and %v", c, got, s.Findings)
+		}
+		if s.Has(OtherLocation) != (c.displaced == 1) {
+			t.Errorf("%+v: found %v", c, s.Findings)
+		}
 	}
 }
 

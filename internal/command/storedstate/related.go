@@ -10,6 +10,8 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
@@ -44,6 +46,32 @@ func (s *Stored) judge(o Options, text []byte) error {
 		}
 	}
 	return nil
+}
+
+// Reconsider drops the remaining state if the recovery has shown it to be another environment's, with the same addresses.
+// displaced is the number of its instances whose address another resource of this state's location is tagged with. One
+// binding of this location shows that the state is merely old.
+func (s *Stored) Reconsider(owner ownership.Owner, displaced int) (dropped bool) {
+	state, err := tfstate.Parse(s.Remaining)
+	if err != nil || owner.Anywhere { // with -anywhere, those other resources may be the other environment's
+		return false
+	}
+	taggable := slices.DeleteFunc(inventory.FromState(state), func(r inventory.StateResource) bool { return !r.Taggable })
+	isHere := func(r inventory.StateResource) bool { return owner.IsHere(r.Binding) }
+	if slices.ContainsFunc(taggable, isHere) {
+		return false
+	}
+	if 2*displaced <= len(taggable) {
+		if at := slices.IndexFunc(taggable, func(r inventory.StateResource) bool { return owner.IsElsewhere(r.Binding) }); at >= 0 {
+			s.add(OtherLocation, "The stored state is kept, but it was last applied as %s.",
+				diagnostics.Location(markers.BindingLocation(taggable[at].Binding)))
+		}
+		return false
+	}
+	s.Remaining, s.Findings = nil, slices.DeleteFunc(s.Findings, func(f Finding) bool { return f.Kind == Undeclared })
+	s.add(Unrelated, "The stored state seems to be another environment's: for %d of its %d taggable instances, another "+
+		"resource is tagged with the address. The recovery does not use it.", displaced, len(taggable))
+	return true
 }
 
 // Doubt returns why a state that the user gave seems to be another configuration's, or "".

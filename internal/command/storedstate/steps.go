@@ -61,9 +61,11 @@ func (s *Stored) Checks() (steps []Step) {
 		{[]Kind{Unrelated}, "Check the backend's settings and the workspace. If they are mistyped, this may be the only state of " +
 			"another configuration: stop, correct them, and run init with -reconfigure. If they are right, ask the state's " +
 			"owner whether they have it elsewhere. If it is this configuration's after all, run recover again with the " +
-			"output of `state pull` as -state, which keeps its instances."},
+			"copy as -state, or with the output of `state pull` if it is encrypted. That keeps its instances."},
 		{[]Kind{Undeclared}, "Check that those resources are this configuration's, because the next apply destroys them. If they " +
 			"are not, stop, and check the backend's settings and the workspace."},
+		{[]Kind{OtherLocation}, "Check that the state was moved here. If it is a copy of another environment's, an apply would " +
+			"change that environment's resources: stop, and run recover again with an empty file as -state."},
 		{[]Kind{Disregarded}, "Check that you want to replace a sound state. Values that only it has will exist only in the copy. " +
 			"To keep its instances, run recover again without -state."},
 		{[]Kind{Undecryptable}, "Check that the key is lost, because a wrong passphrase gives the same error. Try TF_ENCRYPTION, " +

@@ -127,6 +127,20 @@ func TestStepsOverADamagedLocalState(t *testing.T) {
 	})
 }
 
+// Both workspaces use one estate and the same addresses.
+func TestStepsOverAnotherEnvironmentsState(t *testing.T) {
+	exhaustive(t)
+	eachWrapped(t, `resource "aws_eip" "main" {}`, func(t *testing.T, w *Workspace) {
+		w.Apply(t.Context()).Must(t)
+		lost, staging := ids(t, w), *w
+		staging.Env = append(slices.Clone(w.Env), "TF_WORKSPACE=staging", "TOFU_ON_EXISTING=create")
+		staging.Apply(t.Context()).Must(t)
+		must(t, w.SetStateText(workspaceFile(t, w, filepath.Join(stateFile+".d", "staging", stateFile))))
+		followSteps(t, w, recoverInShell(t, w, "").Must(t).MustSay(t, "another environment's")).Must(t)
+		mustHaveIDs(t, w, lost)
+	})
+}
+
 // The state was in another directory, so the first recovery finds nothing.
 func TestStepsCarryTheVariablesAndTheDirectory(t *testing.T) {
 	eachCLI(t, func(t *testing.T, w *Workspace) {

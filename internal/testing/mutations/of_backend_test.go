@@ -14,6 +14,12 @@ var ofBackend = []mutation{
 		dir: "internal/command/storedstate", tests: []string{"TestOnlyThisConfigurationsStateIsKept"},
 	},
 	{
+		breaks: "backend: an old state of this location counts as another environment's", file: "internal/command/storedstate/related.go",
+		old: `return owner.IsHere(r.Binding)`,
+		new: `return false`,
+		dir: "internal/command/storedstate", tests: []string{"TestAnotherEnvironmentsStateIsDropped"},
+	},
+	{
 		breaks: "backend: a failed read counts as a lost state", file: "internal/command/storedstate/inspect.go",
 		old: `case o.Given != nil:`,
 		new: `case o.Given != nil || err != nil:`,
