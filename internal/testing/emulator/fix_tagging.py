@@ -6,6 +6,7 @@ from typing import Any
 
 from moto.core.resource_tagging import TaggedResource, make_tag_matcher, match_resource_type
 from moto.resourcegroupstaggingapi.models import ResourceGroupsTaggingAPIBackend as Backend
+from moto.s3.models import s3_backends
 
 import tagged
 from patching import Method, wrap
@@ -21,9 +22,15 @@ def writable(backend: Any) -> dict[str, tagged.Resource]:
     return {arn: resource for arn, resource in known.items() if arn.split(":")[2] not in LISTED_ONLY}
 
 
-def is_cloudfront(arn: str) -> bool:
-    """moto has CloudFront in every region. By "Supported resources" in the Resource Groups User Guide, it is in us-east-1."""
-    return arn.startswith("arn:aws:cloudfront:")
+def is_elsewhere(backend: Any, arn: str) -> bool:
+    """Reports a bucket or a resource of CloudFront that belongs to another region. moto has both in every region.
+
+    Sources: GetResources and TagResources in the API reference, and "Supported resources" in the Resource Groups User Guide.
+    """
+    if arn.startswith("arn:aws:s3:::"):
+        bucket = s3_backends[backend.account_id]["aws"].buckets.get(arn.removeprefix("arn:aws:s3:::"))
+        return bucket is not None and bucket.region_name != backend.region_name
+    return arn.startswith("arn:aws:cloudfront:") and backend.region_name != "us-east-1"
 
 
 def resource_type(arn: str) -> str:
@@ -44,8 +51,7 @@ def _get_resources_generator(
     for arn, resource in tagged.resources(self.account_id, self.region_name).items():
         if resource.tags:
             found.setdefault(arn, TaggedResource(arn, resource.tags, resource_type(arn)))
-    if self.region_name != "us-east-1":
-        found = {arn: entry for arn, entry in found.items() if not is_cloudfront(arn)}
+    found = {arn: entry for arn, entry in found.items() if not is_elsewhere(self, arn)}
     has_tags = make_tag_matcher(tag_filters)
     for arn, entry in found.items():
         has_type = any(match_resource_type(t, resource_type_filters) for t in (entry.resource_type, resource_type(arn)))
@@ -55,8 +61,7 @@ def _get_resources_generator(
 
 @wrap(Backend)
 def _get_backend_for_resource(self: Any, original: Method, arn: str) -> Any:
-    elsewhere = is_cloudfront(arn) and self.region_name != "us-east-1"
-    return None if elsewhere or ":autoScalingGroup:" in arn else original(arn)
+    return None if is_elsewhere(self, arn) or ":autoScalingGroup:" in arn else original(arn)
 
 
 @wrap(Backend)

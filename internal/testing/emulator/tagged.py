@@ -102,9 +102,24 @@ def cloudwatch(backend: Any) -> Iterator[Resource]:
     yield from (in_tagger(rule.rule_arn, backend.tagger) for rule in backend.insight_rules.values())
 
 
+def codebuild(backend: Any) -> Iterator[Resource]:
+    def in_project(project: dict[str, Any]) -> Resource:
+        def replace(new: Tags) -> None:
+            project["tags"] = [{"key": key, "value": value} for key, value in new.items()]
+
+        return Resource(project["arn"], {pair["key"]: pair["value"] for pair in project["tags"] or []}, replace)
+
+    return (in_project(model.project_metadata) for model in backend.codebuild_projects.values())
+
+
 def cognitoidentity(backend: Any) -> Iterator[Resource]:
     for name, pool in backend.identity_pools.items():
         yield in_attribute(f"{prefix(backend, 'cognito-identity')}:identitypool/{name}", pool)
+
+
+def config(backend: Any) -> Iterator[Resource]:
+    yield from (in_attribute(model.config_rule_arn, model) for model in backend.config_rules.values())
+    yield from (in_attribute(model.configuration_aggregator_arn, model) for model in backend.config_aggregators.values())
 
 
 def ec2(backend: Any) -> Iterator[Resource]:
@@ -116,11 +131,17 @@ def ec2(backend: Any) -> Iterator[Resource]:
         "launch-template": backend.launch_templates,
         "network-acl": backend.network_acls,
         "security-group-rule": [rule.id for group in groups for rule in group.ingress_rules + group.egress_rules],
+        "transit-gateway-route-table": backend.transit_gateways_route_tables,
         "vpc-endpoint": backend.vpc_end_points,
         "vpn-gateway": backend.vpn_gateways,
     }
     for kind, ids in ids_by_type.items():
         yield from (in_dict(f"{prefix(backend, 'ec2')}:{kind}/{i}", backend.tags[i]) for i in ids if i)
+
+
+def eks(backend: Any) -> Iterator[Resource]:
+    for cluster in backend.clusters.values():
+        yield from (in_attribute(model.arn, model) for model in (cluster, *cluster.nodegroups.values()))
 
 
 def elbv2(backend: Any) -> Iterator[Resource]:
@@ -173,15 +194,21 @@ SERVICES: dict[str, Callable[[Any], Iterator[Resource]]] = {
     "budgets": budgets,
     "cloudtrail": lambda b: (in_tagger(m.arn, b.tagging_service) for m in values(b.trails)),
     "cloudwatch": cloudwatch,
+    "codebuild": codebuild,
+    "codepipeline": lambda b: (in_attribute(m._arn, m) for m in values(b.pipelines)),
     "cognitoidentity": cognitoidentity,
     "cognitoidp": lambda b: (in_dict(m.arn, m.extended_config.setdefault("UserPoolTags", {})) for m in values(b.user_pools)),
+    "config": config,
     "ec2": ec2,
     "ecr": lambda b: (in_tagger(m.arn, b.tagger) for m in values(b.repositories)),
-    "eks": lambda b: (in_dict(m.arn, m.tags) for m in values(b.clusters)),
+    "eks": eks,
     "elbv2": elbv2,
     "events": lambda b: (in_tagger(m.arn, b.tagger) for bus in values(b.event_buses) for m in values(bus.rules)),
     "guardduty": guardduty,
     "iam": iam,
+    "kinesis": lambda b: (in_attribute(m.arn, m) for m in values(b.streams)),
+    "mq": lambda b: (in_tagger(m.arn, b.tagger) for m in values(b.brokers, b.configs)),
+    "opensearch": lambda b: (in_tagger(m.arn, b.tagger) for m in values(b.domains)),
     "organizations": lambda b: (in_attribute(m.arn, m) for m in b.accounts + b.ou + b.policies),
     "ram": lambda b: (in_attribute(m.arn, m) for m in b.resource_shares if m.status != "DELETED"),
     "rds": lambda b: map(in_pairs, values(b.subnet_groups, b.db_parameter_groups, b.option_groups)),
@@ -189,6 +216,7 @@ SERVICES: dict[str, Callable[[Any], Iterator[Resource]]] = {
     "resourcegroups": lambda b: (in_dict(m.arn, m.tags) for m in values(b.groups.by_arn)),
     "route53": route53,
     "route53resolver": lambda b: (in_tagger(m.arn, b.tagger) for m in values(b.resolver_endpoints, b.resolver_rules)),
+    "scheduler": lambda b: (in_tagger(m.arn, b.tagger) for m in values(b.schedule_groups)),
     "servicediscovery": lambda b: (in_tagger(m.arn, b.tagger) for m in values(b.namespaces, b.services)),
     "shield": lambda b: (in_tagger(m.protection_arn, b.tagger) for m in values(b.protections)),
     "sqs": lambda b: (in_dict(m.queue_arn, m.tags) for m in values(b.queues)),

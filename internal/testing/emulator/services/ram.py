@@ -46,7 +46,8 @@ def get_resource_shares(self: Any, request: Document) -> Document:
             and request.get("resourceShareStatus") in (None, found["status"])
         )
 
-    return {"resourceShares": list(filter(matches, self.ram_backend.get_resource_shares(request["resourceOwner"])["resourceShares"]))}
+    shares = self.ram_backend.get_resource_shares(request["resourceOwner"])["resourceShares"]
+    return {"resourceShares": list(filter(matches, shares))}
 
 
 @operation(Response)
@@ -86,7 +87,7 @@ def disassociate_resource_share(self: Any, request: Document) -> Document:
 def associations(request: Document, status: str) -> Document:
     return {
         "resourceShareAssociations": [
-            {"resourceShareArn": request["resourceShareArn"], "associatedEntity": entity, "associationType": kind, "status": status}
+            request | {"associatedEntity": entity, "associationType": kind, "status": status}
             for kind, member in (("PRINCIPAL", "principals"), ("RESOURCE", "resourceArns"))
             for entity in request.get(member, [])
         ]

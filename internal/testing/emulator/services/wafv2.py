@@ -12,12 +12,13 @@ from moto.wafv2.utils import make_arn
 
 from operations import Document, find, operation
 
+SERVICES = {"API_GATEWAY": "apigateway", "APPLICATION_LOAD_BALANCER": "elasticloadbalancing", "COGNITO_USER_POOL": "cognito-idp"}
+
 models.make_arn_for_regex_pattern_set = partial(make_arn, resource="regexpatternset")
 
 
 @operation(Response)
 def list_resources_for_web_acl(self: Any, request: Document) -> Document:
     arns = find(self.wafv2_backend.wacls, request["WebACLArn"], "WAFNonexistentItemException").associated_resources
-    services = {"APPLICATION_LOAD_BALANCER": "elasticloadbalancing", "API_GATEWAY": "apigateway", "COGNITO_USER_POOL": "cognito-idp"}
     kind = request.get("ResourceType", "APPLICATION_LOAD_BALANCER")
-    return {"ResourceArns": [arn for arn in arns if arn.split(":")[2] == services.get(kind, kind.lower())]}
+    return {"ResourceArns": [arn for arn in arns if arn.split(":")[2] == SERVICES.get(kind, kind.lower())]}

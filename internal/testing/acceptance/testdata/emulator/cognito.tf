@@ -13,9 +13,8 @@ resource "aws_cognito_user_pool" "this" {
 }
 
 resource "aws_cognito_user_pool_client" "this" {
-  name            = "web"
-  user_pool_id    = aws_cognito_user_pool.this.id
-  generate_secret = true
+  name         = "web"
+  user_pool_id = aws_cognito_user_pool.this.id
 }
 
 resource "aws_cognito_user_pool_domain" "this" {

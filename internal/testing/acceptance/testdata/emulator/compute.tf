@@ -36,7 +36,7 @@ resource "aws_lambda_function" "this" {
 
 resource "aws_lambda_provisioned_concurrency_config" "this" {
   function_name                     = aws_lambda_function.this.function_name
-  qualifier                         = aws_lambda_function.this.version
+  qualifier                         = "1"
   provisioned_concurrent_executions = 1
 }
 

@@ -1,5 +1,5 @@
 resource "aws_organizations_organization" "this" {
-  aws_service_access_principals = ["backup.amazonaws.com", "guardduty.amazonaws.com"]
+  aws_service_access_principals = ["backup.amazonaws.com", "guardduty.amazonaws.com", "iam.amazonaws.com"]
   enabled_policy_types          = ["BACKUP_POLICY", "SERVICE_CONTROL_POLICY"]
 }
 
@@ -59,4 +59,9 @@ resource "aws_budgets_budget" "this" {
     threshold_type             = "PERCENTAGE"
     subscriber_email_addresses = ["finance@example.com"]
   }
+}
+
+resource "aws_iam_organizations_features" "this" {
+  enabled_features = ["RootCredentialsManagement", "RootSessions"]
+  depends_on       = [aws_organizations_organization.this]
 }
