@@ -34,6 +34,10 @@ func (in *invocation) printDiagnostics() error {
 		d.Detail += fmt.Sprintf("\n\nThere are %d more of these. To see all of them: terraform-provider-estate %s -json", n, in.name)
 	}
 	for _, d := range shown {
+		if d.Summary == failedSummary {
+			d.Summary, d.Detail, _ = strings.Cut(d.Detail, "\n\n")
+			d.Summary = strings.TrimPrefix(wrapProse("Error: "+d.Summary), "Error: ")
+		}
 		d.Detail = wrapProse(d.Detail)
 	}
 	return hcl.NewDiagnosticTextWriter(in.errs, in.tree.Files, 0, false).WriteDiagnostics(shown)

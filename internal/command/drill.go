@@ -10,6 +10,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/access"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
@@ -22,6 +23,8 @@ type drillCommand struct {
 	cliOptions
 	estate, accept, html, report string
 	anywhere                     bool
+	// writes are the results of the setup that runs this drill.
+	writes []retag.Result
 }
 
 func (*drillCommand) describe() description {
@@ -97,7 +100,7 @@ func (c *drillCommand) drill(ctx context.Context, in *invocation) (*drill.Report
 		return nil, err
 	}
 	report, err := drill.Run(ctx, drill.Options{
-		CLI: cli, Estate: c.estate, Anywhere: c.anywhere, Exceptions: exceptions, ExceptionsPath: path,
+		CLI: cli, Estate: c.estate, Anywhere: c.anywhere, Exceptions: exceptions, ExceptionsPath: path, Writes: c.writes,
 		ReadSettings: func() (providerconfig.Settings, error) { return in.readSettings(ctx) },
 		Accounts:     func(s providerconfig.Settings) *access.Accounts { return in.accounts(s) },
 		Recover: func(ctx context.Context, o recovery.Options) (*recovery.Result, error) {

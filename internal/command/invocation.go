@@ -58,13 +58,16 @@ func (in *invocation) warn(summary, detail string) {
 	in.add(hcl.Diagnostics{{Severity: hcl.DiagWarning, Summary: summary, Detail: detail}})
 }
 
+// failedSummary is that of an error without a summary of its own. Only JSON has it.
+const failedSummary = "The command failed"
+
 // fail adds an error to the diagnostics. One that is a diagnostic keeps its summary.
 func (in *invocation) fail(err error) {
 	if e, ok := errors.AsType[*diagnostics.Diagnostic](err); ok {
 		in.add(hcl.Diagnostics{{Severity: hcl.DiagError, Summary: e.Summary, Detail: e.Detail}})
 		return
 	}
-	in.add(hcl.Diagnostics{{Severity: hcl.DiagError, Summary: "The command failed", Detail: err.Error()}})
+	in.add(hcl.Diagnostics{{Severity: hcl.DiagError, Summary: failedSummary, Detail: err.Error()}})
 }
 
 // print writes a line to stdout, unless -json is set.

@@ -54,7 +54,7 @@ resource "aws_sns_topic" "aliased" { provider = aws.other }
 		t.Errorf("wrong advice for the wrapper: %s%s", out, errs)
 	}
 	out, _ := must(t, Fine, "mark", "-estate=shop", "-write", skip)
-	if strings.Count(out, "excludes it") != 2 || len(fake.Tags) != 2 || len(fake.Tags[topic("new")]) != 3 {
+	if !strings.Contains(out, "2 skipped: the provider block excludes it") || len(fake.Tags) != 2 || len(fake.Tags[topic("new")]) != 3 {
 		t.Errorf("tags %v after:\n%s", fake.Tags, out)
 	}
 	if old[markers.EstateKey] != "shop" || old[markers.BindingKey] != binding {

@@ -136,11 +136,7 @@ func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, 
 		in.warn("Resources of a previous estate", detail)
 	}
 	in.result = all
-	status, err := in.printImports(all)
-	if status != Fine && !in.json {
-		say(in.errs, "%s\n", searched(areas))
-	}
-	return status, err
+	return in.printImports(all, areas), nil
 }
 
 // priorState returns the state that -state or a pipe gives, or else the backend's. A state that the CLI cannot pull
@@ -161,11 +157,12 @@ func (c *recoverCommand) priorState(ctx context.Context, in *invocation) (*tfsta
 		"run this command again", err)
 }
 
-func (in *invocation) printImports(all []recovery.Import) (int, error) {
-	tagged, derived, notFound := 0, 0, newTable(in.errs)
+func (in *invocation) printImports(all []recovery.Import, areas []inventory.Area) int {
+	var notFound reasons
+	tagged, derived := 0, 0
 	for _, i := range all {
 		if i.ID == "" {
-			say(notFound, "%s\t%s\n", i.Address, i.Why)
+			notFound.add("not found", i.Why, i.Address)
 			continue
 		}
 		if i.Derived {
@@ -180,13 +177,14 @@ func (in *invocation) printImports(all []recovery.Import) (int, error) {
 		status = Findings
 	}
 	if in.json {
-		return status, nil
-	}
-	if err := notFound.Flush(); err != nil {
-		return Failed, err
+		return status
 	}
 	say(in.errs, "%d found by their tags, %d derived from their arguments, %d not found.\n", tagged, derived, len(all)-tagged-derived)
-	return status, nil
+	if status != Fine {
+		say(in.errs, "%s\n", searched(areas))
+		notFound.print(in.errs)
+	}
+	return status
 }
 
 func importBlock(address, id string) []byte {

@@ -4,9 +4,6 @@ import (
 	"cmp"
 	"context"
 	"flag"
-	"io"
-	"maps"
-	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/mark"
@@ -75,9 +72,6 @@ func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (
 	}
 	change.WarnAboutCopy(ui{in}, results)
 	in.result = map[string]any{"written": o.write, "objects": results}
-	if err := (ui{in}).PrintReasons(results); err != nil {
-		return Failed, err
-	}
 	count := map[string]int{}
 	for _, result := range results {
 		count[result.Result]++
@@ -88,9 +82,7 @@ func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (
 	}
 	in.print("Resources: %d %s, %d up to date, %d left alone, %d failed, %d untaggable.",
 		count[retag.Changed], verb, count[retag.Same], count[retag.Left], count[retag.Failed], count[retag.Untagged])
-	if n := count[retag.Skipped]; n > 0 {
-		in.print("Skipped: %d, for the reasons above.", n)
-	}
+	ui{in}.PrintReasons(results)
 	if !r.request.Remove {
 		mark.PrintTransfer(ui{in}, change.Commands, o.estate, results)
 	}
@@ -98,7 +90,7 @@ func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (
 	case ctx.Err() != nil:
 		return Failed, console.ErrUnfinished
 	case !o.write && count[retag.Changed] > 0:
-		in.print("No tags were changed. To change them, add -write.%s", r.beforeWrite)
+		in.print("\nNo tags were changed. To change them, add -write.%s", r.beforeWrite)
 		return Findings, nil
 	case count[retag.Left]+count[retag.Failed] > 0:
 		return Findings, nil
@@ -106,23 +98,4 @@ func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (
 		in.print("\n%s", r.afterWrite)
 	}
 	return Fine, nil
-}
-
-// printReasons lists the resources that were not tagged, up to maxListed for each reason.
-func printReasons(w io.Writer, results []retag.Result) error {
-	table, count := newTable(w), map[string]int{}
-	for _, r := range results {
-		if r.Why == "" {
-			continue
-		}
-		if count[r.Why]++; count[r.Why] <= maxListed {
-			say(table, "%s\t%s\t%s\t%s\n", r.Result, r.Address, r.ID, r.Why)
-		}
-	}
-	for _, why := range slices.Sorted(maps.Keys(count)) {
-		if more := count[why] - maxListed; more > 0 {
-			say(table, "and %d more (see -json)\t\t\t%s\n", more, why)
-		}
-	}
-	return table.Flush()
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/install/setup"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/access"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/drill"
 )
 
@@ -82,8 +83,8 @@ func (c *setupCommand) run(ctx context.Context, in *invocation) (status int, err
 		CommandLine: in.typed(), CLIOption: c.cli, Machine: install.ThisMachine, UI: ui{in},
 		ReadSettings: func() (providerconfig.Settings, error) { return in.readSettings(ctx) },
 		Accounts:     func(s providerconfig.Settings) *access.Accounts { return in.accounts(s) },
-		Drill: func(ctx context.Context) (*drill.Report, error) {
-			d := &drillCommand{configOptions: c.configOptions, cliOptions: c.cliOptions}
+		Drill: func(ctx context.Context, writes []retag.Result) (*drill.Report, error) {
+			d := &drillCommand{configOptions: c.configOptions, cliOptions: c.cliOptions, writes: writes}
 			if c.tagsOnly { // no provider block has the name
 				d.estate = c.estate
 			}

@@ -12,9 +12,8 @@ func (u ui) Print(format string, args ...any) { u.in.print(format, args...) }
 func (u ui) Warn(summary, detail string)      { u.in.warn(summary, detail) }
 func (u ui) Flush() error                     { return u.in.flush() }
 
-func (u ui) PrintReasons(results []retag.Result) error {
-	if u.in.json {
-		return nil
+func (u ui) PrintReasons(results []retag.Result) {
+	if !u.in.json {
+		printReasons(u.in.out, results)
 	}
-	return printReasons(u.in.out, results)
 }

@@ -112,11 +112,10 @@ func (u *transcript) Flush() error {
 	return nil
 }
 
-func (u *transcript) PrintReasons(results []retag.Result) error {
+func (u *transcript) PrintReasons(results []retag.Result) {
 	for _, r := range results {
 		u.Print("%s %s %s", r.Result, r.Address, r.Why)
 	}
-	return nil
 }
 
 // options reads the arguments of the setup command, so that tests can follow the commands that messages suggest.
@@ -153,7 +152,7 @@ func (f *fixture) options(args string, ui UI) Options {
 		settings, _, err := providerconfig.Load(dir, configuration.LoadOptions{Variables: o.Variables}, noFunctions)
 		return settings, err
 	}
-	o.Drill = func(context.Context) (*drill.Report, error) {
+	o.Drill = func(context.Context, []retag.Result) (*drill.Report, error) {
 		ui.Print(drilled)
 		return f.drill()
 	}

@@ -88,9 +88,9 @@ func (s *run) cachedStep() step {
 		return s.installStep()
 	}
 	if len(i.LockChanges(true)) == 0 {
-		return step{[]string{"Install the wrapper around hashicorp/aws " + i.Lock.Version + ", to read the state"}, i.Install}
+		return step{changes: []string{"Install the wrapper around hashicorp/aws " + i.Lock.Version + ", to read the state"}, apply: i.Install}
 	}
-	return step{[]string{"Install hashicorp/aws " + i.Lock.Version + " from the cache (checksum verified)"}, i.Restore}
+	return step{changes: []string{"Install hashicorp/aws " + i.Lock.Version + " from the cache (checksum verified)"}, apply: i.Restore}
 }
 
 // installStep installs or removes the wrapper, with its checksum.

@@ -7,7 +7,6 @@ package setup
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -52,8 +51,8 @@ type Options struct {
 	ReadSettings func() (providerconfig.Settings, error)
 	// Accounts returns the sessions of the provider blocks.
 	Accounts func(providerconfig.Settings) *access.Accounts
-	// Drill runs a drill and prints its report.
-	Drill func(context.Context) (*drill.Report, error)
+	// Drill runs a drill and prints its report. Its fixes do not repeat the writes that have failed.
+	Drill func(ctx context.Context, writes []retag.Result) (*drill.Report, error)
 	UI    UI
 }
 
@@ -63,7 +62,7 @@ type UI interface {
 	// Flush shows the warnings so far.
 	Flush() error
 	// PrintReasons lists the resources that were not tagged.
-	PrintReasons([]retag.Result) error
+	PrintReasons([]retag.Result)
 }
 
 // Result is what a run has done, also if it has failed. It is the JSON output of the setup command.
@@ -102,6 +101,8 @@ type run struct {
 type step struct {
 	changes []string
 	apply   func() error
+	// made, if set, returns what apply has achieved, which then replaces changes.
+	made func() []string
 }
 
 // Run shows the changes, and makes them if Write is set.
@@ -147,7 +148,7 @@ func (s *run) execute(ctx context.Context) (finished bool, err error) {
 	if err = s.UI.Flush(); err == nil { // a warning is of most use before the changes
 		err = s.perform(ctx, steps...)
 	}
-	if err = errors.Join(err, s.printUntagged()); err != nil {
+	if s.printUntagged(); err != nil {
 		return false, err
 	}
 	finished = s.count(retag.Left)+s.count(retag.Failed) == 0 && !s.collides
@@ -225,13 +226,20 @@ func (s *run) perform(ctx context.Context, steps ...step) error {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
+		var err error
+		applies := s.Write && len(next.changes) > 0
+		if applies && next.made != nil {
+			err = next.apply()
+			next.changes, applies = next.made(), false
+		}
 		for _, change := range next.changes {
 			s.UI.Print("- %s", change)
 		}
-		if s.Write && len(next.changes) > 0 {
-			if err := next.apply(); err != nil {
-				return err
-			}
+		if applies {
+			err = next.apply()
+		}
+		if err != nil {
+			return err
 		}
 		s.result.Changes = append(s.result.Changes, next.changes...)
 	}
@@ -240,7 +248,7 @@ func (s *run) perform(ctx context.Context, steps ...step) error {
 
 func (s *run) drill(ctx context.Context) (passed bool, err error) {
 	s.UI.Print("\nChecking what would come back if the state were lost:\n")
-	if s.result.Drill, err = s.Drill(ctx); err != nil {
+	if s.result.Drill, err = s.Drill(ctx, s.result.Resources); err != nil {
 		return false, fmt.Errorf("the changes are made, but the drill could not run: %w", err)
 	}
 	return s.result.Drill.Passed, nil

@@ -103,7 +103,7 @@ module "m" { source = "./m" }
 		fake.must(unfinished, "-estate=shop", phrase)
 	}
 	fake.WritesLeft = 1
-	fake.must(unfinished, "-estate=shop -write", "For those that failed", "The wrapper is installed", drilled)
+	fake.must(unfinished, "-estate=shop -write", "on 1 resource", "For those that failed", "The wrapper is installed", drilled)
 	fake.WritesLeft = -1
 	fake.must(finished, "-estate=shop -write", drilled)
 	if a, b := fake.Tags[topic("a")], fake.Tags[topic("b")]; len(fake.Tags) != 2 ||

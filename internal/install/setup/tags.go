@@ -95,12 +95,20 @@ func (s *run) tagStep(ctx context.Context, edits bool) (step, error) {
 		}
 		return nil
 	}}
-	if n := s.count(retag.Changed); n > 0 && s.Undo {
-		tags.changes = []string{"Remove the ownership tags from " + countResources(n)}
-	} else if n > 0 {
-		tags.changes = []string{"Write ownership tags on " + countResources(n)}
-	}
+	tags.changes, tags.made = s.tagChanges(), s.tagChanges
 	return tags, nil
+}
+
+// tagChanges describes the last preview or write of the tags.
+func (s *run) tagChanges() []string {
+	switch n := s.count(retag.Changed); {
+	case n == 0:
+		return nil
+	case s.Undo:
+		return []string{"Remove the ownership tags from " + countResources(n)}
+	default:
+		return []string{"Write ownership tags on " + countResources(n)}
+	}
 }
 
 // warnAboutUnlistedTags names the resources that only the tagging API, which lags, shows as untagged. Removing tags
@@ -233,12 +241,12 @@ func (s *run) count(result string) (n int) {
 	return n
 }
 
-func (s *run) printUntagged() error {
+func (s *run) printUntagged() {
 	if !slices.ContainsFunc(s.result.Resources, func(r retag.Result) bool { return r.Why != "" }) {
-		return nil
+		return
 	}
 	s.UI.Print("\nThe tags of these resources stay as they are:")
-	err := s.UI.PrintReasons(s.result.Resources)
+	s.UI.PrintReasons(s.result.Resources)
 	if !s.Undo {
 		mark.PrintTransfer(s.UI, s.commands(), cmp.Or(s.Estate, "NAME"), s.result.Resources)
 	}
@@ -248,5 +256,4 @@ func (s *run) printUntagged() error {
 			s.UI.Print("Or, when it has finished, let hashicorp/aws change their tags:\n\n  %s", s.commands().CLI("apply"))
 		}
 	}
-	return err
 }

@@ -33,6 +33,8 @@ type Options struct {
 	// Exceptions are those of the file ExceptionsPath, which may not exist yet.
 	Exceptions     []Exception
 	ExceptionsPath string
+	// Writes are the results of tag writes that were just made. A dry run cannot show that one would fail again.
+	Writes []retag.Result
 
 	// ReadSettings loads the configuration.
 	ReadSettings func() (providerconfig.Settings, error)
@@ -223,7 +225,23 @@ func (d *run) advisor(ctx context.Context) Advisor {
 			}
 			step, end := mark.Progress(d.UI, false, len(resources))
 			defer end()
-			return request.Run(ctx, session, resources, false, step)
+			return d.withFailedWrites(request.Run(ctx, session, resources, false, step))
 		},
 	}
+}
+
+// withFailedWrites replaces the results of a dry run with those of the writes that have failed.
+func (d *run) withFailedWrites(preview []retag.Result) []retag.Result {
+	failed := map[string]retag.Result{}
+	for _, r := range d.Writes {
+		if r.Result == retag.Failed {
+			failed[r.Address] = r
+		}
+	}
+	for i, r := range preview {
+		if failure, ok := failed[r.Address]; ok && r.Result == retag.Changed {
+			preview[i] = failure
+		}
+	}
+	return preview
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/access"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
@@ -237,5 +238,15 @@ func TestDrillShowsNoSecrets(t *testing.T) {
 func (f *fixture) accounts(open func(context.Context, awsclient.Config) (*awsclient.Session, error)) func(providerconfig.Settings) *access.Accounts {
 	return func(s providerconfig.Settings) *access.Accounts {
 		return access.New(access.Options{Settings: s, Open: open, UI: f})
+	}
+}
+
+func TestDrillDoesNotSuggestAWriteThatHasJustFailed(t *testing.T) {
+	f := enter(t, `resource "aws_sns_topic" "a" {}`)
+	f.Estate, f.cli.States["default"], f.aws.Tags[faketopics.ARN("a")] = "shop", faketopics.State("a"), nil
+	f.Writes = []retag.Result{{Address: "aws_sns_topic.a", Result: retag.Failed, Why: "sns:TagResource is denied"}}
+	f.recovers("", missing(recovery.NotFound))
+	if text := f.run().Summary(); strings.Contains(text, "ignore_tags") || !strings.Contains(text, "sns:TagResource") {
+		t.Error(text)
 	}
 }

@@ -1,7 +1,6 @@
 package acceptance
 
 import (
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -11,14 +10,13 @@ func TestSetupTagsOnly(t *testing.T) {
 	long(t)
 	eachCLI(t, func(t *testing.T, w *Workspace) {
 		ctx, w := t.Context(), newMachine(t, w)
-		w.Env = append(w.Env, "PATH="+filepath.Dir(w.CLI.Path))
 		must(t, w.Write("main.tf", "provider \"aws\" {\n}\n"+setupVPC))
 		w.Init(ctx).Must(t)
 		w.Apply(ctx).Must(t)
 		lock := workspaceFile(t, w, dependencyLockFile)
 		out := runSetup(t, w, "-tags-only", "-estate=shop", "-write").Must(t).MustSay(t, "Drill passed").Stdout
 		mustHaveFile(t, w, dependencyLockFile, lock)
-		step := regexp.MustCompile(`(?m)^  terraform-provider-estate (mark .*)$`).FindStringSubmatch(out)[1]
+		step := regexp.MustCompile(`(?m)^  (.*terraform-provider-estate mark .*)$`).FindStringSubmatch(out)[1]
 
 		must(t, w.Write("main.tf", strings.Replace(workspaceFile(t, w, "main.tf"), `"main"`, `"renamed"`, 1)+`
 moved {
@@ -28,7 +26,7 @@ moved {
 resource "aws_vpc" "added" { cidr_block = "10.1.0.0/16" }
 `))
 		w.Apply(ctx).Must(t).MustSay(t, "1 added, 0 changed")
-		runCommand(t, w, strings.Fields(step)...).Must(t).MustSay(t, "2 written")
+		runInShell(t, w, step).Must(t).MustSay(t, "2 written")
 		before := ids(t, w)
 		must(t, w.ForgetState())
 		rebuildAndPush(t, w, 0)
