@@ -54,11 +54,23 @@ func (r *run) warnAboutOldAddresses(ctx context.Context) {
 		}
 		r.warn("%s (%s) is tagged for this state, but no block declares it. %s", i.name, id, renameAdvice(i, renamed, lost))
 	}
+	for _, i := range lost {
+		if slices.ContainsFunc(renamed, i.hasTypeOf) {
+			p := *i.problem // instances may share it
+			p.choices = slices.Concat([]string{renamedChoice}, slices.DeleteFunc(slices.Clone(p.choices), mentionsMoved))
+			i.problem = &p
+		}
+	}
 	if more := len(all) - len(shown); more > 0 {
 		r.warn("%d more resources are tagged for this state with an address that no block declares. The audit command lists "+
 			"them. If a module was renamed, one moved block for the module covers all of its resources.", more)
 	}
 }
+
+const renamedChoice = "If its block was renamed, add a moved block and run recover again. A warning names the resources of its " +
+	"type that no block declares."
+
+func mentionsMoved(choice string) bool { return strings.Contains(choice, "moved block") }
 
 func (i *instance) hasTypeOf(other *instance) bool {
 	return awstypes.Name(i.Address.Type) == awstypes.Name(other.Address.Type)

@@ -18,6 +18,9 @@ func TestResourceUnderAnOldAddressIsNamed(t *testing.T) {
 	if all := strings.Join(r.warnings, "\n"); strings.Contains(all, theirs) || strings.Contains(all, "from = aws_subnet") {
 		t.Errorf("another state's resource is named, or one of another type is to be moved: %s", all)
 	}
+	if choices := r.instance("aws_vpc.main").Choices; !strings.Contains(choices[0], "moved block") {
+		t.Errorf("the choices are %q", choices)
+	}
 	p.config += moved
 	p.rebuildState().has("aws_vpc.main", old)
 }
