@@ -8,7 +8,7 @@ from typing import Any
 from uuid import uuid4
 
 from moto.cloudfront import urls
-from moto.cloudfront.models import DistributionConfig, ViewerCertificate
+from moto.cloudfront.models import DistributionConfig
 from moto.cloudfront.responses import CloudFrontResponse as Response
 from moto.core.exceptions import ServiceException
 from moto.core.utils import camelcase_to_underscores, utcnow
@@ -45,16 +45,12 @@ MANAGED = {
 route(urls, Response)
 
 
-@wrap(ViewerCertificate, "__init__")
-def create_certificate(self: Any, original: Method, config: Document) -> None:
-    original(config)
-    self.ssl_support_method = config.get("SSLSupportMethod")
-
-
 @wrap(DistributionConfig, "__init__")
 def create_distribution(self: Any, original: Method, config: Document) -> None:
-    """Keeps origins and behaviors as they were sent. moto drops some of their settings and makes up others."""
+    """Keeps these parts as they were sent. moto drops some of their settings and makes up others."""
     sent = {name: deepcopy(config[name]) for name in ("Origins", "DefaultCacheBehavior", "CacheBehaviors") if name in config}
+    if certificate := config.get("ViewerCertificate"):
+        sent["ViewerCertificate"] = {"CloudFrontDefaultCertificate": False, "MinimumProtocolVersion": "TLSv1"} | certificate
     original(config)
     vars(self).update(sent)
 

@@ -8,7 +8,7 @@ from typing import Any
 from moto.glue.models import FakeConnection
 from moto.glue.responses import GlueResponse as Response
 
-from operations import Document, operation, remove
+from operations import Document, find, operation
 from patching import Method, wrap
 
 
@@ -19,4 +19,6 @@ def as_dict(self: Any, original: Method, *args: Any) -> Document:
 
 @operation(Response)
 def delete_connection(self: Any, request: Document) -> None:
-    remove(self.glue_backend.connections, request["ConnectionName"], "EntityNotFoundException")
+    connection = find(self.glue_backend.connections, request["ConnectionName"], "EntityNotFoundException")
+    self.glue_backend.tagger.delete_all_tags_for_resource(connection.arn)
+    del self.glue_backend.connections[connection.name]

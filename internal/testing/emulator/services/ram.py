@@ -1,12 +1,14 @@
 """Corrections to Resource Access Manager.
 
-Source: botocore's model of ram.
+Source: botocore's model of ram, whose EnableSharingWithAwsOrganization also names the role.
 """
 
+import json
 from typing import Any
 
+from moto.iam.models import iam_backends
 from moto.ram import urls
-from moto.ram.models import ResourceShare
+from moto.ram.models import ResourceAccessManagerBackend, ResourceShare
 from moto.ram.responses import ResourceAccessManagerResponse as Response
 
 from operations import Document, find, operation, route
@@ -33,6 +35,20 @@ def create(self: Any, original: Method, *args: Any, **request: Any) -> None:
 @wrap(ResourceShare)
 def describe(self: Any, original: Method) -> Document:
     return original() | {"tags": [{"key": key, "value": value} for key, value in self.tags.items()]}
+
+
+@wrap(ResourceAccessManagerBackend)
+def enable_sharing_with_aws_organization(self: Any, original: Method) -> Any:
+    """Enables trusted access, and creates the service-linked role."""
+    result = original()
+    service, name = "ram.amazonaws.com", "AWSServiceRoleForResourceAccessManager"
+    self.organizations_backend.enable_aws_service_access(ServicePrincipal=service)
+    iam = iam_backends[self.account_id][self.partition]
+    if all(role.name != name for role in iam.roles.values()):
+        statement = {"Effect": "Allow", "Principal": {"Service": service}, "Action": "sts:AssumeRole"}
+        policy = json.dumps({"Version": "2012-10-17", "Statement": [statement]})
+        iam.create_role(name, policy, f"/aws-service-role/{service}/", None, "", [], "3600", linked_service=service)
+    return result
 
 
 @operation(Response)

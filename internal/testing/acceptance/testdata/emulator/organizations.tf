@@ -1,6 +1,6 @@
 resource "aws_organizations_organization" "this" {
-  aws_service_access_principals = ["backup.amazonaws.com", "guardduty.amazonaws.com", "iam.amazonaws.com"]
-  enabled_policy_types          = ["BACKUP_POLICY", "SERVICE_CONTROL_POLICY"]
+  aws_service_access_principals = ["backup.amazonaws.com", "guardduty.amazonaws.com", "iam.amazonaws.com", "ram.amazonaws.com"]
+  enabled_policy_types          = ["BACKUP_POLICY", "S3_POLICY", "SERVICE_CONTROL_POLICY"]
 }
 
 resource "aws_organizations_organizational_unit" "this" {
@@ -29,6 +29,10 @@ resource "aws_organizations_policy" "this" {
 resource "aws_organizations_policy_attachment" "this" {
   policy_id = aws_organizations_policy.this.id
   target_id = aws_organizations_organizational_unit.this.id
+}
+
+resource "aws_ram_sharing_with_organization" "this" {
+  depends_on = [aws_organizations_organization.this]
 }
 
 resource "aws_ram_resource_share" "this" {
