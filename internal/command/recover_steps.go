@@ -134,11 +134,12 @@ func printNextSteps(in *invocation, out *rebuilt) {
 	for _, text := range out.Backend.Unchecked {
 		paragraph(text)
 	}
-	if out.File != "" && (len(out.Backend.Findings) > 0 || !out.Complete()) {
+	switch {
+	case out.File != "" && (len(out.Backend.Findings) > 0 || !out.Complete()):
 		paragraph("Wrote " + out.File + ". It is not encrypted and may contain secrets. Delete it before you run recover again.")
-	} else if out.File != "" {
+	case out.File != "":
 		paragraph("Wrote " + out.File + ". It is not encrypted and may contain secrets.")
-	} else if out.Result != nil {
+	case out.Result != nil:
 		paragraph("Nothing was found, so no file was written, and there is nothing to push.")
 	}
 	for n, s := range out.Steps {

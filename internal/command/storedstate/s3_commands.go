@@ -67,11 +67,11 @@ func (s *s3Store) roleCalls() (calls []string) {
 		return options("role-arn", role.text("role_arn"), "role-session-name", cmp.Or(role.text("session_name"), "estate-recover"))
 	}
 	if web := s.object(webIdentityArgument); web.text("role_arn") != "" {
-		token := ` --web-identity-token "${WEB_IDENTITY_TOKEN:-file://$AWS_WEB_IDENTITY_TOKEN_FILE}"`
+		source := ` --web-identity-token "${WEB_IDENTITY_TOKEN:-file://$AWS_WEB_IDENTITY_TOKEN_FILE}"`
 		if file := web.text("web_identity_token_file"); file != "" {
-			token = options("web-identity-token", "file://"+file)
+			source = options("web-identity-token", "file://"+file)
 		}
-		calls = append(calls, "assume-role-with-web-identity"+identify(web)+token)
+		calls = append(calls, "assume-role-with-web-identity"+identify(web)+source)
 	}
 	if role := s.object(roleArgument); role.text("role_arn") != "" {
 		call := "assume-role" + identify(role) +

@@ -29,10 +29,11 @@ func (s *Scratch) lockedSchemas(ctx context.Context, command []string) ([]byte, 
 	}
 	cli := s.cli
 	cli.Dir = s.dir.path("schemas")
+	//nolint:gosec // G703: the files are in the scratch directory.
 	if err := errors.Join(
 		os.MkdirAll(cli.Dir, 0o700),
 		os.WriteFile(filepath.Join(cli.Dir, "main.tf"), append(config, "  }\n}\n"...), 0o600),
-		os.WriteFile(filepath.Join(cli.Dir, lockFile), locks, 0o600), //nolint:gosec // G703: in the scratch directory.
+		os.WriteFile(filepath.Join(cli.Dir, lockFile), locks, 0o600),
 	); err != nil {
 		return nil, err
 	}
