@@ -98,7 +98,11 @@ func TestStopped(t *testing.T) {
 	equal(t, r.outcome(), failed)
 }
 
-func TestAdminReadsAreNotWrites(t *testing.T) {
-	_, others := countWrites(writing("cognito-idp:AdminGetUser", "cognito-idp:AdminListGroupsForUser", "cognito-idp:AdminCreateUser").calls)
-	equal(t, others, writes{"cognito-idp:AdminCreateUser": 1})
+func TestReadsAreNotWrites(t *testing.T) {
+	const cbor = "monitoring:POST /service/GraniteServiceVersion20100801/operation/"
+	tags, others := countWrites(writing(
+		"cognito-idp:AdminGetUser", "cognito-idp:AdminCreateUser", cbor+"DescribeAlarms", cbor+"TagResource", cbor+"PutMetricAlarm",
+	).calls)
+	equal(t, tags, writes{"monitoring:TagResource": 1})
+	equal(t, others, writes{"cognito-idp:AdminCreateUser": 1, "monitoring:PutMetricAlarm": 1})
 }

@@ -1,5 +1,5 @@
 root: live
-account: "111111111111"
+account: "444444444444"
 region: eu-west-1
 profiles:
   shop: "111111111111"

@@ -1,3 +1,7 @@
+provider "aws" {
+  profile = "shop"
+}
+
 resource "aws_sns_topic" "alerts" {
   name = "alerts"
 }

@@ -13,6 +13,15 @@ provider "aws" {
   allowed_account_ids = ["111111111111"]
 }
 
+provider "aws" {
+  alias               = "orders"
+  allowed_account_ids = ["222222222222"]
+
+  assume_role {
+    role_arn = "arn:aws:iam::222222222222:role/deploy"
+  }
+}
+
 variable "topic" {}
 
 data "terraform_remote_state" "names" {
@@ -34,6 +43,7 @@ resource "aws_iam_policy" "publish" {
 }
 
 module "queue" {
-  source = "../modules/queue"
-  name   = data.terraform_remote_state.names.outputs.queue
+  source    = "../modules/queue"
+  providers = { aws = aws.orders }
+  name      = data.terraform_remote_state.names.outputs.queue
 }
