@@ -94,7 +94,7 @@ func (w writes) total() int {
 var (
 	// The proxy names a call in the CBOR protocol by its path, and takes these reads for writes.
 	cborPath      = regexp.MustCompile(`^POST /service/[^/]+/operation/`)
-	readOperation = regexp.MustCompile(`^(Validate|Describe|(Admin)?(Get|List)|POST /(get|list)-)`)
+	readOperation = regexp.MustCompile(`^(Validate|Describe|(Admin)?(Get|List)|POST (/v\d+)?/(?i:describe|get|list))`)
 	tagOperation  = regexp.MustCompile(`^((Tag|Untag)[A-Z]\w*|\w+Tags((To|From|For)\w+)?|\w+Tagging)$`)
 	tagPath       = regexp.MustCompile(`^[A-Z]+ (/[^/]*\d[^/]*)?/(tags|tagging|resource-tags)(/|$)`)
 	generatedID   = regexp.MustCompile(`[^/]*([0-9a-f]{8}|[0-9A-Z]{12})[^/]*`)

@@ -102,6 +102,7 @@ func TestReadsAreNotWrites(t *testing.T) {
 	const cbor = "monitoring:POST /service/GraniteServiceVersion20100801/operation/"
 	tags, others := countWrites(writing(
 		"cognito-idp:AdminGetUser", "cognito-idp:AdminCreateUser", cbor+"DescribeAlarms", cbor+"TagResource", cbor+"PutMetricAlarm",
+		"batch:POST /v1/describejobqueues",
 	).calls)
 	equal(t, tags, writes{"monitoring:TagResource": 1})
 	equal(t, others, writes{"cognito-idp:AdminCreateUser": 1, "monitoring:PutMetricAlarm": 1})

@@ -77,7 +77,7 @@ func copyTree(from, to string) error {
 	}
 	for _, entry := range entries {
 		name := entry.Name()
-		if name == ".git" || strings.HasPrefix(name, ".terraform") || strings.HasPrefix(name, stateFile) {
+		if name == ".git" || ownedByCLI(name) {
 			continue
 		}
 		if err := copyTree(filepath.Join(from, name), filepath.Join(to, name)); err != nil {
@@ -85,6 +85,26 @@ func copyTree(from, to string) error {
 		}
 	}
 	return nil
+}
+
+func ownedByCLI(name string) bool {
+	return strings.HasPrefix(name, ".terraform") || strings.HasPrefix(name, stateFile)
+}
+
+// removeGenerated deletes the files of a copy that the original lacks, apart from states and CLI data.
+func removeGenerated(copied, original string) error {
+	return fs.WalkDir(os.DirFS(copied), ".", func(path string, entry fs.DirEntry, err error) error {
+		if err == nil && entry.IsDir() && ownedByCLI(entry.Name()) {
+			return fs.SkipDir
+		}
+		if err != nil || entry.IsDir() || ownedByCLI(entry.Name()) {
+			return err
+		}
+		if _, err := os.Stat(filepath.Join(original, path)); !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+		return os.Remove(filepath.Join(copied, path))
+	})
 }
 
 // pin replaces each file NAME of a root module with NAME.pinned, where there is one.

@@ -55,6 +55,16 @@ func TestCorpusIsNotModified(t *testing.T) {
 	}
 }
 
+func TestRemoveGenerated(t *testing.T) {
+	copied := tree(t, map[string]string{"a/main.tf": "", "a/written": "", "a/" + stateFile: "", "a/.terraform/environment": ""})
+	must(t, removeGenerated(copied, tree(t, map[string]string{"a/main.tf": ""})))
+	for name, want := range map[string]bool{"main.tf": true, "written": false, stateFile: true, ".terraform/environment": true} {
+		if _, err := os.Stat(filepath.Join(copied, "a", name)); (err == nil) != want {
+			t.Errorf("%s: kept is %t, want %t", name, err == nil, want)
+		}
+	}
+}
+
 func TestReadIDs(t *testing.T) {
 	dir := tree(t, map[string]string{stateFile: `{"resources": [
 		{"mode": "data", "type": "aws_vpc", "name": "a", "instances": [{"attributes": {"id": "vpc-0"}}]},

@@ -126,6 +126,10 @@ func (r *rootRoute) applyBare(ctx context.Context) (err error) {
 			r.instances++
 		}
 	}
+	// The plan of any clone recreates the files of an apply, whether or not the state was lost.
+	if err := removeGenerated(filepath.Join(r.home, "corpus"), r.tools.corpus); err != nil {
+		return err
+	}
 	r.before = r.planUnlocked(ctx, "bare plan")
 	r.notePlan(r.before.name, r.before.plan)
 	return r.before.err
@@ -183,7 +187,7 @@ func (r *rootRoute) setUp(ctx context.Context) error {
 	return r.commit()
 }
 
-// commit keeps the configuration and the lock file as setup left them. Files that the apply wrote are lost with the directory.
+// commit keeps the configuration and the lock file as setup left them.
 func (r *rootRoute) commit() error {
 	r.committed = map[string][]byte{}
 	return fs.WalkDir(os.DirFS(r.home), "corpus", func(path string, entry fs.DirEntry, err error) error {
