@@ -930,6 +930,7 @@ aws_iam_instance_profile:
   search: instance_profiles
   unique_with: name
 aws_iam_openid_connect_provider: {arn: [{format: 'iam:oidc-provider/{url...}', import_id: '{arn}'}], tag_update: plain}
+aws_iam_organizations_features: {data_source: {name: aws_organizations_organization, arguments: '{}', import_id: '{id}'}}
 aws_iam_policy:
   arn: [{format: 'iam:policy/{path/}{name}', import_id: '{arn}'}]
   listing: iam_policies

@@ -62,7 +62,8 @@ func writeScheduler(ctx context.Context, s *awsclient.Session, a arn.ARN, c chan
 	if len(c.remove) > 0 {
 		return errorOf(api.UntagResource(ctx, &scheduler.UntagResourceInput{ResourceArn: &name, TagKeys: c.remove}))
 	}
-	return errorOf(api.TagResource(ctx, &scheduler.TagResourceInput{ResourceArn: &name, Tags: awsclient.TagList[schedulertypes.Tag](c.set)}))
+	tags := awsclient.TagList[schedulertypes.Tag](c.set)
+	return errorOf(api.TagResource(ctx, &scheduler.TagResourceInput{ResourceArn: &name, Tags: tags}))
 }
 
 func writeShield(ctx context.Context, s *awsclient.Session, a arn.ARN, c change) error {

@@ -40,7 +40,7 @@ func TestWriteCallsServicesThatTheTaggingAPIDoesNotTag(t *testing.T) {
 		t.Errorf("failed: %v, calls: %q", failed, calls)
 	}
 
-	s, _ = canned.New(t, canned.Answers{"TagResource": {"!AccessDenied sso:TagResource"}, "TagResources": {"!InvalidParameterException no"}})
+	s, _ = canned.New(t, canned.Answers{"TagResource": {"!AccessDenied no"}, "TagResources": {"!InvalidParameter no"}})
 	if err := Write(t.Context(), s, all[:1], markers.Tags{"new": "1"}, nil)[set]; !awsclient.IsDenied(err) {
 		t.Errorf("a denied write gave %v", err)
 	}

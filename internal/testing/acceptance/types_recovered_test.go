@@ -1,21 +1,27 @@
 package acceptance
 
 import (
+	"fmt"
+	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
 )
 
 // recoverTypes takes resources that hashicorp/aws created alone through setup, whose drill must pass. It then loses the
-// state twice, for recover and for an apply.
+// state twice, for recover and for an apply. Each file is a module.
 func recoverTypes(t *testing.T, files ...string) {
 	t.Helper()
 	eachCLI(t, func(t *testing.T, w *Workspace) {
 		ctx, w := t.Context(), newMachine(t, w)
 		must(t, w.Write("provider.tf", AWSBlock("max_retries = 2")))
 		for _, file := range files {
-			must(t, w.CopyFile(filepath.Join("testdata", file), filepath.Base(file)))
+			name := strings.TrimSuffix(filepath.Base(file), ".tf")
+			must(t, os.Mkdir(filepath.Join(w.Dir, name), 0o750))
+			must(t, w.CopyFile(file, filepath.Join(name, "main.tf")))
+			must(t, w.Write(name+".tf", fmt.Sprintf("module %q { source = %q }\n", name, "./"+name)))
 		}
 		w.Init(ctx).Must(t)
 		w.Apply(ctx).Must(t)
@@ -36,14 +42,11 @@ func recoverTypes(t *testing.T, files ...string) {
 
 func TestApexRecordAndPermissionSet(t *testing.T) {
 	long(t)
-	recoverTypes(t, "types-recovered/apex_record.tf", "types-recovered/permission_set.tf")
+	recoverTypes(t, mustGlob(t, "testdata", "types-recovered", "*.tf")...)
 }
 
 // TestServiceTypes recovers the types that the emulator's own tests create.
 func TestServiceTypes(t *testing.T) {
 	exhaustive(t)
-	for _, path := range mustGlob(t, "testdata", "emulator", "*.tf") {
-		name := filepath.Base(path)
-		t.Run(name, func(t *testing.T) { recoverTypes(t, filepath.Join("emulator", name)) })
-	}
+	recoverTypes(t, mustGlob(t, "testdata", "emulator", "*.tf")...)
 }

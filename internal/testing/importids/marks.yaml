@@ -397,6 +397,7 @@ verified:
   aws_iam_group_policy_attachments_exclusive: "{group_name}"
   aws_iam_instance_profile: "{name}"
   aws_iam_openid_connect_provider: "{arn}"
+  aws_iam_organizations_features: "{id}"
   aws_iam_policy: "{arn}"
   aws_iam_role: "{name}"
   aws_iam_role_policies_exclusive: "{role_name}"
