@@ -4,11 +4,15 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
 )
+
+// tagOperation matches the names of tag calls, and their paths in REST APIs.
+var tagOperation = regexp.MustCompile(`Tag|Untag|[/-](un)?tag`)
 
 // recoverTypes takes resources that hashicorp/aws created alone through setup, whose drill must pass. It then loses the
 // state twice, for recover and for an apply. Each file is a module.
@@ -36,7 +40,9 @@ func recoverTypes(t *testing.T, files ...string) {
 		must(t, w.ForgetState())
 		w.Apply(ctx).Must(t)
 		mustHaveIDs(t, w, before)
-		w.MustCall(t, mark, "write more than tags", 0, faultproxy.And(faultproxy.Writes(), faultproxy.Not(TagWrites())))
+		w.MustCall(t, mark, "write more than tags", 0, func(c faultproxy.Call) bool {
+			return c.Write && !tagOperation.MatchString(c.Action)
+		})
 	})
 }
 

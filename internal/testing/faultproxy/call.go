@@ -78,6 +78,8 @@ func name(r *http.Request, body []byte) Call {
 	if target := r.Header.Get("X-Amz-Target"); target != "" {
 		c.protocol, c.Action = jsonRPC, target[strings.LastIndex(target, ".")+1:]
 		flattenJSON(c.Params, body)
+	} else if r.Header.Get("Smithy-Protocol") != "" {
+		c.Action = r.URL.Path[strings.LastIndex(r.URL.Path, "/")+1:]
 	} else if strings.HasPrefix(r.Header.Get("Content-Type"), "application/x-www-form-urlencoded") {
 		form, _ := url.ParseQuery(string(body)) // what can be read of it
 		maps.Copy(c.Params, form)
@@ -96,6 +98,7 @@ func name(r *http.Request, body []byte) Call {
 var readPrefixes = []string{
 	"Get", "Describe", "List", "Head", "Lookup", "Simulate", "BatchGet", "BatchDescribe", "Query", "Scan", "Search",
 	"Select", "Filter", "Decode", http.MethodGet + " ", http.MethodHead + " ",
+	"POST /v1/describe", "POST /get", "POST /list", // Batch and RAM
 }
 
 // writes takes a call for a write unless its name says otherwise. STS hands out credentials but changes nothing.
