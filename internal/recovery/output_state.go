@@ -160,7 +160,8 @@ func (r *run) accounts() []string {
 func (r *run) markUnfinished(unreached []*instance) {
 	isLost := func(i *instance) bool { return i.request != nil && i.problem != nil && i.problem.outcome == Missing }
 	mayBeAWS := func(i *instance) bool { return i.Address.Type == "" || inventory.IsAWSType(i.Address.Type) } // or a module
-	if r.server.aws == nil || !r.server.aws.wrapped || !slices.ContainsFunc(r.planned, isLost) && !slices.ContainsFunc(unreached, mayBeAWS) {
+	isWhole := !slices.ContainsFunc(r.planned, isLost) && !slices.ContainsFunc(unreached, mayBeAWS)
+	if r.server.aws == nil || !r.server.aws.wrapped || isWhole {
 		return
 	}
 	recovery := &ownership.Recovery{Time: time.Now().Unix(), Count: len(r.instances) + len(unreached)}

@@ -237,8 +237,9 @@ func (r *run) warnAboutPreviousEstates() {
 		}
 	}
 	for _, estate := range slices.Sorted(maps.Keys(byEstate)) {
-		r.warnAs("Resources of a previous estate", "These instances have resources of the previous estate %q whose tags do not name this state: %s. If another "+
-			"state still manages them, delete this result, remove %[1]q from previous_estates, and run recover again.",
+		r.warnAs("Resources of a previous estate",
+			"These instances have resources of the previous estate %q whose tags do not name this state: %s. If another "+
+				"state still manages them, delete this result, remove %[1]q from previous_estates, and run recover again.",
 			estate, list(byEstate[estate]))
 	}
 }

@@ -79,7 +79,8 @@ func (r *run) lostSecret(i *instance) *problem {
 		p.reason = "AWS returns its secret only once, and no resource that was read stores its " + list(i.lostSecrets()) + "."
 	}
 	p.choices = slices.Concat(p.choices, []string{
-		ignoreChoice, "To get a new secret and revoke the old one, push the state and run: tofu apply -replace=" + diagnostics.ShellQuote(i.name),
+		ignoreChoice,
+		"To get a new secret and revoke the old one, push the state and run: tofu apply -replace=" + diagnostics.ShellQuote(i.name),
 	})
 	return p
 }
