@@ -21,7 +21,7 @@ import (
 const (
 	accessKey    = "aws_iam_access_key"
 	keySecret    = "secret"
-	smtpPassword = "ses_smtp_password_v4"
+	smtpPassword = "ses_smtp_password_v4" //nolint:gosec // G101: the name of an attribute.
 )
 
 func isSecretName(name string) bool {

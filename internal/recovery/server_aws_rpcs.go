@@ -97,14 +97,15 @@ func (s *awsSession) plan(
 	out := &tfplugin5.PlanResourceChange_Response{
 		PlannedState: in.PriorState, PlannedIdentity: in.PriorIdentity, PlannedPrivate: s.record(r), LegacyTypeSystem: true,
 	}
-	if r.config == nil {
+	switch {
+	case r.config == nil:
 		out.PlannedState = in.ProposedNewState
-	} else if r.prior == nil {
+	case r.prior == nil:
 		q, err := s.planCreate(ctx, in.TypeName, r.config)
 		if out.Diagnostics = errorDiagnostics(err); err == nil {
 			out.PlannedState = s.forCLI(in.TypeName, q.Planned.DynamicValue(), r.config)
 		}
-	} else if s.checking.Load() {
+	case s.checking.Load():
 		return out, s.planUpdate(ctx, in, out)
 	}
 	return out, nil

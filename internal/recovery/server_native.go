@@ -106,13 +106,14 @@ func (n *nativeServer) PlanResourceChange(
 		PlannedState: in.PriorState, PlannedIdentity: in.PriorIdentity, PlannedPrivate: n.record(r),
 		UnsafeToUseLegacyTypeSystem: true, //nolint:staticcheck // SA1019: nothing else lets a plan disregard the configuration.
 	}
-	if r.config == nil {
+	switch {
+	case r.config == nil:
 		out.PlannedState = in.ProposedNewState
-	} else if r.prior == nil {
+	case r.prior == nil:
 		planned, err := planNative(ctx, n.ProviderServer, in.TypeName, r.config)
 		out.PlannedState = nativeValue(planned)
 		return out, err
-	} else if n.checking.Load() {
+	case n.checking.Load():
 		return out, s.planUpdate(ctx, in, out)
 	}
 	return out, nil
