@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -91,7 +92,17 @@ func (c CLI) Workspaces(ctx context.Context) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	return slices.DeleteFunc(strings.Fields(string(out)), func(name string) bool { return name == "*" }), nil
+	return workspaceNames(string(out)), nil
+}
+
+var workspaceLine = regexp.MustCompile(`(?m)^(?:\x1b\[\d+m)*[* ] ([^\s\x1b]+)(?:\x1b\[\d+m)*\r?$`)
+
+// workspaceNames leaves out the warnings that a CLI prints among the names, as for a deprecated argument of the backend.
+func workspaceNames(output string) (names []string) {
+	for _, match := range workspaceLine.FindAllStringSubmatch(output, -1) {
+		names = append(names, match[1])
+	}
+	return names
 }
 
 // Version is what a CLI reports about itself and the providers in the lock file.

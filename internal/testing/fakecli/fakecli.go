@@ -57,7 +57,7 @@ func (f *CLI) Run(ctx context.Context, c tfcli.Command) ([]byte, error) {
 		return json.Marshal(tfcli.Version{Version: "1.11.5", Platform: runtime.GOOS + "_" + runtime.GOARCH})
 	case "workspace list":
 		names := append(slices.Collect(maps.Keys(f.States)), "default")
-		return []byte(strings.Join(slices.Compact(slices.Sorted(slices.Values(names))), "\n")), nil
+		return []byte("  " + strings.Join(slices.Compact(slices.Sorted(slices.Values(names))), "\n  ") + "\n"), nil
 	case "state pull":
 		selected, err := tfcli.Workspace(tfcli.DataDir(c.Dir))
 		return []byte(f.States[cmp.Or(Getenv(c, "TF_WORKSPACE"), selected)]), err
