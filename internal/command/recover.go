@@ -44,10 +44,11 @@ it. If it reports that an untaggable resource does not exist, remove that import
 With -state-out, rebuilds the state itself, for "state push". That also recovers random values that
 AWS resources show, and arguments that an import lacks. It runs plans in the initialized directory,
 without a lock and without changing the backend. Instances that are still in the state are kept.
-Whatever does not come back is listed, with its consequence and your choices.
+Whatever does not come back is listed, with its consequence and your choices. So are the steps that
+put the state into the backend, also into a damaged one.
 `,
 		success:  "Every resource was found.",
-		findings: "Some resources were not recovered, or not whole. -state-out still writes its file.",
+		findings: "Some resources were not recovered, or not whole. -state-out writes whatever was found.",
 		examples: []string{
 			"terraform-provider-estate recover -state-out recovered.tfstate",
 			"terraform-provider-estate recover -estate platform-prod > recovered.tf && tofu plan",
