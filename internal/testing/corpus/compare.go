@@ -92,9 +92,7 @@ func (w writes) total() int {
 }
 
 var (
-	// The proxy names a call in the CBOR protocol by its path, and takes these reads for writes.
-	cborPath      = regexp.MustCompile(`^POST /service/[^/]+/operation/`)
-	readOperation = regexp.MustCompile(`^(Validate|Describe|(Admin)?(Get|List)|POST (/v\d+)?/(?i:describe|get|list))`)
+	readOperation = regexp.MustCompile(`^(Validate|Admin(Get|List))`) // Reads that the proxy takes for writes.
 	tagOperation  = regexp.MustCompile(`^((Tag|Untag)[A-Z]\w*|\w+Tags((To|From|For)\w+)?|\w+Tagging)$`)
 	tagPath       = regexp.MustCompile(`^[A-Z]+ (/[^/]*\d[^/]*)?/(tags|tagging|resource-tags)(/|$)`)
 	generatedID   = regexp.MustCompile(`[^/]*([0-9a-f]{8}|[0-9A-Z]{12})[^/]*`)
@@ -104,7 +102,6 @@ var (
 func countWrites(calls []faultproxy.Call) (tags, others writes) {
 	tags, others = writes{}, writes{}
 	for _, c := range faultproxy.Select(calls, faultproxy.Writes()) {
-		c.Action = cborPath.ReplaceAllString(c.Action, "")
 		name := generatedID.ReplaceAllString(c.Name(), "*") // REST calls are named by path, and ids differ between routes.
 		switch {
 		case readOperation.MatchString(c.Action):

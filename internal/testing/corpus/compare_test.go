@@ -99,11 +99,6 @@ func TestStopped(t *testing.T) {
 }
 
 func TestReadsAreNotWrites(t *testing.T) {
-	const cbor = "monitoring:POST /service/GraniteServiceVersion20100801/operation/"
-	tags, others := countWrites(writing(
-		"cognito-idp:AdminGetUser", "cognito-idp:AdminCreateUser", cbor+"DescribeAlarms", cbor+"TagResource", cbor+"PutMetricAlarm",
-		"batch:POST /v1/describejobqueues",
-	).calls)
-	equal(t, tags, writes{"monitoring:TagResource": 1})
-	equal(t, others, writes{"cognito-idp:AdminCreateUser": 1, "monitoring:PutMetricAlarm": 1})
+	_, others := countWrites(writing("cognito-idp:AdminGetUser", "cognito-idp:AdminCreateUser").calls)
+	equal(t, others, writes{"cognito-idp:AdminCreateUser": 1})
 }
