@@ -15,8 +15,8 @@ import (
 var tagOperation = regexp.MustCompile(`Tag|Untag|[/-](un)?tag`)
 
 // recoverTypes takes resources that hashicorp/aws created alone through setup, whose drill must pass. It then loses the
-// state twice, for recover and for an apply. Each file is a module.
-func recoverTypes(t *testing.T, files ...string) {
+// state for recover and, with byApply, again for an apply. Each file is a module.
+func recoverTypes(t *testing.T, byApply bool, files ...string) {
 	t.Helper()
 	eachCLI(t, func(t *testing.T, w *Workspace) {
 		ctx, w := t.Context(), newMachine(t, w)
@@ -36,6 +36,9 @@ func recoverTypes(t *testing.T, files ...string) {
 		rebuildAndPush(t, w, 0)
 		mustHaveIDs(t, w, before)
 		w.Plan(ctx).MustBeEmpty(t)
+		if !byApply {
+			return
+		}
 
 		must(t, w.ForgetState())
 		w.Apply(ctx).Must(t)
@@ -48,11 +51,12 @@ func recoverTypes(t *testing.T, files ...string) {
 
 func TestApexRecordAndPermissionSet(t *testing.T) {
 	long(t)
-	recoverTypes(t, mustGlob(t, "testdata", "types-recovered", "*.tf")...)
+	recoverTypes(t, true, mustGlob(t, "testdata", "types-recovered", "*.tf")...)
 }
 
-// TestServiceTypes recovers the types that the emulator's own tests create.
+// TestServiceTypes recovers the types that the emulator's own tests create. An apply would stop at the origin access
+// identity, whose owner no tag shows.
 func TestServiceTypes(t *testing.T) {
 	exhaustive(t)
-	recoverTypes(t, mustGlob(t, "testdata", "emulator", "*.tf")...)
+	recoverTypes(t, false, mustGlob(t, "testdata", "emulator", "*.tf")...)
 }
