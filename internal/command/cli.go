@@ -37,7 +37,7 @@ func (o *cliOptions) findCLI(in *invocation, variables []tfcli.Option) (tfcli.CL
 func (in *invocation) pullState(ctx context.Context, c tfcli.CLI) ([]byte, error) {
 	_, end := in.progress("Pulling the state", 0)
 	defer end()
-	return c.PullState(ctx)
+	return c.PullExistingState(ctx)
 }
 
 // versions returns the versions of this program and, if the CLI reports them, of the CLI and hashicorp/aws.

@@ -105,22 +105,37 @@ func (in *invocation) readSettings(ctx context.Context) (providerconfig.Settings
 	options := configuration.LoadOptions{Tool: cli.Tool, Variables: append(tfcli.ResolveFiles(in.dir, fromEnvironment), in.variables()...)}
 	settings, warnings, err := providerconfig.Load(in.dir, options, offline.Functions)
 	in.tree = cmp.Or(settings.Tree, in.tree)
-	if !in.readBefore {
+	if in.settings == nil {
 		in.add(warnings)
 	}
-	in.readBefore = true
-	for i, b := range settings.Blocks {
-		if b.EstateUnknown && len(settings.UnsetVariables) == 0 && err == nil {
-			settings.Blocks[i], _ = in.evaluateBlock(ctx, settings, b) // whoever needs the name reports that it is not known
-		}
+	if err == nil {
+		in.keepSettings(ctx, settings)
 	}
 	return settings, err
 }
 
-// optionalSettings is readSettings for a command that also works without a configuration, or with one that is not valid.
+// keepSettings completes the estates of the provider blocks, and keeps them for currentSettings.
+func (in *invocation) keepSettings(ctx context.Context, settings providerconfig.Settings) {
+	for i, b := range settings.Blocks {
+		if b.EstateUnknown && len(settings.UnsetVariables) == 0 {
+			settings.Blocks[i], _ = in.evaluateBlock(ctx, settings, b) // whoever needs the name reports that it is not known
+		}
+	}
+	in.settings = &settings
+}
+
+// currentSettings is readSettings, unless they have been read.
+func (in *invocation) currentSettings(ctx context.Context) (providerconfig.Settings, error) {
+	if in.settings != nil {
+		return *in.settings, nil
+	}
+	return in.readSettings(ctx)
+}
+
+// optionalSettings is currentSettings for a command that also works without a configuration, or with one that is not valid.
 func (in *invocation) optionalSettings(ctx context.Context) providerconfig.Settings {
 	before := in.diags
-	settings, err := in.readSettings(ctx)
+	settings, err := in.currentSettings(ctx)
 	if in.diags = before; err != nil {
 		return providerconfig.Settings{}
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
@@ -31,8 +32,8 @@ type invocation struct {
 	diags hcl.Diagnostics
 	// result is what -json prints under the command's name.
 	result any
-	// readBefore is set once the warnings about the configuration have been added.
-	readBefore bool
+	// settings are the provider blocks that were read last. A variables file may be a pipe, which can be read only once.
+	settings *providerconfig.Settings
 	// evaluated is set once the CLI has been asked for the values of provider blocks.
 	evaluated *evaluatedBlocks
 }

@@ -302,3 +302,37 @@ func TestDrillRepeatsItsVariablesForSetup(t *testing.T) {
 		t.Error(errs)
 	}
 }
+
+func TestEstateComesFromTheProviderBlocks(t *testing.T) {
+	const fromVariable = "variable \"e\" { default = \"dev\" }\nprovider \"aws\" { estate = var.e }"
+	for name, c := range map[string]struct{ main, environment, option, want string }{
+		"block":       {`provider "aws" { estate = "shop" }`, "bank", "", "shop"},
+		"environment": {`provider "aws" {}`, "bank", "", "bank"},
+		"variable":    {fromVariable, "", "-var=e=prod", "prod"},
+		"pipe":        {fromVariable, "", "pipe", "prod"},
+		"unset":       {"variable \"e\" {}\nprovider \"aws\" { estate = var.e }", "bank", "", ""},
+		"several":     {"provider \"aws\" { estate = \"a\" }\nprovider \"aws\" {\nalias = \"b\"\nestate = \"b\"\n}", "", "", ""},
+		"none":        {`provider "aws" {}`, "", "", ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			fake := enterInitialized(t, map[string]string{"main.tf": c.main, "terraform.tfstate": topicState("a")})
+			t.Setenv("TOFU_ESTATE", c.environment)
+			if c.option == "pipe" {
+				r, w, err := os.Pipe()
+				noErrors(t, err)
+				_, err = w.WriteString(`e = "prod"`)
+				noErrors(t, err, w.Close())
+				defer func() { noErrors(t, r.Close()) }()
+				c.option = fmt.Sprint("-var-file=/dev/fd/", r.Fd())
+			}
+			status := Fine
+			if c.want == "" {
+				status = Failed
+			}
+			_, errs := must(t, status, strings.Fields("mark -write "+c.option)...)
+			if got := fake.Tags[topic("a")][markers.EstateKey]; got != c.want || strings.Contains(errs, "Estate is not known") != (c.want == "") {
+				t.Errorf("the estate is %q, want %q\n%s", got, c.want, errs)
+			}
+		})
+	}
+}

@@ -61,7 +61,7 @@ func (o *ownerOptions) owner(ctx context.Context, in *invocation) (ownership.Own
 // configuredEstate returns the one estate that a plan would use.
 func (in *invocation) configuredEstate(ctx context.Context) (string, error) {
 	const summary = "Estate is not known"
-	settings, err := in.readSettings(ctx)
+	settings, err := in.currentSettings(ctx)
 	if err != nil {
 		return "", err
 	}

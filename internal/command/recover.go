@@ -106,11 +106,12 @@ func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, 
 	if err != nil {
 		return Failed, err
 	}
+	settings, _ := providerconfig.New(e) // its errors concern exclusions, which a plan reports
+	in.keepSettings(ctx, settings)
 	owner, err := c.owner(ctx, in)
 	if err != nil {
 		return Failed, err
 	}
-	settings, _ := providerconfig.New(e) // its errors concern exclusions, which a plan reports
 	accounts := in.accounts(settings, c.regions...)
 	areas, err := in.declaredAreas(ctx, accounts, listing)
 	if err != nil {

@@ -198,3 +198,15 @@ func TestInterruptedSetupChangesNothingMore(t *testing.T) {
 	}
 	mustHaveFiles(t, before)
 }
+
+func TestSetupDoesNotPullAMissingWorkspace(t *testing.T) {
+	fake := enter(t, map[string]string{"main.tf": `provider "aws" { estate = "shop" }`, "dev.tfstate": topicState("a")})
+	for workspace, pulls := range map[string]bool{"dev": true, "deleted": false} {
+		t.Setenv("TF_WORKSPACE", workspace)
+		before := len(fake.cli.Calls())
+		fake.must(unfinished, "")
+		if calls := strings.Join(fake.cli.Calls()[before:], "\n"); strings.Contains(calls, "state pull") != pulls {
+			t.Errorf("in the workspace %s:\n%s", workspace, calls)
+		}
+	}
+}

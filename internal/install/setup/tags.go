@@ -138,7 +138,7 @@ func countResources(n int) string {
 // readState sets s.state. Each resource has the estate that it gets, or "".
 func (s *run) readState(ctx context.Context) error {
 	_, end := s.UI.Progress("Pulling the state", 0)
-	text, err := s.CLI.PullState(ctx)
+	text, err := s.CLI.PullExistingState(ctx)
 	end()
 	if err != nil {
 		return fmt.Errorf("reading the state: %w\n\n%s", err, installOnlyHint)

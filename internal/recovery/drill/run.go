@@ -91,7 +91,7 @@ func (d *run) load(ctx context.Context) (err error) {
 		return err
 	}
 	_, end := d.UI.Progress("Pulling the state", 0)
-	text, err := d.CLI.PullState(ctx)
+	text, err := d.CLI.PullExistingState(ctx)
 	end()
 	if err == nil {
 		d.state, err = tfstate.OrEmpty(tfstate.Parse(text))

@@ -2,6 +2,7 @@ package tfcli
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -13,6 +14,19 @@ import (
 
 // PullState returns the backend's state, or nothing if there is none. It takes no lock.
 func (c CLI) PullState(ctx context.Context) ([]byte, error) { return c.read(ctx, "state", "pull") }
+
+// PullExistingState is PullState for a workspace that may not exist, as after its state was deleted. `state pull` would
+// lock the backend, and create that workspace with an empty state.
+func (c CLI) PullExistingState(ctx context.Context) ([]byte, error) {
+	selected, _ := Workspace(DataDir(c.Dir)) // the CLI reports what is wrong with the data directory
+	if selected = cmp.Or(c.Workspace, selected, "default"); selected != "default" {
+		// A list without "default" is of HCP Terraform, where the names can differ, or has not been understood.
+		if all, err := c.Workspaces(ctx); err == nil && slices.Contains(all, "default") && !slices.Contains(all, selected) {
+			return nil, nil
+		}
+	}
+	return c.PullState(ctx)
+}
 
 // ShowPlan returns a saved plan as JSON.
 func (c CLI) ShowPlan(ctx context.Context, path string) ([]byte, error) {
