@@ -65,7 +65,7 @@ func (c *auditCommand) run(ctx context.Context, in *invocation) (int, error) {
 		return c.auditConfiguration(ctx, in)
 	}
 	if len(c.states) == 0 {
-		c.states = []string{""}
+		c.states = []string{orPipe(ctx, "")}
 	}
 	var states [][]inventory.StateResource
 	for _, path := range c.states {
@@ -78,8 +78,13 @@ func (c *auditCommand) run(ctx context.Context, in *invocation) (int, error) {
 	settings := in.optionalSettings(ctx)
 	accounts := in.accounts(settings, c.regions...)
 	var main *awsclient.Session
-	for _, resources := range states { // each may be in another account
-		if err := settings.ApplyAccess(ctx, ui{in}, resources); err != nil {
+	settings.VariablesSet = len(c.variables) > 0
+	for i, resources := range states { // each may be in another account
+		apply := settings.Apply
+		if c.states[i] != "" { // it may be another configuration's
+			apply = settings.ApplyAccess
+		}
+		if err := apply(ctx, ui{in}, resources); err != nil {
 			return Failed, err
 		}
 		session, err := accounts.Assign(ctx, resources)

@@ -18,7 +18,6 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
@@ -77,8 +76,8 @@ func (in *invocation) planBlocks(ctx context.Context, settings providerconfig.Se
 	if err != nil {
 		return nil, err
 	}
-	if len(tfcli.Rereadable(in.dir, cli.Variables)) < len(cli.Variables) { // the plan would use the defaults
-		return nil, errors.New("a variables file is a pipe, which cannot be read a second time; give a regular file")
+	if err := in.checkVariableFiles(); err != nil {
+		return nil, err
 	}
 	// A lost or damaged state matters only if a block refers to a managed resource, whose value then stays unknown.
 	state, _ := in.pullState(ctx, cli)

@@ -148,3 +148,12 @@ func (o *configOptions) addPlanVariables(dir string) error {
 	o.variables = append(tfcli.ResolveFiles(dir, options), o.variables...)
 	return err
 }
+
+// checkVariableFiles stops a command that runs plans at a file that they would find empty, and so use the defaults.
+func (in *invocation) checkVariableFiles() error {
+	if all := in.variables(); len(tfcli.Rereadable(".", all)) < len(all) {
+		return errors.New("-var-file needs a regular file here, because a pipe cannot be read a second time; to keep values " +
+			"off the disk, set them as TF_VAR_NAME")
+	}
+	return nil
+}

@@ -92,7 +92,7 @@ func (c *drillCommand) drill(ctx context.Context, in *invocation) (*drill.Report
 		}
 	}
 	exceptions, path, err := drill.ReadExceptions(in.dir, c.accept)
-	if err = cmp.Or(in.checkUnit(), err, checkOutputs(c.html, c.report)); err != nil {
+	if err = cmp.Or(in.checkUnit(), err, in.checkVariableFiles(), checkOutputs(c.html, c.report)); err != nil {
 		return nil, err
 	}
 	cli, err := c.findCLI(in, c.variables)

@@ -336,3 +336,15 @@ func TestEstateComesFromTheProviderBlocks(t *testing.T) {
 		})
 	}
 }
+
+func TestAuditComparesWithTheEstateOfTheProviderBlock(t *testing.T) {
+	fake := enterInitialized(t, map[string]string{"terraform.tfstate": topicState("a"), "main.tf": `
+variable "e" { default = "staging" }
+provider "aws" { estate = var.e }`})
+	fake.Tags[topic("a")] = topicTags("prod", "a", "u@"+currentLocation(t))
+	must(t, Fine, "audit")
+	must(t, Fine, "audit", "-var=e=prod")
+	if out, _ := must(t, Findings, "audit", "-var=e=test"); !strings.Contains(out, "claimed: 1") {
+		t.Error(out)
+	}
+}

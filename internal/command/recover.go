@@ -6,6 +6,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"slices"
 
 	"github.com/hashicorp/hcl/v2/hclwrite"
 	"github.com/zclconf/go-cty/cty"
@@ -137,8 +138,26 @@ func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, 
 	for _, detail := range search.PreviousEstateWarnings() {
 		in.warn("Resources of a previous estate", detail)
 	}
+	if in.option("estate") == "" && len(state.Objects) == 0 {
+		withholdUnconfirmed(all, owner.Estate)
+	}
 	in.result = all
 	return in.printImports(all, areas), nil
+}
+
+// withholdUnconfirmed removes the derived IDs if resources are missing and none was found by its tags, because nothing then
+// shows that the variables are those of this deployment.
+func withholdUnconfirmed(all []recovery.Import, estate string) {
+	isTagged := func(i recovery.Import) bool { return i.ID != "" && !i.Derived }
+	if slices.ContainsFunc(all, isTagged) || !slices.ContainsFunc(all, func(i recovery.Import) bool { return i.ID == "" }) {
+		return
+	}
+	for n, i := range all {
+		if i.ID != "" {
+			all[n].ID, all[n].Why = "", "no resource has this state's tags, so its arguments may name another deployment's; "+
+				"check the variables, and if they are right, add -estate "+estate
+		}
+	}
 }
 
 // priorState returns the state that -state or a pipe gives, or else the backend's. A state that the CLI cannot pull

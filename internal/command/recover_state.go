@@ -15,6 +15,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/command/storedstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
@@ -35,12 +36,14 @@ type rebuilt struct {
 	File    string              `json:"state_file,omitempty"`
 	Backend *storedstate.Stored `json:"backend"`
 	Steps   []storedstate.Step  `json:"next_steps"`
+	// unconfirmed is set if resources were found, but no tags show that they are this state's.
+	unconfirmed bool
 }
 
 // rebuildState runs recover with -state-out.
 func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int, error) {
 	owner, err := c.owner(ctx, in)
-	if err = cmp.Or(err, in.checkUnit()); err != nil {
+	if err = cmp.Or(in.checkVariableFiles(), err, in.checkUnit()); err != nil {
 		return Failed, err
 	}
 	if err := checkNewFile(c.stateOut); err != nil {
@@ -76,7 +79,7 @@ func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int,
 		return repairFirst(fmt.Sprintf("No providers are installed, and init fails on this backend. The recovery failed: %s", err))
 	}
 	if err == nil {
-		err = c.writeState(out, next)
+		err = c.writeState(out, next, in.option("estate") != "")
 	}
 	if err != nil {
 		return Failed, fmt.Errorf("no state was written: %w", err)
@@ -106,13 +109,18 @@ func hasProviders(dir string) bool {
 }
 
 // writeState writes the rebuilt state unless nothing was found, and adds the steps that follow.
-func (c *recoverCommand) writeState(out *rebuilt, next recoverySteps) error {
+func (c *recoverCommand) writeState(out *rebuilt, next recoverySteps, estateGiven bool) error {
 	state, err := tfstate.ParseFile(out.State)
 	if err != nil {
 		return err
 	}
 	if foundNothing(out.Result, state) {
 		out.Steps = next.afterNothingFound(out.Result)
+		return nil
+	}
+	if out.unconfirmed = !estateGiven && isUnconfirmed(out.Result); out.unconfirmed {
+		out.Steps = append(next.afterNothingFound(out.Result), step("Only if the resources that were found are this deployment's:",
+			next.lines.Again(next.typed, "-estate="+diagnostics.Quote(next.owner.Estate))))
 		return nil
 	}
 	out.File, out.Steps = c.stateOut, next.afterRecovery(out.Result, state)
@@ -128,6 +136,13 @@ func foundNothing(result *recovery.Result, state *tfstate.File) bool {
 	return !slices.ContainsFunc(result.Instances, func(i recovery.Instance) bool {
 		return i.Outcome != recovery.Missing && i.Outcome != recovery.Harmless && i.Method != recovery.Recreated
 	})
+}
+
+// isUnconfirmed reports whether AWS resources are missing, and nothing shows that the variables are those of this deployment.
+func isUnconfirmed(result *recovery.Result) bool {
+	confirms := func(i recovery.Instance) bool { return i.Method == recovery.ByTag || i.Outcome == recovery.Kept }
+	isMissing := func(i recovery.Instance) bool { return i.Outcome == recovery.Missing && inventory.IsAWSType(i.Type) }
+	return slices.ContainsFunc(result.Instances, isMissing) && !slices.ContainsFunc(result.Instances, confirms)
 }
 
 // digestDelay is ample for the call that writes a digest to follow the one that writes the state.

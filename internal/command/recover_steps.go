@@ -140,7 +140,7 @@ func printNextSteps(in *invocation, out *rebuilt) {
 	case out.File != "":
 		paragraph("Wrote " + out.File + ". It is not encrypted and may contain secrets.")
 	case out.Result != nil:
-		paragraph("Nothing was found, so no file was written, and there is nothing to push.")
+		paragraph(out.whyNoFile())
 	}
 	for n, s := range out.Steps {
 		paragraph(fmt.Sprintf("Step %d. %s", n+1, s.Text))
@@ -182,4 +182,12 @@ func foldCommand(line string) string {
 		folded, column = folded+part, column+len(part)
 	}
 	return folded
+}
+
+func (out *rebuilt) whyNoFile() string {
+	if out.unconfirmed {
+		return "No resource has this state's ownership tags, so those that match by their arguments may be another deployment's. " +
+			"No file was written."
+	}
+	return "Nothing was found, so no file was written, and there is nothing to push."
 }

@@ -4,6 +4,8 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 )
 
 func TestRecoverTellsADamagedStateFromALostOne(t *testing.T) {
@@ -38,6 +40,55 @@ resource "aws_sns_topic" "a" {}`})
 	for estate, status := range map[string]int{"store": Fine, "shop": Fine, "bank": Findings} {
 		if out, _ := must(t, status, "recover", "-anywhere", "-estate", estate); strings.Contains(out, topic("a")) != (status == Fine) {
 			t.Errorf("-estate %s: %s", estate, out)
+		}
+	}
+}
+
+func TestDerivedIDsNeedATaggedResourceOrANamedEstate(t *testing.T) {
+	fake := enterInitialized(t, map[string]string{"main.tf": `
+variable "env" { default = "staging" }
+provider "aws" { estate = var.env }
+resource "aws_sns_topic" "a" { name = "a" }
+resource "aws_sns_topic" "b" { name = "b" }
+resource "aws_iam_role_policy" "a" {
+  role = var.env
+  name = "a"
+}`})
+	const derived = `"staging:a"`
+	if out, errs := must(t, Findings, "recover"); strings.Contains(out, derived) || !strings.Contains(errs, "add -estate staging") {
+		t.Errorf("without tags:\n%s%s", out, errs)
+	}
+	named, _ := must(t, Findings, "recover", "-estate=staging")
+	fake.Tags[topic("a")] = topicTags("staging", "a", "u@"+currentLocation(t))
+	if tagged, _ := must(t, Findings, "recover"); !strings.Contains(named, derived) || !strings.Contains(tagged, derived) {
+		t.Errorf("with -estate:\n%swith a tag:\n%s", named, tagged)
+	}
+}
+
+func TestStateNeedsATaggedResourceOrANamedEstate(t *testing.T) {
+	child := recovery.Instance{Type: "aws_iam_role_policy", Outcome: recovery.Recovered, Method: recovery.ByArguments}
+	for want, others := range map[bool][][]recovery.Instance{
+		true: {{{Type: "aws_iam_role", Outcome: recovery.Missing}}},
+		false: {
+			nil,
+			{{Type: "tls_private_key", Outcome: recovery.Missing}},
+			{{Type: "aws_iam_role", Outcome: recovery.Missing}, {Outcome: recovery.Recovered, Method: recovery.ByTag}},
+			{{Type: "aws_iam_role", Outcome: recovery.Missing}, {Outcome: recovery.Kept}},
+		},
+	} {
+		for _, instances := range others {
+			if got := isUnconfirmed(&recovery.Result{Instances: append(instances, child)}); got != want {
+				t.Errorf("%+v: got %t", instances, got)
+			}
+		}
+	}
+}
+
+func TestPipedVariablesStopCommandsThatPlan(t *testing.T) {
+	enterInitialized(t, map[string]string{"main.tf": `provider "aws" { estate = "shop" }`})
+	for _, args := range [][]string{{"setup"}, {"drill"}, {"recover", "-state-out=new"}} {
+		if _, errs := must(t, Failed, append(args, "-var-file="+os.DevNull)...); !strings.Contains(errs, "regular file") {
+			t.Errorf("%s: %s", args, errs)
 		}
 	}
 }

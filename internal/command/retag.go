@@ -66,7 +66,9 @@ func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (
 			return Failed, err
 		}
 	}
-	results, err := change.Run(ctx, ui{in}, in.accounts(*r.settings), o.write)
+	accounts := in.accounts(*r.settings)
+	accounts.RelyOnVariables = in.option("estate") == "" && r.settings.EstateUsesVariables()
+	results, err := change.Run(ctx, ui{in}, accounts, o.write)
 	if err != nil {
 		return Failed, err
 	}
@@ -82,6 +84,9 @@ func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (
 	}
 	in.print("Resources: %d %s, %d up to date, %d left alone, %d failed, %d untaggable.",
 		count[retag.Changed], verb, count[retag.Same], count[retag.Left], count[retag.Failed], count[retag.Untagged])
+	if accounts.RelyOnVariables {
+		in.print("With these variables, the estate is %q.", o.estate)
+	}
 	ui{in}.PrintReasons(results)
 	if !r.request.Remove {
 		mark.PrintTransfer(ui{in}, change.Commands, o.estate, results)

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"flag"
 	"time"
@@ -95,7 +96,7 @@ func (c *setupCommand) run(ctx context.Context, in *invocation) (status int, err
 		return Failed, err
 	}
 	if !c.installOnly {
-		if err := c.addPlanVariables(in.dir); err != nil {
+		if err := cmp.Or(in.checkVariableFiles(), c.addPlanVariables(in.dir)); err != nil {
 			return Failed, err
 		}
 	}

@@ -43,7 +43,7 @@ var Classes = []Class{
 	{Collision, "tagged with the same address as another resource", true, true},
 	{Orphan, "tagged with this estate, but not in the state or configuration", true, false},
 	{Missing, "declared, but not created yet or not tagged", true, true},
-	{Unseen, "not listed by AWS: never tagged, or deleted; a plan shows which", false, true},
+	{Unseen, "not listed by AWS: never tagged, deleted or out of reach; a plan shows which", false, true},
 	{Nobody, "without ownership tags, and not in a given state", false, false},
 	{Copied, "backups, tasks and others whose tags AWS copied from another resource", false, false},
 	{Others, "tagged with another estate", false, false},
@@ -249,6 +249,8 @@ func (entry Entry) compareWithState(res StateResource) (class, why string) {
 	switch {
 	case c.Kind == markers.Untagged, tagrules.Of(res.Address.Type).Shared, tagrules.Of(entry.address.Type).Shared:
 		return InState, ""
+	case res.Provider.Estate != "" && entry.Estate != res.Provider.Estate && !slices.Contains(res.Provider.PreviousEstates, entry.Estate):
+		return Claimed, fmt.Sprintf("it is tagged with the estate %s, and its provider block sets %s", entry.Estate, res.Provider.Estate)
 	case res.Binding != "" && BindingID(c.Observed.Binding) != BindingID(res.Binding):
 		return Claimed, "another state has adopted it"
 	case res.Binding != "" && c.Observed.Binding != res.Binding:

@@ -82,6 +82,8 @@ type run struct {
 	dir          string
 	installation *install.Installation
 	settings     providerconfig.Settings
+	// estateGiven is true if -estate names it.
+	estateGiven bool
 	// severalEstates is true if the provider blocks set different estates.
 	severalEstates bool
 	// emptyState is true if the state was read, and has no AWS resources.
@@ -107,7 +109,7 @@ type step struct {
 
 // Run shows the changes, and makes them if Write is set.
 func Run(ctx context.Context, o Options) (Result, error) {
-	s := &run{Options: o, dir: o.CommandLine.Dir, result: Result{Written: o.Write, Changes: []string{}}}
+	s := &run{Options: o, estateGiven: o.Estate != "", dir: o.CommandLine.Dir, result: Result{Written: o.Write, Changes: []string{}}}
 	if err := o.Validate(); err != nil {
 		return s.result, err
 	}

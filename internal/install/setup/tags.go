@@ -70,7 +70,7 @@ func (s *run) previewTags(ctx context.Context, edits bool) ([]inventory.StateRes
 // connect opens the session of each provider block. It fails unless all resources that get tags can be reached.
 func (s *run) connect(ctx context.Context) (err error) {
 	accounts := s.Accounts(s.settings)
-	accounts.AllOrNothing = true
+	accounts.AllOrNothing, accounts.RelyOnVariables = true, !s.estateGiven && s.settings.EstateUsesVariables()
 	if s.session, err = accounts.Assign(ctx, s.state); err == nil && !s.Undo {
 		s.areas = accounts.DeclaredAreas(ctx, s.session, s.state)
 	}

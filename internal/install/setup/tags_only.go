@@ -51,7 +51,8 @@ func (s *run) editIgnoredTags(file *hcledit.File, name string, block hcledit.Blo
 			name, file.Name)
 	case block.RemoveElement(list, providerconfig.IgnoredPrefix):
 		return `Remove "tofu-" from ignore_tags of`, nil
-	case s.Undo: // without tags it does no harm
+	case s.Undo:
+		s.UI.Print(`Setup cannot remove "tofu-" from ignore_tags of provider %s in %s. It does no harm there.`, name, file.Name)
 		return "", nil
 	}
 	return "", fmt.Errorf(`ignore_tags would hide the ownership tags from the wrapper, in provider %s in %s; remove "tofu-" from it, `+
@@ -100,7 +101,16 @@ func (s *run) detectEstate(ctx context.Context) error {
 
 // printPipelineStep says how the tags stay current.
 func (s *run) printPipelineStep() {
+	step := s.commands().Mark("-estate " + s.Estate + " -write")
+	if !s.commands().InUnit() { // with the paths as they were typed, because a pipeline has its own checkout
+		step = diagnostics.Program + " mark -estate " + s.Estate + " -write"
+		for _, o := range s.CommandLine.Options {
+			if o.Name == "var-file" {
+				step += " -var-file=" + diagnostics.Quote(o.Value)
+			}
+		}
+		step = strings.TrimSuffix(step+" "+diagnostics.Quote(s.dir), " .")
+	}
 	s.UI.Print("\nCommit any changed files before the next apply, which would otherwise remove the tags. Without the\n"+
-		"wrapper, an apply tags no new resources. Run this after each one, also if it has failed:\n\n  %s",
-		s.commands().Mark("-estate "+s.Estate+" -write"))
+		"wrapper, an apply tags no new resources. Run this after each one, also if it has failed:\n\n  %s", step)
 }

@@ -36,6 +36,10 @@ type Accounts struct {
 	Options
 	// AllOrNothing makes it an error of Assign if any provider block fails.
 	AllOrNothing bool
+	// RelyOnVariables is set by a command that writes an estate which it has from variables. A block that leads to another account
+	// than that of its resources shows that they are another deployment's, and so is an error of Assign.
+	RelyOnVariables bool
+	misdirected     error
 	// sessions are by their credentials. The sessions that they contain call environment, from any goroutine.
 	sessions memo.Cache
 	// assigned has the last access of each block, by its address.
@@ -79,6 +83,8 @@ func (a *Accounts) Assign(ctx context.Context, all []inventory.StateResource) (m
 	switch {
 	case ctx.Err() != nil:
 		return nil, console.ErrInterrupted
+	case a.RelyOnVariables && a.misdirected != nil:
+		return nil, a.misdirected
 	case len(all) == 0:
 		return a.mainSession(ctx)
 	case main == nil, a.AllOrNothing && len(failed) > 0:

@@ -254,3 +254,13 @@ data "aws_vpc" "shared" { provider = aws.reader }`)
 		t.Errorf("with -region: %s", got)
 	}
 }
+
+func TestEstateFromVariablesNeedsTheRightAccounts(t *testing.T) {
+	for owner, stops := range map[string]bool{"staging": false, "prod": true, "env": true} {
+		f := load(t, "main.tf", withRole("", "staging:role/x")+withRole("dns", "dns:role/x"))
+		f.RelyOnVariables = true
+		if got := f.assign("aws_vpc.a,"+owner+",aws", "aws_route53_zone.z,,aws.dns"); strings.Contains(got, "Wrong AWS account") != stops {
+			t.Errorf("with resources in %s: %s", owner, got)
+		}
+	}
+}

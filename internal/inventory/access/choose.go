@@ -18,6 +18,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
 // UnevaluatedSummary is the summary for a block whose access arguments are not known.
@@ -40,6 +41,11 @@ func (a *Accounts) choose(ctx context.Context, address string, resources []inven
 		return inventory.Access{Session: own}
 	}
 	// The block may be that of another deployment, because this command has not been given the variables.
+	if err == nil {
+		a.misdirected = diagnostics.Error("Wrong AWS account", fmt.Sprintf("Provider %s leads to the account %s, and its resources are in %s. "+
+			"The estate comes from the same variables, so it may be another deployment's too.", address, own.Account, strings.Join(accounts, ", ")),
+			"Give this command the credentials and the -var and -var-file options of a plan.")
+	}
 	if len(accounts) == 0 {
 		accounts = intendedAccounts(config)
 	}

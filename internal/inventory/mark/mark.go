@@ -108,6 +108,7 @@ func PrintTransfer(ui console.UI, c diagnostics.Commands, estate string, results
 		}
 	}
 	if len(previous) > 0 {
+		ui.Print("\nFirst check that %q is this state's estate, and that the variables and the workspace are a plan's.", estate)
 		ui.Print("\n%s\n", diagnostics.Transfer("If you moved these resources here from the state of another estate",
 			slices.Sorted(maps.Keys(previous)), c.Mark("-estate "+estate+" -anywhere -write")))
 	}

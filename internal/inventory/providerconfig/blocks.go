@@ -123,8 +123,9 @@ func accessArguments(m *configuration.Instance, block *configuration.Resource, r
 
 // The nested block and its argument with which hashicorp/aws leaves tags alone, and the prefix of all ownership tags.
 const (
-	IgnoreBlock, IgnoreArgument = "ignore_tags", "key_prefixes"
-	IgnoredPrefix               = "tofu-"
+	IgnoreBlock    = "ignore_tags"
+	IgnoreArgument = "key_prefixes"
+	IgnoredPrefix  = "tofu-"
 )
 
 func ignoresOwnership(m *configuration.Instance, block *configuration.Resource, rep configuration.Repetition) (ignores bool) {

@@ -106,6 +106,11 @@ func (p Settings) ConfiguresWrapper() bool {
 	return slices.ContainsFunc(p.Blocks, func(b Block) bool { return b.SetsEstate && !b.Native })
 }
 
+// EstateUsesVariables reports whether an estate is not a constant, so that other variables would give another deployment's.
+func (p Settings) EstateUsesVariables() bool {
+	return slices.ContainsFunc(p.Blocks, func(b Block) bool { return b.SetsEstate && !b.constant })
+}
+
 // IgnoresOwnership reports whether a block of hashicorp/aws in the root module ignores the ownership tags.
 func (p Settings) IgnoresOwnership() bool {
 	return slices.ContainsFunc(p.Blocks, func(b Block) bool { return b.IgnoresOwnership && b.Module == "" && !b.Native })

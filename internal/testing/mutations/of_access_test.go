@@ -14,6 +14,12 @@ var ofAccess = []mutation{
 		dir: "internal/inventory/access", tests: []string{"TestEnvironmentStandsInOnlyForItsOwnAccount"},
 	},
 	{
+		breaks: "access: the estate of another deployment's variables is written", file: "internal/inventory/access/access.go",
+		old: `case a.RelyOnVariables && a.misdirected != nil:`,
+		new: `case false:`,
+		dir: "internal/inventory/access", tests: []string{"TestEstateFromVariablesNeedsTheRightAccounts"},
+	},
+	{
 		breaks: "access: a denied call is repeated in another account", file: "internal/aws/awsclient/fallback.go",
 		old: ` || other.Account != s.Account`,
 		new: ``,
