@@ -173,7 +173,7 @@ type Result struct {
 	Notices []Notice `json:"-"`
 	// NextPlan is nil if that plan could not be run.
 	NextPlan *NextPlan `json:"next_plan,omitempty"`
-	// Plans is the number of plans that were run.
+	// Plans is the number of plans that rebuilt the state, without the one that checked it.
 	Plans int `json:"plans"`
 	// Accounts are the AWS accounts that were searched. It is nil if the result is complete, or one of them is not known.
 	Accounts []string `json:"-"`

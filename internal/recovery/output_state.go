@@ -82,6 +82,7 @@ func newStateRun(o Options) (_ *run, err error) {
 
 // finish turns the settled scratch state into the result.
 func (r *run) finish(ctx context.Context) (*Result, error) {
+	plans := r.plans
 	if err := r.checkEstate(); err != nil {
 		return nil, err
 	}
@@ -108,7 +109,7 @@ func (r *run) finish(ctx context.Context) (*Result, error) {
 		s.Objects = append(s.Objects, i.stateObject())
 	}
 	r.checkNextPlan(ctx, s)
-	result := &Result{Plans: r.plans, NextPlan: r.next.summary, Instances: r.report(slices.Concat(unreached, orphans))}
+	result := &Result{Plans: plans, NextPlan: r.next.summary, Instances: r.report(slices.Concat(unreached, orphans))}
 	if !result.Complete() {
 		result.Accounts = r.accounts()
 	}
