@@ -30,7 +30,7 @@ func TestSetupLifecycle(t *testing.T) {
 
 		mark := w.Proxy.Mark()
 		rule := w.Proxy.On(faultproxy.Action("ec2:DescribeTags", "iam:GetAccountAuthorizationDetails"), faultproxy.Deny())
-		runSetup(t, w, "-estate=shop", "-write").MustFail(t, "ec2:DescribeTags iam:GetAccountAuthorizationDetails")
+		runSetup(t, w, "-estate=shop", "-write").MustFail(t, "ec2:DescribeTags", "iam:GetAccountAuthorizationDetails", w.Account)
 		rule.Remove()
 		w.MustNotWrite(t, mark)
 		mustHaveFile(t, w, dependencyLockFile, lock)
