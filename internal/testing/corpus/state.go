@@ -31,6 +31,9 @@ var identifiedBy = map[string][]string{
 	"aws_iam_user_policy_attachment":  {"user", "policy_arn"},
 	"aws_lb_target_group_attachment":  {"target_group_arn", "target_id", "port"},
 	"aws_route53_record":              {"zone_id", "name", "type", "set_identifier"},
+
+	// A create appends the expected owner to the id, and an import does not.
+	"aws_s3_bucket_lifecycle_configuration": {"bucket", "expected_bucket_owner"},
 }
 
 // readIDs reads a state file. Resources of other providers are left out: a regenerated random value matters only if it
