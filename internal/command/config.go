@@ -97,12 +97,12 @@ func (o *configOptions) expand(
 // readSettings loads the provider blocks with the variables of a plan, and adds the warnings about the configuration. It
 // runs the CLI only for an estate that depends on a data source or the state.
 func (in *invocation) readSettings(ctx context.Context) (providerconfig.Settings, error) {
-	fromEnvironment, err := tfcli.PlanVariables()
+	variables, err := tfcli.WithPlanVariables(in.dir, in.variables())
 	if err != nil {
 		return providerconfig.Settings{}, err
 	}
 	cli, _ := tfcli.Find(in.dir, in.option("cli")) // without one, the configuration is read as OpenTofu reads it
-	options := configuration.LoadOptions{Tool: cli.Tool, Variables: append(tfcli.ResolveFiles(in.dir, fromEnvironment), in.variables()...)}
+	options := configuration.LoadOptions{Tool: cli.Tool, Variables: variables}
 	settings, warnings, err := providerconfig.Load(in.dir, options, offline.Functions)
 	in.tree = cmp.Or(settings.Tree, in.tree)
 	if in.settings == nil {
@@ -143,9 +143,8 @@ func (in *invocation) optionalSettings(ctx context.Context) providerconfig.Setti
 }
 
 // addPlanVariables adds the variables that TF_CLI_ARGS gives to a plan, which the command line overrides.
-func (o *configOptions) addPlanVariables(dir string) error {
-	options, err := tfcli.PlanVariables()
-	o.variables = append(tfcli.ResolveFiles(dir, options), o.variables...)
+func (o *configOptions) addPlanVariables(dir string) (err error) {
+	o.variables, err = tfcli.WithPlanVariables(dir, o.variables)
 	return err
 }
 

@@ -348,3 +348,41 @@ provider "aws" { estate = var.e }`})
 		t.Error(out)
 	}
 }
+
+func TestFirstTagsNeedAnEstateThatNoDefaultDecides(t *testing.T) {
+	const main = `
+variable "env" { default = "staging" }
+variable "size" { default = 1 }
+locals { name = "shop-${var.env}" }
+provider "aws" { estate = local.name }`
+	for name, c := range map[string]struct{ command, tfvars, want string }{
+		"default":          {"mark -write", "", ""},
+		"terraform.tfvars": {"mark -write", `env = "test"`, ""},
+		"another variable": {"mark -write -var=size=2", "", ""},
+		"adopt":            {"adopt -write aws_sns_topic.a " + topic("a"), "", ""},
+		"variable":         {"mark -write -var=env=prod", `env = "test"`, "shop-prod"},
+		"named":            {"mark -write -estate=shop-staging", "", "shop-staging"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			fake := enterInitialized(t, map[string]string{"main.tf": main, "terraform.tfvars": c.tfvars, "terraform.tfstate": topicState("a")})
+			if c.want != "" {
+				must(t, Fine, strings.Fields(c.command)...)
+			} else if _, errs := must(t, Failed, strings.Fields(c.command)...); !strings.Contains(errs, "env. No tags") {
+				t.Error(errs)
+			}
+			if got := fake.Tags[topic("a")][markers.EstateKey]; got != c.want {
+				t.Errorf("the estate is %q, want %q", got, c.want)
+			}
+		})
+	}
+	t.Run("advice, and then a tagged resource", func(t *testing.T) {
+		fake := enterInitialized(t, map[string]string{"main.tf": main, "terraform.tfstate": topicState("a")})
+		_, errs := must(t, Failed, "mark", "-write")
+		_, advice, _ := strings.Cut(errs, program+" ")
+		must(t, Fine, strings.Fields(advice)...)
+		noErrors(t, os.WriteFile("terraform.tfstate", []byte(topicState("a", "b")), 0o600))
+		if must(t, Fine, "mark", "-write"); fake.Tags[topic("b")][markers.EstateKey] != "shop-staging" {
+			t.Errorf("got %v", fake.Tags)
+		}
+	})
+}

@@ -7,6 +7,7 @@ import (
 	"flag"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/hashicorp/hcl/v2/hclwrite"
 	"github.com/zclconf/go-cty/cty"
@@ -113,6 +114,9 @@ func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, 
 	if err != nil {
 		return Failed, err
 	}
+	if err := checkAssumedVariables(settings, owner.Estate); err != nil {
+		return Failed, err
+	}
 	accounts := in.accounts(settings, c.regions...)
 	areas, err := in.declaredAreas(ctx, accounts, listing)
 	if err != nil {
@@ -120,6 +124,7 @@ func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, 
 	}
 	search, err := recovery.NewImportSearch(ctx, recovery.ImportOptions{
 		Owner: owner, PreviousEstates: settings.PreviousEstates(owner.Estate), Tree: in.tree, Evaluation: e, Prior: state,
+		Deployment: in.deployment(settings),
 		List: func(ctx context.Context, estates []string) ([]inventory.Listed, error) {
 			return in.list(ctx, areas, owner.Estate, estates)
 		},
@@ -138,25 +143,28 @@ func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, 
 	for _, detail := range search.PreviousEstateWarnings() {
 		in.warn("Resources of a previous estate", detail)
 	}
-	if in.option("estate") == "" && len(state.Objects) == 0 {
-		withholdUnconfirmed(all, owner.Estate)
-	}
 	in.result = all
 	return in.printImports(all, areas), nil
 }
 
-// withholdUnconfirmed removes the derived IDs if resources are missing and none was found by its tags, because nothing then
-// shows that the variables are those of this deployment.
-func withholdUnconfirmed(all []recovery.Import, estate string) {
-	isTagged := func(i recovery.Import) bool { return i.ID != "" && !i.Derived }
-	if slices.ContainsFunc(all, isTagged) || !slices.ContainsFunc(all, func(i recovery.Import) bool { return i.ID == "" }) {
-		return
+// checkAssumedVariables stops a recovery of one deployment's tags with another one's arguments.
+func checkAssumedVariables(settings providerconfig.Settings, estate string) error {
+	isUnknown := func(b providerconfig.Block) bool { return b.EstateUnknown }
+	if slices.Contains(settings.AllEstates(), estate) || slices.ContainsFunc(settings.Blocks, isUnknown) {
+		return nil
 	}
-	for n, i := range all {
-		if i.ID != "" {
-			all[n].ID, all[n].Why = "", "no resource has this state's tags, so its arguments may name another deployment's; "+
-				"check the variables, and if they are right, add -estate "+estate
-		}
+	if assumed := settings.AssumedVariables(); len(assumed) > 0 {
+		return fmt.Errorf("with these variables the provider blocks do not set the estate %s, so the IDs of untaggable resources "+
+			"could be another deployment's; give the -var and -var-file options of a plan, which set %s", estate, strings.Join(assumed, " or "))
+	}
+	return nil
+}
+
+// deployment tells a recovery how far it can rely on the variables.
+func (in *invocation) deployment(settings providerconfig.Settings) *recovery.Deployment {
+	return &recovery.Deployment{
+		Confirmed: in.option("estate") != "", Estates: settings.AllEstates(),
+		HasImplicitVariables: len(settings.Evaluation.ImplicitVariables()) > 0,
 	}
 }
 

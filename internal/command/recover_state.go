@@ -15,15 +15,12 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/command/storedstate"
-	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
-	"github.com/tofu-estate/terraform-provider-estate/internal/provider/offline"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
@@ -36,8 +33,6 @@ type rebuilt struct {
 	File    string              `json:"state_file,omitempty"`
 	Backend *storedstate.Stored `json:"backend"`
 	Steps   []storedstate.Step  `json:"next_steps"`
-	// unconfirmed is set if resources were found, but no tags show that they are this state's.
-	unconfirmed bool
 }
 
 // rebuildState runs recover with -state-out.
@@ -53,7 +48,12 @@ func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int,
 	if err != nil {
 		return Failed, err
 	}
-	stored, prior, err := c.remainingState(ctx, in, tool, owner.Estate)
+	before := in.diags
+	settings, err := in.currentSettings(ctx)
+	if in.diags = before; settings.Tree == nil { // the recovery reports other problems
+		return Failed, fmt.Errorf("loading the configuration: %w", err)
+	}
+	stored, prior, err := c.remainingState(ctx, in, tool, settings, owner.Estate)
 	if err != nil {
 		return Failed, err
 	}
@@ -68,7 +68,7 @@ func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int,
 	}
 	report, end := in.rebuildProgress()
 	options := recovery.Options{
-		CLI: tool, Prior: prior,
+		CLI: tool, Prior: prior, Deployment: in.deployment(settings),
 		Owner: owner, Orphans: c.orphans, Regions: c.regions, Version: Version, Guard: true, Progress: report,
 	}
 	if out.Result, err = recovery.Run(ctx, options); err == nil && stored.Reconsider(owner, countDisplaced(out.Result)) {
@@ -79,7 +79,7 @@ func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int,
 		return repairFirst(fmt.Sprintf("No providers are installed, and init fails on this backend. The recovery failed: %s", err))
 	}
 	if err == nil {
-		err = c.writeState(out, next, in.option("estate") != "")
+		err = c.writeState(out, next)
 	}
 	if err != nil {
 		return Failed, fmt.Errorf("no state was written: %w", err)
@@ -109,18 +109,13 @@ func hasProviders(dir string) bool {
 }
 
 // writeState writes the rebuilt state unless nothing was found, and adds the steps that follow.
-func (c *recoverCommand) writeState(out *rebuilt, next recoverySteps, estateGiven bool) error {
+func (c *recoverCommand) writeState(out *rebuilt, next recoverySteps) error {
 	state, err := tfstate.ParseFile(out.State)
 	if err != nil {
 		return err
 	}
 	if foundNothing(out.Result, state) {
 		out.Steps = next.afterNothingFound(out.Result)
-		return nil
-	}
-	if out.unconfirmed = !estateGiven && isUnconfirmed(out.Result); out.unconfirmed {
-		out.Steps = append(next.afterNothingFound(out.Result), step("Only if the resources that were found are this deployment's:",
-			next.lines.Again(next.typed, "-estate="+diagnostics.Quote(next.owner.Estate))))
 		return nil
 	}
 	out.File, out.Steps = c.stateOut, next.afterRecovery(out.Result, state)
@@ -138,34 +133,21 @@ func foundNothing(result *recovery.Result, state *tfstate.File) bool {
 	})
 }
 
-// isUnconfirmed reports whether AWS resources are missing, and nothing shows that the variables are those of this deployment.
-func isUnconfirmed(result *recovery.Result) bool {
-	confirms := func(i recovery.Instance) bool { return i.Method == recovery.ByTag || i.Outcome == recovery.Kept }
-	isMissing := func(i recovery.Instance) bool { return i.Outcome == recovery.Missing && inventory.IsAWSType(i.Type) }
-	return slices.ContainsFunc(result.Instances, isMissing) && !slices.ContainsFunc(result.Instances, confirms)
-}
-
 // digestDelay is ample for the call that writes a digest to follow the one that writes the state.
 const digestDelay = 3 * time.Second
 
 // remainingState inspects the backend, and returns the state whose instances are kept: the one that -state or a pipe
 // gives, or else the stored one if it is this configuration's.
 func (c *recoverCommand) remainingState(
-	ctx context.Context, in *invocation, tool tfcli.CLI, estate string,
+	ctx context.Context, in *invocation, tool tfcli.CLI, settings providerconfig.Settings, estate string,
 ) (*storedstate.Stored, []byte, error) {
 	o := storedstate.Options{CLI: tool, Pause: digestDelay}
 	o.Open = func(ctx context.Context, block cty.Value) (*awsclient.Session, error) {
 		return awsclient.OpenBlock(ctx, block, Version, "")
 	}
-	fromEnvironment, err := tfcli.PlanVariables()
-	if err != nil {
+	var err error
+	if o.CLI.Variables, err = tfcli.WithPlanVariables(in.dir, tool.Variables); err != nil {
 		return nil, nil, err
-	}
-	o.CLI.Variables = slices.Concat(tfcli.ResolveFiles(in.dir, fromEnvironment), tool.Variables)
-	load := configuration.LoadOptions{Tool: tool.Tool, Variables: o.CLI.Variables}
-	settings, _, err := providerconfig.Load(in.dir, load, offline.Functions) // the recovery reports other errors
-	if settings.Tree == nil {
-		return nil, nil, fmt.Errorf("loading the configuration: %w", err)
 	}
 	o.Tree, o.Estates = settings.Tree, []string{estate, os.Getenv(ownership.EstateVariable)}
 	for _, b := range settings.Blocks {

@@ -35,8 +35,7 @@ type recoverySteps struct {
 func (c *recoverCommand) newNextSteps(in *invocation, tool tfcli.CLI, owner ownership.Owner, stored *storedstate.Stored) recoverySteps {
 	options := c.variables
 	if stored.Encrypted { // the key may depend on variables that the environment gives only to a plan
-		fromEnvironment, _ := tfcli.PlanVariables() // they have been read before
-		options = slices.Concat(tfcli.ResolveFiles(in.dir, fromEnvironment), options)
+		options, _ = tfcli.WithPlanVariables(in.dir, options) // they have been read before
 	}
 	lines, variables := diagnostics.NewCommands(tool, c.cli, options).InFull()
 	n := recoverySteps{stored: stored, owner: owner, lines: lines, typed: in.typed(), file: c.stateOut}
@@ -75,19 +74,29 @@ func (n recoverySteps) beforeRecovery() []storedstate.Step {
 
 // afterNothingFound changes nothing in the backend, because there is no state to put there.
 func (n recoverySteps) afterNothingFound(result *recovery.Result) []storedstate.Step {
-	isElsewhere := func(i recovery.Instance) bool { return i.Cause == recovery.OtherLocation }
+	has := func(cause recovery.Cause) bool {
+		return slices.ContainsFunc(result.Instances, func(i recovery.Instance) bool { return i.Cause == cause })
+	}
 	switch {
 	case result.Complete() && !slices.ContainsFunc(n.typed.Options, func(o tfcli.Option) bool { return o.Name == "orphans" }):
 		return n.list(nil, step("The configuration declares nothing to recover. To include the estate's resources that no block "+
 			"declares, so that the next apply destroys them:", n.lines.Again(n.typed, "-orphans")))
-	case slices.ContainsFunc(result.Instances, isElsewhere):
+	case has(recovery.OtherDeployment):
+		return n.list(nil, step("Add the -var and -var-file options of this state's last apply to this command, and check the "+
+			"workspace and the backend's settings:", n.lines.Again(n.typed)))
+	case has(recovery.OtherLocation):
 		return n.list(nil,
 			step("The resources are bound to another state. Check the backend's settings and the workspace, and if they are "+
 				"mistyped, correct them and run init with -reconfigure."),
 			step("Only if that state was moved here or no longer exists:", n.lines.Again(n.typed, "-anywhere")))
 	}
-	return n.list(nil, step("Check the estate's name, the AWS account, the region, the workspace and the variables, and deal with "+
+	steps := n.list(nil, step("Check the estate's name, the AWS account, the region, the workspace and the variables, and deal with "+
 		"what is listed above. An import needs no push. Then recover again:", n.lines.Again(n.typed)))
+	if has(recovery.Unconfirmed) {
+		steps = append(steps, step("Only if the variables are those of this state's last apply:",
+			n.lines.Again(n.typed, "-estate="+diagnostics.Quote(n.owner.Estate))))
+	}
+	return steps
 }
 
 func (n recoverySteps) afterRecovery(result *recovery.Result, state *tfstate.File) []storedstate.Step {
@@ -140,7 +149,7 @@ func printNextSteps(in *invocation, out *rebuilt) {
 	case out.File != "":
 		paragraph("Wrote " + out.File + ". It is not encrypted and may contain secrets.")
 	case out.Result != nil:
-		paragraph(out.whyNoFile())
+		paragraph("Nothing was recovered, so no file was written, and there is nothing to push.")
 	}
 	for n, s := range out.Steps {
 		paragraph(fmt.Sprintf("Step %d. %s", n+1, s.Text))
@@ -182,12 +191,4 @@ func foldCommand(line string) string {
 		folded, column = folded+part, column+len(part)
 	}
 	return folded
-}
-
-func (out *rebuilt) whyNoFile() string {
-	if out.unconfirmed {
-		return "No resource has this state's ownership tags, so those that match by their arguments may be another deployment's. " +
-			"No file was written."
-	}
-	return "Nothing was found, so no file was written, and there is nothing to push."
 }

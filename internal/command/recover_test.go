@@ -4,8 +4,6 @@ import (
 	"os"
 	"strings"
 	"testing"
-
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 )
 
 func TestRecoverTellsADamagedStateFromALostOne(t *testing.T) {
@@ -58,29 +56,14 @@ resource "aws_iam_role_policy" "a" {
 	if out, errs := must(t, Findings, "recover"); strings.Contains(out, derived) || !strings.Contains(errs, "add -estate staging") {
 		t.Errorf("without tags:\n%s%s", out, errs)
 	}
+	if out, errs := must(t, Failed, "recover", "-estate=prod"); out != "" || !strings.Contains(errs, "which set env") {
+		t.Errorf("with the estate of other variables:\n%s%s", out, errs)
+	}
+	must(t, Findings, "recover", "-estate=prod", "-var=env=prod")
 	named, _ := must(t, Findings, "recover", "-estate=staging")
 	fake.Tags[topic("a")] = topicTags("staging", "a", "u@"+currentLocation(t))
 	if tagged, _ := must(t, Findings, "recover"); !strings.Contains(named, derived) || !strings.Contains(tagged, derived) {
 		t.Errorf("with -estate:\n%swith a tag:\n%s", named, tagged)
-	}
-}
-
-func TestStateNeedsATaggedResourceOrANamedEstate(t *testing.T) {
-	child := recovery.Instance{Type: "aws_iam_role_policy", Outcome: recovery.Recovered, Method: recovery.ByArguments}
-	for want, others := range map[bool][][]recovery.Instance{
-		true: {{{Type: "aws_iam_role", Outcome: recovery.Missing}}},
-		false: {
-			nil,
-			{{Type: "tls_private_key", Outcome: recovery.Missing}},
-			{{Type: "aws_iam_role", Outcome: recovery.Missing}, {Outcome: recovery.Recovered, Method: recovery.ByTag}},
-			{{Type: "aws_iam_role", Outcome: recovery.Missing}, {Outcome: recovery.Kept}},
-		},
-	} {
-		for _, instances := range others {
-			if got := isUnconfirmed(&recovery.Result{Instances: append(instances, child)}); got != want {
-				t.Errorf("%+v: got %t", instances, got)
-			}
-		}
 	}
 }
 

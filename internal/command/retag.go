@@ -68,6 +68,9 @@ func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (
 	}
 	accounts := in.accounts(*r.settings)
 	accounts.RelyOnVariables = in.option("estate") == "" && r.settings.EstateUsesVariables()
+	if accounts.RelyOnVariables {
+		change.AssumedEstate = in.assumedEstate(o.estate, r.settings.AssumedVariables())
+	}
 	results, err := change.Run(ctx, ui{in}, accounts, o.write)
 	if err != nil {
 		return Failed, err

@@ -15,6 +15,8 @@ type Options struct {
 	ownership.Owner
 	// Prior is what remains of the state, as `state pull` prints it. It may be empty. Its instances are kept.
 	Prior []byte
+	// Deployment, if set, has the recovery check that the variables are those of the lost state.
+	Deployment *Deployment
 	// Orphans includes the estate's resources that no block declares, so that the next plan destroys them.
 	Orphans bool
 	// Regions are searched for orphans, besides those that the configuration uses.
@@ -86,6 +88,9 @@ const (
 	Unsolved      Cause = "unsolved"
 	Provisioner   Cause = "provisioner"
 	OtherProvider Cause = "other_provider"
+	// OtherDeployment means that the variables are not those of the lost state, and Unconfirmed that nothing shows that they are.
+	OtherDeployment Cause = "other_deployment"
+	Unconfirmed     Cause = "unconfirmed"
 )
 
 // Action is what a plan does to an instance.

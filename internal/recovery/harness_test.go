@@ -153,6 +153,7 @@ func (p *project) findImportsWith(o ImportOptions) *recovered {
 	prior, err := tfstate.OrEmpty(tfstate.Parse(p.Prior))
 	p.check(err)
 	o.Owner, o.Tree, o.Evaluation, o.Prior = p.Owner, tree, configuration.Evaluate(tree, configuration.Options{}), prior
+	o.Deployment = p.Deployment
 	environment := fakeaws.Environment{Account: p.aws}
 	for _, i := range o.Evaluation.List().Instances {
 		environment.Declared = append(environment.Declared, inventory.StateResource{Address: i.Address, Taggable: true})

@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
-	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
@@ -24,10 +23,9 @@ func (r *run) providerProbes() (out []tfstate.RawObject) {
 		name, _, _ := strings.Cut(reference, ".")
 		source := providerSource(r.tree.Root, name)
 		if kind := path.Base(source); r.Orphans && block.ForEach == nil && (kind == awsProvider || kind == nativeProvider) {
-			o := tfstate.RawObject{Provider: fmt.Sprintf("provider[%q]%s", source, reference[len(name):]), Fields: tfstate.Fields{}}
-			o.Address = markers.Address{Type: kind + probeSuffix, Name: fmt.Sprintf("estate_recover_probe_%d", len(out))}
-			o.Fields.Set("attributes", map[string]string{"id": probeID})
-			out = append(out, o)
+			if o, err := probeOf(fmt.Sprintf("provider[%q]%s", source, reference[len(name):]), len(out)); err == nil {
+				out = append(out, o)
+			}
 		}
 	}
 	return out

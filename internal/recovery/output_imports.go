@@ -18,12 +18,14 @@ import (
 type ImportOptions struct {
 	ownership.Owner
 	PreviousEstates []string
-	Tree            *configuration.Tree
+	// Deployment is that of Options.
+	Deployment *Deployment
+	Tree       *configuration.Tree
 	// Evaluation is that of Tree.
 	Evaluation *configuration.Evaluation
 	// Prior is what remains of the state. Its instances need no import.
 	Prior *tfstate.State
-	// List returns the resources of some estates, in each account that the configuration uses.
+	// List returns the resources of some estates, or of all if none is given, in each account that the configuration uses.
 	List func(ctx context.Context, estates []string) ([]inventory.Listed, error)
 	// Access returns the session of an instance's provider block. If it is nil, all use that of the first listing.
 	Access func(configuration.ResourceInstance) inventory.Access
@@ -64,7 +66,14 @@ func NewImportSearch(ctx context.Context, o ImportOptions) (*ImportSearch, error
 	for _, object := range o.Prior.Objects {
 		prior.Objects = append(prior.Objects, tfstate.RawObject{Object: object})
 	}
-	r := newRun(Options{Owner: o.Owner}, o.Tree, prior)
+	r := newRun(Options{Owner: o.Owner, Deployment: o.Deployment}, o.Tree, prior)
+	r.listEverything = func(ctx context.Context) (all []inventory.Listing) {
+		areas, _ := o.List(ctx, nil) // Find reports an interruption
+		for _, area := range areas {
+			all = append(all, area.Listing)
+		}
+		return all
+	}
 	return &ImportSearch{r, newBuiltinEvaluator(r, o.Evaluation, listedSessions(r, o, listed))}, nil
 }
 

@@ -26,34 +26,44 @@ import (
 
 // Run rebuilds a state. It returns an error if the result could be incomplete without saying so, as after a denied listing.
 // When it returns, also because ctx has ended, it has stopped its processes and removed its files.
-func Run(ctx context.Context, o Options) (_ *Result, err error) {
+func Run(ctx context.Context, o Options) (result *Result, err error) {
 	r, err := newStateRun(o)
 	if err != nil {
 		return nil, err
 	}
+	err = r.inScratch(ctx, func(ctx context.Context) (err error) {
+		if err = r.settle(ctx, r.evaluateWithCLI); err == nil {
+			result, err = r.finish(ctx)
+		}
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return result, nil
+}
+
+// inScratch does some work while the providers are served and the scratch directory exists.
+func (r *run) inScratch(ctx context.Context, work func(context.Context) error) (err error) {
 	// Neither a second Ctrl-C nor a closed terminal may leave secrets behind. nohup ignores SIGHUP.
 	signals := slices.DeleteFunc([]os.Signal{os.Interrupt, syscall.SIGHUP}, signal.Ignored)
 	ctx, stop := signal.NotifyContext(ctx, append(signals, syscall.SIGTERM)...)
 	defer stop()
 	dir, err := os.MkdirTemp("", "estate-")
 	if err != nil {
-		return nil, err
+		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
 	defer r.server.stop()
-	var result *Result
 	if err = r.start(ctx, dir); err == nil {
-		err = r.settle(ctx, r.evaluateWithCLI)
-	}
-	if err == nil {
-		result, err = r.finish(ctx)
+		err = work(ctx)
 	}
 	if ctx.Err() != nil {
-		return nil, fmt.Errorf("interrupted: %w", context.Cause(ctx))
+		return fmt.Errorf("interrupted: %w", context.Cause(ctx))
 	} else if err != nil {
-		return nil, errors.New(r.redact(err.Error()))
+		return errors.New(r.redact(err.Error()))
 	}
-	return result, nil
+	return nil
 }
 
 func newStateRun(o Options) (_ *run, err error) {
@@ -64,16 +74,15 @@ func newStateRun(o Options) (_ *run, err error) {
 	if err != nil {
 		return nil, fmt.Errorf("reading what remains of the state: %w", err)
 	}
-	fromEnvironment, err := tfcli.PlanVariables()
-	if err != nil {
+	if o.CLI.Variables, err = tfcli.WithPlanVariables(o.CLI.Dir, tfcli.ResolveFiles(o.CLI.Dir, o.CLI.Variables)); err != nil {
 		return nil, err
 	}
-	o.CLI.Variables = tfcli.ResolveFiles(o.CLI.Dir, slices.Concat(fromEnvironment, o.CLI.Variables))
 	tree, diags := configuration.LoadWith(o.CLI.Dir, configuration.LoadOptions{Tool: o.CLI.Tool, Variables: o.CLI.Variables})
 	if diags.HasErrors() {
 		return nil, fmt.Errorf("loading the configuration: %w", diags)
 	}
 	r := newRun(o, tree, prior)
+	r.listEverything = r.listAreas
 	if r.server, r.aws = (&server{run: r}), o.Environment; r.aws == nil {
 		r.aws = installed{r}
 	}

@@ -2,15 +2,11 @@ package recovery
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"maps"
-	"os"
-	"os/signal"
 	"regexp"
 	"slices"
 	"strings"
-	"syscall"
 
 	"github.com/zclconf/go-cty/cty"
 	ctymsgpack "github.com/zclconf/go-cty/cty/msgpack"
@@ -36,20 +32,12 @@ func EvaluateProviders(ctx context.Context, o Options, names []string) (values m
 		}
 		r.prior.Objects, byAddress[probe.Address.String()] = append(r.prior.Objects, probe), name
 	}
-	// The scratch directory contains the state.
-	ctx, stop := signal.NotifyContext(ctx, append(slices.DeleteFunc([]os.Signal{os.Interrupt, syscall.SIGHUP}, signal.Ignored), syscall.SIGTERM)...)
-	defer stop()
-	dir, err := os.MkdirTemp("", "estate-")
-	if err != nil {
-		return nil, err
-	}
-	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	defer r.server.stop()
-	if err := r.start(ctx, dir); err != nil {
-		return nil, err
-	}
-	r.scratch = r.scratch.Targeting(slices.Sorted(maps.Keys(byAddress)))
-	p, err := r.evaluateWithCLI(ctx)
+	var p *plan
+	err = r.inScratch(ctx, func(ctx context.Context) (err error) {
+		r.scratch = r.scratch.Targeting(slices.Sorted(maps.Keys(byAddress)))
+		p, err = r.evaluateWithCLI(ctx)
+		return err
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
@@ -78,12 +79,25 @@ func (r *run) describe(i *instance) Instance {
 		}
 	}
 	for _, choice := range p.choices {
-		choice = r.redact(choice)
+		if choice = r.redact(choice); r.hasNothingToPush() {
+			choice = withoutPush.Replace(choice)
+		}
 		text, command, _ := strings.Cut(choice, commandMark)
 		out.Choices = append(out.Choices, strings.Replace(choice, commandMark, ": "+r.CLI.Name()+" ", 1))
 		out.Steps = append(out.Steps, Step{text, command})
 	}
 	return out
+}
+
+// withoutPush adapts choices to a recovery that has no result.
+var withoutPush = strings.NewReplacer("push the state and ", "", "push the state, ", "", "Push the state and import", "Import",
+	"Push the state, resolve", "Resolve")
+
+func (r *run) hasNothingToPush() bool {
+	return memo.Value(&r.derived, "nothing to push", func() bool {
+		isResult := func(i *instance) bool { return i.kept || i.entry != nil && i.method != Recreated }
+		return !r.Orphans && !slices.ContainsFunc(r.planned, isResult)
+	})
 }
 
 // commandMark separates the text of a choice from its command.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
@@ -29,6 +30,9 @@ type run struct {
 	server     *server
 	aws        Environment
 	prior      *tfstate.File
+	// listEverything lists the resources of all estates. locationEstates is nil until that was needed.
+	listEverything  func(context.Context) []inventory.Listing
+	locationEstates *[]string
 
 	// instances has all that any plan has shown, by address, and planned those of the last plan, sorted.
 	instances map[string]*instance
@@ -86,7 +90,9 @@ func (r *run) settle(ctx context.Context, evaluate evaluator) error {
 				r.recoverOther(i)
 			}
 		}
-		r.advance()
+		if r.advance(); !r.hasAdvanced() {
+			r.withholdUnconfirmed(ctx)
+		}
 		if !r.hasAdvanced() {
 			return nil
 		}

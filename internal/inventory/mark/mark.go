@@ -23,7 +23,10 @@ type Change struct {
 	Exclusive bool
 	// UnknownLocation is why the location in the request may not be the state's, or nil.
 	UnknownLocation error
-	Commands        diagnostics.Commands
+	// AssumedEstate is why the estate in the request may be another deployment's, or nil. It stops the change unless one of
+	// the resources is in that estate already.
+	AssumedEstate error
+	Commands      diagnostics.Commands
 }
 
 // CheckLocation returns UnknownLocation if the change would write the location into tags.
@@ -49,7 +52,8 @@ func (c Change) Run(ctx context.Context, ui console.UI, accounts *access.Account
 		return c.Request.Run(ctx, session, c.Resources, write, step)
 	}
 	needsLocation := c.UnknownLocation != nil && slices.ContainsFunc(c.Resources, isUnbound)
-	if !c.Exclusive && !needsLocation {
+	needsEstate := c.AssumedEstate != nil && !c.Request.Remove
+	if !c.Exclusive && !needsLocation && !needsEstate {
 		return run(write), nil
 	}
 	preview := run(false)
@@ -58,8 +62,12 @@ func (c Change) Run(ctx context.Context, ui console.UI, accounts *access.Account
 			return nil, c.UnknownLocation
 		}
 	}
+	changes := slices.ContainsFunc(preview, func(r retag.Result) bool { return r.Result == retag.Changed })
+	if needsEstate && changes && !slices.ContainsFunc(preview, func(r retag.Result) bool { return r.InEstate }) {
+		return nil, c.AssumedEstate
+	}
 	if c.Exclusive {
-		if !slices.ContainsFunc(preview, func(r retag.Result) bool { return r.Result == retag.Changed }) {
+		if !changes {
 			return preview, nil
 		}
 		if err := c.checkCollisions(ctx, ui, accounts.Areas(session, c.Resources), preview); err != nil {

@@ -10,6 +10,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
 // The outcomes for a resource.
@@ -30,6 +31,8 @@ type Result struct {
 	Result  string `json:"result"`
 	Why     string `json:"why,omitempty"`
 	Conflict
+	// InEstate is set if the resource had the requested estate in its tags already.
+	InEstate bool `json:"-"`
 
 	written *written
 }
@@ -163,6 +166,7 @@ func (req Request) planBatch(ctx context.Context, s *awsclient.Session, some []t
 	for _, one := range some {
 		tags, r := all[one.Result.ARN], one.Result
 		c := req.change(one.StateResource, one.accepter, tags)
+		r.InEstate = tags[markers.EstateKey] == req.Estate
 		switch skip, _ := req.skip(one.StateResource); {
 		case err != nil:
 			r.Result, r.Why = Failed, failureReason(err)

@@ -3,8 +3,10 @@ package configuration
 import (
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2"
@@ -19,6 +21,8 @@ type Values struct{ given map[string]given }
 type given struct {
 	hcl.Expression
 	at hcl.Range
+	// automatic is set for a value from a file that is loaded without an option.
+	automatic bool
 }
 
 // ReadValues collects values in the CLI's order, in which later ones win: TF_VAR_ environment variables, terraform.tfvars,
@@ -32,8 +36,13 @@ func ReadValues(t *Tree, environment []string, line []tfcli.Option) (Values, hcl
 			diags = append(diags, out.text(t.Root.Variables[name], text)...)
 		}
 	}
+	automatic := Values{given: map[string]given{}}
 	for _, file := range valueFiles(t.Root.Dir) {
-		diags = append(diags, out.file(t, file)...)
+		diags = append(diags, automatic.file(t, file)...)
+	}
+	for name, g := range automatic.given {
+		g.automatic = true
+		out.given[name] = g
 	}
 	for _, o := range line {
 		name, text, _ := strings.Cut(o.Value, "=")
@@ -60,7 +69,7 @@ func KnownValues(t *Tree, values map[string]cty.Value) Values {
 	out := Values{given: map[string]given{}}
 	for name, value := range values {
 		if v := t.Root.Variables[name]; v != nil {
-			out.given[name] = given{hcl.StaticExpr(value, v.Range), v.Range}
+			out.given[name] = given{Expression: hcl.StaticExpr(value, v.Range), at: v.Range}
 		}
 	}
 	return out
@@ -70,6 +79,22 @@ func KnownValues(t *Tree, values map[string]cty.Value) Values {
 func (v Values) Lacks(of *Variable) bool {
 	_, ok := v.given[of.Name]
 	return !ok && of.Default == cty.NilVal
+}
+
+// ImplicitVariables returns the root module's variables that neither an option nor the environment sets, sorted. A plan may
+// be given other values for them.
+func (e *Evaluation) ImplicitVariables() []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(e.tree.Root.Variables)), func(name string) bool {
+		g, ok := e.Values.given[name]
+		return ok && !g.automatic
+	})
+}
+
+// WithUnknown returns a new evaluation in which some variables of the root module are unknown.
+func (e *Evaluation) WithUnknown(names ...string) *Evaluation {
+	o := e.Options
+	o.Assumptions.IsUnknown = func(v *Variable) bool { return slices.Contains(names, v.Name) }
+	return Evaluate(e.tree, o)
 }
 
 // IsEphemeral reports whether a variable of the root module is ephemeral.
@@ -92,16 +117,16 @@ func valueFiles(dir string) []string {
 // text sets a variable from a string, which is parsed as an expression if the variable's type requires that.
 func (v Values) text(of *Variable, text string) hcl.Diagnostics {
 	if !of.parseAsHCL {
-		v.given[of.Name] = given{hcl.StaticExpr(cty.StringVal(text), of.Range), of.Range}
+		v.given[of.Name] = given{Expression: hcl.StaticExpr(cty.StringVal(text), of.Range), at: of.Range}
 		return nil
 	}
 	expr, diags := parseExpression(text, "<value for var."+of.Name+">", hcl.InitialPos)
 	if diags.HasErrors() {
-		v.given[of.Name] = given{hcl.StaticExpr(cty.DynamicVal, of.Range), of.Range}
+		v.given[of.Name] = given{Expression: hcl.StaticExpr(cty.DynamicVal, of.Range), at: of.Range}
 		return hcl.Diagnostics{failure("Invalid value for input variable",
 			fmt.Sprintf("The value of %q is not a valid expression: %s", of.Name, diags[0].Detail), &of.Range)}
 	}
-	v.given[of.Name] = given{expr, of.Range}
+	v.given[of.Name] = given{Expression: expr, at: of.Range}
 	return nil
 }
 
@@ -120,7 +145,7 @@ func (v Values) file(t *Tree, path string) hcl.Diagnostics {
 			})
 			continue
 		}
-		v.given[name] = given{a.Expr, a.Expr.Range()}
+		v.given[name] = given{Expression: a.Expr, at: a.Expr.Range()}
 	}
 	return diags
 }

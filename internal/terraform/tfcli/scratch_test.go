@@ -24,8 +24,9 @@ func TestWithoutEncryptionKeepsKeysAndEnforcement(t *testing.T) {
 func TestPlanVariables(t *testing.T) {
 	t.Setenv("TF_CLI_ARGS_plan", `-target=a.b -var 'x=a b' -destroy`)
 	t.Setenv("TF_CLI_ARGS", "--var-file=f -lock=true")
-	got, err := PlanVariables()
-	if want := []Option{{"var", "x=a b"}, {"var-file", "f"}}; err != nil || !slices.Equal(got, want) {
+	dir := t.TempDir()
+	got, err := WithPlanVariables(dir, []Option{{"var", "y=1"}})
+	if want := []Option{{"var", "x=a b"}, {"var-file", filepath.Join(dir, "f")}, {"var", "y=1"}}; err != nil || !slices.Equal(got, want) {
 		t.Errorf("got %q and %v, want %q", got, err, want)
 	}
 }

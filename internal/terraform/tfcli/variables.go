@@ -52,14 +52,16 @@ func Rereadable(dir string, variables []Option) []Option {
 	})
 }
 
-// PlanVariables returns the -var and -var-file options that TF_CLI_ARGS and TF_CLI_ARGS_plan add to a plan.
-func PlanVariables() ([]Option, error) {
+// WithPlanVariables returns the -var and -var-file options of a plan in dir: those that TF_CLI_ARGS and TF_CLI_ARGS_plan add,
+// and then the given ones.
+func WithPlanVariables(dir string, given []Option) ([]Option, error) {
 	args, err := environmentArguments("plan")
 	if err != nil {
 		return nil, fmt.Errorf("reading TF_CLI_ARGS and TF_CLI_ARGS_plan: %w", err)
 	}
 	options, _ := parseArguments(args)
-	return slices.DeleteFunc(options, func(o Option) bool { return o.Name != "var" && o.Name != "var-file" }), nil
+	options = slices.DeleteFunc(options, func(o Option) bool { return o.Name != "var" && o.Name != "var-file" })
+	return append(ResolveFiles(dir, options), given...), nil
 }
 
 // environmentArguments returns what the CLI inserts directly after a subcommand. It inserts TF_CLI_ARGS first, so that

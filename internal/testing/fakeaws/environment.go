@@ -43,6 +43,6 @@ func (e Environment) List(_ context.Context, _ *awsclient.Session, scope invento
 // OpenAndList serves as recovery.ImportOptions.List.
 func (e Environment) OpenAndList(_ context.Context, estates []string) ([]inventory.Listed, error) {
 	area := inventory.Area{Session: e.Account.Session(), Regions: []string{Region}, Known: e.Declared}
-	scope := inventory.Scope{Regions: area.Regions, Estate: estates[0], Known: area.Known, Only: estates}
+	scope := inventory.Scope{Regions: area.Regions, Known: area.Known, Only: estates}
 	return []inventory.Listed{{Area: area, Listing: e.Account.Inventory(scope)}}, nil
 }

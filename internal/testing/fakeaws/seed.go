@@ -43,7 +43,7 @@ func (noNetwork) Do(*http.Request) (*http.Response, error) {
 	return nil, errors.New("the fake account has no endpoint")
 }
 
-// Inventory stands for inventory.List. As in AWS, only IAM's listing includes the resources of other estates.
+// Inventory stands for inventory.List. As in AWS, only IAM's listing includes estates that the scope leaves out.
 func (f *Account) Inventory(scope inventory.Scope) inventory.Listing {
 	l := inventory.Listing{Tags: map[string]map[string]string{}, Unlisted: map[string]string{}}
 	if err := cmp.Or(f.ListError, f.TagListError); err != nil {
@@ -54,7 +54,8 @@ func (f *Account) Inventory(scope inventory.Scope) inventory.Listing {
 		return l
 	}
 	for _, r := range f.listed() {
-		isListed := slices.Contains(scope.Only, r.Tags[markers.EstateKey]) || strings.HasPrefix(r.TypeName, "aws_iam_")
+		isListed := len(scope.Only) == 0 || slices.Contains(scope.Only, r.Tags[markers.EstateKey]) ||
+			strings.HasPrefix(r.TypeName, "aws_iam_")
 		if name := r.Attributes["arn"]; name != "" && isListed && slices.ContainsFunc(scope.Regions, r.isIn) {
 			l.Tags[name] = maps.Clone(r.Tags)
 		}

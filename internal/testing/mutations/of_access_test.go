@@ -20,6 +20,24 @@ var ofAccess = []mutation{
 		dir: "internal/inventory/access", tests: []string{"TestEstateFromVariablesNeedsTheRightAccounts"},
 	},
 	{
+		breaks: "access: an estate from a variable's default is written first", file: "internal/inventory/mark/mark.go",
+		old: `if needsEstate && changes && `,
+		new: `if false && changes && `,
+		dir: "internal/command", tests: []string{"TestFirstTagsNeedAnEstateThatNoDefaultDecides"},
+	},
+	{
+		breaks: "access: a recovery ignores the estate of its location", file: "internal/recovery/deployment.go",
+		old: `r.estatesOfLocation(ctx); len(estates) > 0 {`,
+		new: `r.estatesOfLocation(ctx); false {`,
+		dir: "internal/recovery", tests: []string{"TestLocationTaggedWithAnotherEstateStopsARecovery"},
+	},
+	{
+		breaks: "access: a recovery relies on arguments alone", file: "internal/recovery/deployment.go",
+		old: `} else if r.mayBeOtherDeployment() {`,
+		new: `} else if false {`,
+		dir: "internal/recovery", tests: []string{"TestArgumentsAloneNeedAConfirmedEstate"},
+	},
+	{
 		breaks: "access: a denied call is repeated in another account", file: "internal/aws/awsclient/fallback.go",
 		old: ` || other.Account != s.Account`,
 		new: ``,
