@@ -48,7 +48,13 @@ func NewCommands(cli tfcli.CLI, typed string, variables []tfcli.Option) Commands
 	case dir != ".":
 		c.Tool, c.dir = c.Tool+" -chdir="+Quote(dir), " "+Quote(dir)
 	}
-	c.variables = variables
+	// These select the state. If they were set for one command only, the next would otherwise act on another state.
+	for _, name := range []string{"TF_DATA_DIR", "TF_WORKSPACE"} {
+		if value := os.Getenv(name); value != "" {
+			c.environment += name + "=" + Quote(value) + " "
+		}
+	}
+	c.Tool, c.variables = c.environment+c.Tool, variables
 	for _, v := range tfcli.ResolveFiles(".", variables) {
 		if v.Name == "var-file" {
 			c.files += " -var-file=" + Quote(v.Value)
@@ -61,9 +67,8 @@ func NewCommands(cli tfcli.CLI, typed string, variables []tfcli.Option) Commands
 
 var notInShellName = regexp.MustCompile(`\W`)
 
-// InFull returns the commands for a sequence that writes a state, and so must not fall back on a default. They repeat the
-// environment variables that select the state. They take the value of each -var option from one of the returned shell
-// variables, and fail if that is not set.
+// InFull returns the commands for a sequence that writes a state, and so must not fall back on a default. They take the
+// value of each -var option from one of the returned shell variables, and fail if that is not set.
 func (c Commands) InFull() (_ Commands, shellVariables []string) {
 	if c.files, c.OmitsVariables = "", false; c.ChangeDirectory() {
 		c.variables = tfcli.ResolveFiles(".", c.variables)
@@ -80,12 +85,6 @@ func (c Commands) InFull() (_ Commands, shellVariables []string) {
 			shellVariables = append(shellVariables, source)
 		}
 	}
-	for _, name := range []string{"TF_DATA_DIR", "TF_WORKSPACE"} {
-		if value := os.Getenv(name); value != "" {
-			c.environment += name + "=" + Quote(value) + " "
-		}
-	}
-	c.Tool = c.environment + c.Tool
 	return c, shellVariables
 }
 
@@ -114,6 +113,13 @@ func (c Commands) Setup(options string) string { return c.own("setup", c.cliOpti
 
 // Drill returns the drill command.
 func (c Commands) Drill() string { return c.own("drill", c.cliOption) }
+
+// Release returns the release command with options, for the resources at an address.
+func (c Commands) Release(options, address string) string {
+	// The options must precede the address.
+	options, c.files = options+c.files, ""
+	return c.own("release", options+" "+Quote(address))
+}
 
 // Mark returns the mark command with options, and with the state piped in if it needs that.
 func (c Commands) Mark(options string) string {

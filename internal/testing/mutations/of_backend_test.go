@@ -2,6 +2,12 @@ package mutations
 
 var ofBackend = []mutation{
 	{
+		breaks: "backend: a printed command acts on another state", file: "internal/ownership/diagnostics/commands.go",
+		old: `[]string{"TF_DATA_DIR", "TF_WORKSPACE"}`,
+		new: `[]string{"TF_WORKSPACE"}`,
+		dir: "internal/ownership/diagnostics", tests: []string{"TestCommandsSelectTheSameState"},
+	},
+	{
 		breaks: "backend: an unrelated state is merged into the rebuilt one", file: "internal/command/storedstate/related.go",
 		old: `case reason != "":`,
 		new: `case reason != "" && false:`,
