@@ -199,7 +199,7 @@ func damage(state []byte) string {
 	var value any
 	err := json.Unmarshal(state, &value)
 	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok && strings.HasPrefix(syntax.Error(), "unexpected end") {
-		return "truncated"
+		return "damaged: it is truncated"
 	}
 	return "damaged, or is not a state"
 }
@@ -213,5 +213,6 @@ func (s *Stored) readFailure(cli tfcli.CLI, err error, mayBeEncrypted bool) erro
 			"and your access to the key. If the key is lost, configure a new one and run this command again, with an empty file " +
 			"as -state."
 	}
-	return diagnostics.Error("Stored state cannot be read", fmt.Sprintf("Reading %s failed: %s", s.Location, err), next)
+	failure := fmt.Sprintf("Reading %s failed: %s", s.Location, tfcli.InParagraphs(err))
+	return diagnostics.Error("Stored state cannot be read", failure, next)
 }

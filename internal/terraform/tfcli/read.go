@@ -10,13 +10,15 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/mitchellh/go-wordwrap"
 )
 
 // PullState returns the backend's state, or nothing if there is none. It takes no lock.
 func (c CLI) PullState(ctx context.Context) ([]byte, error) { return c.read(ctx, "state", "pull") }
 
 // PullExistingState is PullState for a workspace that may not exist, as after its state was deleted. `state pull` would
-// lock the backend, and create that workspace with an empty state.
+// lock the backend, and create that workspace with an empty state. Its error is that of InParagraphs.
 func (c CLI) PullExistingState(ctx context.Context) ([]byte, error) {
 	selected, _ := Workspace(DataDir(c.Dir)) // the CLI reports what is wrong with the data directory
 	if selected = cmp.Or(c.Workspace, selected, "default"); selected != "default" {
@@ -25,7 +27,8 @@ func (c CLI) PullExistingState(ctx context.Context) ([]byte, error) {
 			return nil, nil
 		}
 	}
-	return c.PullState(ctx)
+	text, err := c.PullState(ctx)
+	return text, InParagraphs(err)
 }
 
 // ShowPlan returns a saved plan as JSON.
@@ -43,9 +46,7 @@ func (c CLI) read(ctx context.Context, verb, argument string, operands ...string
 	env := environmentWithout("TF_CLI_ARGS", "TF_LOG", "TF_TEMP_LOG_PATH=", "TF_PLUGIN_MAGIC_COOKIE=", "PLUGIN_")
 	try := func(variables []string) ([]byte, error) {
 		out, err := c.run(ctx, env, slices.Concat([]string{verb, argument, "-no-color"}, variables, operands)...)
-		if e, ok := errors.AsType[*RunError](err); ok { // on one line, because it becomes part of a sentence
-			return nil, &RunError{Err: e.Err, Stderr: fmt.Sprintf("%.600s", strings.Join(strings.Fields(e.Stderr), " "))}
-		} else if err != nil {
+		if err != nil {
 			return nil, err
 		}
 		return document(out)
@@ -63,7 +64,41 @@ func (c CLI) read(ctx context.Context, verb, argument string, operands ...string
 			return out, nil
 		}
 	}
+	if e, ok := errors.AsType[*RunError](err); ok {
+		return nil, &readError{subcommand: verb + " " + argument, RunError: e}
+	}
 	return nil, fmt.Errorf("running `%s %s`: %w", verb, argument, err)
+}
+
+// readError is a read-only subcommand that has failed. Its text is one line, so that it can be part of a sentence.
+type readError struct {
+	subcommand string
+	*RunError
+}
+
+func (e *readError) Error() string {
+	line := fmt.Sprintf("%.600s", strings.Join(strings.Fields(e.Stderr), " "))
+	return fmt.Sprintf("running `%s`: %s", e.subcommand, &RunError{Err: e.Err, Stderr: line})
+}
+
+// quotedWidth leaves room for the indentation in a line of 100 columns.
+const quotedWidth = 98
+
+// InParagraphs returns the error of a read-only subcommand with the CLI's own lines indented below it, for a message
+// that ends with the error or goes on in a new paragraph. It returns any other error as it is.
+func InParagraphs(err error) error {
+	e, ok := errors.AsType[*readError](err)
+	if !ok || e.Stderr == "" {
+		return err
+	}
+	var quoted strings.Builder
+	for line := range strings.Lines(wordwrap.WrapString(fmt.Sprintf("%.2000s", e.Stderr), quotedWidth)) {
+		quoted.WriteString(strings.TrimRight("\n  "+line, " \r\n"))
+		if strings.TrimSpace(line) == "" {
+			quoted.WriteString("\n")
+		}
+	}
+	return fmt.Errorf("running `%s`: %w\n%s", e.subcommand, e.Err, quoted.String())
 }
 
 var rejectedOption = regexp.MustCompile(`flag provided but not defined|Usage: `)

@@ -5,7 +5,9 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -47,5 +49,21 @@ func TestVariablesAreLeftOutOnlyIfRejected(t *testing.T) {
 		if _, err := cli.PullState(t.Context()); (err == nil) != reads {
 			t.Errorf("after %q, the error is %v", stderr, err)
 		}
+	}
+}
+
+func TestFailureAsASentenceOrInParagraphs(t *testing.T) {
+	long := strings.Repeat("denied ", 20)
+	cli := CLI{
+		Dir: t.TempDir(), Variables: []Option{{Name: "var", Value: "key=prod"}},
+		Runner: failingWithVariables("Error: No access\n\n  on main.tf line 2:\n" + long + "here"),
+	}
+	const start = "running `state pull`: exit status 1"
+	if _, err := cli.PullState(t.Context()); fmt.Sprint(err) != start+": Error: No access on main.tf line 2: "+long+"here" {
+		t.Errorf("as a sentence: %v", err)
+	}
+	want := start + "\n\n  Error: No access\n\n    on main.tf line 2:\n  " + long[:97] + "\n  " + long[98:] + "here"
+	if _, err := cli.PullExistingState(t.Context()); fmt.Sprint(err) != want {
+		t.Errorf("in paragraphs:\n%v\nwant\n%s", err, want)
 	}
 }
