@@ -70,7 +70,8 @@ func (c *adoptCommand) run(ctx context.Context, in *invocation) (int, error) {
 		return Failed, err
 	}
 	// A new binding would keep the state from updating a resource that it has already.
-	if resource, inState := inventory.Find(inventory.FromState(state), parsed); inState {
+	managed := inventory.FromState(state)
+	if resource, inState := inventory.Find(managed, parsed); inState {
 		if resource.Address.String() != address.String() {
 			return Failed, fmt.Errorf("the state has this resource as %s; use that address, or move it first", resource.Address)
 		}
@@ -83,5 +84,39 @@ func (c *adoptCommand) run(ctx context.Context, in *invocation) (int, error) {
 		next += "; " + err.Error()
 	}
 	resources := []inventory.StateResource{{Address: address, ARN: parsed, ID: name, Region: parsed.Region, Taggable: true}}
-	return c.retag(ctx, in, retagging{resources: resources, request: retag.Request{From: c.from}, afterWrite: next})
+	occupant := slices.IndexFunc(managed, func(r inventory.StateResource) bool { return r.Address.String() == address.String() })
+	if occupant >= 0 {
+		next = strings.Replace(next, "Next,", "After you have removed the other resource from the state,", 1)
+	}
+	status, err := c.retag(ctx, in, retagging{resources: resources, request: retag.Request{From: c.from}, afterWrite: next})
+	if occupant >= 0 && err == nil {
+		c.warnAboutOccupant(in, managed[occupant], name)
+	}
+	return status, err
+}
+
+// warnAboutOccupant is no error, because the user may be about to put the adopted resource in the occupant's place.
+func (c *adoptCommand) warnAboutOccupant(in *invocation, occupant inventory.StateResource, adopted string) {
+	address, commands := occupant.Address.String(), in.defaultCommands(c.variables...)
+	other := occupant.ID
+	if occupant.ARN.Resource != "" {
+		other = occupant.ARN.String()
+	}
+	keep := "To manage both, adopt " + adopted + " at another address."
+	if c.write {
+		keep += " If its tags were written, first remove its " + markers.EstateKey + " tag."
+	}
+	paragraphs := []string{
+		fmt.Sprintf("The state has another resource at %s: %s. The CLI ignores an import block for an address that is in the "+
+			"state, and a recovery cannot choose between two resources that are tagged with one address.", address, other),
+		keep,
+		diagnostics.Advice("To manage it instead of the other, remove the other's ownership tags, unless it no longer exists",
+			commands.Release("-estate "+c.estate+" -write", address)),
+		diagnostics.Advice("Then remove the other from the state, which does not destroy it",
+			commands.State("rm")+" "+diagnostics.Quote(address)),
+	}
+	if commands.OmitsVariables {
+		paragraphs = append(paragraphs, "Add your -var options to these commands.")
+	}
+	in.warn("Address is in use", strings.Join(paragraphs, "\n\n"))
 }
