@@ -72,3 +72,12 @@ def terminate(self: Any, original: Method) -> Any:
             self.detach_eni(interface)
             self.nics[index] = attached  # moto cannot describe an instance without interfaces.
     return previous
+
+
+@wrap(EC2Backend)
+def create_transit_gateway_route(self: Any, original: Method, *args: Any, **kwargs: Any) -> Any:
+    """Makes a route's attachments a list. Source: the shape TransitGatewayRoute in botocore's model of ec2."""
+    route = original(*args, **kwargs)
+    if attachment := route.get("transitGatewayAttachments"):
+        route["transitGatewayAttachments"] = [attachment]
+    return route

@@ -173,6 +173,8 @@ def ssm(backend: Any) -> Iterator[Resource]:
     for name in list(backend._parameters):
         if backend._parameters[name] and not name.startswith("/aws/"):
             yield in_dict(f"{backend.ssm_prefix}/{name.lstrip('/')}", backend._resource_tags["Parameter"][name])
+    for window in list(backend.windows):
+        yield in_dict(f"{prefix(backend, 'ssm')}:maintenancewindow/{window}", backend._resource_tags["MaintenanceWindow"][window])
 
 
 def wafv2(backend: Any) -> Iterator[Resource]:
