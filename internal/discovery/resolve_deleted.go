@@ -70,7 +70,8 @@ func (r *Resolver) readByListedID(ctx context.Context, q Query, name string, c i
 	return nil, nil
 }
 
-// listedIDs returns the import IDs to try for a listed resource. certain is the one that is known to be right, or "".
+// listedIDs returns the import IDs to try for a listed resource. certain is the one that is known to have the right
+// form, or "".
 func (r *Resolver) listedIDs(ctx context.Context, q Query, name string) (ids []string, certain string) {
 	ids = importIDs(q.Type, name, q.Config)
 	certain, err := imports.Of(q.Type, name)
@@ -91,8 +92,12 @@ func (r *Resolver) listedIDs(ctx context.Context, q Query, name string) (ids []s
 	return ids, certain
 }
 
-// confirmDeleted returns nil if an empty read by the right import ID proves that a listed resource is deleted.
+// confirmDeleted returns nil if an empty read by the right import ID proves that a listed resource is deleted. An ID from
+// the configuration may have changed since the resource was created, so it counts only if the listed name repeats it.
 func (r *Resolver) confirmDeleted(ctx context.Context, q Query, name, id string) error {
+	if _, err := imports.Of(q.Type, name); err != nil && !imports.Repeats(name, id) {
+		return fmt.Errorf("%s is listed, and may have another name than the configured ID %q: %w", name, id, ErrMayBeDeleted)
+	}
 	row := r.Describe(q.Type)
 	if !row.HidesDenial {
 		return nil

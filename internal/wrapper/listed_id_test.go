@@ -26,3 +26,25 @@ func TestListedResourceWithChangedArgumentsIsNotAbsent(t *testing.T) {
 		})
 	}
 }
+
+// The ARN of a proxy lacks its name, so finding none by the configured name says nothing about the listed one.
+func TestListedResourceWithChangedNameIsNotDeleted(t *testing.T) {
+	const proxyBlock = `resource "aws_db_proxy" "x" { name = "orders" };`
+	t.Run("state lost", func(t *testing.T) {
+		d := newWorkdir(t, proxyBlock)
+		d.loseState()
+		d.edit(`"orders"`, `"billing"`)
+		d.apply().stops("aws_db_proxy.x", "cannot be read", `the configured ID "billing"`)
+		d.edit(`"billing"`, `"orders"`)
+		d.requireRecovery()
+	})
+	t.Run("destroyed", func(t *testing.T) {
+		d := newWorkdir(t, proxyBlock)
+		d.apply().succeeds()
+		d.destroy().succeeds()
+		d.apply().writesOnly("create aws_db_proxy.x")
+		d.edit(`"orders"`, `"billing"`)
+		d.apply().succeeds()
+		d.plan().isEmpty()
+	})
+}

@@ -41,6 +41,11 @@ func Listed(resourceType, resourceARN string, arguments awstypes.Values) Candida
 	return Candidate{ID: id, FromARN: hasARN || hasEnd, Evident: hasARN || !hasEnd && spells(a.Resource, used)}
 }
 
+// Repeats reports whether an ARN or EC2 ID has all parts of an import ID, and so is that of the resource with this ID.
+func Repeats(name, id string) bool {
+	return spells(name, strings.FieldsFunc(id, func(r rune) bool { return strings.ContainsRune("/:,;", r) })) || name == id
+}
+
 // spells reports whether the resource part of an ARN has each value as whole segments, and ends with one of them.
 func spells(resource string, values []string) (ends bool) {
 	segments := func(s string) string { return "/" + strings.ReplaceAll(s, ":", "/") + "/" }

@@ -23,3 +23,22 @@ func TestListed(t *testing.T) {
 		}
 	}
 }
+
+func TestRepeats(t *testing.T) {
+	for _, c := range []struct {
+		name, id string
+		want     bool
+	}{
+		{"arn:aws:ssm:us-east-1:1:parameter/token", "/token", true},
+		{"arn:aws:ssm:us-east-1:1:parameter/old-token", "token", false},
+		{"arn:aws:s3:us-east-1:1:storage-lens/usage", "1:usage", true},
+		{"arn:aws:s3:us-east-1:1:storage-lens/usage", "2:usage", false},
+		{"arn:aws:rds:us-east-1:1:db-proxy:prx-1", "db-proxy", false},
+		{"key-1", "deploy", false},
+		{"acl-1", "acl-1", true},
+	} {
+		if Repeats(c.name, c.id) != c.want {
+			t.Errorf("%s repeats %s: want %v", c.name, c.id, c.want)
+		}
+	}
+}

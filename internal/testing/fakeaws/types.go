@@ -150,6 +150,8 @@ var Types = map[string]Type{
 	"aws_future_gizmo":    {attributes: "size", id: "main,z{n}", arn: "future" + regional + "gizmo/z{n}"},
 	// Its import ID is an argument that its ARN lacks.
 	"aws_dms_endpoint": {attributes: "endpoint_id:required,replace", id: "{endpoint_id}", arn: "dms" + regional + "endpoint:E{n}"},
+	// The same, for a type whose ARN format is known.
+	"aws_db_proxy": {attributes: "name:required,replace", id: "{name}", arn: "rds" + regional + "db-proxy:prx-{n}"},
 
 	"random_string": {attributes: "result:computed", id: "r{n}", Untaggable: true, global: true},
 }

@@ -14,6 +14,12 @@ var ofTypes = []mutation{
 		dir: "internal/wrapper", tests: []string{"TestListedResourceWithChangedArgumentsIsNotAbsent"},
 	},
 	{
+		breaks: "a listed resource counts as deleted after its name is changed", file: "internal/discovery/resolve_deleted.go",
+		old: `err != nil && !imports.Repeats(name, id) {`,
+		new: `err != nil && false {`,
+		dir: "internal/wrapper", tests: []string{"TestListedResourceWithChangedNameIsNotDeleted"},
+	},
+	{
 		breaks: "an import block gets an ID that the ARN does not confirm", file: "internal/discovery/resolve_id.go",
 		old: `config.IDPart); c.Evident {`,
 		new: `config.IDPart); c.ID != "" {`,
