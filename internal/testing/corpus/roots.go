@@ -158,25 +158,33 @@ func (r *rootRoute) pull(ctx context.Context, name string) (state, error) {
 }
 
 // setUp runs setup, and keeps the prediction of its drill. The emulator lists a tag at once or never, so the wait is short.
-func (r *rootRoute) setUp(ctx context.Context) error {
-	s := r.run(ctx, "setup", r.tools.provider, "setup", "-json", "-cli", r.tools.cli, "-estate", estate, "-write", "-wait", "5s")
+func (r *rootRoute) setUp(ctx context.Context) error { return r.runSetup(ctx, "setup", true) }
+
+// runSetup follows the advice to apply if mayApply is set, and then runs setup again for a current prediction.
+func (r *rootRoute) runSetup(ctx context.Context, name string, mayApply bool) error {
+	s := r.run(ctx, name, r.tools.provider, "setup", "-json", "-cli", r.tools.cli, "-estate", estate, "-write", "-wait", "5s")
 	r.checkWrites(s, nil)
 	if !s.completed() {
 		return s.err
 	}
 	var document struct {
 		Setup struct {
-			Resources []struct{ Address, Result, Why string }
-			Drill     *struct{ Instances []reportEntry }
+			Resources []struct {
+				Address, Result, Why string
+				AwaitsApply          bool `json:"awaits_apply"`
+			}
+			Drill *struct{ Instances []reportEntry }
 		}
 	}
 	if err := decodeOutput(s.output, &document); err != nil || document.Setup.Drill == nil {
 		return errors.Join(errors.New("setup: no report of a drill"), err, s.err)
 	}
 	r.predicted = newReport(document.Setup.Drill.Instances)
-	var untagged []string
+	var untagged, awaiting []string
 	for _, resource := range document.Setup.Resources {
-		if resource.Result == "left" || resource.Result == "failed" {
+		if resource.AwaitsApply && mayApply {
+			awaiting = append(awaiting, resource.Address)
+		} else if resource.AwaitsApply || resource.Result == "left" || resource.Result == "failed" {
 			untagged = append(untagged, fmt.Sprintf("%s: %s: %s", resource.Address, resource.Result, resource.Why))
 		}
 	}
@@ -184,7 +192,14 @@ func (r *rootRoute) setUp(ctx context.Context) error {
 	if findings := len(untagged) + len(r.predicted.listed()); (findings > 0) != (s.err != nil) {
 		r.problems = append(r.problems, fmt.Sprintf("setup: wrong exit status for %d findings", findings))
 	}
-	return r.commit()
+	if len(awaiting) == 0 {
+		return r.commit()
+	}
+	r.notes = append(r.notes, "setup asked for an apply, to tag "+strings.Join(awaiting, ", "))
+	if applied := r.cli(ctx, "tagging apply", "apply", "-auto-approve"); applied.err != nil {
+		return applied.err
+	}
+	return r.runSetup(ctx, "second setup", false)
 }
 
 // commit keeps the configuration and the lock file as setup left them.
