@@ -58,6 +58,22 @@ func TestTypeTable(t *testing.T) {
 	})
 }
 
+// givesARN reports whether the commands can tell from a state how to tag a resource, or that they cannot.
+func (p *realProvider) givesARN(row awstypes.Type) bool {
+	has := func(name string) bool { return p.Provider.Schemas.Attribute(row.Name, name) != nil }
+	if has("arn") || row.TagARN != "" || row.NoARN || imports.OfEC2(row.Name) && has("id") ||
+		row.TagUpdate == awstypes.Replaces || row.TagUpdate == awstypes.CreateOnly {
+		return true
+	}
+	words := strings.Split(row.Name, "_")
+	for i := 2; i < len(words); i++ {
+		if has(strings.Join(words[i:], "_") + "_arn") {
+			return true
+		}
+	}
+	return false
+}
+
 // checkColumns verifies that a row names only attributes and types that exist.
 func (p *realProvider) checkColumns(t *testing.T, row awstypes.Type) {
 	schemas := p.Provider.Schemas
@@ -72,6 +88,10 @@ func (p *realProvider) checkColumns(t *testing.T, row awstypes.Type) {
 	names = append(names, slices.DeleteFunc(awstypes.Placeholders(row.ListedID), func(name string) bool {
 		return name == "arn" || name == "id"
 	})...)
+	names = append(names, awstypes.Placeholders(row.TagARN)...)
+	if schemas.Taggable(row.Name) && !p.givesARN(row) {
+		t.Errorf("%s has no attribute with its ARN, so it needs tag_arn or no_arn", row.Name)
+	}
 	if row.ListedID != "" && !schemas.Taggable(row.Name) {
 		t.Errorf("%s takes no tags, so it is never listed", row.Name)
 	}

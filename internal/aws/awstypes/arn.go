@@ -94,6 +94,18 @@ func WithARN(a arn.ARN) []string {
 	return names
 }
 
+// ARNForTags fills TagARN with a resource's attributes. home has the resource's partition, region and account. The result
+// is zero if the type has no such column, or if an attribute is missing.
+func (t Type) ARNForTags(home arn.ARN, attribute func(name string) string) arn.ARN {
+	filled := Fill(t.TagARN, func(name string) (string, bool) { return attribute(name), true })
+	if filled == "" || strings.HasPrefix(t.TagARN, "{") {
+		whole, _ := arn.Parse(filled)
+		return whole
+	}
+	home.Service, home.Resource, _ = strings.Cut(filled, ":")
+	return home
+}
+
 // WithParts adds an ARN's {arn}, {partition}, {account}, {region} and {domain} to other values. The domain is the DNS
 // suffix of its partition.
 func WithParts(a arn.ARN, others Values) Values {

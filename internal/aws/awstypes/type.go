@@ -52,6 +52,11 @@ type Type struct {
 	TagBlocks bool `yaml:"tag_blocks"`
 	// TagID is the attribute with the ID for EC2's tag calls, if the arn attribute does not end with it.
 	TagID string `yaml:"tag_id"`
+	// TagARN is the ARN for tag calls, if there is no arn attribute and none is named after the type. It is an attribute,
+	// or else the service and the resource part of an ARN in the resource's own account and region.
+	TagARN string `yaml:"tag_arn"`
+	// NoARN is set if no ARN stands for the resource, so that only hashicorp/aws can read and write its tags.
+	NoARN bool `yaml:"no_arn"`
 	// TagsNeed is what older resources of the type lack, so that they take no tags.
 	TagsNeed string `yaml:"tags_need"`
 	// S3Object is set for objects in a bucket. No API lists their tags, and a new upload drops them.

@@ -252,7 +252,7 @@ aws_batch_scheduling_policy: {arn: [{format: 'batch:scheduling-policy/{name}', i
 aws_bcmdataexports_export: {listed_id: '{arn}'}
 aws_bedrock_guardrail: {listed_id: '{id},DRAFT'}
 aws_bedrock_inference_profile: {listed_id: '{name}'}
-aws_bedrock_provisioned_model_throughput: {listed_id: '{arn}'}
+aws_bedrock_provisioned_model_throughput: {listed_id: '{arn}', tag_arn: '{provisioned_model_arn}'}
 aws_bedrockagent_agent_alias: {listed_id: '{id},{agent_id}'}
 aws_bedrockagent_agent_knowledge_base_association: {import_id: '{agent_id},DRAFT,{knowledge_base_id}'}
 aws_bedrockagentcore_agent_runtime_endpoint: {listed_id: '{agent_runtime_id},{name}'}
@@ -266,8 +266,8 @@ aws_ce_anomaly_monitor: {listed_id: '{arn}'}
 aws_ce_anomaly_subscription: {listed_id: '{arn}'}
 aws_ce_cost_allocation_tag: {import_id: '{tag_key}'}
 aws_ce_cost_category: {listed_id: '{arn}'}
-aws_chatbot_slack_channel_configuration: {listed_id: '{arn}'}
-aws_chatbot_teams_channel_configuration: {listed_id: '{team_id}'}
+aws_chatbot_slack_channel_configuration: {listed_id: '{arn}', tag_arn: '{chat_configuration_arn}'}
+aws_chatbot_teams_channel_configuration: {listed_id: '{team_id}', tag_arn: '{chat_configuration_arn}'}
 aws_chime_voice_connector: {listed_id: '{name}'}
 aws_chime_voice_connector_logging:
   unrecoverable: 'a read through hashicorp/aws does not reliably tell whether it exists'
@@ -329,6 +329,7 @@ aws_cloudfront_response_headers_policy:
   create: new
 aws_cloudfront_vpc_origin: {arn: [{format: 'cloudfront:vpcorigin/{id}', import_id: '{id}'}]}
 aws_cloudfrontkeyvaluestore_keys_exclusive: {import_id: '{key_value_store_arn}', create: idempotent, exclusive: true}
+aws_cloudhsm_v2_cluster: {tag_arn: 'cloudhsm:cluster/{id}'}
 aws_cloudsearch_domain: {import_id: '{name}'}
 aws_cloudsearch_domain_service_access_policy: {import_id: '{domain_name}'}
 aws_cloudtrail: {arn: [{format: 'cloudtrail:trail/{name}', import_id: '{arn}'}], tag_update: plain}
@@ -338,6 +339,7 @@ aws_cloudwatch_alarm_mute_rule: {named_by: ['{name}']}
 aws_cloudwatch_composite_alarm: {arn: [{format: 'cloudwatch:alarm:{alarm_name...}', import_id: '{alarm_name}'}]}
 aws_cloudwatch_contributor_insight_rule:
   arn: [{format: 'cloudwatch:insight-rule/{rule_name...}', import_id: '{rule_name}'}]
+  tag_arn: '{resource_arn}'
 aws_cloudwatch_contributor_managed_insight_rule:
   same_arn_as: aws_cloudwatch_contributor_insight_rule
   named_by: ['{resource_arn},{template_name}']
@@ -502,7 +504,7 @@ aws_costoptimizationhub_preferences: {import_id: '{account}'}
 aws_cur_report_definition: {named_by: ['{report_name}']}
 aws_customer_gateway: {arn: [{format: 'ec2:customer-gateway/{id}', import_id: '{id}'}], id_prefix: cgw}
 aws_dataexchange_revision: {listed_id: '{data_set_id}:{id}'}
-aws_datapipeline_pipeline: {max_tags: 10}
+aws_datapipeline_pipeline: {max_tags: 10, tag_arn: 'datapipeline:pipeline/{id}'}
 aws_datapipeline_pipeline_definition: {import_id: '{pipeline_id}'}
 aws_datasync_agent: {listed_id: '{arn}'}
 aws_datasync_location_azure_blob: {listed_id: '{arn}'}
@@ -526,6 +528,7 @@ aws_db_cluster_snapshot:
   arn:
     - format: 'rds:cluster-snapshot:{db_cluster_snapshot_identifier...}'
       import_id: '{db_cluster_snapshot_identifier}'
+  tag_arn: '{db_cluster_snapshot_arn}'
 aws_db_event_subscription: {arn: [{format: 'rds:es:{name}', import_id: '{name}'}], tag_update: plain}
 aws_db_instance: {arn: [{format: 'rds:db:{identifier}', import_id: '{identifier}'}], tag_update: plain}
 aws_db_instance_automated_backups_replication:
@@ -546,8 +549,10 @@ aws_db_proxy_default_target_group: {import_id: '{db_proxy_name}'}
 aws_db_proxy_endpoint: {listed_id: '{db_proxy_name}/{db_proxy_endpoint_name}'}
 aws_db_proxy_target:
   import_id: '{db_proxy_name}/{target_group_name}[/RDS_INSTANCE/{db_instance_identifier}][/TRACKED_CLUSTER/{db_cluster_identifier}]'
-aws_db_snapshot: {arn: [{format: 'rds:snapshot:{db_snapshot_identifier...}', import_id: '{db_snapshot_identifier}'}]}
-aws_db_snapshot_copy: {same_arn_as: aws_db_snapshot, named_by: ['{target_db_snapshot_identifier}']}
+aws_db_snapshot:
+  arn: [{format: 'rds:snapshot:{db_snapshot_identifier...}', import_id: '{db_snapshot_identifier}'}]
+  tag_arn: '{db_snapshot_arn}'
+aws_db_snapshot_copy: {same_arn_as: aws_db_snapshot, named_by: ['{target_db_snapshot_identifier}'], tag_arn: '{db_snapshot_arn}'}
 aws_db_subnet_group: {arn: [{format: 'rds:subgrp:{name}', import_id: '{name}'}], tag_update: plain}
 aws_default_network_acl:
   arn: [{format: 'ec2:network-acl/{id}', import_id: '{id}'}]
@@ -585,7 +590,7 @@ aws_devicefarm_network_profile: {listed_id: '{arn}'}
 aws_devicefarm_project: {listed_id: '{arn}'}
 aws_devicefarm_test_grid_project: {listed_id: '{arn}'}
 aws_directory_service_conditional_forwarder: {import_id: '{directory_id}:{remote_domain_name}'}
-aws_directory_service_directory: {arn: [{format: 'ds:directory/{id}', import_id: '{id}'}]}
+aws_directory_service_directory: {arn: [{format: 'ds:directory/{id}', import_id: '{id}'}], tag_arn: 'ds:directory/{id}'}
 aws_directory_service_log_subscription:
   import_id: '{directory_id}'
   parent: aws_directory_service_directory
@@ -594,7 +599,7 @@ aws_directory_service_radius_settings:
   import_id: '{directory_id}'
   parent: aws_directory_service_directory
   create: new
-aws_directory_service_region: {listed_id: '{directory_id},{region_name}'}
+aws_directory_service_region: {listed_id: '{directory_id},{region_name}', no_arn: true}
 aws_directory_service_shared_directory_accepter: {import_id: '{shared_directory_id}'}
 aws_directory_service_trust: {unrecoverable: 'a failed import can crash hashicorp/aws'}
 aws_dlm_lifecycle_policy: {arn: [{format: 'dlm:policy/{id}', import_id: '{id}'}], tag_update: plain}
@@ -1210,11 +1215,11 @@ aws_lightsail_lb_stickiness_policy: {import_id: '{lb_name}'}
 aws_lightsail_static_ip: {import_id: '{name}'}
 aws_lightsail_static_ip_attachment: {import_id: '{static_ip_name}'}
 aws_load_balancer_policy: {state_id: '{load_balancer_name}:{policy_name}'}
-aws_location_geofence_collection: {listed_id: '{collection_name}'}
-aws_location_map: {listed_id: '{map_name}'}
-aws_location_place_index: {listed_id: '{index_name}'}
-aws_location_route_calculator: {listed_id: '{calculator_name}'}
-aws_location_tracker: {listed_id: '{tracker_name}'}
+aws_location_geofence_collection: {listed_id: '{collection_name}', tag_arn: '{collection_arn}'}
+aws_location_map: {listed_id: '{map_name}', tag_arn: '{map_arn}'}
+aws_location_place_index: {listed_id: '{index_name}', tag_arn: '{index_arn}'}
+aws_location_route_calculator: {listed_id: '{calculator_name}', tag_arn: '{calculator_arn}'}
+aws_location_tracker: {listed_id: '{tracker_name}', tag_arn: '{tracker_arn}'}
 aws_location_tracker_association: {import_id: '{tracker_name}|{consumer_arn}'}
 aws_macie2_account: {import_id: '{account}'}
 aws_macie2_member: {listed_id: '{account_id}'}
@@ -1314,10 +1319,10 @@ aws_notificationscontacts_email_contact: {listed_id: '{arn}'}
 aws_oam_link: {listed_id: '{arn}'}
 aws_oam_sink: {listed_id: '{arn}'}
 aws_oam_sink_policy: {import_id: '{sink_identifier}'}
-aws_observabilityadmin_centralization_rule_for_organization: {listed_id: '{rule_name}'}
+aws_observabilityadmin_centralization_rule_for_organization: {listed_id: '{rule_name}', tag_arn: '{rule_arn}'}
 aws_observabilityadmin_telemetry_pipeline: {listed_id: '{arn}'}
 aws_observabilityadmin_telemetry_rule: {listed_id: '{rule_name}'}
-aws_observabilityadmin_telemetry_rule_for_organization: {listed_id: '{rule_name}'}
+aws_observabilityadmin_telemetry_rule_for_organization: {listed_id: '{rule_name}', tag_arn: '{rule_arn}'}
 aws_opensearch_authorize_vpc_endpoint_access: {import_id: '{domain_name},{account}'}
 aws_opensearch_domain: {arn: [{format: 'es:domain/{domain_name}', import_id: '{domain_name}'}], tag_update: plain}
 aws_opensearch_domain_policy: {state_id: 'esd-policy-{domain_name}'}
@@ -1431,7 +1436,7 @@ aws_rds_cluster_endpoint: {listed_id: '{cluster_endpoint_identifier}'}
 aws_rds_cluster_instance: {arn: [{format: 'rds:db:{identifier}', import_id: '{identifier}'}], tag_update: plain}
 aws_rds_cluster_parameter_group: {arn: [{format: 'rds:cluster-pg:{name}', import_id: '{name}'}], tag_update: plain}
 aws_rds_cluster_role_association: {import_id: '{db_cluster_identifier},{role_arn}', parent: aws_rds_cluster}
-aws_rds_cluster_snapshot_copy: {same_arn_as: aws_db_cluster_snapshot}
+aws_rds_cluster_snapshot_copy: {same_arn_as: aws_db_cluster_snapshot, tag_arn: '{db_cluster_snapshot_arn}'}
 aws_rds_custom_db_engine_version: {listed_id: '{engine}:{engine_version}'}
 aws_rds_export_task: {import_id: '{export_task_identifier}'}
 aws_rds_global_cluster:
@@ -1449,7 +1454,7 @@ aws_redshift_endpoint_authorization: {import_id: '{account}:{cluster_identifier}
 aws_redshift_event_subscription: {listed_id: '{name}'}
 aws_redshift_hsm_client_certificate: {listed_id: '{hsm_client_certificate_identifier}'}
 aws_redshift_hsm_configuration: {listed_id: '{hsm_configuration_identifier}'}
-aws_redshift_idc_application: {listed_id: '{arn}'}
+aws_redshift_idc_application: {listed_id: '{arn}', tag_arn: '{redshift_idc_application_arn}'}
 aws_redshift_integration: {listed_id: '{arn}'}
 aws_redshift_logging: {import_id: '{cluster_identifier}'}
 aws_redshift_namespace_registration:
@@ -1526,8 +1531,8 @@ aws_route53_zone_association:
   key: '{zone_id}:{vpc_id}'
   parent: aws_route53_zone
   create: new
-aws_route53domains_domain: {listed_id: '{domain_name}'}
-aws_route53domains_registered_domain: {named_by: ['{domain_name}']}
+aws_route53domains_domain: {listed_id: '{domain_name}', no_arn: true}
+aws_route53domains_registered_domain: {named_by: ['{domain_name}'], no_arn: true}
 aws_route53recoverycontrolconfig_cluster: {listed_id: '{arn}'}
 aws_route53recoverycontrolconfig_control_panel: {listed_id: '{arn}'}
 aws_route53recoverycontrolconfig_safety_rule: {listed_id: '{arn}'}
@@ -1810,7 +1815,9 @@ aws_ssm_activation: {tag_update: replaces}
 aws_ssm_association: {arn: [{format: 'ssm:association/{id}', import_id: '{id}'}], tag_update: plain}
 aws_ssm_default_patch_baseline: {import_id: '{operating_system}'}
 aws_ssm_document: {arn: [{format: 'ssm:document/{name}', import_id: '{name}'}], tag_update: plain}
-aws_ssm_maintenance_window: {arn: [{format: 'ssm:maintenancewindow/{id}', import_id: '{id}'}]}
+aws_ssm_maintenance_window:
+  arn: [{format: 'ssm:maintenancewindow/{id}', import_id: '{id}'}]
+  tag_arn: 'ssm:maintenancewindow/{id}'
 aws_ssm_parameter:
   arn:
     - format: 'ssm:parameter/{name}'
@@ -1982,6 +1989,7 @@ aws_vpclattice_resource_policy: {import_id: '{resource_arn}'}
 aws_vpclattice_service: {arn: [{format: 'vpc-lattice:service/{id}', import_id: '{id}'}]}
 aws_vpclattice_service_network: {arn: [{format: 'vpc-lattice:servicenetwork/{id}', import_id: '{id}'}]}
 aws_vpclattice_target_group: {arn: [{format: 'vpc-lattice:targetgroup/{id}', import_id: '{id}'}]}
+aws_vpn_concentrator: {tag_arn: 'ec2:vpn-concentrator/{vpn_concentrator_id}'}
 aws_vpn_connection: {arn: [{format: 'ec2:vpn-connection/{id}', import_id: '{id}'}], id_prefix: vpn}
 aws_vpn_connection_route: {state_id: '{destination_cidr_block}:{vpn_connection_id}'}
 aws_vpn_gateway: {arn: [{format: 'ec2:vpn-gateway/{id}', import_id: '{id}'}], id_prefix: vgw}
@@ -2024,7 +2032,10 @@ aws_wafv2_web_acl_association: {import_id: '{web_acl_arn},{resource_arn}', creat
 aws_wafv2_web_acl_logging_configuration: {import_id: '{resource_arn}', create: idempotent}
 aws_wafv2_web_acl_rule_group_association:
   import_id: '{web_acl_arn},{rule_name}[,custom,{rule_group_reference.arn}][,managed,{managed_rule_group.vendor_name}][:{managed_rule_group.name}][:{managed_rule_group.version}]'
-aws_workspaces_directory: {listed_id: '{directory_id}'}
+aws_workspaces_connection_alias: {tag_arn: 'workspaces:connectionalias/{id}'}
+aws_workspaces_directory: {listed_id: '{directory_id}', tag_arn: 'workspaces:directory/{id}'}
+aws_workspaces_ip_group: {tag_arn: 'workspaces:workspaceipgroup/{id}'}
+aws_workspaces_workspace: {tag_arn: 'workspaces:workspace/{id}'}
 aws_workspacesweb_browser_settings: {listed_id: '{arn}'}
 aws_workspacesweb_browser_settings_association: {import_id: '{browser_settings_arn},{portal_arn}'}
 aws_workspacesweb_data_protection_settings: {listed_id: '{arn}'}

@@ -250,6 +250,10 @@ func (s *run) printUntagged() {
 	if !s.Undo {
 		mark.PrintTransfer(s.UI, s.commands(), cmp.Or(s.Estate, "NAME"), s.result.Resources)
 	}
+	if !s.Undo && !s.TagsOnly && slices.ContainsFunc(s.result.Resources, func(r retag.Result) bool { return r.AwaitsApply }) {
+		s.UI.Print("\nA recovery leaves out those without an ARN until they are tagged. When setup has finished, run:\n\n  %s",
+			s.commands().CLI("apply"))
+	}
 	if s.Write && s.count(retag.Failed) > 0 {
 		s.UI.Print("\nFor those that failed, correct the cause and run this command again.")
 		if !s.TagsOnly {

@@ -18,7 +18,7 @@ import (
 func readTags(ctx context.Context, s *awsclient.Session, all []inventory.StateResource) ([]map[string]string, error) {
 	var failure error
 	names, pending := make([]Result, len(all)), queues{}
-	for i, res := range all {
+	for i, res := range withARNs(s, all) {
 		if at, name := res.Session(s); res.Access.Err != nil && res.Taggable {
 			failure = res.Access.Err
 		} else if res.Taggable && res.ARN.Resource != "" {

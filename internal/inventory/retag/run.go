@@ -33,6 +33,8 @@ type Result struct {
 	Conflict
 	// InEstate is set if the resource had the requested estate in its tags already.
 	InEstate bool `json:"-"`
+	// AwaitsApply is set if it was skipped because only an apply can give it its first ownership tags.
+	AwaitsApply bool `json:"awaits_apply,omitempty"`
 
 	written *written
 }
@@ -44,6 +46,7 @@ const interrupted = "interrupted"
 // only reports what it would do. After an interruption, another run does the rest. step receives the number of resources
 // that have just finished.
 func (req Request) Run(ctx context.Context, s *awsclient.Session, all []inventory.StateResource, write bool, step func(int)) []Result {
+	all = withARNs(s, all)
 	out := make([]Result, len(all))
 	pending := req.triage(s, all, out)
 	for _, r := range out {
@@ -104,7 +107,7 @@ func (req Request) triage(s *awsclient.Session, all []inventory.StateResource, o
 		case skip != "" && (!read || res.ARN.Resource == "" || tagrules.Of(res.Address.Type).Shared && primary[id]):
 			r.Result, r.Why = Skipped, skip
 		case res.ARN.Resource == "":
-			r.Result, r.Why = Failed, inventory.ErrNoARN.Error()
+			req.withoutARN(res, r)
 		case !req.Remove && res.Provider.Estate != "" && res.Provider.Estate != req.Estate:
 			r.Result, r.Why = Left, "its provider block sets another estate; use -estate "+res.Provider.Estate
 		case res.Access.Err != nil:

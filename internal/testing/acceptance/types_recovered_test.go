@@ -60,3 +60,31 @@ func TestServiceTypes(t *testing.T) {
 	exhaustive(t)
 	recoverTypes(t, false, mustGlob(t, "testdata", "emulator", "*.tf")...)
 }
+
+// A domain has no ARN, so setup leaves its tags to an apply. Until then, its name alone does not bring it back.
+func TestDomainIsTaggedByAnApply(t *testing.T) {
+	exhaustive(t)
+	eachCLI(t, func(t *testing.T, w *Workspace) {
+		const address = "aws_route53domains_registered_domain.this"
+		ctx, w := t.Context(), newMachine(t, w)
+		must(t, w.Write("provider.tf", AWSBlock("max_retries = 2")))
+		must(t, w.CopyFile(filepath.Join("testdata", "types-domain", "register.tf"), "main.tf"))
+		w.Init(ctx).Must(t)
+		w.Apply(ctx).Must(t)
+		must(t, w.ForgetState())
+		must(t, w.Write("main.tf", `resource "aws_route53domains_registered_domain" "this" { domain_name = "example.com" }`))
+		w.Apply(ctx).Must(t)
+		before := ids(t, w)
+
+		r := runSetup(t, w, "-estate=shop", "-write").MustSay(t, "1 skipped: it has no ARN", "When setup has finished, run:",
+			"missing  "+address)
+		t.Log(r.Stdout)
+		w.Apply(ctx).Must(t)
+		runSetup(t, w, "-write").Must(t)
+
+		must(t, w.ForgetState())
+		rebuildAndPush(t, w, 0)
+		mustHaveIDs(t, w, before)
+		w.Plan(ctx).MustBeEmpty(t)
+	})
+}
