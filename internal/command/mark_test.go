@@ -377,8 +377,8 @@ provider "aws" { estate = local.name }`
 	}
 	t.Run("advice, and then a tagged resource", func(t *testing.T) {
 		fake := enterInitialized(t, map[string]string{"main.tf": main, "terraform.tfstate": topicState("a")})
-		_, errs := must(t, Failed, "mark", "-write")
-		_, advice, _ := strings.Cut(errs, program+" ")
+		_, errs := must(t, Failed, "adopt", "-write", "-var-file="+os.DevNull, "aws_sns_topic.a", topic("a"))
+		_, advice, _ := strings.Cut(strings.ReplaceAll(errs, "'", ""), program+" ")
 		must(t, Fine, strings.Fields(advice)...)
 		noErrors(t, os.WriteFile("terraform.tfstate", []byte(topicState("a", "b")), 0o600))
 		if must(t, Fine, "mark", "-write"); fake.Tags[topic("b")][markers.EstateKey] != "shop-staging" {

@@ -86,7 +86,7 @@ func (in *invocation) configuredEstate(ctx context.Context) (string, error) {
 }
 
 // assumedEstate returns the error for an estate that depends on variables which the command was not given, or nil.
-func (in *invocation) assumedEstate(estate string, variables []string) error {
+func assumedEstate(estate string, variables []string, confirm string) error {
 	if len(variables) == 0 {
 		return nil
 	}
@@ -94,7 +94,7 @@ func (in *invocation) assumedEstate(estate string, variables []string) error {
 		fmt.Sprintf("None of these resources is tagged with the estate %q yet. That name depends on variables which no option "+
 			"sets, so it may be another deployment's: %s. No tags were changed.", estate, strings.Join(diagnostics.Abridged(variables), ", ")),
 		"If a plan of this state needs -var or -var-file, give this command the same options.",
-		diagnostics.Advice("Otherwise, confirm the name", in.defaultCommands(in.variables()...).Again(in.typed(), "-estate="+estate)))
+		diagnostics.Advice("Otherwise, confirm the name", confirm))
 }
 
 // checkUnit stops a command that needs the backend in a Terragrunt unit that does not have it.

@@ -15,6 +15,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/command/storedstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
@@ -56,6 +57,13 @@ func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int,
 	stored, prior, err := c.remainingState(ctx, in, tool, settings, owner.Estate)
 	if err != nil {
 		return Failed, err
+	}
+	if state, err := tfstate.Parse(prior); err == nil {
+		if misfits := settings.Misfits(inventory.FromState(state)); len(misfits) > 0 {
+			in.warn(providerconfig.MisfitSummary, diagnostics.Listed("These arguments depend on variables, and have other values in "+
+				"what remains of the state:", diagnostics.Abridged(misfits))+"\n\nUnless you have changed them since the last apply, "+
+				"do not push the result, and run recover with the -var and -var-file options of that apply.")
+		}
 	}
 	next, out := c.newNextSteps(in, tool, owner, stored), &rebuilt{Backend: stored}
 	repairFirst := func(cause string) (int, error) {

@@ -82,12 +82,12 @@ func (n recoverySteps) afterNothingFound(result *recovery.Result) []storedstate.
 		return n.list(nil, step("The configuration declares nothing to recover. To include the estate's resources that no block "+
 			"declares, so that the next apply destroys them:", n.lines.Again(n.typed, "-orphans")))
 	case has(recovery.OtherDeployment):
-		return n.list(nil, step("Add the -var and -var-file options of this state's last apply to this command, and check the "+
-			"workspace and the backend's settings:", n.lines.Again(n.typed)))
+		return n.list(nil, step("Run recover again without -estate, and with the -var and -var-file options of this state's "+
+			"last apply instead of any others. If you gave those already, check the workspace and the backend's settings."))
 	case has(recovery.OtherLocation):
 		return n.list(nil,
-			step("The resources are bound to another state. Check the backend's settings and the workspace, and if they are "+
-				"mistyped, correct them and run init with -reconfigure."),
+			step("The resources are bound to another state. Check that the variables are those of this state's last apply. "+
+				"Check the backend's settings and the workspace, and if they are mistyped, correct them and run init with -reconfigure."),
 			step("Only if that state was moved here or no longer exists:", n.lines.Again(n.typed, "-anywhere")))
 	}
 	steps := n.list(nil, step("Check the estate's name, the AWS account, the region, the workspace and the variables, and deal with "+

@@ -69,7 +69,11 @@ func (o *retagOptions) retag(ctx context.Context, in *invocation, r retagging) (
 	accounts := in.accounts(*r.settings)
 	accounts.RelyOnVariables = in.option("estate") == "" && r.settings.EstateUsesVariables()
 	if accounts.RelyOnVariables {
-		change.AssumedEstate = in.assumedEstate(o.estate, r.settings.AssumedVariables())
+		confirm := change.Commands.Again(in.typed(), "-estate="+o.estate)
+		change.CheckEstate = func() error {
+			return cmp.Or(r.settings.CheckEstateVariables(r.resources, o.estate, confirm),
+				assumedEstate(o.estate, r.settings.AssumedVariables(), confirm))
+		}
 	}
 	results, err := change.Run(ctx, ui{in}, accounts, o.write)
 	if err != nil {

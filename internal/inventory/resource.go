@@ -45,6 +45,9 @@ type StateResource struct {
 	record   record
 }
 
+// TagAttribute precedes the key of a tag, to name it for StateResource.Attribute.
+const TagAttribute = "tags."
+
 // Settings are the wrapper's provider arguments, as they apply to one resource.
 type Settings struct {
 	// Estate is "" if it is unset or unknown.
@@ -83,6 +86,9 @@ func FromState(s *tfstate.State) []StateResource {
 		res := identify(o.Address.Type, func(name string) string { return texts[name] })
 		_, hasTags := a["tags"]
 		tags, _ := a["tags_all"].(map[string]any)
+		for key, value := range tags {
+			texts[TagAttribute+key], _ = value.(string)
+		}
 		res.Address, res.ProviderConfig = o.Address, o.ProviderConfig
 		res.record = res.readRecord(o.Private, tags)
 		res.Binding = res.stateBinding()

@@ -11,7 +11,7 @@ import (
 )
 
 // This file keeps a recovery that was run with another deployment's variables from taking that deployment's resources. One
-// resource with this state's tags rules that out.
+// resource that is bound to this state's location rules that out.
 
 // Deployment is what a command knows about whether its variables are those of the lost state.
 type Deployment struct {
@@ -25,14 +25,15 @@ type Deployment struct {
 
 // withholdUnconfirmed leaves out what was found by its arguments, if no tags show that those are the right ones.
 func (r *run) withholdUnconfirmed(ctx context.Context) {
-	if r.Deployment == nil || slices.ContainsFunc(r.planned, func(i *instance) bool { return i.found != nil && i.found.hasOwner() }) {
+	if r.Deployment == nil || slices.ContainsFunc(r.planned, r.isBoundHere) {
 		return
 	}
 	open := slices.DeleteFunc(slices.Clone(r.planned), func(i *instance) bool {
-		isLost := i.problem != nil && slices.Contains([]Cause{NotFound, Mismatch, NoIdentity, Ambiguous}, i.problem.cause)
+		isLost := i.problem != nil && slices.Contains([]Cause{NotFound, Mismatch, NoIdentity, Ambiguous, OtherLocation}, i.problem.cause)
 		return i.kept || i.request == nil || i.found == nil && (!isLost || i.problem.outcome != Missing)
 	})
-	if len(open) == 0 {
+	// A state can also be moved to a location that an abandoned one had, and then only the user can tell.
+	if len(open) == 0 || r.Anywhere && r.Deployment.Confirmed {
 		return
 	}
 	var p *problem
@@ -49,12 +50,18 @@ func (r *run) withholdUnconfirmed(ctx context.Context) {
 	}
 }
 
+// isBoundHere reports whether the tags of an instance's resource, or of its parent, name this state's location.
+func (r *run) isBoundHere(i *instance) bool {
+	return i.found != nil && (r.IsHere(i.found.Tags[markers.BindingKey]) || r.IsHere(i.found.parentTags[markers.BindingKey]))
+}
+
 // mayBeOtherDeployment reports whether nothing but the user can tell that the variables are right.
 func (r *run) mayBeOtherDeployment() bool {
 	isMissing := func(i *instance) bool {
 		return inventory.IsAWSType(i.Address.Type) && i.problem != nil && i.problem.outcome == Missing
 	}
-	return !r.Deployment.Confirmed && len(r.prior.Objects) == 0 &&
+	isTagged := func(i *instance) bool { return i.found != nil && i.found.hasOwner() }
+	return !r.Deployment.Confirmed && len(r.prior.Objects) == 0 && !slices.ContainsFunc(r.planned, isTagged) &&
 		(r.Deployment.HasImplicitVariables || slices.ContainsFunc(r.planned, isMissing))
 }
 

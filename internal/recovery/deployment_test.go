@@ -57,3 +57,18 @@ func TestUntaggableResourcesAloneNeedExplicitVariables(t *testing.T) {
 		run().has("aws_iam_role_policy.app", policy)
 	})
 }
+
+func TestTaggedDeploymentIsNotTakenForAMovedState(t *testing.T) {
+	bothOutputs(t, vpc, func(p *project, run func() *recovered) {
+		theirs := p.add("aws_vpc", tagged("shop", "aws_vpc.main", elsewhere), vpcArgs)
+		p.Deployment, p.Anywhere = &Deployment{}, true
+		run().has("aws_vpc.main", theirs)
+
+		p.add("aws_vpc", tagged("shop-prod", "aws_vpc.main", here), vpcArgs)
+		for _, p.Anywhere = range []bool{false, true} {
+			run().has().explains("aws_vpc.main", "estate shop-prod")
+		}
+		p.Deployment.Confirmed = true
+		run().has("aws_vpc.main", theirs)
+	})
+}

@@ -162,3 +162,19 @@ func TestSetupStopsInATerragruntUnit(t *testing.T) {
 		fake.must(finished, "-write", "The wrapper is installed")
 	}
 }
+
+func TestSetupStopsAtAnotherDeploymentsVariables(t *testing.T) {
+	const main = `
+variable "env" { default = "dev" }
+provider "aws" { estate = "shop-${var.env}" }
+resource "aws_sns_topic" "a" { name = var.env }`
+	state := strings.Replace(topicState("a"), `"arn":`, `"name": "prod", "arn":`, 1)
+	fake := enter(t, map[string]string{"main.tf": main, "terraform.tfstate": state})
+	fake.mustStop("-estate=shop-prod -write", "give the -var and -var-file options")
+	suggested := fake.mustStop("-write", "aws_sns_topic.a: name")
+	fake.must(finished, suggested[0])
+	if got := fake.Tags[topic("a")][markers.EstateKey]; got != "shop-dev" {
+		t.Errorf("after the name was confirmed, the estate is %q", got)
+	}
+	fake.must(finished, "-write") // the tags confirm it now
+}

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
@@ -34,14 +35,30 @@ func (s *run) chooseEstate() error {
 	s.severalEstates = len(names) > 1
 	switch {
 	case s.Estate != "" && len(names) > 0 && !slices.Contains(names, s.Estate):
-		return fmt.Errorf("the configuration sets the estate %s, not %s; omit -estate, or to rename the estate, edit the "+
-			"provider block and list the old name in previous_estates", strings.Join(names, " and "), s.Estate)
+		fix := "omit -estate"
+		if s.settings.EstateUsesVariables() {
+			fix = "give the -var and -var-file options of a plan"
+		}
+		return fmt.Errorf("the configuration sets the estate %s, not %s; %s, or to rename the estate, edit the "+
+			"provider block and list the old name in previous_estates", strings.Join(names, " and "), s.Estate, fix)
 	case len(names) == 1:
 		s.Estate = names[0]
 	case s.Undo:
 		s.Estate = cmp.Or(s.Estate, os.Getenv(ownership.EstateVariable))
 	}
 	return nil
+}
+
+// checkVariables stops before the estate of another deployment's variables is written.
+func (s *run) checkVariables() error {
+	if s.estateGiven || slices.ContainsFunc(s.result.Resources, func(r retag.Result) bool { return r.InEstate }) {
+		return nil
+	}
+	estate := s.Estate
+	if names, _ := s.settings.Estates(); estate == "" && len(names) > 0 { // any of several confirms them
+		estate = names[len(names)-1]
+	}
+	return s.settings.CheckEstateVariables(s.state, estate, s.command("-estate "+estate+" -write"))
 }
 
 var errNoEstate = errors.New("-estate is required: choose a name that no other state uses, such as -estate platform-prod")

@@ -170,6 +170,10 @@ func (s *run) execute(ctx context.Context) (finished bool, err error) {
 	case s.TagsOnly && !s.Undo:
 		s.printPipelineStep()
 	case s.Undo:
+		if s.commands().InUnit() {
+			s.UI.Print("\nFirst delete the after_hook that runs setup from the Terragrunt configuration, if you have not yet: with it,\n" +
+				"init installs the wrapper again.")
+		}
 		s.UI.Print("\nThe wrapper is removed. Commit the changed files, and run \"%s init\" in other clones.\n"+
 			"Then run \"%s\": \"%[1]s show\" fails while the state has the wrapper's attributes.",
 			s.commands().Tool, s.commands().CLI("apply -refresh-only"))

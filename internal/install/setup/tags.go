@@ -64,6 +64,9 @@ func (s *run) previewTags(ctx context.Context, edits bool) ([]inventory.StateRes
 	if s.Undo {
 		return resources, s.checkUndo()
 	}
+	if err := s.checkVariables(); err != nil {
+		return nil, err
+	}
 	return resources, s.checkEstates(ctx, edits)
 }
 
@@ -85,6 +88,9 @@ func (s *run) tagStep(ctx context.Context, edits bool) (step, error) {
 	}
 	if s.Undo && s.installation.Wrapped { // not again for the command that the warning suggests
 		s.warnAboutUnlistedTags()
+	}
+	if !s.Undo && !s.estateGiven && !s.severalEstates && s.settings.EstateUsesVariables() && s.count(retag.Changed) > 0 {
+		s.UI.Print("With these variables, the estate is %q.", s.Estate)
 	}
 	tags := step{apply: func() error {
 		before := s.count(retag.Failed)

@@ -23,9 +23,9 @@ type Change struct {
 	Exclusive bool
 	// UnknownLocation is why the location in the request may not be the state's, or nil.
 	UnknownLocation error
-	// AssumedEstate is why the estate in the request may be another deployment's, or nil. It stops the change unless one of
-	// the resources is in that estate already.
-	AssumedEstate error
+	// CheckEstate, if set, returns why the estate in the request may be another deployment's. It is called before a change,
+	// unless one of the resources is in that estate already.
+	CheckEstate func() error
 	Commands      diagnostics.Commands
 }
 
@@ -52,7 +52,7 @@ func (c Change) Run(ctx context.Context, ui console.UI, accounts *access.Account
 		return c.Request.Run(ctx, session, c.Resources, write, step)
 	}
 	needsLocation := c.UnknownLocation != nil && slices.ContainsFunc(c.Resources, isUnbound)
-	needsEstate := c.AssumedEstate != nil && !c.Request.Remove
+	needsEstate := c.CheckEstate != nil && !c.Request.Remove
 	if !c.Exclusive && !needsLocation && !needsEstate {
 		return run(write), nil
 	}
@@ -64,7 +64,9 @@ func (c Change) Run(ctx context.Context, ui console.UI, accounts *access.Account
 	}
 	changes := slices.ContainsFunc(preview, func(r retag.Result) bool { return r.Result == retag.Changed })
 	if needsEstate && changes && !slices.ContainsFunc(preview, func(r retag.Result) bool { return r.InEstate }) {
-		return nil, c.AssumedEstate
+		if err := c.CheckEstate(); err != nil {
+			return nil, err
+		}
 	}
 	if c.Exclusive {
 		if !changes {

@@ -106,29 +106,6 @@ func (p Settings) ConfiguresWrapper() bool {
 	return slices.ContainsFunc(p.Blocks, func(b Block) bool { return b.SetsEstate && !b.Native })
 }
 
-// EstateUsesVariables reports whether an estate is not a constant, so that other variables would give another deployment's.
-func (p Settings) EstateUsesVariables() bool {
-	return slices.ContainsFunc(p.Blocks, func(b Block) bool { return b.SetsEstate && !b.constant })
-}
-
-// AssumedVariables returns the variables that an estate depends on, and that neither an option nor the environment sets. If
-// the user has left out the options of a plan, the estate is another deployment's.
-func (p Settings) AssumedVariables() []string {
-	if !p.EstateUsesVariables() {
-		return nil
-	}
-	isKnownWithout := func(names ...string) bool {
-		blocks, err := providerBlocks(p.Evaluation.WithUnknown(names...).Root())
-		// An error concerns an exclusion, which hides what becomes of the estate.
-		return err == nil && len(blocks) == len(p.Blocks) && !slices.ContainsFunc(blocks, func(b Block) bool { return b.EstateUnknown })
-	}
-	implicit := p.Evaluation.ImplicitVariables()
-	if isKnownWithout(implicit...) {
-		return nil
-	}
-	return slices.DeleteFunc(implicit, func(name string) bool { return isKnownWithout(name) })
-}
-
 // AllEstates returns every estate and previous estate that the provider blocks or the environment name.
 func (p Settings) AllEstates() []string {
 	names := []string{os.Getenv(ownership.EstateVariable)}

@@ -150,7 +150,13 @@ func (c Commands) Again(l CommandLine, more ...string) string {
 			words = append(words, "-"+o.Name+"="+Quote(o.Value))
 		}
 	}
-	return c.own(l.Name, strings.Join(append(words, more...), " "))
+	// The options must precede the arguments.
+	line := strings.Join(append(words, more...), " ") + c.files
+	for _, arg := range l.Args {
+		line += " " + Quote(arg)
+	}
+	c.files = ""
+	return c.own(l.Name, strings.TrimSpace(line))
 }
 
 // CommandLine is a command of this program as the user typed it.

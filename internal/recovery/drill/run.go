@@ -58,6 +58,7 @@ func Run(ctx context.Context, o Options) (report *Report, err error) {
 	}
 	if err == nil {
 		d.advisor(ctx).Advise(report)
+		d.warnAboutVariables(report)
 	}
 	switch {
 	case ctx.Err() != nil:
@@ -66,6 +67,18 @@ func Run(ctx context.Context, o Options) (report *Report, err error) {
 		return nil, err
 	}
 	return report, nil
+}
+
+// warnAboutVariables names the likeliest cause of a failed drill, for which the fixes of the instances would be wrong.
+func (d *run) warnAboutVariables(report *Report) {
+	if report.Passed {
+		return
+	}
+	if misfits := d.settings.Misfits(d.resources); len(misfits) > 0 {
+		d.UI.Warn(providerconfig.MisfitSummary, diagnostics.Listed("These arguments depend on variables, and have other values in "+
+			"the state:", diagnostics.Abridged(misfits))+"\n\nUnless you have changed them since the last apply, follow none of the "+
+			"fixes, and run the drill with the -var and -var-file options of a plan.")
+	}
 }
 
 // run is what a drill has read from its directory.

@@ -81,10 +81,13 @@ func (v Values) Lacks(of *Variable) bool {
 	return !ok && of.Default == cty.NilVal
 }
 
+// Variables returns the names of the root module's variables, sorted.
+func (e *Evaluation) Variables() []string { return slices.Sorted(maps.Keys(e.tree.Root.Variables)) }
+
 // ImplicitVariables returns the root module's variables that neither an option nor the environment sets, sorted. A plan may
 // be given other values for them.
 func (e *Evaluation) ImplicitVariables() []string {
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(e.tree.Root.Variables)), func(name string) bool {
+	return slices.DeleteFunc(e.Variables(), func(name string) bool {
 		g, ok := e.Values.given[name]
 		return ok && !g.automatic
 	})

@@ -26,6 +26,12 @@ var ofAccess = []mutation{
 		dir: "internal/command", tests: []string{"TestFirstTagsNeedAnEstateThatNoDefaultDecides"},
 	},
 	{
+		breaks: "access: setup writes the estate of variables that the state contradicts", file: "internal/install/setup/tags.go",
+		old: `if err := s.checkVariables(); err != nil {`,
+		new: `if err := s.checkVariables(); false {`,
+		dir: "internal/install/setup", tests: []string{"TestSetupStopsAtAnotherDeploymentsVariables"},
+	},
+	{
 		breaks: "access: a recovery ignores the estate of its location", file: "internal/recovery/deployment.go",
 		old: `r.estatesOfLocation(ctx); len(estates) > 0 {`,
 		new: `r.estatesOfLocation(ctx); false {`,
