@@ -26,7 +26,7 @@ type Change struct {
 	// CheckEstate, if set, returns why the estate in the request may be another deployment's. It is called before a change,
 	// unless one of the resources is in that estate already.
 	CheckEstate func() error
-	Commands      diagnostics.Commands
+	Commands    diagnostics.Commands
 }
 
 // CheckLocation returns UnknownLocation if the change would write the location into tags.

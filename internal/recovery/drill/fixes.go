@@ -163,6 +163,8 @@ func (a Advisor) adviseTags(estate string, pending []*Instance, stored map[strin
 			case result.Result == retag.Changed:
 				i.Fixes = append(i.Fixes, Fix{repair.text + a.MarkNote, command})
 			case !i.fails():
+			case result.AwaitsApply:
+				i.Fixes = append(i.Fixes, Fix{"It has no ARN, so only an apply can write its tags. With the wrapper installed, run:", a.Apply})
 			case result.Result == retag.Skipped:
 				i.Fixes = append(i.Fixes, Fix{Text: "It gets no ownership tags: " + result.Why + ". " + a.acceptance(*i)})
 			case result.Result == retag.Failed:
