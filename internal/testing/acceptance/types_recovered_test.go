@@ -76,9 +76,8 @@ func TestDomainIsTaggedByAnApply(t *testing.T) {
 		w.Apply(ctx).Must(t)
 		before := ids(t, w)
 
-		r := runSetup(t, w, "-estate=shop", "-write").MustSay(t, "1 skipped: it has no ARN", "When setup has finished, run:",
-			"missing  "+address)
-		t.Log(r.Stdout)
+		runSetup(t, w, "-estate=shop", "-write").MustSay(t, "1 skipped: it has no ARN", "When setup has finished, run:",
+			"missing  "+address, "so only an apply can write its tags")
 		w.Apply(ctx).Must(t)
 		runSetup(t, w, "-write").Must(t)
 
