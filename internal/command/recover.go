@@ -7,7 +7,6 @@ import (
 	"flag"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/hashicorp/hcl/v2/hclwrite"
 	"github.com/zclconf/go-cty/cty"
@@ -114,9 +113,6 @@ func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, 
 	if err != nil {
 		return Failed, err
 	}
-	if err := checkAssumedVariables(settings, owner.Estate); err != nil {
-		return Failed, err
-	}
 	accounts := in.accounts(settings, c.regions...)
 	areas, err := in.declaredAreas(ctx, accounts, listing)
 	if err != nil {
@@ -124,7 +120,7 @@ func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, 
 	}
 	search, err := recovery.NewImportSearch(ctx, recovery.ImportOptions{
 		Owner: owner, PreviousEstates: settings.PreviousEstates(owner.Estate), Tree: in.tree, Evaluation: e, Prior: state,
-		Deployment: in.deployment(settings),
+		Deployment: in.deployment(settings, owner.Estate),
 		List: func(ctx context.Context, estates []string) ([]inventory.Listed, error) {
 			return in.list(ctx, areas, owner.Estate, estates)
 		},
@@ -147,25 +143,17 @@ func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, 
 	return in.printImports(all, areas), nil
 }
 
-// checkAssumedVariables stops a recovery of one deployment's tags with another one's arguments.
-func checkAssumedVariables(settings providerconfig.Settings, estate string) error {
-	isUnknown := func(b providerconfig.Block) bool { return b.EstateUnknown }
-	if slices.Contains(settings.AllEstates(), estate) || slices.ContainsFunc(settings.Blocks, isUnknown) {
-		return nil
-	}
-	if assumed := settings.AssumedVariables(); len(assumed) > 0 {
-		return fmt.Errorf("with these variables the provider blocks do not set the estate %s, so the IDs of untaggable resources "+
-			"could be another deployment's; give the -var and -var-file options of a plan, which set %s", estate, strings.Join(assumed, " or "))
-	}
-	return nil
-}
-
 // deployment tells a recovery how far it can rely on the variables.
-func (in *invocation) deployment(settings providerconfig.Settings) *recovery.Deployment {
-	return &recovery.Deployment{
+func (in *invocation) deployment(settings providerconfig.Settings, estate string) *recovery.Deployment {
+	d := &recovery.Deployment{
 		Confirmed: in.option("estate") != "", Estates: settings.AllEstates(),
 		HasImplicitVariables: len(settings.Evaluation.ImplicitVariables()) > 0,
 	}
+	isUnknown := func(b providerconfig.Block) bool { return b.EstateUnknown }
+	if !slices.Contains(d.Estates, estate) && !slices.ContainsFunc(settings.Blocks, isUnknown) {
+		d.Forgotten = settings.AssumedVariables()
+	}
+	return d
 }
 
 // priorState returns the state that -state or a pipe gives, or else the backend's. A state that the CLI cannot pull

@@ -76,7 +76,7 @@ func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int,
 	}
 	report, end := in.rebuildProgress()
 	options := recovery.Options{
-		CLI: tool, Prior: prior, Deployment: in.deployment(settings),
+		CLI: tool, Prior: prior, Deployment: in.deployment(settings, owner.Estate),
 		Owner: owner, Orphans: c.orphans, Regions: c.regions, Version: Version, Guard: true, Progress: report,
 	}
 	if out.Result, err = recovery.Run(ctx, options); err == nil && stored.Reconsider(owner, countDisplaced(out.Result)) {

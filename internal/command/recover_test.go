@@ -56,10 +56,15 @@ resource "aws_iam_role_policy" "a" {
 	if out, errs := must(t, Findings, "recover"); strings.Contains(out, derived) || !strings.Contains(errs, "add -estate staging") {
 		t.Errorf("without tags:\n%s%s", out, errs)
 	}
-	if out, errs := must(t, Failed, "recover", "-estate=prod"); out != "" || !strings.Contains(errs, "which set env") {
+	fake.Tags[topic("b")] = topicTags("prod", "b", "u@"+currentLocation(t))
+	if out, errs := must(t, Findings, "recover", "-estate=prod"); strings.Contains(out, derived) || !strings.Contains(out, topic("b")) ||
+		!strings.Contains(errs, "set env") {
 		t.Errorf("with the estate of other variables:\n%s%s", out, errs)
 	}
-	must(t, Findings, "recover", "-estate=prod", "-var=env=prod")
+	if out, _ := must(t, Findings, "recover", "-estate=prod", "-var=env=prod"); !strings.Contains(out, `"prod:a"`) {
+		t.Errorf("with its own variables:\n%s", out)
+	}
+	delete(fake.Tags, topic("b"))
 	named, _ := must(t, Findings, "recover", "-estate=staging")
 	fake.Tags[topic("a")] = topicTags("staging", "a", "u@"+currentLocation(t))
 	if tagged, _ := must(t, Findings, "recover"); !strings.Contains(named, derived) || !strings.Contains(tagged, derived) {

@@ -21,11 +21,23 @@ type Deployment struct {
 	HasImplicitVariables bool
 	// Estates are those that the configuration names, including previous ones.
 	Estates []string
+	// Forgotten are the variables whose implicit values give another estate than the one that the user has named.
+	Forgotten []string
 }
 
 // withholdUnconfirmed leaves out what was found by its arguments, if no tags show that those are the right ones.
 func (r *run) withholdUnconfirmed(ctx context.Context) {
-	if r.Deployment == nil || slices.ContainsFunc(r.planned, r.isBoundHere) {
+	if r.Deployment == nil {
+		return
+	}
+	if names := r.Deployment.Forgotten; len(names) > 0 {
+		for _, i := range r.planned {
+			if i.found != nil && !i.found.hasOwner() {
+				i.withhold(forgotten(r.Estate, names))
+			}
+		}
+	}
+	if slices.ContainsFunc(r.planned, r.isBoundHere) {
 		return
 	}
 	open := slices.DeleteFunc(slices.Clone(r.planned), func(i *instance) bool {
@@ -45,8 +57,7 @@ func (r *run) withholdUnconfirmed(ctx context.Context) {
 		return
 	}
 	for _, i := range open {
-		i.leaveOut(p)
-		i.searchedWith = i.inputs()
+		i.withhold(p)
 	}
 }
 
@@ -114,6 +125,11 @@ func otherDeployment(estate string, others []string) *problem {
 		"plan, or after a rename list the old name in previous_estates", list(others), estate)
 	p.outlastsImport = true
 	return p
+}
+
+func forgotten(estate string, variables []string) *problem {
+	return missing(OtherDeployment, fmt.Sprintf("With these variables the provider blocks do not set the estate %s, so its arguments "+
+		"may name another deployment's resource; give the options of a plan that set %s.", estate, list(variables)), mayDuplicate)
 }
 
 func unconfirmed(estate string) *problem {

@@ -140,6 +140,12 @@ func (i *instance) setRestored(e *restored) {
 
 func (i *instance) leaveOut(p *problem) { i.entry, i.found, i.restored, i.problem = nil, nil, nil, p }
 
+// withhold is leaveOut for a resource that the same lookup would find again.
+func (i *instance) withhold(p *problem) {
+	i.leaveOut(p)
+	i.searchedWith = i.inputs()
+}
+
 // stateObject returns the entry with what the plan adds to it.
 func (i *instance) stateObject() tfstate.RawObject {
 	f := maps.Clone(i.entry)

@@ -258,8 +258,7 @@ func (r *run) dropUnowned() {
 	p.reason, p.choices = untagged+" "+p.reason, p.choices[:1]
 	for _, i := range r.planned {
 		if i.found != nil {
-			i.leaveOut(&p)
-			i.searchedWith = i.inputs()
+			i.withhold(&p)
 		}
 	}
 }

@@ -32,6 +32,12 @@ var ofAccess = []mutation{
 		dir: "internal/install/setup", tests: []string{"TestSetupStopsAtAnotherDeploymentsVariables"},
 	},
 	{
+		breaks: "access: a recovery derives IDs from another estate's variables", file: "internal/recovery/deployment.go",
+		old: `r.Deployment.Forgotten; len(names) > 0 {`,
+		new: `r.Deployment.Forgotten; false {`,
+		dir: "internal/command", tests: []string{"TestDerivedIDsNeedATaggedResourceOrANamedEstate"},
+	},
+	{
 		breaks: "access: a recovery ignores the estate of its location", file: "internal/recovery/deployment.go",
 		old: `r.estatesOfLocation(ctx); len(estates) > 0 {`,
 		new: `r.estatesOfLocation(ctx); false {`,
