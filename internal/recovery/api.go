@@ -17,6 +17,8 @@ type Options struct {
 	Prior []byte
 	// Deployment, if set, has the recovery check that the variables are those of the lost state.
 	Deployment *Deployment
+	// Matching, if set, has resources found by other evidence too. Deployment is then disregarded.
+	Matching *Matching
 	// Orphans includes the estate's resources that no block declares, so that the next plan destroys them.
 	Orphans bool
 	// Regions are searched for orphans, besides those that the configuration uses.
@@ -63,8 +65,14 @@ type Method string
 const (
 	ByTag       Method = "tag"
 	ByArguments Method = "arguments"
-	// ByReference is for a resource whose ID a tagged resource was created with.
+	// ByReference is for a resource that a recovered one refers to.
 	ByReference Method = "reference"
+	// ByImport is for a resource that an import block of the configuration names.
+	ByImport Method = "import"
+	// ByParent is for the only resource that fits inside an identified one.
+	ByParent Method = "parent"
+	// ByProposal is for an accepted proposal.
+	ByProposal Method = "proposal"
 	// Solved is for a random value that was found in the attributes of live resources.
 	Solved Method = "solved"
 	// Recreated is for a resource that exists only in the state, such as terraform_data. Its id may be a new one.
@@ -154,6 +162,10 @@ type Instance struct {
 	Region  string `json:"region,omitempty"`
 	// Solved names the secret attributes that were found in other resources, or follow from one that was.
 	Solved []string `json:"solved,omitempty"`
+	// Match is set only with Options.Matching. For a proposed instance that is left out, ID, Changes and Replace describe the
+	// result of accepting it.
+	Match *Match `json:"match,omitempty"`
+
 	// Steps are the Choices for a terminal, and Sources the blocks whose values its arguments use.
 	Steps   []Step   `json:"-"`
 	Sources []string `json:"-"`
