@@ -11,10 +11,12 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/command/importreport"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 )
 
 type adoptCommand struct {
@@ -79,7 +81,7 @@ func (c *adoptCommand) run(ctx context.Context, in *invocation) (int, error) {
 	}
 	next := "Next, import the resource into the state"
 	if id, err := imports.Of(address.Type, name); err == nil {
-		next += ":\n\n" + string(importBlock(address.String(), id))
+		next += ":\n\n" + string(importreport.Block(address.String(), recovery.Target{ImportID: id}))
 	} else {
 		next += "; " + err.Error()
 	}

@@ -1,6 +1,8 @@
 package command
 
 import (
+	"slices"
+
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
@@ -14,4 +16,27 @@ func (in *invocation) typed() diagnostics.CommandLine {
 func (in *invocation) defaultCommands(variables ...tfcli.Option) diagnostics.Commands {
 	cli, _ := (&cliOptions{}).findCLI(in, nil) // only its name is needed, which defaults to tofu
 	return diagnostics.NewCommands(cli, "", variables)
+}
+
+// importAdvice names the command for a recover that has no tags to go by.
+func (in *invocation) importAdvice() string {
+	cli, _ := (&cliOptions{cli: in.option("cli")}).findCLI(in, nil) // only its name is needed
+	lines := diagnostics.NewCommands(cli, in.option("cli"), in.variables())
+	intro := "If the resources were never tagged, find them by their names and references"
+	if lines.OmitsVariables {
+		intro += ", with your -var options"
+	}
+	return diagnostics.Advice(intro, lines.Again(importInstead(in.typed())))
+}
+
+// importInstead returns the command line of import that has the options of one of recover.
+func importInstead(l diagnostics.CommandLine) diagnostics.CommandLine {
+	l.Name = "import"
+	return without(l, "write")
+}
+
+// without returns a command line without some options.
+func without(l diagnostics.CommandLine, names ...string) diagnostics.CommandLine {
+	l.Options = slices.DeleteFunc(slices.Clone(l.Options), func(o tfcli.Option) bool { return slices.Contains(names, o.Name) })
+	return l
 }

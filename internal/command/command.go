@@ -49,9 +49,10 @@ type command interface {
 // commands returns all commands with default options, in the order of the help text.
 func commands() []command {
 	return []command{
+		&importCommand{},
+		&drillCommand{},
 		&setupCommand{},
 		&markCommand{},
-		&drillCommand{},
 		&recoverCommand{},
 		&auditCommand{},
 		&listCommand{},

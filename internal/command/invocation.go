@@ -78,6 +78,13 @@ func (in *invocation) print(format string, args ...any) {
 	}
 }
 
+// tell writes a line to stderr, unless -json is set. It is for a command whose stdout goes into a file.
+func (in *invocation) tell(text string) {
+	if !in.json {
+		say(in.errs, "%s\n", text)
+	}
+}
+
 // flush prints the diagnostics so far, unless they are to go into the JSON object.
 func (in *invocation) flush() error {
 	if in.json {

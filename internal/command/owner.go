@@ -24,6 +24,8 @@ const anywhereHelp = "Include resources that are tagged with another backend or 
 type ownerOptions struct {
 	estate, state string
 	anywhere      bool
+	// optional is set for a command that also works without an estate.
+	optional bool
 }
 
 func (o *ownerOptions) register(flags *flag.FlagSet) {
@@ -50,7 +52,7 @@ func (o *ownerOptions) owner(ctx context.Context, in *invocation) (ownership.Own
 			"known; run the command in the root module's directory, or pass that as the last argument", dir)
 	}
 	if o.estate == "" {
-		if o.estate, err = in.configuredEstate(ctx); err != nil {
+		if o.estate, err = in.configuredEstate(ctx, o.optional); err != nil {
 			return ownership.Owner{}, cmp.Or(in.checkUnit(), err)
 		}
 	}
@@ -58,8 +60,8 @@ func (o *ownerOptions) owner(ctx context.Context, in *invocation) (ownership.Own
 	return ownership.Owner{Estate: o.estate, Location: here, Anywhere: o.anywhere}, err
 }
 
-// configuredEstate returns the one estate that a plan would use.
-func (in *invocation) configuredEstate(ctx context.Context) (string, error) {
+// configuredEstate returns the one estate that a plan would use. If it is optional, there may be none, or several.
+func (in *invocation) configuredEstate(ctx context.Context, optional bool) (string, error) {
 	const summary = "Estate is not known"
 	settings, err := in.currentSettings(ctx)
 	if err != nil {
@@ -74,10 +76,16 @@ func (in *invocation) configuredEstate(ctx context.Context) (string, error) {
 	switch names, err := settings.Estates(); {
 	case err != nil:
 		return "", err
+	case len(names) == 0 && optional:
+		return "", nil
 	case len(names) == 0:
+		var withoutTags string
+		if in.name == "recover" {
+			withoutTags = "\n\n" + in.importAdvice()
+		}
 		return "", diagnostics.Error(summary, "Neither a provider block nor TOFU_ESTATE sets an estate, so -estate is required.",
-			diagnostics.Advice("To see the estates that resources are tagged with, run", program+" list -by "+markers.EstateKey))
-	case len(names) > 1 && in.option("state-out") == "": // a rebuilt state has the resources of all
+			diagnostics.Advice("To see the estates that resources are tagged with, run", program+" list -by "+markers.EstateKey)+withoutTags)
+	case len(names) > 1 && !optional && in.option("state-out") == "": // a rebuilt state has the resources of all
 		return "", diagnostics.Error(summary, "The provider blocks set several estates: "+strings.Join(names, ", ")+".",
 			"Run this command once for each, with -estate.")
 	default:

@@ -8,9 +8,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/hashicorp/hcl/v2/hclwrite"
-	"github.com/zclconf/go-cty/cty"
-
+	"github.com/tofu-estate/terraform-provider-estate/internal/command/importreport"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
@@ -20,14 +18,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
-type recoverCommand struct {
-	configOptions
-	ownerOptions
-	regionOptions
-	cliOptions
-	stateOut string
-	orphans  bool
-}
+type recoverCommand struct{ recoveryOptions }
 
 func (*recoverCommand) describe() description {
 	return description{
@@ -47,6 +38,8 @@ AWS resources show, and arguments that an import lacks. It runs plans in the ini
 without a lock and without changing the backend. Instances that are still in the state are kept.
 Whatever does not come back is listed, with its consequence and your choices. So are the steps that
 put the state into the backend, also into a damaged one.
+
+For resources that have no ownership tags, use the import command.
 `,
 		success:  "Every resource was found.",
 		findings: "Some resources were not recovered, or not whole. -state-out writes whatever was found.",
@@ -58,27 +51,16 @@ put the state into the backend, also into a damaged one.
 }
 
 func (c *recoverCommand) register(flags *flag.FlagSet) {
-	c.configOptions.register(flags)
-	c.ownerOptions.register(flags)
-	c.regionOptions.register(flags)
-	c.cliOptions.register(flags)
-	flags.Func("state-out", "Write a rebuilt state to the new `FILE`, instead of printing import blocks.", func(path string) error {
-		if c.stateOut = path; path == "" {
-			return errors.New("expected a file name")
-		}
-		return nil
-	})
-	flags.BoolVar(&c.orphans, "orphans", false, "With -state-out, include the estate's resources that no block declares, "+
-		"so that the next apply destroys them.")
+	c.recoveryOptions.register(flags)
 	flags.Bool("write", false, "Accepted for compatibility. Has no effect.")
 }
 
 func (c *recoverCommand) run(ctx context.Context, in *invocation) (int, error) {
+	if err := c.checkOrphans(); err != nil {
+		return Failed, err
+	}
 	if c.stateOut != "" {
 		return c.rebuildState(ctx, in)
-	}
-	if c.orphans {
-		return Failed, errors.New("-orphans needs -state-out, because an import block needs a resource block")
 	}
 	status, err := c.findImports(ctx, in)
 	// A unit's own files can be enough, but if not, Terragrunt is the next step.
@@ -90,6 +72,32 @@ func (c *recoverCommand) run(ctx context.Context, in *invocation) (int, error) {
 		err = cmp.Or(err, error(unit))
 	}
 	return status, err
+}
+
+// rebuildState runs recover with -state-out.
+func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int, error) {
+	out, next, err := c.rebuild(ctx, in, nil)
+	if err == nil {
+		err = c.writeState(out)
+	}
+	if out != nil && out.Result == nil {
+		in.result = out
+		in.print("%s", next.describe(out))
+	}
+	if err != nil {
+		return Failed, err
+	}
+	if out.File != "" {
+		out.Steps = next.afterRecovery(out)
+	} else {
+		out.Steps = next.afterNothingFound(out.Result)
+	}
+	in.result = out
+	in.print("%s\n%s", rebuiltReport(out.Result, next.lines), next.describe(out))
+	if !out.Complete() {
+		return Findings, nil
+	}
+	return Fine, nil
 }
 
 // findImports runs recover without -state-out.
@@ -187,7 +195,7 @@ func (in *invocation) printImports(all []recovery.Import, areas []inventory.Area
 		} else {
 			tagged++
 		}
-		in.print("%s", importBlock(i.Address, i.ID))
+		in.print("%s", importreport.Block(i.Address, recovery.Target{ImportID: i.ID}))
 	}
 	status := Fine
 	if tagged+derived < len(all) {
@@ -201,13 +209,8 @@ func (in *invocation) printImports(all []recovery.Import, areas []inventory.Area
 		say(in.errs, "%s\n", searched(areas))
 		notFound.print(in.errs)
 	}
+	if status != Fine && tagged == 0 {
+		say(in.errs, "\n%s\n", wrapProse(in.importAdvice()))
+	}
 	return status
-}
-
-func importBlock(address, id string) []byte {
-	file := hclwrite.NewEmptyFile()
-	block := file.Body().AppendNewBlock("import", nil).Body()
-	block.SetAttributeRaw("to", hclwrite.TokensForIdentifier(address))
-	block.SetAttributeValue("id", cty.StringVal(id))
-	return file.Bytes()
 }

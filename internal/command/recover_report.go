@@ -22,20 +22,36 @@ var rebuiltSections = []struct {
 	{recovery.Harmless, "left to the next apply", "Left to the next apply, without harm"},
 }
 
-func printRebuilt(in *invocation, result *recovery.Result, lines diagnostics.Commands) {
-	in.print("%s", rebuiltReport(result, lines))
-}
-
 // rebuiltReport has the counts, then each root cause once, and then the next plan.
 func rebuiltReport(result *recovery.Result, lines diagnostics.Commands) string {
 	followers, folded := recovery.Followers(result.Instances)
-	var counts, parts []string
+	var counts []string
 	for _, section := range rebuiltSections {
 		all := slices.DeleteFunc(slices.Clone(result.Instances), func(i recovery.Instance) bool { return i.Outcome != section.outcome })
 		if len(all) > 0 || section.outcome == recovery.Recovered {
 			counts = append(counts, fmt.Sprintf("%d %s", len(all), section.count))
 		}
-		all = slices.DeleteFunc(all, func(i recovery.Instance) bool { return folded[i.Address] })
+	}
+	parts := explainOutcomes(result.Instances, followers, folded, lines)
+	if result.NextPlan != nil {
+		parts = append(parts, result.NextPlan.Describe("The next plan"))
+	}
+	if changed := changedInstances(result.Instances); len(changed) > 0 {
+		parts = append(parts, "These are in the state, and the next apply changes them:\n\n"+strings.Join(abridge(changed, 2), "\n"))
+	}
+	parts = append(parts, describeWarnings(result)...)
+	headline := recovery.Paragraph(0, "Instances: "+strings.Join(counts, ", ")+".")
+	return strings.Join(append([]string{headline}, parts...), "\n\n")
+}
+
+// explainOutcomes lists the root causes among some instances, under the heading of each outcome.
+func explainOutcomes(
+	instances []recovery.Instance, followers map[string][]string, folded map[string]bool, lines diagnostics.Commands,
+) (parts []string) {
+	for _, section := range rebuiltSections {
+		all := slices.DeleteFunc(slices.Clone(instances), func(i recovery.Instance) bool {
+			return i.Outcome != section.outcome || folded[i.Address]
+		})
 		if len(all) == 0 || section.heading == "" {
 			continue
 		}
@@ -44,17 +60,14 @@ func rebuiltReport(result *recovery.Result, lines diagnostics.Commands) string {
 			parts = append(parts, explainGroup(group, followers, lines))
 		}
 	}
-	if result.NextPlan != nil {
-		parts = append(parts, result.NextPlan.Describe("The next plan"))
-	}
-	if changed := changedInstances(result.Instances); len(changed) > 0 {
-		parts = append(parts, "These are in the state, and the next apply changes them:\n\n"+strings.Join(abridge(changed, 2), "\n"))
-	}
+	return parts
+}
+
+func describeWarnings(result *recovery.Result) (parts []string) {
 	for _, warning := range result.Warnings {
 		parts = append(parts, wrapProse("Warning: "+warning))
 	}
-	headline := recovery.Paragraph(0, "Instances: "+strings.Join(counts, ", ")+".")
-	return strings.Join(append([]string{headline}, parts...), "\n\n")
+	return parts
 }
 
 // shownSteps returns one fix for each situation: the choices up to the first that has no condition.

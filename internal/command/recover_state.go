@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"flag"
 	"fmt"
 	"io/fs"
 	"os"
@@ -26,7 +27,39 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
-// rebuilt is the result of recover with -state-out.
+// recoveryOptions are the options that recover and import share.
+type recoveryOptions struct {
+	configOptions
+	ownerOptions
+	regionOptions
+	cliOptions
+	stateOut string
+	orphans  bool
+}
+
+func (c *recoveryOptions) register(flags *flag.FlagSet) {
+	c.configOptions.register(flags)
+	c.ownerOptions.register(flags)
+	c.regionOptions.register(flags)
+	c.cliOptions.register(flags)
+	flags.Func("state-out", "Write a rebuilt state to the new `FILE`, instead of printing import blocks.", func(path string) error {
+		if c.stateOut = path; path == "" {
+			return errors.New("expected a file name")
+		}
+		return nil
+	})
+	flags.BoolVar(&c.orphans, "orphans", false, "With -state-out, include the estate's resources that no block declares, "+
+		"so that the next apply destroys them.")
+}
+
+func (c *recoveryOptions) checkOrphans() error {
+	if c.orphans && c.stateOut == "" {
+		return errors.New("-orphans needs -state-out, because an import block needs a resource block")
+	}
+	return nil
+}
+
+// rebuilt is the result of import, and of recover with -state-out.
 type rebuilt struct {
 	// Result is nil if the backend must be repaired before a recovery.
 	*recovery.Result
@@ -34,49 +67,60 @@ type rebuilt struct {
 	File    string              `json:"state_file,omitempty"`
 	Backend *storedstate.Stored `json:"backend"`
 	Steps   []storedstate.Step  `json:"next_steps"`
+
+	// state is the content of File.
+	state *tfstate.File
 }
 
-// rebuildState runs recover with -state-out.
-func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int, error) {
+// rebuild inspects the backend, and runs a recovery. With an error, it returns a result only if that has the steps which
+// repair the backend.
+func (c *recoveryOptions) rebuild(
+	ctx context.Context, in *invocation, matching *recovery.Matching,
+) (out *rebuilt, next recoverySteps, err error) {
 	owner, err := c.owner(ctx, in)
 	if err = cmp.Or(in.checkVariableFiles(), err, in.checkUnit()); err != nil {
-		return Failed, err
+		return nil, next, err
 	}
-	if err := checkNewFile(c.stateOut); err != nil {
-		return Failed, fmt.Errorf("-state-out: %w", err)
+	if c.orphans && owner.Estate == "" {
+		return nil, next, errors.New("-orphans needs an estate, because only ownership tags show that an undeclared resource is " +
+			"this configuration's; leave the option out, or add -estate")
+	}
+	if c.stateOut != "" {
+		if err := checkNewFile(c.stateOut); err != nil {
+			return nil, next, fmt.Errorf("-state-out: %w", err)
+		}
 	}
 	tool, err := c.findCLI(in, c.variables)
 	if err != nil {
-		return Failed, err
+		return nil, next, err
 	}
 	before := in.diags
 	settings, err := in.currentSettings(ctx)
 	if in.diags = before; settings.Tree == nil { // the recovery reports other problems
-		return Failed, fmt.Errorf("loading the configuration: %w", err)
+		return nil, next, fmt.Errorf("loading the configuration: %w", err)
 	}
 	stored, prior, err := c.remainingState(ctx, in, tool, settings, owner.Estate)
 	if err != nil {
-		return Failed, err
+		return nil, next, err
 	}
 	if state, err := tfstate.Parse(prior); err == nil {
 		if misfits := settings.Misfits(inventory.FromState(state)); len(misfits) > 0 {
 			in.warn(providerconfig.MisfitSummary, diagnostics.Listed("These arguments depend on variables, and have other values in "+
 				"what remains of the state:", diagnostics.Abridged(misfits))+"\n\nUnless you have changed them since the last apply, "+
-				"do not push the result, and run recover with the -var and -var-file options of that apply.")
+				"do not use the result, and run "+in.name+" with the -var and -var-file options of that apply.")
 		}
 	}
-	next, out := c.newNextSteps(in, tool, owner, stored), &rebuilt{Backend: stored}
-	repairFirst := func(cause string) (int, error) {
-		in.result, out.Steps = out, next.beforeRecovery()
-		printNextSteps(in, out)
-		return Failed, diagnostics.Error("Backend must be repaired first", cause, "No state was written. Follow the printed steps.")
+	next, out = c.newNextSteps(in, tool, owner, stored), &rebuilt{Backend: stored}
+	repairFirst := func(cause string) (*rebuilt, recoverySteps, error) {
+		out.Steps = next.beforeRecovery()
+		return out, next, diagnostics.Error("Backend must be repaired first", cause, "No state was written. Follow the printed steps.")
 	}
 	if stored.NeedsRepair {
 		return repairFirst("Only the CLI can read the stored state, and it does not while the digest differs.")
 	}
 	report, end := in.rebuildProgress()
 	options := recovery.Options{
-		CLI: tool, Prior: prior, Deployment: in.deployment(settings, owner.Estate),
+		CLI: tool, Prior: prior, Deployment: in.deployment(settings, owner.Estate), Matching: matching,
 		Owner: owner, Orphans: c.orphans, Regions: c.regions, Version: Version, Guard: true, Progress: report,
 	}
 	if out.Result, err = recovery.Run(ctx, options); err == nil && stored.Reconsider(owner, countDisplaced(out.Result)) {
@@ -86,19 +130,13 @@ func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int,
 	if end(); err != nil && ctx.Err() == nil && stored.StopsInit() && !hasProviders(in.dir) {
 		return repairFirst(fmt.Sprintf("No providers are installed, and init fails on this backend. The recovery failed: %s", err))
 	}
-	if err == nil {
-		err = c.writeState(out, next)
+	switch {
+	case err != nil && c.stateOut != "":
+		return nil, next, fmt.Errorf("no state was written: %w", err)
+	case err != nil:
+		return nil, next, err
 	}
-	if err != nil {
-		return Failed, fmt.Errorf("no state was written: %w", err)
-	}
-	in.result = out
-	printRebuilt(in, out.Result, next.lines)
-	printNextSteps(in, out)
-	if !out.Complete() {
-		return Findings, nil
-	}
-	return Fine, nil
+	return out, next, nil
 }
 
 // countDisplaced counts the kept instances whose address another resource is tagged with.
@@ -116,18 +154,15 @@ func hasProviders(dir string) bool {
 	return len(entries) > 0
 }
 
-// writeState writes the rebuilt state unless nothing was found, and adds the steps that follow.
-func (c *recoverCommand) writeState(out *rebuilt, next recoverySteps) error {
-	state, err := tfstate.ParseFile(out.State)
+// writeState writes the rebuilt state unless nothing was found.
+func (c *recoveryOptions) writeState(out *rebuilt) (err error) {
+	if out.state, err = tfstate.ParseFile(out.State); err == nil && !foundNothing(out.Result, out.state) {
+		out.File, err = c.stateOut, writeNewFile(c.stateOut, out.State)
+	}
 	if err != nil {
-		return err
+		return fmt.Errorf("no state was written: %w", err)
 	}
-	if foundNothing(out.Result, state) {
-		out.Steps = next.afterNothingFound(out.Result)
-		return nil
-	}
-	out.File, out.Steps = c.stateOut, next.afterRecovery(out.Result, state)
-	return writeNewFile(c.stateOut, out.State)
+	return nil
 }
 
 // foundNothing reports whether a state is not worth a push. Instances that exist only in the state are no sign that the
@@ -146,7 +181,7 @@ const digestDelay = 3 * time.Second
 
 // remainingState inspects the backend, and returns the state whose instances are kept: the one that -state or a pipe
 // gives, or else the stored one if it is this configuration's.
-func (c *recoverCommand) remainingState(
+func (c *recoveryOptions) remainingState(
 	ctx context.Context, in *invocation, tool tfcli.CLI, settings providerconfig.Settings, estate string,
 ) (*storedstate.Stored, []byte, error) {
 	o := storedstate.Options{CLI: tool, Pause: digestDelay}

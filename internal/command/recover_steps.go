@@ -20,7 +20,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
-// recoverySteps builds what follows recover -state-out.
+// recoverySteps builds what follows import, or recover -state-out.
 type recoverySteps struct {
 	stored *storedstate.Stored
 	owner  ownership.Owner
@@ -32,14 +32,14 @@ type recoverySteps struct {
 	file, copies string
 }
 
-func (c *recoverCommand) newNextSteps(in *invocation, tool tfcli.CLI, owner ownership.Owner, stored *storedstate.Stored) recoverySteps {
+func (c *recoveryOptions) newNextSteps(in *invocation, tool tfcli.CLI, owner ownership.Owner, stored *storedstate.Stored) recoverySteps {
 	options := c.variables
 	if stored.Encrypted { // the key may depend on variables that the environment gives only to a plan
 		options, _ = tfcli.WithPlanVariables(in.dir, options) // they have been read before
 	}
 	lines, variables := diagnostics.NewCommands(tool, c.cli, options).InFull()
 	n := recoverySteps{stored: stored, owner: owner, lines: lines, typed: in.typed(), file: c.stateOut}
-	if absolute, err := filepath.Abs(n.file); err == nil && lines.ChangeDirectory() {
+	if absolute, err := filepath.Abs(n.file); err == nil && n.file != "" && lines.ChangeDirectory() {
 		n.file = absolute
 	}
 	dir := filepath.Dir(n.file)
@@ -59,8 +59,16 @@ func (c *recoverCommand) newNextSteps(in *invocation, tool tfcli.CLI, owner owne
 // list joins steps, and puts the preamble before the first.
 func (n recoverySteps) list(before []storedstate.Step, more ...storedstate.Step) []storedstate.Step {
 	steps := slices.Concat(before, more)
+	for i := range steps {
+		steps[i].Text = n.reword(steps[i].Text)
+	}
 	steps[0].Text = n.preamble + steps[0].Text
 	return steps
+}
+
+// reword has advice that was written for recover name the command that the user ran.
+func (n recoverySteps) reword(text string) string {
+	return strings.ReplaceAll(text, "recover again", n.typed.Name+" again")
 }
 
 func step(text string, commands ...string) storedstate.Step {
@@ -96,13 +104,35 @@ func (n recoverySteps) afterNothingFound(result *recovery.Result) []storedstate.
 		steps = append(steps, step("Only if the variables are those of this state's last apply:",
 			n.lines.Again(n.typed, "-estate="+diagnostics.Quote(n.owner.Estate))))
 	}
+	if foundNoTags(result) {
+		steps = append(steps, step("If the resources were never tagged, find them by their names and references instead:",
+			n.lines.Again(importInstead(n.typed))))
+	}
 	return steps
 }
 
-func (n recoverySteps) afterRecovery(result *recovery.Result, state *tfstate.File) []storedstate.Step {
+// foundNoTags reports whether resources are missing, and nothing shows that any was ever tagged.
+func foundNoTags(result *recovery.Result) bool {
+	isTagged := func(i recovery.Instance) bool { return i.Method == recovery.ByTag || i.Outcome == recovery.Kept }
+	isNotFound := func(i recovery.Instance) bool { return i.Cause == recovery.NotFound || i.Cause == recovery.Unconfirmed }
+	return !slices.ContainsFunc(result.Instances, isTagged) && slices.ContainsFunc(result.Instances, isNotFound)
+}
+
+func (n recoverySteps) afterRecovery(out *rebuilt) []storedstate.Step {
+	steps := n.push(out.state, out.Complete())
+	if foundNoTags(out.Result) { // it is an alternative to the steps, and so is not among their commands
+		steps[0].Text = "No resource was found by its tags. If they were never tagged, use the import command instead of these " +
+			"steps. " + steps[0].Text
+	}
+	return n.list(steps)
+}
+
+// push returns the steps that put a state into the backend, and check it.
+func (n recoverySteps) push(state *tfstate.File, complete bool) []storedstate.Step {
 	steps := append(n.stored.Repair(n.lines, n.copies), n.stored.Push(n.lines, n.copies, n.file))
 	options := "-estate " + diagnostics.Quote(n.owner.Estate)
 	switch elsewhere, renamed := n.staleTags(state); {
+	case n.owner.Estate == "":
 	case elsewhere:
 		steps = append(steps, step("Write this state's location into the ownership tags. Until then a plan takes the state for a "+
 			"copy, and the next recovery needs -anywhere too.", n.lines.Mark(options+" -anywhere -write")))
@@ -110,10 +140,10 @@ func (n recoverySteps) afterRecovery(result *recovery.Result, state *tfstate.Fil
 		steps = append(steps, step("Write the current addresses into the ownership tags.", n.lines.Mark(options+" -write")))
 	}
 	text := "Check the plan, and then delete " + n.file + "."
-	if !result.Complete() {
+	if !complete {
 		text += " Do not apply before you have dealt with the instances listed above."
 	}
-	return n.list(steps, step(text, n.lines.CLI("plan")))
+	return append(steps, step(text, n.lines.CLI("plan")))
 }
 
 // staleTags reports whether the tags of a resource may name another location, or do name an earlier address. Without the
@@ -132,13 +162,15 @@ func (n recoverySteps) staleTags(file *tfstate.File) (elsewhere, renamed bool) {
 	return elsewhere, renamed
 }
 
-func printNextSteps(in *invocation, out *rebuilt) {
-	paragraph := func(text string) { in.print("\n%s", wordwrap.WrapString(text, width)) }
+// describe returns what the backend holds, what was written and the steps, each paragraph after an empty line.
+func (n recoverySteps) describe(out *rebuilt) string {
+	var b strings.Builder
+	paragraph := func(text string) { say(&b, "\n%s\n", wordwrap.WrapString(n.reword(text), width)) }
 	if len(out.Backend.Findings) > 0 {
 		paragraph("The backend was not changed. In " + out.Backend.Location + ":")
 	}
 	for _, f := range out.Backend.Findings {
-		in.print("- %s", strings.ReplaceAll(wordwrap.WrapString(f.Detail, width-2), "\n", "\n  "))
+		say(&b, "- %s\n", strings.ReplaceAll(wordwrap.WrapString(f.Detail, width-2), "\n", "\n  "))
 	}
 	for _, text := range out.Backend.Unchecked {
 		paragraph(text)
@@ -148,20 +180,21 @@ func printNextSteps(in *invocation, out *rebuilt) {
 		paragraph("Wrote " + out.File + ". It is not encrypted and may contain secrets. Delete it before you run recover again.")
 	case out.File != "":
 		paragraph("Wrote " + out.File + ". It is not encrypted and may contain secrets.")
-	case out.Result != nil:
+	case out.Result != nil && n.file != "":
 		paragraph("Nothing was recovered, so no file was written, and there is nothing to push.")
 	}
-	for n, s := range out.Steps {
-		paragraph(fmt.Sprintf("Step %d. %s", n+1, s.Text))
+	for i, s := range out.Steps {
+		paragraph(fmt.Sprintf("Step %d. %s", i+1, s.Text))
 		if len(s.Commands) > 0 {
-			in.print("")
+			say(&b, "\n")
 		}
 		for _, line := range strings.Split(strings.Join(s.Commands, "\n"), "\n") {
 			if line != "" {
-				in.print("%s", foldCommand("  "+line))
+				say(&b, "%s\n", foldCommand("  "+line))
 			}
 		}
 	}
+	return strings.TrimSuffix(b.String(), "\n")
 }
 
 // foldCommand breaks a long command with backslashes, before an operator or a long option outside quotes.

@@ -174,7 +174,7 @@ func (l CommandLine) UnderTerragrunt(intro string) string {
 	var words []string
 	var note string
 	for _, o := range l.Options {
-		isFile := slices.Contains([]string{"state", "state-out", "var-file", "html", "report", "accept"}, o.Name) ||
+		isFile := slices.Contains([]string{"state", "state-out", "var-file", "html", "report", "accept", "exclude-state"}, o.Name) ||
 			o.Name == "cli" && filepath.Base(o.Value) != o.Value
 		switch {
 		case o.Name == "var": // it may be secret

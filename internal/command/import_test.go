@@ -1,0 +1,121 @@
+package command
+
+import (
+	"io"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/command/storedstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
+)
+
+func TestImportRejectsBadOptions(t *testing.T) {
+	enterInitialized(t, map[string]string{
+		"main.tf": `resource "aws_sns_topic" "a" {}`, "empty": "", "cut": topicState("a")[:40], "sound": topicState("a"),
+		"bare": `{"version":4,"resources":[]}`, "encrypted": `{"encrypted_data":"x"}`,
+	})
+	for args, want := range map[string]string{
+		"-exclude-state=empty":                     "would exclude nothing",
+		"-exclude-state=sound -exclude-state=bare": "would exclude nothing",
+		"-exclude-state=cut":                       "-exclude-state cut:",
+		"-exclude-state=encrypted":                 "decrypts",
+		"-exclude-state=absent":                    "no such file",
+		"-exclude-state=-":                         "expected a file name",
+		"-orphans":                                 "needs -state-out",
+		"-orphans -state-out=new":                  "needs an estate",
+		"-state-out=sound":                         "never overwritten",
+		"-html=absent/page.html":                   "cannot write",
+	} {
+		if out, errs := must(t, Failed, append([]string{"import"}, strings.Fields(args)...)...); out != "" || !strings.Contains(errs, want) {
+			t.Errorf("%s printed %q and %s", args, out, errs)
+		}
+	}
+}
+
+func TestRecoverWithoutTagsNamesImport(t *testing.T) {
+	enterInitialized(t, map[string]string{"main.tf": `resource "aws_sns_topic" "a" {}`, "a.tfvars": ""})
+	t.Setenv(ownership.EstateVariable, "")
+	if _, errs := must(t, Failed, "recover", "-write", "-var-file=a.tfvars", "-state-out=new"); !strings.Contains(errs,
+		program+" import -state-out=new -var-file=") {
+		t.Error(errs)
+	}
+	if _, errs := must(t, Findings, "recover", "-estate=shop"); !strings.Contains(errs, program+" import -estate=shop") {
+		t.Error(errs)
+	}
+}
+
+// reportImport prints a result as an import with these options does, and returns the status and stderr.
+func reportImport(t *testing.T, stdout io.Writer, out *rebuilt, args ...string) (int, string) {
+	t.Helper()
+	var errs strings.Builder
+	c := &importCommand{}
+	r := newRunner(c, stdout, &errs)
+	noErrors(t, r.parse(args))
+	status, err := c.report(r.in, out, c.newNextSteps(r.in, tfcli.CLI{Dir: r.in.dir}, ownership.Owner{Anywhere: c.anywhere}, out.Backend))
+	noErrors(t, err)
+	return status, errs.String()
+}
+
+func matched(status recovery.Status, findings ...storedstate.Finding) *rebuilt {
+	i := recovery.Instance{Address: "aws_vpc.main", ID: "vpc-1", Outcome: recovery.Missing}
+	i.Match = &recovery.Match{Status: status, Target: recovery.Target{ImportID: "vpc-1"}, Decision: i.Address}
+	if status == recovery.StatusIdentified {
+		i.Outcome = recovery.Recovered
+	}
+	return &rebuilt{Result: &recovery.Result{Instances: []recovery.Instance{i}}, Backend: &storedstate.Stored{Findings: findings}}
+}
+
+func commandsOf(out *rebuilt) string {
+	var all []string
+	for _, s := range out.Steps {
+		all = append(all, s.Commands...)
+	}
+	return strings.Join(all, "; ")
+}
+
+func TestNextRoundAppendsToTheFileOfThisOne(t *testing.T) {
+	enter(t, map[string]string{"infra/main.tf": ""})
+	file, err := os.Create("infra/found it.tf")
+	noErrors(t, err)
+	out := matched(recovery.StatusProposed)
+	status, errs := reportImport(t, file, out, "-exclude-state", "other.json", "infra")
+	noErrors(t, file.Close())
+	const want = program + " import -exclude-state=other.json infra >> 'infra/found it.tf'"
+	if status != Findings || commandsOf(out) != want || !strings.Contains(errs, "does not prove ownership") {
+		t.Errorf("status %d:\n%s", status, errs)
+	}
+}
+
+func TestStepsOfImport(t *testing.T) {
+	enter(t, nil)
+	const again = program + " import >> imports.tf"
+	withState := func(status recovery.Status) *rebuilt {
+		out := matched(status)
+		out.File, out.state = "new", &tfstate.File{}
+		return out
+	}
+	for name, c := range map[string]struct {
+		out        *rebuilt
+		args, want string
+	}{
+		"JSON is no configuration": {matched(recovery.StatusIdentified), "-json", again + "; tofu plan"},
+		"no plan before an answer": {matched(recovery.StatusProposed), "", again + "; " + again},
+		"no plan against an unrelated state": {
+			matched(recovery.StatusIdentified, storedstate.Finding{Kind: storedstate.Unrelated}), "",
+			program + " import -state-out=imported.tfstate",
+		},
+		"no tags without an estate": {withState(recovery.StatusIdentified), "-state-out=new -anywhere", "tofu state push new; tofu plan"},
+		"no push before an answer": {
+			withState(recovery.StatusProposed), "-state-out=new",
+			strings.Repeat("; rm -f new && "+program+" import -state-out=new >> imports.tf", 2)[2:],
+		},
+	} {
+		if reportImport(t, io.Discard, c.out, strings.Fields(c.args)...); commandsOf(c.out) != c.want {
+			t.Errorf("%s: got %s, want %s", name, commandsOf(c.out), c.want)
+		}
+	}
+}

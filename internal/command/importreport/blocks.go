@@ -1,0 +1,136 @@
+package importreport
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/hashicorp/hcl/v2/hclwrite"
+	"github.com/mitchellh/go-wordwrap"
+	"github.com/zclconf/go-cty/cty"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+)
+
+// commentWidth leaves room for the number sign in a line of 100 columns.
+const commentWidth = 98
+
+// Block returns an import block, with its last line break.
+func Block(address string, target recovery.Target) string {
+	file := hclwrite.NewEmptyFile()
+	block := file.Body().AppendNewBlock("import", nil).Body()
+	block.SetAttributeRaw("to", hclwrite.TokensForIdentifier(address))
+	if len(target.Identity) == 0 {
+		block.SetAttributeValue("id", cty.StringVal(target.ImportID))
+		return string(file.Bytes())
+	}
+	identity := map[string]cty.Value{}
+	for name, value := range target.Identity {
+		identity[name] = cty.StringVal(value)
+	}
+	block.SetAttributeValue("identity", cty.ObjectVal(identity))
+	return string(file.Bytes())
+}
+
+// Blocks returns HCL to append to a configuration file, or "". Only settled instances that have no import block yet get one
+// that is not commented out, so the output of several runs never has two for an address.
+func (r *Report) Blocks() string {
+	var parts []string
+	for _, i := range r.settled {
+		switch m := i.Match; {
+		case r.getsBlock(i):
+			parts = append(parts, comment(explainSettled(i))+Block(i.Address, m.Target))
+		case !r.inState && !m.Declared && m.NoBlock != "":
+			parts = append(parts, comment(sentences(named(i)+" gets no import block.", m.NoBlock, m.Evidence))+offer(i.Address, m.Target))
+		}
+	}
+	for n, d := range r.Decisions {
+		parts = append(parts, d.blocks(n+1, len(r.Decisions)))
+	}
+	for _, i := range r.unresolved {
+		if len(i.Match.Candidates) > 0 {
+			parts = append(parts, candidateBlocks(i))
+		}
+	}
+	if len(parts) == 0 {
+		return ""
+	}
+	heading := comment("==== terraform-provider-estate import: " + r.counts() + ". Commented blocks above this line are out of date.")
+	// The first line break ends the last line of a file that an editor has saved without one.
+	return "\n" + heading + "\n" + strings.Join(parts, "\n")
+}
+
+func explainSettled(i recovery.Instance) string {
+	label, shortcoming := "Identified:", ""
+	if i.Match.Accepted {
+		label = "Accepted proposal:"
+	}
+	if i.Outcome == recovery.Partial {
+		shortcoming = sentences(i.Reason, i.Consequence)
+	}
+	return sentences(drift(i), label, i.Match.Evidence, shortcoming)
+}
+
+func (d Decision) blocks(number, of int) string {
+	text := comment(fmt.Sprintf("Decision %d of %d: %s.", number, of, d.question()))
+	traits, rivals := d.traits()
+	if traits != "" {
+		traits = "It has " + traits + "."
+	}
+	var earlier string
+	if d.Match.Round > 1 && number > 1 {
+		earlier = "It may rely on the decisions above."
+	}
+	text += comment(sentences(d.Match.Evidence, traits, drift(d.Instance), d.Match.NoBlock, earlier))
+	for _, c := range rivals {
+		text += item(sentences("Preferred to "+c.ID+".", describe(c)))
+	}
+	if d.Match.MoreCandidates > 0 {
+		text += item(fmt.Sprintf("Preferred to %d more.", d.Match.MoreCandidates))
+	}
+	for _, replaced := range []bool{true, false} {
+		for _, i := range d.Followers {
+			if isReplaced(i) == replaced {
+				text += item(sentences("Follows: "+named(i)+".", drift(i)))
+			}
+		}
+	}
+	return text + offer(d.Address, d.Match.Target)
+}
+
+func candidateBlocks(i recovery.Instance) string {
+	m := i.Match
+	text := comment(fmt.Sprintf("%s is %s. %s Uncomment at most one block.", i.Address, m.Status, m.Evidence))
+	for _, c := range m.Candidates {
+		text += "#\n" + comment(sentences("Candidate "+c.ID+".", describe(c))) + offer(i.Address, c.Target)
+	}
+	if m.MoreCandidates > 0 {
+		text += "#\n" + comment(fmt.Sprintf("Not listed: %d more.", m.MoreCandidates))
+	}
+	return text
+}
+
+func named(i recovery.Instance) string { return strings.TrimSuffix(i.Address+" ("+i.ID+")", " ()") }
+
+// offer returns an import block that is commented out, or "" without a target.
+func offer(address string, target recovery.Target) string {
+	if !isSet(target) {
+		return ""
+	}
+	return commentOut(Block(address, target))
+}
+
+// comment wraps a text. Its own line breaks are escaped, so that a live value cannot look like a block to uncomment.
+func comment(text string) string {
+	return commentOut(wordwrap.WrapString(oneLine(text), commentWidth))
+}
+
+// item is a comment that is an entry of a list.
+func item(text string) string {
+	return commentOut("- " + strings.ReplaceAll(wordwrap.WrapString(oneLine(text), commentWidth-2), "\n", "\n  "))
+}
+
+func oneLine(text string) string { return strings.ReplaceAll(Printable(text), "\n", `\n`) }
+
+func commentOut(text string) string {
+	return "# " + strings.ReplaceAll(strings.TrimSuffix(text, "\n"), "\n", "\n# ") + "\n"
+}

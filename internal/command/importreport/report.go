@@ -1,0 +1,162 @@
+// Package importreport presents the result of the import command: as import blocks, as parts of a summary, and as a page.
+package importreport
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+)
+
+// Report is a result, with its instances sorted by what the user does about them.
+type Report struct {
+	*recovery.Result
+	// Decisions are the proposals that have not been accepted, in the order in which to answer them.
+	Decisions []Decision
+
+	// inState is set if the settled instances go into a state, and so need no import blocks.
+	inState bool
+	// settled have their resource, and replacements come first. unresolved are ambiguous, absent or unknown.
+	settled, unresolved []recovery.Instance
+}
+
+// Decision is a proposal, with the instances that its import block settles too.
+type Decision struct {
+	recovery.Instance
+	Followers []recovery.Instance
+}
+
+// New sorts the instances of a result of matching. inState is set if they are written to a state.
+func New(result *recovery.Result, inState bool) *Report {
+	r := &Report{Result: result, inState: inState}
+	isDecision, followers := map[string]bool{}, map[string][]recovery.Instance{}
+	for _, i := range result.Instances {
+		isDecision[i.Address] = isProposal(i) && i.Match.Decision == i.Address
+	}
+	for _, i := range result.Instances {
+		switch m := i.Match; {
+		case m == nil:
+		case m.IsSettled():
+			r.settled = append(r.settled, i)
+		case !isProposal(i):
+			if i.IsOpen() {
+				r.unresolved = append(r.unresolved, i)
+			}
+		case m.Decision != i.Address && isDecision[m.Decision]:
+			followers[m.Decision] = append(followers[m.Decision], i)
+		default:
+			r.Decisions = append(r.Decisions, Decision{Instance: i})
+		}
+	}
+	for n, d := range r.Decisions {
+		r.Decisions[n].Followers = followers[d.Address]
+	}
+	slices.SortStableFunc(r.Decisions, func(a, b Decision) int {
+		return cmp.Or(a.Match.Round-b.Match.Round, len(b.Followers)-len(a.Followers))
+	})
+	r.settled = append(filter(r.settled, isReplaced), filter(r.settled, func(i recovery.Instance) bool { return !isReplaced(i) })...)
+	return r
+}
+
+// HasMatches reports whether any instance has a resource, or a proposal for one.
+func (r *Report) HasMatches() bool { return len(r.settled)+len(r.Decisions) > 0 }
+
+// HasNewBlocks reports whether Blocks has an import block that is not commented out.
+func (r *Report) HasNewBlocks() bool { return slices.ContainsFunc(r.settled, r.getsBlock) }
+
+// HasChoices reports whether Blocks has a proposal or a candidate for the user to uncomment.
+func (r *Report) HasChoices() bool {
+	return len(r.Decisions) > 0 || slices.ContainsFunc(r.unresolved, func(i recovery.Instance) bool { return len(i.Match.Candidates) > 0 })
+}
+
+// NeedsState reports whether the resource of an instance is known, and only a state can take it without harm.
+func (r *Report) NeedsState() bool {
+	return !r.inState && slices.ContainsFunc(r.settled, recovery.Instance.IsOpen)
+}
+
+func (r *Report) getsBlock(i recovery.Instance) bool {
+	return !r.inState && !i.Match.Declared && i.Match.NoBlock == "" && isSet(i.Match.Target)
+}
+
+func isSet(t recovery.Target) bool { return t.ImportID != "" || len(t.Identity) > 0 }
+
+func isProposal(i recovery.Instance) bool {
+	return i.Match != nil && i.Match.Status == recovery.StatusProposed && !i.Match.Accepted
+}
+
+func isReplaced(i recovery.Instance) bool { return i.Replace || i.Action == recovery.Replace }
+
+func filter(all []recovery.Instance, keep func(recovery.Instance) bool) []recovery.Instance {
+	return slices.DeleteFunc(slices.Clone(all), func(i recovery.Instance) bool { return !keep(i) })
+}
+
+// question states a decision, without a full stop.
+func (d Decision) question() string {
+	switch n := len(d.Followers); n {
+	case 0:
+		return d.ID + " may be " + d.Address
+	case 1:
+		return fmt.Sprintf("If %s is %s, 1 more follows", d.ID, d.Address)
+	default:
+		return fmt.Sprintf("If %s is %s, %d more follow", d.ID, d.Address, n)
+	}
+}
+
+// traits returns what sets the proposed resource apart, and rivals the similar ones that it was preferred to.
+func (d Decision) traits() (traits string, rivals []recovery.Candidate) {
+	for _, c := range d.Match.Candidates {
+		if c.ID == d.ID || c.ImportID != "" && c.ImportID == d.Match.ImportID {
+			traits = strings.Join(c.Traits, ", ")
+		} else {
+			rivals = append(rivals, c)
+		}
+	}
+	return traits, rivals
+}
+
+// drift returns a sentence about what the next plan does to the instance's resource, or "".
+func drift(i recovery.Instance) string {
+	changes := strings.Join(i.Changes, ", ")
+	switch {
+	case isReplaced(i) && changes != "":
+		return "The next apply REPLACES it, and changes " + changes + "."
+	case isReplaced(i):
+		return "The next apply REPLACES it."
+	case changes != "":
+		return "The next apply updates " + changes + "."
+	}
+	return ""
+}
+
+// describe returns the sentences about a candidate, without its ID.
+func describe(c recovery.Candidate) string {
+	var traits, differences string
+	if len(c.Traits) > 0 {
+		traits = "It has " + strings.Join(c.Traits, ", ") + "."
+	}
+	if len(c.Differences) > 0 {
+		differences = "It differs from the configuration in " + strings.Join(c.Differences, ", ") + "."
+	}
+	return sentences(traits, differences, c.Owner)
+}
+
+func sentences(all ...string) string {
+	return strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), " ")
+}
+
+// Printable escapes the characters of live values that could control a terminal or hide text. It keeps line breaks.
+func Printable(text string) string {
+	var b strings.Builder
+	for _, r := range text {
+		if r == '\n' || unicode.IsGraphic(r) {
+			b.WriteRune(r)
+		} else {
+			b.WriteString(strings.Trim(strconv.QuoteRune(r), "'"))
+		}
+	}
+	return b.String()
+}

@@ -1,0 +1,175 @@
+package importreport
+
+import (
+	"maps"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+	"github.com/zclconf/go-cty/cty"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+)
+
+func instance(address string, status recovery.Status, id string, edits ...func(*recovery.Instance)) recovery.Instance {
+	i := recovery.Instance{Address: address, ID: id, Outcome: recovery.Missing}
+	i.Match = &recovery.Match{Status: status, Evidence: "The evidence.", Target: recovery.Target{ImportID: id}}
+	if status == recovery.StatusIdentified {
+		i.Outcome = recovery.Recovered
+	}
+	for _, edit := range edits {
+		edit(&i)
+	}
+	return i
+}
+
+func proposal(address, id, decision string, round int) recovery.Instance {
+	return instance(address, recovery.StatusProposed, id, func(i *recovery.Instance) { i.Match.Decision, i.Match.Round = decision, round })
+}
+
+func candidate(id string, traits ...string) recovery.Candidate {
+	return recovery.Candidate{ID: id, Target: recovery.Target{ImportID: id}, Traits: traits}
+}
+
+func everyKind() *recovery.Result {
+	const identified = recovery.StatusIdentified
+	vpc := proposal("aws_vpc.main", "vpc-1", "aws_vpc.main", 1)
+	vpc.Match.Candidates = []recovery.Candidate{candidate("vpc-1", `tags.Name = "prod"`), candidate("vpc-2", `tags.Name = "staging"`)}
+	return &recovery.Result{Instances: []recovery.Instance{
+		instance("aws_a.plain", identified, "a"),
+		instance("aws_b.declared", identified, "b", func(i *recovery.Instance) { i.Match.Declared = true }),
+		instance("aws_c.replaced", identified, "c", func(i *recovery.Instance) { i.Replace, i.Changes = true, []string{"zone"} }),
+		instance("aws_d.harmed", identified, "d", func(i *recovery.Instance) { i.Match.NoBlock = "An import loses its password." }),
+		instance("aws_e.identity", identified, "e", func(i *recovery.Instance) {
+			i.Match.Target = recovery.Target{Identity: map[string]string{"name": "e"}}
+		}),
+		instance("aws_ebs_volume.disk", recovery.StatusAmbiguous, "", func(i *recovery.Instance) {
+			i.Match.Candidates = []recovery.Candidate{candidate("vol-1"), candidate("vol-2")}
+		}),
+		instance("aws_f.attachment", recovery.StatusUnknown, "", func(i *recovery.Instance) { i.FollowsFrom = "aws_ebs_volume.disk" }),
+		instance("aws_g.accepted", recovery.StatusProposed, "g", func(i *recovery.Instance) {
+			i.Outcome, i.Match.Accepted = recovery.Recovered, true
+		}),
+		proposal("aws_h.later", "h", "aws_h.later", 2),
+		proposal("aws_subnet.s[0]", "subnet-1", "aws_vpc.main", 1),
+		vpc,
+		{Address: "aws_x.kept", Outcome: recovery.Kept},
+	}}
+}
+
+// imports returns the id or identity of each import block, by address.
+func imports(t *testing.T, text string) map[string]cty.Value {
+	t.Helper()
+	file, diags := hclsyntax.ParseConfig([]byte(text), "imports.tf", hcl.InitialPos)
+	if diags.HasErrors() {
+		t.Fatalf("%s\n%s", diags, text)
+	}
+	out := map[string]cty.Value{}
+	for _, block := range file.Body.(*hclsyntax.Body).Blocks {
+		for name, a := range block.Body.Attributes {
+			if name == "to" {
+				continue
+			}
+			value, diags := a.Expr.Value(nil)
+			if diags.HasErrors() {
+				t.Fatalf("%s\n%s", diags, text)
+			}
+			out[string(block.Body.Attributes["to"].Expr.Range().SliceBytes(file.Bytes))] = value
+		}
+	}
+	return out
+}
+
+func uncommented(text string) string {
+	return regexp.MustCompile(`(?ms)^# import \{$.*?^# \}$`).ReplaceAllStringFunc(text, func(block string) string {
+		return strings.ReplaceAll(block[2:], "\n# ", "\n")
+	})
+}
+
+func addresses(blocks map[string]cty.Value) string {
+	return strings.Join(slices.Sorted(maps.Keys(blocks)), " ")
+}
+
+func inOrder(t *testing.T, text string, parts ...string) {
+	t.Helper()
+	rest := text
+	for _, part := range parts {
+		var found bool
+		if _, rest, found = strings.Cut(rest, part); !found {
+			t.Fatalf("%q is missing or out of order:\n%s", part, text)
+		}
+	}
+}
+
+func TestOnlySettledInstancesAreImported(t *testing.T) {
+	text := New(everyKind(), false).Blocks()
+	const settled = "aws_a.plain aws_c.replaced aws_e.identity aws_g.accepted"
+	if got := imports(t, text); addresses(got) != settled || got["aws_e.identity"].GetAttr("name").AsString() != "e" {
+		t.Errorf("imports %s:\n%s", addresses(got), text)
+	}
+	const offered = "aws_a.plain aws_c.replaced aws_d.harmed aws_e.identity aws_ebs_volume.disk aws_g.accepted aws_h.later aws_vpc.main"
+	if got := addresses(imports(t, uncommented(text))); got != offered {
+		t.Errorf("offers %s:\n%s", got, text)
+	}
+	inOrder(t, text, "REPLACES it, and changes zone", "aws_c.replaced", "aws_a.plain", "loses its password",
+		"If vpc-1 is aws_vpc.main, 1 more follows", `"prod"`, "Preferred to vpc-2", "aws_subnet.s[0] (subnet-1)", "h may be aws_h.later",
+		`"vol-1"`, `"vol-2"`)
+}
+
+func TestStateNeedsOnlyTheChoices(t *testing.T) {
+	text := New(everyKind(), true).Blocks()
+	if got := addresses(imports(t, uncommented(text))); len(imports(t, text)) > 0 || got != "aws_ebs_volume.disk aws_h.later aws_vpc.main" {
+		t.Errorf("offers %s:\n%s", got, text)
+	}
+}
+
+func TestLiveValuesCannotAddOrChangeABlock(t *testing.T) {
+	const odd = "a${b}%{c}\"\\\r\nimport {\n to = aws_x.y\n id = \"z\"\n}\n\x1b[2J\u202e*/"
+	edit := func(i *recovery.Instance) {
+		i.Match.Evidence, i.Changes = odd, []string{odd}
+		i.Match.Candidates = []recovery.Candidate{candidate(odd, odd)}
+	}
+	text := New(&recovery.Result{Instances: []recovery.Instance{
+		instance(`aws_a.a["k"]`, recovery.StatusIdentified, odd, edit), instance("aws_b.b", recovery.StatusProposed, odd, edit),
+		instance("aws_c.c", recovery.StatusAbsent, "", edit),
+	}}, false).Blocks()
+	if len(imports(t, "# saved without a last line break"+text)) != 1 || strings.ContainsAny(text, "\r\x1b\u202e") {
+		t.Errorf("%q", text)
+	}
+	all := imports(t, uncommented(text))
+	for _, address := range []string{`aws_a.a["k"]`, "aws_b.b", "aws_c.c"} {
+		if len(all) != 3 || !all[address].RawEquals(cty.StringVal(odd)) {
+			t.Errorf("%s has the ID %#v:\n%s", address, all[address], text)
+		}
+	}
+}
+
+func TestSummaryNamesEachRootCauseOnce(t *testing.T) {
+	r := New(everyKind(), false)
+	text := strings.Join(slices.Concat([]string{r.Headline()}, r.Replacements(), r.Open(r.Followers())), "\n")
+	inOrder(t, text, "Found 6 of 11 resource instances. 2 decisions would settle 3 more.", "4 identified", "1 accepted", "3 proposed",
+		"1 blocked", "1 kept", "aws_c.replaced (c): zone", "If vpc-1", "Candidates: vol-1, vol-2", "follows from this: aws_f.attachment",
+		"loses its password")
+	if strings.Contains(text, "Unknown:") {
+		t.Error(text)
+	}
+}
+
+func TestPageHasEachInstanceOnce(t *testing.T) {
+	result, rows := everyKind(), 0
+	page := New(result, false).Page()
+	for _, group := range page.Groups {
+		rows += group.Size()
+	}
+	path := filepath.Join(t.TempDir(), "page.html")
+	if err := page.WriteFile(path); err != nil || rows != len(result.Instances) {
+		t.Fatalf("%d rows, %v", rows, err)
+	}
+	text, _ := os.ReadFile(path)
+	inOrder(t, string(text), "does not prove ownership", "aws_c.replaced", "If vpc-1", "to = aws_vpc.main", "vol-2", "aws_a.plain")
+}

@@ -1,0 +1,209 @@
+package importreport
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/htmlreport"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+)
+
+// maxListed limits the lists of a summary.
+const maxListed = 20
+
+// The classes that are neither a status nor an outcome.
+const (
+	accepted = "accepted"
+	blocked  = "blocked"
+)
+
+// classes are what is counted: the statuses, and the outcomes of the instances that have none.
+var classes = []htmlreport.Class{
+	{Name: string(recovery.StatusIdentified), Help: "the evidence leaves no doubt", Tone: htmlreport.Good},
+	{Name: accepted, Help: "proposed, and taken with -accept-proposals", Tone: htmlreport.Good},
+	{Name: string(recovery.StatusProposed), Help: "one resource fits, and you decide", Tone: htmlreport.Caution},
+	{Name: string(recovery.StatusAmbiguous), Help: "nothing shows which resource is meant", Tone: htmlreport.Caution},
+	{Name: string(recovery.StatusAbsent), Help: "no resource fits and is free to import", Tone: htmlreport.Bad},
+	{Name: string(recovery.StatusUnknown), Help: "could not be searched for", Tone: htmlreport.Bad},
+	{Name: blocked, Help: "found, but only -state-out restores it", Tone: htmlreport.Bad},
+	{Name: string(recovery.Missing), Help: "not in AWS, and not restored", Tone: htmlreport.Bad},
+	{Name: string(recovery.Partial), Help: "in the state, with a problem", Tone: htmlreport.Caution},
+	{Name: string(recovery.Orphan), Help: "tagged, and no block declares it", Tone: htmlreport.Caution},
+	{Name: string(recovery.Recovered), Help: "not in AWS, and restored", Tone: htmlreport.Good},
+	{Name: string(recovery.Harmless), Help: "left to the next apply, without harm", Tone: htmlreport.Good},
+	{Name: string(recovery.Kept), Help: "already in the state"},
+}
+
+func classOf(i recovery.Instance) string {
+	switch m := i.Match; {
+	case m == nil, i.Outcome == recovery.Harmless && !m.IsSettled() && !isProposal(i):
+		return string(i.Outcome)
+	case m.IsSettled() && i.IsOpen():
+		return blocked
+	case m.Accepted:
+		return accepted
+	default:
+		return string(m.Status)
+	}
+}
+
+func (r *Report) count(class string) (n int) {
+	for _, i := range r.Instances {
+		if classOf(i) == class {
+			n++
+		}
+	}
+	return n
+}
+
+// counts is the short form of Headline.
+func (r *Report) counts() string {
+	var all []string
+	for _, class := range classes {
+		if n := r.count(class.Name); n > 0 {
+			all = append(all, fmt.Sprintf("%d %s", n, class.Name))
+		}
+	}
+	return strings.Join(all, ", ")
+}
+
+func (r *Report) result() string {
+	total := len(filter(r.Instances, func(i recovery.Instance) bool { return i.Match != nil }))
+	if total == 0 {
+		return "The state lacks no AWS resource instance"
+	}
+	text := fmt.Sprintf("Found %d of %s", len(r.settled), recovery.Count(total, "resource instance"))
+	if n := r.count(string(recovery.StatusProposed)); n > 0 {
+		text += fmt.Sprintf(". %s would settle %d more", recovery.Count(len(r.Decisions), "decision"), n)
+	}
+	return text
+}
+
+// Headline returns the result, and a line for each count.
+func (r *Report) Headline() string {
+	lines := []string{r.result() + "."}
+	for _, class := range classes {
+		if n := r.count(class.Name); n > 0 {
+			lines = append(lines, fmt.Sprintf("%6d %-10s  %s", n, class.Name, class.Help))
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// Replacements returns a section with the resources that the next apply replaces, or none.
+func (r *Report) Replacements() []string {
+	return r.changes("The next apply REPLACES these resources. Correct the configuration first, unless you want that:", isReplaced)
+}
+
+// Updates returns a section with the resources that the next apply updates, or none.
+func (r *Report) Updates() []string {
+	return r.changes("It updates these in place:", func(i recovery.Instance) bool { return !isReplaced(i) && len(i.Changes) > 0 })
+}
+
+func (r *Report) changes(heading string, includes func(recovery.Instance) bool) []string {
+	var lines []string
+	for _, i := range filter(r.Instances, includes) {
+		if !isProposal(i) {
+			lines = append(lines, recovery.Paragraph(2, strings.TrimSuffix(named(i)+": "+strings.Join(i.Changes, ", "), ": ")))
+		}
+	}
+	return section(heading, "\n", lines)
+}
+
+// Others returns the instances that are explained as a recovery explains them: those without a status, and those that have
+// their resource but lack a value.
+func (r *Report) Others() []recovery.Instance {
+	return filter(r.Instances, func(i recovery.Instance) bool {
+		return i.Match == nil || i.Match.IsSettled() && i.Match.NoBlock == "" || classOf(i) == string(recovery.Harmless)
+	})
+}
+
+// Followers is recovery.Followers for the instances that the summary explains, so that none is folded under one it lacks.
+func (r *Report) Followers() (byRoot map[string][]string, folded map[string]bool) {
+	explained := append(filter(r.Others(), recovery.Instance.NeedsAttention), r.unresolved...)
+	for n, i := range explained {
+		if i.Match != nil && len(i.Match.Candidates) > 0 {
+			explained[n].FollowsFrom = ""
+		}
+	}
+	return recovery.Followers(explained)
+}
+
+// Open returns the sections about the instances with a status that are left to the user.
+func (r *Report) Open(followers map[string][]string, folded map[string]bool) []string {
+	var decisions []string
+	for _, d := range r.Decisions {
+		traits, _ := d.traits()
+		text := d.question() + "."
+		if traits != "" {
+			text += " It has " + traits + "."
+		}
+		if slices.ContainsFunc(append([]recovery.Instance{d.Instance}, d.Followers...), isReplaced) {
+			text += " The next apply would then REPLACE a resource."
+		}
+		decisions = append(decisions, "  "+recovery.Paragraph(4, oneLine(text))[4:])
+	}
+	parts := section("Decisions:", "\n", decisions)
+	for _, status := range []recovery.Status{recovery.StatusAmbiguous, recovery.StatusAbsent, recovery.StatusUnknown} {
+		roots := filter(r.unresolved, func(i recovery.Instance) bool { return i.Match.Status == status && !folded[i.Address] })
+		heading := strings.ToUpper(string(status[:1])) + string(status[1:]) + ":"
+		parts = append(parts, section(heading, "\n\n", grouped(roots, explainUnresolved, followers))...)
+	}
+	noBlock := func(i recovery.Instance) string { return i.Match.NoBlock }
+	return append(parts, section("Without an import block:", "\n\n",
+		grouped(filter(r.settled, func(i recovery.Instance) bool { return noBlock(i) != "" }), noBlock, followers))...)
+}
+
+func explainUnresolved(i recovery.Instance) string {
+	var ids []string
+	for _, c := range i.Match.Candidates {
+		ids = append(ids, c.ID)
+	}
+	var candidates, remedy string
+	if more := i.Match.MoreCandidates; more > 0 {
+		ids = append(ids, fmt.Sprintf("and %d more", more))
+	}
+	if len(ids) > 0 {
+		candidates = "Candidates: " + strings.Join(ids, ", ") + "."
+	}
+	if i.PlanRemedy != "" {
+		remedy = i.PlanRemedy + "."
+	}
+	return sentences(i.Match.Evidence, candidates, remedy)
+}
+
+// grouped lists together the instances that have the same explanation.
+func grouped(all []recovery.Instance, explain func(recovery.Instance) string, followers map[string][]string) (out []string) {
+	var texts []string
+	names, following := map[string][]string{}, map[string][]string{}
+	for _, i := range all {
+		text := explain(i)
+		if names[text] == nil {
+			texts = append(texts, text)
+		}
+		names[text], following[text] = append(names[text], "  "+i.Address), append(following[text], followers[i.Address]...)
+	}
+	for _, text := range texts {
+		lines := append(abridge(names[text]), recovery.Paragraph(4, text))
+		if len(following[text]) > 0 {
+			lines = append(lines, recovery.Paragraph(4, recovery.DescribeFollowers(following[text])))
+		}
+		out = append(out, strings.Join(lines, "\n"))
+	}
+	return out
+}
+
+func section(heading, separator string, entries []string) []string {
+	if len(entries) == 0 {
+		return nil
+	}
+	return []string{heading, strings.Join(abridge(entries), separator)}
+}
+
+func abridge(entries []string) []string {
+	if len(entries) <= maxListed {
+		return entries
+	}
+	return append(entries[:maxListed:maxListed], fmt.Sprintf("  and %d more (see -json or -html)", len(entries)-maxListed))
+}
