@@ -22,7 +22,7 @@ type drillCommand struct {
 	configOptions
 	cliOptions
 	estate, accept, html, report string
-	anywhere                     bool
+	anywhere, ignoreTags         bool
 	// writes are the results of the setup that runs this drill.
 	writes []retag.Result
 }
@@ -38,6 +38,10 @@ each resource instance that would not come back, or would come back as the wrong
 fix. It also fails if the ownership tags keep this state from updating one of its resources. Run it
 in an initialized directory, with the same variables as a plan.
 
+If no estate is configured and no resource has ownership tags, it rehearses "import -state-out"
+instead. It then also reports how many instances would need a decision, whether the proposals are
+right, and how many more would come back with tags.
+
 The drill needs only read access. It takes no lock, and changes neither AWS nor the state.
 
 To accept that some instances do not come back, list them in ` + drill.ExceptionsFile + ` in DIR:
@@ -51,7 +55,7 @@ To accept that some instances do not come back, list them in ` + drill.Exception
 		examples: []string{
 			"terraform-provider-estate drill",
 			"terraform-provider-estate drill -var-file prod.tfvars -html drill.html",
-			"terraform-provider-estate drill -report for-a-bug-report.md",
+			"terraform-provider-estate drill -ignore-tags -report for-a-bug-report.md",
 		},
 		allWarnings: true,
 	}
@@ -68,6 +72,7 @@ func (c *drillCommand) register(flags *flag.FlagSet) {
 		"names or IDs, for a bug report.")
 	flags.BoolVar(&c.anywhere, "anywhere", false, "Include resources that are tagged with another backend or workspace, "+
 		"as \"recover -anywhere\" does.")
+	flags.BoolVar(&c.ignoreTags, "ignore-tags", false, "Rehearse import as if no resource had ownership tags.")
 }
 
 func (c *drillCommand) run(ctx context.Context, in *invocation) (int, error) {
@@ -100,7 +105,8 @@ func (c *drillCommand) drill(ctx context.Context, in *invocation) (*drill.Report
 		return nil, err
 	}
 	report, err := drill.Run(ctx, drill.Options{
-		CLI: cli, Estate: c.estate, Anywhere: c.anywhere, Exceptions: exceptions, ExceptionsPath: path, Writes: c.writes,
+		CLI: cli, Estate: c.estate, Anywhere: c.anywhere, IgnoreTags: c.ignoreTags,
+		Exceptions: exceptions, ExceptionsPath: path, Writes: c.writes,
 		ReadSettings: func() (providerconfig.Settings, error) { return in.readSettings(ctx) },
 		Accounts:     func(s providerconfig.Settings) *access.Accounts { return in.accounts(s) },
 		Recover: func(ctx context.Context, o recovery.Options) (*recovery.Result, error) {

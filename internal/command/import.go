@@ -104,7 +104,7 @@ func (c *importCommand) report(in *invocation, out *rebuilt, next recoverySteps)
 			return Failed, fmt.Errorf("printing the import blocks: %w", err)
 		}
 	}
-	in.tell(importreport.Printable(next.reword(importSummary(report, next.lines))) + "\n" + next.describe(out))
+	in.tell(console.Printable(next.reword(importSummary(report, next.lines))) + "\n" + next.describe(out))
 	if c.html != "" {
 		if err := report.Page().WriteFile(c.html); err != nil {
 			return Failed, err

@@ -8,6 +8,7 @@ import (
 	"github.com/mitchellh/go-wordwrap"
 	"github.com/zclconf/go-cty/cty"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 )
 
@@ -129,7 +130,7 @@ func item(text string) string {
 	return commentOut("- " + strings.ReplaceAll(wordwrap.WrapString(oneLine(text), commentWidth-2), "\n", "\n  "))
 }
 
-func oneLine(text string) string { return strings.ReplaceAll(Printable(text), "\n", `\n`) }
+func oneLine(text string) string { return strings.ReplaceAll(console.Printable(text), "\n", `\n`) }
 
 func commentOut(text string) string {
 	return "# " + strings.ReplaceAll(strings.TrimSuffix(text, "\n"), "\n", "\n# ") + "\n"

@@ -89,8 +89,10 @@ func count(groups []*Group, match func(Row) bool) (n int) {
 type Page struct {
 	Title, Heading string
 	Classes        []Class
-	Warnings       []string
-	Groups         []*Group
+	// Intro has the paragraphs below the counts.
+	Intro    []Note
+	Warnings []string
+	Groups   []*Group
 }
 
 // Count returns the number of rows of a class.

@@ -19,13 +19,21 @@ func (r *Report) ByType(versions []string) string {
 		} else if len(i.Changes) > 0 {
 			outcome += ", then updated"
 		}
-		counts[fmt.Sprintf("| %s | %s | %s | %s |", i.Type, outcome, cmp.Or(i.Method, "-"), cmp.Or(i.Cause, "-"))]++
+		row := fmt.Sprintf("| %s | %s | %s | %s |", i.Type, outcome, cmp.Or(i.Method, "-"), cmp.Or(i.Cause, "-"))
+		if r.Rehearsal != nil {
+			row += " " + i.status() + " |"
+		}
+		counts[row]++
 	}
 	lines := []string{"## " + r.headline(), ""}
 	for _, version := range versions {
 		lines = append(lines, "- "+version)
 	}
-	lines = append(lines, "", "| Type | Outcome | Method | Cause | Instances |", "|---|---|---|---|--:|")
+	if h := r.Rehearsal; h != nil {
+		lines = append(lines, "", h.outlook(), "", "| Type | Outcome | Method | Cause | Status | Instances |", "|---|---|---|---|---|--:|")
+	} else {
+		lines = append(lines, "", "| Type | Outcome | Method | Cause | Instances |", "|---|---|---|---|--:|")
+	}
 	for _, row := range slices.Sorted(maps.Keys(counts)) {
 		lines = append(lines, fmt.Sprintf("%s %d |", row, counts[row]))
 	}

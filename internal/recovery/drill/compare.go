@@ -83,10 +83,12 @@ func decodeInstances(s *tfstate.State) (map[string]attributes, error) {
 
 func (c comparison) judge(o tfstate.Object) Instance {
 	i := Instance{Instance: c.resultFor(o), address: o.Address}
+	foundID := i.ID
 	i.Address, i.Type, i.ID = o.String(), o.Address.Type, ""
 	want, inAWS := c.actual[i.Address], inventory.IsAWSType(i.Type)
 	if inAWS { // the id of a random_string is its value
 		i.ID = want.id()
+		i.judgeProposal(foundID, want)
 	}
 	switch got, found := c.rebuilt[i.Address]; {
 	case !found && i.Outcome != recovery.Missing && i.Outcome != recovery.Harmless:
@@ -96,6 +98,9 @@ func (c comparison) judge(o tfstate.Object) Instance {
 		i.Outcome, i.Cause, i.Choices, i.RecoveredID = Wrong, OtherResource, nil, got.id()
 		i.Reason = "The recovery finds another resource for this address."
 		i.Consequence = "The next apply would update or replace that resource to match this configuration."
+		if i.Match != nil {
+			i.Reason = "The import command identifies another resource as this instance. " + i.Match.Evidence
+		}
 		if i.rotated = isOtherVersion(i.Type, want, got); i.rotated {
 			i.Reason = "The secret has a newer version than the one in the state, and the recovery finds the current one."
 			i.Consequence = "The state has the current value. Unless ignore_changes lists it, the next apply overwrites it."

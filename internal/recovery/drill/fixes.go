@@ -56,6 +56,9 @@ func (a Advisor) Advise(r *Report) {
 		stored[resource.Address.String()] = resource
 	}
 	a.adviseRejected(r)
+	if r.Rehearsal != nil {
+		a.adviseRehearsal(r, stored)
+	}
 	var moved []*Instance
 	byEstate := map[string][]*Instance{}
 	for n := range r.Instances {
@@ -72,6 +75,7 @@ func (a Advisor) Advise(r *Report) {
 			i.Fixes = []Fix{{"Check that the drill has the same variables as an apply, then review the pending changes.", a.Plan}}
 		case inventory.IsAWSType(i.Type) && !isStored:
 			i.Fixes = []Fix{{"Its move to this address is pending. Review and apply it, then run the drill again.", a.Plan}}
+		case r.Rehearsal != nil: // mark needs an estate
 		case i.Cause == recovery.OtherLocation && resource.Taggable && strings.HasPrefix(i.Type, "estate_"): // mark cannot move these
 			moved = append(moved, i)
 		case resource.Taggable && i.Outcome != recovery.Partial:
@@ -101,7 +105,7 @@ func (a Advisor) Advise(r *Report) {
 		}
 		resource := stored[i.address.String()]
 		if root := i.rootAmong(failing, resource.Taggable); root != "" {
-			i.FollowsFrom, i.follows = root, true
+			i.FollowsFrom, i.follows = root, i.follows || r.Rehearsal == nil || i.Outcome != Wrong && i.Proposal != WrongProposal
 			i.Fixes = []Fix{{Text: "Start with " + root + ", on which it depends, then run the drill again."}, {Text: i.acceptance}}
 		} else {
 			i.Fixes = a.otherFixes(*i, resource, repairable)
@@ -196,6 +200,9 @@ func (a Advisor) otherFixes(i Instance, resource inventory.StateResource, repair
 	cause := i.Cause
 	if i.Type == "random_password" && cause == recovery.Secret {
 		cause = recovery.Unsolved
+	}
+	if i.isUnmatched() && cause != recovery.Dependency && !i.ReadFailed {
+		return []Fix{{Text: "If its type supports import, keep an import block for it in the configuration."}, {Text: a.acceptance(i)}}
 	}
 	switch cause {
 	case recovery.Dependency:

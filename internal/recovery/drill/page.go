@@ -13,14 +13,20 @@ func (r *Report) Page() htmlreport.Page {
 	rest := &htmlreport.Group{Name: "Would come back, by module", Open: true}
 	page := htmlreport.Page{
 		Title: "Recovery drill of " + strings.Join(r.Estates, ", "), Heading: r.headline(),
-		Classes: classes, Groups: []*htmlreport.Group{problems, exceptions, rest},
+		Classes: shownClasses, Groups: []*htmlreport.Group{problems, exceptions, rest},
+	}
+	if h := r.Rehearsal; h != nil {
+		page.Title, page.Intro = "Import drill", []htmlreport.Note{{Text: h.outlook()}}
+		if h.nextStep() != nil {
+			page.Intro = append(page.Intro, htmlreport.Note{Text: "To write the tags, choose a name for the estate:", Code: h.setup})
+		}
 	}
 	for _, w := range r.Warnings {
 		page.Warnings = append(page.Warnings, w.Summary+". "+w.Detail)
 	}
-	for _, class := range classes {
+	for _, class := range shownClasses {
 		for _, i := range r.Instances {
-			if i.class() != class.Name {
+			if i.shownClass() != class.Name {
 				continue
 			}
 			group := problems
@@ -41,6 +47,9 @@ func (i Instance) notes() []htmlreport.Note {
 	notes := []htmlreport.Note{
 		{Text: i.problem()},
 		{Label: "The next plan would change", Text: strings.Join(i.Changes, ", ")},
+	}
+	if i.needsTags { // the page names that fix once
+		return notes
 	}
 	for n, fix := range i.Fixes {
 		notes = append(notes, htmlreport.Note{Label: fixLabel(n), Text: fix.Text, Code: fix.Command})

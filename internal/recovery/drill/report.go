@@ -1,6 +1,6 @@
 // Package drill answers "what if this state were lost today?". It compares a state with the one that a recovery
-// finds without it, and reports each instance with its fix. No report contains an attribute value other than the ID of
-// an AWS resource. Run is the entry point.
+// finds without it, and reports each instance with its fix. Without an estate, it rehearses import. No report contains
+// a secret, or a value of the state other than the ID of an AWS resource. Run is the entry point.
 package drill
 
 import (
@@ -52,6 +52,9 @@ type Instance struct {
 	recovery.Instance
 	// RecoveredID is the AWS resource that would wrongly take its place.
 	RecoveredID string `json:"recovered_id,omitempty"`
+	// Proposal is set in a rehearsal of import. ProposedID is the resource of a wrong one.
+	Proposal   Verdict `json:"proposal,omitempty"`
+	ProposedID string  `json:"proposed_id,omitempty"`
 	// Fixes are alternatives, safest first.
 	Fixes    []Fix `json:"fixes,omitempty"`
 	Accepted bool  `json:"accepted,omitempty"`
@@ -67,6 +70,8 @@ type Instance struct {
 	// follows is set if its only fix is that of FollowsFrom. acceptance is the text of the fix that accepts its loss.
 	follows    bool
 	acceptance string
+	// needsTags is set in a rehearsal of import if ownership tags would identify it.
+	needsTags bool
 }
 
 // lost reports whether the instance would not come back whole, or is out of the reach of its state already.
@@ -84,6 +89,8 @@ func (i Instance) class() string {
 // Report is the result of a drill.
 type Report struct {
 	Estates []string `json:"estates"`
+	// Rehearsal is set if the drill has rehearsed import, instead of a recovery by tags.
+	Rehearsal *Rehearsal `json:"import,omitempty"`
 	// Passed is true if every instance comes back or is accepted.
 	Passed bool `json:"passed"`
 	// Counts has the number of instances for each outcome. Accepted ones are counted only as "accepted".

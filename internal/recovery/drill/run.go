@@ -1,6 +1,7 @@
 package drill
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -30,6 +31,8 @@ type Options struct {
 	Estate string
 	// Anywhere includes resources that are bound to another state location.
 	Anywhere bool
+	// IgnoreTags rehearses import as if no resource had ownership tags.
+	IgnoreTags bool
 	// Exceptions are those of the file ExceptionsPath, which may not exist yet.
 	Exceptions     []Exception
 	ExceptionsPath string
@@ -54,7 +57,9 @@ func Run(ctx context.Context, o Options) (report *Report, err error) {
 	}
 	if err == nil {
 		report.Accept(o.Exceptions)
-		err = d.checkUpdates(ctx, report)
+		if !d.rehearses() {
+			err = d.checkUpdates(ctx, report)
+		}
 	}
 	if err == nil {
 		d.advisor(ctx).Advise(report)
@@ -88,7 +93,7 @@ type run struct {
 	state     *tfstate.State
 	resources []inventory.StateResource
 	location  location.Location
-	// names are the estates. The first one applies to provider blocks that set none.
+	// names are the estates. The first one applies to provider blocks that set none. There may be none.
 	names []string
 	// accounts are connected to only to find the estate or a fix.
 	accounts *access.Accounts
@@ -141,7 +146,7 @@ func (d *run) findEstates(ctx context.Context) error {
 	for _, b := range d.settings.Blocks {
 		add(b.Estate)
 	}
-	if len(d.names) == 0 && len(d.resources) > 0 {
+	if len(d.names) == 0 && len(d.resources) > 0 && !d.IgnoreTags {
 		var name string
 		session, err := d.accounts.Assign(ctx, d.resources)
 		if err == nil {
@@ -150,26 +155,26 @@ func (d *run) findEstates(ctx context.Context) error {
 			end()
 		}
 		if err != nil {
-			return fmt.Errorf("cannot read the estate's name from the tags; set it with -estate: %s", awsclient.Message(err))
+			return fmt.Errorf("cannot read the estate's name from the tags; set it with -estate, or add -ignore-tags: %s",
+				awsclient.Message(err))
 		}
 		add(name)
 	}
-	if len(d.names) == 0 {
-		// The location ends with a hash, so no other state is offered the same name.
-		add("estate-" + d.location.ID[strings.LastIndex(d.location.ID, "/")+1:])
-		d.UI.Warn("No estate found", fmt.Sprintf("No resource in the state has ownership tags, and no estate is configured. "+
-			"To install the wrapper and write the tags, run:\n\n  %s\n\n"+
-			"The fixes are for use without the wrapper, and use the name %q. To choose another, use -estate.",
-			d.Commands.Setup("-estate NAME -write"), d.names[0]))
-	}
 	return nil
 }
+
+// rehearses reports whether the drill rehearses import. With an estate it does not, so that a stripped tag fails it.
+func (d *run) rehearses() bool { return d.IgnoreTags || len(d.names) == 0 }
 
 // compare runs the recovery, which gets nothing from the state, and checks its result.
 func (d *run) compare(ctx context.Context) (*Report, error) {
 	owner := d.owner()
 	owner.Anywhere = d.Anywhere
-	recovered, err := d.Recover(ctx, recovery.Options{CLI: d.CLI, Owner: owner})
+	options := recovery.Options{CLI: d.CLI, Owner: owner}
+	if d.rehearses() {
+		options.Matching = &recovery.Matching{IgnoreTags: d.IgnoreTags}
+	}
+	recovered, err := d.Recover(ctx, options)
 	if err != nil {
 		return nil, err
 	}
@@ -182,7 +187,12 @@ func (d *run) compare(ctx context.Context) (*Report, error) {
 	if err != nil {
 		return nil, err
 	}
-	report.Estates = d.names
+	report.Estates = append([]string{}, d.names...)
+	if d.IgnoreTags {
+		report.Rehearsal = &Rehearsal{}
+	} else if d.rehearses() {
+		report.Rehearsal = &Rehearsal{setup: d.Commands.Setup("-estate NAME -tags-only -write")}
+	}
 	return report, nil
 }
 
@@ -216,7 +226,7 @@ func (d *run) checkUpdates(ctx context.Context, report *Report) error {
 }
 
 func (d *run) owner() ownership.Owner {
-	return ownership.Owner{Estate: d.names[0], Location: d.location}
+	return ownership.Owner{Estate: cmp.Or(d.names...), Location: d.location}
 }
 
 func (d *run) advisor(ctx context.Context) Advisor {

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"os"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -118,11 +117,11 @@ func TestEmptyStateDoesNotPass(t *testing.T) {
 func TestEstateOfADrill(t *testing.T) {
 	const plain = `provider "aws" {}`
 	for name, c := range map[string]struct{ main, option, environment, tag, want string }{
-		"option first":      {wrappedTopic, "bank", "port", "shop", "bank shop"},
-		"provider block":    {wrappedTopic, "", "port", "shop", "shop"},
-		"environment":       {plain, "", "port", "shop", "port"},
-		"tags":              {plain, "", "", "shop", "shop"},
-		"none, so invented": {plain, "", "", "-", "estate-[0-9a-z]+"},
+		"option first":   {wrappedTopic, "bank", "port", "shop", "bank shop"},
+		"provider block": {wrappedTopic, "", "port", "shop", "shop"},
+		"environment":    {plain, "", "port", "shop", "port"},
+		"tags":           {plain, "", "", "shop", "shop"},
+		"none":           {plain, "", "", "-", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := enter(t, c.main)
@@ -130,8 +129,8 @@ func TestEstateOfADrill(t *testing.T) {
 			f.aws.Tags[faketopics.ARN("a")] = faketopics.Tags(c.tag, "a", f.binding)
 			t.Setenv(ownership.EstateVariable, c.environment)
 			got := strings.Join(f.run().Estates, " ")
-			if !regexp.MustCompile("^"+c.want+"$").MatchString(got) || (len(f.warnings) > 0) != (c.tag == "-") {
-				t.Errorf("got the estates %q and the warnings %q, want %q", got, f.warnings, c.want)
+			if got != c.want || len(f.warnings) > 0 || (f.asked.Matching != nil) != (c.want == "") {
+				t.Errorf("got the estates %q, the warnings %q and %+v, want %q", got, f.warnings, f.asked.Matching, c.want)
 			}
 		})
 	}

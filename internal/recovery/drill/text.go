@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 )
 
@@ -20,14 +21,14 @@ func (r *Report) Summary() string {
 	}
 	followers, folded := recovery.Followers(failing)
 	var causes []string
-	for _, class := range classes {
-		if n := r.Counts[class.Name]; n > 0 {
+	for _, class := range shownClasses {
+		if n := r.countShown(class.Name); n > 0 {
 			counts = append(counts, fmt.Sprintf("%6d %-9s  %s", n, class.Name, class.Help))
 		}
 		var explanations []string
 		groups := map[string][]Instance{}
 		for _, i := range r.Instances {
-			if !i.fails() || i.class() != class.Name || folded[i.Address] {
+			if !i.fails() || i.shownClass() != class.Name || folded[i.Address] {
 				continue
 			}
 			text := i.problem() + i.advice()
@@ -40,13 +41,17 @@ func (r *Report) Summary() string {
 			causes = append(causes, explain(groups[text], followers))
 		}
 	}
+	if r.Rehearsal != nil {
+		counts = append(counts, "", recovery.Paragraph(0, r.Rehearsal.outlook()))
+	}
 	if at := slices.IndexFunc(r.Instances, Instance.mayBeAccepted); at >= 0 {
 		causes = append(causes, recovery.Paragraph(0, "If an instance need not come back: "+r.Instances[at].acceptance))
 	}
 	if p := r.NextPlan; p != nil && len(p.Errors)+len(p.Actions) > 0 {
 		causes = append(causes, p.Describe("The plan after a recovery"))
 	}
-	return strings.Join(append([]string{strings.Join(counts, "\n")}, causes...), "\n\n")
+	parts := slices.Concat([]string{strings.Join(counts, "\n")}, causes, r.Rehearsal.nextStep())
+	return console.Printable(strings.Join(parts, "\n\n"))
 }
 
 // asCause returns the instance as a root cause if it has a problem or a fix of its own, such as missing tags.
@@ -61,7 +66,7 @@ func explain(group []Instance, followers map[string][]string) string {
 	var lines, following []string
 	for n, i := range group {
 		following = append(following, followers[i.Address]...)
-		line := fmt.Sprintf("%-7s  %s", i.class(), i.Address)
+		line := fmt.Sprintf("%-7s  %s", i.shownClass(), i.Address)
 		if n >= maxListed {
 			continue
 		} else if whole := strings.TrimSpace(line + "  " + i.ids()); recovery.Paragraph(0, whole) == whole || i.ids() == "" {
@@ -71,7 +76,7 @@ func explain(group []Instance, followers map[string][]string) string {
 		}
 	}
 	if more := len(group) - maxListed; more > 0 {
-		lines = append(lines, fmt.Sprintf("%-7s  and %d more (see -json or -html)", group[0].class(), more))
+		lines = append(lines, fmt.Sprintf("%-7s  and %d more (see -json or -html)", group[0].shownClass(), more))
 	}
 	lines = append(lines, recovery.Paragraph(2, group[0].problem()))
 	if len(following) > 0 {
@@ -81,6 +86,9 @@ func explain(group []Instance, followers map[string][]string) string {
 }
 
 func (i Instance) ids() string {
+	if i.ProposedID != "" {
+		return i.ID + ", proposed as " + i.ProposedID
+	}
 	if i.RecoveredID != "" && i.RecoveredID != i.ID {
 		return i.ID + ", recovered as " + i.RecoveredID
 	}
@@ -89,6 +97,9 @@ func (i Instance) ids() string {
 
 // problem makes clear that the consequence is not about today's next apply.
 func (i Instance) problem() string {
+	if i.isUnmatched() {
+		return i.explainMatch()
+	}
 	if i.Consequence == "" {
 		return i.Reason
 	}
@@ -109,6 +120,9 @@ func (i Instance) mayBeAccepted() bool {
 
 // advice returns the lines of the fixes, each after a line break.
 func (i Instance) advice() (out string) {
+	if i.needsTags { // the report names that fix once
+		return ""
+	}
 	for n, fix := range i.Fixes {
 		if n == len(i.Fixes)-1 && i.mayBeAccepted() {
 			continue

@@ -1,0 +1,199 @@
+package drill
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/htmlreport"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+)
+
+// This file has what differs in a drill that rehearses import, and so goes by no ownership tags.
+
+// Rehearsal counts what import would leave to the user. Accepted exceptions are not counted.
+type Rehearsal struct {
+	// Proposed instances are settled by Decisions, each of which takes one import block.
+	Proposed  int `json:"proposed"`
+	Decisions int `json:"decisions"`
+	// WrongProposals are those proposed instances whose resource is not the one in the state.
+	WrongProposals int `json:"wrong_proposals"`
+	// Ambiguous instances need a decision each, without a proposal.
+	Ambiguous int `json:"ambiguous"`
+	// TagsWouldSave is the most instances that ownership tags would add to those that come back. No tags were tried.
+	TagsWouldSave int `json:"tags_would_save"`
+
+	// setup is the command that writes the tags, or "" if the state may have them.
+	setup string
+}
+
+// Verdict tells whether a proposed resource is the one in the state.
+type Verdict string
+
+// The verdicts. An instance has none if its ID does not identify its resource.
+const (
+	RightProposal Verdict = "right"
+	WrongProposal Verdict = "wrong"
+)
+
+// statusClasses divide the missing instances of a rehearsal.
+var statusClasses = []htmlreport.Class{
+	{Name: string(recovery.StatusProposed), Help: "would come back after a decision", Tone: htmlreport.Caution},
+	{Name: string(recovery.StatusAmbiguous), Help: "nothing shows which resource is meant", Tone: htmlreport.Caution},
+	{Name: string(recovery.StatusAbsent), Help: "no resource fits and is free to import", Tone: htmlreport.Bad},
+	{Name: string(recovery.StatusUnknown), Help: "could not be searched for", Tone: htmlreport.Bad},
+}
+
+// shownClasses are the classes of the text and the page, with wrong identifications first.
+var shownClasses = slices.Concat(classes[:1], statusClasses, classes[1:])
+
+// isUnmatched reports whether matching has left the instance without a resource.
+func (i Instance) isUnmatched() bool {
+	return i.Match != nil && !i.Match.IsSettled() && i.Outcome == recovery.Missing
+}
+
+// shownClass is class, with the status in place of "missing".
+func (i Instance) shownClass() string {
+	if i.isUnmatched() && !i.Accepted {
+		return string(i.Match.Status)
+	}
+	return i.class()
+}
+
+func (r *Report) countShown(class string) (n int) {
+	for _, i := range r.Instances {
+		if i.shownClass() == class {
+			n++
+		}
+	}
+	return n
+}
+
+// judgeProposal compares the ID of a proposed resource with the state. Only a decision and a taggable resource are known to
+// have the same ID after an import as after a create.
+func (i *Instance) judgeProposal(id string, want attributes) {
+	if !i.isUnmatched() || i.Match.Status != recovery.StatusProposed || id == "" {
+		return
+	}
+	_, taggable := want["tags"]
+	if equivalent(i.Type, id, i.ID) {
+		i.Proposal = RightProposal
+	} else if taggable || i.Match.Decision == i.Address {
+		i.Proposal, i.ProposedID = WrongProposal, id
+	}
+}
+
+// explainMatch returns why matching has left the instance to the user.
+func (i Instance) explainMatch() string {
+	switch i.Proposal {
+	case RightProposal:
+		return i.Match.Evidence + " The proposal is the right resource."
+	case WrongProposal:
+		return i.Match.Evidence + " The proposal is the WRONG resource, and -accept-proposals would take it."
+	}
+	return i.Match.Evidence
+}
+
+// adviseRehearsal gives the instances that tags would bring back that fix, and counts what import leaves to the user.
+func (a Advisor) adviseRehearsal(r *Report, stored map[string]inventory.StateResource) {
+	fix := Fix{"Ownership tags identify it. To write them, choose a name for the estate:", r.Rehearsal.setup}
+	if fix.Command == "" {
+		fix.Text = "Ownership tags identify it. To check those, run the drill without -ignore-tags."
+	}
+	byAddress, blocks, decisions := map[string]*Instance{}, map[string]bool{}, map[string]bool{}
+	for n := range r.Instances {
+		i := &r.Instances[n]
+		if !i.fails() {
+			continue
+		}
+		byAddress[i.Address] = i
+		// mark does not tag a resource of another estate.
+		if stored[i.address.String()].Taggable && i.Cause != recovery.OtherOwner && (i.isUnmatched() || i.Outcome == Wrong) {
+			i.Fixes, i.needsTags, blocks[configuration.BlockOf(i.address)] = []Fix{fix}, true, true
+		}
+		if i.shownClass() != string(recovery.StatusProposed) {
+			continue
+		}
+		if decisions[i.Match.Decision] = true; i.Match.Decision != i.Address {
+			i.FollowsFrom = i.Match.Decision
+		}
+		if i.Proposal == WrongProposal {
+			r.Rehearsal.WrongProposals++
+		}
+	}
+	for _, i := range byAddress {
+		// A wrong resource is named even if it follows from another problem, unless that is a wrong proposal too.
+		root := byAddress[i.FollowsFrom]
+		i.follows = root != nil && i.Outcome != Wrong && (i.Proposal != WrongProposal || root.Proposal == WrongProposal)
+		if wouldBeSaved(i, byAddress, blocks) {
+			r.Rehearsal.TagsWouldSave++
+		}
+	}
+	r.Rehearsal.Proposed, r.Rehearsal.Decisions = r.countShown(string(recovery.StatusProposed)), len(decisions)
+	r.Rehearsal.Ambiguous = r.countShown(string(recovery.StatusAmbiguous))
+}
+
+// wouldBeSaved reports whether tags identify a failing instance, or one that it follows from. blocks are those of such instances.
+func wouldBeSaved(i *Instance, failing map[string]*Instance, blocks map[string]bool) bool {
+	for steps := 0; i != nil && steps <= len(failing); i, steps = failing[i.FollowsFrom], steps+1 {
+		if i.needsTags || i.isUnmatched() && slices.ContainsFunc(i.Sources, func(block string) bool { return blocks[block] }) {
+			return true
+		}
+	}
+	return false
+}
+
+// decisions returns sentences about the instances that need a decision, or "".
+func (h *Rehearsal) decisions() string {
+	var parts []string
+	if h.Proposed > 0 {
+		parts = append(parts, fmt.Sprintf("%s would settle %d", recovery.Count(h.Decisions, "proposal"), h.Proposed))
+	}
+	if h.Ambiguous > 0 {
+		parts = append(parts, fmt.Sprintf("for %d you would have to choose the resource yourself", h.Ambiguous))
+	}
+	if len(parts) == 0 {
+		return ""
+	}
+	text := recovery.Count(h.Proposed+h.Ambiguous, "instance") + " would need a decision: " + strings.Join(parts, ", and ") + "."
+	if h.WrongProposals > 0 {
+		text += fmt.Sprintf(" The proposed resource is the wrong one for %d.", h.WrongProposals)
+	}
+	return text
+}
+
+// tags returns a sentence about what ownership tags would add, or "".
+func (h *Rehearsal) tags() string {
+	if h.TagsWouldSave == 0 {
+		return ""
+	}
+	return fmt.Sprintf("With ownership tags, up to %d more would come back, with no decision.", h.TagsWouldSave)
+}
+
+// outlook returns what the drill has rehearsed, and its counts.
+func (h *Rehearsal) outlook() string {
+	what := "No estate is configured and no resource has ownership tags, so this drill has rehearsed import."
+	if h.setup == "" {
+		what = "This drill has rehearsed import, with any ownership tags ignored."
+	}
+	return strings.Join(slices.DeleteFunc([]string{what, h.decisions(), h.tags()}, func(s string) bool { return s == "" }), " ")
+}
+
+// nextStep returns the paragraph that names setup, or none.
+func (h *Rehearsal) nextStep() []string {
+	if h == nil || h.setup == "" || h.TagsWouldSave == 0 {
+		return nil
+	}
+	return []string{recovery.Paragraph(0, "To write the tags, choose a name for the estate, such as shop-prod, and run this. "+
+		"Without -tags-only, it also installs the wrapper.") + "\n\n  " + h.setup}
+}
+
+// status returns the words for an instance in the report by type.
+func (i Instance) status() string {
+	if i.Match == nil {
+		return "-"
+	}
+	return strings.TrimSuffix(string(i.Match.Status)+", "+string(i.Proposal), ", ")
+}

@@ -1,0 +1,93 @@
+package drill
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faketopics"
+)
+
+// enterUntagged returns a drill of topics without tags, with what import reports about each. Those that it identifies are
+// in the rebuilt state, as the topic that their ID names.
+func enterUntagged(t *testing.T, results ...recovery.Instance) *fixture {
+	t.Helper()
+	f := enter(t, `provider "aws" {}`)
+	var names []string
+	var found []faketopics.Instance
+	for n, i := range results {
+		name := strings.TrimPrefix(i.Address, "aws_sns_topic.")
+		names, f.aws.Tags[faketopics.ARN(name)] = append(names, name), nil
+		if results[n].ID = faketopics.ARN(i.ID); i.Match.IsSettled() {
+			found = append(found, faketopics.Instance{Block: name, Topic: i.ID})
+		}
+	}
+	f.cli.States["default"] = faketopics.State(names...)
+	f.recovered = recovery.Result{State: []byte(faketopics.VersionedState(t, "y", 1, found...)), Instances: results}
+	return f
+}
+
+func match(name string, status recovery.Status, topic, decision string) recovery.Instance {
+	i := missing(recovery.Ambiguous)
+	if status == recovery.StatusIdentified {
+		i = recovered(recovery.ByArguments)
+	}
+	i.Address, i.ID = "aws_sns_topic."+name, topic
+	i.Match = &recovery.Match{Status: status, Evidence: "The evidence of " + name + "."}
+	if decision != "" {
+		i.Match.Decision = "aws_sns_topic." + decision
+	}
+	return i
+}
+
+func TestRehearsalPassesIfAllAreIdentified(t *testing.T) {
+	f := enterUntagged(t, match("a", recovery.StatusIdentified, "a", ""))
+	report := f.run()
+	text := report.Summary() + string(must(json.Marshal(report)))
+	if !report.Passed || len(report.Warnings) > 0 || strings.Contains(text, " setup ") || !strings.Contains(text, `"estates":[]`) {
+		t.Errorf("%s\n%v", text, report.Warnings)
+	}
+	if m := f.asked.Matching; m == nil || m.AcceptProposals || m.IgnoreTags || m.ForImportBlocks || f.asked.Estate != "" {
+		t.Errorf("the recovery got %+v", f.asked)
+	}
+}
+
+func TestRehearsalCountsAndJudgesDecisions(t *testing.T) {
+	const proposed = recovery.StatusProposed
+	report := enterUntagged(t,
+		match("a", recovery.StatusIdentified, "a", ""), match("b", proposed, "b", "b"), match("c", proposed, "c", "b"),
+		match("d", proposed, "stranger", "b"), match("e", proposed, "e", "e"), match("f", recovery.StatusAmbiguous, "", ""),
+		match("z", recovery.StatusIdentified, "stranger", ""),
+	).run()
+	want := Rehearsal{Proposed: 4, Decisions: 2, WrongProposals: 1, Ambiguous: 1, TagsWouldSave: 6, setup: report.Rehearsal.setup}
+	if report.Passed || *report.Rehearsal != want || report.Counts["missing"] != 5 || report.Counts["wrong"] != 1 {
+		t.Errorf("got %+v and %v", report.Rehearsal, report.Counts)
+	}
+	text := strings.Join(strings.Fields(report.Summary()), " ")
+	rest := text
+	for _, part := range []string{
+		"1 of 7", "5 instances would need a decision: 2 proposals would settle 4", "up to 6 more", "wrong aws_sns_topic.z",
+		"proposed aws_sns_topic.b", "is the right resource", "follows from this: aws_sns_topic.c.",
+		"proposed as " + faketopics.ARN("stranger"), "WRONG", "ambiguous aws_sns_topic.f", "setup -estate NAME",
+	} {
+		var found bool
+		if _, rest, found = strings.Cut(rest, part); !found || strings.Contains(text, " mark ") {
+			t.Fatalf("%q is missing or out of order:\n%s", part, report.Summary())
+		}
+	}
+	byType := report.ByType(nil)
+	if !strings.Contains(byType, "| proposed, wrong | 1 |") || strings.Contains(byType, "aws_sns_topic.") || strings.Contains(byType, "arn:") {
+		t.Error(byType)
+	}
+}
+
+func TestIgnoreTagsRehearsesImportInAnEstate(t *testing.T) {
+	f := enter(t, wrappedTopic)
+	f.IgnoreTags = true
+	f.recovers("", match("a", recovery.StatusAmbiguous, "", ""))
+	text := f.run().Summary()
+	if m := f.asked.Matching; m == nil || !m.IgnoreTags || strings.Contains(text, " setup ") || !strings.Contains(text, "1 ambiguous") {
+		t.Errorf("the recovery got %+v:\n%s", m, text)
+	}
+}

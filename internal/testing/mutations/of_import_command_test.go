@@ -1,0 +1,52 @@
+package mutations
+
+var ofImportCommand = []mutation{
+	{
+		breaks: "import: a proposal gets an import block that is not commented out", file: "internal/command/importreport/blocks.go",
+		old: `return commentOut(Block(address, target))`,
+		new: `return Block(address, target)`,
+		dir: "internal/command/importreport", tests: []string{"TestOnlySettledInstancesAreImported"},
+	},
+	{
+		breaks: "import: an instance that an import would replace gets a block", file: "internal/command/importreport/report.go",
+		old: ` && i.Match.NoBlock == "" && isSet(`,
+		new: ` && isSet(`,
+		dir: "internal/command/importreport", tests: []string{"TestOnlySettledInstancesAreImported"},
+	},
+	{
+		breaks: "import: a live value looks like a block to uncomment", file: "internal/command/importreport/blocks.go",
+		old: `strings.ReplaceAll(console.Printable(text), "\n", ` + "`\\n`)",
+		new: `console.Printable(text)`,
+		dir: "internal/command/importreport", tests: []string{"TestLiveValuesCannotAddOrChangeABlock"},
+	},
+	{
+		breaks: "import: an empty file passes for a state to exclude", file: "internal/command/import.go",
+		old: `if err == nil && !slices.ContainsFunc(state.Objects,`,
+		new: `if false && !slices.ContainsFunc(state.Objects,`,
+		dir: "internal/command", tests: []string{"TestImportRejectsBadOptions"},
+	},
+	{
+		breaks: "import: the next round empties the file of the answers", file: "internal/command/import_steps.go",
+		old: `+ " >> " +`,
+		new: `+ " > " +`,
+		dir: "internal/command", tests: []string{"TestNextRoundAppendsToTheFileOfThisOne"},
+	},
+	{
+		breaks: "import: the steps apply import blocks to an unrelated state", file: "internal/command/import_steps.go",
+		old: `storedstate.Unrelated, storedstate.Unreadable`,
+		new: `storedstate.Unreadable`,
+		dir: "internal/command", tests: []string{"TestStepsOfImport"},
+	},
+	{
+		breaks: "import: the drill of an estate goes by names", file: "internal/recovery/drill/run.go",
+		old: `return d.IgnoreTags || len(d.names) == 0`,
+		new: `return true`,
+		dir: "internal/recovery/drill", tests: []string{"TestEstateOfADrill"},
+	},
+	{
+		breaks: "import: the drill takes a wrong proposal for right", file: "internal/recovery/drill/rehearsal.go",
+		old: `if equivalent(i.Type, id, i.ID) {`,
+		new: `if true {`,
+		dir: "internal/recovery/drill", tests: []string{"TestRehearsalCountsAndJudgesDecisions"},
+	},
+}
