@@ -14,6 +14,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
@@ -23,6 +24,16 @@ type Source interface {
 	List(ctx context.Context, typeName, region string) (Listing, error)
 	Search(ctx context.Context, typeName, region string, argument func(string) (string, bool)) ([]string, error)
 	IsNameFree(ctx context.Context, typeName, region, name string) bool
+
+	// ListAll returns the account's own resources of a type, whatever their tags. scope has the values of the arguments
+	// that narrow the listing.
+	ListAll(ctx context.Context, typeName, region string, scope map[string]string) ([]Item, error)
+	// ListTagged returns, by ARN, what the tagging API lists with all these tags. It may include other types.
+	ListTagged(ctx context.Context, typeName, region string, tags map[string]string) (map[string]map[string]string, error)
+	// ReadTags returns all tags of resources by EC2 ID or ARN. It may omit a resource that has none.
+	ReadTags(ctx context.Context, typeName, region string, names []string) (map[string]map[string]string, error)
+	// IsManagedByAWS asks the service whether the resource with an id attribute is AWS's own.
+	IsManagedByAWS(ctx context.Context, typeName, region, id string) (bool, error)
 }
 
 // Resolver answers which live resource a resource instance is. Whether a state may adopt that resource is the caller's
@@ -39,6 +50,8 @@ type Resolver struct {
 
 	// searched is filled by readCandidate.
 	searched sync.Map
+	// matching has the listings and reads of Candidates, ReadCandidate and ReadReferenced.
+	matching memo.Cache
 }
 
 // Query describes a resource instance. Only Type is required.

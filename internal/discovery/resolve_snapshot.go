@@ -70,3 +70,23 @@ func (*Snapshot) IsNameFree(context.Context, string, string, string) bool { retu
 func (*Snapshot) Search(context.Context, string, string, func(string) (string, bool)) ([]string, error) {
 	return nil, ErrUnsupported
 }
+
+// ListAll implements Source. It supports no type.
+func (*Snapshot) ListAll(context.Context, string, string, map[string]string) ([]Item, error) {
+	return nil, ErrUnsupported
+}
+
+// ListTagged implements Source. It supports no type, because a snapshot may have only the resources of some estates.
+func (*Snapshot) ListTagged(context.Context, string, string, map[string]string) (map[string]map[string]string, error) {
+	return nil, ErrUnsupported
+}
+
+// ReadTags implements Source. It supports no type.
+func (*Snapshot) ReadTags(context.Context, string, string, []string) (map[string]map[string]string, error) {
+	return nil, ErrUnsupported
+}
+
+// IsManagedByAWS implements Source. It supports no type.
+func (*Snapshot) IsManagedByAWS(context.Context, string, string, string) (bool, error) {
+	return false, ErrUnsupported
+}

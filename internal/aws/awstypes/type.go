@@ -42,6 +42,16 @@ type Type struct {
 	// KeepsRevisions is set if skip_destroy serves to keep earlier revisions, which must not be adopted.
 	KeepsRevisions bool `yaml:"keeps_revisions"`
 
+	// Finding a resource that has no ownership tags.
+
+	// Unique has the sets of top-level arguments whose values AWS keeps unique together within an account and region, so
+	// that a second create with them fails or returns the same resource. It is for types whose arguments give no import ID.
+	Unique [][]string `yaml:"unique"`
+	// Candidates are queries that return every resource that a block may describe. The first whose arguments are set applies.
+	Candidates []*Listing `yaml:"candidates"`
+	// ListsAll is set if the type's list resource is known to skip no resource.
+	ListsAll bool `yaml:"lists_all"`
+
 	// Writing tags.
 
 	// TagUpdate is what a change of tags does. If it is not known, the service's tag call is tried before an update.
@@ -122,6 +132,19 @@ type DataSource struct {
 	ImportID string `yaml:"import_id"`
 	// Earlier is the query for releases that lack this data source.
 	Earlier *DataSource `yaml:"earlier"`
+}
+
+// Listing is a query to a data source of hashicorp/aws that lists resources.
+type Listing struct {
+	// Name, Arguments and ForEach are as in a DataSource.
+	Name      string `yaml:"name"`
+	Arguments string `yaml:"arguments"`
+	ForEach   string `yaml:"for_each"`
+	// ImportID, ARN and Attributes describe a resource, and are filled with the attributes of the result. One of the first
+	// two is enough.
+	ImportID   string            `yaml:"import_id"`
+	ARN        string            `yaml:"arn"`
+	Attributes map[string]string `yaml:"attributes"`
 }
 
 // IsSearch reports whether the query returns candidates, and not the one resource that the arguments determine.

@@ -571,7 +571,12 @@ aws_default_security_group:
   arn: [{format: 'ec2:security-group/{id}', import_id: '{id}'}]
   id_prefix: sg
   search: default_security_group
-aws_default_subnet: {arn: [{format: 'ec2:subnet/{id}', import_id: '{id}'}], id_prefix: subnet, search: default_subnet}
+  unique: [[vpc_id]]
+aws_default_subnet:
+  arn: [{format: 'ec2:subnet/{id}', import_id: '{id}'}]
+  id_prefix: subnet
+  search: default_subnet
+  unique: [[availability_zone]]
 # Importing it crashes hashicorp/aws 6.46.
 aws_default_vpc:
   arn: [{format: 'ec2:vpc/{id}', import_id: '{id}'}]
@@ -748,6 +753,7 @@ aws_efs_replication_configuration: {import_id: '{source_file_system_id}', parent
 aws_egress_only_internet_gateway:
   arn: [{format: 'ec2:egress-only-internet-gateway/{id}', import_id: '{id}'}]
   id_prefix: eigw
+  unique: [[vpc_id]]
 aws_eip:
   arn: [{format: 'ec2:elastic-ip/{allocation}', import_id: '{allocation}'}]
   id_prefix: eipalloc
@@ -1033,6 +1039,7 @@ aws_internet_gateway:
   arn: [{format: 'ec2:internet-gateway/{id}', import_id: '{id}'}]
   id_prefix: igw
   tag_update: plain
+  unique: [[vpc_id]]
 aws_internet_gateway_attachment:
   import_id: '{internet_gateway_id}:{vpc_id}'
   parent: aws_internet_gateway
@@ -1157,12 +1164,16 @@ aws_launch_template:
   id_prefix: lt
   tag_update: direct_only
   unique_with: name
+  unique: [[name]]
 # Its update always waits for the load balancer, so tag_update is not plain.
-aws_lb: {arn: [{format: 'elasticloadbalancing:loadbalancer/{kind}/{name}/{id}', import_id: '{arn}'}]}
+aws_lb:
+  arn: [{format: 'elasticloadbalancing:loadbalancer/{kind}/{name}/{id}', import_id: '{arn}'}]
+  unique: [[name]]
 aws_lb_cookie_stickiness_policy: {state_id: '{load_balancer}:{lb_port}:{name}'}
 aws_lb_listener:
   arn: [{format: 'elasticloadbalancing:listener/{kind}/{balancer}/{balancer_id}/{id}', import_id: '{arn}'}]
   tag_update: plain
+  unique: [[load_balancer_arn, port]]
 aws_lb_listener_certificate:
   import_id: '{listener_arn}_{certificate_arn}'
   parent: aws_lb_listener
@@ -1171,16 +1182,21 @@ aws_lb_listener_rule:
   arn:
     - {format: 'elasticloadbalancing:listener-rule/{kind}/{balancer}/{balancer_id}/{listener}/{id}', import_id: '{arn}'}
   tag_update: plain
+  unique: [[listener_arn, priority]]
 aws_lb_ssl_negotiation_policy: {state_id: '{load_balancer}:{lb_port}:{name}'}
 # Its update resends settings, so tag_update is not plain.
-aws_lb_target_group: {arn: [{format: 'elasticloadbalancing:targetgroup/{name}/{id}', import_id: '{arn}'}]}
+aws_lb_target_group:
+  arn: [{format: 'elasticloadbalancing:targetgroup/{name}/{id}', import_id: '{arn}'}]
+  unique: [[name]]
 aws_lb_target_group_attachment:
   state_id: '{target_group_arn},{target_id}[,{port}][,{availability_zone}]'
   key: '{target_group_arn} {target_id}[ {port}]'
   parent: aws_lb_target_group
   parent_id: '{target_group_arn}'
   create: idempotent
-aws_lb_trust_store: {arn: [{format: 'elasticloadbalancing:truststore/{name}/{id}', import_id: '{arn}'}]}
+aws_lb_trust_store:
+  arn: [{format: 'elasticloadbalancing:truststore/{name}/{id}', import_id: '{arn}'}]
+  unique: [[name]]
 aws_lb_trust_store_revocation:
   parent: aws_lb_trust_store
   parent_id: '{trust_store_arn}'
@@ -1251,7 +1267,10 @@ aws_mskconnect_connector: {listed_id: '{arn}'}
 aws_mskconnect_custom_plugin: {listed_id: '{arn}'}
 aws_mskconnect_worker_configuration: {listed_id: '{arn}'}
 aws_mwaa_environment: {listed_id: '{name}'}
-aws_nat_gateway: {arn: [{format: 'ec2:natgateway/{id}', import_id: '{id}'}], id_prefix: nat}
+aws_nat_gateway:
+  arn: [{format: 'ec2:natgateway/{id}', import_id: '{id}'}]
+  id_prefix: nat
+  unique: [[allocation_id]]
 aws_nat_gateway_eip_association: {import_id: '{nat_gateway_id},{allocation_id}'}
 aws_neptune_cluster: {arn: [{format: 'rds:cluster:{cluster_identifier}', import_id: '{cluster_identifier}'}]}
 aws_neptune_cluster_endpoint: {listed_id: '{cluster_identifier}:{cluster_endpoint_identifier}'}
@@ -1676,7 +1695,10 @@ aws_schemas_discoverer: {arn: [{format: 'schemas:discoverer/{id}', import_id: '{
 aws_schemas_registry: {listed_id: '{name}'}
 aws_schemas_registry_policy: {import_id: '{registry_name}'}
 aws_schemas_schema: {listed_id: '{name}/{registry_name}'}
-aws_secretsmanager_secret: {arn: [{format: 'secretsmanager:secret:{id...}', import_id: '{arn}'}], tag_update: plain}
+aws_secretsmanager_secret:
+  arn: [{format: 'secretsmanager:secret:{id...}', import_id: '{arn}'}]
+  tag_update: plain
+  unique: [[name]]
 aws_secretsmanager_secret_policy: {import_id: '{secret_arn}', parent: aws_secretsmanager_secret, create: idempotent}
 aws_secretsmanager_secret_rotation:
   import_id: '{secret_id}'
@@ -1700,7 +1722,12 @@ aws_secretsmanager_secret_version:
   create: idempotent
   recreated: 'another version is made, and is the current one from then on'
 aws_secretsmanager_tag: {import_id: '{secret_id},{key}'}
-aws_security_group: {arn: [{format: 'ec2:security-group/{id}', import_id: '{id}'}], id_prefix: sg, tag_update: plain, unique_with: name}
+aws_security_group:
+  arn: [{format: 'ec2:security-group/{id}', import_id: '{id}'}]
+  id_prefix: sg
+  tag_update: plain
+  unique_with: name
+  unique: [[vpc_id, name]]
 aws_security_group_rule:
   import_id: '{security_group_id}_{type}_{protocol}_{from_port}_{to_port}[_{cidr_blocks}][_{ipv6_cidr_blocks}][_{prefix_list_ids}][_{source_security_group_id}][_{self?}]'
   parent: aws_security_group
@@ -1885,7 +1912,11 @@ aws_storagegateway_tape_pool: {listed_id: '{arn}'}
 aws_storagegateway_upload_buffer: {import_id: '{gateway_arn}:{disk_id}'}
 aws_storagegateway_working_storage: {import_id: '{gateway_arn}:{disk_id}'}
 # Its update can change an IPv6 block that is not in the configuration, so tag_update is not plain.
-aws_subnet: {arn: [{format: 'ec2:subnet/{id}', import_id: '{id}'}], id_prefix: subnet, unique_with: cidr_block}
+aws_subnet:
+  arn: [{format: 'ec2:subnet/{id}', import_id: '{id}'}]
+  id_prefix: subnet
+  unique_with: cidr_block
+  unique: [[vpc_id, cidr_block], [vpc_id, ipv6_cidr_block]]
 aws_swf_domain: {listed_id: '{name}'}
 aws_synthetics_canary: {listed_id: '{name}'}
 aws_synthetics_group: {listed_id: '{name}'}

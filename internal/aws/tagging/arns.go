@@ -48,7 +48,18 @@ func Read(ctx context.Context, s *awsclient.Session, arns []string) (map[string]
 	for id, tags := range byID {
 		out[ids[id]] = tags
 	}
-	for batch := range slices.Chunk(others, ReadAtOnce) {
+	listed, err := Listed(ctx, s, others)
+	if err != nil {
+		return nil, err
+	}
+	maps.Copy(out, listed)
+	return out, nil
+}
+
+// Listed returns the tags that the tagging API has for resources in the session's region, by ARN.
+func Listed(ctx context.Context, s *awsclient.Session, arns []string) (map[string]map[string]string, error) {
+	out := map[string]map[string]string{}
+	for batch := range slices.Chunk(arns, ReadAtOnce) {
 		found, err := resources(ctx, s, &resourcegroupstaggingapi.GetResourcesInput{ResourceARNList: batch})
 		if err != nil {
 			return nil, err

@@ -43,6 +43,21 @@ func Resources(ctx context.Context, s *awsclient.Session, estates []string) (map
 	return out, nil
 }
 
+// Matching is Resources for the resources that have all these tags. resourceType is a service, optionally with a kind of
+// resource as in "ec2:vpc", or "" for all.
+func Matching(
+	ctx context.Context, s *awsclient.Session, resourceType string, tags map[string]string,
+) (map[string]map[string]string, error) {
+	in := &resourcegroupstaggingapi.GetResourcesInput{ResourcesPerPage: aws.Int32(resourcesPage)}
+	if resourceType != "" {
+		in.ResourceTypeFilters = []string{resourceType}
+	}
+	for _, key := range slices.Sorted(maps.Keys(tags)) {
+		in.TagFilters = append(in.TagFilters, types.TagFilter{Key: &key, Values: []string{tags[key]}})
+	}
+	return resources(ctx, s, in)
+}
+
 func resources(ctx context.Context, s *awsclient.Session, in *resourcegroupstaggingapi.GetResourcesInput) (map[string]map[string]string, error) {
 	out := map[string]map[string]string{}
 	p := resourcegroupstaggingapi.NewGetResourcesPaginator(taggingClient(s), in)

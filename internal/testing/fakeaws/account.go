@@ -60,6 +60,8 @@ type Resource struct {
 	Attributes, Tags map[string]string
 	Parent           *Resource
 	Creator          Caller
+	// IsDefault marks what AWS makes with an account or a VPC, and IsManagedByAWS what a service keeps for itself.
+	IsDefault, IsManagedByAWS bool
 }
 
 // Write is an entry of the journal.

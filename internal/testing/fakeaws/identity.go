@@ -41,6 +41,8 @@ func fakeImportID(in *tfplugin5.ImportResourceState_Request) string {
 	format, values := Types[in.TypeName].id, upstream.ObjectOf(data.IdentityData)
 	if values["id"] != nil {
 		format = "{id}"
+	} else if values["arn"] != nil {
+		format = "{arn}"
 	}
 	return awstypes.Fill(format+"[@{region}]", values.IDPart)
 }

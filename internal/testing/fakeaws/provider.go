@@ -84,7 +84,13 @@ func (p Provider) Call(ctx context.Context, method string, in, out proto.Message
 	case "ReadDataSource":
 		q := as[*tfplugin5.ReadDataSource_Request](in)
 		config := FromWire(q.Config, all.DataSourceSchemas[q.TypeName].Block)
-		if r := p.lookUp(q.TypeName, config); r != nil {
+		r := p.lookUp(q.TypeName, config)
+		if name := StringOf(config, "name"); name != "" {
+			r = p.named(q.TypeName, name, StringOf(config, "region"))
+		}
+		if config.Type().HasAttribute("name") && p.ListError != nil {
+			as[*tfplugin5.ReadDataSource_Response](out).Diagnostics = errorDiagnostics(p.ListError)
+		} else if r != nil {
 			as[*tfplugin5.ReadDataSource_Response](out).State = ToWire(r.readInto(config))
 		} else {
 			as[*tfplugin5.ReadDataSource_Response](out).Diagnostics = errorDiagnostics(errors.New("no matching resource found"))
@@ -107,6 +113,9 @@ func (p Provider) Forward(method string, stream grpc.ServerStream) error {
 		return stream.SendMsg(in)
 	}
 	err := proto.Unmarshal(in.Data, q)
+	if p.ListError != nil {
+		return stream.SendMsg(&upstream.Frame{Data: must(proto.Marshal(&tfplugin5.ListResource_Event{Diagnostic: errorDiagnostics(p.ListError)}))})
+	}
 	for _, r := range p.Resources {
 		if r.TypeName == q.TypeName {
 			value := r.readInto(cty.ObjectVal(NullAttributes(p.schemas.Block(q.TypeName))))
@@ -127,9 +136,9 @@ func (r *Resource) readInto(state cty.Value) cty.Value {
 	values := state.AsValueMap()
 	for name, v := range values {
 		switch {
-		case name == "tags" && v.IsNull() && len(r.Tags) == 0:
+		case name == "tags" && v.IsNull() && len(r.visibleTags()) == 0:
 		case name == "tags", name == "tags_all":
-			values[name] = tagsValue(r.Tags)
+			values[name] = tagsValue(r.visibleTags())
 		case hasFlag(r.TypeName, name, "unreadable") && v.IsKnown():
 		case r.Attributes[name] == "", name == "value" && values["has_value_wo"] == cty.True:
 			values[name] = cty.NullVal(v.Type())

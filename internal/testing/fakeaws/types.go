@@ -59,7 +59,7 @@ var Types = map[string]Type{
 	"aws_subnet": {
 		attributes: "vpc_id:required,replace cidr_block:replace", id: "subnet-{n}", arn: "ec2" + regional + "subnet/{id}",
 	},
-	"aws_instance": {attributes: "ami:replace instance_type", id: "i-{n}", arn: "ec2" + regional + "instance/{id}"},
+	"aws_instance": {attributes: "ami:replace instance_type subnet_id:replace", id: "i-{n}", arn: "ec2" + regional + "instance/{id}"},
 	"aws_launch_template": {
 		attributes: "image_id", id: "lt-{n}", arn: "ec2" + regional + "launch-template/{id}", restarts: true,
 	},
@@ -69,7 +69,27 @@ var Types = map[string]Type{
 		id:         "{route_table_id}_{destination_cidr_block}", parent: "route_table_id", Untaggable: true,
 	},
 	"aws_vpc_security_group_ingress_rule": {
-		attributes: "cidr_ipv4 description", id: "sgr-{n}", arn: "ec2" + regional + "security-group-rule/{id}", framework: true,
+		attributes: "security_group_id:replace ip_protocol from_port to_port cidr_ipv4 referenced_security_group_id description",
+		id:         "sgr-{n}", arn: "ec2" + regional + "security-group-rule/{id}", framework: true,
+	},
+	"aws_security_group": {
+		attributes: generatedName + "vpc_id:replace description:replace", id: "sg-{n}", arn: "ec2" + regional + "security-group/{id}",
+	},
+	"aws_internet_gateway": {attributes: "vpc_id", id: "igw-{n}", arn: "ec2" + regional + "internet-gateway/{id}"},
+	"aws_eip":              {attributes: "domain:replace instance", id: "eipalloc-{n}", arn: "ec2" + regional + "elastic-ip/{id}"},
+	"aws_nat_gateway": {
+		attributes: "subnet_id:replace allocation_id:replace", id: "nat-{n}", arn: "ec2" + regional + "natgateway/{id}",
+	},
+	"aws_route_table_association": {
+		attributes: "subnet_id:replace gateway_id:replace route_table_id:required", id: "{subnet_id}{gateway_id}/{route_table_id}",
+		parent: "route_table_id", Untaggable: true,
+	},
+	"aws_ebs_volume": {
+		attributes: "availability_zone:required,replace size type kms_key_id:replace", id: "vol-{n}", arn: "ec2" + regional + "volume/{id}",
+	},
+	"aws_lb_target_group": {
+		attributes: generatedName + "vpc_id:replace port:replace protocol:replace",
+		id:         "arn:aws:elasticloadbalancing" + regional + "targetgroup/{name}/{n}", identity: "arn", list: "region",
 	},
 	"aws_vpc_peering_connection": {attributes: "peer_vpc_id:replace", id: "pcx-{n}"},
 	"aws_vpc_peering_connection_accepter": {
@@ -213,6 +233,7 @@ func fakeSchemas(prefix string) *upstream.Schemas {
 		Provider: fakeSchema(parseFlags("region")), ResourceSchemas: map[string]*tfplugin5.Schema{},
 		DataSourceSchemas: map[string]*tfplugin5.Schema{"aws_vpc": fakeSchema(parseFlags("id:required cidr_block:computed tags:map,computed"))},
 	}
+	all.DataSourceSchemas["aws_lb_target_group"] = fakeSchema(parseFlags("name arn:computed id:computed region"))
 	all.ListResourceSchemas = map[string]*tfplugin5.Schema{}
 	for typeName, attributes := range fakeFlags() {
 		if list := Types[typeName].list; list != "" {

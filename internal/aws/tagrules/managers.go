@@ -1,0 +1,77 @@
+package tagrules
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// manager is a tag that another tool or service puts on the resources that it creates.
+type manager struct {
+	// key is the tag's key. If it ends with a slash, the rest of the key names the manager, and otherwise the value does.
+	key string
+	// value is the only value that counts, if it is set.
+	value string
+	// phrase has %s in place of the name, if there is one.
+	phrase string
+}
+
+// managers are ordered from the most specific: Beanstalk and Service Catalog work through CloudFormation, and node groups
+// through Auto Scaling. Tags that AWS or a controller adds to a resource that a user made do not belong here. Examples are
+// AmazonECSManaged, karpenter.sh/discovery, and kubernetes.io/cluster/NAME with the value "shared".
+var managers = []manager{
+	{key: "elasticbeanstalk:environment-name", phrase: "the Elastic Beanstalk environment %s"},
+	{key: "aws:servicecatalog:provisionedProductArn", phrase: "the Service Catalog product %s"},
+	{key: "aws:cloudformation:stack-name", phrase: "the CloudFormation stack %s"},
+	{key: "aws:cloudformation:stack-id", phrase: "the CloudFormation stack %s"},
+	{key: "eks:nodegroup-name", phrase: "the EKS node group %s"},
+	{key: "karpenter.sh/nodepool", phrase: "the Karpenter node pool %s"},
+	{key: "karpenter.sh/provisioner-name", phrase: "the Karpenter provisioner %s"},
+	{key: "karpenter.k8s.aws/ec2nodeclass", phrase: "the Karpenter node class %s"},
+	{key: "karpenter.k8s.aws/cluster", phrase: "Karpenter in the cluster %s"},
+	{key: "aws:autoscaling:groupName", phrase: "the Auto Scaling group %s"},
+	{key: "aws:elasticmapreduce:job-flow-id", phrase: "the EMR cluster %s"},
+	{key: "aws:cloud9:environment", phrase: "the Cloud9 environment %s"},
+	{key: "aws:ec2spot:fleet-request-id", phrase: "the Spot Fleet %s"},
+	{key: "aws:ec2:fleet-id", phrase: "the EC2 Fleet %s"},
+	{key: "aws:eks:cluster-name", phrase: "the EKS cluster %s"},
+	{key: "eks:eks-cluster-name", phrase: "the EKS cluster %s"},
+	{key: "aws:backup:source-resource", phrase: "AWS Backup"},
+	{key: "aws:dlm:lifecycle-policy-id", phrase: "the Data Lifecycle Manager policy %s"},
+	{key: "aws:secretsmanager:owningService", phrase: "the AWS service %s"},
+	{key: "GuardDutyManaged", value: "true", phrase: "GuardDuty"},
+	{key: "elbv2.k8s.aws/cluster", phrase: "the AWS Load Balancer Controller of the cluster %s"},
+	{key: "ingress.k8s.aws/stack", phrase: "the AWS Load Balancer Controller, for the ingress %s"},
+	{key: "service.k8s.aws/stack", phrase: "the AWS Load Balancer Controller, for the service %s"},
+	{key: "CSIVolumeName", phrase: "the EBS CSI driver, for the volume %s"},
+	{key: "CSIVolumeSnapshotName", phrase: "the EBS CSI driver, for the snapshot %s"},
+	{key: "ebs.csi.aws.com/cluster", phrase: "the EBS CSI driver"},
+	{key: "efs.csi.aws.com/cluster", phrase: "the EFS CSI driver"},
+	{key: "node.k8s.amazonaws.com/instance_id", phrase: "the VPC CNI plugin of the node %s"},
+	{key: "services.k8s.aws/controller-version", phrase: "AWS Controllers for Kubernetes"},
+	{key: "crossplane-name", phrase: "the Crossplane resource %s"},
+	{key: "sigs.k8s.io/cluster-api-provider-aws/cluster/", value: "owned", phrase: "Cluster API, for the cluster %s"},
+	{key: "kops.k8s.io/instancegroup", phrase: "the kOps instance group %s"},
+	{key: "kubernetes.io/service-name", phrase: "the Kubernetes service %s"},
+	{key: "kubernetes.io/created-for/pv/name", phrase: "the Kubernetes volume %s"},
+	{key: "kubernetes.io/cluster/", value: "owned", phrase: "the Kubernetes cluster %s"},
+}
+
+// OtherManager returns a noun phrase for the tool or service that a resource's tags name as its manager, or "". A tag
+// whose key the configuration sets itself is no evidence.
+func OtherManager(live, configured map[string]string) string {
+	keys := slices.Sorted(maps.Keys(live))
+	for _, m := range managers {
+		for _, key := range keys {
+			name, matches := live[key], key == m.key
+			if strings.HasSuffix(m.key, "/") {
+				name, matches = strings.CutPrefix(key, m.key)
+			}
+			if _, own := configured[key]; matches && !own && (m.value == "" || m.value == live[key]) {
+				return strings.Replace(m.phrase, "%s", strconv.Quote(name), 1)
+			}
+		}
+	}
+	return ""
+}

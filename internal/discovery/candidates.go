@@ -1,0 +1,264 @@
+package discovery
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/vmihailenco/msgpack/v5"
+	"github.com/zclconf/go-cty/cty"
+	"github.com/zclconf/go-cty/cty/convert"
+	ctymsgpack "github.com/zclconf/go-cty/cty/msgpack"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
+)
+
+// Candidate is a live resource that an instance may be, whatever its tags.
+type Candidate struct {
+	// Name is its ID, name or ARN, and is unique within its type and region.
+	Name string
+	// Listed has the attributes that the listing gives, in the resource's schema. One that is null is known to be unset,
+	// and one that is missing is not known. It may be nil.
+	Listed upstream.Object
+	// IsDefault is set if AWS made the resource by itself, like the main route table of a VPC.
+	IsDefault bool
+
+	// importID is "" if Name is an ARN from which the ID has to be derived.
+	importID string
+}
+
+// Candidates is the result of a listing. Callers share it and must not modify it.
+type Candidates struct {
+	All []*Candidate
+	// Complete is set if the listing cannot have missed a resource that has the parent and the name of the query.
+	Complete bool
+}
+
+// Candidates lists the resources that an instance may be. It narrows the listing only by the known arguments that give
+// the parent or the name, because any other may have drifted. Queries that lead to the same listing get the same result.
+// The error is ErrUnsupported if the type has no listing, and ErrUnknownArgument if each needs a value that is not known.
+func (r *Resolver) Candidates(ctx context.Context, q Query) (*Candidates, error) {
+	if upstream.IsUnknown(q.Config["region"]) {
+		return nil, fmt.Errorf("%w: region", ErrUnknownArgument)
+	}
+	if _, err := r.Provider.Schemas.Load(); err != nil {
+		return nil, err
+	}
+	reason := fmt.Errorf("%w: %s", ErrUnsupported, q.Type)
+	for _, list := range []func(context.Context, Query) (*Candidates, error){
+		r.fromService, r.fromUniqueKey, r.fromTable, r.fromSearch, r.fromListResource, r.fromTaggingAPI,
+	} {
+		switch all, err := list(ctx, q); {
+		case errors.Is(err, ErrUnknownArgument):
+			reason = err
+		case err == nil:
+			return r.withPrefix(q, all), nil
+		case !errors.Is(err, ErrUnsupported):
+			return nil, err
+		}
+	}
+	return nil, reason
+}
+
+// remember returns what load returned for a query's type and region and a key.
+func remember[T any](ctx context.Context, r *Resolver, q Query, key string, load func() (T, error)) (T, error) {
+	return memo.GetContext(ctx, &r.matching, q.Type+"\x00"+q.Region+"\x00"+key, load)
+}
+
+// nameArguments are the arguments for which hashicorp/aws generates a value from NAME_prefix.
+var nameArguments = []string{"name", "bucket", "key_name", "identifier", "cluster_identifier", "node_group_name"}
+
+// withPrefix leaves out the candidates whose names are known not to begin with the configured prefix.
+func (r *Resolver) withPrefix(q Query, all *Candidates) *Candidates {
+	for _, argument := range nameArguments {
+		prefix := strings.ToLower(q.Config.GetString(argument + "_prefix"))
+		if prefix == "" || !upstream.IsNull(q.Config[argument]) && q.Config.GetString(argument) != "" {
+			continue
+		}
+		key := fmt.Sprintf("%p %s", all, argument)
+		names := memo.Value(&r.matching, key, func() (names []string) {
+			for _, c := range all.All {
+				names = append(names, strings.ToLower(c.Listed.GetString(argument)))
+			}
+			return names
+		})
+		return memo.Value(&r.matching, key+" "+prefix, func() *Candidates {
+			out := &Candidates{Complete: all.Complete}
+			for i, name := range names {
+				if name == "" || strings.HasPrefix(name, prefix) {
+					out.All = append(out.All, all.All[i])
+				}
+			}
+			return out
+		})
+	}
+	return all
+}
+
+// fromService lists a type through its service's own API.
+func (r *Resolver) fromService(ctx context.Context, q Query) (*Candidates, error) {
+	how, ok := listers[awstypes.Name(q.Type)]
+	if !ok {
+		return nil, ErrUnsupported
+	}
+	scope, err := how.scopeOf(q.Config)
+	if err != nil {
+		return nil, err
+	}
+	return remember(ctx, r, q, fmt.Sprintf("service %q", scope), func() (*Candidates, error) {
+		items, err := r.Source.ListAll(ctx, q.Type, q.Region, scope)
+		if err != nil {
+			return nil, err
+		}
+		return r.candidatesOf(q, items, !slices.ContainsFunc(items, func(item Item) bool { return item.Unreadable })), nil
+	})
+}
+
+// fromSearch runs a type's search with only the arguments that it needs.
+func (r *Resolver) fromSearch(ctx context.Context, q Query) (*Candidates, error) {
+	how, ok := searches[r.Describe(q.Type).Search]
+	if !ok {
+		return nil, ErrUnsupported
+	}
+	needs, given := strings.Fields(how.needs), map[string]string{}
+	for _, name := range needs {
+		value, known := q.Config.IDPart(name)
+		_, prefixKnown := q.Config.IDPart(name + "_prefix")
+		switch {
+		case slices.Contains(needs, name+"_prefix") && (!known || !prefixKnown):
+			value = AnyName
+		case !known && !strings.HasSuffix(name, "_prefix"):
+			return nil, fmt.Errorf("%w: %s", ErrUnknownArgument, name)
+		}
+		given[name] = value
+	}
+	return remember(ctx, r, q, fmt.Sprintf("search %q", given), func() (*Candidates, error) {
+		ids, err := r.Source.Search(ctx, q.Type, q.Region, func(name string) (string, bool) { return given[name], true })
+		if err != nil {
+			return nil, err
+		}
+		items := make([]Item, len(ids))
+		for i, id := range ids {
+			items[i].ImportID = id
+		}
+		return r.candidatesOf(q, items, true), nil
+	})
+}
+
+// fromTaggingAPI lists the resources that have or had any tag. For a type whose ARNs are not known, only the configured
+// tags can narrow that.
+func (r *Resolver) fromTaggingAPI(ctx context.Context, q Query) (*Candidates, error) {
+	row := r.Describe(q.Type)
+	if !r.Provider.Schemas.Taggable(q.Type) || row.NoARN || row.S3Object {
+		return nil, ErrUnsupported
+	}
+	var tags map[string]string
+	if taggingFilter(q.Type) == "" {
+		tags = TagsOf(q.Planned)
+		maps.Copy(tags, TagsOf(q.Config))
+		if len(tags) == 0 && slices.Contains(q.Config.UnknownAttributes(), "tags") {
+			return nil, fmt.Errorf("%w: tags", ErrUnknownArgument)
+		} else if len(tags) == 0 {
+			return nil, ErrUnsupported
+		}
+	}
+	return remember(ctx, r, q, fmt.Sprintf("tags %q", tags), func() (*Candidates, error) {
+		all, err := r.Source.ListTagged(ctx, q.Type, q.Region, tags)
+		if err != nil {
+			return nil, err
+		}
+		var items []Item
+		aliases := tagrules.SecondARNs(all)
+		for _, name := range slices.Sorted(maps.Keys(all)) {
+			if _, isAlias := aliases[name]; !isAlias && canHaveARN(q.Type, name) {
+				items = append(items, Item{ARN: name, Tags: all[name]})
+			}
+		}
+		return r.candidatesOf(q, items, false), nil
+	})
+}
+
+// candidatesOf converts the items of a listing, and keeps their order.
+func (r *Resolver) candidatesOf(q Query, items []Item, complete bool) *Candidates {
+	out, seen := &Candidates{Complete: complete}, map[string]bool{}
+	schema, _ := r.Provider.Schemas.Type(q.Type) // without it, Listed stays empty
+	for _, item := range items {
+		name := cmp.Or(DisplayID(item.ImportID), item.ARN)
+		if name == "" || seen[name] || item.Unreadable {
+			continue
+		}
+		seen[name] = true
+		attributes := argumentsInARN(q.Type, item.ARN)
+		maps.Copy(attributes, item.Attributes)
+		c := &Candidate{Name: name, IsDefault: item.IsDefault, importID: item.ImportID, Listed: encodeListed(schema, attributes)}
+		if item.Tags != nil && schema.IsObjectType() && schema.HasAttribute("tags_all") {
+			visible := maps.Clone(item.Tags)
+			maps.DeleteFunc(visible, func(key, _ string) bool { return strings.HasPrefix(key, "aws:") })
+			c.Listed["tags_all"], _ = msgpack.Marshal(visible) // a map of strings can always be encoded
+		}
+		out.All = append(out.All, c)
+	}
+	return out
+}
+
+// argumentsInARN returns an ARN and those of its parts that a read is sure to return in the same form. A parent is left
+// out, because an argument may name it in several ways.
+func argumentsInARN(typeName, name string) map[string]string {
+	out := map[string]string{}
+	if name == "" {
+		return out
+	}
+	out["arn"] = name
+	if _, err := imports.Of(typeName, name); err != nil {
+		return out
+	}
+	for argument, value := range imports.Parts(typeName, name) {
+		if slices.Contains(nameArguments, argument) || strings.HasSuffix(argument, "_name") && argument != "event_bus_name" {
+			out[argument] = value
+		}
+	}
+	return out
+}
+
+// encodeListed converts text to the types of a schema's attributes, and drops what does not fit. "" becomes null.
+func encodeListed(schema cty.Type, attributes map[string]string) upstream.Object {
+	out := upstream.Object{}
+	for name, text := range attributes {
+		if !schema.IsObjectType() || !schema.HasAttribute(name) {
+			continue
+		}
+		t := schema.AttributeType(name)
+		if text == "" {
+			out[name] = upstream.Null
+		} else if v, err := convert.Convert(cty.StringVal(text), t); err == nil {
+			out[name], _ = ctymsgpack.Marshal(v, t) // the value has the type
+		}
+	}
+	return out
+}
+
+// TagsOf returns the known tags of a resource value or a configuration, from its maps and its tag blocks. It is never nil.
+func TagsOf(o upstream.Object) map[string]string {
+	out := map[string]string{}
+	for _, attribute := range []string{"tags_all", "tags"} {
+		for key, value := range upstream.AsObject(o[attribute]) {
+			if !upstream.IsUnknown(value) && !upstream.IsNull(value) {
+				out[key] = upstream.AsString(value)
+			}
+		}
+	}
+	for _, raw := range upstream.AsList(o["tag"]) {
+		if block := upstream.AsObject(raw); block.GetString("key") != "" && !upstream.IsUnknown(block["value"]) {
+			out[block.GetString("key")] = block.GetString("value")
+		}
+	}
+	return out
+}
