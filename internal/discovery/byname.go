@@ -11,6 +11,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 	"github.com/aws/aws-sdk-go-v2/service/cloudwatchlogs"
 	"github.com/aws/aws-sdk-go-v2/service/route53"
+	r53types "github.com/aws/aws-sdk-go-v2/service/route53/types"
 	"github.com/aws/aws-sdk-go-v2/service/s3"
 	s3types "github.com/aws/aws-sdk-go-v2/service/s3/types"
 
@@ -18,18 +19,22 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
 )
 
-// hostedZones finds the public and private zones of a name. Route 53 lists all zones in order, starting at the name.
 func hostedZones(ctx context.Context, q *query) error {
-	name := zoneName(q.value("name"))
+	return eachZoneNamed(ctx, q.session, q.value("name"), func(zone r53types.HostedZone) { q.add(lastPart(aws.ToString(zone.Id))) })
+}
+
+// eachZoneNamed visits the public and private zones of a name. Route 53 lists all zones in order, starting at the name.
+func eachZoneNamed(ctx context.Context, s *awsclient.Session, name string, visit func(r53types.HostedZone)) error {
+	name = zoneName(name)
 	in := &route53.ListHostedZonesByNameInput{DNSName: &name}
 	for {
-		page, err := awsclient.Route53(q.session).ListHostedZonesByName(ctx, in)
+		page, err := awsclient.Route53(s).ListHostedZonesByName(ctx, in)
 		if err != nil {
 			return err
 		}
 		for _, zone := range page.HostedZones {
 			if zoneName(aws.ToString(zone.Name)) == name {
-				q.add(lastPart(aws.ToString(zone.Id)))
+				visit(zone)
 			}
 		}
 		if !page.IsTruncated || zoneName(aws.ToString(page.NextDNSName)) != name {
@@ -47,14 +52,17 @@ func zoneName(name string) string {
 	return escapedInZones.ReplaceAllStringFunc(name, func(c string) string { return fmt.Sprintf(`\%03o`, c[0]) })
 }
 
-func buckets(ctx context.Context, q *query) error {
+func (a *Account) buckets(ctx context.Context, s *awsclient.Session) ([]string, error) {
 	const pageSize = 10000 // S3 rejects unpaged listings in accounts with a higher bucket quota
-	s := q.session
-	names, err := once(ctx, q.account, s.Region, "buckets", func() (all []string, err error) {
+	return once(ctx, a, s.Region, "buckets", func() (all []string, err error) {
 		in := &s3.ListBucketsInput{BucketRegion: &s.Region, MaxBuckets: aws.Int32(pageSize)}
 		err = awsclient.Each(awslist.Buckets(ctx, s3API(s), in), func(b s3types.Bucket) { all = append(all, aws.ToString(b.Name)) })
 		return all, err
 	})
+}
+
+func buckets(ctx context.Context, q *query) error {
+	names, err := q.account.buckets(ctx, q.session)
 	for _, name := range names {
 		if q.names("bucket", name) {
 			q.add(name)

@@ -118,7 +118,7 @@ func (r *Resolver) fromService(ctx context.Context, q Query) (*Candidates, error
 		if err != nil {
 			return nil, err
 		}
-		return r.candidatesOf(q, items, !slices.ContainsFunc(items, func(item Item) bool { return item.Unreadable })), nil
+		return r.candidatesOf(q, items, !slices.ContainsFunc(items, func(item Item) bool { return item.Omitted })), nil
 	})
 }
 
@@ -192,7 +192,7 @@ func (r *Resolver) candidatesOf(q Query, items []Item, complete bool) *Candidate
 	schema, _ := r.Provider.Schemas.Type(q.Type) // without it, Listed stays empty
 	for _, item := range items {
 		name := cmp.Or(DisplayID(item.ImportID), item.ARN)
-		if name == "" || seen[name] || item.Unreadable {
+		if name == "" || seen[name] || item.Omitted {
 			continue
 		}
 		seen[name] = true

@@ -5,19 +5,28 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/service/cloudfront"
+	cftypes "github.com/aws/aws-sdk-go-v2/service/cloudfront/types"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 )
 
 func originAccessControls(ctx context.Context, q *query) error {
+	return eachOriginAccessControl(ctx, q.session, func(control cftypes.OriginAccessControlSummary) {
+		if q.allows("name", control.Name) {
+			q.add(aws.ToString(control.Id))
+		}
+	})
+}
+
+func eachOriginAccessControl(ctx context.Context, s *awsclient.Session, visit func(cftypes.OriginAccessControlSummary)) error {
 	return eachToken(func(token *string) (*string, error) {
 		in := &cloudfront.ListOriginAccessControlsInput{Marker: token}
-		page, err := cloudfrontAPI(q.session).ListOriginAccessControls(ctx, in)
+		page, err := cloudfrontAPI(s).ListOriginAccessControls(ctx, in)
 		if err != nil || page.OriginAccessControlList == nil {
 			return nil, err
 		}
 		for _, control := range page.OriginAccessControlList.Items {
-			if q.allows("name", control.Name) {
-				q.add(aws.ToString(control.Id))
-			}
+			visit(control)
 		}
 		return page.OriginAccessControlList.NextMarker, nil
 	})

@@ -17,18 +17,22 @@ import (
 type keyKind struct{ external, replica bool }
 
 type kmsKey struct {
-	id   string
-	kind keyKind
+	id, arn, description string
+	kind                 keyKind
 	// tags is nil unless this is a readable customer key that is not being deleted.
 	tags map[string]string
 	// denied is why the caller's own permissions did not allow reading the key.
 	denied error
+	// hidden is set if any policy did not allow it.
+	hidden bool
+}
+
+func (a *Account) keys(ctx context.Context, s *awsclient.Session) ([]kmsKey, error) {
+	return once(ctx, a, s.Region, "KMS keys", func() ([]kmsKey, error) { return listKeys(ctx, kmsAPI(s)) })
 }
 
 func (k keyKind) search(ctx context.Context, q *query) error {
-	keys, err := once(ctx, q.account, q.session.Region, "KMS keys", func() ([]kmsKey, error) {
-		return listKeys(ctx, kmsAPI(q.session))
-	})
+	keys, err := q.account.keys(ctx, q.session)
 	for _, key := range keys {
 		if key.kind == k && q.account.owns(key.tags) {
 			q.add(key.id)
@@ -53,9 +57,9 @@ func listKeys(ctx context.Context, c *kms.Client) ([]kmsKey, error) {
 		key, err := readKey(ctx, c, id)
 		switch {
 		case notFound(err), awsclient.IsDenied(err) && strings.Contains(awsclient.Message(err), "resource-based policy"):
-			return kmsKey{}, nil
+			return kmsKey{hidden: !notFound(err)}, nil
 		case awsclient.IsDenied(err):
-			return kmsKey{denied: err}, nil
+			return kmsKey{denied: err, hidden: true}, nil
 		}
 		return key, err
 	})
@@ -77,6 +81,7 @@ func readKey(ctx context.Context, c *kms.Client, id string) (kmsKey, error) {
 		return kmsKey{}, nil
 	}
 	key := kmsKey{id: id, tags: map[string]string{}, kind: keyKind{external: about.Origin == kmstypes.OriginTypeExternal}}
+	key.arn, key.description = aws.ToString(about.Arn), aws.ToString(about.Description)
 	if multi := about.MultiRegionConfiguration; multi != nil {
 		key.kind.replica = multi.MultiRegionKeyType == kmstypes.MultiRegionKeyTypeReplica
 	}

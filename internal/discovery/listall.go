@@ -25,8 +25,9 @@ type Item struct {
 	// Tags is nil if the listing does not show them.
 	Tags      map[string]string
 	IsDefault bool
-	// Unreadable stands for a resource that may be of the type, but that the caller may not describe.
-	Unreadable bool
+	// Omitted stands for a resource that is no candidate, although it may be the right one, such as a key that the caller
+	// may not describe. It makes the listing incomplete.
+	Omitted bool
 }
 
 // DefaultVPC is the vpc_id in the scope of a security group that sets none.

@@ -697,6 +697,7 @@ aws_ec2_transit_gateway_route_table_propagation:
 aws_ec2_transit_gateway_vpc_attachment:
   arn: [{format: 'ec2:transit-gateway-attachment/{id}', import_id: '{id}'}]
   id_prefix: tgw-attach
+  unique: [[transit_gateway_id, vpc_id]]
 aws_ec2_transit_gateway_vpc_attachment_accepter:
   arn: [{format: 'ec2:transit-gateway-attachment/{id}', import_id: '{id}'}]
   id_prefix: tgw-attach
@@ -736,6 +737,7 @@ aws_ecs_task_definition:
   arn: [{format: 'ecs:task-definition/{family}:{revision}', import_id: '{arn}'}]
   tag_update: plain
   keeps_revisions: true
+  unique: [[family]]
 aws_ecs_task_set: {arn: [{format: 'ecs:task-set/{cluster}/{service}/{id...}', import_id: '{id},{service},{cluster}'}]}
 aws_efs_access_point: {arn: [{format: 'elasticfilesystem:access-point/{id}', import_id: '{id}'}], tag_update: plain}
 aws_efs_backup_policy: {import_id: '{file_system_id}', parent: aws_efs_file_system, create: idempotent}
@@ -977,6 +979,7 @@ aws_iam_service_linked_role:
   listing: iam_principals
   tag_update: plain
   search: service_linked_roles
+  unique: [[aws_service_name, custom_suffix]]
 aws_iam_service_specific_credential: {parent: aws_iam_user, parent_id: '{user_name}', create: new, secret: true}
 aws_iam_user:
   arn: [{format: 'iam:user/{path/}{name}', import_id: '{name}'}]
@@ -1983,7 +1986,10 @@ aws_vpc_ipam_preview_next_cidr:
 aws_vpc_ipv4_cidr_block_association: {search: ipv4_associations, parent: aws_vpc, parent_id: '{vpc_id}', create: new}
 aws_vpc_ipv6_cidr_block_association: {search: ipv6_associations, parent: aws_vpc, parent_id: '{vpc_id}', create: new}
 # Its update can accept the peering, so tag_update is not plain.
-aws_vpc_peering_connection: {arn: [{format: 'ec2:vpc-peering-connection/{id}', import_id: '{id}'}], id_prefix: pcx}
+aws_vpc_peering_connection:
+  arn: [{format: 'ec2:vpc-peering-connection/{id}', import_id: '{id}'}]
+  id_prefix: pcx
+  unique: [[vpc_id, peer_vpc_id]]
 aws_vpc_peering_connection_accepter:
   arn: [{format: 'ec2:vpc-peering-connection/{id}', import_id: '{id}'}]
   id_prefix: pcx
@@ -2023,7 +2029,10 @@ aws_vpclattice_target_group: {arn: [{format: 'vpc-lattice:targetgroup/{id}', imp
 aws_vpn_concentrator: {tag_arn: 'ec2:vpn-concentrator/{vpn_concentrator_id}'}
 aws_vpn_connection: {arn: [{format: 'ec2:vpn-connection/{id}', import_id: '{id}'}], id_prefix: vpn}
 aws_vpn_connection_route: {state_id: '{destination_cidr_block}:{vpn_connection_id}'}
-aws_vpn_gateway: {arn: [{format: 'ec2:vpn-gateway/{id}', import_id: '{id}'}], id_prefix: vgw}
+aws_vpn_gateway:
+  arn: [{format: 'ec2:vpn-gateway/{id}', import_id: '{id}'}]
+  id_prefix: vgw
+  unique: [[vpc_id]]
 aws_vpn_gateway_attachment:
   state_id: 'vpn-attachment-{vpc_id}-{vpn_gateway_id}'
   key: '{vpn_gateway_id} {vpc_id}'
