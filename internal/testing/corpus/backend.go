@@ -128,6 +128,15 @@ func (b *backend) create(ctx context.Context) error {
 	return nil
 }
 
+// deleteAnyState is deleteState for a backend that may have none.
+func (b *backend) deleteAnyState(ctx context.Context) error {
+	err := b.deleteState(ctx)
+	if _, none := errors.AsType[*s3types.NotFound](err); none {
+		return nil
+	}
+	return err
+}
+
 // deleteState deletes the state and its digest. S3 would also report success for a wrong key, so it looks first.
 func (b *backend) deleteState(ctx context.Context) error {
 	_, err := b.s3.HeadObject(ctx, &s3.HeadObjectInput{Bucket: &b.bucket, Key: &b.key})

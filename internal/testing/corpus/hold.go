@@ -20,9 +20,10 @@ const (
 // hold records how to reach the emulator, for -resume and for a shell.
 func (r *route) hold(e *emulator) error {
 	var script []byte
-	for _, variable := range r.tools.environment(wrapped, e.url) {
-		script = fmt.Appendf(script, "export '%s'\n", strings.ReplaceAll(variable, "'", `'\''`))
+	for _, variable := range append(r.tools.environment(r.mode, e.url), r.variables...) {
+		script = fmt.Appendf(script, "export %s\n", quote(variable))
 	}
+	script = fmt.Appendf(script, "cd %s\n", quote(r.dir()))
 	r.held = true
 	return errors.Join(
 		os.WriteFile(filepath.Join(r.home, environmentFile), script, 0o644),
@@ -30,12 +31,14 @@ func (r *route) hold(e *emulator) error {
 	)
 }
 
+func quote(text string) string { return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'" }
+
 // emulatorFor starts an example's emulator, or returns the held one if this run resumes another.
 func emulatorFor(ctx context.Context, t *toolchain, example string) (*emulator, error) {
 	if t.resume == "" {
 		return startEmulator(ctx, t, filepath.Join(t.work, example))
 	}
-	url, err := os.ReadFile(filepath.Join(routeDir(t.resume, example, routeRebuild), endpointFile))
+	url, err := os.ReadFile(filepath.Join(routeDir(t.resume, example, t.routes[0]), endpointFile))
 	if err != nil {
 		return nil, fmt.Errorf("no run with -hold has this configuration applied: %w", err)
 	}

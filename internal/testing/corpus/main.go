@@ -27,19 +27,24 @@ Runs a copy of each configuration in DIR against the AWS emulator, along these r
   3     wrapped apply, mark -write, plan, drill, lost state, recover -state-out, state push, plan, destroy
   roots prerequisites, bare apply and plan with the configuration's own roles, profiles and S3 backend,
         setup -write, lost state, and in a new clone setup -install-only, recover -state-out, state push, plan
+  import  prerequisites, bare apply and plan as in roots, lost state, import -state-out without and with -accept-proposals,
+        and where all is found: a plan with the printed import blocks, state push, plan
+  sibling  for configurations with a sibling.yaml: apply of a second deployment, import, bare apply, lost state, import
   bare  hashicorp/aws alone, to check that a configuration works on the emulator
 
 A configuration is a topmost directory with .tf files or a corpus.yaml. Directories named "modules", "_*" or ".*" are not
 searched. Put variable values in *.auto.tfvars. Provisioners do run: use configurations you trust.
 In routes 1, 2 and bare, a file NAME.pinned replaces NAME, for example to put a constant in place of a random name.
-Only route roots keeps an S3 backend, and applies the prerequisites in _before. docs/guides/corpus.md describes its files.
+Only routes roots, import and sibling keep an S3 backend, and apply the prerequisites in _before.
+docs/guides/corpus.md describes their files.
 
 A route ends as whole (all resources recovered), stopped (the recovery plan refused, without a write),
-incomplete (recover listed what it could not bring back) or failed.
+incomplete (recover or import listed what it could not bring back) or failed.
 The exit status is 1 if a route failed, and 2 if the corpus could not be run.
 
 To repeat a recovery without its apply, use -hold once, and then -resume with any build or CLI, one run at a time.
-EXAMPLE/route-3/env.sh in the held directory points a shell at that example's emulator.
+Both take route 3, unless -routes is import or sibling. EXAMPLE/route-ROUTE/env.sh in the held directory points a shell
+at that example's emulator, and changes to its working directory.
 
 Environment ("make corpus" sets it):
   ESTATE_MOTO      the virtual environment of moto
@@ -55,7 +60,7 @@ type options struct {
 	corpus, cli, keep, baselines, resume string
 	examples, routes                     []string
 	jobs                                 int
-	destroy, drill, hold                 bool
+	destroy, drill, hold, ours           bool
 	timeout                              time.Duration
 }
 
@@ -77,15 +82,18 @@ func parseFlags() options {
 	var o options
 	examples := flag.String("examples", "", "comma-separated `names` of the configurations to run (default all)")
 	routes := flag.String("routes", "1,2,3", "comma-separated `routes`")
-	flag.StringVar(&o.cli, "cli", "terraform", "the CLI: terraform, tofu or a `path`")
+	flag.StringVar(&o.cli, "cli", "terraform", "the CLI: terraform, tofu or a `path`. Routes import and sibling take several,\n"+
+		"separated by commas: the first applies, and each imports")
 	flag.StringVar(&o.keep, "keep", "", "keep logs and working directories in a new subdirectory of this `directory`")
 	flag.StringVar(&o.baselines, "baselines", "", "save what the bare provider does in this `directory`, "+
 		"for later runs of route 2;\nempty it when the corpus, the emulator or hashicorp/aws changes")
 	flag.IntVar(&o.jobs, "j", 4, "how many configurations run at once")
-	flag.BoolVar(&o.destroy, "destroy", true, "end each route but roots with a destroy")
+	flag.BoolVar(&o.destroy, "destroy", true, "end routes 1, 2, 3 and bare with a destroy")
 	flag.BoolVar(&o.drill, "drill", true, "run drill in route 3")
-	flag.BoolVar(&o.hold, "hold", false, "stop route 3 after mark, and keep the emulators running until interrupted")
-	flag.StringVar(&o.resume, "resume", "", "run the rest of route 3, without the destroy, in the `directory` of a -hold")
+	flag.BoolVar(&o.hold, "hold", false, "stop before the recovery or import, and keep the emulators running until interrupted")
+	flag.StringVar(&o.resume, "resume", "", "run the rest of the route, without the destroy, in the `directory` of a -hold")
+	flag.BoolVar(&o.ours, "ours", false, "with -hold or -resume of route sibling: also apply the configuration itself;\n"+
+		"from then on, -resume repeats only the import with both deployments")
 	flag.DurationVar(&o.timeout, "timeout", 15*time.Minute, "time limit of one command")
 	flag.Usage = func() {
 		fmt.Fprint(os.Stderr, usage)
@@ -94,11 +102,12 @@ func parseFlags() options {
 	flag.Parse()
 	o.corpus, o.routes = flag.Arg(0), strings.Split(*routes, ",")
 	o.examples = strings.FieldsFunc(*examples, func(r rune) bool { return r == ',' })
-	if o.hold || o.resume != "" {
+	if (o.hold || o.resume != "") && (len(o.routes) > 1 || !runsImport(o.routes[0])) {
 		o.routes = []string{routeRebuild}
 	}
 	unknown := func(route string) bool { return !slices.Contains(allRoutes, route) }
-	if flag.NArg() != 1 || o.jobs < 1 || o.hold && o.resume != "" || slices.ContainsFunc(o.routes, unknown) {
+	extraCLIs := strings.Contains(o.cli, ",") && !slices.ContainsFunc(o.routes, runsImport)
+	if flag.NArg() != 1 || extraCLIs || o.jobs < 1 || o.hold && o.resume != "" || slices.ContainsFunc(o.routes, unknown) {
 		flag.Usage()
 		os.Exit(2)
 	}

@@ -35,6 +35,33 @@ type result struct {
 	lastPlan           string   // Whether it is the same, differs or fails.
 	leftOut            int      // Instances of the original that the configuration lacks.
 	listed             []string // What recover could not bring back.
+
+	// These are for routes import and sibling.
+	cliName string
+	imports importScore
+}
+
+// split returns a result for each CLI, with what they share. Those are copies, which do not keep the journal in memory.
+func (r *result) split(byCLI []result) []*result {
+	if len(byCLI) == 0 {
+		return []*result{new(*r)}
+	}
+	var all []*result
+	for _, own := range byCLI {
+		own.exampleName, own.routeName, own.instances, own.wallTime = r.exampleName, r.routeName, r.instances, r.wallTime
+		own.problems, own.notes = slices.Concat(r.problems, own.problems), slices.Concat(r.notes, own.notes)
+		all = append(all, &own)
+	}
+	all[0].cpuTime += r.cpuTime // The first CLI has applied.
+	return all
+}
+
+// title names the route, and the CLI if there can be several.
+func (r *result) title() string {
+	if r.cliName == "" {
+		return r.routeName
+	}
+	return r.routeName + " with " + r.cliName
 }
 
 func (r *result) outcome() string {
@@ -105,7 +132,7 @@ func (r *result) checkDestroy(s step) {
 }
 
 func (r *result) details() string {
-	text := fmt.Sprintf("== %s, route %s: %s (%.0fs)\n", r.exampleName, r.routeName, r.outcome(), r.wallTime.Seconds())
+	text := fmt.Sprintf("== %s, route %s: %s (%.0fs)\n", r.exampleName, r.title(), r.outcome(), r.wallTime.Seconds())
 	add := func(label string, messages []string) {
 		for _, message := range messages {
 			text += "  " + label + ": " + strings.ReplaceAll(strings.TrimSpace(message), "\n", "\n      ") + "\n"

@@ -106,7 +106,7 @@ func (r *rootRoute) initialize(ctx context.Context, name string) error {
 	return r.run(ctx, "workspace select", r.tools.cli, "workspace", "select", "-or-create", r.manifest.Workspace).err
 }
 
-func (r *rootRoute) applyBare(ctx context.Context) (err error) {
+func (r *rootRoute) applyUnplanned(ctx context.Context) (err error) {
 	if r.backend, err = r.createBackend(ctx, "init"); err != nil {
 		return err
 	}
@@ -118,13 +118,14 @@ func (r *rootRoute) applyBare(ctx context.Context) (err error) {
 	if applied := r.cli(ctx, "bare apply", "apply", "-auto-approve"); applied.err != nil {
 		return applied.err
 	}
-	if r.lost, err = r.pull(ctx, "lost.tfstate"); err != nil {
+	r.lost, err = r.pull(ctx, lostFile)
+	r.instances = countAWS(r.lost)
+	return err
+}
+
+func (r *rootRoute) applyBare(ctx context.Context) error {
+	if err := r.applyUnplanned(ctx); err != nil {
 		return err
-	}
-	for _, instance := range r.lost {
-		if instance.aws {
-			r.instances++
-		}
 	}
 	// The plan of any clone recreates the files of an apply, whether or not the state was lost.
 	if err := removeGenerated(filepath.Join(r.home, "corpus"), r.tools.corpus); err != nil {

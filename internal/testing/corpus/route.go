@@ -20,9 +20,13 @@ const (
 	routeNew      = "2"
 	routeRebuild  = "3"
 	routeRoots    = "roots"
+	routeImport   = "import"
+	routeSibling  = "sibling"
 )
 
-var allRoutes = []string{routeBare, routeExisting, routeNew, routeRebuild, routeRoots}
+var allRoutes = []string{routeBare, routeExisting, routeNew, routeRebuild, routeRoots, routeImport, routeSibling}
+
+func runsImport(route string) bool { return route == routeImport || route == routeSibling }
 
 // route takes one configuration from an empty account to its destroy. A method returns an error if the route cannot go
 // on, and records any other problem in the result.
@@ -30,14 +34,18 @@ type route struct {
 	workspace
 	result
 	baseline *baseline
-	original ids // The ids after the first apply.
+	original ids      // The ids after the first apply.
+	byCLI    []result // What each CLI found, in the routes that run import.
 }
 
 // runExample runs the selected routes of one configuration, and prints the details of each.
 func runExample(ctx context.Context, t *toolchain, example string) []*result {
 	names := slices.DeleteFunc(slices.Clone(allRoutes), func(name string) bool {
-		return !slices.Contains(t.routes, name)
+		return !slices.Contains(t.routes, name) || name == routeSibling && !hasSibling(filepath.Join(t.corpus, example))
 	})
+	if len(names) == 0 {
+		return nil
+	}
 	measured := loadBaseline(t.baselinePath(example))
 	if names[0] == routeNew && measured == nil { // It needs the baseline that another route measures.
 		names = slices.Insert(names, 0, routeBare)
@@ -63,10 +71,12 @@ func runExample(ctx context.Context, t *toolchain, example string) []*result {
 		if err != nil {
 			r.problems = append(r.problems, err.Error())
 		}
-		result := r.result // A copy, which does not keep the journal in memory.
-		result.wallTime, result.cpuTime = time.Since(began), r.cpu
-		fmt.Print(result.details())
-		results, measured = append(results, &result), r.baseline
+		r.wallTime, r.cpuTime = time.Since(began), r.cpu
+		for _, result := range r.split(r.byCLI) {
+			fmt.Print(result.details())
+			results = append(results, result)
+		}
+		measured = r.baseline
 	}
 	return results
 }
@@ -96,6 +106,8 @@ type stage func(context.Context) error
 func (r *route) stages(e *emulator) []stage {
 	reset := func(context.Context) error { return e.reset() }
 	switch {
+	case runsImport(r.routeName):
+		return r.importStages(e)
 	case r.tools.hold:
 		return []stage{r.checkout, r.createMarked, func(context.Context) error { return r.hold(e) }}
 	case r.tools.resume != "":

@@ -11,11 +11,11 @@ import (
 func tables(results []*result) string {
 	byRoute := map[string][]*result{}
 	for _, r := range results {
-		byRoute[r.routeName] = append(byRoute[r.routeName], r)
+		byRoute[r.title()] = append(byRoute[r.title()], r)
 	}
 	var text strings.Builder
 	for _, name := range sortedKeys(byRoute) {
-		fmt.Fprintf(&text, "\nRoute %s\n\n%s", name, table(byRoute[name], columns(name)))
+		fmt.Fprintf(&text, "\nRoute %s\n\n%s", name, table(byRoute[name], columns(byRoute[name][0].routeName)))
 	}
 	return text.String()
 }
@@ -32,6 +32,8 @@ func columns(route string) []column {
 		{"Same id", func(r *result) any { return r.recovered }},
 	}
 	switch route {
+	case routeImport, routeSibling:
+		all = append(all[:1], importColumns(route)...)
 	case routeRoots:
 		all = append(all,
 			column{"Wrong", func(r *result) any { return r.wrong }},
@@ -55,6 +57,33 @@ func columns(route string) []column {
 		)
 	}
 	return append(all, column{"CPU seconds", func(r *result) any { return int(r.cpuTime.Seconds()) }})
+}
+
+// importColumns give the statuses of the run without -accept-proposals. Wrong instances count under no other title.
+func importColumns(route string) []column {
+	status := func(title, status string) column {
+		return column{title, func(r *result) any { return r.imports.statuses[status] }}
+	}
+	all := []column{
+		{"Identified", func(r *result) any { return r.imports.identified }},
+		status("Proposed", statusProposed), status("Ambiguous", statusAmbiguous),
+		status("Absent", statusAbsent), status("Unknown", statusUnknown),
+		{"With proposals accepted", func(r *result) any { return r.imports.accepted }},
+		{"Decisions", func(r *result) any { return r.imports.decisions }},
+		{"Wrong", func(r *result) any { return r.imports.wrong }},
+	}
+	if route == routeSibling {
+		return append(all,
+			column{"Other only: identified", func(r *result) any { return r.imports.taken }},
+			column{"Other only: proposed", func(r *result) any { return r.imports.offered }},
+		)
+	}
+	return append(all,
+		column{"Plan by state", func(r *result) any { return cmp.Or(r.lastPlan, notRun) }},
+		column{"Plan by blocks", func(r *result) any { return cmp.Or(r.imports.blocksPlan, notRun) }},
+		column{"Updates", func(r *result) any { return r.imports.updates }},
+		column{"Not predicted", func(r *result) any { return r.imports.unpredicted }},
+	)
 }
 
 func table(results []*result, columns []column) string {

@@ -28,18 +28,24 @@ const estate = "corpus"
 type toolchain struct {
 	options
 	work, provider, aws, plugins string
-	emulators                    sync.WaitGroup
+	clis                         []string // The first is cli.
+	emulators                    *sync.WaitGroup
 }
 
 func newToolchain(o options, work string) (*toolchain, error) {
-	t := &toolchain{options: o, work: work}
-	cli, err := exec.LookPath(o.cli)
-	if err != nil {
-		return nil, err
+	t := &toolchain{options: o, work: work, emulators: &sync.WaitGroup{}}
+	for name := range strings.SplitSeq(o.cli, ",") {
+		cli, err := exec.LookPath(name)
+		if err == nil {
+			cli, err = filepath.Abs(cli)
+		}
+		if err != nil {
+			return nil, err
+		}
+		t.clis = append(t.clis, cli)
 	}
-	if t.cli, err = filepath.Abs(cli); err != nil {
-		return nil, err
-	}
+	t.cli = t.clis[0]
+	var err error
 	for name, path := range map[string]*string{
 		"ESTATE_PROVIDER": &t.provider, "ESTATE_AWS": &t.aws, "ESTATE_PLUGINS": &t.plugins,
 	} {
@@ -50,7 +56,7 @@ func newToolchain(o options, work string) (*toolchain, error) {
 			return nil, err
 		}
 	}
-	if slices.Contains(o.routes, routeRoots) {
+	if slices.Contains(o.routes, routeRoots) || slices.ContainsFunc(o.routes, runsImport) {
 		if err := t.mirror(); err != nil {
 			return nil, err
 		}
@@ -59,6 +65,15 @@ func newToolchain(o options, work string) (*toolchain, error) {
 	t.provider = t.path("terraform-provider-estate") // A copy, so that a rebuild does not affect a run in progress.
 	return t, errors.Join(t.install(bare, t.aws), t.install(wrapped, t.provider), copyTree(built, t.provider))
 }
+
+func (t *toolchain) withCLI(cli string) *toolchain {
+	changed := *t
+	changed.cli = cli
+	return &changed
+}
+
+// label names a step that each CLI takes.
+func (t *toolchain) label(step string) string { return filepath.Base(t.cli) + " " + step }
 
 func (t *toolchain) path(name string) string { return filepath.Join(t.work, "_tools", name) }
 
@@ -92,10 +107,14 @@ func (t *toolchain) install(mode, program string) error {
 
 // mirror writes a CLI configuration in which filesystem mirrors stand in for the registries.
 func (t *toolchain) mirror() error {
+	if t.resume != "" { // The held directory links to its providers, so they must outlast this run.
+		held := &toolchain{work: t.resume}
+		return errors.Join(os.MkdirAll(t.path(""), 0o755), copyTree(held.path(mirrored+".tfrc"), t.path(mirrored+".tfrc")))
+	}
 	name := filepath.Base(t.aws)
 	version := regexp.MustCompile(`\d+\.\d+\.\d+`).FindString(name)
 	if version == "" {
-		return fmt.Errorf("route %s needs the version in the name of ESTATE_AWS, as in terraform-provider-aws_v6.0.0", routeRoots)
+		return errors.New("this route needs the version in the name of ESTATE_AWS, as in terraform-provider-aws_v6.0.0")
 	}
 	for _, host := range []string{"registry.terraform.io", "registry.opentofu.org"} {
 		dir := filepath.Join(t.path(mirrored), host, "hashicorp", "aws", version, runtime.GOOS+"_"+runtime.GOARCH)

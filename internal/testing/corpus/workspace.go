@@ -26,6 +26,7 @@ type workspace struct {
 	pinned    bool   // Whether the .pinned files apply.
 	manifest  manifest
 	variables []string // What overrides the toolchain's environment.
+	overrides bool     // Whether the CLI runs the bare provider as a development override after init, which saves hashing it.
 	steps     int
 	cpu       time.Duration
 }
@@ -47,7 +48,11 @@ func (w *workspace) checkout(ctx context.Context) error {
 
 // checkoutAdapted is checkout for a configuration that keeps its backend and its profiles.
 func (w *workspace) checkoutAdapted(ctx context.Context) error {
-	if err := errors.Join(w.copyFiles(), adapt(filepath.Join(w.home, "corpus"))); err != nil {
+	err := w.copyFiles()
+	if w.overrides && !w.manifest.exists { // A module example has no manifest with its profiles.
+		err = errors.Join(err, localize(w.dir()))
+	}
+	if err := errors.Join(err, adapt(filepath.Join(w.home, "corpus"))); err != nil {
 		return err
 	}
 	if err := w.getModules(ctx); err != nil {
@@ -79,7 +84,7 @@ func (w *workspace) getModules(ctx context.Context) error {
 
 // loseState moves the state out of the working directory, checks that out again, and returns the state's new path.
 func (w *workspace) loseState(ctx context.Context) (string, error) {
-	lost := filepath.Join(w.logs, "lost.tfstate")
+	lost := filepath.Join(w.logs, lostFile)
 	return lost, errors.Join(copyTree(w.statePath(), lost), w.checkout(ctx))
 }
 
@@ -93,8 +98,12 @@ func (w *workspace) run(ctx context.Context, name, program string, args ...strin
 	}
 	ctx, cancel := context.WithTimeout(ctx, w.tools.timeout)
 	defer cancel()
+	mode := w.mode
+	if w.overrides && program == w.tools.cli && args[0] != "init" {
+		mode = bare
+	}
 	command := exec.CommandContext(ctx, program, args...)
-	command.Dir, command.Env = w.dir(), append(w.tools.environment(w.mode, w.proxy.URL()), w.variables...)
+	command.Dir, command.Env = w.dir(), append(w.tools.environment(mode, w.proxy.URL()), w.variables...)
 	command.Stdout, command.Stderr = log, log
 	command.Cancel = func() error { return command.Process.Signal(os.Interrupt) } // Lets the CLI stop its providers.
 	command.WaitDelay = time.Minute
