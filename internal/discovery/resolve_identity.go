@@ -57,6 +57,12 @@ func (f *Resource) CommandID() string {
 	return f.ImportID
 }
 
+// ImportIdentity returns the identity that the resource was read by, or nil if that was an ID.
+func (f *Resource) ImportIdentity() map[string]string {
+	i, _ := parseIdentity(f.ImportID)
+	return i
+}
+
 // Schema returns what the provider declares about a type.
 func (r *Resolver) Schema(ctx context.Context, typeName string) (awstypes.Schema, error) {
 	schemas := r.Provider.Schemas

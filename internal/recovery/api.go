@@ -96,6 +96,8 @@ const (
 	Unsolved      Cause = "unsolved"
 	Provisioner   Cause = "provisioner"
 	OtherProvider Cause = "other_provider"
+	// Proposed means that a resource fits, and that the user has not accepted it.
+	Proposed Cause = "proposed"
 	// OtherDeployment means that the variables are not those of the lost state, and Unconfirmed that nothing shows that they are.
 	OtherDeployment Cause = "other_deployment"
 	Unconfirmed     Cause = "unconfirmed"

@@ -31,6 +31,8 @@ type awsSession struct {
 	creates memo.Cache
 	// reads has resources by their type, region and name.
 	reads, unaddressed memo.Cache
+	// pools has one for each listing of candidates.
+	pools memo.Cache
 }
 
 func (a *awsServer) newSession(ctx context.Context, config upstream.Object, cliVersion string) (session, error) {

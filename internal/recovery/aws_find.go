@@ -25,10 +25,21 @@ func (s *awsSession) find(ctx context.Context, i *instance) (*found, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, name := range discovery.NamesOf(q.Type, f.State) { // so that its children need not read it again
+	s.remember(q, f)
+	return f, nil
+}
+
+// remember keeps a resource, so that its children need not read it again.
+func (s *awsSession) remember(q discovery.Query, f *found) {
+	for _, name := range discovery.NamesOf(q.Type, f.State) {
 		_, _ = memo.Get(&s.reads, readKey(q.Type, q.Region, name), func() (*discovery.Resource, error) { return f.Resource, nil })
 	}
-	return f, nil
+}
+
+// isDetermined reports whether the arguments of an untaggable instance lead to one resource, and not to candidates.
+func isDetermined(row awstypes.Type, q discovery.Query) bool {
+	return discovery.KeyOf(row, q.Arguments()) != "" || row.StateID != "" || row.ByIdentity ||
+		row.DataSource != nil && !row.DataSource.IsSearch()
 }
 
 func readKey(typeName, region, name string) string {
@@ -52,6 +63,11 @@ func (s *awsSession) findTaggable(ctx context.Context, i *instance, q discovery.
 	}
 	if f, err := s.findUnaddressed(ctx, i, q, result.Lookup); f != nil || err != nil {
 		return f, err
+	}
+	if errors.Is(result.Reason, discovery.ErrNotListed) {
+		if tagged := s.findUnlisted(ctx, i, q); len(tagged) > 0 {
+			return s.chooseTagged(i, q, tagged)
+		}
 	}
 	return nil, s.explain(i, q, result)
 }
@@ -86,8 +102,7 @@ func (s *awsSession) findUntaggable(ctx context.Context, i *instance, q discover
 	if err != nil {
 		return nil, err
 	}
-	identified := discovery.KeyOf(row, q.Arguments()) != "" || row.StateID != "" || row.ByIdentity ||
-		row.DataSource != nil && !row.DataSource.IsSearch()
+	identified := isDetermined(row, q)
 	if !identified {
 		q.Managed = s.isClaimed(q.Type)
 	}
@@ -96,7 +111,7 @@ func (s *awsSession) findUntaggable(ctx context.Context, i *instance, q discover
 		f := &found{Resource: result.Resource, method: ByArguments, shareable: identified}
 		return f, s.checkParent(ctx, i, q, row, f)
 	}
-	if errors.Is(result.Reason, discovery.ErrUnknownArgument) && len(i.masked) > 0 {
+	if errors.Is(result.Reason, discovery.ErrUnknownArgument) && len(i.masked) > 0 && s.finder.run.Matching == nil {
 		if err := s.collectSiblings(ctx, i, q); isFatal(err) {
 			return nil, err
 		}
@@ -161,7 +176,9 @@ func (s *awsSession) explain(i *instance, q discovery.Query, result discovery.Re
 	case is(discovery.ErrAbsent), is(discovery.ErrAmbiguous):
 		return notFound(i, sentence(discovery.ErrAbsent), s.importIDs(q, result.Untagged...)...)
 	case is(discovery.ErrNotListed):
-		return notFound(i, sentence(result.Reason))
+		p := notFound(i, sentence(result.Reason))
+		p.isUnlisted = true
+		return p
 	}
 	return result.Reason
 }

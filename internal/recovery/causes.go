@@ -17,7 +17,11 @@ func (r *run) isRoot(i *instance) bool {
 	if i.entry != nil {
 		return len(i.lostSecrets()) > 0
 	}
-	return !i.kept && i.problem != nil && i.problem.cause != Dependency && r.problemOf(i).outcome == Missing
+	if i.kept || i.problem == nil || i.problem.cause == Dependency && !i.problem.isOpen {
+		return false
+	}
+	p := r.problemOf(i)
+	return p.outcome == Missing && p.cause != Dependency
 }
 
 // rootsIn returns the roots among the instances of a block, sorted.
@@ -115,7 +119,7 @@ func (r *run) traceCause(i *instance, p *problem) string {
 		blocks := slices.Concat(r.sourceBlocks(i), slices.Sorted(maps.Keys(r.prerequisites(i.block))))
 		root = r.closestRoot(i, blocks, isLeftOut)
 	case p.cause == NotFound && i.request != nil && i.request.config[allTags] == nil: // with its parent, it was never created
-		root = r.closestRoot(i, r.sourceBlocks(i), func(root *instance) bool { return isLeftOut(root) && root.problem.cause == NotFound })
+		root = r.closestRoot(i, r.sourceBlocks(i), func(root *instance) bool { return isLeftOut(root) && r.problemOf(root).cause == NotFound })
 	}
 	if root != nil {
 		return root.name

@@ -27,7 +27,7 @@ type Deployment struct {
 
 // withholdUnconfirmed leaves out what was found by its arguments, if no tags show that those are the right ones.
 func (r *run) withholdUnconfirmed(ctx context.Context) {
-	if r.Deployment == nil {
+	if r.Deployment == nil || r.Matching != nil {
 		return
 	}
 	if names := r.Deployment.Forgotten; len(names) > 0 {

@@ -64,8 +64,6 @@ type awsInstance struct {
 	// stored are the searches for the secrets of the resource whose ID is secretsOf.
 	stored    []*randomValue
 	secretsOf string
-	// wasReferenced is set once the ID that other resources refer to has been tried.
-	wasReferenced bool
 	// evidence are the live values that the instance has, or may have.
 	evidence []upstream.Object
 	// searchedWith and restoredWith are the inputs of the last lookup and the last restore.
@@ -87,6 +85,8 @@ type request struct {
 	session session
 	// config has ignore_changes applied if there is a prior value.
 	config, prior upstream.Object
+	// private is the private state of prior.
+	private []byte
 }
 
 // session is one configuration of hashicorp/aws or of the native provider. It is safe for concurrent use.
@@ -106,6 +106,8 @@ type session interface {
 type found struct {
 	*discovery.Resource
 	method Method
+	// evidence is a sentence that says why it is the resource, unless that is its tags.
+	evidence string
 	// address is the one in its tags, if any.
 	address markers.Address
 	// parentTags are the ownership tags of an untaggable resource's parent.

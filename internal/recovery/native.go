@@ -15,6 +15,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
@@ -28,6 +29,8 @@ type nativeSession struct {
 	schemas  map[string]*tfprotov6.Schema
 	config   upstream.Object
 	connect  func() (*awsclient.Session, error)
+	// reads and pools serve the matcher.
+	reads, pools memo.Cache
 }
 
 func (n *nativeServer) newSession(ctx context.Context, in *tfprotov6.ConfigureProviderRequest) (session, error) {
@@ -207,4 +210,13 @@ func (s *nativeSession) replacing(
 		}
 	}
 	return names, nativeError(out.Diagnostics)
+}
+
+// isString returns a test for the string attributes of a type.
+func (s *nativeSession) isString(typeName string) func(string) bool {
+	return func(name string) bool {
+		return slices.ContainsFunc(s.schemas[typeName].Block.Attributes, func(a *tfprotov6.SchemaAttribute) bool {
+			return a.Name == name && a.Type != nil && a.Type.Is(tftypes.String)
+		})
+	}
 }

@@ -80,7 +80,9 @@ func (r *run) hasProviderKey(provider string) bool {
 // findOrphans returns the resources that are tagged for this state with an address that nothing declares.
 func (r *run) findOrphans(ctx context.Context) ([]*instance, error) {
 	if !r.Orphans {
-		r.warnAboutOldAddresses(ctx)
+		if r.Matching == nil {
+			r.warnAboutOldAddresses(ctx)
+		}
 		return nil, nil
 	}
 	if len(r.last.errors) > 0 {

@@ -32,8 +32,10 @@ func Run(ctx context.Context, o Options) (result *Result, err error) {
 		return nil, err
 	}
 	err = r.inScratch(ctx, func(ctx context.Context) (err error) {
-		if err = r.settle(ctx, r.evaluateWithCLI); err == nil {
-			result, err = r.finish(ctx)
+		if o.Matching != nil {
+			result, err = r.matcher.match(ctx)
+		} else {
+			result, err = r.settleAndFinish(ctx)
 		}
 		return err
 	})
@@ -41,6 +43,13 @@ func Run(ctx context.Context, o Options) (result *Result, err error) {
 		return nil, err
 	}
 	return result, nil
+}
+
+func (r *run) settleAndFinish(ctx context.Context) (*Result, error) {
+	if err := r.settle(ctx, r.evaluateWithCLI); err != nil {
+		return nil, err
+	}
+	return r.finish(ctx)
 }
 
 // inScratch does some work while the providers are served and the scratch directory exists.
@@ -82,7 +91,7 @@ func newStateRun(o Options) (_ *run, err error) {
 		return nil, fmt.Errorf("loading the configuration: %w", diags)
 	}
 	r := newRun(o, tree, prior)
-	r.listEverything = r.listAreas
+	r.listEverything, r.matcher = r.listAreas, newMatcher(r)
 	if r.server, r.aws = (&server{run: r}), o.Environment; r.aws == nil {
 		r.aws = installed{r}
 	}
@@ -95,7 +104,11 @@ func (r *run) finish(ctx context.Context) (*Result, error) {
 	if err := r.checkEstate(); err != nil {
 		return nil, err
 	}
-	if err := r.findOutdated(ctx); err != nil {
+	check := r.findOutdated
+	if r.Matching != nil {
+		check = r.matcher.readCandidates
+	}
+	if err := check(ctx); err != nil {
 		return nil, err
 	}
 	if err := r.checkFailures(); err != nil {
@@ -117,13 +130,23 @@ func (r *run) finish(ctx context.Context) (*Result, error) {
 	for _, i := range orphans {
 		s.Objects = append(s.Objects, i.stateObject())
 	}
-	r.checkNextPlan(ctx, s)
+	next, forBlocks := s, r.Matching != nil && r.Matching.ForImportBlocks
+	if forBlocks {
+		if next, err = r.matcher.importedState(ctx, s); err != nil {
+			return nil, err
+		}
+	}
+	r.checkNextPlan(ctx, next)
 	result := &Result{Plans: plans, NextPlan: r.next.summary, Instances: r.report(slices.Concat(unreached, orphans))}
 	if !result.Complete() {
 		result.Accounts = r.accounts()
 	}
 	r.warnAboutFailures(result.Instances)
 	result.Warnings, result.Notices = r.warnings, r.notices
+	if forBlocks {
+		r.matcher.describeBlocks(result)
+		return result, nil
+	}
 	result.State, err = s.Encode()
 	return result, err
 }

@@ -29,6 +29,10 @@ func (r *run) planProgress(planned int) {
 		r.progress(Progress{"Checking the next plan", planned, -1})
 		return
 	}
+	if r.server.tracing.Load() {
+		r.progress(Progress{"Tracing references", planned, -1})
+		return
+	}
 	r.progress(Progress{fmt.Sprintf("Evaluating the configuration (pass %d)", r.plans), planned, -1})
 }
 

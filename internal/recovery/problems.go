@@ -27,6 +27,10 @@ type problem struct {
 	ofSharedParent bool
 	// unreached is set if a failed plan has hidden the instance, and unexpanded if that stands for a whole block.
 	unreached, unexpanded bool
+	// isOpen is set if the matcher has yet to decide, and isUnlisted if the resource may have tags that AWS does not list.
+	isOpen, isUnlisted bool
+	// candidates has the resource that was excluded.
+	candidates []Candidate
 	// planRemedy is Instance.PlanRemedy.
 	planRemedy string
 }

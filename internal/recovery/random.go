@@ -121,6 +121,12 @@ func (r *run) setValue(v *randomValue, value string) {
 // forgetStaleUses has instances looked up again whose entry may still reflect an earlier value: those that a rejected
 // candidate identified, and those whose ignore_changes hides the new value from a plan.
 func (r *run) forgetStaleUses() {
+	hasMisled := false
+	defer func() {
+		if hasMisled && r.Matching != nil { // other resources may have been found through that one
+			r.matcher.restart(false)
+		}
+	}()
 	for _, v := range r.changedValues {
 		rejected := len(v.tried) > 1 || len(v.tried) == 1 && v.stage == abandoned
 		for _, u := range r.usesOfValue(v) {
@@ -130,6 +136,7 @@ func (r *run) forgetStaleUses() {
 				stale = rejected && len(u.live()) == 0
 			}
 			if stale && !i.kept {
+				hasMisled = hasMisled || rejected && i.found != nil && v.attribute == ""
 				i.forget()
 			}
 		}

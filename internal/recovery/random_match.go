@@ -33,28 +33,42 @@ func firstHole(text string, values []*randomValue) (h hole, start, end int) {
 
 var digits = regexp.MustCompile(`\d+`)
 
-// matchText proposes the values that turn a planned text into one of some live ones. With onlyOne, it proposes
-// nothing if several fit.
-func matchText(planned string, live []string, values []*randomValue, onlyOne bool) {
+// patternWithHoles returns the pattern of a planned text or prefix, with a group for each placeholder, and the text around
+// those. A pattern that is too large has no holes; another use may show the value.
+func patternWithHoles(planned string, values []*randomValue, isPrefix bool) (_ *regexp.Regexp, holes []hole, around string) {
 	hasInteger := slices.ContainsFunc(values, (*randomValue).isInteger)
 	literal := func(text string) string {
-		if text = regexp.QuoteMeta(text); hasInteger {
+		if around, text = around+text, regexp.QuoteMeta(text); hasInteger {
 			text = digits.ReplaceAllLiteralString(text, `\d+`)
 		}
 		return "(?i:" + text + ")" // AWS changes the case of some names
 	}
-	var holes []hole
 	pattern := "(?s)^"
 	for h, start, end := firstHole(planned, values); start >= 0; h, start, end = firstHole(planned, values) {
 		holes, pattern = append(holes, h), pattern+literal(planned[:start])+"("+h.pattern+")"
 		planned = planned[end:]
 	}
+	switch {
+	case isPrefix:
+		pattern += literal(planned)
+	case len(holes) == 0:
+		return nil, nil, planned
+	default:
+		pattern += literal(strings.TrimSuffix(planned, ".")) + `\.?$` // as in DNS names
+	}
+	expression, err := regexp.Compile(pattern)
+	if err != nil {
+		return nil, nil, around
+	}
+	return expression, holes, around
+}
+
+// matchText proposes the values that turn a planned text into one of some live ones. With onlyOne, it proposes
+// nothing if several fit.
+func matchText(planned string, live []string, values []*randomValue, onlyOne bool) {
+	expression, holes, _ := patternWithHoles(planned, values, false)
 	if len(holes) == 0 {
 		return
-	}
-	expression, err := regexp.Compile(pattern + literal(strings.TrimSuffix(planned, ".")) + `\.?$`) // as in DNS names
-	if err != nil {
-		return // too large; another use may show the value
 	}
 	live = slices.DeleteFunc(upstream.Distinct(live), func(text string) bool { return !expression.MatchString(text) })
 	if onlyOne && len(live) > 1 {

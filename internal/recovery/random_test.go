@@ -79,7 +79,9 @@ func solve(t *testing.T, reference string, arguments values, uses ...testUse) st
 			}
 		}
 		r.changedValues, source.written = nil, source.fingerprint()
-		r.advance()
+		if err := r.advance(t.Context()); err != nil {
+			t.Fatal(err)
+		}
 	}
 	return ""
 }

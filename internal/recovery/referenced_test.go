@@ -24,6 +24,22 @@ func TestResourceIsFoundByWhatWasCreatedWithIt(t *testing.T) {
 	}
 }
 
+func TestReferenceNamesOneInstanceOfABlock(t *testing.T) {
+	t.Parallel()
+	p := newProject(t, `resource "aws_route53_delegation_set" "ns" { count = 2 };`)
+	id := p.add("aws_route53_delegation_set", nil)
+	zone := p.addZone("a", "delegation_set_id", delegationSet+"[1].id", id)
+	p.rebuildState().has(delegationSet+"[1]", id, "aws_route53_zone.a", zone)
+}
+
+func TestReferenceThatCanChangeNeedsAConfiguredName(t *testing.T) {
+	t.Parallel()
+	p := newProject(t, `resource "aws_route53_delegation_set" "ns" { reference_name = "shop" };`)
+	id := p.add("aws_route53_delegation_set", nil, "reference_name=shop")
+	zone := p.addZone("a", "comment", delegationSet+".id", id)
+	p.rebuildState().has(delegationSet, id, "aws_route53_zone.a", zone)
+}
+
 func TestReferenceMustBeEvidence(t *testing.T) {
 	t.Parallel()
 	for name, prepare := range map[string]func(p *project, id string){
@@ -38,7 +54,8 @@ func TestReferenceMustBeEvidence(t *testing.T) {
 		},
 		"it may be either instance": func(p *project, id string) {
 			p.config = `resource "aws_route53_delegation_set" "ns" { count = 2 };`
-			p.addZone("a", "delegation_set_id", delegationSet+"[1].id", id)
+			p.addZone("a", "delegation_set_id", delegationSet+"[0].id", id)
+			p.addZone("b", "delegation_set_id", delegationSet+"[1].id", id)
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -19,7 +19,11 @@ func (r *run) report(others []*instance) []Instance {
 	out, listed := []Instance{}, map[string]bool{}
 	for _, i := range slices.AppendSeq(slices.Clone(others), maps.Values(r.instances)) {
 		if !i.kept || i.problem != nil {
-			listed[i.name], out = true, append(out, r.describe(i))
+			described := r.describe(i)
+			if r.Matching != nil {
+				described.Match = r.matcher.matchOf(i, described)
+			}
+			listed[i.name], out = true, append(out, described)
 		}
 	}
 	for _, o := range r.prior.Objects {
@@ -35,6 +39,9 @@ func (r *run) report(others []*instance) []Instance {
 // problemOf returns why an instance does not come back whole, or nil.
 func (r *run) problemOf(i *instance) *problem {
 	p := i.problem
+	if r.Matching != nil && i.request != nil && i.entry == nil && p != nil && !i.Imported {
+		return r.matcher.explain(i)
+	}
 	if i.entry == nil && i.Imported && p.cause != OtherLocation && (p.cause != OtherOwner || p.ofSharedParent) && !p.outlastsImport {
 		return importedByPlan()
 	}
@@ -79,7 +86,7 @@ func (r *run) describe(i *instance) Instance {
 		}
 	}
 	for _, choice := range p.choices {
-		if choice = r.redact(choice); r.hasNothingToPush() {
+		if choice = r.reword(choice); r.hasNothingToPush() || r.Matching != nil && r.Matching.ForImportBlocks {
 			choice = withoutPush.Replace(choice)
 		}
 		text, command, _ := strings.Cut(choice, commandMark)
@@ -87,6 +94,14 @@ func (r *run) describe(i *instance) Instance {
 		out.Steps = append(out.Steps, Step{text, command})
 	}
 	return out
+}
+
+// reword removes the secrets from some advice, and has it name the command that is running.
+func (r *run) reword(advice string) string {
+	if r.Matching != nil {
+		advice = asImport.Replace(advice)
+	}
+	return r.redact(advice)
 }
 
 // withoutPush adapts choices to a recovery that has no result.
@@ -131,9 +146,13 @@ func (r *run) warnIfNothingFound() {
 			places = append(places, place(cmp.Or(account, "of the provider"), region))
 		}
 	}
-	if len(places) > 0 {
+	if len(places) > 0 && r.Matching != nil {
+		r.warnAs("No resource found", "No declared resource was found in %s. If the resources exist, check the variables, the "+
+			"credentials and the region.", list(places))
+	} else if len(places) > 0 {
 		r.warnAs("No resource found", "No declared resource was found with the tags of the estate %q in %s. If the tags "+
-			"were written, check the estate's name, the credentials and the region.", r.Estate, list(places))
+			"were written, check the estate's name, the credentials and the region. If they never were, the import command finds "+
+			"resources without tags.", r.Estate, list(places))
 	}
 }
 
@@ -143,6 +162,6 @@ func (r *run) warn(format string, args ...any) {
 }
 
 func (r *run) warnAs(summary, format string, args ...any) {
-	detail := r.redact(fmt.Sprintf(format, args...))
+	detail := r.reword(fmt.Sprintf(format, args...))
 	r.warnings, r.notices = append(r.warnings, detail), append(r.notices, Notice{summary, detail})
 }

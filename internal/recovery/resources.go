@@ -38,11 +38,14 @@ func (r *run) recoverAWS(ctx context.Context) error {
 		if names := unknownSettings(i.request.session.providerConfig()); len(names) > 0 {
 			return unknownProvider(names)
 		}
-		if i.found, err = i.request.session.find(ctx, i); err == nil {
+		if i.found, err = r.find(ctx, i); err == nil {
 			i.evidence = []upstream.Object{i.found.State}
 		}
 		return err
 	})
+	if err == nil {
+		err = r.matcher.exclude(ctx, unfound)
+	}
 	if err != nil {
 		return err
 	}
@@ -207,7 +210,7 @@ func (r *run) estatesOf(config upstream.Object) []string {
 // resource at the start of a sentence.
 func (r *run) checkOwner(i *instance, what string, tags map[string]string) error {
 	switch other := r.Owner.Check(tags, r.estatesOf(i.request.session.providerConfig())...); {
-	case other == nil:
+	case other == nil, r.Matching != nil && r.Matching.IgnoreTags:
 		return nil
 	case other.Estate != "":
 		return otherEstate(i, what, other.Estate)
@@ -249,7 +252,7 @@ func (r *run) dropUnowned() {
 	at := slices.IndexFunc(r.planned, func(i *instance) bool {
 		return i.problem != nil && (i.problem.cause == OtherLocation || i.problem.cause == OtherOwner)
 	})
-	if at < 0 || slices.ContainsFunc(r.planned, func(i *instance) bool { return i.found != nil && i.found.hasOwner() }) {
+	if at < 0 || r.Matching != nil || slices.ContainsFunc(r.planned, func(i *instance) bool { return i.found != nil && i.found.hasOwner() }) {
 		return
 	}
 	p := *r.planned[at].problem

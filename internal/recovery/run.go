@@ -30,6 +30,8 @@ type run struct {
 	server     *server
 	aws        Environment
 	prior      *tfstate.File
+	// matcher is nil if there is no CLI to trace references with.
+	matcher *matcher
 	// listEverything lists the resources of all estates. locationEstates is nil until that was needed.
 	listEverything  func(context.Context) []inventory.Listing
 	locationEstates *[]string
@@ -81,16 +83,16 @@ func (r *run) settle(ctx context.Context, evaluate evaluator) error {
 		if err := r.recoverAWS(ctx); err != nil {
 			return err
 		}
-		if err := r.findReferenced(ctx); err != nil {
-			return err
-		}
 		r.placeSecrets()
 		for _, i := range r.planned {
 			if !i.kept && i.request == nil {
 				r.recoverOther(i)
 			}
 		}
-		if r.advance(); !r.hasAdvanced() {
+		if err := r.advance(ctx); err != nil {
+			return err
+		}
+		if !r.hasAdvanced() {
 			r.withholdUnconfirmed(ctx)
 		}
 		if !r.hasAdvanced() {
@@ -102,18 +104,31 @@ func (r *run) settle(ctx context.Context, evaluate evaluator) error {
 }
 
 // advance takes the next step with the values that are still open.
-func (r *run) advance() {
+func (r *run) advance(ctx context.Context) error {
+	if err := r.matcher.followAll(ctx); err != nil {
+		return err
+	}
 	r.proposeValues()
 	// Each of these gives something up, and so waits until nothing else advances.
-	for _, step := range []func(){r.rejectReferenced, r.rejectCandidates, r.guessIntegers, r.dropUnowned, r.giveUp} {
+	for _, step := range []func(){r.rejectCandidates, r.guessIntegers, r.dropUnowned} {
 		if !r.hasAdvanced() {
 			step()
 		}
 	}
+	if err := r.matcher.infer(ctx); err != nil {
+		return err
+	}
+	if !r.hasAdvanced() {
+		r.giveUp()
+	}
+	return nil
 }
 
 // giveUp removes what was in the scratch state only to make progress.
 func (r *run) giveUp() {
+	if r.matcher != nil {
+		r.matcher.isFinished = true
+	}
 	r.abandonValues()
 	r.removeStandIns()
 }

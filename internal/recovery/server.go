@@ -48,6 +48,9 @@ type server struct {
 	// misconfigured is set if a provider rejected a fully known block in the last plan, as for its credentials, or
 	// if those failed later.
 	misconfigured atomic.Bool
+	// tracing is set for a tracing plan, and traced has what its tokens stand for.
+	tracing atomic.Bool
+	traced  []tracedAttribute
 	// checking is set for the plan against the finished state.
 	checking atomic.Bool
 }
@@ -163,6 +166,9 @@ func (s *server) closeSessions(unusedSince int) {
 // configure gives the connection of a request the session of a provider block.
 func (s *server) configure(ctx context.Context, config upstream.Object, open func() (session, error)) error {
 	key := string(config.Encode())
+	if err := s.rejectTokens([]byte(key)); err != nil {
+		return err
+	}
 	s.mu.Lock()
 	s.usedIn[key] = s.run.plans
 	s.mu.Unlock()

@@ -3,6 +3,7 @@ package recovery
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"google.golang.org/grpc"
 
@@ -71,9 +72,15 @@ func (s *awsSession) read(
 	return out, err
 }
 
+// offlineDataSources call no API.
+var offlineDataSources = []string{"aws_arn", "aws_iam_policy_document"}
+
 func (s *awsSession) readData(
 	ctx context.Context, in *tfplugin5.ReadDataSource_Request,
 ) (*tfplugin5.ReadDataSource_Response, error) {
+	if err := s.rejectTokens(in.Config.GetMsgpack()); err != nil && !slices.Contains(offlineDataSources, in.TypeName) {
+		return &tfplugin5.ReadDataSource_Response{Diagnostics: errorDiagnostics(err)}, nil
+	}
 	out, err := memo.Get(&s.data, in.TypeName+string(in.Config.GetMsgpack()), func() (*tfplugin5.ReadDataSource_Response, error) {
 		out := &tfplugin5.ReadDataSource_Response{}
 		err := s.Provider.Call(ctx, "ReadDataSource", in, out)
@@ -93,7 +100,7 @@ func (s *awsSession) readData(
 func (s *awsSession) plan(
 	ctx context.Context, in *tfplugin5.PlanResourceChange_Request,
 ) (*tfplugin5.PlanResourceChange_Response, error) {
-	r := &request{session: s, config: upstream.ObjectOf(in.Config), prior: upstream.ObjectOf(in.PriorState)}
+	r := &request{session: s, config: upstream.ObjectOf(in.Config), prior: upstream.ObjectOf(in.PriorState), private: in.PriorPrivate}
 	out := &tfplugin5.PlanResourceChange_Response{
 		PlannedState: in.PriorState, PlannedIdentity: in.PriorIdentity, PlannedPrivate: s.record(r), LegacyTypeSystem: true,
 	}
@@ -101,9 +108,15 @@ func (s *awsSession) plan(
 	case r.config == nil:
 		out.PlannedState = in.ProposedNewState
 	case r.prior == nil:
-		q, err := s.planCreate(ctx, in.TypeName, r.config)
+		isString := func(name string) bool {
+			return string(s.Provider.Schemas.Attribute(in.TypeName, name).GetType()) == `"string"`
+		}
+		planned, err := s.planNew(r, in.TypeName, isString, func(config upstream.Object) (upstream.Object, error) {
+			q, err := s.planCreate(ctx, in.TypeName, config)
+			return q.Planned, err
+		})
 		if out.Diagnostics = errorDiagnostics(err); err == nil {
-			out.PlannedState = s.forCLI(in.TypeName, q.Planned.DynamicValue(), r.config)
+			out.PlannedState = s.forCLI(in.TypeName, s.forUpstream(in.TypeName, planned).DynamicValue(), r.config)
 		}
 	case s.checking.Load():
 		return out, s.planUpdate(ctx, in, out)

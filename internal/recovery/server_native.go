@@ -110,7 +110,9 @@ func (n *nativeServer) PlanResourceChange(
 	case r.config == nil:
 		out.PlannedState = in.ProposedNewState
 	case r.prior == nil:
-		planned, err := planNative(ctx, n.ProviderServer, in.TypeName, r.config)
+		planned, err := n.planNew(r, in.TypeName, s.isString(in.TypeName), func(config upstream.Object) (upstream.Object, error) {
+			return planNative(ctx, n.ProviderServer, in.TypeName, config)
+		})
 		out.PlannedState = nativeValue(planned)
 		return out, err
 	case n.checking.Load():

@@ -49,7 +49,7 @@ func (r *run) shortcoming(i *instance) *problem {
 		}
 		return partial(Dependency, "It uses a value that existed only in the state: "+list(lost)+".",
 			consequence("The next apply may change or replace it."), choice)
-	case len(e.changes) > 0 && !i.found.hasOwner():
+	case len(e.changes) > 0 && !i.found.hasOwner() && r.Matching == nil:
 		return partial(Mismatch, "No tags show its owner, and it differs from the configuration in "+list(e.changes)+".",
 			consequence("The next apply changes it."), "Check that no other configuration manages it.", remove)
 	}

@@ -217,7 +217,7 @@ func (a Source) Search(_ context.Context, typeName, _ string, argument func(stri
 			return nil, discovery.ErrUnknownArgument
 		}
 		matches = slices.DeleteFunc(matches, func(r *Resource) bool {
-			return r.TypeName != typeName || value != "" && r.Attributes[name] != value
+			return r.TypeName != typeName || value != "" && value != discovery.AnyName && r.Attributes[name] != value
 		})
 	}
 	if a.ListError != nil {

@@ -30,7 +30,7 @@ func (f *CLI) WithPlans() *CLI {
 	}
 	f.Subcommands["providers"] = func(context.Context, tfcli.Command) ([]byte, error) { return []byte("{}"), nil }
 	f.Subcommands["plan"] = func(ctx context.Context, c tfcli.Command) ([]byte, error) {
-		p := &planner{stored: map[string]json.RawMessage{}, failures: f.Failures}
+		p := &planner{stored: map[string]json.RawMessage{}, last: map[string]answer{}, failures: f.Failures}
 		if err := p.plan(ctx, c); err != nil {
 			line, _ := json.Marshal(map[string]any{"diagnostic": map[string]string{"severity": "error", "summary": err.Error()}})
 			return line, Failure("")
@@ -43,6 +43,12 @@ func (f *CLI) WithPlans() *CLI {
 	return f
 }
 
+// answer is the change that was planned for a configuration.
+type answer struct {
+	config cty.Value
+	change change
+}
+
 // planner is one plan.
 type planner struct {
 	aws *awsClient
@@ -50,6 +56,8 @@ type planner struct {
 	stored  map[string]json.RawMessage
 	values  map[string]cty.Value
 	changes []change
+	// last keeps a provider from being asked the same twice, which a CLI never does.
+	last map[string]answer
 	// failures are CLI.Failures, and output has their diagnostics. skips reports whether they hide a block.
 	failures map[string]string
 	output   []byte
@@ -164,11 +172,15 @@ func (p *planner) planInstance(ctx context.Context, i configuration.ResourceInst
 	if err != nil {
 		return c, err
 	}
+	if last, ok := p.last[i.String()]; ok && last.config.RawEquals(config) {
+		return last.change, nil
+	}
 	if local, ok := localTypes[i.Address.Type]; ok {
 		c.after, err = local.plan(config, stored)
 	} else {
 		err = p.aws.plan(ctx, &c, config, stored)
 	}
+	p.last[i.String()] = answer{config, c}
 	return c, err
 }
 

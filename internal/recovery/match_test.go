@@ -1,0 +1,324 @@
+package recovery
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
+)
+
+// untaggedProject has no estate and no wrapper, and is matched. Its configuration is added with declare.
+func untaggedProject(t *testing.T) *project {
+	t.Parallel()
+	p := newProject(t, "")
+	p.provider, p.Estate, p.bare, p.Matching = "", "", true, &Matching{}
+	return p
+}
+
+// declare adds a block. Its arguments are lines of HCL.
+func (p *project) declare(address string, arguments ...string) *project {
+	typeName, name, _ := strings.Cut(address, ".")
+	p.config += `resource "` + typeName + `" "` + name + `" {;` + strings.Join(arguments, ";") + ";};"
+	return p
+}
+
+func named(name string) map[string]string { return map[string]string{"Name": name} }
+
+// is requires a status, and exactly these candidates.
+func (r *recovered) is(address string, status Status, candidates ...string) *recovered {
+	r.t.Helper()
+	m := r.instance(address).Match
+	var got []string
+	for _, c := range m.Candidates {
+		got = append(got, c.ID)
+	}
+	if m.Status != status || !slices.Equal(slices.Sorted(slices.Values(got)), slices.Sorted(slices.Values(candidates))) {
+		r.t.Errorf("%s: got %+v, want %s with the candidates %q", address, m, status, candidates)
+	}
+	return r
+}
+
+// network declares what the resources of deployNetwork are created from, for the environment prod.
+func (p *project) network() *project {
+	return p.declare("aws_vpc.main", `cidr_block = "10.0.0.0/16"`, `tags = { Name = "prod" }`).
+		declare("aws_internet_gateway.gw", "vpc_id = aws_vpc.main.id").
+		declare("aws_subnet.s", "count = 2", "vpc_id = aws_vpc.main.id", `cidr_block = "10.0.${count.index}.0/24"`).
+		declare("aws_route_table.rt", "count = 2", "vpc_id = aws_vpc.main.id").
+		declare("aws_route_table_association.a", "count = 2", "subnet_id = aws_subnet.s[count.index].id",
+			"route_table_id = aws_route_table.rt[count.index].id").
+		declare("aws_eip.nat", `domain = "vpc"`).
+		declare("aws_nat_gateway.nat", "allocation_id = aws_eip.nat.id", "subnet_id = aws_subnet.s[0].id")
+}
+
+// deployNetwork returns the ID of each instance. The route tables are created in reverse, so that order is no evidence.
+func (p *project) deployNetwork(env string) map[string]string {
+	vpc := p.add("aws_vpc", named(env), "cidr_block=10.0.0.0/16")
+	ids := map[string]string{"aws_vpc.main": vpc, "aws_internet_gateway.gw": p.add("aws_internet_gateway", nil, "vpc_id="+vpc)}
+	for _, n := range []string{"1", "0"} {
+		subnet, table := p.add("aws_subnet", nil, "vpc_id="+vpc, "cidr_block=10.0."+n+".0/24"), p.add("aws_route_table", nil, "vpc_id="+vpc)
+		ids["aws_subnet.s["+n+"]"], ids["aws_route_table.rt["+n+"]"] = subnet, table
+		ids["aws_route_table_association.a["+n+"]"] = p.add("aws_route_table_association", nil, "subnet_id="+subnet, "route_table_id="+table)
+	}
+	ids["aws_eip.nat"] = p.add("aws_eip", nil, "domain=vpc")
+	ids["aws_nat_gateway.nat"] = p.add("aws_nat_gateway", nil, "allocation_id="+ids["aws_eip.nat"], "subnet_id="+ids["aws_subnet.s[0]"])
+	return ids
+}
+
+func pairs(ids map[string]string) (out []string) {
+	for address, id := range ids {
+		out = append(out, address, id)
+	}
+	return out
+}
+
+func TestOneDecisionSettlesANetwork(t *testing.T) {
+	p := untaggedProject(t).network()
+	other, ours := p.deployNetwork("staging"), p.deployNetwork("prod")
+	r := p.rebuildState().has().is("aws_vpc.main", StatusProposed, ours["aws_vpc.main"], other["aws_vpc.main"])
+	for address, id := range ours {
+		if i := r.instance(address); i.Match.Status != StatusProposed || i.Match.Decision != "aws_vpc.main" || i.ID != id || i.Match.Accepted {
+			t.Errorf("%s: got %s and %+v, want %s to follow from the VPC", address, i.ID, i.Match, id)
+		}
+	}
+	if r.result.Matched() {
+		t.Error("a proposal counts as identified")
+	}
+	p.Matching.AcceptProposals = true
+	if r = p.rebuildState().has(pairs(ours)...); !r.result.Matched() {
+		t.Errorf("got %+v", r.result.Instances)
+	}
+}
+
+func TestNothingOfAnotherDeploymentIsTaken(t *testing.T) {
+	p := untaggedProject(t).network().declare("aws_kms_key.k").declare("aws_ebs_volume.v", `availability_zone = "a"`)
+	p.declare("aws_kms_alias.k", `name = "alias/prod"`, "target_key_id = aws_kms_key.k.id")
+	other, key, volume := p.deployNetwork("staging"), p.add("aws_kms_key", nil), p.add("aws_ebs_volume", nil, "availability_zone=a")
+	p.add("aws_kms_alias", nil, "name=alias/staging", "target_key_id="+key)
+	p.Matching.AcceptProposals = true
+	r := p.rebuildState().has().is("aws_vpc.main", StatusAbsent, other["aws_vpc.main"]).is("aws_kms_alias.k", StatusAbsent)
+	r.is("aws_kms_key.k", StatusAmbiguous, key).is("aws_ebs_volume.v", StatusAmbiguous, volume).is("aws_subnet.s[0]", StatusUnknown)
+	if from := r.instance("aws_subnet.s[0]").FollowsFrom; from != "aws_vpc.main" {
+		t.Errorf("the subnet follows from %q", from)
+	}
+}
+
+func TestANameIdentifiesWhatItRefersToAndWhatIsInside(t *testing.T) {
+	p := untaggedProject(t).network().declare("aws_lb_target_group.web", `name = "prod"`, "vpc_id = aws_vpc.main.id")
+	p.deployNetwork("prod") // an abandoned copy
+	ours := p.deployNetwork("prod")
+	ours["aws_lb_target_group.web"] = p.add("aws_lb_target_group", nil, "name=prod", "vpc_id="+ours["aws_vpc.main"])
+	r := p.rebuildState().has(pairs(ours)...)
+	for address, evidence := range map[string]string{
+		"aws_vpc.main":          "The vpc_id of aws_lb_target_group.web refers to it.",
+		"aws_route_table.rt[1]": "The route_table_id of aws_route_table_association.a[1] refers to it.",
+		"aws_eip.nat":           "The allocation_id of aws_nat_gateway.nat refers to it.",
+	} {
+		if m := r.instance(address).Match; m.Status != StatusIdentified || !strings.Contains(m.Evidence, evidence) {
+			t.Errorf("%s: got %+v, want %q", address, m, evidence)
+		}
+	}
+}
+
+// aliased declares a key with an alias, and points the alias at a new key.
+func (p *project) aliased(tags map[string]string, arguments ...string) (key string) {
+	p.declare("aws_kms_key.k", `description = "prod"`, `tags = { Env = "prod" }`)
+	p.declare("aws_kms_alias.k", `name = "alias/prod"`, "target_key_id = aws_kms_key.k.id")
+	key = p.add("aws_kms_key", tags, arguments...)
+	p.add("aws_kms_alias", nil, "name=alias/prod", "target_key_id="+key)
+	return key
+}
+
+func TestDriftIsReportedAndUndoesNoIdentification(t *testing.T) {
+	p := untaggedProject(t)
+	key := p.aliased(map[string]string{"Added": "by hand"}, "description=prod")
+	i := p.rebuildState().has("aws_kms_key.k", key, "aws_kms_alias.k", "alias/prod").instance("aws_kms_key.k")
+	if !slices.Equal(i.Changes, []string{"tags"}) || i.Outcome != Recovered {
+		t.Errorf("got %+v", i)
+	}
+}
+
+func TestReferenceToWhatLooksLikeAnothersIsNoEvidence(t *testing.T) {
+	t.Parallel()
+	ours := map[string]string{"Env": "prod"}
+	for name, prepare := range map[string]func(*project) (candidates []string){
+		"another tag": func(p *project) []string {
+			return []string{p.aliased(map[string]string{"Env": "staging"}, "description=prod")}
+		},
+		"another description": func(p *project) []string { return []string{p.aliased(ours, "description=staging")} },
+		"another fits better": func(p *project) []string {
+			return []string{p.aliased(nil), p.add("aws_kms_key", ours, "description=prod")}
+		},
+		"another tool": func(p *project) []string {
+			return []string{p.aliased(map[string]string{"Env": "prod", "aws:cloudformation:stack-name": "web"}, "description=prod")}
+		},
+		"two disagree": func(p *project) []string {
+			second := p.add("aws_kms_key", ours, "description=prod")
+			p.declare("aws_kms_alias.l", `name = "alias/second"`, "target_key_id = aws_kms_key.k.id")
+			p.add("aws_kms_alias", nil, "name=alias/second", "target_key_id="+second)
+			return []string{p.aliased(ours, "description=prod"), second}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := untaggedProject(t)
+			p.Matching.AcceptProposals = true
+			candidates := prepare(p)
+			p.rebuildState().is("aws_kms_key.k", StatusAmbiguous, candidates...)
+		})
+	}
+}
+
+func TestIgnoredArgumentIsNoEvidence(t *testing.T) {
+	p := untaggedProject(t).declare("aws_kms_key.k")
+	p.declare("aws_kms_alias.k", `name = "alias/prod"`, "target_key_id = aws_kms_key.k.id", "lifecycle { ignore_changes = [target_key_id] }")
+	p.add("aws_kms_alias", nil, "name=alias/prod", "target_key_id="+p.add("aws_kms_key", nil))
+	p.rebuildState().has("aws_kms_alias.k", "alias/prod")
+}
+
+// inKnownVPC has the prior state manage a VPC, as aws_vpc.main.
+func (p *project) inKnownVPC() (argument string) {
+	vpc := p.add("aws_vpc", nil)
+	p.declare("aws_vpc.main").remains("aws_vpc.main", vpc)
+	return "vpc_id=" + vpc
+}
+
+func TestOnlyFitInAParent(t *testing.T) {
+	t.Parallel()
+	const table, inVPC = "aws_route_table.a", "vpc_id = aws_vpc.main.id"
+	for name, c := range map[string]struct {
+		prepare func(p *project, vpc string)
+		want    Status
+	}{
+		"it is alone":            {func(*project, string) {}, StatusIdentified},
+		"a second one fits":      {func(p *project, vpc string) { p.add("aws_route_table", nil, vpc) }, StatusAmbiguous},
+		"it fits a second block": {func(p *project, _ string) { p.declare("aws_route_table.b", inVPC) }, StatusAmbiguous},
+		"it may be one that has lost a tag": {
+			func(p *project, _ string) { p.declare("aws_route_table.b", inVPC, `tags = { Name = "b" }`) }, StatusAmbiguous,
+		},
+		"it has drifted": {func(p *project, _ string) { p.aws.Resources[1].Tags["Added"] = "x" }, StatusAbsent},
+		"a second one is CloudFormation's": {func(p *project, vpc string) {
+			p.add("aws_route_table", map[string]string{"aws:cloudformation:stack-name": "web"}, vpc)
+		}, StatusIdentified},
+		"the listing fails": {func(p *project, _ string) { p.aws.ListError = fakeaws.ErrDenied }, StatusUnknown},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := untaggedProject(t)
+			vpc := p.inKnownVPC()
+			id := p.declare(table, inVPC).add("aws_route_table", nil, vpc)
+			c.prepare(p, vpc)
+			r := p.rebuildState()
+			p.check(r.err)
+			if m := r.instance(table).Match; m.Status != c.want || (r.ids[table] == id) != (c.want == StatusIdentified) {
+				t.Errorf("got %+v and %v, want %s", m, r.ids, c.want)
+			}
+		})
+	}
+}
+
+func TestASharedKeyIsNoParent(t *testing.T) {
+	p := untaggedProject(t).declare("aws_ebs_volume.v", `availability_zone = "a"`, "kms_key_id = aws_kms_key.k.id")
+	volume := p.add("aws_ebs_volume", nil, "availability_zone=a", "kms_key_id="+p.aliased(map[string]string{"Env": "prod"}, "description=prod"))
+	p.rebuildState().is("aws_ebs_volume.v", StatusProposed, volume)
+}
+
+func TestLaterEvidenceWithdrawsAMatch(t *testing.T) {
+	p := untaggedProject(t).declare("aws_vpc.main").declare("aws_security_group.g", "vpc_id = aws_vpc.main.id")
+	p.declare("aws_ssm_parameter.group", `name = "/group"`, "value = aws_security_group.g.id")
+	p.declare("aws_lb_target_group.web", `name = "prod"`, "vpc_id = aws_vpc.main.id")
+	ours, other := p.add("aws_vpc", nil), p.add("aws_vpc", nil)
+	group := p.add("aws_security_group", nil, "vpc_id="+other)
+	p.add("aws_ssm_parameter", nil, "name=/group", "value="+group)
+	p.add("aws_lb_target_group", nil, "name=prod", "vpc_id="+ours)
+	if r := p.rebuildState().is("aws_security_group.g", StatusAmbiguous, group); r.ids["aws_vpc.main"] == other {
+		t.Errorf("got %v", r.ids)
+	}
+}
+
+func TestResourcesOfOthersAreExcludedWithTheirParts(t *testing.T) {
+	t.Parallel()
+	for owner, prepare := range map[string]func(*project, map[string]string){
+		"CloudFormation": func(_ *project, tags map[string]string) { tags["aws:cloudformation:stack-name"] = "web" },
+		`estate "other"`: func(_ *project, tags map[string]string) {
+			maps.Copy(tags, tagged("other", "aws_s3_bucket.b", elsewhere))
+		},
+		"other.tfstate": func(p *project, _ map[string]string) {
+			p.remains("aws_s3_bucket.theirs", "logs")
+			state, err := tfstate.Parse(p.Prior)
+			p.check(err)
+			p.Prior, p.Matching.OtherStates = nil, []OtherState{{"other.tfstate", state}}
+		},
+	} {
+		t.Run(owner, func(t *testing.T) {
+			p := untaggedProject(t).declare("aws_s3_bucket.b", `bucket = "logs"`)
+			p.declare("aws_s3_bucket_policy.b", "bucket = aws_s3_bucket.b.bucket", `policy = "{}"`)
+			p.add("aws_s3_bucket", nil, "bucket=logs")
+			p.add("aws_s3_bucket_policy", nil, "bucket=logs", "policy={}")
+			p.rebuildState().has("aws_s3_bucket.b", "logs", "aws_s3_bucket_policy.b", "logs")
+			prepare(p, p.aws.Resources[0].Tags)
+			p.rebuildState().has().is("aws_s3_bucket.b", StatusAbsent, "logs").explains("aws_s3_bucket.b", owner)
+		})
+	}
+}
+
+func TestOwnershipTagsIdentifyUnlessTheyAreIgnored(t *testing.T) {
+	p := untaggedProject(t).declare("aws_kms_key.k").declare("aws_sns_topic.t", `name = "t"`)
+	p.Estate = "shop"
+	key, topic := p.own("aws_kms_key.k"), p.own("aws_sns_topic.old", "name=t")
+	p.rebuildState().has("aws_kms_key.k", key).explains("aws_sns_topic.t", "tagged as aws_sns_topic.old")
+	p.Matching.IgnoreTags = true
+	p.rebuildState().has("aws_sns_topic.t", topic)
+}
+
+func TestAccountSettingNeedsOtherEvidence(t *testing.T) {
+	p := untaggedProject(t).declare("aws_future_options.o", `value = "on"`).declare("aws_s3_bucket.b", `bucket = "prod"`)
+	p.add("aws_future_options", nil, "value=on")
+	p.rebuildState().has().is("aws_future_options.o", StatusProposed, "options")
+	p.add("aws_s3_bucket", nil, "bucket=prod")
+	p.rebuildState().has("aws_future_options.o", "options", "aws_s3_bucket.b", "prod")
+}
+
+// randomBuckets declares two buckets with one random suffix, and creates them.
+func (p *project) randomBuckets() {
+	p.declare("random_pet.p", "length = 2", `separator = "-"`)
+	for _, name := range []string{"a", "b"} {
+		p.declare("aws_s3_bucket."+name, `bucket = "prod-`+name+`-${random_pet.p.id}"`)
+		p.add("aws_s3_bucket", nil, "bucket=staging-"+name+"-old-dog")
+		p.add("aws_s3_bucket", nil, "bucket=prod-"+name+"-new-cat")
+	}
+}
+
+func TestRandomNameIsOnlyProposed(t *testing.T) {
+	p := untaggedProject(t)
+	p.randomBuckets()
+	r := p.rebuildState().has()
+	if a, b := r.instance("aws_s3_bucket.a").Match, r.instance("aws_s3_bucket.b").Match; a.Status != StatusProposed || a.Decision != b.Decision {
+		t.Errorf("got %+v and %+v, want one decision", a, b)
+	}
+	p.Matching.AcceptProposals = true
+	p.rebuildState().has("aws_s3_bucket.a", "prod-a-new-cat", "aws_s3_bucket.b", "prod-b-new-cat", "random_pet.p", "new-cat")
+}
+
+func TestNoImportBlockLeadsToAReplacementForALostValue(t *testing.T) {
+	p := untaggedProject(t)
+	p.randomBuckets()
+	p.Matching = &Matching{AcceptProposals: true, ForImportBlocks: true}
+	p.CLI, p.Environment = p.cli.In(p.write()), fakeaws.Environment{Account: p.aws, Bare: true}
+	result, err := Run(t.Context(), p.Options)
+	p.check(err)
+	for _, i := range result.Instances {
+		if i.Match == nil || !strings.Contains(i.Match.NoBlock, "-state-out") || !i.IsOpen() {
+			t.Errorf("%s: got %+v", i.Address, i.Match)
+		}
+	}
+}
+
+func TestRecoveryFindsTagsThatAWSDoesNotList(t *testing.T) {
+	t.Parallel()
+	p := newProject(t, "").declare("aws_kms_key.k").declare("aws_kms_key.untagged")
+	p.add("aws_kms_key", nil)
+	key := p.own("aws_kms_key.k")
+	p.aws.Lagging = true
+	p.rebuildState().has("aws_kms_key.k", key)
+}

@@ -1,0 +1,202 @@
+package recovery
+
+import (
+	"context"
+	"maps"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+)
+
+// This file finds out which instance refers to which. The static references name only blocks.
+
+// trace is the result of a tracing plan. It names instances by address, because it outlasts ordinary plans.
+type trace struct {
+	// origins has what each token stands for.
+	origins []origin
+	// configs has the configurations that contain tokens.
+	configs map[string]upstream.Object
+	// to has the links by the instance that they refer to.
+	to map[string][]link
+	// from has the instances that each one refers to.
+	from map[string][]string
+	// covered has the instances that had no resource at the time.
+	covered map[string]bool
+}
+
+// origin is an attribute of an instance. It is zero if only a part of the attribute is used.
+type origin struct{ address, attribute string }
+
+// link is a text with tokens, at a path in the leaves of an instance's argument.
+type link struct{ user, argument, path, text string }
+
+// updateTrace runs a tracing plan if an open instance is used, and the last one did not cover it.
+func (m *matcher) updateTrace(ctx context.Context) error {
+	if !slices.ContainsFunc(m.open(), func(i *instance) bool { return !m.trace.covered[i.name] && len(m.usesOf(i)) > 0 }) {
+		return nil
+	}
+	state, err := m.scratchState(ctx)
+	if err != nil {
+		return err
+	}
+	misconfigured := m.server.misconfigured.Load()
+	m.server.tracing.Store(true)
+	p, err := m.planAgainst(ctx, state) // what fails with a token only lacks links
+	m.server.tracing.Store(false)
+	m.server.misconfigured.Store(misconfigured)
+	if p == nil {
+		return err
+	}
+	m.trace = newTrace(p, m.server.traced)
+	m.server.traced = nil
+	for _, i := range m.planned {
+		m.trace.covered[i.name] = !i.isIdentified()
+	}
+	return nil
+}
+
+func newTrace(p *plan, traced []tracedAttribute) trace {
+	t := trace{configs: map[string]upstream.Object{}, to: map[string][]link{}, from: map[string][]string{}, covered: map[string]bool{}}
+	addresses := map[*request]string{}
+	for _, c := range p.instances {
+		addresses[c.request] = c.Address.String()
+	}
+	for _, a := range traced {
+		t.origins = append(t.origins, origin{addresses[a.request], a.name})
+	}
+	for _, c := range p.instances {
+		if c.request == nil {
+			continue
+		}
+		for _, argument := range slices.Sorted(maps.Keys(c.request.config)) {
+			if raw := c.request.config[argument]; token.Match(raw) {
+				t.configs[c.Address.String()] = c.request.config
+				t.addLinks(c.Address.String(), argument, leavesOf(raw))
+			}
+		}
+	}
+	return t
+}
+
+func (t trace) addLinks(user, argument string, all leaves) {
+	for _, path := range slices.Sorted(maps.Keys(all)) {
+		for _, text := range upstream.Distinct(all[path]) {
+			for _, address := range t.addressesIn(text) {
+				t.to[address] = append(t.to[address], link{user, argument, path, text})
+				t.from[user] = append(t.from[user], address)
+			}
+		}
+	}
+}
+
+// originOf returns what a token stands for.
+func (t trace) originOf(text string) origin {
+	parts := token.FindStringSubmatch(text)
+	n, err := strconv.Atoi(parts[2])
+	if err != nil || n >= len(t.origins) || isARNAttribute(t.origins[n].attribute) != (parts[1] != "") {
+		return origin{}
+	}
+	return t.origins[n]
+}
+
+func (t trace) addressesIn(text string) (addresses []string) {
+	for _, one := range token.FindAllString(text, -1) {
+		addresses = append(addresses, t.originOf(one).address)
+	}
+	return upstream.Distinct(addresses)
+}
+
+// fill replaces the tokens of a text with the attributes of the resources that are known.
+func (t trace) fill(text string, resource func(address string) upstream.Object) string {
+	return token.ReplaceAllStringFunc(text, func(one string) string {
+		o := t.originOf(one)
+		if value := resource(o.address).GetString(o.attribute); value != "" {
+			return value
+		}
+		return one
+	})
+}
+
+// spelled is an attribute's value as another resource has it.
+type spelled struct{ attribute, text string }
+
+// valuesAt returns what a live value has where a link has the tokens of one instance. isLoose is set if it has more such
+// values than the configuration, and isShared if the configuration has those of several instances.
+func (m *matcher) valuesAt(l link, source string, live upstream.Object) (values []spelled, isLoose, isShared bool) {
+	others := func(address string) upstream.Object {
+		if address == source {
+			return nil
+		}
+		return m.liveValue(address)
+	}
+	texts, expected := upstream.Distinct(leavesOf(live[l.argument])[l.path]), 0
+	for _, planned := range upstream.Distinct(leavesOf(m.trace.configs[l.user][l.argument])[l.path]) {
+		if planned = m.trace.fill(planned, others); token.MatchString(planned) {
+			expected++
+		} else {
+			texts = slices.DeleteFunc(texts, func(text string) bool { return text == planned })
+		}
+	}
+	pattern, origins := m.trace.patternOf(m.trace.fill(l.text, others))
+	fitting := 0
+	for _, text := range texts {
+		groups := pattern(text)
+		if groups != nil {
+			fitting++
+		}
+		for n, group := range groups {
+			if origins[n].address == source {
+				values = append(values, spelled{origins[n].attribute, group})
+			}
+		}
+	}
+	return values, fitting > expected, expected > 1
+}
+
+// patternOf returns a function that gives the values of a text's tokens in another text, or nil if that does not fit.
+func (t trace) patternOf(text string) (match func(string) []string, origins []origin) {
+	for _, one := range token.FindAllString(text, -1) {
+		origins = append(origins, t.originOf(one))
+	}
+	between := token.Split(text, -1)
+	if slices.Equal(between, []string{"", ""}) {
+		return func(live string) []string { return []string{live} }, origins
+	}
+	for n, part := range between {
+		between[n] = regexp.QuoteMeta(part)
+	}
+	expression, err := regexp.Compile("(?is)^" + strings.Join(between, "(.+?)") + "$")
+	return func(live string) []string {
+		if err != nil { // too large
+			return nil
+		}
+		if groups := expression.FindStringSubmatch(live); groups != nil {
+			return groups[1:]
+		}
+		return nil
+	}, origins
+}
+
+// configWith returns the configuration that an instance would have if another had a resource. It returns nil if that
+// leaves an argument unknown.
+func (m *matcher) configWith(user *instance, source string, resource upstream.Object) upstream.Object {
+	live := func(address string) upstream.Object {
+		if address == source {
+			return resource
+		}
+		return m.liveValue(address)
+	}
+	config := maps.Clone(user.trusted)
+	for _, name := range config.UnknownAttributes() {
+		traced := m.trace.configs[user.name][name]
+		text := m.trace.fill(upstream.AsString(traced), live)
+		if text == "" || token.MatchString(text) || slices.Contains(user.masked, name) {
+			return nil
+		}
+		config[name] = upstream.EncodeString(text)
+	}
+	return config
+}

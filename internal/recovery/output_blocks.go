@@ -1,0 +1,112 @@
+package recovery
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
+)
+
+// This file describes a match for import blocks. They restore less than a state does: no argument that AWS does not return,
+// no type without an import, and few random values.
+
+// importedState returns the state that the import blocks would give, from the one that was rebuilt.
+func (m *matcher) importedState(ctx context.Context, rebuilt *tfstate.File) (*tfstate.File, error) {
+	s := &tfstate.File{Header: rebuilt.Header}
+	for _, o := range rebuilt.Objects {
+		i := m.instances[o.String()]
+		switch {
+		case o.Mode != addrs.Managed || o.Deposed != "" || i == nil || i.kept:
+		case i.found != nil && (i.method == ByImport || !i.searcher().target(i, i.found).isZero()):
+			bare := *i
+			bare.resource, bare.stored = nil, nil
+			e, err := i.request.session.restore(ctx, &bare)
+			if err != nil {
+				return nil, err
+			}
+			bare.setRestored(e)
+			o.Fields = maps.Clone(o.Fields)
+			maps.Copy(o.Fields, bare.entry)
+		case randomImportID(i) == "":
+			continue
+		}
+		s.Objects = append(s.Objects, o)
+	}
+	return s, nil
+}
+
+func (t Target) isZero() bool { return t.ImportID == "" && len(t.Identity) == 0 }
+
+// randomImportID returns the ID that imports a solved value with all its arguments, or "" if there is none.
+func randomImportID(i *instance) string {
+	v := i.random
+	if v == nil || i.entry == nil || len(leavesOf(v.arguments["keepers"])) > 0 {
+		return ""
+	}
+	id := fmt.Sprint(v.attributes(v.value)["id"])
+	switch i.Address.Type {
+	case "random_id":
+		return strings.Join(upstream.Distinct([]string{v.arguments.GetString("prefix"), id}), ",")
+	case "random_uuid", "random_uuid4", "random_uuid7":
+		return id
+	case randomInteger:
+		id = fmt.Sprintf("%s,%d,%d,%s", id, integer(v.arguments, "min"), integer(v.arguments, "max"), v.arguments.GetString("seed"))
+		return strings.TrimSuffix(id, ",")
+	}
+	return ""
+}
+
+const useState = "Use -state-out, which restores it."
+
+// describeBlocks adapts a result whose next plan is that of importedState.
+func (m *matcher) describeBlocks(result *Result) {
+	result.State = nil
+	imported := 0
+	for n := range result.Instances {
+		out := &result.Instances[n]
+		if i := m.instances[out.Address]; i != nil && !i.kept && i.entry != nil && m.describeBlock(out, i) {
+			imported++
+		}
+	}
+	if result.NextPlan != nil && imported > 0 {
+		result.NextPlan.Actions[ImportAction] += imported
+	}
+}
+
+// describeBlock reports whether the next plan imports an instance of the rebuilt state.
+func (m *matcher) describeBlock(out *Instance, i *instance) (isImported bool) {
+	if i.random != nil {
+		out.Match = &Match{Status: StatusIdentified, Evidence: "The identified resources show its value."}
+		out.Match.ImportID = randomImportID(i)
+		m.addDecision(out.Match, i)
+	}
+	isRepeatable := awstypes.Of(i.Address.Type).Idempotent() || strings.HasPrefix(i.Address.Type, "aws_default_")
+	switch match := out.Match; {
+	case match == nil:
+		out.Outcome, out.Method, out.Reason, out.Consequence = Harmless, "", "It exists only in the state.", "The next apply creates it."
+	case match.Declared:
+		return true
+	case match.isZero() && i.random != nil:
+		match.NoBlock = "No import block restores its value, so the next apply would generate another. " + useState
+	case match.isZero() && isRepeatable:
+		match.NoBlock, out.Outcome = "Its type cannot be imported. The next apply takes it over by creating it.", Harmless
+	case match.isZero():
+		match.NoBlock = "Its type cannot be imported, so the next apply would create it a second time. " + useState
+	case out.Replace && i.restored != nil && len(i.restored.replaces) == 0 && len(i.waitsFor()) == 0:
+		match.NoBlock = "After an import block, the next apply would replace it, for what an import cannot restore: " +
+			list(m.next.steps[i.name].replaces) + ". " + useState
+		return true
+	case out.Replace && i.restored != nil && len(i.restored.replaces) == 0:
+		match.NoBlock = "The next apply would replace it, because it depends on values that are not known: " + list(i.waitsFor()) +
+			". Resolve those first."
+		return true
+	default:
+		return true
+	}
+	return false
+}
