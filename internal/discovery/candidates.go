@@ -54,7 +54,8 @@ func (r *Resolver) Candidates(ctx context.Context, q Query) (*Candidates, error)
 	}
 	reason := fmt.Errorf("%w: %s", ErrUnsupported, q.Type)
 	for _, list := range []func(context.Context, Query) (*Candidates, error){
-		r.fromService, r.fromUniqueKey, r.fromTable, r.fromSearch, r.fromListResource, r.fromTaggingAPI,
+		r.fromService, r.fromCompleteList, r.fromTable, r.fromArguments, r.fromUniqueKey, r.fromSearch, r.fromListResource,
+		r.fromTaggingAPI,
 	} {
 		switch all, err := list(ctx, q); {
 		case errors.Is(err, ErrUnknownArgument):

@@ -62,10 +62,9 @@ func (r *Resolver) fromUniqueKey(ctx context.Context, q Query) (*Candidates, err
 	return nil, reason
 }
 
-// fromTable runs the first of the row's queries whose arguments are known.
+// fromTable runs the first of the row's queries whose arguments are set.
 func (r *Resolver) fromTable(ctx context.Context, q Query) (*Candidates, error) {
 	all, _ := r.Provider.Schemas.Load() // Candidates has loaded them
-	reason := ErrUnsupported
 	for _, source := range r.Describe(q.Type).Candidates {
 		block := all.DataSourceSchemas[source.Name].GetBlock()
 		if block == nil {
@@ -76,10 +75,9 @@ func (r *Resolver) fromTable(ctx context.Context, q Query) (*Candidates, error) 
 			quoted, _ := json.Marshal(value) // a string can always be encoded
 			return string(quoted[1 : len(quoted)-1]), known
 		})
-		if missing != "" {
-			if _, known := q.Config.IDPart(missing); !known {
-				reason = fmt.Errorf("%w: %s", ErrUnknownArgument, missing)
-			}
+		if _, known := q.Config.IDPart(missing); !known {
+			return nil, fmt.Errorf("%w: %s", ErrUnknownArgument, missing)
+		} else if missing != "" {
 			continue
 		}
 		return remember(ctx, r, q, "table "+source.Name+text, func() (*Candidates, error) {
@@ -88,15 +86,18 @@ func (r *Resolver) fromTable(ctx context.Context, q Query) (*Candidates, error) 
 				return nil, fmt.Errorf("the arguments for the data source %s: %w", source.Name, err)
 			}
 			result, err := r.readDataSource(ctx, q, source.Name, encodeBlock(q.Region, block, given))
-			if err != nil {
+			switch {
+			case source.Partial && source.ForEach == "" && err != nil && strings.Contains(err.Error(), "multiple "):
+				return nil, ErrUnsupported // another listing may show them
+			case err != nil:
 				return nil, fmt.Errorf("reading the data source %s: %w", source.Name, err)
-			} else if result == nil {
-				return &Candidates{Complete: true}, nil
+			case result == nil:
+				return &Candidates{Complete: !source.Partial}, nil
 			}
-			return r.candidatesOf(q, itemsOfResult(source, result), true), nil
+			return r.candidatesOf(q, itemsOfResult(source, result), !source.Partial), nil
 		})
 	}
-	return nil, reason
+	return nil, ErrUnsupported
 }
 
 func itemsOfResult(source *awstypes.Listing, result upstream.Object) (items []Item) {
@@ -107,9 +108,44 @@ func itemsOfResult(source *awstypes.Listing, result upstream.Object) (items []It
 				item.Attributes[name] = value
 			}
 		}
+		if strings.Contains(item.ImportID, "://") { // the URL of a queue
+			item.Attributes["name"] = lastPart(item.ImportID)
+		}
 		items = append(items, item)
 	}
 	return items
+}
+
+// fromArguments reads the resource whose listed_id consists of arguments. Finding none proves nothing.
+func (r *Resolver) fromArguments(ctx context.Context, q Query) (*Candidates, error) {
+	row := r.Describe(q.Type)
+	if len(row.Unique) == 0 || row.ArgumentsInListedID() == nil {
+		return nil, ErrUnsupported
+	}
+	values := r.values(row, q.Region, q.Config)
+	id, missing := awstypes.Expand(row.ListedID, values)
+	if _, known := values(missing); !known {
+		return nil, fmt.Errorf("%w: %s", ErrUnknownArgument, missing)
+	} else if missing != "" {
+		return nil, ErrUnsupported
+	}
+	return remember(ctx, r, q, "arguments "+id, func() (*Candidates, error) {
+		f, err := r.readOnce(ctx, q, id)
+		if err != nil {
+			return nil, err
+		} else if f == nil {
+			return &Candidates{}, nil
+		}
+		return &Candidates{All: []*Candidate{{Name: id, importID: id}}, Complete: true}, nil
+	})
+}
+
+// fromCompleteList is fromListResource for the types whose list resource is known to be cheap and complete.
+func (r *Resolver) fromCompleteList(ctx context.Context, q Query) (*Candidates, error) {
+	if !r.Describe(q.Type).ListsAll {
+		return nil, ErrUnsupported
+	}
+	return r.fromListResource(ctx, q)
 }
 
 // fromListResource asks the type's list resource for identities. Many list resources read each resource that they find,

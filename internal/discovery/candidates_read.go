@@ -166,6 +166,9 @@ func (r *Resolver) readReferenced(ctx context.Context, q Query, home arn.ARN, va
 	if id := idOfName(q, home, value); id != "" {
 		return r.readOnce(ctx, q, id)
 	}
+	if name := arnEndingWith(row, home, value); name != "" {
+		return r.readARN(ctx, q, name)
+	}
 	for _, key := range row.Unique {
 		if len(key) == 1 && (key[0] == "name" || strings.HasSuffix(key[0], "_name")) {
 			return r.readListedWith(ctx, q, upstream.Object{key[0]: upstream.EncodeString(value)}, key[0], value)
@@ -200,8 +203,8 @@ func (r *Resolver) readListedWith(ctx context.Context, q Query, config upstream.
 // unknownValue is how MessagePack carries a value that is not known.
 var unknownValue = []byte{0xd4, 0, 0}
 
-// idOfName returns the import ID of the resource that has a name, or whose ARN ends with an ID. Other parts of the ID,
-// such as the parent, come from the configuration. It returns "" if the type's ARNs cannot have the value.
+// idOfName returns the import ID of the resource that has a name, or "" if AWS assigns a part of it. Other parts of the
+// ID, such as the parent, come from the configuration.
 func idOfName(q Query, home arn.ARN, value string) string {
 	row := awstypes.Of(q.Type)
 	if row.IDAlias == "url" && strings.Contains(value, "://") {
@@ -221,13 +224,20 @@ func idOfName(q Query, home arn.ARN, value string) string {
 			return id
 		}
 	}
+	return ""
+}
+
+// arnEndingWith returns the ARN of a type in which value is all that varies, such as "web:3" of a task definition, or "".
+func arnEndingWith(row awstypes.Type, home arn.ARN, value string) string {
 	for _, format := range row.ARNs {
 		literal, _, _ := strings.Cut(format.Resource(), "{")
-		a := home
-		a.Service, a.Resource = format.Service(), literal+strings.TrimPrefix(value, literal)
+		home.Service, home.Resource = format.Service(), literal+strings.TrimPrefix(value, literal)
+		if tagging.HomeRegion(home.Partition, home.Service) != "" {
+			home.Region = ""
+		}
 		// The ARN of a secret ends with more than its name.
-		if id, err := imports.Of(q.Type, a.String()); err == nil && row.IDPrefix == "" && a.Service != "secretsmanager" {
-			return id
+		if format.Match(home) != nil && row.IDPrefix == "" && home.Service != "secretsmanager" {
+			return home.String()
 		}
 	}
 	return ""

@@ -180,3 +180,56 @@ func allTransitAttachments(ctx context.Context, l *listing) error {
 		}
 	})
 }
+
+func allVPNConnections(ctx context.Context, l *listing) error {
+	out, err := awsclient.EC2(l.session).DescribeVpnConnections(ctx, &ec2.DescribeVpnConnectionsInput{})
+	if err != nil {
+		return err
+	}
+	for _, c := range out.VpnConnections {
+		if !ended(c.State) {
+			l.addEC2(c.VpnConnectionId, c.Tags, attributes{"customer_gateway_id": c.CustomerGatewayId})
+		}
+	}
+	return nil
+}
+
+func allCapacityReservations(ctx context.Context, l *listing) error {
+	p := ec2.NewDescribeCapacityReservationsPaginator(awsclient.EC2(l.session), &ec2.DescribeCapacityReservationsInput{})
+	over := []ec2types.CapacityReservationState{"cancelled", "expired", "failed"} //nolint:misspell // EC2's spelling
+	return eachPage(ctx, p, func(page *ec2.DescribeCapacityReservationsOutput) {
+		for _, r := range page.CapacityReservations {
+			if !slices.Contains(over, r.State) && l.owns(r.OwnerId) {
+				l.addEC2(r.CapacityReservationId, r.Tags, attributes{"availability_zone": r.AvailabilityZone, "instance_type": r.InstanceType})
+			}
+		}
+	})
+}
+
+func allSpotRequests(ctx context.Context, l *listing) error {
+	p := ec2.NewDescribeSpotInstanceRequestsPaginator(awsclient.EC2(l.session), &ec2.DescribeSpotInstanceRequestsInput{})
+	over := []ec2types.SpotInstanceState{"cancelled", "closed", "failed"} //nolint:misspell // EC2's spelling
+	return eachPage(ctx, p, func(page *ec2.DescribeSpotInstanceRequestsOutput) {
+		for _, r := range page.SpotInstanceRequests {
+			if !slices.Contains(over, r.State) {
+				l.addEC2(r.SpotInstanceRequestId, r.Tags, attributes{"spot_instance_id": r.InstanceId})
+			}
+		}
+	})
+}
+
+func allAccessExclusions(ctx context.Context, l *listing) error {
+	return eachToken(func(token *string) (*string, error) {
+		in := &ec2.DescribeVpcBlockPublicAccessExclusionsInput{MaxResults: aws.Int32(1000), NextToken: token}
+		page, err := awsclient.EC2(l.session).DescribeVpcBlockPublicAccessExclusions(ctx, in)
+		if err != nil {
+			return nil, err
+		}
+		for _, e := range page.VpcBlockPublicAccessExclusions {
+			if !strings.HasPrefix(string(e.State), "delete-") {
+				l.addEC2(e.ExclusionId, e.Tags, attributes{"resource_arn": e.ResourceArn})
+			}
+		}
+		return page.NextToken, nil
+	})
+}

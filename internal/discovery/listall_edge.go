@@ -106,6 +106,38 @@ func allOriginAccessControls(ctx context.Context, l *listing) error {
 	})
 }
 
+func allResponseHeadersPolicies(ctx context.Context, l *listing) error {
+	return eachToken(func(token *string) (*string, error) {
+		in := &cloudfront.ListResponseHeadersPoliciesInput{Type: cftypes.ResponseHeadersPolicyTypeCustom, Marker: token}
+		page, err := cloudfrontAPI(l.session).ListResponseHeadersPolicies(ctx, in)
+		if err != nil || page.ResponseHeadersPolicyList == nil {
+			return nil, err
+		}
+		for _, item := range page.ResponseHeadersPolicyList.Items {
+			if p := item.ResponseHeadersPolicy; p != nil && p.ResponseHeadersPolicyConfig != nil {
+				l.add(p.Id, attributes{"id": p.Id, "name": p.ResponseHeadersPolicyConfig.Name})
+			}
+		}
+		return page.ResponseHeadersPolicyList.NextMarker, nil
+	})
+}
+
+func allCachePolicies(ctx context.Context, l *listing) error {
+	return eachToken(func(token *string) (*string, error) {
+		in := &cloudfront.ListCachePoliciesInput{Type: cftypes.CachePolicyTypeCustom, Marker: token}
+		page, err := cloudfrontAPI(l.session).ListCachePolicies(ctx, in)
+		if err != nil || page.CachePolicyList == nil {
+			return nil, err
+		}
+		for _, item := range page.CachePolicyList.Items {
+			if p := item.CachePolicy; p != nil && p.CachePolicyConfig != nil {
+				l.add(p.Id, attributes{"id": p.Id, "name": p.CachePolicyConfig.Name})
+			}
+		}
+		return page.CachePolicyList.NextMarker, nil
+	})
+}
+
 func allRestAPIs(ctx context.Context, l *listing) error {
 	p := apigateway.NewGetRestApisPaginator(gatewayAPI(l.session), &apigateway.GetRestApisInput{Limit: aws.Int32(500)})
 	return eachPage(ctx, p, func(page *apigateway.GetRestApisOutput) {

@@ -9,12 +9,14 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/service/backup"
+	"github.com/aws/aws-sdk-go-v2/service/cloudwatchlogs"
 	logstypes "github.com/aws/aws-sdk-go-v2/service/cloudwatchlogs/types"
 	"github.com/aws/aws-sdk-go-v2/service/ecs"
 	ecstypes "github.com/aws/aws-sdk-go-v2/service/ecs/types"
 	"github.com/aws/aws-sdk-go-v2/service/eventbridge"
 	iamtypes "github.com/aws/aws-sdk-go-v2/service/iam/types"
 	"github.com/aws/aws-sdk-go-v2/service/lambda"
+	"github.com/aws/aws-sdk-go-v2/service/secretsmanager"
 	"github.com/aws/aws-sdk-go-v2/service/sns"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
@@ -165,6 +167,45 @@ func allBackupPlans(ctx context.Context, l *listing) error {
 			if !strings.HasPrefix(aws.ToString(plan.BackupPlanName), "aws/") {
 				l.add(plan.BackupPlanId, attributes{"id": plan.BackupPlanId, "name": plan.BackupPlanName})
 			}
+		}
+	})
+}
+
+func allSecrets(ctx context.Context, l *listing) error {
+	if name := l.scope["name"]; name != "" {
+		out, err := secretsAPI(l.session).DescribeSecret(ctx, &secretsmanager.DescribeSecretInput{SecretId: &name})
+		if err == nil && out.DeletedDate == nil && aws.ToString(out.Name) == name {
+			l.add(out.ARN, attributes{"arn": out.ARN, "name": out.Name})
+		} else if !notFound(err) {
+			return err
+		}
+		return nil
+	}
+	l.items = append(l.items, Item{Omitted: true}) // ListSecrets may lack the changes of the last five minutes
+	p := secretsmanager.NewListSecretsPaginator(secretsAPI(l.session), &secretsmanager.ListSecretsInput{MaxResults: aws.Int32(100)})
+	return eachPage(ctx, p, func(page *secretsmanager.ListSecretsOutput) {
+		for _, s := range page.SecretList {
+			if s.DeletedDate == nil && aws.ToString(s.OwningService) == "" {
+				l.add(s.ARN, attributes{"arn": s.ARN, "name": s.Name, "description": s.Description}).Tags = awsclient.TagMap(s.Tags)
+			}
+		}
+	})
+}
+
+func allDeliveries(ctx context.Context, l *listing) error {
+	p := cloudwatchlogs.NewDescribeDeliveriesPaginator(awsclient.Logs(l.session), &cloudwatchlogs.DescribeDeliveriesInput{})
+	return eachPage(ctx, p, func(page *cloudwatchlogs.DescribeDeliveriesOutput) {
+		for _, d := range page.Deliveries {
+			l.add(d.Id, attributes{"id": d.Id, "delivery_source_name": d.DeliverySourceName, "delivery_destination_arn": d.DeliveryDestinationArn})
+		}
+	})
+}
+
+func allCodeSigningConfigs(ctx context.Context, l *listing) error {
+	p := lambda.NewListCodeSigningConfigsPaginator(lambdaAPI(l.session), &lambda.ListCodeSigningConfigsInput{})
+	return eachPage(ctx, p, func(page *lambda.ListCodeSigningConfigsOutput) {
+		for _, c := range page.CodeSigningConfigs {
+			l.add(c.CodeSigningConfigArn, attributes{"arn": c.CodeSigningConfigArn, "description": c.Description})
 		}
 	})
 }

@@ -106,16 +106,33 @@ type ProtocolServer struct {
 
 // Restore returns a resource instance for a rebuilt state: see engine.Type. The provider must be configured.
 func (w *ProtocolServer) Restore(ctx context.Context, typeName string, req engine.RestoreRequest) (*engine.Restored, error) {
+	t, walk, err := w.configuredType(typeName)
+	if err != nil {
+		return nil, err
+	}
+	return t.Restore(ctx, walk, req)
+}
+
+// Candidates lists the resources that an instance may be: see engine.Type. The provider must be configured.
+func (w *ProtocolServer) Candidates(ctx context.Context, typeName string, req engine.CandidatesRequest) ([]engine.Candidate, error) {
+	t, walk, err := w.configuredType(typeName)
+	if err != nil {
+		return nil, err
+	}
+	return t.Candidates(ctx, walk, req)
+}
+
+func (w *ProtocolServer) configuredType(typeName string) (engine.Type, *engine.Walk, error) {
 	walk := w.provider.walk.Load()
 	if walk == nil {
-		return nil, errors.New("the provider is not configured")
+		return nil, nil, errors.New("the provider is not configured")
 	}
 	for _, t := range resourceTypes {
 		if typeName == TypeName+"_"+t.Name() {
-			return t.Restore(ctx, walk, req)
+			return t, walk, nil
 		}
 	}
-	return nil, fmt.Errorf("the provider has no resource type %q", typeName)
+	return nil, nil, fmt.Errorf("the provider has no resource type %q", typeName)
 }
 
 // UpgradeResourceState implements tfprotov6.ResourceServer.

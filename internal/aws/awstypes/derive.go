@@ -35,6 +35,18 @@ func (t Type) LookupArguments() []string {
 	return append(Placeholders(formats...), t.Selectors...)
 }
 
+// ArgumentsInListedID returns the arguments that ListedID consists of, or nil if it also needs a part of the ARN.
+func (t Type) ArgumentsInListedID() (arguments []string) {
+	for _, name := range Placeholders(t.ListedID) {
+		if name == "id" || name == "arn" {
+			return nil
+		} else if name != "account" {
+			arguments = append(arguments, name)
+		}
+	}
+	return arguments
+}
+
 // IsSetting reports whether a parent, or else the account or region, has only one resource of the type. AWS may return
 // such a resource although nobody has created it.
 func (t Type) IsSetting() bool {

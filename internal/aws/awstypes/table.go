@@ -24,6 +24,9 @@ func parseRows() map[string]*Type {
 	all := tables.Of[map[string]*Type](typesYAML)()
 	for name, t := range all {
 		t.Name, t.Key = name, cmp.Or(t.Key, t.ImportID)
+		if arguments := t.ArgumentsInListedID(); t.Unique == nil && arguments != nil {
+			t.Unique = [][]string{arguments}
+		}
 		if t.Parent != "" && t.ParentID == "" {
 			t.ParentID = placeholder.FindString(t.ImportID)
 		}

@@ -46,10 +46,11 @@ type Type struct {
 
 	// Unique has the sets of top-level arguments whose values AWS keeps unique together within an account and region, so
 	// that a second create with them fails or returns the same resource. It is for types whose arguments give no import ID.
+	// It defaults to the result of ArgumentsInListedID.
 	Unique [][]string `yaml:"unique"`
 	// Candidates are queries that return every resource that a block may describe. The first whose arguments are set applies.
 	Candidates []*Listing `yaml:"candidates"`
-	// ListsAll is set if the type's list resource is known to skip no resource.
+	// ListsAll is set if the type's list resource is known to skip no resource, and to read none.
 	ListsAll bool `yaml:"lists_all"`
 
 	// Writing tags.
@@ -145,6 +146,8 @@ type Listing struct {
 	ImportID   string            `yaml:"import_id"`
 	ARN        string            `yaml:"arn"`
 	Attributes map[string]string `yaml:"attributes"`
+	// Partial is set if the data source may omit a resource, or return one of another parent.
+	Partial bool `yaml:"partial"`
 }
 
 // IsSearch reports whether the query returns candidates, and not the one resource that the arguments determine.

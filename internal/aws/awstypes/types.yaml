@@ -251,7 +251,9 @@ aws_batch_job_queue: {arn: [{format: 'batch:job-queue/{name}', import_id: '{arn}
 aws_batch_scheduling_policy: {arn: [{format: 'batch:scheduling-policy/{name}', import_id: '{arn}'}]}
 aws_bcmdataexports_export: {listed_id: '{arn}'}
 aws_bedrock_guardrail: {listed_id: '{id},DRAFT'}
-aws_bedrock_inference_profile: {listed_id: '{name}'}
+aws_bedrock_inference_profile:
+  listed_id: '{name}'
+  unique: []
 aws_bedrock_provisioned_model_throughput: {listed_id: '{arn}', tag_arn: '{provisioned_model_arn}'}
 aws_bedrockagent_agent_alias: {listed_id: '{id},{agent_id}'}
 aws_bedrockagent_agent_knowledge_base_association: {import_id: '{agent_id},DRAFT,{knowledge_base_id}'}
@@ -267,8 +269,13 @@ aws_ce_anomaly_subscription: {listed_id: '{arn}'}
 aws_ce_cost_allocation_tag: {import_id: '{tag_key}'}
 aws_ce_cost_category: {listed_id: '{arn}'}
 aws_chatbot_slack_channel_configuration: {listed_id: '{arn}', tag_arn: '{chat_configuration_arn}'}
-aws_chatbot_teams_channel_configuration: {listed_id: '{team_id}', tag_arn: '{chat_configuration_arn}'}
-aws_chime_voice_connector: {listed_id: '{name}'}
+aws_chatbot_teams_channel_configuration:
+  listed_id: '{team_id}'
+  tag_arn: '{chat_configuration_arn}'
+  unique: []
+aws_chime_voice_connector:
+  listed_id: '{name}'
+  unique: []
 aws_chime_voice_connector_logging:
   unrecoverable: 'a read through hashicorp/aws does not reliably tell whether it exists'
 aws_chime_voice_connector_origination:
@@ -318,6 +325,8 @@ aws_cloudfront_origin_access_identity:
     for_each: ids
     import_id: '{ids}'
   recreated: another identity is made
+  candidates:
+    - {name: aws_cloudfront_origin_access_identities, arguments: '{}', for_each: ids, import_id: '{ids}'}
 aws_cloudfront_origin_request_policy:
   data_source: {name: aws_cloudfront_origin_request_policy, arguments: '{"name":"{name}"}', import_id: '{id}'}
   create: new
@@ -347,7 +356,11 @@ aws_cloudwatch_contributor_managed_insight_rule:
 aws_cloudwatch_dashboard: {import_id: '{dashboard_name}', create: idempotent}
 aws_cloudwatch_event_api_destination: {import_id: '{name}', create: new}
 aws_cloudwatch_event_archive: {import_id: '{name}', create: new}
-aws_cloudwatch_event_bus: {arn: [{format: 'events:event-bus/{name...}', import_id: '{name}'}], tag_update: plain}
+aws_cloudwatch_event_bus:
+  arn: [{format: 'events:event-bus/{name...}', import_id: '{name}'}]
+  tag_update: plain
+  candidates:
+    - {name: aws_cloudwatch_event_buses, arguments: '{}', for_each: event_buses, arn: '{event_buses.arn}'}
 aws_cloudwatch_event_bus_policy:
   import_id: '{event_bus_name}'
   defaults: {event_bus_name: default}
@@ -376,7 +389,9 @@ aws_cloudwatch_log_data_protection_policy:
   import_id: '{log_group_name}'
   parent: aws_cloudwatch_log_group
   create: idempotent
-aws_cloudwatch_log_delivery: {arn: [{format: 'logs:delivery:{id}', import_id: '{id}'}]}
+aws_cloudwatch_log_delivery:
+  arn: [{format: 'logs:delivery:{id}', import_id: '{id}'}]
+  unique: [[delivery_source_name, delivery_destination_arn]]
 aws_cloudwatch_log_delivery_destination: {arn: [{format: 'logs:delivery-destination:{name}', import_id: '{name}'}]}
 aws_cloudwatch_log_delivery_destination_policy: {import_id: '{delivery_destination_name}'}
 aws_cloudwatch_log_delivery_source: {arn: [{format: 'logs:delivery-source:{name}', import_id: '{name}'}]}
@@ -449,7 +464,11 @@ aws_cognito_risk_configuration: {import_id: '{user_pool_id}[:{client_id}]'}
 aws_cognito_user: {import_id: '{user_pool_id}/{username}'}
 aws_cognito_user_group: {import_id: '{user_pool_id}/{name}'}
 aws_cognito_user_in_group: {import_id: '{user_pool_id},{group_name},{username}'}
-aws_cognito_user_pool: {arn: [{format: 'cognito-idp:userpool/{id}', import_id: '{id}'}], tag_update: plain}
+aws_cognito_user_pool:
+  arn: [{format: 'cognito-idp:userpool/{id}', import_id: '{id}'}]
+  tag_update: plain
+  candidates:
+    - {name: aws_cognito_user_pools, arguments: '{"name":"{name}"}', for_each: ids, import_id: '{ids}'}
 aws_cognito_user_pool_client:
   data_source:
     name: aws_cognito_user_pool_clients
@@ -530,7 +549,11 @@ aws_db_cluster_snapshot:
       import_id: '{db_cluster_snapshot_identifier}'
   tag_arn: '{db_cluster_snapshot_arn}'
 aws_db_event_subscription: {arn: [{format: 'rds:es:{name}', import_id: '{name}'}], tag_update: plain}
-aws_db_instance: {arn: [{format: 'rds:db:{identifier}', import_id: '{identifier}'}], tag_update: plain}
+aws_db_instance:
+  arn: [{format: 'rds:db:{identifier}', import_id: '{identifier}'}]
+  tag_update: plain
+  candidates:
+    - {name: aws_db_instances, arguments: '{}', for_each: instance_arns, arn: '{instance_arns}'}
 aws_db_instance_automated_backups_replication:
   create: new
   recreated: AWS rejects a second replication of the instance
@@ -633,7 +656,12 @@ aws_dynamodb_contributor_insights: {import_id: 'name:{table_name}/index:[{index_
 aws_dynamodb_global_secondary_index: {import_id: '{table_name},{index_name}', parent: aws_dynamodb_table, create: new}
 aws_dynamodb_global_table: {import_id: '{name}'}
 aws_dynamodb_kinesis_streaming_destination: {import_id: '{table_name},{stream_arn}'}
-aws_dynamodb_table: {arn: [{format: 'dynamodb:table/{name}', import_id: '{name}'}], tag_update: plain, unique_with: name}
+aws_dynamodb_table:
+  arn: [{format: 'dynamodb:table/{name}', import_id: '{name}'}]
+  tag_update: plain
+  unique_with: name
+  candidates:
+    - {name: aws_dynamodb_tables, arguments: '{}', for_each: names, import_id: '{names}', attributes: {name: '{names}'}}
 aws_dynamodb_table_item:
   state_id: '{table_name}|{hash_key}|{item@hash_key}[|{item@range_key}]'
   parent: aws_dynamodb_table
@@ -710,14 +738,23 @@ aws_ecr_pull_time_update_exclusion: {import_id: '{principal_arn}'}
 aws_ecr_registry_policy: {state_id: ecr-registry-policy, create: idempotent}
 aws_ecr_registry_scanning_configuration: {import_id: '{account}'}
 aws_ecr_replication_configuration: {import_id: '{account}'}
-aws_ecr_repository: {arn: [{format: 'ecr:repository/{name...}', import_id: '{name}'}], tag_update: plain, unique_with: name}
+aws_ecr_repository:
+  arn: [{format: 'ecr:repository/{name...}', import_id: '{name}'}]
+  tag_update: plain
+  unique_with: name
+  candidates:
+    - {name: aws_ecr_repositories, arguments: '{}', for_each: names, import_id: '{names}', attributes: {name: '{names}'}}
 aws_ecr_repository_creation_template: {import_id: '{prefix}'}
 aws_ecr_repository_policy: {import_id: '{repository}', parent: aws_ecr_repository, create: idempotent}
 aws_ecrpublic_repository: {listed_id: '{repository_name}'}
 aws_ecrpublic_repository_policy: {import_id: '{repository_name}'}
 aws_ecs_account_setting_default: {import_id: '{name}'}
 aws_ecs_capacity_provider: {arn: [{format: 'ecs:capacity-provider/{name}', import_id: '{arn}'}], tag_update: plain}
-aws_ecs_cluster: {arn: [{format: 'ecs:cluster/{name}', import_id: '{name}'}], tag_update: plain}
+aws_ecs_cluster:
+  arn: [{format: 'ecs:cluster/{name}', import_id: '{name}'}]
+  tag_update: plain
+  candidates:
+    - {name: aws_ecs_clusters, arguments: '{}', for_each: cluster_arns, arn: '{cluster_arns}'}
 aws_ecs_cluster_capacity_providers: {import_id: '{cluster_name}', parent: aws_ecs_cluster, create: idempotent}
 # Its update always updates the daemon.
 aws_ecs_daemon: {tag_update: direct_only}
@@ -739,9 +776,16 @@ aws_ecs_task_definition:
   keeps_revisions: true
   unique: [[family]]
 aws_ecs_task_set: {arn: [{format: 'ecs:task-set/{cluster}/{service}/{id...}', import_id: '{id},{service},{cluster}'}]}
-aws_efs_access_point: {arn: [{format: 'elasticfilesystem:access-point/{id}', import_id: '{id}'}], tag_update: plain}
+aws_efs_access_point:
+  arn: [{format: 'elasticfilesystem:access-point/{id}', import_id: '{id}'}]
+  tag_update: plain
+  candidates:
+    - {name: aws_efs_access_points, arguments: '{"file_system_id":"{file_system_id}"}', for_each: ids, import_id: '{ids}'}
 aws_efs_backup_policy: {import_id: '{file_system_id}', parent: aws_efs_file_system, create: idempotent}
-aws_efs_file_system: {arn: [{format: 'elasticfilesystem:file-system/{id}', import_id: '{id}'}], tag_update: plain}
+aws_efs_file_system:
+  arn: [{format: 'elasticfilesystem:file-system/{id}', import_id: '{id}'}]
+  tag_update: plain
+  unique: [[creation_token]]
 aws_efs_file_system_policy: {import_id: '{file_system_id}', parent: aws_efs_file_system, create: idempotent}
 aws_efs_mount_target:
   data_source:
@@ -783,7 +827,11 @@ aws_eks_capability:
   arn:
     - format: 'eks:capability/{cluster_name}/{kind}/{capability_name}/{id}'
       import_id: '{cluster_name},{capability_name}'
-aws_eks_cluster: {arn: [{format: 'eks:cluster/{name}', import_id: '{name}'}], tag_update: plain}
+aws_eks_cluster:
+  arn: [{format: 'eks:cluster/{name}', import_id: '{name}'}]
+  tag_update: plain
+  candidates:
+    - {name: aws_eks_clusters, arguments: '{}', for_each: names, import_id: '{names}', attributes: {name: '{names}'}}
 aws_eks_fargate_profile:
   arn:
     - format: 'eks:fargateprofile/{cluster_name}/{fargate_profile_name}/{id}'
@@ -794,8 +842,15 @@ aws_eks_identity_provider_config:
 aws_eks_node_group:
   arn: [{format: 'eks:nodegroup/{cluster_name}/{node_group_name}/{id}', import_id: '{cluster_name}:{node_group_name}'}]
   tag_update: plain
+  candidates:
+    - name: aws_eks_node_groups
+      arguments: '{"cluster_name":"{cluster_name}"}'
+      for_each: names
+      import_id: '{cluster_name}:{names}'
+      attributes: {node_group_name: '{names}'}
 aws_eks_pod_identity_association:
   arn: [{format: 'eks:podidentityassociation/{cluster}/{id}', import_id: '{cluster},{id}'}]
+  unique: [[cluster_name, namespace, service_account]]
 aws_elastic_beanstalk_application: {listed_id: '{name}'}
 aws_elasticache_cluster:
   arn: [{format: 'elasticache:cluster:{cluster_id}', import_id: '{cluster_id}'}]
@@ -908,7 +963,11 @@ aws_grafana_workspace: {arn: [{format: 'grafana:/workspaces/{id}', import_id: '{
 aws_grafana_workspace_api_key: {parent: aws_grafana_workspace, parent_id: '{workspace_id}', create: new, secret: true}
 aws_grafana_workspace_saml_configuration: {import_id: '{workspace_id}'}
 aws_grafana_workspace_service_account_token: {secret: true}
-aws_guardduty_detector: {arn: [{format: 'guardduty:detector/{id}', import_id: '{id}'}], tag_update: plain}
+aws_guardduty_detector:
+  arn: [{format: 'guardduty:detector/{id}', import_id: '{id}'}]
+  tag_update: plain
+  candidates:
+    - {name: aws_guardduty_detector, arguments: '{}', import_id: '{id}'}
 aws_guardduty_detector_feature: {state_id: '{detector_id}/{name}'}
 aws_guardduty_filter: {listed_id: '{detector_id}:{name}'}
 aws_guardduty_invite_accepter: {import_id: '{detector_id}'}
@@ -986,6 +1045,8 @@ aws_iam_user:
   listing: iam_principals
   tag_update: plain
   unique_with: name
+  candidates:
+    - {name: aws_iam_users, arguments: '{}', for_each: arns, arn: '{arns}'}
 aws_iam_user_group_membership:
   state_id: '{user}/{groups}'
   key: '{user} {groups}'
@@ -1172,11 +1233,14 @@ aws_launch_template:
 aws_lb:
   arn: [{format: 'elasticloadbalancing:loadbalancer/{kind}/{name}/{id}', import_id: '{arn}'}]
   unique: [[name]]
+  candidates:
+    - {name: aws_lbs, arguments: '{}', for_each: arns, arn: '{arns}'}
 aws_lb_cookie_stickiness_policy: {state_id: '{load_balancer}:{lb_port}:{name}'}
 aws_lb_listener:
   arn: [{format: 'elasticloadbalancing:listener/{kind}/{balancer}/{balancer_id}/{id}', import_id: '{arn}'}]
   tag_update: plain
   unique: [[load_balancer_arn, port]]
+  lists_all: true
 aws_lb_listener_certificate:
   import_id: '{listener_arn}_{certificate_arn}'
   parent: aws_lb_listener
@@ -1186,11 +1250,13 @@ aws_lb_listener_rule:
     - {format: 'elasticloadbalancing:listener-rule/{kind}/{balancer}/{balancer_id}/{listener}/{id}', import_id: '{arn}'}
   tag_update: plain
   unique: [[listener_arn, priority]]
+  lists_all: true
 aws_lb_ssl_negotiation_policy: {state_id: '{load_balancer}:{lb_port}:{name}'}
 # Its update resends settings, so tag_update is not plain.
 aws_lb_target_group:
   arn: [{format: 'elasticloadbalancing:targetgroup/{name}/{id}', import_id: '{arn}'}]
   unique: [[name]]
+  lists_all: true
 aws_lb_target_group_attachment:
   state_id: '{target_group_arn},{target_id}[,{port}][,{availability_zone}]'
   key: '{target_group_arn} {target_id}[ {port}]'
@@ -1257,8 +1323,13 @@ aws_memorydb_parameter_group: {listed_id: '{name}'}
 aws_memorydb_snapshot: {listed_id: '{name}'}
 aws_memorydb_subnet_group: {listed_id: '{name}'}
 aws_memorydb_user: {listed_id: '{user_name}'}
-aws_mq_broker: {arn: [{format: 'mq:broker:{name}:{id}', import_id: '{id}'}], hides_denial: true}
-aws_msk_cluster: {arn: [{format: 'kafka:cluster/{cluster_name}/{id}', import_id: '{arn}'}]}
+aws_mq_broker:
+  arn: [{format: 'mq:broker:{name}:{id}', import_id: '{id}'}]
+  hides_denial: true
+  unique: [[broker_name]]
+aws_msk_cluster:
+  arn: [{format: 'kafka:cluster/{cluster_name}/{id}', import_id: '{arn}'}]
+  unique: [[cluster_name]]
 aws_msk_cluster_policy: {import_id: '{cluster_arn}'}
 aws_msk_configuration: {data_source: {name: aws_msk_configuration, arguments: '{"name":"{name}"}', import_id: '{arn}'}}
 aws_msk_replicator: {listed_id: '{arn}'}
@@ -1302,8 +1373,12 @@ aws_network_interface_attachment:
     arguments: '{"id":"{network_interface_id}"}'
     import_id: '{attachment.attachment_id}'
 aws_network_interface_sg_attachment: {import_id: '{network_interface_id}_{security_group_id}'}
-aws_networkfirewall_firewall: {listed_id: '{arn}'}
-aws_networkfirewall_firewall_policy: {listed_id: '{arn}'}
+aws_networkfirewall_firewall:
+  listed_id: '{arn}'
+  unique: [[name]]
+aws_networkfirewall_firewall_policy:
+  listed_id: '{arn}'
+  unique: [[name]]
 aws_networkfirewall_logging_configuration:
   import_id: '{firewall_arn}'
   parent: aws_networkfirewall_firewall
@@ -1352,6 +1427,14 @@ aws_opensearch_domain_saml_options: {import_id: '{domain_name}'}
 aws_organizations_account:
   arn: [{format: 'organizations:account/{organization}/{id}', import_id: '{id}'}]
   tag_update: plain
+  unique: [[email]]
+  candidates:
+    - name: aws_organizations_organization
+      arguments: '{}'
+      for_each: accounts
+      import_id: '{accounts.id}'
+      attributes: {name: '{accounts.name}', email: '{accounts.email}'}
+      partial: true
 aws_organizations_delegated_administrator: {import_id: '{account_id}/{service_principal}', create: new}
 aws_organizations_organization:
   data_source: {name: aws_organizations_organization, arguments: '{}', import_id: '{id}'}
@@ -1359,6 +1442,21 @@ aws_organizations_organization:
 aws_organizations_organizational_unit:
   arn: [{format: 'organizations:ou/{organization}/{id}', import_id: '{id}'}]
   tag_update: plain
+  unique: [[parent_id, name]]
+  candidates:
+    - name: aws_organizations_organizational_units
+      arguments: '{"parent_id":"{parent_id}"}'
+      for_each: children
+      import_id: '{children.id}'
+      attributes: {name: '{children.name}'}
+aws_organizations_policy:
+  unique: [[name]]
+  candidates:
+    - {name: aws_organizations_policies, arguments: '{"filter":"{type}"}', for_each: ids, import_id: '{ids}'}
+    - name: aws_organizations_policies
+      arguments: '{"filter":"SERVICE_CONTROL_POLICY"}'
+      for_each: ids
+      import_id: '{ids}'
 aws_organizations_tag: {import_id: '{resource_id},{key}'}
 aws_paymentcryptography_key: {listed_id: '{arn}'}
 aws_paymentcryptography_key_alias: {import_id: '{alias_name}'}
@@ -1387,6 +1485,9 @@ aws_prometheus_alert_manager_definition: {import_id: '{workspace_id}'}
 aws_prometheus_resource_policy: {import_id: '{workspace_id}'}
 aws_prometheus_rule_group_namespace: {listed_id: '{arn}'}
 aws_prometheus_scraper: {arn: [{format: 'aps:scraper/{id}', import_id: '{id}'}]}
+aws_prometheus_workspace:
+  candidates:
+    - {name: aws_prometheus_workspaces, arguments: '{}', for_each: workspace_ids, import_id: '{workspace_ids}'}
 aws_prometheus_workspace_configuration: {import_id: '{workspace_id}'}
 aws_qldb_ledger: {listed_id: '{name}'}
 aws_quicksight_account_settings: {import_id: '{aws_account_id}', defaults: {aws_account_id: '{account}'}}
@@ -1442,7 +1543,13 @@ aws_ram_resource_association:
   import_id: '{resource_share_arn},{resource_arn}'
   parent: aws_ram_resource_share
   create: new
-aws_ram_resource_share: {listed_id: '{arn}'}
+aws_ram_resource_share:
+  listed_id: '{arn}'
+  candidates:
+    - name: aws_ram_resource_share
+      arguments: '{"name":"{name}","resource_owner":"SELF","resource_share_status":"ACTIVE"}'
+      arn: '{arn}'
+      partial: true
 aws_ram_resource_share_accepter: {import_id: '{share_arn}'}
 aws_ram_resource_share_associations_exclusive:
   import_id: '{resource_share_arn}'
@@ -1453,9 +1560,18 @@ aws_ram_sharing_with_organization: {import_id: '{account}'}
 aws_rds_cluster:
   arn: [{format: 'rds:cluster:{cluster_identifier}', import_id: '{cluster_identifier}'}]
   tag_update: plain
+  candidates:
+    - {name: aws_rds_clusters, arguments: '{}', for_each: cluster_arns, arn: '{cluster_arns}'}
 aws_rds_cluster_activity_stream: {import_id: '{resource_arn}'}
 aws_rds_cluster_endpoint: {listed_id: '{cluster_endpoint_identifier}'}
-aws_rds_cluster_instance: {arn: [{format: 'rds:db:{identifier}', import_id: '{identifier}'}], tag_update: plain}
+aws_rds_cluster_instance:
+  arn: [{format: 'rds:db:{identifier}', import_id: '{identifier}'}]
+  tag_update: plain
+  candidates:
+    - name: aws_db_instances
+      arguments: '{"filter":[{"name":"db-cluster-id","values":["{cluster_identifier}"]}]}'
+      for_each: instance_arns
+      arn: '{instance_arns}'
 aws_rds_cluster_parameter_group: {arn: [{format: 'rds:cluster-pg:{name}', import_id: '{name}'}], tag_update: plain}
 aws_rds_cluster_role_association: {import_id: '{db_cluster_identifier},{role_arn}', parent: aws_rds_cluster}
 aws_rds_cluster_snapshot_copy: {same_arn_as: aws_db_cluster_snapshot, tag_arn: '{db_cluster_snapshot_arn}'}
@@ -1694,7 +1810,9 @@ aws_scheduler_schedule:
 aws_scheduler_schedule_group:
   arn: [{format: 'scheduler:schedule-group/{name}', import_id: '{name}'}]
   tag_update: plain
-aws_schemas_discoverer: {arn: [{format: 'schemas:discoverer/{id}', import_id: '{id}'}]}
+aws_schemas_discoverer:
+  arn: [{format: 'schemas:discoverer/{id}', import_id: '{id}'}]
+  unique: [[source_arn]]
 aws_schemas_registry: {listed_id: '{name}'}
 aws_schemas_registry_policy: {import_id: '{registry_name}'}
 aws_schemas_schema: {listed_id: '{name}/{registry_name}'}
@@ -1750,14 +1868,28 @@ aws_securitylake_data_lake: {listed_id: '{arn}'}
 aws_serverlessapplicationrepository_cloudformation_stack:
   same_arn_as: aws_cloudformation_stack
   tag_update: create_only
-aws_service_discovery_http_namespace: {arn: [{format: 'servicediscovery:namespace/{id}', import_id: '{id}'}]}
+aws_service_discovery_http_namespace:
+  arn: [{format: 'servicediscovery:namespace/{id}', import_id: '{id}'}]
+  unique: [[name]]
 aws_service_discovery_instance: {import_id: '{service_id}/{instance_id}'}
+# No read returns its VPC, so a namespace with the configured name may be that of another.
 aws_service_discovery_private_dns_namespace:
   arn:
     - {format: 'servicediscovery:namespace/{id}', import_id: '{id}:{vpc}', incomplete: it ends with the id of the VPC}
   tag_update: plain
-aws_service_discovery_public_dns_namespace: {arn: [{format: 'servicediscovery:namespace/{id}', import_id: '{id}'}]}
-aws_service_discovery_service: {arn: [{format: 'servicediscovery:service/{id}', import_id: '{id}'}]}
+  candidates:
+    - name: aws_service_discovery_dns_namespace
+      arguments: '{"name":"{name}","type":"DNS_PRIVATE"}'
+      arn: '{arn}'
+      partial: true
+aws_service_discovery_public_dns_namespace:
+  arn: [{format: 'servicediscovery:namespace/{id}', import_id: '{id}'}]
+  unique: [[name]]
+  candidates:
+    - {name: aws_service_discovery_dns_namespace, arguments: '{"name":"{name}","type":"DNS_PUBLIC"}', arn: '{arn}'}
+aws_service_discovery_service:
+  arn: [{format: 'servicediscovery:service/{id}', import_id: '{id}'}]
+  unique: [[namespace_id, name]]
 aws_servicecatalog_budget_resource_association: {import_id: '{budget_name}:{resource_id}'}
 aws_servicecatalog_portfolio: {arn: [{format: 'catalog:portfolio/{id}', import_id: '{id}'}], max_tags: 20}
 aws_servicecatalog_portfolio_share: {import_id: '{portfolio_id}:{type}:{principal_id}'}
@@ -1808,7 +1940,9 @@ aws_shield_application_layer_automatic_response: {import_id: '{resource_arn}', c
 aws_shield_drt_access_log_bucket_association: {import_id: '{log_bucket}'}
 aws_shield_drt_access_role_arn_association: {import_id: '{account}', create: harmless, recreated: an account has one}
 aws_shield_proactive_engagement: {import_id: '{account}'}
-aws_shield_protection: {arn: [{format: 'shield:protection/{id}', import_id: '{id}'}]}
+aws_shield_protection:
+  arn: [{format: 'shield:protection/{id}', import_id: '{id}'}]
+  unique: [[resource_arn]]
 aws_shield_protection_group: {listed_id: '{protection_group_id}'}
 aws_shield_protection_health_check_association: {import_id: '{shield_protection_id}+{health_check_arn}'}
 aws_shield_subscription: {import_id: '{account}'}
@@ -1838,6 +1972,13 @@ aws_sqs_queue:
   arn: [{format: 'sqs:{name}', import_id: 'https://sqs.{region}.{domain}/{account}/{name}'}]
   tag_update: plain
   id_alias: url
+  candidates:
+    - name: aws_sqs_queues
+      arguments: '{"queue_name_prefix":"{name_prefix}"}'
+      for_each: queue_urls
+      import_id: '{queue_urls}'
+      partial: true
+    - {name: aws_sqs_queues, arguments: '{}', for_each: queue_urls, import_id: '{queue_urls}', partial: true}
 aws_sqs_queue_policy: {import_id: '{queue_url}', parent: aws_sqs_queue, create: idempotent}
 aws_sqs_queue_redrive_allow_policy: {import_id: '{queue_url}', parent: aws_sqs_queue, create: idempotent}
 aws_sqs_queue_redrive_policy: {import_id: '{queue_url}', parent: aws_sqs_queue, create: idempotent}
@@ -1848,6 +1989,8 @@ aws_ssm_document: {arn: [{format: 'ssm:document/{name}', import_id: '{name}'}], 
 aws_ssm_maintenance_window:
   arn: [{format: 'ssm:maintenancewindow/{id}', import_id: '{id}'}]
   tag_arn: 'ssm:maintenancewindow/{id}'
+  candidates:
+    - {name: aws_ssm_maintenance_windows, arguments: '{}', for_each: ids, import_id: '{ids}'}
 aws_ssm_parameter:
   arn:
     - format: 'ssm:parameter/{name}'
@@ -1895,6 +2038,9 @@ aws_ssoadmin_managed_policy_attachments_exclusive:
   exclusive: true
 aws_ssoadmin_permission_set:
   arn: [{format: 'sso:permissionSet/{instance}/{id}', import_id: '{arn},arn:{partition}:sso:::instance/{instance}'}]
+  unique: [[instance_arn, name]]
+  candidates:
+    - {name: aws_ssoadmin_permission_sets, arguments: '{"instance_arn":"{instance_arn}"}', for_each: arns, arn: '{arns}'}
 aws_ssoadmin_permission_set_inline_policy:
   import_id: '{permission_set_arn},{instance_arn}'
   parent: aws_ssoadmin_permission_set
@@ -2053,21 +2199,25 @@ aws_wafv2_ip_set:
     - {format: 'wafv2:regional/ipset/{name}/{id}', import_id: '{id}/{name}/REGIONAL'}
     - {format: 'wafv2:global/ipset/{name}/{id}', import_id: '{id}/{name}/CLOUDFRONT'}
   tag_update: plain
+  unique: [[scope, name]]
 aws_wafv2_regex_pattern_set:
   arn:
     - {format: 'wafv2:regional/regexpatternset/{name}/{id}', import_id: '{id}/{name}/REGIONAL'}
     - {format: 'wafv2:global/regexpatternset/{name}/{id}', import_id: '{id}/{name}/CLOUDFRONT'}
   tag_update: plain
+  unique: [[scope, name]]
 aws_wafv2_rule_group:
   arn:
     - {format: 'wafv2:regional/rulegroup/{name}/{id}', import_id: '{id}/{name}/REGIONAL'}
     - {format: 'wafv2:global/rulegroup/{name}/{id}', import_id: '{id}/{name}/CLOUDFRONT'}
   tag_update: plain
+  unique: [[scope, name]]
 aws_wafv2_web_acl:
   arn:
     - {format: 'wafv2:regional/webacl/{name}/{id}', import_id: '{id}/{name}/REGIONAL'}
     - {format: 'wafv2:global/webacl/{name}/{id}', import_id: '{id}/{name}/CLOUDFRONT'}
   tag_update: plain
+  unique: [[scope, name]]
 aws_wafv2_web_acl_association: {import_id: '{web_acl_arn},{resource_arn}', create: idempotent}
 aws_wafv2_web_acl_logging_configuration: {import_id: '{resource_arn}', create: idempotent}
 aws_wafv2_web_acl_rule_group_association:

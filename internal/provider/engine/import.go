@@ -37,7 +37,7 @@ func (r *managedResource) ImportState(ctx context.Context, req resource.ImportSt
 // importError is a failed import. ImportState reports its diagnostic, and Restore returns it as an error.
 type importError struct {
 	diagnostic diag.Diagnostic
-	// reason is ErrNotFound, ErrAmbiguous, ErrListing, or nil for any other failure.
+	// reason is ErrNotFound, ErrAmbiguous, ErrListing, ErrOtherOwner, or nil for any other failure.
 	reason error
 }
 
@@ -61,8 +61,8 @@ func (r *managedResource) locateImport(
 		return nil, nil, failure
 	}
 	about.ID = r.idOf(l.Key)
-	if d := r.checkImport(l, s, about); d != nil {
-		return nil, nil, &importError{diagnostic: d}
+	if failure := r.checkImport(l, s, about); failure != nil {
+		return nil, nil, failure
 	}
 	r.walk.indexOf(r.kind, s, l.Key).put(l)
 	return l, s, nil
@@ -180,21 +180,21 @@ func (r *managedResource) hasAddress(l *live, a markers.Address, s *awsclient.Se
 }
 
 // checkImport rejects a resource that may not be imported.
-func (r *managedResource) checkImport(l *live, s *awsclient.Session, about diagnostics.Subject) diag.Diagnostic {
+func (r *managedResource) checkImport(l *live, s *awsclient.Session, about diagnostics.Subject) *importError {
 	switch {
 	case l.State == Gone:
-		return Report(diagnostics.ImportBeingDeleted(about, reasonOf(l)))
+		return &importError{diagnostic: Report(diagnostics.ImportBeingDeleted(about, reasonOf(l)))}
 	case foreign(l, s):
-		return Report(diagnostics.ForeignAccount(about, describeAccount(l.Owner), s.Account))
+		return &importError{Report(diagnostics.ForeignAccount(about, describeAccount(l.Owner), s.Account)), ErrOtherOwner}
 	case !r.Tagged():
 		return nil
 	}
 	check := r.verify(markers.Expectation{}, markers.Address{}, l.Tags)
 	if check.OnImport() == markers.Fail {
-		return Report(diagnostics.ImportRejected(about, check.Class))
+		return &importError{Report(diagnostics.ImportRejected(about, check.Class)), ErrOtherOwner}
 	}
 	if live := check.Class.Observed; !ownership.MayImport(r.walk.Location, live.Binding) {
-		return Report(diagnostics.UnknownRun(about, r.walk.Estate.ValueString(), r.walk.Location))
+		return &importError{diagnostic: Report(diagnostics.UnknownRun(about, r.walk.Estate.ValueString(), r.walk.Location))}
 	}
 	return nil
 }

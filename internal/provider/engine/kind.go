@@ -36,6 +36,9 @@ type Type interface {
 	// Restore returns a resource instance as a lost state had it. Unlike an import it keeps the resource's current
 	// binding, so the caller must check that OwnerTags are its own. It writes nothing to AWS.
 	Restore(ctx context.Context, w *Walk, req RestoreRequest) (*Restored, error)
+	// Candidates lists this account's resources of a taggable type whatever their tags, narrowed by the VPC, the name or
+	// the name prefix. It lists once for each walk. Callers share the result and must not modify it.
+	Candidates(ctx context.Context, w *Walk, req CandidatesRequest) ([]Candidate, error)
 	// Resource returns a new framework resource.
 	Resource() resource.Resource
 	// DataSource returns a new framework data source.

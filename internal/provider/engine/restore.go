@@ -21,6 +21,9 @@ var (
 	ErrAmbiguous = errors.New("ambiguous address")
 	// ErrListing means that the type could not be listed, which affects every resource of the type.
 	ErrListing = errors.New("listing failed")
+	// ErrOtherOwner means that the resource belongs to another account, or that its ownership tags do not allow this estate to
+	// import it.
+	ErrOtherOwner = errors.New("owned by another estate or account")
 )
 
 // RestoreRequest selects a resource for Restore.
@@ -53,6 +56,8 @@ func (k *kind) Restore(ctx context.Context, w *Walk, req RestoreRequest) (*Resto
 	}
 	out, state, private := &Restored{}, r.importedState(l, s), r.importedPrivate(l)
 	switch {
+	case r.Tagged() && markers.Observe(l.Tags, r.foldsCase()).Estate == "":
+		out.OwnerTags = ownerTags(markers.Observed{}) // it stays like an import, so that the next apply tags it
 	case r.Tagged():
 		o := markers.Observe(l.Tags, r.foldsCase())
 		out.OwnerTags = ownerTags(o)

@@ -119,6 +119,8 @@ type Walk struct {
 	// notes has the notes that this process has shared, and savedPlan the decisions of a saved plan by resource type.
 	notes     syncMap[string, string]
 	savedPlan memo.Cache
+	// candidates has the listings of Candidates.
+	candidates memo.Cache
 	// bindings caches readBindings.
 	bindings func() map[string][]stateBinding
 	// managedKeys caches readManaged.
