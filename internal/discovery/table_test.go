@@ -89,6 +89,18 @@ func (p *realProvider) checkColumns(t *testing.T, row awstypes.Type) {
 		return name == "arn" || name == "id"
 	})...)
 	names = append(names, awstypes.Placeholders(row.TagARN)...)
+	names = slices.Concat(names, slices.Concat(row.Unique...), strings.Fields(listers[row.Name].scope+" "+listers[row.Name].needs))
+	if m, ok := marksOfAWS[row.Name]; ok {
+		names = append(names, m.attribute)
+	}
+	for _, source := range row.Candidates {
+		names = slices.AppendSeq(append(names, awstypes.Placeholders(source.Arguments)...), maps.Keys(source.Attributes))
+		for _, name := range awstypes.Placeholders(slices.AppendSeq([]string{source.ImportID, source.ARN}, maps.Values(source.Attributes))...) {
+			if !hasPath(all.DataSourceSchemas[source.Name].GetBlock(), name) {
+				t.Errorf("%s: the data source %s has no attribute %s", row.Name, source.Name, name)
+			}
+		}
+	}
 	if schemas.Taggable(row.Name) && !p.givesARN(row) {
 		t.Errorf("%s has no attribute with its ARN, so it needs tag_arn or no_arn", row.Name)
 	}

@@ -14,7 +14,9 @@ renamed:
   s3:ListBuckets: s3:ListAllMyBuckets
   s3:ListObjectVersions: s3:ListBucketVersions
   # API Gateway names its actions after HTTP methods.
+  apigateway:GetApiKeys: apigateway:GET
   apigateway:GetApiMappings: apigateway:GET
+  apigateway:GetApis: apigateway:GET
   apigateway:GetAuthorizers: apigateway:GET
   apigateway:GetDeployments: apigateway:GET
   apigateway:GetIntegrationResponses: apigateway:GET
@@ -22,8 +24,11 @@ renamed:
   apigateway:GetModels: apigateway:GET
   apigateway:GetRequestValidators: apigateway:GET
   apigateway:GetResources: apigateway:GET
+  apigateway:GetRestApis: apigateway:GET
   apigateway:GetRouteResponses: apigateway:GET
   apigateway:GetRoutes: apigateway:GET
+  apigateway:GetUsagePlans: apigateway:GET
+  apigateway:GetVpcLinks: apigateway:GET
 
 # Actions that a call needs beside its own, if the request has a parameter or a header whose name holds a word.
 further:
@@ -63,6 +68,19 @@ discovery: >-
   route53resolver:ListResolverQueryLogConfigAssociations s3:ListAllMyBuckets secretsmanager:DescribeSecret
   secretsmanager:ListSecretVersionIds sns:GetTopicAttributes sns:ListSubscriptions sns:ListSubscriptionsByTopic
   tag:GetResources transfer:DescribeUser
+
+# The further actions with which resources are found that have no ownership tags.
+matching: >-
+  backup:ListBackupPlans cloudfront:ListCachePolicies cloudfront:ListDistributions
+  cloudfront:ListResponseHeadersPolicies ec2:DescribeAddresses ec2:DescribeCapacityReservations ec2:DescribeDhcpOptions
+  ec2:DescribeEgressOnlyInternetGateways ec2:DescribeFlowLogs ec2:DescribeInternetGateways ec2:DescribeLaunchTemplates
+  ec2:DescribeManagedPrefixLists ec2:DescribeNetworkInterfaces ec2:DescribeRouteTables ec2:DescribeSecurityGroupRules
+  ec2:DescribeSpotInstanceRequests ec2:DescribeTransitGatewayRouteTables ec2:DescribeTransitGatewayVpcAttachments
+  ec2:DescribeTransitGateways ec2:DescribeVpcBlockPublicAccessExclusions ec2:DescribeVpcEndpoints
+  ec2:DescribeVpnConnections ec2:DescribeVpnGateways ecs:ListTaskDefinitions events:ListRules
+  lambda:ListCodeSigningConfigs lambda:ListFunctions logs:DescribeDeliveries route53:ListHealthChecks
+  route53:ListHostedZones route53resolver:ListResolverEndpoints route53resolver:ListResolverRules
+  secretsmanager:ListSecrets sns:ListTopics
 
 # The actions of each type: first those that every object needs, then those that arguments ask for. They are what its life was seen to need
 # against the emulator; why says of the others what the emulator lacks to show them.

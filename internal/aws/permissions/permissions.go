@@ -22,10 +22,10 @@ var written string
 
 // actions is the table, whose comments say what each part is.
 var actions = tables.Of[struct {
-	Services, Renamed map[string]string
-	Further           map[string]map[string]string
-	Discovery         string
-	Types             map[string][]Need
+	Services, Renamed   map[string]string
+	Further             map[string]map[string]string
+	Discovery, Matching string
+	Types               map[string][]Need
 }](written)
 
 // Action returns the action of IAM that belongs to an operation, such as "s3:ListAllMyBuckets" for ListBuckets. The service is
@@ -72,3 +72,6 @@ func Types() map[string][]Need { return actions().Types }
 
 // Discovery returns the actions with which existing resources of hashicorp/aws are found.
 func Discovery() []string { return strings.Fields(actions().Discovery) }
+
+// Matching returns the further actions with which resources are found that have no ownership tags.
+func Matching() []string { return strings.Fields(actions().Matching) }

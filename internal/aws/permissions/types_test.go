@@ -37,7 +37,7 @@ func TestEveryCallIsListed(t *testing.T) {
 			}
 		}
 	}
-	for _, action := range append(Discovery(), more...) {
+	for _, action := range slices.Concat(Discovery(), Matching(), more) {
 		listed[action] = true
 	}
 	calls := map[string]bool{}

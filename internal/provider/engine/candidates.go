@@ -107,6 +107,9 @@ func (r *managedResource) listCandidates(ctx context.Context, s *awsclient.Sessi
 	out, t, empty := &candidateListing{byName: map[string][]Candidate{}}, r.schema.Type().TerraformType(ctx), r.decodeAttributes(nil)
 	for _, l := range slices.DeleteFunc(found, func(l live) bool { return l.State == Gone || foreign(&l, s) }) {
 		state := r.refreshed(ctx, empty, s, &l, false)
+		if r.Tier == ByName {
+			state[r.nameAttribute()] = str(l.Key[0]) // a partial model may lack it
+		}
 		if l.Tags == nil {
 			state[attrTags], state[attrTagsAll] = empty[attrTags], empty[attrTagsAll]
 		}

@@ -17,6 +17,7 @@ import (
 // Where the guide's template leaves room for what the lists of actions say.
 const (
 	permissionsLookups  = "<!-- lookup actions -->"
+	permissionsMatching = "<!-- matching actions -->"
 	permissionsTable    = "<!-- table of actions -->"
 	permissionsPolicies = "<!-- policies by type -->"
 )
@@ -45,6 +46,7 @@ func permissionsGuide(pages string) error {
 	page := string(text)
 	for mark, fill := range map[string]string{
 		permissionsLookups:  codes(permissions.Discovery()),
+		permissionsMatching: codes(permissions.Matching()),
 		permissionsTable:    rows.String(),
 		permissionsPolicies: policies.String(),
 	} {

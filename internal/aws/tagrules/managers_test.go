@@ -1,0 +1,26 @@
+package tagrules
+
+import "testing"
+
+func TestOtherManager(t *testing.T) {
+	type tags = map[string]string
+	for _, tt := range []struct {
+		live, configured tags
+		want             string
+	}{
+		{tags{"aws:cloudformation:stack-name": "web", "aws:cloudformation:stack-id": "arn"}, nil, `the CloudFormation stack "web"`},
+		{tags{"aws:cloudformation:stack-name": "awseb", "elasticbeanstalk:environment-name": "e"}, nil, `the Elastic Beanstalk environment "e"`},
+		{tags{"aws:autoscaling:groupName": "x", "aws:ec2:fleet-id": "f"}, nil, `the Auto Scaling group "x"`},
+		{tags{"elbv2.k8s.aws/cluster": "c"}, tags{"Name": "a"}, `the AWS Load Balancer Controller of the cluster "c"`},
+		{tags{"aws:backup:source-resource": "vol-1"}, nil, "AWS Backup"},
+		{tags{"kubernetes.io/cluster/c": "owned"}, nil, `the Kubernetes cluster "c"`},
+		{tags{"kubernetes.io/cluster/c": "owned"}, tags{"kubernetes.io/cluster/c": "owned"}, ""},
+		{tags{"kubernetes.io/cluster/c": "owned"}, tags{"kubernetes.io/cluster/d": "owned"}, `the Kubernetes cluster "c"`},
+		{tags{"kubernetes.io/cluster/c": "shared", "karpenter.sh/discovery": "c", "AmazonECSManaged": ""}, nil, ""},
+		{tags{"aws:ec2launchtemplate:id": "lt-1"}, nil, ""},
+	} {
+		if got := OtherManager(tt.live, tt.configured); got != tt.want {
+			t.Errorf("%v, configured %v: %q, want %q", tt.live, tt.configured, got, tt.want)
+		}
+	}
+}
