@@ -49,36 +49,41 @@ func number[T int | float64](n T) string {
 	return text
 }
 
-// targets compares the results with the project's goals.
-func (all results) targets() string {
-	table := "| At 1,001 resources, unless stated | Measured | Target | Met |\n|---|--:|--:|---|\n"
-	add := func(title string, f figure, decimals int, target float64) {
-		met := "no"
-		if f.missing != "" {
-			met = ""
-		} else if f.value <= target {
-			met = "yes"
-		}
-		table += row(title, cmp.Or(f.missing, fmt.Sprintf("%.*f", decimals, f.value)), fmt.Sprint(target), met)
+// summary compares the results with each other.
+func (all results) summary() string {
+	table := "| At 1,001 resources, unless stated | Measured |\n|---|--:|\n"
+	add := func(title string, f figure, decimals int) {
+		table += row(title, cmp.Or(f.missing, fmt.Sprintf("%.*f", decimals, f.value)))
 	}
 	small, large, mixed := subject{modules, wrapped, 1000}, subject{modules, wrapped, 10000}, subject{types, native, typesSize}
 	ratio := func(of subject, step, bareStep string, metric func(result) float64) figure {
 		return all.figure(of, step, metric).over(all.figure(subject{of.Workload, bare, of.Size}, bareStep, metric))
 	}
-	add("Wrapped plan without changes: CPU, against bare", ratio(small, planStep, planStep, result.cpu), 2, 0.9)
-	add("Wrapped plan without changes: calls, against bare", ratio(small, planStep, planStep, result.calls), 3, 1)
-	add("Wrapped first apply: CPU, against bare", ratio(small, applyStep, applyStep, result.cpu), 2, 1.1)
-	add("Wrapped first apply: calls, against bare", ratio(small, applyStep, applyStep, result.calls), 3, 1.1)
-	add("Wrapped plan from a lost state: CPU, against a bare plan without changes", ratio(small, lostStep, planStep, result.cpu), 2, 1.5)
-	add("Wrapper's peak memory in plans and the apply, MB", all.peakMemory(small, applyStep, planStep, lostStep), 0, 150)
-	add("Wrapper's peak memory in plans at 10,001, MB", all.peakMemory(large, planStep, lostStep), 0, 500)
+	add("Wrapped plan without changes: CPU, against bare", ratio(small, planStep, planStep, result.cpu), 2)
+	add("Wrapped plan without changes: calls, against bare", ratio(small, planStep, planStep, result.calls), 3)
+	add("Wrapped first apply: CPU, against bare", ratio(small, applyStep, applyStep, result.cpu), 2)
+	add("Wrapped first apply: calls, against bare", ratio(small, applyStep, applyStep, result.calls), 3)
+	add("Wrapped plan from a lost state: CPU, against a bare plan without changes", ratio(small, lostStep, planStep, result.cpu), 2)
+	add("Wrapper's peak memory in plans and the apply, MB", all.peakMemory(small, applyStep, planStep, lostStep), 0)
+	add("Wrapper's peak memory in plans at 10,001, MB", all.peakMemory(large, planStep, lostStep), 0)
 	growth := func(step string) figure {
 		return all.figure(large, step, result.ownCPU).over(all.figure(small, step, result.ownCPU))
 	}
-	add("Wrapper's own CPU at 10,001 against 1,001: plan without changes", growth(planStep), 1, 12)
-	add("Wrapper's own CPU at 10,001 against 1,001: plan from a lost state", growth(lostStep), 1, 12)
-	add("Native refresh of 172 resources: calls", all.figure(mixed, planStep, result.calls), 0, 80)
-	add("Native first apply of 172 resources: calls, against bare", ratio(mixed, applyStep, applyStep, result.calls), 3, 0.7)
+	add("Wrapper's own CPU at 10,001 against 1,001: plan without changes", growth(planStep), 1)
+	add("Wrapper's own CPU at 10,001 against 1,001: plan from a lost state", growth(lostStep), 1)
+	add("Native refresh of 172 resources: calls", all.figure(mixed, planStep, result.calls), 0)
+	add("Native first apply of 172 resources: calls, against bare", ratio(mixed, applyStep, applyStep, result.calls), 3)
+	untagged := subject{modules, bare, 1000}
+	for _, run := range []struct{ step, title string }{{importStep, "with no answer"}, {answeredStep, "with the VPC given"}} {
+		title := "`import` " + run.title
+		add(title+": calls, against a bare plan", ratio(untagged, run.step, planStep, result.calls), 2)
+		add(title+": wall time, against a bare plan", ratio(untagged, run.step, planStep, result.wall), 2)
+		tenfold := func(metric func(result) float64) figure {
+			return all.figure(subject{modules, bare, 10000}, run.step, metric).over(all.figure(untagged, run.step, metric))
+		}
+		add(title+": calls at 10,001 against 1,001", tenfold(result.calls), 1)
+		add(title+": wall time at 10,001 against 1,001", tenfold(result.wall), 1)
+	}
 	return table
 }
 
@@ -90,7 +95,7 @@ func (all results) peakMemory(of subject, steps ...string) (peak figure) {
 	return peak
 }
 
-// markdown returns the targets, and then a table of all steps for each setup.
+// markdown returns the summary, and then a table of all steps for each setup.
 func (all results) markdown() string {
 	position := func(r result) int { return slices.IndexFunc(allSteps, func(s step) bool { return s.name == r.Step }) }
 	sorted := slices.SortedFunc(slices.Values(all), func(a, b result) int {
@@ -107,9 +112,9 @@ func (all results) markdown() string {
 		if i := position(r); i >= 0 {
 			title = allSteps[i].title
 		}
-		rows[heading] += r.tableRow(title)
+		rows[heading] += r.tableRows(title)
 	}
-	text := all.targets()
+	text := all.summary()
 	for _, heading := range headings {
 		text += "\n" + heading + rows[heading]
 	}
@@ -127,19 +132,30 @@ func (r result) tableHeading() string {
 		"|---|--:|---|--:|--:|--:|--:|--:|--:|--:|\n"
 }
 
-func (r result) tableRow(title string) string {
+// tableRows has two rows for a sample: its mean, and that times the number of resources.
+func (r result) tableRows(title string) string {
+	if r.Sample == 0 {
+		return r.tableRow(title, 1)
+	}
+	mean := 1 / float64(r.Sample)
+	return r.tableRow(fmt.Sprintf("%s, once (mean of %d)", title, r.Sample), mean) +
+		r.tableRow(title+", for each resource (**extrapolated**)", mean*float64(r.resources()))
+}
+
+// tableRow multiplies all costs but memory by scale.
+func (r result) tableRow(title string, scale float64) string {
 	if r.Error != "" {
 		title += " (**failed**)"
 	}
-	cells := []string{title, number(r.resources()), r.Mode, number(r.calls())}
+	cells := []string{title, number(r.resources()), r.Mode, number(scale * r.calls())}
 	if r.Workload == types {
 		return row(cells...)
 	}
-	cells = append(cells, number(sum(r.Throttled)), number(r.Wall), fmt.Sprintf("%.1f", r.cpu()))
+	cells = append(cells, number(scale*sum(r.Throttled)), number(scale*r.Wall), fmt.Sprintf("%.1f", scale*r.cpu()))
 	for _, program := range []string{cliProgram, awsProgram, ownProgram} {
 		cell := ""
 		if u, ok := r.Programs[program]; ok {
-			cell = fmt.Sprintf("%.1f / %s", u.CPU, number(u.PeakMB))
+			cell = fmt.Sprintf("%.1f / %s", scale*u.CPU, number(u.PeakMB))
 		}
 		cells = append(cells, cell)
 	}

@@ -24,7 +24,7 @@ func wantText(t *testing.T, text string, parts ...string) {
 	}
 }
 
-func TestTargetsOfMergedResults(t *testing.T) {
+func TestSummaryOfMergedResults(t *testing.T) {
 	failed, throttled := measured(wrapped, 1000, lostStep, 1, 1), measured(wrapped, 1000, applyStep, 1, 1)
 	failed.Error, throttled.Setup.Rate = "exit status 1", 1
 	files := []string{filepath.Join(t.TempDir(), "old.json"), filepath.Join(t.TempDir(), "new.json")}
@@ -35,8 +35,8 @@ func TestTargetsOfMergedResults(t *testing.T) {
 	if err := errors.Join(writeErr, err); err != nil {
 		t.Fatal(err)
 	}
-	wantText(t, all.markdown(), "| 0.80 | 0.9 | yes |", "| 1.200 | 1 | no |", "| failed | 1.5 |  |", "| setups differ | 1.1 |  |",
-		"| not measured | 500 |  |", "| Plan without changes | 1,001 | wrapped | 1,200 | 500 |")
+	wantText(t, all.markdown(), "CPU, against bare | 0.80 |\n", "calls, against bare | 1.200 |\n", "| failed |\n", "| setups differ |\n",
+		"MB | not measured |\n", "| Plan without changes | 1,001 | wrapped | 1,200 | 500 |")
 }
 
 func TestGuideIsRewritten(t *testing.T) {

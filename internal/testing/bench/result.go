@@ -40,9 +40,27 @@ type result struct {
 	Wall     float64          `json:"wall_seconds"`
 	Programs map[string]usage `json:"programs"`
 	responder.Counts
+	// Sample is the number of commands whose costs are summed here, if each handles one resource.
+	Sample int    `json:"sample,omitempty"`
 	Error  string `json:"error,omitempty"`
 	output string
 }
+
+// add includes the cost of a command that ran afterwards.
+func (r *result) add(next result) {
+	r.Sample, r.Wall, r.Writes = r.Sample+1, r.Wall+next.Wall, r.Writes+next.Writes
+	for name, u := range next.Programs {
+		r.Programs[name] = usage{r.Programs[name].CPU + u.CPU, max(r.Programs[name].PeakMB, u.PeakMB)}
+	}
+	for name, n := range next.Calls {
+		r.Calls[name] += n
+	}
+	for name, n := range next.Throttled {
+		r.Throttled[name] += n
+	}
+}
+
+func (r result) wall() float64 { return r.Wall }
 
 func (r result) cpu() float64 {
 	return r.Programs[cliProgram].CPU + r.Programs[awsProgram].CPU + r.ownCPU()
@@ -60,6 +78,9 @@ func sum(counts map[string]int) (total float64) {
 }
 
 func (r result) String() string {
+	if r.Sample > 0 {
+		r.Step += fmt.Sprintf(", %d commands", r.Sample)
+	}
 	return fmt.Sprintf("%s %d %s: %.1f CPU s (CLI %.1f, hashicorp/aws %.1f, estate %.1f with %.0f MB), %.1f s, %.0f calls, %.0f throttled",
 		r.Mode, r.resources(), r.Step, r.cpu(), r.Programs[cliProgram].CPU, r.Programs[awsProgram].CPU, r.ownCPU(), r.ownMemory(),
 		r.Wall, r.calls(), sum(r.Throttled))

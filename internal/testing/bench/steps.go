@@ -20,6 +20,12 @@ const (
 	drillStep   = "drill"
 	recoverStep = "recover"
 	markStep    = "mark"
+
+	importStep    = "import"
+	ambiguousStep = "import-ambiguous"
+	answeredStep  = "import-answered"
+	blocksStep    = "import-blocks"
+	singleStep    = "import-single"
 )
 
 // step is a measured command.
@@ -29,6 +35,8 @@ type step struct {
 	// command starts with the program. "CLI" and "ESTATE" stand for the binaries under test.
 	command              string
 	writes, withoutState bool
+	// run replaces a single run of the command. It undoes what it changes.
+	run func(ctx context.Context, w *workspace, c commandLine, ids map[string]string) (result, error)
 	// verify checks more than the exit status. ids are those of the original state, by address.
 	verify func(w *workspace, output string, ids map[string]string) error
 }
@@ -48,7 +56,44 @@ var allSteps = []step{
 		name: recoverStep, title: "recover -state-out", modes: []string{wrapped, native},
 		command: "ESTATE recover -cli CLI -state-out recovered.tfstate -estate " + estate, withoutState: true, verify: verifyRecovery,
 	},
+	{
+		name: importStep, title: "import, no answer: the VPC is proposed", modes: []string{bare},
+		command: importCommand, withoutState: true, verify: verifyProposal,
+	},
+	{
+		name: ambiguousStep, title: "import, no answer: the VPC is ambiguous", modes: []string{bare},
+		command: importCommand, withoutState: true, run: runAmongUntagged, verify: verifyAmbiguity,
+	},
+	{
+		name: answeredStep, title: "import, with an import block for the VPC", modes: []string{bare},
+		command: importCommand, withoutState: true, run: runAnswered, verify: verifyIdentified,
+	},
+	{
+		name: blocksStep, title: "Plan with import blocks that give every ID", modes: []string{bare},
+		command: "CLI plan -no-color", withoutState: true, run: runWithBlocks, verify: verifyImportPlan,
+	},
+	{
+		name: singleStep, title: "The CLI's import command", modes: []string{bare},
+		command: "CLI import -no-color", withoutState: true, run: runSample,
+	},
 	{name: markStep, title: "mark", modes: []string{bare}, command: "ESTATE mark -write -estate " + estate, writes: true, verify: verifyTags},
+}
+
+func stepNames() (names []string) {
+	for _, s := range allSteps {
+		names = append(names, s.name)
+	}
+	return names
+}
+
+// commandLine is a step's command, with the paths of the binaries.
+type commandLine struct {
+	step  string
+	words []string
+}
+
+func (c commandLine) run(ctx context.Context, w *workspace, more ...string) (result, error) {
+	return w.run(ctx, c.step, c.words[0], slices.Concat(c.words[1:], more)...)
 }
 
 // measure runs a step and checks its result.
@@ -57,12 +102,13 @@ func (w *workspace) measure(ctx context.Context, s step) (result, error) {
 	for i, word := range words {
 		words[i] = strings.NewReplacer("CLI", w.cli, "ESTATE", w.provider).Replace(word)
 	}
-	state, hidden := w.path(stateFile), w.dir+".tfstate"
+	state, hidden := w.path(stateFile), w.hiddenState()
 	var hideErr error
 	if s.withoutState {
 		hideErr = errors.Join(os.Rename(state, hidden), os.RemoveAll(state+".backup"))
 	}
-	r, err := w.run(ctx, s.name, words[0], words[1:]...)
+	w.withoutEstate = s.command == importCommand
+	r, err := w.runStep(ctx, s, commandLine{s.name, words})
 	if s.withoutState {
 		err = errors.Join(hideErr, err, os.Rename(hidden, state))
 	}
@@ -80,6 +126,20 @@ func (w *workspace) measure(ctx context.Context, s step) (result, error) {
 		return r, s.verify(w, r.output, ids)
 	}
 	return r, nil
+}
+
+// hiddenState is where the state is during a step without it.
+func (w *workspace) hiddenState() string { return w.dir + ".tfstate" }
+
+func (w *workspace) runStep(ctx context.Context, s step, c commandLine) (result, error) {
+	if s.run == nil {
+		return c.run(ctx, w)
+	}
+	ids, err := stateIDs(w.hiddenState())
+	if err != nil {
+		return w.newResult(s.name), err
+	}
+	return s.run(ctx, w, c, ids)
 }
 
 func verifyApply(w *workspace, output string, ids map[string]string) error {

@@ -27,6 +27,8 @@ type workspace struct {
 	account       *responder.Server // It is nil with the emulator.
 	takeCounts    func() responder.Counts
 	stop          func()
+	// withoutEstate is set during the steps that must not know of one.
+	withoutEstate bool
 }
 
 func (t *toolchain) open(ctx context.Context, s subject) (*workspace, error) {
@@ -35,7 +37,11 @@ func (t *toolchain) open(ctx context.Context, s subject) (*workspace, error) {
 		return w, w.startEmulator(ctx)
 	}
 	w.account = responder.New()
-	w.account.AddOthers(t.Others)
+	if s.Mode == bare { // Ownership tags would make it easy for import to exclude the others.
+		w.account.AddLookalikes(t.Others)
+	} else {
+		w.account.AddOthers(t.Others)
+	}
 	server := httptest.NewServer(w.account)
 	w.endpoint, w.takeCounts, w.stop = server.URL, w.account.TakeCounts, server.Close
 	return w, nil
@@ -103,15 +109,22 @@ func (w *workspace) seed(ctx context.Context, calls []moduleCall) error {
 	return replicate(w.path(stateFile), w.account, calls)
 }
 
+func (w *workspace) newResult(step string) result {
+	return result{subject: w.subject, Step: step, Setup: w.setup, Programs: map[string]usage{}, Counts: responder.NewCounts()}
+}
+
 // run measures a command, and logs its output beside the working directory.
 func (w *workspace) run(ctx context.Context, name, program string, args ...string) (result, error) {
-	r := result{subject: w.subject, Step: name, Setup: w.setup}
+	r := w.newResult(name)
 	log, err := os.Create(w.dir + "-" + name + ".log")
 	if err != nil {
 		return r, err
 	}
 	command := exec.CommandContext(ctx, program, args...)
 	command.Dir, command.Env, command.Stdout, command.Stderr = w.dir, w.environment(w.Mode, w.endpoint), log, log
+	if w.withoutEstate {
+		command.Env = append(command.Env, "TOFU_ESTATE=")
+	}
 	command.Cancel = func() error { return command.Process.Signal(os.Interrupt) } // Lets the CLI stop its providers.
 	command.WaitDelay = time.Minute
 
@@ -120,6 +133,9 @@ func (w *workspace) run(ctx context.Context, name, program string, args ...strin
 	r.Wall, r.Counts = time.Since(start).Seconds(), w.takeCounts()
 	output, readErr := os.ReadFile(log.Name())
 	r.output = string(output)
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ExitCode() == 1 && slices.Contains(undecidedSteps, name) {
+		err = nil
+	}
 	if err != nil {
 		err = fmt.Errorf("%w\n%s", err, output[max(0, len(output)-2000):])
 	}

@@ -33,11 +33,16 @@ func ec2Operations() map[string]operation {
 const createTags = "TagSpecification.1.Tag"
 
 func (s *Server) createVPC(q request) (object, *failure) {
-	r := s.add(vpc, "", values{"cidr-block": q.Get("CidrBlock"), "is-default": "false"}, q.tagList(createTags))
+	return object{"vpc": renderVPC(s, s.addVPC(q.Get("CidrBlock"), q.tagList(createTags)))}, nil
+}
+
+// addVPC adds a VPC with the defaults that AWS gives it.
+func (s *Server) addVPC(cidr string, tags values) *resource {
+	r := s.add(vpc, "", values{"cidr-block": cidr, "is-default": "false"}, tags)
 	s.add(routeTable, "", values{"vpc-id": r.id, "association.main": "true"}, nil)
 	s.add(networkACL, "", values{"vpc-id": r.id, "default": "true"}, nil)
 	s.add(securityGroup, "", values{"vpc-id": r.id, "group-name": "default", "description": "default VPC security group"}, nil)
-	return object{"vpc": renderVPC(s, r)}, nil
+	return r
 }
 
 func (s *Server) createSubnet(q request) (object, *failure) {

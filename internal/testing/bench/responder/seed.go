@@ -10,12 +10,14 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
+const trust = `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":"sts:AssumeRole",` +
+	`"Principal":{"Service":"ec2.amazonaws.com"}}]}`
+
 // AddOthers adds n resources of other estates. Each estate has 1,000: a VPC, 50 security groups, 50 roles, 200 subnets,
 // 400 rules and 299 log groups. Fifty estates use half of IAM's largest quota of roles.
 func (s *Server) AddOthers(n int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	const trust = `{"Version":"2012-10-17","Statement":[{"Effect":"Allow","Action":"sts:AssumeRole","Principal":{"Service":"ec2.amazonaws.com"}}]}`
 	var network string
 	var groups []string
 	for serial := range n {
@@ -43,6 +45,57 @@ func (s *Server) AddOthers(n int) {
 			})
 		default:
 			add(logGroup, "aws_cloudwatch_log_group", "/svc/"+name, nil)
+		}
+	}
+}
+
+// AddLookalikes adds n resources without ownership tags, in deployments of the sizes that AddOthers has. Their VPCs and
+// subnets have the ranges of the modules workload, their groups have its names, and each group has its rule among others.
+// Only the VPCs have a tag, Name.
+func (s *Server) AddLookalikes(n int) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	var network string
+	var groups []string
+	for serial := range n {
+		i := serial % 1000
+		name := fmt.Sprintf("other-%d-%d", serial/1000, i)
+		switch {
+		case i == 0:
+			r := s.addVPC("10.0.0.0/16", values{"Name": name})
+			network, groups, s.lookalikes = r.id, nil, append(s.lookalikes, r)
+		case i <= 50:
+			attributes := values{"vpc-id": network, "group-name": fmt.Sprintf("s%d", i-1), "description": "Managed by Terraform"}
+			groups = append(groups, s.add(securityGroup, "", attributes, nil).id)
+		case i <= 100:
+			s.add(role, name, values{"path": "/", "trust": trust}, nil)
+		case i <= 300:
+			s.add(subnet, "", values{"vpc-id": network, "cidr-block": fmt.Sprintf("10.0.%d.%d/27", (i-101)/8, (i-101)%8*32)}, nil)
+		case i <= 700:
+			port := strconv.Itoa(443 + (i-301)/len(groups))
+			s.add(rule, "", values{
+				"group-id": groups[i%len(groups)], "egress": "false", "protocol": "tcp", "from": port, "to": port, "cidr": "10.0.0.0/16",
+			}, nil)
+		default:
+			s.add(logGroup, "/svc/"+name, nil, nil)
+		}
+	}
+}
+
+// UntagLookalikes removes the tags of the VPCs of AddLookalikes, and returns a function that restores them.
+func (s *Server) UntagLookalikes() (restore func()) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	before := map[*resource]resource{}
+	for _, r := range s.lookalikes {
+		before[r] = *r
+		r.tags, r.history = nil, nil
+	}
+	return func() {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		for r, old := range before {
+			r.tags, r.history = old.tags, old.history
 		}
 	}
 }

@@ -62,6 +62,8 @@ type Server struct {
 	counts     Counts
 	buckets    map[string]*bucket
 	listings   []any // The results of the listings that have more than one page.
+	// lookalikes are the VPCs of AddLookalikes.
+	lookalikes []*resource
 }
 
 // operation implements an API operation. It understands only the space-separated parameters.

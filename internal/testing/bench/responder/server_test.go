@@ -129,3 +129,26 @@ func TestUnsupportedRequestsAreRecorded(t *testing.T) {
 		}
 	}
 }
+
+func TestLookalikesDifferOnlyByTheNameOfTheVPC(t *testing.T) {
+	s := New()
+	s.AddLookalikes(2000)
+	check := func(call, body, text string, want int) {
+		t.Helper()
+		if got := strings.Count(send(s, call, body), text); got != want {
+			t.Errorf("%s %s: %s occurs %d times, want %d", call, body, text, got, want)
+		}
+	}
+	check("ec2:DescribeVpcs", ec2Filter(1, "cidr", "10.0.0.0/16"), "<vpcId>", 2)
+	check("ec2:DescribeSubnets", ec2Filter(1, "cidr-block", "10.0.1.32/27"), "<subnetId>", 2)
+	check("ec2:DescribeSecurityGroups", ec2Filter(1, "group-name", "s0"), "<fromPort>443<", 2)
+	check("ec2:DescribeTags", "", "<key>", 2)
+	restore := s.UntagLookalikes()
+	check("ec2:DescribeTags", "", "<key>", 0)
+	check("tagging:GetResources", "{}", "ResourceARN", 0)
+	restore()
+	check("tagging:GetResources", "{}", "ResourceARN", 2)
+	if s.Size() != 2000 {
+		t.Errorf("the account has %d resources, want 2000", s.Size())
+	}
+}
