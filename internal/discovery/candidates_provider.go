@@ -87,8 +87,8 @@ func (r *Resolver) fromTable(ctx context.Context, q Query) (*Candidates, error) 
 			}
 			result, err := r.readDataSource(ctx, q, source.Name, encodeBlock(q.Region, block, given))
 			switch {
-			case source.Partial && source.ForEach == "" && err != nil && strings.Contains(err.Error(), "multiple "):
-				return nil, ErrUnsupported // another listing may show them
+			case source.Partial && source.ForEach == "" && err != nil && !HidesResource(err):
+				return nil, ErrUnsupported // it fails if several have the name, which another partial listing can show
 			case err != nil:
 				return nil, fmt.Errorf("reading the data source %s: %w", source.Name, err)
 			case result == nil:
@@ -116,7 +116,8 @@ func itemsOfResult(source *awstypes.Listing, result upstream.Object) (items []It
 	return items
 }
 
-// fromArguments reads the resource whose listed_id consists of arguments. Finding none proves nothing.
+// fromArguments reads the resource whose listed_id consists of arguments. That ID is only tried, so the result is
+// never complete.
 func (r *Resolver) fromArguments(ctx context.Context, q Query) (*Candidates, error) {
 	row := r.Describe(q.Type)
 	if len(row.Unique) == 0 || row.ArgumentsInListedID() == nil {
@@ -136,7 +137,7 @@ func (r *Resolver) fromArguments(ctx context.Context, q Query) (*Candidates, err
 		} else if f == nil {
 			return &Candidates{}, nil
 		}
-		return &Candidates{All: []*Candidate{{Name: id, importID: id}}, Complete: true}, nil
+		return &Candidates{All: []*Candidate{{Name: id, importID: id}}}, nil
 	})
 }
 
@@ -181,6 +182,10 @@ func (r *Resolver) fromListResource(ctx context.Context, q Query) (*Candidates, 
 		for i, listed := range identities {
 			if items[i], err = itemOfIdentity(s, listed); err != nil {
 				return nil, err
+			}
+			if len(items[i].Attributes) > 1 { // unlike an identity, an ID works in the import blocks of every CLI
+				named, _ := r.NamedID(Query{Type: q.Type, Region: q.Region, Config: listed})
+				items[i].ImportID = cmp.Or(named, items[i].ImportID)
 			}
 		}
 		return r.candidatesOf(q, items, row.ListsAll), nil

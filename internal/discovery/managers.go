@@ -168,6 +168,8 @@ func (r *Resolver) nameForTags(typeName string, home arn.ARN, f *Resource) strin
 	switch {
 	case !r.Provider.Schemas.Taggable(typeName), row.NoARN, row.S3Object, strings.HasPrefix(row.Name, "aws_iam_"):
 		return ""
+	case row.Name == "aws_elastic_beanstalk_environment": // its hidden tags name itself as the manager
+		return ""
 	case imports.OfEC2(typeName):
 		return cmp.Or(f.State.GetString(row.TagID), lastPart(f.ID()))
 	}

@@ -19,7 +19,7 @@ type manager struct {
 
 // managers are ordered from the most specific: Beanstalk and Service Catalog work through CloudFormation, and node groups
 // through Auto Scaling. Tags that AWS or a controller adds to a resource that a user made do not belong here. Examples are
-// AmazonECSManaged, karpenter.sh/discovery, and kubernetes.io/cluster/NAME with the value "shared".
+// AmazonECSManaged, aws:eks:cluster-name, karpenter.sh/discovery, and kubernetes.io/cluster/NAME with the value "shared".
 var managers = []manager{
 	{key: "elasticbeanstalk:environment-name", phrase: "the Elastic Beanstalk environment %s"},
 	{key: "aws:servicecatalog:provisionedProductArn", phrase: "the Service Catalog product %s"},
@@ -35,7 +35,6 @@ var managers = []manager{
 	{key: "aws:cloud9:environment", phrase: "the Cloud9 environment %s"},
 	{key: "aws:ec2spot:fleet-request-id", phrase: "the Spot Fleet %s"},
 	{key: "aws:ec2:fleet-id", phrase: "the EC2 Fleet %s"},
-	{key: "aws:eks:cluster-name", phrase: "the EKS cluster %s"},
 	{key: "eks:eks-cluster-name", phrase: "the EKS cluster %s"},
 	{key: "aws:backup:source-resource", phrase: "AWS Backup"},
 	{key: "aws:dlm:lifecycle-policy-id", phrase: "the Data Lifecycle Manager policy %s"},
