@@ -3,7 +3,7 @@ package discovery
 import (
 	"cmp"
 	"context"
-	"fmt"
+	"errors"
 	"maps"
 	"regexp"
 	"slices"

@@ -37,7 +37,7 @@ type mutation struct {
 }
 
 var catalogue = slices.Concat(
-	ofAccess, ofAWS, ofBackend, ofCommand, ofDiscovery, ofDrill, ofImportCommand, ofInstall, ofInventory, ofLib,
+	ofAccess, ofAWS, ofBackend, ofCandidates, ofCommand, ofDiscovery, ofDrill, ofImportCommand, ofInstall, ofInventory, ofLib,
 	ofMarkers, ofOutcome, ofOwnership, ofProvider, ofRecovery, ofServices, ofTerraform, ofTypes, ofWrapper,
 )
 

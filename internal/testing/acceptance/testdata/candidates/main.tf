@@ -22,11 +22,6 @@ resource "aws_eip" "nat" { domain = "vpc" }
 resource "aws_network_interface" "main" { subnet_id = aws_subnet.zone[0].id }
 resource "aws_security_group" "in_default_vpc" { name = "web" }
 
-resource "aws_nat_gateway" "main" {
-  subnet_id     = aws_subnet.zone[0].id
-  allocation_id = aws_eip.nat.id
-}
-
 resource "aws_vpc_endpoint" "s3" {
   vpc_id       = aws_vpc.main.id
   service_name = "com.amazonaws.us-east-1.s3"
