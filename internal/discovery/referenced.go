@@ -78,7 +78,10 @@ func (r *Resolver) readReferenced(ctx context.Context, q Query, home arn.ARN, va
 	}
 	for _, key := range row.Unique {
 		if len(key) == 1 && (key[0] == "name" || strings.HasSuffix(key[0], "_name")) {
-			return r.readListedWith(ctx, q, upstream.Object{key[0]: upstream.EncodeString(value)}, key[0], value)
+			f, err := r.readListedWith(ctx, q, upstream.Object{key[0]: upstream.EncodeString(value)}, key[0], value)
+			if f != nil || err != nil && !errors.Is(err, ErrUnsupported) {
+				return f, err
+			}
 		}
 	}
 	if prefix != "" || len(row.ARNs) > 0 {
