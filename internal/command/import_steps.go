@@ -43,7 +43,7 @@ func blocksFile(in *invocation) (path string, isStdout bool) {
 // all returns the steps, safest first. While there are decisions, they end with the next round.
 func (s importSteps) all() []storedstate.Step {
 	var steps []storedstate.Step
-	if s.report.HasMatches() {
+	if s.report.HasMatches() || s.report.HasChoices() {
 		steps = append(steps, step("Check that these resources are yours: a name does not prove ownership. The variables, the "+
 			"workspace and the account must be those of this deployment. If another configuration may manage some of them, save its "+
 			`"state pull" output, and add -exclude-state FILE. Before you run import with other options, delete the blocks that it `+
@@ -54,6 +54,9 @@ func (s importSteps) all() []storedstate.Step {
 		storedstate.Unrelated, storedstate.Unreadable):
 		return s.list(steps, step("Do not apply import blocks to what the backend holds. Write a state instead, and follow the steps "+
 			"that put it there:", s.asState()))
+	case s.report.NeedsState():
+		return s.list(steps, step("Do not apply import blocks, because they cannot restore all of these instances. Write a state "+
+			"instead, and follow the steps that are printed then:", s.asState()))
 	case s.file == "":
 		steps = append(steps, s.withBlocks()...)
 	case s.out.File != "":
@@ -69,15 +72,17 @@ func (s importSteps) all() []storedstate.Step {
 
 // again returns the command line that appends the next blocks.
 func (s importSteps) again() string {
-	line := s.lines.Again(without(s.typed, "json")) + " >> " + diagnostics.Quote(s.blocks)
+	line := s.lines.Again(without(s.typed, "json")) + s.appended()
 	if s.out.File != "" {
 		return "rm -f " + diagnostics.Quote(s.file) + " && " + line
 	}
 	return line
 }
 
+func (s importSteps) appended() string { return " >> " + diagnostics.Quote(s.blocks) }
+
 func (s importSteps) asState() string {
-	return s.lines.Again(without(s.typed, "json"), "-state-out=imported.tfstate")
+	return s.lines.Again(without(s.typed, "json"), "-state-out=imported.tfstate") + s.appended()
 }
 
 // saveChoices returns the step that gets the commented blocks into the configuration, if they are not there.
@@ -114,10 +119,6 @@ func (s importSteps) withBlocks() []storedstate.Step {
 	var steps []storedstate.Step
 	if !s.saved && (s.report.HasNewBlocks() || s.report.HasChoices()) {
 		steps = append(steps, s.save())
-	}
-	if s.report.NeedsState() {
-		steps = append(steps, step("Import blocks cannot restore all of this. To get a state that can, and the steps that push it:",
-			s.asState()))
 	}
 	if steps = append(steps, s.nextRound()...); len(s.report.Decisions) > 0 || !s.report.HasMatches() {
 		return steps

@@ -93,6 +93,8 @@ func TestNextRoundAppendsToTheFileOfThisOne(t *testing.T) {
 func TestStepsOfImport(t *testing.T) {
 	enter(t, nil)
 	const again = program + " import >> imports.tf"
+	harmed := matched(recovery.StatusProposed)
+	harmed.Instances[0].Match.NoBlock = "The next apply would replace it."
 	withState := func(status recovery.Status) *rebuilt {
 		out := matched(status)
 		out.File, out.state = "new", &tfstate.File{}
@@ -106,9 +108,10 @@ func TestStepsOfImport(t *testing.T) {
 		"no plan before an answer": {matched(recovery.StatusProposed), "", again + "; " + again},
 		"no plan against an unrelated state": {
 			matched(recovery.StatusIdentified, storedstate.Finding{Kind: storedstate.Unrelated}), "",
-			program + " import -state-out=imported.tfstate",
+			program + " import -state-out=imported.tfstate >> imports.tf",
 		},
-		"no tags without an estate": {withState(recovery.StatusIdentified), "-state-out=new -anywhere", "tofu state push new; tofu plan"},
+		"no blocks that cost a resource": {harmed, "", program + " import -state-out=imported.tfstate >> imports.tf"},
+		"no tags without an estate":      {withState(recovery.StatusIdentified), "-state-out=new -anywhere", "tofu state push new; tofu plan"},
 		"no push before an answer": {
 			withState(recovery.StatusProposed), "-state-out=new",
 			strings.Repeat("; rm -f new && "+program+" import -state-out=new >> imports.tf", 2)[2:],

@@ -13,7 +13,7 @@ import (
 // Page returns the report as an HTML page.
 func (r *Report) Page() htmlreport.Page {
 	replaced := &htmlreport.Group{Name: "Replaced by the next apply", Open: true}
-	decisions := &htmlreport.Group{Name: "Decisions", Open: true}
+	decisions := &htmlreport.Group{Name: "Proposed, by decision", Open: true}
 	problems := &htmlreport.Group{Name: "Needs attention", Open: true}
 	found := &htmlreport.Group{Name: "Found, by module", Open: true}
 	rest := &htmlreport.Group{Name: "Other instances"}
@@ -29,7 +29,7 @@ func (r *Report) Page() htmlreport.Page {
 		page.Warnings = append(page.Warnings, r.NextPlan.Describe("After the import, the next plan"))
 	}
 	for _, d := range r.Decisions {
-		group := &htmlreport.Group{Name: d.question(), Open: true, Rows: []htmlreport.Row{d.row()}}
+		group := &htmlreport.Group{Name: d.question(), Open: true, Uncounted: true, Rows: []htmlreport.Row{d.row()}}
 		for _, i := range d.Followers {
 			group.Rows = append(group.Rows, row(i))
 		}
@@ -55,14 +55,18 @@ func (r *Report) Page() htmlreport.Page {
 
 func row(i recovery.Instance) htmlreport.Row {
 	class := classes[slices.IndexFunc(classes, func(c htmlreport.Class) bool { return c.Name == classOf(i) })]
-	out := htmlreport.Row{Class: class, Name: i.Address, ID: i.ID, Keywords: string(i.Method), Notes: []htmlreport.Note{{Text: drift(i)}}}
+	out := htmlreport.Row{Class: class, Name: i.Address, ID: i.ID, Keywords: string(i.Method)}
 	m := i.Match
 	if m != nil {
-		out.Notes = append(out.Notes, htmlreport.Note{Text: m.Evidence}, htmlreport.Note{Label: "No import block", Text: m.NoBlock})
+		out.Notes = []htmlreport.Note{{Text: m.Evidence}, {Label: "Needs a state", Text: m.NoBlock}}
 	}
+	out.Notes = append(out.Notes, htmlreport.Note{Label: "Drift", Text: drift(i)})
 	switch {
 	case m == nil || m.IsSettled() && m.NoBlock == "":
 		out.Notes = append(out.Notes, htmlreport.Note{Text: sentences(i.Reason, i.Consequence)})
+		for _, choice := range i.Choices {
+			out.Notes = append(out.Notes, htmlreport.Note{Label: "Choice", Text: choice})
+		}
 	case !m.IsSettled() && !isProposal(i):
 		for _, c := range m.Candidates {
 			out.Notes = append(out.Notes, htmlreport.Note{Label: "Candidate", Text: sentences(c.ID+".", describe(c)), Code: code(i, c.Target)})

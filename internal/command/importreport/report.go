@@ -71,9 +71,11 @@ func (r *Report) HasChoices() bool {
 	return len(r.Decisions) > 0 || slices.ContainsFunc(r.unresolved, func(i recovery.Instance) bool { return len(i.Match.Candidates) > 0 })
 }
 
-// NeedsState reports whether the resource of an instance is known, and only a state can take it without harm.
+// NeedsState reports whether the resource of an instance is known or proposed, and only a state can take it without harm.
 func (r *Report) NeedsState() bool {
-	return !r.inState && slices.ContainsFunc(r.settled, recovery.Instance.IsOpen)
+	return !r.inState && slices.ContainsFunc(r.Instances, func(i recovery.Instance) bool {
+		return i.Match != nil && i.Match.NoBlock != "" && i.IsOpen()
+	})
 }
 
 func (r *Report) getsBlock(i recovery.Instance) bool {

@@ -27,10 +27,10 @@ var classes = []htmlreport.Class{
 	{Name: string(recovery.StatusAbsent), Help: "no resource fits and is free to import", Tone: htmlreport.Bad},
 	{Name: string(recovery.StatusUnknown), Help: "could not be searched for", Tone: htmlreport.Bad},
 	{Name: blocked, Help: "found, but only -state-out restores it", Tone: htmlreport.Bad},
-	{Name: string(recovery.Missing), Help: "not in AWS, and not restored", Tone: htmlreport.Bad},
+	{Name: string(recovery.Missing), Help: "of another provider, and not restored", Tone: htmlreport.Bad},
 	{Name: string(recovery.Partial), Help: "in the state, with a problem", Tone: htmlreport.Caution},
 	{Name: string(recovery.Orphan), Help: "tagged, and no block declares it", Tone: htmlreport.Caution},
-	{Name: string(recovery.Recovered), Help: "not in AWS, and restored", Tone: htmlreport.Good},
+	{Name: string(recovery.Recovered), Help: "of another provider, and restored", Tone: htmlreport.Good},
 	{Name: string(recovery.Harmless), Help: "left to the next apply, without harm", Tone: htmlreport.Good},
 	{Name: string(recovery.Kept), Help: "already in the state"},
 }

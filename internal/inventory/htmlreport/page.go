@@ -48,8 +48,10 @@ type Note struct{ Label, Text, Code string }
 type Group struct {
 	Name, Help string
 	Open       bool
-	Groups     []*Group
-	Rows       []Row
+	// Uncounted leaves the number of rows out of the heading, for a name that has a number itself.
+	Uncounted bool
+	Groups    []*Group
+	Rows      []Row
 }
 
 // Child returns the subgroup of that name, and adds it if needed.

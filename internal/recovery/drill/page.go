@@ -48,7 +48,9 @@ func (i Instance) notes() []htmlreport.Note {
 		{Text: i.problem()},
 		{Label: "The next plan would change", Text: strings.Join(i.Changes, ", ")},
 	}
-	if i.needsTags { // the page names that fix once
+	if i.follows && i.isUnmatched() {
+		return append(notes, htmlreport.Note{Label: "Follows from", Text: i.FollowsFrom})
+	} else if i.needsTags { // the page names that fix once
 		return notes
 	}
 	for n, fix := range i.Fixes {

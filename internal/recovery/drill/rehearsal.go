@@ -102,7 +102,8 @@ func (a Advisor) adviseRehearsal(r *Report, stored map[string]inventory.StateRes
 	if fix.Command == "" {
 		fix.Text = "Ownership tags identify it. To check those, run the drill without -ignore-tags."
 	}
-	byAddress, blocks, decisions := map[string]*Instance{}, map[string]bool{}, map[string]bool{}
+	// blocks have an instance that tags would identify, and used are the blocks whose values such an instance has.
+	byAddress, blocks, used, decisions := map[string]*Instance{}, map[string]bool{}, map[string]bool{}, map[string]bool{}
 	for n := range r.Instances {
 		i := &r.Instances[n]
 		if !i.fails() {
@@ -112,6 +113,9 @@ func (a Advisor) adviseRehearsal(r *Report, stored map[string]inventory.StateRes
 		// mark does not tag a resource of another estate.
 		if stored[i.address.String()].Taggable && i.Cause != recovery.OtherOwner && (i.isUnmatched() || i.Outcome == Wrong) {
 			i.Fixes, i.needsTags, blocks[configuration.BlockOf(i.address)] = []Fix{fix}, true, true
+			for _, block := range i.Sources {
+				used[block] = true
+			}
 		}
 		if i.shownClass() != string(recovery.StatusProposed) {
 			continue
@@ -127,7 +131,7 @@ func (a Advisor) adviseRehearsal(r *Report, stored map[string]inventory.StateRes
 		// A wrong resource is named even if it follows from another problem, unless that is a wrong proposal too.
 		root := byAddress[i.FollowsFrom]
 		i.follows = root != nil && i.Outcome != Wrong && (i.Proposal != WrongProposal || root.Proposal == WrongProposal)
-		if wouldBeSaved(i, byAddress, blocks) {
+		if wouldBeSaved(i, byAddress, blocks) || i.Cause == recovery.Unsolved && used[configuration.BlockOf(i.address)] {
 			r.Rehearsal.TagsWouldSave++
 		}
 	}

@@ -147,6 +147,9 @@ func (r *Report) headline() string {
 		}
 	}
 	text := fmt.Sprintf("Drill %s: %d of %d resource instances would come back", verdict, back, len(r.Instances))
+	if h := r.Rehearsal; h != nil && h.Proposed > 0 {
+		text += fmt.Sprintf(", and %d more after %s", h.Proposed, recovery.Count(h.Decisions, "decision"))
+	}
 	if rejected > 0 {
 		text += fmt.Sprintf(", and this state cannot update %d", rejected)
 	}

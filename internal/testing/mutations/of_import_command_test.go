@@ -27,8 +27,8 @@ var ofImportCommand = []mutation{
 	},
 	{
 		breaks: "import: the next round empties the file of the answers", file: "internal/command/import_steps.go",
-		old: `+ " >> " +`,
-		new: `+ " > " +`,
+		old: `return " >> " +`,
+		new: `return " > " +`,
 		dir: "internal/command", tests: []string{"TestNextRoundAppendsToTheFileOfThisOne"},
 	},
 	{
