@@ -56,8 +56,6 @@ func (k *kind) Restore(ctx context.Context, w *Walk, req RestoreRequest) (*Resto
 	}
 	out, state, private := &Restored{}, r.importedState(l, s), r.importedPrivate(l)
 	switch {
-	case r.Tagged() && markers.Observe(l.Tags, r.foldsCase()).Estate == "":
-		out.OwnerTags = ownerTags(markers.Observed{}) // it stays like an import, so that the next apply tags it
 	case r.Tagged():
 		o := markers.Observe(l.Tags, r.foldsCase())
 		out.OwnerTags = ownerTags(o)

@@ -88,11 +88,12 @@ func (p Provider) Call(ctx context.Context, method string, in, out proto.Message
 		if name := StringOf(config, "name"); name != "" {
 			r = p.named(q.TypeName, name, StringOf(config, "region"))
 		}
-		if config.Type().HasAttribute("name") && p.ListError != nil {
+		switch {
+		case config.Type().HasAttribute("name") && p.ListError != nil:
 			as[*tfplugin5.ReadDataSource_Response](out).Diagnostics = errorDiagnostics(p.ListError)
-		} else if r != nil {
+		case r != nil:
 			as[*tfplugin5.ReadDataSource_Response](out).State = ToWire(r.readInto(config))
-		} else {
+		default:
 			as[*tfplugin5.ReadDataSource_Response](out).Diagnostics = errorDiagnostics(errors.New("no matching resource found"))
 		}
 	case "GenerateResourceConfig":

@@ -31,10 +31,4 @@ var ofCandidates = []mutation{
 		new: `if err != nil {`,
 		dir: "internal/discovery", tests: []string{"TestReadReferenced"},
 	},
-	{
-		breaks: "candidates: a restored resource without tags is never tagged", file: "internal/provider/engine/restore.go",
-		old: `r.foldsCase()).Estate == "":`,
-		new: `r.foldsCase()).Estate == "-":`,
-		dir: "internal/provider/engine", tests: []string{"TestRestoredUntaggedResourceIsTaggedByTheNextApply"},
-	},
 }
