@@ -14,5 +14,8 @@
 // backend. In those plans this process stands in for hashicorp/aws and for the native provider (server*.go). It records
 // the configuration of each instance, and plans no change for those in the state, so that their dependents see live values.
 //
-// Import blocks need neither a CLI nor providers. Package configuration evaluates, and one listing stands in for all reads.
+// For the import command, the run with a CLI also finds resources without ownership tags (match*.go), and describes either
+// output (output_blocks.go).
+//
+// The import blocks of recover need neither a CLI nor providers. Package configuration evaluates, and one listing stands in for all reads.
 package recovery

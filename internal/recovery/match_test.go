@@ -201,7 +201,8 @@ func TestOnlyFitInAParent(t *testing.T) {
 		"a second one is CloudFormation's": {func(p *project, vpc string) {
 			p.add("aws_route_table", map[string]string{"aws:cloudformation:stack-name": "web"}, vpc)
 		}, StatusIdentified},
-		"the listing fails": {func(p *project, _ string) { p.aws.ListError = fakeaws.ErrDenied }, StatusUnknown},
+		"it is the main one": {func(p *project, _ string) { p.aws.Resources[1].IsDefault = true }, StatusAbsent},
+		"the listing fails":  {func(p *project, _ string) { p.aws.ListError = fakeaws.ErrDenied }, StatusUnknown},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := untaggedProject(t)
@@ -231,7 +232,7 @@ func TestLaterEvidenceWithdrawsAMatch(t *testing.T) {
 	group := p.add("aws_security_group", nil, "vpc_id="+other)
 	p.add("aws_ssm_parameter", nil, "name=/group", "value="+group)
 	p.add("aws_lb_target_group", nil, "name=prod", "vpc_id="+ours)
-	if r := p.rebuildState().is("aws_security_group.g", StatusAmbiguous, group); r.ids["aws_vpc.main"] == other {
+	if r := p.rebuildState().is("aws_security_group.g", StatusAmbiguous, group); r.ids["aws_vpc.main"] != ours {
 		t.Errorf("got %v", r.ids)
 	}
 }

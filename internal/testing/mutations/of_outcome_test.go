@@ -20,15 +20,15 @@ var ofOutcome = []mutation{
 		dir: "internal/recovery", tests: []string{"TestSecretNeedsEvidence"},
 	},
 	{
-		breaks: "recovery: an argument that can change identifies a resource", file: "internal/recovery/referenced.go",
-		old: "slices.Contains(m.Replaces, u.argument)",
-		new: "m != nil",
+		breaks: "recovery: an argument that can change identifies a resource", file: "internal/recovery/match_references.go",
+		old: "slices.Contains(e.replaces, u.argument)",
+		new: "e != nil",
 		dir: "internal/recovery", tests: []string{"TestReferenceMustBeEvidence"},
 	},
 	{
-		breaks: "recovery: a referenced ID that no plan confirms is accepted", file: "internal/recovery/referenced.go",
-		old: "if confirmed && !contradicted {",
-		new: "if confirmed || !contradicted {",
+		breaks: "recovery: a referenced ID that no plan confirms is accepted", file: "internal/recovery/match_verify.go",
+		old: "if user != nil && user.restored != nil && isAlone &&",
+		new: "if user != nil && user.restored != nil && isAlone && false &&",
 		dir: "internal/recovery", tests: []string{"TestReferenceMustBeEvidence"},
 	},
 	{

@@ -135,8 +135,8 @@ var ofRecovery = []mutation{
 	},
 	{
 		breaks: "recovery: a second workspace gets the untaggable resources", file: "internal/recovery/run.go",
-		old: `r.guessIntegers, r.dropUnowned, `,
-		new: `r.guessIntegers, `,
+		old: `r.guessIntegers, r.dropUnowned}`,
+		new: `r.guessIntegers}`,
 		dir: "internal/recovery", tests: []string{"TestUntaggableResourcesOfAnotherLocationAreNotRecovered"},
 	},
 	{
