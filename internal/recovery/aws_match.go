@@ -29,7 +29,13 @@ func (s *awsSession) lookUp(ctx context.Context, i *instance) (*found, error) {
 	return f, err
 }
 
-func (s *awsSession) lookUpTaggable(ctx context.Context, i *instance, q discovery.Query) (*found, error) {
+// importedAtOnce are common types whose import does not wait for a resource that is absent. A search, which expects absence,
+// would read each that exists twice.
+var importedAtOnce = []string{
+	"aws_cloudwatch_log_group", "aws_cloudwatch_metric_alarm", "aws_iam_policy", "aws_iam_role", "aws_iam_user", "aws_lambda_function",
+}
+
+func (s *awsSession) lookUpTaggable(ctx context.Context, i *instance, q discovery.Query) (_ *found, err error) {
 	var l discovery.Lookup
 	hasEstate := len(s.Estates) > 0 && !s.finder.run.Matching.IgnoreTags
 	if hasEstate {
@@ -48,14 +54,18 @@ func (s *awsSession) lookUpTaggable(ctx context.Context, i *instance, q discover
 		return nil, errOpen
 	case named == "":
 		return s.findUnique(ctx, i, q)
-	case l.Occupant == nil && l.FreeName == "":
-		if err := s.Search(ctx, q, &l); err != nil {
-			return nil, err
-		}
+	case l.Occupant != nil, l.FreeName != "":
+	case slices.Contains(importedAtOnce, q.Type):
+		l.Occupant, err = s.Import(ctx, q.Type, named, q.Region)
+	default:
+		err = s.Search(ctx, q, &l)
+	}
+	if err != nil {
+		return nil, err
 	}
 	arguments := slices.DeleteFunc(discovery.NamingArguments(q.Type), func(name string) bool { return q.Config.GetString(name) == "" })
 	if l.Occupant == nil {
-		return nil, notFound(i, "No resource has its "+list(arguments)+".")
+		return nil, notFound(i, "No resource has its "+enumerate(arguments)+".")
 	}
 	f := &found{Resource: l.Occupant, method: ByArguments, evidence: hasUnique(arguments)}
 	if s.Describe(q.Type).S3Object {
@@ -123,8 +133,10 @@ func (s *awsSession) lookUpUntaggable(ctx context.Context, i *instance, q discov
 	f, err := s.findUntaggable(ctx, i, q)
 	if p, ok := errors.AsType[*problem](err); ok && (p.cause == Dependency || p.cause == Ambiguous || p.cause == NoIdentity) {
 		return nil, errOpen
+	} else if ok && p.cause == NotFound {
+		return nil, notFound(i, "No resource has its identifying arguments.")
 	} else if f != nil {
-		f.evidence = determinedByArguments
+		f.evidence = determinedBy(i)
 	}
 	return f, err
 }

@@ -56,6 +56,8 @@ type awsInstance struct {
 	trusted upstream.Object
 	masked  []string
 	lost    map[string]string
+	// opaque are the masked arguments that do not show their placeholder, as after substr.
+	opaque []string
 	// usesPlaceholder also covers the provider's default tags, which are not masked.
 	usesPlaceholder bool
 

@@ -41,8 +41,8 @@ const (
 	StatusUnknown Status = "unknown"
 )
 
-// Match is the result of matching for one AWS instance that the prior state lacks. With Matching.ForImportBlocks, a random
-// value that an import block can restore has one too.
+// Match is the result of matching for one AWS instance that the prior state lacks. A solved random value has one if it
+// follows from a proposal, or with Matching.ForImportBlocks.
 type Match struct {
 	Status Status `json:"status"`
 	// Evidence is one or more sentences that explain the status.

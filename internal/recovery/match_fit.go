@@ -17,7 +17,8 @@ import (
 // This file compares an open instance with the resources of its pool, and takes the only fit inside an identified parent.
 
 // maxCompared limits the resources that are read for one instance. Among more, no single one is likely to stand out.
-const maxCompared = 100
+// maxComparedEarly is the limit for one with unknown arguments, which fits the resource of every deployment.
+const maxCompared, maxComparedEarly = 100, 5
 
 // compared is a resource with the entry that it would give an instance.
 type compared struct {
@@ -73,7 +74,7 @@ func (m *matcher) differences(i *instance, c compared) []string {
 
 // assess compares an instance with its pool. Identical instances share the work.
 func (m *matcher) assess(ctx context.Context, i *instance) (*assessment, error) {
-	key := fmt.Sprintf("%p %s %s %s", i.request.session, i.block, i.request.config.Encode(), i.masked)
+	key := fmt.Sprintf("%p %s %s %s %t", i.request.session, i.block, i.request.config.Encode(), i.masked, m.anchorOf(i) != nil)
 	a := memo.Value(&m.assessments, key, func() *assessment {
 		a := &assessment{pool: &pool{}}
 		if p, err := i.searcher().pool(ctx, i); err != nil {
@@ -89,17 +90,21 @@ func (m *matcher) assess(ctx context.Context, i *instance) (*assessment, error) 
 
 func (m *matcher) compareAll(ctx context.Context, i *instance, a *assessment) error {
 	traits, takesDefault := m.traits(i), strings.HasPrefix(i.Address.Type, "aws_default_")
-	var likely []*option
+	likely, addedTags := []*option(nil), i.addedTags()
 	for _, o := range a.narrow(traits) {
 		switch c := contrastOf(traits, o.listed()); {
 		case len(c.other) > 0, o.isDefault && !takesDefault:
 		case len(c.all()) > 0:
 			a.addSimilar(lookalike{option: o, differences: c.all(), conflicts: len(c.conflicts()) > 0})
+		case len(addedTags(o.listed())) > 0:
+			a.addSimilar(lookalike{option: o, differences: addedTags(o.listed())})
 		default:
 			likely = append(likely, o)
 		}
 	}
-	a.unread = max(len(likely)-maxCompared, 0)
+	if a.unread = max(len(likely)-maxCompared, 0); len(likely) > maxComparedEarly && len(i.waitsFor()) > 0 && m.anchorOf(i) == nil {
+		a.unread = len(likely)
+	}
 	for _, o := range likely[:len(likely)-a.unread] {
 		f, err := o.read(ctx, i)
 		if err != nil {
@@ -224,7 +229,9 @@ func (m *matcher) isPendingReference(i *instance, argument string) bool {
 }
 
 // waitsFor returns the arguments that depend on instances without a resource. An unknown argument would fit anything.
-func (i *instance) waitsFor() []string { return i.request.config.UnknownAttributes() }
+func (i *instance) waitsFor() []string {
+	return slices.Sorted(slices.Values(slices.Concat(i.request.config.UnknownAttributes(), i.opaque)))
+}
 
 // parentArgument matches the arguments that put a taggable resource inside another. Others, such as a key or a role, name
 // resources that unrelated ones share.
@@ -270,10 +277,21 @@ func (m *matcher) parentOf(i *instance) *instance {
 	return parent
 }
 
+// anchorOf returns an identified instance that ties another to this deployment, or nil. That is its parent, or anything else
+// that it refers to if it also has a name or a label of its own. Deployments often share a key.
+func (m *matcher) anchorOf(i *instance) *instance {
+	parent, other := m.referents(i)
+	if parent == nil && other != nil && !strings.HasPrefix(other.Address.Type, "aws_kms_") &&
+		slices.ContainsFunc(m.traits(i), trait.isDistinctive) {
+		return other
+	}
+	return parent
+}
+
 // searchInParents looks at the open instances that are inside identified ones, whose pools are small.
 func (m *matcher) searchInParents(ctx context.Context) error {
 	m.survey()
-	return m.search(ctx, slices.DeleteFunc(m.open(), func(i *instance) bool { return m.parentOf(i) == nil }))
+	return m.search(ctx, slices.DeleteFunc(m.open(), func(i *instance) bool { return m.anchorOf(i) == nil }))
 }
 
 // searchEverywhere adds those whose arguments are all known.
@@ -283,7 +301,7 @@ func (m *matcher) searchEverywhere(ctx context.Context) error {
 }
 
 func (m *matcher) comparable() []*instance {
-	return slices.DeleteFunc(m.open(), func(i *instance) bool { return len(i.waitsFor()) > 0 && m.parentOf(i) == nil })
+	return slices.DeleteFunc(m.open(), func(i *instance) bool { return len(i.waitsFor()) > 0 && m.anchorOf(i) == nil })
 }
 
 func (m *matcher) search(ctx context.Context, all []*instance) error {
@@ -297,10 +315,10 @@ func (m *matcher) search(ctx context.Context, all []*instance) error {
 	m.survey()
 	hasOwn := slices.ContainsFunc(m.planned, func(i *instance) bool { return i.request != nil && i.isIdentified() })
 	for i, c := range m.onlyFits(assessed) {
-		switch a, parent := assessed[i], m.parentOf(i); {
+		switch a, parent := assessed[i], m.anchorOf(i); {
 		case len(i.waitsFor()) > 0, !a.isComplete, m.verdicts[i.name].isFromReferences():
 		case parent != nil:
-			m.take(i, c, ByParent, "It is the only resource of its type that fits and belongs to "+parent.name+".")
+			m.take(i, c, ByParent, "It is the only resource of its type that fits and refers to "+parent.name+".")
 		case a.isSetting && hasOwn:
 			m.take(i, c, ByArguments, "There is only one such resource, and it has the configured values.")
 		}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
@@ -139,7 +140,7 @@ func findUnique(ctx context.Context, i *instance, keys [][]string, accept func(*
 		all[0].method, all[0].evidence = ByArguments, hasUnique(key)
 		return all[0], nil
 	case len(all) == 0 && p.isComplete:
-		return nil, notFound(i, "No resource has its "+list(key)+".")
+		return nil, notFound(i, "No resource has its "+enumerate(key)+".")
 	}
 	return nil, errOpen
 }
@@ -154,8 +155,17 @@ func hasOtherKey(key []string, configured, live scalars, areWhole bool) bool {
 	})
 }
 
-const determinedByArguments = "Its arguments determine which resource it is."
+// determinedBy is the evidence for an untaggable resource, whose ID has its arguments.
+func determinedBy(i *instance) string {
+	arguments := slices.DeleteFunc(awstypes.Of(i.Address.Type).LookupArguments(), func(name string) bool {
+		return len(leavesOf(i.trusted[name])) == 0
+	})
+	if len(arguments) == 0 {
+		return "Only one resource can have its arguments."
+	}
+	return hasUnique(arguments)
+}
 
 func hasUnique(arguments []string) string {
-	return "Only one resource can have its " + list(arguments) + "."
+	return "Only one resource can have its " + enumerate(arguments) + "."
 }

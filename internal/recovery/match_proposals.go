@@ -85,12 +85,12 @@ func (m *matcher) grounds(i *instance, a *assessment) string {
 	var names []string
 	for _, t := range m.traits(i) {
 		if t.isDistinctive() {
-			names = append(names, t.name)
+			names = append(names, t.describe())
 		}
 	}
 	switch _, other := m.referents(i); {
 	case len(names) > 0:
-		return "by its " + list(names)
+		return "by " + enumerate(names)
 	case other != nil:
 		return "by its reference to " + other.name
 	case a.isSetting:
@@ -145,8 +145,10 @@ func (m *matcher) judge(i *instance, a *assessment) *verdict {
 		v.reason = "One resource fits, but it may as well be that of another instance."
 	case !a.isComplete:
 		v.status, v.reason = StatusUnknown, "No resource was found that fits, but AWS has no complete listing of its type."
+	case len(a.fits) > 0 && m.otherOwner(suspect{i, a.fits[0].found}) != nil:
+		v.status, v.reason = StatusAbsent, a.fits[0].found.ID()+" fits, but is excluded. "+m.otherOwner(suspect{i, a.fits[0].found}).reason
 	case len(v.lookalikes) > 0:
-		v.status, v.reason = StatusAbsent, "No resource fits exactly and is free to import. If a similar one is right, it has drifted."
+		v.status, v.reason = StatusAbsent, "No resource fits exactly. If a similar one is right, it has drifted."
 	default:
 		v.status, v.reason = StatusAbsent, "No resource of its type fits."
 	}
@@ -180,13 +182,17 @@ func (m *matcher) nextProposals() (next []*instance) {
 	neighbors := m.neighbors(func(i *instance) bool { return !i.isIdentified() && (i.random == nil || !i.random.confirmed) })
 	weight := func(i *instance) int { return len(neighbors[i.block]) + len(m.view.placeholders[i])*len(neighbors) }
 	slices.SortStableFunc(all, func(a, b *instance) int { return weight(b) - weight(a) })
-	leaders := map[string]string{}
+	leaders, solving := map[string]string{}, map[*randomValue]bool{}
 	for _, i := range all {
 		if leaders[i.block] == "" {
 			spread(leaders, []string{i.block}, neighbors, nil)
 		}
-		if leaders[i.block] == i.block {
+		values := m.view.placeholders[i]
+		if leaders[i.block] == i.block && (len(values) == 0 || !solving[values[0]]) {
 			next = append(next, i)
+			for _, v := range values {
+				solving[v] = true
+			}
 		}
 	}
 	return next

@@ -318,7 +318,7 @@ func (u use) forcesReplacement(ctx context.Context) bool {
 // gateway and its address, or an association and its route table.
 func (m *matcher) followUnidentified(ctx context.Context, assessed map[*instance]*assessment) error {
 	pinned := m.onlyFits(assessed)
-	maps.DeleteFunc(pinned, func(i *instance, _ compared) bool { return m.parentOf(i) == nil || !assessed[i].isComplete })
+	maps.DeleteFunc(pinned, func(i *instance, _ compared) bool { return m.anchorOf(i) == nil || !assessed[i].isComplete })
 	_, err := m.follow(ctx, func(ctx context.Context, i *instance) ([]mention, error) {
 		all, err := m.mentionsIn(ctx, i, func(user *instance) upstream.Object {
 			if c, isPinned := pinned[user]; isPinned {

@@ -37,7 +37,7 @@ func addProposals(result, supposed *Result) {
 	for n := range result.Instances {
 		i := &result.Instances[n]
 		other := later[i.Address]
-		if i.Match == nil || i.Match.IsSettled() || other.Match == nil || other.Match.Status == StatusIdentified {
+		if i.Outcome != Missing || i.Match != nil && i.Match.IsSettled() || other.Match == nil || other.Match.Status == StatusIdentified {
 			continue
 		}
 		if i.Match = other.Match; !other.Match.Accepted {
@@ -46,6 +46,7 @@ func addProposals(result, supposed *Result) {
 		}
 		i.Match.Accepted, i.ID, i.Changes, i.Replace = false, other.ID, other.Changes, other.Replace
 		i.Outcome, i.Cause, i.Reason, i.FollowsFrom = Missing, Proposed, other.Match.Evidence, ""
+		i.Effect, i.Consequence = "", "Until the proposal is accepted, the next apply creates it a second time."
 		i.Choices, i.Steps = []string{proposalChoice}, []Step{{Text: proposalChoice}}
 		if i.Match.Decision != i.Address {
 			i.FollowsFrom = i.Match.Decision
@@ -59,6 +60,12 @@ var asImport = strings.NewReplacer("run recover", "run import", "Run recover", "
 // matchOf returns the evidence for an instance, or nil if it is no AWS instance.
 func (m *matcher) matchOf(i *instance, described Instance) *Match {
 	switch {
+	case i.random != nil && i.entry != nil && (m.Matching.ForImportBlocks || m.roundOf(i) > 0):
+		out := &Match{Status: StatusIdentified, Evidence: "The resources that use it show its value."}
+		if m.addDecision(out, i); m.Matching.ForImportBlocks {
+			out.ImportID = randomImportID(i)
+		}
+		return out
 	case i.kept, i.resource == nil && i.found != nil, i.Address.Type != "" && !inventory.IsAWSType(i.Address.Type):
 		return nil
 	case i.found == nil:
@@ -78,12 +85,16 @@ func (m *matcher) matchOf(i *instance, described Instance) *Match {
 	return out
 }
 
+func (m *matcher) roundOf(i *instance) int {
+	if round, isEarlier := m.rounds[i.name]; isEarlier {
+		return round
+	}
+	return m.round
+}
+
 // addDecision makes a match a proposed one if it rests on a proposal.
 func (m *matcher) addDecision(out *Match, i *instance) {
-	round, isEarlier := m.rounds[i.name]
-	if !isEarlier {
-		round = m.round
-	}
+	round := m.roundOf(i)
 	if round == 0 {
 		return
 	}

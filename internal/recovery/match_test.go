@@ -219,9 +219,20 @@ func TestOnlyFitInAParent(t *testing.T) {
 }
 
 func TestASharedKeyIsNoParent(t *testing.T) {
-	p := untaggedProject(t).declare("aws_ebs_volume.v", `availability_zone = "a"`, "kms_key_id = aws_kms_key.k.id")
-	volume := p.add("aws_ebs_volume", nil, "availability_zone=a", "kms_key_id="+p.aliased(map[string]string{"Env": "prod"}, "description=prod"))
+	p := untaggedProject(t).declare("aws_ebs_volume.v", `availability_zone = "a"`, "kms_key_id = aws_kms_key.k.id", `tags = { Name = "data" }`)
+	key := p.aliased(map[string]string{"Env": "prod"}, "description=prod")
+	volume := p.add("aws_ebs_volume", named("data"), "availability_zone=a", "kms_key_id="+key)
 	p.rebuildState().is("aws_ebs_volume.v", StatusProposed, volume)
+}
+
+func TestLabeledResourceThatRefersToAnIdentifiedOneIsIdentified(t *testing.T) {
+	p := untaggedProject(t).declare("aws_ssm_parameter.image", `name = "/prod"`, `value = "x"`)
+	p.declare("aws_instance.labeled", "ami = aws_ssm_parameter.image.id", `tags = { Name = "web" }`)
+	p.declare("aws_instance.plain", "ami = aws_ssm_parameter.image.id")
+	p.add("aws_ssm_parameter", nil, "name=/prod", "value=x")
+	p.add("aws_instance", named("web"), "ami=/staging")
+	labeled, plain := p.add("aws_instance", named("web"), "ami=/prod"), p.add("aws_instance", nil, "ami=/prod")
+	p.rebuildState().has("aws_ssm_parameter.image", "/prod", "aws_instance.labeled", labeled).is("aws_instance.plain", StatusProposed, plain)
 }
 
 func TestLaterEvidenceWithdrawsAMatch(t *testing.T) {
@@ -297,8 +308,15 @@ func TestRandomNameIsOnlyProposed(t *testing.T) {
 	if a, b := r.instance("aws_s3_bucket.a").Match, r.instance("aws_s3_bucket.b").Match; a.Status != StatusProposed || a.Decision != b.Decision {
 		t.Errorf("got %+v and %+v, want one decision", a, b)
 	}
+	r.reports("random_pet.p", Missing, Proposed)
 	p.Matching.AcceptProposals = true
 	p.rebuildState().has("aws_s3_bucket.a", "prod-a-new-cat", "aws_s3_bucket.b", "prod-b-new-cat", "random_pet.p", "new-cat")
+}
+
+func TestResourceIsNotAbsentIfARandomValueIsHidden(t *testing.T) {
+	p := untaggedProject(t).declare("random_pet.p", "length = 2", `separator = "-"`)
+	p.declare("aws_vpc.v", `tags = { Name = substr(random_pet.p.id, 0, 3) }`).add("aws_vpc", named("new"))
+	p.rebuildState().is("aws_vpc.v", StatusUnknown)
 }
 
 func TestNoImportBlockLeadsToAReplacementForALostValue(t *testing.T) {

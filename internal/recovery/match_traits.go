@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
 // This file compares an instance with a resource by the values that say which resource is meant. That costs no call, and
@@ -165,9 +167,37 @@ func (i *instance) ignoresTag(key string) bool {
 	})
 }
 
+// addedTags returns a function that names the tags of a resource that the next plan would remove, as far as that is certain.
+func (i *instance) addedTags() func(scalars) []string {
+	configured := i.configured()
+	isCertain := !i.ignores("tags") && !i.ignores(allTags) && len(leavesOf(i.request.session.providerConfig()["ignore_tags"])) == 0 &&
+		len(leavesOf(i.argument("tags")).containing(unknownLeaf))+len(leavesOf(i.argument(allTags)).containing(unknownLeaf)) == 0 &&
+		i.request.config[allTags] != nil && !i.usesPlaceholder
+	for _, variable := range ignoreTagVariables {
+		isCertain = isCertain && os.Getenv(variable) == ""
+	}
+	return func(live scalars) (names []string) {
+		for name := range live {
+			key, isTag := strings.CutPrefix(name, tagPrefix)
+			if isCertain && isTag && key != "" && configured[name] == "" && !markers.IsKey(key, true) {
+				names = append(names, name)
+			}
+		}
+		slices.Sort(names)
+		return names
+	}
+}
+
 // isDistinctive reports whether a trait can set the resource of one deployment apart from another's.
 func (t trait) isDistinctive() bool {
 	return (t.kind == naming || t.kind == label) && wordCharacter.MatchString(t.text)
+}
+
+func (t trait) describe() string {
+	if t.pattern != nil {
+		return "the pattern of its " + t.name
+	}
+	return "its " + t.name
 }
 
 // allows reports whether a live value is not known to be another. A name and an ARN cannot be compared.

@@ -80,11 +80,6 @@ func (m *matcher) describeBlocks(result *Result) {
 
 // describeBlock reports whether the next plan imports an instance of the rebuilt state.
 func (m *matcher) describeBlock(out *Instance, i *instance) (isImported bool) {
-	if i.random != nil {
-		out.Match = &Match{Status: StatusIdentified, Evidence: "The identified resources show its value."}
-		out.Match.ImportID = randomImportID(i)
-		m.addDecision(out.Match, i)
-	}
 	isRepeatable := awstypes.Of(i.Address.Type).Idempotent() || strings.HasPrefix(i.Address.Type, "aws_default_")
 	switch match := out.Match; {
 	case match == nil:

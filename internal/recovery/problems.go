@@ -68,6 +68,15 @@ func list(items []string) string {
 	return strings.Join(items, ", ")
 }
 
+// enumerate is list for a sentence that ends with the items.
+func enumerate(items []string) string {
+	text := list(items)
+	if at := strings.LastIndex(text, ", "); at >= 0 && len(items) <= maxListed {
+		return text[:at] + " and" + text[at+1:]
+	}
+	return text
+}
+
 func importChoice(i *instance, ids ...string) string { return importChoices(ids)(i) }
 
 // importChoices returns the advice for instances that may each be any of the same resources.

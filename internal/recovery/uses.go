@@ -106,16 +106,23 @@ func sharedCalls(block string, a markers.Address) []markers.Step {
 func (r *run) maskPlaceholders() {
 	for _, i := range r.planned {
 		if i.request != nil {
-			i.trusted, i.masked, i.usesPlaceholder = i.request.config, nil, false
+			i.trusted, i.masked, i.opaque, i.usesPlaceholder = i.request.config, nil, nil, false
 		}
 	}
+	shown := map[use]bool{}
 	for _, v := range r.valuesAt(searching) {
 		for _, u := range r.usesOfValue(v) {
 			u.instance.usesPlaceholder = true
 			if i := u.instance; !upstream.IsNull(i.trusted[u.argument]) && len(u.planned()) > 0 {
 				i.distrust(u.argument)
 				i.masked = append(i.masked, u.argument)
+				shown[u] = shown[u] || len(u.planned().containing(v.texts(v.value)...)) > 0
 			}
+		}
+	}
+	for u, isShown := range shown {
+		if !isShown {
+			u.instance.opaque = append(u.instance.opaque, u.argument)
 		}
 	}
 }

@@ -1,0 +1,147 @@
+package recovery
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+)
+
+// This file makes the native provider a searcher.
+
+func (s *nativeSession) lookUp(ctx context.Context, i *instance) (*found, error) {
+	if upstream.IsUnknown(i.trusted["region"]) {
+		return nil, unknownArguments(i, []string{"region"})
+	}
+	if i.trusted[configuration.AddressArgument] == nil {
+		f, err := s.findUntaggable(ctx, i)
+		if f != nil {
+			f.evidence = determinedBy(i)
+		}
+		return f, err
+	}
+	if !s.parent.run.Matching.IgnoreTags {
+		f, err := s.find(ctx, i)
+		if p, ok := errors.AsType[*problem](err); !ok || p.cause != NotFound {
+			return f, err
+		}
+	}
+	names := discovery.NamingArguments(i.Address.Type)
+	if len(names) != 1 || i.trusted[names[0]] == nil {
+		return findUniqueOfType(ctx, i)
+	}
+	name := i.trusted.GetString(names[0])
+	if name == "" {
+		return nil, errOpen
+	}
+	f, err := s.read(ctx, i, name)
+	if err != nil {
+		return nil, err
+	} else if f == nil {
+		return nil, notFound(i, "No resource has its "+names[0]+".")
+	}
+	f.method, f.evidence = ByArguments, hasUnique(names)
+	return f, nil
+}
+
+// read returns the resource with an ID, or nil.
+func (s *nativeSession) read(ctx context.Context, i *instance, id string) (*found, error) {
+	resource, err := memo.Get(&s.reads, readKey(i.Address.Type, i.trusted.GetString("region"), id), func() (*discovery.Resource, error) {
+		f, tags, err := s.importResource(ctx, i, "id="+id)
+		if errors.Is(err, engine.ErrNotFound) {
+			return nil, nil
+		} else if err != nil {
+			return nil, err
+		}
+		f.Tags = tags
+		return f, nil
+	})
+	if errors.Is(err, engine.ErrOtherOwner) {
+		return nil, managedOtherwise(sentence(err))
+	}
+	return foundOf(resource, err)
+}
+
+func (s *nativeSession) declared(ctx context.Context, i *instance) (*found, error) {
+	f, err := s.read(ctx, i, i.request.prior.ID())
+	if f == nil && err == nil {
+		return nil, notFound(i, "It was deleted while it was being read.")
+	}
+	return f, err
+}
+
+func (s *nativeSession) pool(ctx context.Context, i *instance) (*pool, error) {
+	if i.trusted[configuration.AddressArgument] == nil {
+		return nil, discovery.ErrUnsupported
+	}
+	listed, err := s.provider.Candidates(ctx, i.Address.Type, engine.CandidatesRequest{
+		Region: i.trusted.GetString("region"), Argument: i.trusted.GetString,
+	})
+	if err != nil || len(listed) == 0 {
+		return &pool{isComplete: true}, err
+	}
+	return memo.Value(&s.pools, fmt.Sprintf("%p %d", listed, len(listed)), func() *pool {
+		p := &pool{isComplete: true}
+		for _, c := range listed {
+			read := func(ctx context.Context, i *instance) (*found, error) {
+				f, err := s.read(ctx, i, c.ID)
+				if p, ok := errors.AsType[*problem](err); ok && p.cause == OtherOwner {
+					return nil, nil
+				}
+				return f, err
+			}
+			p.options = append(p.options, &option{name: c.ID, isDefault: c.IsDefault, listed: lazyScalars(nativeObject(c.State)), read: read})
+		}
+		return p
+	}), nil
+}
+
+func (s *nativeSession) readReferenced(ctx context.Context, i *instance, value string) (*found, error) {
+	typeName := awstypes.Name(i.Address.Type)
+	if isARN(value) {
+		value, _ = imports.Of(typeName, value) // "" for the ARN of another type
+	}
+	if value == "" || imports.OfEC2(typeName) && !imports.CanBe(typeName, value) {
+		return nil, nil
+	}
+	return s.read(ctx, i, value)
+}
+
+func (s *nativeSession) allTags(ctx context.Context, i *instance, all []*discovery.Resource) ([]map[string]string, error) {
+	if i.trusted[allTags] == nil {
+		return make([]map[string]string, len(all)), nil
+	}
+	return s.resolver().AllTags(ctx, awstypes.Name(i.Address.Type), i.trusted.GetString("region"), all)
+}
+
+func (s *nativeSession) isManagedByAWS(ctx context.Context, i *instance, f *found) (bool, error) {
+	q := discovery.Query{Type: awstypes.Name(i.Address.Type), Region: i.trusted.GetString("region")}
+	return s.resolver().IsManagedByAWS(ctx, q, f.Resource)
+}
+
+// resolver has no provider, and serves only the calls that go to AWS directly.
+func (s *nativeSession) resolver() *discovery.Resolver {
+	return memo.Value(&s.pools, "resolver", func() *discovery.Resolver {
+		return &discovery.Resolver{Source: s.parent.run.aws.Source(s.connect, nil)}
+	})
+}
+
+func (*nativeSession) target(i *instance, f *found) Target {
+	id := f.State.ID()
+	if _, err := markers.Parse(id); err == nil || strings.HasPrefix(id, "id=") { // an import would take it for an address
+		id = "id=" + id
+	}
+	if region := i.trusted.GetString("region"); region != "" {
+		id += "@" + region
+	}
+	return Target{ImportID: id}
+}
