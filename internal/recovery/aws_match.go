@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
@@ -231,8 +232,11 @@ func (s *awsSession) isManagedByAWS(ctx context.Context, i *instance, f *found) 
 
 func (s *awsSession) target(i *instance, f *found) Target {
 	typeName, region, id := i.Address.Type, s.RegionOf(i.trusted), f.CommandID()
-	if typeName == defaultRouteTable {
+	switch typeName { // these are read in another way than they are imported
+	case defaultRouteTable:
 		id = f.State.GetString("vpc_id")
+	case "aws_iam_user_group_membership":
+		id = strings.Join(append([]string{f.State.GetString("user")}, upstream.AsStrings(f.State["groups"])...), "/")
 	}
 	if id != "" {
 		return Target{ImportID: s.RegionalID(typeName, id, region)}

@@ -110,6 +110,8 @@ type found struct {
 	method Method
 	// evidence is a sentence that says why it is the resource, unless that is its tags.
 	evidence string
+	// isByPlace is set if it only occupies the place that the instance wants, such as a range in a VPC.
+	isByPlace bool
 	// address is the one in its tags, if any.
 	address markers.Address
 	// parentTags are the ownership tags of an untaggable resource's parent.

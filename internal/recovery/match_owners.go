@@ -179,7 +179,7 @@ func (m *matcher) exclude(ctx context.Context, all []*instance) error {
 			suspects, declared[s.key()] = append(suspects, s), declared[s.key()] || i.found.method == ByImport
 		}
 	}
-	if err := m.screen(ctx, suspects); err != nil {
+	if err := m.screen(ctx, suspects); err != nil || len(suspects) == 0 {
 		return err
 	}
 	for _, s := range suspects {
@@ -192,12 +192,23 @@ func (m *matcher) exclude(ctx context.Context, all []*instance) error {
 			m.leaveTo(s, managedOtherwise("Another instance of this configuration has it."))
 		}
 	}
+	m.survey()
 	for _, s := range suspects {
+		if i := s.instance; i.found != nil && s.found.isByPlace && !m.holdsPlace(s) {
+			i.withhold(undecided(i))
+			i.evidence = nil
+		}
 		if parent := m.excludedParent(s.instance); parent != nil && s.instance.found != nil && s.found.method != ByImport {
 			m.leaveTo(s, managedOtherwise("It is a part of the resource that "+parent.name+" names, which is excluded."))
 		}
 	}
 	return nil
+}
+
+// holdsPlace reports whether the resource in an instance's place is that instance. In a shared VPC it may be another team's.
+func (m *matcher) holdsPlace(s suspect) bool {
+	_, inside := m.referents(s.instance)
+	return inside != nil && len(contrastOf(m.traits(s.instance), scalarsOf(s.found.State)).conflicts()) == 0
 }
 
 func (m *matcher) leaveTo(s suspect, p *problem) {

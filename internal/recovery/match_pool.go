@@ -3,6 +3,7 @@ package recovery
 import (
 	"context"
 	"errors"
+	"regexp"
 	"slices"
 	"sync"
 
@@ -101,12 +102,18 @@ func (p *pool) narrow(traits []trait) []*option {
 	return options
 }
 
+// keyName matches the arguments of a unique key that are names. The others, such as a range or a port, give a place.
+var keyName = regexp.MustCompile(`name|identifier|email|family|token`)
+
 // findUnique looks for the resource that has the configured values of arguments that AWS keeps unique. It returns errOpen
 // if that decides nothing.
 func findUnique(ctx context.Context, i *instance, keys [][]string, accept func(*found) bool) (*found, error) {
 	values := scalarsOf(i.trusted)
 	at := slices.IndexFunc(keys, func(key []string) bool {
-		return !slices.ContainsFunc(key, func(name string) bool { return values[name] == "" || i.ignores(name) && name != "name" })
+		return !slices.ContainsFunc(key, func(name string) bool {
+			// Several teams number the rules of one listener, and each may have taken the number that another configures.
+			return values[name] == "" || name == "priority" || i.ignores(name) && !keyName.MatchString(name)
+		})
 	})
 	if at < 0 {
 		return nil, errOpen
@@ -138,8 +145,9 @@ func findUnique(ctx context.Context, i *instance, keys [][]string, accept func(*
 	switch {
 	case len(all) == 1:
 		all[0].method, all[0].evidence = ByArguments, hasUnique(key)
+		all[0].isByPlace = !slices.ContainsFunc(key, keyName.MatchString)
 		return all[0], nil
-	case len(all) == 0 && p.isComplete:
+	case len(all) == 0 && p.isComplete && !slices.ContainsFunc(key, i.ignores):
 		return nil, notFound(i, "No resource has its "+enumerate(key)+".")
 	}
 	return nil, errOpen

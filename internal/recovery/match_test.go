@@ -218,6 +218,32 @@ func TestOnlyFitInAParent(t *testing.T) {
 	}
 }
 
+func TestResourceInItsPlaceMayBeAnotherTeams(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		isShared bool
+		tags     map[string]string
+		want     Status
+	}{
+		"without its tag":  {want: StatusIdentified},
+		"with another tag": {tags: named("theirs"), want: StatusAbsent},
+		"in a shared VPC":  {isShared: true, tags: named("ours"), want: StatusProposed},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := untaggedProject(t)
+			vpc, reference := p.inKnownVPC(), "vpc_id = aws_vpc.main.id"
+			if c.isShared {
+				reference = strings.Replace(vpc, "=", ` = "`, 1) + `"`
+			}
+			p.declare("aws_subnet.s", reference, `cidr_block = "10.0.0.0/24"`, `tags = { Name = "ours" }`)
+			p.add("aws_subnet", c.tags, vpc, "cidr_block=10.0.0.0/24")
+			if m := p.rebuildState().instance("aws_subnet.s").Match; m.Status != c.want {
+				t.Errorf("got %+v, want %s", m, c.want)
+			}
+		})
+	}
+}
+
 func TestASharedKeyIsNoParent(t *testing.T) {
 	p := untaggedProject(t).declare("aws_ebs_volume.v", `availability_zone = "a"`, "kms_key_id = aws_kms_key.k.id", `tags = { Name = "data" }`)
 	key := p.aliased(map[string]string{"Env": "prod"}, "description=prod")
@@ -230,9 +256,10 @@ func TestLabeledResourceThatRefersToAnIdentifiedOneIsIdentified(t *testing.T) {
 	p.declare("aws_instance.labeled", "ami = aws_ssm_parameter.image.id", `tags = { Name = "web" }`)
 	p.declare("aws_instance.plain", "ami = aws_ssm_parameter.image.id")
 	p.add("aws_ssm_parameter", nil, "name=/prod", "value=x")
-	p.add("aws_instance", named("web"), "ami=/staging")
+	other := p.add("aws_instance", named("web"), "ami=/staging")
 	labeled, plain := p.add("aws_instance", named("web"), "ami=/prod"), p.add("aws_instance", nil, "ami=/prod")
-	p.rebuildState().has("aws_ssm_parameter.image", "/prod", "aws_instance.labeled", labeled).is("aws_instance.plain", StatusProposed, plain)
+	p.rebuildState().has("aws_ssm_parameter.image", "/prod", "aws_instance.labeled", labeled).
+		is("aws_instance.plain", StatusProposed, plain, other)
 }
 
 func TestLaterEvidenceWithdrawsAMatch(t *testing.T) {

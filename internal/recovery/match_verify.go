@@ -20,43 +20,53 @@ func (m *matcher) verify(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	isAnyWrong := false
-	for _, i := range inferred {
-		objection := m.objection(i, referrals[i])
-		if objection == "" {
-			continue
+	// A resource that is wrong by itself is no witness against others, so those are judged after the restart.
+	for _, objectionTo := range []func(*instance, *referral) string{m.misfit, m.dissent} {
+		isAnyWrong := false
+		for _, i := range inferred {
+			objection := objectionTo(i, referrals[i])
+			if objection == "" {
+				continue
+			}
+			own := lookalike{option: optionOf(i.found), found: i.found, differences: m.differences(i, compared{i.found, i.restored})}
+			reason := "The evidence points to " + i.found.ID() + ", but " + objection + "."
+			m.conclude(i, fromReferences(reason, append([]lookalike{own}, referrals[i].all...)))
+			m.doubted[i.name], isAnyWrong = true, true
 		}
-		own := lookalike{option: optionOf(i.found), found: i.found, differences: m.differences(i, compared{i.found, i.restored})}
-		m.conclude(i, fromReferences(objection, append([]lookalike{own}, referrals[i].all...)))
-		m.doubted[i.name], isAnyWrong = true, true
-	}
-	if isAnyWrong {
-		m.restart(true)
+		if isAnyWrong {
+			m.restart(true)
+			break
+		}
 	}
 	return nil
 }
 
-// objection returns a sentence with the evidence against an instance's resource, or "".
-func (m *matcher) objection(i *instance, r *referral) string {
-	id, key := i.found.ID(), suspect{i, i.found}.key()
+// misfit returns a clause if an instance's resource differs by more than its evidence allows, and otherwise "".
+func (m *matcher) misfit(i *instance, _ *referral) string {
 	differences := slices.Concat(contrastOf(m.traits(i), scalarsOf(i.found.State)).conflicts(), i.restored.replaces)
 	if i.method != ByReference || m.Matching == nil {
 		differences = m.differences(i, compared{i.found, i.restored})
 	}
 	if len(differences) > 0 {
-		return "The evidence points to " + id + ", but that differs from the configuration in " + list(differences) + "."
+		return "that differs from the configuration in " + enumerate(differences)
 	}
+	return ""
+}
+
+// dissent returns a clause if an identified resource speaks against an instance's, and otherwise "".
+func (m *matcher) dissent(i *instance, r *referral) string {
+	key := suspect{i, i.found}.key()
 	for _, one := range r.mentions {
 		isPossible := func(f *found) bool { return r.possible[suspect{i, f}.key()].found != nil }
 		if !one.has(i, key) && slices.ContainsFunc(one.options, isPossible) {
-			return "The evidence points to " + id + ", but the " + one.argument + " of " + one.user.name + " refers to another."
+			return "the " + one.argument + " of " + one.user.name + " refers to another"
 		}
 	}
 	for _, l := range m.trace.to[i.name] {
 		user := m.instances[l.user]
 		isAlone := m.trace.configs[l.user].GetString(l.argument) == l.text && len(m.trace.addressesIn(l.text)) == 1
 		if user != nil && user.restored != nil && isAlone && slices.Contains(user.restored.replaces, l.argument) {
-			return "The evidence points to " + id + ", but with it the next apply would replace " + user.name + "."
+			return "with it the next apply would replace " + user.name
 		}
 	}
 	return ""

@@ -81,3 +81,15 @@ def create_transit_gateway_route(self: Any, original: Method, *args: Any, **kwar
     if attachment := route.get("transitGatewayAttachments"):
         route["transitGatewayAttachments"] = [attachment]
     return route
+
+
+@wrap(EC2Backend)
+def create_nat_gateway(self: Any, original: Method, *args: Any, **kwargs: Any) -> Any:
+    """Reports the default mode and the primary address, without which hashicorp/aws reads no allocation.
+
+    Source: the shapes NatGateway and NatGatewayAddress in botocore's model of ec2.
+    """
+    gateway = original(*args, **kwargs)
+    gateway.availability_mode = "zonal"
+    gateway.address_set[0].update(isPrimary=True, status="succeeded")
+    return gateway

@@ -2,6 +2,12 @@ package mutations
 
 var ofMatching = []mutation{
 	{
+		breaks: "import: whatever has the range in a shared VPC is identified", file: "internal/recovery/match_owners.go",
+		old: `s.found.isByPlace && !m.holdsPlace(s)`,
+		new: `s.found.isByPlace && false`,
+		dir: "internal/recovery", tests: []string{"TestResourceInItsPlaceMayBeAnotherTeams"},
+	},
+	{
 		breaks: "import: a resource with another tag is taken by reference", file: "internal/recovery/match_traits.go",
 		old: `return slices.Concat(c.other, c.relabeled) }`,
 		new: `return c.other }`,

@@ -108,3 +108,10 @@ def associations(request: Document, status: str) -> Document:
             for entity in request.get(member, [])
         ]
     }
+
+
+@operation(Response)
+def list_resources(self: Any, request: Document) -> Document:
+    """Applies only the filter by share."""
+    shares = [share(self, {"resourceShareArn": arn}) for arn in request.get("resourceShareArns", [])]
+    return {"resources": [{"arn": arn, "resourceShareArn": found.arn} for found in shares for arn in found.resource_arns]}
