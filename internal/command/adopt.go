@@ -81,7 +81,7 @@ func (c *adoptCommand) run(ctx context.Context, in *invocation) (int, error) {
 	}
 	next := "Next, import the resource into the state"
 	if id, err := imports.Of(address.Type, name); err == nil {
-		next += ":\n\n" + string(importreport.Block(address.String(), recovery.Target{ImportID: id}))
+		next += ":\n\n" + importreport.Block(address.String(), recovery.Target{ImportID: id})
 	} else {
 		next += "; " + err.Error()
 	}

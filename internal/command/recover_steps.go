@@ -105,11 +105,14 @@ func (n recoverySteps) afterNothingFound(result *recovery.Result) []storedstate.
 			n.lines.Again(n.typed, "-estate="+diagnostics.Quote(n.owner.Estate))))
 	}
 	if foundNoTags(result) {
-		steps = append(steps, step("If the resources were never tagged, find them by their names and references instead:",
-			n.lines.Again(importInstead(n.typed))))
+		steps = append(steps, step(neverTagged))
 	}
 	return steps
 }
+
+// neverTagged is an alternative to the steps, and so has no command among theirs, which run in one shell.
+const neverTagged = "If the resources were never tagged, find them by their names and references instead: use the command " +
+	"import in place of recover, with the same options."
 
 // foundNoTags reports whether resources are missing, and nothing shows that any was ever tagged.
 func foundNoTags(result *recovery.Result) bool {
@@ -120,9 +123,8 @@ func foundNoTags(result *recovery.Result) bool {
 
 func (n recoverySteps) afterRecovery(out *rebuilt) []storedstate.Step {
 	steps := n.push(out.state, out.Complete())
-	if foundNoTags(out.Result) { // it is an alternative to the steps, and so is not among their commands
-		steps[0].Text = "No resource was found by its tags. If they were never tagged, use the import command instead of these " +
-			"steps. " + steps[0].Text
+	if foundNoTags(out.Result) {
+		steps[0].Text = neverTagged + " Otherwise: " + steps[0].Text
 	}
 	return n.list(steps)
 }
