@@ -153,6 +153,7 @@ func (s *awsSession) isOutsideSetting(i *instance, row awstypes.Type) bool {
 	})
 }
 
+//nolint:unparam // It implements searcher.
 func (s *awsSession) declared(_ context.Context, i *instance) (*found, error) {
 	state := s.forUpstream(i.Address.Type, i.request.prior)
 	f := &discovery.Resource{ARN: state.GetString("arn"), State: state, Private: i.request.private, Tags: state.OwnershipTags()}

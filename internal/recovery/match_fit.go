@@ -10,6 +10,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
@@ -46,6 +47,9 @@ type assessment struct {
 	unread int
 	err    error
 }
+
+// isWhole reports whether every resource of the pool has been judged.
+func (a *assessment) isWhole() bool { return a.err == nil && a.unread == 0 }
 
 func (e *restored) isExact() bool { return e.failure == nil && len(e.changes)+len(e.replaces) == 0 }
 
@@ -192,7 +196,7 @@ func (m *matcher) onlyFits(assessed map[*instance]*assessment) map[*instance]com
 	}
 	out := map[*instance]compared{}
 	for i, fits := range free {
-		if a := assessed[i]; len(fits) != 1 || a.err != nil || a.unread > 0 {
+		if a := assessed[i]; len(fits) != 1 || !a.isWhole() {
 			continue
 		}
 		s, live := suspect{i, fits[0].found}, scalarsOf(fits[0].found.State)
@@ -237,7 +241,7 @@ func (i *instance) waitsFor() []string {
 // resources that unrelated ones share.
 var parentArgument = regexp.MustCompile(`^((vpc|subnet|security_group|parent|api|rest_api|file_system|transit_gateway|user_pool|` +
 	`namespace|application|server|instance)_id|(load_balancer|listener|event_source|resource|accelerator)_arn|` +
-	`cluster(_name|_identifier)?|function_name|vpc|subnet_ids)$`)
+	`cluster(_name|_identifier)?|function_name|subnet_ids)$`)
 
 // referents returns the identified instances that an instance refers to: those that contain it, and all of them.
 func (m *matcher) referents(i *instance) (parent, other *instance) {
@@ -288,6 +292,15 @@ func (m *matcher) anchorOf(i *instance) *instance {
 	return parent
 }
 
+// confirmedAnchor is anchorOf if AWS shows that a resource refers to it. A comparison assumes what AWS does not return.
+func (m *matcher) confirmedAnchor(i *instance, f *found) *instance {
+	anchor := m.anchorOf(i)
+	if anchor == nil || len(leavesOf(f.State.Encode()).containing(discovery.NamesOf(anchor.Address.Type, m.liveValue(anchor.name))...)) == 0 {
+		return nil
+	}
+	return anchor
+}
+
 // searchInParents looks at the open instances that are inside identified ones, whose pools are small.
 func (m *matcher) searchInParents(ctx context.Context) error {
 	m.survey()
@@ -315,7 +328,7 @@ func (m *matcher) search(ctx context.Context, all []*instance) error {
 	m.survey()
 	hasOwn := slices.ContainsFunc(m.planned, func(i *instance) bool { return i.request != nil && i.isIdentified() })
 	for i, c := range m.onlyFits(assessed) {
-		switch a, parent := assessed[i], m.anchorOf(i); {
+		switch a, parent := assessed[i], m.confirmedAnchor(i, c.found); {
 		case len(i.waitsFor()) > 0, !a.isComplete, m.verdicts[i.name].isFromReferences():
 		case parent != nil:
 			m.take(i, c, ByParent, "It is the only resource of its type that fits and refers to "+parent.name+".")

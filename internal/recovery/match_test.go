@@ -262,6 +262,14 @@ func TestLabeledResourceThatRefersToAnIdentifiedOneIsIdentified(t *testing.T) {
 		is("aws_instance.plain", StatusProposed, plain, other)
 }
 
+func TestReferenceThatAWSDoesNotReturnIdentifiesNothing(t *testing.T) {
+	p := untaggedProject(t).declare("aws_ssm_parameter.image", `name = "/prod"`, `value = "x"`)
+	p.declare("aws_instance.c", "user_data = aws_ssm_parameter.image.id", `tags = { Name = "web" }`)
+	p.add("aws_ssm_parameter", nil, "name=/prod", "value=x")
+	p.add("aws_instance", named("web"), "user_data=/staging")
+	p.rebuildState().has("aws_ssm_parameter.image", "/prod")
+}
+
 func TestLaterEvidenceWithdrawsAMatch(t *testing.T) {
 	p := untaggedProject(t).declare("aws_vpc.main").declare("aws_security_group.g", "vpc_id = aws_vpc.main.id")
 	p.declare("aws_ssm_parameter.group", `name = "/group"`, "value = aws_security_group.g.id")

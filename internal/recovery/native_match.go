@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
@@ -83,9 +85,7 @@ func (s *nativeSession) pool(ctx context.Context, i *instance) (*pool, error) {
 	if i.trusted[configuration.AddressArgument] == nil {
 		return nil, discovery.ErrUnsupported
 	}
-	listed, err := s.provider.Candidates(ctx, i.Address.Type, engine.CandidatesRequest{
-		Region: i.trusted.GetString("region"), Argument: i.trusted.GetString,
-	})
+	listed, err := s.candidates(ctx, i)
 	if err != nil || len(listed) == 0 {
 		return &pool{isComplete: true}, err
 	}
@@ -103,6 +103,20 @@ func (s *nativeSession) pool(ctx context.Context, i *instance) (*pool, error) {
 		}
 		return p
 	}), nil
+}
+
+// candidates lists the resources of an instance's type. A security group without a VPC is in the default one.
+func (s *nativeSession) candidates(ctx context.Context, i *instance) ([]engine.Candidate, error) {
+	arguments, region := maps.Clone(i.trusted), i.trusted.GetString("region")
+	if i.Address.Type == "estate_security_group" && upstream.IsNull(arguments["vpc_id"]) {
+		vpcs, err := s.provider.Candidates(ctx, "estate_vpc", engine.CandidatesRequest{Region: region})
+		at := slices.IndexFunc(vpcs, func(c engine.Candidate) bool { return c.IsDefault })
+		if err != nil || at < 0 {
+			return nil, err
+		}
+		arguments["vpc_id"] = upstream.EncodeString(vpcs[at].ID)
+	}
+	return s.provider.Candidates(ctx, i.Address.Type, engine.CandidatesRequest{Region: region, Argument: arguments.GetString})
 }
 
 func (s *nativeSession) readReferenced(ctx context.Context, i *instance, value string) (*found, error) {

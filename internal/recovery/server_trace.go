@@ -23,7 +23,7 @@ type tracedAttribute struct {
 // A token for an ARN has the form of one, for expressions that split it.
 const (
 	tokenStem    = "estatetrace"
-	tokenARNHead = "arn:aws:traced:traced:000000000000:traced/"
+	tokenARNHead = "arn:aws:traced:traced:000000000000:traced/" //nolint:gosec // G101: it is no credential.
 )
 
 // token captures the head of an ARN, and the index in server.traced.

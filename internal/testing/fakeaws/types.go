@@ -59,7 +59,7 @@ var Types = map[string]Type{
 	"aws_subnet": {
 		attributes: "vpc_id:required,replace cidr_block:replace", id: "subnet-{n}", arn: "ec2" + regional + "subnet/{id}",
 	},
-	"aws_instance": {attributes: "ami:replace instance_type subnet_id:replace", id: "i-{n}", arn: "ec2" + regional + "instance/{id}"},
+	"aws_instance": {attributes: "ami:replace instance_type subnet_id:replace user_data:unreadable", id: "i-{n}", arn: "ec2" + regional + "instance/{id}"},
 	"aws_launch_template": {
 		attributes: "image_id", id: "lt-{n}", arn: "ec2" + regional + "launch-template/{id}", restarts: true,
 	},

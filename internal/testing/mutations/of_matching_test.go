@@ -2,6 +2,12 @@ package mutations
 
 var ofMatching = []mutation{
 	{
+		breaks: "import: a reference that AWS does not return is evidence", file: "internal/recovery/match_fit.go",
+		old: `assessed[i], m.confirmedAnchor(i, c.found); {`,
+		new: `assessed[i], m.anchorOf(i); {`,
+		dir: "internal/recovery", tests: []string{"TestReferenceThatAWSDoesNotReturnIdentifiesNothing"},
+	},
+	{
 		breaks: "import: whatever has the range in a shared VPC is identified", file: "internal/recovery/match_owners.go",
 		old: `s.found.isByPlace && !m.holdsPlace(s)`,
 		new: `s.found.isByPlace && false`,
