@@ -28,7 +28,7 @@ func TestDemo(t *testing.T) {
 	}
 	for _, cli := range harness.CLIs {
 		began := time.Now()
-		d := newDemo(t, cli, "Part 1: the wrapper around hashicorp/aws", "aws", "shop")
+		d := newDemo(t, cli, "Part 1: a configuration of hashicorp/aws", "aws", "shop")
 		d.Workspace = newMachine(t, d.Workspace)
 		d.wrapper()
 

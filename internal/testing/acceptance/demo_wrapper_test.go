@@ -20,7 +20,16 @@ func (d *demo) wrapper() {
 	}
 	d.proves("The state has %d resource instances. Nothing in AWS shows who manages them.", len(d.MustState(d.T)))
 
-	d.step("Install the wrapper.")
+	d.importUntagged()
+	d.step("Ask what would come back if the state were lost again.")
+	mark := d.Proxy.Mark()
+	d.showFindings("terraform-provider-estate drill")
+	d.MustNotWrite(d.T, mark)
+	d.proves("The drill only reads. Without tags, a recovery needs decisions.")
+
+	d.step("Write ownership tags, so that a recovery needs none.")
+	d.setup("-estate shop -tags-only -write")
+	d.step("Install the wrapper, which tags new resources and protects those of other owners.")
 	d.setup("-estate shop -write")
 	d.killedApply("aws_vpc.extra")
 	d.recoverState()
@@ -29,11 +38,39 @@ func (d *demo) wrapper() {
 	d.setup("-undo -write")
 }
 
-// show runs a command line, and prints it with its output.
-func (d *demo) show(line string) {
+func (d *demo) importUntagged() {
+	const line = "terraform-provider-estate import -state-out imported.tfstate >> " + importsFile
+	d.step("Delete the state, and find the resources again. They have no ownership tags, and nothing is installed.")
+	before, mark := ids(d.T, d.Workspace), d.Proxy.Mark()
+	d.show("rm terraform.tfstate*")
+	d.showFindings(line)
+	d.show("cat " + importsFile)
+
+	d.step("Uncomment the proposed blocks, and run the command again.")
+	d.show(`sed -i.old '/^# import {/,/^# }/s/^# //' ` + importsFile)
+	d.show("rm -f imported.tfstate && " + line)
+	d.show(filepath.Base(d.CLI.Path) + " state push imported.tfstate")
+	d.show("rm imported.tfstate " + importsFile + "*")
+	mustHaveIDs(d.T, d.Workspace, before)
+	d.Plan(d.Context()).MustBeEmpty(d.T)
+	d.MustNotWrite(d.T, mark)
+	d.proves("All %d instances are back, and no ID was looked up by hand. Nothing was written to AWS, and the next plan is empty.",
+		len(before))
+}
+
+// show runs a command line that must succeed, and prints it with its output.
+func (d *demo) show(line string) { d.showExit(0, line) }
+
+func (d *demo) showFindings(line string) { d.showExit(1, line) }
+
+func (d *demo) showExit(exit int, line string) {
 	d.says("$ %s", line)
-	if r := runInShell(d.T, d.Workspace, line).Must(d.T); r.Stdout+r.Stderr != "" {
+	r := runInShell(d.T, d.Workspace, line)
+	if r.Stdout+r.Stderr != "" {
 		d.says("%s\n", strings.TrimSpace(r.Stdout+r.Stderr))
+	}
+	if r.Exit != exit {
+		d.Fatalf("exit status %d, want %d", r.Exit, exit)
 	}
 }
 
