@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 	"strconv"
 	"strings"
 	"testing"
@@ -290,16 +289,6 @@ func TestCommandsInAUnitWithAGivenState(t *testing.T) {
 	out, _ := must(t, Fine, strings.Fields(release+" -anywhere aws_sns_topic.a own")...)
 	if !strings.Contains(out, "terragrunt --working-dir own state rm aws_sns_topic.a") {
 		t.Errorf("release prints: %s", out)
-	}
-}
-
-func TestDrillRepeatsItsVariablesForSetup(t *testing.T) {
-	enterInitialized(t, map[string]string{"main.tf": "", "terraform.tfstate": topicState("a"), "p.tfvars": ""})
-	file, err := filepath.Abs("p.tfvars")
-	noErrors(t, err)
-	dir := filepath.Dir(file)
-	if _, errs := must(t, Failed, "drill", "-var-file=p.tfvars", dir); !strings.Contains(errs, "NAME -write -var-file="+file+" "+dir) {
-		t.Error(errs)
 	}
 }
 

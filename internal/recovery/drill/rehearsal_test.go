@@ -2,10 +2,13 @@ package drill
 
 import (
 	"encoding/json"
+	"path/filepath"
 	"strings"
 	"testing"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faketopics"
 )
 
@@ -89,5 +92,15 @@ func TestIgnoreTagsRehearsesImportInAnEstate(t *testing.T) {
 	text := f.run().Summary()
 	if m := f.asked.Matching; m == nil || !m.IgnoreTags || strings.Contains(text, " setup ") || !strings.Contains(text, "1 ambiguous") {
 		t.Errorf("the recovery got %+v:\n%s", m, text)
+	}
+}
+
+func TestDrillRepeatsItsVariablesForSetup(t *testing.T) {
+	f := enterUntagged(t, match("a", recovery.StatusAmbiguous, "", ""))
+	file := must(filepath.Abs("p.tfvars"))
+	dir := filepath.Dir(file)
+	f.Commands = diagnostics.NewCommands(f.cli.In(dir), "", []tfcli.Option{{Name: "var-file", Value: "p.tfvars"}})
+	if text := f.run().Summary(); !strings.Contains(text, "NAME -tags-only -write -var-file="+file+" "+dir) {
+		t.Error(text)
 	}
 }
