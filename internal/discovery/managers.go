@@ -166,7 +166,7 @@ func (r *Resolver) AllTags(ctx context.Context, typeName, region string, all []*
 func (r *Resolver) nameForTags(typeName string, home arn.ARN, f *Resource) string {
 	row := r.Describe(typeName)
 	switch {
-	case !r.Provider.Schemas.Taggable(typeName), row.NoARN, row.S3Object, strings.HasPrefix(row.Name, "aws_iam_"):
+	case r.Provider != nil && !r.Provider.Schemas.Taggable(typeName), row.NoARN, row.S3Object, strings.HasPrefix(row.Name, "aws_iam_"):
 		return ""
 	case row.Name == "aws_elastic_beanstalk_environment": // its hidden tags name itself as the manager
 		return ""

@@ -109,7 +109,11 @@ func (m *matcher) compareAll(ctx context.Context, i *instance, a *assessment) er
 	if a.unread = max(len(likely)-maxCompared, 0); len(likely) > maxComparedEarly && len(i.waitsFor()) > 0 && m.anchorOf(i) == nil {
 		a.unread = len(likely)
 	}
-	for _, o := range likely[:len(likely)-a.unread] {
+	for n, o := range likely[:len(likely)-a.unread] {
+		if len(a.fits) > maxCandidates && len(likely) > maxSupposed { // more would only be counted
+			a.unread = len(likely) - n
+			break
+		}
 		f, err := o.read(ctx, i)
 		if err != nil {
 			return err

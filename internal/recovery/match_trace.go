@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/vmihailenco/msgpack/v5"
+
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 )
 
@@ -132,8 +134,11 @@ func (m *matcher) valuesAt(l link, source string, live upstream.Object) (values 
 		}
 		return m.liveValue(address)
 	}
-	texts, expected := upstream.Distinct(leavesOf(live[l.argument])[l.path]), 0
-	for _, planned := range upstream.Distinct(leavesOf(m.trace.configs[l.user][l.argument])[l.path]) {
+	configured, actual := sameBlocks(l, m.trace.configs[l.user][l.argument], live[l.argument], func(text string) string {
+		return m.trace.fill(text, others)
+	})
+	texts, expected := upstream.Distinct(leavesOf(actual)[l.path]), 0
+	for _, planned := range upstream.Distinct(leavesOf(configured)[l.path]) {
 		if planned = m.trace.fill(planned, others); token.MatchString(planned) {
 			expected++
 		} else {
@@ -154,6 +159,43 @@ func (m *matcher) valuesAt(l link, source string, live upstream.Object) (values 
 		}
 	}
 	return values, fitting > expected, expected > 1
+}
+
+// sameBlocks narrows a list of nested blocks to those with the other arguments of the one that has a link, such as the
+// subnet beside an address. Leaves alone do not show which values belong together.
+func sameBlocks(l link, configured, live []byte, fill func(string) string) (_, _ []byte) {
+	known := func(block []byte) leaves {
+		out := leaves{}
+		for path, texts := range leavesOf(block) {
+			for _, text := range texts {
+				if text = fill(text); !token.MatchString(text) && text != unknownLeaf && !strings.HasSuffix(path, "#") {
+					out[path] = append(out[path], text)
+				}
+			}
+		}
+		return out
+	}
+	blocks := upstream.AsList(configured)
+	at := slices.IndexFunc(blocks, func(block msgpack.RawMessage) bool { return slices.Contains(leavesOf(block)[l.path], l.text) })
+	if len(blocks) < 2 || at < 0 || l.path == "" {
+		return configured, live
+	}
+	wanted := known(blocks[at])
+	var planned, actual [][]byte
+	for _, block := range blocks {
+		if len(wanted.without(known(block))) == 0 {
+			planned = append(planned, block)
+		}
+	}
+	for _, block := range upstream.AsList(live) {
+		if len(wanted.without(leavesOf(block))) == 0 {
+			actual = append(actual, block)
+		}
+	}
+	if len(actual) == 0 {
+		return configured, live
+	}
+	return upstream.EncodeList(planned...), upstream.EncodeList(actual...)
 }
 
 // patternOf returns a function that gives the values of a text's tokens in another text, or nil if that does not fit.

@@ -31,27 +31,43 @@ func (s *nativeSession) lookUp(ctx context.Context, i *instance) (*found, error)
 		}
 		return f, err
 	}
-	if !s.parent.run.Matching.IgnoreTags {
-		f, err := s.find(ctx, i)
-		if p, ok := errors.AsType[*problem](err); !ok || p.cause != NotFound {
-			return f, err
-		}
-	}
 	names := discovery.NamingArguments(i.Address.Type)
-	if len(names) != 1 || i.trusted[names[0]] == nil {
-		return findUniqueOfType(ctx, i)
+	if len(names) == 1 && i.trusted.GetString(names[0]) != "" {
+		return s.findNamed(ctx, i, names[0])
 	}
-	name := i.trusted.GetString(names[0])
-	if name == "" {
-		return nil, errOpen
+	if f, err := s.findTagged(ctx, i); f != nil || err != nil {
+		return f, err
 	}
-	f, err := s.read(ctx, i, name)
-	if err != nil {
+	return findUniqueOfType(ctx, i)
+}
+
+// findTagged returns neither a resource nor an error if no tags name the instance.
+func (s *nativeSession) findTagged(ctx context.Context, i *instance) (*found, error) {
+	if s.parent.run.Matching.IgnoreTags {
+		return nil, nil
+	}
+	f, err := s.find(ctx, i)
+	if p, ok := errors.AsType[*problem](err); ok && p.cause == NotFound {
+		return nil, nil
+	}
+	return f, err
+}
+
+// findNamed reads the name before any tags, because a search by tags reads every resource of these types.
+func (s *nativeSession) findNamed(ctx context.Context, i *instance, argument string) (*found, error) {
+	f, err := s.read(ctx, i, i.trusted.GetString(argument))
+	switch {
+	case err != nil:
 		return nil, err
-	} else if f == nil {
-		return nil, notFound(i, "No resource has its "+names[0]+".")
+	case f == nil:
+		return nil, notFound(i, "No resource has its "+argument+".")
+	case f.hasOwner() && !s.parent.run.Matching.IgnoreTags:
+		if tagged, err := s.findTagged(ctx, i); tagged != nil || err != nil {
+			return tagged, err
+		}
+		return nil, managedOtherwise(f.ID() + " is tagged with another address. If its block was renamed, add a moved block.")
 	}
-	f.method, f.evidence = ByArguments, hasUnique(names)
+	f.method, f.evidence = ByArguments, hasUnique([]string{argument})
 	return f, nil
 }
 
@@ -97,7 +113,7 @@ func (s *nativeSession) pool(ctx context.Context, i *instance) (*pool, error) {
 				if p, ok := errors.AsType[*problem](err); ok && p.cause == OtherOwner {
 					return nil, nil
 				}
-				return f, err
+				return s.unlessTagged(f), err
 			}
 			p.options = append(p.options, &option{name: c.ID, isDefault: c.IsDefault, listed: lazyScalars(nativeObject(c.State)), read: read})
 		}
@@ -127,7 +143,16 @@ func (s *nativeSession) readReferenced(ctx context.Context, i *instance, value s
 	if value == "" || imports.OfEC2(typeName) && !imports.CanBe(typeName, value) {
 		return nil, nil
 	}
-	return s.read(ctx, i, value)
+	f, err := s.read(ctx, i, value)
+	return s.unlessTagged(f), err
+}
+
+// unlessTagged drops a resource of the estate. If its tags named the instance, lookUp would have found it.
+func (s *nativeSession) unlessTagged(f *found) *found {
+	if f != nil && f.hasOwner() && !s.parent.run.Matching.IgnoreTags {
+		return nil
+	}
+	return f
 }
 
 func (s *nativeSession) allTags(ctx context.Context, i *instance, all []*discovery.Resource) ([]map[string]string, error) {
