@@ -45,6 +45,8 @@ type view struct {
 	named        map[string][]*instance
 	placeholders map[*instance][]*randomValue
 	traits       *memo.Cache
+	// sensitive has the scalars that any instance has a sensitive value in.
+	sensitive map[string]bool
 }
 
 func newMatcher(r *run) *matcher {
@@ -112,7 +114,11 @@ func (m *matcher) liveValue(address string) upstream.Object {
 func (m *matcher) survey() {
 	m.updateClaims()
 	m.view = view{named: map[string][]*instance{}, placeholders: map[*instance][]*randomValue{}, traits: &memo.Cache{}}
+	m.view.sensitive = map[string]bool{}
 	for _, i := range m.planned {
+		for _, name := range i.sensitiveScalars() {
+			m.view.sensitive[name] = m.view.sensitive[name] || i.request != nil
+		}
 		if live := m.liveValue(i.name); live != nil {
 			for _, name := range discovery.NamesOf(i.Address.Type, live) {
 				m.view.named[name] = append(m.view.named[name], i)

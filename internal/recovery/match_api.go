@@ -54,6 +54,8 @@ type Match struct {
 	// NoBlock is a sentence that says why the instance must not get an import block, although its resource is known. If Target
 	// is set too, an import block is possible, but the next apply would replace the resource. A state avoids both.
 	NoBlock string `json:"no_block,omitempty"`
+	// Waits is set if NoBlock holds only until the instances that this one depends on are settled. A state is then no help.
+	Waits bool `json:"waits,omitempty"`
 	// Decision is the address of the proposal that settles a proposed instance: its own, or the one that it follows from.
 	// Round orders decisions, from 1. One may rely on those of earlier rounds.
 	Decision string `json:"decision,omitempty"`

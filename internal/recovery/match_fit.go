@@ -73,7 +73,8 @@ func (m *matcher) differences(i *instance, c compared) []string {
 	if i.usesPlaceholder || slices.ContainsFunc(all, func(name string) bool { return strings.HasPrefix(name, tagPrefix) }) {
 		all = slices.DeleteFunc(all, func(name string) bool { return name == "tags" })
 	}
-	return upstream.Distinct(all)
+	// The native types plan their ownership tags as attributes.
+	return slices.DeleteFunc(upstream.Distinct(all), func(name string) bool { return strings.HasPrefix(name, "tofu_") })
 }
 
 // assess compares an instance with its pool. Identical instances share the work.
@@ -296,6 +297,16 @@ func (m *matcher) anchorOf(i *instance) *instance {
 	return parent
 }
 
+// isBare reports whether a taggable instance sets nothing but its parent, so that anyone's resource in there may fit it.
+func (m *matcher) isBare(i *instance) bool {
+	set := slices.DeleteFunc(slices.Collect(maps.Keys(i.request.config)), func(name string) bool {
+		values := leavesOf(i.request.config[name])
+		return name == "region" || name == "timeouts" || strings.HasPrefix(name, "tofu_") || len(values) == 0 ||
+			slices.Equal(values[""], []string{"false"})
+	})
+	return i.request.config[allTags] != nil && len(set) < 2 && !slices.ContainsFunc(m.traits(i), trait.isDistinctive)
+}
+
 // confirmedAnchor is anchorOf if AWS shows that a resource refers to it. A comparison assumes what AWS does not return.
 func (m *matcher) confirmedAnchor(i *instance, f *found) *instance {
 	anchor := m.anchorOf(i)
@@ -334,7 +345,7 @@ func (m *matcher) search(ctx context.Context, all []*instance) error {
 	for i, c := range m.onlyFits(assessed) {
 		switch a, parent := assessed[i], m.confirmedAnchor(i, c.found); {
 		case len(i.waitsFor()) > 0, !a.isComplete, m.verdicts[i.name].isFromReferences():
-		case parent != nil:
+		case parent != nil && !m.isBare(i):
 			m.take(i, c, ByParent, "It is the only resource of its type that fits and refers to "+parent.name+".")
 		case a.isSetting && hasOwn:
 			m.take(i, c, ByArguments, "There is only one such resource, and it has the configured values.")

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -198,11 +199,36 @@ func (m *matcher) exclude(ctx context.Context, all []*instance) error {
 			i.withhold(undecided(i))
 			i.evidence = nil
 		}
+		if s.instance.found != nil && s.found.method == ByArguments {
+			m.checkLabels(s)
+		}
+	}
+	for _, s := range suspects {
 		if parent := m.excludedParent(s.instance); parent != nil && s.instance.found != nil && s.found.method != ByImport {
-			m.leaveTo(s, managedOtherwise("It is a part of the resource that "+parent.name+" names, which is excluded."))
+			m.leaveTo(s, managedOtherwise("It is a part of the resource that "+parent.name+" names, which is left out."))
 		}
 	}
 	return nil
+}
+
+// deploymentTag matches the tags that commonly name a deployment.
+var deploymentTag = regexp.MustCompile(`(?i)^tags\.(.*[:/_-])?(env|environment|stage|workspace)([_-]?name)?$`)
+
+// checkLabels shows the tags that have other values on a resource with the instance's name. If one names another deployment,
+// the configuration probably has a name that the two cannot share, and the user decides.
+func (m *matcher) checkLabels(s suspect) {
+	live := scalarsOf(s.found.State)
+	names := slices.DeleteFunc(contrastOf(m.traits(s.instance), live).relabeled, func(name string) bool {
+		return !strings.HasPrefix(name, tagPrefix)
+	})
+	if len(names) == 0 {
+		return
+	}
+	shown := m.describeTraits(live, names)
+	text := "It has " + enumerate(shown[:min(len(shown), len(names))]) + ", unlike the configuration."
+	if s.found.evidence += " " + text; slices.ContainsFunc(names, deploymentTag.MatchString) {
+		m.leaveTo(s, missing(Ambiguous, text+" So it may be another deployment's.", mayDuplicate))
+	}
 }
 
 // holdsPlace reports whether the resource in an instance's place is that instance. In a shared VPC it may be another team's.
@@ -213,10 +239,11 @@ func (m *matcher) holdsPlace(s suspect) bool {
 
 func (m *matcher) leaveTo(s suspect, p *problem) {
 	i, explained := s.instance, *p
-	explained.candidates = []Candidate{m.candidate(i, lookalike{option: optionOf(s.found), found: s.found, owner: p.reason})}
-	if p.cause != Unreadable {
-		explained.reason = "The resource that it names, " + s.found.ID() + ", is excluded. " + p.reason
+	l := lookalike{option: optionOf(s.found), found: s.found}
+	if p.status() == StatusAbsent {
+		l.owner, explained.reason = p.reason, "The resource that it names, "+s.found.ID()+", is excluded. "+p.reason
 	}
+	explained.candidates = []Candidate{m.candidate(i, l)}
 	for _, name := range discovery.NamesOf(i.Address.Type, s.found.State) {
 		m.excluded[name] = append(m.excluded[name], i)
 	}

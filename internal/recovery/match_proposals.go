@@ -41,6 +41,9 @@ func (m *matcher) propose(ctx context.Context) error {
 	if err := m.judgeAll(ctx, m.comparable(), false); err != nil {
 		return err
 	}
+	if hasRestarted, err := m.verifyParts(ctx); hasRestarted || err != nil {
+		return err
+	}
 	if len(m.proposals) == 0 {
 		if err := m.judgeAll(ctx, slices.DeleteFunc(m.open(), m.isHopeless()), true); err != nil {
 			return err

@@ -73,13 +73,18 @@ func (m *matcher) matchOf(i *instance, described Instance) *Match {
 		if v := m.verdictOn(i); v != nil {
 			m.addCandidates(out, i, v)
 		} else if i.problem != nil {
-			out.Candidates = i.problem.candidates
+			for _, c := range i.problem.candidates {
+				out.Candidates = append(out.Candidates, m.redactCandidate(c))
+			}
 		}
 		return out
 	}
 	out := &Match{Status: StatusIdentified, Evidence: m.redact(i.found.evidence), Declared: i.method == ByImport}
 	if out.Target = i.searcher().target(i, i.found); i.method == ByTag {
 		out.Evidence = "Its ownership tags name this instance."
+	}
+	if m.redact(out.ImportID) != out.ImportID {
+		out.Evidence += " Its import ID contains a sensitive value."
 	}
 	m.addDecision(out, i)
 	return out
@@ -165,7 +170,7 @@ func (m *matcher) candidate(i *instance, l lookalike) Candidate {
 	if l.found != nil {
 		c.ID, c.Target, values = l.found.ID(), i.searcher().target(i, l.found), scalarsOf(l.found.State)
 	}
-	c.Traits = describeTraits(values, l.differences)
+	c.Traits = m.describeTraits(values, l.differences)
 	return c
 }
 

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/zclconf/go-cty/cty"
+
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
 )
@@ -186,20 +188,24 @@ func (p *project) inKnownVPC() (argument string) {
 
 func TestOnlyFitInAParent(t *testing.T) {
 	t.Parallel()
-	const table, inVPC = "aws_route_table.a", "vpc_id = aws_vpc.main.id"
+	const table, inVPC = "aws_route_table.a", `vpc_id = aws_vpc.main.id; tags = { Tier = "web" }`
+	web := map[string]string{"Tier": "web"}
 	for name, c := range map[string]struct {
 		prepare func(p *project, vpc string)
 		want    Status
 	}{
 		"it is alone":            {func(*project, string) {}, StatusIdentified},
-		"a second one fits":      {func(p *project, vpc string) { p.add("aws_route_table", nil, vpc) }, StatusAmbiguous},
+		"a second one fits":      {func(p *project, vpc string) { p.add("aws_route_table", web, vpc) }, StatusAmbiguous},
 		"it fits a second block": {func(p *project, _ string) { p.declare("aws_route_table.b", inVPC) }, StatusAmbiguous},
 		"it may be one that has lost a tag": {
-			func(p *project, _ string) { p.declare("aws_route_table.b", inVPC, `tags = { Name = "b" }`) }, StatusAmbiguous,
+			func(p *project, _ string) {
+				p.declare("aws_route_table.b", strings.Replace(inVPC, "{", `{ Name = "b",`, 1))
+			},
+			StatusAmbiguous,
 		},
 		"it has drifted": {func(p *project, _ string) { p.aws.Resources[1].Tags["Added"] = "x" }, StatusAbsent},
 		"a second one is CloudFormation's": {func(p *project, vpc string) {
-			p.add("aws_route_table", map[string]string{"aws:cloudformation:stack-name": "web"}, vpc)
+			p.add("aws_route_table", map[string]string{"Tier": "web", "aws:cloudformation:stack-name": "web"}, vpc)
 		}, StatusIdentified},
 		"it is the main one": {func(p *project, _ string) { p.aws.Resources[1].IsDefault = true }, StatusAbsent},
 		"the listing fails":  {func(p *project, _ string) { p.aws.ListError = fakeaws.ErrDenied }, StatusUnknown},
@@ -207,7 +213,7 @@ func TestOnlyFitInAParent(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p := untaggedProject(t)
 			vpc := p.inKnownVPC()
-			id := p.declare(table, inVPC).add("aws_route_table", nil, vpc)
+			id := p.declare(table, inVPC).add("aws_route_table", web, vpc)
 			c.prepare(p, vpc)
 			r := p.rebuildState()
 			p.check(r.err)
@@ -215,6 +221,49 @@ func TestOnlyFitInAParent(t *testing.T) {
 				t.Errorf("got %+v and %v, want %s", m, r.ids, c.want)
 			}
 		})
+	}
+}
+
+func TestBlockWithNothingButAParentIsOnlyProposed(t *testing.T) {
+	p := untaggedProject(t)
+	vpc := p.inKnownVPC()
+	table := p.declare("aws_route_table.a", "vpc_id = aws_vpc.main.id").add("aws_route_table", nil, vpc)
+	p.rebuildState().has().is("aws_route_table.a", StatusProposed, table)
+}
+
+func TestReferencedResourceWithoutItsPartsMayBeAnothers(t *testing.T) {
+	p := untaggedProject(t).declare("aws_iam_role.r", `name_prefix = "app-"`)
+	p.declare("aws_iam_role_policy.p", "role = aws_iam_role.r.id", `name = "prod"`, `policy = "{}"`)
+	p.declare("aws_ssm_parameter.role", `name = "/prod"`, "value = aws_iam_role.r.id")
+	ours, other := p.add("aws_iam_role", nil, "name_prefix=app-", "name=app-1"), p.add("aws_iam_role", nil, "name_prefix=app-", "name=app-2")
+	policy := p.add("aws_iam_role_policy", nil, "role="+ours, "name=prod", "policy={}")
+	parameter := p.aws.Add("aws_ssm_parameter", map[string]string{"name": "/prod", "value": ours}, nil)
+	p.rebuildState().has("aws_ssm_parameter.role", "/prod", "aws_iam_role.r", ours, "aws_iam_role_policy.p", policy)
+	parameter.Attributes["value"] = other
+	p.rebuildState().has("aws_ssm_parameter.role", "/prod").is("aws_iam_role.r", StatusAmbiguous, ours, other)
+}
+
+func TestNameWithOtherTags(t *testing.T) {
+	p := untaggedProject(t).declare("aws_s3_bucket.b", `bucket = "logs"`, `tags = { Env = "prod", Version = "2" }`)
+	bucket := p.aws.Add("aws_s3_bucket", map[string]string{"bucket": "logs"}, map[string]string{"Env": "prod", "Version": "1"})
+	if m := p.rebuildState().has("aws_s3_bucket.b", "logs").instance("aws_s3_bucket.b").Match; !strings.Contains(m.Evidence, `Version = "1"`) {
+		t.Errorf("got %+v", m)
+	}
+	bucket.Tags["Env"] = "staging"
+	p.rebuildState().has().is("aws_s3_bucket.b", StatusAmbiguous, "logs").explains("aws_s3_bucket.b", `tags.Env = "staging"`)
+}
+
+func TestCandidatesShowNoSensitiveValue(t *testing.T) {
+	t.Parallel()
+	live := scalars{"tags.Token": "earlier", "tags.Name": "web", "description": "private"}
+	i := newInstance(t, "aws_eip.e")
+	i.request, i.kept = &request{}, true
+	i.Sensitive = []cty.Path{cty.GetAttrPath(allTags).IndexString("Token"), cty.GetAttrPath("description")}
+	m := newMatcher(&run{prior: &tfstate.File{}, planned: []*instance{i}})
+	m.survey()
+	want := []string{`tags.Name = "web"`, "description = (sensitive value)", "tags.Token = (sensitive value)"}
+	if got := m.describeTraits(live, nil); !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 
@@ -361,6 +410,9 @@ func TestNoImportBlockLeadsToAReplacementForALostValue(t *testing.T) {
 	p.CLI, p.Environment = p.cli.In(p.write()), fakeaws.Environment{Account: p.aws, Bare: true}
 	result, err := Run(t.Context(), p.Options)
 	p.check(err)
+	if got := result.NextPlan.Actions; !maps.Equal(got, map[Action]int{Create: 3}) {
+		t.Errorf("the next plan is %v, but has no import block", got)
+	}
 	for _, i := range result.Instances {
 		if i.Match == nil || !strings.Contains(i.Match.NoBlock, "-state-out") || !i.IsOpen() {
 			t.Errorf("%s: got %+v", i.Address, i.Match)

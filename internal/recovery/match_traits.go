@@ -250,7 +250,7 @@ func (c contrast) all() []string { return slices.Concat(c.other, c.relabeled, c.
 const maxTraitsShown, maxTraitLength = 5, 80
 
 // describeTraits returns the values that help a user to recognize a resource, those that differ first.
-func describeTraits(live scalars, differences []string) (out []string) {
+func (m *matcher) describeTraits(live scalars, differences []string) (out []string) {
 	rank := func(name string) int {
 		switch {
 		case slices.Contains(differences, name) && live[name] != "" && (strings.HasPrefix(name, tagPrefix) || isTelling(name)):
@@ -267,9 +267,29 @@ func describeTraits(live scalars, differences []string) (out []string) {
 	names := slices.DeleteFunc(slices.Sorted(maps.Keys(live)), func(name string) bool { return rank(name) < 0 })
 	slices.SortStableFunc(names, func(a, b string) int { return cmp.Compare(rank(a), rank(b)) })
 	for _, name := range names[:min(len(names), maxTraitsShown)] {
-		out = append(out, fmt.Sprintf("%s = %.*q", name, maxTraitLength, live[name]))
+		if m.view.sensitive[name] || m.view.sensitive["tags"] && strings.HasPrefix(name, tagPrefix) {
+			out = append(out, name+" = (sensitive value)")
+		} else {
+			out = append(out, fmt.Sprintf("%s = %.*q", name, maxTraitLength, live[name]))
+		}
 	}
 	return out
+}
+
+// sensitiveScalars returns the names of an instance's sensitive arguments and tags. A candidate may have an earlier value in them.
+func (i *instance) sensitiveScalars() (names []string) {
+	for _, path := range i.Sensitive {
+		var parts []string
+		for _, step := range path {
+			if attribute, ok := step.(cty.GetAttrStep); ok {
+				parts = append(parts, strings.Replace(attribute.Name, allTags, "tags", 1))
+			} else if index, ok := step.(cty.IndexStep); ok && index.Key.Type() == cty.String {
+				parts = append(parts, index.Key.AsString())
+			}
+		}
+		names = append(names, strings.Join(parts, "."))
+	}
+	return names
 }
 
 // tellingAttribute has further attributes that describe a resource. None is sensitive in any type.

@@ -140,7 +140,10 @@ func (m *matcher) explain(i *instance) *problem {
 		p.choices = []string{answerChoice, createChoice}
 	case Ambiguous, NoIdentity:
 		p.choices = []string{answerChoice}
-	case OtherOwner, OtherLocation:
+	case OtherLocation:
+		p.reason += " If that state was moved here or no longer exists, add -anywhere."
+		p.choices = []string{"Check the backend and the workspace."}
+	case OtherOwner:
 		p.choices = []string{"Check the variables, the workspace and the AWS account.", overruleChoice}
 	case Dependency:
 		p.choices = []string{dependsChoice, answerChoice}

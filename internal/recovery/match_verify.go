@@ -9,9 +9,7 @@ import (
 
 // verify runs when a plan has shown nothing new, so that every argument is as known as it will be.
 func (m *matcher) verify(ctx context.Context) error {
-	inferred := slices.DeleteFunc(slices.Clone(m.planned), func(i *instance) bool {
-		return i.restored == nil || m.isFromEarlierRound(i) || !slices.Contains([]Method{ByReference, ByParent, ByProposal}, i.method)
-	})
+	inferred := m.inferred(ByReference, ByParent, ByProposal)
 	if len(inferred) == 0 {
 		return nil
 	}
@@ -24,14 +22,10 @@ func (m *matcher) verify(ctx context.Context) error {
 	for _, objectionTo := range []func(*instance, *referral) string{m.misfit, m.dissent} {
 		isAnyWrong := false
 		for _, i := range inferred {
-			objection := objectionTo(i, referrals[i])
-			if objection == "" {
-				continue
+			if objection := objectionTo(i, referrals[i]); objection != "" {
+				m.doubt(i, objection, referrals[i].all)
+				isAnyWrong = true
 			}
-			own := lookalike{option: optionOf(i.found), found: i.found, differences: m.differences(i, compared{i.found, i.restored})}
-			reason := "The evidence points to " + i.found.ID() + ", but " + objection + "."
-			m.conclude(i, fromReferences(reason, append([]lookalike{own}, referrals[i].all...)))
-			m.doubted[i.name], isAnyWrong = true, true
 		}
 		if isAnyWrong {
 			m.restart(true)
@@ -39,6 +33,74 @@ func (m *matcher) verify(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// inferred returns the instances that this round has found by some methods.
+func (m *matcher) inferred(methods ...Method) []*instance {
+	return slices.DeleteFunc(slices.Clone(m.planned), func(i *instance) bool {
+		return i.restored == nil || m.isFromEarlierRound(i) || !slices.Contains(methods, i.method)
+	})
+}
+
+// doubt leaves an instance to the user. objection is a clause.
+func (m *matcher) doubt(i *instance, objection string, others []lookalike) {
+	own := lookalike{option: optionOf(i.found), found: i.found, differences: m.differences(i, compared{i.found, i.restored})}
+	reason := "The evidence points to " + i.found.ID() + ", but " + objection + "."
+	m.conclude(i, fromReferences(reason, append([]lookalike{own}, others...)))
+	m.doubted[i.name] = true
+}
+
+// verifyParts doubts the inferred resources that lack their configured parts, such as a role's policy, if they may be another's.
+// The next apply would add those parts to them. It reports whether it has restarted the round.
+func (m *matcher) verifyParts(ctx context.Context) (hasRestarted bool, _ error) {
+	for _, i := range m.inferred(ByReference, ByParent) {
+		absent, hasPart := m.absentPart(i)
+		if absent == nil || i.method == ByParent && (hasPart || slices.ContainsFunc(m.traits(i), trait.isDistinctive)) {
+			continue
+		}
+		var twins []lookalike
+		if i.method == ByReference {
+			assessed, err := m.assessAll(ctx, []*instance{i})
+			if err != nil {
+				return false, err
+			}
+			for _, c := range m.freeFits(i, assessed[i]) {
+				twins = append(twins, lookalike{option: optionOf(c.found), found: c.found})
+			}
+			if len(twins) == 0 || m.isFixedByUser(ctx, i) {
+				continue
+			}
+		}
+		m.doubt(i, "that lacks "+absent.name+", and so may be another's", twins)
+		hasRestarted = true
+	}
+	if hasRestarted {
+		m.restart(true)
+	}
+	return hasRestarted, nil
+}
+
+// absentPart returns an instance that belongs to another and has no resource there, and whether any such instance has one.
+func (m *matcher) absentPart(i *instance) (absent *instance, hasPart bool) {
+	for _, l := range m.trace.to[i.name] {
+		switch part := m.instances[l.user]; {
+		case part == nil, part.request == nil, part.request.config[allTags] != nil && !parentArgument.MatchString(l.argument):
+		case part.isIdentified():
+			hasPart = true
+		case absent == nil && m.statusOf(part) == StatusAbsent:
+			absent = part
+		}
+	}
+	return absent, hasPart
+}
+
+// isFixedByUser reports whether an identified resource was created with the reference to an instance's, and cannot change it.
+func (m *matcher) isFixedByUser(ctx context.Context, i *instance) bool {
+	mentions, _ := m.mentionsOf(ctx, i) // none is the careful answer
+	return slices.ContainsFunc(mentions, func(one mention) bool {
+		isOwn := one.user.found != nil && one.user.request.config[allTags] != nil // a part is found through its parent
+		return isOwn && one.has(i, suspect{i, i.found}.key()) && use{one.user, one.argument}.forcesReplacement(ctx)
+	})
 }
 
 // misfit returns a clause if an instance's resource differs by more than its evidence allows, and otherwise "".

@@ -69,8 +69,16 @@ func (m *matcher) describeBlocks(result *Result) {
 	imported := 0
 	for n := range result.Instances {
 		out := &result.Instances[n]
-		if i := m.instances[out.Address]; i != nil && !i.kept && i.entry != nil && m.describeBlock(out, i) {
+		switch i := m.instances[out.Address]; {
+		case i == nil, i.kept, i.entry == nil:
+		case m.describeBlock(out, i):
 			imported++
+		case out.Action == Replace && result.NextPlan != nil: // the plan had the block that is withheld
+			out.Action = Create
+			result.NextPlan.Actions[Create]++
+			if result.NextPlan.Actions[Replace]--; result.NextPlan.Actions[Replace] == 0 {
+				delete(result.NextPlan.Actions, Replace)
+			}
 		}
 	}
 	if result.NextPlan != nil && imported > 0 {
@@ -95,11 +103,10 @@ func (m *matcher) describeBlock(out *Instance, i *instance) (isImported bool) {
 	case out.Replace && i.restored != nil && len(i.restored.replaces) == 0 && len(i.waitsFor()) == 0:
 		match.NoBlock = "After an import block, the next apply would replace it, for what an import cannot restore: " +
 			list(m.next.steps[i.name].replaces) + ". " + useState
-		return true
 	case out.Replace && i.restored != nil && len(i.restored.replaces) == 0:
 		match.NoBlock = "The next apply would replace it, because it depends on values that are not known: " + list(i.waitsFor()) +
 			". Resolve those first."
-		return true
+		match.Waits = true
 	default:
 		return true
 	}

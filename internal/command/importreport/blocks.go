@@ -100,7 +100,11 @@ func (d Decision) blocks(number, of int) string {
 
 func candidateBlocks(i recovery.Instance) string {
 	m := i.Match
-	text := comment(fmt.Sprintf("%s is %s. %s Uncomment at most one block.", i.Address, m.Status, m.Evidence))
+	advice := "Uncomment at most one block."
+	if !hasFreeCandidate(i) {
+		advice = "Uncomment a block only if that owner no longer manages the resource."
+	}
+	text := comment(fmt.Sprintf("%s is %s. %s %s", i.Address, m.Status, m.Evidence, advice))
 	for _, c := range m.Candidates {
 		text += "#\n" + comment(sentences("Candidate "+c.ID+".", describe(c))) + offer(i.Address, c.Target)
 	}

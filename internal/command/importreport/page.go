@@ -58,7 +58,7 @@ func row(i recovery.Instance) htmlreport.Row {
 	out := htmlreport.Row{Class: class, Name: i.Address, ID: i.ID, Keywords: string(i.Method)}
 	m := i.Match
 	if m != nil {
-		out.Notes = []htmlreport.Note{{Text: m.Evidence}, {Label: "Needs a state", Text: m.NoBlock}}
+		out.Notes = []htmlreport.Note{{Text: m.Evidence}, {Label: "No import block", Text: m.NoBlock}}
 	}
 	out.Notes = append(out.Notes, htmlreport.Note{Label: "Drift", Text: drift(i)})
 	switch {

@@ -68,13 +68,17 @@ func (r *Report) HasNewBlocks() bool { return slices.ContainsFunc(r.settled, r.g
 
 // HasChoices reports whether Blocks has a proposal or a candidate for the user to uncomment.
 func (r *Report) HasChoices() bool {
-	return len(r.Decisions) > 0 || slices.ContainsFunc(r.unresolved, func(i recovery.Instance) bool { return len(i.Match.Candidates) > 0 })
+	return len(r.Decisions) > 0 || slices.ContainsFunc(r.unresolved, hasFreeCandidate)
+}
+
+func hasFreeCandidate(i recovery.Instance) bool {
+	return slices.ContainsFunc(i.Match.Candidates, func(c recovery.Candidate) bool { return c.Owner == "" })
 }
 
 // NeedsState reports whether the resource of an instance is known or proposed, and only a state can take it without harm.
 func (r *Report) NeedsState() bool {
 	return !r.inState && slices.ContainsFunc(r.Instances, func(i recovery.Instance) bool {
-		return i.Match != nil && i.Match.NoBlock != "" && i.IsOpen()
+		return i.Match != nil && i.Match.NoBlock != "" && !i.Match.Waits && i.IsOpen()
 	})
 }
 

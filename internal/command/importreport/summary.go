@@ -2,6 +2,7 @@ package importreport
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -26,7 +27,7 @@ var classes = []htmlreport.Class{
 	{Name: string(recovery.StatusAmbiguous), Help: "nothing shows which resource is meant", Tone: htmlreport.Caution},
 	{Name: string(recovery.StatusAbsent), Help: "no resource fits and is free to import", Tone: htmlreport.Bad},
 	{Name: string(recovery.StatusUnknown), Help: "could not be searched for", Tone: htmlreport.Bad},
-	{Name: blocked, Help: "found, but only -state-out restores it", Tone: htmlreport.Bad},
+	{Name: blocked, Help: "found, but an import block would not keep it", Tone: htmlreport.Bad},
 	{Name: string(recovery.Missing), Help: "of another provider, and not restored", Tone: htmlreport.Bad},
 	{Name: string(recovery.Partial), Help: "in the state, with a problem", Tone: htmlreport.Caution},
 	{Name: string(recovery.Orphan), Help: "tagged, and no block declares it", Tone: htmlreport.Caution},
@@ -93,7 +94,8 @@ func (r *Report) Headline() string {
 
 // Replacements returns a section with the resources that the next apply replaces, or none.
 func (r *Report) Replacements() []string {
-	return r.changes("The next apply REPLACES these resources. Correct the configuration first, unless you want that:", isReplaced)
+	return r.changes("The next apply REPLACES these resources. Unless you want that, correct the configuration "+
+		"or your import blocks:", func(i recovery.Instance) bool { return isReplaced(i) && classOf(i) != blocked })
 }
 
 // Updates returns a section with the resources that the next apply updates, or none.
@@ -155,10 +157,13 @@ func (r *Report) Open(followers map[string][]string, folded map[string]bool) []s
 		grouped(filter(r.settled, func(i recovery.Instance) bool { return noBlock(i) != "" }), noBlock, followers))...)
 }
 
+// regionSuffix ends the import ID of a resource outside the provider's region.
+var regionSuffix = regexp.MustCompile(`@[a-z]+(-[a-z]+)+-\d+$`)
+
 func explainUnresolved(i recovery.Instance) string {
 	var ids []string
 	for _, c := range i.Match.Candidates {
-		ids = append(ids, c.ID)
+		ids = append(ids, c.ID+regionSuffix.FindString(c.ImportID))
 	}
 	var candidates, remedy string
 	if more := i.Match.MoreCandidates; more > 0 {

@@ -49,7 +49,7 @@ func TestImportOfNativeTypes(t *testing.T) {
 		}
 
 		start(t, w, "shop", strings.NewReplacer("TYPE", "estate", "ADDRESS", "tofu_address").Replace(networkAndRole))
-		readOnly(t, w, 1, "terraform-provider-estate import >> "+importsFile)
+		readOnly(t, w, 1, "terraform-provider-estate import >> "+importsFile).MustSay(t, "2 identified", "3 proposed")
 		uncomment(t, w, "estate_vpc.main", want["estate_vpc.main"])
 		readOnly(t, w, 0, "terraform-provider-estate import >> "+importsFile)
 		w.Apply(ctx).Must(t).MustSay(t, "5 imported, 0 added")

@@ -2,6 +2,24 @@ package mutations
 
 var ofMatching = []mutation{
 	{
+		breaks: "import: a block with only a parent takes whatever is in there", file: "internal/recovery/match_fit.go",
+		old: `parent != nil && !m.isBare(i)`,
+		new: `parent != nil`,
+		dir: "internal/recovery", tests: []string{"TestBlockWithNothingButAParentIsOnlyProposed"},
+	},
+	{
+		breaks: "import: a referenced twin without the configured parts is identified", file: "internal/recovery/match_verify.go",
+		old: `if len(twins) == 0 ||`,
+		new: `if len(twins) >= 0 ||`,
+		dir: "internal/recovery", tests: []string{"TestReferencedResourceWithoutItsPartsMayBeAnothers"},
+	},
+	{
+		breaks: "import: a name with another deployment's tag is identified", file: "internal/recovery/match_owners.go",
+		old: `slices.ContainsFunc(names, deploymentTag.MatchString)`,
+		new: `deploymentTag == nil`,
+		dir: "internal/recovery", tests: []string{"TestNameWithOtherTags"},
+	},
+	{
 		breaks: "import: a reference that AWS does not return is evidence", file: "internal/recovery/match_fit.go",
 		old: `assessed[i], m.confirmedAnchor(i, c.found); {`,
 		new: `assessed[i], m.anchorOf(i); {`,
