@@ -27,7 +27,7 @@ const (
 )
 
 // token captures the head of an ARN, and the index in server.traced.
-var token = regexp.MustCompile(`(?i)(` + tokenARNHead + `)?` + tokenStem + `(\d+)x`)
+var token = regexp.MustCompile(`(?i)(` + tokenARNHead + `)?` + tokenStem + `(\d+)x(?:\.invalid)?`)
 
 var errTraced = errors.New("it depends on a resource that has not been found")
 
@@ -86,6 +86,8 @@ func (s *server) planNew(
 			text := tokenStem + strconv.Itoa(len(s.traced)) + "x"
 			if isARNAttribute(name) {
 				text = tokenARNHead + text
+			} else if slices.Contains(publicNames, name) {
+				text += ".invalid" // another provider may be configured with it, and must reach no host
 			}
 			planned[name], s.traced = upstream.EncodeString(text), append(s.traced, tracedAttribute{r, name})
 		}
