@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -10,6 +11,8 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/credentials"
+	"github.com/aws/aws-sdk-go-v2/service/iam"
+	"github.com/aws/aws-sdk-go-v2/service/iam/types"
 	"github.com/aws/aws-sdk-go-v2/service/sts"
 )
 
@@ -18,6 +21,9 @@ const (
 	defaultAccount = "123456789012"
 	defaultRegion  = "us-east-1"
 )
+
+// operatorRole is the role of every session.
+const operatorRole = "operator"
 
 // accounts gives access to the accounts of an emulator, which tells them apart by the access key.
 type accounts struct {
@@ -37,13 +43,25 @@ func newAccounts(endpoint string, m manifest) accounts {
 func (a accounts) login(ctx context.Context, account string) (aws.Credentials, error) {
 	anyone := aws.Credentials{AccessKeyID: "anyone", SecretAccessKey: "not-a-secret"}
 	out, err := sts.NewFromConfig(a.config(anyone, defaultRegion)).AssumeRole(ctx, &sts.AssumeRoleInput{
-		RoleArn: new("arn:aws:iam::" + account + ":role/operator"), RoleSessionName: new("corpus"),
+		RoleArn: new("arn:aws:iam::" + account + ":role/" + operatorRole), RoleSessionName: new("corpus"),
 	})
 	if err != nil {
 		return aws.Credentials{}, fmt.Errorf("getting keys of account %s: %w", account, err)
 	}
 	c := out.Credentials
 	return aws.Credentials{AccessKeyID: *c.AccessKeyId, SecretAccessKey: *c.SecretAccessKey, SessionToken: *c.SessionToken}, nil
+}
+
+// createRole creates the role of the session, which the data source aws_iam_session_context reads.
+func (a accounts) createRole(ctx context.Context, keys aws.Credentials) error {
+	const trust = `{"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": "sts:AssumeRole", "Principal": {"AWS": "*"}}]}`
+	_, err := iam.NewFromConfig(a.config(keys, defaultRegion)).CreateRole(ctx, &iam.CreateRoleInput{
+		RoleName: new(operatorRole), AssumeRolePolicyDocument: new(trust),
+	})
+	if _, exists := errors.AsType[*types.EntityAlreadyExistsException](err); err != nil && !exists {
+		return fmt.Errorf("creating the role %s: %w", operatorRole, err)
+	}
+	return nil
 }
 
 func (a accounts) config(keys aws.Credentials, region string) aws.Config {
@@ -63,6 +81,9 @@ func (a accounts) environment(ctx context.Context, dir string) ([]string, error)
 	}
 	keys, err := a.login(ctx, a.account)
 	if err != nil {
+		return nil, err
+	}
+	if err := a.createRole(ctx, keys); err != nil {
 		return nil, err
 	}
 	file := filepath.Join(dir, "credentials")

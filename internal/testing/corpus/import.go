@@ -152,7 +152,7 @@ func (r *importRoute) planByBlocks(ctx context.Context, flags []string) error {
 		return err
 	}
 	if planned.err != nil {
-		if r.imports.blocksPlan = "fails"; printed.err == nil {
+		if r.imports.blocksPlan = "fails"; printed.err == nil && len(r.listed) == 0 {
 			return planned.err
 		}
 		r.notes = append(r.notes, planned.err.Error())
