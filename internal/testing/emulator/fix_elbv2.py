@@ -4,7 +4,7 @@ from typing import Any
 
 from moto.elbv2.exceptions import TooManyTagsError
 from moto.elbv2.models import ELBv2Backend, FakeLoadBalancer
-from moto.elbv2.responses import ELBV2Response
+from moto.elbv2.responses import ELBV2Response, transform_certificates
 
 from patching import Method, define, keep, wrap
 
@@ -22,6 +22,11 @@ def availability_zones(self: Any) -> list[dict[str, Any]]:
 
 
 FakeLoadBalancer.AvailabilityZones = property(availability_zones)
+
+# In botocore's model of elbv2, a listener's Certificates has only its default certificate, which moto keeps first.
+for output in ("DescribeListenersOutput", "ModifyListenerOutput"):
+    path = f"{output}.Listeners.Listener.Certificates"
+    ELBV2Response.RESPONSE_KEY_PATH_TO_TRANSFORMER[path] = lambda arns: transform_certificates(arns[:1])
 
 
 @wrap(ELBV2Response)
