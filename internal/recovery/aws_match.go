@@ -84,17 +84,32 @@ func (s *awsSession) findUnique(ctx context.Context, i *instance, q discovery.Qu
 
 // findUniqueOfType is findUnique with the keys of the instance's type, in either provider.
 func findUniqueOfType(ctx context.Context, i *instance) (*found, error) {
-	keys, accept := awstypes.Of(i.Address.Type).Unique, func(*found) bool { return true }
-	isPrivate := func(zone upstream.Object) bool { return len(leavesOf(zone["vpc"])) > 0 }
+	keys := awstypes.Of(i.Address.Type).Unique
 	switch typeName := awstypes.Name(i.Address.Type); {
+	case typeName == "aws_route53_zone":
+		return findZone(ctx, i)
 	case typeName == "aws_security_group" && upstream.IsNull(i.trusted["vpc_id"]): // the pool has only the default VPC
 		keys = [][]string{{"name"}}
-	case typeName == "aws_route53_zone" && !isPrivate(i.trusted):
-		// AWS allows several public zones with one name, but only one can serve the domain. A second makes them open.
-		keys, accept = [][]string{{"name"}}, func(f *found) bool { return !isPrivate(f.State) }
 	}
-	f, err := findUnique(ctx, i, keys, accept)
-	if f != nil && awstypes.Name(i.Address.Type) == "aws_route53_zone" {
+	return findUnique(ctx, i, keys, func(*found) bool { return true })
+}
+
+// findZone finds a hosted zone by its name. A VPC can have only one private zone with a name. AWS allows several public ones,
+// but only one can serve the domain, and a second makes them open.
+func findZone(ctx context.Context, i *instance) (*found, error) {
+	configured := leavesOf(i.trusted["vpc"])
+	f, err := findUnique(ctx, i, [][]string{{"name"}}, func(f *found) bool {
+		live := leavesOf(f.State["vpc"])
+		return len(configured)+len(live) == 0 || slices.ContainsFunc(live[".vpc_id"], func(vpc string) bool {
+			return slices.Contains(configured[".vpc_id"], vpc)
+		})
+	})
+	switch p, isProblem := errors.AsType[*problem](err); {
+	case len(configured) > 0 && isProblem && p.cause == NotFound: // its VPCs may be unknown, or have changed
+		return nil, errOpen
+	case f != nil && len(configured) > 0:
+		f.evidence = "Only one private hosted zone of its VPC can have its name."
+	case f != nil:
 		f.evidence = "It is the only public hosted zone with its name."
 	}
 	return f, err

@@ -248,7 +248,8 @@ var parentArgument = regexp.MustCompile(`^((vpc|subnet|security_group|parent|api
 	`namespace|application|server|instance)_id|(load_balancer|listener|event_source|resource|accelerator)_arn|` +
 	`cluster(_name|_identifier)?|function_name|subnet_ids)$`)
 
-// referents returns the identified instances that an instance refers to: those that contain it, and all of them.
+// referents returns two of the identified instances that an instance refers to: one that contains it, and any one, which is a
+// key only if all are.
 func (m *matcher) referents(i *instance) (parent, other *instance) {
 	for _, argument := range slices.Sorted(maps.Keys(i.trusted)) {
 		u := use{i, argument}
@@ -262,8 +263,10 @@ func (m *matcher) referents(i *instance) (parent, other *instance) {
 					if !m.mayUse(u, source) || isSharedByAll(source) {
 						continue
 					}
-					if other = source; i.request.config[allTags] == nil || parentArgument.MatchString(argument) {
+					if i.request.config[allTags] == nil || parentArgument.MatchString(argument) {
 						return source, source
+					} else if other == nil || isKey(other) {
+						other = source
 					}
 				}
 			}
@@ -287,14 +290,25 @@ func (m *matcher) parentOf(i *instance) *instance {
 }
 
 // anchorOf returns an identified instance that ties another to this deployment, or nil. That is its parent, or anything else
-// that it refers to if it also has a name or a label of its own. Deployments often share a key.
+// that it refers to if it also has a name, a label or a place of its own. Deployments often share a key.
 func (m *matcher) anchorOf(i *instance) *instance {
 	parent, other := m.referents(i)
-	if parent == nil && other != nil && !strings.HasPrefix(other.Address.Type, "aws_kms_") &&
-		slices.ContainsFunc(m.traits(i), trait.isDistinctive) {
+	if parent == nil && other != nil && !isKey(other) && (slices.ContainsFunc(m.traits(i), trait.isDistinctive) || i.ownPlace() != nil) {
 		return other
 	}
 	return parent
+}
+
+func isKey(i *instance) bool { return strings.HasPrefix(i.Address.Type, "aws_kms_") }
+
+// ownPlace returns configured arguments that only one resource can have, such as a listener and a priority, or nil.
+func (i *instance) ownPlace() []string {
+	for _, key := range awstypes.Of(i.Address.Type).Unique {
+		if !slices.ContainsFunc(key, func(name string) bool { return scalarText(i.trusted[name]) == "" || i.ignores(name) }) {
+			return key
+		}
+	}
+	return nil
 }
 
 // isBare reports whether a taggable instance sets nothing but its parent, so that anyone's resource in there may fit it.

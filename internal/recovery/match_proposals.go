@@ -96,6 +96,8 @@ func (m *matcher) grounds(i *instance, a *assessment) string {
 		return "by " + enumerate(names)
 	case other != nil:
 		return "by its reference to " + other.name
+	case i.ownPlace() != nil:
+		return "by its " + enumerate(i.ownPlace())
 	case a.isSetting:
 		return "but every deployment in the account would find it"
 	}

@@ -311,6 +311,58 @@ func TestLabeledResourceThatRefersToAnIdentifiedOneIsIdentified(t *testing.T) {
 		is("aws_instance.plain", StatusProposed, plain, other)
 }
 
+func TestAKeyDoesNotHideAnotherReference(t *testing.T) {
+	p := untaggedProject(t).declare("aws_ssm_parameter.image", `name = "/prod"`, `value = "x"`)
+	p.declare("aws_instance.web", "ami = aws_ssm_parameter.image.id", "instance_type = aws_kms_key.k.id", `tags = { Name = "web" }`)
+	key := p.aliased(map[string]string{"Env": "prod"}, "description=prod")
+	p.add("aws_ssm_parameter", nil, "name=/prod", "value=x")
+	web := p.add("aws_instance", named("web"), "ami=/prod", "instance_type="+key)
+	p.rebuildState().is("aws_instance.web", StatusIdentified).has(
+		"aws_ssm_parameter.image", "/prod", "aws_kms_key.k", key, "aws_kms_alias.k", "alias/prod", "aws_instance.web", web)
+}
+
+func TestRuleOfASharedListener(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		forwards  bool
+		condition string
+		want      Status
+	}{
+		"to our target group":    {forwards: true, condition: "ours", want: StatusIdentified},
+		"with a fixed response":  {condition: "ours", want: StatusProposed},
+		"with another condition": {forwards: true, condition: "theirs", want: StatusAbsent},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := untaggedProject(t).declare("aws_lb_target_group.web", `name = "prod"`)
+			configured, action := "aws_lb_target_group.web.arn", p.add("aws_lb_target_group", nil, "name=prod")
+			if !c.forwards {
+				configured, action = `"gone"`, "gone"
+			}
+			p.declare("aws_lb_listener_rule.r", `listener_arn = "shared"`, "priority = 7", `condition = "ours"`, "action = "+configured)
+			p.add("aws_lb_listener_rule", nil, "listener_arn=shared", "priority=7", "condition="+c.condition, "action="+action)
+			if m := p.rebuildState().instance("aws_lb_listener_rule.r").Match; m.Status != c.want {
+				t.Errorf("got %+v, want %s", m, c.want)
+			}
+		})
+	}
+}
+
+func TestPrivateZoneIsIdentifiedByItsNameInItsVPC(t *testing.T) {
+	p := untaggedProject(t)
+	_, vpc, _ := strings.Cut(p.inKnownVPC(), "=")
+	zone := func(name, vpc string) string {
+		return p.add("aws_route53_zone", nil, "name="+name, `vpc={"vpc_id":"`+vpc+`"}`)
+	}
+	for _, name := range []string{"ours", "missing"} {
+		p.declare("aws_route53_zone."+name, `name = "`+name+`"`, "vpc = jsonencode({ vpc_id = aws_vpc.main.id })",
+			"lifecycle { ignore_changes = [vpc] }")
+		p.add("aws_route53_zone", nil, "name="+name)
+		zone(name, "vpc-other")
+	}
+	ours := zone("ours", vpc)
+	p.rebuildState().has("aws_route53_zone.ours", ours)
+}
+
 func TestReferenceThatAWSDoesNotReturnIdentifiesNothing(t *testing.T) {
 	p := untaggedProject(t).declare("aws_ssm_parameter.image", `name = "/prod"`, `value = "x"`)
 	p.declare("aws_instance.c", "user_data = aws_ssm_parameter.image.id", `tags = { Name = "web" }`)

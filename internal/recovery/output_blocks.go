@@ -4,7 +4,10 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
+
+	"github.com/zclconf/go-cty/cty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
@@ -32,12 +35,21 @@ func (m *matcher) importedState(ctx context.Context, rebuilt *tfstate.File) (*tf
 			bare.setRestored(e)
 			o.Fields = maps.Clone(o.Fields)
 			maps.Copy(o.Fields, bare.entry)
+			o.Fields.Set("sensitive_attributes", tfstate.EncodePaths(i.sensitiveBySchema()))
 		case randomImportID(i) == "":
 			continue
 		}
 		s.Objects = append(s.Objects, o)
 	}
 	return s, nil
+}
+
+// sensitiveBySchema returns the paths that are sensitive after an import. The next apply marks the others, as an update.
+func (i *instance) sensitiveBySchema() []cty.Path {
+	s, isAWS := i.request.session.(*awsSession) // no native type has a sensitive attribute
+	return slices.DeleteFunc(slices.Clone(i.Sensitive), func(path cty.Path) bool {
+		return !isAWS || !s.Provider.Schemas.IsSensitive(i.Address.Type, path)
+	})
 }
 
 func (t Target) isZero() bool { return t.ImportID == "" && len(t.Identity) == 0 }

@@ -51,6 +51,25 @@ func (s *Schemas) Attribute(typeName, name string) *tfplugin5.Schema_Attribute {
 	return nil
 }
 
+// IsSensitive reports whether the schema of a resource type makes the attribute at a path sensitive.
+func (s *Schemas) IsSensitive(typeName string, path cty.Path) bool {
+	block := s.Block(typeName)
+	for _, step := range path {
+		attribute, _ := step.(cty.GetAttrStep)
+		for _, a := range block.GetAttributes() {
+			if a.Name == attribute.Name {
+				return a.Sensitive
+			}
+		}
+		for _, nested := range block.GetBlockTypes() {
+			if nested.TypeName == attribute.Name {
+				block = nested.Block
+			}
+		}
+	}
+	return false
+}
+
 // Type returns the type of a resource type's values.
 func (s *Schemas) Type(typeName string) (cty.Type, error) {
 	if t, ok := s.types.Load(typeName); ok {

@@ -100,14 +100,20 @@ func (r *Report) Replacements() []string {
 
 // Updates returns a section with the resources that the next apply updates, or none.
 func (r *Report) Updates() []string {
-	return r.changes("It updates these in place:", func(i recovery.Instance) bool { return !isReplaced(i) && len(i.Changes) > 0 })
+	return r.changes("It updates these in place:", func(i recovery.Instance) bool {
+		return !isReplaced(i) && (len(i.Changes) > 0 || i.Action == recovery.Update)
+	})
 }
 
 func (r *Report) changes(heading string, includes func(recovery.Instance) bool) []string {
 	var lines []string
 	for _, i := range filter(r.Instances, includes) {
 		if !isProposal(i) {
-			lines = append(lines, recovery.Paragraph(2, strings.TrimSuffix(named(i)+": "+strings.Join(i.Changes, ", "), ": ")))
+			changes := strings.Join(i.Changes, ", ")
+			if changes == "" && !isReplaced(i) {
+				changes = "no value changes"
+			}
+			lines = append(lines, recovery.Paragraph(2, strings.TrimSuffix(named(i)+": "+changes, ": ")))
 		}
 	}
 	return section(heading, "\n", lines)

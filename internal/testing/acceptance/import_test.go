@@ -91,6 +91,25 @@ func TestImportBesideAnotherDeployment(t *testing.T) {
 	})
 }
 
+// The schema makes a parameter's value sensitive, so that an import marks it. Only an apply marks the description.
+func TestImportPredictsThatAnApplyMarksSensitiveValues(t *testing.T) {
+	eachCLI(t, func(t *testing.T, w *Workspace) {
+		startAWS(t, w, bare, AWSBlock(), `
+resource "aws_ssm_parameter" "p" {
+  for_each    = { plain = "text", marked = sensitive("text") }
+  name        = each.key
+  type        = "String"
+  value       = "value"
+  description = each.value
+}`)
+		w.Apply(t.Context()).Must(t)
+		must(t, w.ForgetState())
+		readOnly(t, w, 0, "terraform-provider-estate import >> "+importsFile).
+			MustSay(t, "2 to import, 1 to update", `aws_ssm_parameter.p["marked"] (marked): no value changes`)
+		w.Plan(t.Context()).MustSay(t, "2 to import, 0 to add, 1 to change")
+	})
+}
+
 // mustRehearseImport checks that a drill of testdata/import predicts the decisions.
 func mustRehearseImport(t *testing.T, w *Workspace) {
 	t.Helper()

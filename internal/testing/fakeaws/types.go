@@ -87,6 +87,10 @@ var Types = map[string]Type{
 	"aws_ebs_volume": {
 		attributes: "availability_zone:required,replace size type kms_key_id:replace", id: "vol-{n}", arn: "ec2" + regional + "volume/{id}",
 	},
+	"aws_lb_listener_rule": {
+		attributes: "listener_arn:required,replace priority action condition",
+		id:         "arn:aws:elasticloadbalancing" + regional + "listener-rule/app/shared/1/2/{n}", identity: "arn", list: "region",
+	},
 	"aws_lb_target_group": {
 		attributes: generatedName + "vpc_id:replace port:replace protocol:replace",
 		id:         "arn:aws:elasticloadbalancing" + regional + "targetgroup/{name}/{n}", identity: "arn", list: "region",
@@ -142,8 +146,10 @@ var Types = map[string]Type{
 		attributes: "description tags:map,replace", id: "EXT{n}", arn: "fis" + regional + "experiment-template/{id}",
 	},
 	"aws_route53_delegation_set": {attributes: "reference_name:replace", id: "N{n}", Untaggable: true, global: true},
-	"aws_route53_zone":           {attributes: "name:required,replace delegation_set_id:replace comment", id: "Z{n}", arn: "route53:::hostedzone/{id}", global: true},
-	"aws_appsync_graphql_api":    {attributes: "name:required", id: "api{n}", arn: "appsync" + regional + "apis/{id}"},
+	"aws_route53_zone": {
+		attributes: "name:required,replace delegation_set_id:replace comment vpc", id: "Z{n}", arn: "route53:::hostedzone/{id}", global: true,
+	},
+	"aws_appsync_graphql_api": {attributes: "name:required", id: "api{n}", arn: "appsync" + regional + "apis/{id}"},
 	"aws_route53_zone_association": {
 		attributes: "zone_id:required,replace vpc_id:required,replace owning_account:computed", id: "{zone_id}:{vpc_id}",
 		Untaggable: true, global: true,

@@ -2,6 +2,12 @@ package mutations
 
 var ofMatching = []mutation{
 	{
+		breaks: "import: a private zone of any VPC is identified by its name", file: "internal/recovery/aws_match.go",
+		old: `return slices.Contains(configured[".vpc_id"], vpc)`,
+		new: `return vpc != ""`,
+		dir: "internal/recovery", tests: []string{"TestPrivateZoneIsIdentifiedByItsNameInItsVPC"},
+	},
+	{
 		breaks: "import: a block with only a parent takes whatever is in there", file: "internal/recovery/match_fit.go",
 		old: `parent != nil && !m.isBare(i)`,
 		new: `parent != nil`,
