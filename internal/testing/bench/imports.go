@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/bench/responder"
 )
 
 // This file has the steps that connect the configuration to resources without ownership tags.
@@ -164,8 +165,12 @@ func verifyProposal(_ *workspace, output string, ids map[string]string) error {
 	return verifyMatches(output, ids, recovery.StatusProposed, recovery.StatusProposed)
 }
 
+// verifyAmbiguity expects a proposal if the VPC has a security group whose name no other VPC has.
 func verifyAmbiguity(w *workspace, output string, ids map[string]string) error {
-	if w.Others == 0 {
+	groups := slices.DeleteFunc(slices.Collect(maps.Keys(ids)), func(address string) bool {
+		return !strings.Contains(address, ".aws_security_group.")
+	})
+	if w.Others == 0 || len(groups) > responder.LookalikeGroups {
 		return verifyProposal(w, output, ids)
 	}
 	return verifyMatches(output, ids, recovery.StatusAmbiguous, recovery.StatusUnknown)

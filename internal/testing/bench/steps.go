@@ -61,7 +61,7 @@ var allSteps = []step{
 		command: importCommand, withoutState: true, verify: verifyProposal,
 	},
 	{
-		name: ambiguousStep, title: "import, no answer: the VPC is ambiguous", modes: []string{bare},
+		name: ambiguousStep, title: "import, no answer: no VPC has a tag", modes: []string{bare},
 		command: importCommand, withoutState: true, run: runAmongUntagged, verify: verifyAmbiguity,
 	},
 	{

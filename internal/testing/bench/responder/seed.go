@@ -49,6 +49,9 @@ func (s *Server) AddOthers(n int) {
 	}
 }
 
+// LookalikeGroups is the number of security groups in each deployment of AddLookalikes.
+const LookalikeGroups = 50
+
 // AddLookalikes adds n resources without ownership tags, in deployments of the sizes that AddOthers has. Their VPCs and
 // subnets have the ranges of the modules workload, their groups have its names, and each group has its rule among others.
 // Only the VPCs have a tag, Name.
@@ -64,7 +67,7 @@ func (s *Server) AddLookalikes(n int) {
 		case i == 0:
 			r := s.addVPC("10.0.0.0/16", values{"Name": name})
 			network, groups, s.lookalikes = r.id, nil, append(s.lookalikes, r)
-		case i <= 50:
+		case i <= LookalikeGroups:
 			attributes := values{"vpc-id": network, "group-name": fmt.Sprintf("s%d", i-1), "description": "Managed by Terraform"}
 			groups = append(groups, s.add(securityGroup, "", attributes, nil).id)
 		case i <= 100:
