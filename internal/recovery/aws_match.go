@@ -94,15 +94,18 @@ func findUniqueOfType(ctx context.Context, i *instance) (*found, error) {
 	return findUnique(ctx, i, keys, func(*found) bool { return true })
 }
 
-// findZone finds a hosted zone by its name. A VPC can have only one private zone with a name. AWS allows several public ones,
-// but only one can serve the domain, and a second makes them open.
+// findZone finds a hosted zone by its name. AWS allows several public ones, but only one can serve the domain, and a second makes
+// them open. A VPC can have only one private zone with a name, but another deployment may have associated its own with that VPC.
 func findZone(ctx context.Context, i *instance) (*found, error) {
 	configured := leavesOf(i.trusted["vpc"])
+	vpcsOf := func(blocks leaves) []string { return slices.Sorted(slices.Values(blocks[".vpc_id"])) }
 	f, err := findUnique(ctx, i, [][]string{{"name"}}, func(f *found) bool {
 		live := leavesOf(f.State["vpc"])
-		return len(configured)+len(live) == 0 || slices.ContainsFunc(live[".vpc_id"], func(vpc string) bool {
-			return slices.Contains(configured[".vpc_id"], vpc)
-		})
+		if len(configured) == 0 {
+			return len(live) == 0
+		}
+		return len(live) > 0 && slices.Equal(vpcsOf(configured), vpcsOf(live)) &&
+			len(contrastOf(traitsOf(i, nil), scalarsOf(f.State)).conflicts()) == 0
 	})
 	switch p, isProblem := errors.AsType[*problem](err); {
 	case len(configured) > 0 && isProblem && p.cause == NotFound: // its VPCs may be unknown, or have changed

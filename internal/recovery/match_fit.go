@@ -346,6 +346,11 @@ func (m *matcher) comparable() []*instance {
 	return slices.DeleteFunc(m.open(), func(i *instance) bool { return len(i.waitsFor()) > 0 && m.anchorOf(i) == nil })
 }
 
+// hasOwn reports whether any resource shows that the configuration is deployed in the account.
+func (m *matcher) hasOwn() bool {
+	return slices.ContainsFunc(m.planned, func(i *instance) bool { return i.request != nil && i.isIdentified() })
+}
+
 func (m *matcher) search(ctx context.Context, all []*instance) error {
 	assessed, err := m.assessAll(ctx, all)
 	if err != nil || len(all) == 0 {
@@ -355,7 +360,7 @@ func (m *matcher) search(ctx context.Context, all []*instance) error {
 		return err
 	}
 	m.survey()
-	hasOwn := slices.ContainsFunc(m.planned, func(i *instance) bool { return i.request != nil && i.isIdentified() })
+	hasOwn := m.hasOwn()
 	for i, c := range m.onlyFits(assessed) {
 		switch a, parent := assessed[i], m.confirmedAnchor(i, c.found); {
 		case len(i.waitsFor()) > 0, !a.isComplete, m.verdicts[i.name].isFromReferences():

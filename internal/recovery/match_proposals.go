@@ -68,6 +68,7 @@ func (m *matcher) judgeAll(ctx context.Context, all []*instance, despiteUnknowns
 		return err
 	}
 	m.proposals = m.onlyFits(assessed)
+	hasOwn := m.hasOwn()
 	for _, i := range all {
 		a, hasUnknowns := assessed[i], len(i.waitsFor()) > 0
 		grounds := m.grounds(i, a)
@@ -78,6 +79,11 @@ func (m *matcher) judgeAll(ctx context.Context, all []*instance, despiteUnknowns
 		}
 		v := &verdict{status: StatusProposed, reason: "It is the only resource of its type that fits, " + grounds + "."}
 		v.lookalikes = m.lookalikes(i, a)
+		if absent, _ := m.absentPart(i); absent != nil && !hasOwn {
+			delete(m.proposals, i)
+			v.status = StatusAmbiguous
+			v.reason += " But it may be another deployment's: " + absent.name + " is absent, and no instance is identified."
+		}
 		m.conclude(i, v)
 	}
 	return nil

@@ -170,7 +170,9 @@ func (m *matcher) candidate(i *instance, l lookalike) Candidate {
 	if l.found != nil {
 		c.ID, c.Target, values = l.found.ID(), i.searcher().target(i, l.found), scalarsOf(l.found.State)
 	}
-	c.Traits = m.describeTraits(values, l.differences)
+	if c.Traits = m.describeTraits(values, l.differences); l.found != nil {
+		c.Traits = append(c.Traits, m.describeContents(i, l)...)
+	}
 	return c
 }
 

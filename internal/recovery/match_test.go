@@ -342,25 +342,65 @@ func TestRuleOfASharedListener(t *testing.T) {
 			p.add("aws_lb_listener_rule", nil, "listener_arn=shared", "priority=7", "condition="+c.condition, "action="+action)
 			if m := p.rebuildState().instance("aws_lb_listener_rule.r").Match; m.Status != c.want {
 				t.Errorf("got %+v, want %s", m, c.want)
+			} else if c.want == StatusAbsent && !slices.Contains(m.Candidates[0].Traits, `condition has "theirs"`) {
+				t.Errorf("the other condition is not shown: %+v", m)
 			}
 		})
 	}
 }
 
-func TestPrivateZoneIsIdentifiedByItsNameInItsVPC(t *testing.T) {
-	p := untaggedProject(t)
-	_, vpc, _ := strings.Cut(p.inKnownVPC(), "=")
-	zone := func(name, vpc string) string {
-		return p.add("aws_route53_zone", nil, "name="+name, `vpc={"vpc_id":"`+vpc+`"}`)
+func TestPrivateZone(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		vpcs, comment string
+		isIdentified  bool
+	}{
+		"in its VPC":           {vpcs: `{"vpc_id":"vpc-ours"}`, comment: "prod", isIdentified: true},
+		"in another VPC":       {vpcs: `{"vpc_id":"vpc-other"}`, comment: "prod"},
+		"also in another VPC":  {vpcs: `[{"vpc_id":"vpc-ours"},{"vpc_id":"vpc-other"}]`, comment: "prod"},
+		"with another comment": {vpcs: `{"vpc_id":"vpc-ours"}`, comment: "staging"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := untaggedProject(t).declare("aws_route53_zone.z", `name = "internal"`, `comment = "prod"`,
+				`vpc = jsonencode({ vpc_id = "vpc-ours" })`, "lifecycle { ignore_changes = [vpc] }")
+			p.add("aws_route53_zone", nil, "name=internal", "comment=public")
+			zone := p.add("aws_route53_zone", nil, "name=internal", "comment="+c.comment, "vpc="+c.vpcs)
+			i := p.rebuildState().instance("aws_route53_zone.z")
+			if isIdentified := i.Match.Status == StatusIdentified; isIdentified != c.isIdentified || isIdentified && i.ID != zone {
+				t.Errorf("got %s and %+v", i.ID, i.Match)
+			}
+			if strings.Contains(c.vpcs, "other") && !slices.Contains(i.Match.Candidates[0].Traits, `vpc has "vpc-other"`) {
+				t.Errorf("the other VPC is not shown: %+v", i.Match)
+			}
+		})
 	}
-	for _, name := range []string{"ours", "missing"} {
-		p.declare("aws_route53_zone."+name, `name = "`+name+`"`, "vpc = jsonencode({ vpc_id = aws_vpc.main.id })",
-			"lifecycle { ignore_changes = [vpc] }")
-		p.add("aws_route53_zone", nil, "name="+name)
-		zone(name, "vpc-other")
+}
+
+func TestReferencedResourceThatRefersElsewhereMayBeAnothers(t *testing.T) {
+	t.Parallel()
+	for description, want := range map[string]Status{
+		"changed by hand for shop/*": StatusIdentified, "for shop-staging/*": StatusAmbiguous, "for other/*": StatusAmbiguous,
+	} {
+		t.Run(description, func(t *testing.T) {
+			p := untaggedProject(t).declare("aws_s3_bucket.b", `bucket = "shop"`)
+			p.declare("aws_instance.i", `instance_type = "for ${aws_s3_bucket.b.id}/*"`)
+			p.declare("aws_ssm_parameter.id", `name = "/prod"`, "value = aws_instance.i.id")
+			p.add("aws_s3_bucket", nil, "bucket=shop")
+			p.add("aws_ssm_parameter", nil, "name=/prod", "value="+p.add("aws_instance", nil, "instance_type="+description))
+			if m := p.rebuildState().instance("aws_instance.i").Match; m.Status != want {
+				t.Errorf("got %+v, want %s", m, want)
+			}
+		})
 	}
-	ours := zone("ours", vpc)
-	p.rebuildState().has("aws_route53_zone.ours", ours)
+}
+
+func TestFitWithoutItsPartIsNotProposedIfNothingIsIdentified(t *testing.T) {
+	p := untaggedProject(t).declare("aws_kms_key.k", `description = "data"`)
+	p.declare("aws_kms_alias.k", `name = "alias/prod"`, "target_key_id = aws_kms_key.k.id")
+	key := p.add("aws_kms_key", nil, "description=data")
+	p.rebuildState().is("aws_kms_key.k", StatusAmbiguous, key)
+	p.declare("aws_s3_bucket.b", `bucket = "prod"`).add("aws_s3_bucket", nil, "bucket=prod")
+	p.rebuildState().is("aws_kms_key.k", StatusProposed, key)
 }
 
 func TestReferenceThatAWSDoesNotReturnIdentifiesNothing(t *testing.T) {

@@ -246,8 +246,8 @@ func (c contrast) conflicts() []string { return slices.Concat(c.other, c.relabel
 
 func (c contrast) all() []string { return slices.Concat(c.other, c.relabeled, c.lacking) }
 
-// maxTraitsShown limits the values that describe a candidate, and maxTraitLength each of them.
-const maxTraitsShown, maxTraitLength = 5, 80
+// maxTraitsShown limits the values that describe a candidate, maxContentsShown those from one document, and maxTraitLength each.
+const maxTraitsShown, maxContentsShown, maxTraitLength = 5, 3, 80
 
 // describeTraits returns the values that help a user to recognize a resource, those that differ first.
 func (m *matcher) describeTraits(live scalars, differences []string) (out []string) {
@@ -271,6 +271,32 @@ func (m *matcher) describeTraits(live scalars, differences []string) (out []stri
 			out = append(out, name+" = (sensitive value)")
 		} else {
 			out = append(out, fmt.Sprintf("%s = %.*q", name, maxTraitLength, live[name]))
+		}
+	}
+	return out
+}
+
+// tellingDocuments are the structured arguments whose values show whose a resource is. Others, such as the environment of a
+// function, may have secrets that no plan marks.
+var tellingDocuments = []string{"assume_role_policy", "condition", "policy", "vpc"}
+
+// describeContents returns the values of those arguments that a resource has and the configuration lacks.
+func (m *matcher) describeContents(i *instance, l lookalike) (out []string) {
+	for _, name := range tellingDocuments {
+		isSensitive := slices.ContainsFunc(i.sensitiveScalars(), func(path string) bool { return strings.HasPrefix(path+".", name+".") })
+		planned := leavesOf(i.request.config[name])
+		if isSensitive || m.view.sensitive[name] || len(planned.containing(unknownLeaf)) > 0 {
+			continue
+		}
+		var texts []string
+		for path, added := range leavesOf(l.found.State[name]).without(planned) {
+			if !strings.HasSuffix(path, "#") && (slices.Contains(l.differences, name) || path == ".vpc_id") {
+				texts = append(texts, added...)
+			}
+		}
+		texts = upstream.Distinct(slices.Sorted(slices.Values(texts)))
+		for _, text := range texts[:min(len(texts), maxContentsShown)] {
+			out = append(out, fmt.Sprintf("%s has %.*q", name, maxTraitLength, text))
 		}
 	}
 	return out

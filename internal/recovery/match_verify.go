@@ -1,8 +1,11 @@
 package recovery
 
 import (
+	"cmp"
 	"context"
 	"slices"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 )
 
 // This file withdraws an inferred match that later evidence contradicts. It was made while other arguments were unknown.
@@ -112,7 +115,35 @@ func (m *matcher) misfit(i *instance, _ *referral) string {
 	if len(differences) > 0 {
 		return "that differs from the configuration in " + enumerate(differences)
 	}
+	for _, argument := range i.restored.changes {
+		if source := m.bypassed(use{i, argument}); source != nil {
+			return "its " + argument + " does not refer to " + source.name + ", and so it may be another's"
+		}
+	}
 	return ""
+}
+
+// bypassed returns an identified instance that an argument is configured with, if the live value has none of those. A key
+// that it has does not count, because deployments share keys.
+func (m *matcher) bypassed(u use) (missing *instance) {
+	planned, live := u.planned(), leavesOf(u.instance.found.State[u.argument])
+	if len(live) == 0 || len(m.sourcesOf(u)) == 0 {
+		return nil
+	}
+	for _, source := range m.planned {
+		value := m.liveValue(source.name)
+		if value == nil || !m.mayUse(u, source) {
+			continue
+		}
+		switch names := discovery.NamesOf(source.Address.Type, value); {
+		case !planned.mentions(names):
+		case !live.mentions(names):
+			missing = cmp.Or(missing, source)
+		case !isKey(source):
+			return nil
+		}
+	}
+	return missing
 }
 
 // dissent returns a clause if an identified resource speaks against an instance's, and otherwise "".

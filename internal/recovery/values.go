@@ -4,6 +4,7 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -127,6 +128,18 @@ func (l leaves) equal(other leaves) bool { return len(l.without(other))+len(othe
 func (l leaves) containing(parts ...string) leaves {
 	return l.filter(func(_, text string) bool {
 		return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(text, part) })
+	})
+}
+
+// mentions reports whether any leaf has one of some names, other than as a part of a longer name.
+func (l leaves) mentions(names []string) bool {
+	return slices.ContainsFunc(names, func(name string) bool {
+		containing := l.containing(name)
+		if len(containing) == 0 {
+			return false
+		}
+		whole := regexp.MustCompile(`(^|[^\w-])` + regexp.QuoteMeta(name) + `($|[^\w-])`)
+		return len(containing.filter(func(_, text string) bool { return whole.MatchString(text) })) > 0
 	})
 }
 

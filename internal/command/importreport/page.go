@@ -25,7 +25,7 @@ func (r *Report) Page() htmlreport.Page {
 			"configurations with -exclude-state."}
 	}
 	page.Warnings = append(page.Warnings, r.Warnings...)
-	if r.NextPlan != nil && len(r.NextPlan.Errors) > 0 {
+	if r.NextPlan != nil {
 		page.Warnings = append(page.Warnings, r.NextPlan.Describe("After the import, the next plan"))
 	}
 	for _, d := range r.Decisions {
@@ -59,8 +59,13 @@ func row(i recovery.Instance) htmlreport.Row {
 	m := i.Match
 	if m != nil {
 		out.Notes = []htmlreport.Note{{Text: m.Evidence}, {Label: "No import block", Text: m.NoBlock}}
+		if isProposal(i) && m.Decision != i.Address {
+			out.Notes[0].Label = "If the decision is right"
+		} else if m.Status == recovery.StatusUnknown {
+			out.Notes = append(out.Notes, htmlreport.Note{Label: "Waits for", Text: i.FollowsFrom})
+		}
 	}
-	out.Notes = append(out.Notes, htmlreport.Note{Label: "Drift", Text: drift(i)})
+	out.Notes = append(out.Notes, htmlreport.Note{Label: "Change", Text: drift(i)})
 	switch {
 	case m == nil || m.IsSettled() && m.NoBlock == "":
 		out.Notes = append(out.Notes, htmlreport.Note{Text: sentences(i.Reason, i.Consequence)})
@@ -68,6 +73,9 @@ func row(i recovery.Instance) htmlreport.Row {
 			out.Notes = append(out.Notes, htmlreport.Note{Label: "Choice", Text: choice})
 		}
 	case !m.IsSettled() && !isProposal(i):
+		if len(m.Candidates) > 0 {
+			out.Notes = append(out.Notes, htmlreport.Note{Text: "A candidate may be another's. Add at most one block, and only if you are sure."})
+		}
 		for _, c := range m.Candidates {
 			out.Notes = append(out.Notes, htmlreport.Note{Label: "Candidate", Text: sentences(c.ID+".", describe(c)), Code: code(i, c.Target)})
 		}

@@ -171,5 +171,6 @@ func TestPageHasEachInstanceOnce(t *testing.T) {
 		t.Fatalf("%d rows, %v", rows, err)
 	}
 	text, _ := os.ReadFile(path)
-	inOrder(t, string(text), "does not prove ownership", "aws_c.replaced", "If vpc-1", "to = aws_vpc.main", "vol-2", "aws_a.plain")
+	inOrder(t, string(text), "does not prove ownership", "aws_c.replaced", "If vpc-1", "to = aws_vpc.main",
+		"If the decision is right", "Add at most one block", "vol-2", "aws_a.plain")
 }

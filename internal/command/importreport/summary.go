@@ -25,7 +25,7 @@ var classes = []htmlreport.Class{
 	{Name: accepted, Help: "proposed, and taken with -accept-proposals", Tone: htmlreport.Good},
 	{Name: string(recovery.StatusProposed), Help: "one resource fits, and you decide", Tone: htmlreport.Caution},
 	{Name: string(recovery.StatusAmbiguous), Help: "nothing shows which resource is meant", Tone: htmlreport.Caution},
-	{Name: string(recovery.StatusAbsent), Help: "no resource fits and is free to import", Tone: htmlreport.Bad},
+	{Name: string(recovery.StatusAbsent), Help: "none fits, or another owner has it", Tone: htmlreport.Bad},
 	{Name: string(recovery.StatusUnknown), Help: "could not be searched for", Tone: htmlreport.Bad},
 	{Name: blocked, Help: "found, but an import block would not keep it", Tone: htmlreport.Bad},
 	{Name: string(recovery.Missing), Help: "of another provider, and not restored", Tone: htmlreport.Bad},

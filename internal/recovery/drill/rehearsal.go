@@ -42,7 +42,7 @@ const (
 var statusClasses = []htmlreport.Class{
 	{Name: string(recovery.StatusProposed), Help: "would come back after a decision", Tone: htmlreport.Caution},
 	{Name: string(recovery.StatusAmbiguous), Help: "nothing shows which resource is meant", Tone: htmlreport.Caution},
-	{Name: string(recovery.StatusAbsent), Help: "no resource fits and is free to import", Tone: htmlreport.Bad},
+	{Name: string(recovery.StatusAbsent), Help: "none fits, or another owner has it", Tone: htmlreport.Bad},
 	{Name: string(recovery.StatusUnknown), Help: "could not be searched for", Tone: htmlreport.Bad},
 }
 

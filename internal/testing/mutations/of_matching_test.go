@@ -3,9 +3,15 @@ package mutations
 var ofMatching = []mutation{
 	{
 		breaks: "import: a private zone of any VPC is identified by its name", file: "internal/recovery/aws_match.go",
-		old: `return slices.Contains(configured[".vpc_id"], vpc)`,
-		new: `return vpc != ""`,
-		dir: "internal/recovery", tests: []string{"TestPrivateZoneIsIdentifiedByItsNameInItsVPC"},
+		old: `slices.Equal(vpcsOf(configured), vpcsOf(live))`,
+		new: `len(vpcsOf(live)) > 0`,
+		dir: "internal/recovery", tests: []string{"TestPrivateZone"},
+	},
+	{
+		breaks: "import: a referenced resource that refers to another deployment's is identified", file: "internal/recovery/match_verify.go",
+		old: `if source := m.bypassed(use{i, argument}); source != nil {`,
+		new: `if source := m.bypassed(use{i, argument}); source != nil && argument == "" {`,
+		dir: "internal/recovery", tests: []string{"TestReferencedResourceThatRefersElsewhereMayBeAnothers"},
 	},
 	{
 		breaks: "import: a block with only a parent takes whatever is in there", file: "internal/recovery/match_fit.go",
