@@ -260,7 +260,8 @@ func (m *matcher) referents(i *instance) (parent, other *instance) {
 		for _, path := range slices.Sorted(maps.Keys(planned)) {
 			for _, text := range planned[path] {
 				for _, source := range m.view.named[text] {
-					if !m.mayUse(u, source) || isSharedByAll(source) {
+					// A name may be equal by chance. An ID is not, and may have come through a data source or another resource.
+					if !m.mayUse(u, source) && !anyEC2ID.MatchString(text) && !isARN(text) || isSharedByAll(source) {
 						continue
 					}
 					if i.request.config[allTags] == nil || parentArgument.MatchString(argument) {

@@ -293,6 +293,16 @@ func TestResourceInItsPlaceMayBeAnotherTeams(t *testing.T) {
 	}
 }
 
+func TestParentMayBeNamedThroughAnotherResource(t *testing.T) {
+	p := untaggedProject(t)
+	vpc := p.inKnownVPC()
+	p.declare("aws_subnet.s", "vpc_id = aws_vpc.main.id", `cidr_block = "10.0.0.0/24"`)
+	p.declare("aws_route_table.rt", "vpc_id = aws_subnet.s.vpc_id", `tags = { Name = "ours" }`)
+	subnet := p.add("aws_subnet", nil, vpc, "cidr_block=10.0.0.0/24")
+	table := p.add("aws_route_table", named("ours"), vpc)
+	p.rebuildState().has("aws_subnet.s", subnet, "aws_route_table.rt", table)
+}
+
 func TestASharedKeyIsNoParent(t *testing.T) {
 	p := untaggedProject(t).declare("aws_ebs_volume.v", `availability_zone = "a"`, "kms_key_id = aws_kms_key.k.id", `tags = { Name = "data" }`)
 	key := p.aliased(map[string]string{"Env": "prod"}, "description=prod")
