@@ -333,6 +333,7 @@ func TestAKeyDoesNotHideAnotherReference(t *testing.T) {
 
 func TestRuleOfASharedListener(t *testing.T) {
 	t.Parallel()
+	const theirs = `{"host_header":{"values":["theirs"]},"http_header":{"values":["secret"]}}`
 	for name, c := range map[string]struct {
 		forwards  bool
 		condition string
@@ -340,7 +341,7 @@ func TestRuleOfASharedListener(t *testing.T) {
 	}{
 		"to our target group":    {forwards: true, condition: "ours", want: StatusIdentified},
 		"with a fixed response":  {condition: "ours", want: StatusProposed},
-		"with another condition": {forwards: true, condition: "theirs", want: StatusAbsent},
+		"with another condition": {forwards: true, condition: theirs, want: StatusAbsent},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := untaggedProject(t).declare("aws_lb_target_group.web", `name = "prod"`)
@@ -352,8 +353,8 @@ func TestRuleOfASharedListener(t *testing.T) {
 			p.add("aws_lb_listener_rule", nil, "listener_arn=shared", "priority=7", "condition="+c.condition, "action="+action)
 			if m := p.rebuildState().instance("aws_lb_listener_rule.r").Match; m.Status != c.want {
 				t.Errorf("got %+v, want %s", m, c.want)
-			} else if c.want == StatusAbsent && !slices.Contains(m.Candidates[0].Traits, `condition has "theirs"`) {
-				t.Errorf("the other condition is not shown: %+v", m)
+			} else if c.want == StatusAbsent && !slices.Equal(m.Candidates[0].Traits, []string{`priority = "7"`, `condition has "theirs"`}) {
+				t.Errorf("got %q, want the host and no header", m.Candidates[0].Traits)
 			}
 		})
 	}

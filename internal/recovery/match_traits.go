@@ -276,11 +276,14 @@ func (m *matcher) describeTraits(live scalars, differences []string) (out []stri
 	return out
 }
 
-// tellingDocuments are the structured arguments whose values show whose a resource is. Others, such as the environment of a
-// function, may have secrets that no plan marks.
-var tellingDocuments = []string{"assume_role_policy", "condition", "policy", "vpc"}
+// tellingDocuments are the structured arguments that show whose a resource is, at a tellingPath. Other paths, such as an HTTP
+// header or the condition of a policy, may have secrets that no plan marks.
+var (
+	tellingDocuments = []string{"assume_role_policy", "condition", "policy", "vpc"}
+	tellingPath      = regexp.MustCompile(`^\.((host_header|path_pattern)\.values|Statement\.(Resource|Principal\.AWS)|vpc_id)$`)
+)
 
-// describeContents returns the values of those arguments that a resource has and the configuration lacks.
+// describeContents returns the values at those paths that a resource has and the configuration lacks.
 func (m *matcher) describeContents(i *instance, l lookalike) (out []string) {
 	for _, name := range tellingDocuments {
 		isSensitive := slices.ContainsFunc(i.sensitiveScalars(), func(path string) bool { return strings.HasPrefix(path+".", name+".") })
@@ -290,7 +293,7 @@ func (m *matcher) describeContents(i *instance, l lookalike) (out []string) {
 		}
 		var texts []string
 		for path, added := range leavesOf(l.found.State[name]).without(planned) {
-			if !strings.HasSuffix(path, "#") && (slices.Contains(l.differences, name) || path == ".vpc_id") {
+			if tellingPath.MatchString(path) && (slices.Contains(l.differences, name) || path == ".vpc_id") {
 				texts = append(texts, added...)
 			}
 		}
