@@ -151,8 +151,9 @@ func (r *importRoute) planByBlocks(ctx context.Context, flags []string) error {
 	if err := os.Rename(file, filepath.Join(r.logs, fmt.Sprintf("%02d-%s", r.steps, blocksFile))); err != nil {
 		return err
 	}
+	predict := func() step { return r.runImport(ctx, "import prediction", append(flags, "-json")) }
 	if planned.err != nil {
-		if r.imports.blocksPlan = "fails"; printed.err == nil && len(r.listed) == 0 {
+		if r.imports.blocksPlan = "fails"; !predictsFailure(predict()) {
 			return planned.err
 		}
 		r.notes = append(r.notes, planned.err.Error())
@@ -161,7 +162,7 @@ func (r *importRoute) planByBlocks(ctx context.Context, flags []string) error {
 	var predicted importReport
 	if len(comparePlans(r.before.plan, withoutImports(planned.plan))) > 0 {
 		var err error
-		if predicted, err = parseImport(r.runImport(ctx, "import prediction", append(flags, "-json"))); err != nil {
+		if predicted, err = parseImport(predict()); err != nil {
 			return err
 		}
 	}

@@ -69,6 +69,16 @@ func parseImport(s step) (importReport, error) {
 	return parsed, nil
 }
 
+// predictsFailure reports whether the output of import -json has errors of the next plan.
+func predictsFailure(s step) bool {
+	var document struct {
+		Import struct {
+			NextPlan struct{ Errors []string } `json:"next_plan"`
+		}
+	}
+	return decodeOutput(s.output, &document) == nil && len(document.Import.NextPlan.Errors) > 0
+}
+
 func (r importReport) count(status string) (n int) {
 	for _, entry := range r {
 		if entry.Match.Status == status {
@@ -192,11 +202,11 @@ func withoutImports(p plan) plan {
 }
 
 // checkBlocksPlan compares the plan by import blocks with the plan before the loss. An import cannot read every argument, so
-// it may update in place what the report predicts, and create what exists only in a state. If import has exited with 0, nothing
-// else may differ.
+// it may update in place what the report predicts, and create what exists only in a state. If import has exited with 0, only
+// a value that it reports as missing may differ besides.
 func (r *result) checkBlocksPlan(lost state, before, after plan, predicted importReport, succeeded bool) {
 	after = withoutImports(after)
-	var different, unpredicted []string
+	var different, unpredicted, lostValues []string
 	for _, address := range sortedKeys(before, after) {
 		was, is, entry := before[address], after[address], predicted[address]
 		text := fmt.Sprintf("%s: %s (before: %s)", address, cmp.Or(is.describe(), "no change"), cmp.Or(was.describe(), "no change"))
@@ -211,20 +221,22 @@ func (r *result) checkBlocksPlan(lost state, before, after plan, predicted impor
 		case is.Action == "read", is.Action == "create" && entry.Outcome == instanceHarmless,
 			is.Action == "create" && lost[address].id == "" && !lost[address].aws && entry.Action == is.Action:
 			r.notes = append(r.notes, "plan by blocks, no effect on AWS: "+text)
+		case is.Action == "create" && entry.Outcome == instanceMissing && !lost[address].aws:
+			lostValues = append(lostValues, text)
 		default:
 			different = append(different, text)
 		}
 	}
 	r.imports.unpredicted = len(unpredicted)
 	r.fail("plan by blocks: updates that import did not predict", unpredicted)
-	if r.imports.blocksPlan = "same"; len(different) > 0 {
+	if r.imports.blocksPlan = "same"; len(different)+len(lostValues) > 0 {
 		r.imports.blocksPlan = "differs"
 	}
 	if succeeded {
 		r.fail("plan by blocks: differs from the plan before the loss", different)
-		return
+		different = nil
 	}
-	for _, text := range different {
+	for _, text := range append(different, lostValues...) {
 		r.notes = append(r.notes, "plan by blocks: "+text)
 	}
 }

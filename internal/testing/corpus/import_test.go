@@ -91,7 +91,8 @@ func TestScoreAlone(t *testing.T) {
 }
 
 func TestCheckBlocksPlan(t *testing.T) {
-	lost := state{"a": {id: "1", aws: true}, "local": {}}
+	lost := state{"a": {id: "1", aws: true}, "local": {}, "random": {id: "x"}}
+	lostEntry := importEntry{reportEntry: reportEntry{Outcome: instanceMissing}}
 	drift, create := plan{"a": update("policy")}, change{Action: "create"}
 	for name, c := range map[string]struct {
 		before, after    plan
@@ -108,11 +109,13 @@ func TestCheckBlocksPlan(t *testing.T) {
 		"duplicate":          {nil, plan{"a": create}, importEntry{Action: "create"}, true, "differs", failed, 0},
 		"replacement":        {nil, plan{"a": {Action: "replace"}}, importEntry{}, true, "differs", failed, 0},
 		"left to the user":   {nil, plan{"a": create}, importEntry{}, false, "differs", whole, 0},
+		"reported as lost":   {nil, plan{"random": create}, lostEntry, true, "differs", whole, 0},
+		"lost resource":      {nil, plan{"a": create}, lostEntry, true, "differs", failed, 0},
 		"only in a state":    {nil, plan{"local": create}, importEntry{Action: "create"}, true, "same", whole, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var r result
-			r.checkBlocksPlan(lost, c.before, c.after, importReport{"a": c.predicted, "local": c.predicted}, c.succeeded)
+			r.checkBlocksPlan(lost, c.before, c.after, importReport{"a": c.predicted, "local": c.predicted, "random": c.predicted}, c.succeeded)
 			equal(t, []any{r.imports.blocksPlan, r.outcome(), r.imports.updates}, []any{c.verdict, c.outcome, c.updates})
 		})
 	}

@@ -63,7 +63,7 @@ func parseOutput(output []byte) step {
 					s.outputs[name] = output.Value
 				}
 			}
-		case message.Type == "planned_change":
+		case message.Type == "planned_change" && message.Change.Action != "open": // Only OpenTofu lists ephemeral resources.
 			s.plan[message.Change.Resource.Addr] = change{Action: message.Change.Action}
 		}
 	}
