@@ -63,6 +63,16 @@ func (f *Resource) ImportIdentity() map[string]string {
 	return i
 }
 
+// HasIdentityOf reports whether f has the attributes of the identity that other was read by.
+func (f *Resource) HasIdentityOf(other *Resource) bool {
+	for name := range other.ImportIdentity() {
+		if !slices.Equal(f.State[name], other.State[name]) {
+			return false
+		}
+	}
+	return f.State.ID() == other.State.ID()
+}
+
 // Schema returns what the provider declares about a type.
 func (r *Resolver) Schema(ctx context.Context, typeName string) (awstypes.Schema, error) {
 	schemas := r.Provider.Schemas

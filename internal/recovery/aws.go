@@ -23,6 +23,7 @@ type awsSession struct {
 	*awsServer
 	finder
 	config           upstream.Object
+	cliVersion       string
 	connect          func() (*awsclient.Session, error)
 	excluded         tagrules.Exclusions
 	ignoresOwnership bool
@@ -36,7 +37,7 @@ type awsSession struct {
 }
 
 func (a *awsServer) newSession(ctx context.Context, config upstream.Object, cliVersion string) (session, error) {
-	s := &awsSession{awsServer: a, finder: finder{run: a.run}, config: config}
+	s := &awsSession{awsServer: a, finder: finder{run: a.run}, config: config, cliVersion: cliVersion}
 	all, err := a.first.Schemas.Load()
 	if err != nil {
 		return nil, err

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
@@ -247,26 +246,6 @@ func (s *awsSession) allTags(ctx context.Context, i *instance, all []*discovery.
 
 func (s *awsSession) isManagedByAWS(ctx context.Context, i *instance, f *found) (bool, error) {
 	return s.IsManagedByAWS(ctx, s.query(ctx, i, i.trusted), f.Resource)
-}
-
-func (s *awsSession) target(i *instance, f *found) Target {
-	typeName, region, id := i.Address.Type, s.RegionOf(i.trusted), f.CommandID()
-	switch typeName { // these are read in another way than they are imported
-	case defaultRouteTable:
-		id = f.State.GetString("vpc_id")
-	case "aws_iam_user_group_membership":
-		id = strings.Join(append([]string{f.State.GetString("user")}, upstream.AsStrings(f.State["groups"])...), "/")
-	}
-	if id != "" {
-		return Target{ImportID: s.RegionalID(typeName, id, region)}
-	}
-	identity := f.ImportIdentity()
-	if len(identity) == 0 {
-		return Target{}
-	} else if region != "" {
-		identity["region"] = region
-	}
-	return Target{Identity: identity}
 }
 
 // findUnlisted looks for the instance's tags among all resources that it may be, because the tagging API lags and omits

@@ -2,6 +2,7 @@ package recovery
 
 import (
 	"maps"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -506,13 +507,45 @@ func TestResourceIsNotAbsentIfARandomValueIsHidden(t *testing.T) {
 	p.rebuildState().is("aws_vpc.v", StatusUnknown)
 }
 
+// forImportBlocks accepts the proposals, and writes no state.
+func (p *project) forImportBlocks() *recovered {
+	p.t.Helper()
+	out := p.newRecovered()
+	p.Matching = &Matching{AcceptProposals: true, ForImportBlocks: true}
+	p.CLI, p.Environment = p.cli.In(p.write()), fakeaws.Environment{Account: p.aws, Bare: true}
+	out.result, out.err = Run(p.t.Context(), p.Options)
+	p.check(out.err)
+	return out
+}
+
+func TestImportBlockHasAnIdentityOnlyIfTheCLIAcceptsOne(t *testing.T) {
+	identity := Target{Identity: map[string]string{"widget_id": "w1", "name": "a"}}
+	for _, c := range []struct {
+		version, typeName string
+		want              Target
+	}{
+		{"1.12.0-beta1", "aws_future_widget_part", identity},
+		{"1.15.5", "aws_future_widget_link", identity},
+		{"1.11.5", "aws_future_widget_part", Target{ImportID: "w1+a"}},
+		{"1.9.1", "aws_future_widget_link", Target{}},
+	} {
+		t.Run(c.version, func(t *testing.T) {
+			p := untaggedProject(t).declare(c.typeName+".x", `widget_id = "w1"`, `name = "a"`)
+			p.cli.Version = c.version
+			p.add("aws_future_widget", nil)
+			p.add(c.typeName, nil, "widget_id=w1", "name=a")
+			got := p.forImportBlocks().instance(c.typeName + ".x")
+			if !reflect.DeepEqual(got.Match.Target, c.want) || got.IsOpen() != c.want.isZero() {
+				t.Errorf("got %+v, want %+v", got.Match, c.want)
+			}
+		})
+	}
+}
+
 func TestNoImportBlockLeadsToAReplacementForALostValue(t *testing.T) {
 	p := untaggedProject(t)
 	p.randomBuckets()
-	p.Matching = &Matching{AcceptProposals: true, ForImportBlocks: true}
-	p.CLI, p.Environment = p.cli.In(p.write()), fakeaws.Environment{Account: p.aws, Bare: true}
-	result, err := Run(t.Context(), p.Options)
-	p.check(err)
+	result := p.forImportBlocks().result
 	if got := result.NextPlan.Actions; !maps.Equal(got, map[Action]int{Create: 3}) {
 		t.Errorf("the next plan is %v, but has no import block", got)
 	}

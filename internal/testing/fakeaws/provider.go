@@ -157,7 +157,7 @@ func (p Provider) importState(in *tfplugin5.ImportResourceState_Request, b *tfpl
 	values, id := NullAttributes(b), fakeImportID(in)
 	if err := p.ReadErrors["import "+in.TypeName]; err != nil {
 		return &tfplugin5.ImportResourceState_Response{Diagnostics: errorDiagnostics(err)}
-	} else if !strings.Contains(id, Types[in.TypeName].idSeparator) {
+	} else if t := Types[in.TypeName]; !strings.Contains(id, t.idSeparator) || t.onlyByIdentity && in.Id != "" {
 		return &tfplugin5.ImportResourceState_Response{Diagnostics: errorDiagnostics(fmt.Errorf("unexpected format for ID (%q)", id))}
 	}
 	if before, region, ok := strings.Cut(id, "@"); ok && !Types[in.TypeName].global {

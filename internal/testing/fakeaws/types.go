@@ -41,6 +41,8 @@ type Type struct {
 	arnName string
 	// idSeparator is a character without which the import rejects an ID.
 	idSeparator string
+	// onlyByIdentity is set if the import rejects the id attribute.
+	onlyByIdentity bool
 	// identity lists the attributes of its identity schema, and list the arguments of its list resource.
 	identity, list string
 }
@@ -166,6 +168,10 @@ var Types = map[string]Type{
 	"aws_future_widget_part": {
 		attributes: "widget_id:required,replace name:required,replace value", id: "{widget_id}+{name}",
 		identity: "widget_id name region", Untaggable: true,
+	},
+	"aws_future_widget_link": {
+		attributes: "widget_id:required,replace name:required,replace", id: "{widget_id}+{name}",
+		identity: "widget_id name region", Untaggable: true, onlyByIdentity: true,
 	},
 	"aws_future_widget_token": {
 		attributes: "widget_id:required,replace name:required", id: "t{n}",

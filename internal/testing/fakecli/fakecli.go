@@ -29,6 +29,8 @@ type CLI struct {
 	Subcommands map[string]func(context.Context, tfcli.Command) ([]byte, error)
 	// Failures makes plans fail at resource and data blocks of the root module, such as "data.x.y", with these errors.
 	Failures map[string]string
+	// Version is what providers are told.
+	Version string
 
 	mu    sync.Mutex
 	calls []string

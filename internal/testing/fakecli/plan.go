@@ -30,7 +30,7 @@ func (f *CLI) WithPlans() *CLI {
 	}
 	f.Subcommands["providers"] = func(context.Context, tfcli.Command) ([]byte, error) { return []byte("{}"), nil }
 	f.Subcommands["plan"] = func(ctx context.Context, c tfcli.Command) ([]byte, error) {
-		p := &planner{stored: map[string]json.RawMessage{}, last: map[string]answer{}, failures: f.Failures}
+		p := &planner{stored: map[string]json.RawMessage{}, last: map[string]answer{}, failures: f.Failures, version: f.Version}
 		if err := p.plan(ctx, c); err != nil {
 			line, _ := json.Marshal(map[string]any{"diagnostic": map[string]string{"severity": "error", "summary": err.Error()}})
 			return line, Failure("")
@@ -51,7 +51,8 @@ type answer struct {
 
 // planner is one plan.
 type planner struct {
-	aws *awsClient
+	aws     *awsClient
+	version string
 	// stored has the attributes in the state, and values the planned values, both by address.
 	stored  map[string]json.RawMessage
 	values  map[string]cty.Value
@@ -90,7 +91,7 @@ func (p *planner) plan(ctx context.Context, c tfcli.Command) error {
 	}
 	e := configuration.Evaluate(tree, configuration.Options{Values: values})
 	p.fail(tree)
-	if p.aws, err = connect(ctx, Getenv(c, "TF_REATTACH_PROVIDERS"), e.Root()); err != nil {
+	if p.aws, err = connect(ctx, Getenv(c, "TF_REATTACH_PROVIDERS"), p.version, e.Root()); err != nil {
 		return err
 	}
 	defer p.aws.close()

@@ -23,7 +23,7 @@ type awsClient struct {
 	schemas *tfplugin5.GetProviderSchema_Response
 }
 
-func connect(ctx context.Context, reattach string, root *configuration.Instance) (*awsClient, error) {
+func connect(ctx context.Context, reattach, version string, root *configuration.Instance) (*awsClient, error) {
 	var providers map[string]struct{ Addr struct{ String string } }
 	if err := json.Unmarshal([]byte(reattach), &providers); err != nil {
 		return nil, err
@@ -33,7 +33,7 @@ func connect(ctx context.Context, reattach string, root *configuration.Instance)
 		return nil, err
 	}
 	c := &awsClient{conn: conn, schemas: &tfplugin5.GetProviderSchema_Response{}}
-	if err := c.configure(ctx, root); err != nil {
+	if err := c.configure(ctx, version, root); err != nil {
 		c.close()
 		return nil, err
 	}
@@ -57,7 +57,7 @@ func encode(v cty.Value) *tfplugin5.DynamicValue {
 	return &tfplugin5.DynamicValue{Msgpack: raw}
 }
 
-func (c *awsClient) configure(ctx context.Context, root *configuration.Instance) error {
+func (c *awsClient) configure(ctx context.Context, version string, root *configuration.Instance) error {
 	if err := c.call(ctx, "GetSchema", &tfplugin5.GetProviderSchema_Request{}, c.schemas); err != nil {
 		return err
 	}
@@ -70,7 +70,8 @@ func (c *awsClient) configure(ctx context.Context, root *configuration.Instance)
 	if err != nil {
 		return err
 	}
-	return c.call(ctx, "Configure", &tfplugin5.Configure_Request{Config: encode(config)}, &tfplugin5.Configure_Response{})
+	in := &tfplugin5.Configure_Request{TerraformVersion: version, Config: encode(config)}
+	return c.call(ctx, "Configure", in, &tfplugin5.Configure_Response{})
 }
 
 // plan completes the change of an instance. stored is nil if it is not in the state.

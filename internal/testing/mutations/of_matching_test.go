@@ -2,6 +2,12 @@ package mutations
 
 var ofMatching = []mutation{
 	{
+		breaks: "import: a block has an identity that the CLI rejects", file: "internal/recovery/aws_target.go",
+		old: `case !importsByIdentity(s.cliVersion):`,
+		new: `case s.cliVersion == "":`,
+		dir: "internal/recovery", tests: []string{"TestImportBlockHasAnIdentityOnlyIfTheCLIAcceptsOne"},
+	},
+	{
 		breaks: "import: a private zone of any VPC is identified by its name", file: "internal/recovery/aws_match.go",
 		old: `slices.Equal(vpcsOf(configured), vpcsOf(live))`,
 		new: `len(vpcsOf(live)) > 0`,
