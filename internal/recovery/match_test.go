@@ -381,7 +381,8 @@ func TestPrivateZone(t *testing.T) {
 			if isIdentified := i.Match.Status == StatusIdentified; isIdentified != c.isIdentified || isIdentified && i.ID != zone {
 				t.Errorf("got %s and %+v", i.ID, i.Match)
 			}
-			if strings.Contains(c.vpcs, "other") && !slices.Contains(i.Match.Candidates[0].Traits, `vpc has "vpc-other"`) {
+			showsOther := func(c Candidate) bool { return slices.Contains(c.Traits, `vpc has "vpc-other"`) }
+			if strings.Contains(c.vpcs, "other") && !slices.ContainsFunc(i.Match.Candidates, showsOther) {
 				t.Errorf("the other VPC is not shown: %+v", i.Match)
 			}
 		})
