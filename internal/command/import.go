@@ -96,6 +96,7 @@ func (c *importCommand) run(ctx context.Context, in *invocation) (int, error) {
 // report prints the blocks, the summary and the next steps, and writes the page.
 func (c *importCommand) report(in *invocation, out *rebuilt, next recoverySteps) (int, error) {
 	report := importreport.New(out.Result, c.stateOut != "")
+	report.StateLocation = out.Backend.Location
 	steps := importSteps{recoverySteps: next, report: report, out: out}
 	steps.blocks, steps.saved = blocksFile(in)
 	out.Steps, in.result = steps.all(), out
@@ -119,7 +120,7 @@ func (c *importCommand) report(in *invocation, out *rebuilt, next recoverySteps)
 
 // importSummary has the counts, the replacements, what is left to the user, and the next plan.
 func importSummary(r *importreport.Report, lines diagnostics.Commands) string {
-	parts := append([]string{r.Headline()}, r.Replacements()...)
+	parts := slices.Concat([]string{r.Headline()}, r.Scope(), r.Replacements())
 	followers, folded := r.Followers()
 	parts = append(parts, r.Open(followers, folded)...)
 	parts = append(parts, explainOutcomes(r.Others(), followers, folded, lines)...)

@@ -122,3 +122,17 @@ func TestStepsOfImport(t *testing.T) {
 		}
 	}
 }
+
+func TestImportNamesTheDeployment(t *testing.T) {
+	enter(t, nil)
+	out := matched(recovery.StatusIdentified)
+	out.Searched, out.Backend.Location = []recovery.Place{{Account: "111", Region: "eu-west-1"}}, "s3://states/env:/qa/shop"
+	_, errs := reportImport(t, io.Discard, out, "-html", "page.html")
+	page, err := os.ReadFile("page.html")
+	noErrors(t, err)
+	for _, text := range []string{errs, string(page)} {
+		if !strings.Contains(text, "Searched the account 111 in eu-west-1, for the state at s3://states/env:/qa/shop.") {
+			t.Error(text)
+		}
+	}
+}

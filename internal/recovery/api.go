@@ -196,7 +196,17 @@ type Result struct {
 	Plans int `json:"plans"`
 	// Accounts are the AWS accounts that were searched. It is nil if the result is complete, or one of them is not known.
 	Accounts []string `json:"-"`
+	// Searched is set only with Options.Matching. It lacks the places whose account is not known.
+	Searched []Place `json:"searched,omitempty"`
 }
+
+// Place is where resources were looked for.
+type Place struct {
+	Account string `json:"account"`
+	Region  string `json:"region"`
+}
+
+func (p Place) String() string { return place(p.Account, p.Region) }
 
 // Complete reports whether every instance came back whole.
 func (r *Result) Complete() bool { return !slices.ContainsFunc(r.Instances, Instance.NeedsAttention) }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -16,8 +17,11 @@ import (
 func (m *matcher) match(ctx context.Context) (*Result, error) {
 	m.isAccepting = m.Matching.AcceptProposals
 	result, err := m.settleAndFinish(ctx)
-	if err != nil || m.isAccepting || len(m.proposals) == 0 {
-		return result, err
+	if err != nil {
+		return nil, err
+	}
+	if result.Searched = m.places(); m.isAccepting || len(m.proposals) == 0 {
+		return result, nil
 	}
 	m.reopen()
 	supposed, err := m.settleAndFinish(ctx)
@@ -25,7 +29,22 @@ func (m *matcher) match(ctx context.Context) (*Result, error) {
 		return nil, fmt.Errorf("following the proposals: %w", err)
 	}
 	addProposals(result, supposed)
+	result.Searched = m.places()
 	return result, nil
+}
+
+// places returns the accounts and regions of the instances that the prior state lacks.
+func (m *matcher) places() []Place {
+	all := map[Place]bool{}
+	for _, i := range m.planned {
+		if i.kept || i.request == nil || len(unknownSettings(i.request.session.providerConfig())) > 0 {
+			continue
+		}
+		if account, region := i.searched(); account != "" {
+			all[Place{account, region}] = true
+		}
+	}
+	return slices.SortedFunc(maps.Keys(all), func(a, b Place) int { return strings.Compare(a.String(), b.String()) })
 }
 
 // addProposals completes the instances that are left out with what accepting the proposals has shown about them.

@@ -543,6 +543,14 @@ func TestImportBlockHasAnIdentityOnlyIfTheCLIAcceptsOne(t *testing.T) {
 	}
 }
 
+func TestSearchedPlacesAreReported(t *testing.T) {
+	p := untaggedProject(t).declare("aws_vpc.a").declare("aws_vpc.b").declare("aws_vpc.far", `region = "eu-west-1"`)
+	want := []Place{{fakeaws.AccountID, "eu-west-1"}, {fakeaws.AccountID, fakeaws.Region}}
+	if got := p.rebuildState().result.Searched; !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
 func TestNoImportBlockLeadsToAReplacementForALostValue(t *testing.T) {
 	p := untaggedProject(t)
 	p.randomBuckets()

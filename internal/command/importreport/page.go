@@ -20,13 +20,21 @@ func (r *Report) Page() htmlreport.Page {
 	page := htmlreport.Page{
 		Title: "Import", Heading: r.result(), Classes: classes, Groups: []*htmlreport.Group{replaced, decisions, problems, found, rest},
 	}
+	for _, text := range r.Scope() {
+		page.Intro = append(page.Intro, htmlreport.Note{Text: text})
+	}
 	if r.HasMatches() {
 		page.Warnings = []string{"A name does not prove ownership. Check the variables, and name the states of other " +
 			"configurations with -exclude-state."}
 	}
 	page.Warnings = append(page.Warnings, r.Warnings...)
 	if r.NextPlan != nil {
-		page.Warnings = append(page.Warnings, r.NextPlan.Describe("After the import, the next plan"))
+		next := r.NextPlan.Describe("After the import, the next plan")
+		if r.NextPlan.Actions[recovery.Replace]+r.NextPlan.Actions[recovery.Destroy]+len(r.NextPlan.Errors) > 0 {
+			page.Warnings = append(page.Warnings, next)
+		} else {
+			page.Intro = append(page.Intro, htmlreport.Note{Text: next})
+		}
 	}
 	for _, d := range r.Decisions {
 		group := &htmlreport.Group{Name: d.question(), Open: true, Uncounted: true, Rows: []htmlreport.Row{d.row()}}

@@ -15,6 +15,8 @@ type Report struct {
 	*recovery.Result
 	// Decisions are the proposals that have not been accepted, in the order in which to answer them.
 	Decisions []Decision
+	// StateLocation is the file or object of the selected workspace's state, if that is known.
+	StateLocation string
 
 	// inState is set if the settled instances go into a state, and so need no import blocks.
 	inState bool

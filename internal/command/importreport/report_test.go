@@ -174,3 +174,20 @@ func TestPageHasEachInstanceOnce(t *testing.T) {
 	inOrder(t, string(text), "does not prove ownership", "aws_c.replaced", "If vpc-1", "to = aws_vpc.main",
 		"If the decision is right", "Add at most one block", "vol-2", "aws_a.plain")
 }
+
+func TestPageWarnsOnlyOfAPlanThatHarms(t *testing.T) {
+	for name, c := range map[string]struct {
+		next      recovery.NextPlan
+		isWarning bool
+	}{
+		"updates":  {recovery.NextPlan{Actions: map[recovery.Action]int{recovery.Update: 1}}, false},
+		"replaces": {recovery.NextPlan{Actions: map[recovery.Action]int{recovery.Replace: 1}}, true},
+		"destroys": {recovery.NextPlan{Actions: map[recovery.Action]int{recovery.Destroy: 1}}, true},
+		"fails":    {recovery.NextPlan{Errors: []string{"no"}}, true},
+	} {
+		page := New(&recovery.Result{NextPlan: &c.next}, false).Page()
+		if len(page.Warnings)+len(page.Intro) != 1 || len(page.Warnings) == 1 != c.isWarning {
+			t.Errorf("%s: got the warnings %q and %v", name, page.Warnings, page.Intro)
+		}
+	}
+}

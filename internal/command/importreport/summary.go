@@ -92,6 +92,22 @@ func (r *Report) Headline() string {
 	return strings.Join(lines, "\n")
 }
 
+// Scope returns a section that shows which deployment was searched for, or none.
+func (r *Report) Scope() []string {
+	var places []string
+	for _, p := range r.Searched {
+		places = append(places, p.String())
+	}
+	if len(places) == 0 {
+		return nil
+	}
+	text := "Searched " + strings.Join(places, ", ")
+	if r.StateLocation != "" {
+		text += ", for the state at " + r.StateLocation
+	}
+	return []string{text + "."}
+}
+
 // Replacements returns a section with the resources that the next apply replaces, or none.
 func (r *Report) Replacements() []string {
 	return r.changes("The next apply REPLACES these resources. Unless you want that, correct the configuration "+
