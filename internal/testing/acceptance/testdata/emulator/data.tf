@@ -29,3 +29,19 @@ resource "aws_config_config_rule" "this" {
   }
   depends_on = [aws_config_configuration_recorder.this]
 }
+
+resource "aws_dynamodb_table" "limited" {
+  name         = "limited"
+  billing_mode = "PAY_PER_REQUEST"
+  hash_key     = "id"
+
+  attribute {
+    name = "id"
+    type = "S"
+  }
+
+  on_demand_throughput {
+    max_read_request_units  = 5
+    max_write_request_units = 2
+  }
+}
