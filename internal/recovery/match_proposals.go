@@ -138,7 +138,7 @@ func (m *matcher) isHopeless() func(*instance) bool {
 
 // judge returns the verdict on an instance without a proposal.
 func (m *matcher) judge(i *instance, a *assessment) *verdict {
-	v := &verdict{status: StatusAmbiguous, lookalikes: m.lookalikes(i, a), more: a.unread}
+	v := &verdict{status: StatusAmbiguous, lookalikes: m.lookalikes(i, a), more: a.unread, patterns: i.masked}
 	switch fits := m.freeFits(i, a); {
 	case len(i.waitsFor()) > 0 || errors.Is(a.err, discovery.ErrUnknownArgument):
 		return &verdict{status: StatusUnknown, problem: unknownArguments(i, i.trusted.UnknownAttributes())}

@@ -508,6 +508,19 @@ func TestResourceIsNotAbsentIfARandomValueIsHidden(t *testing.T) {
 	p.rebuildState().is("aws_vpc.v", StatusUnknown)
 }
 
+func TestChildIsNotAbsentIfItsParentHasAnUnsolvedRandomName(t *testing.T) {
+	p := untaggedProject(t).declare("random_pet.p", "length = 2", `separator = "-"`).
+		declare("aws_iam_role.r", `name = "app-${random_pet.p.id}"`).
+		declare("aws_iam_role_policy.p", "role = aws_iam_role.r.name", `name_prefix = "logs"`, `policy = "{}"`).
+		declare("aws_s3_bucket.gone", `bucket = "app-${random_pet.p.id}"`)
+	for _, role := range []string{"app-old-dog", "app-new-cat"} {
+		p.add("aws_iam_role", nil, "name="+role)
+		p.add("aws_iam_role_policy", nil, "role="+role, "name=logs1", "policy={}")
+	}
+	p.rebuildState().is("aws_iam_role.r", StatusAmbiguous, "app-old-dog", "app-new-cat").
+		is("aws_iam_role_policy.p", StatusUnknown).is("aws_s3_bucket.gone", StatusAbsent)
+}
+
 // forImportBlocks accepts the proposals, and writes no state.
 func (p *project) forImportBlocks() *recovered {
 	p.t.Helper()

@@ -22,6 +22,15 @@ type verdict struct {
 	more                 int
 	// byReferences is set if references leave a doubt, which no fit removes.
 	byReferences bool
+	// patterns are the arguments that were compared with any random value in the place of theirs.
+	patterns []string
+}
+
+// restsOnPlaceholder reports whether a search has found nothing because it took a placeholder for a real value. That happens
+// where one arrives through another resource, and shows once the placeholders are gone.
+func (v *verdict) restsOnPlaceholder(i *instance) bool {
+	return v.status == StatusAbsent && v.problem == nil && i.request != nil &&
+		slices.ContainsFunc(i.request.config.UnknownAttributes(), func(name string) bool { return !slices.Contains(v.patterns, name) })
 }
 
 func fromReferences(reason string, referred []lookalike) *verdict {
@@ -85,7 +94,7 @@ func (p *problem) status() Status {
 
 // verdictOn returns the verdict on an instance without a resource, if it is open.
 func (m *matcher) verdictOn(i *instance) *verdict {
-	if v := m.verdicts[i.name]; v != nil && v.status != "" && i.problem != nil && i.problem.isOpen {
+	if v := m.verdicts[i.name]; v != nil && v.status != "" && i.problem != nil && i.problem.isOpen && !v.restsOnPlaceholder(i) {
 		return v
 	}
 	return nil
