@@ -193,7 +193,7 @@ func (r *Resolver) candidatesOf(q Query, items []Item, complete bool) *Candidate
 	schema, _ := r.Provider.Schemas.Type(q.Type) // without it, Listed stays empty
 	for _, item := range items {
 		name := cmp.Or(DisplayID(item.ImportID), item.ARN)
-		if name == "" || seen[name] || item.Omitted {
+		if name == "" || seen[name] || item.Omitted || slices.Contains(r.Describe(q.Type).OfAWS, name) {
 			continue
 		}
 		seen[name] = true

@@ -89,7 +89,7 @@ func (p *realProvider) checkColumns(t *testing.T, row awstypes.Type) {
 		return name == "arn" || name == "id"
 	})...)
 	names = append(names, awstypes.Placeholders(row.TagARN)...)
-	names = slices.Concat(names, slices.Concat(row.Unique...), strings.Fields(listers[row.Name].scope+" "+listers[row.Name].needs))
+	names = slices.Concat(names, slices.Concat(row.Unique...), row.Consumes, strings.Fields(listers[row.Name].scope+" "+listers[row.Name].needs))
 	if m, ok := marksOfAWS[row.Name]; ok {
 		names = append(names, m.attribute)
 	}

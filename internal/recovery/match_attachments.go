@@ -20,7 +20,7 @@ import (
 func (m *matcher) followUnidentified(ctx context.Context, assessed map[*instance]*assessment) error {
 	pinned := m.onlyFits(assessed)
 	maps.DeleteFunc(pinned, func(i *instance, c compared) bool {
-		return m.confirmedAnchor(i, c.found) == nil || !assessed[i].isComplete
+		return m.confirmedAnchor(i, c.found) == nil || !assessed[i].isComplete || m.mayBeConsumers(i)
 	})
 	_, err := m.follow(ctx, func(ctx context.Context, i *instance) ([]mention, error) {
 		all, err := m.mentionsIn(ctx, i, func(user *instance) upstream.Object {
@@ -91,7 +91,8 @@ func (m *matcher) attachments(ctx context.Context, i *instance, a *assessment) (
 // isAttached reports whether an instance joins something to an identified instance.
 func (m *matcher) isAttached(i *instance) bool {
 	row := awstypes.Of(i.Address.Type)
-	return m.parentOf(i) != nil && row.StateID == "" && !row.IsSetting() // those are found whatever they are given
+	isAlwaysFound := row.StateID != "" || row.IsSetting() // whatever it is given
+	return m.parentOf(i) != nil && !isAlwaysFound && !m.mayBeConsumers(i)
 }
 
 // existsWith reports whether an untaggable instance has a resource, just as configured, if another instance is f.

@@ -4,15 +4,12 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
-	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
 // This file compares an open instance with the resources of its pool, and takes the only fit inside an identified parent.
@@ -242,66 +239,6 @@ func (i *instance) waitsFor() []string {
 	return slices.Sorted(slices.Values(slices.Concat(i.request.config.UnknownAttributes(), i.opaque)))
 }
 
-// parentArgument matches the arguments that put a taggable resource inside another. Others, such as a key or a role, name
-// resources that unrelated ones share.
-var parentArgument = regexp.MustCompile(`^((vpc|subnet|security_group|parent|api|rest_api|file_system|transit_gateway|user_pool|` +
-	`namespace|application|server|instance)_id|(load_balancer|listener|event_source|resource|accelerator)_arn|` +
-	`cluster(_name|_identifier)?|function_name|subnet_ids)$`)
-
-// referents returns two of the identified instances that an instance refers to: one that contains it, and any one, which is a
-// key only if all are.
-func (m *matcher) referents(i *instance) (parent, other *instance) {
-	for _, argument := range slices.Sorted(maps.Keys(i.trusted)) {
-		u := use{i, argument}
-		if len(m.sourcesOf(u)) == 0 || i.ignores(argument) {
-			continue
-		}
-		planned := leavesOf(i.trusted[argument])
-		for _, path := range slices.Sorted(maps.Keys(planned)) {
-			for _, text := range planned[path] {
-				for _, source := range m.view.named[text] {
-					// A name may be equal by chance. An ID is not, and may have come through a data source or another resource.
-					if !m.mayUse(u, source) && !anyEC2ID.MatchString(text) && !isARN(text) || isSharedByAll(source) {
-						continue
-					}
-					if i.request.config[allTags] == nil || parentArgument.MatchString(argument) {
-						return source, source
-					} else if other == nil || isKey(other) {
-						other = source
-					}
-				}
-			}
-		}
-	}
-	return nil, other
-}
-
-func (m *matcher) mayUse(u use, source *instance) bool {
-	return slices.ContainsFunc(m.sourcesOf(u), func(s configuration.Source) bool { return s.Block == source.block })
-}
-
-// isSharedByAll reports whether an instance stands for something that every deployment in the account may put resources in.
-func isSharedByAll(i *instance) bool {
-	return slices.Contains([]string{"aws_default_vpc", "aws_default_subnet", "aws_organizations_organization"}, i.Address.Type)
-}
-
-func (m *matcher) parentOf(i *instance) *instance {
-	parent, _ := m.referents(i)
-	return parent
-}
-
-// anchorOf returns an identified instance that ties another to this deployment, or nil. That is its parent, or anything else
-// that it refers to if it also has a name, a label or a place of its own. Deployments often share a key.
-func (m *matcher) anchorOf(i *instance) *instance {
-	parent, other := m.referents(i)
-	if parent == nil && other != nil && !isKey(other) && (slices.ContainsFunc(m.traits(i), trait.isDistinctive) || i.ownPlace() != nil) {
-		return other
-	}
-	return parent
-}
-
-func isKey(i *instance) bool { return strings.HasPrefix(i.Address.Type, "aws_kms_") }
-
 // ownPlace returns configured arguments that only one resource can have, such as a listener and a priority, or nil.
 func (i *instance) ownPlace() []string {
 	for _, key := range awstypes.Of(i.Address.Type).Unique {
@@ -320,15 +257,6 @@ func (m *matcher) isBare(i *instance) bool {
 			slices.Equal(values[""], []string{"false"})
 	})
 	return i.request.config[allTags] != nil && len(set) < 2 && !slices.ContainsFunc(m.traits(i), trait.isDistinctive)
-}
-
-// confirmedAnchor is anchorOf if AWS shows that a resource refers to it. A comparison assumes what AWS does not return.
-func (m *matcher) confirmedAnchor(i *instance, f *found) *instance {
-	anchor := m.anchorOf(i)
-	if anchor == nil || len(leavesOf(f.State.Encode()).containing(discovery.NamesOf(anchor.Address.Type, m.liveValue(anchor.name))...)) == 0 {
-		return nil
-	}
-	return anchor
 }
 
 // searchInParents looks at the open instances that are inside identified ones, whose pools are small.

@@ -194,11 +194,10 @@ func (m *matcher) exclude(ctx context.Context, all []*instance) error {
 		}
 	}
 	m.survey()
+	if err := m.checkPlaces(ctx, suspects); err != nil {
+		return err
+	}
 	for _, s := range suspects {
-		if i := s.instance; i.found != nil && s.found.isByPlace && !m.holdsPlace(s) {
-			i.withhold(undecided(i))
-			i.evidence = nil
-		}
 		if s.instance.found != nil && s.found.method == ByArguments {
 			m.checkLabels(s)
 		}
@@ -229,12 +228,6 @@ func (m *matcher) checkLabels(s suspect) {
 	if s.found.evidence += " " + text; slices.ContainsFunc(names, deploymentTag.MatchString) {
 		m.leaveTo(s, missing(Ambiguous, text+" So it may be another deployment's.", mayDuplicate))
 	}
-}
-
-// holdsPlace reports whether the resource in an instance's place is that instance. In a shared VPC it may be another team's.
-func (m *matcher) holdsPlace(s suspect) bool {
-	_, inside := m.referents(s.instance)
-	return inside != nil && len(contrastOf(m.traits(s.instance), scalarsOf(s.found.State)).conflicts()) == 0
 }
 
 func (m *matcher) leaveTo(s suspect, p *problem) {

@@ -97,7 +97,7 @@ func (m *matcher) grounds(i *instance, a *assessment) string {
 			names = append(names, t.describe())
 		}
 	}
-	switch _, other := m.referents(i); {
+	switch other := cmp.Or(m.parentOf(i), m.referentWhere(i, func(referent) bool { return true })); {
 	case len(names) > 0:
 		return "by " + enumerate(names)
 	case other != nil:

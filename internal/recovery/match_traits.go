@@ -43,7 +43,7 @@ const tagPrefix = "tags."
 
 var (
 	placeArgument  = regexp.MustCompile(`^(availability_zone|port|from_port|to_port|priority)$`)
-	namingArgument = regexp.MustCompile(`^(name|bucket|identifier|family|email|cidr_block|cidr_ipv4|\w+_(name|identifier))$`)
+	namingArgument = regexp.MustCompile(`^(name|bucket|identifier|family|email|cidr_block|cidr_ipv4|path_part|\w+_(name|identifier))$`)
 	anyEC2ID       = regexp.MustCompile(`^[a-z]+(-[a-z]+)*-([0-9a-f]{8}|[0-9a-f]{17})$`)
 	// generatedName matches the timestamp and the counter with which hashicorp/aws makes a name unique.
 	generatedName = regexp.MustCompile(`[0-9]{14}|[[:alnum:]]{26}$`)

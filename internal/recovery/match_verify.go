@@ -53,12 +53,12 @@ func (m *matcher) doubt(i *instance, objection string, others []lookalike) {
 	m.doubted[i.name] = true
 }
 
-// verifyParts doubts the inferred resources that lack their configured parts, such as a role's policy, if they may be another's.
-// The next apply would add those parts to them. It reports whether it has restarted the round.
+// verifyParts doubts the inferred resources that may be another's, and whose parts, such as a role's policy, the next apply would
+// add or point elsewhere. It reports whether it has restarted the round.
 func (m *matcher) verifyParts(ctx context.Context) (hasRestarted bool, _ error) {
 	for _, i := range m.inferred(ByReference, ByParent) {
-		absent, hasPart := m.absentPart(i)
-		if absent == nil || i.method == ByParent && (hasPart || slices.ContainsFunc(m.traits(i), trait.isDistinctive)) {
+		objection := m.objectionOfParts(i)
+		if objection == "" {
 			continue
 		}
 		var twins []lookalike
@@ -74,13 +74,33 @@ func (m *matcher) verifyParts(ctx context.Context) (hasRestarted bool, _ error) 
 				continue
 			}
 		}
-		m.doubt(i, "that lacks "+absent.name+", and so may be another's", twins)
+		m.doubt(i, objection+", and so it may be another's", twins)
 		hasRestarted = true
 	}
 	if hasRestarted {
 		m.restart(true)
 	}
 	return hasRestarted, nil
+}
+
+// objectionOfParts returns a clause if the parts of an instance's resource speak against it, and otherwise "".
+func (m *matcher) objectionOfParts(i *instance) string {
+	absent, hasPart := m.absentPart(i)
+	if absent != nil && (i.method != ByParent || !hasPart && !slices.ContainsFunc(m.traits(i), trait.isDistinctive)) {
+		return "that lacks " + absent.name
+	}
+	for _, l := range m.trace.to[i.name] {
+		part := m.instances[l.user]
+		if i.method != ByReference || part == nil || part.restored == nil || part.request.config[allTags] != nil {
+			continue
+		}
+		for _, argument := range part.restored.changes {
+			if source := m.bypassed(use{part, argument}); source != nil {
+				return "there the " + argument + " of " + part.name + " does not refer to " + source.name
+			}
+		}
+	}
+	return ""
 }
 
 // absentPart returns an instance that belongs to another and has no resource there, and whether any such instance has one.

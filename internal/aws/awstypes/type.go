@@ -52,6 +52,10 @@ type Type struct {
 	Candidates []*Listing `yaml:"candidates"`
 	// ListsAll is set if the type's list resource is known to skip no resource, and to read none.
 	ListsAll bool `yaml:"lists_all"`
+	// OfAWS has the import IDs of AWS's own resources that a listing returns, and that hashicorp/aws refuses to read.
+	OfAWS []string `yaml:"of_aws"`
+	// Consumes has the arguments that commonly name a resource of another configuration, which this one only uses.
+	Consumes []string `yaml:"consumes"`
 
 	// Writing tags.
 

@@ -726,6 +726,7 @@ aws_ec2_transit_gateway_vpc_attachment:
   arn: [{format: 'ec2:transit-gateway-attachment/{id}', import_id: '{id}'}]
   id_prefix: tgw-attach
   unique: [[transit_gateway_id, vpc_id]]
+  consumes: [transit_gateway_id]
 aws_ec2_transit_gateway_vpc_attachment_accepter:
   arn: [{format: 'ec2:transit-gateway-attachment/{id}', import_id: '{id}'}]
   id_prefix: tgw-attach
@@ -816,6 +817,7 @@ aws_eks_access_entry:
       import_id: '{cluster_name}:{principal_arn}'
       incomplete: 'it ends with the ARN of the principal, and the ARN of the entry holds its name without the path'
   tag_update: plain
+  consumes: [cluster_name]
 aws_eks_access_policy_association:
   import_id: '{cluster_name}#{principal_arn}#{policy_arn}'
   parent: aws_eks_cluster
@@ -993,7 +995,7 @@ aws_iam_group: {import_id: '{name}', create: new}
 aws_iam_group_membership: {state_id: '{name}', key: '{group} {name}', create: idempotent, exclusive: true}
 aws_iam_group_policies_exclusive: {import_id: '{group_name}', create: idempotent, exclusive: true}
 aws_iam_group_policy: {import_id: '{group}:{name}', search: group_policies, create: idempotent}
-aws_iam_group_policy_attachment: {import_id: '{group}/{policy_arn}', create: idempotent}
+aws_iam_group_policy_attachment: {import_id: '{group}/{policy_arn}', create: idempotent, consumes: [policy_arn]}
 aws_iam_group_policy_attachments_exclusive: {import_id: '{group_name}', create: idempotent, exclusive: true}
 # Its update always waits for the profile, so tag_update is not plain.
 aws_iam_instance_profile:
@@ -1025,7 +1027,11 @@ aws_iam_role:
   unique_with: name
 aws_iam_role_policies_exclusive: {import_id: '{role_name}', parent: aws_iam_role, create: idempotent, exclusive: true}
 aws_iam_role_policy: {import_id: '{role}:{name}', search: role_policies, parent: aws_iam_role, create: idempotent}
-aws_iam_role_policy_attachment: {import_id: '{role}/{policy_arn}', parent: aws_iam_role, create: idempotent}
+aws_iam_role_policy_attachment:
+  import_id: '{role}/{policy_arn}'
+  parent: aws_iam_role
+  create: idempotent
+  consumes: [policy_arn]
 aws_iam_role_policy_attachments_exclusive:
   import_id: '{role_name}'
   parent: aws_iam_role
@@ -1056,7 +1062,11 @@ aws_iam_user_group_membership:
 aws_iam_user_login_profile: {import_id: '{user}', parent: aws_iam_user, create: new, generated_secrets: true}
 aws_iam_user_policies_exclusive: {import_id: '{user_name}', parent: aws_iam_user, create: idempotent, exclusive: true}
 aws_iam_user_policy: {import_id: '{user}:{name}', search: user_policies, parent: aws_iam_user, create: idempotent}
-aws_iam_user_policy_attachment: {import_id: '{user}/{policy_arn}', parent: aws_iam_user, create: idempotent}
+aws_iam_user_policy_attachment:
+  import_id: '{user}/{policy_arn}'
+  parent: aws_iam_user
+  create: idempotent
+  consumes: [policy_arn]
 aws_iam_user_policy_attachments_exclusive:
   import_id: '{user_name}'
   parent: aws_iam_user
@@ -1178,6 +1188,7 @@ aws_kms_grant:
   parent_id: '{key_id}'
   create: new
   recreated: 'another grant is made, unless it has a name'
+  consumes: [key_id]
 aws_kms_key: {arn: [{format: 'kms:key/{id}', import_id: '{id}'}], tag_update: plain, search: kms_keys, id_alias: key_id}
 aws_kms_key_policy: {import_id: '{key_id}', parent: aws_kms_key, create: idempotent}
 aws_kms_replica_external_key: {same_arn_as: aws_kms_key, search: kms_replica_external_keys}
@@ -1196,6 +1207,7 @@ aws_lambda_event_source_mapping:
   arn: [{format: 'lambda:event-source-mapping:{id}', import_id: '{id}'}]
   tag_update: plain
   search: event_source_mappings
+  consumes: [event_source_arn]
 aws_lambda_function:
   arn: [{format: 'lambda:function:{function_name}', import_id: '{function_name}'}]
   tag_update: plain
@@ -1457,6 +1469,7 @@ aws_organizations_policy:
       arguments: '{"filter":"SERVICE_CONTROL_POLICY"}'
       for_each: ids
       import_id: '{ids}'
+  of_aws: [p-FullAWSAccess, p-RCPFullAWSAccess]
 aws_organizations_tag: {import_id: '{resource_id},{key}'}
 aws_paymentcryptography_key: {listed_id: '{arn}'}
 aws_paymentcryptography_key_alias: {import_id: '{alias_name}'}
@@ -1669,6 +1682,7 @@ aws_route53_zone_association:
   key: '{zone_id}:{vpc_id}'
   parent: aws_route53_zone
   create: new
+  consumes: [zone_id]
 aws_route53domains_domain: {listed_id: '{domain_name}', no_arn: true}
 aws_route53domains_registered_domain: {named_by: ['{domain_name}'], no_arn: true}
 aws_route53recoverycontrolconfig_cluster: {listed_id: '{arn}'}
@@ -1853,6 +1867,7 @@ aws_security_group_rule:
   import_id: '{security_group_id}_{type}_{protocol}_{from_port}_{to_port}[_{cidr_blocks}][_{ipv6_cidr_blocks}][_{prefix_list_ids}][_{source_security_group_id}][_{self?}]'
   parent: aws_security_group
   create: new
+  consumes: [security_group_id, source_security_group_id]
 aws_securityhub_account: {import_id: '{account}'}
 aws_securityhub_account_v2: {listed_id: '{arn}'}
 aws_securityhub_action_target: {import_id: 'arn:{partition}:securityhub:{region}:{account}:action/custom/{identifier}'}
@@ -1966,6 +1981,7 @@ aws_sns_topic_subscription:
   parent_id: '{topic_arn}'
   create: idempotent
   recreated: SNS returns the existing subscription
+  consumes: [topic_arn]
 aws_spot_datafeed_subscription: {import_id: spot-datafeed-subscription}
 aws_spot_instance_request: {tag_id: id}
 aws_sqs_queue:
@@ -2136,6 +2152,7 @@ aws_vpc_peering_connection:
   arn: [{format: 'ec2:vpc-peering-connection/{id}', import_id: '{id}'}]
   id_prefix: pcx
   unique: [[vpc_id, peer_vpc_id]]
+  consumes: [peer_vpc_id]
 aws_vpc_peering_connection_accepter:
   arn: [{format: 'ec2:vpc-peering-connection/{id}', import_id: '{id}'}]
   id_prefix: pcx
@@ -2151,11 +2168,13 @@ aws_vpc_security_group_egress_rule:
   id_prefix: sgr
   tag_update: plain
   unique_with: security_group_id
+  consumes: [security_group_id, referenced_security_group_id]
 aws_vpc_security_group_ingress_rule:
   arn: [{format: 'ec2:security-group-rule/{id}', import_id: '{id}'}]
   id_prefix: sgr
   tag_update: plain
   unique_with: security_group_id
+  consumes: [security_group_id, referenced_security_group_id]
 aws_vpc_security_group_rules_exclusive:
   import_id: '{security_group_id}'
   parent: aws_security_group

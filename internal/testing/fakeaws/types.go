@@ -132,7 +132,7 @@ var Types = map[string]Type{
 		attributes: "user:required,replace secret:computed,unreadable ses_smtp_password_v4:computed,unreadable",
 		id:         "key-{n}", parent: "user", Untaggable: true, global: true,
 	},
-	"aws_sns_topic": {attributes: generatedName + "display_name", id: "arn:aws:sns" + regional + "{name}", Overwrites: true},
+	"aws_sns_topic": {attributes: generatedName + "display_name policy", id: "arn:aws:sns" + regional + "{name}", Overwrites: true},
 	"aws_ssm_parameter": {
 		attributes: "name:required,replace value:default value_wo:writeonly value_wo_version:unreadable has_value_wo:computed,bool,unreadable",
 		id:         "{name}", arn: "ssm" + regional + "parameter{id}", Overwrites: true,

@@ -2,6 +2,42 @@ package mutations
 
 var ofMatching = []mutation{
 	{
+		breaks: "import: a consumer's rule identifies its group", file: "internal/recovery/match_anchors.go",
+		old: `!slices.Contains(shared, r.argument)`,
+		new: `len(shared) >= 0`,
+		dir: "internal/recovery", tests: []string{"TestRuleOfAConsumerIdentifiesNothing"},
+	},
+	{
+		breaks: "import: a policy that names our resource is identified", file: "internal/recovery/match_anchors.go",
+		old: `strings.HasSuffix(r.argument, "policy")`,
+		new: `strings.HasSuffix(r.argument, "-")`,
+		dir: "internal/recovery", tests: []string{"TestPolicyThatNamesOurResourceIdentifiesNothing"},
+	},
+	{
+		breaks: "import: another's route in a shared table is identified", file: "internal/recovery/match_places.go",
+		old: `len(differences) > 0 {`,
+		new: `len(differences) > 9 {`,
+		dir: "internal/recovery", tests: []string{"TestPlaceInASharedParent"},
+	},
+	{
+		breaks: "import: a route in a shared table identifies its target", file: "internal/recovery/match_places.go",
+		old: `case len(i.waitsFor()) > 0:`,
+		new: `case len(i.waitsFor()) > 9:`,
+		dir: "internal/recovery", tests: []string{"TestPlaceInASharedParent"},
+	},
+	{
+		breaks: "import: a configured reference holds a place", file: "internal/recovery/match_places.go",
+		old: `m.refersTo(s.found, r.instance)`,
+		new: `r.instance != nil`,
+		dir: "internal/recovery", tests: []string{"TestPlaceInASharedParent"},
+	},
+	{
+		breaks: "import: a role whose policy is for another deployment is identified", file: "internal/recovery/match_verify.go",
+		old: `m.bypassed(use{part, argument}); source != nil`,
+		new: `m.bypassed(use{part, argument}); source == part`,
+		dir: "internal/recovery", tests: []string{"TestReferencedResourceWhosePartRefersElsewhereMayBeAnothers"},
+	},
+	{
 		breaks: "import: a block has an identity that the CLI rejects", file: "internal/recovery/aws_target.go",
 		old: `case !importsByIdentity(s.cliVersion):`,
 		new: `case s.cliVersion == "":`,
@@ -44,9 +80,9 @@ var ofMatching = []mutation{
 		dir: "internal/recovery", tests: []string{"TestReferenceThatAWSDoesNotReturnIdentifiesNothing"},
 	},
 	{
-		breaks: "import: whatever has the range in a shared VPC is identified", file: "internal/recovery/match_owners.go",
-		old: `s.found.isByPlace && !m.holdsPlace(s)`,
-		new: `s.found.isByPlace && false`,
+		breaks: "import: whatever has the range in a shared VPC is identified", file: "internal/recovery/match_places.go",
+		old: `case s.found.isByPlace:`,
+		new: `case s.found.isByPlace && false:`,
 		dir: "internal/recovery", tests: []string{"TestResourceInItsPlaceMayBeAnotherTeams"},
 	},
 	{
@@ -98,7 +134,7 @@ var ofMatching = []mutation{
 		dir: "internal/recovery", tests: []string{"TestOnlyFitInAParent"},
 	},
 	{
-		breaks: "import: a key counts as a parent", file: "internal/recovery/match_fit.go",
+		breaks: "import: a key counts as a parent", file: "internal/recovery/match_anchors.go",
 		old: `|| parentArgument.MatchString(argument)`,
 		new: `|| true`,
 		dir: "internal/recovery", tests: []string{"TestASharedKeyIsNoParent"},

@@ -26,6 +26,13 @@ resource "aws_organizations_policy" "this" {
   depends_on = [aws_organizations_organization.this]
 }
 
+# AWS lists its own policy of this type too.
+resource "aws_organizations_policy" "control" {
+  name       = "guardrails"
+  content    = jsonencode({ Version = "2012-10-17", Statement = [{ Effect = "Deny", Action = "ec2:*", Resource = "*" }] })
+  depends_on = [aws_organizations_organization.this]
+}
+
 resource "aws_organizations_policy_attachment" "this" {
   policy_id = aws_organizations_policy.this.id
   target_id = aws_organizations_organizational_unit.this.id
