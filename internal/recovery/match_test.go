@@ -556,6 +556,22 @@ func TestImportBlockHasAnIdentityOnlyIfTheCLIAcceptsOne(t *testing.T) {
 	}
 }
 
+func TestNoImportBlockLeadsToAnOverwrittenSecret(t *testing.T) {
+	p := untaggedProject(t).declare("aws_ssm_parameter.p", `name = "/password"`, `value_wo = "new"`, `value_wo_version = "1"`)
+	p.add("aws_ssm_parameter", nil, "name=/password", "value=old")
+	r := p.forImportBlocks()
+	if i := r.instance("aws_ssm_parameter.p"); !strings.Contains(i.Match.NoBlock, "value_wo_version. Use -state-out") || !i.IsOpen() {
+		t.Errorf("got %+v and %+v", i, i.Match)
+	}
+	if got := r.result.NextPlan.Actions; !maps.Equal(got, map[Action]int{Create: 1}) {
+		t.Errorf("the next plan is %v, but has no import block", got)
+	}
+	p.Matching.ForImportBlocks = false
+	if i := p.rebuildState().has("aws_ssm_parameter.p", "/password").instance("aws_ssm_parameter.p"); len(i.Changes) > 0 {
+		t.Errorf("with a state, the next plan changes %q", i.Changes)
+	}
+}
+
 func TestSearchedPlacesAreReported(t *testing.T) {
 	p := untaggedProject(t).declare("aws_vpc.a").declare("aws_vpc.b").declare("aws_vpc.far", `region = "eu-west-1"`)
 	want := []Place{{fakeaws.AccountID, "eu-west-1"}, {fakeaws.AccountID, fakeaws.Region}}

@@ -85,12 +85,12 @@ func (m *matcher) describeBlocks(result *Result) {
 		case i == nil, i.kept, i.entry == nil:
 		case m.describeBlock(out, i):
 			imported++
-		case out.Action == Replace && result.NextPlan != nil: // the plan had the block that is withheld
-			out.Action = Create
+		case (out.Action == Replace || out.Action == Update) && result.NextPlan != nil: // the plan had the block that is withheld
 			result.NextPlan.Actions[Create]++
-			if result.NextPlan.Actions[Replace]--; result.NextPlan.Actions[Replace] == 0 {
-				delete(result.NextPlan.Actions, Replace)
+			if result.NextPlan.Actions[out.Action]--; result.NextPlan.Actions[out.Action] == 0 {
+				delete(result.NextPlan.Actions, out.Action)
 			}
+			out.Action = Create
 		}
 	}
 	if result.NextPlan != nil && imported > 0 {
@@ -119,8 +119,19 @@ func (m *matcher) describeBlock(out *Instance, i *instance) (isImported bool) {
 		match.NoBlock = "The next apply would replace it, because it depends on values that are not known: " + list(i.waitsFor()) +
 			". Resolve those first."
 		match.Waits = true
+	case len(i.lostVersions(out.Changes)) > 0:
+		match.NoBlock = "After an import block, the next apply would overwrite its secret, because an import cannot restore " +
+			list(i.lostVersions(out.Changes)) + ". " + useState
 	default:
 		return true
 	}
 	return false
+}
+
+// lostVersions returns those of the changes after an import that make the provider write a write-only value again. That value is
+// often generated anew in each run. Some types are then replaced, which a plan with the argument marked write-only does not show.
+func (i *instance) lostVersions(changes []string) []string {
+	return slices.DeleteFunc(slices.Clone(changes), func(name string) bool {
+		return !strings.HasSuffix(name, "_wo_version") || i.differsIn(name)
+	})
 }

@@ -218,6 +218,8 @@ func (r *result) checkBlocksPlan(lost state, before, after plan, predicted impor
 			if !entry.predicts(is) {
 				unpredicted = append(unpredicted, text)
 			}
+		case is.Action == "replace" && entry.Action != is.Action:
+			different, unpredicted = append(different, text), append(unpredicted, text)
 		case is.Action == "read", is.Action == "create" && entry.Outcome == instanceHarmless,
 			is.Action == "create" && lost[address].id == "" && !lost[address].aws && entry.Action == is.Action:
 			r.notes = append(r.notes, "plan by blocks, no effect on AWS: "+text)
@@ -228,7 +230,7 @@ func (r *result) checkBlocksPlan(lost state, before, after plan, predicted impor
 		}
 	}
 	r.imports.unpredicted = len(unpredicted)
-	r.fail("plan by blocks: updates that import did not predict", unpredicted)
+	r.fail("plan by blocks: changes that import did not predict", unpredicted)
 	if r.imports.blocksPlan = "same"; len(different)+len(lostValues) > 0 {
 		r.imports.blocksPlan = "differs"
 	}

@@ -108,6 +108,7 @@ func TestCheckBlocksPlan(t *testing.T) {
 		"unpredicted update": {nil, drift, importEntry{}, false, "same", failed, 1},
 		"duplicate":          {nil, plan{"a": create}, importEntry{Action: "create"}, true, "differs", failed, 0},
 		"replacement":        {nil, plan{"a": {Action: "replace"}}, importEntry{}, true, "differs", failed, 0},
+		"silent replacement": {nil, plan{"a": {Action: "replace"}}, importEntry{Action: "update"}, false, "differs", failed, 0},
 		"left to the user":   {nil, plan{"a": create}, importEntry{}, false, "differs", whole, 0},
 		"reported as lost":   {nil, plan{"random": create}, lostEntry, true, "differs", whole, 0},
 		"lost resource":      {nil, plan{"a": create}, lostEntry, true, "differs", failed, 0},

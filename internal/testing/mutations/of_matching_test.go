@@ -2,6 +2,12 @@ package mutations
 
 var ofMatching = []mutation{
 	{
+		breaks: "import: a block has the next apply overwrite a write-only secret", file: "internal/recovery/output_blocks.go",
+		old: `case len(i.lostVersions(out.Changes)) > 0:`,
+		new: `case len(i.lostVersions(out.Changes)) > 9:`,
+		dir: "internal/recovery", tests: []string{"TestNoImportBlockLeadsToAnOverwrittenSecret"},
+	},
+	{
 		breaks: "import: a consumer's rule identifies its group", file: "internal/recovery/match_anchors.go",
 		old: `!slices.Contains(shared, r.argument)`,
 		new: `len(shared) >= 0`,
