@@ -25,6 +25,8 @@ func TestInstallExplainsTheCLIConfiguration(t *testing.T) {
 		`direct {}`: Findings, `direct { exclude = ["example.com/*/*x", "other/*"] }`: Findings, `direct { include = ["*/*"] }`: Findings,
 		`network_mirror { url = "https://mirror.example/" }`: Findings, `direct { include = ["hashicorp/*"] }`: Fine,
 		`direct { exclude = ["tofu-estate/estate"] }`: Fine, `direct { exclude = ["registry.opentofu.org/tofu-estate/*"] }`: Fine,
+		`direct { exclude = ["registry.terraform.io/tofu-estate/*"] }`: Findings, `direct { include = ["example.com/*/*"] }`: Fine,
+		`direct { exclude = ["*/*/*"] }`: Fine,
 	} {
 		write(t, config, "provider_installation {\n"+advice+"\n"+block+"\n}\n")
 		if _, errs := must(t, want, "install"); strings.Contains(errs, `exclude = ["tofu-estate/estate"]`) != (want == Findings) {

@@ -1,11 +1,15 @@
 package command
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/command/storedstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
@@ -54,5 +58,34 @@ func TestStateWithoutAFoundResourceIsNotWritten(t *testing.T) {
 		if got := foundNothing(&recovery.Result{Instances: c.instances}, state); got != c.want {
 			t.Errorf("%+v: got %t", c.instances, got)
 		}
+	}
+}
+
+func TestFailedInitIsFinishedBeforeThePush(t *testing.T) {
+	for name, c := range map[string]struct {
+		files map[string]string
+		want  bool
+	}{
+		"a new clone":              {map[string]string{"terraform.tfstate": "{"}, true},
+		"an initialized directory": {map[string]string{"terraform.tfstate": "{", ".terraform/providers/file": ""}, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c.files["main.tf"] = ""
+			enter(t, c.files)
+			tree, diags := configuration.Load(".", tfcli.OpenTofu)
+			noErrors(t, diags.Errs()...)
+			stored, err := storedstate.Inspect(t.Context(), storedstate.Options{CLI: tfcli.CLI{Dir: "."}, Tree: tree})
+			noErrors(t, err)
+			options := recoveryOptions{stateOut: "recovered.tfstate"}
+			steps := options.newNextSteps(&invocation{dir: "."}, tfcli.CLI{Dir: "."}, ownership.Owner{}, stored).push(&tfstate.File{}, true)
+			position := func(command string) int {
+				return slices.IndexFunc(steps, func(s storedstate.Step) bool {
+					return strings.Contains(strings.Join(s.Commands, "\n"), command)
+				})
+			}
+			if at := position("tofu init"); (at >= 0) != c.want || at > position("tofu state push") {
+				t.Errorf("the steps are %q", steps)
+			}
+		})
 	}
 }

@@ -47,7 +47,7 @@ func (n Native) Obstacles() (found []Obstacle) {
 	for _, tool := range []tfcli.Tool{tfcli.OpenTofu, tfcli.Terraform} {
 		file, text := installationConfig(tool)
 		o := Obstacle{file, devOverride(text, declarations.ProviderSource), listsMirror(text, n.Mirror)}
-		if file != "" && (o.DevOverride != "" || !o.ListsMirror || asksRegistry(text, declarations.ProviderSource)) {
+		if file != "" && (o.DevOverride != "" || !o.ListsMirror || asksRegistry(text, tool.Registry(), declarations.ProviderSource)) {
 			found = append(found, o)
 		}
 	}
@@ -63,9 +63,10 @@ func devOverride(text, source string) string {
 }
 
 // asksRegistry reports whether a direct or network_mirror block applies to a provider.
-func asksRegistry(text, source string) bool {
+func asksRegistry(text, host, source string) bool {
 	namespace, name, _ := strings.Cut(source, "/")
-	pattern := regexp.MustCompile(`["/](?:\*|` + regexp.QuoteMeta(namespace) + `)/(?:\*|` + regexp.QuoteMeta(name) + `)"`)
+	orAny := func(part string) string { return `(?:\*|` + regexp.QuoteMeta(part) + `)` }
+	pattern := regexp.MustCompile(`"(?:` + orAny(host) + `/)?` + orAny(namespace) + `/` + orAny(name) + `"`)
 	return slices.ContainsFunc(registryBlock.FindAllStringSubmatch(text, -1), func(block []string) bool {
 		return !slices.ContainsFunc(patternList.FindAllStringSubmatch(block[1], -1), func(list []string) bool {
 			return pattern.MatchString(list[2]) == (list[1] == "exclude")

@@ -18,10 +18,12 @@ import (
 	"strings"
 
 	"golang.org/x/mod/sumdb/dirhash"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // Hosts returns the default registries of OpenTofu and Terraform.
-func Hosts() []string { return []string{"registry.opentofu.org", "registry.terraform.io"} }
+func Hosts() []string { return []string{tfcli.OpenTofu.Registry(), tfcli.Terraform.Registry()} }
 
 // PackOptions has the options of Pack.
 type PackOptions struct {

@@ -16,3 +16,11 @@ func (t Tool) Command() string {
 	}
 	return "tofu"
 }
+
+// Registry returns the hostname that a provider's source address has by default.
+func (t Tool) Registry() string {
+	if t == Terraform {
+		return "registry.terraform.io"
+	}
+	return "registry.opentofu.org"
+}

@@ -117,8 +117,20 @@ var ofInstall = []mutation{
 	},
 	{
 		breaks: "install is silent about a registry that init would ask", file: "internal/install/cli_configuration.go",
-		old: ` || asksRegistry(text, declarations.ProviderSource))`,
+		old: ` || asksRegistry(text, tool.Registry(), declarations.ProviderSource))`,
 		new: `)`,
 		dir: "internal/command", tests: []string{"TestInstallExplainsTheCLIConfiguration"},
+	},
+	{
+		breaks: "install takes an exclusion for one registry as valid for both", file: "internal/install/cli_configuration.go",
+		old: `orAny(host)`,
+		new: `"[^/]*"`,
+		dir: "internal/command", tests: []string{"TestInstallExplainsTheCLIConfiguration"},
+	},
+	{
+		breaks: "recover: the steps push before init has installed the providers", file: "internal/command/recover_steps.go",
+		old: `if n.lacksProviders {`,
+		new: `if false {`,
+		dir: "internal/command", tests: []string{"TestFailedInitIsFinishedBeforeThePush"},
 	},
 }
