@@ -133,7 +133,7 @@ func (s *listedSession) importID(ctx context.Context, a markers.Address, resourc
 		// While it is not in the state its ID is unknown, and a plan would replace the resources in it.
 		return "", fmt.Errorf("it is %s, but importing it crashes hashicorp/aws 6; use -state-out, or adopt it "+
 			"before you add the import blocks: apply -target='%s'", resource.ImportID, a)
-	case awstypes.Of(a.Type).NoImport:
+	case awstypes.Of(a.Type).NoImport, awstypes.Of(a.Type).RejectsImport:
 		return "", fmt.Errorf("it is %s, but its type cannot be imported; use -state-out", resource.ImportID)
 	}
 	return resource.ImportID, nil

@@ -39,6 +39,23 @@ resource "aws_cloudfront_function" "theirs" { name = "f" }
 	}
 }
 
+func TestTypeWithoutAnImportGetsNoImportBlock(t *testing.T) {
+	p := newProject(t, `
+resource "aws_ebs_snapshot" "a" { volume_id = "vol-1" }
+resource "aws_ebs_snapshot_copy" "a" { source_snapshot_id = aws_ebs_snapshot.a.id }
+`)
+	live := inventory.Listing{Tags: map[string]map[string]string{
+		canned.ARN("ec2", "snapshot/snap-1"): canned.OwnershipTags("shop u@" + here + " aws_ebs_snapshot.a"),
+		canned.ARN("ec2", "snapshot/snap-2"): canned.OwnershipTags("shop v@" + here + " aws_ebs_snapshot_copy.a"),
+	}}
+	s, _ := canned.New(t, canned.Answers{})
+	list := func(context.Context, []string) ([]inventory.Listed, error) {
+		return []inventory.Listed{{Area: inventory.Area{Session: s}, Listing: live}}, nil
+	}
+	p.findImportsWith(ImportOptions{List: list}).has("aws_ebs_snapshot.a", "snap-1").
+		explains("aws_ebs_snapshot_copy.a", "it is snap-2, but its type cannot be imported; use -state-out")
+}
+
 func TestChildOfASharedParentIsNamedWithItsID(t *testing.T) {
 	t.Parallel()
 	p := newProject(t, policy)

@@ -12,6 +12,9 @@ type Type struct {
 	Search string `yaml:"search"`
 	// NoImport is set if an import is missing or unusable. The resource is then read from a state that has its ID.
 	NoImport bool `yaml:"no_import"`
+	// RejectsImport is set for a taggable type whose import fails with an error that says so. A lookup with hashicorp/aws goes
+	// by that error, but import blocks are printed without it.
+	RejectsImport bool `yaml:"rejects_import"`
 
 	// Finding a taggable resource.
 

@@ -20,8 +20,8 @@ aws_alb_listener_rule: {alias_of: aws_lb_listener_rule}
 aws_alb_target_group: {alias_of: aws_lb_target_group}
 aws_alb_target_group_attachment: {alias_of: aws_lb_target_group_attachment}
 aws_ami: {arn: [{format: 'ec2:image/{id}', import_id: '{id}'}], id_prefix: ami}
-aws_ami_copy: {same_arn_as: aws_ami}
-aws_ami_from_instance: {same_arn_as: aws_ami}
+aws_ami_copy: {same_arn_as: aws_ami, rejects_import: true}
+aws_ami_from_instance: {same_arn_as: aws_ami, rejects_import: true}
 aws_ami_launch_permission:
   import_id: '[{account_id}][{group}][{organization_arn}][{organizational_unit_arn}]/{image_id}'
 aws_amplify_backend_environment: {import_id: '{app_id}/{environment_name}'}
@@ -523,6 +523,7 @@ aws_costoptimizationhub_preferences: {import_id: '{account}'}
 aws_cur_report_definition: {named_by: ['{report_name}']}
 aws_customer_gateway: {arn: [{format: 'ec2:customer-gateway/{id}', import_id: '{id}'}], id_prefix: cgw}
 aws_dataexchange_revision: {listed_id: '{data_set_id}:{id}'}
+aws_dataexchange_revision_assets: {rejects_import: true}
 aws_datapipeline_pipeline: {max_tags: 10, tag_arn: 'datapipeline:pipeline/{id}'}
 aws_datapipeline_pipeline_definition: {import_id: '{pipeline_id}'}
 aws_datasync_agent: {listed_id: '{arn}'}
@@ -672,8 +673,8 @@ aws_ebs_default_kms_key: {import_id: '{key_arn}'}
 aws_ebs_encryption_by_default: {state_id: ebs-encryption-by-default, create: idempotent}
 aws_ebs_fast_snapshot_restore: {import_id: '{availability_zone},{snapshot_id}'}
 aws_ebs_snapshot: {arn: [{format: 'ec2:snapshot/{id}', import_id: '{id}'}], id_prefix: snap}
-aws_ebs_snapshot_copy: {same_arn_as: aws_ebs_snapshot}
-aws_ebs_snapshot_import: {same_arn_as: aws_ebs_snapshot}
+aws_ebs_snapshot_copy: {same_arn_as: aws_ebs_snapshot, rejects_import: true}
+aws_ebs_snapshot_import: {same_arn_as: aws_ebs_snapshot, rejects_import: true}
 aws_ebs_volume: {arn: [{format: 'ec2:volume/{id}', import_id: '{id}'}], id_prefix: vol, tag_update: plain}
 aws_ebs_volume_copy: {same_arn_as: aws_ebs_volume}
 aws_ec2_allowed_images_settings: {import_id: '{region}'}
@@ -854,6 +855,7 @@ aws_eks_pod_identity_association:
   arn: [{format: 'eks:podidentityassociation/{cluster}/{id}', import_id: '{cluster},{id}'}]
   unique: [[cluster_name, namespace, service_account]]
 aws_elastic_beanstalk_application: {listed_id: '{name}'}
+aws_elastic_beanstalk_application_version: {rejects_import: true}
 aws_elasticache_cluster:
   arn: [{format: 'elasticache:cluster:{cluster_id}', import_id: '{cluster_id}'}]
   tag_update: plain
@@ -1122,6 +1124,7 @@ aws_internetmonitor_monitor: {listed_id: '{monitor_name}'}
 aws_invoicing_invoice_unit: {listed_id: '{arn}'}
 aws_iot_authorizer: {listed_id: '{name}'}
 aws_iot_billing_group: {listed_id: '{name}'}
+aws_iot_ca_certificate: {rejects_import: true}
 aws_iot_domain_configuration: {listed_id: '{name}'}
 aws_iot_logging_options: {state_id: '{region}'}
 aws_iot_policy: {listed_id: '{name}'}
@@ -1303,6 +1306,7 @@ aws_lightsail_disk_attachment: {import_id: '{disk_name},{instance_name}'}
 aws_lightsail_distribution: {listed_id: '{name}'}
 aws_lightsail_domain_entry: {import_id: '{name=},{domain_name},{type},{target}'}
 aws_lightsail_instance: {listed_id: '{name}'}
+aws_lightsail_key_pair: {rejects_import: true}
 aws_lightsail_lb: {listed_id: '{name}'}
 aws_lightsail_lb_attachment: {import_id: '{lb_name},{instance_name}'}
 aws_lightsail_lb_certificate: {import_id: '{lb_name},{name}'}
@@ -1503,6 +1507,7 @@ aws_prometheus_workspace:
     - {name: aws_prometheus_workspaces, arguments: '{}', for_each: workspace_ids, import_id: '{workspace_ids}'}
 aws_prometheus_workspace_configuration: {import_id: '{workspace_id}'}
 aws_qldb_ledger: {listed_id: '{name}'}
+aws_qldb_stream: {rejects_import: true}
 aws_quicksight_account_settings: {import_id: '{aws_account_id}', defaults: {aws_account_id: '{account}'}}
 aws_quicksight_account_subscription: {import_id: '{aws_account_id}', defaults: {aws_account_id: '{account}'}}
 aws_quicksight_analysis: {listed_id: '{account},{analysis_id}'}

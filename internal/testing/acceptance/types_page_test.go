@@ -71,6 +71,9 @@ func classifyTypes(t *testing.T, path string) classification {
 		if (row.Class == awstypes.NotRecoverable) != (row.Reason != "") {
 			t.Errorf("%s is %q, with the reason %q", name, row.Class, row.Reason)
 		}
+		if of := awstypes.Of(name); of.RejectsImport != (schema.Taggable(name) && marks.Verdict(name) == importids.NoImport && !of.NoImport) {
+			t.Errorf("%s has rejects_import: %t, and its import is %q", name, of.RejectsImport, marks.Verdict(name))
+		}
 		if c.Counts[string(row.Class)]++; row.Class != awstypes.NotRecoverable {
 			row.ImportID, row.Tested = importEvidence(marks.Verdict(name), awstypes.Derive(name, schema)), tested[name]
 			c.Counts[row.ImportID]++

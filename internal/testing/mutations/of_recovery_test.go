@@ -241,4 +241,16 @@ var ofRecovery = []mutation{
 		new: `remote || true {`,
 		dir: "internal/command", tests: []string{"TestRecoverTellsADamagedStateFromALostOne"},
 	},
+	{
+		breaks: "recovery: the steps push before init has installed the providers", file: "internal/command/recover_steps.go",
+		old: `if n.lacksProviders {`,
+		new: `if false {`,
+		dir: "internal/command", tests: []string{"TestFailedInitIsFinishedBeforeThePush"},
+	},
+	{
+		breaks: "recovery: a type without an import gets an import block", file: "internal/recovery/listed.go",
+		old: `, awstypes.Of(a.Type).RejectsImport:`,
+		new: `:`,
+		dir: "internal/recovery", tests: []string{"TestTypeWithoutAnImportGetsNoImportBlock"},
+	},
 }
