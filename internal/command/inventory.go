@@ -126,7 +126,7 @@ func printByClass(table io.Writer, byClass map[string][]inventory.Entry, compare
 			if entry.Address == "" {
 				name = cmp.Or(entry.ARN, entry.ID)
 			}
-			say(table, "  %s\t%s\t%s\t%s\n", cmp.Or(entry.Address, entry.Type, "?"), name, entry.Estate, entry.Why)
+			say(table, "  %s\t%s\t%s\t%s\n", cmp.Or(entry.Address, entry.Kind()), name, entry.Estate, entry.Why)
 		}
 	}
 }

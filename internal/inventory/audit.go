@@ -226,10 +226,28 @@ func newEntry(r audit.Resource, f audit.Finding) Entry {
 	entry := Entry{ARN: r.ARN, ID: tagging.LastPart(a), Region: a.Region, Estate: r.Marker.Estate, Tags: r.Tags, key: Key(a), finding: f}
 	if m := r.Marker; m.Decoded && m.Estate != "" {
 		entry.address, entry.Address, entry.Type = m.Address, m.Address.String(), m.Address.Type
-	} else if types := awstypes.WithARN(a); len(types) > 0 {
+	} else if types := slices.DeleteFunc(awstypes.WithARN(a), managesExisting); len(types) == 1 {
 		entry.Type = types[0]
 	}
 	return entry
+}
+
+// managesExisting reports whether a type takes over a resource of another type, instead of creating one.
+func managesExisting(typeName string) bool {
+	return strings.HasPrefix(typeName, "aws_default_") || strings.HasSuffix(typeName, "_accepter")
+}
+
+// Kind returns the type. If the ARN fits several or none, it returns the ARN's service and resource type, such as rds:cluster.
+func (entry Entry) Kind() string {
+	if entry.Type != "" {
+		return entry.Type
+	}
+	a, _ := arn.Parse(entry.ARN)
+	resource := strings.TrimPrefix(a.Resource, "/")
+	if end := strings.IndexAny(resource, "/:"); end > 0 {
+		return a.Service + ":" + resource[:end]
+	}
+	return cmp.Or(a.Service, "?")
 }
 
 // whyUnlisted returns why a resource could exist without being listed, or "".

@@ -10,6 +10,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/audit"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 )
@@ -76,6 +77,22 @@ func TestAudit(t *testing.T) {
 	page, err := os.ReadFile(file) //nolint:gosec // G304: just written.
 	if err != nil || strings.Count(string(page), "<li ") != len(want) || strings.Contains(string(page), "=<b>") {
 		t.Errorf("the page has not one line for each object: %v\n%s", err, page)
+	}
+}
+
+func TestTypeOfAnUntaggedResourceIsNotGuessed(t *testing.T) {
+	for name, want := range map[string][2]string{
+		canned.ARN("ec2", "vpc/vpc-1"):                    {"aws_vpc", "aws_vpc"},
+		canned.ARN("ec2", "vpc-peering-connection/pcx-1"): {"aws_vpc_peering_connection", "aws_vpc_peering_connection"},
+		canned.ARN("ec2", "security-group-rule/sgr-1"):    {"", "ec2:security-group-rule"},
+		canned.ARN("rds", "cluster:orders"):               {"", "rds:cluster"},
+		canned.ARN("apigateway", "/vpclinks/a"):           {"", "apigateway:vpclinks"},
+		canned.ARN("new", "name"):                         {"", "new"},
+	} {
+		entry := newEntry(audit.Resource{ARN: name}, audit.Finding{})
+		if got := [2]string{entry.Type, entry.Kind()}; got != want {
+			t.Errorf("%s has the type and kind %q, want %q", name, got, want)
+		}
 	}
 }
 

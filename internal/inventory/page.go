@@ -33,7 +33,7 @@ func WritePage(path string, all []Entry) error {
 			case entry.Estate != "":
 				group = others.Child("estate " + entry.Estate)
 			default:
-				group = others.Child("unowned " + entry.Type)
+				group = others.Child("unowned " + entry.Kind())
 			}
 			group.Rows = append(group.Rows, entry.row(shown))
 		}
@@ -56,7 +56,7 @@ func (c Class) tone() htmlreport.Tone {
 
 func (entry Entry) row(class htmlreport.Class) htmlreport.Row {
 	row := htmlreport.Row{
-		Class: class, Name: cmp.Or(entry.Address, entry.Type, "?"), ID: entry.ID, Tooltip: entry.ARN,
+		Class: class, Name: cmp.Or(entry.Address, entry.Kind()), ID: entry.ID, Tooltip: entry.ARN,
 		Keywords: strings.Join(append([]string{entry.ARN}, entry.Aliases...), " "),
 		Notes:    []htmlreport.Note{{Text: entry.Why}},
 	}
