@@ -90,7 +90,7 @@ func (s *nativeSession) find(ctx context.Context, i *instance) (*found, error) {
 	}
 	switch {
 	case errors.Is(err, engine.ErrNotFound):
-		return nil, s.explainAbsence(ctx, i)
+		return nil, s.explainAbsence(ctx, i, err)
 	case errors.Is(err, engine.ErrAmbiguous):
 		return nil, ambiguous(i, "Several resources are tagged with its address.")
 	case errors.Is(err, engine.ErrListing) && discovery.HidesResource(err):
@@ -103,13 +103,16 @@ func (s *nativeSession) find(ctx context.Context, i *instance) (*found, error) {
 	return &found{Resource: f, method: ByTag, address: address}, s.parent.run.checkOwner(i, f.ID(), tags)
 }
 
-// explainAbsence names the estate of the resource that has the instance's name, if that is another one.
-func (s *nativeSession) explainAbsence(ctx context.Context, i *instance) *problem {
+// explainAbsence names another estate that has the instance's name, or else a resource whose tags are malformed.
+func (s *nativeSession) explainAbsence(ctx context.Context, i *instance, absence error) *problem {
 	if name := i.trusted.GetString(idArgument(i)); name != "" {
 		_, _, err := s.importResource(ctx, i, "id="+name)
 		if other, ok := errors.AsType[engine.OtherEstateError](err); ok {
 			return otherEstate(i, name, other.Estate)
 		}
+	}
+	if malformed, ok := errors.AsType[engine.MalformedError](absence); ok {
+		return malformedTags(i, malformed.ID, malformed.Why)
 	}
 	return notFound(i, "No live resource has its address tag.")
 }

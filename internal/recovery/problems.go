@@ -8,6 +8,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
@@ -117,6 +118,14 @@ func notFound(i *instance, reason string, similar ...string) *problem {
 func untagged(i *instance, ids ...string) *problem {
 	return missing(NotFound, "A resource with its name exists, but has no ownership tags.", mayDuplicate,
 		importChoice(i, ids...))
+}
+
+// malformedTags is for a native type, whose import rejects such a resource.
+func malformedTags(i *instance, id, why string) *problem {
+	return missing(NotFound, fmt.Sprintf("No live resource has its address tag, but the ownership tags of %s are malformed: %s.", id, why),
+		"A plan does not create it until those tags are repaired.",
+		fmt.Sprintf("If %s is this instance, set its tag %s to %s, and run recover again.", id, markers.AddressKeys[0], i.taggedAddress().Escaped()),
+		"If it is another instance, give it that instance's address.")
 }
 
 func taggedOtherwise(i *instance, address string, ids ...string) *problem {

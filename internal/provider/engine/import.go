@@ -43,7 +43,7 @@ func (r *managedResource) ImportState(ctx context.Context, req resource.ImportSt
 // importError is a failed import. ImportState reports its diagnostic, and Restore returns it as an error.
 type importError struct {
 	diagnostic diag.Diagnostic
-	// reason is ErrNotFound, ErrAmbiguous, ErrListing, ErrOtherOwner, an OtherEstateError, or nil for any other failure.
+	// reason is ErrNotFound, ErrAmbiguous, ErrListing, ErrOtherOwner, an error that wraps one, or nil for any other failure.
 	reason error
 }
 
@@ -178,16 +178,26 @@ func (r *managedResource) importAddress(
 		}
 		return nil, nil, failure
 	}
-	found := slices.DeleteFunc(lives, func(l *live) bool { return !r.hasAddress(l, a, s) })
+	found := slices.DeleteFunc(slices.Clone(lives), func(l *live) bool { return !r.hasAddress(l, a, s) })
 	switch len(found) {
 	case 0:
 		return nil, nil, &importError{Report(diagnostics.ImportAddressNotFound(about, r.walk.Estate.ValueString(), s.Region)),
-			ErrNotFound}
+			r.whyAbsent(lives, a, s)}
 	case 1:
 		return found[0], s, nil
 	}
 	about.Address = a.String()
 	return nil, nil, &importError{Report(diagnostics.Ambiguous(about, r.describe(s, found...), "")), ErrAmbiguous}
+}
+
+// whyAbsent returns ErrNotFound, or a MalformedError for the first resource that would stop a create at the address.
+func (r *managedResource) whyAbsent(lives []*live, a markers.Address, s *awsclient.Session) error {
+	for _, l := range lives {
+		if class := markers.Classify(l.Tags, r.tagQuery(a)); class.Kind == markers.Malformed && l.State != Gone && !foreign(l, s) {
+			return MalformedError{r.idOf(l.Key), class.Why}
+		}
+	}
+	return ErrNotFound
 }
 
 // hasAddress reports whether a resource exists in this account and is tagged with the address.

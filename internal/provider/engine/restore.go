@@ -33,6 +33,14 @@ type OtherEstateError struct{ Estate string }
 func (e OtherEstateError) Error() string { return fmt.Sprintf("owned by the estate %q", e.Estate) }
 func (OtherEstateError) Unwrap() error   { return ErrOtherOwner }
 
+// MalformedError is the ErrNotFound of an address that a resource with malformed ownership tags may have had.
+type MalformedError struct{ ID, Why string }
+
+func (e MalformedError) Error() string {
+	return fmt.Sprintf("the ownership tags of %s are malformed: %s", e.ID, e.Why)
+}
+func (MalformedError) Unwrap() error { return ErrNotFound }
+
 // RestoreRequest selects a resource for Restore.
 type RestoreRequest struct {
 	// ID is an import ID: an address or a key, with an optional region.

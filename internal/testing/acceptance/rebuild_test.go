@@ -67,6 +67,11 @@ func TestRebuildChangedNativeResources(t *testing.T) {
 			t.Errorf("the changed policy is reported as a conflict:\n%s%s", r.Stdout, r.Stderr)
 		}
 
+		vpc := lost["estate_vpc.main"]
+		setEC2Tags(t, w, vpc, TagAddress, "not an address")
+		runRebuild(t, w, "-json").MustSay(t, "If "+vpc+" is this instance, set its tag tofu-address to estate_vpc.main, and run recover again.")
+		setEC2Tags(t, w, vpc, TagAddress, "estate_vpc.main")
+
 		_, err = w.AWS.IAM.TagRole(ctx, &iam.TagRoleInput{RoleName: role,
 			Tags: []iamtypes.Tag{{Key: aws.String(TagEstate), Value: aws.String("other")}}})
 		must(t, err)
