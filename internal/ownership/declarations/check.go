@@ -117,8 +117,8 @@ func (c *checker) claim(r configuration.ResourceInstance, s configuration.Declar
 		return
 	}
 	if !Matches(s, r) {
-		c.find(at, "Address of another block", "%s declares the address %s. Set its own address, or run: "+
-			"terraform-provider-estate stamp -write", r, s.Address)
+		c.find(at, "Address of another block", "%s declares the address %s. If the block was renamed, add a moved block, "+
+			"or the next apply replaces the resource. Then set its own address, or run: terraform-provider-estate stamp -write", r, s.Address)
 		return
 	}
 	key := AsNative(s.Address).Escaped()
@@ -138,6 +138,7 @@ func (c *checker) moves(m *configuration.Module) {
 			continue
 		}
 		c.find(move.Range, "Type cannot be moved", "%s accepts a move only from %s, not from %s. Use an import block and a "+
-			"removed block with destroy = false instead.", to, awsPrefix+name, from)
+			"removed block with destroy = false instead. If the resource has ownership tags, first remove them: "+
+			"terraform-provider-estate release -write ADDRESS", to, awsPrefix+name, from)
 	}
 }

@@ -1,6 +1,7 @@
 package diagnostics
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -52,7 +53,8 @@ func UnreadableState(about Subject, err error) *Diagnostic {
 		Advice("Get the build that wrote the state, or a newer one. For hashicorp/aws with the wrapper, run that build's",
 			Program+" setup -install-only -write"),
 		Advice("For the native provider, run that build's", Program+" install"),
-		Advice("If the provider comes from a registry or mirror, run", "tofu init -upgrade"))
+		Advice("If the provider comes from a registry or mirror, run", "tofu init -upgrade"),
+		Advice("If the state is damaged and has no backup, import the resource again", about.stateRm(), about.importAs(cmp.Or(about.ID, "ID"))))
 }
 
 // DuplicateAddress reports an address that two instances declare.
@@ -66,10 +68,14 @@ func DuplicateAddress(about Subject) *Diagnostic {
 
 // AddressMismatch warns of a block whose tofu_address is not its actual address, as after a rename.
 func AddressMismatch(about Subject, actual markers.Address) *Diagnostic {
+	var renamed string
+	if from, to := about.block(), actual.Block().String(); from != to {
+		renamed = Advice("If the block was renamed, add this first, or the next apply replaces the resource", movedBlock(from, to)...)
+	}
 	return Warning("Address of another block",
 		fmt.Sprintf("%s declares the address %s, and is tagged with it. If the state is lost, the resource cannot be "+
 			"found by its actual address.", actual, about.Address),
-		Advice("To update the addresses of all blocks, run", stampAddresses)).At("tofu_address")
+		renamed, Advice("To update the addresses of all blocks, run", stampAddresses)).At("tofu_address")
 }
 
 // ReservedTag reports an ownership tag in the tags argument.

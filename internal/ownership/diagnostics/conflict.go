@@ -89,8 +89,8 @@ func NeedsReplacement(about Subject, found ...ownership.Candidate) *Diagnostic {
 func otherProvider(about Subject, tagged markers.Address) *Diagnostic {
 	succeed := Advice("If this block succeeds that one, add", movedBlock(tagged.Block().String(), about.block())...)
 	if strings.HasPrefix(tagged.Type, "estate_") { // hashicorp/aws accepts no move from another provider
-		succeed = "If this block succeeds that one, import the resource. If a state still has that one, " +
-			"also replace it with a removed block that sets destroy = false."
+		succeed = Advice("If this block succeeds that one, import the resource. If a state still has that one, first replace it "+
+			"with a removed block that sets destroy = false, or the next apply destroys the resource", about.importAs(about.ID))
 	}
 	return Error("Resource managed as "+tagged.Type,
 		fmt.Sprintf("%s is tagged with the address %s. Nothing was adopted or created.", about, tagged),

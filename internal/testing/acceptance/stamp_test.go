@@ -6,6 +6,8 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/command"
@@ -51,5 +53,32 @@ func TestStampedEstate(t *testing.T) {
 		stamp("-write")
 		stamp()
 		w.Plan(t.Context()).MustBeEmpty(t)
+	})
+}
+
+func TestAdviceForARenamedBlockKeepsTheResource(t *testing.T) {
+	eachCLI(t, func(t *testing.T, w *Workspace) {
+		const block = `resource "estate_vpc" "NAME" {
+  tofu_address = "estate_vpc.old"
+  cidr_block   = "10.0.0.0/16"
+}
+`
+		start(t, w, "shop", strings.Replace(block, "NAME", "old", 1))
+		w.Apply(t.Context()).Must(t)
+		id := ids(t, w)["estate_vpc.old"]
+		must(t, w.Write("main.tf", strings.Replace(block, "NAME", "new", 1)))
+		warnings := w.Plan(t.Context()).Warnings()
+		at := slices.IndexFunc(warnings, func(d Diagnostic) bool { return d.Summary == "Address of another block" })
+		if at < 0 {
+			t.Fatalf("the warnings are %v", warnings)
+		}
+		must(t, w.Write("moved.tf", regexp.MustCompile(`moved \{[^}]*\}`).FindString(warnings[at].Detail)+"\n"))
+		var out bytes.Buffer
+		if command.Run([]string{"stamp", "-override", "-write", w.Dir}, &out, &out) != command.Fine {
+			t.Fatal(out.String())
+		}
+		w.Apply(t.Context()).Must(t)
+		mustHaveIDs(t, w, map[string]string{"estate_vpc.new": id})
+		mustAgree(t, w, "shop")
 	})
 }
