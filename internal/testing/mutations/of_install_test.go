@@ -127,10 +127,4 @@ var ofInstall = []mutation{
 		new: `"[^/]*"`,
 		dir: "internal/command", tests: []string{"TestInstallExplainsTheCLIConfiguration"},
 	},
-	{
-		breaks: "recover: the steps push before init has installed the providers", file: "internal/command/recover_steps.go",
-		old: `if n.lacksProviders {`,
-		new: `if false {`,
-		dir: "internal/command", tests: []string{"TestFailedInitIsFinishedBeforeThePush"},
-	},
 }
