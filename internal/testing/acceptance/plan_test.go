@@ -51,7 +51,8 @@ type Values struct{ Before, After map[string]any }
 func (w *Workspace) Plan(ctx context.Context, args ...string) Plan {
 	p := Plan{Result: w.Run(ctx, append([]string{"plan", "-json", "-out=" + planFile}, args...)...), workspace: w}
 	for _, m := range messagesOf(p.Stdout) {
-		if m.Type == "planned_change" && m.Change.Action != "move" {
+		// OpenTofu lists each ephemeral resource with the action "open", even in a plan without changes.
+		if m.Type == "planned_change" && m.Change.Action != "move" && m.Change.Action != "open" {
 			p.Changes = append(p.Changes, Change{m.Change.Resource.Address, m.Change.Action, m.Change.Importing != nil})
 		}
 		for name, o := range m.Outputs {
