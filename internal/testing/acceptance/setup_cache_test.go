@@ -28,7 +28,10 @@ func TestStoredProviderSurvivesAnotherProject(t *testing.T) {
 
 		cached := filepath.Join(t.TempDir(), "cached") // the failed init deletes the name in the plugin cache
 		must(t, os.Link(onlyMatch(t, plugins, "*/hashicorp/aws/*/*/terraform-provider-aws*"), cached))
-		runInShell(t, w, fmt.Sprintf("ulimit -f 20000 && '%s' -chdir=plain init", w.CLI.Path)).MustFail(t)
+		limited := runInShell(t, w, fmt.Sprintf("ulimit -f 20000 && '%s' -chdir=plain init", w.CLI.Path))
+		if w.CLI.Name == "Terraform" { // OpenTofu does not unpack over an intact package
+			limited.MustFail(t)
+		}
 		if info, err := os.Stat(cached); err != nil || info.Size() > 20000*1024 {
 			t.Logf("this CLI does not rewrite the plugin cache in place (%v)", err)
 		}
