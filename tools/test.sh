@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Runs the parts of `make test` one after the other, all of them whatever fails, and ends with a table of their seconds and of those that they
 # kept a CPU busy. Arguments go to go test. With ESTATE_ALL=all, as make test-all sets it, each acceptance test goes through every CLI, and the
-# long runs are there too; ESTATE_ALL=3/12 is the third twelfth of those, without the rest. ESTATE_ALL=safety is make test with the long
-# tests of ownership, denial and recovery.
+# long runs are there too; ESTATE_ALL=3/12 is the third twelfth of those, and the first twelfth also has all other tests.
+# ESTATE_ALL=safety is make test with the long tests of ownership, denial and recovery.
 set -uo pipefail
 export GOGC=400 # a fifth less of CPU, which tests have less of than memory
 unset TF_ACC ESTATE_TESTACC # Only make testacc may use a real account.
@@ -33,9 +33,10 @@ limit=80m
 if [ -n "$all" ]; then
   limit=5h
 fi
-if [ "${all#*/}" = "$all" ]; then
-  # go test vets what it compiles: a go vet of its own would compile it once more.
-  part "in process" go test -vet=all "$@" $(go list ./... | grep -vE '/internal/(testing/acceptance|testing/compat|testing/docgen|terraform/configuration)')
+if [[ $all != */* || $all == 1/* ]]; then
+  # go test vets what it compiles: a go vet of its own would compile it once more. The mutations run last.
+  part "in process" go test -vet=all -timeout 30m -skip '^TestMutations$' "$@" \
+    $(go list ./... | grep -vE '/internal/(testing/acceptance|testing/compat|testing/docgen|terraform/configuration)')
   part "the language and the pages, asked of the CLIs" go test -count=1 -timeout 30m "$@" ./internal/terraform/configuration/... ./internal/testing/docgen
   part "compatibility with released versions" go test -count=1 -timeout 30m "$@" ./internal/testing/compat
 fi
