@@ -125,7 +125,11 @@ func (r *Resolver) fromArguments(ctx context.Context, q Query) (*Candidates, err
 		return nil, ErrUnsupported
 	}
 	values := r.values(row, q.Region, q.Config)
-	id, missing := awstypes.Expand(row.ListedID, values)
+	format := row.ListedID
+	if row.Version5ARN != "" && r.isVersion5() {
+		format = row.Version5ARN
+	}
+	id, missing := awstypes.Expand(format, values)
 	if _, known := values(missing); !known {
 		return nil, fmt.Errorf("%w: %s", ErrUnknownArgument, missing)
 	} else if missing != "" {

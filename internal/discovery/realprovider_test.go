@@ -72,7 +72,7 @@ func startRealProvider(t *testing.T, path string) *realProvider {
 	}
 	home := arn.ARN{Partition: "aws", Region: canned.Region, AccountID: canned.Account}
 	p.Resolver = &Resolver{Provider: provider, Source: NewSnapshot(home, nil, nil)}
-	p.version6 = provider.Schemas.Attribute("aws_vpc", "region") != nil
+	p.version6 = !p.isVersion5()
 	return p
 }
 

@@ -16,7 +16,7 @@ func (r *Resolver) RegionOf(o upstream.Object) string {
 	if region == "" || r.Provider == nil {
 		return region
 	}
-	if r.Provider.Schemas.Attribute("aws_vpc", "region") == nil { // before version 6 the name means other things
+	if r.isVersion5() { // before version 6 the name means other things
 		return ""
 	}
 	if home, err := r.Source.Home(""); err == nil && home.Region == region {
@@ -24,6 +24,9 @@ func (r *Resolver) RegionOf(o upstream.Object) string {
 	}
 	return region
 }
+
+// isVersion5 reports whether hashicorp/aws is older than version 6, which added the region argument.
+func (r *Resolver) isVersion5() bool { return r.Provider.Schemas.Attribute("aws_vpc", "region") == nil }
 
 // RegionalID returns the import ID of a resource in a region.
 func (r *Resolver) RegionalID(typeName, id, region string) string {

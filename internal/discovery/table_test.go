@@ -167,7 +167,9 @@ func (p *realProvider) checkLookup(t *testing.T, row awstypes.Type) {
 // checkImportFromARN verifies that the provider accepts the import ID that each format of an ARN gives.
 func (p *realProvider) checkImportFromARN(t *testing.T, row awstypes.Type) {
 	values := func(name string) (string, bool) { return exampleString(row.Name, name), true }
-	if id := imports.Listed(row.Name, regional("service", "kind/id"), values).ID; id != "" && row.ListedID != "{arn}" {
+	if row.Version5ARN != "" {
+		p.checkChangedImportID(t, row)
+	} else if id := imports.Listed(row.Name, regional("service", "kind/id"), values).ID; id != "" && row.ListedID != "{arn}" {
 		// Its absence is never relied on, so only a rejection of the ID is a fault.
 		if f, err := p.Import(t.Context(), row.Name, id, ""); f != nil || err != nil && !IsDenied(err.Error()) {
 			t.Errorf("%s: a denied import of %q gave the error %v", row.Name, id, err)
@@ -181,6 +183,20 @@ func (p *realProvider) checkImportFromARN(t *testing.T, row awstypes.Type) {
 		if _, err := p.Import(t.Context(), row.Name, id, ""); err == nil || !IsDenied(err.Error()) {
 			t.Errorf("%s: a denied import of %q gave the error %v", row.Name, id, err)
 		}
+	}
+}
+
+// checkChangedImportID verifies that a type whose import ID depends on the provider's version is read from AWS, both by
+// its arguments and by its ARN.
+func (p *realProvider) checkChangedImportID(t *testing.T, row awstypes.Type) {
+	config := p.example(t, row.Name, false, func(name string) bool { return slices.Contains(row.ArgumentsInListedID(), name) })
+	q := Query{Type: row.Name, Config: config}
+	if _, err := p.fromArguments(t.Context(), q); err == nil || !IsDenied(err.Error()) {
+		t.Errorf("%s: a denied read by its arguments gave the error %v", row.Name, err)
+	}
+	name := awstypes.Fill(row.Version5ARN, p.values(row, "", config))
+	if _, err := p.ReadListed(t.Context(), q, name); err == nil || !IsDenied(err.Error()) {
+		t.Errorf("%s: a denied read of %s gave the error %v", row.Name, name, err)
 	}
 }
 

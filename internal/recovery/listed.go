@@ -128,6 +128,8 @@ func (s *listedSession) importID(ctx context.Context, a markers.Address, resourc
 	switch {
 	case a.Type == defaultRouteTable:
 		return s.vpcOfRouteTable(ctx, resource)
+	case awstypes.Of(a.Type).Version5ARN != "" && s.beforeV6:
+		return resource.ARN, nil
 	case a.Type == "aws_default_vpc" && s.beforeV6:
 	case a.Type == "aws_default_vpc":
 		// While it is not in the state its ID is unknown, and a plan would replace the resources in it.

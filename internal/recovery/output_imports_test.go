@@ -39,6 +39,18 @@ resource "aws_cloudfront_function" "theirs" { name = "f" }
 	}
 }
 
+func TestImportIDFollowsProviderVersion(t *testing.T) {
+	p := newProject(t, `resource "aws_appflow_flow" "a" { name = "orders" }`)
+	flow := canned.ARN("appflow", "flow/orders")
+	live := inventory.Listing{Tags: map[string]map[string]string{flow: canned.OwnershipTags("shop u@" + here + " aws_appflow_flow.a")}}
+	s, _ := canned.New(t, canned.Answers{})
+	list := func(context.Context, []string) ([]inventory.Listed, error) {
+		return []inventory.Listed{{Area: inventory.Area{Session: s}, Listing: live}}, nil
+	}
+	p.findImportsWith(ImportOptions{List: list}).has("aws_appflow_flow.a", "orders")
+	p.findImportsWith(ImportOptions{List: list, BeforeV6: true}).has("aws_appflow_flow.a", flow)
+}
+
 func TestTypeWithoutAnImportGetsNoImportBlock(t *testing.T) {
 	p := newProject(t, `
 resource "aws_ebs_snapshot" "a" { volume_id = "vol-1" }

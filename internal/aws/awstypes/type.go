@@ -23,6 +23,8 @@ type Type struct {
 	// ListedID is the import ID of a listed resource whose ARN has no format here. It uses arguments, the placeholders of
 	// WithParts and {id}, the end of the ARN. It is only tried: a read with it that finds nothing proves nothing.
 	ListedID string `yaml:"listed_id"`
+	// Version5ARN builds the ARN from the arguments of ListedID, for a type that hashicorp/aws 5 imports only by its ARN.
+	Version5ARN string `yaml:"version5_arn"`
 	// SameARNAs is a type whose ARNs have the same format, but which may be imported differently.
 	SameARNAs string `yaml:"same_arn_as"`
 	// IDPrefix begins the IDs of an EC2 type, such as "sg". EC2 lists tags by ID.

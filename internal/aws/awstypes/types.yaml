@@ -151,7 +151,7 @@ aws_appconfig_deployment: {listed_id: '{application_id}/{environment_id}/{id}'}
 aws_appconfig_environment: {listed_id: '{id}:{application_id}'}
 aws_appfabric_app_bundle: {listed_id: '{arn}'}
 aws_appfabric_ingestion: {listed_id: '{app_bundle_arn},{arn}'}
-aws_appflow_flow: {listed_id: '{name}'}
+aws_appflow_flow: {listed_id: '{name}', version5_arn: 'arn:{partition}:appflow:{region}:{account}:flow/{name}'}
 aws_appintegrations_event_integration: {listed_id: '{name}'}
 aws_applicationinsights_application: {listed_id: '{resource_group_name}'}
 aws_appmesh_gateway_route: {listed_id: '{mesh_name}/{virtual_gateway_name}/{name}'}
