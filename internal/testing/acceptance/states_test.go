@@ -1,9 +1,11 @@
 package acceptance
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"testing"
+	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/service/ec2"
@@ -136,14 +138,25 @@ func TestInterrupted(t *testing.T) {
 		start(t, w, "interrupted", aVpc("enable_dns_hostnames = true"))
 		var cli *process.Process
 		w.Started = func(p *process.Process) { cli = p }
-		for _, at := range []string{"ec2:CreateVpc", "ec2:ModifyVpcAttribute"} {
+		const lastWrite = "ec2:ModifyVpcAttribute"
+		for _, at := range []string{"ec2:CreateVpc", lastWrite} {
+			// The last write gets no response, so the create cannot finish before the CLI passes the interrupt on.
+			applying, release := context.WithTimeout(ctx, 2*time.Minute)
+			if at != lastWrite {
+				w.Proxy.On(faultproxy.Action(lastWrite), faultproxy.HoldUntil(applying.Done())).Times(1)
+			}
 			w.Proxy.On(faultproxy.Action(at), faultproxy.Edit(func(answer []byte) []byte {
 				if err := interrupt(cli); err != nil {
 					t.Error(err)
 				}
+				if at == lastWrite {
+					<-applying.Done()
+				}
 				return answer
 			})).Times(1)
-			w.Apply(ctx).MustFail(t, "Create not finished", w.CLI.Command()+" untaint 'estate_vpc.a'")
+			result := w.Apply(ctx)
+			release()
+			result.MustFail(t, "Create not finished", w.CLI.Command()+" untaint 'estate_vpc.a'")
 			held := w.MustState(t)["estate_vpc.a"]
 			if !held.Tainted {
 				t.Fatalf("%s: the state holds %+v", at, held)
