@@ -140,8 +140,13 @@ func TestMarkerDiffOfALongAddress(t *testing.T) {
 func TestBinding(t *testing.T) {
 	before := time.Now().Truncate(time.Millisecond)
 	a, b := NewBinding(""), NewBinding("s3/default/1")
-	if at, ok := BindingTime(b); !ok || at.Before(before) || time.Since(at) > time.Minute || a == b[:len(a)] || BindingLocation(b) != "s3/default/1" {
-		t.Errorf("%s and %s, created at %v", a, b, at)
+	if at, ok := BindingTime(b); !ok || at.Before(before) || time.Since(at) > time.Minute || BindingLocation(b) != "s3/default/1" {
+		t.Errorf("%s, created at %v", b, at)
+	}
+	// The time is left out: it would tell two bindings apart whenever they are created in different milliseconds.
+	const timeLength = 10
+	if a[timeLength:] == b[timeLength:len(a)] {
+		t.Errorf("%s and %s have the same random part", a, b)
 	}
 	if a != strings.ToLower(a) || checkValue(b) != nil {
 		t.Errorf("%s and %s are not valid tag values", a, b)
