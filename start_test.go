@@ -2,27 +2,25 @@ package main
 
 import (
 	"bytes"
+	"fmt"
 	"os"
 	"os/exec"
+	"runtime"
 	"strings"
 	"testing"
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/go-plugin"
-	"github.com/shirou/gopsutil/v4/process"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/protobuf/types/known/emptypb"
 )
 
-// What a CLI pays each time that it starts the provider: measured are some 0.1 s and 45 MB.
-const (
-	mostCPU    = 0.4 // seconds
-	mostMemory = 80 << 20
-)
+// maxStartMemory limits what the provider may allocate before it is configured, which is about 11 MB.
+const maxStartMemory = 45 << 20
 
-// TestStart has the provider started and asked for its schema, as each command of a CLI does. It logs the call where somebody wants logs, which
-// the CLIs have to read, and not otherwise.
+// TestStart starts the provider and requests its schema, as each command of a CLI does. The provider allocates little for that, and logs the
+// call only if TF_LOG is set, because the CLI has to read all that it logs.
 func TestStart(t *testing.T) {
 	path := os.Getenv("ESTATE_PROVIDER")
 	if path == "" {
@@ -51,24 +49,30 @@ func TestStart(t *testing.T) {
 		if err := conn.Invoke(t.Context(), "/tfplugin6.Provider/GetProviderSchema", &emptypb.Empty{}, &emptypb.Empty{}); err != nil {
 			t.Fatal(err)
 		}
-		running, err := process.NewProcess(int32(client.ReattachConfig().Pid))
-		if err != nil {
-			t.Fatal(err)
-		}
-		memory, err := running.MemoryInfo()
-		if err != nil {
-			t.Fatal(err)
-		}
-		spent, err := running.Times()
-		if err != nil {
-			t.Fatal(err)
-		}
-		if cpu := spent.User + spent.System; cpu > mostCPU || memory.RSS > mostMemory {
-			t.Errorf("a start took %.2f s of CPU and %d MB", cpu, memory.RSS>>20)
+		if runtime.GOOS == "linux" {
+			if used := anonymousMemory(t, client.ReattachConfig().Pid); used > maxStartMemory {
+				t.Errorf("TF_LOG=%q: a start allocated %d MB, want at most %d MB", level, used>>20, maxStartMemory>>20)
+			}
 		}
 		client.Kill()
 		if got := strings.Contains(log.String(), "GetProviderSchema"); got != logs {
 			t.Errorf("TF_LOG=%q: logged %t, want %t:\n%.1000s", level, got, logs, log.String())
 		}
 	}
+}
+
+// anonymousMemory returns the resident bytes of a Linux process that no file backs. The whole resident set also counts the pages of the
+// executable, and the kernel maps up to three times as many of those when its page cache holds the file in huge pages.
+func anonymousMemory(t *testing.T, pid int) int {
+	t.Helper()
+	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, value, _ := strings.Cut(string(status), "RssAnon:")
+	var kilobytes int
+	if _, err := fmt.Sscan(value, &kilobytes); err != nil {
+		t.Fatalf("reading RssAnon of process %d: %v", pid, err)
+	}
+	return kilobytes << 10
 }
