@@ -10,7 +10,6 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/audit"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -223,7 +222,7 @@ func classifyListing(live Listing, declared audit.Estate) []Entry {
 
 func newEntry(r audit.Resource, f audit.Finding) Entry {
 	a, _ := arn.Parse(r.ARN)
-	entry := Entry{ARN: r.ARN, ID: tagging.LastPart(a), Region: a.Region, Estate: r.Marker.Estate, Tags: r.Tags, key: Key(a), finding: f}
+	entry := Entry{ARN: r.ARN, ID: awstypes.ShortID(a), Region: a.Region, Estate: r.Marker.Estate, Tags: r.Tags, key: Key(a), finding: f}
 	if m := r.Marker; m.Decoded && m.Estate != "" {
 		entry.address, entry.Address, entry.Type = m.Address, m.Address.String(), m.Address.Type
 	} else if types := slices.DeleteFunc(awstypes.WithARN(a), managesExisting); len(types) == 1 {

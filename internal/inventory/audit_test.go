@@ -80,6 +80,31 @@ func TestAudit(t *testing.T) {
 	}
 }
 
+func TestIDOfAListedResourceHasItsWholeName(t *testing.T) {
+	for _, c := range []struct{ service, resource, want string }{
+		{"logs", "log-group:/shop/err", "log-group:/shop/err"},
+		{"logs", "log-group:/shop/err:*", "log-group:/shop/err:*"},
+		{"logs", "log-group:err", "log-group:err"},
+		{"ssm", "parameter/shop/db/host", "/shop/db/host"},
+		{"ssm", "parameter/host", "host"},
+		{"ecr", "repository/shop/api", "shop/api"},
+		{"cloudwatch", "alarm:shop/cpu", "alarm:shop/cpu"},
+		{"secretsmanager", "secret:shop/db-AbCdEf", "secret:shop/db-AbCdEf"},
+		{"iam", "oidc-provider/example.com/id/1", "example.com/id/1"},
+		{"iam", "role/teams/shop/deploy", "deploy"},
+		{"lambda", "function:resize", "function:resize"},
+		{"ecs", "task-definition/web:3", "web:3"},
+		{"ec2", "vpc/vpc-1", "vpc-1"},
+		{"sqs", "orders", "orders"},
+		{"new", "thing/t-1", "t-1"},
+		{"ecs", "service/shop/web", "web"},
+	} {
+		if got := newEntry(audit.Resource{ARN: canned.ARN(c.service, c.resource)}, audit.Finding{}).ID; got != c.want {
+			t.Errorf("the ID of %s:%s is %q, want %q", c.service, c.resource, got, c.want)
+		}
+	}
+}
+
 func TestTypeOfAnUntaggedResourceIsNotGuessed(t *testing.T) {
 	for name, want := range map[string][2]string{
 		canned.ARN("ec2", "vpc/vpc-1"):                    {"aws_vpc", "aws_vpc"},

@@ -94,6 +94,27 @@ func WithARN(a arn.ARN) []string {
 	return names
 }
 
+// ShortID returns what follows the last slash of an ARN, unless the slash is a part of the resource's name. Then it
+// returns what follows the last slash before that name.
+func ShortID(a arn.ARN) string {
+	nameStart := len(a.Resource)
+	for _, t := range rowsByService()[a.Service] {
+		for _, f := range t.ARNs {
+			parts := f.Match(a)
+			if len(parts) == 0 {
+				continue
+			}
+			if strings.HasPrefix(f.ImportID, "/") { // the name is a path, and shares its first slash with the format
+				return Fill(f.ImportID, func(name string) (string, bool) { return parts[name], true })
+			}
+			if name := parts[f.pattern.SubexpNames()[len(parts)]]; strings.Contains(name, "/") {
+				nameStart = min(nameStart, strings.LastIndex(a.Resource, name))
+			}
+		}
+	}
+	return a.Resource[strings.LastIndexByte(a.Resource[:nameStart], '/')+1:]
+}
+
 // ARNForTags fills TagARN with a resource's attributes. home has the resource's partition, region and account. The result
 // is zero if the type has no such column, or if an attribute is missing.
 func (t Type) ARNForTags(home arn.ARN, attribute func(name string) string) arn.ARN {
