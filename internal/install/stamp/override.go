@@ -12,13 +12,14 @@ import (
 	"github.com/hashicorp/hcl/v2/hclwrite"
 	"github.com/zclconf/go-cty/cty"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/declarations"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration/hcledit"
 )
 
 // The generated files of a module. The CLI merges the override file into the blocks, so that nobody has to type or read an
 // address. There are two, because an override file cannot declare a variable.
 const (
-	overrideFile = "estate_override.tf"
+	overrideFile = declarations.OverrideFile
 	variableFile = "estate.tf"
 )
 

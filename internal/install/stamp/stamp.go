@@ -92,6 +92,7 @@ func (s *stamper) load() {
 		variable, _ := configuration.MismatchedVariable(d)
 		return variable == moduleVariable
 	})
+	s.diags = append(s.diags, declarations.StaleOverrides(tree)...)
 }
 
 // evaluate evaluates the configuration as if each module were already passed its path.

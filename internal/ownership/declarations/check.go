@@ -25,7 +25,11 @@ func (t Types) Check(tree *configuration.Tree, e *configuration.Evaluation) Chec
 	e.Validate()
 	listing := e.List()
 	diags := slices.Concat(e.Diagnostics(), e.CheckMoves())
-	c := checker{types: t, byAddress: map[string]configuration.ResourceInstance{}, hasErrors: diags.HasErrors()}
+	explainOverrides(tree, diags)
+	c := checker{
+		types: t, stamp: stampCommand(tree), movedFrom: tree.MovedFrom(),
+		byAddress: map[string]configuration.ResourceInstance{}, hasErrors: diags.HasErrors(),
+	}
 	for _, r := range listing.Instances {
 		c.instance(r)
 	}
@@ -44,6 +48,9 @@ func (t Types) Check(tree *configuration.Tree, e *configuration.Evaluation) Chec
 // checker collects the findings about declared addresses.
 type checker struct {
 	types Types
+	// stamp is the command that corrects the addresses of this configuration.
+	stamp     string
+	movedFrom func(markers.Address) []markers.Address
 	// byAddress has the instances by the address that their resources will be tagged with.
 	byAddress map[string]configuration.ResourceInstance
 	found     configuration.Findings
@@ -75,8 +82,7 @@ func (c *checker) instance(r configuration.ResourceInstance) {
 	switch {
 	case !ok:
 	case errors.Is(s.Problem, configuration.ErrNoAddress):
-		c.find(r.Resource.Range, "Address is missing", "%s does not declare its address. %s: terraform-provider-estate stamp -write",
-			r, howToDeclare(r))
+		c.find(r.Resource.Range, "Address is missing", "%s does not declare its address. %s: %s", r, howToDeclare(r), c.stamp)
 	case s.Problem != nil && s.At.Name == configuration.KeyArgument:
 		c.find(s.At.Expr.Range(), "Key cannot be written", "The %s of %s cannot be stored in a tag: %s.", s.At.Name, r, s.Problem)
 	case s.Problem != nil:
@@ -117,8 +123,7 @@ func (c *checker) claim(r configuration.ResourceInstance, s configuration.Declar
 		return
 	}
 	if !Matches(s, r) {
-		c.find(at, "Address of another block", "%s declares the address %s. If the block was renamed, add a moved block, "+
-			"or the next apply replaces the resource. Then set its own address, or run: terraform-provider-estate stamp -write", r, s.Address)
+		c.mismatch(r, s)
 		return
 	}
 	key := AsNative(s.Address).Escaped()
@@ -127,6 +132,22 @@ func (c *checker) claim(r configuration.ResourceInstance, s configuration.Declar
 		return
 	}
 	c.byAddress[key] = r
+}
+
+// mismatch reports an instance that declares an address other than its own, at the argument that is wrong.
+func (c *checker) mismatch(r configuration.ResourceInstance, s configuration.DeclaredAddress) {
+	same := func(a, b markers.Address) bool { return a.Block().Escaped() == b.Block().Escaped() }
+	at, advice := s.At, "Set"
+	if !same(s.Address, r.Address) {
+		if at.Name == configuration.KeyArgument {
+			at = r.Resource.Args[configuration.AddressArgument]
+		}
+		if !slices.ContainsFunc(c.movedFrom(r.Address), func(from markers.Address) bool { return same(from, s.Address) }) {
+			advice = "If the block was renamed, add a moved block, or the next apply replaces the resource. Then set"
+		}
+	}
+	c.find(at.Expr.Range(), "Address of another block", "%s declares the address %s. %s its own address, or run: %s",
+		r, s.Address, advice, c.stamp)
 }
 
 // moves finds moved blocks that this provider rejects. It accepts only the same type, or its hashicorp/aws equivalent.

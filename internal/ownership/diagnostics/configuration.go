@@ -63,19 +63,20 @@ func DuplicateAddress(about Subject) *Diagnostic {
 		fmt.Sprintf("Two resource instances declare the address %s. Each needs its own.", about.Address),
 		Advice("If the block was copied, set its own address", fmt.Sprintf(`tofu_address = "%s.NAME"`, about.Type)),
 		Advice("With for_each or count, add the instance key", "tofu_key = each.key    # or count.index"),
-		"In a module that is called more than once, start the address with ${var.tofu_module}.").At("tofu_address")
+		stampAdvice("In a module, the address starts with the module's path. To pass that path and correct all addresses")).At("tofu_address")
 }
 
 // AddressMismatch warns of a block whose tofu_address is not its actual address, as after a rename.
 func AddressMismatch(about Subject, actual markers.Address) *Diagnostic {
 	var renamed string
 	if from, to := about.block(), actual.Block().String(); from != to {
-		renamed = Advice("If the block was renamed, add this first, or the next apply replaces the resource", movedBlock(from, to)...)
+		renamed = Advice("If the block was renamed, the next apply replaces the resource unless you have this block",
+			movedBlock(from, to)...)
 	}
 	return Warning("Address of another block",
 		fmt.Sprintf("%s declares the address %s, and is tagged with it. If the state is lost, the resource cannot be "+
 			"found by its actual address.", actual, about.Address),
-		renamed, Advice("To update the addresses of all blocks, run", stampAddresses)).At("tofu_address")
+		renamed, stampAdvice("To update the addresses of all blocks")).At("tofu_address")
 }
 
 // ReservedTag reports an ownership tag in the tags argument.

@@ -51,7 +51,7 @@ func (s Subject) importAs(id string) string { return "tofu import " + s.Target()
 const (
 	apply            = "tofu apply"
 	applyAdopting    = "TOFU_ON_EXISTING=adopt tofu apply"
-	stampAddresses   = "terraform-provider-estate stamp -override -write"
+	stampOverride    = "terraform-provider-estate stamp -override -write"
 	onExistingAdopt  = `on_existing = "adopt"`
 	onExistingCreate = `on_existing = "create"`
 )
@@ -59,6 +59,12 @@ const (
 // Advice returns a sentence, a colon, and indented lines to run or to paste.
 func Advice(sentence string, code ...string) string {
 	return sentence + ":\n  " + strings.Join(code, "\n  ")
+}
+
+// stampAdvice offers both forms of stamp, because a provider does not know which one wrote the addresses.
+func stampAdvice(purpose string) string {
+	return Advice(purpose+", run", Program+" stamp -write") + "\n\n" +
+		Advice("If you keep the addresses in estate_override.tf, run this instead", stampOverride)
 }
 
 // untag returns the command that removes a resource from its estate.

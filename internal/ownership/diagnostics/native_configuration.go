@@ -97,7 +97,7 @@ func RefreshSkipped(unknown []string) *Diagnostic {
 func MissingAddress(about Subject) *Diagnostic {
 	return Error("Missing tofu_address",
 		fmt.Sprintf("%s does not set tofu_address, which identifies it if the state is lost.", about.Type),
-		Advice("To write the addresses of all blocks to an override file, run", stampAddresses)).At("tofu_address")
+		stampAdvice("To write the addresses of all blocks")).At("tofu_address")
 }
 
 // UnknownAddress reports an unknown value of argument, which is tofu_address or tofu_key.

@@ -90,7 +90,7 @@ func IdenticalInstances(addresses []markers.Address, estate string) *Diagnostic 
 			"distinguish them, they are created without an address tag:", abridge(addresses)),
 		Advice("A lost state cannot be recovered without that tag. If the apply reports it as not written, run",
 			markCommand(estate, "")),
-		Advice("To have it written at creation, outside downloaded modules, run this first", stampAddresses))
+		Advice("To have it written at creation, outside downloaded modules, run this first", stampOverride))
 }
 
 // AddressTagsMissing warns in an apply that it has left resources without an address tag.

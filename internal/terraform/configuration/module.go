@@ -34,6 +34,8 @@ type Module struct {
 	Moves     []*Move
 	Removals  []*Removal
 	Imports   []*Import
+	// UnmatchedOverrides are the resource and module blocks of override files that have no original. They declare nothing.
+	UnmatchedOverrides []hcl.Range
 	// Providers are the sources of the providers that required_providers names, by local name.
 	Providers map[string]string
 	// Configurations are the provider blocks, by the names under which resources refer to them, such as "aws" and "aws.eu".

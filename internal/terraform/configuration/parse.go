@@ -154,6 +154,10 @@ func (r *reader) declare(d *draft) {
 		key += "." + literal(alias.Expr)
 	}
 	old := r.drafts[key]
+	if old == nil && r.override && (d.Type == "resource" || d.Type == "module") {
+		r.m.UnmatchedOverrides = append(r.m.UnmatchedOverrides, d.DefRange)
+		return
+	}
 	if old == nil || !r.override {
 		r.drafts[key] = d
 		return

@@ -73,12 +73,45 @@ func TestAdviceForARenamedBlockKeepsTheResource(t *testing.T) {
 			t.Fatalf("the warnings are %v", warnings)
 		}
 		must(t, w.Write("moved.tf", regexp.MustCompile(`moved \{[^}]*\}`).FindString(warnings[at].Detail)+"\n"))
-		var out bytes.Buffer
-		if command.Run([]string{"stamp", "-override", "-write", w.Dir}, &out, &out) != command.Fine {
-			t.Fatal(out.String())
+		followStampAdvice(t, w, warnings[at].Detail)
+		if _, err := os.Stat(filepath.Join(w.Dir, "estate_override.tf")); err == nil {
+			t.Error("the advice wrote an override file, and left the old address in the block")
 		}
 		w.Apply(t.Context()).Must(t)
 		mustHaveIDs(t, w, map[string]string{"estate_vpc.new": id})
 		mustAgree(t, w, "shop")
 	})
+}
+
+func TestAdviceForAModuleWithTwoCallsGivesEachItsAddress(t *testing.T) {
+	eachCLI(t, func(t *testing.T, w *Workspace) {
+		must(t, w.Write("net/main.tf", `terraform {
+  required_providers {
+    estate = { source = "tofu-estate/estate" }
+  }
+}
+resource "estate_vpc" "main" {
+  tofu_address = "estate_vpc.main"
+  cidr_block   = "10.0.0.0/16"
+}
+`))
+		start(t, w, "shop", "module \"a\" {\n  source = \"./net\"\n}\nmodule \"b\" {\n  source = \"./net\"\n}\n")
+		errs := w.Plan(t.Context()).Errors()
+		if len(errs) == 0 || errs[0].Summary != "Duplicate address" {
+			t.Fatalf("the errors are %v", errs)
+		}
+		followStampAdvice(t, w, errs[0].Detail)
+		w.Apply(t.Context()).Must(t)
+		mustAgree(t, w, "shop")
+	})
+}
+
+// followStampAdvice runs the first stamp command in the detail of a diagnostic.
+func followStampAdvice(t *testing.T, w *Workspace, detail string) {
+	t.Helper()
+	args := strings.Fields(regexp.MustCompile(`stamp( -\w+)+`).FindString(detail))
+	var out bytes.Buffer
+	if command.Run(append(args, w.Dir), &out, &out) != command.Fine {
+		t.Fatalf("following %q: %s", detail, out.String())
+	}
 }
