@@ -119,6 +119,7 @@ var leadingArguments = []string{"source", "version", "count", "for_each", config
 func (s *stamper) setArguments(d *directory, kind string, labels []string, args ...hcledit.Argument) {
 	if s.opts.Override {
 		d.override(kind, labels, args...)
+		s.warnOverridden(d, kind, labels, args)
 		return
 	}
 	blocks := d.blocks[kind+"."+strings.Join(labels, ".")]

@@ -9,10 +9,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclwrite"
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/declarations"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration/hcledit"
 )
 
@@ -31,6 +33,24 @@ func (d *directory) override(kind string, labels []string, args ...hcledit.Argum
 	for _, a := range args {
 		if a.Expr != "" {
 			block.SetAttributeRaw(a.Name, hclwrite.Tokens{{Bytes: []byte(a.Expr)}})
+		}
+	}
+}
+
+// warnOverridden reports the arguments that another override file sets. The CLI merges those files in the order of their
+// names, so a later one wins.
+func (s *stamper) warnOverridden(d *directory, kind string, labels []string, args []hcledit.Argument) {
+	var current hcl.Attributes
+	if name := strings.Join(labels, "."); kind == "module" {
+		current = d.module().Calls[name].Args
+	} else {
+		current = d.module().Resources[name].Args
+	}
+	for _, a := range args {
+		set := current[a.Name]
+		if set != nil && configuration.IsOverride(set.Range.Filename) && filepath.Base(set.Range.Filename) > overrideFile {
+			s.warn(set.Range, "Address is overridden",
+				"This %s takes precedence over the one in %s. Remove it.", a.Name, overrideFile)
 		}
 	}
 }
