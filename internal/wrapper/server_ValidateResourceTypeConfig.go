@@ -36,8 +36,8 @@ func (w *wrapper) ValidateResourceTypeConfig(
 	default:
 		if _, declared := w.declared.LoadOrStore(address.Escaped(), true); declared {
 			w.report(&out.Diagnostics, diagnostics.DuplicateAddress(about))
-		} else if own := w.declaration(address).Actual; !own.IsZero() && w.FindAddresses && !w.location.Test {
-			w.report(&out.Diagnostics, diagnostics.AddressMismatch(about, own))
+		} else if own := w.declaration(address); !own.Actual.IsZero() && w.FindAddresses && !w.location.Test {
+			w.report(&out.Diagnostics, diagnostics.AddressMismatch(about, own.Actual, own.AfterMoves))
 		}
 	}
 	for key := range upstream.AsObject(config["tags"]) {

@@ -66,11 +66,12 @@ func DuplicateAddress(about Subject) *Diagnostic {
 		stampAdvice("In a module, the address starts with the module's path. To pass that path and correct all addresses")).At("tofu_address")
 }
 
-// AddressMismatch warns of a block whose tofu_address is not its actual address, as after a rename.
-func AddressMismatch(about Subject, actual markers.Address) *Diagnostic {
+// AddressMismatch warns of a block whose tofu_address is not its actual address, as after a rename. afterMoves is
+// where the existing moved blocks lead from that address.
+func AddressMismatch(about Subject, actual, afterMoves markers.Address) *Diagnostic {
 	var renamed string
-	if from, to := about.block(), actual.Block().String(); from != to {
-		renamed = Advice("If the block was renamed, the next apply replaces the resource unless you have this block",
+	if from, to := afterMoves.Block().String(), actual.Block().String(); from != to {
+		renamed = Advice("If the block was renamed, add a move from its address in the state first, or the next apply replaces the resource",
 			movedBlock(from, to)...)
 	}
 	return Warning("Address of another block",

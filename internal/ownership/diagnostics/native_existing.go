@@ -25,8 +25,10 @@ func NameOccupied(about Subject, id string, class markers.Classification) *Diagn
 			Advice("If it is this instance, repair its address tag", "tofu-address = "+markers.Escape(about.Address)),
 			"If it is another instance, give it that instance's address. Only if no state manages it, remove its tofu-estate tag.")
 	case markers.OtherAddress:
-		renamed = Advice("If this block was renamed before its tags were, apply once with its old address",
-			fmt.Sprintf("tofu_address = %q", taggedAddress(class.Observed)))
+		old := taggedAddress(class.Observed)
+		renamed = Advice("If this block was renamed, and the state has its old address, add", movedBlock(old, about.Address)...) + "\n\n" +
+			Advice("If it was renamed before its tags were, and the state lacks its old address, apply once with that",
+				fmt.Sprintf("tofu_address = %q", old))
 	}
 	return Error("Resource has another owner",
 		fmt.Sprintf("%s: %s already exists, and %s. It was not modified.", about, id, class.Why),

@@ -158,6 +158,7 @@ func (f *follower) do(line string) {
 		},
 		`tofu plan|tofu state list .+|moved {|provider "estate" {|}`: func([]string) {},
 		`tofu state pull \| \S+ mark -estate \S+ -anywhere -write`:   func([]string) {}, // the apply that follows writes the same tags
+		`\S+ stamp (?:-override )?-write`:                            func([]string) { f.stamp() },
 		`tofu state rm '?([^']+)'?`:                                  func(a []string) { f.lose(a[1]) },
 		`tofu untaint '(.+)'`:                                        func(a []string) { f.untaint(a[1]) },
 		`tofu import '?([^']+)'? (\S+)`:                              func(a []string) { f.wantGone(a[1]); f.importID(a[1], a[2], nil).wantNone(f.t) },
@@ -176,6 +177,13 @@ func (f *follower) do(line string) {
 	f.t.Fatalf("this line cannot be followed: %s", line)
 }
 
+// stamp removes the addresses that the situation wrote, so that each block declares its own.
+func (f *follower) stamp() {
+	for _, block := range f.config {
+		delete(block, attrAddress)
+	}
+}
+
 func (f *follower) tag(id, key, value string) {
 	f.world.edit("widget", id, func(th *thing) { th.tags = tagsWith(th.tags, key, value) })
 }
@@ -186,6 +194,9 @@ func (f *follower) moved(from, to string) {
 		f.t.Skip("the way is for a block that was renamed, and here none was")
 	}
 	if !strings.HasPrefix(from, "aws_") {
+		if f.entries[from] == nil {
+			f.t.Skip("the way is for a state that has the old address, which TestAdviceForARenamedNamedResource covers")
+		}
 		f.rename(from, to)
 		return
 	}

@@ -241,6 +241,7 @@ func (r *managedResource) ValidateConfig(_ context.Context, req resource.Validat
 	case !r.walk.declared.first(a.Escaped(), true): // x[2] and x["2"] share one tag value
 		resp.Diagnostics.Append(Report(diagnostics.DuplicateAddress(about)))
 	case !r.walk.declaration(a).Actual.IsZero():
-		resp.Diagnostics.Append(Report(diagnostics.AddressMismatch(about, r.walk.declaration(a).Actual)))
+		declared := r.walk.declaration(a)
+		resp.Diagnostics.Append(Report(diagnostics.AddressMismatch(about, declared.Actual, declared.AfterMoves)))
 	}
 }

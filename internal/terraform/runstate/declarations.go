@@ -8,6 +8,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // Declaration is what the whole configuration declares about an address. The protocol sends none of it: each
@@ -19,6 +20,8 @@ type Declaration struct {
 	CreateBeforeDestroy bool
 	// Actual is the actual address of the declaring instance, if that is a different one.
 	Actual markers.Address
+	// AfterMoves is set with Actual. It is where the moved blocks lead from the declared address, or else that address.
+	AfterMoves markers.Address
 	// MovedFrom are the earlier addresses of the declaring instance, the latest first, unless an instance declares them.
 	// If the state was lost before a move was applied, the tags still have one of them.
 	MovedFrom []markers.Address
@@ -48,6 +51,7 @@ func indexDeclarations(tree *configuration.Tree, options configuration.Options) 
 	e := configuration.Evaluate(tree, options)
 	all, misnamed, movedFrom := map[string]Declaration{}, e.Misnamed(), tree.MovedFrom()
 	var addresses []markers.Address
+	var stale tfstate.State // the declared addresses that are not actual ones
 	for _, r := range e.List().Instances {
 		declared := r.DeclaredAddress()
 		if errors.Is(declared.Problem, configuration.ErrNoAddress) { // no tofu_address, as in most hashicorp/aws blocks
@@ -62,6 +66,17 @@ func indexDeclarations(tree *configuration.Tree, options configuration.Options) 
 				Actual: misnamed[key], MovedFrom: movedFrom(r.Address),
 			}
 			addresses = append(addresses, declared.Address)
+			if !misnamed[key].IsZero() {
+				stale.Objects = append(stale.Objects, tfstate.Object{Mode: addrs.Managed, Address: declared.Address})
+			}
+		}
+	}
+	if len(stale.Objects) > 0 {
+		for i, moved := range tree.Moved(&stale).Objects {
+			key := stale.Objects[i].Address.Escaped()
+			d := all[key]
+			d.AfterMoves = moved.Address
+			all[key] = d
 		}
 	}
 	for _, to := range addresses {

@@ -72,13 +72,59 @@ func TestAdviceForARenamedBlockKeepsTheResource(t *testing.T) {
 		if at < 0 {
 			t.Fatalf("the warnings are %v", warnings)
 		}
-		must(t, w.Write("moved.tf", regexp.MustCompile(`moved \{[^}]*\}`).FindString(warnings[at].Detail)+"\n"))
+		must(t, w.Write("moved.tf", movedBlockIn(warnings)))
 		followStampAdvice(t, w, warnings[at].Detail)
 		if _, err := os.Stat(filepath.Join(w.Dir, "estate_override.tf")); err == nil {
 			t.Error("the advice wrote an override file, and left the old address in the block")
 		}
 		w.Apply(t.Context()).Must(t)
 		mustHaveIDs(t, w, map[string]string{"estate_vpc.new": id})
+		mustAgree(t, w, "shop")
+	})
+}
+
+func TestAdviceAfterASecondRenameContinuesTheMoves(t *testing.T) {
+	eachCLI(t, func(t *testing.T, w *Workspace) {
+		block := func(name string) string {
+			return `resource "estate_vpc" "` + name + `" {
+  count        = 1
+  tofu_address = "estate_vpc.a"
+  tofu_key     = count.index
+  cidr_block   = "10.0.0.0/16"
+}
+`
+		}
+		advisedMove := func() string {
+			return movedBlockIn(w.Plan(t.Context()).MustSay(t, "Address of another block").Warnings())
+		}
+		start(t, w, "shop", block("a"))
+		w.Apply(t.Context()).Must(t)
+		id := ids(t, w)["estate_vpc.a[0]"]
+		for _, name := range []string{"b", "c"} { // tofu_address is never corrected
+			must(t, w.Write("main.tf", block(name)))
+			must(t, w.Write("moved_"+name+".tf", advisedMove()))
+			if again := advisedMove(); again != "" {
+				t.Errorf("with the move to %s in place, the plan advises %s", name, again)
+			}
+			w.Apply(t.Context()).Must(t)
+			mustHaveIDs(t, w, map[string]string{"estate_vpc." + name + "[0]": id})
+		}
+	})
+}
+
+func TestAdviceForARenamedNamedResource(t *testing.T) {
+	eachCLI(t, func(t *testing.T, w *Workspace) {
+		const block = `resource "estate_cloudwatch_log_group" "NAME" {
+  tofu_address = "estate_cloudwatch_log_group.NAME"
+  name         = "/shop/err"
+}
+`
+		start(t, w, "shop", strings.ReplaceAll(block, "NAME", "old"))
+		w.Apply(t.Context()).Must(t)
+		must(t, w.Write("main.tf", strings.ReplaceAll(block, "NAME", "new")))
+		must(t, w.Write("moved.tf", movedBlockIn(w.Plan(t.Context()).MustFail(t, "Resource has another owner").Errors())))
+		w.Apply(t.Context()).Must(t)
+		mustHaveIDs(t, w, map[string]string{"estate_cloudwatch_log_group.new": "/shop/err"})
 		mustAgree(t, w, "shop")
 	})
 }
@@ -104,6 +150,16 @@ resource "estate_vpc" "main" {
 		w.Apply(t.Context()).Must(t)
 		mustAgree(t, w, "shop")
 	})
+}
+
+// movedBlockIn returns the first moved block that the diagnostics advise, or "".
+func movedBlockIn(diags []Diagnostic) string {
+	for _, d := range diags {
+		if block := regexp.MustCompile(`moved \{[^}]*\}`).FindString(d.Detail); block != "" {
+			return block + "\n"
+		}
+	}
+	return ""
 }
 
 // followStampAdvice runs the first stamp command in the detail of a diagnostic.
