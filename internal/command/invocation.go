@@ -72,6 +72,9 @@ func (in *invocation) fail(err error) {
 		in.add(e.Diagnostics)
 		return
 	}
+	if e, ok := errors.AsType[*tfcli.ConfigurationError](err); ok { // any advice around it is about reading the state
+		err = diagnostics.BrokenConfiguration(e)
+	}
 	if e, ok := errors.AsType[*diagnostics.Diagnostic](err); ok {
 		in.add(hcl.Diagnostics{{Severity: hcl.DiagError, Summary: e.Summary, Detail: e.Detail}})
 		return

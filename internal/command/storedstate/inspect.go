@@ -172,6 +172,7 @@ func (s *Stored) readState(ctx context.Context, o Options) ([]byte, error) {
 		return nil, nil
 	}
 	text, err := o.CLI.PullState(ctx)
+	broken, isBroken := errors.AsType[*tfcli.ConfigurationError](tfcli.InParagraphs(err))
 	switch {
 	case err == nil, ctx.Err() != nil:
 		return text, err
@@ -180,6 +181,8 @@ func (s *Stored) readState(ctx context.Context, o Options) ([]byte, error) {
 		s.add(Undecryptable, "The stored state is encrypted, and this run has no key that decrypts it. The recovery does not use it.")
 	case !c.known && notJSON.MatchString(err.Error()):
 		s.add(Unparsable, "The CLI cannot parse the stored state, which may be truncated. The recovery does not use it.")
+	case isBroken && (o.Given == nil || !broken.NeedsInit): // a recovery of native types needs no installed provider
+		return nil, broken
 	case o.Given != nil:
 		s.add(Unreadable, "The stored state could not be read, and may be sound: %s", err)
 	default:

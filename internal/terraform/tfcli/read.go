@@ -65,14 +65,14 @@ func (c CLI) read(ctx context.Context, verb, argument string, operands ...string
 		}
 	}
 	if e, ok := errors.AsType[*RunError](err); ok {
-		return nil, &readError{subcommand: verb + " " + argument, RunError: e}
+		return nil, &readError{dir: c.Dir, subcommand: verb + " " + argument, RunError: e}
 	}
 	return nil, fmt.Errorf("running `%s %s`: %w", verb, argument, err)
 }
 
 // readError is a read-only subcommand that has failed. Its text is one line, so that it can be part of a sentence.
 type readError struct {
-	subcommand string
+	dir, subcommand string
 	*RunError
 }
 
@@ -85,7 +85,8 @@ func (e *readError) Error() string {
 const quotedWidth = 98
 
 // InParagraphs returns the error of a read-only subcommand with the CLI's own lines indented below it, for a message
-// that ends with the error or goes on in a new paragraph. It returns any other error as it is.
+// that ends with the error or goes on in a new paragraph. That is a *ConfigurationError if the configuration is the cause. It
+// returns any other error as it is.
 func InParagraphs(err error) error {
 	e, ok := errors.AsType[*readError](err)
 	if !ok || e.Stderr == "" {
@@ -98,7 +99,13 @@ func InParagraphs(err error) error {
 			quoted.WriteString("\n")
 		}
 	}
-	return fmt.Errorf("running `%s`: %w\n%s", e.subcommand, e.Err, quoted.String())
+	err = fmt.Errorf("running `%s`: %w\n%s", e.subcommand, e.Err, quoted.String())
+	if blamesConfiguration(e.dir, e.Stderr) {
+		return &ConfigurationError{
+			error: err, NeedsInit: notInstalled.MatchString(e.Stderr), RepeatsImport: strings.Contains(e.Stderr, "Duplicate import"),
+		}
+	}
+	return err
 }
 
 var rejectedOption = regexp.MustCompile(`flag provided but not defined|Usage: `)
