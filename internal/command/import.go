@@ -37,7 +37,8 @@ a plan. It only reads, takes no lock, and does not change the backend.
 Prints an import block for each instance that the evidence identifies, and a summary on stderr.
 Where the evidence leaves a choice, the block is commented out. Uncomment the right one and run the
 command again: it goes on from the import blocks that the configuration has, and prints only new
-ones. Always redirect with >>, because > would empty the file that has your answers.
+ones. It repeats no commented block either. Always redirect with >>, because > would empty the file
+that has your answers.
 
 A name shows which resource is meant, not who manages it. Check the variables, and name the states
 of other configurations in the account with -exclude-state.
@@ -97,6 +98,7 @@ func (c *importCommand) run(ctx context.Context, in *invocation) (int, error) {
 func (c *importCommand) report(in *invocation, out *rebuilt, next recoverySteps) (int, error) {
 	report := importreport.New(out.Result, c.stateOut != "")
 	report.StateLocation = out.Backend.Location
+	report.Remember(rootFiles(in.dir))
 	steps := importSteps{recoverySteps: next, report: report, out: out}
 	steps.blocks, steps.saved = blocksFile(in)
 	out.Steps, in.result = steps.all(), out

@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/command/importreport"
 	"github.com/tofu-estate/terraform-provider-estate/internal/command/storedstate"
@@ -28,16 +29,35 @@ func blocksFile(in *invocation) (path string, isStdout bool) {
 	if !ok || in.json {
 		return path, false
 	}
-	stdout, _ := file.Stat()         // no file is the same as nil
-	entries, _ := os.ReadDir(in.dir) // it has been read before
-	for _, entry := range entries {
-		name := filepath.Join(in.dir, entry.Name())
-		info, err := os.Stat(name)
-		if err == nil && os.SameFile(info, stdout) && slices.Contains([]string{".tf", ".tofu"}, filepath.Ext(name)) {
+	stdout, _ := file.Stat() // no file is the same as nil
+	for _, name := range rootPaths(in.dir) {
+		if info, err := os.Stat(name); err == nil && os.SameFile(info, stdout) {
 			return name, true
 		}
 	}
 	return path, false
+}
+
+// rootPaths returns the files of a module that can have comments. The CLI ignores those whose names begin with a dot.
+func rootPaths(dir string) (paths []string) {
+	entries, _ := os.ReadDir(dir) // it has been read before
+	for _, entry := range entries {
+		if name := entry.Name(); name[0] != '.' && slices.Contains([]string{".tf", ".tofu"}, filepath.Ext(name)) {
+			paths = append(paths, filepath.Join(dir, name))
+		}
+	}
+	return paths
+}
+
+// rootFiles returns the text of each of rootPaths.
+func rootFiles(dir string) map[string]string {
+	files := map[string]string{}
+	for _, path := range rootPaths(dir) {
+		if text, err := os.ReadFile(path); err == nil { //nolint:gosec // G304: a file of the user's configuration.
+			files[path] = string(text)
+		}
+	}
+	return files
 }
 
 // all returns the steps, safest first. While there are decisions, they end with the next round.
@@ -87,7 +107,7 @@ func (s importSteps) asState() string {
 
 // saveChoices returns the step that gets the commented blocks into the configuration, if they are not there.
 func (s importSteps) saveChoices() []storedstate.Step {
-	if s.saved || !s.report.HasChoices() {
+	if s.saved || !s.report.HasNewChoices() {
 		return nil
 	}
 	return []storedstate.Step{s.save()}
@@ -107,8 +127,14 @@ func (s importSteps) nextRound() []storedstate.Step {
 		return []storedstate.Step{step("Deal with the instances listed above. If you know the resource of one, add an import block for "+
 			"it to "+s.blocks+". Then run import again."+keep, s.again())}
 	}
-	text := "In " + s.blocks + ", uncomment each block that names the right resource. Then run import again, which adds what " +
-		"follows from your answers." + keep
+	// Earlier runs may have left commented blocks for instances that have an import block by now.
+	addresses, files := s.report.Choices()
+	if len(files) == 0 || s.report.HasNewChoices() && !slices.Contains(files, s.blocks) {
+		files = append(files, s.blocks)
+	}
+	text := "In " + strings.Join(files, " and ") + ", uncomment each block that names the right resource, but only for these " +
+		"instances, and at most one for each: " + abridgeNames(addresses) + ". Then run import again, which adds what follows from " +
+		"your answers." + keep
 	if len(s.report.Decisions) > 0 {
 		text += " To take all proposals instead, add -accept-proposals."
 	}
@@ -117,15 +143,18 @@ func (s importSteps) nextRound() []storedstate.Step {
 
 func (s importSteps) withBlocks() []storedstate.Step {
 	var steps []storedstate.Step
-	if !s.saved && (s.report.HasNewBlocks() || s.report.HasChoices()) {
+	if !s.saved && (s.report.HasNewBlocks() || s.report.HasNewChoices()) {
 		steps = append(steps, s.save())
 	}
 	if steps = append(steps, s.nextRound()...); len(s.report.Decisions) > 0 || !s.report.HasMatches() {
 		return steps
 	}
 	text := "Review the plan, and apply it. Then you can delete the import blocks."
-	if !s.out.Matched() {
-		text = "Review the plan. Apply it only if the resources that it creates do not exist, and you accept what it replaces."
+	switch harm := describeHarm(s.out.Result); {
+	case !s.out.Matched():
+		text = "Review the plan. " + harm + "Apply it only if the resources that it creates do not exist, and you accept what it changes."
+	case harm != "":
+		text = "Review the plan. " + harm + "Apply it only if you accept that. Then you can delete the import blocks."
 	}
 	return slices.Concat(steps, s.stored.Checks(), []storedstate.Step{step(text, s.lines.CLI("plan"))})
 }
@@ -135,7 +164,7 @@ func (s importSteps) withState() []storedstate.Step {
 	if len(s.report.Decisions) > 0 {
 		return steps
 	}
-	push := s.push(s.out.state, s.out.Matched() && s.out.Complete())
+	push := s.push(s.out.state, describeHarm(s.out.Result), s.out.Matched() && s.out.Complete())
 	if len(steps) > 0 {
 		push[0].Text = "When you have no more answers: " + push[0].Text
 	}

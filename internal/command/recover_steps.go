@@ -135,15 +135,15 @@ func foundNoTags(result *recovery.Result) bool {
 }
 
 func (n recoverySteps) afterRecovery(out *rebuilt) []storedstate.Step {
-	steps := n.push(out.state, out.Complete())
+	steps := n.push(out.state, describeHarm(out.Result), out.Complete())
 	if foundNoTags(out.Result) {
 		steps[0].Text = neverTagged + " Otherwise: " + steps[0].Text
 	}
 	return n.list(steps)
 }
 
-// push returns the steps that put a state into the backend, and check it.
-func (n recoverySteps) push(state *tfstate.File, complete bool) []storedstate.Step {
+// push returns the steps that put a state into the backend, and check it. harm is the result of describeHarm.
+func (n recoverySteps) push(state *tfstate.File, harm string, complete bool) []storedstate.Step {
 	steps := append(n.repair(), n.stored.Push(n.lines, n.copies, n.file))
 	options := "-estate " + diagnostics.Quote(n.owner.Estate)
 	switch elsewhere, renamed := n.staleTags(state); {
@@ -155,6 +155,9 @@ func (n recoverySteps) push(state *tfstate.File, complete bool) []storedstate.St
 		steps = append(steps, step("Write the current addresses into the ownership tags.", n.lines.Mark(options+" -write")))
 	}
 	text := "Check the plan, and then delete " + n.file + "."
+	if harm != "" {
+		text += " " + harm + "Apply only if you accept that."
+	}
 	if !complete {
 		text += " Do not apply before you have dealt with the instances listed above."
 	}

@@ -77,7 +77,7 @@ func TestFailedInitIsFinishedBeforeThePush(t *testing.T) {
 			stored, err := storedstate.Inspect(t.Context(), storedstate.Options{CLI: tfcli.CLI{Dir: "."}, Tree: tree})
 			noErrors(t, err)
 			options := recoveryOptions{stateOut: "recovered.tfstate"}
-			steps := options.newNextSteps(&invocation{dir: "."}, tfcli.CLI{Dir: "."}, ownership.Owner{}, stored).push(&tfstate.File{}, true)
+			steps := options.newNextSteps(&invocation{dir: "."}, tfcli.CLI{Dir: "."}, ownership.Owner{}, stored).push(&tfstate.File{}, "", true)
 			position := func(command string) int {
 				return slices.IndexFunc(steps, func(s storedstate.Step) bool {
 					return strings.Contains(strings.Join(s.Commands, "\n"), command)

@@ -33,29 +33,35 @@ func Block(address string, target recovery.Target) string {
 }
 
 // Blocks returns HCL to append to a configuration file, or "". Only settled instances that have no import block yet get one
-// that is not commented out, so the output of several runs never has two for an address.
+// that is not commented out, so the output of several runs never has two for an address. Commented blocks that the
+// remembered files have are left out.
 func (r *Report) Blocks() string {
 	var parts []string
 	for _, i := range r.settled {
 		switch m := i.Match; {
 		case r.getsBlock(i):
 			parts = append(parts, comment(explainSettled(i))+Block(i.Address, m.Target))
-		case !r.inState && !m.Declared && m.NoBlock != "":
-			parts = append(parts, comment(sentences(named(i)+" gets no import block.", m.NoBlock, m.Evidence))+offer(i.Address, m.Target))
+		case !r.inState && !m.Declared && m.NoBlock != "" && !r.hasOffer(i.Address, m.Target):
+			if note := comment(sentences(named(i)+" gets no import block.", m.NoBlock, m.Evidence)); isSet(m.Target) || !r.has(note) {
+				parts = append(parts, note+offer(i.Address, m.Target))
+			}
 		}
 	}
 	for n, d := range r.Decisions {
-		parts = append(parts, d.blocks(n+1, len(r.Decisions)))
+		if !r.hasDecision(d) {
+			parts = append(parts, d.blocks(n+1, len(r.Decisions)))
+		}
 	}
 	for _, i := range r.unresolved {
-		if len(i.Match.Candidates) > 0 {
-			parts = append(parts, candidateBlocks(i))
+		if candidates := r.newCandidates(i); len(candidates) > 0 {
+			parts = append(parts, candidateBlocks(i, candidates))
 		}
 	}
 	if len(parts) == 0 {
 		return ""
 	}
-	heading := comment("==== terraform-provider-estate import: " + r.counts() + ". Commented blocks above this line are out of date.")
+	heading := comment("==== terraform-provider-estate import: " + r.counts() + ". Commented blocks above this line are not " +
+		"repeated. Uncomment at most one block for an instance, and none if the instance has an import block.")
 	// The first line break ends the last line of a file that an editor has saved without one.
 	return "\n" + heading + "\n" + strings.Join(parts, "\n")
 }
@@ -98,14 +104,17 @@ func (d Decision) blocks(number, of int) string {
 	return text + offer(d.Address, d.Match.Target)
 }
 
-func candidateBlocks(i recovery.Instance) string {
+func candidateBlocks(i recovery.Instance, candidates []recovery.Candidate) string {
 	m := i.Match
 	advice := "Uncomment at most one block."
 	if !hasFreeCandidate(i) {
 		advice = "Uncomment a block only if that owner no longer manages the resource."
 	}
 	text := comment(fmt.Sprintf("%s is %s. %s %s", i.Address, m.Status, m.Evidence, advice))
-	for _, c := range m.Candidates {
+	if earlier := len(m.Candidates) - len(candidates); earlier > 0 {
+		text += comment("An earlier run has printed " + recovery.Count(earlier, "more candidate") + ".")
+	}
+	for _, c := range candidates {
 		text += "#\n" + comment(sentences("Candidate "+c.ID+".", describe(c))) + offer(i.Address, c.Target)
 	}
 	if m.MoreCandidates > 0 {

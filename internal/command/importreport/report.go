@@ -22,6 +22,8 @@ type Report struct {
 	inState bool
 	// settled have their resource, and replacements come first. unresolved are ambiguous, absent or unknown.
 	settled, unresolved []recovery.Instance
+	// earlier has the words of each file of the root module.
+	earlier map[string]string
 }
 
 // Decision is a proposal, with the instances that its import block settles too.
@@ -68,14 +70,16 @@ func (r *Report) HasMatches() bool { return len(r.settled)+len(r.Decisions) > 0 
 // HasNewBlocks reports whether Blocks has an import block that is not commented out.
 func (r *Report) HasNewBlocks() bool { return slices.ContainsFunc(r.settled, r.getsBlock) }
 
-// HasChoices reports whether Blocks has a proposal or a candidate for the user to uncomment.
+// HasChoices reports whether there is a proposal or a candidate for the user to uncomment, from this run or an earlier one.
 func (r *Report) HasChoices() bool {
 	return len(r.Decisions) > 0 || slices.ContainsFunc(r.unresolved, hasFreeCandidate)
 }
 
 func hasFreeCandidate(i recovery.Instance) bool {
-	return slices.ContainsFunc(i.Match.Candidates, func(c recovery.Candidate) bool { return c.Owner == "" })
+	return slices.ContainsFunc(i.Match.Candidates, isFree)
 }
+
+func isFree(c recovery.Candidate) bool { return c.Owner == "" }
 
 // NeedsState reports whether the resource of an instance is known or proposed, and only a state can take it without harm.
 func (r *Report) NeedsState() bool {

@@ -191,3 +191,17 @@ func TestPageWarnsOnlyOfAPlanThatHarms(t *testing.T) {
 		}
 	}
 }
+
+func TestFirstLineCountsEveryProvider(t *testing.T) {
+	key := recovery.Instance{Address: "tls_private_key.k", Outcome: recovery.Missing}
+	for name, random := range map[string]recovery.Instance{
+		"with a new import block": instance("random_id.r", recovery.StatusIdentified, "r"),
+		"with its import block":   {Address: "random_id.r", Outcome: recovery.Harmless, Action: recovery.ImportAction},
+		"in a state":              {Address: "random_id.r", Outcome: recovery.Recovered},
+	} {
+		result := &recovery.Result{Instances: []recovery.Instance{instance("aws_a.a", recovery.StatusIdentified, "a"), random, key}}
+		if got := New(result, false).Headline(); !strings.HasPrefix(got, "Found 2 of 3 resource instances.\n") || !result.Matched() {
+			t.Errorf("%s: %s", name, got)
+		}
+	}
+}

@@ -69,12 +69,22 @@ func (r *Report) counts() string {
 	return strings.Join(all, ", ")
 }
 
+// isLacking reports whether the configuration declares an instance that the state lacks, whatever its provider is.
+func isLacking(i recovery.Instance) bool {
+	return i.Outcome != recovery.Kept && i.Outcome != recovery.Orphan
+}
+
+// isRestoredOther reports whether an instance of another provider gets into the state without being created.
+func isRestoredOther(i recovery.Instance) bool {
+	return i.Match == nil && (i.Outcome == recovery.Recovered || i.Outcome == recovery.Partial || i.Action == recovery.ImportAction)
+}
+
 func (r *Report) result() string {
-	total := len(filter(r.Instances, func(i recovery.Instance) bool { return i.Match != nil }))
+	total, found := len(filter(r.Instances, isLacking)), len(r.settled)+len(filter(r.Instances, isRestoredOther))
 	if total == 0 {
-		return "The state lacks no AWS resource instance"
+		return "The state lacks no resource instance"
 	}
-	text := fmt.Sprintf("Found %d of %s", len(r.settled), recovery.Count(total, "resource instance"))
+	text := fmt.Sprintf("Found %d of %s", found, recovery.Count(total, "resource instance"))
 	if n := r.count(string(recovery.StatusProposed)); n > 0 {
 		text += fmt.Sprintf(". %s would settle %d more", recovery.Count(len(r.Decisions), "decision"), n)
 	}

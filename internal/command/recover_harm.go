@@ -1,0 +1,69 @@
+package command
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+)
+
+// This file says what an apply after import or recover takes away. A user may read only the last step, so that step repeats it.
+
+// describeHarm returns sentences that each end with a space, or "" if the next apply is known to take nothing away.
+func describeHarm(result *recovery.Result) string {
+	var replaced, destroyed, created []string
+	for _, i := range result.Instances {
+		switch {
+		case i.Action == recovery.Destroy, i.Outcome == recovery.Orphan && i.Action == "":
+			destroyed = append(destroyed, i.Address)
+		case i.Cause == recovery.Proposed:
+			continue
+		case i.Action == recovery.Replace, i.Replace && i.Action != recovery.Create:
+			replaced = append(replaced, i.Address+replacedBecause(i, result.Instances))
+		case i.Outcome == recovery.Missing, i.Action == recovery.Create && i.IsOpen():
+			created = append(created, i.Address)
+		}
+	}
+	var b strings.Builder
+	add := func(format string, names []string) {
+		if len(names) > 0 {
+			say(&b, format+" ", abridgeNames(names))
+		}
+	}
+	add("The apply DESTROYS %s.", destroyed)
+	add("The apply REPLACES %s.", replaced)
+	add("The apply creates %s anew.", created)
+	if result.NextPlan == nil || len(result.NextPlan.Errors) > 0 {
+		b.WriteString("The next plan could not be checked in full, so it may replace or destroy resources that are not named here. ")
+	}
+	return console.Printable(b.String())
+}
+
+// replacedBecause names the instances whose new values replace one, in parentheses, or returns "".
+func replacedBecause(replaced recovery.Instance, all []recovery.Instance) string {
+	var causes []string
+	for _, i := range all {
+		if i.Effect != recovery.Replace || i.Outcome != recovery.Missing {
+			continue
+		}
+		if _, address, err := addrs.ParseInstance(i.Address); err == nil && slices.Contains(replaced.Sources, configuration.BlockOf(address)) {
+			causes = append(causes, i.Address)
+		}
+	}
+	if len(causes) == 0 {
+		return ""
+	}
+	return " (because it creates " + abridgeNames(causes) + " anew)"
+}
+
+// abridgeNames joins the first few of some names, and counts the rest.
+func abridgeNames(names []string) string {
+	if len(names) <= maxListed {
+		return strings.Join(names, ", ")
+	}
+	return fmt.Sprintf("%s and %d more (see -json)", strings.Join(names[:maxListed], ", "), len(names)-maxListed)
+}

@@ -1,0 +1,48 @@
+package command
+
+import (
+	"io"
+	"strings"
+	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
+)
+
+func TestLastStepSaysWhatTheApplyTakesAway(t *testing.T) {
+	enter(t, nil)
+	add := func(i recovery.Instance) func(*rebuilt) {
+		return func(out *rebuilt) { out.Instances = append(out.Instances, i) }
+	}
+	for want, edit := range map[string]func(*rebuilt){
+		"REPLACES aws_vpc.main.":       func(out *rebuilt) { out.Instances[0].Replace, out.Instances[0].Action = true, recovery.Replace },
+		"REPLACES aws_eip.kept.":       add(recovery.Instance{Address: "aws_eip.kept", Outcome: recovery.Kept, Action: recovery.Replace}),
+		"DESTROYS aws_eip.gone.":       add(recovery.Instance{Address: "aws_eip.gone", Outcome: recovery.Kept, Action: recovery.Destroy}),
+		"creates tls_key.k anew.":      add(recovery.Instance{Address: "tls_key.k", Outcome: recovery.Missing, Action: recovery.Create}),
+		"could not be checked in full": func(out *rebuilt) { out.NextPlan.Errors = []string{"failed"} },
+		"REPLACES aws_vpc.main (because it creates tls_key.k[0] anew)": func(out *rebuilt) {
+			out.Instances[0].Action, out.Instances[0].Sources = recovery.Replace, []string{"tls_key.k"}
+			add(recovery.Instance{Address: "tls_key.k[0]", Outcome: recovery.Missing, Effect: recovery.Replace})(out)
+		},
+		"": func(*rebuilt) {},
+	} {
+		for _, command := range []string{"import", "import -state-out=new", "recover"} {
+			out := matched(recovery.StatusIdentified)
+			out.NextPlan = &recovery.NextPlan{}
+			if edit(out); command != "import" {
+				out.File, out.state = "new", &tfstate.File{}
+			}
+			if command == "recover" {
+				options := recoveryOptions{stateOut: "new"}
+				out.Steps = options.newNextSteps(&invocation{dir: "."}, tfcli.CLI{Dir: "."}, ownership.Owner{}, out.Backend).afterRecovery(out)
+			} else {
+				reportImport(t, io.Discard, out, strings.Fields(command)[1:]...)
+			}
+			if last := out.Steps[len(out.Steps)-1].Text; !strings.Contains(last, want) || strings.Contains(last, "only if") != (want != "") {
+				t.Errorf("%s ends with %q, want %q in it", command, last, want)
+			}
+		}
+	}
+}
