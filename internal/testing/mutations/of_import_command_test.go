@@ -49,4 +49,16 @@ var ofImportCommand = []mutation{
 		new: `if true {`,
 		dir: "internal/recovery/drill", tests: []string{"TestRehearsalCountsAndJudgesDecisions"},
 	},
+	{
+		breaks: "import: a decision is appended a second time", file: "internal/command/importreport/blocks.go",
+		old: `if !r.hasDecision(d) {`,
+		new: `if true {`,
+		dir: "internal/command", tests: []string{"TestNoCommentedBlockIsAppendedTwice"},
+	},
+	{
+		breaks: "import: the last step does not name a replacement", file: "internal/command/recover_harm.go",
+		old: `add("The apply REPLACES %s.", replaced)`,
+		new: `_ = replaced`,
+		dir: "internal/command", tests: []string{"TestLastStepSaysWhatTheApplyTakesAway"},
+	},
 }
