@@ -12,11 +12,8 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/cloudwatchlogs"
 	"github.com/aws/aws-sdk-go-v2/service/route53"
 	r53types "github.com/aws/aws-sdk-go-v2/service/route53/types"
-	"github.com/aws/aws-sdk-go-v2/service/s3"
-	s3types "github.com/aws/aws-sdk-go-v2/service/s3/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
 )
 
 func hostedZones(ctx context.Context, q *query) error {
@@ -50,25 +47,6 @@ var escapedInZones = regexp.MustCompile(`[^a-z0-9_.\\-]`)
 func zoneName(name string) string {
 	name = strings.ToLower(strings.TrimSuffix(name, ".")) + "."
 	return escapedInZones.ReplaceAllStringFunc(name, func(c string) string { return fmt.Sprintf(`\%03o`, c[0]) })
-}
-
-func (a *Account) buckets(ctx context.Context, s *awsclient.Session) ([]string, error) {
-	const pageSize = 10000 // S3 rejects unpaged listings in accounts with a higher bucket quota
-	return once(ctx, a, s.Region, "buckets", func() (all []string, err error) {
-		in := &s3.ListBucketsInput{BucketRegion: &s.Region, MaxBuckets: aws.Int32(pageSize)}
-		err = awsclient.Each(awslist.Buckets(ctx, s3API(s), in), func(b s3types.Bucket) { all = append(all, aws.ToString(b.Name)) })
-		return all, err
-	})
-}
-
-func buckets(ctx context.Context, q *query) error {
-	names, err := q.account.buckets(ctx, q.session)
-	for _, name := range names {
-		if q.names("bucket", name) {
-			q.add(name)
-		}
-	}
-	return err
 }
 
 func queryDefinitions(ctx context.Context, q *query) error {

@@ -40,6 +40,8 @@ type Candidates struct {
 	All []*Candidate
 	// Complete is set if the listing cannot have missed a resource that has the parent and the name of the query.
 	Complete bool
+	// Denied counts the resources that exist and are not in All, because the caller may not read them.
+	Denied int
 }
 
 // Candidates lists the resources that an instance may be. It narrows the listing only by the known arguments that give
@@ -92,7 +94,7 @@ func (r *Resolver) withPrefix(q Query, all *Candidates) *Candidates {
 			return names
 		})
 		return memo.Value(&r.matching, key+" "+prefix, func() *Candidates {
-			out := &Candidates{Complete: all.Complete}
+			out := &Candidates{Complete: all.Complete, Denied: all.Denied}
 			for i, name := range names {
 				if name == "" || strings.HasPrefix(name, prefix) {
 					out.All = append(out.All, all.All[i])
@@ -192,6 +194,9 @@ func (r *Resolver) candidatesOf(q Query, items []Item, complete bool) *Candidate
 	out, seen := &Candidates{Complete: complete}, map[string]bool{}
 	schema, _ := r.Provider.Schemas.Type(q.Type) // without it, Listed stays empty
 	for _, item := range items {
+		if item.Denied {
+			out.Denied++
+		}
 		name := cmp.Or(DisplayID(item.ImportID), item.ARN)
 		if name == "" || seen[name] || item.Omitted || slices.Contains(r.Describe(q.Type).OfAWS, name) {
 			continue

@@ -25,9 +25,11 @@ type Item struct {
 	// Tags is nil if the listing does not show them.
 	Tags      map[string]string
 	IsDefault bool
-	// Omitted stands for a resource that is no candidate, although it may be the right one, such as a key that the caller
-	// may not describe. It makes the listing incomplete.
+	// Omitted stands for a resource that is no candidate, although it may be the right one, such as an early revision of a task
+	// definition. It makes the listing incomplete.
 	Omitted bool
+	// Denied is set if the resource is omitted because the caller may not read it.
+	Denied bool
 }
 
 // DefaultVPC is the vpc_id in the scope of a security group that sets none.

@@ -61,7 +61,7 @@ func (k keyKind) all(ctx context.Context, l *listing) error {
 	keys, err := l.account.keys(ctx, l.session)
 	for _, key := range keys {
 		if key.hidden {
-			l.items = append(l.items, Item{Omitted: true})
+			l.items = append(l.items, Item{Omitted: true, Denied: true})
 		} else if key.tags != nil && key.kind == k {
 			values := attributes{"arn": &key.arn, "id": &key.id, "key_id": &key.id, "description": &key.description}
 			l.add(&key.id, values).Tags = key.tags

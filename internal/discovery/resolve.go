@@ -34,6 +34,8 @@ type Source interface {
 	ReadTags(ctx context.Context, typeName, region string, names []string) (map[string]map[string]string, error)
 	// IsManagedByAWS asks the service whether the resource with an id attribute is AWS's own.
 	IsManagedByAWS(ctx context.Context, typeName, region, id string) (bool, error)
+	// OwnsBucket reports whether a bucket that the caller can read belongs to the account.
+	OwnsBucket(ctx context.Context, region, name string) (bool, error)
 }
 
 // Resolver answers which live resource a resource instance is. Whether a state may adopt that resource is the caller's

@@ -40,13 +40,17 @@ func (r *Resolver) Refresh(ctx context.Context, typeName string, from *Resource)
 // Import imports and refreshes a resource.
 func (r *Resolver) Import(ctx context.Context, typeName, id, region string) (*Resource, error) {
 	q := Query{Type: typeName, Region: region}
-	f, err := timed(ctx, q, func(ctx context.Context) (*Resource, error) { return r.importOnce(ctx, q, id) })
+	f, err := r.importVerified(ctx, q, id)
 	if f == nil && err == nil {
 		if hidden := r.confirmAbsent(ctx, q, id); errors.Is(hidden, errHiddenFailure) {
 			return nil, hidden
 		}
 	}
 	return f, err
+}
+
+func (r *Resolver) importVerified(ctx context.Context, q Query, id string) (*Resource, error) {
+	return r.verified(ctx, q, id, func(ctx context.Context) (*Resource, error) { return r.importOnce(ctx, q, id) })
 }
 
 func (r *Resolver) importOnce(ctx context.Context, q Query, id string) (*Resource, error) {
@@ -108,7 +112,7 @@ func (r *Resolver) ReadSeeded(ctx context.Context, q Query, id string) (*Resourc
 	if _, ok := seed["id"]; ok {
 		seed["id"] = upstream.EncodeString(id)
 	}
-	return timed(ctx, q, func(ctx context.Context) (*Resource, error) {
+	return r.verified(ctx, q, id, func(ctx context.Context) (*Resource, error) {
 		return r.Refresh(ctx, q.Type, &Resource{ImportID: id, Seeded: true, State: seed})
 	})
 }
@@ -126,7 +130,7 @@ func (r *Resolver) readEach(ctx context.Context, q Query, ids []string) (f *Reso
 		if r.Describe(q.Type).NoImport && q.Planned != nil {
 			f, err = r.ReadSeeded(ctx, q, id)
 		} else {
-			f, err = timed(ctx, q, func(ctx context.Context) (*Resource, error) { return r.importOnce(ctx, q, id) })
+			f, err = r.importVerified(ctx, q, id)
 		}
 		switch {
 		case f != nil:

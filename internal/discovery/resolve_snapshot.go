@@ -90,3 +90,8 @@ func (*Snapshot) ReadTags(context.Context, string, string, []string) (map[string
 func (*Snapshot) IsManagedByAWS(context.Context, string, string, string) (bool, error) {
 	return false, ErrUnsupported
 }
+
+// OwnsBucket implements Source. It supports no bucket.
+func (*Snapshot) OwnsBucket(context.Context, string, string) (bool, error) {
+	return false, ErrUnsupported
+}

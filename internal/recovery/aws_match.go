@@ -193,7 +193,7 @@ func (s *awsSession) pool(ctx context.Context, i *instance) (*pool, error) {
 		return nil, err
 	}
 	return memo.Value(&s.pools, fmt.Sprintf("%s %p", q.Type, listed), func() *pool {
-		p := &pool{isComplete: listed.Complete, isSetting: s.isOutsideSetting(i, row)}
+		p := &pool{isComplete: listed.Complete, denied: listed.Denied, isSetting: s.isOutsideSetting(i, row)}
 		for _, c := range listed.All {
 			read := func(ctx context.Context, i *instance) (*found, error) {
 				return foundOf(s.ReadCandidate(ctx, s.query(ctx, i, i.trusted), c))

@@ -59,7 +59,7 @@ func (m *matcher) attachments(ctx context.Context, i *instance, a *assessment) (
 			options = append(options, l.option)
 		}
 	}
-	if !a.isWhole() || len(options) > maxSupposed {
+	if !a.isWhole() || a.denied > 0 || len(options) > maxSupposed {
 		return nil, nil
 	}
 	for _, l := range m.trace.to[i.name] {

@@ -1,7 +1,6 @@
 package recovery
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -13,17 +12,14 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
 // This file excludes the resources that something else manages. Every other evidence says only which resource is meant.
 
 type owners struct {
-	// inStates has a sentence for each resource of the other states.
-	inStates map[resourceKey]string
+	inStates otherStates
 	// screened has what AWS says about a resource's manager.
 	screened map[resourceKey]screening
 	// excluded has the instances whose resource is another's, by the names that their children may refer to it with.
@@ -45,44 +41,15 @@ type suspect struct {
 func (s suspect) key() resourceKey { return keyOf(s.instance.Address.Type, s.found.State) }
 
 func newOwners(m *Matching) owners {
-	o := owners{inStates: map[resourceKey]string{}, screened: map[resourceKey]screening{}, excluded: map[string][]*instance{}}
-	if m == nil {
-		return o
-	}
-	for _, other := range m.OtherStates {
-		for _, object := range other.State.Objects {
-			if object.Mode != addrs.Managed {
-				continue
-			}
-			for _, key := range keysInStates(object.Address.Type, stringAttributes(object)) {
-				o.inStates[key] = fmt.Sprintf("The state %s has it as %s.", other.Name, object)
-			}
-		}
+	o := owners{screened: map[resourceKey]screening{}, excluded: map[string][]*instance{}}
+	if m != nil {
+		o.inStates = newOtherStates(m.OtherStates)
 	}
 	return o
 }
 
-// keysInStates returns the keys by which two states, which may differ in the provider and its version, have one resource.
-func keysInStates(typeName string, value upstream.Object) (keys []resourceKey) {
-	typeName = strings.Replace(awstypes.Name(typeName), "aws_default_", "aws_", 1)
-	if name := value.GetString("arn"); name != "" && value[allTags] != nil {
-		return []resourceKey{{arn: name}}
-	}
-	for _, id := range discovery.Identifiers(typeName, value) {
-		keys = append(keys, resourceKey{typeName: typeName, id: id, region: value.GetString("region")})
-	}
-	return keys
-}
-
 func (o owners) stateWith(s suspect) string {
-	for _, key := range keysInStates(s.instance.Address.Type, s.found.State) {
-		anyRegion := key
-		anyRegion.region = "" // hashicorp/aws 5 stores none
-		if text := cmp.Or(o.inStates[key], o.inStates[anyRegion]); text != "" {
-			return text
-		}
-	}
-	return ""
+	return o.inStates.holderOf(s.instance.Address.Type, s.found.State)
 }
 
 // screen asks AWS about the managers of resources, in batches.

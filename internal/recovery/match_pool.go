@@ -47,6 +47,8 @@ type pool struct {
 	options []*option
 	// isComplete is set if a resource that it lacks does not exist.
 	isComplete bool
+	// denied counts the resources that it lacks because the caller may not read them. Any of them may fit.
+	denied int
 	// isSetting is set if its only resource is a setting of the account or of a resource outside the configuration.
 	isSetting bool
 	indexes   memo.Cache

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 
@@ -72,13 +73,16 @@ func (m *matcher) judgeAll(ctx context.Context, all []*instance, despiteUnknowns
 	for _, i := range all {
 		a, hasUnknowns := assessed[i], len(i.waitsFor()) > 0
 		grounds := m.grounds(i, a)
-		if _, isOnly := m.proposals[i]; !isOnly || grounds == "" || hasUnknowns && !despiteUnknowns || m.verdicts[i.name].isFromReferences() {
+		isOnly := m.proposals[i].found != nil && a.denied == 0
+		if !isOnly || grounds == "" || hasUnknowns && !despiteUnknowns || m.verdicts[i.name].isFromReferences() {
 			delete(m.proposals, i)
 			m.conclude(i, m.judge(i, a))
 			continue
 		}
 		v := &verdict{status: StatusProposed, reason: "It is the only resource of its type that fits, " + grounds + "."}
-		v.lookalikes = m.lookalikes(i, a)
+		if v.lookalikes = m.lookalikes(i, a); !a.isComplete {
+			v.reason += " The listing of its type may lack others."
+		}
 		if absent, _ := m.absentPart(i); absent != nil && !hasOwn {
 			delete(m.proposals, i)
 			v.status = StatusAmbiguous
@@ -150,10 +154,14 @@ func (m *matcher) judge(i *instance, a *assessment) *verdict {
 		return failedVerdict(i, m.otherOwner(suspect{i, fits[0].found}))
 	case len(fits) > 1 || a.unread > 0:
 		v.reason = "Several resources fit, and nothing that is identified refers to just one of them."
+	case len(fits) == 1 && a.denied > 0:
+		v.reason = "One resource fits, but " + deniedOthers(a.denied)
 	case len(fits) == 1 && m.grounds(i, a) == "":
 		v.reason = "One resource fits, but by nothing that would tell it from another deployment's."
 	case len(fits) == 1:
 		v.reason = "One resource fits, but it may as well be that of another instance."
+	case a.denied > 0:
+		v.status, v.reason = StatusUnknown, "No resource was found that fits, but "+deniedOthers(a.denied)
 	case !a.isComplete:
 		v.status, v.reason = StatusUnknown, "No resource was found that fits, but AWS has no complete listing of its type."
 	case len(a.fits) > 0 && m.otherOwner(suspect{i, a.fits[0].found}) != nil:
@@ -164,6 +172,11 @@ func (m *matcher) judge(i *instance, a *assessment) *verdict {
 		v.status, v.reason = StatusAbsent, "No resource of its type fits."
 	}
 	return v
+}
+
+// deniedOthers ends a sentence about a listing that lacks some resources.
+func deniedOthers(count int) string {
+	return fmt.Sprintf("these credentials may not read %d more of its type, and the right one may be among those.", count)
 }
 
 // neighbors returns the blocks that each block uses or is used by, among those with an instance that is not yet identified.

@@ -144,7 +144,15 @@ func noIdentity(i *instance, reason string) *problem {
 func unreadable(i *instance, err error) *problem {
 	p := missing(Unreadable, sentence(err), createdAgain(i))
 	p.readFailed = discovery.HidesResource(err)
-	switch {
+	other, isOther := errors.AsType[*discovery.OtherResourceError](err)
+	switch elsewhere, isElsewhere := errors.AsType[*discovery.OtherRegionError](err); {
+	case isElsewhere:
+		p.choices = []string{"Give its block the region " + elsewhere.Region + ", or a provider block for that region, and run recover again."}
+	case isOther && other.InOtherAccount():
+		p.choices = []string{"Check the credentials and the provider block's role. Then run recover again.", importChoice(i)}
+	case isOther:
+		p.choices = []string{"Check the variables and the AWS account. If that resource is the right one, correct the configuration's " +
+			enumerate(other.Arguments) + ", and run recover again."}
 	case discovery.IsDenied(err.Error()):
 		p.choices = []string{deniedChoice, importChoice(i)}
 	case discovery.HidesResource(err):

@@ -3,6 +3,7 @@ package wrapper
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -80,6 +81,9 @@ func (w *wrapper) parentOf(ctx context.Context, row awstypes.Type, child upstrea
 	}
 	p := memo.Value(&w.lookups, fmt.Sprint("parent ", w.parentKey(row.Parent, id, child)), func() parent {
 		f, err := w.resolver.Import(ctx, row.Parent, id, w.resolver.RegionOf(child))
+		if other, ok := errors.AsType[*discovery.OtherResourceError](err); ok && other.InOtherAccount() {
+			f = other.Resource // its tags still tell who owns its children
+		}
 		if f == nil {
 			return parent{err: err}
 		}

@@ -42,9 +42,11 @@ func (c *createRequest) decideUntaggable(ctx context.Context) outcome {
 	if len(live) > 0 && p == (parent{}) { // the resource itself may name its parent's account
 		p, parentErr = c.parentOfLive(ctx, row, live[0])
 	}
-	switch {
+	switch other, isOther := errors.AsType[*discovery.OtherResourceError](err); {
 	case errors.Is(err, discovery.ErrNoIdentity) && row.Idempotent():
 		return outcome{}
+	case isOther && !recovering:
+		return outcome{diagnostic: diagnostics.PlaceTaken(c.subject(""), other)}
 	case err != nil:
 		return c.unverified(err)
 	case len(live) == 0 && recovering && !searched:

@@ -71,6 +71,13 @@ func NotAdopted(about Subject, why AdoptionBlocker, consequence string) *Diagnos
 			about, why, cmp.Or(consequence, "AWS is likely to reject that")), why.advice(about))
 }
 
+// PlaceTaken warns of a planned create of a setting, such as the account's alias, that already has another value.
+func PlaceTaken(about Subject, other error) *Diagnostic {
+	return Warning("Existing "+about.Type+" is in the way",
+		fmt.Sprintf("%s does not exist, but %s. That resource is not adopted, and an apply may overwrite it.", about, other),
+		Advice("If this block should manage that resource, give the block the same values, and import it", ImportCommand(about, "")))
+}
+
 // CreateCollided explains a create that failed because its resource exists.
 func CreateCollided(about Subject, why AdoptionBlocker) *Diagnostic {
 	return Error("Resource already exists",

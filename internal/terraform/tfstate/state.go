@@ -40,6 +40,8 @@ type Object struct {
 	// SkipDestroy is set if the block had destroy = false.
 	SkipDestroy bool
 	Attributes  json.RawMessage
+	// FlatAttributes replaces Attributes in an object that no provider has read since Terraform 0.11.
+	FlatAttributes map[string]string
 	// Private is the provider's private state.
 	Private []byte
 	// ProviderConfig is the provider configuration that last wrote it, as the state names it. It may be "".
@@ -155,6 +157,7 @@ type resource struct {
 		Provider        string
 		SkipDestroy     bool `json:"skip_destroy"`
 		Attributes      json.RawMessage
+		FlatAttributes  map[string]string `json:"attributes_flat"`
 		Private         []byte
 	}
 }
@@ -187,7 +190,7 @@ func (r resource) objects() ([]Object, error) {
 		}
 		o := Object{Deposed: i.Deposed, Tainted: i.Status == "tainted", SkipDestroy: i.SkipDestroy, Attributes: i.Attributes, Private: i.Private}
 		o.Mode, o.Address = addrs.FromSteps(addrs.WithKey(block, key))
-		o.ProviderConfig = cmp.Or(i.Provider, r.Provider)
+		o.ProviderConfig, o.FlatAttributes = cmp.Or(i.Provider, r.Provider), i.FlatAttributes
 		out = append(out, o)
 	}
 	return out, nil

@@ -37,6 +37,8 @@ type Account struct {
 	ReadErrors map[string]error
 	// TagListError fails only the listings of tags, other than that of buckets.
 	TagListError error
+	// Unlistable has, by type, the number of further resources that a listing may not describe.
+	Unlistable map[string]int
 	// RefusesTags rejects calls with ownership tags. DropsTags accepts them and stores none.
 	RefusesTags, DropsTags bool
 	// AfterApply, if set, is called when the provider has read the result of a create or an update.
@@ -62,6 +64,8 @@ type Resource struct {
 	Creator          Caller
 	// IsDefault marks what AWS makes with an account or a VPC, and IsManagedByAWS what a service keeps for itself.
 	IsDefault, IsManagedByAWS bool
+	// IsShared marks a resource of another account that these credentials can read.
+	IsShared bool
 }
 
 // Write is an entry of the journal.

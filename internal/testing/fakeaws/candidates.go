@@ -17,7 +17,7 @@ func (a Source) ListAll(ctx context.Context, typeName, region string, scope map[
 	if err := cmp.Or(a.count(ctx, "ListAll "+typeName), a.ListError); err != nil {
 		return nil, err
 	}
-	var items []discovery.Item
+	items := slices.Repeat([]discovery.Item{{Omitted: true, Denied: true}}, a.Unlistable[typeName])
 	for _, r := range a.listed() {
 		if r.TypeName != typeName || !r.isIn(region) || r.IsManagedByAWS || !a.isInScope(r, scope) {
 			continue
@@ -98,6 +98,12 @@ func (a Source) ReadTags(ctx context.Context, typeName, region string, names []s
 func (a Source) IsManagedByAWS(ctx context.Context, typeName, region, id string) (bool, error) {
 	r := a.Find(typeName, id, region)
 	return r != nil && r.IsManagedByAWS, cmp.Or(a.count(ctx, "IsManagedByAWS "+typeName), a.ReadErrors[typeName])
+}
+
+// OwnsBucket implements discovery.Source.
+func (a Source) OwnsBucket(_ context.Context, region, name string) (bool, error) {
+	r := a.Find("aws_s3_bucket", name, region)
+	return r == nil || !r.IsShared, nil
 }
 
 // visibleTags returns the tags that hashicorp/aws shows.

@@ -175,10 +175,21 @@ func (p Provider) read(in *tfplugin5.ReadResource_Request, b *tfplugin5.Schema_B
 		return &tfplugin5.ReadResource_Response{Diagnostics: errorDiagnostics(err)}
 	}
 	state := FromWire(in.CurrentState, b)
-	if r := p.shown(in.TypeName, state); r != nil && err == nil {
+	if r := cmp.Or(p.shown(in.TypeName, state), p.onlyOne(in.TypeName, state)); r != nil && err == nil {
 		return &tfplugin5.ReadResource_Response{NewState: ToWire(r.readInto(state)), Private: in.Private}
 	}
 	return &tfplugin5.ReadResource_Response{NewState: ToWire(cty.NullVal(state.Type()))}
+}
+
+// onlyOne returns what the read after an import falls back on, for a type that has readsOnlyOne.
+func (f *Account) onlyOne(typeName string, state cty.Value) *Resource {
+	if !Types[typeName].readsOnlyOne || StringOf(state, "arn") != "" {
+		return nil
+	}
+	if all := slices.DeleteFunc(f.listed(), func(r *Resource) bool { return r.TypeName != typeName }); len(all) == 1 {
+		return all[0]
+	}
+	return nil
 }
 
 func (p Provider) plan(in *tfplugin5.PlanResourceChange_Request, b *tfplugin5.Schema_Block) *tfplugin5.PlanResourceChange_Response {

@@ -41,6 +41,8 @@ type Type struct {
 	arnName string
 	// idSeparator is a character without which the import rejects an ID.
 	idSeparator string
+	// readsOnlyOne is set if a read that does not find its ID returns the only resource of the type, as that of a database does.
+	readsOnlyOne bool
 	// onlyByIdentity is set if the import rejects the id attribute.
 	onlyByIdentity bool
 	// identity lists the attributes of its identity schema, and list the arguments of its list resource.
@@ -127,6 +129,9 @@ var Types = map[string]Type{
 	"aws_iam_role_policies_exclusive": {
 		attributes: "role_name:required,replace", id: "{role_name}", parent: "role_name", Untaggable: true, Overwrites: true, global: true,
 	},
+	"aws_iam_account_alias": {
+		attributes: "account_alias:required,replace", id: "{account_alias}", Untaggable: true, global: true, readsOnlyOne: true,
+	},
 	"aws_iam_user": {attributes: "name:required,replace", id: "{name}", arn: "iam::" + AccountID + ":user/{id}", global: true},
 	"aws_iam_access_key": {
 		attributes: "user:required,replace secret:computed,unreadable ses_smtp_password_v4:computed,unreadable",
@@ -139,7 +144,7 @@ var Types = map[string]Type{
 	},
 	"aws_db_instance": {
 		attributes: "identifier:replace instance_class password:unreadable snapshot_identifier:replace,unreadable",
-		id:         "{identifier}", arn: "rds" + regional + "db:{id}",
+		id:         "{identifier}", arn: "rds" + regional + "db:{id}", readsOnlyOne: true,
 	},
 	"aws_cloudformation_stack": {
 		attributes: "name:required,replace", id: "{name}", arn: "cloudformation" + regional + "stack/{id}/{n}", restarts: true,
