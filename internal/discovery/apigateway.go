@@ -5,32 +5,34 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/service/apigateway"
+	gatewaytypes "github.com/aws/aws-sdk-go-v2/service/apigateway/types"
 	"github.com/aws/aws-sdk-go-v2/service/apigatewayv2"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 )
 
 // restPage is the largest page of a REST API's children.
 const restPage = 500
 
+// restResources lists each API once, because an account may call GetResources only five times in two seconds.
 func restResources(ctx context.Context, q *query) error {
 	api := q.value("rest_api_id")
-	return eachToken(func(token *string) (*string, error) {
-		in := &apigateway.GetResourcesInput{RestApiId: &api, Limit: aws.Int32(restPage), Position: token}
-		page, err := gatewayAPI(q.session).GetResources(ctx, in)
-		if err != nil {
-			return nil, err
-		}
-		for _, resource := range page.Items {
-			if q.allows("parent_id", resource.ParentId) && q.allows("path_part", resource.PathPart) {
-				q.add(api + "/" + aws.ToString(resource.Id))
-			}
-		}
-		return page.Position, nil
+	all, err := once(ctx, q.account, q.session.Region, "resources of "+api, func() ([]gatewaytypes.Resource, error) {
+		in := &apigateway.GetResourcesInput{RestApiId: &api, Limit: aws.Int32(restPage)}
+		return awsclient.All(awsclient.Pages(ctx, apigateway.NewGetResourcesPaginator(gatewayAPI(q.session), in),
+			func(page *apigateway.GetResourcesOutput) []gatewaytypes.Resource { return page.Items }))
 	})
+	for _, resource := range all {
+		if q.allows("parent_id", resource.ParentId) && q.allows("path_part", resource.PathPart) {
+			q.add(api + "/" + aws.ToString(resource.Id))
+		}
+	}
+	return err
 }
 
 func restAuthorizers(ctx context.Context, q *query) error {
 	api := q.value("rest_api_id")
-	return eachToken(func(token *string) (*string, error) {
+	return eachToken(ctx, func(token *string) (*string, error) {
 		in := &apigateway.GetAuthorizersInput{RestApiId: &api, Limit: aws.Int32(restPage), Position: token}
 		page, err := gatewayAPI(q.session).GetAuthorizers(ctx, in)
 		if err != nil {
@@ -47,7 +49,7 @@ func restAuthorizers(ctx context.Context, q *query) error {
 
 func restValidators(ctx context.Context, q *query) error {
 	api := q.value("rest_api_id")
-	return eachToken(func(token *string) (*string, error) {
+	return eachToken(ctx, func(token *string) (*string, error) {
 		in := &apigateway.GetRequestValidatorsInput{RestApiId: &api, Limit: aws.Int32(restPage), Position: token}
 		page, err := gatewayAPI(q.session).GetRequestValidators(ctx, in)
 		if err != nil {
@@ -64,7 +66,7 @@ func restValidators(ctx context.Context, q *query) error {
 
 func restDeployments(ctx context.Context, q *query) error {
 	api := q.value("rest_api_id")
-	return eachToken(func(token *string) (*string, error) {
+	return eachToken(ctx, func(token *string) (*string, error) {
 		in := &apigateway.GetDeploymentsInput{RestApiId: &api, Limit: aws.Int32(restPage), Position: token}
 		page, err := gatewayAPI(q.session).GetDeployments(ctx, in)
 		if err != nil {
@@ -81,7 +83,7 @@ func restDeployments(ctx context.Context, q *query) error {
 
 func httpRoutes(ctx context.Context, q *query) error {
 	api := q.value("api_id")
-	return eachToken(func(token *string) (*string, error) {
+	return eachToken(ctx, func(token *string) (*string, error) {
 		in := &apigatewayv2.GetRoutesInput{ApiId: &api, NextToken: token}
 		page, err := gatewayV2API(q.session).GetRoutes(ctx, in)
 		if err != nil {
@@ -98,7 +100,7 @@ func httpRoutes(ctx context.Context, q *query) error {
 
 func httpAuthorizers(ctx context.Context, q *query) error {
 	api := q.value("api_id")
-	return eachToken(func(token *string) (*string, error) {
+	return eachToken(ctx, func(token *string) (*string, error) {
 		in := &apigatewayv2.GetAuthorizersInput{ApiId: &api, NextToken: token}
 		page, err := gatewayV2API(q.session).GetAuthorizers(ctx, in)
 		if err != nil {
@@ -115,7 +117,7 @@ func httpAuthorizers(ctx context.Context, q *query) error {
 
 func httpIntegrations(ctx context.Context, q *query) error {
 	api := q.value("api_id")
-	return eachToken(func(token *string) (*string, error) {
+	return eachToken(ctx, func(token *string) (*string, error) {
 		in := &apigatewayv2.GetIntegrationsInput{ApiId: &api, NextToken: token}
 		page, err := gatewayV2API(q.session).GetIntegrations(ctx, in)
 		if err != nil {
@@ -132,7 +134,7 @@ func httpIntegrations(ctx context.Context, q *query) error {
 
 func httpMappings(ctx context.Context, q *query) error {
 	domain := q.value("domain_name")
-	return eachToken(func(token *string) (*string, error) {
+	return eachToken(ctx, func(token *string) (*string, error) {
 		in := &apigatewayv2.GetApiMappingsInput{DomainName: &domain, NextToken: token}
 		page, err := gatewayV2API(q.session).GetApiMappings(ctx, in)
 		if err != nil {
@@ -149,7 +151,7 @@ func httpMappings(ctx context.Context, q *query) error {
 
 func httpDeployments(ctx context.Context, q *query) error {
 	api := q.value("api_id")
-	return eachToken(func(token *string) (*string, error) {
+	return eachToken(ctx, func(token *string) (*string, error) {
 		in := &apigatewayv2.GetDeploymentsInput{ApiId: &api, NextToken: token}
 		page, err := gatewayV2API(q.session).GetDeployments(ctx, in)
 		if err != nil {
@@ -166,7 +168,7 @@ func httpDeployments(ctx context.Context, q *query) error {
 
 func httpModels(ctx context.Context, q *query) error {
 	api := q.value("api_id")
-	return eachToken(func(token *string) (*string, error) {
+	return eachToken(ctx, func(token *string) (*string, error) {
 		page, err := gatewayV2API(q.session).GetModels(ctx, &apigatewayv2.GetModelsInput{ApiId: &api, NextToken: token})
 		if err != nil {
 			return nil, err
@@ -182,7 +184,7 @@ func httpModels(ctx context.Context, q *query) error {
 
 func httpRouteResponses(ctx context.Context, q *query) error {
 	api, route := q.value("api_id"), q.value("route_id")
-	return eachToken(func(token *string) (*string, error) {
+	return eachToken(ctx, func(token *string) (*string, error) {
 		in := &apigatewayv2.GetRouteResponsesInput{ApiId: &api, RouteId: &route, NextToken: token}
 		page, err := gatewayV2API(q.session).GetRouteResponses(ctx, in)
 		if err != nil {
@@ -199,7 +201,7 @@ func httpRouteResponses(ctx context.Context, q *query) error {
 
 func httpIntegrationResponses(ctx context.Context, q *query) error {
 	api, integration := q.value("api_id"), q.value("integration_id")
-	return eachToken(func(token *string) (*string, error) {
+	return eachToken(ctx, func(token *string) (*string, error) {
 		in := &apigatewayv2.GetIntegrationResponsesInput{ApiId: &api, IntegrationId: &integration, NextToken: token}
 		page, err := gatewayV2API(q.session).GetIntegrationResponses(ctx, in)
 		if err != nil {

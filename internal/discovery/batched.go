@@ -63,7 +63,7 @@ func (a *Account) IsNameFree(ctx context.Context, typeName, region, name string)
 // existingLogGroups returns which of up to awslist.LogGroupsAtOnce names exist.
 func existingLogGroups(ctx context.Context, s *awsclient.Session, names []string) (map[string]bool, error) {
 	out := map[string]bool{}
-	return out, eachToken(func(token *string) (*string, error) {
+	return out, eachToken(ctx, func(token *string) (*string, error) {
 		page, err := awslist.LogGroupsNamed(ctx, s, names, token)
 		if err != nil {
 			return nil, err

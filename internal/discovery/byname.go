@@ -51,7 +51,7 @@ func zoneName(name string) string {
 
 func queryDefinitions(ctx context.Context, q *query) error {
 	s, name := q.session, q.value("name")
-	return eachToken(func(token *string) (*string, error) {
+	return eachToken(ctx, func(token *string) (*string, error) {
 		in := &cloudwatchlogs.DescribeQueryDefinitionsInput{QueryDefinitionNamePrefix: &name, NextToken: token}
 		page, err := awsclient.Logs(s).DescribeQueryDefinitions(ctx, in)
 		if err != nil {

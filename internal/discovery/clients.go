@@ -21,6 +21,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/transfer"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/bounded"
 )
 
 // privateClient wraps this package's clients. A session keeps one client of each Go type, and the native resource types
@@ -53,23 +54,20 @@ var (
 
 // eachPage calls visit for every page of a paginator.
 func eachPage[O, P any](ctx context.Context, p awsclient.Pager[O, P], visit func(O)) error {
-	for p.HasMorePages() {
-		page, err := p.NextPage(ctx)
-		if err != nil {
-			return err
-		}
-		visit(page)
-	}
-	return nil
+	return awsclient.Each(awsclient.Pages(ctx, p, func(page O) []O { return []O{page} }), visit)
 }
 
 // eachToken pages an operation that has no paginator. call returns the token of the next page.
-func eachToken(call func(token *string) (*string, error)) error {
-	token, err := call(nil)
-	for err == nil && aws.ToString(token) != "" {
-		token, err = call(token)
+func eachToken(ctx context.Context, call func(token *string) (*string, error)) (err error) {
+	var token *string
+	for count := bounded.Counter(ctx); ; {
+		if err = count(); err != nil {
+			return err
+		}
+		if token, err = call(token); err != nil || aws.ToString(token) == "" {
+			return err
+		}
 	}
-	return err
 }
 
 // notFound reports whether AWS responded that the resource named in the request does not exist. The same code from the

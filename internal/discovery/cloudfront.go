@@ -19,7 +19,7 @@ func originAccessControls(ctx context.Context, q *query) error {
 }
 
 func eachOriginAccessControl(ctx context.Context, s *awsclient.Session, visit func(cftypes.OriginAccessControlSummary)) error {
-	return eachToken(func(token *string) (*string, error) {
+	return eachToken(ctx, func(token *string) (*string, error) {
 		in := &cloudfront.ListOriginAccessControlsInput{Marker: token}
 		page, err := cloudfrontAPI(s).ListOriginAccessControls(ctx, in)
 		if err != nil || page.OriginAccessControlList == nil {
@@ -33,7 +33,7 @@ func eachOriginAccessControl(ctx context.Context, s *awsclient.Session, visit fu
 }
 
 func keyGroups(ctx context.Context, q *query) error {
-	return eachToken(func(token *string) (*string, error) {
+	return eachToken(ctx, func(token *string) (*string, error) {
 		page, err := cloudfrontAPI(q.session).ListKeyGroups(ctx, &cloudfront.ListKeyGroupsInput{Marker: token})
 		if err != nil || page.KeyGroupList == nil {
 			return nil, err
@@ -48,7 +48,7 @@ func keyGroups(ctx context.Context, q *query) error {
 }
 
 func publicKeys(ctx context.Context, q *query) error {
-	return eachToken(func(token *string) (*string, error) {
+	return eachToken(ctx, func(token *string) (*string, error) {
 		page, err := cloudfrontAPI(q.session).ListPublicKeys(ctx, &cloudfront.ListPublicKeysInput{Marker: token})
 		if err != nil || page.PublicKeyList == nil {
 			return nil, err

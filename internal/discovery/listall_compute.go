@@ -219,7 +219,7 @@ func allSpotRequests(ctx context.Context, l *listing) error {
 }
 
 func allAccessExclusions(ctx context.Context, l *listing) error {
-	return eachToken(func(token *string) (*string, error) {
+	return eachToken(ctx, func(token *string) (*string, error) {
 		in := &ec2.DescribeVpcBlockPublicAccessExclusionsInput{MaxResults: aws.Int32(1000), NextToken: token}
 		page, err := awsclient.EC2(l.session).DescribeVpcBlockPublicAccessExclusions(ctx, in)
 		if err != nil {

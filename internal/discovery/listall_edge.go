@@ -53,7 +53,7 @@ func allHealthChecks(ctx context.Context, l *listing) error {
 }
 
 func allDelegationSets(ctx context.Context, l *listing) error {
-	return eachToken(func(token *string) (*string, error) {
+	return eachToken(ctx, func(token *string) (*string, error) {
 		page, err := awsclient.Route53(l.session).ListReusableDelegationSets(ctx, &route53.ListReusableDelegationSetsInput{Marker: token})
 		if err != nil {
 			return nil, err
@@ -107,7 +107,7 @@ func allOriginAccessControls(ctx context.Context, l *listing) error {
 }
 
 func allResponseHeadersPolicies(ctx context.Context, l *listing) error {
-	return eachToken(func(token *string) (*string, error) {
+	return eachToken(ctx, func(token *string) (*string, error) {
 		in := &cloudfront.ListResponseHeadersPoliciesInput{Type: cftypes.ResponseHeadersPolicyTypeCustom, Marker: token}
 		page, err := cloudfrontAPI(l.session).ListResponseHeadersPolicies(ctx, in)
 		if err != nil || page.ResponseHeadersPolicyList == nil {
@@ -123,7 +123,7 @@ func allResponseHeadersPolicies(ctx context.Context, l *listing) error {
 }
 
 func allCachePolicies(ctx context.Context, l *listing) error {
-	return eachToken(func(token *string) (*string, error) {
+	return eachToken(ctx, func(token *string) (*string, error) {
 		in := &cloudfront.ListCachePoliciesInput{Type: cftypes.CachePolicyTypeCustom, Marker: token}
 		page, err := cloudfrontAPI(l.session).ListCachePolicies(ctx, in)
 		if err != nil || page.CachePolicyList == nil {
@@ -175,7 +175,7 @@ func allRestLinks(ctx context.Context, l *listing) error {
 }
 
 func allHTTPAPIs(ctx context.Context, l *listing) error {
-	return eachToken(func(token *string) (*string, error) {
+	return eachToken(ctx, func(token *string) (*string, error) {
 		page, err := gatewayV2API(l.session).GetApis(ctx, &apigatewayv2.GetApisInput{NextToken: token})
 		if err != nil {
 			return nil, err
@@ -188,7 +188,7 @@ func allHTTPAPIs(ctx context.Context, l *listing) error {
 }
 
 func allHTTPLinks(ctx context.Context, l *listing) error {
-	return eachToken(func(token *string) (*string, error) {
+	return eachToken(ctx, func(token *string) (*string, error) {
 		page, err := gatewayV2API(l.session).GetVpcLinks(ctx, &apigatewayv2.GetVpcLinksInput{NextToken: token})
 		if err != nil {
 			return nil, err

@@ -21,6 +21,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/bounded"
 )
 
 // This file lists the resources of IAM and of regional services other than EC2.
@@ -109,7 +110,11 @@ func allTaskDefinitions(ctx context.Context, l *listing) error {
 	in := &ecs.ListTaskDefinitionsInput{
 		FamilyPrefix: ifSet(wanted), Status: ecstypes.TaskDefinitionStatusActive, Sort: ecstypes.SortOrderDesc,
 	}
+	count := bounded.Counter(ctx)
 	for p := ecs.NewListTaskDefinitionsPaginator(ecsAPI(l.session), in); p.HasMorePages() && revisions[wanted] <= latestRevisions; {
+		if err := count(); err != nil {
+			return err
+		}
 		page, err := p.NextPage(ctx)
 		if err != nil {
 			return err
@@ -126,7 +131,7 @@ func allTaskDefinitions(ctx context.Context, l *listing) error {
 }
 
 func allEventRules(ctx context.Context, l *listing) error {
-	return eachToken(func(token *string) (*string, error) {
+	return eachToken(ctx, func(token *string) (*string, error) {
 		in := &eventbridge.ListRulesInput{EventBusName: ifSet(l.scope["event_bus_name"]), NextToken: token}
 		page, err := eventsAPI(l.session).ListRules(ctx, in)
 		if err != nil {

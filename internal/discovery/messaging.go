@@ -16,7 +16,7 @@ import (
 
 func eventTargets(ctx context.Context, q *query) error {
 	bus, rule := cmp.Or(q.value("event_bus_name"), "default"), q.value("rule")
-	return eachToken(func(token *string) (*string, error) {
+	return eachToken(ctx, func(token *string) (*string, error) {
 		in := &eventbridge.ListTargetsByRuleInput{EventBusName: &bus, Rule: &rule, NextToken: token}
 		page, err := eventsAPI(q.session).ListTargetsByRule(ctx, in)
 		if err != nil {

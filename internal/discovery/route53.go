@@ -17,7 +17,7 @@ func delegationSets(ctx context.Context, q *query) error {
 		return ErrUnsupported // nothing distinguishes it from the sets of other configurations
 	}
 	prefix := q.value("reference_name") + "-" + defaultPrefix
-	return eachToken(func(token *string) (*string, error) {
+	return eachToken(ctx, func(token *string) (*string, error) {
 		in := &route53.ListReusableDelegationSetsInput{Marker: token}
 		page, err := awsclient.Route53(q.session).ListReusableDelegationSets(ctx, in)
 		if err != nil {

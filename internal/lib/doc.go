@@ -3,6 +3,7 @@
 //
 //   - atomicfile replaces a file atomically.
 //   - batch combines concurrent requests into one call.
+//   - bounded limits the length and the duration of listings.
 //   - console is how long-running work reports to a user, and is interrupted.
 //   - input reads files within limits on size and nesting, and converts their encoding.
 //   - memo computes a result once for each name.

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"iter"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/bounded"
 )
 
 // Pager is an SDK paginator with the output type O and the options type P.
@@ -27,14 +29,19 @@ func LimitPages(ctx context.Context, n int) context.Context {
 // IsLimited reports whether listings have a page limit.
 func IsLimited(ctx context.Context) bool { return ctx.Value(pageLimit{}) != nil }
 
-// Pages yields the items of every page, up to the first error. An empty page does not end it.
+// Pages yields the items of every page, up to the first error or the limit of bounded.Run. An empty page does not end it.
 func Pages[O, P, T any](ctx context.Context, p Pager[O, P], items func(O) []T) iter.Seq2[T, error] {
 	return func(yield func(T, error) bool) {
 		var none T
 		limit, limited := ctx.Value(pageLimit{}).(int)
+		count := bounded.Counter(ctx)
 		for n := 0; p.HasMorePages(); n++ {
 			if limited && n >= limit {
 				yield(none, ErrPageLimit)
+				return
+			}
+			if err := count(); err != nil {
+				yield(none, err)
 				return
 			}
 			page, err := p.NextPage(ctx)
