@@ -133,23 +133,37 @@ func findUnique(ctx context.Context, i *instance, keys [][]string, accept func(*
 		}
 	}
 	var all []*found
+	// A resource that is listed without its key may be anyone's. Only so many are read, and a failed read of one matters
+	// only if no other has the key.
+	var failure error
+	unkeyed := 0
 	for _, o := range options {
 		if hasOtherKey(key, values, o.listed(), false) {
 			continue
 		}
-		f, err := o.read(ctx, i)
-		if err != nil {
+		showsKey := slices.ContainsFunc(key, func(name string) bool { return o.listed()[name] != "" })
+		if !showsKey {
+			if unkeyed++; unkeyed > maxCompared {
+				continue
+			}
+		}
+		switch f, err := o.read(ctx, i); {
+		case err != nil && (showsKey || isFatal(err)):
 			return nil, err
-		} else if f != nil && !hasOtherKey(key, values, scalarsOf(f.State), true) && accept(f) {
+		case err != nil:
+			failure = err
+		case f != nil && !hasOtherKey(key, values, scalarsOf(f.State), true) && accept(f):
 			all = append(all, f)
 		}
 	}
 	switch {
+	case len(all) == 0 && failure != nil:
+		return nil, failure
 	case len(all) == 1:
 		all[0].method, all[0].evidence = ByArguments, hasUnique(key)
 		all[0].isByPlace = !slices.ContainsFunc(key, keyName.MatchString)
 		return all[0], nil
-	case len(all) == 0 && p.isComplete && !slices.ContainsFunc(key, i.ignores):
+	case len(all) == 0 && p.isComplete && unkeyed <= maxCompared && !slices.ContainsFunc(key, i.ignores):
 		return nil, notFound(i, "No resource has its "+enumerate(key)+".")
 	}
 	return nil, errOpen
