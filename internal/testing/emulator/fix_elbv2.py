@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from moto.elbv2.exceptions import TooManyTagsError
+from moto.elbv2.exceptions import TooManyTagsError, ValidationError
 from moto.elbv2.models import ELBv2Backend, FakeLoadBalancer
 from moto.elbv2.responses import ELBV2Response, transform_certificates
 
@@ -42,6 +42,14 @@ def set_security_groups(self: Any, original: Method) -> Any:
     balancer = self.elbv2_backend.load_balancers[self._get_param("LoadBalancerArn")]
     keep(self, balancer, "EnforceSecurityGroupInboundRulesOnPrivateLinkTraffic")
     return result
+
+
+@wrap(ELBv2Backend)
+def describe_tags(self: Any, original: Method, resource_arns: list[str]) -> Any:
+    """Allows 20 resources, as the documentation of DescribeTagsInput in botocore's model of elbv2 says."""
+    if len(resource_arns) > 20:
+        raise ValidationError("Only 20 resources can be described at a time")
+    return original(resource_arns)
 
 
 @define(ELBv2Backend)
