@@ -4,9 +4,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"os"
 
+	awsbase "github.com/hashicorp/aws-sdk-go-base/v2"
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-framework/path"
+	"github.com/hashicorp/terraform-plugin-framework/types"
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 	"github.com/zclconf/go-cty/cty"
@@ -22,7 +25,13 @@ func (b block) access() (awsclient.Config, error) {
 	if err != nil {
 		return awsclient.Config{}, fmt.Errorf("reading the provider block: %w", err)
 	}
-	return awsclient.DecodeConfig(value)
+	c, err := awsclient.DecodeConfig(value)
+	// In this provider, an empty block selects the role that the environment names.
+	hasWebIdentity := len(get[types.List](b, "assume_role_with_web_identity").Elements()) > 0
+	if hasWebIdentity && c.AssumeRoleWithWebIdentity == nil && os.Getenv("AWS_ROLE_ARN") != "" {
+		c.AssumeRoleWithWebIdentity = &awsbase.AssumeRoleWithWebIdentity{}
+	}
+	return c, err
 }
 
 // toCty converts a value through the wire format, which both libraries implement.

@@ -106,6 +106,32 @@ func TestOpen(t *testing.T) {
 	}
 }
 
+func TestOptionalRoles(t *testing.T) {
+	bareEnvironment(t)
+	null := tftypes.NewValue(tftypes.String, nil)
+	url, asked := startSTS(t, "")
+	diags := configure(t, New("test"), plain(url, values{"assume_role": blockOf(values{"role_arn": null})}))
+	one(t, diags, tfprotov6.DiagnosticSeverityWarning, "assume_role", "No role to assume", "role_arn")
+
+	t.Setenv("AWS_ACCESS_KEY_ID", "AKIAOTHER")
+	t.Setenv("AWS_SECRET_ACCESS_KEY", "s")
+	t.Setenv("TF_AWS_WEB_IDENTITY_TOKEN", "token")
+	for _, role := range []string{"", "arn:aws:iam::1:role/web"} {
+		t.Setenv("AWS_ROLE_ARN", role)
+		empty := values{"access_key": null, "secret_key": null, "assume_role_with_web_identity": blockOf(values{})}
+		if diags := configure(t, New("test"), plain(url, empty)); len(diags) > 0 {
+			t.Errorf("AWS_ROLE_ARN=%s: %s", role, render(diags))
+		}
+	}
+	want := []string{
+		"GetCallerIdentity    AKIAUSER", "GetCallerIdentity    AKIAOTHER",
+		"AssumeRoleWithWebIdentity arn:aws:iam::1:role/web   ", "GetCallerIdentity    ASIAROLE",
+	}
+	if got := slices.Compact(*asked); !slices.Equal(got, want) {
+		t.Errorf("STS was asked %q, want %q", got, want)
+	}
+}
+
 // TestEndpointsAreReadAtOnce counts allocations, which do not depend on load: 70,000 with the block as a list, and two
 // million, taking seconds, as a set.
 func TestEndpointsAreReadAtOnce(t *testing.T) {

@@ -73,7 +73,7 @@ func arguments() map[string]schema.Attribute {
 			"(default) or `IPv6`. Also `AWS_EC2_METADATA_SERVICE_ENDPOINT_MODE`.",
 			attrs.Matches(regexp.MustCompile(`(?i)^ipv[46]$`), "must be IPv4 or IPv6")),
 		"sts_region":             text("Region of calls to STS. Default `region`."),
-		"use_fips_endpoint":      flag("Call the FIPS endpoints. Also `AWS_USE_FIPS_ENDPOINT`. A service that has none in the region needs a URL in `endpoints`, where a URL wins over this argument."),
+		"use_fips_endpoint":      flag("Call the FIPS endpoints. Also `AWS_USE_FIPS_ENDPOINT`. As in hashicorp/aws, a service whose FIPS host does not exist is called at its standard endpoint. A URL in `endpoints` wins over this argument."),
 		"use_dualstack_endpoint": flag("Call the endpoints that have IPv6 addresses too. Also `AWS_USE_DUALSTACK_ENDPOINT`. A URL in `endpoints` wins."),
 		"s3_use_path_style":      flag("Write the bucket's name in the path of S3 URLs instead of the host name."),
 		"s3_us_east_1_regional_endpoint": text("Where S3 is called in `us-east-1`: `regional` (default) at the region's address, `legacy` at `s3.amazonaws.com`, which hashicorp/aws v6 still has as its default and calls deprecated. Also `AWS_S3_US_EAST_1_REGIONAL_ENDPOINT`.",
@@ -92,7 +92,7 @@ func arguments() map[string]schema.Attribute {
 
 func roleArguments() map[string]schema.Attribute {
 	return map[string]schema.Attribute{
-		"role_arn":            text("ARN of the role."),
+		"role_arn":            text("ARN of the role. A single block without one is ignored, with a warning."),
 		"duration":            text("Duration of the session, `15m` to `12h`. Default one hour."),
 		"external_id":         text("External identifier that the role's trust policy may ask for."),
 		"policy":              text("Policy (JSON) that narrows the session's permissions."),

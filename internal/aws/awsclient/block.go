@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"reflect"
 	"slices"
 	"strconv"
 	"time"
@@ -27,6 +28,9 @@ func OpenBlock(ctx context.Context, block cty.Value, version, cliVersion string)
 
 // DecodeConfig reads the provider block of hashicorp/aws or of the native provider. Missing, null and unknown
 // arguments count as not set, and those that do not concern AWS access are ignored. An error is a *ConfigError.
+//
+// Like hashicorp/aws, it ignores a single assume_role block without a role, and an assume_role_with_web_identity block
+// without any value. A role that is not known yet is never ignored, because the credentials may be another account's.
 func DecodeConfig(block cty.Value) (Config, error) {
 	block, _ = block.UnmarkDeep()
 	arguments := attributes(cty.UnknownAsNull(block))
@@ -34,19 +38,27 @@ func DecodeConfig(block cty.Value) (Config, error) {
 	if err := decodeArguments(arguments, c.fields(), "", 0); err != nil {
 		return Config{}, err
 	}
-	for i, nested := range elements(arguments["assume_role"]) {
+	for i, nested := range elements(arguments[roleBlock]) {
 		var role awsbase.AssumeRole
-		if err := decodeArguments(attributes(nested), roleFields(&role), "assume_role", i); err != nil {
+		if err := decodeArguments(attributes(nested), roleFields(&role), roleBlock, i); err != nil {
 			return Config{}, err
 		}
 		c.AssumeRole = append(c.AssumeRole, role)
+	}
+	if len(c.AssumeRole) == 1 && c.AssumeRole[0].RoleARN == "" && !isRoleUnknown(block, roleBlock) {
+		c.AssumeRole, c.IgnoresRole = nil, true
 	}
 	for i, nested := range elements(arguments[webIdentityBlock]) {
 		var role awsbase.AssumeRoleWithWebIdentity
 		if err := decodeArguments(attributes(nested), webIdentityFields(&role), webIdentityBlock, i); err != nil {
 			return Config{}, err
 		}
-		c.AssumeRoleWithWebIdentity = &role
+		if len(role.PolicyARNs) == 0 {
+			role.PolicyARNs = nil
+		}
+		if !reflect.ValueOf(role).IsZero() || isRoleUnknown(block, webIdentityBlock) {
+			c.AssumeRoleWithWebIdentity = &role
+		}
 	}
 	for _, nested := range elements(arguments["endpoints"]) {
 		for name, url := range attributes(nested) {
@@ -58,9 +70,20 @@ func DecodeConfig(block cty.Value) (Config, error) {
 	return c, nil
 }
 
+// isRoleUnknown reports whether a nested block of a provider block has a role_arn that is not known yet.
+func isRoleUnknown(block cty.Value, nestedName string) bool {
+	return slices.ContainsFunc(elements(attributes(block)[nestedName]), func(nested cty.Value) bool {
+		if !nested.IsKnown() {
+			return true
+		}
+		role, set := attributes(nested)["role_arn"]
+		return set && !role.IsKnown()
+	})
+}
+
 // IsAccessArgument reports whether DecodeConfig reads an argument or nested block of a provider block.
 func IsAccessArgument(name string) bool {
-	return new(Config).fields()[name] != nil || name == "assume_role" || name == webIdentityBlock || name == "endpoints"
+	return new(Config).fields()[name] != nil || name == roleBlock || name == webIdentityBlock || name == "endpoints"
 }
 
 // fields maps the top-level arguments to the fields that take their values.

@@ -39,3 +39,32 @@ func TestDecodeConfigNamesTheInvalidArgument(t *testing.T) {
 		t.Errorf("got %#v", err)
 	}
 }
+
+func TestDecodeConfigIgnoresBlocksWithoutARole(t *testing.T) {
+	role := func(name cty.Value) cty.Value {
+		return cty.ObjectVal(arguments{"role_arn": name, "policy_arns": cty.SetValEmpty(cty.String)})
+	}
+	null, empty, unknown := role(cty.NullVal(cty.String)), role(cty.StringVal("")), role(cty.UnknownVal(cty.String))
+	session := cty.ObjectVal(arguments{"session_name": cty.StringVal("ci")})
+	for name, c := range map[string]struct {
+		block     string
+		nested    []cty.Value
+		isIgnored bool
+	}{
+		"null role":           {roleBlock, []cty.Value{null}, true},
+		"empty role":          {roleBlock, []cty.Value{empty}, true},
+		"only a session name": {roleBlock, []cty.Value{session}, true},
+		"unknown role":        {roleBlock, []cty.Value{unknown}, false},
+		"gap in a chain":      {roleBlock, []cty.Value{null, role(cty.StringVal("r"))}, false},
+
+		"null web identity":         {webIdentityBlock, []cty.Value{null}, true},
+		"empty web identity":        {webIdentityBlock, []cty.Value{empty}, true},
+		"unknown web identity":      {webIdentityBlock, []cty.Value{unknown}, false},
+		"role from the environment": {webIdentityBlock, []cty.Value{session}, false},
+	} {
+		got, err := DecodeConfig(cty.ObjectVal(arguments{c.block: cty.TupleVal(c.nested)}))
+		if isIgnored := len(got.AssumeRole) == 0 && got.AssumeRoleWithWebIdentity == nil; err != nil || isIgnored != c.isIgnored {
+			t.Errorf("%s: ignored %t, error %v", name, isIgnored, err)
+		}
+	}
+}

@@ -66,8 +66,12 @@ func (c Config) checkAccount(account string) error {
 		"Nothing was changed. Use credentials of another account. To see the current identity, run:", identityCommand)
 }
 
-// webIdentityBlock is the name of the block for a role that is assumed with a token in place of AWS credentials.
-const webIdentityBlock = "assume_role_with_web_identity"
+const (
+	// roleBlock is the name of the block for a role that is assumed with AWS credentials.
+	roleBlock = "assume_role"
+	// webIdentityBlock is the name of the block for a role that is assumed with a token in place of AWS credentials.
+	webIdentityBlock = "assume_role_with_web_identity"
+)
 
 // checkIdentity reads the web identity token, so that a wrong path is not reported as an AWS error.
 func (c Config) checkIdentity() error {
@@ -132,15 +136,22 @@ func (c Config) checkEndpoints() (map[string]string, error) {
 }
 
 // Warnings returns the settings that are valid but probably unintended.
-func (c Config) Warnings() []*ConfigError {
-	if aws.ToString(c.HTTPProxy) == "" || c.HTTPSProxy != nil || os.Getenv("HTTPS_PROXY") != "" || os.Getenv("https_proxy") != "" {
-		return nil
+func (c Config) Warnings() (all []*ConfigError) {
+	if c.IgnoresRole {
+		all = append(all, &ConfigError{
+			Argument: roleBlock, Summary: "No role to assume",
+			Cause: "The assume_role block has no role_arn. As in hashicorp/aws, the block is ignored, and the credentials are used directly.",
+			Next:  "If that is intended, use a dynamic block to avoid this warning. Otherwise set role_arn.",
+		})
 	}
-	return []*ConfigError{{
+	if aws.ToString(c.HTTPProxy) == "" || c.HTTPSProxy != nil || os.Getenv("HTTPS_PROXY") != "" || os.Getenv("https_proxy") != "" {
+		return all
+	}
+	return append(all, &ConfigError{
 		Argument: "http_proxy", Summary: "HTTP proxy for HTTPS calls",
 		Cause: "http_proxy is set, and neither https_proxy nor HTTPS_PROXY is. As in hashicorp/aws, calls by https then go through http_proxy too.",
 		Next:  advice("Name the proxy for them, or none:", `https_proxy = ""`),
-	}}
+	})
 }
 
 // serviceNames has the arguments of the endpoints block in hashicorp/aws 6. Each line has the canonical name of a

@@ -62,6 +62,8 @@ type Config struct {
 	// decides.
 	SkipMetadataAPICheck *bool
 	SkipRegionValidation bool
+	// IgnoresRole is set if the provider block has an assume_role block that names no role.
+	IgnoresRole bool
 }
 
 // withEnvironment adds the environment variables that neither the SDK nor aws-sdk-go-base reads. A web identity token

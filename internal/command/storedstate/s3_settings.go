@@ -70,6 +70,10 @@ func currentSettings(recorded settings) settings {
 	if file := s.text("shared_credentials_file"); file != "" && s["shared_credentials_files"] == nil {
 		s["shared_credentials_files"] = []any{file}
 	}
+	if web := s.object(webIdentityArgument); len(web) > 0 { // unlike a provider block, a backend uses one whose values are all null
+		web["role_arn"] = cmp.Or(web.text("role_arn"), os.Getenv("AWS_ROLE_ARN"))
+		s[webIdentityArgument] = web
+	}
 	if s.object(roleArgument).text("role_arn") != "" {
 		return s
 	}
