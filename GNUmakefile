@@ -35,7 +35,7 @@ export CGO_ENABLED := 0
 ENVIRONMENT = ESTATE_ACCEPTANCE=1 ESTATE_MOTO=$(MOTO) ESTATE_PROVIDER=$(PROVIDER) ESTATE_TFPLUGINDOCS=$(DOCS) \
 	ESTATE_AWS=$(AWS) ESTATE_PLUGINS=$(PLUGINS)
 
-.PHONY: build install snapshot lint typecheck test test-all race mutations demo corpus bench types import-ids docs testacc sweep clean prerequisites providers
+.PHONY: build install snapshot lint typecheck test test-cli test-all race mutations demo corpus bench types import-ids docs testacc sweep clean prerequisites providers
 
 build:
 	@mkdir -p $(CACHE)/bin
@@ -67,6 +67,12 @@ typecheck: $(MYPY)
 # SAFETY=1 adds the long tests of ownership, denial and recovery to make test, as CI does.
 test: prerequisites $(DOCS)
 	@ESTATE_ALL=$(if $(SAFETY),safety) $(ENVIRONMENT) tools/test.sh $(TESTFLAGS)
+
+# The short tests that depend most on the CLI's version and build. CI repeats them with another CLI, through tools/only-cli.sh.
+CLI_PACKAGES := ./internal/terraform/configuration/... ./internal/terraform/runstate $(TESTING)/corpus $(PAGES)
+test-cli: prerequisites $(DOCS)
+	@$(ENVIRONMENT) go test -count=1 $(TESTFLAGS) $(CLI_PACKAGES)
+	@$(ENVIRONMENT) go test -count=1 -run '^TestBehindALauncher$$' $(TESTFLAGS) $(TESTING)/acceptance
 
 test-all: prerequisites $(DOCS)
 	@$(if $(ESTATE_AWS5),,tools/providers.sh $(CACHE)/aws5 aws=$(AWS5_VERSION))

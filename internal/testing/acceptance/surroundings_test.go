@@ -1,7 +1,11 @@
 package acceptance
 
 import (
+	"debug/buildinfo"
+	"debug/elf"
+	"io"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -13,18 +17,51 @@ func (s *scenario) through(launcher []string, args ...string) {
 	s.last = withProgram(s.Workspace, launcher[0]).Run(s.t.Context(), append(launcher[1:], args...)...)
 }
 
-// TestBehindALauncher uses the dynamic loader, which shows in the process list as the emulator of a container does.
-func TestBehindALauncher(t *testing.T) {
-	loaders, _ := filepath.Glob("/lib*/ld-linux-*.so.*")
-	if len(loaders) == 0 {
-		t.Skip("needs the dynamic loader of Linux")
+// launchersOf returns two ways to start a CLI. The provider can tell the subcommand from the command line of the first, and not
+// from that of the second.
+//
+// The dynamic loader shows in the process list as the emulator of a container does. It does not stay there for a statically
+// linked program, so such a CLI is only given another name in the process list.
+func launchersOf(t *testing.T, cli string) (known, unknown []string) {
+	t.Helper()
+	if loader := loaderOf(cli); loader != "" {
+		renamed := filepath.Join(t.TempDir(), "iac")
+		must(t, os.Symlink(cli, renamed))
+		return []string{loader, cli}, []string{loader, "--inhibit-cache", renamed}
 	}
+	if info, err := buildinfo.ReadFile(cli); err != nil || !strings.HasSuffix(info.Main.Path, "/terraform") &&
+		!strings.HasSuffix(info.Main.Path, "/opentofu") {
+		t.Skipf("%s may be a script or a shim, which hides a launcher from the provider", cli)
+	}
+	bash, err := exec.LookPath("bash")
+	must(t, err)
+	named := func(name string) []string { return []string{bash, "-c", `exec -a "$0" "$@"`, name, cli} }
+	return named("iac"), named("qemu-x86_64")
+}
+
+// loaderOf returns the dynamic loader that a Linux program names, or "" if it has none or that is not the GNU one.
+func loaderOf(program string) string {
+	file, err := elf.Open(program)
+	if err != nil {
+		return ""
+	}
+	defer file.Close()
+	for _, segment := range file.Progs {
+		if segment.Type != elf.PT_INTERP {
+			continue
+		}
+		if name, _ := io.ReadAll(segment.Open()); strings.Contains(string(name), "ld-linux") {
+			return strings.TrimRight(string(name), "\x00")
+		}
+	}
+	return ""
+}
+
+func TestBehindALauncher(t *testing.T) {
 	eachCLI(t, func(t *testing.T, w *Workspace) {
+		known, unknown := launchersOf(t, w.CLI.Path)
 		s := openScenario(t, w, filepath.Join("testdata", "surroundings.tf"))
 		s.write("main.tftest.hcl", `run "creates" {}`)
-		renamed := filepath.Join(t.TempDir(), "iac")
-		must(t, os.Symlink(s.CLI.Path, renamed))
-		known, unknown := []string{loaders[0], s.CLI.Path}, []string{loaders[0], "--inhibit-cache", renamed}
 		s.run("apply")
 		live := s.AWS.MustEstate(t, "shop")
 
