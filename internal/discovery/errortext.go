@@ -38,13 +38,17 @@ var (
 		`: statement \S+ not found in policy$`,
 	}, "|"))
 
-	credentialsText = regexp.MustCompile(`StatusCode: 401,|status code: 401,|` +
-		`(^|: |, |api error )(ExpiredToken(Exception)?|RequestExpired|TokenRefreshRequired|InvalidClientTokenId|InvalidAccessKeyId|` +
+	// The status does not tell failed credentials from a denial: many services respond to a missing permission with 401, and
+	// most respond to an expired token with 400 or 403.
+	credentialsText = regexp.MustCompile(`(^|: |, |api error )(ExpiredToken(Exception)?|RequestExpired|TokenRefreshRequired|InvalidClientTokenId|InvalidAccessKeyId|` +
 		`InvalidToken|InvalidSignatureException|SignatureDoesNotMatch|UnrecognizedClientException|NoCredentialProviders|` +
 		`SSOProviderInvalidToken): |` +
+		`AuthFailure: (AWS was not able to validate|Credential must have|Authorization header)|` +
+		`security token included in the request is (expired|invalid)|` +
 		`get identity: |failed to (refresh cached|retrieve) credentials|No valid credential sources|` +
 		`cached SSO token|SSO session has expired|Session token not found or invalid`)
-	deniedText = regexp.MustCompile(`(?i)AccessDenied|UnauthorizedOperation|not authorized|AuthorizationError|StatusCode: 403`)
+	deniedText = regexp.MustCompile(`(?i)AccessDenied|UnauthorizedOperation|not authorized|AuthorizationError|Status ?Code: 40[13]|` +
+		`(UnauthorizedException|InvalidAccessException|ForbiddenException): `)
 	failedText = regexp.MustCompile(`(?i)StatusCode: (5\d\d|429|0),|Throttl|deserialization failed`)
 )
 
@@ -94,7 +98,7 @@ func reportsAbsence(message string, asked []string) bool {
 		return true
 	}
 	m := oldAPIError.FindStringSubmatch(message)
-	return m != nil && isAbsentResponse(m[1], m[2])
+	return m != nil && !strings.Contains(m[2], "status code: 401,") && isAbsentResponse(m[1], m[2])
 }
 
 func isAbsentResponse(code, message string) bool {

@@ -51,7 +51,8 @@ func TestOtherErrorsAreNotAbsence(t *testing.T) {
 		"UnauthorizedException: Session token not found or invalid",
 		"reading SSM Parameter (/app/notfound): " + response("400", "api error ExpiredTokenException: the token is expired"),
 		"reading IAM Role (NoSuchEntity): " + response("403", "api error ExpiredToken: the token is expired"),
-		response("401", "api error NotFoundException: no session"),
+		response("401", "api error AuthFailure: AWS was not able to validate the provided access credentials"),
+		response("401", "UnauthorizedException: The security token included in the request is expired"),
 		"NoCredentialProviders: no valid providers in chain",
 	}
 	others := []string{
@@ -68,6 +69,8 @@ func TestOtherErrorsAreNotAbsence(t *testing.T) {
 		"operation error S3: GetObject, resolve auth scheme: endpoint rule error, partition not found",
 		"multiple EC2 VPCs matched; use additional constraints to reduce matches to a single EC2 VPC",
 		"reading a policy: too many results: wanted 1, got 2",
+		response("401", "api error NotFoundException: no session"),
+		"NotFoundException: no session\n\tstatus code: 401, request id: r",
 		"open policy.json: file does not exist",
 	}
 	for n, message := range append(credentials, others...) {
@@ -75,6 +78,23 @@ func TestOtherErrorsAreNotAbsence(t *testing.T) {
 			t.Errorf("absence: %s", message)
 		}
 		if want := n < len(credentials); CredentialsFailed(message) != want || want && IsDenied(message) {
+			t.Errorf("failed credentials %v, denied %v: %s", CredentialsFailed(message), IsDenied(message), message)
+		}
+	}
+}
+
+// The statuses and codes are those of the API models of QuickSight, Security Hub, AppSync and Pinpoint.
+func TestDenialsAreNotFailedCredentials(t *testing.T) {
+	for _, message := range []string{
+		response("401", "AccessDeniedException: User: u is not authorized to perform: quicksight:DescribeGroup"),
+		response("401", "InvalidAccessException: The account has no permission for this action"),
+		response("401", "UnauthorizedException: denied"),
+		"Cause: operation error AppSync: GetApi, , RequestID: r, UnauthorizedException: denied",
+		"Cause: operation error SecurityHub: DescribeHub, , RequestID: r, InvalidAccessException: denied",
+		"Cause: operation error Pinpoint: GetApp, , RequestID: r, ForbiddenException: denied",
+		"UnauthorizedException: denied\n\tstatus code: 401, request id: r",
+	} {
+		if CredentialsFailed(message) || !IsDenied(message) || unlessNotFound(upstream.DiagnosticError(message)) == nil {
 			t.Errorf("failed credentials %v, denied %v: %s", CredentialsFailed(message), IsDenied(message), message)
 		}
 	}

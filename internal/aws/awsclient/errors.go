@@ -87,8 +87,11 @@ func describe(err error) string {
 	return text
 }
 
-// IsDenied reports whether the call failed for lack of a permission.
-func IsDenied(err error) bool { return hasAnyCode(err, deniedCodes) }
+// IsDenied reports whether the call failed for lack of a permission. UnauthorizedException is API Gateway's denial, but
+// from IAM Identity Center it means that the session has expired.
+func IsDenied(err error) bool {
+	return hasAnyCode(err, deniedCodes) || HasCode(err, "UnauthorizedException")
+}
 
 // IsExpired reports whether the credentials or the SSO session have expired.
 func IsExpired(err error) bool {
