@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"reflect"
+	"slices"
 	"sync"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
@@ -109,6 +110,9 @@ func Client[C any](s *Session, service string, build func(aws.Config) C) C {
 		config.ConfigSources = append([]any{endpointSource(url)}, config.ConfigSources...)
 	} else if service == "s3" && s.Region == endpoints.UsEast1RegionID && s.shared.globalS3 {
 		config.Region = endpoints.AwsGlobalRegionID // the SDK's name for the global address; it signs for us-east-1
+	}
+	if usesFIPS(config) {
+		config.APIOptions = append(slices.Clone(config.APIOptions), new(fipsFallback).add)
 	}
 	c := build(config)
 	s.shared.clients[key] = c
