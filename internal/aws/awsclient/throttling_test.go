@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
+	"github.com/aws/aws-sdk-go-v2/service/route53"
 	"github.com/aws/aws-sdk-go-v2/service/sts"
 )
 
@@ -131,6 +132,42 @@ func TestPacesEachOperation(t *testing.T) {
 		workers.Wait()
 		if took := time.Since(start); took > 42*time.Second || api.throttled > 50 {
 			t.Errorf("200 calls at five a second took %s, and %d attempts were throttled", took, api.throttled)
+		}
+	})
+}
+
+// oneBucket is a bucket that all actions share.
+type oneBucket struct{ bucket }
+
+func (b *oneBucket) Do(r *http.Request) (*http.Response, error) {
+	r.Body = http.NoBody
+	return b.bucket.Do(r)
+}
+
+func TestRoute53IsNotProbed(t *testing.T) {
+	bareEnvironment(t)
+	s, err := Open(t.Context(), static(startSTS(t, "").url))
+	if err != nil {
+		t.Fatal(err)
+	}
+	config := s.shared.config.Copy()
+	synctest.Test(t, func(t *testing.T) {
+		api := &oneBucket{bucket{free: map[string]time.Time{}}}
+		config.HTTPClient = api
+		client, start := route53.NewFromConfig(config), time.Now()
+		var workers sync.WaitGroup
+		for range 50 {
+			workers.Go(func() {
+				_, zones := client.ListHostedZones(t.Context(), nil)
+				_, checks := client.ListHealthChecks(t.Context(), nil)
+				if err := errors.Join(zones, checks); err != nil {
+					t.Error(err)
+				}
+			})
+		}
+		workers.Wait()
+		if took := time.Since(start); took > 26*time.Second || api.throttled > 0 {
+			t.Errorf("100 calls took %s, and %d attempts were throttled", took, api.throttled)
 		}
 	})
 }

@@ -29,6 +29,8 @@ const (
 type Pacer struct {
 	// turn serves the callers in order.
 	turn *semaphore.Weighted
+	// ceiling is the highest rate, in calls a second.
+	ceiling float64
 
 	mu sync.Mutex
 	// base is the rate that was set at slowed.
@@ -40,7 +42,13 @@ type Pacer struct {
 }
 
 // New returns a Pacer that knows nothing about its API.
-func New() *Pacer { return &Pacer{turn: semaphore.NewWeighted(1)} }
+func New() *Pacer { return NewBelow(math.Inf(1)) }
+
+// NewBelow returns a Pacer for an API whose limit is known. It never exceeds a number of calls a second, even before a call is
+// throttled.
+func NewBelow(ceiling float64) *Pacer {
+	return &Pacer{turn: semaphore.NewWeighted(1), ceiling: ceiling}
+}
 
 // Do waits until a call is due, and makes it. call reports whether it was throttled. The only error is that of ctx, and
 // means that the call was not made.
@@ -88,10 +96,10 @@ func (p *Pacer) take() time.Duration {
 func (p *Pacer) rate(now time.Time) float64 {
 	since := now.Sub(p.slowed)
 	if p.slowed.IsZero() || since > forgetAfter {
-		return math.Inf(1)
+		return p.ceiling
 	}
 	x := since.Seconds() / probe.Seconds()
-	return p.base * math.Exp(x*x)
+	return min(p.ceiling, p.base*math.Exp(x*x))
 }
 
 func (p *Pacer) record(started time.Time, throttled bool) {
