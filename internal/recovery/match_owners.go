@@ -113,7 +113,7 @@ func (m *matcher) otherOwner(s suspect) *problem {
 	}
 	live := markers.Observe(f.Tags, false)
 	isShared := tagrules.Of(i.Address.Type).Shared // the tags are those of another resource
-	switch manager := tagrules.OtherManager(seen.tags, i.configured().tags()); {
+	switch manager := tagrules.OtherManager(i.Address.Type, seen.tags, i.configured().tags()); {
 	case m.stateWith(s) != "":
 		return managedOtherwise(m.stateWith(s))
 	case manager != "":

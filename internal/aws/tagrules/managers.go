@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 )
 
 // manager is a tag that another tool or service puts on the resources that it creates.
@@ -15,6 +17,8 @@ type manager struct {
 	value string
 	// phrase has %s in place of the name, if there is one.
 	phrase string
+	// types, if set, are the only ones that the manager creates. On a resource of another type, a user has set the tag.
+	types []string
 }
 
 // managers are ordered from the most specific: Beanstalk and Service Catalog work through CloudFormation, and node groups
@@ -39,7 +43,8 @@ var managers = []manager{
 	{key: "aws:backup:source-resource", phrase: "AWS Backup"},
 	{key: "aws:dlm:lifecycle-policy-id", phrase: "the Data Lifecycle Manager policy %s"},
 	{key: "aws:secretsmanager:owningService", phrase: "the AWS service %s"},
-	{key: "GuardDutyManaged", value: "true", phrase: "GuardDuty"},
+	// On a cluster or an instance, this tag asks GuardDuty to monitor it.
+	{key: "GuardDutyManaged", value: "true", phrase: "GuardDuty", types: []string{"aws_security_group", "aws_vpc_endpoint"}},
 	{key: "elbv2.k8s.aws/cluster", phrase: "the AWS Load Balancer Controller of the cluster %s"},
 	{key: "ingress.k8s.aws/stack", phrase: "the AWS Load Balancer Controller, for the ingress %s"},
 	{key: "service.k8s.aws/stack", phrase: "the AWS Load Balancer Controller, for the service %s"},
@@ -59,9 +64,12 @@ var managers = []manager{
 
 // OtherManager returns a noun phrase for the tool or service that a resource's tags name as its manager, or "". A tag
 // whose key the configuration sets itself is no evidence.
-func OtherManager(live, configured map[string]string) string {
+func OtherManager(typeName string, live, configured map[string]string) string {
 	keys := slices.Sorted(maps.Keys(live))
 	for _, m := range managers {
+		if m.types != nil && !slices.Contains(m.types, awstypes.Name(typeName)) {
+			continue
+		}
 		for _, key := range keys {
 			name, matches := live[key], key == m.key
 			if strings.HasSuffix(m.key, "/") {

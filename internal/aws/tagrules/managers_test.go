@@ -19,8 +19,19 @@ func TestOtherManager(t *testing.T) {
 		{tags{"kubernetes.io/cluster/c": "shared", "karpenter.sh/discovery": "c", "AmazonECSManaged": ""}, nil, ""},
 		{tags{"aws:ec2launchtemplate:id": "lt-1"}, nil, ""},
 	} {
-		if got := OtherManager(tt.live, tt.configured); got != tt.want {
+		if got := OtherManager("aws_instance", tt.live, tt.configured); got != tt.want {
 			t.Errorf("%v, configured %v: %q, want %q", tt.live, tt.configured, got, tt.want)
+		}
+	}
+}
+
+func TestGuardDutyManagesOnlyWhatItCreates(t *testing.T) {
+	for typeName, want := range map[string]string{
+		"aws_vpc_endpoint": "GuardDuty", "aws_security_group": "GuardDuty", "estate_security_group": "GuardDuty",
+		"aws_eks_cluster": "", "aws_ecs_cluster": "", "aws_instance": "",
+	} {
+		if got := OtherManager(typeName, map[string]string{"GuardDutyManaged": "true"}, nil); got != want {
+			t.Errorf("%s: %q, want %q", typeName, got, want)
 		}
 	}
 }
