@@ -87,7 +87,7 @@ func reportsAbsence(message string, asked []string) bool {
 			message = strings.ReplaceAll(message, value, "name")
 		}
 	}
-	if CredentialsFailed(message) {
+	if CredentialsFailed(message) || strings.Contains(message, "status code: 401,") {
 		return false
 	}
 	if at := strings.Index(message, "operation error "); at >= 0 {
@@ -98,7 +98,7 @@ func reportsAbsence(message string, asked []string) bool {
 		return true
 	}
 	m := oldAPIError.FindStringSubmatch(message)
-	return m != nil && !strings.Contains(m[2], "status code: 401,") && isAbsentResponse(m[1], m[2])
+	return m != nil && isAbsentResponse(m[1], m[2])
 }
 
 func isAbsentResponse(code, message string) bool {

@@ -64,7 +64,10 @@ func (a *Account) tagged(ctx context.Context, s *awsclient.Session, typeName str
 		all, err = once(ctx, a, s.Region, "tagging API", func() (tagsByName, error) {
 			return tagging.Resources(ctx, s, a.estates)
 		})
-		return all, false, err
+		if _, isGlobal := globalKinds[typeName]; !isGlobal || !awsclient.IsDenied(err) {
+			return all, false, err
+		}
+		all, err = a.globalTags(ctx, s, typeName)
 	}
 	return all, true, err
 }

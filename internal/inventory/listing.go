@@ -45,6 +45,8 @@ type Listing struct {
 	Aliases map[string][]string
 	// Problems describes every call that failed.
 	Problems []string
+	// IsOnlyDenied is set if there are problems, and each is a denial. Another attempt would then give the same result.
+	IsOnlyDenied bool
 	// Unlisted has the types of Scope.Known whose resources may be missing from Tags, each with the problem.
 	Unlisted map[string]string
 }
@@ -109,7 +111,7 @@ func List(ctx context.Context, s *awsclient.Session, scope Scope, step func(int)
 				return
 			}
 			problem := fmt.Sprintf("%s is not listed in full: %s", from.region, awsclient.Message(err))
-			l.Problems = append(l.Problems, problem)
+			l.addProblem(problem, err)
 			for _, res := range scope.Known {
 				if res.Taggable && from.covers(awstypes.Name(res.Address.Type)) {
 					l.Unlisted[res.Address.Type] = problem
@@ -119,21 +121,27 @@ func List(ctx context.Context, s *awsclient.Session, scope Scope, step func(int)
 	}
 	work.Wait()
 	if ctx.Err() != nil {
-		l.Problems = []string{interrupted}
+		l.Problems, l.IsOnlyDenied = []string{interrupted}, false
 		return l
 	}
-	l.listThroughIAM(ctx, s, scope.estates())
+	l.listThroughServices(ctx, s, scope.estates())
 	l.foldAliases(ctx, s, scope.Known)
 	l.dropDeleted(ctx, s, scope)
 	slices.Sort(l.Problems)
 	return l
 }
 
-// listThroughIAM lists policies and instance profiles through IAM if their home region failed. Region-deny policies exempt IAM.
-func (l *Listing) listThroughIAM(ctx context.Context, s *awsclient.Session, estates []string) {
+func (l *Listing) addProblem(text string, err error) {
+	l.IsOnlyDenied = awsclient.IsDenied(err) && (l.IsOnlyDenied || len(l.Problems) == 0)
+	l.Problems = append(l.Problems, text)
+}
+
+// listThroughServices lists global types through IAM, Route 53 and CloudFront if their home region failed. Region-deny policies
+// exempt those services.
+func (l *Listing) listThroughServices(ctx context.Context, s *awsclient.Session, estates []string) {
 	account := discovery.New(func() (*awsclient.Session, error) { return s, nil }, estates)
 	for typeName := range l.Unlisted {
-		if len(estates) == 0 || !discovery.SlowListing(typeName) {
+		if len(estates) == 0 || !discovery.ListsWithoutTaggingAPI(typeName) {
 			continue
 		}
 		if found, err := account.List(ctx, typeName, ""); err == nil { // otherwise the type stays unlisted
@@ -167,7 +175,7 @@ func (l *Listing) dropDeleted(ctx context.Context, s *awsclient.Session, scope S
 	names = slices.DeleteFunc(names, func(name string) bool { return !estates[l.Tags[name][markers.EstateKey]] })
 	deleted, err := discovery.Deleted(ctx, s, names)
 	if err != nil {
-		l.Problems = append(l.Problems, "Deleted resources may be shown as existing: "+awsclient.Message(err))
+		l.addProblem("Deleted resources may be shown as existing: "+awsclient.Message(err), err)
 	}
 	maps.DeleteFunc(l.Tags, func(name string, _ map[string]string) bool { return deleted[name] })
 }

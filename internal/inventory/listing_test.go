@@ -49,9 +49,15 @@ func busyAccount(t *testing.T) *awsclient.Session {
 			canned.ARN("sqs", "twin"), "", canned.ARN("backup", "recovery-point:1"), "",
 		)},
 		"DescribeTags": {""}, "DescribeAutoScalingGroups": {canned.TaggedScalingGroup},
-		"DescribeServices": {`{"services":[{"status":"INACTIVE"}]}`},
+		"DescribeServices": {`{"services":[{"status":"INACTIVE"}]}`}, "GetHostedZone": {"<R/>"},
 	})
-	_, api["us-east-1"] = canned.New(t, canned.Answers{"GetResources": {canned.RegionDenied}})
+	_, api["us-east-1"] = canned.New(t, canned.Answers{
+		"GetResources":    {canned.RegionDenied, canned.RegionDenied},
+		"ListHostedZones": {"<R><HostedZones><HostedZone><Id>/hostedzone/Z1</Id></HostedZone></HostedZones></R>"},
+		"ListTagsForResources": {"<R><ResourceTagSets><ResourceTagSet><ResourceId>Z1</ResourceId><Tags>" +
+			"<Tag><Key>tofu-estate</Key><Value>prod</Value></Tag><Tag><Key>tofu-address</Key><Value>aws_route53_zone.main</Value></Tag>" +
+			"</Tags></ResourceTagSet></ResourceTagSets></R>"},
+	})
 	_, api["us-west-2"] = canned.New(t, canned.Answers{"GetResources": {canned.TaggedResources(
 		accelerator, "aws_globalaccelerator_accelerator.edge", "arn:aws:sqs:us-west-2:1:far", "aws_sqs_queue.far",
 	)}})
@@ -69,7 +75,7 @@ func TestAuditReportsNothingFalse(t *testing.T) {
 		"aws_sqs_queue.twin[0]", at(canned.ARN("sqs", "twin"))+`,"tofu_binding":"u@here"`,
 		"aws_autoscaling_group.web", at(canned.ARN("autoscaling", "autoScalingGroup:1f:autoScalingGroupName/web")),
 		"aws_globalaccelerator_accelerator.edge", at(accelerator),
-		"aws_route53_zone.hidden", at("arn:aws:route53:::hostedzone/Z1"),
+		"aws_waf_web_acl.hidden", at("arn:aws:waf::"+account+":webacl/1"),
 		"aws_s3_object.o", at("arn:aws:s3:::files/o"),
 	)
 	var declared []StateResource
@@ -91,7 +97,8 @@ func TestAuditReportsNothingFalse(t *testing.T) {
 func TestRecoverImportsOnlyOriginals(t *testing.T) {
 	want := values{
 		"aws_db_instance.main": "main", "aws_cloudformation_stack.app": "app", "aws_autoscaling_group.web": "web",
-		"aws_ecs_service.old": "", "aws_iam_role.new": "", "aws_iam_policy.new": "", "aws_route53_zone.hidden": "",
+		"aws_ecs_service.old": "", "aws_iam_role.new": "", "aws_iam_policy.new": "", "aws_waf_web_acl.hidden": "",
+		"aws_route53_zone.main": "Z1",
 	}
 	scope := Scope{Regions: []string{"eu-west-1"}, Estate: "prod"}
 	for address := range want {
@@ -99,8 +106,8 @@ func TestRecoverImportsOnlyOriginals(t *testing.T) {
 	}
 	s, got := busyAccount(t), values{}
 	live := List(t.Context(), s, scope, func(int) {})
-	if types := slices.Collect(maps.Keys(live.Unlisted)); !slices.Equal(types, []string{"aws_route53_zone"}) {
-		t.Errorf("unlisted: %v", live.Unlisted)
+	if types := slices.Collect(maps.Keys(live.Unlisted)); !slices.Equal(types, []string{"aws_waf_web_acl"}) || !live.IsOnlyDenied {
+		t.Errorf("unlisted: %v, only denied: %t", live.Unlisted, live.IsOnlyDenied)
 	}
 	for address := range want {
 		got[address], _ = importID(t, s, live, "prod", address)

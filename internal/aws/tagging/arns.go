@@ -56,11 +56,15 @@ func Read(ctx context.Context, s *awsclient.Session, arns []string) (map[string]
 	return out, nil
 }
 
-// Listed returns the tags that the tagging API has for resources in the session's region, by ARN.
+// Listed returns the tags that the tagging API has for resources in the session's region, by ARN. If that API is denied, it asks
+// the global services that have a call of their own.
 func Listed(ctx context.Context, s *awsclient.Session, arns []string) (map[string]map[string]string, error) {
 	out := map[string]map[string]string{}
 	for batch := range slices.Chunk(arns, ReadAtOnce) {
 		found, err := resources(ctx, s, &resourcegroupstaggingapi.GetResourcesInput{ResourceARNList: batch})
+		if awsclient.IsDenied(err) && !slices.ContainsFunc(batch, hasNoGlobalReader) {
+			found, err = OfGlobalServices(ctx, s, batch)
+		}
 		if err != nil {
 			return nil, err
 		}
