@@ -44,7 +44,7 @@ func (s *awsSession) lookUpTaggable(ctx context.Context, i *instance, q discover
 			return nil, l.Unreadable
 		} else if len(l.Matches) > 0 {
 			return s.chooseTagged(i, tagged, l.Matches)
-		} else if isFatal(l.Doubt) {
+		} else if isFatal(l.Doubt) || isOfListing(l.Doubt) { // the listing may hide a resource with its tags
 			return nil, l.Doubt
 		}
 	}

@@ -1,8 +1,12 @@
 package recovery
 
 import (
+	"context"
+	"slices"
+	"strings"
 	"testing"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
 )
 
@@ -176,12 +180,40 @@ func TestResourceOfARemainingInstanceIsNotGivenToAnother(t *testing.T) {
 	})
 }
 
-func TestDeniedListingEndsTheRecovery(t *testing.T) {
+func TestFailedListingEndsTheRecovery(t *testing.T) {
 	bothOutputs(t, vpc+role, func(p *project, run func() *recovered) {
 		p.own("aws_vpc.main", vpcArgs)
-		p.aws.TagListError = fakeaws.ErrDenied
+		p.aws.TagListError = fakeaws.ErrOutage
 		run().fails("aws_")
 	})
+}
+
+func TestDeniedListingCostsOnlyItsInstances(t *testing.T) {
+	t.Parallel()
+	p := newProject(t, vpc+role)
+	network, id := p.own("aws_vpc.main", vpcArgs), p.own("aws_iam_role.app", "name=app")
+	p.aws.TagListError, p.Orphans = fakeaws.ErrDenied, true
+	r := p.rebuildState().has("aws_iam_role.app", id).reports("aws_vpc.main", Missing, Unreadable)
+	if !slices.ContainsFunc(r.warnings, func(text string) bool { return strings.Contains(text, "A denied call may hide") }) {
+		t.Errorf("the search for orphans was denied, and the warnings are %q", r.warnings)
+	}
+	p.aws.TagListError = nil
+	p.rebuildState().has("aws_iam_role.app", id, "aws_vpc.main", network)
+}
+
+func TestDeniedListingCostsOnlyItsImportBlocks(t *testing.T) {
+	t.Parallel()
+	p := newProject(t, vpc+role+policy)
+	network := p.own("aws_vpc.main", vpcArgs)
+	p.addPolicy()
+	withoutRoles := func(ctx context.Context, estates []string) ([]inventory.Listed, error) {
+		all, err := fakeaws.Environment{Account: p.aws}.OpenAndList(ctx, estates)
+		all[0].Unlisted["aws_iam_role"], all[0].IsOnlyDenied = fakeaws.ErrDenied.Error(), true
+		return all, err
+	}
+	r := p.findImportsWith(ImportOptions{List: withoutRoles}).has("aws_vpc.main", network)
+	r.explains("aws_iam_role.app", "a second time")
+	r.explains("aws_iam_role_policy.app", "its parent")
 }
 
 func TestChildOfAnotherOwnerIsNotRecovered(t *testing.T) {
@@ -217,4 +249,11 @@ func TestNameAloneIdentifiesNoTaggableResource(t *testing.T) {
 		p.aws.Resources[0].Tags = tagged("shop", "aws_iam_role.other", here)
 		run().has()
 	})
+}
+
+func TestImportTakesNoLookalikeIfTheEstateCannotBeListed(t *testing.T) {
+	p := untaggedProject(t).declare("aws_security_group.web", `name = "web"`, `vpc_id = "vpc-1"`)
+	p.Estate, p.aws.TagListError = "shop", fakeaws.ErrDenied
+	p.add("aws_security_group", nil, "name=web", "vpc_id=vpc-1")
+	p.rebuildState().has().is("aws_security_group.web", StatusUnknown)
 }

@@ -81,6 +81,8 @@ func (s *listedSession) query(i *instance) discovery.Query {
 func (s *listedSession) find(ctx context.Context, i *instance) (*found, error) {
 	q, result := s.resolveTagged(ctx, i, s.query(i))
 	switch {
+	case len(result.Matches) == 0 && isOfListing(result.Reason):
+		return nil, deniedListing("its type", result.Reason)
 	case len(result.Matches) == 0:
 		p := notFound(i, sentence(result.Reason))
 		p.brief = result.Reason.Error()
@@ -90,6 +92,9 @@ func (s *listedSession) find(ctx context.Context, i *instance) (*found, error) {
 	}
 	f, row := &found{Resource: result.Matches[0], method: ByArguments, shareable: true}, s.Describe(q.Type)
 	if id := discovery.ParentID(row, q.Config); row.Parent != "" && id != "" {
+		if _, err := s.Source.List(ctx, row.Parent, q.Region); err != nil {
+			return nil, deniedListing("its parent, whose tags show its owner,", err)
+		}
 		err := s.judgeByParent(i, f, id, s.parentsOf(ctx, row.Parent, q.Region)[id])
 		if p, ok := errors.AsType[*problem](err); ok && p.ofSharedParent {
 			p.brief = fmt.Sprintf("%s; if this state managed it all the same, add an import block with the ID %s",
@@ -100,12 +105,20 @@ func (s *listedSession) find(ctx context.Context, i *instance) (*found, error) {
 	return f, nil
 }
 
+// deniedListing is for an instance whose resource, or its owner, a denied listing may hide.
+func deniedListing(what string, err error) *problem {
+	p := missing(Unreadable, sentence(err), mayDuplicate, deniedChoice)
+	p.brief = fmt.Sprintf("the listing of %s was denied, so it may exist and an apply could create it a second time; allow the "+
+		"call and run recover again, or add an import block (%s)", what, err)
+	return p
+}
+
 // parentsOf returns the ownership tags of a type's listed resources in a region, by import ID and by ARN. Most APIs
 // list only this estate's resources, so the parents of other estates are mostly missing.
 func (s *listedSession) parentsOf(ctx context.Context, typeName, region string) map[string]map[string]string {
 	return memo.Value(&s.parents, typeName+" "+region, func() map[string]map[string]string {
 		home, _ := s.Source.Home(region)                   // a snapshot always has one
-		listing, _ := s.Source.List(ctx, typeName, region) // NewImportSearch has checked the types that it needs
+		listing, _ := s.Source.List(ctx, typeName, region) // find has checked the error
 		out := map[string]map[string]string{}
 		for name, tags := range listing.Tags {
 			a, _ := arn.Parse(name)

@@ -32,7 +32,7 @@ type orphanSearch struct {
 	listedAs map[*instance]string
 	// providers has the provider configuration of each block. A state has one for all instances.
 	providers map[string]string
-	// seen has the ARNs and the addresses of the orphans.
+	// seen has the ARNs and the addresses of the orphans, and the denials that have been reported.
 	seen    map[string]bool
 	orphans []*instance
 	// skipped has a reason for each resource that may be an orphan, and is not included.
@@ -80,8 +80,15 @@ func (s *orphanSearch) list(ctx context.Context, area searchArea) error {
 	}
 	scope := inventory.Scope{Regions: []string{account.In(area.region).Region}, Estate: names[0], Only: names}
 	listing := s.aws.List(ctx, account, scope)
-	if len(listing.Problems) > 0 {
+	if len(listing.Problems) > 0 && !listing.IsOnlyDenied {
 		return errors.New(strings.Join(listing.Problems, "; "))
+	}
+	for _, problem := range listing.Problems {
+		if !s.seen[problem] {
+			s.seen[problem] = true
+			s.warn("A denied call may hide resources that are tagged for this state, and that no block declares. If you renamed a "+
+				"block since the last apply, add a moved block and run recover again. %s", problem)
+		}
 	}
 	copies := tagrules.Copies(listing.Tags)
 	for _, name := range slices.Sorted(maps.Keys(listing.Tags)) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
@@ -52,13 +53,15 @@ type ImportSearch struct {
 	evaluator *builtinEvaluator
 }
 
-// NewImportSearch lists the estate's resources. It returns an error if a failed listing could hide one.
+// NewImportSearch lists the estate's resources. It returns an error if a failed listing could hide one, unless the listing was
+// denied: Find then reports the instances that need it.
 func NewImportSearch(ctx context.Context, o ImportOptions) (*ImportSearch, error) {
 	listed, err := o.List(ctx, o.estates())
 	if err != nil {
 		return nil, err
 	}
-	if unlisted := inventory.UnlistedTypes(listed); len(unlisted) > 0 {
+	failed := slices.DeleteFunc(slices.Clone(listed), func(l inventory.Listed) bool { return l.IsOnlyDenied })
+	if unlisted := inventory.UnlistedTypes(failed); len(unlisted) > 0 {
 		return nil, fmt.Errorf("resources of these types could not be listed, so an apply could create them a second time: %s",
 			strings.Join(unlisted, ", "))
 	}

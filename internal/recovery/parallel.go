@@ -4,11 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"sync"
 
 	"golang.org/x/sync/errgroup"
 	"golang.org/x/sync/semaphore"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 )
@@ -20,6 +22,9 @@ const (
 	parallelism = 10
 	// totalParallelism leaves room for other types while some wait for their rate limits.
 	totalParallelism = 3 * parallelism
+	// route53Parallelism is for all types of Route 53 together, which share five calls a second with the rest of the account. More
+	// reads would only wait in hashicorp/aws, while their timeouts run.
+	route53Parallelism = 2
 )
 
 func (r *run) progress(p Progress) {
@@ -75,7 +80,7 @@ func inQueues(ctx context.Context, all []*instance, work func(context.Context, *
 		}
 	}
 	group, ctx := errgroup.WithContext(ctx)
-	slots := semaphore.NewWeighted(totalParallelism)
+	slots, route53 := semaphore.NewWeighted(totalParallelism), semaphore.NewWeighted(route53Parallelism)
 	for name, instances := range byType {
 		group.Go(func() error {
 			if finished[name] != nil {
@@ -90,6 +95,12 @@ func inQueues(ctx context.Context, all []*instance, work func(context.Context, *
 			queue.SetLimit(parallelism)
 			for _, i := range instances {
 				queue.Go(func() error {
+					if isOfRoute53(name) {
+						if err := route53.Acquire(ctx, 1); err != nil {
+							return err
+						}
+						defer route53.Release(1)
+					}
 					if err := slots.Acquire(ctx, 1); err != nil {
 						return err
 					}
@@ -103,6 +114,12 @@ func inQueues(ctx context.Context, all []*instance, work func(context.Context, *
 	return group.Wait()
 }
 
+// isOfRoute53 is false for the types of Route 53 Resolver, which is another service.
+func isOfRoute53(typeName string) bool {
+	rest, ok := strings.CutPrefix(awstypes.Name(typeName), "aws_route53_")
+	return ok && !strings.HasPrefix(rest, "resolver_")
+}
+
 // mayBeParent reports whether the lookup of an untaggable type may read a resource of another type.
 func mayBeParent(parent, child string) bool {
 	known := awstypes.Of(child).Parent
@@ -112,8 +129,20 @@ func mayBeParent(parent, child string) bool {
 // listingError is the failure of a listing that the resolver did not make.
 type listingError struct{ error }
 
-// isFatal reports whether an error could hide many resources: that of a listing, or of credentials.
+func (e listingError) Unwrap() error { return e.error }
+
+// isFatal reports whether an error could hide many resources that another run may find: that of credentials, or of a listing
+// unless it was denied. A denial would end every run, so it costs only the instances that need the denied call.
 func isFatal(err error) bool {
-	return err != nil &&
-		(errors.As(err, &discovery.ListingError{}) || errors.As(err, &listingError{}) || discovery.CredentialsFailed(err.Error()))
+	return err != nil && (isOfListing(err) && !isDeniedCall(err) || discovery.CredentialsFailed(err.Error()))
+}
+
+func isOfListing(err error) bool {
+	return errors.As(err, &discovery.ListingError{}) || errors.As(err, &listingError{})
+}
+
+// isDeniedCall is false for a role that cannot be assumed, which fails every call.
+func isDeniedCall(err error) bool {
+	_, hasNoSession := errors.AsType[*awsclient.ConfigError](err)
+	return !hasNoSession && discovery.IsDenied(err.Error())
 }

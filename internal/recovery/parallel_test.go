@@ -5,8 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 )
 
@@ -21,7 +24,10 @@ func TestOneFailureCostsOneInstance(t *testing.T) {
 		{errors.New("StatusCode: 503, RequestID: r, api error Unavailable: later"), "temporary"},
 		{fmt.Errorf("%w: unexpected format for ID", discovery.ErrImportID), "import it"},
 		{discovery.ErrMayBeDeleted, "import it"},
-		{listingError{denied}, ""},
+		{errors.New("StatusCode: 401, RequestID: r, UnauthorizedException: no"), "allow it"},
+		{listingError{denied}, "allow it"},
+		{listingError{errors.New("StatusCode: 503, RequestID: r, api error Unavailable: later")}, ""},
+		{listingError{&awsclient.ConfigError{Summary: "Role cannot be assumed", Cause: denied.Error()}}, ""},
 		{errors.New("StatusCode: 400, RequestID: r, api error ExpiredTokenException: expired"), ""},
 	} {
 		failing, other := newInstance(t, "aws_x.failing"), newInstance(t, "aws_x.other")
@@ -37,4 +43,32 @@ func TestOneFailureCostsOneInstance(t *testing.T) {
 			t.Errorf("%v: %+v, want the advice %q", c.err, p, c.advice)
 		}
 	}
+}
+
+func TestRoute53TypesShareTheirSlots(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var all []*instance
+		for _, typeName := range []string{"aws_route53_record", "estate_route53_zone", "aws_route53_resolver_rule"} {
+			for n := range parallelism {
+				all = append(all, newInstance(t, fmt.Sprintf("%s.a[%d]", typeName, n)))
+			}
+		}
+		var started atomic.Int32
+		finish := make(chan struct{})
+		go func() {
+			synctest.Wait()
+			if n := started.Load(); n != route53Parallelism+parallelism { // Route 53 Resolver has limits of its own
+				t.Errorf("%d lookups run at a time", n)
+			}
+			close(finish)
+		}()
+		err := inQueues(t.Context(), all, func(context.Context, *instance) error {
+			started.Add(1)
+			<-finish
+			return nil
+		})
+		if err != nil {
+			t.Error(err)
+		}
+	})
 }

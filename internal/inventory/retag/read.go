@@ -3,6 +3,7 @@ package retag
 import (
 	"cmp"
 	"context"
+	"errors"
 	"maps"
 	"slices"
 	"sync"
@@ -12,6 +13,11 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
+
+// PartlyDeniedError means that reading the tags of some resources was denied, while those of others were read.
+type PartlyDeniedError struct{ error }
+
+func (e PartlyDeniedError) Unwrap() error { return e.error }
 
 // readTags returns the live tags of each resource, or nil for one that has none. A failed call does not stop the
 // others: the first error is returned with what was read.
@@ -26,16 +32,19 @@ func readTags(ctx context.Context, s *awsclient.Session, all []inventory.StateRe
 			pending.add(target{StateResource: res, Result: &names[i], session: at})
 		}
 	}
-	byARN := tagsByARN{}
+	byARN, hasRead := tagsByARN{}, false
 	var mu sync.Mutex
 	pending.eachBatch(ctx, false, func(s *awsclient.Session, batch []target) []func() {
 		tags, err := tagging.Read(ctx, s, arnsOf(batch))
 		mu.Lock()
 		defer mu.Unlock()
 		maps.Copy(byARN, tags)
-		failure = cmp.Or(failure, err)
+		failure, hasRead = cmp.Or(failure, err), hasRead || err == nil
 		return nil
 	})
+	if hasRead && awsclient.IsDenied(failure) {
+		failure = PartlyDeniedError{failure}
+	}
 	out := make([]map[string]string, len(all))
 	for i := range all {
 		out[i] = byARN[names[i].ARN]
@@ -57,10 +66,12 @@ func Detect(ctx context.Context, s *awsclient.Session, all []inventory.StateReso
 	const enough = 25
 	var best string
 	var failure error
-	count := map[string]int{}
+	count, hasRead := map[string]int{}, false
 	for batch := range slices.Chunk(all, tagging.ReadAtOnce) {
 		live, err := readTags(ctx, s, batch)
 		failure = cmp.Or(failure, err)
+		hasRead = hasRead || errors.As(err, &PartlyDeniedError{}) ||
+			err == nil && slices.ContainsFunc(batch, func(r inventory.StateResource) bool { return r.Taggable })
 		for _, tags := range live {
 			if name := tags[markers.EstateKey]; markers.CheckEstate(name) == nil {
 				if count[name]++; count[name] > count[best] {
@@ -72,10 +83,13 @@ func Detect(ctx context.Context, s *awsclient.Session, all []inventory.StateReso
 			break
 		}
 	}
-	if best == "" {
-		return "", failure
+	switch {
+	case best != "":
+		return best, nil
+	case hasRead && awsclient.IsDenied(failure):
+		return "", PartlyDeniedError{failure}
 	}
-	return best, nil
+	return "", failure
 }
 
 type tagsByARN = map[string]map[string]string

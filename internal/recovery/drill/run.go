@@ -3,6 +3,7 @@ package drill
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -154,7 +155,10 @@ func (d *run) findEstates(ctx context.Context) error {
 			name, err = retag.Detect(ctx, session, d.resources)
 			end()
 		}
-		if err != nil {
+		if errors.As(err, &retag.PartlyDeniedError{}) {
+			d.UI.Warn(mark.IncompleteListingSummary, "No estate was found in the tags that could be read, so the drill rehearses import. If "+
+				"the other resources have ownership tags, run the drill with -estate. "+awsclient.Message(err))
+		} else if err != nil {
 			return fmt.Errorf("cannot read the estate's name from the tags; set it with -estate, or add -ignore-tags: %s",
 				awsclient.Message(err))
 		}

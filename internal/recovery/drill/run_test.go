@@ -146,6 +146,19 @@ func TestDeniedTagsAreNoMissingEstate(t *testing.T) {
 	}
 }
 
+func TestOneDeniedServiceDoesNotEndARehearsal(t *testing.T) {
+	f := enter(t, `provider "aws" {}`)
+	role := `{"mode":"managed","type":"aws_iam_role","name":"a","instances":[{"attributes":{"arn":"arn:aws:iam::` + canned.Account +
+		`:role/a","tags":null}}]},`
+	f.cli.States["default"] = strings.Replace(faketopics.State("a"), `"resources":[`, `"resources":[`+role, 1)
+	session, _ := canned.New(t, canned.Answers{"GetResources": {canned.TaggedResources()}, "ListRoleTags": {"!403 AccessDenied no"}})
+	f.Accounts = f.accounts(func(context.Context, awsclient.Config) (*awsclient.Session, error) { return session, nil })
+	report, err := Run(t.Context(), f.Options)
+	if err != nil || report.Rehearsal == nil || len(f.warnings) != 1 || !strings.Contains(f.warnings[0], "-estate") {
+		t.Errorf("got %+v, %v, with the warnings %q", report, err, f.warnings)
+	}
+}
+
 func TestOtherResourceNeedsAnExplicitException(t *testing.T) {
 	for exception, passes := range map[string]bool{"": false, "aws_sns_topic": false, "aws_sns_topic wrong": true} {
 		f := enter(t, wrappedTopic)

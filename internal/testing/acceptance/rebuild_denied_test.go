@@ -1,12 +1,15 @@
 package acceptance
 
 import (
+	"maps"
 	"net/http"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/sandbox"
 )
 
 const deniedEstate = `
@@ -96,5 +99,59 @@ resource "aws_route53_zone" "shared" {
 		w.Plan(t.Context()).Must(t).MustSay(t, "Existing aws_route53_zone_association will be adopted")
 		rebuildAndPush(t, w, 0)
 		w.Plan(t.Context()).MustBeEmpty(t)
+	})
+}
+
+const globalEstate = `
+resource "aws_route53_zone" "main" {
+  name = "shop.example"
+}
+
+resource "aws_cloudfront_distribution" "site" {
+  enabled             = true
+  wait_for_deployment = false
+  origin {
+    origin_id   = "site"
+    domain_name = "site.s3.amazonaws.com"
+  }
+  default_cache_behavior {
+    target_origin_id       = "site"
+    allowed_methods        = ["GET", "HEAD"]
+    cached_methods         = ["GET", "HEAD"]
+    viewer_protocol_policy = "redirect-to-https"
+    cache_policy_id        = "658327ea-f89d-4fab-a63d-7e88639e58f6"
+  }
+  restrictions {
+    geo_restriction {
+      restriction_type = "none"
+    }
+  }
+  viewer_certificate {
+    cloudfront_default_certificate = true
+  }
+}
+`
+
+// The denials are those of AWS's example of a policy that restricts regions, which exempts the global services.
+func TestRecoveryUnderAPolicyThatRestrictsRegions(t *testing.T) {
+	long(t)
+	eachWrapped(t, globalEstate, func(t *testing.T, w *Workspace) {
+		w.Apply(t.Context()).Must(t)
+		lost := ids(t, w)
+		w.Proxy.On(faultproxy.And(
+			func(c faultproxy.Call) bool { return c.Region != sandbox.Region },
+			func(c faultproxy.Call) bool {
+				return !slices.Contains([]string{"cloudfront", "iam", "route53", "sts"}, c.Service)
+			},
+		), faultproxy.Deny())
+		readOnly(t, w, 0, "terraform-provider-estate drill")
+		must(t, w.ForgetState())
+		readOnly(t, w, 0, "terraform-provider-estate recover").MustSay(t, slices.Collect(maps.Values(lost))...)
+		readOnly(t, w, 0, "terraform-provider-estate import").MustSay(t, slices.Collect(maps.Values(lost))...)
+		rebuildAndPush(t, w, 0, "-orphans")
+		if got := ids(t, w); !maps.Equal(got, lost) {
+			t.Errorf("recovered %v, want %v", got, lost)
+		}
+		readOnly(t, w, 1, "terraform-provider-estate drill -ignore-tags").MustSay(t, "1 recovered", "1 ambiguous")
 	})
 }

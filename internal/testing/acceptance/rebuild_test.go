@@ -3,6 +3,7 @@ package acceptance
 import (
 	"errors"
 	"fmt"
+	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
@@ -228,7 +229,7 @@ resource "aws_ebs_volume" "data" {
 	})
 }
 
-func TestRebuildDeniedOrInterrupted(t *testing.T) {
+func TestRebuildFailedOrInterrupted(t *testing.T) {
 	long(t)
 	eachWrapped(t, rebuiltNetwork+`resource "aws_eip" "only_listed" {}`, func(t *testing.T, w *Workspace) {
 		w.Apply(t.Context()).Must(t)
@@ -240,7 +241,7 @@ func TestRebuildDeniedOrInterrupted(t *testing.T) {
 			}
 			w.Proxy.ClearRules()
 		}
-		w.Proxy.On(faultproxy.Action("ec2:DescribeTags"), faultproxy.Deny())
+		w.Proxy.On(faultproxy.Action("ec2:DescribeTags"), faultproxy.Answer(http.StatusBadRequest, "InvalidAction", "Not served"))
 		mustStop("DescribeTags")
 		// The first call is made during a plan, and the second between two.
 		for _, action := range []string{"*:*", "ec2:DescribeSubnets"} {

@@ -47,7 +47,7 @@ func (noNetwork) Do(*http.Request) (*http.Response, error) {
 func (f *Account) Inventory(scope inventory.Scope) inventory.Listing {
 	l := inventory.Listing{Tags: map[string]map[string]string{}, Unlisted: map[string]string{}}
 	if err := cmp.Or(f.ListError, f.TagListError); err != nil {
-		l.Problems = []string{err.Error()}
+		l.Problems, l.IsOnlyDenied = []string{err.Error()}, errors.Is(err, ErrDenied)
 		for _, known := range scope.Known {
 			l.Unlisted[known.Address.Type] = err.Error()
 		}

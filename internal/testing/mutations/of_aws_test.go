@@ -2,6 +2,16 @@ package mutations
 
 var ofAWS = []mutation{
 	{
+		breaks: "a role that is not known yet is ignored", file: "internal/aws/awsclient/block.go",
+		old: ` && !isRoleUnknown(block, roleBlock)`, new: ``,
+		dir: "internal/aws/awsclient", tests: []string{"TestDecodeConfigIgnoresBlocksWithoutARole"},
+	},
+	{
+		breaks: "a failure of DNS gives up FIPS", file: "internal/aws/awsclient/fips.go",
+		old: ` || !lookup.IsNotFound`, new: ``,
+		dir: "internal/aws/awsclient", tests: []string{"TestOnlyAMissingFIPSHostIsReplaced"},
+	},
+	{
 		breaks: "wrapper: an unchanged replace path prevents an adoption", file: "internal/aws/upstream/diff.go",
 		old: ` && !Equivalent(valueAt(prior, path), valueAt(planned, path))`,
 		new: ``,

@@ -15,8 +15,8 @@ var ofLib = []mutation{
 	},
 	{
 		breaks: "cost: the rate never rises after a throttle", file: "internal/lib/pace/pace.go",
-		old: `return p.base * math.Exp(x*x)`,
-		new: `return p.base * math.Exp(0*x)`,
+		old: `p.base*math.Exp(x*x)`,
+		new: `p.base*math.Exp(0*x)`,
 		dir: "internal/lib/pace", tests: []string{"TestRunsAtTheLimit"},
 	},
 }

@@ -44,16 +44,28 @@ var ofRecovery = []mutation{
 		dir: "internal/recovery", tests: []string{"TestResourceOfARemainingInstanceIsNotGivenToAnother"},
 	},
 	{
-		breaks: "recovery: a denied listing leaves a state", file: "internal/recovery/parallel.go",
-		old: `errors.As(err, &discovery.ListingError{}) || errors.As(err, &listingError{}) || `,
+		breaks: "recovery: a failed listing leaves a state", file: "internal/recovery/parallel.go",
+		old: `isOfListing(err) && !isDeniedCall(err) || `,
 		new: ``,
-		dir: "internal/recovery", tests: []string{"TestDeniedListingEndsTheRecovery"},
+		dir: "internal/recovery", tests: []string{"TestFailedListingEndsTheRecovery"},
 	},
 	{
-		breaks: "recovery: a denied listing leaves import blocks", file: "internal/recovery/output_imports.go",
+		breaks: "recovery: a denied listing ends the run", file: "internal/recovery/parallel.go",
+		old: ` && !isDeniedCall(err)`,
+		new: ``,
+		dir: "internal/recovery", tests: []string{"TestDeniedListingCostsOnlyItsInstances"},
+	},
+	{
+		breaks: "recovery: a child gets an import block although its parent's owner is hidden", file: "internal/recovery/listed.go",
+		old: `s.Source.List(ctx, row.Parent, q.Region); err != nil {`,
+		new: `s.Source.List(ctx, row.Parent, q.Region); err != nil && false {`,
+		dir: "internal/recovery", tests: []string{"TestDeniedListingCostsOnlyItsImportBlocks"},
+	},
+	{
+		breaks: "recovery: a failed listing leaves import blocks", file: "internal/recovery/output_imports.go",
 		old: `len(unlisted) > 0 {`,
 		new: `false {`,
-		dir: "internal/recovery", tests: []string{"TestDeniedListingEndsTheRecovery"},
+		dir: "internal/recovery", tests: []string{"TestFailedListingEndsTheRecovery"},
 	},
 	{
 		breaks: "recovery: failed credentials cost only one instance", file: "internal/recovery/parallel.go",
