@@ -98,6 +98,7 @@ func (p Settings) compare(resources []inventory.StateResource, variables []strin
 			case isIndependent, r.Attribute(name) == "":
 			case strings.EqualFold(r.Attribute(name), arguments[name]):
 				same++
+			case isOtherForm(arguments[name], r.Attribute(name)): // it is evidence of neither the right variables nor wrong ones
 			default:
 				differing = append(differing, i.String()+": "+name)
 			}
