@@ -130,7 +130,7 @@ func importSummary(r *importreport.Report, lines diagnostics.Commands) string {
 		parts = append(parts, r.NextPlan.Describe("After the import, the next plan"))
 	}
 	parts = append(parts, r.Updates()...)
-	return strings.Join(append(parts, describeWarnings(r.Result)...), "\n\n")
+	return strings.Join(slices.Concat(parts, recovery.DescribeAssumed(r.Instances), describeWarnings(r.Result)), "\n\n")
 }
 
 // readOtherStates rejects a state without resources, because a failed `state pull` leaves one, and it would exclude nothing.

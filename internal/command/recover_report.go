@@ -39,7 +39,7 @@ func rebuiltReport(result *recovery.Result, lines diagnostics.Commands) string {
 	if changed := changedInstances(result.Instances); len(changed) > 0 {
 		parts = append(parts, "These are in the state, and the next apply changes them:\n\n"+strings.Join(abridge(changed, 2), "\n"))
 	}
-	parts = append(parts, describeWarnings(result)...)
+	parts = slices.Concat(parts, recovery.DescribeAssumed(result.Instances), describeWarnings(result))
 	headline := recovery.Paragraph(0, "Instances: "+strings.Join(counts, ", ")+".")
 	return strings.Join(append([]string{headline}, parts...), "\n\n")
 }

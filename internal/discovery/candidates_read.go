@@ -30,15 +30,17 @@ func (r *Resolver) ReadCandidate(ctx context.Context, q Query, c *Candidate) (*R
 func (r *Resolver) readOnce(ctx context.Context, q Query, id string) (*Resource, error) {
 	q.ProbablyNew = nil
 	return remember(ctx, r, q, "read "+id+r.readVariant(q), func() (*Resource, error) {
-		if !r.Describe(q.Type).NoImport {
+		if !r.Describe(q.Type).LacksImport() {
 			return r.ReadFirst(ctx, q, id)
 		}
 		if q.Planned == nil {
 			q.Planned = upstream.EmptyConfig(r.Provider.Schemas.Block(q.Type))
 		}
-		f, err := r.ReadFirst(ctx, q, id)
-		if f == nil || q.Type != "aws_default_route_table" {
-			return f, err
+		f, err := r.ReadSeeded(ctx, q, id)
+		if err != nil {
+			return nil, fmt.Errorf("reading %s: %w", id, err)
+		} else if f == nil || q.Type != "aws_default_route_table" {
+			return f, nil
 		}
 		// Its import takes the ID of the VPC, and finds the table that is the main one now.
 		imported, err := r.Import(ctx, q.Type, f.State.GetString("vpc_id"), q.Region)
@@ -53,7 +55,7 @@ func (r *Resolver) readOnce(ctx context.Context, q Query, id string) (*Resource,
 
 // readVariant returns what the result of a read depends on, besides the resource.
 func (r *Resolver) readVariant(q Query) string {
-	if r.Describe(q.Type).NoImport {
+	if r.Describe(q.Type).LacksImport() {
 		return "\x00" + string(q.Planned.Encode())
 	}
 	var writeOnly []string
@@ -70,8 +72,10 @@ func (r *Resolver) readVariant(q Query) string {
 // another resource, which is an error.
 func (r *Resolver) readARN(ctx context.Context, q Query, name string) (*Resource, error) {
 	id, err := ImportID(q.Type, name, "", nil)
-	if r.Describe(q.Type).NoImport && imports.OfEC2(q.Type) {
+	if row := r.Describe(q.Type); row.LacksImport() && imports.OfEC2(q.Type) {
 		id, err = lastPart(name), nil
+	} else if row.RejectsImport {
+		return r.readARNWithoutImport(ctx, q, name)
 	}
 	if err == nil {
 		return r.ReadCandidate(ctx, q, &Candidate{Name: name, importID: id})
@@ -91,6 +95,19 @@ func (r *Resolver) readARN(ctx context.Context, q Query, name string) (*Resource
 		}
 		return f, err
 	})
+}
+
+// readARNWithoutImport is readARN for a type that rejects import. Its id is the end of the ARN, or else its name.
+func (r *Resolver) readARNWithoutImport(ctx context.Context, q Query, name string) (*Resource, error) {
+	for _, id := range upstream.Distinct([]string{lastPart(name), q.Config.GetString("name")}) {
+		f, err := r.readOnce(ctx, q, id)
+		if HidesResource(err) {
+			return nil, err
+		} else if f != nil && strings.EqualFold(f.ARN, name) {
+			return f, nil
+		}
+	}
+	return nil, fmt.Errorf("%s is listed, but %w: %w", name, ErrImportID, ErrMayBeDeleted)
 }
 
 // completedID fills an import ID that needs both a part of the ARN and arguments. It returns "" if it cannot.

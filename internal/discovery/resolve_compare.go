@@ -62,24 +62,34 @@ func (r *Resolver) Compare(ctx context.Context, q Query, imported *Resource) (*C
 		}
 	}
 	m.Config = config.WithTags(live.Tags)
-	proposed, err := r.Provider.Schemas.Combine(q.Type, m.Config, live.State,
+	if m.Plan, err = r.PlanUpdate(ctx, q, live, m.Config); err != nil {
+		return nil, err
+	}
+	return m, r.classifyChanges(q, m, imported)
+}
+
+// PlanUpdate has the provider plan the update from the state of a resource to a configuration.
+func (r *Resolver) PlanUpdate(
+	ctx context.Context, q Query, live *Resource, config upstream.Object,
+) (*tfplugin5.PlanResourceChange_Response, error) {
+	proposed, err := r.Provider.Schemas.Combine(q.Type, config, live.State,
 		upstream.ProposedNewState(r.Provider.Schemas.Block(q.Type)))
 	if err != nil {
 		return nil, err
 	}
-	m.Plan = &tfplugin5.PlanResourceChange_Response{}
+	plan := &tfplugin5.PlanResourceChange_Response{}
 	err = r.Provider.Call(ctx, "PlanResourceChange", &tfplugin5.PlanResourceChange_Request{
-		TypeName: q.Type, PriorState: live.State.DynamicValue(), Config: m.Config.DynamicValue(),
+		TypeName: q.Type, PriorState: live.State.DynamicValue(), Config: config.DynamicValue(),
 		ProposedNewState: proposed.DynamicValue(),
 		PriorPrivate:     live.Private, PriorIdentity: live.Identity, ProviderMeta: q.ProviderMeta,
-	}, m.Plan)
+	}, plan)
 	if err != nil {
 		return nil, err
 	}
-	if upstream.HasErrors(m.Plan.Diagnostics) {
-		return nil, fmt.Errorf("comparing %s with the configuration: %s", live.ID(), upstream.ErrorText(m.Plan.Diagnostics))
+	if upstream.HasErrors(plan.Diagnostics) {
+		return nil, fmt.Errorf("comparing %s with the configuration: %s", live.ID(), upstream.ErrorText(plan.Diagnostics))
 	}
-	return m, r.classifyChanges(q, m, imported)
+	return plan, nil
 }
 
 // AdoptedState returns the state to store for a compared resource without updating it. It has the ownership tags.

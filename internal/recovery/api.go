@@ -154,7 +154,7 @@ type Instance struct {
 	Changes []string `json:"changes,omitempty"`
 	Replace bool     `json:"replace,omitempty"`
 	// Action is what the next plan does to it. Effect is the worst that the loss of its value does to existing resources
-	// in that plan: Update, Replace or Fail.
+	// in that plan or its apply: Update, Replace or Fail.
 	Action Action `json:"action,omitempty"`
 	Effect Action `json:"effect,omitempty"`
 	// FollowsFrom is the root cause, if that is elsewhere: another instance, or what a plan fails at, such as a data source.
@@ -164,6 +164,8 @@ type Instance struct {
 	Region  string `json:"region,omitempty"`
 	// Solved names the secret attributes that were found in other resources, or follow from one that was.
 	Solved []string `json:"solved,omitempty"`
+	// Assumed names the arguments that AWS does not return. The state has their configured values, which were not compared.
+	Assumed []string `json:"assumed,omitempty"`
 	// Match is set only with Options.Matching. For a proposed instance that is left out, ID, Changes and Replace describe the
 	// result of accepting it.
 	Match *Match `json:"match,omitempty"`

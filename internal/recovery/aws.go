@@ -144,6 +144,7 @@ func (s *awsSession) compare(ctx context.Context, i *instance, live *discovery.R
 	if err == nil {
 		live.State, live.Private = state, m.Live.Private
 		e.changes, e.replaces, e.unknown = m.Changes, m.Replaces, m.Unknown
+		i.checkPublicKey(live, e)
 	}
 	return err
 }

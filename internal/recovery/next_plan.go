@@ -23,6 +23,10 @@ type nextPlan struct {
 	failures []failure
 	// evaluated has the blocks of those instances, and the data sources that were read.
 	evaluated map[string]bool
+	// overlooked has, by address, the arguments whose change the provider would notice only during the apply, which then fails.
+	overlooked map[string]overlooked
+	// assumed has, by address, the arguments that the plan takes as unchanged although AWS does not return them.
+	assumed map[string][]string
 	// summary is nil if the plan could not be run.
 	summary *NextPlan
 }
@@ -34,15 +38,15 @@ type step struct {
 	changes, replaces []string
 }
 
-// checkNextPlan sets r.next. A plan that cannot be run costs only this check.
-func (r *run) checkNextPlan(ctx context.Context, s *tfstate.File) {
+// checkNextPlan sets r.next, and returns the planned instances. A plan that cannot be run costs only this check.
+func (r *run) checkNextPlan(ctx context.Context, s *tfstate.File) []planned {
 	r.plans++
 	r.next = nextPlan{steps: map[string]step{}, evaluated: map[string]bool{}}
 	r.server.beginCheck(s)
 	p, err := r.planAgainst(ctx, s)
 	if p == nil {
 		r.warnAs("Next plan not checked", "The state is not affected, but review its first plan with care: %s", err)
-		return
+		return nil
 	}
 	summary := &NextPlan{Actions: map[Action]int{}}
 	r.next.summary, r.next.failures = summary, r.locate(p.errors)
@@ -62,13 +66,14 @@ func (r *run) checkNextPlan(ctx context.Context, s *tfstate.File) {
 		summary.MayStop = summary.MayStop || s.action == Create && c.request != nil && r.server.wraps(c.request.session)
 	}
 	if p.prior == nil {
-		return
+		return p.instances
 	}
 	for _, o := range p.prior.Objects {
 		if o.Mode == addrs.Data {
 			r.next.evaluated[instanceKey.ReplaceAllString(o.String(), "")] = true
 		}
 	}
+	return p.instances
 }
 
 func (p planned) step() step {

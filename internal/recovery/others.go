@@ -80,12 +80,12 @@ func (r *run) recoverOther(i *instance) {
 	switch typeName, lost := i.Address.Type, i.lostValue(); {
 	case lost != nil:
 		i.leaveOut(lost)
-	case i.Imported && i.entry == nil:
+	case i.Imported && i.entry == nil && (randomTypes[typeName] == nil || r.isForImportBlocks()):
 		i.leaveOut(importedByPlan())
 	case randomTypes[typeName] != nil:
 		if arguments, known := i.knownArguments(randomAttributes...); known {
 			r.placeRandom(i, arguments)
-		} else if i.entry != nil && i.random.confirmed {
+		} else if i.entry != nil && i.random != nil && i.random.confirmed {
 			i.problem = regenerated(arguments.UnknownAttributes())
 		} else {
 			i.leaveOut(unknownArguments(i, arguments.UnknownAttributes()))

@@ -109,9 +109,9 @@ func (m *matcher) describeBlock(out *Instance, i *instance) (isImported bool) {
 	case match.isZero() && i.random != nil:
 		match.NoBlock = "No import block restores its value, so the next apply would generate another. " + useState
 	case match.isZero() && isRepeatable:
-		match.NoBlock, out.Outcome = "No import ID is known for its type. The next apply takes it over by creating it.", Harmless
+		match.NoBlock, out.Outcome = whyNoImport(i)+". The next apply takes it over by creating it.", Harmless
 	case match.isZero():
-		match.NoBlock = "No import ID is known for its type, so the next apply would create it a second time. " + useState
+		match.NoBlock = whyNoImport(i) + ", so the next apply would create it a second time. " + useState
 	case out.Replace && i.restored != nil && len(i.restored.replaces) == 0 && len(i.waitsFor()) == 0:
 		match.NoBlock = "After an import block, the next apply would replace it, for what an import cannot restore: " +
 			list(m.next.steps[i.name].replaces) + ". " + useState
@@ -122,6 +122,9 @@ func (m *matcher) describeBlock(out *Instance, i *instance) (isImported bool) {
 	case len(i.lostVersions(out.Changes)) > 0:
 		match.NoBlock = "After an import block, the next apply would overwrite its secret, because an import cannot restore " +
 			list(i.lostVersions(out.Changes)) + ". " + useState
+	case len(m.next.overlooked[i.name].completed) > 0:
+		match.NoBlock = "After an import block, the next apply would fail with an inconsistent final plan, because an import cannot " +
+			"restore " + list(m.next.overlooked[i.name].completed) + ". " + useState
 	default:
 		return true
 	}

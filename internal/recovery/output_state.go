@@ -122,6 +122,9 @@ func (r *run) finish(ctx context.Context) (*Result, error) {
 		return nil, err
 	}
 	r.progress(Progress{Step: "Assembling the state"})
+	if err := r.takeImported(ctx); err != nil {
+		return nil, err
+	}
 	r.markUnfinished(unreached)
 	s, err := r.finalState(ctx)
 	if err != nil {
@@ -130,13 +133,16 @@ func (r *run) finish(ctx context.Context) (*Result, error) {
 	for _, i := range orphans {
 		s.Objects = append(s.Objects, i.stateObject())
 	}
-	next, forBlocks := s, r.Matching != nil && r.Matching.ForImportBlocks
+	next, forBlocks := s, r.isForImportBlocks()
 	if forBlocks {
 		if next, err = r.matcher.importedState(ctx, s); err != nil {
 			return nil, err
 		}
 	}
-	r.checkNextPlan(ctx, next)
+	r.checkFirstApply(ctx, next)
+	if err := r.findAssumptions(ctx); err != nil {
+		return nil, err
+	}
 	result := &Result{Plans: plans, NextPlan: r.next.summary, Instances: r.report(slices.Concat(unreached, orphans))}
 	if !result.Complete() {
 		result.Accounts = r.accounts()
@@ -150,6 +156,9 @@ func (r *run) finish(ctx context.Context) (*Result, error) {
 	result.State, err = s.Encode()
 	return result, err
 }
+
+// isForImportBlocks reports whether the user gets import blocks, and no state.
+func (r *run) isForImportBlocks() bool { return r.Matching != nil && r.Matching.ForImportBlocks }
 
 // checkEstate fails if the provider blocks name their estates, and the requested one is not among them.
 func (r *run) checkEstate() error {

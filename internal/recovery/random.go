@@ -18,6 +18,8 @@ const (
 	searching stage = iota
 	trying
 	abandoned
+	// keptAsDeclared is the stage of an import block's value that a use contradicts, if the search has found no better one.
+	keptAsDeclared
 )
 
 // maxTrials limits the candidates that are tried for one value. Each takes a plan or two.
@@ -33,6 +35,8 @@ type randomValue struct {
 	stage     stage
 	// value is in the scratch state: the placeholder, or the candidate being tried.
 	value string
+	// declared is the value that an import block gives, or "". It is the first candidate, and needs no use to confirm it.
+	declared string
 	// votes counts the uses that suggest each candidate.
 	votes map[string]int
 	tried []string
@@ -67,6 +71,18 @@ func (u use) live() leaves {
 
 func (v *randomValue) isInteger() bool { return v.owner.Address.Type == randomInteger }
 
+// isDeclared reports whether the value in the scratch state is that of an import block.
+func (v *randomValue) isDeclared() bool { return v.declared != "" && v.value == v.declared }
+
+// writeEntry gives the random_* instance its current value and arguments.
+func (v *randomValue) writeEntry() {
+	method := Solved
+	if v.isDeclared() {
+		method = ByImport
+	}
+	v.owner.recreate(v.arguments, v.attributes(v.value), method)
+}
+
 // texts returns all spellings of a value.
 func (v *randomValue) texts(value string) []string {
 	if v.isInteger() {
@@ -92,29 +108,38 @@ func (r *run) placeRandom(i *instance, arguments upstream.Object) {
 	case v == nil:
 		v = &randomValue{owner: i, arguments: arguments, votes: map[string]int{}, baseline: map[use]leaves{}}
 		v.generator, i.random = newGenerator(i.Address.Type, i.name, arguments), v
+		v.declared = i.importedRandomValue()
 		if v.isInteger() && integer(arguments, "min") == integer(arguments, "max") {
 			v.stage, v.confirmed = trying, true
+		} else if v.isInteger() && v.placeholder == v.declared { // its uses would show no effect, and so could not contradict it
+			v.value = v.declared
+			if others, _ := v.otherIntegers(); len(others) > 0 {
+				v.placeholder = others[0]
+			}
 		}
 		r.setValue(v, v.placeholder)
 	case v.stage != abandoned && (i.problem != nil || !arguments.Identical(v.arguments)):
 		v.arguments, v.attributes = arguments, newGenerator(i.Address.Type, i.name, arguments).attributes
-		i.recreate(arguments, v.attributes(v.value), Solved)
+		v.writeEntry()
 	}
 }
 
-// setValue changes a value in the scratch state. "" removes the secret or the instance.
+// setValue changes a value in the scratch state. "" gives the search up, which removes the secret or the instance
+// unless an import block has a value for it.
 func (r *run) setValue(v *randomValue, value string) {
 	r.changedValues = append(r.changedValues, v)
-	if v.value = value; value == "" {
+	if v.value = value; value == "" && v.declared != "" {
+		v.stage, v.value, v.confirmed = keptAsDeclared, v.declared, true
+	} else if value == "" {
 		v.stage = abandoned
 	}
 	switch {
 	case v.attribute != "":
 		v.owner.writeAttributes()
-	case value == "":
+	case v.value == "":
 		v.owner.leaveOut(unsolved(v, r.last.err() != nil))
 	default:
-		v.owner.recreate(v.arguments, v.attributes(value), Solved)
+		v.writeEntry()
 	}
 }
 
@@ -189,7 +214,10 @@ func (r *run) proposeValues() {
 		}
 	}
 	for _, v := range values {
-		if len(v.votes) > 0 {
+		if v.declared != "" && len(v.tried) == 0 {
+			v.stage, v.tried, v.confirmed = trying, []string{v.declared}, true
+			r.setValue(v, v.declared)
+		} else if len(v.votes) > 0 {
 			r.tryNext(v)
 		}
 	}
@@ -244,7 +272,12 @@ func (r *run) rejectCandidates() {
 		}
 	}
 	for _, v := range rejected { // only now, because two secrets can contradict each other
-		r.tryNext(v)
+		if v.isDeclared() { // the resources that have been found since may suggest candidates
+			v.stage, v.confirmed = searching, false
+			r.setValue(v, v.placeholder)
+		} else {
+			r.tryNext(v)
+		}
 	}
 }
 

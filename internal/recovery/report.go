@@ -42,7 +42,7 @@ func (r *run) problemOf(i *instance) *problem {
 	if r.Matching != nil && i.request != nil && i.entry == nil && p != nil && !i.Imported {
 		return r.matcher.explain(i)
 	}
-	if i.entry == nil && i.Imported && p.cause != OtherLocation && (p.cause != OtherOwner || p.ofSharedParent) && !p.outlastsImport {
+	if i.isLeftToImportBlock() {
 		return importedByPlan()
 	}
 	if p == nil && i.restored != nil {
@@ -52,6 +52,12 @@ func (r *run) problemOf(i *instance) *problem {
 		return provisionerWouldRun()
 	}
 	return p
+}
+
+// isLeftToImportBlock reports whether an import block of the configuration solves the problem of an instance without an entry.
+func (i *instance) isLeftToImportBlock() bool {
+	p := i.problem
+	return i.entry == nil && i.Imported && p.cause != OtherLocation && (p.cause != OtherOwner || p.ofSharedParent) && !p.outlastsImport
 }
 
 func (r *run) describe(i *instance) Instance {
@@ -65,7 +71,7 @@ func (r *run) describe(i *instance) Instance {
 	}
 	if e := i.restored; e != nil {
 		out.ID, out.Replace = r.redact(e.value.ID()), len(e.replaces) > 0 || i.Replace
-		out.Changes = upstream.Distinct(slices.Concat(e.replaces, e.changes, e.unknown))
+		out.Changes, out.Assumed = upstream.Distinct(slices.Concat(e.replaces, e.changes, e.unknown)), r.next.assumed[i.name]
 	}
 	if i.entry != nil && checked && s.action != Fail {
 		out.Changes, out.Replace = s.changes, s.action == Replace
@@ -77,7 +83,11 @@ func (r *run) describe(i *instance) Instance {
 	explained := *p // instances can share a problem
 	out.FollowsFrom = r.traceCause(i, &explained)
 	out.Effect = r.addEffects(i, &explained)
+	if len(r.next.overlooked[i.name].lacking) > 0 {
+		out.Effect = Fail
+	}
 	p = &explained
+	r.adviseWithoutImport(i, p)
 	out.Outcome, out.Cause, out.Reason, out.Consequence = p.outcome, p.cause, r.redact(p.reason), p.consequence
 	out.ReadFailed, out.PlanRemedy = p.readFailed, p.planRemedy
 	if p.outcome == Missing && p.cause != Provisioner && i.hasProvisioner() {
@@ -89,7 +99,7 @@ func (r *run) describe(i *instance) Instance {
 		}
 	}
 	for _, choice := range p.choices {
-		if choice = r.reword(choice); r.hasNothingToPush() || r.Matching != nil && r.Matching.ForImportBlocks {
+		if choice = r.reword(choice); r.hasNothingToPush() || r.isForImportBlocks() {
 			choice = withoutPush.Replace(choice)
 		}
 		text, command, _ := strings.Cut(choice, commandMark)

@@ -124,6 +124,9 @@ type resourceKey struct{ typeName, id, arn, region string }
 
 func keyOf(typeName string, value upstream.Object) resourceKey {
 	key := resourceKey{typeName: awstypes.Name(typeName), id: value.ID(), arn: value.GetString("arn")}
+	if row := awstypes.Of(typeName); row.RejectsImport { // a read of a copy accepts the original too
+		key.typeName = cmp.Or(row.SameARNAs, key.typeName)
+	}
 	if key.arn == "" {
 		key.region = value.GetString("region")
 	} else if value[allTags] != nil { // the arn of an untaggable resource may be another's

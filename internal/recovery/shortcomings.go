@@ -34,6 +34,8 @@ func (r *run) shortcoming(i *instance) *problem {
 			"The state has only what an import reads. "+consequence("The next apply may change or replace it."), "Review it in the plan.")
 		p.readFailed = discovery.HidesResource(e.failure)
 		return p
+	case len(r.next.overlooked[i.name].lacking) > 0:
+		return failsFirstApply(r.next.overlooked[i.name].lacking)
 	case len(e.replaces) > 0:
 		return partial(Mismatch, "It differs from the configuration in "+list(e.replaces)+", which cannot change in place.",
 			consequence("The next apply replaces it."), "Check that the configuration and variables are those of the last apply.", remove)
@@ -49,7 +51,7 @@ func (r *run) shortcoming(i *instance) *problem {
 		}
 		return partial(Dependency, "It uses a value that existed only in the state: "+list(lost)+".",
 			consequence("The next apply may change or replace it."), choice)
-	case len(e.changes) > 0 && !i.found.hasOwner() && r.Matching == nil:
+	case len(e.changes) > 0 && !i.found.hasOwner() && r.Matching == nil && i.method != ByImport:
 		return partial(Mismatch, "No tags show its owner, and it differs from the configuration in "+list(e.changes)+".",
 			consequence("The next apply changes it."), "Check that no other configuration manages it.", remove)
 	}

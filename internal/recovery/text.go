@@ -62,6 +62,25 @@ func DescribeFollowers(addresses []string) string {
 	return text + "."
 }
 
+// DescribeAssumed returns a section that names the arguments that were not compared with AWS, or none.
+func DescribeAssumed(instances []Instance) []string {
+	const maxLines = 20
+	var lines []string
+	for _, i := range instances {
+		if len(i.Assumed) > 0 {
+			lines = append(lines, Paragraph(2, i.Address+": "+strings.Join(i.Assumed, ", ")))
+		}
+	}
+	if len(lines) == 0 {
+		return nil
+	}
+	if more := len(lines) - maxLines; more > 0 {
+		lines = append(lines[:maxLines], fmt.Sprintf("  and %d more (see -json)", more))
+	}
+	return []string{Paragraph(0, "Assumed, and not compared: AWS does not return these arguments, so the rebuilt state has their "+
+		"configured values. If a resource has another value, no plan will show that:"), strings.Join(lines, "\n")}
+}
+
 // Describe returns lines for a terminal. subject names the plan at the start of a sentence.
 func (p *NextPlan) Describe(subject string) string {
 	var counts []string

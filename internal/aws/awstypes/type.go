@@ -12,8 +12,7 @@ type Type struct {
 	Search string `yaml:"search"`
 	// NoImport is set if an import is missing or unusable. The resource is then read from a state that has its ID.
 	NoImport bool `yaml:"no_import"`
-	// RejectsImport is set for a taggable type whose import fails with an error that says so. A lookup with hashicorp/aws goes
-	// by that error, but import blocks are printed without it.
+	// RejectsImport is set for a taggable type whose import fails with an error that says so. A candidate is read as with NoImport.
 	RejectsImport bool `yaml:"rejects_import"`
 
 	// Finding a taggable resource.
@@ -126,6 +125,9 @@ type Type struct {
 	ByList    bool     `yaml:"-"`
 	Selectors []string `yaml:"-"`
 }
+
+// LacksImport reports whether a resource of the type has to be read from a state that has its ID, and gets no import block.
+func (t Type) LacksImport() bool { return t.NoImport || t.RejectsImport }
 
 // DataSource is a query to a data source of hashicorp/aws.
 type DataSource struct {

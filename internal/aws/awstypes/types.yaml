@@ -20,8 +20,26 @@ aws_alb_listener_rule: {alias_of: aws_lb_listener_rule}
 aws_alb_target_group: {alias_of: aws_lb_target_group}
 aws_alb_target_group_attachment: {alias_of: aws_lb_target_group_attachment}
 aws_ami: {arn: [{format: 'ec2:image/{id}', import_id: '{id}'}], id_prefix: ami}
-aws_ami_copy: {same_arn_as: aws_ami, rejects_import: true}
-aws_ami_from_instance: {same_arn_as: aws_ami, rejects_import: true}
+aws_ami_copy:
+  same_arn_as: aws_ami
+  rejects_import: true
+  unique: [[name]]
+  candidates: # without disabled images
+    - name: aws_ami_ids
+      arguments: '{"owners":["self"],"filter":[{"name":"name","values":["{name}"]}]}'
+      for_each: ids
+      import_id: '{ids}'
+      partial: true
+aws_ami_from_instance:
+  same_arn_as: aws_ami
+  rejects_import: true
+  unique: [[name]]
+  candidates: # without disabled images
+    - name: aws_ami_ids
+      arguments: '{"owners":["self"],"filter":[{"name":"name","values":["{name}"]}]}'
+      for_each: ids
+      import_id: '{ids}'
+      partial: true
 aws_ami_launch_permission:
   import_id: '[{account_id}][{group}][{organization_arn}][{organizational_unit_arn}]/{image_id}'
 aws_amplify_backend_environment: {import_id: '{app_id}/{environment_name}'}

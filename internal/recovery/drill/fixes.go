@@ -271,6 +271,8 @@ func (a Advisor) dependencyFixes(i Instance) []Fix {
 	switch {
 	case i.PlanRemedy != "":
 		return []Fix{{Text: i.PlanRemedy + ". Then run the drill again."}, accept}
+	case i.Effect == recovery.Fail && i.Outcome == recovery.Partial && i.FollowsFrom == "":
+		return []Fix{{Text: "Give the argument a value that is known during the plan."}, accept}
 	case i.FollowsFrom != "" || i.Outcome == recovery.Partial: // the loss that it follows from is accepted, or harmless
 		return []Fix{accept}
 	}

@@ -13,10 +13,12 @@ import (
 // that fail in the same way are listed together.
 func (r *Report) Summary() string {
 	counts := []string{recovery.Paragraph(0, r.headline()+".")}
-	var failing []recovery.Instance
+	var failing, passing []recovery.Instance
 	for _, i := range r.Instances {
 		if i.fails() {
 			failing = append(failing, i.asCause())
+		} else {
+			passing = append(passing, i.Instance)
 		}
 	}
 	followers, folded := recovery.Followers(failing)
@@ -50,7 +52,7 @@ func (r *Report) Summary() string {
 	if p := r.NextPlan; p != nil && len(p.Errors)+len(p.Actions) > 0 {
 		causes = append(causes, p.Describe("The plan after a recovery"))
 	}
-	parts := slices.Concat([]string{strings.Join(counts, "\n")}, causes, r.Rehearsal.nextStep())
+	parts := slices.Concat([]string{strings.Join(counts, "\n")}, causes, recovery.DescribeAssumed(passing), r.Rehearsal.nextStep())
 	return console.Printable(strings.Join(parts, "\n\n"))
 }
 

@@ -223,6 +223,14 @@ func (p Provider) plan(in *tfplugin5.PlanResourceChange_Request, b *tfplugin5.Sc
 			out.RequiresReplace = append(out.RequiresReplace, &tfplugin5.AttributePath{Steps: []*tfplugin5.AttributePath_Step{{Selector: &tfplugin5.AttributePath_Step_AttributeName{AttributeName: name}}}})
 		}
 	}
+	for name, v := range proposed.AsValueMap() {
+		if prior.IsNull() || !hasFlag(in.TypeName, name, "modifies") {
+			continue
+		}
+		if !upstream.Equivalent(cty.UnknownAsNull(v), prior.GetAttr(name)) {
+			values["last_modified"] = cty.UnknownVal(cty.String)
+		}
+	}
 	out.PlannedState = ToWire(cty.ObjectVal(values))
 	return out
 }

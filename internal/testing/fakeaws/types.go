@@ -22,6 +22,7 @@ type Type struct {
 	//	generated    a name that the provider makes up from name_prefix if it is not set
 	//	replace      a change forces replacement
 	//	unreadable   AWS does not return it
+	//	modifies     a change makes last_modified unknown, if the plugin SDK sees it: to the SDK, an unknown value is empty
 	attributes string
 	// id and arn are templates over the attributes. {n} is a number that AWS assigns.
 	id, arn string
@@ -108,7 +109,20 @@ var Types = map[string]Type{
 		attributes: "vpn_gateway_id:required,replace route_table_id:required,replace", id: "{vpn_gateway_id}_{route_table_id}",
 		parent: "route_table_id", Untaggable: true, noImport: true, Overwrites: true,
 	},
-	"aws_ami_copy":  {attributes: "source_ami_id:replace,unreadable", id: "ami-{n}", noImport: true},
+	"aws_ami_copy": {attributes: "source_ami_id:replace,unreadable", id: "ami-{n}", noImport: true},
+	"aws_ebs_snapshot_copy": {
+		attributes: "source_snapshot_id:replace,unreadable encrypted:bool,replace,unreadable", id: "snap-{n}",
+		arn: "ec2" + regional + "snapshot/{id}", noImport: true,
+	},
+	"aws_key_pair": {
+		attributes: "key_name:replace public_key:replace,unreadable fingerprint:computed key_type:computed", id: "{key_name}",
+		arn: "ec2" + regional + "key-pair/{id}",
+	},
+	"aws_lambda_function": {
+		attributes: "function_name:required,replace filename:unreadable source_code_hash:unreadable,modifies s3_key:unreadable,modifies " +
+			"publish:bool,unreadable,modifies description:modifies code_sha256:computed last_modified:computed",
+		id: "{function_name}", arn: "lambda" + regional + "function:{id}",
+	},
 	"aws_s3_bucket": {attributes: "bucket:replace force_destroy:unreadable", id: "{bucket}", arn: "s3:::{id}"},
 	"aws_s3_bucket_policy": {
 		attributes: "bucket:required,replace policy:required", id: "{bucket}", parent: "bucket", Untaggable: true, Overwrites: true,

@@ -29,6 +29,8 @@ type CLI struct {
 	Subcommands map[string]func(context.Context, tfcli.Command) ([]byte, error)
 	// Failures makes plans fail at resource and data blocks of the root module, such as "data.x.y", with these errors.
 	Failures map[string]string
+	// Imports stands for import blocks. It has the attributes that each one reads, in JSON, by the address that it names.
+	Imports map[string]string
 	// Version is what providers are told.
 	Version string
 

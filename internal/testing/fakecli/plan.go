@@ -31,6 +31,7 @@ func (f *CLI) WithPlans() *CLI {
 	f.Subcommands["providers"] = func(context.Context, tfcli.Command) ([]byte, error) { return []byte("{}"), nil }
 	f.Subcommands["plan"] = func(ctx context.Context, c tfcli.Command) ([]byte, error) {
 		p := &planner{stored: map[string]json.RawMessage{}, last: map[string]answer{}, failures: f.Failures, version: f.Version}
+		p.imports = f.Imports
 		if err := p.plan(ctx, c); err != nil {
 			line, _ := json.Marshal(map[string]any{"diagnostic": map[string]string{"severity": "error", "summary": err.Error()}})
 			return line, Failure("")
@@ -57,6 +58,8 @@ type planner struct {
 	stored  map[string]json.RawMessage
 	values  map[string]cty.Value
 	changes []change
+	// imports are CLI.Imports.
+	imports map[string]string
 	// last keeps a provider from being asked the same twice, which a CLI never does.
 	last map[string]answer
 	// failures are CLI.Failures, and output has their diagnostics. skips reports whether they hide a block.
@@ -162,6 +165,9 @@ func (p *planner) planDeclared(ctx context.Context, e *configuration.Evaluation)
 
 func (p *planner) planInstance(ctx context.Context, i configuration.ResourceInstance) (change, error) {
 	c, stored := change{address: i.Address, action: actionCreate}, p.stored[i.String()]
+	if imported := p.imports[i.String()]; stored == nil && imported != "" {
+		stored, c.imported = json.RawMessage(imported), true
+	}
 	if stored != nil {
 		c.action = actionNoOp
 	}

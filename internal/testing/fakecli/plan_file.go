@@ -25,6 +25,8 @@ type change struct {
 	action  uint64
 	after   cty.Value
 	private []byte
+	// imported is set if an import block gives the prior value.
+	imported bool
 	// before is set for an update and a replacement, and replacing has the attributes that force the latter.
 	before    cty.Value
 	replacing []string
@@ -43,9 +45,12 @@ func writePlanFile(path string, changes []change, state []byte) error {
 	message := numberField(1, 3)
 	for _, c := range changes {
 		provider, _, _ := strings.Cut(c.address.Type, "_")
-		var before, replacing []byte
+		var before, replacing, importing []byte
 		if c.before != cty.NilVal {
 			before = bytesField(2, bytesField(1, encode(c.before).Msgpack))
+		}
+		if c.imported {
+			importing = bytesField(5, bytesField(1, []byte("id")))
 		}
 		for _, name := range c.replacing {
 			replacing = append(replacing, bytesField(11, bytesField(1, bytesField(1, []byte(name))))...)
@@ -53,7 +58,7 @@ func writePlanFile(path string, changes []change, state []byte) error {
 		message = append(message, bytesField(3,
 			bytesField(13, []byte(c.address.String())),
 			bytesField(8, fmt.Appendf(nil, "provider[%q]", "registry.opentofu.org/hashicorp/"+provider)),
-			bytesField(9, numberField(1, c.action), before, bytesField(2, bytesField(1, encode(c.after).Msgpack))),
+			bytesField(9, numberField(1, c.action), before, bytesField(2, bytesField(1, encode(c.after).Msgpack)), importing),
 			bytesField(10, c.private), replacing,
 		)...)
 	}

@@ -23,6 +23,8 @@ var (
 	localTypes = map[string]localType{
 		"random_id":       {map[string]cty.Value{"byte_length": noNumber, "prefix": noString}, []string{"id", "hex", "dec"}},
 		"random_pet":      {map[string]cty.Value{"length": cty.NumberIntVal(2), "separator": cty.StringVal("-")}, []string{"id"}},
+		"random_integer":  {map[string]cty.Value{"min": noNumber, "max": noNumber}, []string{"id"}},
+		"time_static":     {nil, []string{"id", "rfc3339"}},
 		"random_string":   randomString,
 		"random_password": randomString,
 		"null_resource":   {map[string]cty.Value{"triggers": cty.NullVal(cty.Map(cty.String))}, []string{"id"}},

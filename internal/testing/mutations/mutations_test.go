@@ -38,7 +38,7 @@ type mutation struct {
 
 var catalogue = slices.Concat(
 	ofAccess, ofAWS, ofBackend, ofCandidates, ofCommand, ofDiscovery, ofDrill, ofImportCommand, ofInstall, ofInventory, ofLib,
-	ofMarkers, ofMatching, ofOutcome, ofOwnership, ofProvider, ofRecovery, ofServices, ofTerraform, ofTypes, ofWrapper,
+	ofMarkers, ofMatching, ofOutcome, ofOwnership, ofProvider, ofRecovery, ofServices, ofState, ofTerraform, ofTypes, ofWrapper,
 )
 
 func TestMain(m *testing.M) {
