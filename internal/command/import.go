@@ -122,7 +122,7 @@ func (c *importCommand) report(in *invocation, out *rebuilt, next recoverySteps)
 
 // importSummary has the counts, the replacements, what is left to the user, and the next plan.
 func importSummary(r *importreport.Report, lines diagnostics.Commands) string {
-	parts := slices.Concat([]string{r.Headline()}, r.Scope(), r.Replacements())
+	parts := slices.Concat([]string{r.Headline()}, r.Scope(), r.Replacements(), importreport.Detachments(r.Instances))
 	followers, folded := r.Followers()
 	parts = append(parts, r.Open(followers, folded)...)
 	parts = append(parts, explainOutcomes(r.Others(), followers, folded, lines)...)

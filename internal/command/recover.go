@@ -152,6 +152,7 @@ func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, 
 			diagnostics.Abridged(others))+"\n\nAn apply creates them again. A new random value or key can change or replace the resources "+
 			"that use it. To recover random values, run recover with -state-out instead.")
 	}
+	in.warnOfExclusive(all)
 	in.result = all
 	return in.printImports(all, areas), nil
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
@@ -15,7 +16,7 @@ import (
 
 // describeHarm returns sentences that each end with a space, or "" if the next apply is known to take nothing away.
 func describeHarm(result *recovery.Result) string {
-	var replaced, destroyed, created []string
+	var replaced, destroyed, detached, uncompared, overwritten, created []string
 	for _, i := range result.Instances {
 		switch {
 		case i.Action == recovery.Destroy, i.Outcome == recovery.Orphan && i.Action == "":
@@ -24,8 +25,16 @@ func describeHarm(result *recovery.Result) string {
 			continue
 		case i.Action == recovery.Replace, i.Replace && i.Action != recovery.Create:
 			replaced = append(replaced, i.Address+replacedBecause(i, result.Instances))
+		case i.Overwrites:
+			overwritten = append(overwritten, i.Address)
 		case i.Outcome == recovery.Missing, i.Action == recovery.Create && i.IsOpen():
 			created = append(created, i.Address)
+		}
+		if len(i.Detaches) > 0 {
+			detached = append(detached, i.Address+" ("+abridgeNames(i.Detaches)+")")
+		}
+		if i.MembersNotCompared {
+			uncompared = append(uncompared, i.Address)
 		}
 	}
 	var b strings.Builder
@@ -36,6 +45,9 @@ func describeHarm(result *recovery.Result) string {
 	}
 	add("The apply DESTROYS %s.", destroyed)
 	add("The apply REPLACES %s.", replaced)
+	add("The apply DETACHES members of %s.", detached)
+	add("The members of %s were not compared, and an apply detaches any that the configuration does not list.", uncompared)
+	add("The apply overwrites the live settings of %s, which were not compared.", overwritten)
 	add("The apply creates %s anew.", created)
 	if result.NextPlan == nil || len(result.NextPlan.Errors) > 0 {
 		b.WriteString("The next plan could not be checked in full, so it may replace or destroy resources that are not named here. ")
@@ -66,4 +78,18 @@ func abridgeNames(names []string) string {
 		return strings.Join(names, ", ")
 	}
 	return fmt.Sprintf("%s and %d more (see -json)", strings.Join(names[:maxListed], ", "), len(names)-maxListed)
+}
+
+// warnOfExclusive names the instances that detach unlisted members, for a recovery that starts no provider and so reads none.
+func (in *invocation) warnOfExclusive(all []recovery.Import) {
+	var names []string
+	for _, i := range all {
+		if _, address, err := addrs.ParseInstance(i.Address); err == nil && recovery.IsExclusive(address.Type) {
+			names = append(names, i.Address)
+		}
+	}
+	if len(names) > 0 {
+		in.warn("Members not compared", diagnostics.Listed("An apply detaches every member that these instances do not list, and "+
+			"their live members were not read:", diagnostics.Abridged(names))+"\n\nTo have those members named, run recover with -state-out.")
+	}
 }

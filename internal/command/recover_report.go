@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/command/importreport"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 )
@@ -39,7 +40,7 @@ func rebuiltReport(result *recovery.Result, lines diagnostics.Commands) string {
 	if changed := changedInstances(result.Instances); len(changed) > 0 {
 		parts = append(parts, "These are in the state, and the next apply changes them:\n\n"+strings.Join(abridge(changed, 2), "\n"))
 	}
-	parts = slices.Concat(parts, recovery.DescribeAssumed(result.Instances), describeWarnings(result))
+	parts = slices.Concat(parts, importreport.Detachments(result.Instances), recovery.DescribeAssumed(result.Instances), describeWarnings(result))
 	headline := recovery.Paragraph(0, "Instances: "+strings.Join(counts, ", ")+".")
 	return strings.Join(append([]string{headline}, parts...), "\n\n")
 }
@@ -54,6 +55,9 @@ func explainOutcomes(
 		})
 		if len(all) == 0 || section.heading == "" {
 			continue
+		}
+		if slices.ContainsFunc(all, func(i recovery.Instance) bool { return i.Overwrites || i.MembersNotCompared }) {
+			section.heading = strings.TrimSuffix(section.heading, ", without harm")
 		}
 		parts = append(parts, section.heading+":")
 		for _, group := range byExplanation(all) {

@@ -153,6 +153,12 @@ type Instance struct {
 	// Changes are the arguments that the next plan changes. Replace is set if it replaces the resource.
 	Changes []string `json:"changes,omitempty"`
 	Replace bool     `json:"replace,omitempty"`
+	// Detaches has the live members that an apply removes, each as "argument: member". MembersNotCompared is set if an apply
+	// removes the members that the configuration does not list, and those are not known.
+	Detaches           []string `json:"detaches,omitempty"`
+	MembersNotCompared bool     `json:"members_not_compared,omitempty"`
+	// Overwrites is set for a Harmless instance whose create writes over live settings that could not be read.
+	Overwrites bool `json:"overwrites,omitempty"`
 	// Action is what the next plan does to it. Effect is the worst that the loss of its value does to existing resources
 	// in that plan or its apply: Update, Replace or Fail.
 	Action Action `json:"action,omitempty"`

@@ -168,7 +168,7 @@ func (s *awsSession) explain(i *instance, q discovery.Query, result discovery.Re
 	case is(discovery.ErrUnknownArgument):
 		return unknownArguments(i, q.Config.UnknownAttributes())
 	case is(discovery.ErrNoIdentity) && row.Idempotent():
-		return harmless("It cannot be looked up, and creating it again changes nothing in AWS.")
+		return repeatable(i)
 	case is(discovery.ErrNoIdentity):
 		return noIdentity(i, sentence(result.Reason))
 	case len(result.Matches) > 0:

@@ -64,6 +64,7 @@ func addProposals(result, supposed *Result) {
 			continue
 		}
 		i.Match.Accepted, i.ID, i.Changes, i.Replace = false, other.ID, other.Changes, other.Replace
+		i.Detaches, i.MembersNotCompared = other.Detaches, other.MembersNotCompared
 		i.Outcome, i.Cause, i.Reason, i.FollowsFrom = Missing, Proposed, other.Match.Evidence, ""
 		i.Effect, i.Consequence = "", "Until the proposal is accepted, the next apply creates it a second time."
 		i.Choices, i.Steps = []string{proposalChoice}, []Step{{Text: proposalChoice}}

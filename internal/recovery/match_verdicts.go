@@ -51,7 +51,7 @@ func failedVerdict(i *instance, err error) *verdict {
 func unlistable(i *instance) *verdict {
 	const reason = "Its type cannot be listed, and nothing that is identified refers to it."
 	if awstypes.Of(i.Address.Type).Idempotent() {
-		return &verdict{status: StatusUnknown, problem: harmless("It cannot be looked up, and creating it again changes nothing in AWS.")}
+		return &verdict{status: StatusUnknown, problem: repeatable(i)}
 	}
 	return &verdict{status: StatusUnknown, reason: reason}
 }

@@ -108,8 +108,14 @@ func (m *matcher) describeBlock(out *Instance, i *instance) (isImported bool) {
 		return true
 	case match.isZero() && i.random != nil:
 		match.NoBlock = "No import block restores its value, so the next apply would generate another. " + useState
+	case match.isZero() && isRepeatable && (len(out.Detaches) > 0 || out.MembersNotCompared):
+		match.NoBlock = whyNoImport(i) + ". The next plan would show only a create, although that apply or the one after it detaches " +
+			"the members that the configuration does not list. " + useState
 	case match.isZero() && isRepeatable:
 		match.NoBlock, out.Outcome = whyNoImport(i)+". The next apply takes it over by creating it.", Harmless
+		if e := i.restored; e != nil { // the plan of a create shows no differences
+			out.Changes, out.Overwrites = upstream.Distinct(slices.Concat(e.replaces, e.changes, e.unknown)), e.failure != nil
+		}
 	case match.isZero():
 		match.NoBlock = whyNoImport(i) + ", so the next apply would create it a second time. " + useState
 	case out.Replace && i.restored != nil && len(i.restored.replaces) == 0 && len(i.waitsFor()) == 0:

@@ -32,6 +32,8 @@ type problem struct {
 	isOpen, isUnlisted bool
 	// candidates has the resource that was excluded.
 	candidates []Candidate
+	// overwrites is Instance.Overwrites.
+	overwrites bool
 	// planRemedy is Instance.PlanRemedy.
 	planRemedy string
 }
@@ -48,6 +50,16 @@ func partial(cause Cause, reason, consequence string, choices ...string) *proble
 
 func harmless(reason string) *problem {
 	return &problem{outcome: Harmless, reason: reason, consequence: "The next apply creates it."}
+}
+
+// repeatable is for an instance that cannot be looked up, of a type whose create succeeds if the resource exists.
+func repeatable(i *instance) *problem {
+	if awstypes.Of(i.Address.Type).Create == awstypes.CreateHarmless {
+		return harmless("It cannot be looked up, and creating it again changes nothing in AWS.")
+	}
+	p := harmless("It cannot be looked up, so it was not compared with the configuration.")
+	p.consequence, p.overwrites = "The next apply creates it, which overwrites any live settings that differ.", true
+	return p
 }
 
 func sentence(err error) string {

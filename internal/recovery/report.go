@@ -20,6 +20,7 @@ func (r *run) report(others []*instance) []Instance {
 	for _, i := range slices.AppendSeq(slices.Clone(others), maps.Values(r.instances)) {
 		if !i.kept || i.problem != nil {
 			described := r.describe(i)
+			r.addMembers(i, &described)
 			if r.Matching != nil {
 				described.Match = r.matcher.matchOf(i, described)
 			}
@@ -89,7 +90,7 @@ func (r *run) describe(i *instance) Instance {
 	p = &explained
 	r.adviseWithoutImport(i, p)
 	out.Outcome, out.Cause, out.Reason, out.Consequence = p.outcome, p.cause, r.redact(p.reason), p.consequence
-	out.ReadFailed, out.PlanRemedy = p.readFailed, p.planRemedy
+	out.ReadFailed, out.PlanRemedy, out.Overwrites = p.readFailed, p.planRemedy, p.overwrites
 	if p.outcome == Missing && p.cause != Provisioner && i.hasProvisioner() {
 		out.Consequence += " Its provisioner runs again."
 	}

@@ -50,7 +50,7 @@ func (r *Report) Page() htmlreport.Page {
 			continue
 		case isReplaced(i):
 			group = replaced
-		case i.IsOpen(), i.NeedsAttention():
+		case i.IsOpen(), i.NeedsAttention(), detachment(i) != "":
 			group = problems
 		case i.Match != nil && i.Match.IsSettled():
 			_, address, _ := addrs.ParseInstance(i.Address) // one that tags cannot store is listed at the top

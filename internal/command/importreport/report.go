@@ -128,8 +128,10 @@ func (d Decision) traits() (traits string, rivals []recovery.Candidate) {
 	return traits, rivals
 }
 
-// drift returns a sentence about what the next plan does to the instance's resource, or "".
-func drift(i recovery.Instance) string {
+// drift returns sentences about what the next plan does to the instance's resource, or "".
+func drift(i recovery.Instance) string { return sentences(change(i), detachment(i)) }
+
+func change(i recovery.Instance) string {
 	changes := strings.Join(i.Changes, ", ")
 	switch {
 	case isReplaced(i) && changes != "":

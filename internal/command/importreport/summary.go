@@ -32,7 +32,7 @@ var classes = []htmlreport.Class{
 	{Name: string(recovery.Partial), Help: "in the state, with a problem", Tone: htmlreport.Caution},
 	{Name: string(recovery.Orphan), Help: "tagged, and no block declares it", Tone: htmlreport.Caution},
 	{Name: string(recovery.Recovered), Help: "of another provider, and restored", Tone: htmlreport.Good},
-	{Name: string(recovery.Harmless), Help: "left to the next apply, without harm", Tone: htmlreport.Good},
+	{Name: string(recovery.Harmless), Help: "left to the next apply", Tone: htmlreport.Good},
 	{Name: string(recovery.Kept), Help: "already in the state"},
 }
 
@@ -175,6 +175,9 @@ func (r *Report) Open(followers map[string][]string, folded map[string]bool) []s
 		}
 		if slices.ContainsFunc(append([]recovery.Instance{d.Instance}, d.Followers...), isReplaced) {
 			text += " The next apply would then REPLACE a resource."
+		}
+		if slices.ContainsFunc(append([]recovery.Instance{d.Instance}, d.Followers...), detaches) {
+			text += " The next apply would then DETACH members."
 		}
 		decisions = append(decisions, "  "+recovery.Paragraph(4, oneLine(text))[4:])
 	}

@@ -84,6 +84,7 @@ func decodeInstances(s *tfstate.State) (map[string]attributes, error) {
 func (c comparison) judge(o tfstate.Object) Instance {
 	i := Instance{Instance: c.resultFor(o), address: o.Address}
 	foundID := i.ID
+	i.Detaches = nil // a report has no live values but IDs, and the state's own next plan detaches the same members
 	i.Address, i.Type, i.ID = o.String(), o.Address.Type, ""
 	want, inAWS := c.actual[i.Address], inventory.IsAWSType(i.Type)
 	if inAWS { // the id of a random_string is its value
