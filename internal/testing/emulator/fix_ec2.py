@@ -93,3 +93,15 @@ def create_nat_gateway(self: Any, original: Method, *args: Any, **kwargs: Any) -
     gateway.availability_mode = "zonal"
     gateway.address_set[0].update(isPrimary=True, status="succeeded")
     return gateway
+
+
+@wrap(EC2Response)
+def copy_image(self: Any, original: Method) -> Any:
+    """Gives the copy an empty description if the request has one, as that of hashicorp/aws does. moto takes the source's then.
+
+    Source: the shape CopyImageRequest in botocore's model of ec2, whose Description is that of the new image.
+    """
+    copied = original()
+    if self.querystring.get("Description") == [""]:
+        self.ec2_backend.amis[copied.result["ImageId"]].description = None
+    return copied
