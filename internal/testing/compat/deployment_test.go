@@ -17,6 +17,7 @@ import (
 )
 
 // deployment is a directory with an S3 backend. A binding names its backend, and a local one differs between machines.
+// It also names the backend's endpoint, so that has a fixed name, and the account's own address is only the proxy.
 type deployment struct {
 	*directory
 	proxy       *faultproxy.Proxy
@@ -38,7 +39,8 @@ func newDeployment(t *testing.T, kind string, configuration []string) deployment
   backend "s3" {
     bucket         = %q
     key            = %q
-    endpoints      = { s3 = %q }
+    endpoints      = { s3 = "http://state" }
+    http_proxy     = %q
     use_path_style = true
   }
 }

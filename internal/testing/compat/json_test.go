@@ -12,18 +12,27 @@ import (
 const anyText = "(text)"
 
 // unstableKeys hold prose, or values that depend on the machine or the run.
-var unstableKeys = []string{"summary", "detail", "why", "reason", "diff", "platform", "tofu-binding"}
+var unstableKeys = []string{
+	"summary", "detail", "why", "reason", "evidence", "consequence", "owner", "diff", "platform", "tofu-binding",
+}
 
 // sentenceLists hold lists whose strings are prose.
 var sentenceLists = []string{"changes", "choices", "warnings"}
 
-// mask replaces the strings under unstableKeys and sentenceLists, and absolute paths within dir.
+// mask replaces the strings under unstableKeys and sentenceLists, the next steps, and absolute paths within dir.
 func mask(value any, dir string) any {
 	switch v := value.(type) {
 	case map[string]any:
 		for key, member := range v {
 			if _, ok := member.(string); ok && slices.Contains(unstableKeys, key) {
 				member = anyText
+			}
+			if steps, ok := member.([]any); ok && key == "next_steps" { // their number and their commands are advice too
+				member = steps[:min(len(steps), 1)]
+				for _, step := range steps {
+					step.(map[string]any)["text"] = anyText
+					delete(step.(map[string]any), "commands")
+				}
 			}
 			if list, ok := member.([]any); ok && slices.Contains(sentenceLists, key) {
 				for i, element := range list {
