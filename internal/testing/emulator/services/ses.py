@@ -1,6 +1,6 @@
 """Corrections to SES.
 
-Source: botocore's model of ses.
+Source: botocore's model of ses, and the AWS CLI's example of get-identity-dkim-attributes.
 """
 
 from typing import Any
@@ -25,6 +25,12 @@ def get_identity_notification_attributes(self: Any, original: Method, names: lis
         found |= {f"{kind}Topic": topic for kind, topic in self.sns_topics.get(name, {}).items()}
         found |= stored(self.email_identities[name], "headers")
     return attributes
+
+
+@wrap(SESBackend)
+def get_identity_dkim_attributes(self: Any, original: Method, names: list[str]) -> Any:
+    """Leaves out identities that do not exist."""
+    return original([name for name in names if name in self.email_identities])
 
 
 @operation(Response)

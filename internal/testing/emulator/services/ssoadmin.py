@@ -37,7 +37,7 @@ def create_permission_set(self: Any, original: Method, **request: Any) -> Any:
 
 def permission_set(response: Any, parameter: str = "PermissionSetArn") -> Any:
     for candidate in response.ssoadmin_backend.permission_sets:
-        if candidate.arn == response._get_param(parameter):
+        if candidate.arn == response._get_param(parameter) and response._get_param("InstanceArn") in (None, candidate.instance_arn):
             return candidate
     raise ResourceNotFoundException(f"Could not find PermissionSet {response._get_param(parameter)}")
 

@@ -103,9 +103,9 @@ resource "aws_eks_pod_identity_association" "this" {
 }
 
 resource "aws_batch_compute_environment" "this" {
-  compute_environment_name = "types"
-  type                     = "UNMANAGED"
-  service_role             = aws_iam_role.this.arn
+  name         = "types"
+  type         = "UNMANAGED"
+  service_role = aws_iam_role.this.arn
 }
 
 resource "aws_batch_job_queue" "this" {
