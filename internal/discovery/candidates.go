@@ -54,6 +54,9 @@ func (r *Resolver) Candidates(ctx context.Context, q Query) (*Candidates, error)
 	if _, err := r.Provider.Schemas.Load(); err != nil {
 		return nil, err
 	}
+	if _, err := q.possibleNames(); err != nil {
+		return nil, err
+	}
 	reason := fmt.Errorf("%w: %s", ErrUnsupported, q.Type)
 	for _, list := range []func(context.Context, Query) (*Candidates, error){
 		r.fromService, r.fromCompleteList, r.fromTable, r.fromArguments, r.fromUniqueKey, r.fromSearch, r.fromListResource,
@@ -63,7 +66,7 @@ func (r *Resolver) Candidates(ctx context.Context, q Query) (*Candidates, error)
 		case errors.Is(err, ErrUnknownArgument):
 			reason = err
 		case err == nil:
-			return r.withPrefix(q, all), nil
+			return r.withPossibleNames(q, r.withPrefix(q, all))
 		case !errors.Is(err, ErrUnsupported):
 			return nil, err
 		}
@@ -115,6 +118,10 @@ func (r *Resolver) fromService(ctx context.Context, q Query) (*Candidates, error
 	scope, err := how.scopeOf(q.Config)
 	if err != nil {
 		return nil, err
+	}
+	if r.Describe(q.Type).S3Object {
+		possible, _ := q.possibleNames() // Candidates has reported a failure
+		scope["key_prefix"] = possible.Prefix
 	}
 	return remember(ctx, r, q, fmt.Sprintf("service %q", scope), func() (*Candidates, error) {
 		items, err := r.Source.ListAll(ctx, q.Type, q.Region, scope)
@@ -198,7 +205,7 @@ func (r *Resolver) candidatesOf(q Query, items []Item, complete bool) *Candidate
 			out.Denied++
 		}
 		name := cmp.Or(DisplayID(item.ImportID), item.ARN)
-		if name == "" || seen[name] || item.Omitted || slices.Contains(r.Describe(q.Type).OfAWS, name) {
+		if name == "" || seen[name] || item.Omitted {
 			continue
 		}
 		seen[name] = true

@@ -13,6 +13,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/bounded"
 )
 
 // This file lists candidates through the data sources and list resources of hashicorp/aws.
@@ -86,7 +87,11 @@ func (r *Resolver) fromTable(ctx context.Context, q Query) (*Candidates, error) 
 			if err := json.Unmarshal([]byte(text), &given); err != nil {
 				return nil, fmt.Errorf("the arguments for the data source %s: %w", source.Name, err)
 			}
-			result, err := r.readDataSource(ctx, q, source.Name, encodeBlock(q.Region, block, given))
+			// A data source returns all its results at once, so only its time can be limited.
+			limit := bounded.Limit{Time: bounded.Pages().Time}
+			result, err := bounded.Run(ctx, q.Type, limit, func(ctx context.Context) (upstream.Object, error) {
+				return r.readDataSource(ctx, q, source.Name, encodeBlock(q.Region, block, given))
+			})
 			switch {
 			case source.Partial && source.ForEach == "" && err != nil && !HidesResource(err):
 				return nil, ErrUnsupported // it fails if several have the name, which another partial listing can show
@@ -148,21 +153,21 @@ func (r *Resolver) fromArguments(ctx context.Context, q Query) (*Candidates, err
 
 // fromCompleteList is fromListResource for the types whose list resource is known to be cheap and complete.
 func (r *Resolver) fromCompleteList(ctx context.Context, q Query) (*Candidates, error) {
-	if !r.Describe(q.Type).ListsAll {
+	if r.Describe(q.Type).ListResource != awstypes.Complete {
 		return nil, ErrUnsupported
 	}
 	return r.fromListResource(ctx, q)
 }
 
-// fromListResource asks the type's list resource for identities. Many list resources read each resource that they find,
-// and skip it without a diagnostic if that fails. Others skip default resources. So the result is complete only if the
-// row says so.
+// fromListResource asks the type's list resource for identities, if its row allows that. Many list resources read each
+// resource that they find, secrets included, and skip it without a diagnostic if that fails. Others skip default resources. So
+// the result is complete only if the row says so.
 func (r *Resolver) fromListResource(ctx context.Context, q Query) (*Candidates, error) {
 	row := r.Describe(q.Type)
 	s, err := r.Schema(ctx, row.Name)
 	if err != nil {
 		return nil, err
-	} else if s.List == nil || s.Identity == nil {
+	} else if s.List == nil || s.Identity == nil || row.ListResource == "" {
 		return nil, ErrUnsupported
 	}
 	all, _ := r.Provider.Schemas.Load() // Schema has loaded them
@@ -179,9 +184,9 @@ func (r *Resolver) fromListResource(ctx context.Context, q Query) (*Candidates, 
 		}
 	}
 	return remember(ctx, r, q, "list "+string(config.Encode()), func() (*Candidates, error) {
-		identities, err := r.Provider.ListIdentities(ctx, row.Name, config) // not timed, because it may read thousands
+		identities, err := r.askListResource(ctx, row, config)
 		if err != nil {
-			return nil, fmt.Errorf("listing %s: %w", q.Type, err)
+			return nil, err
 		}
 		items := make([]Item, len(identities))
 		for i, listed := range identities {
@@ -193,7 +198,7 @@ func (r *Resolver) fromListResource(ctx context.Context, q Query) (*Candidates, 
 				items[i].ImportID = cmp.Or(named, items[i].ImportID)
 			}
 		}
-		return r.candidatesOf(q, items, row.ListsAll), nil
+		return r.candidatesOf(q, items, row.ListResource == awstypes.Complete), nil
 	})
 }
 

@@ -91,9 +91,9 @@ func withoutListResources(a *fakeaws.Account) *discovery.Resolver {
 func TestOnlyAListingThatMissesNothingIsComplete(t *testing.T) {
 	a := &fakeaws.Account{}
 	web, api := a.Add("aws_lb_target_group", values{"name": "web"}, values{"a": "b"}), a.Add("aws_lb_target_group", values{"name": "api"}, nil)
-	token := a.Add("aws_future_widget_token", values{"widget_id": "w1"}, nil)
+	token := a.Add("aws_workmail_group", values{"organization_id": "m1"}, nil)
 	wantCandidates(t, resolverOf(a), queryOf("aws_lb_target_group", "name=?"), true, web, api)
-	wantCandidates(t, resolverOf(a), queryOf("aws_future_widget_token", "widget_id=w1"), false, token)
+	wantCandidates(t, resolverOf(a), queryOf("aws_workmail_group", "organization_id=m1"), false, token)
 	wantCandidates(t, withoutListResources(a), queryOf("aws_lb_target_group", "name=api"), true, api)
 	wantCandidates(t, withoutListResources(a), queryOf("aws_lb_target_group", "name=none"), true)
 	wantCandidates(t, withoutListResources(a), queryOf("aws_lb_target_group", "name=?"), false, web)
@@ -120,7 +120,8 @@ func TestCandidatesWithoutAListing(t *testing.T) {
 	}{
 		{queryOf("aws_future_setting", "target=a"), discovery.ErrUnsupported},
 		{queryOf("aws_future_widget", ""), discovery.ErrUnsupported},
-		{queryOf("aws_future_widget_token", "widget_id=?"), discovery.ErrUnknownArgument},
+		{queryOf("aws_future_widget_token", "widget_id=w1"), discovery.ErrUnsupported}, // its list resource is not allowed
+		{queryOf("aws_workmail_group", "organization_id=?"), discovery.ErrUnknownArgument},
 		{queryOf("aws_vpc", "region=?"), discovery.ErrUnknownArgument},
 	} {
 		if _, err := resolverOf(&fakeaws.Account{}).Candidates(t.Context(), tt.q); !errors.Is(err, tt.want) {

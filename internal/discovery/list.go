@@ -27,7 +27,12 @@ func (a *Account) List(ctx context.Context, typeName, region string) (Listing, e
 		s = s.In(tagging.HomeRegion(s.Partition, service))
 	}
 	return once(ctx, a, s.Region, typeName, func() (Listing, error) {
-		all, complete, err := a.tagged(ctx, s, typeName)
+		var all tagsByName
+		var complete bool
+		err := listWithin(ctx, typeName, 0, func(ctx context.Context) (err error) {
+			all, complete, err = a.tagged(ctx, s, typeName)
+			return err
+		})
 		if err != nil {
 			return Listing{}, err
 		}

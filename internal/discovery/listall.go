@@ -14,6 +14,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/bounded"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 )
 
@@ -46,6 +47,8 @@ type lister struct {
 	inDefaultVPC bool
 	// widens is set if the scope is one attribute of the items, and a configuration can have thousands of values for it.
 	widens bool
+	// pages is the limit on the listing, if that is below the usual one.
+	pages int
 }
 
 func (l lister) scopeOf(config upstream.Object) (map[string]string, error) {
@@ -95,6 +98,14 @@ func text[T any](value *T) *string {
 	return new(fmt.Sprint(*value))
 }
 
+// listWithin runs a listing under the usual limit or, unless that is 0, a number of pages.
+func listWithin(ctx context.Context, typeName string, pages int, list func(context.Context) error) error {
+	limit := bounded.Pages()
+	limit.Count = cmp.Or(pages, limit.Count)
+	_, err := bounded.Run(ctx, typeName, limit, func(ctx context.Context) (struct{}, error) { return struct{}{}, list(ctx) })
+	return err
+}
+
 // narrowListings is how many parents are listed one by one, before one listing of the region serves all others.
 const narrowListings = 20
 
@@ -111,7 +122,8 @@ func (a *Account) ListAll(ctx context.Context, typeName, region string, scope ma
 	}
 	run := func(scope map[string]string) ([]Item, error) {
 		l := &listing{account: a, session: s, scope: scope}
-		if err := how.run(ctx, l); err != nil && (how.needs == "" || !notFound(err)) { // a missing parent has no children
+		err := listWithin(ctx, typeName, how.pages, func(ctx context.Context) error { return how.run(ctx, l) })
+		if err != nil && (how.needs == "" || !notFound(err)) { // a missing parent has no children
 			return nil, fmt.Errorf("listing %s: %w", typeName, err)
 		}
 		return l.items, nil
@@ -139,7 +151,9 @@ func (a *Account) ListTagged(ctx context.Context, typeName, region string, tags 
 	}
 	filter := taggingFilter(typeName)
 	return once(ctx, a, s.Region, fmt.Sprintf("tagged %s %q", filter, tags), func() (tagsByName, error) {
-		return tagging.Matching(ctx, s, filter, tags)
+		return bounded.Run(ctx, typeName, bounded.Pages(), func(ctx context.Context) (tagsByName, error) {
+			return tagging.Matching(ctx, s, filter, tags)
+		})
 	})
 }
 

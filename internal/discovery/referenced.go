@@ -31,7 +31,11 @@ func (r *Resolver) ReadReferenced(ctx context.Context, q Query, value string) (*
 	if err != nil || !isAt(home, value) {
 		return nil, err
 	}
-	f, err := r.readReferenced(ctx, q, home, value)
+	read := r.readReferenced
+	if row := r.Describe(q.Type); row.Confidential != "" && !row.Untaggable() {
+		read = r.readConfidential
+	}
+	f, err := read(ctx, q, home, value)
 	if f != nil && !isAt(home, f.ARN) { // another account shares it with this one
 		return nil, nil
 	}

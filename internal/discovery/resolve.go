@@ -50,6 +50,9 @@ type Resolver struct {
 	// Correct replaces, in a value that was read, ownership tags that the caller has overwritten since. Optional.
 	Correct func(typeName string, read upstream.Object) (value upstream.Object, stale bool)
 
+	// SharesReads is set if the caller changes nothing in AWS, so that lookups can share what they list and read.
+	SharesReads bool
+
 	// searched is filled by readCandidate.
 	searched sync.Map
 	// matching has the listings and reads of Candidates, ReadCandidate and ReadReferenced.
@@ -68,6 +71,9 @@ type Query struct {
 	// schema, without ownership tags.
 	Config, Planned              upstream.Object
 	PlannedPrivate, ProviderMeta []byte
+
+	// Name has the known parts of the name of a confidential type, if Config has that name as unknown. Optional.
+	Name NamePattern
 
 	// IgnoreChanges applies the block's ignore_changes to a configuration. IgnoreAll is ignore_changes = all.
 	IgnoreChanges func(prior, config cty.Value) cty.Value

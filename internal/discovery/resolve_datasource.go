@@ -40,12 +40,20 @@ func (r *Resolver) dataSourceIDs(ctx context.Context, q Query, source *awstypes.
 	if err := json.Unmarshal([]byte(text), &given); err != nil {
 		return nil, fmt.Errorf("the arguments for the data source %s: %w", source.Name, err)
 	}
-	result, err := r.readDataSource(ctx, q, source.Name, encodeBlock(q.Region, block, given))
+	result, err := shared(ctx, r, q, source.Name+text, func() (upstream.Object, error) {
+		return r.readDataSource(ctx, q, source.Name, encodeBlock(q.Region, block, given))
+	})
 	if result == nil {
 		return nil, err
 	}
+	candidates := selectResults(source, result, arguments)
+	if source.Names != "" {
+		if candidates, err = selectByName(q, candidates, upstream.AsStrings(result[source.Names])); err != nil {
+			return nil, err
+		}
+	}
 	var ids []string
-	for _, candidate := range selectResults(source, result, arguments) {
+	for _, candidate := range candidates {
 		id := fillID(source.ImportID, candidate)
 		// EFS puts the id of a mount target in parentheses, at the end of its network interface's description.
 		ids = append(ids, strings.TrimSuffix(id[strings.LastIndexByte(id, '(')+1:], ")"))

@@ -7,10 +7,12 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/bounded"
 )
 
 // identity has the attributes of a resource identity, which version 6 of hashicorp/aws accepts instead of an import
@@ -175,9 +177,19 @@ func (r *Resolver) listIdentities(ctx context.Context, q Query, row awstypes.Typ
 	for _, name := range row.Selectors {
 		config[name] = q.Arguments()[name]
 	}
-	return timed(ctx, q, func(ctx context.Context) ([]upstream.Object, error) {
-		return r.Provider.ListIdentities(ctx, q.Type, config)
+	return r.askListResource(ctx, row, config)
+}
+
+// askListResource returns the identities that a type's list resource finds.
+func (r *Resolver) askListResource(ctx context.Context, row awstypes.Type, config upstream.Object) ([]upstream.Object, error) {
+	limit := bounded.Limit{Count: 10000, Unit: "resources", Time: 5 * time.Minute}
+	identities, err := bounded.Run(ctx, row.Name, limit, func(ctx context.Context) ([]upstream.Object, error) {
+		return r.Provider.ListIdentities(ctx, row.Name, config)
 	})
+	if err != nil {
+		return nil, fmt.Errorf("listing %s: %w", row.Name, err)
+	}
+	return identities, nil
 }
 
 // identityID returns the import ID that a taggable type's identity schema implies for a listed resource, or "".

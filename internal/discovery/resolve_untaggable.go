@@ -4,13 +4,16 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/bounded"
 )
 
 // Arguments returns the planned values without those that the provider will choose.
@@ -27,21 +30,50 @@ func (r *Resolver) LookUpUntaggable(ctx context.Context, q Query) Lookup {
 		return Lookup{Searched: searched, Doubt: err}
 	}
 	l, unfiltered := Lookup{Searched: searched}, searched && row.Search == ""
-	for _, id := range ids {
-		var f *Resource
-		if row.StateID != "" && !searched {
-			f, err = r.ReadSeeded(ctx, q, id)
-		} else {
-			f, err = r.ReadFirst(ctx, q, id)
-		}
-		if err != nil {
-			return Lookup{Searched: searched, Doubt: err}
-		}
+	all, err := r.readUntaggable(ctx, q, row, ids, searched)
+	if err != nil {
+		return Lookup{Searched: searched, Doubt: err}
+	}
+	for _, f := range all {
 		if f != nil && !q.manages(f) && (!unfiltered || r.hasSameNames(q, f)) {
 			l.Matches = append(l.Matches, f)
 		}
 	}
 	return l
+}
+
+// maxChildren limits the resources that are read for a block whose arguments do not tell them apart.
+const maxChildren = 1000
+
+// readUntaggable reads the results of untaggableIDs. A resource that does not exist is nil.
+func (r *Resolver) readUntaggable(ctx context.Context, q Query, row awstypes.Type, ids []string, searched bool) ([]*Resource, error) {
+	if len(ids) > maxChildren {
+		return nil, fmt.Errorf("%w: the block may be any of %d resources, and at most %d are read", bounded.ErrIncomplete, len(ids), maxChildren)
+	}
+	limit := bounded.Limit{Count: maxChildren, Unit: "resources", Time: 15 * time.Minute}
+	return bounded.Run(ctx, q.Type, limit, func(ctx context.Context) (_ []*Resource, err error) {
+		all, count := make([]*Resource, len(ids)), bounded.Counter(ctx)
+		for n := 0; n < len(ids) && err == nil; n++ {
+			switch err = count(); {
+			case err != nil:
+			case row.StateID != "" && !searched:
+				all[n], err = r.ReadSeeded(ctx, q, ids[n])
+			case searched && r.SharesReads:
+				all[n], err = r.readOnce(ctx, q, ids[n])
+			default:
+				all[n], err = r.ReadFirst(ctx, q, ids[n])
+			}
+		}
+		return all, err
+	})
+}
+
+// shared is remember for a Resolver that shares its reads. Any other calls load each time.
+func shared[T any](ctx context.Context, r *Resolver, q Query, key string, load func() (T, error)) (T, error) {
+	if !r.SharesReads {
+		return load()
+	}
+	return remember(ctx, r, q, key, load)
 }
 
 // untaggableIDs returns the IDs to read. searched is set if they are candidates, and not the one ID that the arguments

@@ -108,7 +108,8 @@ func (a *Account) Search(
 		return nil, err
 	}
 	q := &query{account: a, session: s, argument: argument}
-	if err := how.run(ctx, q); err != nil && !notFound(err) {
+	err = listWithin(ctx, typeName, 0, func(ctx context.Context) error { return how.run(ctx, q) })
+	if err != nil && !notFound(err) {
 		return nil, fmt.Errorf("searching for an existing %s: %w", typeName, err)
 	}
 	return q.found, nil

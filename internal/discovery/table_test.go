@@ -84,7 +84,7 @@ func (p *realProvider) checkColumns(t *testing.T, row awstypes.Type) {
 	if row.Parent != "" && !schemas.Taggable(row.Parent) {
 		t.Errorf("%s: its parent %s is not a taggable type", row.Name, row.Parent)
 	}
-	names := slices.Concat(row.LookupArguments(), awstypes.Placeholders(row.ParentID), []string{row.TagID, row.IDAlias, row.UniqueWith})
+	names := slices.Concat(row.LookupArguments(), awstypes.Placeholders(row.ParentID), []string{row.TagID, row.IDAlias, row.UniqueWith, row.Confidential})
 	names = append(names, slices.DeleteFunc(awstypes.Placeholders(row.ListedID), func(name string) bool {
 		return name == "arn" || name == "id"
 	})...)
@@ -94,6 +94,9 @@ func (p *realProvider) checkColumns(t *testing.T, row awstypes.Type) {
 		names = append(names, m.attribute)
 	}
 	for _, source := range row.Candidates {
+		if slices.ContainsFunc(all.DataSourceSchemas[source.Name].GetBlock().GetAttributes(), (*tfplugin5.Schema_Attribute).GetSensitive) {
+			t.Errorf("%s: the data source %s returns a secret, so it must not list candidates", row.Name, source.Name)
+		}
 		names = slices.AppendSeq(append(names, awstypes.Placeholders(source.Arguments)...), maps.Keys(source.Attributes))
 		for _, name := range awstypes.Placeholders(slices.AppendSeq([]string{source.ImportID, source.ARN}, maps.Values(source.Attributes))...) {
 			if !hasPath(all.DataSourceSchemas[source.Name].GetBlock(), name) {

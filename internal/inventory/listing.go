@@ -14,6 +14,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/bounded"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
@@ -103,7 +104,11 @@ func List(ctx context.Context, s *awsclient.Session, scope Scope, step func(int)
 	var work sync.WaitGroup
 	for _, from := range sources(s, scope.Regions, scope.Only) {
 		work.Go(func() {
-			found, err := from.list(tagging.WithProgress(ctx, step), s.In(from.region))
+			var found tagsByARN // an incomplete listing keeps what it has found
+			_, err := bounded.Run(ctx, from.region, bounded.Pages(), func(ctx context.Context) (_ struct{}, err error) {
+				found, err = from.list(tagging.WithProgress(ctx, step), s.In(from.region))
+				return struct{}{}, err
+			})
 			mu.Lock()
 			defer mu.Unlock()
 			maps.Copy(l.Tags, found)

@@ -53,7 +53,7 @@ func (a *awsServer) newSession(ctx context.Context, config upstream.Object, cliV
 		return nil, err
 	}
 	s.connect = a.connector(config, blockType, cliVersion)
-	s.Estates = a.run.estatesOf(s.config)
+	s.Estates, s.SharesReads = a.run.estatesOf(s.config), true
 	s.Source, s.Provider = a.run.aws.Source(s.connect, s.Estates), a.first
 	if a.firstTaken.Swap(true) {
 		s.Provider = a.startUpstream()
@@ -106,7 +106,7 @@ func (s *awsSession) query(ctx context.Context, i *instance, config upstream.Obj
 		q, _ = s.planCreate(ctx, q.Type, config)
 		q.IgnoreChanges, q.IgnoreAll = i.resource.IgnoreChanges, slices.Contains(i.resource.Ignored, "all")
 	}
-	q.Address, q.Region = i.taggedAddress(), s.RegionOf(config)
+	q.Address, q.Region, q.Name = i.taggedAddress(), s.RegionOf(config), i.namePattern
 	return q
 }
 

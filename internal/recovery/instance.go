@@ -58,6 +58,8 @@ type awsInstance struct {
 	lost    map[string]string
 	// opaque are the masked arguments that do not show their placeholder, as after substr.
 	opaque []string
+	// namePattern has the known parts of a masked name, for a secret or an object.
+	namePattern discovery.NamePattern
 	// usesPlaceholder also covers the provider's default tags, which are not masked.
 	usesPlaceholder bool
 

@@ -12,6 +12,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/bounded"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
@@ -100,7 +101,9 @@ func (s *nativeSession) pool(ctx context.Context, i *instance) (*pool, error) {
 	if i.trusted[configuration.AddressArgument] == nil {
 		return nil, discovery.ErrUnsupported
 	}
-	listed, err := s.candidates(ctx, i)
+	listed, err := bounded.Run(ctx, i.Address.Type, bounded.Pages(), func(ctx context.Context) ([]engine.Candidate, error) {
+		return s.candidates(ctx, i)
+	})
 	if err != nil || len(listed) == 0 {
 		return &pool{isComplete: true}, err
 	}

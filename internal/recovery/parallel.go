@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"sync"
 
 	"golang.org/x/sync/errgroup"
 	"golang.org/x/sync/semaphore"
@@ -13,6 +12,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/bounded"
 )
 
 // This file runs the lookups of a step in parallel, and reports progress.
@@ -47,12 +47,11 @@ func (r *run) planProgress(planned int) {
 
 // each calls work for instances in parallel, and leaves those out for which it fails. Only a fatal error ends the run.
 func (r *run) each(ctx context.Context, step string, all []*instance, work func(context.Context, *instance) error) error {
-	var mu sync.Mutex
-	done := 0
+	shown := &stepProgress{report: r.progress, step: Progress{step, 0, len(all)}}
 	if len(all) > 0 {
-		r.progress(Progress{step, 0, len(all)})
+		r.progress(shown.step)
 	}
-	return inQueues(ctx, all, func(ctx context.Context, i *instance) error {
+	return inQueues(bounded.Watch(ctx, shown.watch), all, func(ctx context.Context, i *instance) error {
 		err := work(ctx, i)
 		if p, ok := errors.AsType[*problem](err); ok {
 			i.leaveOut(p)
@@ -61,10 +60,7 @@ func (r *run) each(ctx context.Context, step string, all []*instance, work func(
 		} else if err != nil {
 			i.leaveOut(unreadable(i, err))
 		}
-		mu.Lock()
-		defer mu.Unlock()
-		done++
-		r.progress(Progress{step, done, len(all)})
+		shown.advance()
 		return nil
 	})
 }

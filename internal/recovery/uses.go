@@ -109,16 +109,19 @@ func (r *run) maskPlaceholders() {
 			i.trusted, i.masked, i.opaque, i.usesPlaceholder = i.request.config, nil, nil, false
 		}
 	}
-	shown := map[use]bool{}
+	shown, used := map[use]bool{}, map[*instance][]*randomValue{}
 	for _, v := range r.valuesAt(searching) {
 		for _, u := range r.usesOfValue(v) {
 			u.instance.usesPlaceholder = true
 			if i := u.instance; !upstream.IsNull(i.trusted[u.argument]) && len(u.planned()) > 0 {
 				i.distrust(u.argument)
-				i.masked = append(i.masked, u.argument)
+				i.masked, used[i] = append(i.masked, u.argument), append(used[i], v)
 				shown[u] = shown[u] || len(u.planned().containing(v.texts(v.value)...)) > 0
 			}
 		}
+	}
+	for _, i := range r.planned {
+		i.namePattern = namePatternOf(i, used[i])
 	}
 	for u, isShown := range shown {
 		if !isShown {

@@ -11,7 +11,8 @@ const (
 `
 	partBlock = gadgetBlock + `resource "aws_future_widget_part" "p" {; widget_id = aws_future_widget.g.id; name = "p"; value = "a"; }
 `
-	tokenBlock = gadgetBlock + `resource "aws_future_widget_token" "t" {; widget_id = aws_future_widget.g.id; name = "t"; }
+	groupBlock = `resource "aws_workmail_organization" "g" { size = "g" }
+` + `resource "aws_workmail_group" "t" {; organization_id = aws_workmail_organization.g.id; name = "t"; }
 `
 	optionsBlock = `resource "aws_future_options" "o" { value = "a" }
 `
@@ -20,7 +21,7 @@ const (
 func TestDerivedTypesRecover(t *testing.T) {
 	for name, config := range map[string]string{
 		"identity":   partBlock,
-		"list":       tokenBlock + `resource "aws_future_widget_token" "u" {; widget_id = aws_future_widget.g.id; name = "u"; }`,
+		"list":       groupBlock + `resource "aws_workmail_group" "u" {; organization_id = aws_workmail_organization.g.id; name = "u"; }`,
 		"singleton":  vpcBlock + optionsBlock,
 		"own region": vpcBlock + `resource "aws_future_options" "far" {; region = "eu-west-1"; value = "a"; }`,
 	} {
@@ -44,10 +45,10 @@ func TestDerivedLookupIsNotUsedInFirstDeployment(t *testing.T) {
 }
 
 func TestDerivedLookupProvesAbsence(t *testing.T) {
-	d := newWorkdir(t, tokenBlock)
+	d := newWorkdir(t, groupBlock)
 	d.loseState()
-	d.config += `resource "aws_future_widget_token" "u" {; widget_id = aws_future_widget.g.id; name = "u"; }`
-	d.apply().writesOnly("create aws_future_widget_token.u")
+	d.config += `resource "aws_workmail_group" "u" {; organization_id = aws_workmail_organization.g.id; name = "u"; }`
+	d.apply().writesOnly("create aws_workmail_group.u")
 }
 
 func TestDerivedParentAllowsAdoptionWithChange(t *testing.T) {
@@ -71,10 +72,13 @@ func TestDerivedLookupStopsInDoubt(t *testing.T) {
 			d.aws.ReadErrors = map[string]error{"aws_future_widget_part": fakeaws.ErrDenied}
 		}},
 		"cannot be told from others": {
-			config: tokenBlock + `resource "aws_future_widget_token" "u" {; widget_id = aws_future_widget.g.id; name = "t"; }`,
+			config: groupBlock + `resource "aws_workmail_group" "u" {; organization_id = aws_workmail_organization.g.id; name = "t"; }`,
+		},
+		"its arguments do not identify it": { // the table does not allow its list resource
+			config: gadgetBlock + `resource "aws_future_widget_token" "t" {; widget_id = aws_future_widget.g.id; name = "t"; }`,
 		},
 		"no tags show who owns those": {
-			config: vpcBlock + `resource "aws_future_widget_token" "t" {; widget_id = "shared"; name = "t"; }`,
+			config: vpcBlock + `resource "aws_workmail_group" "t" {; organization_id = "shared"; name = "t"; }`,
 		},
 	} {
 		t.Run(want, func(t *testing.T) {

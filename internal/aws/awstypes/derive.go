@@ -63,7 +63,7 @@ func Derive(typeName string, s Schema) Type {
 		return t
 	}
 	if !t.HasLookup() && s.Identity != nil {
-		if t.Selectors, t.ByIdentity = s.argumentsFor(s.Identity); !t.ByIdentity && s.List != nil {
+		if t.Selectors, t.ByIdentity = s.argumentsFor(s.Identity); !t.ByIdentity && s.List != nil && t.ListResource != "" {
 			t.Selectors, t.ByList = s.argumentsFor(s.List)
 		}
 	}

@@ -24,19 +24,22 @@ func TestRowsAreConsistent(t *testing.T) {
 	for r := range All() {
 		inEC2 := len(r.ARNs) > 0 && r.ARNs[0].Service() == "ec2"
 		for problem, found := range map[string]bool{
-			"invalid create":     invalid(r.Create, CreateNew, CreateIdempotent, CreateHarmless),
-			"invalid listing":    invalid(r.Listing, ListAutoScaling, ListInstanceProfiles, ListPolicies, ListPrincipals),
-			"invalid tag_update": invalid(r.TagUpdate, Plain, DirectOnly, CreateOnly, Replaces, Shared),
-			"invalid tags_need":  invalid(r.TagsNeed, NeedARN, NeedLongARN),
+			"invalid create":        invalid(r.Create, CreateNew, CreateIdempotent, CreateHarmless),
+			"invalid listing":       invalid(r.Listing, ListAutoScaling, ListInstanceProfiles, ListPolicies, ListPrincipals),
+			"invalid tag_update":    invalid(r.TagUpdate, Plain, DirectOnly, CreateOnly, Replaces, Shared),
+			"invalid list_resource": invalid(r.ListResource, Complete, Partial),
+			"invalid tags_need":     invalid(r.TagsNeed, NeedARN, NeedLongARN),
 
-			"an alias has no other column":   r.AliasOf != "" && !reflect.DeepEqual(r, Type{Name: r.Name, AliasOf: r.AliasOf}),
-			"same_arn_as leads to no arn":    r.SameARNAs != "" && Of(r.SameARNAs).ARNs == nil,
-			"an EC2 arn goes with id_prefix": inEC2 != (r.IDPrefix != ""),
-			"both arn and listed_id":         r.ARNs != nil && r.ListedID != "",
-			"parent goes with parent_id":     (r.Parent == "") != (r.ParentID == ""),
-			"both import_id and state_id":    r.ImportID != "" && r.StateID != "",
-			"a new secret is not idempotent": r.Secret && r.Idempotent(),
-			"exclusive is missing":           strings.HasSuffix(r.Name, "_exclusive") && !r.Exclusive,
+			"an alias has no other column":    r.AliasOf != "" && !reflect.DeepEqual(r, Type{Name: r.Name, AliasOf: r.AliasOf}),
+			"same_arn_as leads to no arn":     r.SameARNAs != "" && Of(r.SameARNAs).ARNs == nil,
+			"an EC2 arn goes with id_prefix":  inEC2 != (r.IDPrefix != ""),
+			"both arn and listed_id":          r.ARNs != nil && r.ListedID != "",
+			"parent goes with parent_id":      (r.Parent == "") != (r.ParentID == ""),
+			"both import_id and state_id":     r.ImportID != "" && r.StateID != "",
+			"a new secret is not idempotent":  r.Secret && r.Idempotent(),
+			"an object is confidential":       r.S3Object && r.Confidential == "",
+			"a secret is listed by name only": r.Confidential != "" && (r.ListResource != "" || r.DataSource != nil && r.DataSource.Names == ""),
+			"exclusive is missing":            strings.HasSuffix(r.Name, "_exclusive") && !r.Exclusive,
 		} {
 			if found {
 				t.Errorf("%s: %s", r.Name, problem)

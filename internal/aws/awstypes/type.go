@@ -54,10 +54,13 @@ type Type struct {
 	Unique [][]string `yaml:"unique"`
 	// Candidates are queries that return every resource that a block may describe. The first whose arguments are set applies.
 	Candidates []*Listing `yaml:"candidates"`
-	// ListsAll is set if the type's list resource is known to skip no resource, and to read none.
-	ListsAll bool `yaml:"lists_all"`
-	// OfAWS has the import IDs of AWS's own resources that a listing returns, and that hashicorp/aws refuses to read.
-	OfAWS []string `yaml:"of_aws"`
+	// ListResource allows the type's list resource, which is otherwise not used. Read its source in hashicorp/aws first. When it is
+	// asked for identities, it must fetch no secret and no content. It may read each resource only if that takes the place of
+	// a read that a comparison needs anyway, or if the resources are those of the block's own parent.
+	ListResource string `yaml:"list_resource"`
+	// Confidential is the argument with the name of a resource that holds a secret, or that is an object in a bucket. Such a
+	// resource is read only if it has the known parts of the configured name.
+	Confidential string `yaml:"confidential"`
 	// Consumes has the arguments that commonly name a resource of another configuration, which this one only uses.
 	Consumes []string `yaml:"consumes"`
 
@@ -136,6 +139,8 @@ type DataSource struct {
 	Arguments string `yaml:"arguments"`
 	// ForEach is an attribute of the result that lists candidates. In Where and ImportID it stands for one element.
 	ForEach string `yaml:"for_each"`
+	// Names is an attribute of the result that has the name of each element of ForEach, for a confidential type.
+	Names string `yaml:"names"`
 	// Where maps placeholders of the result to the arguments that they must equal.
 	Where map[string]string `yaml:"where"`
 	// Having maps list attributes of an element to a value that they must contain, and that only one element can have.
@@ -170,6 +175,14 @@ const (
 	ListInstanceProfiles = "iam_instance_profiles"
 	ListPolicies         = "iam_policies"
 	ListPrincipals       = "iam_principals"
+)
+
+// Values of Type.ListResource.
+const (
+	// Complete means that the list resource skips no resource, and reads none.
+	Complete = "complete"
+	// Partial means that the list resource may skip resources, such as those that it cannot read.
+	Partial = "partial"
 )
 
 // Values of Type.TagUpdate.

@@ -7,7 +7,7 @@ aws_accessanalyzer_analyzer:
 aws_accessanalyzer_archive_rule: {import_id: '{analyzer_name}/{rule_name}'}
 aws_account_alternate_contact: {import_id: '{account_id/}{alternate_contact_type}'}
 # Its update renews a certificate that is due, so tag_update is not plain.
-aws_acm_certificate: {arn: [{format: 'acm:certificate/{id}', import_id: '{arn}'}]}
+aws_acm_certificate: {arn: [{format: 'acm:certificate/{id}', import_id: '{arn}'}], list_resource: partial}
 aws_acm_certificate_validation:
   state_id: '{certificate_arn}'
   create: harmless
@@ -46,7 +46,7 @@ aws_amplify_backend_environment: {import_id: '{app_id}/{environment_name}'}
 aws_amplify_branch: {listed_id: '{app_id}/{branch_name}'}
 aws_amplify_domain_association: {import_id: '{app_id}/{domain_name}'}
 aws_api_gateway_account: {import_id: api-gateway-account, create: idempotent}
-aws_api_gateway_api_key: {arn: [{format: 'apigateway:/apikeys/{id}', import_id: '{id}'}]}
+aws_api_gateway_api_key: {arn: [{format: 'apigateway:/apikeys/{id}', import_id: '{id}'}], confidential: name}
 aws_api_gateway_authorizer:
   search: rest_authorizers
   parent: aws_api_gateway_rest_api
@@ -162,6 +162,7 @@ aws_appautoscaling_target:
       incomplete: 'it names what is scaled, and the ARN contains an id'
   tag_update: plain
   tags_need: arn
+  list_resource: partial
 aws_appconfig_configuration_profile:
   arn:
     - {format: 'appconfig:application/{application_id}/configurationprofile/{id}', import_id: '{id}:{application_id}'}
@@ -265,7 +266,8 @@ aws_batch_compute_environment:
 aws_batch_job_definition:
   arn: [{format: 'batch:job-definition/{name}:{revision}', import_id: '{arn}'}]
   tag_update: plain
-aws_batch_job_queue: {arn: [{format: 'batch:job-queue/{name}', import_id: '{arn}'}]}
+  list_resource: partial
+aws_batch_job_queue: {arn: [{format: 'batch:job-queue/{name}', import_id: '{arn}'}], list_resource: partial}
 aws_batch_scheduling_policy: {arn: [{format: 'batch:scheduling-policy/{name}', import_id: '{arn}'}]}
 aws_bcmdataexports_export: {listed_id: '{arn}'}
 aws_bedrock_guardrail: {listed_id: '{id},DRAFT'}
@@ -302,6 +304,9 @@ aws_chime_voice_connector_streaming: {import_id: '{voice_connector_id}'}
 aws_chime_voice_connector_termination:
   unrecoverable: 'a read through hashicorp/aws does not reliably tell whether it exists'
 aws_chimesdkmediapipelines_media_insights_pipeline_configuration: {listed_id: '{arn}'}
+aws_cleanrooms_collaboration: {list_resource: partial}
+aws_cleanrooms_configured_table: {list_resource: partial}
+aws_cleanrooms_membership: {list_resource: partial}
 aws_cloud9_environment_membership: {import_id: '{environment_id}#{user_arn}'}
 aws_cloudformation_stack:
   arn: [{format: 'cloudformation:stack/{name}/{id}', import_id: '{name}'}]
@@ -435,6 +440,7 @@ aws_cloudwatch_log_subscription_filter:
 aws_cloudwatch_metric_alarm:
   arn: [{format: 'cloudwatch:alarm:{alarm_name...}', import_id: '{alarm_name}'}]
   tag_update: plain
+  list_resource: partial
 aws_cloudwatch_metric_stream: {arn: [{format: 'cloudwatch:metric-stream/{name}', import_id: '{name}'}]}
 aws_cloudwatch_query_definition:
   search: query_definitions
@@ -468,7 +474,7 @@ aws_codedeploy_deployment_group:
     - format: 'codedeploy:deploymentgroup:{app_name}/{deployment_group_name}'
       import_id: '{app_name}:{deployment_group_name}'
 aws_codegurureviewer_repository_association: {listed_id: '{arn}'}
-aws_codepipeline: {arn: [{format: 'codepipeline:{name}', import_id: '{name}'}], tag_update: plain}
+aws_codepipeline: {arn: [{format: 'codepipeline:{name}', import_id: '{name}'}], tag_update: plain, list_resource: partial}
 aws_codepipeline_custom_action_type: {listed_id: '{category}/{provider_name}/{version}'}
 aws_codepipeline_webhook: {arn: [{format: 'codepipeline:webhook:{name}', import_id: '{arn}'}]}
 aws_codestarconnections_connection: {listed_id: '{arn}'}
@@ -492,10 +498,12 @@ aws_cognito_user_pool_client:
     name: aws_cognito_user_pool_clients
     arguments: '{"user_pool_id":"{user_pool_id}"}'
     for_each: client_ids
+    names: client_names
     import_id: '{user_pool_id}/{client_ids}'
   parent: aws_cognito_user_pool
   parent_id: '{user_pool_id}'
   recreated: another client with the same name is created
+  confidential: name
 aws_cognito_user_pool_domain:
   import_id: '{domain}'
   parent: aws_cognito_user_pool
@@ -514,6 +522,7 @@ aws_config_config_rule:
       import_id: '{name}'
       incomplete: 'it is the name of the rule, and the ARN holds an id'
   tag_update: plain
+  list_resource: partial
 aws_config_configuration_aggregator:
   arn:
     - format: 'config:config-aggregator/{id}'
@@ -595,7 +604,7 @@ aws_db_snapshot:
   arn: [{format: 'rds:snapshot:{db_snapshot_identifier...}', import_id: '{db_snapshot_identifier}'}]
   tag_arn: '{db_snapshot_arn}'
 aws_db_snapshot_copy: {same_arn_as: aws_db_snapshot, named_by: ['{target_db_snapshot_identifier}'], tag_arn: '{db_snapshot_arn}'}
-aws_db_subnet_group: {arn: [{format: 'rds:subgrp:{name}', import_id: '{name}'}], tag_update: plain}
+aws_db_subnet_group: {arn: [{format: 'rds:subgrp:{name}', import_id: '{name}'}], tag_update: plain, list_resource: partial}
 aws_default_network_acl:
   arn: [{format: 'ec2:network-acl/{id}', import_id: '{id}'}]
   id_prefix: acl
@@ -708,11 +717,15 @@ aws_ec2_instance_state: {import_id: '{instance_id}', parent: aws_instance}
 aws_ec2_local_gateway_route: {import_id: '{local_gateway_route_table_id}_{destination_cidr_block}'}
 aws_ec2_managed_prefix_list: {arn: [{format: 'ec2:prefix-list/{id}', import_id: '{id}'}], id_prefix: pl}
 aws_ec2_managed_prefix_list_entry: {import_id: '{prefix_list_id},{cidr}'}
+aws_ec2_network_insights_access_scope: {list_resource: partial}
+aws_ec2_secondary_network: {list_resource: partial}
+aws_ec2_secondary_subnet: {list_resource: partial}
 aws_ec2_tag: {import_id: '{resource_id},{key}', create: idempotent}
 aws_ec2_transit_gateway: {arn: [{format: 'ec2:transit-gateway/{id}', import_id: '{id}'}], id_prefix: tgw}
 aws_ec2_transit_gateway_connect: {same_arn_as: aws_ec2_transit_gateway_vpc_attachment}
 aws_ec2_transit_gateway_default_route_table_association: {unrecoverable: only the state has the route table to restore}
 aws_ec2_transit_gateway_default_route_table_propagation: {unrecoverable: only the state has the route table to restore}
+aws_ec2_transit_gateway_metering_policy: {list_resource: partial}
 aws_ec2_transit_gateway_metering_policy_entry:
   unrecoverable: 'a read through hashicorp/aws does not reliably tell whether it exists'
 aws_ec2_transit_gateway_peering_attachment:
@@ -789,6 +802,7 @@ aws_ecs_service:
   tags_need: long_arn
   search: ecs_services
   search_first: true
+  list_resource: partial
 aws_ecs_tag: {import_id: '{resource_arn},{key}'}
 aws_ecs_task_definition:
   arn: [{format: 'ecs:task-definition/{family}:{revision}', import_id: '{arn}'}]
@@ -837,6 +851,7 @@ aws_eks_access_entry:
       incomplete: 'it ends with the ARN of the principal, and the ARN of the entry holds its name without the path'
   tag_update: plain
   consumes: [cluster_name]
+  list_resource: partial
 aws_eks_access_policy_association:
   import_id: '{cluster_name}#{principal_arn}#{policy_arn}'
   parent: aws_eks_cluster
@@ -844,6 +859,7 @@ aws_eks_access_policy_association:
 aws_eks_addon:
   arn: [{format: 'eks:addon/{cluster_name}/{addon_name}/{id}', import_id: '{cluster_name}:{addon_name}'}]
   tag_update: plain
+  list_resource: partial
 aws_eks_capability:
   arn:
     - format: 'eks:capability/{cluster_name}/{kind}/{capability_name}/{id}'
@@ -893,7 +909,7 @@ aws_elasticache_user_group_association: {import_id: '{user_group_id},{user_id}'}
 aws_elasticsearch_domain: {arn: [{format: 'es:domain/{domain_name}', import_id: '{domain_name}'}], tag_update: plain}
 aws_elasticsearch_domain_policy: {state_id: 'esd-policy-{domain_name}'}
 aws_elasticsearch_domain_saml_options: {import_id: '{domain_name}'}
-aws_elb: {arn: [{format: 'elasticloadbalancing:loadbalancer/{name}', import_id: '{name}'}]}
+aws_elb: {arn: [{format: 'elasticloadbalancing:loadbalancer/{name}', import_id: '{name}'}], list_resource: partial}
 aws_elb_attachment: {state_id: '{elb}-{instance}'}
 aws_emr_block_public_access_configuration: {import_id: current}
 aws_emr_cluster: {arn: [{format: 'elasticmapreduce:cluster/{id}', import_id: '{id}'}]}
@@ -935,7 +951,7 @@ aws_globalaccelerator_listener:
   search: accelerator_listeners
   parent: aws_globalaccelerator_accelerator
   parent_id: '{accelerator_arn}'
-aws_glue_catalog: {listed_id: '{name}'}
+aws_glue_catalog: {listed_id: '{name}', list_resource: partial}
 aws_glue_catalog_database:
   arn: [{format: 'glue:database/{name...}', import_id: '{account}:{name}'}]
   named_by: ['{catalog_id}:{name}']
@@ -959,7 +975,7 @@ aws_glue_crawler: {arn: [{format: 'glue:crawler/{name...}', import_id: '{name}'}
 aws_glue_data_catalog_encryption_settings: {import_id: '{catalog_id}', defaults: {catalog_id: '{account}'}}
 aws_glue_data_quality_ruleset: {listed_id: '{name}'}
 aws_glue_dev_endpoint: {listed_id: '{name}'}
-aws_glue_job: {arn: [{format: 'glue:job/{name...}', import_id: '{name}'}]}
+aws_glue_job: {arn: [{format: 'glue:job/{name...}', import_id: '{name}'}], list_resource: partial}
 aws_glue_partition_index:
   import_id: '{catalog_id}:{database_name}:{table_name}:{partition_index.index_name}'
   defaults: {catalog_id: '{account}'}
@@ -1180,6 +1196,7 @@ aws_kinesis_analytics_application: {listed_id: '{arn}'}
 aws_kinesis_firehose_delivery_stream:
   arn: [{format: 'firehose:deliverystream/{name}', import_id: '{arn}'}]
   tag_update: plain
+  list_resource: partial
 aws_kinesis_stream: {arn: [{format: 'kinesis:stream/{name}', import_id: '{name}'}], tag_update: plain}
 aws_kinesis_stream_consumer: {listed_id: '{arn}'}
 aws_kinesis_video_stream: {listed_id: '{arn}'}
@@ -1222,7 +1239,7 @@ aws_lakeformation_lf_tag_expression:
 aws_lakeformation_permissions: {state_id: '{principal}', create: harmless, recreated: what is granted stays so}
 aws_lakeformation_resource: {state_id: '{arn}'}
 aws_lambda_alias: {import_id: '{function_name}/{name}', parent: aws_lambda_function, create: new}
-aws_lambda_capacity_provider: {listed_id: '{name}'}
+aws_lambda_capacity_provider: {listed_id: '{name}', list_resource: partial}
 aws_lambda_code_signing_config: {listed_id: '{arn}'}
 aws_lambda_event_source_mapping:
   arn: [{format: 'lambda:event-source-mapping:{id}', import_id: '{id}'}]
@@ -1273,7 +1290,7 @@ aws_lb_listener:
   arn: [{format: 'elasticloadbalancing:listener/{kind}/{balancer}/{balancer_id}/{id}', import_id: '{arn}'}]
   tag_update: plain
   unique: [[load_balancer_arn, port]]
-  lists_all: true
+  list_resource: complete
 aws_lb_listener_certificate:
   import_id: '{listener_arn}_{certificate_arn}'
   parent: aws_lb_listener
@@ -1283,13 +1300,12 @@ aws_lb_listener_rule:
     - {format: 'elasticloadbalancing:listener-rule/{kind}/{balancer}/{balancer_id}/{listener}/{id}', import_id: '{arn}'}
   tag_update: plain
   unique: [[listener_arn, priority]]
-  lists_all: true
 aws_lb_ssl_negotiation_policy: {state_id: '{load_balancer}:{lb_port}:{name}'}
 # Its update resends settings, so tag_update is not plain.
 aws_lb_target_group:
   arn: [{format: 'elasticloadbalancing:targetgroup/{name}/{id}', import_id: '{arn}'}]
   unique: [[name]]
-  lists_all: true
+  list_resource: complete
 aws_lb_target_group_attachment:
   state_id: '{target_group_arn},{target_id}[,{port}][,{availability_zone}]'
   key: '{target_group_arn} {target_id}[ {port}]'
@@ -1364,11 +1380,12 @@ aws_mq_broker:
 aws_msk_cluster:
   arn: [{format: 'kafka:cluster/{cluster_name}/{id}', import_id: '{arn}'}]
   unique: [[cluster_name]]
+  list_resource: partial
 aws_msk_cluster_policy: {import_id: '{cluster_arn}'}
 aws_msk_configuration: {data_source: {name: aws_msk_configuration, arguments: '{"name":"{name}"}', import_id: '{arn}'}}
 aws_msk_replicator: {listed_id: '{arn}'}
 aws_msk_scram_secret_association: {import_id: '{cluster_arn}'}
-aws_msk_serverless_cluster: {arn: [{format: 'kafka:cluster/{cluster_name}/{id}', import_id: '{arn}'}]}
+aws_msk_serverless_cluster: {arn: [{format: 'kafka:cluster/{cluster_name}/{id}', import_id: '{arn}'}], list_resource: partial}
 aws_msk_single_scram_secret_association: {import_id: '{cluster_arn},{secret_arn}'}
 aws_msk_vpc_connection: {listed_id: '{arn}'}
 aws_mskconnect_connector: {listed_id: '{arn}'}
@@ -1458,6 +1475,8 @@ aws_opensearch_authorize_vpc_endpoint_access: {import_id: '{domain_name},{accoun
 aws_opensearch_domain: {arn: [{format: 'es:domain/{domain_name}', import_id: '{domain_name}'}], tag_update: plain}
 aws_opensearch_domain_policy: {state_id: 'esd-policy-{domain_name}'}
 aws_opensearch_domain_saml_options: {import_id: '{domain_name}'}
+aws_opensearchserverless_collection: {list_resource: partial}
+aws_opensearchserverless_collection_group: {list_resource: partial}
 aws_organizations_account:
   arn: [{format: 'organizations:account/{organization}/{id}', import_id: '{id}'}]
   tag_update: plain
@@ -1485,13 +1504,6 @@ aws_organizations_organizational_unit:
       attributes: {name: '{children.name}'}
 aws_organizations_policy:
   unique: [[name]]
-  candidates:
-    - {name: aws_organizations_policies, arguments: '{"filter":"{type}"}', for_each: ids, import_id: '{ids}'}
-    - name: aws_organizations_policies
-      arguments: '{"filter":"SERVICE_CONTROL_POLICY"}'
-      for_each: ids
-      import_id: '{ids}'
-  of_aws: [p-FullAWSAccess, p-RCPFullAWSAccess]
 aws_organizations_tag: {import_id: '{resource_id},{key}'}
 aws_paymentcryptography_key: {listed_id: '{arn}'}
 aws_paymentcryptography_key_alias: {import_id: '{alias_name}'}
@@ -1519,7 +1531,7 @@ aws_placement_group:
 aws_prometheus_alert_manager_definition: {import_id: '{workspace_id}'}
 aws_prometheus_resource_policy: {import_id: '{workspace_id}'}
 aws_prometheus_rule_group_namespace: {listed_id: '{arn}'}
-aws_prometheus_scraper: {arn: [{format: 'aps:scraper/{id}', import_id: '{id}'}]}
+aws_prometheus_scraper: {arn: [{format: 'aps:scraper/{id}', import_id: '{id}'}], list_resource: partial}
 aws_prometheus_workspace:
   candidates:
     - {name: aws_prometheus_workspaces, arguments: '{}', for_each: workspace_ids, import_id: '{workspace_ids}'}
@@ -1649,7 +1661,7 @@ aws_redshiftserverless_namespace: {listed_id: '{namespace_name}'}
 aws_redshiftserverless_resource_policy: {import_id: '{resource_arn}'}
 aws_redshiftserverless_snapshot: {import_id: '{snapshot_name}'}
 aws_redshiftserverless_workgroup: {listed_id: '{workgroup_name}'}
-aws_rekognition_collection: {listed_id: '{collection_id}'}
+aws_rekognition_collection: {listed_id: '{collection_id}', list_resource: partial}
 aws_rekognition_project: {listed_id: '{name}'}
 aws_rekognition_stream_processor: {listed_id: '{name}'}
 aws_resiliencehub_resiliency_policy: {listed_id: '{arn}'}
@@ -1689,7 +1701,7 @@ aws_route53_resolver_query_log_config_association:
   parent: aws_vpc
   parent_id: '{resource_id}'
 aws_route53_resolver_rule: {arn: [{format: 'route53resolver:resolver-rule/{id}', import_id: '{id}'}]}
-aws_route53_resolver_rule_association: {key: '{vpc_id} {resolver_rule_id}', parent: aws_vpc, parent_id: '{vpc_id}'}
+aws_route53_resolver_rule_association: {key: '{vpc_id} {resolver_rule_id}', parent: aws_vpc, parent_id: '{vpc_id}', list_resource: partial}
 aws_route53_vpc_association_authorization:
   import_id: '{zone_id}:{vpc_id}'
   parent: aws_route53_zone
@@ -1747,7 +1759,7 @@ aws_s3_bucket_logging: {import_id: '{bucket}[,{expected_bucket_owner}]', parent:
 aws_s3_bucket_metadata_configuration: {import_id: '{bucket}', parent: aws_s3_bucket, create: new}
 aws_s3_bucket_metric: {import_id: '{bucket}:{name}', parent: aws_s3_bucket, create: idempotent}
 aws_s3_bucket_notification: {import_id: '{bucket}', parent: aws_s3_bucket, create: idempotent}
-aws_s3_bucket_object: {named_by: ['{bucket}/{key}'], import_first: true, max_tags: 10, s3_object: true}
+aws_s3_bucket_object: {named_by: ['{bucket}/{key}'], import_first: true, max_tags: 10, s3_object: true, confidential: key}
 aws_s3_bucket_object_lock_configuration:
   import_id: '{bucket}[,{expected_bucket_owner}]'
   parent: aws_s3_bucket
@@ -1771,8 +1783,8 @@ aws_s3_bucket_website_configuration:
   create: idempotent
 aws_s3_directory_bucket: {named_by: ['{bucket}']}
 # Its data source downloads the content, which a refresh does not.
-aws_s3_object: {named_by: ['{bucket}/{key}'], import_first: true, tag_update: plain, max_tags: 10, s3_object: true}
-aws_s3_object_copy: {named_by: ['{bucket}/{key}'], max_tags: 10, s3_object: true, no_import: true}
+aws_s3_object: {named_by: ['{bucket}/{key}'], import_first: true, tag_update: plain, max_tags: 10, s3_object: true, confidential: key}
+aws_s3_object_copy: {named_by: ['{bucket}/{key}'], max_tags: 10, s3_object: true, no_import: true, confidential: key}
 aws_s3control_access_grant: {listed_id: '{account},{id}'}
 aws_s3control_access_grants_instance: {listed_id: '{account}'}
 aws_s3control_access_grants_instance_resource_policy: {import_id: '{account_id}', defaults: {account_id: '{account}'}}
@@ -1789,6 +1801,9 @@ aws_s3control_multi_region_access_point_policy:
 aws_s3control_object_lambda_access_point: {import_id: '{account_id}:{name}', defaults: {account_id: '{account}'}}
 aws_s3control_object_lambda_access_point_policy: {import_id: '{account_id}:{name}', defaults: {account_id: '{account}'}}
 aws_s3control_storage_lens_configuration: {named_by: ['{account_id}:{config_id}', '{account}:{config_id}']}
+aws_s3files_access_point: {list_resource: partial}
+aws_s3files_file_system: {list_resource: partial}
+aws_s3files_mount_target: {list_resource: partial}
 aws_s3tables_namespace: {import_id: '{table_bucket_arn};{namespace}', parent: aws_s3tables_table_bucket, create: new}
 aws_s3tables_table: {named_by: ['{table_bucket_arn};{namespace};{name}']}
 aws_s3tables_table_bucket: {arn: [{format: 's3tables:bucket/{name}', import_id: '{arn}'}]}
@@ -1820,7 +1835,7 @@ aws_sagemaker_feature_group: {listed_id: '{feature_group_name}'}
 aws_sagemaker_flow_definition: {listed_id: '{flow_definition_name}'}
 aws_sagemaker_hub: {listed_id: '{hub_name}'}
 aws_sagemaker_human_task_ui: {listed_id: '{human_task_ui_name}'}
-aws_sagemaker_hyper_parameter_tuning_job: {listed_id: '{name}'}
+aws_sagemaker_hyper_parameter_tuning_job: {listed_id: '{name}', list_resource: partial}
 aws_sagemaker_image: {listed_id: '{image_name}'}
 aws_sagemaker_labeling_job: {listed_id: '{labeling_job_name}', tag_update: replaces}
 aws_sagemaker_mlflow_app: {listed_id: '{arn}'}
@@ -1835,7 +1850,7 @@ aws_sagemaker_pipeline: {listed_id: '{pipeline_name}'}
 aws_sagemaker_project: {listed_id: '{project_name}'}
 aws_sagemaker_space: {listed_id: '{arn}'}
 aws_sagemaker_studio_lifecycle_config: {listed_id: '{studio_lifecycle_config_name}'}
-aws_sagemaker_training_job: {listed_id: '{training_job_name}'}
+aws_sagemaker_training_job: {listed_id: '{training_job_name}', list_resource: partial}
 aws_sagemaker_user_profile: {listed_id: '{arn}'}
 aws_sagemaker_workforce: {import_id: '{workforce_name}'}
 aws_sagemaker_workteam: {listed_id: '{workteam_name}'}
@@ -1857,6 +1872,7 @@ aws_secretsmanager_secret:
   arn: [{format: 'secretsmanager:secret:{id...}', import_id: '{arn}'}]
   tag_update: plain
   unique: [[name]]
+  confidential: name
 aws_secretsmanager_secret_policy: {import_id: '{secret_arn}', parent: aws_secretsmanager_secret, create: idempotent}
 aws_secretsmanager_secret_rotation:
   import_id: '{secret_id}'
@@ -1896,7 +1912,9 @@ aws_securityhub_account_v2: {listed_id: '{arn}'}
 aws_securityhub_action_target: {import_id: 'arn:{partition}:securityhub:{region}:{account}:action/custom/{identifier}'}
 aws_securityhub_aggregator_v2: {listed_id: '{arn}'}
 aws_securityhub_automation_rule: {listed_id: '{arn}'}
-aws_securityhub_automation_rule_v2: {listed_id: '{arn}'}
+aws_securityhub_automation_rule_v2: {listed_id: '{arn}', list_resource: partial}
+aws_securityhub_connector_v2: {list_resource: partial}
+aws_securityhub_insight: {list_resource: partial}
 aws_securityhub_invite_accepter: {import_id: '{account}'}
 aws_securityhub_member: {import_id: '{account_id}'}
 aws_securityhub_organization_configuration: {import_id: '{account}'}
@@ -1973,7 +1991,7 @@ aws_sesv2_email_identity_policy: {import_id: '{email_identity}|{policy_name}'}
 aws_sesv2_tenant: {listed_id: '{tenant_name}'}
 aws_sesv2_tenant_resource_association: {import_id: '{tenant_name}|{resource_arn}'}
 aws_sfn_activity: {arn: [{format: 'states:activity:{name}', import_id: '{arn}'}]}
-aws_sfn_state_machine: {arn: [{format: 'states:stateMachine:{name}', import_id: '{arn}'}], tag_update: plain}
+aws_sfn_state_machine: {arn: [{format: 'states:stateMachine:{name}', import_id: '{arn}'}], tag_update: plain, list_resource: partial, import_first: true}
 aws_shield_application_layer_automatic_response: {import_id: '{resource_arn}', create: new}
 aws_shield_drt_access_log_bucket_association: {import_id: '{log_bucket}'}
 aws_shield_drt_access_role_arn_association: {import_id: '{account}', create: harmless, recreated: an account has one}
@@ -1994,7 +2012,7 @@ aws_signer_signing_profile: {named_by: ['{name}']}
 aws_signer_signing_profile_permission: {import_id: '{profile_name}/{statement_id}'}
 aws_snapshot_create_volume_permission: {state_id: '{snapshot_id}-{account_id}'}
 aws_sns_platform_application: {import_id: 'arn:{partition}:sns:{region}:{account}:app/{platform}/{name}'}
-aws_sns_topic: {arn: [{format: 'sns:{name}', import_id: '{arn}'}], tag_update: plain}
+aws_sns_topic: {arn: [{format: 'sns:{name}', import_id: '{arn}'}], tag_update: plain, import_first: true}
 aws_sns_topic_data_protection_policy: {import_id: '{arn}', parent: aws_sns_topic, create: idempotent}
 aws_sns_topic_policy: {import_id: '{arn}', parent: aws_sns_topic, create: idempotent}
 aws_sns_topic_subscription:
@@ -2022,9 +2040,9 @@ aws_sqs_queue_policy: {import_id: '{queue_url}', parent: aws_sqs_queue, create: 
 aws_sqs_queue_redrive_allow_policy: {import_id: '{queue_url}', parent: aws_sqs_queue, create: idempotent}
 aws_sqs_queue_redrive_policy: {import_id: '{queue_url}', parent: aws_sqs_queue, create: idempotent}
 aws_ssm_activation: {tag_update: replaces}
-aws_ssm_association: {arn: [{format: 'ssm:association/{id}', import_id: '{id}'}], tag_update: plain}
+aws_ssm_association: {arn: [{format: 'ssm:association/{id}', import_id: '{id}'}], tag_update: plain, list_resource: partial}
 aws_ssm_default_patch_baseline: {import_id: '{operating_system}'}
-aws_ssm_document: {arn: [{format: 'ssm:document/{name}', import_id: '{name}'}], tag_update: plain}
+aws_ssm_document: {arn: [{format: 'ssm:document/{name}', import_id: '{name}'}], tag_update: plain, list_resource: partial}
 aws_ssm_maintenance_window:
   arn: [{format: 'ssm:maintenancewindow/{id}', import_id: '{id}'}]
   tag_arn: 'ssm:maintenancewindow/{id}'
@@ -2037,6 +2055,7 @@ aws_ssm_parameter:
       incomplete: 'it is the name of the parameter, which may be written with or without a slash in front'
     - {format: 'ssm:parameter/{first}/{rest...}', import_id: '/{first}/{rest}'}
   tag_update: plain
+  confidential: name
 aws_ssm_patch_baseline: {arn: [{format: 'ssm:patchbaseline/{id}', import_id: '{id}'}]}
 aws_ssm_resource_data_sync: {import_id: '{name}'}
 aws_ssm_service_setting: {import_id: '{setting_id}'}
@@ -2078,8 +2097,6 @@ aws_ssoadmin_managed_policy_attachments_exclusive:
 aws_ssoadmin_permission_set:
   arn: [{format: 'sso:permissionSet/{instance}/{id}', import_id: '{arn},arn:{partition}:sso:::instance/{instance}'}]
   unique: [[instance_arn, name]]
-  candidates:
-    - {name: aws_ssoadmin_permission_sets, arguments: '{"instance_arn":"{instance_arn}"}', for_each: arns, arn: '{arns}'}
 aws_ssoadmin_permission_set_inline_policy:
   import_id: '{permission_set_arn},{instance_arn}'
   parent: aws_ssoadmin_permission_set
@@ -2264,6 +2281,9 @@ aws_wafv2_web_acl_association: {import_id: '{web_acl_arn},{resource_arn}', creat
 aws_wafv2_web_acl_logging_configuration: {import_id: '{resource_arn}', create: idempotent}
 aws_wafv2_web_acl_rule_group_association:
   import_id: '{web_acl_arn},{rule_name}[,custom,{rule_group_reference.arn}][,managed,{managed_rule_group.vendor_name}][:{managed_rule_group.name}][:{managed_rule_group.version}]'
+aws_workmail_group: {list_resource: partial}
+aws_workmail_organization: {list_resource: partial}
+aws_workmail_user: {list_resource: partial}
 aws_workspaces_connection_alias: {tag_arn: 'workspaces:connectionalias/{id}'}
 aws_workspaces_directory: {listed_id: '{directory_id}', tag_arn: 'workspaces:directory/{id}'}
 aws_workspaces_ip_group: {tag_arn: 'workspaces:workspaceipgroup/{id}'}

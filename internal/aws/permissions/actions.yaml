@@ -2,7 +2,8 @@
 
 # IAM's words for services that are called otherwise by the SDK, in lower case without spaces, or in signatures.
 services: {apigatewayv2: apigateway, applicationautoscaling: application-autoscaling, cloudwatchlogs: logs, eventbridge: events,
-  resourcegroupstaggingapi: tag, s3control: s3, ssoadmin: sso, tagging: tag}
+  resourcegroupstaggingapi: tag, s3control: s3, ssoadmin: sso,
+  elasticloadbalancingv2: elasticloadbalancing, tagging: tag}
 
 # Calls whose action has another name, from AWS's Service Authorization Reference (SAR), "Actions, resources, and condition keys for Amazon S3";
 # what DELETE does to a sub-resource needs the action of its PUT.
@@ -13,6 +14,7 @@ renamed:
   s3:HeadBucket: s3:ListBucket
   s3:ListBuckets: s3:ListAllMyBuckets
   s3:ListObjectVersions: s3:ListBucketVersions
+  s3:ListObjectsV2: s3:ListBucket
   # API Gateway names its actions after HTTP methods.
   apigateway:GetApiKeys: apigateway:GET
   apigateway:GetApiMappings: apigateway:GET
@@ -73,14 +75,16 @@ discovery: >-
 # The further actions with which resources are found that have no ownership tags.
 matching: >-
   backup:ListBackupPlans budgets:ListTagsForResource cloudfront:ListCachePolicies cloudfront:ListResponseHeadersPolicies
-  ec2:DescribeAddresses ec2:DescribeCapacityReservations ec2:DescribeDhcpOptions ec2:DescribeEgressOnlyInternetGateways
-  ec2:DescribeFlowLogs ec2:DescribeInternetGateways ec2:DescribeLaunchTemplates ec2:DescribeManagedPrefixLists
-  ec2:DescribeNetworkInterfaces ec2:DescribeRouteTables ec2:DescribeSecurityGroupRules ec2:DescribeSpotInstanceRequests
-  ec2:DescribeTransitGatewayRouteTables ec2:DescribeTransitGatewayVpcAttachments ec2:DescribeTransitGateways
-  ec2:DescribeVpcBlockPublicAccessExclusions ec2:DescribeVpcEndpoints ec2:DescribeVpnConnections ec2:DescribeVpnGateways
-  ecs:ListTaskDefinitions events:ListRules globalaccelerator:ListTagsForResource lambda:ListCodeSigningConfigs
-  lambda:ListFunctions logs:DescribeDeliveries route53resolver:ListResolverEndpoints route53resolver:ListResolverRules
-  secretsmanager:ListSecrets shield:ListTagsForResource sns:ListTopics
+  codebuild:ListProjects ec2:DescribeAddresses ec2:DescribeCapacityReservations ec2:DescribeDhcpOptions
+  ec2:DescribeEgressOnlyInternetGateways ec2:DescribeFlowLogs ec2:DescribeInternetGateways ec2:DescribeLaunchTemplates
+  ec2:DescribeManagedPrefixLists ec2:DescribeNetworkInterfaces ec2:DescribeRouteTables ec2:DescribeSecurityGroupRules
+  ec2:DescribeSpotInstanceRequests ec2:DescribeTransitGatewayRouteTables ec2:DescribeTransitGatewayVpcAttachments
+  ec2:DescribeTransitGateways ec2:DescribeVpcBlockPublicAccessExclusions ec2:DescribeVpcEndpoints
+  ec2:DescribeVpnConnections ec2:DescribeVpnGateways ecs:ListTaskDefinitions elasticloadbalancing:DescribeRules
+  events:ListRules globalaccelerator:ListTagsForResource lambda:ListCodeSigningConfigs lambda:ListFunctions
+  logs:DescribeDeliveries organizations:ListPolicies route53resolver:ListResolverEndpoints
+  route53resolver:ListResolverRules s3:ListBucket secretsmanager:ListSecrets shield:ListTagsForResource sns:ListTopics
+  ssm:DescribeParameters sso:DescribePermissionSet sso:ListPermissionSets
 
 # The actions of each type: first those that every object needs, then those that arguments ask for. They are what its life was seen to need
 # against the emulator; why says of the others what the emulator lacks to show them.

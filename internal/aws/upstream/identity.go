@@ -18,6 +18,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/bounded"
 )
 
 type identityCache struct {
@@ -62,10 +63,11 @@ func EncodeIdentity(schema *tfplugin5.ResourceIdentitySchema, values map[string]
 	return proto.Marshal(&tfplugin5.ResourceIdentityData{IdentityData: identity.DynamicValue()})
 }
 
-// ListIdentities returns the identities of all resources that a list resource finds.
+// ListIdentities returns the identities of all resources that a list resource finds. It fails at the limit of
+// bounded.Run.
 func (p *Provider) ListIdentities(ctx context.Context, typeName string, config Object) ([]Object, error) {
 	request := &tfplugin5.ListResource_Request{TypeName: typeName, Config: config.DynamicValue(), Limit: math.MaxInt32}
-	call := &listCall{ctx: ctx, request: request}
+	call := &listCall{ctx: ctx, request: request, count: bounded.Counter(ctx)}
 	if err := p.Forward(MethodPrefix+"ListResource", call); err != nil {
 		return nil, err
 	}
@@ -78,6 +80,7 @@ type listCall struct {
 	ctx        context.Context
 	request    *tfplugin5.ListResource_Request
 	identities []Object
+	count      func() error
 }
 
 func (c *listCall) Context() context.Context { return c.ctx }
@@ -106,6 +109,9 @@ func (c *listCall) SendMsg(m any) error {
 		return DiagnosticError(ErrorText(event.Diagnostic))
 	case event.Identity == nil:
 		return errors.New("a list result has no identity")
+	}
+	if err := c.count(); err != nil {
+		return err
 	}
 	identity, err := ParseObject(event.Identity.GetIdentityData().GetMsgpack())
 	c.identities = append(c.identities, identity)

@@ -64,6 +64,8 @@ type Resource struct {
 	Creator          Caller
 	// IsDefault marks what AWS makes with an account or a VPC, and IsManagedByAWS what a service keeps for itself.
 	IsDefault, IsManagedByAWS bool
+	// Reads counts how often the provider has read the resource.
+	Reads int
 	// IsShared marks a resource of another account that these credentials can read.
 	IsShared bool
 }

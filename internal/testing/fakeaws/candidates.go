@@ -46,6 +46,10 @@ func (a Source) isInScope(r *Resource, scope map[string]string) bool {
 			if vpc := a.Find("aws_vpc", live, r.Attributes["region"]); live != "" && (vpc == nil || !vpc.IsDefault) {
 				return false
 			}
+		} else if name == "key_prefix" {
+			if !strings.HasPrefix(r.Attributes["key"], value) {
+				return false
+			}
 		} else if live != value {
 			return false
 		}

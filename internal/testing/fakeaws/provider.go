@@ -176,6 +176,9 @@ func (p Provider) read(in *tfplugin5.ReadResource_Request, b *tfplugin5.Schema_B
 	}
 	state := FromWire(in.CurrentState, b)
 	if r := cmp.Or(p.shown(in.TypeName, state), p.onlyOne(in.TypeName, state)); r != nil && err == nil {
+		counting.Lock()
+		r.Reads++
+		counting.Unlock()
 		return &tfplugin5.ReadResource_Response{NewState: ToWire(r.readInto(state)), Private: in.Private}
 	}
 	return &tfplugin5.ReadResource_Response{NewState: ToWire(cty.NullVal(state.Type()))}

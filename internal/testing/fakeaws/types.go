@@ -178,6 +178,13 @@ var Types = map[string]Type{
 	"aws_kms_key":   {attributes: "description", id: "k{n}", arn: "kms" + regional + "key/{id}"},
 	"aws_kms_alias": {attributes: "name:required,replace target_key_id:required", id: "{name}", Untaggable: true},
 
+	// The table allows the list resource of a group, and derives the rest.
+	"aws_workmail_organization": {attributes: "size", id: "m{n}", arn: "workmail" + regional + "organization/{id}", framework: true},
+	"aws_workmail_group": {
+		attributes: "organization_id:required,replace name:required", id: "g{n}",
+		identity: "id region", list: "organization_id:required region", Untaggable: true,
+	},
+
 	// These stand for types that no table knows.
 	"aws_future_widget":  {attributes: "size", id: "w{n}", arn: "future" + regional + "widget/{id}", framework: true},
 	"aws_future_setting": {attributes: "target:required value", id: "s{n}", Untaggable: true},

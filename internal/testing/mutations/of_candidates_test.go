@@ -3,7 +3,7 @@ package mutations
 var ofCandidates = []mutation{
 	{
 		breaks: "candidates: a list resource that may skip resources counts as complete", file: "internal/discovery/candidates_provider.go",
-		old: `items, row.ListsAll)`,
+		old: `items, row.ListResource == awstypes.Complete)`,
 		new: `items, true)`,
 		dir: "internal/discovery", tests: []string{"TestOnlyAListingThatMissesNothingIsComplete"},
 	},
@@ -30,5 +30,41 @@ var ofCandidates = []mutation{
 		old: `if err != nil || !isAt(home, value) {`,
 		new: `if err != nil {`,
 		dir: "internal/discovery", tests: []string{"TestReadReferenced"},
+	},
+	{
+		breaks: "candidates: any list resource is used", file: "internal/discovery/candidates_provider.go",
+		old: ` || row.ListResource == ""`,
+		new: ``,
+		dir: "internal/discovery", tests: []string{"TestCandidatesWithoutAListing"},
+	},
+	{
+		breaks: "candidates: a lookup is derived from any list resource", file: "internal/aws/awstypes/derive.go",
+		old: ` && t.ListResource != ""`,
+		new: ``,
+		dir: "internal/aws/awstypes", tests: []string{"TestDerive"},
+	},
+	{
+		breaks: "candidates: an object with another key is read", file: "internal/discovery/confidential.go",
+		old: `} else if possible.Expression.MatchString(name) {`,
+		new: `} else if possible.Expression != nil {`,
+		dir: "internal/recovery", tests: []string{"TestOnlyObjectsWithTheKnownPartsOfTheKeyAreRead"},
+	},
+	{
+		breaks: "candidates: a reference leads to a secret with another name", file: "internal/discovery/confidential.go",
+		old: `!q.mayFollow(value)`,
+		new: `value == ""`,
+		dir: "internal/recovery", tests: []string{"TestReferenceIsNotFollowedToAParameterWithAnotherName"},
+	},
+	{
+		breaks: "candidates: a listing that is cut off counts as whole", file: "internal/lib/bounded/bounded.go",
+		old: `return none, tooLong`,
+		new: `return none, err`,
+		dir: "internal/lib/bounded", tests: []string{"TestListingThatIsCutOffIsIncomplete"},
+	},
+	{
+		breaks: "candidates: a name beyond the limit on reads is absent", file: "internal/recovery/match_pool.go",
+		old: ` && unkeyed <= maxCompared`,
+		new: ``,
+		dir: "internal/recovery", tests: []string{"TestUniqueNameIsSoughtInAListingWithoutNames"},
 	},
 }
