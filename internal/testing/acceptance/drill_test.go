@@ -148,6 +148,7 @@ func testDrill(t *testing.T, kind, providerArgument string) {
 	t.Helper()
 	long(t)
 	eachCLI(t, func(t *testing.T, w *Workspace) {
+		plantDecoys(t, w)
 		startAWS(t, w, kind, AWSBlock(providerArgument), drilledConfiguration)
 		w.Apply(t.Context()).Must(t)
 		runInShell(t, w, "terraform-provider-estate mark -estate shop -write").Must(t)
@@ -163,6 +164,7 @@ func TestDrillBare(t *testing.T) { testDrill(t, bare, `ignore_tags { key_prefixe
 
 func TestDrillNative(t *testing.T) {
 	eachCLI(t, func(t *testing.T, w *Workspace) {
+		plantDecoys(t, w)
 		start(t, w, "shop", `
 resource "estate_vpc" "main" {
   tofu_address = "estate_vpc.main"

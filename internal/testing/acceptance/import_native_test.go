@@ -40,6 +40,7 @@ resource "TYPE_iam_role_policy" "logs" {
 
 func TestImportOfNativeTypes(t *testing.T) {
 	eachCLI(t, func(t *testing.T, w *Workspace) {
+		plantDecoys(t, w)
 		ctx, old := t.Context(), w.NewWorkspace(w.CLI, t.TempDir())
 		startAWS(t, old, bare, AWSBlock(), strings.NewReplacer("TYPE", "aws", "ADDRESS", "#").Replace(networkAndRole))
 		old.Apply(ctx).Must(t)

@@ -59,6 +59,7 @@ func newStage(t *testing.T, w *Workspace, stage string) *Workspace {
 func TestImportBesideAnotherDeployment(t *testing.T) {
 	long(t)
 	eachCLI(t, func(t *testing.T, w *Workspace) {
+		plantDecoys(t, w)
 		ctx, staging, prod := t.Context(), newStage(t, w, "staging"), newStage(t, w, "prod")
 		staging.Apply(ctx).Must(t)
 		if r := readOnly(t, prod, 1, "terraform-provider-estate import -accept-proposals"); strings.Contains(r.Stdout, "\nimport {") {
@@ -94,6 +95,7 @@ func TestImportBesideAnotherDeployment(t *testing.T) {
 // The schema makes a parameter's value sensitive, so that an import marks it. Only an apply marks the description.
 func TestImportPredictsThatAnApplyMarksSensitiveValues(t *testing.T) {
 	eachCLI(t, func(t *testing.T, w *Workspace) {
+		plantDecoys(t, w)
 		startAWS(t, w, bare, AWSBlock(), `
 resource "aws_ssm_parameter" "p" {
   for_each    = { plain = "text", marked = sensitive("text") }
@@ -130,6 +132,7 @@ func mustRehearseImport(t *testing.T, w *Workspace) {
 func TestImportManual(t *testing.T) {
 	long(t)
 	eachCLI(t, func(t *testing.T, w *Workspace) {
+		plantDecoys(t, w)
 		startAWS(t, w, bare, AWSBlock(), `
 resource "aws_vpc" "main" {
   cidr_block = "10.0.0.0/16"

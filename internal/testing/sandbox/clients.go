@@ -15,7 +15,9 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/iam"
 	"github.com/aws/aws-sdk-go-v2/service/route53"
 	"github.com/aws/aws-sdk-go-v2/service/s3"
+	"github.com/aws/aws-sdk-go-v2/service/secretsmanager"
 	"github.com/aws/aws-sdk-go-v2/service/sns"
+	"github.com/aws/aws-sdk-go-v2/service/ssm"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 )
@@ -27,7 +29,9 @@ type Clients struct {
 	Logs    *cloudwatchlogs.Client
 	Route53 *route53.Client
 	S3      *s3.Client
+	Secrets *secretsmanager.Client
 	SNS     *sns.Client
+	SSM     *ssm.Client
 
 	config aws.Config
 }
@@ -39,7 +43,9 @@ func newClients(config aws.Config) *Clients {
 		Logs:    cloudwatchlogs.NewFromConfig(config),
 		Route53: route53.NewFromConfig(config),
 		S3:      s3.NewFromConfig(config, func(o *s3.Options) { o.UsePathStyle = true }),
+		Secrets: secretsmanager.NewFromConfig(config),
 		SNS:     sns.NewFromConfig(config),
+		SSM:     ssm.NewFromConfig(config),
 		config:  config,
 	}
 }
