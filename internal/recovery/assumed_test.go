@@ -40,20 +40,20 @@ const (
 
 func TestPublicKeyIsComparedWithTheFingerprint(t *testing.T) {
 	for name, c := range map[string]struct {
-		key, keyType, fingerprint string
-		want                      keyComparison
+		key, fingerprint string
+		want             keyComparison
 	}{
-		"same ED25519":  {edKey, "ed25519", edFingerprint, sameKey},
-		"same RSA":      {rsaKey, "rsa", rsaFingerprint, sameKey},
-		"other ED25519": {edKey, "ed25519", strings.Repeat("x", 42) + "A=", otherKey},
-		"other RSA":     {rsaKey, "rsa", strings.Repeat("ab:", 15) + "ab", otherKey},
-		"other type":    {edKey, "rsa", strings.Repeat("ab:", 19) + "ab", otherKey},
-		"made by EC2":   {rsaKey, "rsa", strings.Repeat("ab:", 19) + "ab", keyNotCompared},
-		"other format":  {"---- BEGIN SSH2 PUBLIC KEY ----", "rsa", rsaFingerprint, keyNotCompared},
+		"same ED25519":  {edKey, edFingerprint, sameKey},
+		"same RSA":      {rsaKey, rsaFingerprint, sameKey},
+		"other ED25519": {edKey, strings.Repeat("x", 42) + "A=", otherKey},
+		"other RSA":     {rsaKey, strings.Repeat("ab:", 15) + "ab", otherKey},
+		"other type":    {edKey, strings.Repeat("ab:", 19) + "ab", otherKey},
+		"made by EC2":   {rsaKey, strings.Repeat("ab:", 19) + "ab", keyNotCompared},
+		"other format":  {"---- BEGIN SSH2 PUBLIC KEY ----", rsaFingerprint, keyNotCompared},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := untaggedProject(t).declare("aws_key_pair.k", `key_name = "k"`, `public_key = "`+c.key+`"`)
-			p.add("aws_key_pair", nil, "key_name=k", "key_type="+c.keyType, "fingerprint="+c.fingerprint)
+			p.add("aws_key_pair", nil, "key_name=k", "fingerprint="+c.fingerprint)
 			i := p.rebuildState().has("aws_key_pair.k", "k").instance("aws_key_pair.k")
 			if i.Replace != (c.want == otherKey) || i.NeedsAttention() != i.Replace || len(i.Assumed) > 0 != (c.want == keyNotCompared) {
 				t.Errorf("got %+v", i)

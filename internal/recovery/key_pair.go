@@ -19,6 +19,9 @@ import (
 
 const keyPair, publicKey = "aws_key_pair", "public_key"
 
+// generatedRSASize is the number of bytes in the fingerprint of an RSA key that EC2 has generated, which is a SHA-1 digest.
+const generatedRSASize = 20
+
 type keyComparison int
 
 const (
@@ -28,18 +31,18 @@ const (
 )
 
 // compareKey compares a key in OpenSSH's format with a key pair. The fingerprint of an RSA key that EC2 has generated is a digest
-// of the private key, and so shows nothing.
+// of the private key, and so shows only the key's type.
 func compareKey(configured string, live upstream.Object) keyComparison {
 	key, _, _, _, err := ssh.ParseAuthorizedKey([]byte(configured))
 	plain, isPlain := key.(ssh.CryptoPublicKey)
 	if err != nil || !isPlain {
 		return keyNotCompared
 	}
-	if kind := live.GetString("key_type"); kind != "" && "ssh-"+kind != key.Type() {
+	fingerprint := decodeFingerprint(live.GetString("fingerprint"))
+	if len(fingerprint) == generatedRSASize && key.Type() != ssh.KeyAlgoRSA {
 		return otherKey
 	}
 	der, err := x509.MarshalPKIXPublicKey(plain.CryptoPublicKey())
-	fingerprint := decodeFingerprint(live.GetString("fingerprint"))
 	if err != nil || len(fingerprint) != md5.Size && len(fingerprint) != sha256.Size {
 		return keyNotCompared
 	}

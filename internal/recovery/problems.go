@@ -233,7 +233,7 @@ func notReached() *problem {
 }
 
 func importedByPlan() *problem {
-	return &problem{outcome: Harmless, reason: "An import block names it.", consequence: "The next apply imports it."}
+	return &problem{outcome: Harmless, reason: "An import block names it.", consequence: "The next apply imports it, so keep the block until then."}
 }
 
 // keepValueChoice returns the advice for a user who knows a generated value.

@@ -115,7 +115,7 @@ var Types = map[string]Type{
 		arn: "ec2" + regional + "snapshot/{id}", noImport: true,
 	},
 	"aws_key_pair": {
-		attributes: "key_name:replace public_key:replace,unreadable fingerprint:computed key_type:computed", id: "{key_name}",
+		attributes: "key_name:replace public_key:replace,unreadable fingerprint:computed", id: "{key_name}",
 		arn: "ec2" + regional + "key-pair/{id}",
 	},
 	"aws_lambda_function": {
