@@ -152,7 +152,12 @@ func TestWithCLIs(t *testing.T) {
 			"encrypted plan":  {settings: encryption, saved: true},
 		} {
 			if s.settings != encryption || cli.Name == clis.OpenTofu {
-				t.Run(cli.Name+"/"+name, func(t *testing.T) { s.check(t, cli, s.apply(t, cli)) })
+				t.Run(cli.Name+"/"+name, func(t *testing.T) {
+					if !cli.AtLeast(map[string]string{clis.OpenTofu: "1.11", clis.Terraform: "1.10"}[cli.Name]) {
+						t.Skipf("%s has no ephemeral variables", cli)
+					}
+					s.check(t, cli, s.apply(t, cli))
+				})
 			}
 		}
 	}
