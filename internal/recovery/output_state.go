@@ -24,7 +24,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
-// Run rebuilds a state. It returns an error if the result could be incomplete without saying so, as after a denied listing.
+// Run rebuilds a state. It returns an error if the result could be incomplete without saying so, as after a failed listing.
 // When it returns, also because ctx has ended, it has stopped its processes and removed its files.
 func Run(ctx context.Context, o Options) (result *Result, err error) {
 	r, err := newStateRun(o)
