@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/bounded"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
 )
 
@@ -58,4 +59,11 @@ func TestReferenceIsNotFollowedToAParameterWithAnotherName(t *testing.T) {
 		p.add("aws_iam_role", nil, fmt.Sprint("name=app", n), "description="+r.Attributes["arn"])
 	}
 	p.rebuildState().is("aws_ssm_parameter.p[0]", StatusIdentified).is("aws_ssm_parameter.p[1]", StatusAbsent)
+}
+
+func TestIncompleteListingIsNotAbsence(t *testing.T) {
+	p := untaggedProject(t).declare("random_id.r", "byte_length = 2")
+	p.declare("aws_ssm_parameter.p", `name = "/shop/${random_id.r.hex}"`, `value = "on"`)
+	p.aws.ListError = bounded.ErrIncomplete
+	p.rebuildState().is("aws_ssm_parameter.p", StatusUnknown).explains("aws_ssm_parameter.p", "listing is incomplete")
 }
