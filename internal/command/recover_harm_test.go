@@ -17,14 +17,22 @@ func TestLastStepSaysWhatTheApplyTakesAway(t *testing.T) {
 		return func(out *rebuilt) { out.Instances = append(out.Instances, i) }
 	}
 	for want, edit := range map[string]func(*rebuilt){
-		"REPLACES aws_vpc.main.":                            func(out *rebuilt) { out.Instances[0].Replace, out.Instances[0].Action = true, recovery.Replace },
-		"REPLACES aws_eip.kept.":                            add(recovery.Instance{Address: "aws_eip.kept", Outcome: recovery.Kept, Action: recovery.Replace}),
-		"DESTROYS aws_eip.gone.":                            add(recovery.Instance{Address: "aws_eip.gone", Outcome: recovery.Kept, Action: recovery.Destroy}),
-		"creates tls_key.k anew.":                           add(recovery.Instance{Address: "tls_key.k", Outcome: recovery.Missing, Action: recovery.Create}),
-		"live settings of aws_a.a":                          add(recovery.Instance{Address: "aws_a.a", Outcome: recovery.Harmless, Overwrites: true}),
-		"DETACHES members of aws_vpc.main (roles: auditor)": func(out *rebuilt) { out.Instances[0].Detaches = []string{"roles: auditor"} },
-		"members of aws_vpc.main were not compared":         func(out *rebuilt) { out.Instances[0].MembersNotCompared = true },
-		"could not be checked in full":                      func(out *rebuilt) { out.NextPlan.Errors = []string{"failed"} },
+		"REPLACES aws_vpc.main.": func(out *rebuilt) {
+			out.Instances[0].Replace, out.Instances[0].Action = true, recovery.Replace
+		},
+		"REPLACES aws_eip.kept.":   add(recovery.Instance{Address: "aws_eip.kept", Outcome: recovery.Kept, Action: recovery.Replace}),
+		"DESTROYS aws_eip.gone.":   add(recovery.Instance{Address: "aws_eip.gone", Outcome: recovery.Kept, Action: recovery.Destroy}),
+		"creates tls_key.k anew.":  add(recovery.Instance{Address: "tls_key.k", Outcome: recovery.Missing, Action: recovery.Create}),
+		"live settings of aws_a.a": add(recovery.Instance{Address: "aws_a.a", Outcome: recovery.Harmless, Overwrites: true}),
+		"DETACHES members of aws_vpc.main (roles: auditor)": func(out *rebuilt) {
+			out.Instances[0].Detaches = []string{"roles: auditor"}
+		},
+		"members of aws_vpc.main were not compared": func(out *rebuilt) {
+			out.Instances[0].MembersNotCompared = true
+		},
+		"could not be checked in full": func(out *rebuilt) {
+			out.NextPlan.Errors = []string{"failed"}
+		},
 		"REPLACES aws_vpc.main (because it creates tls_key.k[0] anew)": func(out *rebuilt) {
 			out.Instances[0].Action, out.Instances[0].Sources = recovery.Replace, []string{"tls_key.k"}
 			add(recovery.Instance{Address: "tls_key.k[0]", Outcome: recovery.Missing, Effect: recovery.Replace})(out)

@@ -143,6 +143,12 @@ func (r *Resource) readInto(state cty.Value) cty.Value {
 		case hasFlag(r.TypeName, name, "unreadable") && v.IsKnown():
 		case r.Attributes[name] == "", name == "value" && values["has_value_wo"] == cty.True:
 			values[name] = cty.NullVal(v.Type())
+		case hasFlag(r.TypeName, name, "set"):
+			var members []cty.Value
+			for member := range strings.SplitSeq(r.Attributes[name], ",") {
+				members = append(members, cty.StringVal(member))
+			}
+			values[name] = cty.SetVal(members)
 		default:
 			values[name] = cty.StringVal(r.Attributes[name])
 		}

@@ -18,6 +18,7 @@ type Type struct {
 	// attributes lists NAME:FLAG,FLAG. An attribute is an optional string unless a flag says otherwise:
 	//
 	//	required, computed, writeonly, bool, map   as in a schema
+	//	set          a set of strings, which a Resource has joined by commas
 	//	default      optional and computed
 	//	generated    a name that the provider makes up from name_prefix if it is not set
 	//	replace      a change forces replacement
@@ -141,7 +142,12 @@ var Types = map[string]Type{
 		parent: "role", Untaggable: true, Overwrites: true, global: true,
 	},
 	"aws_iam_role_policies_exclusive": {
-		attributes: "role_name:required,replace", id: "{role_name}", parent: "role_name", Untaggable: true, Overwrites: true, global: true,
+		attributes: "role_name:required,replace policy_names:set", id: "{role_name}", parent: "role_name",
+		Untaggable: true, Overwrites: true, global: true,
+	},
+	"aws_iam_group_membership": {
+		attributes: "name:required,replace group:required,replace users:set", id: "{name}",
+		Untaggable: true, Overwrites: true, global: true, noImport: true,
 	},
 	"aws_iam_account_alias": {
 		attributes: "account_alias:required,replace", id: "{account_alias}", Untaggable: true, global: true, readsOnlyOne: true,
@@ -256,6 +262,8 @@ func fakeSchema(attributes map[string][]string) *tfplugin5.Schema {
 		}
 		if is("map") {
 			a.Type = []byte(`["map","string"]`)
+		} else if is("set") {
+			a.Type = []byte(`["set","string"]`)
 		} else if is("bool") {
 			a.Type = []byte(`"bool"`)
 		}

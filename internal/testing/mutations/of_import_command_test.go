@@ -61,4 +61,16 @@ var ofImportCommand = []mutation{
 		new: `_ = replaced`,
 		dir: "internal/command", tests: []string{"TestLastStepSaysWhatTheApplyTakesAway"},
 	},
+	{
+		breaks: "import: a create that detaches members is harmless", file: "internal/recovery/output_blocks.go",
+		old: `(len(out.Detaches) > 0 || out.MembersNotCompared)`,
+		new: `false`,
+		dir: "internal/recovery", tests: []string{"TestDetachedMembersAreNamed"},
+	},
+	{
+		breaks: "import: members that were not read count as compared", file: "internal/recovery/members.go",
+		old: `out.MembersNotCompared = !hasNoMembers`,
+		new: `_ = hasNoMembers`,
+		dir: "internal/recovery", tests: []string{"TestUnreadMembersAreNotCompared"},
+	},
 }
