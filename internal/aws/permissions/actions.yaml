@@ -68,7 +68,7 @@ discovery: >-
   lambda:ListEventSourceMappings lambda:ListLayerVersions logs:DescribeLogGroups logs:DescribeQueryDefinitions
   route53:GetHostedZone route53:ListHealthChecks route53:ListHostedZones route53:ListHostedZonesByName
   route53:ListQueryLoggingConfigs route53:ListReusableDelegationSets route53:ListTagsForResources
-  route53resolver:ListResolverQueryLogConfigAssociations s3:ListAllMyBuckets secretsmanager:DescribeSecret
+  route53resolver:ListResolverQueryLogConfigAssociations s3:ListAllMyBuckets s3:ListBucket secretsmanager:DescribeSecret
   secretsmanager:ListSecretVersionIds sns:GetTopicAttributes sns:ListSubscriptions sns:ListSubscriptionsByTopic
   tag:GetResources transfer:DescribeUser
 
@@ -83,7 +83,7 @@ matching: >-
   ec2:DescribeVpnConnections ec2:DescribeVpnGateways ecs:ListTaskDefinitions elasticloadbalancing:DescribeRules
   events:ListRules globalaccelerator:ListTagsForResource lambda:ListCodeSigningConfigs lambda:ListFunctions
   logs:DescribeDeliveries organizations:ListPolicies route53resolver:ListResolverEndpoints
-  route53resolver:ListResolverRules s3:ListBucket secretsmanager:ListSecrets shield:ListTagsForResource sns:ListTopics
+  route53resolver:ListResolverRules secretsmanager:ListSecrets shield:ListTagsForResource sns:ListTopics
   ssm:DescribeParameters sso:DescribePermissionSet sso:ListPermissionSets
 
 # The actions of each type: first those that every object needs, then those that arguments ask for. They are what its life was seen to need

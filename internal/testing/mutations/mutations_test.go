@@ -38,7 +38,8 @@ type mutation struct {
 
 var catalogue = slices.Concat(
 	ofAccess, ofAWS, ofBackend, ofCandidates, ofCommand, ofDiscovery, ofDrill, ofImportCommand, ofInstall, ofInventory, ofLib,
-	ofMarkers, ofMatching, ofOutcome, ofOwnership, ofProvider, ofRecovery, ofServices, ofState, ofTerraform, ofTypes, ofWrapper,
+	ofMarkers, ofMatching, ofOutcome, ofOwnership, ofProvider, ofRecovery, ofServices, ofState, ofTerraform, ofTypes,
+	ofVerification, ofWrapper,
 )
 
 func TestMain(m *testing.M) {
