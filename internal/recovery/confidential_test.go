@@ -67,3 +67,29 @@ func TestIncompleteListingIsNotAbsence(t *testing.T) {
 	p.aws.ListError = bounded.ErrIncomplete
 	p.rebuildState().is("aws_ssm_parameter.p", StatusUnknown).explains("aws_ssm_parameter.p", "listing is incomplete")
 }
+
+func TestParameterIsReadOnlyIfTheRandomValueCanGiveItsName(t *testing.T) {
+	lower := []string{"length = 6", "upper = false", "special = false"}
+	for name, test := range map[string]struct {
+		typeName         string
+		arguments        []string
+		expression, ours string
+		decoys           []string
+	}{
+		"alphabet":   {"random_string", lower, "random_string.r.result", "k3x9qa", []string{"PAYROL", "a-b_cd"}},
+		"upper case": {"random_id", []string{"byte_length = 4"}, "upper(random_id.r.hex)", "0A1B2C3D", []string{"deadbeef"}},
+		"integer":    {"random_integer", []string{"min = 100", "max = 999"}, "random_integer.r.id", "229", []string{"password", "229/key"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := untaggedProject(t).declare(test.typeName+".r", test.arguments...)
+			p.declare("aws_ssm_parameter.p", `name = "/shop/${`+test.expression+`}"`, `value = "on"`)
+			ours := p.add("aws_ssm_parameter", nil, "name=/shop/"+test.ours, "value=on")
+			for _, decoy := range test.decoys {
+				p.decoy("aws_ssm_parameter", "name=/shop/"+decoy, "value=on")
+			}
+			if m := p.rebuildState().instance("aws_ssm_parameter.p").Match; len(m.Candidates) != 1 || m.Candidates[0].ID != ours {
+				t.Errorf("got %+v, want the candidate %s", m, ours)
+			}
+		})
+	}
+}

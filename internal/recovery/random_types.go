@@ -2,6 +2,7 @@ package recovery
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/hex"
@@ -33,7 +34,9 @@ type generator struct {
 type spelling struct {
 	// pattern is a regular expression without capturing groups.
 	pattern string
-	format  func(value string) string
+	// strict, if set, is a narrower pattern for the names of secrets, whose case AWS keeps.
+	strict string
+	format func(value string) string
 	// parse returns "" if the instance cannot have generated the text.
 	parse func(text string) string
 }
@@ -82,6 +85,7 @@ func repeated(class string, n int) string {
 func upperCase(s spelling) spelling {
 	return spelling{
 		pattern: "(?i:" + s.pattern + ")",
+		strict:  strings.NewReplacer("a-f", "A-F", "a-z", "A-Z").Replace(cmp.Or(s.strict, s.pattern)),
 		format:  func(value string) string { return strings.ToUpper(s.format(value)) },
 		parse:   func(text string) string { return s.parse(strings.ToLower(text)) },
 	}
@@ -145,6 +149,21 @@ func alphabet(arguments upstream.Object) string {
 	return out
 }
 
+// classOf returns a pattern for one character of an alphabet. A placeholder shows neither lower() nor the replacement of a special
+// character, so the pattern allows their results.
+func classOf(alphabet string) string {
+	var class string
+	for _, one := range [][2]string{{"aA", "a-z"}, {"A", "A-Z"}, {"0", "0-9"}} {
+		if strings.ContainsAny(alphabet, one[0]) {
+			class += one[1]
+		}
+	}
+	if matches, _ := regexp.MatchString("^["+class+"]+$", alphabet); !matches { // an empty class is an error
+		return "."
+	}
+	return "[" + class + "]"
+}
+
 func stringGenerator(arguments upstream.Object, seed []byte) generator {
 	length, characters := int(integer(arguments, "length")), alphabet(arguments)
 	possible := func(text string) string {
@@ -153,7 +172,7 @@ func stringGenerator(arguments upstream.Object, seed []byte) generator {
 		}
 		return text
 	}
-	plain := spelling{pattern: repeated(".", length), format: unchanged, parse: possible}
+	plain := spelling{pattern: repeated(".", length), strict: repeated(classOf(characters), length), format: unchanged, parse: possible}
 	return generator{
 		placeholder: letters(seed, max(length, 6)),
 		spellings:   []spelling{plain, upperCase(plain)},
