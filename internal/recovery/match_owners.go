@@ -49,7 +49,14 @@ func newOwners(m *Matching) owners {
 }
 
 func (o owners) stateWith(s suspect) string {
-	return o.inStates.holderOf(s.instance.Address.Type, s.found.State)
+	if len(o.inStates) == 0 {
+		return ""
+	}
+	var account string
+	if session, err := s.instance.request.session.open(); err == nil { // without the account, more is excluded
+		account = session.Account
+	}
+	return o.inStates.holderOf(s.instance.Address.Type, account, s.found.State)
 }
 
 // screen asks AWS about the managers of resources, in batches.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
@@ -38,6 +39,8 @@ type identifiers struct {
 	arn, name       string
 	ids             []string
 	account, region string
+	// parentKind and parentID name the parent of an untaggable resource.
+	parentKind, parentID string
 	// rule is the ID of a security group's rule, which types with different IDs store.
 	rule string
 }
@@ -49,6 +52,7 @@ func identifiersOf(typeName string, value upstream.Object) identifiers {
 		kind: cmp.Or(row.SameARNAs, row.Name), ids: discovery.Identifiers(row.Name, value), rule: value.GetString("security_group_rule_id"),
 		name:    imports.Named(row.Name, arn.ARN{Partition: "aws", Region: "-", AccountID: "-"}, value.GetString),
 		account: a.AccountID, region: cmp.Or(a.Region, value.GetString("region")),
+		parentKind: row.Parent, parentID: discovery.ParentID(row, value),
 	}
 	if value[allTags] != nil || value["tags"] != nil || len(row.ARNs) > 0 { // the arn of an untaggable resource may be another's
 		out.arn = value.GetString("arn")
@@ -86,24 +90,32 @@ func (i identifiers) isSame(other identifiers) bool {
 func newOtherStates(all []OtherState) otherStates {
 	out := otherStates{}
 	for _, other := range all {
-		for _, object := range other.State.Objects {
-			if object.Mode != addrs.Managed {
-				continue
+		objects := slices.DeleteFunc(slices.Clone(other.State.Objects), func(o tfstate.Object) bool { return o.Mode != addrs.Managed })
+		stored, parents := make([]identifiers, len(objects)), map[[3]string]identifiers{}
+		for n, o := range objects {
+			stored[n] = identifiersOf(o.Address.Type, storedValue(o))
+			for _, id := range upstream.Distinct(append([]string{stored[n].name}, stored[n].ids...)) {
+				parents[[3]string{o.ProviderConfig, stored[n].kind, id}] = stored[n]
 			}
-			stored := storedResource{
-				fmt.Sprintf("The state %s has it as %s.", other.Name, object), identifiersOf(object.Address.Type, storedValue(object)),
-			}
-			for _, key := range stored.keys() {
-				out[key] = append(out[key], stored)
+		}
+		for n, o := range objects {
+			// A resource without an ARN is where its parent is.
+			one, parent := stored[n], parents[[3]string{o.ProviderConfig, stored[n].parentKind, stored[n].parentID}]
+			one.account, one.region = cmp.Or(one.account, parent.account), cmp.Or(one.region, parent.region)
+			for _, key := range one.keys() {
+				out[key] = append(out[key], storedResource{fmt.Sprintf("The state %s has it as %s.", other.Name, o), one})
 			}
 		}
 	}
 	return out
 }
 
-// holderOf returns a sentence that names the state which has a live resource, or "".
-func (s otherStates) holderOf(typeName string, value upstream.Object) string {
+// holderOf returns a sentence that names the state which has a live resource, or "". account is that of the credentials.
+func (s otherStates) holderOf(typeName, account string, value upstream.Object) string {
 	live := identifiersOf(typeName, value)
+	if parent := awstypes.Of(live.parentKind); len(discovery.NamingArguments(parent.Name)) > 0 && !isARN(live.parentID) {
+		live.account = cmp.Or(live.account, account) // a parent that is found by its bare name is in the credentials' account
+	}
 	for _, key := range live.keys() {
 		for _, stored := range s[key] {
 			if live.isSame(stored.identifiers) {

@@ -65,7 +65,7 @@ func TestStateOfAnyProviderVersionExcludesItsResources(t *testing.T) {
 		}
 		others := newOtherStates([]OtherState{{"other.json", stateOf(t, test.storedType, `"attributes": {`+test.stored+`}`)}})
 		live := storedValue(stateOf(t, test.liveType, `"attributes": {`+test.live+`}`).Objects[0])
-		if got := others.holderOf(test.liveType, live); (got != "") != test.want {
+		if got := others.holderOf(test.liveType, "1", live); (got != "") != test.want {
 			t.Errorf("%s: got %q, want an exclusion to be %t", name, got, test.want)
 		}
 	}
@@ -76,4 +76,17 @@ func TestStateWithFlatAttributesExcludesItsResources(t *testing.T) {
 	p.add("aws_iam_role", nil, "name=app")
 	p.Matching.OtherStates = []OtherState{{"old.json", stateOf(t, "aws_iam_role", `"attributes_flat": {"id": "app", "tags.%": "0"}`)}}
 	p.rebuildState().has().explains("aws_iam_role.r", "The state old.json has it as aws_iam_role.x.")
+}
+
+func TestResourceWithoutAnARNIsWhereItsParentIs(t *testing.T) {
+	const policy = `"attributes": {"id": "app", "repository": "app"%s}`
+	for home, want := range map[string]bool{"us-east-1:1": true, "us-west-2:1": false, "us-east-1:2": false} {
+		state := stateOf(t, "aws_ecr_lifecycle_policy", fmt.Sprintf(policy, ""))
+		parent := stateOf(t, "aws_ecr_repository", `"attributes": {"id": "app", "name": "app", "arn": "arn:aws:ecr:`+home+`:repository/app"}`)
+		state.Objects = append(state.Objects, parent.Objects...)
+		live := storedValue(stateOf(t, "aws_ecr_lifecycle_policy", fmt.Sprintf(policy, `, "region": "us-east-1"`)).Objects[0])
+		if got := newOtherStates([]OtherState{{"other.json", state}}).holderOf("aws_ecr_lifecycle_policy", "1", live); (got != "") != want {
+			t.Errorf("with the repository in %s: got %q, want an exclusion to be %t", home, got, want)
+		}
+	}
 }
