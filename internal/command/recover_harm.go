@@ -49,8 +49,11 @@ func describeHarm(result *recovery.Result) string {
 	add("The members of %s were not compared, and an apply detaches any that the configuration does not list.", uncompared)
 	add("The apply overwrites the live settings of %s, which were not compared.", overwritten)
 	add("The apply creates %s anew.", created)
-	if result.NextPlan == nil || len(result.NextPlan.Errors) > 0 {
-		b.WriteString("The next plan could not be checked in full, so it may replace or destroy resources that are not named here. ")
+	const unnamed = "may replace or destroy resources that are not named here. "
+	if result.NextPlan == nil {
+		b.WriteString("The next plan could not be checked in full, so it " + unnamed)
+	} else if len(result.NextPlan.Errors) > 0 {
+		b.WriteString("The next plan FAILS with the errors above. Correct them first. The plan " + unnamed)
 	}
 	return console.Printable(b.String())
 }

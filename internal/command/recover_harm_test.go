@@ -30,7 +30,8 @@ func TestLastStepSaysWhatTheApplyTakesAway(t *testing.T) {
 		"members of aws_vpc.main were not compared": func(out *rebuilt) {
 			out.Instances[0].MembersNotCompared = true
 		},
-		"could not be checked in full": func(out *rebuilt) {
+		"could not be checked in full": func(out *rebuilt) { out.NextPlan = nil },
+		"The next plan FAILS": func(out *rebuilt) {
 			out.NextPlan.Errors = []string{"failed"}
 		},
 		"REPLACES aws_vpc.main (because it creates tls_key.k[0] anew)": func(out *rebuilt) {

@@ -17,7 +17,7 @@ import (
 
 // memberArgument matches the arguments that list all members of a resource. In an exclusive type, every list does.
 var memberArgument = regexp.MustCompile(`_(ids|arns)$|^(ingress|egress|route|inline_policy|vpc|security_groups|subnets|instances|` +
-	`load_balancers|layers|users|records)$`)
+	`load_balancers|layers|users|records|topic|queue|lambda_function)$`)
 
 // IsExclusive reports whether a create takes over an existing set of members, and removes those that it does not list.
 func IsExclusive(typeName string) bool {
@@ -34,6 +34,9 @@ func (r *run) addMembers(i *instance, out *Instance) {
 		for _, name := range upstream.Distinct(slices.Sorted(slices.Values(slices.Concat(e.changes, e.unknown)))) {
 			if exclusive || memberArgument.MatchString(name) {
 				r.compareMembers(i, name, e.value[name], out)
+			} else if role := e.value.GetString(name); i.Address.Type == "aws_iam_instance_profile" && name == "role" && role != "" &&
+				slices.Contains(e.changes, name) { // a profile has one member at most
+				out.Detaches = append(out.Detaches, name+": "+r.redact(role))
 			}
 		}
 	case exclusive && e == nil:
@@ -103,7 +106,7 @@ func unlistedMembers(live, configured msgpack.RawMessage) (names []string) {
 // protocolNames are the spellings that AWS treats as the same protocol.
 var protocolNames = map[string]string{"-1": "all", "1": "icmp", "6": "tcp", "17": "udp"}
 
-// memberName returns what tells a member from others. A block with a name or a key is told by that, so that a policy document
+// memberName returns what tells a member from others. A block with a name, a key or a target is told by that, so that a policy document
 // or a stored value is not printed. Any other block, such as a rule, is told by the arguments that it sets.
 func memberName(member any) string {
 	block, isBlock := member.(map[string]any)
@@ -116,7 +119,7 @@ func memberName(member any) string {
 		name := strings.ReplaceAll(strings.ToLower(strings.TrimSuffix(text("name"), ".")), `\052`, "*")
 		return strings.TrimSpace(name + " " + text("type") + " " + text("set_identifier"))
 	}
-	for _, name := range []string{"key", "name", "vpc_id"} {
+	for _, name := range []string{"key", "name", "vpc_id", "topic_arn", "queue_arn", "lambda_function_arn"} {
 		if text(name) != "" {
 			return strings.TrimPrefix(text("path"), "/") + text(name)
 		}

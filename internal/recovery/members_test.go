@@ -144,3 +144,20 @@ func TestBlocksAsMembers(t *testing.T) {
 		}
 	}
 }
+
+func TestRoleOfAnInstanceProfileIsAMember(t *testing.T) {
+	p := untaggedProject(t).declare("aws_iam_instance_profile.p", `name = "web"`, `role = "ours"`)
+	p.add("aws_iam_instance_profile", nil, "name=web", "role=theirs")
+	if i := p.report(outputs["blocks"]).instance("aws_iam_instance_profile.p"); !slices.Equal(i.Detaches, []string{"role: theirs"}) {
+		t.Errorf("got %+v", i)
+	}
+}
+
+func TestNotificationsAreToldApartByTheirTargets(t *testing.T) {
+	live, err := msgpack.Marshal([]map[string]string{{"id": "assigned", "topic_arn": "ours"}, {"id": "x", "topic_arn": "theirs"}})
+	configured, other := msgpack.Marshal([]map[string]string{{"topic_arn": "ours"}})
+	got := unlistedMembers(live, configured)
+	if errors.Join(err, other) != nil || !memberArgument.MatchString("topic") || !slices.Equal(got, []string{"theirs"}) {
+		t.Errorf("got %q", got)
+	}
+}

@@ -118,6 +118,9 @@ func (m *matcher) describeBlock(out *Instance, i *instance) (isImported bool) {
 		}
 	case match.isZero():
 		match.NoBlock = whyNoImport(i) + ", so the next apply would create it a second time. " + useState
+	case out.Replace && i.restored != nil && len(i.restored.replaces)+len(i.waitsFor())+len(m.next.steps[i.name].replaces) == 0:
+		match.NoBlock = "After an import block, the next apply would replace it, because that apply creates or changes an instance in " +
+			"its replace_triggered_by. " + useState
 	case out.Replace && i.restored != nil && len(i.restored.replaces) == 0 && len(i.waitsFor()) == 0:
 		match.NoBlock = "After an import block, the next apply would replace it, for what an import cannot restore: " +
 			list(m.next.steps[i.name].replaces) + ". " + useState

@@ -127,7 +127,7 @@ func (r *Report) Replacements() []string {
 // Updates returns a section with the resources that the next apply updates, or none.
 func (r *Report) Updates() []string {
 	return r.changes("It updates these in place:", func(i recovery.Instance) bool {
-		return !isReplaced(i) && (len(i.Changes) > 0 || i.Action == recovery.Update)
+		return !isReplaced(i) && classOf(i) != blocked && (len(i.Changes) > 0 || i.Action == recovery.Update)
 	})
 }
 

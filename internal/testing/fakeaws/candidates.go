@@ -42,15 +42,16 @@ func (a Source) ListAll(ctx context.Context, typeName, region string, scope map[
 func (a Source) isInScope(r *Resource, scope map[string]string) bool {
 	for name, value := range scope {
 		live := r.Attributes[name]
-		if value == discovery.DefaultVPC {
+		switch {
+		case value == discovery.DefaultVPC:
 			if vpc := a.Find("aws_vpc", live, r.Attributes["region"]); live != "" && (vpc == nil || !vpc.IsDefault) {
 				return false
 			}
-		} else if name == "key_prefix" {
+		case name == "key_prefix":
 			if !strings.HasPrefix(r.Attributes["key"], value) {
 				return false
 			}
-		} else if live != value {
+		case live != value:
 			return false
 		}
 	}

@@ -152,6 +152,9 @@ var Types = map[string]Type{
 	"aws_iam_account_alias": {
 		attributes: "account_alias:required,replace", id: "{account_alias}", Untaggable: true, global: true, readsOnlyOne: true,
 	},
+	"aws_iam_instance_profile": {
+		attributes: "name:required,replace role", id: "{name}", arn: "iam::" + AccountID + ":instance-profile/{id}", global: true,
+	},
 	"aws_iam_user": {attributes: "name:required,replace", id: "{name}", arn: "iam::" + AccountID + ":user/{id}", global: true},
 	"aws_iam_access_key": {
 		attributes: "user:required,replace secret:computed,unreadable ses_smtp_password_v4:computed,unreadable",
@@ -260,11 +263,12 @@ func fakeSchema(attributes map[string][]string) *tfplugin5.Schema {
 			Name: name, Type: []byte(`"string"`), Required: is("required"), Optional: !is("required") && !is("computed"),
 			Computed: is("computed") || is("default") || is("generated"), WriteOnly: is("writeonly"),
 		}
-		if is("map") {
+		switch {
+		case is("map"):
 			a.Type = []byte(`["map","string"]`)
-		} else if is("set") {
+		case is("set"):
 			a.Type = []byte(`["set","string"]`)
-		} else if is("bool") {
+		case is("bool"):
 			a.Type = []byte(`"bool"`)
 		}
 		b.Attributes = append(b.Attributes, a)
