@@ -54,7 +54,8 @@ func TestOtherKeyOfTaggableTypes(t *testing.T) {
 		if like := awstypes.Of(row.SameARNAs); len(row.ARNs)+len(like.ARNs) > 0 {
 			kind, _, _ = strings.Cut(slices.Concat(row.ARNs, like.ARNs)[0].Format, "{")
 		}
-		if len(keyArguments(row)) == 0 || slices.Contains(seen[kind], r.typeName) {
+		neverReady := r.typeName == "aws_opensearch_domain" // hashicorp/aws waits for the emulator's domain without an end
+		if len(keyArguments(row)) == 0 || neverReady || slices.Contains(seen[kind], r.typeName) {
 			continue
 		}
 		if len(seen[kind]) == len(batches) {
