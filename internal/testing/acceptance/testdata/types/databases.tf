@@ -34,10 +34,6 @@ resource "aws_db_instance" "this" {
   username            = "types"
   password            = "types-types"
   skip_final_snapshot = true
-
-  timeouts {
-    create = "1m"
-  }
 }
 
 resource "aws_db_snapshot" "this" {
