@@ -46,6 +46,11 @@ func (c *process) Forward(method string, up grpc.ServerStream) error {
 	if err != nil {
 		return err
 	}
+	return Relay(conn, method, up)
+}
+
+// Relay passes an RPC, named in full, to a provider without decoding it. The connection must use Codec.
+func Relay(conn *grpc.ClientConn, method string, up grpc.ServerStream) error {
 	ctx, cancel := context.WithCancel(up.Context())
 	defer cancel()
 	if md, ok := metadata.FromIncomingContext(ctx); ok {

@@ -7,15 +7,6 @@ import (
 	"testing"
 )
 
-// otherAccount opens a further account, which the workspace's credentials reach through any role in it.
-func otherAccount(t *testing.T) *Sandbox {
-	t.Helper()
-	account, err := harness.NewSandbox()
-	must(t, err)
-	t.Cleanup(account.Close)
-	return account
-}
-
 func runCommand(t *testing.T, w *Workspace, args ...string) Result {
 	t.Helper()
 	return withProgram(w, w.program(own)).Run(t.Context(), args...)
@@ -79,7 +70,7 @@ func TestThreeAccountsThroughRoles(t *testing.T) {
 	long(t)
 	eachCLI(t, func(t *testing.T, w *Workspace) {
 		ctx, w := t.Context(), newMachine(t, w)
-		accounts := []*Sandbox{otherAccount(t), otherAccount(t), otherAccount(t)}
+		accounts := []*Sandbox{openSandbox(t), openSandbox(t), openSandbox(t)}
 		accounts[2].AWS.Regions = []string{"us-west-2"}
 		mustHaveTagged := func(want ...int) {
 			t.Helper()
@@ -139,7 +130,7 @@ func TestRolesOfProviderInstances(t *testing.T) {
 	exhaustive(t)
 	eachAbleCLI(t, func(cli CLI) bool { return cli.Command() == "tofu" }, func(t *testing.T, w *Workspace) {
 		ctx, w := t.Context(), newMachine(t, w)
-		one, two := otherAccount(t), otherAccount(t)
+		one, two := openSandbox(t), openSandbox(t)
 		must(t, w.Write("main.tf", fmt.Sprintf(`
 provider "aws" {}
 resource "aws_ssm_parameter" "role" {

@@ -75,10 +75,7 @@ type cliDriver struct {
 
 func newCLIDriver(t *testing.T, cli CLI, provider string, types typeNames) *cliDriver {
 	t.Helper()
-	s, err := harness.NewSandbox()
-	must(t, err)
-	t.Cleanup(s.Close)
-	d := &cliDriver{t, s.NewWorkspace(cli, t.TempDir()), provider, types}
+	d := &cliDriver{t, openSandbox(t).NewWorkspace(cli, t.TempDir()), provider, types}
 	if provider == "aws" {
 		d.TakeAWS(wrapped)
 	}

@@ -21,6 +21,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/clis"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/sandbox"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/standin"
 )
 
 // CLI is one command line that runs the provider.
@@ -37,6 +38,8 @@ type Harness struct {
 	// RealAWS is the binary of hashicorp/aws.
 	RealAWS string
 
+	// standIn runs in its place, in most tests.
+	standIn *standin.Provider
 	// plugins is a filesystem mirror of small providers, such as hashicorp/random.
 	plugins string
 	// scratch is the temporary directory that holds our programs and their mirror.
@@ -96,6 +99,9 @@ func prepare(ctx context.Context, dir string) (h *Harness, stop func(), err erro
 			return nil, stop, fmt.Errorf("building the provider: %w\n%s", err, out)
 		}
 	}
+	if h.standIn, err = standin.Build(ctx, h.Root, h.RealAWS, filepath.Join(dir, "standin")); err != nil {
+		return nil, stop, err
+	}
 	if err := h.makeMirror(provider); err != nil {
 		return nil, stop, err
 	}
@@ -144,12 +150,7 @@ func eachAbleCLI(t *testing.T, able func(CLI) bool, f func(t *testing.T, w *Work
 	for _, cli := range chosen {
 		t.Run(cli.Name, func(t *testing.T) {
 			t.Parallel()
-			s, err := harness.NewSandbox()
-			if err != nil {
-				t.Fatal(err)
-			}
-			t.Cleanup(s.Close)
-			f(t, s.NewWorkspace(cli, t.TempDir()))
+			f(t, openSandbox(t).NewWorkspace(cli, t.TempDir()))
 		})
 	}
 }

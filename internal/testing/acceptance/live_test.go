@@ -30,7 +30,7 @@ func TestAccWrapped(t *testing.T) {
 
 	// The directory outlives a failed run, because the sweepers do not know these types.
 	home := filepath.Join(harness.Root, ".cache", name)
-	account := &Sandbox{Harness: harness, Account: os.Getenv(sandbox.AccountVariable)}
+	account := &Sandbox{Harness: harness, Account: os.Getenv(sandbox.AccountVariable), usesRealAWS: true}
 	w := account.NewWorkspace(harness.CLIs[0], filepath.Join(home, "work"))
 	useHome(t, w, home, harness.RealAWS)
 	inherited := regexp.MustCompile(`(?i)^(AWS_|HOME=|\w+_PROXY=)`)

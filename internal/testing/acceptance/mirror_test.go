@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"runtime"
 	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/standin"
 )
 
 // The programs that a workspace can run as hashicorp/aws.
@@ -40,13 +42,10 @@ func (h *Harness) findProviders() error {
 	return nil
 }
 
-// program returns the binary of a kind. Our program is the wrapper when it has the name of hashicorp/aws.
+// program returns our program under the name for own or wrapped. It is the wrapper when it has the name of hashicorp/aws.
 func (h *Harness) program(kind string) string {
-	switch kind {
-	case own:
+	if kind == own {
 		return filepath.Join(h.scratch, "terraform-provider-estate")
-	case bare:
-		return h.RealAWS
 	}
 	return filepath.Join(h.scratch, "terraform-provider-aws_"+kind)
 }
@@ -94,10 +93,15 @@ func addPackage(mirror, source, version, program string) (err error) {
 
 // TakeAWS chooses the program that the workspace runs as hashicorp/aws from now on. A change needs no new init.
 func (w *Workspace) TakeAWS(kind string) {
+	program := w.awsProgram()
+	if kind != bare {
+		program = w.program(kind)
+	}
 	w.Env = append(w.Env,
-		programVariable+"="+w.program(kind),
-		"TOFU_ESTATE_AWS="+w.RealAWS,
-		"XDG_CACHE_HOME="+filepath.Join(w.scratch, "cache"),
+		programVariable+"="+program,
+		"TOFU_ESTATE_AWS="+w.awsProgram(),
+		w.pool.Setting(),
+		"XDG_CACHE_HOME="+w.userCache(),
 		// Version 6 reads bucket tags from S3 Control and puts the account id before that hostname. No such host
 		// resolves, so the fault proxy also serves as the HTTP proxy.
 		"AWS_ENDPOINT_URL_S3_CONTROL=http://s3-control.test",
@@ -105,6 +109,7 @@ func (w *Workspace) TakeAWS(kind string) {
 		"HTTPS_PROXY="+w.Proxy.URL(), // a call that ignores the endpoint must not reach AWS
 		"NO_PROXY=127.0.0.1",
 	)
+	w.Env = append(w.Env, standin.NoPauses()...)
 }
 
 // AWSBlock is the provider block of hashicorp/aws for the emulator, with further lines such as estate = "shop".

@@ -2,9 +2,11 @@ package acceptance
 
 import (
 	"fmt"
+	"sync"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/sandbox"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/standin"
 )
 
 // Region is the region of every sandbox.
@@ -23,6 +25,14 @@ type Sandbox struct {
 	account *sandbox.Account
 	// settings are the NAME=value by which a CLI and the provider reach the account.
 	settings []string
+	// pool has the running hashicorp/aws processes, unless usesRealAWS is set.
+	pool        *standin.Pool
+	usesRealAWS bool
+	costs       costs
+
+	mu sync.Mutex
+	// userCaches are the cache directories that commands have had.
+	userCaches map[string]bool
 }
 
 // NewSandbox opens an account that nothing else in this process uses.
@@ -33,14 +43,21 @@ func (h *Harness) NewSandbox() (*Sandbox, error) {
 		account.Close()
 		return nil, fmt.Errorf("starting the fault proxy: %w", err)
 	}
+	pool, err := h.standIn.NewPool()
+	if err != nil {
+		proxy.Close()
+		account.Close()
+		return nil, fmt.Errorf("opening a pool of hashicorp/aws: %w", err)
+	}
 	return &Sandbox{
 		Harness: h, Account: account.ID, Proxy: proxy, AWS: &AWS{Clients: account.Clients, Regions: []string{Region}},
-		account: account, settings: sandbox.Environment(proxy.URL()),
+		account: account, settings: sandbox.Environment(proxy.URL()), pool: pool, userCaches: map[string]bool{},
 	}, nil
 }
 
-// Close ends the proxies. What is left in the account stays in the emulator and is seen by nobody.
+// Close ends the pool and the proxies. What is left in the account stays in the emulator and is seen by nobody.
 func (s *Sandbox) Close() {
+	s.costs.add("pool", s.pool.Close())
 	s.Proxy.Close()
 	s.account.Close()
 }

@@ -38,7 +38,7 @@ func newMachine(t *testing.T, w *Workspace, otherVersions ...string) *Workspace 
 	t.Helper()
 	w = w.NewWorkspace(w.CLI, t.TempDir())
 	w.TakeAWS(bare)
-	useHome(t, w, t.TempDir(), append(otherVersions, w.RealAWS)...)
+	useHome(t, w, t.TempDir(), append(otherVersions, w.awsProgram())...)
 	return w
 }
 

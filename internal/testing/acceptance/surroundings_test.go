@@ -95,7 +95,7 @@ func TestWrappedWrongAccount(t *testing.T) {
 	eachWrapped(t, onlyVpc(""), func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		w.Apply(ctx).Must(t)
-		other := otherAccount(t).NewWorkspace(w.CLI, w.Dir)
+		other := openSandbox(t).NewWorkspace(w.CLI, w.Dir)
 		other.TakeAWS(wrapped)
 
 		other.Plan(ctx).MustFail(t, "Wrong AWS account", w.Account, other.Account, "state rm 'aws_vpc.a'")

@@ -39,22 +39,15 @@ func TestTypes(t *testing.T) {
 		t.Fatal("name the real hashicorp/aws, by the file name that it was released with:\n  make types ESTATE_AWS=…/terraform-provider-aws_v5.100.0_x5")
 	}
 	s := &survey{t: t, rows: readBlocks(t, filepath.Join("testdata", "types"), only)}
-	p := s.open(s.account(), bare)
+	p := s.open(openSandbox(s.t), bare)
 	s.settle(p, func(r *row) *outcome { return &r.alone })
-	p = s.open(s.account(), wrapped, fmt.Sprintf("estate = %q", typesEstate))
+	p = s.open(openSandbox(s.t), wrapped, fmt.Sprintf("estate = %q", typesEstate))
 	s.settle(p, func(r *row) *outcome { return &r.wrapped })
 	s.back(p)
 	s.lose(p)
 	report := filepath.Join(harness.Root, ".cache", "types-survey.md")
 	must(t, os.WriteFile(report, []byte(s.markdown(version[1])), 0o644))
 	step("wrote " + report)
-}
-
-func (s *survey) account() *Sandbox {
-	account, err := harness.NewSandbox()
-	must(s.t, err)
-	s.t.Cleanup(account.Close)
-	return account
 }
 
 // place is a workspace whose hashicorp/aws is one of the two.

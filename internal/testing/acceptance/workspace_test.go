@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"github.com/shirou/gopsutil/v4/process"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/child"
 )
 
 // commandLimit is how long one CLI command may take. The slowest take seconds; a hang must not stop the whole run.
@@ -60,7 +62,7 @@ func (w *Workspace) Write(file, text string) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 		return err
 	}
-	return os.WriteFile(path, []byte(text), 0o644)
+	return errors.Join(os.WriteFile(path, []byte(text), 0o644), w.serve([]byte(text)))
 }
 
 // Remove deletes a file of the workspace.
@@ -140,6 +142,9 @@ func (w *Workspace) Run(ctx context.Context, args ...string) Result {
 	command.Stdout, command.Stderr = &stdout, &stderr
 	// Providers that outlive a killed CLI keep its pipes open; they are not waited for.
 	command.WaitDelay = 5 * time.Second
+	if err := w.serveTypes(args); err != nil {
+		return Result{Command: verb, Exit: -1, Err: err}
+	}
 	if err := command.Start(); err != nil {
 		return Result{Command: verb, Exit: -1, Err: err}
 	}
@@ -147,6 +152,7 @@ func (w *Workspace) Run(ctx context.Context, args ...string) Result {
 		w.Started(&process.Process{Pid: int32(command.Process.Pid)})
 	}
 	err := command.Wait()
+	w.costs.add(verb, child.CPUTime(command))
 	r := Result{Command: verb, Exit: command.ProcessState.ExitCode(), Stdout: stdout.String(), Stderr: stderr.String()}
 	for _, m := range messagesOf(r.Stdout) {
 		if m.Type == "diagnostic" {
