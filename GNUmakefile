@@ -35,7 +35,7 @@ export CGO_ENABLED := 0
 ENVIRONMENT = ESTATE_ACCEPTANCE=1 ESTATE_MOTO=$(MOTO) ESTATE_PROVIDER=$(PROVIDER) ESTATE_TFPLUGINDOCS=$(DOCS) \
 	ESTATE_AWS=$(AWS) ESTATE_PLUGINS=$(PLUGINS)
 
-.PHONY: build install snapshot lint typecheck test test-cli test-all race mutations demo corpus bench types import-ids docs testacc sweep clean prerequisites providers
+.PHONY: build install snapshot lint typecheck unit test test-cli test-all race mutations demo corpus bench types import-ids docs testacc sweep clean prerequisites providers
 
 build:
 	@mkdir -p $(CACHE)/bin
@@ -52,7 +52,7 @@ snapshot:
 	goreleaser release --snapshot --clean --skip=sign,sbom --timeout 2h
 
 lint: $(LINTER)
-	GOLANGCI_LINT_CACHE=$(CACHE)/golangci-lint $(LINTER) run --allow-parallel-runners ./...
+	GOLANGCI_LINT_CACHE=$(or $(GOLANGCI_LINT_CACHE),$(CACHE)/golangci-lint) $(LINTER) run --allow-parallel-runners ./...
 
 # The packages with files for other systems than Linux, which no test compiles.
 PER_SYSTEM := ./internal/install ./internal/terraform/handoff ./internal/terraform/tfcli
@@ -63,28 +63,35 @@ typecheck: $(MYPY)
 		--cache-dir $(CACHE)/mypy-cache $$(git ls-files '*.py')
 	for os in darwin windows; do GOOS=$$os go build $(PER_SYSTEM) || exit; done
 
-# Each test that needs a CLI goes through one of those that are here. test-all takes both, and has the long runs; PART=3/12 is a part of them.
-# SAFETY=1 adds the long tests of ownership, denial and recovery to make test, as CI does.
+# SUITE, PACKAGE and TEST narrow a run down; a failure prints the values that repeat it.
+SUITES = go run $(TESTING)/suites -suite "$$SUITE" -package "$$PACKAGE" -test "$$TEST"
+
+# The tests that start no process. They need only Go.
+unit:
+	@$(SUITES) -tier unit -- $(TESTFLAGS)
+
+# Adds the native acceptance tests and the main journeys. .ci/run sets ESTATE_TIER=ci, for which SAFETY=1 is an alias.
 test: prerequisites $(DOCS)
-	@ESTATE_ALL=$(if $(SAFETY),safety) $(ENVIRONMENT) tools/test.sh $(TESTFLAGS)
+	@$(ENVIRONMENT) $(SUITES) -tier $(or $(ESTATE_TIER),$(if $(SAFETY),ci,test)) -- $(TESTFLAGS)
+
+# Every test, with the race detector and the mutations.
+test-all: prerequisites $(DOCS)
+	@command -v "$$(go env CC)" >/dev/null || { echo "The race detector in make test-all needs a C compiler." >&2; exit 1; }
+	@$(if $(ESTATE_AWS5),,tools/providers.sh $(CACHE)/aws5 aws=$(AWS5_VERSION))
+	@ESTATE_AWS5=$(AWS5) $(ENVIRONMENT) $(SUITES) -tier all -- $(TESTFLAGS)
 
 # The short tests that depend most on the CLI's version and build. CI repeats them with another CLI, through tools/only-cli.sh.
 CLI_PACKAGES := ./internal/terraform/configuration/... ./internal/terraform/runstate $(TESTING)/corpus $(PAGES)
 test-cli: prerequisites $(DOCS)
-	@$(ENVIRONMENT) go test -count=1 $(TESTFLAGS) $(CLI_PACKAGES)
-	@$(ENVIRONMENT) go test -count=1 -run '^TestBehindALauncher$$' $(TESTFLAGS) $(TESTING)/acceptance
+	@$(ENVIRONMENT) ESTATE_TIER=ci go test -count=1 $(TESTFLAGS) $(CLI_PACKAGES)
+	@$(ENVIRONMENT) go test -count=1 -run '^Test(BehindALauncher|Demo)$$' $(TESTFLAGS) $(TESTING)/acceptance
 
-test-all: prerequisites $(DOCS)
-	@$(if $(ESTATE_AWS5),,tools/providers.sh $(CACHE)/aws5 aws=$(AWS5_VERSION))
-	@ESTATE_ALL=$(or $(PART),all) ESTATE_AWS5=$(AWS5) $(ENVIRONMENT) tools/test.sh $(TESTFLAGS)
-
+# Two suites of test-all that need only Go. RUN=fence chooses mutations by what they break.
 race:
-	@command -v "$$(go env CC)" >/dev/null || { echo "make race needs a C compiler"; exit 1; }
-	CGO_ENABLED=1 go test -race -count=1 $(TESTFLAGS) $$(go list ./... | grep -v /acceptance)
+	@$(SUITES) -tier all -suite race -- $(TESTFLAGS)
 
-# Breaks the rules of DESIGN.md one at a time, and demands that tests notice. RUN=fence chooses by what is broken.
 mutations:
-	@ESTATE_ALL=all go test -count=1 -timeout 2h -v -run 'TestMutations/$(RUN)' $(TESTING)/mutations
+	@$(SUITES) -tier all -suite mutations -- -run 'TestMutations//$(RUN)' $(TESTFLAGS)
 
 # In the package's own folder go test passes on what is printed, as it comes.
 demo: prerequisites

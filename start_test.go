@@ -2,10 +2,10 @@ package main
 
 import (
 	"bytes"
-	"fmt"
 	"os"
 	"os/exec"
-	"runtime"
+	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -14,18 +14,17 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/protobuf/types/known/emptypb"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
-// maxStartMemory limits what the provider may allocate before it is configured, which is about 11 MB.
-const maxStartMemory = 45 << 20
+// maxInitBytes limits what the packages of the program allocate while they are initialized, which every start pays for.
+const maxInitBytes = 12 << 20
 
-// TestStart starts the provider and requests its schema, as each command of a CLI does. The provider allocates little for that, and logs the
+// TestStart starts the provider and requests its schema, as each command of a CLI does. The provider logs the
 // call only if TF_LOG is set, because the CLI has to read all that it logs.
 func TestStart(t *testing.T) {
-	path := os.Getenv("ESTATE_PROVIDER")
-	if path == "" {
-		t.Skip("needs the binary that make test builds")
-	}
+	path := builtProgram(t)
 	t.Setenv("TF_LOG_PROVIDER", "")
 	for level, logs := range map[string]bool{"": false, "trace": true} {
 		t.Setenv("TF_LOG", level)
@@ -49,11 +48,6 @@ func TestStart(t *testing.T) {
 		if err := conn.Invoke(t.Context(), "/tfplugin6.Provider/GetProviderSchema", &emptypb.Empty{}, &emptypb.Empty{}); err != nil {
 			t.Fatal(err)
 		}
-		if runtime.GOOS == "linux" {
-			if used := anonymousMemory(t, client.ReattachConfig().Pid); used > maxStartMemory {
-				t.Errorf("TF_LOG=%q: a start allocated %d MB, want at most %d MB", level, used>>20, maxStartMemory>>20)
-			}
-		}
 		client.Kill()
 		if got := strings.Contains(log.String(), "GetProviderSchema"); got != logs {
 			t.Errorf("TF_LOG=%q: logged %t, want %t:\n%.1000s", level, got, logs, log.String())
@@ -61,18 +55,30 @@ func TestStart(t *testing.T) {
 	}
 }
 
-// anonymousMemory returns the resident bytes of a Linux process that no file backs. The whole resident set also counts the pages of the
-// executable, and the kernel maps up to three times as many of those when its page cache holds the file in huge pages.
-func anonymousMemory(t *testing.T, pid int) int {
-	t.Helper()
-	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
+// TestInitAllocatesLittle adds up the Go runtime's own count, which is the same on every machine, unlike resident memory.
+func TestInitAllocatesLittle(t *testing.T) {
+	command := exec.Command(builtProgram(t), "help") //nolint:gosec // G702: the binary that make names.
+	command.Env = []string{"GODEBUG=inittrace=1"}
+	trace, err := command.CombinedOutput()
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, value, _ := strings.Cut(string(status), "RssAnon:")
-	var kilobytes int
-	if _, err := fmt.Sscan(value, &kilobytes); err != nil {
-		t.Fatalf("reading RssAnon of process %d: %v", pid, err)
+	total := 0
+	for _, line := range regexp.MustCompile(`(?m)^init .* (\d+) bytes,`).FindAllSubmatch(trace, -1) {
+		n, _ := strconv.Atoi(string(line[1])) // only digits
+		total += n
 	}
-	return kilobytes << 10
+	if total == 0 || total > maxInitBytes {
+		t.Errorf("the packages allocated %d bytes, want at most %d:\n%s", total, maxInitBytes, trace)
+	}
+}
+
+func builtProgram(t *testing.T) string {
+	t.Helper()
+	tier.Needs(t, tier.Test)
+	path := os.Getenv("ESTATE_PROVIDER")
+	if path == "" {
+		t.Skip("needs the binary that make test builds")
+	}
+	return path
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakecli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faketopics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 var (
@@ -33,6 +34,7 @@ esac
 // enterInitialized enters a directory with a stand-in provider and CLI, and by default an empty state.
 func enterInitialized(t *testing.T, files map[string]string) *faketopics.AWS {
 	t.Helper()
+	tier.Needs(t, tier.Test)
 	all := map[string]string{"terraform.tfstate": "", "bin/tofu": standInCLI}
 	maps.Copy(all, files)
 	enter(t, all)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // appendImport prints a result into a file as >> does. It returns the file's text and the step that asks for answers.
@@ -70,6 +71,7 @@ func TestStepAsksOnlyForOpenChoicesWhereTheyAre(t *testing.T) {
 }
 
 func TestBrokenConfigurationIsNotBlamedOnTheBackend(t *testing.T) {
+	tier.Needs(t, tier.Test)
 	const failing = "#!/bin/sh\nprintf 'Error: Duplicate import configuration\\n\\n  on main.tf line 1:\\n' >&2\nexit 1\n"
 	enterInitialized(t, map[string]string{
 		"main.tf": `resource "aws_sns_topic" "a" {}`, "bin/tofu": failing, "terraform.tfstate": `{"encrypted_data":"x"}`, "empty": "",

@@ -20,6 +20,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // realProvider is hashicorp/aws in front of a server that accepts tag writes and denies every other call.
@@ -39,6 +40,7 @@ var (
 
 // forEachVersion runs a test with each hashicorp/aws that the environment names.
 func forEachVersion(t *testing.T, test func(*testing.T, *realProvider)) {
+	tier.Needs(t, tier.CI)
 	for _, variable := range []string{"ESTATE_AWS", "ESTATE_AWS5"} {
 		t.Run(variable, func(t *testing.T) {
 			if os.Getenv(variable) == "" {

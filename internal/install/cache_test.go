@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/mirror"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // repair does what "setup -write" does, with a plugin cache that init has filled again.
@@ -25,6 +26,7 @@ func (c *clone) repair() {
 }
 
 func TestNoOtherProjectCanDamageTheStoredProvider(t *testing.T) {
+	tier.Needs(t, tier.Test)
 	replaceWith := func(link func(from, to string) error) func(*clone, string) error {
 		return func(c *clone, stored string) error {
 			must(t, os.Remove(stored))
@@ -61,6 +63,7 @@ func TestNoOtherProjectCanDamageTheStoredProvider(t *testing.T) {
 }
 
 func TestDamagedProgramNamesItsRepair(t *testing.T) {
+	tier.Needs(t, tier.Test)
 	programs := map[string]func(*Installation) string{
 		"provider": func(i *Installation) string { return i.target().Provider },
 		"wrapper":  (*Installation).storedWrapper,
@@ -100,6 +103,7 @@ func TestDamagedProgramNamesItsRepair(t *testing.T) {
 
 // Some archives and CI artifacts drop the mode of files.
 func TestLauncherThatIsNotExecutableIsRepaired(t *testing.T) {
+	tier.Needs(t, tier.Test)
 	c := newClone(t, linux, "one")
 	c.install()
 	must(t, os.Chmod(mirror.Executable(c.inspect().dir), 0o644))

@@ -15,6 +15,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/mirror"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 const (
@@ -138,6 +139,7 @@ func TestCleanedCacheIsReported(t *testing.T) {
 }
 
 func TestOneLockFileServesATeam(t *testing.T) {
+	tier.Needs(t, tier.Test)
 	first, mac, pc := newClone(t, linux, "one"), newClone(t, macOS, "two"), newClone(t, windows, "")
 	first.install()
 	mac.setLock(first.lock())
@@ -161,6 +163,7 @@ func TestOneLockFileServesATeam(t *testing.T) {
 }
 
 func TestInterruptedAfterEachStep(t *testing.T) {
+	tier.Needs(t, tier.Test)
 	for n := range len(newClone(t, linux, "").inspect().installSteps()) + 1 {
 		c := newClone(t, linux, "one")
 		lock, before := c.lock(), c.inspect()
@@ -194,6 +197,7 @@ func TestUnverifiedProviderIsRejected(t *testing.T) {
 }
 
 func TestDamagedCache(t *testing.T) {
+	tier.Needs(t, tier.Test)
 	c := newClone(t, linux, "one")
 	c.install()
 	write(t, c.inspect().target().Provider, "damaged")
@@ -211,6 +215,7 @@ func TestDamagedCache(t *testing.T) {
 }
 
 func TestConcurrentClonesStoreTheProviderOnce(t *testing.T) {
+	tier.Needs(t, tier.Test)
 	late := newClone(t, linux, "one")
 	var all []*Installation
 	for range 8 {

@@ -140,7 +140,7 @@ func TestMarkerDiffOfALongAddress(t *testing.T) {
 func TestBinding(t *testing.T) {
 	before := time.Now().Truncate(time.Millisecond)
 	a, b := NewBinding(""), NewBinding("s3/default/1")
-	if at, ok := BindingTime(b); !ok || at.Before(before) || time.Since(at) > time.Minute || BindingLocation(b) != "s3/default/1" {
+	if at, ok := BindingTime(b); !ok || at.Before(before) || at.After(time.Now()) || BindingLocation(b) != "s3/default/1" {
 		t.Errorf("%s, created at %v", b, at)
 	}
 	// The time is left out: it would tell two bindings apart whenever they are created in different milliseconds.

@@ -1,4 +1,4 @@
-# An ordinary hashicorp/aws configuration. `make demo` applies it, and then runs `import`, `drill` and `setup` on it.
+# An ordinary hashicorp/aws configuration, with a module and a random name. Try `import`, `drill` and `setup` on it.
 terraform {
   required_providers {
     aws = {

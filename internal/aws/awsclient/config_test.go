@@ -12,7 +12,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	awshttp "github.com/aws/aws-sdk-go-v2/aws/transport/http"
@@ -157,13 +156,30 @@ func TestOpenGivesUpOnADeadEndpoint(t *testing.T) {
 	}
 	bareEnvironment(t)
 	done := make(chan struct{})
-	server := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { <-done }))
+	ctx, expire := context.WithCancel(t.Context())
+	defer expire()
+	server := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { expire(); <-done }))
 	defer server.Close()
 	defer close(done)
-	ctx, cancel := context.WithTimeout(t.Context(), 300*time.Millisecond)
-	defer cancel()
-	_, err := Open(ctx, static(server.URL))
+	_, err := Open(expiring{t.Context(), ctx.Done()}, static(server.URL))
 	wantProblem(t, err, "", "AWS endpoint unreachable")
+}
+
+// expiring is a context whose deadline passes when a channel is closed.
+type expiring struct {
+	context.Context
+	expired <-chan struct{}
+}
+
+func (e expiring) Done() <-chan struct{} { return e.expired }
+
+func (e expiring) Err() error {
+	select {
+	case <-e.expired:
+		return context.DeadlineExceeded
+	default:
+		return nil
+	}
 }
 
 func TestLogHoldsNoSecret(t *testing.T) {

@@ -82,7 +82,7 @@ var orders = map[string]struct {
 func TestTwoCreatesAtOnce(t *testing.T) {
 	t.Parallel()
 	for name, tt := range orders {
-		t.Run(name, func(t *testing.T) {
+		runWithClock(t, name, func(t *testing.T) {
 			r := newRivals(t)
 			one, two := tt.run(r)
 			r.w.calm()

@@ -22,7 +22,7 @@ func TestNewResourceIsEventuallyConsistent(t *testing.T) {
 		op    string
 		times int
 	}{"an update": {"widget.Late", 2}, "a read after it was shown": {"widget.Get", 1}} {
-		t.Run(name, func(t *testing.T) {
+		runWithClock(t, name, func(t *testing.T) {
 			w, c := widgets(t, nil)
 			c.pace = 1e-2
 			c.set(atA, conf{"size": 1, "late": true})
@@ -49,7 +49,7 @@ func TestNewResourceIsEventuallyConsistent(t *testing.T) {
 			c.mustBeClean()
 		})
 	}
-	t.Run("for good", func(t *testing.T) {
+	runWithClock(t, "for good", func(t *testing.T) {
 		w, c := widgets(t, nil)
 		c.pace = 3e-4
 		c.set(atA, conf{"size": 1, "late": true})
@@ -77,7 +77,7 @@ func TestLostResponseWithoutAToken(t *testing.T) {
 		w.drop("widget.Create", 1, errLost)
 		return w, c, p
 	}
-	t.Run("it shows", func(t *testing.T) {
+	runWithClock(t, "it shows", func(t *testing.T) {
 		w, c, p := start(t)
 		c.apply(p).wantNone(t)
 		id := w.ids("widget")[1]
@@ -90,7 +90,7 @@ func TestLostResponseWithoutAToken(t *testing.T) {
 		p.wantNone(t)
 		p.want(atA, noop)
 	})
-	t.Run("it does not show", func(t *testing.T) {
+	runWithClock(t, "it does not show", func(t *testing.T) {
 		w, c, p := start(t)
 		c.pace = 0
 		w.calm()
@@ -113,7 +113,7 @@ func TestLostResponseWithoutAToken(t *testing.T) {
 			t.Errorf("calls: %v", w.writes())
 		}
 	})
-	t.Run("the listing is denied", func(t *testing.T) {
+	runWithClock(t, "the listing is denied", func(t *testing.T) {
 		w, c, p := start(t)
 		w.on("widget.Find", func(call) error { return denied("ListWidgets") })
 		c.apply(p).wantError(t, "Create response lost", atA, "Missing permission: test:ListWidgets")

@@ -3,6 +3,7 @@ package engine
 import (
 	"maps"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
@@ -179,17 +180,19 @@ func TestUnwrittenBindingIsFenced(t *testing.T) {
 // An earlier run created and tagged the zone, its state was lost, and the listing is stale. The zone is still adopted.
 func TestTokenOfATaggedResource(t *testing.T) {
 	t.Parallel()
-	w, c := lateCore(t)
-	c.killed[atL] = true
-	c.apply(c.plan())
-	c.killed = map[string]bool{}
-	id := w.ids("lot")[0]
-	w.edit("lot", id, func(th *thing) { th.hidden = 1 })
-	p := c.plan()
-	w.edit("lot", id, func(th *thing) { th.hidden = 2 })
-	c.pace = 1e-3
-	c.apply(p).wantWarningOnly(t, "will be adopted", id)
-	w.wantIDs("lot", id)
+	synctest.Test(t, func(t *testing.T) {
+		w, c := lateCore(t)
+		c.killed[atL] = true
+		c.apply(c.plan())
+		c.killed = map[string]bool{}
+		id := w.ids("lot")[0]
+		w.edit("lot", id, func(th *thing) { th.hidden = 1 })
+		p := c.plan()
+		w.edit("lot", id, func(th *thing) { th.hidden = 2 })
+		c.pace = 1e-3
+		c.apply(p).wantWarningOnly(t, "will be adopted", id)
+		w.wantIDs("lot", id)
+	})
 }
 
 // The create times out before the listing could show the zone of an earlier run. No second one is created.

@@ -15,6 +15,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/clis"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // tree is an archive in testdata: a configuration, or the directories "before" and "after" of a refactoring. The file
@@ -120,6 +121,7 @@ func (x tree) evaluated(t *testing.T, dir string) *configuration.Evaluation {
 // eachTool runs each CLI on the archives that apply to it, in parallel and in separate directories.
 func eachTool(t *testing.T, archives string, run func(t *testing.T, c cli, x tree, dir string)) {
 	t.Helper()
+	tier.Needs(t, tier.CI)
 	if os.Getenv("ESTATE_ACCEPTANCE") == "" {
 		t.Skip("needs the tools: run make test")
 	}

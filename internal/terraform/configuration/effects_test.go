@@ -12,6 +12,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/clis"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 func parseAddress(t *testing.T, text string) markers.Address {
@@ -123,6 +124,7 @@ func TestUpdateEffect(t *testing.T) {
 
 // TestUpdateEffectAgainstCLIs checks the expectations of TestUpdateEffect with real plans.
 func TestUpdateEffectAgainstCLIs(t *testing.T) {
+	tier.Needs(t, tier.CI)
 	if os.Getenv("ESTATE_ACCEPTANCE") == "" {
 		t.Skip("needs the CLIs: run make test")
 	}

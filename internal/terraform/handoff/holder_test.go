@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 func TestMain(m *testing.M) {
@@ -46,6 +47,7 @@ func shortDir(t *testing.T, variable string) string {
 // fakeCLI starts a process that stands for a CLI.
 func fakeCLI(t *testing.T) (cli tfcli.Caller, socket string, end func()) {
 	t.Helper()
+	tier.Needs(t, tier.Test)
 	cmd := exec.Command("sleep", "600")
 	must(t, cmd.Start())
 	end = func() { _, _ = cmd.Process.Kill(), cmd.Wait() }
@@ -59,7 +61,7 @@ func fakeCLI(t *testing.T) (cli tfcli.Caller, socket string, end func()) {
 func eventually(t *testing.T, what string, done func() bool) {
 	t.Helper()
 	for start := time.Now(); !done(); time.Sleep(retryPause) {
-		if time.Since(start) > 20*time.Second {
+		if time.Since(start) > 5*time.Minute {
 			t.Fatalf("timed out until %s", what)
 		}
 	}

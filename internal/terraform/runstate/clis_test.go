@@ -29,6 +29,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/clis"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 func TestMain(m *testing.M) {
@@ -134,6 +135,7 @@ type scenario struct {
 }
 
 func TestWithCLIs(t *testing.T) {
+	tier.Needs(t, tier.Test)
 	found, err := clis.Find(t.Context(), "../../..")
 	if err != nil || len(found) == 0 {
 		if os.Getenv("ESTATE_ACCEPTANCE") != "" {

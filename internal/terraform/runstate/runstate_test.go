@@ -5,11 +5,13 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/handoff"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 const oneResource = `{"version":4,"resources":[{"mode":"managed","type":"a","name":"b","instances":[{"private":"aGk="}]}]}`
@@ -49,6 +51,7 @@ func TestValuesThatCannotBeKnown(t *testing.T) {
 }
 
 func TestUnreadableStateIsNotEmpty(t *testing.T) {
+	tier.Needs(t, tier.Test)
 	cli := filepath.Join(t.TempDir(), "missing")
 	for name, c := range map[string]struct {
 		here    location.Location
@@ -83,35 +86,37 @@ func TestStateIsReadOncePerCommand(t *testing.T) {
 }
 
 func TestStateFileBeingWritten(t *testing.T) {
-	for name, c := range map[string]struct {
-		text         string
-		age, lockAge time.Duration
-		empty        bool
-	}{
-		"created for the lock":     {"", time.Second, time.Millisecond, true},
-		"emptied long ago":         {"", time.Hour, 0, true},
-		"truncated under the lock": {"", time.Minute, time.Hour, false},
-		"truncated without a lock": {"", -time.Minute, 0, false},
-		"half written":             {oneResource[:30], time.Hour, 0, false},
-	} {
-		dir, now := t.TempDir(), time.Now()
-		path := write(t, dir, "s", c.text)
-		must(t, os.Chtimes(path, now, now.Add(-c.age)))
-		if c.lockAge > 0 {
-			must(t, os.Chtimes(write(t, dir, ".s.lock.info", "{}"), now, now.Add(-c.lockAge)))
-		}
-		want := ""
-		if !c.empty {
-			if _, err := readStateFile(path, 3*rereadPause); err == nil {
-				t.Errorf("%s: read as a state", name)
+	synctest.Test(t, func(t *testing.T) {
+		for name, c := range map[string]struct {
+			text         string
+			age, lockAge time.Duration
+			empty        bool
+		}{
+			"created for the lock":     {"", time.Second, time.Millisecond, true},
+			"emptied long ago":         {"", time.Hour, 0, true},
+			"truncated under the lock": {"", time.Minute, time.Hour, false},
+			"truncated without a lock": {"", -time.Minute, 0, false},
+			"half written":             {oneResource[:30], time.Hour, 0, false},
+		} {
+			dir, now := t.TempDir(), time.Now()
+			path := write(t, dir, "s", c.text)
+			must(t, os.Chtimes(path, now, now.Add(-c.age)))
+			if c.lockAge > 0 {
+				must(t, os.Chtimes(write(t, dir, ".s.lock.info", "{}"), now, now.Add(-c.lockAge)))
 			}
-			want = oneResource
-			time.AfterFunc(3*rereadPause, func() { _ = os.WriteFile(path, []byte(oneResource), 0o600) })
+			want := ""
+			if !c.empty {
+				if _, err := readStateFile(path, 3*rereadPause); err == nil {
+					t.Errorf("%s: read as a state", name)
+				}
+				want = oneResource
+				time.AfterFunc(3*rereadPause, func() { _ = os.WriteFile(path, []byte(oneResource), 0o600) })
+			}
+			if got, err := readStateFile(path, writeTimeout); err != nil || string(got) != want {
+				t.Errorf("%s: %q, %v", name, got, err)
+			}
 		}
-		if got, err := readStateFile(path, writeTimeout); err != nil || string(got) != want {
-			t.Errorf("%s: %q, %v", name, got, err)
-		}
-	}
+	})
 }
 
 func TestStateFileWithByteOrderMark(t *testing.T) {

@@ -9,9 +9,12 @@ import (
 	"os"
 	"os/exec"
 	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 func TestInterruptEndsDescendants(t *testing.T) {
+	tier.Needs(t, tier.Test)
 	for name, onInterrupt := range map[string]string{"busy CLI": "''", "CLI that abandons its providers": "exit"} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"path/filepath"
 	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 func runCommand(t *testing.T, w *Workspace, args ...string) Result {
@@ -67,8 +69,8 @@ resource "aws_cloudwatch_log_group" "this" {
 `
 
 func TestThreeAccountsThroughRoles(t *testing.T) {
-	long(t)
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.CI)
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		ctx, w := t.Context(), newMachine(t, w)
 		accounts := []*Sandbox{openSandbox(t), openSandbox(t), openSandbox(t)}
 		accounts[2].AWS.Regions = []string{"us-west-2"}
@@ -113,8 +115,8 @@ func TestThreeAccountsThroughRoles(t *testing.T) {
 }
 
 func TestProfileInTheProviderBlock(t *testing.T) {
-	exhaustive(t)
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.All)
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		ctx, w := t.Context(), newMachine(t, w)
 		must(t, errors.Join(w.Write("main.tf", `provider "aws" { profile = "team" }`+"\n"+setupVPC),
 			w.Write("profiles", "[profile team]\naws_access_key_id = test\naws_secret_access_key = test\n")))
@@ -127,8 +129,8 @@ func TestProfileInTheProviderBlock(t *testing.T) {
 }
 
 func TestRolesOfProviderInstances(t *testing.T) {
-	exhaustive(t)
-	eachAbleCLI(t, func(cli CLI) bool { return cli.Command() == "tofu" }, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.All)
+	withAbleCLI(t, func(cli CLI) bool { return cli.Command() == "tofu" }, func(t *testing.T, w *Workspace) {
 		ctx, w := t.Context(), newMachine(t, w)
 		one, two := openSandbox(t), openSandbox(t)
 		must(t, w.Write("main.tf", fmt.Sprintf(`

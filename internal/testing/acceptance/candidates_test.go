@@ -16,16 +16,17 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // TestCandidatesOfCommonTypes lists and reads resources that have no tags at all.
 func TestCandidatesOfCommonTypes(t *testing.T) {
-	eachCLI(t, func(t *testing.T, w *Workspace) { checkCandidates(t, w, "candidates", "") })
+	withCLI(t, func(t *testing.T, w *Workspace) { checkCandidates(t, w, "candidates", "") })
 }
 
 func TestCandidatesOfOtherTypes(t *testing.T) {
-	exhaustive(t)
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.All)
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		checkCandidates(t, w, "emulator", `default_tags { tags = { Team = "shop" } }`)
 	})
 }

@@ -7,13 +7,17 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // wrappedCase holds the steps for one configuration file. The comment in the file states the expected behaviour.
 type wrappedCase struct {
 	steps func(*scenario)
-	// quick cases run in make test, the others with SAFETY=1.
+	// quick cases run in make test, the others in CI.
 	quick bool
+	// differs is set if the CLIs differ in what the case tests, as eachCLI describes.
+	differs bool
 	// needs selects the CLIs that support the configuration. Optional.
 	needs func(CLI) bool
 }
@@ -62,25 +66,25 @@ func TestWrappedCases(t *testing.T) {
 		"estate-forgotten":        {steps: warnsWithoutEstate},
 		"invalid-estate-variable": {steps: refusesInvalidEstate},
 		"region-and-random":       {steps: stopsAtRandomName, quick: true},
-		"target-doubles-twins":    {steps: stopsWithTarget},
+		"target-doubles-twins":    {steps: stopsWithTarget, differs: true},
 		"twins-shared-name-tag":   {steps: stopsAtIdenticalResources},
 
 		// The fence covers everything.
 		"copied-folder-with-state":   {steps: warnsInCopiedDirectory},
 		"exclusive-attachment":       {steps: warnsOfExclusiveAttachment},
-		"migrate-state-keeps-place":  {steps: rebindsMigratedState},
+		"migrate-state-keeps-place":  {steps: rebindsMigratedState, differs: true},
 		"old-backup-strips-children": {steps: sparesChildren, quick: true},
 		"put-takes-other-estate":     {steps: refusesOverwrite, quick: true},
-		"same-key-strips-children":   {steps: refusesSharedBackendKey},
+		"same-key-strips-children":   {steps: refusesSharedBackendKey, differs: true},
 		"split-import-message":       {steps: explainsForeignImport, needs: CLI.StoresIdentity},
-		"test-destroys-live":         {steps: refusesTest},
+		"test-destroys-live":         {steps: refusesTest, differs: true},
 		"units-share-estate":         {steps: explainsSharedEstate},
 
 		// Pipelines.
-		"fresh-checkout-doubles": {steps: recoversInFreshCheckout, quick: true},
-		"fresh-checkout-replace": {steps: replacesInFreshCheckout},
+		"fresh-checkout-doubles": {steps: recoversInFreshCheckout, quick: true, differs: true},
+		"fresh-checkout-replace": {steps: replacesInFreshCheckout, differs: true},
 		"secrets-in-data-dir":    {steps: storesNoSecrets, needs: hasWriteOnly, quick: true},
-		"two-saved-plans":        {steps: keepsPlansApart},
+		"two-saved-plans":        {steps: keepsPlansApart, differs: true},
 	})
 }
 
@@ -98,11 +102,16 @@ func runCases(t *testing.T, dir string, cases map[string]wrappedCase) {
 		t.Run(name, func(t *testing.T) {
 			c := cases[name]
 			if !c.quick {
-				long(t)
+				tier.Needs(t, tier.CI)
 			}
-			eachAbleCLI(t, c.needs, func(t *testing.T, w *Workspace) {
+			run := func(t *testing.T, w *Workspace) {
 				c.steps(openScenario(t, w, filepath.Join("testdata", dir, name+".tf")))
-			})
+			}
+			if c.differs {
+				eachCLI(t, run)
+			} else {
+				withAbleCLI(t, c.needs, run)
+			}
 		})
 	}
 }

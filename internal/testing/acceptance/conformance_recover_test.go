@@ -7,16 +7,17 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/conformance"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // TestConformanceOfRecover checks the conformance suite's rules of recovery against both outputs of the recover command,
 // with a real CLI and both real providers. CI checks the same rules in process, with the wrapper.
 func TestConformanceOfRecover(t *testing.T) {
-	exhaustive(t)
+	tier.Needs(t, tier.All)
 	for name, provider := range map[string]string{"native": "estate", "wrapped": "aws"} {
 		t.Run(name, func(t *testing.T) {
-			eachCLI(t, func(t *testing.T, w *Workspace) {
-				conformance.RunRecover(t, func(t *testing.T) conformance.Recoverer {
+			withCLI(t, func(t *testing.T, w *Workspace) {
+				conformance.RunRecoverOnce(t, func(t *testing.T) conformance.Recoverer {
 					t.Parallel()
 					return newCLIDriver(t, w.CLI, provider, roleTypes)
 				})

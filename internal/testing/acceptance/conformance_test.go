@@ -25,24 +25,26 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/conformance"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/sandbox"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // TestConformanceBehindProxy runs the conformance suite with a real CLI and the real providers, behind a proxy that serves
 // stale reads and a lagging tagging API. CI runs the same rules in process, in TestConformanceWithStaleReads.
 func TestConformanceBehindProxy(t *testing.T) {
-	exhaustive(t)
+	tier.Needs(t, tier.All)
 	for name, c := range map[string]struct {
 		provider string
 		types    typeNames
+		run      func(*testing.T, func(*testing.T) conformance.Driver)
 	}{
-		"native":  {"estate", roleTypes},
-		"wrapped": {"aws", roleTypes},
+		"native":  {"estate", roleTypes, conformance.RunOnce},
+		"wrapped": {"aws", roleTypes, conformance.RunOnce},
 		// VPCs and roles are listed by their own services, and topics by the tagging API.
-		"wrapped topics": {"aws", typeNames{conformance.Named: topicType}},
+		"wrapped topics": {"aws", typeNames{conformance.Named: topicType}, conformance.RunNamed},
 	} {
 		t.Run(name, func(t *testing.T) {
-			eachCLI(t, func(t *testing.T, w *Workspace) {
-				conformance.Run(t, func(t *testing.T) conformance.Driver {
+			withCLI(t, func(t *testing.T, w *Workspace) {
+				c.run(t, func(t *testing.T) conformance.Driver {
 					t.Parallel()
 					return newCLIDriver(t, w.CLI, c.provider, c.types)
 				})

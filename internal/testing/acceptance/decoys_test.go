@@ -12,6 +12,7 @@ import (
 	ssmtypes "github.com/aws/aws-sdk-go-v2/service/ssm/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // decoyName is a part of the name of each decoy, and of nothing else.
@@ -46,8 +47,8 @@ func plantDecoys(t *testing.T, w *Workspace) (bucket string) {
 
 // The names here have a random part, so that only a listing finds them, and that listing has the decoys too.
 func TestImportReadsOnlyWhatCouldBeOurs(t *testing.T) {
-	long(t)
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.CI)
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		startAWS(t, w, bare, AWSBlock(), `
 resource "random_id" "own" {
   for_each    = toset(["parameter", "secret", "object"])

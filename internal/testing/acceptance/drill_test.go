@@ -13,6 +13,7 @@ import (
 	ec2types "github.com/aws/aws-sdk-go-v2/service/ec2/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 const drilledConfiguration = `
@@ -146,8 +147,8 @@ func drillDamagedTags(t *testing.T, w *Workspace, prefix string) {
 
 func testDrill(t *testing.T, kind, providerArgument string) {
 	t.Helper()
-	long(t)
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.CI)
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		plantDecoys(t, w)
 		startAWS(t, w, kind, AWSBlock(providerArgument), drilledConfiguration)
 		w.Apply(t.Context()).Must(t)

@@ -12,6 +12,8 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/credentials"
 	tagging "github.com/aws/aws-sdk-go-v2/service/resourcegroupstaggingapi"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // globalRegion is where the tagging API has the resources of global services.
@@ -20,8 +22,8 @@ const globalRegion = "us-east-1"
 // TestEmulatorServesTypes guards the emulator's fixes. hashicorp/aws alone creates, reads, imports and destroys the resources in
 // testdata/emulator, and the tagging API has their tags.
 func TestEmulatorServesTypes(t *testing.T) {
-	exhaustive(t)
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.All)
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		// Most of the time goes into waits of hashicorp/aws, which can overlap.
 		w.Env = []string{"TF_CLI_ARGS_apply=-parallelism=50", "TF_CLI_ARGS_destroy=-parallelism=50"}

@@ -51,7 +51,7 @@ func mustGlob(t *testing.T, pattern ...string) []string {
 // TestExamples applies the published example of each type and its variants in testdata/resources, as one estate. It then
 // reads them with data sources, recovers a lost state, imports them, and destroys them.
 func TestExamples(t *testing.T) {
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		variables := makeWhatExamplesTake(t.Context(), t, w.AWS)
 		w.AWS.Regions = append(w.AWS.Regions, "us-west-2")
 		writeExamples(t, w, "examples", w.Account[8:], variables, func(name string) bool { return !slices.Contains(notEmulated, name) })

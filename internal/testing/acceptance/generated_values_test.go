@@ -30,7 +30,7 @@ func TestKeepValueAdvice(t *testing.T) {
 		}
 		return text
 	}
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		must(t, w.Write("main.tf", configuration(false)))
 		w.Init(ctx).Must(t)

@@ -11,17 +11,17 @@ package acceptance
 import (
 	"context"
 	"errors"
+	"flag"
 	"fmt"
-	"hash/crc32"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/clis"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/sandbox"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/standin"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // CLI is one command line that runs the provider.
@@ -53,6 +53,9 @@ var harness *Harness
 var errMissing = sandbox.ErrMissing
 
 func TestMain(m *testing.M) {
+	if flag.Parse(); !tier.Current().Includes(tier.Test) {
+		return
+	}
 	dir, err := os.MkdirTemp("", "estate-acceptance-")
 	if err != nil {
 		panic(err)
@@ -117,59 +120,6 @@ func setting(name, fallback string) string {
 		return v
 	}
 	return fallback
-}
-
-// eachCLI runs f in a workspace and an account of its own, beside other tests: once for each CLI that is here where
-// ESTATE_ALL is set, as make test-all does, else through one of them, which the test's name chooses. With ESTATE_ALL=3/12 the name
-// chooses the twelfth that a test is in, too. ESTATE_ALL=once includes the long tests, each through one CLI, and
-// ESTATE_ALL=safety those that are not exhaustive.
-func eachCLI(t *testing.T, f func(t *testing.T, w *Workspace)) {
-	t.Helper()
-	eachAbleCLI(t, nil, f)
-}
-
-// eachAbleCLI is eachCLI among the CLIs that have a feature. With nil, all have it.
-func eachAbleCLI(t *testing.T, able func(CLI) bool, f func(t *testing.T, w *Workspace)) {
-	t.Helper()
-	if harness == nil {
-		t.Skip("needs the CLI and the emulator that make test prepares")
-	}
-	number, part, parts := int(crc32.ChecksumIEEE([]byte(t.Name()))), 0, 0
-	if n, _ := fmt.Sscanf(os.Getenv("ESTATE_ALL"), "%d/%d", &part, &parts); n == 2 && number%parts != part%parts {
-		t.Skip("is in another part")
-	}
-	chosen := slices.DeleteFunc(slices.Clone(harness.CLIs), func(cli CLI) bool { return able != nil && !able(cli) })
-	if len(chosen) == 0 {
-		t.Skipf("needs a feature that is missing from %v", harness.CLIs)
-	}
-	t.Parallel()
-	if all := os.Getenv("ESTATE_ALL"); all == "" || all == "once" || all == "safety" {
-		n := number % len(chosen)
-		chosen = chosen[n : n+1]
-	}
-	for _, cli := range chosen {
-		t.Run(cli.Name, func(t *testing.T) {
-			t.Parallel()
-			f(t, openSandbox(t).NewWorkspace(cli, t.TempDir()))
-		})
-	}
-}
-
-// long skips a test that takes minutes where only the short ones were asked for.
-func long(t *testing.T) {
-	t.Helper()
-	if os.Getenv("ESTATE_ALL") == "" {
-		t.Skip("a long run: make test SAFETY=1")
-	}
-}
-
-// exhaustive is long for a test that CI leaves out. A test of ownership, denial or recovery may use it only if CI
-// checks the same rules in process.
-func exhaustive(t *testing.T) {
-	t.Helper()
-	if all := os.Getenv("ESTATE_ALL"); all == "" || all == "safety" {
-		t.Skip("an exhaustive run: make test-all")
-	}
 }
 
 // must fails the test on an error that is no claim.

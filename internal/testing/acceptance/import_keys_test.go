@@ -21,13 +21,14 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // This file checks that import takes no resource that has another key than the configured one, or is in another account.
 
 func TestImportLeavesTheBucketOfAnotherAccount(t *testing.T) {
-	long(t)
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.CI)
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		other, name := harness.Emulator.NewAccount(), bucketName("theirs")
 		t.Cleanup(other.Close)
 		_, err := other.Clients.S3.CreateBucket(t.Context(), &s3.CreateBucketInput{
@@ -44,7 +45,7 @@ func TestImportLeavesTheBucketOfAnotherAccount(t *testing.T) {
 // TestOtherKeyOfTaggableTypes has the types of testdata/types that the emulator can create. Types that one API lists together, such
 // as the engines of a database, get separate accounts, so that each resource is the only one that a read can return.
 func TestOtherKeyOfTaggableTypes(t *testing.T) {
-	exhaustive(t)
+	tier.Needs(t, tier.All)
 	dir := filepath.Join("testdata", "types")
 	var batches [][]string
 	seen := map[string][]string{}
@@ -66,7 +67,7 @@ func TestOtherKeyOfTaggableTypes(t *testing.T) {
 	}
 	for n, types := range batches {
 		t.Run(fmt.Sprint("account ", n), func(t *testing.T) {
-			eachCLI(t, func(t *testing.T, w *Workspace) {
+			withCLI(t, func(t *testing.T, w *Workspace) {
 				s, p := &survey{t: t, rows: readBlocks(t, dir, strings.Join(types, ","))}, &place{w, bare}
 				w.Env = []string{"TF_CLI_ARGS_plan=-parallelism=20", "TF_CLI_ARGS_apply=-parallelism=50"}
 				startAWS(t, w, bare, AWSBlock("max_retries = 2"), "")
@@ -79,11 +80,11 @@ func TestOtherKeyOfTaggableTypes(t *testing.T) {
 
 // TestOtherKeyOfOtherTypes has the other configurations of testdata, which include the untaggable types.
 func TestOtherKeyOfOtherTypes(t *testing.T) {
-	exhaustive(t)
+	tier.Needs(t, tier.All)
 	const alias = `resource "aws_iam_account_alias" "this" { account_alias = "payroll" }`
 	for name, pattern := range map[string]string{"services": "emulator/*.tf", "derived": "derived/*.tf", "untagged": "untagged.tf"} {
 		t.Run(name, func(t *testing.T) {
-			eachCLI(t, func(t *testing.T, w *Workspace) {
+			withCLI(t, func(t *testing.T, w *Workspace) {
 				main, region := alias+"\n", Region
 				for _, file := range mustGlob(t, "testdata", pattern) {
 					text, err := os.ReadFile(file)

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 const importsFile = "imports.tf"
@@ -57,8 +59,8 @@ func newStage(t *testing.T, w *Workspace, stage string) *Workspace {
 }
 
 func TestImportBesideAnotherDeployment(t *testing.T) {
-	long(t)
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.CI)
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		plantDecoys(t, w)
 		ctx, staging, prod := t.Context(), newStage(t, w, "staging"), newStage(t, w, "prod")
 		staging.Apply(ctx).Must(t)
@@ -130,7 +132,7 @@ func mustRehearseImport(t *testing.T, w *Workspace) {
 
 // TestImportManual runs every command of the guide "Import".
 func TestImportManual(t *testing.T) {
-	long(t)
+	tier.Needs(t, tier.CI)
 	eachCLI(t, func(t *testing.T, w *Workspace) {
 		plantDecoys(t, w)
 		startAWS(t, w, bare, AWSBlock(), `

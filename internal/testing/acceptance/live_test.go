@@ -12,14 +12,15 @@ import (
 	"time"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/sandbox"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // TestAccWrapped uses the emulator, unless ESTATE_TESTACC=1 selects the real account that ESTATE_TESTACC_ACCOUNT names.
 func TestAccWrapped(t *testing.T) {
 	name := "testacc-" + time.Now().UTC().Format("20060102-150405")
 	if os.Getenv("ESTATE_TESTACC") == "" {
-		long(t)
-		eachCLI(t, func(t *testing.T, w *Workspace) { testLiveTypes(t, newMachine(t, w), bucketName(name), 1) })
+		tier.Needs(t, tier.CI)
+		withCLI(t, func(t *testing.T, w *Workspace) { testLiveTypes(t, newMachine(t, w), bucketName(name), 1) })
 		return
 	}
 	if harness == nil {

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 var shellBlock = regexp.MustCompile("(?s)```shell\n(.*?)\n```")
@@ -61,8 +62,8 @@ func (g guideCommands) run(t *testing.T, w *Workspace, heading string) (plan Res
 
 // TestManual runs every command of the guides "Getting started" and "Recovery" on the example configuration.
 func TestManual(t *testing.T) {
-	long(t)
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.CI)
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		ctx, w := t.Context(), newMachine(t, w)
 		w.Env = append(w.Env, "TF_CLI_ARGS_apply=-auto-approve", "TF_CLI_ARGS_plan=-no-color")
 		guides := readGuideCommands(t, w.Root, "getting-started", "recovery")
@@ -108,8 +109,8 @@ func TestManual(t *testing.T) {
 
 // TestFirstAccountManual runs the commands of the guide "First run in an AWS account", apart from make testacc.
 func TestFirstAccountManual(t *testing.T) {
-	exhaustive(t)
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.All)
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		ctx, w := t.Context(), newMachine(t, w)
 		w.Env = append(w.Env, "TF_CLI_ARGS_apply=-auto-approve", "TF_CLI_ARGS_plan=-no-color")
 		guide := readGuideCommands(t, w.Root, "first-account")

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // mixedEstate has 172 resources.
@@ -46,8 +48,8 @@ func callsSince(t *testing.T, w *Workspace, mark int) (byOperation map[string]in
 }
 
 func TestNativeCallCounts(t *testing.T) {
-	exhaustive(t)
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.All)
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		start(t, w, "calls", mixedEstate(bucketName("native")))
 		w.Apply(t.Context()).Must(t)
 		// The usual number is about 650. The limit allows for a run in which no two requests share a call.

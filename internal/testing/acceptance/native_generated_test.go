@@ -32,7 +32,7 @@ resource "estate_iam_role_policy" "a" {
 
 // TestNativeGeneratedPolicyNames adds an inline policy while the state is intact, and changes it while the state is lost.
 func TestNativeGeneratedPolicyNames(t *testing.T) {
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		third := func(action string) string {
 			return fmt.Sprintf(`-var=actions=["s3:GetObject","s3:PutObject",%q]`, action)

@@ -11,7 +11,7 @@ func TestNativePolicyTextStaysInTheState(t *testing.T) {
 	const trust = `  { "Statement": { "Effect": "Allow", "Action": "sts:AssumeRole", "Principal": { "Service": "ec2.amazonaws.com" } },
     "Version": "2012-10-17" }
 `
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		start(t, w, "policy", `resource "estate_iam_role" "a" {
   tofu_address       = "estate_iam_role.a"
   assume_role_policy = <<EOF

@@ -62,7 +62,7 @@ func outputs(t *testing.T, w *Workspace) map[string]json.RawMessage {
 
 // TestFunctions evaluates the examples of all functions, each a module.
 func TestFunctions(t *testing.T) {
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		files := mustGlob(t, examplesDir, "functions", "*", "function.tf")
 		root := ""
 		for _, file := range files {
@@ -111,7 +111,7 @@ var surveys = map[string]struct {
 func TestSurveys(t *testing.T) {
 	for name, s := range surveys {
 		t.Run(name, func(t *testing.T) {
-			eachCLI(t, func(t *testing.T, w *Workspace) {
+			withCLI(t, func(t *testing.T, w *Workspace) {
 				for _, o := range s.objects {
 					o.stock(t, w.AWS)
 				}

@@ -49,7 +49,7 @@ func mustEnd(t *testing.T, name string, family []*process.Process) {
 	if len(family) < 3 {
 		t.Errorf("%s: the command had the processes %v below it: a wrapper, a provider and a guard are missing", name, family)
 	}
-	for deadline := time.Now().Add(20 * time.Second); ; time.Sleep(100 * time.Millisecond) {
+	for deadline := time.Now().Add(commandLimit); ; time.Sleep(100 * time.Millisecond) {
 		family = slices.DeleteFunc(family, func(p *process.Process) bool {
 			status, err := p.Status()
 			return err != nil || slices.Contains(status, process.Zombie)

@@ -14,7 +14,7 @@ import (
 // TestQueryNativeTypes lists an estate of all native types from an empty directory, and plans the generated imports.
 func TestQueryNativeTypes(t *testing.T) {
 	hasQuery := func(c CLI) bool { return c.Name == clis.Terraform && c.AtLeast("1.14") }
-	eachAbleCLI(t, hasQuery, func(t *testing.T, w *Workspace) {
+	withAbleCLI(t, hasQuery, func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		variables := makeWhatExamplesTake(ctx, t, w.AWS)
 		writeExamples(t, w, "listed", w.Account[8:], variables, func(name string) bool {

@@ -16,6 +16,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/s3"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // s3Backend is a workspace whose state is in S3, with the means to damage it.
@@ -165,7 +166,7 @@ func (b *s3Backend) recoverFromEachDamage() {
 var lockings = map[string]string{"DynamoDB": withTable, "lock file": withLockFile + inWorkspace}
 
 func TestStepsOverADamagedS3Backend(t *testing.T) {
-	long(t)
+	tier.Needs(t, tier.CI)
 	for name, settings := range lockings {
 		t.Run(name, func(t *testing.T) {
 			eachCLI(t, func(t *testing.T, w *Workspace) { newS3Backend(t, w, settings, "").recoverFromEachDamage() })
@@ -192,10 +193,10 @@ variable "passphrase" {
   default = "the passphrase that was lost"`
 
 func TestStepsAfterALostKey(t *testing.T) {
-	long(t)
+	tier.Needs(t, tier.CI)
 	for name, settings := range lockings {
 		t.Run(name, func(t *testing.T) {
-			eachAbleCLI(t, func(cli CLI) bool { return cli.Command() == "tofu" }, func(t *testing.T, w *Workspace) {
+			withAbleCLI(t, func(cli CLI) bool { return cli.Command() == "tofu" }, func(t *testing.T, w *Workspace) {
 				b := newS3Backend(t, w, settings, encryptedWithVariable)
 				if b.table { // the key is not lost, but the CLI does not get as far as using it
 					b.putItem("-md5", "Digest", strings.Repeat("0", 32))
@@ -215,7 +216,7 @@ func TestStepsAfterALostKey(t *testing.T) {
 
 // Only the backend's own settings lead to the bucket, and it locks in both places.
 func TestStepsUseTheBackendsSettings(t *testing.T) {
-	exhaustive(t)
+	tier.Needs(t, tier.All)
 	eachCLI(t, func(t *testing.T, w *Workspace) {
 		must(t, w.Write("credentials", "[states]\naws_access_key_id = AKIAIOSFODNN7EXAMPLE\naws_secret_access_key = states\n"))
 		b := newS3Backend(t, w, withTable+withLockFile+inWorkspace+fmt.Sprintf(`

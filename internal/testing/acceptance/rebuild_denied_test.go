@@ -10,6 +10,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/sandbox"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 const deniedEstate = `
@@ -39,7 +40,7 @@ resource "aws_secretsmanager_secret_version" "app" {
 
 // hashicorp/aws reports the denied bucket as absent. A refresh of the secret's version does not read the secret.
 func TestRebuildLosesOnlyWhatIsDenied(t *testing.T) {
-	eachWrapped(t, deniedEstate, func(t *testing.T, w *Workspace) {
+	withWrapped(t, deniedEstate, func(t *testing.T, w *Workspace) {
 		w.Apply(t.Context()).Must(t)
 		lost := ids(t, w)
 		denial := w.Proxy.On(faultproxy.Action("s3:HeadBucket"), faultproxy.Deny())
@@ -63,7 +64,7 @@ func TestRebuildLosesOnlyWhatIsDenied(t *testing.T) {
 }
 
 func TestAssociationWithAnotherAccountsZone(t *testing.T) {
-	long(t)
+	tier.Needs(t, tier.CI)
 	const ours = `
 resource "aws_vpc" "main" {
   cidr_block = "10.0.0.0/16"
@@ -86,7 +87,7 @@ resource "aws_route53_zone" "shared" {
   }
 }
 `
-	eachWrapped(t, ours+theirs, func(t *testing.T, w *Workspace) {
+	withWrapped(t, ours+theirs, func(t *testing.T, w *Workspace) {
 		w.Apply(t.Context()).Must(t)
 		zone := ids(t, w)["aws_route53_zone.shared"]
 		must(t, w.Write("main.tf", strings.Replace(ours, "aws_route53_zone.shared.id", `"`+zone+`"`, 1)))
@@ -134,8 +135,8 @@ resource "aws_cloudfront_distribution" "site" {
 
 // The denials are those of AWS's example of a policy that restricts regions, which exempts the global services.
 func TestRecoveryUnderAPolicyThatRestrictsRegions(t *testing.T) {
-	long(t)
-	eachWrapped(t, globalEstate, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.CI)
+	withWrapped(t, globalEstate, func(t *testing.T, w *Workspace) {
 		w.Apply(t.Context()).Must(t)
 		lost := ids(t, w)
 		w.Proxy.On(faultproxy.And(

@@ -7,6 +7,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // mustFitATerminal checks the width of all lines but commands, and that the counts come first.
@@ -70,7 +71,7 @@ resource "aws_iam_group" "independent" {
 }
 `
 	const other = `{"version": 4, "terraform_version": "1.0.0", "serial": 1, "lineage": "x", "outputs": {}, "resources": []}`
-	eachWrapped(t, unused, func(t *testing.T, w *Workspace) {
+	withWrapped(t, unused, func(t *testing.T, w *Workspace) {
 		must(t, w.Write("other.json", other))
 		must(t, w.Write("zones/main.tf", module))
 		must(t, w.Write("main.tf", unused+denied))
@@ -150,7 +151,7 @@ resource "aws_route53_zone" "main" {
   delegation_set_id = aws_route53_delegation_set.main.id
 }
 `
-	eachWrapped(t, main, func(t *testing.T, w *Workspace) {
+	withWrapped(t, main, func(t *testing.T, w *Workspace) {
 		w.Apply(t.Context()).Must(t)
 		outline, lost := pullOutline(t, w), w.MustState(t)
 		must(t, w.ForgetState())
@@ -172,7 +173,7 @@ resource "aws_route53_zone" "main" {
 
 // The report must agree with the real plan, and its command must repair that.
 func TestRebuildReportsTheNextPlan(t *testing.T) {
-	long(t)
+	tier.Needs(t, tier.CI)
 	const main = robotKey + `
 resource "random_id" "suffix" {
   byte_length = 4
@@ -183,7 +184,7 @@ resource "aws_secretsmanager_secret" "hashed" {
   description = md5(random_id.suffix.hex)
 }
 `
-	eachWrapped(t, main, func(t *testing.T, w *Workspace) {
+	withWrapped(t, main, func(t *testing.T, w *Workspace) {
 		w.Apply(t.Context()).Must(t)
 		drill := runInShell(t, w, "terraform-provider-estate drill").MustFail(t, "If that update does no harm", "2 partial")
 		mustFitATerminal(t, drill.Stdout, "Drill failed")

@@ -9,12 +9,14 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/service/s3"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // The state has three regions, a workspace, variables from the environment and a moved data directory. It is managed by
 // hashicorp/aws alone, with tags from mark.
 func TestRebuildS3BackendInThreeRegions(t *testing.T) {
-	long(t)
+	tier.Needs(t, tier.CI)
 	eachCLI(t, func(t *testing.T, w *Workspace) {
 		ctx, s := t.Context(), &scenario{Workspace: w, t: t}
 		s.createBucket("state")
@@ -64,12 +66,12 @@ resource "aws_sns_topic" "de" {
 }
 
 func TestRebuildTerragrunt(t *testing.T) {
-	long(t)
+	tier.Needs(t, tier.CI)
 	path, err := exec.LookPath("terragrunt")
 	if err != nil {
 		t.Skip("needs terragrunt on the PATH")
 	}
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		w.TakeAWS(wrapped)
 		w.Env = append(w.Env, "TG_TF_PATH="+w.CLI.Path, "TG_TF_FORWARD_STDOUT=true", "TG_NON_INTERACTIVE=true", "TOFU_ESTATE=shop")
@@ -102,8 +104,8 @@ inputs = { cidr = "10.0.0.0/16" }
 }
 
 func TestRebuildEncryptedStateWithProviderInstances(t *testing.T) {
-	long(t)
-	eachAbleCLI(t, func(cli CLI) bool { return cli.Command() == "tofu" }, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.CI)
+	withAbleCLI(t, func(cli CLI) bool { return cli.Command() == "tofu" }, func(t *testing.T, w *Workspace) {
 		provider := AWSBlock(`estate = "shop"`, `alias = "in"`, `for_each = toset(["eu-west-1", "us-west-2"])`, `region = each.key`,
 			`default_tags { tags = { Build = random_id.build.hex } }`)
 		startAWS(t, w, wrapped, provider, `

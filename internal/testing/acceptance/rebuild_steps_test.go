@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // awsCLIDir returns the directory of the AWS CLI that make has installed beside the emulator, or else of the one on the PATH.
@@ -129,8 +131,8 @@ func TestStepsOverADamagedLocalState(t *testing.T) {
 
 // Both workspaces use one estate and the same addresses.
 func TestStepsOverAnotherEnvironmentsState(t *testing.T) {
-	exhaustive(t)
-	eachWrapped(t, `resource "aws_eip" "main" {}`, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.All)
+	withWrapped(t, `resource "aws_eip" "main" {}`, func(t *testing.T, w *Workspace) {
 		w.Apply(t.Context()).Must(t)
 		lost, staging := ids(t, w), *w
 		staging.Env = append(slices.Clone(w.Env), "TF_WORKSPACE=staging", "TOFU_ON_EXISTING=create")
@@ -143,7 +145,7 @@ func TestStepsOverAnotherEnvironmentsState(t *testing.T) {
 
 // The state was in another directory, so the first recovery finds nothing.
 func TestStepsCarryTheVariablesAndTheDirectory(t *testing.T) {
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		main := "variable \"range\" {}\nvariable \"note\" {}\n" + strings.Replace(stepsNetwork, `"10.0.0.0/16"`, "var.range", 1)
 		start(t, w, "shop", main)
 		w.Apply(t.Context(), "-var=range=10.0.0.0/16", "-var=note=a").Must(t)
@@ -166,8 +168,8 @@ func TestStepsCarryTheVariablesAndTheDirectory(t *testing.T) {
 }
 
 func TestStepsAfterARenamedBlock(t *testing.T) {
-	long(t)
-	eachWrapped(t, `resource "aws_eip" "before" {}`, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.CI)
+	withWrapped(t, `resource "aws_eip" "before" {}`, func(t *testing.T, w *Workspace) {
 		w.Apply(t.Context()).Must(t)
 		id := ids(t, w)["aws_eip.before"]
 		must(t, w.ForgetState())

@@ -17,6 +17,7 @@ import (
 	"github.com/shirou/gopsutil/v4/process"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 func setEC2Tags(t *testing.T, w *Workspace, id string, pairs ...string) {
@@ -42,7 +43,7 @@ func TestRebuildRandomValues(t *testing.T) {
 }
 
 func TestRebuildNativeTypes(t *testing.T) {
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		lost := applyRebuildCase(t, w, "native", ProviderBlock("shop"))
 		must(t, w.ForgetState())
 		rebuildAndPush(t, w, 0)
@@ -55,7 +56,7 @@ func TestRebuildNativeTypes(t *testing.T) {
 }
 
 func TestRebuildChangedNativeResources(t *testing.T) {
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		ctx, role := t.Context(), aws.String("shop-app")
 		start(t, w, "shop", strings.NewReplacer("TYPE", "estate", "ADDRESS", "tofu_address").Replace(networkAndRole))
 		w.Apply(ctx).Must(t)
@@ -84,8 +85,8 @@ func TestRebuildChangedNativeResources(t *testing.T) {
 }
 
 func TestRebuildListsWhatIsLost(t *testing.T) {
-	long(t)
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.CI)
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		applyRebuildCase(t, w, "lost", AWSBlock(`estate = "shop"`))
 		lost := w.MustState(t)
 		setEC2Tags(t, w, lost["aws_vpc.main[1]"].ID(), "Build", "0badc0de")
@@ -116,7 +117,7 @@ func TestRebuildListsWhatIsLost(t *testing.T) {
 }
 
 func TestRebuildLeavesNoInstanceOfAPlaceholder(t *testing.T) {
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		start(t, w, "shop", `
 resource "random_pet" "lost" {}
 
@@ -144,8 +145,8 @@ resource "aws_subnet" "main" {
 `
 
 func TestRebuildHalfLostState(t *testing.T) {
-	long(t)
-	eachWrapped(t, rebuiltNetwork, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.CI)
+	withWrapped(t, rebuiltNetwork, func(t *testing.T, w *Workspace) {
 		w.Apply(t.Context()).Must(t)
 		lost := ids(t, w)
 		w.StateRm(t.Context(), "aws_subnet.main[1]").Must(t)
@@ -163,8 +164,8 @@ func TestRebuildHalfLostState(t *testing.T) {
 }
 
 func TestRebuildFromOutdatedState(t *testing.T) {
-	long(t)
-	eachWrapped(t, rebuiltNetwork, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.CI)
+	withWrapped(t, rebuiltNetwork, func(t *testing.T, w *Workspace) {
 		w.Apply(t.Context()).Must(t)
 		backup, err := w.StateText()
 		must(t, err)
@@ -176,9 +177,9 @@ func TestRebuildFromOutdatedState(t *testing.T) {
 }
 
 func TestRebuildChecksOwnership(t *testing.T) {
-	long(t)
+	tier.Needs(t, tier.CI)
 	main := rebuiltNetwork + `resource "aws_iam_group" "main" { name = "main" }`
-	eachWrapped(t, main, func(t *testing.T, w *Workspace) {
+	withWrapped(t, main, func(t *testing.T, w *Workspace) {
 		w.Apply(t.Context()).Must(t)
 		lost := ids(t, w)
 		w.Run(t.Context(), "workspace", "new", "other").Must(t)
@@ -195,13 +196,13 @@ func TestRebuildChecksOwnership(t *testing.T) {
 }
 
 func TestRebuildOrphans(t *testing.T) {
-	long(t)
+	tier.Needs(t, tier.CI)
 	main := rebuiltNetwork + `
 resource "aws_ebs_volume" "data" {
   availability_zone = "eu-west-1a"
   size              = 1
 }`
-	eachWrapped(t, main, func(t *testing.T, w *Workspace) {
+	withWrapped(t, main, func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		w.Apply(ctx).Must(t)
 		volume := w.MustState(t)["aws_ebs_volume.data"]
@@ -230,8 +231,8 @@ resource "aws_ebs_volume" "data" {
 }
 
 func TestRebuildFailedOrInterrupted(t *testing.T) {
-	long(t)
-	eachWrapped(t, rebuiltNetwork+`resource "aws_eip" "only_listed" {}`, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.CI)
+	withWrapped(t, rebuiltNetwork+`resource "aws_eip" "only_listed" {}`, func(t *testing.T, w *Workspace) {
 		w.Apply(t.Context()).Must(t)
 		must(t, w.ForgetState())
 		mustStop := func(phrase string) {

@@ -19,7 +19,7 @@ func recoveryExample(names ...string) string {
 
 // TestRecoveryOfUnmarked imports objects that nobody has marked, over an inventory.
 func TestRecoveryOfUnmarked(t *testing.T) {
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		ctx, want := t.Context(), map[string]string{}
 		for _, name := range []string{"nat-a", "nat-b", "nat-c", "not-mine"} {
 			must(t, w.AWS.makeEIP(ctx, map[string]string{"Name": name}))
@@ -47,7 +47,7 @@ func TestRecoveryOfUnmarked(t *testing.T) {
 
 // TestRecoveryByHandOver gives a part of an estate to another: the first state forgets it, and the second one adopts it.
 func TestRecoveryByHandOver(t *testing.T) {
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		must(t, w.CopyEstate(recoveryExample("hand-over")))
 		network, shop := w.NewWorkspace(w.CLI, filepath.Join(w.Dir, "network")), w.NewWorkspace(w.CLI, filepath.Join(w.Dir, "shop"))
@@ -82,7 +82,7 @@ func TestRecoveryByHandOver(t *testing.T) {
 
 // TestRecoveryByRelease lets go of an object by a removed block, which leaves its marker, and by a destroy, which takes it off.
 func TestRecoveryByRelease(t *testing.T) {
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		must(t, w.CopyEstate(recoveryExample("release")))
 		w.Init(ctx).Must(t)

@@ -39,7 +39,7 @@ provider "estate" {
 // TestRedaction makes and changes objects with everything logged, has AWS quote the request in an error, and looks for the secrets in
 // all that is left: output, log and state. How texts are cleared is tested in internal/aws/awsclient.
 func TestRedaction(t *testing.T) {
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		w.Env = append(w.Env, "TF_LOG=TRACE", "TF_LOG_PATH="+filepath.Join(w.Dir, "everything.log"),
 			"TF_VAR_proxy="+strings.TrimPrefix(w.Proxy.URL(), "http://"), "AWS_ENDPOINT_URL=http://aws.test")

@@ -2,7 +2,6 @@ package acceptance
 
 import (
 	"fmt"
-	"sync"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/sandbox"
@@ -29,10 +28,6 @@ type Sandbox struct {
 	pool        *standin.Pool
 	usesRealAWS bool
 	costs       costs
-
-	mu sync.Mutex
-	// userCaches are the cache directories that commands have had.
-	userCaches map[string]bool
 }
 
 // NewSandbox opens an account that nothing else in this process uses.
@@ -51,7 +46,7 @@ func (h *Harness) NewSandbox() (*Sandbox, error) {
 	}
 	return &Sandbox{
 		Harness: h, Account: account.ID, Proxy: proxy, AWS: &AWS{Clients: account.Clients, Regions: []string{Region}},
-		account: account, settings: sandbox.Environment(proxy.URL()), pool: pool, userCaches: map[string]bool{},
+		account: account, settings: sandbox.Environment(proxy.URL()), pool: pool,
 	}, nil
 }
 

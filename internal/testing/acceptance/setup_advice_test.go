@@ -7,11 +7,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // One directory serves two deployments. Only the command that the user types selects one, so the advice has to repeat that.
 func TestSetupWithTwoBackends(t *testing.T) {
-	long(t)
+	tier.Needs(t, tier.CI)
 	const resources = `
 terraform {
   backend "local" {}
@@ -21,7 +23,7 @@ variable "extra" { default = 0 }
 
 resource "aws_eip" "extra" { count = var.extra }
 ` + setupVPC
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		ctx, w := t.Context(), newMachine(t, w)
 		must(t, w.Write("main.tf", AWSBlock()+resources))
 		deployment := func(name string) *Workspace {
@@ -51,7 +53,7 @@ resource "aws_eip" "extra" { count = var.extra }
 
 // The unit has its own resources, and Terragrunt generates its provider block.
 func TestSetupInAUnitWithFiles(t *testing.T) {
-	long(t)
+	tier.Needs(t, tier.CI)
 	if _, err := exec.LookPath("terragrunt"); err != nil {
 		t.Skip("needs terragrunt on the PATH")
 	}
@@ -63,7 +65,7 @@ generate "provider" {
 %sEOT
 }
 `
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		w = newMachine(t, w)
 		w.Env = append(w.Env, "TG_TF_PATH="+w.CLI.Path, "TG_NON_INTERACTIVE=true")
 		must(t, w.Write("main.tf", setupVPC))
@@ -83,7 +85,7 @@ generate "provider" {
 
 // Setup tags what a module with its own provider block has now. Its one piece of advice covers what the module adds later.
 func TestSetupWithAProviderInAChildModule(t *testing.T) {
-	long(t)
+	tier.Needs(t, tier.CI)
 	const resources = `
 resource "aws_vpc" "this" {
   count      = %d
@@ -91,7 +93,7 @@ resource "aws_vpc" "this" {
   cidr_block = "10.1.0.0/16"
 }
 `
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		ctx, w := t.Context(), newMachine(t, w)
 		must(t, w.Write("main.tf", AWSBlock()+setupVPC+`module "child" { source = "./child" }`))
 		must(t, w.Write("child/main.tf", AWSBlock(`alias = "own"`)+fmt.Sprintf(resources, 1)))

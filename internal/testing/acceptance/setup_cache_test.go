@@ -11,16 +11,18 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // TestStoredProviderSurvivesAnotherProject lets the init of an unwrapped project fail while it unpacks hashicorp/aws
 // into a shared plugin cache. Then it damages the stored programs itself, and follows the errors.
 func TestStoredProviderSurvivesAnotherProject(t *testing.T) {
-	long(t)
+	tier.Needs(t, tier.CI)
 	eachCLI(t, func(t *testing.T, w *Workspace) {
 		ctx, w := t.Context(), newMachine(t, w)
 		plugins, stored := t.TempDir(), t.TempDir()
-		w.Env = append(w.Env, "TF_CLI_CONFIG_FILE="+packedMirror(t, w.RealAWS), "TF_PLUGIN_CACHE_DIR="+plugins,
+		w.Env = append(w.Env, "TF_CLI_CONFIG_FILE="+packedMirror(t, w.awsProgram()), "TF_PLUGIN_CACHE_DIR="+plugins,
 			"TOFU_ESTATE_CACHE_DIR="+stored)
 		must(t, w.Write("main.tf", AWSBlock()+setupVPC))
 		must(t, w.Write("plain/main.tf", setupVPC))

@@ -4,11 +4,13 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 func TestSetupTagsOnly(t *testing.T) {
-	long(t)
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.CI)
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		ctx, w := t.Context(), newMachine(t, w)
 		must(t, w.Write("main.tf", "provider \"aws\" {\n}\n"+setupVPC))
 		w.Init(ctx).Must(t)

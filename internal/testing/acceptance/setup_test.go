@@ -13,14 +13,16 @@ import (
 	"github.com/shirou/gopsutil/v4/process"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 const setupVPC = `resource "aws_vpc" "main" { cidr_block = "10.0.0.0/16" }` + "\n"
 
 // TestSetupLifecycle runs with nothing on the PATH. ESTATE_PROVIDER can name the program from a release archive.
 func TestSetupLifecycle(t *testing.T) {
-	long(t)
+	tier.Needs(t, tier.CI)
 	eachCLI(t, func(t *testing.T, w *Workspace) {
+		w.useRealAWS()
 		ctx, w := t.Context(), newMachine(t, w)
 		w.Env = append(w.Env, "PATH="+t.TempDir())
 		must(t, w.CopyEstate(filepath.Join(w.Root, "examples", "estates", "aws")))
@@ -83,7 +85,7 @@ func mustHaveIDs(t *testing.T, w *Workspace, want map[string]string) {
 
 // TestSetupSecondClone plans on one machine and applies on another, which has a different build and a plugin cache.
 func TestSetupSecondClone(t *testing.T) {
-	exhaustive(t)
+	tier.Needs(t, tier.All)
 	eachCLI(t, func(t *testing.T, w *Workspace) {
 		ctx, first, second := t.Context(), newMachine(t, w), newMachine(t, w)
 		backend := fmt.Sprintf("terraform {\n  backend \"local\" { path = %q }\n}\n", filepath.Join(t.TempDir(), "state"))
@@ -121,12 +123,13 @@ func TestSetupSecondClone(t *testing.T) {
 }
 
 func TestSetupUpgradeFrom5To6(t *testing.T) {
-	exhaustive(t)
+	tier.Needs(t, tier.All)
 	five := os.Getenv("ESTATE_AWS5")
 	if five == "" || harness != nil && five == harness.RealAWS {
 		t.Skip("needs hashicorp/aws 5 in ESTATE_AWS5, and 6 in ESTATE_AWS")
 	}
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
+		w.useRealAWS()
 		ctx, w := t.Context(), newMachine(t, w, five)
 		must(t, w.Write("main.tf", AWSBlock()+setupVPC))
 		must(t, w.Write("versions.tf", requireAWS("~> 5.0")))
@@ -168,7 +171,7 @@ generate "provider" {
 `
 
 func TestSetupTerragrunt(t *testing.T) {
-	long(t)
+	tier.Needs(t, tier.CI)
 	if _, err := exec.LookPath("terragrunt"); err != nil {
 		t.Skip("needs terragrunt on the PATH")
 	}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 const labelVariable = "variable \"label\" { default = \"one\" }\n"
@@ -92,7 +93,7 @@ func followGuide(t *testing.T, w *Workspace, heading string, setArgument func(st
 // testSplitAndMerge moves a module to a new state and back. prefix is the local name of the provider.
 func testSplitAndMerge(t *testing.T, prefix string) {
 	t.Helper()
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		const call = "module \"vpc\" {\n  source = \"../vpc\"\n  label  = var.label\n}\n"
 		module, provider := labelVariable+labeledVPC(prefix, "module.vpc.", "main"), ProviderBlock
 		if prefix == "aws" {
@@ -145,7 +146,7 @@ func testSplitAndMerge(t *testing.T, prefix string) {
 }
 
 func TestSplitAndMergeWrapped(t *testing.T) {
-	long(t)
+	tier.Needs(t, tier.CI)
 	testSplitAndMerge(t, "aws")
 }
 
@@ -153,8 +154,8 @@ func TestSplitAndMergeNative(t *testing.T) { testSplitAndMerge(t, "estate") }
 
 // TestSetupAfterASplit follows the advice of setup, and then that of the drill for a binding that the state lacks.
 func TestSetupAfterASplit(t *testing.T) {
-	long(t)
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.CI)
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		ctx, whole := t.Context(), newMachine(t, w)
 		part := w.NewWorkspace(w.CLI, t.TempDir())
 		part.Env = whole.Env
@@ -192,7 +193,7 @@ resource "aws_iam_role_policy" "p" {
   policy = jsonencode({ Version = "2012-10-17", Statement = [{ Effect = "Allow", Action = "s3:GetObject", Resource = "*" }] })
 }
 `
-	eachWrapped(t, policy, func(t *testing.T, w *Workspace) {
+	withWrapped(t, policy, func(t *testing.T, w *Workspace) {
 		ctx, program := t.Context(), withProgram(w, w.program(own))
 		must(t, w.AWS.MakeRole(ctx, "shared", map[string]string{TagEstate: "bank", TagAddress: "aws_iam_role.shared"}))
 		w.Apply(ctx).Must(t)

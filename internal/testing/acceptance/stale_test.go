@@ -24,14 +24,14 @@ func TestReplaceBehindStaleReads(t *testing.T) {
 		w.Plan(t.Context()).MustBeEmpty(t)
 	}
 	t.Run("native", func(t *testing.T) {
-		eachCLI(t, func(t *testing.T, w *Workspace) {
+		withCLI(t, func(t *testing.T, w *Workspace) {
 			start(t, w, "stale", "resource \"estate_vpc\" \"a\" {\ntofu_address = \"estate_vpc.a\"\ncidr_block = \"10.0.0.0/16\"\n"+createFirst+"\n}")
 			replace(t, w, "estate_vpc.a")
 			mustAgree(t, w, "stale")
 		})
 	})
 	t.Run("wrapped", func(t *testing.T) {
-		eachWrapped(t, "resource \"aws_cloudwatch_event_rule\" \"a\" {\nname = \"a\"\nschedule_expression = \"rate(1 day)\"\n"+createFirst+"\n}",
+		withWrapped(t, "resource \"aws_cloudwatch_event_rule\" \"a\" {\nname = \"a\"\nschedule_expression = \"rate(1 day)\"\n"+createFirst+"\n}",
 			func(t *testing.T, w *Workspace) { replace(t, w, "aws_cloudwatch_event_rule.a") })
 	})
 }

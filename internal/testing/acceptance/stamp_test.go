@@ -19,7 +19,7 @@ var saysAddress = regexp.MustCompile(`(?m)^ +tofu_(address|key|module) *= .*\n`)
 // TestStampedEstate applies the example estate as it is published, takes all that says an address out of the configuration and has it
 // stamped: the plan against the state of before is empty, and there is nothing more to stamp.
 func TestStampedEstate(t *testing.T) {
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		must(t, w.CopyEstate(filepath.Join(examplesDir, "estates", "web")))
 		w.Env = append(w.Env, "TF_VAR_name=stamp-"+w.Account) // names of buckets are those of all accounts
 		w.Init(t.Context()).Must(t)
@@ -57,7 +57,7 @@ func TestStampedEstate(t *testing.T) {
 }
 
 func TestAdviceForARenamedBlockKeepsTheResource(t *testing.T) {
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		const block = `resource "estate_vpc" "NAME" {
   tofu_address = "estate_vpc.old"
   cidr_block   = "10.0.0.0/16"
@@ -84,7 +84,7 @@ func TestAdviceForARenamedBlockKeepsTheResource(t *testing.T) {
 }
 
 func TestAdviceAfterASecondRenameContinuesTheMoves(t *testing.T) {
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		block := func(name string) string {
 			return `resource "estate_vpc" "` + name + `" {
   count        = 1
@@ -113,7 +113,7 @@ func TestAdviceAfterASecondRenameContinuesTheMoves(t *testing.T) {
 }
 
 func TestAdviceForARenamedNamedResource(t *testing.T) {
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		const block = `resource "estate_cloudwatch_log_group" "NAME" {
   tofu_address = "estate_cloudwatch_log_group.NAME"
   name         = "/shop/err"
@@ -130,7 +130,7 @@ func TestAdviceForARenamedNamedResource(t *testing.T) {
 }
 
 func TestAdviceForAModuleWithTwoCallsGivesEachItsAddress(t *testing.T) {
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		must(t, w.Write("net/main.tf", `terraform {
   required_providers {
     estate = { source = "tofu-estate/estate" }

@@ -1,16 +1,10 @@
 package acceptance
 
 import (
-	"cmp"
-	"errors"
-	"io/fs"
 	"os"
 	"path/filepath"
-	"regexp"
-	"strings"
+	"slices"
 	"testing"
-
-	"github.com/tofu-estate/terraform-provider-estate/internal/testing/standin/lease"
 )
 
 // useRealAWS makes the sandbox's workspaces run hashicorp/aws itself, instead of the stand-in of package standin. That costs several
@@ -33,42 +27,9 @@ func (s *Sandbox) userCache() string {
 	return filepath.Join(s.scratch, "cache-"+s.Account)
 }
 
-// namesTypes matches the files that can name types: configurations, states, queries, tests and scripts.
-var namesTypes = regexp.MustCompile(`\.(tf|tofu|json|hcl|tfstate|sh)$`)
-
-// serveTypes makes the stand-in serve the types that the workspace's files and a command's arguments name.
-func (w *Workspace) serveTypes(args []string) error {
-	text := []byte(strings.Join(args, " "))
-	err := filepath.WalkDir(w.Dir, func(path string, entry fs.DirEntry, _ error) error {
-		if entry != nil && entry.Type().IsRegular() && namesTypes.MatchString(path) {
-			contents, _ := os.ReadFile(path) // another command may just have removed it
-			text = append(append(text, ' '), contents...)
-		}
-		return nil
-	})
-	return errors.Join(err, w.serve(text))
-}
-
-// serve makes the stand-in serve the types that a text names.
-func (w *Workspace) serve(text []byte) error {
-	env := map[string]string{}
-	for _, setting := range w.environment() {
-		name, value, _ := strings.Cut(setting, "=")
-		env[name] = value
-	}
-	if env[lease.Variable] == "" || w.awsProgram() == w.RealAWS {
-		return nil
-	}
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.userCaches[cmp.Or(env["XDG_CACHE_HOME"], filepath.Join(env["HOME"], ".cache"))] = true
-	changed, err := w.pool.Serve(text)
-	for dir := range w.userCaches {
-		if changed {
-			err = errors.Join(err, w.standIn.ForgetSchemas(dir))
-		}
-	}
-	return err
+// usesStandIn reports whether the workspace's commands can start the stand-in.
+func (w *Workspace) usesStandIn() bool {
+	return w.awsProgram() != w.RealAWS && slices.Contains(w.Env, w.pool.Setting())
 }
 
 // openSandbox returns a sandbox that ends with the test.

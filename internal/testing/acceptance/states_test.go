@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"os"
 	"testing"
-	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/service/ec2"
@@ -114,7 +113,7 @@ func TestSavedPlans(t *testing.T) {
 // TestFixedNameCreatedFirst replaces an object under a fixed name with create_before_destroy, which no order of calls can do. The entry
 // stays, and the change can be taken back.
 func TestFixedNameCreatedFirst(t *testing.T) {
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		start(t, w, "fixed", aRole("fixed", createFirst))
 		w.Apply(ctx).Must(t)
@@ -141,7 +140,7 @@ func TestInterrupted(t *testing.T) {
 		const lastWrite = "ec2:ModifyVpcAttribute"
 		for _, at := range []string{"ec2:CreateVpc", lastWrite} {
 			// The last write gets no response, so the create cannot finish before the CLI passes the interrupt on.
-			applying, release := context.WithTimeout(ctx, 2*time.Minute)
+			applying, release := context.WithTimeout(ctx, commandLimit)
 			if at != lastWrite {
 				w.Proxy.On(faultproxy.Action(lastWrite), faultproxy.HoldUntil(applying.Done())).Times(1)
 			}

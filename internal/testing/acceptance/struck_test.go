@@ -11,6 +11,7 @@ import (
 
 	"github.com/shirou/gopsutil/v4/process"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // blow is what befalls a call that changes something. Kill ends the provider.
@@ -32,10 +33,10 @@ var blows = []blow{
 // call that changes something and was not struck before, until one gets through. Then there is one object for each instance, the state
 // holds it, and the next plan is empty. It is a long run: in process the engine's tests let each call fail.
 func TestStruckAtEachCall(t *testing.T) {
-	long(t)
+	tier.Needs(t, tier.CI)
 	for _, b := range blows {
 		t.Run(b.name, func(t *testing.T) {
-			eachCLI(t, func(t *testing.T, w *Workspace) { b.life(t, w) })
+			withCLI(t, func(t *testing.T, w *Workspace) { b.life(t, w) })
 		})
 	}
 }

@@ -92,7 +92,7 @@ func TestBehindALauncher(t *testing.T) {
 }
 
 func TestWrappedWrongAccount(t *testing.T) {
-	eachWrapped(t, onlyVpc(""), func(t *testing.T, w *Workspace) {
+	withWrapped(t, onlyVpc(""), func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		w.Apply(ctx).Must(t)
 		other := openSandbox(t).NewWorkspace(w.CLI, w.Dir)

@@ -7,13 +7,14 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 var derivedTypesDir = filepath.Join("testdata", "derived")
 
 // TestDerivedTypes recovers untaggable types by each kind of lookup that only a recovery uses.
 func TestDerivedTypes(t *testing.T) {
-	long(t)
+	tier.Needs(t, tier.CI)
 	if strings.Contains(os.Getenv("ESTATE_AWS"), "_v5.") {
 		t.Skip("identity schemas need hashicorp/aws 6")
 	}

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // tagOperation matches the names of tag calls, and their paths in REST APIs.
@@ -18,7 +19,7 @@ var tagOperation = regexp.MustCompile(`Tag|Untag|[/-](un)?tag`)
 // state for recover and, with byApply, again for an apply. Each file is a module.
 func recoverTypes(t *testing.T, byApply bool, files ...string) {
 	t.Helper()
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		ctx, w := t.Context(), newMachine(t, w)
 		must(t, w.Write("provider.tf", AWSBlock("max_retries = 2")))
 		for _, file := range files {
@@ -50,21 +51,21 @@ func recoverTypes(t *testing.T, byApply bool, files ...string) {
 }
 
 func TestApexRecordAndPermissionSet(t *testing.T) {
-	long(t)
+	tier.Needs(t, tier.CI)
 	recoverTypes(t, true, mustGlob(t, "testdata", "types-recovered", "*.tf")...)
 }
 
 // TestServiceTypes recovers the types that the emulator's own tests create. An apply would stop at the origin access
 // identity, whose owner no tag shows.
 func TestServiceTypes(t *testing.T) {
-	exhaustive(t)
+	tier.Needs(t, tier.All)
 	recoverTypes(t, false, mustGlob(t, "testdata", "emulator", "*.tf")...)
 }
 
 // A domain has no ARN, so setup leaves its tags to an apply. Until then, its name alone does not bring it back.
 func TestDomainIsTaggedByAnApply(t *testing.T) {
-	exhaustive(t)
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.All)
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		const address = "aws_route53domains_registered_domain.this"
 		ctx, w := t.Context(), newMachine(t, w)
 		must(t, w.Write("provider.tf", AWSBlock("max_retries = 2")))

@@ -62,7 +62,12 @@ func (w *Workspace) Write(file, text string) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 		return err
 	}
-	return errors.Join(os.WriteFile(path, []byte(text), 0o644), w.serve([]byte(text)))
+	if w.usesStandIn() { // the file may be a module of a command in another directory
+		if err := w.pool.Serve([]byte(text), w.environment()); err != nil {
+			return err
+		}
+	}
+	return os.WriteFile(path, []byte(text), 0o644)
 }
 
 // Remove deletes a file of the workspace.
@@ -142,8 +147,10 @@ func (w *Workspace) Run(ctx context.Context, args ...string) Result {
 	command.Stdout, command.Stderr = &stdout, &stderr
 	// Providers that outlive a killed CLI keep its pipes open; they are not waited for.
 	command.WaitDelay = 5 * time.Second
-	if err := w.serveTypes(args); err != nil {
-		return Result{Command: verb, Exit: -1, Err: err}
+	if w.usesStandIn() {
+		if err := w.pool.Prepare(w.Dir, args, command.Env); err != nil {
+			return Result{Command: verb, Exit: -1, Err: err}
+		}
 	}
 	if err := command.Start(); err != nil {
 		return Result{Command: verb, Exit: -1, Err: err}

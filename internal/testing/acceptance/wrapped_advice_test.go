@@ -33,7 +33,7 @@ resource "aws_route" "a" {
 // TestWrappedAdvice does to the letter what messages around hashicorp/aws offer to whoever keeps an object: nothing is made or destroyed,
 // and nothing is left to do. What all types say the engine's TestAdvice follows.
 func TestWrappedAdvice(t *testing.T) {
-	eachWrapped(t, onlyVpc("")+fmt.Sprintf(routed, "x"), func(t *testing.T, w *Workspace) {
+	withWrapped(t, onlyVpc("")+fmt.Sprintf(routed, "x"), func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		w.Apply(ctx).Must(t)
 		before := ids(t, w)

@@ -11,7 +11,7 @@ import (
 
 // TestWrappedArguments uses each argument that the wrapper adds to types of hashicorp/aws.
 func TestWrappedArguments(t *testing.T) {
-	eachWrapped(t, onlyVpc(""), func(t *testing.T, w *Workspace) {
+	withWrapped(t, onlyVpc(""), func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		must(t, w.Write("second.tf", `resource "aws_vpc" "b" {
   tofu_address = "aws_vpc.a"

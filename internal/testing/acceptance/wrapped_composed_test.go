@@ -13,6 +13,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/ec2/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // notLookedFor are types of testdata/untagged.tf whose objects nothing finds. The emulator has no such call for named queries.
@@ -23,8 +24,8 @@ var notLookedFor = []string{
 // TestWrappedWithoutTags loses the state of as many types without tags as the emulator can make: what does not come back the plan has named.
 // It is a long run: TestWrappedLife has some of them.
 func TestWrappedWithoutTags(t *testing.T) {
-	long(t)
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.CI)
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		main, err := os.ReadFile("testdata/untagged.tf")
 		must(t, err)

@@ -41,7 +41,7 @@ resource "aws_cloudwatch_log_stream" "a" {
   log_group_name = aws_cloudwatch_log_group.a.name
 }
 `
-	eachWrapped(t, fmt.Sprintf(small, `tofu_on_destroy = "refuse"`)+stream, func(t *testing.T, w *Workspace) {
+	withWrapped(t, fmt.Sprintf(small, `tofu_on_destroy = "refuse"`)+stream, func(t *testing.T, w *Workspace) {
 		ctx, blocks := t.Context(), ""
 		w.Apply(ctx).Must(t)
 		made := ids(t, w)
@@ -61,7 +61,7 @@ resource "aws_cloudwatch_log_stream" "a" {
 // over, made twice or destroyed. So it is with the state of before a lost one was found again.
 func TestWrappedNewStates(t *testing.T) {
 	main := fmt.Sprintf(small, "")
-	eachWrapped(t, main, func(t *testing.T, w *Workspace) {
+	withWrapped(t, main, func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		w.Apply(ctx).Must(t)
 		living, mark := w.AWS.MustEstate(t, "shop"), w.Proxy.Mark()
@@ -110,7 +110,7 @@ func TestWrappedNewStates(t *testing.T) {
 
 // TestWrappedOwners renames the estate, takes the marker off an object, and gives one to another estate.
 func TestWrappedOwners(t *testing.T) {
-	eachWrapped(t, fmt.Sprintf(small, ""), func(t *testing.T, w *Workspace) {
+	withWrapped(t, fmt.Sprintf(small, ""), func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		w.Apply(ctx).Must(t)
 		before := ids(t, w)
@@ -147,7 +147,7 @@ func TestWrappedOwners(t *testing.T) {
 
 // TestWrappedReplacements replaces an object on request and after a taint, in both orders: there is a new one, and the old one is gone.
 func TestWrappedReplacements(t *testing.T) {
-	eachWrapped(t, "", func(t *testing.T, w *Workspace) {
+	withWrapped(t, "", func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		for _, order := range []string{"", createFirst} {
 			must(t, w.Write("main.tf", onlyVpc(order)))
@@ -175,7 +175,7 @@ func TestWrappedTwins(t *testing.T) {
 	twins := func(n int, lines string) string {
 		return fmt.Sprintf("resource \"aws_eip\" \"a\" {\n  count  = %d\n  domain = \"vpc\"\n  %s\n}\n", n, lines)
 	}
-	eachWrapped(t, twins(2, stamp), func(t *testing.T, w *Workspace) {
+	withWrapped(t, twins(2, stamp), func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		w.Apply(ctx).Must(t)
 		before, mark := ids(t, w), w.Proxy.Mark()
@@ -204,7 +204,7 @@ func TestWrappedTwins(t *testing.T) {
 
 // TestWrappedUnlisted loses the state where AWS lists an object that cannot be read, and where its list lags: no second object is made.
 func TestWrappedUnlisted(t *testing.T) {
-	eachWrapped(t, `
+	withWrapped(t, `
 resource "aws_cloudwatch_log_group" "a" {
   tofu_address = "aws_cloudwatch_log_group.a"
   name         = "unlisted"

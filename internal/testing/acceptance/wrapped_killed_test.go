@@ -4,11 +4,9 @@ package acceptance
 
 import (
 	"fmt"
-	"os"
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/service/ec2"
@@ -16,6 +14,7 @@ import (
 	"github.com/shirou/gopsutil/v4/process"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // struck are objects that are made by several calls, and two without tags. NEW replaces all but the key.
@@ -81,74 +80,83 @@ type strike struct {
 	before bool
 	calls  string
 	kill   func(cli *process.Process) error
-	// in is the CLI with which the ordinary test tries it.
-	in string
 }
 
 // strikes go through each call by which the objects are made and replaced.
 var strikes = []strike{
-	{making, false, "s3:CreateBucket ec2:CreateVpc ec2:CreateSecurityGroup iam:CreateRole kms:CreateKey", killBoth, "Terraform"},
-	{making, false, "s3:PutBucketTagging ec2:ModifyVpcAttribute ec2:RevokeSecurityGroupEgress iam:PutRolePolicy", killCLI, "OpenTofu"},
-	{making, false, "ec2:AuthorizeSecurityGroupIngress", killProviders, ""},
-	{replacing, false, "s3:DeleteBucket ec2:DeleteVpc ec2:RevokeSecurityGroupIngress iam:DeleteRolePolicy", killBoth, ""},
-	{replacing, true, "s3:CreateBucket ec2:CreateVpc ec2:DeleteSecurityGroup iam:DeleteRole", killBoth, ""},
-	{replacing, false, "s3:CreateBucket ec2:CreateVpc ec2:CreateSecurityGroup iam:CreateRole", killProviders, ""},
-	{replacing, false, "s3:PutBucketTagging ec2:ModifyVpcAttribute ec2:AuthorizeSecurityGroupIngress iam:PutRolePolicy", killBoth, "OpenTofu"},
-	{replacingBeside, false, "s3:CreateBucket ec2:CreateVpc ec2:CreateSecurityGroup iam:CreateRole", killBoth, ""},
-	{replacingBeside, false, "s3:PutBucketTagging ec2:ModifyVpcAttribute ec2:AuthorizeSecurityGroupIngress iam:PutRolePolicy", killProviders, "Terraform"},
-	{replacingBeside, true, "s3:DeleteBucket ec2:DeleteVpc ec2:RevokeSecurityGroupIngress iam:DeleteRolePolicy", killBoth, ""},
-	{replacingBeside, false, "s3:DeleteBucket ec2:DeleteVpc ec2:DeleteSecurityGroup iam:DeleteRole", killCLI, ""},
+	{making, false, "s3:CreateBucket ec2:CreateVpc ec2:CreateSecurityGroup iam:CreateRole kms:CreateKey", killBoth},
+	{making, false, "s3:PutBucketTagging ec2:ModifyVpcAttribute ec2:RevokeSecurityGroupEgress iam:PutRolePolicy", killCLI},
+	{making, false, "ec2:AuthorizeSecurityGroupIngress", killProviders},
+	{replacing, false, "s3:DeleteBucket ec2:DeleteVpc ec2:RevokeSecurityGroupIngress iam:DeleteRolePolicy", killBoth},
+	{replacing, true, "s3:CreateBucket ec2:CreateVpc ec2:DeleteSecurityGroup iam:DeleteRole", killBoth},
+	{replacing, false, "s3:CreateBucket ec2:CreateVpc ec2:CreateSecurityGroup iam:CreateRole", killProviders},
+	{replacing, false, "s3:PutBucketTagging ec2:ModifyVpcAttribute ec2:AuthorizeSecurityGroupIngress iam:PutRolePolicy", killBoth},
+	{replacingBeside, false, "s3:CreateBucket ec2:CreateVpc ec2:CreateSecurityGroup iam:CreateRole", killBoth},
+	{replacingBeside, false, "s3:PutBucketTagging ec2:ModifyVpcAttribute ec2:AuthorizeSecurityGroupIngress iam:PutRolePolicy", killProviders},
+	{replacingBeside, true, "s3:DeleteBucket ec2:DeleteVpc ec2:RevokeSecurityGroupIngress iam:DeleteRolePolicy", killBoth},
+	{replacingBeside, false, "s3:DeleteBucket ec2:DeleteVpc ec2:DeleteSecurityGroup iam:DeleteRole", killCLI},
 }
 
 // TestWrappedKilled kills the wrapper, the CLI, or both, in the middle of a create and of a replacement. No process is left, and the next
-// apply leaves one object of each block. make test-all tries each strike with each CLI.
+// apply leaves one object of each block.
 func TestWrappedKilled(t *testing.T) {
-	eachWrapped(t, "", func(t *testing.T, w *Workspace) {
-		ctx, bucket, estate := t.Context(), bucketName("struck"), ""
-		for n, s := range strikes {
-			if s.in != w.CLI.Name && os.Getenv("ESTATE_ALL") == "" {
-				continue
-			}
-			if s.during == making {
-				estate = fmt.Sprintf("shop-%d", n)
-				must(t, w.ForgetState())
-				must(t, w.Write("provider.tf", AWSBlock(fmt.Sprintf("estate = %q", estate))))
-			}
-			order, name := createFirst, fmt.Sprintf("%s-%d", bucket, n)
-			if s.during == replacing {
-				order = ""
-			}
-			must(t, w.Write("main.tf", strings.NewReplacer("NEW", fmt.Sprint(n), "ORDER", order, "BUCKET", bucket).Replace(struck)))
-			w.strike(t, s)
-			if strings.Contains(s.calls, "kms:CreateKey") {
-				late := w.Proxy.On(faultproxy.Action("tagging:GetResources"), faultproxy.Edit(func([]byte) []byte { return []byte(`{"ResourceTagMappingList": []}`) }))
-				w.Plan(ctx).Result.MustSay(t, "Existing aws_kms_key will be adopted")
-				late.Remove()
-			}
-			r := w.Apply(ctx)
-			if strings.Contains(s.calls, "s3:CreateBucket") && !s.before && w.Proxy.Count(createsTaggedBucket) == 0 {
-				// Version 5 tags a bucket in a later call, so that nothing says whose it is.
-				r.MustFail(t, "import 'aws_s3_bucket.a' '"+name+"'")
-				if s.during == replacingBeside {
-					_, err := w.AWS.S3.DeleteBucket(ctx, &s3.DeleteBucketInput{Bucket: aws.String(name)})
-					must(t, err)
-				} else {
-					w.Import(ctx, "aws_s3_bucket.a", name).Must(t)
-				}
-				r = w.Apply(ctx)
-			}
-			r.Must(t)
-			for _, kind := range []string{"estate_vpc", "estate_security_group", "estate_s3_bucket", "estate_iam_role"} {
-				w.AWS.MustHold(t, estate, kind, 1)
-			}
-			groups, err := w.AWS.EC2.DescribeSecurityGroups(ctx, &ec2.DescribeSecurityGroupsInput{GroupNames: []string{fmt.Sprintf("struck-%d", n)}})
-			must(t, err)
-			if open := groups.SecurityGroups[0].IpPermissionsEgress; len(open) > 0 {
-				t.Errorf("%v: the rule that AWS gives a new security group is left: %v", s, open)
-			}
-			w.Plan(ctx).MustBeEmpty(t)
-		}
+	tier.Needs(t, tier.CI)
+	t.Parallel()
+	t.Run("hashicorp-aws", func(t *testing.T) {
+		eachCLI(t, func(t *testing.T, w *Workspace) {
+			w.useRealAWS()
+			survives(t, w, strikes[:2])
+		})
 	})
+	t.Run("stand-in", func(t *testing.T) {
+		withCLI(t, func(t *testing.T, w *Workspace) { survives(t, w, strikes[2:]) })
+	})
+}
+
+// survives applies the strikes in their order. The first must interrupt a create.
+func survives(t *testing.T, w *Workspace, strikes []strike) {
+	startAWS(t, w, wrapped, AWSBlock(), "")
+	ctx, bucket, estate := t.Context(), bucketName("struck"), ""
+	for n, s := range strikes {
+		if s.during == making {
+			estate = fmt.Sprintf("shop-%d", n)
+			must(t, w.ForgetState())
+			must(t, w.Write("provider.tf", AWSBlock(fmt.Sprintf("estate = %q", estate))))
+		}
+		order, name := createFirst, fmt.Sprintf("%s-%d", bucket, n)
+		if s.during == replacing {
+			order = ""
+		}
+		must(t, w.Write("main.tf", strings.NewReplacer("NEW", fmt.Sprint(n), "ORDER", order, "BUCKET", bucket).Replace(struck)))
+		w.strike(t, s)
+		if strings.Contains(s.calls, "kms:CreateKey") {
+			late := w.Proxy.On(faultproxy.Action("tagging:GetResources"), faultproxy.Edit(func([]byte) []byte { return []byte(`{"ResourceTagMappingList": []}`) }))
+			w.Plan(ctx).Result.MustSay(t, "Existing aws_kms_key will be adopted")
+			late.Remove()
+		}
+		r := w.Apply(ctx)
+		if strings.Contains(s.calls, "s3:CreateBucket") && !s.before && w.Proxy.Count(createsTaggedBucket) == 0 {
+			// Version 5 tags a bucket in a later call, so that nothing says whose it is.
+			r.MustFail(t, "import 'aws_s3_bucket.a' '"+name+"'")
+			if s.during == replacingBeside {
+				_, err := w.AWS.S3.DeleteBucket(ctx, &s3.DeleteBucketInput{Bucket: aws.String(name)})
+				must(t, err)
+			} else {
+				w.Import(ctx, "aws_s3_bucket.a", name).Must(t)
+			}
+			r = w.Apply(ctx)
+		}
+		r.Must(t)
+		for _, kind := range []string{"estate_vpc", "estate_security_group", "estate_s3_bucket", "estate_iam_role"} {
+			w.AWS.MustHold(t, estate, kind, 1)
+		}
+		groups, err := w.AWS.EC2.DescribeSecurityGroups(ctx, &ec2.DescribeSecurityGroupsInput{GroupNames: []string{fmt.Sprintf("struck-%d", n)}})
+		must(t, err)
+		if open := groups.SecurityGroups[0].IpPermissionsEgress; len(open) > 0 {
+			t.Errorf("%v: the rule that AWS gives a new security group is left: %v", s, open)
+		}
+		w.Plan(ctx).MustBeEmpty(t)
+	}
 }
 
 // createsTaggedBucket matches how hashicorp/aws 6 tags a new bucket.
@@ -161,7 +169,7 @@ func (w *Workspace) strike(t *testing.T, s strike) {
 	t.Helper()
 	var come sync.WaitGroup
 	var family []*process.Process
-	struck, over, calls := make(chan struct{}), make(chan struct{}), strings.Fields(s.calls)
+	arrived, struck, over, calls := make(chan struct{}), make(chan struct{}), make(chan struct{}), strings.Fields(s.calls)
 	defer close(over)
 	come.Add(len(calls))
 	for _, call := range calls {
@@ -179,6 +187,7 @@ func (w *Workspace) strike(t *testing.T, s strike) {
 		go func() {
 			defer close(struck)
 			come.Wait()
+			close(arrived)
 			family = below(cli)
 			if err := s.kill(cli); err != nil {
 				t.Error(err)
@@ -187,9 +196,10 @@ func (w *Workspace) strike(t *testing.T, s strike) {
 	}
 	w.Apply(t.Context())
 	select {
-	case <-struck:
+	case <-arrived: // before the kill, and so before the apply has ended
+		<-struck
 		mustEnd(t, s.during, family)
-	case <-time.After(10 * time.Second):
+	default:
 		t.Fatalf("%v: not all of the calls were made", s)
 	}
 }
@@ -207,7 +217,7 @@ resource "aws_cloudwatch_log_group" "a" {
 }
 `, each, name)
 	}
-	eachWrapped(t, groups("shop"), func(t *testing.T, w *Workspace) {
+	withWrapped(t, groups("shop"), func(t *testing.T, w *Workspace) {
 		ctx, other, applied := t.Context(), w.NewWorkspace(w.CLI, t.TempDir()), make(chan Result)
 		startAWS(t, other, wrapped, AWSBlock(`estate = "second"`), groups("second"))
 		w.Proxy.On(faultproxy.Action("logs:CreateLogGroup"), faultproxy.Throttle()).Times(each)

@@ -9,7 +9,7 @@ import (
 
 // TestWrappedListings plans after a lost state while AWS's lists show what is gone, break off, or come late. No plan makes a second object.
 func TestWrappedListings(t *testing.T) {
-	eachWrapped(t, `
+	withWrapped(t, `
 resource "aws_customer_gateway" "a" {
   tofu_address = "aws_customer_gateway.a"
   bgp_asn      = 65000

@@ -26,10 +26,10 @@ func startAWS(t *testing.T, w *Workspace, kind, provider, main string) {
 	w.Init(t.Context()).Must(t)
 }
 
-// eachWrapped is eachCLI with hashicorp/aws in our wrapper, a configuration of it, and the estate "shop".
-func eachWrapped(t *testing.T, main string, f func(t *testing.T, w *Workspace)) {
+// withWrapped is withCLI with hashicorp/aws in our wrapper, a configuration of it, and the estate "shop".
+func withWrapped(t *testing.T, main string, f func(t *testing.T, w *Workspace)) {
 	t.Helper()
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		startAWS(t, w, wrapped, AWSBlock(`estate = "shop"`), main)
 		f(t, w)
 	})
@@ -41,7 +41,7 @@ const onlyOurs = "estate_override.tf"
 // TestWrappedLife takes an estate of forty types through its life: it loses its state, has a module renamed, goes to hashicorp/aws alone
 // and back, and is destroyed.
 func TestWrappedLife(t *testing.T) {
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		must(t, w.CopyEstate(filepath.Join("testdata", "shop")))
 		must(t, w.Write("provider.tf", AWSBlock(defaultTags)))

@@ -7,6 +7,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // previousCommit is a released version whose states and tags must keep working.
@@ -14,8 +16,8 @@ const previousCommit = "985db33"
 
 // TestWrappedUpgrade applies with the previous version. This version then plans no change, and recovers from the old tags.
 func TestWrappedUpgrade(t *testing.T) {
-	exhaustive(t)
-	eachCLI(t, func(t *testing.T, w *Workspace) {
+	tier.Needs(t, tier.All)
+	withCLI(t, func(t *testing.T, w *Workspace) {
 		previous := previousWrapper(t)
 		s := openScenario(t, w, filepath.Join("testdata", "upgrade.tf"))
 		s.setenv(programVariable + "=" + previous)

@@ -9,6 +9,8 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/service/cloudwatchlogs"
 	"golang.org/x/tools/txtar"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // invocation is a command line and its result.
@@ -28,6 +30,7 @@ var (
 
 // TestCommands runs each release's command lines in their order, and compares exit codes and output.
 func TestCommands(t *testing.T) {
+	tier.Needs(t, tier.CI)
 	t.Parallel()
 	archive := txtar.Parse([]byte(readFile(t, "testdata/commands.txtar")))
 	record := func() []invocation { return recordCommands(t, archive) }

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // estate is what a release's apply left in AWS and in the state.
@@ -20,6 +22,7 @@ type estate struct {
 
 // TestEstates restores the resources and the state that a release wrote, and continues with the current binary.
 func TestEstates(t *testing.T) {
+	tier.Needs(t, tier.CI)
 	eachProvider(t, func(t *testing.T, kind string) {
 		record := func() (recorded estate) {
 			if !t.Run("record", func(t *testing.T) { recorded = recordEstate(t, kind) }) {

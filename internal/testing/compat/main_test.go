@@ -16,6 +16,8 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/clis"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/sandbox"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/standin"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 const (
@@ -31,13 +33,19 @@ var (
 
 	binary   = os.Getenv("ESTATE_PROVIDER")
 	emulator *sandbox.Emulator
+	standIn  *standin.Provider
 	cli      clis.CLI
 )
 
 func TestMain(m *testing.M) {
 	flag.Parse()
+	if !tier.Current().Includes(tier.Test) {
+		m.Run()
+		return
+	}
 	switch err := prepare(context.Background()); {
 	case err == nil:
+		defer os.RemoveAll(filepath.Dir(standIn.Program)) //nolint:errcheck // A temporary directory.
 		defer emulator.Stop()
 	case !errors.Is(err, sandbox.ErrMissing) || os.Getenv("ESTATE_ACCEPTANCE") != "" || *recordAs != "":
 		fmt.Fprintln(os.Stderr, "compatibility tests:", err)
@@ -56,6 +64,13 @@ func prepare(ctx context.Context) error {
 	}
 	cli = found[max(0, slices.IndexFunc(found, clis.CLI.StoresIdentity))]
 	if binary, err = filepath.Abs(binary); err != nil {
+		return err
+	}
+	dir, err := os.MkdirTemp("", "estate-compat-")
+	if err != nil {
+		return err
+	}
+	if standIn, err = standin.Build(ctx, repositoryRoot, os.Getenv("ESTATE_AWS"), dir); err != nil {
 		return err
 	}
 	emulator, err = sandbox.StartEmulator(ctx, repositoryRoot)
@@ -89,6 +104,9 @@ type directory struct {
 	t       *testing.T
 	path    string
 	account *sandbox.Account
+	// aws is the program that runs as hashicorp/aws, by default the stand-in, which borrows from pool.
+	aws  string
+	pool *standin.Pool
 	// env holds further NAME=value settings of each command.
 	env []string
 }
@@ -98,7 +116,10 @@ func newDirectory(t *testing.T) *directory {
 	if emulator == nil {
 		t.Skip("needs the binary, a CLI, hashicorp/aws and the emulator: run make test")
 	}
-	d := &directory{t: t, path: t.TempDir(), account: emulator.NewAccount()}
+	pool, err := standIn.NewPool()
+	must(t, err)
+	d := &directory{t: t, path: t.TempDir(), account: emulator.NewAccount(), aws: standIn.Program, pool: pool}
+	t.Cleanup(func() { pool.Close() })
 	t.Cleanup(d.account.Close)
 	return d
 }
@@ -126,7 +147,7 @@ func (d *directory) run(program, line string) output {
 	command := exec.CommandContext(d.t.Context(), program)
 	command.Dir = d.path
 	command.Env = slices.Concat(sandbox.Environment(d.account.URL), d.env, []string{
-		"PATH=" + os.Getenv("PATH"), "HOME=" + d.path, "TMPDIR=" + os.TempDir(), "CHECKPOINT_DISABLE=1", "GOGC=400",
+		"PATH=" + os.Getenv("PATH"), "HOME=" + d.path, "TMPDIR=" + os.TempDir(), "CHECKPOINT_DISABLE=1", "GOGC=400", d.pool.Setting(),
 	})
 	for word := range strings.FieldsSeq(d.localize(line)) {
 		switch {
@@ -137,6 +158,9 @@ func (d *directory) run(program, line string) output {
 		default:
 			command.Args = append(command.Args, word)
 		}
+	}
+	if d.aws == standIn.Program {
+		must(d.t, d.pool.Prepare(d.path, command.Args, command.Env))
 	}
 	var stdout, stderr strings.Builder
 	command.Stdout, command.Stderr = &stdout, &stderr

@@ -35,18 +35,18 @@ func (d *directory) install(kind string) {
 	case native:
 		source = "tofu-estate/estate"
 	case bare:
-		program = os.Getenv("ESTATE_AWS")
+		program = d.aws
 	}
 	name, plugins := filepath.Base(source), d.t.TempDir()
 	must(d.t, os.Symlink(program, filepath.Join(plugins, "terraform-provider-"+name)))
 	d.write("versions.tf", fmt.Sprintf("terraform {\n required_providers {\n %s = { source = %q }\n }\n}\n", name, source))
 	d.write("cli.tfrc", fmt.Sprintf("provider_installation {\n dev_overrides {\n %q = %q\n }\n}\n", source, plugins))
-	d.env = append(d.env, "TF_CLI_CONFIG_FILE="+filepath.Join(d.path, "cli.tfrc"), "TOFU_ESTATE_AWS="+os.Getenv("ESTATE_AWS"))
+	d.env = append(d.env, "TF_CLI_CONFIG_FILE="+filepath.Join(d.path, "cli.tfrc"), "TOFU_ESTATE_AWS="+d.aws)
 }
 
 // offerAWS lets init install hashicorp/aws, from a filesystem mirror.
 func (d *directory) offerAWS() {
-	provider, mirror := os.Getenv("ESTATE_AWS"), d.t.TempDir()
+	provider, mirror := d.aws, d.t.TempDir()
 	for _, host := range []string{"registry.opentofu.org", "registry.terraform.io"} {
 		dir := filepath.Join(mirror, host, "hashicorp", "aws", "6.0.0", runtime.GOOS+"_"+runtime.GOARCH)
 		must(d.t, os.MkdirAll(dir, 0o755))

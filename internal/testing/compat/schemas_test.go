@@ -98,6 +98,7 @@ func groupSchemas(schemas, upstream map[string]members) (groups []schemaGroup) {
 
 func readSchemas(t *testing.T, kind string) map[string]members {
 	d := newDirectory(t)
+	d.aws = standIn.Real // for the schemas of all types
 	d.install(kind)
 	all := map[string]members{}
 	add := func(name string) members {

@@ -25,9 +25,18 @@ const (
 // RunRecover checks the rules of recovery against both outputs of the recover command. Run checks them against a plain
 // apply.
 func RunRecover(t *testing.T, newDriver func(*testing.T) Recoverer) {
-	for _, output := range []Output{StateFile, ImportBlocks} {
+	runRecover(t, newDriver, func(rules []rule, _ int) []rule { return rules })
+}
+
+// RunRecoverOnce is RunRecover with one layout for each rule and output, as in RunOnce.
+func RunRecoverOnce(t *testing.T, newDriver func(*testing.T) Recoverer) {
+	runRecover(t, newDriver, oneLayoutEach)
+}
+
+func runRecover(t *testing.T, newDriver func(*testing.T) Recoverer, choose func(rules []rule, offset int) []rule) {
+	for n, output := range []Output{StateFile, ImportBlocks} {
 		t.Run(string(output), func(t *testing.T) {
-			run(t, slices.Concat(recoveryRules, remainingStateRules), func(t *testing.T) *directory {
+			run(t, choose(slices.Concat(recoveryRules, remainingStateRules), n), func(t *testing.T) *directory {
 				driver := newDriver(t)
 				d := newDirectory(t, driver)
 				d.recoverWith = func(c Config, s State) Result { return driver.Recover(c, s, output) }

@@ -33,7 +33,36 @@ var providerRules = slices.Concat(createRules, fenceRules, lifecycleRules, recov
 
 // Run checks every rule, each with a new driver.
 func Run(t *testing.T, newDriver func(*testing.T) Driver) {
-	run(t, providerRules, func(t *testing.T) *directory { return newDirectory(t, newDriver(t)) }, directly)
+	runWithDrivers(t, providerRules, newDriver)
+}
+
+// RunOnce checks every rule with one of its layouts, for a driver that is slow. The rules take turns with the layouts.
+func RunOnce(t *testing.T, newDriver func(*testing.T) Driver) {
+	runWithDrivers(t, oneLayoutEach(providerRules, 0), newDriver)
+}
+
+// RunNamed checks the rules for a single resource of the kind Named, for a driver that has no other kind.
+func RunNamed(t *testing.T, newDriver func(*testing.T) Driver) {
+	var rules []rule
+	for _, r := range providerRules {
+		if slices.ContainsFunc(r.layouts, func(l layout) bool { return slices.Equal(l, named[0]) }) {
+			rules = append(rules, rule{r.name, named, r.check})
+		}
+	}
+	runWithDrivers(t, rules, newDriver)
+}
+
+// oneLayoutEach returns the rules with one layout each. Another offset chooses other layouts.
+func oneLayoutEach(rules []rule, offset int) []rule {
+	rules = slices.Clone(rules)
+	for n, r := range rules {
+		rules[n].layouts = []layout{r.layouts[(n+offset)%len(r.layouts)]}
+	}
+	return rules
+}
+
+func runWithDrivers(t *testing.T, rules []rule, newDriver func(*testing.T) Driver) {
+	run(t, rules, func(t *testing.T) *directory { return newDirectory(t, newDriver(t)) }, directly)
 }
 
 func directly(t *testing.T, test func(*testing.T)) { test(t) }

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/clis"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 func must(t *testing.T, errs ...error) {
@@ -80,6 +81,7 @@ func TestReadIDs(t *testing.T) {
 
 // The plan file format is internal to the CLIs, so this test reads what they really write.
 func TestReadPlan(t *testing.T) {
+	tier.Needs(t, tier.Test)
 	found, err := clis.Find(t.Context(), filepath.Join("..", "..", ".."))
 	must(t, err)
 	if len(found) == 0 {

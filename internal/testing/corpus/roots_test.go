@@ -9,12 +9,14 @@ import (
 	"time"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/clis"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // The root module in testdata checks for itself that each of its credentials leads to the right account.
 func TestRootsRoute(t *testing.T) {
-	if os.Getenv("ESTATE_ALL") == "" || os.Getenv("ESTATE_PROVIDER") == "" {
-		t.Skip("a long run: make test SAFETY=1")
+	tier.Needs(t, tier.All)
+	if os.Getenv("ESTATE_PROVIDER") == "" {
+		t.Skip("needs the binary that make test builds")
 	}
 	corpus, err := filepath.Abs("testdata")
 	must(t, err)

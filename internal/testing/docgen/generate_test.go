@@ -8,12 +8,15 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 const repository = "../../.."
 
 // TestPagesAreCurrent generates the pages anew and compares them with docs/.
 func TestPagesAreCurrent(t *testing.T) {
+	tier.Needs(t, tier.Test)
 	g, err := fromEnvironment(t.Context(), repository)
 	if errors.Is(err, errNoTerraform) || errors.Is(err, errMissing) && os.Getenv("ESTATE_ACCEPTANCE") == "" {
 		t.Skip(err)

@@ -8,7 +8,6 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/credentials"
@@ -95,7 +94,7 @@ func TestFaults(t *testing.T) {
 	}
 	any := func(Call) bool { return true }
 	released, ran := make(chan struct{}), ""
-	time.AfterFunc(20*time.Millisecond, func() { close(released) })
+	close(released)
 	for _, c := range []struct {
 		name  string
 		fault Fault
@@ -117,8 +116,7 @@ func TestFaults(t *testing.T) {
 	if ran != "4" {
 		t.Errorf("Run saw %q", ran)
 	}
-	p.On(any, HoldUntil(nil))
-	time.AfterFunc(20*time.Millisecond, p.Close)
+	p.On(func(Call) bool { go p.Close(); return true }, HoldUntil(nil))
 	if got := get(); got != "cut" {
 		t.Errorf("a hanging call ended with %q", got)
 	}

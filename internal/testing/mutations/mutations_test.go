@@ -1,24 +1,24 @@
 // Package mutations breaks the safety rules one at a time, and requires that tests fail. There is a file for each area.
 //
 // A mutation changes one place in the source, and names the tests that must notice. The go command reads the changed
-// file as an overlay, so the tree is never written to. A mutation that does not compile, or whose tests panic, is not
-// caught.
+// files as an overlay, so the tree is never written to. All mutations of functions and variables are compiled together, and
+// an environment variable chooses one. Any other mutation, such as that of a constant, has a build of its own. A mutation that
+// does not compile, or whose tests panic, is not caught.
 //
 // `make mutations` tries them all, and `make mutations RUN=fence` those with that word in their description. To find the
 // tests for a new mutation, leave them out: all tests of its package then run, and those that fail are listed.
 package mutations
 
 import (
-	"fmt"
-	"go/parser"
-	"go/token"
+	"maps"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // mutation breaks one rule in one place.
@@ -49,28 +49,54 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// TestMutations tries the mutations. ESTATE_ALL=3/12 chooses a part of them.
+// TestMutations tries the mutations, package by package.
 func TestMutations(t *testing.T) {
-	chosen := os.Getenv("ESTATE_ALL")
-	if chosen == "" || chosen == "safety" {
-		t.Skip("a long run: make mutations")
+	tier.Needs(t, tier.All)
+	combined, alone := together(t, catalogue)
+	byDir := map[string][]int{}
+	for number, m := range catalogue {
+		byDir[m.dir] = append(byDir[m.dir], number)
 	}
-	part, parts := 0, 1
-	if n, _ := fmt.Sscanf(chosen, "%d/%d", &part, &parts); n != 2 {
-		parts = 1
-	}
-	for n, m := range catalogue {
-		if n%parts != part%parts {
-			continue
-		}
-		t.Run(m.breaks, func(t *testing.T) {
+	for _, dir := range slices.Sorted(maps.Keys(byDir)) {
+		t.Run(strings.ReplaceAll(strings.TrimPrefix(dir, "internal/"), "/", "."), func(t *testing.T) {
 			t.Parallel()
-			failed, said := m.try(t)
-			missed := slices.DeleteFunc(slices.Clone(m.tests), func(test string) bool { return slices.Contains(failed, test) })
-			if len(m.tests) == 0 || len(missed) > 0 || strings.Contains(said, "\npanic: ") {
-				t.Errorf("not caught: of the tests %v, only %v failed\n%s", m.tests, failed, said)
+			var shared testBinary
+			for _, number := range byDir[dir] {
+				m, parent := catalogue[number], t
+				t.Run(m.breaks, func(t *testing.T) {
+					if alone[number] {
+						m.mustBeCaught(t, overlay{m.file: withImports(m.replaced(t), m.needs)}.build(t, t.TempDir(), dir), noMutation)
+						return
+					}
+					if shared.path == "" { // only if -run has chosen one of the package's mutations
+						shared = combined.build(t, parent.TempDir(), dir)
+						mustPass(t, shared, byDir[dir])
+					}
+					m.mustBeCaught(t, shared, number)
+				})
 			}
 		})
+	}
+}
+
+// mustPass requires that the tests of these mutations pass while none is active. Otherwise their failure would prove nothing.
+func mustPass(t *testing.T, b testBinary, numbers []int) {
+	t.Helper()
+	var tests []string
+	for _, number := range numbers {
+		tests = append(tests, catalogue[number].tests...)
+	}
+	if _, output := b.run(t, noMutation, tests); !strings.HasSuffix(output, "PASS\n") {
+		t.Fatalf("the tests fail without a mutation:\n%s", output)
+	}
+}
+
+func (m mutation) mustBeCaught(t *testing.T, b testBinary, number int) {
+	t.Helper()
+	failed, output := b.run(t, number, m.tests)
+	missed := slices.DeleteFunc(slices.Clone(m.tests), func(test string) bool { return slices.Contains(failed, test) })
+	if len(m.tests) == 0 || len(missed) > 0 || strings.Contains("\n"+output, "\npanic: ") {
+		t.Errorf("not caught: of the tests %v, only %v failed\n%s", m.tests, failed, output)
 	}
 }
 
@@ -79,7 +105,7 @@ func TestMutations(t *testing.T) {
 func TestCatalogueFits(t *testing.T) {
 	declared := map[string]string{}
 	for _, m := range catalogue {
-		if _, err := parser.ParseFile(token.NewFileSet(), m.file, m.mutated(t), parser.SkipObjectResolution); err != nil || len(m.tests) == 0 {
+		if _, err := parse(m.replaced(t)); err != nil || len(m.tests) == 0 {
 			t.Errorf("%q: tests %v, %v", m.breaks, m.tests, err)
 		}
 		if declared[m.dir] == "" {
@@ -96,63 +122,40 @@ func TestCatalogueFits(t *testing.T) {
 	}
 }
 
-// TestTry tries a mutation, and shows that a test which does not notice one is not among those that failed.
-func TestTry(t *testing.T) {
+// TestOnlyTheActiveMutationRuns shows that a test fails under the mutation that it guards, and under no other.
+func TestOnlyTheActiveMutationRuns(t *testing.T) {
+	tier.Needs(t, tier.Test)
+	combined, alone := together(t, ofMarkers)
 	m := ofMarkers[1]
-	m.tests = append(slices.Clone(m.tests), "TestBinding")
-	if failed, said := m.try(t); !slices.Equal(failed, ofMarkers[1].tests) {
-		t.Errorf("%q: %v\n%s", m.breaks, failed, said)
+	b, tests := combined.build(t, t.TempDir(), m.dir), append(slices.Clone(m.tests), "TestBinding")
+	if failed, output := b.run(t, 1, tests); alone[1] || !slices.Equal(failed, m.tests) {
+		t.Errorf("%q: %v failed\n%s", m.breaks, failed, output)
+	}
+	if failed, output := b.run(t, noMutation, tests); len(failed) > 0 {
+		t.Errorf("without a mutation, %v failed\n%s", failed, output)
+	}
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
 	}
 }
 
 func read(t *testing.T, file string) string {
 	t.Helper()
 	text, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
+	must(t, err)
 	return string(text)
 }
 
-// packageClause is where an import may follow.
-var packageClause = regexp.MustCompile(`(?m)^package \w+$`)
-
-// mutated returns the changed source. A text that is not there exactly once is an error: a mutation must not rot.
-func (m mutation) mutated(t *testing.T) string {
+// replaced returns the changed source, without the import that it needs. A text that is not there exactly once is an error: a mutation must not rot.
+func (m mutation) replaced(t *testing.T) string {
 	t.Helper()
 	source := read(t, m.file)
 	if n := strings.Count(source, m.old); n != 1 || m.old == m.new {
 		t.Errorf("%s holds the text to be replaced %d times, and it must be there once, and change:\n%s", m.file, n, m.old)
 	}
-	source = strings.Replace(source, m.old, m.new, 1)
-	if m.needs != "" {
-		source = packageClause.ReplaceAllString(source, fmt.Sprintf("$0\n\nimport %q", m.needs))
-	}
-	return source
-}
-
-// failure is a test that failed; subtests are indented.
-var failure = regexp.MustCompile(`(?m)^--- FAIL: (\w+)`)
-
-// try runs the tests of a mutation on the changed code, and returns those that failed and all that was said.
-func (m mutation) try(t *testing.T) (failed []string, said string) {
-	t.Helper()
-	changed, list := filepath.Join(t.TempDir(), "changed.go"), filepath.Join(t.TempDir(), "overlay.json")
-	for file, text := range map[string]string{changed: m.mutated(t), list: fmt.Sprintf(`{"Replace": {%q: %q}}`, m.file, changed)} {
-		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
-	}
-	pattern := "^(" + strings.Join(m.tests, "|") + ")$"
-	if len(m.tests) == 0 {
-		pattern = "."
-	}
-	// go vet has no say about code that is wrong on purpose.
-	out, _ := exec.CommandContext(t.Context(), //nolint:gosec // G204: the catalogue names the folder.
-		"go", "test", "-vet=off", "-ldflags=-s -w", "-timeout=2m", "-v", "-overlay", list, "-run", pattern, "./"+m.dir).CombinedOutput() // it has to fail, and its words say how
-	for _, match := range failure.FindAllStringSubmatch(string(out), -1) {
-		failed = append(failed, match[1])
-	}
-	slices.Sort(failed)
-	return failed, string(out)
+	return strings.Replace(source, m.old, m.new, 1)
 }

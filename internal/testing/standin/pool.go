@@ -25,14 +25,15 @@ type Pool struct {
 	listener net.Listener
 	leases   sync.WaitGroup
 
-	mu    sync.Mutex
-	idle  []*process
-	open  []net.Conn
-	named map[string]bool
-	spent time.Duration
+	mu   sync.Mutex
+	idle []*process
+	open []net.Conn
+	// named has the types whose schemas are served, and caches the cache directories that commands have had.
+	named, caches map[string]bool
+	spent         time.Duration
 }
 
-// NewPool returns an empty pool. Call Serve before the first command.
+// NewPool returns an empty pool. Call Prepare before each command.
 func (p *Provider) NewPool() (*Pool, error) {
 	dir, err := os.MkdirTemp("", "pool-") // short, because the length of a socket's path is limited
 	if err != nil {
@@ -42,37 +43,13 @@ func (p *Provider) NewPool() (*Pool, error) {
 	if err != nil {
 		return nil, errors.Join(err, os.Remove(dir))
 	}
-	pool := &Pool{provider: p, dir: dir, listener: listener}
+	pool := &Pool{provider: p, dir: dir, listener: listener, named: map[string]bool{}, caches: map[string]bool{}}
 	pool.leases.Go(pool.accept)
 	return pool, nil
 }
 
 // Setting returns the NAME=value setting by which a stand-in finds the pool.
 func (p *Pool) Setting() string { return lease.Variable + "=" + p.dir }
-
-// Serve adds the types that a text names to those whose schemas are served, and reports whether any were new.
-func (p *Pool) Serve(text []byte) (changed bool, err error) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	before := len(p.named)
-	if p.named == nil {
-		p.named = map[string]bool{}
-		addTypes(p.named, []byte(alwaysServed))
-	}
-	if addTypes(p.named, text); len(p.named) == before {
-		return false, nil
-	}
-	all, err := p.provider.schemas()
-	if err != nil {
-		return false, err
-	}
-	for method, fields := range all {
-		// A rename, because another command of the test may be reading the file.
-		file := filepath.Join(p.dir, method)
-		err = errors.Join(err, os.WriteFile(file+".new", only(fields, p.named), 0o600), os.Rename(file+".new", file))
-	}
-	return true, err
-}
 
 // Close ends all processes, and returns the CPU time that they have used.
 func (p *Pool) Close() time.Duration {

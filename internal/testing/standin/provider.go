@@ -30,15 +30,3 @@ func Build(ctx context.Context, root, binary, dir string) (*Provider, error) {
 	}
 	return p, nil
 }
-
-// ForgetSchemas deletes the schemas that terraform-provider-estate has stored in a user's cache directory. Call it when
-// Pool.Serve reports a change.
-func (p *Provider) ForgetSchemas(userCache string) error {
-	files, err := filepath.Glob(filepath.Join(userCache, "terraform-provider-estate", filepath.Base(p.Program)+"-*"))
-	for _, file := range files {
-		if err == nil {
-			err = os.RemoveAll(file)
-		}
-	}
-	return err
-}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"testing/synctest"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	r53types "github.com/aws/aws-sdk-go-v2/service/route53/types"
@@ -54,26 +55,28 @@ const values = "<TTL>60</TTL><ResourceRecords><ResourceRecord><Value>192.0.2.1</
 
 // A change is asked for until it has arrived, and never again; one that AWS has forgotten has.
 func TestArrival(t *testing.T) {
-	s, server := canned.New(t, canned.Answers{"GetChange": {getChange("PENDING"), "!Throttling Rate exceeded", getChange("INSYNC"), "!404 NoSuchChange unknown"}})
-	pending := func(id string) *r53types.ChangeInfo {
-		return &r53types.ChangeInfo{Id: aws.String("/change/" + id), Status: "PENDING"}
-	}
-	trackChange(s, "Z1", pending("C1"))
-	trackChange(s, "Z1", nil)
-	for _, want := range []struct {
-		state engine.State
-		fails bool
-	}{{engine.Pending, false}, {engine.Ready, true}, {engine.Ready, false}, {engine.Ready, false}} {
-		if state, reason, err := changeStatus(t.Context(), s, "Z1"); state != want.state || (err != nil) != want.fails || (reason == "") == (state == engine.Pending) {
-			t.Errorf("got %v %q, %v, want %+v", state, reason, err, want)
+	synctest.Test(t, func(t *testing.T) {
+		s, server := canned.New(t, canned.Answers{"GetChange": {getChange("PENDING"), "!Throttling Rate exceeded", getChange("INSYNC"), "!404 NoSuchChange unknown"}})
+		pending := func(id string) *r53types.ChangeInfo {
+			return &r53types.ChangeInfo{Id: aws.String("/change/" + id), Status: "PENDING"}
 		}
-	}
-	trackChange(s, "Z2", pending("C2"))
-	if state, _, err := changeStatus(t.Context(), s, "Z2"); state != engine.Ready || err != nil {
-		t.Errorf("a change that AWS has forgotten: got %v, %v", state, err)
-	}
-	const ask = "GetChange GET /2013-04-01/change/"
-	server.Want(ask+"C1", ask+"C1", ask+"C1", ask+"C2")
+		trackChange(s, "Z1", pending("C1"))
+		trackChange(s, "Z1", nil)
+		for _, want := range []struct {
+			state engine.State
+			fails bool
+		}{{engine.Pending, false}, {engine.Ready, true}, {engine.Ready, false}, {engine.Ready, false}} {
+			if state, reason, err := changeStatus(t.Context(), s, "Z1"); state != want.state || (err != nil) != want.fails || (reason == "") == (state == engine.Pending) {
+				t.Errorf("got %v %q, %v, want %+v", state, reason, err, want)
+			}
+		}
+		trackChange(s, "Z2", pending("C2"))
+		if state, _, err := changeStatus(t.Context(), s, "Z2"); state != engine.Ready || err != nil {
+			t.Errorf("a change that AWS has forgotten: got %v, %v", state, err)
+		}
+		const ask = "GetChange GET /2013-04-01/change/"
+		server.Want(ask+"C1", ask+"C1", ask+"C1", ask+"C2")
+	})
 }
 
 // Route 53 takes ten tags a call. The whole marker is in the first one, whatever the user's keys: a zone that was cut off between two

@@ -12,10 +12,12 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/clis"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // TestCLIsAgree asks each CLI for its functions, and for each expression, in one apply.
 func TestCLIsAgree(t *testing.T) {
+	tier.Needs(t, tier.CI)
 	if os.Getenv("ESTATE_ACCEPTANCE") == "" {
 		t.Skip("asks the CLIs: only with ESTATE_ACCEPTANCE=1")
 	}

@@ -2,15 +2,21 @@ package acceptance
 
 import (
 	"path/filepath"
-	"strings"
+	"testing"
 
 	"github.com/aws/aws-sdk-go-v2/service/ec2"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
-// wrapper is the first part of the demo.
-func (d *demo) wrapper() {
+// TestWrapperTour takes examples/estates/aws from a lost state without tags to the wrapper, and back to hashicorp/aws alone.
+func TestWrapperTour(t *testing.T) {
+	tier.Needs(t, tier.CI)
+	withCLI(t, func(t *testing.T, w *Workspace) { newStory(t, newMachine(t, w), "aws", "shop").wrapper() })
+}
+
+func (d *story) wrapper() {
 	d.step("Apply an ordinary configuration with hashicorp/aws. It has a module and a random name.")
 	must(d.T, d.CopyEstate(d.source))
 	d.Init(d.Context()).Must(d.T)
@@ -38,7 +44,7 @@ func (d *demo) wrapper() {
 	d.setup("-undo -write")
 }
 
-func (d *demo) importUntagged() {
+func (d *story) importUntagged() {
 	const line = "terraform-provider-estate import -state-out imported.tfstate >> " + importsFile
 	d.step("Delete the state, and find the resources again. They have no ownership tags, and nothing is installed.")
 	before, mark := ids(d.T, d.Workspace), d.Proxy.Mark()
@@ -58,23 +64,7 @@ func (d *demo) importUntagged() {
 		len(before))
 }
 
-// show runs a command line that must succeed, and prints it with its output.
-func (d *demo) show(line string) { d.showExit(0, line) }
-
-func (d *demo) showFindings(line string) { d.showExit(1, line) }
-
-func (d *demo) showExit(exit int, line string) {
-	d.says("$ %s", line)
-	r := runInShell(d.T, d.Workspace, line)
-	if r.Stdout+r.Stderr != "" {
-		d.says("%s\n", strings.TrimSpace(r.Stdout+r.Stderr))
-	}
-	if r.Exit != exit {
-		d.Fatalf("exit status %d, want %d", r.Exit, exit)
-	}
-}
-
-func (d *demo) setup(options string) {
+func (d *story) setup(options string) {
 	mark := d.Proxy.Mark()
 	d.show("terraform-provider-estate setup " + options)
 	d.MustCall(d.T, mark, "write more than tags", 0, faultproxy.And(faultproxy.Writes(), faultproxy.Not(TagWrites())))
@@ -82,7 +72,7 @@ func (d *demo) setup(options string) {
 	d.proves("Only tags changed in AWS. The next plan is empty.")
 }
 
-func (d *demo) recoverState() {
+func (d *story) recoverState() {
 	d.step("Delete the state, and recover it.")
 	before, mark := ids(d.T, d.Workspace), d.Proxy.Mark()
 	d.show("terraform-provider-estate drill")
@@ -96,7 +86,7 @@ func (d *demo) recoverState() {
 		len(before))
 }
 
-func (d *demo) refusedDestroy() {
+func (d *story) refusedDestroy() {
 	const address = "aws_vpc.extra"
 	d.step("Another team has tagged the new VPC as theirs. Try to destroy it.")
 	_, err := d.AWS.EC2.CreateTags(d.Context(), &ec2.CreateTagsInput{

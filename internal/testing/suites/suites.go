@@ -1,0 +1,109 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"regexp"
+	"runtime"
+	"slices"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/clis"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
+)
+
+const (
+	module     = "github.com/tofu-estate/terraform-provider-estate"
+	acceptance = "./internal/testing/acceptance"
+	mutations  = "./internal/testing/mutations"
+	native     = "./internal/provider"
+)
+
+// suite is one run of go test.
+type suite struct {
+	name, summary string
+	packages      []string
+	// only and skip are the patterns for -run and -skip.
+	only, skip string
+	flags, env []string
+}
+
+// suitesOf returns the suites of a tier, those with the quickest results first.
+func suitesOf(ctx context.Context, t tier.Tier) ([]suite, error) {
+	packages, concurrent, err := listPackages(ctx)
+	if err != nil {
+		return nil, err
+	}
+	all := []suite{{
+		name: "packages", summary: "the tests of each package", packages: packages, skip: "^TestMutations$",
+		flags: []string{"-vet=all"}, // a go vet of its own would compile everything once more
+	}}
+	if t == tier.Unit {
+		return all, nil
+	}
+	found, err := clis.Find(ctx, ".")
+	if err != nil {
+		return nil, err
+	}
+	// These tests also wait, for retries and for each other's processes, so more of them run than there are cores.
+	crowded := []string{fmt.Sprint("-parallel=", 3*runtime.GOMAXPROCS(0))}
+	for n, cli := range found {
+		if n == 0 || t == tier.All {
+			all = append(all, suite{
+				name: "native-" + cli.Command(), summary: "the acceptance tests of the native types, with " + cli.String(),
+				packages: []string{native}, only: "^TestAcc[A-Z]", flags: crowded, env: []string{"TF_ACC=1", "TF_ACC_TERRAFORM_PATH=" + cli.Path},
+			})
+		}
+	}
+	all = append(all, suite{name: "acceptance", summary: "journeys through the CLIs", packages: []string{acceptance}, flags: crowded})
+	if t != tier.All {
+		return all, nil
+	}
+	return append(all, suite{
+		name: "aws5", summary: "the journeys in which hashicorp/aws 5 differs", packages: []string{acceptance}, flags: crowded,
+		// Version 5 has other import IDs, no identities and no list resources, and it tags a bucket in a second call.
+		only: "^Test(ExistingEstate|Wrapped(Life|Killed|WithoutTags|Listings|Unlisted|Replacements|ImportInATest|Advice))$",
+		env:  []string{"ESTATE_AWS=" + os.Getenv("ESTATE_AWS5"), tier.Variable + "=" + string(tier.CI)},
+	}, suite{
+		name: "race", summary: "the unit tests of concurrent packages, with the race detector", packages: concurrent,
+		flags: []string{"-race", "-vet=off"}, env: []string{"CGO_ENABLED=1", tier.Variable + "=" + string(tier.Unit)},
+	}, suite{
+		name: "mutations", summary: "safety rules, broken one at a time", packages: []string{mutations}, only: "^TestMutations$",
+	}), nil
+}
+
+// listPackages returns the directories of all packages but acceptance, and of those with tests that import a package for concurrency.
+func listPackages(ctx context.Context) (all, concurrent []string, err error) {
+	command := exec.CommandContext(ctx, "go", "list", "-f", "{{.ImportPath}} {{if or .TestGoFiles .XTestGoFiles}}{{.Imports}}{{end}}", "./...")
+	command.Stderr = os.Stderr
+	out, err := command.Output()
+	if err != nil {
+		return nil, nil, fmt.Errorf("listing the packages: %w", err)
+	}
+	concurrency := regexp.MustCompile(`\bsync\b|/lib/(batch|memo)\b`)
+	for line := range strings.Lines(string(out)) {
+		path, imports, _ := strings.Cut(line, " ")
+		if dir := directoryOf(path); dir != acceptance {
+			if all = append(all, dir); concurrency.MatchString(imports) {
+				concurrent = append(concurrent, dir)
+			}
+		}
+	}
+	return all, concurrent, nil
+}
+
+func directoryOf(importPath string) string { return "." + strings.TrimPrefix(importPath, module) }
+
+// arguments returns the command line of go.
+func (s suite) arguments(o options) []string {
+	only, packages := s.only, s.packages
+	if o.test != "" {
+		only = "^" + strings.ReplaceAll(regexp.QuoteMeta(o.test), "/", "$/^") + "$"
+	}
+	if o.pkg != "" {
+		packages = []string{o.pkg}
+	}
+	return slices.Concat([]string{"test", "-json", "-count=1", "-timeout=80m", "-run=" + only, "-skip=" + s.skip}, s.flags, o.flags, packages)
+}
