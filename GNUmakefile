@@ -35,7 +35,7 @@ export CGO_ENABLED := 0
 ENVIRONMENT = ESTATE_ACCEPTANCE=1 ESTATE_MOTO=$(MOTO) ESTATE_PROVIDER=$(PROVIDER) ESTATE_TFPLUGINDOCS=$(DOCS) \
 	ESTATE_AWS=$(AWS) ESTATE_PLUGINS=$(PLUGINS)
 
-.PHONY: build install snapshot lint typecheck unit test test-cli test-all race mutations demo corpus bench types import-ids docs testacc sweep clean prerequisites providers
+.PHONY: build install snapshot lint typecheck unit test test-cli test-all race mutations demo corpus bench types import-ids docs testacc sweep clean prerequisites providers suites
 
 build:
 	@mkdir -p $(CACHE)/bin
@@ -64,18 +64,18 @@ typecheck: $(MYPY)
 	for os in darwin windows; do GOOS=$$os go build $(PER_SYSTEM) || exit; done
 
 # SUITE, PACKAGE and TEST narrow a run down; a failure prints the values that repeat it.
-SUITES = go run $(TESTING)/suites -suite "$$SUITE" -package "$$PACKAGE" -test "$$TEST"
+SUITES = $(CACHE)/bin/suites -suite "$$SUITE" -package "$$PACKAGE" -test "$$TEST"
 
-# The tests that start no process. They need only Go.
-unit:
+# The tests that start no process. They need only Go, which repeats only those whose package has changed.
+unit: suites
 	@$(SUITES) -tier unit -- $(TESTFLAGS)
 
 # Adds the native acceptance tests and the main journeys. .ci/run sets ESTATE_TIER=ci, for which SAFETY=1 is an alias.
-test: prerequisites $(DOCS)
+test: suites prerequisites $(DOCS)
 	@$(ENVIRONMENT) $(SUITES) -tier $(or $(ESTATE_TIER),$(if $(SAFETY),ci,test)) -- $(TESTFLAGS)
 
 # Every test, with the race detector and the mutations.
-test-all: prerequisites $(DOCS)
+test-all: suites prerequisites $(DOCS)
 	@command -v "$$(go env CC)" >/dev/null || { echo "The race detector in make test-all needs a C compiler." >&2; exit 1; }
 	@$(if $(ESTATE_AWS5),,tools/providers.sh $(CACHE)/aws5 aws=$(AWS5_VERSION))
 	@ESTATE_AWS5=$(AWS5) $(ENVIRONMENT) $(SUITES) -tier all -- $(TESTFLAGS)
@@ -87,10 +87,10 @@ test-cli: prerequisites $(DOCS)
 	@$(ENVIRONMENT) go test -count=1 -run '^Test(BehindALauncher|Demo)$$' $(TESTFLAGS) $(TESTING)/acceptance
 
 # Two suites of test-all that need only Go. RUN=fence chooses mutations by what they break.
-race:
+race: suites
 	@$(SUITES) -tier all -suite race -- $(TESTFLAGS)
 
-mutations:
+mutations: suites
 	@$(SUITES) -tier all -suite mutations -- -run 'TestMutations//$(RUN)' $(TESTFLAGS)
 
 # In the package's own folder go test passes on what is printed, as it comes.
@@ -140,6 +140,9 @@ clean:
 prerequisites: $(TOFU) $(MOTO_READY) providers build
 	@tools/clis.sh | sed 's/^/==> using /'
 	@echo "==> using $(AWS)"
+
+suites:
+	@go build -o $(CACHE)/bin/suites $(TESTING)/suites
 
 providers: $(TOFU)
 	@$(if $(ESTATE_AWS),,tools/providers.sh $(CACHE)/aws aws=$(AWS_VERSION))

@@ -18,6 +18,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 var seedCount = flag.Int("seeds", 200, "the number of sequences that TestRandomSequences runs")
@@ -83,6 +84,9 @@ type sequence struct {
 func TestRandomSequences(t *testing.T) {
 	for seed := range *seedCount {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			if seed >= 50 {
+				tier.Needs(t, tier.Test)
+			}
 			t.Parallel()
 			synctest.Test(t, func(t *testing.T) { // bindings contain the time
 				dice := rand.New(rand.NewPCG(uint64(seed), 0)) //nolint:gosec // G404: the sequence must be repeatable.

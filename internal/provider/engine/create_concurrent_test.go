@@ -43,6 +43,7 @@ func (r *rivals) run(came [2]chan struct{}, onFirst, onSecond func()) (one, two 
 	var both sync.WaitGroup
 	both.Go(func() { one = r.one.apply(r.p1); onFirst() })
 	<-came[0]
+	time.Sleep(time.Second) // a binding has the time in milliseconds
 	both.Go(func() { two = r.two.apply(r.p2); onSecond() })
 	both.Wait()
 	return one, two

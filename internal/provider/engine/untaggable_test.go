@@ -3,13 +3,12 @@ package engine
 import (
 	"context"
 	"iter"
+	"runtime"
 	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
-	"testing/synctest"
-	"time"
 
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
@@ -428,32 +427,33 @@ func TestEquivalentKey(t *testing.T) {
 // key.
 func TestRenameBeforeTheCanonicalKeyIsKnown(t *testing.T) {
 	t.Parallel()
-	synctest.Test(t, func(t *testing.T) {
-		w := newWorld(t)
-		c := newCore(t, w, Of(gadgetType(w)), Of(learning(w)))
-		w.addGadget("g", nil)
-		arguments := conf{"gadget": "g", "name": "Jay", "policy": "p"}
-		c.set(atJ, arguments)
-		c.mustApply()
-		c.remove(atJ)
-		c.set(atK, arguments)
-		p := c.plan()
-		p.wantNone(t)
-		c.parallel = true
-		c.region(testRegion) // a process of its own
-		got := make(chan struct{})
-		var once sync.Once
-		w.on("joint.Parents", func(call) error { <-got; return nil }) // the delete reads first
-		w.on("joint.Get", func(call) error { once.Do(func() { close(got) }); return nil })
-		w.on("joint.Delete", func(call) error {
-			time.Sleep(50 * time.Millisecond)
-			return nil
-		})
-		if r := c.apply(p); len(r.errors()) > 0 {
-			t.Errorf("%v", r.errors())
+	w := newWorld(t)
+	c := newCore(t, w, Of(gadgetType(w)), Of(learning(w)))
+	w.addGadget("g", nil)
+	arguments := conf{"gadget": "g", "name": "Jay", "policy": "p"}
+	c.set(atJ, arguments)
+	c.mustApply()
+	c.remove(atJ)
+	c.set(atK, arguments)
+	p := c.plan()
+	p.wantNone(t)
+	c.parallel = true
+	c.region(testRegion) // a process of its own
+	got := make(chan struct{})
+	var once sync.Once
+	w.on("joint.Parents", func(call) error { <-got; return nil }) // the delete reads first
+	w.on("joint.Get", func(call) error { once.Do(func() { close(got) }); return nil })
+	w.on("joint.Delete", func(call) error {
+		// The create now waits for a mutex, which synctest cannot observe. Without the mutex it would get ahead.
+		for range 100_000 {
+			runtime.Gosched()
 		}
-		if c.hasInstance(atK) && len(w.ids("joint")) != 1 {
-			t.Errorf("the state holds an object, and there are %v", w.ids("joint"))
-		}
+		return nil
 	})
+	if r := c.apply(p); len(r.errors()) > 0 {
+		t.Errorf("%v", r.errors())
+	}
+	if c.hasInstance(atK) && len(w.ids("joint")) != 1 {
+		t.Errorf("the state holds an object, and there are %v", w.ids("joint"))
+	}
 }

@@ -161,7 +161,10 @@ func testDrill(t *testing.T, kind, providerArgument string) {
 
 func TestDrillWrapped(t *testing.T) { testDrill(t, wrapped, `estate = "shop"`) }
 
-func TestDrillBare(t *testing.T) { testDrill(t, bare, `ignore_tags { key_prefixes = ["tofu-"] }`) }
+func TestDrillBare(t *testing.T) {
+	tier.Needs(t, tier.CI)
+	testDrill(t, bare, `ignore_tags { key_prefixes = ["tofu-"] }`)
+}
 
 func TestDrillNative(t *testing.T) {
 	eachCLI(t, func(t *testing.T, w *Workspace) {

@@ -21,6 +21,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/permissions"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // examplesDir holds the published examples.
@@ -51,6 +52,7 @@ func mustGlob(t *testing.T, pattern ...string) []string {
 // TestExamples applies the published example of each type and its variants in testdata/resources, as one estate. It then
 // reads them with data sources, recovers a lost state, imports them, and destroys them.
 func TestExamples(t *testing.T) {
+	tier.Needs(t, tier.CI)
 	withCLI(t, func(t *testing.T, w *Workspace) {
 		variables := makeWhatExamplesTake(t.Context(), t, w.AWS)
 		w.AWS.Regions = append(w.AWS.Regions, "us-west-2")

@@ -25,6 +25,7 @@ func mustFitATerminal(t *testing.T, text, first string) {
 }
 
 func TestRebuildWithUnreadableDataSources(t *testing.T) {
+	tier.Needs(t, tier.CI)
 	const unused = `
 data "terraform_remote_state" "other" {
   backend = "local"
@@ -117,6 +118,7 @@ resource "aws_ssm_parameter" "ignored" {
 `
 
 func TestRebuildFindsValuesInOtherResources(t *testing.T) {
+	tier.Needs(t, tier.CI)
 	const main = robotKey + `
 resource "aws_ssm_parameter" "secret" {
   name  = "/robot/secret"

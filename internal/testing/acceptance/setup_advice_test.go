@@ -23,7 +23,7 @@ variable "extra" { default = 0 }
 
 resource "aws_eip" "extra" { count = var.extra }
 ` + setupVPC
-	withCLI(t, func(t *testing.T, w *Workspace) {
+	eachCLI(t, func(t *testing.T, w *Workspace) {
 		ctx, w := t.Context(), newMachine(t, w)
 		must(t, w.Write("main.tf", AWSBlock()+resources))
 		deployment := func(name string) *Workspace {

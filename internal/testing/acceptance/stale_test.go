@@ -4,11 +4,13 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // TestReplaceBehindStaleReads replaces a resource whose create comes to the existing one. The native create adopts it, and
 // the wrapped one overwrites it.
 func TestReplaceBehindStaleReads(t *testing.T) {
+	tier.Needs(t, tier.CI)
 	replace := func(t *testing.T, w *Workspace, address string) {
 		t.Helper()
 		w.Apply(t.Context()).Must(t)

@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // through runs a command of the CLI that another program starts. It may fail.
@@ -92,6 +94,7 @@ func TestBehindALauncher(t *testing.T) {
 }
 
 func TestWrappedWrongAccount(t *testing.T) {
+	tier.Needs(t, tier.CI)
 	withWrapped(t, onlyVpc(""), func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		w.Apply(ctx).Must(t)

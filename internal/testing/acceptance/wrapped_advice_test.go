@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // routed is a network whose route can lead to another gateway.
@@ -33,6 +35,7 @@ resource "aws_route" "a" {
 // TestWrappedAdvice does to the letter what messages around hashicorp/aws offer to whoever keeps an object: nothing is made or destroyed,
 // and nothing is left to do. What all types say the engine's TestAdvice follows.
 func TestWrappedAdvice(t *testing.T) {
+	tier.Needs(t, tier.CI)
 	withWrapped(t, onlyVpc("")+fmt.Sprintf(routed, "x"), func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		w.Apply(ctx).Must(t)

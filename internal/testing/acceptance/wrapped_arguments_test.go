@@ -7,10 +7,12 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/ec2"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // TestWrappedArguments uses each argument that the wrapper adds to types of hashicorp/aws.
 func TestWrappedArguments(t *testing.T) {
+	tier.Needs(t, tier.CI)
 	withWrapped(t, onlyVpc(""), func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		must(t, w.Write("second.tf", `resource "aws_vpc" "b" {

@@ -11,6 +11,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/ec2/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // small has an id of AWS's and a name of the configuration's. The arguments are those of the network.
@@ -35,6 +36,7 @@ func onlyVpc(arguments string) string {
 // TestWrappedImportInATest: a run of test reads the import blocks of the configuration too. What they name is there after its end, whatever its
 // block says of a destroy, and so is what has no tags.
 func TestWrappedImportInATest(t *testing.T) {
+	tier.Needs(t, tier.CI)
 	const stream = `
 resource "aws_cloudwatch_log_stream" "a" {
   name           = "one"
@@ -147,6 +149,7 @@ func TestWrappedOwners(t *testing.T) {
 
 // TestWrappedReplacements replaces an object on request and after a taint, in both orders: there is a new one, and the old one is gone.
 func TestWrappedReplacements(t *testing.T) {
+	tier.Needs(t, tier.CI)
 	withWrapped(t, "", func(t *testing.T, w *Workspace) {
 		ctx := t.Context()
 		for _, order := range []string{"", createFirst} {
@@ -170,6 +173,7 @@ func TestWrappedReplacements(t *testing.T) {
 // TestWrappedTwins loses the state of blocks that say the same, with addresses on their objects and without: no others are made, neither then nor
 // when the blocks have been given addresses. Imported as the message says, the objects are held again, and new ones are made without a word.
 func TestWrappedTwins(t *testing.T) {
+	tier.Needs(t, tier.CI)
 	const unknown = recoveryStopped
 	const stamp = "tofu_address = \"aws_eip.a\"\n  tofu_key = count.index"
 	twins := func(n int, lines string) string {
@@ -204,6 +208,7 @@ func TestWrappedTwins(t *testing.T) {
 
 // TestWrappedUnlisted loses the state where AWS lists an object that cannot be read, and where its list lags: no second object is made.
 func TestWrappedUnlisted(t *testing.T) {
+	tier.Needs(t, tier.CI)
 	withWrapped(t, `
 resource "aws_cloudwatch_log_group" "a" {
   tofu_address = "aws_cloudwatch_log_group.a"

@@ -206,6 +206,7 @@ func (w *Workspace) strike(t *testing.T, s strike) {
 
 // TestWrappedThrottled makes many objects in two estates at once, more than the CLI makes at a time, while AWS refuses many calls for their number.
 func TestWrappedThrottled(t *testing.T) {
+	tier.Needs(t, tier.CI)
 	const each = 100
 	groups := func(name string) string {
 		return fmt.Sprintf(`

@@ -5,10 +5,12 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // TestWrappedListings plans after a lost state while AWS's lists show what is gone, break off, or come late. No plan makes a second object.
 func TestWrappedListings(t *testing.T) {
+	tier.Needs(t, tier.CI)
 	withWrapped(t, `
 resource "aws_customer_gateway" "a" {
   tofu_address = "aws_customer_gateway.a"

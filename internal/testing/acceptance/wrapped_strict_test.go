@@ -13,10 +13,12 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/s3"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
 // TestWrappedStrictAWS supplies what AWS does and the emulator does not: copied tags, stale listings and refusals.
 func TestWrappedStrictAWS(t *testing.T) {
+	tier.Needs(t, tier.CI)
 	runCases(t, "strict", map[string]wrappedCase{
 		"restored-copy":      {steps: sparesRestoredCopy},
 		"tagged-backups":     {steps: ignoresBackups},

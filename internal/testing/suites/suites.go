@@ -38,9 +38,10 @@ func suitesOf(ctx context.Context, t tier.Tier) ([]suite, error) {
 	}
 	all := []suite{{
 		name: "packages", summary: "the tests of each package", packages: packages, skip: "^TestMutations$",
-		flags: []string{"-vet=all"}, // a go vet of its own would compile everything once more
+		flags: []string{"-vet=all", "-timeout=10m"}, // a go vet of its own would compile everything once more
 	}}
-	if t == tier.Unit {
+	if t == tier.Unit { // Each package takes seconds to link, so the tests of the test tools wait for make test.
+		all[0].packages = slices.DeleteFunc(packages, func(dir string) bool { return strings.HasPrefix(dir, "./internal/testing/") })
 		return all, nil
 	}
 	found, err := clis.Find(ctx, ".")
@@ -68,7 +69,7 @@ func suitesOf(ctx context.Context, t tier.Tier) ([]suite, error) {
 		env:  []string{"ESTATE_AWS=" + os.Getenv("ESTATE_AWS5"), tier.Variable + "=" + string(tier.CI)},
 	}, suite{
 		name: "race", summary: "the unit tests of concurrent packages, with the race detector", packages: concurrent,
-		flags: []string{"-race", "-vet=off"}, env: []string{"CGO_ENABLED=1", tier.Variable + "=" + string(tier.Unit)},
+		flags: []string{"-race", "-vet=off", "-timeout=20m"}, env: []string{"CGO_ENABLED=1", tier.Variable + "=" + string(tier.Unit)},
 	}, suite{
 		name: "mutations", summary: "safety rules, broken one at a time", packages: []string{mutations}, only: "^TestMutations$",
 	}), nil
@@ -91,6 +92,9 @@ func listPackages(ctx context.Context) (all, concurrent []string, err error) {
 			}
 		}
 	}
+	// The last in the alphabet take longest, and would leave a core idle at the end.
+	slices.Reverse(all)
+	slices.Reverse(concurrent)
 	return all, concurrent, nil
 }
 
@@ -105,5 +109,9 @@ func (s suite) arguments(o options) []string {
 	if o.pkg != "" {
 		packages = []string{o.pkg}
 	}
-	return slices.Concat([]string{"test", "-json", "-count=1", "-timeout=80m", "-run=" + only, "-skip=" + s.skip}, s.flags, o.flags, packages)
+	first := []string{"test", "-json", "-timeout=80m", "-run=" + only, "-skip=" + s.skip}
+	if o.tier != tier.Unit { // Go's cache of results knows nothing of the programs that a test starts.
+		first = append(first, "-count=1")
+	}
+	return slices.Concat(first, s.flags, o.flags, packages)
 }
