@@ -17,9 +17,10 @@ var namesTypes = regexp.MustCompile(`\.(tf|tofu|json|hcl|tfstate|sh)$`)
 // Prepare is Serve for a command, with the types that its arguments and the files below its directory name.
 func (p *Pool) Prepare(dir string, args, env []string) error {
 	text := []byte(strings.Join(args, " "))
-	err := filepath.WalkDir(dir, func(path string, entry fs.DirEntry, _ error) error {
+	files := os.DirFS(dir)
+	err := fs.WalkDir(files, ".", func(path string, entry fs.DirEntry, _ error) error {
 		if entry != nil && entry.Type().IsRegular() && namesTypes.MatchString(path) {
-			contents, _ := os.ReadFile(path) // another command may just have removed it
+			contents, _ := fs.ReadFile(files, path) // another command may just have removed it
 			text = append(append(text, ' '), contents...)
 		}
 		return nil
