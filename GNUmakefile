@@ -91,7 +91,7 @@ race: suites
 	@$(SUITES) -tier all -suite race -- $(TESTFLAGS)
 
 mutations: suites
-	@$(SUITES) -tier all -suite mutations -- -run 'TestMutations//$(RUN)' $(TESTFLAGS)
+	@$(SUITES) -tier all -suite mutations -mutation "$$RUN" -- $(TESTFLAGS)
 
 # In the package's own folder go test passes on what is printed, as it comes.
 demo: prerequisites

@@ -51,8 +51,9 @@ func TestDemo(t *testing.T) {
 		d.MustNotWrite(t, mark)
 		d.proves("The state is back. No ID was looked up by hand, and nothing was written to AWS.")
 
-		d.step("Tag each resource with its owner and its address, so that the next recovery needs no decision.")
+		d.step("Tag the resources with their owner and address, so that the next recovery needs no decision.")
 		d.showLines(0, "terraform-provider-estate setup -estate shop -tags-only -write", `.*ownership tags on.*\n|Drill passed.*\n`)
+		d.proves("The inline policy takes no tags. It is found through its role.")
 
 		d.step("Lose the state again, and recover it from the tags.")
 		d.show("rm terraform.tfstate*")

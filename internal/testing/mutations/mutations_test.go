@@ -95,8 +95,13 @@ func (m mutation) mustBeCaught(t *testing.T, b testBinary, number int) {
 	t.Helper()
 	failed, output := b.run(t, number, m.tests)
 	missed := slices.DeleteFunc(slices.Clone(m.tests), func(test string) bool { return slices.Contains(failed, test) })
-	if len(m.tests) == 0 || len(missed) > 0 || strings.Contains("\n"+output, "\npanic: ") {
-		t.Errorf("not caught: of the tests %v, only %v failed\n%s", m.tests, failed, output)
+	switch {
+	case strings.Contains("\n"+output, "\npanic: "):
+		t.Errorf("a test panics under this mutation, which does not count as catching it:\n%s", output)
+	case len(m.tests) == 0:
+		t.Errorf("the mutation names no tests. These tests catch it: %q", failed)
+	case len(missed) > 0:
+		t.Errorf("not caught: %q passed with the broken code", missed)
 	}
 }
 

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -24,8 +25,10 @@ type failure struct{ pkg, test string }
 // report follows one run of go test. It prints a line for each package, and the output of what fails.
 type report struct {
 	out, log io.Writer
-	// byTest adds a line for each top-level test.
-	byTest bool
+	// depth is the number of slashes in the names of the selected tests. Their parents pass even if none of them exists.
+	depth int
+	// byTest adds a line for each selected test, and showsSkips the reason why a test is skipped.
+	byTest, showsSkips bool
 
 	passed   int
 	failures []failure
@@ -64,11 +67,16 @@ func (r *report) add(e event) {
 	case "pass":
 		if e.Test == "" {
 			r.print(r.running[at])
-		} else if r.passed++; r.byTest && !strings.Contains(e.Test, "/") {
-			r.print("ok      " + e.Test + "\n")
+		} else if depth := strings.Count(e.Test, "/"); depth >= r.depth {
+			if r.passed++; r.byTest && depth == r.depth {
+				r.print("ok      " + e.Test + "\n")
+			}
 		}
 		delete(r.running, at)
 	case "skip":
+		if r.showsSkips && e.Test != "" {
+			r.print(r.running[at])
+		}
 		delete(r.running, at)
 	case "fail":
 		if e.Test == "" {
@@ -101,8 +109,8 @@ var plainWord = regexp.MustCompile(`^[\w/.:,=@+-]*$`)
 
 // command returns the shell command that repeats the failure.
 func (f failure) command(t tier.Tier, s suite) string {
-	line := t.Command() + " SUITE=" + s.name
-	if f.pkg != "" && len(s.packages) > 1 {
+	line := cmp.Or(s.target, t.Command()+" SUITE="+s.name)
+	if f.pkg != "" && s.only == "" && directoryOf(f.pkg) != acceptance {
 		line += " PACKAGE=" + directoryOf(f.pkg)
 	}
 	switch {

@@ -47,7 +47,7 @@ func TestFailuresAreRepeatedAlone(t *testing.T) {
 		command.Dir = dir
 		events, _ := command.Output() // it fails
 		var out strings.Builder
-		r := &report{out: &out, log: io.Discard}
+		r := &report{out: &out, log: io.Discard, depth: strings.Count(s.pattern(o), "/")}
 		if err := r.read(bytes.NewReader(events)); err != nil {
 			t.Fatal(err)
 		}
@@ -71,8 +71,24 @@ func TestFailuresAreRepeatedAlone(t *testing.T) {
 		t.Errorf("want the output of the failures alone, got\n%s", out)
 	}
 
+	s.packages = []string{"./p"}
+	if r, _ := run(options{test: "TestFails/missing"}); r.passed > 0 {
+		t.Error("a subtest that does not exist has passed")
+	}
 	const name = "TestFails/it's_a_(b)"
-	if r, _ := run(options{pkg: "./p", test: name}); r.passed > 0 || !slices.Equal(r.failures, []failure{{module + "/p", name}}) {
+	if r, _ := run(options{test: name}); r.passed > 0 || !slices.Equal(r.failures, []failure{{module + "/p", name}}) {
 		t.Errorf("the repetition passed %d tests, and failed %v", r.passed, r.failures)
+	}
+}
+
+func TestPackagesCanBeSpelledAsForGo(t *testing.T) {
+	all := []suite{{name: "packages", packages: []string{".", "./a", "./a/b", "./ab"}}}
+	for pkg, want := range map[string]string{
+		"./a": "./a", "a/": "./a", "./a/...": "./a ./a/b", ".": ".", "./...": ". ./a ./a/b ./ab", "./c": "",
+	} {
+		chosen, err := options{pkg: pkg}.choose(all)
+		if (err != nil) != (want == "") || err == nil && strings.Join(chosen[0].packages, " ") != want {
+			t.Errorf("%s: got %v and %v, want %q", pkg, chosen, err, want)
+		}
 	}
 }

@@ -28,10 +28,12 @@ type suite struct {
 	// only and skip are the patterns for -run and -skip.
 	only, skip string
 	flags, env []string
+	// target is a make target that runs only this suite, and installs nothing. Optional.
+	target string
 }
 
 // suitesOf returns the suites of a tier, those with the quickest results first.
-func suitesOf(ctx context.Context, t tier.Tier) ([]suite, error) {
+func suitesOf(ctx context.Context, t tier.Tier, mutation string) ([]suite, error) {
 	packages, concurrent, err := listPackages(ctx)
 	if err != nil {
 		return nil, err
@@ -68,10 +70,11 @@ func suitesOf(ctx context.Context, t tier.Tier) ([]suite, error) {
 		only: "^Test(ExistingEstate|Wrapped(Life|Killed|WithoutTags|Listings|Unlisted|Replacements|ImportInATest|Advice))$",
 		env:  []string{"ESTATE_AWS=" + os.Getenv("ESTATE_AWS5"), tier.Variable + "=" + string(tier.CI)},
 	}, suite{
-		name: "race", summary: "the unit tests of concurrent packages, with the race detector", packages: concurrent,
+		name: "race", summary: "the unit tests of concurrent packages, with the race detector", packages: concurrent, target: "make race",
 		flags: []string{"-race", "-vet=off", "-timeout=20m"}, env: []string{"CGO_ENABLED=1", tier.Variable + "=" + string(tier.Unit)},
 	}, suite{
-		name: "mutations", summary: "safety rules, broken one at a time", packages: []string{mutations}, only: "^TestMutations$",
+		name: "mutations", summary: "safety rules, broken one at a time", packages: []string{mutations}, only: "^TestMutations$//" + mutation,
+		target: "make mutations",
 	}), nil
 }
 
@@ -100,18 +103,19 @@ func listPackages(ctx context.Context) (all, concurrent []string, err error) {
 
 func directoryOf(importPath string) string { return "." + strings.TrimPrefix(importPath, module) }
 
+// pattern returns the value of -run.
+func (s suite) pattern(o options) string {
+	if o.test == "" {
+		return s.only
+	}
+	return "^" + strings.ReplaceAll(regexp.QuoteMeta(o.test), "/", "$/^") + "$"
+}
+
 // arguments returns the command line of go.
 func (s suite) arguments(o options) []string {
-	only, packages := s.only, s.packages
-	if o.test != "" {
-		only = "^" + strings.ReplaceAll(regexp.QuoteMeta(o.test), "/", "$/^") + "$"
-	}
-	if o.pkg != "" {
-		packages = []string{o.pkg}
-	}
-	first := []string{"test", "-json", "-timeout=80m", "-run=" + only, "-skip=" + s.skip}
+	first := []string{"test", "-json", "-timeout=80m", "-run=" + s.pattern(o), "-skip=" + s.skip}
 	if o.tier != tier.Unit { // Go's cache of results knows nothing of the programs that a test starts.
 		first = append(first, "-count=1")
 	}
-	return slices.Concat(first, s.flags, o.flags, packages)
+	return slices.Concat(first, s.flags, o.flags, s.packages)
 }

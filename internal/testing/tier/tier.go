@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -35,6 +36,7 @@ var order = [...]Tier{Unit, Test, CI, All}
 
 // Parse returns the tier with a name.
 func Parse(name string) (Tier, error) {
+	name = strings.ToLower(name)
 	if !slices.Contains(order[:], Tier(name)) {
 		return "", fmt.Errorf("%q is not one of the tiers %v", name, order)
 	}
