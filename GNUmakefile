@@ -35,7 +35,7 @@ export CGO_ENABLED := 0
 ENVIRONMENT = ESTATE_ACCEPTANCE=1 ESTATE_MOTO=$(MOTO) ESTATE_PROVIDER=$(PROVIDER) ESTATE_TFPLUGINDOCS=$(DOCS) \
 	ESTATE_AWS=$(AWS) ESTATE_PLUGINS=$(PLUGINS)
 
-.PHONY: build install snapshot lint typecheck unit test test-cli test-all race mutations demo corpus bench types import-ids docs testacc sweep clean prerequisites providers suites
+.PHONY: build install snapshot lint typecheck unit test test-cli test-all race mutations demo corpus bench types import-ids docs testacc sweep clean prerequisites providers suites c-compiler
 
 build:
 	@mkdir -p $(CACHE)/bin
@@ -75,8 +75,7 @@ test: suites prerequisites $(DOCS)
 	@$(ENVIRONMENT) $(SUITES) -tier $(or $(ESTATE_TIER),$(if $(SAFETY),ci,test)) -- $(TESTFLAGS)
 
 # Every test, with the race detector and the mutations.
-test-all: suites prerequisites $(DOCS)
-	@command -v "$$(go env CC)" >/dev/null || { echo "The race detector in make test-all needs a C compiler." >&2; exit 1; }
+test-all: c-compiler suites prerequisites $(DOCS)
 	@$(if $(ESTATE_AWS5),,tools/providers.sh $(CACHE)/aws5 aws=$(AWS5_VERSION))
 	@ESTATE_AWS5=$(AWS5) $(ENVIRONMENT) $(SUITES) -tier all -- $(TESTFLAGS)
 
@@ -86,8 +85,8 @@ test-cli: prerequisites $(DOCS)
 	@$(ENVIRONMENT) ESTATE_TIER=ci go test -count=1 $(TESTFLAGS) $(CLI_PACKAGES)
 	@$(ENVIRONMENT) go test -count=1 -run '^Test(BehindALauncher|Demo)$$' $(TESTFLAGS) $(TESTING)/acceptance
 
-# Two suites of test-all that need only Go. RUN=fence chooses mutations by what they break.
-race: suites
+# Two suites of test-all that need no emulator and no CLI. RUN=fence chooses mutations by what they break.
+race: c-compiler suites
 	@$(SUITES) -tier all -suite race -- $(TESTFLAGS)
 
 mutations: suites
@@ -140,6 +139,9 @@ clean:
 prerequisites: $(TOFU) $(MOTO_READY) providers build
 	@tools/clis.sh | sed 's/^/==> using /'
 	@echo "==> using $(AWS)"
+
+c-compiler:
+	@command -v "$$(go env CC)" >/dev/null || { echo "The race detector needs a C compiler. Install gcc or clang." >&2; exit 1; }
 
 suites:
 	@go build -o $(CACHE)/bin/suites $(TESTING)/suites
