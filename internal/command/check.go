@@ -16,7 +16,7 @@ Checks a configuration without credentials, providers or state. Reports as error
 
 - invalid or duplicate blocks, invalid overrides, and dependency cycles;
 - values and references that a plan with an empty state would reject;
-- estate_* resources whose tofu_address and tofu_key are missing or are not their own address;
+- estate_* resources whose tofu_address and tofu_key are not their own address;
 - aws_* resources that call marker_tags with another address;
 - invalid moved blocks, and moves to an estate_* type from a type that it does not support;
 - addresses that do not fit in tags, or that two resources would share;

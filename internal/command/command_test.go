@@ -148,24 +148,12 @@ func TestManyFindings(t *testing.T) {
 	for n := range 50 {
 		open += fmt.Sprintf("resource \"aws_vpc\" \"open%d\" {\n  count = length(data.aws_regions.all.names)\n}\n", n)
 	}
-	enter(t, map[string]string{"main.tf": unmarked(50) + open + `data "aws_regions" "all" {}`})
+	enter(t, map[string]string{"main.tf": strings.ReplaceAll(unmarked(50), "{\n", "{\n  tofu_address = \"x\"\n") + open + `data "aws_regions" "all" {}`})
 	_, errs := must(t, Findings, "check")
-	for text, want := range map[string]int{"Error: Address is missing": 20, "There are 30 more of these.": 1, "Warning: Instances are not known here": 1, "There are 49 more of these.": 1} {
+	for text, want := range map[string]int{"Error: Address is invalid": 20, "There are 30 more of these.": 1, "Warning: Instances are not known here": 1, "There are 49 more of these.": 1} {
 		if n := strings.Count(errs, text); n != want {
 			t.Errorf("%q is there %d times, want %d: %s", text, n, want, errs)
 		}
-	}
-}
-
-func TestMissingAddressOffersOnlyAWholeLiteral(t *testing.T) {
-	enter(t, map[string]string{
-		"main.tf":   "resource \"estate_vpc\" \"one\" {}\nresource \"estate_vpc\" \"many\" { count = 1 }\nmodule \"m\" { source = \"./m\" }\n",
-		"m/main.tf": "resource \"estate_vpc\" \"inner\" {}\n",
-	})
-	_, errs := must(t, Findings, "check")
-	text := strings.Join(strings.Fields(errs), " ")
-	if strings.Count(text, "stamp -write") != 3 || strings.Count(text, "Set tofu_address") != 1 || !strings.Contains(text, `= "estate_vpc.one"`) {
-		t.Errorf("it prints %s", errs)
 	}
 }
 

@@ -70,6 +70,10 @@ func TestStampLeavesTheExamples(t *testing.T) {
 		t.Fatalf("no examples: %v", err)
 	}
 	for _, dir := range dirs {
+		if filepath.Base(dir) == "network" { // it leaves its addresses to the provider
+			must(t, Fine, "check", dir)
+			continue
+		}
 		if out, errs := must(t, Fine, "stamp", dir); out+errs != "" {
 			t.Errorf("%s: %s%s", dir, out, errs)
 		}

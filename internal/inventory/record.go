@@ -53,6 +53,17 @@ func (res StateResource) RecordsAddress(value string) bool {
 	return res.record.expected.Address != "" && markers.Matches(value, res.record.expected.Address) != markers.NoMatch
 }
 
+// TagAddress returns the address that the resource's tag should have. That is the instance's own, except among the
+// interchangeable members of a native block without tofu_address, which are tagged with their block's indexes in any order.
+func (res StateResource) TagAddress() markers.Address {
+	wrote, err := markers.Parse(res.record.expected.Address)
+	if err == nil && res.IsNative() && wrote.Slotted() && res.Address.Slotted() && markers.SameAddress(wrote.Block(), res.Address.Block()) &&
+		res.Attribute(ownership.KeyAttribute) == "" {
+		return wrote
+	}
+	return res.Address
+}
+
 // BindingReplacedBy reports whether the live binding has replaced the one that the state knew.
 func (res StateResource) BindingReplacedBy(live string) bool {
 	if res.Binding == "" {

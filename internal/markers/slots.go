@@ -2,6 +2,8 @@ package markers
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strconv"
 )
 
@@ -50,4 +52,28 @@ func AssignSlot(index uint64, members []SlotMember) (uint32, error) {
 		return 0, errSlotsUsedUp
 	}
 	return uint32(next), nil
+}
+
+// BindSlots returns the index for each of the resources with these slots: the lowest slot gets the lowest index that is not
+// fixed, and so on. ok is false if a slot is missing or held twice, so that the slots give no order.
+func BindSlots(slots []*uint32, isFixed func(index uint64) bool) (indexes []uint64, ok bool) {
+	holders := map[uint32]int{}
+	for n, slot := range slots {
+		if slot != nil {
+			holders[*slot] = n
+		}
+	}
+	if len(holders) < len(slots) {
+		return nil, false
+	}
+	indexes = make([]uint64, len(slots))
+	var next uint64
+	for _, slot := range slices.Sorted(maps.Keys(holders)) {
+		for isFixed(next) {
+			next++
+		}
+		indexes[holders[slot]] = next
+		next++
+	}
+	return indexes, true
 }

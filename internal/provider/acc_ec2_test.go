@@ -31,7 +31,7 @@ func TestAccSubnet_lostState(t *testing.T) { testAccLostState(t, testAccSubnet) 
 
 var testAccSubnet = &testAccResource{
 	typeName: "estate_subnet",
-	parent:   testAccVPC,
+	parents:  []*testAccResource{testAccVPC},
 	arguments: `
 		vpc_id     = estate_vpc.test.id
 		cidr_block = "10.1.1.0/24"`,
@@ -55,7 +55,7 @@ func TestAccSecurityGroup_lostState(t *testing.T) { testAccLostState(t, testAccS
 
 var testAccSecurityGroup = &testAccResource{
 	typeName: "estate_security_group",
-	parent:   testAccVPC,
+	parents:  []*testAccResource{testAccVPC},
 	arguments: `
 		name   = local.name
 		vpc_id = estate_vpc.test.id`,
@@ -80,7 +80,7 @@ func TestAccInternetGateway_lostState(t *testing.T) { testAccLostState(t, testAc
 
 var testAccInternetGateway = &testAccResource{
 	typeName: "estate_internet_gateway",
-	parent:   testAccVPC,
+	parents:  []*testAccResource{testAccVPC},
 	created: testAccStage{
 		arguments: `tags = { Stage = "created", Removed = "soon" }`,
 		want:      map[string]string{"arn": "arn:.+:internet-gateway/igw-.+"},
@@ -110,4 +110,45 @@ var testAccEIP = &testAccResource{
 		arguments: `tags = { Stage = "updated" }`,
 		want:      map[string]string{"tags_all.%": "1", "tags_all.Stage": "updated"},
 	},
+}
+
+func TestAccIngressRule_basic(t *testing.T) { testAccBasic(t, testAccIngressRule) }
+
+func TestAccIngressRule_disappears(t *testing.T) { testAccDisappears(t, testAccIngressRule) }
+
+func TestAccIngressRule_lostState(t *testing.T) { testAccLostState(t, testAccIngressRule) }
+
+var testAccIngressRule = testAccRule("ingress")
+
+func TestAccEgressRule_basic(t *testing.T) { testAccBasic(t, testAccEgressRule) }
+
+func TestAccEgressRule_disappears(t *testing.T) { testAccDisappears(t, testAccEgressRule) }
+
+func TestAccEgressRule_lostState(t *testing.T) { testAccLostState(t, testAccEgressRule) }
+
+var testAccEgressRule = testAccRule("egress")
+
+func testAccRule(direction string) *testAccResource {
+	return &testAccResource{
+		typeName:  "estate_vpc_security_group_" + direction + "_rule",
+		parents:   []*testAccResource{testAccSecurityGroup},
+		arguments: `security_group_id = estate_security_group.test.id`,
+		created: testAccStage{
+			arguments: `
+				ip_protocol = "-1"
+				cidr_ipv4   = "10.0.0.0/8"
+				tags        = { Stage = "created", Removed = "soon" }`,
+			want: map[string]string{"arn": "arn:.+:security-group-rule/sgr-.+", "security_group_rule_id": "sgr-.+"},
+		},
+		updated: testAccStage{
+			arguments: `
+				description = "updated"
+				ip_protocol = "tcp"
+				from_port   = 80
+				to_port     = 8080
+				cidr_ipv4   = "10.1.0.0/16"
+				tags        = { Stage = "updated" }`,
+			want: map[string]string{"description": "updated", "to_port": "8080", "cidr_ipv4": "10.1.0.0/16"},
+		},
+	}
 }

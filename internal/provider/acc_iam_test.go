@@ -41,7 +41,7 @@ func TestAccIAMRolePolicy_lostState(t *testing.T) { testAccLostState(t, testAccR
 
 var testAccRolePolicy = &testAccResource{
 	typeName:   "estate_iam_role_policy",
-	parent:     testAccRole,
+	parents:    []*testAccResource{testAccRole},
 	untaggable: true,
 	arguments: `
 		name = "inline"
@@ -76,7 +76,7 @@ func TestAccIAMRolePolicyAttachment_lostState(t *testing.T) {
 
 var testAccRolePolicyAttachment = &testAccResource{
 	typeName:     "estate_iam_role_policy_attachment",
-	parent:       testAccRole,
+	parents:      []*testAccResource{testAccRole},
 	untaggable:   true,
 	updateAction: plancheck.ResourceActionReplace, // No argument can change in place.
 	arguments:    `role = estate_iam_role.test.name`,
@@ -87,5 +87,34 @@ var testAccRolePolicyAttachment = &testAccResource{
 	updated: testAccStage{
 		arguments: `policy_arn = "arn:aws:iam::aws:policy/AmazonVPCReadOnlyAccess"`,
 		want:      map[string]string{"id": "testacc-.+/AmazonVPCReadOnlyAccess"},
+	},
+}
+
+func TestAccIAMPolicy_basic(t *testing.T) { testAccBasic(t, testAccPolicy) }
+
+func TestAccIAMPolicy_disappears(t *testing.T) { testAccDisappears(t, testAccPolicy) }
+
+func TestAccIAMPolicy_lostState(t *testing.T) { testAccLostState(t, testAccPolicy) }
+
+var testAccPolicy = &testAccResource{
+	typeName:  "estate_iam_policy",
+	arguments: `name = local.name`,
+	created: testAccStage{
+		arguments: `
+			policy = jsonencode({
+			  Version   = "2012-10-17"
+			  Statement = [{ Effect = "Deny", Action = "s3:GetObject", Resource = "*" }]
+			})
+			tags = { Stage = "created", Removed = "soon" }`,
+		want: map[string]string{"arn": "arn:.+:policy/testacc-.+", "path": "/", "attachment_count": "0"},
+	},
+	updated: testAccStage{
+		arguments: `
+			policy = jsonencode({
+			  Version   = "2012-10-17"
+			  Statement = [{ Effect = "Deny", Action = "s3:PutObject", Resource = "*" }]
+			})
+			tags = { Stage = "updated" }`,
+		want: map[string]string{"policy": ".+s3:PutObject.+"},
 	},
 }

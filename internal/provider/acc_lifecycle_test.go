@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
@@ -27,13 +28,15 @@ var testAccProtoV6ProviderFactories = map[string]func() (tfprotov6.ProviderServe
 type testAccResource struct {
 	typeName   string
 	untaggable bool
-	// parent is the resource that this one refers to, if any.
-	parent *testAccResource
+	// parents are the resources that this one refers to.
+	parents []*testAccResource
 	// arguments are in every step. local.name is unique to the test.
 	arguments        string
 	created, updated testAccStage
 	// updateAction is the planned action from created to updated, by default an in-place update.
 	updateAction plancheck.ResourceActionType
+	// remains is set if the resource cannot be deleted outside Terraform, only reset. The next plan is then an update.
+	remains bool
 	// importIgnore lists the arguments that AWS does not return.
 	importIgnore []string
 }
@@ -45,6 +48,18 @@ type testAccStage struct {
 }
 
 func (r *testAccResource) address() string { return r.typeName + ".test" }
+
+// ancestors returns the parents, their parents and so on, each once.
+func (r *testAccResource) ancestors() (all []*testAccResource) {
+	for _, parent := range r.parents {
+		for _, a := range append(parent.ancestors(), parent) {
+			if !slices.Contains(all, a) {
+				all = append(all, a)
+			}
+		}
+	}
+	return all
+}
 
 func (r *testAccResource) block(stage testAccStage) string {
 	arguments := r.arguments + "\n" + stage.arguments
@@ -94,8 +109,12 @@ func (c testAccCase) run(steps ...resource.TestStep) {
 // baseConfig is the configuration without the resource under test.
 func (c testAccCase) baseConfig() string {
 	config := testAccProviderConfig(c.estate, fmt.Sprintf("allowed_account_ids = [%q]", os.Getenv(sandbox.AccountVariable)))
-	if c.parent != nil {
-		config += c.parent.block(c.parent.created)
+	for _, r := range c.ancestors() {
+		stage := r.created
+		if r == testAccInternetGateway { // which is attached to its VPC only then
+			stage = r.updated
+		}
+		config += r.block(stage)
 	}
 	return config
 }
@@ -134,13 +153,16 @@ func testAccBasic(t *testing.T, r *testAccResource) {
 
 // testAccDisappears deletes a resource outside Terraform. The next plan must create it again.
 func testAccDisappears(t *testing.T, r *testAccResource) {
-	c := newTestAccCase(t, r)
+	c, action := newTestAccCase(t, r), plancheck.ResourceActionCreate
+	if r.remains {
+		action = plancheck.ResourceActionUpdate
+	}
 	c.run(resource.TestStep{
 		Config:             c.baseConfig() + r.block(r.created),
 		Check:              resource.ComposeTestCheckFunc(c.checkExists, c.deleteRemote, c.checkDestroy),
 		ExpectNonEmptyPlan: true,
 		ConfigPlanChecks: resource.ConfigPlanChecks{
-			PostApplyPostRefresh: []plancheck.PlanCheck{plancheck.ExpectResourceAction(r.address(), plancheck.ResourceActionCreate)},
+			PostApplyPostRefresh: []plancheck.PlanCheck{plancheck.ExpectResourceAction(r.address(), action)},
 		},
 	})
 }
@@ -166,7 +188,9 @@ func testAccLostState(t *testing.T, r *testAccResource) {
 // testAccResources has one resource of each type.
 var testAccResources = []*testAccResource{
 	testAccVPC, testAccSubnet, testAccSecurityGroup, testAccInternetGateway, testAccEIP, testAccLogGroup, testAccBucket,
-	testAccRole, testAccRolePolicy, testAccRolePolicyAttachment, testAccZone, testAccRecord,
+	testAccRole, testAccRolePolicy, testAccRolePolicyAttachment, testAccZone, testAccRecord, testAccPolicy,
+	testAccIngressRule, testAccEgressRule, testAccRouteTable, testAccRoute, testAccAssociation, testAccNATGateway,
+	testAccBucketPolicy, testAccBucketVersioning, testAccPublicAccessBlock,
 }
 
 func TestEveryTypeHasAcceptanceTests(t *testing.T) {

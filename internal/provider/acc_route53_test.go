@@ -31,7 +31,7 @@ func TestAccRoute53Record_lostState(t *testing.T) { testAccLostState(t, testAccR
 
 var testAccRecord = &testAccResource{
 	typeName:   "estate_route53_record",
-	parent:     testAccZone,
+	parents:    []*testAccResource{testAccZone},
 	untaggable: true,
 	arguments: `
 		zone_id = estate_route53_zone.test.zone_id

@@ -7,6 +7,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"time"
 
@@ -37,7 +38,7 @@ func addSweepers() {
 			return sweep(context.Background(), region, r.typeName)
 		}}
 		for _, child := range testAccResources {
-			if child.parent == r && !child.untaggable {
+			if slices.Contains(child.parents, r) && !child.untaggable {
 				sweeper.Dependencies = append(sweeper.Dependencies, child.typeName)
 			}
 		}

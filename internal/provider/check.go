@@ -33,9 +33,6 @@ func (b block) checkTags() (diags diag.Diagnostics) {
 		if markers.IsKey(key, true) {
 			diags.Append(engine.Report(diagnostics.ReservedDefaultTag(b.tagSource(key), key)))
 		}
-		if slices.Contains(keys, key) || slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(key, prefix) }) {
-			diags.Append(engine.Report(diagnostics.IgnoredDefaultTag(key)))
-		}
 	}
 	for i, ignored := range slices.Concat(keys, prefixes) {
 		matches := func(key string) bool {

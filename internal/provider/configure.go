@@ -62,7 +62,7 @@ func (p *Provider) configuration(ctx context.Context, b block, cli string, diags
 	}
 	run := runstate.Open(".", here)
 	c.Location, c.Run, c.Declared, c.Ignoring = here, run, runstate.Declarations(run), newIgnoring(run).blocks
-	c.Instances = instanceCounter(run)
+	c.Instances, c.Locator = instanceCounter(run), p.newLocator(run, here)
 	if diags.HasError() {
 		return c
 	}

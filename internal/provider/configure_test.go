@@ -241,8 +241,6 @@ func TestConfigureErrors(t *testing.T) {
 			[]string{`contain "tofu-slot"`, "cannot be ignored", `key_prefixes = ["kubernetes.io/"]`}},
 		"prefix of markers": {values{"ignore_tags": blockOf(values{"key_prefixes": set(str("tofu-"))})}, nil, "", "ignore_tags", "Reserved key in ignore_tags",
 			[]string{`contain "tofu-"`, `matches "tofu-estate"`, `key_prefixes = ["kubernetes.io/"]`}},
-		"default tag ignored": {values{"default_tags": blockOf(values{"tags": dict(map[string]string{"Team": "x"})}), "ignore_tags": blockOf(values{"keys": set(str("Team"))})}, nil, "",
-			"default_tags", "Default tag ignored", []string{`default_tags sets "Team"`, `default_tags sets "Team"`, "ignore_tags { keys = [] }"}},
 		"duration without a unit": {values{"assume_role": blockOf(values{"role_arn": str("arn:aws:iam::1:role/a"), "duration": str("3600")})}, nil, "",
 			"assume_role[0].duration", "Invalid role duration", []string{`"3600"`, `duration = "1h"`}},
 		"marker in a default tag of the environment": {nil, map[string]string{"TF_AWS_DEFAULT_TAGS_tofu-estate": "x"}, "", "default_tags", "Reserved key in default_tags",

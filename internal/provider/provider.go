@@ -30,6 +30,8 @@ type Provider struct {
 	// readOnly is engine.Configuration.ReadOnly.
 	readOnly bool
 	walk     atomic.Pointer[engine.Walk]
+	// block is the provider block as the CLI has sent it, in MessagePack.
+	block atomic.Pointer[[]byte]
 }
 
 var (
@@ -124,6 +126,15 @@ func (w *ProtocolServer) Candidates(ctx context.Context, typeName string, req en
 		return nil, err
 	}
 	return t.Candidates(ctx, walk, req)
+}
+
+// OwnershipTags lists those of a type's resources: see engine.Type. The provider must be configured.
+func (w *ProtocolServer) OwnershipTags(ctx context.Context, typeName, region string) ([]map[string]string, error) {
+	t, walk, err := w.configuredType(typeName)
+	if err != nil {
+		return nil, err
+	}
+	return t.OwnershipTags(ctx, walk, region)
 }
 
 func (w *ProtocolServer) configuredType(typeName string) (engine.Type, *engine.Walk, error) {

@@ -165,6 +165,8 @@ type Instance struct {
 	Effect Action `json:"effect,omitempty"`
 	// FollowsFrom is the root cause, if that is elsewhere: another instance, or what a plan fails at, such as a data source.
 	FollowsFrom string `json:"follows_from,omitempty"`
+	// Interchangeable is set for a member of a block with count whose resource could have any index of the block.
+	Interchangeable bool `json:"-"`
 	// Account and Region are where a resource that was not found was looked for.
 	Account string `json:"account,omitempty"`
 	Region  string `json:"region,omitempty"`

@@ -3,6 +3,7 @@ package recovery
 import (
 	"context"
 	"errors"
+	"maps"
 	"slices"
 	"strings"
 
@@ -29,12 +30,20 @@ func (s *finder) resolveTagged(ctx context.Context, i *instance, q discovery.Que
 	return q, result
 }
 
+func (s *finder) listTags(ctx context.Context, i *instance) []map[string]string {
+	if s.Provider != nil && !s.Provider.Schemas.Taggable(i.Address.Type) {
+		return nil
+	}
+	listing, _ := s.Source.List(ctx, i.Address.Type, s.RegionOf(i.trusted))
+	return slices.Collect(maps.Values(listing.Tags))
+}
+
 // earlierAddresses returns the addresses that the tags may still have, if the state was lost before a move was applied.
 func (r *run) earlierAddresses(i *instance) []markers.Address {
 	if i.resource == nil {
 		return nil
 	}
-	return r.movedFrom(i.Address)
+	return r.movedFrom(i.boundAddress())
 }
 
 func (s *finder) isClaimed(typeName string) func(*discovery.Resource) bool {

@@ -63,6 +63,11 @@ type awsInstance struct {
 	// usesPlaceholder also covers the provider's default tags, which are not masked.
 	usesPlaceholder bool
 
+	// boundTo is the index in the address tag of the resource that its slot binds to the instance, or nil. isBound is set once
+	// that has been decided.
+	boundTo *uint64
+	isBound bool
+
 	found    *found
 	restored *restored
 	// stored are the searches for the secrets of the resource whose ID is secretsOf.
@@ -108,6 +113,8 @@ func (r *request) decode() *request {
 type session interface {
 	// find identifies the live resource of an instance. A *problem among its errors concerns only that instance.
 	find(ctx context.Context, i *instance) (*found, error)
+	// listTags returns the tags of the listed resources of an instance's type. It returns none after an error, which find reports.
+	listTags(ctx context.Context, i *instance) []map[string]string
 	// restore rebuilds the state entry of i.found. Without a configuration, it is the entry that an import gives.
 	restore(ctx context.Context, i *instance) (*restored, error)
 	// providerConfig returns the provider block.
@@ -215,8 +222,8 @@ func (i *instance) taggedAddress() markers.Address {
 	if key := i.trusted.GetString(configuration.KeyArgument); key != "" && err == nil {
 		a, err = a.WithKey(key)
 	}
-	if err != nil {
-		return i.Address
+	if err != nil || i.boundTo != nil {
+		return i.boundAddress()
 	}
 	return a
 }

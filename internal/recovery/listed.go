@@ -158,7 +158,7 @@ func (s *listedSession) vpcOfRouteTable(ctx context.Context, table *discovery.Re
 	name, _ := arn.Parse(table.ARN) // listings contain only ARNs
 	regional := s.session.In(name.Region)
 	return awsclient.Memo(regional, "VPC of "+table.ImportID, func() (string, error) {
-		for t, err := range awslist.RouteTables(ctx, regional, awsclient.EC2Filter("route-table-id", table.ImportID)) {
+		for t, err := range awslist.RouteTables(ctx, regional, nil, awsclient.EC2Filter("route-table-id", table.ImportID)) {
 			if err != nil {
 				return "", fmt.Errorf("its import ID is the VPC of %s, which could not be read: %s", table.ImportID, awsclient.Message(err))
 			}

@@ -103,6 +103,11 @@ func (s *nativeSession) find(ctx context.Context, i *instance) (*found, error) {
 	return &found{Resource: f, method: ByTag, address: address}, s.parent.run.checkOwner(i, f.ID(), tags)
 }
 
+func (s *nativeSession) listTags(ctx context.Context, i *instance) []map[string]string {
+	all, _ := s.provider.OwnershipTags(ctx, i.Address.Type, i.trusted.GetString("region"))
+	return all
+}
+
 // explainAbsence names another estate that has the instance's name, or else a resource whose tags are malformed.
 func (s *nativeSession) explainAbsence(ctx context.Context, i *instance, absence error) *problem {
 	if name := i.trusted.GetString(idArgument(i)); name != "" {

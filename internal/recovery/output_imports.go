@@ -88,6 +88,7 @@ func (search *ImportSearch) Find(ctx context.Context) ([]Import, error) {
 		return nil, err
 	}
 	r.warnAboutPreviousEstates()
+	r.warnAboutBoundSlots()
 	var out []Import
 	inPrior := r.movePrior()
 	for _, declared := range b.last.Instances {

@@ -117,6 +117,7 @@ func (r *run) finish(ctx context.Context) (*Result, error) {
 	unreached := r.unreached()
 	r.warnIfNothingFound()
 	r.warnAboutPreviousEstates()
+	r.warnAboutBoundSlots()
 	orphans, err := r.findOrphans(ctx)
 	if err != nil {
 		return nil, err

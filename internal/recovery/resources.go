@@ -34,6 +34,7 @@ func (r *run) recoverAWS(ctx context.Context) error {
 		}
 	}
 	r.updateClaims()
+	r.bindSlots(ctx)
 	err := r.each(ctx, "Finding resources", unfound, func(ctx context.Context, i *instance) (err error) {
 		if names := unknownSettings(i.request.session.providerConfig()); len(names) > 0 {
 			return unknownProvider(names)

@@ -4,11 +4,11 @@ import (
 	"fmt"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery/addressing"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
-	"github.com/tofu-estate/terraform-provider-estate/internal/wrapper/addressing"
 )
 
 // parseAddress returns the address that tofu_address and tofu_key set; zero if it is unset or unknown.

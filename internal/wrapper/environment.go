@@ -12,12 +12,12 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery/addressing"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfplan"
-	"github.com/tofu-estate/terraform-provider-estate/internal/wrapper/addressing"
 )
 
 // account is what the wrapper asks AWS directly. See discovery.Account and inventory.WriteTags.

@@ -65,19 +65,6 @@ type plannedCreate struct {
 	Intent ownership.Intent
 }
 
-// savedChanges indexes the changes of a saved plan by address. It is nil in other commands.
-func savedChanges(c command) map[string]tfplan.Change {
-	changes, err := c.Changes()
-	if err != nil || changes == nil {
-		return nil // the unreadable plan file is reported as an unreadable state
-	}
-	out := map[string]tfplan.Change{}
-	for _, change := range changes {
-		out[change.Address.String()] = change
-	}
-	return out
-}
-
 // plannedVariables returns the lookup of environment variables, in which those of a saved plan take precedence.
 func (w *wrapper) plannedVariables() func(string) string {
 	var planned map[string]string

@@ -9,10 +9,10 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery/addressing"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/wrapper/addressing"
 )
 
 // query describes the request to the resolver.
@@ -21,7 +21,7 @@ func (c *createRequest) query() discovery.Query {
 		Type: c.typeName, Address: c.address, Region: c.region,
 		Config: c.config, Planned: c.planned, PlannedPrivate: c.plan.GetPlannedPrivate(), ProviderMeta: c.meta,
 		Managed: func(f *discovery.Resource) bool {
-			return c.manages(c.typeName, f.State) || c.wasWritten(c.typeName, f.State)
+			return c.manages(c.typeName, f.State) || c.wasWritten(c.typeName, f.State) || c.willImport(c.typeName, f.State)
 		},
 		Superseded: c.isSuperseded,
 	}

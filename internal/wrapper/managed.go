@@ -8,6 +8,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
 // recordManaged notes a resource that the CLI presented as part of the state. That covers import blocks, and stands in
@@ -30,6 +31,13 @@ func (w *wrapper) manages(typeName string, o upstream.Object) bool {
 		slices.ContainsFunc(discovery.Identifiers(typeName, o), func(id string) bool {
 			return w.facts.has(factManaged, typeName, id, o.GetString("region"), o.GetString("arn"))
 		})
+}
+
+// willImport reports whether an import block names a resource by its ID, although the plan may not have reached that block yet.
+func (w *wrapper) willImport(typeName string, o upstream.Object) bool {
+	return slices.ContainsFunc(w.locator.ImportTargets(), func(target configuration.ImportTarget) bool {
+		return target.Address.Type == typeName && slices.Contains(target.IDs, o.ID()) && !w.state().Has(target.Address)
+	})
 }
 
 // ownsBinding reports whether a binding is in this state, or was written by this command. A resource tagged with it is

@@ -9,11 +9,11 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery/addressing"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
-	"github.com/tofu-estate/terraform-provider-estate/internal/wrapper/addressing"
 )
 
 // This file finds orphans: live resources that are tagged for this state's location and are not in the state.

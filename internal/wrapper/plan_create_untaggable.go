@@ -11,9 +11,9 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery/addressing"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
-	"github.com/tofu-estate/terraform-provider-estate/internal/wrapper/addressing"
 )
 
 // This file decides the create of untaggable resources, such as routes and attachments. Their arguments identify them,

@@ -10,12 +10,12 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery/addressing"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/wrapper/addressing"
 )
 
 // This file makes a recovery fail closed. Where there is evidence of a lost state or an interrupted run, a resource that

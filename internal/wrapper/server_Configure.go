@@ -10,12 +10,12 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery/addressing"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfplan"
-	"github.com/tofu-estate/terraform-provider-estate/internal/wrapper/addressing"
 )
 
 // Configure begins a plan or an apply. Nothing is read from the directory or from AWS until a request needs it.
@@ -23,7 +23,7 @@ func (w *wrapper) Configure(ctx context.Context, in *tfplugin5.Configure_Request
 	config, out := upstream.ObjectOf(in.Config), &tfplugin5.Configure_Response{}
 	here, err := w.env.location()
 	run := w.env.command(here)
-	w.saved = sync.OnceValue(func() map[string]tfplan.Change { return savedChanges(run) })
+	w.saved = sync.OnceValue(func() map[string]tfplan.Change { return addressing.SavedChanges(run) })
 	settings, invalid := readSettings(config.Extract(providerArguments), w.plannedVariables())
 	if len(invalid) > 0 {
 		return &tfplugin5.Configure_Response{Diagnostics: toProto(invalid...)}, nil

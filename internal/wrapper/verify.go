@@ -19,7 +19,13 @@ func (w *wrapper) verify(private ownership.WrappedState, added upstream.Object, 
 		q.Estates = []string{cmp.Or(private.Estate, private.Seen[markers.EstateKey])}
 	}
 	expected := private.Expected(w.Estate, configuredAddress(q.Type, added), added.GetString(ownership.BindingAttribute))
-	check := ownership.VerifyMoved(expected, q, private.Seen, func() []markers.Address { return w.declaration(q.Address).MovedFrom })
+	check := ownership.VerifyMoved(expected, q, private.Seen, func() []markers.Address {
+		earlier := w.declaration(q.Address).MovedFrom
+		if tagged := markers.Observe(private.Seen, false).Address; w.locator.MayTradePlaces(tagged, q.Address, earlier) {
+			return []markers.Address{tagged}
+		}
+		return earlier
+	})
 	live := check.Class.Observed
 	ourEstate := live.Estate != "" && slices.Contains(q.Estates, live.Estate)
 	switch {

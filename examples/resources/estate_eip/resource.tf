@@ -1,4 +1,3 @@
 resource "estate_eip" "example" {
-  tofu_address = "estate_eip.example"
-  domain       = "vpc"
+  domain = "vpc"
 }

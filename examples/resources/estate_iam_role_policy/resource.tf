@@ -13,8 +13,7 @@ resource "estate_iam_role_policy" "example" {
 }
 
 resource "estate_iam_role" "example" {
-  tofu_address = "estate_iam_role.example"
-  name         = "example"
+  name = "example"
 
   assume_role_policy = jsonencode({
     Version = "2012-10-17"

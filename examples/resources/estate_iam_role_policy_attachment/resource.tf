@@ -4,8 +4,7 @@ resource "estate_iam_role_policy_attachment" "example" {
 }
 
 resource "estate_iam_role" "example" {
-  tofu_address = "estate_iam_role.example"
-  name         = "example"
+  name = "example"
 
   assume_role_policy = jsonencode({
     Version = "2012-10-17"

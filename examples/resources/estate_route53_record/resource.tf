@@ -7,6 +7,5 @@ resource "estate_route53_record" "example" {
 }
 
 resource "estate_route53_zone" "example" {
-  tofu_address = "estate_route53_zone.example"
-  name         = "example.com"
+  name = "example.com"
 }

@@ -4,6 +4,5 @@ variable "organization" {
 }
 
 resource "estate_s3_bucket" "example" {
-  tofu_address = "estate_s3_bucket.example"
-  bucket       = "example-${var.organization}"
+  bucket = "example-${var.organization}"
 }

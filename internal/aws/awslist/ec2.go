@@ -45,11 +45,31 @@ func InternetGateways(
 	return awsclient.Pages(ctx, p, func(o *ec2.DescribeInternetGatewaysOutput) []types.InternetGateway { return o.InternetGateways })
 }
 
-// RouteTables lists the route tables that match the filters.
-func RouteTables(ctx context.Context, s *awsclient.Session, by ...types.Filter) iter.Seq2[types.RouteTable, error] {
-	in := &ec2.DescribeRouteTablesInput{Filters: by}
+// RouteTables lists the route tables that match the filters, and have one of the IDs if any are given.
+func RouteTables(ctx context.Context, s *awsclient.Session, ids []string, by ...types.Filter) iter.Seq2[types.RouteTable, error] {
+	in := &ec2.DescribeRouteTablesInput{RouteTableIds: ids, Filters: by}
+	if ec2PageSize(ids, by) != nil {
+		in.MaxResults = aws.Int32(100) // the largest page of this call
+	}
 	p := ec2.NewDescribeRouteTablesPaginator(awsclient.EC2(s), in)
 	return awsclient.Pages(ctx, p, func(o *ec2.DescribeRouteTablesOutput) []types.RouteTable { return o.RouteTables })
+}
+
+// SecurityGroupRules lists the rules of both directions that match the filters, and have one of the IDs if any are given.
+func SecurityGroupRules(
+	ctx context.Context, s *awsclient.Session, ids []string, by ...types.Filter,
+) iter.Seq2[types.SecurityGroupRule, error] {
+	in := &ec2.DescribeSecurityGroupRulesInput{SecurityGroupRuleIds: ids, Filters: by, MaxResults: ec2PageSize(ids, by)}
+	p := ec2.NewDescribeSecurityGroupRulesPaginator(awsclient.EC2(s), in)
+	return awsclient.Pages(ctx, p, func(o *ec2.DescribeSecurityGroupRulesOutput) []types.SecurityGroupRule { return o.SecurityGroupRules })
+}
+
+// NATGateways lists the NAT gateways that match the filters, and have one of the IDs if any are given. EC2 lists a
+// deleted gateway for about an hour.
+func NATGateways(ctx context.Context, s *awsclient.Session, ids []string, by ...types.Filter) iter.Seq2[types.NatGateway, error] {
+	in := &ec2.DescribeNatGatewaysInput{NatGatewayIds: ids, Filter: by, MaxResults: ec2PageSize(ids, by)}
+	p := ec2.NewDescribeNatGatewaysPaginator(awsclient.EC2(s), in)
+	return awsclient.Pages(ctx, p, func(o *ec2.DescribeNatGatewaysOutput) []types.NatGateway { return o.NatGateways })
 }
 
 // Reservations lists the reservations of the instances that match the filters.
@@ -62,9 +82,13 @@ func Reservations(ctx context.Context, s *awsclient.Session, by ...types.Filter)
 // ec2PageSize returns MaxResults for a listing of an estate or an account, which may time out without pages. Narrower
 // calls get none: EC2 rejects it with IDs, and may respond to a filter with many empty pages.
 func ec2PageSize(ids []string, by []types.Filter) *int32 {
-	narrow := func(f types.Filter) bool { return aws.ToString(f.Name) != "tag:"+markers.EstateKey }
-	if len(ids) > 0 || slices.ContainsFunc(by, narrow) {
+	if IsNarrow(ids, by) {
 		return nil
 	}
 	return aws.Int32(1000)
+}
+
+// IsNarrow reports whether a call of EC2 selects less than whole estates.
+func IsNarrow(ids []string, by []types.Filter) bool {
+	return len(ids) > 0 || slices.ContainsFunc(by, func(f types.Filter) bool { return aws.ToString(f.Name) != "tag:"+markers.EstateKey })
 }

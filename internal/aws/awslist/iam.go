@@ -41,6 +41,12 @@ func Roles(ctx context.Context, s *awsclient.Session) iter.Seq2[types.Role, erro
 	return awsclient.Pages(ctx, p, func(o *iam.ListRolesOutput) []types.Role { return o.Roles })
 }
 
+// Policies lists the account's own managed policies, without their tags and descriptions.
+func Policies(ctx context.Context, s *awsclient.Session) iter.Seq2[types.Policy, error] {
+	p := iam.NewListPoliciesPaginator(awsclient.IAM(s), &iam.ListPoliciesInput{Scope: types.PolicyScopeTypeLocal, MaxItems: aws.Int32(IAMPage)})
+	return awsclient.Pages(ctx, p, func(o *iam.ListPoliciesOutput) []types.Policy { return o.Policies })
+}
+
 // RolePolicies lists the names of a role's inline policies.
 func RolePolicies(ctx context.Context, s *awsclient.Session, role string) iter.Seq2[string, error] {
 	p := iam.NewListRolePoliciesPaginator(awsclient.IAM(s), &iam.ListRolePoliciesInput{RoleName: &role})

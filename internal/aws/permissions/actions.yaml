@@ -9,6 +9,9 @@ services: {apigatewayv2: apigateway, applicationautoscaling: application-autosca
 # what DELETE does to a sub-resource needs the action of its PUT.
 renamed:
   s3:DeleteBucketTagging: s3:PutBucketTagging
+  s3:DeletePublicAccessBlock: s3:PutBucketPublicAccessBlock
+  s3:GetPublicAccessBlock: s3:GetBucketPublicAccessBlock
+  s3:PutPublicAccessBlock: s3:PutBucketPublicAccessBlock
   s3:DeleteObjects: s3:DeleteObject
   s3:GetObjectLockConfiguration: s3:GetBucketObjectLockConfiguration
   s3:HeadBucket: s3:ListBucket
@@ -37,11 +40,16 @@ further:
   # "If tags are specified in the resource-creating action, Amazon performs additional authorization on the ec2:CreateTags action" (EC2's user
   # guide, "Grant permission to tag resources during creation").
   ec2:AllocateAddress: {ec2:CreateTags: TagSpecification}
+  ec2:AuthorizeSecurityGroupEgress: {ec2:CreateTags: TagSpecification}
+  ec2:AuthorizeSecurityGroupIngress: {ec2:CreateTags: TagSpecification}
   ec2:CreateInternetGateway: {ec2:CreateTags: TagSpecification}
+  ec2:CreateNatGateway: {ec2:CreateTags: TagSpecification}
+  ec2:CreateRouteTable: {ec2:CreateTags: TagSpecification}
   ec2:CreateSecurityGroup: {ec2:CreateTags: TagSpecification}
   ec2:CreateSubnet: {ec2:CreateTags: TagSpecification}
   ec2:CreateVpc: {ec2:CreateTags: TagSpecification}
-  # IAM's user guide, "Tagging IAM roles".
+  # IAM's user guide, "Tagging IAM roles" and "Tagging customer managed policies".
+  iam:CreatePolicy: {iam:TagPolicy: Tags}
   iam:CreateRole: {iam:TagRole: Tags}
   # The parameter tags of the operation's page.
   logs:CreateLogGroup: {logs:TagResource: tags}
@@ -98,6 +106,11 @@ types:
   estate_eip:
     - {actions: ec2:AllocateAddress ec2:CreateTags ec2:DeleteTags ec2:DescribeAddresses ec2:DescribeAddressesAttribute ec2:ReleaseAddress}
     - {for: [instance, network_interface], actions: ec2:AssociateAddress ec2:DisassociateAddress}
+  estate_iam_policy:
+    - actions: >-
+        iam:CreatePolicy iam:CreatePolicyVersion iam:DeletePolicy iam:DeletePolicyVersion iam:GetPolicy iam:GetPolicyVersion
+        iam:ListPolicies iam:ListPolicyVersions iam:TagPolicy iam:UntagPolicy
+    - {for: [delay_after_policy_creation_in_ms], actions: iam:SetDefaultPolicyVersion}
   estate_iam_role:
     - actions: >-
         iam:CreateRole iam:DeleteRole iam:GetAccountAuthorizationDetails iam:GetRole iam:ListInstanceProfilesForRole iam:ListRoles
@@ -116,6 +129,18 @@ types:
       why: called only if dependent resources block a delete
       actions: >-
         ec2:DescribeInstances ec2:DescribeNetworkInterfaces
+  estate_nat_gateway:
+    - {actions: ec2:CreateNatGateway ec2:CreateTags ec2:DeleteNatGateway ec2:DeleteTags ec2:DescribeNatGateways}
+    - for: [availability_zone_address, secondary_allocation_ids]
+      why: the emulator has no such call
+      actions: >-
+        ec2:AssociateNatGatewayAddress ec2:DisassociateNatGatewayAddress
+    - for: [secondary_private_ip_addresses]
+      why: the emulator has no such call
+      actions: >-
+        ec2:AssignPrivateNatGatewayAddress ec2:UnassignPrivateNatGatewayAddress
+  estate_route:
+    - {actions: ec2:CreateRoute ec2:DeleteRoute ec2:DescribeRouteTables ec2:ReplaceRoute}
   estate_route53_record:
     - actions: >-
         route53:ChangeResourceRecordSets route53:GetChange route53:GetHostedZone route53:ListResourceRecordSets
@@ -132,6 +157,14 @@ types:
         route53:DeactivateKeySigningKey route53:DeleteKeySigningKey route53:DisableHostedZoneDNSSEC
     - {for: [force_destroy, vpc], actions: route53:ListResourceRecordSets}
     - {for: [vpc], actions: ec2:DescribeVpcs route53:AssociateVPCWithHostedZone route53:DisassociateVPCFromHostedZone}
+  estate_route_table:
+    - {actions: ec2:CreateRouteTable ec2:CreateTags ec2:DeleteRouteTable ec2:DeleteTags ec2:DescribeRouteTables ec2:DisassociateRouteTable}
+    - {for: [propagating_vgws], actions: ec2:DisableVgwRoutePropagation ec2:EnableVgwRoutePropagation}
+    - {for: [route], actions: ec2:CreateRoute ec2:DeleteRoute ec2:ReplaceRoute}
+  estate_route_table_association:
+    - actions: >-
+        ec2:AssociateRouteTable ec2:DescribeRouteTables ec2:DescribeSubnets ec2:DisassociateRouteTable ec2:ReplaceRouteTableAssociation
+    - {for: [gateway_id], actions: ec2:DescribeInternetGateways}
   estate_s3_bucket:
     - actions: >-
         s3:CreateBucket s3:DeleteBucket s3:GetBucketObjectLockConfiguration s3:GetBucketTagging s3:ListAllMyBuckets s3:ListBucket
@@ -144,6 +177,12 @@ types:
     - {for: [force_destroy with object_lock_enabled], why: the emulator deletes objects in retention, actions: s3:BypassGovernanceRetention}
     - {for: [force_destroy with object_lock_enabled], why: the emulator deletes objects under a legal hold, actions: s3:PutObjectLegalHold}
     - {for: [object_lock_enabled], actions: s3:PutBucketObjectLockConfiguration s3:PutBucketVersioning}
+  estate_s3_bucket_policy:
+    - {actions: s3:DeleteBucketPolicy s3:GetBucketPolicy s3:GetBucketTagging s3:PutBucketPolicy}
+  estate_s3_bucket_public_access_block:
+    - {actions: s3:GetBucketPublicAccessBlock s3:GetBucketTagging s3:PutBucketPublicAccessBlock}
+  estate_s3_bucket_versioning:
+    - {actions: s3:GetBucketTagging s3:GetBucketVersioning s3:PutBucketVersioning}
   estate_security_group:
     - actions: >-
         ec2:CreateSecurityGroup ec2:CreateTags ec2:DeleteSecurityGroup ec2:DeleteTags ec2:DescribeSecurityGroupRules
@@ -171,3 +210,11 @@ types:
       why: called only if dependent resources block a delete
       actions: >-
         ec2:DescribeInternetGateways ec2:DescribeSubnets
+  estate_vpc_security_group_egress_rule:
+    - actions: >-
+        ec2:AuthorizeSecurityGroupEgress ec2:CreateTags ec2:DeleteTags ec2:DescribeSecurityGroupRules ec2:ModifySecurityGroupRules
+        ec2:RevokeSecurityGroupEgress
+  estate_vpc_security_group_ingress_rule:
+    - actions: >-
+        ec2:AuthorizeSecurityGroupIngress ec2:CreateTags ec2:DeleteTags ec2:DescribeSecurityGroupRules ec2:ModifySecurityGroupRules
+        ec2:RevokeSecurityGroupIngress

@@ -60,6 +60,9 @@ type Conflict struct {
 
 // change decides how a resource's tags change. A resource of another estate, address or state is left alone.
 func (req Request) change(res inventory.StateResource, accepter *inventory.StateResource, tags map[string]string) Change {
+	if req.Before == nil && !req.Readdress {
+		res.Address = res.TagAddress()
+	}
 	kept, conflict := req.checkOwner(res, tags)
 	if conflict.Left != "" && accepter != nil {
 		// Earlier releases let an accepter overwrite the tags of the resource that it accepts.

@@ -20,14 +20,14 @@ const TagsArgument = "tags"
 // MarkerTagsSuffix ends the name of the marker_tags function, whatever the provider's local name is.
 const MarkerTagsSuffix = "::marker_tags"
 
-// UsesArguments reports whether a block declares its address in arguments. A taggable native type must, and a type of
-// hashicorp/aws may do so with the wrapper.
+// UsesArguments reports whether a block has arguments for its address. A taggable native type always has, and a type of
+// hashicorp/aws has if it sets them for the wrapper.
 func (t Types) UsesArguments(r *configuration.Resource) bool {
 	return t.IsTaggableNative(r.Type) || strings.HasPrefix(r.Type, awsPrefix) && r.Args[configuration.AddressArgument] != nil
 }
 
 // Address returns the address that an instance declares in its arguments or, for hashicorp/aws, in its tags. It returns
-// false if the instance declares none and does not have to.
+// false if the instance has no place for one.
 func (t Types) Address(r configuration.ResourceInstance) (configuration.DeclaredAddress, bool) {
 	tags := r.Resource.Args[TagsArgument]
 	if r.Mode == addrs.Managed && t.UsesArguments(r.Resource) {

@@ -81,8 +81,9 @@ func (c *checker) instance(r configuration.ResourceInstance) {
 	s, ok := c.types.Address(r)
 	switch {
 	case !ok:
-	case errors.Is(s.Problem, configuration.ErrNoAddress):
-		c.find(r.Resource.Range, "Address is missing", "%s does not declare its address. %s: %s", r, howToDeclare(r), c.stamp)
+	case errors.Is(s.Problem, configuration.ErrNoAddress) && r.IsPlaceholder():
+	case errors.Is(s.Problem, configuration.ErrNoAddress): // the provider works it out
+		c.claimOwn(r, r.Resource.Range)
 	case s.Problem != nil && s.At.Name == configuration.KeyArgument:
 		c.find(s.At.Expr.Range(), "Key cannot be written", "The %s of %s cannot be stored in a tag: %s.", s.At.Name, r, s.Problem)
 	case s.Problem != nil:
@@ -92,14 +93,6 @@ func (c *checker) instance(r configuration.ResourceInstance) {
 	default:
 		c.claim(r, s)
 	}
-}
-
-// howToDeclare offers a literal only where that is the whole address.
-func howToDeclare(r configuration.ResourceInstance) string {
-	if block := r.Resource.Type + "." + r.Resource.Name; r.Address.String() == block {
-		return fmt.Sprintf("Set %s = %q in the block, or run", configuration.AddressArgument, block)
-	}
-	return "To write the arguments that give each instance its own, run"
 }
 
 // unknown reports an argument whose address is not known. It is an error if a plan cannot know it either.
@@ -118,15 +111,20 @@ func (c *checker) unknown(r configuration.ResourceInstance, s configuration.Decl
 // claim checks that a declared address is the instance's own, and that no other instance declares it.
 func (c *checker) claim(r configuration.ResourceInstance, s configuration.DeclaredAddress) {
 	at := s.At.Expr.Range()
+	if _, err := (markers.Marker{Estate: "check", Address: r.Address}).Tags(); err == nil && !Matches(s, r) {
+		c.mismatch(r, s)
+		return
+	}
+	c.claimOwn(r, at)
+}
+
+// claimOwn checks that the address of an instance fits in tags, and that no other instance would get the same tag.
+func (c *checker) claimOwn(r configuration.ResourceInstance, at hcl.Range) {
 	if _, err := (markers.Marker{Estate: "check", Address: r.Address}).Tags(); err != nil {
 		c.find(at, "Address cannot be written", "The address of %s cannot be stored in tags: %s.", r, err)
 		return
 	}
-	if !Matches(s, r) {
-		c.mismatch(r, s)
-		return
-	}
-	key := AsNative(s.Address).Escaped()
+	key := AsNative(r.Address).Escaped()
 	if other, ok := c.byAddress[key]; ok {
 		c.find(at, "Duplicate address", "%s and %s would have the same address tag. Rename one of the blocks.", r, other)
 		return

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
 // MissingEstate reports a native provider block without an estate.
@@ -23,13 +25,6 @@ func ReservedDefaultTag(source, key string) *Diagnostic {
 	}
 	return Error("Reserved key in default_tags",
 		fmt.Sprintf("%s sets %q, an ownership tag that the provider writes itself.", source, key), next).At("default_tags")
-}
-
-// IgnoredDefaultTag reports a key that is in default_tags and matches ignore_tags.
-func IgnoredDefaultTag(key string) *Diagnostic {
-	return Error("Default tag ignored",
-		fmt.Sprintf("default_tags sets %q, and ignore_tags matches it. Every plan would show the tag as a change.", key),
-		Advice("Remove it from one of them, for example", "ignore_tags { keys = [] }")).At("default_tags")
 }
 
 // ReservedIgnoredTag reports a key or prefix in ignore_tags that matches an ownership tag.
@@ -52,7 +47,7 @@ func AccountCheckOff() *Diagnostic {
 func ConfigurationNotRead(err error) *Diagnostic {
 	return Warning("Configuration could not be read",
 		fmt.Sprintf("The provider could not load the configuration: %s.", strings.TrimRight(err.Error(), ".\n")),
-		"In this run an adoption does not honor ignore_changes. The plan does not detect an outdated tofu_address, an "+
+		"In this run a new resource needs tofu_address, and an adoption does not honor ignore_changes. The plan does not detect an outdated tofu_address, an "+
 			"address used under two provider aliases, or a name conflict under create_before_destroy.",
 		Advice("Review any planned adoption. To see the error in full, run", "terraform-provider-estate check"))
 }
@@ -93,11 +88,42 @@ func RefreshSkipped(unknown []string) *Diagnostic {
 		applyDependencies())
 }
 
-// MissingAddress reports a native resource without tofu_address.
-func MissingAddress(about Subject) *Diagnostic {
+// MissingAddress reports a native resource without tofu_address whose instance the provider cannot identify. candidates are
+// the instances that fit it, if any do.
+func MissingAddress(about Subject, candidates []markers.Address) *Diagnostic {
+	const shown = 6
+	why := "The provider found no instance that fits it. It cannot evaluate a count or for_each that uses a value of another " +
+		"provider, or a variable that was entered at a prompt."
+	if len(candidates) > 0 {
+		var names []string
+		for _, a := range candidates[:min(len(candidates), shown)] {
+			names = append(names, a.String())
+		}
+		if len(candidates) > shown {
+			names = append(names, fmt.Sprintf("%d more", len(candidates)-shown))
+		}
+		why = Listed("The provider cannot tell these instances apart, because their arguments are equal, or differ only in values "+
+			"of other providers:", names)
+	}
 	return Error("Missing tofu_address",
-		fmt.Sprintf("%s does not set tofu_address, which identifies it if the state is lost.", about.Type),
-		stampAdvice("To write the addresses of all blocks")).At("tofu_address")
+		fmt.Sprintf("This %s does not set tofu_address, which identifies the resource if the state is lost. Nothing was created or "+
+			"changed for it.", about.Type), why, stampAdvice("To write the addresses of all blocks"))
+}
+
+// AddressNotInferred reports a native resource without tofu_address in a configuration that the provider cannot read.
+func AddressNotInferred(about Subject, err error) *Diagnostic {
+	return Error("Missing tofu_address",
+		fmt.Sprintf("This %s does not set tofu_address, and the provider could not load the configuration to work it out: %s.",
+			about.Type, strings.TrimRight(err.Error(), ".\n")),
+		Advice("To see the error in full, run", Program+" check"),
+		Advice("Or set the address in the block", fmt.Sprintf(`tofu_address = "%s.NAME"`, about.Type)))
+}
+
+// AddressUnfitForTag reports an instance whose own address cannot be written in a tag.
+func AddressUnfitForTag(about Subject, a markers.Address, err error) *Diagnostic {
+	return Error("Invalid tofu_address", fmt.Sprintf("%s cannot be tagged with its address: %s.", a, err),
+		Advice("Change the key, or give the block an address and a key that fit in a tag",
+			fmt.Sprintf(`tofu_address = "%s.%s"`, about.Type, a.Name), "tofu_key     = md5(each.key)"))
 }
 
 // UnknownAddress reports an unknown value of argument, which is tofu_address or tofu_key.
@@ -118,6 +144,31 @@ func InvalidAddressArgument(about Subject, argument string, err error) *Diagnost
 		next = Advice("Set a key that fits in a tag, and leave it out of tofu_address", "tofu_key = each.key    # or count.index")
 	}
 	return Error("Invalid "+argument, fmt.Sprintf("%s: %s: %s.", about, argument, err), next).At(argument)
+}
+
+// InvalidArguments reports arguments of a resource that do not fit together.
+func InvalidArguments(about Subject, err error) *Diagnostic {
+	return Error("Invalid combination of arguments", fmt.Sprintf("%s: %s.", about, err))
+}
+
+// SeparateResource reports an argument of hashicorp/aws whose elements are resources of the type separate here.
+func SeparateResource(about Subject, argument, separate string, example []string) *Diagnostic {
+	lines := []string{fmt.Sprintf(`resource %q "NAME" {`, separate)}
+	for _, line := range example {
+		lines = append(lines, "  "+line)
+	}
+	return Error("Inline rules are not supported",
+		fmt.Sprintf("%s does not take %s. Each rule is a resource of its own, with its own ownership tags.", about.Type, argument),
+		Advice("Remove "+argument+", and declare each rule like this", append(lines, "}")...)).At(argument)
+}
+
+// RulesNotMoved warns that the rules of a moved resource have no counterpart in its new type. types are those of the rules.
+func RulesNotMoved(from, id string, types []string) *Diagnostic {
+	return Warning("Inline rules are no longer managed",
+		fmt.Sprintf("The moved %s (%s) has rules. They stay in AWS, but its new type does not manage them.", from, id),
+		"Rules that are already resources of their own are not affected. For each rule that was an inline block, declare an "+
+			strings.Join(types, " or ")+" with the same values, and set adopt_unmarked = true in it for one apply.",
+		Advice("To list the rules, run", "aws ec2 describe-security-group-rules --filters Name=group-id,Values="+id))
 }
 
 // InvalidTagKey reports a key that the tags argument cannot have.

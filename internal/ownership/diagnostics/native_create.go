@@ -12,22 +12,26 @@ type Adoption struct {
 	// Tied and Beside are those of ownership.Decision.
 	Tied, Beside      []ownership.Candidate
 	Tagged, FixedName bool
+	// MayBeReplacement is set if the apply cannot learn from its plan whether a create is that of a replacement.
+	MayBeReplacement bool
 }
 
-// WillAdopt announces an adoption. A provider cannot tell a recovery from a replacement under create_before_destroy, so
-// it explains how to force that. It does not suggest TOFU_ON_EXISTING, which would duplicate every lost resource.
+// WillAdopt announces an adoption. Its advice for a replacement does not suggest TOFU_ON_EXISTING, which would duplicate every
+// lost resource.
 func WillAdopt(about Subject, a Adoption) *Diagnostic {
 	evidence := "has no ownership tags"
 	if a.Tagged {
 		evidence = "is tagged with this address"
 	}
-	replace := Advice("To force the replacement, set in its block for one apply", onExistingCreate)
-	if a.FixedName {
-		replace = "A resource with a fixed name can be replaced only without create_before_destroy."
+	var replace string
+	switch notDone := "If you asked to replace it, that does not happen. "; {
+	case a.MayBeReplacement && a.FixedName:
+		replace = notDone + "A resource with a fixed name can be replaced only without create_before_destroy."
+	case a.MayBeReplacement:
+		replace = notDone + Advice("To force the replacement, set in its block for one apply", onExistingCreate)
 	}
 	return Warning("Existing "+about.Type+" will be adopted",
-		fmt.Sprintf("%s already exists and %s. It is adopted, not created (%s).", about, evidence, a.Resource.Description),
-		"If you asked to replace it, that does not happen. "+replace,
+		fmt.Sprintf("%s already exists and %s. It is adopted, not created (%s).", about, evidence, a.Resource.Description), replace,
 		Listed("These have the same address and another slot:", descriptions(a.Tied)),
 		Listed("These have the same address, and differ in attributes that cannot be updated in place:", descriptions(a.Beside)))
 }

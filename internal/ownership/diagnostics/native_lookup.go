@@ -8,9 +8,20 @@ import (
 // This file covers the imports, data sources and list resources of native types.
 
 // IncompleteImportID reports an import ID, about.ID, that lacks a part. form describes a complete one.
-func IncompleteImportID(about Subject, part, form string) *Diagnostic {
+func IncompleteImportID(about Subject, part, form string, taggable bool) *Diagnostic {
+	give := "Give the whole ID"
+	if taggable {
+		give = "Give the address that the resource is tagged with, or its ID"
+	}
 	return Error("Invalid import ID", fmt.Sprintf("%s: the id %q has no %s.", about.Type, about.ID, part),
-		Advice("Give the address that the resource is tagged with, or its ID", "tofu import ADDRESS "+form))
+		Advice(give, "tofu import ADDRESS "+form))
+}
+
+// ImportUntaggableByAddress reports an address as the import ID of a type without tags.
+func ImportUntaggableByAddress(about Subject, form string) *Diagnostic {
+	return Error("Invalid import ID",
+		fmt.Sprintf("%s: the id %q is an address. Resources of this type have no tags, so an address cannot find one.", about.Type, about.ID),
+		Advice("Give the ID of the resource", "tofu import ADDRESS "+form))
 }
 
 // ImportNotFound reports an import of a resource that does not exist.

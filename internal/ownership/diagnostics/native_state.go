@@ -55,14 +55,34 @@ func ChangedSincePlan(about Subject, attributes []string) *Diagnostic {
 		Advice("Plan again, which may show that it has to be replaced", "tofu plan"))
 }
 
-// ReplacementNeedsName reports create_before_destroy on a resource with a unique name or range.
+// ReplacementNeedsName reports create_before_destroy on a resource with a unique name or range. attributes force the
+// replacement, and are nil if the user has asked for it.
 func ReplacementNeedsName(about Subject, attributes []string) *Diagnostic {
+	cause, undo := "must be replaced because of "+strings.Join(attributes, ", "), "Undo the change"
+	if attributes == nil {
+		cause, undo = "is tainted, or -replace or replace_triggered_by asks to replace it", "Untaint it, withdraw the request"
+	}
 	return Error("Name in use",
-		fmt.Sprintf("%s must be replaced because of %s. With create_before_destroy, the new resource would need the name "+
-			"or range that the old one still has. Nothing was changed.", about, strings.Join(attributes, ", ")),
-		"Undo the change, or give the new resource another name or a name prefix.",
+		fmt.Sprintf("%s %s. With create_before_destroy, the new resource would need the name or range that the old one still "+
+			"has. Nothing was changed.", about, cause),
+		undo+", or give the new resource another name or a name prefix.",
 		Advice("If the replacement is intended, and the resource may be absent for a moment, set for one apply",
 			"create_before_destroy = false"))
+}
+
+// NameKept reports a create that needs the name or range of another instance, which the plan leaves as it is.
+func NameKept(about, holder Subject) *Diagnostic {
+	return Error("Resource has another owner",
+		fmt.Sprintf("%s needs the name or range of %s, which keeps it. Nothing was changed.", about, holder),
+		"Give one of the two another name or range.")
+}
+
+// NameStillHeld reports a create whose name or range another instance of the state has not given up in time.
+func NameStillHeld(about, holder Subject) *Diagnostic {
+	return Error("Name in use",
+		fmt.Sprintf("%s was not created: %s, which is in the same state, still has its name or range. That was not modified.", about, holder),
+		Advice("If this run has replaced or destroyed that resource since, apply again", apply),
+		"Otherwise give one of the two another name or range. Under create_before_destroy, two instances cannot trade names.")
 }
 
 // KeptForSuccessor warns that a destroy skipped an untaggable resource that this run has also written.

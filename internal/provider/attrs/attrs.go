@@ -1,7 +1,7 @@
 // Package attrs builds the schema attributes and values of resource types.
 //
-// It has attribute constructors and validators (schema.go), string types with semantic equality (text.go), and
-// conversions between models and AWS SDK structs (this file).
+// It has attribute constructors and validators (schema.go), string types with semantic equality (text.go, protocol.go,
+// unset.go), and conversions between models and AWS SDK structs (this file).
 //
 // It has no plan modifiers, because the engine derives the effect of a change from the type's Updates.
 package attrs

@@ -9,6 +9,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 	"github.com/hashicorp/terraform-plugin-framework-validators/int64validator"
 	"github.com/hashicorp/terraform-plugin-framework-validators/listvalidator"
+	"github.com/hashicorp/terraform-plugin-framework-validators/setvalidator"
 	"github.com/hashicorp/terraform-plugin-framework-validators/stringvalidator"
 	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
@@ -16,6 +17,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/resource/schema/int64default"
 	"github.com/hashicorp/terraform-plugin-framework/resource/schema/stringdefault"
 	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
+	"github.com/hashicorp/terraform-plugin-framework/types"
 )
 
 // The first sentence of a description defines the attribute, and any default follows. A constructor's name shows who
@@ -55,6 +57,11 @@ func RequiredPolicy(doc string, v ...validator.String) schema.StringAttribute {
 	return of[policy](RequiredString(doc, v...))
 }
 
+// OptionalCIDR returns an optional CIDR attribute.
+func OptionalCIDR(doc string, v ...validator.String) schema.StringAttribute {
+	return of[cidr](OptionalString(doc, v...))
+}
+
 // OptionalComputedCIDR returns a CIDR attribute that AWS sets if it is omitted.
 func OptionalComputedCIDR(doc string, v ...validator.String) schema.StringAttribute {
 	return of[cidr](OptionalComputedString(doc, v...))
@@ -81,6 +88,19 @@ func DefaultBool(value bool, doc string, v ...validator.Bool) schema.BoolAttribu
 // OptionalInt64 returns an optional number attribute.
 func OptionalInt64(doc string, v ...validator.Int64) schema.Int64Attribute {
 	return schema.Int64Attribute{Optional: true, MarkdownDescription: doc, Validators: v}
+}
+
+// OptionalComputedInt64 returns a number attribute that AWS sets if it is omitted.
+func OptionalComputedInt64(doc string, v ...validator.Int64) schema.Int64Attribute {
+	return schema.Int64Attribute{Optional: true, Computed: true, MarkdownDescription: doc, Validators: v}
+}
+
+// OptionalComputedStrings returns a set of strings that shows what AWS has if it is omitted.
+func OptionalComputedStrings(doc string) schema.SetAttribute {
+	return schema.SetAttribute{
+		Optional: true, Computed: true, ElementType: types.StringType, MarkdownDescription: doc,
+		Validators: []validator.Set{setvalidator.NoNullValues()},
+	}
 }
 
 // DefaultInt64 returns a number attribute with a default.

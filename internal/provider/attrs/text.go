@@ -126,7 +126,10 @@ func (policy) canonical(s string) string { return s }
 
 type cidr struct{}
 
-func (cidr) check(s string) error {
+func (cidr) check(s string) error { return CheckCIDR(s) }
+
+// CheckCIDR returns an error unless s is a CIDR block without host bits.
+func CheckCIDR(s string) error {
 	p, err := netip.ParsePrefix(s)
 	if err != nil {
 		return fmt.Errorf("%q is not a CIDR block: %w", s, err)

@@ -84,7 +84,7 @@ func (k *kind) Candidates(ctx context.Context, w *Walk, req CandidatesRequest) (
 }
 
 func (k *kind) nameAttribute() string {
-	if k.Tier == ByName {
+	if k.keyIsConfigured() {
 		return k.Identity[0].Attr
 	}
 	return "name"
@@ -107,7 +107,7 @@ func (r *managedResource) listCandidates(ctx context.Context, s *awsclient.Sessi
 	out, t, empty := &candidateListing{byName: map[string][]Candidate{}}, r.schema.Type().TerraformType(ctx), r.decodeAttributes(nil)
 	for _, l := range slices.DeleteFunc(found, func(l live) bool { return l.State == Gone || foreign(&l, s) }) {
 		state := r.refreshed(ctx, empty, s, &l, false)
-		if r.Tier == ByName {
+		if r.keyIsConfigured() {
 			state[r.nameAttribute()] = str(l.Key[0]) // a partial model may lack it
 		}
 		if l.Tags == nil {

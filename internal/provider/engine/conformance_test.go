@@ -42,7 +42,7 @@ var conformanceTypes = map[conformance.Kind]string{
 func (nativeDriver) TypeName(k conformance.Kind) string { return ourPrefix + conformanceTypes[k] }
 
 func (nativeDriver) Traits() conformance.Traits {
-	return conformance.Traits{AdoptUnmarked: true, ReplacementAdopts: true}
+	return conformance.Traits{AdoptUnmarked: true}
 }
 
 func (d nativeDriver) Apply(c conformance.Config, s conformance.State) conformance.Result {

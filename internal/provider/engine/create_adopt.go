@@ -50,7 +50,7 @@ func (c *createApply) adopt(ctx context.Context, d decision) diag.Diagnostic {
 func (a *lookup) adoptionWarning(d decision) diag.Diagnostic {
 	return Report(diagnostics.WillAdopt(a.about, diagnostics.Adoption{
 		Resource: d.adopt.Candidate, Tied: candidates(d.tied), Beside: candidates(d.beside),
-		Tagged: d.adopt.Class.Kind == markers.Ours, FixedName: a.want.uniqueName,
+		Tagged: d.adopt.Class.Kind == markers.Ours, FixedName: a.want.uniqueName, MayBeReplacement: !a.walk.sharesNotes(),
 	}))
 }
 

@@ -24,6 +24,8 @@ type createApply struct {
 	// seen has the IDs that the lookup found for the address, and concurrent the resources that have appeared since.
 	seen       []string
 	concurrent []*live
+	// heldBy is the resource of another instance in this state that had the name during the last attempt, or nil.
+	heldBy *live
 	// These go into private state: the creation time, whether no other resource had the address, and the binding from
 	// before a test adopted the resource.
 	created      int64
@@ -44,7 +46,8 @@ func (r *managedResource) Create(ctx context.Context, req resource.CreateRequest
 		c.want.replacing = c.plannedDecision(req.Plan.Raw.Type()) == isReplaced
 	}
 	if d == nil {
-		d = c.run(within(logContext(ctx, c.about), c.timeout(plan, "create")))
+		d = c.runWhenFree(within(logContext(ctx, c.about), c.timeout(plan, "create")))
+		r.record(resp.State.Raw, c.newInstance)
 	}
 	resp.Diagnostics.Append(d)
 }
@@ -53,19 +56,16 @@ func (r *managedResource) Create(ctx context.Context, req resource.CreateRequest
 func (c *createApply) prepare(config attrMap) diag.Diagnostic {
 	c.walk.mutated.Store(true)
 	c.s = c.session(c.regionIn(c.plan))
-	c.want = desired{model: c.modelPart(c.plan), config: config, applying: true}
+	c.want = desired{model: c.modelPart(c.plan), config: config, applying: true, plannedID: text(c.plan[attrID])}
 	c.want.mode, c.want.explicit = c.onExisting(c.plan)
-	if c.Tier != ByTags {
-		c.want.key, c.want.uniqueName = c.keyIn(c.plan)
-	}
+	c.want.key, c.want.uniqueName = c.plannedKey(c.plan)
 	claimed := ""
 	if c.Tagged() {
-		a, d := c.knownAddress(c.plan, c.about)
-		if d != nil {
+		if d := c.setAddress(); d != nil {
 			return d
 		}
-		c.want.address, claimed = a, a.String()
-		c.marker = markers.Marker{Estate: c.walk.Estate.ValueString(), Address: a, Binding: markers.NewBinding(c.walk.Location.ID)}
+		claimed = c.want.address.String()
+		c.marker = markers.Marker{Estate: c.walk.Estate.ValueString(), Address: c.want.address, Binding: markers.NewBinding(c.walk.Location.ID)}
 		c.walk.shareNote(boundNote+c.marker.Binding, claimed)
 		if c.Finish != nil {
 			c.marker.Pending = pendingCreate
@@ -124,8 +124,11 @@ func (c *createApply) run(ctx context.Context) diag.Diagnostic {
 func (c *createApply) decideFound(ctx context.Context, f lookupResult) (decision, diag.Diagnostic) {
 	c.seen, c.sole = f.seen, f.count() == 0
 	d, problem := c.decide(ctx, f)
+	if problem != nil {
+		c.heldBy = c.holder(f)
+	}
 	if problem == nil && d.adopt != nil {
-		c.sole = f.count() <= 1
+		c.sole = f.count() <= 1 && f.ofSiblings == 0
 		problem = Report(diagnostics.Conflict(c.about, c.ownershipRequest().CheckAdoption(d.adopt.Candidate)))
 	}
 	return d, problem

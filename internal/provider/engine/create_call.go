@@ -86,6 +86,7 @@ func (c *createApply) newTags(ctx context.Context) diag.Diagnostic {
 	if err != nil {
 		return badAttribute(c.about, &attributeError{attrAddress, err})
 	}
+	maps.Copy(c.tags, c.walk.initialTags)
 	maps.Copy(c.tags, knownTags(c.plan[attrTagsAll]))
 	maps.Copy(c.tags, marker)
 	return nil

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"context"
+	"slices"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 
@@ -34,10 +35,14 @@ func (a *lookup) decide(ctx context.Context, f lookupResult) (decision, diag.Dia
 	case len(f.owned) == 0 && len(f.similar) > 0:
 		return a.decideSimilar(f.similar)
 	}
-	result := a.ownershipRequest().Decide(candidates(f.owned))
-	d := decision{tied: pick(f.owned, result.Tied), beside: pick(f.owned, result.Beside)}
+	others := slices.DeleteFunc(slices.Clone(f.owned), func(m match) bool { return m.isPredecessor })
+	if len(others) < len(f.owned) && a.want.uniqueName {
+		return decision{}, Report(diagnostics.ReplacementNeedsName(a.about, nil))
+	}
+	result := a.ownershipRequest().Decide(candidates(others))
+	d := decision{tied: pick(others, result.Tied), beside: pick(others, result.Beside)}
 	if result.Adopt >= 0 {
-		d.adopt = &f.owned[result.Adopt]
+		d.adopt = &others[result.Adopt]
 	}
 	return d, Report(diagnostics.Conflict(a.about, result.Conflict))
 }
@@ -113,11 +118,26 @@ func (a *lookup) newMatch(ctx context.Context, l *live) match {
 	if a.Tagged() {
 		m.Class = markers.Classify(l.Tags, a.tagQuery(a.want.address))
 		m.Binding = m.Class.Observed.Binding
+		m.isPredecessor = a.want.replacing && a.isBoundToState(l)
 		if m.interrupted = a.isInterruptedCreate(l); m.interrupted {
 			m.Description += ", not tagged: its client token shows an interrupted create of this address"
 		}
 	}
 	return m
+}
+
+// isBoundToState reports whether this state manages a resource and no other has adopted it, so that a destroy deletes it.
+func (a *lookup) isBoundToState(l *live) bool {
+	if a.walk.bindings() == nil { // the state cannot be read
+		return ownership.MayAdopt(a.walk.Location, a.bindingOn(l))
+	}
+	return a.hasStoredBinding(l) || a.bindingOn(l) == "" && a.isInState(l)
+}
+
+// hasStoredBinding reports whether the state manages a resource. A listing can still show its address from before a move.
+func (a *lookup) hasStoredBinding(l *live) bool {
+	binding := markers.Observe(l.Tags, a.foldsCase()).Binding
+	return slices.ContainsFunc(a.walk.bindings()[stateKey(a.Name(), a.idOf(l.Key))], func(b stateBinding) bool { return b.binding == binding })
 }
 
 // candidates converts matches for package ownership.

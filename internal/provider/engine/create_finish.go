@@ -95,7 +95,7 @@ func (c *createApply) ensureTags(ctx context.Context, l *live) error {
 	if err := c.checkIsNew(l); err != nil {
 		return err
 	}
-	if _, err := c.writeTags(ctx, c.s, l, c.marker, knownTags(c.plan[attrTagsAll]), nil); err != nil {
+	if _, err := c.writeTags(ctx, c.s, l, c.marker, c.tags, nil); err != nil {
 		return err
 	}
 	if !c.tagsWritten {
@@ -138,13 +138,7 @@ func (c *createApply) readByTags(ctx context.Context) (created *live, _ error) {
 func (c *createApply) isConcurrentCreate(l *live) bool {
 	return !foreign(l, c.s) && l.State != Gone && !c.isFromThisTest(l) && !slices.Contains(c.seen, c.idOf(l.Key)) &&
 		!c.walk.deleted.has(c.resourceID(c.s, l.Key)) &&
-		markers.Classify(l.Tags, c.tagQuery(c.want.address)).Kind == markers.Ours && !c.isInState(l)
-}
-
-// isInState reports whether the state manages a resource. A listing can still show its address from before a move.
-func (c *createApply) isInState(l *live) bool {
-	binding := markers.Observe(l.Tags, c.foldsCase()).Binding
-	return slices.ContainsFunc(c.walk.bindings()[stateKey(c.Name(), c.idOf(l.Key))], func(b stateBinding) bool { return b.binding == binding })
+		markers.Classify(l.Tags, c.tagQuery(c.want.address)).Kind == markers.Ours && !c.hasStoredBinding(l)
 }
 
 // isOlder reports whether a resource's binding precedes the given one. Bindings start with their time and are unique,

@@ -14,6 +14,7 @@ import (
 	"github.com/zclconf/go-cty/cty/msgpack"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
 // This file works out what an adoption writes. The CLI plans it as a create, so it does not apply ignore_changes, and
@@ -46,7 +47,7 @@ func (a *lookup) ignoreChanges(l *live, current, planned tftypes.Value) tftypes.
 	if a.walk.Ignoring == nil || a.isInterruptedCreate(l) { // an interrupted create has yet to write its initial values
 		return planned
 	}
-	blocks := a.walk.Ignoring(a.fullName(), a.identifyingArguments())
+	blocks := a.ignoringBlocks()
 	if len(blocks) == 0 {
 		return planned
 	}
@@ -64,6 +65,16 @@ func (a *lookup) ignoreChanges(l *live, current, planned tftypes.Value) tftypes.
 		return current
 	}
 	return out
+}
+
+func (a *lookup) ignoringBlocks() []*configuration.Resource {
+	if a.want.instance.IsZero() {
+		return a.walk.Ignoring(a.fullName(), a.identifyingArguments())
+	}
+	if block := a.walk.Locator.Block(a.want.instance); block != nil && len(block.Ignored) > 0 {
+		return []*configuration.Resource{block}
+	}
+	return nil
 }
 
 func (a *lookup) identifyingArguments() map[string]string {

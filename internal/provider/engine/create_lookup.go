@@ -2,7 +2,6 @@ package engine
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -10,6 +9,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery/addressing"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
@@ -26,6 +26,8 @@ type lookup struct {
 	plan  attrMap
 	want  desired
 	s     *awsclient.Session
+	// binding is set if slots decide which member of a pool is this instance.
+	binding *poolBinding
 }
 
 // desired is the resource that a create should produce.
@@ -36,6 +38,12 @@ type desired struct {
 	// key is nil if AWS assigns it, or if its name is generated and not chosen yet.
 	key     Key
 	address markers.Address
+	// instance is the address of the resource instance, if that was inferred. It differs from address only in a pool.
+	instance markers.Address
+	// pool is set if the request fits several members of a pool.
+	pool *addressing.Pool
+	// plannedID is the resource that the plan adopts, during the apply.
+	plannedID string
 	// parentBinding is the binding of an untaggable resource's parent.
 	parentBinding string
 	// mode is on_existing, and explicit is set if the block itself sets it.
@@ -47,7 +55,7 @@ type desired struct {
 	applying bool
 	// skipName is set if a later step finds a resource that has the name or range: see create_shortcuts.go.
 	skipName bool
-	// replacing is set during the apply of a replacement.
+	// replacing is set for the create of a replacement.
 	replacing bool
 }
 
@@ -57,6 +65,8 @@ type match struct {
 	live *live
 	// interrupted is set if a create of this instance was interrupted before it could tag the resource.
 	interrupted bool
+	// isPredecessor is set for the resource that a replacement destroys.
+	isPredecessor bool
 }
 
 // lookupResult is what a lookup found.
@@ -74,13 +84,15 @@ type lookupResult struct {
 	unclaimed []string
 	// seen has the IDs of all resources of this instance, including deleted ones.
 	seen []string
+	// ofSiblings counts the resources that still have the address, and belong to other members of the pool.
+	ofSiblings int
 	// key is the generated key with which to create an untaggable resource.
 	key Key
 }
 
 // hasAdoptable reports whether an owned resource can be updated in place to the desired values.
 func (f *lookupResult) hasAdoptable() bool {
-	return slices.ContainsFunc(f.owned, func(m match) bool { return len(m.Differences) == 0 })
+	return slices.ContainsFunc(f.owned, func(m match) bool { return len(m.Differences) == 0 && !m.isPredecessor })
 }
 
 // isEmpty reports whether the lookup found no owned, failed or blocking resource.
@@ -88,18 +100,18 @@ func (f *lookupResult) isEmpty() bool {
 	return len(f.owned) == 0 && f.blocking == nil && f.failed == nil
 }
 
-// count returns how many resources of this instance exist.
+// count returns how many resources have the address.
 func (f *lookupResult) count() int {
 	if f.failed != nil {
-		return len(f.owned) + 1
+		return len(f.owned) + f.ofSiblings + 1
 	}
-	return len(f.owned)
+	return len(f.owned) + f.ofSiblings
 }
 
 // find looks for an existing resource: by key if that is known, otherwise by ownership tags, or by its values if it is
 // untaggable. It fails without searching if the parent belongs to another estate.
 func (a *lookup) find(ctx context.Context, doing string) (f lookupResult, d diag.Diagnostic) {
-	if a.want.skipName && a.want.key != nil {
+	if a.want.skipName && a.want.uniqueName {
 		return f, nil
 	}
 	if a.want.parentBinding, d = a.guardParents(ctx, a.s, a.guardedKey(), a.about, doing); d != nil {
@@ -109,6 +121,8 @@ func (a *lookup) find(ctx context.Context, doing string) (f lookupResult, d diag
 	switch {
 	case a.want.key != nil:
 		err = a.findByKey(ctx, a.want.key, &f)
+	case a.want.uniqueName:
+		err = a.findByUniqueName(ctx, &f)
 	case a.Tagged():
 		err = a.findByTags(ctx, &f)
 	default:
@@ -145,6 +159,9 @@ func (a *lookup) findByKey(ctx context.Context, key Key, f *lookupResult) (err e
 
 // findByTags searches the listing of the type, and then checks whether the unique name or range is in use.
 func (a *lookup) findByTags(ctx context.Context, f *lookupResult) error {
+	if err := a.bindPool(ctx); err != nil {
+		return err
+	}
 	terms := addressTerms(a.tagQuery(a.want.address))
 	for _, estate := range a.walk.estates() {
 		terms = append(terms, term{by: byOrigin, value: originOf(a.kind, a.s, estate, a.want.address)})
@@ -161,6 +178,8 @@ func (a *lookup) findByTags(ctx context.Context, f *lookupResult) error {
 		// A resource in the state is left to its instance, which repairs its tags, or retags it after a rename.
 		inState := a.walk.inState.has(a.resourceID(a.s, l.Key))
 		switch class := markers.Classify(l.Tags, a.tagQuery(a.want.address)); {
+		case class.Kind == markers.Ours && a.isOfSibling(l):
+			f.seen, f.ofSiblings = append(f.seen, a.idOf(l.Key)), f.ofSiblings+1
 		case class.Kind == markers.Ours,
 			class.Kind == markers.Untagged && a.isInterruptedCreate(l) && (a.want.applying || !inState):
 			if err := a.addOwned(ctx, l, f); err != nil {
@@ -169,6 +188,9 @@ func (a *lookup) findByTags(ctx context.Context, f *lookupResult) error {
 		case class.Kind == markers.Malformed && l.State != Gone && !inState && malformed.blocking == nil:
 			malformed.blocking, malformed.class = l, class
 		}
+	}
+	if err := a.addBound(ctx, f); err != nil {
+		return err
 	}
 	if f.isEmpty() {
 		f.blocking, f.class = malformed.blocking, malformed.class
@@ -182,6 +204,18 @@ func (a *lookup) findByTags(ctx context.Context, f *lookupResult) error {
 		f.similar, err = a.findSimilar(ctx)
 	}
 	return err
+}
+
+// keyIsConfigured reports whether the key consists of arguments.
+func (k *kind) keyIsConfigured() bool { return k.Tier != ByTags && k.FindConflict == nil }
+
+// plannedKey returns the key of a new resource if that is known, and whether the plan has a name by which to look for it.
+func (k *kind) plannedKey(plan attrMap) (key Key, isNamed bool) {
+	if k.Tier == ByTags {
+		return nil, false
+	}
+	key, isNamed = k.keyIn(plan)
+	return key, isNamed || k.FindConflict != nil && text(plan[k.nameAttribute()]) != ""
 }
 
 // hasUniqueName reports whether the configuration sets a unique name or range that is not the key.
@@ -202,84 +236,32 @@ func (a *lookup) findByUniqueName(ctx context.Context, f *lookupResult) error {
 	return a.addExisting(ctx, l, f)
 }
 
-// findByGeneratedName looks for an untaggable resource with a generated name. A resource of the same parent with a
-// generated name and equivalent values counts as this instance's, unless it is in the state. Creates of one run never
-// choose the same one. If there is none, it chooses the first free name.
-func (a *lookup) findByGeneratedName(ctx context.Context, f *lookupResult) error {
-	prefix := a.prefixOf(a.plan)
-	seed, known := a.keyNamed(a.plan, prefix)
-	if !known {
-		return nil // a parent's name is not known until apply
-	}
-	lives, err := a.walk.index(a.kind, a.s).search(ctx, term{by: byParent, value: seed[0]})
-	if err != nil {
-		return err
-	}
-	taken := map[string]bool{}
-	var siblings []*live
-	for _, l := range lives {
-		id := a.resourceID(a.s, l.Key)
-		taken[id.id] = true
-		if !a.isSibling(l.Key, seed, prefix) || a.want.mode == ownership.ExistingCreate || a.walk.inState.has(id) {
-			continue
-		}
-		if len(a.differences(ctx, a.want.model, l.Model)) == 0 && (!a.want.applying || a.walk.reserved.first(id, "")) {
-			f.key, f.owned = l.Key, []match{a.newMatch(ctx, l)}
-			return nil
-		}
-		if !a.walk.reserved.has(id) {
-			siblings = append(siblings, l)
-		}
-	}
-	// After a rename of the block, its previous instance may have just deleted the resource.
-	if gone, ok := a.walk.deletedChildren(seed[0]).find(func(id resourceID, l *live) bool {
-		return a.walk.deleted.has(id) && id.kind == a.fullName() && a.isSibling(l.Key, seed, prefix) &&
-			len(a.differences(ctx, a.want.model, l.Model)) == 0
-	}); ok {
-		f.key = gone.Key
-		return nil
-	}
-	for n := range namesTried {
-		key := a.generatedKey(a.walk.Estate.ValueString(), seed, n)
-		if id := a.resourceID(a.s, key); taken[id.id] || a.walk.inState.has(id) ||
-			a.want.applying && !a.walk.reserved.first(id, "") {
-			continue
-		}
-		var now lookupResult
-		if err := a.findByKey(ctx, key, &now); err != nil { // the listing may be stale
-			return err
-		}
-		if now.isEmpty() || len(now.owned) > 0 && len(a.differences(ctx, a.want.model, now.owned[0].live.Model)) == 0 {
-			*f = now
-			f.key = key
-			for _, l := range siblings {
-				if now.isEmpty() && a.mayBeLost(l, seed) {
-					f.unclaimed = append(f.unclaimed, a.idOf(l.Key))
-				}
-			}
-			return nil
-		}
-		for _, m := range now.owned {
-			siblings = append(siblings, m.live)
-		}
-	}
-	return fmt.Errorf("no free name was found in %d tries under the prefix %q", namesTried, prefix)
-}
-
 // addExisting adds the resource that has the desired key, name or range to the result, as owned or as blocking.
 func (a *lookup) addExisting(ctx context.Context, l *live, f *lookupResult) error {
 	class := markers.Classify(l.Tags, a.tagQuery(a.want.address))
 	switch {
-	case l.State == Gone:
+	case l.State == Gone, a.overwrites(ctx, l):
 		return nil
 	case foreign(l, a.s):
 		f.blocking, f.class = l, foreignClass(l)
 		return nil
-	case a.Tagged() && class.Kind != markers.Ours && !a.isInterruptedCreate(l):
+	case a.Tagged() && class.Kind != markers.Ours && !a.isInterruptedCreate(l), a.isOfSibling(l):
 		f.blocking, f.class = l, class
 		return nil
 	}
 	return a.addOwned(ctx, l, f)
+}
+
+// overwrites reports whether a create disregards a setting that nobody has chosen. If an older parent already has the
+// desired values, the create is an adoption all the same, so that a recovery finds the setting.
+func (a *lookup) overwrites(ctx context.Context, l *live) bool {
+	switch {
+	case !l.IsUnset && (!l.IsInitial || a.want.parentBinding == ""):
+		return false
+	case a.want.mode != ownership.ExistingAdopt, a.walk.createdIDs.has(l.Key[0]):
+		return true
+	}
+	return !a.want.explicit && len(a.differences(ctx, a.target(l), l.Model)) > 0
 }
 
 // addOwned adds a resource of this instance to the result.
@@ -315,37 +297,6 @@ func (a *lookup) isInterruptedCreate(l *live) bool {
 // foreignClass classifies a resource of another account, whatever its tags are.
 func foreignClass(l *live) markers.Classification {
 	return markers.Classification{Kind: markers.OtherEstate, Why: "it belongs to " + describeAccount(l.Owner)}
-}
-
-// immutableDifferences returns the attributes that differ and cannot be updated in place. It ignores computed
-// attributes that the configuration leaves to AWS.
-func (k *kind) immutableDifferences(ctx context.Context, config attrMap, plan tftypes.Value, l *live) []string {
-	out := slices.DeleteFunc(k.differences(ctx, plan, l.Model), func(name string) bool {
-		_, mutable := k.updateOf(name)
-		return mutable || k.leftToAWS(config, name)
-	})
-	if k.Replaces != nil {
-		planned := complete(ctx, k.modelType(), plan, l.Model)
-		out = append(out, k.Replaces(&l.Model, &planned)...)
-	}
-	slices.Sort(out)
-	return slices.Compact(out)
-}
-
-// leftToAWS reports whether an attribute is computed, has no default and is not configured.
-func (k *kind) leftToAWS(config attrMap, name string) bool {
-	a, ok := k.Attrs[name]
-	if !ok || !a.IsComputed() || isSet(config[name]) {
-		return false
-	}
-	_, has := defaultOf(context.Background(), a)
-	return !has
-}
-
-// differences returns the attributes in which a resource differs from the known values of a plan, except ConfigOnly
-// ones.
-func (k *kind) differences(ctx context.Context, plan, live tftypes.Value) []string {
-	return slices.DeleteFunc(changes(ctx, k.modelType(), complete(ctx, k.modelType(), plan, live), live), k.isConfigOnly)
 }
 
 // findSimilar returns this account's resources without ownership tags whose SimilarBy attributes match the desired

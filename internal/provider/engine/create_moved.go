@@ -20,7 +20,7 @@ func (a *lookup) findMoved(ctx context.Context, f *lookupResult) error {
 			return err
 		}
 		for _, l := range candidates {
-			if !earlier.hasAddress(l, address, a.s) || a.isFromThisTest(l) || a.isInState(l) {
+			if !earlier.hasAddress(l, address, a.s) || a.isFromThisTest(l) || a.isInState(l) || a.isOfSibling(l) {
 				continue
 			}
 			if err := earlier.addOwned(ctx, l, &moved); err != nil {
@@ -40,7 +40,7 @@ func (a *lookup) mayHaveAddress(ctx context.Context, f *lookupResult) ([]*live, 
 	switch {
 	case f.blocking != nil:
 		return []*live{f.blocking}, nil
-	case a.want.key != nil:
+	case a.want.uniqueName:
 		return nil, nil
 	}
 	return a.walk.index(a.kind, a.s).search(ctx, addressTerms(a.tagQuery(a.want.address))...)

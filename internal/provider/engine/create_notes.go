@@ -14,7 +14,12 @@ import (
 
 // plannedDecision returns the ID of the resource that the plan adopts, isReplaced, or "". t is the type of a planned
 // value.
-func (a *lookup) plannedDecision(t tftypes.Type) string { return a.fromPlan(t, a.instance(a.plan)) }
+func (a *lookup) plannedDecision(t tftypes.Type) string {
+	if a.want.replacing {
+		return isReplaced
+	}
+	return a.fromPlan(t, a.instance(a.plan))
+}
 
 // fromPlan returns a note of the plan, or its equivalent from a saved plan.
 func (a *lookup) fromPlan(t tftypes.Type, key string) string {
@@ -59,6 +64,9 @@ func (c *createPlan) note(what string) { c.walk.Location.Memory.Note(c.instance(
 // instance names a planned resource by its address, or else by its key. It returns "" if that is not known yet.
 func (r *managedResource) instance(plan attrMap) string {
 	name := r.stateAddress(plan)
+	if r.Tagged() && name == "" {
+		return ""
+	}
 	if !r.Tagged() {
 		key, known := r.keyIn(plan)
 		if !known {
@@ -67,4 +75,38 @@ func (r *managedResource) instance(plan attrMap) string {
 		name = r.idOf(key)
 	}
 	return strings.Join([]string{r.fullName(), name, r.regionIn(plan)}, " ")
+}
+
+// sharesNotes reports whether the apply of this command gets the notes of its plan.
+func (w *Walk) sharesNotes() bool { return w.Location.Memory != nil && w.Location.Memory.Err() == nil }
+
+// shareNote records a note for all provider processes of the command.
+func (w *Walk) shareNote(key, value string) {
+	w.notes.put(key, value)
+	w.Location.Memory.Note(key, value)
+}
+
+func (w *Walk) sharedNote(key string) string {
+	if value, ok := w.notes.get(key); ok {
+		return value
+	}
+	w.syncNotes()
+	return w.Location.Memory.Planned(key)
+}
+
+// earlierNote is sharedNote for a note of this process or of the plan, which needs no fetch.
+func (w *Walk) earlierNote(key string) string {
+	if value, ok := w.notes.get(key); ok {
+		return value
+	}
+	return w.Location.Memory.Planned(key)
+}
+
+// syncNotes fetches the notes of the command's other processes. The Locator must see which have changed.
+func (w *Walk) syncNotes() {
+	if w.Locator != nil {
+		w.Locator.Sync()
+		return
+	}
+	w.Location.Memory.Sync()
 }

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"context"
+	"maps"
 	"slices"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
@@ -26,12 +27,25 @@ func (r *managedResource) planCreate(ctx context.Context, req resource.ModifyPla
 	}}
 	c.want.mode, c.want.explicit = r.onExisting(plan)
 	c.notePlanned()
+	if instance := readPlannedAddress(ctx, req.Private).Instance; instance != "" && r.isSecondCall(ctx, req) {
+		r.walk.shareNote(recreatedNote+instance, isReplaced)
+	}
 	d := c.planOwnership()
 	if d == nil {
+		if c.want.pool != nil { // the lookup only reports: the apply cannot tell which member was planned with which values
+			c.plan = maps.Clone(plan)
+		}
 		d = c.run(ctx, req)
 		resp.Plan.Raw = plan.value(req.Plan.Raw.Type())
+		r.record(resp.Plan.Raw, c.newInstance)
 	}
 	resp.Diagnostics.Append(d)
+}
+
+// isSecondCall reports whether a create is planned for a replacement, in which case the CLI passes the prior private state.
+func (r *managedResource) isSecondCall(ctx context.Context, req resource.ModifyPlanRequest) bool {
+	e, _ := readPrivate(ctx, req.Private) // run reports an error
+	return e != nil
 }
 
 // planOwnership plans the region, the ownership attributes and the tags.
@@ -42,7 +56,10 @@ func (c *createPlan) planOwnership() (d diag.Diagnostic) {
 	if !c.Tagged() {
 		return nil
 	}
-	if c.want.address, d = c.knownAddress(c.plan, c.about); d != nil {
+	if c.want.config[attrAddress].IsNull() {
+		c.plan[attrAddress] = unknownOf(c.plan[attrAddress])
+	}
+	if d = c.setAddress(); d != nil {
 		return d
 	}
 	if c.walk.declaration(c.want.address).Count > 1 {
@@ -51,8 +68,11 @@ func (c *createPlan) planOwnership() (d diag.Diagnostic) {
 	c.plan[attrEstate] = c.plannedEstate()
 	c.plan[attrTagsAll] = planTagsAll(c.plan[attrTags], c.walk.DefaultTags)
 	c.plan[attrBinding] = unknownOf(c.plan[attrBinding])
-	if c.plan[attrSlot] = rawSlot(nil); c.want.address.Slotted() {
+	if c.plan[attrSlot] = rawSlot(nil); c.want.address.Slotted() || c.want.address.IsZero() {
 		c.plan[attrSlot] = unknownOf(c.plan[attrSlot])
+	}
+	if c.want.address.IsZero() {
+		return nil
 	}
 	return c.planTags(c.want.address, c.plan, nil, nil, c.about)
 }
@@ -63,27 +83,52 @@ func (c *createPlan) run(ctx context.Context, req resource.ModifyPlanRequest) di
 	switch {
 	case err != nil:
 		return Report(diagnostics.UnreadableState(c.about, err))
-	case e != nil: // the second call for a replacement, in which the CLI passes the prior private state
+	case e != nil: // see isSecondCall
 		c.note(isReplaced)
-		return c.planReplacement(c.plan, c.about)
+		if d := c.planReplacement(c.plan, c.about); d != nil {
+			return d
+		}
+		return c.checkNameIsFree(ctx, e.Binding)
 	case c.walk.Session == nil || c.walk.Estate.IsUnknown():
 		return Report(diagnostics.CreateNotChecked(c.about, diagnostics.ProviderArguments(c.walk.Unknown)))
 	case !c.Global && !c.plan[attrRegion].IsKnown():
 		return Report(diagnostics.CreateNotChecked(c.about, attrRegion))
 	}
+	if c.Tagged() && c.want.address.IsZero() {
+		return nil // the address is not known until apply
+	}
 	c.want.model = c.modelPart(c.plan)
-	if c.Tier != ByTags {
-		if c.want.key, c.want.uniqueName = c.keyIn(c.plan); !c.want.uniqueName && !c.willGenerateName() {
-			return nil // the key is not known until apply
-		}
+	if c.want.key, c.want.uniqueName = c.plannedKey(c.plan); c.Tier != ByTags && !c.want.uniqueName && !c.willGenerateName() {
+		return nil // the key is not known until apply
 	}
 	earlier := c.plannedDecision(req.Plan.Raw.Type())
 	if earlier == isReplaced {
 		return nil
 	}
-	c.s = c.session(c.regionIn(c.plan))
+	c.s, c.want.plannedID = c.session(c.regionIn(c.plan)), earlier
 	c.want.skipName = c.parentIsAbsent() || c.createDecides(req.Plan.Raw.Type())
 	return c.planExisting(ctx, earlier)
+}
+
+// checkNameIsFree rejects a replacement under create_before_destroy that needs the name of its predecessor, which has the
+// binding. The apply would fail, and would use up the trigger of a replace_triggered_by.
+func (c *createPlan) checkNameIsFree(ctx context.Context, binding string) diag.Diagnostic {
+	if c.walk.Session == nil || binding == "" || !c.walk.declaration(c.want.address).CreateBeforeDestroy ||
+		!c.Global && !c.plan[attrRegion].IsKnown() {
+		return nil
+	}
+	s, model := c.session(c.regionIn(c.plan)), c.modelPart(c.plan)
+	key, _ := c.plannedKey(c.plan)
+	if c.hasUniqueName(c.want.config) {
+		key, _ = c.FindConflict(ctx, s, &model) // after an error, the create reports any conflict
+	}
+	if key == nil {
+		return nil
+	}
+	if l, err := c.walk.indexOf(c.kind, s, key).read(ctx, key); err == nil && c.bindingOn(l) == binding {
+		return Report(diagnostics.ReplacementNeedsName(c.about, nil))
+	}
+	return nil
 }
 
 // willGenerateName reports whether the name is generated from a known prefix.
@@ -104,10 +149,14 @@ func (c *createPlan) planExisting(ctx context.Context, plannedID string) diag.Di
 	}
 	c.noteAbsent(found)
 	decided, problem := c.decide(ctx, found)
-	switch {
+	switch holder := c.holder(found); {
+	case problem != nil && holder != nil && !c.expectsName(holder):
+		return problem
 	case problem != nil && c.onlyPredecessors(found):
 		// The conflict is with a tainted or replaced resource, which this plan destroys.
 		c.note(isReplaced)
+		return nil
+	case problem != nil && holder != nil: // the apply waits until the holder has given up the name
 		return nil
 	case problem != nil:
 		return problem
@@ -164,6 +213,9 @@ func (c *createPlan) planAdopt(ctx context.Context, decided decision, plannedID 
 		return Report(diagnostics.RemovedAndAdopted(c.about, previous, c.about.Address))
 	case kept:
 		return Report(diagnostics.ManagedTwice(c.about))
+	case c.walk.inState.has(id) && c.Tagged() && c.walk.sharesNotes():
+		c.note(isReplaced) // a tainted resource
+		return c.checkNameIsFree(ctx, decided.adopt.Binding)
 	case c.walk.inState.has(id):
 		return Report(diagnostics.MayAdoptFromState(c.about))
 	}

@@ -48,14 +48,14 @@ func (r *dataSource) ValidateConfig(_ context.Context, req datasource.ValidateCo
 		}
 	}
 	var bad *attributeError
-	if _, err := r.addressIn(config); errors.As(err, &bad) && !errors.Is(err, errNotKnown) {
+	if _, err := r.requestedAddress(config); errors.As(err, &bad) && !errors.Is(err, errNotKnown) {
 		resp.Diagnostics.Append(Report(diagnostics.InvalidAddressArgument(r.about(), bad.name, bad.err)))
 	}
 }
 
-// addressIn returns the requested address. It reads aws_T as estate_T, because an estate that hashicorp/aws manages is
+// requestedAddress returns the requested address. It reads aws_T as estate_T, because an estate that hashicorp/aws manages is
 // tagged with the former, and ownership tags treat the two as one type.
-func (r *dataSource) addressIn(config attrMap) (markers.Address, error) {
+func (r *dataSource) requestedAddress(config attrMap) (markers.Address, error) {
 	if a, err := markers.Parse(text(config[attrAddress])); err == nil && a.Type == awsPrefix+r.Name() {
 		a.Type = r.fullName()
 		config = attrMap{attrAddress: str(a.String()), attrKey: config[attrKey]}
@@ -83,7 +83,7 @@ func (r *dataSource) Read(ctx context.Context, req datasource.ReadRequest, resp 
 	config := attrsOf(req.Config.Raw)
 	q := dataQuery{tags: knownTags(config[attrTags])}
 	q.key, _ = r.keyIn(config)
-	q.address, _ = r.addressIn(config) // ValidateConfig has checked it
+	q.address, _ = r.requestedAddress(config) // ValidateConfig has checked it
 	for _, block := range elements(config[attrFilter]) {
 		f := Filter{Name: text(attrsOf(block)["name"])}
 		for _, v := range elements(attrsOf(block)["values"]) {

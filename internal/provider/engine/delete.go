@@ -184,6 +184,10 @@ func (x *deleteApply) remove(ctx context.Context, l *live) diag.Diagnostic {
 	if rejected != nil {
 		return rejected
 	}
+	if errors.Is(err, ErrRemains) {
+		x.forget(was)
+		return nil
+	}
 	if ignoreNotFound(err) != nil {
 		return callFailed(x.about, "deleting", err)
 	}

@@ -82,6 +82,9 @@ func (r *managedResource) expectation(e *ownership.NativeState, state attrMap) m
 // verify compares live tags with what the state expects.
 func (r *managedResource) verify(e markers.Expectation, planned markers.Address, tags map[string]string) ownership.Check {
 	return ownership.VerifyMoved(e, r.tagQuery(planned), tags, func() []markers.Address {
+		if tagged := markers.Observe(tags, r.foldsCase()).Address; r.walk.mayTradePlaces(tagged, planned) {
+			return []markers.Address{tagged}
+		}
 		return r.walk.declaration(planned).MovedFrom
 	})
 }

@@ -53,20 +53,6 @@ func (w *Walk) readBindings() map[string][]stateBinding {
 	return out
 }
 
-// shareNote records a note for all provider processes of the command.
-func (w *Walk) shareNote(key, value string) {
-	w.notes.put(key, value)
-	w.Location.Memory.Note(key, value)
-}
-
-func (w *Walk) sharedNote(key string) string {
-	if value, ok := w.notes.get(key); ok {
-		return value
-	}
-	w.Location.Memory.Sync()
-	return w.Location.Memory.Planned(key)
-}
-
 // fencedParent returns the address of a parent that this state has lost to another, or "". binding is its tag.
 func (w *Walk) fencedParent(p Parent, binding string) string {
 	if binding == "" || w.sharedNote(boundNote+binding) != "" {

@@ -265,7 +265,7 @@ func (s *session) configOf(address string) tftypes.Value {
 		if _, said := arguments[attrAddress]; !said {
 			arguments[attrAddress] = a.Block().String()
 			if _, said := arguments[attrKey]; !said && a.Index.Kind != markers.NoIndex {
-				arguments[attrKey] = indexText(a.Index)
+				arguments[attrKey] = a.Index.Text()
 			}
 		}
 	}

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"regexp"
@@ -34,6 +35,9 @@ func (r *managedResource) ImportState(ctx context.Context, req resource.ImportSt
 	if _, d := r.guardParents(ctx, s, l.Key, about, "importing"); d != nil {
 		resp.Diagnostics.Append(d)
 		return
+	}
+	if id := bareImportID(req.ID); id != "" && id != about.ID {
+		r.walk.shareNote(importNote+stateKey(r.Name(), about.ID), id)
 	}
 	resp.State.Raw = r.importedState(l, s).value(resp.State.Raw.Type())
 	r.setIdentity(resp.Identity, s.Region, l.Key)
@@ -114,7 +118,10 @@ func (r *managedResource) findImport(
 			region, id = id[m[2]:m[3]], id[:m[0]]
 		}
 		id, forced := strings.CutPrefix(id, "id=")
-		if a, err := markers.Parse(id); err == nil && !forced && r.Tagged() && a.Type == r.fullName() {
+		if a, ok := r.addressInImportID(id); ok && !forced {
+			if !r.Tagged() {
+				return nil, nil, &importError{diagnostic: Report(diagnostics.ImportUntaggableByAddress(about, r.importIDFormat()))}
+			}
 			return r.importAddress(ctx, a, r.session(region), argument, about)
 		}
 		parts = strings.SplitN(id, r.Separator, len(r.Identity))
@@ -125,8 +132,8 @@ func (r *managedResource) findImport(
 	key := make(Key, len(r.Identity))
 	copy(key, parts)
 	for i, p := range r.Identity {
-		if key[i] == "" && !p.Optional {
-			return nil, nil, &importError{diagnostic: Report(diagnostics.IncompleteImportID(about, p.Attr, r.importIDFormat()))}
+		if key[i] == "" && (!p.Optional || r.idOf(key) == "") {
+			return nil, nil, &importError{diagnostic: Report(diagnostics.IncompleteImportID(about, p.Attr, r.importIDFormat(), r.Tagged()))}
 		}
 	}
 	s := r.session(region)
@@ -138,6 +145,16 @@ func (r *managedResource) findImport(
 		return nil, nil, &importError{diagnostic: callFailed(about, "reading the resource to import", err)}
 	}
 	return l, s, nil
+}
+
+// addressInImportID reads an ID as an address of this type: as a configuration writes it, such as estate_eip.pool[0], or
+// as the tag has it, such as estate_eip.pool:0.
+func (r *managedResource) addressInImportID(id string) (markers.Address, bool) {
+	a, err := markers.Parse(id)
+	if err != nil {
+		a, _ = markers.Decode(id) // zero if the ID is not a tag value either
+	}
+	return a, a.Type == r.fullName()
 }
 
 // readForImport reads a resource, unless a read-only walk has done so.
@@ -156,7 +173,7 @@ func (r *managedResource) importIDFormat() string {
 	for _, p := range r.Identity {
 		parts = append(parts, strings.ToUpper(p.Attr))
 	}
-	form := strings.Join(parts, r.Separator)
+	form := cmp.Or(r.IDFormat, strings.Join(parts, r.Separator))
 	if !r.Global {
 		form += "[@REGION]"
 	}

@@ -27,6 +27,7 @@ const (
 	byOrigin                     // without ownership tags, by the half of its token that identifies the instance
 	byMalformed                  // by estate, which is "" if that tag is malformed too
 	byAddress                    // by estate and escaped address
+	byMember                     // a count member, by estate and blockName
 	byBlock                      // a count member with a slot, by estate and blockName
 	bySlot                       // the same, and by slot
 	byDisplaced                  // as byBlock, if the slot is not its index
@@ -47,6 +48,9 @@ func (k *kind) terms(l *live) (terms []term, o markers.Observed) {
 	anyInstance := markers.Query{Estates: []string{o.Estate}, Type: k.fullName(), FoldCase: k.foldsCase()}
 	if markers.Classify(l.Tags, anyInstance).Kind == markers.Malformed {
 		terms = append(terms, term{by: byMalformed, estate: o.Estate})
+	}
+	if o.Decoded && o.Address.Slotted() {
+		terms = append(terms, term{by: byMember, estate: o.Estate, value: blockName(o.Address)})
 	}
 	if o.Decoded && o.Slot != nil && o.Address.Slotted() {
 		block, slot := blockName(o.Address), uint64(*o.Slot)

@@ -121,7 +121,7 @@ func (k *kind) childrenOf(ctx context.Context, s *awsclient.Session, parents []s
 			if err != nil {
 				return out, err
 			}
-			if isParent[k.canonicalKey(s, l.Key)[0]] {
+			if isParent[k.canonicalKey(s, l.Key)[0]] && !l.IsUnset {
 				out = append(out, &l)
 			}
 		}

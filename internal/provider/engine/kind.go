@@ -39,6 +39,8 @@ type Type interface {
 	// Candidates lists this account's resources of a taggable type whatever their tags, narrowed by the VPC, the name or
 	// the name prefix. It lists once for each walk. Callers share the result and must not modify it.
 	Candidates(ctx context.Context, w *Walk, req CandidatesRequest) ([]Candidate, error)
+	// OwnershipTags returns those of each listed resource of the type in a region, which is "" for the provider's.
+	OwnershipTags(ctx context.Context, w *Walk, region string) ([]map[string]string, error)
 	// Resource returns a new framework resource.
 	Resource() resource.Resource
 	// DataSource returns a new framework data source.
@@ -126,7 +128,7 @@ func (k *kind) Check() error {
 	if k.Exclusive && (k.IsAlreadyExists == nil || k.Parents != nil) {
 		return fmt.Errorf("%s: an Exclusive type needs IsAlreadyExists, and cannot have Parents", k.fullName())
 	}
-	named := slices.Concat(k.ConfigOnly, k.SimilarBy, k.ListOmits, k.ListOmitsFalse, []string{k.OverwriteFlag, k.KeepFlag})
+	named := slices.Concat(k.ConfigOnly, k.FixedPresence, k.SimilarBy, k.ListOmits, k.ListOmitsFalse, []string{k.OverwriteFlag, k.KeepFlag})
 	for _, u := range k.Updates {
 		named = slices.Concat(named, u.Attrs, u.Recomputes)
 	}
@@ -164,7 +166,8 @@ func (k *kind) updateOf(name string) (Update[tftypes.Value], bool) {
 func erase[M any](k *kind, d ResourceType[M]) ResourceType[tftypes.Value] {
 	out := ResourceType[tftypes.Value]{
 		Name: d.Name, Service: d.Service, Doc: d.Doc, Tier: d.Tier, Identity: d.Identity, Separator: d.Separator,
-		ImportID: d.ImportID, Global: d.Global,
+		ImportID: d.ImportID, IDFormat: d.IDFormat, Global: d.Global, Separate: d.Separate,
+		FixedPresence: d.FixedPresence, UpdateRecreates: d.UpdateRecreates,
 		Attrs: d.Attrs, Blocks: d.Blocks, ConfigOnly: d.ConfigOnly, Timeouts: d.Timeouts, Tags: d.Tags, TakesToken: d.TakesToken,
 		GeneratedName: d.GeneratedName, OverwriteFlag: d.OverwriteFlag, KeepFlag: d.KeepFlag, SimilarBy: d.SimilarBy, ListsAll: d.ListsAll, ParentType: d.ParentType,
 		Canonical: d.Canonical, Parents: d.Parents, IsAlreadyExists: d.IsAlreadyExists, IsRetryable: d.IsRetryable, IsParentNotFound: d.IsParentNotFound,
@@ -216,6 +219,11 @@ func eraseWrites[M any](k *kind, d ResourceType[M], out *ResourceType[tftypes.Va
 			return withTypedModels(k, func(m []*M) error { return d.Finish(ctx, s, key, m[0]) }, plan)
 		}
 	}
+	if d.Validate != nil {
+		out.Validate = func(config *tftypes.Value, unknown []string) error {
+			return withTypedModels(k, func(m []*M) error { return d.Validate(m[0], unknown) }, config)
+		}
+	}
 	if d.Replaces != nil {
 		out.Replaces = func(prior, plan *tftypes.Value) (names []string) {
 			// The next call reports the same error.
@@ -251,7 +259,7 @@ func withTypedModels[M any](k *kind, do func([]*M) error, model ...*tftypes.Valu
 func withModel[A, B any](l Live[A], model B) Live[B] {
 	return Live[B]{
 		Key: l.Key, Owner: l.Owner, Tags: l.Tags, State: l.State, Reason: l.Reason, Token: l.Token, Created: l.Created,
-		CreatedByAWS: l.CreatedByAWS, Partial: l.Partial, Model: model,
+		CreatedByAWS: l.CreatedByAWS, IsInitial: l.IsInitial, IsUnset: l.IsUnset, Partial: l.Partial, Model: model,
 	}
 }
 

@@ -7,17 +7,21 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/hashicorp/terraform-plugin-framework-validators/boolvalidator"
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 	fwlist "github.com/hashicorp/terraform-plugin-framework/list"
 	"github.com/hashicorp/terraform-plugin-framework/list/schema"
+	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
-	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
 )
+
+// attrUntagged is the argument of a list block that selects the resources without ownership tags.
+const attrUntagged = "untagged"
 
 // listResource is the list resource of a type, for terraform query. It only reads.
 type listResource struct {
@@ -62,6 +66,11 @@ func (r *listResource) ListResourceConfigSchema(
 			MarkdownDescription: "Estate to list. Defaults to the provider's estate and its `previous_estates`.",
 			Validators:          []validator.String{attrs.Valid(markers.CheckEstate, `tofu_estate = "networking-prod"`)},
 		},
+	}
+	resp.Schema.Attributes[attrUntagged] = schema.BoolAttribute{
+		Optional: true, Validators: []validator.Bool{boolvalidator.ConflictsWith(path.MatchRoot(attrEstate))},
+		MarkdownDescription: fmt.Sprintf("Whether to search the `%s` resources that belong to no estate instead, in order to "+
+			"import them. Those that AWS has created, such as a default VPC, are left out.", cmp.Or(r.parent, r.kind).fullName()),
 	}
 	if !r.Global {
 		resp.Schema.Attributes[attrRegion] = schema.StringAttribute{
@@ -121,7 +130,10 @@ func (r *listResource) search(
 	if estate := text(config[attrEstate]); estate != "" && estate != estates[0] {
 		estates = []string{estate}
 	}
-	found, err := r.tagged(ctx, cmp.Or(r.parent, r.kind), s, estates)
+	if flag(config[attrUntagged]) {
+		estates = nil
+	}
+	found, err := r.selected(ctx, cmp.Or(r.parent, r.kind), s, estates)
 	if err == nil && r.parent != nil {
 		var parents []string
 		for _, l := range found {
@@ -136,11 +148,14 @@ func (r *listResource) search(
 	return s, found, nil
 }
 
-// tagged returns this account's resources of a type that belong to the estates and are not being deleted.
-func (r *listResource) tagged(ctx context.Context, k *kind, s *awsclient.Session, estates []string) ([]*live, error) {
+// selected returns this account's resources of a type that belong to the estates and are not being deleted. Without
+// estates, it returns those that people have created and that have no ownership tags.
+func (r *listResource) selected(ctx context.Context, k *kind, s *awsclient.Session, estates []string) ([]*live, error) {
 	found, err := r.walk.indexFor(k, s, estates).all(ctx)
 	return slices.DeleteFunc(found, func(l *live) bool {
-		return l.State == Gone || foreign(l, s) || !slices.Contains(estates, markers.Observe(l.Tags, k.foldsCase()).Estate)
+		tags := markers.Observe(l.Tags, k.foldsCase())
+		isUntagged := estates == nil && tags.Status == markers.StatusUntagged && !l.CreatedByAWS
+		return l.State == Gone || foreign(l, s) || !isUntagged && !slices.Contains(estates, tags.Estate)
 	}), err
 }
 
@@ -162,19 +177,17 @@ func (r *listResource) result(
 		return result, err
 	}
 	attributes := r.refreshed(ctx, r.decodeAttributes(nil), s, l, true)
-	for name, value := range attributes {
-		if r.omits(name, value) {
-			attributes[name] = nullOf(value)
-		}
-	}
+	r.omitConflicting(attributes)
 	result.Resource.Raw = attributes.value(result.Resource.Raw.Type())
 	return result, nil
 }
 
-// omits reports whether an attribute would make a generated configuration invalid, as name_prefix does beside name.
-func (r *listResource) omits(name string, value tftypes.Value) bool {
-	if part := r.generatedPart(); part != nil && name == part.Prefix {
-		return true
+// omitConflicting sets the attributes to null that would make a generated configuration invalid, as name_prefix does beside name.
+func (k *kind) omitConflicting(attributes attrMap) {
+	part := k.generatedPart()
+	for name, value := range attributes {
+		if part != nil && name == part.Prefix || slices.Contains(k.ListOmits, name) || slices.Contains(k.ListOmitsFalse, name) && !flag(value) {
+			attributes[name] = nullOf(value)
+		}
 	}
-	return slices.Contains(r.ListOmits, name) || slices.Contains(r.ListOmitsFalse, name) && !flag(value)
 }

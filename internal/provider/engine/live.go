@@ -49,7 +49,7 @@ func (k *kind) withKey(l *live, key Key) *live {
 	other, model := *l, attrsOf(l.Model)
 	other.Key = key
 	for i, p := range k.Identity {
-		if !model[p.Attr].IsNull() {
+		if !model[p.Attr].IsNull() && key[i] != "" {
 			model[p.Attr] = tftypes.NewValue(tftypes.String, key[i])
 		}
 	}

@@ -64,6 +64,7 @@ func (r *managedResource) moveFromAWS(ctx context.Context, req resource.MoveStat
 	for _, name := range []string{attrAddress, attrKey, attrOnDestroy, attrOnExisting, attrAdoptUnmarked} {
 		delete(source, name) // set if the block used the wrapper of hashicorp/aws
 	}
+	resp.Diagnostics.Append(r.dropSeparate(req.SourceTypeName, source))
 	target := r.decodeAttributes(source)
 	r.normalizeMoved(ctx, target)
 	if err := r.rekey(target); err != nil {

@@ -9,7 +9,6 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/resource"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
@@ -20,7 +19,8 @@ type updatePlan struct {
 	stateInstance
 	resp         *resource.ModifyPlanResponse
 	config, plan attrMap
-	address      markers.Address
+	// address is the one for the tags. instance is that of the resource instance, if it had to be found.
+	address, instance markers.Address
 	// replace are the attributes that force replacement.
 	replace []string
 }
@@ -41,8 +41,11 @@ func (r *managedResource) planUpdate(
 		return d
 	}
 	if r.Tagged() {
-		if u.address, d = r.knownAddress(plan, u.about); d != nil {
+		if d = u.setAddress(); d != nil {
 			return d
+		}
+		if !u.instance.IsZero() || r.stateAddress(plan) != u.address.String() {
+			resp.Diagnostics.Append(writePlannedAddress(ctx, resp.Private, &plannedAddress{u.instance.String(), u.address.String()})...)
 		}
 		u.planOwnership()
 		if d := r.planTags(u.address, plan, nil, nil, u.about); d != nil {
@@ -50,6 +53,7 @@ func (r *managedResource) planUpdate(
 		}
 	}
 	resp.Plan.Raw = plan.value(req.Plan.Raw.Type())
+	r.record(resp.Plan.Raw, u.knownInstance)
 	for _, name := range u.replace {
 		resp.RequiresReplace = append(resp.RequiresReplace, path.Root(name))
 	}
@@ -63,8 +67,11 @@ func (r *managedResource) planUpdate(
 			resp.Diagnostics.Append(Report(diagnostics.ReplacementNeedsName(u.about, u.replace)))
 		}
 	}
+	if r.walk.Session == nil || r.walk.Estate.IsUnknown() {
+		return nil
+	}
+	resp.Diagnostics.Append(u.checkNameWanted(ctx))
 	switch {
-	case r.walk.Session == nil || r.walk.Estate.IsUnknown():
 	case r.Tagged():
 		u.planGuard(ctx, !resp.Plan.Raw.Equal(req.State.Raw))
 	case len(u.replace) == 0:
@@ -81,6 +88,9 @@ func (r *managedResource) planUpdate(
 func (u *updatePlan) planModel(ctx context.Context) {
 	was := u.modelPart(u.prior)
 	model := keepPrior(ctx, u.modelType(), u.modelPart(u.config), u.modelPart(u.plan), was)
+	if u.generatesConfig(u.prior) { // the defaults of the omitted attributes are their live values
+		model = was
+	}
 	due := changes(ctx, u.modelType(), model, was)
 	for _, name := range due {
 		_, mutable := u.updateOf(name)
@@ -93,6 +103,7 @@ func (u *updatePlan) planModel(ctx context.Context) {
 	if u.Replaces != nil && model.IsFullyKnown() {
 		u.replace = append(u.replace, u.Replaces(&was, &model)...)
 	}
+	u.replace = append(u.replace, u.presenceChanges(was, model)...)
 	slices.Sort(u.replace)
 	u.replace = slices.Compact(u.replace)
 	u.plan.put(model)
@@ -129,7 +140,8 @@ func (u *updatePlan) planOwnership() {
 	u.plan[attrEstate] = u.plannedEstate()
 	u.plan[attrTagsAll] = planTagsAll(u.plan[attrTags], u.walk.DefaultTags)
 	u.plan[attrBinding] = u.prior[attrBinding]
-	if writtenBinding(u.prior[attrBinding]) == "" || expectsOther(u.private, u.address) {
+	isHidden := u.stateAddress(u.plan) != u.address.String() // ignore_changes keeps a stale address in the plan
+	if writtenBinding(u.prior[attrBinding]) == "" || expectsOther(u.private, u.address) || isHidden && u.isTaggedOtherwise() {
 		u.plan[attrBinding] = unknownOf(u.plan[attrBinding])
 	}
 	switch {
@@ -144,6 +156,12 @@ func (u *updatePlan) planOwnership() {
 	}
 }
 
+// isTaggedOtherwise reports whether the refresh has read another address than the planned one.
+func (u *updatePlan) isTaggedOtherwise() bool {
+	seen, ok := u.walk.observed.get(u.id)
+	return ok && markers.Classify(seen.tags, u.tagQuery(u.address)).Kind != markers.Ours
+}
+
 // expectsOther reports whether private state has another address than the plan. That happens if a rename was
 // interrupted after it wrote the tags, and a refresh has since hidden the difference. An update repairs it.
 func expectsOther(e *ownership.NativeState, planned markers.Address) bool {
@@ -156,7 +174,7 @@ func expectsOther(e *ownership.NativeState, planned markers.Address) bool {
 
 // keepsName reports whether the replacement would have the same unique name or range.
 func (u *updatePlan) keepsName(ctx context.Context) bool {
-	if u.Tier == ByName {
+	if u.keyIsConfigured() {
 		key, known := u.keyIn(u.plan)
 		return known && slices.Equal(key, u.key)
 	}
@@ -181,74 +199,4 @@ func (r *managedResource) planReplacement(prior attrMap, about diagnostics.Subje
 		return Report(diagnostics.ReplacesKept(about, r.KeepFlag, "true", "false"))
 	}
 	return Report(diagnostics.ReplacesKept(about, attrOnDestroy, strconv.Quote(mode), strconv.Quote(ownership.DestroyDelete)))
-}
-
-// planGuard reports at plan time what Update or Delete would reject, from what Read saw in this walk. Without a
-// refresh, the apply reports it.
-func (u *updatePlan) planGuard(ctx context.Context, changed bool) {
-	replaced, diags := len(u.replace) > 0, &u.resp.Diagnostics
-	seen, ok := u.walk.observed.get(u.id)
-	if ok {
-		expected := u.expectation(u.private, u.prior)
-		check := u.verify(expected, u.address, seen.tags)
-		switch {
-		case seen.recreated:
-			diags.Append(Report(diagnostics.Recreated(u.about)))
-		case check.Verdict == markers.OfOtherEstate:
-			diags.Append(u.reportOnce(diagnostics.UpdateRejected(u.about, check)))
-		case replaced && check.OnDelete() == markers.Reject:
-			diags.Append(Report(diagnostics.DeleteRejected(u.about, check)))
-		case changed && !replaced && check.OnUpdate() == markers.Reject:
-			diags.Append(Report(diagnostics.UpdateRejected(u.about, check)))
-		case changed && !replaced:
-			diags.Append(u.planTags(u.address, u.plan, knownTags(u.prior[attrTagsAll]), seen.tags, u.about))
-		}
-	}
-	before := u.stateAddress(u.prior)
-	if u.private != nil && u.private.Address != "" {
-		before = u.private.Address
-	}
-	if was, err := markers.Parse(before); err == nil && !markers.SameAddress(was, u.address) {
-		u.checkRemoval(u.prior, diagnostics.Subject{Type: u.about.Type, Address: before, ID: u.about.ID}, diags)
-	}
-	if adopter, taken := u.walk.planned(&u.walk.adopted, u.id); taken && adopter != u.address.String() && !diags.HasError() {
-		// An instance that was planned earlier adopts this untagged resource, which has its create token.
-		diags.Append(Report(diagnostics.RemovedAndAdopted(u.about, u.about.Address, adopter)))
-	}
-	diags.Append(u.checkSharedAddress(ctx, seen.tags))
-}
-
-// checkSharedAddress reports another resource that is tagged with the planned address. That is an error if this
-// instance is moving to the address and the other resource is not in the state, or if two runs created one each and the
-// other has the older binding. Otherwise it is a warning.
-func (u *updatePlan) checkSharedAddress(ctx context.Context, tags map[string]string) (found diag.Diagnostic) {
-	moving := markers.Classify(tags, u.tagQuery(u.address)).Kind == markers.OtherAddress
-	ix := u.walk.index(u.kind, u.s)
-	if moving && ix.list != nil { // a refresh lists only as much as saves calls
-		if err := ix.load(ctx); err != nil && !awsclient.IsDenied(err) {
-			return callFailed(u.about, "checking whether its new address is in use", err)
-		}
-	} else if ix.spent().pages == 0 && !ix.isListed() {
-		return nil
-	}
-	for _, l := range ix.known(addressTerms(u.tagQuery(u.address))...) {
-		other := u.resourceID(u.s, l.Key)
-		if other == u.id || l.State == Gone || foreign(l, u.s) || u.isFromThisTest(l) ||
-			markers.Classify(l.Tags, u.tagQuery(u.address)).Kind != markers.Ours {
-			continue
-		}
-		inState := u.walk.inState.has(other)
-		switch at := markers.BindingLocation(markers.Observe(l.Tags, u.foldsCase()).Binding); {
-		case moving && inState, moving && at != "" && u.private != nil && at == markers.BindingLocation(u.private.Binding):
-			// Another instance of this state, which the plan has not reached yet, as when count instances shift by one.
-			// Both bindings have the state's location at that time, which may have changed since.
-		case moving:
-			return Report(diagnostics.AddressInUse(u.about, other.id))
-		case u.Tier == ByTags && u.private != nil && u.private.Sole && !inState && u.isOlder(l, u.private.Binding):
-			return u.lostRace(u.s, l, u.about)
-		case found == nil:
-			found = Report(diagnostics.SharedAddress(u.about, other.id))
-		}
-	}
-	return found
 }

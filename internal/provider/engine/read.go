@@ -3,7 +3,6 @@ package engine
 import (
 	"context"
 	"maps"
-	"strconv"
 
 	"github.com/hashicorp/terraform-plugin-framework/resource"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
@@ -47,6 +46,9 @@ func (r *managedResource) Read(ctx context.Context, req resource.ReadRequest, re
 		return
 	case isNotFound(err) || err == nil && l.State == Gone:
 		resp.State.RemoveResource(ctx)
+		if r.walk.infers() {
+			r.walk.shareNote(recreatedNote+r.instanceOf(prior).String(), wasDeleted)
+		}
 		// The CLI passes private state on to the plan of the following create, which would take it for a replacement.
 		resp.Diagnostics.Append(resp.Private.SetKey(ctx, ownership.NativeStateKey, []byte("null"))...)
 		return
@@ -61,6 +63,9 @@ func (r *managedResource) Read(ctx context.Context, req resource.ReadRequest, re
 	r.walk.inState.put(h.id, true)
 	r.walk.observed.put(h.id, observation{tags: l.Tags, recreated: r.recreated(e, l)})
 	next := r.refreshed(ctx, prior, s, l, imported)
+	if imported && r.generatesConfig(next) {
+		r.omitConflicting(next)
+	}
 	if r.Tagged() {
 		check := r.verify(r.expectation(e, prior), markers.Address{}, l.Tags)
 		for _, warning := range diagnostics.ReadWarnings(about, check) {
@@ -146,16 +151,8 @@ func (r *managedResource) showOwnership(prior, next attrMap, l *live) {
 			return
 		}
 		next[attrAddress] = str(o.Address.Block().String())
-		next[attrKey] = str(indexText(o.Address.Index))
+		next[attrKey] = str(o.Address.Index.Text())
 	}
-}
-
-// indexText formats an index for tofu_key.
-func indexText(i markers.Index) string {
-	if i.Kind == markers.CountIndex {
-		return strconv.FormatUint(i.Number, 10)
-	}
-	return i.Key
 }
 
 // identityEmpty reports whether an identity is null or has only null attributes.

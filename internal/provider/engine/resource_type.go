@@ -18,13 +18,18 @@ import (
 // not exist. No other error counts as absence, least of all denied access.
 var ErrNotFound = errors.New("not found")
 
+// ErrRemains is what Delete returns for a resource that AWS cannot delete, such as the versioning setting of a bucket.
+// Delete has then reset what it can, and the engine removes the instance from the state without waiting.
+var ErrRemains = errors.New("it cannot be deleted")
+
 // Tier is how the resources of a type are found, and what shows their owner.
 type Tier int
 
 const (
 	// ByTags types get their key from AWS, and are found by searching for their ownership tags.
 	ByTags Tier = iota + 1
-	// ByName types have a configured key. The ownership tags of the resource with that key show its owner.
+	// ByName types have a configured name, and the ownership tags of the resource with that name show its owner. The name is
+	// the key, unless the type has FindConflict.
 	ByName
 	// Untaggable types have no tags. Their key consists of parents and arguments, and the parents' tags show the owner.
 	Untaggable
@@ -70,9 +75,16 @@ type ResourceType[M any] struct {
 	Separator string
 	// ImportID has a group for each part of an import ID, for types whose parts may contain the Separator. Optional.
 	ImportID *regexp.Regexp
+	// IDFormat describes an import ID in messages. The default lists all parts of the key.
+	IDFormat string
 	// Attrs and Blocks are the schema, without the attributes that the engine adds.
 	Attrs  map[string]schema.Attribute
 	Blocks map[string]schema.Block
+	// Separate has the arguments of hashicorp/aws that are resources of their own here, by name. They are not in the model.
+	Separate map[string]Separate
+	// Validate checks the rules that involve several attributes. The attributes named in unknown are not fully known yet,
+	// and are null in config. Optional.
+	Validate func(config *M, unknown []string) error
 	// ConfigOnly names the attributes that Get never returns, such as force_destroy. They keep their value in the
 	// state. A change of one that is in no Update forces replacement, except in the first plan after an import, when
 	// its prior value is not known.
@@ -84,7 +96,7 @@ type ResourceType[M any] struct {
 	// ListsAll is set if List returns the whole account because the service cannot filter by tag. The engine then lists
 	// only as many pages as pagesWorth allows, unless it must search by tag.
 	ListsAll bool
-	// GeneratedName is an attribute of a ByTags type, outside its key, that the engine generates from Prefix and a hash
+	// GeneratedName is an attribute outside the key that the engine generates from Prefix and a hash
 	// if it is not configured, such as the name of a security group. It requires FindConflict.
 	GeneratedName *Part
 	// OverwriteFlag names a ConfigOnly bool that, if true, acts like on_existing = "adopt" in the block: an existing
@@ -131,6 +143,11 @@ type ResourceType[M any] struct {
 	// Updates are the in-place changes, applied in this order. A configurable attribute in none of them
 	// forces replacement.
 	Updates []Update[M]
+	// FixedPresence names attributes of Updates whose value can change in place, but that cannot be set or unset.
+	FixedPresence []string
+	// UpdateRecreates makes an update create an Untaggable resource that no longer exists. Set it if the resource ends with
+	// another one that the same apply may replace, as an association ends with its route table.
+	UpdateRecreates bool
 	// Replaces returns the attributes whose change from prior to plan forces replacement, if that depends on the
 	// values. Optional.
 	Replaces func(prior, plan *M) []string
@@ -139,7 +156,7 @@ type ResourceType[M any] struct {
 	// Propagating describes the session's last change of a resource while it is in progress, and returns "" after that. The engine
 	// does not poll Get until then. Optional.
 	Propagating func(ctx context.Context, s *awsclient.Session, k Key) (reason string, err error)
-	// FindConflict returns the resource that has the planned unique name or range, for ByTags types with one. Optional.
+	// FindConflict returns the resource that has the planned unique name or range, if that is not the key. Optional.
 	FindConflict func(ctx context.Context, s *awsclient.Session, plan *M) (Key, error)
 	// SimilarBy names the attributes that tell resources of a ByTags type apart but that AWS does not require to be
 	// unique, such as the range of a VPC. A create that finds no owned resource warns about untagged ones that are
@@ -221,6 +238,11 @@ type Live[M any] struct {
 	Created time.Time
 	// CreatedByAWS is set for resources such as a default VPC or a service-linked role. Only listings need to set it.
 	CreatedByAWS bool
+	// IsInitial is set for an Untaggable setting that has the values that AWS gives it by itself, or that a destroy leaves. A
+	// create overwrites them if the parent belongs to the estate.
+	IsInitial bool
+	// IsUnset is set for a setting that AWS returns although it was never configured. Any create overwrites it.
+	IsUnset bool
 	// Partial is set until Fill has completed the Model.
 	Partial bool
 	Model   M

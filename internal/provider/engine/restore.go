@@ -103,6 +103,18 @@ func (k *kind) Restore(ctx context.Context, w *Walk, req RestoreRequest) (*Resto
 	return out, nil
 }
 
+// OwnershipTags implements Type.
+func (k *kind) OwnershipTags(ctx context.Context, w *Walk, region string) (out []map[string]string, _ error) {
+	if !k.Tagged() || w.Session == nil {
+		return nil, nil
+	}
+	all, err := w.index(k, w.Session.In(region)).all(ctx)
+	for _, l := range all {
+		out = append(out, k.ownershipTags(l.Tags))
+	}
+	return out, err
+}
+
 // ownershipTags returns the ownership tags among all, with their keys in lower case.
 func (k *kind) ownershipTags(all markers.Tags) markers.Tags {
 	out := markers.Tags{}

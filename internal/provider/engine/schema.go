@@ -2,23 +2,19 @@ package engine
 
 import (
 	"context"
-	"errors"
 	"maps"
 	"strings"
 	"time"
 
 	"github.com/hashicorp/terraform-plugin-framework-timeouts/resource/timeouts"
 	"github.com/hashicorp/terraform-plugin-framework-validators/stringvalidator"
-	"github.com/hashicorp/terraform-plugin-framework/resource"
 	"github.com/hashicorp/terraform-plugin-framework/resource/identityschema"
 	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
 	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
 // This file defines the attributes that the engine adds to every type. None of the tofu_ ones is sent to AWS as an
@@ -51,6 +47,9 @@ func (k *kind) wholeSchema() schema.Schema {
 	}
 	maps.Copy(s.Attributes, k.Attrs)
 	maps.Copy(s.Blocks, k.Blocks)
+	for name, separate := range k.Separate {
+		s.Attributes[name] = separate.attribute()
+	}
 	s.Attributes[attrID] = schema.StringAttribute{Computed: true, MarkdownDescription: "Identifier of the resource."}
 	if !k.Global {
 		s.Attributes[attrRegion] = schema.StringAttribute{
@@ -89,14 +88,14 @@ func (k *kind) wholeSchema() schema.Schema {
 // addTagAttributes adds the attributes of taggable types.
 func (k *kind) addTagAttributes(to map[string]schema.Attribute) {
 	to[attrAddress] = schema.StringAttribute{
-		Optional: true, // so that an override file can set it; ValidateConfig requires it
-		MarkdownDescription: "Address of the block, such as `" + k.fullName() + ".main`, prefixed in a module with the " +
-			"module's path: `${var.tofu_module}" + k.fullName() + ".main`. The resource is tagged with it. Set it " +
-			"in the block, or in the override file that `terraform-provider-estate stamp -override` writes.",
+		Optional: true, Computed: true,
+		MarkdownDescription: "Address that the resource is tagged with, such as `" + k.fullName() + ".main`. When unset, the " +
+			"provider works it out from the configuration. If the provider cannot tell two instances apart, " +
+			"`terraform-provider-estate stamp -write` sets it.",
 	}
 	to[attrKey] = schema.StringAttribute{
 		Optional:            true,
-		MarkdownDescription: "Instance key: `each.key` under `for_each`, `count.index` under `count`.",
+		MarkdownDescription: "Instance key for `tofu_address`: `each.key` under `for_each`, `count.index` under `count`.",
 	}
 	to[attrAdoptUnmarked] = schema.BoolAttribute{
 		Optional:            true,
@@ -210,38 +209,4 @@ func (k *kind) regionIn(whole attrMap) string {
 		return ""
 	}
 	return text(whole[attrRegion])
-}
-
-// ValidateConfig implements resource.ResourceWithValidateConfig. The CLI calls it for each block, with unknown values,
-// before it configures the provider. It calls it again for each instance afterwards, which reveals duplicate addresses.
-func (r *managedResource) ValidateConfig(_ context.Context, req resource.ValidateConfigRequest, resp *resource.ValidateConfigResponse) {
-	config := attrsOf(req.Config.Raw)
-	about := r.subject(config, "")
-	if !r.Tagged() {
-		return
-	}
-	for _, key := range sortedKeys(attrsOf(config[attrTags])) {
-		switch {
-		case markers.IsKey(key, r.foldsCase()):
-			resp.Diagnostics.Append(Report(diagnostics.ReservedTag(about, key)))
-		case strings.HasPrefix(key, "aws:"):
-			resp.Diagnostics.Append(Report(diagnostics.InvalidTagKey(about, key, "begins with aws:, which only AWS may write")))
-		case r.walk != nil && r.walk.ignores(key):
-			resp.Diagnostics.Append(Report(diagnostics.InvalidTagKey(about, key, "is one that the provider's ignore_tags ignores")))
-		}
-	}
-	a, err := r.resolve(config)
-	switch {
-	case config[attrAddress].IsNull():
-		resp.Diagnostics.Append(Report(diagnostics.MissingAddress(about)))
-	case r.walk == nil && errors.Is(err, errNotKnown):
-	case err != nil:
-		resp.Diagnostics.Append(badAttribute(about, err))
-	case r.walk == nil:
-	case !r.walk.declared.first(a.Escaped(), true): // x[2] and x["2"] share one tag value
-		resp.Diagnostics.Append(Report(diagnostics.DuplicateAddress(about)))
-	case !r.walk.declaration(a).Actual.IsZero():
-		declared := r.walk.declaration(a)
-		resp.Diagnostics.Append(Report(diagnostics.AddressMismatch(about, declared.Actual, declared.AfterMoves)))
-	}
 }

@@ -54,7 +54,7 @@ func (r *managedResource) corrected(s *awsclient.Session, l *live) *live {
 
 func (w *Walk) correctedTags(resource string, read map[string]string, foldCase bool) map[string]string {
 	if w.mutated.Load() {
-		w.Location.Memory.Sync() // another provider configuration may have just written them
+		w.syncNotes() // another provider configuration may have just written them
 	}
 	tags, _ := w.writes.Correct(resource, read, foldCase)
 	return tags

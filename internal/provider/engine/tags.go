@@ -42,6 +42,29 @@ func planTagsAll(tags tftypes.Value, defaults types.Map) tftypes.Value {
 	return all.value(tagMapType)
 }
 
+// separateIgnoredDefaults moves the default tags that ignore_tags matches to initialTags.
+func (w *Walk) separateIgnoredDefaults() {
+	managed := w.DefaultTags.Elements()
+	w.initialTags = map[string]string{}
+	for key, v := range managed {
+		if !w.ignores(key) {
+			continue
+		}
+		if value, ok := v.(types.String); ok && !value.IsNull() {
+			w.initialTags[key] = value.ValueString()
+		}
+		delete(managed, key)
+		w.DefaultTags = types.MapValueMust(types.StringType, managed)
+	}
+}
+
+// withoutIgnored returns tags without those that ignore_tags matches. A state has one if it was ignored after its last write.
+func (w *Walk) withoutIgnored(tags map[string]string) map[string]string {
+	out := maps.Clone(tags)
+	maps.DeleteFunc(out, func(key, _ string) bool { return w.ignores(key) })
+	return out
+}
+
 // knownTags returns the known entries of a raw map.
 func knownTags(v tftypes.Value) map[string]string {
 	out := map[string]string{}
@@ -101,7 +124,7 @@ func (w *Walk) ignores(key string) bool {
 // prior tags_all, gets all user tags, but those that equal a default tag are left out of tags.
 func (r *managedResource) readTags(prior attrMap, live map[string]string) (tags, all tftypes.Value) {
 	if !prior[attrTagsAll].IsNull() {
-		return r.observedTags(prior[attrTags], live), r.observedTags(prior[attrTagsAll], live)
+		return r.observedTags(prior[attrTags], live), r.observedTags(prior[attrTagsAll], r.walk.withoutIgnored(live))
 	}
 	user := r.walk.userTags(r.kind, live)
 	explicit, defaults := maps.Clone(user), map[string]string{}
@@ -198,7 +221,7 @@ func (n errTooManyTags) Error() string {
 func (r *managedResource) writeTags(
 	ctx context.Context, s *awsclient.Session, l *live, m markers.Marker, wanted, prior map[string]string,
 ) (*live, error) {
-	set, remove, err := r.diffTags(m, wanted, prior, l.Tags)
+	set, remove, err := r.diffTags(m, wanted, r.walk.withoutIgnored(prior), l.Tags)
 	if err != nil || len(set)+len(remove) == 0 {
 		return l, err
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"maps"
+	"slices"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-framework/resource"
@@ -21,6 +22,8 @@ type updateApply struct {
 	model        tftypes.Value
 	marker       markers.Marker
 	created      int64
+	// planned is the address for the tags if that is not the plan's tofu_address, and otherwise "".
+	planned string
 }
 
 // Update implements resource.Resource. It reads the resource's tags immediately before it acts, and acts only if they
@@ -28,6 +31,7 @@ type updateApply struct {
 func (r *managedResource) Update(ctx context.Context, req resource.UpdateRequest, resp *resource.UpdateResponse) {
 	plan, prior := attrsOf(req.Plan.Raw), attrsOf(req.State.Raw)
 	about := r.subject(plan, text(prior[attrID]))
+	defer writePlannedAddress(ctx, resp.Private, nil)
 	if d := r.needSession(about); d != nil {
 		resp.Diagnostics.Append(d)
 		return
@@ -39,7 +43,9 @@ func (r *managedResource) Update(ctx context.Context, req resource.UpdateRequest
 			h.s = r.session(r.regionIn(plan))
 		}
 		c := &updateApply{stateInstance: h, resp: resp, plan: plan, config: attrsOf(req.Config.Raw), model: r.modelPart(plan)}
+		c.planned = readPlannedAddress(ctx, req.Private).Tag
 		d = c.run(logContext(ctx, h.about))
+		r.record(resp.State.Raw, func() markers.Address { return r.instanceOf(prior) })
 	}
 	resp.Diagnostics.Append(d)
 }
@@ -60,7 +66,10 @@ func (c *updateApply) run(ctx context.Context) diag.Diagnostic {
 	if d != nil {
 		return d
 	}
-	if err := c.update(within(ctx, c.timeout(c.plan, "update")), l, due); err != nil {
+	if ctx = within(ctx, c.timeout(c.plan, "update")); l == nil {
+		return c.recreate(ctx)
+	}
+	if err := c.update(ctx, l, due); err != nil {
 		return callFailed(c.about, "changing", err)
 	}
 	return nil
@@ -80,10 +89,13 @@ func (c *updateApply) tagsDue() bool {
 }
 
 // guard reads the resource and rejects it if this instance does not own it. If more than tags will change, its
-// immutable attributes must also still match the plan.
+// immutable attributes must also still match the plan. It returns neither a resource nor an error for one to recreate.
 func (c *updateApply) guard(ctx context.Context, whole bool) (*live, diag.Diagnostic) {
 	l, d := c.read(ctx, "changing")
 	switch {
+	case d == nil && l == nil && c.UpdateRecreates:
+		_, d = c.guardParents(ctx, c.s, c.key, c.about, "changing")
+		return nil, d
 	case d == nil && l == nil:
 		return nil, Report(diagnostics.Gone(c.about))
 	case d == nil && c.Tagged():
@@ -107,9 +119,12 @@ func (c *updateApply) guard(ctx context.Context, whole bool) (*live, diag.Diagno
 
 // guardTags checks the owner, and computes the ownership tags to write.
 func (c *updateApply) guardTags(ctx context.Context, l *live) diag.Diagnostic {
-	a, d := c.knownAddress(c.plan, c.about)
-	if d != nil {
-		return d
+	a, err := markers.Parse(c.planned)
+	if err != nil {
+		a, err = c.resolve(c.plan)
+	}
+	if err != nil {
+		return badAttribute(c.about, err)
 	}
 	expected := c.expectation(c.private, c.prior)
 	check := c.verify(expected, a, l.Tags)
@@ -125,7 +140,6 @@ func (c *updateApply) guardTags(ctx context.Context, l *live) diag.Diagnostic {
 	if c.marker.Binding == "" {
 		c.marker.Binding = markers.NewBinding(c.walk.Location.ID)
 	}
-	var err error
 	if c.marker.Slot, err = c.walk.slotOf(ctx, c.kind, c.s, a,
 		cmp.Or(slotIn(c.plan[attrSlot]), check.Class.Observed.Slot)); err != nil {
 		return callFailed(c.about, "choosing a slot (nothing was changed)", err)
@@ -145,7 +159,8 @@ func (c *updateApply) update(ctx context.Context, l *live, due []string) (err er
 		c.save(ctx, c.modelPart(c.prior))
 	}
 	if len(due) > 0 { // include drift since the refresh, so that the new state is accurate
-		if l, err = c.applyUpdates(ctx, c.s, c.key, c.model, l, append(due, c.differences(ctx, c.model, l.Model)...)); err != nil {
+		target := c.withoutUnconfigured(due, l)
+		if l, err = c.applyUpdates(ctx, c.s, c.key, target, l, append(due, c.differences(ctx, target, l.Model)...)); err != nil {
 			return err
 		}
 	}
@@ -158,6 +173,37 @@ func (c *updateApply) update(ctx context.Context, l *live, due []string) (err er
 			return err
 		}
 	}
+	c.save(ctx, c.completedModel(ctx, c.model, l.Model))
+	return nil
+}
+
+// withoutUnconfigured returns the planned model with the live values of the attributes that the configuration leaves to
+// AWS. Another resource may have changed those since the refresh, as an estate_route changes the routes of its table.
+func (c *updateApply) withoutUnconfigured(due []string, l *live) tftypes.Value {
+	target, is := attrsOf(c.model), attrsOf(l.Model)
+	for name := range target {
+		if c.leftToAWS(c.config, name) && !c.isConfigOnly(name) && !slices.Contains(due, name) {
+			target[name] = is[name]
+		}
+	}
+	return target.value(c.model.Type())
+}
+
+// recreate creates a resource of a type with UpdateRecreates again.
+func (c *updateApply) recreate(ctx context.Context) diag.Diagnostic {
+	c.walk.wrote(c.id)
+	err := c.untilAccepted(ctx, c.model, func() error {
+		_, err := c.kind.Create(ctx, c.s, &c.model, nil, "")
+		return err
+	})
+	var l *live
+	if err == nil {
+		l, err = c.untilReady(ctx, c.s, c.key, true)
+	}
+	if err != nil {
+		return callFailed(c.about, "changing: it no longer existed, so it was being created again", err)
+	}
+	c.walk.indexOf(c.kind, c.s, c.key).put(l)
 	c.save(ctx, c.completedModel(ctx, c.model, l.Model))
 	return nil
 }

@@ -9,6 +9,8 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/attr"
 	"github.com/hashicorp/terraform-plugin-framework/types/basetypes"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
 )
 
 // This file compares and merges the values of configuration, plan, state and AWS, following their attr.Type through
@@ -75,7 +77,8 @@ func semanticEqual(ctx context.Context, t attr.Type, a, b tftypes.Value) bool {
 		return true
 	}
 	if a.IsNull() || b.IsNull() {
-		return false
+		blank, ok := t.(attrs.Unsettable)
+		return ok && (a.Equal(blank.Unset()) || b.Equal(blank.Unset()))
 	}
 	x, errX := t.ValueFromTerraform(ctx, a)
 	y, errY := t.ValueFromTerraform(ctx, b)

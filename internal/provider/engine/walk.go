@@ -8,6 +8,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery/addressing"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
@@ -47,6 +48,8 @@ type Configuration struct {
 	// Ignoring returns the blocks with ignore_changes that may declare a resource. The arguments identify it: they have
 	// the same names for all resources of a type, and are "" if not set. Optional.
 	Ignoring func(typeName string, arguments map[string]string) []*configuration.Resource
+	// Locator finds the instances that a request may be for. Without it, every block must set tofu_address.
+	Locator *addressing.Locator
 	// IgnoreKeys and IgnorePrefixes are ignore_tags: tags that are neither shown nor removed.
 	IgnoreKeys, IgnorePrefixes []string
 }
@@ -85,6 +88,9 @@ func (w *Walk) declaration(a markers.Address) runstate.Declaration {
 type Walk struct {
 	Configuration
 
+	// initialTags are the default tags that ignore_tags matches. Only a create writes them, and they are not in DefaultTags.
+	initialTags map[string]string
+
 	// declared has the addresses that ValidateConfig saw. claims has the addresses, or the IDs of untaggable resources,
 	// that a Create has claimed, with their region. reserved has the resources and generated keys that a Create has
 	// chosen, with its address.
@@ -110,6 +116,15 @@ type Walk struct {
 	writtenIDs, createdIDs syncMap[string, bool]
 	// deletedUnder has the untaggable resources that were ever in deleted, by the first part of their key.
 	deletedUnder syncMap[string, *syncMap[resourceID, *live]]
+	// wanted has the resources whose name a planned create needs, and holders whether the plan of their instance keeps it.
+	wanted  syncMap[resourceID, diagnostics.Subject]
+	holders syncMap[resourceID, func() bool]
+	// members has the instances of pools that a create has taken, and spares the spare members, with the address of their taker.
+	members syncMap[memberClaim, bool]
+	spares  syncMap[resourceID, string]
+	// twins caches twinsOf, and pools what is worked out once for each pool.
+	twins syncMap[string, []markers.Address]
+	pools memo.Cache
 	// absent has the resources that a plan read by name and did not find.
 	absent syncMap[resourceID, bool]
 	// locks serialize the operations on each untaggable resource.
@@ -128,6 +143,13 @@ type Walk struct {
 	bindings func() map[string][]stateBinding
 	// managedKeys caches readManaged.
 	managedKeys func() map[string]bool
+	// These cache readInstances, readImports, readSavedReplacements and readInfers.
+	stored            func() *storedInstances
+	imports           func() map[string][]configuration.ImportTarget
+	savedReplacements func() map[string]bool
+	infers            func() bool
+	// ignoring caches ignoresAddresses.
+	ignoring syncMap[string, bool]
 
 	// pace scales the pauses between polls. 0 means 1.
 	pace float64
@@ -151,7 +173,16 @@ func NewWalk(c Configuration) *Walk {
 	w := &Walk{Configuration: c, writes: ownership.NewWrites(c.Location.Memory)}
 	w.bindings = sync.OnceValue(w.readBindings)
 	w.managedKeys = sync.OnceValue(w.readManaged)
+	w.stored, w.imports = sync.OnceValue(w.readInstances), sync.OnceValue(w.readImports)
+	w.savedReplacements, w.infers = sync.OnceValue(w.readSavedReplacements), sync.OnceValue(w.readInfers)
+	w.separateIgnoredDefaults()
 	return w
+}
+
+// ignoresAddresses reports whether a block of a type has tofu_address or tofu_key in ignore_changes.
+func (w *Walk) ignoresAddresses(typeName string) bool {
+	return w.Locator != nil && !w.ReadOnly && !w.Location.Test &&
+		w.ignoring.orPut(typeName, func() bool { return w.Locator.IgnoresAddresses(typeName) })
 }
 
 // estates returns the estate's current name, followed by its previous ones.
@@ -208,55 +239,4 @@ func (w *Walk) lock(id resourceID) (end func()) {
 	lock := w.locks.orPut(id, func() *sync.Mutex { return &sync.Mutex{} })
 	lock.Lock()
 	return lock.Unlock
-}
-
-// syncMap is a typed sync.Map. Its zero value is empty.
-type syncMap[K comparable, V any] struct{ m sync.Map }
-
-func (r *syncMap[K, V]) get(key K) (V, bool) {
-	v, ok := r.m.Load(key)
-	is, _ := v.(V)
-	return is, ok
-}
-
-func (r *syncMap[K, V]) has(key K) bool {
-	_, ok := r.m.Load(key)
-	return ok
-}
-
-// first sets a value, and reports whether the key was new.
-func (r *syncMap[K, V]) first(key K, v V) bool {
-	_, had := r.put(key, v)
-	return !had
-}
-
-// put sets a value, and returns the previous one.
-func (r *syncMap[K, V]) put(key K, v V) (V, bool) {
-	old, had := r.m.Swap(key, v)
-	was, _ := old.(V)
-	return was, had
-}
-
-// orPut returns the value of a key, and stores the result of first if there is none.
-func (r *syncMap[K, V]) orPut(key K, first func() V) V {
-	v, ok := r.m.Load(key)
-	if !ok {
-		v, _ = r.m.LoadOrStore(key, first())
-	}
-	is, _ := v.(V)
-	return is
-}
-
-func (r *syncMap[K, V]) drop(key K) { r.m.Delete(key) }
-
-// find returns any value that satisfies fits.
-func (r *syncMap[K, V]) find(fits func(K, V) bool) (found V, ok bool) {
-	r.m.Range(func(k, v any) bool {
-		key, _ := k.(K)
-		if found, _ = v.(V); fits(key, found) {
-			ok = true
-		}
-		return !ok
-	})
-	return found, ok
 }

@@ -30,7 +30,7 @@ ec2:
     Describe* GetEbsDefaultKmsKeyId GetEbsEncryptionByDefault GetIpamPoolAllocations GetManagedPrefixListEntries GetSecurityGroupsForVpc
     GetSubnetCidrReservations
   owned: >-
-    AcceptVpcPeeringConnection AssignPrivateIpAddresses AssociateAddress AssociateDhcpOptions AssociateIamInstanceProfile
+    AcceptVpcPeeringConnection AssignPrivateIpAddresses AssignPrivateNatGatewayAddress AssociateAddress AssociateDhcpOptions AssociateIamInstanceProfile
     AssociateNatGatewayAddress AssociateRouteTable AssociateSecurityGroupVpc AssociateSubnetCidrBlock AssociateVpcCidrBlock
     AttachInternetGateway AttachNetworkInterface AttachVolume CreateLaunchTemplateVersion CreateNetworkAclEntry CreateRoute
     DeleteDhcpOptions DeleteEgressOnlyInternetGateway DeleteFlowLogs DeleteInternetGateway DeleteKeyPair DeleteLaunchTemplate
@@ -45,8 +45,8 @@ ec2:
     ModifySubnetAttribute ModifyVolume ModifyVpcAttribute ModifyVpcEndpoint ModifyVpcPeeringConnectionOptions ModifyVpcTenancy
     RebootInstances ReleaseAddress ReplaceIamInstanceProfileAssociation ReplaceNetworkAclAssociation ReplaceNetworkAclEntry ReplaceRoute
     ReplaceRouteTableAssociation ResetAddressAttribute ResetNetworkInterfaceAttribute RevokeSecurityGroupEgress RevokeSecurityGroupIngress
-    StartInstances StopInstances TerminateInstances UnassignPrivateIpAddresses UpdateSecurityGroupRuleDescriptionsEgress
-    UpdateSecurityGroupRuleDescriptionsIngress
+    StartInstances StopInstances TerminateInstances UnassignPrivateIpAddresses UnassignPrivateNatGatewayAddress
+    UpdateSecurityGroupRuleDescriptionsEgress UpdateSecurityGroupRuleDescriptionsIngress
   makes:
     AllocateAddress: {new: elastic-ip/*}
     # IAM authorizes the rules only if the call tags them.

@@ -31,6 +31,7 @@ func Compare(state *tfstate.State, recovered *recovery.Result) (*Report, error) 
 	for _, i := range recovered.Instances {
 		c.results[canonical(i.Address)] = i
 	}
+	c.alignPools(state)
 	r := &Report{Instances: []Instance{}, NextPlan: recovered.NextPlan}
 	for _, o := range state.Objects {
 		if isCurrent(o) {
@@ -50,6 +51,32 @@ func Compare(state *tfstate.State, recovered *recovery.Result) (*Report, error) 
 type comparison struct {
 	actual, rebuilt map[string]attributes
 	results         map[string]recovery.Instance
+}
+
+// alignPools moves the recovered members of each block whose instances are interchangeable to the indexes that they have in the
+// real state. A recovery orders them by their slots, and any order gives the same plan.
+func (c comparison) alignPools(state *tfstate.State) {
+	type member struct{ block, id string }
+	recoveredAt := map[member]string{}
+	pooled := slices.DeleteFunc(slices.Clone(state.Objects), func(o tfstate.Object) bool {
+		return !isCurrent(o) || !inventory.IsAWSType(o.Address.Type) || !c.results[o.String()].Interchangeable
+	})
+	for _, o := range pooled {
+		recoveredAt[member{o.Address.Block().String(), c.rebuilt[o.String()].id()}] = o.String()
+	}
+	for _, o := range pooled {
+		block, here := o.Address.Block().String(), o.String()
+		there, found := recoveredAt[member{block, c.actual[here].id()}]
+		if !found || c.actual[here].id() == c.rebuilt[here].id() {
+			continue
+		}
+		displaced, hasDisplaced := c.rebuilt[here]
+		c.rebuilt[here], recoveredAt[member{block, displaced.id()}] = c.rebuilt[there], there
+		if c.rebuilt[there] = displaced; !hasDisplaced {
+			delete(c.rebuilt, there)
+		}
+		c.results[here], c.results[there] = c.results[there], c.results[here]
+	}
 }
 
 func isCurrent(o tfstate.Object) bool {

@@ -179,7 +179,8 @@ type Removal struct {
 }
 
 // Import is an import block. An instance key in To may refer to each. ForEach is nil if the block imports one resource.
-type Import struct{ To, ForEach hcl.Expression }
+// ID is its id or its identity, or nil if it has neither.
+type Import struct{ To, ForEach, ID hcl.Expression }
 
 func newModule(dir string, path []string) *Module {
 	return &Module{

@@ -82,7 +82,7 @@ func (r *reader) file(body hcl.Body) {
 			r.removed(d)
 		case "import":
 			if to := d.Args["to"]; to != nil {
-				r.m.Imports = append(r.m.Imports, &Import{To: to.Expr, ForEach: d.take("for_each")})
+				r.m.Imports = append(r.m.Imports, &Import{To: to.Expr, ForEach: d.take("for_each"), ID: cmp.Or(d.take("id"), d.take("identity"))})
 			}
 		case "check":
 			for _, data := range d.nested {

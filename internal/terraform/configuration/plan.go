@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/hashicorp/hcl/v2"
-	"github.com/hashicorp/hcl/v2/hclsyntax"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
@@ -161,7 +160,10 @@ func (e *Evaluation) Plan(s *tfstate.State) (*Plan, hcl.Diagnostics) {
 		}
 		p.Changes = append(p.Changes, e.change(h, declared[address])...)
 	}
-	imports := e.imports()
+	imports := map[string]bool{}
+	for _, target := range e.ImportTargets() {
+		imports[target.Address.String()] = true
+	}
 	for _, r := range listing.Instances {
 		h, address := current[r.String()], r.String()
 		if r.Mode != addrs.Managed || h != nil && h.Deposed == "" {
@@ -209,57 +211,4 @@ func (e *Evaluation) change(h *stateObject, declared bool) []Change {
 		}
 	}
 	return []Change{c}
-}
-
-// imports returns the addresses that import blocks name, as far as the configuration determines them. Terraform 1.16
-// also allows those blocks in modules, where they apply to each instance. Other CLIs reject them there.
-func (e *Evaluation) imports() map[string]bool {
-	out := map[string]bool{}
-	hasImports := func(i *Instance, c *Call) (found bool) {
-		i.Module.Children[c.Name].Walk(func(m *Module) { found = found || len(m.Imports) > 0 })
-		return found && i.expansion("module."+c.Name, c.Repeat).Unknown == nil
-	}
-	e.root.walk(hasImports, func(i *Instance) {
-		for _, block := range i.Module.Imports {
-			for _, address := range i.importTargets(block) {
-				out[addrs.ModulePath(i.Path)+address] = true
-			}
-		}
-	})
-	return out
-}
-
-// importTargets returns the addresses that an import block names, relative to its module.
-func (i *Instance) importTargets(block *Import) (out []string) {
-	reps := []Repetition{{}}
-	if block.ForEach != nil {
-		reps = nil
-		all, _ := i.eval(block.ForEach, Repetition{}).Unmark()
-		if all.IsWhollyKnown() && !all.IsNull() && all.CanIterateElements() { // unlike in a resource, a list is allowed
-			reps = elements(all)
-		}
-	}
-	for _, rep := range reps {
-		if t, ok := i.traversal(block.To, rep); ok {
-			if address, d := addrs.Parse(t); d == nil {
-				out = append(out, addrs.Format(address))
-			}
-		}
-	}
-	return out
-}
-
-// traversal reads an address whose keys may be expressions.
-func (i *Instance) traversal(expr hcl.Expression, rep Repetition) (hcl.Traversal, bool) {
-	switch expr := expr.(type) {
-	case *hclsyntax.RelativeTraversalExpr:
-		t, ok := i.traversal(expr.Source, rep)
-		return slices.Concat(t, expr.Traversal), ok
-	case *hclsyntax.IndexExpr:
-		t, ok := i.traversal(expr.Collection, rep)
-		key, _ := i.eval(expr.Key, rep).Unmark()
-		return append(slices.Clone(t), hcl.TraverseIndex{Key: key, SrcRange: expr.SrcRange}), ok && key.IsKnown() && !key.IsNull()
-	}
-	t, diags := hcl.AbsTraversalForExpr(expr)
-	return t, !diags.HasErrors()
 }

@@ -19,6 +19,7 @@ type References struct {
 	// dependents. It may be nil, and its results are not memoized.
 	Absent func(block string) bool
 
+	root    *Module
 	parents map[*Module]*Module
 	// blocks are all resources, data sources and ephemeral resources, named as in Source.
 	blocks map[string]node
@@ -28,6 +29,9 @@ type References struct {
 	edges     map[node][]node
 	// effects are indexed by the updated block; nil until the first use.
 	effects map[string][]effect
+	// defined and interchangeable cache definitions and Interchangeable.
+	defined         []definition
+	interchangeable map[node]bool
 }
 
 // node is something that a module declares, such as "var.x", "output.x" or "data.aws_vpc.v".
@@ -60,6 +64,7 @@ type sourceSet map[Source]bool
 // NewReferences prepares the reference graph of a tree.
 func NewReferences(t *Tree) *References {
 	g := &References{
+		root: t.Root, interchangeable: map[node]bool{},
 		parents: map[*Module]*Module{}, blocks: map[string]node{}, edges: map[node][]node{},
 		arguments: map[node]map[string][]hclsyntax.Expression{}, flows: map[flowKey]sourceSet{},
 	}

@@ -13,18 +13,9 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/aws/aws-sdk-go-v2/aws"
-	"github.com/aws/aws-sdk-go-v2/service/ec2"
-	ec2types "github.com/aws/aws-sdk-go-v2/service/ec2/types"
-	"github.com/aws/aws-sdk-go-v2/service/iam"
-	iamtypes "github.com/aws/aws-sdk-go-v2/service/iam/types"
-	"github.com/aws/aws-sdk-go-v2/service/sns"
-	snstypes "github.com/aws/aws-sdk-go-v2/service/sns/types"
-
 	location "github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/conformance"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
-	"github.com/tofu-estate/terraform-provider-estate/internal/testing/sandbox"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
@@ -39,6 +30,9 @@ func TestConformanceBehindProxy(t *testing.T) {
 	}{
 		"native":  {"estate", roleTypes, conformance.RunOnce},
 		"wrapped": {"aws", roleTypes, conformance.RunOnce},
+		// A policy has a name that is not its key. A bucket's policy is a setting, of which there is one at most.
+		"native policies": {"estate", typeNames{conformance.Named: policyType}, conformance.RunNamed},
+		"native settings": {"estate", typeNames{conformance.Named: bucketType, conformance.Child: "s3_bucket_policy"}, conformance.RunChild},
 		// VPCs and roles are listed by their own services, and topics by the tagging API.
 		"wrapped topics": {"aws", typeNames{conformance.Named: topicType}, conformance.RunNamed},
 	} {
@@ -58,7 +52,11 @@ type typeNames map[conformance.Kind]string
 
 var roleTypes = typeNames{conformance.Assigned: "vpc", conformance.Named: "iam_role", conformance.Child: "iam_role_policy"}
 
-const topicType = "sns_topic"
+const (
+	topicType  = "sns_topic"
+	policyType = "iam_policy"
+	bucketType = "s3_bucket"
+)
 
 // listingLag is the number of listings that do not show a change of tags.
 const listingLag = 3
@@ -99,7 +97,7 @@ func (d *cliDriver) usesTopics() bool { return d.types[conformance.Named] == top
 func (d *cliDriver) Traits() conformance.Traits {
 	native := d.provider == "estate"
 	return conformance.Traits{
-		AdoptUnmarked: native, ReplacementAdopts: native, InfersAddresses: !native, Overwrites: d.usesTopics(), Location: d.location,
+		AdoptUnmarked: native, InfersAddresses: !native, Overwrites: d.usesTopics(), Location: d.location,
 	}
 }
 
@@ -248,7 +246,7 @@ func (d *cliDriver) configure(c conformance.Config) {
 		if b.MovedFrom != "" {
 			moved = append(moved, map[string]any{"from": d.TypeName(b.Kind) + "." + b.MovedFrom, "to": d.address(b)})
 		}
-		role = "${" + d.address(b) + ".name}"
+		role = "${" + d.address(b) + ".id}"
 	}
 	file := map[string]any{
 		"terraform": map[string]any{"required_providers": map[string]any{d.provider: map[string]any{"source": source}}},
@@ -270,103 +268,24 @@ func (d *cliDriver) arguments(b conformance.Block, role string) map[string]any {
 		conformance.Child: {"name": conformance.ResourceName, "role": role, "policy": `{"Version":"2012-10-17",` +
 			`"Statement":[{"Sid":"` + b.Value + `","Effect":"Allow","Action":"s3:GetObject","Resource":"*"}]}`},
 	}[b.Kind]
-	if d.usesTopics() {
+	switch named := d.types[conformance.Named]; {
+	case named == topicType:
 		arguments = map[string]any{"name": conformance.ResourceName, "display_name": b.Value}
+	case named == policyType:
+		arguments = map[string]any{"name": conformance.ResourceName, "policy": denial(b.Value, `"Resource":"*"`)}
+	case named == bucketType && b.Kind == conformance.Named:
+		arguments = map[string]any{"bucket": conformance.ResourceName + "-" + d.Account}
+	case named == bucketType && b.GeneratedName:
+		d.t.Skip("a setting has no name")
+	case named == bucketType:
+		arguments = map[string]any{"bucket": role, "policy": denial(b.Value, `"Principal":"*","Resource":"arn:aws:s3:::`+role+`/*"`)}
 	}
 	if b.GeneratedName {
 		delete(arguments, "name")
 	}
-	if d.provider == "estate" && b.Kind != conformance.Child {
+	if d.provider == "estate" && b.Kind != conformance.Child && d.types[conformance.Named] != policyType { // that one is inferred
 		arguments["tofu_address"] = d.address(b)
 	}
 	maps.Copy(arguments, b.Arguments)
 	return arguments
-}
-
-func (d *cliDriver) Resources() (all []conformance.Resource) {
-	if d.usesTopics() {
-		return d.topics()
-	}
-	ctx := d.t.Context()
-	vpcs, err := d.AWS.EC2.DescribeVpcs(ctx, &ec2.DescribeVpcsInput{})
-	must(d.t, err)
-	for _, vpc := range vpcs.Vpcs {
-		if aws.ToBool(vpc.IsDefault) {
-			continue
-		}
-		hostnames, err := d.AWS.EC2.DescribeVpcAttribute(ctx,
-			&ec2.DescribeVpcAttributeInput{VpcId: vpc.VpcId, Attribute: ec2types.VpcAttributeNameEnableDnsHostnames})
-		must(d.t, err)
-		all = append(all, conformance.Resource{
-			Kind: conformance.Assigned, ID: *vpc.VpcId,
-			Value: map[bool]string{false: "first", true: "second"}[aws.ToBool(hostnames.EnableDnsHostnames.Value)],
-			Tags:  sandbox.TagMap(vpc.Tags, func(t ec2types.Tag) (key, value *string) { return t.Key, t.Value }),
-		})
-	}
-	roles, err := d.AWS.List(ctx, "estate_iam_role")
-	must(d.t, err)
-	for _, role := range roles {
-		live, err := d.AWS.IAM.GetRole(ctx, &iam.GetRoleInput{RoleName: &role.ID})
-		must(d.t, err)
-		all = append(all, conformance.Resource{
-			Kind: conformance.Named, ID: role.ID, Value: aws.ToString(live.Role.Description), Tags: role.Tags,
-		})
-	}
-	policies, err := d.AWS.List(ctx, "estate_iam_role_policy")
-	must(d.t, err)
-	for _, policy := range policies {
-		all = append(all, conformance.Resource{Kind: conformance.Child, ID: policy.ID})
-	}
-	return all
-}
-
-func (d *cliDriver) topics() (all []conformance.Resource) {
-	ctx := d.t.Context()
-	list, err := d.AWS.SNS.ListTopics(ctx, &sns.ListTopicsInput{})
-	must(d.t, err)
-	for _, topic := range list.Topics {
-		live, err := d.AWS.SNS.GetTopicAttributes(ctx, &sns.GetTopicAttributesInput{TopicArn: topic.TopicArn})
-		must(d.t, err)
-		tags, err := d.AWS.SNS.ListTagsForResource(ctx, &sns.ListTagsForResourceInput{ResourceArn: topic.TopicArn})
-		must(d.t, err)
-		all = append(all, conformance.Resource{
-			Kind: conformance.Named, ID: *topic.TopicArn, Value: live.Attributes["DisplayName"],
-			Tags: sandbox.TagMap(tags.Tags, func(t snstypes.Tag) (key, value *string) { return t.Key, t.Value }),
-		})
-	}
-	return all
-}
-
-func (d *cliDriver) SetTags(r conformance.Resource, tags map[string]string) {
-	all := d.Resources()
-	for key := range all[slices.IndexFunc(all, func(o conformance.Resource) bool { return o.ID == r.ID })].Tags {
-		must(d.t, d.untag(r, key))
-	}
-	for key, value := range tags {
-		must(d.t, d.tag(r, key, value))
-	}
-}
-
-func (d *cliDriver) untag(r conformance.Resource, key string) (err error) {
-	switch ctx := d.t.Context(); {
-	case r.Kind == conformance.Assigned:
-		_, err = d.AWS.EC2.DeleteTags(ctx, &ec2.DeleteTagsInput{Resources: []string{r.ID}, Tags: []ec2types.Tag{{Key: &key}}})
-	case d.usesTopics():
-		_, err = d.AWS.SNS.UntagResource(ctx, &sns.UntagResourceInput{ResourceArn: &r.ID, TagKeys: []string{key}})
-	default:
-		_, err = d.AWS.IAM.UntagRole(ctx, &iam.UntagRoleInput{RoleName: &r.ID, TagKeys: []string{key}})
-	}
-	return err
-}
-
-func (d *cliDriver) tag(r conformance.Resource, key, value string) (err error) {
-	switch ctx := d.t.Context(); {
-	case r.Kind == conformance.Assigned:
-		_, err = d.AWS.EC2.CreateTags(ctx, &ec2.CreateTagsInput{Resources: []string{r.ID}, Tags: []ec2types.Tag{{Key: &key, Value: &value}}})
-	case d.usesTopics():
-		_, err = d.AWS.SNS.TagResource(ctx, &sns.TagResourceInput{ResourceArn: &r.ID, Tags: []snstypes.Tag{{Key: &key, Value: &value}}})
-	default:
-		_, err = d.AWS.IAM.TagRole(ctx, &iam.TagRoleInput{RoleName: &r.ID, Tags: []iamtypes.Tag{{Key: &key, Value: &value}}})
-	}
-	return err
 }

@@ -12,9 +12,14 @@ import (
 
 // keysOfUntagged are what names an object without tags to its data source.
 var keysOfUntagged = map[string][]string{
-	"estate_iam_role_policy":            {"role", "name"},
-	"estate_iam_role_policy_attachment": {"role", "policy_arn"},
-	"estate_route53_record":             {"zone_id", "name", "type", "set_identifier"},
+	"estate_iam_role_policy":               {"role", "name"},
+	"estate_iam_role_policy_attachment":    {"role", "policy_arn"},
+	"estate_route":                         {"route_table_id", "destination_cidr_block", "destination_ipv6_cidr_block", "destination_prefix_list_id"},
+	"estate_route_table_association":       {"subnet_id", "gateway_id"},
+	"estate_s3_bucket_policy":              {"bucket"},
+	"estate_s3_bucket_public_access_block": {"bucket"},
+	"estate_s3_bucket_versioning":          {"bucket"},
+	"estate_route53_record":                {"zone_id", "name", "type", "set_identifier"},
 }
 
 // mustBeShown reads each object of a workspace by the data source of its type, from another state and estate, and fails the test

@@ -31,8 +31,6 @@ type Traits struct {
 	// InfersAddresses is set if tofu_address is optional. A unique name then identifies a lost resource whose address
 	// tag is outdated. Under the test command nothing is inferred, so a test gets resources of its own.
 	InfersAddresses bool
-	// ReplacementAdopts is set if a replacement that creates first adopts the old resource when nothing forces a new one.
-	ReplacementAdopts bool
 	// Overwrites is set if AWS accepts the create of a Named resource that exists. Outside of a recovery the wrapper then
 	// treats an untagged one as hashicorp/aws does.
 	Overwrites bool

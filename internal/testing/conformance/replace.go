@@ -5,7 +5,7 @@ var replaceRules = withAndWithoutRefresh([]rule{
 		old := d.deploy().resource().ID
 		o := d.replace(CreateFirst).succeeds()
 		o.leaves(1)
-		o.require((d.resource().ID == old) == d.driver.Traits().ReplacementAdopts, "the provider's kind of replacement")
+		o.require(d.resource().ID != old, "a new resource")
 		d.owns()
 		d.destroy().emptiesState().leaves(0)
 	}},

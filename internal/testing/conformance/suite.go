@@ -43,13 +43,22 @@ func RunOnce(t *testing.T, newDriver func(*testing.T) Driver) {
 
 // RunNamed checks the rules for a single resource of the kind Named, for a driver that has no other kind.
 func RunNamed(t *testing.T, newDriver func(*testing.T) Driver) {
-	var rules []rule
+	runWithDrivers(t, rulesFor(named), newDriver)
+}
+
+// RunChild checks the rules for a resource of the kind Child with its parent.
+func RunChild(t *testing.T, newDriver func(*testing.T) Driver) {
+	runWithDrivers(t, rulesFor(withChild), newDriver)
+}
+
+// rulesFor returns the rules that apply to one layout, with only that one.
+func rulesFor(only []layout) (rules []rule) {
 	for _, r := range providerRules {
-		if slices.ContainsFunc(r.layouts, func(l layout) bool { return slices.Equal(l, named[0]) }) {
-			rules = append(rules, rule{r.name, named, r.check})
+		if slices.ContainsFunc(r.layouts, func(l layout) bool { return slices.Equal(l, only[0]) }) {
+			rules = append(rules, rule{r.name, only, r.check})
 		}
 	}
-	runWithDrivers(t, rules, newDriver)
+	return rules
 }
 
 // oneLayoutEach returns the rules with one layout each. Another offset chooses other layouts.

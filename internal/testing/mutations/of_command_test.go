@@ -43,10 +43,4 @@ var ofCommand = []mutation{
 		new: `len(others) < 0 {`,
 		dir: "internal/command", tests: []string{"TestRecoverNamesTheResourcesOfOtherProviders"},
 	},
-	{
-		breaks: "check offers one address for every instance of a module", file: "internal/ownership/declarations/check.go",
-		old: `r.Address.String() == block {`,
-		new: `block != "" {`,
-		dir: "internal/command", tests: []string{"TestMissingAddressOffersOnlyAWholeLiteral"},
-	},
 }

@@ -5,13 +5,13 @@ var ofTerraform = []mutation{
 		breaks: "wrapper: an outdated each.value decides an address", file: "internal/terraform/configuration/memo.go",
 		old: `i.e.use(i.memo[block+expansionSuffix])`,
 		new: ``,
-		dir: "internal/wrapper/addressing", tests: []string{"TestRefreshedViewEqualsANewOne"},
+		dir: "internal/discovery/addressing", tests: []string{"TestRefreshedViewEqualsANewOne"},
 	},
 	{
 		breaks: "wrapper: an outdated error hides all instances", file: "internal/terraform/configuration/memo.go",
 		old: `return !e.incomplete`,
 		new: `return true`,
-		dir: "internal/wrapper/addressing", tests: []string{"TestRefreshedViewEqualsANewOne"},
+		dir: "internal/discovery/addressing", tests: []string{"TestRefreshedViewEqualsANewOne"},
 	},
 	{
 		breaks: "the value of an unknown option is taken for the subcommand", file: "internal/terraform/tfcli/caller.go",

@@ -84,3 +84,24 @@ func (c *Clients) deleteGateway(ctx context.Context, gateway types.InternetGatew
 	_, err := c.EC2.DeleteInternetGateway(ctx, &ec2.DeleteInternetGatewayInput{InternetGatewayId: id})
 	return err
 }
+
+// rules lists the egress rules or the ingress rules of all security groups.
+func rules(egress bool) lister {
+	return func(c *Clients, ctx context.Context) (all []Resource, _ error) {
+		out, err := c.EC2.DescribeSecurityGroupRules(ctx, nil)
+		if err != nil {
+			return nil, err
+		}
+		for _, rule := range out.SecurityGroupRules {
+			ids := []string{*rule.SecurityGroupRuleId}
+			remove := deletion(c.EC2.RevokeSecurityGroupIngress, &ec2.RevokeSecurityGroupIngressInput{GroupId: rule.GroupId, SecurityGroupRuleIds: ids})
+			if egress {
+				remove = deletion(c.EC2.RevokeSecurityGroupEgress, &ec2.RevokeSecurityGroupEgressInput{GroupId: rule.GroupId, SecurityGroupRuleIds: ids})
+			}
+			if *rule.IsEgress == egress {
+				all = append(all, ec2Resource(rule.SecurityGroupRuleId, rule.Tags, remove))
+			}
+		}
+		return all, nil
+	}
+}

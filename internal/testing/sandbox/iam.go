@@ -58,3 +58,40 @@ func (c *Clients) attachments(ctx context.Context, role string) (all []Resource,
 	}
 	return all, err
 }
+
+func (c *Clients) policies(ctx context.Context) (all []Resource, _ error) {
+	policies, err := collect(ctx, iam.NewListPoliciesPaginator(c.IAM, &iam.ListPoliciesInput{Scope: types.PolicyScopeTypeLocal}),
+		func(page *iam.ListPoliciesOutput) []types.Policy { return page.Policies })
+	for _, policy := range policies {
+		out, err := c.IAM.ListPolicyTags(ctx, &iam.ListPolicyTagsInput{PolicyArn: policy.Arn})
+		if isNotFound(err) {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, Resource{
+			ID:     *policy.Arn,
+			Tags:   TagMap(out.Tags, func(t types.Tag) (_, _ *string) { return t.Key, t.Value }),
+			remove: func(ctx context.Context) error { return c.deletePolicy(ctx, policy.Arn) },
+		})
+	}
+	return all, err
+}
+
+func (c *Clients) deletePolicy(ctx context.Context, arn *string) error {
+	out, err := c.IAM.ListPolicyVersions(ctx, &iam.ListPolicyVersionsInput{PolicyArn: arn})
+	if err != nil {
+		return err
+	}
+	for _, version := range out.Versions {
+		if version.IsDefaultVersion {
+			continue
+		}
+		if _, err := c.IAM.DeletePolicyVersion(ctx, &iam.DeletePolicyVersionInput{PolicyArn: arn, VersionId: version.VersionId}); err != nil {
+			return err
+		}
+	}
+	_, err = c.IAM.DeletePolicy(ctx, &iam.DeletePolicyInput{PolicyArn: arn})
+	return err
+}

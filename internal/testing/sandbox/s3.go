@@ -52,3 +52,28 @@ func (c *Clients) deleteBucket(ctx context.Context, bucket *string) error {
 	}
 	return err
 }
+
+func (c *Clients) bucketPolicy(ctx context.Context, bucket string) ([]Resource, error) {
+	if _, err := c.S3.GetBucketPolicy(ctx, &s3.GetBucketPolicyInput{Bucket: &bucket}); err != nil {
+		return nil, err
+	}
+	return []Resource{{ID: bucket, remove: deletion(c.S3.DeleteBucketPolicy, &s3.DeleteBucketPolicyInput{Bucket: &bucket})}}, nil
+}
+
+func (c *Clients) publicAccessBlock(ctx context.Context, bucket string) ([]Resource, error) {
+	if _, err := c.S3.GetPublicAccessBlock(ctx, &s3.GetPublicAccessBlockInput{Bucket: &bucket}); err != nil {
+		return nil, err
+	}
+	return []Resource{{ID: bucket, remove: deletion(c.S3.DeletePublicAccessBlock, &s3.DeletePublicAccessBlockInput{Bucket: &bucket})}}, nil
+}
+
+// versioning returns a resource while versioning is enabled. Deleting it suspends versioning, which S3 cannot turn off.
+func (c *Clients) versioning(ctx context.Context, bucket string) ([]Resource, error) {
+	out, err := c.S3.GetBucketVersioning(ctx, &s3.GetBucketVersioningInput{Bucket: &bucket})
+	if err != nil || out.Status != types.BucketVersioningStatusEnabled {
+		return nil, err
+	}
+	return []Resource{{ID: bucket, remove: deletion(c.S3.PutBucketVersioning, &s3.PutBucketVersioningInput{
+		Bucket: &bucket, VersioningConfiguration: &types.VersioningConfiguration{Status: types.BucketVersioningStatusSuspended},
+	})}}, nil
+}

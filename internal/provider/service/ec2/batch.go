@@ -4,11 +4,13 @@ import (
 	"context"
 	"iter"
 	"slices"
+	"strings"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	ec2types "github.com/aws/aws-sdk-go-v2/service/ec2/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/batch"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -16,8 +18,36 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/service"
 )
 
-// This file shares the calls that follow concurrent creates. The reads use filters, because EC2 rejects a whole list
-// of IDs if it does not know one of them yet.
+// This file shares calls: the listings that serve several types, and those that follow concurrent creates. The latter use
+// filters, because EC2 rejects a whole list of IDs if it does not know one of them yet.
+
+// sharedListing makes one call for all types that list the same estates, until the next write. A narrower call is never
+// shared, because the checks before a write must read AWS.
+func sharedListing[T any](
+	ctx context.Context, s *awsclient.Session,
+	describe func(context.Context, *awsclient.Session, []string, ...ec2types.Filter) iter.Seq2[T, error], ids []string, by []ec2types.Filter,
+) iter.Seq2[T, error] {
+	if awslist.IsNarrow(ids, by) {
+		return describe(ctx, s, ids, by...)
+	}
+	name := "estates"
+	for _, f := range by {
+		name += " " + strings.Join(f.Values, " ")
+	}
+	return func(yield func(T, error) bool) {
+		all, err := awsclient.Memo(s, name, func() ([]T, error) { return awsclient.All(describe(ctx, s, nil, by...)) })
+		if err != nil {
+			var none T
+			yield(none, err)
+			return
+		}
+		for _, item := range all {
+			if !yield(item, nil) {
+				return
+			}
+		}
+	}
+}
 
 // idsAtOnce is how many resources share a call.
 const idsAtOnce = 100

@@ -1,9 +1,10 @@
-// Package ec2 describes the resource types of the EC2 API: VPCs with their subnets, security groups and internet
+// Package ec2 describes the resource types of the EC2 API: VPCs with their subnets, security groups, routing and
 // gateways, and Elastic IP addresses. This file has what they share.
 package ec2
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"iter"
 	"slices"
@@ -23,7 +24,8 @@ import (
 
 func absent(err error) error {
 	return service.Absent(err, "InvalidVpcID.NotFound", "InvalidAllocationID.NotFound", "InvalidSubnetID.NotFound", "InvalidGroup.NotFound",
-		"InvalidInternetGatewayID.NotFound", "InvalidSecurityGroupID.NotFound")
+		"InvalidInternetGatewayID.NotFound", "InvalidSecurityGroupID.NotFound", "InvalidSecurityGroupRuleId.NotFound",
+		"InvalidRouteTableID.NotFound", "InvalidRoute.NotFound", "InvalidAssociationID.NotFound", "NatGatewayNotFound")
 }
 
 // busyDependency reports whether other resources still depend on this one.
@@ -31,6 +33,10 @@ func busyDependency(err error) bool { return awsclient.HasCode(err, "DependencyV
 
 // vpcNotVisibleYet reports whether a call does not find the VPC, which may be too new to be visible everywhere.
 func vpcNotVisibleYet(err error) bool { return awsclient.HasCode(err, "InvalidVpcID.NotFound") }
+
+// notVisibleYet reports whether a call does not find a resource that it refers to, which may be too new to be visible
+// everywhere. EC2 has a separate code for each kind.
+func notVisibleYet(err error) bool { return strings.HasSuffix(awsclient.Code(err), "NotFound") }
 
 // Tags writes the tags of any EC2 resource, by ID. EC2 has a separate "not found" code for each kind.
 var Tags = service.Tagger{
@@ -81,6 +87,18 @@ func (r reader[T, M]) get(ctx context.Context, s *awsclient.Session, k engine.Ke
 		return engine.Live[M]{}, fmt.Errorf("%w: EC2 answered nothing for %s", engine.ErrNotFound, k)
 	}
 	return r.current(s, found[0]), nil
+}
+
+// parent reads a resource as the parent of an untaggable one. It returns nothing if the resource does not exist.
+func (r reader[T, M]) parent(ctx context.Context, s *awsclient.Session, typeName, id string) ([]engine.Parent, error) {
+	l, err := r.get(ctx, s, engine.Key{id})
+	if errors.Is(err, engine.ErrNotFound) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	return []engine.Parent{{Type: typeName, ID: id, Tags: l.Tags}}, nil
 }
 
 func (r reader[T, M]) list(ctx context.Context, s *awsclient.Session, f markers.Filter) iter.Seq2[engine.Live[M], error] {
@@ -155,6 +173,16 @@ func observeBlock[M any](l *engine.Live[M], block *string, state string) bool {
 		l.State, l.Reason = engine.Pending, fmt.Sprintf("the IPv6 block %s is %s", aws.ToString(block), state)
 	}
 	return !slices.Contains([]string{"disassociating", "disassociated", "failing", "failed"}, state)
+}
+
+// without returns the elements of all that are not in some, or nil.
+func without(all, some []string) (rest []string) {
+	for _, element := range all {
+		if !slices.Contains(some, element) {
+			rest = append(rest, element)
+		}
+	}
+	return rest
 }
 
 // arnOf builds the ARN of a resource for which EC2 returns none.

@@ -68,8 +68,8 @@ func inVPC(ctx context.Context, s *awsclient.Session, vpc string) []engine.Obsta
 			return obstacle("internet gateway", g.InternetGatewayId, "", g.Tags)
 		}),
 		obstacles(awslist.SecurityGroups(ctx, s, nil, by), groupObstacle),
-		obstacles(awslist.RouteTables(ctx, s, by), func(t ec2types.RouteTable) engine.Obstacle {
-			if slices.ContainsFunc(t.Associations, func(a ec2types.RouteTableAssociation) bool { return aws.ToBool(a.Main) }) {
+		obstacles(awslist.RouteTables(ctx, s, nil, by), func(t ec2types.RouteTable) engine.Obstacle {
+			if isMain(t) {
 				return engine.Obstacle{}
 			}
 			return obstacle("route table", t.RouteTableId, "", t.Tags)

@@ -12,6 +12,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/service/ec2"
 	ec2types "github.com/aws/aws-sdk-go-v2/service/ec2/types"
+	"github.com/hashicorp/terraform-plugin-framework/attr"
 	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
@@ -47,9 +48,9 @@ var SecurityGroup = groupReader.resourceType(engine.ResourceType[securityGroup]{
 	Service: "VPC",
 	Doc: `A security group: rules for the traffic of network interfaces.
 
-Its rules are resources of their own; there are no ` + "`ingress` and `egress`" + ` blocks. As in hashicorp/aws, a new group
-starts without any: AWS's default egress rules are revoked. The rules of a
-group that is adopted or imported stay as they are.
+Declare each of its rules as an ` + "`estate_vpc_security_group_ingress_rule` or `estate_vpc_security_group_egress_rule`" + `.
+As in hashicorp/aws, a new group starts without any: AWS's default egress rules are revoked. The rules of a group that is
+adopted, imported or moved stay as they are.
 
 A destroy waits for interfaces that AWS services delete themselves, and fails if an instance or another group uses
 the group. To replace a group that is in use, set ` + "`create_before_destroy`" + `, with a generated name.`,
@@ -68,6 +69,7 @@ the group. To replace a group that is in use, set ` + "`create_before_destroy`" 
 				"Default `false`."),
 		"vpc_id": attrs.OptionalComputedString("ID of the VPC. The region's default VPC when unset.", attrs.NotEmpty()),
 	},
+	Separate:         map[string]engine.Separate{"ingress": inlineRules("ingress"), "egress": inlineRules("egress")},
 	ConfigOnly:       []string{"revoke_rules_on_delete"},
 	GeneratedName:    &engine.Part{Attr: "name", Prefix: "name_prefix"},
 	Timeouts:         engine.Timeouts{Create: 10 * time.Minute, Delete: 15 * time.Minute},
@@ -81,6 +83,19 @@ the group. To replace a group that is in use, set ` + "`create_before_destroy`" 
 	IsRetryable:      busySecurityGroup,
 	IsParentNotFound: vpcNotVisibleYet,
 })
+
+// inlineRules describes the ingress or egress blocks of hashicorp/aws.
+func inlineRules(direction string) engine.Separate {
+	texts := types.ListType{ElemType: types.StringType}
+	return engine.Separate{Type: "vpc_security_group_" + direction + "_rule", Arguments: map[string]attr.Type{
+		"cidr_blocks": texts, "description": types.StringType, "from_port": types.Int64Type, "ipv6_cidr_blocks": texts,
+		"prefix_list_ids": texts, "protocol": types.StringType, "security_groups": types.SetType{ElemType: types.StringType},
+		"self": types.BoolType, "to_port": types.Int64Type,
+	}, Example: []string{
+		"security_group_id = estate_security_group.NAME.id", `ip_protocol       = "tcp"`, "from_port         = 443", "to_port           = 443",
+		`cidr_ipv4         = "10.0.0.0/8"`,
+	}}
+}
 
 var groupReader = reader[ec2types.SecurityGroup, securityGroup]{awslist.SecurityGroups, liveSecurityGroup, nil}
 
@@ -231,10 +246,7 @@ func noSuchRule(err error) bool {
 }
 
 func rules(ctx context.Context, s *awsclient.Session, groups ...string) iter.Seq2[ec2types.SecurityGroupRule, error] {
-	p := ec2.NewDescribeSecurityGroupRulesPaginator(awsclient.EC2(s), &ec2.DescribeSecurityGroupRulesInput{Filters: []ec2types.Filter{awsclient.EC2Filter("group-id", groups...)}})
-	return awsclient.Pages(ctx, p, func(o *ec2.DescribeSecurityGroupRulesOutput) []ec2types.SecurityGroupRule {
-		return o.SecurityGroupRules
-	})
+	return awslist.SecurityGroupRules(ctx, s, nil, awsclient.EC2Filter("group-id", groups...))
 }
 
 // revokeAllRules revokes all rules of the group, and those of other groups that refer to it.

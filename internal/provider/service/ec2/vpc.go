@@ -163,7 +163,7 @@ func fillVPCs(ctx context.Context, s *awsclient.Session, live []*engine.Live[vpc
 		byID[l.Key.String()], ids.Values = &l.Model, append(ids.Values, l.Key.String())
 	}
 	mainTables := awsclient.EC2Filtered(func(by ...ec2types.Filter) iter.Seq2[ec2types.RouteTable, error] {
-		return awslist.RouteTables(ctx, s, by...)
+		return awslist.RouteTables(ctx, s, nil, by...)
 	}, ids, awsclient.EC2Filter("association.main", "true"))
 	defaultGroups := awsclient.EC2Filtered(func(by ...ec2types.Filter) iter.Seq2[ec2types.SecurityGroup, error] {
 		return awslist.SecurityGroups(ctx, s, nil, by...)

@@ -1,6 +1,6 @@
-// Package iam describes the resource types of the IAM API: roles and their inline policies.
+// Package iam describes the resource types of the IAM API: roles, their inline policies and attachments, and managed policies.
 //
-// IAM is global, has no idempotency tokens, and cannot filter a listing by tag: the types list the account as a whole, with
+// IAM is global, has no idempotency tokens, and cannot filter a listing by tag: roles and their parts are listed for the whole account, with
 // GetAccountAuthorizationDetails, the one call that shows roles with their tags and policies.
 package iam
 
@@ -42,6 +42,8 @@ func notVisibleYet(err error) bool {
 	return awsclient.HasCode(err, noEntity) && !strings.Contains(awsclient.Message(err), ":iam::aws:policy/")
 }
 
+func nameTaken(err error) bool { return awsclient.HasCode(err, "EntityAlreadyExists") }
+
 // busy reports whether another change of the same role is under way.
 func busy(err error) bool { return awsclient.HasCode(err, "ConcurrentModification") }
 
@@ -51,7 +53,7 @@ func decodePolicy(p *string) (attrs.Policy, error) {
 	if err != nil {
 		return attrs.Policy{}, fmt.Errorf("decoding the policy document that IAM answered: %w", err)
 	}
-	return attrs.Policy{}.FromAWS(inJSONEncodeOrder(text)), nil
+	return attrs.StoredPolicy(text), nil
 }
 
 // listFromRoles lists the resources that convert derives from each role of the account. All types that represent a part of

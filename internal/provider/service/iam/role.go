@@ -85,7 +85,7 @@ role has unmanaged policies, unless ` + "`force_detach_policies`" + ` is on.`,
 	},
 	Delete:           deleteRole,
 	Exclusive:        true,
-	IsAlreadyExists:  func(err error) bool { return awsclient.HasCode(err, "EntityAlreadyExists") },
+	IsAlreadyExists:  nameTaken,
 	IsRetryable:      busy,
 	IsParentNotFound: notVisibleYet,
 })
@@ -143,7 +143,7 @@ func liveRole(r iamtypes.Role) (engine.Live[role], error) {
 
 func createRole(ctx context.Context, s *awsclient.Session, plan *role, tags markers.Tags, _ engine.Token) (engine.Key, error) {
 	in := &iam.CreateRoleInput{
-		AssumeRolePolicyDocument: policyText(plan.TrustPolicy), PermissionsBoundary: attrs.Ptr(plan.Boundary),
+		AssumeRolePolicyDocument: attrs.PolicyText(plan.TrustPolicy), PermissionsBoundary: attrs.Ptr(plan.Boundary),
 		Tags: awsclient.TagList[iamtypes.Tag](tags),
 	}
 	attrs.ToAWS(in, plan)
@@ -153,7 +153,7 @@ func createRole(ctx context.Context, s *awsclient.Session, plan *role, tags mark
 
 func setRoleTrust(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *role) error {
 	_, err := awsclient.IAM(s).UpdateAssumeRolePolicy(ctx, &iam.UpdateAssumeRolePolicyInput{
-		RoleName: &k[0], PolicyDocument: policyText(plan.TrustPolicy),
+		RoleName: &k[0], PolicyDocument: attrs.PolicyText(plan.TrustPolicy),
 	})
 	return retryWhilePropagating(absent(err))
 }

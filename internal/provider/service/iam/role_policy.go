@@ -96,7 +96,7 @@ func createRolePolicy(
 ) (engine.Key, error) {
 	in := &iam.PutRolePolicyInput{}
 	attrs.ToAWS(in, plan)
-	in.PolicyDocument = policyText(plan.PolicyDocument)
+	in.PolicyDocument = attrs.PolicyText(plan.PolicyDocument)
 	_, err := awsclient.IAM(s).PutRolePolicy(ctx, in)
 	return engine.Key{plan.RoleName.ValueString(), plan.PolicyName.ValueString()}, err
 }

@@ -30,6 +30,9 @@ type bucket struct {
 	ObjectLock         types.Bool   `tfsdk:"object_lock_enabled"`
 }
 
+// serviceName is the group of the types in the documentation.
+const serviceName = "S3 (Simple Storage)"
+
 // longestName is the length of the longest name of a bucket.
 const longestName = 63
 
@@ -55,7 +58,7 @@ const nameRule = "must consist of small letters, digits, hyphens and single dots
 // Bucket is an S3 bucket for general purposes.
 var Bucket = engine.Of(engine.ResourceType[bucket]{
 	Name:    "s3_bucket",
-	Service: "S3 (Simple Storage)",
+	Service: serviceName,
 	Doc: `A general purpose S3 bucket. Its settings, such as policy and versioning, are separate resources.
 
 Names are shared by all accounts. Every call names the account that the bucket must belong to, so that a bucket of

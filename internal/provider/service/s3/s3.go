@@ -1,4 +1,4 @@
-// Package s3 describes the resource types of the S3 API: buckets.
+// Package s3 describes the resource types of the S3 API: buckets and their settings.
 //
 // A bucket's name is unique among all accounts of a partition. Every call therefore names the expected owner, and a denial
 // is examined to find out whether the bucket is another account's.

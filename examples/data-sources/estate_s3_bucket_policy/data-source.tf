@@ -1,0 +1,4 @@
+# By its arguments: it has no ownership tags.
+data "estate_s3_bucket_policy" "example" {
+  bucket = "example"
+}

@@ -1,0 +1,10 @@
+# By its address, out of another estate.
+data "estate_vpc_security_group_egress_rule" "shared" {
+  tofu_estate  = "network"
+  tofu_address = "estate_vpc_security_group_egress_rule.main"
+}
+
+# By its id.
+data "estate_vpc_security_group_egress_rule" "example" {
+  id = "sgr-0123456789abcdef0"
+}

@@ -1,0 +1,4 @@
+list "estate_iam_policy" "all" {
+  provider         = estate
+  include_resource = true
+}

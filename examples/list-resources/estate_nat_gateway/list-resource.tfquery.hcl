@@ -1,0 +1,4 @@
+list "estate_nat_gateway" "all" {
+  provider         = estate
+  include_resource = true
+}

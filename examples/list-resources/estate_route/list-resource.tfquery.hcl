@@ -1,0 +1,4 @@
+list "estate_route" "all" {
+  provider         = estate
+  include_resource = true
+}

@@ -1,0 +1,4 @@
+import {
+  to = estate_iam_policy.example
+  id = "arn:aws:iam::123456789012:policy/example"
+}

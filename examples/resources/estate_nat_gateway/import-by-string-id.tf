@@ -1,0 +1,4 @@
+import {
+  to = estate_nat_gateway.example
+  id = "nat-0123456789abcdef0"
+}

@@ -1,0 +1,7 @@
+import {
+  to = estate_route.example
+  identity = {
+    route_table_id         = "rtb-0123456789abcdef0"
+    destination_cidr_block = "0.0.0.0/0"
+  }
+}

@@ -1,0 +1,4 @@
+import {
+  to = estate_route_table_association.example
+  id = "subnet-0123456789abcdef0"
+}

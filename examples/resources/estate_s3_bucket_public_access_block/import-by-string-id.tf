@@ -1,0 +1,4 @@
+import {
+  to = estate_s3_bucket_public_access_block.example
+  id = "example"
+}

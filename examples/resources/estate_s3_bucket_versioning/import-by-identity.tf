@@ -1,0 +1,6 @@
+import {
+  to = estate_s3_bucket_versioning.example
+  identity = {
+    bucket = "example"
+  }
+}

@@ -1,0 +1,116 @@
+package acceptance
+
+import (
+	"fmt"
+	"path/filepath"
+	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
+)
+
+func TestNativeCountedListShifts(t *testing.T) {
+	tier.Needs(t, tier.CI)
+	withCLI(t, func(t *testing.T, w *Workspace) {
+		s := openNative(t, w, `
+variable "numbers" { default = [1, 2] }
+resource "estate_vpc" "v" { cidr_block = "10.0.0.0/16" }
+resource "estate_subnet" "s" {
+  count      = length(var.numbers)
+  vpc_id     = estate_vpc.v.id
+  cidr_block = "10.0.${var.numbers[count.index]}.0/24"
+}
+resource "estate_cloudwatch_log_group" "g" {
+  count = length(var.numbers)
+  name  = "g${var.numbers[count.index]}"
+}
+`)
+		s.run("apply")
+		s.refuses("apply", "-var=numbers=[1,2,2]")
+		s.said("Resource has another owner")
+		s.edit("[1, 2]", "[9, 1, 2]")
+		s.run("apply")
+		mustAgree(t, w, "shop")
+		s.planIsEmpty()
+	})
+}
+
+func TestNativeTriggeredReplacement(t *testing.T) {
+	const triggered = `
+resource "terraform_data" "rotation" { input = 1 }
+resource %q "r" {
+  %s
+  lifecycle {
+    create_before_destroy = true
+    replace_triggered_by  = [terraform_data.rotation]
+  }
+}
+`
+	eachCLI(t, func(t *testing.T, w *Workspace) {
+		s := openNative(t, w, fmt.Sprintf(triggered, "estate_cloudwatch_log_group", `name = "fixed"`))
+		s.run("apply")
+		s.edit("input = 1", "input = 2")
+		s.refuses("apply")
+		s.said("Name in use", "replace_triggered_by")
+
+		s.edit(`name = "fixed"`, `name_prefix = "generated-"`)
+		s.run("apply")
+		old := s.id("estate_cloudwatch_log_group.r")
+		s.edit("input = 2", "input = 3")
+		s.plan()
+		s.ApplyPlan(t.Context()).Must(t)
+		s.require(s.hasTagged("estate_cloudwatch_log_group.r")["estate_cloudwatch_log_group.r"] != old, "%s was not replaced", old)
+	})
+}
+
+func TestNativeGroupRulesAreResources(t *testing.T) {
+	tier.Needs(t, tier.CI)
+	const inline = `
+resource "%s_security_group" "web" {
+  name = "web"
+  ingress {
+    protocol    = "tcp"
+    from_port   = 443
+    to_port     = 443
+    cidr_blocks = ["10.0.0.0/8"]
+  }
+}
+`
+	eachCLI(t, func(t *testing.T, w *Workspace) {
+		startAWS(t, w, bare, "", fmt.Sprintf(inline, "aws"))
+		s := &scenario{Workspace: w, t: t}
+		s.run("apply")
+		s.write("native/main.tf", ProviderBlock("shop")+fmt.Sprintf(inline, "estate"))
+		s.write("main.tf", `module "native" { source = "./native" }`+movedBlock("aws_security_group.web", "module.native.estate_security_group.web"))
+		s.run("init")
+		s.refuses("apply")
+		s.said("Inline rules are not supported", "estate_vpc_security_group_ingress_rule")
+
+		s.write("native/main.tf", ProviderBlock("shop")+`
+resource "estate_security_group" "web" { name = "web" }
+resource "estate_vpc_security_group_ingress_rule" "https" {
+  security_group_id = estate_security_group.web.id
+  ip_protocol       = "tcp"
+  from_port         = 443
+  to_port           = 443
+  cidr_ipv4         = "10.0.0.0/8"
+  adopt_unmarked    = true
+}
+`)
+		s.run("apply")
+		s.warned("Inline rules are no longer managed", "adopt_unmarked")
+		s.wroteOnlyTags()
+		s.hasTagged("module.native.estate_security_group.web", "module.native.estate_vpc_security_group_ingress_rule.https")
+	})
+}
+
+// The CLI destroys a table, and with it the associations, before it updates those.
+func TestNativeRouteTableIsReplacedUnderItsAssociation(t *testing.T) {
+	tier.Needs(t, tier.CI)
+	withCLI(t, func(t *testing.T, w *Workspace) {
+		must(t, w.CopyFile(filepath.Join(examplesDir, "resources", "estate_route_table_association", "resource.tf"), "example.tf"))
+		s := openNative(t, w, "")
+		s.run("apply")
+		s.run("apply", "-replace=estate_route_table.example")
+		s.planIsEmpty()
+	})
+}
