@@ -17,23 +17,13 @@ provider "estate" {
   }
 }
 
-# The path of this module; empty in the root module.
-variable "tofu_module" {
-  type    = string
-  default = ""
-}
-
 resource "estate_vpc" "main" {
-  tofu_address = "${var.tofu_module}estate_vpc.main"
-
   cidr_block = "10.0.0.0/16"
   tags       = { Name = "main" }
 }
 
 resource "estate_eip" "nat" {
-  count        = 2
-  tofu_address = "${var.tofu_module}estate_eip.nat"
-  tofu_key     = count.index
+  count = 2
 
   domain = "vpc"
 }

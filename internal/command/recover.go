@@ -144,8 +144,8 @@ func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, 
 	if err != nil {
 		return Failed, err
 	}
-	for _, detail := range search.PreviousEstateWarnings() {
-		in.warn("Resources of a previous estate", detail)
+	for _, notice := range search.Notices() {
+		in.warn(notice.Summary, notice.Detail)
 	}
 	if others := search.OtherProviders(); len(others) > 0 {
 		in.warn("Resources of other providers", diagnostics.Listed("The state lacks these, and they get no import block:",

@@ -71,7 +71,7 @@ func TestStampLeavesTheExamples(t *testing.T) {
 	}
 	for _, dir := range dirs {
 		if filepath.Base(dir) == "network" { // it leaves its addresses to the provider
-			must(t, Fine, "check", dir)
+			must(t, Fine, "check", "-var=bucket_prefix=example", dir)
 			continue
 		}
 		if out, errs := must(t, Fine, "stamp", dir); out+errs != "" {

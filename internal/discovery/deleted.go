@@ -24,6 +24,7 @@ import (
 // deletionChecks has a check for each service and kind of ARN. A "not found" error from one means deleted too.
 var deletionChecks = map[string]func(context.Context, *awsclient.Session, arn.ARN) (bool, error){
 	"ec2:customer-gateway":       customerGatewayDeleted,
+	"ec2:elastic-ip":             addressDeleted,
 	"ec2:instance":               instanceDeleted,
 	"ec2:natgateway":             natGatewayDeleted,
 	"ec2:volume":                 volumeDeleted,

@@ -4,5 +4,7 @@
 //
 // It only reads, and reports a failed lookup as an error, never as absence.
 //
+// Package addressing, below this one, finds the address of a provider request.
+//
 // The area may import ownership, aws, terraform, markers and lib.
 package discovery

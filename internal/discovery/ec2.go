@@ -103,6 +103,23 @@ func instanceDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool
 	return err == nil && !found, err
 }
 
+// addressDeleted lists the region's addresses once, and asks again only for one that the listing lacks. Without permission
+// for that call, an address counts as existing.
+func addressDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
+	describe := func(by []ec2types.Filter) (*ec2.DescribeAddressesOutput, error) {
+		return awsclient.EC2(s).DescribeAddresses(ctx, &ec2.DescribeAddressesInput{Filters: by})
+	}
+	isWanted := func(address ec2types.Address) bool { return aws.ToString(address.AllocationId) == lastPart(a.Resource) }
+	out, err := awsclient.Memo(s, "all addresses", func() (*ec2.DescribeAddressesOutput, error) { return describe(nil) })
+	if err == nil && !slices.ContainsFunc(out.Addresses, isWanted) {
+		out, err = describe(where("allocation-id", lastPart(a.Resource)))
+	}
+	if awsclient.IsDenied(err) {
+		return false, nil
+	}
+	return err == nil && !slices.ContainsFunc(out.Addresses, isWanted), err
+}
+
 // ended reports whether a state is that of a deleted resource, which EC2 keeps showing for a while.
 func ended[S ~string](state S) bool { return state == "deleted" || state == "deleting" }
 

@@ -262,7 +262,7 @@ func (l Listed) whyUnlisted(res StateResource) string {
 
 // compareWithState compares a resource's tags with its entry in the state.
 func (entry Entry) compareWithState(res StateResource) (class, why string) {
-	c := res.Classify(entry.Estate, res.Address, entry.Tags)
+	c := res.Classify(entry.Estate, res.TagAddress(), entry.Tags)
 	switch {
 	case c.Kind == markers.Untagged, tagrules.Of(res.Address.Type).Shared, tagrules.Of(entry.address.Type).Shared:
 		return InState, ""

@@ -219,3 +219,29 @@ func TestClassifyVectors(t *testing.T) {
 		return vector{"list_path_verdict": list[kind], "identity_path_verdict": identity[kind]}
 	})
 }
+
+func TestSlotBindingVectors(t *testing.T) {
+	checkVectors(t, "slot_binding", "note", nil, func(v vector) vector {
+		live, _ := v["live"].([]any)
+		slots := make([]*uint32, len(live))
+		for n, member := range live {
+			if slot, err := ParseSlot(vector(member.(map[string]any)).text("slot")); err == nil {
+				slots[n] = &slot
+			}
+		}
+		indexes, ok := BindSlots(slots, func(uint64) bool { return false })
+		if hasNoOrder := strings.HasPrefix(v.text("error_type"), "*slots."); ok == hasNoOrder {
+			t.Errorf("%s: the slots give an order: %t", v["note"], ok)
+		}
+		if v["error"] != nil {
+			return nil
+		}
+		bound := map[string]any{}
+		for n, index := range indexes {
+			if float64(index) < v["count"].(float64) {
+				bound[fmt.Sprint(index)] = live[n]
+			}
+		}
+		return vector{"bind": bound}
+	})
+}

@@ -2,8 +2,10 @@ package provider
 
 import (
 	"encoding/json"
+	"maps"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -46,8 +48,11 @@ var differences = map[string]string{
 	"- aws_s3_bucket.website_endpoint":                     "deprecated in v6: the website is a type of its own there",
 	"+ aws_s3_bucket.bucket_namespace":                     "v6.37: registry page of aws_s3_bucket",
 	"+ aws_s3_bucket.bucket_region":                        "v6: registry page of aws_s3_bucket, where region became an argument",
-	"- aws_security_group.egress":                          "rules are types of their own",
-	"- aws_security_group.ingress":                         "rules are types of their own",
+	"~ aws_security_group.egress":                          "rules are types of their own; the argument only gives an error that says so",
+	"~ aws_security_group.ingress":                         "rules are types of their own; the argument only gives an error that says so",
+	"~ aws_route.network_interface_id":                     "computed there for routes to an instance, which can no longer be configured",
+	"+ aws_route_table_association.association_id":         "it is the id there, which changes with the route table",
+	"- aws_s3_bucket_versioning.expected_bucket_owner":     "deprecated in v6; every call here names the provider's account as the owner",
 	"+ aws_subnet.ipv4_ipam_pool_id":                       "v6: registry page of aws_subnet",
 	"+ aws_subnet.ipv4_netmask_length":                     "v6: registry page of aws_subnet",
 	"+ aws_subnet.ipv6_ipam_pool_id":                       "v6: registry page of aws_subnet",
@@ -156,9 +161,17 @@ func typeText(raw json.RawMessage) string {
 	if json.Unmarshal(raw, &pair) != nil || len(pair) != 2 || json.Unmarshal(pair[0], &kind) != nil {
 		return string(raw)
 	}
+	var attributes map[string]json.RawMessage
+	if kind == "object" && json.Unmarshal(pair[1], &attributes) == nil {
+		var parts []string
+		for _, name := range slices.Sorted(maps.Keys(attributes)) {
+			parts = append(parts, strconv.Quote(name)+":"+typeText(attributes[name]))
+		}
+		return "tftypes.Object[" + strings.Join(parts, ", ") + "]"
+	}
 	name, ok := map[string]string{"list": "List", "set": "Set", "map": "Map"}[kind]
 	if !ok {
-		return string(raw) // an object: none of the types has one as an attribute
+		return string(raw)
 	}
 	return "tftypes." + name + "[" + typeText(pair[1]) + "]"
 }

@@ -171,7 +171,9 @@ func (p *project) findImportsWith(o ImportOptions) *recovered {
 	}
 	imports, err := search.Find(p.t.Context())
 	p.check(err)
-	out.warnings = search.PreviousEstateWarnings()
+	for _, notice := range search.Notices() {
+		out.warnings = append(out.warnings, notice.Detail)
+	}
 	for _, i := range imports {
 		if i.ID != "" {
 			out.ids[i.Address] = i.ID

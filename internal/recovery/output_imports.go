@@ -108,8 +108,8 @@ func (search *ImportSearch) Find(ctx context.Context) ([]Import, error) {
 	return out, ctx.Err()
 }
 
-// PreviousEstateWarnings names the instances for which Find has returned a resource that another state may manage.
-func (search *ImportSearch) PreviousEstateWarnings() []string { return search.run.warnings }
+// Notices returns the warnings of Find, such as for a resource that another state may manage.
+func (search *ImportSearch) Notices() []Notice { return search.run.notices }
 
 // OtherProviders returns the instances of other providers that the state lacks. Find does not look for them.
 func (search *ImportSearch) OtherProviders() (addresses []string) {

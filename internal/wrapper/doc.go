@@ -14,6 +14,5 @@
 //	Other owners    verify.go, guard.go, parents.go
 //	Output          diagnostics.go, log.go
 //
-// Package addressing, below this one, finds the address of a request. The area may import inventory, discovery, ownership,
-// aws, terraform, markers and lib.
+// The area may import inventory, discovery, ownership, aws, terraform, markers and lib.
 package wrapper

@@ -17,9 +17,7 @@ locals {
 }
 
 resource "estate_eip" "nat" {
-  for_each     = local.names
-  tofu_address = "estate_eip.nat"
-  tofu_key     = each.key
+  for_each = local.names
 
   domain = "vpc"
   tags   = { Name = each.key }

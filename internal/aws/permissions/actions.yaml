@@ -212,9 +212,9 @@ types:
         ec2:DescribeInternetGateways ec2:DescribeSubnets
   estate_vpc_security_group_egress_rule:
     - actions: >-
-        ec2:AuthorizeSecurityGroupEgress ec2:CreateTags ec2:DeleteTags ec2:DescribeSecurityGroupRules ec2:ModifySecurityGroupRules
-        ec2:RevokeSecurityGroupEgress
+        ec2:AuthorizeSecurityGroupEgress ec2:CreateTags ec2:DeleteTags ec2:DescribeSecurityGroupRules ec2:DescribeSecurityGroups
+        ec2:ModifySecurityGroupRules ec2:RevokeSecurityGroupEgress
   estate_vpc_security_group_ingress_rule:
     - actions: >-
-        ec2:AuthorizeSecurityGroupIngress ec2:CreateTags ec2:DeleteTags ec2:DescribeSecurityGroupRules ec2:ModifySecurityGroupRules
-        ec2:RevokeSecurityGroupIngress
+        ec2:AuthorizeSecurityGroupIngress ec2:CreateTags ec2:DeleteTags ec2:DescribeSecurityGroupRules ec2:DescribeSecurityGroups
+        ec2:ModifySecurityGroupRules ec2:RevokeSecurityGroupIngress

@@ -148,7 +148,7 @@ func InvalidAddressArgument(about Subject, argument string, err error) *Diagnost
 
 // InvalidArguments reports arguments of a resource that do not fit together.
 func InvalidArguments(about Subject, err error) *Diagnostic {
-	return Error("Invalid combination of arguments", fmt.Sprintf("%s: %s.", about, err))
+	return Error("Invalid resource arguments", fmt.Sprintf("%s: %s.", about, err))
 }
 
 // SeparateResource reports an argument of hashicorp/aws whose elements are resources of the type separate here.

@@ -55,7 +55,8 @@ func (u *updatePlan) checkNameWanted(ctx context.Context) diag.Diagnostic {
 		return nil
 	}
 	keeps := func() bool { return true } // which does not keep the plans of unchanged instances in memory
-	if !u.modelPart(u.plan).Equal(u.modelPart(u.prior)) {
+	nameCanChange := len(u.replace) > 0 || !u.keyIsConfigured() && !u.generatesName(u.config)
+	if nameCanChange && !u.modelPart(u.plan).Equal(u.modelPart(u.prior)) {
 		ctx := context.WithoutCancel(ctx)
 		keeps = func() bool { return u.keepsName(ctx) }
 	}

@@ -25,7 +25,7 @@ type poolBinding struct {
 	spare []*live
 }
 
-// bindPool sets the binding for the desired address. There is none if the address tags decide.
+// bindPool sets the binding for the desired address. There is none outside a pool.
 func (a *lookup) bindPool(ctx context.Context) (err error) {
 	pool := a.walk.poolOf(a.want.address)
 	if pool == nil || a.walk.ReadOnly || a.walk.stored() == nil || a.want.mode == ownership.ExistingCreate {
@@ -44,7 +44,7 @@ func (a *lookup) newBinding(ctx context.Context, pool *addressing.Pool) (*poolBi
 	b := &poolBinding{size: pool.Size, isFixed: a.fixedIndexes(pool), byIndex: map[uint64]*live{}, indexOf: map[string]uint64{}}
 	indexes, ok := markers.BindSlots(slots, b.isFixed)
 	if !ok {
-		return nil, nil //nolint:nilnil // the address tags decide
+		return b, nil // no member is bound, so the address tags decide
 	}
 	for n, l := range members {
 		b.byIndex[indexes[n]], b.indexOf[a.idOf(l.Key)] = l, indexes[n]
@@ -121,7 +121,12 @@ func (a *lookup) isOfSibling(l *live) bool {
 	if index, isBound := b.indexOf[a.idOf(l.Key)]; isBound {
 		return index != own && (!b.isFixed(own) || index < b.size)
 	}
-	return !b.isFixed(own) && a.isManaged(l)
+	instance := a.want.instance
+	if instance.IsZero() {
+		instance = a.want.address
+	}
+	stored := a.walk.stored()
+	return a.isManaged(l) && !slices.Contains(stored.byKey[stateKey(a.Name(), a.idOf(l.Key))], stored.at(instance.String()))
 }
 
 // addBound adds the member that is bound to the desired index to the result. An instance whose resource was deleted gets a

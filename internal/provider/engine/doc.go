@@ -13,6 +13,7 @@
 //
 //   - guard.go checks ownership before an update or delete, against private state that Read never updates.
 //   - plan.go, plan_update.go and values.go plan updates, replacements and destroys.
+//   - address_new.go and address_existing.go work out the address of a block that does not set tofu_address.
 //   - walk.go has what the operations of one plan or apply share.
 //
 // A resource's model is the attributes that its type declares, without those that the engine adds. Its binding is the

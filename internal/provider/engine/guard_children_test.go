@@ -26,6 +26,7 @@ func (c *core) beginCommand() *fakeRun {
 	for address, e := range c.entries {
 		r.state.Objects = append(r.state.Objects, tfstate.Object{
 			Address: sure(markers.Parse(address)), Attributes: sure(json.Marshal(jsonOf(c.t, e.current.value))),
+			Private: e.current.private, Tainted: e.current.tainted,
 		})
 	}
 	c.provider.Run = r

@@ -2,6 +2,8 @@ package engine
 
 import (
 	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
 // An import changes no tags. The next plan shows one update, which writes a new binding.
@@ -148,4 +150,24 @@ func TestImportThenReplaceCreatedFirst(t *testing.T) {
 	w.wantIDs("widget", id)
 	c.force = map[string]bool{}
 	c.mustBeClean()
+}
+
+func TestImportByTheValueOfTheTag(t *testing.T) {
+	t.Parallel()
+	for _, address := range []string{"estate_widget.pool[0]", `module.m["a.b"].estate_widget.a`} {
+		w, c := widgets(t, nil)
+		id := w.addWidget(1, marked(address, ""))
+		c.set(address, conf{"size": 1})
+		c.importID(address, markers.Escape(address), nil).wantNone(t)
+		if got := c.id(address); got != id {
+			t.Errorf("%s has imported %s, want %s", address, got, id)
+		}
+	}
+}
+
+func TestImportOfAnUntaggableTypeByAddress(t *testing.T) {
+	t.Parallel()
+	c := newCore(t, newWorld(t))
+	c.set(atJ, conf{"gadget": "g", "name": "j", "policy": "p"})
+	c.importID(atJ, atJ, nil).wantError(t, "have no tags", "import ADDRESS GADGET:NAME")
 }

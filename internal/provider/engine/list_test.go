@@ -37,7 +37,7 @@ func TestListSelectsByEstate(t *testing.T) {
 	w, c := living(t)
 	c.provider.PreviousEstates = []string{"old"}
 	old := w.addWidget(1, tagsWith(marked(atB, aBinding), markers.EstateKey, "old"))
-	w.addWidget(1, nil)
+	untagged := w.addWidget(1, nil)
 	w.setState("widget", w.addWidget(1, marked(atB, aBinding)), Gone, "")
 	w.edit("widget", w.addWidget(1, marked(atB, aBinding)), func(th *thing) { th.owner = foreignAccountID })
 	w.addGadget("h", tagsWith(marked(atG, aBinding), markers.EstateKey, "dev"))
@@ -49,6 +49,8 @@ func TestListSelectsByEstate(t *testing.T) {
 	}{
 		{"estate_widget", conf{}, []string{atA + " (" + c.id(atA) + ")", atB + " (" + old + ")"}},
 		{"estate_widget", conf{"region": otherPlace}, nil},
+		{"estate_widget", conf{"untagged": true}, []string{untagged}},
+		{"estate_joint", conf{"untagged": true}, nil},
 		{"estate_gadget", conf{}, []string{atG + " (g)"}},
 		{"estate_joint", conf{}, []string{"g:j"}},
 		{"estate_joint", conf{"tofu_estate": "dev"}, []string{"h:k"}},

@@ -176,7 +176,7 @@ func expectsOther(e *ownership.NativeState, planned markers.Address) bool {
 func (u *updatePlan) keepsName(ctx context.Context) bool {
 	if u.keyIsConfigured() {
 		key, known := u.keyIn(u.plan)
-		return known && slices.Equal(key, u.key)
+		return known && slices.Equal(key, u.key) && !u.generatesName(u.config)
 	}
 	if u.s == nil || !u.hasUniqueName(u.config) {
 		return false

@@ -128,7 +128,12 @@ func (r *managedResource) refreshedModel(ctx context.Context, prior tftypes.Valu
 			is[name] = r.rawDefault(ctx, name, is[name])
 		}
 	}
-	return keepEquivalent(ctx, r.modelType(), prior, is.value(l.Model.Type()))
+	for name, a := range r.Attrs {
+		if a.IsComputed() && was[name].IsNull() { // an import leaves null where a create leaves an empty collection
+			was[name] = is[name]
+		}
+	}
+	return keepEquivalent(ctx, r.modelType(), was.value(prior.Type()), is.value(l.Model.Type()))
 }
 
 // showOwnership copies the live ownership tags into the tofu_ attributes. The address keeps its configured form while

@@ -256,3 +256,18 @@ func TestTagsOfAServiceThatFoldsCase(t *testing.T) {
 	}
 	c.mustBeClean()
 }
+
+func TestIgnoredDefaultTagIsWrittenOnce(t *testing.T) {
+	t.Parallel()
+	_, c := widgets(t, nil)
+	c.provider.DefaultTags, c.provider.IgnoreKeys = defaultTags(t, conf{"deployed": "monday", "team": "a"}), []string{"deployed"}
+	c.set(atA, conf{"size": 1})
+	c.mustApply()
+	c.provider.DefaultTags = defaultTags(t, conf{"deployed": "friday", "team": "a"})
+	c.mustBeClean()
+	c.wantTags(atA, map[string]string{"deployed": "monday", "team": "a"}, nil, conf{"team": "a"})
+
+	c.provider.IgnoreKeys, c.refresh = []string{"deployed", "team"}, false
+	c.mustApply()
+	c.wantTags(atA, map[string]string{"deployed": "monday", "team": "a"}, nil, conf{})
+}

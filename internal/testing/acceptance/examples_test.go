@@ -153,6 +153,7 @@ func writeExamples(t *testing.T, w *Workspace, estate, suffix string, variables 
 		t.Fatalf("there are examples of %d types, want %d", len(types), served)
 	}
 	must(t, w.Write("main.tf", root))
+	withProgram(w, w.program(own)).Run(t.Context(), "stamp", "-write").Must(t) // the examples have equal VPCs
 }
 
 // makeWhatExamplesTake makes the objects that examples take as variables.

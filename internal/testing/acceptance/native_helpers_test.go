@@ -5,9 +5,13 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/aws/aws-sdk-go-v2/service/ec2"
+	"github.com/shirou/gopsutil/v4/process"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
 )
 
 // openNative initializes a workspace with the native provider, the estate "shop" and a configuration.
@@ -31,6 +35,20 @@ func (s *scenario) recoverWithCommand() {
 	s.runOursWithCLI("recover", "-state-out", rebuiltFile)
 	s.run("state", "push", rebuiltFile)
 	must(s.t, s.Remove(rebuiltFile))
+}
+
+// killApplyAfter kills an apply and its providers when AWS has carried out the first call of an action.
+func (s *scenario) killApplyAfter(action string) {
+	s.t.Helper()
+	var cli atomic.Pointer[process.Process]
+	s.Started = cli.Store
+	defer s.Proxy.On(faultproxy.Action(action), faultproxy.Run(func(faultproxy.Call) {
+		if err := killBoth(cli.Load()); err != nil {
+			s.t.Error(err)
+		}
+	})).Times(1).Remove()
+	s.try("apply")
+	s.require(s.last.Err != nil, "the apply was not killed")
 }
 
 // taggedIDs returns the IDs of the estate's live resources by their address tag. No two may have the same one.

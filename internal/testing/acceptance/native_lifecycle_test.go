@@ -12,7 +12,10 @@ func TestNativeCountedListShifts(t *testing.T) {
 	tier.Needs(t, tier.CI)
 	withCLI(t, func(t *testing.T, w *Workspace) {
 		s := openNative(t, w, `
-variable "numbers" { default = [1, 2] }
+variable "numbers" {
+  type    = list(number)
+  default = [1, 2]
+}
 resource "estate_vpc" "v" { cidr_block = "10.0.0.0/16" }
 resource "estate_subnet" "s" {
   count      = length(var.numbers)

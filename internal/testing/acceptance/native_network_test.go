@@ -28,7 +28,7 @@ func TestNetworkExample(t *testing.T) {
 	eachCLI(t, func(t *testing.T, w *Workspace) {
 		s := openNetwork(t, w)
 		s.run("init")
-		s.strike(t, strike{during: "the first apply", calls: "ec2:CreateNatGateway", kill: killBoth})
+		s.killApplyAfter("ec2:CreateNatGateway")
 		s.run("apply", "-lock=false")
 		s.agreesWithTags()
 		s.planIsEmpty()

@@ -83,8 +83,7 @@ func TestRecoverBindsSlots(t *testing.T) {
 			s.write("imports.tf", s.last.Stdout)
 		},
 		"import": func(s *scenario) {
-			s.runOursWithCLI("import")
-			s.write("imports.tf", s.last.Stdout)
+			readOnly(s.t, s.Workspace, 0, "terraform-provider-estate import >> imports.tf")
 		},
 	}
 	for _, provider := range []string{"estate", "aws"} {

@@ -29,6 +29,9 @@ func TestQueryNativeTypes(t *testing.T) {
 				continue
 			}
 			want = append(want, i.Type+" "+i.Text("id"))
+			if routes, _ := i.Attributes["route"].([]any); len(routes) > 0 && strings.Contains(i.Address, "route_table_resource") {
+				want = append(want, "estate_route "+i.ID()+"_0.0.0.0/0") // a route block is listed like any other route
+			}
 			if i.Type == "estate_route53_zone" { // AWS creates these records with the zone
 				apex := "estate_route53_record " + i.Text("id") + "_" + i.Text("name")
 				want = append(want, apex+"_NS", apex+"_SOA")

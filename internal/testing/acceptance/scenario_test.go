@@ -207,7 +207,9 @@ func (s *scenario) id(address string) string {
 func (s *scenario) loseState() map[string]string {
 	s.t.Helper()
 	before := ids(s.t, s.Workspace)
-	maps.DeleteFunc(before, func(address, _ string) bool { return !strings.HasPrefix(address, "aws_") })
+	maps.DeleteFunc(before, func(address, _ string) bool {
+		return !strings.HasPrefix(address, "aws_") && !strings.Contains(address, "estate_")
+	})
 	s.require(len(before) > 0, "the state holds no AWS resources")
 	must(s.t, s.ForgetState())
 	return before

@@ -453,6 +453,102 @@ var ofProvider = []mutation{
 		new: `if w.mutated.Load() {`,
 		dir: "internal/provider/engine", tests: []string{"TestAReadOnlyWalkPlansAnInstanceTwice"},
 	},
+	{
+		breaks: "a replacement adopts its predecessor", file: "internal/provider/engine/create_decide.go",
+		old: `m.isPredecessor = a.want.replacing &&`,
+		new: `m.isPredecessor = false &&`,
+		dir: "internal/provider/engine", tests: []string{"TestReplacementDoesNotAdoptItsPredecessor"},
+	},
+	{
+		breaks: "a create counts on a name that its holder keeps", file: "internal/provider/engine/create_held.go",
+		old: `return !isPlanned || !keeps()`,
+		new: `return !isPlanned || !keeps() || true`,
+		dir: "internal/provider/engine", tests: []string{"TestInsertIntoACountedList"},
+	},
+	{
+		breaks: "a holder keeps a name that a create counts on", file: "internal/provider/engine/create_held.go",
+		old: `ok && keeps() {`,
+		new: `ok && keeps() && false {`,
+		dir: "internal/provider/engine", tests: []string{"TestInsertIntoACountedList"},
+	},
+	{
+		breaks: "the first of several equal instances gives its address", file: "internal/provider/engine/address_new.go",
+		old: `case len(found) == 1:`,
+		new: `case len(found) >= 1:`,
+		dir: "internal/provider/engine", tests: []string{"TestEqualBlocksAreCreatedOneAtATime"},
+	},
+	{
+		breaks: "an instance in the state counts as new", file: "internal/provider/engine/instances.go",
+		old: `return w.stored().at(address) == nil && !w.isImportTarget(address) ||`,
+		new: `return true ||`,
+		dir: "internal/provider/engine", tests: []string{"TestEqualBlocksAreCreatedOneAtATime"},
+	},
+	{
+		breaks: "ignore_changes hides a rename", file: "internal/provider/engine/address_existing.go",
+		old: `if isSet && !u.walk.ignoresAddresses(u.fullName()) {`,
+		new: `if isSet {`,
+		dir: "internal/provider/engine", tests: []string{"TestIgnoredAddressFollowsARename"},
+	},
+	{
+		breaks: "slots do not bind", file: "internal/provider/engine/create_slots.go",
+		old: `if !ok {`,
+		new: `if !ok || true {`,
+		dir: "internal/provider/engine", tests: []string{"TestSlotsBindAndAddressesFollow"},
+	},
+	{
+		breaks: "a create adopts the resource of a sibling that is being destroyed", file: "internal/provider/engine/create_slots.go",
+		old: `return a.isManaged(l) && !slices`,
+		new: `return false && a.isManaged(l) && !slices`,
+		dir: "internal/provider/engine", tests: []string{"TestPoolKeepsDistinctTagsInAnyOrder"},
+	},
+	{
+		breaks: "a spare member is left out", file: "internal/provider/engine/create_slots.go",
+		old: `if b.size > 0 && index >= b.size {`,
+		new: `if false {`,
+		dir: "internal/provider/engine", tests: []string{"TestDeletedMemberIsReplacedByASpareOne"},
+	},
+	{
+		breaks: "the members of a pool are retagged after their create", file: "internal/provider/engine/pool.go",
+		old: `i != nil && isInBlock(i.tagged, member) {`,
+		new: `i != nil && false {`,
+		dir: "internal/provider/engine", tests: []string{"TestPoolKeepsDistinctTagsInAnyOrder"},
+	},
+	{
+		breaks: "members that a block picks by index trade places", file: "internal/terraform/configuration/interchangeable.go",
+		old: ` && !g.isPickedFrom(n)`,
+		new: ``,
+		dir: "internal/terraform/configuration", tests: []string{"TestInterchangeable"},
+	},
+	{
+		breaks: "a create overwrites the initial setting of an unknown parent", file: "internal/provider/engine/create_lookup.go",
+		old: `(!l.IsInitial || a.want.parentBinding == "")`,
+		new: `!l.IsInitial`,
+		dir: "internal/provider/engine", tests: []string{"TestInitialSettingIsOverwrittenOnlyUnderAnOwnedParent"},
+	},
+	{
+		breaks: "an update removes an ignored tag", file: "internal/provider/engine/tags.go",
+		old: `r.walk.withoutIgnored(prior), l.Tags)`,
+		new: `prior, l.Tags)`,
+		dir: "internal/provider/engine", tests: []string{"TestIgnoredDefaultTagIsWrittenOnce"},
+	},
+	{
+		breaks: "an import does not read the value of a tag", file: "internal/provider/engine/import.go",
+		old: `a, _ = markers.Decode(id)`,
+		new: `a = markers.Address{}`,
+		dir: "internal/provider/engine", tests: []string{"TestImportByTheValueOfTheTag"},
+	},
+	{
+		breaks: "a denied delete of a route table ends its associations", file: "internal/provider/service/ec2/route_table.go",
+		old: `in); !busyDependency(err) {`,
+		new: `in); err == nil {`,
+		dir: "internal/provider/service/ec2", tests: []string{"TestDeniedDeleteOfATableEndsNoAssociation"},
+	},
+	{
+		breaks: "an attached policy loses its versions", file: "internal/provider/service/iam/policy.go",
+		old: `aws.ToInt32(p.PermissionsBoundaryUsageCount) > 0 {`,
+		new: `aws.ToInt32(p.PermissionsBoundaryUsageCount) > 1 {`,
+		dir: "internal/provider/service/iam", tests: []string{"TestAttachedPolicyKeepsItsVersions"},
+	},
 }
 
 const staleConformance = "TestConformanceWithStaleReads"

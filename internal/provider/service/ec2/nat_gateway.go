@@ -159,7 +159,7 @@ func liveNATGateway(_ *awsclient.Session, g ec2types.NatGateway) engine.Live[nat
 	g.AvailabilityMode = cmp.Or(g.AvailabilityMode, ec2types.AvailabilityModeZonal)
 	attrs.FromAWS(&l.Model, g)
 	l.Model.AutoMode, l.Model.SecondaryEIPs, l.Model.SecondaryIPs = l.Model.AutoProvisionZones, []string{}, []string{}
-	l.Model.Regional = []regionalAddress{}
+	l.Model.Regional, l.Model.Zones = []regionalAddress{}, []zoneAddresses{}
 	for _, a := range g.NatGatewayAddresses {
 		if strings.HasSuffix(string(a.Status), "ing") { // such as assigning and disassociating
 			l.State, l.Reason = engine.Pending, fmt.Sprintf("the address %s is %s", cmp.Or(aws.ToString(a.PublicIp), aws.ToString(a.PrivateIp)), a.Status)

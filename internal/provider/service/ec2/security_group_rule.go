@@ -150,7 +150,7 @@ func liveGroupRule(s *awsclient.Session, r ec2types.SecurityGroupRule) engine.Li
 	}
 	if peer := r.ReferencedGroupInfo; peer != nil {
 		l.Model.ReferencedGroupID = attrs.String(peer.GroupId)
-		if account := aws.ToString(peer.UserId); account != "" && account != l.Owner {
+		if account := aws.ToString(peer.UserId); account != "" && account != cmp.Or(l.Owner, s.Account) {
 			l.Model.ReferencedGroupID = types.StringValue(account + "/" + aws.ToString(peer.GroupId))
 		}
 	}
@@ -171,10 +171,23 @@ func (d direction) findEqual(ctx context.Context, s *awsclient.Session, plan *gr
 	found, err := rulesInBatch(ctx, s, plan.GroupID.ValueString())
 	for _, r := range found {
 		if l := liveGroupRule(s, r); aws.ToBool(r.IsEgress) == d.egress && plan.allowsSame(ctx, &l.Model) {
-			return l.Key, err
+			return unlessRevokedSoon(ctx, s, l)
 		}
 	}
 	return nil, err
+}
+
+// unlessRevokedSoon returns the key of a rule, or nil for an untagged one in a group whose create was interrupted. That is AWS's
+// default egress rule, which the adoption of the group revokes before any rule is created.
+func unlessRevokedSoon(ctx context.Context, s *awsclient.Session, l engine.Live[groupRule]) (engine.Key, error) {
+	if len(l.Tags) > 0 {
+		return l.Key, nil
+	}
+	group, err := groupReader.get(ctx, s, engine.Key{l.Model.GroupID.ValueString()})
+	if err != nil || group.Tags[markers.PendingKey] != "" {
+		return nil, err
+	}
+	return l.Key, nil
 }
 
 // permission converts a rule for the calls that create one.
@@ -234,8 +247,8 @@ func (d direction) create(
 func modifyGroupRule(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *groupRule) error {
 	rule := &ec2types.SecurityGroupRuleRequest{}
 	attrs.ToAWS(rule, plan, append([]string{"description"}, peerAttributes...)...)
-	p := plan.permission()
-	rule.IpProtocol, rule.FromPort, rule.ToPort = p.IpProtocol, p.FromPort, p.ToPort
+	from, to := plan.ports()
+	rule.IpProtocol, rule.FromPort, rule.ToPort = plan.permission().IpProtocol, &from, &to
 	_, err := awsclient.EC2(s).ModifySecurityGroupRules(ctx, &ec2.ModifySecurityGroupRulesInput{
 		GroupId:            attrs.Ptr(plan.GroupID),
 		SecurityGroupRules: []ec2types.SecurityGroupRuleUpdate{{SecurityGroupRuleId: &k[0], SecurityGroupRule: rule}},
