@@ -242,7 +242,7 @@ var ofProvider = []mutation{
 	},
 	{
 		breaks: "a resource of this state counts as a concurrent create", file: "internal/provider/engine/create_finish.go",
-		old: ` && !c.isInState(l)`,
+		old: ` && !c.hasStoredBinding(l)`,
 		new: ``,
 		dir: "internal/provider/engine", tests: []string{"TestAddressFromBeforeAMoveIsNoConcurrentCreate"},
 	},
@@ -307,7 +307,7 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestRenameWithoutMoved"},
 	},
 	{
-		breaks: "one address on two instances is planned", file: "internal/provider/engine/schema.go",
+		breaks: "one address on two instances is planned", file: "internal/provider/engine/validate.go",
 		old: `case !r.walk.declared.first(a.Escaped(), true):`,
 		new: `case !r.walk.declared.first(a.Escaped(), true) && false:`,
 		dir: "internal/provider/engine", tests: []string{"TestDuplicateAddresses"},
@@ -319,7 +319,7 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestOneKeyInTwoInstances"},
 	},
 	{
-		breaks: "a plan shows an update that the apply will reject", file: "internal/provider/engine/plan_update.go",
+		breaks: "a plan shows an update that the apply will reject", file: "internal/provider/engine/plan_guard.go",
 		old: `case changed && !replaced && check.OnUpdate() == markers.Reject:`,
 		new: `case changed && !replaced && check.OnUpdate() == markers.Reject && false:`,
 		dir: "internal/provider/engine", tests: []string{"TestGuardTable"},
@@ -436,7 +436,7 @@ var ofProvider = []mutation{
 		dir: "internal/provider/engine", tests: []string{"TestMovedResourceThatNeedsReplacementIsNotDuplicated"},
 	},
 	{
-		breaks: "a rename in a small estate takes an address in use", file: "internal/provider/engine/plan_update.go",
+		breaks: "a rename in a small estate takes an address in use", file: "internal/provider/engine/plan_guard.go",
 		old: `if moving && ix.list != nil {`,
 		new: `if moving && ix.spent().pages > 0 {`,
 		dir: "internal/provider/engine", tests: []string{"TestRenameInASmallEstate"},

@@ -81,7 +81,7 @@ var ofRecovery = []mutation{
 	},
 	{
 		breaks: "recovery: a moved block is ignored", file: "internal/recovery/find.go",
-		old: `return r.movedFrom(i.Address)`,
+		old: `return r.movedFrom(i.boundAddress())`,
 		new: `return nil`,
 		dir: "internal/recovery", tests: []string{"TestMovedBlockIsFollowed"},
 	},
