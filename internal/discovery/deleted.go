@@ -21,10 +21,12 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 )
 
-// deletionChecks has a check for each service and kind of ARN. A "not found" error from one means deleted too.
-var deletionChecks = map[string]func(context.Context, *awsclient.Session, arn.ARN) (bool, error){
+// deletionCheck reports whether a resource is deleted. A "not found" error means deleted too.
+type deletionCheck func(context.Context, *awsclient.Session, arn.ARN) (bool, error)
+
+// deletionChecks has a check for each service and kind of ARN.
+var deletionChecks = map[string]deletionCheck{
 	"ec2:customer-gateway":       customerGatewayDeleted,
-	"ec2:elastic-ip":             addressDeleted,
 	"ec2:instance":               instanceDeleted,
 	"ec2:natgateway":             natGatewayDeleted,
 	"ec2:volume":                 volumeDeleted,
@@ -66,6 +68,9 @@ func Deleted(ctx context.Context, s *awsclient.Session, arns []string) (map[stri
 func isDeleted(ctx context.Context, s *awsclient.Session, name string) (bool, error) {
 	a, _ := arn.Parse(name) // anything else has no check
 	check := deletionChecks[a.Service+":"+imports.Kind(a.Resource)]
+	if prefix, _, _ := strings.Cut(lastPart(a.Resource), "-"); check == nil && a.Service == "ec2" {
+		check = listingChecks[prefix]
+	}
 	if check == nil || a.AccountID != "" && s.Account != "" && a.AccountID != s.Account {
 		return false, nil
 	}

@@ -31,6 +31,19 @@ func TestDeleted(t *testing.T) {
 	}
 }
 
+func TestDeletedListsAKindOfEC2Once(t *testing.T) {
+	tables := func(id string) string { return element("routeTableSet", element("item", element("routeTableId", id))) }
+	listed, created, deleted := regional("ec2", "route-table/rtb-1"), regional("ec2", "route-table/rtb-2"), regional("ec2", "route-table/rtb-3")
+	s, _ := canned.New(t, canned.Answers{
+		"DescribeRouteTables": {tables("rtb-1"), tables("rtb-2"), "<routeTableSet/>"}, "DescribeVpcs": {"!UnauthorizedOperation no"},
+	})
+	for _, name := range []string{listed, listed, created, deleted, regional("ec2", "vpc/vpc-1")} {
+		if got, err := Deleted(t.Context(), s, []string{name}); err != nil || got[name] != (name == deleted) {
+			t.Errorf("%s: got %v, %v", name, got, err)
+		}
+	}
+}
+
 func TestDeletedKeepsWhatItCannotCheck(t *testing.T) {
 	s, _ := canned.New(t, canned.Answers{"DescribeKey": {"!AccessDeniedException no"}, "GetTopicAttributes": {"!404 NotFound no"}})
 	topic := regional("sns", "topic")

@@ -3,10 +3,8 @@ package discovery
 import (
 	"context"
 	"net/netip"
-	"slices"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
-	"github.com/aws/aws-sdk-go-v2/aws/arn"
 	"github.com/aws/aws-sdk-go-v2/service/ec2"
 	ec2types "github.com/aws/aws-sdk-go-v2/service/ec2/types"
 
@@ -95,59 +93,6 @@ func keyPairs(ctx context.Context, q *query) error {
 		}
 	}
 	return nil
-}
-
-func instanceDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
-	exists := awsclient.EC2Filter("instance-state-name", "pending", "running", "stopping", "stopped")
-	_, found, err := awsclient.First(awslist.Reservations(ctx, s, awsclient.EC2Filter("instance-id", lastPart(a.Resource)), exists))
-	return err == nil && !found, err
-}
-
-// addressDeleted lists the region's addresses once, and asks again only for one that the listing lacks. Without permission
-// for that call, an address counts as existing.
-func addressDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
-	describe := func(by []ec2types.Filter) (*ec2.DescribeAddressesOutput, error) {
-		return awsclient.EC2(s).DescribeAddresses(ctx, &ec2.DescribeAddressesInput{Filters: by})
-	}
-	isWanted := func(address ec2types.Address) bool { return aws.ToString(address.AllocationId) == lastPart(a.Resource) }
-	out, err := awsclient.Memo(s, "all addresses", func() (*ec2.DescribeAddressesOutput, error) { return describe(nil) })
-	if err == nil && !slices.ContainsFunc(out.Addresses, isWanted) {
-		out, err = describe(where("allocation-id", lastPart(a.Resource)))
-	}
-	if awsclient.IsDenied(err) {
-		return false, nil
-	}
-	return err == nil && !slices.ContainsFunc(out.Addresses, isWanted), err
-}
-
-// ended reports whether a state is that of a deleted resource, which EC2 keeps showing for a while.
-func ended[S ~string](state S) bool { return state == "deleted" || state == "deleting" }
-
-func natGatewayDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
-	in := &ec2.DescribeNatGatewaysInput{Filter: where("nat-gateway-id", lastPart(a.Resource))}
-	out, err := awsclient.EC2(s).DescribeNatGateways(ctx, in)
-	return err == nil && (len(out.NatGateways) == 0 || ended(out.NatGateways[0].State)), err
-}
-
-func volumeDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
-	out, err := awsclient.EC2(s).DescribeVolumes(ctx, &ec2.DescribeVolumesInput{Filters: where("volume-id", lastPart(a.Resource))})
-	return err == nil && (len(out.Volumes) == 0 || ended(out.Volumes[0].State)), err
-}
-
-func customerGatewayDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
-	in := &ec2.DescribeCustomerGatewaysInput{Filters: where("customer-gateway-id", lastPart(a.Resource))}
-	out, err := awsclient.EC2(s).DescribeCustomerGateways(ctx, in)
-	return err == nil && (len(out.CustomerGateways) == 0 || ended(aws.ToString(out.CustomerGateways[0].State))), err
-}
-
-func peeringDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
-	in := &ec2.DescribeVpcPeeringConnectionsInput{VpcPeeringConnectionIds: []string{lastPart(a.Resource)}}
-	out, err := awsclient.EC2(s).DescribeVpcPeeringConnections(ctx, in)
-	if awsclient.HasCode(err, "InvalidVpcPeeringConnectionID.NotFound") {
-		return true, nil
-	}
-	exists := func(p ec2types.VpcPeeringConnection) bool { return p.Status == nil || !ended(p.Status.Code) }
-	return err == nil && !slices.ContainsFunc(out.VpcPeeringConnections, exists), err
 }
 
 func aclAssociations(ctx context.Context, q *query) error {

@@ -47,9 +47,9 @@ var testAccBucketPolicy = &testAccResource{
 		arguments: `
 			policy = jsonencode({
 			  Version   = "2012-10-17"
-			  Statement = [{ Effect = "Deny", Action = "s3:PutObject", Principal = "*", Resource = "${estate_s3_bucket.test.arn}/*" }]
+			  Statement = [{ Effect = "Deny", Action = "s3:RestoreObject", Principal = "*", Resource = "${estate_s3_bucket.test.arn}/*" }]
 			})`,
-		want: map[string]string{"policy": ".+s3:PutObject.+"},
+		want: map[string]string{"policy": ".+s3:RestoreObject.+"},
 	},
 }
 

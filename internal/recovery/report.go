@@ -64,7 +64,7 @@ func (i *instance) isLeftToImportBlock() bool {
 func (r *run) describe(i *instance) Instance {
 	s, checked := r.stepOf(i)
 	out := Instance{Address: i.name, Type: i.Address.Type, Outcome: Recovered, Action: s.action, Sources: r.sourceBlocks(i)}
-	out.Interchangeable = r.references.Interchangeable(i.Address)
+	out.Interchangeable = i.Address.Slotted() && r.references.Interchangeable(i.Address)
 	if i.entry != nil {
 		out.Method, out.Solved = i.method, slices.Sorted(maps.Keys(i.secretValues()))
 	}

@@ -136,7 +136,7 @@ func (r *run) warnAboutBoundSlots() {
 	if len(moved) > 0 {
 		r.warnAs("Slots have decided the indexes",
 			"These instances of a block with count got their resources in the order of the tofu-slot tags, because the members are "+
-				"interchangeable: %s. The next apply corrects the address tags. If you only tag, and use neither the wrapper nor the "+
-				"native provider, run the mark command with -readdress instead.", list(moved))
+				"interchangeable: %s. The next apply rewrites the address tags where that is needed. If you use neither the wrapper "+
+				"nor the native provider, run the mark command with -readdress instead.", list(moved))
 	}
 }

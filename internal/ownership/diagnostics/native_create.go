@@ -39,7 +39,7 @@ func WillAdopt(about Subject, a Adoption) *Diagnostic {
 // MayAdoptFromState warns that a create adopts a resource of this state unless the apply destroys it first.
 func MayAdoptFromState(about Subject) *Diagnostic {
 	return Warning("Existing "+about.Type+" may be adopted",
-		fmt.Sprintf("%s is tagged with this address. If it still exists when this instance is created, it is adopted.", about),
+		fmt.Sprintf("%s is in the state already. If it still exists when this instance is created, it is adopted.", about),
 		Advice("To have it replaced under create_before_destroy, set in its block for one apply", onExistingCreate))
 }
 

@@ -3,6 +3,7 @@ package diagnostics
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
@@ -26,9 +27,13 @@ func NameOccupied(about Subject, id string, class markers.Classification) *Diagn
 			"If it is another instance, give it that instance's address. Only if no state manages it, remove its tofu-estate tag.")
 	case markers.OtherAddress:
 		old := taggedAddress(class.Observed)
-		renamed = Advice("If this block was renamed, and the state has its old address, add", movedBlock(old, about.Address)...) + "\n\n" +
-			Advice("If it was renamed before its tags were, and the state lacks its old address, apply once with that",
-				fmt.Sprintf("tofu_address = %q", old))
+		lost := Advice("If it was renamed before its tags were, and the state lacks its old address, apply once with that",
+			fmt.Sprintf("tofu_address = %q", old))
+		if strings.Contains(about.Address, "[") { // tofu_address would apply to every instance of the block
+			lost = Advice("If the state has lost "+old+", rebuild the state before you apply",
+				"terraform-provider-estate recover -state-out recovered.tfstate")
+		}
+		renamed = Advice("If this block was renamed, and the state has its old address, add", movedBlock(old, about.Address)...) + "\n\n" + lost
 	}
 	return Error("Resource has another owner",
 		fmt.Sprintf("%s: %s already exists, and %s. It was not modified.", about, id, class.Why),

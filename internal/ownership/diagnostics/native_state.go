@@ -66,8 +66,8 @@ func ReplacementNeedsName(about Subject, attributes []string) *Diagnostic {
 		fmt.Sprintf("%s %s. With create_before_destroy, the new resource would need the name or range that the old one still "+
 			"has. Nothing was changed.", about, cause),
 		undo+", or give the new resource another name or a name prefix.",
-		Advice("If the replacement is intended, and the resource may be absent for a moment, set for one apply",
-			"create_before_destroy = false"))
+		Advice("If the replacement is intended, and the resource may be absent for a moment, set for one apply, in this block and in "+
+			"those that depend on it", "create_before_destroy = false"))
 }
 
 // NameKept reports a create that needs the name or range of another instance, which the plan leaves as it is.

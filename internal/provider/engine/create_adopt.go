@@ -33,6 +33,9 @@ func (c *createApply) adopt(ctx context.Context, d decision) diag.Diagnostic {
 	if isNotFound(err) { // the listing was stale
 		return Report(diagnostics.PlannedGone(c.about, c.about.ID))
 	}
+	if err == nil {
+		err = c.retagSpare(ctx, before)
+	}
 	var l *live
 	if err == nil {
 		l, err = c.bindAndUpdate(ctx, before, d.adopt.interrupted)

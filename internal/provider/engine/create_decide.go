@@ -36,8 +36,12 @@ func (a *lookup) decide(ctx context.Context, f lookupResult) (decision, diag.Dia
 		return a.decideSimilar(f.similar)
 	}
 	others := slices.DeleteFunc(slices.Clone(f.owned), func(m match) bool { return m.isPredecessor })
-	if len(others) < len(f.owned) && a.want.uniqueName {
-		return decision{}, Report(diagnostics.ReplacementNeedsName(a.about, nil))
+	if at := slices.IndexFunc(f.owned, func(m match) bool { return m.isPredecessor }); at >= 0 && a.want.uniqueName {
+		var changed []string
+		for _, d := range f.owned[at].Differences {
+			changed = append(changed, d.Attr)
+		}
+		return decision{}, Report(diagnostics.ReplacementNeedsName(a.about, changed))
 	}
 	result := a.ownershipRequest().Decide(candidates(others))
 	d := decision{tied: pick(others, result.Tied), beside: pick(others, result.Beside)}

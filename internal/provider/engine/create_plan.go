@@ -216,7 +216,7 @@ func (c *createPlan) planAdopt(ctx context.Context, decided decision, plannedID 
 	case c.walk.inState.has(id) && c.Tagged() && c.walk.sharesNotes():
 		c.note(isReplaced) // a tainted resource
 		return c.checkNameIsFree(ctx, decided.adopt.Binding)
-	case c.walk.inState.has(id):
+	case c.walk.inState.has(id) && !c.walk.ReadOnly: // a read-only walk also reads what it has only found
 		return Report(diagnostics.MayAdoptFromState(c.about))
 	}
 	if d := diagnostics.Conflict(c.about, c.ownershipRequest().CheckAdoption(decided.adopt.Candidate)); d != nil {

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"context"
+	"fmt"
 	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery/addressing"
@@ -23,6 +24,8 @@ type poolBinding struct {
 	indexOf map[string]uint64
 	// spare are the members beyond the count, in the order of their slots.
 	spare []*live
+	// unused is an index from which on no instance and no member's address tag has one.
+	unused uint64
 }
 
 // bindPool sets the binding for the desired address. There is none outside a pool.
@@ -48,6 +51,7 @@ func (a *lookup) newBinding(ctx context.Context, pool *addressing.Pool) (*poolBi
 	}
 	for n, l := range members {
 		b.byIndex[indexes[n]], b.indexOf[a.idOf(l.Key)] = l, indexes[n]
+		b.unused = max(b.unused, b.size, markers.Observe(l.Tags, a.foldsCase()).Address.Index.Number+1)
 	}
 	for _, index := range sortedKeys(b.byIndex) {
 		if b.size > 0 && index >= b.size {
@@ -154,6 +158,31 @@ func (a *lookup) takeSpare() *live {
 		}
 		if a.walk.spares.orPut(id, a.want.address.String) == a.want.address.String() {
 			return l
+		}
+	}
+	return nil
+}
+
+// retagSpare moves a spare member that has this instance's address to one beyond the count, before adopted gets the address.
+func (c *createApply) retagSpare(ctx context.Context, adopted *live) error {
+	if c.binding == nil {
+		return nil
+	}
+	for n, l := range c.binding.spare {
+		tags, own := markers.Observe(l.Tags, c.foldsCase()), c.want.address.String()
+		if l.Key.String() == adopted.Key.String() || tags.Address.Index != c.want.address.Index ||
+			c.walk.spares.orPut(c.resourceID(c.s, l.Key), c.want.address.String) != own {
+			continue
+		}
+		current, err := c.recheck(ctx, l)
+		if err == nil {
+			_, err = c.writeTags(ctx, c.s, current, markers.Marker{
+				Estate: tags.Estate, Address: withIndex(tags.Address, c.binding.unused+uint64(n)),
+				Slot: tags.Slot, Binding: tags.Binding, Pending: tags.Pending,
+			}, nil, nil)
+		}
+		if ignoreNotFound(err) != nil {
+			return fmt.Errorf("taking the address from %s, a member beyond the count: %w", c.idOf(l.Key), err)
 		}
 	}
 	return nil

@@ -40,6 +40,7 @@ func TestSlotsBindAndAddressesFollow(t *testing.T) {
 		"swapped addresses":    {[]tagged{{1, "0"}, {0, "1"}}, []int{0, 1}},
 		"slots as numbers":     {[]tagged{{0, "10"}, {1, "9"}}, []int{1, 0}},
 		"a surplus":            {[]tagged{{1, "1"}, {2, "2"}, {3, "3"}}, []int{0, 1}},
+		"a surplus in range":   {[]tagged{{0, "1"}, {2, "3"}, {1, "4"}}, []int{0, 1}},
 		"a slot is held twice": {[]tagged{{1, "0"}, {0, "0"}}, []int{1, 0}},
 	} {
 		for _, written := range []bool{true, false} {

@@ -42,10 +42,16 @@ func (r ResourceInstance) IsPlaceholder() bool {
 
 // HasBlock reports whether the resource has a nested block of this type, static or dynamic.
 func (r ResourceInstance) HasBlock(typ string) bool {
+	if r.hasDynamicJSON() && r.Resource.Args[typ] == nil {
+		return r.Resource.bodies.expressions()[typ] != nil
+	}
 	return slices.ContainsFunc(r.Resource.Blocks, func(b *hclsyntax.Block) bool {
 		return b.Type == typ || b.Type == "dynamic" && slices.Contains(b.Labels, typ)
 	})
 }
+
+// hasDynamicJSON reports whether the resource has dynamic blocks in JSON syntax, where they are among the arguments.
+func (r ResourceInstance) hasDynamicJSON() bool { return r.Resource.Args["dynamic"] != nil }
 
 // Blocks evaluates the nested blocks of an instance as the CLI does, including dynamic ones. It returns false if they
 // cannot be evaluated.
@@ -53,7 +59,7 @@ func (r ResourceInstance) Blocks(spec hcldec.Spec) (cty.Value, bool) {
 	i, body := r.Module, &hclsyntax.Body{Blocks: r.Resource.Blocks, SrcRange: r.Resource.Range, EndRange: r.Resource.Range}
 	var ctx *hcl.EvalContext
 	var ok bool
-	if !i.e.attempt(func() { ctx, ok = i.scope(dynblock.VariablesHCLDec(body, spec), r.Repetition) }) || !ok {
+	if r.hasDynamicJSON() || !i.e.attempt(func() { ctx, ok = i.scope(dynblock.VariablesHCLDec(body, spec), r.Repetition) }) || !ok {
 		return cty.DynamicVal, false
 	}
 	value, diags := hcldec.Decode(dynblock.Expand(body, ctx), spec, ctx)

@@ -122,8 +122,17 @@ func (c carriers) areUsedIn(m *Module, e hclsyntax.Expression) bool {
 	})
 }
 
-// positionalFunctions return a result that depends on the positions in a list.
-var positionalFunctions = []string{"element", "slice", "index", "zipmap", "chunklist", "matchkeys", "formatlist"}
+// positionalFunctions can select from a list by position, or from a string that was joined from one.
+var positionalFunctions = []string{
+	"chunklist", "element", "formatlist", "index", "matchkeys", "regex", "regexall", "slice", "substr", "templatefile", "templatestring",
+	"zipmap",
+}
+
+// isPositional reports whether a call may select by position. With "...", the positions become those of the arguments.
+func isPositional(call *hclsyntax.FunctionCallExpr) bool {
+	name := strings.TrimPrefix(call.Name, "core::")
+	return slices.Contains(positionalFunctions, name) || strings.HasPrefix(name, "provider::") || call.ExpandFinal && name != "concat"
+}
 
 // arePickedBy reports whether one syntax node selects by position from a carrier.
 func (c carriers) arePickedBy(m *Module, n hclsyntax.Node) bool {
@@ -135,7 +144,7 @@ func (c carriers) arePickedBy(m *Module, n hclsyntax.Node) bool {
 	case *hclsyntax.IndexExpr:
 		return c.areUsedIn(m, e.Collection)
 	case *hclsyntax.FunctionCallExpr:
-		return slices.Contains(positionalFunctions, strings.TrimPrefix(e.Name, "core::")) && c.areUsedIn(m, e)
+		return isPositional(e) && c.areUsedIn(m, e)
 	case *hclsyntax.ForExpr:
 		return c.areUsedIn(m, e.CollExpr) && (e.KeyVar != "" || picksFromVariable(e))
 	}
@@ -151,7 +160,7 @@ func picksFromVariable(loop *hclsyntax.ForExpr) (picks bool) {
 		case *hclsyntax.IndexExpr:
 			picks = picks || usesRoot(e.Collection, loop.ValVar)
 		case *hclsyntax.FunctionCallExpr:
-			picks = picks || slices.Contains(positionalFunctions, strings.TrimPrefix(e.Name, "core::")) && usesRoot(e, loop.ValVar)
+			picks = picks || isPositional(e) && usesRoot(e, loop.ValVar)
 		}
 	})
 	return picks

@@ -278,6 +278,9 @@ func (d *cliDriver) arguments(b conformance.Block, role string) map[string]any {
 	case named == bucketType && b.GeneratedName:
 		d.t.Skip("a setting has no name")
 	case named == bucketType:
+		if role == conformance.ResourceName { // the bucket is not in this configuration
+			role += "-" + d.Account
+		}
 		arguments = map[string]any{"bucket": role, "policy": denial(b.Value, `"Principal":"*","Resource":"arn:aws:s3:::`+role+`/*"`)}
 	}
 	if b.GeneratedName {

@@ -26,6 +26,10 @@ resource "aws_eip" "twin" {
   domain = "vpc"
 }
 
+output "first" { # so that the address tags, and not the slots, tell the twins apart
+  value = aws_eip.twin[0].id
+}
+
 resource "random_id" "suffix" {
   byte_length = 4
 }
@@ -180,6 +184,10 @@ resource "estate_eip" "twin" {
   tofu_address = "estate_eip.twin"
   tofu_key     = count.index
   domain       = "vpc"
+}
+
+output "first" { # so that the address tags, and not the slots, tell the twins apart
+  value = estate_eip.twin[0].id
 }
 `)
 		if r := runInShell(t, w, "terraform-provider-estate drill"); r.Exit != 2 || !strings.Contains(r.Stderr, "no resources") {

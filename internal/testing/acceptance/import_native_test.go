@@ -18,6 +18,15 @@ resource "TYPE_subnet" "site" {
   cidr_block = "10.0.1.0/24"
 }
 
+resource "TYPE_route_table" "site" {
+  vpc_id = TYPE_vpc.main.id
+}
+
+resource "TYPE_route_table_association" "site" {
+  subnet_id      = TYPE_subnet.site.id
+  route_table_id = TYPE_route_table.site.id
+}
+
 resource "TYPE_security_group" "web" {
   ADDRESS = "estate_security_group.web"
   vpc_id = TYPE_vpc.main.id
@@ -48,12 +57,13 @@ func TestImportOfNativeTypes(t *testing.T) {
 		for address, id := range ids(t, old) {
 			want[strings.Replace(address, "aws_", "estate_", 1)] = id
 		}
+		want["estate_route_table_association.site"] = want["estate_subnet.site"]
 
 		start(t, w, "shop", strings.NewReplacer("TYPE", "estate", "ADDRESS", "tofu_address").Replace(networkAndRole))
-		readOnly(t, w, 1, "terraform-provider-estate import >> "+importsFile).MustSay(t, "2 identified", "3 proposed")
+		readOnly(t, w, 1, "terraform-provider-estate import >> "+importsFile).MustSay(t, "2 identified", "5 proposed")
 		uncomment(t, w, "estate_vpc.main", want["estate_vpc.main"])
 		readOnly(t, w, 0, "terraform-provider-estate import >> "+importsFile)
-		w.Apply(ctx).Must(t).MustSay(t, "5 imported, 0 added")
+		w.Apply(ctx).Must(t).MustSay(t, "7 imported, 0 added")
 		mustHaveIDs(t, w, want)
 		w.Plan(ctx).MustBeEmpty(t)
 	})

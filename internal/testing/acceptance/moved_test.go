@@ -32,7 +32,9 @@ func TestMovedFromAWS(t *testing.T) {
 			})
 			must(t, err)
 			for _, d := range answer.Diagnostics {
-				t.Errorf("%s %s: %s: %s", version, source, d.Summary, d.Detail)
+				if source != "aws_security_group" || d.Summary != "Inline rules are no longer managed" {
+					t.Errorf("%s %s: %s: %s", version, source, d.Summary, d.Detail)
+				}
 			}
 			value, err := answer.TargetState.Unmarshal(schema.ValueType())
 			must(t, err)

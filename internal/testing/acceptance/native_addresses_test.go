@@ -125,3 +125,17 @@ func TestNativeAddressesInTheTestCommand(t *testing.T) {
 		s.require(slices.Equal(s.hasPool("estate_eip.pool", 2), before), "the test has changed the deployed resources")
 	})
 }
+
+func TestNativeAddressOfDynamicBlockInJSON(t *testing.T) {
+	tier.Needs(t, tier.CI)
+	withCLI(t, func(t *testing.T, w *Workspace) {
+		s := openNative(t, w, `
+resource "estate_vpc" "v" { cidr_block = "10.0.0.0/16" }
+resource "estate_internet_gateway" "g" { vpc_id = estate_vpc.v.id }
+`)
+		s.write("table.tf.json", `{"resource": {"estate_route_table": {"t": {"vpc_id": "${estate_vpc.v.id}", "dynamic": {"route": {
+			"for_each": "${[1]}", "content": {"cidr_block": "0.0.0.0/0", "gateway_id": "${estate_internet_gateway.g.id}"}}}}}}}`)
+		s.run("apply")
+		s.require(s.taggedIDs("shop")["estate_route_table.t"] == s.id("estate_route_table.t"), "the table lacks its address")
+	})
+}

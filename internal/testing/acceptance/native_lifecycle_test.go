@@ -34,6 +34,14 @@ resource "estate_cloudwatch_log_group" "g" {
 		s.run("apply")
 		mustAgree(t, w, "shop")
 		s.planIsEmpty()
+
+		s.edit("[9, 1, 2]", "[1, 2]")
+		s.loseState()
+		s.refuses("apply")
+		s.said("Resource has another owner", "recover -state-out")
+		runInShell(t, w, "terraform-provider-estate recover -state-out "+rebuiltFile).MustSay(t, "4 to replace")
+		s.run("state", "push", rebuiltFile)
+		s.run("plan")
 	})
 }
 
@@ -114,6 +122,29 @@ func TestNativeRouteTableIsReplacedUnderItsAssociation(t *testing.T) {
 		s := openNative(t, w, "")
 		s.run("apply")
 		s.run("apply", "-replace=estate_route_table.example")
+		s.planIsEmpty()
+	})
+}
+
+func TestNativeRuleConverges(t *testing.T) {
+	tier.Needs(t, tier.CI)
+	withCLI(t, func(t *testing.T, w *Workspace) {
+		s := openNative(t, w, `
+resource "estate_vpc" "v" { cidr_block = "10.0.0.0/16" }
+resource "estate_security_group" "g" {
+  name   = "g"
+  vpc_id = estate_vpc.v.id
+}
+resource "estate_vpc_security_group_ingress_rule" "r" {
+  security_group_id            = estate_security_group.g.id
+  referenced_security_group_id = "${estate_security_group.g.owner_id}/${estate_security_group.g.id}"
+  ip_protocol                  = "-1"
+  description                  = "soon removed"
+}
+`)
+		s.run("apply")
+		s.edit(`"soon removed"`, "null")
+		s.run("apply")
 		s.planIsEmpty()
 	})
 }

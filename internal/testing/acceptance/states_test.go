@@ -122,7 +122,7 @@ func TestFixedNameCreatedFirst(t *testing.T) {
 		w.Plan(ctx).MustFail(t, "create_before_destroy", "fixed")
 		// A resource that refers to it makes core do the same without a word in its own block.
 		must(t, w.Write("main.tf", aRole("fixed", `path = "/x/"`)+"resource \"terraform_data\" \"user\" {\n  input = estate_iam_role.a.unique_id\n  "+createFirst+"\n}\n"))
-		w.Apply(ctx).MustFail(t, "Existing resource differs", `path is "/"`)
+		w.Apply(ctx).MustFail(t, "Name in use", "because of path", "those that depend on it")
 		w.MustNotWrite(t, mark)
 		must(t, w.Write("main.tf", aRole("fixed", createFirst)))
 		w.Plan(ctx).MustBeEmpty(t)

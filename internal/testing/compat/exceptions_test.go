@@ -20,6 +20,10 @@ var exceptions = []struct{ pattern, reason string }{
 		`^TestCommands/985db33: mark .* renamed: (exit code 1,|.*\.result is left,|.*\.arn is <nil>)`,
 		"985db33 wrote an estate other than the provider block's, which locked the configuration out of its resources.",
 	},
+	{
+		`^TestCommands/\w+: check .*unstamped: (exit code 0, was 1|output\.check\.marked is 1,|output\.diagnostics is \[\],)`,
+		"check reported a native block without tofu_address because its plan failed. That plan succeeds now.",
+	},
 }
 
 // differs fails the test unless the difference is an exception.

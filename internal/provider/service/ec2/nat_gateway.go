@@ -157,6 +157,7 @@ func checkNATGateway(config *natGateway, unknown []string) error {
 func liveNATGateway(_ *awsclient.Session, g ec2types.NatGateway) engine.Live[natGateway] {
 	l := engine.Live[natGateway]{Key: engine.Key{aws.ToString(g.NatGatewayId)}, Tags: awsclient.TagMap(g.Tags), Created: aws.ToTime(g.CreateTime)}
 	g.AvailabilityMode = cmp.Or(g.AvailabilityMode, ec2types.AvailabilityModeZonal)
+	g.ConnectivityType = cmp.Or(g.ConnectivityType, ec2types.ConnectivityTypePublic)
 	attrs.FromAWS(&l.Model, g)
 	l.Model.AutoMode, l.Model.SecondaryEIPs, l.Model.SecondaryIPs = l.Model.AutoProvisionZones, []string{}, []string{}
 	l.Model.Regional, l.Model.Zones = []regionalAddress{}, []zoneAddresses{}

@@ -24,17 +24,17 @@ import (
 )
 
 type groupRule struct {
-	ARN                 types.String   `tfsdk:"arn"`
-	CidrIpv4            attrs.CIDR     `tfsdk:"cidr_ipv4"`
-	CidrIpv6            attrs.CIDR     `tfsdk:"cidr_ipv6"`
-	Description         types.String   `tfsdk:"description"`
-	FromPort            types.Int64    `tfsdk:"from_port"`
-	GroupID             types.String   `tfsdk:"security_group_id"`
-	IPProtocol          attrs.Protocol `tfsdk:"ip_protocol"`
-	PrefixListID        types.String   `tfsdk:"prefix_list_id"`
-	ReferencedGroupID   types.String   `tfsdk:"referenced_security_group_id"`
-	SecurityGroupRuleID types.String   `tfsdk:"security_group_rule_id"`
-	ToPort              types.Int64    `tfsdk:"to_port"`
+	ARN                 types.String         `tfsdk:"arn"`
+	CidrIpv4            attrs.CIDR           `tfsdk:"cidr_ipv4"`
+	CidrIpv6            attrs.CIDR           `tfsdk:"cidr_ipv6"`
+	Description         types.String         `tfsdk:"description"`
+	FromPort            types.Int64          `tfsdk:"from_port"`
+	GroupID             types.String         `tfsdk:"security_group_id"`
+	IPProtocol          attrs.Protocol       `tfsdk:"ip_protocol"`
+	PrefixListID        types.String         `tfsdk:"prefix_list_id"`
+	ReferencedGroupID   attrs.GroupReference `tfsdk:"referenced_security_group_id"`
+	SecurityGroupRuleID types.String         `tfsdk:"security_group_rule_id"`
+	ToPort              types.Int64          `tfsdk:"to_port"`
 }
 
 // direction is which traffic the rules of one resource type allow.
@@ -73,8 +73,8 @@ func (d direction) resourceType() engine.Type {
 			"ip_protocol": attrs.RequiredProtocol("IP protocol: `tcp`, `udp`, `icmp`, `icmpv6` or a protocol number. `-1` means all " +
 				"protocols. Only the four named ones have ports."),
 			"prefix_list_id": attrs.OptionalString("ID of the prefix list of the "+d.peer+".", attrs.NotEmpty()),
-			"referenced_security_group_id": attrs.OptionalString("ID of the security group of the "+d.peer+". Write "+
-				"`ACCOUNT/ID` for a group of another account.", attrs.NotEmpty()),
+			"referenced_security_group_id": attrs.OptionalGroupReference("ID of the security group of the " + d.peer + ". Write " +
+				"`ACCOUNT/ID` for a group of another account."),
 			"security_group_id":      attrs.RequiredString("ID of the security group that has the rule.", attrs.NotEmpty()),
 			"security_group_rule_id": attrs.ComputedString("ID of the rule; the same as `id`."),
 			"to_port":                attrs.OptionalPort("Last port for TCP and UDP, or the ICMP code. `-1` means all ICMP codes."),
@@ -122,6 +122,8 @@ func checkPorts(config *groupRule, unknown []string) error {
 		return fmt.Errorf("a rule with ip_protocol = %s applies to all ports; remove from_port and to_port", config.IPProtocol)
 	case (protocol == "tcp" || protocol == "udp") && (from == attrs.AnyPort || to == attrs.AnyPort):
 		return fmt.Errorf("a rule with ip_protocol = %s needs from_port and to_port; for all ports, set them to 0 and 65535", config.IPProtocol)
+	case (protocol == "tcp" || protocol == "udp") && from > to:
+		return fmt.Errorf("from_port is %d, which is above to_port, %d; swap them", from, to)
 	}
 	return nil
 }
@@ -149,10 +151,11 @@ func liveGroupRule(s *awsclient.Session, r ec2types.SecurityGroupRule) engine.Li
 		l.Model.FromPort, l.Model.ToPort = types.Int64Null(), types.Int64Null()
 	}
 	if peer := r.ReferencedGroupInfo; peer != nil {
-		l.Model.ReferencedGroupID = attrs.String(peer.GroupId)
+		reference := aws.ToString(peer.GroupId)
 		if account := aws.ToString(peer.UserId); account != "" && account != cmp.Or(l.Owner, s.Account) {
-			l.Model.ReferencedGroupID = types.StringValue(account + "/" + aws.ToString(peer.GroupId))
+			reference = account + "/" + reference
 		}
+		l.Model.ReferencedGroupID = attrs.GroupReference{}.FromAWS(reference)
 	}
 	return l
 }
@@ -163,8 +166,9 @@ func (r *groupRule) allowsSame(ctx context.Context, other *groupRule) bool {
 	otherFrom, otherTo := other.ports()
 	sameProtocol, _ := r.IPProtocol.StringSemanticEquals(ctx, other.IPProtocol)
 	sameIPv6, _ := r.CidrIpv6.StringSemanticEquals(ctx, other.CidrIpv6)
+	sameGroup, _ := r.ReferencedGroupID.StringSemanticEquals(ctx, other.ReferencedGroupID)
 	return sameProtocol && from == otherFrom && to == otherTo && sameIPv6 && r.CidrIpv4.Equal(other.CidrIpv4) &&
-		r.PrefixListID.Equal(other.PrefixListID) && r.ReferencedGroupID.Equal(other.ReferencedGroupID)
+		r.PrefixListID.Equal(other.PrefixListID) && sameGroup
 }
 
 func (d direction) findEqual(ctx context.Context, s *awsclient.Session, plan *groupRule) (engine.Key, error) {
@@ -244,9 +248,15 @@ func (d direction) create(
 }
 
 // modifyGroupRule sends the whole rule, because EC2 resets what is omitted.
-func modifyGroupRule(ctx context.Context, s *awsclient.Session, k engine.Key, _, plan *groupRule) error {
+func modifyGroupRule(ctx context.Context, s *awsclient.Session, k engine.Key, prior, plan *groupRule) error {
 	rule := &ec2types.SecurityGroupRuleRequest{}
 	attrs.ToAWS(rule, plan, append([]string{"description"}, peerAttributes...)...)
+	if rule.Description == nil && !prior.Description.IsNull() {
+		rule.Description = new("")
+	}
+	if group, isOwn := strings.CutPrefix(plan.ReferencedGroupID.ValueString(), s.Account+"/"); isOwn {
+		rule.ReferencedGroupId = &group
+	}
 	from, to := plan.ports()
 	rule.IpProtocol, rule.FromPort, rule.ToPort = plan.permission().IpProtocol, &from, &to
 	_, err := awsclient.EC2(s).ModifySecurityGroupRules(ctx, &ec2.ModifySecurityGroupRulesInput{

@@ -26,6 +26,15 @@ func TestPortsOfARule(t *testing.T) {
 	}
 }
 
+func TestPortRangeMustAscend(t *testing.T) {
+	for protocol, valid := range map[string]bool{"tcp": false, "icmp": true} { // for ICMP they are a type and a code
+		r := &groupRule{IPProtocol: attrs.Protocol{}.FromAWS(protocol), FromPort: types.Int64Value(8), ToPort: types.Int64Value(0)}
+		if err := checkPorts(r, nil); (err == nil) != valid {
+			t.Errorf("%s: %v", protocol, err)
+		}
+	}
+}
+
 func TestDefaultEgressOfAnUnfinishedGroupIsNoConflict(t *testing.T) {
 	plan := &groupRule{GroupID: types.StringValue("sg-1"), IPProtocol: attrs.Protocol{}.FromAWS("-1"), CidrIpv4: attrs.CIDR{}.FromAWS("0.0.0.0/0")}
 	for tags, conflicts := range map[string]bool{"": true, "<item><key>tofu-pending</key><value>create</value></item>": false} {
