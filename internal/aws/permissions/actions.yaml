@@ -65,27 +65,26 @@ further:
 discovery: >-
   apigateway:GET autoscaling:DescribeAutoScalingGroups autoscaling:DescribeTrafficSources backup:ListBackupSelections
   cloudfront:ListDistributions cloudfront:ListKeyGroups cloudfront:ListOriginAccessControls cloudfront:ListPublicKeys
-  cloudfront:ListTagsForResource dynamodb:DescribeTable ec2:DescribeCustomerGateways ec2:DescribeInstances
-  ec2:DescribeKeyPairs ec2:DescribeNatGateways ec2:DescribeNetworkAcls ec2:DescribeSecurityGroups ec2:DescribeSubnets
-  ec2:DescribeTags ec2:DescribeVolumes ec2:DescribeVpcPeeringConnections ec2:DescribeVpcs ecs:DescribeClusters
-  ecs:DescribeServices ecs:DescribeTaskDefinition events:DescribeRule events:ListTargetsByRule
-  globalaccelerator:ListEndpointGroups globalaccelerator:ListListeners iam:GetAccountAuthorizationDetails
-  iam:GetInstanceProfile iam:GetPolicy iam:ListAccessKeys iam:ListGroupPolicies iam:ListInstanceProfiles
-  iam:ListPolicies iam:ListRolePolicies iam:ListRoles iam:ListSSHPublicKeys iam:ListUserPolicies kms:DescribeKey
-  kms:ListAliases kms:ListGrants kms:ListKeys kms:ListResourceTags lambda:GetFunction lambda:GetPolicy
-  lambda:ListEventSourceMappings lambda:ListLayerVersions logs:DescribeLogGroups logs:DescribeQueryDefinitions
-  route53:GetHostedZone route53:ListHealthChecks route53:ListHostedZones route53:ListHostedZonesByName
-  route53:ListQueryLoggingConfigs route53:ListReusableDelegationSets route53:ListTagsForResources
-  route53resolver:ListResolverQueryLogConfigAssociations s3:ListAllMyBuckets s3:ListBucket secretsmanager:DescribeSecret
-  secretsmanager:ListSecretVersionIds sns:GetTopicAttributes sns:ListSubscriptions sns:ListSubscriptionsByTopic
-  tag:GetResources transfer:DescribeUser
+  cloudfront:ListTagsForResource dynamodb:DescribeTable ec2:DescribeAddresses ec2:DescribeCustomerGateways
+  ec2:DescribeInstances ec2:DescribeInternetGateways ec2:DescribeKeyPairs ec2:DescribeNatGateways ec2:DescribeNetworkAcls
+  ec2:DescribeRouteTables ec2:DescribeSecurityGroupRules ec2:DescribeSecurityGroups ec2:DescribeSubnets ec2:DescribeTags
+  ec2:DescribeVolumes ec2:DescribeVpcPeeringConnections ec2:DescribeVpcs ecs:DescribeClusters ecs:DescribeServices
+  ecs:DescribeTaskDefinition events:DescribeRule events:ListTargetsByRule globalaccelerator:ListEndpointGroups
+  globalaccelerator:ListListeners iam:GetAccountAuthorizationDetails iam:GetInstanceProfile iam:GetPolicy
+  iam:ListAccessKeys iam:ListGroupPolicies iam:ListInstanceProfiles iam:ListPolicies iam:ListRolePolicies iam:ListRoles
+  iam:ListSSHPublicKeys iam:ListUserPolicies kms:DescribeKey kms:ListAliases kms:ListGrants kms:ListKeys
+  kms:ListResourceTags lambda:GetFunction lambda:GetPolicy lambda:ListEventSourceMappings lambda:ListLayerVersions
+  logs:DescribeLogGroups logs:DescribeQueryDefinitions route53:GetHostedZone route53:ListHealthChecks
+  route53:ListHostedZones route53:ListHostedZonesByName route53:ListQueryLoggingConfigs route53:ListReusableDelegationSets
+  route53:ListTagsForResources route53resolver:ListResolverQueryLogConfigAssociations s3:ListAllMyBuckets s3:ListBucket
+  secretsmanager:DescribeSecret secretsmanager:ListSecretVersionIds sns:GetTopicAttributes sns:ListSubscriptions
+  sns:ListSubscriptionsByTopic tag:GetResources transfer:DescribeUser
 
 # The further actions with which resources are found that have no ownership tags.
 matching: >-
   backup:ListBackupPlans budgets:ListTagsForResource cloudfront:ListCachePolicies cloudfront:ListResponseHeadersPolicies
-  codebuild:ListProjects ec2:DescribeAddresses ec2:DescribeCapacityReservations ec2:DescribeDhcpOptions
-  ec2:DescribeEgressOnlyInternetGateways ec2:DescribeFlowLogs ec2:DescribeInternetGateways ec2:DescribeLaunchTemplates
-  ec2:DescribeManagedPrefixLists ec2:DescribeNetworkInterfaces ec2:DescribeRouteTables ec2:DescribeSecurityGroupRules
+  codebuild:ListProjects ec2:DescribeCapacityReservations ec2:DescribeDhcpOptions ec2:DescribeEgressOnlyInternetGateways
+  ec2:DescribeFlowLogs ec2:DescribeLaunchTemplates ec2:DescribeManagedPrefixLists ec2:DescribeNetworkInterfaces
   ec2:DescribeSpotInstanceRequests ec2:DescribeTransitGatewayRouteTables ec2:DescribeTransitGatewayVpcAttachments
   ec2:DescribeTransitGateways ec2:DescribeVpcBlockPublicAccessExclusions ec2:DescribeVpcEndpoints
   ec2:DescribeVpnConnections ec2:DescribeVpnGateways ecs:ListTaskDefinitions elasticloadbalancing:DescribeRules

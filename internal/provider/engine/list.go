@@ -70,7 +70,8 @@ func (r *listResource) ListResourceConfigSchema(
 	resp.Schema.Attributes[attrUntagged] = schema.BoolAttribute{
 		Optional: true, Validators: []validator.Bool{boolvalidator.ConflictsWith(path.MatchRoot(attrEstate))},
 		MarkdownDescription: fmt.Sprintf("Whether to search the `%s` resources that belong to no estate instead, in order to "+
-			"import them. Those that AWS has created, such as a default VPC, are left out.", cmp.Or(r.parent, r.kind).fullName()),
+			"import them. A default VPC, subnet or security group, a main route table and a service-linked role are left out.",
+			cmp.Or(r.parent, r.kind).fullName()),
 	}
 	if !r.Global {
 		resp.Schema.Attributes[attrRegion] = schema.StringAttribute{

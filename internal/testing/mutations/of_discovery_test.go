@@ -2,6 +2,12 @@ package mutations
 
 var ofDiscovery = []mutation{
 	{
+		breaks: "a resource that is newer than the listing counts as deleted", file: "internal/discovery/deleted_ec2.go",
+		old: `if err == nil && found != nil && !found[id] {`,
+		new: `if false {`,
+		dir: "internal/discovery", tests: []string{"TestDeletedListsAKindOfEC2Once"},
+	},
+	{
 		breaks: "an unknown error counts as absence", file: "internal/discovery/errortext.go",
 		old: `return m != nil && isAbsentResponse(m[1], m[2])`,
 		new: `return m == nil || isAbsentResponse(m[1], m[2])`,

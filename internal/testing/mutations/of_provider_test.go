@@ -218,7 +218,7 @@ var ofProvider = []mutation{
 	{
 		breaks: "stale: a native replacement deletes the resource that it has just adopted", file: "internal/provider/engine/stale.go",
 		old: `return r.corrected(s, l), nil`, new: `return l, nil`,
-		dir: "internal/provider/engine", tests: []string{staleConformance, "TestBindingThatNeverShowsDeletesNothing"},
+		dir: "internal/provider/engine", tests: []string{"TestBindingThatNeverShowsDeletesNothing"},
 	},
 	{
 		breaks: "stale: a native apply ends before its tags show, and the next command reads the old ones", file: "internal/provider/engine/stale.go",
@@ -500,6 +500,12 @@ var ofProvider = []mutation{
 		old: `return a.isManaged(l) && !slices`,
 		new: `return false && a.isManaged(l) && !slices`,
 		dir: "internal/provider/engine", tests: []string{"TestPoolKeepsDistinctTagsInAnyOrder"},
+	},
+	{
+		breaks: "a spare member keeps the address of a survivor", file: "internal/provider/engine/create_slots.go",
+		old: `tags.Address.Index != c.want.address.Index ||`,
+		new: `true ||`,
+		dir: "internal/provider/engine", tests: []string{"TestSlotsBindAndAddressesFollow"},
 	},
 	{
 		breaks: "a spare member is left out", file: "internal/provider/engine/create_slots.go",
