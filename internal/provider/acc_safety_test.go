@@ -116,7 +116,11 @@ func withEveryType(t *testing.T, account *sandbox.Account, estate string, swept 
 		endpoints += fmt.Sprintf("%s = %q\n", service, account.URL)
 	}
 	for _, r := range testAccResources {
-		blocks += r.block(r.updated)
+		stage := r.updated
+		if r == testAccRouteTable { // its inline route would remove that of estate_route
+			stage = r.created
+		}
+		blocks += r.block(stage)
 	}
 	resource.Test(t, resource.TestCase{
 		ProtoV6ProviderFactories: testAccProtoV6ProviderFactories,

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
@@ -202,12 +203,15 @@ func (s *nativeSession) restore(ctx context.Context, i *instance) (*restored, er
 	for _, name := range wanted.UnknownAttributes() {
 		wanted[name] = imported[name]
 	}
-	value, err := s.refresh(ctx, i, wanted, e.private)
-	if _, gone := errors.AsType[*problem](err); err != nil && !gone {
-		return nil, err
-	}
-	if value.ID() == imported.ID() { // otherwise the configuration names another resource
-		e.value = value
+	// With another name, the refresh would read another resource, which may be that of a sibling.
+	if name := idArgument(i); imported.GetString(name) != imported.ID() || strings.EqualFold(wanted.GetString(name), imported.ID()) {
+		value, err := s.refresh(ctx, i, wanted, e.private)
+		if _, gone := errors.AsType[*problem](err); err != nil && !gone {
+			return nil, err
+		}
+		if value.ID() == imported.ID() { // otherwise the configuration names another resource
+			e.value = value
+		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(wanted)) {
 		if name != allTags && !i.ignores(name) && !leavesOf(wanted[name]).equal(leavesOf(e.value[name])) {

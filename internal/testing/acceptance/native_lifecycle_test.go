@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
@@ -35,11 +36,13 @@ resource "estate_cloudwatch_log_group" "g" {
 		mustAgree(t, w, "shop")
 		s.planIsEmpty()
 
+		time.Sleep(time.Second) // so that the creation time tells the log group that is configured from the one that is tagged
+		s.run("apply", "-replace=estate_cloudwatch_log_group.g[0]")
 		s.edit("[9, 1, 2]", "[1, 2]")
 		s.loseState()
 		s.refuses("apply")
 		s.said("Resource has another owner", "recover -state-out")
-		runInShell(t, w, "terraform-provider-estate recover -state-out "+rebuiltFile).MustSay(t, "4 to replace")
+		runInShell(t, w, "terraform-provider-estate recover -state-out "+rebuiltFile).MustSay(t, "The next plan has 4 to replace")
 		s.run("state", "push", rebuiltFile)
 		s.run("plan")
 	})

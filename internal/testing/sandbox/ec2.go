@@ -31,7 +31,7 @@ func (c *Clients) subnets(ctx context.Context) (all []Resource, _ error) {
 		return nil, err
 	}
 	for _, subnet := range out.Subnets {
-		remove := deletion(c.EC2.DeleteSubnet, &ec2.DeleteSubnetInput{SubnetId: subnet.SubnetId})
+		remove := func(ctx context.Context) error { return c.deleteSubnet(ctx, *subnet.SubnetId) }
 		all = append(all, ec2Resource(subnet.SubnetId, subnet.Tags, remove))
 	}
 	return all, nil

@@ -70,6 +70,18 @@ func (c *Clients) associations(ctx context.Context, subnet string) (all []Resour
 	return all, nil
 }
 
+// deleteSubnet ends the association first. The emulator would keep it, and then refuse to delete the route table.
+func (c *Clients) deleteSubnet(ctx context.Context, id string) error {
+	associations, err := c.associations(ctx, id)
+	for _, a := range associations {
+		err = cmp.Or(err, a.Delete(ctx))
+	}
+	if err == nil {
+		_, err = c.EC2.DeleteSubnet(ctx, &ec2.DeleteSubnetInput{SubnetId: &id})
+	}
+	return err
+}
+
 // natGateways leaves out the deleted ones, which EC2 lists for about an hour.
 func (c *Clients) natGateways(ctx context.Context) (all []Resource, _ error) {
 	out, err := c.EC2.DescribeNatGateways(ctx, nil)
