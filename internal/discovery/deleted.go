@@ -27,9 +27,16 @@ type deletionCheck func(context.Context, *awsclient.Session, arn.ARN) (bool, err
 // deletionChecks has a check for each service and kind of ARN.
 var deletionChecks = map[string]deletionCheck{
 	"ec2:customer-gateway":       customerGatewayDeleted,
+	"ec2:elastic-ip":             addressDeleted,
 	"ec2:instance":               instanceDeleted,
+	"ec2:internet-gateway":       gatewayDeleted,
 	"ec2:natgateway":             natGatewayDeleted,
+	"ec2:route-table":            routeTableDeleted,
+	"ec2:security-group":         groupDeleted,
+	"ec2:security-group-rule":    groupRuleDeleted,
+	"ec2:subnet":                 subnetDeleted,
 	"ec2:volume":                 volumeDeleted,
+	"ec2:vpc":                    vpcDeleted,
 	"ec2:vpc-peering-connection": peeringDeleted,
 	"ecs:cluster":                clusterDeleted,
 	"ecs:service":                serviceDeleted,
@@ -68,9 +75,6 @@ func Deleted(ctx context.Context, s *awsclient.Session, arns []string) (map[stri
 func isDeleted(ctx context.Context, s *awsclient.Session, name string) (bool, error) {
 	a, _ := arn.Parse(name) // anything else has no check
 	check := deletionChecks[a.Service+":"+imports.Kind(a.Resource)]
-	if prefix, _, _ := strings.Cut(lastPart(a.Resource), "-"); check == nil && a.Service == "ec2" {
-		check = listingChecks[prefix]
-	}
 	if check == nil || a.AccountID != "" && s.Account != "" && a.AccountID != s.Account {
 		return false, nil
 	}

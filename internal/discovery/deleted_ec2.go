@@ -14,18 +14,18 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
 )
 
-// listingChecks has the checks of the EC2 resources that an estate has many of, by the prefix of their IDs.
-var listingChecks = map[string]deletionCheck{
-	"eipalloc": absentFrom(elasticIPs, "allocation-id", func(r ec2types.Address) *string { return r.AllocationId }),
-	"igw": absentFrom(awslist.InternetGateways, "internet-gateway-id",
-		func(r ec2types.InternetGateway) *string { return r.InternetGatewayId }),
-	"rtb": absentFrom(awslist.RouteTables, "route-table-id", func(r ec2types.RouteTable) *string { return r.RouteTableId }),
-	"sg":  absentFrom(awslist.SecurityGroups, "group-id", func(r ec2types.SecurityGroup) *string { return r.GroupId }),
-	"sgr": absentFrom(awslist.SecurityGroupRules, "security-group-rule-id",
-		func(r ec2types.SecurityGroupRule) *string { return r.SecurityGroupRuleId }),
-	"subnet": absentFrom(awslist.Subnets, "subnet-id", func(r ec2types.Subnet) *string { return r.SubnetId }),
-	"vpc":    absentFrom(awslist.VPCs, "vpc-id", func(r ec2types.Vpc) *string { return r.VpcId }),
-}
+// The checks of the resources that an estate has many of.
+var (
+	addressDeleted = absentFrom(awslist.Addresses, "allocation-id", func(r ec2types.Address) *string { return r.AllocationId })
+	gatewayDeleted = absentFrom(awslist.InternetGateways, "internet-gateway-id",
+		func(r ec2types.InternetGateway) *string { return r.InternetGatewayId })
+	groupDeleted     = absentFrom(awslist.SecurityGroups, "group-id", func(r ec2types.SecurityGroup) *string { return r.GroupId })
+	groupRuleDeleted = absentFrom(awslist.SecurityGroupRules, "security-group-rule-id",
+		func(r ec2types.SecurityGroupRule) *string { return r.SecurityGroupRuleId })
+	routeTableDeleted = absentFrom(awslist.RouteTables, "route-table-id", func(r ec2types.RouteTable) *string { return r.RouteTableId })
+	subnetDeleted     = absentFrom(awslist.Subnets, "subnet-id", func(r ec2types.Subnet) *string { return r.SubnetId })
+	vpcDeleted        = absentFrom(awslist.VPCs, "vpc-id", func(r ec2types.Vpc) *string { return r.VpcId })
+)
 
 // absentFrom returns a check that lists the region once, and asks again, with the filter, only for a resource that the listing
 // lacks. Without permission for the call, a resource counts as existing.
@@ -47,21 +47,6 @@ func absentFrom[T any](
 			found, err = existing(where(filter, id)...)
 		}
 		return err == nil && found != nil && !found[id], err
-	}
-}
-
-func elasticIPs(ctx context.Context, s *awsclient.Session, ids []string, by ...ec2types.Filter) iter.Seq2[ec2types.Address, error] {
-	return func(yield func(ec2types.Address, error) bool) {
-		out, err := awsclient.EC2(s).DescribeAddresses(ctx, &ec2.DescribeAddressesInput{AllocationIds: ids, Filters: by})
-		if err != nil {
-			yield(ec2types.Address{}, err)
-			return
-		}
-		for _, address := range out.Addresses {
-			if !yield(address, nil) {
-				return
-			}
-		}
 	}
 }
 

@@ -44,6 +44,13 @@ func TestDeletedListsAKindOfEC2Once(t *testing.T) {
 	}
 }
 
+func TestDeletedDoesNotTakeANameForAnID(t *testing.T) {
+	s, _ := canned.New(t, canned.Answers{"DescribeVpcs": {"<vpcSet/>"}})
+	if got, err := Deleted(t.Context(), s, []string{regional("ec2", "placement-group/vpc-prod")}); err != nil || len(got) > 0 {
+		t.Errorf("got %v, %v", got, err)
+	}
+}
+
 func TestDeletedKeepsWhatItCannotCheck(t *testing.T) {
 	s, _ := canned.New(t, canned.Answers{"DescribeKey": {"!AccessDeniedException no"}, "GetTopicAttributes": {"!404 NotFound no"}})
 	topic := regional("sns", "topic")

@@ -72,6 +72,23 @@ func NATGateways(ctx context.Context, s *awsclient.Session, ids []string, by ...
 	return awsclient.Pages(ctx, p, func(o *ec2.DescribeNatGatewaysOutput) []types.NatGateway { return o.NatGateways })
 }
 
+// Addresses lists the Elastic IP addresses that match the filters, and have one of the IDs if any are given. It makes one call:
+// DescribeAddresses has no pages.
+func Addresses(ctx context.Context, s *awsclient.Session, ids []string, by ...types.Filter) iter.Seq2[types.Address, error] {
+	return func(yield func(types.Address, error) bool) {
+		out, err := awsclient.EC2(s).DescribeAddresses(ctx, &ec2.DescribeAddressesInput{AllocationIds: ids, Filters: by})
+		if err != nil {
+			yield(types.Address{}, err)
+			return
+		}
+		for _, a := range out.Addresses {
+			if !yield(a, nil) {
+				return
+			}
+		}
+	}
+}
+
 // Reservations lists the reservations of the instances that match the filters.
 func Reservations(ctx context.Context, s *awsclient.Session, by ...types.Filter) iter.Seq2[types.Reservation, error] {
 	in := &ec2.DescribeInstancesInput{Filters: by}

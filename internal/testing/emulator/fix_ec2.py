@@ -8,11 +8,15 @@ from moto.ec2.models.instances import Instance
 from moto.ec2.models.launch_templates import LaunchTemplate
 from moto.ec2.models.security_groups import SecurityGroupRule
 from moto.ec2.responses import EC2Response
+from moto.ec2.utils import EC2_PREFIX_TO_RESOURCE
 
 from patching import Method, keep, wrap
 
 # moto copies a launch template's tags at creation, and misses later changes.
 LaunchTemplate.tags = property(lambda self: self.get_tags(), lambda self, tags: None)
+
+# The type that DescribeTags returns: see the values of resourceType on the page TagDescription of EC2's API reference.
+EC2_PREFIX_TO_RESOURCE["eipalloc"] = "elastic-ip"
 
 SecurityGroupRule.description = property(lambda self: (self.ip_range or self.source_group).get("Description"))
 

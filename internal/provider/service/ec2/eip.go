@@ -3,7 +3,6 @@ package ec2
 import (
 	"context"
 	"errors"
-	"iter"
 	"slices"
 	"strings"
 	"time"
@@ -15,6 +14,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
@@ -107,23 +107,7 @@ func replacesEIP(prior, plan *eip) []string {
 	return []string{"address"}
 }
 
-var eipReader = reader[ec2types.Address, eip]{addresses, liveEIP, fillEIPs}
-
-// addresses makes one call: DescribeAddresses has no pages.
-func addresses(ctx context.Context, s *awsclient.Session, ids []string, by ...ec2types.Filter) iter.Seq2[ec2types.Address, error] {
-	return func(yield func(ec2types.Address, error) bool) {
-		out, err := awsclient.EC2(s).DescribeAddresses(ctx, &ec2.DescribeAddressesInput{AllocationIds: ids, Filters: by})
-		if err != nil {
-			yield(ec2types.Address{}, err)
-			return
-		}
-		for _, a := range out.Addresses {
-			if !yield(a, nil) {
-				return
-			}
-		}
-	}
-}
+var eipReader = reader[ec2types.Address, eip]{awslist.Addresses, liveEIP, fillEIPs}
 
 func liveEIP(s *awsclient.Session, a ec2types.Address) engine.Live[eip] {
 	private, public := dnsZones(s)
