@@ -30,8 +30,8 @@ func NameOccupied(about Subject, id string, class markers.Classification) *Diagn
 		lost := Advice("If it was renamed before its tags were, and the state lacks its old address, apply once with that",
 			fmt.Sprintf("tofu_address = %q", old))
 		if strings.Contains(about.Address, "[") { // tofu_address would apply to every instance of the block
-			lost = Advice("If the state has lost "+old+", rebuild the state before you apply",
-				"terraform-provider-estate recover -state-out recovered.tfstate")
+			lost = Advice("If the state lacks "+old+", and this instance should manage "+id+", set this tag on "+id+" in AWS and apply again",
+				"tofu-address = "+markers.Escape(about.Address))
 		}
 		renamed = Advice("If this block was renamed, and the state has its old address, add", movedBlock(old, about.Address)...) + "\n\n" + lost
 	}

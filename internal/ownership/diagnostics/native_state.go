@@ -60,7 +60,7 @@ func ChangedSincePlan(about Subject, attributes []string) *Diagnostic {
 func ReplacementNeedsName(about Subject, attributes []string) *Diagnostic {
 	cause, undo := "must be replaced because of "+strings.Join(attributes, ", "), "Undo the change"
 	if attributes == nil {
-		cause, undo = "is tainted, or -replace or replace_triggered_by asks to replace it", "Untaint it, withdraw the request"
+		cause, undo = "is tainted, or -replace or replace_triggered_by asks to replace it", "Untaint the instance, withdraw the request"
 	}
 	return Error("Name in use",
 		fmt.Sprintf("%s %s. With create_before_destroy, the new resource would need the name or range that the old one still "+
@@ -80,7 +80,8 @@ func NameKept(about, holder Subject) *Diagnostic {
 // NameStillHeld reports a create whose name or range another instance of the state has not given up in time.
 func NameStillHeld(about, holder Subject) *Diagnostic {
 	return Error("Name in use",
-		fmt.Sprintf("%s was not created: %s, which is in the same state, still has its name or range. That was not modified.", about, holder),
+		fmt.Sprintf("%s was not created: %s, which is in the same state, still has the name or range that it needs. No resource "+
+			"was modified for this instance.", about, holder),
 		Advice("If this run has replaced or destroyed that resource since, apply again", apply),
 		"Otherwise give one of the two another name or range. Under create_before_destroy, two instances cannot trade names.")
 }

@@ -6,6 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/aws/aws-sdk-go-v2/service/cloudwatchlogs"
+
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
@@ -40,11 +42,36 @@ resource "estate_cloudwatch_log_group" "g" {
 		s.run("apply", "-replace=estate_cloudwatch_log_group.g[0]")
 		s.edit("[9, 1, 2]", "[1, 2]")
 		s.loseState()
-		s.refuses("apply")
-		s.said("Resource has another owner", "recover -state-out")
 		runInShell(t, w, "terraform-provider-estate recover -state-out "+rebuiltFile).MustSay(t, "The next plan has 4 to replace")
 		s.run("state", "push", rebuiltFile)
 		s.run("plan")
+	})
+}
+
+func TestNativeListShiftsAfterALostState(t *testing.T) {
+	tier.Needs(t, tier.CI)
+	withCLI(t, func(t *testing.T, w *Workspace) {
+		s := openNative(t, w, `
+locals { names = ["a", "b"] }
+resource "estate_cloudwatch_log_group" "g" {
+  count = length(local.names)
+  name  = local.names[count.index]
+}
+`)
+		s.run("apply")
+		arn := w.MustState(t)["estate_cloudwatch_log_group.g[1]"].Text("arn")
+		s.loseState()
+		s.edit(`"a", `, "")
+		s.refuses("apply")
+		const address = "estate_cloudwatch_log_group.g:0"
+		s.said("Resource has another owner", "tofu-address = "+address)
+		_, err := w.AWS.Logs.TagResource(t.Context(), &cloudwatchlogs.TagResourceInput{
+			ResourceArn: &arn, Tags: map[string]string{TagAddress: address},
+		})
+		must(t, err)
+		s.run("apply")
+		s.wroteOnlyTags()
+		s.planIsEmpty()
 	})
 }
 
