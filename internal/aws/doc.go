@@ -8,7 +8,8 @@
 //   - permissions names the IAM actions that calls and resource types need.
 //   - tagging lists, reads and writes the tags of resources of any type.
 //   - tagrules decides which resources can take ownership tags, and recognizes tags that AWS has copied.
-//   - upstream runs hashicorp/aws as a child process, and works with its schemas and values.
+//   - tfvalue reads and edits the encoded values of resources.
+//   - upstream runs hashicorp/aws as a child process, and works with its schemas.
 //
 // The area may import terraform, markers and lib.
 package aws

@@ -17,7 +17,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 )
 
@@ -27,7 +27,7 @@ type Candidate struct {
 	Name string
 	// Listed has the attributes that the listing gives, in the resource's schema. One that is null is known to be unset,
 	// and one that is missing is not known. It may be nil.
-	Listed upstream.Object
+	Listed tfvalue.Object
 	// IsDefault is set if AWS made the resource by itself, like the main route table of a VPC.
 	IsDefault bool
 
@@ -48,7 +48,7 @@ type Candidates struct {
 // the parent or the name, because any other may have drifted. Queries that lead to the same listing get the same result.
 // The error is ErrUnsupported if the type has no listing, and ErrUnknownArgument if each needs a value that is not known.
 func (r *Resolver) Candidates(ctx context.Context, q Query) (*Candidates, error) {
-	if upstream.IsUnknown(q.Config["region"]) {
+	if tfvalue.IsUnknown(q.Config["region"]) {
 		return nil, fmt.Errorf("%w: region", ErrUnknownArgument)
 	}
 	if _, err := r.Provider.Schemas.Load(); err != nil {
@@ -86,7 +86,7 @@ var nameArguments = []string{"name", "bucket", "key_name", "identifier", "cluste
 func (r *Resolver) withPrefix(q Query, all *Candidates) *Candidates {
 	for _, argument := range nameArguments {
 		prefix := strings.ToLower(q.Config.GetString(argument + "_prefix"))
-		if prefix == "" || !upstream.IsNull(q.Config[argument]) && q.Config.GetString(argument) != "" {
+		if prefix == "" || !tfvalue.IsNull(q.Config[argument]) && q.Config.GetString(argument) != "" {
 			continue
 		}
 		key := fmt.Sprintf("%p %s", all, argument)
@@ -242,15 +242,15 @@ func argumentsInARN(typeName, name string) map[string]string {
 }
 
 // encodeListed converts text to the types of a schema's attributes, and drops what does not fit. "" becomes null.
-func encodeListed(schema cty.Type, attributes map[string]string) upstream.Object {
-	out := upstream.Object{}
+func encodeListed(schema cty.Type, attributes map[string]string) tfvalue.Object {
+	out := tfvalue.Object{}
 	for name, text := range attributes {
 		if !schema.IsObjectType() || !schema.HasAttribute(name) {
 			continue
 		}
 		t := schema.AttributeType(name)
 		if text == "" {
-			out[name] = upstream.Null
+			out[name] = tfvalue.Null
 		} else if v, err := convert.Convert(cty.StringVal(text), t); err == nil {
 			out[name], _ = ctymsgpack.Marshal(v, t) // the value has the type
 		}
@@ -259,17 +259,17 @@ func encodeListed(schema cty.Type, attributes map[string]string) upstream.Object
 }
 
 // TagsOf returns the known tags of a resource value or a configuration, from its maps and its tag blocks. It is never nil.
-func TagsOf(o upstream.Object) map[string]string {
+func TagsOf(o tfvalue.Object) map[string]string {
 	out := map[string]string{}
 	for _, attribute := range []string{"tags_all", "tags"} {
-		for key, value := range upstream.AsObject(o[attribute]) {
-			if !upstream.IsUnknown(value) && !upstream.IsNull(value) {
-				out[key] = upstream.AsString(value)
+		for key, value := range tfvalue.AsObject(o[attribute]) {
+			if !tfvalue.IsUnknown(value) && !tfvalue.IsNull(value) {
+				out[key] = tfvalue.AsString(value)
 			}
 		}
 	}
-	for _, raw := range upstream.AsList(o["tag"]) {
-		if block := upstream.AsObject(raw); block.GetString("key") != "" && !upstream.IsUnknown(block["value"]) {
+	for _, raw := range tfvalue.AsList(o["tag"]) {
+		if block := tfvalue.AsObject(raw); block.GetString("key") != "" && !tfvalue.IsUnknown(block["value"]) {
 			out[block.GetString("key")] = block.GetString("value")
 		}
 	}

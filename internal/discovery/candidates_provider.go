@@ -12,7 +12,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/bounded"
 )
 
@@ -89,7 +89,7 @@ func (r *Resolver) fromTable(ctx context.Context, q Query) (*Candidates, error) 
 			}
 			// A data source returns all its results at once, so only its time can be limited.
 			limit := bounded.Limit{Time: bounded.Pages().Time}
-			result, err := bounded.Run(ctx, q.Type, limit, func(ctx context.Context) (upstream.Object, error) {
+			result, err := bounded.Run(ctx, q.Type, limit, func(ctx context.Context) (tfvalue.Object, error) {
 				return r.readDataSource(ctx, q, source.Name, encodeBlock(q.Region, block, given))
 			})
 			switch {
@@ -106,7 +106,7 @@ func (r *Resolver) fromTable(ctx context.Context, q Query) (*Candidates, error) 
 	return nil, ErrUnsupported
 }
 
-func itemsOfResult(source *awstypes.Listing, result upstream.Object) (items []Item) {
+func itemsOfResult(source *awstypes.Listing, result tfvalue.Object) (items []Item) {
 	for _, one := range selectResults(&awstypes.DataSource{ForEach: source.ForEach}, result, nil) {
 		item := Item{ARN: fillID(source.ARN, one), ImportID: fillID(source.ImportID, one), Attributes: map[string]string{}}
 		for name, format := range source.Attributes {
@@ -202,7 +202,7 @@ func (r *Resolver) fromListResource(ctx context.Context, q Query) (*Candidates, 
 	})
 }
 
-func itemOfIdentity(s awstypes.Schema, listed upstream.Object) (item Item, err error) {
+func itemOfIdentity(s awstypes.Schema, listed tfvalue.Object) (item Item, err error) {
 	item.Attributes = map[string]string{}
 	for name, required := range s.Identity {
 		if value, _ := listed.IDPart(name); value != "" && !awstypes.IsScope(name, required) {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 )
 
@@ -60,7 +61,7 @@ func (r *Resolver) readVariant(q Query) string {
 	}
 	var writeOnly []string
 	for name, v := range q.Config {
-		if strings.HasSuffix(name, "_wo") && !upstream.IsNull(v) {
+		if strings.HasSuffix(name, "_wo") && !tfvalue.IsNull(v) {
 			writeOnly = append(writeOnly, name)
 		}
 	}
@@ -99,7 +100,7 @@ func (r *Resolver) readARN(ctx context.Context, q Query, name string) (*Resource
 
 // readARNWithoutImport is readARN for a type that rejects import. Its id is the end of the ARN, or else its name.
 func (r *Resolver) readARNWithoutImport(ctx context.Context, q Query, name string) (*Resource, error) {
-	for _, id := range upstream.Distinct([]string{lastPart(name), q.Config.GetString("name")}) {
+	for _, id := range tfvalue.Distinct([]string{lastPart(name), q.Config.GetString("name")}) {
 		f, err := r.readOnce(ctx, q, id)
 		if HidesResource(err) {
 			return nil, err

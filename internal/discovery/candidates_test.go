@@ -8,6 +8,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
@@ -25,7 +26,7 @@ func queryOf(typeName, arguments string) discovery.Query {
 	config := upstream.EmptyConfig(fakeaws.Schemas.Block(typeName))
 	for pair := range strings.FieldsSeq(arguments) {
 		name, value, _ := strings.Cut(pair, "=")
-		if config[name] = upstream.EncodeString(value); value == "?" {
+		if config[name] = tfvalue.EncodeString(value); value == "?" {
 			config[name] = []byte{0xd4, 0, 0}
 		}
 	}
@@ -163,7 +164,7 @@ func TestReadReferenced(t *testing.T) {
 	}
 	all := []*fakeaws.Resource{vpc, key, role, topic, group, bucket}
 	for _, want := range all {
-		for _, value := range upstream.Distinct([]string{want.ID(), want.Attributes["arn"], want.Attributes["name"]}) {
+		for _, value := range tfvalue.Distinct([]string{want.ID(), want.Attributes["arn"], want.Attributes["name"]}) {
 			if f, err := r.ReadReferenced(t.Context(), queryOf(want.TypeName, ""), value); f == nil || f.CommandID() != want.ID() {
 				t.Errorf("%s %q: %+v, %v", want.TypeName, value, f, err)
 			}

@@ -10,7 +10,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 )
 
@@ -35,7 +35,7 @@ func (q Query) possibleNames() (NamePattern, error) {
 		return NamePattern{regexp.MustCompile(`(?i)^` + regexp.QuoteMeta(strings.ToValidUTF8(name, "")) + `$`), name}, nil
 	case q.Name.Expression != nil:
 		return q.Name, nil
-	case upstream.IsUnknown(q.Config[argument]), upstream.IsUnknown(q.Config[argument+"_prefix"]):
+	case tfvalue.IsUnknown(q.Config[argument]), tfvalue.IsUnknown(q.Config[argument+"_prefix"]):
 		return NamePattern{}, fmt.Errorf("%w: %s", ErrUnknownArgument, argument)
 	}
 	return NamePattern{regexp.MustCompile(`(?i)^` + regexp.QuoteMeta(strings.ToValidUTF8(prefix, ""))), prefix}, nil
@@ -100,7 +100,7 @@ func namesIn(q Query, value string) []string {
 }
 
 // selectByName returns the results of a data source that are listed with a name that the block can have.
-func selectByName(q Query, results []upstream.Object, names []string) (out []upstream.Object, _ error) {
+func selectByName(q Query, results []tfvalue.Object, names []string) (out []tfvalue.Object, _ error) {
 	if len(results) == 0 {
 		return nil, nil
 	} else if len(names) != len(results) {

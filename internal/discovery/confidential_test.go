@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 )
 
 func TestReferenceIsFollowedOnlyToAPossibleName(t *testing.T) {
@@ -16,7 +16,7 @@ func TestReferenceIsFollowedOnlyToAPossibleName(t *testing.T) {
 		{"aws_s3_object", `^shop/\d$`, "arn:aws:s3:::b/shop/1", "arn:aws:s3:::shop/1"},
 		{"aws_s3_object", `^shop/\d$`, "b/shop/1", "b/pay/1"},
 	} {
-		q := Query{Type: tt.typeName, Config: upstream.Object{"name": unknownValue, "key": unknownValue, "bucket": upstream.EncodeString("b")}}
+		q := Query{Type: tt.typeName, Config: tfvalue.Object{"name": unknownValue, "key": unknownValue, "bucket": tfvalue.EncodeString("b")}}
 		if !q.mayFollow(tt.theirs) {
 			t.Errorf("%s is not followed, although no part of the name is known", tt.theirs)
 		}

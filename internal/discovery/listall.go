@@ -13,7 +13,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/bounded"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 )
@@ -51,7 +51,7 @@ type lister struct {
 	pages int
 }
 
-func (l lister) scopeOf(config upstream.Object) (map[string]string, error) {
+func (l lister) scopeOf(config tfvalue.Object) (map[string]string, error) {
 	scope := map[string]string{}
 	for name := range strings.FieldsSeq(l.scope + " " + l.needs) {
 		switch value, known := config.IDPart(name); {

@@ -18,6 +18,7 @@ import (
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
@@ -125,13 +126,13 @@ func (p *realProvider) takeCalls() []string {
 }
 
 // example returns a resource value in which the chosen attributes and blocks are set, and booleans are flag.
-func (p *realProvider) example(t *testing.T, typeName string, flag bool, chosen func(name string) bool) upstream.Object {
+func (p *realProvider) example(t *testing.T, typeName string, flag bool, chosen func(name string) bool) tfvalue.Object {
 	t.Helper()
 	typ, err := p.Provider.Schemas.Type(typeName)
 	if err != nil {
 		t.Fatal(err)
 	}
-	full, err := upstream.EncodeObject(exampleValue(typeName, "", typ, flag, 0), typ)
+	full, err := tfvalue.EncodeObject(exampleValue(typeName, "", typ, flag, 0), typ)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,7 +14,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 )
 
 // ReadReferenced reads the resource of the query's type that has value as its ID, ARN or name. It returns nil if there is
@@ -82,7 +82,7 @@ func (r *Resolver) readReferenced(ctx context.Context, q Query, home arn.ARN, va
 	}
 	for _, key := range row.Unique {
 		if len(key) == 1 && (key[0] == "name" || strings.HasSuffix(key[0], "_name")) {
-			f, err := r.readListedWith(ctx, q, upstream.Object{key[0]: upstream.EncodeString(value)}, key[0], value)
+			f, err := r.readListedWith(ctx, q, tfvalue.Object{key[0]: tfvalue.EncodeString(value)}, key[0], value)
 			if f != nil || err != nil && !errors.Is(err, ErrUnsupported) {
 				return f, err
 			}
@@ -119,8 +119,8 @@ func (r *Resolver) readListedAs(ctx context.Context, q Query, id string) (*Resou
 }
 
 // readListedWith reads the candidate that is listed with the value of an attribute.
-func (r *Resolver) readListedWith(ctx context.Context, q Query, config upstream.Object, attribute, value string) (*Resource, error) {
-	wide := Query{Type: q.Type, Region: q.Region, Config: upstream.Object{"vpc_id": unknownValue}}
+func (r *Resolver) readListedWith(ctx context.Context, q Query, config tfvalue.Object, attribute, value string) (*Resource, error) {
+	wide := Query{Type: q.Type, Region: q.Region, Config: tfvalue.Object{"vpc_id": unknownValue}}
 	maps.Copy(wide.Config, config)
 	all, err := r.Candidates(ctx, wide)
 	if err != nil {

@@ -13,6 +13,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -48,7 +49,7 @@ type Resolver struct {
 	// Estates are the estate's name and its previous names.
 	Estates []string
 	// Correct replaces, in a value that was read, ownership tags that the caller has overwritten since. Optional.
-	Correct func(typeName string, read upstream.Object) (value upstream.Object, stale bool)
+	Correct func(typeName string, read tfvalue.Object) (value tfvalue.Object, stale bool)
 
 	// SharesReads is set if the caller changes nothing in AWS, so that lookups can share what they list and read.
 	SharesReads bool
@@ -69,7 +70,7 @@ type Query struct {
 	Region string
 	// Config is the configuration, and Planned the provider's plan for a new resource. Both are in the provider's own
 	// schema, without ownership tags.
-	Config, Planned              upstream.Object
+	Config, Planned              tfvalue.Object
 	PlannedPrivate, ProviderMeta []byte
 
 	// Name has the known parts of the name of a confidential type, if Config has that name as unknown. Optional.

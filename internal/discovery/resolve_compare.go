@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 )
@@ -18,7 +19,7 @@ type Comparison struct {
 	// Live is the resource with its rebuilt state.
 	Live *Resource
 	// Config and Plan are those of the update. Both have the ownership tags that the resource has now.
-	Config upstream.Object
+	Config tfvalue.Object
 	Plan   *tfplugin5.PlanResourceChange_Response
 	// Changes are the arguments that the update changes, and Replaces those that cannot change in place.
 	Changes, Replaces []string
@@ -44,7 +45,7 @@ func (r *Resolver) Compare(ctx context.Context, q Query, imported *Resource) (*C
 	}
 	m := &Comparison{
 		Live: live, Plan: &tfplugin5.PlanResourceChange_Response{
-			PlannedState: live.State.DynamicValue(), PlannedPrivate: live.Private, PlannedIdentity: live.Identity,
+			PlannedState: upstream.DynamicValue(live.State), PlannedPrivate: live.Private, PlannedIdentity: live.Identity,
 		},
 	}
 	config, prior := maps.Clone(q.Config), live.State.WithTags(nil)
@@ -70,7 +71,7 @@ func (r *Resolver) Compare(ctx context.Context, q Query, imported *Resource) (*C
 
 // PlanUpdate has the provider plan the update from the state of a resource to a configuration.
 func (r *Resolver) PlanUpdate(
-	ctx context.Context, q Query, live *Resource, config upstream.Object,
+	ctx context.Context, q Query, live *Resource, config tfvalue.Object,
 ) (*tfplugin5.PlanResourceChange_Response, error) {
 	proposed, err := r.Provider.Schemas.Combine(q.Type, config, live.State,
 		upstream.ProposedNewState(r.Provider.Schemas.Block(q.Type)))
@@ -79,8 +80,8 @@ func (r *Resolver) PlanUpdate(
 	}
 	plan := &tfplugin5.PlanResourceChange_Response{}
 	err = r.Provider.Call(ctx, "PlanResourceChange", &tfplugin5.PlanResourceChange_Request{
-		TypeName: q.Type, PriorState: live.State.DynamicValue(), Config: config.DynamicValue(),
-		ProposedNewState: proposed.DynamicValue(),
+		TypeName: q.Type, PriorState: upstream.DynamicValue(live.State), Config: upstream.DynamicValue(config),
+		ProposedNewState: upstream.DynamicValue(proposed),
 		PriorPrivate:     live.Private, PriorIdentity: live.Identity, ProviderMeta: q.ProviderMeta,
 	}, plan)
 	if err != nil {
@@ -93,7 +94,7 @@ func (r *Resolver) PlanUpdate(
 }
 
 // AdoptedState returns the state to store for a compared resource without updating it. It has the ownership tags.
-func (r *Resolver) AdoptedState(typeName string, m *Comparison) (upstream.Object, error) {
+func (r *Resolver) AdoptedState(typeName string, m *Comparison) (tfvalue.Object, error) {
 	if !m.Matches() {
 		return m.Live.State, nil
 	}
@@ -124,7 +125,7 @@ func (r *Resolver) classifyChanges(q Query, m *Comparison, imported *Resource) e
 		switch a := r.Provider.Schemas.Attribute(q.Type, name); {
 		case name == "timeouts", a != nil && !a.Optional && !a.Required && name != "tags_all":
 		case !upstream.Equivalent(prior.GetAttr(name), planned.GetAttr(name)):
-			m.Changes = upstream.Distinct(append(m.Changes, strings.Replace(name, "tags_all", "tags", 1)))
+			m.Changes = tfvalue.Distinct(append(m.Changes, strings.Replace(name, "tags_all", "tags", 1)))
 		case !upstream.IsZero(config.GetAttr(name)) && upstream.IsZero(asImported.GetAttr(name)):
 			m.Assumed = append(m.Assumed, name)
 		}
@@ -141,15 +142,15 @@ func (r *Resolver) rebuildState(ctx context.Context, q Query, imported *Resource
 		planned[name] = imported.State[name]
 	}
 	for name, v := range q.Config {
-		if upstream.IsNull(v) || !r.Provider.Schemas.Attribute(q.Type, name).GetWriteOnly() {
+		if tfvalue.IsNull(v) || !r.Provider.Schemas.Attribute(q.Type, name).GetWriteOnly() {
 			continue
 		}
 		// An import reads a write-only secret into the ordinary attribute, and so into the state.
 		if _, ok := planned[strings.TrimSuffix(name, "_wo")]; ok {
-			planned[strings.TrimSuffix(name, "_wo")] = upstream.Null
+			planned[strings.TrimSuffix(name, "_wo")] = tfvalue.Null
 		}
 		if _, ok := planned["has_"+name]; ok {
-			planned["has_"+name] = upstream.True
+			planned["has_"+name] = tfvalue.True
 		}
 	}
 	seed, err := r.Provider.Schemas.Combine(q.Type, planned, imported.State, upstream.ResolveUnknowns)
@@ -180,7 +181,7 @@ func (r *Resolver) rebuildState(ctx context.Context, q Query, imported *Resource
 
 // predictRefresh returns the result of refreshing a seed that tells the provider nothing new about an imported
 // resource. It returns nil if only a read can tell.
-func (r *Resolver) predictRefresh(q Query, seed upstream.Object, imported *Resource) upstream.Object {
+func (r *Resolver) predictRefresh(q Query, seed tfvalue.Object, imported *Resource) tfvalue.Object {
 	sent, read, err := r.Provider.Schemas.DecodePair(q.Type, seed, imported.State)
 	if err != nil || imported.preset == nil {
 		return nil
@@ -189,7 +190,7 @@ func (r *Resolver) predictRefresh(q Query, seed upstream.Object, imported *Resou
 	for name := range seed {
 		switch s, v := sent.GetAttr(name), read.GetAttr(name); {
 		case bytes.Equal(seed[name], state[name]), s.RawEquals(v):
-		case !upstream.IsZero(s), !upstream.IsZero(v), !upstream.IsNull(q.Config[name]), slices.Contains(imported.preset, name):
+		case !upstream.IsZero(s), !upstream.IsZero(v), !tfvalue.IsNull(q.Config[name]), slices.Contains(imported.preset, name):
 			return nil
 		case v.IsNull(): // a default that the read does not set
 			state[name] = seed[name]

@@ -11,6 +11,7 @@ import (
 	"github.com/vmihailenco/msgpack/v5"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 )
@@ -40,7 +41,7 @@ func (r *Resolver) dataSourceIDs(ctx context.Context, q Query, source *awstypes.
 	if err := json.Unmarshal([]byte(text), &given); err != nil {
 		return nil, fmt.Errorf("the arguments for the data source %s: %w", source.Name, err)
 	}
-	result, err := shared(ctx, r, q, source.Name+text, func() (upstream.Object, error) {
+	result, err := shared(ctx, r, q, source.Name+text, func() (tfvalue.Object, error) {
 		return r.readDataSource(ctx, q, source.Name, encodeBlock(q.Region, block, given))
 	})
 	if result == nil {
@@ -48,7 +49,7 @@ func (r *Resolver) dataSourceIDs(ctx context.Context, q Query, source *awstypes.
 	}
 	candidates := selectResults(source, result, arguments)
 	if source.Names != "" {
-		if candidates, err = selectByName(q, candidates, upstream.AsStrings(result[source.Names])); err != nil {
+		if candidates, err = selectByName(q, candidates, tfvalue.AsStrings(result[source.Names])); err != nil {
 			return nil, err
 		}
 	}
@@ -58,16 +59,16 @@ func (r *Resolver) dataSourceIDs(ctx context.Context, q Query, source *awstypes.
 		// EFS puts the id of a mount target in parentheses, at the end of its network interface's description.
 		ids = append(ids, strings.TrimSuffix(id[strings.LastIndexByte(id, '(')+1:], ")"))
 	}
-	return upstream.Distinct(ids), nil
+	return tfvalue.Distinct(ids), nil
 }
 
 // selectResults returns a data source's result once for each element that its row selects.
-func selectResults(source *awstypes.DataSource, result, arguments upstream.Object) []upstream.Object {
+func selectResults(source *awstypes.DataSource, result, arguments tfvalue.Object) []tfvalue.Object {
 	if source.ForEach == "" {
-		return []upstream.Object{result}
+		return []tfvalue.Object{result}
 	}
-	var out []upstream.Object
-	for _, element := range upstream.AsList(result[source.ForEach]) {
+	var out []tfvalue.Object
+	for _, element := range tfvalue.AsList(result[source.ForEach]) {
 		candidate, selected := maps.Clone(result), true
 		candidate[source.ForEach] = element
 		for name, argument := range source.Where {
@@ -75,8 +76,8 @@ func selectResults(source *awstypes.DataSource, result, arguments upstream.Objec
 			selected = selected && value == arguments.GetString(argument)
 		}
 		for name, wanted := range source.Having {
-			list := upstream.AsObject(element)[name]
-			selected = selected && slices.Contains(upstream.AsStrings(list), wanted)
+			list := tfvalue.AsObject(element)[name]
+			selected = selected && slices.Contains(tfvalue.AsStrings(list), wanted)
 		}
 		if selected {
 			out = append(out, candidate)
@@ -86,10 +87,10 @@ func selectResults(source *awstypes.DataSource, result, arguments upstream.Objec
 }
 
 // encodeBlock returns the configuration of a block that sets only the given arguments and nested blocks.
-func encodeBlock(region string, b *tfplugin5.Schema_Block, given map[string]any) upstream.Object {
+func encodeBlock(region string, b *tfplugin5.Schema_Block, given map[string]any) tfvalue.Object {
 	config := upstream.EmptyConfig(b)
 	if _, ok := config["region"]; ok {
-		config["region"] = upstream.EncodeString(region)
+		config["region"] = tfvalue.EncodeString(region)
 	}
 	for name, v := range given {
 		config[name], _ = msgpack.Marshal(v) // every JSON value can be encoded
@@ -101,7 +102,7 @@ func encodeBlock(region string, b *tfplugin5.Schema_Block, given map[string]any)
 				arguments, _ := block.(map[string]any)
 				encoded = append(encoded, encodeBlock("", nested.Block, arguments).Encode())
 			}
-			config[nested.TypeName] = upstream.EncodeList(encoded...)
+			config[nested.TypeName] = tfvalue.EncodeList(encoded...)
 		}
 	}
 	return config

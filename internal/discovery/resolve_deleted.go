@@ -10,7 +10,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 )
 
 // This file reads listed resources. AWS lists deleted resources for hours, so a read that finds nothing usually means
@@ -111,7 +111,7 @@ func (r *Resolver) confirmDeleted(ctx context.Context, q Query, name, id string)
 
 // ConfirmGone returns an error if a resource that a refresh did not find exists all the same. If the service cannot be
 // asked, the provider's result stands, so that a role without that permission can still plan a deleted resource again.
-func (r *Resolver) ConfirmGone(ctx context.Context, typeName string, stored upstream.Object) error {
+func (r *Resolver) ConfirmGone(ctx context.Context, typeName string, stored tfvalue.Object) error {
 	if !r.Describe(typeName).HidesDenial {
 		return nil
 	}

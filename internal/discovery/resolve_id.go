@@ -7,12 +7,12 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 )
 
 // RegionOf returns a resource's own region argument, and "" if it is in the provider's region.
-func (r *Resolver) RegionOf(o upstream.Object) string {
-	region := upstream.AsString(o["region"])
+func (r *Resolver) RegionOf(o tfvalue.Object) string {
+	region := tfvalue.AsString(o["region"])
 	if region == "" || r.Provider == nil {
 		return region
 	}
@@ -45,11 +45,11 @@ func (r *Resolver) NamedID(q Query) (id string, known bool) {
 	}
 	known = true
 	id = imports.Named(q.Type, home, func(name string) string {
-		if upstream.IsUnknown(q.Config[name]) {
+		if tfvalue.IsUnknown(q.Config[name]) {
 			known = false
 			return "unknown"
 		}
-		return upstream.AsString(q.Config[name])
+		return tfvalue.AsString(q.Config[name])
 	})
 	if id != "" && !known {
 		return "", false
@@ -72,7 +72,7 @@ func NamingArguments(typeName string) (names []string) {
 // importIDs returns the import IDs to try for a listed resource, the most likely first. If the ARN is ambiguous, as
 // about the leading slash of a parameter's name, the configured name precedes guesses: some types also accept an ARN,
 // and then keep it as their id.
-func importIDs(typeName, name string, config upstream.Object) []string {
+func importIDs(typeName, name string, config tfvalue.Object) []string {
 	parts := strings.SplitN(name, ":", 6)
 	if len(parts) < 6 {
 		return []string{name} // EC2's own id
@@ -96,45 +96,45 @@ func importIDs(typeName, name string, config upstream.Object) []string {
 }
 
 // fillID fills an ID format with a resource's values. It returns "" if one is unknown or missing.
-func fillID(format string, o upstream.Object) string { return awstypes.Fill(format, o.IDPart) }
+func fillID(format string, o tfvalue.Object) string { return awstypes.Fill(format, o.IDPart) }
 
 // KeyOf returns what distinguishes an untaggable resource from others of its type.
-func KeyOf(row awstypes.Type, o upstream.Object) string {
+func KeyOf(row awstypes.Type, o tfvalue.Object) string {
 	if row.Key == "" {
-		return upstream.AsString(o["id"])
+		return tfvalue.AsString(o["id"])
 	}
 	return fillID(row.Key, o)
 }
 
 // ParentID returns the import ID of a resource's parent. That of a rule on the default event bus omits the bus.
-func ParentID(row awstypes.Type, child upstream.Object) string {
+func ParentID(row awstypes.Type, child tfvalue.Object) string {
 	return strings.TrimPrefix(fillID(row.ParentID, child), "default/")
 }
 
 // Identifiers returns the values that each identify a resource within its type and region.
-func Identifiers(typeName string, o upstream.Object) []string {
-	out := []string{o.ID(), upstream.AsString(o["arn"])}
+func Identifiers(typeName string, o tfvalue.Object) []string {
+	out := []string{o.ID(), tfvalue.AsString(o["arn"])}
 	if row := awstypes.Of(typeName); row.Untaggable() && (o["id"] != nil || KeyOf(row, o) != "") {
-		out = []string{upstream.AsString(o["id"]), KeyOf(row, o)} // its arn may be another resource's
+		out = []string{tfvalue.AsString(o["id"]), KeyOf(row, o)} // its arn may be another resource's
 	}
-	return upstream.Distinct(out)
+	return tfvalue.Distinct(out)
 }
 
 // NamesOf returns the values by which other resources may refer to a resource.
-func NamesOf(typeName string, o upstream.Object) []string {
-	return upstream.Distinct(append(Identifiers(typeName, o), ChosenNames(typeName, o)...))
+func NamesOf(typeName string, o tfvalue.Object) []string {
+	return tfvalue.Distinct(append(Identifiers(typeName, o), ChosenNames(typeName, o)...))
 }
 
 // ChosenNames returns the values of the arguments with which users usually name a resource.
-func ChosenNames(typeName string, config upstream.Object) []string {
+func ChosenNames(typeName string, config tfvalue.Object) []string {
 	last := typeName[strings.LastIndex(typeName, "_")+1:]
 	return []string{
-		upstream.AsString(config["name"]), upstream.AsString(config[last]), upstream.AsString(config[last+"_name"]),
+		tfvalue.AsString(config["name"]), tfvalue.AsString(config[last]), tfvalue.AsString(config[last+"_name"]),
 	}
 }
 
 // ImportID returns the import ID of a listed resource without reading it. config may be nil.
-func ImportID(typeName, arnOrEC2ID, account string, config upstream.Object) (string, error) {
+func ImportID(typeName, arnOrEC2ID, account string, config tfvalue.Object) (string, error) {
 	id, err := imports.Of(typeName, arnOrEC2ID)
 	row := awstypes.Of(typeName)
 	if err == nil || row.NoImport {

@@ -7,7 +7,7 @@ import (
 	"github.com/vmihailenco/msgpack/v5"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 )
 
@@ -35,7 +35,7 @@ func TestComposedID(t *testing.T) {
 		}
 	}
 	later := plain(t, map[string]any{"zone_id": "Z1", "name": "www", "type": "A"})
-	later["set_identifier"] = upstream.Unknown
+	later["set_identifier"] = tfvalue.Unknown
 	if got := fillID(awstypes.Of("aws_route53_record").Key, later); got != "" {
 		t.Errorf("an id without what is not known yet: %q", got)
 	}
@@ -51,11 +51,11 @@ func TestEmptyNameSelectsNothingInADataSource(t *testing.T) {
 }
 
 // plain encodes Go values as an object.
-func plain(t *testing.T, values map[string]any) upstream.Object {
+func plain(t *testing.T, values map[string]any) tfvalue.Object {
 	t.Helper()
 	raw, err := msgpack.Marshal(values)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return upstream.AsObject(raw)
+	return tfvalue.AsObject(raw)
 }

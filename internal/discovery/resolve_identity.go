@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/bounded"
@@ -168,7 +169,7 @@ func (r *Resolver) derivedIDs(ctx context.Context, q Query, row awstypes.Type) (
 	return ids, err
 }
 
-func (r *Resolver) listIdentities(ctx context.Context, q Query, row awstypes.Type) ([]upstream.Object, error) {
+func (r *Resolver) listIdentities(ctx context.Context, q Query, row awstypes.Type) ([]tfvalue.Object, error) {
 	all, err := r.Provider.Schemas.Load()
 	if err != nil {
 		return nil, err
@@ -181,9 +182,9 @@ func (r *Resolver) listIdentities(ctx context.Context, q Query, row awstypes.Typ
 }
 
 // askListResource returns the identities that a type's list resource finds.
-func (r *Resolver) askListResource(ctx context.Context, row awstypes.Type, config upstream.Object) ([]upstream.Object, error) {
+func (r *Resolver) askListResource(ctx context.Context, row awstypes.Type, config tfvalue.Object) ([]tfvalue.Object, error) {
 	limit := bounded.Limit{Count: 10000, Unit: "resources", Time: 5 * time.Minute}
-	identities, err := bounded.Run(ctx, row.Name, limit, func(ctx context.Context) ([]upstream.Object, error) {
+	identities, err := bounded.Run(ctx, row.Name, limit, func(ctx context.Context) ([]tfvalue.Object, error) {
 		return r.Provider.ListIdentities(ctx, row.Name, config)
 	})
 	if err != nil {
@@ -194,7 +195,7 @@ func (r *Resolver) askListResource(ctx context.Context, row awstypes.Type, confi
 
 // identityID returns the import ID that a taggable type's identity schema implies for a listed resource, or "".
 // An identity of one attribute is also the import ID, and is either the ARN or its end.
-func identityID(s awstypes.Schema, listed string, config upstream.Object) string {
+func identityID(s awstypes.Schema, listed string, config tfvalue.Object) string {
 	names := slices.DeleteFunc(slices.Collect(maps.Keys(s.Identity)), func(name string) bool {
 		return awstypes.IsScope(name, s.Identity[name])
 	})

@@ -4,11 +4,11 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 )
 
 func TestIdentityID(t *testing.T) {
-	listed, config := regional("future", "widget/team/w1"), upstream.Object{"name": upstream.EncodeString("team/w1")}
+	listed, config := regional("future", "widget/team/w1"), tfvalue.Object{"name": tfvalue.EncodeString("team/w1")}
 	for want, attributes := range map[string]map[string]bool{
 		listed:    {"widget_arn": true},
 		"w1":      {"widget_id": true, "region": false, "account_id": false},
@@ -41,7 +41,7 @@ func TestDataSourceSelectsMembership(t *testing.T) {
 		"identity_store_id": "d-1", "group_memberships": []any{membership("m1", "u1"), membership("m2", "u2")},
 	})
 	source := awstypes.Of("aws_identitystore_group_membership").DataSource
-	got := selectResults(source, result, upstream.Object{"member_id": upstream.EncodeString("u2")})
+	got := selectResults(source, result, tfvalue.Object{"member_id": tfvalue.EncodeString("u2")})
 	if len(got) != 1 || fillID(source.ImportID, got[0]) != "d-1/m2" {
 		t.Errorf("got %q", got)
 	}

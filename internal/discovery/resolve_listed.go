@@ -11,7 +11,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
@@ -59,15 +59,15 @@ func (r *Resolver) matchListed(ctx context.Context, q Query) Lookup {
 }
 
 func listedResource(q Query, name, id string, tags map[string]string) *Resource {
-	f := &Resource{ImportID: id, State: upstream.Object{"id": upstream.EncodeString(id)}, Tags: map[string]string{}}
-	f.State["tags_all"] = upstream.Null // a listing has only taggable resources
+	f := &Resource{ImportID: id, State: tfvalue.Object{"id": tfvalue.EncodeString(id)}, Tags: map[string]string{}}
+	f.State["tags_all"] = tfvalue.Null // a listing has only taggable resources
 	a, err := arn.Parse(name)
 	if err == nil {
-		f.ARN, f.State["arn"] = name, upstream.EncodeString(name)
+		f.ARN, f.State["arn"] = name, tfvalue.EncodeString(name)
 	}
 	for attribute, value := range imports.Parts(q.Type, name) {
-		if upstream.IsNull(q.Config[attribute]) {
-			f.State[attribute] = upstream.EncodeString(value)
+		if tfvalue.IsNull(q.Config[attribute]) {
+			f.State[attribute] = tfvalue.EncodeString(value)
 		}
 	}
 	if alias := awstypes.Of(q.Type).IDAlias; alias != "" {
@@ -90,7 +90,7 @@ func deriveFromArguments(row awstypes.Type, values awstypes.Values) Lookup {
 	}
 	id, missing := awstypes.Expand(row.ImportID, values)
 	if missing == "" {
-		state := upstream.Object{"id": upstream.EncodeString(id)}
+		state := tfvalue.Object{"id": tfvalue.EncodeString(id)}
 		return Lookup{Matches: []*Resource{{ImportID: id, Derived: true, State: state}}}
 	}
 	reason := ErrNoIdentity

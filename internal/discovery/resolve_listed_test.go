@@ -7,7 +7,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
@@ -67,7 +67,7 @@ func TestResolveWithoutProvider(t *testing.T) {
 		{"aws_iam_access_key.ci", nil, Unknown, ErrNoIdentity.Error()},
 	} {
 		address, err := markers.Parse(c.address)
-		config, configErr := upstream.FromArguments(c.arguments)
+		config, configErr := tfvalue.FromArguments(c.arguments)
 		if err != nil || configErr != nil {
 			t.Fatal(err, configErr)
 		}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 )
@@ -16,7 +17,7 @@ import (
 // Refresh reads a resource from an earlier state of it.
 func (r *Resolver) Refresh(ctx context.Context, typeName string, from *Resource) (*Resource, error) {
 	in := &tfplugin5.ReadResource_Request{
-		TypeName: typeName, CurrentState: from.State.DynamicValue(), Private: from.Private, CurrentIdentity: from.Identity,
+		TypeName: typeName, CurrentState: upstream.DynamicValue(from.State), Private: from.Private, CurrentIdentity: from.Identity,
 	}
 	out := &tfplugin5.ReadResource_Response{}
 	if err := r.Provider.Do(ctx, "ReadResource", in, out); err != nil {
@@ -71,7 +72,7 @@ func (r *Resolver) importOnce(ctx context.Context, q Query, id string) (*Resourc
 			})
 			if f != nil {
 				for name, v := range stub {
-					if !upstream.IsNull(v) {
+					if !tfvalue.IsNull(v) {
 						f.preset = append(f.preset, name)
 					}
 				}
@@ -84,16 +85,16 @@ func (r *Resolver) importOnce(ctx context.Context, q Query, id string) (*Resourc
 
 // markWriteOnly records in an imported state which write-only arguments the configuration sets. The provider then reads
 // the resource as a refresh does, which for some types avoids asking for the secret.
-func markWriteOnly(state, config upstream.Object) {
+func markWriteOnly(state, config tfvalue.Object) {
 	for name, v := range config {
-		if strings.HasSuffix(name, "_wo") && !upstream.IsNull(v) && state["has_"+name] != nil {
-			state["has_"+name] = upstream.True
+		if strings.HasSuffix(name, "_wo") && !tfvalue.IsNull(v) && state["has_"+name] != nil {
+			state["has_"+name] = tfvalue.True
 		}
 	}
 }
 
 // stringsOf returns the known string attributes of a value.
-func stringsOf(o upstream.Object) (out []string) {
+func stringsOf(o tfvalue.Object) (out []string) {
 	for name := range o {
 		if s := o.GetString(name); s != "" {
 			out = append(out, s)
@@ -110,7 +111,7 @@ func (r *Resolver) ReadSeeded(ctx context.Context, q Query, id string) (*Resourc
 		return nil, err
 	}
 	if _, ok := seed["id"]; ok {
-		seed["id"] = upstream.EncodeString(id)
+		seed["id"] = tfvalue.EncodeString(id)
 	}
 	return r.verified(ctx, q, id, func(ctx context.Context) (*Resource, error) {
 		return r.Refresh(ctx, q.Type, &Resource{ImportID: id, Seeded: true, State: seed})
@@ -125,7 +126,7 @@ func (r *Resolver) ReadFirst(ctx context.Context, q Query, ids ...string) (*Reso
 
 // readEach is ReadFirst that also returns the IDs with which the provider found nothing.
 func (r *Resolver) readEach(ctx context.Context, q Query, ids []string) (f *Resource, empty []string, failure error) {
-	for _, id := range upstream.Distinct(ids) {
+	for _, id := range tfvalue.Distinct(ids) {
 		var err error
 		if r.Describe(q.Type).NoImport && q.Planned != nil {
 			f, err = r.ReadSeeded(ctx, q, id)
@@ -147,8 +148,8 @@ func (r *Resolver) readEach(ctx context.Context, q Query, ids []string) (f *Reso
 }
 
 // readDataSource returns the result of a data source, and nil if it matches nothing.
-func (r *Resolver) readDataSource(ctx context.Context, q Query, source string, config upstream.Object) (upstream.Object, error) {
-	result, err := timed(ctx, q, func(ctx context.Context) (upstream.Object, error) {
+func (r *Resolver) readDataSource(ctx context.Context, q Query, source string, config tfvalue.Object) (tfvalue.Object, error) {
+	result, err := timed(ctx, q, func(ctx context.Context) (tfvalue.Object, error) {
 		return r.Provider.ReadDataSource(ctx, source, config)
 	})
 	return result, unlessNotFound(err, append(stringsOf(config), stringsOf(q.Config)...)...)

@@ -5,7 +5,7 @@ import (
 
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
@@ -20,7 +20,7 @@ type Resource struct {
 	Derived bool
 	// State is in the provider's own schema, with the ownership tags. If no provider has read the resource, it has only
 	// the attributes that the ID and the ARN give.
-	State             upstream.Object
+	State             tfvalue.Object
 	Private, Identity []byte
 	// Tags are the ownership tags.
 	Tags map[string]string
@@ -39,8 +39,8 @@ func (f *Resource) Binding() string { return f.Tags[markers.BindingKey] }
 
 // IsSame reports whether two reads returned the same resource.
 func (f *Resource) IsSame(other *Resource) bool {
-	return other != nil && cmp.Or(upstream.AsString(f.State["arn"]),
-		f.ID()) == cmp.Or(upstream.AsString(other.State["arn"]), other.ID())
+	return other != nil && cmp.Or(tfvalue.AsString(f.State["arn"]),
+		f.ID()) == cmp.Or(tfvalue.AsString(other.State["arn"]), other.ID())
 }
 
 // KnownStrings returns the non-empty string attributes, for evaluating references to the resource.

@@ -15,6 +15,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -44,7 +45,7 @@ func (r *Resolver) LookUpTagged(ctx context.Context, q Query) Lookup {
 
 func (r *Resolver) lookUpAddress(ctx context.Context, q Query) Lookup {
 	var l Lookup
-	if upstream.IsUnknown(q.Config["region"]) {
+	if tfvalue.IsUnknown(q.Config["region"]) {
 		return Lookup{Doubt: ErrUnknownArgument}
 	}
 	searchFirst := q.SearchFirst && SlowListing(q.Type) && !r.listingIsCheaper(ctx, q)
@@ -208,8 +209,8 @@ func (r *Resolver) searchDataSources(ctx context.Context, q Query, sources ...st
 		return nil, err
 	}
 	arguments := maps.Clone(q.Config)
-	if prefix := upstream.AsString(arguments["name_prefix"]); prefix != "" {
-		arguments["name_regex"] = upstream.EncodeString("^" + regexp.QuoteMeta(prefix))
+	if prefix := tfvalue.AsString(arguments["name_prefix"]); prefix != "" {
+		arguments["name_regex"] = tfvalue.EncodeString("^" + regexp.QuoteMeta(prefix))
 	}
 	for _, source := range sources {
 		query, err := dataSourceQuery(all.DataSourceSchemas[source].GetBlock(), arguments)
@@ -224,15 +225,15 @@ func (r *Resolver) searchDataSources(ctx context.Context, q Query, sources ...st
 		}
 		if source == q.Type {
 			return [][]string{
-				append(importIDs(q.Type, upstream.AsString(result["arn"]), q.Config), upstream.AsString(result["id"])),
+				append(importIDs(q.Type, tfvalue.AsString(result["arn"]), q.Config), tfvalue.AsString(result["id"])),
 			}, nil
 		}
 		if result["ids"] == nil && result["arns"] == nil {
 			continue
 		}
-		ids := upstream.AsStrings(result["ids"])
+		ids := tfvalue.AsStrings(result["ids"])
 		if len(ids) == 0 {
-			ids = upstream.AsStrings(result["arns"])
+			ids = tfvalue.AsStrings(result["arns"])
 		}
 		var candidates [][]string
 		for _, id := range ids {
@@ -244,12 +245,12 @@ func (r *Resolver) searchDataSources(ctx context.Context, q Query, sources ...st
 }
 
 // dataSourceQuery configures a data source with the arguments that it shares with a resource.
-func dataSourceQuery(source *tfplugin5.Schema_Block, arguments upstream.Object) (upstream.Object, error) {
+func dataSourceQuery(source *tfplugin5.Schema_Block, arguments tfvalue.Object) (tfvalue.Object, error) {
 	query, selects := upstream.EmptyConfig(source), false
 	for _, a := range source.GetAttributes() {
 		// A resource with name = "" gets a generated name, so finding none by "" would prove nothing.
 		switch v := arguments[a.Name]; {
-		case !upstream.IsNull(v) && !isEmptyString(v) && (a.Required || a.Optional) && a.Name != "tags" && a.Name != "tags_all":
+		case !tfvalue.IsNull(v) && !isEmptyString(v) && (a.Required || a.Optional) && a.Name != "tags" && a.Name != "tags_all":
 			query[a.Name], selects = v, selects || a.Name != "region"
 		case a.Required:
 			return nil, ErrUnsupported

@@ -12,12 +12,12 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/bounded"
 )
 
 // Arguments returns the planned values without those that the provider will choose.
-func (q Query) Arguments() upstream.Object { return q.Planned.WithoutComputed(q.Config) }
+func (q Query) Arguments() tfvalue.Object { return q.Planned.WithoutComputed(q.Config) }
 
 // LookUpUntaggable finds the live resources that an instance of an untaggable type may be. It needs Query.Planned.
 func (r *Resolver) LookUpUntaggable(ctx context.Context, q Query) Lookup {
@@ -106,7 +106,7 @@ func (r *Resolver) untaggableIDs(ctx context.Context, q Query, row awstypes.Type
 
 // values returns what fills the formats of an untaggable type: its arguments, the row's defaults for them, and the
 // provider's partition, account and region.
-func (r *Resolver) values(row awstypes.Type, region string, arguments upstream.Object) awstypes.Values {
+func (r *Resolver) values(row awstypes.Type, region string, arguments tfvalue.Object) awstypes.Values {
 	scope := func(name string) (string, bool) { //nolint:unparam // It is an awstypes.Values.
 		if name != "partition" && name != "account" && name != "region" {
 			return "", true

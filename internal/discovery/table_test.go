@@ -10,6 +10,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 )
@@ -113,7 +114,7 @@ func (p *realProvider) checkColumns(t *testing.T, row awstypes.Type) {
 	if len(row.NamedBy) > 0 { // later formats may be for version 5
 		names = append(names, awstypes.Placeholders(row.NamedBy[0])...)
 	}
-	for _, name := range upstream.Distinct(slices.AppendSeq(names, maps.Keys(row.Defaults))) {
+	for _, name := range tfvalue.Distinct(slices.AppendSeq(names, maps.Keys(row.Defaults))) {
 		if name != "account" && name != "partition" && !hasPath(schemas.Block(row.Name), name) {
 			t.Errorf("%s has no attribute %s", row.Name, name)
 		}
@@ -207,7 +208,7 @@ func (p *realProvider) checkChangedImportID(t *testing.T, row awstypes.Type) {
 // It misses writes that depend on a particular string, such as those of aws_lb_target_group.
 func (p *realProvider) checkPlainUpdate(t *testing.T, row awstypes.Type, flag bool) {
 	prior := p.example(t, row.Name, flag, func(name string) bool { return !strings.HasSuffix(name, "_wo") })
-	prior["tags"], prior["tags_all"] = upstream.Object{}.Encode(), upstream.Object{}.Encode()
+	prior["tags"], prior["tags_all"] = tfvalue.Object{}.Encode(), tfvalue.Object{}.Encode()
 	planned := prior.WithTags(map[string]string{"tofu-estate": "shop"})
 	config, err := p.Provider.Schemas.AsConfig(row.Name, planned)
 	if err != nil {
@@ -215,7 +216,7 @@ func (p *realProvider) checkPlainUpdate(t *testing.T, row awstypes.Type, flag bo
 	}
 	p.takeCalls()
 	err = p.Provider.Do(t.Context(), "ApplyResourceChange", &tfplugin5.ApplyResourceChange_Request{
-		TypeName: row.Name, PriorState: prior.DynamicValue(), PlannedState: planned.DynamicValue(), Config: config.DynamicValue(),
+		TypeName: row.Name, PriorState: upstream.DynamicValue(prior), PlannedState: upstream.DynamicValue(planned), Config: upstream.DynamicValue(config),
 	}, &tfplugin5.ApplyResourceChange_Response{})
 	writes := slices.DeleteFunc(p.takeCalls(), readCall.MatchString)
 	onlyTags := len(writes) > 0 && !slices.ContainsFunc(writes, func(call string) bool { return !tagCall.MatchString(call) })

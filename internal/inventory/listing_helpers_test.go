@@ -13,7 +13,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagging"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
@@ -116,7 +116,7 @@ func importID(t *testing.T, s *awsclient.Session, live Listing, estate, address 
 	}
 	home := arn.ARN{Partition: s.Partition, Region: s.Region, AccountID: s.Account}
 	resolver := &discovery.Resolver{Source: discovery.NewSnapshot(home, live.Tags, live.Unlisted), Estates: []string{estate}}
-	result := resolver.Resolve(t.Context(), discovery.Query{Type: a.Type, Address: a, Config: upstream.Object{}})
+	result := resolver.Resolve(t.Context(), discovery.Query{Type: a.Type, Address: a, Config: tfvalue.Object{}})
 	if result.Resource == nil {
 		return "", result.Reason
 	}

@@ -6,7 +6,7 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery/addressing"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/runstate"
@@ -24,7 +24,7 @@ func (p *Provider) newLocator(run *runstate.Run, here location.Location) *addres
 		return New(p.version).server().GetProviderSchema(context.Background(), &tfprotov6.GetProviderSchemaRequest{})
 	})
 	if block := p.block.Load(); block != nil {
-		known.ProviderConfig = upstream.AsObject(*block)
+		known.ProviderConfig = tfvalue.AsObject(*block)
 	}
 	if here.Saved {
 		known.SavedChanges = sync.OnceValue(func() map[string]tfplan.Change { return addressing.SavedChanges(run) })

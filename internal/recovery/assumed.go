@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 )
@@ -45,12 +46,12 @@ func (s *awsSession) assumedArguments(ctx context.Context, i *instance) (out []s
 	config, state := s.forUpstream(typeName, i.trusted), s.forUpstream(typeName, i.restored.value)
 	known := slices.Concat(awstypes.Of(typeName).LookupArguments(), confirmedArguments(typeName, config, read))
 	for _, name := range slices.Sorted(maps.Keys(config)) {
-		if upstream.IsNull(config[name]) || providerSetting.MatchString(name) || slices.Contains(known, name) || i.ignores(name) ||
+		if tfvalue.IsNull(config[name]) || providerSetting.MatchString(name) || slices.Contains(known, name) || i.ignores(name) ||
 			i.differsIn(name) {
 			continue
 		}
 		attribute := s.Provider.Schemas.Attribute(typeName, name)
-		texts := func(o upstream.Object) []string { return textPaths(name, decode(o[name]), attribute == nil) }
+		texts := func(o tfvalue.Object) []string { return textPaths(name, tfvalue.Decode(o[name]), attribute == nil) }
 		stored, returned := texts(state), texts(read)
 		for _, path := range texts(config) {
 			if (slices.Contains(stored, path) || attribute.GetWriteOnly()) && !slices.Contains(returned, path) {
@@ -61,12 +62,12 @@ func (s *awsSession) assumedArguments(ctx context.Context, i *instance) (out []s
 			out = append(out, name)
 		}
 	}
-	return upstream.Distinct(out)
+	return tfvalue.Distinct(out)
 }
 
 // withoutSeed returns an instance's resource as AWS alone describes it. A type without an import was read from a state that had
 // the configured values, so it is read again from one that has only its ID.
-func (s *awsSession) withoutSeed(ctx context.Context, i *instance) upstream.Object {
+func (s *awsSession) withoutSeed(ctx context.Context, i *instance) tfvalue.Object {
 	typeName := i.Address.Type
 	if !i.found.Seeded || !awstypes.Of(typeName).RejectsImport {
 		return i.found.State
@@ -109,7 +110,7 @@ func textPaths(path string, value any, isBlock bool) (out []string) {
 }
 
 // isCreateOnly reports whether a value that was not read would replace the resource if the state lacked it.
-func (s *awsSession) isCreateOnly(ctx context.Context, typeName, name string, config, state, read upstream.Object) bool {
+func (s *awsSession) isCreateOnly(ctx context.Context, typeName, name string, config, state, read tfvalue.Object) bool {
 	if slices.Equal(state[name], read[name]) || s.isEmpty(typeName, state, name) || !s.isEmpty(typeName, read, name) {
 		return false
 	}
@@ -117,13 +118,13 @@ func (s *awsSession) isCreateOnly(ctx context.Context, typeName, name string, co
 	for _, unknown := range config.UnknownAttributes() {
 		config[unknown] = state[unknown]
 	}
-	without[name] = upstream.Null
+	without[name] = tfvalue.Null
 	plan, err := s.PlanUpdate(ctx, discovery.Query{Type: typeName}, &discovery.Resource{State: without}, config)
 	return err == nil && s.replaces(typeName, without, plan)
 }
 
 // confirmedArguments returns the arguments that AWS does not return, but that a digest which it does return confirms.
-func confirmedArguments(typeName string, config, read upstream.Object) []string {
+func confirmedArguments(typeName string, config, read tfvalue.Object) []string {
 	isSame := func(argument, attribute string) bool {
 		return config.GetString(argument) != "" && config.GetString(argument) == read.GetString(attribute)
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
@@ -22,7 +23,7 @@ import (
 type awsSession struct {
 	*awsServer
 	finder
-	config           upstream.Object
+	config           tfvalue.Object
 	cliVersion       string
 	connect          func() (*awsclient.Session, error)
 	excluded         tagrules.Exclusions
@@ -36,14 +37,14 @@ type awsSession struct {
 	pools memo.Cache
 }
 
-func (a *awsServer) newSession(ctx context.Context, config upstream.Object, cliVersion string) (session, error) {
+func (a *awsServer) newSession(ctx context.Context, config tfvalue.Object, cliVersion string) (session, error) {
 	s := &awsSession{awsServer: a, finder: finder{run: a.run}, config: config, cliVersion: cliVersion}
 	all, err := a.first.Schemas.Load()
 	if err != nil {
 		return nil, err
 	}
-	s.excluded, err = tagrules.ParseExclusions(upstream.AsStrings(config[ownership.ExcludeTypesArgument]),
-		upstream.AsStrings(config[ownership.ExcludeAddressesArgument]))
+	s.excluded, err = tagrules.ParseExclusions(tfvalue.AsStrings(config[ownership.ExcludeTypesArgument]),
+		tfvalue.AsStrings(config[ownership.ExcludeAddressesArgument]))
 	if err != nil {
 		return nil, err
 	}
@@ -63,7 +64,7 @@ func (a *awsServer) newSession(ctx context.Context, config upstream.Object, cliV
 }
 
 // connector returns a function that connects to AWS with the settings of a provider block, once.
-func (s *server) connector(config upstream.Object, blockType cty.Type, cliVersion string) func() (*awsclient.Session, error) {
+func (s *server) connector(config tfvalue.Object, blockType cty.Type, cliVersion string) func() (*awsclient.Session, error) {
 	return sync.OnceValues(func() (*awsclient.Session, error) {
 		block, err := config.Decode(blockType)
 		if err != nil {
@@ -73,7 +74,7 @@ func (s *server) connector(config upstream.Object, blockType cty.Type, cliVersio
 	})
 }
 
-func (s *awsSession) providerConfig() upstream.Object { return s.config }
+func (s *awsSession) providerConfig() tfvalue.Object { return s.config }
 
 func (s *awsSession) open() (*awsclient.Session, error) { return s.connect() }
 
@@ -87,20 +88,20 @@ func (s *awsSession) close() {
 type plannedCreate struct{ value, private []byte }
 
 // planCreate returns a query with a configuration and its plan. After an error, the query lacks the plan.
-func (s *awsSession) planCreate(ctx context.Context, typeName string, config upstream.Object) (discovery.Query, error) {
+func (s *awsSession) planCreate(ctx context.Context, typeName string, config tfvalue.Object) (discovery.Query, error) {
 	q := discovery.Query{Type: typeName, Config: s.forUpstream(typeName, config)}
 	planned, err := memo.Get(&s.creates, typeName+string(config.Encode()), func() (plannedCreate, error) {
 		value, private, err := s.Provider.PlanCreate(ctx, typeName, q.Config)
 		return plannedCreate{value.Encode(), private}, err
 	})
 	if err == nil {
-		q.Planned, q.PlannedPrivate = upstream.AsObject(planned.value), planned.private
+		q.Planned, q.PlannedPrivate = tfvalue.AsObject(planned.value), planned.private
 	}
 	return q, err
 }
 
 // query describes an instance to the resolver, which reports a failed plan if it needs one.
-func (s *awsSession) query(ctx context.Context, i *instance, config upstream.Object) discovery.Query {
+func (s *awsSession) query(ctx context.Context, i *instance, config tfvalue.Object) discovery.Query {
 	q := discovery.Query{Type: i.Address.Type}
 	if i.resource != nil {
 		q, _ = s.planCreate(ctx, q.Type, config)

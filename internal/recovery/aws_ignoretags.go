@@ -8,7 +8,7 @@ import (
 
 	"github.com/vmihailenco/msgpack/v5"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
@@ -42,12 +42,12 @@ func withoutIgnoredTagVariables() (env []string) {
 }
 
 // revealOwnership returns a provider block that ignores no ownership tag, and whether the user's settings ignore any.
-func revealOwnership(config upstream.Object) (revealed upstream.Object, ignored bool) {
+func revealOwnership(config tfvalue.Object) (revealed tfvalue.Object, ignored bool) {
 	var blocks [][]byte
-	for _, raw := range upstream.AsList(config["ignore_tags"]) {
-		block := upstream.AsObject(raw)
+	for _, raw := range tfvalue.AsList(config["ignore_tags"]) {
+		block := tfvalue.AsObject(raw)
 		for argument := range ignoreTagVariables {
-			items := upstream.AsStrings(block[argument])
+			items := tfvalue.AsStrings(block[argument])
 			if kept := withoutOwnershipKeys(argument, items); len(kept) < len(items) {
 				block[argument], _ = msgpack.Marshal(kept) // strings can be encoded
 				ignored = true
@@ -56,7 +56,7 @@ func revealOwnership(config upstream.Object) (revealed upstream.Object, ignored 
 		blocks = append(blocks, block.Encode())
 	}
 	if revealed = maps.Clone(config); ignored {
-		revealed["ignore_tags"] = upstream.EncodeList(blocks...)
+		revealed["ignore_tags"] = tfvalue.EncodeList(blocks...)
 	}
 	return revealed, ignored || len(withoutIgnoredTagVariables()) > 0
 }

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 )
@@ -16,7 +16,7 @@ import (
 
 func (s *awsSession) lookUp(ctx context.Context, i *instance) (*found, error) {
 	q := s.query(ctx, i, i.trusted)
-	if upstream.IsUnknown(q.Config["region"]) {
+	if tfvalue.IsUnknown(q.Config["region"]) {
 		return nil, unknownArguments(i, []string{"region"})
 	}
 	if !s.Provider.Schemas.Taggable(q.Type) {
@@ -87,7 +87,7 @@ func findUniqueOfType(ctx context.Context, i *instance) (*found, error) {
 	switch typeName := awstypes.Name(i.Address.Type); {
 	case typeName == "aws_route53_zone":
 		return findZone(ctx, i)
-	case typeName == "aws_security_group" && upstream.IsNull(i.trusted["vpc_id"]): // the pool has only the default VPC
+	case typeName == "aws_security_group" && tfvalue.IsNull(i.trusted["vpc_id"]): // the pool has only the default VPC
 		keys = [][]string{{"name"}}
 	}
 	return findUnique(ctx, i, keys, func(*found) bool { return true })
@@ -96,10 +96,10 @@ func findUniqueOfType(ctx context.Context, i *instance) (*found, error) {
 // findZone finds a hosted zone by its name. AWS allows several public ones, but only one can serve the domain, and a second makes
 // them open. A VPC can have only one private zone with a name, but another deployment may have associated its own with that VPC.
 func findZone(ctx context.Context, i *instance) (*found, error) {
-	configured := leavesOf(i.trusted["vpc"])
-	vpcsOf := func(blocks leaves) []string { return slices.Sorted(slices.Values(blocks[".vpc_id"])) }
+	configured := tfvalue.LeavesOf(i.trusted["vpc"])
+	vpcsOf := func(blocks tfvalue.Leaves) []string { return slices.Sorted(slices.Values(blocks[".vpc_id"])) }
 	f, err := findUnique(ctx, i, [][]string{{"name"}}, func(f *found) bool {
-		live := leavesOf(f.State["vpc"])
+		live := tfvalue.LeavesOf(f.State["vpc"])
 		if len(configured) == 0 {
 			return len(live) == 0
 		}

@@ -7,7 +7,7 @@ import (
 
 	"golang.org/x/mod/semver"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 )
 
@@ -24,7 +24,7 @@ func (s *awsSession) target(i *instance, f *found) Target {
 	case defaultRouteTable:
 		id = f.State.GetString("vpc_id")
 	case "aws_iam_user_group_membership":
-		id = strings.Join(append([]string{f.State.GetString("user")}, upstream.AsStrings(f.State["groups"])...), "/")
+		id = strings.Join(append([]string{f.State.GetString("user")}, tfvalue.AsStrings(f.State["groups"])...), "/")
 	}
 	if id != "" {
 		return Target{ImportID: s.RegionalID(typeName, id, region)}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
@@ -48,7 +48,7 @@ func (r *run) sourceBlocks(i *instance) []string {
 				out = append(out, s.Block)
 			}
 		}
-		return upstream.Distinct(out)
+		return tfvalue.Distinct(out)
 	})
 }
 

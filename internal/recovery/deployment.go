@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
@@ -93,7 +93,7 @@ func (r *run) estatesOfLocation(ctx context.Context) []string {
 	if slices.ContainsFunc(found, func(name string) bool { return name == r.Estate || slices.Contains(r.Deployment.Estates, name) }) {
 		found = nil
 	}
-	r.locationEstates = new(upstream.Distinct(found))
+	r.locationEstates = new(tfvalue.Distinct(found))
 	return *r.locationEstates
 }
 

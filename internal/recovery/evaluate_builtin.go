@@ -7,7 +7,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 	ctyjson "github.com/zclconf/go-cty/cty/json"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
@@ -90,7 +90,7 @@ func (b *builtinEvaluator) knownValues() map[string]map[string]cty.Value {
 }
 
 // argumentsOf returns an instance's configuration, without nested blocks.
-func argumentsOf(i configuration.ResourceInstance) (upstream.Object, error) {
+func argumentsOf(i configuration.ResourceInstance) (tfvalue.Object, error) {
 	arguments := map[string]cty.Value{}
 	for name := range i.Resource.Args {
 		value, _ := i.Module.Argument(i.Resource, i.Repetition, name)
@@ -102,5 +102,5 @@ func argumentsOf(i configuration.ResourceInstance) (upstream.Object, error) {
 	if declared := i.DeclaredAddress(); declared.IsKnown() && declared.Problem == nil && !declared.Address.IsZero() {
 		arguments[configuration.AddressArgument] = cty.StringVal(declared.Address.String())
 	}
-	return upstream.FromArguments(arguments)
+	return tfvalue.FromArguments(arguments)
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/zclconf/go-cty/cty"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
@@ -43,7 +44,7 @@ func (r *run) checkFirstApply(ctx context.Context, s *tfstate.File) {
 			}
 			values, lacking := p.missingValues(ctx)
 			r.next.overlooked[name] = overlooked{slices.Sorted(maps.Keys(values)), lacking}
-			for argument, value := range decodeObject(values) {
+			for argument, value := range tfvalue.DecodeObject(values) {
 				if key := [2]string{name, argument}; !done[key] && !r.isForImportBlocks() {
 					setAttribute(s, name, argument, value)
 					done[key], again = true, true // the update may now make the arguments of other instances unknown
@@ -67,7 +68,7 @@ func setAttribute(s *tfstate.File, address, name string, value any) {
 
 // missingValues returns the values that the state needs for a planned update to be applied, and the arguments that need a value
 // which cannot be made up. It asks the provider whether each empty argument, if it had a value, would add to the plan.
-func (p planned) missingValues(ctx context.Context) (values upstream.Object, lacking []string) {
+func (p planned) missingValues(ctx context.Context) (values tfvalue.Object, lacking []string) {
 	if p.request == nil {
 		return nil, nil
 	}
@@ -76,8 +77,8 @@ func (p planned) missingValues(ctx context.Context) (values upstream.Object, lac
 		return nil, nil
 	}
 	typeName := p.Address.Type
-	state, config := s.forUpstream(typeName, upstream.AsObject(p.Before)), s.forUpstream(typeName, upstream.AsObject(p.request.encoded))
-	values, unknown := upstream.Object{}, upstream.AsObject(p.After).UnknownAttributes()
+	state, config := s.forUpstream(typeName, tfvalue.AsObject(p.Before)), s.forUpstream(typeName, tfvalue.AsObject(p.request.encoded))
+	values, unknown := tfvalue.Object{}, tfvalue.AsObject(p.After).UnknownAttributes()
 	for _, name := range s.emptyUnknowns(typeName, state, config) {
 		trial, isText, err := s.withSample(typeName, state, config, name)
 		if err != nil {
@@ -106,7 +107,7 @@ func (p planned) missingValues(ctx context.Context) (values upstream.Object, lac
 
 // emptyUnknowns returns the arguments that are unknown in a configuration and empty in a state. Hashes come first: a value for one
 // often suffices, and the provider never sends it to AWS.
-func (s *awsSession) emptyUnknowns(typeName string, state, config upstream.Object) []string {
+func (s *awsSession) emptyUnknowns(typeName string, state, config tfvalue.Object) []string {
 	var hashes, others []string
 	for _, name := range config.UnknownAttributes() {
 		switch {
@@ -120,14 +121,14 @@ func (s *awsSession) emptyUnknowns(typeName string, state, config upstream.Objec
 	return append(hashes, others...)
 }
 
-func (s *awsSession) isEmpty(typeName string, state upstream.Object, name string) bool {
+func (s *awsSession) isEmpty(typeName string, state tfvalue.Object, name string) bool {
 	value, err := s.Provider.Schemas.Decode(typeName, state)
 	return err == nil && upstream.IsZero(value.GetAttr(name))
 }
 
 // withSample returns a state that has a value for an unknown argument. isText is set if that value has only text, which the real
 // value cannot equal by chance.
-func (s *awsSession) withSample(typeName string, state, config upstream.Object, name string) (_ upstream.Object, isText bool, _ error) {
+func (s *awsSession) withSample(typeName string, state, config tfvalue.Object, name string) (_ tfvalue.Object, isText bool, _ error) {
 	trial, err := s.Provider.Schemas.Combine(typeName, state, config, func(state, config cty.Value) cty.Value {
 		values, t := state.AsValueMap(), config.GetAttr(name).Type()
 		isText = t == cty.String || t.IsCollectionType() && t.ElementType() == cty.String
@@ -140,7 +141,7 @@ func (s *awsSession) withSample(typeName string, state, config upstream.Object, 
 		return cty.ObjectVal(values)
 	})
 	if digest := state.GetString(codeDigest); err == nil && name == codeHash && digest != "" {
-		trial[name] = upstream.EncodeString(digest) // the apply then uploads the package only if it differs
+		trial[name] = tfvalue.EncodeString(digest) // the apply then uploads the package only if it differs
 	}
 	return trial, isText, err
 }
@@ -172,7 +173,7 @@ func sampleOf(t cty.Type) cty.Value {
 }
 
 // replaces reports whether a plan from a state replaces the resource.
-func (s *awsSession) replaces(typeName string, state upstream.Object, plan *tfplugin5.PlanResourceChange_Response) bool {
+func (s *awsSession) replaces(typeName string, state tfvalue.Object, plan *tfplugin5.PlanResourceChange_Response) bool {
 	before, after, err := s.Provider.Schemas.DecodePair(typeName, state, upstream.ObjectOf(plan.PlannedState))
 	return err == nil && len(upstream.ReplacingAttributes(plan.RequiresReplace, before, after)) > 0
 }

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
@@ -16,14 +16,14 @@ import (
 // state is pushed, and the next apply would then create such an instance again. It also advises on the types without an import.
 
 // importedValue returns what the last plan has imported for an instance of another provider, or nil.
-func (i *instance) importedValue() upstream.Object {
+func (i *instance) importedValue() tfvalue.Object {
 	switch {
 	case !i.Imported:
 		return nil
 	case i.Before != nil:
-		return upstream.AsObject(i.Before)
+		return tfvalue.AsObject(i.Before)
 	}
-	return upstream.AsObject(i.After)
+	return tfvalue.AsObject(i.After)
 }
 
 // importedRandomValue returns the value that an import block gives a random_* instance, as a generator has it, or "".

@@ -9,7 +9,7 @@ import (
 	"github.com/vmihailenco/msgpack/v5"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
@@ -53,7 +53,7 @@ type awsInstance struct {
 	request *request
 	// trusted is the configuration without what placeholders and lost values have flowed into. masked are the arguments
 	// that use placeholders, and lost has the lost attribute that each other one uses.
-	trusted upstream.Object
+	trusted tfvalue.Object
 	masked  []string
 	lost    map[string]string
 	// opaque are the masked arguments that do not show their placeholder, as after substr.
@@ -74,7 +74,7 @@ type awsInstance struct {
 	stored    []*randomValue
 	secretsOf string
 	// evidence are the live values that the instance has, or may have.
-	evidence []upstream.Object
+	evidence []tfvalue.Object
 	// searchedWith and restoredWith are the inputs of the last lookup and the last restore.
 	searchedWith, restoredWith inputs
 }
@@ -93,7 +93,7 @@ func (i *instance) inputs() inputs {
 type request struct {
 	session session
 	// config has ignore_changes applied if there is a prior value.
-	config, prior upstream.Object
+	config, prior tfvalue.Object
 	// private is the private state of prior.
 	private []byte
 	// encoded and encodedPrior stand in for config and prior, until an instance takes the request.
@@ -103,7 +103,7 @@ type request struct {
 // decode sets config and prior, unless they are set.
 func (r *request) decode() *request {
 	if r != nil && r.encoded != nil {
-		r.config, r.prior = upstream.AsObject(r.encoded), upstream.AsObject(r.encodedPrior)
+		r.config, r.prior = tfvalue.AsObject(r.encoded), tfvalue.AsObject(r.encodedPrior)
 		r.encoded, r.encodedPrior = nil, nil
 	}
 	return r
@@ -118,7 +118,7 @@ type session interface {
 	// restore rebuilds the state entry of i.found. Without a configuration, it is the entry that an import gives.
 	restore(ctx context.Context, i *instance) (*restored, error)
 	// providerConfig returns the provider block.
-	providerConfig() upstream.Object
+	providerConfig() tfvalue.Object
 	// open connects to AWS as the provider does.
 	open() (*awsclient.Session, error)
 	close()
@@ -147,7 +147,7 @@ func (f *found) hasOwner() bool {
 
 // restored is a rebuilt state entry, with the arguments in which it differs from the configuration.
 type restored struct {
-	value                      upstream.Object
+	value                      tfvalue.Object
 	private                    []byte
 	schemaVersion              int64
 	changes, replaces, unknown []string
@@ -182,8 +182,8 @@ func (i *instance) stateObject() tfstate.RawObject {
 // argument returns a configured value. For allTags it returns the provider's default tags.
 func (i *instance) argument(name string) msgpack.RawMessage {
 	if name == allTags {
-		for _, block := range upstream.AsList(i.request.session.providerConfig()["default_tags"]) {
-			return upstream.AsObject(block)["tags"]
+		for _, block := range tfvalue.AsList(i.request.session.providerConfig()["default_tags"]) {
+			return tfvalue.AsObject(block)["tags"]
 		}
 	}
 	return i.request.config[name]
@@ -196,7 +196,7 @@ func (i *instance) ignores(argument string) bool {
 // differsIn reports whether the next plan would change an argument.
 func (i *instance) differsIn(argument string) bool {
 	if u := (use{i, argument}); i.kept {
-		return len(u.live()) > 0 && len(u.planned().without(u.live())) > 0
+		return len(u.live()) > 0 && len(u.planned().Without(u.live())) > 0
 	}
 	argument = strings.Replace(argument, allTags, "tags", 1)
 	return i.restored != nil && slices.Contains(slices.Concat(i.restored.changes, i.restored.replaces), argument)

@@ -11,7 +11,7 @@ import (
 
 	"golang.org/x/crypto/ssh"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 )
 
@@ -32,7 +32,7 @@ const (
 
 // compareKey compares a key in OpenSSH's format with a key pair. The fingerprint of an RSA key that EC2 has generated is a digest
 // of the private key, and so shows only the key's type.
-func compareKey(configured string, live upstream.Object) keyComparison {
+func compareKey(configured string, live tfvalue.Object) keyComparison {
 	key, _, _, _, err := ssh.ParseAuthorizedKey([]byte(configured))
 	plain, isPlain := key.(ssh.CryptoPublicKey)
 	if err != nil || !isPlain {
@@ -73,6 +73,6 @@ func (i *instance) checkPublicKey(live *discovery.Resource, e *restored) {
 		return
 	}
 	live.State = maps.Clone(live.State)
-	live.State[publicKey] = upstream.Null
-	e.replaces = upstream.Distinct(append(e.replaces, publicKey))
+	live.State[publicKey] = tfvalue.Null
+	e.replaces = tfvalue.Distinct(append(e.replaces, publicKey))
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
@@ -59,9 +59,9 @@ func newListedSession(r *run, o ImportOptions, session *awsclient.Session, listi
 	return s
 }
 
-func (s *listedSession) providerConfig() upstream.Object {
+func (s *listedSession) providerConfig() tfvalue.Object {
 	previous, _ := msgpack.Marshal(s.Estates) // strings always encode
-	return upstream.Object{ownership.EstateArgument: upstream.EncodeString(s.run.Estate), ownership.PreviousEstatesArgument: previous}
+	return tfvalue.Object{ownership.EstateArgument: tfvalue.EncodeString(s.run.Estate), ownership.PreviousEstatesArgument: previous}
 }
 
 func (s *listedSession) open() (*awsclient.Session, error) { return s.session, nil }

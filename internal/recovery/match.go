@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 )
@@ -98,7 +98,7 @@ func (m *matcher) isOpen(i *instance) bool {
 }
 
 // liveValue returns the resource of an identified instance as AWS or the prior state has it, and otherwise nil.
-func (m *matcher) liveValue(address string) upstream.Object {
+func (m *matcher) liveValue(address string) tfvalue.Object {
 	switch i := m.instances[address]; {
 	case i == nil || i.request == nil:
 		return nil
@@ -184,7 +184,7 @@ func (m *matcher) infer(ctx context.Context) error {
 func (m *matcher) take(i *instance, c compared, method Method, evidence string) {
 	f, e := *c.found, *c.restored
 	f.method, f.evidence, e.unknown = method, evidence, slices.Clone(e.unknown)
-	i.found, i.evidence, i.restoredWith = &f, []upstream.Object{f.State}, i.inputs()
+	i.found, i.evidence, i.restoredWith = &f, []tfvalue.Object{f.State}, i.inputs()
 	if i.setRestored(&e); method == ByTag {
 		i.found.address, i.restoredWith = i.taggedAddress(), inputs{}
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
@@ -51,7 +52,7 @@ func (m *matcher) referents(i *instance) iter.Seq[referent] {
 
 // namedIn returns the identified instances whose names an argument has.
 func (m *matcher) namedIn(u use) (all []*instance) {
-	planned := leavesOf(u.instance.trusted[u.argument])
+	planned := tfvalue.LeavesOf(u.instance.trusted[u.argument])
 	for _, path := range slices.Sorted(maps.Keys(planned)) {
 		for _, text := range planned[path] {
 			for _, source := range m.view.named[text] {
@@ -113,7 +114,7 @@ func (m *matcher) confirmedAnchor(i *instance, f *found) *instance {
 }
 
 func (m *matcher) refersTo(f *found, identified *instance) bool {
-	return len(leavesOf(f.State.Encode()).containing(discovery.NamesOf(identified.Address.Type, m.liveValue(identified.name))...)) > 0
+	return len(tfvalue.LeavesOf(f.State.Encode()).Containing(discovery.NamesOf(identified.Address.Type, m.liveValue(identified.name))...)) > 0
 }
 
 // mayBeConsumers reports whether all that ties an instance to this deployment is the use of a resource that others use too. The

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 )
@@ -23,7 +23,7 @@ func (m *matcher) followUnidentified(ctx context.Context, assessed map[*instance
 		return m.confirmedAnchor(i, c.found) == nil || !assessed[i].isComplete || m.mayBeConsumers(i)
 	})
 	_, err := m.follow(ctx, func(ctx context.Context, i *instance) ([]mention, error) {
-		all, err := m.mentionsIn(ctx, i, func(user *instance) upstream.Object {
+		all, err := m.mentionsIn(ctx, i, func(user *instance) tfvalue.Object {
 			if c, isPinned := pinned[user]; isPinned {
 				return c.found.State
 			}
@@ -111,7 +111,7 @@ func (m *matcher) existsWith(ctx context.Context, user, source *instance, f *fou
 		}
 		c, err := m.compare(ctx, &supposed, attached)
 		isOfSource := func(name string) bool {
-			return upstream.IsUnknown(user.trusted[name]) && sameResource(attached.State.GetString(name), supposed.trusted.GetString(name))
+			return tfvalue.IsUnknown(user.trusted[name]) && sameResource(attached.State.GetString(name), supposed.trusted.GetString(name))
 		}
 		return err == nil && c.restored.isExact() && slices.ContainsFunc(user.waitsFor(), isOfSource), err
 	})

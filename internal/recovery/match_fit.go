@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 )
 
@@ -71,7 +71,7 @@ func (m *matcher) differences(i *instance, c compared) []string {
 		all = slices.DeleteFunc(all, func(name string) bool { return name == "tags" })
 	}
 	// The native types plan their ownership tags as attributes.
-	return slices.DeleteFunc(upstream.Distinct(all), func(name string) bool { return strings.HasPrefix(name, "tofu_") })
+	return slices.DeleteFunc(tfvalue.Distinct(all), func(name string) bool { return strings.HasPrefix(name, "tofu_") })
 }
 
 // assess compares an instance with its pool. Identical instances share the work.
@@ -218,10 +218,10 @@ func (m *matcher) mayBe(i *instance, live scalars) bool {
 		return false
 	}
 	for argument, raw := range i.request.config {
-		switch text, actual := upstream.AsString(raw), live[argument]; {
+		switch text, actual := tfvalue.AsString(raw), live[argument]; {
 		case len(m.view.named[text]) > 0 && len(m.view.named[actual]) > 0 && m.view.named[text][0] != m.view.named[actual][0]:
 			return false // they refer to different instances
-		case upstream.IsUnknown(raw) && m.isPendingReference(i, argument) && (actual == "" || len(m.view.named[actual]) > 0):
+		case tfvalue.IsUnknown(raw) && m.isPendingReference(i, argument) && (actual == "" || len(m.view.named[actual]) > 0):
 			return false // it will refer to none of those that are identified
 		}
 	}
@@ -252,7 +252,7 @@ func (i *instance) ownPlace() []string {
 // isBare reports whether a taggable instance sets nothing but its parent, so that anyone's resource in there may fit it.
 func (m *matcher) isBare(i *instance) bool {
 	set := slices.DeleteFunc(slices.Collect(maps.Keys(i.request.config)), func(name string) bool {
-		values := leavesOf(i.request.config[name])
+		values := tfvalue.LeavesOf(i.request.config[name])
 		return name == "region" || name == "timeouts" || strings.HasPrefix(name, "tofu_") || len(values) == 0 ||
 			slices.Equal(values[""], []string{"false"})
 	})

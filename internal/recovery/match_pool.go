@@ -8,7 +8,7 @@ import (
 	"sync"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 )
@@ -64,7 +64,7 @@ type option struct {
 	read func(context.Context, *instance) (*found, error)
 }
 
-func lazyScalars(o upstream.Object) func() scalars {
+func lazyScalars(o tfvalue.Object) func() scalars {
 	return sync.OnceValue(func() scalars { return scalarsOf(o) })
 }
 
@@ -182,7 +182,7 @@ func hasOtherKey(key []string, configured, live scalars, areWhole bool) bool {
 // determinedBy is the evidence for an untaggable resource, whose ID has its arguments.
 func determinedBy(i *instance) string {
 	arguments := slices.DeleteFunc(awstypes.Of(i.Address.Type).LookupArguments(), func(name string) bool {
-		return len(leavesOf(i.trusted[name])) == 0
+		return len(tfvalue.LeavesOf(i.trusted[name])) == 0
 	})
 	if len(arguments) == 0 {
 		return "Only one resource can have its arguments."

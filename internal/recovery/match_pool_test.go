@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
 )
@@ -26,7 +26,7 @@ func (s *namelessListing) pool(context.Context, *instance) (*pool, error) {
 			if s.reads++; n == 0 && s.failure != nil {
 				return nil, s.failure
 			}
-			return &found{Resource: &discovery.Resource{State: upstream.Object{"name": upstream.EncodeString(fmt.Sprint(n))}}}, nil
+			return &found{Resource: &discovery.Resource{State: tfvalue.Object{"name": tfvalue.EncodeString(fmt.Sprint(n))}}}, nil
 		}})
 	}
 	return p, nil
@@ -43,7 +43,7 @@ func TestUniqueNameIsSoughtInAListingWithoutNames(t *testing.T) {
 		{fmt.Sprint(maxCompared), namelessListing{size: maxCompared + 1}, errOpen},
 	} {
 		i := &instance{}
-		i.request, i.trusted = &request{session: &tt.listing}, upstream.Object{"name": upstream.EncodeString(tt.name)}
+		i.request, i.trusted = &request{session: &tt.listing}, tfvalue.Object{"name": tfvalue.EncodeString(tt.name)}
 		f, err := findUnique(t.Context(), i, [][]string{{"name"}}, func(*found) bool { return true })
 		if !errors.Is(err, tt.want) || (f != nil) != (err == nil) || tt.listing.reads > maxCompared {
 			t.Errorf("%s: got %v, %v after %d reads, want the error %v", tt.name, f, err, tt.listing.reads, tt.want)

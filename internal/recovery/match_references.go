@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 )
 
@@ -30,7 +30,7 @@ type mentions func(context.Context, *instance) ([]mention, error)
 
 // mentionsOf returns what the identified resources say.
 func (m *matcher) mentionsOf(ctx context.Context, i *instance) ([]mention, error) {
-	return m.mentionsIn(ctx, i, func(user *instance) upstream.Object {
+	return m.mentionsIn(ctx, i, func(user *instance) tfvalue.Object {
 		if m.Matching == nil && (user.found == nil || !user.found.hasOwner()) {
 			return nil
 		}
@@ -40,7 +40,7 @@ func (m *matcher) mentionsOf(ctx context.Context, i *instance) ([]mention, error
 
 // mentionsIn reads the links to an instance in the resources that live returns. Under ignore_changes, anything may have
 // changed an argument.
-func (m *matcher) mentionsIn(ctx context.Context, i *instance, live func(*instance) upstream.Object) (out []mention, _ error) {
+func (m *matcher) mentionsIn(ctx context.Context, i *instance, live func(*instance) tfvalue.Object) (out []mention, _ error) {
 	for _, l := range m.trace.to[i.name] {
 		user := m.instances[l.user]
 		if user == nil || user == i || user.request == nil || user.ignores(l.argument) || live(user) == nil {
@@ -100,7 +100,7 @@ func (m *matcher) resourceWith(ctx context.Context, i *instance, value spelled) 
 
 // identifies reports whether a value is one that only this resource has. Some attributes that look like an ARN of the
 // resource are another's, and AWS may return an ID where it was given an ARN.
-func (v spelled) identifies(resource upstream.Object) bool {
+func (v spelled) identifies(resource tfvalue.Object) bool {
 	id := resource.ID()
 	if sameResource(v.text, id) || v.text == resource.GetString("arn") {
 		return true
@@ -307,7 +307,7 @@ func (u use) forcesReplacement(ctx context.Context) bool {
 		return false
 	}
 	other.trusted = maps.Clone(other.trusted)
-	other.trusted[u.argument] = upstream.EncodeString(live + "0")
+	other.trusted[u.argument] = tfvalue.EncodeString(live + "0")
 	e, err := other.request.session.restore(ctx, &other)
 	return err == nil && slices.Contains(e.replaces, u.argument)
 }

@@ -12,7 +12,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
@@ -45,7 +45,7 @@ type identifiers struct {
 	rule string
 }
 
-func identifiersOf(typeName string, value upstream.Object) identifiers {
+func identifiersOf(typeName string, value tfvalue.Object) identifiers {
 	row := awstypes.Of(strings.Replace(awstypes.Name(typeName), "aws_default_", "aws_", 1))
 	a, _ := arn.Parse(value.GetString("arn"))
 	out := identifiers{
@@ -64,10 +64,10 @@ func identifiersOf(typeName string, value upstream.Object) identifiers {
 }
 
 func (i identifiers) keys() (keys []resourceKey) {
-	for _, global := range upstream.Distinct([]string{i.arn, i.rule}) {
+	for _, global := range tfvalue.Distinct([]string{i.arn, i.rule}) {
 		keys = append(keys, resourceKey{id: global})
 	}
-	for _, id := range upstream.Distinct(append([]string{i.name}, i.ids...)) {
+	for _, id := range tfvalue.Distinct(append([]string{i.name}, i.ids...)) {
 		keys = append(keys, resourceKey{typeName: i.kind, id: id})
 	}
 	return keys
@@ -94,7 +94,7 @@ func newOtherStates(all []OtherState) otherStates {
 		stored, parents := make([]identifiers, len(objects)), map[[3]string]identifiers{}
 		for n, o := range objects {
 			stored[n] = identifiersOf(o.Address.Type, storedValue(o))
-			for _, id := range upstream.Distinct(append([]string{stored[n].name}, stored[n].ids...)) {
+			for _, id := range tfvalue.Distinct(append([]string{stored[n].name}, stored[n].ids...)) {
 				parents[[3]string{o.ProviderConfig, stored[n].kind, id}] = stored[n]
 			}
 		}
@@ -111,7 +111,7 @@ func newOtherStates(all []OtherState) otherStates {
 }
 
 // holderOf returns a sentence that names the state which has a live resource, or "". account is that of the credentials.
-func (s otherStates) holderOf(typeName, account string, value upstream.Object) string {
+func (s otherStates) holderOf(typeName, account string, value tfvalue.Object) string {
 	live := identifiersOf(typeName, value)
 	if parent := awstypes.Of(live.parentKind); len(discovery.NamingArguments(parent.Name)) > 0 && !isARN(live.parentID) {
 		live.account = cmp.Or(live.account, account) // a parent that is found by its bare name is in the credentials' account
@@ -127,15 +127,15 @@ func (s otherStates) holderOf(typeName, account string, value upstream.Object) s
 }
 
 // storedValue returns the attributes of a stored object, without its schema.
-func storedValue(o tfstate.Object) upstream.Object {
+func storedValue(o tfstate.Object) tfvalue.Object {
 	var attributes map[string]any
 	_ = json.Unmarshal(o.Attributes, &attributes) // an object that Terraform 0.11 wrote last has flat attributes instead
-	out := upstream.Object{}
+	out := tfvalue.Object{}
 	for name, value := range attributes {
 		out[name], _ = msgpack.Marshal(value) // every JSON value can be encoded
 	}
 	for name, text := range o.FlatAttributes {
-		out[strings.TrimSuffix(name, ".%")] = upstream.EncodeString(text)
+		out[strings.TrimSuffix(name, ".%")] = tfvalue.EncodeString(text)
 	}
 	return out
 }

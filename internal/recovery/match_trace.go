@@ -10,7 +10,7 @@ import (
 
 	"github.com/vmihailenco/msgpack/v5"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 )
 
 // This file finds out which instance refers to which. The static references name only blocks.
@@ -20,7 +20,7 @@ type trace struct {
 	// origins has what each token stands for.
 	origins []origin
 	// configs has the configurations that contain tokens.
-	configs map[string]upstream.Object
+	configs map[string]tfvalue.Object
 	// to has the links by the instance that they refer to.
 	to map[string][]link
 	// from has the instances that each one refers to.
@@ -61,7 +61,7 @@ func (m *matcher) updateTrace(ctx context.Context) error {
 }
 
 func newTrace(p *plan, traced []tracedAttribute) trace {
-	t := trace{configs: map[string]upstream.Object{}, to: map[string][]link{}, from: map[string][]string{}, covered: map[string]bool{}}
+	t := trace{configs: map[string]tfvalue.Object{}, to: map[string][]link{}, from: map[string][]string{}, covered: map[string]bool{}}
 	addresses := map[*request]string{}
 	for _, c := range p.instances {
 		addresses[c.request] = c.Address.String()
@@ -76,16 +76,16 @@ func newTrace(p *plan, traced []tracedAttribute) trace {
 		for _, argument := range slices.Sorted(maps.Keys(c.request.config)) {
 			if raw := c.request.config[argument]; token.Match(raw) {
 				t.configs[c.Address.String()] = c.request.config
-				t.addLinks(c.Address.String(), argument, leavesOf(raw))
+				t.addLinks(c.Address.String(), argument, tfvalue.LeavesOf(raw))
 			}
 		}
 	}
 	return t
 }
 
-func (t trace) addLinks(user, argument string, all leaves) {
+func (t trace) addLinks(user, argument string, all tfvalue.Leaves) {
 	for _, path := range slices.Sorted(maps.Keys(all)) {
-		for _, text := range upstream.Distinct(all[path]) {
+		for _, text := range tfvalue.Distinct(all[path]) {
 			for _, address := range t.addressesIn(text) {
 				t.to[address] = append(t.to[address], link{user, argument, path, text})
 				t.from[user] = append(t.from[user], address)
@@ -108,11 +108,11 @@ func (t trace) addressesIn(text string) (addresses []string) {
 	for _, one := range token.FindAllString(text, -1) {
 		addresses = append(addresses, t.originOf(one).address)
 	}
-	return upstream.Distinct(addresses)
+	return tfvalue.Distinct(addresses)
 }
 
 // fill replaces the tokens of a text with the attributes of the resources that are known.
-func (t trace) fill(text string, resource func(address string) upstream.Object) string {
+func (t trace) fill(text string, resource func(address string) tfvalue.Object) string {
 	return token.ReplaceAllStringFunc(text, func(one string) string {
 		o := t.originOf(one)
 		if value := resource(o.address).GetString(o.attribute); value != "" {
@@ -127,8 +127,8 @@ type spelled struct{ attribute, text string }
 
 // valuesAt returns what a live value has where a link has the tokens of one instance. isLoose is set if it has more such
 // values than the configuration, and isShared if the configuration has those of several instances.
-func (m *matcher) valuesAt(l link, source string, live upstream.Object) (values []spelled, isLoose, isShared bool) {
-	others := func(address string) upstream.Object {
+func (m *matcher) valuesAt(l link, source string, live tfvalue.Object) (values []spelled, isLoose, isShared bool) {
+	others := func(address string) tfvalue.Object {
 		if address == source {
 			return nil
 		}
@@ -137,8 +137,8 @@ func (m *matcher) valuesAt(l link, source string, live upstream.Object) (values 
 	configured, actual := sameBlocks(l, m.trace.configs[l.user][l.argument], live[l.argument], func(text string) string {
 		return m.trace.fill(text, others)
 	})
-	texts, expected := upstream.Distinct(leavesOf(actual)[l.path]), 0
-	for _, planned := range upstream.Distinct(leavesOf(configured)[l.path]) {
+	texts, expected := tfvalue.Distinct(tfvalue.LeavesOf(actual)[l.path]), 0
+	for _, planned := range tfvalue.Distinct(tfvalue.LeavesOf(configured)[l.path]) {
 		if planned = m.trace.fill(planned, others); token.MatchString(planned) {
 			expected++
 		} else {
@@ -164,38 +164,38 @@ func (m *matcher) valuesAt(l link, source string, live upstream.Object) (values 
 // sameBlocks narrows a list of nested blocks to those with the other arguments of the one that has a link, such as the
 // subnet beside an address. Leaves alone do not show which values belong together.
 func sameBlocks(l link, configured, live []byte, fill func(string) string) (_, _ []byte) {
-	known := func(block []byte) leaves {
-		out := leaves{}
-		for path, texts := range leavesOf(block) {
+	known := func(block []byte) tfvalue.Leaves {
+		out := tfvalue.Leaves{}
+		for path, texts := range tfvalue.LeavesOf(block) {
 			for _, text := range texts {
-				if text = fill(text); !token.MatchString(text) && text != unknownLeaf && !strings.HasSuffix(path, "#") {
+				if text = fill(text); !token.MatchString(text) && text != tfvalue.UnknownLeaf && !strings.HasSuffix(path, "#") {
 					out[path] = append(out[path], text)
 				}
 			}
 		}
 		return out
 	}
-	blocks := upstream.AsList(configured)
-	at := slices.IndexFunc(blocks, func(block msgpack.RawMessage) bool { return slices.Contains(leavesOf(block)[l.path], l.text) })
+	blocks := tfvalue.AsList(configured)
+	at := slices.IndexFunc(blocks, func(block msgpack.RawMessage) bool { return slices.Contains(tfvalue.LeavesOf(block)[l.path], l.text) })
 	if len(blocks) < 2 || at < 0 || l.path == "" {
 		return configured, live
 	}
 	wanted := known(blocks[at])
 	var planned, actual [][]byte
 	for _, block := range blocks {
-		if len(wanted.without(known(block))) == 0 {
+		if len(wanted.Without(known(block))) == 0 {
 			planned = append(planned, block)
 		}
 	}
-	for _, block := range upstream.AsList(live) {
-		if len(wanted.without(leavesOf(block))) == 0 {
+	for _, block := range tfvalue.AsList(live) {
+		if len(wanted.Without(tfvalue.LeavesOf(block))) == 0 {
 			actual = append(actual, block)
 		}
 	}
 	if len(actual) == 0 {
 		return configured, live
 	}
-	return upstream.EncodeList(planned...), upstream.EncodeList(actual...)
+	return tfvalue.EncodeList(planned...), tfvalue.EncodeList(actual...)
 }
 
 // patternOf returns a function that gives the values of a text's tokens in another text, or nil if that does not fit.
@@ -224,8 +224,8 @@ func (t trace) patternOf(text string) (match func(string) []string, origins []or
 
 // configWith returns the configuration that an instance would have if another had a resource. It returns nil if that
 // leaves an argument unknown.
-func (m *matcher) configWith(user *instance, source string, resource upstream.Object) upstream.Object {
-	live := func(address string) upstream.Object {
+func (m *matcher) configWith(user *instance, source string, resource tfvalue.Object) tfvalue.Object {
+	live := func(address string) tfvalue.Object {
 		if address == source {
 			return resource
 		}
@@ -234,11 +234,11 @@ func (m *matcher) configWith(user *instance, source string, resource upstream.Ob
 	config := maps.Clone(user.trusted)
 	for _, name := range config.UnknownAttributes() {
 		traced := m.trace.configs[user.name][name]
-		text := m.trace.fill(upstream.AsString(traced), live)
+		text := m.trace.fill(tfvalue.AsString(traced), live)
 		if text == "" || token.MatchString(text) || slices.Contains(user.masked, name) {
 			return nil
 		}
-		config[name] = upstream.EncodeString(text)
+		config[name] = tfvalue.EncodeString(text)
 	}
 	return config
 }

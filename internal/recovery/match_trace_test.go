@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 )
 
 func TestValuesAtALink(t *testing.T) {
@@ -30,10 +30,10 @@ func TestValuesAtALink(t *testing.T) {
 	} {
 		config := object(t, values{"argument": c.configured})
 		m := &matcher{run: &run{}, trace: trace{
-			origins: []origin{{"first", "id"}, {"second", "id"}}, configs: map[string]upstream.Object{"user": config},
+			origins: []origin{{"first", "id"}, {"second", "id"}}, configs: map[string]tfvalue.Object{"user": config},
 			to: map[string][]link{}, from: map[string][]string{},
 		}}
-		m.trace.addLinks("user", "argument", leavesOf(config["argument"]))
+		m.trace.addLinks("user", "argument", tfvalue.LeavesOf(config["argument"]))
 		all, isLoose, _ := m.valuesAt(m.trace.to["first"][0], "first", object(t, values{"argument": c.live}))
 		var got []string
 		for _, value := range all {

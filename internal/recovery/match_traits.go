@@ -12,7 +12,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
@@ -53,7 +53,7 @@ var (
 // scalars are the top-level strings and numbers of a value, and its tags. The key tagPrefix is set if the tags are known.
 type scalars map[string]string
 
-func scalarsOf(o upstream.Object) scalars {
+func scalarsOf(o tfvalue.Object) scalars {
 	out := scalars{}
 	for name, raw := range o {
 		if text := scalarText(raw); text != "" {
@@ -67,11 +67,14 @@ func scalarsOf(o upstream.Object) scalars {
 }
 
 func scalarText(raw []byte) string {
-	if text := upstream.AsString(raw); text != "" || len(raw) > len("a short number") {
+	if text := tfvalue.AsString(raw); text != "" || len(raw) > len("a short number") {
 		return text
 	}
-	switch v := decode(raw).(type) {
-	case nil, unknown, bool, string, []any, map[string]any:
+	if tfvalue.IsUnknown(raw) {
+		return ""
+	}
+	switch v := tfvalue.Decode(raw).(type) {
+	case nil, bool, string, []any, map[string]any:
 		return ""
 	default:
 		return strings.TrimPrefix(fmt.Sprint(v), "0") // the plugin SDK stores 0 for an unset number
@@ -79,12 +82,12 @@ func scalarText(raw []byte) string {
 }
 
 func (s scalars) addTags(raw []byte) {
-	if upstream.IsNull(raw) || upstream.IsUnknown(raw) {
+	if tfvalue.IsNull(raw) || tfvalue.IsUnknown(raw) {
 		return
 	}
 	s[tagPrefix] = "known"
-	for key, value := range upstream.AsObject(raw) {
-		if text := upstream.AsString(value); text != "" {
+	for key, value := range tfvalue.AsObject(raw) {
+		if text := tfvalue.AsString(value); text != "" {
 			s[tagPrefix+key] = text
 		}
 	}
@@ -130,7 +133,7 @@ func traitsOf(i *instance, placeholders []*randomValue) (out []trait) {
 		out = append(out, t)
 	}
 	for _, name := range []string{"name", "bucket", "identifier", "key_name"} {
-		if prefix := i.request.config[name+"_prefix"]; prefix != nil && upstream.IsNull(prefix) && upstream.IsNull(i.request.config[name]) {
+		if prefix := i.request.config[name+"_prefix"]; prefix != nil && tfvalue.IsNull(prefix) && tfvalue.IsNull(i.request.config[name]) {
 			out = append(out, trait{kind: habit, name: name, pattern: generatedName})
 		}
 	}
@@ -170,8 +173,8 @@ func (i *instance) ignoresTag(key string) bool {
 // addedTags returns a function that names the tags of a resource that the next plan would remove, as far as that is certain.
 func (i *instance) addedTags() func(scalars) []string {
 	configured := i.configured()
-	isCertain := !i.ignores("tags") && !i.ignores(allTags) && len(leavesOf(i.request.session.providerConfig()["ignore_tags"])) == 0 &&
-		len(leavesOf(i.argument("tags")).containing(unknownLeaf))+len(leavesOf(i.argument(allTags)).containing(unknownLeaf)) == 0 &&
+	isCertain := !i.ignores("tags") && !i.ignores(allTags) && len(tfvalue.LeavesOf(i.request.session.providerConfig()["ignore_tags"])) == 0 &&
+		len(tfvalue.LeavesOf(i.argument("tags")).Containing(tfvalue.UnknownLeaf))+len(tfvalue.LeavesOf(i.argument(allTags)).Containing(tfvalue.UnknownLeaf)) == 0 &&
 		i.request.config[allTags] != nil && !i.usesPlaceholder
 	for _, variable := range ignoreTagVariables {
 		isCertain = isCertain && os.Getenv(variable) == ""
@@ -287,17 +290,17 @@ var (
 func (m *matcher) describeContents(i *instance, l lookalike) (out []string) {
 	for _, name := range tellingDocuments {
 		isSensitive := slices.ContainsFunc(i.sensitiveScalars(), func(path string) bool { return strings.HasPrefix(path+".", name+".") })
-		planned := leavesOf(i.request.config[name])
-		if isSensitive || m.view.sensitive[name] || len(planned.containing(unknownLeaf)) > 0 {
+		planned := tfvalue.LeavesOf(i.request.config[name])
+		if isSensitive || m.view.sensitive[name] || len(planned.Containing(tfvalue.UnknownLeaf)) > 0 {
 			continue
 		}
 		var texts []string
-		for path, added := range leavesOf(l.found.State[name]).without(planned) {
+		for path, added := range tfvalue.LeavesOf(l.found.State[name]).Without(planned) {
 			if tellingPath.MatchString(path) && (slices.Contains(l.differences, name) || path == ".vpc_id") {
 				texts = append(texts, added...)
 			}
 		}
-		texts = upstream.Distinct(slices.Sorted(slices.Values(texts)))
+		texts = tfvalue.Distinct(slices.Sorted(slices.Values(texts)))
 		for _, text := range texts[:min(len(texts), maxContentsShown)] {
 			out = append(out, fmt.Sprintf("%s has %.*q", name, maxTraitLength, text))
 		}

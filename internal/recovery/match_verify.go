@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 )
 
@@ -146,7 +147,7 @@ func (m *matcher) misfit(i *instance, _ *referral) string {
 // bypassed returns an identified instance that an argument is configured with, if the live value has none of those. A key
 // that it has does not count, because deployments share keys.
 func (m *matcher) bypassed(u use) (missing *instance) {
-	planned, live := u.planned(), leavesOf(u.instance.found.State[u.argument])
+	planned, live := u.planned(), tfvalue.LeavesOf(u.instance.found.State[u.argument])
 	if len(live) == 0 || len(m.sourcesOf(u)) == 0 {
 		return nil
 	}
@@ -156,8 +157,8 @@ func (m *matcher) bypassed(u use) (missing *instance) {
 			continue
 		}
 		switch names := discovery.NamesOf(source.Address.Type, value); {
-		case !planned.mentions(names):
-		case !live.mentions(names):
+		case !planned.Mentions(names):
+		case !live.Mentions(names):
 			missing = cmp.Or(missing, source)
 		case !isKey(source):
 			return nil

@@ -10,7 +10,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 )
 
 // This file finds the live members that an apply takes away, such as the roles of a policy or the rules of a security group.
@@ -31,7 +31,7 @@ func (r *run) addMembers(i *instance, out *Instance) {
 	switch {
 	case i.kept, i.resource == nil && i.found != nil:
 	case e != nil && e.failure == nil:
-		for _, name := range upstream.Distinct(slices.Sorted(slices.Values(slices.Concat(e.changes, e.unknown)))) {
+		for _, name := range tfvalue.Distinct(slices.Sorted(slices.Values(slices.Concat(e.changes, e.unknown)))) {
 			if exclusive || memberArgument.MatchString(name) {
 				r.compareMembers(i, name, e.value[name], out)
 			} else if role := e.value.GetString(name); i.Address.Type == "aws_iam_instance_profile" && name == "role" && role != "" &&
@@ -89,18 +89,18 @@ func (i *instance) isSensitive(argument string) bool {
 // unlistedMembers returns the names of the elements of a live list that a configured one lacks, sorted.
 func unlistedMembers(live, configured msgpack.RawMessage) (names []string) {
 	listed := map[string]bool{}
-	wanted, _ := decode(configured).([]any) // null lists nothing
+	wanted, _ := tfvalue.Decode(configured).([]any) // null lists nothing
 	for _, member := range wanted {
 		listed[memberName(member)] = true
 	}
-	existing, _ := decode(live).([]any) // any other value has no members
+	existing, _ := tfvalue.Decode(live).([]any) // any other value has no members
 	for _, member := range existing {
 		if name := memberName(member); name != "" && !listed[name] {
 			names = append(names, name)
 		}
 	}
 	slices.Sort(names)
-	return upstream.Distinct(names)
+	return tfvalue.Distinct(names)
 }
 
 // protocolNames are the spellings that AWS treats as the same protocol.
@@ -126,8 +126,8 @@ func memberName(member any) string {
 	}
 	var parts []string
 	for _, name := range slices.Sorted(maps.Keys(block)) {
-		l := leaves{}
-		l.add("", block[name])
+		l := tfvalue.Leaves{}
+		l.Add("", block[name])
 		value := strings.Join(slices.Sorted(slices.Values(l[""])), "+")
 		if name == "protocol" {
 			if value = strings.ToLower(value); protocolNames[value] != "" {

@@ -14,7 +14,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
@@ -28,7 +28,7 @@ type nativeSession struct {
 	parent   *nativeServer
 	provider *provider.ProtocolServer
 	schemas  map[string]*tfprotov6.Schema
-	config   upstream.Object
+	config   tfvalue.Object
 	connect  func() (*awsclient.Session, error)
 	// reads and pools serve the matcher.
 	reads, pools memo.Cache
@@ -50,8 +50,8 @@ func (n *nativeServer) newSession(ctx context.Context, in *tfprotov6.ConfigurePr
 	}
 	s.schemas, s.connect = all.ResourceSchemas, n.connector(s.config, blockType, in.TerraformVersion)
 	config := maps.Clone(s.config)
-	if n.run.Estate != "" && upstream.IsNull(config[ownership.EstateArgument]) {
-		config[ownership.EstateArgument] = upstream.EncodeString(n.run.Estate)
+	if n.run.Estate != "" && tfvalue.IsNull(config[ownership.EstateArgument]) {
+		config[ownership.EstateArgument] = tfvalue.EncodeString(n.run.Estate)
 	}
 	out, err := s.provider.ConfigureProvider(ctx, &tfprotov6.ConfigureProviderRequest{
 		TerraformVersion: in.TerraformVersion, Config: nativeValue(config),
@@ -62,7 +62,7 @@ func (n *nativeServer) newSession(ctx context.Context, in *tfprotov6.ConfigurePr
 	return s, nativeError(out.Diagnostics)
 }
 
-func (s *nativeSession) providerConfig() upstream.Object { return s.config }
+func (s *nativeSession) providerConfig() tfvalue.Object { return s.config }
 
 func (s *nativeSession) open() (*awsclient.Session, error) { return s.connect() }
 
@@ -73,7 +73,7 @@ func (s *nativeSession) find(ctx context.Context, i *instance) (*found, error) {
 		return s.findUntaggable(ctx, i)
 	}
 	for _, name := range []string{"region", configuration.AddressArgument, configuration.KeyArgument} {
-		if upstream.IsUnknown(i.trusted[name]) {
+		if tfvalue.IsUnknown(i.trusted[name]) {
 			return nil, unknownArguments(i, []string{name})
 		}
 	}
@@ -134,7 +134,7 @@ func idArgument(i *instance) string {
 // findUntaggable takes the ID from the plan of an adoption, which also derives generated names.
 func (s *nativeSession) findUntaggable(ctx context.Context, i *instance) (*found, error) {
 	config := maps.Clone(i.trusted)
-	config[ownership.OnExistingArgument] = upstream.EncodeString(string(ownership.ExistingAdopt))
+	config[ownership.OnExistingArgument] = tfvalue.EncodeString(string(ownership.ExistingAdopt))
 	planned, err := planNative(ctx, s.provider, i.Address.Type, config)
 	switch id, unknowns := planned.GetString("id"), config.UnknownAttributes(); {
 	case err != nil:
@@ -170,8 +170,8 @@ func (s *nativeSession) importResource(
 }
 
 func (s *nativeSession) refresh(
-	ctx context.Context, i *instance, value upstream.Object, private []byte,
-) (upstream.Object, error) {
+	ctx context.Context, i *instance, value tfvalue.Object, private []byte,
+) (tfvalue.Object, error) {
 	out, err := s.provider.ReadResource(ctx, &tfprotov6.ReadResourceRequest{
 		TypeName: i.Address.Type, CurrentState: nativeValue(value), Private: private,
 	})
@@ -214,7 +214,7 @@ func (s *nativeSession) restore(ctx context.Context, i *instance) (*restored, er
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(wanted)) {
-		if name != allTags && !i.ignores(name) && !leavesOf(wanted[name]).equal(leavesOf(e.value[name])) {
+		if name != allTags && !i.ignores(name) && !tfvalue.LeavesOf(wanted[name]).Equal(tfvalue.LeavesOf(e.value[name])) {
 			e.changes = append(e.changes, name)
 		}
 	}
@@ -226,7 +226,7 @@ func (s *nativeSession) restore(ctx context.Context, i *instance) (*restored, er
 
 // replacing returns the arguments that cannot change in place.
 func (s *nativeSession) replacing(
-	ctx context.Context, typeName string, e *restored, config, wanted upstream.Object,
+	ctx context.Context, typeName string, e *restored, config, wanted tfvalue.Object,
 ) ([]string, error) {
 	out, err := s.provider.PlanResourceChange(ctx, &tfprotov6.PlanResourceChangeRequest{
 		TypeName: typeName, PriorState: nativeValue(e.value), PriorPrivate: e.private,

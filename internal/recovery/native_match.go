@@ -10,7 +10,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/bounded"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
@@ -22,7 +22,7 @@ import (
 // This file makes the native provider a searcher.
 
 func (s *nativeSession) lookUp(ctx context.Context, i *instance) (*found, error) {
-	if upstream.IsUnknown(i.trusted["region"]) {
+	if tfvalue.IsUnknown(i.trusted["region"]) {
 		return nil, unknownArguments(i, []string{"region"})
 	}
 	if i.trusted[configuration.AddressArgument] == nil {
@@ -126,13 +126,13 @@ func (s *nativeSession) pool(ctx context.Context, i *instance) (*pool, error) {
 // candidates lists the resources of an instance's type. A security group without a VPC is in the default one.
 func (s *nativeSession) candidates(ctx context.Context, i *instance) ([]engine.Candidate, error) {
 	arguments, region := maps.Clone(i.trusted), i.trusted.GetString("region")
-	if i.Address.Type == "estate_security_group" && upstream.IsNull(arguments["vpc_id"]) {
+	if i.Address.Type == "estate_security_group" && tfvalue.IsNull(arguments["vpc_id"]) {
 		vpcs, err := s.provider.Candidates(ctx, "estate_vpc", engine.CandidatesRequest{Region: region})
 		at := slices.IndexFunc(vpcs, func(c engine.Candidate) bool { return c.IsDefault })
 		if err != nil || at < 0 {
 			return nil, err
 		}
-		arguments["vpc_id"] = upstream.EncodeString(vpcs[at].ID)
+		arguments["vpc_id"] = tfvalue.EncodeString(vpcs[at].ID)
 	}
 	return s.provider.Candidates(ctx, i.Address.Type, engine.CandidatesRequest{Region: region, Argument: arguments.GetString})
 }

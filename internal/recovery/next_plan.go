@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
@@ -83,7 +83,7 @@ func (p planned) step() step {
 	case p.Removed:
 		return step{action: Destroy}
 	case p.Replace:
-		return step{Replace, upstream.Distinct(slices.Sorted(slices.Values(slices.Concat(p.Replacing, p.changes())))), p.Replacing}
+		return step{Replace, tfvalue.Distinct(slices.Sorted(slices.Values(slices.Concat(p.Replacing, p.changes())))), p.Replacing}
 	case p.Create:
 		return step{action: Create}
 	case !p.Unchanged:
@@ -96,20 +96,20 @@ func (p planned) step() step {
 
 // changes returns the arguments that an update or a replacement changes, without the attributes that follow from them.
 func (p planned) changes() (out []string) {
-	before, after := upstream.AsObject(p.Before), upstream.AsObject(p.After)
-	var config upstream.Object
+	before, after := tfvalue.AsObject(p.Before), tfvalue.AsObject(p.After)
+	var config tfvalue.Object
 	if p.request != nil {
-		config = upstream.AsObject(p.request.encoded)
+		config = tfvalue.AsObject(p.request.encoded)
 	}
 	for _, name := range slices.Sorted(maps.Keys(after)) {
-		was, is := leavesOf(before[name]), leavesOf(after[name])
-		isSet := len(leavesOf(config[name])) > 0
-		isComputed := !isSet && (p.Replace || len(is.containing(unknownLeaf)) > 0)
+		was, is := tfvalue.LeavesOf(before[name]), tfvalue.LeavesOf(after[name])
+		isSet := len(tfvalue.LeavesOf(config[name])) > 0
+		isComputed := !isSet && (p.Replace || len(is.Containing(tfvalue.UnknownLeaf)) > 0)
 		if !bytes.Equal(before[name], after[name]) && len(was)+len(is) > 0 && !isComputed {
 			out = append(out, strings.Replace(name, allTags, "tags", 1))
 		}
 	}
-	return upstream.Distinct(out)
+	return tfvalue.Distinct(out)
 }
 
 // stepOf returns what the next plan does to an instance, and whether that is known.

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
@@ -179,10 +179,10 @@ func orderOrphans(orphans []*instance) {
 		if s, ok := i.request.session.(*awsSession); ok { // computed attributes also name dependents
 			value, _ = s.Provider.Schemas.AsConfig(i.Address.Type, value) // the schemas are loaded
 		}
-		texts := slices.Concat(slices.Collect(maps.Values(leavesOf(value.Encode())))...)
+		texts := slices.Concat(slices.Collect(maps.Values(tfvalue.LeavesOf(value.Encode())))...)
 		for _, text := range slices.Sorted(slices.Values(texts)) {
 			if other := named[text]; other != "" && !reaches(other, i.block, map[string]bool{}) {
-				dependencies[i.block] = upstream.Distinct(append(dependencies[i.block], other))
+				dependencies[i.block] = tfvalue.Distinct(append(dependencies[i.block], other))
 			}
 		}
 		i.entry.Set("dependencies", dependencies[i.block])

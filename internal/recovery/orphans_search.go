@@ -10,7 +10,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
@@ -127,7 +127,7 @@ func (s *orphanSearch) consider(area searchArea, name string, live markers.Obser
 	default:
 		i := &instance{name: a.String(), block: configuration.BlockOf(a)}
 		i.Address, i.Provider, i.request = a, area.provider, &request{session: area.session}
-		i.trusted = upstream.Object{"region": upstream.EncodeString(area.region)}
+		i.trusted = tfvalue.Object{"region": tfvalue.EncodeString(area.region)}
 		s.orphans, s.seen[name], s.providers[a.Block().String()] = append(s.orphans, i), true, area.provider
 		s.seen[i.name], s.listedAs[i] = true, name
 		delete(s.skipped, name)
@@ -147,7 +147,7 @@ func (s *orphanSearch) isOfUnrelatedState(binding string) bool {
 // dropMixedLocations skips the orphans of other locations if they come from several states, and no declared resource
 // shows which of those was lost.
 func (s *orphanSearch) dropMixedLocations() {
-	all := upstream.Distinct(slices.Collect(maps.Values(s.boundTo)))
+	all := tfvalue.Distinct(slices.Collect(maps.Values(s.boundTo)))
 	if !s.Anywhere || len(s.locations) > 0 || len(all) < 2 {
 		return
 	}

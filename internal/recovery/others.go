@@ -19,7 +19,7 @@ import (
 
 	"github.com/google/uuid"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
@@ -52,13 +52,13 @@ var fileAttributes = slices.AppendSeq([]string{
 
 // lostValue returns the problem of an instance of such a type whose state may have had more than its arguments give, or nil.
 func (i *instance) lostValue() *problem {
-	known, planned := knownAttributes[i.Address.Type], upstream.AsObject(i.After)
+	known, planned := knownAttributes[i.Address.Type], tfvalue.AsObject(i.After)
 	if known == nil {
 		return nil
 	}
 	var others, frozen []string
 	for name, raw := range planned {
-		if !slices.Contains(known, name) && len(leavesOf(raw)) > 0 { // a block has its attribute names as leaves
+		if !slices.Contains(known, name) && len(tfvalue.LeavesOf(raw)) > 0 { // a block has its attribute names as tfvalue.Leaves
 			others = append(others, name)
 		}
 	}
@@ -100,11 +100,11 @@ func (r *run) recoverOther(i *instance) {
 }
 
 // knownArguments returns the planned value without some computed attributes, and whether the rest is known.
-func (i *instance) knownArguments(computed ...string) (upstream.Object, bool) {
-	arguments := upstream.AsObject(i.After)
+func (i *instance) knownArguments(computed ...string) (tfvalue.Object, bool) {
+	arguments := tfvalue.AsObject(i.After)
 	for _, name := range computed {
 		if arguments[name] != nil {
-			arguments[name] = upstream.Null
+			arguments[name] = tfvalue.Null
 		}
 	}
 	return arguments, len(arguments.UnknownAttributes()) == 0
@@ -112,8 +112,8 @@ func (i *instance) knownArguments(computed ...string) (upstream.Object, bool) {
 
 // recreate gives an instance the entry that its provider would create. Computed attributes that the installed version
 // does not have are left out.
-func (i *instance) recreate(arguments upstream.Object, computed map[string]any, method Method) {
-	attributes := decodeObject(arguments)
+func (i *instance) recreate(arguments tfvalue.Object, computed map[string]any, method Method) {
+	attributes := tfvalue.DecodeObject(arguments)
 	for name, value := range computed {
 		if arguments[name] != nil {
 			attributes[name] = value
@@ -144,7 +144,7 @@ func (r *run) recreateStateOnly(i *instance) {
 		i.newID = stateOnlyTypes[i.Address.Type]()
 	}
 	if arguments, known := i.knownArguments("id", "output"); known {
-		i.recreate(arguments, map[string]any{"id": i.newID, "output": decode(arguments["input"])}, Recreated)
+		i.recreate(arguments, map[string]any{"id": i.newID, "output": tfvalue.Decode(arguments["input"])}, Recreated)
 	} else {
 		i.leaveOut(harmless("It exists only in the state, and its arguments are known only after apply."))
 	}

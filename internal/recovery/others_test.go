@@ -3,12 +3,12 @@ package recovery
 import (
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
 func TestStateOnlyValuesAreNotHarmless(t *testing.T) {
-	later := upstream.Unknown
+	later := tfvalue.Unknown
 	for name, c := range map[string]struct {
 		typeName string
 		planned  values

@@ -10,7 +10,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
@@ -57,17 +57,17 @@ func (t Target) isZero() bool { return t.ImportID == "" && len(t.Identity) == 0 
 // randomImportID returns the ID that imports a solved value with all its arguments, or "" if there is none.
 func randomImportID(i *instance) string {
 	v := i.random
-	if v == nil || i.entry == nil || len(leavesOf(v.arguments["keepers"])) > 0 {
+	if v == nil || i.entry == nil || len(tfvalue.LeavesOf(v.arguments["keepers"])) > 0 {
 		return ""
 	}
 	id := fmt.Sprint(v.attributes(v.value)["id"])
 	switch i.Address.Type {
 	case "random_id":
-		return strings.Join(upstream.Distinct([]string{v.arguments.GetString("prefix"), id}), ",")
+		return strings.Join(tfvalue.Distinct([]string{v.arguments.GetString("prefix"), id}), ",")
 	case "random_uuid", "random_uuid4", "random_uuid7":
 		return id
 	case randomInteger:
-		id = fmt.Sprintf("%s,%d,%d,%s", id, integer(v.arguments, "min"), integer(v.arguments, "max"), v.arguments.GetString("seed"))
+		id = fmt.Sprintf("%s,%d,%d,%s", id, tfvalue.Integer(v.arguments, "min"), tfvalue.Integer(v.arguments, "max"), v.arguments.GetString("seed"))
 		return strings.TrimSuffix(id, ",")
 	}
 	return ""
@@ -114,7 +114,7 @@ func (m *matcher) describeBlock(out *Instance, i *instance) (isImported bool) {
 	case match.isZero() && isRepeatable:
 		match.NoBlock, out.Outcome = whyNoImport(i)+". The next apply takes it over by creating it.", Harmless
 		if e := i.restored; e != nil { // the plan of a create shows no differences
-			out.Changes, out.Overwrites = upstream.Distinct(slices.Concat(e.replaces, e.changes, e.unknown)), e.failure != nil
+			out.Changes, out.Overwrites = tfvalue.Distinct(slices.Concat(e.replaces, e.changes, e.unknown)), e.failure != nil
 		}
 	case match.isZero():
 		match.NoBlock = whyNoImport(i) + ", so the next apply would create it a second time. " + useState

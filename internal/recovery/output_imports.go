@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
@@ -35,7 +35,7 @@ type ImportOptions struct {
 }
 
 func (o ImportOptions) estates() []string {
-	return upstream.Distinct(append([]string{o.Estate}, o.PreviousEstates...))
+	return tfvalue.Distinct(append([]string{o.Estate}, o.PreviousEstates...))
 }
 
 // Import is the import ID of an instance, or the reason why it has none.

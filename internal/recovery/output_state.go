@@ -15,7 +15,7 @@ import (
 
 	"github.com/google/uuid"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
@@ -195,7 +195,7 @@ func (r *run) accounts() []string {
 		}
 		all = append(all, s.Account)
 	}
-	return upstream.Distinct(all)
+	return tfvalue.Distinct(all)
 }
 
 // markUnfinished tells the wrapper that instances are still lost, so that its plans stop at a create that could

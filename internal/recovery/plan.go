@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfplan"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
@@ -101,7 +101,7 @@ func (r *run) updateInstances() {
 		}
 		i.Change, i.request = p.Change, p.request.decode()
 		if i.kept = inPrior[name] || inPrior[p.PreviousAddress]; i.kept && i.request != nil {
-			i.evidence = []upstream.Object{i.request.prior}
+			i.evidence = []tfvalue.Object{i.request.prior}
 		} else if i.request != nil && !p.Imported {
 			i.request.prior = nil // a copy of our own entry
 		}

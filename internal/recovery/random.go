@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 )
 
 // A random value is solved in three steps. With a placeholder in the state, a plan shows where the value is used. The
@@ -31,7 +31,7 @@ type randomValue struct {
 	owner *instance
 	// attribute names the secret. It is "" for a random_* instance, which has arguments.
 	attribute string
-	arguments upstream.Object
+	arguments tfvalue.Object
 	stage     stage
 	// value is in the scratch state: the placeholder, or the candidate being tried.
 	value string
@@ -41,7 +41,7 @@ type randomValue struct {
 	votes map[string]int
 	tried []string
 	// baseline is what each use planned with the placeholder.
-	baseline map[use]leaves
+	baseline map[use]tfvalue.Leaves
 	// conflicts are the uses that contradicted a candidate.
 	conflicts []string
 	// confirmed is set once a use has shown the candidate in AWS. That use may become unknown in a later plan.
@@ -58,13 +58,13 @@ type use struct {
 
 func (u use) String() string { return u.instance.name + "." + u.argument }
 
-func (u use) planned() leaves { return leavesOf(u.instance.argument(u.argument)) }
+func (u use) planned() tfvalue.Leaves { return tfvalue.LeavesOf(u.instance.argument(u.argument)) }
 
 // live returns the argument as AWS reports it, without any value from the configuration.
-func (u use) live() leaves {
-	out := leaves{}
+func (u use) live() tfvalue.Leaves {
+	out := tfvalue.Leaves{}
 	for _, state := range u.instance.evidence {
-		out.add("", decode(state[strings.TrimSuffix(u.argument, "_wo")])) // an import reads value_wo into value
+		out.Add("", tfvalue.Decode(state[strings.TrimSuffix(u.argument, "_wo")])) // an import reads value_wo into value
 	}
 	return out
 }
@@ -102,14 +102,14 @@ func (v *randomValue) propose(candidate string) {
 }
 
 // placeRandom puts a random_* instance into the scratch state, and keeps its arguments up to date.
-func (r *run) placeRandom(i *instance, arguments upstream.Object) {
+func (r *run) placeRandom(i *instance, arguments tfvalue.Object) {
 	v := i.random
 	switch {
 	case v == nil:
-		v = &randomValue{owner: i, arguments: arguments, votes: map[string]int{}, baseline: map[use]leaves{}}
+		v = &randomValue{owner: i, arguments: arguments, votes: map[string]int{}, baseline: map[use]tfvalue.Leaves{}}
 		v.generator, i.random = newGenerator(i.Address.Type, i.name, arguments), v
 		v.declared = i.importedRandomValue()
-		if v.isInteger() && integer(arguments, "min") == integer(arguments, "max") {
+		if v.isInteger() && tfvalue.Integer(arguments, "min") == tfvalue.Integer(arguments, "max") {
 			v.stage, v.confirmed = trying, true
 		} else if v.isInteger() && v.placeholder == v.declared { // its uses would show no effect, and so could not contradict it
 			v.value = v.declared
@@ -198,12 +198,12 @@ func (r *run) proposeValues() {
 		identified := u.instance.isIdentified()
 		planned, live := u.planned(), u.live()
 		used = withoutSiblings(used, planned)
-		unmatched := live.without(planned)
-		for path, texts := range planned.without(live) {
+		unmatched := live.Without(planned)
+		for path, texts := range planned.Without(live) {
 			for _, text := range texts {
 				matchText(text, unmatched[path], used, !identified)
 				for _, v := range used {
-					if v.isInteger() && (identified || len(upstream.Distinct(unmatched[path])) == 1) {
+					if v.isInteger() && (identified || len(tfvalue.Distinct(unmatched[path])) == 1) {
 						v.matchInteger(text, unmatched[path])
 					}
 				}
@@ -224,10 +224,10 @@ func (r *run) proposeValues() {
 }
 
 // withoutSiblings drops the values of which an argument shows another instance instead. References name blocks only.
-func withoutSiblings(values []*randomValue, planned leaves) []*randomValue {
+func withoutSiblings(values []*randomValue, planned tfvalue.Leaves) []*randomValue {
 	shown, blocks := map[*randomValue]bool{}, map[string]bool{}
 	for _, v := range values {
-		if len(planned.containing(v.texts(v.placeholder)...)) > 0 {
+		if len(planned.Containing(v.texts(v.placeholder)...)) > 0 {
 			shown[v], blocks[v.owner.block] = true, true
 		}
 	}
@@ -255,13 +255,13 @@ func (r *run) rejectCandidates() {
 		for _, u := range r.witnesses(v) {
 			effect, live := v.effectOn(u), u.live()
 			switch {
-			case len(effect) == 0, len(effect.containing(unknownLeaf)) > 0, !u.instance.isIdentified():
-			case len(effect.without(live)) == 0:
+			case len(effect) == 0, len(effect.Containing(tfvalue.UnknownLeaf)) > 0, !u.instance.isIdentified():
+			case len(effect.Without(live)) == 0:
 				v.confirmed = true
 			case u.instance.differsIn(u.argument):
 				contradicted, v.conflicts = true, append(v.conflicts, u.String())
 			case !v.isInteger(): // AWS has normalized the text around it, or does not return it
-				v.confirmed = v.confirmed || len(live.containing(v.texts(v.value)...)) > 0
+				v.confirmed = v.confirmed || len(live.Containing(v.texts(v.value)...)) > 0
 			}
 		}
 		if objection := r.objectionTo(v); objection != "" {
@@ -282,14 +282,14 @@ func (r *run) rejectCandidates() {
 }
 
 // effectOn returns the parts of an argument that come from the candidate, so that drift elsewhere in it does not count.
-func (v *randomValue) effectOn(u use) leaves {
-	if baseline, ok := v.baseline[u]; ok && len(baseline.containing(unknownLeaf)) == 0 {
-		return u.planned().without(baseline)
+func (v *randomValue) effectOn(u use) tfvalue.Leaves {
+	if baseline, ok := v.baseline[u]; ok && len(baseline.Containing(tfvalue.UnknownLeaf)) == 0 {
+		return u.planned().Without(baseline)
 	}
 	if v.isInteger() && v.baseline[u] == nil {
 		return nil // digits occur by chance
 	}
-	return u.planned().containing(v.texts(v.value)...)
+	return u.planned().Containing(v.texts(v.value)...)
 }
 
 // guessIntegers continues the search for integers that no use has suggested.
@@ -301,7 +301,7 @@ func (r *run) guessIntegers() {
 		others, all := v.otherIntegers()
 		differs := false
 		for u, planned := range v.baseline {
-			differs = differs || u.instance.isIdentified() && len(u.live()) > 0 && len(planned.without(u.live())) > 0
+			differs = differs || u.instance.isIdentified() && len(u.live()) > 0 && len(planned.Without(u.live())) > 0
 		}
 		switch {
 		case differs && all:

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 )
 
 // This file finds candidates for random values, by matching what is planned with placeholders against what is live.
@@ -70,7 +70,7 @@ func matchText(planned string, live []string, values []*randomValue, onlyOne boo
 	if len(holes) == 0 {
 		return
 	}
-	live = slices.DeleteFunc(upstream.Distinct(live), func(text string) bool { return !expression.MatchString(text) })
+	live = slices.DeleteFunc(tfvalue.Distinct(live), func(text string) bool { return !expression.MatchString(text) })
 	if onlyOne && len(live) > 1 {
 		return
 	}
@@ -89,7 +89,7 @@ const maxEnumerated = 8
 // matchInteger proposes the integers that turn a planned text into a live one, if the text shows the value plus a
 // constant.
 func (v *randomValue) matchInteger(planned string, live []string) {
-	low, high := integer(v.arguments, "min"), integer(v.arguments, "max")
+	low, high := tfvalue.Integer(v.arguments, "min"), tfvalue.Integer(v.arguments, "max")
 	current, _ := strconv.ParseInt(v.value, 10, 64) // every value was formatted from an integer
 	for _, text := range live {
 		if !slices.Equal(digits.Split(planned, -1), digits.Split(text, -1)) {
@@ -108,7 +108,7 @@ func (v *randomValue) matchInteger(planned string, live []string) {
 
 // otherIntegers returns the first few integers of the range, without the current one. all is set if there are no more.
 func (v *randomValue) otherIntegers() (others []string, all bool) {
-	n, high := integer(v.arguments, "min"), integer(v.arguments, "max")
+	n, high := tfvalue.Integer(v.arguments, "min"), tfvalue.Integer(v.arguments, "max")
 	for ; n <= high && len(others) < maxEnumerated; n++ {
 		if text := strconv.FormatInt(n, 10); text != v.value {
 			others = append(others, text)

@@ -11,20 +11,20 @@ import (
 
 	"github.com/vmihailenco/msgpack/v5"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
 type values = map[string]any
 
-func object(t *testing.T, v values) upstream.Object {
+func object(t *testing.T, v values) tfvalue.Object {
 	t.Helper()
 	raw, err := msgpack.Marshal(v)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return upstream.AsObject(raw)
+	return tfvalue.AsObject(raw)
 }
 
 func newInstance(t *testing.T, address string) *instance {
@@ -53,12 +53,12 @@ func solve(t *testing.T, reference string, arguments values, uses ...testUse) st
 	t.Helper()
 	typeName, attribute, _ := strings.Cut(reference, ".")
 	source, planned := newInstance(t, typeName+".x"), object(t, arguments)
-	planned[attribute] = upstream.Null
+	planned[attribute] = tfvalue.Null
 	r := &run{instances: map[string]*instance{source.name: source}, planned: []*instance{source}, uses: map[string][]use{}}
 	r.last = &plan{}
 	for n, u := range uses {
 		i := newInstance(t, fmt.Sprintf("aws_x.x[%d]", n))
-		i.found, i.evidence = &found{}, []upstream.Object{object(t, values{"a": u.live})}
+		i.found, i.evidence = &found{}, []tfvalue.Object{object(t, values{"a": u.live})}
 		r.uses[source.block] = append(r.uses[source.block], use{i, "a"})
 	}
 	r.placeRandom(source, planned)

@@ -17,7 +17,7 @@ import (
 
 	"golang.org/x/crypto/bcrypt"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 )
 
 // generator describes the values that one instance of a hashicorp/random type can have. A value is a string: for
@@ -44,7 +44,7 @@ type spelling struct {
 const randomInteger = "random_integer"
 
 // randomTypes has a constructor for each type that can be solved. seed is 32 bytes that are unique to the instance.
-var randomTypes = map[string]func(arguments upstream.Object, seed []byte) generator{
+var randomTypes = map[string]func(arguments tfvalue.Object, seed []byte) generator{
 	"random_id":       idGenerator,
 	randomInteger:     integerGenerator,
 	"random_password": passwordGenerator,
@@ -58,7 +58,7 @@ var randomTypes = map[string]func(arguments upstream.Object, seed []byte) genera
 // randomAttributes are the computed attributes of those types.
 var randomAttributes = []string{"id", "result", "hex", "dec", "b64_url", "b64_std", "bcrypt_hash"}
 
-func newGenerator(typeName, address string, arguments upstream.Object) generator {
+func newGenerator(typeName, address string, arguments tfvalue.Object) generator {
 	seed := sha256.Sum256([]byte(address))
 	return randomTypes[typeName](arguments, seed[:])
 }
@@ -91,8 +91,8 @@ func upperCase(s spelling) spelling {
 	}
 }
 
-func idGenerator(arguments upstream.Object, seed []byte) generator {
-	size, prefix := int(integer(arguments, "byte_length")), arguments.GetString("prefix")
+func idGenerator(arguments tfvalue.Object, seed []byte) generator {
+	size, prefix := int(tfvalue.Integer(arguments, "byte_length")), arguments.GetString("prefix")
 	encoded := func(class string, encode func([]byte) string, decode func(string) ([]byte, error)) spelling {
 		return spelling{
 			pattern: repeated(class, len(encode(make([]byte, size)))),
@@ -132,7 +132,7 @@ func idGenerator(arguments upstream.Object, seed []byte) generator {
 }
 
 // alphabet returns the characters that a random_string or random_password can contain.
-func alphabet(arguments upstream.Object) string {
+func alphabet(arguments tfvalue.Object) string {
 	special := "!@#$%&*()-_=+[]{}<>:?"
 	if override := arguments.GetString("override_special"); override != "" {
 		special = override
@@ -142,7 +142,7 @@ func alphabet(arguments upstream.Object) string {
 		"lower": "abcdefghijklmnopqrstuvwxyz", "upper": "ABCDEFGHIJKLMNOPQRSTUVWXYZ", "numeric": "0123456789",
 		"special": special,
 	} {
-		if !bytes.Equal(arguments[name], upstream.False) || integer(arguments, "min_"+name) > 0 {
+		if !bytes.Equal(arguments[name], tfvalue.False) || tfvalue.Integer(arguments, "min_"+name) > 0 {
 			out += characters
 		}
 	}
@@ -164,8 +164,8 @@ func classOf(alphabet string) string {
 	return "[" + class + "]"
 }
 
-func stringGenerator(arguments upstream.Object, seed []byte) generator {
-	length, characters := int(integer(arguments, "length")), alphabet(arguments)
+func stringGenerator(arguments tfvalue.Object, seed []byte) generator {
+	length, characters := int(tfvalue.Integer(arguments, "length")), alphabet(arguments)
 	possible := func(text string) string {
 		if utf8.RuneCountInString(text) != length || strings.Trim(text, characters) != "" {
 			return ""
@@ -185,7 +185,7 @@ const maxBcryptInput = 72
 
 // passwordGenerator accepts only spellings that lose nothing: most uses of a password cannot be read back, so they
 // would not contradict a wrong one. Its placeholder is changed by lower(), upper() and urlencode().
-func passwordGenerator(arguments upstream.Object, seed []byte) generator {
+func passwordGenerator(arguments tfvalue.Object, seed []byte) generator {
 	g := stringGenerator(arguments, seed)
 	plain := g.spellings[0]
 	g.placeholder = "Q7#" + letters(seed, max(len(g.placeholder)-3, 6))
@@ -200,8 +200,8 @@ func passwordGenerator(arguments upstream.Object, seed []byte) generator {
 	return g
 }
 
-func petGenerator(arguments upstream.Object, seed []byte) generator {
-	count, separator := max(int(integer(arguments, "length")), 1), arguments.GetString("separator")
+func petGenerator(arguments tfvalue.Object, seed []byte) generator {
+	count, separator := max(int(tfvalue.Integer(arguments, "length")), 1), arguments.GetString("separator")
 	prefix := arguments.GetString("prefix")
 	if prefix != "" {
 		prefix += separator
@@ -227,7 +227,7 @@ func petGenerator(arguments upstream.Object, seed []byte) generator {
 	return g
 }
 
-func uuidGenerator(_ upstream.Object, seed []byte) generator {
+func uuidGenerator(_ tfvalue.Object, seed []byte) generator {
 	dashed := func(s string) string { return s[:8] + "-" + s[8:12] + "-" + s[12:16] + "-" + s[16:20] + "-" + s[20:] }
 	plain := spelling{pattern: `[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}`, format: unchanged, parse: unchanged}
 	compact := spelling{
@@ -242,9 +242,9 @@ func uuidGenerator(_ upstream.Object, seed []byte) generator {
 }
 
 // integerGenerator has a placeholder within the range, because the value may be an index.
-func integerGenerator(arguments upstream.Object, seed []byte) generator {
-	low := big.NewInt(integer(arguments, "min"))
-	n := new(big.Int).Sub(big.NewInt(integer(arguments, "max")), low)
+func integerGenerator(arguments tfvalue.Object, seed []byte) generator {
+	low := big.NewInt(tfvalue.Integer(arguments, "min"))
+	n := new(big.Int).Sub(big.NewInt(tfvalue.Integer(arguments, "max")), low)
 	n.Mod(new(big.Int).SetBytes(seed), n.Add(n.Abs(n), big.NewInt(1)))
 	return generator{placeholder: n.Add(n, low).String(), attributes: func(v string) map[string]any {
 		result, _ := strconv.ParseInt(v, 10, 64) // every value was formatted from an integer

@@ -8,7 +8,7 @@ import (
 
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 )
 
 // minSecretLength keeps sensitive values such as "1" and "true" from garbling every message.
@@ -44,7 +44,7 @@ func (i *instance) secrets() (out []string) {
 		return out
 	}
 	for _, path := range i.Sensitive {
-		if text := upstream.AsString(valueAt(i.request.config.Encode(), path)); len(text) >= minSecretLength {
+		if text := tfvalue.AsString(valueAt(i.request.config.Encode(), path)); len(text) >= minSecretLength {
 			out = append(out, text)
 		}
 	}
@@ -56,13 +56,13 @@ func valueAt(raw []byte, path cty.Path) []byte {
 	for _, step := range path {
 		switch step := step.(type) {
 		case cty.GetAttrStep:
-			raw = upstream.AsObject(raw)[step.Name]
+			raw = tfvalue.AsObject(raw)[step.Name]
 		case cty.IndexStep:
 			if step.Key.Type() == cty.String {
-				raw = upstream.AsObject(raw)[step.Key.AsString()]
+				raw = tfvalue.AsObject(raw)[step.Key.AsString()]
 				continue
 			}
-			items := upstream.AsList(raw)
+			items := tfvalue.AsList(raw)
 			n, _ := step.Key.AsBigFloat().Int64()
 			if raw = nil; n < int64(len(items)) {
 				raw = items[n]

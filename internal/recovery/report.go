@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
@@ -73,7 +73,7 @@ func (r *run) describe(i *instance) Instance {
 	}
 	if e := i.restored; e != nil {
 		out.ID, out.Replace = r.redact(e.value.ID()), len(e.replaces) > 0 || i.Replace
-		out.Changes, out.Assumed = upstream.Distinct(slices.Concat(e.replaces, e.changes, e.unknown)), r.next.assumed[i.name]
+		out.Changes, out.Assumed = tfvalue.Distinct(slices.Concat(e.replaces, e.changes, e.unknown)), r.next.assumed[i.name]
 	}
 	if i.entry != nil && checked && s.action != Fail {
 		out.Changes, out.Replace = s.changes, s.action == Replace

@@ -10,7 +10,7 @@ import (
 	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
@@ -40,7 +40,7 @@ func (r *run) recoverAWS(ctx context.Context) error {
 			return unknownProvider(names)
 		}
 		if i.found, err = r.find(ctx, i); err == nil {
-			i.evidence = []upstream.Object{i.found.State}
+			i.evidence = []tfvalue.Object{i.found.State}
 		}
 		return err
 	})
@@ -54,7 +54,7 @@ func (r *run) recoverAWS(ctx context.Context) error {
 	r.updateClaims()
 	for _, i := range all {
 		if i.found == nil {
-			isClaimed := func(value upstream.Object) bool { return r.claimed[keyOf(i.Address.Type, value)] }
+			isClaimed := func(value tfvalue.Object) bool { return r.claimed[keyOf(i.Address.Type, value)] }
 			i.evidence = slices.DeleteFunc(i.evidence, isClaimed)
 		}
 		if i.found == nil || len(unknownSettings(i.request.session.providerConfig())) > 0 {
@@ -85,7 +85,7 @@ func (i *instance) confirmAssumptions() bool {
 	if e == nil || e.failure != nil || len(e.changes)+len(e.replaces) > 0 || i.restoredWith.session != i.request.session {
 		return false
 	}
-	before, unknowns := upstream.AsObject([]byte(i.restoredWith.config)), slices.Clone(e.unknown)
+	before, unknowns := tfvalue.AsObject([]byte(i.restoredWith.config)), slices.Clone(e.unknown)
 	for name, now := range i.trusted {
 		if slices.Equal(now, before[name]) {
 			continue
@@ -102,7 +102,7 @@ func (i *instance) confirmAssumptions() bool {
 
 // identityChanged reports whether arguments identified the resource, and one of them has another value now.
 func (i *instance) identityChanged() bool {
-	before, unknowns := upstream.AsObject([]byte(i.searchedWith.config)), i.trusted.UnknownAttributes()
+	before, unknowns := tfvalue.AsObject([]byte(i.searchedWith.config)), i.trusted.UnknownAttributes()
 	row := awstypes.Of(i.Address.Type)
 	return i.found.method == ByArguments && slices.ContainsFunc(awstypes.Placeholders(row.Key), func(name string) bool {
 		return !i.ignores(name) && !slices.Contains(unknowns, name) && !slices.Equal(before[name], i.trusted[name])
@@ -116,14 +116,14 @@ func (i *instance) forget() {
 }
 
 // unknownSettings returns the unknown arguments of a provider block that could select another account or estate.
-func unknownSettings(config upstream.Object) []string {
+func unknownSettings(config tfvalue.Object) []string {
 	return slices.DeleteFunc(config.UnknownAttributes(), func(name string) bool { return name == "default_tags" })
 }
 
 // resourceKey identifies a live resource.
 type resourceKey struct{ typeName, id, arn, region string }
 
-func keyOf(typeName string, value upstream.Object) resourceKey {
+func keyOf(typeName string, value tfvalue.Object) resourceKey {
 	key := resourceKey{typeName: awstypes.Name(typeName), id: value.ID(), arn: value.GetString("arn")}
 	if row := awstypes.Of(typeName); row.RejectsImport { // a read of a copy accepts the original too
 		key.typeName = cmp.Or(row.SameARNAs, key.typeName)
@@ -137,13 +137,13 @@ func keyOf(typeName string, value upstream.Object) resourceKey {
 }
 
 // stringAttributes returns a stored object, with null for all but its strings.
-func stringAttributes(o tfstate.Object) upstream.Object {
+func stringAttributes(o tfstate.Object) tfvalue.Object {
 	var attributes map[string]any
 	_ = json.Unmarshal(o.Attributes, &attributes) // a state from before Terraform 0.12 has none
-	out := upstream.Object{}
+	out := tfvalue.Object{}
 	for name, value := range attributes {
 		text, _ := value.(string)
-		out[name] = upstream.EncodeString(text)
+		out[name] = tfvalue.EncodeString(text)
 	}
 	return out
 }
@@ -204,10 +204,10 @@ func (r *run) findOutdated(ctx context.Context) error {
 }
 
 // estatesOf returns the names that count as this estate under a provider block.
-func (r *run) estatesOf(config upstream.Object) []string {
+func (r *run) estatesOf(config tfvalue.Object) []string {
 	own := cmp.Or(config.GetString(ownership.EstateArgument), os.Getenv(ownership.EstateVariable))
-	previous := upstream.AsStrings(config[ownership.PreviousEstatesArgument])
-	return upstream.Distinct(append([]string{r.Estate, own}, previous...))
+	previous := tfvalue.AsStrings(config[ownership.PreviousEstatesArgument])
+	return tfvalue.Distinct(append([]string{r.Estate, own}, previous...))
 }
 
 // checkOwner returns the problem with ownership tags that name another estate or another state. what names the tagged
@@ -226,7 +226,7 @@ func (r *run) checkOwner(i *instance, what string, tags map[string]string) error
 // mayBelongToPreviousEstate reports whether tags have an earlier name of the estate, which another environment may
 // still use, and no binding that shows that this state wrote them.
 func (r *run) mayBelongToPreviousEstate(s session, live markers.Observed) bool {
-	previous := upstream.AsStrings(s.providerConfig()[ownership.PreviousEstatesArgument])
+	previous := tfvalue.AsStrings(s.providerConfig()[ownership.PreviousEstatesArgument])
 	return live.Estate != r.Estate && slices.Contains(previous, live.Estate) && !r.IsHere(live.Binding)
 }
 

@@ -13,7 +13,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
@@ -22,11 +22,11 @@ import (
 // countingSession finds one subnet, and counts how often it is read again.
 type countingSession struct {
 	session
-	live     upstream.Object
+	live     tfvalue.Object
 	restores int
 }
 
-func (*countingSession) providerConfig() upstream.Object { return nil }
+func (*countingSession) providerConfig() tfvalue.Object { return nil }
 
 func (s *countingSession) find(context.Context, *instance) (*found, error) {
 	return &found{Resource: &discovery.Resource{State: s.live}, method: ByTag}, nil
@@ -43,7 +43,7 @@ func TestResourceIsReadAgainOnlyIfAnAssumptionFails(t *testing.T) {
 		i := newInstance(t, "aws_subnet.a")
 		i.request = &request{session: s}
 		r := &run{prior: &tfstate.File{}, planned: []*instance{i}, sources: map[[2]string][]configuration.Source{{i.block, "vpc_id"}: nil}}
-		for _, i.trusted = range []upstream.Object{{"vpc_id": upstream.Unknown}, object(t, values{"vpc_id": vpc})} {
+		for _, i.trusted = range []tfvalue.Object{{"vpc_id": tfvalue.Unknown}, object(t, values{"vpc_id": vpc})} {
 			if err := r.recoverAWS(t.Context()); err != nil {
 				t.Fatal(err)
 			}

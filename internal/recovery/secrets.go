@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
@@ -47,7 +47,7 @@ func (i *instance) unreadSecrets() (names []string) {
 // secretGenerator accepts only text of the form that AWS gives the secret, so that a value such as "changeme" is none.
 func secretGenerator(i *instance, attribute string) generator {
 	pattern := `\S{16,}`
-	switch length := int(integer(i.restored.value, "password_length")); {
+	switch length := int(tfvalue.Integer(i.restored.value, "password_length")); {
 	case i.Address.Type == accessKey && attribute == keySecret:
 		pattern = `[A-Za-z0-9+/]{40}`
 	case attribute == smtpPassword:
@@ -79,7 +79,7 @@ func (r *run) placeSecrets() {
 		i.secretsOf, i.stored = i.restored.value.ID(), nil
 		for _, name := range i.unreadSecrets() {
 			v := &randomValue{
-				generator: secretGenerator(i, name), owner: i, attribute: name, votes: map[string]int{}, baseline: map[use]leaves{},
+				generator: secretGenerator(i, name), owner: i, attribute: name, votes: map[string]int{}, baseline: map[use]tfvalue.Leaves{},
 			}
 			i.stored = append(i.stored, v)
 			r.setValue(v, v.placeholder)
@@ -110,7 +110,7 @@ func (r *run) objectionTo(v *randomValue) string {
 	}
 	for _, u := range r.usesOfSecret(i, "id") {
 		id, live := i.restored.value.ID(), u.live()
-		if u.instance.isIdentified() && len(live) > 0 && len(u.planned().containing(id)) > 0 && len(live.containing(id)) == 0 {
+		if u.instance.isIdentified() && len(live) > 0 && len(u.planned().Containing(id)) > 0 && len(live.Containing(id)) == 0 {
 			return u.String()
 		}
 	}
@@ -202,10 +202,10 @@ func (i *instance) writeAttributes() {
 	if i.restored == nil {
 		return
 	}
-	value := upstream.Object{}
+	value := tfvalue.Object{}
 	value.Merge(i.restored.value)
 	for name, secret := range i.secretValues() {
-		value[name] = upstream.EncodeString(secret)
+		value[name] = tfvalue.EncodeString(secret)
 	}
-	i.entry.Set("attributes", decodeObject(value))
+	i.entry.Set("attributes", tfvalue.DecodeObject(value))
 }

@@ -19,6 +19,7 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/stats"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider"
@@ -164,7 +165,7 @@ func (s *server) closeSessions(unusedSince int) {
 }
 
 // configure gives the connection of a request the session of a provider block.
-func (s *server) configure(ctx context.Context, config upstream.Object, open func() (session, error)) error {
+func (s *server) configure(ctx context.Context, config tfvalue.Object, open func() (session, error)) error {
 	key := string(config.Encode())
 	if err := s.rejectTokens([]byte(key)); err != nil {
 		return err

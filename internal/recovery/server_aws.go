@@ -15,6 +15,7 @@ import (
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
@@ -149,19 +150,19 @@ func (a *awsServer) configureConnection(stream grpc.ServerStream) error {
 }
 
 // forUpstream returns a value without the wrapper's attributes.
-func (a *awsServer) forUpstream(typeName string, value upstream.Object) upstream.Object {
+func (a *awsServer) forUpstream(typeName string, value tfvalue.Object) tfvalue.Object {
 	return only(value, a.first.Schemas.Block(typeName))
 }
 
 // only returns the attributes of a value that a schema has.
-func only(value upstream.Object, schema *tfplugin5.Schema_Block) upstream.Object {
+func only(value tfvalue.Object, schema *tfplugin5.Schema_Block) tfvalue.Object {
 	out, known := maps.Clone(value), upstream.EmptyConfig(schema)
 	maps.DeleteFunc(out, func(name string, _ msgpack.RawMessage) bool { return known[name] == nil })
 	return out
 }
 
 // forCLI returns an upstream value in the served schema. The wrapper's attributes are those of another value, or null.
-func (a *awsServer) forCLI(typeName string, value *tfplugin5.DynamicValue, added upstream.Object) *tfplugin5.DynamicValue {
+func (a *awsServer) forCLI(typeName string, value *tfplugin5.DynamicValue, added tfvalue.Object) *tfplugin5.DynamicValue {
 	o, schema := upstream.ObjectOf(value), a.served.ResourceSchemas[typeName].GetBlock()
 	if o == nil || !a.wrapped {
 		return value
@@ -169,20 +170,20 @@ func (a *awsServer) forCLI(typeName string, value *tfplugin5.DynamicValue, added
 	out := upstream.EmptyConfig(schema)
 	out.Merge(only(added, schema))
 	out.Merge(o)
-	return out.DynamicValue()
+	return upstream.DynamicValue(out)
 }
 
 // storedForUpstream removes the wrapper's attributes from a stored object, and returns them.
-func (a *awsServer) storedForUpstream(typeName string, stored *tfplugin5.RawState) upstream.Object {
+func (a *awsServer) storedForUpstream(typeName string, stored *tfplugin5.RawState) tfvalue.Object {
 	var attributes tfstate.Fields
 	if json.Unmarshal(stored.GetJson(), &attributes) != nil {
 		return nil // the flat map of an old state
 	}
-	added, own := upstream.Object{}, upstream.EmptyConfig(a.first.Schemas.Block(typeName))
+	added, own := tfvalue.Object{}, upstream.EmptyConfig(a.first.Schemas.Block(typeName))
 	for name := range upstream.EmptyConfig(a.served.ResourceSchemas[typeName].GetBlock()) {
 		var text string
 		if own[name] == nil && json.Unmarshal(attributes[name], &text) == nil {
-			added[name] = upstream.EncodeString(text)
+			added[name] = tfvalue.EncodeString(text)
 			delete(attributes, name)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"google.golang.org/grpc"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
@@ -62,11 +63,11 @@ func (s *awsSession) importBlock(
 func (s *awsSession) read(
 	ctx context.Context, in *tfplugin5.ReadResource_Request,
 ) (*tfplugin5.ReadResource_Response, error) {
-	in.CurrentState = s.forUpstream(in.TypeName, upstream.ObjectOf(in.CurrentState)).DynamicValue()
+	in.CurrentState = upstream.DynamicValue(s.forUpstream(in.TypeName, upstream.ObjectOf(in.CurrentState)))
 	out := &tfplugin5.ReadResource_Response{}
 	err := s.Provider.Call(ctx, "ReadResource", in, out)
 	if value := upstream.ObjectOf(out.NewState); value != nil && s.checking.Load() && (s.wrapped || s.ignoresOwnership) {
-		out.NewState = value.WithTags(nil).DynamicValue()
+		out.NewState = upstream.DynamicValue(value.WithTags(nil))
 	}
 	out.NewState = s.forCLI(in.TypeName, out.NewState, nil)
 	return out, err
@@ -85,7 +86,7 @@ func (s *awsSession) readData(
 		out := &tfplugin5.ReadDataSource_Response{}
 		err := s.Provider.Call(ctx, "ReadDataSource", in, out)
 		if value := upstream.ObjectOf(out.State); value != nil && (s.wrapped || s.ignoresOwnership) {
-			out.State = value.WithTags(nil).DynamicValue()
+			out.State = upstream.DynamicValue(value.WithTags(nil))
 		}
 		return out, err
 	})
@@ -111,12 +112,12 @@ func (s *awsSession) plan(
 		isString := func(name string) bool {
 			return string(s.Provider.Schemas.Attribute(in.TypeName, name).GetType()) == `"string"`
 		}
-		planned, err := s.planNew(r, in.TypeName, isString, func(config upstream.Object) (upstream.Object, error) {
+		planned, err := s.planNew(r, in.TypeName, isString, func(config tfvalue.Object) (tfvalue.Object, error) {
 			q, err := s.planCreate(ctx, in.TypeName, config)
 			return q.Planned, err
 		})
 		if out.Diagnostics = errorDiagnostics(err); err == nil {
-			out.PlannedState = s.forCLI(in.TypeName, s.forUpstream(in.TypeName, planned).DynamicValue(), r.config)
+			out.PlannedState = s.forCLI(in.TypeName, upstream.DynamicValue(s.forUpstream(in.TypeName, planned)), r.config)
 		}
 	case s.checking.Load():
 		return out, s.planUpdate(ctx, in, out)

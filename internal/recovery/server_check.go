@@ -6,6 +6,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 	"google.golang.org/grpc"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
@@ -39,7 +40,7 @@ func (a *awsServer) validate(stream grpc.ServerStream) error {
 	if err := stream.RecvMsg(in); err != nil {
 		return err
 	}
-	in.Config = a.forUpstream(in.TypeName, upstream.ObjectOf(in.Config)).DynamicValue()
+	in.Config = upstream.DynamicValue(a.forUpstream(in.TypeName, upstream.ObjectOf(in.Config)))
 	if err := a.first.Call(stream.Context(), "ValidateResourceTypeConfig", in, out); err != nil {
 		return err
 	}
@@ -52,7 +53,7 @@ func (s *awsSession) planUpdate(
 ) (err error) {
 	prior := upstream.ObjectOf(in.PriorState)
 	for _, value := range []**tfplugin5.DynamicValue{&in.PriorState, &in.Config, &in.ProposedNewState} {
-		*value = s.forUpstream(in.TypeName, upstream.ObjectOf(*value)).DynamicValue()
+		*value = upstream.DynamicValue(s.forUpstream(in.TypeName, upstream.ObjectOf(*value)))
 	}
 	if in.PriorPrivate, _, err = ownership.SplitPrivate(in.PriorPrivate); err != nil {
 		return err
@@ -72,7 +73,7 @@ func (s *awsSession) planUpdate(
 func (s *nativeSession) planUpdate(
 	ctx context.Context, in *tfprotov6.PlanResourceChangeRequest, out *tfprotov6.PlanResourceChangeResponse,
 ) error {
-	if leavesOf(in.PriorState.MsgPack).equal(leavesOf(in.ProposedNewState.MsgPack)) {
+	if tfvalue.LeavesOf(in.PriorState.MsgPack).Equal(tfvalue.LeavesOf(in.ProposedNewState.MsgPack)) {
 		return nil
 	}
 	planned, err := s.provider.PlanResourceChange(ctx, in)

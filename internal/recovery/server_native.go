@@ -7,7 +7,7 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 )
 
 // nativeServer stands in for the native provider. The embedded server is never configured, so it cannot reach AWS.
@@ -16,15 +16,15 @@ type nativeServer struct {
 	*server
 }
 
-func nativeValue(o upstream.Object) *tfprotov6.DynamicValue {
+func nativeValue(o tfvalue.Object) *tfprotov6.DynamicValue {
 	return &tfprotov6.DynamicValue{MsgPack: o.Encode()}
 }
 
-func nativeObject(v *tfprotov6.DynamicValue) upstream.Object {
+func nativeObject(v *tfprotov6.DynamicValue) tfvalue.Object {
 	if v == nil {
 		return nil
 	}
-	return upstream.AsObject(v.MsgPack)
+	return tfvalue.AsObject(v.MsgPack)
 }
 
 // nativeError returns the first error, without the advice in its further paragraphs, which is about an apply.
@@ -110,7 +110,7 @@ func (n *nativeServer) PlanResourceChange(
 	case r.config == nil:
 		out.PlannedState = in.ProposedNewState
 	case r.prior == nil:
-		planned, err := n.planNew(r, in.TypeName, s.isString(in.TypeName), func(config upstream.Object) (upstream.Object, error) {
+		planned, err := n.planNew(r, in.TypeName, s.isString(in.TypeName), func(config tfvalue.Object) (tfvalue.Object, error) {
 			return planNative(ctx, n.ProviderServer, in.TypeName, config)
 		})
 		out.PlannedState = nativeValue(planned)
@@ -123,8 +123,8 @@ func (n *nativeServer) PlanResourceChange(
 
 // planNative returns the planned value of a new resource.
 func planNative(
-	ctx context.Context, p tfprotov6.ProviderServer, typeName string, config upstream.Object,
-) (upstream.Object, error) {
+	ctx context.Context, p tfprotov6.ProviderServer, typeName string, config tfvalue.Object,
+) (tfvalue.Object, error) {
 	out, err := p.PlanResourceChange(ctx, &tfprotov6.PlanResourceChangeRequest{
 		TypeName: typeName, PriorState: nativeValue(nil), Config: nativeValue(config), ProposedNewState: nativeValue(config),
 	})

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 )
 
 // This file has the providers' part in a tracing plan. There each identifier of a new resource is planned as a token, and
@@ -47,11 +47,11 @@ func isTraced(typeName, attribute string) bool {
 func isARNAttribute(name string) bool { return strings.HasSuffix("_"+name, "_arn") }
 
 // withoutTokens returns a configuration as an ordinary plan has it, so that no provider sends a token to AWS.
-func withoutTokens(config upstream.Object) upstream.Object {
+func withoutTokens(config tfvalue.Object) tfvalue.Object {
 	out := maps.Clone(config)
 	for name, raw := range config {
 		if token.Match(raw) {
-			out[name] = upstream.Unknown
+			out[name] = tfvalue.Unknown
 		}
 	}
 	return out
@@ -67,8 +67,8 @@ func (s *server) rejectTokens(encoded []byte) error {
 
 // planNew returns the planned value of a new resource. isString tells the string attributes of its type.
 func (s *server) planNew(
-	r *request, typeName string, isString func(string) bool, plan func(config upstream.Object) (upstream.Object, error),
-) (upstream.Object, error) {
+	r *request, typeName string, isString func(string) bool, plan func(config tfvalue.Object) (tfvalue.Object, error),
+) (tfvalue.Object, error) {
 	if !s.tracing.Load() {
 		return plan(r.config)
 	}
@@ -82,14 +82,14 @@ func (s *server) planNew(
 		switch {
 		case token.Match(r.config[name]):
 			planned[name] = r.config[name]
-		case upstream.IsUnknown(raw) && upstream.IsNull(r.config[name]) && isTraced(typeName, name) && isString(name):
+		case tfvalue.IsUnknown(raw) && tfvalue.IsNull(r.config[name]) && isTraced(typeName, name) && isString(name):
 			text := tokenStem + strconv.Itoa(len(s.traced)) + "x"
 			if isARNAttribute(name) {
 				text = tokenARNHead + text
 			} else if slices.Contains(publicNames, name) {
 				text += ".invalid" // another provider may be configured with it, and must reach no host
 			}
-			planned[name], s.traced = upstream.EncodeString(text), append(s.traced, tracedAttribute{r, name})
+			planned[name], s.traced = tfvalue.EncodeString(text), append(s.traced, tracedAttribute{r, name})
 		}
 	}
 	return planned, nil

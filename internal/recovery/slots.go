@@ -8,7 +8,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
@@ -43,7 +43,7 @@ func (r *run) mayBind(members, lost []*instance) bool {
 	}
 	return !slices.ContainsFunc(lost, func(i *instance) bool {
 		return i.found != nil || i.Imported || i.isBound || i.taggedAddress().Escaped() != i.Address.Escaped() ||
-			i.trusted.GetString(idArgument(i)) != "" || upstream.IsUnknown(i.trusted["region"]) ||
+			i.trusted.GetString(idArgument(i)) != "" || tfvalue.IsUnknown(i.trusted["region"]) ||
 			len(unknownSettings(i.request.session.providerConfig())) > 0
 	})
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
@@ -64,7 +64,7 @@ func (r *run) usesOf(source *instance) []use {
 		return out
 	}
 	for _, all := range r.taggable { // references do not lead through provider blocks
-		if len(use{all[0], allTags}.planned().containing(v.texts(v.value)...)) == 0 {
+		if len(use{all[0], allTags}.planned().Containing(v.texts(v.value)...)) == 0 {
 			continue
 		}
 		for _, i := range all {
@@ -113,10 +113,10 @@ func (r *run) maskPlaceholders() {
 	for _, v := range r.valuesAt(searching) {
 		for _, u := range r.usesOfValue(v) {
 			u.instance.usesPlaceholder = true
-			if i := u.instance; !upstream.IsNull(i.trusted[u.argument]) && len(u.planned()) > 0 {
+			if i := u.instance; !tfvalue.IsNull(i.trusted[u.argument]) && len(u.planned()) > 0 {
 				i.distrust(u.argument)
 				i.masked, used[i] = append(i.masked, u.argument), append(used[i], v)
-				shown[u] = shown[u] || len(u.planned().containing(v.texts(v.value)...)) > 0
+				shown[u] = shown[u] || len(u.planned().Containing(v.texts(v.value)...)) > 0
 			}
 		}
 	}
@@ -133,7 +133,7 @@ func (r *run) maskPlaceholders() {
 // distrust makes an argument unknown in the trusted configuration, which may be shared with the request.
 func (i *instance) distrust(argument string) {
 	i.trusted = maps.Clone(i.trusted)
-	i.trusted[argument] = upstream.Unknown
+	i.trusted[argument] = tfvalue.Unknown
 }
 
 // maskLostValues makes the arguments unknown that use a lost attribute of a recovered instance, unless AWS confirms
@@ -146,7 +146,7 @@ func (r *run) maskLostValues(i *instance) {
 		if at < 0 || i.ignores(name) && i.entry != nil {
 			continue
 		}
-		if !u.planned().equal(u.live()) {
+		if !u.planned().Equal(u.live()) {
 			s := r.sourcesOf(u)[at]
 			i.distrust(name)
 			i.lost[name] = s.Block + "." + s.Attribute

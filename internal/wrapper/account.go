@@ -7,6 +7,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
@@ -27,7 +28,7 @@ func (w *wrapper) accountID() string {
 var arnAccount = regexp.MustCompile(`^arn:[^:]*:[^:]*:[^:]*:(\d{12}):`)
 
 // accountInARN returns the account in a resource's own ARN, or "".
-func accountInARN(value upstream.Object) string {
+func accountInARN(value tfvalue.Object) string {
 	if match := arnAccount.FindStringSubmatch(cmp.Or(value.GetString("arn"), value.GetString("id"))); match != nil {
 		return match[1]
 	}
@@ -35,7 +36,7 @@ func accountInARN(value upstream.Object) string {
 }
 
 // recordAccount stores the account that manages a resource, unless its ARN shows that.
-func (w *wrapper) recordAccount(private *ownership.WrappedState, value upstream.Object) {
+func (w *wrapper) recordAccount(private *ownership.WrappedState, value tfvalue.Object) {
 	if w.Estate != "" && w.accountID() != accountInARN(value) {
 		private.Account = w.accountID()
 	}

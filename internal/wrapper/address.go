@@ -3,7 +3,7 @@ package wrapper
 import (
 	"fmt"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery/addressing"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
@@ -12,7 +12,7 @@ import (
 )
 
 // parseAddress returns the address that tofu_address and tofu_key set; zero if it is unset or unknown.
-func parseAddress(typeName string, added upstream.Object) (markers.Address, error) {
+func parseAddress(typeName string, added tfvalue.Object) (markers.Address, error) {
 	value := added.GetString(ownership.AddressAttribute)
 	if value == "" {
 		return markers.Address{}, nil
@@ -31,7 +31,7 @@ func parseAddress(typeName string, added upstream.Object) (markers.Address, erro
 }
 
 // configuredAddress is parseAddress as a string, and "" for an invalid address.
-func configuredAddress(typeName string, added upstream.Object) string {
+func configuredAddress(typeName string, added tfvalue.Object) string {
 	if a, err := parseAddress(typeName, added); err == nil && !a.IsZero() {
 		return a.String()
 	}

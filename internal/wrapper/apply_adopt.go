@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
@@ -16,7 +17,7 @@ import (
 
 // adoptedValue returns the planned value of an adoption: the live values, so that dependents are planned with real ids,
 // and unknown wherever the configuration is.
-func (c *createRequest) adoptedValue(m *discovery.Comparison) upstream.Object {
+func (c *createRequest) adoptedValue(m *discovery.Comparison) tfvalue.Object {
 	value := upstream.ObjectOf(m.Plan.PlannedState)
 	if m.Matches() {
 		for _, name := range value.UnknownAttributes() {
@@ -25,7 +26,7 @@ func (c *createRequest) adoptedValue(m *discovery.Comparison) upstream.Object {
 	}
 	for _, name := range m.Unknown {
 		if value[name] = c.planned[name]; name == "tags" && value["tags_all"] != nil {
-			value["tags_all"] = upstream.Unknown
+			value["tags_all"] = tfvalue.Unknown
 		}
 	}
 	if c.taggable {
@@ -38,7 +39,7 @@ func (c *createRequest) adoptedValue(m *discovery.Comparison) upstream.Object {
 func (c *createRequest) comparePlanned(ctx context.Context, planned ownership.Intent) (*discovery.Comparison, error) {
 	// The CLI's planned value is that of the adoption. The comparison starts from the plan of a new resource.
 	in := &tfplugin5.PlanResourceChange_Request{
-		TypeName: c.typeName, PriorState: upstream.Object(nil).DynamicValue(), ProviderMeta: c.meta,
+		TypeName: c.typeName, PriorState: upstream.DynamicValue(tfvalue.Object(nil)), ProviderMeta: c.meta,
 	}
 	if err := c.planNew(ctx, in, c.config); err != nil {
 		return nil, err
@@ -75,7 +76,7 @@ func (a *applyRequest) adoptPlanned(ctx context.Context, c *createRequest) *tfpl
 	unplanned := slices.DeleteFunc(slices.Clone(m.Changes),
 		func(name string) bool { return slices.Contains(planned.Changes, name) })
 	if len(m.Replaces)+len(unplanned) > 0 {
-		return a.fail(diagnostics.UnplannedChange(about, upstream.Distinct(slices.Concat(m.Replaces, unplanned))))
+		return a.fail(diagnostics.UnplannedChange(about, tfvalue.Distinct(slices.Concat(m.Replaces, unplanned))))
 	}
 	binding := m.Live.Binding()
 	if !tagsAreFixed(c.typeName) && c.taggable && !c.leftUntagged() {
@@ -118,8 +119,8 @@ func (a *applyRequest) adopt(
 	} else {
 		out := &tfplugin5.ApplyResourceChange_Response{}
 		err = c.upstream.Call(ctx, "ApplyResourceChange", &tfplugin5.ApplyResourceChange_Request{
-			TypeName: c.typeName, PriorState: live.State.DynamicValue(), PlannedState: m.Plan.PlannedState,
-			Config:         m.Config.DynamicValue(),
+			TypeName: c.typeName, PriorState: upstream.DynamicValue(live.State), PlannedState: m.Plan.PlannedState,
+			Config:         upstream.DynamicValue(m.Config),
 			PlannedPrivate: m.Plan.PlannedPrivate, ProviderMeta: c.meta, PlannedIdentity: m.Plan.PlannedIdentity,
 		}, out)
 		if err == nil && (upstream.HasErrors(out.Diagnostics) || upstream.ObjectOf(out.NewState) == nil) {
@@ -143,9 +144,9 @@ func (a *applyRequest) adopt(
 		binding = ""
 	}
 	a.logDecision("Adopted resource", about, "binding", binding, "changes", m.Changes)
-	a.private.Adopt, a.like = live.ImportID, upstream.Object{"tags": c.config["tags"]}
+	a.private.Adopt, a.like = live.ImportID, tfvalue.Object{"tags": c.config["tags"]}
 	a.bind(binding)
 	return a.respond(&tfplugin5.ApplyResourceChange_Response{
-		NewState: live.State.DynamicValue(), Private: live.Private, NewIdentity: live.Identity, LegacyTypeSystem: true,
+		NewState: upstream.DynamicValue(live.State), Private: live.Private, NewIdentity: live.Identity, LegacyTypeSystem: true,
 	})
 }

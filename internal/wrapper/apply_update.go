@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -45,7 +46,7 @@ func (a *applyRequest) update(
 	var out *tfplugin5.ApplyResourceChange_Response
 	if unchanged {
 		out = a.respond(&tfplugin5.ApplyResourceChange_Response{
-			NewState: a.planned.PlusTags(tags).DynamicValue(), Private: a.in.PlannedPrivate,
+			NewState: upstream.DynamicValue(a.planned.PlusTags(tags)), Private: a.in.PlannedPrivate,
 			NewIdentity: a.in.PlannedIdentity,
 		})
 	} else if out, err = a.applyUpstream(ctx, tags); err != nil {

@@ -1,6 +1,7 @@
 package wrapper
 
 import (
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
@@ -37,9 +38,9 @@ var resourceArguments = []*tfplugin5.Schema_Attribute{
 }
 
 // extractAdded removes the wrapper's attributes from a resource value and returns them. Missing ones are null.
-func extractAdded(value upstream.Object) upstream.Object {
+func extractAdded(value tfvalue.Object) tfvalue.Object {
 	added := upstream.EmptyConfig(&tfplugin5.Schema_Block{Attributes: resourceArguments})
-	added.Merge(value.Extract(resourceArguments))
+	added.Merge(upstream.Extract(value, resourceArguments))
 	return added
 }
 

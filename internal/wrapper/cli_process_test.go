@@ -15,6 +15,7 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
@@ -143,7 +144,7 @@ func (d *workdir) startPhase(c *cliCommand, result *cliResult) *cliPhase {
 		location: func() (location.Location, error) { return here, nil },
 		command:  func(location.Location) command { return c },
 		log:      newDecisionLog(func(name string) string { return d.env[name] }, &result.log),
-		account: func(_ upstream.Object, _ string, estates []string) account {
+		account: func(_ tfvalue.Object, _ string, estates []string) account {
 			return d.aws.Source(estates)
 		},
 	})

@@ -10,6 +10,7 @@ import (
 	"github.com/hashicorp/go-hclog"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery/addressing"
@@ -41,7 +42,7 @@ type environment struct {
 	location func() (location.Location, error)
 	command  func(location.Location) command
 	log      hclog.Logger
-	account  func(providerConfig upstream.Object, cliVersion string, estateNames []string) account
+	account  func(providerConfig tfvalue.Object, cliVersion string, estateNames []string) account
 	// showLimit is how long to wait until a read shows a tag write.
 	showLimit time.Duration
 }
@@ -55,7 +56,7 @@ func processEnvironment(s *upstream.Schemas, version string) environment {
 		location: runstate.Here,
 		command:  func(here location.Location) command { return runstate.Open(".", here) },
 		log:      newDecisionLog(os.Getenv, os.Stderr),
-		account: func(config upstream.Object, cliVersion string, estateNames []string) account {
+		account: func(config tfvalue.Object, cliVersion string, estateNames []string) account {
 			session := sync.OnceValues(func() (*awsclient.Session, error) {
 				all, err := s.Load()
 				if err != nil {

@@ -7,7 +7,7 @@ import (
 	"sync"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
@@ -91,7 +91,7 @@ func (a *applyRequest) guardByParent(ctx context.Context) *tfplugin5.ApplyResour
 
 // fencedParent returns a parent that this state managed and another owner manages now. A parent that was never in this
 // state, such as a shared zone, fences nothing. under is the parent's binding as this instance last saw it.
-func (w *wrapper) fencedParent(ctx context.Context, typeName string, child upstream.Object, under string) (parent, bool) {
+func (w *wrapper) fencedParent(ctx context.Context, typeName string, child tfvalue.Object, under string) (parent, bool) {
 	inState := w.parentInstances(typeName, child)
 	for _, i := range inState {
 		p := w.readParent(ctx, i)
@@ -113,7 +113,7 @@ func (w *wrapper) fencedParent(ctx context.Context, typeName string, child upstr
 // stayedBehind reports whether the parent of an untaggable resource was moved to another estate without it: the state has
 // given up the parent, and the configuration has the child and no block that could be the parent. The parent then fences it
 // no more than a shared one.
-func (w *wrapper) stayedBehind(ctx context.Context, typeName string, child upstream.Object) bool {
+func (w *wrapper) stayedBehind(ctx context.Context, typeName string, child tfvalue.Object) bool {
 	if w.Estate == "" || w.state().Err != nil || len(w.parentInstances(typeName, child)) > 0 ||
 		w.locator.Err() != nil || !w.locator.IsDeclared(w.state().AddressOf(typeName, child)) {
 		return false
@@ -141,17 +141,17 @@ func (w *wrapper) hasLost(p parent, binding string) bool {
 
 // recordWritten notes an untaggable resource that this process has created or updated. No tag can fence it against
 // the destroy of the instance that it replaces.
-func (w *wrapper) recordWritten(typeName string, o upstream.Object) {
+func (w *wrapper) recordWritten(typeName string, o tfvalue.Object) {
 	w.written.Store(writtenKey(typeName, o), true)
 }
 
-func (w *wrapper) wasWritten(typeName string, o upstream.Object) bool {
+func (w *wrapper) wasWritten(typeName string, o tfvalue.Object) bool {
 	key := writtenKey(typeName, o)
 	_, written := w.written.Load(key)
 	return written && key != ""
 }
 
-func writtenKey(typeName string, o upstream.Object) string {
+func writtenKey(typeName string, o tfvalue.Object) string {
 	if row := awstypes.Of(typeName); row.Create != "" && discovery.KeyOf(row, o) != "" {
 		return typeName + " " + o.GetString("region") + " " + discovery.KeyOf(row, o)
 	}

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
@@ -121,7 +121,7 @@ func (w *wrapper) mergedIntent(addresses []markers.Address) (merged *ownership.I
 			continue
 		}
 		merged = cmp.Or(merged, &ownership.Intent{})
-		merged.Changes = slices.Clip(upstream.Distinct(append(merged.Changes, planned.Intent.Changes...)))
+		merged.Changes = slices.Clip(tfvalue.Distinct(append(merged.Changes, planned.Intent.Changes...)))
 		merged.PlannedIn = cmp.Or(merged.PlannedIn, planned.Intent.PlannedIn)
 		merged.InState = merged.InState || planned.Intent.InState
 		merged.Allowed = merged.Allowed || planned.Intent.Allowed

@@ -7,7 +7,7 @@ import (
 
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery/addressing"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -77,10 +77,10 @@ func (c *createRequest) compare(ctx context.Context, live *discovery.Resource) (
 		}
 		return config
 	}
-	if c.typeName == "aws_security_group" && upstream.IsNull(q.Config["egress"]) &&
+	if c.typeName == "aws_security_group" && tfvalue.IsNull(q.Config["egress"]) &&
 		c.interrupted() != "" && c.interrupted() == live.Binding() {
 		q.Config = maps.Clone(q.Config)
-		q.Config["egress"] = upstream.EncodeList() // the create revokes AWS's default rule in a later call
+		q.Config["egress"] = tfvalue.EncodeList() // the create revokes AWS's default rule in a later call
 	}
 	return c.resolver.Compare(ctx, q, live)
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -37,7 +38,7 @@ func TestResolve(t *testing.T) {
 		q := discovery.Query{Type: a.Type, Address: a, Config: upstream.EmptyConfig(fakeaws.Schemas.Block(a.Type))}
 		for argument := range strings.FieldsSeq(c.arguments) {
 			name, value, _ := strings.Cut(argument, "=")
-			q.Config[name] = upstream.EncodeString(value)
+			q.Config[name] = tfvalue.EncodeString(value)
 		}
 		got := resolver.Resolve(t.Context(), q)
 		if got.Status != c.status || !errors.Is(got.Reason, c.reason) {

@@ -3,7 +3,7 @@ package wrapper
 import (
 	"slices"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -13,7 +13,7 @@ import (
 
 // recordManaged notes a resource that the CLI presented as part of the state. That covers import blocks, and stands in
 // for a state that cannot be read.
-func (w *wrapper) recordManaged(typeName string, o upstream.Object, binding string) {
+func (w *wrapper) recordManaged(typeName string, o tfvalue.Object, binding string) {
 	if w.Estate == "" {
 		return
 	}
@@ -26,7 +26,7 @@ func (w *wrapper) recordManaged(typeName string, o upstream.Object, binding stri
 }
 
 // manages reports whether this state contains a resource.
-func (w *wrapper) manages(typeName string, o upstream.Object) bool {
+func (w *wrapper) manages(typeName string, o tfvalue.Object) bool {
 	return len(w.state().InstancesOf(typeName, o)) > 0 ||
 		slices.ContainsFunc(discovery.Identifiers(typeName, o), func(id string) bool {
 			return w.facts.has(factManaged, typeName, id, o.GetString("region"), o.GetString("arn"))
@@ -34,7 +34,7 @@ func (w *wrapper) manages(typeName string, o upstream.Object) bool {
 }
 
 // willImport reports whether an import block names a resource by its ID, although the plan may not have reached that block yet.
-func (w *wrapper) willImport(typeName string, o upstream.Object) bool {
+func (w *wrapper) willImport(typeName string, o tfvalue.Object) bool {
 	return slices.ContainsFunc(w.locator.ImportTargets(), func(target configuration.ImportTarget) bool {
 		return target.Address.Type == typeName && slices.Contains(target.IDs, o.ID()) && !w.state().Has(target.Address)
 	})

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery/addressing"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
@@ -49,7 +49,7 @@ func (w *wrapper) hasLostResourcesOf(typeName, region string) bool {
 		return false
 	}
 	listing, err := w.account.List(context.Background(), typeName, region) // a failed listing is no evidence
-	probe := &createRequest{wrapper: w, typeName: typeName, region: region, config: upstream.Object{}}
+	probe := &createRequest{wrapper: w, typeName: typeName, region: region, config: tfvalue.Object{}}
 	orphans := probe.orphansIn(discovery.Lookup{Listed: listing.Tags})
 	if len(orphans) == 0 && err == nil && discovery.SlowListing(typeName) && home.AccountID != "" && !w.location.Test {
 		w.facts.set(factNoOrphans, scope...)

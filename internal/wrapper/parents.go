@@ -12,7 +12,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery/addressing"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
@@ -34,20 +34,20 @@ type parent struct {
 }
 
 // recordParent remembers a resource under all names by which a child may refer to it.
-func (w *wrapper) recordParent(typeName string, o upstream.Object, tags map[string]string, p parent) {
+func (w *wrapper) recordParent(typeName string, o tfvalue.Object, tags map[string]string, p parent) {
 	p.estate, p.binding = tags[markers.EstateKey], tags[markers.BindingKey]
 	for _, name := range discovery.NamesOf(typeName, o) {
 		w.parents.Store(w.parentKey(typeName, name, o), p)
 	}
 }
 
-func (w *wrapper) recordedParent(typeName, name string, child upstream.Object) (parent, bool) {
+func (w *wrapper) recordedParent(typeName, name string, child tfvalue.Object) (parent, bool) {
 	v, recorded := w.parents.Load(w.parentKey(typeName, name, child))
 	p, _ := v.(parent)
 	return p, recorded
 }
 
-func (w *wrapper) parentKey(typeName, name string, o upstream.Object) [3]string {
+func (w *wrapper) parentKey(typeName, name string, o tfvalue.Object) [3]string {
 	key := [3]string{parentType(typeName), name}
 	if w.upstream.Schemas.Attribute(typeName, "region").GetOptional() {
 		key[2] = o.GetString("region")
@@ -61,14 +61,14 @@ func parentType(typeName string) string {
 }
 
 // recordedParentOf returns the parent that the table names, if this process has met it.
-func (w *wrapper) recordedParentOf(typeName string, child upstream.Object) (parent, bool) {
+func (w *wrapper) recordedParentOf(typeName string, child tfvalue.Object) (parent, bool) {
 	row := w.resolver.Describe(typeName)
 	return w.recordedParent(row.Parent, discovery.ParentID(row, child), child)
 }
 
 // parentOf returns the parent that the table names. It reads one that this process has not met, unless it is in another
 // account.
-func (w *wrapper) parentOf(ctx context.Context, row awstypes.Type, child upstream.Object) (parent, error) {
+func (w *wrapper) parentOf(ctx context.Context, row awstypes.Type, child tfvalue.Object) (parent, error) {
 	id := discovery.ParentID(row, child)
 	if row.Parent == "" || id == "" {
 		return parent{}, nil
@@ -97,7 +97,7 @@ func (w *wrapper) parentOf(ctx context.Context, row awstypes.Type, child upstrea
 
 // parentInstances returns the taggable instances in the state that a resource belongs to. For a type without a parent
 // in the table, those are all that its required arguments name.
-func (w *wrapper) parentInstances(typeName string, child upstream.Object) []*addressing.StateInstance {
+func (w *wrapper) parentInstances(typeName string, child tfvalue.Object) []*addressing.StateInstance {
 	var out []*addressing.StateInstance
 	add := func(name string, isParent func(*addressing.StateInstance) bool) {
 		for _, i := range w.state().ByName[name] {

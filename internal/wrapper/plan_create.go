@@ -8,6 +8,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
@@ -29,10 +30,10 @@ type createRequest struct {
 	taggable         bool
 	meta             []byte
 	// config and planned are in the upstream schema, without ownership tags. plan is the upstream plan of a new resource.
-	config, planned upstream.Object
+	config, planned tfvalue.Object
 	plan            *tfplugin5.PlanResourceChange_Response
 	// arguments are ours; nil for an untaggable type.
-	arguments upstream.Object
+	arguments tfvalue.Object
 	// address is the one for the resource's tags; zero if there is none.
 	address markers.Address
 	// matches are the instances of the configuration that the request may be for.
@@ -58,7 +59,7 @@ type outcome struct {
 
 func (o outcome) stops() bool { return o.diagnostic != nil && !o.diagnostic.Warning }
 
-func (w *wrapper) newCreateRequest(typeName string, config, arguments upstream.Object, meta []byte) *createRequest {
+func (w *wrapper) newCreateRequest(typeName string, config, arguments tfvalue.Object, meta []byte) *createRequest {
 	c := &createRequest{
 		wrapper: w, typeName: typeName, region: w.resolver.RegionOf(config), taggable: arguments != nil, meta: meta,
 		config: config, arguments: arguments,
@@ -109,13 +110,13 @@ func (c *createRequest) onExisting() ownership.OnExisting {
 
 // planNew has the upstream provider plan a new resource.
 func (c *createRequest) planNew(
-	ctx context.Context, in *tfplugin5.PlanResourceChange_Request, proposed upstream.Object,
+	ctx context.Context, in *tfplugin5.PlanResourceChange_Request, proposed tfvalue.Object,
 ) error {
 	var tags map[string]string
 	if c.taggable && !c.leftUntagged() {
 		tags = c.ownershipTags(c.address, "")
 	}
-	in.Config, in.ProposedNewState = c.config.PlusTags(tags).DynamicValue(), proposed.PlusTags(tags).DynamicValue()
+	in.Config, in.ProposedNewState = upstream.DynamicValue(c.config.PlusTags(tags)), upstream.DynamicValue(proposed.PlusTags(tags))
 	c.plan = &tfplugin5.PlanResourceChange_Response{}
 	if err := c.upstream.Call(ctx, "PlanResourceChange", in, c.plan); err != nil {
 		return err
@@ -128,9 +129,9 @@ func (c *createRequest) planNew(
 
 // planCreate serves the plan of a create, which the CLI requests during the plan and again during the apply.
 func (c *createRequest) planCreate(
-	ctx context.Context, in *tfplugin5.PlanResourceChange_Request, proposed upstream.Object,
+	ctx context.Context, in *tfplugin5.PlanResourceChange_Request, proposed tfvalue.Object,
 ) (*tfplugin5.PlanResourceChange_Response, error) {
-	if c.taggable && upstream.IsNull(c.arguments[ownership.AddressAttribute]) {
+	if c.taggable && tfvalue.IsNull(c.arguments[ownership.AddressAttribute]) {
 		c.address = c.tagAddress(addressing.Only(c.instances()))
 	}
 	if err := c.planNew(ctx, in, proposed); err != nil || upstream.HasErrors(c.plan.Diagnostics) || c.planned == nil {
@@ -148,7 +149,7 @@ func (c *createRequest) planCreate(
 	}
 	if first.Intent.Adopt != "" && !first.Intent.IfExists && first.Intent.Located {
 		// the apply verifies it; live values may have moved on
-		return c.respond(upstream.AsObject(first.Value), first.Intent), nil
+		return c.respond(tfvalue.AsObject(first.Value), first.Intent), nil
 	}
 	c.allowed, c.inState = first.Intent.Allowed, first.Intent.InState
 	result := c.decideCreate(ctx)
@@ -173,12 +174,12 @@ func (c *createRequest) planCreate(
 		next.Adopt, next.Seeded, next.Holder, next.IfExists = m.Live.ImportID, m.Live.Seeded, m.Live.Binding(),
 			result.ifExists
 		next.Changes = slices.Concat(m.Changes, m.Unknown)
-		next.Located = !c.location.Test && (c.isLocated() || !upstream.IsNull(c.arguments[ownership.AddressAttribute]))
+		next.Located = !c.location.Test && (c.isLocated() || !tfvalue.IsNull(c.arguments[ownership.AddressAttribute]))
 		switch {
 		case !replan && next.Located && !result.ifExists:
 			value = c.adoptedValue(m)
 		case replan && first.Value != nil && !result.ifExists:
-			value = upstream.AsObject(first.Value)
+			value = tfvalue.AsObject(first.Value)
 		}
 		if first.Intent.Deferred || first.Intent.Adopt != "" {
 			next.Changes = first.Intent.Changes
@@ -235,12 +236,12 @@ func (c *createRequest) setFact(kind fact) {
 }
 
 // respond completes the plan for the CLI.
-func (c *createRequest) respond(value upstream.Object, next ownership.Intent) *tfplugin5.PlanResourceChange_Response {
+func (c *createRequest) respond(value tfvalue.Object, next ownership.Intent) *tfplugin5.PlanResourceChange_Response {
 	value = maps.Clone(value)
 	if c.taggable {
 		value.Merge(c.arguments)
-		if value[ownership.BindingAttribute] = upstream.Unknown; upstream.IsNull(c.arguments[ownership.AddressAttribute]) {
-			value[ownership.AddressAttribute] = upstream.Unknown
+		if value[ownership.BindingAttribute] = tfvalue.Unknown; tfvalue.IsNull(c.arguments[ownership.AddressAttribute]) {
+			value[ownership.AddressAttribute] = tfvalue.Unknown
 		}
 		c.recordParent(c.typeName, value, nil, parent{
 			ours: true, fresh: next.Adopt == "" && !next.Deferred, adopted: next.Adopt != "",
@@ -252,7 +253,7 @@ func (c *createRequest) respond(value upstream.Object, next ownership.Intent) *t
 	// An adopted value keeps what ignore_changes names. The CLI accepts a create that differs from its configuration
 	// only with this flag.
 	c.plan.LegacyTypeSystem = c.plan.LegacyTypeSystem || next.Adopt != ""
-	c.plan.PlannedState, c.plan.PlannedPrivate = value.DynamicValue(),
+	c.plan.PlannedState, c.plan.PlannedPrivate = upstream.DynamicValue(value),
 		ownership.WrappedState{Intent: next}.Join(c.plan.PlannedPrivate)
 	return c.plan
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery/addressing"
@@ -149,8 +150,8 @@ func (c *createRequest) decideExisting(row awstypes.Type, m *discovery.Compariso
 }
 
 // overwrites reports whether a block asks its create to overwrite, as a Route 53 record can.
-func overwrites(config upstream.Object) bool {
-	return bytes.Equal(config["allow_overwrite"], upstream.True)
+func overwrites(config tfvalue.Object) bool {
+	return bytes.Equal(config["allow_overwrite"], tfvalue.True)
 }
 
 // isUnset reports whether a setting that AWS returns for every parent, such as a bucket's notifications, is still empty.
@@ -168,6 +169,6 @@ func differences(m *discovery.Comparison) string {
 	if m.Matches() {
 		return ""
 	}
-	return "it differs from the configuration in " + strings.Join(upstream.Distinct(slices.Concat(m.Replaces,
+	return "it differs from the configuration in " + strings.Join(tfvalue.Distinct(slices.Concat(m.Replaces,
 		m.Changes)), ", ")
 }

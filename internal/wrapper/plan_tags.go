@@ -5,7 +5,7 @@ import (
 	"maps"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
@@ -14,7 +14,7 @@ import (
 // planTags plans a change of ownership tags, as a change of our two computed attributes. updates is set if the instance
 // has an update anyway. Otherwise one is planned only where nothing else in the configuration reacts to it.
 func (p *planRequest) planTags(
-	about diagnostics.Subject, address markers.Address, planned upstream.Object, updates bool,
+	about diagnostics.Subject, address markers.Address, planned tfvalue.Object, updates bool,
 ) (diags []*diagnostics.Diagnostic) {
 	typeName, binding, seen := p.in.TypeName, p.binding(), p.private.Seen
 	if tagsAreFixed(typeName) || p.private.Refused != "" && !updates || p.hasInheritedTags(typeName, seen, binding) {
@@ -61,7 +61,7 @@ func (p *planRequest) planTags(
 			if wanted == nil && p.Estate != "" || !p.facts.once("tags not written") {
 				return diags
 			}
-			pending := upstream.Distinct(append([]string{cmp.Or(about.Address, about.String()) + ": " + effect},
+			pending := tfvalue.Distinct(append([]string{cmp.Or(about.Address, about.String()) + ": " + effect},
 				p.pendingTags()...))
 			return append(diags, diagnostics.TagsNotWritten(pending, cmp.Or(p.Estate, seen[markers.EstateKey]), flags))
 		}
@@ -70,7 +70,7 @@ func (p *planRequest) planTags(
 	p.private.Intent = ownership.Intent{Retag: true, Untag: wanted == nil, Target: target.String(), Holder: binding}
 	p.planUnknownOwnership()
 	if p.written.IsZero() && wanted != nil && !target.IsZero() &&
-		p.priorAdded.GetString(ownership.AddressAttribute) == target.String() && !upstream.IsUnknown(p.config["tags"]) {
+		p.priorAdded.GetString(ownership.AddressAttribute) == target.String() && !tfvalue.IsUnknown(p.config["tags"]) {
 		p.added[ownership.AddressAttribute] = p.priorAdded[ownership.AddressAttribute]
 	}
 	if p.Estate == "" && p.facts.once("tags removed") {

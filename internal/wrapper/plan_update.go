@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strconv"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -33,12 +34,12 @@ func (p *planRequest) planUpdate(
 			planned.StripTags(p.config)
 		}
 	}
-	configured := !upstream.IsNull(p.added[ownership.AddressAttribute])
+	configured := !tfvalue.IsNull(p.added[ownership.AddressAttribute])
 	if p.added[ownership.BindingAttribute] = p.priorAdded[ownership.BindingAttribute]; !configured {
 		p.added[ownership.AddressAttribute] = p.priorAdded[ownership.AddressAttribute]
 	}
 	updates := !unchanged || !p.priorAdded.Identical(p.added)
-	if updates && (p.EstateUnknown || p.Estate != "" && upstream.IsUnknown(p.config["tags"])) {
+	if updates && (p.EstateUnknown || p.Estate != "" && tfvalue.IsUnknown(p.config["tags"])) {
 		p.planUnknownOwnership()
 	}
 	if !p.protected(typeName, p.binding()) || p.EstateUnknown {
@@ -65,8 +66,8 @@ func (p *planRequest) planUpdate(
 
 // planUnknownOwnership leaves our computed attributes to the apply.
 func (p *planRequest) planUnknownOwnership() {
-	if p.added[ownership.BindingAttribute] = upstream.Unknown; p.written.IsZero() {
-		p.added[ownership.AddressAttribute] = upstream.Unknown
+	if p.added[ownership.BindingAttribute] = tfvalue.Unknown; p.written.IsZero() {
+		p.added[ownership.AddressAttribute] = tfvalue.Unknown
 	}
 }
 

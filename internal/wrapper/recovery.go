@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery/addressing"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
@@ -160,7 +160,7 @@ func (c *createRequest) findSource(arguments []string, match func(configuration.
 // checkAdoption returns why a resource must not be adopted although it was identified.
 func (c *createRequest) checkAdoption(m *discovery.Comparison) *diagnostics.Diagnostic {
 	about := c.subject(m.Live.ID())
-	argument, source := c.lostSource(upstream.Distinct(slices.Concat(m.Unknown, m.Assumed)))
+	argument, source := c.lostSource(tfvalue.Distinct(slices.Concat(m.Unknown, m.Assumed)))
 	if source == "" { // an earlier attempt may have stored a new value
 		argument, source = c.findSource(m.Changes, addressing.IsGenerated)
 	}
@@ -258,5 +258,5 @@ func (c *createRequest) createAnyway() string {
 			targets = append(targets, a.String())
 		}
 	}
-	return diagnostics.AllowCreateAdvice(cmp.Or(strings.Join(upstream.Distinct(targets), ","), c.typeName))
+	return diagnostics.AllowCreateAdvice(cmp.Or(strings.Join(tfvalue.Distinct(targets), ","), c.typeName))
 }

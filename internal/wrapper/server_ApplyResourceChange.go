@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
@@ -20,9 +21,9 @@ type applyRequest struct {
 	in *tfplugin5.ApplyResourceChange_Request
 	// config, prior and planned are in the upstream schema, without ownership tags. like has the tags as the CLI
 	// expects them.
-	like, config, prior, planned upstream.Object
+	like, config, prior, planned tfvalue.Object
 	// priorAdded and added are the added attributes in the prior state and in the new one; nil for an untaggable type.
-	priorAdded, added upstream.Object
+	priorAdded, added tfvalue.Object
 	private           ownership.WrappedState
 	// priorState is the CLI's own, for a failure that changes nothing.
 	priorState *tfplugin5.DynamicValue
@@ -51,7 +52,7 @@ func (w *wrapper) ApplyResourceChange(
 			NewState: in.PriorState, Private: in.PlannedPrivate, Diagnostics: invalid,
 		}, nil
 	}
-	var arguments upstream.Object
+	var arguments tfvalue.Object
 	if taggable {
 		a.priorAdded, a.added, arguments = extractAdded(a.prior), extractAdded(a.planned), extractAdded(a.config)
 		if a.planned == nil {
@@ -117,7 +118,7 @@ func (a *applyRequest) fail(d *diagnostics.Diagnostic) *tfplugin5.ApplyResourceC
 func (a *applyRequest) forget(diags ...*diagnostics.Diagnostic) *tfplugin5.ApplyResourceChange_Response {
 	a.logDecision("Removed resource from the state without destroying it", a.about)
 	return &tfplugin5.ApplyResourceChange_Response{
-		NewState: upstream.Object(nil).DynamicValue(), Diagnostics: toProto(diags...),
+		NewState: upstream.DynamicValue(tfvalue.Object(nil)), Diagnostics: toProto(diags...),
 	}
 }
 
@@ -138,16 +139,16 @@ func (a *applyRequest) applyUpstream(
 	ctx context.Context, tags map[string]string,
 ) (*tfplugin5.ApplyResourceChange_Response, error) {
 	if a.added != nil {
-		a.in.PriorState = a.prior.PlusTags(tags).DynamicValue()
-		a.in.Config = a.config.PlusTags(tags).DynamicValue()
-		a.in.PlannedState = a.planned.PlusTags(tags).DynamicValue()
+		a.in.PriorState = upstream.DynamicValue(a.prior.PlusTags(tags))
+		a.in.Config = upstream.DynamicValue(a.config.PlusTags(tags))
+		a.in.PlannedState = upstream.DynamicValue(a.planned.PlusTags(tags))
 	}
 	out := &tfplugin5.ApplyResourceChange_Response{}
 	if err := a.upstream.Call(ctx, "ApplyResourceChange", a.in, out); err != nil {
 		return nil, err
 	}
 	if a.prior == nil && len(tags) > 0 && upstream.ObjectOf(out.NewState) != nil && !upstream.HasErrors(out.Diagnostics) {
-		out.NewState = a.retagOverwritten(ctx, out, tags).DynamicValue()
+		out.NewState = upstream.DynamicValue(a.retagOverwritten(ctx, out, tags))
 	}
 	return a.respond(out), nil
 }
@@ -170,8 +171,8 @@ func (a *applyRequest) respond(out *tfplugin5.ApplyResourceChange_Response) *tfp
 			value, _ = a.corrected(typeName, value)
 		}
 		n.Seen = value.StripTags(a.like)
-		if planned := a.like["tags_all"]; planned != nil && upstream.IsNull(planned) &&
-			len(upstream.AsObject(value["tags_all"])) == 0 {
+		if planned := a.like["tags_all"]; planned != nil && tfvalue.IsNull(planned) &&
+			len(tfvalue.AsObject(value["tags_all"])) == 0 {
 			value["tags_all"] = planned
 		}
 		if a.prior == nil {
@@ -184,11 +185,11 @@ func (a *applyRequest) respond(out *tfplugin5.ApplyResourceChange_Response) *tfp
 		for name, known := range map[string]string{
 			ownership.AddressAttribute: n.Address, ownership.BindingAttribute: n.Binding,
 		} {
-			if upstream.IsUnknown(value[name]) {
-				value[name] = upstream.EncodeString(known)
+			if tfvalue.IsUnknown(value[name]) {
+				value[name] = tfvalue.EncodeString(known)
 			}
 		}
-		out.NewState = value.DynamicValue()
+		out.NewState = upstream.DynamicValue(value)
 	}
 	if a.planned != nil {
 		a.recordAccount(&n, value)

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
@@ -24,12 +25,12 @@ func (w *wrapper) Configure(ctx context.Context, in *tfplugin5.Configure_Request
 	here, err := w.env.location()
 	run := w.env.command(here)
 	w.saved = sync.OnceValue(func() map[string]tfplan.Change { return addressing.SavedChanges(run) })
-	settings, invalid := readSettings(config.Extract(providerArguments), w.plannedVariables())
+	settings, invalid := readSettings(upstream.Extract(config, providerArguments), w.plannedVariables())
 	if len(invalid) > 0 {
 		return &tfplugin5.Configure_Response{Diagnostics: toProto(invalid...)}, nil
 	}
 	w.Settings = settings
-	in.Config = config.DynamicValue()
+	in.Config = upstream.DynamicValue(config)
 	if err := w.upstream.Call(ctx, "Configure", in, out); err != nil {
 		return nil, err
 	}
@@ -57,12 +58,12 @@ func (w *wrapper) Configure(ctx context.Context, in *tfplugin5.Configure_Request
 }
 
 // ignoredOwnershipTag returns the key or prefix in ignore_tags that covers an ownership tag, or "".
-func ignoredOwnershipTag(config upstream.Object) string {
+func ignoredOwnershipTag(config tfvalue.Object) string {
 	keys := strings.Split(os.Getenv("TF_AWS_IGNORE_TAGS_KEYS"), ",")
 	prefixes := strings.Split(os.Getenv("TF_AWS_IGNORE_TAGS_KEY_PREFIXES"), ",")
-	for _, block := range upstream.AsList(config["ignore_tags"]) {
-		keys = append(keys, upstream.AsStrings(upstream.AsObject(block)["keys"])...)
-		prefixes = append(prefixes, upstream.AsStrings(upstream.AsObject(block)["key_prefixes"])...)
+	for _, block := range tfvalue.AsList(config["ignore_tags"]) {
+		keys = append(keys, tfvalue.AsStrings(tfvalue.AsObject(block)["keys"])...)
+		prefixes = append(prefixes, tfvalue.AsStrings(tfvalue.AsObject(block)["key_prefixes"])...)
 	}
 	for _, key := range keys {
 		if markers.IsKey(key, false) {

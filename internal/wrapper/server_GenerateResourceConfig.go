@@ -15,7 +15,7 @@ func (w *wrapper) GenerateResourceConfig(
 	taggable := w.upstream.Schemas.Taggable(in.TypeName)
 	if state := upstream.ObjectOf(in.State); taggable && state != nil {
 		extractAdded(state)
-		in.State = state.DynamicValue()
+		in.State = upstream.DynamicValue(state)
 	}
 	out := &tfplugin5.GenerateResourceConfig_Response{}
 	if err := w.upstream.Call(ctx, "GenerateResourceConfig", in, out); err != nil {
@@ -35,5 +35,5 @@ func inWrapperSchema(v *tfplugin5.DynamicValue) *tfplugin5.DynamicValue {
 	}
 	o.StripTags(maps.Clone(o))
 	o.Merge(extractAdded(nil))
-	return o.DynamicValue()
+	return upstream.DynamicValue(o)
 }

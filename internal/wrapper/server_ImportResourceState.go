@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
@@ -35,7 +36,7 @@ func (w *wrapper) ImportResourceState(
 		if o := upstream.ObjectOf(r.State); o != nil && taggable {
 			r.Private = ownership.WrappedState{Seen: o.StripTags(nil), Imported: true}.Join(r.Private)
 			o.Merge(extractAdded(nil))
-			r.State = o.DynamicValue()
+			r.State = upstream.DynamicValue(o)
 		}
 	}
 	return out, nil
@@ -46,7 +47,7 @@ func (w *wrapper) ImportResourceState(
 func (w *wrapper) resolveImportAddress(
 	ctx context.Context, a markers.Address, in *tfplugin5.ImportResourceState_Request,
 ) *diagnostics.Diagnostic {
-	l := (&createRequest{wrapper: w, typeName: a.Type, taggable: true, config: upstream.Object{}, address: a}).lookUp(ctx)
+	l := (&createRequest{wrapper: w, typeName: a.Type, taggable: true, config: tfvalue.Object{}, address: a}).lookUp(ctx)
 	found := l.Matches
 	about := diagnostics.Subject{Type: a.Type, ID: in.Id}
 	switch {

@@ -26,7 +26,7 @@ func (w *wrapper) MoveResourceState(
 	if o := upstream.ObjectOf(out.TargetState); o != nil {
 		w.recordManaged(in.TargetTypeName, o, added.GetString(ownership.BindingAttribute))
 		o.Merge(added)
-		out.TargetState, out.TargetPrivate = o.DynamicValue(), n.Join(out.TargetPrivate)
+		out.TargetState, out.TargetPrivate = upstream.DynamicValue(o), n.Join(out.TargetPrivate)
 	}
 	return out, nil
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"maps"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
@@ -18,9 +19,9 @@ type planRequest struct {
 	*wrapper
 	in *tfplugin5.PlanResourceChange_Request
 	// config, prior and proposed are in the upstream schema, without ownership tags.
-	config, prior, proposed upstream.Object
+	config, prior, proposed tfvalue.Object
 	// priorAdded and added are the added attributes in the prior state and in the plan.
-	priorAdded, added upstream.Object
+	priorAdded, added tfvalue.Object
 	private           ownership.WrappedState
 	// written is the address that the block sets, if any.
 	written markers.Address
@@ -135,19 +136,19 @@ func (p *planRequest) rereadConflict(ctx context.Context) {
 // planUpstream has the upstream provider plan, with the resource's present ownership tags on both sides.
 func (p *planRequest) planUpstream(ctx context.Context) (*tfplugin5.PlanResourceChange_Response, error) {
 	tags := p.private.Seen
-	p.in.PriorState = p.prior.PlusTags(tags).DynamicValue()
-	p.in.Config = p.config.PlusTags(tags).DynamicValue()
-	p.in.ProposedNewState = p.proposed.PlusTags(tags).DynamicValue()
+	p.in.PriorState = upstream.DynamicValue(p.prior.PlusTags(tags))
+	p.in.Config = upstream.DynamicValue(p.config.PlusTags(tags))
+	p.in.ProposedNewState = upstream.DynamicValue(p.proposed.PlusTags(tags))
 	out := &tfplugin5.PlanResourceChange_Response{}
 	return out, p.upstream.Call(ctx, "PlanResourceChange", p.in, out)
 }
 
 func (p *planRequest) respond(
-	out *tfplugin5.PlanResourceChange_Response, planned upstream.Object,
+	out *tfplugin5.PlanResourceChange_Response, planned tfvalue.Object,
 ) *tfplugin5.PlanResourceChange_Response {
 	planned = maps.Clone(planned)
 	planned.Merge(p.added)
-	out.PlannedState, out.PlannedPrivate = planned.DynamicValue(), p.private.Join(out.PlannedPrivate)
+	out.PlannedState, out.PlannedPrivate = upstream.DynamicValue(planned), p.private.Join(out.PlannedPrivate)
 	return out
 }
 

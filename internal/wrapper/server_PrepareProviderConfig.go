@@ -13,8 +13,8 @@ func (w *wrapper) PrepareProviderConfig(
 	ctx context.Context, in *tfplugin5.PrepareProviderConfig_Request,
 ) (*tfplugin5.PrepareProviderConfig_Response, error) {
 	config := upstream.ObjectOf(in.Config)
-	added := config.Extract(providerArguments)
-	in.Config = config.DynamicValue()
+	added := upstream.Extract(config, providerArguments)
+	in.Config = upstream.DynamicValue(config)
 	out := &tfplugin5.PrepareProviderConfig_Response{}
 	if err := w.upstream.Call(ctx, "PrepareProviderConfig", in, out); err != nil {
 		return nil, err
@@ -23,7 +23,7 @@ func (w *wrapper) PrepareProviderConfig(
 	w.report(&out.Diagnostics, diags...)
 	if prepared := upstream.ObjectOf(out.PreparedConfig); prepared != nil {
 		maps.Copy(prepared, added)
-		out.PreparedConfig = prepared.DynamicValue()
+		out.PreparedConfig = upstream.DynamicValue(prepared)
 	}
 	return out, nil
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 )
@@ -18,8 +19,8 @@ func (w *wrapper) ReadDataSource(
 	}
 	o := upstream.ObjectOf(out.State)
 	if o != nil && bytes.Contains(out.State.Msgpack, []byte("tofu-")) {
-		o.StripTags(upstream.Object{"tags": o["tags"]})
-		out.State = o.DynamicValue()
+		o.StripTags(tfvalue.Object{"tags": o["tags"]})
+		out.State = upstream.DynamicValue(o)
 	}
 	w.locator.RecordDataSource(in.TypeName, upstream.ObjectOf(in.Config), o)
 	return out, nil

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
@@ -35,7 +36,7 @@ func (w *wrapper) ReadResource(
 	if stopped := w.stopInOtherAccount(ctx, in, &n, o); stopped != nil {
 		return stopped, nil
 	}
-	in.CurrentState = o.DynamicValue()
+	in.CurrentState = upstream.DynamicValue(o)
 	if err := w.readCurrent(ctx, in, out, n.Binding); err != nil {
 		return nil, err
 	}
@@ -43,7 +44,7 @@ func (w *wrapper) ReadResource(
 	if now == nil && !upstream.HasErrors(out.Diagnostics) && w.protected(in.TypeName, n.Binding) {
 		if hidden := w.resolver.ConfirmGone(ctx, in.TypeName, like); hidden != nil {
 			about := diagnostics.Subject{Type: in.TypeName, Address: n.Address, ID: like.ID()}
-			out.NewState, out.Private, out.NewIdentity = like.DynamicValue(), n.Join(in.Private), in.CurrentIdentity
+			out.NewState, out.Private, out.NewIdentity = upstream.DynamicValue(like), n.Join(in.Private), in.CurrentIdentity
 			w.report(&out.Diagnostics, diagnostics.ReadHidden(about, hidden))
 			return out, nil
 		}
@@ -91,7 +92,7 @@ func (w *wrapper) ReadResource(
 	unbound := check.Expected.Binding == "" && check.Verdict == markers.OtherInstance
 	w.recordParent(in.TypeName, now, n.Seen, parent{ours: check.OnUpdate() != markers.Reject || unbound})
 	now.Merge(added)
-	out.NewState, out.Private = now.DynamicValue(), n.Join(out.Private)
+	out.NewState, out.Private = upstream.DynamicValue(now), n.Join(out.Private)
 	return out, nil
 }
 
@@ -124,7 +125,7 @@ func (w *wrapper) readUntaggable(
 
 // stopInOtherAccount returns the response that keeps an instance of another account as it is, or nil.
 func (w *wrapper) stopInOtherAccount(
-	ctx context.Context, in *tfplugin5.ReadResource_Request, n *ownership.WrappedState, stored upstream.Object,
+	ctx context.Context, in *tfplugin5.ReadResource_Request, n *ownership.WrappedState, stored tfvalue.Object,
 ) *tfplugin5.ReadResource_Response {
 	problem := w.checkAccount(ctx, in.TypeName, n, discovery.Resource{State: stored, Private: in.Private, Identity: in.CurrentIdentity})
 	if problem == nil {
@@ -137,10 +138,10 @@ func (w *wrapper) stopInOtherAccount(
 
 // acceptTags updates what an instance expects to the tags that the mark command wrote for it, so that no update is
 // planned for them. arguments are ours, as the state has them.
-func (w *wrapper) acceptTags(typeName string, value upstream.Object, n *ownership.WrappedState, arguments upstream.Object) {
+func (w *wrapper) acceptTags(typeName string, value tfvalue.Object, n *ownership.WrappedState, arguments tfvalue.Object) {
 	live, binding := markers.Observe(n.Seen, false), cmp.Or(n.Binding, arguments.GetString(ownership.BindingAttribute))
 	if w.Estate == "" && !w.EstateUnknown && len(n.Seen) == 0 && binding != "" { // mark -remove
-		n.Estate, n.Address, n.Binding, arguments[ownership.BindingAttribute] = "", "", "", upstream.Null
+		n.Estate, n.Address, n.Binding, arguments[ownership.BindingAttribute] = "", "", "", tfvalue.Null
 	}
 	if w.Estate == "" || w.location.Test || live.Binding == "" || !slices.Contains(w.Estates(), live.Estate) ||
 		tagrules.Of(typeName).Shared {
@@ -174,15 +175,15 @@ func (w *wrapper) acceptTags(typeName string, value upstream.Object, n *ownershi
 	if w.locator.UsedWhole(address) {
 		return // even a refreshed attribute would change a dependent
 	}
-	arguments[ownership.BindingAttribute] = upstream.EncodeString(live.Binding)
-	if upstream.IsNull(arguments[ownership.KeyAttribute]) {
-		arguments[ownership.AddressAttribute] = upstream.EncodeString(address.String())
+	arguments[ownership.BindingAttribute] = tfvalue.EncodeString(live.Binding)
+	if tfvalue.IsNull(arguments[ownership.KeyAttribute]) {
+		arguments[ownership.AddressAttribute] = tfvalue.EncodeString(address.String())
 	}
 }
 
 // reportUntagged warns of a resource that cannot take ownership tags, until a state has recorded the warning.
 func (w *wrapper) reportUntagged(
-	typeName string, value upstream.Object, n *ownership.WrappedState,
+	typeName string, value tfvalue.Object, n *ownership.WrappedState,
 ) []*diagnostics.Diagnostic {
 	if w.Estate == "" || n.Binding != "" || n.Reported || w.location.Test {
 		return nil

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
@@ -28,13 +29,13 @@ func (w *wrapper) UpgradeResourceState(
 	}
 	if o != nil && taggable {
 		o.Merge(added)
-		out.UpgradedState = o.DynamicValue()
+		out.UpgradedState = upstream.DynamicValue(o)
 	}
 	return out, nil
 }
 
 // extractAddedFromJSON is extractAdded for a stored state. One that the bare provider wrote has no added attributes.
-func extractAddedFromJSON(state *tfplugin5.RawState) (*tfplugin5.RawState, upstream.Object) {
+func extractAddedFromJSON(state *tfplugin5.RawState) (*tfplugin5.RawState, tfvalue.Object) {
 	added := extractAdded(nil)
 	var all map[string]json.RawMessage
 	if state == nil || json.Unmarshal(state.Json, &all) != nil {
@@ -43,7 +44,7 @@ func extractAddedFromJSON(state *tfplugin5.RawState) (*tfplugin5.RawState, upstr
 	for name := range added {
 		var s string
 		if json.Unmarshal(all[name], &s) == nil {
-			added[name] = upstream.EncodeString(s)
+			added[name] = tfvalue.EncodeString(s)
 		}
 		delete(all, name)
 	}

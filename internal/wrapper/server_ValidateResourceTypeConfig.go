@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -22,7 +23,7 @@ func (w *wrapper) ValidateResourceTypeConfig(
 	}
 	config := upstream.ObjectOf(in.Config)
 	added := extractAdded(config)
-	in.Config = config.DynamicValue()
+	in.Config = upstream.DynamicValue(config)
 	if err := w.upstream.Call(ctx, "ValidateResourceTypeConfig", in, out); err != nil {
 		return nil, err
 	}
@@ -32,7 +33,7 @@ func (w *wrapper) ValidateResourceTypeConfig(
 	case err != nil:
 		w.report(&out.Diagnostics, diagnostics.InvalidWrappedAddress(in.TypeName, err))
 	// the plan validates each instance again
-	case w.Estate == "" || address.IsZero() || upstream.IsUnknown(added[ownership.KeyAttribute]):
+	case w.Estate == "" || address.IsZero() || tfvalue.IsUnknown(added[ownership.KeyAttribute]):
 	default:
 		if _, declared := w.declared.LoadOrStore(address.Escaped(), true); declared {
 			w.report(&out.Diagnostics, diagnostics.DuplicateAddress(about))
@@ -40,7 +41,7 @@ func (w *wrapper) ValidateResourceTypeConfig(
 			w.report(&out.Diagnostics, diagnostics.AddressMismatch(about, own.Actual, own.AfterMoves))
 		}
 	}
-	for key := range upstream.AsObject(config["tags"]) {
+	for key := range tfvalue.AsObject(config["tags"]) {
 		if markers.IsKey(key, false) {
 			w.report(&out.Diagnostics, diagnostics.ReservedTag(about, key))
 		}
@@ -49,7 +50,7 @@ func (w *wrapper) ValidateResourceTypeConfig(
 	return out, nil
 }
 
-func validateChoices(about diagnostics.Subject, added upstream.Object) (diags []*diagnostics.Diagnostic) {
+func validateChoices(about diagnostics.Subject, added tfvalue.Object) (diags []*diagnostics.Diagnostic) {
 	check := func(name string, valid []string) {
 		if value := added.GetString(name); value != "" && !slices.Contains(valid, value) {
 			diags = append(diags, diagnostics.InvalidChoice(about, name, value, valid))

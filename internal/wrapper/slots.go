@@ -7,7 +7,7 @@ import (
 	"sync"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
@@ -146,7 +146,7 @@ func (c *createRequest) reserveSlotsOutsideState(ctx context.Context) {
 }
 
 // withSlot adds a slot to ownership tags, if each of the resource's values has room for another tag.
-func withSlot(tags map[string]string, slot, typeName string, values ...upstream.Object) map[string]string {
+func withSlot(tags map[string]string, slot, typeName string, values ...tfvalue.Object) map[string]string {
 	if tags == nil || slot == "" {
 		return tags
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
@@ -34,7 +35,7 @@ func (w *wrapper) poll(ctx context.Context, done func() bool) {
 }
 
 // writesKey names a resource in wrapper.writes. Without an ARN the name is unique only within this process's account.
-func (w *wrapper) writesKey(typeName string, o upstream.Object) string {
+func (w *wrapper) writesKey(typeName string, o tfvalue.Object) string {
 	scope := o.GetString("arn")
 	if scope == "" {
 		scope = w.process
@@ -44,7 +45,7 @@ func (w *wrapper) writesKey(typeName string, o upstream.Object) string {
 
 // corrected returns a value that was read, with the ownership tags that this command wrote if it has those that were
 // replaced.
-func (w *wrapper) corrected(typeName string, read upstream.Object) (value upstream.Object, stale bool) {
+func (w *wrapper) corrected(typeName string, read tfvalue.Object) (value tfvalue.Object, stale bool) {
 	if w.writes == nil || read.ID() == "" {
 		return read, false
 	}
@@ -56,7 +57,7 @@ func (w *wrapper) corrected(typeName string, read upstream.Object) (value upstre
 }
 
 // recordCreated notes the tags of a create. Some creates return the existing resource with that name, and retag it.
-func (w *wrapper) recordCreated(typeName string, created upstream.Object, tags map[string]string) {
+func (w *wrapper) recordCreated(typeName string, created tfvalue.Object, tags map[string]string) {
 	if created.ID() != "" && len(tags) > 0 {
 		w.writes.Record(w.writesKey(typeName, created), nil, tags, false)
 	}
@@ -66,7 +67,7 @@ func (w *wrapper) recordCreated(typeName string, created upstream.Object, tags m
 // instance's tags. Such calls ignore tags if the resource exists. It returns the value to record.
 func (a *applyRequest) retagOverwritten(
 	ctx context.Context, out *tfplugin5.ApplyResourceChange_Response, tags map[string]string,
-) upstream.Object {
+) tfvalue.Object {
 	created := upstream.ObjectOf(out.NewState)
 	live := &discovery.Resource{State: created, Private: out.Private, Identity: out.NewIdentity, Tags: created.OwnershipTags()}
 	if live.Binding() == "" || live.Binding() == tags[markers.BindingKey] ||
@@ -123,7 +124,7 @@ func (w *wrapper) readCurrent(
 		}
 		now, stale := w.corrected(in.TypeName, upstream.ObjectOf(out.NewState))
 		if stale {
-			out.NewState = now.DynamicValue()
+			out.NewState = upstream.DynamicValue(now)
 		}
 		return now.OwnershipTags()[markers.BindingKey]
 	})

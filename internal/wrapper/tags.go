@@ -9,6 +9,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
@@ -27,7 +28,7 @@ func tagsAreFixed(typeName string) bool {
 }
 
 // tagRefusal returns why a resource cannot take ownership tags, or "".
-func (w *wrapper) tagRefusal(typeName string, o upstream.Object, a markers.Address) string {
+func (w *wrapper) tagRefusal(typeName string, o tfvalue.Object, a markers.Address) string {
 	return tagrules.Refusal(typeName, o.TagCount(), w.ownershipTags(a, markers.NewBinding(w.location.ID)), o.GetString)
 }
 
@@ -79,8 +80,8 @@ func (w *wrapper) writeTags(ctx context.Context, typeName string, live *discover
 // add the changes that the provider derives from a change of tags.
 func (w *wrapper) updateTags(ctx context.Context, typeName string, live *discovery.Resource, tags map[string]string) error {
 	planned := maps.Clone(live.State)
-	if v, ok := planned["tags_all"]; ok && upstream.IsNull(v) {
-		planned["tags_all"] = upstream.Object{}.Encode()
+	if v, ok := planned["tags_all"]; ok && tfvalue.IsNull(v) {
+		planned["tags_all"] = tfvalue.Object{}.Encode()
 	}
 	planned = planned.WithTags(tags)
 	config, err := w.upstream.Schemas.AsConfig(typeName, planned)
@@ -89,8 +90,8 @@ func (w *wrapper) updateTags(ctx context.Context, typeName string, live *discove
 	}
 	out := &tfplugin5.ApplyResourceChange_Response{}
 	err = w.upstream.Do(ctx, "ApplyResourceChange", &tfplugin5.ApplyResourceChange_Request{
-		TypeName: typeName, PriorState: live.State.DynamicValue(), PlannedState: planned.DynamicValue(),
-		Config:         config.DynamicValue(),
+		TypeName: typeName, PriorState: upstream.DynamicValue(live.State), PlannedState: upstream.DynamicValue(planned),
+		Config:         upstream.DynamicValue(config),
 		PlannedPrivate: live.Private, PlannedIdentity: live.Identity,
 	}, out)
 	if err != nil {

@@ -6,14 +6,14 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
 // verify compares the ownership tags that were last read with those that the state expects.
-func (w *wrapper) verify(private ownership.WrappedState, added upstream.Object, q markers.Query) ownership.Check {
+func (w *wrapper) verify(private ownership.WrappedState, added tfvalue.Object, q markers.Query) ownership.Check {
 	q.Estates = w.Estates()
 	if w.Estate == "" { // protection is being turned off, or its setting was forgotten
 		q.Estates = []string{cmp.Or(private.Estate, private.Seen[markers.EstateKey])}

@@ -17,6 +17,7 @@ import (
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/bounded"
 )
@@ -43,9 +44,9 @@ func (p *Provider) IdentitySchema(ctx context.Context, typeName string) (*tfplug
 
 // EncodeIdentity returns an identity for an import request. Attributes without a value are null.
 func EncodeIdentity(schema *tfplugin5.ResourceIdentitySchema, values map[string]string) ([]byte, error) {
-	identity := Object{}
+	identity := tfvalue.Object{}
 	for _, a := range schema.GetIdentityAttributes() {
-		if identity[a.Name] = Null; values[a.Name] == "" {
+		if identity[a.Name] = tfvalue.Null; values[a.Name] == "" {
 			continue
 		}
 		t, err := ctyjson.UnmarshalType(a.Type)
@@ -60,13 +61,13 @@ func EncodeIdentity(schema *tfplugin5.ResourceIdentitySchema, values map[string]
 			return nil, fmt.Errorf("the identity attribute %s: %w", a.Name, err)
 		}
 	}
-	return proto.Marshal(&tfplugin5.ResourceIdentityData{IdentityData: identity.DynamicValue()})
+	return proto.Marshal(&tfplugin5.ResourceIdentityData{IdentityData: DynamicValue(identity)})
 }
 
 // ListIdentities returns the identities of all resources that a list resource finds. It fails at the limit of
 // bounded.Run.
-func (p *Provider) ListIdentities(ctx context.Context, typeName string, config Object) ([]Object, error) {
-	request := &tfplugin5.ListResource_Request{TypeName: typeName, Config: config.DynamicValue(), Limit: math.MaxInt32}
+func (p *Provider) ListIdentities(ctx context.Context, typeName string, config tfvalue.Object) ([]tfvalue.Object, error) {
+	request := &tfplugin5.ListResource_Request{TypeName: typeName, Config: DynamicValue(config), Limit: math.MaxInt32}
 	call := &listCall{ctx: ctx, request: request, count: bounded.Counter(ctx)}
 	if err := p.Forward(MethodPrefix+"ListResource", call); err != nil {
 		return nil, err
@@ -79,7 +80,7 @@ type listCall struct {
 	grpc.ServerStream
 	ctx        context.Context
 	request    *tfplugin5.ListResource_Request
-	identities []Object
+	identities []tfvalue.Object
 	count      func() error
 }
 
@@ -113,7 +114,7 @@ func (c *listCall) SendMsg(m any) error {
 	if err := c.count(); err != nil {
 		return err
 	}
-	identity, err := ParseObject(event.Identity.GetIdentityData().GetMsgpack())
+	identity, err := tfvalue.ParseObject(event.Identity.GetIdentityData().GetMsgpack())
 	c.identities = append(c.identities, identity)
 	return err
 }

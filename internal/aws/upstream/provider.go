@@ -9,6 +9,7 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 )
 
@@ -72,20 +73,20 @@ func (p *Provider) Do(ctx context.Context, method string, in proto.Message, out 
 }
 
 // Configure validates and applies a provider configuration.
-func (p *Provider) Configure(ctx context.Context, config Object, cliVersion string) error {
-	prepare := &tfplugin5.PrepareProviderConfig_Request{Config: config.DynamicValue()}
+func (p *Provider) Configure(ctx context.Context, config tfvalue.Object, cliVersion string) error {
+	prepare := &tfplugin5.PrepareProviderConfig_Request{Config: DynamicValue(config)}
 	if err := p.Do(ctx, "PrepareProviderConfig", prepare, &tfplugin5.PrepareProviderConfig_Response{}); err != nil {
 		return err
 	}
-	in := &tfplugin5.Configure_Request{TerraformVersion: cliVersion, Config: config.DynamicValue()}
+	in := &tfplugin5.Configure_Request{TerraformVersion: cliVersion, Config: DynamicValue(config)}
 	return p.Do(ctx, "Configure", in, &tfplugin5.Configure_Response{})
 }
 
 // PlanCreate returns the planned value and private state of a new resource.
-func (p *Provider) PlanCreate(ctx context.Context, typeName string, config Object) (Object, []byte, error) {
+func (p *Provider) PlanCreate(ctx context.Context, typeName string, config tfvalue.Object) (tfvalue.Object, []byte, error) {
 	in := &tfplugin5.PlanResourceChange_Request{
-		TypeName: typeName, PriorState: Object(nil).DynamicValue(),
-		Config: config.DynamicValue(), ProposedNewState: config.DynamicValue(),
+		TypeName: typeName, PriorState: DynamicValue(tfvalue.Object(nil)),
+		Config: DynamicValue(config), ProposedNewState: DynamicValue(config),
 	}
 	out := &tfplugin5.PlanResourceChange_Response{}
 	if err := p.Do(ctx, "PlanResourceChange", in, out); err != nil {
@@ -99,8 +100,8 @@ func (p *Provider) PlanCreate(ctx context.Context, typeName string, config Objec
 }
 
 // ReadDataSource returns the result of a data source.
-func (p *Provider) ReadDataSource(ctx context.Context, typeName string, config Object) (Object, error) {
-	in := &tfplugin5.ReadDataSource_Request{TypeName: typeName, Config: config.DynamicValue()}
+func (p *Provider) ReadDataSource(ctx context.Context, typeName string, config tfvalue.Object) (tfvalue.Object, error) {
+	in := &tfplugin5.ReadDataSource_Request{TypeName: typeName, Config: DynamicValue(config)}
 	out := &tfplugin5.ReadDataSource_Response{}
 	if err := p.Do(ctx, "ReadDataSource", in, out); err != nil {
 		return nil, err

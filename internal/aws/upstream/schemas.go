@@ -10,6 +10,7 @@ import (
 	ctyjson "github.com/zclconf/go-cty/cty/json"
 	ctymsgpack "github.com/zclconf/go-cty/cty/msgpack"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 )
 
@@ -118,7 +119,7 @@ func ImpliedType(b *tfplugin5.Schema_Block) (cty.Type, error) {
 }
 
 // AsConfig returns a resource value without the attributes that a configuration cannot set.
-func (s *Schemas) AsConfig(typeName string, o Object) (Object, error) {
+func (s *Schemas) AsConfig(typeName string, o tfvalue.Object) (tfvalue.Object, error) {
 	all, err := s.Load()
 	if err != nil {
 		return nil, err
@@ -126,14 +127,14 @@ func (s *Schemas) AsConfig(typeName string, o Object) (Object, error) {
 	out := maps.Clone(o)
 	for _, a := range all.ResourceSchemas[typeName].GetBlock().GetAttributes() {
 		if a.Computed && !a.Optional || a.Name == "id" {
-			out[a.Name] = Null
+			out[a.Name] = tfvalue.Null
 		}
 	}
 	return out, nil
 }
 
 // FromState converts stored attributes to the current upstream schema. Those that no longer fit it are null.
-func (s *Schemas) FromState(typeName string, dataSource bool, attributes map[string]json.RawMessage) Object {
+func (s *Schemas) FromState(typeName string, dataSource bool, attributes map[string]json.RawMessage) tfvalue.Object {
 	all, err := s.Load()
 	if err != nil {
 		return nil
@@ -150,9 +151,9 @@ func (s *Schemas) FromState(typeName string, dataSource bool, attributes map[str
 	if err != nil {
 		return nil
 	}
-	out := Object{}
+	out := tfvalue.Object{}
 	for name, attributeType := range t.AttributeTypes() {
-		out[name] = Null
+		out[name] = tfvalue.Null
 		if v, err := ctyjson.Unmarshal(attributes[name], attributeType); err == nil {
 			if raw, err := ctymsgpack.Marshal(v, attributeType); err == nil {
 				out[name] = raw
@@ -163,7 +164,7 @@ func (s *Schemas) FromState(typeName string, dataSource bool, attributes map[str
 }
 
 // Decode decodes a value of the upstream schema.
-func (s *Schemas) Decode(typeName string, o Object) (cty.Value, error) {
+func (s *Schemas) Decode(typeName string, o tfvalue.Object) (cty.Value, error) {
 	t, err := s.Type(typeName)
 	if err != nil {
 		return cty.NilVal, err
@@ -176,7 +177,7 @@ func (s *Schemas) Decode(typeName string, o Object) (cty.Value, error) {
 }
 
 // DecodePair decodes two values of one type.
-func (s *Schemas) DecodePair(typeName string, a, b Object) (x, y cty.Value, err error) {
+func (s *Schemas) DecodePair(typeName string, a, b tfvalue.Object) (x, y cty.Value, err error) {
 	if x, err = s.Decode(typeName, a); err == nil {
 		y, err = s.Decode(typeName, b)
 	}
@@ -184,7 +185,7 @@ func (s *Schemas) DecodePair(typeName string, a, b Object) (x, y cty.Value, err 
 }
 
 // Equal reports whether the CLI would plan no change from one value to the other.
-func (s *Schemas) Equal(typeName string, a, b Object) (bool, error) {
+func (s *Schemas) Equal(typeName string, a, b tfvalue.Object) (bool, error) {
 	if a.Identical(b) {
 		return true, nil
 	}
@@ -193,12 +194,12 @@ func (s *Schemas) Equal(typeName string, a, b Object) (bool, error) {
 }
 
 // Encode encodes a value of a resource type.
-func (s *Schemas) Encode(typeName string, v cty.Value) (Object, error) {
+func (s *Schemas) Encode(typeName string, v cty.Value) (tfvalue.Object, error) {
 	t, err := s.Type(typeName)
 	if err != nil {
 		return nil, err
 	}
-	out, err := EncodeObject(v, t)
+	out, err := tfvalue.EncodeObject(v, t)
 	if err != nil {
 		return nil, fmt.Errorf("encoding a value of %s: %w", typeName, err)
 	}
@@ -206,7 +207,7 @@ func (s *Schemas) Encode(typeName string, v cty.Value) (Object, error) {
 }
 
 // Combine applies a function to two decoded values, and encodes its result.
-func (s *Schemas) Combine(typeName string, a, b Object, f func(a, b cty.Value) cty.Value) (Object, error) {
+func (s *Schemas) Combine(typeName string, a, b tfvalue.Object, f func(a, b cty.Value) cty.Value) (tfvalue.Object, error) {
 	x, y, err := s.DecodePair(typeName, a, b)
 	if err != nil {
 		return nil, err

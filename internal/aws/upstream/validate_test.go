@@ -9,6 +9,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 )
 
@@ -20,7 +21,7 @@ var malformed = map[string]string{
 	"reserved code":   "\x81\xa2id\xc1",
 	"enormous map":    "\xdf\x7f\xff\xff\xff",
 	"enormous list":   "\x81\xa3tag\xdd\x7f\xff\xff\xff",
-	"too deep":        "\x81\xa1a" + strings.Repeat("\x91", maxDepth) + "\xc0",
+	"too deep":        "\x81\xa1a" + strings.Repeat("\x91", tfvalue.MaxDepth) + "\xc0",
 }
 
 // fixedResponse is a Transport that answers every call with one message.
@@ -55,7 +56,7 @@ func TestMalformedResponseIsAnError(t *testing.T) {
 }
 
 func TestOnlyDeferredResultsMayBeUnknown(t *testing.T) {
-	v := &tfplugin5.DynamicValue{Msgpack: Unknown}
+	v := &tfplugin5.DynamicValue{Msgpack: tfvalue.Unknown}
 	if err := Validate(&tfplugin5.ReadDataSource_Response{State: v}); err != nil {
 		t.Error(err)
 	}
@@ -68,23 +69,23 @@ func FuzzParseObject(f *testing.F) {
 	for _, raw := range malformed {
 		f.Add([]byte(raw))
 	}
-	owned := Object{"tofu-binding": EncodeString("b"), "team": Unknown}.Encode()
-	for _, o := range []Object{
-		nil, {}, {"id": EncodeString("i-1"), "tags": owned, "tags_all": Unknown, "volume_tags": owned},
-		{"tag": EncodeList(Object{"key": EncodeString("tofu-estate"), "value": Null}.Encode())},
+	owned := tfvalue.Object{"tofu-binding": tfvalue.EncodeString("b"), "team": tfvalue.Unknown}.Encode()
+	for _, o := range []tfvalue.Object{
+		nil, {}, {"id": tfvalue.EncodeString("i-1"), "tags": owned, "tags_all": tfvalue.Unknown, "volume_tags": owned},
+		{"tag": tfvalue.EncodeList(tfvalue.Object{"key": tfvalue.EncodeString("tofu-estate"), "value": tfvalue.Null}.Encode())},
 		{"tags": []byte("\xc7\x03\x0c\x81\x01\xc2")}, // unknown, and refined as not null
 	} {
 		f.Add([]byte(o.Encode()))
 	}
 	f.Fuzz(func(t *testing.T, raw []byte) {
-		o, err := ParseObject(raw)
+		o, err := tfvalue.ParseObject(raw)
 		if err != nil {
 			return
 		}
-		if (o == nil) != (len(raw) == 0 || bytes.Equal(raw, Null)) {
+		if (o == nil) != (len(raw) == 0 || bytes.Equal(raw, tfvalue.Null)) {
 			t.Fatalf("%q decodes to %v", raw, o)
 		}
-		if again, err := ParseObject(o.Encode()); err != nil || !again.Identical(o) {
+		if again, err := tfvalue.ParseObject(o.Encode()); err != nil || !again.Identical(o) {
 			t.Fatalf("%q changes in a round trip: %v", raw, err)
 		}
 		for _, name := range o.UnknownAttributes() {
@@ -93,8 +94,8 @@ func FuzzParseObject(f *testing.F) {
 			}
 		}
 		want := map[string]string{"tofu-estate": "shop"}
-		tagged, err := ParseObject(o.WithTags(want).Encode())
-		if err != nil || o["tags"] != nil && !IsUnknown(o["tags"]) && !maps.Equal(tagged.OwnershipTags(), want) {
+		tagged, err := tfvalue.ParseObject(o.WithTags(want).Encode())
+		if err != nil || o["tags"] != nil && !tfvalue.IsUnknown(o["tags"]) && !maps.Equal(tagged.OwnershipTags(), want) {
 			t.Fatalf("%q has the ownership tags %v: %v", raw, tagged.OwnershipTags(), err)
 		}
 		if left := tagged.WithTags(nil).OwnershipTags(); len(left) > 0 {

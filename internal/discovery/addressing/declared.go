@@ -9,7 +9,7 @@ import (
 
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
@@ -80,7 +80,7 @@ func (d *declarations) of(typeName string) []*Instance {
 			if c.IsPlaceholder() {
 				key = anyInstance + configuration.BlockOf(c.Address)
 			}
-			for _, key := range upstream.Distinct([]string{key, c.written}) {
+			for _, key := range tfvalue.Distinct([]string{key, c.written}) {
 				if _, taken := d.positions[[2]string{typeName, key}]; !taken {
 					d.positions[[2]string{typeName, key}] = len(all)
 				}

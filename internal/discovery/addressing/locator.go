@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"sync"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
@@ -20,7 +21,7 @@ type Run struct {
 	Source  runstate.ConfigurationSource
 	Schemas *upstream.Schemas
 	// ProviderConfig identifies the provider block that this process serves.
-	ProviderConfig upstream.Object
+	ProviderConfig tfvalue.Object
 	// RecordValues enables the Record methods. Memory shares their values with the command's other processes.
 	RecordValues bool
 	Memory       *handoff.Memory
@@ -136,13 +137,13 @@ func (l *Locator) otherProviders() map[string]bool {
 
 // Match returns the instances that a request may be for. A block whose instance keys are unknown counts as one. If the
 // resource exists, the arguments in ignore_changes are not compared.
-func (l *Locator) Match(mode addrs.Mode, typeName string, config upstream.Object, exists bool) []*Instance {
+func (l *Locator) Match(mode addrs.Mode, typeName string, config tfvalue.Object, exists bool) []*Instance {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.match(mode, typeName, config, exists).Instances
 }
 
-func (l *Locator) match(mode addrs.Mode, typeName string, config upstream.Object, exists bool) *Matches {
+func (l *Locator) match(mode addrs.Mode, typeName string, config tfvalue.Object, exists bool) *Matches {
 	q, ok := newRequest(l.schemaOf(mode, typeName), config, exists)
 	if l.once.Do(l.load); l.tree == nil || !ok {
 		return newMatches(nil)
@@ -176,7 +177,7 @@ func Only(matches []*Instance) markers.Address {
 
 // AfterMoves infers the address of an existing resource from its previous one. That stays while the request may be for
 // it. Otherwise the block has moved, and the result is the only match or the zero address.
-func (l *Locator) AfterMoves(typeName string, config upstream.Object, was markers.Address) markers.Address {
+func (l *Locator) AfterMoves(typeName string, config tfvalue.Object, was markers.Address) markers.Address {
 	matches := l.Match(addrs.Managed, typeName, config, true)
 	name := was.String()
 	stays := func(r *Instance) bool {

@@ -8,6 +8,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 	"github.com/zclconf/go-cty/cty/msgpack"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -45,17 +46,17 @@ func newTestLocator(t *testing.T, files map[string]string, region string, here l
 	load := func() (*tfplugin5.GetProviderSchema_Response, error) { return all, nil }
 	return New(Run{
 		Source: runstate.Open(".", here), Schemas: upstream.NewSchemas(load), RecordValues: true,
-		ProviderConfig: upstream.Object{"region": upstream.EncodeString(region)},
+		ProviderConfig: tfvalue.Object{"region": tfvalue.EncodeString(region)},
 	})
 }
 
 // addressOf returns the address of the one aws_thing that fits a request, or "".
-func addressOf(l *Locator, config upstream.Object, exists bool) string {
+func addressOf(l *Locator, config tfvalue.Object, exists bool) string {
 	return Only(l.Match(addrs.Managed, "aws_thing", config, exists)).String()
 }
 
 // object is a configuration or an object, null in all that is not given.
-func (l *Locator) object(t *testing.T, mode addrs.Mode, typeName string, given map[string]cty.Value) upstream.Object {
+func (l *Locator) object(t *testing.T, mode addrs.Mode, typeName string, given map[string]cty.Value) tfvalue.Object {
 	t.Helper()
 	typ := l.schemaOf(mode, typeName).typ
 	all := map[string]cty.Value{}
@@ -72,7 +73,7 @@ func (l *Locator) object(t *testing.T, mode addrs.Mode, typeName string, given m
 	if err != nil {
 		t.Fatal(err)
 	}
-	return upstream.AsObject(raw)
+	return tfvalue.AsObject(raw)
 }
 
 func rule(port string) cty.Value {
@@ -265,7 +266,7 @@ resource "aws_thing" "b" {
 `}, "", location.Location{})
 	made := map[string]cty.Value{"id": cty.StringVal("id-a"), "password": cty.StringVal("hunter2")}
 	l.Record(addrs.Managed, "aws_thing", "aws_thing.a", l.object(t, addrs.Managed, "aws_thing", made))
-	if kept := upstream.AsObject([]byte(l.recorded["aws_thing.a"])); upstream.AsString(kept["id"]) != "id-a" || kept["password"] != nil {
+	if kept := tfvalue.AsObject([]byte(l.recorded["aws_thing.a"])); tfvalue.AsString(kept["id"]) != "id-a" || kept["password"] != nil {
 		t.Errorf("kept: %q", kept)
 	}
 }

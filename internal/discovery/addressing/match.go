@@ -6,7 +6,7 @@ import (
 
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 )
 
 // request is a configuration that the CLI has sent.
@@ -18,7 +18,7 @@ type request struct {
 }
 
 // newRequest returns false if the configuration does not fit the schema, which may be nil.
-func newRequest(k *blockSchema, config upstream.Object, exists bool) (request, bool) {
+func newRequest(k *blockSchema, config tfvalue.Object, exists bool) (request, bool) {
 	if k == nil || config == nil {
 		return request{}, false
 	}

@@ -7,7 +7,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
@@ -16,7 +16,7 @@ import (
 
 // MatchCreate returns the instances that a create may be for. written is the address that its block sets, if any. A request
 // with unknown values is narrowed by the order of dependencies only if thorough returns true.
-func (l *Locator) MatchCreate(typeName string, config upstream.Object, written markers.Address, thorough func() bool) *Matches {
+func (l *Locator) MatchCreate(typeName string, config tfvalue.Object, written markers.Address, thorough func() bool) *Matches {
 	q := createRequest{config: config, written: written.Escaped(), unknowns: config.UnknownAttributes()}
 	m := l.matchArguments(typeName, &q)
 	// thorough may call AWS and the locator, so the lock is not held.
@@ -34,7 +34,7 @@ func (l *Locator) MatchCreate(typeName string, config upstream.Object, written m
 // createRequest is the request for a new instance.
 type createRequest struct {
 	request
-	config upstream.Object
+	config tfvalue.Object
 	// written is the escaped address that its block sets, or "".
 	written  string
 	unknowns []string

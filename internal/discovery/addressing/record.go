@@ -6,7 +6,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 	ctymsgpack "github.com/zclconf/go-cty/cty/msgpack"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
@@ -19,7 +19,7 @@ const recordedPrefix = "seen "
 const unattributedPrefix = "unattributed "
 
 // RecordDataSource records the result of a data source for every instance with that configuration.
-func (l *Locator) RecordDataSource(typeName string, config, result upstream.Object) {
+func (l *Locator) RecordDataSource(typeName string, config, result tfvalue.Object) {
 	if l == nil {
 		return
 	}
@@ -51,7 +51,7 @@ func (l *Locator) isUnread(r *configuration.Resource, address string) bool {
 }
 
 // Record keeps the planned or applied value of an instance, for the expressions that refer to it.
-func (l *Locator) Record(mode addrs.Mode, typeName, address string, o upstream.Object) {
+func (l *Locator) Record(mode addrs.Mode, typeName, address string, o tfvalue.Object) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if value := l.referencedPart(mode, typeName, o); value != "" && address != "" {
@@ -61,14 +61,14 @@ func (l *Locator) Record(mode addrs.Mode, typeName, address string, o upstream.O
 
 // RecordCreate records the planned value of a create. If the request is ambiguous, it may replace any of the instances, so
 // their values are unknown from then on.
-func (l *Locator) RecordCreate(typeName string, instances []*Instance, o upstream.Object) {
+func (l *Locator) RecordCreate(typeName string, instances []*Instance, o tfvalue.Object) {
 	if !Only(instances).IsZero() {
 		l.Record(addrs.Managed, typeName, instances[0].name, o)
 		return
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	empty := string(upstream.Object{}.Encode())
+	empty := string(tfvalue.Object{}.Encode())
 	for _, c := range instances {
 		if l.recorded[c.name] != "" {
 			l.store(c.name, empty)
@@ -78,7 +78,7 @@ func (l *Locator) RecordCreate(typeName string, instances []*Instance, o upstrea
 
 // referencedPart encodes a value without its sensitive and unreferenced attributes. It returns "" if the value is not to be
 // recorded.
-func (l *Locator) referencedPart(mode addrs.Mode, typeName string, o upstream.Object) string {
+func (l *Locator) referencedPart(mode addrs.Mode, typeName string, o tfvalue.Object) string {
 	if !l.run.RecordValues || o == nil {
 		return ""
 	}
@@ -87,7 +87,7 @@ func (l *Locator) referencedPart(mode addrs.Mode, typeName string, o upstream.Ob
 	if kind == nil || l.tree == nil {
 		return ""
 	}
-	given := upstream.Object{}
+	given := tfvalue.Object{}
 	for _, name := range kind.nonSensitive {
 		if v, ok := o[name]; ok && l.tree.ReferencesAttribute(name) {
 			given[name] = v
@@ -124,12 +124,12 @@ func (l *Locator) Sync() {
 }
 
 // fromSavedPlan returns an instance's value as the plan file has it, or nil.
-func (l *Locator) fromSavedPlan(mode addrs.Mode, address string) upstream.Object {
+func (l *Locator) fromSavedPlan(mode addrs.Mode, address string) tfvalue.Object {
 	if mode == addrs.Data {
 		return l.run.State().data[address]
 	}
 	if change, ok := l.run.SavedChanges()[address]; ok {
-		return upstream.AsObject(change.After)
+		return tfvalue.AsObject(change.After)
 	}
 	for _, i := range l.run.State().ByAddress[markers.Escape(address)] {
 		if !i.Deposed && l.run.SavedChanges() != nil {
@@ -142,9 +142,9 @@ func (l *Locator) fromSavedPlan(mode addrs.Mode, address string) upstream.Object
 // recordedValue supplies the evaluation with values. It includes those of the plan, so that the apply infers the same
 // addresses.
 func (l *Locator) recordedValue(r *configuration.Resource, address string) map[string]cty.Value {
-	o := upstream.AsObject([]byte(l.recorded[address]))
+	o := tfvalue.AsObject([]byte(l.recorded[address]))
 	if o == nil {
-		o = upstream.AsObject([]byte(l.run.Memory.Planned(recordedPrefix + address)))
+		o = tfvalue.AsObject([]byte(l.run.Memory.Planned(recordedPrefix + address)))
 	}
 	if o == nil && l.run.SavedChanges != nil {
 		o = l.fromSavedPlan(r.Mode, address)

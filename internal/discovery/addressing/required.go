@@ -5,7 +5,7 @@ import (
 
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
@@ -14,7 +14,7 @@ import (
 
 // MatchNew returns the instances that a create without tofu_address may be for. mayBeNew rules out instances by their
 // address, such as those in the state. Unlike MatchCreate, it also narrows the result to several instances.
-func (l *Locator) MatchNew(typeName string, config upstream.Object, mayBeNew func(address string) bool) []*Instance {
+func (l *Locator) MatchNew(typeName string, config tfvalue.Object, mayBeNew func(address string) bool) []*Instance {
 	m := l.MatchCreate(typeName, config, markers.Address{}, func() bool { return false })
 	found := narrow(m.Instances, func(c *Instance) bool { return c.IsPlaceholder() || mayBeNew(c.name) })
 	if len(found) < 2 || !l.run.RecordValues || len(config.UnknownAttributes()) > 0 {

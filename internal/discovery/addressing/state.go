@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -27,7 +28,7 @@ type StateInstance struct {
 	Address markers.Address
 	Deposed bool
 	// Value is in the upstream schema; nil for the types of other providers.
-	Value   upstream.Object
+	Value   tfvalue.Object
 	Binding string
 	Private ownership.WrappedState
 }
@@ -41,7 +42,7 @@ type State struct {
 	ByAddress map[string][]*StateInstance // escaped
 	// ByName has each instance under every name by which others may refer to it.
 	ByName   map[string][]*StateInstance
-	data     map[string]upstream.Object
+	data     map[string]tfvalue.Object
 	Bindings map[string]bool
 	Blocks   map[string]bool
 	Serial   uint64
@@ -55,7 +56,7 @@ func ReadState(c StateSource, s *upstream.Schemas) *State {
 	}
 	p := &State{
 		ByAddress: map[string][]*StateInstance{}, ByName: map[string][]*StateInstance{},
-		data: map[string]upstream.Object{}, Bindings: map[string]bool{}, Blocks: map[string]bool{}, Serial: state.Serial,
+		data: map[string]tfvalue.Object{}, Bindings: map[string]bool{}, Blocks: map[string]bool{}, Serial: state.Serial,
 	}
 	for _, o := range state.Objects {
 		var attributes map[string]json.RawMessage
@@ -88,13 +89,13 @@ func ReadState(c StateSource, s *upstream.Schemas) *State {
 }
 
 // Agree reports whether an attribute is the same in two values, or missing from one.
-func Agree(a, b upstream.Object, name string) bool {
-	x, y := upstream.AsString(a[name]), upstream.AsString(b[name])
+func Agree(a, b tfvalue.Object, name string) bool {
+	x, y := tfvalue.AsString(a[name]), tfvalue.AsString(b[name])
 	return x == y || x == "" || y == ""
 }
 
 // InstancesOf returns the instances that manage a resource.
-func (p *State) InstancesOf(typeName string, o upstream.Object) []*StateInstance {
+func (p *State) InstancesOf(typeName string, o tfvalue.Object) []*StateInstance {
 	var out []*StateInstance
 	for _, id := range discovery.Identifiers(typeName, o) {
 		for _, i := range p.ByName[id] {
@@ -109,7 +110,7 @@ func (p *State) InstancesOf(typeName string, o upstream.Object) []*StateInstance
 }
 
 // AddressOf returns the address of the one instance that manages a resource, or the zero address.
-func (p *State) AddressOf(typeName string, o upstream.Object) markers.Address {
+func (p *State) AddressOf(typeName string, o tfvalue.Object) markers.Address {
 	current := slices.DeleteFunc(p.InstancesOf(typeName, o), func(i *StateInstance) bool { return i.Deposed })
 	if len(current) != 1 {
 		return markers.Address{}

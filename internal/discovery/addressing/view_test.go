@@ -8,7 +8,7 @@ import (
 
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
@@ -53,7 +53,7 @@ resource "aws_thing" "ruled" {
 }
 `
 
-func withID(id string) upstream.Object { return upstream.Object{"id": upstream.EncodeString(id)} }
+func withID(id string) tfvalue.Object { return tfvalue.Object{"id": tfvalue.EncodeString(id)} }
 
 func locateChild(t *testing.T, l *Locator, parent cty.Value) *Matches {
 	t.Helper()
@@ -78,7 +78,7 @@ func TestRefreshedViewEqualsANewOne(t *testing.T) {
 		id := []string{"", "0", "1", "22", "333"}[random.IntN(5)]
 		value := withID(id)
 		if id == "" {
-			value["id"] = upstream.Unknown
+			value["id"] = tfvalue.Unknown
 		}
 		if n := random.IntN(len(addresses) + 1); n < len(addresses) {
 			l.Record(addrs.Managed, "aws_other", addresses[n], value)

@@ -10,7 +10,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery/addressing"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
@@ -111,7 +111,7 @@ func (w *Walk) twinsOf(c *addressing.Instance) []markers.Address {
 }
 
 // object encodes a value as the CLI has sent it. The framework has replaced empty blocks with null.
-func (k *kind) object(whole attrMap) upstream.Object {
+func (k *kind) object(whole attrMap) tfvalue.Object {
 	whole = maps.Clone(whole)
 	types := map[string]tftypes.Type{}
 	for name, v := range whole {
@@ -125,7 +125,7 @@ func (k *kind) object(whole attrMap) upstream.Object {
 	if err != nil {
 		return nil // cannot happen with a value of the schema, and matches no instance
 	}
-	return upstream.AsObject(encoded.MsgPack)
+	return tfvalue.AsObject(encoded.MsgPack)
 }
 
 // record keeps the planned or applied value of an instance, with which the arguments of its dependents are evaluated. It
@@ -158,6 +158,6 @@ func (w *Walk) readInfers() bool {
 // in MessagePack.
 func (w *Walk) RecordDataSource(typeName string, config, result []byte) {
 	if w.infers() {
-		w.Locator.RecordDataSource(typeName, upstream.AsObject(config), upstream.AsObject(result))
+		w.Locator.RecordDataSource(typeName, tfvalue.AsObject(config), tfvalue.AsObject(result))
 	}
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
@@ -47,7 +48,7 @@ func checkCandidates(t *testing.T, w *Workspace, configuration, defaultTags stri
 		}
 		q := discovery.Query{Type: i.Type, Config: r.Provider.Schemas.FromState(i.Type, false, stored)}
 		if i.Text("name_prefix") != "" {
-			q.Config["name"] = upstream.Null
+			q.Config["name"] = tfvalue.Null
 		}
 		named, _ := r.NamedID(q)
 		all, err := r.Candidates(t.Context(), q)
@@ -67,7 +68,7 @@ func resolverFor(t *testing.T, w *Workspace) *discovery.Resolver {
 	all, err := provider.Schemas.Load()
 	must(t, err)
 	config := upstream.EmptyConfig(all.Provider.Block)
-	config["region"], config["s3_use_path_style"] = upstream.EncodeString(globalRegion), upstream.True
+	config["region"], config["s3_use_path_style"] = tfvalue.EncodeString(globalRegion), tfvalue.True
 	must(t, provider.Configure(t.Context(), config, "1.15.0"))
 	session := awsclient.New(aws.Config{
 		Region: globalRegion, BaseEndpoint: aws.String(w.Proxy.URL()), Credentials: credentials.NewStaticCredentialsProvider("test", "test", ""),

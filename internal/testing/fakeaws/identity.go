@@ -6,6 +6,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 )
@@ -25,11 +26,11 @@ func fakeIdentitySchemas() map[string]*tfplugin5.ResourceIdentitySchema {
 }
 
 func (r *Resource) identity() *tfplugin5.ResourceIdentityData {
-	values := upstream.Object{}
+	values := tfvalue.Object{}
 	for name := range strings.FieldsSeq(Types[r.TypeName].identity) {
-		values[name] = upstream.EncodeString(r.Attributes[name])
+		values[name] = tfvalue.EncodeString(r.Attributes[name])
 	}
-	return &tfplugin5.ResourceIdentityData{IdentityData: values.DynamicValue()}
+	return &tfplugin5.ResourceIdentityData{IdentityData: upstream.DynamicValue(values)}
 }
 
 // fakeImportID returns the ID of an import request, which may give an identity instead.

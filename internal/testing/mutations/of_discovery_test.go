@@ -33,7 +33,7 @@ var ofDiscovery = []mutation{
 	},
 	{
 		breaks: "cost: a value that the import lacks is not read", file: "internal/discovery/resolve_compare.go",
-		old: `case !upstream.IsZero(s), !upstream.IsZero(v), !upstream.IsNull(q.Config[name]),`,
+		old: `case !upstream.IsZero(s), !upstream.IsZero(v), !tfvalue.IsNull(q.Config[name]),`,
 		new: `case !upstream.IsZero(v),`,
 		dir: "internal/wrapper", tests: []string{"TestRecoveryReadsAgainOnlyForUnreadValues"},
 	},

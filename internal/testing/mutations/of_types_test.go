@@ -2,7 +2,7 @@ package mutations
 
 var ofTypes = []mutation{
 	{
-		breaks: "a missing name counts as the empty one", file: "internal/aws/upstream/object.go",
+		breaks: "a missing name counts as the empty one", file: "internal/aws/tfvalue/object.go",
 		old: `if strings.HasSuffix(name, "=") && IsNull(raw) {`,
 		new: `if false {`,
 		dir: "internal/discovery", tests: []string{"TestComposedID"},

@@ -8,6 +8,7 @@ import (
 	"regexp"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
@@ -36,7 +37,7 @@ func startProvider(ctx context.Context, path string) (*provider, error) {
 		return p, err
 	}
 	config := upstream.EmptyConfig(all.Provider.Block)
-	config["skip_credentials_validation"], config["skip_requesting_account_id"] = upstream.True, upstream.True
+	config["skip_credentials_validation"], config["skip_requesting_account_id"] = tfvalue.True, tfvalue.True
 	return p, p.Provider.Configure(ctx, config, "1.15.0")
 }
 

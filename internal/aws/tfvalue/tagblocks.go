@@ -1,25 +1,18 @@
-package upstream
+package tfvalue
 
 import (
 	"bytes"
 	"slices"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
-// tagBlock is the nested block in which an Auto Scaling group has its tags.
-const tagBlock = "tag"
-
-func hasTagBlocks(s *tfplugin5.Schema) bool {
-	return slices.ContainsFunc(s.GetBlock().GetBlockTypes(), func(b *tfplugin5.Schema_NestedBlock) bool {
-		return b.TypeName == tagBlock && b.Nesting == tfplugin5.Schema_NestedBlock_SET
-	})
-}
+// TagBlock is the nested block in which an Auto Scaling group has its tags.
+const TagBlock = "tag"
 
 // addTagBlocks adds tags that do not propagate to the group's instances.
 func (o Object) addTagBlocks(tags map[string]string) {
-	v, ok := o[tagBlock]
+	v, ok := o[TagBlock]
 	if _, plain := o["tags"]; !ok || plain || IsUnknown(v) || len(tags) == 0 {
 		return
 	}
@@ -33,12 +26,12 @@ func (o Object) addTagBlocks(tags map[string]string) {
 		}.Encode())
 	}
 	slices.SortFunc(all, bytes.Compare)
-	o[tagBlock] = EncodeList(all...)
+	o[TagBlock] = EncodeList(all...)
 }
 
 // stripTagBlocks moves the ownership tags from the blocks into seen.
 func (o Object) stripTagBlocks(seen map[string]string) {
-	v, ok := o[tagBlock]
+	v, ok := o[TagBlock]
 	if _, plain := o["tags"]; !ok || plain || IsUnknown(v) {
 		return
 	}
@@ -51,6 +44,6 @@ func (o Object) stripTagBlocks(seen map[string]string) {
 		rest = append(rest, raw)
 	}
 	if len(rest) < len(AsList(v)) {
-		o[tagBlock] = EncodeList(rest...)
+		o[TagBlock] = EncodeList(rest...)
 	}
 }

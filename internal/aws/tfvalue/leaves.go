@@ -1,4 +1,4 @@
-package recovery
+package tfvalue
 
 import (
 	"encoding/base64"
@@ -11,54 +11,53 @@ import (
 
 	"github.com/vmihailenco/msgpack/v5"
 	"github.com/vmihailenco/msgpack/v5/msgpcode"
-
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 )
 
 // This file reads MessagePack values without their schema, which we do not have for other providers.
 
-// unknown stands for a value that is known only after apply. A state cannot contain one, so its JSON is null.
-type unknown struct{}
+// unknownValue stands for a value that is known only after apply. A state cannot contain one, so its JSON is null.
+type unknownValue struct{}
 
 // MarshalJSON implements json.Marshaler.
-func (unknown) MarshalJSON() ([]byte, error) { return []byte("null"), nil }
+func (unknownValue) MarshalJSON() ([]byte, error) { return []byte("null"), nil }
 
-// decode returns a value in the form that a state gives it in JSON.
-func decode(raw msgpack.RawMessage) any {
+// Decode returns a value in the form that a state gives it in JSON.
+func Decode(raw msgpack.RawMessage) any {
 	switch {
-	case upstream.IsNull(raw):
+	case IsNull(raw):
 		return nil
-	case upstream.IsUnknown(raw):
-		return unknown{}
+	case IsUnknown(raw):
+		return unknownValue{}
 	case msgpcode.IsFixedMap(raw[0]), raw[0] == msgpcode.Map16, raw[0] == msgpcode.Map32:
-		return decodeObject(upstream.AsObject(raw))
+		return DecodeObject(AsObject(raw))
 	case msgpcode.IsFixedArray(raw[0]), raw[0] == msgpcode.Array16, raw[0] == msgpcode.Array32:
-		items, out := upstream.AsList(raw), []any{}
+		items, out := AsList(raw), []any{}
 		if len(items) == 2 && msgpcode.IsBin(items[0][0]) { // a dynamically typed value
-			return map[string]any{"type": json.RawMessage(upstream.AsString(items[0])), "value": decode(items[1])}
+			return map[string]any{"type": json.RawMessage(AsString(items[0])), "value": Decode(items[1])}
 		}
 		for _, item := range items {
-			out = append(out, decode(item))
+			out = append(out, Decode(item))
 		}
 		return out
 	}
 	var primitive any
 	if msgpack.Unmarshal(raw, &primitive) != nil {
-		return unknown{}
+		return unknownValue{}
 	}
 	return primitive
 }
 
-func decodeObject(o upstream.Object) map[string]any {
+// DecodeObject is Decode for an object.
+func DecodeObject(o Object) map[string]any {
 	out := make(map[string]any, len(o))
 	for name, raw := range o {
-		out[name] = decode(raw)
+		out[name] = Decode(raw)
 	}
 	return out
 }
 
-// integer returns an attribute if it is a known whole number, and otherwise 0.
-func integer(o upstream.Object, name string) int64 {
+// Integer returns an attribute if it is a known whole number, and otherwise 0.
+func Integer(o Object, name string) int64 {
 	var n int64
 	if msgpack.Unmarshal(o[name], &n) != nil {
 		return 0
@@ -66,32 +65,34 @@ func integer(o upstream.Object, name string) int64 {
 	return n
 }
 
-// leaves are the primitive values and map keys inside a value, as text, by their path. Paths have no list indexes,
+// Leaves are the primitive values and map keys inside a value, as text, by their path. Paths have no list indexes,
 // because AWS reorders lists and unwraps those of one element. JSON documents and base64 text are looked into.
-type leaves map[string][]string
+type Leaves map[string][]string
 
-// unknownLeaf is the text of an unknown value.
-const unknownLeaf = "\x00unknown"
+// UnknownLeaf is the text of an unknown value.
+const UnknownLeaf = "\x00unknown"
 
-func leavesOf(raw msgpack.RawMessage) leaves {
-	l := leaves{}
-	l.add("", decode(raw))
+// LeavesOf returns the leaves of an encoded value.
+func LeavesOf(raw msgpack.RawMessage) Leaves {
+	l := Leaves{}
+	l.Add("", Decode(raw))
 	return l
 }
 
-func (l leaves) add(path string, value any) {
+// Add adds the leaves of a decoded value below a path.
+func (l Leaves) Add(path string, value any) {
 	switch v := value.(type) {
 	case nil:
-	case unknown:
-		l[path] = append(l[path], unknownLeaf)
+	case unknownValue:
+		l[path] = append(l[path], UnknownLeaf)
 	case map[string]any:
 		for key, item := range v {
 			l[path+"#"] = append(l[path+"#"], key)
-			l.add(path+"."+key, item)
+			l.Add(path+"."+key, item)
 		}
 	case []any:
 		for _, item := range v {
-			l.add(path, item)
+			l.Add(path, item)
 		}
 	case string:
 		l.addText(path, v)
@@ -100,14 +101,14 @@ func (l leaves) add(path string, value any) {
 	}
 }
 
-func (l leaves) addText(path, text string) {
+func (l Leaves) addText(path, text string) {
 	if start := strings.TrimSpace(text); start == "" {
 		return
 	} else if (start[0] == '{' || start[0] == '[') && json.Valid([]byte(text)) {
 		var document any
 		decoder := json.NewDecoder(strings.NewReader(text))
 		if decoder.UseNumber(); decoder.Decode(&document) == nil {
-			l.add(path, document)
+			l.Add(path, document)
 			return
 		}
 	}
@@ -117,24 +118,25 @@ func (l leaves) addText(path, text string) {
 	}
 }
 
-// without returns the leaves that another value does not have.
-func (l leaves) without(other leaves) leaves {
+// Without returns the leaves that another value does not have.
+func (l Leaves) Without(other Leaves) Leaves {
 	return l.filter(func(path, text string) bool { return !slices.Contains(other[path], text) })
 }
 
-func (l leaves) equal(other leaves) bool { return len(l.without(other))+len(other.without(l)) == 0 }
+// Equal reports whether two values have the same leaves.
+func (l Leaves) Equal(other Leaves) bool { return len(l.Without(other))+len(other.Without(l)) == 0 }
 
-// containing returns the leaves that contain any of some texts.
-func (l leaves) containing(parts ...string) leaves {
+// Containing returns the leaves that contain any of some texts.
+func (l Leaves) Containing(parts ...string) Leaves {
 	return l.filter(func(_, text string) bool {
 		return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(text, part) })
 	})
 }
 
-// mentions reports whether any leaf has one of some names, other than as a part of a longer name.
-func (l leaves) mentions(names []string) bool {
+// Mentions reports whether any leaf has one of some names, other than as a part of a longer name.
+func (l Leaves) Mentions(names []string) bool {
 	return slices.ContainsFunc(names, func(name string) bool {
-		containing := l.containing(name)
+		containing := l.Containing(name)
 		if len(containing) == 0 {
 			return false
 		}
@@ -143,8 +145,8 @@ func (l leaves) mentions(names []string) bool {
 	})
 }
 
-func (l leaves) filter(keep func(path, text string) bool) leaves {
-	out := leaves{}
+func (l Leaves) filter(keep func(path, text string) bool) Leaves {
+	out := Leaves{}
 	for path, texts := range l {
 		for _, text := range texts {
 			if keep(path, text) {

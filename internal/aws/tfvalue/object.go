@@ -1,4 +1,4 @@
-package upstream
+package tfvalue
 
 import (
 	"bytes"
@@ -12,19 +12,10 @@ import (
 	ctymsgpack "github.com/zclconf/go-cty/cty/msgpack"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 )
 
 // Object is an object or map value whose attributes are still encoded. nil is null.
 type Object map[string]msgpack.RawMessage
-
-// ObjectOf returns a value of a message that has passed Validate.
-func ObjectOf(v *tfplugin5.DynamicValue) Object {
-	if v == nil || IsNull(v.Msgpack) {
-		return nil
-	}
-	return AsObject(v.Msgpack)
-}
 
 // Encode returns the object in MessagePack.
 func (o Object) Encode() msgpack.RawMessage {
@@ -45,11 +36,6 @@ func (o Object) Encode() msgpack.RawMessage {
 		b.Write(o[name])
 	}
 	return b.Bytes()
-}
-
-// DynamicValue returns the object for a message.
-func (o Object) DynamicValue() *tfplugin5.DynamicValue {
-	return &tfplugin5.DynamicValue{Msgpack: o.Encode()}
 }
 
 // ID distinguishes a resource from others of its type. Some types have neither id nor arn, and prefix those names.
@@ -98,18 +84,6 @@ func (o Object) UnknownAttributes() []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(o)), func(name string) bool { return !hasUnknown(o[name]) })
 }
 
-// Extract removes attributes from the object and returns them.
-func (o Object) Extract(named []*tfplugin5.Schema_Attribute) Object {
-	out := Object{}
-	for _, a := range named {
-		if v, ok := o[a.Name]; ok {
-			out[a.Name] = v
-			delete(o, a.Name)
-		}
-	}
-	return out
-}
-
 // Merge sets attributes, unless the object is null.
 func (o Object) Merge(added Object) {
 	if o != nil {
@@ -123,21 +97,6 @@ func (o Object) WithoutComputed(config Object) Object {
 	for name, v := range o {
 		if IsUnknown(v) && IsNull(config[name]) {
 			out[name] = Null
-		}
-	}
-	return out
-}
-
-// EmptyConfig returns the configuration of a block without arguments or nested blocks.
-func EmptyConfig(b *tfplugin5.Schema_Block) Object {
-	out := Object{}
-	for _, a := range b.GetAttributes() {
-		out[a.Name] = Null
-	}
-	for _, n := range b.GetBlockTypes() {
-		out[n.TypeName] = EncodeList()
-		if n.Nesting == tfplugin5.Schema_NestedBlock_SINGLE {
-			out[n.TypeName] = Null
 		}
 	}
 	return out

@@ -1,25 +1,16 @@
-package upstream
+package tfvalue
 
 import (
 	"bytes"
 	"maps"
-	"slices"
 
 	"github.com/vmihailenco/msgpack/v5"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 )
 
 // tagMaps are the attributes with tags: the block's own, and those merged with the provider's default_tags.
 var tagMaps = []string{"tags", "tags_all"}
-
-// IsTaggable reports whether a resource type has configurable tags.
-func IsTaggable(s *tfplugin5.Schema) bool {
-	return hasTagBlocks(s) || slices.ContainsFunc(s.GetBlock().GetAttributes(), func(a *tfplugin5.Schema_Attribute) bool {
-		return a.Name == "tags" && a.Optional && string(a.Type) == `["map","string"]`
-	})
-}
 
 func (o Object) addTags(tags map[string]string) {
 	o.addTagBlocks(tags)
@@ -119,5 +110,5 @@ func (o Object) OwnershipTags() map[string]string { return maps.Clone(o).StripTa
 // TagCount returns the number of tags, without ownership tags.
 func (o Object) TagCount() int {
 	o = o.WithTags(nil)
-	return max(len(AsObject(o["tags"])), len(AsObject(o["tags_all"])), len(AsList(o[tagBlock])))
+	return max(len(AsObject(o["tags"])), len(AsObject(o["tags_all"])), len(AsList(o[TagBlock])))
 }

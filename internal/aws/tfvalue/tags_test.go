@@ -1,4 +1,4 @@
-package upstream
+package tfvalue
 
 import (
 	"bytes"
@@ -12,14 +12,14 @@ import (
 
 func TestMarkerInTagBlocks(t *testing.T) {
 	team := map[string]any{"key": "team", "value": "a", "propagate_at_launch": true}
-	group := plain(t, map[string]any{"name": "workers", tagBlock: []any{team}})
-	before := string(group[tagBlock])
+	group := plain(t, map[string]any{"name": "workers", TagBlock: []any{team}})
+	before := string(group[TagBlock])
 	group.addTags(map[string]string{markers.EstateKey: "shop"})
-	if len(AsList(group[tagBlock])) != 2 {
+	if len(AsList(group[TagBlock])) != 2 {
 		t.Fatal("no marker among the tag blocks")
 	}
-	if seen := group.StripTags(nil); seen[markers.EstateKey] != "shop" || string(group[tagBlock]) != before {
-		t.Errorf("seen %v, left %q", seen, group[tagBlock])
+	if seen := group.StripTags(nil); seen[markers.EstateKey] != "shop" || string(group[TagBlock]) != before {
+		t.Errorf("seen %v, left %q", seen, group[TagBlock])
 	}
 }
 
