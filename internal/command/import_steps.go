@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/command/importreport"
-	"github.com/tofu-estate/terraform-provider-estate/internal/command/storedstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/backend"
 )
 
 // importSteps builds what follows import. Each round appends to one file. A shell would empty a file after > before the
@@ -61,8 +61,8 @@ func rootFiles(dir string) map[string]string {
 }
 
 // all returns the steps, safest first. While there are decisions, they end with the next round.
-func (s importSteps) all() []storedstate.Step {
-	var steps []storedstate.Step
+func (s importSteps) all() []backend.Step {
+	var steps []backend.Step
 	if s.report.HasMatches() || s.report.HasChoices() {
 		steps = append(steps, step("Check that these resources are yours: a name does not prove ownership. The variables, the "+
 			"workspace and the account must be those of this deployment. If another configuration may manage some of them, save its "+
@@ -70,8 +70,8 @@ func (s importSteps) all() []storedstate.Step {
 			"has printed, because an import block overrides an exclusion."))
 	}
 	switch {
-	case s.file == "" && s.stored.Has(storedstate.Unparsable, storedstate.Undecryptable, storedstate.DigestMismatch,
-		storedstate.Unrelated, storedstate.Unreadable):
+	case s.file == "" && s.stored.Has(backend.Unparsable, backend.Undecryptable, backend.DigestMismatch,
+		backend.Unrelated, backend.Unreadable):
 		return s.list(steps, step("Do not apply import blocks to what the backend holds. Write a state instead, and follow the steps "+
 			"that put it there:", s.asState()))
 	case s.report.NeedsState():
@@ -85,7 +85,7 @@ func (s importSteps) all() []storedstate.Step {
 		steps = append(append(steps, s.saveChoices()...), s.nextRound()...)
 	}
 	if len(steps) == 0 {
-		return []storedstate.Step{}
+		return []backend.Step{}
 	}
 	return s.list(steps)
 }
@@ -106,25 +106,25 @@ func (s importSteps) asState() string {
 }
 
 // saveChoices returns the step that gets the commented blocks into the configuration, if they are not there.
-func (s importSteps) saveChoices() []storedstate.Step {
+func (s importSteps) saveChoices() []backend.Step {
 	if s.saved || !s.report.HasNewChoices() {
 		return nil
 	}
-	return []storedstate.Step{s.save()}
+	return []backend.Step{s.save()}
 }
 
-func (s importSteps) save() storedstate.Step {
+func (s importSteps) save() backend.Step {
 	return step("Unless you have saved the blocks in the configuration, add them to "+s.blocks+":", s.again())
 }
 
 // nextRound returns the step that answers what is open, or none.
-func (s importSteps) nextRound() []storedstate.Step {
+func (s importSteps) nextRound() []backend.Step {
 	const keep = " Keep the >>, because > would empty the file that has your answers."
 	switch {
 	case s.out.Matched():
 		return nil
 	case !s.report.HasChoices():
-		return []storedstate.Step{step("Deal with the instances listed above. If you know the resource of one, add an import block for "+
+		return []backend.Step{step("Deal with the instances listed above. If you know the resource of one, add an import block for "+
 			"it to "+s.blocks+". Then run import again."+keep, s.again())}
 	}
 	// Earlier runs may have left commented blocks for instances that have an import block by now.
@@ -138,11 +138,11 @@ func (s importSteps) nextRound() []storedstate.Step {
 	if len(s.report.Decisions) > 0 {
 		text += " To take all proposals instead, add -accept-proposals."
 	}
-	return []storedstate.Step{step(text, s.again())}
+	return []backend.Step{step(text, s.again())}
 }
 
-func (s importSteps) withBlocks() []storedstate.Step {
-	var steps []storedstate.Step
+func (s importSteps) withBlocks() []backend.Step {
+	var steps []backend.Step
 	if !s.saved && (s.report.HasNewBlocks() || s.report.HasNewChoices()) {
 		steps = append(steps, s.save())
 	}
@@ -156,10 +156,10 @@ func (s importSteps) withBlocks() []storedstate.Step {
 	case harm != "":
 		text = "Review the plan. " + harm + "Apply it only if you accept that. Then you can delete the import blocks."
 	}
-	return slices.Concat(steps, s.stored.Checks(), []storedstate.Step{step(text, s.lines.CLI("plan"))})
+	return slices.Concat(steps, s.stored.Checks(), []backend.Step{step(text, s.lines.CLI("plan"))})
 }
 
-func (s importSteps) withState() []storedstate.Step {
+func (s importSteps) withState() []backend.Step {
 	steps := append(s.saveChoices(), s.nextRound()...)
 	if len(s.report.Decisions) > 0 {
 		return steps

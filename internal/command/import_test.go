@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/command/storedstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/backend"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
@@ -60,13 +60,13 @@ func reportImport(t *testing.T, stdout io.Writer, out *rebuilt, args ...string) 
 	return status, errs.String()
 }
 
-func matched(status recovery.Status, findings ...storedstate.Finding) *rebuilt {
+func matched(status recovery.Status, findings ...backend.Finding) *rebuilt {
 	i := recovery.Instance{Address: "aws_vpc.main", ID: "vpc-1", Outcome: recovery.Missing}
 	i.Match = &recovery.Match{Status: status, Target: recovery.Target{ImportID: "vpc-1"}, Decision: i.Address}
 	if status == recovery.StatusIdentified {
 		i.Outcome = recovery.Recovered
 	}
-	return &rebuilt{Result: &recovery.Result{Instances: []recovery.Instance{i}}, Backend: &storedstate.Stored{Findings: findings}}
+	return &rebuilt{Result: &recovery.Result{Instances: []recovery.Instance{i}}, Backend: &backend.Stored{Findings: findings}}
 }
 
 func commandsOf(out *rebuilt) string {
@@ -107,7 +107,7 @@ func TestStepsOfImport(t *testing.T) {
 		"JSON is no configuration": {matched(recovery.StatusIdentified), "-json", again + "; tofu plan"},
 		"no plan before an answer": {matched(recovery.StatusProposed), "", again + "; " + again},
 		"no plan against an unrelated state": {
-			matched(recovery.StatusIdentified, storedstate.Finding{Kind: storedstate.Unrelated}), "",
+			matched(recovery.StatusIdentified, backend.Finding{Kind: backend.Unrelated}), "",
 			program + " import -state-out=imported.tfstate >> imports.tf",
 		},
 		"no blocks that cost a resource": {harmed, "", program + " import -state-out=imported.tfstate >> imports.tf"},

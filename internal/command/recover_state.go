@@ -15,7 +15,6 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
-	"github.com/tofu-estate/terraform-provider-estate/internal/command/storedstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
@@ -23,6 +22,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/backend"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
@@ -64,9 +64,9 @@ type rebuilt struct {
 	// Result is nil if the backend must be repaired before a recovery.
 	*recovery.Result
 	// File is "" if none was written.
-	File    string              `json:"state_file,omitempty"`
-	Backend *storedstate.Stored `json:"backend"`
-	Steps   []storedstate.Step  `json:"next_steps"`
+	File    string          `json:"state_file,omitempty"`
+	Backend *backend.Stored `json:"backend"`
+	Steps   []backend.Step  `json:"next_steps"`
 
 	// state is the content of File.
 	state *tfstate.File
@@ -183,8 +183,8 @@ const digestDelay = 3 * time.Second
 // gives, or else the stored one if it is this configuration's.
 func (c *recoveryOptions) remainingState(
 	ctx context.Context, in *invocation, tool tfcli.CLI, settings providerconfig.Settings, estate string,
-) (*storedstate.Stored, []byte, error) {
-	o := storedstate.Options{CLI: tool, Pause: digestDelay}
+) (*backend.Stored, []byte, error) {
+	o := backend.Options{CLI: tool, Pause: digestDelay}
 	o.Open = func(ctx context.Context, block cty.Value) (*awsclient.Session, error) {
 		return awsclient.OpenBlock(ctx, block, Version, "")
 	}
@@ -205,14 +205,14 @@ func (c *recoveryOptions) remainingState(
 		if err != nil {
 			return nil, nil, fmt.Errorf("reading what remains of the state: %w", err)
 		}
-		if doubt := storedstate.Doubt(o); doubt != "" {
+		if doubt := backend.Doubt(o); doubt != "" {
 			in.warn("Given state may be unrelated", "Its instances are kept, as you asked, but "+doubt+". If it is another "+
 				"configuration's, delete the result, because the next apply could destroy its resources.")
 		}
 	}
 	_, end := in.progress("Reading the backend", 0)
 	defer end()
-	stored, err := storedstate.Inspect(ctx, o)
+	stored, err := backend.Inspect(ctx, o)
 	if err != nil || o.Given != nil {
 		return stored, given, err
 	}

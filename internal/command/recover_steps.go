@@ -9,12 +9,12 @@ import (
 
 	"github.com/mitchellh/go-wordwrap"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/command/storedstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/backend"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/terragrunt"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
@@ -22,7 +22,7 @@ import (
 
 // recoverySteps builds what follows import, or recover -state-out.
 type recoverySteps struct {
-	stored *storedstate.Stored
+	stored *backend.Stored
 	owner  ownership.Owner
 	lines  diagnostics.Commands
 	typed  diagnostics.CommandLine
@@ -34,7 +34,7 @@ type recoverySteps struct {
 	lacksProviders bool
 }
 
-func (c *recoveryOptions) newNextSteps(in *invocation, tool tfcli.CLI, owner ownership.Owner, stored *storedstate.Stored) recoverySteps {
+func (c *recoveryOptions) newNextSteps(in *invocation, tool tfcli.CLI, owner ownership.Owner, stored *backend.Stored) recoverySteps {
 	options := c.variables
 	if stored.Encrypted { // the key may depend on variables that the environment gives only to a plan
 		options, _ = tfcli.WithPlanVariables(in.dir, options) // they have been read before
@@ -60,7 +60,7 @@ func (c *recoveryOptions) newNextSteps(in *invocation, tool tfcli.CLI, owner own
 }
 
 // list joins steps, and puts the preamble before the first.
-func (n recoverySteps) list(before []storedstate.Step, more ...storedstate.Step) []storedstate.Step {
+func (n recoverySteps) list(before []backend.Step, more ...backend.Step) []backend.Step {
 	steps := slices.Concat(before, more)
 	for i := range steps {
 		steps[i].Text = n.reword(steps[i].Text)
@@ -74,13 +74,13 @@ func (n recoverySteps) reword(text string) string {
 	return strings.ReplaceAll(text, "recover again", n.typed.Name+" again")
 }
 
-func step(text string, commands ...string) storedstate.Step {
-	return storedstate.Step{Text: text, Commands: commands}
+func step(text string, commands ...string) backend.Step {
+	return backend.Step{Text: text, Commands: commands}
 }
 
 // repair returns the steps after which the CLI can use the backend. A recovery of native types needs no installed provider, but
 // a push and a plan do.
-func (n recoverySteps) repair() []storedstate.Step {
+func (n recoverySteps) repair() []backend.Step {
 	steps := n.stored.Repair(n.lines, n.copies)
 	if n.lacksProviders {
 		steps = append(steps, step("Finish the initialization.", n.lines.Backend("init")))
@@ -88,13 +88,13 @@ func (n recoverySteps) repair() []storedstate.Step {
 	return steps
 }
 
-func (n recoverySteps) beforeRecovery() []storedstate.Step {
+func (n recoverySteps) beforeRecovery() []backend.Step {
 	return n.list(n.stored.Repair(n.lines, n.copies),
 		step("Finish the initialization, and recover again.", n.lines.Backend("init"), n.lines.Again(n.typed)))
 }
 
 // afterNothingFound changes nothing in the backend, because there is no state to put there.
-func (n recoverySteps) afterNothingFound(result *recovery.Result) []storedstate.Step {
+func (n recoverySteps) afterNothingFound(result *recovery.Result) []backend.Step {
 	has := func(cause recovery.Cause) bool {
 		return slices.ContainsFunc(result.Instances, func(i recovery.Instance) bool { return i.Cause == cause })
 	}
@@ -134,7 +134,7 @@ func foundNoTags(result *recovery.Result) bool {
 	return !slices.ContainsFunc(result.Instances, isTagged) && slices.ContainsFunc(result.Instances, isNotFound)
 }
 
-func (n recoverySteps) afterRecovery(out *rebuilt) []storedstate.Step {
+func (n recoverySteps) afterRecovery(out *rebuilt) []backend.Step {
 	steps := n.push(out.state, describeHarm(out.Result), out.Complete())
 	if foundNoTags(out.Result) {
 		steps[0].Text = neverTagged + " Otherwise: " + steps[0].Text
@@ -143,7 +143,7 @@ func (n recoverySteps) afterRecovery(out *rebuilt) []storedstate.Step {
 }
 
 // push returns the steps that put a state into the backend, and check it. harm is the result of describeHarm.
-func (n recoverySteps) push(state *tfstate.File, harm string, complete bool) []storedstate.Step {
+func (n recoverySteps) push(state *tfstate.File, harm string, complete bool) []backend.Step {
 	steps := append(n.repair(), n.stored.Push(n.lines, n.copies, n.file))
 	options := "-estate " + diagnostics.Quote(n.owner.Estate)
 	switch elsewhere, renamed := n.staleTags(state); {

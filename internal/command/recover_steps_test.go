@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/command/storedstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/backend"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
@@ -74,12 +74,12 @@ func TestFailedInitIsFinishedBeforeThePush(t *testing.T) {
 			enter(t, c.files)
 			tree, diags := configuration.Load(".", tfcli.OpenTofu)
 			noErrors(t, diags.Errs()...)
-			stored, err := storedstate.Inspect(t.Context(), storedstate.Options{CLI: tfcli.CLI{Dir: "."}, Tree: tree})
+			stored, err := backend.Inspect(t.Context(), backend.Options{CLI: tfcli.CLI{Dir: "."}, Tree: tree})
 			noErrors(t, err)
 			options := recoveryOptions{stateOut: "recovered.tfstate"}
 			steps := options.newNextSteps(&invocation{dir: "."}, tfcli.CLI{Dir: "."}, ownership.Owner{}, stored).push(&tfstate.File{}, "", true)
 			position := func(command string) int {
-				return slices.IndexFunc(steps, func(s storedstate.Step) bool {
+				return slices.IndexFunc(steps, func(s backend.Step) bool {
 					return strings.Contains(strings.Join(s.Commands, "\n"), command)
 				})
 			}

@@ -33,8 +33,8 @@ var ofImportCommand = []mutation{
 	},
 	{
 		breaks: "import: the steps apply import blocks to an unrelated state", file: "internal/command/import_steps.go",
-		old: `storedstate.Unrelated, storedstate.Unreadable`,
-		new: `storedstate.Unreadable`,
+		old: `backend.Unrelated, backend.Unreadable`,
+		new: `backend.Unreadable`,
 		dir: "internal/command", tests: []string{"TestStepsOfImport"},
 	},
 	{

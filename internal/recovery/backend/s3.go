@@ -1,4 +1,4 @@
-package storedstate
+package backend
 
 import (
 	"context"

@@ -1,10 +1,10 @@
-// Package storedstate finds out what a backend holds before a recovery, and which steps put a rebuilt state there. It only
+// Package backend finds out what a backend holds before a recovery, and which steps put a rebuilt state there. It only
 // reads. The local and S3 backends are read directly, and the others through the CLI.
 //
 // Nothing in a backend proves that its contents are expendable: an unrelated state may be another team's, a lock may be
 // that of a running apply, and a key may only be mistyped. So the steps begin with a copy and with what to check, and a
 // command that overwrites fails without the copy.
-package storedstate
+package backend
 
 import (
 	"context"
