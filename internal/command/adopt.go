@@ -15,6 +15,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 )
@@ -115,7 +116,7 @@ func (c *adoptCommand) warnAboutOccupant(in *invocation, occupant inventory.Stat
 		diagnostics.Advice("To manage it instead of the other, remove the other's ownership tags, unless it no longer exists",
 			commands.Release("-estate "+c.estate+" -write", address)),
 		diagnostics.Advice("Then remove the other from the state, which does not destroy it",
-			commands.State("rm")+" "+diagnostics.Quote(address)),
+			commands.State("rm")+" "+advice.Quote(address)),
 	}
 	if commands.OmitsVariables {
 		paragraphs = append(paragraphs, "Add your -var options to these commands.")

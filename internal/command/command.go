@@ -14,7 +14,7 @@ import (
 
 	"github.com/hashicorp/cli"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
@@ -29,7 +29,7 @@ const (
 	Failed = 2
 )
 
-const program = diagnostics.Program
+const program = advice.Program
 
 // The flags that set up shell completion have the same names as Terraform's.
 const (

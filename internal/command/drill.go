@@ -12,7 +12,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/drill"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
@@ -115,7 +115,7 @@ func (c *drillCommand) drill(ctx context.Context, in *invocation) (*drill.Report
 			o.Version, o.Guard, o.Progress = Version, true, progress
 			return recovery.Run(ctx, o)
 		},
-		Commands: diagnostics.NewCommands(cli, c.cli, c.variables), UI: ui{in},
+		Commands: advice.NewCommands(cli, c.cli, c.variables), UI: ui{in},
 	})
 	if err != nil {
 		return nil, err

@@ -11,6 +11,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/command/importreport"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
@@ -107,7 +108,7 @@ func (c *importCommand) report(in *invocation, out *rebuilt, next recoverySteps)
 			return Failed, fmt.Errorf("printing the import blocks: %w", err)
 		}
 	}
-	in.tell(console.Printable(next.reword(importSummary(report, next.lines))) + "\n" + next.describe(out))
+	in.tell(console.Printable(next.names.Fill(importSummary(report, next.lines))) + "\n" + next.describe(out))
 	if c.html != "" {
 		if err := report.Page().WriteFile(c.html); err != nil {
 			return Failed, err
@@ -121,7 +122,7 @@ func (c *importCommand) report(in *invocation, out *rebuilt, next recoverySteps)
 }
 
 // importSummary has the counts, the replacements, what is left to the user, and the next plan.
-func importSummary(r *importreport.Report, lines diagnostics.Commands) string {
+func importSummary(r *importreport.Report, lines advice.Commands) string {
 	parts := slices.Concat([]string{r.Headline()}, r.Scope(), r.Replacements(), importreport.Detachments(r.Instances))
 	followers, folded := r.Followers()
 	parts = append(parts, r.Open(followers, folded)...)

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/command/importreport"
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/backend"
 )
 
@@ -61,10 +61,10 @@ func rootFiles(dir string) map[string]string {
 }
 
 // all returns the steps, safest first. While there are decisions, they end with the next round.
-func (s importSteps) all() []backend.Step {
-	var steps []backend.Step
+func (s importSteps) all() []advice.Step {
+	var steps []advice.Step
 	if s.report.HasMatches() || s.report.HasChoices() {
-		steps = append(steps, step("Check that these resources are yours: a name does not prove ownership. The variables, the "+
+		steps = append(steps, advice.Do("Check that these resources are yours: a name does not prove ownership. The variables, the "+
 			"workspace and the account must be those of this deployment. If another configuration may manage some of them, save its "+
 			`"state pull" output, and add -exclude-state FILE. Before you run import with other options, delete the blocks that it `+
 			"has printed, because an import block overrides an exclusion."))
@@ -72,10 +72,10 @@ func (s importSteps) all() []backend.Step {
 	switch {
 	case s.file == "" && s.stored.Has(backend.Unparsable, backend.Undecryptable, backend.DigestMismatch,
 		backend.Unrelated, backend.Unreadable):
-		return s.list(steps, step("Do not apply import blocks to what the backend holds. Write a state instead, and follow the steps "+
+		return s.list(steps, advice.Do("Do not apply import blocks to what the backend holds. Write a state instead, and follow the steps "+
 			"that put it there:", s.asState()))
 	case s.report.NeedsState():
-		return s.list(steps, step("Do not apply import blocks, because they cannot restore all of these instances. Write a state "+
+		return s.list(steps, advice.Do("Do not apply import blocks, because they cannot restore all of these instances. Write a state "+
 			"instead, and follow the steps that are printed then:", s.asState()))
 	case s.file == "":
 		steps = append(steps, s.withBlocks()...)
@@ -85,7 +85,7 @@ func (s importSteps) all() []backend.Step {
 		steps = append(append(steps, s.saveChoices()...), s.nextRound()...)
 	}
 	if len(steps) == 0 {
-		return []backend.Step{}
+		return []advice.Step{}
 	}
 	return s.list(steps)
 }
@@ -94,37 +94,37 @@ func (s importSteps) all() []backend.Step {
 func (s importSteps) again() string {
 	line := s.lines.Again(without(s.typed, "json")) + s.appended()
 	if s.out.File != "" {
-		return "rm -f " + diagnostics.Quote(s.file) + " && " + line
+		return "rm -f " + advice.Quote(s.file) + " && " + line
 	}
 	return line
 }
 
-func (s importSteps) appended() string { return " >> " + diagnostics.Quote(s.blocks) }
+func (s importSteps) appended() string { return " >> " + advice.Quote(s.blocks) }
 
 func (s importSteps) asState() string {
 	return s.lines.Again(without(s.typed, "json"), "-state-out=imported.tfstate") + s.appended()
 }
 
 // saveChoices returns the step that gets the commented blocks into the configuration, if they are not there.
-func (s importSteps) saveChoices() []backend.Step {
+func (s importSteps) saveChoices() []advice.Step {
 	if s.saved || !s.report.HasNewChoices() {
 		return nil
 	}
-	return []backend.Step{s.save()}
+	return []advice.Step{s.save()}
 }
 
-func (s importSteps) save() backend.Step {
-	return step("Unless you have saved the blocks in the configuration, add them to "+s.blocks+":", s.again())
+func (s importSteps) save() advice.Step {
+	return advice.Do("Unless you have saved the blocks in the configuration, add them to "+s.blocks+":", s.again())
 }
 
 // nextRound returns the step that answers what is open, or none.
-func (s importSteps) nextRound() []backend.Step {
+func (s importSteps) nextRound() []advice.Step {
 	const keep = " Keep the >>, because > would empty the file that has your answers."
 	switch {
 	case s.out.Matched():
 		return nil
 	case !s.report.HasChoices():
-		return []backend.Step{step("Deal with the instances listed above. If you know the resource of one, add an import block for "+
+		return []advice.Step{advice.Do("Deal with the instances listed above. If you know the resource of one, add an import block for "+
 			"it to "+s.blocks+". Then run import again."+keep, s.again())}
 	}
 	// Earlier runs may have left commented blocks for instances that have an import block by now.
@@ -138,11 +138,11 @@ func (s importSteps) nextRound() []backend.Step {
 	if len(s.report.Decisions) > 0 {
 		text += " To take all proposals instead, add -accept-proposals."
 	}
-	return []backend.Step{step(text, s.again())}
+	return []advice.Step{advice.Do(text, s.again())}
 }
 
-func (s importSteps) withBlocks() []backend.Step {
-	var steps []backend.Step
+func (s importSteps) withBlocks() []advice.Step {
+	var steps []advice.Step
 	if !s.saved && (s.report.HasNewBlocks() || s.report.HasNewChoices()) {
 		steps = append(steps, s.save())
 	}
@@ -156,10 +156,10 @@ func (s importSteps) withBlocks() []backend.Step {
 	case harm != "":
 		text = "Review the plan. " + harm + "Apply it only if you accept that. Then you can delete the import blocks."
 	}
-	return slices.Concat(steps, s.stored.Checks(), []backend.Step{step(text, s.lines.CLI("plan"))})
+	return slices.Concat(steps, s.stored.Checks(), []advice.Step{advice.Do(text, s.lines.CLI("plan"))})
 }
 
-func (s importSteps) withState() []backend.Step {
+func (s importSteps) withState() []advice.Step {
 	steps := append(s.saveChoices(), s.nextRound()...)
 	if len(s.report.Decisions) > 0 {
 		return steps

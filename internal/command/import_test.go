@@ -136,3 +136,18 @@ func TestImportNamesTheDeployment(t *testing.T) {
 		}
 	}
 }
+
+func TestAdviceSharedWithRecoverNamesImport(t *testing.T) {
+	enter(t, nil)
+	out := matched(recovery.StatusIdentified, backend.Finding{Kind: backend.Locked})
+	out.File, out.state = "new", &tfstate.File{}
+	out.Instances = append(out.Instances, recovery.Instance{Address: "random_id.a", Outcome: recovery.Missing},
+		recovery.Instance{Address: "random_id.b", Outcome: recovery.Missing, FollowsFrom: "random_id.a"})
+	_, errs := reportImport(t, io.Discard, out, "-state-out=new")
+	errs = strings.Join(strings.Fields(errs), " ")
+	for _, want := range []string{"run import again for what follows", "before you run import again", "run import again if you still"} {
+		if !strings.Contains(errs, want) {
+			t.Errorf("%q is missing from: %s", want, errs)
+		}
+	}
+}

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/install"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/declarations"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
@@ -76,7 +77,7 @@ func (c *installCommand) run(_ context.Context, in *invocation) (status int, err
 	}
 	if c.dir != "" && !c.undo && status == Fine {
 		in.print("\nUnless init searches that directory by default or by the CLI configuration, name it, and a directory for any\n"+
-			"other providers:\n\n  tofu init -plugin-dir=%s", diagnostics.ShellQuote(n.Mirror))
+			"other providers:\n\n  tofu init -plugin-dir=%s", advice.ShellQuote(n.Mirror))
 	}
 	in.result = installResult{n.Mirror, n.Program(), declarations.ProviderSource, install.NativeVersion, n.Installed()}
 	return status, err

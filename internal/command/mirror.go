@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/mirror"
 )
 
@@ -88,5 +88,5 @@ provider_installation {
 
 3. In its provider "aws" block, name the estate that owns its resources:
 
-  estate = "networking-prod"`, dir, strings.Join(sources, ", "), diagnostics.Quote(dir))
+  estate = "networking-prod"`, dir, strings.Join(sources, ", "), advice.Quote(dir))
 }

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 )
 
 type mvCommand struct {
@@ -44,6 +44,6 @@ func (c *mvCommand) run(ctx context.Context, in *invocation) (int, error) {
 		return Failed, fmt.Errorf("cannot move %s to %s: %w", from, to, err)
 	}
 	next := fmt.Sprintf("If the state still has the old address, add a moved block or run:\n\n  %s %s %s",
-		in.defaultCommands(c.variables...).State("mv"), diagnostics.Quote(from), diagnostics.Quote(to))
+		in.defaultCommands(c.variables...).State("mv"), advice.Quote(from), advice.Quote(to))
 	return c.retag(ctx, in, retagging{resources: moved, request: retag.Request{Before: before}, afterWrite: next})
 }

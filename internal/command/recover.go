@@ -93,7 +93,7 @@ func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int,
 		out.Steps = next.afterNothingFound(out.Result)
 	}
 	in.result = out
-	in.print("%s\n%s", rebuiltReport(out.Result, next.lines), next.describe(out))
+	in.print("%s\n%s", next.names.Fill(rebuiltReport(out.Result, next.lines)), next.describe(out))
 	if !out.Complete() {
 		return Findings, nil
 	}

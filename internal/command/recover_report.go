@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/command/importreport"
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 )
 
@@ -23,8 +23,8 @@ var rebuiltSections = []struct {
 	{recovery.Harmless, "left to the next apply", "Left to the next apply, without harm"},
 }
 
-// rebuiltReport has the counts, then each root cause once, and then the next plan.
-func rebuiltReport(result *recovery.Result, lines diagnostics.Commands) string {
+// rebuiltReport has the counts, then each root cause once, and then the next plan. The caller fills in advice.ThisCommand.
+func rebuiltReport(result *recovery.Result, lines advice.Commands) string {
 	followers, folded := recovery.Followers(result.Instances)
 	var counts []string
 	for _, section := range rebuiltSections {
@@ -47,7 +47,7 @@ func rebuiltReport(result *recovery.Result, lines diagnostics.Commands) string {
 
 // explainOutcomes lists the root causes among some instances, under the heading of each outcome.
 func explainOutcomes(
-	instances []recovery.Instance, followers map[string][]string, folded map[string]bool, lines diagnostics.Commands,
+	instances []recovery.Instance, followers map[string][]string, folded map[string]bool, lines advice.Commands,
 ) (parts []string) {
 	for _, section := range rebuiltSections {
 		all := slices.DeleteFunc(slices.Clone(instances), func(i recovery.Instance) bool {
@@ -103,7 +103,7 @@ func byExplanation(all []recovery.Instance) (groups [][]recovery.Instance) {
 	return groups
 }
 
-func explainGroup(group []recovery.Instance, followers map[string][]string, lines diagnostics.Commands) string {
+func explainGroup(group []recovery.Instance, followers map[string][]string, lines advice.Commands) string {
 	var names, following []string
 	for _, i := range group {
 		names = append(names, recovery.Paragraph(2, strings.TrimSuffix(i.Address+" ("+i.ID+")", " ()")))
@@ -129,13 +129,13 @@ func explainGroup(group []recovery.Instance, followers map[string][]string, line
 		out = append(append(out, recovery.Paragraph(4, label+step.Text+":")), abridge(commands, 6)...)
 	}
 	if len(following) > 0 && group[0].Outcome == recovery.Missing {
-		out = append(out, recovery.Paragraph(4, "Once it is in the state, run recover again for what follows from it."))
+		out = append(out, recovery.Paragraph(4, "Once it is in the state, run "+advice.ThisCommand+" again for what follows from it."))
 	}
 	return strings.Join(out, "\n")
 }
 
 // commandLine completes the arguments of the CLI with the directory and the variable files.
-func commandLine(lines diagnostics.Commands, arguments string) string {
+func commandLine(lines advice.Commands, arguments string) string {
 	subcommand, rest, _ := strings.Cut(arguments, " ")
 	if subcommand == "state" {
 		subcommand, rest, _ = strings.Cut(rest, " ")

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
@@ -23,7 +23,7 @@ func TestRebuiltReportHasEachRootCauseOnce(t *testing.T) {
 			Address: fmt.Sprintf("aws_route.r[%d]", n), Outcome: recovery.Missing, Reason: "It depends.", FollowsFrom: "aws_x.b",
 		})
 	}
-	lines := diagnostics.NewCommands(tfcli.CLI{Dir: "."}, "tofu", []tfcli.Option{{Name: "var-file", Value: "/prod.tfvars"}})
+	lines := advice.NewCommands(tfcli.CLI{Dir: "."}, "tofu", []tfcli.Option{{Name: "var-file", Value: "/prod.tfvars"}})
 	text := rebuiltReport(result, lines)
 	for part, want := range map[string]int{
 		"It is gone.": 1, "It depends.": 0, "24 more instances follow": 1, "Fix: ": 1, "Give up.": 0, "26 to create": 1,

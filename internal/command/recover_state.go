@@ -20,6 +20,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/backend"
@@ -66,7 +67,7 @@ type rebuilt struct {
 	// File is "" if none was written.
 	File    string          `json:"state_file,omitempty"`
 	Backend *backend.Stored `json:"backend"`
-	Steps   []backend.Step  `json:"next_steps"`
+	Steps   []advice.Step   `json:"next_steps"`
 
 	// state is the content of File.
 	state *tfstate.File

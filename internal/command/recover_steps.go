@@ -12,7 +12,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/backend"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/terragrunt"
@@ -24,8 +24,9 @@ import (
 type recoverySteps struct {
 	stored *backend.Stored
 	owner  ownership.Owner
-	lines  diagnostics.Commands
-	typed  diagnostics.CommandLine
+	lines  advice.Commands
+	typed  advice.CommandLine
+	names  advice.Names
 	// preamble tells where the commands run, and which shell variables they need.
 	preamble string
 	// file is the rebuilt state, and copies begins the names of the copies of the backend's contents.
@@ -39,8 +40,9 @@ func (c *recoveryOptions) newNextSteps(in *invocation, tool tfcli.CLI, owner own
 	if stored.Encrypted { // the key may depend on variables that the environment gives only to a plan
 		options, _ = tfcli.WithPlanVariables(in.dir, options) // they have been read before
 	}
-	lines, variables := diagnostics.NewCommands(tool, c.cli, options).InFull()
+	lines, variables := advice.NewCommands(tool, c.cli, options).InFull()
 	n := recoverySteps{stored: stored, owner: owner, lines: lines, typed: in.typed(), file: c.stateOut}
+	n.names = advice.Names{CLI: tool.Name(), ThisCommand: in.name}
 	n.lacksProviders = stored.StopsInit() && !hasProviders(in.dir)
 	if absolute, err := filepath.Abs(n.file); err == nil && n.file != "" && lines.ChangeDirectory() {
 		n.file = absolute
@@ -59,66 +61,58 @@ func (c *recoveryOptions) newNextSteps(in *invocation, tool tfcli.CLI, owner own
 	return n
 }
 
-// list joins steps, and puts the preamble before the first.
-func (n recoverySteps) list(before []backend.Step, more ...backend.Step) []backend.Step {
+// list joins and renders steps, and puts the preamble before the first.
+func (n recoverySteps) list(before []advice.Step, more ...advice.Step) []advice.Step {
 	steps := slices.Concat(before, more)
 	for i := range steps {
-		steps[i].Text = n.reword(steps[i].Text)
+		steps[i] = n.names.Render(steps[i])
 	}
 	steps[0].Text = n.preamble + steps[0].Text
 	return steps
 }
 
-// reword has advice that was written for recover name the command that the user ran.
-func (n recoverySteps) reword(text string) string {
-	return strings.ReplaceAll(text, "recover again", n.typed.Name+" again")
-}
-
-func step(text string, commands ...string) backend.Step {
-	return backend.Step{Text: text, Commands: commands}
-}
-
 // repair returns the steps after which the CLI can use the backend. A recovery of native types needs no installed provider, but
 // a push and a plan do.
-func (n recoverySteps) repair() []backend.Step {
+func (n recoverySteps) repair() []advice.Step {
 	steps := n.stored.Repair(n.lines, n.copies)
 	if n.lacksProviders {
-		steps = append(steps, step("Finish the initialization.", n.lines.Backend("init")))
+		steps = append(steps, advice.Do("Finish the initialization.", n.lines.Backend("init")))
 	}
 	return steps
 }
 
-func (n recoverySteps) beforeRecovery() []backend.Step {
+func (n recoverySteps) beforeRecovery() []advice.Step {
 	return n.list(n.stored.Repair(n.lines, n.copies),
-		step("Finish the initialization, and recover again.", n.lines.Backend("init"), n.lines.Again(n.typed)))
+		advice.Do("Finish the initialization, and "+advice.ThisCommand+" again.", n.lines.Backend("init"), n.lines.Again(n.typed)))
 }
 
 // afterNothingFound changes nothing in the backend, because there is no state to put there.
-func (n recoverySteps) afterNothingFound(result *recovery.Result) []backend.Step {
+func (n recoverySteps) afterNothingFound(result *recovery.Result) []advice.Step {
 	has := func(cause recovery.Cause) bool {
 		return slices.ContainsFunc(result.Instances, func(i recovery.Instance) bool { return i.Cause == cause })
 	}
 	switch {
 	case result.Complete() && !slices.ContainsFunc(n.typed.Options, func(o tfcli.Option) bool { return o.Name == "orphans" }):
-		return n.list(nil, step("The configuration declares nothing to recover. To include the estate's resources that no block "+
+		return n.list(nil, advice.Do("The configuration declares nothing to recover. To include the estate's resources that no block "+
 			"declares, so that the next apply destroys them:", n.lines.Again(n.typed, "-orphans")))
 	case has(recovery.OtherDeployment):
-		return n.list(nil, step("Run recover again without -estate, and with the -var and -var-file options of this state's "+
-			"last apply instead of any others. If you gave those already, check the workspace and the backend's settings."))
+		return n.list(nil, advice.Do("Run "+advice.ThisCommand+" again without -estate, and with the -var and -var-file "+
+			"options of this state's last apply instead of any others. If you gave those already, check the workspace and the "+
+			"backend's settings."))
 	case has(recovery.OtherLocation):
 		return n.list(nil,
-			step("The resources are bound to another state. Check that the variables are those of this state's last apply. "+
+			advice.Do("The resources are bound to another state. Check that the variables are those of this state's last apply. "+
 				"Check the backend's settings and the workspace, and if they are mistyped, correct them and run init with -reconfigure."),
-			step("Only if that state was moved here or no longer exists:", n.lines.Again(n.typed, "-anywhere")))
+			advice.Do("Only if that state was moved here or no longer exists:", n.lines.Again(n.typed, "-anywhere")))
 	}
-	steps := n.list(nil, step("Check the estate's name, the AWS account, the region, the workspace and the variables, and deal with "+
-		"what is listed above. An import needs no push. Then recover again:", n.lines.Again(n.typed)))
+	steps := n.list(nil, advice.Do("Check the estate's name, the AWS account, the region, the workspace and the variables, and deal with "+
+		"what is listed above. An import needs no push. Then "+advice.ThisCommand+" again:", n.lines.Again(n.typed)))
 	if has(recovery.Unconfirmed) {
-		steps = append(steps, step("Only if the variables are those of this state's last apply:",
-			n.lines.Again(n.typed, "-estate="+diagnostics.Quote(n.owner.Estate))))
+		steps = append(steps, advice.Do("Only if the variables are those of this state's last apply:",
+			n.lines.Again(n.typed, "-estate="+advice.Quote(n.owner.Estate))))
 	}
 	if foundNoTags(result) {
-		steps = append(steps, step(neverTagged))
+		steps = append(steps, advice.Do(neverTagged))
 	}
 	return steps
 }
@@ -134,7 +128,7 @@ func foundNoTags(result *recovery.Result) bool {
 	return !slices.ContainsFunc(result.Instances, isTagged) && slices.ContainsFunc(result.Instances, isNotFound)
 }
 
-func (n recoverySteps) afterRecovery(out *rebuilt) []backend.Step {
+func (n recoverySteps) afterRecovery(out *rebuilt) []advice.Step {
 	steps := n.push(out.state, describeHarm(out.Result), out.Complete())
 	if foundNoTags(out.Result) {
 		steps[0].Text = neverTagged + " Otherwise: " + steps[0].Text
@@ -143,16 +137,16 @@ func (n recoverySteps) afterRecovery(out *rebuilt) []backend.Step {
 }
 
 // push returns the steps that put a state into the backend, and check it. harm is the result of describeHarm.
-func (n recoverySteps) push(state *tfstate.File, harm string, complete bool) []backend.Step {
+func (n recoverySteps) push(state *tfstate.File, harm string, complete bool) []advice.Step {
 	steps := append(n.repair(), n.stored.Push(n.lines, n.copies, n.file))
-	options := "-estate " + diagnostics.Quote(n.owner.Estate)
+	options := "-estate " + advice.Quote(n.owner.Estate)
 	switch elsewhere, renamed := n.staleTags(state); {
 	case n.owner.Estate == "":
 	case elsewhere:
-		steps = append(steps, step("Write this state's location into the ownership tags. Until then a plan takes the state for a "+
+		steps = append(steps, advice.Do("Write this state's location into the ownership tags. Until then a plan takes the state for a "+
 			"copy, and the next recovery needs -anywhere too.", n.lines.Mark(options+" -anywhere -write")))
 	case renamed:
-		steps = append(steps, step("Write the current addresses into the ownership tags.", n.lines.Mark(options+" -write")))
+		steps = append(steps, advice.Do("Write the current addresses into the ownership tags.", n.lines.Mark(options+" -write")))
 	}
 	text := "Check the plan, and then delete " + n.file + "."
 	if harm != "" {
@@ -161,7 +155,7 @@ func (n recoverySteps) push(state *tfstate.File, harm string, complete bool) []b
 	if !complete {
 		text += " Do not apply before you have dealt with the instances listed above."
 	}
-	return append(steps, step(text, n.lines.CLI("plan")))
+	return append(steps, advice.Do(text, n.lines.CLI("plan")))
 }
 
 // staleTags reports whether the tags of a resource may name another location, or do name an earlier address. Without the
@@ -183,7 +177,7 @@ func (n recoverySteps) staleTags(file *tfstate.File) (elsewhere, renamed bool) {
 // describe returns what the backend holds, what was written and the steps, each paragraph after an empty line.
 func (n recoverySteps) describe(out *rebuilt) string {
 	var b strings.Builder
-	paragraph := func(text string) { say(&b, "\n%s\n", wordwrap.WrapString(n.reword(text), width)) }
+	paragraph := func(text string) { say(&b, "\n%s\n", wordwrap.WrapString(text, width)) }
 	if len(out.Backend.Findings) > 0 {
 		paragraph("The backend was not changed. In " + out.Backend.Location + ":")
 	}
@@ -195,7 +189,8 @@ func (n recoverySteps) describe(out *rebuilt) string {
 	}
 	switch {
 	case out.File != "" && (len(out.Backend.Findings) > 0 || !out.Complete()):
-		paragraph("Wrote " + out.File + ". It is not encrypted and may contain secrets. Delete it before you run recover again.")
+		paragraph("Wrote " + out.File + ". It is not encrypted and may contain secrets. Delete it before you run " +
+			n.typed.Name + " again.")
 	case out.File != "":
 		paragraph("Wrote " + out.File + ". It is not encrypted and may contain secrets.")
 	case out.Result != nil && n.file != "":

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/backend"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
@@ -32,7 +32,7 @@ func TestStepsRepeatTheWorkspaceAndNoValue(t *testing.T) {
 	enter(t, nil)
 	t.Setenv("TF_WORKSPACE", "prod")
 	variables := []tfcli.Option{{Name: "var", Value: "db-password=hunter2"}, {Name: "var-file", Value: "a b.tfvars"}}
-	lines, names := diagnostics.NewCommands(tfcli.CLI{Dir: ".", Tool: tfcli.Terraform}, "", variables).InFull()
+	lines, names := advice.NewCommands(tfcli.CLI{Dir: ".", Tool: tfcli.Terraform}, "", variables).InFull()
 	want := `TF_WORKSPACE=prod terraform state pull | TF_WORKSPACE=prod terraform-provider-estate mark -write ` +
 		`-var db-password="${TF_VAR_db_password?}" -var-file='a b.tfvars'`
 	if got := lines.Mark("-write"); got != want || len(names) != 1 {
@@ -79,7 +79,7 @@ func TestFailedInitIsFinishedBeforeThePush(t *testing.T) {
 			options := recoveryOptions{stateOut: "recovered.tfstate"}
 			steps := options.newNextSteps(&invocation{dir: "."}, tfcli.CLI{Dir: "."}, ownership.Owner{}, stored).push(&tfstate.File{}, "", true)
 			position := func(command string) int {
-				return slices.IndexFunc(steps, func(s backend.Step) bool {
+				return slices.IndexFunc(steps, func(s advice.Step) bool {
 					return strings.Contains(strings.Join(s.Commands, "\n"), command)
 				})
 			}

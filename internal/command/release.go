@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 )
 
 type releaseCommand struct {
@@ -42,6 +42,6 @@ func (c *releaseCommand) run(ctx context.Context, in *invocation) (int, error) {
 		return Failed, fmt.Errorf("the state has no AWS resource at %s", address)
 	}
 	next := "To stop managing these resources, remove them from the configuration and run:\n\n  " +
-		in.defaultCommands(c.variables...).State("rm") + " " + diagnostics.Quote(address)
+		in.defaultCommands(c.variables...).State("rm") + " " + advice.Quote(address)
 	return c.retag(ctx, in, retagging{resources: resources, request: retag.Request{Remove: true}, afterWrite: next})
 }

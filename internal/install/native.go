@@ -11,8 +11,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/declarations"
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/mirror"
 )
 
@@ -51,7 +51,7 @@ func (n Native) HasLauncher() bool { return n.OS != "windows" }
 
 // Program is the stored copy of this program. The CLIs ignore files that are so near the top of a mirror.
 func (n Native) Program() string {
-	return filepath.Join(n.Mirror, "tofu-estate", diagnostics.Program+n.extension())
+	return filepath.Join(n.Mirror, "tofu-estate", advice.Program+n.extension())
 }
 
 func (n Native) extension() string {
@@ -71,7 +71,7 @@ func (n Native) versionDirs() (dirs []string) {
 
 // packageFiles returns the file of each package. The CLI's architecture may differ from this program's, as under Rosetta.
 func (n Native) packageFiles() (files []string) {
-	name := diagnostics.Program + "_v" + NativeVersion + n.extension()
+	name := advice.Program + "_v" + NativeVersion + n.extension()
 	for _, dir := range n.versionDirs() {
 		for _, arch := range slices.Compact(slices.Sorted(slices.Values([]string{"amd64", "arm64", n.Arch}))) {
 			files = append(files, filepath.Join(dir, n.OS+"_"+arch, name))

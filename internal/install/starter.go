@@ -5,7 +5,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/mirror"
 )
 
@@ -33,7 +33,7 @@ func (i *Installation) prepareStarter() error {
 	if err != nil {
 		return err
 	}
-	i.starter = fmt.Sprintf(starterScript, diagnostics.ShellQuote(i.storedWrapper()), program.Size())
+	i.starter = fmt.Sprintf(starterScript, advice.ShellQuote(i.storedWrapper()), program.Size())
 	i.starterHash, err = hashText(wrapperName, i.starter)
 	return err
 }

@@ -3,7 +3,8 @@
 // records for that.
 //
 // This package does no I/O and uses no plugin framework types. Decisions are values; package diagnostics, below it, turns
-// them into text. Package declarations reads what resource blocks declare about their ownership tags.
+// them into text. Package advice has the form of a next step, and builds the command lines in it. Package declarations reads
+// what resource blocks declare about their ownership tags.
 //
 // The area may import aws, terraform, markers and lib, but no plugin SDK, because it serves both providers.
 package ownership

@@ -242,7 +242,7 @@ func keepValueChoice(i *instance) string {
 	if command == "" {
 		return "If you know the value, " + advice + "."
 	}
-	return "If you know the value, push the state, " + advice + ": " + command
+	return "If you know the value, push the state, " + advice + ": tofu " + strings.SplitN(command, " ", 2)[1]
 }
 
 func unsolved(v *randomValue, planFailed bool) *problem {

@@ -19,7 +19,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/drill"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
@@ -38,7 +38,7 @@ var (
 type instance = faketopics.Instance
 
 const (
-	program        = diagnostics.Program
+	program        = advice.Program
 	terragruntExec = "terragrunt exec --in-download-dir -- "
 	lockFile       = ".terraform.lock.hcl"
 	// drilled is what the drill of a fixture prints.
@@ -141,7 +141,7 @@ func (f *fixture) options(args string, ui UI) Options {
 	if flags.NArg() > 0 {
 		dir = flags.Arg(0)
 	}
-	o.CommandLine, o.CLI = diagnostics.CommandLine{Name: "setup", Dir: dir}, f.cli.In(dir)
+	o.CommandLine, o.CLI = advice.CommandLine{Name: "setup", Dir: dir}, f.cli.In(dir)
 	o.Machine = func(platform string) (install.Machine, error) {
 		m, err := install.ThisMachine(platform)
 		m.Program, m.Cache = f.machine.Program, f.machine.Cache

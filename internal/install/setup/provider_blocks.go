@@ -13,6 +13,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/atomicfile"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration/hcledit"
@@ -25,7 +26,7 @@ const (
 	// providerFile is created if the root module has no default provider block.
 	providerFile = "estate_provider.tf"
 	// setupComment appears in the CLI's "Unsupported argument" error, which quotes the line, in a clone without the wrapper.
-	setupComment = " # requires: " + diagnostics.Program + " setup -write"
+	setupComment = " # requires: " + advice.Program + " setup -write"
 )
 
 // The arguments that hashicorp/aws rejects without the wrapper.

@@ -21,7 +21,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/drill"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
@@ -43,7 +43,7 @@ type Options struct {
 	CLIOption string
 
 	// CommandLine is what the user typed. Its directory is the root module, and that of the CLI.
-	CommandLine diagnostics.CommandLine
+	CommandLine advice.CommandLine
 	CLI         tfcli.CLI
 	// Machine returns where to install the wrapper, for the platform of the CLI.
 	Machine func(platform string) (install.Machine, error)
@@ -122,8 +122,8 @@ func Run(ctx context.Context, o Options) (Result, error) {
 }
 
 // commands are not kept, because init can change what the directory is to Terragrunt.
-func (s *run) commands() diagnostics.Commands {
-	return diagnostics.NewCommands(s.CLI, s.CLIOption, s.Variables)
+func (s *run) commands() advice.Commands {
+	return advice.NewCommands(s.CLI, s.CLIOption, s.Variables)
 }
 
 func (s *run) owner(estate string) ownership.Owner {
@@ -141,7 +141,7 @@ func (s *run) execute(ctx context.Context) (finished bool, err error) {
 	steps, err := s.plan(ctx)
 	if s.emptyState {
 		s.UI.Print("The state has no AWS resources, so no tags are read or changed. If it should have some, check the\n"+
-			"backend and the workspace, or see: %s recover -help\n", diagnostics.Program)
+			"backend and the workspace, or see: %s recover -help\n", advice.Program)
 	}
 	if err != nil {
 		return false, err

@@ -10,6 +10,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration/hcledit"
@@ -103,13 +104,13 @@ func (s *run) detectEstate(ctx context.Context) error {
 func (s *run) printPipelineStep() {
 	step := s.commands().Mark("-estate " + s.Estate + " -write")
 	if !s.commands().InUnit() { // with the paths as they were typed, because a pipeline has its own checkout
-		step = diagnostics.Program + " mark -estate " + s.Estate + " -write"
+		step = advice.Program + " mark -estate " + s.Estate + " -write"
 		for _, o := range s.CommandLine.Options {
 			if o.Name == "var-file" {
-				step += " -var-file=" + diagnostics.Quote(o.Value)
+				step += " -var-file=" + advice.Quote(o.Value)
 			}
 		}
-		step = strings.TrimSuffix(step+" "+diagnostics.Quote(s.dir), " .")
+		step = strings.TrimSuffix(step+" "+advice.Quote(s.dir), " .")
 	}
 	s.UI.Print("\nCommit any changed files before the next apply, which would otherwise remove the tags. Without the\n"+
 		"wrapper, an apply tags no new resources. Run this after each one, also if it has failed:\n\n  %s", step)

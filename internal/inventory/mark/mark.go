@@ -12,6 +12,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 )
 
@@ -26,7 +27,7 @@ type Change struct {
 	// CheckEstate, if set, returns why the estate in the request may be another deployment's. It is called before a change,
 	// unless one of the resources is in that estate already.
 	CheckEstate func() error
-	Commands    diagnostics.Commands
+	Commands    advice.Commands
 }
 
 // CheckLocation returns UnknownLocation if the change would write the location into tags.
@@ -110,7 +111,7 @@ func (c Change) WarnAboutCopy(ui console.UI, results []retag.Result) {
 }
 
 // PrintTransfer explains how to adopt the resources in the state that are tagged for other estates, if there are any.
-func PrintTransfer(ui console.UI, c diagnostics.Commands, estate string, results []retag.Result) {
+func PrintTransfer(ui console.UI, c advice.Commands, estate string, results []retag.Result) {
 	previous := map[string]bool{}
 	for _, r := range results {
 		if r.MovedFrom != "" {

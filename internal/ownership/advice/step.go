@@ -1,7 +1,8 @@
 // Package advice has the one form in which the providers and the commands tell a user what to do next.
 //
 // The code that knows a problem seldom knows which CLI the user runs, or which of our commands. So it writes a Step with the
-// placeholders CLI and ThisCommand, and the code that prints the step calls Names.Render.
+// placeholders CLI and ThisCommand, and the code that prints the step calls Names.Render. Code that does know the
+// user's CLI, directory and options builds complete command lines with Commands.
 package advice
 
 import "strings"
@@ -28,8 +29,14 @@ func (s Step) Line() string {
 	if len(s.Commands) == 0 {
 		return s.Text
 	}
-	return s.Text + ": " + strings.Join(s.Commands, " && ")
+	return s.Text + ": " + s.Command()
 }
+
+// Command returns the commands of a step as one command line, or "" if it has none.
+func (s Step) Command() string { return strings.Join(s.Commands, " && ") }
+
+// Paragraph returns a step as a paragraph of a diagnostic: its text, a colon, and each command on an indented line.
+func (s Step) Paragraph() string { return s.Text + ":\n  " + strings.Join(s.Commands, "\n  ") }
 
 // Names are the values of the placeholders.
 type Names struct{ CLI, ThisCommand string }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 )
 
 const (
@@ -30,7 +31,7 @@ func DeleteRejected(about Subject, c ownership.Check) *Diagnostic {
 			about, taggedAddress(c.Class.Observed)),
 		"Apply once with its resource block, which adopts it.",
 		Advice("To undo the import instead, look up its address and remove that from the state",
-			"tofu state list -id="+about.ID, about.stateRm()))
+			advice.CLI+" state list -id="+about.ID, about.stateRm()))
 }
 
 func rejected(about Subject, verb string, c ownership.Check) *Diagnostic {

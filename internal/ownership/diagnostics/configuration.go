@@ -6,6 +6,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 )
 
 // InvalidSetting reports an error of ownership.ReadSettings.
@@ -44,16 +45,16 @@ func InvalidSetting(err *ownership.SettingError) *Diagnostic {
 func UnreadableDataDirectory(err error) *Diagnostic {
 	return Error("Unreadable data directory",
 		fmt.Sprintf("The provider needs the backend and workspace of this run to verify ownership: %s.", err),
-		Advice("Initialize the directory again", "tofu init -reconfigure"))
+		Advice("Initialize the directory again", advice.CLI+" init -reconfigure"))
 }
 
 // UnreadableState reports private state that is damaged, or that a newer provider wrote.
 func UnreadableState(about Subject, err error) *Diagnostic {
 	return Error("Unreadable state", fmt.Sprintf("%s: %s.", about, err),
 		Advice("Get the build that wrote the state, or a newer one. For hashicorp/aws with the wrapper, run that build's",
-			Program+" setup -install-only -write"),
-		Advice("For the native provider, run that build's", Program+" install"),
-		Advice("If the provider comes from a registry or mirror, run", "tofu init -upgrade"),
+			advice.Program+" setup -install-only -write"),
+		Advice("For the native provider, run that build's", advice.Program+" install"),
+		Advice("If the provider comes from a registry or mirror, run", advice.CLI+" init -upgrade"),
 		Advice("If the state is damaged and has no backup, import the resource again", about.stateRm(), about.importAs(cmp.Or(about.ID, "ID"))))
 }
 
@@ -85,4 +86,9 @@ func ReservedTag(about Subject, key string) *Diagnostic {
 	return Error("Reserved key in tags",
 		fmt.Sprintf("%s: %q is an ownership tag, which the provider writes itself.", about, key),
 		fmt.Sprintf("Remove %q from tags, along with any call to marker_tags.", key)).At("tags")
+}
+
+// TerragruntUnit is the error of a command that cannot work in a unit's own directory.
+func TerragruntUnit(paragraphs ...string) *Diagnostic {
+	return Error("Directory is a Terragrunt unit", paragraphs...)
 }

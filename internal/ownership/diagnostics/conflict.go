@@ -9,6 +9,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 )
 
 // Conflict reports a create that fails because of existing resources. It returns nil for nil.
@@ -68,7 +69,7 @@ func Ambiguous(about Subject, found []string, tainted string) *Diagnostic {
 	if tainted != "" {
 		next = fmt.Sprintf("The state contains %s, which is tainted. ", tainted) +
 			Advice("If it is the right one, remove the tofu-estate tag from the others and keep it",
-				untag("ARN_OF_THE_OTHERS"), "tofu untaint "+about.Target(), apply) + "\n\n" +
+				untag("ARN_OF_THE_OTHERS"), advice.CLI+" untaint "+about.Target(), apply) + "\n\n" +
 			Advice("Otherwise untag it and remove it from the state, so that an apply adopts the other",
 				untag("ARN_OF_"+tainted), about.stateRm(), apply)
 	}

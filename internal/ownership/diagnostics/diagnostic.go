@@ -1,15 +1,16 @@
 // Package diagnostics has the text of errors and warnings, independent of any plugin protocol.
 //
 // A summary is a short phrase that users can search for. The detail says what happened to which resource, why, and
-// what to do next, the safest option first. Commands and configuration are indented by two spaces. Commands are written
-// for tofu, and name terraform instead when that is the running CLI.
+// what to do next, the safest option first. Commands and configuration are indented by two spaces. A command of the CLI
+// begins with advice.CLI, which Error and Warning replace by the name of the running CLI. So a text from this package that
+// has such a command must become part of a Diagnostic, or be filled in by the caller.
 package diagnostics
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
@@ -35,8 +36,13 @@ const (
 
 // Error returns an error. Empty paragraphs are left out.
 func Error(summary string, paragraphs ...string) *Diagnostic {
+	return newDiagnostic(tfcli.RunningTool(), summary, paragraphs)
+}
+
+func newDiagnostic(tool tfcli.Tool, summary string, paragraphs []string) *Diagnostic {
+	names := advice.Names{CLI: tool.Command()}
 	paragraphs = slices.DeleteFunc(slices.Clone(paragraphs), func(p string) bool { return p == "" })
-	return &Diagnostic{Summary: summary, Detail: forCLI(strings.Join(paragraphs, "\n\n"), tfcli.RunningTool())}
+	return &Diagnostic{Summary: summary, Detail: names.Fill(strings.Join(paragraphs, "\n\n"))}
 }
 
 // Warning returns a warning. Empty paragraphs are left out.
@@ -59,15 +65,4 @@ func (d Diagnostic) At(attribute string) *Diagnostic {
 func (d Diagnostic) in(g Group) *Diagnostic {
 	d.Group = g
 	return &d
-}
-
-// tofuCommand matches an indented command up to the start of its subcommand, with any environment settings before it.
-var tofuCommand = regexp.MustCompile(`(?m)^(  +(?:env -u \S+ |\w+=(?:'[^']*'|\S)* )*)tofu( [a-z-])`)
-
-// forCLI rewrites the commands in a detail for a CLI.
-func forCLI(detail string, tool tfcli.Tool) string {
-	if tool != tfcli.Terraform {
-		return detail
-	}
-	return tofuCommand.ReplaceAllString(detail, "${1}terraform${2}")
 }

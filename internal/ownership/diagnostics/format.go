@@ -7,6 +7,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 )
 
 // Subject is the resource that a diagnostic is about. Address and ID may be empty.
@@ -26,7 +27,7 @@ func (s Subject) Target() string {
 	if s.Address == "" {
 		return "ADDRESS"
 	}
-	return ShellQuote(s.Address)
+	return advice.ShellQuote(s.Address)
 }
 
 // block returns the address without the instance key.
@@ -43,27 +44,28 @@ func (s Subject) provider() string {
 	return name
 }
 
-func (s Subject) stateRm() string { return "tofu state rm " + s.Target() }
+func (s Subject) stateRm() string { return advice.CLI + " state rm " + s.Target() }
 
-func (s Subject) importAs(id string) string { return "tofu import " + s.Target() + " " + id }
+func (s Subject) importAs(id string) string { return advice.CLI + " import " + s.Target() + " " + id }
 
 // Commands and arguments that several diagnostics suggest.
 const (
-	apply            = "tofu apply"
-	applyAdopting    = "TOFU_ON_EXISTING=adopt tofu apply"
+	plan             = advice.CLI + " plan"
+	apply            = advice.CLI + " apply"
+	applyAdopting    = "TOFU_ON_EXISTING=adopt " + apply
 	stampOverride    = "terraform-provider-estate stamp -override -write"
 	onExistingAdopt  = `on_existing = "adopt"`
 	onExistingCreate = `on_existing = "create"`
 )
 
-// Advice returns a sentence, a colon, and indented lines to run or to paste.
+// Advice returns a step as a paragraph: a sentence, a colon, and indented lines to run or to paste.
 func Advice(sentence string, code ...string) string {
-	return sentence + ":\n  " + strings.Join(code, "\n  ")
+	return advice.Do(sentence, code...).Paragraph()
 }
 
 // stampAdvice offers both forms of stamp, because a provider does not know which one wrote the addresses.
 func stampAdvice(purpose string) string {
-	return Advice(purpose+", run", Program+" stamp -write") + "\n\n" +
+	return Advice(purpose+", run", advice.Program+" stamp -write") + "\n\n" +
 		Advice("If you keep the addresses in estate_override.tf, run this instead", stampOverride)
 }
 
@@ -131,5 +133,5 @@ func workspace(location string) string {
 	return name
 }
 
-// ShellQuote quotes an argument for a POSIX shell.
-func ShellQuote(s string) string { return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'" }
+// ShellQuote is advice.ShellQuote.
+func ShellQuote(s string) string { return advice.ShellQuote(s) }

@@ -12,16 +12,18 @@ var valueImportIDs = map[string]string{
 }
 
 // KeepValue returns how to go on using a generated value that was lost with the state, and the command for that, if any.
+// The command begins with advice.CLI.
+//
 // An import sets the arguments to their defaults, so without ignore_changes the next plan could generate a new value.
-func KeepValue(source Subject) (advice, command string) {
+func KeepValue(source Subject) (how, command string) {
 	id, importable := valueImportIDs[source.Type]
 	if !importable {
 		return "put it in the configuration in place of " + source.Address, ""
 	}
-	advice = "add lifecycle { ignore_changes = all } to " + source.block() + ", so that the next plan does not replace it, " +
+	how = "add lifecycle { ignore_changes = all } to " + source.block() + ", so that the next plan does not replace it, " +
 		"and import it"
 	if source.Type == "random_id" { // its hex value would be accepted, as another number
-		advice += " by its prefix, if it has one, and its id, which is URL-safe base64 and not hex"
+		how += " by its prefix, if it has one, and its id, which is URL-safe base64 and not hex"
 	}
-	return advice, source.importAs(id)
+	return how, source.importAs(id)
 }

@@ -4,13 +4,14 @@ import (
 	"fmt"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 )
 
 // ImportAddressNotFound reports an import by an address, about.ID, that no resource is tagged with.
 func ImportAddressNotFound(about Subject, estate, region string) *Diagnostic {
 	return Error("Resource not found",
 		fmt.Sprintf("No %s of the estate %q in %s is tagged with the address %q.", about.Type, estate, region, about.ID),
-		Advice("Import it by its ID", "tofu import ADDRESS ID"))
+		Advice("Import it by its ID", advice.CLI+" import ADDRESS ID"))
 }
 
 // ImportRejected reports an import of a resource that belongs to another estate or has malformed tags.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 )
 
 // MissingEstate reports a native provider block without an estate.
@@ -21,7 +22,7 @@ func MissingEstate() *Diagnostic {
 func ReservedDefaultTag(source, key string) *Diagnostic {
 	next := Advice("Remove the key. To name the estate, set", `estate = "networking-prod"`)
 	if source != "default_tags" {
-		next = Advice("Run without the variable", "env -u "+source+" tofu plan")
+		next = Advice("Run without the variable", "env -u "+source+" "+plan)
 	}
 	return Error("Reserved key in default_tags",
 		fmt.Sprintf("%s sets %q, an ownership tag that the provider writes itself.", source, key), next).At("default_tags")
@@ -53,7 +54,7 @@ func ConfigurationNotRead(err error) *Diagnostic {
 }
 
 func applyDependencies() string {
-	return Advice("To avoid this, first apply the resources that the value depends on", "tofu apply -target=ADDRESS")
+	return Advice("To avoid this, first apply the resources that the value depends on", advice.CLI+" apply -target=ADDRESS")
 }
 
 // ProviderArguments names unknown provider arguments in a sentence.
@@ -115,7 +116,7 @@ func AddressNotInferred(about Subject, err error) *Diagnostic {
 	return Error("Missing tofu_address",
 		fmt.Sprintf("This %s does not set tofu_address, and the provider could not load the configuration to work it out: %s.",
 			about.Type, strings.TrimRight(err.Error(), ".\n")),
-		Advice("To see the error in full, run", Program+" check"),
+		Advice("To see the error in full, run", advice.Program+" check"),
 		Advice("Or set the address in the block", fmt.Sprintf(`tofu_address = "%s.NAME"`, about.Type)))
 }
 

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 )
 
 // Adoption is a decision of the native provider to adopt a resource.
@@ -89,5 +90,5 @@ func CreateNotFinished(about Subject, reason string) *Diagnostic {
 	return Error("Create not finished",
 		fmt.Sprintf("%s was created and is in the state, but does not match the plan yet.", about), reason,
 		Advice("It is tainted, so the next apply replaces it. If AWS was only slow, or a permission was missing, keep it",
-			"tofu untaint "+about.Target(), apply))
+			advice.CLI+" untaint "+about.Target(), apply))
 }

@@ -1,6 +1,10 @@
 package diagnostics
 
-import "fmt"
+import (
+	"fmt"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
+)
 
 // This file covers two native resources with one address, and one resource with two instances.
 
@@ -53,7 +57,7 @@ func ConcurrentCreateLost(about Subject, otherID, description string, sameLocati
 			"so it keeps the address. It was not modified:", about),
 		Bullets([]string{description}), "Let the other run finish, and enable state locking.", yield,
 		Advice("To keep this run's resource, check that no state manages the other, and run",
-			untag("ARN_OF_"+otherID), "tofu untaint "+about.Target()+"    # if it is tainted", apply))
+			untag("ARN_OF_"+otherID), advice.CLI+" untaint "+about.Target()+"    # if it is tainted", apply))
 }
 
 // RemovedAndAdopted reports a plan in which one instance gives up a resource and another adopts it.
@@ -79,5 +83,5 @@ func ManagedTwice(about Subject) *Diagnostic {
 	return Error("One resource managed twice",
 		fmt.Sprintf("%s belongs to two instances in the configuration or the state, as after an interrupted replacement. "+
 			"Destroying one would destroy the other's resource.", about),
-		Advice("Give each block its own name or key, or remove the extra instance from the state", "tofu state rm ADDRESS"))
+		Advice("Give each block its own name or key, or remove the extra instance from the state", advice.CLI+" state rm ADDRESS"))
 }

@@ -3,6 +3,8 @@ package diagnostics
 import (
 	"fmt"
 	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 )
 
 // This file covers the imports, data sources and list resources of native types.
@@ -14,20 +16,20 @@ func IncompleteImportID(about Subject, part, form string, taggable bool) *Diagno
 		give = "Give the address that the resource is tagged with, or its ID"
 	}
 	return Error("Invalid import ID", fmt.Sprintf("%s: the id %q has no %s.", about.Type, about.ID, part),
-		Advice(give, "tofu import ADDRESS "+form))
+		Advice(give, advice.CLI+" import ADDRESS "+form))
 }
 
 // ImportUntaggableByAddress reports an address as the import ID of a type without tags.
 func ImportUntaggableByAddress(about Subject, form string) *Diagnostic {
 	return Error("Invalid import ID",
 		fmt.Sprintf("%s: the id %q is an address. Resources of this type have no tags, so an address cannot find one.", about.Type, about.ID),
-		Advice("Give the ID of the resource", "tofu import ADDRESS "+form))
+		Advice("Give the ID of the resource", advice.CLI+" import ADDRESS "+form))
 }
 
 // ImportNotFound reports an import of a resource that does not exist.
 func ImportNotFound(about Subject, region, form string) *Diagnostic {
 	return Error("Resource not found", fmt.Sprintf("No %s %q exists in %s of this account.", about.Type, about.ID, region),
-		Advice("Check the ID, the account and the region", "tofu import ADDRESS "+form))
+		Advice("Check the ID, the account and the region", advice.CLI+" import ADDRESS "+form))
 }
 
 // ImportBeingDeleted reports an import of a resource that AWS is deleting.
@@ -41,7 +43,7 @@ func DataNotFound(about Subject, scope, criteria string, skipped []string) *Diag
 	return Error("Resource not found", fmt.Sprintf("%s: no resource in %s has %s.", about, scope, criteria),
 		Listed("These were skipped:", skipped),
 		"Check the arguments, the region and the account. Unlike an ID, tofu_address still matches after a replacement.",
-		Advice("To list the addresses of an estate, run in its directory", "tofu state list"))
+		Advice("To list the addresses of an estate, run in its directory", advice.CLI+" state list"))
 }
 
 // DataAmbiguous reports a data source with several matches.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 )
 
 // This file covers native resources that are in the state.
@@ -35,7 +36,7 @@ func IncompleteState(about Subject) *Diagnostic {
 // UnreadableMove reports a moved block whose source state cannot be converted.
 func UnreadableMove(from, to string, err error) *Diagnostic {
 	return Error("Unreadable state", fmt.Sprintf("%s: the state of the moved %s cannot be read: %s.", to, from, err),
-		Advice("Remove the moved block, and import the resource instead", "tofu state rm OLD_ADDRESS", "tofu import ADDRESS ID"))
+		Advice("Remove the moved block, and import the resource instead", advice.CLI+" state rm OLD_ADDRESS", advice.CLI+" import ADDRESS ID"))
 }
 
 // NotFoundAfterMove reports a moved resource that may be deleted, or in another region.
@@ -44,7 +45,7 @@ func NotFoundAfterMove(about Subject, region string) *Diagnostic {
 		fmt.Sprintf("%s was moved from a state that does not record its region, and does not exist in %s, the "+
 			"provider's. Nothing was changed.", about, region),
 		"If it is in another region, give the block a provider of that region.",
-		Advice("If it no longer exists, run", "tofu state rm OLD_ADDRESS", apply))
+		Advice("If it no longer exists, run", advice.CLI+" state rm OLD_ADDRESS", apply))
 }
 
 // ChangedSincePlan reports drift between plan and apply that an update cannot correct.
@@ -52,7 +53,7 @@ func ChangedSincePlan(about Subject, attributes []string) *Diagnostic {
 	return Error("Resource changed since the plan",
 		fmt.Sprintf("%s differs from the plan in attributes that cannot be updated in place: %s. Nothing was changed.",
 			about, strings.Join(attributes, ", ")),
-		Advice("Plan again, which may show that it has to be replaced", "tofu plan"))
+		Advice("Plan again, which may show that it has to be replaced", plan))
 }
 
 // ReplacementNeedsName reports create_before_destroy on a resource with a unique name or range. attributes force the

@@ -12,7 +12,7 @@ func UnknownRun(about Subject, estate string, run location.Location) *Diagnostic
 		"manages these resources, adopt them once", applyAdopting)
 	if run.UnknownCommand {
 		risk = "The run may be a test, which would destroy the resource when it ends."
-		next = Advice("Start the CLI directly, with the subcommand as its first argument", "tofu plan") + "\n\n" +
+		next = Advice("Start the CLI directly, with the subcommand as its first argument", plan) + "\n\n" +
 			Advice("If that is not possible, and the state was lost, rebuild it without a plan",
 				"terraform-provider-estate recover -estate "+estate+" -state-out recovered.tfstate")
 	}
@@ -40,7 +40,7 @@ func PlannedInOtherAccount(about Subject, planned, have string) *Diagnostic {
 	return Error(wrongAccountSummary,
 		fmt.Sprintf("%s was planned in the account %s, and the provider is now configured for the account %s. "+
 			"It was not created.", about, planned, have),
-		Advice("Use credentials of the account "+planned+", and plan again", "tofu plan"))
+		Advice("Use credentials of the account "+planned+", and plan again", plan))
 }
 
 // ReadHidden reports a resource in the state that exists, although hashicorp/aws reports it as deleted.

@@ -3,6 +3,8 @@ package diagnostics
 import (
 	"fmt"
 	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 )
 
 // InvalidWrappedAddress reports a tofu_address or tofu_key that gives no address of the block's type.
@@ -45,7 +47,7 @@ func LimitedChecks(err error) *Diagnostic {
 	return Warning("Recovery checks are limited",
 		fmt.Sprintf("The provider could not read all that it needs to recognize a lost state: %s.", err),
 		"If the state is intact, go on. If it was lost, a resource without an address tag may be created again, "+
-			"so check first that these work:\n  tofu state pull\n  terraform-provider-estate addresses")
+			"so check first that these work:\n  "+advice.CLI+" state pull\n  terraform-provider-estate addresses")
 }
 
 // ExclusiveAttachment warns of a resource type that removes the attachments of others.

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 )
 
 const otherOwner = "Resource has another owner"
@@ -12,8 +14,7 @@ const otherOwner = "Resource has another owner"
 func ImportOfOtherEstate(about Subject, owner, estate string) *Diagnostic {
 	return Error("Resource owned by another estate",
 		fmt.Sprintf("%s belongs to the estate %q, not to %q. It was not changed.", about, owner, estate),
-		fmt.Sprintf("If that estate still manages it, remove its blocks here and, if it is in this state "+
-			"already:\n  tofu state rm %s", about.Target()),
+		Advice("If that estate still manages it, remove its blocks here and, if it is in this state already", about.stateRm()),
 		transferByImport(owner, "apply"),
 		Advice("If you moved it with state mv, run this in place of the apply", markCommand(estate, " -anywhere")))
 }
@@ -37,10 +38,9 @@ func ExistedBeforeTest(about Subject) *Diagnostic {
 // ParentLost reports a change to an untaggable resource whose parent has another owner now.
 func ParentLost(about Subject, owner, verb string) *Diagnostic {
 	return Error(otherOwner, fmt.Sprintf("%s was not %s: %s.", about, verb, owner),
-		"Check that the estate and the backend are the right ones, and that the state is the latest. A plan "+
-			"shows the parent's own diagnostic, with the ways on:\n  tofu plan",
-		fmt.Sprintf("If the parent was handed over and this resource stays here, import it again:\n  tofu state "+
-			"rm %s\n  %s", about.Target(), ImportCommand(about, "")))
+		Advice("Check that the estate and the backend are the right ones, and that the state is the latest. A plan "+
+			"shows the parent's own diagnostic, with the ways on", plan),
+		Advice("If the parent was handed over and this resource stays here, import it again", about.stateRm(), ImportCommand(about, "")))
 }
 
 // AdoptionBlocker is why a create does not adopt the resource that it found.
@@ -109,5 +109,5 @@ func CreateRepeated(about Subject, others []string) *Diagnostic {
 			"the call. No state manages the duplicate, and it has the same ownership tags.", about,
 			strings.Join(others, ", ")),
 		Advice("To review the resources that are not in the state, run",
-			"tofu state pull | terraform-provider-estate audit"))
+			advice.CLI+" state pull | terraform-provider-estate audit"))
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 )
 
 // AdoptionAnnounced announces an adoption, with the arguments that it changes, cannot compare yet, or cannot read.
@@ -42,8 +43,8 @@ func LookupDeferred(about Subject, unknowns []string) *Diagnostic {
 func LookupSkipped(about Subject, err error) *Diagnostic {
 	return Warning("Existing resources not checked",
 		fmt.Sprintf("%s, and possibly other resources, are planned as new without a lookup, which failed: %s.", about, err),
-		"Nothing else suggests a lost state. If it was lost, do not apply: that would duplicate them. Remove "+
-			"the cause, then:\n  tofu plan")
+		Advice("Nothing else suggests a lost state. If it was lost, do not apply: that would duplicate them. Remove "+
+			"the cause, then", plan))
 }
 
 // UnplannedChange reports an adoption that would change more than its plan showed.
@@ -51,21 +52,21 @@ func UnplannedChange(about Subject, names []string) *Diagnostic {
 	return Error("Recovery stopped",
 		fmt.Sprintf("%s was not adopted or changed: it differs from the configuration in %s, which the plan did "+
 			"not show.", about, strings.Join(names, ", ")),
-		"Review the difference in a new plan:\n  tofu plan")
+		Advice("Review the difference in a new plan", plan))
 }
 
-// AllowCreateAdvice tells how to declare resources new during a recovery.
+// AllowCreateAdvice tells how to declare resources new during a recovery. It is a paragraph for a Diagnostic.
 func AllowCreateAdvice(targets string) string {
-	return fmt.Sprintf("If you have checked that it does not exist, or want another one, allow the create "+
-		"(separate addresses with commas):\n  %s=%s tofu apply", ownership.AllowCreateVariable, ShellQuote(targets))
+	return Advice("If you have checked that it does not exist, or want another one, allow the create "+
+		"(separate addresses with commas)", ownership.AllowCreateVariable+"="+advice.ShellQuote(targets)+" "+apply)
 }
 
-// ImportCommand returns the command that imports a resource, with a placeholder if id is "".
+// ImportCommand returns, for a Diagnostic, the command that imports a resource. If id is "", the user has to fill it in.
 func ImportCommand(about Subject, id string) string {
 	if id == "" {
-		return "tofu import " + about.Target() + " ID"
+		return about.importAs("ID")
 	}
-	return "tofu import " + about.Target() + " " + ShellQuote(id)
+	return about.importAs(advice.ShellQuote(id))
 }
 
 // ExistenceUnknown reports a lookup that failed.
@@ -128,8 +129,8 @@ func NotFoundInRecovery(about Subject, imports []string) *Diagnostic {
 // ValueLost reports an argument that uses a generated value, such as a random_id, that was lost with the state.
 func ValueLost(about Subject, state LostState, argument, source, importSelf, createAnyway string) *Diagnostic {
 	generator, _ := markers.Parse(source) // without a type, no import is suggested
-	advice, command := KeepValue(Subject{Type: generator.Type, Address: source})
-	keep := "Or, if you know the value, " + advice + "."
+	how, command := KeepValue(Subject{Type: generator.Type, Address: source})
+	keep := "Or, if you know the value, " + how + "."
 	if command != "" {
 		keep = Advice(strings.TrimSuffix(keep, "."), command)
 	}

@@ -7,10 +7,11 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 )
 
 func markCommand(estate, flags string) string {
-	return fmt.Sprintf("tofu state pull | terraform-provider-estate mark -estate %s%s -write", estate, flags)
+	return fmt.Sprintf("%s state pull | terraform-provider-estate mark -estate %s%s -write", advice.CLI, estate, flags)
 }
 
 // TagsNotWritten lists the resources whose ownership tags only the mark command can update.
@@ -43,7 +44,7 @@ func TagsRejected(about Subject, err error, estate string) *Diagnostic {
 func TagWriteFailed(about Subject, err error) *Diagnostic {
 	return Error("Ownership tags not updated",
 		fmt.Sprintf("%s was not updated, because writing its ownership tags failed: %s", about, err),
-		"Remove the cause, then:\n  tofu apply")
+		Advice("Remove the cause, then", apply))
 }
 
 // TagsRemoved warns that an apply without an estate removes ownership tags.
@@ -58,7 +59,7 @@ func TagsRemoved(estate string) *Diagnostic {
 // What follows from a changed state location.
 const (
 	DestroysFromElsewhere = "If this state is a copy, the destroy deletes resources that the original still " +
-		"manages. To drop a resource from the copy alone:\n  tofu state rm ADDRESS"
+		"manages. To drop a resource from the copy alone:\n  " + advice.CLI + " state rm ADDRESS"
 	RebindsHere = "If you moved the state, apply: that writes the new location, and the state at the " +
 		"old one can no longer change these resources. If this state is a copy, do not apply."
 )

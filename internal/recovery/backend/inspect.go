@@ -3,7 +3,8 @@
 //
 // Nothing in a backend proves that its contents are expendable: an unrelated state may be another team's, a lock may be
 // that of a running apply, and a key may only be mistyped. So the steps begin with a copy and with what to check, and a
-// command that overwrites fails without the copy.
+// command that overwrites fails without the copy. The commands of all steps run in one shell. The texts have
+// advice.ThisCommand, which the caller fills in.
 package backend
 
 import (

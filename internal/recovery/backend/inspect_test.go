@@ -14,7 +14,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
@@ -115,7 +115,7 @@ func check(t *testing.T, err error) {
 
 // script returns the commands of all steps.
 func script(s *Stored) string {
-	lines, commands := diagnostics.NewCommands(tfcli.CLI{Dir: "."}, "", nil), []string{}
+	lines, commands := advice.NewCommands(tfcli.CLI{Dir: "."}, "", nil), []string{}
 	for _, step := range append(s.Repair(lines, "copy"), s.Push(lines, "copy", "new")) {
 		commands = append(commands, step.Commands...)
 	}
@@ -230,7 +230,7 @@ func TestUnusableStates(t *testing.T) {
 		{&backend{record: httpBackend, pull: "!The state file could not be parsed as JSON"}, Unparsable},
 	} {
 		s := c.mustFind(t, c.want)
-		if steps := s.Repair(diagnostics.Commands{}, "copy"); !strings.Contains(fmt.Sprint(steps[0]), "copy.tfstate") {
+		if steps := s.Repair(advice.Commands{}, "copy"); !strings.Contains(fmt.Sprint(steps[0]), "copy.tfstate") {
 			t.Errorf("the first step is %v", steps[0])
 		}
 		if c.record == "" {

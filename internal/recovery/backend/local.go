@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
@@ -35,33 +35,33 @@ func (s localStore) read(context.Context) (c contents) {
 }
 
 // save includes the backup, which the push overwrites.
-func (s localStore) save(_ contents, prefix string) []Step {
-	step := Step{Text: saveText}
+func (s localStore) save(_ contents, prefix string) []advice.Step {
+	step := advice.Do(saveText)
 	for _, suffix := range []string{"", ".backup"} {
 		from, to := string(s)+suffix, prefix+stateSuffix+suffix
 		if info, err := os.Stat(from); err == nil && info.Size() > 0 {
-			step.Commands = append(step.Commands, ifNew(to, "cp -p "+diagnostics.Quote(from)+" "+diagnostics.Quote(to)))
+			step.Commands = append(step.Commands, ifNew(to, "cp -p "+advice.Quote(from)+" "+advice.Quote(to)))
 		}
 	}
 	if len(step.Commands) == 0 {
 		return nil
 	}
-	return []Step{step}
+	return []advice.Step{step}
 }
 
 func (s localStore) unchanged(_ contents, saved string) string {
-	return "cmp " + diagnostics.Quote(string(s)) + " " + diagnostics.Quote(saved)
+	return "cmp " + advice.Quote(string(s)) + " " + advice.Quote(saved)
 }
 
 // clear empties the file, which keeps its permissions and any link to it.
-func (s localStore) clear(c contents, saved string) Step {
-	return Step{clearText, []string{s.unchanged(c, saved) + " && cp /dev/null " + diagnostics.Quote(string(s))}}
+func (s localStore) clear(c contents, saved string) advice.Step {
+	return advice.Do(clearText, s.unchanged(c, saved)+" && cp /dev/null "+advice.Quote(string(s)))
 }
 
-func (s localStore) backups() Step {
+func (s localStore) backups() advice.Step {
 	if state, err := tfstate.ReadFile(s.backup()); err == nil && len(state.Objects) > 0 {
-		return Step{Text: "An earlier version is in " + s.backup() + ". It has the values that exist nowhere else. If it is this " +
-			"configuration's, run recover again with that file as -state."}
+		return advice.Do("An earlier version is in " + s.backup() + ". It has the values that exist nowhere else. If it is this " +
+			"configuration's, run " + advice.ThisCommand + " again with that file as -state.")
 	}
-	return Step{Text: "Look for a backup of the state. " + useBackup}
+	return advice.Do("Look for a backup of the state. " + useBackup)
 }

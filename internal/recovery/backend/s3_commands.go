@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 )
 
 // This file writes commands for the AWS CLI that reach the backend as the backend's settings do.
@@ -20,7 +20,7 @@ const roleFunction = "backend_aws"
 func options(pairs ...string) (text string) {
 	for pair := range slices.Chunk(pairs, 2) {
 		if pair[1] != "" {
-			text += " --" + pair[0] + " " + diagnostics.Quote(pair[1])
+			text += " --" + pair[0] + " " + advice.Quote(pair[1])
 		}
 	}
 	return text
@@ -35,7 +35,7 @@ func compactJSON(value any) string {
 func (s *s3Store) baseCLI() (start, end string) {
 	for _, pair := range [][2]string{{"AWS_CONFIG_FILE", "shared_config_files"}, {"AWS_SHARED_CREDENTIALS_FILE", "shared_credentials_files"}} {
 		if files := s.texts(pair[1]); len(files) > 0 { // the AWS CLI reads one, and the last one takes precedence
-			start += pair[0] + "=" + diagnostics.Quote(files[len(files)-1]) + " "
+			start += pair[0] + "=" + advice.Quote(files[len(files)-1]) + " "
 		}
 	}
 	return start + "aws", options("profile", s.text("profile"))
@@ -92,7 +92,7 @@ func (s *s3Store) roleCalls() (calls []string) {
 }
 
 // access returns what the user does once, so that the other commands have the backend's credentials. It prints no secret.
-func (s *s3Store) access() (step Step) {
+func (s *s3Store) access() (step advice.Step) {
 	if s.text("access_key") != "" {
 		step.Text += " Give the AWS CLI the backend's access_key, secret_key and token."
 	}
@@ -162,10 +162,10 @@ func (s *s3Store) lockFile(l lock, etag string) lock {
 	return l
 }
 
-func (s *s3Store) save(c contents, prefix string) []Step {
+func (s *s3Store) save(c contents, prefix string) []advice.Step {
 	var commands []string
 	add := func(command, suffix string) {
-		commands = append(commands, ifNew(prefix+suffix, command+" "+diagnostics.Quote(prefix+suffix)))
+		commands = append(commands, ifNew(prefix+suffix, command+" "+advice.Quote(prefix+suffix)))
 	}
 	if len(c.state) > 0 {
 		add(s.aws("s3api", "get-object", s.objectOptions(s.key, c.etag)), stateSuffix)
@@ -177,11 +177,11 @@ func (s *s3Store) save(c contents, prefix string) []Step {
 		add(c.locks[0].save, ".lock.json")
 	}
 	access := s.access()
-	return []Step{{saveText + access.Text, append(access.Commands, commands...)}}
+	return []advice.Step{advice.Do(saveText+access.Text, append(access.Commands, commands...)...)}
 }
 
 func (s *s3Store) unchanged(c contents, saved string) string {
-	condition := "test -s " + diagnostics.Quote(saved)
+	condition := "test -s " + advice.Quote(saved)
 	if !c.known {
 		return condition
 	}
@@ -190,7 +190,7 @@ func (s *s3Store) unchanged(c contents, saved string) string {
 
 // clear writes an empty object as the backend would write a state. That keeps the workspace, and takes no permission
 // that the backend lacks.
-func (s *s3Store) clear(c contents, saved string) Step {
+func (s *s3Store) clear(c contents, saved string) advice.Step {
 	if !c.known {
 		return otherStore{}.clear(c, saved)
 	}
@@ -200,17 +200,17 @@ func (s *s3Store) clear(c contents, saved string) Step {
 	} else if s.flag("encrypt") && s.customerKey() == "" {
 		arguments += options("server-side-encryption", "AES256")
 	}
-	return Step{clearText, []string{"test -s " + diagnostics.Quote(saved) + " && " + s.aws("s3api", "put-object", arguments)}}
+	return advice.Do(clearText, "test -s "+advice.Quote(saved)+" && "+s.aws("s3api", "put-object", arguments))
 }
 
-func (s *s3Store) removeDigest(c contents) Step {
-	return Step{
+func (s *s3Store) removeDigest(c contents) advice.Step {
+	return advice.Do(
 		"Delete the digest. The CLI reads no state that differs from it, and the next push writes a new one.",
-		[]string{s.deleteItem(s.path()+digestSuffix, "Digest = :value", c.digest)},
-	}
+		s.deleteItem(s.path()+digestSuffix, "Digest = :value", c.digest),
+	)
 }
 
-func (s *s3Store) backups() Step {
-	return Step{"Look for an earlier version in the bucket. " + useBackup, []string{s.aws("s3api", "list-object-versions",
-		options("bucket", s.bucket, "prefix", s.key, "query", "Versions[].[Key,VersionId,LastModified,Size]", "output", "text"))}}
+func (s *s3Store) backups() advice.Step {
+	return advice.Do("Look for an earlier version in the bucket. "+useBackup, s.aws("s3api", "list-object-versions",
+		options("bucket", s.bucket, "prefix", s.key, "query", "Versions[].[Key,VersionId,LastModified,Size]", "output", "text")))
 }

@@ -10,7 +10,7 @@ import (
 	"regexp"
 	"time"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
@@ -19,13 +19,13 @@ import (
 type store interface {
 	read(ctx context.Context) contents
 	// save copies the contents to files whose names start with prefix, the state to prefix+stateSuffix.
-	save(c contents, prefix string) []Step
+	save(c contents, prefix string) []advice.Step
 	// unchanged is a condition: the copy exists, and the state has not been written since.
 	unchanged(c contents, saved string) string
 	// clear removes the state, if it is unchanged.
-	clear(c contents, saved string) Step
+	clear(c contents, saved string) advice.Step
 	// backups tells where an earlier version may be.
-	backups() Step
+	backups() advice.Step
 }
 
 const stateSuffix = ".tfstate"
@@ -106,7 +106,7 @@ func (l lock) describe() string {
 
 // ifNew returns a command that runs only if a copy does not exist yet, so that repeating the steps cannot overwrite it.
 func ifNew(file, command string) string {
-	return "test ! -s " + diagnostics.Quote(file) + " && " + command
+	return "test ! -s " + advice.Quote(file) + " && " + command
 }
 
 // otherStore is a backend that only the CLI reads.
@@ -114,23 +114,23 @@ type otherStore struct{}
 
 func (otherStore) read(context.Context) contents { return contents{} }
 
-func (otherStore) save(_ contents, prefix string) []Step {
-	return []Step{{Text: "Download the stored state to " + prefix + stateSuffix + " with the backend's own tools, because the " +
-		"CLI cannot read it."}}
+func (otherStore) save(_ contents, prefix string) []advice.Step {
+	return []advice.Step{advice.Do("Download the stored state to " + prefix + stateSuffix + " with the backend's own tools, because the " +
+		"CLI cannot read it.")}
 }
 
 func (otherStore) unchanged(_ contents, saved string) string {
-	return "test -s " + diagnostics.Quote(saved)
+	return "test -s " + advice.Quote(saved)
 }
 
-func (otherStore) clear(contents, string) Step {
-	return Step{Text: "When you have the copy, delete the stored state of this workspace with the backend's own tools. The CLI " +
-		"does not push over a state that it cannot read, even with -force."}
+func (otherStore) clear(contents, string) advice.Step {
+	return advice.Do("When you have the copy, delete the stored state of this workspace with the backend's own tools. The CLI " +
+		"does not push over a state that it cannot read, even with -force.")
 }
 
-func (otherStore) backups() Step {
-	return Step{Text: "Look for an earlier version in the backend, or in its backups. " + useBackup}
+func (otherStore) backups() advice.Step {
+	return advice.Do("Look for an earlier version in the backend, or in its backups. " + useBackup)
 }
 
-const useBackup = "It has the values that exist nowhere else. If there is a sound one, download it, and run recover again with " +
-	"that file as -state."
+const useBackup = "It has the values that exist nowhere else. If there is a sound one, download it, and run " +
+	advice.ThisCommand + " again with that file as -state."

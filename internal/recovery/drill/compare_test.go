@@ -174,7 +174,7 @@ func TestAdviseOverridesAsLittleAsPossible(t *testing.T) {
 	for _, i := range r.Instances {
 		var commands string
 		for _, fix := range i.Fixes {
-			commands += fix.Command
+			commands += fix.Command()
 		}
 		if commands != want[i.address.Name] || (i.fails() || commands != "") != (len(i.Fixes) > 0) {
 			t.Errorf("%s: %+v", i.Address, i.Fixes)

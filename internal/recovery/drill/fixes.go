@@ -11,6 +11,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
@@ -68,13 +69,13 @@ func (a Advisor) Advise(r *Report) {
 			continue
 		}
 		if i.Cause == recovery.OtherLocation {
-			i.Fixes = []Fix{{Text: "If this is a copy of the directory or state, run the drill with -anywhere."}}
+			i.Fixes = Fixes{advice.Do("If this is a copy of the directory or state, run the drill with -anywhere.")}
 		}
 		switch {
 		case i.Cause == NotDeclared:
-			i.Fixes = []Fix{{"Check that the drill has the same variables as an apply, then review the pending changes.", a.Plan}}
+			i.Fixes = Fixes{advice.Do("Check that the drill has the same variables as an apply, then review the pending changes.", a.Plan)}
 		case inventory.IsAWSType(i.Type) && !isStored:
-			i.Fixes = []Fix{{"Its move to this address is pending. Review and apply it, then run the drill again.", a.Plan}}
+			i.Fixes = Fixes{advice.Do("Its move to this address is pending. Review and apply it, then run the drill again.", a.Plan)}
 		case r.Rehearsal != nil: // mark needs an estate
 		case i.Cause == recovery.OtherLocation && resource.Taggable && strings.HasPrefix(i.Type, "estate_"): // mark cannot move these
 			moved = append(moved, i)
@@ -106,7 +107,7 @@ func (a Advisor) Advise(r *Report) {
 		resource := stored[i.address.String()]
 		if root := i.rootAmong(failing, resource.Taggable); root != "" {
 			i.FollowsFrom, i.follows = root, i.follows || r.Rehearsal == nil || i.Outcome != Wrong && i.Proposal != WrongProposal
-			i.Fixes = []Fix{{Text: "Start with " + root + ", on which it depends, then run the drill again."}, {Text: i.acceptance}}
+			i.Fixes = Fixes{advice.Do("Start with " + root + ", on which it depends, then run the drill again."), advice.Do(i.acceptance)}
 		} else {
 			i.Fixes = a.otherFixes(*i, resource, repairable)
 		}
@@ -134,7 +135,7 @@ func (r *Report) warnAboutIncompleteTags() {
 	byCommand := map[string][]string{}
 	for _, i := range r.Instances {
 		if !i.fails() && len(i.Fixes) > 0 {
-			byCommand[i.Fixes[0].Command] = append(byCommand[i.Fixes[0].Command], i.Address)
+			byCommand[i.Fixes[0].Command()] = append(byCommand[i.Fixes[0].Command()], i.Address)
 		}
 	}
 	for _, command := range slices.Sorted(maps.Keys(byCommand)) {
@@ -165,15 +166,15 @@ func (a Advisor) adviseTags(estate string, pending []*Instance, stored map[strin
 		for n, result := range a.Preview(request, resources) {
 			switch i := pending[n]; {
 			case result.Result == retag.Changed:
-				i.Fixes = append(i.Fixes, Fix{repair.text + a.MarkNote, command})
+				i.Fixes = append(i.Fixes, advice.Do(repair.text+a.MarkNote, command))
 			case !i.fails():
 			case result.AwaitsApply:
-				i.Fixes = append(i.Fixes, Fix{"It has no ARN, so only an apply can write its tags. With the wrapper installed, run:", a.Apply})
+				i.Fixes = append(i.Fixes, advice.Do("It has no ARN, so only an apply can write its tags. With the wrapper installed, run:", a.Apply))
 			case result.Result == retag.Skipped:
-				i.Fixes = append(i.Fixes, Fix{Text: "It gets no ownership tags: " + result.Why + ". " + a.acceptance(*i)})
+				i.Fixes = append(i.Fixes, advice.Do("It gets no ownership tags: "+result.Why+". "+a.acceptance(*i)))
 			case result.Result == retag.Failed:
 				text := "Its tags could not be checked: " + result.Why + ". To check them again:"
-				i.Fixes = append(i.Fixes, Fix{text, a.Mark("-estate " + estate)})
+				i.Fixes = append(i.Fixes, advice.Do(text, a.Mark("-estate "+estate)))
 			case result.Result == retag.Left && repair.readdress && i.Cause != recovery.OtherLocation:
 				i.Fixes = append(i.Fixes, a.conflictFix(*i, result))
 			default:
@@ -185,24 +186,24 @@ func (a Advisor) adviseTags(estate string, pending []*Instance, stored map[strin
 }
 
 // conflictFix is for a resource that mark leaves alone.
-func (a Advisor) conflictFix(i Instance, result retag.Result) Fix {
+func (a Advisor) conflictFix(i Instance, result retag.Result) advice.Step {
 	if strings.HasPrefix(i.Type, "estate_") {
-		return Fix{"Its tags conflict with the state. A plan explains why, or shows a tag update to apply.", a.Plan}
+		return advice.Do("Its tags conflict with the state. A plan explains why, or shows a tag update to apply.", a.Plan)
 	}
-	return Fix{Text: "The mark command does not tag it, because " + result.Why + ". If it belongs in this state, keep an import " +
-		"block for it in the configuration. Otherwise remove it from the state and the configuration."}
+	return advice.Do("The mark command does not tag it, because " + result.Why + ". If it belongs in this state, keep an import " +
+		"block for it in the configuration. Otherwise remove it from the state and the configuration.")
 }
 
 // otherFixes are for instances whose own tags are not the problem. repairable is set if other instances have a fix.
-func (a Advisor) otherFixes(i Instance, resource inventory.StateResource, repairable bool) []Fix {
+func (a Advisor) otherFixes(i Instance, resource inventory.StateResource, repairable bool) Fixes {
 	taggable := resource.Taggable
-	var fix Fix
+	var fix advice.Step
 	cause := i.Cause
 	if i.Type == "random_password" && cause == recovery.Secret {
 		cause = recovery.Unsolved
 	}
 	if i.isUnmatched() && cause != recovery.Dependency && !i.ReadFailed {
-		return []Fix{{Text: "If its type supports import, keep an import block for it in the configuration."}, {Text: a.acceptance(i)}}
+		return Fixes{advice.Do("If its type supports import, keep an import block for it in the configuration."), advice.Do(a.acceptance(i))}
 	}
 	switch cause {
 	case recovery.Dependency:
@@ -212,7 +213,7 @@ func (a Advisor) otherFixes(i Instance, resource inventory.StateResource, repair
 		if i.Outcome == recovery.Partial {
 			text := "Store the secret where a recovery can read it, such as in an aws_ssm_parameter of type SecureString " +
 				"without ignore_changes."
-			return []Fix{{Text: text}, fix}
+			return Fixes{advice.Do(text), fix}
 		}
 	case recovery.Unsolved:
 		fix.Text = "Store the value where a recovery can read it, such as in an aws_ssm_parameter of type SecureString."
@@ -223,12 +224,12 @@ func (a Advisor) otherFixes(i Instance, resource inventory.StateResource, repair
 			fix.Text = "Write its value into the configuration."
 		}
 		if i.Effect == recovery.Update && i.Cause == recovery.Unsolved {
-			return []Fix{{Text: fmt.Sprintf("If that update does no harm, add the address to %s.", a.ExceptionsPath)}, fix}
+			return Fixes{advice.Do(fmt.Sprintf("If that update does no harm, add the address to %s.", a.ExceptionsPath)), fix}
 		}
-		return []Fix{fix, {Text: a.acceptance(i)}}
+		return Fixes{fix, advice.Do(a.acceptance(i))}
 	case recovery.NoIdentity, recovery.OtherProvider:
 		fix.Text = "If its type supports import, keep an import block for it in the configuration."
-		return []Fix{fix, {Text: a.acceptance(i)}}
+		return Fixes{fix, advice.Do(a.acceptance(i))}
 	case recovery.Ambiguous, OtherResource:
 		switch {
 		case i.rotated:
@@ -240,43 +241,43 @@ func (a Advisor) otherFixes(i Instance, resource inventory.StateResource, repair
 			fix.Text = "Give it an argument that distinguishes it from similar resources, such as a description."
 		}
 	case recovery.NotFound, recovery.Mismatch, recovery.OtherOwner, OtherValue:
-		fix = Fix{"Check for drift or changes that are not applied.", a.Plan}
+		fix = advice.Do("Check for drift or changes that are not applied.", a.Plan)
 		if cause == recovery.NotFound && resource.ListingLags() {
 			fix.Text += " New tags can take some minutes to be listed."
 		}
 		if cause == recovery.NotFound && !taggable {
 			text := "If a plan shows no change to it, the lookup does not find it: keep an import block for it in the configuration."
-			return []Fix{{Text: text}, fix, {Text: a.acceptance(i)}}
+			return Fixes{advice.Do(text), fix, advice.Do(a.acceptance(i))}
 		} else if cause == recovery.OtherOwner && !taggable {
 			text := "It has no tags of its own to show whose it is. If it belongs in this state, keep an import block for it " +
 				"in the configuration."
-			return []Fix{{Text: text}, {Text: a.acceptance(i)}}
+			return Fixes{advice.Do(text), advice.Do(a.acceptance(i))}
 		}
 	case recovery.Unreadable:
 		if !i.ReadFailed {
 			fix.Text = "Keep an import block for it in the configuration, with the ID that the documentation of its type describes."
-			return []Fix{fix, {Text: a.acceptance(i)}}
+			return Fixes{fix, advice.Do(a.acceptance(i))}
 		}
 		fix.Text = "If a policy in your account can allow a denied call, allow it. Then run the drill again."
-		return []Fix{fix, {Text: a.acceptance(i)}}
+		return Fixes{fix, advice.Do(a.acceptance(i))}
 	default:
 		fix.Text = a.acceptance(i)
 	}
-	return []Fix{fix}
+	return Fixes{fix}
 }
 
 // dependencyFixes are for an instance that depends on no instance that fails the drill.
-func (a Advisor) dependencyFixes(i Instance) []Fix {
-	accept := Fix{Text: a.acceptance(i)}
+func (a Advisor) dependencyFixes(i Instance) Fixes {
+	accept := advice.Do(a.acceptance(i))
 	switch {
 	case i.PlanRemedy != "":
-		return []Fix{{Text: i.PlanRemedy + ". Then run the drill again."}, accept}
+		return Fixes{advice.Do(i.PlanRemedy + ". Then run the drill again."), accept}
 	case i.Effect == recovery.Fail && i.Outcome == recovery.Partial && i.FollowsFrom == "":
-		return []Fix{{Text: "Give the argument a value that is known during the plan."}, accept}
+		return Fixes{advice.Do("Give the argument a value that is known during the plan."), accept}
 	case i.FollowsFrom != "" || i.Outcome == recovery.Partial: // the loss that it follows from is accepted, or harmless
-		return []Fix{accept}
+		return Fixes{accept}
 	}
-	return []Fix{{Text: "If its type supports import, keep an import block for it in the configuration."}, accept}
+	return Fixes{advice.Do("If its type supports import, keep an import block for it in the configuration."), accept}
 }
 
 func (a Advisor) acceptance(i Instance) string {

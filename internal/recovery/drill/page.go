@@ -54,7 +54,7 @@ func (i Instance) notes() []htmlreport.Note {
 		return notes
 	}
 	for n, fix := range i.Fixes {
-		notes = append(notes, htmlreport.Note{Label: fixLabel(n), Text: fix.Text, Code: fix.Command})
+		notes = append(notes, htmlreport.Note{Label: fixLabel(n), Text: fix.Text, Code: fix.Command()})
 	}
 	return notes
 }

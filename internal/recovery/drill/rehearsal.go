@@ -7,6 +7,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/htmlreport"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
@@ -98,8 +99,8 @@ func (i Instance) explainMatch() string {
 
 // adviseRehearsal gives the instances that tags would bring back that fix, and counts what import leaves to the user.
 func (a Advisor) adviseRehearsal(r *Report, stored map[string]inventory.StateResource) {
-	fix := Fix{"Ownership tags identify it. To write them, choose a name for the estate:", r.Rehearsal.setup}
-	if fix.Command == "" {
+	fix := advice.Do("Ownership tags identify it. To write them, choose a name for the estate:", r.Rehearsal.setup)
+	if fix.Command() == "" {
 		fix.Text = "Ownership tags identify it. To check those, run the drill without -ignore-tags."
 	}
 	// blocks have an instance that tags would identify, and used are the blocks whose values such an instance has.
@@ -112,7 +113,7 @@ func (a Advisor) adviseRehearsal(r *Report, stored map[string]inventory.StateRes
 		byAddress[i.Address] = i
 		// mark does not tag a resource of another estate.
 		if stored[i.address.String()].Taggable && i.Cause != recovery.OtherOwner && (i.isUnmatched() || i.Outcome == Wrong) {
-			i.Fixes, i.needsTags, blocks[configuration.BlockOf(i.address)] = []Fix{fix}, true, true
+			i.Fixes, i.needsTags, blocks[configuration.BlockOf(i.address)] = Fixes{fix}, true, true
 			for _, block := range i.Sources {
 				used[block] = true
 			}

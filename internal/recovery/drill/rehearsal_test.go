@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faketopics"
@@ -99,7 +99,7 @@ func TestDrillRepeatsItsVariablesForSetup(t *testing.T) {
 	f := enterUntagged(t, match("a", recovery.StatusAmbiguous, "", ""))
 	file := must(filepath.Abs("p.tfvars"))
 	dir := filepath.Dir(file)
-	f.Commands = diagnostics.NewCommands(f.cli.In(dir), "", []tfcli.Option{{Name: "var-file", Value: "p.tfvars"}})
+	f.Commands = advice.NewCommands(f.cli.In(dir), "", []tfcli.Option{{Name: "var-file", Value: "p.tfvars"}})
 	if text := f.run().Summary(); !strings.Contains(text, "NAME -tags-only -write -var-file="+file+" "+dir) {
 		t.Error(text)
 	}

@@ -4,6 +4,8 @@
 package drill
 
 import (
+	"bytes"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -11,6 +13,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/htmlreport"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 )
 
@@ -39,11 +42,27 @@ var classes = []htmlreport.Class{
 	{Name: string(recovery.Recovered), Help: "would come back", Tone: htmlreport.Good},
 }
 
-// Fix is a step to take while the state still exists.
-type Fix struct {
-	Text string `json:"text"`
-	// Command is for a POSIX shell in the directory that the drill was started from.
-	Command string `json:"command,omitempty"`
+// Fixes are steps to take while the state still exists. Their commands are for a POSIX shell in the directory that the drill
+// was started from.
+type Fixes []advice.Step
+
+// MarshalJSON implements json.Marshaler. In the report, the commands of a fix are one command line.
+func (f Fixes) MarshalJSON() ([]byte, error) {
+	type fix struct {
+		Text    string `json:"text"`
+		Command string `json:"command,omitempty"`
+	}
+	fixes := make([]fix, len(f))
+	for n, step := range f {
+		fixes[n] = fix{step.Text, step.Command()}
+	}
+	var out bytes.Buffer
+	encoder := json.NewEncoder(&out)
+	encoder.SetEscapeHTML(false) // the caller's encoder can add those escapes, but cannot remove them
+	if err := encoder.Encode(fixes); err != nil {
+		return nil, fmt.Errorf("encoding the fixes: %w", err)
+	}
+	return out.Bytes(), nil
 }
 
 // Instance is the result for one managed resource instance of the state. Its ID is the one in the state, and its Choices
@@ -56,7 +75,7 @@ type Instance struct {
 	Proposal   Verdict `json:"proposal,omitempty"`
 	ProposedID string  `json:"proposed_id,omitempty"`
 	// Fixes are alternatives, safest first.
-	Fixes    []Fix `json:"fixes,omitempty"`
+	Fixes    Fixes `json:"fixes,omitempty"`
 	Accepted bool  `json:"accepted,omitempty"`
 	// UpdateRejected is set if the providers would reject an update of the resource today.
 	UpdateRejected bool `json:"update_rejected,omitempty"`

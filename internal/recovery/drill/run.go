@@ -16,6 +16,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
@@ -46,7 +47,7 @@ type Options struct {
 	Accounts func(providerconfig.Settings) *access.Accounts
 	// Recover is recovery.Run, with the options that concern the process added.
 	Recover  func(context.Context, recovery.Options) (*recovery.Result, error)
-	Commands diagnostics.Commands
+	Commands advice.Commands
 	UI       console.UI
 }
 
@@ -120,7 +121,7 @@ func (d *run) load(ctx context.Context) (err error) {
 	}
 	if !slices.ContainsFunc(d.state.Objects, func(o tfstate.Object) bool { return o.Mode == addrs.Managed }) {
 		return fmt.Errorf("the state has no resources, so there is nothing to compare with; check the selected workspace, "+
-			"or if the state is lost, see: %s recover -help, or without ownership tags, import -help", diagnostics.Program)
+			"or if the state is lost, see: %s recover -help, or without ownership tags, import -help", advice.Program)
 	}
 	d.location, d.resources, d.settings.VariablesSet = here, inventory.FromState(d.state), true
 	if err := d.settings.Apply(ctx, d.UI, d.resources); err != nil {

@@ -16,6 +16,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
@@ -59,7 +60,7 @@ func enter(t *testing.T, main string) *fixture {
 	f.aws.Tags[faketopics.ARN("a")] = faketopics.Tags("shop", "a", f.binding)
 	f.recovers(faketopics.State("a"), recovered(recovery.ByTag))
 	f.Options = Options{
-		CLI: f.cli.In("."), Accounts: f.accounts(f.aws.Open), UI: f, Commands: diagnostics.NewCommands(f.cli.In("."), "", nil),
+		CLI: f.cli.In("."), Accounts: f.accounts(f.aws.Open), UI: f, Commands: advice.NewCommands(f.cli.In("."), "", nil),
 		ReadSettings: func() (providerconfig.Settings, error) {
 			noFunctions := func(*configuration.Tree) map[string]function.Function { return nil }
 			settings, _, err := providerconfig.Load(".", configuration.LoadOptions{}, noFunctions)
@@ -214,7 +215,7 @@ func TestDrillFollowsPendingMoves(t *testing.T) {
 }
 
 func TestDrillSuggestsOnlyAMarkThatWouldWork(t *testing.T) {
-	const mark = "tofu state pull | " + diagnostics.Program + " mark -estate shop -write"
+	const mark = "tofu state pull | " + advice.Program + " mark -estate shop -write"
 	for name, c := range map[string]struct {
 		tags     map[string]string
 		suggests bool
@@ -237,7 +238,7 @@ func TestDrillShowsNoSecrets(t *testing.T) {
 	f := enter(t, `variable "token" {}`)
 	value := `{"version":4,"resources":[{"mode":"managed","type":"random_string","name":"s","instances":[{"attributes":{"id":"hush"}}]},`
 	f.Estate, f.cli.States["default"] = "shop", strings.Replace(faketopics.State("a"), `{"version":4,"resources":[`, value, 1)
-	f.Commands = diagnostics.NewCommands(f.CLI, "", []tfcli.Option{{Name: "var", Value: "token=hush"}})
+	f.Commands = advice.NewCommands(f.CLI, "", []tfcli.Option{{Name: "var", Value: "token=hush"}})
 	clear(f.aws.Tags)
 	f.recovers("", missing(recovery.NotFound))
 	report := f.run()

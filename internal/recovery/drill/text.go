@@ -130,8 +130,8 @@ func (i Instance) advice() (out string) {
 			continue
 		}
 		out += "\n" + recovery.Paragraph(2, fixLabel(n)+": "+fix.Text)
-		if fix.Command != "" {
-			out += "\n    " + fix.Command
+		if fix.Command() != "" {
+			out += "\n    " + fix.Command()
 		}
 	}
 	return out

@@ -8,6 +8,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
@@ -81,32 +82,32 @@ func (a Advisor) adviseRejected(r *Report) {
 			continue
 		}
 		c, live := i.rejection, i.rejection.Class.Observed
-		leave := Fix{"To leave it to the other state, remove its block and run:", a.stateRm(i)}
+		leave := advice.Do("To leave it to the other state, remove its block and run:", a.stateRm(i))
 		switch {
 		case c.Verdict == markers.OfOtherEstate && !c.Replaced:
-			i.Fixes = []Fix{{
+			i.Fixes = Fixes{advice.Do(
 				fmt.Sprintf("If you moved it here from that estate's state, or renamed that estate, add previous_estates = [%q] "+
 					"to the provider block. Then run this, and remove that line again, as in %s.%s",
 					live.Estate, diagnostics.TransferGuide, a.MarkNote),
-				a.Mark("-estate " + c.Estate + " -anywhere -write"),
-			}, leave}
+				a.Mark("-estate "+c.Estate+" -anywhere -write"),
+			), leave}
 		case c.Verdict == markers.OfOtherEstate:
-			i.Fixes = []Fix{leave, {Text: "To move it back, follow " + diagnostics.TransferGuide + " from that estate's state."}}
+			i.Fixes = Fixes{leave, advice.Do("To move it back, follow " + diagnostics.TransferGuide + " from that estate's state.")}
 		case c.Verdict != markers.Rebound && !c.Replaced:
 		case !c.Replaced:
-			i.Fixes = []Fix{{Text: "If the state was moved there, use that one: this is the copy that stayed behind."}, {
-				"Only if this state is the current one, record its location." + a.MarkNote,
-				a.Mark("-estate " + c.Estate + " -anywhere -readdress -write"),
-			}}
+			i.Fixes = Fixes{advice.Do("If the state was moved there, use that one: this is the copy that stayed behind."), advice.Do(
+				"Only if this state is the current one, record its location."+a.MarkNote,
+				a.Mark("-estate "+c.Estate+" -anywhere -readdress -write"),
+			)}
 		case i.adoptable:
 			if adoptable[c.Here] = append(adoptable[c.Here], i); !c.Here {
-				i.Fixes = []Fix{leave}
+				i.Fixes = Fixes{leave}
 			}
 		default: // an apply might not find it, and create another
-			i.Fixes = []Fix{{
-				Text:    "If no other state should manage it, keep a backup of this one, run the command, and import the resource again.",
-				Command: a.stateRm(i),
-			}}
+			i.Fixes = Fixes{advice.Do(
+				"If no other state should manage it, keep a backup of this one, run the command, and import the resource again.",
+				a.stateRm(i),
+			)}
 		}
 	}
 	for here, instances := range adoptable {
@@ -123,7 +124,7 @@ func (a Advisor) adviseAdoption(instances []*Instance, here bool) {
 	}
 	for some := range slices.Chunk(instances, maxListed) {
 		for _, i := range some {
-			i.Fixes = append(i.Fixes, Fix{text, a.stateRm(some...) + " && " + apply})
+			i.Fixes = append(i.Fixes, advice.Do(text, a.stateRm(some...), apply))
 		}
 	}
 }
@@ -131,7 +132,7 @@ func (a Advisor) adviseAdoption(instances []*Instance, here bool) {
 func (a Advisor) stateRm(instances ...*Instance) string {
 	command := a.StateRm
 	for _, i := range instances {
-		command += " " + diagnostics.ShellQuote(i.Address)
+		command += " " + advice.ShellQuote(i.Address)
 	}
 	return command
 }

@@ -2,10 +2,10 @@ package mutations
 
 var ofBackend = []mutation{
 	{
-		breaks: "backend: a printed command acts on another state", file: "internal/ownership/diagnostics/commands.go",
+		breaks: "backend: a printed command acts on another state", file: "internal/ownership/advice/commands.go",
 		old: `[]string{"TF_DATA_DIR", "TF_WORKSPACE"}`,
 		new: `[]string{"TF_WORKSPACE"}`,
-		dir: "internal/ownership/diagnostics", tests: []string{"TestCommandsSelectTheSameState"},
+		dir: "internal/ownership/advice", tests: []string{"TestCommandsSelectTheSameState"},
 	},
 	{
 		breaks: "backend: an unrelated state is merged into the rebuilt one", file: "internal/recovery/backend/related.go",

@@ -32,7 +32,7 @@ var ofDrill = []mutation{
 		dir: "internal/recovery/drill", tests: []string{"TestDrillShowsNoSecrets"},
 	},
 	{
-		breaks: "drill: a command quotes a variable", file: "internal/ownership/diagnostics/commands.go",
+		breaks: "drill: a command quotes a variable", file: "internal/ownership/advice/commands.go",
 		old: `c.OmitsVariables = true`,
 		new: `c.OmitsVariables, c.files = true, v.Value`,
 		dir: "internal/recovery/drill", tests: []string{"TestDrillShowsNoSecrets"},

@@ -1,4 +1,4 @@
-package diagnostics
+package advice
 
 import (
 	"cmp"
@@ -196,12 +196,7 @@ func (l CommandLine) UnderTerragrunt(intro string) string {
 	if l.Dir != "." {
 		line = "cd " + Quote(l.Dir) + " && " + line
 	}
-	return Advice(intro, line) + note
-}
-
-// TerragruntUnit is the error of a command that cannot work in a unit's own directory.
-func TerragruntUnit(paragraphs ...string) *Diagnostic {
-	return Error("Directory is a Terragrunt unit", paragraphs...)
+	return Do(intro, line).Paragraph() + note
 }
 
 // Quote quotes a word for a POSIX shell, if needed.
@@ -211,3 +206,6 @@ func Quote(word string) string {
 	}
 	return word
 }
+
+// ShellQuote quotes an argument for a POSIX shell.
+func ShellQuote(s string) string { return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'" }

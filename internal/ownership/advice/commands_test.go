@@ -1,4 +1,4 @@
-package diagnostics
+package advice
 
 import (
 	"testing"
