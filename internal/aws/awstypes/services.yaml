@@ -28,6 +28,7 @@ aws_evs: {ascii_only: true, rejected_characters: ' '}
 aws_globalaccelerator: {global: globalaccelerator}
 aws_groundstation: {ascii_only: true}
 aws_iam: {global: iam}
+aws_kms: {shared: true}
 aws_launchwizard: {ascii_only: true}
 aws_networkmanager: {global: networkmanager}
 aws_notifications: {global: notifications}

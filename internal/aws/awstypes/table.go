@@ -58,7 +58,7 @@ func Of(typeName string) Type {
 func All() iter.Seq[Type] {
 	return func(yield func(Type) bool) {
 		for _, t := range rows() {
-			if !yield(*t) {
+			if t.Name != everyType && !yield(*t) {
 				return
 			}
 		}
@@ -71,6 +71,8 @@ type Service struct {
 	Global string `yaml:"global"`
 	// EC2 is set if the resources are created and tagged through EC2's API.
 	EC2 bool `yaml:"ec2"`
+	// Shared is set if unrelated deployments commonly use the same resources, as they do encryption keys.
+	Shared bool `yaml:"shared"`
 	// ASCIIOnly, RejectedCharacters and MaxLength restrict tag values.
 	ASCIIOnly          bool   `yaml:"ascii_only"`
 	RejectedCharacters string `yaml:"rejected_characters"`

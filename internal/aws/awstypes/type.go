@@ -64,6 +64,15 @@ type Type struct {
 	// Consumes has the arguments that commonly name a resource of another configuration, which this one only uses.
 	Consumes []string `yaml:"consumes"`
 
+	// Roles has the arguments that have a role only in this type. The row "*" has those that have it in every type.
+	Roles map[Role][]string `yaml:"roles"`
+	// TakesDefault is set if a block manages a resource that AWS has created, such as the default VPC.
+	TakesDefault bool `yaml:"takes_default"`
+	// SharedByAll is set if every deployment in the account may put its resources into a resource of the type.
+	SharedByAll bool `yaml:"shared_by_all"`
+	// QuickImport is set if an import does not wait for a resource that is absent. A search would read an existing one twice.
+	QuickImport bool `yaml:"quick_import"`
+
 	// Writing tags.
 
 	// TagUpdate is what a change of tags does. If it is not known, the service's tag call is tried before an update.

@@ -1,6 +1,35 @@
 # One row for each resource type of hashicorp/aws that needs more than its schemas tell, sorted by name.
 # Type in type.go documents the columns, and format.go the {placeholders}.
 
+# The roles that arguments have in every type. Role in roles.go describes them. In a name, * stands for any letters.
+'*':
+  roles:
+    parent: [
+      vpc_id, subnet_id, subnet_ids, security_group_id, parent_id, api_id, rest_api_id, file_system_id, transit_gateway_id,
+      user_pool_id, namespace_id, application_id, server_id, instance_id, load_balancer_arn, listener_arn, event_source_arn,
+      resource_arn, accelerator_arn, cluster, cluster_name, cluster_identifier, function_name]
+    name: [name, bucket, identifier, family, email, cidr_block, cidr_ipv4, path_part, '*_name', '*_identifier']
+    selective: [name, cidr_block]
+    generated: [name, bucket, identifier, key_name]
+    label: [description, comment]
+    place: [availability_zone, port, from_port, to_port, priority]
+    unique_name: ['*name*', '*identifier*', '*email*', '*family*', '*token*']
+    child_name: [key, route_key, domain, statement_id, target_id]
+    policy: ['*policy']
+    secret: ['*secret*', '*password*']
+    incidental: [region, timeouts, 'tofu_*']
+    endpoint: [api_endpoint, dns_name, domain_name, public_ip, url]
+    shown: [description, comment, vpc_id, subnet_id, public_ip, private_ip, created, create_time, created_date]
+    shown_document: [assume_role_policy, condition, policy, vpc]
+    shown_in_document: [host_header.values, path_pattern.values, Statement.Resource, Statement.Principal.AWS, vpc_id]
+    members: [
+      '*_ids', '*_arns', ingress, egress, route, inline_policy, vpc, security_groups, subnets, instances, load_balancers, layers,
+      users, records, topic, queue, lambda_function]
+    provider_setting: [
+      timeouts, region, triggers, instance_refresh, tags, tags_all, name_prefix, bucket_prefix, 'force_*', 'skip_*', 'wait_*',
+      'final_*', 'replace_*', 'replacement_*', '*_timeout', '*_wo_version', '*_name_prefix', '*_on_destroy', '*_on_delete',
+      '*identifier_prefix']
+
 aws_accessanalyzer_analyzer:
   arn: [{format: 'access-analyzer:analyzer/{analyzer_name}', import_id: '{analyzer_name}'}]
   tag_update: plain
@@ -426,6 +455,7 @@ aws_cloudwatch_log_group:
     - {format: 'logs:log-group:{name:}:*', import_id: '{name}'}
   tag_update: plain
   unique_with: name
+  quick_import: true
 aws_cloudwatch_log_index_policy: {import_id: '{log_group_name}'}
 aws_cloudwatch_log_metric_filter:
   import_id: '{log_group_name}:{name}'
@@ -441,6 +471,7 @@ aws_cloudwatch_metric_alarm:
   arn: [{format: 'cloudwatch:alarm:{alarm_name...}', import_id: '{alarm_name}'}]
   tag_update: plain
   list_resource: partial
+  quick_import: true
 aws_cloudwatch_metric_stream: {arn: [{format: 'cloudwatch:metric-stream/{name}', import_id: '{name}'}]}
 aws_cloudwatch_query_definition:
   search: query_definitions
@@ -609,6 +640,7 @@ aws_default_network_acl:
   arn: [{format: 'ec2:network-acl/{id}', import_id: '{id}'}]
   id_prefix: acl
   named_by: ['{default_network_acl_id}']
+  takes_default: true
 # It is read by its own ID; an import takes the VPC's.
 aws_default_route_table:
   arn:
@@ -618,23 +650,29 @@ aws_default_route_table:
   id_prefix: rtb
   named_by: ['{default_route_table_id}']
   no_import: true
+  takes_default: true
 aws_default_security_group:
   arn: [{format: 'ec2:security-group/{id}', import_id: '{id}'}]
   id_prefix: sg
   search: default_security_group
   unique: [[vpc_id]]
+  takes_default: true
 aws_default_subnet:
   arn: [{format: 'ec2:subnet/{id}', import_id: '{id}'}]
   id_prefix: subnet
   search: default_subnet
   unique: [[availability_zone]]
+  takes_default: true
+  shared_by_all: true
 # Importing it crashes hashicorp/aws 6.46.
 aws_default_vpc:
   arn: [{format: 'ec2:vpc/{id}', import_id: '{id}'}]
   id_prefix: vpc
   search: default_vpc
   no_import: true
-aws_default_vpc_dhcp_options: {arn: [{format: 'ec2:dhcp-options/{id}', import_id: '{id}'}], id_prefix: dopt}
+  takes_default: true
+  shared_by_all: true
+aws_default_vpc_dhcp_options: {arn: [{format: 'ec2:dhcp-options/{id}', import_id: '{id}'}], id_prefix: dopt, takes_default: true}
 aws_detective_graph: {listed_id: '{arn}'}
 aws_detective_invitation_accepter: {import_id: '{graph_arn}'}
 aws_detective_member: {import_id: '{graph_arn}/{account_id}'}
@@ -1048,6 +1086,7 @@ aws_iam_policy:
   search: policies
   import_first: true
   unique_with: name
+  quick_import: true
 aws_iam_policy_attachment:
   state_id: '{name}'
   key: '{name} {policy_arn}'
@@ -1061,6 +1100,7 @@ aws_iam_role:
   tag_update: plain
   search: roles
   unique_with: name
+  quick_import: true
 aws_iam_role_policies_exclusive: {import_id: '{role_name}', parent: aws_iam_role, create: idempotent, exclusive: true}
 aws_iam_role_policy: {import_id: '{role}:{name}', search: role_policies, parent: aws_iam_role, create: idempotent}
 aws_iam_role_policy_attachment:
@@ -1089,6 +1129,7 @@ aws_iam_user:
   unique_with: name
   candidates:
     - {name: aws_iam_users, arguments: '{}', for_each: arns, arn: '{arns}'}
+  quick_import: true
 aws_iam_user_group_membership:
   state_id: '{user}/{groups}'
   key: '{user} {groups}'
@@ -1249,6 +1290,7 @@ aws_lambda_event_source_mapping:
 aws_lambda_function:
   arn: [{format: 'lambda:function:{function_name}', import_id: '{function_name}'}]
   tag_update: plain
+  quick_import: true
 aws_lambda_function_event_invoke_config:
   import_id: '{function_name}[:{qualifier}]'
   parent: aws_lambda_function
@@ -1300,6 +1342,7 @@ aws_lb_listener_rule:
     - {format: 'elasticloadbalancing:listener-rule/{kind}/{balancer}/{balancer_id}/{listener}/{id}', import_id: '{arn}'}
   tag_update: plain
   unique: [[listener_arn, priority]]
+  roles: {contested: [priority]}
 aws_lb_ssl_negotiation_policy: {state_id: '{load_balancer}:{lb_port}:{name}'}
 # Its update resends settings, so tag_update is not plain.
 aws_lb_target_group:
@@ -1492,6 +1535,7 @@ aws_organizations_delegated_administrator: {import_id: '{account_id}/{service_pr
 aws_organizations_organization:
   data_source: {name: aws_organizations_organization, arguments: '{}', import_id: '{id}'}
   recreated: AWS rejects a second organization
+  shared_by_all: true
 aws_organizations_organizational_unit:
   arn: [{format: 'organizations:ou/{organization}/{id}', import_id: '{id}'}]
   tag_update: plain
