@@ -11,6 +11,7 @@ linters:
     - depguard
     - errcheck
     - errorlint
+    - forbidigo
     - forcetypeassert
     - gocritic
     - godot
@@ -160,6 +161,35 @@ linters:
               desc: rules and messages serve every front end
             - pkg: github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream
               desc: rules and messages serve every front end
+        # The matcher is a pure function. Nothing on this list reaches the network, a process, a file or the clock.
+        pure-matcher:
+          files: ["**/internal/recovery/match/**", "!$test"]
+          list-mode: strict
+          allow:
+            - cmp$
+            - fmt$
+            - iter$
+            - maps$
+            - regexp$
+            - slices$
+            - strconv$
+            - strings$
+            - sync$
+            - github.com/vmihailenco/msgpack/v5$
+            - github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes$
+            - github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue$
+            - github.com/tofu-estate/terraform-provider-estate/internal/markers$
+            - github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem$
+        pure-matcher-inputs:
+          files: ["**/internal/recovery/problem/**", "**/internal/aws/tfvalue/**", "**/internal/aws/awstypes/**", "!$test"]
+          deny:
+            - {pkg: context, desc: the matcher imports this package}
+            - {pkg: io, desc: the matcher imports this package}
+            - {pkg: net, desc: the matcher imports this package}
+            - {pkg: os, desc: the matcher imports this package}
+            - {pkg: github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient, desc: the matcher imports this package}
+            - {pkg: github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream, desc: the matcher imports this package}
+            - {pkg: github.com/tofu-estate/terraform-provider-estate/internal/discovery, desc: the matcher imports this package}
         one-cli-runner:
           files: ["**/internal/**", "!$test", "!**/internal/testing/**", "!**/tfcli/**", "!**/handoff/**", "!**/upstream/**"]
           deny:
@@ -170,6 +200,11 @@ linters:
       # Closing what was only read from loses nothing.
       exclude-functions:
         - (io.ReadCloser).Close
+    forbidigo:
+      analyze-types: true
+      forbid:
+        - pattern: ^graph\.(Instance|state)\.Set[A-Z]
+          msg: only the ledger in recovery/status.go changes the status of an instance
     godot:
       scope: toplevel
     revive:
@@ -197,6 +232,9 @@ linters:
   exclusions:
     # Without a preset every finding of the linters above counts; each exception below says why it is one.
     rules:
+      # The ledger is the one writer, and tests arrange statuses directly.
+      - path: internal/recovery/(status|.*_test)\.go
+        linters: [forbidigo]
       # The harness and the tests start the CLIs and the emulator, and read and write files that they made:
       # a command or a path in a variable is what they are for.
       - path: internal/testing/

@@ -17,7 +17,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 )
 
 type adoptCommand struct {
@@ -82,7 +82,7 @@ func (c *adoptCommand) run(ctx context.Context, in *invocation) (int, error) {
 	}
 	next := "Next, import the resource into the state"
 	if id, err := imports.Of(address.Type, name); err == nil {
-		next += ":\n\n" + importreport.Block(address.String(), recovery.Target{ImportID: id})
+		next += ":\n\n" + importreport.Block(address.String(), source.Target{ImportID: id})
 	} else {
 		next += "; " + err.Error()
 	}

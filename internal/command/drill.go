@@ -15,6 +15,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/drill"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
@@ -109,7 +110,7 @@ func (c *drillCommand) drill(ctx context.Context, in *invocation) (*drill.Report
 		Exceptions: exceptions, ExceptionsPath: path, Writes: c.writes,
 		ReadSettings: func() (providerconfig.Settings, error) { return in.readSettings(ctx) },
 		Accounts:     func(s providerconfig.Settings) *access.Accounts { return in.accounts(s) },
-		Recover: func(ctx context.Context, o recovery.Options) (*recovery.Result, error) {
+		Recover: func(ctx context.Context, o recovery.Options) (*report.Result, error) {
 			progress, end := in.rebuildProgress()
 			defer end()
 			o.Version, o.Guard, o.Progress = Version, true, progress

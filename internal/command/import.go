@@ -14,6 +14,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
@@ -131,11 +133,11 @@ func importSummary(r *importreport.Report, lines advice.Commands) string {
 		parts = append(parts, r.NextPlan.Describe("After the import, the next plan"))
 	}
 	parts = append(parts, r.Updates()...)
-	return strings.Join(slices.Concat(parts, recovery.DescribeAssumed(r.Instances), describeWarnings(r.Result)), "\n\n")
+	return strings.Join(slices.Concat(parts, report.DescribeAssumed(r.Instances), describeWarnings(r.Result)), "\n\n")
 }
 
 // readOtherStates rejects a state without resources, because a failed `state pull` leaves one, and it would exclude nothing.
-func readOtherStates(ctx context.Context, paths []string) (all []recovery.OtherState, err error) {
+func readOtherStates(ctx context.Context, paths []string) (all []source.OtherState, err error) {
 	for _, path := range paths {
 		state, err := console.Interruptible(ctx, func() (*tfstate.State, error) { return tfstate.OrEmpty(tfstate.ReadFile(path)) })
 		if err == nil && !slices.ContainsFunc(state.Objects, func(o tfstate.Object) bool { return o.Mode == addrs.Managed }) {
@@ -145,7 +147,7 @@ func readOtherStates(ctx context.Context, paths []string) (all []recovery.OtherS
 			return nil, diagnostics.Error("State to exclude cannot be used", fmt.Sprintf("-exclude-state %s: %s.", path, err),
 				`Save the output of "state pull" in the other configuration's directory and workspace, and give that file.`)
 		}
-		all = append(all, recovery.OtherState{Name: path, State: state})
+		all = append(all, source.OtherState{Name: path, State: state})
 	}
 	return all, nil
 }

@@ -5,7 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
@@ -28,13 +31,13 @@ func appendImport(t *testing.T, path string, out *rebuilt, args ...string) (text
 
 // undecided has a proposal, a blocked instance, and an instance with these candidates.
 func undecided(candidates ...string) *rebuilt {
-	out := matched(recovery.StatusProposed)
-	disk := recovery.Instance{Address: "aws_ebs_volume.disk", Outcome: recovery.Missing, Match: &recovery.Match{Status: recovery.StatusAmbiguous}}
+	out := matched(match.StatusProposed)
+	disk := report.Instance{Address: "aws_ebs_volume.disk", Outcome: problem.Missing, Match: &report.Match{Status: match.StatusAmbiguous}}
 	for _, id := range candidates {
-		disk.Match.Candidates = append(disk.Match.Candidates, recovery.Candidate{ID: id, Target: recovery.Target{ImportID: id}})
+		disk.Match.Candidates = append(disk.Match.Candidates, report.Candidate{ID: id, Target: source.Target{ImportID: id}})
 	}
-	out.Instances = append(out.Instances, disk, recovery.Instance{Address: "aws_db_instance.db", Match: &recovery.Match{
-		Status: recovery.StatusIdentified, Target: recovery.Target{ImportID: "db-1"}, NoBlock: "It waits.", Waits: true,
+	out.Instances = append(out.Instances, disk, report.Instance{Address: "aws_db_instance.db", Match: &report.Match{
+		Status: match.StatusIdentified, Target: source.Target{ImportID: "db-1"}, NoBlock: "It waits.", Waits: true,
 	}})
 	return out
 }

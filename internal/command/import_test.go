@@ -7,8 +7,11 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/backend"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
@@ -60,13 +63,13 @@ func reportImport(t *testing.T, stdout io.Writer, out *rebuilt, args ...string) 
 	return status, errs.String()
 }
 
-func matched(status recovery.Status, findings ...backend.Finding) *rebuilt {
-	i := recovery.Instance{Address: "aws_vpc.main", ID: "vpc-1", Outcome: recovery.Missing}
-	i.Match = &recovery.Match{Status: status, Target: recovery.Target{ImportID: "vpc-1"}, Decision: i.Address}
-	if status == recovery.StatusIdentified {
-		i.Outcome = recovery.Recovered
+func matched(status match.Status, findings ...backend.Finding) *rebuilt {
+	i := report.Instance{Address: "aws_vpc.main", ID: "vpc-1", Outcome: problem.Missing}
+	i.Match = &report.Match{Status: status, Target: source.Target{ImportID: "vpc-1"}, Decision: i.Address}
+	if status == match.StatusIdentified {
+		i.Outcome = problem.Recovered
 	}
-	return &rebuilt{Result: &recovery.Result{Instances: []recovery.Instance{i}}, Backend: &backend.Stored{Findings: findings}}
+	return &rebuilt{Result: &report.Result{Instances: []report.Instance{i}}, Backend: &backend.Stored{Findings: findings}}
 }
 
 func commandsOf(out *rebuilt) string {
@@ -81,7 +84,7 @@ func TestNextRoundAppendsToTheFileOfThisOne(t *testing.T) {
 	enter(t, map[string]string{"infra/main.tf": ""})
 	file, err := os.Create("infra/found it.tf")
 	noErrors(t, err)
-	out := matched(recovery.StatusProposed)
+	out := matched(match.StatusProposed)
 	status, errs := reportImport(t, file, out, "-exclude-state", "other.json", "infra")
 	noErrors(t, file.Close())
 	const want = program + " import -exclude-state=other.json infra >> 'infra/found it.tf'"
@@ -93,9 +96,9 @@ func TestNextRoundAppendsToTheFileOfThisOne(t *testing.T) {
 func TestStepsOfImport(t *testing.T) {
 	enter(t, nil)
 	const again = program + " import >> imports.tf"
-	harmed := matched(recovery.StatusProposed)
+	harmed := matched(match.StatusProposed)
 	harmed.Instances[0].Match.NoBlock = "The next apply would replace it."
-	withState := func(status recovery.Status) *rebuilt {
+	withState := func(status match.Status) *rebuilt {
 		out := matched(status)
 		out.File, out.state = "new", &tfstate.File{}
 		return out
@@ -104,16 +107,16 @@ func TestStepsOfImport(t *testing.T) {
 		out        *rebuilt
 		args, want string
 	}{
-		"JSON is no configuration": {matched(recovery.StatusIdentified), "-json", again + "; tofu plan"},
-		"no plan before an answer": {matched(recovery.StatusProposed), "", again + "; " + again},
+		"JSON is no configuration": {matched(match.StatusIdentified), "-json", again + "; tofu plan"},
+		"no plan before an answer": {matched(match.StatusProposed), "", again + "; " + again},
 		"no plan against an unrelated state": {
-			matched(recovery.StatusIdentified, backend.Finding{Kind: backend.Unrelated}), "",
+			matched(match.StatusIdentified, backend.Finding{Kind: backend.Unrelated}), "",
 			program + " import -state-out=imported.tfstate >> imports.tf",
 		},
 		"no blocks that cost a resource": {harmed, "", program + " import -state-out=imported.tfstate >> imports.tf"},
-		"no tags without an estate":      {withState(recovery.StatusIdentified), "-state-out=new -anywhere", "tofu state push new; tofu plan"},
+		"no tags without an estate":      {withState(match.StatusIdentified), "-state-out=new -anywhere", "tofu state push new; tofu plan"},
 		"no push before an answer": {
-			withState(recovery.StatusProposed), "-state-out=new",
+			withState(match.StatusProposed), "-state-out=new",
 			strings.Repeat("; rm -f new && "+program+" import -state-out=new >> imports.tf", 2)[2:],
 		},
 	} {
@@ -125,8 +128,8 @@ func TestStepsOfImport(t *testing.T) {
 
 func TestImportNamesTheDeployment(t *testing.T) {
 	enter(t, nil)
-	out := matched(recovery.StatusIdentified)
-	out.Searched, out.Backend.Location = []recovery.Place{{Account: "111", Region: "eu-west-1"}}, "s3://states/env:/qa/shop"
+	out := matched(match.StatusIdentified)
+	out.Searched, out.Backend.Location = []report.Place{{Account: "111", Region: "eu-west-1"}}, "s3://states/env:/qa/shop"
 	_, errs := reportImport(t, io.Discard, out, "-html", "page.html")
 	page, err := os.ReadFile("page.html")
 	noErrors(t, err)
@@ -139,10 +142,10 @@ func TestImportNamesTheDeployment(t *testing.T) {
 
 func TestAdviceSharedWithRecoverNamesImport(t *testing.T) {
 	enter(t, nil)
-	out := matched(recovery.StatusIdentified, backend.Finding{Kind: backend.Locked})
+	out := matched(match.StatusIdentified, backend.Finding{Kind: backend.Locked})
 	out.File, out.state = "new", &tfstate.File{}
-	out.Instances = append(out.Instances, recovery.Instance{Address: "random_id.a", Outcome: recovery.Missing},
-		recovery.Instance{Address: "random_id.b", Outcome: recovery.Missing, FollowsFrom: "random_id.a"})
+	out.Instances = append(out.Instances, report.Instance{Address: "random_id.a", Outcome: problem.Missing},
+		report.Instance{Address: "random_id.b", Outcome: problem.Missing, FollowsFrom: "random_id.a"})
 	_, errs := reportImport(t, io.Discard, out, "-state-out=new")
 	errs = strings.Join(strings.Fields(errs), " ")
 	for _, want := range []string{"run import again for what follows", "before you run import again", "run import again if you still"} {

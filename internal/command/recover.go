@@ -13,6 +13,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/mirror"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
@@ -201,7 +202,7 @@ func (in *invocation) printImports(all []recovery.Import, areas []inventory.Area
 		} else {
 			tagged++
 		}
-		in.print("%s", importreport.Block(i.Address, recovery.Target{ImportID: i.ID}))
+		in.print("%s", importreport.Block(i.Address, source.Target{ImportID: i.ID}))
 	}
 	status := Fine
 	if tagged+derived < len(all) {

@@ -8,6 +8,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
@@ -15,19 +17,19 @@ import (
 // This file says what an apply after import or recover takes away. A user may read only the last step, so that step repeats it.
 
 // describeHarm returns sentences that each end with a space, or "" if the next apply is known to take nothing away.
-func describeHarm(result *recovery.Result) string {
+func describeHarm(result *report.Result) string {
 	var replaced, destroyed, detached, uncompared, overwritten, created []string
 	for _, i := range result.Instances {
 		switch {
-		case i.Action == recovery.Destroy, i.Outcome == recovery.Orphan && i.Action == "":
+		case i.Action == report.Destroy, i.Outcome == problem.Orphan && i.Action == "":
 			destroyed = append(destroyed, i.Address)
-		case i.Cause == recovery.Proposed:
+		case i.Cause == problem.Proposed:
 			continue
-		case i.Action == recovery.Replace, i.Replace && i.Action != recovery.Create:
+		case i.Action == report.Replace, i.Replace && i.Action != report.Create:
 			replaced = append(replaced, i.Address+replacedBecause(i, result.Instances))
 		case i.Overwrites:
 			overwritten = append(overwritten, i.Address)
-		case i.Outcome == recovery.Missing, i.Action == recovery.Create && i.IsOpen():
+		case i.Outcome == problem.Missing, i.Action == report.Create && i.IsOpen():
 			created = append(created, i.Address)
 		}
 		if len(i.Detaches) > 0 {
@@ -59,10 +61,10 @@ func describeHarm(result *recovery.Result) string {
 }
 
 // replacedBecause names the instances whose new values replace one, in parentheses, or returns "".
-func replacedBecause(replaced recovery.Instance, all []recovery.Instance) string {
+func replacedBecause(replaced report.Instance, all []report.Instance) string {
 	var causes []string
 	for _, i := range all {
-		if i.Effect != recovery.Replace || i.Outcome != recovery.Missing {
+		if i.Effect != report.Replace || i.Outcome != problem.Missing {
 			continue
 		}
 		if _, address, err := addrs.ParseInstance(i.Address); err == nil && slices.Contains(replaced.Sources, configuration.BlockOf(address)) {
@@ -87,7 +89,7 @@ func abridgeNames(names []string) string {
 func (in *invocation) warnOfExclusive(all []recovery.Import) {
 	var names []string
 	for _, i := range all {
-		if _, address, err := addrs.ParseInstance(i.Address); err == nil && recovery.IsExclusive(address.Type) {
+		if _, address, err := addrs.ParseInstance(i.Address); err == nil && report.IsExclusive(address.Type) {
 			names = append(names, i.Address)
 		}
 	}

@@ -6,24 +6,26 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 func TestLastStepSaysWhatTheApplyTakesAway(t *testing.T) {
 	enter(t, nil)
-	add := func(i recovery.Instance) func(*rebuilt) {
+	add := func(i report.Instance) func(*rebuilt) {
 		return func(out *rebuilt) { out.Instances = append(out.Instances, i) }
 	}
 	for want, edit := range map[string]func(*rebuilt){
 		"REPLACES aws_vpc.main.": func(out *rebuilt) {
-			out.Instances[0].Replace, out.Instances[0].Action = true, recovery.Replace
+			out.Instances[0].Replace, out.Instances[0].Action = true, report.Replace
 		},
-		"REPLACES aws_eip.kept.":   add(recovery.Instance{Address: "aws_eip.kept", Outcome: recovery.Kept, Action: recovery.Replace}),
-		"DESTROYS aws_eip.gone.":   add(recovery.Instance{Address: "aws_eip.gone", Outcome: recovery.Kept, Action: recovery.Destroy}),
-		"creates tls_key.k anew.":  add(recovery.Instance{Address: "tls_key.k", Outcome: recovery.Missing, Action: recovery.Create}),
-		"live settings of aws_a.a": add(recovery.Instance{Address: "aws_a.a", Outcome: recovery.Harmless, Overwrites: true}),
+		"REPLACES aws_eip.kept.":   add(report.Instance{Address: "aws_eip.kept", Outcome: problem.Kept, Action: report.Replace}),
+		"DESTROYS aws_eip.gone.":   add(report.Instance{Address: "aws_eip.gone", Outcome: problem.Kept, Action: report.Destroy}),
+		"creates tls_key.k anew.":  add(report.Instance{Address: "tls_key.k", Outcome: problem.Missing, Action: report.Create}),
+		"live settings of aws_a.a": add(report.Instance{Address: "aws_a.a", Outcome: problem.Harmless, Overwrites: true}),
 		"DETACHES members of aws_vpc.main (roles: auditor)": func(out *rebuilt) {
 			out.Instances[0].Detaches = []string{"roles: auditor"}
 		},
@@ -35,14 +37,14 @@ func TestLastStepSaysWhatTheApplyTakesAway(t *testing.T) {
 			out.NextPlan.Errors = []string{"failed"}
 		},
 		"REPLACES aws_vpc.main (because it creates tls_key.k[0] anew)": func(out *rebuilt) {
-			out.Instances[0].Action, out.Instances[0].Sources = recovery.Replace, []string{"tls_key.k"}
-			add(recovery.Instance{Address: "tls_key.k[0]", Outcome: recovery.Missing, Effect: recovery.Replace})(out)
+			out.Instances[0].Action, out.Instances[0].Sources = report.Replace, []string{"tls_key.k"}
+			add(report.Instance{Address: "tls_key.k[0]", Outcome: problem.Missing, Effect: report.Replace})(out)
 		},
 		"": func(*rebuilt) {},
 	} {
 		for _, command := range []string{"import", "import -state-out=new", "recover"} {
-			out := matched(recovery.StatusIdentified)
-			out.NextPlan = &recovery.NextPlan{}
+			out := matched(match.StatusIdentified)
+			out.NextPlan = &report.NextPlan{}
 			if edit(out); command != "import" {
 				out.File, out.state = "new", &tfstate.File{}
 			}

@@ -7,29 +7,30 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/command/importreport"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 )
 
 // rebuiltSections are the outcomes in the order of the report. Those without a heading are only counted.
 var rebuiltSections = []struct {
-	outcome        recovery.Outcome
+	outcome        problem.Outcome
 	count, heading string
 }{
-	{recovery.Recovered, "recovered", ""},
-	{recovery.Kept, "kept from the remaining state", ""},
-	{recovery.Missing, "not recovered", "Not recovered"},
-	{recovery.Partial, "recovered with problems", "Recovered with problems"},
-	{recovery.Orphan, "orphaned", "Orphans"},
-	{recovery.Harmless, "left to the next apply", "Left to the next apply, without harm"},
+	{problem.Recovered, "recovered", ""},
+	{problem.Kept, "kept from the remaining state", ""},
+	{problem.Missing, "not recovered", "Not recovered"},
+	{problem.Partial, "recovered with problems", "Recovered with problems"},
+	{problem.Orphan, "orphaned", "Orphans"},
+	{problem.Harmless, "left to the next apply", "Left to the next apply, without harm"},
 }
 
 // rebuiltReport has the counts, then each root cause once, and then the next plan. The caller fills in advice.ThisCommand.
-func rebuiltReport(result *recovery.Result, lines advice.Commands) string {
-	followers, folded := recovery.Followers(result.Instances)
+func rebuiltReport(result *report.Result, lines advice.Commands) string {
+	followers, folded := report.Followers(result.Instances)
 	var counts []string
 	for _, section := range rebuiltSections {
-		all := slices.DeleteFunc(slices.Clone(result.Instances), func(i recovery.Instance) bool { return i.Outcome != section.outcome })
-		if len(all) > 0 || section.outcome == recovery.Recovered {
+		all := slices.DeleteFunc(slices.Clone(result.Instances), func(i report.Instance) bool { return i.Outcome != section.outcome })
+		if len(all) > 0 || section.outcome == problem.Recovered {
 			counts = append(counts, fmt.Sprintf("%d %s", len(all), section.count))
 		}
 	}
@@ -40,23 +41,23 @@ func rebuiltReport(result *recovery.Result, lines advice.Commands) string {
 	if changed := changedInstances(result.Instances); len(changed) > 0 {
 		parts = append(parts, "These are in the state, and the next apply changes them:\n\n"+strings.Join(abridge(changed, 2), "\n"))
 	}
-	parts = slices.Concat(parts, importreport.Detachments(result.Instances), recovery.DescribeAssumed(result.Instances), describeWarnings(result))
-	headline := recovery.Paragraph(0, "Instances: "+strings.Join(counts, ", ")+".")
+	parts = slices.Concat(parts, importreport.Detachments(result.Instances), report.DescribeAssumed(result.Instances), describeWarnings(result))
+	headline := report.Paragraph(0, "Instances: "+strings.Join(counts, ", ")+".")
 	return strings.Join(append([]string{headline}, parts...), "\n\n")
 }
 
 // explainOutcomes lists the root causes among some instances, under the heading of each outcome.
 func explainOutcomes(
-	instances []recovery.Instance, followers map[string][]string, folded map[string]bool, lines advice.Commands,
+	instances []report.Instance, followers map[string][]string, folded map[string]bool, lines advice.Commands,
 ) (parts []string) {
 	for _, section := range rebuiltSections {
-		all := slices.DeleteFunc(slices.Clone(instances), func(i recovery.Instance) bool {
+		all := slices.DeleteFunc(slices.Clone(instances), func(i report.Instance) bool {
 			return i.Outcome != section.outcome || folded[i.Address]
 		})
 		if len(all) == 0 || section.heading == "" {
 			continue
 		}
-		if slices.ContainsFunc(all, func(i recovery.Instance) bool { return i.Overwrites || i.MembersNotCompared }) {
+		if slices.ContainsFunc(all, func(i report.Instance) bool { return i.Overwrites || i.MembersNotCompared }) {
 			section.heading = strings.TrimSuffix(section.heading, ", without harm")
 		}
 		parts = append(parts, section.heading+":")
@@ -67,7 +68,7 @@ func explainOutcomes(
 	return parts
 }
 
-func describeWarnings(result *recovery.Result) (parts []string) {
+func describeWarnings(result *report.Result) (parts []string) {
 	for _, warning := range result.Warnings {
 		parts = append(parts, wrapProse("Warning: "+warning))
 	}
@@ -75,8 +76,8 @@ func describeWarnings(result *recovery.Result) (parts []string) {
 }
 
 // shownSteps returns one fix for each situation: the choices up to the first that has no condition.
-func shownSteps(i recovery.Instance) []recovery.Step {
-	isConditional := func(s recovery.Step) bool {
+func shownSteps(i report.Instance) []advice.Step {
+	isConditional := func(s advice.Step) bool {
 		return strings.HasPrefix(s.Text, "If ") || strings.HasPrefix(s.Text, "Only if ")
 	}
 	for n, step := range i.Steps {
@@ -88,7 +89,7 @@ func shownSteps(i recovery.Instance) []recovery.Step {
 }
 
 // byExplanation groups the instances that differ only in their commands.
-func byExplanation(all []recovery.Instance) (groups [][]recovery.Instance) {
+func byExplanation(all []report.Instance) (groups [][]report.Instance) {
 	position := map[string]int{}
 	for _, i := range all {
 		key := i.Reason + i.Consequence
@@ -103,40 +104,40 @@ func byExplanation(all []recovery.Instance) (groups [][]recovery.Instance) {
 	return groups
 }
 
-func explainGroup(group []recovery.Instance, followers map[string][]string, lines advice.Commands) string {
+func explainGroup(group []report.Instance, followers map[string][]string, lines advice.Commands) string {
 	var names, following []string
 	for _, i := range group {
-		names = append(names, recovery.Paragraph(2, strings.TrimSuffix(i.Address+" ("+i.ID+")", " ()")))
+		names = append(names, report.Paragraph(2, strings.TrimSuffix(i.Address+" ("+i.ID+")", " ()")))
 		following = append(following, followers[i.Address]...)
 	}
-	out := append(abridge(names, 2), recovery.Paragraph(4, group[0].Reason+" "+group[0].Consequence))
+	out := append(abridge(names, 2), report.Paragraph(4, group[0].Reason+" "+group[0].Consequence))
 	if len(following) > 0 {
-		out = append(out, recovery.Paragraph(4, recovery.DescribeFollowers(following)))
+		out = append(out, report.Paragraph(4, report.DescribeFollowers(following)))
 	}
 	for n, step := range shownSteps(group[0]) {
 		label := "Fix: "
 		if n > 0 {
 			label = "Or: "
 		}
-		if step.Command == "" {
-			out = append(out, recovery.Paragraph(4, label+step.Text))
+		if len(step.Commands) == 0 {
+			out = append(out, report.Paragraph(4, label+step.Text))
 			continue
 		}
 		var commands []string
 		for _, i := range group {
-			commands = append(commands, "      "+commandLine(lines, i.Steps[n].Command))
+			commands = append(commands, "      "+commandLine(lines, i.Steps[n].Command()))
 		}
-		out = append(append(out, recovery.Paragraph(4, label+step.Text+":")), abridge(commands, 6)...)
+		out = append(append(out, report.Paragraph(4, label+step.Text+":")), abridge(commands, 6)...)
 	}
-	if len(following) > 0 && group[0].Outcome == recovery.Missing {
-		out = append(out, recovery.Paragraph(4, "Once it is in the state, run "+advice.ThisCommand+" again for what follows from it."))
+	if len(following) > 0 && group[0].Outcome == problem.Missing {
+		out = append(out, report.Paragraph(4, "Once it is in the state, run "+advice.ThisCommand+" again for what follows from it."))
 	}
 	return strings.Join(out, "\n")
 }
 
 // commandLine completes the arguments of the CLI with the directory and the variable files.
-func commandLine(lines advice.Commands, arguments string) string {
-	subcommand, rest, _ := strings.Cut(arguments, " ")
+func commandLine(lines advice.Commands, command string) string {
+	subcommand, rest, _ := strings.Cut(strings.TrimPrefix(command, advice.CLI+" "), " ")
 	if subcommand == "state" {
 		subcommand, rest, _ = strings.Cut(rest, " ")
 		return lines.State(subcommand) + " " + rest
@@ -145,15 +146,15 @@ func commandLine(lines advice.Commands, arguments string) string {
 }
 
 // changedInstances lists the replacements, and then the updates.
-func changedInstances(all []recovery.Instance) []string {
+func changedInstances(all []report.Instance) []string {
 	var replaced, updated []string
 	for _, i := range all {
 		name := strings.TrimSuffix(i.Address+": "+strings.Join(i.Changes, ", "), ": ")
 		switch {
-		case i.Action == recovery.Replace || i.Replace:
-			replaced = append(replaced, recovery.Paragraph(2, "replace "+name))
-		case i.Action == recovery.Update || i.Action == "" && len(i.Changes) > 0:
-			updated = append(updated, recovery.Paragraph(2, "update  "+name))
+		case i.Action == report.Replace || i.Replace:
+			replaced = append(replaced, report.Paragraph(2, "replace "+name))
+		case i.Action == report.Update || i.Action == "" && len(i.Changes) > 0:
+			updated = append(updated, report.Paragraph(2, "update  "+name))
 		}
 	}
 	return append(replaced, updated...)
@@ -163,5 +164,5 @@ func abridge(lines []string, indent int) []string {
 	if len(lines) <= maxListed {
 		return lines
 	}
-	return append(lines[:maxListed:maxListed], recovery.Paragraph(indent, fmt.Sprintf("and %d more (see -json)", len(lines)-maxListed)))
+	return append(lines[:maxListed:maxListed], report.Paragraph(indent, fmt.Sprintf("and %d more (see -json)", len(lines)-maxListed)))
 }

@@ -6,21 +6,22 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 func TestRebuiltReportHasEachRootCauseOnce(t *testing.T) {
-	result := &recovery.Result{NextPlan: &recovery.NextPlan{Actions: map[recovery.Action]int{recovery.Create: 26}}}
+	result := &report.Result{NextPlan: &report.NextPlan{Actions: map[report.Action]int{report.Create: 26}}}
 	for _, name := range []string{"aws_x.a", "aws_x.b"} {
-		result.Instances = append(result.Instances, recovery.Instance{
-			Address: name, Outcome: recovery.Missing, Reason: "It is gone." + strings.Repeat(" More words.", 20),
-			Steps: []recovery.Step{{Text: "Import it", Command: "import " + name + " ID"}, {Text: "Give up."}},
+		result.Instances = append(result.Instances, report.Instance{
+			Address: name, Outcome: problem.Missing, Reason: "It is gone." + strings.Repeat(" More words.", 20),
+			Steps: []advice.Step{advice.Do("Import it", advice.CLI+" import "+name+" ID"), {Text: "Give up."}},
 		})
 	}
 	for n := range 24 {
-		result.Instances = append(result.Instances, recovery.Instance{
-			Address: fmt.Sprintf("aws_route.r[%d]", n), Outcome: recovery.Missing, Reason: "It depends.", FollowsFrom: "aws_x.b",
+		result.Instances = append(result.Instances, report.Instance{
+			Address: fmt.Sprintf("aws_route.r[%d]", n), Outcome: problem.Missing, Reason: "It depends.", FollowsFrom: "aws_x.b",
 		})
 	}
 	lines := advice.NewCommands(tfcli.CLI{Dir: "."}, "tofu", []tfcli.Option{{Name: "var-file", Value: "/prod.tfvars"}})

@@ -24,6 +24,9 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/backend"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
@@ -63,7 +66,7 @@ func (c *recoveryOptions) checkOrphans() error {
 // rebuilt is the result of import, and of recover with -state-out.
 type rebuilt struct {
 	// Result is nil if the backend must be repaired before a recovery.
-	*recovery.Result
+	*report.Result
 	// File is "" if none was written.
 	File    string          `json:"state_file,omitempty"`
 	Backend *backend.Stored `json:"backend"`
@@ -141,9 +144,9 @@ func (c *recoveryOptions) rebuild(
 }
 
 // countDisplaced counts the kept instances whose address another resource is tagged with.
-func countDisplaced(result *recovery.Result) (n int) {
+func countDisplaced(result *report.Result) (n int) {
 	for _, i := range result.Instances {
-		if i.Outcome == recovery.Partial && i.Cause == recovery.Mismatch && i.Method == "" {
+		if i.Outcome == problem.Partial && i.Cause == problem.Mismatch && i.Method == "" {
 			n++
 		}
 	}
@@ -168,12 +171,12 @@ func (c *recoveryOptions) writeState(out *rebuilt) (err error) {
 
 // foundNothing reports whether a state is not worth a push. Instances that exist only in the state are no sign that the
 // right account was searched, so they and outputs count only if nothing is missing.
-func foundNothing(result *recovery.Result, state *tfstate.File) bool {
+func foundNothing(result *report.Result, state *tfstate.File) bool {
 	if result.Complete() {
 		return len(state.Objects)+len(state.Outputs) == 0
 	}
-	return !slices.ContainsFunc(result.Instances, func(i recovery.Instance) bool {
-		return i.Outcome != recovery.Missing && i.Outcome != recovery.Harmless && i.Method != recovery.Recreated
+	return !slices.ContainsFunc(result.Instances, func(i report.Instance) bool {
+		return i.Outcome != problem.Missing && i.Outcome != problem.Harmless && i.Method != match.Recreated
 	})
 }
 

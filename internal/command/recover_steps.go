@@ -13,8 +13,10 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/backend"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/terragrunt"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
@@ -87,19 +89,19 @@ func (n recoverySteps) beforeRecovery() []advice.Step {
 }
 
 // afterNothingFound changes nothing in the backend, because there is no state to put there.
-func (n recoverySteps) afterNothingFound(result *recovery.Result) []advice.Step {
-	has := func(cause recovery.Cause) bool {
-		return slices.ContainsFunc(result.Instances, func(i recovery.Instance) bool { return i.Cause == cause })
+func (n recoverySteps) afterNothingFound(result *report.Result) []advice.Step {
+	has := func(cause problem.Cause) bool {
+		return slices.ContainsFunc(result.Instances, func(i report.Instance) bool { return i.Cause == cause })
 	}
 	switch {
 	case result.Complete() && !slices.ContainsFunc(n.typed.Options, func(o tfcli.Option) bool { return o.Name == "orphans" }):
 		return n.list(nil, advice.Do("The configuration declares nothing to recover. To include the estate's resources that no block "+
 			"declares, so that the next apply destroys them:", n.lines.Again(n.typed, "-orphans")))
-	case has(recovery.OtherDeployment):
+	case has(problem.OtherDeployment):
 		return n.list(nil, advice.Do("Run "+advice.ThisCommand+" again without -estate, and with the -var and -var-file "+
 			"options of this state's last apply instead of any others. If you gave those already, check the workspace and the "+
 			"backend's settings."))
-	case has(recovery.OtherLocation):
+	case has(problem.OtherLocation):
 		return n.list(nil,
 			advice.Do("The resources are bound to another state. Check that the variables are those of this state's last apply. "+
 				"Check the backend's settings and the workspace, and if they are mistyped, correct them and run init with -reconfigure."),
@@ -107,7 +109,7 @@ func (n recoverySteps) afterNothingFound(result *recovery.Result) []advice.Step 
 	}
 	steps := n.list(nil, advice.Do("Check the estate's name, the AWS account, the region, the workspace and the variables, and deal with "+
 		"what is listed above. An import needs no push. Then "+advice.ThisCommand+" again:", n.lines.Again(n.typed)))
-	if has(recovery.Unconfirmed) {
+	if has(problem.Unconfirmed) {
 		steps = append(steps, advice.Do("Only if the variables are those of this state's last apply:",
 			n.lines.Again(n.typed, "-estate="+advice.Quote(n.owner.Estate))))
 	}
@@ -122,9 +124,9 @@ const neverTagged = "If the resources were never tagged, find them by their name
 	"import in place of recover, with the same options."
 
 // foundNoTags reports whether resources are missing, and nothing shows that any was ever tagged.
-func foundNoTags(result *recovery.Result) bool {
-	isTagged := func(i recovery.Instance) bool { return i.Method == recovery.ByTag || i.Outcome == recovery.Kept }
-	isNotFound := func(i recovery.Instance) bool { return i.Cause == recovery.NotFound || i.Cause == recovery.Unconfirmed }
+func foundNoTags(result *report.Result) bool {
+	isTagged := func(i report.Instance) bool { return i.Method == match.ByTag || i.Outcome == problem.Kept }
+	isNotFound := func(i report.Instance) bool { return i.Cause == problem.NotFound || i.Cause == problem.Unconfirmed }
 	return !slices.ContainsFunc(result.Instances, isTagged) && slices.ContainsFunc(result.Instances, isNotFound)
 }
 

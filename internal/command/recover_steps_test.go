@@ -7,8 +7,10 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/backend"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
@@ -41,21 +43,21 @@ func TestStepsRepeatTheWorkspaceAndNoValue(t *testing.T) {
 }
 
 func TestStateWithoutAFoundResourceIsNotWritten(t *testing.T) {
-	missing := recovery.Instance{Outcome: recovery.Missing}
-	recreated := recovery.Instance{Outcome: recovery.Recovered, Method: recovery.Recreated}
+	missing := report.Instance{Outcome: problem.Missing}
+	recreated := report.Instance{Outcome: problem.Recovered, Method: match.Recreated}
 	for _, c := range []struct {
-		instances []recovery.Instance
+		instances []report.Instance
 		objects   int
 		want      bool
 	}{
 		{nil, 0, true},
-		{[]recovery.Instance{missing, recreated}, 1, true},
-		{[]recovery.Instance{recreated}, 1, false},
-		{[]recovery.Instance{missing, {Outcome: recovery.Kept}}, 1, false},
-		{[]recovery.Instance{missing, {Outcome: recovery.Partial, Method: recovery.ByTag}}, 1, false},
+		{[]report.Instance{missing, recreated}, 1, true},
+		{[]report.Instance{recreated}, 1, false},
+		{[]report.Instance{missing, {Outcome: problem.Kept}}, 1, false},
+		{[]report.Instance{missing, {Outcome: problem.Partial, Method: match.ByTag}}, 1, false},
 	} {
 		state := &tfstate.File{Objects: make([]tfstate.RawObject, c.objects)}
-		if got := foundNothing(&recovery.Result{Instances: c.instances}, state); got != c.want {
+		if got := foundNothing(&report.Result{Instances: c.instances}, state); got != c.want {
 			t.Errorf("%+v: got %t", c.instances, got)
 		}
 	}

@@ -1,10 +1,11 @@
 package recovery
 
 import (
-	"slices"
-
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // Options select what Run rebuilds.
@@ -28,7 +29,7 @@ type Options struct {
 	// Guard ends hashicorp/aws even if this process is killed. See upstream.Options.
 	Guard bool
 	// Environment, if set, replaces the installed hashicorp/aws and the network.
-	Environment Environment
+	Environment source.Environment
 	// Progress, if set, is called as the work advances, by one goroutine at a time.
 	Progress func(Progress)
 }
@@ -39,186 +40,41 @@ type Progress struct {
 	Done, Total int
 }
 
-// Outcome is what became of a resource instance.
-type Outcome string
-
-// The outcomes. Partial and Missing need the user's attention.
-const (
-	// Recovered instances are in the rebuilt state.
-	Recovered Outcome = "recovered"
-	// Kept instances were in the prior state.
-	Kept Outcome = "kept"
-	// Partial instances are in the rebuilt state without some of their values, such as a secret.
-	Partial Outcome = "partial"
-	// Harmless instances are not in the rebuilt state, and creating them again changes nothing else.
-	Harmless Outcome = "harmless"
-	// Missing instances are not in the rebuilt state.
-	Missing Outcome = "missing"
-	// Orphan resources are in the rebuilt state, and no block declares them.
-	Orphan Outcome = "orphan"
-)
-
-// Method is how an instance was recovered.
-type Method string
-
-// The methods.
-const (
-	ByTag       Method = "tag"
-	ByArguments Method = "arguments"
-	// ByReference is for a resource that a recovered one refers to.
-	ByReference Method = "reference"
-	// ByImport is for a resource that an import block of the configuration names.
-	ByImport Method = "import"
-	// ByParent is for the only resource that fits inside an identified one.
-	ByParent Method = "parent"
-	// ByProposal is for an accepted proposal.
-	ByProposal Method = "proposal"
-	// Solved is for a random value that was found in the attributes of live resources.
-	Solved Method = "solved"
-	// Recreated is for a resource that exists only in the state, such as terraform_data. Its id may be a new one.
-	Recreated Method = "recreated"
-)
-
-// Cause classifies why an instance did not come back whole. It contains no names or ids.
-type Cause string
-
-// The causes.
-const (
-	NotFound      Cause = "not_found"
-	Ambiguous     Cause = "ambiguous"
-	OtherOwner    Cause = "other_owner"
-	OtherLocation Cause = "other_location"
-	Unreadable    Cause = "unreadable"
-	NoIdentity    Cause = "no_identity"
-	Mismatch      Cause = "mismatch"
-	Dependency    Cause = "dependency"
-	Secret        Cause = "secret"
-	Unsolved      Cause = "unsolved"
-	Provisioner   Cause = "provisioner"
-	OtherProvider Cause = "other_provider"
-	// Proposed means that a resource fits, and that the user has not accepted it.
-	Proposed Cause = "proposed"
-	// OtherDeployment means that the variables are not those of the lost state, and Unconfirmed that nothing shows that they are.
-	OtherDeployment Cause = "other_deployment"
-	Unconfirmed     Cause = "unconfirmed"
-)
-
-// Action is what a plan does to an instance.
-type Action string
-
-// The actions. A plan that leaves an instance as it is has none.
-const (
-	Create       Action = "create"
-	Update       Action = "update"
-	Replace      Action = "replace"
-	Destroy      Action = "destroy"
-	Forget       Action = "forget"
-	ImportAction Action = "import"
-	// Fail means that the plan reports an error in the instance's block.
-	Fail Action = "fail"
-)
-
-// NextPlan is the result of a plan against the rebuilt state. It is made by the user's CLI and providers, but without the
-// wrapper and without a refresh.
-type NextPlan struct {
-	// Actions counts the instances. If there are errors, it lacks those that failed and their dependents.
-	Actions map[Action]int `json:"actions"`
-	Errors  []string       `json:"errors,omitempty"`
-	// Distinct has only the first of the errors with the same block and summary.
-	Distinct []string `json:"-"`
-	// MayStop is set if the plan creates resources through the wrapper, which stops at one that may exist, or adopts it.
-	MayStop bool `json:"may_stop,omitempty"`
+// Matching has Run also find the resources that no ownership tags identify. It needs no estate.
+type Matching struct {
+	// AcceptProposals puts the proposed instances into the result, as if import blocks named them.
+	AcceptProposals bool
+	// IgnoreTags disregards all ownership tags: they neither identify a resource nor exclude it.
+	IgnoreTags bool
+	// ForImportBlocks has the report describe the next plan after an import by import blocks. Result.State is then nil.
+	ForImportBlocks bool
+	// OtherStates manage resources that are never matched.
+	OtherStates []source.OtherState
 }
 
-// Step is a choice in two parts. Command is "" or the arguments of the CLI, such as "state rm 'aws_vpc.main'".
-type Step struct{ Text, Command string }
-
-// Notice is a warning with its summary.
-type Notice struct{ Summary, Detail string }
-
-// Instance is the result for one managed resource instance. No field contains a secret.
-type Instance struct {
-	Address string  `json:"address"`
-	Type    string  `json:"type"`
-	Outcome Outcome `json:"outcome"`
-	Method  Method  `json:"method,omitempty"`
-	// ID identifies an AWS resource.
-	ID    string `json:"id,omitempty"`
-	Cause Cause  `json:"cause,omitempty"`
-	// Reason and Consequence are sentences: why it did not come back whole, and what the next apply does about it.
-	Reason      string `json:"reason,omitempty"`
-	Consequence string `json:"consequence,omitempty"`
-	// Choices are what the user can do, safest first.
-	Choices []string `json:"choices,omitempty"`
-	// Changes are the arguments that the next plan changes. Replace is set if it replaces the resource.
-	Changes []string `json:"changes,omitempty"`
-	Replace bool     `json:"replace,omitempty"`
-	// Detaches has the live members that an apply removes, each as "argument: member". MembersNotCompared is set if an apply
-	// removes the members that the configuration does not list, and those are not known.
-	Detaches           []string `json:"detaches,omitempty"`
-	MembersNotCompared bool     `json:"members_not_compared,omitempty"`
-	// Overwrites is set for a Harmless instance whose create writes over live settings that could not be read.
-	Overwrites bool `json:"overwrites,omitempty"`
-	// Action is what the next plan does to it. Effect is the worst that the loss of its value does to existing resources
-	// in that plan or its apply: Update, Replace or Fail.
-	Action Action `json:"action,omitempty"`
-	Effect Action `json:"effect,omitempty"`
-	// FollowsFrom is the root cause, if that is elsewhere: another instance, or what a plan fails at, such as a data source.
-	FollowsFrom string `json:"follows_from,omitempty"`
-	// Interchangeable is set for a member of a block with count whose resource could have any index of the block.
-	Interchangeable bool `json:"-"`
-	// Account and Region are where a resource that was not found was looked for.
-	Account string `json:"account,omitempty"`
-	Region  string `json:"region,omitempty"`
-	// Solved names the secret attributes that were found in other resources, or follow from one that was.
-	Solved []string `json:"solved,omitempty"`
-	// Assumed names the arguments that AWS does not return. The state has their configured values, which were not compared.
-	Assumed []string `json:"assumed,omitempty"`
-	// Match is set only with Options.Matching. For a proposed instance that is left out, ID, Changes and Replace describe the
-	// result of accepting it.
-	Match *Match `json:"match,omitempty"`
-
-	// Steps are the Choices for a terminal, and Sources the blocks whose values its arguments use.
-	Steps   []Step   `json:"-"`
-	Sources []string `json:"-"`
-	// LiveTags are the ownership tags by which the resource was found.
-	LiveTags map[string]string `json:"-"`
-	// PlanRemedy is what gets a plan past the failure that FollowsFrom names, as the start of a sentence.
-	PlanRemedy string `json:"-"`
-	// ReadFailed is set if the cause is Unreadable because of a denial or an outage, and not because of a wrong import ID.
-	ReadFailed bool `json:"-"`
+// Deployment is what a command knows about whether its variables are those of the lost state.
+type Deployment struct {
+	// Confirmed is set if the user has named the estate.
+	Confirmed bool
+	// HasImplicitVariables is set if a variable has its default, or a value from a file that is loaded without an option.
+	HasImplicitVariables bool
+	// Estates are those that the configuration names, including previous ones.
+	Estates []string
+	// Forgotten are the variables whose implicit values give another estate than the one that the user has named.
+	Forgotten []string
 }
 
-// NeedsAttention reports whether the instance did not come back whole.
-func (i Instance) NeedsAttention() bool { return i.Outcome == Missing || i.Outcome == Partial }
-
-// Result is a rebuilt state and its report.
-type Result struct {
-	// State is a state file in format 4, for `state push`. It contains secrets.
-	State []byte `json:"-"`
-	// Instances are sorted by address.
-	Instances []Instance `json:"instances"`
-	// Warnings are about the run as a whole.
-	Warnings []string `json:"warnings,omitempty"`
-	// Notices are the same with their summaries.
-	Notices []Notice `json:"-"`
-	// NextPlan is nil if that plan could not be run.
-	NextPlan *NextPlan `json:"next_plan,omitempty"`
-	// Plans is the number of plans that rebuilt the state, without the one that checked it.
-	Plans int `json:"plans"`
-	// Accounts are the AWS accounts that were searched. It is nil if the result is complete, or one of them is not known.
-	Accounts []string `json:"-"`
-	// Searched is set only with Options.Matching. It lacks the places whose account is not known.
-	Searched []Place `json:"searched,omitempty"`
+// policy returns the matcher's policy for a run.
+func (o Options) policy(prior *tfstate.File) match.Policy {
+	if m := o.Matching; m != nil {
+		return match.Policy{Command: match.Import, IgnoresTags: m.IgnoreTags, AcceptsProposals: m.AcceptProposals}
+	}
+	p := match.Policy{Command: match.Recover}
+	if d := o.Deployment; d != nil {
+		p.Deployment = &match.Deployment{
+			Estate: o.Estate, Confirmed: d.Confirmed, Anywhere: o.Anywhere, HasPriorState: len(prior.Objects) > 0,
+			HasImplicitVariables: d.HasImplicitVariables, Forgotten: d.Forgotten,
+		}
+	}
+	return p
 }
-
-// Place is where resources were looked for.
-type Place struct {
-	Account string `json:"account"`
-	Region  string `json:"region"`
-}
-
-func (p Place) String() string { return place(p.Account, p.Region) }
-
-// Complete reports whether every instance came back whole.
-func (r *Result) Complete() bool { return !slices.ContainsFunc(r.Instances, Instance.NeedsAttention) }

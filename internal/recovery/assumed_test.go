@@ -3,6 +3,8 @@ package recovery
 import (
 	"strings"
 	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 )
 
 func TestAssumedArgumentsAreNamed(t *testing.T) {
@@ -16,19 +18,11 @@ func TestAssumedArgumentsAreNamed(t *testing.T) {
 	}
 	result := p.rebuildState().result
 	const want = "  aws_db_instance.db: password\n  aws_lambda_function.other: filename, source_code_hash"
-	if got := DescribeAssumed(result.Instances); len(got) != 2 || got[1] != want || !result.Complete() || !result.Matched() {
+	if got := report.DescribeAssumed(result.Instances); len(got) != 2 || got[1] != want || !result.Complete() || !result.Matched() {
 		t.Errorf("got %q, want %q in a complete result", got, want)
 	}
-	if got := DescribeAssumed(p.forImportBlocks().result.Instances); got != nil {
+	if got := report.DescribeAssumed(p.forImportBlocks().result.Instances); got != nil {
 		t.Errorf("import blocks assume nothing, but got %q", got)
-	}
-}
-
-func TestAssumedArgumentOfANestedBlockHasItsPath(t *testing.T) {
-	t.Parallel()
-	users := []any{map[string]any{"name": "a", "password": "secret", "admin": true, "tags": map[string]any{"key": "value"}, "note": ""}}
-	if got := strings.Join(textPaths("user", users, true), " "); got != "user.name user.password user.tags" {
-		t.Errorf("got %q", got)
 	}
 }
 
@@ -41,21 +35,21 @@ const (
 func TestPublicKeyIsComparedWithTheFingerprint(t *testing.T) {
 	for name, c := range map[string]struct {
 		key, fingerprint string
-		want             keyComparison
+		want             string
 	}{
-		"same ED25519":  {edKey, edFingerprint, sameKey},
-		"same RSA":      {rsaKey, rsaFingerprint, sameKey},
-		"other ED25519": {edKey, strings.Repeat("x", 42) + "A=", otherKey},
-		"other RSA":     {rsaKey, strings.Repeat("ab:", 15) + "ab", otherKey},
-		"other type":    {edKey, strings.Repeat("ab:", 19) + "ab", otherKey},
-		"made by EC2":   {rsaKey, strings.Repeat("ab:", 19) + "ab", keyNotCompared},
-		"other format":  {"---- BEGIN SSH2 PUBLIC KEY ----", rsaFingerprint, keyNotCompared},
+		"same ED25519":  {edKey, edFingerprint, "same"},
+		"same RSA":      {rsaKey, rsaFingerprint, "same"},
+		"other ED25519": {edKey, strings.Repeat("x", 42) + "A=", "other"},
+		"other RSA":     {rsaKey, strings.Repeat("ab:", 15) + "ab", "other"},
+		"other type":    {edKey, strings.Repeat("ab:", 19) + "ab", "other"},
+		"made by EC2":   {rsaKey, strings.Repeat("ab:", 19) + "ab", "not compared"},
+		"other format":  {"---- BEGIN SSH2 PUBLIC KEY ----", rsaFingerprint, "not compared"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := untaggedProject(t).declare("aws_key_pair.k", `key_name = "k"`, `public_key = "`+c.key+`"`)
 			p.add("aws_key_pair", nil, "key_name=k", "fingerprint="+c.fingerprint)
 			i := p.rebuildState().has("aws_key_pair.k", "k").instance("aws_key_pair.k")
-			if i.Replace != (c.want == otherKey) || i.NeedsAttention() != i.Replace || len(i.Assumed) > 0 != (c.want == keyNotCompared) {
+			if i.Replace != (c.want == "other") || i.NeedsAttention() != i.Replace || len(i.Assumed) > 0 != (c.want == "not compared") {
 				t.Errorf("got %+v", i)
 			}
 		})

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/bounded"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
 )
 
@@ -31,10 +32,10 @@ func TestOnlyObjectsWithTheKnownPartsOfTheKeyAreRead(t *testing.T) {
 }
 
 func TestOnlyParametersWithTheKnownPartsOfTheNameAreRead(t *testing.T) {
-	for name, want := range map[string]Status{
-		"${random_id.r.hex}":               StatusProposed,
-		"${substr(random_id.r.hex, 0, 3)}": StatusUnknown,
-		"${aws_eip.twin.id}":               StatusUnknown,
+	for name, want := range map[string]match.Status{
+		"${random_id.r.hex}":               match.StatusProposed,
+		"${substr(random_id.r.hex, 0, 3)}": match.StatusUnknown,
+		"${aws_eip.twin.id}":               match.StatusUnknown,
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := untaggedProject(t).declare("random_id.r", "byte_length = 2").declare("aws_eip.twin")
@@ -58,14 +59,14 @@ func TestReferenceIsNotFollowedToAParameterWithAnotherName(t *testing.T) {
 	for n, r := range []*fakeaws.Resource{ours, p.decoy("aws_ssm_parameter", "name=/payroll/password", "value=on")} {
 		p.add("aws_iam_role", nil, fmt.Sprint("name=app", n), "description="+r.Attributes["arn"])
 	}
-	p.rebuildState().is("aws_ssm_parameter.p[0]", StatusIdentified).is("aws_ssm_parameter.p[1]", StatusAbsent)
+	p.rebuildState().is("aws_ssm_parameter.p[0]", match.StatusIdentified).is("aws_ssm_parameter.p[1]", match.StatusAbsent)
 }
 
 func TestIncompleteListingIsNotAbsence(t *testing.T) {
 	p := untaggedProject(t).declare("random_id.r", "byte_length = 2")
 	p.declare("aws_ssm_parameter.p", `name = "/shop/${random_id.r.hex}"`, `value = "on"`)
 	p.aws.ListError = bounded.ErrIncomplete
-	p.rebuildState().is("aws_ssm_parameter.p", StatusUnknown).explains("aws_ssm_parameter.p", "listing is incomplete")
+	p.rebuildState().is("aws_ssm_parameter.p", match.StatusUnknown).explains("aws_ssm_parameter.p", "listing is incomplete")
 }
 
 func TestParameterIsReadOnlyIfTheRandomValueCanGiveItsName(t *testing.T) {

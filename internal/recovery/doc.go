@@ -1,21 +1,20 @@
-// Package recovery is the area that reconstructs a lost state from a configuration and the AWS account. It only reads.
-// Package drill, below it, compares the result with a state that is not lost. The area may import every other one but
-// install, command and testing.
+// Package recovery is the area that reconstructs a lost state from a configuration and the AWS account. It only reads. The area may
+// import every other one but install, command and testing.
 //
-// One engine (run.go) evaluates the configuration, finds the resources of the instances that this shows, and repeats that
-// until nothing changes. Its rules are in resources.go, find.go and random.go, and orphans.go finds what no block
-// declares. It has two outputs:
+// This package is the loop (run.go): plan, solve, fetch what the matcher needs, and repeat until nothing changes. It is the only
+// writer of an instance's status (status.go). Its outputs are a state (output_state.go) or import blocks from tags alone
+// (output_imports.go). Each package below imports only those that are listed after it:
 //
-//	Output                             Evaluator            Sessions
-//	A state, output_state.go           evaluate_cli.go      aws*.go, native.go
-//	Import blocks, output_imports.go   evaluate_builtin.go  listed.go
+//	drill       compares a recovery with a state that is not lost
+//	backend     inspects what a backend has stored, and gives the steps that repair it
+//	recording   saves the matcher's inputs, and solves them again
+//	report      the result, its root causes and its advice
+//	values      random values, secrets, and the resources of other providers
+//	planner     has the CLI, or our own evaluator, show the instances and their arguments
+//	source      reads live resources, with one Source for each provider
+//	graph       the instances, their statuses, and which argument uses which block
+//	match       decides which resource each instance is; a pure function
+//	problem     why an instance does not come back, and what the user can do
 //
-// For a state, the user's own CLI plans against a scratch state. It is never asked to apply, and never contacts the
-// backend. In those plans this process stands in for hashicorp/aws and for the native provider (server*.go). It records
-// the configuration of each instance, and plans no change for those in the state, so that their dependents see live values.
-//
-// For the import command, the run with a CLI also finds resources without ownership tags (match*.go), and describes either
-// output (output_blocks.go).
-//
-// The import blocks of recover need neither a CLI nor providers. Package configuration evaluates, and one listing stands in for all reads.
+// Only drill imports this package.
 package recovery

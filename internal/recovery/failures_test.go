@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 )
 
 const remoteState = `data "terraform_remote_state" "other" {;backend = "local";};`
@@ -35,7 +36,7 @@ func TestUnreadableDataSourceCostsWhatDependsOnIt(t *testing.T) {
 	id := p.own("aws_vpc.main", vpcArgs)
 	r := p.rebuildState().has("aws_vpc.main", id)
 	for _, address := range []string{"aws_iam_user.each", "aws_kms_key.after"} {
-		i := r.reports(address, Missing, Dependency).instance(address)
+		i := r.reports(address, problem.Missing, problem.Dependency).instance(address)
 		if i.FollowsFrom != "data.terraform_remote_state.other" || !strings.Contains(i.Choices[0], "recover the state that") {
 			t.Errorf("got %+v", i)
 		}

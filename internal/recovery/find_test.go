@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
 )
 
@@ -41,7 +43,7 @@ func TestAnotherEstateIsNotRecovered(t *testing.T) {
 		p.add("aws_iam_role", tagged("bank", "aws_iam_role.app", here), "name=app")
 		p.Anywhere = true
 		if r := run().has(); r.result != nil {
-			r.reports("aws_iam_role.app", Missing, OtherOwner)
+			r.reports("aws_iam_role.app", problem.Missing, problem.OtherOwner)
 		}
 	})
 }
@@ -77,7 +79,7 @@ func TestTwoResourcesWithOneAddressAreAmbiguous(t *testing.T) {
 		if r := run().has(); r.result == nil {
 			r.explains("aws_vpc.main", second)
 		} else {
-			r.reports("aws_vpc.main", Missing, Ambiguous)
+			r.reports("aws_vpc.main", problem.Missing, problem.Ambiguous)
 		}
 	})
 }
@@ -193,7 +195,7 @@ func TestDeniedListingCostsOnlyItsInstances(t *testing.T) {
 	p := newProject(t, vpc+role)
 	network, id := p.own("aws_vpc.main", vpcArgs), p.own("aws_iam_role.app", "name=app")
 	p.aws.TagListError, p.Orphans = fakeaws.ErrDenied, true
-	r := p.rebuildState().has("aws_iam_role.app", id).reports("aws_vpc.main", Missing, Unreadable)
+	r := p.rebuildState().has("aws_iam_role.app", id).reports("aws_vpc.main", problem.Missing, problem.Unreadable)
 	if !slices.ContainsFunc(r.warnings, func(text string) bool { return strings.Contains(text, "A denied call may hide") }) {
 		t.Errorf("the search for orphans was denied, and the warnings are %q", r.warnings)
 	}
@@ -255,5 +257,5 @@ func TestImportTakesNoLookalikeIfTheEstateCannotBeListed(t *testing.T) {
 	p := untaggedProject(t).declare("aws_security_group.web", `name = "web"`, `vpc_id = "vpc-1"`)
 	p.Estate, p.aws.TagListError = "shop", fakeaws.ErrDenied
 	p.add("aws_security_group", nil, "name=web", "vpc_id=vpc-1")
-	p.rebuildState().has().is("aws_security_group.web", StatusUnknown)
+	p.rebuildState().has().is("aws_security_group.web", match.StatusUnknown)
 }

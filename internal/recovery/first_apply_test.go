@@ -3,6 +3,9 @@ package recovery
 import (
 	"strings"
 	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 )
 
 // deferredFunction declares and creates a function. data.archive_file.p is known only during the apply.
@@ -15,7 +18,7 @@ func deferredFunction(t *testing.T, arguments ...string) *project {
 
 func TestDeferredHashIsTheDigestInAWS(t *testing.T) {
 	p := deferredFunction(t, "source_code_hash = data.archive_file.p.hash", "s3_key = data.archive_file.p.key")
-	r := p.rebuildState().reports("aws_lambda_function.f", Recovered, "")
+	r := p.rebuildState().reports("aws_lambda_function.f", problem.Recovered, "")
 	if hash, key := r.attribute("aws_lambda_function.f", "source_code_hash"), r.attribute("aws_lambda_function.f", "s3_key"); hash != "digest" || key != "" {
 		t.Errorf("the state has the hash %q and the key %q", hash, key)
 	}
@@ -26,8 +29,8 @@ func TestDeferredHashIsTheDigestInAWS(t *testing.T) {
 
 func TestOnlyAnOverlookedArgumentGetsAStandIn(t *testing.T) {
 	p := deferredFunction(t, "filename = data.archive_file.p.path", "s3_key = data.archive_file.p.key", "description = data.archive_file.p.id")
-	r := p.rebuildState().reports("aws_lambda_function.f", Recovered, "")
-	for name, want := range map[string]string{"s3_key": notRestored, "filename": "", "description": ""} {
+	r := p.rebuildState().reports("aws_lambda_function.f", problem.Recovered, "")
+	for name, want := range map[string]string{"s3_key": "(not restored)", "filename": "", "description": ""} {
 		if got := r.attribute("aws_lambda_function.f", name); got != want {
 			t.Errorf("%s is %q, want %q", name, got, want)
 		}
@@ -36,10 +39,10 @@ func TestOnlyAnOverlookedArgumentGetsAStandIn(t *testing.T) {
 
 func TestFirstApplyThatWouldFailIsReported(t *testing.T) {
 	p := deferredFunction(t, "publish = data.archive_file.p.is_new")
-	r := p.rebuildState().reports("aws_lambda_function.f", Partial, Dependency)
-	if i := r.instance("aws_lambda_function.f"); i.Effect != Fail || !strings.Contains(i.Choices[0], "Set publish to a constant") {
+	r := p.rebuildState().reports("aws_lambda_function.f", problem.Partial, problem.Dependency)
+	if i := r.instance("aws_lambda_function.f"); i.Effect != report.Fail || !strings.Contains(i.Choices[0], "Set publish to a constant") {
 		t.Errorf("got %+v", i)
 	}
 	p.config = strings.Replace(p.config, "data.archive_file.p.is_new", "true", 1)
-	p.rebuildState().reports("aws_lambda_function.f", Recovered, "")
+	p.rebuildState().reports("aws_lambda_function.f", problem.Recovered, "")
 }

@@ -8,9 +8,15 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vmihailenco/msgpack/v5"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
@@ -103,7 +109,7 @@ type recovered struct {
 	ids, reasons map[string]string
 	warnings     []string
 	// The rest is set only for a state.
-	result *Result
+	result *report.Result
 	state  *tfstate.State
 }
 
@@ -131,7 +137,7 @@ func (p *project) rebuildState() *recovered {
 		out.reasons[i.Address] = i.Reason
 	}
 	for _, o := range out.state.Objects { // what counts is the state, not the report
-		if out.instance(o.String()).Outcome != Kept {
+		if out.instance(o.String()).Outcome != problem.Kept {
 			out.ids[o.String()] = out.attribute(o.String(), "id")
 		}
 	}
@@ -242,9 +248,9 @@ func (r *recovered) fails(text string) {
 	}
 }
 
-func (r *recovered) instance(address string) Instance {
+func (r *recovered) instance(address string) report.Instance {
 	r.t.Helper()
-	at := slices.IndexFunc(r.result.Instances, func(i Instance) bool { return i.Address == address })
+	at := slices.IndexFunc(r.result.Instances, func(i report.Instance) bool { return i.Address == address })
 	if at < 0 {
 		r.t.Fatalf("%s is not in the report: %+v", address, r.result.Instances)
 	}
@@ -252,7 +258,7 @@ func (r *recovered) instance(address string) Instance {
 }
 
 // reports requires an outcome and a cause in the report.
-func (r *recovered) reports(address string, outcome Outcome, cause Cause) *recovered {
+func (r *recovered) reports(address string, outcome problem.Outcome, cause problem.Cause) *recovered {
 	r.t.Helper()
 	if i := r.instance(address); i.Outcome != outcome || i.Cause != cause {
 		r.t.Errorf("got %+v, want %s and %q", i, outcome, cause)
@@ -272,4 +278,24 @@ func (r *recovered) object(address string) tfstate.Object {
 func (r *recovered) attribute(address, name string) string {
 	r.t.Helper()
 	return stringAttributes(r.object(address)).GetString(name)
+}
+
+type attributes = map[string]any
+
+func object(t *testing.T, v attributes) tfvalue.Object {
+	t.Helper()
+	raw, err := msgpack.Marshal(v)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return tfvalue.AsObject(raw)
+}
+
+func newInstance(t *testing.T, address string) *graph.Instance {
+	t.Helper()
+	a, err := markers.Parse(address)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return graph.New(a)
 }

@@ -3,6 +3,9 @@ package recovery
 import (
 	"strings"
 	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 )
 
 const (
@@ -22,7 +25,7 @@ func TestStateHasWhatImportBlocksName(t *testing.T) {
 	p.add("aws_s3_bucket", nil, "bucket=b-01020304")
 	p.add("aws_s3_bucket", nil, "bucket=b-0a0b0c0d")
 	r := p.rebuildState().has("random_id.s", "AQIDBA", "aws_s3_bucket.b", "b-01020304", "random_password.unused", "none", "time_static.t", "then")
-	r.reports("random_id.s", Recovered, "").warnsOfNothing()
+	r.reports("random_id.s", problem.Recovered, "").warnsOfNothing()
 	if got := r.attribute("random_password.unused", "result"); got != "a/b/c/" || len(r.result.NextPlan.Actions) > 0 {
 		t.Errorf("the password is %q, and the next plan %v", got, r.result.NextPlan.Actions)
 	}
@@ -75,7 +78,7 @@ func TestRecoveryTakesOnlyUntaggedImports(t *testing.T) {
 		"aws_kms_key.untagged": `{"id": "` + untagged + `", "region": "us-east-1"}`,
 		"aws_kms_key.foreign":  `{"id": "` + foreign + `", "region": "us-east-1", "tags_all": {"tofu-estate": "bank"}}`,
 	}
-	p.rebuildState().has("aws_kms_key.untagged", untagged).reports("aws_kms_key.foreign", Harmless, "")
+	p.rebuildState().has("aws_kms_key.untagged", untagged).reports("aws_kms_key.foreign", problem.Harmless, "")
 }
 
 func TestTypeWithoutAnImportComesBackInAState(t *testing.T) {
@@ -92,15 +95,15 @@ func TestTypeWithoutAnImportComesBackInAState(t *testing.T) {
 		t.Errorf("got %+v", i)
 	}
 	m := p.forImportBlocks().instance("aws_ebs_snapshot_copy.c").Match
-	if !m.isZero() || !strings.HasPrefix(m.NoBlock, "Its type cannot be imported") || !strings.Contains(m.NoBlock, "-state-out") {
+	if !m.IsZero() || !strings.HasPrefix(m.NoBlock, "Its type cannot be imported") || !strings.Contains(m.NoBlock, "-state-out") {
 		t.Errorf("got %+v", m)
 	}
 }
 
 func TestCopyAndOriginalCannotHaveOneResource(t *testing.T) {
 	t.Parallel()
-	snapshot := object(t, values{"id": "snap-1"})
-	if keyOf("aws_ebs_snapshot", snapshot) != keyOf("aws_ebs_snapshot_copy", snapshot) {
+	snapshot := object(t, attributes{"id": "snap-1"})
+	if match.KeyOf("aws_ebs_snapshot", snapshot) != match.KeyOf("aws_ebs_snapshot_copy", snapshot) {
 		t.Error("a copy could take the snapshot that the original has")
 	}
 }

@@ -3,6 +3,8 @@ package recovery
 import (
 	"strings"
 	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
 )
 
 // These tests have another deployment that uses our resources, or the same shared ones.
@@ -17,7 +19,7 @@ func TestRuleOfAConsumerIdentifiesNothing(t *testing.T) {
 	theirs := p.add("aws_security_group", nil, "name=app-2", "name_prefix=app-", "vpc_id=vpc-shared")
 	p.add("aws_vpc_security_group_ingress_rule", nil, "security_group_id="+db, "referenced_security_group_id="+theirs)
 	r := p.rebuildState().has("aws_security_group.db", db)
-	if i := r.instance(app); i.Match.Status != StatusProposed || i.Match.Decision != rule {
+	if i := r.instance(app); i.Match.Status != match.StatusProposed || i.Match.Decision != rule {
 		t.Errorf("got %+v, want a decision between %s and %s", i.Match, ours, theirs)
 	}
 }
@@ -32,7 +34,7 @@ func TestPolicyThatNamesOurResourceIdentifiesNothing(t *testing.T) {
 	topic := p.add("aws_sns_topic", nil, "name=feed-1", "name_prefix=feed-", live)
 	role := p.add("aws_iam_role", nil, "name=feed-1", "name_prefix=feed-")
 	p.add("aws_iam_role_policy", nil, "role="+role, "name=read", live)
-	p.rebuildState().has("aws_s3_bucket.b", "prod").is("aws_sns_topic.t", StatusProposed, topic).is("aws_iam_role.r", StatusProposed, role)
+	p.rebuildState().has("aws_s3_bucket.b", "prod").is("aws_sns_topic.t", match.StatusProposed, topic).is("aws_iam_role.r", match.StatusProposed, role)
 }
 
 func TestPlaceInASharedParent(t *testing.T) {
@@ -41,14 +43,14 @@ func TestPlaceInASharedParent(t *testing.T) {
 	for name, c := range map[string]struct {
 		isOurTable, isOurGateway, hasOurGateway bool
 		gateway                                 string
-		want                                    Status
+		want                                    match.Status
 	}{
-		"as configured":                  {gateway: `"igw-other"`, want: StatusIdentified},
-		"with another value":             {gateway: `"igw-shared"`, want: StatusAmbiguous},
-		"to our gateway":                 {gateway: ours, isOurGateway: true, hasOurGateway: true, want: StatusIdentified},
-		"to another gateway than ours":   {gateway: ours, isOurGateway: true, want: StatusAmbiguous},
-		"to a gateway that is not known": {gateway: ours, want: StatusUnknown},
-		"in our table, with drift":       {gateway: ours, isOurGateway: true, isOurTable: true, want: StatusIdentified},
+		"as configured":                  {gateway: `"igw-other"`, want: match.StatusIdentified},
+		"with another value":             {gateway: `"igw-shared"`, want: match.StatusAmbiguous},
+		"to our gateway":                 {gateway: ours, isOurGateway: true, hasOurGateway: true, want: match.StatusIdentified},
+		"to another gateway than ours":   {gateway: ours, isOurGateway: true, want: match.StatusAmbiguous},
+		"to a gateway that is not known": {gateway: ours, want: match.StatusUnknown},
+		"in our table, with drift":       {gateway: ours, isOurGateway: true, isOurTable: true, want: match.StatusIdentified},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := untaggedProject(t).declare("aws_internet_gateway.gw")
@@ -85,9 +87,9 @@ func TestReferencedResourceWhosePartRefersElsewhereMayBeAnothers(t *testing.T) {
 		p.add("aws_iam_role_policy", nil, "role="+p.add("aws_iam_role", nil, "name_prefix=app-", "name=app-"+env[:1]), "name=read", "policy=read "+env)
 	}
 	parameter := p.aws.Add("aws_ssm_parameter", map[string]string{"name": "/role", "value": "app-p"}, nil)
-	p.rebuildState().is("aws_iam_role.r", StatusIdentified)
+	p.rebuildState().is("aws_iam_role.r", match.StatusIdentified)
 	parameter.Attributes["value"] = "app-s"
-	r := p.rebuildState().has("aws_ssm_parameter.role", "/role", "aws_s3_bucket.b", "prod").is("aws_iam_role.r", StatusAmbiguous, "app-p", "app-s")
+	r := p.rebuildState().has("aws_ssm_parameter.role", "/role", "aws_s3_bucket.b", "prod").is("aws_iam_role.r", match.StatusAmbiguous, "app-p", "app-s")
 	if m := r.instance("aws_iam_role.r").Match; !strings.Contains(m.Evidence, "does not refer to aws_s3_bucket.b") {
 		t.Errorf("got %+v", m)
 	}

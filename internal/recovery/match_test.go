@@ -7,8 +7,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/zclconf/go-cty/cty"
-
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
 )
@@ -31,7 +33,7 @@ func (p *project) declare(address string, arguments ...string) *project {
 func named(name string) map[string]string { return map[string]string{"Name": name} }
 
 // is requires a status, and exactly these candidates.
-func (r *recovered) is(address string, status Status, candidates ...string) *recovered {
+func (r *recovered) is(address string, status match.Status, candidates ...string) *recovered {
 	r.t.Helper()
 	m := r.instance(address).Match
 	var got []string
@@ -80,9 +82,9 @@ func pairs(ids map[string]string) (out []string) {
 func TestOneDecisionSettlesANetwork(t *testing.T) {
 	p := untaggedProject(t).network()
 	other, ours := p.deployNetwork("staging"), p.deployNetwork("prod")
-	r := p.rebuildState().has().is("aws_vpc.main", StatusProposed, ours["aws_vpc.main"], other["aws_vpc.main"])
+	r := p.rebuildState().has().is("aws_vpc.main", match.StatusProposed, ours["aws_vpc.main"], other["aws_vpc.main"])
 	for address, id := range ours {
-		if i := r.instance(address); i.Match.Status != StatusProposed || i.Match.Decision != "aws_vpc.main" || i.ID != id || i.Match.Accepted {
+		if i := r.instance(address); i.Match.Status != match.StatusProposed || i.Match.Decision != "aws_vpc.main" || i.ID != id || i.Match.Accepted {
 			t.Errorf("%s: got %s and %+v, want %s to follow from the VPC", address, i.ID, i.Match, id)
 		}
 	}
@@ -101,8 +103,8 @@ func TestNothingOfAnotherDeploymentIsTaken(t *testing.T) {
 	other, key, volume := p.deployNetwork("staging"), p.add("aws_kms_key", nil), p.add("aws_ebs_volume", nil, "availability_zone=a")
 	p.add("aws_kms_alias", nil, "name=alias/staging", "target_key_id="+key)
 	p.Matching.AcceptProposals = true
-	r := p.rebuildState().has().is("aws_vpc.main", StatusAbsent, other["aws_vpc.main"]).is("aws_kms_alias.k", StatusAbsent)
-	r.is("aws_kms_key.k", StatusAmbiguous, key).is("aws_ebs_volume.v", StatusAmbiguous, volume).is("aws_subnet.s[0]", StatusUnknown)
+	r := p.rebuildState().has().is("aws_vpc.main", match.StatusAbsent, other["aws_vpc.main"]).is("aws_kms_alias.k", match.StatusAbsent)
+	r.is("aws_kms_key.k", match.StatusAmbiguous, key).is("aws_ebs_volume.v", match.StatusAmbiguous, volume).is("aws_subnet.s[0]", match.StatusUnknown)
 	if from := r.instance("aws_subnet.s[0]").FollowsFrom; from != "aws_vpc.main" {
 		t.Errorf("the subnet follows from %q", from)
 	}
@@ -119,7 +121,7 @@ func TestANameIdentifiesWhatItRefersToAndWhatIsInside(t *testing.T) {
 		"aws_route_table.rt[1]": "The route_table_id of aws_route_table_association.a[1] refers to it.",
 		"aws_eip.nat":           "The allocation_id of aws_nat_gateway.nat refers to it.",
 	} {
-		if m := r.instance(address).Match; m.Status != StatusIdentified || !strings.Contains(m.Evidence, evidence) {
+		if m := r.instance(address).Match; m.Status != match.StatusIdentified || !strings.Contains(m.Evidence, evidence) {
 			t.Errorf("%s: got %+v, want %q", address, m, evidence)
 		}
 	}
@@ -138,7 +140,7 @@ func TestDriftIsReportedAndUndoesNoIdentification(t *testing.T) {
 	p := untaggedProject(t)
 	key := p.aliased(map[string]string{"Added": "by hand"}, "description=prod")
 	i := p.rebuildState().has("aws_kms_key.k", key, "aws_kms_alias.k", "alias/prod").instance("aws_kms_key.k")
-	if !slices.Equal(i.Changes, []string{"tags"}) || i.Outcome != Recovered {
+	if !slices.Equal(i.Changes, []string{"tags"}) || i.Outcome != problem.Recovered {
 		t.Errorf("got %+v", i)
 	}
 }
@@ -168,7 +170,7 @@ func TestReferenceToWhatLooksLikeAnothersIsNoEvidence(t *testing.T) {
 			p := untaggedProject(t)
 			p.Matching.AcceptProposals = true
 			candidates := prepare(p)
-			p.rebuildState().is("aws_kms_key.k", StatusAmbiguous, candidates...)
+			p.rebuildState().is("aws_kms_key.k", match.StatusAmbiguous, candidates...)
 		})
 	}
 }
@@ -193,23 +195,23 @@ func TestOnlyFitInAParent(t *testing.T) {
 	web := map[string]string{"Tier": "web"}
 	for name, c := range map[string]struct {
 		prepare func(p *project, vpc string)
-		want    Status
+		want    match.Status
 	}{
-		"it is alone":            {func(*project, string) {}, StatusIdentified},
-		"a second one fits":      {func(p *project, vpc string) { p.add("aws_route_table", web, vpc) }, StatusAmbiguous},
-		"it fits a second block": {func(p *project, _ string) { p.declare("aws_route_table.b", inVPC) }, StatusAmbiguous},
+		"it is alone":            {func(*project, string) {}, match.StatusIdentified},
+		"a second one fits":      {func(p *project, vpc string) { p.add("aws_route_table", web, vpc) }, match.StatusAmbiguous},
+		"it fits a second block": {func(p *project, _ string) { p.declare("aws_route_table.b", inVPC) }, match.StatusAmbiguous},
 		"it may be one that has lost a tag": {
 			func(p *project, _ string) {
 				p.declare("aws_route_table.b", strings.Replace(inVPC, "{", `{ Name = "b",`, 1))
 			},
-			StatusAmbiguous,
+			match.StatusAmbiguous,
 		},
-		"it has drifted": {func(p *project, _ string) { p.aws.Resources[1].Tags["Added"] = "x" }, StatusAbsent},
+		"it has drifted": {func(p *project, _ string) { p.aws.Resources[1].Tags["Added"] = "x" }, match.StatusAbsent},
 		"a second one is CloudFormation's": {func(p *project, vpc string) {
 			p.add("aws_route_table", map[string]string{"Tier": "web", "aws:cloudformation:stack-name": "web"}, vpc)
-		}, StatusIdentified},
-		"it is the main one": {func(p *project, _ string) { p.aws.Resources[1].IsDefault = true }, StatusAbsent},
-		"the listing fails":  {func(p *project, _ string) { p.aws.ListError = fakeaws.ErrDenied }, StatusUnknown},
+		}, match.StatusIdentified},
+		"it is the main one": {func(p *project, _ string) { p.aws.Resources[1].IsDefault = true }, match.StatusAbsent},
+		"the listing fails":  {func(p *project, _ string) { p.aws.ListError = fakeaws.ErrDenied }, match.StatusUnknown},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := untaggedProject(t)
@@ -218,7 +220,7 @@ func TestOnlyFitInAParent(t *testing.T) {
 			c.prepare(p, vpc)
 			r := p.rebuildState()
 			p.check(r.err)
-			if m := r.instance(table).Match; m.Status != c.want || (r.ids[table] == id) != (c.want == StatusIdentified) {
+			if m := r.instance(table).Match; m.Status != c.want || (r.ids[table] == id) != (c.want == match.StatusIdentified) {
 				t.Errorf("got %+v and %v, want %s", m, r.ids, c.want)
 			}
 		})
@@ -229,7 +231,7 @@ func TestBlockWithNothingButAParentIsOnlyProposed(t *testing.T) {
 	p := untaggedProject(t)
 	vpc := p.inKnownVPC()
 	table := p.declare("aws_route_table.a", "vpc_id = aws_vpc.main.id").add("aws_route_table", nil, vpc)
-	p.rebuildState().has().is("aws_route_table.a", StatusProposed, table)
+	p.rebuildState().has().is("aws_route_table.a", match.StatusProposed, table)
 }
 
 func TestReferencedResourceWithoutItsPartsMayBeAnothers(t *testing.T) {
@@ -241,7 +243,7 @@ func TestReferencedResourceWithoutItsPartsMayBeAnothers(t *testing.T) {
 	parameter := p.aws.Add("aws_ssm_parameter", map[string]string{"name": "/prod", "value": ours}, nil)
 	p.rebuildState().has("aws_ssm_parameter.role", "/prod", "aws_iam_role.r", ours, "aws_iam_role_policy.p", policy)
 	parameter.Attributes["value"] = other
-	p.rebuildState().has("aws_ssm_parameter.role", "/prod").is("aws_iam_role.r", StatusAmbiguous, ours, other)
+	p.rebuildState().has("aws_ssm_parameter.role", "/prod").is("aws_iam_role.r", match.StatusAmbiguous, ours, other)
 }
 
 func TestNameWithOtherTags(t *testing.T) {
@@ -251,21 +253,7 @@ func TestNameWithOtherTags(t *testing.T) {
 		t.Errorf("got %+v", m)
 	}
 	bucket.Tags["Env"] = "staging"
-	p.rebuildState().has().is("aws_s3_bucket.b", StatusAmbiguous, "logs").explains("aws_s3_bucket.b", `tags.Env = "staging"`)
-}
-
-func TestCandidatesShowNoSensitiveValue(t *testing.T) {
-	t.Parallel()
-	live := scalars{"tags.Token": "earlier", "tags.Name": "web", "description": "private"}
-	i := newInstance(t, "aws_eip.e")
-	i.request, i.kept = &request{}, true
-	i.Sensitive = []cty.Path{cty.GetAttrPath(allTags).IndexString("Token"), cty.GetAttrPath("description")}
-	m := newMatcher(&run{prior: &tfstate.File{}, planned: []*instance{i}})
-	m.survey()
-	want := []string{`tags.Name = "web"`, "description = (sensitive value)", "tags.Token = (sensitive value)"}
-	if got := m.describeTraits(live, nil); !slices.Equal(got, want) {
-		t.Errorf("got %q, want %q", got, want)
-	}
+	p.rebuildState().has().is("aws_s3_bucket.b", match.StatusAmbiguous, "logs").explains("aws_s3_bucket.b", `tags.Env = "staging"`)
 }
 
 func TestResourceInItsPlaceMayBeAnotherTeams(t *testing.T) {
@@ -273,11 +261,11 @@ func TestResourceInItsPlaceMayBeAnotherTeams(t *testing.T) {
 	for name, c := range map[string]struct {
 		isShared bool
 		tags     map[string]string
-		want     Status
+		want     match.Status
 	}{
-		"without its tag":  {want: StatusIdentified},
-		"with another tag": {tags: named("theirs"), want: StatusAbsent},
-		"in a shared VPC":  {isShared: true, tags: named("ours"), want: StatusProposed},
+		"without its tag":  {want: match.StatusIdentified},
+		"with another tag": {tags: named("theirs"), want: match.StatusAbsent},
+		"in a shared VPC":  {isShared: true, tags: named("ours"), want: match.StatusProposed},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := untaggedProject(t)
@@ -308,7 +296,7 @@ func TestASharedKeyIsNoParent(t *testing.T) {
 	p := untaggedProject(t).declare("aws_ebs_volume.v", `availability_zone = "a"`, "kms_key_id = aws_kms_key.k.id", `tags = { Name = "data" }`)
 	key := p.aliased(map[string]string{"Env": "prod"}, "description=prod")
 	volume := p.add("aws_ebs_volume", named("data"), "availability_zone=a", "kms_key_id="+key)
-	p.rebuildState().is("aws_ebs_volume.v", StatusProposed, volume)
+	p.rebuildState().is("aws_ebs_volume.v", match.StatusProposed, volume)
 }
 
 func TestLabeledResourceThatRefersToAnIdentifiedOneIsIdentified(t *testing.T) {
@@ -319,7 +307,7 @@ func TestLabeledResourceThatRefersToAnIdentifiedOneIsIdentified(t *testing.T) {
 	other := p.add("aws_instance", named("web"), "ami=/staging")
 	labeled, plain := p.add("aws_instance", named("web"), "ami=/prod"), p.add("aws_instance", nil, "ami=/prod")
 	p.rebuildState().has("aws_ssm_parameter.image", "/prod", "aws_instance.labeled", labeled).
-		is("aws_instance.plain", StatusProposed, plain, other)
+		is("aws_instance.plain", match.StatusProposed, plain, other)
 }
 
 func TestAKeyDoesNotHideAnotherReference(t *testing.T) {
@@ -328,7 +316,7 @@ func TestAKeyDoesNotHideAnotherReference(t *testing.T) {
 	key := p.aliased(map[string]string{"Env": "prod"}, "description=prod")
 	p.add("aws_ssm_parameter", nil, "name=/prod", "value=x")
 	web := p.add("aws_instance", named("web"), "ami=/prod", "instance_type="+key)
-	p.rebuildState().is("aws_instance.web", StatusIdentified).has(
+	p.rebuildState().is("aws_instance.web", match.StatusIdentified).has(
 		"aws_ssm_parameter.image", "/prod", "aws_kms_key.k", key, "aws_kms_alias.k", "alias/prod", "aws_instance.web", web)
 }
 
@@ -338,11 +326,11 @@ func TestRuleOfASharedListener(t *testing.T) {
 	for name, c := range map[string]struct {
 		forwards  bool
 		condition string
-		want      Status
+		want      match.Status
 	}{
-		"to our target group":    {forwards: true, condition: "ours", want: StatusIdentified},
-		"with a fixed response":  {condition: "ours", want: StatusProposed},
-		"with another condition": {forwards: true, condition: theirs, want: StatusAbsent},
+		"to our target group":    {forwards: true, condition: "ours", want: match.StatusIdentified},
+		"with a fixed response":  {condition: "ours", want: match.StatusProposed},
+		"with another condition": {forwards: true, condition: theirs, want: match.StatusAbsent},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := untaggedProject(t).declare("aws_lb_target_group.web", `name = "prod"`)
@@ -354,7 +342,7 @@ func TestRuleOfASharedListener(t *testing.T) {
 			p.add("aws_lb_listener_rule", nil, "listener_arn=shared", "priority=7", "condition="+c.condition, "action="+action)
 			if m := p.rebuildState().instance("aws_lb_listener_rule.r").Match; m.Status != c.want {
 				t.Errorf("got %+v, want %s", m, c.want)
-			} else if c.want == StatusAbsent && !slices.Equal(m.Candidates[0].Traits, []string{`priority = "7"`, `condition has "theirs"`}) {
+			} else if c.want == match.StatusAbsent && !slices.Equal(m.Candidates[0].Traits, []string{`priority = "7"`, `condition has "theirs"`}) {
 				t.Errorf("got %q, want the host and no header", m.Candidates[0].Traits)
 			}
 		})
@@ -378,10 +366,10 @@ func TestPrivateZone(t *testing.T) {
 			p.add("aws_route53_zone", nil, "name=internal", "comment=public")
 			zone := p.add("aws_route53_zone", nil, "name=internal", "comment="+c.comment, "vpc="+c.vpcs)
 			i := p.rebuildState().instance("aws_route53_zone.z")
-			if isIdentified := i.Match.Status == StatusIdentified; isIdentified != c.isIdentified || isIdentified && i.ID != zone {
+			if isIdentified := i.Match.Status == match.StatusIdentified; isIdentified != c.isIdentified || isIdentified && i.ID != zone {
 				t.Errorf("got %s and %+v", i.ID, i.Match)
 			}
-			showsOther := func(c Candidate) bool { return slices.Contains(c.Traits, `vpc has "vpc-other"`) }
+			showsOther := func(c report.Candidate) bool { return slices.Contains(c.Traits, `vpc has "vpc-other"`) }
 			if strings.Contains(c.vpcs, "other") && !slices.ContainsFunc(i.Match.Candidates, showsOther) {
 				t.Errorf("the other VPC is not shown: %+v", i.Match)
 			}
@@ -391,8 +379,8 @@ func TestPrivateZone(t *testing.T) {
 
 func TestReferencedResourceThatRefersElsewhereMayBeAnothers(t *testing.T) {
 	t.Parallel()
-	for description, want := range map[string]Status{
-		"changed by hand for shop/*": StatusIdentified, "for shop-staging/*": StatusAmbiguous, "for other/*": StatusAmbiguous,
+	for description, want := range map[string]match.Status{
+		"changed by hand for shop/*": match.StatusIdentified, "for shop-staging/*": match.StatusAmbiguous, "for other/*": match.StatusAmbiguous,
 	} {
 		t.Run(description, func(t *testing.T) {
 			p := untaggedProject(t).declare("aws_s3_bucket.b", `bucket = "shop"`)
@@ -411,9 +399,9 @@ func TestFitWithoutItsPartIsNotProposedIfNothingIsIdentified(t *testing.T) {
 	p := untaggedProject(t).declare("aws_kms_key.k", `description = "data"`)
 	p.declare("aws_kms_alias.k", `name = "alias/prod"`, "target_key_id = aws_kms_key.k.id")
 	key := p.add("aws_kms_key", nil, "description=data")
-	p.rebuildState().is("aws_kms_key.k", StatusAmbiguous, key)
+	p.rebuildState().is("aws_kms_key.k", match.StatusAmbiguous, key)
 	p.declare("aws_s3_bucket.b", `bucket = "prod"`).add("aws_s3_bucket", nil, "bucket=prod")
-	p.rebuildState().is("aws_kms_key.k", StatusProposed, key)
+	p.rebuildState().is("aws_kms_key.k", match.StatusProposed, key)
 }
 
 func TestReferenceThatAWSDoesNotReturnIdentifiesNothing(t *testing.T) {
@@ -432,7 +420,7 @@ func TestLaterEvidenceWithdrawsAMatch(t *testing.T) {
 	group := p.add("aws_security_group", nil, "vpc_id="+other)
 	p.add("aws_ssm_parameter", nil, "name=/group", "value="+group)
 	p.add("aws_lb_target_group", nil, "name=prod", "vpc_id="+ours)
-	if r := p.rebuildState().is("aws_security_group.g", StatusAmbiguous, group); r.ids["aws_vpc.main"] != ours {
+	if r := p.rebuildState().is("aws_security_group.g", match.StatusAmbiguous, group); r.ids["aws_vpc.main"] != ours {
 		t.Errorf("got %v", r.ids)
 	}
 }
@@ -448,7 +436,7 @@ func TestResourcesOfOthersAreExcludedWithTheirParts(t *testing.T) {
 			p.remains("aws_s3_bucket.theirs", "logs")
 			state, err := tfstate.Parse(p.Prior)
 			p.check(err)
-			p.Prior, p.Matching.OtherStates = nil, []OtherState{{"other.tfstate", state}}
+			p.Prior, p.Matching.OtherStates = nil, []source.OtherState{{Name: "other.tfstate", State: state}}
 		},
 	} {
 		t.Run(owner, func(t *testing.T) {
@@ -458,7 +446,7 @@ func TestResourcesOfOthersAreExcludedWithTheirParts(t *testing.T) {
 			p.add("aws_s3_bucket_policy", nil, "bucket=logs", "policy={}")
 			p.rebuildState().has("aws_s3_bucket.b", "logs", "aws_s3_bucket_policy.b", "logs")
 			prepare(p, p.aws.Resources[0].Tags)
-			p.rebuildState().has().is("aws_s3_bucket.b", StatusAbsent, "logs").explains("aws_s3_bucket.b", owner)
+			p.rebuildState().has().is("aws_s3_bucket.b", match.StatusAbsent, "logs").explains("aws_s3_bucket.b", owner)
 		})
 	}
 }
@@ -475,7 +463,7 @@ func TestOwnershipTagsIdentifyUnlessTheyAreIgnored(t *testing.T) {
 func TestAccountSettingNeedsOtherEvidence(t *testing.T) {
 	p := untaggedProject(t).declare("aws_future_options.o", `value = "on"`).declare("aws_s3_bucket.b", `bucket = "prod"`)
 	p.add("aws_future_options", nil, "value=on")
-	p.rebuildState().has().is("aws_future_options.o", StatusProposed, "options")
+	p.rebuildState().has().is("aws_future_options.o", match.StatusProposed, "options")
 	p.add("aws_s3_bucket", nil, "bucket=prod")
 	p.rebuildState().has("aws_future_options.o", "options", "aws_s3_bucket.b", "prod")
 }
@@ -494,10 +482,10 @@ func TestRandomNameIsOnlyProposed(t *testing.T) {
 	p := untaggedProject(t)
 	p.randomBuckets()
 	r := p.rebuildState().has()
-	if a, b := r.instance("aws_s3_bucket.a").Match, r.instance("aws_s3_bucket.b").Match; a.Status != StatusProposed || a.Decision != b.Decision {
+	if a, b := r.instance("aws_s3_bucket.a").Match, r.instance("aws_s3_bucket.b").Match; a.Status != match.StatusProposed || a.Decision != b.Decision {
 		t.Errorf("got %+v and %+v, want one decision", a, b)
 	}
-	r.reports("random_pet.p", Missing, Proposed)
+	r.reports("random_pet.p", problem.Missing, problem.Proposed)
 	p.Matching.AcceptProposals = true
 	p.rebuildState().has("aws_s3_bucket.a", "prod-a-new-cat", "aws_s3_bucket.b", "prod-b-new-cat", "random_pet.p", "new-cat")
 }
@@ -505,7 +493,7 @@ func TestRandomNameIsOnlyProposed(t *testing.T) {
 func TestResourceIsNotAbsentIfARandomValueIsHidden(t *testing.T) {
 	p := untaggedProject(t).declare("random_pet.p", "length = 2", `separator = "-"`)
 	p.declare("aws_vpc.v", `tags = { Name = substr(random_pet.p.id, 0, 3) }`).add("aws_vpc", named("new"))
-	p.rebuildState().is("aws_vpc.v", StatusUnknown)
+	p.rebuildState().is("aws_vpc.v", match.StatusUnknown)
 }
 
 func TestChildIsNotAbsentIfItsParentHasAnUnsolvedRandomName(t *testing.T) {
@@ -517,8 +505,8 @@ func TestChildIsNotAbsentIfItsParentHasAnUnsolvedRandomName(t *testing.T) {
 		p.add("aws_iam_role", nil, "name="+role)
 		p.add("aws_iam_role_policy", nil, "role="+role, "name=logs1", "policy={}")
 	}
-	p.rebuildState().is("aws_iam_role.r", StatusAmbiguous, "app-old-dog", "app-new-cat").
-		is("aws_iam_role_policy.p", StatusUnknown).is("aws_s3_bucket.gone", StatusAbsent)
+	p.rebuildState().is("aws_iam_role.r", match.StatusAmbiguous, "app-old-dog", "app-new-cat").
+		is("aws_iam_role_policy.p", match.StatusUnknown).is("aws_s3_bucket.gone", match.StatusAbsent)
 }
 
 // forImportBlocks accepts the proposals, and writes no state.
@@ -533,15 +521,15 @@ func (p *project) forImportBlocks() *recovered {
 }
 
 func TestImportBlockHasAnIdentityOnlyIfTheCLIAcceptsOne(t *testing.T) {
-	identity := Target{Identity: map[string]string{"widget_id": "w1", "name": "a"}}
+	identity := source.Target{Identity: map[string]string{"widget_id": "w1", "name": "a"}}
 	for _, c := range []struct {
 		version, typeName string
-		want              Target
+		want              source.Target
 	}{
 		{"1.12.0-beta1", "aws_future_widget_part", identity},
 		{"1.15.5", "aws_future_widget_link", identity},
-		{"1.11.5", "aws_future_widget_part", Target{ImportID: "w1+a"}},
-		{"1.9.1", "aws_future_widget_link", Target{}},
+		{"1.11.5", "aws_future_widget_part", source.Target{ImportID: "w1+a"}},
+		{"1.9.1", "aws_future_widget_link", source.Target{}},
 	} {
 		t.Run(c.version, func(t *testing.T) {
 			p := untaggedProject(t).declare(c.typeName+".x", `widget_id = "w1"`, `name = "a"`)
@@ -549,7 +537,7 @@ func TestImportBlockHasAnIdentityOnlyIfTheCLIAcceptsOne(t *testing.T) {
 			p.add("aws_future_widget", nil)
 			p.add(c.typeName, nil, "widget_id=w1", "name=a")
 			got := p.forImportBlocks().instance(c.typeName + ".x")
-			if !reflect.DeepEqual(got.Match.Target, c.want) || got.IsOpen() != c.want.isZero() {
+			if !reflect.DeepEqual(got.Match.Target, c.want) || got.IsOpen() != c.want.IsZero() {
 				t.Errorf("got %+v, want %+v", got.Match, c.want)
 			}
 		})
@@ -563,7 +551,7 @@ func TestNoImportBlockLeadsToAnOverwrittenSecret(t *testing.T) {
 	if i := r.instance("aws_ssm_parameter.p"); !strings.Contains(i.Match.NoBlock, "value_wo_version. Use -state-out") || !i.IsOpen() {
 		t.Errorf("got %+v and %+v", i, i.Match)
 	}
-	if got := r.result.NextPlan.Actions; !maps.Equal(got, map[Action]int{Create: 1}) {
+	if got := r.result.NextPlan.Actions; !maps.Equal(got, map[report.Action]int{report.Create: 1}) {
 		t.Errorf("the next plan is %v, but has no import block", got)
 	}
 	p.Matching.ForImportBlocks = false
@@ -574,7 +562,7 @@ func TestNoImportBlockLeadsToAnOverwrittenSecret(t *testing.T) {
 
 func TestSearchedPlacesAreReported(t *testing.T) {
 	p := untaggedProject(t).declare("aws_vpc.a").declare("aws_vpc.b").declare("aws_vpc.far", `region = "eu-west-1"`)
-	want := []Place{{fakeaws.AccountID, "eu-west-1"}, {fakeaws.AccountID, fakeaws.Region}}
+	want := []report.Place{{Account: fakeaws.AccountID, Region: "eu-west-1"}, {Account: fakeaws.AccountID, Region: fakeaws.Region}}
 	if got := p.rebuildState().result.Searched; !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
@@ -584,7 +572,7 @@ func TestNoImportBlockLeadsToAReplacementForALostValue(t *testing.T) {
 	p := untaggedProject(t)
 	p.randomBuckets()
 	result := p.forImportBlocks().result
-	if got := result.NextPlan.Actions; !maps.Equal(got, map[Action]int{Create: 3}) {
+	if got := result.NextPlan.Actions; !maps.Equal(got, map[report.Action]int{report.Create: 3}) {
 		t.Errorf("the next plan is %v, but has no import block", got)
 	}
 	for _, i := range result.Instances {

@@ -5,13 +5,14 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
 )
 
 func TestOnlyDatabaseIsNotTakenForAnotherIdentifier(t *testing.T) {
 	p := untaggedProject(t).declare("aws_db_instance.notes", `identifier = "notes"`)
 	p.add("aws_db_instance", nil, "identifier=payroll")
 	p.Matching.AcceptProposals = true
-	p.rebuildState().has().is("aws_db_instance.notes", StatusAbsent).explains("aws_db_instance.notes", "No resource has its identifier")
+	p.rebuildState().has().is("aws_db_instance.notes", match.StatusAbsent).explains("aws_db_instance.notes", "No resource has its identifier")
 	p.add("aws_db_instance", nil, "identifier=notes")
 	p.rebuildState().has("aws_db_instance.notes", "notes")
 }
@@ -29,7 +30,7 @@ func TestSettingWithAnotherValueIsNeitherTakenNorAbsent(t *testing.T) {
 	const address = "aws_iam_account_alias.a"
 	p := untaggedProject(t).declare(address, `account_alias = "shop"`)
 	p.add("aws_iam_account_alias", nil, "account_alias=payroll")
-	r := p.rebuildState().has().is(address, StatusUnknown).explains(address, `account_alias = "payroll"`)
+	r := p.rebuildState().has().is(address, match.StatusUnknown).explains(address, `account_alias = "payroll"`)
 	if choices := strings.Join(r.instance(address).Choices, " "); !strings.Contains(choices, "correct the configuration's account_alias") {
 		t.Errorf("got the advice %q", choices)
 	}
@@ -48,7 +49,7 @@ func TestResourceOfAnotherAccountIsNotTaken(t *testing.T) {
 	p.aws.Resources[0].IsShared, p.aws.Resources[1].Attributes["arn"] = true, "arn:aws:iam::222222222222:role/app"
 	r := p.rebuildState().has()
 	for _, address := range []string{"aws_s3_bucket.b", "aws_s3_bucket_policy.b", "aws_iam_role.r"} {
-		r.is(address, StatusUnknown).explains(address, "belongs to another account than 111111111111")
+		r.is(address, match.StatusUnknown).explains(address, "belongs to another account than 111111111111")
 	}
 }
 
@@ -57,7 +58,7 @@ func TestAdviceNamesTheRegionOfABucket(t *testing.T) {
 	p := untaggedProject(t).declare(address, `bucket = "old"`)
 	p.add("aws_s3_bucket", nil, "bucket=old", "region=us-west-2")
 	p.aws.ListError = &discovery.OtherRegionError{Bucket: "old", Region: "us-west-2", Configured: "us-east-1"}
-	r := p.rebuildState().has().is(address, StatusUnknown)
+	r := p.rebuildState().has().is(address, match.StatusUnknown)
 	if choices := strings.Join(r.instance(address).Choices, " "); !strings.Contains(choices, "the region us-west-2") {
 		t.Errorf("got the advice %q", choices)
 	}
@@ -69,9 +70,9 @@ func TestFitIsNotTheOnlyOneIfADenialHidOthers(t *testing.T) {
 	const address = "aws_kms_key.k"
 	p := untaggedProject(t).declare(address, `description = "data"`)
 	p.Matching.AcceptProposals, p.aws.Unlistable = true, map[string]int{"aws_kms_key": 2}
-	p.rebuildState().has().is(address, StatusUnknown).explains(address, "may not read 2 more")
+	p.rebuildState().has().is(address, match.StatusUnknown).explains(address, "may not read 2 more")
 	key := p.add("aws_kms_key", nil, "description=data")
-	p.rebuildState().has().is(address, StatusAmbiguous, key).explains(address, "may not read 2 more")
+	p.rebuildState().has().is(address, match.StatusAmbiguous, key).explains(address, "may not read 2 more")
 	p.aws.Unlistable = nil
 	p.rebuildState().has(address, key)
 }

@@ -7,8 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/vmihailenco/msgpack/v5"
-
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
 )
 
@@ -49,7 +48,7 @@ func TestDetachedMembersAreNamed(t *testing.T) {
 			}
 			r := p.report(matching)
 			for address, want := range map[string]string{membership: "users: auditor", policies: "policy_names: auditor"} {
-				if i := r.instance(address); !slices.Equal(i.Detaches, []string{want}) || i.Outcome == Harmless || i.MembersNotCompared {
+				if i := r.instance(address); !slices.Equal(i.Detaches, []string{want}) || i.Outcome == problem.Harmless || i.MembersNotCompared {
 					t.Errorf("got %+v, want it to detach %s", i, want)
 				}
 			}
@@ -76,7 +75,7 @@ func TestMembersOfAnUndeclaredParentAreNamed(t *testing.T) {
 
 func TestListedMembersAreHarmless(t *testing.T) {
 	r := untaggedProject(t).withMembers("ours").report(outputs["blocks"])
-	if i := r.instance(membership); i.Outcome != Harmless || len(i.Detaches) > 0 || i.MembersNotCompared || !r.result.Matched() {
+	if i := r.instance(membership); i.Outcome != problem.Harmless || len(i.Detaches) > 0 || i.MembersNotCompared || !r.result.Matched() {
 		t.Errorf("got %+v", i)
 	}
 }
@@ -86,7 +85,7 @@ func TestUnreadMembersAreNotCompared(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p := untaggedProject(t).withMembers("ours,auditor")
 			p.aws.ReadErrors = map[string]error{"aws_iam_group_membership": errors.New("StatusCode: 403, AccessDenied")}
-			if i := p.report(matching).instance(membership); !i.MembersNotCompared || i.Outcome == Harmless {
+			if i := p.report(matching).instance(membership); !i.MembersNotCompared || i.Outcome == problem.Harmless {
 				t.Errorf("got %+v", i)
 			}
 		})
@@ -113,34 +112,8 @@ func TestTakeoverByACreateNamesItsChanges(t *testing.T) {
 
 func TestOnlyACreateThatWritesNothingChangesNothing(t *testing.T) {
 	for typeName, overwrites := range map[string]bool{"aws_acm_certificate_validation": false, "aws_iam_role_policy": true} {
-		i := &instance{}
-		i.Address.Type = typeName
-		if p := unlistable(i).problem; p.overwrites != overwrites || strings.Contains(p.reason, "not compared") != overwrites {
+		if p := problem.Repeatable(typeName); p.Overwrites != overwrites || strings.Contains(p.Reason, "not compared") != overwrites {
 			t.Errorf("%s: got %+v", typeName, p)
-		}
-	}
-}
-
-func TestBlocksAsMembers(t *testing.T) {
-	type block = map[string]any
-	rule := func(protocol string, port int, ranges ...string) block {
-		return block{"protocol": protocol, "from_port": port, "cidr_blocks": ranges, "self": false, "description": ""}
-	}
-	for want, c := range map[string]struct{ live, configured []block }{
-		"cidr_blocks=10.1.0.0/16 from_port=22 protocol=tcp": {
-			[]block{rule("-1", 0, "a", "b"), rule("tcp", 22, "10.1.0.0/16")},
-			[]block{{"protocol": "all", "cidr_blocks": []string{"b", "a"}, "self": nil, "description": "new"}},
-		},
-		"a.test TXT": {
-			[]block{{"name": "a.test.", "type": "A", "ttl": 5}, {"name": "a.test.", "type": "TXT"}},
-			[]block{{"name": "A.test", "type": "A", "ttl": 60}},
-		},
-		"token": {[]block{{"key": "token", "value": "hunter2"}}, nil},
-	} {
-		live, err := msgpack.Marshal(c.live)
-		configured, other := msgpack.Marshal(c.configured)
-		if got := unlistedMembers(live, configured); errors.Join(err, other) != nil || !slices.Equal(got, []string{want}) {
-			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 }
@@ -150,14 +123,5 @@ func TestRoleOfAnInstanceProfileIsAMember(t *testing.T) {
 	p.add("aws_iam_instance_profile", nil, "name=web", "role=theirs")
 	if i := p.report(outputs["blocks"]).instance("aws_iam_instance_profile.p"); !slices.Equal(i.Detaches, []string{"role: theirs"}) {
 		t.Errorf("got %+v", i)
-	}
-}
-
-func TestNotificationsAreToldApartByTheirTargets(t *testing.T) {
-	live, err := msgpack.Marshal([]map[string]string{{"id": "assigned", "topic_arn": "ours"}, {"id": "x", "topic_arn": "theirs"}})
-	configured, other := msgpack.Marshal([]map[string]string{{"topic_arn": "ours"}})
-	got := unlistedMembers(live, configured)
-	if errors.Join(err, other) != nil || !memberArgument.MatchString("topic") || !slices.Equal(got, []string{"theirs"}) {
-		t.Errorf("got %q", got)
 	}
 }

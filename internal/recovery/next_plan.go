@@ -1,145 +1,108 @@
 package recovery
 
 import (
-	"bytes"
 	"context"
-	"fmt"
+	"encoding/json"
 	"maps"
 	"slices"
-	"strings"
+
+	"github.com/zclconf/go-cty/cty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
-// This file plans once more, against the finished state. Unlike the earlier plans, this one has the providers validate
-// each configuration and plan each update, so that it shows what the user's next plan does.
+// This file prepares the plan that shows what the user's next plan does.
 
-// nextPlan is the result of that plan.
-type nextPlan struct {
-	// steps has each instance that the plan has reached, by address.
-	steps    map[string]step
-	failures []failure
-	// evaluated has the blocks of those instances, and the data sources that were read.
-	evaluated map[string]bool
-	// overlooked has, by address, the arguments whose change the provider would notice only during the apply, which then fails.
-	overlooked map[string]overlooked
-	// assumed has, by address, the arguments that the plan takes as unchanged although AWS does not return them.
-	assumed map[string][]string
-	// summary is nil if the plan could not be run.
-	summary *NextPlan
+// checkNextPlan gives the report the plan against a finished state. It completes the state where the apply of that plan would
+// fail, as source.MissingValues describes. Import blocks cannot be completed, so for them it only notes the arguments. A plan
+// that cannot be run costs only this check.
+func (r *run) checkNextPlan(ctx context.Context, s *tfstate.File, b *report.Builder) {
+	done := map[[2]string]bool{}
+	for again := true; again; {
+		next, err := r.planner.Check(ctx, s)
+		again, b.Overlooked = false, map[string]report.Overlooked{}
+		if b.SetNextPlan(next, r.planner.IsWrapped()); next == nil {
+			b.WarnAs("Next plan not checked", "The state is not affected, but review its first plan with care: %s", err)
+			return
+		}
+		for _, p := range next.Instances {
+			name := p.Address.String()
+			if i := r.graph.ByName[name]; i == nil || i.Restored() == nil || report.ActionOf(p) != report.Update {
+				continue
+			}
+			missing, lacking := source.MissingValues(ctx, p)
+			b.Overlooked[name] = report.Overlooked{Completed: slices.Sorted(maps.Keys(missing)), Lacking: lacking}
+			for argument, value := range tfvalue.DecodeObject(missing) {
+				if key := [2]string{name, argument}; !done[key] && !r.forImportBlocks {
+					setAttribute(s, name, argument, value)
+					done[key], again = true, true // the update may now make the arguments of other instances unknown
+				}
+			}
+		}
+	}
 }
 
-// step is what the next plan does to an instance.
-type step struct {
-	action Action
-	// changes are the arguments that it changes, and replaces those among them that cannot change in place.
-	changes, replaces []string
+// setAttribute changes one attribute of a current instance in a state.
+func setAttribute(s *tfstate.File, address, name string, value any) {
+	for n, o := range s.Objects {
+		var attributes tfstate.Fields
+		if o.Deposed == "" && o.String() == address && json.Unmarshal(o.Fields["attributes"], &attributes) == nil {
+			attributes.Set(name, value)
+			s.Objects[n].Fields = maps.Clone(o.Fields)
+			s.Objects[n].Fields.Set("attributes", attributes)
+		}
+	}
 }
 
-// checkNextPlan sets r.next, and returns the planned instances. A plan that cannot be run costs only this check.
-func (r *run) checkNextPlan(ctx context.Context, s *tfstate.File) []planned {
-	r.plans++
-	r.next = nextPlan{steps: map[string]step{}, evaluated: map[string]bool{}}
-	r.server.beginCheck(s)
-	p, err := r.planAgainst(ctx, s)
-	if p == nil {
-		r.warnAs("Next plan not checked", "The state is not affected, but review its first plan with care: %s", err)
+// findAssumptions returns the arguments of each instance that its entry has only from the configuration. Import blocks put no
+// configured value into a state, and so assume nothing.
+func (r *run) findAssumptions(ctx context.Context) (map[string][]string, error) {
+	all := r.graph.Where(func(i *graph.Instance) bool {
+		return !r.forImportBlocks && i.Restored() != nil && i.Restored().Failure == nil
+	})
+	names := make([][]string, len(all))
+	err := inQueues(ctx, all, func(ctx context.Context, n int) error {
+		if s, isAWS := all[n].Request.Provider.(*source.AWS); isAWS { // AWS returns every argument of a native type
+			names[n] = s.AssumedArguments(ctx, all[n])
+		}
 		return nil
+	})
+	out := map[string][]string{}
+	for n, i := range all {
+		out[i.Name] = names[n]
 	}
-	summary := &NextPlan{Actions: map[Action]int{}}
-	r.next.summary, r.next.failures = summary, r.locate(p.errors)
-	shown := map[string]bool{}
-	for _, f := range r.next.failures {
-		summary.Errors = append(summary.Errors, r.redact(f.text))
-		if key := fmt.Sprint(f.at, f.headline()); !shown[key] {
-			shown[key], summary.Distinct = true, append(summary.Distinct, r.redact(f.text))
+	return out, err
+}
+
+// importedState returns the state that import blocks would give, from the one that was rebuilt.
+func (r *run) importedState(ctx context.Context, rebuilt *tfstate.File) (*tfstate.File, error) {
+	s := &tfstate.File{Header: rebuilt.Header}
+	for _, o := range rebuilt.Objects {
+		i := r.graph.ByName[o.String()]
+		switch {
+		case o.Mode != addrs.Managed || o.Deposed != "" || i == nil || i.IsKept():
+		case i.Found() != nil && (i.Method() == match.ByImport || !source.Of(i).Target(i, i.Found()).IsZero()):
+			withoutBlock := *i
+			withoutBlock.Resource = nil
+			e, err := source.Of(i).Restore(ctx, &withoutBlock, i.Found())
+			if err != nil {
+				return nil, err
+			}
+			o.Fields = maps.Clone(o.Fields)
+			maps.Copy(o.Fields, fieldsOf(e, nil))
+			// Only the schema makes a value sensitive after an import. The next apply marks the others, as an update.
+			bySchema := slices.DeleteFunc(slices.Clone(i.Sensitive), func(path cty.Path) bool { return !source.IsSensitive(i, path) })
+			o.Fields.Set("sensitive_attributes", tfstate.EncodePaths(bySchema))
+		case r.values.ImportID(i) == "":
+			continue
 		}
+		s.Objects = append(s.Objects, o)
 	}
-	for _, c := range p.instances {
-		name, s := c.Address.String(), c.step()
-		r.next.steps[name], r.next.evaluated[instanceKey.ReplaceAllString(name, "")] = s, true
-		if s.action != "" {
-			summary.Actions[s.action]++
-		}
-		summary.MayStop = summary.MayStop || s.action == Create && c.request != nil && r.server.wraps(c.request.session)
-	}
-	if p.prior == nil {
-		return p.instances
-	}
-	for _, o := range p.prior.Objects {
-		if o.Mode == addrs.Data {
-			r.next.evaluated[instanceKey.ReplaceAllString(o.String(), "")] = true
-		}
-	}
-	return p.instances
-}
-
-func (p planned) step() step {
-	switch {
-	case p.Removed && p.Forgotten:
-		return step{action: Forget}
-	case p.Removed:
-		return step{action: Destroy}
-	case p.Replace:
-		return step{Replace, tfvalue.Distinct(slices.Sorted(slices.Values(slices.Concat(p.Replacing, p.changes())))), p.Replacing}
-	case p.Create:
-		return step{action: Create}
-	case !p.Unchanged:
-		return step{action: Update, changes: p.changes()}
-	case p.Imported:
-		return step{action: ImportAction}
-	}
-	return step{}
-}
-
-// changes returns the arguments that an update or a replacement changes, without the attributes that follow from them.
-func (p planned) changes() (out []string) {
-	before, after := tfvalue.AsObject(p.Before), tfvalue.AsObject(p.After)
-	var config tfvalue.Object
-	if p.request != nil {
-		config = tfvalue.AsObject(p.request.encoded)
-	}
-	for _, name := range slices.Sorted(maps.Keys(after)) {
-		was, is := tfvalue.LeavesOf(before[name]), tfvalue.LeavesOf(after[name])
-		isSet := len(tfvalue.LeavesOf(config[name])) > 0
-		isComputed := !isSet && (p.Replace || len(is.Containing(tfvalue.UnknownLeaf)) > 0)
-		if !bytes.Equal(before[name], after[name]) && len(was)+len(is) > 0 && !isComputed {
-			out = append(out, strings.Replace(name, allTags, "tags", 1))
-		}
-	}
-	return tfvalue.Distinct(out)
-}
-
-// stepOf returns what the next plan does to an instance, and whether that is known.
-func (r *run) stepOf(i *instance) (step, bool) {
-	s, reached := r.next.steps[i.name]
-	if !reached && r.next.failureOf(i) != nil {
-		return step{action: Fail}, true
-	}
-	return s, reached
-}
-
-// failureOf returns an error that the next plan reports in the block of an instance that it has not planned.
-func (n nextPlan) failureOf(i *instance) *failure {
-	_, reached := n.steps[i.name]
-	if at := slices.IndexFunc(n.failures, func(f failure) bool { return slices.Contains(f.at, i.block) }); at >= 0 && !reached {
-		return &n.failures[at]
-	}
-	return nil
-}
-
-// consequence describes a step for an instance that is in the state.
-func (s step) consequence() string {
-	switch s.action {
-	case Fail:
-		return "The next plan fails at it."
-	case Replace:
-		return "The next apply replaces it."
-	case Update:
-		return "The next apply updates it in place."
-	default:
-		return "The next plan does not change it."
-	}
+	return s, nil
 }

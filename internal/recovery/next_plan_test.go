@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 )
 
 func TestNextPlanOfAWholeStateIsEmpty(t *testing.T) {
@@ -25,11 +27,11 @@ func TestEffectOfALostValueComesFromThePlan(t *testing.T) {
 	p.own("aws_db_instance.b", "identifier=b")
 	r := p.rebuildState().has("aws_db_instance.a", "a", "aws_db_instance.b", "b")
 	for address, want := range map[string]struct {
-		effect Action
+		effect report.Action
 		text   string
 	}{
-		"random_pet.updates":  {Update, "updates aws_db_instance.a.password in place. No resource is replaced"},
-		"random_pet.replaces": {Replace, "aws_db_instance.b.snapshot_identifier, which replaces"},
+		"random_pet.updates":  {report.Update, "updates aws_db_instance.a.password in place. No resource is replaced"},
+		"random_pet.replaces": {report.Replace, "aws_db_instance.b.snapshot_identifier, which replaces"},
 		"random_pet.unused":   {"", "generates a new value."},
 	} {
 		i := r.instance(address)
@@ -41,7 +43,7 @@ func TestEffectOfALostValueComesFromThePlan(t *testing.T) {
 	if a, b := r.instance("aws_db_instance.a"), r.instance("aws_db_instance.b"); a.Replace || !b.Replace || a.Changes[0] != "password" {
 		t.Errorf("got %+v and %+v", a, b)
 	}
-	if got := r.result.NextPlan.Actions; !maps.Equal(got, map[Action]int{Create: 3, Update: 1, Replace: 1}) {
+	if got := r.result.NextPlan.Actions; !maps.Equal(got, map[report.Action]int{report.Create: 3, report.Update: 1, report.Replace: 1}) {
 		t.Errorf("the next plan has %v", got)
 	}
 }

@@ -14,7 +14,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
@@ -22,38 +23,39 @@ import (
 
 type orphanSearch struct {
 	*run
+	report *report.Builder
 	// declared has escaped addresses, and bindings those of the resources in the state.
 	declared, bindings map[string]bool
 	// locations has the state locations in those bindings.
 	locations map[string]bool
 	// boundTo has the state location of each orphan whose binding names one.
-	boundTo map[*instance]string
+	boundTo map[*graph.Instance]string
 	// listedAs has the ARN of each orphan.
-	listedAs map[*instance]string
+	listedAs map[*graph.Instance]string
 	// providers has the provider configuration of each block. A state has one for all instances.
 	providers map[string]string
 	// seen has the ARNs and the addresses of the orphans, and the denials that have been reported.
 	seen    map[string]bool
-	orphans []*instance
+	orphans []*graph.Instance
 	// skipped has a reason for each resource that may be an orphan, and is not included.
 	skipped map[string]string
 }
 
-func (r *run) newOrphanSearch() *orphanSearch {
+func (r *run) newOrphanSearch(b *report.Builder) *orphanSearch {
 	s := &orphanSearch{
-		run: r, declared: map[string]bool{}, bindings: map[string]bool{}, providers: map[string]string{},
-		locations: map[string]bool{}, boundTo: map[*instance]string{}, seen: map[string]bool{}, skipped: map[string]string{},
-		listedAs: map[*instance]string{},
+		run: r, report: b, declared: map[string]bool{}, bindings: map[string]bool{}, providers: map[string]string{},
+		locations: map[string]bool{}, boundTo: map[*graph.Instance]string{}, seen: map[string]bool{}, skipped: map[string]string{},
+		listedAs: map[*graph.Instance]string{},
 	}
-	for _, p := range r.last.instances {
+	for _, p := range r.graph.Last.Instances {
 		s.declared[addressKey(p.Address)], s.providers[p.Address.Block().String()] = true, p.Provider
 	}
-	for _, o := range r.prior.Objects {
+	for _, o := range r.graph.Prior.Objects {
 		s.bindings[stringAttributes(o.Object).GetString(ownership.BindingAttribute)] = true
 	}
-	for _, i := range r.planned {
-		if s.declared[addressKey(i.taggedAddress())] = true; i.found != nil {
-			s.bindings[i.found.Binding()] = true
+	for _, i := range r.graph.Planned {
+		if s.declared[addressKey(i.TaggedAddress())] = true; i.Found() != nil {
+			s.bindings[i.Found().Binding()] = true
 		}
 	}
 	delete(s.bindings, "")
@@ -70,24 +72,24 @@ func addressKey(a markers.Address) string {
 }
 
 func (s *orphanSearch) list(ctx context.Context, area searchArea) error {
-	account, err := area.session.open()
+	account, err := area.source.Open()
 	if err != nil {
 		return err
 	}
-	names := s.estatesOf(area.session.providerConfig())
+	names := s.shared.EstatesOf(area.source.Config())
 	if len(names) == 0 {
 		return errors.New("the estate has no name")
 	}
 	scope := inventory.Scope{Regions: []string{account.In(area.region).Region}, Estate: names[0], Only: names}
-	listing := s.aws.List(ctx, account, scope)
+	listing := s.shared.Environment.List(ctx, account, scope)
 	if len(listing.Problems) > 0 && !listing.IsOnlyDenied {
 		return errors.New(strings.Join(listing.Problems, "; "))
 	}
-	for _, problem := range listing.Problems {
-		if !s.seen[problem] {
-			s.seen[problem] = true
-			s.warn("A denied call may hide resources that are tagged for this state, and that no block declares. If you renamed a "+
-				"block since the last apply, add a moved block and run recover again. %s", problem)
+	for _, denial := range listing.Problems {
+		if !s.seen[denial] {
+			s.seen[denial] = true
+			s.report.Warn("A denied call may hide resources that are tagged for this state, and that no block declares. If you renamed a "+
+				"block since the last apply, add a moved block and run recover again. %s", denial)
 		}
 	}
 	copies := tagrules.Copies(listing.Tags)
@@ -107,13 +109,13 @@ func (s *orphanSearch) consider(area searchArea, name string, live markers.Obser
 		return
 	}
 	a := live.Address
-	moved := s.tree.Moved(&tfstate.State{Objects: []tfstate.Object{{Address: a}}}).Objects[0].Address
+	moved := s.graph.Tree.Moved(&tfstate.State{Objects: []tfstate.Object{{Address: a}}}).Objects[0].Address
 	provider := s.providers[a.Block().String()]
 	switch _, invalid := markers.Parse(a.String()); {
 	case s.declared[addressKey(a)], s.declared[addressKey(moved)]:
 	case invalid != nil:
 		s.skipped[name] = "It has no valid address tag." + importIfOurs
-	case s.mayBelongToPreviousEstate(area.session, live):
+	case s.shared.MayBelongToPreviousEstate(area.source, live):
 		s.skipped[name] = fmt.Sprintf("It is tagged with the previous estate %q, and another state may manage it.", live.Estate) +
 			checkOther
 	case s.isOfUnrelatedState(live.Binding):
@@ -125,11 +127,11 @@ func (s *orphanSearch) consider(area searchArea, name string, live markers.Obser
 	case s.seen[a.String()]:
 		s.skipped[name] = "Another resource is also tagged as " + a.String() + "." + importIfOurs
 	default:
-		i := &instance{name: a.String(), block: configuration.BlockOf(a)}
-		i.Address, i.Provider, i.request = a, area.provider, &request{session: area.session}
-		i.trusted = tfvalue.Object{"region": tfvalue.EncodeString(area.region)}
+		i := graph.New(a)
+		i.Provider, i.Request = area.provider, &graph.Request{Provider: area.source}
+		i.Trust(tfvalue.Object{"region": tfvalue.EncodeString(area.region)})
 		s.orphans, s.seen[name], s.providers[a.Block().String()] = append(s.orphans, i), true, area.provider
-		s.seen[i.name], s.listedAs[i] = true, name
+		s.seen[i.Name], s.listedAs[i] = true, name
 		delete(s.skipped, name)
 		if at := markers.BindingLocation(live.Binding); at != "" {
 			s.boundTo[i] = at
@@ -151,12 +153,12 @@ func (s *orphanSearch) dropMixedLocations() {
 	if !s.Anywhere || len(s.locations) > 0 || len(all) < 2 {
 		return
 	}
-	s.orphans = slices.DeleteFunc(s.orphans, func(i *instance) bool {
+	s.orphans = slices.DeleteFunc(s.orphans, func(i *graph.Instance) bool {
 		at, bound := s.boundTo[i]
 		if !bound || s.Location.Is(at) {
 			return false
 		}
-		s.skipped[i.name] = fmt.Sprintf("It is bound to the state at %s, and several states use this estate. If that is the "+
+		s.skipped[i.Name] = fmt.Sprintf("It is bound to the state at %s, and several states use this estate. If that is the "+
 			"lost one, declare one of its resources and run recover again.", at)
 		return true
 	})

@@ -4,36 +4,42 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 func TestStateOnlyValuesAreNotHarmless(t *testing.T) {
+	tree, _ := configuration.Load(newProject(t, "").write(), tfcli.OpenTofu)
 	later := tfvalue.Unknown
 	for name, c := range map[string]struct {
 		typeName string
-		planned  values
+		planned  attributes
 		ignored  []string
 		imported bool
-		want     Outcome
+		want     problem.Outcome
 	}{
-		"no store block":        {typeName: "terraform_data", planned: values{"input": "a", "store": nil}, want: Recovered},
-		"unknown input":         {typeName: "terraform_data", planned: values{"input": later}, want: Harmless},
-		"ignored unknown input": {typeName: "terraform_data", planned: values{"input": later}, ignored: []string{"input"}, want: Missing},
-		"store block":           {typeName: "terraform_data", planned: values{"store": values{"output": later}}, want: Missing},
-		"write-only store":      {typeName: "terraform_data", planned: values{"store": values{"input": nil}}, want: Missing},
-		"imported store":        {typeName: "terraform_data", planned: values{"store": values{"input": nil}}, imported: true, want: Missing},
-		"empty newer blocks":    {typeName: "null_resource", planned: values{"newer": []any{}}, want: Recovered},
-		"newer result":          {typeName: "null_resource", planned: values{"newer": later}, want: Missing},
-		"newer argument":        {typeName: "time_sleep", planned: values{"newer": "a"}, want: Missing},
-		"absent file":           {typeName: "local_file", planned: values{"filename": "absent"}, want: Harmless},
-		"newer file argument":   {typeName: "local_file", planned: values{"filename": "absent", "newer": 1}, want: Missing},
+		"no store block":        {typeName: "terraform_data", planned: attributes{"input": "a", "store": nil}, want: problem.Recovered},
+		"unknown input":         {typeName: "terraform_data", planned: attributes{"input": later}, want: problem.Harmless},
+		"ignored unknown input": {typeName: "terraform_data", planned: attributes{"input": later}, ignored: []string{"input"}, want: problem.Missing},
+		"store block":           {typeName: "terraform_data", planned: attributes{"store": attributes{"output": later}}, want: problem.Missing},
+		"write-only store":      {typeName: "terraform_data", planned: attributes{"store": attributes{"input": nil}}, want: problem.Missing},
+		"imported store":        {typeName: "terraform_data", planned: attributes{"store": attributes{"input": nil}}, imported: true, want: problem.Missing},
+		"empty newer blocks":    {typeName: "null_resource", planned: attributes{"newer": []any{}}, want: problem.Recovered},
+		"newer result":          {typeName: "null_resource", planned: attributes{"newer": later}, want: problem.Missing},
+		"newer argument":        {typeName: "time_sleep", planned: attributes{"newer": "a"}, want: problem.Missing},
+		"absent file":           {typeName: "local_file", planned: attributes{"filename": "absent"}, want: problem.Harmless},
+		"newer file argument":   {typeName: "local_file", planned: attributes{"filename": "absent", "newer": 1}, want: problem.Missing},
 	} {
 		i := newInstance(t, c.typeName+".x")
 		c.planned["id"] = later
-		i.After, i.Imported, i.resource = object(t, c.planned).Encode(), c.imported, &configuration.Resource{Ignored: c.ignored}
-		r := &run{instances: map[string]*instance{i.name: i}}
-		r.recoverOther(i)
-		if got := r.describe(i); got.Outcome != c.want {
+		i.After, i.Imported, i.Resource = object(t, c.planned).Encode(), c.imported, &configuration.Resource{Ignored: c.ignored}
+		r := newRun(Options{}, tree, &tfstate.File{})
+		r.graph.Planned, r.graph.ByName[i.Name], r.graph.Last = []*graph.Instance{i}, i, &graph.Plan{}
+		r.recoverOthers()
+		if got := r.newReport().Result(nil).Instances[0]; got.Outcome != c.want {
 			t.Errorf("%s: %+v, want %s", name, got, c.want)
 		}
 	}

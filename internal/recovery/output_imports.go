@@ -1,7 +1,6 @@
 package recovery
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -9,7 +8,12 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/planner"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
@@ -50,7 +54,8 @@ type Import struct {
 // ImportSearch is a recovery whose output is import blocks. It starts neither a CLI nor a provider.
 type ImportSearch struct {
 	run       *run
-	evaluator *builtinEvaluator
+	evaluator *planner.Builtin
+	notices   []report.Notice
 }
 
 // NewImportSearch lists the estate's resources. It returns an error if a failed listing could hide one, unless the listing was
@@ -77,30 +82,34 @@ func NewImportSearch(ctx context.Context, o ImportOptions) (*ImportSearch, error
 		}
 		return all
 	}
-	return &ImportSearch{r, newBuiltinEvaluator(r, o.Evaluation, listedSessions(r, o, listed))}, nil
+	evaluator := planner.NewBuiltin(r.graph, o.Evaluation, listedSources(r.shared, o, listed))
+	r.evaluate = evaluator.Evaluate
+	return &ImportSearch{run: r, evaluator: evaluator}, nil
 }
 
 // Find returns the AWS resource instances that are in the configuration but not in the state, in the order of
 // `state list`.
 func (search *ImportSearch) Find(ctx context.Context) ([]Import, error) {
-	r, b := search.run, search.evaluator
-	if err := r.settle(ctx, b.evaluate); err != nil {
+	r, e := search.run, search.evaluator
+	if err := r.settle(ctx); err != nil {
 		return nil, err
 	}
-	r.warnAboutPreviousEstates()
-	r.warnAboutBoundSlots()
+	b := r.newReport()
+	r.warnAboutPreviousEstates(b)
+	r.warnAboutBoundSlots(b)
+	search.notices = b.Notices
 	var out []Import
-	inPrior := r.movePrior()
-	for _, declared := range b.last.Instances {
+	inPrior := r.graph.MovePrior()
+	for _, declared := range e.Last.Instances {
 		switch name := declared.String(); {
-		case !isAWSResource(declared), inPrior[name]:
-		case b.invalid[name] != nil:
-			out = append(out, Import{Address: name, Why: b.invalid[name].Error()})
+		case !planner.IsAWSResource(declared), inPrior[name]:
+		case e.Invalid[name] != nil:
+			out = append(out, Import{Address: name, Why: e.Invalid[name].Error()})
 		default:
-			out = append(out, b.sessions[name].importOf(ctx, r.instances[name]))
+			out = append(out, importOf(ctx, r.graph.ByName[name]))
 		}
 	}
-	for _, u := range b.last.Unexpanded {
+	for _, u := range e.Last.Unexpanded {
 		if u.Mode == addrs.Managed {
 			out = append(out, Import{Address: u.Block, Why: "only a plan can determine its instances; use -state-out"})
 		}
@@ -109,27 +118,47 @@ func (search *ImportSearch) Find(ctx context.Context) ([]Import, error) {
 }
 
 // Notices returns the warnings of Find, such as for a resource that another state may manage.
-func (search *ImportSearch) Notices() []Notice { return search.run.notices }
+func (search *ImportSearch) Notices() []report.Notice { return search.notices }
 
 // OtherProviders returns the instances of other providers that the state lacks. Find does not look for them.
 func (search *ImportSearch) OtherProviders() (addresses []string) {
-	inPrior := search.run.movePrior()
-	for _, declared := range search.evaluator.last.Instances {
-		if name := declared.String(); declared.Mode == addrs.Managed && !isAWSResource(declared) && !inPrior[name] {
+	inPrior := search.run.graph.MovePrior()
+	for _, declared := range search.evaluator.Last.Instances {
+		if name := declared.String(); declared.Mode == addrs.Managed && !planner.IsAWSResource(declared) && !inPrior[name] {
 			addresses = append(addresses, name)
 		}
 	}
 	return addresses
 }
 
-func (s *listedSession) importOf(ctx context.Context, i *instance) Import {
-	out, q := Import{Address: i.name}, s.query(i)
-	if p := i.problem; i.found == nil {
-		out.Derived, out.Why = s.Describe(q.Type).Untaggable(), cmp.Or(p.brief, clause(p.reason))
-	} else if id, err := s.importID(ctx, i.Address, i.found.Resource); err != nil {
+func importOf(ctx context.Context, i *graph.Instance) Import {
+	out := Import{Address: i.Name}
+	s, _ := i.Request.Provider.(*source.Listed) // listedSources has made it
+	var err error
+	if out.ID, out.Derived, err = s.ImportID(ctx, i); err != nil {
 		out.Why = err.Error()
-	} else {
-		out.ID, out.Derived = s.RegionalID(q.Type, id, q.Region), i.found.Derived
 	}
 	return out
+}
+
+// listedSources returns a function that gives an instance the source of its provider block's account and region.
+func listedSources(shared *source.Shared, o ImportOptions, all []inventory.Listed) func(configuration.ResourceInstance) (*source.Listed, error) {
+	var sources memo.Cache
+	return func(i configuration.ResourceInstance) (*source.Listed, error) {
+		access := inventory.Access{Session: all[0].Session}
+		if o.Access != nil {
+			access = o.Access(i)
+		}
+		if access.Err != nil {
+			return nil, access.Err
+		}
+		s := access.Session
+		n := slices.IndexFunc(all, func(l inventory.Listed) bool { return l.Session.Account == s.Account })
+		if n < 0 {
+			return nil, fmt.Errorf("the account %s was not listed; use -state-out", s.Account)
+		}
+		return memo.Value(&sources, s.Account+" "+s.Region, func() *source.Listed {
+			return source.NewListed(shared, s, all[n].Listing, o.estates(), o.BeforeV6)
+		}), nil
+	}
 }

@@ -1,24 +1,20 @@
 package recovery
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"os"
 	"os/signal"
 	"path/filepath"
 	"slices"
 	"syscall"
-	"time"
 
-	"github.com/google/uuid"
-
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
-	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/planner"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/recording"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
@@ -26,18 +22,15 @@ import (
 
 // Run rebuilds a state. It returns an error if the result could be incomplete without saying so, as after a failed listing.
 // When it returns, also because ctx has ended, it has stopped its processes and removed its files.
-func Run(ctx context.Context, o Options) (result *Result, err error) {
+func Run(ctx context.Context, o Options) (result *report.Result, err error) {
 	r, err := newStateRun(o)
 	if err != nil {
 		return nil, err
 	}
+	r.matcher.recorder = recording.FromEnvironment()
 	err = r.inScratch(ctx, func(ctx context.Context) (err error) {
-		if o.Matching != nil {
-			result, err = r.matcher.match(ctx)
-		} else {
-			result, err = r.settleAndFinish(ctx)
-		}
-		return err
+		result, err = r.rebuild(ctx)
+		return errors.Join(err, r.matcher.recorder.Save())
 	})
 	if err != nil {
 		return nil, err
@@ -45,8 +38,24 @@ func Run(ctx context.Context, o Options) (result *Result, err error) {
 	return result, nil
 }
 
-func (r *run) settleAndFinish(ctx context.Context) (*Result, error) {
-	if err := r.settle(ctx, r.evaluateWithCLI); err != nil {
+// rebuild finds what is identified. It then goes on with any proposals, to report what follows from each.
+func (r *run) rebuild(ctx context.Context) (*report.Result, error) {
+	result, err := r.settleAndFinish(ctx)
+	if err != nil || r.shared.Policy.AcceptsProposals || !r.matcher.hasProposals {
+		return result, err
+	}
+	r.resume()
+	supposed, err := r.settleAndFinish(ctx)
+	if err != nil {
+		return nil, fmt.Errorf("following the proposals: %w", err)
+	}
+	result.AddProposals(supposed)
+	result.Searched = supposed.Searched
+	return result, nil
+}
+
+func (r *run) settleAndFinish(ctx context.Context) (*report.Result, error) {
+	if err := r.settle(ctx); err != nil {
 		return nil, err
 	}
 	return r.finish(ctx)
@@ -63,14 +72,15 @@ func (r *run) inScratch(ctx context.Context, work func(context.Context) error) (
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	defer r.server.stop()
-	if err = r.start(ctx, dir); err == nil {
+	defer r.planner.Stop()
+	r.progress(Progress{Step: "Starting providers"})
+	if err = r.planner.Start(ctx, dir); err == nil {
 		err = work(ctx)
 	}
 	if ctx.Err() != nil {
 		return fmt.Errorf("interrupted: %w", context.Cause(ctx))
 	} else if err != nil {
-		return errors.New(r.redact(err.Error()))
+		return errors.New(r.newReport().Redact(err.Error()))
 	}
 	return nil
 }
@@ -91,161 +101,55 @@ func newStateRun(o Options) (_ *run, err error) {
 		return nil, fmt.Errorf("loading the configuration: %w", diags)
 	}
 	r := newRun(o, tree, prior)
-	r.listEverything, r.matcher = r.listAreas, newMatcher(r)
-	if r.server, r.aws = (&server{run: r}), o.Environment; r.aws == nil {
-		r.aws = installed{r}
+	if r.shared.Environment = o.Environment; o.Environment == nil {
+		r.shared.Environment = source.Installed{CLI: o.CLI, Tree: tree, Version: o.Version, Guard: o.Guard}
 	}
+	r.planner = planner.New(planner.Options{CLI: o.CLI, Graph: r.graph, Shared: r.shared, Progress: func(step string, planned int) {
+		r.progress(Progress{step, planned, -1})
+	}})
+	r.evaluate, r.listEverything = r.evaluateWithCLI, r.listAreas
 	return r, nil
 }
 
-// finish turns the settled scratch state into the result.
-func (r *run) finish(ctx context.Context) (*Result, error) {
-	plans := r.plans
-	if err := r.checkEstate(); err != nil {
-		return nil, err
-	}
-	check := r.findOutdated
-	if r.Matching != nil {
-		check = r.matcher.readCandidates
-	}
-	if err := check(ctx); err != nil {
-		return nil, err
-	}
-	if err := r.checkFailures(); err != nil {
-		return nil, err
-	}
-	unreached := r.unreached()
-	r.warnIfNothingFound()
-	r.warnAboutPreviousEstates()
-	r.warnAboutBoundSlots()
-	orphans, err := r.findOrphans(ctx)
-	if err != nil {
-		return nil, err
-	}
-	r.progress(Progress{Step: "Assembling the state"})
-	if err := r.takeImported(ctx); err != nil {
-		return nil, err
-	}
-	r.markUnfinished(unreached)
-	s, err := r.finalState(ctx)
-	if err != nil {
-		return nil, err
-	}
-	for _, i := range orphans {
-		s.Objects = append(s.Objects, i.stateObject())
-	}
-	next, forBlocks := s, r.isForImportBlocks()
-	if forBlocks {
-		if next, err = r.matcher.importedState(ctx, s); err != nil {
-			return nil, err
-		}
-	}
-	r.checkFirstApply(ctx, next)
-	if err := r.findAssumptions(ctx); err != nil {
-		return nil, err
-	}
-	result := &Result{Plans: plans, NextPlan: r.next.summary, Instances: r.report(slices.Concat(unreached, orphans))}
-	if !result.Complete() {
-		result.Accounts = r.accounts()
-	}
-	r.warnAboutFailures(result.Instances)
-	result.Warnings, result.Notices = r.warnings, r.notices
-	if forBlocks {
-		r.matcher.describeBlocks(result)
-		return result, nil
-	}
-	result.State, err = s.Encode()
-	return result, err
-}
-
-// isForImportBlocks reports whether the user gets import blocks, and no state.
-func (r *run) isForImportBlocks() bool { return r.Matching != nil && r.Matching.ForImportBlocks }
-
-// checkEstate fails if the provider blocks name their estates, and the requested one is not among them.
-func (r *run) checkEstate() error {
-	var configured []string
-	for _, i := range r.planned {
-		if i.request == nil {
-			continue
-		}
-		config := i.request.session.providerConfig()
-		name := config.GetString(ownership.EstateArgument)
-		if name == "" || name == r.Estate {
-			return nil
-		}
-		configured = append(configured, name)
-	}
-	if len(configured) == 0 || r.Estate == "" {
-		return nil
-	}
-	return fmt.Errorf("the provider configuration sets the estate %s, not %s; check -estate, the variables and the workspace",
-		list(configured), r.Estate)
-}
-
-// accounts returns the accounts of the provider configurations, or nil if one is not known.
-func (r *run) accounts() []string {
-	var all []string
-	for _, i := range r.planned {
-		if i.request == nil {
-			continue
-		}
-		s, err := i.request.session.open()
-		if err != nil || s.Account == "" {
-			return nil
-		}
-		all = append(all, s.Account)
-	}
-	return tfvalue.Distinct(all)
-}
-
-// markUnfinished tells the wrapper that instances are still lost, so that its plans stop at a create that could
-// duplicate one.
-func (r *run) markUnfinished(unreached []*instance) {
-	isLost := func(i *instance) bool { return i.request != nil && i.problem != nil && i.problem.outcome == Missing }
-	mayBeAWS := func(i *instance) bool { return i.Address.Type == "" || inventory.IsAWSType(i.Address.Type) } // or a module
-	isWhole := !slices.ContainsFunc(r.planned, isLost) && !slices.ContainsFunc(unreached, mayBeAWS)
-	if r.server.aws == nil || !r.server.aws.wrapped || isWhole {
-		return
-	}
-	recovery := &ownership.Recovery{Time: time.Now().Unix(), Count: len(r.instances) + len(unreached)}
-	for _, i := range r.planned {
-		if i.restored == nil {
-			continue
-		}
-		if private, wrapped, err := ownership.SplitPrivate(i.restored.private); err == nil && wrapped.Binding != "" {
-			wrapped.Recovery = recovery
-			i.entry.Set("private", wrapped.Join(private))
-		}
-	}
-}
-
-// finalState adds to the scratch state what the CLI worked out in the last plan.
-func (r *run) finalState(ctx context.Context) (*tfstate.File, error) {
+// evaluateWithCLI runs a plan against the scratch state.
+func (r *run) evaluateWithCLI(ctx context.Context) (*graph.Plan, error) {
 	s, err := r.scratchState(ctx)
 	if err != nil {
 		return nil, err
 	}
-	s.CLIVersion, s.Outputs = r.last.prior.CLIVersion, r.last.prior.Outputs
-	s.Serial, s.Lineage = s.Serial+1, cmp.Or(s.Lineage, uuid.NewString())
-	s.Objects = slices.DeleteFunc(s.Objects, func(o tfstate.RawObject) bool { return o.Mode == addrs.Data })
-	evaluated := map[string]tfstate.RawObject{}
-	for _, o := range r.last.prior.Objects {
-		if o.Mode == addrs.Data {
-			s.Objects = append(s.Objects, o)
-		} else if o.Deposed == "" {
-			evaluated[o.String()] = o
-		}
+	if r.Orphans {
+		s.Objects = append(s.Objects, planner.Probes(r.graph.Tree)...)
 	}
-	for n, o := range s.Objects {
-		i, from := r.instances[o.String()], evaluated[o.String()]
-		if i == nil || i.kept || o.Deposed != "" || from.Fields == nil {
+	p, err := r.planner.Evaluate(ctx, s)
+	if err != nil {
+		return nil, err
+	}
+	return p, nil
+}
+
+// scratchState returns the prior state with the entries rebuilt so far.
+func (r *run) scratchState(ctx context.Context) (*tfstate.File, error) {
+	s := &tfstate.File{Header: r.graph.Prior.Header, Objects: slices.Clone(r.graph.Prior.Objects)}
+	for _, i := range r.graph.Sorted() {
+		if i.Fields() == nil {
 			continue
 		}
-		s.Objects[n].Provider, s.Objects[n].Fields = from.Provider, maps.Clone(from.Fields)
-		maps.Copy(s.Objects[n].Fields, o.Fields)
-		if i.resource != nil && i.resource.CreateBeforeDestroy {
-			s.Objects[n].Fields.Set("create_before_destroy", true)
+		o := i.StateObject()
+		if i.Request == nil {
+			version, err := r.planner.SchemaVersion(ctx, i.Address.Type)
+			if err != nil {
+				return nil, err
+			}
+			o.Fields.Set("schema_version", version)
 		}
+		s.Objects = append(s.Objects, o)
 	}
 	return s, nil
+}
+
+func (r *run) newReport() *report.Builder {
+	return &report.Builder{
+		Graph: r.graph, Values: r.values, CLI: r.CLI, Command: r.shared.Policy.Command, Estate: r.Estate,
+		ForImportBlocks: r.forImportBlocks, Orphans: r.Orphans, Round: r.matcher.round,
+	}
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
 )
 
@@ -15,7 +16,7 @@ func TestStateHasWhatAnImportLacks(t *testing.T) {
 	t.Parallel()
 	p := newProject(t, `resource "aws_db_instance" "main" {; identifier = "db"; password = "hunter22"; }`)
 	p.own("aws_db_instance.main", "identifier=db")
-	r := p.rebuildState().has("aws_db_instance.main", "db").reports("aws_db_instance.main", Recovered, "")
+	r := p.rebuildState().has("aws_db_instance.main", "db").reports("aws_db_instance.main", problem.Recovered, "")
 	_, wrapped, err := ownership.SplitPrivate(r.object("aws_db_instance.main").Private)
 	if err != nil || wrapped.Binding != p.aws.Resources[0].Binding() || wrapped.Recovery != nil {
 		t.Errorf("the private state is %+v, %v", wrapped, err)
@@ -40,7 +41,7 @@ func TestIncompleteStateKeepsTheWrapperCautious(t *testing.T) {
 	t.Parallel()
 	p := newProject(t, vpc+role)
 	network := p.own("aws_vpc.main", vpcArgs)
-	r := p.rebuildState().has("aws_vpc.main", network).reports("aws_iam_role.app", Missing, NotFound)
+	r := p.rebuildState().has("aws_vpc.main", network).reports("aws_iam_role.app", problem.Missing, problem.NotFound)
 	if _, wrapped, _ := ownership.SplitPrivate(r.object("aws_vpc.main").Private); wrapped.Recovery == nil || r.result.Complete() {
 		t.Errorf("the private state does not record the unfinished recovery: %+v", wrapped)
 	}
@@ -52,7 +53,7 @@ func TestDeniedReadCostsOneInstance(t *testing.T) {
 	p.own("aws_vpc.main", vpcArgs)
 	id := p.own("aws_iam_role.app", "name=app")
 	p.aws.ReadErrors = map[string]error{"aws_vpc": fakeaws.ErrDenied}
-	r := p.rebuildState().has("aws_iam_role.app", id).reports("aws_vpc.main", Missing, Unreadable)
+	r := p.rebuildState().has("aws_iam_role.app", id).reports("aws_vpc.main", problem.Missing, problem.Unreadable)
 	if !r.instance("aws_vpc.main").ReadFailed {
 		t.Error("the denial is not told from a wrong import ID")
 	}
@@ -90,7 +91,7 @@ func TestDifferenceThatForcesReplacementIsReported(t *testing.T) {
 	t.Parallel()
 	p := newProject(t, vpc)
 	id := p.own("aws_vpc.main", "cidr_block=10.9.0.0/16")
-	p.rebuildState().has("aws_vpc.main", id).reports("aws_vpc.main", Partial, Mismatch)
+	p.rebuildState().has("aws_vpc.main", id).reports("aws_vpc.main", problem.Partial, problem.Mismatch)
 }
 
 func TestLostSecretsAreReported(t *testing.T) {
@@ -99,7 +100,7 @@ func TestLostSecretsAreReported(t *testing.T) {
 		resource "tls_private_key" "k" { algorithm = "RSA" }`)
 	user, key := p.own("aws_iam_user.u", "name=u"), p.add("aws_iam_access_key", nil, "user=u")
 	p.rebuildState().has("aws_iam_user.u", user, "aws_iam_access_key.k", key).
-		reports("aws_iam_access_key.k", Partial, Secret).reports("tls_private_key.k", Missing, Secret)
+		reports("aws_iam_access_key.k", problem.Partial, problem.Secret).reports("tls_private_key.k", problem.Missing, problem.Secret)
 }
 
 func TestProvisionerIsNotRecordedAsDone(t *testing.T) {
@@ -108,7 +109,7 @@ func TestProvisionerIsNotRecordedAsDone(t *testing.T) {
 		resource "null_resource" "run" {; provisioner "local-exec" { command = "true" }; }`)
 	network := p.own("aws_vpc.main", vpcArgs)
 	r := p.rebuildState()
-	r.has("aws_vpc.main", network, "null_resource.plain", r.ids["null_resource.plain"]).reports("null_resource.run", Missing, Provisioner)
+	r.has("aws_vpc.main", network, "null_resource.plain", r.ids["null_resource.plain"]).reports("null_resource.run", problem.Missing, problem.Provisioner)
 }
 
 func TestReplacedInstanceOfAnOldStateIsReported(t *testing.T) {
@@ -117,7 +118,7 @@ func TestReplacedInstanceOfAnOldStateIsReported(t *testing.T) {
 	old := p.add("aws_vpc", nil, vpcArgs)
 	p.remains("aws_vpc.main", old)
 	current := p.own("aws_vpc.main", vpcArgs)
-	p.rebuildState().has("aws_vpc.main", old).reports("aws_vpc.main", Partial, Mismatch).explains("aws_vpc.main", current)
+	p.rebuildState().has("aws_vpc.main", old).reports("aws_vpc.main", problem.Partial, problem.Mismatch).explains("aws_vpc.main", current)
 }
 
 func TestResourcesWithoutAnAddressTag(t *testing.T) {
@@ -129,7 +130,7 @@ func TestResourcesWithoutAnAddressTag(t *testing.T) {
 	id := p.add("aws_vpc", tagged("shop", "", here), vpcArgs)
 	p.rebuildState().has("aws_vpc.main", id)
 	p.add("aws_vpc", tagged("shop", "", here), vpcArgs)
-	p.rebuildState().has().reports("aws_vpc.main", Missing, Ambiguous)
+	p.rebuildState().has().reports("aws_vpc.main", problem.Missing, problem.Ambiguous)
 }
 
 func TestOrphansAreIncludedOnlyWhenAsked(t *testing.T) {
@@ -141,7 +142,7 @@ func TestOrphansAreIncludedOnlyWhenAsked(t *testing.T) {
 	p.add("aws_iam_role", tagged("bank", "aws_iam_role.theirs", here), "name=theirs")
 	p.rebuildState().has("aws_vpc.main", network)
 	p.Orphans = true
-	p.rebuildState().has("aws_vpc.main", network, "aws_subnet.gone", orphan).reports("aws_subnet.gone", Orphan, "")
+	p.rebuildState().has("aws_vpc.main", network, "aws_subnet.gone", orphan).reports("aws_subnet.gone", problem.Orphan, "")
 }
 
 // After a split, or in an environment that got its own estate, another state still uses the previous name.

@@ -2,17 +2,17 @@ package recovery
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"strings"
 
 	"golang.org/x/sync/errgroup"
 	"golang.org/x/sync/semaphore"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/bounded"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 )
 
 // This file runs the lookups of a step in parallel, and reports progress.
@@ -33,32 +33,28 @@ func (r *run) progress(p Progress) {
 	}
 }
 
-func (r *run) planProgress(planned int) {
-	if r.server.checking.Load() {
-		r.progress(Progress{"Checking the next plan", planned, -1})
-		return
-	}
-	if r.server.tracing.Load() {
-		r.progress(Progress{"Tracing references", planned, -1})
-		return
-	}
-	r.progress(Progress{fmt.Sprintf("Evaluating the configuration (pass %d)", r.plans), planned, -1})
+// each calls work for instances in parallel, and leaves those out for which it fails. Only a fatal error ends the run.
+func (r *run) each(ctx context.Context, step string, all []*graph.Instance, work func(context.Context, *graph.Instance) error) error {
+	return r.inParallel(ctx, step, all, func(ctx context.Context, n int) error {
+		err := work(ctx, all[n])
+		if problem.In(err) == nil && source.IsFatal(err) {
+			return err
+		} else if err != nil {
+			r.ledger.LeaveOut(all[n], source.ProblemOf(all[n], err))
+		}
+		return nil
+	})
 }
 
-// each calls work for instances in parallel, and leaves those out for which it fails. Only a fatal error ends the run.
-func (r *run) each(ctx context.Context, step string, all []*instance, work func(context.Context, *instance) error) error {
+// inParallel calls work with each index of some instances, which may repeat, and reports the progress of that step.
+func (r *run) inParallel(ctx context.Context, step string, all []*graph.Instance, work func(context.Context, int) error) error {
 	shown := &stepProgress{report: r.progress, step: Progress{step, 0, len(all)}}
 	if len(all) > 0 {
 		r.progress(shown.step)
 	}
-	return inQueues(bounded.Watch(ctx, shown.watch), all, func(ctx context.Context, i *instance) error {
-		err := work(ctx, i)
-		if p, ok := errors.AsType[*problem](err); ok {
-			i.leaveOut(p)
-		} else if isFatal(err) {
-			return fmt.Errorf("reading %s: %w", i.name, err)
-		} else if err != nil {
-			i.leaveOut(unreadable(i, err))
+	return inQueues(bounded.Watch(ctx, shown.watch), all, func(ctx context.Context, n int) error {
+		if err := work(ctx, n); err != nil {
+			return fmt.Errorf("reading %s: %w", all[n].Name, err)
 		}
 		shown.advance()
 		return nil
@@ -67,17 +63,17 @@ func (r *run) each(ctx context.Context, step string, all []*instance, work func(
 
 // inQueues gives each type a queue, because each has its own rate limit. An untaggable type starts when the types that may
 // be its parent have been read. The first error ends all queues.
-func inQueues(ctx context.Context, all []*instance, work func(context.Context, *instance) error) error {
-	byType, finished := map[string][]*instance{}, map[string]chan struct{}{}
-	for _, i := range all {
+func inQueues(ctx context.Context, all []*graph.Instance, work func(context.Context, int) error) error {
+	byType, finished := map[string][]int{}, map[string]chan struct{}{}
+	for n, i := range all {
 		name := i.Address.Type
-		if byType[name] = append(byType[name], i); i.trusted[allTags] != nil && finished[name] == nil {
+		if byType[name] = append(byType[name], n); i.Known[graph.AllTags] != nil && finished[name] == nil {
 			finished[name] = make(chan struct{})
 		}
 	}
 	group, ctx := errgroup.WithContext(ctx)
 	slots, route53 := semaphore.NewWeighted(totalParallelism), semaphore.NewWeighted(route53Parallelism)
-	for name, instances := range byType {
+	for name, indexes := range byType {
 		group.Go(func() error {
 			if finished[name] != nil {
 				defer close(finished[name])
@@ -89,7 +85,7 @@ func inQueues(ctx context.Context, all []*instance, work func(context.Context, *
 			}
 			queue, ctx := errgroup.WithContext(ctx)
 			queue.SetLimit(parallelism)
-			for _, i := range instances {
+			for _, n := range indexes {
 				queue.Go(func() error {
 					if isOfRoute53(name) {
 						if err := route53.Acquire(ctx, 1); err != nil {
@@ -101,7 +97,7 @@ func inQueues(ctx context.Context, all []*instance, work func(context.Context, *
 						return err
 					}
 					defer slots.Release(1)
-					return work(ctx, i)
+					return work(ctx, n)
 				})
 			}
 			return queue.Wait()
@@ -120,25 +116,4 @@ func isOfRoute53(typeName string) bool {
 func mayBeParent(parent, child string) bool {
 	known := awstypes.Of(child).Parent
 	return known == "" || awstypes.Name(known) == awstypes.Name(parent)
-}
-
-// listingError is the failure of a listing that the resolver did not make.
-type listingError struct{ error }
-
-func (e listingError) Unwrap() error { return e.error }
-
-// isFatal reports whether an error could hide many resources that another run may find: that of credentials, or of a listing
-// unless it was denied. A denial would end every run, so it costs only the instances that need the denied call.
-func isFatal(err error) bool {
-	return err != nil && (isOfListing(err) && !isDeniedCall(err) || discovery.CredentialsFailed(err.Error()))
-}
-
-func isOfListing(err error) bool {
-	return errors.As(err, &discovery.ListingError{}) || errors.As(err, &listingError{})
-}
-
-// isDeniedCall is false for a role that cannot be assumed, which fails every call.
-func isDeniedCall(err error) bool {
-	_, hasNoSession := errors.AsType[*awsclient.ConfigError](err)
-	return !hasNoSession && discovery.IsDenied(err.Error())
 }

@@ -9,8 +9,9 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 )
 
 func TestOneFailureCostsOneInstance(t *testing.T) {
@@ -25,21 +26,18 @@ func TestOneFailureCostsOneInstance(t *testing.T) {
 		{fmt.Errorf("%w: unexpected format for ID", discovery.ErrImportID), "import it"},
 		{discovery.ErrMayBeDeleted, "import it"},
 		{errors.New("StatusCode: 401, RequestID: r, UnauthorizedException: no"), "allow it"},
-		{listingError{denied}, "allow it"},
-		{listingError{errors.New("StatusCode: 503, RequestID: r, api error Unavailable: later")}, ""},
-		{listingError{&awsclient.ConfigError{Summary: "Role cannot be assumed", Cause: denied.Error()}}, ""},
 		{errors.New("StatusCode: 400, RequestID: r, api error ExpiredTokenException: expired"), ""},
 	} {
 		failing, other := newInstance(t, "aws_x.failing"), newInstance(t, "aws_x.other")
-		err := new(run).each(t.Context(), "", []*instance{failing, other}, func(_ context.Context, i *instance) error {
+		err := new(run).each(t.Context(), "", []*graph.Instance{failing, other}, func(_ context.Context, i *graph.Instance) error {
 			if i == failing {
 				return c.err
 			}
 			return nil
 		})
-		if (err != nil) != (c.advice == "") || other.problem != nil {
-			t.Errorf("%v: the run has the error %v, and the other instance the problem %v", c.err, err, other.problem)
-		} else if p := failing.problem; err == nil && (p.cause != Unreadable || !strings.Contains(p.choices[0], c.advice)) {
+		if (err != nil) != (c.advice == "") || other.Problem() != nil {
+			t.Errorf("%v: the run has the error %v, and the other instance the problem %v", c.err, err, other.Problem())
+		} else if p := failing.Problem(); err == nil && (p.Cause != problem.Unreadable || !strings.Contains(p.Choices[0].Text, c.advice)) {
 			t.Errorf("%v: %+v, want the advice %q", c.err, p, c.advice)
 		}
 	}
@@ -47,7 +45,7 @@ func TestOneFailureCostsOneInstance(t *testing.T) {
 
 func TestRoute53TypesShareTheirSlots(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		var all []*instance
+		var all []*graph.Instance
 		for _, typeName := range []string{"aws_route53_record", "estate_route53_zone", "aws_route53_resolver_rule"} {
 			for n := range parallelism {
 				all = append(all, newInstance(t, fmt.Sprintf("%s.a[%d]", typeName, n)))
@@ -62,7 +60,7 @@ func TestRoute53TypesShareTheirSlots(t *testing.T) {
 			}
 			close(finish)
 		}()
-		err := inQueues(t.Context(), all, func(context.Context, *instance) error {
+		err := inQueues(t.Context(), all, func(context.Context, int) error {
 			started.Add(1)
 			<-finish
 			return nil

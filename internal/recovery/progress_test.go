@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/bounded"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
 )
 
 func TestOnlyASlowListingTakesThePlaceOfItsStep(t *testing.T) {
@@ -25,7 +26,7 @@ func TestOnlyASlowListingTakesThePlaceOfItsStep(t *testing.T) {
 			})
 			return err
 		}
-		err := r.each(t.Context(), "Comparing", []*instance{{}}, func(ctx context.Context, _ *instance) error {
+		err := r.each(t.Context(), "Comparing", []*graph.Instance{{}}, func(ctx context.Context, _ *graph.Instance) error {
 			if err := list(ctx, "aws_vpc", 1); err != nil {
 				return err
 			}

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"encoding/json"
 	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 )
 
 const pet = `resource "random_pet" "p" {};resource "aws_iam_role" "app" { name = "app-${random_pet.p.id}" };`
@@ -20,7 +22,7 @@ func TestContradictedRandomValueIsLeftOut(t *testing.T) {
 	t.Parallel()
 	p := newProject(t, pet+`resource "aws_s3_bucket" "b" { bucket = "b-${random_pet.p.id}" }`)
 	id, bucket := p.own("aws_iam_role.app", "name=app-calm-otter"), p.own("aws_s3_bucket.b", "bucket=b-wild-heron")
-	p.rebuildState().has("aws_iam_role.app", id, "aws_s3_bucket.b", bucket).reports("random_pet.p", Missing, Unsolved)
+	p.rebuildState().has("aws_iam_role.app", id, "aws_s3_bucket.b", bucket).reports("random_pet.p", problem.Missing, problem.Unsolved)
 }
 
 func TestPlaceholderNeverReachesTheState(t *testing.T) {
@@ -28,7 +30,7 @@ func TestPlaceholderNeverReachesTheState(t *testing.T) {
 	p := newProject(t, `resource "random_password" "p" { length = 12 };
 		resource "aws_db_instance" "main" {; identifier = "db"; password = random_password.p.result; }`)
 	p.own("aws_db_instance.main", "identifier=db")
-	r := p.rebuildState().has("aws_db_instance.main", "db").reports("random_password.p", Missing, Secret)
+	r := p.rebuildState().has("aws_db_instance.main", "db").reports("random_password.p", problem.Missing, problem.Secret)
 	if got := r.attribute("aws_db_instance.main", "password"); got != "" {
 		t.Errorf("the password is %q", got)
 	}
@@ -40,7 +42,7 @@ func TestUnconfirmedRandomValueIsLeftOut(t *testing.T) {
 	p := newProject(t, `resource "random_pet" "p" {};
 		resource "aws_vpc" "main" {; cidr_block = "10.0.0.0/16"; instance_tenancy = "a-${random_pet.p.id}"; }`)
 	p.add("aws_vpc", tagged("shop", "", here), "cidr_block=10.9.0.0/16", "instance_tenancy=a-calm-otter")
-	p.rebuildState().has().reports("random_pet.p", Missing, Unsolved)
+	p.rebuildState().has().reports("random_pet.p", problem.Missing, problem.Unsolved)
 }
 
 func TestSolvedPasswordIsNotInTheReport(t *testing.T) {

@@ -1,6 +1,10 @@
 package recovery
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+)
 
 const (
 	delegationSet = "aws_route53_delegation_set.ns"
@@ -19,7 +23,7 @@ func TestResourceIsFoundByWhatWasCreatedWithIt(t *testing.T) {
 	p.add("aws_route53_delegation_set", nil)
 	id := p.add("aws_route53_delegation_set", nil)
 	zone := p.addZone("a", "delegation_set_id", delegationSet+".id", id)
-	if r := p.rebuildState().has(delegationSet, id, "aws_route53_zone.a", zone); r.instance(delegationSet).Method != ByReference {
+	if r := p.rebuildState().has(delegationSet, id, "aws_route53_zone.a", zone); r.instance(delegationSet).Method != match.ByReference {
 		t.Errorf("got %+v", r.instance(delegationSet))
 	}
 }

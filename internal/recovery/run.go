@@ -3,132 +3,133 @@ package recovery
 import (
 	"context"
 	"fmt"
-	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
-	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
-	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/planner"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/values"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
-const (
-	// maxPlans is far above the depth of any configuration that settles.
-	maxPlans = 100
-	// maxRewrites is how many plans in a row may change an entry before it counts as different in every plan.
-	maxRewrites = 2
-)
+// maxPlans is far above the depth of any configuration that settles.
+const maxPlans = 100
 
-// run is one recovery. Its evaluator and its sessions depend on the output, and its rules do not.
+// run is one recovery. Its evaluator and its sources depend on the output, and its rules do not.
 type run struct {
 	Options
-	tree       *configuration.Tree
-	references *configuration.References
-	movedFrom  func(markers.Address) []markers.Address
-	scratch    *tfcli.Scratch
-	server     *server
-	aws        Environment
-	prior      *tfstate.File
-	// matcher is nil if there is no CLI to trace references with.
-	matcher *matcher
-	// listEverything lists the resources of all estates. locationEstates is nil until that was needed.
+	graph  *graph.Graph
+	ledger *ledger
+	shared *source.Shared
+	values *values.Solver
+	// planner is nil if there is no CLI.
+	planner *planner.Planner
+	// evaluate returns the instances of the configuration, given the prior state and the entries recovered so far.
+	evaluate func(context.Context) (*graph.Plan, error)
+	plans    int
+	matcher  matcher
+	// listEverything lists the resources of all estates.
 	listEverything  func(context.Context) []inventory.Listing
-	locationEstates *[]string
-
-	// instances has all that any plan has shown, by address, and planned those of the last plan, sorted.
-	instances map[string]*instance
-	planned   []*instance
-	last      *plan
-	plans     int
-
-	sources map[[2]string][]configuration.Source
-	// uses is indexed by useKey. taggable has the instances that get each provider's default tags.
-	uses     map[string][]use
-	taggable map[session][]*instance
-	// rebuiltBlocks have an instance that is not in the prior state.
-	rebuiltBlocks map[string]bool
-	// changedValues are the random values that have changed since the last plan.
-	changedValues   []*randomValue
-	withoutStandIns bool
-	// claimed has the resources that are in the state. It does not change during lookups.
-	claimed        map[resourceKey]bool
-	claimsVersion  int
-	schemaVersions map[string]int64
-	warnings       []string
-	notices        []Notice
-	// lacksSecret is indexed by block and attribute.
-	lacksSecret map[[2]string]bool
-	next        nextPlan
-	// derived has what the report works out from the settled run.
-	derived  memo.Cache
-	redactor *strings.Replacer
+	forImportBlocks bool
 }
 
 func newRun(o Options, tree *configuration.Tree, prior *tfstate.File) *run {
-	return &run{
-		Options: o, tree: tree, references: configuration.NewReferences(tree), movedFrom: tree.MovedFrom(), prior: prior,
-		instances: map[string]*instance{}, sources: map[[2]string][]configuration.Source{},
+	r := &run{Options: o, graph: graph.Of(tree, prior, values.CarriesValue), matcher: matcher{facts: match.Facts{}}}
+	r.shared = &source.Shared{Owner: o.Owner, Policy: o.policy(prior), Version: o.Version, MovedFrom: tree.MovedFrom()}
+	if m := o.Matching; m != nil {
+		r.forImportBlocks, r.shared.OtherStates = m.ForImportBlocks, source.NewOtherStates(m.OtherStates)
 	}
+	r.ledger = newLedger(r.graph)
+	r.values = values.New(r.graph, r.ledger, values.Options{Dir: o.CLI.Dir, ForImportBlocks: r.forImportBlocks})
+	r.ledger.secrets = r.values.Secrets
+	return r
 }
 
-// settle evaluates the configuration and recovers its instances, until that shows nothing new.
-func (r *run) settle(ctx context.Context, evaluate evaluator) error {
+// settle plans and recovers instances, until another plan would show nothing new.
+func (r *run) settle(ctx context.Context) error {
 	for r.plans < maxPlans {
-		if err := r.plan(ctx, evaluate); err != nil {
+		if err := r.plan(ctx); err != nil {
 			return err
 		}
-		r.indexSecrets()
-		r.maskPlaceholders()
-		if err := r.recoverAWS(ctx); err != nil {
+		if err := r.advance(ctx); err != nil || !r.hasAdvanced() {
 			return err
 		}
-		r.placeSecrets()
-		for _, i := range r.planned {
-			if !i.kept && i.request == nil {
-				r.recoverOther(i)
-			}
+		if hasMisled := r.values.ForgetStaleUses(); hasMisled && r.shared.Policy.Command == match.Import {
+			r.restart(false)
 		}
-		if err := r.advance(ctx); err != nil {
-			return err
-		}
-		if !r.hasAdvanced() {
-			r.withholdUnconfirmed(ctx)
-		}
-		if !r.hasAdvanced() {
-			return nil
-		}
-		r.forgetStaleUses()
 	}
 	return fmt.Errorf("the configuration has new instances or values in each of %d plans", maxPlans)
 }
 
-// advance takes the next step with the values that are still open.
+// step is a part of what the loop does with one plan.
+type step func(context.Context) error
+
+// advance takes what the last plan proves. If that gives the next plan nothing new, it tries the steps that use weaker evidence
+// or give something up, until one of them does.
 func (r *run) advance(ctx context.Context) error {
-	if err := r.matcher.followAll(ctx); err != nil {
-		return err
-	}
-	r.proposeValues()
-	// Each of these gives something up, and so waits until nothing else advances.
-	for _, step := range []func(){r.rejectCandidates, r.guessIntegers, r.dropUnowned} {
-		if !r.hasAdvanced() {
-			step()
+	for _, do := range []step{r.findResources, plain(r.recoverOthers), r.followReferences, plain(r.values.Propose)} {
+		if err := do(ctx); err != nil {
+			return err
 		}
 	}
-	if err := r.matcher.infer(ctx); err != nil {
-		return err
-	}
-	if !r.hasAdvanced() {
-		r.giveUp()
+	for _, do := range []step{
+		plain(r.values.RejectCandidates), plain(r.values.GuessIntegers), r.stage(match.Ownership),
+		r.inference(match.Verification), r.inference(match.AnchoredFits), r.inference(match.AllFits), r.inference(match.Proposals),
+		plain(r.giveUp), r.stage(match.Variables),
+	} {
+		if r.hasAdvanced() {
+			return nil
+		}
+		if err := do(ctx); err != nil {
+			return err
+		}
 	}
 	return nil
 }
 
+func plain(do func()) step {
+	return func(context.Context) error {
+		do()
+		return nil
+	}
+}
+
+// hasAdvanced reports whether another plan would show more than the last.
+func (r *run) hasAdvanced() bool { return r.values.HasChanged() || r.ledger.hasChanged() }
+
+// plan runs the next plan, and updates the instances from it.
+func (r *run) plan(ctx context.Context) (err error) {
+	r.plans++
+	r.graph.Last = nil // to free its state
+	if r.graph.Last, err = r.evaluate(ctx); err != nil {
+		return err
+	}
+	r.ledger.notePlanned(r.values.HasChanged())
+	r.ledger.updateInstances(r.values.IsSolved)
+	r.graph.IndexUses()
+	r.values.AfterPlan()
+	return nil
+}
+
+// recoverOthers places the secrets of AWS resources, and the instances of other providers.
+func (r *run) recoverOthers() {
+	r.values.PlaceSecrets()
+	for _, i := range r.graph.Where(func(i *graph.Instance) bool { return !i.IsKept() && i.Request == nil }) {
+		r.values.Recover(i)
+	}
+}
+
 // giveUp removes what was in the scratch state only to make progress.
 func (r *run) giveUp() {
-	if r.matcher != nil {
-		r.matcher.isFinished = true
-	}
-	r.abandonValues()
-	r.removeStandIns()
+	r.matcher.isFinished = true
+	r.values.Abandon()
+	r.ledger.removeStandIns()
+}
+
+// resume continues a finished run by accepting its proposals.
+func (r *run) resume() {
+	r.shared.Policy.AcceptsProposals, r.matcher.isFinished, r.ledger.withoutStandIns, r.Orphans = true, false, false, false
+	r.values.Resume()
 }

@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"strings"
 	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 )
 
 const (
@@ -12,6 +14,10 @@ const (
 
 	secret      = "q3Zt8/Lm0+Yx7RkVb2NwPd5HsJc9Fg1UeAo6TiXy"
 	otherSecret = "Bn4Wc7Ke1+Qs8DmZy3/UhTr6LxAv0PgJf5NoEi2R"
+	// These are their SMTP passwords in us-east-1, by the algorithm in the SES developer guide.
+	password      = "BGfvQ/BMYwDUJrvvu6yYaPHr2WNGcH8iXB20QcN2T2uJ"
+	otherPassword = "BOfUYp/axjsxngYoW5Lkwp1AGX8RkaEHgDxUKwdSfbOa"
+	smtpPassword  = "ses_smtp_password_v4"
 )
 
 // stored is a parameter's expression and its live value, in which ID stands for the ID of the key.
@@ -40,7 +46,6 @@ const pair = `jsonencode({ id = ` + key + `.id, secret = ` + key + `.secret })`
 
 func TestSecretComesBackFromWhereItIsStored(t *testing.T) {
 	t.Parallel()
-	password := deriveSMTPPassword(secret, "us-east-1")
 	for name, parameters := range map[string][]stored{
 		"whole":         {{key + ".secret", secret}},
 		"in JSON":       {{pair, `{"id":"ID","secret":"` + secret + `"}`}},
@@ -69,11 +74,11 @@ func TestSecretNeedsEvidence(t *testing.T) {
 		"two values":             {{key + ".secret", secret}, {key + ".secret", otherSecret}},
 		"beside another ID":      {{pair, `{"id":"other","secret":"` + secret + `"}`}},
 		"another ID elsewhere":   {{key + ".secret", secret}, {key + ".id", "other"}},
-		"another SMTP password":  {{key + ".secret", secret}, {key + ".ses_smtp_password_v4", deriveSMTPPassword(otherSecret, "us-east-1")}},
+		"another SMTP password":  {{key + ".secret", secret}, {key + ".ses_smtp_password_v4", otherPassword}},
 		"kept by ignore_changes": {{key + ".secret; lifecycle { ignore_changes = [value] }", secret}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			r := recoverKey(t, parameters...).reports(key, Partial, Secret)
+			r := recoverKey(t, parameters...).reports(key, problem.Partial, problem.Secret)
 			if r.attribute(key, "secret")+r.attribute(key, smtpPassword) != "" {
 				t.Errorf("the state has %s", r.object(key).Attributes)
 			}
@@ -83,8 +88,7 @@ func TestSecretNeedsEvidence(t *testing.T) {
 
 func TestSMTPPasswordComesBackWithoutTheSecret(t *testing.T) {
 	t.Parallel()
-	password := deriveSMTPPassword(secret, "us-east-1")
-	r := recoverKey(t, stored{key + ".ses_smtp_password_v4", password}).reports(key, Partial, Secret).reports("aws_ssm_parameter.a", Recovered, "")
+	r := recoverKey(t, stored{key + ".ses_smtp_password_v4", password}).reports(key, problem.Partial, problem.Secret).reports("aws_ssm_parameter.a", problem.Recovered, "")
 	if r.attribute(key, smtpPassword) != password || r.attribute(key, "secret") != "" {
 		t.Errorf("the state has %s", r.object(key).Attributes)
 	}

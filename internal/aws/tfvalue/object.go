@@ -131,3 +131,9 @@ func FromArguments(arguments map[string]cty.Value) (Object, error) {
 	v := cty.ObjectVal(values)
 	return EncodeObject(v, v.Type())
 }
+
+// UnmarshalMsgpack implements msgpack.Unmarshaler. Unlike the default, it keeps the attributes that are null.
+func (o *Object) UnmarshalMsgpack(raw []byte) (err error) {
+	*o, err = ParseObject(slices.Clone(raw))
+	return err
+}

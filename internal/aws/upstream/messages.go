@@ -1,7 +1,10 @@
 package upstream
 
 import (
+	"maps"
 	"slices"
+
+	"github.com/vmihailenco/msgpack/v5"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
@@ -60,4 +63,11 @@ func hasTagBlocks(s *tfplugin5.Schema) bool {
 	return slices.ContainsFunc(s.GetBlock().GetBlockTypes(), func(b *tfplugin5.Schema_NestedBlock) bool {
 		return b.TypeName == tfvalue.TagBlock && b.Nesting == tfplugin5.Schema_NestedBlock_SET
 	})
+}
+
+// Only returns the attributes of a value that a schema has.
+func Only(value tfvalue.Object, schema *tfplugin5.Schema_Block) tfvalue.Object {
+	out, known := maps.Clone(value), EmptyConfig(schema)
+	maps.DeleteFunc(out, func(name string, _ msgpack.RawMessage) bool { return known[name] == nil })
+	return out
 }

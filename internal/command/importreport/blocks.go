@@ -9,14 +9,16 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 )
 
 // commentWidth leaves room for the number sign in a line of 100 columns.
 const commentWidth = 98
 
 // Block returns an import block, with its last line break.
-func Block(address string, target recovery.Target) string {
+func Block(address string, target source.Target) string {
 	file := hclwrite.NewEmptyFile()
 	block := file.Body().AppendNewBlock("import", nil).Body()
 	block.SetAttributeRaw("to", hclwrite.TokensForIdentifier(address))
@@ -66,12 +68,12 @@ func (r *Report) Blocks() string {
 	return "\n" + heading + "\n" + strings.Join(parts, "\n")
 }
 
-func explainSettled(i recovery.Instance) string {
+func explainSettled(i report.Instance) string {
 	label, shortcoming := "Identified:", ""
 	if i.Match.Accepted {
 		label = "Accepted proposal:"
 	}
-	if i.Outcome == recovery.Partial {
+	if i.Outcome == problem.Partial {
 		shortcoming = sentences(i.Reason, i.Consequence)
 	}
 	return sentences(drift(i), label, i.Match.Evidence, shortcoming)
@@ -104,7 +106,7 @@ func (d Decision) blocks(number, of int) string {
 	return text + offer(d.Address, d.Match.Target)
 }
 
-func candidateBlocks(i recovery.Instance, candidates []recovery.Candidate) string {
+func candidateBlocks(i report.Instance, candidates []report.Candidate) string {
 	m := i.Match
 	advice := "Uncomment at most one block."
 	if !hasFreeCandidate(i) {
@@ -112,7 +114,7 @@ func candidateBlocks(i recovery.Instance, candidates []recovery.Candidate) strin
 	}
 	text := comment(fmt.Sprintf("%s is %s. %s %s", i.Address, m.Status, m.Evidence, advice))
 	if earlier := len(m.Candidates) - len(candidates); earlier > 0 {
-		text += comment("An earlier run has printed " + recovery.Count(earlier, "more candidate") + ".")
+		text += comment("An earlier run has printed " + report.Count(earlier, "more candidate") + ".")
 	}
 	for _, c := range candidates {
 		text += "#\n" + comment(sentences("Candidate "+c.ID+".", describe(c))) + offer(i.Address, c.Target)
@@ -123,10 +125,10 @@ func candidateBlocks(i recovery.Instance, candidates []recovery.Candidate) strin
 	return text
 }
 
-func named(i recovery.Instance) string { return strings.TrimSuffix(i.Address+" ("+i.ID+")", " ()") }
+func named(i report.Instance) string { return strings.TrimSuffix(i.Address+" ("+i.ID+")", " ()") }
 
 // offer returns an import block that is commented out, or "" without a target.
-func offer(address string, target recovery.Target) string {
+func offer(address string, target source.Target) string {
 	if !isSet(target) {
 		return ""
 	}

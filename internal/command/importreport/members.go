@@ -3,24 +3,24 @@ package importreport
 import (
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 )
 
 // Detachments returns a section with the members that an apply detaches, or none. The report of recover has it too.
-func Detachments(instances []recovery.Instance) []string {
+func Detachments(instances []report.Instance) []string {
 	var detached, uncompared []string
 	for _, i := range instances {
 		if isProposal(i) {
 			continue
 		}
 		if len(i.Detaches) > 0 {
-			detached = append(detached, recovery.Paragraph(2, named(i)))
+			detached = append(detached, report.Paragraph(2, named(i)))
 			for _, member := range i.Detaches {
-				detached = append(detached, recovery.Paragraph(4, oneLine(member)))
+				detached = append(detached, report.Paragraph(4, oneLine(member)))
 			}
 		}
 		if i.MembersNotCompared {
-			uncompared = append(uncompared, recovery.Paragraph(2, named(i)))
+			uncompared = append(uncompared, report.Paragraph(2, named(i)))
 		}
 	}
 	return append(section("An apply DETACHES these members. To keep one, add it to the configuration:", "\n", detached),
@@ -28,7 +28,7 @@ func Detachments(instances []recovery.Instance) []string {
 }
 
 // detachment returns a sentence about the members that an apply detaches from the instance's resource, or "".
-func detachment(i recovery.Instance) string {
+func detachment(i report.Instance) string {
 	var detached, uncompared string
 	if len(i.Detaches) > 0 {
 		detached = "An apply DETACHES " + strings.Join(i.Detaches, ", ") + "."
@@ -39,4 +39,4 @@ func detachment(i recovery.Instance) string {
 	return sentences(detached, uncompared)
 }
 
-func detaches(i recovery.Instance) bool { return len(i.Detaches) > 0 }
+func detaches(i report.Instance) bool { return len(i.Detaches) > 0 }

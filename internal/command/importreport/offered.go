@@ -5,7 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 )
 
 // This file finds what earlier runs have appended to the configuration. A block that is there twice would be uncommented twice,
@@ -37,7 +38,7 @@ func (r *Report) filesWith(text string) []string {
 func (r *Report) has(text string) bool { return len(r.filesWith(text)) > 0 }
 
 // hasOffer reports whether the configuration has the import block for a target.
-func (r *Report) hasOffer(address string, target recovery.Target) bool {
+func (r *Report) hasOffer(address string, target source.Target) bool {
 	return isSet(target) && r.has(Block(address, target))
 }
 
@@ -49,8 +50,8 @@ func (r *Report) hasDecision(d Decision) bool {
 }
 
 // newCandidates returns the candidates of an instance that the configuration does not have.
-func (r *Report) newCandidates(i recovery.Instance) []recovery.Candidate {
-	return slices.DeleteFunc(slices.Clone(i.Match.Candidates), func(c recovery.Candidate) bool {
+func (r *Report) newCandidates(i report.Instance) []report.Candidate {
+	return slices.DeleteFunc(slices.Clone(i.Match.Candidates), func(c report.Candidate) bool {
 		return r.hasOffer(i.Address, c.Target) || !isSet(c.Target) && r.has(comment(i.Address+" is")) && r.has(comment("Candidate "+c.ID+"."))
 	})
 }
@@ -58,12 +59,12 @@ func (r *Report) newCandidates(i recovery.Instance) []recovery.Candidate {
 // HasNewChoices reports whether Blocks has a proposal or a candidate for the user to uncomment.
 func (r *Report) HasNewChoices() bool {
 	return slices.ContainsFunc(r.Decisions, func(d Decision) bool { return !r.hasDecision(d) }) ||
-		slices.ContainsFunc(r.unresolved, func(i recovery.Instance) bool { return slices.ContainsFunc(r.newCandidates(i), isFree) })
+		slices.ContainsFunc(r.unresolved, func(i report.Instance) bool { return slices.ContainsFunc(r.newCandidates(i), isFree) })
 }
 
 // Choices returns the instances for which the user can uncomment a block, and the files in which earlier runs have left such blocks.
 func (r *Report) Choices() (addresses, files []string) {
-	add := func(address string, target recovery.Target) {
+	add := func(address string, target source.Target) {
 		if addresses = append(addresses, address); isSet(target) {
 			files = append(files, r.filesWith(Block(address, target))...)
 		}

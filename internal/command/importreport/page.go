@@ -6,7 +6,9 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/htmlreport"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
@@ -30,7 +32,7 @@ func (r *Report) Page() htmlreport.Page {
 	page.Warnings = append(page.Warnings, r.Warnings...)
 	if r.NextPlan != nil {
 		next := r.NextPlan.Describe("After the import, the next plan")
-		if r.NextPlan.Actions[recovery.Replace]+r.NextPlan.Actions[recovery.Destroy]+len(r.NextPlan.Errors) > 0 {
+		if r.NextPlan.Actions[report.Replace]+r.NextPlan.Actions[report.Destroy]+len(r.NextPlan.Errors) > 0 {
 			page.Warnings = append(page.Warnings, next)
 		} else {
 			page.Intro = append(page.Intro, htmlreport.Note{Text: next})
@@ -61,7 +63,7 @@ func (r *Report) Page() htmlreport.Page {
 	return page
 }
 
-func row(i recovery.Instance) htmlreport.Row {
+func row(i report.Instance) htmlreport.Row {
 	class := classes[slices.IndexFunc(classes, func(c htmlreport.Class) bool { return c.Name == classOf(i) })]
 	out := htmlreport.Row{Class: class, Name: i.Address, ID: i.ID, Keywords: string(i.Method)}
 	m := i.Match
@@ -69,7 +71,7 @@ func row(i recovery.Instance) htmlreport.Row {
 		out.Notes = []htmlreport.Note{{Text: m.Evidence}, {Label: "No import block", Text: m.NoBlock}}
 		if isProposal(i) && m.Decision != i.Address {
 			out.Notes[0].Label = "If the decision is right"
-		} else if m.Status == recovery.StatusUnknown {
+		} else if m.Status == match.StatusUnknown {
 			out.Notes = append(out.Notes, htmlreport.Note{Label: "Waits for", Text: i.FollowsFrom})
 		}
 	}
@@ -106,14 +108,14 @@ func (d Decision) row() htmlreport.Row {
 	return out
 }
 
-func moreCandidates(m *recovery.Match) htmlreport.Note {
+func moreCandidates(m *report.Match) htmlreport.Note {
 	if m.MoreCandidates == 0 {
 		return htmlreport.Note{}
 	}
 	return htmlreport.Note{Label: "Not listed", Text: fmt.Sprintf("%d more.", m.MoreCandidates)}
 }
 
-func code(i recovery.Instance, target recovery.Target) string {
+func code(i report.Instance, target source.Target) string {
 	if !isSet(target) {
 		return ""
 	}

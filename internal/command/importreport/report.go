@@ -7,12 +7,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 )
 
 // Report is a result, with its instances sorted by what the user does about them.
 type Report struct {
-	*recovery.Result
+	*report.Result
 	// Decisions are the proposals that have not been accepted, in the order in which to answer them.
 	Decisions []Decision
 	// StateLocation is the file or object of the selected workspace's state, if that is known.
@@ -21,21 +23,21 @@ type Report struct {
 	// inState is set if the settled instances go into a state, and so need no import blocks.
 	inState bool
 	// settled have their resource, and replacements come first. unresolved are ambiguous, absent or unknown.
-	settled, unresolved []recovery.Instance
+	settled, unresolved []report.Instance
 	// earlier has the words of each file of the root module.
 	earlier map[string]string
 }
 
 // Decision is a proposal, with the instances that its import block settles too.
 type Decision struct {
-	recovery.Instance
-	Followers []recovery.Instance
+	report.Instance
+	Followers []report.Instance
 }
 
 // New sorts the instances of a result of matching. inState is set if they are written to a state.
-func New(result *recovery.Result, inState bool) *Report {
+func New(result *report.Result, inState bool) *Report {
 	r := &Report{Result: result, inState: inState}
-	isDecision, followers := map[string]bool{}, map[string][]recovery.Instance{}
+	isDecision, followers := map[string]bool{}, map[string][]report.Instance{}
 	for _, i := range result.Instances {
 		isDecision[i.Address] = isProposal(i) && i.Match.Decision == i.Address
 	}
@@ -60,7 +62,7 @@ func New(result *recovery.Result, inState bool) *Report {
 	slices.SortStableFunc(r.Decisions, func(a, b Decision) int {
 		return cmp.Or(a.Match.Round-b.Match.Round, len(b.Followers)-len(a.Followers))
 	})
-	r.settled = append(filter(r.settled, isReplaced), filter(r.settled, func(i recovery.Instance) bool { return !isReplaced(i) })...)
+	r.settled = append(filter(r.settled, isReplaced), filter(r.settled, func(i report.Instance) bool { return !isReplaced(i) })...)
 	return r
 }
 
@@ -75,33 +77,33 @@ func (r *Report) HasChoices() bool {
 	return len(r.Decisions) > 0 || slices.ContainsFunc(r.unresolved, hasFreeCandidate)
 }
 
-func hasFreeCandidate(i recovery.Instance) bool {
+func hasFreeCandidate(i report.Instance) bool {
 	return slices.ContainsFunc(i.Match.Candidates, isFree)
 }
 
-func isFree(c recovery.Candidate) bool { return c.Owner == "" }
+func isFree(c report.Candidate) bool { return c.Owner == "" }
 
 // NeedsState reports whether the resource of an instance is known or proposed, and only a state can take it without harm.
 func (r *Report) NeedsState() bool {
-	return !r.inState && slices.ContainsFunc(r.Instances, func(i recovery.Instance) bool {
+	return !r.inState && slices.ContainsFunc(r.Instances, func(i report.Instance) bool {
 		return i.Match != nil && i.Match.NoBlock != "" && !i.Match.Waits && i.IsOpen()
 	})
 }
 
-func (r *Report) getsBlock(i recovery.Instance) bool {
+func (r *Report) getsBlock(i report.Instance) bool {
 	return !r.inState && !i.Match.Declared && i.Match.NoBlock == "" && isSet(i.Match.Target)
 }
 
-func isSet(t recovery.Target) bool { return t.ImportID != "" || len(t.Identity) > 0 }
+func isSet(t source.Target) bool { return t.ImportID != "" || len(t.Identity) > 0 }
 
-func isProposal(i recovery.Instance) bool {
-	return i.Match != nil && i.Match.Status == recovery.StatusProposed && !i.Match.Accepted
+func isProposal(i report.Instance) bool {
+	return i.Match != nil && i.Match.Status == match.StatusProposed && !i.Match.Accepted
 }
 
-func isReplaced(i recovery.Instance) bool { return i.Replace || i.Action == recovery.Replace }
+func isReplaced(i report.Instance) bool { return i.Replace || i.Action == report.Replace }
 
-func filter(all []recovery.Instance, keep func(recovery.Instance) bool) []recovery.Instance {
-	return slices.DeleteFunc(slices.Clone(all), func(i recovery.Instance) bool { return !keep(i) })
+func filter(all []report.Instance, keep func(report.Instance) bool) []report.Instance {
+	return slices.DeleteFunc(slices.Clone(all), func(i report.Instance) bool { return !keep(i) })
 }
 
 // question states a decision, without a full stop.
@@ -117,7 +119,7 @@ func (d Decision) question() string {
 }
 
 // traits returns what sets the proposed resource apart, and rivals the similar ones that it was preferred to.
-func (d Decision) traits() (traits string, rivals []recovery.Candidate) {
+func (d Decision) traits() (traits string, rivals []report.Candidate) {
 	for _, c := range d.Match.Candidates {
 		if c.ID == d.ID || c.ImportID != "" && c.ImportID == d.Match.ImportID {
 			traits = strings.Join(c.Traits, ", ")
@@ -129,9 +131,9 @@ func (d Decision) traits() (traits string, rivals []recovery.Candidate) {
 }
 
 // drift returns sentences about what the next plan does to the instance's resource, or "".
-func drift(i recovery.Instance) string { return sentences(change(i), detachment(i)) }
+func drift(i report.Instance) string { return sentences(change(i), detachment(i)) }
 
-func change(i recovery.Instance) string {
+func change(i report.Instance) string {
 	changes := strings.Join(i.Changes, ", ")
 	switch {
 	case isReplaced(i) && changes != "":
@@ -145,7 +147,7 @@ func change(i recovery.Instance) string {
 }
 
 // describe returns the sentences about a candidate, without its ID.
-func describe(c recovery.Candidate) string {
+func describe(c report.Candidate) string {
 	var traits, differences string
 	if len(c.Traits) > 0 {
 		traits = "It has " + strings.Join(c.Traits, ", ") + "."

@@ -13,14 +13,17 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 )
 
-func instance(address string, status recovery.Status, id string, edits ...func(*recovery.Instance)) recovery.Instance {
-	i := recovery.Instance{Address: address, ID: id, Outcome: recovery.Missing}
-	i.Match = &recovery.Match{Status: status, Evidence: "The evidence.", Target: recovery.Target{ImportID: id}}
-	if status == recovery.StatusIdentified {
-		i.Outcome = recovery.Recovered
+func instance(address string, status match.Status, id string, edits ...func(*report.Instance)) report.Instance {
+	i := report.Instance{Address: address, ID: id, Outcome: problem.Missing}
+	i.Match = &report.Match{Status: status, Evidence: "The evidence.", Target: source.Target{ImportID: id}}
+	if status == match.StatusIdentified {
+		i.Outcome = problem.Recovered
 	}
 	for _, edit := range edits {
 		edit(&i)
@@ -28,37 +31,37 @@ func instance(address string, status recovery.Status, id string, edits ...func(*
 	return i
 }
 
-func proposal(address, id, decision string, round int) recovery.Instance {
-	return instance(address, recovery.StatusProposed, id, func(i *recovery.Instance) { i.Match.Decision, i.Match.Round = decision, round })
+func proposal(address, id, decision string, round int) report.Instance {
+	return instance(address, match.StatusProposed, id, func(i *report.Instance) { i.Match.Decision, i.Match.Round = decision, round })
 }
 
-func candidate(id string, traits ...string) recovery.Candidate {
-	return recovery.Candidate{ID: id, Target: recovery.Target{ImportID: id}, Traits: traits}
+func candidate(id string, traits ...string) report.Candidate {
+	return report.Candidate{ID: id, Target: source.Target{ImportID: id}, Traits: traits}
 }
 
-func everyKind() *recovery.Result {
-	const identified = recovery.StatusIdentified
+func everyKind() *report.Result {
+	const identified = match.StatusIdentified
 	vpc := proposal("aws_vpc.main", "vpc-1", "aws_vpc.main", 1)
-	vpc.Match.Candidates = []recovery.Candidate{candidate("vpc-1", `tags.Name = "prod"`), candidate("vpc-2", `tags.Name = "staging"`)}
-	return &recovery.Result{Instances: []recovery.Instance{
+	vpc.Match.Candidates = []report.Candidate{candidate("vpc-1", `tags.Name = "prod"`), candidate("vpc-2", `tags.Name = "staging"`)}
+	return &report.Result{Instances: []report.Instance{
 		instance("aws_a.plain", identified, "a"),
-		instance("aws_b.declared", identified, "b", func(i *recovery.Instance) { i.Match.Declared = true }),
-		instance("aws_c.replaced", identified, "c", func(i *recovery.Instance) { i.Replace, i.Changes = true, []string{"zone"} }),
-		instance("aws_d.harmed", identified, "d", func(i *recovery.Instance) { i.Match.NoBlock = "An import loses its password." }),
-		instance("aws_e.identity", identified, "e", func(i *recovery.Instance) {
-			i.Match.Target = recovery.Target{Identity: map[string]string{"name": "e"}}
+		instance("aws_b.declared", identified, "b", func(i *report.Instance) { i.Match.Declared = true }),
+		instance("aws_c.replaced", identified, "c", func(i *report.Instance) { i.Replace, i.Changes = true, []string{"zone"} }),
+		instance("aws_d.harmed", identified, "d", func(i *report.Instance) { i.Match.NoBlock = "An import loses its password." }),
+		instance("aws_e.identity", identified, "e", func(i *report.Instance) {
+			i.Match.Target = source.Target{Identity: map[string]string{"name": "e"}}
 		}),
-		instance("aws_ebs_volume.disk", recovery.StatusAmbiguous, "", func(i *recovery.Instance) {
-			i.Match.Candidates = []recovery.Candidate{candidate("vol-1"), candidate("vol-2")}
+		instance("aws_ebs_volume.disk", match.StatusAmbiguous, "", func(i *report.Instance) {
+			i.Match.Candidates = []report.Candidate{candidate("vol-1"), candidate("vol-2")}
 		}),
-		instance("aws_f.attachment", recovery.StatusUnknown, "", func(i *recovery.Instance) { i.FollowsFrom = "aws_ebs_volume.disk" }),
-		instance("aws_g.accepted", recovery.StatusProposed, "g", func(i *recovery.Instance) {
-			i.Outcome, i.Match.Accepted = recovery.Recovered, true
+		instance("aws_f.attachment", match.StatusUnknown, "", func(i *report.Instance) { i.FollowsFrom = "aws_ebs_volume.disk" }),
+		instance("aws_g.accepted", match.StatusProposed, "g", func(i *report.Instance) {
+			i.Outcome, i.Match.Accepted = problem.Recovered, true
 		}),
 		proposal("aws_h.later", "h", "aws_h.later", 2),
 		proposal("aws_subnet.s[0]", "subnet-1", "aws_vpc.main", 1),
 		vpc,
-		{Address: "aws_x.kept", Outcome: recovery.Kept},
+		{Address: "aws_x.kept", Outcome: problem.Kept},
 	}}
 }
 
@@ -130,13 +133,13 @@ func TestStateNeedsOnlyTheChoices(t *testing.T) {
 
 func TestLiveValuesCannotAddOrChangeABlock(t *testing.T) {
 	const odd = "a${b}%{c}\"\\\r\nimport {\n to = aws_x.y\n id = \"z\"\n}\n\x1b[2J\u202e*/"
-	edit := func(i *recovery.Instance) {
+	edit := func(i *report.Instance) {
 		i.Match.Evidence, i.Changes = odd, []string{odd}
-		i.Match.Candidates = []recovery.Candidate{candidate(odd, odd)}
+		i.Match.Candidates = []report.Candidate{candidate(odd, odd)}
 	}
-	text := New(&recovery.Result{Instances: []recovery.Instance{
-		instance(`aws_a.a["k"]`, recovery.StatusIdentified, odd, edit), instance("aws_b.b", recovery.StatusProposed, odd, edit),
-		instance("aws_c.c", recovery.StatusAbsent, "", edit),
+	text := New(&report.Result{Instances: []report.Instance{
+		instance(`aws_a.a["k"]`, match.StatusIdentified, odd, edit), instance("aws_b.b", match.StatusProposed, odd, edit),
+		instance("aws_c.c", match.StatusAbsent, "", edit),
 	}}, false).Blocks()
 	if len(imports(t, "# saved without a last line break"+text)) != 1 || strings.ContainsAny(text, "\r\x1b\u202e") {
 		t.Errorf("%q", text)
@@ -177,15 +180,15 @@ func TestPageHasEachInstanceOnce(t *testing.T) {
 
 func TestPageWarnsOnlyOfAPlanThatHarms(t *testing.T) {
 	for name, c := range map[string]struct {
-		next      recovery.NextPlan
+		next      report.NextPlan
 		isWarning bool
 	}{
-		"updates":  {recovery.NextPlan{Actions: map[recovery.Action]int{recovery.Update: 1}}, false},
-		"replaces": {recovery.NextPlan{Actions: map[recovery.Action]int{recovery.Replace: 1}}, true},
-		"destroys": {recovery.NextPlan{Actions: map[recovery.Action]int{recovery.Destroy: 1}}, true},
-		"fails":    {recovery.NextPlan{Errors: []string{"no"}}, true},
+		"updates":  {report.NextPlan{Actions: map[report.Action]int{report.Update: 1}}, false},
+		"replaces": {report.NextPlan{Actions: map[report.Action]int{report.Replace: 1}}, true},
+		"destroys": {report.NextPlan{Actions: map[report.Action]int{report.Destroy: 1}}, true},
+		"fails":    {report.NextPlan{Errors: []string{"no"}}, true},
 	} {
-		page := New(&recovery.Result{NextPlan: &c.next}, false).Page()
+		page := New(&report.Result{NextPlan: &c.next}, false).Page()
 		if len(page.Warnings)+len(page.Intro) != 1 || len(page.Warnings) == 1 != c.isWarning {
 			t.Errorf("%s: got the warnings %q and %v", name, page.Warnings, page.Intro)
 		}
@@ -193,13 +196,13 @@ func TestPageWarnsOnlyOfAPlanThatHarms(t *testing.T) {
 }
 
 func TestFirstLineCountsEveryProvider(t *testing.T) {
-	key := recovery.Instance{Address: "tls_private_key.k", Outcome: recovery.Missing}
-	for name, random := range map[string]recovery.Instance{
-		"with a new import block": instance("random_id.r", recovery.StatusIdentified, "r"),
-		"with its import block":   {Address: "random_id.r", Outcome: recovery.Harmless, Action: recovery.ImportAction},
-		"in a state":              {Address: "random_id.r", Outcome: recovery.Recovered},
+	key := report.Instance{Address: "tls_private_key.k", Outcome: problem.Missing}
+	for name, random := range map[string]report.Instance{
+		"with a new import block": instance("random_id.r", match.StatusIdentified, "r"),
+		"with its import block":   {Address: "random_id.r", Outcome: problem.Harmless, Action: report.ImportAction},
+		"in a state":              {Address: "random_id.r", Outcome: problem.Recovered},
 	} {
-		result := &recovery.Result{Instances: []recovery.Instance{instance("aws_a.a", recovery.StatusIdentified, "a"), random, key}}
+		result := &report.Result{Instances: []report.Instance{instance("aws_a.a", match.StatusIdentified, "a"), random, key}}
 		if got := New(result, false).Headline(); !strings.HasPrefix(got, "Found 2 of 3 resource instances.\n") || !result.Matched() {
 			t.Errorf("%s: %s", name, got)
 		}

@@ -7,7 +7,9 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/htmlreport"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 )
 
 // maxListed limits the lists of a summary.
@@ -21,24 +23,24 @@ const (
 
 // classes are what is counted: the statuses, and the outcomes of the instances that have none.
 var classes = []htmlreport.Class{
-	{Name: string(recovery.StatusIdentified), Help: "the evidence leaves no doubt", Tone: htmlreport.Good},
+	{Name: string(match.StatusIdentified), Help: "the evidence leaves no doubt", Tone: htmlreport.Good},
 	{Name: accepted, Help: "proposed, and taken with -accept-proposals", Tone: htmlreport.Good},
-	{Name: string(recovery.StatusProposed), Help: "one resource fits, and you decide", Tone: htmlreport.Caution},
-	{Name: string(recovery.StatusAmbiguous), Help: "nothing shows which resource is meant", Tone: htmlreport.Caution},
-	{Name: string(recovery.StatusAbsent), Help: "none fits, or another owner has it", Tone: htmlreport.Bad},
-	{Name: string(recovery.StatusUnknown), Help: "could not be searched for", Tone: htmlreport.Bad},
+	{Name: string(match.StatusProposed), Help: "one resource fits, and you decide", Tone: htmlreport.Caution},
+	{Name: string(match.StatusAmbiguous), Help: "nothing shows which resource is meant", Tone: htmlreport.Caution},
+	{Name: string(match.StatusAbsent), Help: "none fits, or another owner has it", Tone: htmlreport.Bad},
+	{Name: string(match.StatusUnknown), Help: "could not be searched for", Tone: htmlreport.Bad},
 	{Name: blocked, Help: "found, but an import block would not keep it", Tone: htmlreport.Bad},
-	{Name: string(recovery.Missing), Help: "of another provider, and not restored", Tone: htmlreport.Bad},
-	{Name: string(recovery.Partial), Help: "in the state, with a problem", Tone: htmlreport.Caution},
-	{Name: string(recovery.Orphan), Help: "tagged, and no block declares it", Tone: htmlreport.Caution},
-	{Name: string(recovery.Recovered), Help: "of another provider, and restored", Tone: htmlreport.Good},
-	{Name: string(recovery.Harmless), Help: "left to the next apply", Tone: htmlreport.Good},
-	{Name: string(recovery.Kept), Help: "already in the state"},
+	{Name: string(problem.Missing), Help: "of another provider, and not restored", Tone: htmlreport.Bad},
+	{Name: string(problem.Partial), Help: "in the state, with a problem", Tone: htmlreport.Caution},
+	{Name: string(problem.Orphan), Help: "tagged, and no block declares it", Tone: htmlreport.Caution},
+	{Name: string(problem.Recovered), Help: "of another provider, and restored", Tone: htmlreport.Good},
+	{Name: string(problem.Harmless), Help: "left to the next apply", Tone: htmlreport.Good},
+	{Name: string(problem.Kept), Help: "already in the state"},
 }
 
-func classOf(i recovery.Instance) string {
+func classOf(i report.Instance) string {
 	switch m := i.Match; {
-	case m == nil, i.Outcome == recovery.Harmless && !m.IsSettled() && !isProposal(i):
+	case m == nil, i.Outcome == problem.Harmless && !m.IsSettled() && !isProposal(i):
 		return string(i.Outcome)
 	case m.IsSettled() && i.IsOpen():
 		return blocked
@@ -70,13 +72,13 @@ func (r *Report) counts() string {
 }
 
 // isLacking reports whether the configuration declares an instance that the state lacks, whatever its provider is.
-func isLacking(i recovery.Instance) bool {
-	return i.Outcome != recovery.Kept && i.Outcome != recovery.Orphan
+func isLacking(i report.Instance) bool {
+	return i.Outcome != problem.Kept && i.Outcome != problem.Orphan
 }
 
 // isRestoredOther reports whether an instance of another provider gets into the state without being created.
-func isRestoredOther(i recovery.Instance) bool {
-	return i.Match == nil && (i.Outcome == recovery.Recovered || i.Outcome == recovery.Partial || i.Action == recovery.ImportAction)
+func isRestoredOther(i report.Instance) bool {
+	return i.Match == nil && (i.Outcome == problem.Recovered || i.Outcome == problem.Partial || i.Action == report.ImportAction)
 }
 
 func (r *Report) result() string {
@@ -84,9 +86,9 @@ func (r *Report) result() string {
 	if total == 0 {
 		return "The state lacks no resource instance"
 	}
-	text := fmt.Sprintf("Found %d of %s", found, recovery.Count(total, "resource instance"))
-	if n := r.count(string(recovery.StatusProposed)); n > 0 {
-		text += fmt.Sprintf(". %s would settle %d more", recovery.Count(len(r.Decisions), "decision"), n)
+	text := fmt.Sprintf("Found %d of %s", found, report.Count(total, "resource instance"))
+	if n := r.count(string(match.StatusProposed)); n > 0 {
+		text += fmt.Sprintf(". %s would settle %d more", report.Count(len(r.Decisions), "decision"), n)
 	}
 	return text
 }
@@ -121,17 +123,17 @@ func (r *Report) Scope() []string {
 // Replacements returns a section with the resources that the next apply replaces, or none.
 func (r *Report) Replacements() []string {
 	return r.changes("The next apply REPLACES these resources. Unless you want that, correct the configuration "+
-		"or your import blocks:", func(i recovery.Instance) bool { return isReplaced(i) && classOf(i) != blocked })
+		"or your import blocks:", func(i report.Instance) bool { return isReplaced(i) && classOf(i) != blocked })
 }
 
 // Updates returns a section with the resources that the next apply updates, or none.
 func (r *Report) Updates() []string {
-	return r.changes("It updates these in place:", func(i recovery.Instance) bool {
-		return !isReplaced(i) && classOf(i) != blocked && (len(i.Changes) > 0 || i.Action == recovery.Update)
+	return r.changes("It updates these in place:", func(i report.Instance) bool {
+		return !isReplaced(i) && classOf(i) != blocked && (len(i.Changes) > 0 || i.Action == report.Update)
 	})
 }
 
-func (r *Report) changes(heading string, includes func(recovery.Instance) bool) []string {
+func (r *Report) changes(heading string, includes func(report.Instance) bool) []string {
 	var lines []string
 	for _, i := range filter(r.Instances, includes) {
 		if !isProposal(i) {
@@ -139,7 +141,7 @@ func (r *Report) changes(heading string, includes func(recovery.Instance) bool) 
 			if changes == "" && !isReplaced(i) {
 				changes = "no value changes"
 			}
-			lines = append(lines, recovery.Paragraph(2, strings.TrimSuffix(named(i)+": "+changes, ": ")))
+			lines = append(lines, report.Paragraph(2, strings.TrimSuffix(named(i)+": "+changes, ": ")))
 		}
 	}
 	return section(heading, "\n", lines)
@@ -147,21 +149,21 @@ func (r *Report) changes(heading string, includes func(recovery.Instance) bool) 
 
 // Others returns the instances that are explained as a recovery explains them: those without a status, and those that have
 // their resource but lack a value.
-func (r *Report) Others() []recovery.Instance {
-	return filter(r.Instances, func(i recovery.Instance) bool {
-		return i.Match == nil || i.Match.IsSettled() && i.Match.NoBlock == "" || classOf(i) == string(recovery.Harmless)
+func (r *Report) Others() []report.Instance {
+	return filter(r.Instances, func(i report.Instance) bool {
+		return i.Match == nil || i.Match.IsSettled() && i.Match.NoBlock == "" || classOf(i) == string(problem.Harmless)
 	})
 }
 
-// Followers is recovery.Followers for the instances that the summary explains, so that none is folded under one it lacks.
+// Followers is report.Followers for the instances that the summary explains, so that none is folded under one it lacks.
 func (r *Report) Followers() (byRoot map[string][]string, folded map[string]bool) {
-	explained := append(filter(r.Others(), recovery.Instance.NeedsAttention), r.unresolved...)
+	explained := append(filter(r.Others(), report.Instance.NeedsAttention), r.unresolved...)
 	for n, i := range explained {
 		if i.Match != nil && len(i.Match.Candidates) > 0 {
 			explained[n].FollowsFrom = ""
 		}
 	}
-	return recovery.Followers(explained)
+	return report.Followers(explained)
 }
 
 // Open returns the sections about the instances with a status that are left to the user.
@@ -173,29 +175,29 @@ func (r *Report) Open(followers map[string][]string, folded map[string]bool) []s
 		if traits != "" {
 			text += " It has " + traits + "."
 		}
-		if slices.ContainsFunc(append([]recovery.Instance{d.Instance}, d.Followers...), isReplaced) {
+		if slices.ContainsFunc(append([]report.Instance{d.Instance}, d.Followers...), isReplaced) {
 			text += " The next apply would then REPLACE a resource."
 		}
-		if slices.ContainsFunc(append([]recovery.Instance{d.Instance}, d.Followers...), detaches) {
+		if slices.ContainsFunc(append([]report.Instance{d.Instance}, d.Followers...), detaches) {
 			text += " The next apply would then DETACH members."
 		}
-		decisions = append(decisions, "  "+recovery.Paragraph(4, oneLine(text))[4:])
+		decisions = append(decisions, "  "+report.Paragraph(4, oneLine(text))[4:])
 	}
 	parts := section("Decisions:", "\n", decisions)
-	for _, status := range []recovery.Status{recovery.StatusAmbiguous, recovery.StatusAbsent, recovery.StatusUnknown} {
-		roots := filter(r.unresolved, func(i recovery.Instance) bool { return i.Match.Status == status && !folded[i.Address] })
+	for _, status := range []match.Status{match.StatusAmbiguous, match.StatusAbsent, match.StatusUnknown} {
+		roots := filter(r.unresolved, func(i report.Instance) bool { return i.Match.Status == status && !folded[i.Address] })
 		heading := strings.ToUpper(string(status[:1])) + string(status[1:]) + ":"
 		parts = append(parts, section(heading, "\n\n", grouped(roots, explainUnresolved, followers))...)
 	}
-	noBlock := func(i recovery.Instance) string { return i.Match.NoBlock }
+	noBlock := func(i report.Instance) string { return i.Match.NoBlock }
 	return append(parts, section("Without an import block:", "\n\n",
-		grouped(filter(r.settled, func(i recovery.Instance) bool { return noBlock(i) != "" }), noBlock, followers))...)
+		grouped(filter(r.settled, func(i report.Instance) bool { return noBlock(i) != "" }), noBlock, followers))...)
 }
 
 // regionSuffix ends the import ID of a resource outside the provider's region.
 var regionSuffix = regexp.MustCompile(`@[a-z]+(-[a-z]+)+-\d+$`)
 
-func explainUnresolved(i recovery.Instance) string {
+func explainUnresolved(i report.Instance) string {
 	var ids []string
 	for _, c := range i.Match.Candidates {
 		ids = append(ids, c.ID+regionSuffix.FindString(c.ImportID))
@@ -214,7 +216,7 @@ func explainUnresolved(i recovery.Instance) string {
 }
 
 // grouped lists together the instances that have the same explanation.
-func grouped(all []recovery.Instance, explain func(recovery.Instance) string, followers map[string][]string) (out []string) {
+func grouped(all []report.Instance, explain func(report.Instance) string, followers map[string][]string) (out []string) {
 	var texts []string
 	names, following := map[string][]string{}, map[string][]string{}
 	for _, i := range all {
@@ -225,9 +227,9 @@ func grouped(all []recovery.Instance, explain func(recovery.Instance) string, fo
 		names[text], following[text] = append(names[text], "  "+i.Address), append(following[text], followers[i.Address]...)
 	}
 	for _, text := range texts {
-		lines := append(abridge(names[text]), recovery.Paragraph(4, text))
+		lines := append(abridge(names[text]), report.Paragraph(4, text))
 		if len(following[text]) > 0 {
-			lines = append(lines, recovery.Paragraph(4, recovery.DescribeFollowers(following[text])))
+			lines = append(lines, report.Paragraph(4, report.DescribeFollowers(following[text])))
 		}
 		out = append(out, strings.Join(lines, "\n"))
 	}

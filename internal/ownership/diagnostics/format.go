@@ -132,6 +132,3 @@ func workspace(location string) string {
 	name, _, _ := strings.Cut(rest, "/")
 	return name
 }
-
-// ShellQuote is advice.ShellQuote.
-func ShellQuote(s string) string { return advice.ShellQuote(s) }

@@ -4,7 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
@@ -13,7 +14,7 @@ func TestOnlyAFailingDependencyIsBlamed(t *testing.T) {
 	for source, follows := range map[string]bool{"aws_vpc.stripped": true, "aws_vpc.private": false} {
 		r, _ := compareEntries(t)
 		_, a, _ := addrs.ParseInstance("helm_release.child")
-		child := Instance{Instance: missing(recovery.NotFound), address: a}
+		child := Instance{Instance: missing(problem.NotFound), address: a}
 		child.Address, child.Sources = a.String(), []string{source}
 		r.Instances = append(r.Instances, child)
 		Advisor{}.Advise(r)
@@ -30,11 +31,11 @@ func TestOnlyAFailingDependencyIsBlamed(t *testing.T) {
 func TestSolvedSecretIsCompared(t *testing.T) {
 	const address = "aws_iam_access_key.k"
 	mode, a, _ := addrs.ParseInstance(address)
-	for actual, want := range map[string]recovery.Outcome{"id=A secret=one": recovery.Recovered, "id=A secret=two": Wrong, "id=A": recovery.Recovered} {
+	for actual, want := range map[string]problem.Outcome{"id=A secret=one": problem.Recovered, "id=A secret=two": Wrong, "id=A": problem.Recovered} {
 		i := comparison{
 			actual:  map[string]attributes{address: parseAttributes(actual)},
 			rebuilt: map[string]attributes{address: parseAttributes("id=A secret=one")},
-			results: map[string]recovery.Instance{address: {Outcome: recovery.Recovered, Solved: []string{"secret"}}},
+			results: map[string]report.Instance{address: {Outcome: problem.Recovered, Solved: []string{"secret"}}},
 		}.judge(tfstate.Object{Mode: mode, Address: a})
 		if i.Outcome != want {
 			t.Errorf("%s is %s", actual, i.Outcome)

@@ -10,18 +10,20 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // Compare checks a recovery against the real state, to which pending moved blocks must have been applied.
-func Compare(state *tfstate.State, recovered *recovery.Result) (*Report, error) {
+func Compare(state *tfstate.State, recovered *report.Result) (*Report, error) {
 	rebuilt, err := tfstate.OrEmpty(tfstate.Parse(recovered.State))
 	if err != nil {
 		return nil, fmt.Errorf("reading the recovered state: %w", err)
 	}
-	c := comparison{results: map[string]recovery.Instance{}}
+	c := comparison{results: map[string]report.Instance{}}
 	if c.actual, err = decodeInstances(state); err != nil {
 		return nil, err
 	}
@@ -50,7 +52,7 @@ func Compare(state *tfstate.State, recovered *recovery.Result) (*Report, error) 
 // comparison has both states and the recovery's own report, by address.
 type comparison struct {
 	actual, rebuilt map[string]attributes
-	results         map[string]recovery.Instance
+	results         map[string]report.Instance
 }
 
 // alignPools moves the recovered members of each block whose instances are interchangeable to the indexes that they have in the
@@ -119,9 +121,9 @@ func (c comparison) judge(o tfstate.Object) Instance {
 		i.judgeProposal(foundID, want)
 	}
 	switch got, found := c.rebuilt[i.Address]; {
-	case !found && i.Outcome != recovery.Missing && i.Outcome != recovery.Harmless:
-		i.Outcome, i.Cause, i.Reason = recovery.Missing, recovery.NotFound, "It is not in the recovered state."
-	case !found, i.Method == recovery.Recreated:
+	case !found && i.Outcome != problem.Missing && i.Outcome != problem.Harmless:
+		i.Outcome, i.Cause, i.Reason = problem.Missing, problem.NotFound, "It is not in the recovered state."
+	case !found, i.Method == match.Recreated:
 	case inAWS && !sameResource(i.Type, want, got):
 		i.Outcome, i.Cause, i.Choices, i.RecoveredID = Wrong, OtherResource, nil, got.id()
 		i.Reason = "The recovery finds another resource for this address."
@@ -145,17 +147,17 @@ func (c comparison) judge(o tfstate.Object) Instance {
 }
 
 // resultFor returns what the recovery reported for an instance, or for a block around it that could not be expanded.
-func (c comparison) resultFor(o tfstate.Object) recovery.Instance {
+func (c comparison) resultFor(o tfstate.Object) report.Instance {
 	if result, ok := c.results[o.String()]; ok {
 		return result
 	}
 	for _, block := range enclosingBlocks(o.Address) {
-		if result := c.results[block]; result.Outcome == recovery.Missing {
+		if result := c.results[block]; result.Outcome == problem.Missing {
 			return result
 		}
 	}
-	return recovery.Instance{
-		Outcome: recovery.Missing, Cause: NotDeclared,
+	return report.Instance{
+		Outcome: problem.Missing, Cause: NotDeclared,
 		Reason:      "It is in the state, but the configuration does not declare it.",
 		Consequence: "No apply would destroy it, so it would be left unmanaged.",
 	}

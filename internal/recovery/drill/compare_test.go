@@ -12,7 +12,9 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
@@ -20,36 +22,36 @@ import (
 // entry is an instance with its attributes in both states. It is absent from a state if they are "".
 type entry struct {
 	address, actual, rebuilt string
-	reported                 recovery.Instance
+	reported                 report.Instance
 	want                     string
 }
 
-func missing(cause recovery.Cause) recovery.Instance {
-	return recovery.Instance{Outcome: recovery.Missing, Cause: cause, Reason: "It is <private>."}
+func missing(cause problem.Cause) report.Instance {
+	return report.Instance{Outcome: problem.Missing, Cause: cause, Reason: "It is <private>."}
 }
 
-func recovered(method recovery.Method) recovery.Instance {
-	return recovery.Instance{Outcome: recovery.Recovered, Method: method}
+func recovered(method match.Method) report.Instance {
+	return report.Instance{Outcome: problem.Recovered, Method: method}
 }
 
 var entries = []entry{
-	{"aws_vpc.private", "tags= id=vpc-1", "tags= id=vpc-1", recovered(recovery.ByTag), "recovered/"},
-	{"aws_vpc.swapped", "tags= id=vpc-2", "tags= id=vpc-3", recovered(recovery.ByTag), "wrong/other_resource"},
-	{"aws_vpc.stripped", "tags= id=vpc-4", "", missing(recovery.NotFound), "missing/not_found"},
-	{"aws_eip.stripped", "tags= id=e", "tags= id=e", recovered(recovery.ByArguments), "recovered/"},
-	{"aws_eip.excluded", "tags= id=f", "tags= id=f", recovered(recovery.ByArguments), "recovered/"},
-	{"aws_vpc.elsewhere", "tags= id=vpc-5", "", missing(recovery.OtherLocation), "missing/other_location"},
-	{"aws_vpc.dropped", "tags= id=vpc-6", "", recovered(recovery.ByTag), "missing/not_found"},
-	{"aws_vpc.removed", "tags= id=vpc-7", "", recovery.Instance{}, "missing/not_declared"},
-	{"aws_vpc.unapplied", "", "", missing(recovery.NotFound), ""},
-	{"module.m.aws_route.r", "", "", missing(recovery.Dependency), ""},
-	{`module.m[0].aws_route.r["50% #1"]`, "id=r", "", recovery.Instance{}, "missing/dependency"},
-	{"random_password.a", "id=none result=hush1", "id=none result=hush1", recovered(recovery.Solved), "recovered/"},
-	{"random_password.b", "id=none result=hush2", "id=none result=hush3", recovered(recovery.Solved), "wrong/other_value"},
-	{"random_string.c", "id=hush4 result=hush4", "id=hush5 result=hush5", recovered(recovery.Solved), "wrong/other_value"},
-	{"terraform_data.d", "id=1", "id=2", recovered(recovery.Recreated), "recovered/"},
-	{"local_file.f", "id=1", "", recovery.Instance{Outcome: recovery.Harmless}, "harmless/"},
-	{"aws_iam_access_key.k", "id=A secret=hush6", "id=A", recovery.Instance{Outcome: recovery.Partial}, "partial/"},
+	{"aws_vpc.private", "tags= id=vpc-1", "tags= id=vpc-1", recovered(match.ByTag), "recovered/"},
+	{"aws_vpc.swapped", "tags= id=vpc-2", "tags= id=vpc-3", recovered(match.ByTag), "wrong/other_resource"},
+	{"aws_vpc.stripped", "tags= id=vpc-4", "", missing(problem.NotFound), "missing/not_found"},
+	{"aws_eip.stripped", "tags= id=e", "tags= id=e", recovered(match.ByArguments), "recovered/"},
+	{"aws_eip.excluded", "tags= id=f", "tags= id=f", recovered(match.ByArguments), "recovered/"},
+	{"aws_vpc.elsewhere", "tags= id=vpc-5", "", missing(problem.OtherLocation), "missing/other_location"},
+	{"aws_vpc.dropped", "tags= id=vpc-6", "", recovered(match.ByTag), "missing/not_found"},
+	{"aws_vpc.removed", "tags= id=vpc-7", "", report.Instance{}, "missing/not_declared"},
+	{"aws_vpc.unapplied", "", "", missing(problem.NotFound), ""},
+	{"module.m.aws_route.r", "", "", missing(problem.Dependency), ""},
+	{`module.m[0].aws_route.r["50% #1"]`, "id=r", "", report.Instance{}, "missing/dependency"},
+	{"random_password.a", "id=none result=hush1", "id=none result=hush1", recovered(match.Solved), "recovered/"},
+	{"random_password.b", "id=none result=hush2", "id=none result=hush3", recovered(match.Solved), "wrong/other_value"},
+	{"random_string.c", "id=hush4 result=hush4", "id=hush5 result=hush5", recovered(match.Solved), "wrong/other_value"},
+	{"terraform_data.d", "id=1", "id=2", recovered(match.Recreated), "recovered/"},
+	{"local_file.f", "id=1", "", report.Instance{Outcome: problem.Harmless}, "harmless/"},
+	{"aws_iam_access_key.k", "id=A secret=hush6", "id=A", report.Instance{Outcome: problem.Partial}, "partial/"},
 }
 
 func must[T any](value T, err error) T {
@@ -61,7 +63,7 @@ func must[T any](value T, err error) T {
 
 func compareEntries(t *testing.T) (*Report, *tfstate.State) {
 	t.Helper()
-	state, recovery := &tfstate.State{}, &recovery.Result{}
+	state, recovery := &tfstate.State{}, &report.Result{}
 	var resources []string
 	for _, e := range entries {
 		mode, a, err := addrs.ParseInstance(e.address)
@@ -198,7 +200,7 @@ func TestRotatedSecretGetsAFixThatApplies(t *testing.T) {
 }
 
 func TestChildOfAnotherEstatesParentGetsAFixThatApplies(t *testing.T) {
-	fixes := Advisor{}.otherFixes(Instance{Instance: recovery.Instance{Cause: recovery.OtherOwner}}, inventory.StateResource{}, false)
+	fixes := Advisor{}.otherFixes(Instance{Instance: report.Instance{Cause: problem.OtherOwner}}, inventory.StateResource{}, false)
 	if !strings.Contains(fixes[0].Text, "import block") {
 		t.Errorf("got %+v", fixes)
 	}

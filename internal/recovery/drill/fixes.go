@@ -12,7 +12,9 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
@@ -65,10 +67,10 @@ func (a Advisor) Advise(r *Report) {
 	for n := range r.Instances {
 		i := &r.Instances[n]
 		resource, isStored := stored[i.address.String()]
-		if len(i.Fixes) > 0 || !i.fails() && (i.Accepted || !resource.Taggable || i.Method != recovery.ByArguments) {
+		if len(i.Fixes) > 0 || !i.fails() && (i.Accepted || !resource.Taggable || i.Method != match.ByArguments) {
 			continue
 		}
-		if i.Cause == recovery.OtherLocation {
+		if i.Cause == problem.OtherLocation {
 			i.Fixes = Fixes{advice.Do("If this is a copy of the directory or state, run the drill with -anywhere.")}
 		}
 		switch {
@@ -77,9 +79,9 @@ func (a Advisor) Advise(r *Report) {
 		case inventory.IsAWSType(i.Type) && !isStored:
 			i.Fixes = Fixes{advice.Do("Its move to this address is pending. Review and apply it, then run the drill again.", a.Plan)}
 		case r.Rehearsal != nil: // mark needs an estate
-		case i.Cause == recovery.OtherLocation && resource.Taggable && strings.HasPrefix(i.Type, "estate_"): // mark cannot move these
+		case i.Cause == problem.OtherLocation && resource.Taggable && strings.HasPrefix(i.Type, "estate_"): // mark cannot move these
 			moved = append(moved, i)
-		case resource.Taggable && i.Outcome != recovery.Partial:
+		case resource.Taggable && i.Outcome != problem.Partial:
 			estate := cmp.Or(resource.Provider.Estate, a.Owner.Estate)
 			byEstate[estate] = append(byEstate[estate], i)
 		}
@@ -95,7 +97,7 @@ func (a Advisor) Advise(r *Report) {
 		if i.fails() {
 			failing[i.Address] = i.Address
 		}
-		if i.fails() && (i.Outcome == recovery.Missing || i.Outcome == Wrong) {
+		if i.fails() && (i.Outcome == problem.Missing || i.Outcome == Wrong) {
 			failing["block "+configuration.BlockOf(i.address)] = i.Address
 		}
 	}
@@ -119,7 +121,7 @@ func (i Instance) rootAmong(failing map[string]string, taggable bool) string {
 	if root := failing[i.FollowsFrom]; root != "" && root != i.Address {
 		return root
 	}
-	byParent := []recovery.Cause{recovery.Ambiguous, recovery.NotFound, recovery.Mismatch, recovery.OtherOwner, OtherResource}
+	byParent := []problem.Cause{problem.Ambiguous, problem.NotFound, problem.Mismatch, problem.OtherOwner, OtherResource}
 	if taggable || i.rotated || !slices.Contains(byParent, i.Cause) {
 		return ""
 	}
@@ -148,7 +150,7 @@ func (r *Report) warnAboutIncompleteTags() {
 func (a Advisor) adviseTags(estate string, pending []*Instance, stored map[string]inventory.StateResource) {
 	for _, repair := range repairs {
 		if repair.anywhere {
-			pending = slices.DeleteFunc(pending, func(i *Instance) bool { return i.Cause != recovery.OtherLocation })
+			pending = slices.DeleteFunc(pending, func(i *Instance) bool { return i.Cause != problem.OtherLocation })
 		}
 		if len(pending) == 0 {
 			return
@@ -175,7 +177,7 @@ func (a Advisor) adviseTags(estate string, pending []*Instance, stored map[strin
 			case result.Result == retag.Failed:
 				text := "Its tags could not be checked: " + result.Why + ". To check them again:"
 				i.Fixes = append(i.Fixes, advice.Do(text, a.Mark("-estate "+estate)))
-			case result.Result == retag.Left && repair.readdress && i.Cause != recovery.OtherLocation:
+			case result.Result == retag.Left && repair.readdress && i.Cause != problem.OtherLocation:
 				i.Fixes = append(i.Fixes, a.conflictFix(*i, result))
 			default:
 				rest = append(rest, i)
@@ -199,23 +201,23 @@ func (a Advisor) otherFixes(i Instance, resource inventory.StateResource, repair
 	taggable := resource.Taggable
 	var fix advice.Step
 	cause := i.Cause
-	if i.Type == "random_password" && cause == recovery.Secret {
-		cause = recovery.Unsolved
+	if i.Type == "random_password" && cause == problem.Secret {
+		cause = problem.Unsolved
 	}
-	if i.isUnmatched() && cause != recovery.Dependency && !i.ReadFailed {
+	if i.isUnmatched() && cause != problem.Dependency && !i.ReadFailed {
 		return Fixes{advice.Do("If its type supports import, keep an import block for it in the configuration."), advice.Do(a.acceptance(i))}
 	}
 	switch cause {
-	case recovery.Dependency:
+	case problem.Dependency:
 		return a.dependencyFixes(i)
-	case recovery.Secret:
+	case problem.Secret:
 		fix.Text = a.acceptance(i)
-		if i.Outcome == recovery.Partial {
+		if i.Outcome == problem.Partial {
 			text := "Store the secret where a recovery can read it, such as in an aws_ssm_parameter of type SecureString " +
 				"without ignore_changes."
 			return Fixes{advice.Do(text), fix}
 		}
-	case recovery.Unsolved:
+	case problem.Unsolved:
 		fix.Text = "Store the value where a recovery can read it, such as in an aws_ssm_parameter of type SecureString."
 		if repairable {
 			fix.Text = "First fix any resources that use the value. If none does: " + fix.Text
@@ -223,14 +225,14 @@ func (a Advisor) otherFixes(i Instance, resource inventory.StateResource, repair
 		if !strings.HasPrefix(i.Type, "random_") {
 			fix.Text = "Write its value into the configuration."
 		}
-		if i.Effect == recovery.Update && i.Cause == recovery.Unsolved {
+		if i.Effect == report.Update && i.Cause == problem.Unsolved {
 			return Fixes{advice.Do(fmt.Sprintf("If that update does no harm, add the address to %s.", a.ExceptionsPath)), fix}
 		}
 		return Fixes{fix, advice.Do(a.acceptance(i))}
-	case recovery.NoIdentity, recovery.OtherProvider:
+	case problem.NoIdentity, problem.OtherProvider:
 		fix.Text = "If its type supports import, keep an import block for it in the configuration."
 		return Fixes{fix, advice.Do(a.acceptance(i))}
-	case recovery.Ambiguous, OtherResource:
+	case problem.Ambiguous, OtherResource:
 		switch {
 		case i.rotated:
 			fix.Text = "If the value is set or rotated elsewhere, list it in ignore_changes. " + a.acceptance(i)
@@ -240,20 +242,20 @@ func (a Advisor) otherFixes(i Instance, resource inventory.StateResource, repair
 		default:
 			fix.Text = "Give it an argument that distinguishes it from similar resources, such as a description."
 		}
-	case recovery.NotFound, recovery.Mismatch, recovery.OtherOwner, OtherValue:
+	case problem.NotFound, problem.Mismatch, problem.OtherOwner, OtherValue:
 		fix = advice.Do("Check for drift or changes that are not applied.", a.Plan)
-		if cause == recovery.NotFound && resource.ListingLags() {
+		if cause == problem.NotFound && resource.ListingLags() {
 			fix.Text += " New tags can take some minutes to be listed."
 		}
-		if cause == recovery.NotFound && !taggable {
+		if cause == problem.NotFound && !taggable {
 			text := "If a plan shows no change to it, the lookup does not find it: keep an import block for it in the configuration."
 			return Fixes{advice.Do(text), fix, advice.Do(a.acceptance(i))}
-		} else if cause == recovery.OtherOwner && !taggable {
+		} else if cause == problem.OtherOwner && !taggable {
 			text := "It has no tags of its own to show whose it is. If it belongs in this state, keep an import block for it " +
 				"in the configuration."
 			return Fixes{advice.Do(text), advice.Do(a.acceptance(i))}
 		}
-	case recovery.Unreadable:
+	case problem.Unreadable:
 		if !i.ReadFailed {
 			fix.Text = "Keep an import block for it in the configuration, with the ID that the documentation of its type describes."
 			return Fixes{fix, advice.Do(a.acceptance(i))}
@@ -272,9 +274,9 @@ func (a Advisor) dependencyFixes(i Instance) Fixes {
 	switch {
 	case i.PlanRemedy != "":
 		return Fixes{advice.Do(i.PlanRemedy + ". Then run the drill again."), accept}
-	case i.Effect == recovery.Fail && i.Outcome == recovery.Partial && i.FollowsFrom == "":
+	case i.Effect == report.Fail && i.Outcome == problem.Partial && i.FollowsFrom == "":
 		return Fixes{advice.Do("Give the argument a value that is known during the plan."), accept}
-	case i.FollowsFrom != "" || i.Outcome == recovery.Partial: // the loss that it follows from is accepted, or harmless
+	case i.FollowsFrom != "" || i.Outcome == problem.Partial: // the loss that it follows from is accepted, or harmless
 		return Fixes{accept}
 	}
 	return Fixes{advice.Do("If its type supports import, keep an import block for it in the configuration."), accept}

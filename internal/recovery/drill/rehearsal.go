@@ -8,7 +8,9 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/htmlreport"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
@@ -41,10 +43,10 @@ const (
 
 // statusClasses divide the missing instances of a rehearsal.
 var statusClasses = []htmlreport.Class{
-	{Name: string(recovery.StatusProposed), Help: "would come back after a decision", Tone: htmlreport.Caution},
-	{Name: string(recovery.StatusAmbiguous), Help: "nothing shows which resource is meant", Tone: htmlreport.Caution},
-	{Name: string(recovery.StatusAbsent), Help: "none fits, or another owner has it", Tone: htmlreport.Bad},
-	{Name: string(recovery.StatusUnknown), Help: "could not be searched for", Tone: htmlreport.Bad},
+	{Name: string(match.StatusProposed), Help: "would come back after a decision", Tone: htmlreport.Caution},
+	{Name: string(match.StatusAmbiguous), Help: "nothing shows which resource is meant", Tone: htmlreport.Caution},
+	{Name: string(match.StatusAbsent), Help: "none fits, or another owner has it", Tone: htmlreport.Bad},
+	{Name: string(match.StatusUnknown), Help: "could not be searched for", Tone: htmlreport.Bad},
 }
 
 // shownClasses are the classes of the text and the page, with wrong identifications first.
@@ -52,7 +54,7 @@ var shownClasses = slices.Concat(classes[:1], statusClasses, classes[1:])
 
 // isUnmatched reports whether matching has left the instance without a resource.
 func (i Instance) isUnmatched() bool {
-	return i.Match != nil && !i.Match.IsSettled() && i.Outcome == recovery.Missing
+	return i.Match != nil && !i.Match.IsSettled() && i.Outcome == problem.Missing
 }
 
 // shownClass is class, with the status in place of "missing".
@@ -75,7 +77,7 @@ func (r *Report) countShown(class string) (n int) {
 // judgeProposal compares the ID of a proposed resource with the state. Only a decision and a taggable resource are known to
 // have the same ID after an import as after a create.
 func (i *Instance) judgeProposal(id string, want attributes) {
-	if !i.isUnmatched() || i.Match.Status != recovery.StatusProposed || id == "" {
+	if !i.isUnmatched() || i.Match.Status != match.StatusProposed || id == "" {
 		return
 	}
 	_, taggable := want["tags"]
@@ -112,13 +114,13 @@ func (a Advisor) adviseRehearsal(r *Report, stored map[string]inventory.StateRes
 		}
 		byAddress[i.Address] = i
 		// mark does not tag a resource of another estate.
-		if stored[i.address.String()].Taggable && i.Cause != recovery.OtherOwner && (i.isUnmatched() || i.Outcome == Wrong) {
+		if stored[i.address.String()].Taggable && i.Cause != problem.OtherOwner && (i.isUnmatched() || i.Outcome == Wrong) {
 			i.Fixes, i.needsTags, blocks[configuration.BlockOf(i.address)] = Fixes{fix}, true, true
 			for _, block := range i.Sources {
 				used[block] = true
 			}
 		}
-		if i.shownClass() != string(recovery.StatusProposed) {
+		if i.shownClass() != string(match.StatusProposed) {
 			continue
 		}
 		if decisions[i.Match.Decision] = true; i.Match.Decision != i.Address {
@@ -132,12 +134,12 @@ func (a Advisor) adviseRehearsal(r *Report, stored map[string]inventory.StateRes
 		// A wrong resource is named even if it follows from another problem, unless that is a wrong proposal too.
 		root := byAddress[i.FollowsFrom]
 		i.follows = root != nil && i.Outcome != Wrong && (i.Proposal != WrongProposal || root.Proposal == WrongProposal)
-		if wouldBeSaved(i, byAddress, blocks) || i.Cause == recovery.Unsolved && used[configuration.BlockOf(i.address)] {
+		if wouldBeSaved(i, byAddress, blocks) || i.Cause == problem.Unsolved && used[configuration.BlockOf(i.address)] {
 			r.Rehearsal.TagsWouldSave++
 		}
 	}
-	r.Rehearsal.Proposed, r.Rehearsal.Decisions = r.countShown(string(recovery.StatusProposed)), len(decisions)
-	r.Rehearsal.Ambiguous = r.countShown(string(recovery.StatusAmbiguous))
+	r.Rehearsal.Proposed, r.Rehearsal.Decisions = r.countShown(string(match.StatusProposed)), len(decisions)
+	r.Rehearsal.Ambiguous = r.countShown(string(match.StatusAmbiguous))
 }
 
 // wouldBeSaved reports whether tags identify a failing instance, or one that it follows from. blocks are those of such instances.
@@ -154,7 +156,7 @@ func wouldBeSaved(i *Instance, failing map[string]*Instance, blocks map[string]b
 func (h *Rehearsal) decisions() string {
 	var parts []string
 	if h.Proposed > 0 {
-		parts = append(parts, fmt.Sprintf("%s would settle %d", recovery.Count(h.Decisions, "proposal"), h.Proposed))
+		parts = append(parts, fmt.Sprintf("%s would settle %d", report.Count(h.Decisions, "proposal"), h.Proposed))
 	}
 	if h.Ambiguous > 0 {
 		parts = append(parts, fmt.Sprintf("for %d you would have to choose the resource yourself", h.Ambiguous))
@@ -162,7 +164,7 @@ func (h *Rehearsal) decisions() string {
 	if len(parts) == 0 {
 		return ""
 	}
-	text := recovery.Count(h.Proposed+h.Ambiguous, "instance") + " would need a decision: " + strings.Join(parts, ", and ") + "."
+	text := report.Count(h.Proposed+h.Ambiguous, "instance") + " would need a decision: " + strings.Join(parts, ", and ") + "."
 	if h.WrongProposals > 0 {
 		text += fmt.Sprintf(" The proposed resource is the wrong one for %d.", h.WrongProposals)
 	}
@@ -191,7 +193,7 @@ func (h *Rehearsal) nextStep() []string {
 	if h == nil || h.setup == "" || h.TagsWouldSave == 0 {
 		return nil
 	}
-	return []string{recovery.Paragraph(0, "To write the tags, choose a name for the estate, such as shop-prod, and run this. "+
+	return []string{report.Paragraph(0, "To write the tags, choose a name for the estate, such as shop-prod, and run this. "+
 		"Without -tags-only, it also installs the wrapper.") + "\n\n  " + h.setup}
 }
 

@@ -7,14 +7,16 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faketopics"
 )
 
 // enterUntagged returns a drill of topics without tags, with what import reports about each. Those that it identifies are
 // in the rebuilt state, as the topic that their ID names.
-func enterUntagged(t *testing.T, results ...recovery.Instance) *fixture {
+func enterUntagged(t *testing.T, results ...report.Instance) *fixture {
 	t.Helper()
 	f := enter(t, `provider "aws" {}`)
 	var names []string
@@ -27,17 +29,17 @@ func enterUntagged(t *testing.T, results ...recovery.Instance) *fixture {
 		}
 	}
 	f.cli.States["default"] = faketopics.State(names...)
-	f.recovered = recovery.Result{State: []byte(faketopics.VersionedState(t, "y", 1, found...)), Instances: results}
+	f.recovered = report.Result{State: []byte(faketopics.VersionedState(t, "y", 1, found...)), Instances: results}
 	return f
 }
 
-func match(name string, status recovery.Status, topic, decision string) recovery.Instance {
-	i := missing(recovery.Ambiguous)
-	if status == recovery.StatusIdentified {
-		i = recovered(recovery.ByArguments)
+func matched(name string, status match.Status, topic, decision string) report.Instance {
+	i := missing(problem.Ambiguous)
+	if status == match.StatusIdentified {
+		i = recovered(match.ByArguments)
 	}
 	i.Address, i.ID = "aws_sns_topic."+name, topic
-	i.Match = &recovery.Match{Status: status, Evidence: "The evidence of " + name + "."}
+	i.Match = &report.Match{Status: status, Evidence: "The evidence of " + name + "."}
 	if decision != "" {
 		i.Match.Decision = "aws_sns_topic." + decision
 	}
@@ -45,7 +47,7 @@ func match(name string, status recovery.Status, topic, decision string) recovery
 }
 
 func TestRehearsalPassesIfAllAreIdentified(t *testing.T) {
-	f := enterUntagged(t, match("a", recovery.StatusIdentified, "a", ""))
+	f := enterUntagged(t, matched("a", match.StatusIdentified, "a", ""))
 	report := f.run()
 	text := report.Summary() + string(must(json.Marshal(report)))
 	if !report.Passed || len(report.Warnings) > 0 || strings.Contains(text, " setup ") || !strings.Contains(text, `"estates":[]`) {
@@ -57,11 +59,11 @@ func TestRehearsalPassesIfAllAreIdentified(t *testing.T) {
 }
 
 func TestRehearsalCountsAndJudgesDecisions(t *testing.T) {
-	const proposed = recovery.StatusProposed
+	const proposed = match.StatusProposed
 	report := enterUntagged(t,
-		match("a", recovery.StatusIdentified, "a", ""), match("b", proposed, "b", "b"), match("c", proposed, "c", "b"),
-		match("d", proposed, "stranger", "b"), match("e", proposed, "e", "e"), match("f", recovery.StatusAmbiguous, "", ""),
-		match("z", recovery.StatusIdentified, "stranger", ""),
+		matched("a", match.StatusIdentified, "a", ""), matched("b", proposed, "b", "b"), matched("c", proposed, "c", "b"),
+		matched("d", proposed, "stranger", "b"), matched("e", proposed, "e", "e"), matched("f", match.StatusAmbiguous, "", ""),
+		matched("z", match.StatusIdentified, "stranger", ""),
 	).run()
 	want := Rehearsal{Proposed: 4, Decisions: 2, WrongProposals: 1, Ambiguous: 1, TagsWouldSave: 6, setup: report.Rehearsal.setup}
 	if report.Passed || *report.Rehearsal != want || report.Counts["missing"] != 5 || report.Counts["wrong"] != 1 {
@@ -88,7 +90,7 @@ func TestRehearsalCountsAndJudgesDecisions(t *testing.T) {
 func TestIgnoreTagsRehearsesImportInAnEstate(t *testing.T) {
 	f := enter(t, wrappedTopic)
 	f.IgnoreTags = true
-	f.recovers("", match("a", recovery.StatusAmbiguous, "", ""))
+	f.recovers("", matched("a", match.StatusAmbiguous, "", ""))
 	text := f.run().Summary()
 	if m := f.asked.Matching; m == nil || !m.IgnoreTags || strings.Contains(text, " setup ") || !strings.Contains(text, "1 ambiguous") {
 		t.Errorf("the recovery got %+v:\n%s", m, text)
@@ -96,7 +98,7 @@ func TestIgnoreTagsRehearsesImportInAnEstate(t *testing.T) {
 }
 
 func TestDrillRepeatsItsVariablesForSetup(t *testing.T) {
-	f := enterUntagged(t, match("a", recovery.StatusAmbiguous, "", ""))
+	f := enterUntagged(t, matched("a", match.StatusAmbiguous, "", ""))
 	file := must(filepath.Abs("p.tfvars"))
 	dir := filepath.Dir(file)
 	f.Commands = advice.NewCommands(f.cli.In(dir), "", []tfcli.Option{{Name: "var-file", Value: "p.tfvars"}})

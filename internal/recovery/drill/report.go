@@ -14,18 +14,19 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 )
 
 // Wrong is the outcome of an instance that is recovered as another resource, or with another value. A recovery cannot
 // detect this itself. The other outcomes are those of package recovery.
-const Wrong recovery.Outcome = "wrong"
+const Wrong problem.Outcome = "wrong"
 
 // The causes that only a comparison with the state shows.
 const (
-	OtherResource recovery.Cause = "other_resource"
-	OtherValue    recovery.Cause = "other_value"
-	NotDeclared   recovery.Cause = "not_declared"
+	OtherResource problem.Cause = "other_resource"
+	OtherValue    problem.Cause = "other_value"
+	NotDeclared   problem.Cause = "not_declared"
 )
 
 // accepted is the class of instances that match an exception. They keep their outcome.
@@ -34,12 +35,12 @@ const accepted = "accepted"
 // classes are the outcomes and accepted, worst first.
 var classes = []htmlreport.Class{
 	{Name: string(Wrong), Help: "would come back as the wrong resource", Tone: htmlreport.Bad},
-	{Name: string(recovery.Missing), Help: "would not come back", Tone: htmlreport.Bad},
-	{Name: string(recovery.Partial), Help: "would come back, but lose a value or be changed", Tone: htmlreport.Bad},
+	{Name: string(problem.Missing), Help: "would not come back", Tone: htmlreport.Bad},
+	{Name: string(problem.Partial), Help: "would come back, but lose a value or be changed", Tone: htmlreport.Bad},
 	{Name: string(Locked), Help: "cannot be updated by this state", Tone: htmlreport.Bad},
 	{Name: accepted, Help: "listed in the exceptions file", Tone: htmlreport.Caution},
-	{Name: string(recovery.Harmless), Help: "would be restored by the next apply", Tone: htmlreport.Good},
-	{Name: string(recovery.Recovered), Help: "would come back", Tone: htmlreport.Good},
+	{Name: string(problem.Harmless), Help: "would be restored by the next apply", Tone: htmlreport.Good},
+	{Name: string(problem.Recovered), Help: "would come back", Tone: htmlreport.Good},
 }
 
 // Fixes are steps to take while the state still exists. Their commands are for a POSIX shell in the directory that the drill
@@ -68,7 +69,7 @@ func (f Fixes) MarshalJSON() ([]byte, error) {
 // Instance is the result for one managed resource instance of the state. Its ID is the one in the state, and its Choices
 // are those that the user would have after a loss.
 type Instance struct {
-	recovery.Instance
+	report.Instance
 	// RecoveredID is the AWS resource that would wrongly take its place.
 	RecoveredID string `json:"recovered_id,omitempty"`
 	// Proposal is set in a rehearsal of import. ProposedID is the resource of a wrong one.
@@ -116,7 +117,7 @@ type Report struct {
 	Counts    map[string]int `json:"counts"`
 	Instances []Instance     `json:"instances"`
 	// NextPlan is the plan after the recovery. It is nil if that could not be run.
-	NextPlan *recovery.NextPlan `json:"next_plan,omitempty"`
+	NextPlan *report.NextPlan `json:"next_plan,omitempty"`
 	// Warnings do not fail the drill.
 	Warnings []Warning `json:"-"`
 	// LiveTags are the ownership tags that the recovery has read, by address.
@@ -156,7 +157,7 @@ func (r *Report) headline() string {
 	if r.Passed {
 		verdict = "passed"
 	}
-	back, rejected := r.Counts[string(recovery.Recovered)]+r.Counts[string(recovery.Harmless)], 0
+	back, rejected := r.Counts[string(problem.Recovered)]+r.Counts[string(problem.Harmless)], 0
 	for _, i := range r.Instances {
 		if i.comesBack {
 			back++
@@ -167,7 +168,7 @@ func (r *Report) headline() string {
 	}
 	text := fmt.Sprintf("Drill %s: %d of %d resource instances would come back", verdict, back, len(r.Instances))
 	if h := r.Rehearsal; h != nil && h.Proposed > 0 {
-		text += fmt.Sprintf(", and %d more after %s", h.Proposed, recovery.Count(h.Decisions, "decision"))
+		text += fmt.Sprintf(", and %d more after %s", h.Proposed, report.Count(h.Decisions, "decision"))
 	}
 	if rejected > 0 {
 		text += fmt.Sprintf(", and this state cannot update %d", rejected)

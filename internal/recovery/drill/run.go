@@ -19,6 +19,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
@@ -46,7 +47,7 @@ type Options struct {
 	// Accounts returns the sessions of the provider blocks.
 	Accounts func(providerconfig.Settings) *access.Accounts
 	// Recover is recovery.Run, with the options that concern the process added.
-	Recover  func(context.Context, recovery.Options) (*recovery.Result, error)
+	Recover  func(context.Context, recovery.Options) (*report.Result, error)
 	Commands advice.Commands
 	UI       console.UI
 }

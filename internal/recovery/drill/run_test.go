@@ -19,6 +19,9 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
@@ -38,7 +41,7 @@ type fixture struct {
 	// binding is that of aws_sns_topic.a in the state and in its tags.
 	binding string
 	// recovered is what the recovery returns, and asked what it was given.
-	recovered recovery.Result
+	recovered report.Result
 	asked     recovery.Options
 	warnings  []string
 }
@@ -58,7 +61,7 @@ func enter(t *testing.T, main string) *fixture {
 	f := &fixture{t: t, aws: faketopics.New(), binding: "u@" + must(location.In(".")).ID}
 	f.cli = &fakecli.CLI{States: map[string]string{"default": faketopics.VersionedState(t, "x", 1, faketopics.Bound("a", f.binding))}}
 	f.aws.Tags[faketopics.ARN("a")] = faketopics.Tags("shop", "a", f.binding)
-	f.recovers(faketopics.State("a"), recovered(recovery.ByTag))
+	f.recovers(faketopics.State("a"), recovered(match.ByTag))
 	f.Options = Options{
 		CLI: f.cli.In("."), Accounts: f.accounts(f.aws.Open), UI: f, Commands: advice.NewCommands(f.cli.In("."), "", nil),
 		ReadSettings: func() (providerconfig.Settings, error) {
@@ -66,7 +69,7 @@ func enter(t *testing.T, main string) *fixture {
 			settings, _, err := providerconfig.Load(".", configuration.LoadOptions{}, noFunctions)
 			return settings, err
 		},
-		Recover: func(_ context.Context, o recovery.Options) (*recovery.Result, error) {
+		Recover: func(_ context.Context, o recovery.Options) (*report.Result, error) {
 			f.asked = o
 			return &f.recovered, nil
 		},
@@ -75,9 +78,9 @@ func enter(t *testing.T, main string) *fixture {
 }
 
 // recovers sets the recovered state, and what the recovery reports about aws_sns_topic.a.
-func (f *fixture) recovers(state string, i recovery.Instance) {
+func (f *fixture) recovers(state string, i report.Instance) {
 	i.Address = "aws_sns_topic.a"
-	f.recovered = recovery.Result{State: []byte(state), Instances: []recovery.Instance{i}}
+	f.recovered = report.Result{State: []byte(state), Instances: []report.Instance{i}}
 }
 
 // run runs a drill that must not fail, and checks that it only reads.
@@ -163,7 +166,7 @@ func TestOneDeniedServiceDoesNotEndARehearsal(t *testing.T) {
 func TestOtherResourceNeedsAnExplicitException(t *testing.T) {
 	for exception, passes := range map[string]bool{"": false, "aws_sns_topic": false, "aws_sns_topic wrong": true} {
 		f := enter(t, wrappedTopic)
-		f.recovers(faketopics.VersionedState(t, "y", 1, faketopics.Instance{Block: "a", Topic: "other"}), recovered(recovery.ByTag))
+		f.recovers(faketopics.VersionedState(t, "y", 1, faketopics.Instance{Block: "a", Topic: "other"}), recovered(match.ByTag))
 		f.Exceptions = must(ParseExceptions(exception))
 		report := f.run()
 		if i := report.Instances[0]; report.Passed != passes || i.Cause != OtherResource || i.RecoveredID != faketopics.ARN("other") {
@@ -175,7 +178,7 @@ func TestOtherResourceNeedsAnExplicitException(t *testing.T) {
 func TestDrillStopsInAnotherAccount(t *testing.T) {
 	const other = "999999999999"
 	f := enter(t, wrappedTopic)
-	f.recovers("", missing(recovery.NotFound))
+	f.recovers("", missing(problem.NotFound))
 	f.recovered.Accounts = []string{other}
 	_, err := Run(t.Context(), f.Options)
 	if d, ok := errors.AsType[*diagnostics.Diagnostic](err); !ok || d.Summary != "Wrong AWS account" {
@@ -190,7 +193,7 @@ func TestDrillStopsInAnotherAccount(t *testing.T) {
 func TestNoExceptionAcceptsARejectedUpdate(t *testing.T) {
 	f := enter(t, wrappedTopic)
 	f.aws.Tags[faketopics.ARN("a")] = faketopics.Tags("bank", "a", "v@s3/default/1")
-	f.recovers("", missing(recovery.OtherOwner))
+	f.recovers("", missing(problem.OtherOwner))
 	f.Exceptions = must(ParseExceptions("aws_sns_topic wrong"))
 	if report := f.run(); report.Passed || report.Instances[0].Outcome != Locked {
 		t.Error(report.Summary())
@@ -226,7 +229,7 @@ func TestDrillSuggestsOnlyAMarkThatWouldWork(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f := enter(t, `resource "aws_sns_topic" "a" {}`)
 			f.Estate, f.cli.States["default"], f.aws.Tags[faketopics.ARN("a")] = "shop", faketopics.State("a"), c.tags
-			f.recovers("", missing(recovery.NotFound))
+			f.recovers("", missing(problem.NotFound))
 			if text := f.run().Summary(); strings.Contains(text, mark) != c.suggests || strings.Contains(text, "ignore_tags") != c.suggests {
 				t.Error(text)
 			}
@@ -240,7 +243,7 @@ func TestDrillShowsNoSecrets(t *testing.T) {
 	f.Estate, f.cli.States["default"] = "shop", strings.Replace(faketopics.State("a"), `{"version":4,"resources":[`, value, 1)
 	f.Commands = advice.NewCommands(f.CLI, "", []tfcli.Option{{Name: "var", Value: "token=hush"}})
 	clear(f.aws.Tags)
-	f.recovers("", missing(recovery.NotFound))
+	f.recovers("", missing(problem.NotFound))
 	report := f.run()
 	text := report.Summary() + string(must(json.Marshal(report)))
 	if strings.Contains(text, "hush") || !strings.Contains(text, "random_string.s") || !strings.Contains(text, "Add the drill's -var options") {
@@ -258,7 +261,7 @@ func TestDrillDoesNotSuggestAWriteThatHasJustFailed(t *testing.T) {
 	f := enter(t, `resource "aws_sns_topic" "a" {}`)
 	f.Estate, f.cli.States["default"], f.aws.Tags[faketopics.ARN("a")] = "shop", faketopics.State("a"), nil
 	f.Writes = []retag.Result{{Address: "aws_sns_topic.a", Result: retag.Failed, Why: "sns:TagResource is denied"}}
-	f.recovers("", missing(recovery.NotFound))
+	f.recovers("", missing(problem.NotFound))
 	if text := f.run().Summary(); strings.Contains(text, "ignore_tags") || !strings.Contains(text, "sns:TagResource") {
 		t.Error(text)
 	}

@@ -6,14 +6,14 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 )
 
 // Summary returns the report for a terminal: the counts, each root cause once, and the plan after a recovery. Instances
 // that fail in the same way are listed together.
 func (r *Report) Summary() string {
-	counts := []string{recovery.Paragraph(0, r.headline()+".")}
-	var failing, passing []recovery.Instance
+	counts := []string{report.Paragraph(0, r.headline()+".")}
+	var failing, passing []report.Instance
 	for _, i := range r.Instances {
 		if i.fails() {
 			failing = append(failing, i.asCause())
@@ -21,7 +21,7 @@ func (r *Report) Summary() string {
 			passing = append(passing, i.Instance)
 		}
 	}
-	followers, folded := recovery.Followers(failing)
+	followers, folded := report.Followers(failing)
 	var causes []string
 	for _, class := range shownClasses {
 		if n := r.countShown(class.Name); n > 0 {
@@ -44,20 +44,20 @@ func (r *Report) Summary() string {
 		}
 	}
 	if r.Rehearsal != nil {
-		counts = append(counts, "", recovery.Paragraph(0, r.Rehearsal.outlook()))
+		counts = append(counts, "", report.Paragraph(0, r.Rehearsal.outlook()))
 	}
 	if at := slices.IndexFunc(r.Instances, Instance.mayBeAccepted); at >= 0 {
-		causes = append(causes, recovery.Paragraph(0, "If an instance need not come back: "+r.Instances[at].acceptance))
+		causes = append(causes, report.Paragraph(0, "If an instance need not come back: "+r.Instances[at].acceptance))
 	}
 	if p := r.NextPlan; p != nil && len(p.Errors)+len(p.Actions) > 0 {
 		causes = append(causes, p.Describe("The plan after a recovery"))
 	}
-	parts := slices.Concat([]string{strings.Join(counts, "\n")}, causes, recovery.DescribeAssumed(passing), r.Rehearsal.nextStep())
+	parts := slices.Concat([]string{strings.Join(counts, "\n")}, causes, report.DescribeAssumed(passing), r.Rehearsal.nextStep())
 	return console.Printable(strings.Join(parts, "\n\n"))
 }
 
 // asCause returns the instance as a root cause if it has a problem or a fix of its own, such as missing tags.
-func (i Instance) asCause() recovery.Instance {
+func (i Instance) asCause() report.Instance {
 	if !i.follows {
 		i.FollowsFrom = ""
 	}
@@ -71,18 +71,18 @@ func explain(group []Instance, followers map[string][]string) string {
 		line := fmt.Sprintf("%-7s  %s", i.shownClass(), i.Address)
 		if n >= maxListed {
 			continue
-		} else if whole := strings.TrimSpace(line + "  " + i.ids()); recovery.Paragraph(0, whole) == whole || i.ids() == "" {
+		} else if whole := strings.TrimSpace(line + "  " + i.ids()); report.Paragraph(0, whole) == whole || i.ids() == "" {
 			lines = append(lines, whole)
 		} else {
-			lines = append(lines, line, recovery.Paragraph(len("missing  "), i.ids()))
+			lines = append(lines, line, report.Paragraph(len("missing  "), i.ids()))
 		}
 	}
 	if more := len(group) - maxListed; more > 0 {
 		lines = append(lines, fmt.Sprintf("%-7s  and %d more (see -json or -html)", group[0].shownClass(), more))
 	}
-	lines = append(lines, recovery.Paragraph(2, group[0].problem()))
+	lines = append(lines, report.Paragraph(2, group[0].problem()))
 	if len(following) > 0 {
-		lines = append(lines, recovery.Paragraph(2, recovery.DescribeFollowers(following)))
+		lines = append(lines, report.Paragraph(2, report.DescribeFollowers(following)))
 	}
 	return strings.Join(lines, "\n") + group[0].advice()
 }
@@ -129,7 +129,7 @@ func (i Instance) advice() (out string) {
 		if n == len(i.Fixes)-1 && i.mayBeAccepted() {
 			continue
 		}
-		out += "\n" + recovery.Paragraph(2, fixLabel(n)+": "+fix.Text)
+		out += "\n" + report.Paragraph(2, fixLabel(n)+": "+fix.Text)
 		if fix.Command() != "" {
 			out += "\n    " + fix.Command()
 		}

@@ -10,15 +10,16 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // Locked is the outcome of an instance whose resource this state cannot update, if nothing else fails the drill for it.
-const Locked recovery.Outcome = "locked"
+const Locked problem.Outcome = "locked"
 
 // UpdateRejected is the cause of Locked.
-const UpdateRejected recovery.Cause = "update_rejected"
+const UpdateRejected problem.Cause = "update_rejected"
 
 // recoveredTags returns the ownership tags that the recovery has read from the resources of the real state, by address.
 func (r *Report) recoveredTags(rebuilt *tfstate.State) map[string]map[string]string {
@@ -51,7 +52,7 @@ func (r *Report) Reject(rejected []retag.Rejection, unread []string) {
 			continue
 		}
 		i.UpdateRejected, i.comesBack = true, !i.lost()
-		i.adoptable = i.comesBack && i.Method == recovery.ByTag || i.Cause == recovery.OtherLocation
+		i.adoptable = i.comesBack && i.Method == match.ByTag || i.Cause == problem.OtherLocation
 		if !i.fails() {
 			i.Outcome, i.Cause, i.Accepted, i.Consequence, i.Choices = Locked, UpdateRejected, false, "", nil
 			i.Reason = ""

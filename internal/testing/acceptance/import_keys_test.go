@@ -20,7 +20,8 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
 
@@ -173,21 +174,21 @@ func checkOtherKeys(t *testing.T, w *Workspace) {
 	}
 }
 
-func isFound(i recovery.Instance) bool {
-	return i.Match.Status == recovery.StatusIdentified || i.Match.Status == recovery.StatusProposed
+func isFound(i report.Instance) bool {
+	return i.Match.Status == match.StatusIdentified || i.Match.Status == match.StatusProposed
 }
 
 // importedInstances runs import, and returns the AWS resource instances by address.
-func importedInstances(t *testing.T, w *Workspace) map[string]recovery.Instance {
+func importedInstances(t *testing.T, w *Workspace) map[string]report.Instance {
 	t.Helper()
 	r := runInShell(t, w, "terraform-provider-estate import -json")
 	var out struct {
-		Import struct{ Instances []recovery.Instance }
+		Import struct{ Instances []report.Instance }
 	}
 	if err := json.Unmarshal([]byte(r.Stdout), &out); err != nil || r.Exit > 1 {
 		t.Fatalf("import exits with %d: %v\n%s%s", r.Exit, err, r.Stdout, r.Stderr)
 	}
-	all := map[string]recovery.Instance{}
+	all := map[string]report.Instance{}
 	for _, i := range out.Import.Instances {
 		if i.Match != nil {
 			all[i.Address] = i

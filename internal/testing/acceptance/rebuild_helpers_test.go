@@ -11,7 +11,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 )
 
 const rebuiltFile = "rebuilt.tfstate"
@@ -53,21 +54,21 @@ func runRebuild(t *testing.T, w *Workspace, args ...string) Result {
 }
 
 // rebuildAndPush recovers the state with an exit status, pushes it if any was found, and returns the report by address.
-func rebuildAndPush(t *testing.T, w *Workspace, exit int, args ...string) map[string]recovery.Instance {
+func rebuildAndPush(t *testing.T, w *Workspace, exit int, args ...string) map[string]report.Instance {
 	t.Helper()
 	r := runRebuild(t, w, append(args, "-json")...)
 	if r.Exit != exit {
 		t.Fatalf("recover exited with %d, want %d\n%s%s", r.Exit, exit, r.Stdout, r.Stderr)
 	}
 	var output struct {
-		Result recovery.Result `json:"recover"`
+		Result report.Result `json:"recover"`
 	}
 	must(t, json.Unmarshal([]byte(r.Stdout), &output))
 	t.Logf("%d plans, warnings: %q", output.Result.Plans, output.Result.Warnings)
 	if _, err := os.Stat(filepath.Join(w.Dir, rebuiltFile)); err == nil {
 		w.Run(t.Context(), "state", "push", rebuiltFile).Must(t)
 	}
-	report := map[string]recovery.Instance{}
+	report := map[string]report.Instance{}
 	for _, i := range output.Result.Instances {
 		report[i.Address] = i
 	}
@@ -124,11 +125,11 @@ func applyRebuildCase(t *testing.T, w *Workspace, name, provider string) stateOu
 }
 
 // mustHaveCauses compares the instances that were not simply recovered, each as "outcome cause".
-func mustHaveCauses(t *testing.T, report map[string]recovery.Instance, want map[string]string) {
+func mustHaveCauses(t *testing.T, report map[string]report.Instance, want map[string]string) {
 	t.Helper()
 	got := map[string]string{}
 	for address, i := range report {
-		if i.Outcome != recovery.Recovered {
+		if i.Outcome != problem.Recovered {
 			got[address] = strings.TrimSpace(string(i.Outcome) + " " + string(i.Cause))
 		}
 		if i.NeedsAttention() && (i.Reason == "" || i.Consequence == "" || len(i.Choices) == 0) {

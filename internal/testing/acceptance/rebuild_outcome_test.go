@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/tier"
 )
@@ -159,7 +159,7 @@ resource "aws_route53_zone" "main" {
 		must(t, w.ForgetState())
 		report := rebuildAndPush(t, w, 0)
 		mustBeRestored(t, w, outline)
-		if got := report["aws_route53_delegation_set.main"].Method; got != recovery.ByReference {
+		if got := report["aws_route53_delegation_set.main"].Method; got != match.ByReference {
 			t.Errorf("the delegation set was found by %q", got)
 		}
 		rebuilt := w.MustState(t)

@@ -11,7 +11,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/bench/responder"
 )
 
@@ -111,14 +112,14 @@ func verifyImportPlan(_ *workspace, output string, ids map[string]string) error 
 }
 
 // readMatches returns the matches in the output of import -json, by address. Progress may precede the document.
-func readMatches(output string) (map[string]recovery.Match, error) {
+func readMatches(output string) (map[string]report.Match, error) {
 	_, document, _ := strings.Cut("\n"+output, "\n{")
-	var report struct{ Import recovery.Result }
-	if err := json.NewDecoder(strings.NewReader("{" + document)).Decode(&report); err != nil {
+	var printed struct{ Import report.Result }
+	if err := json.NewDecoder(strings.NewReader("{" + document)).Decode(&printed); err != nil {
 		return nil, fmt.Errorf("reading the report: %w", err)
 	}
-	matches := map[string]recovery.Match{}
-	for _, i := range report.Import.Instances {
+	matches := map[string]report.Match{}
+	for _, i := range printed.Import.Instances {
 		switch {
 		case i.Replace || len(i.Changes) > 0:
 			return nil, fmt.Errorf("the next plan would change %s: %v", i.Address, i.Changes)
@@ -134,7 +135,7 @@ func readMatches(output string) (map[string]recovery.Match, error) {
 
 // verifyMatches checks the status of each instance, and that each identified or proposed one has its original resource.
 // vpc is the status of the VPC, and inside that of the resources in it. The others have unique names.
-func verifyMatches(output string, ids map[string]string, vpc, inside recovery.Status) error {
+func verifyMatches(output string, ids map[string]string, vpc, inside match.Status) error {
 	matches, err := readMatches(output)
 	if err != nil {
 		return err
@@ -148,9 +149,9 @@ func verifyMatches(output string, ids map[string]string, vpc, inside recovery.St
 		if address == vpcAddress {
 			status = vpc
 		} else if strings.Contains(address, ".aws_iam_role.") || strings.Contains(address, ".aws_cloudwatch_log_group.") {
-			status = recovery.StatusIdentified
+			status = match.StatusIdentified
 		}
-		if want[address] = string(status); status == recovery.StatusIdentified || status == recovery.StatusProposed {
+		if want[address] = string(status); status == match.StatusIdentified || status == match.StatusProposed {
 			want[address] += " " + id
 		}
 	}
@@ -158,11 +159,11 @@ func verifyMatches(output string, ids map[string]string, vpc, inside recovery.St
 }
 
 func verifyIdentified(_ *workspace, output string, ids map[string]string) error {
-	return verifyMatches(output, ids, recovery.StatusIdentified, recovery.StatusIdentified)
+	return verifyMatches(output, ids, match.StatusIdentified, match.StatusIdentified)
 }
 
 func verifyProposal(_ *workspace, output string, ids map[string]string) error {
-	return verifyMatches(output, ids, recovery.StatusProposed, recovery.StatusProposed)
+	return verifyMatches(output, ids, match.StatusProposed, match.StatusProposed)
 }
 
 // verifyAmbiguity expects a proposal if the VPC has a security group whose name no other VPC has.
@@ -173,5 +174,5 @@ func verifyAmbiguity(w *workspace, output string, ids map[string]string) error {
 	if w.Others == 0 || len(groups) > responder.LookalikeGroups {
 		return verifyProposal(w, output, ids)
 	}
-	return verifyMatches(output, ids, recovery.StatusAmbiguous, recovery.StatusUnknown)
+	return verifyMatches(output, ids, match.StatusAmbiguous, match.StatusUnknown)
 }

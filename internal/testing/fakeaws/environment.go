@@ -11,7 +11,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 )
 
-// Environment is a recovery.Environment with an account.
+// Environment is a source.Environment with an account.
 type Environment struct {
 	Account *Account
 	// Bare is set if the CLI runs hashicorp/aws without the wrapper.
@@ -20,22 +20,22 @@ type Environment struct {
 	Declared []inventory.StateResource
 }
 
-// Provider implements recovery.Environment.
+// Provider implements source.Environment.
 func (e Environment) Provider(context.Context) (func() *upstream.Provider, bool, error) {
 	return func() *upstream.Provider { return upstream.New(e.Account.Provider(Schemas), Schemas) }, !e.Bare, nil
 }
 
-// Open implements recovery.Environment.
+// Open implements source.Environment.
 func (e Environment) Open(context.Context, cty.Value, string) (*awsclient.Session, error) {
 	return e.Account.Session(), nil
 }
 
-// Source implements recovery.Environment.
+// Source implements source.Environment.
 func (e Environment) Source(_ func() (*awsclient.Session, error), estates []string) discovery.Source {
 	return e.Account.Source(estates)
 }
 
-// List implements recovery.Environment.
+// List implements source.Environment.
 func (e Environment) List(_ context.Context, _ *awsclient.Session, scope inventory.Scope) inventory.Listing {
 	return e.Account.Inventory(scope)
 }

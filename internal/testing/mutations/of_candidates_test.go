@@ -62,9 +62,9 @@ var ofCandidates = []mutation{
 		dir: "internal/lib/bounded", tests: []string{"TestListingThatIsCutOffIsIncomplete"},
 	},
 	{
-		breaks: "candidates: a name beyond the limit on reads is absent", file: "internal/recovery/match_pool.go",
-		old: ` && unkeyed <= maxCompared`,
+		breaks: "candidates: a name beyond the limit on reads is absent", file: "internal/recovery/source/unique.go",
+		old: ` && unkeyed <= match.MaxReads`,
 		new: ``,
-		dir: "internal/recovery", tests: []string{"TestUniqueNameIsSoughtInAListingWithoutNames"},
+		dir: "internal/recovery/source", tests: []string{"TestUniqueNameIsSoughtInAListingWithoutNames"},
 	},
 }

@@ -62,13 +62,13 @@ var ofImportCommand = []mutation{
 		dir: "internal/command", tests: []string{"TestLastStepSaysWhatTheApplyTakesAway"},
 	},
 	{
-		breaks: "import: a create that detaches members is harmless", file: "internal/recovery/output_blocks.go",
+		breaks: "import: a create that detaches members is harmless", file: "internal/recovery/report/import_blocks.go",
 		old: `(len(out.Detaches) > 0 || out.MembersNotCompared)`,
 		new: `false`,
 		dir: "internal/recovery", tests: []string{"TestDetachedMembersAreNamed"},
 	},
 	{
-		breaks: "import: members that were not read count as compared", file: "internal/recovery/members.go",
+		breaks: "import: members that were not read count as compared", file: "internal/recovery/report/members.go",
 		old: `out.MembersNotCompared = !hasNoMembers`,
 		new: `_ = hasNoMembers`,
 		dir: "internal/recovery", tests: []string{"TestUnreadMembersAreNotCompared"},

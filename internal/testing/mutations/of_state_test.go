@@ -3,14 +3,14 @@ package mutations
 var ofState = []mutation{
 	{
 		breaks: "state: an instance is left to its import block", file: "internal/recovery/imported.go",
-		old: `			i.takeImportedValue()`,
-		new: `			continue`,
+		old: `r.values.TakeImported(i); len(i.Private) > 0 && !i.Replace`,
+		new: `false`,
 		dir: "internal/recovery", tests: []string{"TestStateHasWhatImportBlocksName"},
 	},
 	{
-		breaks: "state: an import block's random value outranks the one in AWS", file: "internal/recovery/others.go",
-		old: `(randomTypes[typeName] == nil || r.isForImportBlocks())`,
-		new: `(randomTypes[typeName] == nil || r != nil)`,
+		breaks: "state: an import block's random value outranks the one in AWS", file: "internal/recovery/values/others.go",
+		old: `|| s.ForImportBlocks)`,
+		new: `|| s != nil)`,
 		dir: "internal/recovery", tests: []string{"TestLiveValueOutranksAnImportBlock"},
 	},
 	{
@@ -20,27 +20,27 @@ var ofState = []mutation{
 		dir: "internal/recovery", tests: []string{"TestRecoveryTakesOnlyUntaggedImports"},
 	},
 	{
-		breaks: "state: an argument that the first apply needs stays empty", file: "internal/recovery/first_apply.go",
-		old: `!done[key] && !r.isForImportBlocks()`,
-		new: `done[key] && !r.isForImportBlocks()`,
+		breaks: "state: an argument that the first apply needs stays empty", file: "internal/recovery/next_plan.go",
+		old: `!done[key] && `,
+		new: `done[key] && `,
 		dir: "internal/recovery", tests: []string{"TestDeferredHashIsTheDigestInAWS"},
 	},
 	{
-		breaks: "state: a first apply that would fail is not reported", file: "internal/recovery/shortcomings.go",
-		old: `case len(r.next.overlooked[i.name].lacking) > 0:`,
-		new: `case len(r.next.overlooked[i.name].lacking) > 9:`,
+		breaks: "state: a first apply that would fail is not reported", file: "internal/recovery/report/shortcomings.go",
+		old: `case len(b.Overlooked[i.Name].Lacking) > 0:`,
+		new: `case false:`,
 		dir: "internal/recovery", tests: []string{"TestFirstApplyThatWouldFailIsReported"},
 	},
 	{
-		breaks: "state: a key pair gets a key that it does not have", file: "internal/recovery/key_pair.go",
+		breaks: "state: a key pair gets a key that it does not have", file: "internal/recovery/source/key_pair.go",
 		old: `live.State) != otherKey {`,
 		new: `live.State) <= otherKey {`,
 		dir: "internal/recovery", tests: []string{"TestPublicKeyIsComparedWithTheFingerprint"},
 	},
 	{
-		breaks: "state: a copy can take the resource of its original", file: "internal/recovery/resources.go",
-		old: `cmp.Or(row.SameARNAs, key.typeName)`,
-		new: `cmp.Or(key.typeName, row.SameARNAs)`,
+		breaks: "state: a copy can take the resource of its original", file: "internal/recovery/match/facts.go",
+		old: `cmp.Or(row.SameARNAs, key.Type)`,
+		new: `cmp.Or(key.Type, row.SameARNAs)`,
 		dir: "internal/recovery", tests: []string{"TestCopyAndOriginalCannotHaveOneResource"},
 	},
 	{

@@ -32,15 +32,15 @@ var ofVerification = []mutation{
 		dir: "internal/discovery", tests: []string{"TestBucketInAnotherRegionIsNotAbsent"},
 	},
 	{
-		breaks: "read: a fit beside unreadable resources is the only one", file: "internal/recovery/match_proposals.go",
-		old: `found != nil && a.denied == 0`,
-		new: `found != nil`,
+		breaks: "read: a fit beside unreadable resources is the only one", file: "internal/recovery/match/proposals.go",
+		old: `c.assessment.Denied > 0`,
+		new: `c.assessment.Denied > 9`,
 		dir: "internal/recovery", tests: []string{"TestFitIsNotTheOnlyOneIfADenialHidOthers"},
 	},
 	{
-		breaks: "read: only an equal ARN excludes another state's resource", file: "internal/recovery/match_states.go",
+		breaks: "read: only an equal ARN excludes another state's resource", file: "internal/recovery/source/states.go",
 		old: `case differ(i.account, other.account), differ(i.region, other.region):`,
 		new: `case true:`,
-		dir: "internal/recovery", tests: []string{"TestStateOfAnyProviderVersionExcludesItsResources", "TestStateWithFlatAttributesExcludesItsResources"},
+		dir: "internal/recovery/source", tests: []string{"TestStateOfAnyProviderVersionExcludesItsResources"},
 	},
 }

@@ -1,0 +1,131 @@
+package graph
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+)
+
+// This file records which arguments use which blocks. Static references do not tell the instances of a block apart.
+
+// Use is an argument of an AWS instance.
+type Use struct {
+	Instance *Instance
+	Argument string
+}
+
+func (u Use) String() string { return u.Instance.Name + "." + u.Argument }
+
+// Planned returns the argument as the last plan has it.
+func (u Use) Planned() tfvalue.Leaves { return tfvalue.LeavesOf(u.Instance.Argument(u.Argument)) }
+
+// Live returns the argument as AWS reports it, without any value from the configuration.
+func (u Use) Live() tfvalue.Leaves {
+	out := tfvalue.Leaves{}
+	for _, state := range u.Instance.Evidence {
+		out.Add("", tfvalue.Decode(state[strings.TrimSuffix(u.Argument, "_wo")])) // an import reads value_wo into value
+	}
+	return out
+}
+
+// Sources returns what may flow into the argument.
+func (u Use) Sources() []configuration.Source {
+	if u.Instance.Sources == nil {
+		return nil
+	}
+	return u.Instance.Sources.byArgument[u.Argument]
+}
+
+// Sources has what may flow into the arguments of one block.
+type Sources struct {
+	// byArgument and blocks lack the arguments without a source. arguments are their keys, sorted.
+	byArgument map[string][]configuration.Source
+	blocks     map[string][]string
+	arguments  []string
+}
+
+// NewSources returns the sources of a block, from those of each argument.
+func NewSources(byArgument map[string][]configuration.Source) *Sources {
+	maps.DeleteFunc(byArgument, func(_ string, all []configuration.Source) bool { return len(all) == 0 })
+	s := &Sources{byArgument: byArgument, blocks: map[string][]string{}, arguments: slices.Sorted(maps.Keys(byArgument))}
+	for argument, all := range byArgument {
+		for _, source := range all {
+			s.blocks[argument] = append(s.blocks[argument], source.Block)
+		}
+	}
+	return s
+}
+
+// SourceBlocks returns the blocks whose values the arguments of an instance use.
+func (i *Instance) SourceBlocks() []string {
+	if i.Sources == nil {
+		return nil
+	}
+	return (&match.Instance{Sources: i.Sources.blocks}).SourceBlocks()
+}
+
+func (g *Graph) sourcesOf(i *Instance) *Sources {
+	if g.sources[i.Block] == nil {
+		byArgument := map[string][]configuration.Source{}
+		for argument := range i.Request.Config {
+			byArgument[argument] = slices.DeleteFunc(g.References.Sources(i.Address, argument), func(s configuration.Source) bool {
+				return s.Resource.Mode != addrs.Managed || !g.carriesValue(s)
+			})
+		}
+		g.sources[i.Block] = NewSources(byArgument)
+	}
+	return g.sources[i.Block]
+}
+
+// IndexUses gives the instances of the last plan their Sources, and records which arguments use each block.
+func (g *Graph) IndexUses() {
+	g.uses = map[string][]Use{}
+	for _, i := range g.Where(func(i *Instance) bool { return i.Request != nil }) {
+		if i.Sources == nil {
+			i.Sources = g.sourcesOf(i)
+		}
+		for _, argument := range i.Sources.arguments {
+			u := Use{i, argument}
+			for _, s := range u.Sources() {
+				key := UseKey(s.Block, SharedCalls(s.Block, i.Address))
+				if all := g.uses[key]; len(all) == 0 || all[len(all)-1] != u {
+					g.uses[key] = append(all, u)
+				}
+			}
+		}
+	}
+}
+
+// UsesOf returns the arguments that may use an instance.
+func (g *Graph) UsesOf(source *Instance) (out []Use) {
+	for depth := range len(source.Address.Module) + 1 {
+		out = append(out, g.uses[UseKey(source.Block, source.Address.Module[:depth])]...)
+	}
+	return out
+}
+
+// UseKey names a block within an instance of some of the module calls around it. No value can pass between different
+// instances of one call.
+func UseKey(block string, calls []markers.Step) string {
+	for _, call := range calls {
+		block += " " + call.Index.String()
+	}
+	return block
+}
+
+// SharedCalls returns the module calls of an address that also contain a block.
+func SharedCalls(block string, a markers.Address) []markers.Step {
+	for depth, call := range a.Module {
+		var inside bool
+		if block, inside = strings.CutPrefix(block, "module."+call.Name+"."); !inside {
+			return a.Module[:depth]
+		}
+	}
+	return a.Module
+}

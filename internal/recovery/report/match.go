@@ -1,0 +1,223 @@
+package report
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
+)
+
+// Match is the result of matching for one AWS instance that the prior state lacks. A solved random value has one if it
+// follows from a proposal, or if the user gets import blocks.
+type Match struct {
+	Status match.Status `json:"status"`
+	// Evidence is one or more sentences that explain the status.
+	Evidence string `json:"evidence"`
+	// Rules are the names of the matcher's rules and vetoes that led to the status.
+	Rules []string `json:"-"`
+	// Target is the resource of an identified or proposed instance.
+	source.Target
+	// Declared is set if an import block of the configuration names the resource, so that it needs no other.
+	Declared bool `json:"declared,omitempty"`
+	// NoBlock is a sentence that says why the instance must not get an import block, although its resource is known. If Target
+	// is set too, an import block is possible, but the next apply would replace the resource. A state avoids both.
+	NoBlock string `json:"no_block,omitempty"`
+	// Waits is set if NoBlock holds only until the instances that this one depends on are settled. A state is then no help.
+	Waits bool `json:"waits,omitempty"`
+	// Decision is the address of the proposal that settles a proposed instance: its own, or the one that it follows from.
+	// Round orders decisions, from 1. One may rely on those of earlier rounds.
+	Decision string `json:"decision,omitempty"`
+	Round    int    `json:"round,omitempty"`
+	// Accepted is set if a proposed instance is in the result.
+	Accepted bool `json:"accepted,omitempty"`
+	// Candidates are resources that the instance may be, the closest first. For a decision, they are the proposed one and
+	// the similar ones that it was preferred to. MoreCandidates counts those that are not listed.
+	Candidates     []Candidate `json:"candidates,omitempty"`
+	MoreCandidates int         `json:"more_candidates,omitempty"`
+}
+
+// Candidate is a live resource that an instance may be.
+type Candidate struct {
+	// ID is the ID to show.
+	ID string `json:"id"`
+	source.Target
+	// Traits set it apart from others, such as `tags.Name = "prod"`.
+	Traits []string `json:"traits,omitempty"`
+	// Differences are the arguments in which it is known to differ from the configuration.
+	Differences []string `json:"differences,omitempty"`
+	// Owner is a sentence that names who else manages it, or "".
+	Owner string `json:"owner,omitempty"`
+}
+
+// IsSettled reports whether the instance's resource is in the result.
+func (m *Match) IsSettled() bool { return m.Status == match.StatusIdentified || m.Accepted }
+
+// IsOpen reports whether matching has left an instance to the user: an AWS instance without a resource that a create could
+// duplicate, one that the import would cost its resource, or a lost value that replaces a resource or fails the plan.
+func (i Instance) IsOpen() bool {
+	switch m := i.Match; {
+	case m == nil:
+		return i.Outcome == problem.Missing && (i.Effect == Replace || i.Effect == Fail)
+	case m.IsSettled():
+		return m.NoBlock != "" && i.Outcome != problem.Harmless
+	}
+	return i.Outcome != problem.Harmless
+}
+
+// Matched reports whether matching has left nothing to the user.
+func (r *Result) Matched() bool { return !slices.ContainsFunc(r.Instances, Instance.IsOpen) }
+
+// matchOf returns the evidence for an instance, or nil if it is no AWS instance.
+func (b *Builder) matchOf(i *graph.Instance, described Instance) *Match {
+	switch d, f := i.Decision(), i.Found(); {
+	case b.Values.IsRandom(i) && i.Fields() != nil && (b.ForImportBlocks || b.roundOf(d) > 0):
+		out := &Match{Status: match.StatusIdentified, Evidence: "The resources that use it show its value."}
+		if b.addDecision(out, i); b.ForImportBlocks {
+			out.ImportID = b.Values.ImportID(i)
+		}
+		return out
+	case i.IsKept(), i.Resource == nil && f != nil, i.Address.Type != "" && !inventory.IsAWSType(i.Address.Type):
+		return nil
+	case f == nil:
+		out := &Match{Evidence: described.Reason}
+		if out.Status, out.Rules = d.Status(configOf(i)); verdictOn(i) != nil {
+			b.addCandidates(out, i, d.Shown, d.NotShown)
+		} else if d.Rejected != nil {
+			b.addCandidates(out, i, []match.Candidate{*d.Rejected}, 0)
+		}
+		return out
+	}
+	m := i.Found().Match
+	out := &Match{Status: match.StatusIdentified, Evidence: b.Redact(m.Evidence), Rules: m.Rules, Declared: m.Method == match.ByImport}
+	if out.Target = source.Of(i).Target(i, i.Found()); m.Method == match.ByTag {
+		out.Evidence = "Its ownership tags name this instance."
+	}
+	if b.Redact(out.ImportID) != out.ImportID {
+		out.Evidence += " Its import ID contains a sensitive value."
+	}
+	b.addDecision(out, i)
+	return out
+}
+
+func configOf(i *graph.Instance) tfvalue.Object {
+	if i.Request == nil {
+		return nil
+	}
+	return i.Request.Config
+}
+
+// verdictOn returns the matcher's verdict on an open instance, or nil.
+func verdictOn(i *graph.Instance) *match.Verdict { return i.Decision().CurrentVerdict(configOf(i)) }
+
+func (b *Builder) roundOf(d match.Decision) int {
+	if d.IsSettled {
+		return d.Round
+	}
+	return b.Round
+}
+
+// addDecision makes a match a proposed one if it rests on a proposal.
+func (b *Builder) addDecision(out *Match, i *graph.Instance) {
+	d := i.Decision()
+	if out.Round = b.roundOf(d); out.Round == 0 {
+		return
+	}
+	out.Status, out.Accepted, out.Decision = match.StatusProposed, true, cmp.Or(d.Follows, i.Name)
+	if i.Method() == match.ByProposal {
+		b.addCandidates(out, i, d.Shown, d.NotShown)
+	}
+}
+
+func (b *Builder) addCandidates(out *Match, i *graph.Instance, shown []match.Candidate, notShown int) {
+	out.MoreCandidates = notShown
+	for _, c := range shown {
+		one := Candidate{ID: c.ID(), Differences: c.Differences, Owner: c.Owner}
+		if c.Resource != nil {
+			one.Target = source.Of(i).Target(i, source.FoundOf(i, &match.Match{Resource: c.Resource}))
+		}
+		for _, text := range c.ShownValues {
+			one.Traits = append(one.Traits, b.Redact(text))
+		}
+		out.Candidates = append(out.Candidates, one)
+	}
+}
+
+// explainOpen returns the problem of an instance without a resource in an import, with advice that needs no state.
+func explainOpen(i *graph.Instance) *problem.Problem {
+	p := *i.Problem()
+	if v := verdictOn(i); v != nil && v.Problem != nil {
+		p = *v.Problem
+	} else if v != nil {
+		cause := map[match.Status]problem.Cause{match.StatusAbsent: problem.NotFound, match.StatusUnknown: problem.NoIdentity}[v.Status]
+		p = *problem.LeftOut(cmp.Or(cause, problem.Ambiguous), v.Reason, problem.CreatedAgain(i.Address.Type))
+	}
+	answer := problem.Say("If its resource exists, add an import block for it and " + problem.Again).As(problem.ToImport)
+	switch p.Cause {
+	case problem.NotFound:
+		p.Choices = []problem.Choice{answer, problem.CreateChoice()}
+	case problem.Ambiguous, problem.NoIdentity:
+		p.Choices = []problem.Choice{answer}
+	case problem.OtherLocation:
+		p.Reason += " If that state was moved here or no longer exists, add -anywhere."
+		p.Choices = []problem.Choice{problem.Say("Check the backend and the workspace.")}
+	case problem.OtherOwner:
+		p.Choices = []problem.Choice{
+			problem.Say("Check the variables, the workspace and the AWS account."),
+			problem.Say("Only if nothing else manages that resource any more, add an import block for it and " + problem.Again),
+		}
+	case problem.Dependency:
+		p.Choices = []problem.Choice{problem.Say("Resolve the instances that it depends on, and " + problem.Again), answer}
+	case problem.Unreadable:
+		p.Choices = append(slices.DeleteFunc(slices.Clone(p.Choices), func(c problem.Choice) bool { return len(c.Commands) > 0 }), answer)
+	default:
+	}
+	return &p
+}
+
+// AddProposals completes the instances that are left out with what accepting the proposals has shown about them.
+func (r *Result) AddProposals(supposed *Result) {
+	const proposalChoice = "Check the proposal. If it is right, add its import block and run import again."
+	later := map[string]Instance{}
+	for _, i := range supposed.Instances {
+		later[i.Address] = i
+	}
+	for n := range r.Instances {
+		i := &r.Instances[n]
+		other := later[i.Address]
+		if i.Outcome != problem.Missing || i.Match != nil && i.Match.IsSettled() ||
+			other.Match == nil || other.Match.Status == match.StatusIdentified {
+			continue
+		}
+		if i.Match = other.Match; !other.Match.Accepted {
+			i.Cause, i.Reason, i.Choices, i.Steps, i.FollowsFrom = other.Cause, other.Reason, other.Choices, other.Steps, other.FollowsFrom
+			continue
+		}
+		i.Match.Accepted, i.ID, i.Changes, i.Replace = false, other.ID, other.Changes, other.Replace
+		i.Detaches, i.MembersNotCompared = other.Detaches, other.MembersNotCompared
+		i.Outcome, i.Cause, i.Reason, i.FollowsFrom = problem.Missing, problem.Proposed, other.Match.Evidence, ""
+		i.Effect, i.Consequence = "", "Until the proposal is accepted, the next apply creates it a second time."
+		i.Choices, i.Steps = []string{proposalChoice}, []advice.Step{advice.Do(proposalChoice)}
+		if i.Match.Decision != i.Address {
+			i.FollowsFrom = i.Match.Decision
+		}
+	}
+}
+
+// searched returns the accounts and regions of the instances that the prior state lacks.
+func (b *Builder) searched() []Place {
+	all := map[Place]bool{}
+	for _, i := range b.Graph.Where(func(i *graph.Instance) bool { return !i.IsKept() && i.HasKnownProvider() }) {
+		if account, region := i.Searched(); account != "" {
+			all[Place{account, region}] = true
+		}
+	}
+	return slices.SortedFunc(maps.Keys(all), func(a, b Place) int { return strings.Compare(a.String(), b.String()) })
+}

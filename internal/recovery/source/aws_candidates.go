@@ -1,0 +1,94 @@
+package source
+
+import (
+	"context"
+	"errors"
+	"sync"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+)
+
+// This file lists and reads the resources that an instance may be, with hashicorp/aws.
+
+// Imported implements Source.
+func (s *AWS) Imported(_ context.Context, i *graph.Instance) (*graph.Found, error) {
+	state := s.ForUpstream(i.Address.Type, i.Request.Prior)
+	f := &discovery.Resource{ARN: state.GetString("arn"), State: state, Private: i.Request.Private, Tags: state.OwnershipTags()}
+	return &graph.Found{Resource: f}, nil
+}
+
+func (s *AWS) list(ctx context.Context, i *graph.Instance) (*match.Listing, error) {
+	q := s.query(ctx, i, i.Known)
+	row, err := s.Derive(ctx, q.Type)
+	if err != nil {
+		return nil, err
+	}
+	if !s.Provider.Schemas.Taggable(q.Type) && row.HasLookup() {
+		if listing, err := s.listByLookup(ctx, i, q, row); !errors.Is(err, discovery.ErrNoIdentity) {
+			return listing, err
+		}
+	}
+	listed, err := s.Candidates(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	return listingFor(&s.listings, [2]any{q.Type, listed}, func() *match.Listing {
+		out := &match.Listing{IsComplete: listed.Complete, Denied: listed.Denied, IsSetting: s.isOutsideSetting(i, row)}
+		for _, c := range listed.All {
+			out.All = append(out.All, &match.Listed{Name: c.Name, IsDefault: c.IsDefault, Values: c.Listed, Handle: c})
+		}
+		return out
+	}), nil
+}
+
+// listingFor converts a listing once, so that instances share its indexes. key has a pointer to the listing.
+func listingFor(all *sync.Map, key any, convert func() *match.Listing) *match.Listing {
+	stored, _ := all.LoadOrStore(key, sync.OnceValue(convert))
+	get, _ := stored.(func() *match.Listing) // nothing else is stored
+	return get()
+}
+
+// listByLookup returns the resources that the arguments of an untaggable type lead to.
+func (s *AWS) listByLookup(ctx context.Context, i *graph.Instance, q discovery.Query, row awstypes.Type) (*match.Listing, error) {
+	if q.Planned == nil {
+		return nil, s.Resolve(ctx, q).Reason
+	}
+	l := s.LookUpUntaggable(ctx, q)
+	out := &match.Listing{IsComplete: true, IsSetting: s.isOutsideSetting(i, row)}
+	for _, resource := range l.Matches {
+		f := &graph.Found{Resource: resource}
+		if err := s.checkParent(ctx, i, q, row, f); err != nil {
+			return nil, err
+		}
+		out.All = append(out.All, &match.Listed{Name: f.ID(), Values: f.State, Resource: s.shared.Fact(q.Type, f)})
+	}
+	return out, l.Doubt
+}
+
+func (s *AWS) readListed(ctx context.Context, i *graph.Instance, l *match.Listed) (*graph.Found, error) {
+	c, _ := l.Handle.(*discovery.Candidate) // list has set it
+	return foundOf(s.ReadCandidate(ctx, s.query(ctx, i, i.Known), c))
+}
+
+func (s *AWS) readReferenced(ctx context.Context, i *graph.Instance, value string) (*graph.Found, error) {
+	q := s.query(ctx, i, i.Known)
+	f, err := foundOf(s.ReadReferenced(ctx, q, value))
+	if f != nil && !s.Provider.Schemas.Taggable(q.Type) {
+		err = s.checkParent(ctx, i, q, s.Describe(q.Type), f)
+	}
+	return f, err
+}
+
+func (s *AWS) allTags(ctx context.Context, i *graph.Instance, all []*discovery.Resource) ([]map[string]string, error) {
+	if !s.Provider.Schemas.Taggable(i.Address.Type) {
+		return make([]map[string]string, len(all)), nil
+	}
+	return s.AllTags(ctx, i.Address.Type, s.RegionOf(i.Known), all)
+}
+
+func (s *AWS) isManagedByAWS(ctx context.Context, i *graph.Instance, f *graph.Found) (bool, error) {
+	return s.IsManagedByAWS(ctx, s.query(ctx, i, i.Known), f.Resource)
+}

@@ -1,0 +1,109 @@
+package source
+
+import (
+	"cmp"
+	"context"
+	"os"
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"github.com/zclconf/go-cty/cty"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+)
+
+// Shared is what all sources of one run have in common.
+type Shared struct {
+	// Owner is the state to recover. The estates and previous estates that provider blocks set count too.
+	ownership.Owner
+	// Policy selects the proof that a lookup accepts, and how much is asked about a resource's managers.
+	Policy match.Policy
+	// Environment is nil if there are only Listed sources. Version is that of this program.
+	Environment Environment
+	Version     string
+	// MovedFrom returns the addresses that moved blocks replace with one.
+	MovedFrom func(markers.Address) []markers.Address
+	// OtherStates manage resources that are never matched.
+	OtherStates OtherStates
+
+	// claimed has the resources that are in the state. claims counts its versions.
+	claimed map[match.Key]bool
+	claims  int
+	// blocks counts the sources, and managers has what AWS says about each resource's managers.
+	blocks   atomic.Int64
+	managers sync.Map
+}
+
+// SetClaimed replaces the resources that are in the state, which lookups disregard. No lookup may be running.
+func (s *Shared) SetClaimed(keys map[match.Key]bool) { s.claimed, s.claims = keys, s.claims+1 }
+
+// IsClaimed reports whether a resource is in the state.
+func (s *Shared) IsClaimed(typeName string, value tfvalue.Object) bool {
+	return s.claimed[match.KeyOf(typeName, value)]
+}
+
+// EstatesOf returns the names that count as this estate under a provider block.
+func (s *Shared) EstatesOf(config tfvalue.Object) []string {
+	own := cmp.Or(config.GetString(ownership.EstateArgument), os.Getenv(ownership.EstateVariable))
+	previous := tfvalue.AsStrings(config[ownership.PreviousEstatesArgument])
+	return tfvalue.Distinct(append([]string{s.Estate, own}, previous...))
+}
+
+// checkOwner returns the problem with ownership tags that name another estate or another state. what names the tagged
+// resource at the start of a sentence.
+func (s *Shared) checkOwner(i *graph.Instance, what string, tags map[string]string) error {
+	switch other := s.Owner.Check(tags, s.EstatesOf(i.Request.Provider.Config())...); {
+	case other == nil, s.Policy.IgnoresTags:
+		return nil
+	case other.Estate != "":
+		return otherEstate(i, what, other.Estate)
+	default:
+		return otherLocation(what, other.Location, s.Location.ID)
+	}
+}
+
+// MayBelongToPreviousEstate reports whether tags have an earlier name of the estate, which another environment may
+// still use, and no binding that shows that this state wrote them.
+func (s *Shared) MayBelongToPreviousEstate(p graph.Provider, live markers.Observed) bool {
+	previous := tfvalue.AsStrings(p.Config()[ownership.PreviousEstatesArgument])
+	return live.Estate != s.Estate && slices.Contains(previous, live.Estate) && !s.IsHere(live.Binding)
+}
+
+// EarlierAddresses returns the addresses that the tags may still have, if the state was lost before a move was applied.
+func (s *Shared) EarlierAddresses(i *graph.Instance) []markers.Address {
+	if i.Resource == nil {
+		return nil
+	}
+	return s.MovedFrom(i.BoundAddress())
+}
+
+// Fact returns a resource of a type as the matcher takes it. f may be nil.
+func (s *Shared) Fact(typeName string, f *graph.Found) *match.Resource {
+	if f == nil {
+		return nil
+	}
+	return &match.Resource{
+		Key: match.KeyOf(typeName, f.State), ID: f.ID(), Names: discovery.NamesOf(typeName, f.State), State: f.State, Handle: f,
+		HasEstateTag: f.HasEstateTag(), IsBoundHere: s.IsHere(f.Tags[markers.BindingKey]) || s.IsHere(f.ParentTags[markers.BindingKey]),
+	}
+}
+
+// connector returns a function that connects to AWS with the settings of a provider block, once.
+func (s *Shared) connector(
+	lifetime context.Context, config tfvalue.Object, blockType cty.Type, cliVersion string,
+) func() (*awsclient.Session, error) {
+	return sync.OnceValues(func() (*awsclient.Session, error) {
+		block, err := config.Decode(blockType)
+		if err != nil {
+			return nil, err
+		}
+		return s.Environment.Open(lifetime, block, cliVersion)
+	})
+}
