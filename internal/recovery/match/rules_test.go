@@ -281,3 +281,24 @@ func TestFewOfManyIdenticalResourcesAreRead(t *testing.T) {
 		t.Errorf("%d were read, %d are shown and %d counted", reads, len(d.Shown), d.NotShown)
 	}
 }
+
+func TestExampleInTheDesignPage(t *testing.T) {
+	t.Parallel()
+	deployment := func(id, group string) string {
+		return strings.NewReplacer("ID", id, "GROUP", group).Replace(`aws_vpc vpc-ID; aws_lb_target_group group-ID name=GROUP vpc_id=vpc-ID
+			aws_subnet subnet-ID vpc_id=vpc-ID cidr_block=a; aws_route_table rtb-ID vpc_id=vpc-ID tags.Name=private;`)
+	}
+	w := newWorld(importing, lines(`aws_vpc.main; aws_lb_target_group.g name=shop vpc_id=${aws_vpc.main}
+		aws_subnet.s vpc_id=${aws_vpc.main} cidr_block=a; aws_route_table.t vpc_id=${aws_vpc.main} tags.Name=private`),
+		lines(deployment("00000002", "other")+deployment("00000001", "shop")))
+	w.run()
+	for address, rule := range map[string]string{
+		"aws_lb_target_group.g": "unique-arguments", "aws_vpc.main": "reference", "aws_subnet.s": "unique-arguments",
+		"aws_route_table.t": "only-anchored-fit",
+	} {
+		outcome, rules := w.outcome(address)
+		if !strings.HasPrefix(outcome, "identified") || !strings.Contains(outcome, "-00000001") || !slices.Equal(rules, []string{rule}) {
+			t.Errorf("%s: got %q by %q, want ours by %s", address, outcome, rules, rule)
+		}
+	}
+}
