@@ -66,7 +66,7 @@ func (r *run) findOrphans(ctx context.Context, b *report.Builder) ([]*graph.Inst
 		return nil, nil
 	}
 	if len(r.graph.Last.Errors) > 0 {
-		b.Warn("Orphans were not included, because a failed plan does not show which instances are declared. Resolve its " +
+		b.WarnLeftOut("Orphans were not included, because a failed plan does not show which instances are declared. Resolve its " +
 			"errors, and run recover again.")
 		return nil, nil
 	}
@@ -92,7 +92,7 @@ func (r *run) findOrphans(ctx context.Context, b *report.Builder) ([]*graph.Inst
 		return i.Fields() == nil
 	})
 	for _, name := range slices.Sorted(maps.Keys(search.skipped)) {
-		b.Warn("%s was not included as an orphan. %s", name, search.skipped[name])
+		b.WarnLeftOut("%s was not included as an orphan. %s", name, search.skipped[name])
 	}
 	for _, i := range orphans {
 		r.ledger.Flag(i, orphaned())

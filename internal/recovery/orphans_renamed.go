@@ -26,7 +26,7 @@ func (r *run) warnAboutOldAddresses(ctx context.Context, b *report.Builder) {
 	}
 	search, err := r.listOrphans(ctx, r.searchAreas(), b)
 	if err != nil {
-		b.Warn("Resources under old addresses were not looked for. If you renamed a block since the last apply, add a moved "+
+		b.WarnLeftOut("Resources under old addresses were not looked for. If you renamed a block since the last apply, add a moved "+
 			"block and run recover again. %s", problem.Sentence(err))
 		return
 	}
@@ -52,7 +52,7 @@ func (r *run) warnAboutOldAddresses(ctx context.Context, b *report.Builder) {
 		} else if i.Problem() != nil && i.Problem().Cause == problem.NotFound { // AWS lists deleted resources for a while
 			continue
 		}
-		b.Warn("%s (%s) is tagged for this state, but no block declares it. %s", i.Name, id, renameAdvice(i, renamed, lost))
+		b.WarnLeftOut("%s (%s) is tagged for this state, but no block declares it. %s", i.Name, id, renameAdvice(i, renamed, lost))
 	}
 	for _, i := range lost {
 		if slices.ContainsFunc(renamed, hasTypeOf(i)) {
@@ -63,7 +63,7 @@ func (r *run) warnAboutOldAddresses(ctx context.Context, b *report.Builder) {
 		}
 	}
 	if more := len(all) - len(shown); more > 0 {
-		b.Warn("%d more resources are tagged for this state with an address that no block declares. The audit command lists "+
+		b.WarnLeftOut("%d more resources are tagged for this state with an address that no block declares. The audit command lists "+
 			"them. If a module was renamed, one moved block for the module covers all of its resources.", more)
 	}
 }

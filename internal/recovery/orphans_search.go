@@ -88,7 +88,7 @@ func (s *orphanSearch) list(ctx context.Context, area searchArea) error {
 	for _, denial := range listing.Problems {
 		if !s.seen[denial] {
 			s.seen[denial] = true
-			s.report.Warn("A denied call may hide resources that are tagged for this state, and that no block declares. If you renamed a "+
+			s.report.WarnLeftOut("A denied call may hide resources that are tagged for this state, and that no block declares. If you renamed a "+
 				"block since the last apply, add a moved block and run recover again. %s", denial)
 		}
 	}

@@ -204,8 +204,8 @@ func (b *Builder) WarnIfNothingFound() {
 	}
 }
 
-// Warn adds a warning about resources that the state does not get.
-func (b *Builder) Warn(format string, args ...any) {
+// WarnLeftOut adds a warning about resources that the state does not get.
+func (b *Builder) WarnLeftOut(format string, args ...any) {
 	b.WarnAs("Resources left out of the state", format, args...)
 }
 

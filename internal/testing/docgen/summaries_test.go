@@ -21,7 +21,7 @@ var withoutDiagnostics = []string{"internal/testing", "internal/testing/docgen",
 
 // sharedConstructors gives the position of the summary in functions that other packages call.
 var sharedConstructors = map[string]int{
-	"diagnostics.Error": 0, "diagnostics.Warning": 0, "Warn": 0,
+	"diagnostics.Error": 0, "diagnostics.Warning": 0, "Warn": 0, "WarnAs": 0,
 	"AddError": 0, "AddWarning": 0, "NewErrorDiagnostic": 0, "NewWarningDiagnostic": 0,
 	"AddAttributeError": 1, "AddAttributeWarning": 1, "NewAttributeErrorDiagnostic": 1, "NewAttributeWarningDiagnostic": 1,
 }
