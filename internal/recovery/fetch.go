@@ -41,7 +41,7 @@ func (r *run) fetch(ctx context.Context, needs []match.Need) error {
 	}
 	answers := make([]*match.Answer, len(others))
 	err := r.inParallel(ctx, stepOf(needs[0].Kind), asking, func(ctx context.Context, n int) (err error) {
-		answers[n], err = r.shared.Answer(ctx, asking[n], others[n])
+		answers[n], err = r.fetcher.Answer(ctx, asking[n], others[n])
 		return err
 	})
 	if err != nil {
@@ -75,10 +75,10 @@ func (r *run) fetchOwners(ctx context.Context, needs []match.Need) error {
 		batches[positions[key]] = append(batches[positions[key]], need.About)
 	}
 	err := r.inParallel(ctx, "Checking who manages resources", leaders, func(ctx context.Context, n int) error {
-		return r.shared.Screen(ctx, leaders[n], batches[n])
+		return r.fetcher.Screen(ctx, leaders[n], batches[n])
 	})
 	for _, need := range needs {
-		r.learn(need, &match.Answer{Owners: r.shared.Owners(r.instanceOf(need), need.About)})
+		r.learn(need, &match.Answer{Owners: r.fetcher.Owners(r.instanceOf(need), need.About)})
 	}
 	return err
 }
@@ -111,7 +111,7 @@ func (r *run) listAreas(ctx context.Context) (all []inventory.Listing) {
 		}
 		region := account.In(area.region).Region
 		if key := account.Account + " " + region; !listed[key] {
-			listed[key], all = true, append(all, r.shared.Environment.List(ctx, account, inventory.Scope{Regions: []string{region}}))
+			listed[key], all = true, append(all, r.fetcher.Environment.List(ctx, account, inventory.Scope{Regions: []string{region}}))
 		}
 	}
 	return all

@@ -69,7 +69,7 @@ func (r *run) checkSettled(ctx context.Context, b *report.Builder) error {
 	if err := r.checkEstate(); err != nil {
 		return err
 	}
-	if r.shared.Policy.Command == match.Recover {
+	if r.fetcher.Policy.Command == match.Recover {
 		if err := r.findOutdated(ctx); err != nil {
 			return err
 		}

@@ -32,7 +32,7 @@ func (r *run) takeImported(ctx context.Context, b *report.Builder) error {
 				i.Fields().Set("private", i.Private)
 			}
 		// These causes say nothing about who owns a resource. An import has taken the resources of import blocks already.
-		case r.shared.Policy.Command == match.Recover && i.Request.Prior != nil &&
+		case r.fetcher.Policy.Command == match.Recover && i.Request.Prior != nil &&
 			i.Problem().Has("", problem.NotFound, problem.NoIdentity, problem.Ambiguous, problem.Dependency, problem.Unreadable):
 			inAWS = append(inAWS, i)
 		}

@@ -60,7 +60,7 @@ func (r *run) hasProviderKey(provider string) bool {
 // findOrphans returns the resources that are tagged for this state with an address that nothing declares.
 func (r *run) findOrphans(ctx context.Context, b *report.Builder) ([]*graph.Instance, error) {
 	if !r.Orphans {
-		if r.shared.Policy.Command == match.Recover {
+		if r.fetcher.Policy.Command == match.Recover {
 			r.warnAboutOldAddresses(ctx, b)
 		}
 		return nil, nil
@@ -128,7 +128,7 @@ func (r *run) listOrphans(ctx context.Context, areas []searchArea, b *report.Bui
 			claimed[match.KeyOf(i.Address.Type, i.Request.Prior)] = true
 		}
 	}
-	r.shared.SetClaimed(claimed)
+	r.fetcher.SetClaimed(claimed)
 	search := r.newOrphanSearch(b)
 	for _, area := range areas {
 		if err := search.list(ctx, area); err != nil {

@@ -76,12 +76,12 @@ func (s *orphanSearch) list(ctx context.Context, area searchArea) error {
 	if err != nil {
 		return err
 	}
-	names := s.shared.EstatesOf(area.source.Config())
+	names := s.fetcher.EstatesOf(area.source.Config())
 	if len(names) == 0 {
 		return errors.New("the estate has no name")
 	}
 	scope := inventory.Scope{Regions: []string{account.In(area.region).Region}, Estate: names[0], Only: names}
-	listing := s.shared.Environment.List(ctx, account, scope)
+	listing := s.fetcher.Environment.List(ctx, account, scope)
 	if len(listing.Problems) > 0 && !listing.IsOnlyDenied {
 		return errors.New(strings.Join(listing.Problems, "; "))
 	}
@@ -115,7 +115,7 @@ func (s *orphanSearch) consider(area searchArea, name string, live markers.Obser
 	case s.declared[addressKey(a)], s.declared[addressKey(moved)]:
 	case invalid != nil:
 		s.skipped[name] = "It has no valid address tag." + importIfOurs
-	case s.shared.MayBelongToPreviousEstate(area.source, live):
+	case s.fetcher.MayBelongToPreviousEstate(area.source, live):
 		s.skipped[name] = fmt.Sprintf("It is tagged with the previous estate %q, and another state may manage it.", live.Estate) +
 			checkOther
 	case s.isOfUnrelatedState(live.Binding):

@@ -82,7 +82,7 @@ func NewImportSearch(ctx context.Context, o ImportOptions) (*ImportSearch, error
 		}
 		return all
 	}
-	evaluator := planner.NewBuiltin(r.graph, o.Evaluation, listedSources(r.shared, o, listed))
+	evaluator := planner.NewBuiltin(r.graph, o.Evaluation, listedSources(r.fetcher, o, listed))
 	r.evaluate = evaluator.Evaluate
 	return &ImportSearch{run: r, evaluator: evaluator}, nil
 }
@@ -142,7 +142,7 @@ func importOf(ctx context.Context, i *graph.Instance) Import {
 }
 
 // listedSources returns a function that gives an instance the source of its provider block's account and region.
-func listedSources(shared *source.Shared, o ImportOptions, all []inventory.Listed) func(configuration.ResourceInstance) (*source.Listed, error) {
+func listedSources(fetcher *source.Fetcher, o ImportOptions, all []inventory.Listed) func(configuration.ResourceInstance) (*source.Listed, error) {
 	var sources memo.Cache
 	return func(i configuration.ResourceInstance) (*source.Listed, error) {
 		access := inventory.Access{Session: all[0].Session}
@@ -158,7 +158,7 @@ func listedSources(shared *source.Shared, o ImportOptions, all []inventory.Liste
 			return nil, fmt.Errorf("the account %s was not listed; use -state-out", s.Account)
 		}
 		return memo.Value(&sources, s.Account+" "+s.Region, func() *source.Listed {
-			return source.NewListed(shared, s, all[n].Listing, o.estates(), o.BeforeV6)
+			return source.NewListed(fetcher, s, all[n].Listing, o.estates(), o.BeforeV6)
 		}), nil
 	}
 }

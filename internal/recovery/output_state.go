@@ -41,7 +41,7 @@ func Run(ctx context.Context, o Options) (result *report.Result, err error) {
 // rebuild finds what is identified. It then goes on with any proposals, to report what follows from each.
 func (r *run) rebuild(ctx context.Context) (*report.Result, error) {
 	result, err := r.settleAndFinish(ctx)
-	if err != nil || r.shared.Policy.AcceptsProposals || !r.matcher.hasProposals {
+	if err != nil || r.fetcher.Policy.AcceptsProposals || !r.matcher.hasProposals {
 		return result, err
 	}
 	r.resume()
@@ -101,10 +101,10 @@ func newStateRun(o Options) (_ *run, err error) {
 		return nil, fmt.Errorf("loading the configuration: %w", diags)
 	}
 	r := newRun(o, tree, prior)
-	if r.shared.Environment = o.Environment; o.Environment == nil {
-		r.shared.Environment = source.Installed{CLI: o.CLI, Tree: tree, Version: o.Version, Guard: o.Guard}
+	if r.fetcher.Environment = o.Environment; o.Environment == nil {
+		r.fetcher.Environment = source.Installed{CLI: o.CLI, Tree: tree, Version: o.Version, Guard: o.Guard}
 	}
-	r.planner = planner.New(planner.Options{CLI: o.CLI, Graph: r.graph, Shared: r.shared, Progress: func(step string, planned int) {
+	r.planner = planner.New(planner.Options{CLI: o.CLI, Graph: r.graph, Fetcher: r.fetcher, Progress: func(step string, planned int) {
 		r.progress(Progress{step, planned, -1})
 	}})
 	r.evaluate, r.listEverything = r.evaluateWithCLI, r.listAreas
@@ -149,7 +149,7 @@ func (r *run) scratchState(ctx context.Context) (*tfstate.File, error) {
 
 func (r *run) newReport() *report.Builder {
 	return &report.Builder{
-		Graph: r.graph, Values: r.values, CLI: r.CLI, Command: r.shared.Policy.Command, Estate: r.Estate,
+		Graph: r.graph, Values: r.values, CLI: r.CLI, Command: r.fetcher.Policy.Command, Estate: r.Estate,
 		ForImportBlocks: r.forImportBlocks, Orphans: r.Orphans, Round: r.matcher.round,
 	}
 }

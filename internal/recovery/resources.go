@@ -40,7 +40,7 @@ func (r *run) findResources(ctx context.Context) error {
 	var stale []*graph.Instance
 	for _, i := range all {
 		if i.Found() == nil {
-			i.Evidence = slices.DeleteFunc(i.Evidence, func(value tfvalue.Object) bool { return r.shared.IsClaimed(i.Address.Type, value) })
+			i.Evidence = slices.DeleteFunc(i.Evidence, func(value tfvalue.Object) bool { return r.fetcher.IsClaimed(i.Address.Type, value) })
 		}
 		if i.Found() == nil || !i.HasKnownProvider() {
 			continue
@@ -124,7 +124,7 @@ func (r *run) warnAboutPreviousEstates(b *report.Builder) {
 			continue
 		}
 		for _, tags := range []map[string]string{i.Found().Tags, i.Found().ParentTags} {
-			if live := markers.Observe(tags, false); r.shared.MayBelongToPreviousEstate(i.Request.Provider, live) {
+			if live := markers.Observe(tags, false); r.fetcher.MayBelongToPreviousEstate(i.Request.Provider, live) {
 				byEstate[live.Estate] = append(byEstate[live.Estate], i.Name)
 			}
 		}

@@ -20,10 +20,10 @@ const maxPlans = 100
 // run is one recovery. Its evaluator and its sources depend on the output, and its rules do not.
 type run struct {
 	Options
-	graph  *graph.Graph
-	ledger *ledger
-	shared *source.Shared
-	values *values.Solver
+	graph   *graph.Graph
+	ledger  *ledger
+	fetcher *source.Fetcher
+	values  *values.Solver
 	// planner is nil if there is no CLI.
 	planner *planner.Planner
 	// evaluate returns the instances of the configuration, given the prior state and the entries recovered so far.
@@ -37,9 +37,9 @@ type run struct {
 
 func newRun(o Options, tree *configuration.Tree, prior *tfstate.File) *run {
 	r := &run{Options: o, graph: graph.Of(tree, prior, values.CarriesValue), matcher: matcher{facts: match.Facts{}}}
-	r.shared = &source.Shared{Owner: o.Owner, Policy: o.policy(prior), Version: o.Version, MovedFrom: tree.MovedFrom()}
+	r.fetcher = &source.Fetcher{Owner: o.Owner, Policy: o.policy(prior), Version: o.Version, MovedFrom: tree.MovedFrom()}
 	if m := o.Matching; m != nil {
-		r.forImportBlocks, r.shared.OtherStates = m.ForImportBlocks, source.NewOtherStates(m.OtherStates)
+		r.forImportBlocks, r.fetcher.OtherStates = m.ForImportBlocks, source.NewOtherStates(m.OtherStates)
 	}
 	r.ledger = newLedger(r.graph)
 	r.values = values.New(r.graph, r.ledger, values.Options{Dir: o.CLI.Dir, ForImportBlocks: r.forImportBlocks})
@@ -56,7 +56,7 @@ func (r *run) settle(ctx context.Context) error {
 		if err := r.advance(ctx); err != nil || !r.hasAdvanced() {
 			return err
 		}
-		if hasMisled := r.values.ForgetStaleUses(); hasMisled && r.shared.Policy.Command == match.Import {
+		if hasMisled := r.values.ForgetStaleUses(); hasMisled && r.fetcher.Policy.Command == match.Import {
 			r.restart(false)
 		}
 	}
@@ -130,6 +130,6 @@ func (r *run) giveUp() {
 
 // resume continues a finished run by accepting its proposals.
 func (r *run) resume() {
-	r.shared.Policy.AcceptsProposals, r.matcher.isFinished, r.ledger.withoutStandIns, r.Orphans = true, false, false, false
+	r.fetcher.Policy.AcceptsProposals, r.matcher.isFinished, r.ledger.withoutStandIns, r.Orphans = true, false, false, false
 	r.values.Resume()
 }

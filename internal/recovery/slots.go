@@ -22,7 +22,7 @@ import (
 
 // bindSlots sets BoundTo for the instances of each pool that has not been bound yet.
 func (r *run) bindSlots(ctx context.Context) {
-	if r.shared.Policy.IgnoresTags {
+	if r.fetcher.Policy.IgnoresTags {
 		return
 	}
 	pools := map[string][]*graph.Instance{}
@@ -96,8 +96,8 @@ func (r *run) bindPool(ctx context.Context, members, lost []*graph.Instance) {
 
 // listMembers returns the slot for each index that is in the address tag of a listed resource of an instance's block.
 func (r *run) listMembers(ctx context.Context, i *graph.Instance) map[uint64]*uint32 {
-	blocks := append([]markers.Address{i.Address}, r.shared.EarlierAddresses(i)...)
-	estates, out := r.shared.EstatesOf(i.Request.Provider.Config()), map[uint64]*uint32{}
+	blocks := append([]markers.Address{i.Address}, r.fetcher.EarlierAddresses(i)...)
+	estates, out := r.fetcher.EstatesOf(i.Request.Provider.Config()), map[uint64]*uint32{}
 	for _, tags := range source.Of(i).ListTags(ctx, i) {
 		live := markers.Observe(tags, false)
 		isOfBlock := func(a markers.Address) bool { return markers.SameAddress(a.Block(), live.Address.Block()) }

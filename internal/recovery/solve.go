@@ -37,7 +37,7 @@ type matcher struct {
 
 // solve applies the rules of a stage.
 func (r *run) solve(ctx context.Context, stage match.Stage) error {
-	m, policy := &r.matcher, r.shared.Policy
+	m, policy := &r.matcher, r.fetcher.Policy
 	if !policy.Applies(stage) {
 		return nil
 	}
@@ -91,7 +91,7 @@ func (r *run) followReferences(ctx context.Context) error {
 		}
 		described := i.ForMatcher()
 		described.Earlier = i.Decision()
-		return r.shared.Policy.IsOpen(described)
+		return r.fetcher.Policy.IsOpen(described)
 	})
 	if r.planner == nil || m.isFinished || len(open) == 0 || r.values.AwaitsPlan() {
 		return nil
@@ -136,7 +136,7 @@ func (r *run) matcherGraph(stage match.Stage) match.Graph {
 		described := i.ForMatcher()
 		described.Earlier, described.IsSolved = i.Decision(), r.values.IsSolved(i)
 		if i.IsKept() {
-			described.Stored = r.shared.Fact(i.Address.Type, &graph.Found{Resource: &discovery.Resource{State: i.Request.Prior}})
+			described.Stored = r.fetcher.Fact(i.Address.Type, &graph.Found{Resource: &discovery.Resource{State: i.Request.Prior}})
 		} else if i.Request != nil {
 			described.Scope = i.Scope()
 		}
@@ -189,6 +189,6 @@ func (r *run) updateClaims() map[match.Key]bool {
 			claimed[match.KeyOf(i.Address.Type, f.State)] = true
 		}
 	}
-	r.shared.SetClaimed(claimed)
+	r.fetcher.SetClaimed(claimed)
 	return claimed
 }

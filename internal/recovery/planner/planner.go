@@ -22,8 +22,8 @@ type Options struct {
 	// CLI is in the root module, which must be initialized.
 	CLI tfcli.CLI
 	// Graph has the configuration and the prior state.
-	Graph  *graph.Graph
-	Shared *source.Shared
+	Graph   *graph.Graph
+	Fetcher *source.Fetcher
 	// Progress is called with the name of the running plan and the number of instances that it has reached, by one goroutine at a time.
 	Progress func(step string, planned int)
 }

@@ -137,7 +137,7 @@ func (s *server) start(ctx context.Context, socket string) (string, error) {
 	}
 	s.grpc = grpc.NewServer(options...)
 	native := tf6server.GRPCProviderPlugin{Name: provider.Address, GRPCProvider: func() tfprotov6.ProviderServer {
-		return &nativeServer{ProviderServer: provider.Server(s.Shared.Version)(), server: s}
+		return &nativeServer{ProviderServer: provider.Server(s.Fetcher.Version)(), server: s}
 	}}
 	if err := native.GRPCServer(nil, s.grpc); err != nil {
 		return "", err

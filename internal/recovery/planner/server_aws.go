@@ -49,12 +49,12 @@ func (a *awsServer) newSession(ctx context.Context, config tfvalue.Object, cliVe
 		o.Provider = a.startUpstream()
 		o.Provider.Schemas = a.first.Schemas
 	}
-	configured, err := source.NewAWS(ctx, a.Shared, o)
+	configured, err := source.NewAWS(ctx, a.Fetcher, o)
 	return &awsSession{AWS: configured, server: a}, err
 }
 
 func (a *awsServer) load(ctx context.Context, types map[string]bool) (err error) {
-	if a.startUpstream, a.wrapped, err = a.Shared.Environment.Provider(ctx); err != nil {
+	if a.startUpstream, a.wrapped, err = a.Fetcher.Environment.Provider(ctx); err != nil {
 		return err
 	}
 	a.first = a.startUpstream()

@@ -28,7 +28,7 @@ func (n *nativeServer) ConfigureProvider(
 }
 
 func (n *nativeServer) newSession(ctx context.Context, in *tfprotov6.ConfigureProviderRequest) (source.Source, error) {
-	configured, err := source.NewNative(ctx, n.lifetime, n.Shared, n.ProviderServer, in)
+	configured, err := source.NewNative(ctx, n.lifetime, n.Fetcher, n.ProviderServer, in)
 	if configured == nil {
 		return nil, err
 	}

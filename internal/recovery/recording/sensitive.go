@@ -10,10 +10,8 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 )
-
-// minSecretLength keeps sensitive values such as "1" and "true" from being replaced inside every other text.
-const minSecretLength = 6
 
 // sensitive knows which values a recording must not have.
 type sensitive struct {
@@ -83,7 +81,7 @@ func (s *sensitive) seal(r Recording) {
 	var pairs []string
 	longestFirst := func(a, b string) int { return cmp.Or(len(b)-len(a), strings.Compare(a, b)) }
 	for _, secret := range slices.SortedFunc(maps.Keys(s.pseudonyms), longestFirst) {
-		if quoted := strconv.Quote(secret); len(secret) >= minSecretLength {
+		if quoted := strconv.Quote(secret); len(secret) >= report.MinSecretLength {
 			for _, spelling := range []string{secret, quoted[1 : len(quoted)-1], regexp.QuoteMeta(secret)} {
 				pairs = append(pairs, spelling, s.pseudonyms[secret])
 			}

@@ -11,8 +11,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
 )
 
-// minSecretLength keeps sensitive values such as "1" and "true" from garbling every message.
-const minSecretLength = 6
+// MinSecretLength keeps sensitive values such as "1" and "true" from garbling every message.
+const MinSecretLength = 6
 
 // Redact removes solved secrets and sensitive arguments from a text. IDs and the errors of providers can quote them.
 // It is for the end of a run: it collects the secrets at its first call.
@@ -37,7 +37,7 @@ func sensitiveArguments(i *graph.Instance) (out []string) {
 		return out
 	}
 	for _, path := range i.Sensitive {
-		if text := tfvalue.AsString(valueAt(i.Request.Config.Encode(), path)); len(text) >= minSecretLength {
+		if text := tfvalue.AsString(valueAt(i.Request.Config.Encode(), path)); len(text) >= MinSecretLength {
 			out = append(out, text)
 		}
 	}

@@ -16,7 +16,7 @@ import (
 
 // Answer fetches the fact for a need of an instance. The answer has any failure as its problem. The error is set too if the
 // failure ends the run: failed credentials do, and so does a failed listing in a recovery, because it could hide many resources.
-func (s *Shared) Answer(ctx context.Context, i *graph.Instance, need match.Need) (*match.Answer, error) {
+func (s *Fetcher) Answer(ctx context.Context, i *graph.Instance, need match.Need) (*match.Answer, error) {
 	answer := &match.Answer{}
 	err := s.fill(ctx, i, need, answer)
 	if err == nil {
@@ -30,7 +30,7 @@ func (s *Shared) Answer(ctx context.Context, i *graph.Instance, need match.Need)
 	return answer, nil
 }
 
-func (s *Shared) fill(ctx context.Context, i *graph.Instance, need match.Need, answer *match.Answer) (err error) {
+func (s *Fetcher) fill(ctx context.Context, i *graph.Instance, need match.Need, answer *match.Answer) (err error) {
 	var f *graph.Found
 	switch source := Of(i); need.Kind {
 	case match.AskImported, match.AskLookup:
@@ -64,7 +64,7 @@ func (s *Shared) fill(ctx context.Context, i *graph.Instance, need match.Need, a
 	return err
 }
 
-func (s *Shared) lookUp(ctx context.Context, i *graph.Instance, kind match.Kind) (f *graph.Found, err error) {
+func (s *Fetcher) lookUp(ctx context.Context, i *graph.Instance, kind match.Kind) (f *graph.Found, err error) {
 	switch names := graph.UnknownSettings(i.Request.Provider.Config()); {
 	case len(names) > 0:
 		return nil, unknownProvider(names)

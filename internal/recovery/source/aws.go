@@ -54,7 +54,7 @@ type AWSOptions struct {
 }
 
 // NewAWS configures hashicorp/aws. It also returns a source if that fails, so that the caller can close it.
-func NewAWS(ctx context.Context, shared *Shared, o AWSOptions) (*AWS, error) {
+func NewAWS(ctx context.Context, fetcher *Fetcher, o AWSOptions) (*AWS, error) {
 	s := &AWS{Wrapped: o.Wrapped, lifetime: o.Lifetime, cliVersion: o.CLIVersion, isBorrowed: o.IsBorrowed}
 	s.Provider = o.Provider
 	all, err := s.Provider.Schemas.Load()
@@ -72,9 +72,9 @@ func NewAWS(ctx context.Context, shared *Shared, o AWSOptions) (*AWS, error) {
 	if err != nil {
 		return s, err
 	}
-	s.block = shared.newBlock(o.Config, shared.connector(o.Lifetime, config, blockType, o.CLIVersion))
-	s.Estates, s.SharesReads = shared.EstatesOf(o.Config), true
-	s.Source = shared.Environment.Source(s.connect, s.Estates)
+	s.block = fetcher.newBlock(o.Config, fetcher.connector(o.Lifetime, config, blockType, o.CLIVersion))
+	s.Estates, s.SharesReads = fetcher.EstatesOf(o.Config), true
+	s.Source = fetcher.Environment.Source(s.connect, s.Estates)
 	return s, s.Provider.Configure(ctx, config, o.CLIVersion)
 }
 

@@ -63,7 +63,7 @@ func (s *AWS) listByLookup(ctx context.Context, i *graph.Instance, q discovery.Q
 		if err := s.checkParent(ctx, i, q, row, f); err != nil {
 			return nil, err
 		}
-		out.All = append(out.All, &match.Listed{Name: f.ID(), Values: f.State, Resource: s.shared.Fact(q.Type, f)})
+		out.All = append(out.All, &match.Listed{Name: f.ID(), Values: f.State, Resource: s.fetcher.Fact(q.Type, f)})
 	}
 	return out, l.Doubt
 }

@@ -40,7 +40,7 @@ func (s *AWS) Find(ctx context.Context, i *graph.Instance, by Proof) (f *graph.F
 // findTaggable looks for ownership tags first, whatever else is accepted as proof.
 func (s *AWS) findTaggable(ctx context.Context, i *graph.Instance, q discovery.Query, by Proof) (*graph.Found, error) {
 	tagged, result := q, discovery.Result{}
-	if by == Tags || len(s.Estates) > 0 && !s.shared.Policy.IgnoresTags {
+	if by == Tags || len(s.Estates) > 0 && !s.fetcher.Policy.IgnoresTags {
 		tagged, result = s.resolveTagged(ctx, i, q)
 	}
 	switch {
@@ -101,11 +101,11 @@ func (s *AWS) takeByName(ctx context.Context, i *graph.Instance, q discovery.Que
 	if rules.Shared { // the tags are those of another resource
 		return out, nil
 	}
-	if err := s.shared.checkOwner(i, f.ID(), f.Tags); err != nil {
+	if err := s.fetcher.checkOwner(i, f.ID(), f.Tags); err != nil {
 		return nil, err
 	}
 	live := markers.Observe(f.Tags, false)
-	wanted, _ := markers.Marker{Estate: "e", Address: q.Address, Binding: markers.NewBinding(s.shared.Location.ID)}.Tags()
+	wanted, _ := markers.Marker{Estate: "e", Address: q.Address, Binding: markers.NewBinding(s.fetcher.Location.ID)}.Tags()
 	switch {
 	case live.Value != "" && live.Address.Type == q.Type:
 		return nil, taggedOtherwise(live.Address.String(), s.importIDs(q, f)...)

@@ -60,7 +60,7 @@ func (c *unaddressed) possibleFor(i *graph.Instance) []*discovery.Resource {
 
 // candidatesFor reads the candidates once for all instances that have the same listing and claims.
 func (s *AWS) candidatesFor(ctx context.Context, i *graph.Instance, q discovery.Query, l discovery.Lookup) (*unaddressed, error) {
-	key := fmt.Sprintln(q.Type, q.Region, s.shared.claims)
+	key := fmt.Sprintln(q.Type, q.Region, s.fetcher.claims)
 	if l.Extended { // a search has added resources to the listing
 		key += fmt.Sprint(slices.Sorted(maps.Keys(l.Unaddressed())))
 	}
@@ -78,7 +78,7 @@ func (s *AWS) candidatesFor(ctx context.Context, i *graph.Instance, q discovery.
 			if err != nil && !errors.Is(err, discovery.ErrMayBeDeleted) {
 				return nil, err
 			}
-			if f != nil && !q.Managed(f) && tagrules.Unaddressed(f.Tags) && s.shared.checkOwner(i, f.ID(), f.Tags) == nil {
+			if f != nil && !q.Managed(f) && tagrules.Unaddressed(f.Tags) && s.fetcher.checkOwner(i, f.ID(), f.Tags) == nil {
 				all = append(all, f)
 			}
 		}

@@ -22,7 +22,7 @@ type finder struct {
 // resolveTagged looks for the instance's address, or else an earlier one, among the resources that are not in the state.
 // The query that it returns has the address that it found.
 func (s *finder) resolveTagged(ctx context.Context, i *graph.Instance, q discovery.Query) (discovery.Query, discovery.Result) {
-	q.Managed, q.MovedFrom = s.isClaimed(q.Type), s.shared.EarlierAddresses(i)
+	q.Managed, q.MovedFrom = s.isClaimed(q.Type), s.fetcher.EarlierAddresses(i)
 	result := s.Resolve(ctx, q)
 	if len(result.Matches) > 0 && !result.Address.IsZero() {
 		q.Address = result.Address
@@ -40,12 +40,12 @@ func (s *finder) ListTags(ctx context.Context, i *graph.Instance) []map[string]s
 }
 
 func (s *finder) isClaimed(typeName string) func(*discovery.Resource) bool {
-	return func(f *discovery.Resource) bool { return s.shared.IsClaimed(typeName, f.State) }
+	return func(f *discovery.Resource) bool { return s.fetcher.IsClaimed(typeName, f.State) }
 }
 
 // chooseTagged picks among the resources that have the instance's address.
 func (s *finder) chooseTagged(i *graph.Instance, q discovery.Query, tagged []*discovery.Resource) (*graph.Found, error) {
-	check := func(f *discovery.Resource) error { return s.shared.checkOwner(i, s.describe(f), f.Tags) }
+	check := func(f *discovery.Resource) error { return s.fetcher.checkOwner(i, s.describe(f), f.Tags) }
 	ours := slices.DeleteFunc(slices.Clone(tagged), func(f *discovery.Resource) bool { return check(f) != nil })
 	switch len(ours) {
 	case 0:
@@ -82,7 +82,7 @@ func (s *finder) describe(f *discovery.Resource) string {
 // judgeByParent notes the tags of a resource's parent, and rejects the resource if they name another owner.
 func (s *finder) judgeByParent(i *graph.Instance, f *graph.Found, parentID string, tags map[string]string) error {
 	f.ParentTags = tags
-	err := s.shared.checkOwner(i, "Its parent "+parentID, tags)
+	err := s.fetcher.checkOwner(i, "Its parent "+parentID, tags)
 	if p := problem.In(err); p.Has(problem.OtherOwner) {
 		p.OfSharedParent = true
 	}

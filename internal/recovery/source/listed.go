@@ -36,12 +36,12 @@ type Listed struct {
 }
 
 // NewListed returns the source for an account and a region. beforeV6 is set if hashicorp/aws is older than version 6.
-func NewListed(shared *Shared, session *awsclient.Session, listing inventory.Listing, estates []string, beforeV6 bool) *Listed {
+func NewListed(fetcher *Fetcher, session *awsclient.Session, listing inventory.Listing, estates []string, beforeV6 bool) *Listed {
 	home := arn.ARN{Partition: session.Partition, Region: session.Region, AccountID: session.Account}
 	previous, _ := msgpack.Marshal(estates) // strings always encode
-	config := tfvalue.Object{ownership.EstateArgument: tfvalue.EncodeString(shared.Estate), ownership.PreviousEstatesArgument: previous}
+	config := tfvalue.Object{ownership.EstateArgument: tfvalue.EncodeString(fetcher.Estate), ownership.PreviousEstatesArgument: previous}
 	s := &Listed{account: session, beforeV6: beforeV6}
-	s.block = shared.newBlock(config, func() (*awsclient.Session, error) { return session, nil })
+	s.block = fetcher.newBlock(config, func() (*awsclient.Session, error) { return session, nil })
 	s.Source, s.Estates = discovery.NewSnapshot(home, listing.Tags, listing.Unlisted), estates
 	return s
 }

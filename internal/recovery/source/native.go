@@ -38,9 +38,9 @@ type Native struct {
 
 // NewNative configures a native provider. lifetime is the context of the run, for connections to AWS that outlast a request.
 func NewNative(
-	ctx, lifetime context.Context, shared *Shared, unconfigured tfprotov6.ProviderServer, in *tfprotov6.ConfigureProviderRequest,
+	ctx, lifetime context.Context, fetcher *Fetcher, unconfigured tfprotov6.ProviderServer, in *tfprotov6.ConfigureProviderRequest,
 ) (*Native, error) {
-	s := &Native{Provider: provider.NewReadOnlyServer(shared.Version), unconfigured: unconfigured}
+	s := &Native{Provider: provider.NewReadOnlyServer(fetcher.Version), unconfigured: unconfigured}
 	all, err := s.Provider.GetProviderSchema(ctx, &tfprotov6.GetProviderSchemaRequest{})
 	if err != nil {
 		return nil, err
@@ -54,12 +54,12 @@ func NewNative(
 		return nil, err
 	}
 	config := NativeObject(in.Config)
-	s.schemas, s.block = all.ResourceSchemas, shared.newBlock(config, shared.connector(lifetime, config, blockType, in.TerraformVersion))
+	s.schemas, s.block = all.ResourceSchemas, fetcher.newBlock(config, fetcher.connector(lifetime, config, blockType, in.TerraformVersion))
 	s.resolver = sync.OnceValue(func() *discovery.Resolver {
-		return &discovery.Resolver{Source: shared.Environment.Source(s.connect, nil)}
+		return &discovery.Resolver{Source: fetcher.Environment.Source(s.connect, nil)}
 	})
-	if config = maps.Clone(config); shared.Estate != "" && tfvalue.IsNull(config[ownership.EstateArgument]) {
-		config[ownership.EstateArgument] = tfvalue.EncodeString(shared.Estate)
+	if config = maps.Clone(config); fetcher.Estate != "" && tfvalue.IsNull(config[ownership.EstateArgument]) {
+		config[ownership.EstateArgument] = tfvalue.EncodeString(fetcher.Estate)
 	}
 	out, err := s.Provider.ConfigureProvider(ctx, &tfprotov6.ConfigureProviderRequest{
 		TerraformVersion: in.TerraformVersion, Config: NativeValue(config),

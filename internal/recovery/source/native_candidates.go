@@ -105,7 +105,7 @@ func (s *Native) readReferenced(ctx context.Context, i *graph.Instance, value st
 
 // unlessTagged drops a resource of the estate. If its tags named the instance, Find would have found it.
 func (s *Native) unlessTagged(f *graph.Found) *graph.Found {
-	if f != nil && f.HasEstateTag() && !s.shared.Policy.IgnoresTags {
+	if f != nil && f.HasEstateTag() && !s.fetcher.Policy.IgnoresTags {
 		return nil
 	}
 	return f

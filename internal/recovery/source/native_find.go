@@ -40,7 +40,7 @@ func (s *Native) Find(ctx context.Context, i *graph.Instance, by Proof) (*graph.
 
 // findIfTagged returns neither a resource nor an error if no tags name the instance.
 func (s *Native) findIfTagged(ctx context.Context, i *graph.Instance) (*graph.Found, error) {
-	if s.shared.Policy.IgnoresTags {
+	if s.fetcher.Policy.IgnoresTags {
 		return nil, nil
 	}
 	f, err := s.findTagged(ctx, i)
@@ -58,7 +58,7 @@ func (s *Native) findNamed(ctx context.Context, i *graph.Instance, argument stri
 		return nil, err
 	case f == nil:
 		return nil, problem.NoResource(i.Address.Type, "No resource has its "+argument+".")
-	case f.HasEstateTag() && !s.shared.Policy.IgnoresTags:
+	case f.HasEstateTag() && !s.fetcher.Policy.IgnoresTags:
 		if tagged, err := s.findIfTagged(ctx, i); tagged != nil || err != nil {
 			return tagged, err
 		}
@@ -76,7 +76,7 @@ func (s *Native) findTagged(ctx context.Context, i *graph.Instance) (*graph.Foun
 	}
 	address := i.TaggedAddress()
 	f, tags, err := s.importResource(ctx, i, address.String())
-	for _, earlier := range s.shared.EarlierAddresses(i) {
+	for _, earlier := range s.fetcher.EarlierAddresses(i) {
 		if !errors.Is(err, engine.ErrNotFound) {
 			break
 		}
@@ -95,10 +95,10 @@ func (s *Native) findTagged(ctx context.Context, i *graph.Instance) (*graph.Foun
 		return nil, listingError{err}
 	case err != nil:
 		return nil, err
-	case s.shared.IsClaimed(i.Address.Type, f.State):
+	case s.fetcher.IsClaimed(i.Address.Type, f.State):
 		return nil, problem.NoResource(i.Address.Type, "The resource with its address tag is in the state under another address.")
 	}
-	return foundByTag(i, f, address), s.shared.checkOwner(i, f.ID(), tags)
+	return foundByTag(i, f, address), s.fetcher.checkOwner(i, f.ID(), tags)
 }
 
 // ListTags implements Source.
@@ -148,7 +148,7 @@ func (s *Native) findUntaggable(ctx context.Context, i *graph.Instance) (*graph.
 	}
 	out := foundBy(match.ByArguments, f)
 	out.ParentTags, out.Match.Evidence = tags, determinedBy(i)
-	return out, s.shared.checkOwner(i, "Its parent", tags)
+	return out, s.fetcher.checkOwner(i, "Its parent", tags)
 }
 
 // importResource returns a resource, and the tags that show its owner.

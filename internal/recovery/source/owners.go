@@ -24,7 +24,7 @@ type managers struct {
 
 // Screen asks AWS in one batch about the managers of resources that have the provider, the type and the region of an instance.
 // Only failed credentials are an error. Owners reports any other failure.
-func (s *Shared) Screen(ctx context.Context, i *graph.Instance, all []*match.Resource) error {
+func (s *Fetcher) Screen(ctx context.Context, i *graph.Instance, all []*match.Resource) error {
 	if s.Policy.Command != match.Import {
 		return nil
 	}
@@ -55,7 +55,7 @@ func (s *Shared) Screen(ctx context.Context, i *graph.Instance, all []*match.Res
 }
 
 // Owners returns who else manages a resource that an instance may be. It makes no call: Screen has made those.
-func (s *Shared) Owners(i *graph.Instance, r *match.Resource) *match.Owners {
+func (s *Fetcher) Owners(i *graph.Instance, r *match.Resource) *match.Owners {
 	f, typeName := handleOf(r), i.Address.Type
 	resolver := discovery.Resolver{Estates: s.EstatesOf(i.Request.Provider.Config())}
 	out := &match.Owners{Estate: problem.In(s.checkOwner(i, "It", f.Tags)), HasAddress: resolver.HasAddress(f.Tags, i.TaggedAddress())}
@@ -78,7 +78,7 @@ func (s *Shared) Owners(i *graph.Instance, r *match.Resource) *match.Owners {
 	return out
 }
 
-func (s *Shared) stateWith(i *graph.Instance, f *graph.Found) string {
+func (s *Fetcher) stateWith(i *graph.Instance, f *graph.Found) string {
 	if len(s.OtherStates) == 0 {
 		return ""
 	}

@@ -74,7 +74,7 @@ func (t Target) IsZero() bool { return t.ImportID == "" && len(t.Identity) == 0 
 
 // block is what every source knows about its provider block.
 type block struct {
-	shared  *Shared
+	fetcher *Fetcher
 	id      string
 	config  tfvalue.Object
 	connect func() (*awsclient.Session, error)
@@ -82,8 +82,8 @@ type block struct {
 	ignoresSomeTags bool
 }
 
-func (s *Shared) newBlock(config tfvalue.Object, connect func() (*awsclient.Session, error)) block {
-	b := block{shared: s, id: strconv.FormatInt(s.blocks.Add(1), 10), config: config, connect: connect}
+func (s *Fetcher) newBlock(config tfvalue.Object, connect func() (*awsclient.Session, error)) block {
+	b := block{fetcher: s, id: strconv.FormatInt(s.blocks.Add(1), 10), config: config, connect: connect}
 	b.ignoresSomeTags = len(tfvalue.LeavesOf(config["ignore_tags"])) > 0
 	for _, variable := range ignoreTagVariables {
 		b.ignoresSomeTags = b.ignoresSomeTags || os.Getenv(variable) != ""
@@ -122,7 +122,7 @@ func foundOf(resource *discovery.Resource, err error) (*graph.Found, error) {
 
 // handleOf returns the resource behind a fact.
 func handleOf(r *match.Resource) *graph.Found {
-	f, _ := r.Handle.(*graph.Found) // Shared.Fact has set it
+	f, _ := r.Handle.(*graph.Found) // Fetcher.Fact has set it
 	return f
 }
 

@@ -14,13 +14,13 @@ var ofRecovery = []mutation{
 		dir: "internal/recovery", tests: []string{"TestStateOnlyValuesAreNotHarmless"},
 	},
 	{
-		breaks: "recovery: another estate's resource is taken by its name", file: "internal/recovery/source/shared.go",
+		breaks: "recovery: another estate's resource is taken by its name", file: "internal/recovery/source/fetcher.go",
 		old: `return otherEstate(i, what, other.Estate)`,
 		new: `return nil`,
 		dir: "internal/recovery", tests: []string{"TestAnotherEstateIsNotRecovered", "TestChildOfAnotherOwnerIsNotRecovered"},
 	},
 	{
-		breaks: "recovery: another location's resource is recovered", file: "internal/recovery/source/shared.go",
+		breaks: "recovery: another location's resource is recovered", file: "internal/recovery/source/fetcher.go",
 		old: `return otherLocation(what, other.Location, s.Location.ID)`,
 		new: `return nil`,
 		dir: "internal/recovery", tests: []string{"TestAnotherLocationIsRecoveredOnlyWhenAsked", "TestLocationChoosesAmongResourcesWithOneAddress"},
@@ -39,7 +39,7 @@ var ofRecovery = []mutation{
 	},
 	{
 		breaks: "recovery: a resource of the remaining state is given to another instance", file: "internal/recovery/source/finder.go",
-		old: `return s.shared.IsClaimed(typeName, f.State)`,
+		old: `return s.fetcher.IsClaimed(typeName, f.State)`,
 		new: `return false`,
 		dir: "internal/recovery", tests: []string{"TestResourceOfARemainingInstanceIsNotGivenToAnother"},
 	},
@@ -86,7 +86,7 @@ var ofRecovery = []mutation{
 		dir: "internal/recovery", tests: []string{"TestDeniedReadCostsOneInstance"},
 	},
 	{
-		breaks: "recovery: a moved block is ignored", file: "internal/recovery/source/shared.go",
+		breaks: "recovery: a moved block is ignored", file: "internal/recovery/source/fetcher.go",
 		old: `return s.MovedFrom(i.BoundAddress())`,
 		new: `return nil`,
 		dir: "internal/recovery", tests: []string{"TestMovedBlockIsFollowed"},
@@ -98,7 +98,7 @@ var ofRecovery = []mutation{
 		dir: "internal/recovery", tests: []string{"TestRemainingInstancesAreKept"},
 	},
 	{
-		breaks: "recovery: previous estates are ignored in a state", file: "internal/recovery/source/shared.go",
+		breaks: "recovery: previous estates are ignored in a state", file: "internal/recovery/source/fetcher.go",
 		old: `own}, previous...)`,
 		new: `own}, previous[:0]...)`,
 		dir: "internal/recovery", tests: []string{"TestPreviousEstatesAreRecovered"},
@@ -135,7 +135,7 @@ var ofRecovery = []mutation{
 	},
 	{
 		breaks: "recovery: another state's resource in a previous estate is an orphan", file: "internal/recovery/orphans_search.go",
-		old: `case s.shared.MayBelongToPreviousEstate(area.source, live):`,
+		old: `case s.fetcher.MayBelongToPreviousEstate(area.source, live):`,
 		new: `case false:`,
 		dir: "internal/recovery", tests: []string{"TestResourcesOfAPreviousEstateAreOrphansOnlyIfBoundHere"},
 	},
@@ -171,7 +171,7 @@ var ofRecovery = []mutation{
 	},
 	{
 		breaks: "recovery: a resource without an address is taken from another location", file: "internal/recovery/source/aws_unaddressed.go",
-		old: ` && s.shared.checkOwner(i, f.ID(), f.Tags) == nil`,
+		old: ` && s.fetcher.checkOwner(i, f.ID(), f.Tags) == nil`,
 		new: ``,
 		dir: "internal/recovery", tests: []string{"TestResourcesWithoutAnAddressTag"},
 	},

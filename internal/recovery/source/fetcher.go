@@ -19,8 +19,8 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
 )
 
-// Shared is what all sources of one run have in common.
-type Shared struct {
+// Fetcher answers the needs of one run. It has the owner and the claims that all sources of that run consult.
+type Fetcher struct {
 	// Owner is the state to recover. The estates and previous estates that provider blocks set count too.
 	ownership.Owner
 	// Policy selects the proof that a lookup accepts, and how much is asked about a resource's managers.
@@ -42,15 +42,15 @@ type Shared struct {
 }
 
 // SetClaimed replaces the resources that are in the state, which lookups disregard. No lookup may be running.
-func (s *Shared) SetClaimed(keys map[match.Key]bool) { s.claimed, s.claims = keys, s.claims+1 }
+func (s *Fetcher) SetClaimed(keys map[match.Key]bool) { s.claimed, s.claims = keys, s.claims+1 }
 
 // IsClaimed reports whether a resource is in the state.
-func (s *Shared) IsClaimed(typeName string, value tfvalue.Object) bool {
+func (s *Fetcher) IsClaimed(typeName string, value tfvalue.Object) bool {
 	return s.claimed[match.KeyOf(typeName, value)]
 }
 
 // EstatesOf returns the names that count as this estate under a provider block.
-func (s *Shared) EstatesOf(config tfvalue.Object) []string {
+func (s *Fetcher) EstatesOf(config tfvalue.Object) []string {
 	own := cmp.Or(config.GetString(ownership.EstateArgument), os.Getenv(ownership.EstateVariable))
 	previous := tfvalue.AsStrings(config[ownership.PreviousEstatesArgument])
 	return tfvalue.Distinct(append([]string{s.Estate, own}, previous...))
@@ -58,7 +58,7 @@ func (s *Shared) EstatesOf(config tfvalue.Object) []string {
 
 // checkOwner returns the problem with ownership tags that name another estate or another state. what names the tagged
 // resource at the start of a sentence.
-func (s *Shared) checkOwner(i *graph.Instance, what string, tags map[string]string) error {
+func (s *Fetcher) checkOwner(i *graph.Instance, what string, tags map[string]string) error {
 	switch other := s.Owner.Check(tags, s.EstatesOf(i.Request.Provider.Config())...); {
 	case other == nil, s.Policy.IgnoresTags:
 		return nil
@@ -71,13 +71,13 @@ func (s *Shared) checkOwner(i *graph.Instance, what string, tags map[string]stri
 
 // MayBelongToPreviousEstate reports whether tags have an earlier name of the estate, which another environment may
 // still use, and no binding that shows that this state wrote them.
-func (s *Shared) MayBelongToPreviousEstate(p graph.Provider, live markers.Observed) bool {
+func (s *Fetcher) MayBelongToPreviousEstate(p graph.Provider, live markers.Observed) bool {
 	previous := tfvalue.AsStrings(p.Config()[ownership.PreviousEstatesArgument])
 	return live.Estate != s.Estate && slices.Contains(previous, live.Estate) && !s.IsHere(live.Binding)
 }
 
 // EarlierAddresses returns the addresses that the tags may still have, if the state was lost before a move was applied.
-func (s *Shared) EarlierAddresses(i *graph.Instance) []markers.Address {
+func (s *Fetcher) EarlierAddresses(i *graph.Instance) []markers.Address {
 	if i.Resource == nil {
 		return nil
 	}
@@ -85,7 +85,7 @@ func (s *Shared) EarlierAddresses(i *graph.Instance) []markers.Address {
 }
 
 // Fact returns a resource of a type as the matcher takes it. f may be nil.
-func (s *Shared) Fact(typeName string, f *graph.Found) *match.Resource {
+func (s *Fetcher) Fact(typeName string, f *graph.Found) *match.Resource {
 	if f == nil {
 		return nil
 	}
@@ -96,7 +96,7 @@ func (s *Shared) Fact(typeName string, f *graph.Found) *match.Resource {
 }
 
 // connector returns a function that connects to AWS with the settings of a provider block, once.
-func (s *Shared) connector(
+func (s *Fetcher) connector(
 	lifetime context.Context, config tfvalue.Object, blockType cty.Type, cliVersion string,
 ) func() (*awsclient.Session, error) {
 	return sync.OnceValues(func() (*awsclient.Session, error) {
