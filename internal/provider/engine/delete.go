@@ -194,7 +194,7 @@ func (x *deleteApply) remove(ctx context.Context, l *live) diag.Diagnostic {
 	x.forget(was)
 	x.walk.destroyed.put(x.id, binding)
 	x.walk.writes.Forget(x.writesKey(x.s, x.key))
-	if err := x.untilGone(ctx, x.s, x.key); err != nil {
+	if err := x.untilGone(ctx, x.s, x.key, binding); err != nil {
 		return callFailed(x.about, "waiting for its deletion", err)
 	}
 	return nil

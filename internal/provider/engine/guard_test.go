@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"maps"
 	"slices"
+	"sync"
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -361,5 +362,26 @@ func TestNamedResourceRecreatedByAnother(t *testing.T) {
 				}
 			})
 		}
+	}
+}
+
+func TestDeleteDoesNotWaitForASuccessorWithItsName(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	c := newCore(t, w, Of(gadgetType(w)))
+	c.set(atG, conf{"name": "g"})
+	c.mustApply()
+	c.remove(atG)
+	var once sync.Once
+	w.on("*", func(next call) error {
+		if next.op != "gadget.Delete" && w.called("gadget.Delete", "g") {
+			once.Do(func() { w.addGadget("g", marked("estate_gadget.z", otherBinding)) })
+		}
+		return nil
+	})
+	c.mustApply()
+	w.wantIDs("gadget", "g")
+	if w.count("gadget.Delete") != 1 || c.hasInstance(atG) {
+		t.Errorf("calls: %v", w.writes())
 	}
 }

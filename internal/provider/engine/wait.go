@@ -158,8 +158,9 @@ func (r *managedResource) untilReady(ctx context.Context, s *awsclient.Session, 
 	return r.completed(ctx, s, found)
 }
 
-// untilGone polls until a resource no longer exists.
-func (r *managedResource) untilGone(ctx context.Context, s *awsclient.Session, key Key) error {
+// untilGone polls until the resource that had a binding no longer exists. Another instance may create a resource with the same name
+// between two polls, as when the list behind a count shifts. That resource has another binding.
+func (r *managedResource) untilGone(ctx context.Context, s *awsclient.Session, key Key, binding string) error {
 	return r.walk.until(ctx, func() error {
 		if err := r.propagated(ctx, s, key); err != nil {
 			return err
@@ -172,6 +173,8 @@ func (r *managedResource) untilGone(ctx context.Context, s *awsclient.Session, k
 			return err
 		case l.State == Gone || foreign(l, s):
 			return nil // it was ours a moment ago, so another account has taken its name
+		case binding != "" && r.bindingOn(l) != "" && r.bindingOn(l) != binding:
+			return nil
 		case l.State == Failed:
 			return fmt.Errorf("AWS reports that the deletion failed: %s", reasonOf(l))
 		}
