@@ -46,6 +46,18 @@ type History struct {
 	// Shown are the candidates for the report, and NotShown counts the others.
 	Shown    []Candidate
 	NotShown int
+	// Turn places an instance without a resource among the questions to the user.
+	Turn Turn
+}
+
+// Turn is when to ask the user about an instance.
+type Turn struct {
+	// Number orders the questions, from 1. The first settles most. It is 0 if the instance has no candidate to ask about.
+	Number int
+	// Settles counts the instances that wait for the answer.
+	Settles int
+	// WaitsFor is the address of an instance to ask about first, because its answer may settle this one too.
+	WaitsFor string
 }
 
 // Match is the resource of an instance, with the evidence for it.
@@ -97,6 +109,9 @@ type Candidate struct {
 	Owner string
 	// ShownValues help a user to recognize it, such as `tags.Name = "prod"`. They are set only for a candidate that is shown.
 	ShownValues []string
+	// Reasons are sentences that say why it is offered. Comparison is nil unless it has been compared.
+	Reasons    []string
+	Comparison *Comparison
 }
 
 // ID returns the ID to show.

@@ -23,6 +23,10 @@ const (
 	AskLookup Kind = "lookup"
 	// AskListing asks for the resources that the instance may be: Listing.
 	AskListing Kind = "listing"
+	// AskSimilar asks for the resources of the instance's type in its region, or in its parent, whatever their names: Listing.
+	AskSimilar Kind = "similar"
+	// AskOtherRegions asks whether another region has a resource with the instance's name: Problem, which is nil if none has.
+	AskOtherRegions Kind = "other regions"
 	// AskRead asks for a listed resource: Resource, which is nil if it has been deleted.
 	AskRead Kind = "read"
 	// AskReferenced asks for the resource of the instance's type whose attribute Name is Value: Resource, or nil.

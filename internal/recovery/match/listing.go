@@ -22,6 +22,8 @@ type Listing struct {
 	IsSetting bool
 	// IsUnsupported is set if the type cannot be listed, and NeedsArgument if listing it takes an argument that is not known.
 	IsUnsupported, NeedsArgument bool
+	// IsConfidential is set if a read may fetch a secret, so that a resource with another name must not be read.
+	IsConfidential bool
 
 	mu      sync.Mutex
 	indexes map[string]map[string][]int
@@ -32,6 +34,10 @@ type Listed struct {
 	// Name is unique in the listing.
 	Name      string
 	IsDefault bool
+	// ImportID is set if the listing shows it. It lets a report offer a resource that has not been read.
+	ImportID string
+	// Obstacle is a sentence that says why the instance cannot be created beside this resource, or "".
+	Obstacle string
 	// Values are the attributes that are known without a read.
 	Values tfvalue.Object
 	// Resource is set if the listing has already read it.

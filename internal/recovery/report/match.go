@@ -42,6 +42,11 @@ type Match struct {
 	// the similar ones that it was preferred to. MoreCandidates counts those that are not listed.
 	Candidates     []Candidate `json:"candidates,omitempty"`
 	MoreCandidates int         `json:"more_candidates,omitempty"`
+	// Question orders the ambiguous instances that have a candidate, from 1. Settles counts the instances that wait for its answer.
+	Question int `json:"question,omitempty"`
+	Settles  int `json:"settles,omitempty"`
+	// WaitsFor is the address of an instance to answer first, because that answer may settle this instance too.
+	WaitsFor string `json:"waits_for,omitempty"`
 }
 
 // Candidate is a live resource that an instance may be.
@@ -53,6 +58,8 @@ type Candidate struct {
 	Traits []string `json:"traits,omitempty"`
 	// Differences are the arguments in which it is known to differ from the configuration.
 	Differences []string `json:"differences,omitempty"`
+	// Reasons are sentences that say why it is offered.
+	Reasons []string `json:"reasons,omitempty"`
 	// Owner is a sentence that names who else manages it, or "".
 	Owner string `json:"owner,omitempty"`
 }
@@ -87,7 +94,7 @@ func (b *Builder) matchOf(i *graph.Instance, described Instance) *Match {
 	case i.IsKept(), i.Resource == nil && f != nil, i.Address.Type != "" && !inventory.IsAWSType(i.Address.Type):
 		return nil
 	case f == nil:
-		out := &Match{Evidence: described.Reason}
+		out := &Match{Evidence: described.Reason, Question: d.Turn.Number, Settles: d.Turn.Settles, WaitsFor: d.Turn.WaitsFor}
 		if out.Status, out.Rules = d.Status(configOf(i)); verdictOn(i) != nil {
 			b.addCandidates(out, i, d.Shown, d.NotShown)
 		} else if d.Rejected != nil {
@@ -142,6 +149,11 @@ func (b *Builder) addCandidates(out *Match, i *graph.Instance, shown []match.Can
 		one := Candidate{ID: c.ID(), Differences: c.Differences, Owner: c.Owner}
 		if c.Resource != nil {
 			one.Target = source.Of(i).Target(i, source.FoundOf(i, &match.Match{Resource: c.Resource}))
+		} else {
+			one.ImportID = c.Listed.ImportID
+		}
+		for _, text := range c.Reasons {
+			one.Reasons = append(one.Reasons, b.Redact(text))
 		}
 		for _, text := range c.ShownValues {
 			one.Traits = append(one.Traits, b.Redact(text))

@@ -39,7 +39,8 @@ func (s *Fetcher) fill(ctx context.Context, i *graph.Instance, need match.Need, 
 			answer.Match.Resource = s.Fact(i.Address.Type, f)
 		}
 		return err
-	case match.AskListing:
+	case match.AskOtherRegions:
+	case match.AskListing, match.AskSimilar:
 		if answer.Listing, err = source.list(ctx, i); err != nil {
 			answer.Listing = &match.Listing{
 				IsUnsupported: errors.Is(err, discovery.ErrUnsupported), NeedsArgument: errors.Is(err, discovery.ErrUnknownArgument),
