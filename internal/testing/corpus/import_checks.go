@@ -23,14 +23,30 @@ type importReport map[string]importEntry
 
 type importEntry struct {
 	reportEntry
-	ID, Action string
-	Changes    []string
-	Match      importMatch
+	Type, ID, Action string
+	Changes          []string
+	Match            importMatch
 }
 
 type importMatch struct {
+	importTarget
 	Status, Evidence, Decision string
 	Declared                   bool
+	Round, Question            int
+	WaitsFor                   string `json:"waits_for"`
+	Candidates                 []importCandidate
+}
+
+// importTarget is what an import block needs. It is empty if the type cannot be imported.
+type importTarget struct {
+	ImportID string `json:"import_id"`
+	Identity map[string]any
+}
+
+type importCandidate struct {
+	importTarget
+	ID, Owner            string
+	Differences, Reasons []string
 }
 
 // importRun is one run of import -state-out.

@@ -39,6 +39,7 @@ type result struct {
 	// These are for routes import and sibling.
 	cliName string
 	imports importScore
+	answers answerScore // For the routes that answer the questions of import.
 }
 
 // split returns a result for each CLI, with what they share. Those are copies, which do not keep the journal in memory.
