@@ -42,6 +42,12 @@ const (
 	// Other paths, such as an HTTP header or the condition of a policy, may have secrets that no plan marks.
 	RoleShownDocument   Role = "shown_document"
 	RoleShownInDocument Role = "shown_in_document"
+	// RoleSecretKey is a name under which people store a secret. It also applies to the keys of tags, maps and documents, in
+	// lower case and without punctuation. A report shows no text under such a name.
+	RoleSecretKey Role = "secret_key"
+	// RoleMayHoldSecret is an argument, at any depth, that often has a secret although no schema marks it. A report shows which
+	// of its keys differ, and none of its values.
+	RoleMayHoldSecret Role = "may_hold_secret"
 	// RoleMembers lists all members of a resource, so an apply removes those that the configuration lacks.
 	RoleMembers Role = "members"
 	// RoleProviderSetting tells hashicorp/aws how to work, and is not stored in AWS.

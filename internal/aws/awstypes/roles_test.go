@@ -30,6 +30,7 @@ func TestEveryRoleInTheTableIsKnown(t *testing.T) {
 	known := []Role{
 		RoleParent, RoleName, RoleSelective, RoleGenerated, RoleLabel, RolePlace, RoleUniqueName, RoleChildName, RoleContested,
 		RolePolicy, RoleSecret, RoleIncidental, RoleEndpoint, RoleShown, RoleShownDocument, RoleShownInDocument, RoleMembers, RoleProviderSetting,
+		RoleSecretKey, RoleMayHoldSecret,
 	}
 	for name, row := range rows() {
 		for role := range row.Roles {

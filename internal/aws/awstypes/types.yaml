@@ -22,6 +22,13 @@
     shown: [description, comment, vpc_id, subnet_id, public_ip, private_ip, created, create_time, created_date]
     shown_document: [assume_role_policy, condition, policy, vpc]
     shown_in_document: [host_header.values, path_pattern.values, Statement.Resource, Statement.Principal.AWS, vpc_id]
+    secret_key: [
+      '*secret*', '*password*', '*passwd*', '*passphrase*', '*pass', '*pwd', '*token', '*credential*', '*apikey*', '*accesskey*',
+      '*privatekey*', '*sharedkey*', '*authkey*', '*licensekey*', '*externalid', '*connectionstring*', '*webhook*', authorization]
+    may_hold_secret: [
+      'user_data*', 'environment', 'environment_variable*', '*variables', container_definitions, '*header', '*headers', '*header_value',
+      query_string, search_string, Condition, setting, content, content_base64, '*body', input, input_template, definition,
+      buildspec, '*_script', args, command, commands, plaintext]
     members: [
       '*_ids', '*_arns', ingress, egress, route, inline_policy, vpc, security_groups, subnets, instances, load_balancers, layers,
       users, records, topic, queue, lambda_function]
@@ -2098,6 +2105,7 @@ aws_ssm_parameter:
       import_id: '{name}'
       incomplete: 'it is the name of the parameter, which may be written with or without a slash in front'
     - {format: 'ssm:parameter/{first}/{rest...}', import_id: '/{first}/{rest}'}
+  roles: {may_hold_secret: [value]}
   tag_update: plain
   confidential: name
 aws_ssm_patch_baseline: {arn: [{format: 'ssm:patchbaseline/{id}', import_id: '{id}'}]}
