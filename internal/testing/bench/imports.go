@@ -36,6 +36,16 @@ func runAnswered(ctx context.Context, w *workspace, c commandLine, ids map[strin
 	return runWithBlocks(ctx, w, c, map[string]string{vpcAddress: ids[vpcAddress]})
 }
 
+// runRenamed answers for the VPC while each resource has one Name tag in the account and another in the configuration.
+func runRenamed(ctx context.Context, w *workspace, c commandLine, ids map[string]string) (result, error) {
+	defer w.account.AddNameTags(slices.Collect(maps.Values(ids)))()
+	if err := writeConfiguration(w.dir, w.subject, w.moduleCalls(), true); err != nil {
+		return w.newResult(c.step), err
+	}
+	r, err := runAnswered(ctx, w, c, ids)
+	return r, errors.Join(err, writeConfiguration(w.dir, w.subject, w.moduleCalls(), false))
+}
+
 // runWithBlocks runs a command with an import block for each of the IDs.
 func runWithBlocks(ctx context.Context, w *workspace, c commandLine, ids map[string]string) (result, error) {
 	var blocks []byte
@@ -112,19 +122,23 @@ func verifyImportPlan(_ *workspace, output string, ids map[string]string) error 
 }
 
 // readMatches returns the matches in the output of import -json, by address. Progress may precede the document.
-func readMatches(output string) (map[string]report.Match, error) {
+// The next plan must update the tags of each identified instance if renamed is set, and must otherwise change nothing.
+func readMatches(output string, renamed bool) (map[string]report.Match, error) {
 	_, document, _ := strings.Cut("\n"+output, "\n{")
 	var printed struct{ Import report.Result }
 	if err := json.NewDecoder(strings.NewReader("{" + document)).Decode(&printed); err != nil {
 		return nil, fmt.Errorf("reading the report: %w", err)
 	}
 	matches := map[string]report.Match{}
+	isTag := func(path string) bool { return strings.HasPrefix(path, "tags") }
 	for _, i := range printed.Import.Instances {
 		switch {
-		case i.Replace || len(i.Changes) > 0:
+		case i.Replace || len(i.Changes) > 0 && !renamed:
 			return nil, fmt.Errorf("the next plan would change %s: %v", i.Address, i.Changes)
 		case i.Match == nil:
 			continue
+		case renamed && i.Match.IsSettled() && !slices.ContainsFunc(i.Changes, isTag):
+			return nil, fmt.Errorf("the report lacks the changed Name tag of %s", i.Address)
 		case i.Match.Declared: // It needs no further block, and so has no import ID.
 			i.Match.ImportID = i.ID
 		}
@@ -135,8 +149,8 @@ func readMatches(output string) (map[string]report.Match, error) {
 
 // verifyMatches checks the status of each instance, and that each identified or proposed one has its original resource.
 // vpc is the status of the VPC, and inside that of the resources in it. The others have unique names.
-func verifyMatches(output string, ids map[string]string, vpc, inside match.Status) error {
-	matches, err := readMatches(output)
+func verifyMatches(output string, ids map[string]string, vpc, inside match.Status, renamed bool) error {
+	matches, err := readMatches(output, renamed)
 	if err != nil {
 		return err
 	}
@@ -159,11 +173,15 @@ func verifyMatches(output string, ids map[string]string, vpc, inside match.Statu
 }
 
 func verifyIdentified(_ *workspace, output string, ids map[string]string) error {
-	return verifyMatches(output, ids, match.StatusIdentified, match.StatusIdentified)
+	return verifyMatches(output, ids, match.StatusIdentified, match.StatusIdentified, false)
+}
+
+func verifyRenamed(_ *workspace, output string, ids map[string]string) error {
+	return verifyMatches(output, ids, match.StatusIdentified, match.StatusIdentified, true)
 }
 
 func verifyProposal(_ *workspace, output string, ids map[string]string) error {
-	return verifyMatches(output, ids, match.StatusProposed, match.StatusProposed)
+	return verifyMatches(output, ids, match.StatusProposed, match.StatusProposed, false)
 }
 
 // verifyAmbiguity expects a proposal if the VPC has a security group whose name no other VPC has.
@@ -174,5 +192,5 @@ func verifyAmbiguity(w *workspace, output string, ids map[string]string) error {
 	if w.Others == 0 || len(groups) > responder.LookalikeGroups {
 		return verifyProposal(w, output, ids)
 	}
-	return verifyMatches(output, ids, match.StatusAmbiguous, match.StatusUnknown)
+	return verifyMatches(output, ids, match.StatusAmbiguous, match.StatusUnknown, false)
 }

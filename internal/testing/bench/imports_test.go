@@ -27,6 +27,18 @@ func TestOnlyTheOriginalResourceCountsAsMatched(t *testing.T) {
 			t.Errorf("got %v for:\n%s", err, output)
 		}
 	}
+	const retagged = `"changes": ["tags.Name"],`
+	for output, matched := range map[string]bool{
+		report("identified", "vpc-1", retagged):                    true,
+		report("identified", "vpc-2", retagged):                    false,
+		report("ambiguous", "", ""):                                false,
+		report("identified", "vpc-1", ""):                          false,
+		report("identified", "vpc-1", retagged+`"replace": true,`): false,
+	} {
+		if err := verifyRenamed(nil, output, map[string]string{vpcAddress: "vpc-1"}); (err == nil) != matched {
+			t.Errorf("with other Name tags, got %v for:\n%s", err, output)
+		}
+	}
 }
 
 func TestOnlyAnUnchangedResourceCountsAsImported(t *testing.T) {

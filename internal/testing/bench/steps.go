@@ -24,6 +24,7 @@ const (
 	importStep    = "import"
 	ambiguousStep = "import-ambiguous"
 	answeredStep  = "import-answered"
+	renamedStep   = "import-renamed"
 	blocksStep    = "import-blocks"
 	singleStep    = "import-single"
 )
@@ -67,6 +68,10 @@ var allSteps = []step{
 	{
 		name: answeredStep, title: "import, with an import block for the VPC", modes: []string{bare},
 		command: importCommand, withoutState: true, run: runAnswered, verify: verifyIdentified,
+	},
+	{
+		name: renamedStep, title: "import, with that block and every Name tag changed", modes: []string{bare},
+		command: importCommand, withoutState: true, run: runRenamed, verify: verifyRenamed,
 	},
 	{
 		name: blocksStep, title: "Plan with import blocks that give every ID", modes: []string{bare},

@@ -64,6 +64,8 @@ func (all results) comparisons() []comparison {
 		{"Native `recover`: wall time, in bare plans", 2, plans(own, recoverStep)},
 		{"`import` with no answer: wall time, in bare plans", 2, plans(untagged, importStep)},
 		{"`import` with no answer: calls, against a bare plan", 2, ratio(untagged, importStep, planStep, result.calls)},
+		{"`import` with other Name tags and one answer: wall time, in bare plans", 2, plans(untagged, renamedStep)},
+		{"`import` with other Name tags and one answer: calls, against a bare plan", 2, ratio(untagged, renamedStep, planStep, result.calls)},
 		{"Native refresh of 172 resources: calls, against bare", 2, ratio(mixed, planStep, planStep, result.calls)},
 		{"Native first apply of 172 resources: calls, against bare", 2, ratio(mixed, applyStep, applyStep, result.calls)},
 		{"Wrapper's own memory in a plan at 10,001, MB", 0, all.figure(large, planStep, result.ownMemory)},

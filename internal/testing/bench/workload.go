@@ -42,12 +42,13 @@ func moduleCalls(instances, perCall int) (calls []moduleCall) {
 	return calls
 }
 
-func writeConfiguration(dir string, s subject, calls []moduleCall) error {
+// writeConfiguration gives each resource of the modules workload a Name tag if nameTags is set.
+func writeConfiguration(dir string, s subject, calls []moduleCall, nameTags bool) error {
 	templates, err := template.ParseFS(workloads, "workloads/*")
 	if err != nil {
 		return err
 	}
-	data := map[string]any{"Provider": "aws", "Native": s.Mode == native, "Calls": calls}
+	data := map[string]any{"Provider": "aws", "Native": s.Mode == native, "Calls": calls, "NameTags": nameTags}
 	if s.Mode == native {
 		data["Provider"] = "estate"
 	}

@@ -76,9 +76,11 @@ func (w *workspace) startEmulator(ctx context.Context) error {
 
 func (w *workspace) path(name string) string { return filepath.Join(w.dir, name) }
 
+func (w *workspace) moduleCalls() []moduleCall { return moduleCalls(w.Size/perInstance, w.PerCall) }
+
 // prepare writes the configuration and, if seeded is set, creates its resources and its state.
 func (w *workspace) prepare(ctx context.Context, seeded bool) error {
-	calls := moduleCalls(w.Size/perInstance, w.PerCall)
+	calls := w.moduleCalls()
 	if seeded {
 		if err := w.seed(ctx, calls); err != nil {
 			return fmt.Errorf("seeding: %w", err)
@@ -92,7 +94,7 @@ func (w *workspace) prepare(ctx context.Context, seeded bool) error {
 }
 
 func (w *workspace) configure(ctx context.Context, calls []moduleCall) error {
-	if err := writeConfiguration(w.dir, w.subject, calls); err != nil {
+	if err := writeConfiguration(w.dir, w.subject, calls, false); err != nil {
 		return err
 	}
 	_, err := w.run(ctx, "get", w.cli, "get")

@@ -89,10 +89,26 @@ func (s *Server) AddLookalikes(n int) {
 func (s *Server) UntagLookalikes() (restore func()) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	return s.changeTags(s.lookalikes, func(r *resource) { r.tags, r.history = nil, nil })
+}
+
+// AddNameTags gives each resource with one of these IDs or names a Name tag of its own, which the tagging API shows at once.
+// It returns a function that removes those tags.
+func (s *Server) AddNameTags(ids []string) (restore func()) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.changeTags(s.find(where("id", ids...)), func(r *resource) {
+		s.retag(r, values{"Name": fmt.Sprintf("console-%d", r.serial)}, nil)
+		r.history = []tagVersion{{tags: r.tags}}
+	})
+}
+
+// changeTags returns a function that undoes the change. Its caller holds the lock.
+func (s *Server) changeTags(resources []*resource, change func(*resource)) (restore func()) {
 	before := map[*resource]resource{}
-	for _, r := range s.lookalikes {
+	for _, r := range resources {
 		before[r] = *r
-		r.tags, r.history = nil, nil
+		change(r)
 	}
 	return func() {
 		s.mu.Lock()
