@@ -56,6 +56,11 @@ func adaptSource(source []byte) []byte {
 			edits = append(edits, pathStyle(block, "s3_use_path_style")...)
 		}
 	}
+	return applyEdits(source, edits)
+}
+
+// applyEdits returns a copy of source with the edits, which must not overlap.
+func applyEdits(source []byte, edits []edit) []byte {
 	slices.SortFunc(edits, func(a, b edit) int { return cmp.Compare(b.at.Start.Byte, a.at.Start.Byte) })
 	source = bytes.Clone(source)
 	for _, e := range edits {
