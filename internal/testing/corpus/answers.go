@@ -105,15 +105,16 @@ func (t groundTruth) chooseAnswers(report importReport, isAnswered func(address 
 	})}
 }
 
-func (a answer) block() (string, error) {
-	argument, value := "id", any(a.target.ImportID)
-	if a.target.ImportID == "" {
-		argument, value = "identity", a.target.Identity
+// block returns the import block that gives the target to an instance.
+func (t importTarget) block(address string) (string, error) {
+	argument, value := "id", any(t.ImportID)
+	if t.ImportID == "" {
+		argument, value = "identity", t.Identity
 	}
 	// JSON is an HCL expression, once the template sequences are escaped.
 	expression, err := json.Marshal(value)
 	escaped := strings.NewReplacer("${", "$${", "%{", "%%{").Replace(string(expression))
-	return fmt.Sprintf("import {\n  to = %s\n  %s = %s\n}\n", a.Address, argument, escaped), err
+	return fmt.Sprintf("import {\n  to = %s\n  %s = %s\n}\n", address, argument, escaped), err
 }
 
 // answerQuestions runs import in the initialized working directory, adds the answers of a user who knows the truth, and
@@ -138,7 +139,7 @@ func (r *importRoute) answerQuestions(ctx context.Context, truth groundTruth) (e
 			return nil
 		}
 		for _, a := range answers {
-			block, err := a.block()
+			block, err := a.target.block(a.Address)
 			if err != nil {
 				return err
 			}

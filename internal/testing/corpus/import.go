@@ -33,6 +33,9 @@ func (r *route) importStages(e *emulator) []stage {
 	if r.routeName == routeSibling {
 		return slices.Concat([]stage{i.readSibling}, stages, i.siblingStages(e))
 	}
+	if runsScript(r.routeName) {
+		return append(stages, i.scriptedStages(e)...)
+	}
 	if r.tools.resume == "" {
 		stages = append(stages, i.applyBare)
 	}

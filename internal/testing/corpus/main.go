@@ -30,6 +30,9 @@ Runs a copy of each configuration in DIR against the AWS emulator, along these r
   import  prerequisites, bare apply and plan as in roots, lost state, import -state-out without and with -accept-proposals,
         and where all is found: a plan with the printed import blocks, state push, plan
   sibling  for configurations with a sibling.yaml: apply of a second deployment, import, bare apply, lost state, import
+  accounts  for configurations with a make.py: that script makes the resources and writes their truth.json,
+        then import runs until a user who knows that truth can answer no more questions
+  truth the same script, and a plan with an import block for each resource of truth.json, to check that file
   bare  hashicorp/aws alone, to check that a configuration works on the emulator
 
 A configuration is a topmost directory with .tf files or a corpus.yaml. Directories named "modules", "_*" or ".*" are not
@@ -43,8 +46,8 @@ incomplete (recover or import listed what it could not bring back) or failed.
 The exit status is 1 if a route failed, and 2 if the corpus could not be run.
 
 To repeat a recovery without its apply, use -hold once, and then -resume with any build or CLI, one run at a time.
-Both take route 3, unless -routes is import or sibling. EXAMPLE/route-ROUTE/env.sh in the held directory points a shell
-at that example's emulator, and changes to its working directory.
+Both take route 3, unless -routes is import, sibling or accounts. EXAMPLE/route-ROUTE/env.sh in the held directory
+points a shell at that example's emulator, and changes to its working directory.
 
 Environment ("make corpus" sets it):
   ESTATE_MOTO      the virtual environment of moto

@@ -22,11 +22,15 @@ const (
 	routeRoots    = "roots"
 	routeImport   = "import"
 	routeSibling  = "sibling"
+	routeTruth    = "truth"
+	routeAccounts = "accounts"
 )
 
-var allRoutes = []string{routeBare, routeExisting, routeNew, routeRebuild, routeRoots, routeImport, routeSibling}
+var allRoutes = []string{routeBare, routeExisting, routeNew, routeRebuild, routeRoots, routeImport, routeSibling, routeTruth, routeAccounts}
 
-func runsImport(route string) bool { return route == routeImport || route == routeSibling }
+func runsImport(route string) bool {
+	return route == routeImport || route == routeSibling || runsScript(route)
+}
 
 // route takes one configuration from an empty account to its destroy. A method returns an error if the route cannot go
 // on, and records any other problem in the result.
@@ -41,7 +45,8 @@ type route struct {
 // runExample runs the selected routes of one configuration, and prints the details of each.
 func runExample(ctx context.Context, t *toolchain, example string) []*result {
 	names := slices.DeleteFunc(slices.Clone(allRoutes), func(name string) bool {
-		return !slices.Contains(t.routes, name) || name == routeSibling && !hasSibling(filepath.Join(t.corpus, example))
+		dir := filepath.Join(t.corpus, example)
+		return !slices.Contains(t.routes, name) || name == routeSibling && !hasSibling(dir) || runsScript(name) && !hasScript(dir)
 	})
 	if len(names) == 0 {
 		return nil

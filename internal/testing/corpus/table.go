@@ -34,6 +34,10 @@ func columns(route string) []column {
 	switch route {
 	case routeImport, routeSibling:
 		all = append(all[:1], importColumns(route)...)
+	case routeAccounts:
+		all = append(all[:1], answerColumns()...)
+	case routeTruth:
+		all = all[:1]
 	case routeRoots:
 		all = append(all,
 			column{"Wrong", func(r *result) any { return r.wrong }},
