@@ -6,6 +6,8 @@ DOCS     := $(CACHE)/bin/tfplugindocs
 # OpenTofu where it is built here; empty where the CLIs on the PATH will do.
 TOFU     := $(filter $(CACHE)/bin/tofu,$(shell tools/clis.sh))
 
+ACCOUNTS := internal/testing/corpus/testdata/accounts
+
 # The AWS CLI is beside the emulator, for the tests that follow printed steps.
 MOTO_VERSION   := 5.2.5
 AWSCLI_VERSION := 1.46.3
@@ -35,7 +37,7 @@ export CGO_ENABLED := 0
 ENVIRONMENT = ESTATE_ACCEPTANCE=1 ESTATE_MOTO=$(MOTO) ESTATE_PROVIDER=$(PROVIDER) ESTATE_TFPLUGINDOCS=$(DOCS) \
 	ESTATE_AWS=$(AWS) ESTATE_PLUGINS=$(PLUGINS)
 
-.PHONY: build install snapshot lint typecheck unit test test-cli test-all race mutations demo corpus bench types import-ids docs testacc sweep clean prerequisites providers suites c-compiler
+.PHONY: build install snapshot lint typecheck unit test test-cli test-all race mutations demo corpus accounts bench types import-ids docs testacc sweep clean prerequisites providers suites c-compiler
 
 build:
 	@mkdir -p $(CACHE)/bin
@@ -58,9 +60,11 @@ lint: $(LINTER)
 PER_SYSTEM := ./internal/install ./internal/terraform/handoff ./internal/terraform/tfcli
 
 # All of moto counts as Any, because the emulator's fixes replace their methods on purpose.
+typecheck: CHECK = $(MYPY) --strict --ignore-missing-imports --allow-subclassing-any --no-warn-return-any --cache-dir $(CACHE)/mypy-cache
 typecheck: $(MYPY)
-	$(MYPY) --strict --ignore-missing-imports --allow-subclassing-any --no-warn-return-any \
-		--cache-dir $(CACHE)/mypy-cache $$(git ls-files '*.py')
+	$(CHECK) $$(git ls-files '*.py' ':!*/make.py')
+	@# Each account's script has the same module name, so mypy takes them one at a time.
+	for script in $$(git ls-files '*/make.py'); do MYPYPATH=$(ACCOUNTS) $(CHECK) $$script || exit; done
 	for os in darwin windows; do GOOS=$$os go build $(PER_SYSTEM) || exit; done
 
 # SUITE, PACKAGE and TEST narrow a run down; a failure prints the values that repeat it.
@@ -100,6 +104,10 @@ demo: prerequisites
 corpus: $(if $(CORPUS),prerequisites)
 	$(if $(CORPUS),,$(error usage: make corpus CORPUS=DIR [CORPUSFLAGS=...]))
 	@PATH="$$PATH:$(CACHE)/bin" $(ENVIRONMENT) go run $(TESTING)/corpus $(CORPUSFLAGS) $(CORPUS)
+
+# Measures import on the accounts that imitate AWS's consoles.
+accounts:
+	@$(MAKE) --no-print-directory corpus CORPUS=$(ACCOUNTS) CORPUSFLAGS="-routes accounts $(CORPUSFLAGS)"
 
 # Measures the bare, wrapped and native providers side by side. BENCHFLAGS=-help lists the options.
 bench: prerequisites

@@ -28,7 +28,8 @@ func TestRootsRoute(t *testing.T) {
 	}
 	logs := t.TempDir()
 	results, err := runCorpus(t.Context(), options{
-		corpus: corpus, cli: found[0].Path, keep: logs, routes: []string{routeRoots}, jobs: 1, timeout: 10 * time.Minute,
+		corpus: corpus, examples: []string{"shop"}, cli: found[0].Path, keep: logs,
+		routes: []string{routeRoots}, jobs: 1, timeout: 10 * time.Minute,
 	})
 	must(t, err)
 	equal(t, len(results), 1)
