@@ -23,7 +23,9 @@ func restResources(ctx context.Context, q *query) error {
 			func(page *apigateway.GetResourcesOutput) []gatewaytypes.Resource { return page.Items }))
 	})
 	for _, resource := range all {
-		if q.allows("parent_id", resource.ParentId) && q.allows("path_part", resource.PathPart) {
+		isRoot := resource.ParentId == nil // the root is a part of the API
+		if (q.listing == nil || !isRoot) && q.allows("parent_id", resource.ParentId) && q.allows("path_part", resource.PathPart) {
+			q.show(attributes{"id": resource.Id})
 			q.add(api + "/" + aws.ToString(resource.Id))
 		}
 	}
@@ -40,6 +42,7 @@ func restAuthorizers(ctx context.Context, q *query) error {
 		}
 		for _, authorizer := range page.Items {
 			if q.allows("name", authorizer.Name) {
+				q.show(attributes{"id": authorizer.Id, "type": text(&authorizer.Type), "authorizer_uri": authorizer.AuthorizerUri})
 				q.add(api + "/" + aws.ToString(authorizer.Id))
 			}
 		}
@@ -91,6 +94,7 @@ func httpRoutes(ctx context.Context, q *query) error {
 		}
 		for _, route := range page.Items {
 			if q.allows("route_key", route.RouteKey) {
+				q.show(attributes{"id": route.RouteId, "target": route.Target, "authorizer_id": route.AuthorizerId})
 				q.add(api + "/" + aws.ToString(route.RouteId))
 			}
 		}
@@ -108,6 +112,9 @@ func httpAuthorizers(ctx context.Context, q *query) error {
 		}
 		for _, authorizer := range page.Items {
 			if q.allows("name", authorizer.Name) {
+				q.show(attributes{
+					"id": authorizer.AuthorizerId, "authorizer_type": text(&authorizer.AuthorizerType), "authorizer_uri": authorizer.AuthorizerUri,
+				})
 				q.add(api + "/" + aws.ToString(authorizer.AuthorizerId))
 			}
 		}
@@ -125,6 +132,10 @@ func httpIntegrations(ctx context.Context, q *query) error {
 		}
 		for _, integration := range page.Items {
 			if !aws.ToBool(integration.ApiGatewayManaged) && q.allows("integration_uri", integration.IntegrationUri) {
+				q.show(attributes{
+					"id": integration.IntegrationId, "integration_type": text(&integration.IntegrationType), "description": integration.Description,
+					"payload_format_version": integration.PayloadFormatVersion,
+				})
 				q.add(api + "/" + aws.ToString(integration.IntegrationId))
 			}
 		}

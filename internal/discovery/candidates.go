@@ -1,7 +1,6 @@
 package discovery
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,13 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/vmihailenco/msgpack/v5"
-	"github.com/zclconf/go-cty/cty"
-	"github.com/zclconf/go-cty/cty/convert"
-	ctymsgpack "github.com/zclconf/go-cty/cty/msgpack"
-
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
@@ -30,9 +23,13 @@ type Candidate struct {
 	Listed tfvalue.Object
 	// IsDefault is set if AWS made the resource by itself, like the main route table of a VPC.
 	IsDefault bool
+	// Obstacle is a sentence that says why AWS would refuse to create the instance beside this resource. Only WithObstacles sets it.
+	Obstacle string
 
 	// importID is "" if Name is an ARN from which the ID has to be derived.
 	importID string
+	// attributes are those of the Item, including any that the schema lacks.
+	attributes map[string]string
 }
 
 // Candidates is the result of a listing. Callers share it and must not modify it.
@@ -57,16 +54,26 @@ func (r *Resolver) Candidates(ctx context.Context, q Query) (*Candidates, error)
 	if _, err := q.possibleNames(); err != nil {
 		return nil, err
 	}
+	all, err := firstListing(ctx, q,
+		r.fromService, r.fromCompleteList, r.fromTable, r.fromArguments, r.fromUniqueKey, r.fromSearch, r.fromListResource, r.fromTaggingAPI)
+	if err != nil {
+		return nil, err
+	}
+	return r.withPossibleNames(q, r.withPrefix(q, all))
+}
+
+// listFunc is one way to list candidates. Its error is ErrUnsupported or ErrUnknownArgument if it does not apply to a query.
+type listFunc func(context.Context, Query) (*Candidates, error)
+
+// firstListing returns the result of the first way that applies.
+func firstListing(ctx context.Context, q Query, ways ...listFunc) (*Candidates, error) {
 	reason := fmt.Errorf("%w: %s", ErrUnsupported, q.Type)
-	for _, list := range []func(context.Context, Query) (*Candidates, error){
-		r.fromService, r.fromCompleteList, r.fromTable, r.fromArguments, r.fromUniqueKey, r.fromSearch, r.fromListResource,
-		r.fromTaggingAPI,
-	} {
+	for _, list := range ways {
 		switch all, err := list(ctx, q); {
 		case errors.Is(err, ErrUnknownArgument):
 			reason = err
 		case err == nil:
-			return r.withPossibleNames(q, r.withPrefix(q, all))
+			return all, nil
 		case !errors.Is(err, ErrUnsupported):
 			return nil, err
 		}
@@ -112,7 +119,10 @@ func (r *Resolver) withPrefix(q Query, all *Candidates) *Candidates {
 // fromService lists a type through its service's own API.
 func (r *Resolver) fromService(ctx context.Context, q Query) (*Candidates, error) {
 	how, ok := listers[awstypes.Name(q.Type)]
-	if !ok {
+	if !ok && r.ListsFurtherTypes {
+		how, ok = furtherListers[awstypes.Name(q.Type)]
+	}
+	if !ok || how.place != "" {
 		return nil, ErrUnsupported
 	}
 	scope, err := how.scopeOf(q.Config)
@@ -124,12 +134,21 @@ func (r *Resolver) fromService(ctx context.Context, q Query) (*Candidates, error
 		scope["key_prefix"] = possible.Prefix
 	}
 	return remember(ctx, r, q, fmt.Sprintf("service %q", scope), func() (*Candidates, error) {
-		items, err := r.Source.ListAll(ctx, q.Type, q.Region, scope)
+		items, err := r.itemsIn(ctx, q, scope)
 		if err != nil {
 			return nil, err
 		}
-		return r.candidatesOf(q, items, !slices.ContainsFunc(items, func(item Item) bool { return item.Omitted })), nil
+		return r.candidatesOf(q, items, omitsNothing(items)), nil
 	})
+}
+
+// itemsIn runs a type's lister, once for Candidates and Similar.
+func (r *Resolver) itemsIn(ctx context.Context, q Query, scope map[string]string) ([]Item, error) {
+	return remember(ctx, r, q, fmt.Sprintf("items %q", scope), func() ([]Item, error) { return r.Source.ListAll(ctx, q.Type, q.Region, scope) })
+}
+
+func omitsNothing(items []Item) bool {
+	return !slices.ContainsFunc(items, func(item Item) bool { return item.Omitted })
 }
 
 // fromSearch runs a type's search with only the arguments that it needs.
@@ -194,68 +213,6 @@ func (r *Resolver) fromTaggingAPI(ctx context.Context, q Query) (*Candidates, er
 		}
 		return r.candidatesOf(q, items, false), nil
 	})
-}
-
-// candidatesOf converts the items of a listing, and keeps their order.
-func (r *Resolver) candidatesOf(q Query, items []Item, complete bool) *Candidates {
-	out, seen := &Candidates{Complete: complete}, map[string]bool{}
-	schema, _ := r.Provider.Schemas.Type(q.Type) // without it, Listed stays empty
-	for _, item := range items {
-		if item.Denied {
-			out.Denied++
-		}
-		name := cmp.Or(DisplayID(item.ImportID), item.ARN)
-		if name == "" || seen[name] || item.Omitted {
-			continue
-		}
-		seen[name] = true
-		attributes := argumentsInARN(q.Type, item.ARN)
-		maps.Copy(attributes, item.Attributes)
-		c := &Candidate{Name: name, IsDefault: item.IsDefault, importID: item.ImportID, Listed: encodeListed(schema, attributes)}
-		if item.Tags != nil && schema.IsObjectType() && schema.HasAttribute("tags_all") {
-			visible := maps.Clone(item.Tags)
-			maps.DeleteFunc(visible, func(key, _ string) bool { return strings.HasPrefix(key, "aws:") })
-			c.Listed["tags_all"], _ = msgpack.Marshal(visible) // a map of strings can always be encoded
-		}
-		out.All = append(out.All, c)
-	}
-	return out
-}
-
-// argumentsInARN returns an ARN and those of its parts that a read is sure to return in the same form. A parent is left
-// out, because an argument may name it in several ways.
-func argumentsInARN(typeName, name string) map[string]string {
-	out := map[string]string{}
-	if name == "" {
-		return out
-	}
-	out["arn"] = name
-	if _, err := imports.Of(typeName, name); err != nil {
-		return out
-	}
-	for argument, value := range imports.Parts(typeName, name) {
-		if slices.Contains(nameArguments, argument) || strings.HasSuffix(argument, "_name") && argument != "event_bus_name" {
-			out[argument] = value
-		}
-	}
-	return out
-}
-
-// encodeListed converts text to the types of a schema's attributes, and drops what does not fit. "" becomes null.
-func encodeListed(schema cty.Type, attributes map[string]string) tfvalue.Object {
-	out := tfvalue.Object{}
-	for name, text := range attributes {
-		if !schema.IsObjectType() || !schema.HasAttribute(name) {
-			continue
-		}
-		t := schema.AttributeType(name)
-		if text == "" {
-			out[name] = tfvalue.Null
-		} else if v, err := convert.Convert(cty.StringVal(text), t); err == nil {
-			out[name], _ = ctymsgpack.Marshal(v, t) // the value has the type
-		}
-	}
-	return out
 }
 
 // TagsOf returns the known tags of a resource value or a configuration, from its maps and its tag blocks. It is never nil.

@@ -15,7 +15,7 @@ func lambdaPermissions(ctx context.Context, q *query) error {
 	if err != nil {
 		return err
 	}
-	var policy struct{ Statement []struct{ Sid string } }
+	var policy struct{ Statement []permission }
 	if err := json.Unmarshal([]byte(aws.ToString(out.Policy)), &policy); err != nil {
 		return fmt.Errorf("decoding the policy of %s: %w", function, err)
 	}
@@ -24,8 +24,30 @@ func lambdaPermissions(ctx context.Context, q *query) error {
 	}
 	for _, statement := range policy.Statement {
 		if q.names("statement_id", statement.Sid) {
+			q.show(attributes{"action": textAt(statement.Action), "source_arn": textAt(statement.Condition, "ArnLike", "AWS:SourceArn")})
+			if service := textAt(statement.Principal, "Service"); service != nil { // an account has several spellings
+				q.show(attributes{"principal": service})
+			}
 			q.add(function + "/" + statement.Sid)
 		}
+	}
+	return nil
+}
+
+// permission is a statement in the policy of a function.
+type permission struct {
+	Sid                          string
+	Action, Principal, Condition any
+}
+
+// textAt returns the string at a path in a JSON value, or nil.
+func textAt(value any, path ...string) *string {
+	for _, key := range path {
+		object, _ := value.(map[string]any) // any other value has no keys
+		value = object[key]
+	}
+	if s, ok := value.(string); ok {
+		return &s
 	}
 	return nil
 }
@@ -36,6 +58,7 @@ func layerVersions(ctx context.Context, q *query) error {
 	return eachPage(ctx, p, func(page *lambda.ListLayerVersionsOutput) {
 		for _, version := range page.LayerVersions {
 			if q.allows("description", version.Description) {
+				q.show(attributes{"arn": version.LayerVersionArn})
 				q.add(aws.ToString(version.LayerVersionArn))
 			}
 		}

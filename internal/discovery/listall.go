@@ -23,6 +23,8 @@ type Item struct {
 	ImportID, ARN string
 	// Attributes are named and spelled as a read through hashicorp/aws returns them. "" means that one is unset.
 	Attributes map[string]string
+	// Lists are the attributes that are lists or sets of strings.
+	Lists map[string][]string
 	// Tags is nil if the listing does not show them.
 	Tags      map[string]string
 	IsDefault bool
@@ -31,6 +33,16 @@ type Item struct {
 	Omitted bool
 	// Denied is set if the resource is omitted because the caller may not read it.
 	Denied bool
+	// OnlyByName is set if the item matters only to a search for the configured name, so that Similar leaves it out.
+	OnlyByName bool
+}
+
+// addTo appends values to an attribute that is a list or a set.
+func (item *Item) addTo(name string, values ...string) {
+	if item.Lists == nil {
+		item.Lists = map[string][]string{}
+	}
+	item.Lists[name] = append(item.Lists[name], values...)
 }
 
 // DefaultVPC is the vpc_id in the scope of a security group that sets none.
@@ -43,6 +55,9 @@ type lister struct {
 	// scope has the arguments that narrow the listing if they are known, and needs those without which there is none. Both
 	// are separated by spaces.
 	scope, needs string
+	// place is set for a type whose identity is only its references, so that no resource is similar to another. The listing then
+	// serves only to find obstacles, for which these arguments must be known.
+	place string
 	// inDefaultVPC is set if a resource without vpc_id is in the default VPC.
 	inDefaultVPC bool
 	// widens is set if the scope is one attribute of the items, and a configuration can have thousands of values for it.
@@ -52,6 +67,11 @@ type lister struct {
 }
 
 func (l lister) scopeOf(config tfvalue.Object) (map[string]string, error) {
+	for name := range strings.FieldsSeq(l.place) {
+		if _, known := config.IDPart(name); !known {
+			return nil, fmt.Errorf("%w: %s", ErrUnknownArgument, name)
+		}
+	}
 	scope := map[string]string{}
 	for name := range strings.FieldsSeq(l.scope + " " + l.needs) {
 		switch value, known := config.IDPart(name); {
@@ -112,7 +132,7 @@ const narrowListings = 20
 // ListAll implements Source.
 func (a *Account) ListAll(ctx context.Context, typeName, region string, scope map[string]string) ([]Item, error) {
 	typeName = awstypes.Name(typeName)
-	how, ok := listers[typeName]
+	how, ok := listerOf(typeName)
 	if !ok {
 		return nil, fmt.Errorf("%w: %s", ErrUnsupported, typeName)
 	}

@@ -94,7 +94,10 @@ func allDistributions(ctx context.Context, l *listing) error {
 		}
 		for _, d := range page.DistributionList.Items {
 			if d.ConnectionMode != cftypes.ConnectionModeTenantOnly {
-				l.add(d.Id, attributes{"id": d.Id, "arn": d.ARN, "domain_name": d.DomainName, "comment": d.Comment})
+				item := l.add(d.Id, attributes{"id": d.Id, "arn": d.ARN, "domain_name": d.DomainName, "comment": d.Comment})
+				if d.Aliases != nil {
+					item.addTo("aliases", d.Aliases.Items...)
+				}
 			}
 		}
 	})

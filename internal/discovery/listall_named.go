@@ -41,7 +41,7 @@ const objectPages = 20
 
 func allObjects(ctx context.Context, l *listing) error {
 	// hashicorp/aws removes leading and repeated slashes from a key, so an object may be listed under another than the configured one.
-	l.items = append(l.items, Item{Omitted: true})
+	l.items = append(l.items, Item{Omitted: true, OnlyByName: true})
 	bucket := l.scope["bucket"]
 	api := s3.New(s3API(l.session).Options(), func(o *s3.Options) { o.UsePathStyle = l.session.PathStyle() })
 	p := s3.NewListObjectsV2Paginator(api, &s3.ListObjectsV2Input{Bucket: &bucket, Prefix: ifSet(l.scope["key_prefix"])})
@@ -68,7 +68,7 @@ func allListenerRules(ctx context.Context, l *listing) error {
 	return eachPage(ctx, p, func(page *elasticloadbalancingv2.DescribeRulesOutput) {
 		for _, rule := range page.Rules {
 			if !aws.ToBool(rule.IsDefault) { // the default rule is a part of the listener
-				l.add(rule.RuleArn, attributes{"arn": rule.RuleArn, "priority": rule.Priority})
+				l.add(rule.RuleArn, attributes{"arn": rule.RuleArn, "listener_arn": &listener, "priority": rule.Priority})
 			}
 		}
 	})

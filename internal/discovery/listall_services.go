@@ -82,7 +82,7 @@ func allBuckets(ctx context.Context, l *listing) error {
 func allLogGroups(ctx context.Context, l *listing) error {
 	prefix := ifSet(cmp.Or(l.scope["name"], l.scope["name_prefix"]))
 	return awsclient.Each(awslist.LogGroups(ctx, l.session, prefix), func(g logstypes.LogGroup) {
-		l.add(g.LogGroupName, attributes{"name": g.LogGroupName})
+		l.add(g.LogGroupName, attributes{"name": g.LogGroupName, "retention_in_days": text(g.RetentionInDays)})
 	})
 }
 
@@ -123,7 +123,8 @@ func allTaskDefinitions(ctx context.Context, l *listing) error {
 			family, revision, _ := strings.Cut(lastPart(name), ":")
 			if wanted == "" || family == wanted {
 				revisions[family]++
-				l.add(&name, attributes{"arn": &name, "family": &family, "revision": &revision}).Omitted = revisions[family] > latestRevisions
+				item := l.add(&name, attributes{"arn": &name, "family": &family, "revision": &revision})
+				item.Omitted, item.OnlyByName = revisions[family] > latestRevisions, revisions[family] > 1
 			}
 		}
 	}
@@ -139,7 +140,9 @@ func allEventRules(ctx context.Context, l *listing) error {
 		}
 		for _, rule := range page.Rules {
 			if aws.ToString(rule.ManagedBy) == "" {
-				l.add(nil, attributes{"arn": rule.Arn, "name": rule.Name, "description": rule.Description})
+				l.add(nil, attributes{
+					"arn": rule.Arn, "name": rule.Name, "description": rule.Description, "schedule_expression": rule.ScheduleExpression,
+				})
 			}
 		}
 		return page.NextToken, nil
@@ -150,7 +153,10 @@ func allFunctions(ctx context.Context, l *listing) error {
 	p := lambda.NewListFunctionsPaginator(lambdaAPI(l.session), &lambda.ListFunctionsInput{})
 	return eachPage(ctx, p, func(page *lambda.ListFunctionsOutput) {
 		for _, f := range page.Functions {
-			l.add(f.FunctionName, attributes{"arn": f.FunctionArn, "function_name": f.FunctionName, "role": f.Role})
+			l.add(f.FunctionName, attributes{
+				"arn": f.FunctionArn, "function_name": f.FunctionName, "role": f.Role, "description": f.Description, "handler": f.Handler,
+				"runtime": text(&f.Runtime), "memory_size": text(f.MemorySize), "timeout": text(f.Timeout),
+			})
 		}
 	})
 }
@@ -160,7 +166,7 @@ func allEventSourceMappings(ctx context.Context, l *listing) error {
 	p := lambda.NewListEventSourceMappingsPaginator(lambdaAPI(l.session), in)
 	return eachPage(ctx, p, func(page *lambda.ListEventSourceMappingsOutput) {
 		for _, m := range page.EventSourceMappings {
-			l.add(m.UUID, attributes{"id": m.UUID, "event_source_arn": m.EventSourceArn})
+			l.add(m.UUID, attributes{"id": m.UUID, "event_source_arn": m.EventSourceArn, "function_arn": m.FunctionArn})
 		}
 	})
 }
@@ -186,7 +192,7 @@ func allSecrets(ctx context.Context, l *listing) error {
 		}
 		return nil
 	}
-	l.items = append(l.items, Item{Omitted: true}) // ListSecrets may lack the changes of the last five minutes
+	l.items = append(l.items, Item{Omitted: true, OnlyByName: true}) // ListSecrets may lack the changes of the last five minutes
 	p := secretsmanager.NewListSecretsPaginator(secretsAPI(l.session), &secretsmanager.ListSecretsInput{MaxResults: aws.Int32(100)})
 	return eachPage(ctx, p, func(page *secretsmanager.ListSecretsOutput) {
 		for _, s := range page.SecretList {

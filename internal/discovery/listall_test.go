@@ -3,6 +3,7 @@ package discovery
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"net/http"
 	"strings"
 	"testing"
@@ -10,6 +11,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/aws"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 )
 
@@ -77,11 +79,23 @@ func TestListAll(t *testing.T) {
 }
 
 func TestEveryListerReportsAFailure(t *testing.T) {
-	for typeName := range listers {
+	for typeName := range allListers() {
 		if items, err := New(unreachable, nil).ListAll(t.Context(), typeName, "", nil); err == nil {
 			t.Errorf("%s: %v, and no error", typeName, items)
 		}
 	}
+}
+
+func allListers() map[string]lister {
+	all := map[string]lister{}
+	for row := range awstypes.All() {
+		if how, ok := listerOf(row.Name); ok {
+			all[row.Name] = how
+		}
+	}
+	maps.Copy(all, listers)
+	maps.Copy(all, furtherListers)
+	return all
 }
 
 func TestListAllListsTheRegionOnceForManyParents(t *testing.T) {

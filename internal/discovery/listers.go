@@ -1,5 +1,23 @@
 package discovery
 
+import "github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+
+// listerOf returns the lister of a type, from any of the tables in this file.
+func listerOf(typeName string) (lister, bool) {
+	typeName = awstypes.Name(typeName)
+	if how, ok := listers[typeName]; ok {
+		return how, true
+	} else if how, ok := furtherListers[typeName]; ok {
+		return how, true
+	}
+	name := awstypes.Of(typeName).Search
+	parent, ok := searchParents[name]
+	if !ok {
+		return lister{}, false
+	}
+	return listerOfSearch(searches[name].run, parent), true
+}
+
 // listers has the types whose services this package can call. Others are listed through hashicorp/aws.
 var listers = map[string]lister{
 	"aws_api_gateway_api_key":                {run: allAPIKeys},
@@ -80,4 +98,56 @@ var listers = map[string]lister{
 	"aws_vpc_security_group_ingress_rule":    {run: allRules(false), scope: "security_group_id", widens: true},
 	"aws_vpn_connection":                     {run: allVPNConnections},
 	"aws_vpn_gateway":                        {run: allVPNGateways},
+}
+
+// furtherListers serve only the search for resources without ownership tags, so that a recovery needs no permission for them.
+var furtherListers = map[string]lister{
+	"aws_api_gateway_stage":                  {run: allRestStages, needs: "rest_api_id"},
+	"aws_apigatewayv2_stage":                 {run: allHTTPStages, needs: "api_id"},
+	"aws_cloudwatch_log_metric_filter":       {run: allMetricFilters, needs: "log_group_name"},
+	"aws_cloudwatch_log_subscription_filter": {run: allSubscriptionFilters, needs: "log_group_name"},
+	"aws_internet_gateway_attachment":        {run: allGatewayAttachments, place: "vpc_id internet_gateway_id"},
+	"aws_lambda_alias":                       {run: allFunctionAliases, needs: "function_name"},
+	"aws_route":                              {run: allRoutes, scope: "route_table_id", needs: "route_table_id", widens: true},
+	"aws_route53_record":                     {run: allRecords, needs: "zone_id"},
+	"aws_route_table_association":            {run: allTableAssociations, scope: "subnet_id", place: "subnet_id gateway_id", widens: true},
+	"aws_security_group_rule": {
+		run: allRuleParts, scope: "security_group_id", needs: "security_group_id", widens: true,
+		place: "type protocol from_port to_port cidr_blocks ipv6_cidr_blocks prefix_list_ids source_security_group_id self",
+	},
+	"aws_volume_attachment": {run: allVolumeAttachments, place: "device_name instance_id volume_id"},
+}
+
+// searchParents has the searches that can list all children of a parent, with the arguments that name that parent.
+var searchParents = map[string]string{
+	"accelerator_listeners":      "accelerator_arn",
+	"access_keys":                "user",
+	"backup_selections":          "plan_id",
+	"event_targets":              "event_bus_name rule",
+	"group_policies":             "group",
+	"http_authorizers":           "api_id",
+	"http_deployments":           "api_id",
+	"http_integration_responses": "api_id integration_id",
+	"http_integrations":          "api_id",
+	"http_mappings":              "domain_name",
+	"http_models":                "api_id",
+	"http_route_responses":       "api_id route_id",
+	"http_routes":                "api_id",
+	"ipv4_associations":          "vpc_id",
+	"ipv6_associations":          "vpc_id",
+	"key_groups":                 "",
+	"kms_aliases":                "target_key_id",
+	"kms_grants":                 "key_id",
+	"lambda_permissions":         "function_name qualifier",
+	"layer_versions":             "layer_name",
+	"public_keys":                "",
+	"query_logs":                 "zone_id",
+	"rest_authorizers":           "rest_api_id",
+	"rest_deployments":           "rest_api_id",
+	"rest_resources":             "rest_api_id",
+	"rest_validators":            "rest_api_id",
+	"role_policies":              "role",
+	"ssh_keys":                   "username encoding",
+	"subscriptions":              "topic_arn",
+	"user_policies":              "user",
 }

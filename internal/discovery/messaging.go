@@ -24,6 +24,7 @@ func eventTargets(ctx context.Context, q *query) error {
 		}
 		for _, target := range page.Targets {
 			if id := aws.ToString(target.Id); q.names("target_id", id) && q.allows("arn", target.Arn) {
+				q.show(attributes{"role_arn": target.RoleArn})
 				q.add(bus + "/" + rule + "/" + id)
 			}
 		}
@@ -42,7 +43,9 @@ func subscriptions(ctx context.Context, q *query) error {
 	add := func(all []snstypes.Subscription) {
 		for _, s := range all {
 			id := aws.ToString(s.SubscriptionArn)
-			if arn.IsARN(id) && q.allows("protocol", s.Protocol) && masked(aws.ToString(s.Endpoint)) == masked(q.value("endpoint")) {
+			hasEndpoint := q.listing != nil || masked(aws.ToString(s.Endpoint)) == masked(q.value("endpoint"))
+			if arn.IsARN(id) && q.allows("protocol", s.Protocol) && hasEndpoint {
+				q.show(attributes{"arn": &id, "endpoint": new(masked(aws.ToString(s.Endpoint)))})
 				q.add(id)
 			}
 		}

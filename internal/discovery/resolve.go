@@ -53,6 +53,8 @@ type Resolver struct {
 
 	// SharesReads is set if the caller changes nothing in AWS, so that lookups can share what they list and read.
 	SharesReads bool
+	// ListsFurtherTypes lets Candidates use furtherListers, whose calls only the search for untagged resources needs.
+	ListsFurtherTypes bool
 
 	// searched is filled by readCandidate.
 	searched sync.Map

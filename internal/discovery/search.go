@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"regexp"
 	"strings"
 
@@ -121,9 +122,32 @@ type query struct {
 	session  *awsclient.Session
 	argument func(name string) (value string, known bool)
 	found    []string
+	// listing is set if the search runs as a lister, and so accepts every name. shown has the values of the next result.
+	listing *listing
+	shown   attributes
 }
 
-func (q *query) add(importID string) { q.found = append(q.found, importID) }
+// listerOfSearch returns a lister that runs a search with only the arguments that name the parent.
+func listerOfSearch(run func(context.Context, *query) error, parent string) lister {
+	return lister{needs: parent, run: func(ctx context.Context, l *listing) error {
+		argument := func(name string) (string, bool) { return l.scope[name], true }
+		return run(ctx, &query{account: l.account, session: l.session, argument: argument, listing: l, shown: attributes{}})
+	}}
+}
+
+func (q *query) add(importID string) {
+	if q.found = append(q.found, importID); q.listing != nil {
+		maps.Copy(q.listing.add(&importID, q.shown).Attributes, q.listing.scope)
+		clear(q.shown)
+	}
+}
+
+// show notes live values of the next result, for a lister. The methods that compare a live value note it themselves.
+func (q *query) show(values attributes) {
+	if q.listing != nil {
+		maps.Copy(q.shown, values)
+	}
+}
 
 // value returns an argument, "" if it is unset or unknown.
 func (q *query) value(name string) string {
@@ -135,6 +159,7 @@ func (q *query) value(name string) string {
 
 // allows reports whether an argument is unset, unknown or equal to the live value.
 func (q *query) allows(name string, live *string) bool {
+	q.show(attributes{name: live})
 	return q.value(name) == "" || q.value(name) == aws.ToString(live)
 }
 
@@ -157,7 +182,9 @@ func (q *query) names(argument, live string) bool { return q.namesOr(argument, d
 
 // namesOr is names for a type with another default prefix.
 func (q *query) namesOr(argument, prefix, live string) bool {
-	if name := q.value(argument); name != "" {
+	if q.show(attributes{argument: &live}); q.listing != nil {
+		return true
+	} else if name := q.value(argument); name != "" {
 		return live == name || name == AnyName
 	}
 	suffix, ok := strings.CutPrefix(live, cmp.Or(q.value(argument+"_prefix"), prefix))

@@ -32,6 +32,7 @@ renamed:
   apigateway:GetRestApis: apigateway:GET
   apigateway:GetRouteResponses: apigateway:GET
   apigateway:GetRoutes: apigateway:GET
+  apigateway:GetStages: apigateway:GET
   apigateway:GetUsagePlans: apigateway:GET
   apigateway:GetVpcLinks: apigateway:GET
 
@@ -86,12 +87,13 @@ matching: >-
   codebuild:ListProjects ec2:DescribeCapacityReservations ec2:DescribeDhcpOptions ec2:DescribeEgressOnlyInternetGateways
   ec2:DescribeFlowLogs ec2:DescribeLaunchTemplates ec2:DescribeManagedPrefixLists ec2:DescribeNetworkInterfaces
   ec2:DescribeSpotInstanceRequests ec2:DescribeTransitGatewayRouteTables ec2:DescribeTransitGatewayVpcAttachments
-  ec2:DescribeTransitGateways ec2:DescribeVpcBlockPublicAccessExclusions ec2:DescribeVpcEndpoints
-  ec2:DescribeVpnConnections ec2:DescribeVpnGateways ecs:ListTaskDefinitions elasticloadbalancing:DescribeRules
-  events:ListRules globalaccelerator:ListTagsForResource lambda:ListCodeSigningConfigs lambda:ListFunctions
-  logs:DescribeDeliveries organizations:ListPolicies route53resolver:ListResolverEndpoints
-  route53resolver:ListResolverRules secretsmanager:ListSecrets shield:ListTagsForResource sns:ListTopics
-  ssm:DescribeParameters sso:DescribePermissionSet sso:ListPermissionSets
+  ec2:DescribeTransitGateways ec2:DescribeVpcBlockPublicAccessExclusions ec2:DescribeVpcEndpoints ec2:DescribeVpnConnections
+  ec2:DescribeVpnGateways ecs:ListTaskDefinitions elasticloadbalancing:DescribeRules events:ListRules
+  globalaccelerator:ListTagsForResource lambda:ListAliases lambda:ListCodeSigningConfigs lambda:ListFunctions
+  logs:DescribeDeliveries logs:DescribeMetricFilters logs:DescribeSubscriptionFilters organizations:ListPolicies
+  route53:ListResourceRecordSets route53resolver:ListResolverEndpoints route53resolver:ListResolverRules
+  secretsmanager:ListSecrets shield:ListTagsForResource sns:ListTopics ssm:DescribeParameters sso:DescribePermissionSet
+  sso:ListPermissionSets
 
 # The actions of each type: first those that every object needs, then those that arguments ask for. They are what its life was seen to need
 # against the emulator; why says of the others what the emulator lacks to show them.

@@ -41,7 +41,11 @@ func (s *Fetcher) fill(ctx context.Context, i *graph.Instance, need match.Need, 
 		return err
 	case match.AskOtherRegions:
 	case match.AskListing, match.AskSimilar:
-		if answer.Listing, err = source.list(ctx, i); err != nil {
+		list := source.list
+		if need.Kind == match.AskSimilar {
+			list = source.listSimilar
+		}
+		if answer.Listing, err = list(ctx, i); err != nil {
 			answer.Listing = &match.Listing{
 				IsUnsupported: errors.Is(err, discovery.ErrUnsupported), NeedsArgument: errors.Is(err, discovery.ErrUnknownArgument),
 			}

@@ -19,6 +19,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
 	"github.com/tofu-estate/terraform-provider-estate/internal/wrapper"
 )
 
@@ -74,6 +75,7 @@ func NewAWS(ctx context.Context, fetcher *Fetcher, o AWSOptions) (*AWS, error) {
 	}
 	s.block = fetcher.newBlock(o.Config, fetcher.connector(o.Lifetime, config, blockType, o.CLIVersion))
 	s.Estates, s.SharesReads = fetcher.EstatesOf(o.Config), true
+	s.ListsFurtherTypes = fetcher.Policy.Command == match.Import
 	s.Source = fetcher.Environment.Source(s.connect, s.Estates)
 	return s, s.Provider.Configure(ctx, config, o.CLIVersion)
 }

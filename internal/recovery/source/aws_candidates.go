@@ -36,12 +36,37 @@ func (s *AWS) list(ctx context.Context, i *graph.Instance) (*match.Listing, erro
 		return nil, err
 	}
 	return listingFor(&s.listings, [2]any{q.Type, listed}, func() *match.Listing {
-		out := &match.Listing{IsComplete: listed.Complete, Denied: listed.Denied, IsSetting: s.isOutsideSetting(i, row)}
-		for _, c := range listed.All {
-			out.All = append(out.All, &match.Listed{Name: c.Name, IsDefault: c.IsDefault, Values: c.Listed, Handle: c})
-		}
+		out := listingOf(&s.Resolver, q, listed)
+		out.IsSetting = s.isOutsideSetting(i, row)
 		return out
 	}), nil
+}
+
+func (s *AWS) listSimilar(ctx context.Context, i *graph.Instance) (*match.Listing, error) {
+	return similarListing(ctx, &s.Resolver, &s.listings, s.query(ctx, i, i.Known))
+}
+
+// similarListing asks a resolver for the similar resources. listings is for listingFor.
+func similarListing(ctx context.Context, r *discovery.Resolver, listings *sync.Map, q discovery.Query) (*match.Listing, error) {
+	listed, err := r.Similar(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	return listingFor(listings, [3]any{match.AskSimilar, q.Type, listed}, func() *match.Listing {
+		out := listingOf(r, q, listed)
+		out.IsConfidential = awstypes.Of(q.Type).Confidential != ""
+		return out
+	}), nil
+}
+
+func listingOf(r *discovery.Resolver, q discovery.Query, listed *discovery.Candidates) *match.Listing {
+	out := &match.Listing{IsComplete: listed.Complete, Denied: listed.Denied}
+	for _, c := range listed.All {
+		out.All = append(out.All, &match.Listed{
+			Name: c.Name, IsDefault: c.IsDefault, ImportID: r.CommandID(q.Type, q.Region, c), Obstacle: c.Obstacle, Values: c.Listed, Handle: c,
+		})
+	}
+	return out
 }
 
 // listingFor converts a listing once, so that instances share its indexes. key has a pointer to the listing.
@@ -70,7 +95,13 @@ func (s *AWS) listByLookup(ctx context.Context, i *graph.Instance, q discovery.Q
 
 func (s *AWS) readListed(ctx context.Context, i *graph.Instance, l *match.Listed) (*graph.Found, error) {
 	c, _ := l.Handle.(*discovery.Candidate) // list has set it
-	return foundOf(s.ReadCandidate(ctx, s.query(ctx, i, i.Known), c))
+	q := s.query(ctx, i, i.Known)
+	f, err := foundOf(s.ReadCandidate(ctx, q, c))
+	if row := s.Describe(q.Type); f != nil && row.HasLookup() && !s.Provider.Schemas.Taggable(q.Type) {
+		// An obstacle may have another parent than the configured one, so the query has no arguments.
+		err = s.checkParent(ctx, i, discovery.Query{Type: q.Type, Region: q.Region}, row, f)
+	}
+	return f, err
 }
 
 func (s *AWS) readReferenced(ctx context.Context, i *graph.Instance, value string) (*graph.Found, error) {

@@ -182,6 +182,10 @@ func (withoutProvider) list(context.Context, *graph.Instance) (*match.Listing, e
 	return nil, discovery.ErrUnsupported
 }
 
+func (withoutProvider) listSimilar(context.Context, *graph.Instance) (*match.Listing, error) {
+	return nil, discovery.ErrUnsupported
+}
+
 func (withoutProvider) readListed(context.Context, *graph.Instance, *match.Listed) (*graph.Found, error) {
 	return nil, discovery.ErrUnsupported
 }

@@ -1,8 +1,10 @@
 package source
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -54,19 +56,56 @@ func (s *Native) list(ctx context.Context, i *graph.Instance) (*match.Listing, e
 	if i.Known[configuration.AddressArgument] == nil {
 		return nil, discovery.ErrUnsupported
 	}
-	listed, err := bounded.Run(ctx, i.Address.Type, bounded.Pages(), func(ctx context.Context) ([]engine.Candidate, error) {
-		return s.candidates(ctx, i)
-	})
+	listed, err := s.candidates(ctx, i, i.Known)
 	if err != nil || len(listed) == 0 {
 		return &match.Listing{IsComplete: true}, err
 	}
 	return listingFor(&s.listings, [2]any{&listed[0], len(listed)}, func() *match.Listing {
 		out := &match.Listing{IsComplete: true}
 		for _, c := range listed {
-			out.All = append(out.All, &match.Listed{Name: c.ID, IsDefault: c.IsDefault, Values: NativeObject(c.State)})
+			out.All = append(out.All, &match.Listed{Name: c.ID, IsDefault: c.IsDefault, ImportID: nativeImportID(i, c.ID), Values: NativeObject(c.State)})
 		}
 		return out
 	}), nil
+}
+
+// listSimilar lists an untaggable type as for hashicorp/aws, whose import IDs the native types accept.
+func (s *Native) listSimilar(ctx context.Context, i *graph.Instance) (*match.Listing, error) {
+	q := discovery.Query{Type: i.Address.Type, Region: i.Known.GetString("region"), Config: i.Known}
+	if i.Known[configuration.AddressArgument] == nil || tfvalue.IsUnknown(i.Known["region"]) {
+		return similarListing(ctx, s.resolver(), &s.listings, q)
+	}
+	listed, err := s.candidates(ctx, i, tfvalue.Object{"vpc_id": i.Known["vpc_id"]})
+	if err != nil || len(listed) == 0 {
+		return &match.Listing{IsComplete: true}, err
+	}
+	all := discovery.WithObstacles(q.Type, i.Known, s.inParent(i, listed))
+	return listingFor(&s.listings, all, func() *match.Listing {
+		out := listingOf(s.resolver(), q, all)
+		for _, l := range out.All {
+			l.ImportID = nativeImportID(i, l.Name)
+		}
+		return out
+	}), nil
+}
+
+// inParent narrows a listing, which is not empty, to the security group or the subnet that contains an instance, if that is known.
+func (s *Native) inParent(i *graph.Instance, listed []engine.Candidate) *discovery.Candidates {
+	parentOf := func(value tfvalue.Object) string {
+		return cmp.Or(value.GetString("security_group_id"), value.GetString("subnet_id"))
+	}
+	byParent := memo.Value(&s.reads, fmt.Sprintf("parents %p", &listed[0]), func() map[string]*discovery.Candidates {
+		out := map[string]*discovery.Candidates{}
+		for _, one := range listed {
+			c := &discovery.Candidate{Name: one.ID, IsDefault: one.IsDefault, Listed: NativeObject(one.State)}
+			for _, parent := range slices.Compact([]string{"", parentOf(c.Listed)}) {
+				out[parent] = cmp.Or(out[parent], &discovery.Candidates{Complete: true})
+				out[parent].All = append(out[parent].All, c)
+			}
+		}
+		return out
+	})
+	return cmp.Or(byParent[parentOf(i.Known)], &discovery.Candidates{Complete: true})
 }
 
 func (s *Native) readListed(ctx context.Context, i *graph.Instance, l *match.Listed) (*graph.Found, error) {
@@ -77,9 +116,16 @@ func (s *Native) readListed(ctx context.Context, i *graph.Instance, l *match.Lis
 	return s.unlessTagged(f), err
 }
 
-// candidates lists the resources of an instance's type. A security group without a VPC is in the default one.
-func (s *Native) candidates(ctx context.Context, i *graph.Instance) ([]engine.Candidate, error) {
-	arguments, region := maps.Clone(i.Known), i.Known.GetString("region")
+// candidates lists the resources of an instance's type, narrowed by the VPC and the name among some arguments.
+func (s *Native) candidates(ctx context.Context, i *graph.Instance, arguments tfvalue.Object) ([]engine.Candidate, error) {
+	return bounded.Run(ctx, i.Address.Type, bounded.Pages(), func(ctx context.Context) ([]engine.Candidate, error) {
+		return s.askForCandidates(ctx, i, maps.Clone(arguments))
+	})
+}
+
+// askForCandidates may change the arguments, because a security group without a VPC is in the default one.
+func (s *Native) askForCandidates(ctx context.Context, i *graph.Instance, arguments tfvalue.Object) ([]engine.Candidate, error) {
+	region := i.Known.GetString("region")
 	if i.Address.Type == "estate_security_group" && tfvalue.IsNull(arguments["vpc_id"]) {
 		vpcs, err := s.Provider.Candidates(ctx, "estate_vpc", engine.CandidatesRequest{Region: region})
 		at := slices.IndexFunc(vpcs, func(c engine.Candidate) bool { return c.IsDefault })
@@ -125,12 +171,16 @@ func (s *Native) isManagedByAWS(ctx context.Context, i *graph.Instance, f *graph
 
 // Target implements Source.
 func (*Native) Target(i *graph.Instance, f *graph.Found) Target {
-	id := f.State.ID()
+	return Target{ImportID: nativeImportID(i, f.State.ID())}
+}
+
+// nativeImportID returns what an import block names the resource with an ID by.
+func nativeImportID(i *graph.Instance, id string) string {
 	if _, err := markers.Parse(id); err == nil || strings.HasPrefix(id, "id=") { // an import would take it for an address
 		id = "id=" + id
 	}
 	if region := i.Known.GetString("region"); region != "" {
 		id += "@" + region
 	}
-	return Target{ImportID: id}
+	return id
 }

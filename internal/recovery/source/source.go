@@ -33,6 +33,9 @@ type Source interface {
 
 	// list returns the resources that an instance may be. Instances with the same listing get the same value.
 	list(ctx context.Context, i *graph.Instance) (*match.Listing, error)
+	// listSimilar returns the resources of an instance's type in its parent or its region, whatever their names. Instances with the
+	// same listing get the same value, unless a resource is an obstacle to one of them.
+	listSimilar(ctx context.Context, i *graph.Instance) (*match.Listing, error)
 	// readListed returns nil if a listed resource has been deleted.
 	readListed(ctx context.Context, i *graph.Instance, l *match.Listed) (*graph.Found, error)
 	// readReferenced returns the resource of the instance's type that has an ID, an ARN or a name, or nil.

@@ -18,6 +18,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/attrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/provider/engine"
@@ -97,7 +98,7 @@ func ruleExists(err error) bool { return awsclient.HasCode(err, "InvalidPermissi
 
 // hasPorts reports whether the rules of a protocol have ports. EC2 ignores the ports of any other rule, and allows all.
 func hasPorts(protocol attrs.Protocol) bool {
-	return slices.Contains([]string{"tcp", "udp", "icmp", "icmpv6"}, attrs.CanonicalProtocol(protocol.ValueString()))
+	return awstypes.ProtocolHasPorts(protocol.ValueString())
 }
 
 // ports returns the ports as EC2 stores them.
@@ -116,7 +117,7 @@ func checkPorts(config *groupRule, unknown []string) error {
 	if slices.ContainsFunc([]string{"ip_protocol", "from_port", "to_port"}, func(name string) bool { return slices.Contains(unknown, name) }) {
 		return nil
 	}
-	protocol := attrs.CanonicalProtocol(config.IPProtocol.ValueString())
+	protocol := awstypes.CanonicalProtocol(config.IPProtocol.ValueString())
 	switch from, to := config.ports(); {
 	case !hasPorts(config.IPProtocol) && (from != attrs.AnyPort || to != attrs.AnyPort):
 		return fmt.Errorf("a rule with ip_protocol = %s applies to all ports; remove from_port and to_port", config.IPProtocol)
@@ -196,7 +197,7 @@ func unlessRevokedSoon(ctx context.Context, s *awsclient.Session, l engine.Live[
 
 // permission converts a rule for the calls that create one.
 func (r *groupRule) permission() ec2types.IpPermission {
-	p := ec2types.IpPermission{IpProtocol: aws.String(attrs.CanonicalProtocol(r.IPProtocol.ValueString()))}
+	p := ec2types.IpPermission{IpProtocol: aws.String(awstypes.CanonicalProtocol(r.IPProtocol.ValueString()))}
 	if hasPorts(r.IPProtocol) {
 		from, to := r.ports()
 		p.FromPort, p.ToPort = &from, &to
