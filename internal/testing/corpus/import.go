@@ -42,6 +42,9 @@ func (r *route) importStages(e *emulator) []stage {
 	if r.tools.hold {
 		return append(stages, i.holdApplied(e))
 	}
+	if r.tools.seed != "" {
+		return append(stages, i.withDamage(i.answerQuestions))
+	}
 	return append(stages, i.withEachCLI(i.measure))
 }
 

@@ -66,6 +66,7 @@ type importScore struct {
 	blocksPlan           string // Whether the plan by import blocks is the same, differs or fails.
 	updates, unpredicted int    // What that plan updates in place in addition.
 	taken, offered       int    // What is identified and proposed while only the other deployment exists.
+	conflicting          int    // What -accept-proposals takes there although a name or a tag has another value.
 }
 
 func parseImport(s step) (importReport, error) {

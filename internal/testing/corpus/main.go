@@ -48,6 +48,7 @@ The exit status is 1 if a route failed, and 2 if the corpus could not be run.
 To repeat a recovery without its apply, use -hold once, and then -resume with any build or CLI, one run at a time.
 Both take route 3, unless -routes is import, sibling or accounts. EXAMPLE/route-ROUTE/env.sh in the held directory
 points a shell at that example's emulator, and changes to its working directory.
+One -hold also serves any seed of -damage.
 
 Environment ("make corpus" sets it):
   ESTATE_MOTO      the virtual environment of moto
@@ -60,11 +61,11 @@ Flags:
 
 // options are the command line.
 type options struct {
-	corpus, cli, keep, baselines, resume string
-	examples, routes                     []string
-	jobs                                 int
-	destroy, drill, hold, ours           bool
-	timeout                              time.Duration
+	corpus, cli, keep, baselines, resume, seed string
+	examples, routes                           []string
+	jobs                                       int
+	destroy, drill, hold, ours                 bool
+	timeout                                    time.Duration
 }
 
 func main() {
@@ -97,6 +98,8 @@ func parseFlags() options {
 	flag.StringVar(&o.resume, "resume", "", "run the rest of the route, without the destroy, in the `directory` of a -hold")
 	flag.BoolVar(&o.ours, "ours", false, "with -hold or -resume of route sibling: also apply the configuration itself;\n"+
 		"from then on, -resume repeats only the import with both deployments")
+	flag.StringVar(&o.seed, "damage", "", "in routes import and sibling: damage the code by this `seed` after the apply,\n"+
+		"and answer the questions of import from the lost state")
 	flag.DurationVar(&o.timeout, "timeout", 15*time.Minute, "time limit of one command")
 	flag.Usage = func() {
 		fmt.Fprint(os.Stderr, usage)
@@ -110,7 +113,9 @@ func parseFlags() options {
 	}
 	unknown := func(route string) bool { return !slices.Contains(allRoutes, route) }
 	extraCLIs := strings.Contains(o.cli, ",") && !slices.ContainsFunc(o.routes, runsImport)
-	if flag.NArg() != 1 || extraCLIs || o.jobs < 1 || o.hold && o.resume != "" || slices.ContainsFunc(o.routes, unknown) {
+	noDamage := func(route string) bool { return o.seed != "" && route != routeImport && route != routeSibling }
+	badRoutes := slices.ContainsFunc(o.routes, unknown) || slices.ContainsFunc(o.routes, noDamage)
+	if flag.NArg() != 1 || extraCLIs || o.jobs < 1 || o.hold && o.resume != "" || badRoutes {
 		flag.Usage()
 		os.Exit(2)
 	}

@@ -23,21 +23,30 @@ const (
 	valueMsgpack        = 1
 )
 
-// readAttributes adds to each update the names of the attributes that it changes, from a saved plan.
-func (p plan) readAttributes(path string) error {
+// readPlannedValues returns the encoded values of a saved plan by address. An update and a replacement have two.
+func readPlannedValues(path string) (map[string][][]byte, error) {
 	archive, err := zip.OpenReader(path)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	message, err := fs.ReadFile(archive, "tfplan")
 	if err := errors.Join(err, archive.Close()); err != nil {
-		return err
+		return nil, err
 	}
 	values := map[string][][]byte{}
 	for _, resource := range fields(message, planResourceChanges) {
 		for _, address := range fields(resource, resourceAddress) {
 			values[string(address)] = fields(resource, resourceChange, changeValues, valueMsgpack)
 		}
+	}
+	return values, nil
+}
+
+// readAttributes adds to each update the names of the attributes that it changes, from a saved plan.
+func (p plan) readAttributes(path string) error {
+	values, err := readPlannedValues(path)
+	if err != nil {
+		return err
 	}
 	for address, c := range p {
 		if c.Action != "update" {
@@ -51,13 +60,21 @@ func (p plan) readAttributes(path string) error {
 	return nil
 }
 
+// encodedObject has the attributes of an object, or the elements of a map, as a plan encodes them.
+type encodedObject = map[string]msgpack.RawMessage
+
+func beforeAndAfter(values [][]byte) (before, after encodedObject, err error) {
+	if len(values) != 2 {
+		return nil, nil, errors.New("unknown plan file format")
+	}
+	err = errors.Join(msgpack.Unmarshal(values[0], &before), msgpack.Unmarshal(values[1], &after))
+	return before, after, err
+}
+
 // changedAttributes compares the encoded values before and after an update.
 func changedAttributes(values [][]byte) ([]string, error) {
-	if len(values) != 2 {
-		return nil, errors.New("unknown plan file format")
-	}
-	var before, after map[string]msgpack.RawMessage
-	if err := errors.Join(msgpack.Unmarshal(values[0], &before), msgpack.Unmarshal(values[1], &after)); err != nil {
+	before, after, err := beforeAndAfter(values)
+	if err != nil {
 		return nil, err
 	}
 	maps.DeleteFunc(after, func(name string, value msgpack.RawMessage) bool { return bytes.Equal(before[name], value) })

@@ -86,7 +86,7 @@ func TestSavedBaseline(t *testing.T) {
 
 func TestTable(t *testing.T) {
 	results := []*result{{exampleName: "a", instances: 2}, {exampleName: "b", instances: 3, problems: []string{"x|y\nz"}}}
-	equal(t, "\n"+table(results, columns(routeRebuild)[:1]), `
+	equal(t, "\n"+table(results, columns(routeRebuild, false)[:1]), `
 | Example | AWS instances | Outcome |
 | ---     | --:           | --- |
 | a       | 2             | whole |

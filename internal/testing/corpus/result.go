@@ -38,6 +38,7 @@ type result struct {
 
 	// These are for routes import and sibling.
 	cliName string
+	seed    string // The seed of the damage to the code, if there is any.
 	imports importScore
 	answers answerScore // For the routes that answer the questions of import.
 }
@@ -57,12 +58,16 @@ func (r *result) split(byCLI []result) []*result {
 	return all
 }
 
-// title names the route, and the CLI if there can be several.
+// title names the route, the CLI if there can be several, and any damage.
 func (r *result) title() string {
-	if r.cliName == "" {
-		return r.routeName
+	title := r.routeName
+	if r.cliName != "" {
+		title += " with " + r.cliName
 	}
-	return r.routeName + " with " + r.cliName
+	if r.seed != "" {
+		title += ", damaged by seed " + r.seed
+	}
+	return title
 }
 
 func (r *result) outcome() string {

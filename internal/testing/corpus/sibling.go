@@ -90,7 +90,12 @@ func (r *importRoute) siblingStages(e *emulator) (stages []stage) {
 			return next(ctx)
 		}
 	}
-	alone, both := unlessApplied(r.withEachCLI(r.measureAlone)), r.withEachCLI(r.measureBoth)
+	alone, both := r.withEachCLI(r.measureAlone), r.withEachCLI(r.measureBoth)
+	if r.tools.seed != "" {
+		alone = r.withDamage(func(ctx context.Context, _ groundTruth) error { return r.measureAlone(ctx) })
+		both = r.withDamage(r.answerQuestions)
+	}
+	alone = unlessApplied(alone)
 	switch t := r.tools; {
 	case t.hold && t.ours:
 		return []stage{r.applySibling, r.applyOurs, r.holdApplied(e)}
@@ -139,10 +144,11 @@ func (r *importRoute) applyOurs(ctx context.Context) error {
 
 func (r *importRoute) measureAlone(ctx context.Context) error {
 	first, accepted, err := r.importTwice(ctx, "import beside the other")
-	if err == nil {
-		r.scoreAlone(first, accepted, r.sibling.isShared)
+	if err != nil {
+		return err
 	}
-	return err
+	r.scoreAlone(first, accepted, r.sibling.isShared)
+	return r.checkConflicts(ctx, accepted)
 }
 
 func (r *importRoute) measureBoth(ctx context.Context) error {

@@ -50,6 +50,24 @@ func readIDs(path string) (ids, error) {
 }
 
 func readState(path string) (state, error) {
+	stored, err := readInstances(path)
+	if err != nil {
+		return nil, err
+	}
+	found := state{}
+	for address, i := range stored {
+		found[address] = stateInstance{identify(i.resourceType, i.attributes), strings.HasPrefix(i.resourceType, "aws_")}
+	}
+	return found, nil
+}
+
+type storedInstance struct {
+	resourceType string
+	attributes   map[string]any
+}
+
+// readInstances returns the managed resource instances of a state file by address.
+func readInstances(path string) (map[string]storedInstance, error) {
 	content, err := os.ReadFile(path)
 	if err != nil {
 		return nil, err
@@ -66,7 +84,7 @@ func readState(path string) (state, error) {
 	if err := json.Unmarshal(content, &file); err != nil {
 		return nil, fmt.Errorf("reading %s: %w", path, err)
 	}
-	found := state{}
+	found := map[string]storedInstance{}
 	for _, r := range file.Resources {
 		if r.Mode != "managed" {
 			continue
@@ -76,7 +94,7 @@ func readState(path string) (state, error) {
 			if instance.Key != nil {
 				address += "[" + string(instance.Key) + "]"
 			}
-			found[address] = stateInstance{identify(r.Type, instance.Attributes), strings.HasPrefix(r.Type, "aws_")}
+			found[address] = storedInstance{r.Type, instance.Attributes}
 		}
 	}
 	return found, nil

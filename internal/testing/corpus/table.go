@@ -15,7 +15,7 @@ func tables(results []*result) string {
 	}
 	var text strings.Builder
 	for _, name := range sortedKeys(byRoute) {
-		fmt.Fprintf(&text, "\nRoute %s\n\n%s", name, table(byRoute[name], columns(byRoute[name][0].routeName)))
+		fmt.Fprintf(&text, "\nRoute %s\n\n%s", name, table(byRoute[name], columns(byRoute[name][0].routeName, byRoute[name][0].seed != "")))
 	}
 	return text.String()
 }
@@ -26,14 +26,14 @@ type column struct {
 	value func(*result) any
 }
 
-func columns(route string) []column {
+func columns(route string, damaged bool) []column {
 	all := []column{
 		{"AWS instances", func(r *result) any { return r.instances }},
 		{"Same id", func(r *result) any { return r.recovered }},
 	}
 	switch route {
 	case routeImport, routeSibling:
-		all = append(all[:1], importColumns(route)...)
+		all = append(all[:1], importColumns(route, damaged)...)
 	case routeAccounts:
 		all = append(all[:1], answerColumns()...)
 	case routeTruth:
@@ -64,7 +64,7 @@ func columns(route string) []column {
 }
 
 // importColumns give the statuses of the run without -accept-proposals. Wrong instances count under no other title.
-func importColumns(route string) []column {
+func importColumns(route string, damaged bool) []column {
 	status := func(title, status string) column {
 		return column{title, func(r *result) any { return r.imports.statuses[status] }}
 	}
@@ -76,11 +76,18 @@ func importColumns(route string) []column {
 		{"Decisions", func(r *result) any { return r.imports.decisions }},
 		{"Wrong", func(r *result) any { return r.imports.wrong }},
 	}
+	if damaged {
+		all = answerColumns()
+	}
 	if route == routeSibling {
 		return append(all,
 			column{"Other only: identified", func(r *result) any { return r.imports.taken }},
 			column{"Other only: proposed", func(r *result) any { return r.imports.offered }},
+			column{"Other only: conflicts", func(r *result) any { return r.imports.conflicting }},
 		)
+	}
+	if damaged {
+		return all
 	}
 	return append(all,
 		column{"Plan by state", func(r *result) any { return cmp.Or(r.lastPlan, notRun) }},
