@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/hashicorp/hcl/v2/hclwrite"
 )
 
@@ -72,12 +73,16 @@ func changeNameTag(block *hclwrite.Block, variant int) bool {
 // changeTag changes a tag other than Name. If the tags come from elsewhere, it takes the first, should there be one.
 func changeTag(block *hclwrite.Block, variant int) bool {
 	tags := argument(block, "tags")
-	if tags != "" && !editTag(block, variant, func(key string) bool { return key != "Name" }) {
-		first := fmt.Sprintf(`try([for key in keys(merge(%s)) : key if key != "Name"][0], "")`, tags)
-		const format = `{ for key, value in merge(%s) : key => key == %s ? %q : value }`
-		setArgument(block, "tags", fmt.Sprintf(format, tags, first, pick(otherWords, variant)))
+	if editTag(block, variant, func(key string) bool { return key != "Name" }) {
+		return true
 	}
-	return tags != ""
+	if _, spelledOut := parseExpression(tags).(*hclsyntax.ObjectConsExpr); spelledOut || tags == "" {
+		return false
+	}
+	first := fmt.Sprintf(`try([for key in keys(merge(%s)) : key if key != "Name"][0], "")`, tags)
+	const format = `{ for key, value in merge(%s) : key => key == %s ? %q : value }`
+	setArgument(block, "tags", fmt.Sprintf(format, tags, first, pick(otherWords, variant)))
+	return true
 }
 
 // editTag changes the value of one of the tags that the block spells out.
