@@ -96,7 +96,7 @@ func (r *importRoute) withTruth(measure func(context.Context, writtenTruth) erro
 }
 
 // checkTruth plans with an import block for each live resource, without terraform-provider-estate. The plan fails if an
-// ID names no resource, and it must create exactly those AWS instances that have no live resource.
+// ID names no resource. The plan and the ground truth must have the same AWS instances.
 func (r *importRoute) checkTruth(ctx context.Context, truth writtenTruth) error {
 	var blocks []byte
 	for _, address := range sortedKeys(truth) {
