@@ -43,6 +43,9 @@ command again: it goes on from the import blocks that the configuration has, and
 ones. It repeats no commented block either. Always redirect with >>, because > would empty the file
 that has your answers.
 
+Answer the questions in their order, because one answer can settle the instances that wait for it.
+Each difference from the configuration is shown with both values, unless a value may be secret.
+
 A name shows which resource is meant, not who manages it. Check the variables, and name the states
 of other configurations in the account with -exclude-state.
 

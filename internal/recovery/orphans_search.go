@@ -15,6 +15,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
@@ -89,7 +90,7 @@ func (s *orphanSearch) list(ctx context.Context, area searchArea) error {
 		if !s.seen[denial] {
 			s.seen[denial] = true
 			s.report.WarnLeftOut("A denied call may hide resources that are tagged for this state, and that no block declares. If you renamed a "+
-				"block since the last apply, add a moved block and run recover again. %s", denial)
+				"block, add a moved block and %s %s", problem.Again, denial)
 		}
 	}
 	copies := tagrules.Copies(listing.Tags)

@@ -2,6 +2,7 @@ package importreport
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/hashicorp/hcl/v2/hclwrite"
@@ -42,10 +43,10 @@ func (r *Report) Blocks() string {
 	for _, i := range r.settled {
 		switch m := i.Match; {
 		case r.getsBlock(i):
-			parts = append(parts, comment(explainSettled(i))+Block(i.Address, m.Target))
+			parts = append(parts, comment(explainSettled(i))+valueComments(i.Values, 0)+Block(i.Address, m.Target))
 		case !r.inState && !m.Declared && m.NoBlock != "" && !r.hasOffer(i.Address, m.Target):
 			if note := comment(sentences(named(i)+" gets no import block.", m.NoBlock, m.Evidence)); isSet(m.Target) || !r.has(note) {
-				parts = append(parts, note+offer(i.Address, m.Target))
+				parts = append(parts, note+valueComments(i.Values, 0)+offer(i.Address, m.Target))
 			}
 		}
 	}
@@ -54,9 +55,13 @@ func (r *Report) Blocks() string {
 			parts = append(parts, d.blocks(n+1, len(r.Decisions)))
 		}
 	}
-	for _, i := range r.unresolved {
+	for n, i := range slices.Concat(r.questions, filter(r.unresolved, func(i report.Instance) bool { return !isQuestion(i) })) {
+		heading := fmt.Sprintf("%s is %s. %s", i.Address, i.Match.Status, i.Match.Evidence)
+		if isQuestion(i) {
+			heading = sentences(fmt.Sprintf("Question %d of %d:", n+1, len(r.questions)), heading, answerFirst(i), r.stake(i))
+		}
 		if candidates := r.newCandidates(i); len(candidates) > 0 {
-			parts = append(parts, candidateBlocks(i, candidates))
+			parts = append(parts, candidateBlocks(heading, i, candidates))
 		}
 	}
 	if len(parts) == 0 {
@@ -89,9 +94,9 @@ func (d Decision) blocks(number, of int) string {
 	if d.Match.Round > 1 && number > 1 {
 		earlier = "It may rely on the decisions above."
 	}
-	text += comment(sentences(d.Match.Evidence, traits, drift(d.Instance), d.Match.NoBlock, earlier))
+	text += comment(sentences(d.Match.Evidence, traits, drift(d.Instance), d.Match.NoBlock, earlier)) + valueComments(d.Values, 0)
 	for _, c := range rivals {
-		text += item(sentences("Preferred to "+c.ID+".", describe(c)))
+		text += item(sentences("Preferred to "+c.ID+".", describe(c))) + valueComments(c.Values, 2)
 	}
 	if d.Match.MoreCandidates > 0 {
 		text += item(fmt.Sprintf("Preferred to %d more.", d.Match.MoreCandidates))
@@ -99,25 +104,31 @@ func (d Decision) blocks(number, of int) string {
 	for _, replaced := range []bool{true, false} {
 		for _, i := range d.Followers {
 			if isReplaced(i) == replaced {
-				text += item(sentences("Follows: "+named(i)+".", drift(i)))
+				text += item(sentences("Follows: "+named(i)+".", drift(i))) + valueComments(i.Values, 2)
 			}
 		}
 	}
 	return text + offer(d.Address, d.Match.Target)
 }
 
-func candidateBlocks(i report.Instance, candidates []report.Candidate) string {
+func candidateBlocks(heading string, i report.Instance, candidates []report.Candidate) string {
 	m := i.Match
-	advice := "Uncomment at most one block."
-	if !hasFreeCandidate(i) {
+	var advice string
+	if hasFreeCandidate(i) {
+		advice = "Uncomment at most one block."
+	} else if slices.ContainsFunc(m.Candidates, func(c report.Candidate) bool { return isSet(c.Target) }) {
 		advice = "Uncomment a block only if that owner no longer manages the resource."
 	}
-	text := comment(fmt.Sprintf("%s is %s. %s %s", i.Address, m.Status, m.Evidence, advice))
+	if isQuestion(i) {
+		advice = sentences(advice, ifNoneIsRight)
+	}
+	text := comment(sentences(heading, advice))
 	if earlier := len(m.Candidates) - len(candidates); earlier > 0 {
 		text += comment("An earlier run has printed " + report.Count(earlier, "more candidate") + ".")
 	}
 	for _, c := range candidates {
-		text += "#\n" + comment(sentences("Candidate "+c.ID+".", describe(c))) + offer(i.Address, c.Target)
+		text += "#\n" + comment(sentences("Candidate "+c.ID+".", describe(c), withoutBlock(c))) + valueComments(c.Values, 0) +
+			offer(i.Address, c.Target)
 	}
 	if m.MoreCandidates > 0 {
 		text += "#\n" + comment(fmt.Sprintf("Not listed: %d more.", m.MoreCandidates))
@@ -143,6 +154,14 @@ func comment(text string) string {
 // item is a comment that is an entry of a list.
 func item(text string) string {
 	return commentOut("- " + strings.ReplaceAll(wordwrap.WrapString(oneLine(text), commentWidth-2), "\n", "\n  "))
+}
+
+// valueComments returns a comment for each differing value, or "". indent puts them below an item.
+func valueComments(all []report.Difference, indent int) string {
+	if len(all) == 0 {
+		return ""
+	}
+	return commentOut(strings.Join(valueLines(all, indent+2, commentWidth, maxValuesInFile), "\n"))
 }
 
 func oneLine(text string) string { return strings.ReplaceAll(console.Printable(text), "\n", `\n`) }

@@ -16,11 +16,13 @@ import (
 func (r *Report) Page() htmlreport.Page {
 	replaced := &htmlreport.Group{Name: "Replaced by the next apply", Open: true}
 	decisions := &htmlreport.Group{Name: "Proposed, by decision", Open: true}
+	questions := &htmlreport.Group{Name: "Questions, in the order in which to answer them", Open: true}
 	problems := &htmlreport.Group{Name: "Needs attention", Open: true}
 	found := &htmlreport.Group{Name: "Found, by module", Open: true}
 	rest := &htmlreport.Group{Name: "Other instances"}
 	page := htmlreport.Page{
-		Title: "Import", Heading: r.result(), Classes: classes, Groups: []*htmlreport.Group{replaced, decisions, problems, found, rest},
+		Title: "Import", Heading: r.result(), Classes: classes,
+		Groups: []*htmlreport.Group{replaced, decisions, questions, problems, found, rest},
 	}
 	for _, text := range r.Scope() {
 		page.Intro = append(page.Intro, htmlreport.Note{Text: text})
@@ -38,17 +40,30 @@ func (r *Report) Page() htmlreport.Page {
 			page.Intro = append(page.Intro, htmlreport.Note{Text: next})
 		}
 	}
+	isPlaced := map[string]bool{}
+	addWaiting := func(group *htmlreport.Group, address string) {
+		for _, i := range filter(r.waiting[address], func(i report.Instance) bool { return i.Match.OnlyWaits() }) {
+			group.Rows, isPlaced[i.Address] = append(group.Rows, row(i)), true
+		}
+	}
+	for n, i := range r.questions {
+		name := sentences(fmt.Sprintf("%d. %s", n+1, ask(i)), r.stake(i))
+		group := &htmlreport.Group{Name: name, Open: i.Match.WaitsFor == "", Uncounted: true, Rows: []htmlreport.Row{row(i)}}
+		addWaiting(group, i.Address)
+		questions.Groups, isPlaced[i.Address] = append(questions.Groups, group), true
+	}
 	for _, d := range r.Decisions {
 		group := &htmlreport.Group{Name: d.question(), Open: true, Uncounted: true, Rows: []htmlreport.Row{d.row()}}
 		for _, i := range d.Followers {
 			group.Rows = append(group.Rows, row(i))
 		}
+		addWaiting(group, d.Address)
 		decisions.Groups = append(decisions.Groups, group)
 	}
 	for _, i := range r.Instances {
 		group := rest
 		switch {
-		case isProposal(i):
+		case isProposal(i), isPlaced[i.Address]:
 			continue
 		case isReplaced(i):
 			group = replaced
@@ -71,11 +86,15 @@ func row(i report.Instance) htmlreport.Row {
 		out.Notes = []htmlreport.Note{{Text: m.Evidence}, {Label: "No import block", Text: m.NoBlock}}
 		if isProposal(i) && m.Decision != i.Address {
 			out.Notes[0].Label = "If the decision is right"
+		} else if m.OnlyWaits() {
+			out.Notes[0].Text = "It waits for the answer about " + m.WaitsFor + "."
+		} else if m.WaitsFor != "" {
+			out.Notes = append(out.Notes, htmlreport.Note{Text: answerFirst(i)})
 		} else if m.Status == match.StatusUnknown {
 			out.Notes = append(out.Notes, htmlreport.Note{Label: "Waits for", Text: i.FollowsFrom})
 		}
 	}
-	out.Notes = append(out.Notes, htmlreport.Note{Label: "Change", Text: drift(i)})
+	out.Notes = slices.Concat(out.Notes, []htmlreport.Note{{Label: "Change", Text: drift(i)}}, valueNotes(i.Values))
 	switch {
 	case m == nil || m.IsSettled() && m.NoBlock == "":
 		out.Notes = append(out.Notes, htmlreport.Note{Text: sentences(i.Reason, i.Consequence)})
@@ -86,8 +105,12 @@ func row(i report.Instance) htmlreport.Row {
 		if len(m.Candidates) > 0 {
 			out.Notes = append(out.Notes, htmlreport.Note{Text: "A candidate may be another's. Add at most one block, and only if you are sure."})
 		}
+		if isQuestion(i) {
+			out.Notes = append(out.Notes, htmlreport.Note{Text: ifNoneIsRight})
+		}
 		for _, c := range m.Candidates {
-			out.Notes = append(out.Notes, htmlreport.Note{Label: "Candidate", Text: sentences(c.ID+".", describe(c)), Code: code(i, c.Target)})
+			note := htmlreport.Note{Label: "Candidate", Text: sentences(c.ID+".", describe(c), withoutBlock(c)), Code: code(i, c.Target)}
+			out.Notes = append(append(out.Notes, note), valueNotes(c.Values)...)
 		}
 		out.Notes = append(out.Notes, moreCandidates(m))
 	}
@@ -100,12 +123,20 @@ func (d Decision) row() htmlreport.Row {
 	out.Notes = append(out.Notes, htmlreport.Note{Label: "It has", Text: traits})
 	for _, c := range rivals {
 		out.Notes = append(out.Notes, htmlreport.Note{Label: "Preferred to", Text: sentences(c.ID+".", describe(c))})
+		out.Notes = append(out.Notes, valueNotes(c.Values)...)
 	}
 	out.Notes = append(out.Notes, moreCandidates(d.Match))
 	if block := code(d.Instance, d.Match.Target); block != "" {
 		out.Notes = append(out.Notes, htmlreport.Note{Text: "If it is the right one, add this block and run import again:", Code: block})
 	}
 	return out
+}
+
+func valueNotes(all []report.Difference) (notes []htmlreport.Note) {
+	for _, e := range entriesOf(all, maxValueOnPage) {
+		notes = append(notes, htmlreport.Note{Label: e.subject, Text: strings.Join(e.clauses, ", ")})
+	}
+	return notes
 }
 
 func moreCandidates(m *report.Match) htmlreport.Note {

@@ -24,6 +24,10 @@ type Report struct {
 	inState bool
 	// settled have their resource, and replacements come first. unresolved are ambiguous, absent or unknown.
 	settled, unresolved []report.Instance
+	// questions are the unresolved instances that are ambiguous among candidates, in the order in which to answer them.
+	questions []report.Instance
+	// waiting has, by the address of a question or a decision, the instances that wait for its answer.
+	waiting map[string][]report.Instance
 	// earlier has the words of each file of the root module.
 	earlier map[string]string
 }
@@ -63,6 +67,7 @@ func New(result *report.Result, inState bool) *Report {
 		return cmp.Or(a.Match.Round-b.Match.Round, len(b.Followers)-len(a.Followers))
 	})
 	r.settled = append(filter(r.settled, isReplaced), filter(r.settled, func(i report.Instance) bool { return !isReplaced(i) })...)
+	r.sortQuestions()
 	return r
 }
 
@@ -81,7 +86,8 @@ func hasFreeCandidate(i report.Instance) bool {
 	return slices.ContainsFunc(i.Match.Candidates, isFree)
 }
 
-func isFree(c report.Candidate) bool { return c.Owner == "" }
+// isFree reports whether a candidate has a block that the user can uncomment without taking the resource from another owner.
+func isFree(c report.Candidate) bool { return c.Owner == "" && isSet(c.Target) }
 
 // NeedsState reports whether the resource of an instance is known or proposed, and only a state can take it without harm.
 func (r *Report) NeedsState() bool {
@@ -146,16 +152,18 @@ func change(i report.Instance) string {
 	return ""
 }
 
-// describe returns the sentences about a candidate, without its ID.
+// describe returns the sentences about a candidate, without its ID and without the differences that have values.
 func describe(c report.Candidate) string {
 	var traits, differences string
 	if len(c.Traits) > 0 {
 		traits = "It has " + strings.Join(c.Traits, ", ") + "."
 	}
-	if len(c.Differences) > 0 {
-		differences = "It differs from the configuration in " + strings.Join(c.Differences, ", ") + "."
+	if names := withoutValues(c.Differences, c.Values); len(names) > 0 {
+		differences = "It differs from the configuration in " + strings.Join(names, ", ") + "."
+	} else if len(c.Traits)+len(c.Reasons)+len(c.Values) == 0 {
+		differences = "No difference from the configuration is known."
 	}
-	return sentences(traits, differences, c.Owner)
+	return sentences(traits, strings.Join(c.Reasons, " "), differences, c.Owner)
 }
 
 func sentences(all ...string) string {

@@ -156,7 +156,7 @@ func TestSummaryNamesEachRootCauseOnce(t *testing.T) {
 	r := New(everyKind(), false)
 	text := strings.Join(slices.Concat([]string{r.Headline()}, r.Replacements(), r.Open(r.Followers())), "\n")
 	inOrder(t, text, "Found 6 of 11 resource instances. 2 decisions would settle 3 more.", "4 identified", "1 accepted", "3 proposed",
-		"1 blocked", "1 kept", "aws_c.replaced (c): zone", "If vpc-1", "Candidates: vol-1, vol-2", "follows from this: aws_f.attachment",
+		"1 blocked", "1 kept", "aws_c.replaced (c): zone", "If vpc-1", "- vol-1. No difference", "- vol-2.", "follows from this: aws_f.attachment",
 		"loses its password")
 	if strings.Contains(text, "Unknown:") {
 		t.Error(text)

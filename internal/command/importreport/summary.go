@@ -2,7 +2,6 @@ package importreport
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -19,6 +18,8 @@ const maxListed = 20
 const (
 	accepted = "accepted"
 	blocked  = "blocked"
+	owned    = "owned"
+	waiting  = "waiting"
 )
 
 // classes are what is counted: the statuses, and the outcomes of the instances that have none.
@@ -26,8 +27,10 @@ var classes = []htmlreport.Class{
 	{Name: string(match.StatusIdentified), Help: "the evidence leaves no doubt", Tone: htmlreport.Good},
 	{Name: accepted, Help: "proposed, and taken with -accept-proposals", Tone: htmlreport.Good},
 	{Name: string(match.StatusProposed), Help: "one resource fits, and you decide", Tone: htmlreport.Caution},
-	{Name: string(match.StatusAmbiguous), Help: "nothing shows which resource is meant", Tone: htmlreport.Caution},
-	{Name: string(match.StatusAbsent), Help: "none fits, or another owner has it", Tone: htmlreport.Bad},
+	{Name: string(match.StatusAmbiguous), Help: "a resource may be the right one, and you choose", Tone: htmlreport.Caution},
+	{Name: waiting, Help: "waits for your answer about another instance", Tone: htmlreport.Caution},
+	{Name: string(match.StatusAbsent), Help: "a complete search found nothing plausible, so an apply can create it", Tone: htmlreport.Caution},
+	{Name: owned, Help: "another owner has its resource, so creating it may fail or duplicate that", Tone: htmlreport.Bad},
 	{Name: string(match.StatusUnknown), Help: "could not be searched for", Tone: htmlreport.Bad},
 	{Name: blocked, Help: "found, but an import block would not keep it", Tone: htmlreport.Bad},
 	{Name: string(problem.Missing), Help: "of another provider, and not restored", Tone: htmlreport.Bad},
@@ -46,6 +49,10 @@ func classOf(i report.Instance) string {
 		return blocked
 	case m.Accepted:
 		return accepted
+	case m.OnlyWaits():
+		return waiting
+	case i.IsOwnedElsewhere():
+		return owned
 	default:
 		return string(m.Status)
 	}
@@ -137,11 +144,11 @@ func (r *Report) changes(heading string, includes func(report.Instance) bool) []
 	var lines []string
 	for _, i := range filter(r.Instances, includes) {
 		if !isProposal(i) {
-			changes := strings.Join(i.Changes, ", ")
-			if changes == "" && !isReplaced(i) {
+			changes := strings.Join(withoutValues(i.Changes, i.Values), ", ")
+			if len(i.Changes) == 0 && !isReplaced(i) {
 				changes = "no value changes"
 			}
-			lines = append(lines, report.Paragraph(2, strings.TrimSuffix(named(i)+": "+changes, ": ")))
+			lines = append(lines, withValues(report.Paragraph(2, strings.TrimSuffix(named(i)+": "+changes, ": ")), i.Values, 4))
 		}
 	}
 	return section(heading, "\n", lines)
@@ -155,67 +162,86 @@ func (r *Report) Others() []report.Instance {
 	})
 }
 
-// Followers is report.Followers for the instances that the summary explains, so that none is folded under one it lacks.
+// Followers is report.Followers for the instances that the summary explains, so that none is folded under one it lacks. An
+// instance that waits is folded under its question instead.
 func (r *Report) Followers() (byRoot map[string][]string, folded map[string]bool) {
 	explained := append(filter(r.Others(), report.Instance.NeedsAttention), r.unresolved...)
 	for n, i := range explained {
-		if i.Match != nil && len(i.Match.Candidates) > 0 {
+		if i.Match != nil && (len(i.Match.Candidates) > 0 || i.Match.OnlyWaits()) {
 			explained[n].FollowsFrom = ""
 		}
 	}
-	return report.Followers(explained)
+	byRoot, folded = report.Followers(explained)
+	for address, all := range r.waiting {
+		for _, i := range filter(all, func(i report.Instance) bool { return i.Match.OnlyWaits() }) {
+			byRoot[address], folded[i.Address] = append(byRoot[address], byRoot[i.Address]...), true
+		}
+	}
+	for _, all := range byRoot {
+		slices.Sort(all)
+	}
+	return byRoot, folded
 }
 
 // Open returns the sections about the instances with a status that are left to the user.
 func (r *Report) Open(followers map[string][]string, folded map[string]bool) []string {
 	var decisions []string
 	for _, d := range r.Decisions {
-		traits, _ := d.traits()
-		text := d.question() + "."
-		if traits != "" {
-			text += " It has " + traits + "."
-		}
-		if slices.ContainsFunc(append([]report.Instance{d.Instance}, d.Followers...), isReplaced) {
-			text += " The next apply would then REPLACE a resource."
-		}
-		if slices.ContainsFunc(append([]report.Instance{d.Instance}, d.Followers...), detaches) {
-			text += " The next apply would then DETACH members."
-		}
-		decisions = append(decisions, "  "+report.Paragraph(4, oneLine(text))[4:])
+		decisions = append(decisions, strings.Join(append(d.summary(), r.dependents(d.Address, followers, 4)...), "\n"))
 	}
-	parts := section("Decisions:", "\n", decisions)
-	for _, status := range []match.Status{match.StatusAmbiguous, match.StatusAbsent, match.StatusUnknown} {
-		roots := filter(r.unresolved, func(i report.Instance) bool { return i.Match.Status == status && !folded[i.Address] })
-		heading := strings.ToUpper(string(status[:1])) + string(status[1:]) + ":"
-		parts = append(parts, section(heading, "\n\n", grouped(roots, explainUnresolved, followers))...)
+	parts := append(section("Decisions:", "\n", decisions), r.questionSections(followers)...)
+	for _, s := range []struct{ class, heading string }{
+		{string(match.StatusAmbiguous), "Ambiguous. Unless you add an import block, the apply creates these:"},
+		{waiting, "Waiting:"},
+		{string(match.StatusAbsent), "Absent:"},
+		{owned, "Owned by others. Do not let an apply create these before you have checked the owner:"},
+		{string(match.StatusUnknown), "Unknown:"},
+	} {
+		roots := filter(r.unresolved, func(i report.Instance) bool { return classOf(i) == s.class && !isQuestion(i) && !folded[i.Address] })
+		parts = append(parts, section(s.heading, "\n\n", grouped(roots, explainUnresolved, followers))...)
 	}
-	noBlock := func(i report.Instance) string { return i.Match.NoBlock }
-	return append(parts, section("Without an import block:", "\n\n",
-		grouped(filter(r.settled, func(i report.Instance) bool { return noBlock(i) != "" }), noBlock, followers))...)
+	noBlock := func(i report.Instance) string { return withValues(report.Paragraph(4, i.Match.NoBlock), i.Values, 6) }
+	withheld := filter(r.settled, func(i report.Instance) bool { return i.Match.NoBlock != "" })
+	return append(parts, section("Without an import block:", "\n\n", grouped(withheld, noBlock, followers))...)
 }
 
-// regionSuffix ends the import ID of a resource outside the provider's region.
-var regionSuffix = regexp.MustCompile(`@[a-z]+(-[a-z]+)+-\d+$`)
+// summary returns the paragraphs about a decision, with the differences that accepting it would bring.
+func (d Decision) summary() []string {
+	traits, _ := d.traits()
+	text, all := d.question()+".", append([]report.Instance{d.Instance}, d.Followers...)
+	if traits != "" {
+		text += " It has " + traits + "."
+	}
+	if slices.ContainsFunc(all, isReplaced) {
+		text += " The next apply would then REPLACE a resource."
+	}
+	if slices.ContainsFunc(all, detaches) {
+		text += " The next apply would then DETACH members."
+	}
+	var differing []string
+	replacedFirst := append(filter(d.Followers, isReplaced), filter(d.Followers, func(i report.Instance) bool { return !isReplaced(i) })...)
+	for _, i := range filter(replacedFirst, func(i report.Instance) bool { return len(i.Values) > 0 }) {
+		differing = append(differing, withValues(report.Paragraph(4, oneLine("Follows: "+named(i))), i.Values, 6))
+	}
+	if more := len(differing) - maxNamed; more > 0 {
+		differing = append(differing[:maxNamed], fmt.Sprintf("    and %d more with differences (see the blocks)", more))
+	}
+	return append([]string{withValues(hanging(2, "", text), d.Values, 6)}, differing...)
+}
 
+// explainUnresolved returns the paragraphs about an instance that is no question.
 func explainUnresolved(i report.Instance) string {
-	var ids []string
-	for _, c := range i.Match.Candidates {
-		ids = append(ids, c.ID+regionSuffix.FindString(c.ImportID))
-	}
-	var candidates, remedy string
-	if more := i.Match.MoreCandidates; more > 0 {
-		ids = append(ids, fmt.Sprintf("and %d more", more))
-	}
-	if len(ids) > 0 {
-		candidates = "Candidates: " + strings.Join(ids, ", ") + "."
+	text := i.Match.Evidence
+	if i.Match.OnlyWaits() {
+		text = "It waits for the answer about " + i.Match.WaitsFor + "."
 	}
 	if i.PlanRemedy != "" {
-		remedy = i.PlanRemedy + "."
+		text = sentences(text, i.PlanRemedy+".")
 	}
-	return sentences(i.Match.Evidence, candidates, remedy)
+	return strings.Join(append([]string{report.Paragraph(4, text)}, candidateLines(i, 4)...), "\n")
 }
 
-// grouped lists together the instances that have the same explanation.
+// grouped lists together the instances that have the same explanation. explain returns indented lines.
 func grouped(all []report.Instance, explain func(report.Instance) string, followers map[string][]string) (out []string) {
 	var texts []string
 	names, following := map[string][]string{}, map[string][]string{}
@@ -227,7 +253,7 @@ func grouped(all []report.Instance, explain func(report.Instance) string, follow
 		names[text], following[text] = append(names[text], "  "+i.Address), append(following[text], followers[i.Address]...)
 	}
 	for _, text := range texts {
-		lines := append(abridge(names[text]), report.Paragraph(4, text))
+		lines := append(abridge(names[text]), text)
 		if len(following[text]) > 0 {
 			lines = append(lines, report.Paragraph(4, report.DescribeFollowers(following[text])))
 		}

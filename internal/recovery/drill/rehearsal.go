@@ -41,11 +41,15 @@ const (
 	WrongProposal Verdict = "wrong"
 )
 
+// waitingClass is for the unknown instances that only wait for an answer.
+const waitingClass = "waiting"
+
 // statusClasses divide the missing instances of a rehearsal.
 var statusClasses = []htmlreport.Class{
 	{Name: string(match.StatusProposed), Help: "would come back after a decision", Tone: htmlreport.Caution},
-	{Name: string(match.StatusAmbiguous), Help: "nothing shows which resource is meant", Tone: htmlreport.Caution},
-	{Name: string(match.StatusAbsent), Help: "none fits, or another owner has it", Tone: htmlreport.Bad},
+	{Name: string(match.StatusAmbiguous), Help: "you would have to choose its resource", Tone: htmlreport.Caution},
+	{Name: waitingClass, Help: "would wait for your answer about another instance", Tone: htmlreport.Caution},
+	{Name: string(match.StatusAbsent), Help: "nothing plausible was found, or another owner has it", Tone: htmlreport.Bad},
 	{Name: string(match.StatusUnknown), Help: "could not be searched for", Tone: htmlreport.Bad},
 }
 
@@ -59,10 +63,13 @@ func (i Instance) isUnmatched() bool {
 
 // shownClass is class, with the status in place of "missing".
 func (i Instance) shownClass() string {
-	if i.isUnmatched() && !i.Accepted {
-		return string(i.Match.Status)
+	switch {
+	case !i.isUnmatched() || i.Accepted:
+		return i.class()
+	case i.Match.OnlyWaits():
+		return waitingClass
 	}
-	return i.class()
+	return string(i.Match.Status)
 }
 
 func (r *Report) countShown(class string) (n int) {

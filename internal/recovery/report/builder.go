@@ -65,6 +65,11 @@ func (b *Builder) Result(others []*graph.Instance) *Result {
 	if b.ForImportBlocks {
 		b.describeBlocks(result)
 	}
+	for n, described := range result.Instances {
+		if i := b.Graph.ByName[described.Address]; i != nil && described.Match != nil {
+			result.Instances[n].Values = b.differencesOf(i, described.Changes)
+		}
+	}
 	return result
 }
 

@@ -8,7 +8,6 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
@@ -58,6 +57,8 @@ type Candidate struct {
 	Traits []string `json:"traits,omitempty"`
 	// Differences are the arguments in which it is known to differ from the configuration.
 	Differences []string `json:"differences,omitempty"`
+	// Values has the configured and the live value of each difference, as far as the live one is known.
+	Values []Difference `json:"values,omitempty"`
 	// Reasons are sentences that say why it is offered.
 	Reasons []string `json:"reasons,omitempty"`
 	// Owner is a sentence that names who else manages it, or "".
@@ -66,6 +67,18 @@ type Candidate struct {
 
 // IsSettled reports whether the instance's resource is in the result.
 func (m *Match) IsSettled() bool { return m.Status == match.StatusIdentified || m.Accepted }
+
+// OnlyWaits reports whether there is nothing to ask about the instance before another one is answered.
+func (m *Match) OnlyWaits() bool {
+	return m.Status == match.StatusUnknown && m.WaitsFor != "" && len(m.Candidates) == 0
+}
+
+// IsOwnedElsewhere reports whether the instance is absent only because the resource that it may be has another owner. Creating
+// such an instance is not safe.
+func (i Instance) IsOwnedElsewhere() bool {
+	return i.Match != nil && i.Match.Status == match.StatusAbsent && (i.Cause == problem.OtherOwner || i.Cause == problem.OtherLocation ||
+		slices.ContainsFunc(i.Match.Candidates, func(c Candidate) bool { return c.Owner != "" }))
+}
 
 // IsOpen reports whether matching has left an instance to the user: an AWS instance without a resource that a create could
 // duplicate, one that the import would cost its resource, or a lost value that replaces a resource or fails the plan.
@@ -146,7 +159,7 @@ func (b *Builder) addDecision(out *Match, i *graph.Instance) {
 func (b *Builder) addCandidates(out *Match, i *graph.Instance, shown []match.Candidate, notShown int) {
 	out.MoreCandidates = notShown
 	for _, c := range shown {
-		one := Candidate{ID: c.ID(), Differences: c.Differences, Owner: c.Owner}
+		one := Candidate{ID: c.ID(), Differences: c.Differences, Values: b.candidateDifferences(i, c), Owner: c.Owner}
 		if c.Resource != nil {
 			one.Target = source.Of(i).Target(i, source.FoundOf(i, &match.Match{Resource: c.Resource}))
 		} else {
@@ -174,8 +187,13 @@ func explainOpen(i *graph.Instance) *problem.Problem {
 	answer := problem.Say("If its resource exists, add an import block for it and " + problem.Again).As(problem.ToImport)
 	switch p.Cause {
 	case problem.NotFound:
-		p.Choices = []problem.Choice{answer, problem.CreateChoice()}
-	case problem.Ambiguous, problem.NoIdentity:
+		p.Choices = []problem.Choice{answer}
+		if !slices.ContainsFunc(i.Decision().Shown, func(c match.Candidate) bool { return c.Owner != "" }) {
+			p.Choices = append(p.Choices, problem.CreateChoice())
+		}
+	case problem.Ambiguous:
+		p.Choices = []problem.Choice{answer, problem.Say("If no candidate is right, add no import block. The next apply then creates it.")}
+	case problem.NoIdentity:
 		p.Choices = []problem.Choice{answer}
 	case problem.OtherLocation:
 		p.Reason += " If that state was moved here or no longer exists, add -anywhere."
@@ -192,35 +210,6 @@ func explainOpen(i *graph.Instance) *problem.Problem {
 	default:
 	}
 	return &p
-}
-
-// AddProposals completes the instances that are left out with what accepting the proposals has shown about them.
-func (r *Result) AddProposals(supposed *Result) {
-	const proposalChoice = "Check the proposal. If it is right, add its import block and run import again."
-	later := map[string]Instance{}
-	for _, i := range supposed.Instances {
-		later[i.Address] = i
-	}
-	for n := range r.Instances {
-		i := &r.Instances[n]
-		other := later[i.Address]
-		if i.Outcome != problem.Missing || i.Match != nil && i.Match.IsSettled() ||
-			other.Match == nil || other.Match.Status == match.StatusIdentified {
-			continue
-		}
-		if i.Match = other.Match; !other.Match.Accepted {
-			i.Cause, i.Reason, i.Choices, i.Steps, i.FollowsFrom = other.Cause, other.Reason, other.Choices, other.Steps, other.FollowsFrom
-			continue
-		}
-		i.Match.Accepted, i.ID, i.Changes, i.Replace = false, other.ID, other.Changes, other.Replace
-		i.Detaches, i.MembersNotCompared = other.Detaches, other.MembersNotCompared
-		i.Outcome, i.Cause, i.Reason, i.FollowsFrom = problem.Missing, problem.Proposed, other.Match.Evidence, ""
-		i.Effect, i.Consequence = "", "Until the proposal is accepted, the next apply creates it a second time."
-		i.Choices, i.Steps = []string{proposalChoice}, []advice.Step{advice.Do(proposalChoice)}
-		if i.Match.Decision != i.Address {
-			i.FollowsFrom = i.Match.Decision
-		}
-	}
 }
 
 // searched returns the accounts and regions of the instances that the prior state lacks.

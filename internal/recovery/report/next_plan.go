@@ -32,6 +32,8 @@ type step struct {
 	action Action
 	// changes are the arguments that it changes, and replaces those among them that cannot change in place.
 	changes, replaces []string
+	// config, before and after are the encoded values of an AWS instance that it updates or replaces.
+	config, before, after []byte
 }
 
 // SetNextPlan takes in the plan against the finished state. isWrapped is set if the user's plans run hashicorp/aws inside the
@@ -51,6 +53,9 @@ func (b *Builder) SetNextPlan(p *graph.Plan, isWrapped bool) {
 	}
 	for _, c := range p.Instances {
 		name, s := c.Address.String(), stepOf(c)
+		if len(s.changes) > 0 && c.Request != nil {
+			s.config, s.before, s.after = c.Request.EncodedConfig, c.Before, c.After
+		}
 		b.next.steps[name], b.next.evaluated[instanceKey.ReplaceAllString(name, "")] = s, true
 		if s.action != "" {
 			summary.Actions[s.action]++
@@ -80,7 +85,8 @@ func stepOf(p graph.Planned) step {
 	case p.Removed:
 		return step{action: Destroy}
 	case p.Replace:
-		return step{Replace, tfvalue.Distinct(slices.Sorted(slices.Values(slices.Concat(p.Replacing, changesOf(p))))), p.Replacing}
+		changes := tfvalue.Distinct(slices.Sorted(slices.Values(slices.Concat(p.Replacing, changesOf(p)))))
+		return step{action: Replace, changes: changes, replaces: p.Replacing}
 	case p.Create:
 		return step{action: Create}
 	case !p.Unchanged:

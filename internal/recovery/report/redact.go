@@ -25,7 +25,7 @@ func (b *Builder) Redact(text string) string {
 		}
 		slices.SortFunc(secrets, func(x, y string) int { return cmp.Compare(len(y), len(x)) })
 		for _, secret := range secrets {
-			pairs = append(pairs, secret, "(sensitive value)")
+			pairs = append(pairs, secret, string(Sensitive))
 		}
 		b.redactor = strings.NewReplacer(pairs...)
 	}

@@ -55,6 +55,8 @@ type Instance struct {
 	// Changes are the arguments that the next plan changes. Replace is set if it replaces the resource.
 	Changes []string `json:"changes,omitempty"`
 	Replace bool     `json:"replace,omitempty"`
+	// Values has the configured and the live value behind each of the Changes. It is set only with the policy of import.
+	Values []Difference `json:"values,omitempty"`
 	// Detaches has the live members that an apply removes, each as "argument: member". MembersNotCompared is set if an apply
 	// removes the members that the configuration does not list, and those are not known.
 	Detaches           []string `json:"detaches,omitempty"`
@@ -76,8 +78,8 @@ type Instance struct {
 	Solved []string `json:"solved,omitempty"`
 	// Assumed names the arguments that AWS does not return. The state has their configured values, which were not compared.
 	Assumed []string `json:"assumed,omitempty"`
-	// Match is set only with the policy of import. For a proposed instance that is left out, ID, Changes and Replace describe the
-	// result of accepting it.
+	// Match is set only with the policy of import. For a proposed instance that is left out, ID, Changes, Values and Replace
+	// describe the result of accepting it.
 	Match *Match `json:"match,omitempty"`
 
 	// Steps are the Choices for a terminal. Their commands still begin with advice.CLI. Sources are the

@@ -37,12 +37,11 @@ func (b *Builder) shortcoming(i *graph.Instance) *problem.Problem {
 		p.ReadFailed = discovery.HidesResource(e.Failure)
 		return p
 	case len(b.Overlooked[i.Name].Lacking) > 0:
-		return failsFirstApply(b.Overlooked[i.Name].Lacking)
+		return b.failsFirstApply(b.Overlooked[i.Name].Lacking)
 	case len(e.Replaces) > 0:
 		return problem.Incomplete(problem.Mismatch,
 			"It differs from the configuration in "+problem.List(e.Replaces)+", which cannot change in place.",
-			consequence("The next apply replaces it."),
-			problem.Say("Check that the configuration and variables are those of the last apply."), remove)
+			consequence("The next apply replaces it."), b.avoidReplacement(e.Replaces), remove)
 	case i.Replace:
 		return problem.Incomplete(problem.Dependency, "Something in its replace_triggered_by changes.", "The next apply replaces it.",
 			problem.Say("To keep it, comment replace_triggered_by out for one apply."))
@@ -88,10 +87,25 @@ func (b *Builder) lostSecret(i *graph.Instance) *problem.Problem {
 		problem.RunAfterPush("To get a new secret and revoke the old one", "run", "apply -replace="+problem.ThisInstance))
 	return p
 }
-func failsFirstApply(arguments []string) *problem.Problem {
+
+// avoidReplacement is the choice for a resource that differs in arguments which cannot change in place. A resource that import has
+// found may never have been applied.
+func (b *Builder) avoidReplacement(arguments []string) problem.Choice {
+	if b.isImport() {
+		return problem.Say("To keep the resource, give " + problem.Enumerate(arguments) + " the live value in the configuration, or use " +
+			"ignore_changes. Then " + problem.Again)
+	}
+	return problem.Say("Check that the configuration and variables are those of the last apply.")
+}
+
+func (b *Builder) failsFirstApply(arguments []string) *problem.Problem {
+	value := "the value of the last apply"
+	if b.isImport() {
+		value = "the value that the resource was last given"
+	}
 	return problem.Incomplete(problem.Dependency,
 		"AWS does not return its "+problem.Enumerate(arguments)+", and the configured value is known only during the apply.",
 		`The next apply can fail at it with "Provider produced inconsistent final plan".`,
-		problem.Say("Set "+problem.Enumerate(arguments)+" to a constant with the value of the last apply, run "+advice.ThisCommand+
+		problem.Say("Set "+problem.Enumerate(arguments)+" to a constant with "+value+", run "+advice.ThisCommand+
 			" again, and then restore the expression."))
 }

@@ -1,0 +1,198 @@
+package report
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+)
+
+// This file finds the configured and the live value of each argument in which a resource differs from the configuration.
+
+// DifferenceKind tells a real difference from the arguments that a plan changes for another reason.
+type DifferenceKind string
+
+// The kinds of differences.
+const (
+	// OtherValue means that the live resource has another value than the configuration.
+	OtherValue DifferenceKind = "other_value"
+	// NotReturned means that AWS does not store or does not return the argument, so there is no live value to compare.
+	NotReturned DifferenceKind = "not_returned"
+	// NotKnown means that the configured value is known only after the apply has created or changed another instance.
+	NotKnown DifferenceKind = "not_known"
+)
+
+// Values are the two sides of a difference, in the form that a state gives them. nil means that the value is not set.
+type Values struct {
+	Configured any `json:"configured"`
+	// Default is what the provider plans where the configuration sets nothing. For a tag, it comes from default_tags.
+	Default any `json:"default,omitempty"`
+	Live    any `json:"live"`
+	// Masked is set if a Placeholder stands for any part of the values. They can then not be copied into the configuration.
+	Masked bool `json:"masked,omitempty"`
+}
+
+// Difference is an argument in which a resource differs from the configuration, with its whole values.
+type Difference struct {
+	Argument string         `json:"argument"`
+	Kind     DifferenceKind `json:"kind"`
+	// Replaces is set if the difference forces a replacement.
+	Replaces bool `json:"forces_replacement,omitempty"`
+	Values
+	// Parts are the differing values inside a map, a list, a block or a JSON document.
+	Parts []Part `json:"parts,omitempty"`
+	// DependsOn has the blocks whose instances make a value NotKnown, as far as the next plan shows them.
+	DependsOn []string `json:"depends_on,omitempty"`
+}
+
+// Part is a differing value inside an argument.
+type Part struct {
+	// Path begins with the argument, as in tags.Name or parameter["timezone"].value.
+	Path string `json:"path"`
+	// Member is set if Path is a list, and the value is an element that only one side has.
+	Member bool `json:"member,omitempty"`
+	Values
+}
+
+// sides are the values of one resource to compare. planned is nil if no plan has the resource.
+type sides struct{ config, planned, live tfvalue.Object }
+
+// differencesOf returns the values behind the changes of an instance that has its resource.
+func (b *Builder) differencesOf(i *graph.Instance, changes []string) (out []Difference) {
+	e, s := i.Restored(), b.next.steps[i.Name]
+	if e == nil || i.Request == nil {
+		return nil
+	}
+	values, replaces := sides{config: i.Known, live: e.Value}, e.Replaces
+	if s.before != nil {
+		values, replaces = sides{tfvalue.AsObject(s.config), tfvalue.AsObject(s.after), tfvalue.AsObject(s.before)}, s.replaces
+	}
+	for _, d := range b.compare(i, values, changes, replaces) {
+		if d.Kind == NotKnown {
+			d.DependsOn = b.pendingSources(i, d.Argument)
+		} else if isNotReturned(i, d.Argument, tfvalue.Decode(values.live[d.Argument])) {
+			d.Kind, d.Live, d.Parts = NotReturned, nil, nil
+		}
+		out = append(out, d)
+	}
+	return out
+}
+
+// isNotReturned reports whether the next plan changes an argument only because an import does not read it. The instance's entry
+// was read from a state that had the configured values, so the entry differs only in what AWS returns.
+func isNotReturned(i *graph.Instance, argument string, live any) bool {
+	e := i.Restored()
+	isSetting := awstypes.HasRole(i.Address.Type, argument, awstypes.RoleProviderSetting)
+	switch {
+	case argument == tagsArgument:
+		return false
+	case live == nil && (isSetting || awstypes.HasRole(i.Address.Type, argument, awstypes.RoleSecret)):
+		return true
+	}
+	return e.Failure == nil && !slices.Contains(slices.Concat(e.Changes, e.Replaces, e.Unknown), argument) && (isSetting || isZero(live))
+}
+
+// pendingSources returns the blocks that flow into an argument, and of which the next plan creates or changes an instance.
+func (b *Builder) pendingSources(i *graph.Instance, argument string) (blocks []string) {
+	pending := memo.Value(&b.derived, "pending blocks", func() map[string]bool {
+		out := map[string]bool{}
+		for name, other := range b.Graph.ByName {
+			action := b.next.steps[name].action
+			out[other.Block] = out[other.Block] || action == Create || action == Replace || !other.IsKept() && other.Fields() == nil
+		}
+		return out
+	})
+	for _, s := range (graph.Use{Instance: i, Argument: argument}).Sources() {
+		if pending[s.Block] {
+			blocks = append(blocks, s.Block)
+		}
+	}
+	return slices.Compact(slices.Sorted(slices.Values(blocks)))
+}
+
+// candidateDifferences returns the values in which a candidate is known to differ from the configuration of an instance.
+func (b *Builder) candidateDifferences(i *graph.Instance, c match.Candidate) []Difference {
+	if i.Request == nil {
+		return nil
+	}
+	values := sides{config: i.Known}
+	if c.Resource != nil {
+		values.live = c.Resource.State
+	} else {
+		values.live = c.Listed.Values
+	}
+	var arguments, replaces []string
+	for _, name := range c.Differences {
+		argument, _, _ := strings.Cut(name, ".")
+		arguments = append(arguments, argument)
+	}
+	if c.Comparison != nil {
+		arguments, replaces = slices.Concat(arguments, c.Comparison.Changes, c.Comparison.Replaces), c.Comparison.Replaces
+		if e, isEntry := c.Comparison.Handle.(*graph.Entry); isEntry {
+			values.live = e.Value
+		}
+	}
+	// A listing shows only some attributes. One that it lacks may well be set.
+	arguments = slices.DeleteFunc(arguments, func(name string) bool {
+		return values.live[name] == nil && (name != tagsArgument || values.live[graph.AllTags] == nil)
+	})
+	return b.compare(i, values, slices.Compact(slices.Sorted(slices.Values(arguments))), replaces)
+}
+
+// compare returns the differences in some arguments, with those that force a replacement first.
+func (b *Builder) compare(i *graph.Instance, s sides, arguments, replaces []string) []Difference {
+	if len(arguments) == 0 {
+		return nil
+	}
+	s = sides{s.config.WithTags(nil), s.planned.WithTags(nil), s.live.WithTags(nil)}
+	m := b.maskerOf(i.Address.Type)
+	var forcing, others []Difference
+	for _, name := range arguments {
+		d, differs := m.difference(name, s.argument(i, name))
+		if d.Replaces = slices.Contains(replaces, name); d.Replaces {
+			forcing = append(forcing, d)
+		} else if differs {
+			others = append(others, d)
+		}
+	}
+	return append(forcing, others...)
+}
+
+const tagsArgument = "tags"
+
+// argument returns the three values of an argument. The tags include the provider's default tags.
+func (s sides) argument(i *graph.Instance, name string) triple {
+	t := triple{config: tfvalue.Decode(s.config[name]), wanted: tfvalue.Decode(s.planned[name]), live: tfvalue.Decode(s.live[name])}
+	if s.planned == nil {
+		t.wanted = leaveOpen(t.config)
+	}
+	if name != tagsArgument || isUnknown(t.config) {
+		return t
+	}
+	wanted := mergeTags(tfvalue.Decode(i.Argument(graph.AllTags)), t.wanted)
+	live := mergeTags(tfvalue.Decode(s.live[graph.AllTags]), t.live)
+	if planned, isKnown := tfvalue.Decode(s.planned[graph.AllTags]).(map[string]any); isKnown {
+		wanted = mergeTags(planned, t.wanted)
+	} else if s.planned == nil {
+		for _, key := range i.ForMatcher().IgnoredTags {
+			wanted[key] = live[key]
+		}
+	}
+	return triple{t.config, wanted, live}
+}
+
+// mergeTags returns the tags of several maps, without those that AWS sets. The last map takes precedence.
+func mergeTags(all ...any) map[string]any {
+	out := map[string]any{}
+	for _, one := range all {
+		tags, _ := one.(map[string]any) // null has no tags
+		maps.Copy(out, tags)
+	}
+	maps.DeleteFunc(out, func(key string, _ any) bool { return strings.HasPrefix(key, "aws:") })
+	return out
+}
