@@ -170,6 +170,7 @@ linters:
             - fmt$
             - iter$
             - maps$
+            - math$
             - regexp$
             - slices$
             - strconv$

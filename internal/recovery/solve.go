@@ -82,7 +82,7 @@ func (r *run) inference(stage match.Stage) step {
 	}
 }
 
-// followReferences runs a tracing plan if an open instance is used that the last one did not cover, and follows the references.
+// followReferences runs a tracing plan if an instance without a resource is used that the last one did not cover, and follows the references.
 func (r *run) followReferences(ctx context.Context) error {
 	m := &r.matcher
 	open := r.graph.Where(func(i *graph.Instance) bool {
@@ -91,7 +91,7 @@ func (r *run) followReferences(ctx context.Context) error {
 		}
 		described := i.ForMatcher()
 		described.Earlier = i.Decision()
-		return r.fetcher.Policy.IsOpen(described)
+		return r.fetcher.Policy.IsUnfound(described)
 	})
 	if r.planner == nil || m.isFinished || len(open) == 0 || r.values.AwaitsPlan() {
 		return nil

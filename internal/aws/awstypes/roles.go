@@ -26,6 +26,11 @@ const (
 	RoleUniqueName Role = "unique_name"
 	// RoleChildName is a further name of an untaggable resource.
 	RoleChildName Role = "child_name"
+	// RoleArbitraryName only tells an untaggable resource from its siblings. Nothing refers to the resource by that name, so a
+	// sibling with the same content does the same job. A key such as a route's path or an alias is not such a name.
+	RoleArbitraryName Role = "arbitrary_name"
+	// RoleHolds names a resource that only one other resource can use at a time, such as the address of a NAT gateway.
+	RoleHolds Role = "holds"
 	// RoleContested is unique, but several teams choose from the same values. So it identifies no resource.
 	RoleContested Role = "contested"
 	// RolePolicy is a policy document. Those of other deployments name our resources too.

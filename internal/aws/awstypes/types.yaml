@@ -15,6 +15,8 @@
     place: [availability_zone, port, from_port, to_port, priority]
     unique_name: ['*name*', '*identifier*', '*email*', '*family*', '*token*']
     child_name: [key, route_key, domain, statement_id, target_id]
+    arbitrary_name: [statement_id, target_id]
+    holds: [allocation_id]
     policy: ['*policy']
     secret: ['*secret*', '*password*']
     incidental: [region, timeouts, 'tofu_*']
@@ -468,12 +470,14 @@ aws_cloudwatch_log_metric_filter:
   import_id: '{log_group_name}:{name}'
   parent: aws_cloudwatch_log_group
   create: idempotent
+  roles: {arbitrary_name: [name]}
 aws_cloudwatch_log_resource_policy: {import_id: '[{policy_name}][{resource_arn}]', create: idempotent}
 aws_cloudwatch_log_stream: {import_id: '{log_group_name}:{name}', parent: aws_cloudwatch_log_group, create: new}
 aws_cloudwatch_log_subscription_filter:
   import_id: '{log_group_name}|{name}'
   parent: aws_cloudwatch_log_group
   create: idempotent
+  roles: {arbitrary_name: [name]}
 aws_cloudwatch_metric_alarm:
   arn: [{format: 'cloudwatch:alarm:{alarm_name...}', import_id: '{alarm_name}'}]
   tag_update: plain
@@ -1075,7 +1079,11 @@ aws_iam_account_password_policy: {import_id: iam-account-password-policy, create
 aws_iam_group: {import_id: '{name}', create: new}
 aws_iam_group_membership: {state_id: '{name}', key: '{group} {name}', create: idempotent, exclusive: true}
 aws_iam_group_policies_exclusive: {import_id: '{group_name}', create: idempotent, exclusive: true}
-aws_iam_group_policy: {import_id: '{group}:{name}', search: group_policies, create: idempotent}
+aws_iam_group_policy:
+  import_id: '{group}:{name}'
+  search: group_policies
+  create: idempotent
+  roles: {arbitrary_name: [name]}
 aws_iam_group_policy_attachment: {import_id: '{group}/{policy_arn}', create: idempotent, consumes: [policy_arn]}
 aws_iam_group_policy_attachments_exclusive: {import_id: '{group_name}', create: idempotent, exclusive: true}
 # Its update always waits for the profile, so tag_update is not plain.
@@ -1109,7 +1117,12 @@ aws_iam_role:
   unique_with: name
   quick_import: true
 aws_iam_role_policies_exclusive: {import_id: '{role_name}', parent: aws_iam_role, create: idempotent, exclusive: true}
-aws_iam_role_policy: {import_id: '{role}:{name}', search: role_policies, parent: aws_iam_role, create: idempotent}
+aws_iam_role_policy:
+  import_id: '{role}:{name}'
+  search: role_policies
+  parent: aws_iam_role
+  create: idempotent
+  roles: {arbitrary_name: [name]}
 aws_iam_role_policy_attachment:
   import_id: '{role}/{policy_arn}'
   parent: aws_iam_role
@@ -1145,7 +1158,12 @@ aws_iam_user_group_membership:
   create: idempotent
 aws_iam_user_login_profile: {import_id: '{user}', parent: aws_iam_user, create: new, generated_secrets: true}
 aws_iam_user_policies_exclusive: {import_id: '{user_name}', parent: aws_iam_user, create: idempotent, exclusive: true}
-aws_iam_user_policy: {import_id: '{user}:{name}', search: user_policies, parent: aws_iam_user, create: idempotent}
+aws_iam_user_policy:
+  import_id: '{user}:{name}'
+  search: user_policies
+  parent: aws_iam_user
+  create: idempotent
+  roles: {arbitrary_name: [name]}
 aws_iam_user_policy_attachment:
   import_id: '{user}/{policy_arn}'
   parent: aws_iam_user

@@ -51,7 +51,8 @@ func (s *solver) attachments(n *node, a *assessment) (out []liveReference, _ *pr
 		candidates = append(candidates, &Listed{Resource: f.resource})
 	}
 	for _, c := range a.similar {
-		if !c.Conflicts {
+		mayBeRelabeled := len(a.fits) == 0 && s.parentOf(n) != nil && s.excusesLabels(ContrastOf(n.Traits(), c.scalars()))
+		if !c.Conflicts || mayBeRelabeled && !s.isTaken(n, c.Listed) {
 			candidates = append(candidates, c.Listed)
 		}
 	}

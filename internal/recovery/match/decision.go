@@ -33,6 +33,8 @@ type Decision struct {
 type History struct {
 	// Verdict is the latest conclusion about an open instance.
 	Verdict *Verdict
+	// Ranking, if set, is the conclusion after the search for similar resources. Only reports use it, in place of Verdict.
+	Ranking *Verdict
 	// IsWithdrawn is set if later evidence has contradicted a match. The instance is then left to the user.
 	IsWithdrawn bool
 	// RejectedNames are those of the resources that vetoes have rejected, so that their parts are rejected too.
@@ -70,6 +72,8 @@ type Match struct {
 	Rules    []string
 	// Comparison is nil until the resource has been compared with the configuration.
 	Comparison *Comparison
+	// Tolerated are the differences that the rule has seen when it took the resource.
+	Tolerated []string
 	// HasOwnAddress is set if the ownership tags by which the resource was found have the address of the instance itself, and
 	// not an earlier one or that of a sibling.
 	HasOwnAddress bool
@@ -95,6 +99,8 @@ type Verdict struct {
 	IsDisputed bool
 	// Patterns are the arguments that were compared with any random value in the place of their placeholder.
 	Patterns []string
+	// Literals has the rest of the text of the names among those arguments.
+	Literals Scalars
 }
 
 // Candidate is a resource that an instance may be.
@@ -105,6 +111,8 @@ type Candidate struct {
 	// Differences are the arguments and tags in which it differs. Conflicts is set if they suggest that it is another resource.
 	Differences []string
 	Conflicts   bool
+	// IsConfidential is set if it must not be read.
+	IsConfidential bool
 	// Owner is a sentence that names who else manages it, or "".
 	Owner string
 	// ShownValues help a user to recognize it, such as `tags.Name = "prod"`. They are set only for a candidate that is shown.
@@ -129,8 +137,11 @@ func (c Candidate) scalars() Scalars {
 	return c.Listed.Scalars()
 }
 
-// CurrentVerdict returns the verdict on an open instance with a configuration, or nil.
+// CurrentVerdict returns the verdict on an instance with a configuration, or nil.
 func (d Decision) CurrentVerdict(config tfvalue.Object) *Verdict {
+	if d.Ranking != nil && d.Problem != nil {
+		return d.Ranking
+	}
 	if v := d.Verdict; v != nil && v.Status != "" && d.Problem != nil && d.Problem.IsOpen && !v.restsOnPlaceholder(config) {
 		return v
 	}

@@ -28,9 +28,11 @@ func showCandidates(s *solver) {
 			continue
 		}
 		v := *verdict
-		v.Candidates = slices.Clone(v.Candidates)
-		for at := range v.Candidates[:min(len(v.Candidates), maxShown)] {
-			s.complete(n, &v.Candidates[at])
+		v.Candidates, v.Referenced = slices.Clone(v.Candidates), slices.Clone(v.Referenced)
+		for _, list := range [][]Candidate{v.Candidates, v.Referenced} {
+			for at := range list[:min(len(list), maxShown)] {
+				s.complete(n, &list[at])
+			}
 		}
 		all := v.AllCandidates()
 		n.Shown, n.isChanged = nil, true
@@ -43,7 +45,7 @@ func showCandidates(s *solver) {
 
 // complete reads a candidate and finds its owner. A candidate that cannot be read is shown without an import block.
 func (s *solver) complete(n *node, c *Candidate) {
-	if c.Resource == nil {
+	if c.Resource == nil && !c.IsConfidential {
 		if answer := s.read(n, c.Listed); answer != nil {
 			c.Resource = answer.Resource
 		}
@@ -51,6 +53,13 @@ func (s *solver) complete(n *node, c *Candidate) {
 	if c.Resource != nil {
 		if p := s.otherOwner(n, c.Resource); p != nil {
 			c.Owner = p.Reason
+		}
+		if answer := s.compare(n, c.Resource); answer != nil && answer.Comparison != nil {
+			c.Comparison = answer.Comparison
+			c.Differences = tfvalue.Distinct(slices.Concat(n.oneSidedTags(c.scalars()), n.differences(fit{c.Resource, c.Comparison})))
+			if slices.ContainsFunc(c.Differences, isTag) {
+				c.Differences = slices.DeleteFunc(c.Differences, func(name string) bool { return name == "tags" })
+			}
 		}
 	}
 }
@@ -84,7 +93,7 @@ func (s *solver) describeValues(n *node, live Scalars, differences []string) (ou
 		switch {
 		case slices.Contains(differences, name) && (isTag(name) || isTelling):
 			return 0
-		case name == tagPrefix+"Name", isName && !strings.Contains(name, "dns"):
+		case name == nameTag, isName && !strings.Contains(name, "dns"):
 			return 1
 		case isTelling:
 			return 2

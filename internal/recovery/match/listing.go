@@ -27,6 +27,7 @@ type Listing struct {
 
 	mu      sync.Mutex
 	indexes map[string]map[string][]int
+	byValue *valueIndex
 }
 
 // Listed is a resource in a listing.

@@ -2,7 +2,6 @@ package match
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
@@ -160,9 +159,9 @@ func alreadyTaken(s *solver, c claim) *objection {
 }
 
 // placeInSharedParent is for a resource that only occupies an instance's place, such as a range in a VPC. Another team may have
-// taken that place, unless the resource refers to an identified one and has no other name or label.
+// taken that place, unless the resource refers to an identified one and has no conflicts.
 func placeInSharedParent(s *solver, c claim) *objection {
-	if c.Match.IsUniqueWithoutName && (!s.refersToIdentified(c.node, c.resource) || len(c.contrast(c.resource).Conflicts()) > 0) {
+	if c.Match.IsUniqueWithoutName && (!s.refersToIdentified(c.node, c.resource) || len(s.conflicts(c.node, c.resource)) > 0) {
 		return c.leaveOpen()
 	}
 	return nil
@@ -207,9 +206,6 @@ func (i *Instance) isNamelessChild() bool {
 	}
 	return true
 }
-
-// environmentTag matches the tags that commonly name a deployment.
-var environmentTag = regexp.MustCompile(`(?i)^tags\.(.*[:/_-])?(env|environment|stage|workspace)([_-]?name)?$`)
 
 // otherEnvironmentTag remarks on the tags that have other values on a resource with the instance's name. If one of them names
 // another deployment, the configuration probably has a name that the two cannot share, and the user decides.

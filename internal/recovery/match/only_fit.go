@@ -82,22 +82,34 @@ func isDisputed(_ *solver, c claim) *objection {
 
 // setsOnlyAParent objects if a taggable instance sets nothing but its parent, so that anyone's resource in there may fit it.
 func setsOnlyAParent(_ *solver, c claim) *objection {
-	set := 0
-	for name, raw := range c.Config {
+	return objectIf(c.isTaggable() && c.countSet() < 2 && !c.hasDistinctiveTrait())
+}
+
+// countSet counts the arguments that describe an instance's resource, apart from some.
+func (i *Instance) countSet(except ...string) (set int) {
+	for name, raw := range i.Config {
 		if values := tfvalue.LeavesOf(raw); len(values) > 0 && !slices.Equal(values[""], []string{"false"}) &&
-			!c.hasRole(name, awstypes.RoleIncidental) {
+			!i.hasRole(name, awstypes.RoleIncidental) && !slices.Contains(except, name) {
 			set++
 		}
 	}
-	return objectIf(c.isTaggable() && set < 2 && !c.hasDistinctiveTrait())
+	return set
+}
+
+// typeGroup is the same for instances that compete for the same resources.
+type typeGroup struct{ provider, typeName string }
+
+func (i *Instance) typeGroup() typeGroup { return typeGroup{i.Provider, awstypes.Name(i.Type)} }
+
+// contenders returns the instances that a resource without a proof may belong to.
+func (s *solver) contenders() []*node {
+	return s.where(func(n *node) bool { return s.isOpen(n) || n.IsWithdrawn && !n.hasResource() })
 }
 
 // onlyFits returns the fit of each instance that has just one, which no other open instance may be.
 func (s *solver) onlyFits(assessed map[*node]*assessment) map[*node]fit {
-	type group struct{ provider, typeName string }
-	groupOf := func(n *node) group { return group{n.Provider, awstypes.Name(n.Type)} }
-	free, claimants, withoutFit := map[*node][]fit{}, map[Key]int{}, map[group][]*node{}
-	all := s.where(func(n *node) bool { return s.isOpen(n) || n.IsWithdrawn && !n.hasResource() })
+	free, claimants, withoutFit := map[*node][]fit{}, map[Key]int{}, map[typeGroup][]*node{}
+	all := s.contenders()
 	for _, n := range all {
 		if a := assessed[n]; a != nil {
 			free[n] = s.freeFits(n, a)
@@ -106,7 +118,7 @@ func (s *solver) onlyFits(assessed map[*node]*assessment) map[*node]fit {
 			claimants[f.resource.Key]++
 		}
 		if len(free[n]) == 0 {
-			withoutFit[groupOf(n)] = append(withoutFit[groupOf(n)], n)
+			withoutFit[n.typeGroup()] = append(withoutFit[n.typeGroup()], n)
 		}
 	}
 	out := map[*node]fit{}
@@ -115,7 +127,7 @@ func (s *solver) onlyFits(assessed map[*node]*assessment) map[*node]fit {
 			continue
 		}
 		r := free[n][0].resource
-		hasRival := slices.ContainsFunc(withoutFit[groupOf(n)], func(rival *node) bool { return s.mayBe(rival, r) })
+		hasRival := slices.ContainsFunc(withoutFit[n.typeGroup()], func(rival *node) bool { return s.mayBe(rival, r) })
 		if claimants[r.Key] == 1 && !hasRival && s.otherOwner(n, r) == nil {
 			out[n] = free[n][0]
 		}

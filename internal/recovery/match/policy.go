@@ -24,9 +24,7 @@ const (
 	Import Command = "import"
 )
 
-// IsOpen reports whether the rules after the lookups may still find the resource of an instance.
-func (p Policy) IsOpen(i *Instance) bool { return p.isOpen(i, &i.Earlier) }
-
+// isOpen reports whether the rules after the lookups may still find the resource of an instance.
 func (p Policy) isOpen(i *Instance, d *Decision) bool {
 	switch {
 	case !i.isAWS() || i.Stored != nil || d.Match != nil || d.Problem == nil || d.IsWithdrawn:
@@ -35,4 +33,15 @@ func (p Policy) isOpen(i *Instance, d *Decision) bool {
 		return d.Problem.IsOpen
 	}
 	return !i.Imported && (d.Problem.Cause == problem.NoIdentity || d.Problem.IsUnlisted)
+}
+
+// IsUnfound reports whether an instance is open, or is one of an import whose unique arguments have led to no resource. Its
+// resource may then exist under another name.
+func (p Policy) IsUnfound(i *Instance) bool { return p.isUnfound(i, &i.Earlier) }
+
+func (p Policy) isUnfound(i *Instance, d *Decision) bool {
+	if p.Command != Import || !i.isAWS() || i.Stored != nil || i.Imported || d.Match != nil || d.Problem == nil {
+		return p.isOpen(i, d)
+	}
+	return d.Problem.IsOpen || d.Problem.Cause == problem.NotFound
 }

@@ -30,6 +30,7 @@ func (s *solver) judgeAll(all []*node, despiteUnknowns bool) {
 		return
 	}
 	s.proposals, s.search.anyHasResource = s.onlyFits(assessed), s.anyHasResource()
+	maps.Copy(s.proposals, s.onlyNearFits(assessed, func(n *node) bool { return !n.isWaiting() }))
 	for _, n := range all {
 		c, o := claim{node: n, fit: s.proposals[n], assessment: assessed[n]}, &objection{}
 		if c.resource != nil && (despiteUnknowns || !n.isWaiting()) {
@@ -43,7 +44,13 @@ func (s *solver) judgeAll(all []*node, despiteUnknowns bool) {
 			continue
 		}
 		v := &Verdict{Status: StatusProposed, Reason: "It is the only resource of its type that fits, " + s.grounds(n, c.assessment) + "."}
-		if v.Candidates = s.candidates(n, c.assessment); !c.assessment.IsComplete {
+		if v.Candidates = s.candidates(n, c.assessment); len(n.differences(c.fit)) > 0 {
+			v.Reason = "It is the only resource of its type that has " + describeTraits(n.agreeingNames(c.resource.Scalars())) +
+				", and no other name or tag value."
+			own := Candidate{Resource: c.resource, Differences: n.differences(c.fit)}
+			v.Candidates = slices.Insert(v.Candidates, 0, own)
+		}
+		if !c.assessment.IsComplete {
 			v.Reason += " The listing of its type may lack others."
 		}
 		if o != nil {
@@ -71,14 +78,8 @@ func nothingElseDeployed(s *solver, c claim) *objection {
 
 // grounds returns what makes a fit more than a resource of the right type, or "".
 func (s *solver) grounds(n *node, a *assessment) string {
-	var names []string
-	for _, t := range n.Traits() {
-		if t.isDistinctive() {
-			names = append(names, t.describe())
-		}
-	}
-	if len(names) > 0 {
-		return "by " + problem.Enumerate(names)
+	if n.hasDistinctiveTrait() {
+		return "by " + describeTraits(n.Traits())
 	}
 	switch other := cmp.Or(s.parentOf(n), s.referentWhere(n, func(referent) bool { return true })); {
 	case other != nil:
@@ -89,6 +90,17 @@ func (s *solver) grounds(n *node, a *assessment) string {
 		return "but every deployment in the account would find it"
 	}
 	return ""
+}
+
+// describeTraits enumerates the distinctive ones of some traits.
+func describeTraits(traits []Trait) string {
+	var names []string
+	for _, t := range traits {
+		if t.isDistinctive() {
+			names = append(names, t.describe())
+		}
+	}
+	return problem.Enumerate(names)
 }
 
 // dependsOnAbsent returns a test for the instances that wait, directly or not, for a block whose resources do not exist.

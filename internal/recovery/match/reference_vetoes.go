@@ -10,8 +10,8 @@ func noAddressTag(s *solver, c claim) *objection {
 }
 
 // otherNameOrLabel rejects a resource with another name, description or tag value, which is how another deployment's looks.
-func otherNameOrLabel(_ *solver, c claim) *objection {
-	if conflicts := c.contrast(c.resource).Conflicts(); len(conflicts) > 0 && !c.isUnlisted() {
+func otherNameOrLabel(s *solver, c claim) *objection {
+	if conflicts := s.conflicts(c.node, c.resource); len(conflicts) > 0 && !c.isUnlisted() {
 		return &objection{candidates: []Candidate{{Resource: c.resource, Differences: conflicts, Conflicts: true}}}
 	}
 	return nil
@@ -24,7 +24,7 @@ func wouldBeReplaced(s *solver, c claim) *objection {
 		return nil
 	}
 	differences := c.differences(fit{c.resource, answer.Comparison})
-	return &objection{candidates: []Candidate{{Resource: c.resource, Differences: differences, Conflicts: true}}}
+	return &objection{candidates: []Candidate{{Resource: c.resource, Differences: differences, Conflicts: true, Comparison: answer.Comparison}}}
 }
 
 // referenceMayHaveChanged is the stricter rule of a recovery, which asks the user nothing. The resource must fit exactly. And

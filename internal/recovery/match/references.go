@@ -209,7 +209,7 @@ func (s *solver) choose(n *node, r *referenceResult) (_ fit, isChosen bool) {
 		}
 	}
 	if len(left) > 1 || !isCertain {
-		maps.DeleteFunc(left, func(_ Key, f fit) bool { return len(n.differences(f)) > 0 })
+		left = s.closestOf(n, left)
 	}
 	if len(left) == 1 {
 		f := slices.Collect(maps.Values(left))[0]
@@ -230,4 +230,21 @@ func (s *solver) choose(n *node, r *referenceResult) (_ fit, isChosen bool) {
 
 func (r *referenceResult) isPossible(resource *Resource) bool {
 	return r.possible[resource.Key].resource != nil
+}
+
+// closestOf returns the resources that fit an instance exactly. If there are none, an import accepts those that have a name of
+// the instance, and differ only in tags that one side lacks.
+func (s *solver) closestOf(n *node, all map[Key]fit) map[Key]fit {
+	exact, near := map[Key]fit{}, map[Key]fit{}
+	for key, f := range all {
+		if len(n.differences(f)) == 0 {
+			exact[key] = f
+		} else if len(n.drift(f)) == 0 && len(n.agreeingNames(f.resource.Scalars())) > 0 {
+			near[key] = f
+		}
+	}
+	if len(exact) > 0 || s.policy.Command != Import {
+		return exact
+	}
+	return near
 }

@@ -25,7 +25,7 @@ const (
 	Proposals Stage = "proposals"
 	// Variables leaves out what may have been found with another deployment's variables.
 	Variables Stage = "variables"
-	// Report describes the candidates that the user is shown.
+	// Report ranks the resources that each remaining instance may be, and describes them. It identifies none.
 	Report Stage = "report"
 )
 
@@ -41,10 +41,11 @@ const (
 	// ofReferenced is consulted for each resource that another one refers to, and ofChosen for the one that they agree on.
 	ofReferenced
 	ofChosen
-	// ofFit is consulted before the only fit is identified, ofAnchoredFit after that if an anchor is the evidence, and
-	// ofProposal before the only fit is proposed.
+	// ofFit is consulted before the only fit is identified. After that, ofAnchoredFit is consulted if an anchor is the evidence, and
+	// ofAnchoredNearFit if the fit is not exact. ofProposal is consulted before the only fit is proposed.
 	ofFit
 	ofAnchoredFit
+	ofAnchoredNearFit
 	ofProposal
 	// ofMatch, ofReferrers and ofParts are consulted for a match that was inferred, once all arguments are known.
 	ofMatch
@@ -115,14 +116,18 @@ func table() []row {
 		veto("referrer-names-another", both, referrerNamesAnother, ofReferrers),
 		veto("replaces-referrer", both, replacesReferrer, ofReferrers),
 
-		// Only one resource fits. See attachments.go and only_fit.go.
+		// Only one resource fits. See attachments.go, only_fit.go, near_fits.go and own_place.go.
 		rule("reference-from-open", Import, followOpenInstances, AnchoredFits, AllFits),
 		rule("only-anchored-fit", Import, takeAnchoredFits, AnchoredFits, AllFits),
 		rule("account-setting", Import, takeSettings, AnchoredFits, AllFits),
+		rule("only-anchored-near-fit", Import, takeAnchoredNearFits, AnchoredFits, AllFits),
+		rule("renamed-child", Import, takeRenamedChildren, AnchoredFits),
 		veto("unknown-arguments", Import, hasUnknownArguments, ofFit),
 		veto("incomplete-listing", Import, incompleteListing, ofFit),
 		veto("disputed", Import, isDisputed, ofFit, ofProposal),
 		veto("sets-only-a-parent", Import, setsOnlyAParent, ofAnchoredFit),
+		veto("has-drifted", Import, hasDrifted, ofAnchoredNearFit),
+		veto("tags-may-tell-apart", Import, tagsMayTellApart, ofAnchoredNearFit),
 
 		// Only one resource fits, but another deployment's would look the same. The rules only-fit and only-fit-so-far also give the
 		// verdicts ambiguous, absent and unknown. See proposals.go, verdicts.go, verify.go and rounds.go.
@@ -133,6 +138,7 @@ func table() []row {
 		rule("accept-proposal", Import, acceptProposals, Proposals),
 		veto("others-denied", Import, othersDenied, ofProposal),
 		veto("nothing-distinctive", Import, nothingDistinctive, ofProposal),
+		veto("near-fit-unnamed", Import, nearFitUnnamed, ofProposal),
 		veto("nothing-else-deployed", Import, nothingElseDeployed, ofProposal),
 		veto("lacks-part", Import, lacksPart, ofParts),
 		veto("part-refers-elsewhere", Import, partRefersElsewhere, ofParts),
@@ -141,7 +147,10 @@ func table() []row {
 		rule("forgotten-variables", Recover, dropIfVariablesForgotten, Variables),
 		rule("unconfirmed-deployment", Recover, dropIfUnconfirmed, Variables),
 
-		// See describe.go.
+		// What no rule has settled is ranked for the user. See ranking.go, absence.go, turns.go and describe.go.
+		rule("list-similar", Import, listSimilar, Report),
+		rule("rank", Import, rank, Report),
+		rule("order-questions", Import, orderQuestions, Report),
 		rule("show-candidates", Import, showCandidates, Report),
 	}
 }

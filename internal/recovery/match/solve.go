@@ -63,6 +63,7 @@ type solver struct {
 	search    search
 	proposals map[*node]fit
 	sensitive map[string]bool
+	ranking   ranking
 }
 
 // node is an instance with its current decision.
@@ -135,8 +136,11 @@ func (n *node) compared() *Comparison {
 	return n.Match.Comparison
 }
 
+// status disregards the ranking, so that a score never leads to a match.
 func (n *node) status() Status {
-	status, _ := n.Status(n.Config)
+	d := n.Decision
+	d.Ranking = nil
+	status, _ := d.Status(n.Config)
 	return status
 }
 
@@ -149,6 +153,10 @@ func (s *solver) liveValue(address string) tfvalue.Object {
 }
 
 func (s *solver) isOpen(n *node) bool { return n != nil && s.policy.isOpen(n.Instance, &n.Decision) }
+
+func (s *solver) isUnfound(n *node) bool {
+	return n != nil && s.policy.isUnfound(n.Instance, &n.Decision)
+}
 
 // where returns the instances that pass a test.
 func (s *solver) where(passes func(*node) bool) (out []*node) {
@@ -186,6 +194,26 @@ func (s *solver) read(n *node, l *Listed) *Answer {
 		return &Answer{Resource: l.Resource}
 	}
 	return s.ask(n, Need{Question: Question{Kind: AskRead, Name: l.Name}, Listed: l})
+}
+
+// similarTo returns the answer to AskSimilar. Both results are nil while that fact is missing.
+func (s *solver) similarTo(n *node) (*Listing, *problem.Problem) {
+	if answer := s.ask(n, Need{Question: Question{Kind: AskSimilar}}); answer != nil {
+		return answer.Listing, answer.Problem
+	}
+	return nil, nil
+}
+
+// isTaken reports whether another instance has a listed resource, as far as that shows without a read.
+func (s *solver) isTaken(n *node, l *Listed) bool {
+	if l.Resource != nil {
+		return s.claimed[l.Resource.Key]
+	}
+	isUniversal := IsARN(l.Name) || ec2ID.MatchString(l.Name) // an aws_default_vpc and an aws_vpc can have the same resource
+	return slices.ContainsFunc(s.named[l.Name], func(other *node) bool {
+		isAlike := other.typeGroup() == n.typeGroup() && other.Known.GetString("region") == n.Known.GetString("region")
+		return other.hasResource() && (isAlike || isUniversal && other.isTaggable())
+	})
 }
 
 func (s *solver) compare(n *node, r *Resource) *Answer {
@@ -252,6 +280,7 @@ func (s *solver) rulesFor(n *node) []string { return append([]string{s.rule}, s.
 // take gives an instance a resource that has been compared with its configuration.
 func (s *solver) take(n *node, f fit, method Method, evidence string) {
 	m := &Match{Resource: f.resource, Comparison: f.comparison, Method: method, Evidence: evidence, Rules: s.rulesFor(n)}
+	m.Tolerated = n.differences(f)
 	n.Decision, n.isChanged = Decision{Match: m, History: n.History}, true
 	n.Verdict, s.claimed[f.resource.Key], s.isIndexed = nil, true, false
 }

@@ -97,6 +97,19 @@ func (i *Instance) Traits() []Trait {
 	return i.traits
 }
 
+// literals returns what the names with a placeholder have besides that, or nil.
+func (i *Instance) literals() (out Scalars) {
+	for name, p := range i.Patterns {
+		if p.HasPlaceholder && out == nil {
+			out = Scalars{}
+		}
+		if p.HasPlaceholder {
+			out[name] = p.Literal
+		}
+	}
+	return out
+}
+
 // compile returns nil for an expression that is too large, or is not UTF-8.
 func compile(expression string) *regexp.Regexp {
 	compiled, _ := regexp.Compile(expression)
@@ -117,6 +130,8 @@ func (i *Instance) newTrait(argument, text string) (t Trait, isTrait bool) {
 		t.kind, t.name = naming, begins
 	case i.hasRole(argument, awstypes.RoleName):
 		t.kind = naming
+	case strings.HasPrefix(text, "ami-"): // the newest image is another one every week
+		return t, false
 	case i.hasRole(argument, awstypes.RolePlace), strings.HasSuffix(argument, "_id") && ec2ID.MatchString(text):
 		return t, !i.ignores(argument) && !strings.HasPrefix(text, "-")
 	default:

@@ -22,11 +22,13 @@ func (s *solver) judge(n *node, a *assessment) *Verdict {
 	case a.failure != nil:
 		return failed(a.failure)
 	}
-	v := &Verdict{Status: StatusAmbiguous, Candidates: s.candidates(n, a), Unread: a.unread, Patterns: n.Masked}
+	v := &Verdict{Status: StatusAmbiguous, Candidates: s.candidates(n, a), Unread: a.unread, Patterns: n.Masked, Literals: n.literals()}
 	switch fits := s.freeFits(n, a); {
 	case len(fits) == 1 && s.otherOwner(n, fits[0].resource) != nil:
 		return failed(s.otherOwner(n, fits[0].resource))
-	case len(fits) > 1 || a.unread > 0:
+	case len(fits) < 2 && a.unread > 0:
+		v.Reason = "Too many resources may fit to compare them all, and nothing that is identified refers to just one of them."
+	case len(fits) > 1:
 		v.Reason = "Several resources fit, and nothing that is identified refers to just one of them."
 	case len(fits) == 1 && a.Denied > 0:
 		v.Reason = "One resource fits, but " + deniedOthers(a.Denied)
@@ -37,11 +39,11 @@ func (s *solver) judge(n *node, a *assessment) *Verdict {
 	case a.Denied > 0:
 		v.Status, v.Reason = StatusUnknown, "No resource was found that fits, but "+deniedOthers(a.Denied)
 	case !a.IsComplete:
-		v.Status, v.Reason = StatusUnknown, "No resource was found that fits, but AWS has no complete listing of its type."
+		v.Status, v.Reason = StatusUnknown, "No resource was found that fits, but the listing of its type lacks some, such as those that never had a tag."
 	case len(a.fits) > 0 && s.otherOwner(n, a.fits[0].resource) != nil:
 		v.Status, v.Reason = StatusAbsent, a.fits[0].resource.ID+" fits, but is excluded. "+s.otherOwner(n, a.fits[0].resource).Reason
 	case len(v.Candidates) > 0:
-		v.Status, v.Reason = StatusAbsent, "No resource fits exactly. If a similar one is right, it has drifted."
+		v.Status, v.Reason = StatusAbsent, "No resource of its type fits. The closest ones seem to be other resources."
 	default:
 		v.Status, v.Reason = StatusAbsent, "No resource of its type fits."
 	}
@@ -76,7 +78,7 @@ func (s *solver) conclude(n *node, v *Verdict) {
 		v.Referenced = earlier.Referenced
 	case earlier.Referenced != nil && !v.IsDisputed:
 		v.Status, v.Problem, v.Referenced, v.Rules = StatusAmbiguous, nil, earlier.Referenced, earlier.Rules
-		v.Reason = "Another resource refers to one in its place, but that is excluded, or has other names or tags, or would be replaced."
+		v.Reason = "Another resource refers to " + v.Referenced[0].ID() + " in its place. " + v.Referenced[0].doubt()
 	}
 	n.Verdict, n.isChanged = v, true
 }
@@ -91,7 +93,20 @@ func (s *solver) candidates(n *node, a *assessment) []Candidate {
 			free = append(free, Candidate{Resource: f.resource})
 		}
 	}
-	similar := slices.DeleteFunc(slices.Clone(a.similar), func(c Candidate) bool { return len(s.named[c.Listed.Name]) > 0 })
+	similar := slices.DeleteFunc(slices.Clone(a.similar), func(c Candidate) bool { return s.isTaken(n, c.Listed) })
 	slices.SortStableFunc(similar, closerFirst)
 	return slices.Concat(free, similar, owned)
+}
+
+// doubt returns a sentence that says why a candidate is not taken without asking.
+func (c Candidate) doubt() string {
+	switch {
+	case c.Owner != "":
+		return c.Owner
+	case c.Comparison != nil && len(c.Comparison.Replaces) > 0:
+		return "The next apply would replace that resource, because it differs in " + problem.Enumerate(c.Comparison.Replaces) + "."
+	case len(c.Differences) > 0:
+		return "That resource differs from the configuration in " + problem.Enumerate(c.Differences) + "."
+	}
+	return "Nothing proves that it is that resource."
 }

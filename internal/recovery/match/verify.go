@@ -51,6 +51,7 @@ func differsFromConfiguration(s *solver, c claim) *objection {
 	if c.Match.Method == ByReference && s.policy.Command == Import {
 		differences = slices.Concat(c.contrast(c.resource).Conflicts(), c.comparison.Replaces)
 	}
+	differences = slices.DeleteFunc(differences, func(name string) bool { return slices.Contains(c.Match.Tolerated, name) })
 	if len(differences) > 0 {
 		return &objection{text: "that differs from the configuration in " + problem.Enumerate(differences)}
 	}

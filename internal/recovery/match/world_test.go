@@ -279,7 +279,7 @@ func (w *world) answer(need Need) *Answer {
 		return &Answer{Match: &Match{Resource: w.byName[w.byName[i.Address].properties["import"]].fact, Method: ByImport, IsShareable: true}}
 	case AskLookup:
 		return w.lookUp(i)
-	case AskListing:
+	case AskListing, AskSimilar:
 		return &Answer{Listing: w.list(i.Type)}
 	case AskRead:
 		return &Answer{Resource: w.byName[need.Name].fact}
