@@ -72,7 +72,8 @@ func (s *solver) verdictOn(f *field) *Verdict {
 		} else if p := s.otherOwner(f.node, c.Resource); p == nil || p.Cause == problem.Unreadable {
 			free = append(free, c)
 		} else {
-			c.Owner, owned = p.Reason, append(owned, c)
+			c.Owner = p.Reason
+			owned = append(owned, c)
 		}
 	}
 	earlier := f.CurrentVerdict(f.Config)

@@ -52,7 +52,8 @@ func scenarios() []scenario {
 		owned("managed-by-aws", "!aws", "absent … AWS manages it"),
 		owned("unreadable-tags", "!unreadable", "unknown … cannot be read"),
 		owned("other-address", "!tagged=aws_s3_bucket.old", "absent … tagged as aws_s3_bucket.old"),
-	}, lookupScenarios(), referenceScenarios(), verificationScenarios(), fitScenarios(), proposalScenarios(), recoveryScenarios())
+	}, lookupScenarios(), referenceScenarios(), verificationScenarios(), fitScenarios(), proposalScenarios(), recoveryScenarios(),
+		followingScenarios(), rankingScenarios())
 }
 
 func lookupScenarios() []scenario {
@@ -91,11 +92,11 @@ func referenceScenarios() []scenario {
 		{rule: "nothing-distinctive", policy: importing, resources: "aws_kms_key key-1" + alias,
 			blocks: "aws_kms_key.k; aws_kms_alias.k name=alias/prod target_key_id=${aws_kms_key.k} !ignores=target_key_id", want: "ambiguous [key-1]"},
 		{rule: "other-name-or-label", policy: importing, blocks: aliased, resources: "aws_kms_key key-1 description=test" + alias,
-			want: "ambiguous [key-1] Another resource refers to one in its place"},
+			want: "ambiguous [key-1] Another resource refers to key-1 in its place. … in description"},
 		{rule: "would-be-replaced", policy: importing, blocks: "aws_ebs_volume.v kms_key_id=a; aws_ssm_parameter.p name=/p value=${aws_ebs_volume.v}",
 			resources: "aws_ebs_volume vol-1 kms_key_id=b; aws_ssm_parameter /p name=/p value=vol-1", want: "ambiguous [vol-1] Another resource refers"},
 		{rule: "another-fits-better", policy: importing, blocks: aliased, resources: "aws_kms_key key-1; aws_kms_key key-2 description=prod" + alias,
-			want: "ambiguous [key-1 key-2]"},
+			want: "ambiguous [key-2 key-1]"},
 		{rule: "disputed", isSilent: true, policy: accepting, blocks: aliased, resources: "aws_kms_key key-1; aws_kms_key key-2 description=prod" + alias,
 			want: "ambiguous … do not single out one that fits"},
 	}
@@ -134,7 +135,7 @@ func fitScenarios() []scenario {
 	return []scenario{
 		{rule: "only-anchored-fit", policy: importing, blocks: table, resources: vpc + web, want: "identified rtb-1"},
 		{rule: "only-fit", policy: importing, blocks: table, resources: vpc + web + " !default", want: "absent [] No resource of its type fits"},
-		{rule: "only-fit", policy: importing, blocks: table, resources: vpc + web + " tags.Added=x", want: "absent [rtb-1] No resource fits exactly"},
+		{rule: "only-fit", policy: importing, blocks: table, resources: vpc + web + " tags.Added=x", want: "ambiguous [rtb-1] No resource fits it exactly"},
 		{rule: "only-fit", policy: importing, blocks: table + "; aws_route_table.u vpc_id=${aws_vpc.main} tags.Tier=web", resources: vpc + web,
 			want: "ambiguous [rtb-1] … that of another instance"},
 		{rule: "only-fit", policy: importing, blocks: table + "; aws_route_table.u vpc_id=${aws_vpc.main} tags.Tier=web tags.Name=u", resources: vpc + web,
@@ -167,7 +168,7 @@ func proposalScenarios() []scenario {
 	)
 	return []scenario{
 		{rule: "only-fit", policy: importing, blocks: "aws_vpc.main tags.Name=prod", resources: deployed, want: "proposed [vpc-1 vpc-2] … by its tags.Name"},
-		{rule: "no-proof", policy: importing, blocks: network, resources: deployed, want: "unknown [] It depends on values that are not known: vpc_id"},
+		{rule: "order-questions", policy: importing, blocks: network, resources: deployed, want: "unknown [] It waits for the answer about aws_vpc.main"},
 		{rule: "accept-proposal", policy: accepting, blocks: "aws_vpc.main tags.Name=prod", resources: deployed, want: "proposed vpc-1"},
 		{rule: "end-round", isSilent: true, policy: accepting, blocks: network, resources: deployed, want: "proposed subnet-1 follows=aws_vpc.main"},
 		{rule: "no-proof", policy: accepting, blocks: network, resources: "aws_vpc vpc-2 tags.Name=test; aws_subnet subnet-2 vpc_id=vpc-2 cidr_block=a",

@@ -3,6 +3,7 @@ package match
 import (
 	"slices"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 )
 
@@ -31,7 +32,7 @@ func (n *node) best() Candidate {
 }
 
 // followers returns the instances without a resource that an answer for one may settle directly: those that refer to it, and
-// those that it refers to if their best candidates have no conflicts.
+// those that it refers to if it holds them, or if their best candidates have no conflicts.
 func (s *solver) followers(n *node) (out []*node) {
 	for _, e := range s.ranking.to[n] {
 		if !e.from.hasResource() && e.from.finalStatus() != StatusAbsent {
@@ -39,7 +40,7 @@ func (s *solver) followers(n *node) (out []*node) {
 		}
 	}
 	for _, e := range s.ranking.from[n] {
-		if e.to.needsAnswer() && !e.to.best().Conflicts && !e.isVague {
+		if e.to.needsAnswer() && !e.isVague && (!e.to.best().Conflicts || n.hasRole(e.argument, awstypes.RoleHolds)) {
 			out = append(out, e.to)
 		}
 	}

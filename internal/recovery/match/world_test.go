@@ -20,8 +20,9 @@ import (
 // "!" is a property that no attribute shows:
 //
 //	of a block      !stored=ID (in the prior state), !import=ID, !ignores=ARGUMENT, !sensitive=PATH
-//	of a resource   !tagged=ADDRESS, !unlisted (its tags), !estate, !state, !tool, !aws, !unreadable, !default
-//	of a type       "TYPE !incomplete" or "TYPE !denied", about its listing
+//	of a resource   !tagged=ADDRESS, !unlisted (its tags), !estate, !state, !tool, !aws, !unreadable, !default,
+//	                !obstacle=SENTENCE
+//	of a type       "TYPE !incomplete", "TYPE !denied" or "TYPE !confidential", about its listing, or "TYPE !elsewhere" (in another region)
 type world struct {
 	policy Policy
 	rows   []row
@@ -280,7 +281,14 @@ func (w *world) answer(need Need) *Answer {
 	case AskLookup:
 		return w.lookUp(i)
 	case AskListing, AskSimilar:
+		if need.Kind == AskSimilar && i.Type == "aws_s3_bucket_policy" {
+			return &Answer{Listing: &Listing{IsUnsupported: true}, Problem: problem.LeftOut(problem.Unreadable, "It has no listing.", "")}
+		}
 		return &Answer{Listing: w.list(i.Type)}
+	case AskOtherRegions:
+		if w.properties[i.Type]["elsewhere"] != "" {
+			return &Answer{Problem: problem.Undecidable(i.Type, "Another region has its name.")}
+		}
 	case AskRead:
 		return &Answer{Resource: w.byName[need.Name].fact}
 	case AskReferenced:
@@ -335,11 +343,11 @@ func (w *world) lookUp(i *Instance) *Answer {
 func (w *world) list(typeName string) *Listing {
 	if w.listings[typeName] == nil {
 		l := &Listing{IsComplete: w.properties[typeName]["incomplete"] == "", IsSetting: typeName == setting}
-		if w.properties[typeName]["denied"] != "" {
+		if l.IsConfidential = w.properties[typeName]["confidential"] != ""; w.properties[typeName]["denied"] != "" {
 			l.Denied = 1
 		}
 		for _, r := range w.resources[typeName] {
-			l.All = append(l.All, &Listed{Name: r.name, IsDefault: r.properties["default"] != "", Values: r.fact.State})
+			l.All = append(l.All, &Listed{Name: r.name, IsDefault: r.properties["default"] != "", Obstacle: r.properties["obstacle"], Values: r.fact.State})
 		}
 		w.listings[typeName] = l
 	}
