@@ -103,7 +103,7 @@ func TestNothingOfAnotherDeploymentIsTaken(t *testing.T) {
 	other, key, volume := p.deployNetwork("staging"), p.add("aws_kms_key", nil), p.add("aws_ebs_volume", nil, "availability_zone=a")
 	p.add("aws_kms_alias", nil, "name=alias/staging", "target_key_id="+key)
 	p.Matching.AcceptProposals = true
-	r := p.rebuildState().has().is("aws_vpc.main", match.StatusAbsent, other["aws_vpc.main"]).is("aws_kms_alias.k", match.StatusAbsent)
+	r := p.rebuildState().has().is("aws_vpc.main", match.StatusAbsent, other["aws_vpc.main"]).is("aws_kms_alias.k", match.StatusUnknown)
 	r.is("aws_kms_key.k", match.StatusAmbiguous, key).is("aws_ebs_volume.v", match.StatusAmbiguous, volume).is("aws_subnet.s[0]", match.StatusUnknown)
 	if from := r.instance("aws_subnet.s[0]").FollowsFrom; from != "aws_vpc.main" {
 		t.Errorf("the subnet follows from %q", from)
@@ -206,7 +206,7 @@ func TestOnlyFitInAParent(t *testing.T) {
 			},
 			match.StatusAmbiguous,
 		},
-		"it has drifted": {func(p *project, _ string) { p.aws.Resources[1].Tags["Added"] = "x" }, match.StatusAbsent},
+		"it has drifted": {func(p *project, _ string) { p.aws.Resources[1].Tags["Added"] = "x" }, match.StatusAmbiguous},
 		"a second one is CloudFormation's": {func(p *project, vpc string) {
 			p.add("aws_route_table", map[string]string{"Tier": "web", "aws:cloudformation:stack-name": "web"}, vpc)
 		}, match.StatusIdentified},
@@ -263,9 +263,10 @@ func TestResourceInItsPlaceMayBeAnotherTeams(t *testing.T) {
 		tags     map[string]string
 		want     match.Status
 	}{
-		"without its tag":  {want: match.StatusIdentified},
-		"with another tag": {tags: named("theirs"), want: match.StatusAbsent},
-		"in a shared VPC":  {isShared: true, tags: named("ours"), want: match.StatusProposed},
+		"without its tag":                   {want: match.StatusIdentified},
+		"with another tag":                  {tags: named("theirs"), want: match.StatusIdentified},
+		"with another tag, in a shared VPC": {isShared: true, tags: named("theirs"), want: match.StatusAmbiguous},
+		"in a shared VPC":                   {isShared: true, tags: named("ours"), want: match.StatusProposed},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := untaggedProject(t)
@@ -330,7 +331,7 @@ func TestRuleOfASharedListener(t *testing.T) {
 	}{
 		"to our target group":    {forwards: true, condition: "ours", want: match.StatusIdentified},
 		"with a fixed response":  {condition: "ours", want: match.StatusProposed},
-		"with another condition": {forwards: true, condition: theirs, want: match.StatusAbsent},
+		"with another condition": {forwards: true, condition: theirs, want: match.StatusAmbiguous},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := untaggedProject(t).declare("aws_lb_target_group.web", `name = "prod"`)
@@ -342,7 +343,7 @@ func TestRuleOfASharedListener(t *testing.T) {
 			p.add("aws_lb_listener_rule", nil, "listener_arn=shared", "priority=7", "condition="+c.condition, "action="+action)
 			if m := p.rebuildState().instance("aws_lb_listener_rule.r").Match; m.Status != c.want {
 				t.Errorf("got %+v, want %s", m, c.want)
-			} else if c.want == match.StatusAbsent && !slices.Equal(m.Candidates[0].Traits, []string{`priority = "7"`, `condition has "theirs"`}) {
+			} else if c.want == match.StatusAmbiguous && !slices.Equal(m.Candidates[0].Traits, []string{`priority = "7"`, `condition has "theirs"`}) {
 				t.Errorf("got %q, want the host and no header", m.Candidates[0].Traits)
 			}
 		})
@@ -492,8 +493,10 @@ func TestRandomNameIsOnlyProposed(t *testing.T) {
 
 func TestResourceIsNotAbsentIfARandomValueIsHidden(t *testing.T) {
 	p := untaggedProject(t).declare("random_pet.p", "length = 2", `separator = "-"`)
-	p.declare("aws_vpc.v", `tags = { Name = substr(random_pet.p.id, 0, 3) }`).add("aws_vpc", named("new"))
+	p.declare("aws_vpc.v", `tags = { Name = substr(random_pet.p.id, 0, 3) }`)
 	p.rebuildState().is("aws_vpc.v", match.StatusUnknown)
+	id := p.add("aws_vpc", named("new"))
+	p.rebuildState().is("aws_vpc.v", match.StatusAmbiguous, id)
 }
 
 func TestChildIsNotAbsentIfItsParentHasAnUnsolvedRandomName(t *testing.T) {

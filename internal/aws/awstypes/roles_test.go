@@ -17,8 +17,8 @@ func TestHasRole(t *testing.T) {
 		{"aws_future_type", "tags.team_name", RoleName, false},
 		{"aws_future_type", "creation_token", RoleUniqueName, true},
 		{"estate_vpc", "tofu_address", RoleIncidental, true},
-		{"aws_alb_listener_rule", "priority", RoleContested, RoleArbitraryName, RoleHolds, true},
-		{"aws_wafv2_rule", "priority", RoleContested, RoleArbitraryName, RoleHolds, false},
+		{"aws_alb_listener_rule", "priority", RoleContested, true},
+		{"aws_wafv2_rule", "priority", RoleContested, false},
 	} {
 		if got := HasRole(c.typeName, c.argument, c.role); got != c.want {
 			t.Errorf("%+v: got %t", c, got)
