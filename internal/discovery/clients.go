@@ -74,7 +74,7 @@ func eachToken(ctx context.Context, call func(token *string) (*string, error)) (
 // service that issues credentials says nothing about the resource.
 func notFound(err error) bool {
 	return err != nil && !CredentialsFailed(err.Error()) && awsclient.HasCode(err, "ClusterNotFoundException", "NoSuchEntity", "NoSuchHostedZone", "NotFound",
-		"NotFoundException", "ResourceNotFoundException", "AcceleratorNotFoundException", "ListenerNotFoundException")
+		"NotFoundException", "ResourceNotFoundException", "AcceleratorNotFoundException", "ListenerNotFoundException", "LoadBalancerNotFound")
 }
 
 // ifSet returns nil for "", which leaves a parameter out of a request.

@@ -20,9 +20,12 @@ func allInstances(ctx context.Context, l *listing) error {
 	return eachPage(ctx, ec2.NewDescribeInstancesPaginator(awsclient.EC2(l.session), in), func(page *ec2.DescribeInstancesOutput) {
 		for _, reservation := range page.Reservations {
 			for _, i := range reservation.Instances {
-				l.addEC2(i.InstanceId, i.Tags, attributes{
+				item := l.addEC2(i.InstanceId, i.Tags, attributes{
 					"subnet_id": i.SubnetId, "ami": i.ImageId, "instance_type": text(&i.InstanceType), "private_ip": i.PrivateIpAddress,
 				})
+				for _, group := range i.SecurityGroups {
+					item.addTo("vpc_security_group_ids", aws.ToString(group.GroupId))
+				}
 			}
 		}
 	})

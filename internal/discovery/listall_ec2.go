@@ -243,7 +243,7 @@ func allFlowLogs(ctx context.Context, l *listing) error {
 	in := &ec2.DescribeFlowLogsInput{MaxResults: l.pageSize(1000)}
 	return eachPage(ctx, ec2.NewDescribeFlowLogsPaginator(awsclient.EC2(l.session), in), func(page *ec2.DescribeFlowLogsOutput) {
 		for _, f := range page.FlowLogs {
-			values := attributes{}
+			values := attributes{"iam_role_arn": f.DeliverLogsPermissionArn, "traffic_type": text(&f.TrafficType)}
 			for prefix, argument := range map[string]string{
 				"vpc-": "vpc_id", "subnet-": "subnet_id", "eni-": "eni_id",
 			} {

@@ -14,6 +14,7 @@ import (
 	"github.com/aws/aws-sdk-go-v2/service/ecs"
 	ecstypes "github.com/aws/aws-sdk-go-v2/service/ecs/types"
 	"github.com/aws/aws-sdk-go-v2/service/eventbridge"
+	"github.com/aws/aws-sdk-go-v2/service/iam"
 	iamtypes "github.com/aws/aws-sdk-go-v2/service/iam/types"
 	"github.com/aws/aws-sdk-go-v2/service/lambda"
 	"github.com/aws/aws-sdk-go-v2/service/secretsmanager"
@@ -34,10 +35,24 @@ func allRoles(ctx context.Context, l *listing) error {
 	})
 }
 
-func (k iamKind) all(ctx context.Context, l *listing) error {
-	arns, err := k.arns(ctx, l.account, l.session)
+func allInstanceProfiles(ctx context.Context, l *listing) error {
+	p := iam.NewListInstanceProfilesPaginator(awsclient.IAM(l.session), &iam.ListInstanceProfilesInput{MaxItems: aws.Int32(awslist.IAMPage)})
+	return eachPage(ctx, p, func(page *iam.ListInstanceProfilesOutput) {
+		for _, profile := range page.InstanceProfiles {
+			values := attributes{"arn": profile.Arn, "name": profile.InstanceProfileName, "path": profile.Path}
+			if len(profile.Roles) > 0 {
+				values["role"] = profile.Roles[0].RoleName
+			}
+			l.add(profile.InstanceProfileName, values)
+		}
+	})
+}
+
+func allPolicies(ctx context.Context, l *listing) error {
+	arns, err := policies.arns(ctx, l.account, l.session)
 	for _, name := range arns {
-		l.add(nil, attributes{"arn": &name})
+		_, rest, _ := strings.Cut(name, "/")
+		l.add(nil, attributes{"arn": &name, "path": new("/" + strings.TrimSuffix(rest, lastPart(name)))})
 	}
 	return err
 }

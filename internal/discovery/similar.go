@@ -64,9 +64,15 @@ func (r *Resolver) similarFromService(ctx context.Context, q Query) (*Candidates
 		if err != nil {
 			return nil, err
 		}
-		items = slices.DeleteFunc(slices.Clone(items), func(item Item) bool { return item.OnlyByName })
+		items = slices.DeleteFunc(slices.Clone(items), func(item Item) bool { return item.OnlyByName || isMarkedByAWS(q.Type, item) })
 		return r.candidatesOf(q, items, omitsNothing(items)), nil
 	})
+}
+
+// isMarkedByAWS reports whether a listing shows that a resource is AWS's own. A default resource may still be the instance's.
+func isMarkedByAWS(typeName string, item Item) bool {
+	m, ok := marksOfAWS[awstypes.Name(typeName)]
+	return ok && !item.IsDefault && m.pattern.MatchString(item.Attributes[m.attribute])
 }
 
 // similarFromTaggingAPI is fromTaggingAPI for the types that the API can select without the configured tags.

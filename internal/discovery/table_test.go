@@ -90,7 +90,8 @@ func (p *realProvider) checkColumns(t *testing.T, row awstypes.Type) {
 		return name == "arn" || name == "id"
 	})...)
 	names = append(names, awstypes.Placeholders(row.TagARN)...)
-	names = slices.Concat(names, slices.Concat(row.Unique...), row.Consumes, strings.Fields(listers[row.Name].scope+" "+listers[row.Name].needs))
+	how, _ := listerOf(row.Name)
+	names = slices.Concat(names, slices.Concat(row.Unique...), row.Consumes, strings.Fields(how.scope+" "+how.needs+" "+how.place))
 	if m, ok := marksOfAWS[row.Name]; ok {
 		names = append(names, m.attribute)
 	}

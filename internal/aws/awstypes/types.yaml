@@ -1024,7 +1024,7 @@ aws_glue_crawler: {arn: [{format: 'glue:crawler/{name...}', import_id: '{name}'}
 aws_glue_data_catalog_encryption_settings: {import_id: '{catalog_id}', defaults: {catalog_id: '{account}'}}
 aws_glue_data_quality_ruleset: {listed_id: '{name}'}
 aws_glue_dev_endpoint: {listed_id: '{name}'}
-aws_glue_job: {arn: [{format: 'glue:job/{name...}', import_id: '{name}'}], list_resource: partial}
+aws_glue_job: {arn: [{format: 'glue:job/{name...}', import_id: '{name}'}], list_resource: complete}
 aws_glue_partition_index:
   import_id: '{catalog_id}:{database_name}:{table_name}:{partition_index.index_name}'
   defaults: {catalog_id: '{account}'}
@@ -2278,12 +2278,22 @@ aws_vpc_security_group_egress_rule:
   id_prefix: sgr
   tag_update: plain
   unique_with: security_group_id
+  unique:
+    - [security_group_id, ip_protocol, from_port, to_port, cidr_ipv4]
+    - [security_group_id, ip_protocol, from_port, to_port, cidr_ipv6]
+    - [security_group_id, ip_protocol, from_port, to_port, prefix_list_id]
+    - [security_group_id, ip_protocol, from_port, to_port, referenced_security_group_id]
   consumes: [security_group_id, referenced_security_group_id]
 aws_vpc_security_group_ingress_rule:
   arn: [{format: 'ec2:security-group-rule/{id}', import_id: '{id}'}]
   id_prefix: sgr
   tag_update: plain
   unique_with: security_group_id
+  unique:
+    - [security_group_id, ip_protocol, from_port, to_port, cidr_ipv4]
+    - [security_group_id, ip_protocol, from_port, to_port, cidr_ipv6]
+    - [security_group_id, ip_protocol, from_port, to_port, prefix_list_id]
+    - [security_group_id, ip_protocol, from_port, to_port, referenced_security_group_id]
   consumes: [security_group_id, referenced_security_group_id]
 aws_vpc_security_group_rules_exclusive:
   import_id: '{security_group_id}'

@@ -2,7 +2,7 @@
 
 # IAM's words for services that are called otherwise by the SDK, in lower case without spaces, or in signatures.
 services: {apigatewayv2: apigateway, applicationautoscaling: application-autoscaling, cloudwatchlogs: logs, eventbridge: events,
-  resourcegroupstaggingapi: tag, s3control: s3, ssoadmin: sso,
+  resourcegroupstaggingapi: tag, s3control: s3, sfn: states, ssoadmin: sso,
   elasticloadbalancingv2: elasticloadbalancing, tagging: tag}
 
 # Calls whose action has another name, from AWS's Service Authorization Reference (SAR), "Actions, resources, and condition keys for Amazon S3";
@@ -83,17 +83,23 @@ discovery: >-
 
 # The further actions with which resources are found that have no ownership tags.
 matching: >-
-  backup:ListBackupPlans budgets:ListTagsForResource cloudfront:ListCachePolicies cloudfront:ListResponseHeadersPolicies
-  codebuild:ListProjects ec2:DescribeCapacityReservations ec2:DescribeDhcpOptions ec2:DescribeEgressOnlyInternetGateways
-  ec2:DescribeFlowLogs ec2:DescribeLaunchTemplates ec2:DescribeManagedPrefixLists ec2:DescribeNetworkInterfaces
-  ec2:DescribeSpotInstanceRequests ec2:DescribeTransitGatewayRouteTables ec2:DescribeTransitGatewayVpcAttachments
-  ec2:DescribeTransitGateways ec2:DescribeVpcBlockPublicAccessExclusions ec2:DescribeVpcEndpoints ec2:DescribeVpnConnections
-  ec2:DescribeVpnGateways ecs:ListTaskDefinitions elasticloadbalancing:DescribeRules events:ListRules
-  globalaccelerator:ListTagsForResource lambda:ListAliases lambda:ListCodeSigningConfigs lambda:ListFunctions
-  logs:DescribeDeliveries logs:DescribeMetricFilters logs:DescribeSubscriptionFilters organizations:ListPolicies
+  acm:ListCertificates backup:ListBackupPlans budgets:ListTagsForResource cloudfront:ListCachePolicies
+  cloudfront:ListResponseHeadersPolicies cloudwatch:DescribeAlarms cloudwatch:ListDashboards codebuild:ListProjects
+  ec2:DescribeCapacityReservations ec2:DescribeDhcpOptions ec2:DescribeEgressOnlyInternetGateways ec2:DescribeFlowLogs
+  ec2:DescribeLaunchTemplates ec2:DescribeManagedPrefixLists ec2:DescribeNetworkInterfaces ec2:DescribeSpotInstanceRequests
+  ec2:DescribeTransitGatewayRouteTables ec2:DescribeTransitGatewayVpcAttachments ec2:DescribeTransitGateways
+  ec2:DescribeVpcBlockPublicAccessExclusions ec2:DescribeVpcEndpoints ec2:DescribeVpnConnections ec2:DescribeVpnGateways
+  ecs:ListServices ecs:ListTaskDefinitions eks:ListAccessEntries elasticloadbalancing:DescribeListeners
+  elasticloadbalancing:DescribeLoadBalancers elasticloadbalancing:DescribeRules elasticloadbalancing:DescribeTargetGroups
+  events:ListRules firehose:ListDeliveryStreams globalaccelerator:ListTagsForResource iam:ListGroups
+  iam:ListOpenIDConnectProviders iam:ListSAMLProviders iam:ListUsers kinesis:ListStreams lambda:ListAliases
+  lambda:ListCodeSigningConfigs lambda:ListFunctions lambda:ListLayers logs:DescribeDeliveries logs:DescribeMetricFilters
+  logs:DescribeResourcePolicies logs:DescribeSubscriptionFilters organizations:ListPolicies
+  rds:DescribeDBClusterParameterGroups rds:DescribeDBInstances rds:DescribeDBParameterGroups rds:DescribeDBSubnetGroups
   route53:ListResourceRecordSets route53resolver:ListResolverEndpoints route53resolver:ListResolverRules
-  secretsmanager:ListSecrets shield:ListTagsForResource sns:ListTopics ssm:DescribeParameters sso:DescribePermissionSet
-  sso:ListPermissionSets
+  scheduler:ListSchedules secretsmanager:ListSecrets shield:ListProtections shield:ListTagsForResource sns:ListTopics
+  sqs:ListQueues ssm:DescribeParameters ssm:ListDocuments sso:DescribePermissionSet sso:ListPermissionSets
+  states:ListStateMachines
 
 # The actions of each type: first those that every object needs, then those that arguments ask for. They are what its life was seen to need
 # against the emulator; why says of the others what the emulator lacks to show them.

@@ -1,9 +1,11 @@
 package source
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
+	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
@@ -24,10 +26,12 @@ func literalTraits(i *graph.Instance) []match.Trait {
 
 // findUniqueOfType is findUnique with the keys of the instance's type, in either provider.
 func findUniqueOfType(ctx context.Context, i *graph.Instance) (*graph.Found, error) {
-	keys := awstypes.Of(i.Address.Type).Unique
+	keys := discovery.UniqueKeys(i.Address.Type, i.Known)
 	switch typeName := awstypes.Name(i.Address.Type); {
 	case typeName == "aws_route53_zone":
 		return findZone(ctx, i)
+	case typeName == "aws_cloudfront_distribution":
+		return findDistribution(ctx, i)
 	case typeName == "aws_security_group" && tfvalue.IsNull(i.Known["vpc_id"]): // the listing has only the default VPC
 		keys = [][]string{{"name"}}
 	}
@@ -56,6 +60,32 @@ func findZone(ctx context.Context, i *graph.Instance) (*graph.Found, error) {
 		f.Match.Evidence = "It is the only public hosted zone with its name."
 	}
 	return f, err
+}
+
+// findDistribution finds the distribution that has exactly the configured aliases, each of which CloudFront allows only once. One
+// with other aliases may be an earlier version or the distribution of another site, so that is left open.
+func findDistribution(ctx context.Context, i *graph.Instance) (*graph.Found, error) {
+	aliasesOf := func(value tfvalue.Object) []string {
+		return slices.Sorted(strings.FieldsSeq(strings.ToLower(strings.Join(tfvalue.AsStrings(value["aliases"]), " "))))
+	}
+	configured := aliasesOf(i.Known)
+	if len(configured) == 0 || slices.Contains(i.Known.UnknownAttributes(), "aliases") || i.Ignores("aliases") {
+		return nil, errOpen
+	}
+	listing, err := Of(i).list(ctx, i)
+	if err != nil {
+		return nil, err
+	}
+	at := slices.IndexFunc(listing.All, func(l *match.Listed) bool { return slices.Equal(aliasesOf(l.Values), configured) })
+	if at < 0 {
+		return nil, errOpen
+	}
+	f, err := read(ctx, i, listing.All[at])
+	if f == nil || err != nil {
+		return nil, cmp.Or(err, errOpen)
+	}
+	f.Match = match.Match{Method: match.ByArguments, Evidence: hasUnique([]string{"aliases"})}
+	return f, nil
 }
 
 // findUnique looks for the resource that has the configured values of arguments that AWS keeps unique. It returns errOpen

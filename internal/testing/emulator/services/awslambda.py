@@ -6,7 +6,7 @@ Sources: botocore's model of lambda, and the layer ARNs in the documentation of 
 from typing import Any
 
 from moto.awslambda import urls
-from moto.awslambda.models import LambdaFunction
+from moto.awslambda.models import LambdaBackend, LambdaFunction
 from moto.awslambda.responses import LambdaResponse as Response
 from moto.core.exceptions import ServiceException
 
@@ -32,6 +32,17 @@ route(urls, Response)
 @wrap(LambdaFunction)
 def _get_layers_data(self: Any, original: Method, arns: list[str]) -> list[Document]:
     return [{"Arn": arn, "CodeSize": 0} if arn.split(":")[4] in PUBLISHERS else original([arn])[0] for arn in arns]
+
+
+@wrap(LambdaBackend)
+def list_event_source_mappings(self: Any, original: Method, event_source_arn: str, function_name: str) -> list[Any]:
+    """The model's FunctionName may be a name or an ARN, whichever of them the mapping was created with."""
+
+    def plain(name: str) -> str:
+        return name.split(":function:")[-1]
+
+    mappings = original(event_source_arn, "")
+    return [m for m in mappings if not function_name or plain(function_name) == plain(m.function_name)]
 
 
 def provisioned(response: Any, request: Document) -> dict[str, Document]:
