@@ -27,7 +27,7 @@ func followOpenInstances(s *solver) {
 	s.follow(func(n *node) ([]liveReference, *problem.Problem) {
 		all, failure := s.referencesIn(n, func(referrer *node) *Resource { return likely[referrer].resource })
 		for at := range all {
-			all[at].isLoose = true
+			all[at].isLoose = all[at].isLoose || !all[at].referrer.hasKeyInParent()
 		}
 		if failure != nil || assessed[n] == nil {
 			return all, failure
@@ -38,6 +38,14 @@ func followOpenInstances(s *solver) {
 		}
 		others, failure := s.referencesTo(n)
 		return append(all, others...), failure
+	})
+}
+
+// hasKeyInParent reports whether an untaggable instance has a name that only one child of its parent can have, such as the path of
+// an API's route. Its only fit is then no other deployment's.
+func (i *Instance) hasKeyInParent() bool {
+	return !i.isTaggable() && slices.ContainsFunc(awstypes.WithRole(i.Type, awstypes.RoleChildName), func(name string) bool {
+		return i.Known.GetString(name) != ""
 	})
 }
 

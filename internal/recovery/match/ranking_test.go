@@ -39,6 +39,9 @@ func followingScenarios() []scenario {
 			"aws_eip eip-1 tags.Name=shop-eip; aws_nat_gateway nat-1 allocation_id=eip-1", "identified eip-1"),
 		with("other-name-or-label", "aws_eip.e tags.Name=nat; aws_ssm_parameter.p name=/p value=${aws_eip.e}",
 			"aws_eip eip-1 tags.Name=shop-eip; aws_ssm_parameter /p name=/p value=eip-1", "ambiguous [eip-1]"),
+		with("reference-from-open", "aws_future_part.p uri=a api_id=${aws_vpc.main}; aws_vpc.main !stored=vpc-1\n"+
+			"aws_route.r route_key=/orders api_id=${aws_vpc.main} target=${aws_future_part.p}",
+			vpc+"aws_future_part part-1 api_id=vpc-1 uri=b; aws_route route-1 api_id=vpc-1 route_key=/orders target=part-1", "identified part-1"),
 		// A VPC holds any number of servers, so being in it is no place of one's own.
 		with("rank", server, vpc+"aws_instance i-1 vpc_id=vpc-1 instance_type=small tags.Name=mail tags.Team=shop", "ambiguous [i-1]"),
 

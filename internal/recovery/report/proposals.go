@@ -24,6 +24,9 @@ func (r *Result) AddProposals(supposed *Result) {
 		case i.Outcome != problem.Missing, first.IsSettled(), other.Match == nil, other.Match.Status == match.StatusIdentified:
 		case other.Match.Accepted:
 			i.propose(other)
+			if awaited := later[first.WaitsFor].Match; awaited != nil && awaited.Status == match.StatusAmbiguous {
+				i.Match.WaitsFor = first.WaitsFor // that answer is needed anyway, and may settle the proposal too
+			}
 		case first.Question > 0 && first.WaitsFor == "": // the user can answer it whatever becomes of the proposals
 		default:
 			i.Match = other.Match

@@ -60,7 +60,8 @@ func (s *answerScore) exists(address string) bool { return s.truth[address] != n
 // isFound reports whether the last run has identified an instance as its own resource.
 func (s *answerScore) isFound(address string) bool {
 	e := s.last[address]
-	return e.Match.Status == statusIdentified && s.truth[address].isNamedBy(e.resource())
+	// An answer is right, and the report does not repeat its import ID.
+	return e.Match.Status == statusIdentified && (s.isAnswered(address) || s.truth[address].isNamedBy(e.resource()))
 }
 
 func (s *answerScore) isAbsent(address string) bool {
