@@ -203,3 +203,12 @@ func TestOtherManagersAreVisible(t *testing.T) {
 		t.Errorf("got %v, and no error", tags)
 	}
 }
+
+func TestFurtherListersAreUsedOnlyOnRequest(t *testing.T) {
+	a := &fakeaws.Account{}
+	untagged := a.Add("aws_db_instance", values{"identifier": "db"}, nil)
+	wantCandidates(t, resolverOf(a), queryOf("aws_db_instance", "identifier=?"), false)
+	r := resolverOf(a)
+	r.ListsFurtherTypes = true
+	wantCandidates(t, r, queryOf("aws_db_instance", "identifier=?"), true, untagged)
+}

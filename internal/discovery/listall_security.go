@@ -34,7 +34,7 @@ func allCertificates(ctx context.Context, l *listing) error {
 				continue
 			}
 			item := l.add(c.CertificateArn, attributes{"arn": c.CertificateArn, "domain_name": c.DomainName})
-			if !aws.ToBool(c.HasAdditionalSubjectAlternativeNames) {
+			if len(c.SubjectAlternativeNameSummaries) > 0 && !aws.ToBool(c.HasAdditionalSubjectAlternativeNames) {
 				item.addTo("subject_alternative_names", c.SubjectAlternativeNameSummaries...)
 			}
 		}
