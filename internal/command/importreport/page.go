@@ -133,7 +133,7 @@ func (d Decision) row() htmlreport.Row {
 }
 
 func valueNotes(all []report.Difference) (notes []htmlreport.Note) {
-	for _, e := range entriesOf(all, maxValueOnPage) {
+	for _, e := range slices.Concat(entriesOf(all, maxValueOnPage)) {
 		notes = append(notes, htmlreport.Note{Label: e.subject, Text: strings.Join(e.clauses, ", ")})
 	}
 	return notes

@@ -104,7 +104,7 @@ func TestEachOutputHasTheValues(t *testing.T) {
 		summary, blocks, page := outputs(t, i)
 		for _, text := range []string{summary, blocks, page} {
 			inOrder(t, text, "description (FORCES REPLACEMENT)", "configured not set (default ", `wizard\nimport {`, "only the live resource has", "spf",
-				"xours", "xtheirs", "creates or replaces aws_vpc.main", "vpc-1", "AWS does not store or return", "force_destroy = true")
+				"xours", "xtheirs", "creates or replaces aws_vpc.main", "vpc-1", "not stored or returned by AWS", "force_destroy = true")
 		}
 		if strings.Contains(summary+blocks, long) || len(imports(t, uncommented(blocks))) != 1 {
 			t.Error(summary, blocks)

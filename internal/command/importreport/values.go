@@ -26,10 +26,9 @@ type entry struct {
 	clauses []string
 }
 
-// entriesOf returns the real differences, and then the arguments that change for another reason. limit shortens the values.
-func entriesOf(all []report.Difference, limit int) []entry {
-	var differing, unknown []entry
-	unreturned := entry{subject: "AWS does not store or return"}
+// entriesOf returns the real differences, and apart from them the arguments that change for another reason. limit shortens the values.
+func entriesOf(all []report.Difference, limit int) (differing, apart []entry) {
+	unreturned := entry{subject: "set by the apply, but not stored or returned by AWS"}
 	for _, d := range all {
 		var mark string
 		if d.Replaces {
@@ -43,7 +42,7 @@ func entriesOf(all []report.Difference, limit int) []entry {
 			}
 			unreturned.clauses = append(unreturned.clauses, d.Argument+" = "+shorten(literal(wanted), 0, limit)+mark)
 		case d.Kind == report.NotKnown:
-			unknown = append(unknown, entry{d.Argument + mark, []string{whyUnknown(d), "live " + shorten(literal(d.Live), 0, limit)}})
+			apart = append(apart, entry{d.Argument + mark, []string{whyUnknown(d), "live " + shorten(literal(d.Live), 0, limit)}})
 		case len(d.Parts) == 0:
 			differing = append(differing, entry{d.Argument + mark, clauses(d.Argument, report.Part{Values: d.Values}, limit)})
 		default:
@@ -53,9 +52,9 @@ func entriesOf(all []report.Difference, limit int) []entry {
 		}
 	}
 	if len(unreturned.clauses) > 0 {
-		unknown = append(unknown, unreturned)
+		apart = append(apart, unreturned)
 	}
-	return append(differing, unknown...)
+	return differing, apart
 }
 
 func whyUnknown(d report.Difference) string {
@@ -123,22 +122,30 @@ func shorten(text string, position, limit int) string {
 	return string(runes)
 }
 
-// valueLines returns indented lines for up to count entries. An entry that is wider than width gets a line for each clause, so
-// that no value is broken.
+// valueLines returns indented lines for some differences. count limits the real ones.
 func valueLines(all []report.Difference, indent, width, count int) (lines []string) {
-	entries, margin := entriesOf(all, maxValueInText), strings.Repeat(" ", indent)
-	for _, e := range entries[:min(len(entries), count)] {
-		if line := margin + oneLine(e.subject+": "+strings.Join(e.clauses, ", ")); len(line) <= width {
-			lines = append(lines, line)
-			continue
-		}
-		lines = append(lines, margin+oneLine(e.subject)+":")
-		for _, clause := range e.clauses {
-			lines = append(lines, margin+"  "+oneLine(clause))
-		}
+	differing, apart := entriesOf(all, maxValueInText)
+	margin := strings.Repeat(" ", indent)
+	for _, e := range differing[:min(len(differing), count)] {
+		lines = append(lines, e.lines(margin, width)...)
 	}
-	if more := len(entries) - count; more > 0 {
+	if more := len(differing) - count; more > 0 {
 		lines = append(lines, fmt.Sprintf("%sand %d more (see -json or -html)", margin, more))
+	}
+	for _, e := range apart {
+		lines = append(lines, e.lines(margin, width)...)
+	}
+	return lines
+}
+
+// lines gives each clause its own line if the entry is too wide for one, so that no value is broken.
+func (e entry) lines(margin string, width int) []string {
+	if line := margin + oneLine(e.subject+": "+strings.Join(e.clauses, ", ")); len(line) <= width {
+		return []string{line}
+	}
+	lines := []string{margin + oneLine(e.subject) + ":"}
+	for _, clause := range e.clauses {
+		lines = append(lines, margin+"  "+oneLine(clause))
 	}
 	return lines
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 )
 
@@ -61,10 +62,11 @@ func (m *masker) parts(at place, t triple) (out []Part) {
 }
 
 // listParts compares lists without regard to their order. It looks into a block that has a counterpart: the only block of each
-// side, or the one with the same name.
+// side, or the one with the same name. A rule or a route is a member of its list, and has no counterpart.
 func (m *masker) listParts(at place, t triple) (out []Part) {
 	config, wanted, live := elements(t.config), elements(t.wanted), elements(t.live)
-	if len(wanted) == 1 && len(live) == 1 && isBlock(wanted[0]) && isBlock(live[0]) && label(wanted[0]) == "" && label(live[0]) == "" {
+	isOneBlock := func(list []any) bool { return len(list) == 1 && isBlock(list[0]) && label(list[0]) == "" }
+	if isOneBlock(wanted) && isOneBlock(live) && !awstypes.HasRole(m.typeName, at.names, awstypes.RoleMembers) {
 		at.path += "[0]"
 		return m.parts(at, triple{append(config, nil)[0], wanted[0], live[0]})
 	}

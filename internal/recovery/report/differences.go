@@ -50,6 +50,9 @@ type Difference struct {
 	DependsOn []string `json:"depends_on,omitempty"`
 }
 
+// setNotReturned drops the live value, which an import has made up.
+func (d *Difference) setNotReturned() { d.Kind, d.Live, d.Parts = NotReturned, nil, nil }
+
 // Part is a differing value inside an argument.
 type Part struct {
 	// Path begins with the argument, as in tags.Name or parameter["timezone"].value.
@@ -76,7 +79,7 @@ func (b *Builder) differencesOf(i *graph.Instance, changes []string) (out []Diff
 		if d.Kind == NotKnown {
 			d.DependsOn = b.pendingSources(i, d.Argument)
 		} else if isNotReturned(i, d.Argument, tfvalue.Decode(values.live[d.Argument])) {
-			d.Kind, d.Live, d.Parts = NotReturned, nil, nil
+			d.setNotReturned()
 		}
 		out = append(out, d)
 	}
@@ -87,14 +90,15 @@ func (b *Builder) differencesOf(i *graph.Instance, changes []string) (out []Diff
 // was read from a state that had the configured values, so the entry differs only in what AWS returns.
 func isNotReturned(i *graph.Instance, argument string, live any) bool {
 	e := i.Restored()
-	isSetting := awstypes.HasRole(i.Address.Type, argument, awstypes.RoleProviderSetting)
-	switch {
-	case argument == tagsArgument:
-		return false
-	case live == nil && (isSetting || awstypes.HasRole(i.Address.Type, argument, awstypes.RoleSecret)):
-		return true
-	}
-	return e.Failure == nil && !slices.Contains(slices.Concat(e.Changes, e.Replaces, e.Unknown), argument) && (isSetting || isZero(live))
+	return argument != tagsArgument && e.Failure == nil && !slices.Contains(slices.Concat(e.Changes, e.Replaces, e.Unknown), argument) &&
+		(isZero(live) || awstypes.HasRole(i.Address.Type, argument, awstypes.RoleProviderSetting))
+}
+
+// isNeverReturned reports whether the name of an argument without a live value shows that AWS does not return it. That is all the
+// evidence there is if the configuration names another resource, because the entry then has only what an import reads.
+func isNeverReturned(typeName, argument string) bool {
+	isStored := argument == tagsArgument || argument == "region" || strings.HasSuffix(argument, "_timeout") || strings.HasSuffix(argument, "_prefix")
+	return strings.HasSuffix(argument, "password") || !isStored && awstypes.HasRole(typeName, argument, awstypes.RoleProviderSetting)
 }
 
 // pendingSources returns the blocks that flow into an argument, and of which the next plan creates or changes an instance.
@@ -153,7 +157,11 @@ func (b *Builder) compare(i *graph.Instance, s sides, arguments, replaces []stri
 	m := b.maskerOf(i.Address.Type)
 	var forcing, others []Difference
 	for _, name := range arguments {
-		d, differs := m.difference(name, s.argument(i, name))
+		t := s.argument(i, name)
+		d, differs := m.difference(name, t)
+		if d.Kind == OtherValue && isZero(t.live) && isNeverReturned(i.Address.Type, name) {
+			d.setNotReturned()
+		}
 		if d.Replaces = slices.Contains(replaces, name); d.Replaces {
 			forcing = append(forcing, d)
 		} else if differs {

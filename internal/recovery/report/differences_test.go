@@ -86,6 +86,9 @@ func TestDifferencesGoDownToTheValue(t *testing.T) {
 		"planned block":   {"a", `[{'x':null,'id':null}]`, `[{'x':true,'id':'?'}]`, `[{'x':false,'id':'i'}]`, "a[0].x: <nil>, false, default true"},
 		"named blocks":    {"a", `[{'name':'p','v':1},{'name':'q','v':2}]`, ``, `[{'name':'q','v':3},{'name':'p','v':1}]`, `a["q"].v: 2, 3`},
 		"rules":           {"a", `[{'port':1,'self':null}]`, ``, `[{'port':2},{'port':1,'self':false}]`, "a: <nil>, map[port:2]"},
+		"only rules":      {"ingress", `[{'port':1}]`, ``, `[{'port':2}]`, "ingress: map[port:1], <nil>; ingress: <nil>, map[port:2]"},
+		"setting":         {"force_destroy", `true`, ``, `false`, "force_destroy: true, <nil>, not_returned"},
+		"stored timeout":  {"idle_timeout", `5`, ``, `0`, "idle_timeout: 5, 0"},
 		"unknown":         {"a", `'?'`, `'?'`, `'x'`, "a: (known after apply), x, not_known"},
 		"unknown member":  {"a", `['?','x']`, ``, `['x','y']`, "a: [(known after apply) x], [x y], not_known"},
 		"partly unknown":  {"a", `[{'id':'?','size':1}]`, ``, `[{'id':'i','size':2}]`, "a[0].size: 1, 2"},
@@ -137,6 +140,15 @@ func TestDifferencesHaveNoSecret(t *testing.T) {
 				t.Errorf("%s: got %s", c.argument, got)
 			}
 		}
+	}
+}
+
+func TestTraitsHaveNoSecret(t *testing.T) {
+	b, i := builderWith(t, `{}`)
+	c, m := match.Candidate{Listed: &match.Listed{}, ShownValues: []string{`tags.Environment = "prod"`, `tags.db_password = "Zq3v"`}}, &Match{}
+	b.addCandidates(m, i, []match.Candidate{c}, 0)
+	if got := strings.Join(m.Candidates[0].Traits, ", "); got != `tags.Environment = "prod", tags.db_password = (not shown)` {
+		t.Error(got)
 	}
 }
 

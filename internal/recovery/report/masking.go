@@ -2,6 +2,7 @@ package report
 
 import (
 	"encoding/json"
+	"fmt"
 	"maps"
 	"regexp"
 	"strconv"
@@ -237,6 +238,23 @@ func (m *masker) maskText(at place, text string) any {
 		return Sensitive
 	}
 	return text
+}
+
+// maskTrait hides the value in a trait of a candidate, such as `tags.Token = "x"`, if a difference would hide that value.
+func (m *masker) maskTrait(trait string) string {
+	name, quoted, _ := strings.Cut(trait, " = ")
+	value, err := strconv.Unquote(quoted)
+	if err != nil {
+		return m.redact(trait)
+	}
+	var at place
+	for _, step := range strings.SplitN(name, ".", 2) {
+		at = m.enter(at, step, value)
+	}
+	if masked := m.mask(at, value); masked != any(value) {
+		return m.redact(fmt.Sprint(name, " = ", masked))
+	}
+	return m.redact(trait)
 }
 
 func (m *masker) redactText(text string) string {

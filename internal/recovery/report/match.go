@@ -169,7 +169,7 @@ func (b *Builder) addCandidates(out *Match, i *graph.Instance, shown []match.Can
 			one.Reasons = append(one.Reasons, b.Redact(text))
 		}
 		for _, text := range c.ShownValues {
-			one.Traits = append(one.Traits, b.Redact(text))
+			one.Traits = append(one.Traits, b.maskerOf(i.Address.Type).maskTrait(text))
 		}
 		out.Candidates = append(out.Candidates, one)
 	}

@@ -73,4 +73,22 @@ var ofImportCommand = []mutation{
 		new: `_ = hasNoMembers`,
 		dir: "internal/recovery", tests: []string{"TestUnreadMembersAreNotCompared"},
 	},
+	{
+		breaks: "import: a difference shows a marked value", file: "internal/recovery/report/masking.go",
+		old: `case m.marked[at.names]:`,
+		new: `case false:`,
+		dir: "internal/recovery/report", tests: []string{"TestDifferencesHaveNoSecret"},
+	},
+	{
+		breaks: "import: a difference shows user data", file: "internal/recovery/report/masking.go",
+		old: `case !outer.isTags && awstypes.HasRole(`,
+		new: `case false && awstypes.HasRole(`,
+		dir: "internal/recovery/report", tests: []string{"TestDifferencesHaveNoSecret"},
+	},
+	{
+		breaks: "import: another owner's resource is called safe to create", file: "internal/command/importreport/summary.go",
+		old: `case i.IsOwnedElsewhere():`,
+		new: `case false:`,
+		dir: "internal/command/importreport", tests: []string{"TestOwnedResourceIsNotCalledSafeToCreate"},
+	},
 }
