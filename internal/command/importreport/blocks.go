@@ -10,6 +10,7 @@ import (
 	"github.com/zclconf/go-cty/cty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
@@ -119,7 +120,7 @@ func candidateBlocks(heading string, i report.Instance, candidates []report.Cand
 	} else if slices.ContainsFunc(m.Candidates, func(c report.Candidate) bool { return isSet(c.Target) }) {
 		advice = "Uncomment a block only if that owner no longer manages the resource."
 	}
-	if isQuestion(i) {
+	if m.Status == match.StatusAmbiguous {
 		advice = sentences(advice, ifNoneIsRight)
 	}
 	text := comment(sentences(heading, advice))

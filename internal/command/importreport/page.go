@@ -105,7 +105,7 @@ func row(i report.Instance) htmlreport.Row {
 		if len(m.Candidates) > 0 {
 			out.Notes = append(out.Notes, htmlreport.Note{Text: "A candidate may be another's. Add at most one block, and only if you are sure."})
 		}
-		if isQuestion(i) {
+		if m.Status == match.StatusAmbiguous {
 			out.Notes = append(out.Notes, htmlreport.Note{Text: ifNoneIsRight})
 		}
 		for _, c := range m.Candidates {

@@ -17,8 +17,9 @@ const maxNamed = 3
 
 const ifNoneIsRight = "If no candidate is right, the apply creates the instance."
 
+// isQuestion reports whether the user is asked to choose among the candidates of an instance.
 func isQuestion(i report.Instance) bool {
-	return i.Match.Status == match.StatusAmbiguous && len(i.Match.Candidates) > 0
+	return i.Match.Status == match.StatusAmbiguous && (i.Match.Question > 0 || hasFreeCandidate(i))
 }
 
 // sortQuestions orders the questions, and finds the question or the decision that each instance waits for.

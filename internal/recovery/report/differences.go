@@ -159,7 +159,12 @@ func (b *Builder) compare(i *graph.Instance, s sides, arguments, replaces []stri
 	for _, name := range arguments {
 		t := s.argument(i, name)
 		d, differs := m.difference(name, t)
-		if d.Kind == OtherValue && isZero(t.live) && isNeverReturned(i.Address.Type, name) {
+		if s.planned != nil && t.live == nil && t.wanted == false { // a switch that an import leaves null
+			if differs = true; t.config == nil {
+				d.Default = false
+			}
+			d.setNotReturned()
+		} else if d.Kind == OtherValue && isZero(t.live) && isNeverReturned(i.Address.Type, name) {
 			d.setNotReturned()
 		}
 		if d.Replaces = slices.Contains(replaces, name); d.Replaces {

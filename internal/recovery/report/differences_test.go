@@ -88,6 +88,7 @@ func TestDifferencesGoDownToTheValue(t *testing.T) {
 		"rules":           {"a", `[{'port':1,'self':null}]`, ``, `[{'port':2},{'port':1,'self':false}]`, "a: <nil>, map[port:2]"},
 		"only rules":      {"ingress", `[{'port':1}]`, ``, `[{'port':2}]`, "ingress: map[port:1], <nil>; ingress: <nil>, map[port:2]"},
 		"setting":         {"force_destroy", `true`, ``, `false`, "force_destroy: true, <nil>, not_returned"},
+		"unread switch":   {"a", `null`, `false`, `null`, "a: <nil>, <nil>, default false, not_returned"},
 		"stored timeout":  {"idle_timeout", `5`, ``, `0`, "idle_timeout: 5, 0"},
 		"unknown":         {"a", `'?'`, `'?'`, `'x'`, "a: (known after apply), x, not_known"},
 		"unknown member":  {"a", `['?','x']`, ``, `['x','y']`, "a: [(known after apply) x], [x y], not_known"},
