@@ -67,4 +67,34 @@ var ofCandidates = []mutation{
 		new: ``,
 		dir: "internal/recovery/source", tests: []string{"TestUniqueNameIsSoughtInAListingWithoutNames"},
 	},
+	{
+		breaks: "candidates: a rule of which a part exists has no obstacle", file: "internal/discovery/obstacles.go",
+		old: `live[c.attributes["source"]] = true`,
+		new: `live[c.attributes["source"]] = false`,
+		dir: "internal/discovery", tests: []string{"TestObstacles"},
+	},
+	{
+		breaks: "candidates: a child with another name is not similar", file: "internal/discovery/search.go",
+		old: `&live}); q.listing != nil {`,
+		new: `&live}); q.listing != nil && live == "" {`,
+		dir: "internal/discovery", tests: []string{"TestSimilarResourcesHaveAnyName"},
+	},
+	{
+		breaks: "candidates: certificates with other keys are not listed", file: "internal/discovery/listall_security.go",
+		old: `acmtypes.KeyAlgorithm("").Values()`,
+		new: `acmtypes.KeyAlgorithm("").Values()[:1]`,
+		dir: "internal/discovery", tests: []string{"TestFurtherListers"},
+	},
+	{
+		breaks: "candidates: similar secrets may be read", file: "internal/recovery/source/aws_candidates.go",
+		old: `out.IsConfidential = awstypes.Of(q.Type).Confidential != ""`,
+		new: `out.IsConfidential = false`,
+		dir: "internal/recovery/source", tests: []string{"TestSimilarListingIsSharedAndReadsNothing"},
+	},
+	{
+		breaks: "candidates: a rule whose protocol is a number is absent", file: "internal/discovery/obstacles.go",
+		old: `return nil // EC2 may list`,
+		new: `return keys // EC2 may list`,
+		dir: "internal/recovery/source", tests: []string{"TestUniqueKeysOfRulesAndDistributions"},
+	},
 }
