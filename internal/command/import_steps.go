@@ -69,6 +69,10 @@ func (s importSteps) all() []advice.Step {
 			`"state pull" output, and add -exclude-state FILE. Before you run import with other options, delete the blocks that it `+
 			"has printed, because an import block overrides an exclusion."))
 	}
+	for _, holder := range s.out.Holders {
+		steps = append(steps, advice.Do("Before you apply or push anything, make "+holder+" let go of the resources, as the warning "+
+			"about it describes. Otherwise it can still delete them."))
+	}
 	switch {
 	case s.file == "" && s.stored.Has(backend.Unparsable, backend.Undecryptable, backend.DigestMismatch,
 		backend.Unrelated, backend.Unreadable):

@@ -429,10 +429,7 @@ func TestLaterEvidenceWithdrawsAMatch(t *testing.T) {
 func TestResourcesOfOthersAreExcludedWithTheirParts(t *testing.T) {
 	t.Parallel()
 	for owner, prepare := range map[string]func(*project, map[string]string){
-		"CloudFormation": func(_ *project, tags map[string]string) { tags["aws:cloudformation:stack-name"] = "web" },
-		`estate "other"`: func(_ *project, tags map[string]string) {
-			maps.Copy(tags, tagged("other", "aws_s3_bucket.b", elsewhere))
-		},
+		"Crossplane": func(_ *project, tags map[string]string) { tags["crossplane-name"] = "web" },
 		"other.tfstate": func(p *project, _ map[string]string) {
 			p.remains("aws_s3_bucket.theirs", "logs")
 			state, err := tfstate.Parse(p.Prior)

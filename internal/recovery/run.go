@@ -38,6 +38,7 @@ type run struct {
 func newRun(o Options, tree *configuration.Tree, prior *tfstate.File) *run {
 	r := &run{Options: o, graph: graph.Of(tree, prior, values.CarriesValue), matcher: matcher{facts: match.Facts{}}}
 	r.fetcher = &source.Fetcher{Owner: o.Owner, Policy: o.policy(prior), Version: o.Version, MovedFrom: tree.MovedFrom()}
+	r.fetcher.Planned = func() []*graph.Instance { return r.graph.Planned }
 	if m := o.Matching; m != nil {
 		r.forImportBlocks, r.fetcher.OtherStates = m.ForImportBlocks, source.NewOtherStates(m.OtherStates)
 	}

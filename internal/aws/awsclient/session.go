@@ -53,10 +53,9 @@ type clientKey struct {
 // New returns a Session over a configuration that is complete already: nothing is looked up, validated or called.
 // Open is for the provider block; New is for programs and tests that bring their own configuration.
 func New(config aws.Config, account, region string) *Session {
-	partition, _ := endpoints.PartitionForRegion(endpoints.DefaultPartitions(), region)
 	return &Session{
 		Account:   account,
-		Partition: cmp.Or(partition.ID(), endpoints.AwsPartitionID),
+		Partition: PartitionOf(region),
 		Region:    region,
 		shared:    &shared{config: config, clients: map[clientKey]any{}},
 	}

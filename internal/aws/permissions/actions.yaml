@@ -83,10 +83,11 @@ discovery: >-
 
 # The further actions with which resources are found that have no ownership tags.
 matching: >-
-  acm:ListCertificates backup:ListBackupPlans budgets:ListTagsForResource cloudfront:ListCachePolicies
-  cloudfront:ListResponseHeadersPolicies cloudwatch:DescribeAlarms cloudwatch:ListDashboards codebuild:ListProjects
-  ec2:DescribeCapacityReservations ec2:DescribeDhcpOptions ec2:DescribeEgressOnlyInternetGateways ec2:DescribeFlowLogs
-  ec2:DescribeLaunchTemplates ec2:DescribeManagedPrefixLists ec2:DescribeNetworkInterfaces ec2:DescribeSpotInstanceRequests
+  acm:ListCertificates backup:ListBackupPlans budgets:ListTagsForResource cloudformation:DescribeStacks
+  cloudformation:ListStackResources cloudfront:ListCachePolicies cloudfront:ListResponseHeadersPolicies
+  cloudwatch:DescribeAlarms cloudwatch:ListDashboards codebuild:ListProjects ec2:DescribeCapacityReservations
+  ec2:DescribeDhcpOptions ec2:DescribeEgressOnlyInternetGateways ec2:DescribeFlowLogs ec2:DescribeLaunchTemplates
+  ec2:DescribeManagedPrefixLists ec2:DescribeNetworkInterfaces ec2:DescribeSpotInstanceRequests
   ec2:DescribeTransitGatewayRouteTables ec2:DescribeTransitGatewayVpcAttachments ec2:DescribeTransitGateways
   ec2:DescribeVpcBlockPublicAccessExclusions ec2:DescribeVpcEndpoints ec2:DescribeVpnConnections ec2:DescribeVpnGateways
   ecs:ListServices ecs:ListTaskDefinitions eks:ListAccessEntries elasticloadbalancing:DescribeListeners

@@ -1,6 +1,7 @@
 package tagrules
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strconv"
@@ -19,16 +20,16 @@ type manager struct {
 	phrase string
 	// types, if set, are the only ones that the manager creates. On a resource of another type, a user has set the tag.
 	types []string
+	// mayBeFromStack is set if a template can have the tag. On a resource of a stack, the stack then decides who manages it.
+	mayBeFromStack bool
 }
 
-// managers are ordered from the most specific: Beanstalk and Service Catalog work through CloudFormation, and node groups
-// through Auto Scaling. Tags that AWS or a controller adds to a resource that a user made do not belong here. Examples are
+// managers are ordered from the most specific: node groups work through Auto Scaling.
+// Tags that AWS or a controller adds to a resource that a user made do not belong here. Examples are
 // AmazonECSManaged, aws:eks:cluster-name, karpenter.sh/discovery, and kubernetes.io/cluster/NAME with the value "shared".
 var managers = []manager{
-	{key: "elasticbeanstalk:environment-name", phrase: "the Elastic Beanstalk environment %s"},
-	{key: "aws:servicecatalog:provisionedProductArn", phrase: "the Service Catalog product %s"},
-	{key: "aws:cloudformation:stack-name", phrase: "the CloudFormation stack %s"},
-	{key: "aws:cloudformation:stack-id", phrase: "the CloudFormation stack %s"},
+	{key: "elasticbeanstalk:environment-name", phrase: "the Elastic Beanstalk environment %s", mayBeFromStack: true},
+	{key: "aws:servicecatalog:provisionedProductArn", phrase: "the Service Catalog product %s", mayBeFromStack: true},
 	{key: "eks:nodegroup-name", phrase: "the EKS node group %s"},
 	{key: "karpenter.sh/nodepool", phrase: "the Karpenter node pool %s"},
 	{key: "karpenter.sh/provisioner-name", phrase: "the Karpenter provisioner %s"},
@@ -59,15 +60,22 @@ var managers = []manager{
 	{key: "kops.k8s.io/instancegroup", phrase: "the kOps instance group %s"},
 	{key: "kubernetes.io/service-name", phrase: "the Kubernetes service %s"},
 	{key: "kubernetes.io/created-for/pv/name", phrase: "the Kubernetes volume %s"},
-	{key: "kubernetes.io/cluster/", value: "owned", phrase: "the Kubernetes cluster %s"},
+	{key: "kubernetes.io/cluster/", value: "owned", phrase: "the Kubernetes cluster %s", mayBeFromStack: true}, // eksctl sets it
 }
 
 // OtherManager returns a noun phrase for the tool or service that a resource's tags name as its manager, or "". A tag
-// whose key the configuration sets itself is no evidence.
+// whose key the configuration sets itself is no evidence. It disregards stacks and the tools that work through them: see StackOf.
 func OtherManager(typeName string, live, configured map[string]string) string {
+	hasStack := hasStackTags(live)
+	return firstManager(live, configured, func(m manager) bool {
+		return (m.types == nil || slices.Contains(m.types, awstypes.Name(typeName))) && (!hasStack || !m.mayBeFromStack)
+	})
+}
+
+func firstManager(live, configured map[string]string, counts func(manager) bool) string {
 	keys := slices.Sorted(maps.Keys(live))
 	for _, m := range managers {
-		if m.types != nil && !slices.Contains(m.types, awstypes.Name(typeName)) {
+		if !counts(m) {
 			continue
 		}
 		for _, key := range keys {
@@ -81,4 +89,34 @@ func OtherManager(typeName string, live, configured map[string]string) string {
 		}
 	}
 	return ""
+}
+
+// The tags that CloudFormation puts on a resource. They stay when the stack retains the resource.
+const (
+	stackIDKey   = "aws:cloudformation:stack-id"
+	stackNameKey = "aws:cloudformation:stack-name"
+	logicalIDKey = "aws:cloudformation:logical-id"
+)
+
+// Stack is the CloudFormation stack that has created a resource.
+type Stack struct {
+	// ID is the stack's ARN, and LogicalID the name of the resource in the template. Either is "" without its tag.
+	ID, LogicalID string
+	// Phrase is a noun phrase for the stack, with the tool that works through it.
+	Phrase string
+}
+
+func hasStackTags(live map[string]string) bool { return live[stackIDKey]+live[stackNameKey] != "" }
+
+// StackOf returns the stack that a resource's tags name, or nil. The instances of an Auto Scaling group have the tags of the
+// group's stack, so OtherManager takes precedence.
+func StackOf(live map[string]string) *Stack {
+	if !hasStackTags(live) {
+		return nil
+	}
+	phrase := "the CloudFormation stack " + strconv.Quote(cmp.Or(live[stackNameKey], live[stackIDKey]))
+	if tool := firstManager(live, nil, func(m manager) bool { return m.mayBeFromStack }); tool != "" {
+		phrase += " of " + tool
+	}
+	return &Stack{ID: live[stackIDKey], LogicalID: live[logicalIDKey], Phrase: phrase}
 }

@@ -8,8 +8,11 @@ func TestOtherManager(t *testing.T) {
 		live, configured tags
 		want             string
 	}{
-		{tags{"aws:cloudformation:stack-name": "web", "aws:cloudformation:stack-id": "arn"}, nil, `the CloudFormation stack "web"`},
-		{tags{"aws:cloudformation:stack-name": "awseb", "elasticbeanstalk:environment-name": "e"}, nil, `the Elastic Beanstalk environment "e"`},
+		{tags{"aws:cloudformation:stack-name": "web", "aws:cloudformation:stack-id": "arn"}, nil, ""},
+		{tags{"aws:cloudformation:stack-name": "eksctl", "kubernetes.io/cluster/c": "owned"}, nil, ""},
+		{tags{"aws:cloudformation:stack-name": "web", "aws:autoscaling:groupName": "x"}, nil, `the Auto Scaling group "x"`},
+		{tags{"aws:cloudformation:stack-name": "awseb", "elasticbeanstalk:environment-name": "e"}, nil, ""},
+		{tags{"elasticbeanstalk:environment-name": "e"}, nil, `the Elastic Beanstalk environment "e"`},
 		{tags{"aws:autoscaling:groupName": "x", "aws:ec2:fleet-id": "f"}, nil, `the Auto Scaling group "x"`},
 		{tags{"elbv2.k8s.aws/cluster": "c"}, tags{"Name": "a"}, `the AWS Load Balancer Controller of the cluster "c"`},
 		{tags{"aws:backup:source-resource": "vol-1"}, nil, "AWS Backup"},
@@ -33,5 +36,12 @@ func TestGuardDutyManagesOnlyWhatItCreates(t *testing.T) {
 		if got := OtherManager(typeName, map[string]string{"GuardDutyManaged": "true"}, nil); got != want {
 			t.Errorf("%s: %q, want %q", typeName, got, want)
 		}
+	}
+}
+
+func TestStackOfNamesTheToolBehindTheStack(t *testing.T) {
+	got := StackOf(map[string]string{stackIDKey: "arn", stackNameKey: "awseb", logicalIDKey: "Group", "elasticbeanstalk:environment-name": "e"})
+	if want := (Stack{"arn", "Group", `the CloudFormation stack "awseb" of the Elastic Beanstalk environment "e"`}); got == nil || *got != want {
+		t.Errorf("got %+v, want %+v", got, want)
 	}
 }

@@ -86,8 +86,9 @@ func hasFreeCandidate(i report.Instance) bool {
 	return slices.ContainsFunc(i.Match.Candidates, isFree)
 }
 
-// isFree reports whether a candidate has a block that the user can uncomment without taking the resource from another owner.
-func isFree(c report.Candidate) bool { return c.Owner == "" && isSet(c.Target) }
+// isFree reports whether a candidate has a block that the user can uncomment without taking the resource from an owner that
+// cannot release it.
+func isFree(c report.Candidate) bool { return (c.Owner == "" || c.Releasable) && isSet(c.Target) }
 
 // NeedsState reports whether the resource of an instance is known or proposed, and only a state can take it without harm.
 func (r *Report) NeedsState() bool {

@@ -71,13 +71,17 @@ func (s *solver) verdictOn(f *field) *Verdict {
 			free = append(free, c)
 		} else if p := s.otherOwner(f.node, c.Resource); p == nil || p.Cause == problem.Unreadable {
 			free = append(free, c)
+		} else if c.Owner, c.Holder = p.Reason, p.Holder; c.Holder != nil { // an answer can release it
+			free = append(free, c)
 		} else {
-			c.Owner = p.Reason
 			owned = append(owned, c)
 		}
 	}
 	earlier := f.CurrentVerdict(f.Config)
 	switch {
+	case len(free) > 0 && free[0].Holder != nil:
+		p := problem.HeldBy(*free[0].Holder, "Its resource may be "+free[0].ID()+". "+free[0].Owner)
+		return &Verdict{Status: StatusAmbiguous, Problem: p, Candidates: append(free, owned...)}
 	case len(free) > 0 && earlier != nil && earlier.Status == StatusAmbiguous:
 		unread := max(earlier.Unread+countFits(earlier.Candidates)-len(free)-len(owned), 0)
 		return &Verdict{Status: StatusAmbiguous, Reason: earlier.Reason, Candidates: append(free, owned...), Unread: unread}

@@ -81,6 +81,8 @@ type Match struct {
 	IsUniqueWithoutName bool
 	// IsShareable is set if instances with the same arguments all manage this resource, as with attachments.
 	IsShareable bool
+	// Holders have had the resource so far.
+	Holders []problem.Holder
 }
 
 // Verdict explains why an open instance has no resource.
@@ -113,8 +115,9 @@ type Candidate struct {
 	Conflicts   bool
 	// IsConfidential is set if it must not be read.
 	IsConfidential bool
-	// Owner is a sentence that names who else manages it, or "".
-	Owner string
+	// Owner is a sentence that names who else manages it, or "". Holder is set if an import block can take it over from that owner.
+	Owner  string
+	Holder *problem.Holder
 	// ShownValues help a user to recognize it, such as `tags.Name = "prod"`. They are set only for a candidate that is shown.
 	ShownValues []string
 	// Reasons are sentences that say why it is offered. Comparison is nil unless it has been compared.
@@ -170,6 +173,8 @@ func (d Decision) Status(config tfvalue.Object) (_ Status, rules []string) {
 
 func statusOf(p *problem.Problem) Status {
 	switch {
+	case holderOf(p) != nil:
+		return StatusAmbiguous
 	case p.Has(problem.NotFound, problem.OtherOwner, problem.OtherLocation):
 		return StatusAbsent
 	case p.Has(problem.Ambiguous):

@@ -138,6 +138,9 @@ type Owners struct {
 	// State is a sentence that names another state which has the resource. Tool names another tool that manages it.
 	State, Tool string
 	ByAWS       bool
+	// Stack is set if a CloudFormation stack has the resource. Former is a sentence that says why the tags of a stack do not count.
+	Stack  *problem.Problem
+	Former string
 	// Unreadable is set if the tags could not be read.
 	Unreadable *problem.Problem
 }

@@ -107,7 +107,9 @@ func (s *solver) reject(n *node, o *objection) {
 		return
 	}
 	c := o.candidates[0]
-	if statusOf(&p) == StatusAbsent {
+	if p.Holder != nil {
+		c.Owner, c.Holder, p.Reason = p.Reason, p.Holder, "The resource that it names, "+c.ID()+", has another owner. "+p.Reason
+	} else if statusOf(&p) == StatusAbsent {
 		c.Owner, p.Reason = p.Reason, "The resource that it names, "+c.ID()+", is excluded. "+p.Reason
 	}
 	n.Rejected, n.RejectedNames = new(s.describe(n, c)), tfvalue.Distinct(slices.Concat(n.RejectedNames, m.Resource.Names))
@@ -132,16 +134,18 @@ func (c claim) leaveOpen() *objection {
 	return objectWith(problem.Open(c.Type, c.Known.UnknownAttributes()))
 }
 
-// hasOtherOwner applies the vetoes of owners.go. An import block overrules them, as for the resource of a deleted
-// CloudFormation stack.
+// hasOtherOwner applies the vetoes of owners.go. An import block overrules them.
 func hasOtherOwner(s *solver, c claim) *objection {
 	if c.Match.Method == ByTag {
 		return nil
 	}
 	switch p := s.otherOwner(c.node, c.resource); {
-	case p == nil:
+	case p == nil, c.Match.Method == ByImport && p.Holder != nil:
+		s.noteHolders(c.node)
+		c.Match.Rules = append(c.Match.Rules, s.vetoed[c.node]...)
 		return nil
 	case c.Match.Method == ByImport:
+		s.noteHolders(c.node)
 		return &objection{text: p.Reason}
 	default:
 		return c.exclude(p)
@@ -240,7 +244,7 @@ func partOfRejected(s *solver, c claim) *objection {
 	for _, argument := range slices.Sorted(maps.Keys(c.Sources)) {
 		for _, parent := range s.lookups.rejected[c.Known.GetString(argument)] {
 			if c.mayUse(argument, parent.Instance) && !parent.hasResource() {
-				return c.exclude(problem.ManagedOtherwise("It is a part of the resource that " + parent.Address + " names, which is left out."))
+				return c.exclude(partOfLeftOut(parent))
 			}
 		}
 	}

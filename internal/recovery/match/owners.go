@@ -38,9 +38,13 @@ func managedOtherwise(condition bool, reason ...string) *objection {
 	return objectWith(problem.ManagedOtherwise(strings.Join(reason, "")))
 }
 
-// otherEstate rejects a resource whose ownership tags name another estate, or the location of another state.
+// otherEstate rejects a resource whose ownership tags name another estate, or the location of another state. If that owner
+// can release the resource, notReleased decides instead.
 func otherEstate(s *solver, c claim) *objection {
-	return objectWith(s.owners(c.node, c.resource).Estate)
+	if p := s.owners(c.node, c.resource).Estate; holderOf(p) == nil {
+		return objectWith(p)
+	}
+	return nil
 }
 
 // otherState rejects a resource that is in a state given with -exclude-state.
@@ -49,7 +53,7 @@ func otherState(s *solver, c claim) *objection {
 	return managedOtherwise(sentence != "", sentence)
 }
 
-// otherTool rejects a resource with the tags of CloudFormation or another tool. Package tagrules has those tags.
+// otherTool rejects a resource with the tags of a service or a controller, such as Auto Scaling. Package tagrules has those tags.
 func otherTool(s *solver, c claim) *objection {
 	tool := s.owners(c.node, c.resource).Tool
 	return managedOtherwise(tool != "", "It is managed by ", tool, ".")

@@ -36,6 +36,8 @@ const (
 	// ofOwner is consulted for every resource that is not found by its ownership tags, except in the lookups of recover,
 	// whose sources check the estate themselves.
 	ofOwner checkpoint = iota + 1
+	// ofHolder is consulted before a stack or another estate keeps a resource. A veto there overrules that holder.
+	ofHolder
 	// ofLookup is consulted for the result of a lookup.
 	ofLookup
 	// ofReferenced is consulted for each resource that another one refers to, and ofChosen for the one that they agree on.
@@ -83,9 +85,13 @@ func table() []row {
 		veto("managed-by-aws", Import, managedByAWS, ofOwner),
 		veto("unreadable-tags", Import, unreadableTags, ofOwner),
 		veto("other-address", Import, otherAddress, ofOwner),
+		// One answer releases the resources of a stack or another estate. See release.go.
+		veto("not-released", Import, notReleased, ofOwner),
+		veto("release", Import, release, ofHolder),
 
 		// Proofs. See lookups.go.
 		rule("import-block", Import, takeImported, Lookups),
+		rule("reopen-released", Import, reopenReleased, Lookups),
 		rule("ownership-tags", both, takeTagged, Lookups),
 		rule("unique-arguments", both, takeUnique, Lookups),
 		rule("no-proof", both, recordFailedLookups, Lookups),

@@ -64,6 +64,8 @@ type solver struct {
 	proposals map[*node]fit
 	sensitive map[string]bool
 	ranking   ranking
+	// releasers is for releasedBy.
+	releasers map[string]*node
 }
 
 // node is an instance with its current decision.
@@ -226,6 +228,7 @@ type claim struct {
 	fit
 	assessment *assessment
 	references *referenceResult
+	holder     *problem.Holder
 }
 
 // objection is a veto's reason. The rule that has consulted the veto decides what becomes of the instance.
@@ -283,6 +286,7 @@ func (s *solver) take(n *node, f fit, method Method, evidence string) {
 	m.Tolerated = n.differences(f)
 	n.Decision, n.isChanged = Decision{Match: m, History: n.History}, true
 	n.Verdict, s.claimed[f.resource.Key], s.isIndexed = nil, true, false
+	s.noteHolders(n)
 }
 
 // leaveOut records why an instance has no resource.

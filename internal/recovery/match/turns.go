@@ -20,7 +20,7 @@ func (n *node) needsAnswer() bool {
 		return n.Rejected != nil && n.finalStatus() == StatusAmbiguous
 	}
 	return (v.Status == StatusAmbiguous || v.Status == StatusProposed) &&
-		slices.ContainsFunc(v.AllCandidates(), func(c Candidate) bool { return c.Owner == "" })
+		slices.ContainsFunc(v.AllCandidates(), func(c Candidate) bool { return c.Owner == "" || c.Holder != nil })
 }
 
 // best returns the first candidate of an instance that needs an answer.
@@ -83,8 +83,12 @@ func orderQuestions(s *solver) {
 		if n.Turn.WaitsFor != "" {
 			continue
 		}
-		// Of instances with the same best candidate, the answer for one takes that resource from the others.
+		// Of instances with the same best candidate, the answer for one takes that resource from the others. Of those whose
+		// best candidates have the same holder, it releases the resources of the others.
 		first, key := n, [2]string{n.Type, n.best().ID()}
+		if h := n.best().Holder; h != nil && (!h.IsOfParent || wanted[[2]string{"", h.ID}] != nil) {
+			key = [2]string{"", h.ID}
+		}
 		if rival := wanted[key]; rival != nil {
 			first, n.Turn.WaitsFor = rival, rival.Address
 			first.Turn.Settles++

@@ -19,9 +19,10 @@ import (
 // ${ADDRESS:NAME} an argument of its block. A resource is written as "aws_subnet subnet-1 vpc_id=vpc-1". A word that begins with
 // "!" is a property that no attribute shows:
 //
-//	of a block      !stored=ID (in the prior state), !import=ID, !ignores=ARGUMENT, !sensitive=PATH
+//	of a block      !stored=ID (in the prior state), !import=ID, !late (no plan reads it while an argument is unknown),
+//	                !ignores=ARGUMENT, !sensitive=PATH
 //	of a resource   !tagged=ADDRESS, !unlisted (its tags), !estate, !state, !tool, !aws, !unreadable, !default,
-//	                !obstacle=SENTENCE
+//	                !obstacle=SENTENCE, !stack=NAME
 //	of a type       "TYPE !incomplete", "TYPE !denied" or "TYPE !confidential", about its listing, or "TYPE !elsewhere" (in another region)
 type world struct {
 	policy Policy
@@ -175,6 +176,7 @@ func (w *world) plan() {
 	for _, b := range w.blocks {
 		values := w.evaluate(b, func(string) string { return unknown })
 		config, isImported := encode(b.typeName, values), b.properties["import"] != ""
+		isImported = isImported && (b.properties["late"] == "" || len(config.UnknownAttributes()) == 0)
 		i := &Instance{
 			Address: b.name, Block: b.name, Type: b.typeName, Provider: "aws", Scope: fmt.Sprint(b.name, values), Config: config,
 			Known: config, Sources: map[string][]string{}, Imported: isImported, HasImport: isImported,
@@ -378,6 +380,9 @@ func ownersOf(i *Instance, r *thing) *Owners {
 	}
 	if is("estate") {
 		o.Estate = problem.ManagedOtherwise("It belongs to another estate.")
+	}
+	if name := "the stack " + r.properties["stack"]; is("stack") {
+		o.Stack = problem.HeldBy(problem.Holder{ID: name, Name: name}, "It is managed by "+name+".")
 	}
 	if is("unreadable") {
 		o.Unreadable = problem.LeftOut(problem.Unreadable, "Its tags cannot be read.", "")

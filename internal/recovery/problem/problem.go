@@ -32,6 +32,10 @@ type Problem struct {
 	Overwrites bool
 	// PlanRemedy is what gets a plan past the failure that has hidden the instance, as the start of a sentence.
 	PlanRemedy string
+	// Holder is set if one answer of the user can release the resource from its other owner.
+	Holder *Holder
+	// HasOwnAdvice is set if the choices suit import too, which otherwise has its own for each cause.
+	HasOwnAdvice bool
 }
 
 // Error implements error, so that a lookup can return a problem.

@@ -56,6 +56,7 @@ func (b *Builder) Result(others []*graph.Instance) *Result {
 		result.Accounts = b.accounts()
 	}
 	b.warnAboutFailures(result.Instances)
+	result.Holders = b.warnAboutHolders()
 	for _, n := range b.Notices {
 		result.Warnings = append(result.Warnings, n.Detail)
 	}

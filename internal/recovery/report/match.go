@@ -63,6 +63,8 @@ type Candidate struct {
 	Reasons []string `json:"reasons,omitempty"`
 	// Owner is a sentence that names who else manages it, or "".
 	Owner string `json:"owner,omitempty"`
+	// Releasable is set if that owner is a stack or another estate, from which an import block takes the resource over.
+	Releasable bool `json:"releasable,omitempty"`
 }
 
 // IsSettled reports whether the instance's resource is in the result.
@@ -159,7 +161,7 @@ func (b *Builder) addDecision(out *Match, i *graph.Instance) {
 func (b *Builder) addCandidates(out *Match, i *graph.Instance, shown []match.Candidate, notShown int) {
 	out.MoreCandidates = notShown
 	for _, c := range shown {
-		one := Candidate{ID: c.ID(), Differences: c.Differences, Values: b.candidateDifferences(i, c), Owner: c.Owner}
+		one := Candidate{ID: c.ID(), Differences: c.Differences, Values: b.candidateDifferences(i, c), Owner: c.Owner, Releasable: c.Holder != nil}
 		if c.Resource != nil {
 			one.Target = source.Of(i).Target(i, source.FoundOf(i, &match.Match{Resource: c.Resource}))
 		} else {
@@ -183,6 +185,10 @@ func explainOpen(i *graph.Instance) *problem.Problem {
 	} else if v != nil {
 		cause := map[match.Status]problem.Cause{match.StatusAbsent: problem.NotFound, match.StatusUnknown: problem.NoIdentity}[v.Status]
 		p = *problem.LeftOut(cmp.Or(cause, problem.Ambiguous), v.Reason, problem.CreatedAgain(i.Address.Type))
+	}
+	if p.HasOwnAdvice {
+		p.Reason = strings.TrimSpace(p.Reason + " " + p.Holder.Offer())
+		return &p
 	}
 	answer := problem.Say("If its resource exists, add an import block for it and " + problem.Again).As(problem.ToImport)
 	switch p.Cause {

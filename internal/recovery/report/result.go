@@ -109,6 +109,8 @@ type Result struct {
 	Warnings []string `json:"warnings,omitempty"`
 	// Notices are the same with their summaries.
 	Notices []Notice `json:"-"`
+	// Holders name the stacks and other estates that must let go of resources before an apply. Each has a warning.
+	Holders []string `json:"-"`
 	// NextPlan is nil if that plan could not be run.
 	NextPlan *NextPlan `json:"next_plan,omitempty"`
 	// Plans is the number of plans that rebuilt the state, without the one that checked it.

@@ -40,6 +40,7 @@ func (s *Fetcher) fill(ctx context.Context, i *graph.Instance, need match.Need, 
 		}
 		return err
 	case match.AskOtherRegions:
+		return s.inOtherRegions(ctx, i)
 	case match.AskListing, match.AskSimilar:
 		list := source.list
 		if need.Kind == match.AskSimilar {

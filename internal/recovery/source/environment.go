@@ -32,6 +32,10 @@ type Environment interface {
 	Source(open func() (*awsclient.Session, error), estates []string) discovery.Source
 	// List returns the resources of all types, for the search for orphans.
 	List(ctx context.Context, s *awsclient.Session, scope inventory.Scope) inventory.Listing
+	// Stack asks CloudFormation about the stack with an ARN.
+	Stack(ctx context.Context, s *awsclient.Session, id string) (discovery.Stack, error)
+	// DefaultRegions returns the regions that the environment and a profile name. The profile may be "".
+	DefaultRegions(ctx context.Context, profile string) []string
 }
 
 // Installed is the Environment with the provider that init has installed, and the real AWS.
@@ -95,4 +99,14 @@ func (Installed) Source(open func() (*awsclient.Session, error), estates []strin
 // List implements Environment.
 func (Installed) List(ctx context.Context, s *awsclient.Session, scope inventory.Scope) inventory.Listing {
 	return inventory.List(ctx, s, scope, func(int) {})
+}
+
+// Stack implements Environment.
+func (Installed) Stack(ctx context.Context, s *awsclient.Session, id string) (discovery.Stack, error) {
+	return discovery.ReadStack(ctx, s, id)
+}
+
+// DefaultRegions implements Environment.
+func (Installed) DefaultRegions(ctx context.Context, profile string) []string {
+	return awsclient.DefaultRegions(ctx, profile)
 }

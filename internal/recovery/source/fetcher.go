@@ -13,6 +13,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
@@ -32,6 +33,8 @@ type Fetcher struct {
 	MovedFrom func(markers.Address) []markers.Address
 	// OtherStates manage resources that are never matched.
 	OtherStates OtherStates
+	// Planned returns the instances of the last plan.
+	Planned func() []*graph.Instance
 
 	// claimed has the resources that are in the state. claims counts its versions.
 	claimed map[match.Key]bool
@@ -39,6 +42,8 @@ type Fetcher struct {
 	// blocks counts the sources, and managers has what AWS says about each resource's managers.
 	blocks   atomic.Int64
 	managers sync.Map
+	// stacks has what CloudFormation says about each stack, and regions is for inOtherRegions.
+	stacks, regions memo.Cache
 }
 
 // SetClaimed replaces the resources that are in the state, which lookups disregard. No lookup may be running.
@@ -51,9 +56,14 @@ func (s *Fetcher) IsClaimed(typeName string, value tfvalue.Object) bool {
 
 // EstatesOf returns the names that count as this estate under a provider block.
 func (s *Fetcher) EstatesOf(config tfvalue.Object) []string {
-	own := cmp.Or(config.GetString(ownership.EstateArgument), os.Getenv(ownership.EstateVariable))
+	own := ownEstate(config)
 	previous := tfvalue.AsStrings(config[ownership.PreviousEstatesArgument])
 	return tfvalue.Distinct(append([]string{s.Estate, own}, previous...))
+}
+
+// ownEstate returns the estate that a provider block protects, or "".
+func ownEstate(config tfvalue.Object) string {
+	return cmp.Or(config.GetString(ownership.EstateArgument), os.Getenv(ownership.EstateVariable))
 }
 
 // checkOwner returns the problem with ownership tags that name another estate or another state. what names the tagged

@@ -79,9 +79,12 @@ func (s *finder) describe(f *discovery.Resource) string {
 	return f.ID()
 }
 
-// judgeByParent notes the tags of a resource's parent, and rejects the resource if they name another owner.
+// judgeByParent notes the tags of a resource's parent, and rejects the resource if they name another owner. If that
+// owner can release the resource, the matcher decides instead.
 func (s *finder) judgeByParent(i *graph.Instance, f *graph.Found, parentID string, tags map[string]string) error {
-	f.ParentTags = tags
+	if f.ParentTags = tags; s.fetcher.canTakeOver(i, tags) {
+		return nil
+	}
 	err := s.fetcher.checkOwner(i, "Its parent "+parentID, tags)
 	if p := problem.In(err); p.Has(problem.OtherOwner) {
 		p.OfSharedParent = true

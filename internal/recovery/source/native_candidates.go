@@ -37,7 +37,9 @@ func (s *Native) read(ctx context.Context, i *graph.Instance, id string) (*graph
 		f.Tags = tags
 		return f, nil
 	})
-	if errors.Is(err, engine.ErrOtherOwner) {
+	if other, ok := errors.AsType[engine.OtherEstateError](err); ok {
+		return nil, rejectedByNative(id, other.Estate)
+	} else if errors.Is(err, engine.ErrOtherOwner) {
 		return nil, problem.ManagedOtherwise(problem.Sentence(err))
 	}
 	return foundOf(resource, err)

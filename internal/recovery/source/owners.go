@@ -1,6 +1,7 @@
 package source
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -10,7 +11,6 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 )
 
 // This file finds out who else manages a resource.
@@ -18,6 +18,7 @@ import (
 // managers is what AWS says about that.
 type managers struct {
 	tags  map[string]string
+	stack stackAnswer
 	byAWS bool
 	err   error
 }
@@ -32,7 +33,9 @@ func (s *Fetcher) Screen(ctx context.Context, i *graph.Instance, all []*match.Re
 	all = slices.DeleteFunc(slices.Clone(all), func(r *match.Resource) bool {
 		_, isScreened := s.managers.LoadOrStore(r.Key, managers{})
 		if !isScreened {
-			resources = append(resources, handleOf(r).Resource)
+			resource := *handleOf(r).Resource
+			resource.ARN = cmp.Or(resource.ARN, r.Key.ARN) // one from the prior state has only its attributes
+			resources = append(resources, &resource)
 		}
 		return isScreened
 	})
@@ -43,7 +46,7 @@ func (s *Fetcher) Screen(ctx context.Context, i *graph.Instance, all []*match.Re
 	for n, r := range all {
 		one := managers{err: err}
 		if err == nil {
-			one.tags = tags[n]
+			one.tags, one.stack = tags[n], s.askAboutStack(ctx, i, tags[n])
 			one.byAWS, one.err = Of(i).isManagedByAWS(ctx, i, handleOf(r))
 		}
 		s.managers.Store(r.Key, one)
@@ -58,7 +61,14 @@ func (s *Fetcher) Screen(ctx context.Context, i *graph.Instance, all []*match.Re
 func (s *Fetcher) Owners(i *graph.Instance, r *match.Resource) *match.Owners {
 	f, typeName := handleOf(r), i.Address.Type
 	resolver := discovery.Resolver{Estates: s.EstatesOf(i.Request.Provider.Config())}
-	out := &match.Owners{Estate: problem.In(s.checkOwner(i, "It", f.Tags)), HasAddress: resolver.HasAddress(f.Tags, i.TaggedAddress())}
+	isShared, tags := tagrules.Of(typeName).Shared, f.Tags // shared tags are those of another resource
+	if i.IsKept() {
+		tags = f.State.OwnershipTags()
+	}
+	out := &match.Owners{Estate: s.estateProblem(i, tags, isShared), HasAddress: resolver.HasAddress(tags, i.TaggedAddress())}
+	if out.Estate == nil && s.canTakeOver(i, f.ParentTags) { // judgeByParent has rejected the children of other owners
+		out.Estate = s.estateProblem(i, f.ParentTags, true)
+	}
 	stored, isScreened := s.managers.Load(r.Key)
 	if !isScreened {
 		return out
@@ -68,11 +78,16 @@ func (s *Fetcher) Owners(i *graph.Instance, r *match.Resource) *match.Owners {
 	if len(seen.tags) > 0 {
 		out.Tool = tagrules.OtherManager(typeName, seen.tags, i.ForMatcher().Configured().Tags())
 	}
+	if stack := tagrules.StackOf(seen.tags); stack != nil && out.Tool == "" {
+		if out.Stack, out.Former = judgeStack(i, stack, seen.stack); out.Stack != nil {
+			out.Stack.Holder.IsOfParent = isShared
+		}
+	}
 	if seen.err != nil {
 		out.Unreadable = unreadable(i, fmt.Errorf("its tags, which show whether another tool manages it, cannot be read: %w", seen.err))
 	}
-	isShared := tagrules.Of(typeName).Shared // the tags are those of another resource
-	if live := markers.Observe(f.Tags, false); !isShared && live.Decoded && live.Address.Type == typeName && !out.HasAddress {
+	// The address in another estate's tags says nothing about this configuration.
+	if live := markers.Observe(tags, false); !isShared && out.Estate == nil && live.Decoded && live.Address.Type == typeName && !out.HasAddress {
 		out.TaggedAs = live.Address.String()
 	}
 	return out

@@ -39,6 +39,10 @@ type Account struct {
 	TagListError error
 	// Unlistable has, by type, the number of further resources that a listing may not describe.
 	Unlistable map[string]int
+	// Stacks are by their IDs. Any other stack is live. ReadErrors["stack"] fails the calls to CloudFormation.
+	Stacks map[string]discovery.Stack
+	// DefaultRegions are those of the user's environment and profile.
+	DefaultRegions []string
 	// RefusesTags rejects calls with ownership tags. DropsTags accepts them and stores none.
 	RefusesTags, DropsTags bool
 	// AfterApply, if set, is called when the provider has read the result of a create or an update.

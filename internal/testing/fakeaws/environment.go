@@ -1,6 +1,7 @@
 package fakeaws
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/zclconf/go-cty/cty"
@@ -38,6 +39,16 @@ func (e Environment) Source(_ func() (*awsclient.Session, error), estates []stri
 // List implements source.Environment.
 func (e Environment) List(_ context.Context, _ *awsclient.Session, scope inventory.Scope) inventory.Listing {
 	return e.Account.Inventory(scope)
+}
+
+// Stack implements source.Environment.
+func (e Environment) Stack(ctx context.Context, _ *awsclient.Session, id string) (discovery.Stack, error) {
+	return e.Account.Stacks[id], cmp.Or(e.Account.count(ctx, "Stack"), e.Account.ReadErrors["stack"])
+}
+
+// DefaultRegions implements source.Environment.
+func (e Environment) DefaultRegions(context.Context, string) []string {
+	return e.Account.DefaultRegions
 }
 
 // OpenAndList serves as recovery.ImportOptions.List.

@@ -176,6 +176,24 @@ var ofMatching = []mutation{
 		dir: "internal/recovery", tests: []string{"TestResourcesOfOthersAreExcludedWithTheirParts"},
 	},
 	{
+		breaks: "import: one answer releases every stack", file: "internal/recovery/match/release.go",
+		old: `objectIf(s.releasedBy(c.holder) != nil)`,
+		new: `objectIf(s.releasedBy(c.holder) != nil || len(s.releasers) > 0)`,
+		dir: "internal/recovery/match", tests: []string{"TestScenarios"},
+	},
+	{
+		breaks: "import: a resource of an excluded state releases its estate", file: "internal/recovery/match/release.go",
+		old: ` && o.State == ""`,
+		new: ``,
+		dir: "internal/recovery/match", tests: []string{"TestScenarios"},
+	},
+	{
+		breaks: "import: any invalid call makes a stack count as deleted", file: "internal/discovery/stacks.go",
+		old: ` && strings.Contains(err.Error(), id+" does not exist")`,
+		new: ``,
+		dir: "internal/discovery", tests: []string{"TestReadStack"},
+	},
+	{
 		breaks: "import: another state's resource is imported", file: "internal/recovery/match/owners.go",
 		old: `sentence != ""`,
 		new: `false`,
