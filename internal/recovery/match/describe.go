@@ -88,7 +88,7 @@ func (s *solver) isSensitive(path string) bool {
 // describeValues returns the values that help a user to recognize a resource, those that differ first.
 func (s *solver) describeValues(n *node, live Scalars, differences []string) (out []string) {
 	rank := func(name string) int {
-		isName := n.hasRole(name, awstypes.RoleName)
+		isName := n.hasRole(name, awstypes.RoleName) || n.hasRole(name, awstypes.RoleChildName)
 		isTelling := isName || n.hasRole(name, awstypes.RoleShown) || n.hasRole(name, awstypes.RolePlace)
 		switch {
 		case slices.Contains(differences, name) && (isTag(name) || isTelling):

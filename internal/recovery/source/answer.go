@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
@@ -54,7 +55,10 @@ func (s *Fetcher) fill(ctx context.Context, i *graph.Instance, need match.Need, 
 	case match.AskRead:
 		f, err = source.readListed(ctx, i, need.Listed)
 	case match.AskReferenced:
-		f, err = findReferenced(ctx, i, match.AttributeValue{Attribute: need.Name, Text: need.Value})
+		value := match.AttributeValue{Attribute: need.Name, Text: need.Value}
+		if f, err = findReferenced(ctx, i, value); f == nil && err == nil && s.Policy.Command == match.Import {
+			f, err = findReferencedChild(ctx, i, value)
+		}
 	case match.AskComparison:
 		answer.Comparison, err = compare(ctx, i, handleOf(need.About))
 	case match.AskAttachment:
@@ -133,6 +137,24 @@ func findReferenced(ctx context.Context, i *graph.Instance, value match.Attribut
 	for _, l := range possible[:min(len(possible), match.MaxReads)] {
 		if f, err := read(ctx, i, l); discovery.HidesResource(err) || f != nil && value.Identifies(f.State) {
 			return f, err
+		}
+	}
+	return nil, nil
+}
+
+// findReferencedChild looks for an untaggable resource among the children of the instance's parent. Others refer to the integration
+// of an API by the end of its import ID, which is not enough to read it.
+func findReferencedChild(ctx context.Context, i *graph.Instance, value match.AttributeValue) (*graph.Found, error) {
+	if i.Known[graph.AllTags] != nil || value.Attribute != "id" {
+		return nil, nil
+	}
+	listing, err := Of(i).listSimilar(ctx, i)
+	if err != nil || listing.IsConfidential {
+		return nil, nil //nolint:nilerr // The ranking reports the failure.
+	}
+	for _, l := range listing.All {
+		if strings.HasSuffix(l.Name, "/"+value.Text) {
+			return read(ctx, i, l)
 		}
 	}
 	return nil, nil
