@@ -1,0 +1,73 @@
+# What someone has written for the resources of console.tf. Only the queue is new.
+
+resource "aws_vpc" "main" {
+  cidr_block = "10.31.0.0/16"
+  tags       = { Name = "shop", ManagedBy = "terraform" }
+}
+
+resource "aws_subnet" "public" {
+  vpc_id     = aws_vpc.main.id
+  cidr_block = "10.31.0.0/20"
+  tags       = { Name = "public" }
+}
+
+resource "aws_internet_gateway" "main" {
+  vpc_id = aws_vpc.main.id
+  tags   = { Name = "main" }
+}
+
+resource "aws_security_group" "web" {
+  name   = "launch-wizard-1"
+  vpc_id = aws_vpc.main.id
+}
+
+resource "aws_security_group_rule" "ssh" {
+  security_group_id = aws_security_group.web.id
+  type              = "ingress"
+  protocol          = "tcp"
+  from_port         = 22
+  to_port           = 22
+  cidr_blocks       = ["192.0.2.0/24", "198.51.100.0/24"]
+}
+
+resource "aws_instance" "bastion" {
+  ami           = "ami-0123456789abcdef0"
+  instance_type = "t3.micro"
+  subnet_id     = aws_subnet.public.id
+  tags          = { Name = "bastion" }
+}
+
+resource "aws_acm_certificate" "assets" {
+  domain_name       = "assets.shop.example"
+  validation_method = "DNS"
+}
+
+resource "aws_iam_role" "job" {
+  name               = "scheduler"
+  assume_role_policy = jsonencode({ Statement = [{ Effect = "Allow", Principal = { Service = "events.amazonaws.com" }, Action = "sts:AssumeRole" }] })
+}
+
+resource "aws_iam_role_policy" "job" {
+  role   = aws_iam_role.job.name
+  policy = jsonencode({ Version = "2012-10-17", Statement = [{ Effect = "Allow", Action = "sns:Publish", Resource = "*" }] })
+}
+
+resource "aws_sns_topic" "jobs" {
+  name = "jobs"
+}
+
+resource "aws_cloudwatch_event_rule" "nightly" {
+  name                = "nightly"
+  schedule_expression = "rate(1 day)"
+  role_arn            = aws_iam_role.job.arn
+}
+
+resource "aws_cloudwatch_event_target" "nightly" {
+  rule      = aws_cloudwatch_event_rule.nightly.name
+  target_id = "jobs"
+  arn       = aws_sns_topic.jobs.arn
+}
+
+resource "aws_sqs_queue" "new" {
+  name = "returns"
+}
