@@ -138,7 +138,7 @@ func (s importSteps) nextRound() []advice.Step {
 	}
 	text := "In " + strings.Join(files, " and ") + ", uncomment each block that names the right resource, but only for these " +
 		"instances, and at most one for each: " + abridgeNames(addresses) + ". Then run import again, which adds what follows from " +
-		"your answers. If no block of an instance is right, uncomment none, and the apply creates that instance." + keep
+		"your answers. If no block of an instance is right, uncomment none, and the apply tries to create it." + keep
 	if len(s.report.Decisions) > 0 {
 		text += " To take all proposals instead, add -accept-proposals."
 	}

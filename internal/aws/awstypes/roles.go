@@ -1,6 +1,7 @@
 package awstypes
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -70,6 +71,13 @@ func HasRole(typeName, argument string, role Role) bool {
 		}
 	}
 	return false
+}
+
+var punctuation = regexp.MustCompile(`[^a-z0-9]`)
+
+// IsSecretKey reports whether a name or a key, such as "API-Token", has RoleSecretKey.
+func IsSecretKey(typeName, name string) bool {
+	return HasRole(typeName, punctuation.ReplaceAllString(strings.ToLower(name), ""), RoleSecretKey)
 }
 
 // WithRole returns the names of a type's arguments that have a role. A name may have a * at either end.

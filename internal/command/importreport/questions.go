@@ -15,7 +15,7 @@ import (
 // maxNamed limits the candidates and the dependent instances that the summary names for one question.
 const maxNamed = 3
 
-const ifNoneIsRight = "If no candidate is right, the apply creates the instance."
+const ifNoneIsRight = "If no candidate is right, the apply tries to create the instance."
 
 // isQuestion reports whether the user is asked to choose among the candidates of an instance.
 func isQuestion(i report.Instance) bool {

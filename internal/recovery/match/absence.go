@@ -106,7 +106,8 @@ func (f *field) whyAsked(free []Candidate) string {
 		start = "Its " + problem.Enumerate(f.waitsFor()) + " cannot be compared yet"
 	}
 	if best := free[0]; best.Listed != nil && best.Listed.Obstacle != "" {
-		return start + ", and its place is taken. " + best.Listed.Obstacle
+		return start + ", and its place is taken. " + best.Listed.Obstacle + " Before you apply, make the configuration describe " +
+			"that resource and import it, or else change the configuration so that the two do not collide."
 	} else if len(free) == 1 {
 		return start + ", but " + best.ID() + " may be the one that is meant."
 	}
@@ -115,12 +116,12 @@ func (f *field) whyAsked(free []Candidate) string {
 
 // reasonsFor returns why a person would want to see a resource, or nothing if it is not plausible.
 func (s *solver) reasonsFor(f *field, e *entry) []string {
-	reasons := slices.Clone(e.proofs)
-	isFit := e.Resource != nil && f.Verdict != nil && slices.ContainsFunc(f.Verdict.Candidates, func(c Candidate) bool {
-		return c.Resource != nil && c.Resource.Key == e.Resource.Key && len(c.Differences) == 0
-	})
+	reasons, assessed := slices.Clone(e.proofs), f.assessed(e)
+	isFit := assessed != nil && len(assessed.Differences) == 0
 	if isFit {
 		reasons = append(reasons, "It has all configured values that could be compared.")
+	} else if assessed != nil && !assessed.Conflicts && !f.isTaggable() { // such as the account's password policy
+		reasons = append(reasons, "The instance's arguments lead to it.")
 	}
 	isDefault := e.Listed != nil && e.Listed.IsDefault
 	if len(reasons) == 0 && (e.isOtherEnvironment || isDefault && !e.isNamed && len(e.agreeing) == 0) {
@@ -138,16 +139,26 @@ func (s *solver) reasonsFor(f *field, e *entry) []string {
 	return reasons
 }
 
+// assessed returns what the search for a fit has found out about an entry's resource, or nil if that search has not read it.
+func (f *field) assessed(e *entry) *Candidate {
+	if f.Verdict == nil {
+		return nil
+	}
+	at := slices.IndexFunc(f.Verdict.Candidates, func(c Candidate) bool { return c.Resource != nil && c.isSame(e.Candidate) })
+	if at < 0 {
+		return nil
+	}
+	return &f.Verdict.Candidates[at]
+}
+
 // confirmAbsence returns nil if an instance that no lookup or fit has found is absent for the earlier reason.
 func (s *solver) confirmAbsence(f *field, owned []Candidate) *Verdict {
 	start := strings.TrimSuffix(f.Problem.Reason, ".")
 	if v := f.CurrentVerdict(f.Config); v != nil {
 		start = "No resource fits it"
 	}
-	// An untaggable type without a listing is named by what it joins, and so cannot exist under another name.
-	hasNoOthers := f.listing.IsUnsupported && !f.isTaggable()
 	switch {
-	case hasNoOthers:
+	case f.listing.IsUnsupported && !f.isTaggable() && len(f.names) == 0: // an attachment cannot exist under another name
 		return nil
 	case f.failure != nil && !f.listing.IsUnsupported && !f.listing.NeedsArgument:
 		p := *f.failure

@@ -133,6 +133,20 @@ func (c Candidate) ID() string {
 	return c.Listed.Name
 }
 
+// isSame reports whether two candidates are one resource. The revisions of a task definition have the same ID, and an untaggable
+// resource may have the ARN of its parent.
+func (c Candidate) isSame(other Candidate) bool {
+	switch arn, otherARN := c.scalars()["arn"], other.scalars()["arn"]; {
+	case c.Resource != nil && other.Resource != nil:
+		return c.Resource.Key == other.Resource.Key
+	case c.Listed != nil && other.Listed != nil:
+		return c.Listed.Name == other.Listed.Name
+	case arn != "" && otherARN != "":
+		return arn == otherARN
+	}
+	return c.ID() == other.ID()
+}
+
 func (c Candidate) scalars() Scalars {
 	if c.Resource != nil {
 		return c.Resource.Scalars()
@@ -185,13 +199,13 @@ func statusOf(p *problem.Problem) Status {
 
 // AllCandidates returns each resource of a verdict once.
 func (v *Verdict) AllCandidates() (out []Candidate) {
-	all, seen := slices.Concat(v.Referenced, v.Candidates), map[string]bool{}
+	all := slices.Concat(v.Referenced, v.Candidates)
 	if v.Status == StatusProposed {
 		all = slices.Concat(v.Candidates, v.Referenced)
 	}
 	for _, c := range all {
-		if !seen[c.ID()] {
-			seen[c.ID()], out = true, append(out, c)
+		if !slices.ContainsFunc(out, c.isSame) {
+			out = append(out, c)
 		}
 	}
 	return out

@@ -3,6 +3,7 @@ package match
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
@@ -212,7 +213,8 @@ func (i *Instance) isNamelessChild() bool {
 }
 
 // otherEnvironmentTag remarks on the tags that have other values on a resource with the instance's name. If one of them names
-// another deployment, the configuration probably has a name that the two cannot share, and the user decides.
+// another deployment, the configuration probably has a name that the two cannot share, and the user decides. The user also decides
+// if the name has followed from a proposal, because any tag may then be the sign of another deployment.
 func otherEnvironmentTag(s *solver, c claim) *objection {
 	if c.Match.Method != ByArguments {
 		return nil
@@ -221,9 +223,13 @@ func otherEnvironmentTag(s *solver, c claim) *objection {
 	if len(names) == 0 {
 		return nil
 	}
-	shown := s.describeValues(c.node, c.resource.Scalars(), names)
-	text := "It has " + problem.Enumerate(shown[:min(len(shown), len(names))]) + ", unlike the configuration."
-	if slices.ContainsFunc(names, environmentTag.MatchString) {
+	text := "It has another value in " + problem.Enumerate(names) + " than the configuration."
+	mayBeSecret := func(name string) bool { return awstypes.IsSecretKey(c.Type, strings.TrimPrefix(name, tagPrefix)) }
+	if !slices.ContainsFunc(names, mayBeSecret) {
+		shown := s.describeValues(c.node, c.resource.Scalars(), names)
+		text = "It has " + problem.Enumerate(shown[:min(len(shown), len(names))]) + ", unlike the configuration."
+	}
+	if !s.restsOnNoProposal() || slices.ContainsFunc(names, environmentTag.MatchString) {
 		return c.exclude(mayBeAnothers(text))
 	}
 	return &objection{text: text}

@@ -45,7 +45,8 @@ type field struct {
 	index   *valueIndex
 	failure *problem.Problem
 	entries []*entry
-	byName  map[string]*entry
+	// byListed has the entries that have been added since the last step, because thousands of subnets may add one VPC.
+	byListed map[*Listed]*entry
 	// isRead is set once the best entries have been read, and isJudged once the instance has its status.
 	isRead, isJudged bool
 }
@@ -88,7 +89,7 @@ func listSimilar(s *solver) {
 		s.countWords()
 	}
 	for _, n := range all {
-		f := &field{profile: newProfile(n), listing: &Listing{}, byName: map[string]*entry{}}
+		f := &field{profile: newProfile(n), listing: &Listing{}, byListed: map[*Listed]*entry{}}
 		r.all, r.byNode[n] = append(r.all, f), f
 		if n.status() != StatusProposed {
 			listing, failure := s.similarTo(n)
@@ -126,25 +127,17 @@ func (s *solver) countWords() {
 
 // add returns the entry of a candidate, which may have been reached in another way before.
 func (s *solver) add(f *field, c Candidate) *entry {
-	keys := []string{c.ID(), c.scalars()["arn"]}
-	if c.Listed != nil {
-		keys = append(keys, c.Listed.Name)
+	if e := f.byListed[c.Listed]; e != nil {
+		return e
 	}
-	if !f.isTaggable() { // its arn may be that of another resource
-		keys = slices.Delete(keys, 1, 2)
+	at := slices.IndexFunc(f.entries[:min(len(f.entries), maxLookedAt)], func(e *entry) bool { return e.isSame(c) })
+	if at < 0 {
+		at, f.entries = len(f.entries), append(f.entries, &entry{Candidate: c, resemblance: s.resemble(f.profile, c, f.index)})
 	}
-	keys = tfvalue.Distinct(keys)
-	for _, key := range keys {
-		if e := f.byName[key]; e != nil {
-			e.Listed = cmp.Or(e.Listed, c.Listed)
-			return e
-		}
+	e := f.entries[at]
+	if e.Listed = cmp.Or(c.Listed, e.Listed); c.Listed != nil {
+		f.byListed[c.Listed] = e
 	}
-	e := &entry{Candidate: c, resemblance: s.resemble(f.profile, c, f.index)}
-	for _, key := range keys {
-		f.byName[key] = e
-	}
-	f.entries = append(f.entries, e)
 	return e
 }
 
@@ -181,7 +174,7 @@ func (s *solver) addKnown(f *field) {
 		return
 	}
 	for _, c := range f.Verdict.Referenced {
-		if e := f.byName[c.ID()]; e == nil && c.Resource != nil {
+		if c.Resource != nil && !slices.ContainsFunc(f.entries, func(e *entry) bool { return e.isSame(c) }) {
 			addProved(c.Resource, "A related resource points to it.")
 		}
 	}
@@ -229,14 +222,8 @@ func (c Candidate) textsAt(argument string) (out []string) {
 
 func (f *field) keepBest() {
 	slices.SortStableFunc(f.entries, func(a, b *entry) int { return cmp.Compare(b.total(), a.total()) })
-	if len(f.entries) > maxKept {
-		dropped := map[*entry]bool{}
-		for _, e := range f.entries[maxKept:] {
-			dropped[e] = true
-		}
-		maps.DeleteFunc(f.byName, func(_ string, e *entry) bool { return dropped[e] })
-		f.entries = f.entries[:maxKept]
-	}
+	f.entries = f.entries[:min(len(f.entries), maxKept)]
+	clear(f.byListed)
 }
 
 // rank reads the best candidates, and gives each instance its status. An instance inside another comes after that other, and
@@ -281,7 +268,8 @@ func (s *solver) isUnjudgedContainer(e edge) bool {
 // readBest reads the entries that may turn out plausible, and scores them again. A resource that cannot be read stays as it is listed.
 func (s *solver) readBest(f *field) {
 	all, isSmall := f.entries, len(f.entries) <= maxReadUnseen
-	f.entries, f.byName, f.isRead = nil, map[string]*entry{}, true
+	f.entries, f.isRead = nil, true
+	clear(f.byListed)
 	for at, e := range all {
 		isPromising := at < maxShown && (e.score > 0 || len(e.proofs)+len(e.agreeing) > 0)
 		if e.Resource == nil && !e.IsConfidential && (isPromising || isSmall) {

@@ -34,6 +34,10 @@ func followingScenarios() []scenario {
 		with("rank", subnet+" availability_zone=a"+inVPC, relabeled+" availability_zone=b", "ambiguous [subnet-1]"),
 		// The VPC is only a proposal here, so it may be another deployment's.
 		accepted(with("rank", subnet+" vpc_id=${aws_vpc.main}; aws_vpc.main cidr_block=b", "aws_vpc vpc-1 cidr_block=b; "+relabeled[len(vpc):], "ambiguous [subnet-1]")),
+		accepted(with("other-environment-tag", "aws_security_group.g name=web tags.Name=prod vpc_id=${aws_vpc.main}; aws_vpc.main cidr_block=b",
+			"aws_vpc vpc-1 cidr_block=b; aws_security_group sg-1 vpc_id=vpc-1 name=web tags.Name=blue", "ambiguous")),
+		with("other-environment-tag", bucket+" tags.Token=new", "aws_s3_bucket logs bucket=logs tags.Token=old",
+			"identified logs … another value in tags.Token than"),
 		with("reference-from-open", table, tables, "identified rtb-2"),
 		with("reference", "aws_eip.e tags.Name=nat; aws_nat_gateway.n allocation_id=${aws_eip.e} !import=nat-1",
 			"aws_eip eip-1 tags.Name=shop-eip; aws_nat_gateway nat-1 allocation_id=eip-1", "identified eip-1"),
@@ -95,6 +99,8 @@ func rankingScenarios() []scenario {
 		ranked("aws_route_table.t tags.Name=public"+inVPC, vpc+"aws_route_table rtb-1 vpc_id=vpc-1 tags.Name=public !default", "ambiguous [rtb-1]"),
 		ranked("aws_route_table_association.a subnet_id=s route_table_id=ours",
 			"aws_route_table_association a-1 subnet_id=s route_table_id=theirs !obstacle=Taken.", "ambiguous [a-1] … its place is taken. Taken."),
+		ranked(setting+".o value=on", setting+" options value=off", "ambiguous [options]"),
+		ranked("aws_s3_bucket_policy.p bucket=logs name=daily", "aws_s3_bucket logs bucket=logs", "unknown … One with another name may exist"),
 		ranked(role, roles+"aws_iam_role !incomplete", "unknown … One with another name may exist"),
 		ranked(role, roles+"aws_iam_role !denied", "unknown … may not read 1 more"),
 		ranked(role, roles+"aws_iam_role !elsewhere", "ambiguous … Another region"),
@@ -206,5 +212,16 @@ func TestAnswersSettleRandomHandMadeGraphs(t *testing.T) {
 	}
 	if t.Logf("found %d of %d with %d answers", found, existing, answers); found*100 < existing*95 || answers*10 > existing*6 {
 		t.Error("want 95%, with answers for at most 60%")
+	}
+}
+
+func TestRevisionsWithOneIDAreSeparateCandidates(t *testing.T) {
+	t.Parallel()
+	w := newWorld(importing, lines("aws_ecs_task_definition.t family=web cpu=1"),
+		lines("aws_ecs_task_definition first family=web arn=arn:1; aws_ecs_task_definition second family=web arn=arn:2"))
+	w.byName["first"].fact.ID, w.byName["second"].fact.ID = "web", "web"
+	w.run()
+	if outcome, _ := w.outcome("aws_ecs_task_definition.t"); !strings.HasPrefix(outcome, "ambiguous [web web]") {
+		t.Errorf("got %s", outcome)
 	}
 }

@@ -283,7 +283,7 @@ func (w *world) answer(need Need) *Answer {
 	case AskLookup:
 		return w.lookUp(i)
 	case AskListing, AskSimilar:
-		if need.Kind == AskSimilar && i.Type == "aws_s3_bucket_policy" {
+		if need.Kind == AskSimilar && slices.Contains([]string{"aws_s3_bucket_policy", setting}, i.Type) {
 			return &Answer{Listing: &Listing{IsUnsupported: true}, Problem: problem.LeftOut(problem.Unreadable, "It has no listing.", "")}
 		}
 		return &Answer{Listing: w.list(i.Type)}

@@ -84,8 +84,7 @@ func (b *Builder) maskerOf(typeName string) *masker {
 }
 
 var (
-	plainKey    = regexp.MustCompile(`^[A-Za-z_][\w-]*$`)
-	punctuation = regexp.MustCompile(`[^a-z0-9]`)
+	plainKey = regexp.MustCompile(`^[A-Za-z_][\w-]*$`)
 	// credential matches a URL with a user or a query, the URL of a webhook, and an assignment to a name such as "password".
 	credential = regexp.MustCompile(`(?i)://[^/\s]*@|://\S*\?\S*=|://\S*hooks?[./]|(password|passwd|pwd|secret|token|api.?key)\s*=`)
 )
@@ -144,7 +143,7 @@ func (m *masker) maskLabel(list place, block map[string]any) any {
 }
 
 func (m *masker) isSecretKey(name string) bool {
-	return awstypes.HasRole(m.typeName, punctuation.ReplaceAllString(strings.ToLower(name), ""), awstypes.RoleSecretKey)
+	return awstypes.IsSecretKey(m.typeName, name)
 }
 
 // values returns what a report may show of the values at a place.

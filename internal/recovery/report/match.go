@@ -198,7 +198,7 @@ func explainOpen(i *graph.Instance) *problem.Problem {
 			p.Choices = append(p.Choices, problem.CreateChoice())
 		}
 	case problem.Ambiguous:
-		p.Choices = []problem.Choice{answer, problem.Say("If no candidate is right, add no import block. The next apply then creates it.")}
+		p.Choices = []problem.Choice{answer, problem.Say("If no candidate is right, add no import block. The next apply then tries to create it.")}
 	case problem.NoIdentity:
 		p.Choices = []problem.Choice{answer}
 	case problem.OtherLocation:

@@ -28,6 +28,7 @@ func (r *Result) AddProposals(supposed *Result) {
 				i.Match.WaitsFor = first.WaitsFor // that answer is needed anyway, and may settle the proposal too
 			}
 		case first.Question > 0 && first.WaitsFor == "": // the user can answer it whatever becomes of the proposals
+		case first.OnlyWaits() && other.Match.Question > 0: // more follows from an answer than from an accepted proposal
 		default:
 			i.Match = other.Match
 			i.Cause, i.Reason, i.Choices, i.Steps, i.FollowsFrom = other.Cause, other.Reason, other.Choices, other.Steps, other.FollowsFrom

@@ -2,6 +2,36 @@ package mutations
 
 var ofMatching = []mutation{
 	{
+		breaks: "import: a resource with another Name tag follows from a proposal", file: "internal/recovery/match/own_place.go",
+		old: `s.policy.Command == Import && s.graph.Round == 0`,
+		new: `s.policy.Command == Import`,
+		dir: "internal/recovery/match", tests: []string{"TestScenarios"},
+	},
+	{
+		breaks: "import: another environment's subnet follows from the VPC", file: "internal/recovery/match/own_place.go",
+		old: ` && !slices.ContainsFunc(c.Relabeled, environmentTag.MatchString)`,
+		new: ``,
+		dir: "internal/recovery/match", tests: []string{"TestScenarios"},
+	},
+	{
+		breaks: "import: one of two children with the same content is identified", file: "internal/recovery/match/own_place.go",
+		old: `len(found[n]) != 1`,
+		new: `len(found[n]) == 0`,
+		dir: "internal/recovery/match", tests: []string{"TestScenarios"},
+	},
+	{
+		breaks: "import: an instance is absent after an incomplete search", file: "internal/recovery/match/absence.go",
+		old: `case !f.listing.IsComplete:`,
+		new: `case false:`,
+		dir: "internal/recovery/match", tests: []string{"TestScenarios"},
+	},
+	{
+		breaks: "import: a secret with another name is read", file: "internal/recovery/match/ranking.go",
+		old: ` && !e.IsConfidential`,
+		new: ``,
+		dir: "internal/recovery/match", tests: []string{"TestConfidentialResourceWithAnotherNameIsOfferedUnread"},
+	},
+	{
 		breaks: "recording: a candidate's secret is saved", file: "internal/recovery/recording/file.go",
 		old: `case at.inAttributes && e.isSensitive(at.typeName, at.path):`,
 		new: `case false:`,
@@ -75,8 +105,8 @@ var ofMatching = []mutation{
 	},
 	{
 		breaks: "import: a block with only a parent takes whatever is in there", file: "internal/recovery/match/only_fit.go",
-		old: `c.isTaggable() && set < 2`,
-		new: `c.isTaggable() && set < 0`,
+		old: `c.isTaggable() && c.countSet() < 2`,
+		new: `c.isTaggable() && c.countSet() < 0`,
 		dir: "internal/recovery", tests: []string{"TestBlockWithNothingButAParentIsOnlyProposed"},
 	},
 	{
