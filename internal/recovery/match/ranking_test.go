@@ -106,6 +106,8 @@ func rankingScenarios() []scenario {
 		ranked(role, roles+"aws_iam_role !elsewhere", "ambiguous … Another region"),
 		ranked(role, "aws_iam_role role-1 name=orders-worker-2 !state=Elsewhere.", "absent [role-1] … is excluded. Elsewhere."),
 		absent("aws_s3_bucket_policy.p bucket=${aws_s3_bucket.b:bucket}; "+bucket, "aws_s3_bucket data bucket=data"),
+		{rule: "part-of-rejected", policy: importing, blocks: "aws_s3_bucket_policy.p bucket=${aws_s3_bucket.b:bucket}; " + bucket + " tags.Env=prod",
+			resources: "aws_s3_bucket logs bucket=logs tags.Env=live; aws_s3_bucket_policy policy-1 bucket=logs", want: "unknown [] It waits for the answer"},
 		{rule: "order-questions", policy: importing, blocks: "aws_s3_bucket_policy.p bucket=${aws_s3_bucket.b:bucket}; " + bucket,
 			resources: "aws_s3_bucket Logs-1 bucket=Logs-1", want: "unknown [] It waits for the answer about aws_s3_bucket.b"},
 	}

@@ -89,5 +89,8 @@ func partOfLeftOut(parent *node) *problem.Problem {
 		ofParent.IsOfParent = true
 		return problem.HeldBy(ofParent, reason)
 	}
+	if statusOf(parent.Problem) != StatusAbsent {
+		return problem.LeftOut(problem.Dependency, reason, problem.MayDuplicate)
+	}
 	return problem.ManagedOtherwise(reason)
 }

@@ -156,8 +156,25 @@ func (s *AWS) compare(ctx context.Context, i *graph.Instance, f *graph.Found, li
 		live.State, live.Private = state, m.Live.Private
 		e.Changes, e.Replaces, e.Unknown = m.Changes, m.Replaces, m.Unknown
 		checkPublicKey(i, live, e)
+		keepImportedName(i, f, live, e)
 	}
 	return err
+}
+
+// keepImportedName undoes the assumption that a resource has the configured name. hashicorp/aws sets the name of a Lambda function
+// only when it imports one, so a refresh keeps whatever name it is given. A tagged resource may be listed in another case.
+func keepImportedName(i *graph.Instance, f *graph.Found, live *discovery.Resource, e *graph.Entry) {
+	for _, name := range discovery.NamingArguments(i.Address.Type) {
+		imported, assumed := f.State.GetString(name), live.State.GetString(name)
+		isSame := strings.Trim(imported, "./") == strings.Trim(assumed, "./") || f.Match.Method == match.ByTag && strings.EqualFold(imported, assumed)
+		if isSame || imported == "" || match.IsARN(imported) || match.IsARN(assumed) || !awstypes.HasRole(i.Address.Type, name, awstypes.RoleName) {
+			continue
+		}
+		live.State = maps.Clone(live.State)
+		if live.State[name] = f.State[name]; !i.Ignores(name) {
+			e.Replaces = tfvalue.Distinct(append(slices.Clone(e.Replaces), name))
+		}
+	}
 }
 
 // unreadSecrets returns the attributes of a restored value that only its create has returned.

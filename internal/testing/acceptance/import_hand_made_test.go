@@ -22,6 +22,7 @@ func TestImportFindsWhatAPersonMade(t *testing.T) {
 		}
 		plantDecoys(t, w)
 		startAWS(t, w, bare, AWSBlock(), read("console.tf"))
+		must(t, w.Write("code.zip", "PK\x05\x06"+strings.Repeat("\x00", 18))) // an empty archive
 		w.Apply(t.Context()).Must(t)
 		live := ids(t, w)
 		must(t, w.ForgetState())
@@ -29,7 +30,7 @@ func TestImportFindsWhatAPersonMade(t *testing.T) {
 
 		first := readOnly(t, w, 1, "terraform-provider-estate import >> "+importsFile)
 		first.MustSay(t, "launch-wizard-1 created 2025-03-04")
-		for _, address := range []string{"aws_vpc.main", "aws_iam_role.job", "aws_acm_certificate.assets"} {
+		for _, address := range []string{"aws_vpc.main", "aws_iam_role.job", "aws_acm_certificate.assets", "aws_lambda_function.report"} {
 			uncomment(t, w, address, live[address])
 		}
 		var printed struct{ Import report.Result }

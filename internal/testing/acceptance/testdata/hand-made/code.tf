@@ -71,3 +71,18 @@ resource "aws_cloudwatch_event_target" "nightly" {
 resource "aws_sqs_queue" "new" {
   name = "returns"
 }
+
+resource "aws_lambda_function" "report" {
+  function_name = "daily-report"
+  role          = aws_iam_role.job.arn
+  runtime       = "python3.12"
+  handler       = "main.handle"
+  filename      = "code.zip"
+}
+
+resource "aws_lambda_permission" "report" {
+  statement_id  = "AllowEvents"
+  function_name = aws_lambda_function.report.function_name
+  action        = "lambda:InvokeFunction"
+  principal     = "events.amazonaws.com"
+}

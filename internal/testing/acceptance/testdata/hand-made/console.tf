@@ -75,3 +75,18 @@ resource "aws_cloudwatch_event_target" "nightly" {
   target_id = "Id5c1e0f6a"
   arn       = aws_sns_topic.jobs.arn
 }
+
+resource "aws_lambda_function" "report" {
+  function_name = "DailyReport"
+  role          = aws_iam_role.job.arn
+  runtime       = "python3.12"
+  handler       = "main.handle"
+  filename      = "code.zip"
+}
+
+resource "aws_lambda_permission" "report" {
+  statement_id  = "lambda-8d2f6c1a"
+  function_name = aws_lambda_function.report.function_name
+  action        = "lambda:InvokeFunction"
+  principal     = "events.amazonaws.com"
+}
