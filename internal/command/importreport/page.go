@@ -84,13 +84,14 @@ func row(i report.Instance) htmlreport.Row {
 	m := i.Match
 	if m != nil {
 		out.Notes = []htmlreport.Note{{Text: m.Evidence}, {Label: "No import block", Text: m.NoBlock}}
-		if isProposal(i) && m.Decision != i.Address {
+		switch {
+		case isProposal(i) && m.Decision != i.Address:
 			out.Notes[0].Label = "If the decision is right"
-		} else if m.OnlyWaits() {
+		case m.OnlyWaits():
 			out.Notes[0].Text = "It waits for the answer about " + m.WaitsFor + "."
-		} else if m.WaitsFor != "" {
+		case m.WaitsFor != "":
 			out.Notes = append(out.Notes, htmlreport.Note{Text: answerFirst(i)})
-		} else if m.Status == match.StatusUnknown {
+		case m.Status == match.StatusUnknown:
 			out.Notes = append(out.Notes, htmlreport.Note{Label: "Waits for", Text: i.FollowsFrom})
 		}
 	}

@@ -49,6 +49,11 @@ func (i *Instance) oneSidedTags(live Scalars) []string {
 	return append(lacking, i.addedTags()(live)...)
 }
 
+// lacksEnvironmentOf reports whether a resource has a tag that names its deployment, and the instance has no such tag.
+func (i *Instance) lacksEnvironmentOf(live Scalars) bool {
+	return slices.ContainsFunc(i.addedTags()(live), environmentTag.MatchString)
+}
+
 // agreeingNames returns the traits by which a person would recognize a resource, and that it has: its name, its range, its
 // description and its Name tag.
 func (i *Instance) agreeingNames(live Scalars) []Trait {
@@ -61,7 +66,7 @@ func (i *Instance) agreeingNames(live Scalars) []Trait {
 // it has seen them all.
 func (s *solver) nearFits(n *node, a *assessment) (out []fit) {
 	possible := slices.DeleteFunc(slices.Clone(a.similar), func(c Candidate) bool {
-		return c.Conflicts || s.isTaken(n, c.Listed) || slices.ContainsFunc(n.addedTags()(c.scalars()), environmentTag.MatchString)
+		return c.Conflicts || s.isTaken(n, c.Listed) || n.lacksEnvironmentOf(c.scalars())
 	})
 	if !a.isWhole() || len(possible) > maxShown {
 		return nil
@@ -99,7 +104,7 @@ func (s *solver) onlyNearFits(assessed map[*node]*assessment, passes func(*node)
 			continue
 		}
 		r := near[0].resource
-		if slices.ContainsFunc(n.addedTags()(r.Scalars()), environmentTag.MatchString) {
+		if n.lacksEnvironmentOf(r.Scalars()) {
 			continue
 		}
 		if !slices.ContainsFunc(ofType[n.typeGroup()], func(rival *node) bool { return rival != n && s.mayBe(rival, r) }) {

@@ -40,7 +40,7 @@ type ranking struct {
 // field is an instance with the resources that it may be.
 type field struct {
 	*profile
-	// listing is empty if there is none, and failure then says why.
+	// listing is empty if there is none. failure says why, or why a listed resource could not be read.
 	listing *Listing
 	index   *valueIndex
 	failure *problem.Problem
@@ -277,7 +277,9 @@ func (s *solver) readBest(f *field) {
 			if answer == nil || answer.Problem == nil && answer.Resource == nil {
 				continue
 			}
-			e.Resource = answer.Resource
+			if e.Resource = answer.Resource; answer.Problem != nil && answer.Problem.ReadFailed {
+				f.failure = cmp.Or(f.failure, answer.Problem)
+			}
 		}
 		if e.Resource == nil || !s.claimed[e.Resource.Key] {
 			kept := s.add(f, e.Candidate)

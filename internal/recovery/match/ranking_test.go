@@ -102,6 +102,7 @@ func rankingScenarios() []scenario {
 		ranked(setting+".o value=on", setting+" options value=off", "ambiguous [options]"),
 		ranked("aws_s3_bucket_policy.p bucket=logs name=daily", "aws_s3_bucket logs bucket=logs", "unknown … One with another name may exist"),
 		ranked(role, roles+"aws_iam_role !incomplete", "unknown … One with another name may exist"),
+		ranked(role, roles+"aws_iam_role role-4 name=hidden !denied", "unknown … has failed. It is denied."),
 		ranked(role, roles+"aws_iam_role !denied", "unknown … may not read 1 more"),
 		ranked(role, roles+"aws_iam_role !elsewhere", "ambiguous … Another region"),
 		ranked(role, "aws_iam_role role-1 name=orders-worker-2 !state=Elsewhere.", "absent [role-1] … is excluded. Elsewhere."),

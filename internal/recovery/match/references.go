@@ -239,7 +239,7 @@ func (s *solver) closestOf(n *node, all map[Key]fit) map[Key]fit {
 	for key, f := range all {
 		if len(n.differences(f)) == 0 {
 			exact[key] = f
-		} else if len(n.drift(f)) == 0 && len(n.agreeingNames(f.resource.Scalars())) > 0 {
+		} else if live := f.resource.Scalars(); len(n.drift(f)) == 0 && len(n.agreeingNames(live)) > 0 && !n.lacksEnvironmentOf(live) {
 			near[key] = f
 		}
 	}

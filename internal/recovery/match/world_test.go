@@ -22,7 +22,7 @@ import (
 //	of a block      !stored=ID (in the prior state), !import=ID, !late (no plan reads it while an argument is unknown),
 //	                !ignores=ARGUMENT, !sensitive=PATH
 //	of a resource   !tagged=ADDRESS, !unlisted (its tags), !estate, !state, !tool, !aws, !unreadable, !default,
-//	                !obstacle=SENTENCE, !stack=NAME
+//	                !obstacle=SENTENCE, !denied (its read), !stack=NAME
 //	of a type       "TYPE !incomplete", "TYPE !denied" or "TYPE !confidential", about its listing, or "TYPE !elsewhere" (in another region)
 type world struct {
 	policy Policy
@@ -292,6 +292,9 @@ func (w *world) answer(need Need) *Answer {
 			return &Answer{Problem: problem.Undecidable(i.Type, "Another region has its name.")}
 		}
 	case AskRead:
+		if w.byName[need.Name].properties["denied"] != "" {
+			return &Answer{Problem: &problem.Problem{Outcome: problem.Missing, Cause: problem.Unreadable, Reason: "It is denied.", ReadFailed: true}}
+		}
 		return &Answer{Resource: w.byName[need.Name].fact}
 	case AskReferenced:
 		if r := w.byName[need.Value]; r != nil && r.typeName == i.Type {

@@ -3,6 +3,7 @@ package report
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -48,7 +49,7 @@ func builderWith(t *testing.T, config string, sensitive ...cty.Path) (*Builder, 
 	i.Trust(encoded(t, config))
 	i.Request = &graph.Request{Provider: provider, Config: i.Known}
 	sibling.Request = &graph.Request{Provider: provider, Config: encoded(t, `{'pin':'hunter22'}`)}
-	sibling.Sensitive = append(sensitive, cty.GetAttrPath("pin"))
+	sibling.Sensitive = append(slices.Clone(sensitive), cty.GetAttrPath("pin"))
 	b.Graph = &graph.Graph{ByName: map[string]*graph.Instance{i.Name: i, sibling.Name: sibling}}
 	b.Values = values.New(b.Graph, nil, values.Options{})
 	return b, i
