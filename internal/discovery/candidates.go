@@ -39,6 +39,9 @@ type Candidates struct {
 	Complete bool
 	// Denied counts the resources that exist and are not in All, because the caller may not read them.
 	Denied int
+
+	// deleted are the resources that are scheduled for deletion. They are not in All.
+	deleted []Item
 }
 
 // Candidates lists the resources that an instance may be. It narrows the listing only by the known arguments that give

@@ -29,7 +29,10 @@ func (r *Resolver) candidatesOf(q Query, items []Item, complete bool) *Candidate
 			out.Denied++
 		}
 		name := cmp.Or(DisplayID(item.ImportID), item.ARN)
-		if name == "" || seen[name] || item.Omitted {
+		if item.IsDeleted {
+			out.deleted = append(out.deleted, item)
+		}
+		if name == "" || seen[name] || item.Omitted || item.IsDeleted {
 			continue
 		}
 		seen[name] = true

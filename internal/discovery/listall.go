@@ -35,6 +35,8 @@ type Item struct {
 	Denied bool
 	// OnlyByName is set if the item matters only to a search for the configured name, so that Similar leaves it out.
 	OnlyByName bool
+	// IsDeleted is set if the resource is scheduled for deletion, and keeps its name until then. Only Similar shows it, as an obstacle.
+	IsDeleted bool
 }
 
 // addTo appends values to an attribute that is a list or a set.

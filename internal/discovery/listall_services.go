@@ -208,11 +208,14 @@ func allSecrets(ctx context.Context, l *listing) error {
 		return nil
 	}
 	l.items = append(l.items, Item{Omitted: true, OnlyByName: true}) // ListSecrets may lack the changes of the last five minutes
-	p := secretsmanager.NewListSecretsPaginator(secretsAPI(l.session), &secretsmanager.ListSecretsInput{MaxResults: aws.Int32(100)})
+	p := secretsmanager.NewListSecretsPaginator(secretsAPI(l.session), &secretsmanager.ListSecretsInput{
+		MaxResults: aws.Int32(100), IncludePlannedDeletion: aws.Bool(true),
+	})
 	return eachPage(ctx, p, func(page *secretsmanager.ListSecretsOutput) {
 		for _, s := range page.SecretList {
-			if s.DeletedDate == nil && aws.ToString(s.OwningService) == "" {
-				l.add(s.ARN, attributes{"arn": s.ARN, "name": s.Name, "description": s.Description}).Tags = awsclient.TagMap(s.Tags)
+			if aws.ToString(s.OwningService) == "" {
+				item := l.add(s.ARN, attributes{"arn": s.ARN, "name": s.Name, "description": s.Description})
+				item.Tags, item.IsDeleted = awsclient.TagMap(s.Tags), s.DeletedDate != nil
 			}
 		}
 	})

@@ -41,6 +41,7 @@ func WithObstacles(typeName string, config tfvalue.Object, all *Candidates) *Can
 		rule = sameUniqueKey
 	}
 	out := &Candidates{All: rule(typeName, config, all.All), Complete: all.Complete, Denied: all.Denied}
+	out.All = append(out.All, deletedNamesakes(config, all.deleted)...)
 	if how, _ := listerOf(typeName); how.place != "" {
 		return out
 	} else if len(out.All) == 0 {
@@ -51,6 +52,19 @@ func WithObstacles(typeName string, config tfvalue.Object, all *Candidates) *Can
 		marked[c.Name] = true
 	}
 	out.All = append(out.All, slices.DeleteFunc(slices.Clone(all.All), func(c *Candidate) bool { return marked[c.Name] })...)
+	return out
+}
+
+// deletedNamesakes returns the resources that are scheduled for deletion, and still have the configured name.
+func deletedNamesakes(config tfvalue.Object, deleted []Item) (out []*Candidate) {
+	for _, item := range deleted {
+		if name := item.Attributes["name"]; name == config.GetString("name") {
+			out = append(out, &Candidate{
+				Name: item.ARN, importID: item.ImportID, Listed: tfvalue.Object{"name": config["name"]},
+				Obstacle: name + " is scheduled for deletion, and keeps its name until then. It can be imported only after you have restored it.",
+			})
+		}
+	}
 	return out
 }
 

@@ -152,6 +152,8 @@ func TestObstacles(t *testing.T) {
 	for _, tt := range []similarCase{
 		{typeName: "aws_security_group_rule", config: ssh + `"ingress"`, answers: rules(),
 			want: "sg-1_ingress_6_22_22_192.0.2.0/24!", obstacle: "for 192.0.2.0/24, and"},
+		{typeName: "aws_secretsmanager_secret", config: `"name":"db"`, want: "a!", obstacle: "scheduled for deletion", answers: canned.Answers{
+			"ListSecrets": {`{"SecretList":[{"ARN":"a","Name":"db","DeletedDate":1},{"ARN":"b","Name":"db-2","DeletedDate":1}]}`}}},
 		{typeName: "aws_security_group_rule", config: ssh + `"egress"`, answers: rules()},
 		{typeName: "aws_security_group_rule", answers: rules(), want: "sg-1_ingress_all_0_0_self!",
 			config: `"security_group_id":"sg-1","type":"ingress","protocol":"all","from_port":0,"to_port":0,"self":true,"prefix_list_ids":["pl-1"]`},

@@ -115,9 +115,12 @@ func (d Decision) blocks(number, of int) string {
 func candidateBlocks(heading string, i report.Instance, candidates []report.Candidate) string {
 	m := i.Match
 	var advice string
-	if hasFreeCandidate(i) {
+	switch {
+	case hasFreeCandidate(i):
 		advice = "Uncomment at most one block."
-	} else if slices.ContainsFunc(m.Candidates, func(c report.Candidate) bool { return isSet(c.Target) }) {
+	case slices.ContainsFunc(m.Candidates, isFree):
+		advice = "Leave these blocks commented out, unless you know that one of the resources is yours."
+	case slices.ContainsFunc(m.Candidates, func(c report.Candidate) bool { return isSet(c.Target) }):
 		advice = "Uncomment a block only if that owner no longer manages the resource."
 	}
 	if m.Status == match.StatusAmbiguous {

@@ -59,7 +59,9 @@ func (r *Report) newCandidates(i report.Instance) []report.Candidate {
 // HasNewChoices reports whether Blocks has a proposal or a candidate for the user to uncomment.
 func (r *Report) HasNewChoices() bool {
 	return slices.ContainsFunc(r.Decisions, func(d Decision) bool { return !r.hasDecision(d) }) ||
-		slices.ContainsFunc(r.unresolved, func(i report.Instance) bool { return slices.ContainsFunc(r.newCandidates(i), isFree) })
+		slices.ContainsFunc(r.unresolved, func(i report.Instance) bool {
+			return hasFreeCandidate(i) && slices.ContainsFunc(r.newCandidates(i), isFree)
+		})
 }
 
 // Choices returns the instances for which the user can uncomment a block, and the files in which earlier runs have left such blocks.
@@ -74,7 +76,7 @@ func (r *Report) Choices() (addresses, files []string) {
 	}
 	for _, i := range r.unresolved {
 		for _, c := range i.Match.Candidates {
-			if isFree(c) {
+			if isFree(c) && hasFreeCandidate(i) {
 				add(i.Address, c.Target)
 			}
 		}

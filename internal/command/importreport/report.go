@@ -82,8 +82,9 @@ func (r *Report) HasChoices() bool {
 	return len(r.Decisions) > 0 || slices.ContainsFunc(r.unresolved, hasFreeCandidate)
 }
 
+// hasFreeCandidate is false for an absent instance, whose near misses seem to be other resources.
 func hasFreeCandidate(i report.Instance) bool {
-	return slices.ContainsFunc(i.Match.Candidates, isFree)
+	return i.Match.Status != match.StatusAbsent && slices.ContainsFunc(i.Match.Candidates, isFree)
 }
 
 // isFree reports whether a candidate has a block that the user can uncomment without taking the resource from an owner that

@@ -78,13 +78,15 @@ func (s *solver) verdictOn(f *field) *Verdict {
 		}
 	}
 	earlier := f.CurrentVerdict(f.Config)
-	switch {
+	switch taken := placeIsTaken(slices.Concat(free, owned)); {
 	case len(free) > 0 && free[0].Holder != nil:
 		p := problem.HeldBy(*free[0].Holder, "Its resource may be "+free[0].ID()+". "+free[0].Owner)
 		return &Verdict{Status: StatusAmbiguous, Problem: p, Candidates: append(free, owned...)}
 	case len(free) > 0 && earlier != nil && earlier.Status == StatusAmbiguous:
 		unread := max(earlier.Unread+countFits(earlier.Candidates)-len(free)-len(owned), 0)
 		return &Verdict{Status: StatusAmbiguous, Reason: earlier.Reason, Candidates: append(free, owned...), Unread: unread}
+	case len(free) > 0 && taken != nil:
+		return taken
 	case len(free) > 0:
 		return &Verdict{Status: StatusAmbiguous, Reason: f.whyAsked(free), Candidates: append(free, owned...)}
 	case f.status() != StatusAbsent:
@@ -105,13 +107,22 @@ func (f *field) whyAsked(free []Candidate) string {
 	} else if f.isWaiting() {
 		start = "Its " + problem.Enumerate(f.waitsFor()) + " cannot be compared yet"
 	}
-	if best := free[0]; best.Listed != nil && best.Listed.Obstacle != "" {
-		return start + ", and its place is taken. " + best.Listed.Obstacle + " Before you apply, make the configuration describe " +
-			"that resource and import it, or else change the configuration so that the two do not collide."
-	} else if len(free) == 1 {
-		return start + ", but " + best.ID() + " may be the one that is meant."
+	if len(free) == 1 {
+		return start + ", but " + free[0].ID() + " may be the one that is meant."
 	}
 	return start + ", but one of some similar resources may be meant."
+}
+
+// placeIsTaken returns the verdict if AWS would refuse to create an instance beside one of its candidates, and otherwise nil.
+func placeIsTaken(all []Candidate) *Verdict {
+	at := slices.IndexFunc(all, func(c Candidate) bool { return c.Listed != nil && c.Listed.Obstacle != "" })
+	if at < 0 {
+		return nil
+	}
+	obstacle := all[at].Listed.Obstacle
+	all[at].Reasons = slices.DeleteFunc(all[at].Reasons, func(reason string) bool { return reason == obstacle })
+	return &Verdict{Status: StatusAmbiguous, Candidates: all, Reason: "Its place is taken. " + obstacle + " Before you apply, make the " +
+		"configuration describe that resource and import it, or else change the configuration so that the two do not collide."}
 }
 
 // reasonsFor returns why a person would want to see a resource, or nothing if it is not plausible.

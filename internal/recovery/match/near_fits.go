@@ -49,11 +49,6 @@ func (i *Instance) oneSidedTags(live Scalars) []string {
 	return append(lacking, i.addedTags()(live)...)
 }
 
-// lacksEnvironmentOf reports whether a resource has a tag that names its deployment, and the instance has no such tag.
-func (i *Instance) lacksEnvironmentOf(live Scalars) bool {
-	return slices.ContainsFunc(i.addedTags()(live), environmentTag.MatchString)
-}
-
 // agreeingNames returns the traits by which a person would recognize a resource, and that it has: its name, its range, its
 // description and its Name tag.
 func (i *Instance) agreeingNames(live Scalars) []Trait {
@@ -66,7 +61,7 @@ func (i *Instance) agreeingNames(live Scalars) []Trait {
 // it has seen them all.
 func (s *solver) nearFits(n *node, a *assessment) (out []fit) {
 	possible := slices.DeleteFunc(slices.Clone(a.similar), func(c Candidate) bool {
-		return c.Conflicts || s.isTaken(n, c.Listed) || n.lacksEnvironmentOf(c.scalars())
+		return c.Conflicts || s.isTaken(n, c.Listed) || len(s.foreignTags(n, c.scalars())) > 0
 	})
 	if !a.isWhole() || len(possible) > maxShown {
 		return nil
@@ -104,7 +99,7 @@ func (s *solver) onlyNearFits(assessed map[*node]*assessment, passes func(*node)
 			continue
 		}
 		r := near[0].resource
-		if n.lacksEnvironmentOf(r.Scalars()) {
+		if len(s.foreignTags(n, r.Scalars())) > 0 {
 			continue
 		}
 		if !slices.ContainsFunc(ofType[n.typeGroup()], func(rival *node) bool { return rival != n && s.mayBe(rival, r) }) {

@@ -80,9 +80,10 @@ func isDisputed(_ *solver, c claim) *objection {
 	return objectIf(c.Verdict != nil && c.Verdict.IsDisputed)
 }
 
-// setsOnlyAParent objects if a taggable instance sets nothing but its parent, so that anyone's resource in there may fit it.
+// setsOnlyAParent objects if a taggable instance or a credential sets nothing but its parent, so that anyone's resource in there may
+// fit it. The only access key of a user may be that person's own.
 func setsOnlyAParent(_ *solver, c claim) *objection {
-	return objectIf(c.isTaggable() && c.countSet() < 2 && !c.hasDistinctiveTrait())
+	return objectIf((c.isTaggable() || awstypes.Of(c.Type).Secret) && c.countSet() < 2 && !c.hasDistinctiveTrait())
 }
 
 // countSet counts the arguments that describe an instance's resource, apart from some.

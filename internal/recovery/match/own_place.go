@@ -14,14 +14,33 @@ import (
 // environmentTag matches the tags that commonly name a deployment.
 var environmentTag = regexp.MustCompile(`(?i)^tags\.(.*[:/_-])?(env|environment|stage|workspace)([_-]?name)?$`)
 
-// conflicts returns the traits that suggest that a resource is not an instance's, although a unique key or a reference has led to
-// it. Labels do not count inside a settled parent: a console gives a subnet another Name tag than any module would.
+// ownerTag matches the tags that commonly say whose a resource is, or which deployment's.
+var ownerTag = regexp.MustCompile(`(?i)^tags\.(.*[:/_-])?(team|owner|project|product|app|application|service|department|cost[_ -]?center)([_-]?name)?$|` +
+	environmentTag.String())
+
+// conflicts returns what suggests that a resource is not an instance's, although a unique key or a reference has led to it. A Name
+// tag and a description do not count inside a settled parent: a console names a subnet otherwise than any module would.
 func (s *solver) conflicts(n *node, r *Resource) []string {
-	c := n.contrast(r)
+	c, foreign := n.contrast(r), s.foreignTags(n, r.Scalars())
 	if len(c.Relabeled) > 0 && s.excusesLabels(c) && (s.isInParent(n, r) || s.isHeld(n, r)) {
+		return foreign
+	}
+	return append(c.Conflicts(), foreign...)
+}
+
+// foreignTags returns the tags of a resource that name an owner, if the instance lacks them and so do the identified resources that
+// it is connected with. If a person has tagged a whole network with Team = "shop", that tag sets no subnet apart.
+func (s *solver) foreignTags(n *node, live Scalars) []string {
+	if s.policy.Command != Import {
 		return nil
 	}
-	return c.Conflicts()
+	return slices.DeleteFunc(n.addedTags()(live), func(name string) bool {
+		has := func(other *node) bool {
+			return other != n && other.hasResource() && other.live().Scalars()[name] == live[name]
+		}
+		return !ownerTag.MatchString(name) || s.referentWhere(n, func(r referent) bool { return has(r.node) }) != nil ||
+			slices.ContainsFunc(s.graph.Trace.to[n.Address], func(l link) bool { return has(s.byAddress[l.referrer]) })
+	})
 }
 
 // restsOnNoProposal reports whether every resource so far is beyond doubt, or is the user's answer. After a proposal has been
@@ -30,7 +49,8 @@ func (s *solver) restsOnNoProposal() bool { return s.policy.Command == Import &&
 
 // excusesLabels reports whether a contrast has nothing that even a settled parent leaves in doubt.
 func (s *solver) excusesLabels(c Contrast) bool {
-	return s.restsOnNoProposal() && len(c.Other) == 0 && !slices.ContainsFunc(c.Relabeled, environmentTag.MatchString)
+	isOtherTag := func(name string) bool { return isTag(name) && name != nameTag }
+	return s.restsOnNoProposal() && len(c.Other) == 0 && !slices.ContainsFunc(c.Relabeled, isOtherTag)
 }
 
 // isInParent reports whether a resource is inside the identified resource that its instance is inside.

@@ -46,7 +46,7 @@ func (s *solver) judgeAll(all []*node, despiteUnknowns bool) {
 		v := &Verdict{Status: StatusProposed, Reason: "It is the only resource of its type that fits, " + s.grounds(n, c.assessment) + "."}
 		if v.Candidates = s.candidates(n, c.assessment); len(n.differences(c.fit)) > 0 {
 			v.Reason = "It is the only resource of its type that has " + describeTraits(n.agreeingNames(c.resource.Scalars())) +
-				", and no other name or tag value."
+				", and no conflicting name or tag."
 			own := Candidate{Resource: c.resource, Differences: n.differences(c.fit)}
 			v.Candidates = slices.Insert(v.Candidates, 0, own)
 		}

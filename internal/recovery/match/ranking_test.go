@@ -31,6 +31,14 @@ func followingScenarios() []scenario {
 	return []scenario{
 		with("unique-arguments", subnet+inVPC, relabeled, "identified subnet-1"),
 		with("rank", subnet+" tags.Env=prod"+inVPC, relabeled+" tags.Env=blue", "ambiguous [subnet-1]"),
+		with("rank", subnet+" tags.Tier=web"+inVPC, relabeled+" tags.Tier=data", "ambiguous [subnet-1]"),
+		with("rank", subnet+inVPC, relabeled+" tags.Team=data", "ambiguous [subnet-1]"),
+		with("unique-arguments", subnet+inVPC, "aws_vpc vpc-1 tags.Team=shop; "+relabeled[len(vpc):]+" tags.Team=shop", "identified subnet-1"),
+		with("other-environment-tag", bucket+" tags.Env=prod", "aws_s3_bucket logs bucket=logs tags.environment=Staging", `ambiguous … "Staging"`),
+		with("described-otherwise", "aws_kms_key.k; aws_ssm_parameter.p name=/p key_id=${aws_kms_key.k}",
+			"aws_kms_key key-1 description=company; aws_ssm_parameter /p name=/p key_id=key-1", "ambiguous [key-1]"),
+		silent(with("sets-only-a-parent", "aws_iam_access_key.k user=${aws_iam_user.u}; aws_iam_user.u !stored=user-1",
+			"aws_iam_user user-1; aws_iam_access_key key-1 user=user-1", "proposed [key-1]")),
 		with("rank", subnet+" availability_zone=a"+inVPC, relabeled+" availability_zone=b", "ambiguous [subnet-1]"),
 		// The VPC is only a proposal here, so it may be another deployment's.
 		accepted(with("rank", subnet+" vpc_id=${aws_vpc.main}; aws_vpc.main cidr_block=b", "aws_vpc vpc-1 cidr_block=b; "+relabeled[len(vpc):], "ambiguous [subnet-1]")),
@@ -98,7 +106,7 @@ func rankingScenarios() []scenario {
 		ranked("aws_instance.i tags.Name=ledger subnet_id=a", "aws_instance i-1 tags.Name=ledger subnet_id=b", "ambiguous [i-1]"),
 		ranked("aws_route_table.t tags.Name=public"+inVPC, vpc+"aws_route_table rtb-1 vpc_id=vpc-1 tags.Name=public !default", "ambiguous [rtb-1]"),
 		ranked("aws_route_table_association.a subnet_id=s route_table_id=ours",
-			"aws_route_table_association a-1 subnet_id=s route_table_id=theirs !obstacle=Taken.", "ambiguous [a-1] … its place is taken. Taken."),
+			"aws_route_table_association a-1 subnet_id=s route_table_id=theirs !obstacle=Taken.", "ambiguous [a-1] … Its place is taken. Taken."),
 		ranked(setting+".o value=on", setting+" options value=off", "ambiguous [options]"),
 		ranked("aws_s3_bucket_policy.p bucket=logs name=daily", "aws_s3_bucket logs bucket=logs", "unknown … One with another name may exist"),
 		ranked(role, roles+"aws_iam_role !incomplete", "unknown … One with another name may exist"),

@@ -1,6 +1,10 @@
 package match
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
+)
 
 // Anyone may have pointed an argument at the resource of another deployment. These vetoes catch that.
 
@@ -56,6 +60,18 @@ func anotherFitsBetter(s *solver, c claim) *objection {
 	assessed := s.assessAll([]*node{c.node})
 	if better := s.onlyFits(assessed)[c.node]; better.resource != nil {
 		return &objection{candidates: []Candidate{{Resource: better.resource}}}
+	}
+	return nil
+}
+
+// describedOtherwise rejects a key that only one side describes. Many deployments use a company's key, and code that gives a queue
+// a key of its own must not take that one.
+func describedOtherwise(_ *solver, c claim) *objection {
+	for _, name := range awstypes.WithRole(c.Type, awstypes.RoleLabel) {
+		configured, isKnown := c.Known.IDPart(name)
+		if c.isCommonlyShared() && c.isTaggable() && isKnown && !c.ignores(name) && configured != c.resource.State.GetString(name) {
+			return &objection{text: "Another resource refers to " + c.resource.ID + " in its place. That key has another " + name + ", and may be shared."}
+		}
 	}
 	return nil
 }

@@ -1,6 +1,7 @@
 package match
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -211,17 +212,18 @@ func (s *solver) choose(n *node, r *referenceResult) (_ fit, isChosen bool) {
 	if len(left) > 1 || !isCertain {
 		left = s.closestOf(n, left)
 	}
+	reason := "The resources that refer to it do not single out one that fits."
 	if len(left) == 1 {
 		f := slices.Collect(maps.Values(left))[0]
 		o := s.veto(ofChosen, claim{node: n, fit: f, references: r})
 		if o == nil {
 			return f, true
 		}
-		r.all = append(r.all, o.candidates...)
+		r.all, reason = append(r.all, o.candidates...), cmp.Or(o.text, reason)
 	}
 	switch {
 	case len(r.possible) > 0:
-		s.conclude(n, disputed("The resources that refer to it do not single out one that fits.", r.all))
+		s.conclude(n, disputed(reason, r.all))
 	case len(r.all) > 0:
 		s.conclude(n, &Verdict{Referenced: r.all})
 	}
@@ -239,7 +241,7 @@ func (s *solver) closestOf(n *node, all map[Key]fit) map[Key]fit {
 	for key, f := range all {
 		if len(n.differences(f)) == 0 {
 			exact[key] = f
-		} else if live := f.resource.Scalars(); len(n.drift(f)) == 0 && len(n.agreeingNames(live)) > 0 && !n.lacksEnvironmentOf(live) {
+		} else if len(n.drift(f)) == 0 && len(n.agreeingNames(f.resource.Scalars())) > 0 {
 			near[key] = f
 		}
 	}

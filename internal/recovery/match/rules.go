@@ -111,6 +111,7 @@ func table() []row {
 		veto("would-be-replaced", both, wouldBeReplaced, ofReferenced),
 		veto("reference-may-have-changed", Recover, referenceMayHaveChanged, ofChosen),
 		veto("another-fits-better", Import, anotherFitsBetter, ofChosen),
+		veto("described-otherwise", Import, describedOtherwise, ofChosen),
 
 		// See deployment.go.
 		rule("tagged-ones-are-anothers", Recover, dropUntagged, Ownership),

@@ -29,6 +29,7 @@ var (
 const (
 	bucket  = "aws_s3_bucket.b bucket=logs"
 	aliased = "aws_kms_key.k description=prod; aws_kms_alias.k name=alias/prod target_key_id=${aws_kms_key.k}"
+	tagged  = "aws_kms_key.k tags.Name=prod; aws_kms_alias.k name=alias/prod target_key_id=${aws_kms_key.k}"
 	alias   = "; aws_kms_alias alias-1 name=alias/prod target_key_id=key-1"
 	// inVPC ends a block that is in the stored VPC, which is vpc-1.
 	inVPC = " vpc_id=${aws_vpc.main}; aws_vpc.main !stored=vpc-1"
@@ -95,9 +96,9 @@ func referenceScenarios() []scenario {
 			want: "ambiguous [key-1] Another resource refers to key-1 in its place. … in description"},
 		{rule: "would-be-replaced", policy: importing, blocks: "aws_ebs_volume.v kms_key_id=a; aws_ssm_parameter.p name=/p value=${aws_ebs_volume.v}",
 			resources: "aws_ebs_volume vol-1 kms_key_id=b; aws_ssm_parameter /p name=/p value=vol-1", want: "ambiguous [vol-1] Another resource refers"},
-		{rule: "another-fits-better", policy: importing, blocks: aliased, resources: "aws_kms_key key-1; aws_kms_key key-2 description=prod" + alias,
+		{rule: "another-fits-better", policy: importing, blocks: tagged, resources: "aws_kms_key key-1; aws_kms_key key-2 tags.Name=prod" + alias,
 			want: "ambiguous [key-2 key-1]"},
-		{rule: "disputed", isSilent: true, policy: accepting, blocks: aliased, resources: "aws_kms_key key-1; aws_kms_key key-2 description=prod" + alias,
+		{rule: "disputed", isSilent: true, policy: accepting, blocks: tagged, resources: "aws_kms_key key-1; aws_kms_key key-2 tags.Name=prod" + alias,
 			want: "ambiguous … do not single out one that fits"},
 	}
 }

@@ -201,7 +201,7 @@ func ContrastOf(traits []Trait, live Scalars) (c Contrast) {
 	for _, t := range traits {
 		switch value := live[t.name]; {
 		case value == "" && isTag(t.name) && live.HasTags():
-			c.Lacking = append(c.Lacking, t.name)
+			c.Lacking, c.Relabeled = append(c.Lacking, t.name), append(c.Relabeled, t.otherEnvironment(live)...)
 		case value == "", t.allows(value):
 		case t.kind == generatedDefault:
 			c.Lacking = append(c.Lacking, t.name)
@@ -212,6 +212,21 @@ func ContrastOf(traits []Trait, live Scalars) (c Contrast) {
 		}
 	}
 	return c
+}
+
+// otherEnvironment returns the tags that name another deployment than a trait does, under another key: a resource with
+// Environment = "staging" is not that of Env = "prod".
+func (t Trait) otherEnvironment(live Scalars) (names []string) {
+	if environments[strings.ToLower(t.text)] == "" || !environmentTag.MatchString(t.name) {
+		return nil
+	}
+	for name, text := range live {
+		if isTag(name) && environmentTag.MatchString(name) && nameOtherEnvironments(wordsOf(t.text), wordsOf(text)) {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names
 }
 
 // Conflicts returns the traits that suggest that the resource is not the instance's.

@@ -69,11 +69,16 @@ func (i *Instance) isOwnName(attribute string) bool {
 	if attribute == nameTag || attribute == "name" || i.hasRole(attribute, awstypes.RoleChildName) || i.hasRole(attribute, awstypes.RoleArbitraryName) {
 		return true
 	}
-	if isRange(attribute) || !i.hasRole(attribute, awstypes.RoleName) || len(i.Sources[attribute]) > 0 && !i.isTaggable() {
+	if isRange(attribute) || !i.hasRole(attribute, awstypes.RoleName) || !i.isTaggable() && i.namesAnother(attribute) {
 		return false
 	}
 	noun, _, isCompound := strings.Cut(attribute, "_")
 	return !isCompound || i.Config["name"] == nil && (strings.Contains(i.Type, noun) && noun != "db" || attribute == "domain_name")
+}
+
+// namesAnother reports whether an argument of an untaggable instance has the name of another resource.
+func (i *Instance) namesAnother(argument string) bool {
+	return len(i.Sources[argument]) > 0 || slices.Contains(awstypes.Placeholders(awstypes.Of(i.Type).ParentID), argument)
 }
 
 // nameWords returns the words of each name among some values, in the order of the attributes.

@@ -55,7 +55,7 @@ type thing struct {
 
 var (
 	untaggable = []string{"aws_route", "aws_route_table_association", "aws_iam_role_policy", "aws_kms_alias", "aws_s3_bucket_policy",
-		"aws_future_part", setting}
+		"aws_future_part", "aws_iam_access_key", setting}
 	// lookupKeys has the arguments by which each type is looked up.
 	lookupKeys = map[string][]string{
 		"aws_iam_role": {"name"}, "aws_s3_bucket": {"bucket"}, "aws_ssm_parameter": {"name"}, "aws_lb_target_group": {"name"},

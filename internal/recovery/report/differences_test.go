@@ -129,6 +129,7 @@ func TestDifferencesHaveNoSecret(t *testing.T) {
 		{"any_documents", `['{~k~:~%~}']`, "any_documents"},
 		{"any_text", `'a\n%'`, "any_text"},
 		{"endpoint", `'https://user:%@example.test'`, "endpoint"},
+		{"endpoint", `'https://example.test/integration/0123456789abcdef0123/%'`, "endpoint"},
 	} {
 		of := func(secret string) string {
 			return `{'` + c.argument + `':` + strings.ReplaceAll(strings.Replace(c.value, "hunter22", secret[4:], 1), "%", secret) + `}`

@@ -7,6 +7,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 )
@@ -58,6 +59,8 @@ func (b *Builder) describeBlock(out *Instance, i *graph.Instance) (isImported bo
 		}
 	case evidence.IsZero():
 		evidence.NoBlock = whyNoImport(i) + ", so the next apply would create it a second time. " + useState
+	case out.Replace && b.followsReplacement(i, map[*graph.Instance]bool{}): // a state would not prevent it
+		return true
 	case out.Replace && i.Restored() != nil && len(i.Restored().Replaces)+len(i.WaitsFor())+len(b.next.steps[i.Name].replaces) == 0:
 		evidence.NoBlock = "After an import block, the next apply would replace it, because that apply creates or changes an instance in " +
 			"its replace_triggered_by. " + useState
@@ -76,6 +79,31 @@ func (b *Builder) describeBlock(out *Instance, i *graph.Instance) (isImported bo
 			"restore " + problem.List(b.Overlooked[i.Name].Completed) + ". " + useState
 	default:
 		return true
+	}
+	return false
+}
+
+// followsReplacement reports whether the next plan replaces an instance because it refers to one that differs from its
+// configuration, directly or through others. seen has the instances that have been looked at.
+func (b *Builder) followsReplacement(i *graph.Instance, seen map[*graph.Instance]bool) bool {
+	replaced := memo.Value(&b.derived, "replaced", func() map[string][]*graph.Instance {
+		out := map[string][]*graph.Instance{}
+		for _, one := range b.Graph.Planned {
+			if b.next.steps[one.Name].action == Replace && one.Restored() != nil {
+				out[one.Block] = append(out[one.Block], one)
+			}
+		}
+		return out
+	})
+	seen[i] = true
+	for _, argument := range b.next.steps[i.Name].replaces {
+		for _, source := range (graph.Use{Instance: i, Argument: argument}).Sources() {
+			for _, other := range replaced[source.Block] {
+				if !seen[other] && len(i.WaitsFor()) == 0 && (len(other.Restored().Replaces) > 0 || b.followsReplacement(other, seen)) {
+					return true
+				}
+			}
+		}
 	}
 	return false
 }

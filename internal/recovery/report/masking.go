@@ -85,8 +85,8 @@ func (b *Builder) maskerOf(typeName string) *masker {
 
 var (
 	plainKey = regexp.MustCompile(`^[A-Za-z_][\w-]*$`)
-	// credential matches a URL with a user or a query, the URL of a webhook, and an assignment to a name such as "password".
-	credential = regexp.MustCompile(`(?i)://[^/\s]*@|://\S*\?\S*=|://\S*hooks?[./]|(password|passwd|pwd|secret|token|api.?key)\s*=`)
+	// credential matches a URL with a user, a query or a key in its path, the URL of a webhook, and an assignment to a name such as "password".
+	credential = regexp.MustCompile(`(?i)://[^/\s]*@|://\S*\?\S*=|://\S*hooks?[./]|https?://\S*/[[:alnum:]]{20,}(/|$)|(password|passwd|pwd|secret|token|api.?key)\s*=`)
 )
 
 // enter returns the place of an attribute or a key, given the values that any side has there.

@@ -20,11 +20,14 @@ func (r *Result) AddProposals(supposed *Result) {
 	for n := range r.Instances {
 		i := &r.Instances[n]
 		first, other := cmp.Or(i.Match, &Match{}), later[i.Address]
+		awaited := cmp.Or(later[first.WaitsFor].Match, &Match{})
 		switch {
 		case i.Outcome != problem.Missing, first.IsSettled(), other.Match == nil, other.Match.Status == match.StatusIdentified:
+		case other.Match.Accepted && other.Replace && awaited.Status == match.StatusAmbiguous: // its parent is not known yet
+			i.Cause, i.Reason = problem.Dependency, "It waits for the answer about "+first.WaitsFor+"."
+			i.Match = &Match{Status: match.StatusUnknown, Evidence: i.Reason, WaitsFor: first.WaitsFor}
 		case other.Match.Accepted:
-			i.propose(other)
-			if awaited := later[first.WaitsFor].Match; awaited != nil && awaited.Status == match.StatusAmbiguous {
+			if i.propose(other); awaited.Status == match.StatusAmbiguous {
 				i.Match.WaitsFor = first.WaitsFor // that answer is needed anyway, and may settle the proposal too
 			}
 		case first.Question > 0 && first.WaitsFor == "": // the user can answer it whatever becomes of the proposals
@@ -32,8 +35,7 @@ func (r *Result) AddProposals(supposed *Result) {
 		default:
 			i.Match = other.Match
 			i.Cause, i.Reason, i.Choices, i.Steps, i.FollowsFrom = other.Cause, other.Reason, other.Choices, other.Steps, other.FollowsFrom
-			awaited := later[first.WaitsFor].Match
-			if awaited != nil && awaited.Status == match.StatusProposed && (i.Match.Status == match.StatusAmbiguous || i.Match.OnlyWaits()) {
+			if awaited.Status == match.StatusProposed && (i.Match.Status == match.StatusAmbiguous || i.Match.OnlyWaits()) {
 				i.Match.WaitsFor = first.WaitsFor
 			}
 		}

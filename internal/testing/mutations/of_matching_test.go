@@ -9,8 +9,8 @@ var ofMatching = []mutation{
 	},
 	{
 		breaks: "import: another environment's subnet follows from the VPC", file: "internal/recovery/match/own_place.go",
-		old: ` && !slices.ContainsFunc(c.Relabeled, environmentTag.MatchString)`,
-		new: ``,
+		old: ` && !slices.ContainsFunc(c.Relabeled, isOtherTag)`,
+		new: ` && !isOtherTag("")`,
 		dir: "internal/recovery/match", tests: []string{"TestScenarios"},
 	},
 	{
@@ -105,8 +105,8 @@ var ofMatching = []mutation{
 	},
 	{
 		breaks: "import: a block with only a parent takes whatever is in there", file: "internal/recovery/match/only_fit.go",
-		old: `c.isTaggable() && c.countSet() < 2`,
-		new: `c.isTaggable() && c.countSet() < 0`,
+		old: `c.countSet() < 2`,
+		new: `c.countSet() < 0`,
 		dir: "internal/recovery", tests: []string{"TestBlockWithNothingButAParentIsOnlyProposed"},
 	},
 	{
