@@ -97,7 +97,7 @@ func allBuckets(ctx context.Context, l *listing) error {
 func allLogGroups(ctx context.Context, l *listing) error {
 	prefix := ifSet(cmp.Or(l.scope["name"], l.scope["name_prefix"]))
 	return awsclient.Each(awslist.LogGroups(ctx, l.session, prefix), func(g logstypes.LogGroup) {
-		l.add(g.LogGroupName, attributes{"name": g.LogGroupName, "retention_in_days": text(g.RetentionInDays)})
+		l.add(g.LogGroupName, attributes{"name": g.LogGroupName, "retention_in_days": text(new(aws.ToInt32(g.RetentionInDays)))})
 	})
 }
 
