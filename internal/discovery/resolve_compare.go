@@ -187,9 +187,12 @@ func (r *Resolver) predictRefresh(q Query, seed tfvalue.Object, imported *Resour
 		return nil
 	}
 	state := maps.Clone(imported.State)
+	// A read that has returned tags would overwrite any others. Only which of them count as default tags depends on the seed.
+	readsTags := state["tags"] != nil && state["tags_all"] != nil && !upstream.IsZero(read.GetAttr("tags")) &&
+		read.GetAttr("tags").RawEquals(read.GetAttr("tags_all"))
 	for name := range seed {
 		switch s, v := sent.GetAttr(name), read.GetAttr(name); {
-		case bytes.Equal(seed[name], state[name]), s.RawEquals(v):
+		case bytes.Equal(seed[name], state[name]), s.RawEquals(v), readsTags && (name == "tags" || name == "tags_all"):
 		case !upstream.IsZero(s), !upstream.IsZero(v), !tfvalue.IsNull(q.Config[name]), slices.Contains(imported.preset, name):
 			return nil
 		case v.IsNull(): // a default that the read does not set

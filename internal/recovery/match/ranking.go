@@ -33,6 +33,8 @@ type ranking struct {
 	byNode map[*node]*field
 	// from has the edges by the referring instance, and to by the other.
 	from, to map[*node][]edge
+	// inProposed has the results of isProposedOrInside.
+	inProposed map[*node]bool
 	// wordCounts has how many blocks have a word in their names. The name of the project is in most, and tells little.
 	wordCounts map[string]int
 }
@@ -77,7 +79,9 @@ func (s *solver) isRanked(n *node) bool {
 // listSimilar gives each remaining instance the candidates that a person would look at, without reading any listed one.
 func listSimilar(s *solver) {
 	r := &s.ranking
-	*r = ranking{byNode: map[*node]*field{}, from: map[*node][]edge{}, to: map[*node][]edge{}, wordCounts: map[string]int{}}
+	*r = ranking{
+		byNode: map[*node]*field{}, from: map[*node][]edge{}, to: map[*node][]edge{}, inProposed: map[*node]bool{}, wordCounts: map[string]int{},
+	}
 	for _, n := range s.where(func(n *node) bool { return n.Ranking != nil }) {
 		n.Ranking, n.Shown, n.NotShown, n.isChanged = nil, nil, 0, true
 	}
@@ -91,7 +95,7 @@ func listSimilar(s *solver) {
 	for _, n := range all {
 		f := &field{profile: newProfile(n), listing: &Listing{}, byListed: map[*Listed]*entry{}}
 		r.all, r.byNode[n] = append(r.all, f), f
-		if n.status() != StatusProposed {
+		if !s.isProposedOrInside(n) {
 			listing, failure := s.similarTo(n)
 			f.listing, f.failure = cmp.Or(listing, f.listing), failure
 		}
@@ -111,6 +115,18 @@ func listSimilar(s *solver) {
 		s.addReferents(f)
 	}
 	s.passScores()
+}
+
+// isProposedOrInside reports whether an instance has a proposal, or is inside one that has. A listing would not change the question.
+func (s *solver) isProposedOrInside(n *node) bool {
+	is, isKnown := s.ranking.inProposed[n]
+	if !isKnown {
+		s.ranking.inProposed[n] = false // in case of a cycle
+		is = n.status() == StatusProposed ||
+			slices.ContainsFunc(s.ranking.from[n], func(e edge) bool { return e.isContainment() && s.isProposedOrInside(e.to) })
+		s.ranking.inProposed[n] = is
+	}
+	return is
 }
 
 func (s *solver) countWords() {

@@ -236,3 +236,14 @@ func TestRevisionsWithOneIDAreSeparateCandidates(t *testing.T) {
 		t.Errorf("got %s", outcome)
 	}
 }
+
+func TestNothingSimilarIsListedInsideAProposal(t *testing.T) {
+	t.Parallel()
+	w := newWorld(importing, lines("aws_vpc.v tags.Name=shop; aws_subnet.s vpc_id=${aws_vpc.v} cidr_block=a"), lines("aws_vpc vpc-1 tags.Name=shop"))
+	w.run()
+	for q := range w.facts {
+		if q.Kind == AskSimilar {
+			t.Errorf("similar resources were listed for %s", q.Scope)
+		}
+	}
+}
