@@ -2,6 +2,8 @@ package match
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
@@ -88,11 +90,25 @@ func KeyOf(typeName string, value tfvalue.Object) Key {
 		key.Type = cmp.Or(row.SameARNAs, key.Type)
 	}
 	if key.ARN == "" {
-		key.Region = value.GetString("region")
+		key.Region, key.ID = value.GetString("region"), parentPrefix(typeName, value)+key.ID
 	} else if value[allTags] != nil { // the arn of an untaggable resource may be another's
 		key.ID = ""
 	}
 	return key
+}
+
+// parentPrefix returns the name of a resource's parent if its ID is unique only in there, as that of a Lambda permission is. An
+// argument may have the parent's name or its ARN.
+func parentPrefix(typeName string, value tfvalue.Object) string {
+	isID := func(name string) bool { return value.GetString(name) == value.ID() }
+	if value.ID() == "" || !slices.ContainsFunc(awstypes.WithRole(typeName, awstypes.RoleArbitraryName), isID) {
+		return ""
+	}
+	parent := awstypes.Fill(awstypes.Of(typeName).ParentID, value.IDPart)
+	if parts := strings.Split(parent, ":"); IsARN(parent) && len(parts) > 6 {
+		parent = parts[6]
+	}
+	return parent + "/"
 }
 
 // Resource is a live resource, as an import reads it.

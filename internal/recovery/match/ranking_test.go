@@ -247,3 +247,13 @@ func TestNothingSimilarIsListedInsideAProposal(t *testing.T) {
 		}
 	}
 }
+
+func TestChildrenOfTwoParentsCanHaveOneID(t *testing.T) {
+	t.Parallel()
+	key := func(function string) Key {
+		return KeyOf("aws_lambda_permission", encode("aws_future_part", map[string]string{"id": "s", "statement_id": "s", "function_name": function}))
+	}
+	if a, b, byARN := key("a"), key("b"), key("arn:aws:lambda:eu-west-1:111111111111:function:a:live"); a == b || a != byARN {
+		t.Errorf("got %v, %v and %v", a, b, byARN)
+	}
+}
