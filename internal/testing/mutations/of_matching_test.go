@@ -143,7 +143,7 @@ var ofMatching = []mutation{
 		breaks: "import: a changed reference outranks an exact fit", file: "internal/recovery/match/reference_vetoes.go",
 		old: `better.resource != nil {`,
 		new: `false {`,
-		dir: "internal/recovery", tests: []string{"TestReferenceToWhatLooksLikeAnothersIsNoEvidence"},
+		dir: "internal/recovery/match", tests: []string{"TestScenarios"},
 	},
 	{
 		breaks: "import: an ignored argument is evidence", file: "internal/recovery/match/references.go",
