@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/zclconf/go-cty/cty"
+
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
@@ -187,9 +189,10 @@ func (r *Resolver) predictRefresh(q Query, seed tfvalue.Object, imported *Resour
 		return nil
 	}
 	state := maps.Clone(imported.State)
-	// A read that has returned tags would overwrite any others. Only which of them count as default tags depends on the seed.
+	// A read that has returned tags would overwrite any others. With default tags, only a read can tell which of them are the block's.
+	hasNoDefaultTags := func(v cty.Value) bool { return v.GetAttr("tags").RawEquals(v.GetAttr("tags_all")) }
 	readsTags := state["tags"] != nil && state["tags_all"] != nil && !upstream.IsZero(read.GetAttr("tags")) &&
-		read.GetAttr("tags").RawEquals(read.GetAttr("tags_all"))
+		hasNoDefaultTags(read) && hasNoDefaultTags(sent)
 	for name := range seed {
 		switch s, v := sent.GetAttr(name), read.GetAttr(name); {
 		case bytes.Equal(seed[name], state[name]), s.RawEquals(v), readsTags && (name == "tags" || name == "tags_all"):
