@@ -17,4 +17,5 @@
 //   - importids compares import IDs with the documentation of hashicorp/aws; importids/verify is its program.
 //   - mutations breaks each safety rule in turn, and requires that a test fails.
 //   - sandbox provides an AWS account, emulated or real, that a test may fill and empty.
+//   - terminal runs a command in a pseudo-terminal, reads its screen and types keys.
 package testing
