@@ -54,7 +54,7 @@ func (o Options) terragruntError() error {
 	}
 	return diagnostics.TerragruntUnit(
 		"Terragrunt runs the CLI with a backend, provider blocks and inputs that setup does not see here. Nothing was changed.",
-		o.CommandLine.UnderTerragrunt(first+` from the guide "CI and Terragrunt", and run`), leftover)
+		o.CommandLine.UnderTerragrunt(first+` under "Terragrunt" in the guide "Installation", and run`), leftover)
 }
 
 // checkDrill finds the input that would make the drill fail after everything was changed.
