@@ -25,17 +25,24 @@ import (
 func usage() string {
 	return `Usage: terraform-provider-estate COMMAND [options] [arguments]
 
-Tags AWS resources with their owner and address, so that a lost state can be recovered. Without
-arguments, this program is a provider plugin, which OpenTofu and Terraform start themselves.
+Finds the AWS resources that a configuration describes, and puts them into its
+state. For a first import or after a lost state, run this in the root module:
 
-Commands:
+  terraform-provider-estate import -write
+
+Then "setup" tags each resource with its owner and address. With those tags, a
+lost state can be recovered without questions.
+
 ` + command.Usage() + `
 Other uses:
-  terraform-provider-estate COMMAND -help            Show a command's options and examples
+  terraform-provider-estate COMMAND -help            Show a command's options
   terraform-provider-estate -version                 Print the version
-  terraform-provider-estate -install-autocomplete    Set up tab completion in bash, zsh and fish
+  terraform-provider-estate -install-autocomplete    Set up tab completion
   terraform-provider-estate -uninstall-autocomplete  Remove tab completion
-  terraform-provider-estate -debug                   Serve the provider for a debugger
+  terraform-provider-estate -debug                   Serve for a debugger
+
+Without arguments, this program is a provider plugin, which OpenTofu and
+Terraform start themselves.
 `
 }
 

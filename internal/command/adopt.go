@@ -36,7 +36,7 @@ func (*adoptCommand) describe() description {
 		},
 		details: `
 Tags an existing resource with the estate and ADDRESS, and prints an import block for it. The
-resource must have no owner, or belong to the estate that -from names. In that case, also remove it
+resource must have no owner, or belong to the estate that -from names. With -from, also remove the resource
 from that estate's configuration and state. A resource that is in this state already keeps the
 binding that the state expects. To move resources between states, follow
 ` + diagnostics.TransferGuide + ` instead.
@@ -44,8 +44,7 @@ binding that the state expects. To move resources between states, follow
 		success:  retagSuccess,
 		findings: retagFindings,
 		examples: []string{
-			`terraform-provider-estate adopt -estate shop -write \`,
-			"  aws_sqs_queue.mail arn:aws:sqs:eu-west-1:123456789012:mail",
+			"terraform-provider-estate adopt -estate shop -write aws_sqs_queue.mail arn:aws:sqs:eu-west-1:123456789012:mail",
 		},
 	}
 }

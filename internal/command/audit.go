@@ -28,9 +28,10 @@ func (*auditCommand) describe() description {
 		synopsis: "Compare states or a configuration with the resources in AWS",
 		operands: []operand{dirOperand},
 		details: `
-Lists every AWS resource that has tags, and reports who owns it and whether it is in the backend's
-state, or in the given ones. With -estate, compares with the configuration instead. Only reads from
-AWS, in the accounts of the provider blocks. Listings that fail are reported as a warning.
+Lists every AWS resource that has tags, with its owner, and compares the list with the backend's
+state or with the states that -state names. With -estate, it compares the list with the configuration
+instead. The command only reads, in the accounts of the provider blocks. A listing that fails is
+reported as a warning.
 
 These classes need attention, unless they concern only other estates:
 

@@ -14,13 +14,14 @@ func (*checkCommand) describe() description {
 		details: `
 Checks a configuration without credentials, providers or state. Reports as errors:
 
-- invalid or duplicate blocks, invalid overrides, and dependency cycles;
-- values and references that a plan with an empty state would reject;
-- estate_* resources whose tofu_address and tofu_key are not their own address;
-- aws_* resources that call marker_tags with another address;
-- invalid moved blocks, and moves to an estate_* type from a type that it does not support;
-- addresses that do not fit in tags, or that two resources would share;
-- instances and addresses that are known only after apply, and so cannot be recovered.
+  - invalid or duplicate blocks, invalid overrides, and dependency cycles;
+  - values and references that a plan with an empty state would reject;
+  - estate_* resources whose tofu_address and tofu_key name another address;
+  - aws_* resources that call marker_tags with another address;
+  - invalid moved blocks, and unsupported moves to an estate_* type;
+  - addresses that do not fit in tags, or that two resources would share;
+  - instances and addresses that are known only after apply, and so cannot be
+    recovered.
 
 Values that only a plan can read, such as those of data sources, are reported as warnings. Arguments
 are not checked against provider schemas: use "validate" for that.

@@ -46,27 +46,30 @@ type command interface {
 	run(context.Context, *invocation) (int, error)
 }
 
-// commands returns all commands with default options, in the order of the help text.
-func commands() []command {
-	return []command{
-		&importCommand{},
-		&drillCommand{},
-		&setupCommand{},
-		&markCommand{},
-		&recoverCommand{},
-		&auditCommand{},
-		&listCommand{},
-		&adoptCommand{},
-		&mvCommand{},
-		&releaseCommand{},
-		&installCommand{},
-		&mirrorCommand{},
-		&addressesCommand{},
-		&checkCommand{},
-		&stampCommand{},
-		&planCommand{},
-		&movedCommand{},
+// group is a heading of the program's help, with its commands.
+type group struct {
+	heading  string
+	commands []command
+}
+
+// groups returns all commands with default options, in the order of the help text.
+func groups() []group {
+	return []group{
+		{"Main commands", []command{&importCommand{}, &setupCommand{}, &drillCommand{}, &auditCommand{}}},
+		{"Repair tags", []command{&markCommand{}, &mvCommand{}, &adoptCommand{}, &releaseCommand{}}},
+		{"Installation", []command{&installCommand{}, &mirrorCommand{}}},
+		{"Other commands", []command{
+			&recoverCommand{}, &listCommand{}, &addressesCommand{}, &checkCommand{}, &stampCommand{}, &planCommand{}, &movedCommand{},
+		}},
 	}
+}
+
+// commands returns the commands of all groups.
+func commands() (all []command) {
+	for _, g := range groups() {
+		all = append(all, g.commands...)
+	}
+	return all
 }
 
 // Handles reports whether a command line is for Run: a command, or a request to set up or perform shell completion.

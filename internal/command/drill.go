@@ -34,13 +34,14 @@ func (*drillCommand) describe() description {
 		synopsis: "Check what would come back if the state were lost today",
 		operands: []operand{dirOperand},
 		details: `
-Pulls the state, runs the recovery of "recover -state-out" without it, and compares the two. Reports
-each resource instance that would not come back, or would come back as the wrong resource, with a
-fix. It also fails if the ownership tags keep this state from updating one of its resources. Run it
-in an initialized directory, with the same variables as a plan.
+Rehearses the loss of the state: finds the resources by their ownership tags, without the state, and
+compares the result with the real state. Reports each resource instance that would not come back, or
+would come back as the wrong resource, with a fix. The drill also fails if the ownership tags keep
+this state from updating one of its resources. Run it in an initialized directory, with the same
+variables as a plan.
 
-If no estate is configured and no resource has ownership tags, it rehearses "import -state-out"
-instead. It then also reports how many instances would need a decision, whether the proposals are
+If no estate is configured and no resource has ownership tags, the drill finds the resources by their
+names and references, as "import" does. It then also reports how many instances would need a decision, whether the proposals are
 right, and how many more would come back with tags.
 
 The drill needs only read access. It takes no lock, and changes neither AWS nor the state.
@@ -52,7 +53,7 @@ To accept that some instances do not come back, list them in ` + drill.Exception
   random_id.suffix wrong   # also accept a wrong resource or value
 `,
 		success:  "Every instance would come back, or is an accepted exception.",
-		findings: "Some instances would not, or the state cannot update them.",
+		findings: "Some instances would not come back, or the state cannot update them.",
 		examples: []string{
 			"terraform-provider-estate drill",
 			"terraform-provider-estate drill -var-file prod.tfvars -html drill.html",
@@ -72,7 +73,7 @@ func (c *drillCommand) register(flags *flag.FlagSet) {
 	flags.StringVar(&c.report, "report", "", "Also write the results by resource type to `FILE`, as Markdown without "+
 		"names or IDs, for a bug report.")
 	flags.BoolVar(&c.anywhere, "anywhere", false, "Include resources that are tagged with another backend or workspace, "+
-		"as \"recover -anywhere\" does.")
+		"as \"import -anywhere\" does.")
 	flags.BoolVar(&c.ignoreTags, "ignore-tags", false, "Rehearse import as if no resource had ownership tags.")
 }
 

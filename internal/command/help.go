@@ -2,6 +2,7 @@ package command
 
 import (
 	"flag"
+	"fmt"
 	"strings"
 
 	"github.com/mitchellh/go-wordwrap"
@@ -13,7 +14,7 @@ type description struct {
 	name, synopsis string
 	// operands are the positional arguments. The last one, if any, is always the root module's directory.
 	operands []operand
-	// details is printed as it is. Keep its lines within helpWidth.
+	// details has paragraphs, which the help wraps. One that is indented by two spaces is printed as it is, and must fit helpWidth.
 	details string
 	// success and findings explain the exit statuses 0 and 1. findings is "" if the command never returns it.
 	success, findings string
@@ -32,19 +33,41 @@ type operand struct {
 
 var dirOperand = operand{"DIR", "Directory of the root module. Defaults to the current directory.", true}
 
+const helpWidth = 80
+
+// The columns in which the texts of the help's lists begin.
 const (
-	helpWidth  = 100
-	helpIndent = 22
+	synopsisIndent = 13
+	optionIndent   = 23
+	statusIndent   = 5
 )
 
-// Usage lists the commands.
+// Usage lists the commands under the headings of their groups.
 func Usage() string {
-	var b strings.Builder
-	for _, c := range commands() {
-		d := c.describe()
-		say(&b, "  %-10s  %s\n", d.name, d.synopsis)
+	var parts []string
+	for _, g := range groups() {
+		var all []Definition
+		for _, c := range g.commands {
+			d := c.describe()
+			all = append(all, Definition{d.name, d.synopsis})
+		}
+		parts = append(parts, definitionList(g.heading, all, synopsisIndent))
 	}
-	return b.String()
+	return strings.Join(parts, "\n\n") + "\n"
+}
+
+// definitionList returns a heading, and below it terms whose texts begin in the column indent.
+func definitionList(heading string, all []Definition, indent int) string {
+	lines, margin := []string{heading + ":"}, "\n"+strings.Repeat(" ", indent)
+	for _, d := range all {
+		term := fmt.Sprintf("  %-*s  ", indent-4, d.Term)
+		if len(term) > indent {
+			term = "  " + d.Term + margin
+		}
+		text := wordwrap.WrapString(d.Text, uint(helpWidth-indent)) //nolint:gosec // G115: indent is a small constant.
+		lines = append(lines, term+strings.ReplaceAll(text, "\n", margin))
+	}
+	return strings.Join(lines, "\n")
 }
 
 func (d description) usage() string {
@@ -63,30 +86,24 @@ func (r *runner) Synopsis() string { return r.in.synopsis }
 
 // Help implements cli.Command.
 func (r *runner) Help() string {
-	var b strings.Builder
-	entry := func(term, text string) {
-		text = wordwrap.WrapString(text, helpWidth-helpIndent)
-		say(&b, "  %-*s  %s\n", helpIndent-4, term, strings.ReplaceAll(text, "\n", "\n"+strings.Repeat(" ", helpIndent)))
+	page := r.page()
+	parts := []string{"Usage: " + page.Usage}
+	for _, p := range page.Details {
+		if p.IsPreformatted {
+			parts = append(parts, "  "+strings.ReplaceAll(p.Text, "\n", "\n  "))
+		} else {
+			parts = append(parts, wordwrap.WrapString(p.Text, helpWidth))
+		}
 	}
-	d := r.in.description
-	say(&b, "%s\n\n%s\n", d.usage(), strings.TrimSpace(d.details))
-	if len(d.operands) > 0 {
-		say(&b, "\nArguments:\n")
+	if len(page.Arguments) > 0 {
+		parts = append(parts, definitionList("Arguments", page.Arguments, optionIndent))
 	}
-	for _, o := range d.operands {
-		entry(o.name, o.help)
+	examples := "Examples:"
+	for _, line := range page.Examples {
+		examples += "\n" + foldBefore("  "+line, helpWidth, " -", " && ", " |", " >", " arn:")
 	}
-	say(&b, "\nOptions:\n")
-	r.flags.VisitAll(func(f *flag.Flag) {
-		value, text := flag.UnquoteUsage(f)
-		entry("-"+f.Name+" "+value, text)
-	})
-	say(&b, "\nExit status:\n  0  %s\n", d.success)
-	if d.findings != "" {
-		say(&b, "  1  %s\n", d.findings)
-	}
-	say(&b, "  2  The command failed.\n\nExamples:\n  %s", strings.Join(d.examples, "\n  "))
-	return b.String()
+	return strings.Join(append(parts, definitionList("Options", page.Options, optionIndent),
+		definitionList("Exit status", page.ExitStatuses, statusIndent), examples), "\n\n")
 }
 
 // AutocompleteArgs implements cli.CommandAutocomplete.

@@ -5,6 +5,8 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"reflect"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -17,7 +19,7 @@ func TestHelp(t *testing.T) {
 		if len(r.in.operands) > 0 {
 			want = append(want, "\nArguments:\n")
 		}
-		r.flags.VisitAll(func(f *flag.Flag) { want = append(want, "\n  -"+f.Name+" ") })
+		r.flags.VisitAll(func(f *flag.Flag) { want = append(want, "\n  -"+f.Name) })
 		for _, text := range want {
 			if !strings.Contains(out, text) {
 				t.Errorf("%s -help lacks %q:\n%s", r.in.name, text, out)
@@ -28,6 +30,36 @@ func TestHelp(t *testing.T) {
 				t.Errorf("%s -help has a line of %d characters: %s", r.in.name, len(line), line)
 			}
 		}
+	}
+}
+
+func TestUsageLeadsWithFourCommands(t *testing.T) {
+	first, _, _ := strings.Cut(Usage(), "\n\n")
+	var names []string
+	for line := range strings.Lines(first) {
+		if !strings.HasPrefix(line, "   ") {
+			names = append(names, strings.Fields(line)[0])
+		}
+	}
+	if want := []string{"Main", "import", "setup", "drill", "audit"}; !slices.Equal(names, want) {
+		t.Errorf("the help begins with %q, want %q", names, want)
+	}
+}
+
+func TestReferenceHasTheHelpAsData(t *testing.T) {
+	pages := Reference()
+	if len(pages) != len(commands()) {
+		t.Fatalf("%d pages for %d commands", len(pages), len(commands()))
+	}
+	page := pages[slices.IndexFunc(pages, func(p Page) bool { return p.Name == "mv" })]
+	hasState := slices.ContainsFunc(page.Options, func(d Definition) bool { return d.Term == "-state FILE" })
+	if page.Group != "Repair tags" || page.Usage != program+" mv [options] FROM TO [DIR]" || !hasState ||
+		len(page.Arguments) != 3 || len(page.ExitStatuses) != 3 {
+		t.Errorf("the page of mv is %+v", page)
+	}
+	want := []Paragraph{{Text: "One two."}, {Text: "a {\n  b\n}", IsPreformatted: true}}
+	if got := paragraphs("\nOne\ntwo.\n\n  a {\n    b\n  }\n"); !reflect.DeepEqual(got, want) {
+		t.Errorf("the paragraphs are %+v, want %+v", got, want)
 	}
 }
 

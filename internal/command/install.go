@@ -33,18 +33,19 @@ type installResult struct {
 func (*installCommand) describe() description {
 	return description{
 		name:     "install",
-		synopsis: "Install the provider of the native estate_* types for OpenTofu and Terraform",
+		synopsis: "Install the provider of the native estate_* resource types",
 		details: `
 Copies this program into the user's plugin directory, where "init" finds it as the provider
 ` + declarations.ProviderSource + `. Run it again for each new build. On Linux and macOS, dependency lock files stay
 valid, and initialized directories use the new build at once.
 
-The CLI configuration is not changed. If it hides the plugin directory, this prints what to add.
+The CLI configuration is not changed. If that configuration hides the plugin directory, the command
+prints what to add to it.
 
 To protect a configuration that uses hashicorp/aws, run "setup" instead.
 `,
 		success:  "The provider was installed or removed.",
-		findings: "It was installed, but a CLI configuration file keeps a CLI from using it.",
+		findings: "The provider was installed, but a CLI configuration file keeps a CLI from using it.",
 		examples: []string{
 			"terraform-provider-estate install",
 			"terraform-provider-estate install -dir /usr/local/share/terraform/plugins",

@@ -36,9 +36,9 @@ func (*markCommand) describe() description {
 		details: `
 Tags every AWS resource in the state with the estate, its address and the state's location. Makes
 only tag calls, and changes neither the configuration nor the state. Resources that are excluded or
-cannot take the tags are skipped. It stops if another state has the same addresses in the estate.
+cannot take the tags are skipped. The command stops if another state has the same addresses in the estate.
 
-With the wrapper, run it when a plan or apply asks for it: for example after you set estate, rename
+With the wrapper, run mark when a plan or an apply tells you to: for example after you set estate, rename
 the estate or apply a moved block. After moving the state to another backend, add -anywhere.
 After moving resources here from another state, also list their estate in previous_estates, as in
 ` + diagnostics.TransferGuide + `.

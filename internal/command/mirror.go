@@ -32,8 +32,8 @@ TF_PLUGIN_CACHE_DIR, and verified against the dependency lock file in DIR.
 		success: "The mirror was written.",
 		examples: []string{
 			"terraform-provider-estate mirror ~/estate-mirror",
-			`terraform-provider-estate mirror -from terraform-provider-aws_5.100.0_linux_amd64.zip \`,
-			"  -sums terraform-provider-aws_5.100.0_SHA256SUMS ~/estate-mirror",
+			"terraform-provider-estate mirror -from terraform-provider-aws_5.100.0_linux_amd64.zip " +
+				"-sums terraform-provider-aws_5.100.0_SHA256SUMS ~/estate-mirror",
 		},
 		offline: true,
 	}

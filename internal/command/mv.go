@@ -22,8 +22,8 @@ func (*mvCommand) describe() description {
 			dirOperand,
 		},
 		details: `
-Changes the address tag of the resources at FROM to TO. Works before or after the same move in the
-state, which it does not change. After a moved block is applied, "mark" corrects all addresses.
+Changes the address tag of the resources at FROM to TO. The state is not changed, and you can
+run the command before or after the same move in the state. After a moved block is applied, "mark" corrects all addresses.
 ` + retagDetails,
 		success:  retagSuccess,
 		findings: retagFindings,

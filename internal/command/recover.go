@@ -24,29 +24,30 @@ type recoverCommand struct{ recoveryOptions }
 func (*recoverCommand) describe() description {
 	return description{
 		name:     "recover",
-		synopsis: "Recover a lost state from the configuration and AWS",
+		synopsis: "Like import, but find resources only by their ownership tags",
 		operands: []operand{dirOperand},
 		details: `
+This is the tags-only form of "import". To recover a lost state in one step, with ownership tags or
+without, run "import -write" instead.
+
 Prints an import block for each AWS resource that is in the configuration but not in the state.
 Resources are found by their ownership tags. The IDs of untaggable resources, such as routes and
-attachments, are derived from their arguments. Only reads from AWS.
+attachments, are derived from their arguments. The command only reads from AWS.
 
 Resources that were not found are listed on stderr with the reason. Review the plan before you apply
-it. If it reports that an untaggable resource does not exist, remove that import block.
+it. If the plan reports that an untaggable resource does not exist, remove that import block.
 
-With -state-out, rebuilds the state itself, for "state push". That also recovers random values that
-AWS resources show, and arguments that an import lacks. It runs plans in the initialized directory,
-without a lock and without changing the backend. Instances that are still in the state are kept.
-Whatever does not come back is listed, with its consequence and your choices. So are the steps that
-put the state into the backend, also into a damaged one.
-
-For resources that have no ownership tags, use the import command.
+With -state-out, the command writes a state for "state push" instead of import blocks. A state also
+restores random values that appear in AWS resources, and arguments that an import does not set.
+Instances that are still in the backend's state are kept. The command then runs plans in the
+initialized directory, but takes no lock and does not change the backend. It lists each instance that
+it could not recover, and prints the commands that push the state, or that repair a damaged backend.
 `,
 		success:  "Every AWS resource was found.",
-		findings: "Some resources were not recovered, or not whole. -state-out writes whatever was found.",
+		findings: "Some resources were not found, or lack a value. With -state-out, the state has those that were found.",
 		examples: []string{
 			"terraform-provider-estate recover -state-out recovered.tfstate",
-			"terraform-provider-estate recover -estate platform-prod > recovered.tf && tofu plan",
+			"terraform-provider-estate recover -estate platform-prod >> imports.tf",
 		},
 	}
 }

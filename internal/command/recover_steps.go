@@ -211,32 +211,3 @@ func (n recoverySteps) describe(out *rebuilt) string {
 	}
 	return strings.TrimSuffix(b.String(), "\n")
 }
-
-// foldCommand breaks a long command with backslashes, before an operator or a long option outside quotes.
-func foldCommand(line string) string {
-	var parts []string
-	start, quote := 0, byte(0)
-	for at := 0; at < len(line); at++ {
-		switch c, rest := line[at], line[at:]; {
-		case c == '\\' && quote != '\'':
-			at++
-		case c == quote:
-			quote = 0
-		case quote != 0:
-		case c == '\'' || c == '"':
-			quote = c
-		case strings.HasPrefix(rest, " --"), strings.HasPrefix(rest, " && "), strings.HasPrefix(rest, " |"), strings.HasPrefix(rest, " > "):
-			parts, start = append(parts, line[start:at]), at
-		}
-	}
-	parts = append(parts, line[start:])
-	const continuation, indent = ` \`, "     "
-	folded, column := parts[0], len(parts[0])
-	for _, part := range parts[1:] {
-		if len(line) > width && (column+len(part)+len(continuation) > width || strings.HasPrefix(part, " && ")) {
-			folded, column = folded+continuation+"\n"+indent, len(indent)
-		}
-		folded, column = folded+part, column+len(part)
-	}
-	return folded
-}

@@ -16,8 +16,9 @@ import (
 const (
 	retagDetails = `
 Without -write, the command only reports what it would do. Tags are read again just before they are
-written, and resources of another estate or state are left alone. So are tags that are newer than
-the state, and an old copy of the backend's state is an error. If interrupted, run it again.
+written, and resources of another estate or state are left alone. Tags that are newer than the state
+are left alone too. The command fails if it is given an old copy of the backend's state. After an
+interrupt, run it again.
 `
 	retagSuccess  = "The tags are up to date."
 	retagFindings = "There are tags to write, or a resource was left alone or could not be tagged."

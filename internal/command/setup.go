@@ -31,19 +31,21 @@ func (*setupCommand) describe() description {
 		details: `
 Shows these changes, and makes them with -write:
 
-  1. Installs the wrapper around the locked hashicorp/aws, after verifying its checksum.
+  1. Installs the wrapper around the locked hashicorp/aws, after verifying its
+     checksum.
   2. Adds the wrapper's checksum to the dependency lock file.
   3. Adds estate to the aws provider blocks of the root module.
-  4. Tags the resources in the state, as "mark" does, waits until they are listed, and runs "drill".
+  4. Tags the resources in the state, as "mark" does, waits until AWS lists
+     them, and runs "drill".
 
 With -tags-only, step 3 adds ignore_tags instead, and hashicorp/aws stays as it is. Run setup
 without that option to move to the wrapper later.
 
-It stops before the first change if another backend or workspace uses the estate, in a Terragrunt
-unit, and if a variable is missing or a read is denied.
+The command changes nothing if another backend or workspace uses the estate, if the directory is a
+Terragrunt unit, if a variable is missing, or if AWS denies a read.
 
 Run it again in each new clone, after deleting .terraform, and after upgrading hashicorp/aws or this
-program. It runs "init" if hashicorp/aws is not installed. It is safe to interrupt and repeat.
+program. The command runs "init" if hashicorp/aws is not installed, and is safe to interrupt and repeat.
 
 Give it the same variables and credentials as a plan. The CLI configuration is not changed.
 hashicorp/aws is stored once, in the user's cache directory or in ` + install.CacheVariable + `.
@@ -68,8 +70,8 @@ func (c *setupCommand) register(flags *flag.FlagSet) {
 		"block sets it.")
 	flags.BoolVar(&c.write, "write", false, "Make the changes.")
 	flags.BoolVar(&c.undo, "undo", false, "Remove the tags, the provider arguments and any wrapper instead.")
-	flags.BoolVar(&c.installOnly, "install-only", false, "Stop after step 2, without reading the state or tags. For CI "+
-		"jobs and hooks.")
+	flags.BoolVar(&c.installOnly, "install-only", false, "Only install the wrapper and add its checksum to the dependency "+
+		"lock file. Reads no state and writes no tags. Use it in CI jobs and hooks.")
 	flags.BoolVar(&c.tagsOnly, "tags-only", false, "Write the tags and add ignore_tags to the provider blocks, without the "+
 		"wrapper. Run \"mark\" after each apply to keep the tags current.")
 	flags.BoolVar(&c.anywhere, "anywhere", false, anywhereHelp)
