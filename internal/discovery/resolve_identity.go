@@ -27,6 +27,9 @@ func (i identity) encode() string {
 	return identityPrefix + string(text)
 }
 
+// IdentityID returns the form of an identity that the methods of a Resolver accept as an import ID.
+func IdentityID(attributes map[string]string) string { return identity(attributes).encode() }
+
 func parseIdentity(id string) (i identity, ok bool) {
 	text, ok := strings.CutPrefix(id, identityPrefix)
 	if !ok || json.Unmarshal([]byte(text), &i) != nil {

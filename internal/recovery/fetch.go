@@ -16,7 +16,7 @@ import (
 // stepOf names what the user sees while a need is fetched.
 func stepOf(kind match.Kind) string {
 	switch kind {
-	case match.AskImported, match.AskLookup:
+	case match.AskImported, match.AskChosen, match.AskLookup:
 		return "Finding resources"
 	case match.AskReferenced, match.AskAttachment, match.AskReplacement:
 		return "Following references"

@@ -118,7 +118,7 @@ func (r *run) checkEstate() error {
 // markUnfinished tells the wrapper that instances are still lost, so that its plans stop at a create that could
 // duplicate one.
 func (r *run) markUnfinished(unreached []*graph.Instance) {
-	isLost := func(i *graph.Instance) bool { return i.Request != nil && i.Problem().IsMissing() }
+	isLost := func(i *graph.Instance) bool { return i.Request != nil && i.Problem().IsMissing() && !i.Answer.IsNew() }
 	mayBeAWS := func(i *graph.Instance) bool { return i.Address.Type == "" || inventory.IsAWSType(i.Address.Type) } // or a module
 	isWhole := !slices.ContainsFunc(r.graph.Planned, isLost) && !slices.ContainsFunc(unreached, mayBeAWS)
 	if !r.planner.IsWrapped() || isWhole {

@@ -120,9 +120,15 @@ func (p *project) newRecovered() *recovered {
 // rebuildState runs a recovery whose output is a state.
 func (p *project) rebuildState() *recovered {
 	p.t.Helper()
-	o, out := p.Options, p.newRecovered()
+	o := p.Options
 	o.CLI, o.Environment = p.cli.In(p.write()), fakeaws.Environment{Account: p.aws, Bare: p.bare}
-	out.result, out.err = Run(p.t.Context(), o)
+	return p.recoveredFrom(Run(p.t.Context(), o))
+}
+
+func (p *project) recoveredFrom(result *report.Result, failure error) *recovered {
+	p.t.Helper()
+	out := p.newRecovered()
+	out.result, out.err = result, failure
 	if len(p.aws.Journal) > 0 {
 		p.t.Errorf("the recovery wrote to AWS: %v", p.aws.Journal)
 	}

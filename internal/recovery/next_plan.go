@@ -87,7 +87,7 @@ func (r *run) importedState(ctx context.Context, rebuilt *tfstate.File) (*tfstat
 		i := r.graph.ByName[o.String()]
 		switch {
 		case o.Mode != addrs.Managed || o.Deposed != "" || i == nil || i.IsKept():
-		case i.Found() != nil && (i.Method() == match.ByImport || !source.Of(i).Target(i, i.Found()).IsZero()):
+		case i.Found() != nil && (i.Method() == match.ByImport && i.Answer == nil || !source.Of(i).Target(i, i.Found()).IsZero()):
 			withoutBlock := *i
 			withoutBlock.Resource = nil
 			e, err := source.Of(i).Restore(ctx, &withoutBlock, i.Found())

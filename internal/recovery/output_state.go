@@ -89,26 +89,39 @@ func newStateRun(o Options) (_ *run, err error) {
 	if o.CLI.Dir, err = filepath.Abs(o.CLI.Dir); err != nil {
 		return nil, err
 	}
-	prior, err := tfstate.ParseFile(o.Prior)
-	if err != nil {
-		return nil, fmt.Errorf("reading what remains of the state: %w", err)
-	}
 	if o.CLI.Variables, err = tfcli.WithPlanVariables(o.CLI.Dir, tfcli.ResolveFiles(o.CLI.Dir, o.CLI.Variables)); err != nil {
 		return nil, err
 	}
-	tree, diags := configuration.LoadWith(o.CLI.Dir, configuration.LoadOptions{Tool: o.CLI.Tool, Variables: o.CLI.Variables})
-	if diags.HasErrors() {
-		return nil, fmt.Errorf("loading the configuration: %w", diags)
+	tree, prior, err := o.load()
+	if err != nil {
+		return nil, err
 	}
 	r := newRun(o, tree, prior)
 	if r.fetcher.Environment = o.Environment; o.Environment == nil {
 		r.fetcher.Environment = source.Installed{CLI: o.CLI, Tree: tree, Version: o.Version, Guard: o.Guard}
 	}
-	r.planner = planner.New(planner.Options{CLI: o.CLI, Graph: r.graph, Fetcher: r.fetcher, Progress: func(step string, planned int) {
-		r.progress(Progress{step, planned, -1})
-	}})
+	r.planner = planner.New(r.plannerOptions())
 	r.evaluate, r.listEverything = r.evaluateWithCLI, r.listAreas
 	return r, nil
+}
+
+// load reads the configuration, and parses the prior state.
+func (o Options) load() (*configuration.Tree, *tfstate.File, error) {
+	prior, err := tfstate.ParseFile(o.Prior)
+	if err != nil {
+		return nil, nil, fmt.Errorf("reading what remains of the state: %w", err)
+	}
+	tree, diags := configuration.LoadWith(o.CLI.Dir, configuration.LoadOptions{Tool: o.CLI.Tool, Variables: o.CLI.Variables})
+	if diags.HasErrors() {
+		return nil, nil, fmt.Errorf("loading the configuration: %w", diags)
+	}
+	return tree, prior, nil
+}
+
+func (r *run) plannerOptions() planner.Options {
+	return planner.Options{CLI: r.CLI, Graph: r.graph, Fetcher: r.fetcher, Progress: func(step string, planned int) {
+		r.progress(Progress{step, planned, -1})
+	}}
 }
 
 // evaluateWithCLI runs a plan against the scratch state.

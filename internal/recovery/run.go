@@ -33,24 +33,36 @@ type run struct {
 	// listEverything lists the resources of all estates.
 	listEverything  func(context.Context) []inventory.Listing
 	forImportBlocks bool
+	// isAbandoned, if set, ends the run before its next plan. Unlike the end of a context, that leaves no failed call among the facts.
+	isAbandoned func() bool
 }
 
 func newRun(o Options, tree *configuration.Tree, prior *tfstate.File) *run {
-	r := &run{Options: o, graph: graph.Of(tree, prior, values.CarriesValue), matcher: matcher{facts: match.Facts{}}}
-	r.fetcher = &source.Fetcher{Owner: o.Owner, Policy: o.policy(prior), Version: o.Version, MovedFrom: tree.MovedFrom()}
+	r := &run{fetcher: &source.Fetcher{Owner: o.Owner, Version: o.Version}, matcher: matcher{facts: match.Facts{}}}
 	r.fetcher.Planned = func() []*graph.Instance { return r.graph.Planned }
 	if m := o.Matching; m != nil {
 		r.forImportBlocks, r.fetcher.OtherStates = m.ForImportBlocks, source.NewOtherStates(m.OtherStates)
 	}
+	r.begin(o, tree, prior)
+	return r
+}
+
+// begin forgets all decisions, and keeps all facts.
+func (r *run) begin(o Options, tree *configuration.Tree, prior *tfstate.File) {
+	r.Options, r.graph, r.plans = o, graph.Of(tree, prior, values.CarriesValue), 0
+	r.matcher = matcher{facts: r.matcher.facts, recorder: r.matcher.recorder}
+	r.fetcher.Policy, r.fetcher.MovedFrom = o.policy(prior), tree.MovedFrom()
 	r.ledger = newLedger(r.graph)
 	r.values = values.New(r.graph, r.ledger, values.Options{Dir: o.CLI.Dir, ForImportBlocks: r.forImportBlocks})
 	r.ledger.secrets = r.values.Secrets
-	return r
 }
 
 // settle plans and recovers instances, until another plan would show nothing new.
 func (r *run) settle(ctx context.Context) error {
 	for r.plans < maxPlans {
+		if r.isAbandoned != nil && r.isAbandoned() {
+			return context.Canceled
+		}
 		if err := r.plan(ctx); err != nil {
 			return err
 		}

@@ -56,7 +56,7 @@ func (r *run) solve(ctx context.Context, stage match.Stage) error {
 	switch m.round = decisions.Round; stage {
 	case match.Lookups: // a lookup depends on what is claimed at the time
 		maps.DeleteFunc(m.facts, func(q match.Question, _ *match.Answer) bool {
-			return q.Kind == match.AskLookup || q.Kind == match.AskImported
+			return q.Kind == match.AskLookup || q.Kind == match.AskImported || q.Kind == match.AskChosen
 		})
 	case match.Proposals:
 		m.hasProposals = decisions.HasProposals

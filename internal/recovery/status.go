@@ -27,6 +27,7 @@ type ledger struct {
 	// histories has, by address, what the matcher has concluded about the instances that a plan has lacked.
 	histories       map[string]match.History
 	withoutStandIns bool
+	answers         Answers
 }
 
 // record is what the ledger knows about one instance.
@@ -89,6 +90,9 @@ func (l *ledger) updateInstances(isSolved func(*graph.Instance) bool) {
 			i.SetReasons(match.Decision{History: l.histories[name]})
 		}
 		i.Change, i.Request = p.Change, p.Request.Decode()
+		if i.Answer = nil; !p.Imported { // an import block overrules an earlier answer
+			i.Answer = l.answers.about(name)
+		}
 		if inPrior[name] || inPrior[p.PreviousAddress] {
 			i.SetKept()
 		}

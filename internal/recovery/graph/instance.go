@@ -50,6 +50,8 @@ type Instance struct {
 	// that has been decided.
 	BoundTo *uint64
 	IsBound bool
+	// Answer is what the user has said about the instance, or nil.
+	Answer *Answer
 	// Evidence are the live values that the instance has, or may have.
 	Evidence []tfvalue.Object
 
@@ -57,6 +59,16 @@ type Instance struct {
 	// digest is that of Known, or "".
 	digest string
 }
+
+// Answer names the resource that the user has chosen, by at least one of its fields. It is zero if the user has called the instance new.
+type Answer struct {
+	// ImportID and Identity are those of an import block. ID is the resource's own, or its ARN.
+	ImportID, ID string
+	Identity     map[string]string
+}
+
+// IsNew reports whether the user has said that the instance has no resource. a may be nil.
+func (a *Answer) IsNew() bool { return a != nil && a.ImportID+a.ID == "" && len(a.Identity) == 0 }
 
 // New returns an instance that has not been looked up.
 func New(a markers.Address) *Instance {
@@ -205,6 +217,7 @@ func (i *Instance) ForMatcher() *match.Instance {
 	out.Provider, out.Config, out.Known, out.Placeholders = p.ID(), i.Request.Config, i.Known, i.Placeholders
 	out.DefaultTags, out.IgnoresSomeTags = i.Argument(AllTags), p.IgnoresSomeTags()
 	out.Imported, out.HasImport = i.Imported, i.Imported && i.Request.Prior != nil
+	out.IsNew, out.IsAnswered = i.Answer.IsNew(), i.Answer != nil && !i.Answer.IsNew()
 	if i.Sources != nil {
 		out.Sources = i.Sources.blocks
 	}

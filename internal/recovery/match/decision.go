@@ -81,6 +81,8 @@ type Match struct {
 	IsUniqueWithoutName bool
 	// IsShareable is set if instances with the same arguments all manage this resource, as with attachments.
 	IsShareable bool
+	// IsAnswer is set if the method is ByImport, but the user has named the resource at a prompt, and no import block does.
+	IsAnswer bool
 	// Holders have had the resource so far.
 	Holders []problem.Holder
 }

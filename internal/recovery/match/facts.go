@@ -21,6 +21,8 @@ type Kind string
 const (
 	// AskImported asks for the resource that the instance's import block has read: Match.
 	AskImported Kind = "imported"
+	// AskChosen asks for the resource that the user has chosen for the instance: Match.
+	AskChosen Kind = "chosen"
 	// AskLookup asks for the resource with the instance's ownership tags, or with arguments that AWS keeps unique: Match.
 	AskLookup Kind = "lookup"
 	// AskListing asks for the resources that the instance may be: Listing.

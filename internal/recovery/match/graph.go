@@ -50,6 +50,8 @@ type Instance struct {
 	Stored *Resource
 	// Imported is set if an import block names the instance, and HasImport if the plan has read that block's resource.
 	Imported, HasImport bool
+	// IsAnswered is set if the user has chosen a resource for the instance, and IsNew if the user has said that it has none.
+	IsAnswered, IsNew bool
 	// IsSolved is set for a random value that a live resource has confirmed.
 	IsSolved bool
 	// Earlier is the decision so far.

@@ -157,7 +157,7 @@ func hasOtherOwner(s *solver, c claim) *objection {
 func alreadyTaken(s *solver, c claim) *objection {
 	isImported := func(n *node) bool { return n.Match != nil && n.Match.Method == ByImport }
 	isTaken := s.lookups.takenBefore[c.resource.Key] || slices.ContainsFunc(s.lookups.finders[c.resource.Key], isImported)
-	if c.Match.Method == ByTag || c.Match.IsShareable || !isTaken {
+	if c.Match.Method == ByTag || c.Match.IsShareable || c.Match.IsAnswer || !isTaken {
 		return nil
 	}
 	return c.exclude(problem.ManagedOtherwise("Another instance of this configuration has it."))

@@ -27,7 +27,7 @@ const (
 // isOpen reports whether the rules after the lookups may still find the resource of an instance.
 func (p Policy) isOpen(i *Instance, d *Decision) bool {
 	switch {
-	case !i.isAWS() || i.Stored != nil || d.Match != nil || d.Problem == nil || d.IsWithdrawn:
+	case !i.isAWS() || i.Stored != nil || d.Match != nil || d.Problem == nil || d.IsWithdrawn || i.IsNew || i.IsAnswered:
 		return false
 	case p.Command == Import:
 		return d.Problem.IsOpen
@@ -40,7 +40,7 @@ func (p Policy) isOpen(i *Instance, d *Decision) bool {
 func (p Policy) IsUnfound(i *Instance) bool { return p.isUnfound(i, &i.Earlier) }
 
 func (p Policy) isUnfound(i *Instance, d *Decision) bool {
-	if p.Command != Import || !i.isAWS() || i.Stored != nil || i.Imported || d.Match != nil || d.Problem == nil {
+	if p.Command != Import || !i.isAWS() || i.Stored != nil || i.Imported || i.IsNew || i.IsAnswered || d.Match != nil || d.Problem == nil {
 		return p.isOpen(i, d)
 	}
 	return d.Problem.IsOpen || d.Problem.Cause == problem.NotFound

@@ -89,13 +89,16 @@ func table() []row {
 		veto("not-released", Import, notReleased, ofOwner),
 		veto("release", Import, release, ofHolder),
 
-		// Proofs. See lookups.go.
+		// Proofs, and the answers of the user. See lookups.go and answers.go.
 		rule("import-block", Import, takeImported, Lookups),
+		rule("chosen-by-user", Import, takeChosen, Lookups),
 		rule("reopen-released", Import, reopenReleased, Lookups),
 		rule("ownership-tags", both, takeTagged, Lookups),
 		rule("unique-arguments", both, takeUnique, Lookups),
 		rule("no-proof", both, recordFailedLookups, Lookups),
 		rule("check-lookups", both, checkLookups, Lookups),
+		rule("said-to-be-new", Import, leaveNewOut, Lookups),
+		veto("choice-is-anothers", Import, choiceIsAnothers, ofLookup),
 		veto("has-other-owner", Import, hasOtherOwner, ofLookup),
 		veto("already-taken", Import, alreadyTaken, ofLookup),
 		veto("place-in-shared-parent", Import, placeInSharedParent, ofLookup),

@@ -54,7 +54,7 @@ func scenarios() []scenario {
 		owned("unreadable-tags", "!unreadable", "unknown … cannot be read"),
 		owned("other-address", "!tagged=aws_s3_bucket.old", "absent … tagged as aws_s3_bucket.old"),
 	}, lookupScenarios(), referenceScenarios(), verificationScenarios(), fitScenarios(), proposalScenarios(), recoveryScenarios(),
-		followingScenarios(), rankingScenarios(), releaseScenarios())
+		followingScenarios(), rankingScenarios(), releaseScenarios(), answerScenarios())
 }
 
 func lookupScenarios() []scenario {

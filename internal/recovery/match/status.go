@@ -26,7 +26,7 @@ const (
 	ByArguments Method = "arguments"
 	// ByReference is for a resource that a recovered one refers to.
 	ByReference Method = "reference"
-	// ByImport is for a resource that an import block of the configuration names.
+	// ByImport is for a resource that an import block of the configuration names, or that the user has chosen.
 	ByImport Method = "import"
 	// ByParent is for the only resource that fits inside an identified one.
 	ByParent Method = "parent"

@@ -20,7 +20,7 @@ import (
 // "!" is a property that no attribute shows:
 //
 //	of a block      !stored=ID (in the prior state), !import=ID, !late (no plan reads it while an argument is unknown),
-//	                !ignores=ARGUMENT, !sensitive=PATH
+//	                !ignores=ARGUMENT, !sensitive=PATH, !chosen=ID or !new (the answer of the user)
 //	of a resource   !tagged=ADDRESS, !unlisted (its tags), !estate, !state, !tool, !aws, !unreadable, !default,
 //	                !obstacle=SENTENCE, !denied (its read), !stack=NAME
 //	of a type       "TYPE !incomplete", "TYPE !denied" or "TYPE !confidential", about its listing, or "TYPE !elsewhere" (in another region)
@@ -180,6 +180,7 @@ func (w *world) plan() {
 		i := &Instance{
 			Address: b.name, Block: b.name, Type: b.typeName, Provider: "aws", Scope: fmt.Sprint(b.name, values), Config: config,
 			Known: config, Sources: map[string][]string{}, Imported: isImported, HasImport: isImported,
+			IsAnswered: b.properties["chosen"] != "", IsNew: b.properties["new"] != "",
 			Ignored: strings.Fields(b.properties["ignores"]), Sensitive: strings.Fields(b.properties["sensitive"]),
 		}
 		for name, text := range b.values {
@@ -280,6 +281,11 @@ func (w *world) answer(need Need) *Answer {
 	switch i := need.Instance; need.Kind {
 	case AskImported:
 		return &Answer{Match: &Match{Resource: w.byName[w.byName[i.Address].properties["import"]].fact, Method: ByImport, IsShareable: true}}
+	case AskChosen:
+		if r := w.byName[w.byName[i.Address].properties["chosen"]]; r != nil {
+			return &Answer{Match: &Match{Resource: r.fact, Method: ByImport, IsAnswer: true}}
+		}
+		return &Answer{Problem: problem.NoResource(i.Type, "No resource has that ID.")}
 	case AskLookup:
 		return w.lookUp(i)
 	case AskListing, AskSimilar:

@@ -56,6 +56,19 @@ func (p *Planner) Start(ctx context.Context, dir string) error {
 // Stop ends the providers, also after Start has failed.
 func (p *Planner) Stop() { p.server.stop() }
 
+// StartOver prepares the plans of another run over the same prior state. The providers keep what they have listed and read.
+func (p *Planner) StartOver(o Options) error {
+	s := p.server
+	s.mu.Lock()
+	s.Options, s.earlierPlans = o, s.plans
+	s.mu.Unlock()
+	if s.aws == nil {
+		return nil
+	}
+	types, _ := s.declaredTypes()
+	return s.aws.serveTypes(types)
+}
+
 // Target limits the later plans to some addresses.
 func (p *Planner) Target(addresses []string) { p.scratch = p.scratch.Targeting(addresses) }
 

@@ -54,6 +54,8 @@ type server struct {
 	// mode is that of the running plan, and plans its number. A tracing plan has the number of the plan before it.
 	mode  atomic.Int32
 	plans int
+	// earlierPlans counts those before the last call of StartOver.
+	earlierPlans int
 	// traced has what the tokens of a tracing plan stand for.
 	traced []tracedAttribute
 }
@@ -71,7 +73,7 @@ func (s *server) is(m mode) bool { return mode(s.mode.Load()) == m }
 
 // progress needs the lock.
 func (s *server) progress() {
-	step := fmt.Sprintf("Evaluating the configuration (pass %d)", s.plans)
+	step := fmt.Sprintf("Evaluating the configuration (pass %d)", s.plans-s.earlierPlans)
 	if s.is(checking) {
 		step = "Checking the next plan"
 	} else if s.is(tracing) {

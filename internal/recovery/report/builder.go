@@ -121,7 +121,7 @@ func (b *Builder) problemOf(i *graph.Instance) *problem.Problem {
 	if i.Status() == graph.Pending {
 		return problem.NotReached()
 	}
-	if b.isImport() && i.Request != nil && i.Fields() == nil && p != nil && !i.Imported {
+	if b.isImport() && i.Request != nil && i.Fields() == nil && p != nil && !i.Imported && i.Answer == nil {
 		return explainOpen(i)
 	}
 	if i.IsLeftToImportBlock() {
@@ -170,7 +170,7 @@ func (b *Builder) describe(i *graph.Instance) Instance {
 	if p.Outcome == problem.Missing && p.Cause != problem.Provisioner && i.HasProvisioner() {
 		out.Consequence += " Its provisioner runs again."
 	}
-	if p.Cause == problem.NotFound {
+	if p.Cause == problem.NotFound && i.Answer == nil {
 		if out.Account, out.Region = i.Searched(); out.Account != "" {
 			out.Reason += " The search covered " + Place{out.Account, out.Region}.String() + "."
 		}

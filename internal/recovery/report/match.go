@@ -26,6 +26,10 @@ type Match struct {
 	source.Target
 	// Declared is set if an import block of the configuration names the resource, so that it needs no other.
 	Declared bool `json:"declared,omitempty"`
+	// Answered is set if the user has chosen the resource at a prompt, or has said that an absent instance is new. Refusal has
+	// sentences that say why the resource that the user has chosen was not taken.
+	Answered bool   `json:"answered,omitempty"`
+	Refusal  string `json:"refusal,omitempty"`
 	// NoBlock is a sentence that says why the instance must not get an import block, although its resource is known. If Target
 	// is set too, an import block is possible, but the next apply would replace the resource. A state avoids both.
 	NoBlock string `json:"no_block,omitempty"`
@@ -108,6 +112,10 @@ func (b *Builder) matchOf(i *graph.Instance, described Instance) *Match {
 		return out
 	case i.IsKept(), i.Resource == nil && f != nil, i.Address.Type != "" && !inventory.IsAWSType(i.Address.Type):
 		return nil
+	case f == nil && i.Answer.IsNew():
+		return &Match{Status: match.StatusAbsent, Evidence: described.Reason, Answered: true}
+	case f == nil && i.Answer != nil:
+		return &Match{Status: match.StatusUnknown, Evidence: described.Reason, Refusal: b.Redact(b.problemOf(i).Reason)}
 	case f == nil:
 		out := &Match{Evidence: described.Reason, Question: d.Turn.Number, Settles: d.Turn.Settles, WaitsFor: d.Turn.WaitsFor}
 		if out.Status, out.Rules = d.Status(configOf(i)); verdictOn(i) != nil {
@@ -118,7 +126,8 @@ func (b *Builder) matchOf(i *graph.Instance, described Instance) *Match {
 		return out
 	}
 	m := i.Found().Match
-	out := &Match{Status: match.StatusIdentified, Evidence: b.Redact(m.Evidence), Rules: m.Rules, Declared: m.Method == match.ByImport}
+	out := &Match{Status: match.StatusIdentified, Evidence: b.Redact(m.Evidence), Rules: m.Rules, Answered: m.IsAnswer}
+	out.Declared = m.Method == match.ByImport && !m.IsAnswer
 	if out.Target = source.Of(i).Target(i, i.Found()); m.Method == match.ByTag {
 		out.Evidence = "Its ownership tags name this instance."
 	}

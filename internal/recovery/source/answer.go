@@ -34,7 +34,7 @@ func (s *Fetcher) Answer(ctx context.Context, i *graph.Instance, need match.Need
 func (s *Fetcher) fill(ctx context.Context, i *graph.Instance, need match.Need, answer *match.Answer) (err error) {
 	var f *graph.Found
 	switch source := Of(i); need.Kind {
-	case match.AskImported, match.AskLookup:
+	case match.AskImported, match.AskChosen, match.AskLookup:
 		if f, err = s.lookUp(ctx, i, need.Kind); err == nil {
 			answer.Match, i.Evidence = new(f.Match), []tfvalue.Object{f.State}
 			answer.Match.Resource = s.Fact(i.Address.Type, f)
@@ -82,6 +82,8 @@ func (s *Fetcher) lookUp(ctx context.Context, i *graph.Instance, kind match.Kind
 		if f, err = Of(i).Imported(ctx, i); f != nil {
 			f.Match = match.Match{Method: match.ByImport, Evidence: "An import block names it.", IsShareable: true}
 		}
+	case kind == match.AskChosen:
+		f, err = findChosen(ctx, i)
 	case s.Policy.Command == match.Import:
 		f, err = Of(i).Find(ctx, i, TagsOrArguments)
 	default:

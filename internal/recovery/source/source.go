@@ -40,6 +40,8 @@ type Source interface {
 	readListed(ctx context.Context, i *graph.Instance, l *match.Listed) (*graph.Found, error)
 	// readReferenced returns the resource of the instance's type that has an ID, an ARN or a name, or nil.
 	readReferenced(ctx context.Context, i *graph.Instance, value string) (*graph.Found, error)
+	// readImportID returns the resource that an import with an ID would give an instance, or nil.
+	readImportID(ctx context.Context, i *graph.Instance, id string) (*graph.Found, error)
 	// allTags returns the tags of resources of the instance's type and region, also those that the provider hides.
 	allTags(ctx context.Context, i *graph.Instance, all []*discovery.Resource) ([]map[string]string, error)
 	// isManagedByAWS reports whether a resource is one that users cannot manage as the instance's type.
