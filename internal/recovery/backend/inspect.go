@@ -1,5 +1,5 @@
-// Package backend finds out what a backend holds before a recovery, and which steps put a rebuilt state there. It only
-// reads. The local and S3 backends are read directly, and the others through the CLI.
+// Package backend finds out what a backend holds before a recovery, and which steps put a rebuilt state there. The local
+// and S3 backends are read directly, and the others through the CLI. Only Store writes, through the CLI, and only to a sound backend.
 //
 // Nothing in a backend proves that its contents are expendable: an unrelated state may be another team's, a lock may be
 // that of a running apply, and a key may only be mistyped. So the steps begin with a copy and with what to check, and a
@@ -86,8 +86,13 @@ type Stored struct {
 	// NeedsRepair is set if the state may be sound, but cannot be read before the digest is removed.
 	NeedsRepair bool `json:"-"`
 
-	store    store
-	contents contents
+	store     store
+	selection selection
+	contents  contents
+	// pulled is the stored state in the clear, if it could be read.
+	pulled []byte
+	// mayEncrypt is set if OpenTofu has encryption settings.
+	mayEncrypt bool
 }
 
 // Has reports whether there is a finding of one of the kinds.
@@ -112,11 +117,10 @@ func Inspect(ctx context.Context, o Options) (*Stored, error) {
 		return nil, err
 	}
 	s.Unchecked = s.contents.unchecked
-	text, err := s.readState(ctx, o)
-	if err != nil {
+	if s.pulled, err = s.readState(ctx, o); err != nil {
 		return nil, err
 	}
-	if err := s.judge(o, text); err != nil {
+	if err := s.judge(o, s.pulled); err != nil {
 		return nil, err
 	}
 	if c := s.contents; c.digestDiffers() && len(c.state) == 0 {

@@ -30,6 +30,7 @@ func (s localStore) read(context.Context) (c contents) {
 	path := filepath.Join(dir, "."+name+".lock.info")
 	if text, err := input.ReadFile(path, input.MaxState); err == nil {
 		c.locks = []lock{parseLock(text, path)}
+		c.locks[0].hasEnded = !mayBeLocked(string(s))
 	}
 	return c
 }

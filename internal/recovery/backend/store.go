@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"regexp"
+	"slices"
 	"time"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
@@ -51,19 +52,37 @@ func digestOf(data []byte) string {
 	return hex.EncodeToString(sum[:])
 }
 
+// heldLock returns a lock that may still keep the CLI from writing, or nil.
+func (c contents) heldLock() *lock {
+	if at := slices.IndexFunc(c.locks, func(l lock) bool { return !l.hasEnded }); at >= 0 {
+		return &c.locks[at]
+	}
+	return nil
+}
+
+// selection is what decides which state the CLI uses in a directory.
+type selection struct {
+	backend   location.Backend
+	workspace string
+}
+
+func readSelection(dir string) (s selection, err error) {
+	data := tfcli.DataDir(dir)
+	if s.backend, err = location.ReadBackend(data); err == nil {
+		s.workspace, err = tfcli.Workspace(data)
+	}
+	return s, err
+}
+
 // newStored chooses the store for the backend that init has recorded.
 func newStored(o Options) (*Stored, error) {
-	data := tfcli.DataDir(o.CLI.Dir)
-	backend, err := location.ReadBackend(data)
+	selected, err := readSelection(o.CLI.Dir)
 	if err != nil {
 		return nil, err
 	}
-	workspace, err := tfcli.Workspace(data)
-	if err != nil {
-		return nil, err
-	}
+	backend, workspace := selected.backend, selected.workspace
 	configured := cmp.Or(o.Tree.Root.Backend.Type, "local")
-	s := &Stored{Type: backend.Type, Findings: []Finding{}}
+	s := &Stored{Type: backend.Type, Findings: []Finding{}, selection: selected, mayEncrypt: o.Tree.MayEncrypt()}
 	switch {
 	case backend.Type == "s3":
 		bucket := newS3Store(backend, workspace, o.Open)
@@ -83,6 +102,8 @@ type lock struct {
 	Created            time.Time
 	// place names where it is. save copies it to the file that is appended, and remove deletes it without the CLI.
 	place, save, remove string
+	// hasEnded is set if only the description is left of a local lock, whose process was killed.
+	hasEnded bool
 }
 
 var lockID = regexp.MustCompile(`^\w[\w.:-]*$`)

@@ -26,6 +26,9 @@ type Runner interface {
 type Command struct {
 	Dir       string
 	Args, Env []string
+	// Detached is set for a command that must not be stopped halfway. Only such a command has a Stdin.
+	Detached bool
+	Stdin    []byte
 }
 
 // RunError is a subcommand that has failed. It never has the standard output, which may contain secrets.
@@ -58,16 +61,20 @@ func (c CLI) Name() string { return c.Tool.Command() }
 
 // run adds settings to an environment, and runs a subcommand in it.
 func (c CLI) run(ctx context.Context, env []string, args ...string) ([]byte, error) {
+	return c.runCommand(ctx, Command{Args: args, Env: env})
+}
+
+func (c CLI) runCommand(ctx context.Context, command Command) ([]byte, error) {
 	// Terraform would otherwise ask a server for its newest version.
-	env = slices.Concat(env, []string{"TF_INPUT=0", "CHECKPOINT_DISABLE=1"})
+	command.Dir, command.Env = c.Dir, slices.Concat(command.Env, []string{"TF_INPUT=0", "CHECKPOINT_DISABLE=1"})
 	if c.Workspace != "" {
-		env = append(env, "TF_WORKSPACE="+c.Workspace)
+		command.Env = append(command.Env, "TF_WORKSPACE="+c.Workspace)
 	}
 	runner := c.Runner
 	if runner == nil {
 		runner = executable(c.Path)
 	}
-	return runner.Run(ctx, Command{Dir: c.Dir, Args: args, Env: env})
+	return runner.Run(ctx, command)
 }
 
 // environmentWithout returns the environment without the variables that have one of the prefixes.

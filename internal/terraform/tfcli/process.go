@@ -16,11 +16,15 @@ import (
 // respond until it has finished.
 const stopTimeout = 2 * time.Second
 
-// executable is the Runner that starts a process. Neither that nor its providers outlive an interrupted command.
+// executable is the Runner that starts a process. Neither that nor its providers outlive an interrupted command, unless the
+// command is detached.
 type executable string
 
 // Run implements Runner.
 func (e executable) Run(ctx context.Context, c Command) ([]byte, error) {
+	if c.Detached {
+		return e.runDetached(ctx, c)
+	}
 	var stderr strings.Builder
 	cmd := exec.Command(string(e), c.Args...) //nolint:gosec // G204: the user's own CLI.
 	cmd.Dir, cmd.Env, cmd.Stderr = c.Dir, c.Env, &stderr

@@ -42,8 +42,7 @@ func (c CLI) ShowPlan(ctx context.Context, path string) ([]byte, error) {
 // versions of both reject the options, so the other form is tried after a failure. Variables are left out only after such a
 // rejection: their defaults may name another state or another key.
 func (c CLI) read(ctx context.Context, verb, argument string, operands ...string) ([]byte, error) {
-	// These are meant for the command that the user ran, or for a provider process of it.
-	env := environmentWithout("TF_CLI_ARGS", "TF_LOG", "TF_TEMP_LOG_PATH=", "TF_PLUGIN_MAGIC_COOKIE=", "PLUGIN_")
+	env := stateEnvironment()
 	try := func(variables []string) ([]byte, error) {
 		out, err := c.run(ctx, env, slices.Concat([]string{verb, argument, "-no-color"}, variables, operands)...)
 		if err != nil {
@@ -51,10 +50,7 @@ func (c CLI) read(ctx context.Context, verb, argument string, operands ...string
 		}
 		return document(out)
 	}
-	var first, second []string
-	if first = Arguments(Rereadable(c.Dir, c.Variables)); c.Tool == Terraform {
-		first, second = second, first
-	}
+	first, second := c.variableForms()
 	out, err := try(first)
 	if err == nil {
 		return out, nil
@@ -70,7 +66,20 @@ func (c CLI) read(ctx context.Context, verb, argument string, operands ...string
 	return nil, fmt.Errorf("running `%s %s`: %w", verb, argument, err)
 }
 
-// readError is a read-only subcommand that has failed. Its text is one line, so that it can be part of a sentence.
+// stateEnvironment lacks the variables that are meant for the command that the user ran, or for a provider process of it.
+func stateEnvironment() []string {
+	return environmentWithout("TF_CLI_ARGS", "TF_LOG", "TF_TEMP_LOG_PATH=", "TF_PLUGIN_MAGIC_COOKIE=", "PLUGIN_")
+}
+
+// variableForms returns the variable options to try first and second. One of the two is empty.
+func (c CLI) variableForms() (first, second []string) {
+	if first = Arguments(Rereadable(c.Dir, c.Variables)); c.Tool == Terraform {
+		return nil, first
+	}
+	return first, nil
+}
+
+// readError is a subcommand on a state or a plan that has failed. Its text is one line, so that it can be part of a sentence.
 type readError struct {
 	dir, subcommand string
 	*RunError
