@@ -1,9 +1,9 @@
 // Command docgen generates the registry's pages in docs/ from the provider's schema, templates/ and examples/. `make docs`
 // runs it. It needs no network: the CLI reads the schema from the provider's binary, and tfplugindocs renders it.
 //
-// It adds what tfplugindocs cannot know: a page's subcategory, which is the Service of the type's descriptor, and the IAM
-// actions and policies in the permissions guide. The tests of this package fail if docs/ is out of date, or if a page has a
-// broken relative link.
+// It adds what tfplugindocs cannot know: a page's subcategory, which is the Service of the type's descriptor, the IAM
+// actions and policies in the permissions guide, and the help of each command. The tests of this package fail if docs/ is out
+// of date, or if a page has a broken relative link.
 package main
 
 import (
@@ -111,7 +111,7 @@ func (g generator) generate(ctx context.Context, work string) (string, error) {
 		return "", err
 	}
 	pages := filepath.Join(provider, "docs")
-	if err := errors.Join(subcategories(pages), permissionsGuide(pages)); err != nil {
+	if err := errors.Join(subcategories(pages), permissionsGuide(pages), commandsGuide(pages)); err != nil {
 		return "", err
 	}
 	return pages, run("validate")

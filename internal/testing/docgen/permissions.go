@@ -4,8 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -26,11 +24,6 @@ const exampleEstate = "prod"
 
 // permissionsGuide fills the guide with the actions and policies of every type.
 func permissionsGuide(pages string) error {
-	path := filepath.Join(pages, "guides", "permissions.md")
-	text, err := os.ReadFile(path)
-	if err != nil {
-		return err
-	}
 	var rows, policies strings.Builder
 	for _, t := range provider.Types() {
 		typ := "estate_" + t.Name()
@@ -43,19 +36,12 @@ func permissionsGuide(pages string) error {
 			return fmt.Errorf("permissions of %s: %w", typ, err)
 		}
 	}
-	page := string(text)
-	for mark, fill := range map[string]string{
+	return fillGuide(pages, "permissions.md", map[string]string{
 		permissionsLookups:  codes(permissions.Discovery()),
 		permissionsMatching: codes(permissions.Matching()),
 		permissionsTable:    rows.String(),
 		permissionsPolicies: policies.String(),
-	} {
-		if strings.Count(page, mark) != 1 {
-			return fmt.Errorf("%s: the template should hold %s once", path, mark)
-		}
-		page = strings.Replace(page, mark, strings.TrimSpace(fill), 1)
-	}
-	return os.WriteFile(path, []byte(page), 0o600)
+	})
 }
 
 // statement is one of a policy of IAM. arguments are those that ask for it.
