@@ -46,7 +46,7 @@ func AccountCheckOff() *Diagnostic {
 
 // ConfigurationNotRead warns that the native provider could not load the configuration files.
 func ConfigurationNotRead(err error) *Diagnostic {
-	return Warning("Configuration could not be read",
+	return Warning("Configuration not loaded",
 		fmt.Sprintf("The provider could not load the configuration: %s.", strings.TrimRight(err.Error(), ".\n")),
 		"In this run a new resource needs tofu_address, and an adoption does not honor ignore_changes. The plan does not detect an outdated tofu_address, an "+
 			"address used under two provider aliases, or a name conflict under create_before_destroy.",

@@ -84,7 +84,7 @@ func load(t *Tree, dir string) (*Tree, hcl.Diagnostics) {
 		t.installed, err = t.installedModules(dir)
 	}
 	if err != nil {
-		return t, hcl.Diagnostics{failure("Data directory cannot be read", err.Error(), nil)}
+		return t, hcl.Diagnostics{failure("Unreadable data directory", err.Error(), nil)}
 	}
 	t.Root = newModule(filepath.Clean(dir), nil)
 	t.Root.relativeDir = "."
