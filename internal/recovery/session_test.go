@@ -62,7 +62,7 @@ func TestAnswersCanBeGivenAndTakenBack(t *testing.T) {
 		before := maps.Clone(p.aws.Calls)
 		solve(nil).has().stands("aws_vpc.main", report.NeedsDecision)
 		solve(choose("aws_vpc.main", vpcs[0])).has("aws_vpc.main", vpcs[0], "aws_subnet.a", subnets[0])
-		if before["List"] == 0 || p.aws.Calls["List"] != before["List"] {
+		if now := p.aws.Calls; now["ListAll aws_vpc"] != 1 || now["ListAll aws_subnet"] != before["ListAll aws_subnet"] {
 			t.Errorf("repeated answers have listed again: %v, then %v", before, p.aws.Calls)
 		}
 	})

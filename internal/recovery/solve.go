@@ -91,7 +91,7 @@ func (r *run) followReferences(ctx context.Context) error {
 		}
 		described := i.ForMatcher()
 		described.Earlier = i.Decision()
-		return r.fetcher.Policy.IsUnfound(described)
+		return described.IsNew || r.fetcher.Policy.IsUnfound(described)
 	})
 	if r.planner == nil || m.isFinished || len(open) == 0 || r.values.AwaitsPlan() {
 		return nil

@@ -33,6 +33,35 @@ func (s *solver) isInAbsent(n *node) bool {
 	return slices.ContainsFunc(s.ranking.from[n], func(e edge) bool { return e.isContainment() && e.to.finalStatus() == StatusAbsent })
 }
 
+// spreadAbsence marks the instances inside one that an apply can create, such as the subnets of a new VPC. No search has been made
+// for them, so their status stays unknown.
+func spreadAbsence(s *solver) {
+	for _, n := range s.where(func(n *node) bool { return n.AbsentParent != "" }) {
+		n.AbsentParent, n.isChanged = "", true
+	}
+	for queue := s.where((*node).isSafeToCreate); len(queue) > 0; queue = queue[1:] {
+		for _, e := range s.ranking.to[queue[0]] {
+			n := e.from
+			isInside := !e.isVague && n.isContainedBy(e.argument) && tfvalue.IsUnknown(n.Config[e.argument])
+			if isInside && n.AbsentParent == "" && n.finalStatus() == StatusUnknown && !n.hasResource() && !n.Imported && !n.IsAnswered {
+				n.AbsentParent, n.isChanged, queue = queue[0].Address, true, append(queue, n)
+			}
+		}
+	}
+}
+
+// isSafeToCreate reports whether an instance is absent, and not merely because its resource has another owner.
+func (n *node) isSafeToCreate() bool {
+	if !n.isAWS() || n.hasResource() || n.IsAnswered || n.finalStatus() != StatusAbsent {
+		return false
+	}
+	v := n.CurrentVerdict(n.Config)
+	if v == nil {
+		return n.Problem.Has(problem.NotFound)
+	}
+	return (v.Problem == nil || v.Problem.Has(problem.NotFound)) && !slices.ContainsFunc(v.AllCandidates(), func(c Candidate) bool { return c.Owner != "" })
+}
+
 func (s *solver) judgeField(f *field) {
 	var v *Verdict
 	switch container := s.awaitedContainer(f.node); {

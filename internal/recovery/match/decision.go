@@ -50,6 +50,8 @@ type History struct {
 	NotShown int
 	// Turn places an instance without a resource among the questions to the user.
 	Turn Turn
+	// AbsentParent is the address of an instance that this one is inside, and that an apply can create.
+	AbsentParent string
 }
 
 // Turn is when to ask the user about an instance.

@@ -160,6 +160,7 @@ func table() []row {
 		// What no rule has settled is ranked for the user. See ranking.go, absence.go, turns.go and describe.go.
 		rule("list-similar", Import, listSimilar, Report),
 		rule("rank", Import, rank, Report),
+		rule("inside-absent", Import, spreadAbsence, Report),
 		rule("order-questions", Import, orderQuestions, Report),
 		rule("show-candidates", Import, showCandidates, Report),
 	}

@@ -410,6 +410,8 @@ func (w *world) outcome(address string) (text string, rules []string) {
 	switch v := d.CurrentVerdict(config); {
 	case d.Match != nil:
 		return fmt.Sprintf("%s %s follows=%s %s", status, d.Match.Resource.ID, d.Follows, d.Match.Evidence), rules
+	case d.AbsentParent != "":
+		return fmt.Sprintf("%s [] inside %s", status, d.AbsentParent), rules
 	case v != nil && v.Problem != nil:
 		return fmt.Sprintf("%s %v %s", status, shown, v.Problem.Reason), rules
 	case v != nil:

@@ -50,6 +50,8 @@ type Match struct {
 	Settles  int `json:"settles,omitempty"`
 	// WaitsFor is the address of an instance to answer first, because that answer may settle this instance too.
 	WaitsFor string `json:"waits_for,omitempty"`
+	// AbsentParent is the address of an absent instance that an unknown one is inside, so that it cannot exist either.
+	AbsentParent string `json:"absent_parent,omitempty"`
 }
 
 // Candidate is a live resource that an instance may be.
@@ -118,6 +120,7 @@ func (b *Builder) matchOf(i *graph.Instance, described Instance) *Match {
 		return &Match{Status: match.StatusUnknown, Evidence: described.Reason, Refusal: b.Redact(b.problemOf(i).Reason)}
 	case f == nil:
 		out := &Match{Evidence: described.Reason, Question: d.Turn.Number, Settles: d.Turn.Settles, WaitsFor: d.Turn.WaitsFor}
+		out.AbsentParent = d.AbsentParent
 		if out.Status, out.Rules = d.Status(configOf(i)); verdictOn(i) != nil {
 			b.addCandidates(out, i, d.Shown, d.NotShown)
 		} else if d.Rejected != nil {

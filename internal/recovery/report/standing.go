@@ -33,7 +33,7 @@ func (i Instance) Standing() Standing {
 		return NotChecked
 	case m.Status == match.StatusProposed, m.Status == match.StatusAmbiguous, m.OnlyWaits(), m.Refusal != "", i.IsOwnedElsewhere():
 		return NeedsDecision
-	case m.Status == match.StatusAbsent:
+	case m.Status == match.StatusAbsent, m.AbsentParent != "":
 		return Absent
 	}
 	return NotChecked
