@@ -56,7 +56,10 @@ type backend struct {
 	pull    string
 	answers canned.Answers
 	given   *tfstate.State
+	// more is added to the configuration.
+	more string
 
+	dir    string
 	cli    fakecli.CLI
 	aws    *canned.AWS
 	opened awsclient.Config
@@ -65,7 +68,8 @@ type backend struct {
 func (b *backend) inspect(t *testing.T) (*Stored, error) {
 	t.Helper()
 	dir := t.TempDir()
-	files := map[string]string{"main.tf": config, "terraform.tfstate": b.local, ".terraform/environment": b.workspace}
+	b.dir = dir
+	files := map[string]string{"main.tf": config + b.more, "terraform.tfstate": b.local, ".terraform/environment": b.workspace}
 	if b.record != "" {
 		files[".terraform/terraform.tfstate"] = `{"backend": ` + b.record + `}`
 	}

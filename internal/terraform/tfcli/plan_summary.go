@@ -83,10 +83,7 @@ type planMessage struct {
 		Importing *struct{}
 	}
 	Outputs    map[string]struct{ Action string }
-	Diagnostic struct {
-		tfjson.Diagnostic
-		Address string
-	}
+	Diagnostic tfjson.Diagnostic
 }
 
 func summarize(output []byte) (p PlanSummary) {

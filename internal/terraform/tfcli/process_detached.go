@@ -32,8 +32,13 @@ func (e executable) runDetached(ctx context.Context, c Command) ([]byte, error) 
 	cmd := exec.Command(string(e), c.Args...) //nolint:gosec // G204: the user's own CLI.
 	cmd.Dir, cmd.Env, cmd.SysProcAttr = c.Dir, c.Env, detached()
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = stdin, stdout, stderr
-	if err := cmd.Run(); err != nil {
-		return written(stdout), &RunError{Err: err, Stderr: strings.TrimSpace(string(written(stderr)))}
+	err = cmd.Run()
+	messages := strings.TrimSpace(string(written(stderr)))
+	if err == nil && strings.Contains(messages, "Error releasing the state lock") { // the CLIs exit with 0 after that
+		err = errors.New("the lock was not released")
+	}
+	if err != nil {
+		return written(stdout), &RunError{Err: err, Stderr: messages}
 	}
 	return written(stdout), nil
 }

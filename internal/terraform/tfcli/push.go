@@ -46,7 +46,7 @@ func (c CLI) push(ctx context.Context, env []string, state []byte) error {
 
 // The CLIs report these only as text.
 var (
-	needsVariable = regexp.MustCompile(`(?m)^Error: .*(variable|module source|module version)`)
+	needsVariable = regexp.MustCompile(`Error: .*(variable|module source|module version)`)
 	lockField     = regexp.MustCompile(`(?m)^\W*(ID|Operation|Who|Created):(.*)$`)
 )
 

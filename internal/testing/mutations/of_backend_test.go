@@ -67,4 +67,58 @@ var ofBackend = []mutation{
 		new: `at == "-"`,
 		dir: "internal/recovery", tests: []string{"TestResourceUnderAnOldAddressIsNamed"},
 	},
+	{
+		breaks: "backend: a backend that needs a check is pushed to", file: "internal/recovery/backend/push.go",
+		old: `return f.Kind != Locked`,
+		new: `return f.Kind == Unparsable`,
+		dir: "internal/recovery/backend", tests: []string{"TestOnlyASoundBackendAcceptsAPush"},
+	},
+	{
+		breaks: "backend: a state that has changed is overwritten", file: "internal/recovery/backend/push.go",
+		old: `if !s.isInspected(text) {`,
+		new: `if !s.isInspected(text) && false {`,
+		dir: "internal/recovery/backend", tests: []string{"TestChangedStateIsNotOverwritten"},
+	},
+	{
+		breaks: "backend: a state is pushed to a workspace that was selected since", file: "internal/recovery/backend/push.go",
+		old: `!reflect.DeepEqual(now, s.selection)`,
+		new: `now.workspace == ""`,
+		dir: "internal/recovery/backend", tests: []string{"TestNothingIsPushedToAnotherSelection"},
+	},
+	{
+		breaks: "backend: a high serial overwrites a concurrent apply", file: "internal/recovery/backend/push.go",
+		old: `file.Serial = stored.Serial + 1`,
+		new: `file.Serial++`,
+		dir: "internal/recovery/backend", tests: []string{"TestPushedSerialFollowsTheStoredOne"},
+	},
+	{
+		breaks: "backend: a push that was lost counts as stored", file: "internal/recovery/backend/push.go",
+		old: `case failure == nil && isStored:`,
+		new: `case failure == nil:`,
+		dir: "internal/recovery/backend", tests: []string{"TestOutcomeOfAPushIsReadBack"},
+	},
+	{
+		breaks: "backend: an encrypted state is saved in the clear", file: "internal/recovery/backend/backup.go",
+		old: `case s.mayEncrypt:`,
+		new: `case false:`,
+		dir: "internal/recovery/backend", tests: []string{"TestPulledStateIsEncryptedBeforeItIsSaved"},
+	},
+	{
+		breaks: "backend: TF_CLI_ARGS forces a push", file: "internal/terraform/tfcli/push.go",
+		old: `c.push(ctx, stateEnvironment(), state)`,
+		new: `c.push(ctx, os.Environ(), state)`,
+		dir: "internal/recovery/backend", tests: []string{"TestPushIsLockedAndNeverForced"},
+	},
+	{
+		breaks: "backend: TF_CLI_ARGS hides changes from the last plan", file: "internal/terraform/tfcli/plan_summary.go",
+		old: `environmentWithout("TF_CLI_ARGS")`,
+		new: `environmentWithout()`,
+		dir: "internal/terraform/tfcli", tests: []string{"TestPlanTakesOnlyVariablesFromTheEnvironment"},
+	},
+	{
+		breaks: "backend: import blocks overwrite a file of the user", file: "internal/command/importreport/blocks_file.go",
+		old: `!bytes.HasPrefix(text, []byte(blocksMark))`,
+		new: `false`,
+		dir: "internal/command/importreport", tests: []string{"TestOnlyOurFileInTheRootModuleTakesBlocks"},
+	},
 }
