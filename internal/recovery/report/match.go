@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
@@ -61,6 +62,8 @@ type Candidate struct {
 	source.Target
 	// Traits set it apart from others, such as `tags.Name = "prod"`.
 	Traits []string `json:"traits,omitempty"`
+	// Configured are those of the Traits that the configuration sets to the same value.
+	Configured []string `json:"-"`
 	// Differences are the arguments in which it is known to differ from the configuration.
 	Differences []string `json:"differences,omitempty"`
 	// Values has the configured and the live value of each difference, as far as the live one is known.
@@ -185,8 +188,18 @@ func (b *Builder) addCandidates(out *Match, i *graph.Instance, shown []match.Can
 		for _, text := range c.ShownValues {
 			one.Traits = append(one.Traits, b.maskerOf(i.Address.Type).maskTrait(text))
 		}
+		one.Configured = configuredTraits(i.Known, one.Traits)
 		out.Candidates = append(out.Candidates, one)
 	}
+}
+
+func configuredTraits(config tfvalue.Object, traits []string) []string {
+	values := match.ScalarsOf(config)
+	return slices.DeleteFunc(slices.Clone(traits), func(trait string) bool {
+		name, quoted, _ := strings.Cut(trait, " = ")
+		value, isSet := values[name]
+		return !isSet || quoted != strconv.Quote(value)
+	})
 }
 
 // explainOpen returns the problem of an instance without a resource in an import, with advice that needs no state.

@@ -9,8 +9,15 @@ import (
 
 // This file operates the menus of the package interview, which mark the selected option with "> " at the start of its line.
 
-// Selected returns the selected option of the menu in a text, or "" if the text has no menu.
+// MenuHelp is part of the last line of each menu.
+const MenuHelp = "Up and Down select"
+
+// Selected returns the selected option of the menu in a text, or "" if the text has no whole menu.
 func Selected(text string) string {
+	text, _, isWhole := strings.Cut(text, MenuHelp)
+	if !isWhole {
+		return ""
+	}
 	for _, line := range slices.Backward(strings.Split(text, "\n")) {
 		if option, ok := strings.CutPrefix(strings.TrimLeft(line, " "), "> "); ok {
 			return option

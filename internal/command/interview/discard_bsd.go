@@ -1,0 +1,14 @@
+//go:build darwin || dragonfly || freebsd || netbsd || openbsd
+
+package interview
+
+import (
+	"os"
+
+	"golang.org/x/sys/unix"
+)
+
+// discardInput drops the keys that were typed before a prompt, so that they cannot answer it. It fails only for a closed terminal.
+func discardInput(in *os.File) {
+	_ = unix.IoctlSetPointerInt(descriptor(in), unix.TIOCFLUSH, unix.TCIFLUSH)
+}
