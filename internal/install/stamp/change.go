@@ -3,12 +3,9 @@ package stamp
 import (
 	"bytes"
 	"fmt"
-	"os"
-	"path/filepath"
-
-	"github.com/rogpeppe/go-internal/diff"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/atomicfile"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration/hcledit"
 )
 
 // Change is the new content of one file. It is also the JSON output of the command.
@@ -34,20 +31,8 @@ func (s *stamper) changes() ([]Change, error) {
 			if bytes.Equal(text, f.Source) {
 				continue
 			}
-			out = append(out, Change{File: f.Name, Diff: unifiedDiff(f.Name, f.Source, text), text: text})
+			out = append(out, Change{File: f.Name, Diff: hcledit.Diff(f.Name, f.Source, text), text: text})
 		}
 	}
 	return out, nil
-}
-
-func unifiedDiff(name string, before, after []byte) string {
-	a, b := "a/"+filepath.ToSlash(name), "b/"+filepath.ToSlash(name)
-	if filepath.IsAbs(name) {
-		a, b = name, name
-	}
-	if len(before) == 0 {
-		a = os.DevNull
-	}
-	_, text, _ := bytes.Cut(diff.Diff(a, before, b, after), []byte("\n")) // the first line is a diff command
-	return string(text)
 }

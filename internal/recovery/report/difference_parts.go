@@ -35,7 +35,7 @@ func (m *masker) difference(argument string, t triple) (Difference, bool) {
 
 // parts returns the innermost values that differ.
 func (m *masker) parts(at place, t triple) (out []Part) {
-	if isSame(t.wanted, t.live) {
+	if IsSame(t.wanted, t.live) {
 		return nil
 	}
 	whole := t
@@ -58,7 +58,7 @@ func (m *masker) parts(at place, t triple) (out []Part) {
 		}
 		return out
 	}
-	return []Part{{Path: at.path, Values: m.values(at, whole)}}
+	return []Part{{Path: at.path, Values: m.values(at, whole), Steps: at.steps[1:]}}
 }
 
 // listParts compares lists without regard to their order. It looks into a block that has a counterpart: the only block of each
@@ -67,7 +67,7 @@ func (m *masker) listParts(at place, t triple) (out []Part) {
 	config, wanted, live := elements(t.config), elements(t.wanted), elements(t.live)
 	isOneBlock := func(list []any) bool { return len(list) == 1 && isBlock(list[0]) && label(list[0]) == "" }
 	if isOneBlock(wanted) && isOneBlock(live) && !awstypes.HasRole(m.typeName, at.names, awstypes.RoleMembers) {
-		at.path += "[0]"
+		at = at.after("[0]", Step{})
 		return m.parts(at, triple{append(config, nil)[0], wanted[0], live[0]})
 	}
 	all := len(wanted)
@@ -75,7 +75,7 @@ func (m *masker) listParts(at place, t triple) (out []Part) {
 	unknown := all - len(wanted)
 	var unmatched []any
 	for _, w := range wanted {
-		if n := slices.IndexFunc(live, func(l any) bool { return isSame(w, l) }); n >= 0 {
+		if n := slices.IndexFunc(live, func(l any) bool { return IsSame(w, l) }); n >= 0 {
 			live = slices.Delete(live, n, n+1)
 		} else {
 			unmatched = append(unmatched, w)
@@ -105,15 +105,15 @@ func (m *masker) listParts(at place, t triple) (out []Part) {
 
 // withoutUnknown returns a planned element as it is configured, and so without the attributes that the provider computes.
 func withoutUnknown(planned any, config []any) any {
-	if n := slices.IndexFunc(config, func(c any) bool { return hasUnknown(planned) && isSame(leaveOpen(c), planned) }); n >= 0 {
+	if n := slices.IndexFunc(config, func(c any) bool { return hasUnknown(planned) && IsSame(leaveOpen(c), planned) }); n >= 0 {
 		return config[n]
 	}
 	return planned
 }
 
-// isSame reports whether a live value may be the wanted one. Like the plugin SDK, it takes null for a zero value. Like a policy,
+// IsSame reports whether a live value may be the wanted one. Like the plugin SDK, it takes null for a zero value. Like a policy,
 // it takes a list of one element for that element.
-func isSame(wanted, live any) bool {
+func IsSame(wanted, live any) bool {
 	if isUnknown(wanted) || isUnknown(live) || isZero(wanted) && isZero(live) {
 		return true
 	}
@@ -128,7 +128,7 @@ func isSame(wanted, live any) bool {
 	case isList || isLiveList:
 		return hasSameElements(elements(wanted), elements(live))
 	case isMap && isLiveMap:
-		return !slices.ContainsFunc(keysOf(w, l), func(name string) bool { return !isSame(w[name], l[name]) })
+		return !slices.ContainsFunc(keysOf(w, l), func(name string) bool { return !IsSame(w[name], l[name]) })
 	}
 	return fmt.Sprint(wanted) == fmt.Sprint(live)
 }
@@ -138,7 +138,7 @@ func hasSameElements(wanted, live []any) bool {
 		return false
 	}
 	for _, w := range slices.DeleteFunc(wanted, isUnknown) {
-		n := slices.IndexFunc(live, func(l any) bool { return isSame(w, l) })
+		n := slices.IndexFunc(live, func(l any) bool { return IsSame(w, l) })
 		if n < 0 {
 			return false
 		}

@@ -48,6 +48,8 @@ type Difference struct {
 	Parts []Part `json:"parts,omitempty"`
 	// DependsOn has the blocks whose instances make a value NotKnown, as far as the next plan shows them.
 	DependsOn []string `json:"depends_on,omitempty"`
+	// Shape is nil for a type of the native provider, and for a candidate.
+	Shape *Shape `json:"-"`
 }
 
 // setNotReturned drops the live value, which an import has made up.
@@ -60,6 +62,14 @@ type Part struct {
 	// Member is set if Path is a list, and the value is an element that only one side has.
 	Member bool `json:"member,omitempty"`
 	Values
+	// Steps are the Path after the argument. A name or a label that is hidden there is a Placeholder here.
+	Steps []Step `json:"-"`
+}
+
+// Step leads from a value to one inside it. The zero Step leads to the only block of a list.
+type Step struct {
+	// Name is an attribute or a key. If Label is set, the step leads to the element of a list whose attribute Name has that value.
+	Name, Label string
 }
 
 // sides are the values of one resource to compare. planned is nil if no plan has the resource.
@@ -81,6 +91,7 @@ func (b *Builder) differencesOf(i *graph.Instance, changes []string) (out []Diff
 		} else if isNotReturned(i, d.Argument, tfvalue.Decode(values.live[d.Argument])) {
 			d.setNotReturned()
 		}
+		d.Shape = shapeOf(i, d.Argument)
 		out = append(out, d)
 	}
 	return out

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -44,9 +45,16 @@ const (
 type place struct {
 	// path is for the user. names joins the names and keys with dots, as the lists of sensitive paths do.
 	path, names string
+	steps       []Step
 	secrecy     secrecy
 	// isTags is set for a map of tags. inDocument is set for a JSON document and all that is in it.
 	isTags, inDocument bool
+}
+
+// after returns the place with one more step, and its text in the path.
+func (p place) after(text string, step Step) place {
+	p.path, p.steps = strings.TrimPrefix(p.path+text, "."), append(slices.Clip(p.steps), step)
+	return p
 }
 
 // masker hides the secrets in the values of one resource type.
@@ -94,9 +102,9 @@ func (m *masker) enter(outer place, name string, values ...any) place {
 	at := outer
 	at.names, at.isTags = strings.TrimPrefix(outer.names+"."+name, "."), !outer.isTags && !outer.inDocument && strings.HasSuffix(name, "tags")
 	if shown := m.redact(name); plainKey.MatchString(shown) {
-		at.path = strings.TrimPrefix(outer.path+"."+shown, ".")
+		at = at.after("."+shown, Step{Name: shown})
 	} else {
-		at.path += "[" + strconv.Quote(shown) + "]"
+		at = at.after("["+strconv.Quote(shown)+"]", Step{Name: shown})
 	}
 	switch {
 	case m.marked[at.names]:
@@ -121,11 +129,9 @@ func (m *masker) enter(outer place, name string, values ...any) place {
 // enterNamed returns the place of a block that has a label, in a list.
 func (m *masker) enterNamed(list place, block any) place {
 	fields, _ := block.(map[string]any) // only a map has a label
-	at := list
+	at := list.after("[*]", Step{labelKey(fields), string(Withheld)})
 	if shown, isShown := m.maskLabel(list, fields).(string); isShown {
-		at.path += "[" + strconv.Quote(shown) + "]"
-	} else {
-		at.path += "[*]"
+		at = list.after("["+strconv.Quote(shown)+"]", Step{labelKey(fields), shown})
 	}
 	if m.isSecretKey(label(block)) {
 		at.secrecy = max(at.secrecy, valuesHidden)
@@ -162,7 +168,7 @@ func (m *masker) member(list place, configured, live any) Part {
 	before := m.masks
 	out := Values{Configured: m.maskElement(list, configured), Live: m.maskElement(list, live)}
 	out.Masked = m.masks > before
-	return Part{Path: list.path, Member: true, Values: out}
+	return Part{Path: list.path, Member: true, Values: out, Steps: list.steps[1:]}
 }
 
 // mask returns a copy of a value, with a placeholder for each part that is hidden or unknown.

@@ -1,0 +1,124 @@
+package codefix
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+)
+
+const (
+	// maxUpdates limits the findings that are shown of those that force no replacement, and maxValue the characters of their values.
+	maxUpdates, maxValue = 10, 100
+	continuation         = "      "
+)
+
+// Describe returns the findings for a terminal of a width, without a final line break, or "" if there are none. It has every
+// finding that forces a replacement, with its whole values.
+func (p *Proposal) Describe(width int) string {
+	first := slices.IndexFunc(p.Findings, func(f Finding) bool { return !f.Replaces })
+	if first < 0 {
+		first = len(p.Findings)
+	}
+	replacements, updates := p.Findings[:first], slices.Clone(p.Findings[first:])
+	var sections []string
+	if len(replacements) > 0 {
+		heading := "An apply would REPLACE " + countResources(replacements) + ", because the code differs from AWS:"
+		sections = append(sections, wrap(heading, "", width)+"\n"+rows(replacements, width))
+	}
+	if len(updates) > 0 {
+		heading := "An apply would change " + report.Count(len(updates), "value") + " of " + countResources(updates) + " in place:"
+		listed := updates[:min(len(updates), maxUpdates)]
+		for n, f := range listed {
+			listed[n].Detail, listed[n].Advice = abridge(f.Detail), abridge(f.Advice)
+		}
+		text := wrap(heading, "", width) + "\n" + rows(listed, width)
+		if rest := (&Proposal{Findings: updates[len(listed):]}); len(rest.Findings) > 0 {
+			text += "\n" + wrap(fmt.Sprintf("and %d more, of which the diff has %d. -json lists them all.", len(rest.Findings), rest.Count(All)), "  ", width)
+		}
+		sections = append(sections, text)
+	}
+	return console.Printable(strings.Join(sections, "\n\n"))
+}
+
+func countResources(findings []Finding) string {
+	addresses := map[string]bool{}
+	for _, f := range findings {
+		addresses[f.Address] = true
+	}
+	return report.Count(len(addresses), "resource")
+}
+
+// rows aligns the findings in columns if each then fits on a line. Otherwise the values get a line of their own.
+func rows(findings []Finding, width int) string {
+	cellsOf := func(f Finding) []string {
+		if f.File == "" {
+			return []string{"", f.Address, f.Path, f.Detail}
+		}
+		return []string{fmt.Sprintf("%s:%d", f.File, f.Line), f.Address, f.Path, f.Detail}
+	}
+	widths := make([]int, 4)
+	for _, f := range findings {
+		for n, cell := range cellsOf(f) {
+			widths[n] = max(widths[n], utf8.RuneCountInString(cell))
+		}
+	}
+	var lines []string
+	for n, f := range findings {
+		cells := cellsOf(f)
+		if widths[0]+widths[1]+widths[2]+widths[3]+8 <= width {
+			lines = append(lines, fmt.Sprintf("  %-*s  %-*s  %-*s  %s", widths[0], cells[0], widths[1], cells[1], widths[2], cells[2], cells[3]))
+		} else {
+			if n == 0 || !slices.Equal(cellsOf(findings[n-1])[:2], cells[:2]) {
+				lines = append(lines, heading(cells[0], cells[1], width))
+			}
+			lines = append(lines, hanging(strings.TrimPrefix(f.Path+": "+f.Detail, ": "), width))
+		}
+		if f.Advice != "" {
+			lines = append(lines, wrap(f.Advice, continuation, width))
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+func heading(line, address string, width int) string {
+	if text := "  " + strings.TrimSpace(line+"  "+address); utf8.RuneCountInString(text) <= width || line == "" {
+		return text
+	}
+	return "  " + line + "\n  " + address
+}
+
+// hanging wraps the values of a finding, and indents the lines after the first further.
+func hanging(text string, width int) string { return wrap(text, continuation, width)[2:] }
+
+var (
+	quoted = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
+	word   = regexp.MustCompile(`(?:` + quoted.String() + `|\S)+`)
+)
+
+// wrap breaks a text into indented lines. It never breaks a quoted value, which the user may want to copy.
+func wrap(text, margin string, width int) string {
+	var lines []string
+	for _, w := range word.FindAllString(text, -1) {
+		if last := len(lines) - 1; last >= 0 && utf8.RuneCountInString(lines[last]+" "+w) <= width {
+			lines[last] += " " + w
+		} else {
+			lines = append(lines, margin+w)
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// abridge shortens the long quoted values in a text.
+func abridge(text string) string {
+	return quoted.ReplaceAllStringFunc(text, func(value string) string {
+		if runes := []rune(value); len(runes) > maxValue {
+			return strings.TrimRight(string(runes[:maxValue]), `\`) + `..."`
+		}
+		return value
+	})
+}
