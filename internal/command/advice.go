@@ -19,21 +19,31 @@ func (in *invocation) defaultCommands(variables ...tfcli.Option) advice.Commands
 	return advice.NewCommands(cli, "", variables)
 }
 
+// suggestedCommands returns the commands to suggest, with the -cli option and the variable files of the invocation.
+func (in *invocation) suggestedCommands() advice.Commands {
+	cli, _ := (&cliOptions{cli: in.option("cli")}).findCLI(in, nil) // only its name is needed
+	return advice.NewCommands(cli, in.option("cli"), in.variables())
+}
+
 // importAdvice names the command for a recover that has no tags to go by.
 func (in *invocation) importAdvice() string {
-	cli, _ := (&cliOptions{cli: in.option("cli")}).findCLI(in, nil) // only its name is needed
-	lines := advice.NewCommands(cli, in.option("cli"), in.variables())
+	lines, instead := in.suggestedCommands(), importWrite(in.typed())
 	intro := "If the resources were never tagged, find them by their names and references"
 	if lines.OmitsVariables {
 		intro += ", with your -var options"
 	}
-	return diagnostics.Advice(intro, lines.Again(importInstead(in.typed())))
+	if in.json || in.option("state-out") != "" { // a script, or a user who has chosen to push the state
+		instead = without(in.typed(), "write")
+		instead.Name = "import"
+	}
+	return diagnostics.Advice(intro, lines.Again(instead))
 }
 
-// importInstead returns the command line of import that has the options of one of recover.
-func importInstead(l advice.CommandLine) advice.CommandLine {
-	l.Name = "import"
-	return without(l, "write")
+// importWrite returns the command line of import -write that has the options of one of import or recover.
+func importWrite(l advice.CommandLine) advice.CommandLine {
+	l = without(l, "write", "state-out", "json")
+	l.Name, l.Options = "import", slices.Insert(l.Options, 0, tfcli.Option{Name: "write"})
+	return l
 }
 
 // without returns a command line without some options.

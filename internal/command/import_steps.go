@@ -11,7 +11,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/backend"
 )
 
-// importSteps builds what follows import. Each round appends to one file. A shell would empty a file after > before the
+// importSteps builds the steps of import's JSON. Each round appends to one file. A shell would empty a file after > before the
 // command could read the answers in it, also when the user repeats an earlier command line.
 type importSteps struct {
 	recoverySteps
@@ -70,12 +70,10 @@ func (s importSteps) all() []advice.Step {
 			"has printed, because an import block overrides an exclusion."))
 	}
 	for _, holder := range s.out.Holders {
-		steps = append(steps, advice.Do("Before you apply or push anything, make "+holder+" let go of the resources, as the warning "+
-			"about it describes. Otherwise it can still delete them."))
+		steps = append(steps, advice.Do(letGo(holder)))
 	}
 	switch {
-	case s.file == "" && s.stored.Has(backend.Unparsable, backend.Undecryptable, backend.DigestMismatch,
-		backend.Unrelated, backend.Unreadable):
+	case s.file == "" && s.isUnusable():
 		return s.list(steps, advice.Do("Do not apply import blocks to what the backend holds. Write a state instead, and follow the steps "+
 			"that put it there:", s.asState()))
 	case s.report.NeedsState():
@@ -92,6 +90,16 @@ func (s importSteps) all() []advice.Step {
 		return []advice.Step{}
 	}
 	return s.list(steps)
+}
+
+func letGo(holder string) string {
+	return "Before you apply or push anything, make " + holder + " let go of the resources, as the warning about it describes. " +
+		"Otherwise it can still delete them."
+}
+
+// isUnusable reports whether the backend holds something to which import blocks must not be applied.
+func (s importSteps) isUnusable() bool {
+	return s.stored.Has(backend.Unparsable, backend.Undecryptable, backend.DigestMismatch, backend.Unrelated, backend.Unreadable)
 }
 
 // again returns the command line that appends the next blocks.

@@ -46,7 +46,7 @@ func TestRecoverWithoutTagsNamesImport(t *testing.T) {
 		program+" import -state-out=new -var-file=") {
 		t.Error(errs)
 	}
-	if _, errs := must(t, Findings, "recover", "-estate=shop"); !strings.Contains(errs, program+" import -estate=shop") {
+	if _, errs := must(t, Findings, "recover", "-estate=shop"); !strings.Contains(errs, program+" import -write -estate=shop") {
 		t.Error(errs)
 	}
 }

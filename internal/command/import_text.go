@@ -24,7 +24,7 @@ func (c *importCommand) report(in *invocation, out *rebuilt, next recoverySteps)
 			return Failed, fmt.Errorf("printing the import blocks: %w", err)
 		}
 	}
-	in.tell(console.Printable(next.names.Fill(importSummary(report, next.lines))) + "\n" + next.describe(out))
+	in.tell(console.Printable(next.names.Fill(importSummary(report, next.lines))) + "\n" + steps.ending())
 	if c.html != "" {
 		if err := report.Page().WriteFile(c.html); err != nil {
 			return Failed, err
@@ -39,10 +39,13 @@ func (c *importCommand) report(in *invocation, out *rebuilt, next recoverySteps)
 
 // importSummary has the counts, the replacements, what is left to the user, and the next plan.
 func importSummary(r *importreport.Report, lines advice.Commands) string {
-	parts := slices.Concat([]string{r.Headline()}, r.Scope(), r.Replacements(), importreport.Detachments(r.Instances))
+	parts := slices.Concat([]string{headline(r.Headline(), r.Instances)}, r.Scope(), r.Replacements(), importreport.Detachments(r.Instances))
 	followers, folded := r.Followers()
-	parts = append(parts, r.Open(followers, folded)...)
-	parts = append(parts, explainOutcomes(r.Others(), followers, folded, lines)...)
+	for _, standing := range report.Standings()[1:] {
+		others := explainInstances(r.Others(), hasStanding(standing), followers, folded, lines)
+		parts = append(parts, underHeading(importreport.OpenHeading(standing), append(r.Open(standing, followers, folded), others...))...)
+	}
+	parts = slices.Concat(parts, r.Withheld(followers), explainRest(r.Others(), followers, folded, lines))
 	if r.NextPlan != nil {
 		parts = append(parts, r.NextPlan.Describe("After the import, the next plan"))
 	}

@@ -1,7 +1,6 @@
 package command
 
 import (
-	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -9,6 +8,7 @@ import (
 	"github.com/mitchellh/go-wordwrap"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/retag"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 )
 
 // reasons collects resource instances by the reason why they need attention.
@@ -36,7 +36,7 @@ func (r *reasons) print(w io.Writer) {
 	slices.SortStableFunc(r.order, func(a, b reason) int { return len(r.instances[b]) - len(r.instances[a]) })
 	for _, key := range r.order {
 		all := r.instances[key]
-		heading := fmt.Sprintf("%d %s: %s", len(all), key.label, key.why)
+		heading := report.Standing(key.label).Count(len(all)) + ": " + key.why
 		say(w, "\n%s\n", wordwrap.WrapString(heading, width))
 		for _, instance := range all[:min(len(all), maxListed)] {
 			say(w, "  %s\n", instance)

@@ -8,12 +8,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/command/importreport"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/mirror"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
@@ -67,7 +65,9 @@ func (c *recoverCommand) run(ctx context.Context, in *invocation) (int, error) {
 	status, err := c.findImports(ctx, in)
 	// A unit's own files can be enough, but if not, Terragrunt is the next step.
 	switch unit, inUnit := errors.AsType[*diagnostics.Diagnostic](in.checkUnit()); {
-	case status == Fine, ctx.Err() != nil, !inUnit:
+	case status == Failed && !inUnit, ctx.Err() != nil:
+	case status == Fine, !inUnit:
+		err = in.tellNextStep(status)
 	case status == Findings:
 		in.warn(unit.Summary, unit.Detail)
 	default:
@@ -95,7 +95,7 @@ func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int,
 		out.Steps = next.afterNothingFound(out.Result)
 	}
 	in.result = out
-	in.print("%s\n%s", next.names.Fill(rebuiltReport(out.Result, next.lines)), next.describe(out))
+	in.print("%s\n%s", next.names.Fill(rebuiltReport(out.Result, next.lines)), next.describeSteps(out, nil, next.shownAfterRecovery(out)))
 	if !out.Complete() {
 		return Findings, nil
 	}
@@ -152,7 +152,7 @@ func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, 
 	if others := search.OtherProviders(); len(others) > 0 {
 		in.warn("Resources of other providers", diagnostics.Listed("The state lacks these, and they get no import block:",
 			diagnostics.Abridged(others))+"\n\nAn apply creates them again. A new random value or key can change or replace the resources "+
-			"that use it. To recover random values, run recover with -state-out instead.")
+			"that use it. To recover random values, run import -write instead.")
 	}
 	in.warnOfExclusive(all)
 	in.result = all
@@ -188,37 +188,4 @@ func (c *recoverCommand) priorState(ctx context.Context, in *invocation) (*tfsta
 	}
 	return nil, fmt.Errorf("reading what remains of the state: %w\n\nRestore the state from a backup, or move the file away and "+
 		"run this command again", err)
-}
-
-func (in *invocation) printImports(all []recovery.Import, areas []inventory.Area) int {
-	var notFound reasons
-	tagged, derived := 0, 0
-	for _, i := range all {
-		if i.ID == "" {
-			notFound.add("not found", i.Why, i.Address)
-			continue
-		}
-		if i.Derived {
-			derived++
-		} else {
-			tagged++
-		}
-		in.print("%s", importreport.Block(i.Address, source.Target{ImportID: i.ID}))
-	}
-	status := Fine
-	if tagged+derived < len(all) {
-		status = Findings
-	}
-	if in.json {
-		return status
-	}
-	say(in.errs, "%d found by their tags, %d derived from their arguments, %d not found.\n", tagged, derived, len(all)-tagged-derived)
-	if status != Fine {
-		say(in.errs, "%s\n", searched(areas))
-		notFound.print(in.errs)
-	}
-	if status != Fine && tagged == 0 {
-		say(in.errs, "\n%s\n", wrapProse(in.importAdvice()))
-	}
-	return status
 }

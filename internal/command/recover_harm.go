@@ -95,6 +95,6 @@ func (in *invocation) warnOfExclusive(all []recovery.Import) {
 	}
 	if len(names) > 0 {
 		in.warn("Members not compared", diagnostics.Listed("An apply detaches every member that these instances do not list, and "+
-			"their live members were not read:", diagnostics.Abridged(names))+"\n\nTo have those members named, run recover with -state-out.")
+			"their live members were not read:", diagnostics.Abridged(names))+"\n\nTo have those members named, run import instead.")
 	}
 }

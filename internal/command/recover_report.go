@@ -11,30 +11,23 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 )
 
-// rebuiltSections are the outcomes in the order of the report. Those without a heading are only counted.
-var rebuiltSections = []struct {
-	outcome        problem.Outcome
-	count, heading string
-}{
-	{problem.Recovered, "recovered", ""},
-	{problem.Kept, "kept from the remaining state", ""},
-	{problem.Missing, "not recovered", "Not recovered"},
-	{problem.Partial, "recovered with problems", "Recovered with problems"},
-	{problem.Orphan, "orphaned", "Orphans"},
-	{problem.Harmless, "left to the next apply", "Left to the next apply, without harm"},
+// headline returns the counts of the four standings, and below them those of the other instances.
+func headline(counts string, instances []report.Instance) string {
+	return strings.Join(append([]string{counts}, importreport.Uncounted(instances)...), "\n")
 }
 
 // rebuiltReport has the counts, then each root cause once, and then the next plan. The caller fills in advice.ThisCommand.
 func rebuiltReport(result *report.Result, lines advice.Commands) string {
 	followers, folded := report.Followers(result.Instances)
-	var counts []string
-	for _, section := range rebuiltSections {
-		all := slices.DeleteFunc(slices.Clone(result.Instances), func(i report.Instance) bool { return i.Outcome != section.outcome })
-		if len(all) > 0 || section.outcome == problem.Recovered {
-			counts = append(counts, fmt.Sprintf("%d %s", len(all), section.count))
+	parts := []string{headline(report.Tally(result.Instances).Headline(), result.Instances)}
+	for _, standing := range report.Standings()[1:] {
+		heading := importreport.Heading(standing)
+		if standing == report.Absent {
+			heading = "Absent, unless a resource exists without its ownership tags:"
 		}
+		parts = append(parts, underHeading(heading, explainInstances(result.Instances, hasStanding(standing), followers, folded, lines))...)
 	}
-	parts := explainOutcomes(result.Instances, followers, folded, lines)
+	parts = append(parts, explainRest(result.Instances, followers, folded, lines)...)
 	if result.NextPlan != nil {
 		parts = append(parts, result.NextPlan.Describe("The next plan"))
 	}
@@ -42,30 +35,49 @@ func rebuiltReport(result *report.Result, lines advice.Commands) string {
 		parts = append(parts, "These are in the state, and the next apply changes them:\n\n"+strings.Join(abridge(changed, 2), "\n"))
 	}
 	parts = slices.Concat(parts, importreport.Detachments(result.Instances), report.DescribeAssumed(result.Instances), describeWarnings(result))
-	headline := report.Paragraph(0, "Instances: "+strings.Join(counts, ", ")+".")
-	return strings.Join(append([]string{headline}, parts...), "\n\n")
+	return strings.Join(parts, "\n\n")
 }
 
-// explainOutcomes lists the root causes among some instances, under the heading of each outcome.
-func explainOutcomes(
-	instances []report.Instance, followers map[string][]string, folded map[string]bool, lines advice.Commands,
-) (parts []string) {
-	for _, section := range rebuiltSections {
-		all := slices.DeleteFunc(slices.Clone(instances), func(i report.Instance) bool {
-			return i.Outcome != section.outcome || folded[i.Address]
-		})
-		if len(all) == 0 || section.heading == "" {
-			continue
-		}
-		if slices.ContainsFunc(all, func(i report.Instance) bool { return i.Overwrites || i.MembersNotCompared }) {
-			section.heading = strings.TrimSuffix(section.heading, ", without harm")
-		}
-		parts = append(parts, section.heading+":")
-		for _, group := range byExplanation(all) {
-			parts = append(parts, explainGroup(group, followers, lines))
-		}
+// hasStanding selects the instances that are left out of the state, with a standing.
+func hasStanding(standing report.Standing) func(report.Instance) bool {
+	return func(i report.Instance) bool { return i.Outcome == problem.Missing && i.Standing() == standing }
+}
+
+// explainRest returns the sections about those of some instances that hasStanding does not select, and that are not simply found.
+func explainRest(instances []report.Instance, followers map[string][]string, folded map[string]bool, lines advice.Commands) (parts []string) {
+	harmless := "Left to the next apply, without harm:"
+	if slices.ContainsFunc(instances, func(i report.Instance) bool {
+		return i.Outcome == problem.Harmless && (i.Overwrites || i.MembersNotCompared)
+	}) {
+		harmless = "Left to the next apply:"
+	}
+	for _, section := range []struct {
+		outcome problem.Outcome
+		heading string
+	}{{problem.Partial, "Found, but check these:"}, {problem.Orphan, "Orphans:"}, {problem.Harmless, harmless}} {
+		includes := func(i report.Instance) bool { return i.Outcome == section.outcome }
+		parts = append(parts, underHeading(section.heading, explainInstances(instances, includes, followers, folded, lines))...)
 	}
 	return parts
+}
+
+// explainInstances returns an entry for each root cause among the included instances.
+func explainInstances(
+	instances []report.Instance, includes func(report.Instance) bool, followers map[string][]string, folded map[string]bool,
+	lines advice.Commands,
+) (entries []string) {
+	roots := slices.DeleteFunc(slices.Clone(instances), func(i report.Instance) bool { return !includes(i) || folded[i.Address] })
+	for _, group := range byExplanation(roots) {
+		entries = append(entries, explainGroup(group, followers, lines))
+	}
+	return entries
+}
+
+func underHeading(heading string, entries []string) []string {
+	if len(entries) == 0 {
+		return nil
+	}
+	return append([]string{heading}, entries...)
 }
 
 func describeWarnings(result *report.Result) (parts []string) {

@@ -35,7 +35,7 @@ func TestRebuiltReportHasEachRootCauseOnce(t *testing.T) {
 		}
 	}
 	for n, line := range strings.Split(text, "\n") {
-		if len(line) > width || n == 0 && line != "Instances: 0 recovered, 26 not recovered." {
+		if len(line) > width || n == 0 && line != "Instances: 0 found, 0 need a decision, 0 absent, 26 not checked." {
 			t.Errorf("line %d is %q", n+1, line)
 		}
 	}

@@ -90,33 +90,40 @@ func (n recoverySteps) beforeRecovery() []advice.Step {
 
 // afterNothingFound changes nothing in the backend, because there is no state to put there.
 func (n recoverySteps) afterNothingFound(result *report.Result) []advice.Step {
-	has := func(cause problem.Cause) bool {
-		return slices.ContainsFunc(result.Instances, func(i report.Instance) bool { return i.Cause == cause })
-	}
 	switch {
 	case result.Complete() && !slices.ContainsFunc(n.typed.Options, func(o tfcli.Option) bool { return o.Name == "orphans" }):
 		return n.list(nil, advice.Do("The configuration declares nothing to recover. To include the estate's resources that no block "+
 			"declares, so that the next apply destroys them:", n.lines.Again(n.typed, "-orphans")))
-	case has(problem.OtherDeployment):
+	case hasCause(result, problem.OtherDeployment):
 		return n.list(nil, advice.Do("Run "+advice.ThisCommand+" again without -estate, and with the -var and -var-file "+
 			"options of this state's last apply instead of any others. If you gave those already, check the workspace and the "+
 			"backend's settings."))
-	case has(problem.OtherLocation):
+	case hasCause(result, problem.OtherLocation):
 		return n.list(nil,
 			advice.Do("The resources are bound to another state. Check that the variables are those of this state's last apply. "+
 				"Check the backend's settings and the workspace, and if they are mistyped, correct them and run init with -reconfigure."),
 			advice.Do("Only if that state was moved here or no longer exists:", n.lines.Again(n.typed, "-anywhere")))
 	}
-	steps := n.list(nil, advice.Do("Check the estate's name, the AWS account, the region, the workspace and the variables, and deal with "+
-		"what is listed above. An import needs no push. Then "+advice.ThisCommand+" again:", n.lines.Again(n.typed)))
-	if has(problem.Unconfirmed) {
-		steps = append(steps, advice.Do("Only if the variables are those of this state's last apply:",
-			n.lines.Again(n.typed, "-estate="+advice.Quote(n.owner.Estate))))
+	steps := n.list(nil, advice.Do(checkDeployment+" An import needs no push. Then "+advice.ThisCommand+" again:", n.lines.Again(n.typed)))
+	if hasCause(result, problem.Unconfirmed) {
+		steps = append(steps, advice.Do("Only if the variables are those of this state's last apply:", n.confirmed()))
 	}
 	if foundNoTags(result) {
 		steps = append(steps, advice.Do(neverTagged))
 	}
 	return steps
+}
+
+const checkDeployment = "Check the estate's name, the AWS account, the region, the workspace and the variables, and deal with " +
+	"what is listed above."
+
+// confirmed returns the user's command line with -estate, which confirms that the variables are the right ones.
+func (n recoverySteps) confirmed() string {
+	return n.lines.Again(n.typed, "-estate="+advice.Quote(n.owner.Estate))
+}
+
+func hasCause(result *report.Result, cause problem.Cause) bool {
+	return slices.ContainsFunc(result.Instances, func(i report.Instance) bool { return i.Cause == cause })
 }
 
 // neverTagged is an alternative to the steps, and so has no command among theirs, which run in one shell.
@@ -177,7 +184,10 @@ func (n recoverySteps) staleTags(file *tfstate.File) (elsewhere, renamed bool) {
 }
 
 // describe returns what the backend holds, what was written and the steps, each paragraph after an empty line.
-func (n recoverySteps) describe(out *rebuilt) string {
+func (n recoverySteps) describe(out *rebuilt) string { return n.describeSteps(out, nil, out.Steps) }
+
+// describeSteps is describe with other steps than those of the result, and with paragraphs before them.
+func (n recoverySteps) describeSteps(out *rebuilt, notes []string, steps []advice.Step) string {
 	var b strings.Builder
 	paragraph := func(text string) { say(&b, "\n%s\n", wordwrap.WrapString(text, width)) }
 	if len(out.Backend.Findings) > 0 {
@@ -196,10 +206,23 @@ func (n recoverySteps) describe(out *rebuilt) string {
 	case out.File != "":
 		paragraph("Wrote " + out.File + ". It is not encrypted and may contain secrets.")
 	case out.Result != nil && n.file != "":
-		paragraph("Nothing was recovered, so no file was written, and there is nothing to push.")
+		paragraph("Nothing was found, so no file was written, and there is nothing to push.")
 	}
-	for i, s := range out.Steps {
-		paragraph(fmt.Sprintf("Step %d. %s", i+1, s.Text))
+	for _, note := range notes {
+		paragraph(strings.TrimSpace(n.names.Fill(note)))
+	}
+	return strings.TrimSuffix(b.String()+formatSteps(steps), "\n")
+}
+
+// formatSteps returns steps and their commands, each paragraph after an empty line.
+func formatSteps(steps []advice.Step) string {
+	var b strings.Builder
+	for i, s := range steps {
+		label := fmt.Sprintf("Step %d. ", i+1)
+		if len(steps) == 1 {
+			label = "Next step: "
+		}
+		say(&b, "\n%s\n", wordwrap.WrapString(label+s.Text, width))
 		if len(s.Commands) > 0 {
 			say(&b, "\n")
 		}

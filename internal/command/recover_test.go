@@ -4,6 +4,9 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/command/importreport"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 )
 
 func TestRecoverTellsADamagedStateFromALostOne(t *testing.T) {
@@ -90,5 +93,32 @@ func TestPipedVariablesStopCommandsThatPlan(t *testing.T) {
 		if _, errs := must(t, Failed, append(args, "-var-file="+os.DevNull)...); !strings.Contains(errs, "regular file") {
 			t.Errorf("%s: %s", args, errs)
 		}
+	}
+}
+
+func TestRecoverAppendsNoBlockTwice(t *testing.T) {
+	fake := enterInitialized(t, map[string]string{
+		"main.tf": `resource "aws_sns_topic" "a" {}`, "imports.tf": "/*\n" + importreport.Block("aws_sns_topic.a", source.Target{ImportID: topic("a")}) + "*/\n",
+	})
+	fake.Tags[topic("a")] = topicTags("shop", "a", "u@"+currentLocation(t))
+	for range 2 {
+		file, err := os.OpenFile("imports.tf", os.O_APPEND|os.O_WRONLY, 0o600)
+		noErrors(t, err)
+		var errs strings.Builder
+		status := Run([]string{"recover", "-estate=shop"}, file, &errs)
+		noErrors(t, file.Close())
+		if text := rootFiles(".")["imports.tf"]; status != Fine || strings.Count(text, "import {") != 2 ||
+			!strings.HasPrefix(errs.String(), "Instances: 1 found,") || !strings.HasSuffix(errs.String(), "\n  tofu plan\n") {
+			t.Fatalf("status %d:\n%s\n%s", status, &errs, text)
+		}
+	}
+}
+
+func TestRecoverEndsWithImportWrite(t *testing.T) {
+	enterInitialized(t, map[string]string{"main.tf": `resource "aws_sns_topic" "a" {}` + "\n" + `resource "random_pet" "name" {}`})
+	_, errs := must(t, Findings, "recover", "-write", "-estate=shop")
+	if !strings.Contains(errs, "0 found, 0 need a decision, 0 absent, 1 not checked") || !strings.Contains(errs, "Do not apply yet") ||
+		!strings.HasSuffix(errs, program+" import -write -estate=shop") {
+		t.Error(errs)
 	}
 }

@@ -88,7 +88,7 @@ func TestOneResourceForTwoInstances(t *testing.T) {
 	const config = `resource "aws_vpc" "a" { tofu_address = "aws_vpc.main" };resource "aws_vpc" "b" { tofu_address = "aws_vpc.main" }`
 	bothOutputs(t, config, func(p *project, run func() *recovered) {
 		p.own("aws_vpc.main")
-		run().has().explains("aws_vpc.a", "nother instance fits the same resource")
+		run().has().explains("aws_vpc.a", "same resource also fits aws_vpc.b")
 	})
 }
 

@@ -22,7 +22,7 @@ func TestDeferredHashIsTheDigestInAWS(t *testing.T) {
 	if hash, key := r.attribute("aws_lambda_function.f", "source_code_hash"), r.attribute("aws_lambda_function.f", "s3_key"); hash != "digest" || key != "" {
 		t.Errorf("the state has the hash %q and the key %q", hash, key)
 	}
-	if i := p.forImportBlocks().instance("aws_lambda_function.f"); !strings.Contains(i.Match.NoBlock, "source_code_hash. Use -state-out") {
+	if i := p.forImportBlocks().instance("aws_lambda_function.f"); !strings.Contains(i.Match.NoBlock, "source_code_hash. Only writing the state") {
 		t.Errorf("an import block would fail the first apply: %+v", i.Match)
 	}
 }

@@ -548,7 +548,7 @@ func TestNoImportBlockLeadsToAnOverwrittenSecret(t *testing.T) {
 	p := untaggedProject(t).declare("aws_ssm_parameter.p", `name = "/password"`, `value_wo = "new"`, `value_wo_version = "1"`)
 	p.add("aws_ssm_parameter", nil, "name=/password", "value=old")
 	r := p.forImportBlocks()
-	if i := r.instance("aws_ssm_parameter.p"); !strings.Contains(i.Match.NoBlock, "value_wo_version. Use -state-out") || !i.IsOpen() {
+	if i := r.instance("aws_ssm_parameter.p"); !strings.Contains(i.Match.NoBlock, "value_wo_version. Only writing the state") || !i.IsOpen() {
 		t.Errorf("got %+v and %+v", i, i.Match)
 	}
 	if got := r.result.NextPlan.Actions; !maps.Equal(got, map[report.Action]int{report.Create: 1}) {

@@ -7,11 +7,13 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/planner"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
@@ -49,6 +51,17 @@ type Import struct {
 	// Derived is set for an untaggable resource. Its ID comes from its arguments, and it may not exist.
 	Derived bool   `json:"derived,omitempty"`
 	Why     string `json:"why,omitempty"`
+
+	// cause classifies Why, or is "".
+	cause problem.Cause
+}
+
+// Standing returns the result in the words that the user reads first.
+func (i Import) Standing() report.Standing {
+	if i.ID != "" {
+		return report.Found
+	}
+	return report.Instance{Cause: i.cause, IsUnlisted: strings.Contains(i.Why, discovery.ErrNotListed.Error())}.StandingByCause()
 }
 
 // ImportSearch is a recovery whose output is import blocks. It starts neither a CLI nor a provider.
@@ -137,6 +150,9 @@ func importOf(ctx context.Context, i *graph.Instance) Import {
 	var err error
 	if out.ID, out.Derived, err = s.ImportID(ctx, i); err != nil {
 		out.Why = err.Error()
+	}
+	if i.Found() == nil {
+		out.cause = i.Problem().Cause
 	}
 	return out
 }

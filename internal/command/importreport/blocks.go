@@ -68,7 +68,7 @@ func (r *Report) Blocks() string {
 	if len(parts) == 0 {
 		return ""
 	}
-	heading := comment("==== terraform-provider-estate import: " + r.counts() + ". Commented blocks above this line are not " +
+	heading := comment("==== terraform-provider-estate import: " + report.Tally(r.Instances).String() + ". Commented blocks above this line are not " +
 		"repeated. Uncomment at most one block for an instance, and none if the instance has an import block.")
 	// The first line break ends the last line of a file that an editor has saved without one.
 	return "\n" + heading + "\n" + strings.Join(parts, "\n")

@@ -5,6 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/hashicorp/hcl/v2"
+	"github.com/hashicorp/hcl/v2/hclsyntax"
+
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 )
@@ -18,6 +21,24 @@ func (r *Report) Remember(files map[string]string) {
 	for path, text := range files {
 		r.earlier[path] = words(text)
 	}
+}
+
+// Declared returns a function that reports whether one of some files has an import block, and not only in a comment.
+func Declared(files map[string]string) func(block string) bool {
+	declared := map[string]bool{}
+	for path, text := range files {
+		file, _ := hclsyntax.ParseConfig([]byte(text), path, hcl.InitialPos) // the configuration has been loaded before
+		body, ok := file.Body.(*hclsyntax.Body)
+		if !ok {
+			continue
+		}
+		for _, block := range body.Blocks {
+			if block.Type == "import" {
+				declared[words(string(block.Range().SliceBytes(file.Bytes)))] = true
+			}
+		}
+	}
+	return func(block string) bool { return declared[words(block)] }
 }
 
 // words returns a text without comment signs and layout, which an editor may have changed.

@@ -7,22 +7,52 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/htmlreport"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
+// otherClasses are for the instances that have no standing.
+var otherClasses = []htmlreport.Class{
+	{Name: "already in the state", Help: "kept as it is"},
+	{Name: "left to the next apply", Help: "nothing has to be found for it", Tone: htmlreport.Good},
+	{Name: "orphaned", Help: "tagged, and no block declares it", Tone: htmlreport.Caution},
+}
+
+var classes = append([]htmlreport.Class{
+	{Name: string(report.Found), Help: "its resource or its value is known", Tone: htmlreport.Good},
+	{Name: string(report.NeedsDecision), Help: "a resource may be the right one, and you decide", Tone: htmlreport.Caution},
+	{Name: string(report.Absent), Help: "a complete search found nothing plausible, so an apply can create it", Tone: htmlreport.Caution},
+	{Name: string(report.NotChecked), Help: "it may exist, but could not be searched for", Tone: htmlreport.Bad},
+}, otherClasses...)
+
+func classOf(i report.Instance) htmlreport.Class {
+	name := string(i.Standing())
+	if name == "" {
+		return otherClasses[max(slices.Index([]problem.Outcome{problem.Kept, problem.Harmless, problem.Orphan}, i.Outcome), 0)]
+	}
+	return classes[slices.IndexFunc(classes, func(c htmlreport.Class) bool { return c.Name == name })]
+}
+
 // Page returns the report as an HTML page.
 func (r *Report) Page() htmlreport.Page {
 	replaced := &htmlreport.Group{Name: "Replaced by the next apply", Open: true}
-	decisions := &htmlreport.Group{Name: "Proposed, by decision", Open: true}
-	questions := &htmlreport.Group{Name: "Questions, in the order in which to answer them", Open: true}
-	problems := &htmlreport.Group{Name: "Needs attention", Open: true}
+	decisions := &htmlreport.Group{Name: "Needs a decision: proposals", Open: true}
+	questions := &htmlreport.Group{Name: "Needs a decision: questions, in the order in which to answer them", Open: true}
+	open := map[report.Standing]*htmlreport.Group{
+		report.NeedsDecision: {Name: "Needs a decision: other instances", Open: true},
+		report.Absent:        {Name: "Absent", Open: true},
+		report.NotChecked:    {Name: "Not checked", Open: true},
+	}
+	problems := &htmlreport.Group{Name: "Found, but check these", Open: true}
 	found := &htmlreport.Group{Name: "Found, by module", Open: true}
 	rest := &htmlreport.Group{Name: "Other instances"}
 	page := htmlreport.Page{
-		Title: "Import", Heading: r.result(), Classes: classes,
-		Groups: []*htmlreport.Group{replaced, decisions, questions, problems, found, rest},
+		Title: "Import", Heading: strings.TrimSuffix(r.Headline(), "."), Classes: classes,
+		Groups: []*htmlreport.Group{
+			replaced, decisions, questions, open[report.NeedsDecision], open[report.Absent], open[report.NotChecked], problems, found, rest,
+		},
 	}
 	for _, text := range r.Scope() {
 		page.Intro = append(page.Intro, htmlreport.Note{Text: text})
@@ -67,9 +97,11 @@ func (r *Report) Page() htmlreport.Page {
 			continue
 		case isReplaced(i):
 			group = replaced
+		case open[i.Standing()] != nil:
+			group = open[i.Standing()]
 		case i.IsOpen(), i.NeedsAttention(), detachment(i) != "":
 			group = problems
-		case i.Match != nil && i.Match.IsSettled():
+		case i.Standing() == report.Found:
 			_, address, _ := addrs.ParseInstance(i.Address) // one that tags cannot store is listed at the top
 			group = found.Module(address)
 		}
@@ -79,8 +111,7 @@ func (r *Report) Page() htmlreport.Page {
 }
 
 func row(i report.Instance) htmlreport.Row {
-	class := classes[slices.IndexFunc(classes, func(c htmlreport.Class) bool { return c.Name == classOf(i) })]
-	out := htmlreport.Row{Class: class, Name: i.Address, ID: i.ID, Keywords: string(i.Method)}
+	out := htmlreport.Row{Class: classOf(i), Name: i.Address, ID: i.ID, Keywords: string(i.Method)}
 	m := i.Match
 	if m != nil {
 		out.Notes = []htmlreport.Note{{Text: m.Evidence}, {Label: "No import block", Text: m.NoBlock}}
@@ -88,7 +119,7 @@ func row(i report.Instance) htmlreport.Row {
 		case isProposal(i) && m.Decision != i.Address:
 			out.Notes[0].Label = "If the decision is right"
 		case m.OnlyWaits():
-			out.Notes[0].Text = "It waits for the answer about " + m.WaitsFor + "."
+			out.Notes[0].Text = waitsFor(m.WaitsFor)
 		case m.WaitsFor != "":
 			out.Notes = append(out.Notes, htmlreport.Note{Text: answerFirst(i)})
 		case m.Status == match.StatusUnknown:

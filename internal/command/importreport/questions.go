@@ -77,8 +77,8 @@ func withoutBlock(c report.Candidate) string {
 	return "There is no import block for it."
 }
 
-// questionSections returns the sections of the summary with the questions. Those that wait for another answer get a line each.
-func (r *Report) questionSections(followers map[string][]string) []string {
+// questionEntries returns the entries of the summary with the questions. Those that wait for another answer get a line each.
+func (r *Report) questionEntries(followers map[string][]string) []string {
 	var first, later []string
 	for n, i := range r.questions {
 		number := fmt.Sprintf("%d. ", n+1)
@@ -91,8 +91,10 @@ func (r *Report) questionSections(followers map[string][]string) []string {
 		lines := []string{hanging(2, number, sentences(ask(i), r.stake(i))), report.Paragraph(indent, oneLine(i.Match.Evidence))}
 		first = append(first, strings.Join(slices.Concat(lines, candidateLines(i, indent), r.dependents(i.Address, followers, indent)), "\n"))
 	}
-	return append(section("Questions, with the best candidate first. "+ifNoneIsRight, "\n\n", first),
-		section("Later questions, which an earlier answer may settle:", "\n", later)...)
+	if len(later) == 0 {
+		return abridge(first)
+	}
+	return append(abridge(first), strings.Join(abridge(later), "\n"))
 }
 
 // regionSuffix ends the import ID of a resource outside the provider's region.

@@ -33,7 +33,18 @@ func outputs(t *testing.T, instances ...report.Instance) (summary, blocks, page 
 		t.Fatalf("%d rows, %v", rows, err)
 	}
 	text, _ := os.ReadFile(path)
-	return strings.Join(slices.Concat([]string{r.Headline()}, r.Replacements(), r.Open(r.Followers()), r.Updates()), "\n"), r.Blocks(), string(text)
+	return summaryOf(r), r.Blocks(), string(text)
+}
+
+func summaryOf(r *Report) string {
+	parts := slices.Concat([]string{r.Headline()}, Uncounted(r.Instances), r.Replacements())
+	followers, folded := r.Followers()
+	for _, standing := range report.Standings() {
+		if entries := r.Open(standing, followers, folded); len(entries) > 0 {
+			parts = append(append(parts, OpenHeading(standing)), entries...)
+		}
+	}
+	return strings.Join(slices.Concat(parts, r.Withheld(followers), r.Updates()), "\n")
 }
 
 func TestQuestionsComeInTheirOrder(t *testing.T) {
@@ -46,11 +57,11 @@ func TestQuestionsComeInTheirOrder(t *testing.T) {
 		question("aws_a.later", 2, "aws_vpc.main", candidate("later-1")), question("aws_b.key", 3, "", candidate("key-1")),
 		waitingFor("aws_c.subnet", "aws_vpc.main"), waitingFor("aws_d.route", "aws_c.subnet"), waitingFor("aws_e.part", "aws_f.proposed"),
 		proposal("aws_f.proposed", "f", "aws_f.proposed", 1), waitingFor("aws_g.stray", "aws_x.unlisted"), vpc)
-	inOrder(t, summary, "3 ambiguous", "4 waiting", "aws_e.part waits for the answer about aws_f.proposed", "the apply tries to create the instance",
+	inOrder(t, summary, "8 need a decision", "an apply tries to create it", "aws_e.part waits for the answer about aws_f.proposed",
 		"1. Which resource is aws_vpc.main? 3 instances wait", `vpc-2. It has tags.Name = "project". It has your subnets.`,
 		`tags.Name: configured "main", live "project"`, "vpc-1", "aws_c.subnet, aws_d.route wait for the answer about aws_vpc.main",
 		"2. Which resource is aws_b.key?", "3. aws_a.later has 1 candidate. Answer aws_vpc.main first.", "aws_g.stray", "about aws_x.unlisted")
-	if strings.Contains(summary, "could not be searched") || strings.Contains(summary, "later-1") || strings.Count(summary, "aws_c.subnet") != 1 {
+	if strings.Contains(summary, "Not checked") || strings.Contains(summary, "later-1") || strings.Count(summary, "aws_c.subnet") != 1 {
 		t.Error(summary)
 	}
 	inOrder(t, words(blocks), "Question 1 of 3: aws_vpc.main", "3 instances wait", "If no candidate is right", "It has your subnets.",
@@ -79,12 +90,12 @@ func TestOwnedResourceIsNotCalledSafeToCreate(t *testing.T) {
 		},
 	} {
 		summary, _, _ := outputs(t, instance("aws_a.a", match.StatusAbsent, "", edit))
-		if !strings.Contains(summary, "1 owned") || !strings.Contains(summary, "aws_a.a") || strings.Contains(summary, "can create") {
+		if !strings.Contains(summary, "1 needs a decision") || !strings.Contains(summary, "Do not let") || strings.Contains(summary, "can create") {
 			t.Errorf("%s: %s", name, summary)
 		}
 	}
 	summary, _, _ := outputs(t, instance("aws_a.a", match.StatusAbsent, ""))
-	inOrder(t, summary, "1 absent", "an apply can create it")
+	inOrder(t, summary, "1 absent", "an apply can create these")
 }
 
 func TestEachOutputHasTheValues(t *testing.T) {

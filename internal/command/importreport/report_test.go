@@ -153,12 +153,11 @@ func TestLiveValuesCannotAddOrChangeABlock(t *testing.T) {
 }
 
 func TestSummaryNamesEachRootCauseOnce(t *testing.T) {
-	r := New(everyKind(), false)
-	text := strings.Join(slices.Concat([]string{r.Headline()}, r.Replacements(), r.Open(r.Followers())), "\n")
-	inOrder(t, text, "Found 6 of 11 resource instances. 2 decisions would settle 3 more.", "4 identified", "1 accepted", "3 proposed",
-		"1 blocked", "1 kept", "aws_c.replaced (c): zone", "If vpc-1", "- vol-1. No difference", "- vol-2.", "follows from this: aws_f.attachment",
+	text := summaryOf(New(everyKind(), false))
+	inOrder(t, text, "6 found, 4 need a decision, 0 absent, 1 not checked.", "1 already in the state",
+		"aws_c.replaced (c): zone", "If vpc-1", "- vol-1. No difference", "- vol-2.", "follows from this: aws_f.attachment",
 		"loses its password")
-	if strings.Contains(text, "Unknown:") {
+	if strings.Contains(text, "Not checked") {
 		t.Error(text)
 	}
 }
@@ -203,8 +202,22 @@ func TestFirstLineCountsEveryProvider(t *testing.T) {
 		"in a state":              {Address: "random_id.r", Outcome: problem.Recovered},
 	} {
 		result := &report.Result{Instances: []report.Instance{instance("aws_a.a", match.StatusIdentified, "a"), random, key}}
-		if got := New(result, false).Headline(); !strings.HasPrefix(got, "Found 2 of 3 resource instances.\n") || !result.Matched() {
+		if got := New(result, false).Headline(); got != "Instances: 2 found, 0 need a decision, 0 absent, 1 not checked." || !result.Matched() {
 			t.Errorf("%s: %s", name, got)
 		}
+	}
+}
+
+func TestRemainingGivesReasonsAndNoAdvice(t *testing.T) {
+	result := everyKind()
+	result.Instances = append(result.Instances,
+		instance("aws_n.new", match.StatusAbsent, "", func(i *report.Instance) { i.Match.Answered = true }),
+		instance("aws_r.refused", match.StatusUnknown, "", func(i *report.Instance) { i.Match.Refusal = strings.Repeat("No such ID. ", 9) }),
+		report.Instance{Address: "tls_key.k", Outcome: problem.Missing, Reason: "It was only in the state.", FollowsFrom: "aws_a.plain"})
+	text := strings.Join(New(result, true).Remaining(), "\n\n")
+	inOrder(t, text, "Needs a decision:", "aws_ebs_volume.disk", "aws_subnet.s[0]", "the answer about aws_vpc.main", "may be vpc-1",
+		"aws_r.refused", "No such ID", "Absent:", "aws_n.new", "You said that it is new", "Not checked:", "aws_f.attachment", "tls_key.k")
+	if regexp.MustCompile(`.{81}|ncomment|>>|-state-out|aws_c.replaced`).MatchString(text) {
+		t.Error(text)
 	}
 }

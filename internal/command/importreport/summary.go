@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/htmlreport"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 )
@@ -14,68 +12,12 @@ import (
 // maxListed limits the lists of a summary.
 const maxListed = 20
 
-// The classes that are neither a status nor an outcome.
-const (
-	accepted = "accepted"
-	blocked  = "blocked"
-	owned    = "owned"
-	waiting  = "waiting"
-)
-
-// classes are what is counted: the statuses, and the outcomes of the instances that have none.
-var classes = []htmlreport.Class{
-	{Name: string(match.StatusIdentified), Help: "the evidence leaves no doubt", Tone: htmlreport.Good},
-	{Name: accepted, Help: "proposed, and taken with -accept-proposals", Tone: htmlreport.Good},
-	{Name: string(match.StatusProposed), Help: "one resource fits, and you decide", Tone: htmlreport.Caution},
-	{Name: string(match.StatusAmbiguous), Help: "a resource may be the right one, and you choose", Tone: htmlreport.Caution},
-	{Name: waiting, Help: "waits for your answer about another instance", Tone: htmlreport.Caution},
-	{Name: string(match.StatusAbsent), Help: "a complete search found nothing plausible, so an apply can create it", Tone: htmlreport.Caution},
-	{Name: owned, Help: "another owner has its resource, so creating it may fail or duplicate that", Tone: htmlreport.Bad},
-	{Name: string(match.StatusUnknown), Help: "could not be searched for", Tone: htmlreport.Bad},
-	{Name: blocked, Help: "found, but an import block would not keep it", Tone: htmlreport.Bad},
-	{Name: string(problem.Missing), Help: "of another provider, and not restored", Tone: htmlreport.Bad},
-	{Name: string(problem.Partial), Help: "in the state, with a problem", Tone: htmlreport.Caution},
-	{Name: string(problem.Orphan), Help: "tagged, and no block declares it", Tone: htmlreport.Caution},
-	{Name: string(problem.Recovered), Help: "of another provider, and restored", Tone: htmlreport.Good},
-	{Name: string(problem.Harmless), Help: "left to the next apply", Tone: htmlreport.Good},
-	{Name: string(problem.Kept), Help: "already in the state"},
-}
-
-func classOf(i report.Instance) string {
-	switch m := i.Match; {
-	case m == nil, i.Outcome == problem.Harmless && !m.IsSettled() && !isProposal(i):
-		return string(i.Outcome)
-	case m.IsSettled() && i.IsOpen():
-		return blocked
-	case m.Accepted:
-		return accepted
-	case m.OnlyWaits():
-		return waiting
-	case i.IsOwnedElsewhere():
-		return owned
-	default:
-		return string(m.Status)
+// Headline returns one line that counts the instances by their standing.
+func (r *Report) Headline() string {
+	if len(filter(r.Instances, isLacking)) == 0 {
+		return "The state lacks no resource instance."
 	}
-}
-
-func (r *Report) count(class string) (n int) {
-	for _, i := range r.Instances {
-		if classOf(i) == class {
-			n++
-		}
-	}
-	return n
-}
-
-// counts is the short form of Headline.
-func (r *Report) counts() string {
-	var all []string
-	for _, class := range classes {
-		if n := r.count(class.Name); n > 0 {
-			all = append(all, fmt.Sprintf("%d %s", n, class.Name))
-		}
-	}
-	return strings.Join(all, ", ")
+	return report.Tally(r.Instances).Headline()
 }
 
 // isLacking reports whether the configuration declares an instance that the state lacks, whatever its provider is.
@@ -83,33 +25,27 @@ func isLacking(i report.Instance) bool {
 	return i.Outcome != problem.Kept && i.Outcome != problem.Orphan
 }
 
-// isRestoredOther reports whether an instance of another provider gets into the state without being created.
-func isRestoredOther(i report.Instance) bool {
-	return i.Match == nil && (i.Outcome == problem.Recovered || i.Outcome == problem.Partial || i.Action == report.ImportAction)
-}
-
-func (r *Report) result() string {
-	total, found := len(filter(r.Instances, isLacking)), len(r.settled)+len(filter(r.Instances, isRestoredOther))
-	if total == 0 {
-		return "The state lacks no resource instance"
-	}
-	text := fmt.Sprintf("Found %d of %s", found, report.Count(total, "resource instance"))
-	if n := r.count(string(match.StatusProposed)); n > 0 {
-		text += fmt.Sprintf(". %s would settle %d more", report.Count(len(r.Decisions), "decision"), n)
-	}
-	return text
-}
-
-// Headline returns the result, and a line for each count.
-func (r *Report) Headline() string {
-	lines := []string{r.result() + "."}
-	for _, class := range classes {
-		if n := r.count(class.Name); n > 0 {
-			lines = append(lines, fmt.Sprintf("%6d %-10s  %s", n, class.Name, class.Help))
+// Uncounted returns a line about the instances that have no standing, or none.
+func Uncounted(instances []report.Instance) []string {
+	var counts []string
+	for _, class := range otherClasses {
+		if n := len(filter(instances, func(i report.Instance) bool { return classOf(i) == class })); n > 0 {
+			counts = append(counts, fmt.Sprintf("%d %s", n, class.Name))
 		}
 	}
-	return strings.Join(lines, "\n")
+	if len(counts) == 0 {
+		return nil
+	}
+	return []string{"Other instances: " + strings.Join(counts, ", ") + "."}
 }
+
+// Heading returns the heading of the instances with a standing.
+func Heading(s report.Standing) string { return capitalized(s) + ":" }
+
+func capitalized(s report.Standing) string { return strings.ToUpper(string(s[:1])) + string(s[1:]) }
+
+// isBlocked reports whether an instance has its resource, which an import block would not keep.
+func isBlocked(i report.Instance) bool { return i.Match != nil && i.Match.IsSettled() && i.IsOpen() }
 
 // Scope returns a section that shows which deployment was searched for, or none.
 func (r *Report) Scope() []string {
@@ -130,13 +66,13 @@ func (r *Report) Scope() []string {
 // Replacements returns a section with the resources that the next apply replaces, or none.
 func (r *Report) Replacements() []string {
 	return r.changes("The next apply REPLACES these resources. Unless you want that, correct the configuration "+
-		"or your import blocks:", func(i report.Instance) bool { return isReplaced(i) && classOf(i) != blocked })
+		"or your import blocks:", func(i report.Instance) bool { return isReplaced(i) && !isBlocked(i) })
 }
 
 // Updates returns a section with the resources that the next apply updates, or none.
 func (r *Report) Updates() []string {
 	return r.changes("It updates these in place:", func(i report.Instance) bool {
-		return !isReplaced(i) && classOf(i) != blocked && (len(i.Changes) > 0 || i.Action == report.Update)
+		return !isReplaced(i) && !isBlocked(i) && (len(i.Changes) > 0 || i.Action == report.Update)
 	})
 }
 
@@ -158,7 +94,7 @@ func (r *Report) changes(heading string, includes func(report.Instance) bool) []
 // their resource but lack a value.
 func (r *Report) Others() []report.Instance {
 	return filter(r.Instances, func(i report.Instance) bool {
-		return i.Match == nil || i.Match.IsSettled() && i.Match.NoBlock == "" || classOf(i) == string(problem.Harmless)
+		return i.Match == nil || i.Match.IsSettled() && i.Match.NoBlock == "" || i.Standing() == "" && !isProposal(i)
 	})
 }
 
@@ -183,26 +119,32 @@ func (r *Report) Followers() (byRoot map[string][]string, folded map[string]bool
 	return byRoot, folded
 }
 
-// Open returns the sections about the instances with a status that are left to the user.
-func (r *Report) Open(followers map[string][]string, folded map[string]bool) []string {
-	var decisions []string
-	for _, d := range r.Decisions {
-		decisions = append(decisions, strings.Join(append(d.summary(), r.dependents(d.Address, followers, 4)...), "\n"))
+// Open returns the entries of the summary about the instances with a standing that matching has left to the user.
+func (r *Report) Open(standing report.Standing, followers map[string][]string, folded map[string]bool) (entries []string) {
+	if standing == report.NeedsDecision {
+		for _, d := range r.Decisions {
+			entries = append(entries, strings.Join(append(d.summary(), r.dependents(d.Address, followers, 4)...), "\n"))
+		}
+		entries = append(abridge(entries), r.questionEntries(followers)...)
 	}
-	parts := append(section("Decisions:", "\n", decisions), r.questionSections(followers)...)
-	for _, s := range []struct{ class, heading string }{
-		{string(match.StatusAmbiguous), "Ambiguous. Unless you add an import block, the apply creates these:"},
-		{waiting, "Waiting:"},
-		{string(match.StatusAbsent), "Absent:"},
-		{owned, "Owned by others. Do not let an apply create these before you have checked the owner:"},
-		{string(match.StatusUnknown), "Unknown:"},
-	} {
-		roots := filter(r.unresolved, func(i report.Instance) bool { return classOf(i) == s.class && !isQuestion(i) && !folded[i.Address] })
-		parts = append(parts, section(s.heading, "\n\n", grouped(roots, explainUnresolved, followers))...)
-	}
+	roots := filter(r.unresolved, func(i report.Instance) bool { return i.Standing() == standing && !isQuestion(i) && !folded[i.Address] })
+	return append(entries, abridge(grouped(roots, explainUnresolved, followers, report.Paragraph))...)
+}
+
+// OpenHeading returns the heading of the entries of Open, which says what an apply does about them.
+func OpenHeading(standing report.Standing) string {
+	return capitalized(standing) + map[report.Standing]string{
+		report.NeedsDecision: ". Unless you name the resource of an instance, an apply tries to create it:",
+		report.Absent:        ". A complete search found nothing plausible, so an apply can create these:",
+		report.NotChecked:    ". An apply creates these, although they may exist:",
+	}[standing]
+}
+
+// Withheld returns a section with the instances that have their resource and get no import block, or none.
+func (r *Report) Withheld(followers map[string][]string) []string {
 	noBlock := func(i report.Instance) string { return withValues(report.Paragraph(4, i.Match.NoBlock), i.Values, 6) }
 	withheld := filter(r.settled, func(i report.Instance) bool { return i.Match.NoBlock != "" })
-	return append(parts, section("Without an import block:", "\n\n", grouped(withheld, noBlock, followers))...)
+	return section("Found, but without an import block:", "\n\n", grouped(withheld, noBlock, followers, report.Paragraph))
 }
 
 // summary returns the paragraphs about a decision, with the differences that accepting it would bring.
@@ -231,18 +173,30 @@ func (d Decision) summary() []string {
 
 // explainUnresolved returns the paragraphs about an instance that is no question.
 func explainUnresolved(i report.Instance) string {
+	return strings.Join(append([]string{report.Paragraph(4, whyUnresolved(i))}, candidateLines(i, 4)...), "\n")
+}
+
+// whyUnresolved returns sentences that say why an instance has neither a resource nor a proposal.
+func whyUnresolved(i report.Instance) string {
 	text := i.Match.Evidence
 	if i.Match.OnlyWaits() {
-		text = "It waits for the answer about " + i.Match.WaitsFor + "."
+		text = waitsFor(i.Match.WaitsFor)
 	}
 	if i.PlanRemedy != "" {
 		text = sentences(text, i.PlanRemedy+".")
 	}
-	return strings.Join(append([]string{report.Paragraph(4, text)}, candidateLines(i, 4)...), "\n")
+	if i.IsOwnedElsewhere() {
+		text = sentences(text, "Do not let an apply create it before you have checked the owner.")
+	}
+	return text
 }
 
+func waitsFor(address string) string { return "It waits for the answer about " + address + "." }
+
 // grouped lists together the instances that have the same explanation. explain returns indented lines.
-func grouped(all []report.Instance, explain func(report.Instance) string, followers map[string][]string) (out []string) {
+func grouped(
+	all []report.Instance, explain func(report.Instance) string, followers map[string][]string, paragraph func(int, string) string,
+) (out []string) {
 	var texts []string
 	names, following := map[string][]string{}, map[string][]string{}
 	for _, i := range all {
@@ -255,7 +209,7 @@ func grouped(all []report.Instance, explain func(report.Instance) string, follow
 	for _, text := range texts {
 		lines := append(abridge(names[text]), text)
 		if len(following[text]) > 0 {
-			lines = append(lines, report.Paragraph(4, report.DescribeFollowers(following[text])))
+			lines = append(lines, paragraph(4, report.DescribeFollowers(following[text])))
 		}
 		out = append(out, strings.Join(lines, "\n"))
 	}

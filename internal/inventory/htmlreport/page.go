@@ -27,7 +27,7 @@ const (
 
 // Class is a kind of row. The page has a filter button for each class that occurs.
 type Class struct {
-	// Name is one word.
+	// Name is a few words at most.
 	Name, Help string
 	Tone       Tone
 }

@@ -41,40 +41,48 @@ const (
 	WrongProposal Verdict = "wrong"
 )
 
-// waitingClass is for the unknown instances that only wait for an answer.
-const waitingClass = "waiting"
-
-// statusClasses divide the missing instances of a rehearsal.
-var statusClasses = []htmlreport.Class{
-	{Name: string(match.StatusProposed), Help: "would come back after a decision", Tone: htmlreport.Caution},
-	{Name: string(match.StatusAmbiguous), Help: "you would have to choose its resource", Tone: htmlreport.Caution},
-	{Name: waitingClass, Help: "would wait for your answer about another instance", Tone: htmlreport.Caution},
-	{Name: string(match.StatusAbsent), Help: "nothing plausible was found, or another owner has it", Tone: htmlreport.Bad},
-	{Name: string(match.StatusUnknown), Help: "could not be searched for", Tone: htmlreport.Bad},
+// standingClasses are the classes of the instances that are simply recovered, or missing.
+var standingClasses = []htmlreport.Class{
+	{Name: string(report.NeedsDecision), Help: "you would have to say which resource it is", Tone: htmlreport.Caution},
+	{Name: string(report.Absent), Help: "would not come back, because the search misses its resource", Tone: htmlreport.Bad},
+	{Name: string(report.NotChecked), Help: "would not come back, because it cannot be searched for", Tone: htmlreport.Bad},
+	{Name: string(report.Found), Help: "would come back", Tone: htmlreport.Good},
 }
 
+// otherClasses are the outcomes that only a comparison with the state shows, and those that need no search.
+var otherClasses = slices.DeleteFunc(slices.Clone(classes), func(c htmlreport.Class) bool {
+	return c.Name == string(problem.Missing) || c.Name == string(problem.Recovered)
+})
+
 // shownClasses are the classes of the text and the page, with wrong identifications first.
-var shownClasses = slices.Concat(classes[:1], statusClasses, classes[1:])
+var shownClasses = slices.Concat(otherClasses[:1], standingClasses, otherClasses[1:])
 
 // isUnmatched reports whether matching has left the instance without a resource.
 func (i Instance) isUnmatched() bool {
 	return i.Match != nil && !i.Match.IsSettled() && i.Outcome == problem.Missing
 }
 
-// shownClass is class, with the status in place of "missing".
+// shownClass is class, with the standing in place of "recovered" and "missing".
 func (i Instance) shownClass() string {
-	switch {
-	case !i.isUnmatched() || i.Accepted:
-		return i.class()
-	case i.Match.OnlyWaits():
-		return waitingClass
+	switch class := i.class(); {
+	case class == string(problem.Recovered):
+		return string(report.Found)
+	case class != string(problem.Missing):
+		return class
+	case i.isUnmatched():
+		return string(i.Standing())
 	}
-	return string(i.Match.Status)
+	return string(i.StandingByCause())
 }
 
-func (r *Report) countShown(class string) (n int) {
+// isLeftAs reports whether matching has left the instance to the user with a status, and no exception accepts that.
+func (i Instance) isLeftAs(status match.Status) bool {
+	return i.isUnmatched() && !i.Accepted && i.Match.Status == status
+}
+
+func (r *Report) countLeftAs(status match.Status) (n int) {
 	for _, i := range r.Instances {
-		if i.shownClass() == class {
+		if i.isLeftAs(status) {
 			n++
 		}
 	}
@@ -127,7 +135,7 @@ func (a Advisor) adviseRehearsal(r *Report, stored map[string]inventory.StateRes
 				used[block] = true
 			}
 		}
-		if i.shownClass() != string(match.StatusProposed) {
+		if !i.isLeftAs(match.StatusProposed) {
 			continue
 		}
 		if decisions[i.Match.Decision] = true; i.Match.Decision != i.Address {
@@ -145,8 +153,8 @@ func (a Advisor) adviseRehearsal(r *Report, stored map[string]inventory.StateRes
 			r.Rehearsal.TagsWouldSave++
 		}
 	}
-	r.Rehearsal.Proposed, r.Rehearsal.Decisions = r.countShown(string(match.StatusProposed)), len(decisions)
-	r.Rehearsal.Ambiguous = r.countShown(string(match.StatusAmbiguous))
+	r.Rehearsal.Proposed, r.Rehearsal.Decisions = r.countLeftAs(match.StatusProposed), len(decisions)
+	r.Rehearsal.Ambiguous = r.countLeftAs(match.StatusAmbiguous)
 }
 
 // wouldBeSaved reports whether tags identify a failing instance, or one that it follows from. blocks are those of such instances.
@@ -171,7 +179,7 @@ func (h *Rehearsal) decisions() string {
 	if len(parts) == 0 {
 		return ""
 	}
-	text := report.Count(h.Proposed+h.Ambiguous, "instance") + " would need a decision: " + strings.Join(parts, ", and ") + "."
+	text := "Of the instances that need a decision, " + strings.Join(parts, ", and ") + "."
 	if h.WrongProposals > 0 {
 		text += fmt.Sprintf(" The proposed resource is the wrong one for %d.", h.WrongProposals)
 	}
@@ -188,9 +196,10 @@ func (h *Rehearsal) tags() string {
 
 // outlook returns what the drill has rehearsed, and its counts.
 func (h *Rehearsal) outlook() string {
-	what := "No estate is configured and no resource has ownership tags, so this drill has rehearsed import."
+	what := "No estate is configured and no resource has ownership tags, so this drill has rehearsed what " +
+		"\"import -write\" would find."
 	if h.setup == "" {
-		what = "This drill has rehearsed import, with any ownership tags ignored."
+		what = "This drill has rehearsed what \"import -write\" would find, with any ownership tags ignored."
 	}
 	return strings.Join(slices.DeleteFunc([]string{what, h.decisions(), h.tags()}, func(s string) bool { return s == "" }), " ")
 }

@@ -72,9 +72,9 @@ func TestRehearsalCountsAndJudgesDecisions(t *testing.T) {
 	text := strings.Join(strings.Fields(report.Summary()), " ")
 	rest := text
 	for _, part := range []string{
-		"1 of 7", "5 instances would need a decision: 2 proposals would settle 4", "up to 6 more", "wrong aws_sns_topic.z",
-		"proposed aws_sns_topic.b", "is the right resource", "follows from this: aws_sns_topic.c.",
-		"proposed as " + faketopics.ARN("stranger"), "WRONG", "ambiguous aws_sns_topic.f", "setup -estate NAME",
+		"1 of 7", "1 found, 5 need a decision, 0 absent", "1 wrong", "2 proposals would settle 4", "up to 6 more", "wrong aws_sns_topic.z",
+		"needs a decision aws_sns_topic.b", "is the right resource", "follows from this: aws_sns_topic.c.",
+		"proposed as " + faketopics.ARN("stranger"), "WRONG", "needs a decision aws_sns_topic.f", "setup -estate NAME",
 	} {
 		var found bool
 		if _, rest, found = strings.Cut(rest, part); !found || strings.Contains(text, " mark ") {
@@ -92,7 +92,7 @@ func TestIgnoreTagsRehearsesImportInAnEstate(t *testing.T) {
 	f.IgnoreTags = true
 	f.recovers("", matched("a", match.StatusAmbiguous, "", ""))
 	text := f.run().Summary()
-	if m := f.asked.Matching; m == nil || !m.IgnoreTags || strings.Contains(text, " setup ") || !strings.Contains(text, "1 ambiguous") {
+	if m := f.asked.Matching; m == nil || !m.IgnoreTags || strings.Contains(text, " setup ") || !strings.Contains(text, "1 needs a decision") {
 		t.Errorf("the recovery got %+v:\n%s", m, text)
 	}
 }

@@ -122,7 +122,7 @@ func (d *run) load(ctx context.Context) (err error) {
 	}
 	if !slices.ContainsFunc(d.state.Objects, func(o tfstate.Object) bool { return o.Mode == addrs.Managed }) {
 		return fmt.Errorf("the state has no resources, so there is nothing to compare with; check the selected workspace, "+
-			"or if the state is lost, see: %s recover -help, or without ownership tags, import -help", advice.Program)
+			"or if the state is lost, run: %s import -write", advice.Program)
 	}
 	d.location, d.resources, d.settings.VariablesSet = here, inventory.FromState(d.state), true
 	if err := d.settings.Apply(ctx, d.UI, d.resources); err != nil {

@@ -12,9 +12,10 @@ import (
 // Summary returns the report for a terminal: the counts, each root cause once, and the plan after a recovery. Instances
 // that fail in the same way are listed together.
 func (r *Report) Summary() string {
-	counts := []string{report.Paragraph(0, r.headline()+".")}
 	var failing, passing []report.Instance
+	byClass := report.Counts{}
 	for _, i := range r.Instances {
+		byClass[report.Standing(i.shownClass())]++
 		if i.fails() {
 			failing = append(failing, i.asCause())
 		} else {
@@ -22,11 +23,14 @@ func (r *Report) Summary() string {
 		}
 	}
 	followers, folded := report.Followers(failing)
+	counts := []string{report.Paragraph(0, r.headline()+"."), "Without the state: " + byClass.String() + "."}
+	for _, class := range otherClasses {
+		if n := byClass[report.Standing(class.Name)]; n > 0 {
+			counts = append(counts, fmt.Sprintf("Also %d %s: %s.", n, class.Name, class.Help))
+		}
+	}
 	var causes []string
 	for _, class := range shownClasses {
-		if n := r.countShown(class.Name); n > 0 {
-			counts = append(counts, fmt.Sprintf("%6d %-9s  %s", n, class.Name, class.Help))
-		}
 		var explanations []string
 		groups := map[string][]Instance{}
 		for _, i := range r.Instances {
@@ -74,7 +78,7 @@ func explain(group []Instance, followers map[string][]string) string {
 		} else if whole := strings.TrimSpace(line + "  " + i.ids()); report.Paragraph(0, whole) == whole || i.ids() == "" {
 			lines = append(lines, whole)
 		} else {
-			lines = append(lines, line, report.Paragraph(len("missing  "), i.ids()))
+			lines = append(lines, line, report.Paragraph(len(line)-len(i.Address), i.ids()))
 		}
 	}
 	if more := len(group) - maxListed; more > 0 {

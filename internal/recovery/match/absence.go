@@ -161,7 +161,7 @@ func (s *solver) reasonsFor(f *field, e *entry) []string {
 	if isFit {
 		reasons = append(reasons, "It has all configured values that could be compared.")
 	} else if assessed != nil && !assessed.Conflicts && !f.isTaggable() { // such as the account's password policy
-		reasons = append(reasons, "The instance's arguments lead to it.")
+		reasons = append(reasons, "The configured arguments select this resource.")
 	}
 	isDefault := e.Listed != nil && e.Listed.IsDefault
 	if len(reasons) == 0 && (e.isOtherEnvironment || isDefault && !e.isNamed && len(e.agreeing) == 0) {

@@ -263,5 +263,6 @@ func foundTwice(s *solver, c claim) *objection {
 	if c.Match.IsShareable || c.Match.HasOwnAddress || !slices.ContainsFunc(s.lookups.finders[c.resource.Key], isRival) {
 		return nil
 	}
-	return objectWith(problem.Undecidable(c.Type, "Another instance fits the same resource."))
+	finders := s.lookups.finders[c.resource.Key]
+	return objectWith(problem.Undecidable(c.Type, "The same resource also fits "+finders[slices.IndexFunc(finders, isRival)].Address+"."))
 }

@@ -114,8 +114,10 @@ func (s *solver) resemble(p *profile, c Candidate, index *valueIndex) (r resembl
 		}
 	}
 	r.score += scoreOfName*best*best + scoreOfAddress*byAddress
-	if best >= plausibleLikeness || len(p.names) == 0 && byAddress >= plausibleContent {
-		r.reasons = append(r.reasons, "Its name is like the configured one.")
+	if best >= plausibleLikeness {
+		r.reasons = append(r.reasons, "The resource's name resembles the name in the configuration.")
+	} else if len(p.names) == 0 && byAddress >= plausibleContent {
+		r.reasons = append(r.reasons, "The resource's name resembles the instance's address.")
 	}
 	if len(equal) > 0 {
 		r.reasons = append(r.reasons, "It has the configured "+problem.Enumerate(equal)+".")

@@ -70,7 +70,7 @@ func lookupScenarios() []scenario {
 		{rule: "already-taken", policy: importing, blocks: bucket + "; aws_s3_bucket.a !import=logs", resources: "aws_s3_bucket logs bucket=logs",
 			want: "absent"},
 		{rule: "found-twice", policy: importing, blocks: bucket + "; aws_s3_bucket.c bucket=logs", resources: "aws_s3_bucket logs bucket=logs",
-			want: "ambiguous … Another instance fits the same resource"},
+			want: "ambiguous … The same resource also fits aws_s3_bucket."},
 		{rule: "unique-arguments", policy: importing, blocks: "aws_subnet.s cidr_block=a" + inVPC,
 			resources: vpc + "aws_subnet subnet-1 vpc_id=vpc-1 cidr_block=a", want: "identified subnet-1"},
 		{rule: "place-in-shared-parent", isSilent: true, policy: importing, blocks: "aws_subnet.s cidr_block=a vpc_id=vpc-1",

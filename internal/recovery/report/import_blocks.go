@@ -15,7 +15,7 @@ import (
 // This file describes a result for import blocks. They restore less than a state does: no argument that AWS does not return,
 // no type without an import, and few random values.
 
-const useState = "Use -state-out, which restores it."
+const useState = "Only writing the state restores it."
 
 // describeBlocks adapts a result whose next plan is that of the state which the import blocks would give.
 func (b *Builder) describeBlocks(result *Result) {
@@ -135,9 +135,9 @@ func (b *Builder) adviseWithoutImport(i *graph.Instance, p *problem.Problem) {
 		return
 	}
 	text := fmt.Sprintf("If its resource exists, give that resource a Name tag that no other %s has, set the same tags in the "+
-		"configuration, and run import with -state-out. Check the proposal, and then add -accept-proposals.", i.Address.Type)
+		"configuration, and run import -write, which asks whether that resource is the right one.", i.Address.Type)
 	if len(row.Unique) > 0 {
-		text = "If its resource exists, configure the " + problem.Enumerate(row.Unique[0]) + " of that resource, and run import with -state-out."
+		text = "If its resource exists, configure the " + problem.Enumerate(row.Unique[0]) + " of that resource, and run import -write."
 	}
 	p.Reason += " Its type cannot be imported, so no import block can name its resource."
 	p.Choices = slices.Insert(slices.DeleteFunc(slices.Clone(p.Choices), problem.OfKind(problem.ToImport)), at, problem.Say(text))

@@ -30,11 +30,26 @@ func (i Instance) Standing() Standing {
 	case i.Outcome == problem.Harmless:
 		return ""
 	case m == nil:
-		return NotChecked
+		return i.StandingByCause()
 	case m.Status == match.StatusProposed, m.Status == match.StatusAmbiguous, m.OnlyWaits(), m.Refusal != "", i.IsOwnedElsewhere():
 		return NeedsDecision
 	case m.Status == match.StatusAbsent, m.AbsentParent != "":
 		return Absent
 	}
 	return NotChecked
+}
+
+// StandingByCause returns the standing of an instance that was not found, and about which matching has no verdict.
+func (i Instance) StandingByCause() Standing {
+	switch i.Cause {
+	case problem.NotFound:
+		if i.IsUnlisted {
+			return NotChecked
+		}
+		return Absent
+	case problem.Ambiguous, problem.Proposed, problem.OtherOwner, problem.OtherLocation, problem.OtherDeployment, problem.Unconfirmed:
+		return NeedsDecision
+	default:
+		return NotChecked
+	}
 }

@@ -33,7 +33,7 @@ func TestImportFindsWhatAPersonMade(t *testing.T) {
 		for _, address := range []string{"aws_vpc.main", "aws_iam_role.job", "aws_acm_certificate.assets", "aws_lambda_function.report"} {
 			uncomment(t, w, address, live[address])
 		}
-		if second := readOnly(t, w, 1, "terraform-provider-estate import"); strings.Contains(second.Stderr, "-state-out") {
+		if second := readOnly(t, w, 1, "terraform-provider-estate import"); strings.Contains(second.Stderr, "Do not apply the import blocks") {
 			t.Error("a state does not keep a function's permission from being replaced with the function")
 		}
 		var printed struct{ Import report.Result }

@@ -60,7 +60,7 @@ func TestImportOfNativeTypes(t *testing.T) {
 		want["estate_route_table_association.site"] = want["estate_subnet.site"]
 
 		start(t, w, "shop", strings.NewReplacer("TYPE", "estate", "ADDRESS", "tofu_address").Replace(networkAndRole))
-		readOnly(t, w, 1, "terraform-provider-estate import >> "+importsFile).MustSay(t, "2 identified", "5 proposed")
+		readOnly(t, w, 1, "terraform-provider-estate import >> "+importsFile).MustSay(t, "2 found, 5 need a decision")
 		uncomment(t, w, "estate_vpc.main", want["estate_vpc.main"])
 		readOnly(t, w, 0, "terraform-provider-estate import >> "+importsFile)
 		w.Apply(ctx).Must(t).MustSay(t, "7 imported, 0 added")

@@ -32,9 +32,9 @@ resource "aws_sqs_queue" "LABEL" { name = "handed-over" }`
 		startAWS(t, w, wrapped, AWSBlock(`estate = "new"`), strings.ReplaceAll(blocks, "LABEL", "after"))
 
 		const line = "terraform-provider-estate import >> " + importsFile
-		readOnly(t, w, 1, line).MustSay(t, "ambiguous", "releases")
+		readOnly(t, w, 1, line).MustSay(t, "Needs a decision", "releases")
 		uncomment(t, w, "aws_vpc.after", want["aws_vpc.after"])
-		readOnly(t, w, 0, line).MustSay(t, "3 identified", "release -estate old -write ADDRESS", "as the warning about it describes")
+		readOnly(t, w, 0, line).MustSay(t, "3 found", "release -estate old -write ADDRESS", "as the warning about it describes")
 
 		runInShell(t, old, `set -e; for type in aws_vpc aws_subnet aws_sqs_queue; do
 			terraform-provider-estate release -estate old -write $type.before; done`).Must(t)

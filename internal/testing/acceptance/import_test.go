@@ -74,14 +74,17 @@ func TestImportBesideAnotherDeployment(t *testing.T) {
 		for _, options := range []string{"", "-state-out new.tfstate"} {
 			must(t, prod.ForgetState())
 			must(t, os.RemoveAll(filepath.Join(prod.Dir, importsFile)))
-			first := readOnly(t, prod, 1, "terraform-provider-estate import "+options+" >> "+importsFile)
+			line := "terraform-provider-estate import " + options + " >> " + importsFile
+			first := readOnly(t, prod, 1, line)
 			if !strings.Contains(workspaceFile(t, prod, importsFile), ids(t, staging)["aws_ebs_volume.scratch"]) {
 				t.Error("the other volume is not among the candidates")
 			}
 			for _, address := range []string{"aws_vpc.main", "aws_ebs_volume.scratch"} {
 				uncomment(t, prod, address, want[address])
 			}
-			second := readOnly(t, prod, 0, importSteps(t, first))
+			first.MustSay(t, "uncomment the right blocks in "+importsFile, "terraform-provider-estate import -write")
+			must(t, os.RemoveAll(filepath.Join(prod.Dir, "new.tfstate")))
+			second := readOnly(t, prod, 0, line)
 			if plan := readOnly(t, prod, 0, importSteps(t, second)); options == "" {
 				plan.MustSay(t, "13 to import, 0 to add, 0 to change, 0 to destroy")
 				mark := prod.Proxy.Mark()

@@ -153,6 +153,6 @@ func TestRecoveryUnderAPolicyThatRestrictsRegions(t *testing.T) {
 		if got := ids(t, w); !maps.Equal(got, lost) {
 			t.Errorf("recovered %v, want %v", got, lost)
 		}
-		readOnly(t, w, 1, "terraform-provider-estate drill -ignore-tags").MustSay(t, "1 recovered", "1 ambiguous")
+		readOnly(t, w, 1, "terraform-provider-estate drill -ignore-tags").MustSay(t, "1 found, 1 needs a decision")
 	})
 }

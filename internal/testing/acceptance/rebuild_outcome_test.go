@@ -87,7 +87,7 @@ resource "aws_iam_group" "independent" {
 		denial := w.Proxy.On(faultproxy.Action("ec2:DescribeAvailabilityZones"), faultproxy.Deny())
 		partial := runRebuild(t, w, "-var", "proxy=not a URL").MustFail(t, "module.zones.aws_iam_group.each",
 			"It depends on provider.tls", "Allow the call that is denied to data.aws_availability_zones.all")
-		mustFitATerminal(t, partial.Stdout, "Instances: 2 recovered, 2 not recovered.")
+		mustFitATerminal(t, partial.Stdout, "Instances: 2 found, 0 need a decision, 0 absent, 2 not checked.")
 		denial.Remove()
 
 		mustHaveCauses(t, rebuildAndPush(t, w, 0), map[string]string{})

@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -26,11 +27,11 @@ func awsCLIDir(t *testing.T) string {
 // printedSteps returns the indented lines from the first step on, as a script.
 func printedSteps(t *testing.T, r Result) (script string) {
 	t.Helper()
-	_, steps, found := strings.Cut(r.Stdout, "\nStep 1. ")
-	if !found {
+	at := regexp.MustCompile(`\n(Step 1\.|Next step:) `).FindStringIndex(r.Stdout)
+	if at == nil {
 		t.Fatalf("no steps were printed\n%s", r.explain())
 	}
-	for line := range strings.Lines(steps) {
+	for line := range strings.Lines(r.Stdout[at[1]:]) {
 		if strings.HasPrefix(line, "  ") {
 			script += line
 		} else if len(line) > 101 && strings.Contains(line, " ") {
@@ -178,7 +179,7 @@ func TestStepsAfterARenamedBlock(t *testing.T) {
 		_, block, _ := strings.Cut(r.Stdout, "moved {")
 		block, _, _ = strings.Cut(block, "}")
 		must(t, w.Write("moved.tf", "moved {"+block+"}\n"))
-		followSteps(t, w, followSteps(t, w, r).Must(t)).Must(t).MustSay(t, "No changes.")
+		followSteps(t, w, recoverInShell(t, w, "").Must(t)).Must(t).MustSay(t, "No changes.")
 		mustHaveIDs(t, w, map[string]string{"aws_eip.after": id})
 	})
 }

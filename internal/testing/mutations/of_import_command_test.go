@@ -32,6 +32,12 @@ var ofImportCommand = []mutation{
 		dir: "internal/command", tests: []string{"TestNextRoundAppendsToTheFileOfThisOne"},
 	},
 	{
+		breaks: "import: the text advises an apply that replaces a resource", file: "internal/command/import_next.go",
+		old: `s.out.Matched() && harm == "" &&`,
+		new: `s.out.Matched() &&`,
+		dir: "internal/command", tests: []string{"TestTextOfImportEndsWithOneStep"},
+	},
+	{
 		breaks: "import: the steps apply import blocks to an unrelated state", file: "internal/command/import_steps.go",
 		old: `backend.Unrelated, backend.Unreadable`,
 		new: `backend.Unreadable`,
@@ -87,8 +93,8 @@ var ofImportCommand = []mutation{
 	},
 	{
 		breaks: "import: another owner's resource is called safe to create", file: "internal/command/importreport/summary.go",
-		old: `case i.IsOwnedElsewhere():`,
-		new: `case false:`,
+		old: `if i.IsOwnedElsewhere() {`,
+		new: `if false {`,
 		dir: "internal/command/importreport", tests: []string{"TestOwnedResourceIsNotCalledSafeToCreate"},
 	},
 }
