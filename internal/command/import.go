@@ -18,6 +18,7 @@ import (
 
 type importCommand struct {
 	recoveryOptions
+	writeOptions
 	acceptProposals bool
 	otherStates     []string
 	html            string
@@ -26,34 +27,36 @@ type importCommand struct {
 func (*importCommand) describe() description {
 	return description{
 		name:     "import",
-		synopsis: "Find the existing resources of a configuration, and print import blocks",
+		synopsis: "Bring existing resources into the state, or recover a lost state",
 		operands: []operand{dirOperand},
 		details: `
-Finds the live resource of each AWS resource instance that the state lacks, by names and references.
-It needs no estate, tags or wrapper. Run it in an initialized directory, with the same variables as
-a plan. It only reads, takes no lock, and does not change the backend.
+Finds the existing resource of each AWS resource instance that the state lacks,
+by ownership tags, names and references. It needs no tags or wrapper, and never
+changes a resource. Run it in an initialized directory, with the same variables
+as a plan.
 
-Prints an import block for each instance that the evidence identifies, and a summary on stderr.
-Where the evidence leaves a choice, the block is commented out. Uncomment the right one and run the
-command again: it goes on from the import blocks that the configuration has, and prints only new
-ones. It repeats no commented block either. Always redirect with >>, because > would empty the file
-that has your answers.
+With -write, it does the whole job. In a terminal it asks about each doubtful
+resource, and offers a diff where your code differs from AWS. After you confirm,
+it saves the present state, pushes the new one, and runs a plan. An interrupted
+run keeps your answers. Without a terminal it asks nothing, and pushes only with
+-auto-approve.
 
-Answer the questions in their order, because one answer can settle the instances that wait for it.
-Each difference from the configuration is shown with both values, unless a value may be secret.
+Without -write, it only reads, and prints an import block for each resource that
+it has found. The block of a doubtful resource is commented out: uncomment the
+right one, and run the command again. Always redirect with >>, because > would
+empty the file that has your answers.
 
-A name shows which resource is meant, not who manages it. Check the variables, and name the states
-of other configurations in the account with -exclude-state.
-
-With -state-out, writes the identified instances to a state for "state push", and prints only the
-commented blocks. A state also has random values, and arguments that an import lacks.
+A name shows which resource is meant, but not who manages it. Name the states of
+other configurations in the account with -exclude-state.
 `,
-		success:  "Every instance was identified, or its proposal accepted.",
-		findings: "Some instances need a decision, or were not found.",
+		success: "Every instance was found. With -write: no question is open, and the plan replaces and destroys nothing.",
+		findings: "Some instances need a decision, or were not found. With -write: a question is open, the push was not made, or the plan " +
+			"fails, replaces or destroys.",
 		examples: []string{
+			"terraform-provider-estate import -write",
+			"terraform-provider-estate import -write -var-file prod.tfvars -exclude-state staging.json",
+			"terraform-provider-estate import -write -blocks-out imports.tf",
 			"terraform-provider-estate import >> imports.tf",
-			"terraform-provider-estate import -var-file prod.tfvars -exclude-state staging.json >> imports.tf",
-			"terraform-provider-estate import -state-out imported.tfstate -html import.html >> imports.tf",
 		},
 		allWarnings: true,
 	}
@@ -61,11 +64,14 @@ commented blocks. A state also has random values, and arguments that an import l
 
 func (c *importCommand) register(flags *flag.FlagSet) {
 	c.recoveryOptions.register(flags)
+	c.writeOptions.register(flags)
 	c.optional = true
+	flags.Lookup("orphans").Usage = "With -write or -state-out, include the estate's resources that no block declares, so that the " +
+		"next apply destroys them."
 	flags.Lookup("estate").Usage = "`NAME` of the estate, if resources have ownership tags. Defaults to any in the provider " +
 		"blocks or in TOFU_ESTATE."
 	flags.Lookup("region").Usage = "Comma-separated `NAMES` of further regions to search with -orphans."
-	flags.BoolVar(&c.acceptProposals, "accept-proposals", false, "Take each proposed resource as if you had uncommented its block.")
+	flags.BoolVar(&c.acceptProposals, "accept-proposals", false, "Take each proposed resource without asking.")
 	flags.Func("exclude-state", "Match no resource of `FILE`, an output of \"state pull\". Can be repeated.",
 		func(path string) error {
 			if c.otherStates = append(c.otherStates, path); path == "" || path == stdinPath {
@@ -77,11 +83,15 @@ func (c *importCommand) register(flags *flag.FlagSet) {
 }
 
 func (c *importCommand) run(ctx context.Context, in *invocation) (int, error) {
+	c.pushes = c.write && c.blocksOut == ""
 	others, err := readOtherStates(ctx, c.otherStates)
-	if err = cmp.Or(c.checkOrphans(), err, checkOutputs(c.html)); err != nil {
+	if err = cmp.Or(c.checkWrite(in.dir, c.stateOut), c.checkOrphans(), err, checkOutputs(c.html)); err != nil {
 		return Failed, err
 	}
-	matching := &recovery.Matching{AcceptProposals: c.acceptProposals, ForImportBlocks: c.stateOut == "", OtherStates: others}
+	matching := &recovery.Matching{AcceptProposals: c.acceptProposals, ForImportBlocks: c.stateOut == "" && !c.pushes, OtherStates: others}
+	if c.write {
+		return newImportWriter(c, in).run(ctx, matching)
+	}
 	out, next, err := c.rebuild(ctx, in, matching)
 	if err == nil && c.stateOut != "" {
 		err = c.writeState(out)

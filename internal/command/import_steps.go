@@ -93,13 +93,13 @@ func (s importSteps) all() []advice.Step {
 }
 
 func letGo(holder string) string {
-	return "Before you apply or push anything, make " + holder + " let go of the resources, as the warning about it describes. " +
+	return "Before you apply anything, make " + holder + " let go of the resources, as the warning about it describes. " +
 		"Otherwise it can still delete them."
 }
 
 // isUnusable reports whether the backend holds something to which import blocks must not be applied.
-func (s importSteps) isUnusable() bool {
-	return s.stored.Has(backend.Unparsable, backend.Undecryptable, backend.DigestMismatch, backend.Unrelated, backend.Unreadable)
+func (n recoverySteps) isUnusable() bool {
+	return n.stored.Has(backend.Unparsable, backend.Undecryptable, backend.DigestMismatch, backend.Unrelated, backend.Unreadable)
 }
 
 // again returns the command line that appends the next blocks.

@@ -25,16 +25,24 @@ func (c *importCommand) report(in *invocation, out *rebuilt, next recoverySteps)
 		}
 	}
 	in.tell(console.Printable(next.names.Fill(importSummary(report, next.lines))) + "\n" + steps.ending())
-	if c.html != "" {
-		if err := report.Page().WriteFile(c.html); err != nil {
-			return Failed, err
-		}
-		in.tell("\nWrote the report to " + c.html + ".")
+	if err := c.writePage(in, report); err != nil {
+		return Failed, err
 	}
 	if !out.Matched() {
 		return Findings, nil
 	}
 	return Fine, nil
+}
+
+func (c *importCommand) writePage(in *invocation, r *importreport.Report) error {
+	if c.html == "" {
+		return nil
+	}
+	if err := r.Page().WriteFile(c.html); err != nil {
+		return err
+	}
+	in.tell("\nWrote the report to " + c.html + ".")
+	return nil
 }
 
 // importSummary has the counts, the replacements, what is left to the user, and the next plan.

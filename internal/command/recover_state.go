@@ -39,6 +39,8 @@ type recoveryOptions struct {
 	cliOptions
 	stateOut string
 	orphans  bool
+	// pushes is set if the command puts the rebuilt state into the backend itself.
+	pushes bool
 }
 
 func (c *recoveryOptions) register(flags *flag.FlagSet) {
@@ -57,7 +59,7 @@ func (c *recoveryOptions) register(flags *flag.FlagSet) {
 }
 
 func (c *recoveryOptions) checkOrphans() error {
-	if c.orphans && c.stateOut == "" {
+	if c.orphans && c.stateOut == "" && !c.pushes {
 		return errors.New("-orphans needs -state-out, because an import block needs a resource block")
 	}
 	return nil
@@ -74,12 +76,27 @@ type rebuilt struct {
 
 	// state is the content of File.
 	state *tfstate.File
+	// tool is the user's CLI.
+	tool tfcli.CLI
 }
+
+// search finds the resources. The result has what is known about the backend.
+type search func(ctx context.Context, o recovery.Options, out *rebuilt) (*report.Result, error)
 
 // rebuild inspects the backend, and runs a recovery. With an error, it returns a result only if that has the steps which
 // repair the backend.
-func (c *recoveryOptions) rebuild(
-	ctx context.Context, in *invocation, matching *recovery.Matching,
+func (c *recoveryOptions) rebuild(ctx context.Context, in *invocation, matching *recovery.Matching) (*rebuilt, recoverySteps, error) {
+	progress, end := in.rebuildProgress()
+	defer end()
+	return c.rebuildWith(ctx, in, matching, func(ctx context.Context, o recovery.Options, _ *rebuilt) (*report.Result, error) {
+		o.Progress = progress
+		return recovery.Run(ctx, o)
+	})
+}
+
+// rebuildWith is rebuild with another way to search.
+func (c *recoveryOptions) rebuildWith(
+	ctx context.Context, in *invocation, matching *recovery.Matching, find search,
 ) (out *rebuilt, next recoverySteps, err error) {
 	owner, err := c.owner(ctx, in)
 	if err = cmp.Or(in.checkVariableFiles(), err, in.checkUnit()); err != nil {
@@ -114,7 +131,7 @@ func (c *recoveryOptions) rebuild(
 				"do not use the result, and run "+in.name+" with the -var and -var-file options of that apply.")
 		}
 	}
-	next, out = c.newNextSteps(in, tool, owner, stored), &rebuilt{Backend: stored}
+	next, out = c.newNextSteps(in, tool, owner, stored), &rebuilt{Backend: stored, tool: tool}
 	repairFirst := func(cause string) (*rebuilt, recoverySteps, error) {
 		out.Steps = next.beforeRecovery()
 		return out, next, diagnostics.Error("Backend must be repaired first", cause, "No state was written. Follow the printed steps.")
@@ -122,16 +139,20 @@ func (c *recoveryOptions) rebuild(
 	if stored.NeedsRepair {
 		return repairFirst("Only the CLI can read the stored state, and it does not while the digest differs.")
 	}
-	report, end := in.rebuildProgress()
+	if c.pushes && !stored.AcceptsPush() && !slices.ContainsFunc(stored.Findings, isNoLock) {
+		out.Steps = next.list(next.repair(), advice.Do("When the lock is gone, run "+advice.ThisCommand+" again.", next.lines.Again(next.typed)))
+		return out, next, diagnostics.Error("State is locked", "Another run may be writing the state, so nothing was searched or written.",
+			"Follow the printed steps.")
+	}
 	options := recovery.Options{
 		CLI: tool, Prior: prior, Deployment: in.deployment(settings, owner.Estate), Matching: matching,
-		Owner: owner, Orphans: c.orphans, Regions: c.regions, Version: Version, Guard: true, Progress: report,
+		Owner: owner, Orphans: c.orphans, Regions: c.regions, Version: Version, Guard: true,
 	}
-	if out.Result, err = recovery.Run(ctx, options); err == nil && stored.Reconsider(owner, countDisplaced(out.Result)) {
+	if out.Result, err = find(ctx, options, out); err == nil && stored.Reconsider(owner, countDisplaced(out.Result)) {
 		options.Prior = nil
-		out.Result, err = recovery.Run(ctx, options)
+		out.Result, err = find(ctx, options, out)
 	}
-	if end(); err != nil && ctx.Err() == nil && next.lacksProviders {
+	if err != nil && ctx.Err() == nil && !errors.Is(err, console.ErrInterrupted) && next.lacksProviders {
 		return repairFirst(fmt.Sprintf("No providers are installed, and init fails on this backend. The recovery failed: %s", err))
 	}
 	switch {
@@ -142,6 +163,8 @@ func (c *recoveryOptions) rebuild(
 	}
 	return out, next, nil
 }
+
+func isNoLock(f backend.Finding) bool { return f.Kind != backend.Locked }
 
 // countDisplaced counts the kept instances whose address another resource is tagged with.
 func countDisplaced(result *report.Result) (n int) {

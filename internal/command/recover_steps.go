@@ -147,16 +147,7 @@ func (n recoverySteps) afterRecovery(out *rebuilt) []advice.Step {
 
 // push returns the steps that put a state into the backend, and check it. harm is the result of describeHarm.
 func (n recoverySteps) push(state *tfstate.File, harm string, complete bool) []advice.Step {
-	steps := append(n.repair(), n.stored.Push(n.lines, n.copies, n.file))
-	options := "-estate " + advice.Quote(n.owner.Estate)
-	switch elsewhere, renamed := n.staleTags(state); {
-	case n.owner.Estate == "":
-	case elsewhere:
-		steps = append(steps, advice.Do("Write this state's location into the ownership tags. Until then a plan takes the state for a "+
-			"copy, and the next recovery needs -anywhere too.", n.lines.Mark(options+" -anywhere -write")))
-	case renamed:
-		steps = append(steps, advice.Do("Write the current addresses into the ownership tags.", n.lines.Mark(options+" -write")))
-	}
+	steps := slices.Concat(n.repair(), []advice.Step{n.stored.Push(n.lines, n.copies, n.file)}, n.retag(state))
 	text := "Check the plan, and then delete " + n.file + "."
 	if harm != "" {
 		text += " " + harm + "Apply only if you accept that."
@@ -165,6 +156,20 @@ func (n recoverySteps) push(state *tfstate.File, harm string, complete bool) []a
 		text += " Do not apply before you have dealt with the instances listed above."
 	}
 	return append(steps, advice.Do(text, n.lines.CLI("plan")))
+}
+
+// retag returns the step that brings the ownership tags up to date with a pushed state, or none.
+func (n recoverySteps) retag(state *tfstate.File) []advice.Step {
+	options := "-estate " + advice.Quote(n.owner.Estate)
+	switch elsewhere, renamed := n.staleTags(state); {
+	case n.owner.Estate == "":
+	case elsewhere:
+		return []advice.Step{advice.Do("Write this state's location into the ownership tags. Until then a plan takes the state for a "+
+			"copy, and the next recovery needs -anywhere too.", n.lines.Mark(options+" -anywhere -write"))}
+	case renamed:
+		return []advice.Step{advice.Do("Write the current addresses into the ownership tags.", n.lines.Mark(options+" -write"))}
+	}
+	return nil
 }
 
 // staleTags reports whether the tags of a resource may name another location, or do name an earlier address. Without the

@@ -1,0 +1,208 @@
+package command
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/mitchellh/go-wordwrap"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/command/importreport"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+)
+
+// This file has what import -write prints between its prompts.
+
+// narrowWidth is that of the text outside a terminal, and the least inside one.
+const narrowWidth = 80
+
+func (w *importWriter) width() int {
+	if w.terminal == nil {
+		return narrowWidth
+	}
+	return max(w.terminal.Width(), narrowWidth)
+}
+
+func (w *importWriter) wrap(text string) string {
+	return console.Printable(wordwrap.WrapString(text, narrowWidth))
+}
+
+// say prints paragraphs with an empty line between them. It leaves out empty ones.
+func (w *importWriter) say(paragraphs ...string) {
+	for _, text := range paragraphs {
+		if text == "" {
+			continue
+		}
+		if w.shown != "" {
+			w.in.tell("")
+		}
+		w.shown = text
+		w.in.tell(text)
+	}
+}
+
+func (w *importWriter) summaryOf(result *report.Result) *importreport.Report {
+	summary := importreport.New(result, w.pushes)
+	summary.StateLocation = w.out.Backend.Location
+	return summary
+}
+
+// sayHeadline prints the counts, unless they are the same as before.
+func (w *importWriter) sayHeadline(result *report.Result) {
+	if text := headline(w.summaryOf(result).Headline(), result.Instances); text != w.headline {
+		w.headline = text
+		w.say(text)
+	}
+}
+
+func (w *importWriter) colorDiff(diff string) string {
+	if !w.terminal.HasColor() {
+		return diff
+	}
+	lines := strings.Split(diff, "\n")
+	for n, line := range lines {
+		if color := map[string]string{"+": "32", "-": "31"}[line[:min(len(line), 1)]]; color != "" {
+			lines[n] = "\x1b[" + color + "m" + line + "\x1b[0m"
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// explain prints what is not simply found. The differences from the code have been printed before.
+func (w *importWriter) explain(r *importreport.Report) {
+	followers, folded := r.Followers()
+	// A replacement for a difference is among those.
+	others := slices.DeleteFunc(r.Others(), func(i report.Instance) bool { return i.Cause == problem.Mismatch && i.Match != nil })
+	lost := slices.DeleteFunc(slices.Clone(others), func(i report.Instance) bool { return i.Outcome != problem.Missing })
+	fixes := explainInstances(lost, func(i report.Instance) bool { return len(i.Steps) > 0 }, followers, folded, w.next.lines)
+	for _, text := range slices.Concat(r.Remaining(), underHeading("What to do about those of other providers:", fixes), r.Withheld(followers),
+		explainRest(others, followers, folded, w.next.lines), importreport.Detachments(r.Instances), report.DescribeAssumed(r.Instances),
+		describeWarnings(r.Result)) {
+		w.say(console.Printable(w.next.names.Fill(text)))
+	}
+}
+
+// warnBeforeStoring prints what the user should know before they confirm.
+func (w *importWriter) warnBeforeStoring(r *importreport.Report) {
+	isByName := func(i report.Instance) bool {
+		return i.Match != nil && i.Match.IsSettled() && i.Method != match.ByTag && i.Method != match.ByImport
+	}
+	if slices.ContainsFunc(r.Instances, isByName) {
+		w.say(w.wrap("A name does not prove ownership. If another configuration may manage some of these resources, name its state " +
+			"with -exclude-state."))
+	}
+	for _, step := range holderSteps(r.Result) {
+		w.say(w.wrap(step.Text))
+	}
+	if harm := describeHarm(r.Result); harm != "" {
+		w.say(w.wrap("This command applies nothing. " + strings.TrimSpace(harm)))
+	}
+}
+
+func holderSteps(result *report.Result) (steps []advice.Step) {
+	for _, holder := range result.Holders {
+		steps = append(steps, advice.Do(letGo(holder)))
+	}
+	return steps
+}
+
+// end prints the steps that remain.
+func (w *importWriter) end(steps ...advice.Step) {
+	if w.out.Steps = []advice.Step{}; len(steps) > 0 {
+		w.out.Steps = w.next.list(steps)
+		w.in.tell(formatSteps(w.out.Steps))
+	}
+}
+
+func (w *importWriter) again() string { return w.next.lines.Again(w.next.typed) }
+
+// stepForQuestions is for a run that leaves a question open.
+func (w *importWriter) stepForQuestions() advice.Step {
+	const text = "Do not apply yet, because an apply could duplicate or replace a resource. "
+	canBeAsked := func(i report.Instance) bool { return isOpenQuestion(i) && i.Match != nil && !i.Match.IsSettled() }
+	switch {
+	case !slices.ContainsFunc(w.out.Instances, canBeAsked):
+		return advice.Do(text+"Deal with the instances that are listed above, and then run the command again:", w.again())
+	case w.terminal == nil:
+		return advice.Do(text+"Answer the open questions in a terminal:", w.next.lines.Again(without(w.next.typed, "json")))
+	}
+	return advice.Do(text+"When you can answer the open questions, run the command again:", w.again())
+}
+
+// afterNothingFound reports whether the user has confirmed that nothing exists. Otherwise it prints the step that remains.
+func (w *importWriter) afterNothingFound() (isConfirmed bool) {
+	switch {
+	case hasOpenQuestion(w.out.Result):
+		w.end(w.stepForQuestions())
+	case slices.ContainsFunc(w.out.Instances, func(i report.Instance) bool { return i.Match != nil && i.Match.Answered }):
+		return true
+	default:
+		w.end(advice.Do("Nothing was found, so nothing was written. If the resources exist, check the AWS account, the region, the workspace "+
+			"and the variables, and run the command again:", w.again()))
+	}
+	return false
+}
+
+func (w *importWriter) stepAfterNoApproval(added string) advice.Step {
+	if w.terminal != nil {
+		return advice.Do("When you are ready, run the command again. It keeps your answers.", w.again())
+	}
+	if hasOpenQuestion(w.out.Result) {
+		return w.stepForQuestions()
+	}
+	return advice.Do("There is no terminal to confirm in. To add "+added+" to the state:", w.next.lines.Again(w.next.typed, "-auto-approve"))
+}
+
+func (w *importWriter) describePlan(plan tfcli.PlanSummary) {
+	list := func(heading string, entries []string) {
+		for n, entry := range entries {
+			entries[n] = "  " + strings.ReplaceAll(wordwrap.WrapString(entry, narrowWidth-4), "\n", "\n    ")
+		}
+		if len(entries) > 0 {
+			w.say(console.Printable(heading + "\n" + strings.Join(abridge(entries, 2), "\n")))
+		}
+	}
+	texts := func(all []tfcli.PlanDiagnostic) (out []string) {
+		for _, d := range all {
+			out = append(out, d.String())
+		}
+		return slices.Compact(out)
+	}
+	if n := len(plan.Warnings); n > 0 {
+		var summaries []string
+		for _, d := range plan.Warnings {
+			summaries = append(summaries, d.Summary)
+		}
+		list("The plan has "+report.Count(n, "warning")+":", slices.Compact(slices.Sorted(slices.Values(summaries))))
+	}
+	list("The plan FAILS:", texts(plan.Errors))
+	list("The plan DESTROYS:", slices.Clone(plan.Destroy))
+	list("The plan REPLACES:", slices.Clone(plan.Replace))
+	w.say(plan.Line)
+}
+
+func (w *importWriter) stepsAfterPlan(plan tfcli.PlanSummary) []advice.Step {
+	steps := holderSteps(w.out.Result)
+	if w.out.Pushed {
+		steps = append(steps, w.next.retag(w.out.state)...)
+	}
+	review := w.next.lines.CLI("plan")
+	switch {
+	case hasOpenQuestion(w.out.Result):
+		return append(steps, w.stepForQuestions())
+	case len(plan.Errors) > 0:
+		return append(steps, advice.Do("Correct the errors, and check the plan:", review))
+	case !plan.IsSafe():
+		return append(steps, advice.Do("Do not apply unless you want to lose those resources. Change the code as described above, and check "+
+			"the plan:", review))
+	case w.blocksOut != "" && len(plan.Import) > 0:
+		return append(steps, advice.Do("Commit "+w.blocksOut+", and apply it as you apply any change. Its plan is that of:", review))
+	case plan.Line != tfcli.NoChanges:
+		return append(steps, advice.Do("Review the changes, and apply them:", w.next.lines.CLI("apply")))
+	}
+	return steps
+}
