@@ -54,6 +54,10 @@ const (
 	// RoleMayHoldSecret is an argument, at any depth, that often has a secret although no schema marks it. A report shows which
 	// of its keys differ, and none of its values.
 	RoleMayHoldSecret Role = "may_hold_secret"
+	// RoleNoSecret is a path inside such an argument, whose value a report does show.
+	RoleNoSecret Role = "no_secret"
+	// RoleFixed cannot change in place. It is needed only for the candidates that are not read, and so are not planned.
+	RoleFixed Role = "fixed"
 	// RoleMembers lists all members of a resource, so an apply removes those that the configuration lacks.
 	RoleMembers Role = "members"
 	// RoleProviderSetting tells hashicorp/aws how to work, and is not stored in AWS.

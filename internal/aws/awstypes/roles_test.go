@@ -30,7 +30,7 @@ func TestEveryRoleInTheTableIsKnown(t *testing.T) {
 	known := []Role{
 		RoleParent, RoleName, RoleSelective, RoleGenerated, RoleLabel, RolePlace, RoleUniqueName, RoleChildName, RoleContested, RoleArbitraryName, RoleHolds,
 		RolePolicy, RoleSecret, RoleIncidental, RoleEndpoint, RoleShown, RoleShownDocument, RoleShownInDocument, RoleMembers, RoleProviderSetting,
-		RoleSecretKey, RoleMayHoldSecret,
+		RoleSecretKey, RoleMayHoldSecret, RoleNoSecret, RoleFixed,
 	}
 	for name, row := range rows() {
 		for role := range row.Roles {

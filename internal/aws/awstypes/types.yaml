@@ -858,6 +858,17 @@ aws_ecs_task_definition:
   tag_update: plain
   keeps_revisions: true
   unique: [[family]]
+  roles:
+    no_secret: [
+      container_definitions.image, container_definitions.cpu, container_definitions.memory, container_definitions.memoryReservation,
+      container_definitions.essential, container_definitions.portMappings, container_definitions.mountPoints,
+      container_definitions.volumesFrom, container_definitions.ulimits, container_definitions.dependsOn, container_definitions.user,
+      container_definitions.workingDirectory, container_definitions.privileged, container_definitions.readonlyRootFilesystem,
+      container_definitions.startTimeout, container_definitions.stopTimeout, container_definitions.logConfiguration.logDriver,
+      container_definitions.logConfiguration.options.awslogs-group, container_definitions.logConfiguration.options.awslogs-region,
+      container_definitions.logConfiguration.options.awslogs-stream-prefix,
+      container_definitions.logConfiguration.options.awslogs-create-group, container_definitions.logConfiguration.options.mode,
+      container_definitions.logConfiguration.options.max-buffer-size]
 aws_ecs_task_set: {arn: [{format: 'ecs:task-set/{cluster}/{service}/{id...}', import_id: '{id},{service},{cluster}'}]}
 aws_efs_access_point:
   arn: [{format: 'elasticfilesystem:access-point/{id}', import_id: '{id}'}]
@@ -1852,7 +1863,7 @@ aws_s3_bucket_website_configuration:
   create: idempotent
 aws_s3_directory_bucket: {named_by: ['{bucket}']}
 # Its data source downloads the content, which a refresh does not.
-aws_s3_object: {named_by: ['{bucket}/{key}'], import_first: true, tag_update: plain, max_tags: 10, s3_object: true, confidential: key}
+aws_s3_object: {named_by: ['{bucket}/{key}'], import_first: true, tag_update: plain, max_tags: 10, s3_object: true, confidential: key, roles: {fixed: [key]}}
 aws_s3_object_copy: {named_by: ['{bucket}/{key}'], max_tags: 10, s3_object: true, no_import: true, confidential: key}
 aws_s3control_access_grant: {listed_id: '{account},{id}'}
 aws_s3control_access_grants_instance: {listed_id: '{account}'}
@@ -1942,6 +1953,7 @@ aws_secretsmanager_secret:
   tag_update: plain
   unique: [[name]]
   confidential: name
+  roles: {fixed: [name]}
 aws_secretsmanager_secret_policy: {import_id: '{secret_arn}', parent: aws_secretsmanager_secret, create: idempotent}
 aws_secretsmanager_secret_rotation:
   import_id: '{secret_id}'
@@ -2123,7 +2135,7 @@ aws_ssm_parameter:
       import_id: '{name}'
       incomplete: 'it is the name of the parameter, which may be written with or without a slash in front'
     - {format: 'ssm:parameter/{first}/{rest...}', import_id: '/{first}/{rest}'}
-  roles: {may_hold_secret: [value]}
+  roles: {may_hold_secret: [value], fixed: [name]}
   tag_update: plain
   confidential: name
 aws_ssm_patch_baseline: {arn: [{format: 'ssm:patchbaseline/{id}', import_id: '{id}'}]}

@@ -77,13 +77,16 @@ type sides struct{ config, planned, live tfvalue.Object }
 
 // differencesOf returns the values behind the changes of an instance that has its resource.
 func (b *Builder) differencesOf(i *graph.Instance, changes []string) (out []Difference) {
+	if i.IsKept() {
+		return b.keptDifferences(i)
+	}
 	e, s := i.Restored(), b.next.steps[i.Name]
 	if e == nil || i.Request == nil {
 		return nil
 	}
 	values, replaces := sides{config: i.Known, live: e.Value}, e.Replaces
 	if s.before != nil {
-		values, replaces = sides{tfvalue.AsObject(s.config), tfvalue.AsObject(s.after), tfvalue.AsObject(s.before)}, s.replaces
+		values, replaces = s.sides(), s.replaces
 	}
 	for _, d := range b.compare(i, values, changes, replaces) {
 		if d.Kind == NotKnown {
@@ -130,6 +133,26 @@ func (b *Builder) pendingSources(i *graph.Instance, argument string) (blocks []s
 	return slices.Compact(slices.Sorted(slices.Values(blocks)))
 }
 
+// keptDifferences returns the values for which the next plan replaces an instance of the prior state. Live is then the value in
+// that state. Other differences of such an instance are the user's pending changes, and so are left out.
+func (b *Builder) keptDifferences(i *graph.Instance) (out []Difference) {
+	s := b.next.steps[i.Name]
+	if s.before == nil || i.Request == nil {
+		return nil
+	}
+	for _, d := range b.compare(i, s.sides(), s.replaces, s.replaces) {
+		if d.Shape = shapeOf(i, d.Argument); d.Kind == NotKnown {
+			d.DependsOn = b.pendingSources(i, d.Argument)
+		}
+		out = append(out, d)
+	}
+	return out
+}
+
+func (s step) sides() sides {
+	return sides{tfvalue.AsObject(s.config), tfvalue.AsObject(s.after), tfvalue.AsObject(s.before)}
+}
+
 // candidateDifferences returns the values in which a candidate is known to differ from the configuration of an instance.
 func (b *Builder) candidateDifferences(i *graph.Instance, c match.Candidate) []Difference {
 	if i.Request == nil {
@@ -141,11 +164,12 @@ func (b *Builder) candidateDifferences(i *graph.Instance, c match.Candidate) []D
 	} else {
 		values.live = c.Listed.Values
 	}
-	var arguments, replaces []string
+	var arguments []string
 	for _, name := range c.Differences {
 		argument, _, _ := strings.Cut(name, ".")
 		arguments = append(arguments, argument)
 	}
+	replaces := awstypes.WithRole(i.Address.Type, awstypes.RoleFixed)
 	if c.Comparison != nil {
 		arguments, replaces = slices.Concat(arguments, c.Comparison.Changes, c.Comparison.Replaces), c.Comparison.Replaces
 		if e, isEntry := c.Comparison.Handle.(*graph.Entry); isEntry {

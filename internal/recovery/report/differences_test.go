@@ -14,6 +14,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/values"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // encoded returns an object from its JSON, in which ' is a quote, ~ a quote in a document, and "?" an unknown value.
@@ -168,5 +169,39 @@ func TestCandidateHasTheValuesThatAreKnown(t *testing.T) {
 	}
 	if all := b.candidateDifferences(i, compared); briefly(all) != "zone: a, b; size: 1, 2" || !all[0].Replaces || all[1].Replaces {
 		t.Errorf("the compared one has %+v", all)
+	}
+}
+
+func TestContainerShowsWhatIsNoSecret(t *testing.T) {
+	of := func(text string) string {
+		return `[{"name":"web","image":"` + text + `","environment":[{"name":"A","value":"Zq3v` + text + `"}],` +
+			`"logConfiguration":{"options":{"awslogs-group":"` + text + `","splunk":"Zq3v` + text + `"}}}]`
+	}
+	d, _ := Compare("aws_ecs_task_definition", "container_definitions", of("a"), of("a"), of("b"))
+	got, _ := json.Marshal(d)
+	if text := briefly([]Difference{d}); !strings.Contains(text, "image: a, b") || !strings.Contains(text, "awslogs-group: a, b") ||
+		strings.Contains(string(got), "Zq3v") {
+		t.Errorf("%s", got)
+	}
+}
+
+func TestOtherNameOfAListedCandidate(t *testing.T) {
+	for _, c := range []struct{ typeName, configured, live, want string }{
+		{"aws_ssm_parameter", "/a", "/b", "[name] true"},
+		{"aws_route53_record", "www", "www.example.test", "[] false"},
+		{"aws_route53_record", "WWW.example.test.", "www.example.test", "[] false"},
+		{"aws_route53_record", "www", "www.dev.example.test", "[name] false"},
+	} {
+		b, i := builderWith(t, `{'zone_id':'Z','name':'`+c.configured+`'}`)
+		zone := tfstate.RawObject{Fields: tfstate.Fields{"attributes": []byte(`{"id":"Z","name":"example.test"}`)}}
+		i.Address.Type, zone.Address.Type = c.typeName, "aws_route53_zone"
+		b.Graph.Last = &graph.Plan{}
+		b.Graph.Last.Prior = &tfstate.File{Objects: []tfstate.RawObject{zone}}
+		m, listed := &Match{}, &match.Listed{Values: encoded(t, `{'name':'`+c.live+`'}`)}
+		b.addCandidates(m, i, []match.Candidate{{Listed: listed, Differences: []string{"name"}}}, 0)
+		one := m.Candidates[0]
+		if got := fmt.Sprint(one.Differences, len(one.Values) > 0 && one.Values[0].Replaces); got != c.want {
+			t.Errorf("%+v: got %s", c, got)
+		}
 	}
 }

@@ -109,6 +109,8 @@ func (m *masker) enter(outer place, name string, values ...any) place {
 	switch {
 	case m.marked[at.names]:
 		at.secrecy = wholeHidden
+	case outer.secrecy != wholeHidden && awstypes.HasRole(m.typeName, at.names, awstypes.RoleNoSecret):
+		at.secrecy, at.inDocument = nothingHidden, true
 	case !outer.isTags && awstypes.HasRole(m.typeName, name, awstypes.RoleMayHoldSecret):
 		at.secrecy = max(at.secrecy, valuesHidden)
 	case m.isSecretKey(name):

@@ -176,6 +176,9 @@ func (b *Builder) addDecision(out *Match, i *graph.Instance) {
 func (b *Builder) addCandidates(out *Match, i *graph.Instance, shown []match.Candidate, notShown int) {
 	out.MoreCandidates = notShown
 	for _, c := range shown {
+		if b.hasFullRecordName(i, c) {
+			c.Differences = slices.DeleteFunc(slices.Clone(c.Differences), func(name string) bool { return name == "name" })
+		}
 		one := Candidate{ID: c.ID(), Differences: c.Differences, Values: b.candidateDifferences(i, c), Owner: c.Owner, Releasable: c.Holder != nil}
 		if c.Resource != nil {
 			one.Target = source.Of(i).Target(i, source.FoundOf(i, &match.Match{Resource: c.Resource}))
