@@ -95,7 +95,7 @@ func TestTypeWithoutAnImportComesBackInAState(t *testing.T) {
 		t.Errorf("got %+v", i)
 	}
 	m := p.forImportBlocks().instance("aws_ebs_snapshot_copy.c").Match
-	if !m.IsZero() || !strings.HasPrefix(m.NoBlock, "Its type cannot be imported") || !strings.Contains(m.NoBlock, "-state-out") {
+	if !m.IsZero() || !strings.HasPrefix(m.NoBlock, "Its type cannot be imported") || !strings.Contains(m.NoBlock, "writing the state") {
 		t.Errorf("got %+v", m)
 	}
 }

@@ -576,7 +576,7 @@ func TestNoImportBlockLeadsToAReplacementForALostValue(t *testing.T) {
 		t.Errorf("the next plan is %v, but has no import block", got)
 	}
 	for _, i := range result.Instances {
-		if i.Match == nil || !strings.Contains(i.Match.NoBlock, "-state-out") || !i.IsOpen() {
+		if i.Match == nil || !strings.Contains(i.Match.NoBlock, "writing the state") || !i.IsOpen() {
 			t.Errorf("%s: got %+v", i.Address, i.Match)
 		}
 	}
