@@ -10,13 +10,11 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/respondent"
 )
 
-const (
-	answersFile = "corpus_answers.tf"
-	// candidatesRead is how many candidates of a question the simulated user looks at.
-	candidatesRead = 3
-)
+const answersFile = "corpus_answers.tf"
 
 // groundTruth has the live resource of each AWS instance, by address. It has nil for an instance that is really new.
 // An instance that it lacks is not scored.
@@ -67,7 +65,7 @@ func (t groundTruth) answerFor(e importEntry) (answer, bool) {
 	if !isProposal && e.Match.Status != statusAmbiguous {
 		return answer{}, false
 	}
-	offered := e.Match.Candidates[:min(len(e.Match.Candidates), candidatesRead)]
+	offered := e.Match.Candidates[:min(len(e.Match.Candidates), respondent.CandidatesRead)]
 	if isProposal {
 		offered = slices.Concat([]importCandidate{e.resource()}, offered)
 	}

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
@@ -19,6 +20,8 @@ import (
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 	"github.com/zclconf/go-cty/cty"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/faultproxy"
 )
 
 // backend is an S3 backend on the emulator.
@@ -59,6 +62,30 @@ func openBackend(ctx context.Context, a accounts, dir string, m manifest) (*back
 	b.s3 = s3.NewFromConfig(a.config(keys, b.region), func(o *s3.Options) { o.UsePathStyle = true })
 	b.dynamodb = dynamodb.NewFromConfig(a.config(keys, b.region))
 	return b, nil
+}
+
+// addBackend gives a root module an S3 backend with a lock table, unless it has an S3 backend.
+func addBackend(dir, region string) error {
+	if settings, err := readBackend(dir); err != nil || settings != nil {
+		return err
+	}
+	const block = `terraform {
+  backend "s3" {
+    bucket         = "corpus-states"
+    key            = "corpus.tfstate"
+    region         = %q
+    dynamodb_table = "corpus-locks"
+    use_path_style = true
+  }
+}
+`
+	return os.WriteFile(filepath.Join(dir, "corpus_backend.tf"), fmt.Appendf(nil, block, region), 0o644)
+}
+
+// serves reports whether a call is for the backend's bucket or lock table. A local state has no calls.
+func (b *backend) serves(c faultproxy.Call) bool {
+	return b != nil && (c.Service == "s3" && strings.HasPrefix(c.Path, "/"+b.bucket+"/") ||
+		c.Service == "dynamodb" && b.table != "" && c.Params.Get("TableName") == b.table)
 }
 
 // readBackend returns the string arguments of a root module's S3 backend, with those of assume_role, or nil if it has none.

@@ -131,12 +131,14 @@ func truthAfterDamage(lost map[string]storedInstance, planned plan, done []damag
 	return truth, err
 }
 
+// attribute returns the text for a placeholder in the format of an ID.
+func (i storedInstance) attribute(name string) (string, bool) {
+	return awstypes.FormatValue(name, i.attributes[strings.TrimRight(name, "?=")]), true
+}
+
 // liveResource returns the IDs by which a report can name the resource of a state's instance.
 func (i storedInstance) liveResource() *liveResource {
-	attribute := func(name string) (string, bool) {
-		return awstypes.FormatValue(name, i.attributes[strings.TrimRight(name, "?=")]), true
-	}
-	t := awstypes.Of(i.resourceType)
+	attribute, t := i.attribute, awstypes.Of(i.resourceType)
 	var ids []string
 	for _, format := range slices.Concat([]string{t.ImportID, t.StateID, t.ListedID}, t.NamedBy) {
 		ids = append(ids, awstypes.Fill(format, attribute))

@@ -33,12 +33,23 @@ func (r *route) hold(e *emulator) error {
 
 func quote(text string) string { return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'" }
 
+// heldAs returns the route after which a directory is named. Route write shares its -hold with the route that starts as it does.
+func (t *toolchain) heldAs(example, route string) string {
+	switch {
+	case route != routeWrite || !t.hold && t.resume == "":
+		return route
+	case hasScript(filepath.Join(t.corpus, example)):
+		return routeAccounts
+	}
+	return routeImport
+}
+
 // emulatorFor starts an example's emulator, or returns the held one if this run resumes another.
 func emulatorFor(ctx context.Context, t *toolchain, example string) (*emulator, error) {
 	if t.resume == "" {
 		return startEmulator(ctx, t, filepath.Join(t.work, example))
 	}
-	url, err := os.ReadFile(filepath.Join(routeDir(t.resume, example, t.routes[0]), endpointFile))
+	url, err := os.ReadFile(filepath.Join(routeDir(t.resume, example, t.heldAs(example, t.routes[0])), endpointFile))
 	if err != nil {
 		return nil, fmt.Errorf("no run with -hold has this configuration applied: %w", err)
 	}

@@ -20,7 +20,8 @@ var importBlock = regexp.MustCompile(`(?ms)^import \{\n.*?^\}\n`)
 // importRoute measures import on resources that were never tagged. import only reads, so one apply serves every CLI.
 type importRoute struct {
 	rootRoute
-	sibling sibling
+	sibling     sibling
+	addsBackend bool // Whether a new clone without an S3 backend gets one.
 }
 
 func (r *route) importStages(e *emulator) []stage {
@@ -33,7 +34,7 @@ func (r *route) importStages(e *emulator) []stage {
 	if r.routeName == routeSibling {
 		return slices.Concat([]stage{i.readSibling}, stages, i.siblingStages(e))
 	}
-	if runsScript(r.routeName) {
+	if runsScript(r.routeName) || r.routeName == routeWrite && hasScript(filepath.Join(r.tools.corpus, r.example)) {
 		return append(stages, i.scriptedStages(e)...)
 	}
 	if r.tools.resume == "" {
@@ -41,6 +42,9 @@ func (r *route) importStages(e *emulator) []stage {
 	}
 	if r.tools.hold {
 		return append(stages, i.holdApplied(e))
+	}
+	if r.routeName == routeWrite {
+		return append(stages, i.withChosenBackend(i.withEachCLI(i.writeLostState)))
 	}
 	if r.tools.seed != "" {
 		return append(stages, i.withDamage(i.answerQuestions))
@@ -78,6 +82,11 @@ func (r *importRoute) withEachCLI(measure stage) stage {
 func (r *importRoute) startOver(ctx context.Context) (err error) {
 	if err := r.checkoutAdapted(ctx); err != nil {
 		return err
+	}
+	if r.addsBackend {
+		if err := addBackend(r.dir(), r.accounts.region); err != nil {
+			return err
+		}
 	}
 	if r.backend, err = openBackend(ctx, r.accounts, r.dir(), r.manifest); err != nil {
 		return err

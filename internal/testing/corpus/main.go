@@ -33,12 +33,13 @@ Runs a copy of each configuration in DIR against the AWS emulator, along these r
   accounts  for configurations with a make.py: that script makes the resources and writes their truth.json,
         then import runs until a user who knows that truth can answer no more questions
   truth the same script, and a plan with an import block for each resource of truth.json, to check that file
+  write that script, or else a bare apply and a lost state, then one import -write in a terminal as that user, and a plan
   bare  hashicorp/aws alone, to check that a configuration works on the emulator
 
 A configuration is a topmost directory with .tf files or a corpus.yaml. Directories named "modules", "_*" or ".*" are not
 searched. Put variable values in *.auto.tfvars. Provisioners do run: use configurations you trust.
 In routes 1, 2 and bare, a file NAME.pinned replaces NAME, for example to put a constant in place of a random name.
-Only routes roots, import and sibling keep an S3 backend, and apply the prerequisites in _before.
+Only routes roots, import, sibling and write keep an S3 backend, and apply the prerequisites in _before.
 docs/guides/corpus.md describes their files.
 
 A route ends as whole (all resources recovered), stopped (the recovery plan refused, without a write),
@@ -46,9 +47,9 @@ incomplete (recover or import listed what it could not bring back) or failed.
 The exit status is 1 if a route failed, and 2 if the corpus could not be run.
 
 To repeat a recovery without its apply, use -hold once, and then -resume with any build or CLI, one run at a time.
-Both take route 3, unless -routes is import, sibling or accounts. EXAMPLE/route-ROUTE/env.sh in the held directory
+Both take route 3, unless -routes is import, sibling, accounts or write. EXAMPLE/route-ROUTE/env.sh in the held directory
 points a shell at that example's emulator, and changes to its working directory.
-One -hold also serves any seed of -damage.
+One -hold also serves any seed of -damage. Route write shares the -hold of route import or accounts.
 
 Environment ("make corpus" sets it):
   ESTATE_MOTO      the virtual environment of moto
@@ -65,6 +66,7 @@ type options struct {
 	examples, routes                           []string
 	jobs                                       int
 	destroy, drill, hold, ours                 bool
+	apply, s3Backend                           bool
 	timeout                                    time.Duration
 }
 
@@ -98,6 +100,8 @@ func parseFlags() options {
 	flag.StringVar(&o.resume, "resume", "", "run the rest of the route, without the destroy, in the `directory` of a -hold")
 	flag.BoolVar(&o.ours, "ours", false, "with -hold or -resume of route sibling: also apply the configuration itself;\n"+
 		"from then on, -resume repeats only the import with both deployments")
+	flag.BoolVar(&o.apply, "apply", false, "end route write with an apply; that can change the resources of a -hold")
+	flag.BoolVar(&o.s3Backend, "s3-backend", false, "in route write: give an S3 backend to each configuration that has none")
 	flag.StringVar(&o.seed, "damage", "", "in routes import and sibling: damage the code by this `seed` after the apply,\n"+
 		"and answer the questions of import from the lost state")
 	flag.DurationVar(&o.timeout, "timeout", 15*time.Minute, "time limit of one command")

@@ -41,6 +41,7 @@ type result struct {
 	seed    string // The seed of the damage to the code, if there is any.
 	imports importScore
 	answers answerScore // For the routes that answer the questions of import.
+	written writeScore
 }
 
 // split returns a result for each CLI, with what they share. Those are copies, which do not keep the journal in memory.

@@ -24,12 +24,15 @@ const (
 	routeSibling  = "sibling"
 	routeTruth    = "truth"
 	routeAccounts = "accounts"
+	routeWrite    = "write"
 )
 
-var allRoutes = []string{routeBare, routeExisting, routeNew, routeRebuild, routeRoots, routeImport, routeSibling, routeTruth, routeAccounts}
+var allRoutes = []string{
+	routeBare, routeExisting, routeNew, routeRebuild, routeRoots, routeImport, routeSibling, routeTruth, routeAccounts, routeWrite,
+}
 
 func runsImport(route string) bool {
-	return route == routeImport || route == routeSibling || runsScript(route)
+	return route == routeImport || route == routeSibling || route == routeWrite || runsScript(route)
 }
 
 // route takes one configuration from an empty account to its destroy. A method returns an error if the route cannot go
@@ -61,10 +64,11 @@ func runExample(ctx context.Context, t *toolchain, example string) []*result {
 	}
 	var results []*result
 	for _, name := range names {
+		heldAs := t.heldAs(example, name)
 		r := &route{
 			workspace: workspace{
 				tools: t, example: example, pinned: name != routeRebuild,
-				logs: routeDir(t.work, example, name), home: routeDir(cmp.Or(t.resume, t.work), example, name),
+				logs: routeDir(t.work, example, heldAs), home: routeDir(cmp.Or(t.resume, t.work), example, heldAs),
 			},
 			result:   result{exampleName: example, routeName: name},
 			baseline: measured,

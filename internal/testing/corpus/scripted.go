@@ -50,6 +50,8 @@ func (r *importRoute) scriptedStages(e *emulator) (stages []stage) {
 		return append(stages, r.holdApplied(e), func(context.Context) error { return copyTree(r.scriptedDir(), r.dir()) })
 	case r.routeName == routeTruth:
 		return append(stages, r.withTruth(r.checkTruth))
+	case r.routeName == routeWrite:
+		return append(stages, r.withChosenBackend(r.withTruth(r.writeAccount)))
 	}
 	return append(stages, r.withTruth(func(ctx context.Context, truth writtenTruth) error {
 		return r.answerQuestions(ctx, truth.groundTruth())

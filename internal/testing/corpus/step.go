@@ -19,7 +19,7 @@ const (
 
 // step is what one command did.
 type step struct {
-	name           string
+	name, log      string
 	err            error
 	output         string
 	text           string // The output that is not JSON.

@@ -36,6 +36,8 @@ func columns(route string, damaged bool) []column {
 		all = append(all[:1], importColumns(route, damaged)...)
 	case routeAccounts:
 		all = append(all[:1], answerColumns()...)
+	case routeWrite:
+		all = append(all, writeColumns()...)
 	case routeTruth:
 		all = all[:1]
 	case routeRoots:
@@ -124,14 +126,19 @@ func table(results []*result, columns []column) string {
 }
 
 func (c column) total(results []*result) any {
-	sum, words := 0, map[string]int{}
+	sum, words, longest := 0, map[string]int{}, seconds(-1)
 	for _, r := range results {
 		switch value := c.value(r).(type) {
 		case int:
 			sum += value
 		case string:
 			words[value]++
+		case seconds:
+			longest = max(longest, value)
 		}
+	}
+	if longest >= 0 {
+		return "at most " + longest.String()
 	}
 	if len(words) > 0 {
 		return listCounts(words)

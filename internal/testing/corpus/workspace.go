@@ -90,6 +90,11 @@ func (w *workspace) loseState(ctx context.Context) (string, error) {
 
 // run runs a program. It logs the output to NN-NAME.log and the API calls to NN-NAME.calls.
 func (w *workspace) run(ctx context.Context, name, program string, args ...string) step {
+	return w.runWith(ctx, (*exec.Cmd).Run, name, program, args...)
+}
+
+// runWith is run with a function that starts the command and waits for it. The command's standard output is the log.
+func (w *workspace) runWith(ctx context.Context, execute func(*exec.Cmd) error, name, program string, args ...string) step {
 	w.steps++
 	base := filepath.Join(w.logs, fmt.Sprintf("%02d-%s", w.steps, strings.ReplaceAll(name, " ", "-")))
 	log, err := os.Create(base + ".log")
@@ -109,13 +114,13 @@ func (w *workspace) run(ctx context.Context, name, program string, args ...strin
 	command.WaitDelay = time.Minute
 
 	mark := w.proxy.Mark()
-	runErr := errors.Join(command.Run(), ctx.Err(), log.Close())
+	runErr := errors.Join(execute(command), ctx.Err(), log.Close())
 	if state := command.ProcessState; state != nil {
 		w.cpu += state.UserTime() + state.SystemTime()
 	}
 	output, readErr := os.ReadFile(log.Name())
 	s := parseOutput(output)
-	s.name, s.calls = name, w.proxy.Since(mark)
+	s.name, s.log, s.calls = name, log.Name(), w.proxy.Since(mark)
 	if err := errors.Join(runErr, readErr, os.WriteFile(base+".calls", formatCalls(s.calls), 0o644)); err != nil {
 		s.err = fmt.Errorf("%s: %w\n%s%s", name, err, s.text, strings.Join(s.messages("error"), "\n"))
 	}
