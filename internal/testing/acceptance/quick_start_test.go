@@ -4,10 +4,11 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"testing"
 )
 
-// TestQuickStart follows the guide "Native quick start" with an empty home directory, and installs another build on the way.
+// TestQuickStart follows the guide "Native provider" with an empty home directory, and installs another build on the way.
 func TestQuickStart(t *testing.T) {
 	eachCLI(t, func(t *testing.T, w *Workspace) {
 		moto := setting("ESTATE_MOTO", filepath.Join(w.Root, ".cache", "moto"))
@@ -33,7 +34,10 @@ func TestQuickStart(t *testing.T) {
 		guide.run(t, w, "Import an untracked VPC")
 		w.AWS.MustHold(t, "shop", "estate_vpc", 2)
 		before := ids(t, w)
-		guide.run(t, w, "Lose the state and recover it").MustSay(t, "No changes.")
+		const recovery = "Lose the state and recover it"
+		// The test has no terminal in which to confirm the push.
+		guide[recovery][slices.Index(guide[recovery], "terraform-provider-estate import -write")] += " -auto-approve"
+		guide.run(t, w, recovery).MustSay(t, "No changes.")
 		mustHaveIDs(t, w, before)
 		guide.run(t, w, "Clean up")
 		w.AWS.MustHold(t, "shop", "estate_vpc", 0)
