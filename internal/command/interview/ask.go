@@ -65,7 +65,7 @@ func (v *interview) ask(ctx context.Context, base *solution, q importreport.Ques
 			if err := v.kept.add(s); err != nil {
 				return err
 			}
-			v.prompter.print(v.prompter.canvas().outcome(c.counter(), s))
+			v.print(v.prompter.canvas().outcome(c.counter(), s))
 			return nil
 		}
 	}

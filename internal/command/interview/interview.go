@@ -45,7 +45,8 @@ type interview struct {
 	// refusals has the reason why the last answer about an instance was not taken.
 	refusals map[string]string
 	// focus is the instance to ask about next, if it is ready.
-	focus string
+	focus      string
+	hasPrinted bool
 }
 
 // Run asks until only skipped questions are left, and those that wait for them. It returns the result for the final answers. A later
@@ -97,13 +98,21 @@ func (v *interview) announce() {
 	if !v.kept.isAnnounced && len(steps) > 0 {
 		v.note(fmt.Sprintf("Using %s from an earlier run. To start over, delete %s.", report.Count(len(steps), "answer"), v.kept.path))
 		for _, s := range steps[max(0, len(steps)-maxShown):] {
-			v.prompter.print(v.prompter.canvas().outcome("  ", s))
+			v.print(v.prompter.canvas().outcome("  ", s))
 		}
 	}
 	v.kept.isAnnounced = true
 }
 
-func (v *interview) note(text string) { v.prompter.print(v.prompter.canvas().wrap("", text)) }
+// print sets the first lines apart from the output before the interview.
+func (v *interview) print(lines []string) {
+	if !v.hasPrinted {
+		v.hasPrinted, lines = true, append([]string{""}, lines...)
+	}
+	v.prompter.print(lines)
+}
+
+func (v *interview) note(text string) { v.print(v.prompter.canvas().wrap("", text)) }
 
 // closest returns the solution that has the most of some answers and no other, or nil.
 func (v *interview) closest(answers recovery.Answers) (best *solution) {

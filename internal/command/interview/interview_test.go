@@ -38,7 +38,7 @@ func TestAsksInOrderAndSolvesOnceForEachRound(t *testing.T) {
 		"2/5 aws_key.key => Yes", "3/5 aws_role.role => Yes", "4/5 aws_group.group => Yes",
 		"5/5 aws_acl.unlisted => Enter", `Enter the ID =>  "acl-1" `)
 	mustHaveCalls(t, a, "key=key-1 vpc=vpc-1", "group=sg-1 key=key-1 role=role-1 vpc=vpc-1", "group=sg-1 key=key-1 role=role-1 unlisted=acl-1 vpc=vpc-1")
-	if len(u.printed) != 5 || u.printed[0] != "1/5  aws_vpc.vpc is vpc-1." {
+	if len(u.printed) != 6 || u.printed[1] != "1/5  aws_vpc.vpc is vpc-1." {
 		t.Errorf("left on the screen: %q", u.printed)
 	}
 }

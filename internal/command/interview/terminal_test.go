@@ -99,7 +99,6 @@ func (p prompts) at(text string, keys ...string) {
 func (p prompts) choose(text, option string) {
 	p.t.Helper()
 	p.at(text)
-	p.t.Log("\n" + p.Screen())
 	p.must(p.Choose(p.t.Context(), option))
 }
 
@@ -113,6 +112,7 @@ func (p prompts) mustEnd(want int) {
 func TestOnlyTheAnswersStayOnTheScreen(t *testing.T) {
 	const want = `Working.
 1
+
 1/3  aws_vpc.first is new.
 2/3  Skipped
      aws_lb_listener_rule.production_services_of_the_shop["checkout-and-payment
