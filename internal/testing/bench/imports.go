@@ -39,11 +39,11 @@ func runAnswered(ctx context.Context, w *workspace, c commandLine, ids map[strin
 // runRenamed answers for the VPC while each resource has one Name tag in the account and another in the configuration.
 func runRenamed(ctx context.Context, w *workspace, c commandLine, ids map[string]string) (result, error) {
 	defer w.account.AddNameTags(slices.Collect(maps.Values(ids)))()
-	if err := writeConfiguration(w.dir, w.subject, w.moduleCalls(), true); err != nil {
+	if err := writeConfiguration(w.dir, w.subject, w.moduleCalls(), nameTags); err != nil {
 		return w.newResult(c.step), err
 	}
 	r, err := runAnswered(ctx, w, c, ids)
-	return r, errors.Join(err, writeConfiguration(w.dir, w.subject, w.moduleCalls(), false))
+	return r, errors.Join(err, writeConfiguration(w.dir, w.subject, w.moduleCalls(), applied))
 }
 
 // runWithBlocks runs a command with an import block for each of the IDs.

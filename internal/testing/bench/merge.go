@@ -28,12 +28,14 @@ func readResults(paths []string) (all results, err error) {
 	return all, nil
 }
 
-// median takes each cost separately. It has failed if any run has.
+// median takes each cost separately, and all waits from the run whose longest wait is the median.
+// It has failed if any run has.
 func (all results) median() result {
 	m := all.middle(result.wall)
 	m.Calls = all.middle(result.calls).Calls
 	m.Throttled = all.middle(func(r result) float64 { return sum(r.Throttled) }).Throttled
 	m.StateBytes, m.runs = all.middle(result.stateSize).StateBytes, len(all)
+	m.Waits = all.middle(result.longestWait).Waits
 	m.Programs = map[string]usage{}
 	for name := range all[0].Programs {
 		m.Programs[name] = usage{

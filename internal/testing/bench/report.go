@@ -24,29 +24,39 @@ func number[T int | float64](n T) string {
 // markdown returns the summary, and then the steps.
 func (all results) markdown() string { return all.summary() + all.steps() }
 
-// steps returns a table of all steps for each setup.
+func (r result) position() int {
+	return slices.IndexFunc(allSteps, func(s step) bool { return s.name == r.Step })
+}
+
+func (r result) title() string {
+	if i := r.position(); i >= 0 {
+		return allSteps[i].title
+	}
+	return r.Step
+}
+
+// steps returns a table of all steps for each setup, and then a table of the waits for prompts.
 func (all results) steps() (text string) {
-	position := func(r result) int { return slices.IndexFunc(allSteps, func(s step) bool { return s.name == r.Step }) }
 	sorted := slices.SortedFunc(slices.Values(all), func(a, b result) int {
-		return cmp.Or(strings.Compare(a.Workload, b.Workload), position(a)-position(b), a.Size-b.Size,
+		return cmp.Or(strings.Compare(a.Workload, b.Workload), a.position()-b.position(), a.Size-b.Size,
 			slices.Index(allModes, a.Mode)-slices.Index(allModes, b.Mode))
 	})
 	var headings []string
 	rows := map[string]string{}
 	for _, r := range sorted {
-		heading, title := r.tableHeading(), r.Step
+		if r.Waits != nil {
+			continue
+		}
+		heading := r.tableHeading()
 		if rows[heading] == "" {
 			headings = append(headings, heading)
 		}
-		if i := position(r); i >= 0 {
-			title = allSteps[i].title
-		}
-		rows[heading] += r.tableRows(title)
+		rows[heading] += r.tableRows(r.title())
 	}
 	for _, heading := range headings {
 		text += "\n" + heading + rows[heading]
 	}
-	return text
+	return text + results(sorted).questions()
 }
 
 func (r result) tableHeading() string {

@@ -41,6 +41,8 @@ type result struct {
 	responder.Counts
 	// Sample is the number of commands whose costs are summed here, if each handles one resource.
 	Sample int `json:"sample,omitempty"`
+	// Waits is set for a step that answers questions.
+	Waits *waits `json:"waits,omitempty"`
 	// StateBytes is the size of the state file after the step.
 	StateBytes float64 `json:"state_bytes,omitempty"`
 	Error      string  `json:"error,omitempty"`
@@ -66,6 +68,13 @@ func (r *result) add(next result) {
 func (r result) wall() float64      { return r.Wall }
 func (r result) stateSize() float64 { return r.StateBytes }
 
+func (r result) longestWait() float64 {
+	if r.Waits == nil {
+		return 0
+	}
+	return r.Waits.Longest
+}
+
 func (r result) cpu() float64 {
 	return r.Programs[cliProgram].CPU + r.Programs[awsProgram].CPU + r.ownCPU()
 }
@@ -82,6 +91,10 @@ func sum(counts map[string]int) (total float64) {
 }
 
 func (r result) String() string {
+	if r.Waits != nil {
+		return fmt.Sprintf("%s %d %s: %.1f s, %.0f calls, %d questions, the first after %.1f s and each other within %.1f s",
+			r.Mode, r.resources(), r.Step, r.Wall, r.calls(), r.Waits.Questions, r.Waits.First, r.Waits.Longest)
+	}
 	if r.Sample > 0 {
 		r.Step += fmt.Sprintf(", %d commands", r.Sample)
 	}

@@ -27,6 +27,8 @@ const (
 	renamedStep   = "import-renamed"
 	blocksStep    = "import-blocks"
 	singleStep    = "import-single"
+	writeStep     = "import-write"
+	readingStep   = "import-write-reading"
 )
 
 // step is a measured command.
@@ -72,6 +74,14 @@ var allSteps = []step{
 	{
 		name: renamedStep, title: "import, with that block and every Name tag changed", modes: []string{bare},
 		command: importCommand, withoutState: true, run: runRenamed, verify: verifyRenamed,
+	},
+	{
+		name: writeStep, title: "import -write, each answer at once", modes: []string{bare},
+		command: writeCommand, withoutState: true, run: runQuestions(0),
+	},
+	{
+		name: readingStep, title: "import -write, each answer after " + readingTime.String() + " of reading", modes: []string{bare},
+		command: writeCommand, withoutState: true, run: runQuestions(readingTime),
 	},
 	{
 		name: blocksStep, title: "Plan with import blocks that give every ID", modes: []string{bare},

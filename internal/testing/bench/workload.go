@@ -42,13 +42,24 @@ func moduleCalls(instances, perCall int) (calls []moduleCall) {
 	return calls
 }
 
-// writeConfiguration gives each resource of the modules workload a Name tag if nameTags is set.
-func writeConfiguration(dir string, s subject, calls []moduleCall, nameTags bool) error {
+// variant is a version of the modules workload's code.
+type variant int
+
+const (
+	applied  variant = iota // The code that made the resources.
+	nameTags                // Each resource has a Name tag.
+	misnamed                // The first module instances have another name for the security group, and another range for its rule.
+)
+
+func writeConfiguration(dir string, s subject, calls []moduleCall, v variant) error {
 	templates, err := template.ParseFS(workloads, "workloads/*")
 	if err != nil {
 		return err
 	}
-	data := map[string]any{"Provider": "aws", "Native": s.Mode == native, "Calls": calls, "NameTags": nameTags}
+	data := map[string]any{"Provider": "aws", "Native": s.Mode == native, "Calls": calls, "NameTags": v == nameTags}
+	if v == misnamed {
+		data["Misnamed"] = misnamedInstances
+	}
 	if s.Mode == native {
 		data["Provider"] = "estate"
 	}

@@ -94,7 +94,7 @@ func (w *workspace) prepare(ctx context.Context, seeded bool) error {
 }
 
 func (w *workspace) configure(ctx context.Context, calls []moduleCall) error {
-	if err := writeConfiguration(w.dir, w.subject, calls, false); err != nil {
+	if err := writeConfiguration(w.dir, w.subject, calls, applied); err != nil {
 		return err
 	}
 	_, err := w.run(ctx, "get", w.cli, "get")
