@@ -17,6 +17,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/atomicfile"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
@@ -271,26 +272,4 @@ func checkNewFile(path string) error {
 }
 
 // writeNewFile creates a file with mode 0600, whole or not at all. It fails if the file exists.
-func writeNewFile(path string, content []byte) (err error) {
-	file, err := os.CreateTemp(filepath.Dir(path), ".estate-")
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, os.RemoveAll(file.Name())) }()
-	_, err = file.Write(content)
-	if err = errors.Join(err, file.Sync(), file.Close()); err != nil {
-		return err
-	}
-	if os.Link(file.Name(), path) == nil {
-		return nil
-	}
-	// On a file system without hard links, the name is reserved first.
-	reserved, err := os.OpenFile(path, os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600) //nolint:gosec // G304: the user names it.
-	if err != nil {
-		return err
-	}
-	if err := errors.Join(reserved.Close(), os.Rename(file.Name(), path)); err != nil {
-		return errors.Join(err, os.Remove(path))
-	}
-	return nil
-}
+func writeNewFile(path string, content []byte) error { return atomicfile.Create(path, content, 0o600) }
