@@ -53,7 +53,7 @@ func CheckBlocksFile(dir, path string) error {
 	}
 	rival = strings.TrimSuffix(path, extension) + rival
 	if _, err := os.Lstat(rival); err == nil {
-		return fmt.Errorf("OpenTofu would read only one of %s and %s; choose another name", path, rival)
+		return fmt.Errorf("of %s and %s, OpenTofu would read only one; choose another name", path, rival)
 	}
 	_, err := readBlocksFile(path)
 	return err
