@@ -860,7 +860,7 @@ aws_ecs_task_definition:
   unique: [[family]]
   roles:
     no_secret: [
-      container_definitions.image, container_definitions.cpu, container_definitions.memory, container_definitions.memoryReservation,
+      container_definitions.name, container_definitions.image, container_definitions.cpu, container_definitions.memory, container_definitions.memoryReservation,
       container_definitions.essential, container_definitions.portMappings, container_definitions.mountPoints,
       container_definitions.volumesFrom, container_definitions.ulimits, container_definitions.dependsOn, container_definitions.user,
       container_definitions.workingDirectory, container_definitions.privileged, container_definitions.readonlyRootFilesystem,

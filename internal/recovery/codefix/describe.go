@@ -32,13 +32,18 @@ func (p *Proposal) Describe(width int) string {
 	}
 	if len(updates) > 0 {
 		heading := "An apply would change " + report.Count(len(updates), "value") + " of " + countResources(updates) + " in place:"
+		tagged := slices.DeleteFunc(slices.Clone(updates), func(f Finding) bool { return !f.isAddedByDefault })
+		updates = slices.DeleteFunc(updates, func(f Finding) bool { return f.isAddedByDefault })
 		listed := updates[:min(len(updates), maxUpdates)]
 		for n, f := range listed {
 			listed[n].Detail, listed[n].Advice = abridge(f.Detail), abridge(f.Advice)
 		}
-		text := wrap(heading, "", width) + "\n" + rows(listed, width)
+		text := strings.TrimSpace(wrap(heading, "", width) + "\n" + rows(listed, width))
 		if rest := (&Proposal{Findings: updates[len(listed):]}); len(rest.Findings) > 0 {
 			text += "\n" + wrap(fmt.Sprintf("and %d more, of which the diff has %d. -json lists them all.", len(rest.Findings), rest.Count(All)), "  ", width)
+		}
+		if len(tagged) > 0 {
+			text += "\n" + wrap("It adds the provider's default_tags to "+countResources(tagged)+".", "  ", width)
 		}
 		sections = append(sections, text)
 	}
@@ -78,7 +83,7 @@ func rows(findings []Finding, width int) string {
 			}
 			lines = append(lines, hanging(strings.TrimPrefix(f.Path+": "+f.Detail, ": "), width))
 		}
-		if f.Advice != "" {
+		if isRepeated := n+1 < len(findings) && findings[n+1].Advice == f.Advice && findings[n+1].Address == f.Address; f.Advice != "" && !isRepeated {
 			lines = append(lines, wrap(f.Advice, continuation, width))
 		}
 	}

@@ -18,8 +18,9 @@ type draft struct {
 	isCRLF     bool
 	// text has all edits so far, and replacements only those for that scope.
 	original, text, replacements string
-	// block is the parsed text, or nil if an edit has made that invalid.
-	block *hclsyntax.Block
+	// block is the parsed text. isSpoiled is set if a part of an edit was left out because it would have made the text invalid.
+	block     *hclsyntax.Block
+	isSpoiled bool
 	// unit is one level of indentation.
 	unit string
 }
@@ -40,19 +41,21 @@ func (f *file) draftOf(b *hclsyntax.Block) *draft {
 	if d.isCRLF {
 		d.original = strings.ReplaceAll(d.source, "\r\n", "\n")
 	}
+	d.text = d.original
 	d.setText(d.original)
 	d.replacements, d.unit, f.drafts[start] = d.original, "  ", d
-	if d.block != nil {
+	if !d.isSpoiled {
 		d.unit = cmp.Or(strings.TrimPrefix(d.marginIn(d.bodyOf(d.block)), d.marginAt(0)), d.unit)
 	}
 	return d
 }
 
 func (d *draft) setText(text string) {
-	d.text, d.block = text, nil
 	file, diags := hclsyntax.ParseConfig([]byte(text), "", hcl.InitialPos)
 	if body, ok := file.Body.(*hclsyntax.Body); ok && !diags.HasErrors() && len(body.Blocks) == 1 {
-		d.block = body.Blocks[0]
+		d.text, d.block = text, body.Blocks[0]
+	} else {
+		d.isSpoiled = true
 	}
 }
 

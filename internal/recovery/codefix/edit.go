@@ -40,8 +40,6 @@ type cursor struct {
 
 func (c *cursor) node() node {
 	switch {
-	case c.d.block == nil:
-		return node{}
 	case c.parent == nil:
 		return node{block: c.d.block}
 	case c.name != "":
@@ -61,17 +59,17 @@ func (c *cursor) element(index int) *cursor {
 	return &cursor{d: c.d, typeName: c.typeName, shape: c.shape, parent: c, index: index}
 }
 
-// edit makes a change in a draft, or leaves the draft as it is and returns an obstacle.
+// edit makes a change in a draft. After an obstacle, the draft may have a part of the change.
 func (d *draft) edit(c *change) error {
-	before := d.text
+	if d.isSpoiled {
+		return notExact
+	}
 	top := &cursor{d: d, typeName: c.of.Type, shape: &report.Shape{Fields: map[string]*report.Shape{c.Argument: c.Shape}}}
 	err := top.field(c.Argument).descend(c, 0)
-	if d.block == nil {
-		err = notExact
+	if d.isSpoiled {
+		return notExact
 	}
-	if err != nil {
-		d.setText(before)
-	} else if c.Replaces {
+	if c.Replaces {
 		d.replacements = d.text
 	}
 	return err
@@ -246,7 +244,7 @@ func (c *cursor) remove() error {
 	var inside brackets
 	if outer.block != nil {
 		inside = c.d.bodyOf(outer.block)
-	} else if content, isPartial := outer.content(); !isPartial {
+	} else if content, isPartial := outer.content(); content != nil && !isPartial {
 		inside = insideOf(content)
 	}
 	index := slices.IndexFunc(inside.items, func(item span) bool { return item.from == n.at.Start.Byte })

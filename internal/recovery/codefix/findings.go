@@ -1,25 +1,19 @@
 package codefix
 
 import (
-	"fmt"
-	"slices"
-	"strings"
-
 	"github.com/hashicorp/hcl/v2"
-	"github.com/zclconf/go-cty/cty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
-// This file words a change: what differs, and what the user can do where the diff has no edit.
+// This file words a change: where it is, and what differs.
 
 func (p *proposer) findingsOf(c *change, all []*change) (out []Finding) {
 	for _, part := range c.parts {
 		f := Finding{
 			Address: c.of.Address, Argument: c.Argument, Path: part.Path, Replaces: c.Replaces, Values: part.Values,
-			Detail: detailOf(c, part), Editable: c.isEdited,
+			Detail: detailOf(c, part), Editable: c.isEdited, isAddedByDefault: c.isDefaultTag() && part.Live == nil,
 		}
 		if c.of.resource != nil {
 			n, rest, at := c.written()
@@ -103,178 +97,4 @@ func detailOf(c *change, part report.Part) string {
 		return code + "; not set in " + live
 	}
 	return code + "; " + live + " has " + shown(part.Live)
-}
-
-func (p *proposer) adviceFor(c *change, part report.Part, all []*change) string {
-	switch {
-	case c.Argument == "" && len(c.of.Changes) > 0:
-		return "The plan does not show which value forces the replacement. Compare these arguments in the plan, or add them to ignore_changes."
-	case c.Argument == "" || c.of.resource == nil:
-		return "No value prevents this. The instance is tainted, or the apply changes something in its replace_triggered_by."
-	case c.Kind == report.NotKnown:
-		return p.adviseUnknown(c)
-	case c.Kind == report.NotReturned:
-		return "No value can match. " + ignoreAdvice(c)
-	case c.isMasked() && c.Replaces:
-		return "The value may be a secret. Look it up in AWS, and set it. " + ignoreAdvice(c)
-	case c.isMasked():
-		return "The value may be a secret, so it is neither shown nor written."
-	case !part.Member && argumentOf(c.of.resource, c.Argument).isBlocks() && len(part.Steps) == 0:
-		return "Put the " + c.Argument + " blocks in the order that AWS has."
-	case c.isDefaultTag() && part.Live == nil:
-		return "The apply adds this tag from the provider's default_tags."
-	case c.isDefaultTag():
-		return "To keep the live value, set " + part.Path + " = " + shown(part.Live) + " in this block, or change the provider's default_tags."
-	}
-	if cause := p.causeOf(c, all); cause != nil && cause.isEdited {
-		return "It uses " + cause.Argument + " of " + cause.of.Address + ", which the diff changes."
-	} else if cause != nil {
-		return "It uses " + cause.Argument + " of " + cause.of.Address + ", so change that first."
-	}
-	return strings.TrimSpace(p.adviseValue(c, part) + " " + c.obstacle)
-}
-
-// ignoreAdvice is the last resort against a replacement.
-func ignoreAdvice(c *change) string {
-	if c.of.module.IsFetched {
-		return "To keep the resource as it is, add " + c.Argument + " to ignore_changes in a copy of the module."
-	}
-	return "To keep the resource as it is, add " + c.Argument + " to ignore_changes."
-}
-
-// adviseUnknown names the instances that the apply must create or change before a value is known.
-func (p *proposer) adviseUnknown(c *change) string {
-	var causes []string
-	for _, i := range p.instances {
-		if i != c.of && slices.Contains(c.DependsOn, configuration.BlockOf(i.address)) && (i.Action == report.Create || i.isReplaced() || !i.isSettled()) {
-			causes = append(causes, i.Address)
-		}
-	}
-	if len(causes) == 0 {
-		causes = c.DependsOn
-	}
-	if len(causes) == 0 {
-		return "It uses a value that is read or computed during the apply. " + ignoreAdvice(c)
-	}
-	return "It depends on " + problem.List(causes) + ", which the apply creates or replaces. Resolve that first."
-}
-
-// causeOf returns another change whose live value would flow into the argument of this one, or nil.
-func (p *proposer) causeOf(c *change, all []*change) *change {
-	live := shown(c.parts[len(c.parts)-1].Live)
-	for _, other := range all {
-		text, _ := other.parts[0].Live.(string) // other values are too common to show a cause
-		if text != "" && other.of != c.of && other.of.resource != nil && strings.Contains(live, text) && slices.Contains(p.usesOf(other), use{c.of, c.Argument}) {
-			return other
-		}
-	}
-	return nil
-}
-
-// adviseValue names the value that is needed, and the line that it comes from.
-func (p *proposer) adviseValue(c *change, part report.Part) string {
-	n, rest, at := c.written()
-	o := origin{name: part.Path, at: at, forEach: c.of.resource.ForEach, isFetched: c.of.module.IsFetched, isRemoval: part.Live == nil}
-	o.in, o.rep = p.scopeOf(c.of)
-	isFollowable := n.expr != nil && !slices.ContainsFunc(rest, func(s report.Step) bool { return s.Name == "" || s.Label != "" })
-	if isFollowable {
-		for _, s := range rest {
-			o.keys = append(o.keys, cty.StringVal(s.Name))
-		}
-		o.expr, o.name = n.expr, strings.TrimSuffix(part.Path, pathText(o.keys...))
-	}
-	start := o
-	o = p.follow(o, 0)
-	// The keys that are left belong to the name only where the expression is still the place's whole value.
-	name, where := o.name+pathText(o.keys...), p.line(o.at)
-	if o.at == start.at && o.within == "" {
-		name = part.Path
-	}
-	isComputed := n.isDynamic || n.expr != nil && !isFollowable && !n.isLiteral()
-	if o.expr != nil {
-		isComputed = !node{expr: o.expr}.isLiteral() && (len(o.keys) == 0 || node{expr: o.expr}.object() == nil)
-	}
-	switch {
-	case o.isFetched:
-		return p.adviseInputs(c, part, o, n)
-	case isComputed:
-		return fmt.Sprintf("Change the expression at %s so that %s.", where, goal(name, part))
-	case o.isOption:
-		where = "where -var or TF_VAR_" + strings.TrimPrefix(o.name, "var.") + " sets it"
-	case o.within != "":
-		where = o.within + ", " + where
-	default:
-		where = "at " + where
-	}
-	return action(name, part) + " " + where + "." + p.caveat(c, o, start)
-}
-
-// caveat warns that a place which a value has been followed to reaches further than the instance.
-func (p *proposer) caveat(c *change, o, start origin) string {
-	switch {
-	case o.shared != "":
-		return " Other arguments use " + o.shared + " too."
-	case o.at != start.at && !o.isPerInstance && (c.of.resource.Count != nil || c.of.resource.ForEach != nil) && len(p.byBlock[p.positionOf(c.of.resource.Range)]) > 1:
-		return " The block's other instances use that value too."
-	}
-	return ""
-}
-
-// action is the start of a sentence that tells the user to make a change at a named place.
-func action(name string, part report.Part) string {
-	switch {
-	case part.Member && part.Live == nil:
-		return "Remove " + shown(part.Configured) + " from " + name
-	case part.Member:
-		return "Add " + shown(part.Live) + " to " + name
-	case part.Live == nil:
-		return "Remove " + name
-	}
-	return "Set " + name + " = " + inline(part.Live)
-}
-
-// goal is a clause that describes the result of a change.
-func goal(name string, part report.Part) string {
-	switch {
-	case part.Member && part.Live == nil:
-		return name + " lacks " + shown(part.Configured)
-	case part.Member:
-		return name + " has " + shown(part.Live)
-	case part.Live == nil:
-		return name + " is not set"
-	}
-	return name + " is " + inline(part.Live)
-}
-
-// adviseInputs is for a value that a downloaded module computes or fixes. It names the inputs that the value depends on.
-func (p *proposer) adviseInputs(c *change, part report.Part, o origin, n node) string {
-	expressions := []hcl.Expression{o.expr}
-	for _, b := range c.of.resource.Blocks {
-		if forEach := b.Body.Attributes["for_each"]; n.isDynamic && forEach != nil && slices.Contains(b.Labels, c.Argument) {
-			expressions = append(expressions, forEach.Expr)
-		}
-	}
-	if o.expr == nil && n.expr != nil {
-		expressions = append(expressions, n.expr)
-	}
-	m := c.of.module
-	if o.in != nil {
-		m = o.in.Module
-	}
-	var inputs []string
-	for _, e := range expressions {
-		if e != nil {
-			inputs = append(inputs, inputsOf(m, e, map[string]bool{})...)
-		}
-	}
-	caller := p.tree.Root
-	for _, name := range m.Path[:len(m.Path)-1] {
-		caller = caller.Children[name]
-	}
-	call := caller.Calls[m.Path[len(m.Path)-1]]
-	if len(inputs) == 0 {
-		return fmt.Sprintf("The downloaded module %q (%s) has no input for this. Use a copy of it in which %s.", call.Name, p.line(call.Range), goal(part.Path, part))
-	}
-	return fmt.Sprintf("Change the inputs of module %q, %s, so that %s. The module computes it from %s.",
-		call.Name, p.line(call.Range), goal(part.Path, part), problem.List(inputs))
 }

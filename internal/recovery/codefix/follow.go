@@ -30,9 +30,10 @@ type origin struct {
 	forEach hcl.Expression
 	// isFetched is set if the place is in a downloaded module. isOption is set if it is -var or the environment.
 	isFetched, isOption bool
-	// shared is a variable or a local value on the way that other expressions use too. isPerInstance is set if the way has led
-	// through the key of an instance.
-	shared        string
+	// shared is the variable or local value on the way that most other expressions use, and otherUses counts those.
+	shared    string
+	otherUses int
+	// isPerInstance is set if the way has led through the key of an instance.
 	isPerInstance bool
 	// isRemoval is set if the value must go, which no later argument of merge can achieve.
 	isRemoval bool
@@ -219,8 +220,8 @@ func (o origin) has(collection hcl.Expression, key cty.Value) bool {
 	return o.value(collection).IsKnown() && !diags.HasErrors()
 }
 
-// followMerge follows the argument that has the key, or a later one, which would override it. It prefers an argument that the
-// user can change, and that nothing else uses.
+// followMerge follows the argument that has the key, or a later one, which would override it. Of those that the user can
+// change, it takes the one that has the fewest other uses.
 func (p *proposer) followMerge(o origin, args []hclsyntax.Expression, hops int) (origin, bool) {
 	var all []origin
 	for _, arg := range slices.Backward(args) {
@@ -233,14 +234,10 @@ func (p *proposer) followMerge(o origin, args []hclsyntax.Expression, hops int) 
 			all = append(all, end)
 		}
 	}
-	for _, allowsShared := range []bool{false, true} {
-		for _, end := range all {
-			if !end.isFetched && (allowsShared || end.shared == "") {
-				return end, true
-			}
-		}
+	if all = slices.DeleteFunc(all, func(end origin) bool { return end.isFetched }); len(all) == 0 {
+		return o, false
 	}
-	return o, false
+	return slices.MinFunc(all, func(a, b origin) int { return a.otherUses - b.otherUses }), true
 }
 
 func (p *proposer) followReference(o origin, t hcl.Traversal) (origin, bool) {
@@ -256,10 +253,10 @@ func (p *proposer) followReference(o origin, t hcl.Traversal) (origin, bool) {
 	}
 	next := origin{
 		keys: slices.Concat(keysOf(t[2:]), o.keys), name: reference, in: o.in, isFetched: m.IsFetched,
-		shared: o.shared, isPerInstance: o.isPerInstance, isRemoval: o.isRemoval,
+		shared: o.shared, otherUses: o.otherUses, isPerInstance: o.isPerInstance, isRemoval: o.isRemoval,
 	}
-	if next.shared == "" && m.CountUses(reference) > 1 && !o.isPerInstance && len(t) == 2 {
-		next.shared = reference
+	if others := m.CountUses(reference) - 1; others > o.otherUses {
+		next.shared, next.otherUses = reference, others
 	}
 	parent, call, rep := o.in.Caller()
 	switch v := m.Variables[name]; {

@@ -34,6 +34,9 @@ func TestAdviceNamesTheLineThatSetsTheValue(t *testing.T) {
 		"merged tag of a shared input": {
 			files: downloaded(inputs+resource(`a = var.name|tags = merge({ Name = var.name }, var.tags)`), `name = "w"`), live: `{tags = {Name = "x"}}`,
 			want: `Set tags.Name = "x" in module "m", main.tf:1.`},
+		"computed by a module of the module": {
+			files: append(downloaded(inputs+call("n", "./n", `v = "${var.name}-a"`), ""), ".terraform/modules/m/n/n.tf", variable+resource("a = upper(var.v)")),
+			want:  `Change the inputs of module "m", main.tf:1, so that a is "x". The module computes it from name.`},
 		"computed by the module": {files: downloaded(inputs+"locals { n = \"${var.name}-a\" }\n"+resource("a = local.n"), ""),
 			want: `Change the inputs of module "m", main.tf:1, so that a is "x". The module computes it from name.`},
 	} {
@@ -41,7 +44,8 @@ func TestAdviceNamesTheLineThatSetsTheValue(t *testing.T) {
 			c.live = `{a = "x"}`
 		}
 		live := map[string]string{}
-		for _, address := range strings.Fields(`aws_x.a aws_x.a["j"] aws_x.a["k"] module.m.aws_x.a module.m.aws_x.a[0] module.m.aws_x.a[1]`) {
+		for _, address := range strings.Fields(`aws_x.a aws_x.a["j"] aws_x.a["k"] module.m.aws_x.a module.m.aws_x.a[0] module.m.aws_x.a[1]
+			module.m.module.n.aws_x.a`) {
 			live[address] = c.live
 		}
 		p := newProject(t, live, c.files...)

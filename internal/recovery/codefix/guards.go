@@ -1,6 +1,7 @@
 package codefix
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/hashicorp/hcl/v2"
@@ -51,18 +52,16 @@ func (p *proposer) edit(same []*change) error {
 	}
 	d := f.draftOf(f.blockAt(at.Start.Byte))
 	before := *d
-	if err := d.edit(c); err != nil {
-		return err
+	err := d.edit(c)
+	if err == nil { // the advice for an expression needs no word about other instances
+		if why := cmp.Or(p.whySiblingsObject(same), p.whyDependentsObject(same)); why != "" {
+			err = obstacle(why)
+		}
 	}
-	why := p.whySiblingsObject(same)
-	if why == "" {
-		why = p.whyDependentsObject(same)
-	}
-	if why != "" {
+	if err != nil {
 		*d = before
-		return obstacle(why)
 	}
-	return nil
+	return err
 }
 
 // argumentOf returns the effective argument of a resource, which an override file may have.

@@ -44,6 +44,8 @@ type Finding struct {
 	// Editable is set if the diff has the edit. Otherwise Advice is a sentence or two about what to change, and where.
 	Editable bool   `json:"editable"`
 	Advice   string `json:"advice,omitempty"`
+	// isAddedByDefault is set for a tag that the apply adds from default_tags.
+	isAddedByDefault bool
 }
 
 // Proposal has the differences of a result, and the edits that remove them.
@@ -83,6 +85,7 @@ type proposer struct {
 	// The rest is computed on demand.
 	evaluation *configuration.Evaluation
 	uses       map[attribute][]use
+	causes     map[use][]*change
 }
 
 // Propose finds the differences of a result in the configuration from which it was computed. dir is the root module, and

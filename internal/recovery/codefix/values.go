@@ -73,6 +73,9 @@ func valueAt(value any, steps []report.Step) any {
 
 // literalOf returns the value of an expression without references and function calls, other than conversions.
 func literalOf(e hcl.Expression) (value any, isLiteral bool) {
+	if e == nil {
+		return nil, false
+	}
 	v, diags := unwrap(e).Value(nil)
 	if diags.HasErrors() || len(e.Variables()) > 0 || !v.IsWhollyKnown() {
 		return nil, false

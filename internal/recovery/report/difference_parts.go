@@ -65,8 +65,8 @@ func (m *masker) parts(at place, t triple) (out []Part) {
 // side, or the one with the same name. A rule or a route is a member of its list, and has no counterpart.
 func (m *masker) listParts(at place, t triple) (out []Part) {
 	config, wanted, live := elements(t.config), elements(t.wanted), elements(t.live)
-	isOneBlock := func(list []any) bool { return len(list) == 1 && isBlock(list[0]) && label(list[0]) == "" }
-	if isOneBlock(wanted) && isOneBlock(live) && !awstypes.HasRole(m.typeName, at.names, awstypes.RoleMembers) {
+	isOneBlock := func(list []any) bool { return len(list) == 1 && isBlock(list[0]) }
+	if isOneBlock(wanted) && isOneBlock(live) && label(wanted[0]) == "" && !awstypes.HasRole(m.typeName, at.names, awstypes.RoleMembers) {
 		at = at.after("[0]", Step{})
 		return m.parts(at, triple{append(config, nil)[0], wanted[0], live[0]})
 	}

@@ -86,6 +86,7 @@ func TestDifferencesGoDownToTheValue(t *testing.T) {
 		"order":           {"a", `['x','y']`, ``, `['y','x']`, "a: [x y], [y x]"},
 		"block":           {"a", `[{'size':8,'iops':null}]`, ``, `[{'size':30,'iops':100}]`, "a[0].size: 8, 30"},
 		"planned block":   {"a", `[{'x':null,'id':null}]`, `[{'x':true,'id':'?'}]`, `[{'x':false,'id':'i'}]`, "a[0].x: <nil>, false, default true"},
+		"named by AWS":    {"a", `[{'size':8,'name':null}]`, ``, `[{'size':30,'name':'n'}]`, "a[0].size: 8, 30"},
 		"named blocks":    {"a", `[{'name':'p','v':1},{'name':'q','v':2}]`, ``, `[{'name':'q','v':3},{'name':'p','v':1}]`, `a["q"].v: 2, 3`},
 		"rules":           {"a", `[{'port':1,'self':null}]`, ``, `[{'port':2},{'port':1,'self':false}]`, "a: <nil>, map[port:2]"},
 		"only rules":      {"ingress", `[{'port':1}]`, ``, `[{'port':2}]`, "ingress: map[port:1], <nil>; ingress: <nil>, map[port:2]"},

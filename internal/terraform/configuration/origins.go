@@ -29,7 +29,7 @@ func (m *Module) DefaultOf(variable string) (value hcl.Expression) {
 	return value
 }
 
-// CountUses returns how many expressions of the module, other than outputs, refer to a name such as "var.x" or "local.y".
+// CountUses returns how many expressions of the module, other than outputs and validations, refer to a name such as "var.x".
 func (m *Module) CountUses(reference string) (count int) {
 	isUse := func(t hcl.Traversal) bool { return t.RootName()+"."+addrs.NameAt(t, 1) == reference }
 	for _, e := range m.expressions {
@@ -40,6 +40,15 @@ func (m *Module) CountUses(reference string) (count int) {
 	for _, o := range m.Outputs {
 		if o.Expr != nil && slices.ContainsFunc(o.Expr.Variables(), isUse) {
 			count--
+		}
+	}
+	for _, v := range m.Variables {
+		for _, c := range v.Validations {
+			for _, e := range []hcl.Expression{c.Condition, c.Message} {
+				if slices.ContainsFunc(e.Variables(), isUse) {
+					count--
+				}
+			}
 		}
 	}
 	return count
