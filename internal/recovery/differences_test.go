@@ -34,3 +34,13 @@ func TestImportHasTheValuesOfDifferences(t *testing.T) {
 		t.Errorf("the advice is %q", advice)
 	}
 }
+
+func TestImportHasTheValuesThatReplaceAKeptInstance(t *testing.T) {
+	p := untaggedProject(t).declare("aws_security_group.web", `name = "web"`, `vpc_id = "vpc-0"`)
+	p.add("aws_security_group", nil, "name=web", "vpc_id=vpc-0", "description=wizard")
+	p.Prior = p.rebuildState().result.State
+	kept := p.rebuildState().instance("aws_security_group.web")
+	if v := kept.Values; kept.Match != nil || len(v) != 1 || !v[0].Replaces || v[0].Live != "wizard" || v[0].Shape == nil {
+		t.Errorf("got %+v", kept)
+	}
+}

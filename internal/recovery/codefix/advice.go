@@ -130,10 +130,11 @@ func (p *proposer) adviseValue(c *change, part report.Part) string {
 
 // caveat warns that a place which a value has been followed to reaches further than the instance.
 func (p *proposer) caveat(c *change, o, start origin) string {
+	isRepeated := c.of.resource.Count != nil || c.of.resource.ForEach != nil
 	switch {
 	case o.shared != "":
 		return " Other arguments use " + o.shared + " too."
-	case o.at != start.at && !o.isPerInstance && (c.of.resource.Count != nil || c.of.resource.ForEach != nil) && len(p.byBlock[p.positionOf(c.of.resource.Range)]) > 1:
+	case o.at != start.at && !o.isPerInstance && isRepeated && len(p.byBlock[p.positionOf(c.of.resource.Range)]) > 1:
 		return " The block's other instances use that value too."
 	}
 	return ""
@@ -173,7 +174,7 @@ func (p *proposer) adviseInputs(c *change, part report.Part, o origin, n node) s
 		m, expressions = o.in.Module, []hcl.Expression{o.expr}
 	}
 	for _, b := range c.of.resource.Blocks {
-		if forEach := b.Body.Attributes["for_each"]; n.isDynamic && forEach != nil && slices.Contains(b.Labels, c.Argument) {
+		if forEach := b.Body.Attributes["for_each"]; n.isDynamic && forEach != nil && typeOf(b) == c.Argument {
 			expressions = append(expressions, forEach.Expr)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 )
 
@@ -35,7 +36,8 @@ func (i *instance) isSettled() bool { return i.Match == nil || i.Match.IsSettled
 
 func changesOf(i *instance) (out []*change) {
 	for _, d := range i.Values {
-		if !i.isSettled() || d.Kind != report.OtherValue && !d.Replaces {
+		isOfResource := d.Kind == report.OtherValue && !awstypes.HasRole(i.Type, d.Argument, awstypes.RoleIncidental)
+		if !i.isSettled() || !isOfResource && !d.Replaces {
 			continue
 		}
 		parts := d.Parts

@@ -89,11 +89,12 @@ func TestEdits(t *testing.T) {
 func TestEditsKeepTheLayout(t *testing.T) {
 	const head = `resource "aws_x" "a" {`
 	for name, c := range map[string]struct{ before, live, after string }{
-		"one line":      {head + " a = 1 }", `{b = 2}`, head + "\n  a = 1\n  b = 2\n}"},
-		"empty":         {head + "}\r\n", `{b = 2}`, head + "\r\n  b = 2\r\n}\r\n"},
-		"unformatted":   {"locals {\nx=1\n}\n" + head + "\n\ta=1\n\tbb   = 2\n}\n", `{a = 3, c = 4}`, "locals {\nx=1\n}\n" + head + "\n\ta=3\n\tbb   = 2\n\tc = 4\n}\n"},
-		"mixed endings": {head + "\r\n  a = 1\n  b = 2\r\n}\n", `{a = 3}`, head + "\r\n  a = 3\n  b = 2\r\n}\n"},
-		"computed":      {resource(`a = 1`), `{disk = [{size = 1, volume_id = "v"}]}`, resource(`a = 1||disk {|  size = 1|}`)},
+		"one line":            {head + " a = 1 }", `{b = 2}`, head + "\n  a = 1\n  b = 2\n}"},
+		"empty":               {head + "}\r\n", `{b = 2}`, head + "\r\n  b = 2\r\n}\r\n"},
+		"unformatted":         {"locals {\nx=1\n}\n" + head + "\n\ta=1\n\tbb   = 2\n}\n", `{a = 3, c = 4}`, "locals {\nx=1\n}\n" + head + "\n\ta=3\n\tbb   = 2\n\tc = 4\n}\n"},
+		"not of the resource": {resource(`a = 1`), `{tofu_address = "x"}`, resource(`a = 1`)},
+		"mixed endings":       {head + "\r\n  a = 1\n  b = 2\r\n}\n", `{a = 3}`, head + "\r\n  a = 3\n  b = 2\r\n}\n"},
+		"computed":            {resource(`a = 1`), `{disk = [{size = 1, volume_id = "v"}]}`, resource(`a = 1||disk {|  size = 1|}`)},
 		"beside a dynamic block": {resource(`dynamic "ingress" {|  for_each = []|  content {}|}`), `{ingress = [{port = 1}]}`,
 			resource(`dynamic "ingress" {|  for_each = []|  content {}|}||ingress {|  port = 1|}`)},
 	} {

@@ -157,7 +157,7 @@ func argumentNames(r *configuration.Resource) (names []string) {
 		names = append(names, name)
 	}
 	for _, b := range r.Blocks {
-		names = append(names, append(slices.Clone(b.Labels), b.Type)[0])
+		names = append(names, typeOf(b))
 	}
 	return slices.Compact(slices.Sorted(slices.Values(names)))
 }

@@ -78,14 +78,26 @@ func (n node) field(name string) (out node) {
 	return blocksNamed(n.block.Body.Blocks, name)
 }
 
+// typeOf returns the type of a nested block, or of those that a dynamic block generates.
+func typeOf(b *hclsyntax.Block) string {
+	if b.Type == "dynamic" && len(b.Labels) == 1 {
+		return b.Labels[0]
+	}
+	return b.Type
+}
+
 func blocksNamed(all []*hclsyntax.Block, name string) (out node) {
 	for _, b := range all {
-		isDynamic := b.Type == "dynamic" && slices.Contains(b.Labels, name)
-		if !out.exists() && (b.Type == name || isDynamic) {
+		if typeOf(b) != name {
+			continue
+		}
+		if !out.exists() {
 			out.at = b.TypeRange
 		}
-		if out.isDynamic = out.isDynamic || isDynamic; b.Type == name {
+		if b.Type == name {
 			out.blocks = append(out.blocks, b)
+		} else {
+			out.isDynamic = true
 		}
 	}
 	return out
@@ -149,7 +161,7 @@ func (n node) names() (out []string) {
 			out = append(out, name)
 		}
 		for _, b := range n.block.Body.Blocks {
-			out = append(out, append(slices.Clone(b.Labels), b.Type)[0])
+			out = append(out, typeOf(b))
 		}
 	} else if object := n.object(); object != nil {
 		for _, item := range object.Items {

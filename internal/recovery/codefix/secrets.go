@@ -69,7 +69,7 @@ func (f *secretFinder) body(b *hclsyntax.Body, names []string) {
 		if inner.Type == "content" {
 			f.body(inner.Body, names)
 		} else {
-			f.body(inner.Body, append(slices.Clip(names), append(slices.Clone(inner.Labels), inner.Type)[0]))
+			f.body(inner.Body, append(slices.Clip(names), typeOf(inner)))
 		}
 	}
 }

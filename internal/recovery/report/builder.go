@@ -67,7 +67,7 @@ func (b *Builder) Result(others []*graph.Instance) *Result {
 		b.describeBlocks(result)
 	}
 	for n, described := range result.Instances {
-		if i := b.Graph.ByName[described.Address]; i != nil && described.Match != nil {
+		if i := b.Graph.ByName[described.Address]; i != nil && (described.Match != nil || b.isImport() && i.IsKept()) {
 			result.Instances[n].Values = b.differencesOf(i, described.Changes)
 		}
 	}

@@ -56,6 +56,7 @@ type Instance struct {
 	Changes []string `json:"changes,omitempty"`
 	Replace bool     `json:"replace,omitempty"`
 	// Values has the configured and the live value behind each of the Changes. It is set only with the policy of import.
+	// An instance of the prior state has only those that force a replacement, with the value in that state as the live one.
 	Values []Difference `json:"values,omitempty"`
 	// Detaches has the live members that an apply removes, each as "argument: member". MembersNotCompared is set if an apply
 	// removes the members that the configuration does not list, and those are not known.
