@@ -47,12 +47,11 @@ func (r *result) scoreAccount(truth groundTruth, pushed map[string]storedInstanc
 	for _, address := range sortedKeys(truth) {
 		live := truth[address]
 		instance, exists := pushed[address]
-		isLive := func(id string) bool { return live.isNamedBy(importCandidate{ID: id}) }
 		switch {
 		case !exists && live != nil:
 			r.missing++
 		case !exists:
-		case slices.ContainsFunc(append(instance.liveResource().ids, fmt.Sprint(instance.attributes["id"])), isLive):
+		case live != nil && slices.ContainsFunc(live.ids, instance.hasID):
 			r.recovered++
 		default:
 			wrong = append(wrong, fmt.Sprintf("%s is %s, and the truth is %s", address, instance.liveResource(), live))
@@ -60,6 +59,14 @@ func (r *result) scoreAccount(truth groundTruth, pushed map[string]storedInstanc
 	}
 	r.wrong = len(wrong)
 	r.fail("import -write: wrong resources", wrong)
+}
+
+// hasID reports whether an ID names the resource of a state's instance. The IDs that are built from a state join the elements of
+// a list with underscores, where an import ID can have slashes.
+func (i storedInstance) hasID(id string) bool {
+	return slices.ContainsFunc(append(i.liveResource().ids, fmt.Sprint(i.attributes["id"])), func(own string) bool {
+		return strings.ReplaceAll(own, "_", "/") == strings.ReplaceAll(id, "_", "/")
+	})
 }
 
 // checkAccountPlan expects a plan that creates nothing that exists, and replaces only what the run has explained.

@@ -67,6 +67,13 @@ func TestPushedStateOfAnAccount(t *testing.T) {
 	}
 }
 
+func TestAnIDWithAList(t *testing.T) {
+	i := storedInstance{"aws_iam_user_group_membership", map[string]any{"id": "terraform-1", "user": "u", "groups": []any{"a", "b"}}}
+	if !i.hasID("u/a/b") || i.hasID("u/a/c") {
+		t.Errorf("the IDs are %s", i.liveResource())
+	}
+}
+
 func TestPushedStateAfterALoss(t *testing.T) {
 	lost := state{"aws_vpc.a": {"A", true}, "random_id.a": {"R", false}}
 	changed := step{plan: plan{"random_id.a": {Action: "create"}}}
