@@ -1,6 +1,7 @@
 package acceptance
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -27,42 +28,37 @@ func newStory(t *testing.T, w *Workspace, example, estate string) *story {
 // TestDemo is `make demo`, which sets ESTATE_DEMO to show the story.
 func TestDemo(t *testing.T) {
 	withCLI(t, func(t *testing.T, w *Workspace) {
-		d, cli := newStory(t, newMachine(t, w), "shop", "shop"), w.CLI.Command()
+		d := newStory(t, newMachine(t, w), "shop", "shop")
 		if os.Getenv("ESTATE_DEMO") != "" {
 			d.out = os.Stdout
 		}
-		d.print("\nAn emulated AWS account has the 8 resources of examples/estates/shop/main.tf. They have no ownership tags,\n"+
-			"and the state is lost. This demo uses %s.\n", w.CLI)
+		d.print("\nAn emulated AWS account has the 8 resources of examples/estates/shop/main.tf, but there is no state. Someone has\n"+
+			"also given the topic a display name in the console. This demo uses %s, and answers the prompts for you.\n", w.CLI)
 		must(t, d.CopyEstate(d.source))
+		const console = "console_override.tf"
+		must(t, d.Write(console, `resource "aws_sns_topic" "orders" { display_name = "Orders" }`))
 		d.Init(t.Context()).Must(t)
 		d.Apply(t.Context()).Must(t)
 		before := ids(t, d.Workspace)
-		must(t, d.ForgetState())
+		must(t, errors.Join(d.ForgetState(), os.Remove(filepath.Join(d.Dir, console))))
 		mark := d.Proxy.Mark()
 
-		d.step("Find the resources. `import` only reads.")
-		d.showLines(1, "terraform-provider-estate import >> imports.tf", `Found 5 of 8.*\n(.+\n)+|Decisions:\n\n(.+\n)+`)
-
-		d.step("A VPC has no unique name, so you decide. Accept it, and the subnets follow.")
-		d.showLines(0, "terraform-provider-estate import -accept-proposals >> imports.tf", `Found 8 of 8.*\n`)
-		d.showLines(0, cli+" apply -auto-approve -no-color", `Apply complete.* 8 imported, 0 added, 0 changed, 0 destroyed.*\n`)
-		d.show("rm imports.tf")
+		d.step("Import the resources. A VPC has no unique name, so the command asks about it.")
+		d.showPrompts("terraform-provider-estate import -write", 1).MustSay(t, "8 found", `+  display_name = "Orders"`, "No changes.")
 		mustHaveIDs(t, d.Workspace, before)
 		d.MustNotWrite(t, mark)
-		d.proves("The state is back. No ID was looked up by hand, and nothing was written to AWS.")
+		d.proves("All 8 resources are in the state, and the code matches them. Nobody looked up an ID, and nothing was written to AWS.")
 
-		d.step("Tag the resources with their owner and address, so that the next recovery needs no decision.")
-		d.showLines(0, "terraform-provider-estate setup -estate shop -tags-only -write", `.*ownership tags on.*\n|Drill passed.*\n`)
+		d.step("Turn protection on. This tags each resource with its owner and address, and installs the wrapper.")
+		d.showLines(0, "terraform-provider-estate setup -estate shop -write", `(?:- .*\n)+|Drill passed.*\n`)
 		d.proves("The inline policy takes no tags. It is found through its role.")
 
-		d.step("Lose the state again, and recover it from the tags.")
+		d.step("Lose the state, and recover it with the same command.")
 		d.show("rm terraform.tfstate*")
-		d.showLines(0, "terraform-provider-estate recover -estate shop -state-out recovered.tfstate", `.*8 recovered.*\n`)
-		d.show(cli + " state push recovered.tfstate")
-		d.showLines(0, cli+" plan -detailed-exitcode -no-color", `No changes.*\n`)
+		d.showPrompts("terraform-provider-estate import -write", 0).MustSay(t, "8 found", "No changes.")
 		mustHaveIDs(t, d.Workspace, before)
-		d.proves("All 8 resources are back in the state.")
-		d.print("\nThe output above is shortened. To try this on your own configuration, start with docs/guides/import.md.\n\n")
+		d.proves("All 8 resources are back in the state. With the tags, there was nothing to decide.")
+		d.print("\nTo try this on your own configuration, start with docs/guides/import.md.\n\n")
 	})
 }
 
@@ -90,6 +86,33 @@ func (d *story) showErrors(r Result) {
 
 // show runs a command line that must succeed, and prints it with its output.
 func (d *story) show(line string) { d.showLines(0, line, "") }
+
+// questionOnScreen matches a question about an instance, with its menu. outcomeOnScreen matches the line that replaces it.
+var (
+	questionOnScreen = regexp.MustCompile(`(?ms)^\d+/\d+  \S+ \(.*\nUp and Down`)
+	outcomeOnScreen  = regexp.MustCompile(`(?m)^\d+/\d+  \S+ is `)
+)
+
+// showPrompts runs a command line that must succeed after some questions, and prints its output with the questions in their places.
+func (d *story) showPrompts(line string, questions int) Result {
+	d.says("$ %s", line)
+	r, screens := sayYesInTerminal(d.T, d.Workspace, line)
+	var asked []string
+	for _, screen := range screens {
+		if question := questionOnScreen.FindString(screen); question != "" {
+			asked = append(asked, strings.TrimSuffix(question, "Up and Down"))
+		}
+	}
+	if r.Exit != 0 || len(asked) != questions || len(outcomeOnScreen.FindAllString(r.Stdout, -1)) != questions {
+		d.Fatalf("exit status %d after %d questions, want 0 after %d:\n%s", r.Exit, len(asked), questions, r.Stdout)
+	}
+	d.says("%s\n", strings.TrimSpace(outcomeOnScreen.ReplaceAllStringFunc(r.Stdout, func(outcome string) string {
+		question := asked[0]
+		asked = asked[1:]
+		return question + "\n" + outcome
+	})))
+	return r
+}
 
 func (d *story) showFindings(line string) { d.showLines(1, line, "") }
 

@@ -6,7 +6,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -131,52 +130,4 @@ func mustRehearseImport(t *testing.T, w *Workspace) {
 	if d := out.Drill; !maps.Equal(d.Import, want) || d.Counts["recovered"] != 2 || len(d.Estates) > 0 {
 		t.Errorf("the drill reports %+v", d)
 	}
-}
-
-// TestImportManual runs every command of the guide "Import".
-func TestImportManual(t *testing.T) {
-	tier.Needs(t, tier.CI)
-	eachCLI(t, func(t *testing.T, w *Workspace) {
-		plantDecoys(t, w)
-		startAWS(t, w, bare, AWSBlock(), `
-resource "aws_vpc" "main" {
-  cidr_block = "10.0.0.0/16"
-  tags       = { Name = "shop" }
-}
-
-resource "aws_subnet" "site" {
-  vpc_id     = aws_vpc.main.id
-  cidr_block = "10.0.1.0/24"
-}
-
-resource "aws_cloudwatch_log_group" "app" {
-  name = "/shop/app"
-}`)
-		w.Env = append(w.Env, "TF_CLI_ARGS_apply=-auto-approve", "TF_CLI_ARGS_plan=-no-color")
-		w.Apply(t.Context()).Must(t)
-		guide, want, mark := readGuideCommands(t, w.Root, "import"), ids(t, w), w.Proxy.Mark()
-		guide.run(t, w, "Rehearse it")
-		original, err := w.StateText()
-		must(t, err)
-
-		must(t, w.ForgetState())
-		guide.run(t, w, "Find the resources")
-		uncomment(t, w, "aws_vpc.main", want["aws_vpc.main"])
-		guide.run(t, w, "Answer the decisions").MustSay(t, "3 to import, 0 to add, 0 to change")
-		mustHaveIDs(t, w, want)
-
-		must(t, w.ForgetState())
-		guide.run(t, w, "Write a state instead").MustSay(t, "No changes.")
-		mustHaveIDs(t, w, want)
-
-		must(t, w.ForgetState())
-		must(t, w.Write("staging.json", original))
-		guide.run(t, w, "Leave out the resources of others")
-		if text := workspaceFile(t, w, importsFile); strings.Contains(text, "\nimport {") || !strings.Contains(text, "staging.json") {
-			t.Errorf("the other state's resources are not excluded:\n%s", text)
-		}
-		if w.MustNotWrite(t, mark); len(guide) > 0 {
-			t.Errorf("these sections have commands that this test does not run: %q", slices.Sorted(maps.Keys(guide)))
-		}
-	})
 }

@@ -34,8 +34,8 @@ func readGuideCommands(t *testing.T, root string, guides ...string) guideCommand
 	return commands
 }
 
-// run runs a section's commands with the workspace's CLI, and returns the result of its last plan. Each command must
-// succeed, unless its comment starts with "exit status 1".
+// run runs a section's commands with the workspace's CLI, and returns the result of the last one that plans. Each command
+// must succeed, unless its comment starts with "exit status 1". A command that asks gets a terminal, and a yes at each prompt.
 func (g guideCommands) run(t *testing.T, w *Workspace, heading string) (plan Result) {
 	t.Helper()
 	if len(g[heading]) == 0 {
@@ -47,12 +47,17 @@ func (g guideCommands) run(t *testing.T, w *Workspace, heading string) (plan Res
 			want = 1
 		}
 		command := strings.ReplaceAll(line, "tofu ", w.CLI.Command()+" ")
-		r := runInShell(t, w, command)
+		var r Result
+		if strings.Contains(line, "import -write") && !strings.Contains(line, "-auto-approve") {
+			r, _ = sayYesInTerminal(t, w, command)
+		} else {
+			r = runInShell(t, w, command)
+		}
 		t.Logf("$ %s\n%s%s", command, r.Stdout, r.Stderr)
 		if r.Exit != want {
 			t.Fatalf("%s: %s: exit status %d, want %d", heading, command, r.Exit, want)
 		}
-		if line == "tofu plan" {
+		if line == "tofu plan" || strings.Contains(line, "import -write") {
 			plan = r
 		}
 	}
@@ -60,7 +65,7 @@ func (g guideCommands) run(t *testing.T, w *Workspace, heading string) (plan Res
 	return plan
 }
 
-// TestManual runs every command of the guides "Getting started" and "Recovery" on the example configuration.
+// TestManual runs every command of the guides "Protect your resources" and "Recovery" on the example configuration.
 func TestManual(t *testing.T) {
 	tier.Needs(t, tier.CI)
 	withCLI(t, func(t *testing.T, w *Workspace) {
