@@ -171,15 +171,15 @@ func wouldBeSaved(i *Instance, failing map[string]*Instance, blocks map[string]b
 func (h *Rehearsal) decisions() string {
 	var parts []string
 	if h.Proposed > 0 {
-		parts = append(parts, fmt.Sprintf("%s would settle %d", report.Count(h.Decisions, "proposal"), h.Proposed))
+		parts = append(parts, fmt.Sprintf("Accepting %s would settle %s.", report.Count(h.Decisions, "proposal"), report.Count(h.Proposed, "instance")))
 	}
 	if h.Ambiguous > 0 {
-		parts = append(parts, fmt.Sprintf("for %d you would have to choose the resource yourself", h.Ambiguous))
+		parts = append(parts, "For "+report.Count(h.Ambiguous, "instance")+" you would have to choose the resource yourself.")
 	}
 	if len(parts) == 0 {
 		return ""
 	}
-	text := "Of the instances that need a decision, " + strings.Join(parts, ", and ") + "."
+	text := strings.Join(parts, " ")
 	if h.WrongProposals > 0 {
 		text += fmt.Sprintf(" The proposed resource is the wrong one for %d.", h.WrongProposals)
 	}
@@ -196,10 +196,10 @@ func (h *Rehearsal) tags() string {
 
 // outlook returns what the drill has rehearsed, and its counts.
 func (h *Rehearsal) outlook() string {
-	what := "No estate is configured and no resource has ownership tags, so this drill has rehearsed what " +
-		"\"import -write\" would find."
+	what := "No estate is configured and no resource has ownership tags, so this drill has rehearsed the command " +
+		`"import -write".`
 	if h.setup == "" {
-		what = "This drill has rehearsed what \"import -write\" would find, with any ownership tags ignored."
+		what = `This drill has rehearsed the command "import -write", with any ownership tags ignored.`
 	}
 	return strings.Join(slices.DeleteFunc([]string{what, h.decisions(), h.tags()}, func(s string) bool { return s == "" }), " ")
 }
@@ -209,7 +209,7 @@ func (h *Rehearsal) nextStep() []string {
 	if h == nil || h.setup == "" || h.TagsWouldSave == 0 {
 		return nil
 	}
-	return []string{report.Paragraph(0, "To write the tags, choose a name for the estate, such as shop-prod, and run this. "+
+	return []string{report.Paragraph(0, "Next step: To write the tags, choose a name for the estate, such as shop-prod, and run this command. "+
 		"Without -tags-only, it also installs the wrapper.") + "\n\n  " + h.setup}
 }
 
