@@ -9,7 +9,7 @@ import (
 	"github.com/mitchellh/go-wordwrap"
 )
 
-const width = 100
+const width = 80
 
 // maxListed is how many findings of one kind are printed. The rest are counted.
 const maxListed = 20

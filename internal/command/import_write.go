@@ -21,7 +21,6 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // This file is import -write: it searches and asks, stores what was found, and ends with the user's plan.
@@ -82,8 +81,11 @@ type importWriter struct {
 	kept     *keptAnswers
 	out      written
 	next     recoverySteps
-	// shown is the last paragraph that was printed, and headline the last counts.
-	shown, headline string
+	// isApproved is set once the user has confirmed the push.
+	isApproved bool
+	// hasPrinted is set after the first paragraph, and headline has the last counts that were printed.
+	hasPrinted bool
+	headline   string
 }
 
 func newImportWriter(c *importCommand, in *invocation) *importWriter {
@@ -110,15 +112,16 @@ func (w *importWriter) run(ctx context.Context, matching *recovery.Matching) (st
 		return Failed, err
 	}
 	summary := w.summaryOf(w.out.Result)
-	w.explain(summary)
 	if err := w.writePage(w.in, summary); err != nil {
 		return Failed, err
 	}
-	store := w.storeState
-	if w.blocksOut != "" {
-		store = w.storeBlocks
+	var isStored bool
+	if w.pushes {
+		isStored, err = w.storeState(ctx)
+	} else {
+		isStored, err = w.storeBlocks(summary)
 	}
-	if isStored, err := store(ctx, summary); err != nil || !isStored {
+	if err != nil || !isStored {
 		return Findings, err
 	}
 	return w.plan(ctx)
@@ -138,30 +141,17 @@ func (w *importWriter) interrupted() error {
 }
 
 // storeState reports whether the backend has all that was found. Otherwise it has printed the steps that remain.
-func (w *importWriter) storeState(ctx context.Context, summary *importreport.Report) (isStored bool, err error) {
+func (w *importWriter) storeState(ctx context.Context) (isStored bool, err error) {
 	out := w.out.rebuilt
-	if out.state, err = tfstate.ParseFile(out.State); err != nil {
-		return false, err
-	}
 	added := report.Count(countAdded(out.Result), "instance")
 	switch {
-	case foundNothing(out.Result, out.state) && !out.Complete():
+	case w.hasFoundNothing():
 		return w.afterNothingFound(), nil
 	case !out.Backend.AcceptsPush():
 		return false, w.leavePushToUser()
 	case countAdded(out.Result) == 0:
 		return true, nil
-	}
-	w.warnBeforeStoring(summary)
-	isApproved := w.autoApprove
-	if !isApproved && w.terminal != nil {
-		w.in.tell("")
-		choice, err := w.terminal.Choose(ctx, "Add "+added+" to the state at "+out.Backend.Location+"? Any present state is saved first.", "Yes", "No")
-		if isApproved = choice == 0; err != nil {
-			return false, err
-		}
-	}
-	if !isApproved {
+	case !w.isApproved && !w.autoApprove:
 		w.say("The state was not changed.")
 		w.end(w.stepAfterNoApproval(added))
 		return false, nil
@@ -178,6 +168,15 @@ func (w *importWriter) storeState(ctx context.Context, summary *importreport.Rep
 	}
 	w.say(w.wrap(text))
 	return true, w.kept.afterPush()
+}
+
+func (w *importWriter) hasFoundNothing() bool {
+	return foundNothing(w.out.Result, w.out.state) && !w.out.Complete()
+}
+
+// hasStateToPush reports whether storeState pushes, once it has the user's approval.
+func (w *importWriter) hasStateToPush() bool {
+	return w.pushes && !w.hasFoundNothing() && w.out.Backend.AcceptsPush() && countAdded(w.out.Result) > 0
 }
 
 // countAdded counts the instances that the new state has and the present one lacks.
@@ -208,7 +207,7 @@ func (w *importWriter) leavePushToUser() error {
 }
 
 // storeBlocks reports whether the import blocks bring back all that was found. Otherwise it has printed the step that remains.
-func (w *importWriter) storeBlocks(_ context.Context, summary *importreport.Report) (bool, error) {
+func (w *importWriter) storeBlocks(summary *importreport.Report) (bool, error) {
 	withState := w.next.lines.Again(without(w.next.typed, "blocks-out"))
 	if w.next.isUnusable() {
 		w.out.Steps = w.next.list(nil, advice.Do("No import blocks were written, because they must not be applied to what the backend holds. "+
@@ -216,7 +215,6 @@ func (w *importWriter) storeBlocks(_ context.Context, summary *importreport.Repo
 		w.in.tell(w.next.describe(w.out.rebuilt))
 		return false, nil
 	}
-	w.warnBeforeStoring(summary)
 	added, removed, err := summary.WriteBlocksFile(w.blocksOut)
 	if err != nil {
 		return false, err

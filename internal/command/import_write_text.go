@@ -17,18 +17,16 @@ import (
 
 // This file has what import -write prints between its prompts.
 
-// narrowWidth is that of the text outside a terminal, and the least inside one.
-const narrowWidth = 80
-
+// width is that of the tables, which use a wide terminal.
 func (w *importWriter) width() int {
 	if w.terminal == nil {
-		return narrowWidth
+		return width
 	}
-	return max(w.terminal.Width(), narrowWidth)
+	return max(w.terminal.Width(), width)
 }
 
 func (w *importWriter) wrap(text string) string {
-	return console.Printable(wordwrap.WrapString(text, narrowWidth))
+	return console.Printable(wordwrap.WrapString(text, width))
 }
 
 // say prints paragraphs with an empty line between them. It leaves out empty ones.
@@ -37,10 +35,10 @@ func (w *importWriter) say(paragraphs ...string) {
 		if text == "" {
 			continue
 		}
-		if w.shown != "" {
+		if w.hasPrinted {
 			w.in.tell("")
 		}
-		w.shown = text
+		w.hasPrinted = true
 		w.in.tell(text)
 	}
 }
@@ -98,8 +96,10 @@ func (w *importWriter) warnBeforeStoring(r *importreport.Report) {
 	for _, step := range holderSteps(r.Result) {
 		w.say(w.wrap(step.Text))
 	}
-	if harm := describeHarm(r.Result); harm != "" {
-		w.say(w.wrap("This command applies nothing. " + strings.TrimSpace(harm)))
+	existing := *r.Result // the instances without a resource are listed above
+	existing.Instances = slices.DeleteFunc(slices.Clone(r.Instances), func(i report.Instance) bool { return i.Match != nil && !i.Match.IsSettled() })
+	if harm := describeHarm(&existing); harm != "" {
+		w.say(w.wrap("This command applies nothing, but check this before you do. " + strings.TrimSpace(harm)))
 	}
 }
 
@@ -160,7 +160,7 @@ func (w *importWriter) stepAfterNoApproval(added string) advice.Step {
 func (w *importWriter) describePlan(plan tfcli.PlanSummary) {
 	list := func(heading string, entries []string) {
 		for n, entry := range entries {
-			entries[n] = "  " + strings.ReplaceAll(wordwrap.WrapString(entry, narrowWidth-4), "\n", "\n    ")
+			entries[n] = "  " + strings.ReplaceAll(wordwrap.WrapString(entry, width-4), "\n", "\n    ")
 		}
 		if len(entries) > 0 {
 			w.say(console.Printable(heading + "\n" + strings.Join(abridge(entries, 2), "\n")))
@@ -172,13 +172,11 @@ func (w *importWriter) describePlan(plan tfcli.PlanSummary) {
 		}
 		return slices.Compact(out)
 	}
-	if n := len(plan.Warnings); n > 0 {
-		var summaries []string
-		for _, d := range plan.Warnings {
-			summaries = append(summaries, d.Summary)
-		}
-		list("The plan has "+report.Count(n, "warning")+":", slices.Compact(slices.Sorted(slices.Values(summaries))))
+	var warnings []string
+	for _, d := range plan.Warnings {
+		warnings = append(warnings, d.Summary)
 	}
+	list("The plan has these warnings:", slices.Compact(slices.Sorted(slices.Values(warnings))))
 	list("The plan FAILS:", texts(plan.Errors))
 	list("The plan DESTROYS:", slices.Clone(plan.Destroy))
 	list("The plan REPLACES:", slices.Clone(plan.Replace))

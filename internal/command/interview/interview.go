@@ -173,8 +173,8 @@ func (v *interview) stopSolving() {
 }
 
 // goBack takes back the last answer or skip.
-func (v *interview) goBack() error {
-	v.focus = v.kept.steps[len(v.kept.steps)-1].Address
+func (v *interview) goBack() (err error) {
+	v.focus, err = v.kept.GoBack()
 	v.note("Took back the answer about " + v.focus + ".")
-	return v.kept.drop(v.focus)
+	return err
 }

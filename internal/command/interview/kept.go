@@ -80,6 +80,15 @@ func (k *Kept) Rescope(scope string) error {
 	return k.save()
 }
 
+// CanGoBack reports whether there is an answer or a skip to take back.
+func (k *Kept) CanGoBack() bool { return len(k.steps) > 0 }
+
+// GoBack takes back the last answer or skip, and returns the address of its instance. CanGoBack must be true.
+func (k *Kept) GoBack() (address string, err error) {
+	address = k.steps[len(k.steps)-1].Address
+	return address, k.drop(address)
+}
+
 func (k *Kept) add(s step) error {
 	k.steps = append(k.steps, s)
 	return k.save()

@@ -11,7 +11,7 @@ import (
 
 // This file has what the terminal reports of a recovery and of a drill share.
 
-const textWidth = 100
+const textWidth = 80
 
 // Count returns a number with its noun, whose plural ends in s.
 func Count(n int, noun string) string {
