@@ -17,7 +17,7 @@ import (
 )
 
 func TestFoldedCommandKeepsItsWords(t *testing.T) {
-	quoted := `'` + strings.Repeat("a --b ", 10) + `'\''x --y'`
+	quoted := `'` + strings.Repeat("a --b ", 7) + `'\''x --y'`
 	line := "  test -s a && aws --key " + quoted + ` --query "a | b --c"` + strings.Repeat(" --region eu-west-1", 9)
 	folded := foldCommand(line)
 	if strings.ReplaceAll(folded, " \\\n     ", "") != line || !strings.Contains(folded, quoted) {

@@ -57,7 +57,7 @@ func TestQuestionsComeInTheirOrder(t *testing.T) {
 		question("aws_a.later", 2, "aws_vpc.main", candidate("later-1")), question("aws_b.key", 3, "", candidate("key-1")),
 		waitingFor("aws_c.subnet", "aws_vpc.main"), waitingFor("aws_d.route", "aws_c.subnet"), waitingFor("aws_e.part", "aws_f.proposed"),
 		proposal("aws_f.proposed", "f", "aws_f.proposed", 1), waitingFor("aws_g.stray", "aws_x.unlisted"), vpc)
-	inOrder(t, summary, "8 need a decision", "an apply tries to create it", "aws_e.part waits for the answer about aws_f.proposed",
+	inOrder(t, words(summary), "8 need a decision", "an apply tries to create it", "aws_e.part waits for the answer about aws_f.proposed",
 		"1. Which resource is aws_vpc.main? 3 instances wait", `vpc-2. It has tags.Name = "project". It has your subnets.`,
 		`tags.Name: configured "main", live "project"`, "vpc-1", "aws_c.subnet, aws_d.route wait for the answer about aws_vpc.main",
 		"2. Which resource is aws_b.key?", "3. aws_a.later has 1 candidate. Answer aws_vpc.main first.", "aws_g.stray", "about aws_x.unlisted")

@@ -50,8 +50,12 @@ func isBlocked(i report.Instance) bool { return i.Match != nil && i.Match.IsSett
 // Scope returns a section that shows which deployment was searched for, or none.
 func (r *Report) Scope() []string {
 	var places []string
-	for _, p := range r.Searched {
-		places = append(places, p.String())
+	for n, p := range r.Searched {
+		if n > 0 && p.Account == r.Searched[n-1].Account {
+			places[len(places)-1] += " and " + p.Region
+		} else {
+			places = append(places, p.String())
+		}
 	}
 	if len(places) == 0 {
 		return nil

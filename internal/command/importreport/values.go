@@ -17,7 +17,7 @@ const (
 	maxValuesInSummary, maxValuesInFile = 6, 30
 	// maxValueInText and maxValueOnPage limit the characters of one value.
 	maxValueInText, maxValueOnPage = 160, 2000
-	summaryWidth                   = 100
+	summaryWidth                   = 80
 )
 
 // entry is what is said about one differing value.

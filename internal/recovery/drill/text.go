@@ -23,7 +23,7 @@ func (r *Report) Summary() string {
 		}
 	}
 	followers, folded := report.Followers(failing)
-	counts := []string{report.Paragraph(0, r.headline()+"."), "Without the state: " + byClass.String() + "."}
+	counts := []string{r.headline() + ".", "Without the state: " + byClass.String() + "."}
 	for _, class := range otherClasses {
 		if n := byClass[report.Standing(class.Name)]; n > 0 {
 			counts = append(counts, fmt.Sprintf("Also %d %s: %s.", n, class.Name, class.Help))

@@ -193,7 +193,7 @@ func (b *Builder) hasNothingToPush() bool {
 func (b *Builder) WarnIfNothingFound() {
 	var places []string
 	for _, i := range b.Graph.Planned {
-		if i.IsIdentified() {
+		if d := i.Decision(); i.IsIdentified() || d.Turn.Number > 0 || d.Turn.Settles > 0 || i.Answer != nil { // or the user has a candidate to look at
 			return
 		} else if i.Problem() != nil && i.Problem().Cause == problem.NotFound {
 			account, region := i.Searched()
