@@ -224,7 +224,7 @@ func section(heading, separator string, entries []string) []string {
 	if len(entries) == 0 {
 		return nil
 	}
-	return []string{heading, strings.Join(abridge(entries), separator)}
+	return []string{report.Paragraph(0, heading), strings.Join(abridge(entries), separator)}
 }
 
 func abridge(entries []string) []string {
