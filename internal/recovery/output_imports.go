@@ -52,8 +52,8 @@ type Import struct {
 	Derived bool   `json:"derived,omitempty"`
 	Why     string `json:"why,omitempty"`
 
-	// cause classifies Why, or is "".
-	cause problem.Cause
+	// problem is what Why describes, or nil.
+	problem *problem.Problem
 }
 
 // Standing returns the result in the words that the user reads first.
@@ -61,7 +61,11 @@ func (i Import) Standing() report.Standing {
 	if i.ID != "" {
 		return report.Found
 	}
-	return report.Instance{Cause: i.cause, IsUnlisted: strings.Contains(i.Why, discovery.ErrNotListed.Error())}.StandingByCause()
+	if i.problem == nil {
+		return report.NotChecked
+	}
+	isUnlisted := strings.Contains(i.Why, discovery.ErrNotListed.Error())
+	return report.Instance{Cause: i.problem.Cause, IsUnlisted: isUnlisted, HasUntagged: i.problem.HasUntagged}.StandingByCause()
 }
 
 // ImportSearch is a recovery whose output is import blocks. It starts neither a CLI nor a provider.
@@ -152,7 +156,7 @@ func importOf(ctx context.Context, i *graph.Instance) Import {
 		out.Why = err.Error()
 	}
 	if i.Found() == nil {
-		out.cause = i.Problem().Cause
+		out.problem = i.Problem()
 	}
 	return out
 }

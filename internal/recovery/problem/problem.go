@@ -28,6 +28,8 @@ type Problem struct {
 	IsOpen bool
 	// IsUnlisted is set if the resource may have tags that AWS does not list.
 	IsUnlisted bool
+	// HasUntagged is set if the cause is NotFound, but a resource without valid ownership tags fits.
+	HasUntagged bool
 	// Overwrites is set if a create writes over live settings that could not be read.
 	Overwrites bool
 	// PlanRemedy is what gets a plan past the failure that has hidden the instance, as the start of a sentence.

@@ -34,7 +34,9 @@ func NoResource(typeName, reason string, untagged ...string) *Problem {
 		reason = "No resource is tagged with its address. One or more without ownership tags fit its arguments, which does not " +
 			"show whose they are."
 	}
-	return LeftOut(NotFound, reason, CreatedAgain(typeName), ImportChoice(untagged...), CreateChoice())
+	p := LeftOut(NotFound, reason, CreatedAgain(typeName), ImportChoice(untagged...), CreateChoice())
+	p.HasUntagged = len(untagged) > 0
+	return p
 }
 
 // Undecidable is for an instance that may be any of some resources.

@@ -166,7 +166,8 @@ func (b *Builder) describe(i *graph.Instance) Instance {
 	p = &explained
 	b.adviseWithoutImport(i, p)
 	out.Outcome, out.Cause, out.Reason, out.Consequence = p.Outcome, p.Cause, b.Redact(p.Reason), p.Consequence
-	out.ReadFailed, out.PlanRemedy, out.Overwrites, out.IsUnlisted = p.ReadFailed, p.PlanRemedy, p.Overwrites, p.IsUnlisted
+	out.ReadFailed, out.PlanRemedy, out.Overwrites = p.ReadFailed, p.PlanRemedy, p.Overwrites
+	out.IsUnlisted, out.HasUntagged = p.IsUnlisted, p.HasUntagged
 	if p.Outcome == problem.Missing && p.Cause != problem.Provisioner && i.HasProvisioner() {
 		out.Consequence += " Its provisioner runs again."
 	}

@@ -94,7 +94,8 @@ type Instance struct {
 	// ReadFailed is set if the cause is Unreadable because of a denial or an outage, and not because of a wrong import ID.
 	ReadFailed bool `json:"-"`
 	// IsUnlisted is set if the cause is NotFound, but the resource may have ownership tags that AWS does not list.
-	IsUnlisted bool `json:"-"`
+	// HasUntagged is set if a resource without valid ownership tags fits instead.
+	IsUnlisted, HasUntagged bool `json:"-"`
 }
 
 // NeedsAttention reports whether the instance did not come back whole.

@@ -43,6 +43,9 @@ func (i Instance) Standing() Standing {
 func (i Instance) StandingByCause() Standing {
 	switch i.Cause {
 	case problem.NotFound:
+		if i.HasUntagged {
+			return NeedsDecision
+		}
 		if i.IsUnlisted {
 			return NotChecked
 		}

@@ -84,18 +84,22 @@ func Unchecked(err error) *problem.Problem {
 }
 
 func untagged(ids ...string) *problem.Problem {
-	return problem.LeftOut(problem.NotFound, "A resource with its name exists, but has no ownership tags.", problem.MayDuplicate,
+	p := problem.LeftOut(problem.NotFound, "A resource with its name exists, but has no ownership tags.", problem.MayDuplicate,
 		problem.ImportChoice(ids...))
+	p.HasUntagged = true
+	return p
 }
 
 // malformedTags is for a native type, whose import rejects such a resource.
 func malformedTags(i *graph.Instance, id, why string) *problem.Problem {
-	return problem.LeftOut(problem.NotFound,
+	p := problem.LeftOut(problem.NotFound,
 		fmt.Sprintf("No live resource has its address tag, but the ownership tags of %s are malformed: %s.", id, why),
 		"A plan does not create it until those tags are repaired.",
 		problem.Say(fmt.Sprintf("If %s is this instance, set its tag %s to %s, and %s", id, markers.AddressKeys[0],
 			i.TaggedAddress().Escaped(), problem.Again)),
 		problem.Say("If it is another instance, give it that instance's address."))
+	p.HasUntagged = true
+	return p
 }
 
 func taggedOtherwise(address string, ids ...string) *problem.Problem {

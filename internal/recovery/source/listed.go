@@ -68,7 +68,7 @@ func (s *Listed) Find(ctx context.Context, i *graph.Instance, _ Proof) (*graph.F
 		return nil, deniedListing("its type", result.Reason)
 	case len(result.Matches) == 0:
 		p := problem.NoResource(i.Address.Type, problem.Sentence(result.Reason))
-		p.Brief = result.Reason.Error()
+		p.Brief, p.HasUntagged = result.Reason.Error(), len(result.Untagged) > 0 || errors.Is(result.Reason, discovery.ErrNameTaken)
 		return nil, p
 	case !result.Matches[0].Derived:
 		return s.chooseTagged(i, q, result.Matches)

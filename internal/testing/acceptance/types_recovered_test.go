@@ -78,7 +78,7 @@ func TestDomainIsTaggedByAnApply(t *testing.T) {
 		before := ids(t, w)
 
 		runSetup(t, w, "-estate=shop", "-write").MustSay(t, "1 skipped: it has no ARN", "When setup has finished, run:",
-			"missing  "+address, "so only an apply can write its tags")
+			"needs a decision  "+address, "so only an apply can write its tags")
 		w.Apply(ctx).Must(t)
 		runSetup(t, w, "-write").Must(t)
 
