@@ -40,7 +40,7 @@ A configuration is a topmost directory with .tf files or a corpus.yaml. Director
 searched. Put variable values in *.auto.tfvars. Provisioners do run: use configurations you trust.
 In routes 1, 2 and bare, a file NAME.pinned replaces NAME, for example to put a constant in place of a random name.
 Only routes roots, import, sibling and write keep an S3 backend, and apply the prerequisites in _before.
-docs/guides/corpus.md describes their files.
+CONTRIBUTING.md describes their files.
 
 A route ends as whole (all resources recovered), stopped (the recovery plan refused, without a write),
 incomplete (recover or import listed what it could not bring back) or failed.
