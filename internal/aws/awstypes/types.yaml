@@ -26,10 +26,11 @@
     shown_in_document: [host_header.values, path_pattern.values, Statement.Resource, Statement.Principal.AWS, vpc_id]
     secret_key: [
       '*secret*', '*password*', '*passwd*', '*passphrase*', '*pass', '*pwd', '*token', '*credential*', '*apikey*', '*accesskey*',
-      '*privatekey*', '*sharedkey*', '*authkey*', '*licensekey*', '*externalid', '*connectionstring*', '*webhook*', authorization]
+      '*privatekey*', '*sharedkey*', '*authkey*', '*licensekey*', '*externalid', '*connectionstring*', '*webhook*', authorization,
+      '*referer', '*useragent', '*encryptioncontext*', '*customerkey*']
     may_hold_secret: [
       'user_data*', 'environment', 'environment_variable*', '*variables', container_definitions, '*header', '*headers', '*header_value',
-      query_string, search_string, Condition, setting, content, content_base64, '*body', input, input_template, definition,
+      query_string, search_string, setting, content, content_base64, '*body', input, input_template, definition,
       buildspec, '*_script', args, command, commands, plaintext]
     members: [
       '*_ids', '*_arns', ingress, egress, route, inline_policy, vpc, security_groups, subnets, instances, load_balancers, layers,

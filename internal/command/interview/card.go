@@ -87,9 +87,8 @@ func (c *card) warnings() (all []string) {
 	return all
 }
 
-// stake counts what follows, and names the first instances.
-func (c *card) stake() string {
-	const maxNamed = 3
+// stake counts what follows, and names the first instances, up to a number.
+func (c *card) stake(maxNamed int) string {
 	all := c.following()
 	var counts, names []string
 	count := func(n int, one, many string) {
@@ -107,6 +106,8 @@ func (c *card) stake() string {
 	switch text := strings.Join(counts, ", and ") + ": " + strings.Join(names, ", "); {
 	case len(all) == 0:
 		return ""
+	case len(names) == 0:
+		return strings.Join(counts, ", and ") + "."
 	case len(all) > maxNamed:
 		return text + " and others."
 	default:
@@ -125,28 +126,29 @@ func (c canvas) heading(q *card) []string {
 
 // card returns the lines of a question. It shortens the table and the explanations to fit a height, and reports whether nothing is missing.
 func (c canvas) card(q *card, height int) (lines []string, isWhole bool) {
-	const minRows = 3
+	const minRows, maxNamed = 3, 3
 	top, title := slices.Concat(c.heading(q), c.paint(red, c.wrap(margin, q.refusal)...)), c.wrap(margin, q.title(q.offer().ID))
 	var warnings []string
 	for _, text := range q.warnings() {
 		warnings = append(warnings, c.paint(yellow, c.wrap(margin, text)...)...)
 	}
-	rows, reasons, stake := q.offer().Rows(), c.wrap(margin, q.reasons()), c.wrap(margin, q.stake())
-	shown := len(rows)
+	rows, reasons := q.offer().Rows(), c.wrap(margin, q.reasons())
+	shown, named := len(rows), maxNamed
 	for isWhole = true; ; isWhole = false {
 		table, isTableWhole := c.table(rows, shown)
+		stake := c.wrap(margin, q.stake(named))
 		lines = slices.Concat(top, c.paint(bold, slices.Clone(title)...), table, warnings, reasons, stake)
 		switch {
 		case len(lines) <= height:
 			return lines, isWhole && isTableWhole
-		case len(stake) > 2:
-			stake = c.dropLine(stake)
+		case len(stake) > 2 && named > 0:
+			named--
 		case len(reasons) > 3:
 			reasons = c.dropLine(reasons)
 		case shown > minRows:
 			shown--
-		case len(stake) > 1:
-			stake = c.dropLine(stake)
+		case len(stake) > 1 && named > 0:
+			named--
 		case len(reasons) > 1:
 			reasons = c.dropLine(reasons)
 		case len(title) > 1:

@@ -73,6 +73,16 @@ func crowded() *account {
 	return a
 }
 
+func TestShortCardCountsWithoutNaming(t *testing.T) {
+	q := &card{number: 1, total: 1}
+	q.Instance = ambiguous("aws_vpc.main", "vpc-1")
+	q.Waiting = []report.Instance{{Address: `module.service["s0"].aws_vpc_security_group_ingress_rule.https`}}
+	lines, isWhole := canvas{width: 79}.card(q, 1)
+	if got := lines[len(lines)-1]; isWhole || got != "  1 more instance waits for the answer." {
+		t.Errorf("the card ends with %q", got)
+	}
+}
+
 func TestEveryPromptFitsTheScreen(t *testing.T) {
 	u := converse(t, crowded(), nothingKept(t), "", "aws_vpc.first => Skip",
 		"The stack base has it. => Show what follows", "aliases_of_the_shop[0] => More", "aliases_of_the_shop[29] => Back",

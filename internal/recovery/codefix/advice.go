@@ -22,13 +22,17 @@ func (p *proposer) adviceFor(c *change, part report.Part, all []*change) string 
 	case c.Argument == "" || c.of.resource == nil:
 		return "No value prevents this. The instance is tainted, or the apply changes something in its replace_triggered_by."
 	case c.Kind == report.NotKnown:
-		return p.adviseUnknown(c)
+		return p.adviseUnknown(c, all)
 	case c.Kind == report.NotReturned:
 		return "No value can match. " + ignoreAdvice(c)
 	case c.isMasked() && c.Replaces:
 		return "The value may be a secret. Look it up in AWS, and set it. " + ignoreAdvice(c)
 	case c.isMasked():
 		return "The value may be a secret, so it is neither shown nor written."
+	case c.isOnlyDefault() && c.Replaces:
+		return onlyDefault.Error() + " " + ignoreAdvice(c)
+	case c.isOnlyDefault():
+		return onlyDefault.Error()
 	case !part.Member && argumentOf(c.of.resource, c.Argument).isBlocks() && len(part.Steps) == 0:
 		return "Put the " + c.Argument + " blocks in the order that AWS has."
 	case c.isDefaultTag() && part.Live == nil:
@@ -53,12 +57,16 @@ func ignoreAdvice(c *change) string {
 }
 
 // adviseUnknown names the instances that the apply must create or change before a value is known.
-func (p *proposer) adviseUnknown(c *change) string {
+func (p *proposer) adviseUnknown(c *change, all []*change) string {
 	var causes []string
-	for _, i := range p.instances {
-		if i != c.of && slices.Contains(c.DependsOn, configuration.BlockOf(i.address)) && (i.Action == report.Create || i.isReplaced() || !i.isSettled()) {
-			causes = append(causes, i.Address)
-		}
+	isPrevented := true
+	for _, i := range p.pendingSourcesOf(c) {
+		causes = append(causes, i.Address)
+		isPrevented = isPrevented && i.isReplaced() &&
+			!slices.ContainsFunc(all, func(other *change) bool { return other.of == i && other.Replaces && !other.isEdited })
+	}
+	if len(causes) > 0 && isPrevented {
+		return "It depends on " + problem.List(causes) + ", whose replacement the diff prevents."
 	}
 	if len(causes) == 0 {
 		causes = c.DependsOn
@@ -67,6 +75,38 @@ func (p *proposer) adviseUnknown(c *change) string {
 		return "It uses a value that is read or computed during the apply. " + ignoreAdvice(c)
 	}
 	return "It depends on " + problem.List(causes) + ", which the apply creates or replaces. Resolve that first."
+}
+
+// pendingSourcesOf returns the instances that make the value of a change unknown. The references name only blocks, so the module
+// instance and the live value tell which of a block's instances are meant.
+func (p *proposer) pendingSourcesOf(c *change) []*instance {
+	var pending, named []*instance
+	for _, i := range p.instances {
+		isPending := i.Action == report.Create || i.isReplaced() || !i.isSettled()
+		if i == c.of || !isPending || !slices.Contains(c.DependsOn, configuration.BlockOf(i.address)) || areInSiblingModules(i, c.of) {
+			continue
+		}
+		if pending = append(pending, i); i.ID != "" && slices.Contains(elementsOf(c.Live), any(i.ID)) {
+			named = append(named, i)
+		}
+	}
+	if len(named) > 0 && len(named) == len(elementsOf(c.Live)) {
+		return named
+	}
+	return pending
+}
+
+// areInSiblingModules reports whether two instances are in different instances of one module call, and so cannot use each other.
+func areInSiblingModules(a, b *instance) bool {
+	for n, step := range a.address.Module {
+		if n >= len(b.address.Module) || b.address.Module[n].Name != step.Name {
+			break
+		}
+		if b.address.Module[n].Index != step.Index {
+			return true
+		}
+	}
+	return false
 }
 
 // causeOf returns another change whose live value would flow into the argument of this one, or nil.
@@ -83,7 +123,7 @@ func (p *proposer) causeOf(c *change, all []*change) *change {
 	}
 	live := fmt.Sprint(c.parts[len(c.parts)-1].Live)
 	for _, other := range p.causes[use{c.of, c.Argument}] {
-		if other.of != c.of && strings.Contains(live, fmt.Sprint(other.parts[0].Live)) {
+		if other.of != c.of && !areInSiblingModules(other.of, c.of) && strings.Contains(live, fmt.Sprint(other.parts[0].Live)) {
 			return other
 		}
 	}
@@ -116,6 +156,8 @@ func (p *proposer) adviseValue(c *change, part report.Part) string {
 	switch {
 	case o.isFetched:
 		return p.adviseInputs(c, part, o, n)
+	case isComputed && len(p.byBlock[p.positionOf(c.of.resource.Range)]) > 1:
+		return fmt.Sprintf("Change the expression at %s so that %s for this instance.", where, goal(name, part))
 	case isComputed:
 		return fmt.Sprintf("Change the expression at %s so that %s.", where, goal(name, part))
 	case o.isOption:

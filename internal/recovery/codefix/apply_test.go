@@ -72,6 +72,7 @@ func TestDiffHasNoSecret(t *testing.T) {
 	for _, near := range []string{
 		`password = "Zq3v"`, `url = "https://u:Zq3v@example.test"`, `environment { variables = { A = "Zq3v" } }`, "user_data = <<E|Zq3v ${1}|E",
 		`tags = merge({ Token = "Zq3v" })`, `parameter {|value = "Zq3v"|name = "db_password"|}`,
+		`condition {|values = ["Zq3v"]|variable = "sts:ExternalId"|}`,
 		"}|variable \"v\" {|default = \"Zq3v\"|sensitive = true",
 	} {
 		diff := newProject(t, ofA("{a = 2}"), "main.tf", resource("a = 1|"+near)).propose().Diff(All)

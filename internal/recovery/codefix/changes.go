@@ -81,6 +81,13 @@ func (c *change) isDefaultTag() bool {
 	return c.Argument == tagsArgument && c.parts[0].Configured == nil && c.parts[0].Default != nil
 }
 
+// isOnlyDefault reports whether only the provider's default gives an argument a value, which no value in the code takes away.
+func (c *change) isOnlyDefault() bool {
+	part := c.parts[0]
+	return c.obstacle == onlyDefault.Error() || len(part.Steps) == 0 && !part.Member && part.Configured == nil && part.Default != nil &&
+		isEmpty(part.Live) && !hasDefaultLabel(c.of.Type, c.Argument)
+}
+
 // members returns the elements that only the code has, and those that only AWS has.
 func (c *change) members() (surplus, missing []any) {
 	for _, p := range c.parts {

@@ -3,7 +3,19 @@ package codefix
 import (
 	"slices"
 	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 )
+
+// This file has what the schema of hashicorp/aws does not show.
+
+// hasDefaultLabel reports whether hashicorp/aws gives an argument the text "Managed by Terraform" unless the code sets it.
+func hasDefaultLabel(typeName, argument string) bool {
+	isOfType := func(suffix string) bool { return strings.HasSuffix(typeName, suffix) }
+	return awstypes.HasRole(typeName, argument, awstypes.RoleLabel) && slices.ContainsFunc([]string{
+		"_security_group", "_subnet_group", "_parameter_group", "_route53_zone", "_origin_access_control", "_api_gateway_api_key",
+	}, isOfType)
+}
 
 // conflict reports whether hashicorp/aws rejects a block that has both of two arguments. Its schema does not show that, so the
 // names decide. A pair that is wrongly taken for a conflict only turns an edit into advice.

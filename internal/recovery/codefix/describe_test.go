@@ -72,6 +72,33 @@ func TestEveryReplacementIsExplained(t *testing.T) {
 	}
 }
 
+func TestUnknownValueNamesItsOwnSource(t *testing.T) {
+	const repeated = `for_each = toset(["j", "k"])`
+	for _, c := range []struct {
+		files                  []string
+		block, live, old, want string
+	}{
+		{[]string{"main.tf", call("m", "./m", repeated), "m/m.tf", resource("") + named("b", "")}, "module.m.aws_x.b", "other", "",
+			`on module.m["j"].aws_x.b, which`},
+		{[]string{"main.tf", resource("") + named("b", repeated)}, "aws_x.b", `id of aws_x.b["k"]`, "", `on aws_x.b["k"], which`},
+		{[]string{"main.tf", resource("") + named("b", repeated)}, "aws_x.b", "other", "", `on aws_x.b["j"], aws_x.b["k"], which`},
+		{[]string{"main.tf", resource("") + named("b", `name = "x"`)}, "aws_x.b", "other", `{name = "y"}`, "whose replacement the diff prevents"},
+	} {
+		p := newProject(t, map[string]string{"aws_x.b": c.old}, c.files...)
+		p.adjust = func(r *report.Result) {
+			for n, i := range r.Instances {
+				r.Instances[n].Action, r.Instances[n].ID = report.Replace, "id of "+i.Address
+			}
+			r.Instances[0].Values = []report.Difference{
+				{Argument: "a", Kind: report.NotKnown, Replaces: true, DependsOn: []string{c.block}, Values: report.Values{Live: c.live}},
+			}
+		}
+		if got := p.propose().Describe(500); !strings.Contains(got, c.want) {
+			t.Errorf("want %q in\n%s", c.want, got)
+		}
+	}
+}
+
 func TestLocate(t *testing.T) {
 	p := newProject(t, nil, "main.tf", call("m", "./m", ""), "m/x.tf", variable+resource(""))
 	tree, _ := configuration.Load(p.dir, tfcli.OpenTofu)

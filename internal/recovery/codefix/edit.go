@@ -10,7 +10,6 @@ import (
 
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 )
 
@@ -25,6 +24,8 @@ const (
 	// notLiteral needs no sentence, because the advice names the expression.
 	notLiteral obstacle = ""
 	notExact   obstacle = "The value cannot be written exactly."
+	// onlyDefault is for an argument that neither the code nor AWS has, but to which the provider gives a default.
+	onlyDefault obstacle = "AWS has no value for it, and the provider's default applies."
 )
 
 // cursor is a place in a draft. It finds its node anew after each edit.
@@ -109,9 +110,9 @@ func (c *cursor) descend(to *change, depth int) error {
 // set replaces, adds or removes a whole value.
 func (c *cursor) set(configured, live any) error {
 	n, outer := c.node(), c.parent.node()
-	// An empty description is written, because the provider's default for it is often a text.
-	isUnset := live == nil || outer.block != nil && isEmpty(live) && !c.shape.IsComputed &&
-		!(live == "" && awstypes.HasRole(c.typeName, c.name, awstypes.RoleLabel))
+	// An argument for which AWS has no value is empty in a state, and many arguments reject "". In a map, "" is a value.
+	isArgument := c.name != "" && (outer.block != nil || c.parent.shape.Fields != nil)
+	isUnset := live == nil || isArgument && live == "" || outer.block != nil && isEmpty(live) && !c.shape.IsComputed
 	switch {
 	case isMasked(live):
 		return obstacle("Other parts of the value may be secret.")
@@ -121,14 +122,18 @@ func (c *cursor) set(configured, live any) error {
 		return notLiteral
 	case !n.exists() && !isZero(configured), n.exists() && !n.isLiteral():
 		return notLiteral
-	case !n.exists() && live == nil:
-		return obstacle("The provider's default applies, and no value turns it off.")
+	case isUnset && hasDefaultLabel(c.typeName, c.name):
+		return obstacle("Without the argument, the provider writes a text of its own.")
+	case isUnset && !n.exists():
+		return onlyDefault
 	case !n.exists():
 		return c.add(live)
-	case isUnset && c.shape.IsRequired, live == "" && c.shape.IsRequired:
+	case isUnset && c.shape.IsRequired:
 		return obstacle("The argument is required.")
-	case (isUnset || live == "" && c.shape.IsComputed) && c.name != "" && c.isRemovable():
+	case isUnset && c.name != "" && c.isRemovable():
 		return c.remove()
+	case isUnset:
+		return c.replace(nil)
 	}
 	return c.replace(live)
 }

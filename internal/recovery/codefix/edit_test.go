@@ -19,7 +19,9 @@ func TestEdits(t *testing.T) {
 		"null":               {`a = null`, `{a = "x"}`, `a = "x"`},
 		"unset":              {`a   = 1|key = "k" # why|b   = 2`, `{key = ""}`, `a = 1|# why|b = 2`},
 		"unset between gaps": {`a = 1||key = "k"||b = 2`, `{key = null}`, `a = 1||b = 2`},
-		"empty description":  {`description = "x"`, `{description = ""}`, `description = ""`},
+		"empty description":  {`a = 1|description = "x"`, `{description = ""}`, `a = 1`},
+		"empty attribute":    {`ingress = [{ port = 1, to = "x" }]`, `{ingress = [{port = 1, to = ""}]}`, `ingress = [{ port = 1, to = null }]`},
+		"empty tag":          {`tags = { A = "x" }`, `{tags = {A = ""}}`, `tags = { A = "" }`},
 		"template sequences": {`a = "x"`, `{a = "$${b} %%{c} \"\\ $ é"}`, `a = "$${b} %%{c} \"\\ $ é"`},
 		"heredoc":            {`a = <<-E|  x|E|b = 1`, `{a = "y"}`, `a = "y"|b = 1`},
 		"after a heredoc":    {`a = <<-E|  x|E`, `{b = 1}`, `a = <<-E|  x|E|b = 1`},
@@ -105,6 +107,30 @@ func TestEditsKeepTheLayout(t *testing.T) {
 	}
 }
 
+func TestEmptyValueDoesNotOverrideADefault(t *testing.T) {
+	for _, c := range []struct {
+		typeName, argument, body string
+		configured, planned      any
+		want                     string
+	}{
+		{"aws_x", "mode", "", nil, "public", `"public" by default; AWS has "" AWS has no value for it, and the provider's default applies. ` +
+			"To keep the resource as it is, add mode to ignore_changes."},
+		{"aws_route53_zone", "comment", "", nil, "Managed by Terraform", `Set comment = "" at main.tf:1.`},
+		{"aws_route53_zone", "comment", `comment = "x"`, "x", "x", `Set comment = "" at main.tf:2.`},
+	} {
+		p := newProject(t, nil, "main.tf", strings.Replace(resource(c.body), "aws_x", c.typeName, 1))
+		p.adjust = func(r *report.Result) {
+			d, _ := report.Compare(c.typeName, c.argument, c.configured, c.planned, "")
+			d.Replaces = true
+			r.Instances[0].Values = []report.Difference{d}
+		}
+		got := p.propose()
+		if f := got.Findings[0]; got.Diff(All) != "" || !strings.Contains(f.Detail+" "+f.Advice, c.want) {
+			t.Errorf("%+v\n%s", f, got.Diff(All))
+		}
+	}
+}
+
 func TestValuesThatAreNotEdited(t *testing.T) {
 	for name, c := range map[string]struct{ body, live, advice string }{
 		"template":             {`a = "${var.v}-x"`, `{a = "y"}`, `Change the expression at main.tf:3 so that a is "y".`},
@@ -119,7 +145,7 @@ func TestValuesThatAreNotEdited(t *testing.T) {
 		"dynamic list":         {`dynamic "rule" {|  for_each = []|  content {}|}`, `{rule = [{n = 1}]}`, `rule has { n = 1 }`},
 		"template document":    {`policy = <<E|{"A": "${var.v}"}|E`, `{policy = "{\"A\":\"x\"}"}`, `policy.A is "x"`},
 		"secret":               {`password = "a"`, `{password = "Zq3v"}`, "may be a secret"},
-		"secret in a document": {`policy = "{\"A\":1,\"Condition\":\"x\"}"`, `{policy = "{\"A\":2,\"Condition\":\"x\"}"}`, "may be secret"},
+		"secret in a document": {`policy = "{\"A\":1,\"Token\":\"x\"}"`, `{policy = "{\"A\":2,\"Token\":\"x\"}"}`, "may be secret"},
 	} {
 		p := newProject(t, ofA(c.live), "main.tf", variable+resource(c.body))
 		if advice := p.apply(); !strings.Contains(advice, c.advice) || p.read("main.tf") != variable+resource(c.body) {

@@ -90,6 +90,8 @@ func detailOf(c *change, part report.Part) string {
 	code := shown(part.Configured)
 	if c.isDefaultTag() {
 		code = shown(part.Default) + " from default_tags"
+	} else if part.Default != nil && isEmpty(part.Live) {
+		code = shown(part.Default) + " by default"
 	} else if part.Configured == nil {
 		code = "not set"
 	}

@@ -103,7 +103,7 @@ func (p *proposer) whySiblingsObject(same []*change) string {
 	}
 	for _, other := range p.byBlock[at] {
 		if !needs[other] && !other.isLeaving() {
-			return "The block also declares " + other.Address + ", so give this value only to " + first.Address + "."
+			return "The block also declares " + other.Address + ", so make the change only for this instance."
 		}
 	}
 	// A failed plan hides instances, and the state has those that a moved block renames under their old addresses.
@@ -111,7 +111,7 @@ func (p *proposer) whySiblingsObject(same []*change) string {
 	for _, other := range p.instances {
 		isModule := other.Type == "" || other.address.Type == ""
 		if isRepeated && other.resource == nil && !other.isLeaving() && (isModule || other.Type == first.Type) {
-			return "The block may also declare " + other.Address + ", so give this value only to " + first.Address + "."
+			return "The block may also declare " + other.Address + ", so make the change only for this instance."
 		}
 	}
 	return ""

@@ -44,10 +44,19 @@ func TestEditMustSuitEveryInstance(t *testing.T) {
 				"main.tf", call("x", "./m", "")+call("y", "./m/../m", ""), "m/m.tf", resource("a = 1")),
 		} {
 			p.adjust = c.adjust
-			if advice := p.apply(); strings.Contains(p.read(file), "a = 2") != c.isEdited || c.isEdited == strings.Contains(advice, "only to") {
+			if advice := p.apply(); strings.Contains(p.read(file), "a = 2") != c.isEdited || c.isEdited == strings.Contains(advice, "only for this instance") {
 				t.Errorf("%s: %s\n%s", name, advice, p.read(file))
 			}
 		}
+	}
+}
+
+func TestAdviceIsForItsOwnInstance(t *testing.T) {
+	const live = `{a = 2, b = "y"}`
+	p := newProject(t, map[string]string{"aws_x.a[0]": live, "aws_x.a[1]": live}, "main.tf", resource(`count = 3|a = 1|b = "x${count.index}"`))
+	got := p.apply()
+	if strings.Count(got, "declares aws_x.a[2], so make the change only for this instance.") != 2 || strings.Count(got, `b is "y" for this instance.`) != 2 {
+		t.Error(got)
 	}
 }
 

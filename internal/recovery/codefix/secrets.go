@@ -74,12 +74,12 @@ func (f *secretFinder) body(b *hclsyntax.Body, names []string) {
 	}
 }
 
-// withLabel adds the name in a pair such as { name = "db_password", value = "x" }.
+// withLabel adds the name in a pair such as { name = "db_password", value = "x" }, or the variable in the condition of a policy.
 func withLabel(names []string, pair node) []string {
-	if label := pair.field("name"); label.expr != nil && pair.field("value").exists() {
-		value, _ := literalOf(label.expr)
-		if text, isText := value.(string); isText {
-			return append(slices.Clip(names), text)
+	for label, content := range map[string]string{"name": "value", "variable": "values"} {
+		value, _ := literalOf(pair.field(label).expr)
+		if text, isText := value.(string); isText && pair.field(content).exists() {
+			names = append(slices.Clip(names), text)
 		}
 	}
 	return names

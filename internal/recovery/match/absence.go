@@ -150,8 +150,8 @@ func placeIsTaken(all []Candidate) *Verdict {
 	}
 	obstacle := all[at].Listed.Obstacle
 	all[at].Reasons = slices.DeleteFunc(all[at].Reasons, func(reason string) bool { return reason == obstacle })
-	return &Verdict{Status: StatusAmbiguous, Candidates: all, Reason: "Its place is taken. " + obstacle + " Before you apply, make the " +
-		"configuration describe that resource and import it, or else change the configuration so that the two do not collide."}
+	return &Verdict{Status: StatusAmbiguous, Candidates: all, Reason: "Its place is taken. " + obstacle + " So either " + all[at].ID() +
+		" is the one that is meant, or the configuration must change so that the two do not collide."}
 }
 
 // reasonsFor returns why a person would want to see a resource, or nothing if it is not plausible.

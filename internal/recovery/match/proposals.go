@@ -49,6 +49,8 @@ func (s *solver) judgeAll(all []*node, despiteUnknowns bool) {
 				", and no conflicting name or tag."
 			own := Candidate{Resource: c.resource, Differences: n.differences(c.fit)}
 			v.Candidates = slices.Insert(v.Candidates, 0, own)
+		} else if rivals := describeRivals(v.Candidates); rivals != "" {
+			v.Reason = "It fits, " + s.grounds(n, c.assessment) + ". " + rivals
 		}
 		if !c.assessment.IsComplete {
 			v.Reason += " The listing of its type may lack others."
@@ -58,6 +60,18 @@ func (s *solver) judgeAll(all []*node, despiteUnknowns bool) {
 		}
 		s.conclude(n, v)
 	}
+}
+
+// describeRivals returns a sentence that says what sets the other candidates apart from the only fit, or "" if none differs.
+func describeRivals(all []Candidate) string {
+	var differences []string
+	for _, c := range all {
+		differences = append(differences, c.Differences...)
+	}
+	if len(differences) == 0 {
+		return ""
+	}
+	return "Similar resources differ from the configuration in " + problem.Enumerate(slices.Compact(slices.Sorted(slices.Values(differences)))) + "."
 }
 
 // othersDenied objects if the credentials may not read all resources of the type, because another one may fit as well.

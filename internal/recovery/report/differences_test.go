@@ -126,6 +126,7 @@ func TestDifferencesHaveNoSecret(t *testing.T) {
 		{"origin", `[{'custom_header':[{'name':'X-From','value':'%'}]}]`, `custom_header[\"X-From\"].value`},
 		{"parameter", `[{'name':'db_password','value':'%'}]`, `parameter[\"db_password\"].value`},
 		{"policy", `'{~Condition~:{~StringEquals~:{~aws:Referer~:~%~}}}'`, "aws:Referer"},
+		{"policy", `'{~Condition~:{~StringEquals~:{~sts:ExternalId~:[~%~]}}}'`, "sts:ExternalId"},
 		{"any_map", `{'k':'%'}`, "any_map.k"},
 		{"any_document", `'{~k~:[~%~]}'`, "any_document.k"},
 		{"any_documents", `['{~k~:~%~}']`, "any_documents"},
@@ -144,6 +145,20 @@ func TestDifferencesHaveNoSecret(t *testing.T) {
 				n == 0 && !strings.Contains(got, c.wantKey) {
 				t.Errorf("%s: got %s", c.argument, got)
 			}
+		}
+	}
+}
+
+func TestConditionShowsWhatIsNoSecret(t *testing.T) {
+	for key, isSecret := range map[string]bool{
+		"aws:MultiFactorAuthPresent": false, "token.actions.githubusercontent.com:aud": false, "aws:SourceArn": false,
+		"sts:ExternalId": true, "aws:UserAgent": true, "kms:EncryptionContext:pin": true,
+	} {
+		of := func(value string) string {
+			return `{"Statement":[{"Condition":{"StringEquals":{"` + key + `":` + value + `}}}]}`
+		}
+		if d, _ := Compare("aws_iam_role", "assume_role_policy", of("1234"), of("1234"), of("5678")); d.Masked != isSecret {
+			t.Errorf("%s: %s", key, briefly([]Difference{d}))
 		}
 	}
 }

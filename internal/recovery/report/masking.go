@@ -113,6 +113,8 @@ func (m *masker) enter(outer place, name string, values ...any) place {
 		at.secrecy, at.inDocument = nothingHidden, true
 	case !outer.isTags && awstypes.HasRole(m.typeName, name, awstypes.RoleMayHoldSecret):
 		at.secrecy = max(at.secrecy, valuesHidden)
+	case outer.inDocument && m.isSecretKey(name): // such as the condition sts:ExternalId, which may be a number
+		at.secrecy = max(at.secrecy, valuesHidden)
 	case m.isSecretKey(name):
 		at.secrecy = max(at.secrecy, textsHidden)
 	}
