@@ -835,6 +835,7 @@ aws_ecs_account_setting_default: {import_id: '{name}'}
 aws_ecs_capacity_provider: {arn: [{format: 'ecs:capacity-provider/{name}', import_id: '{arn}'}], tag_update: plain}
 aws_ecs_cluster:
   arn: [{format: 'ecs:cluster/{name}', import_id: '{name}'}]
+  roles: {no_secret: [setting]}
   tag_update: plain
   candidates:
     - {name: aws_ecs_clusters, arguments: '{}', for_each: cluster_arns, arn: '{cluster_arns}'}

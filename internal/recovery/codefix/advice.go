@@ -27,6 +27,8 @@ func (p *proposer) adviceFor(c *change, part report.Part, all []*change) string 
 		return "No value can match. " + ignoreAdvice(c)
 	case c.isMasked() && c.Replaces:
 		return "The value may be a secret. Look it up in AWS, and set it. " + ignoreAdvice(c)
+	case c.isMasked() && part.Live != nil:
+		return "The value may be a secret. To keep it, look it up in AWS, and set it."
 	case c.isMasked():
 		return "The value may be a secret, so it is neither shown nor written."
 	case c.isOnlyDefault() && c.Replaces:
@@ -39,6 +41,11 @@ func (p *proposer) adviceFor(c *change, part report.Part, all []*change) string 
 		return "The apply adds this tag from the provider's default_tags."
 	case c.isDefaultTag():
 		return "To keep the live value, set " + part.Path + " = " + shown(part.Live) + " in this block, or change the provider's default_tags."
+	}
+	if n, rest, _ := c.written(); part.Member && part.Live == nil && len(rest) == 0 && !c.of.module.IsFetched && n.isBlocks() {
+		if index := n.indexOfValue(part.Configured); index >= 0 && len(c.parts) == 1 && !p.hasSiblings(c.of) {
+			return strings.TrimSpace("Remove the " + n.blocks[index].Type + " block at " + p.line(n.blocks[index].TypeRange) + ". " + c.obstacle)
+		}
 	}
 	if cause := p.causeOf(c, all); cause != nil && cause.isEdited {
 		return "It uses " + cause.Argument + " of " + cause.of.Address + ", which the diff changes."
@@ -156,7 +163,7 @@ func (p *proposer) adviseValue(c *change, part report.Part) string {
 	switch {
 	case o.isFetched:
 		return p.adviseInputs(c, part, o, n)
-	case isComputed && len(p.byBlock[p.positionOf(c.of.resource.Range)]) > 1:
+	case isComputed && p.hasSiblings(c.of):
 		return fmt.Sprintf("Change the expression at %s so that %s for this instance.", where, goal(name, part))
 	case isComputed:
 		return fmt.Sprintf("Change the expression at %s so that %s.", where, goal(name, part))
@@ -176,7 +183,7 @@ func (p *proposer) caveat(c *change, o, start origin) string {
 	switch {
 	case o.shared != "":
 		return " Other arguments use " + o.shared + " too."
-	case o.at != start.at && !o.isPerInstance && isRepeated && len(p.byBlock[p.positionOf(c.of.resource.Range)]) > 1:
+	case o.at != start.at && !o.isPerInstance && isRepeated && p.hasSiblings(c.of):
 		return " The block's other instances use that value too."
 	}
 	return ""

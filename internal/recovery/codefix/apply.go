@@ -13,6 +13,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/atomicfile"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration/hcledit"
 )
 
@@ -25,6 +26,9 @@ func (p *Proposal) Diff(scope Scope) string {
 	var out strings.Builder
 	for _, f := range p.files {
 		out.WriteString(hcledit.Diff(f.name, withoutSecrets(f.source), withoutSecrets(f.edited(scope))))
+	}
+	if strings.Contains(out.String(), string(report.Withheld)) {
+		out.WriteString("\nThe files keep the texts that appear here as " + string(report.Withheld) + ".\n")
 	}
 	var lines []string
 	for line := range strings.SplitSeq(strings.ReplaceAll(out.String(), "\r\n", "\n"), "\n") {

@@ -76,7 +76,7 @@ func TestDiffHasNoSecret(t *testing.T) {
 		"}|variable \"v\" {|default = \"Zq3v\"|sensitive = true",
 	} {
 		diff := newProject(t, ofA("{a = 2}"), "main.tf", resource("a = 1|"+near)).propose().Diff(All)
-		if strings.Contains(diff, "Zq3v") || !strings.Contains(diff, "(not shown)") || !strings.Contains(diff, "= 2") {
+		if strings.Contains(diff, "Zq3v") || !strings.Contains(diff, "appear here as (not shown)") || !strings.Contains(diff, "= 2") {
 			t.Error(diff)
 		}
 	}

@@ -37,7 +37,9 @@ func (i *instance) isSettled() bool { return i.Match == nil || i.Match.IsSettled
 func changesOf(i *instance) (out []*change) {
 	for _, d := range i.Values {
 		isOfResource := d.Kind == report.OtherValue && !awstypes.HasRole(i.Type, d.Argument, awstypes.RoleIncidental)
-		if !i.isSettled() || !isOfResource && !d.Replaces {
+		// The provider can fill in a block that the code lacks, with other zero values than it has read.
+		isFilledIn := d.Shape != nil && d.Shape.IsBlock && isEmpty(d.Configured) && len(d.Parts) == 0 && !d.Masked
+		if !i.isSettled() || (!isOfResource || isFilledIn) && !d.Replaces {
 			continue
 		}
 		parts := d.Parts
@@ -100,11 +102,13 @@ func (c *change) members() (surplus, missing []any) {
 	return surplus, missing
 }
 
-// key is the same for the changes of several instances that one edit satisfies.
+// key is the same for the changes of several instances that one edit satisfies. It has the place in the code instead of the
+// path, because one element can have another label in each instance.
 func (c *change) key() string {
-	lines := []string{fmt.Sprint(c.Kind, c.isMasked(), c.isDefaultTag())}
+	_, rest, at := c.written()
+	lines := []string{fmt.Sprintf("%s %t %t %s %v %q", c.Kind, c.isMasked(), c.isDefaultTag(), c.Argument, at.Start.Byte, rest)}
 	for _, p := range c.parts {
-		lines = append(lines, fmt.Sprintf("%s %t %#v %#v", p.Path, p.Member, p.Configured, p.Live))
+		lines = append(lines, fmt.Sprintf("%t %#v %#v", p.Member, p.Configured, p.Live))
 	}
 	return strings.Join(slices.Sorted(slices.Values(lines)), "\n")
 }

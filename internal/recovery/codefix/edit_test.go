@@ -107,6 +107,31 @@ func TestEditsKeepTheLayout(t *testing.T) {
 	}
 }
 
+func TestElementWithAComputedLabel(t *testing.T) {
+	const body = `for_each = toset(["j", "k"])|rule {|  name = "fixed"|}|rule {|  name = each.key|  v    = 1|}`
+	of := func(key, v string) string {
+		return `{rule = [{name = "fixed"}, {name = "` + key + `", v = ` + v + `}]}`
+	}
+	for second, want := range map[string]string{"2": "", "3": `Set rule["k"].v = 3 at main.tf:8.`} {
+		p := newProject(t, map[string]string{`aws_x.a["j"]`: of("j", "2"), `aws_x.a["k"]`: of("k", second)}, "main.tf", resource(body))
+		if advice := p.apply(); !strings.Contains(advice, want) || strings.Contains(p.read("main.tf"), "= 2") != (want == "") {
+			t.Errorf("%s\n%s", advice, p.read("main.tf"))
+		}
+	}
+}
+
+func TestBlockThatTheProviderFillsInIsNoDifference(t *testing.T) {
+	p := newProject(t, nil, "main.tf", resource("a = 1"))
+	p.adjust = func(r *report.Result) {
+		d, _ := report.Compare("aws_x", "disk", []any{}, []any{map[string]any{"on": false}}, []any{map[string]any{"on": nil}})
+		d.Shape = shapes()["disk"]
+		r.Instances[0].Values = []report.Difference{d}
+	}
+	if got := p.propose().Describe(80); got != "" {
+		t.Error(got)
+	}
+}
+
 func TestEmptyValueDoesNotOverrideADefault(t *testing.T) {
 	for _, c := range []struct {
 		typeName, argument, body string
@@ -141,7 +166,7 @@ func TestValuesThatAreNotEdited(t *testing.T) {
 		"required":             {`engine = "x"`, `{engine = ""}`, "The argument is required."},
 		"conflict":             {`key_prefix = "k"`, `{key = "x"}`, "It conflicts with key_prefix"},
 		"comments":             {`l = ["b", /* c */ "a"]`, `{l = ["a", "b"]}`, "would lose the comments"},
-		"computed block":       {`rule {|  n = var.v|}|rule {|  n = 1|}`, `{rule = [{n = 1}]}`, `Remove { n = "v" } from rule`},
+		"computed block":       {`rule {|  n = var.v|}|rule {|  n = 1|}`, `{rule = [{n = 1}]}`, `Remove the rule block at main.tf:3.`},
 		"dynamic list":         {`dynamic "rule" {|  for_each = []|  content {}|}`, `{rule = [{n = 1}]}`, `rule has { n = 1 }`},
 		"template document":    {`policy = <<E|{"A": "${var.v}"}|E`, `{policy = "{\"A\":\"x\"}"}`, `policy.A is "x"`},
 		"secret":               {`password = "a"`, `{password = "Zq3v"}`, "may be a secret"},

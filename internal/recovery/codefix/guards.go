@@ -174,3 +174,8 @@ func (p *proposer) whyDependentsObject(same []*change) string {
 	}
 	return ""
 }
+
+// hasSiblings reports whether the block of an instance declares other instances.
+func (p *proposer) hasSiblings(i *instance) bool {
+	return len(p.byBlock[p.positionOf(i.resource.Range)]) > 1
+}

@@ -124,14 +124,25 @@ func (n node) indexOf(s report.Step) int {
 	if s.Label == "" && len(elements) == 1 && !n.isDynamic {
 		return 0
 	}
-	return only(elements, func(e node) bool {
-		label := e.field(s.Name)
-		if s.Label == "" || label.expr == nil {
-			return false
-		}
-		value, _ := literalOf(label.expr)
+	if s.Label == "" {
+		return -1
+	}
+	hasLabel := func(e node) bool {
+		value, _ := literalOf(e.field(s.Name).expr)
 		return value == s.Label
+	}
+	if n.isDynamic || slices.ContainsFunc(elements, hasLabel) {
+		return only(elements, hasLabel)
+	}
+	// A computed label, such as each.key, is the one if all other elements show that they have another.
+	index := only(elements, func(e node) bool {
+		_, isLiteral := literalOf(e.field(s.Name).expr)
+		return !isLiteral
 	})
+	if index >= 0 && !elements[index].field(s.Name).exists() {
+		return -1
+	}
+	return index
 }
 
 // only returns the index of the only element that passes a test, or -1.
