@@ -89,12 +89,13 @@ def create_transit_gateway_route(self: Any, original: Method, *args: Any, **kwar
 
 @wrap(EC2Backend)
 def create_nat_gateway(self: Any, original: Method, *args: Any, **kwargs: Any) -> Any:
-    """Reports the default mode and the primary address, without which hashicorp/aws reads no allocation.
+    """Reports the default mode and connectivity, and the primary address, without which hashicorp/aws reads no allocation.
 
-    Source: the shapes NatGateway and NatGatewayAddress in botocore's model of ec2.
+    Source: the shapes CreateNatGatewayRequest, NatGateway and NatGatewayAddress in botocore's model of ec2.
     """
     gateway = original(*args, **kwargs)
     gateway.availability_mode = "zonal"
+    gateway.connectivity_type = gateway.connectivity_type or "public"
     gateway.address_set[0].update(isPrimary=True, status="succeeded")
     return gateway
 
