@@ -111,10 +111,11 @@ func mentions(text, address string) bool {
 var (
 	// editNotice ends the differences that an accepted diff has dealt with.
 	editNotice      = regexp.MustCompile(`(?m)^Changed \S+`)
-	undoNotice      = regexp.MustCompile(`(?m)^The diff was taken back(.+\n)+`)
-	replacementList = regexp.MustCompile(`(?m)^An apply would REPLACE .*\n(  .*\n)+`)
-	// difference matches a file with a line, an address, and the text up to the next such entry.
-	difference = regexp.MustCompile(`(?m)^  \S+:\d+\s+((?:[^\s"]|"[^"]*")+)(.*\n(?:    .*\n)*)`)
+	undoNotice      = regexp.MustCompile(`(?m)^The code is as it was before the diff.*\n`)
+	replacementList = regexp.MustCompile(`(?m)^An apply would REPLACE .*\n(.+\n)+`)
+	// difference matches a file with a line, an address, and the text up to the next such entry. The screen continues a long
+	// word at the start of the next line.
+	difference = regexp.MustCompile(`(?m)^  \S+:\d+\s+((?:[^\s"]|"[^"]*")+)(.*\n(?:(?:    |\S).*\n)*)`)
 )
 
 // explainedReplacements returns the instances whose replacement the run names, after its last edit, with a line and a value in AWS.

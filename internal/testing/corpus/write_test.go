@@ -21,7 +21,8 @@ An apply would REPLACE 5 resources, because the code differs from AWS:
     parent: It depends on aws_x.new, which an apply creates.
   modules/x/main.tf:4
   aws_x.named["a b"]
-    description: not set; AWS
+    descr
+iption: not set; AWS
       has "launch-wizard-1"
   aws_x.no_line
     name: "a"; AWS has "b"
@@ -52,7 +53,7 @@ func TestPlanOfAnAccount(t *testing.T) {
 
 func TestADiffThatIsTakenBackFails(t *testing.T) {
 	var r result
-	r.written.Transcript = "The diff was taken back, and the code is as it was.\n"
+	r.written.Transcript = "The code is as it was before the diff.\n"
 	if r.checkAccountPlan(nil, nil); r.outcome() != failed {
 		t.Error(r.details())
 	}
