@@ -106,7 +106,7 @@ func rankingScenarios() []scenario {
 		ranked("aws_instance.i tags.Name=ledger subnet_id=a", "aws_instance i-1 tags.Name=ledger subnet_id=b", "ambiguous [i-1]"),
 		ranked("aws_route_table.t tags.Name=public"+inVPC, vpc+"aws_route_table rtb-1 vpc_id=vpc-1 tags.Name=public !default", "ambiguous [rtb-1]"),
 		ranked("aws_route_table_association.a subnet_id=s route_table_id=ours",
-			"aws_route_table_association a-1 subnet_id=s route_table_id=theirs !obstacle=Taken.", "ambiguous [a-1] … Its place is taken. Taken."),
+			"aws_route_table_association a-1 subnet_id=s route_table_id=theirs !obstacle=Taken.", "ambiguous [a-1] … Its place is taken. Taken. So either a-1 is"),
 		ranked(setting+".o value=on", setting+" options value=off", "ambiguous [options]"),
 		ranked("aws_s3_bucket_policy.p bucket=logs name=daily", "aws_s3_bucket logs bucket=logs", "unknown … One with another name may exist"),
 		ranked(role, roles+"aws_iam_role !incomplete", "unknown … One with another name may exist"),

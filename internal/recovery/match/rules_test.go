@@ -168,7 +168,7 @@ func proposalScenarios() []scenario {
 		deployed = "aws_vpc vpc-1 tags.Name=prod; aws_vpc vpc-2 tags.Name=test; aws_subnet subnet-1 vpc_id=vpc-1 cidr_block=a"
 	)
 	return []scenario{
-		{rule: "only-fit", policy: importing, blocks: "aws_vpc.main tags.Name=prod", resources: deployed, want: "proposed [vpc-1 vpc-2] … by its tags.Name"},
+		{rule: "only-fit", policy: importing, blocks: "aws_vpc.main tags.Name=prod", resources: deployed, want: "proposed [vpc-1 vpc-2] … by its tags.Name. Similar resources differ from the configuration in tags.Name."},
 		{rule: "order-questions", policy: importing, blocks: network, resources: deployed, want: "unknown [] It waits for the answer about aws_vpc.main"},
 		{rule: "accept-proposal", policy: accepting, blocks: "aws_vpc.main tags.Name=prod", resources: deployed, want: "proposed vpc-1"},
 		{rule: "end-round", isSilent: true, policy: accepting, blocks: network, resources: deployed, want: "proposed subnet-1 follows=aws_vpc.main"},
