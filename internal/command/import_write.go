@@ -235,13 +235,17 @@ func (w *importWriter) storeBlocks(summary *importreport.Report) (bool, error) {
 
 func isKept(i report.Instance) bool { return i.Outcome == problem.Kept }
 
-// plan runs the user's plan, and returns the exit status.
 func (w *importWriter) plan(ctx context.Context) (int, error) {
 	_, end := w.in.progress("Running a plan", 0)
 	plan, err := w.out.tool.PlanSummary(ctx)
 	if end(); err != nil {
 		return Failed, err
 	}
+	return w.conclude(plan)
+}
+
+// conclude prints a plan and the steps that remain, and returns the exit status.
+func (w *importWriter) conclude(plan tfcli.PlanSummary) (int, error) {
 	w.out.Plan = &plan
 	w.describePlan(plan)
 	w.end(w.stepsAfterPlan(plan)...)

@@ -23,6 +23,8 @@ type keptAnswers struct {
 	path string
 	// deployment is a digest of what selects the deployment, apart from the backend.
 	deployment string
+	// hasResources is set if the state had any at the start of the run.
+	hasResources bool
 }
 
 func loadAnswers(o recovery.Options, location string) (_ *keptAnswers, err error) {
@@ -39,7 +41,8 @@ func loadAnswers(o recovery.Options, location string) (_ *keptAnswers, err error
 	if err != nil {
 		return nil, err
 	}
-	k.Kept, err = interview.Load(k.path, k.scope(slices.ContainsFunc(state.Objects, func(o tfstate.Object) bool { return o.Mode == addrs.Managed })))
+	k.hasResources = slices.ContainsFunc(state.Objects, func(o tfstate.Object) bool { return o.Mode == addrs.Managed })
+	k.Kept, err = interview.Load(k.path, k.scope(k.hasResources))
 	return k, err
 }
 

@@ -23,8 +23,7 @@ type sitting struct {
 	session *recovery.Session
 	cli     tfcli.CLI
 	// progress is nil while nothing may be printed.
-	progress      func(recovery.Progress)
-	hasPriorState bool
+	progress func(recovery.Progress)
 	// tree is the configuration as it is on disk. That of the session may have edits that were taken back.
 	tree *configuration.Tree
 	// exclusions has the instances whose edits have made the plan worse.
@@ -44,7 +43,7 @@ func (w *importWriter) search(ctx context.Context, o recovery.Options, out *rebu
 			w.say(w.wrap("Removed " + report.Count(removed, "import block") + " from " + w.blocksOut + " that the configuration no longer needs."))
 		}
 	}
-	s := &sitting{importWriter: w, cli: o.CLI, hasPriorState: len(o.Prior) > 0, exclusions: map[string]exclusion{}}
+	s := &sitting{importWriter: w, cli: o.CLI, exclusions: map[string]exclusion{}}
 	o.Progress = func(p recovery.Progress) {
 		if s.progress != nil {
 			s.progress(p)
@@ -82,11 +81,11 @@ func (s *sitting) showProgress() (end func()) {
 
 // converse goes from the questions to the user's approval. Each prompt after the questions can lead back to them.
 func (s *sitting) converse(ctx context.Context) error {
+	s.sayHeadline(s.out.Result)
 	s.say(s.wrap(strings.Join(s.summaryOf(s.out.Result).Scope(), " ")))
 	if n := len(s.kept.Answers()); n > 0 && s.terminal == nil {
 		s.say(s.wrap("Using " + report.Count(n, "answer") + " from an earlier run. To start over, delete " + s.kept.path + "."))
 	}
-	s.sayHeadline(s.out.Result)
 	for {
 		err := s.askAndEdit(ctx)
 		if err == nil {
@@ -137,7 +136,7 @@ func (s *sitting) confirm(ctx context.Context) (err error) {
 		return nil
 	}
 	title := "Add " + report.Count(countAdded(s.out.Result), "instance") + " to the state at " + s.out.Backend.Location + "?"
-	if s.hasPriorState {
+	if s.kept.hasResources {
 		title += " The present state is saved first."
 	}
 	choice, err := s.choose(ctx, title, "Yes", "No")

@@ -8,6 +8,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/command/importreport"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
@@ -77,7 +78,7 @@ func (w *importWriter) explain(r *importreport.Report) {
 	others := slices.DeleteFunc(r.Others(), func(i report.Instance) bool { return i.Cause == problem.Mismatch && i.Match != nil })
 	lost := slices.DeleteFunc(slices.Clone(others), func(i report.Instance) bool { return i.Outcome != problem.Missing })
 	fixes := explainInstances(lost, func(i report.Instance) bool { return len(i.Steps) > 0 }, followers, folded, w.next.lines)
-	for _, text := range slices.Concat(r.Remaining(), underHeading("What to do about those of other providers:", fixes), r.Withheld(followers),
+	for _, text := range slices.Concat(r.Remaining(), underHeading("Not checked, because they belong to other providers:", fixes), r.Withheld(followers),
 		explainRest(others, followers, folded, w.next.lines), importreport.Detachments(r.Instances), report.DescribeAssumed(r.Instances),
 		describeWarnings(r.Result)) {
 		w.say(console.Printable(w.next.names.Fill(text)))
@@ -87,7 +88,7 @@ func (w *importWriter) explain(r *importreport.Report) {
 // warnBeforeStoring prints what the user should know before they confirm.
 func (w *importWriter) warnBeforeStoring(r *importreport.Report) {
 	isByName := func(i report.Instance) bool {
-		return i.Match != nil && i.Match.IsSettled() && i.Method != match.ByTag && i.Method != match.ByImport
+		return i.Match != nil && i.Match.IsSettled() && i.ID != "" && !i.HasEstateTag && i.Method != match.ByImport
 	}
 	if slices.ContainsFunc(r.Instances, isByName) {
 		w.say(w.wrap("A name does not prove ownership. If another configuration may manage some of these resources, name its state " +
@@ -96,11 +97,16 @@ func (w *importWriter) warnBeforeStoring(r *importreport.Report) {
 	for _, step := range holderSteps(r.Result) {
 		w.say(w.wrap(step.Text))
 	}
-	existing := *r.Result // the instances without a resource are listed above
-	existing.Instances = slices.DeleteFunc(slices.Clone(r.Instances), func(i report.Instance) bool { return i.Match != nil && !i.Match.IsSettled() })
-	if harm := describeHarm(&existing); harm != "" {
+	if harm := harmBeyondCreates(r.Result); harm != "" {
 		w.say(w.wrap("This command applies nothing, but check this before you do. " + strings.TrimSpace(harm)))
 	}
+}
+
+// harmBeyondCreates is describeHarm without the AWS instances that have no resource, which are listed on their own.
+func harmBeyondCreates(result *report.Result) string {
+	rest := *result
+	rest.Instances = slices.DeleteFunc(slices.Clone(rest.Instances), func(i report.Instance) bool { return i.Match != nil && !i.Match.IsSettled() })
+	return describeHarm(&rest)
 }
 
 func holderSteps(result *report.Result) (steps []advice.Step) {
@@ -189,18 +195,28 @@ func (w *importWriter) stepsAfterPlan(plan tfcli.PlanSummary) []advice.Step {
 		steps = append(steps, w.next.retag(w.out.state)...)
 	}
 	review := w.next.lines.CLI("plan")
-	switch {
+	switch harm := harmBeyondCreates(w.out.Result); {
+	case slices.ContainsFunc(plan.Errors, showsNoWrapper):
+		return append(steps, advice.Do("The provider block has an estate, but the wrapper around hashicorp/aws is not installed here. Install "+
+			"the wrapper, and run the command again:", w.next.lines.Setup("-install-only -write"), w.again()))
 	case hasOpenQuestion(w.out.Result):
 		return append(steps, w.stepForQuestions())
 	case len(plan.Errors) > 0:
 		return append(steps, advice.Do("Correct the errors, and check the plan:", review))
 	case !plan.IsSafe():
-		return append(steps, advice.Do("Do not apply unless you want to lose those resources. Change the code as described above, and check "+
-			"the plan:", review))
+		return append(steps, advice.Do("Do not apply unless you want those resources replaced or destroyed. To keep them, change the code as "+
+			"described above, and check the plan:", review))
+	case harm != "" && plan.Line != tfcli.NoChanges:
+		return append(steps, advice.Do("Review the plan. "+harm+"Apply only if you accept that.", review))
 	case w.blocksOut != "" && len(plan.Import) > 0:
-		return append(steps, advice.Do("Commit "+w.blocksOut+", and apply it as you apply any change. Its plan is that of:", review))
+		return append(steps, advice.Do("Review the plan. Then commit "+w.blocksOut+", and apply it as you apply any other change.", review))
 	case plan.Line != tfcli.NoChanges:
 		return append(steps, advice.Do("Review the changes, and apply them:", w.next.lines.CLI("apply")))
 	}
 	return steps
+}
+
+// showsNoWrapper reports whether hashicorp/aws has rejected the argument that only the wrapper knows.
+func showsNoWrapper(d tfcli.PlanDiagnostic) bool {
+	return strings.Contains(d.Detail, `An argument named "`+ownership.EstateArgument+`" is not expected`)
 }

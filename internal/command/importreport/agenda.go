@@ -37,6 +37,17 @@ type Offer struct {
 // CanBeChosen is false for a resource whose owner cannot release it.
 func (o Offer) CanBeChosen() bool { return o.Owner == "" || o.Releasable }
 
+// Twins counts the other offers that nothing tells apart from one: they have the same reasons, and differ in the same arguments.
+func (q Question) Twins(o Offer) (n int) {
+	for _, other := range q.Offers {
+		isAlike := len(o.Reasons) > 0 && slices.Equal(o.Reasons, other.Reasons) && slices.Equal(o.Differences, other.Differences)
+		if q.Match.Round == 0 && other.ID != o.ID && other.CanBeChosen() && isAlike {
+			n++
+		}
+	}
+	return n
+}
+
 // Agenda returns the questions: the proposals, the ambiguous instances, and then the open instances without a plausible candidate.
 func (r *Report) Agenda() (all []Question) {
 	for _, d := range r.Decisions {

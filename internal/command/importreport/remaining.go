@@ -13,10 +13,10 @@ import (
 const remainingWidth = 80
 
 // Remaining returns a short section for each standing but "found" that has instances. It gives reasons and no advice, for a run
-// that has asked its questions.
+// that has asked its questions. It leaves out the instances of other providers that have advice, which no question replaces.
 func (r *Report) Remaining() (sections []string) {
 	for _, standing := range report.Standings()[1:] {
-		all := filter(r.Instances, func(i report.Instance) bool { return i.Standing() == standing })
+		all := filter(r.Instances, func(i report.Instance) bool { return i.Standing() == standing && (i.Match != nil || len(i.Steps) == 0) })
 		for n, i := range all {
 			if m := i.Match; m != nil && (m.Answered || m.Refusal != "" || len(m.Candidates) > 0) {
 				all[n].FollowsFrom = "" // it has a reason of its own

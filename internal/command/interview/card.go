@@ -80,6 +80,7 @@ func (c *card) warnings() (all []string) {
 	add(!o.CanBeChosen(), o.Owner)
 	add(o.CanBeChosen() && forces, "An apply would REPLACE it, unless you change the values marked with !.")
 	add(o.Replaces && !forces, "An apply would REPLACE it.")
+	add(c.Twins(o) > 0, "The evidence is the same for "+report.Count(c.Twins(o), "other candidate")+". Compare them before you choose.")
 	add(o.Detachment != "", o.Detachment)
 	add(replaced > 0, fmt.Sprintf("An apply would REPLACE %d of the resources that follow.", replaced))
 	add(detaching > 0, fmt.Sprintf("An apply would DETACH members from %d of the resources that follow.", detaching))

@@ -7,6 +7,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/command/importreport"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 )
 
@@ -97,6 +98,18 @@ func TestEveryPromptFitsTheScreen(t *testing.T) {
 			if ansi.StringWidth(line) >= 80 {
 				t.Errorf("too wide: %s", line)
 			}
+		}
+	}
+}
+
+func TestYesIsNotSelectedAmongTwins(t *testing.T) {
+	i := ambiguous("aws_vpc.main", "vpc-1", "vpc-2")
+	for n, isLikelyWanted := range []bool{true, false} {
+		i.Match.Candidates[n].Reasons = []string{"It has the configured cidr_block."}
+		q := importreport.New(&report.Result{Instances: []report.Instance{i}}, true).Agenda()[0]
+		warnings := (&card{Question: q}).warnings()
+		if isLikely(q, q.Offers[0]) != isLikelyWanted || (len(warnings) == 0) != isLikelyWanted {
+			t.Errorf("with the same reason for %d candidates: likely is %t, and the warnings are %q", n+1, !isLikelyWanted, warnings)
 		}
 	}
 }

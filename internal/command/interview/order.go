@@ -70,9 +70,10 @@ func answerFor(o importreport.Offer) recovery.Answer {
 	return recovery.Answer{Target: o.Target, ID: o.ID}
 }
 
-// isLikely reports whether yes is the expected answer to a question. Taking a resource from another owner never is.
+// isLikely reports whether yes is the expected answer to a question. Taking a resource from another owner never is, nor is
+// taking one of several that are alike.
 func isLikely(q importreport.Question, o importreport.Offer) bool {
-	return q.IsSuggestion && o.Owner == ""
+	return q.IsSuggestion && o.Owner == "" && q.Twins(o) == 0
 }
 
 // expected returns the answers that there will be if the user says yes to each ready question for which that is likely.

@@ -147,6 +147,7 @@ func (b *Builder) describe(i *graph.Instance) Instance {
 		out.LiveTags = i.Found().Tags
 	}
 	if e := i.Restored(); e != nil {
+		out.HasEstateTag = i.Found() != nil && i.Found().HasEstateTag()
 		out.ID, out.Replace = b.Redact(e.Value.ID()), len(e.Replaces) > 0 || i.Replace
 		out.Changes, out.Assumed = tfvalue.Distinct(slices.Concat(e.Replaces, e.Changes, e.Unknown)), b.Assumed[i.Name]
 	}

@@ -89,6 +89,8 @@ type Instance struct {
 	Sources []string      `json:"-"`
 	// LiveTags are the ownership tags by which the resource was found.
 	LiveTags map[string]string `json:"-"`
+	// HasEstateTag is set if the resource or its parent has ownership tags, however it was found.
+	HasEstateTag bool `json:"-"`
 	// PlanRemedy is what gets a plan past the failure that FollowsFrom names, as the start of a sentence.
 	PlanRemedy string `json:"-"`
 	// ReadFailed is set if the cause is Unreadable because of a denial or an outage, and not because of a wrong import ID.

@@ -2,6 +2,18 @@ package mutations
 
 var ofImportCommand = []mutation{
 	{
+		breaks: "import -write: succeeds with an open question", file: "internal/command/import_write.go",
+		old: `if !plan.IsSafe() || hasOpenQuestion(w.out.Result) {`,
+		new: `if !plan.IsSafe() {`,
+		dir: "internal/command", tests: []string{"TestWriteSucceedsOnlyWithASafePlanAndNoOpenQuestion"},
+	},
+	{
+		breaks: "import -write: an instance is still new after the state is lost", file: "internal/command/import_write_answers.go",
+		old: `k.scope(k.hasResources))`,
+		new: `k.scope(true))`,
+		dir: "internal/command", tests: []string{"TestAnswersAreForOneDeployment"},
+	},
+	{
 		breaks: "import: a proposal gets an import block that is not commented out", file: "internal/command/importreport/blocks.go",
 		old: `return commentOut(Block(address, target))`,
 		new: `return Block(address, target)`,
