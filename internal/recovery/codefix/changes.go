@@ -86,8 +86,7 @@ func (c *change) isDefaultTag() bool {
 // isOnlyDefault reports whether only the provider's default gives an argument a value, which no value in the code takes away.
 func (c *change) isOnlyDefault() bool {
 	part := c.parts[0]
-	return c.obstacle == onlyDefault.Error() || len(part.Steps) == 0 && !part.Member && part.Configured == nil && part.Default != nil &&
-		isEmpty(part.Live) && !hasDefaultLabel(c.of.Type, c.Argument)
+	return part.Configured == nil && part.Default != nil && isEmpty(part.Live) && !c.isDefaultTag() && !hasDefaultLabel(c.of.Type, c.Argument)
 }
 
 // members returns the elements that only the code has, and those that only AWS has.
