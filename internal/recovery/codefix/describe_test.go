@@ -93,8 +93,8 @@ func TestUnknownValueNamesItsOwnSource(t *testing.T) {
 				{Argument: "a", Kind: report.NotKnown, Replaces: true, DependsOn: []string{c.block}, Values: report.Values{Live: c.live}},
 			}
 		}
-		if got := p.propose().Describe(500); !strings.Contains(got, c.want) {
-			t.Errorf("want %q in\n%s", c.want, got)
+		if got := p.propose().Describe(500); !strings.Contains(got[strings.LastIndex(got, "\n"):], c.want) {
+			t.Errorf("want %q at the end of\n%s", c.want, got)
 		}
 	}
 }

@@ -14,6 +14,7 @@ func (p *proposer) findingsOf(c *change, all []*change) (out []Finding) {
 		f := Finding{
 			Address: c.of.Address, Argument: c.Argument, Path: part.Path, Replaces: c.Replaces, Values: part.Values,
 			Detail: detailOf(c, part), Editable: c.isEdited, isAddedByDefault: c.isDefaultTag() && part.Live == nil,
+			isConsequence: len(c.DependsOn) > 0,
 		}
 		if c.of.resource != nil {
 			n, rest, at := c.written()

@@ -46,11 +46,13 @@ type Finding struct {
 	Advice   string `json:"advice,omitempty"`
 	// isAddedByDefault is set for a tag that the apply adds from default_tags.
 	isAddedByDefault bool
+	// isConsequence is set for a value that is unknown because of another finding.
+	isConsequence bool
 }
 
 // Proposal has the differences of a result, and the edits that remove them.
 type Proposal struct {
-	// Findings are in the order of the code, with those that force a replacement first.
+	// Findings are in the order of the code, with those that force a replacement first, and their causes before the consequences.
 	Findings []Finding
 	// files are those with an edit, by name.
 	files []*file
@@ -112,7 +114,8 @@ func Propose(tree *configuration.Tree, dir string, result *report.Result, variab
 		out.Findings = append(out.Findings, p.findingsOf(c, changes)...)
 	}
 	slices.SortStableFunc(out.Findings, func(a, b Finding) int {
-		return cmp.Or(trueFirst(a.Replaces, b.Replaces), strings.Compare(a.File, b.File), cmp.Compare(a.Line, b.Line))
+		return cmp.Or(trueFirst(a.Replaces, b.Replaces), trueFirst(b.isConsequence, a.isConsequence),
+			strings.Compare(a.File, b.File), cmp.Compare(a.Line, b.Line))
 	})
 	return out
 }
