@@ -48,6 +48,7 @@ func InSession(ctx context.Context, o Options, work func(context.Context, *Sessi
 	if err != nil {
 		return err
 	}
+	r.fetcher.KeepsReads = true
 	var failure error // of the work, which may be a diagnostic that has to stay one
 	err = r.inScratch(ctx, func(ctx context.Context) error {
 		failure = work(ctx, &Session{run: r, options: r.Options, lifetime: ctx})

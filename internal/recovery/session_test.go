@@ -62,8 +62,8 @@ func TestAnswersCanBeGivenAndTakenBack(t *testing.T) {
 		before := maps.Clone(p.aws.Calls)
 		solve(nil).has().stands("aws_vpc.main", report.NeedsDecision)
 		solve(choose("aws_vpc.main", vpcs[0])).has("aws_vpc.main", vpcs[0], "aws_subnet.a", subnets[0])
-		if now := p.aws.Calls; now["ListAll aws_vpc"] != 1 || now["ListAll aws_subnet"] != before["ListAll aws_subnet"] {
-			t.Errorf("repeated answers have listed again: %v, then %v", before, p.aws.Calls)
+		if before["ListAll aws_vpc"] != 1 || !maps.Equal(before, p.aws.Calls) {
+			t.Errorf("repeated answers have listed or read again: %v, then %v", before, p.aws.Calls)
 		}
 	})
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"google.golang.org/grpc"
 	"google.golang.org/protobuf/proto"
@@ -27,6 +28,8 @@ type Provider struct {
 	Schemas *Schemas
 
 	identities identityCache
+	// responses is nil unless KeepReads has been called.
+	responses *sync.Map
 }
 
 // New returns the provider behind a transport.
@@ -41,12 +44,17 @@ func (p *Provider) Close() {
 
 // Call makes a unary RPC and validates the values in its response. The caller handles the diagnostics.
 func (p *Provider) Call(ctx context.Context, method string, in, out proto.Message) error {
+	isKept, keep := p.keptResponse(method, in, out)
+	if isKept {
+		return nil
+	}
 	if err := p.Transport.Call(ctx, method, in, out); err != nil {
 		return err
 	}
 	if err := Validate(out); err != nil {
 		return fmt.Errorf("the provider's response to %s: %w", method, err)
 	}
+	keep()
 	return nil
 }
 

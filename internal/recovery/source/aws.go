@@ -57,7 +57,9 @@ type AWSOptions struct {
 // NewAWS configures hashicorp/aws. It also returns a source if that fails, so that the caller can close it.
 func NewAWS(ctx context.Context, fetcher *Fetcher, o AWSOptions) (*AWS, error) {
 	s := &AWS{Wrapped: o.Wrapped, lifetime: o.Lifetime, cliVersion: o.CLIVersion, isBorrowed: o.IsBorrowed}
-	s.Provider = o.Provider
+	if s.Provider = o.Provider; fetcher.KeepsReads {
+		s.Provider.KeepReads()
+	}
 	all, err := s.Provider.Schemas.Load()
 	if err != nil {
 		return s, err

@@ -33,6 +33,8 @@ type Fetcher struct {
 	MovedFrom func(markers.Address) []markers.Address
 	// OtherStates manage resources that are never matched.
 	OtherStates OtherStates
+	// KeepsReads is set if the run will repeat its reads, which then come from memory.
+	KeepsReads bool
 	// Planned returns the instances of the last plan.
 	Planned func() []*graph.Instance
 
