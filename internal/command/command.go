@@ -181,7 +181,7 @@ func (r *runner) typedOptions(args []string) (out []tfcli.Option) {
 		isSwitch := ok && b.IsBoolFlag()
 		if !inline && !isSwitch {
 			i++
-			value = args[i]
+			value = args[i] //nolint:gosec // G602: the parser has found this value.
 		}
 		if value != "" || isSwitch {
 			out = append(out, tfcli.Option{Name: name, Value: value})

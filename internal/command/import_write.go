@@ -81,6 +81,8 @@ type importWriter struct {
 	kept     *keptAnswers
 	out      written
 	next     recoverySteps
+	// unapplied has the instances that earlier runs have added since the last apply.
+	unapplied map[string]bool
 	// isApproved is set once the user has confirmed the push.
 	isApproved bool
 	// hasPrinted is set after the first paragraph, and headline has the last counts that were printed.
@@ -167,7 +169,10 @@ func (w *importWriter) storeState(ctx context.Context) (isStored bool, err error
 		text += " The earlier state is in " + w.out.Backup + "."
 	}
 	w.say(w.wrap(text))
-	return true, w.kept.afterPush()
+	if err := errors.Join(w.kept.afterPush(), writeUnapplied(w.in.dir, out.Backend.Location, out.Result, w.unapplied)); err != nil {
+		w.in.warn("Answers not saved", "The state is not affected, but the next run may ask again: "+err.Error()+".")
+	}
+	return true, nil
 }
 
 func (w *importWriter) hasFoundNothing() bool {
@@ -219,7 +224,9 @@ func (w *importWriter) storeBlocks(summary *importreport.Report) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	if w.out.BlocksFile = w.blocksOut; added+removed > 0 {
+	if _, err := os.Stat(w.blocksOut); err != nil && removed > 0 {
+		w.say(w.wrap("Deleted " + w.blocksOut + ", because the state has all of its instances."))
+	} else if w.out.BlocksFile = w.blocksOut; added+removed > 0 {
 		w.say(w.wrap(fmt.Sprintf("Updated %s: %s added, %d removed.", w.blocksOut, report.Count(added, "import block"), removed)))
 	}
 	switch {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -24,10 +25,18 @@ const (
 )
 
 // exclusion is how many of an instance's edits are left out of the diff.
-type exclusion int
+type exclusion struct {
+	level level
+	// failures are the errors that the edits have caused.
+	failures string
+}
+
+type level int
 
 const (
-	noEdit exclusion = iota
+	noEdit level = iota
+	// editsInFailures are those of the arguments that the failures name.
+	editsInFailures
 	editsOfUpdates
 	allEdits
 )
@@ -108,25 +117,25 @@ func (s *sitting) edit(ctx context.Context, p *codefix.Proposal, scope codefix.S
 		}
 		s.out.EditedFiles = earlier
 		before := p.Count(scope)
-		p = s.proposeFewer(p, scope, harmed)
-		s.say(s.wrap("Left " + report.Count(before-p.Count(scope), "edit") + " out of the diff, because with the whole diff " + failure.Error()))
+		p = s.proposeFewer(p, scope, harmed, failure)
+		s.say(s.wrap("Left " + report.Count(before-p.Count(scope), "edit") + " out of the diff, because otherwise " + failure.Error()))
 	}
 	s.say("The code is as it was before the diff.")
 	return false, nil
 }
 
-// proposeFewer returns fewer edits than p has. It gives up those of the harmed instances first, then those that prevent no
-// replacement, and then all.
-func (s *sitting) proposeFewer(p *codefix.Proposal, scope codefix.Scope, harmed []string) *codefix.Proposal {
+// proposeFewer returns fewer edits than p has. Of the harmed instances, it first gives up the edits that the failure names, then those
+// that prevent no replacement, and then all. If that leaves as many, it does the same for all instances.
+func (s *sitting) proposeFewer(p *codefix.Proposal, scope codefix.Scope, harmed []string, failure error) *codefix.Proposal {
 	var all []string
 	for _, f := range p.Findings {
 		all = append(all, f.Address)
 	}
 	for _, addresses := range [][]string{harmed, all} {
-		for _, level := range []exclusion{editsOfUpdates, allEdits} {
+		for _, l := range []level{editsInFailures, editsOfUpdates, allEdits} {
 			exclusions := maps.Clone(s.exclusions)
 			for _, address := range addresses {
-				exclusions[address] = max(exclusions[address], level)
+				exclusions[address] = exclusion{max(exclusions[address].level, l), s.exclusions[address].failures + " " + failure.Error()}
 			}
 			if fewer := s.propose(withoutExcluded(s.out.Result, exclusions)); fewer.Count(scope) < p.Count(scope) {
 				s.exclusions = exclusions
@@ -142,11 +151,29 @@ func withoutExcluded(result *report.Result, exclusions map[string]exclusion) *re
 	out := *result
 	out.Instances = slices.Clone(result.Instances)
 	for n, i := range out.Instances {
-		if level := exclusions[i.Address]; level != noEdit {
-			out.Instances[n].Values = slices.DeleteFunc(slices.Clone(i.Values), func(d report.Difference) bool { return level == allEdits || !d.Replaces })
+		if e := exclusions[i.Address]; e.level != noEdit {
+			out.Instances[n].Values = e.remaining(i.Values)
 		}
 	}
 	return &out
+}
+
+var identifier = regexp.MustCompile(`\w+`)
+
+func (e exclusion) remaining(all []report.Difference) (out []report.Difference) {
+	named := identifier.FindAllString(e.failures, -1)
+	isNamed := func(path string) bool { return slices.Contains(named, path[strings.LastIndex(path, ".")+1:]) }
+	for _, d := range all {
+		isLeftOut := len(d.Parts) == 0 && isNamed(d.Argument)
+		if len(d.Parts) > 0 {
+			d.Parts = slices.DeleteFunc(slices.Clone(d.Parts), func(p report.Part) bool { return isNamed(p.Path) })
+			isLeftOut = len(d.Parts) == 0
+		}
+		if !isLeftOut && e.level != allEdits && (e.level != editsOfUpdates || d.Replaces) {
+			out = append(out, d)
+		}
+	}
+	return out
 }
 
 // harmOfEdit returns an error if an edit has made the plan fail, or has cost an instance its resource. harmed are the instances that
@@ -162,7 +189,7 @@ func harmOfEdit(before, after *report.Result) (harmed []string, err error) {
 		}
 	}
 	if failures := newFailures(before.NextPlan, after.NextPlan); len(failures) > 0 {
-		err = errors.New("the plan fails: " + strings.Join(failures, " "))
+		err = errors.New("the plan fails: " + strings.Join(failures, "\n"))
 		for _, i := range before.Instances {
 			if now[i.Address].Action == report.Fail {
 				harmed = append(harmed, i.Address)

@@ -33,6 +33,10 @@ type sitting struct {
 // search implements the type of that name.
 func (w *importWriter) search(ctx context.Context, o recovery.Options, out *rebuilt) (_ *report.Result, err error) {
 	w.out.rebuilt, w.next = out, w.newNextSteps(w.in, out.tool, o.Owner, out.Backend)
+	w.unapplied = o.Matching.Unapplied
+	if err := w.in.flush(); err != nil { // the warnings so far may change the user's answers
+		return nil, err
+	}
 	if w.kept, err = loadAnswers(o, out.Backend.Location); err != nil {
 		return nil, err
 	}

@@ -52,6 +52,8 @@ func TestWriteSucceedsOnlyWithASafePlanAndNoOpenQuestion(t *testing.T) {
 	owned := with(match.StatusAbsent)
 	owned.Cause = problem.OtherOwner
 	password := report.Instance{Address: "random_password.db", Outcome: problem.Missing, Effect: report.Update}
+	secret := with(match.StatusIdentified)
+	secret.Action, secret.Values = report.Update, []report.Difference{{Argument: "value", Kind: report.OtherValue, Values: report.Values{Masked: true}}}
 	failed := func(detail string) tfcli.PlanSummary {
 		return tfcli.PlanSummary{Errors: []tfcli.PlanDiagnostic{{Detail: detail}}}
 	}
@@ -64,6 +66,7 @@ func TestWriteSucceedsOnlyWithASafePlanAndNoOpenQuestion(t *testing.T) {
 		"found":         {found, tfcli.PlanSummary{Line: tfcli.NoChanges}, Fine, "No changes."},
 		"absent":        {with(match.StatusAbsent), creates, Fine, "tofu apply"},
 		"lost password": {password, creates, Fine, "creates random_password.db anew. Apply only if you accept that"},
+		"other secret":  {secret, creates, Fine, "may be secrets: aws_vpc.main.value. Apply only if"},
 		"question":      {with(match.StatusAmbiguous), creates, Findings, "Do not apply yet"},
 		"not checked":   {with(match.StatusUnknown), creates, Findings, "Do not apply yet"},
 		"other owner":   {owned, creates, Findings, "Do not apply yet"},
@@ -116,5 +119,39 @@ func TestHarmOfAnEdit(t *testing.T) {
 		if (err == nil) != (want == "") || err != nil && (!strings.Contains(err.Error(), want) || !slices.Equal(harmed, []string{"aws_vpc.main"})) {
 			t.Errorf("got %v and %v, want %q", harmed, err, want)
 		}
+	}
+}
+
+func TestOnlyTheEditsThatAFailureNamesAreLeftOutAtFirst(t *testing.T) {
+	all := []report.Difference{
+		{Argument: "name", Replaces: true}, {Argument: "comment"}, {Argument: "retries"},
+		{Argument: "origin", Parts: []report.Part{{Path: "origin[0].timeout"}, {Path: "origin[0].path"}}},
+	}
+	for l, want := range map[level]string{editsInFailures: "name comment origin origin[0].path", editsOfUpdates: "name", allEdits: ""} {
+		var got []string
+		for _, d := range (exclusion{l, "expected origin.0.timeout to be above 0, and retries too"}).remaining(all) {
+			got = append(got, d.Argument)
+			for _, p := range d.Parts {
+				got = append(got, p.Path)
+			}
+		}
+		if strings.Join(got, " ") != want {
+			t.Errorf("level %d leaves %q, want %s", l, got, want)
+		}
+	}
+}
+
+func TestAddedInstancesAreRememberedUntilTheStateChanges(t *testing.T) {
+	enter(t, nil)
+	result := matched(match.StatusIdentified).Result
+	result.Instances[0].Method, result.State = match.ByImport, []byte(topicState("a"))
+	result.Instances = append(result.Instances, report.Instance{Address: "aws_vpc.earlier", Outcome: problem.Kept},
+		report.Instance{Address: "aws_vpc.applied", Outcome: problem.Kept})
+	noErrors(t, writeUnapplied(".", "here", result, map[string]bool{"aws_vpc.earlier": true}))
+	if got := readUnapplied(".", "here", result.State); len(got) != 2 || !got["aws_vpc.main"] || !got["aws_vpc.earlier"] {
+		t.Errorf("got %v", got)
+	}
+	if got := readUnapplied(".", "here", []byte(topicState("b"))); got != nil {
+		t.Errorf("got %v for another state", got)
 	}
 }

@@ -98,15 +98,28 @@ func (w *importWriter) warnBeforeStoring(r *importreport.Report) {
 		w.say(w.wrap(step.Text))
 	}
 	if harm := harmBeyondCreates(r.Result); harm != "" {
-		w.say(w.wrap("This command applies nothing, but check this before you do. " + strings.TrimSpace(harm)))
+		w.say(w.wrap("This command applies nothing. Before you apply, consider what that would do. " + strings.TrimSpace(harm)))
 	}
 }
 
-// harmBeyondCreates is describeHarm without the AWS instances that have no resource, which are listed on their own.
+// harmBeyondCreates is describeHarm without the AWS instances that have no resource, which are listed on their own. It adds the
+// values that the user could not compare.
 func harmBeyondCreates(result *report.Result) string {
 	rest := *result
 	rest.Instances = slices.DeleteFunc(slices.Clone(rest.Instances), func(i report.Instance) bool { return i.Match != nil && !i.Match.IsSettled() })
-	return describeHarm(&rest)
+	var secrets []string
+	for _, i := range rest.Instances {
+		for _, d := range i.Values {
+			isMasked := d.Masked || slices.ContainsFunc(d.Parts, func(p report.Part) bool { return p.Masked })
+			if isMasked && d.Kind == report.OtherValue && i.Action == report.Update {
+				secrets = append(secrets, i.Address+"."+d.Argument)
+			}
+		}
+	}
+	if len(secrets) == 0 {
+		return describeHarm(&rest)
+	}
+	return describeHarm(&rest) + console.Printable("The apply OVERWRITES values in AWS that may be secrets: "+abridgeNames(secrets)+". ")
 }
 
 func holderSteps(result *report.Result) (steps []advice.Step) {
@@ -119,7 +132,11 @@ func holderSteps(result *report.Result) (steps []advice.Step) {
 // end prints the steps that remain.
 func (w *importWriter) end(steps ...advice.Step) {
 	if w.out.Steps = []advice.Step{}; len(steps) > 0 {
-		w.out.Steps = w.next.list(steps)
+		next := w.next
+		if next.preamble != "" { // the step itself matters more
+			next.preamble, steps[0].Text = "", steps[0].Text+" ("+strings.TrimSpace(next.preamble)+")"
+		}
+		w.out.Steps = next.list(steps)
 		w.in.tell(formatSteps(w.out.Steps))
 	}
 }
@@ -134,7 +151,7 @@ func (w *importWriter) stepForQuestions() advice.Step {
 	case !slices.ContainsFunc(w.out.Instances, canBeAsked):
 		return advice.Do(text+"Deal with the instances that are listed above, and then run the command again:", w.again())
 	case w.terminal == nil:
-		return advice.Do(text+"Answer the open questions in a terminal:", w.next.lines.Again(without(w.next.typed, "json")))
+		return advice.Do(text+"Answer the open questions in a terminal:", w.next.lines.Again(without(w.next.typed, "json", "auto-approve")))
 	}
 	return advice.Do(text+"When you can answer the open questions, run the command again:", w.again())
 }

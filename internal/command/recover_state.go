@@ -125,8 +125,14 @@ func (c *recoveryOptions) rebuildWith(
 	if err != nil {
 		return nil, next, err
 	}
+	var added map[string]bool // their values have never come from the variables
+	if matching != nil {
+		added = readUnapplied(in.dir, stored.Location, prior)
+		matching.Unapplied = added
+	}
 	if state, err := tfstate.Parse(prior); err == nil {
-		if misfits := settings.Misfits(inventory.FromState(state)); len(misfits) > 0 {
+		applied := slices.DeleteFunc(inventory.FromState(state), func(r inventory.StateResource) bool { return added[r.Address.String()] })
+		if misfits := settings.Misfits(applied); len(misfits) > 0 {
 			in.warn(providerconfig.MisfitSummary, diagnostics.Listed("These arguments depend on variables, and have other values in "+
 				"what remains of the state:", diagnostics.Abridged(misfits))+"\n\nUnless you have changed them since the last apply, "+
 				"do not use the result, and run "+in.name+" with the -var and -var-file options of that apply.")

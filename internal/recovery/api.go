@@ -50,6 +50,9 @@ type Matching struct {
 	ForImportBlocks bool
 	// OtherStates manage resources that are never matched.
 	OtherStates []source.OtherState
+	// Unapplied are the addresses of the instances in the prior state that an import has added since the last apply. The report
+	// treats their differences from the configuration as those of found resources, and not as changes that the user intends.
+	Unapplied map[string]bool
 }
 
 // Deployment is what a command knows about whether its variables are those of the lost state.

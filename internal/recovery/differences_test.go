@@ -44,3 +44,16 @@ func TestImportHasTheValuesThatReplaceAKeptInstance(t *testing.T) {
 		t.Errorf("got %+v", kept)
 	}
 }
+
+func TestImportHasAllDifferencesOfAnInstanceThatWasNeverApplied(t *testing.T) {
+	p := untaggedProject(t).declare("aws_iam_role.r", `name = "r"`, `description = "mine"`)
+	p.add("aws_iam_role", nil, "name=r", "description=wizard")
+	p.Prior = p.rebuildState().result.State
+	if v := p.rebuildState().instance("aws_iam_role.r").Values; len(v) != 0 {
+		t.Errorf("got %+v for a change that the user may intend", v)
+	}
+	p.Matching.Unapplied = map[string]bool{"aws_iam_role.r": true}
+	if v := p.rebuildState().instance("aws_iam_role.r").Values; len(v) != 1 || v[0].Live != "wizard" {
+		t.Errorf("got %+v", v)
+	}
+}

@@ -1,6 +1,7 @@
 package recovery
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -162,7 +163,8 @@ func (r *run) scratchState(ctx context.Context) (*tfstate.File, error) {
 
 func (r *run) newReport() *report.Builder {
 	return &report.Builder{
-		Graph: r.graph, Values: r.values, CLI: r.CLI, Command: r.fetcher.Policy.Command, Estate: r.Estate,
+		Unapplied: cmp.Or(r.Matching, &Matching{}).Unapplied,
+		Graph:     r.graph, Values: r.values, CLI: r.CLI, Command: r.fetcher.Policy.Command, Estate: r.Estate,
 		ForImportBlocks: r.forImportBlocks, Orphans: r.Orphans, Round: r.matcher.round,
 	}
 }

@@ -28,6 +28,8 @@ type Builder struct {
 	Estate  string
 	// ForImportBlocks is set if the user gets import blocks, and no state. Orphans is set if the state gets those.
 	ForImportBlocks, Orphans bool
+	// Unapplied has the kept instances that an import has added since the last apply.
+	Unapplied map[string]bool
 	// Round counts how often proposals have been accepted.
 	Round int
 	// Overlooked has, by address, the arguments whose change the provider would notice only during the apply, which then fails.
@@ -108,7 +110,11 @@ func (b *Builder) describeAll(others []*graph.Instance) []Instance {
 	for _, o := range b.Graph.Prior.Objects {
 		if name, s := o.String(), b.next.steps[o.String()]; o.Mode == addrs.Managed && !listed[name] {
 			listed[name] = true
-			out = append(out, Instance{Address: name, Type: o.Address.Type, Outcome: problem.Kept, Action: s.action, Changes: s.changes})
+			kept := Instance{Address: name, Type: o.Address.Type, Outcome: problem.Kept, Action: s.action, Changes: s.changes}
+			if i := b.Graph.ByName[name]; i != nil && b.Unapplied[name] && s.action == Update {
+				b.addChangedMembers(i, s.changes, s.sides().live, &kept)
+			}
+			out = append(out, kept)
 		}
 	}
 	slices.SortStableFunc(out, func(a, b Instance) int { return strings.Compare(a.Address, b.Address) })

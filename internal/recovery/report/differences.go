@@ -134,13 +134,18 @@ func (b *Builder) pendingSources(i *graph.Instance, argument string) (blocks []s
 }
 
 // keptDifferences returns the values for which the next plan replaces an instance of the prior state. Live is then the value in
-// that state. Other differences of such an instance are the user's pending changes, and so are left out.
+// that state. Other differences of such an instance are the user's pending changes, and so are left out, unless
+// the instance has been imported since the last apply.
 func (b *Builder) keptDifferences(i *graph.Instance) (out []Difference) {
 	s := b.next.steps[i.Name]
 	if s.before == nil || i.Request == nil {
 		return nil
 	}
-	for _, d := range b.compare(i, s.sides(), s.replaces, s.replaces) {
+	arguments := s.replaces
+	if b.Unapplied[i.Name] {
+		arguments = s.changes
+	}
+	for _, d := range b.compare(i, s.sides(), arguments, s.replaces) {
 		if d.Shape = shapeOf(i, d.Argument); d.Kind == NotKnown {
 			d.DependsOn = b.pendingSources(i, d.Argument)
 		}

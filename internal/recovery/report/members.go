@@ -30,18 +30,23 @@ func (b *Builder) addMembers(i *graph.Instance, out *Instance) {
 	switch {
 	case i.IsKept(), i.Resource == nil && i.Found() != nil:
 	case e != nil && e.Failure == nil:
-		for _, name := range tfvalue.Distinct(slices.Sorted(slices.Values(slices.Concat(e.Changes, e.Unknown)))) {
-			if exclusive || awstypes.HasRole(i.Address.Type, name, awstypes.RoleMembers) {
-				b.compareMembers(i, name, e.Value[name], out)
-			} else if role := e.Value.GetString(name); i.Address.Type == "aws_iam_instance_profile" && name == "role" && role != "" &&
-				slices.Contains(e.Changes, name) { // a profile has one member at most
-				out.Detaches = append(out.Detaches, name+": "+b.Redact(role))
-			}
-		}
+		b.addChangedMembers(i, tfvalue.Distinct(slices.Sorted(slices.Values(slices.Concat(e.Changes, e.Unknown)))), e.Value, out)
 	case exclusive && e == nil:
 		b.addMembersOfUnfound(i, out)
 	default:
 		out.MembersNotCompared = exclusive
+	}
+}
+
+// addChangedMembers compares the members in those arguments of a live resource that the next apply may change.
+func (b *Builder) addChangedMembers(i *graph.Instance, arguments []string, live tfvalue.Object, out *Instance) {
+	for _, name := range arguments {
+		if IsExclusive(i.Address.Type) || awstypes.HasRole(i.Address.Type, name, awstypes.RoleMembers) {
+			b.compareMembers(i, name, live[name], out)
+		} else if role := live.GetString(name); i.Address.Type == "aws_iam_instance_profile" && name == "role" && role != "" &&
+			!tfvalue.IsUnknown(i.Known[name]) { // a profile has one member at most
+			out.Detaches = append(out.Detaches, name+": "+b.Redact(role))
+		}
 	}
 }
 

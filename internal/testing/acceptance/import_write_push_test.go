@@ -64,9 +64,9 @@ func (p pushTrial) mustGoOn() {
 	p.t.Helper()
 	p.importWrite("-auto-approve", nil).Must(p.t).MustSay(p.t, "No changes.")
 	p.mustHaveVPC()
-	must(p.t, filepath.WalkDir(p.temporary, func(path string, entry fs.DirEntry, err error) error {
+	must(p.t, fs.WalkDir(os.DirFS(p.temporary), ".", func(path string, entry fs.DirEntry, err error) error {
 		if err == nil && entry.Type().IsRegular() {
-			if text, _ := os.ReadFile(path); strings.Contains(string(text), p.vpc) {
+			if text, _ := fs.ReadFile(os.DirFS(p.temporary), path); strings.Contains(string(text), p.vpc) {
 				p.t.Errorf("%s has the state", path)
 			}
 		}

@@ -142,7 +142,7 @@ func (c *conversation) reply(ctx context.Context, p prompt) error {
 	if len(c.Answers) > 0 && c.AfterLast == 0 {
 		c.AfterLast = time.Since(c.since)
 	}
-	option := ""
+	var option string
 	switch {
 	case p.offers(acceptDiff):
 		if c.Diffs, option = c.Diffs+1, declineDiff; c.AcceptsDiff {

@@ -1,0 +1,71 @@
+package command
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
+)
+
+// This file remembers which instances import -write has added to the state. Until an apply changes the state, their values there
+// are those of AWS, and so the next run still shows where the code differs from them, and what an apply would take away.
+
+// unapplied is the content of a file in the data directory.
+type unapplied struct {
+	// State is the digest of the state that was pushed.
+	State     string          `json:"state"`
+	Addresses map[string]bool `json:"addresses"`
+}
+
+func unappliedPath(dir, location string) string {
+	return filepath.Join(tfcli.DataDir(dir), "estate", "added-"+digest(location)+".json")
+}
+
+// digestOfState covers the attributes of the managed resources, which a push and a pull leave as they are.
+func digestOfState(text []byte) string {
+	state, err := tfstate.OrEmpty(tfstate.Parse(text))
+	if err != nil {
+		return ""
+	}
+	all := map[string]any{}
+	for _, o := range state.Objects {
+		var attributes any
+		if o.Mode == addrs.Managed && json.Unmarshal(o.Attributes, &attributes) == nil {
+			all[o.String()+o.Deposed] = attributes
+		}
+	}
+	sorted, _ := json.Marshal(all) // it was JSON
+	return digest(sorted)
+}
+
+// readUnapplied returns the instances that earlier runs have added to a state. The file only improves the report, so it may be damaged.
+func readUnapplied(dir, location string, state []byte) map[string]bool {
+	var file unapplied
+	text, _ := os.ReadFile(unappliedPath(dir, location))
+	if json.Unmarshal(text, &file) != nil || file.State != digestOfState(state) {
+		return nil
+	}
+	return file.Addresses
+}
+
+// writeUnapplied records the instances that a pushed result has added, and the earlier ones.
+func writeUnapplied(dir, location string, result *report.Result, earlier map[string]bool) error {
+	file, path := unapplied{State: digestOfState(result.State), Addresses: map[string]bool{}}, unappliedPath(dir, location)
+	for _, i := range result.Instances {
+		if i.Standing() == report.Found && i.Method != "" || earlier[i.Address] {
+			file.Addresses[i.Address] = true
+		}
+	}
+	text, err := json.Marshal(file)
+	if err == nil {
+		err = os.MkdirAll(filepath.Dir(path), 0o750)
+	}
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(path, text, 0o600)
+}
