@@ -139,6 +139,9 @@ func (p *proposer) causeOf(c *change, all []*change) *change {
 
 // adviseValue names the value that is needed, and the line that it comes from.
 func (p *proposer) adviseValue(c *change, part report.Part) string {
+	if part.Live == "" && !part.Member && !hasDefaultLabel(c.of.Type, c.Argument) { // the provider reads an unset text as ""
+		part.Live = nil
+	}
 	n, rest, at := c.written()
 	o := origin{name: part.Path, at: at, forEach: c.of.resource.ForEach, isFetched: c.of.module.IsFetched, isRemoval: part.Live == nil}
 	o.in, o.rep = p.scopeOf(c.of)
@@ -149,6 +152,8 @@ func (p *proposer) adviseValue(c *change, part report.Part) string {
 		}
 		o.expr, o.name = n.expr, strings.TrimSuffix(part.Path, pathText(o.keys...))
 	}
+	o.isUnset = o.isRemoval && !part.Member
+	o.isElement = o.isUnset && len(o.keys) > 0
 	start := o
 	o = p.follow(o, 0)
 	// The keys that are left belong to the name only where the expression is still the place's whole value.
@@ -160,13 +165,20 @@ func (p *proposer) adviseValue(c *change, part report.Part) string {
 	if o.expr != nil {
 		isComputed = !node{expr: o.expr}.isLiteral() && (len(o.keys) == 0 || node{expr: o.expr}.object() == nil)
 	}
+	if o.isElement && len(o.keys) == 0 { // the element goes, whatever computes its value
+		isComputed = false
+	}
+	result := goal(name, part)
+	if len(c.parts) > 1 { // one sentence for all members of a list
+		result = name + " has the same members as in AWS"
+	}
 	switch {
 	case o.isFetched:
 		return p.adviseInputs(c, part, o, n)
 	case isComputed && p.hasSiblings(c.of):
-		return fmt.Sprintf("Change the expression at %s so that %s for this instance.", where, goal(name, part))
+		return fmt.Sprintf("Change the expression at %s so that %s for this instance.", where, result) + o.sharing()
 	case isComputed:
-		return fmt.Sprintf("Change the expression at %s so that %s.", where, goal(name, part))
+		return fmt.Sprintf("Change the expression at %s so that %s.", where, result) + o.sharing()
 	case o.isOption:
 		where = "where -var or TF_VAR_" + strings.TrimPrefix(o.name, "var.") + " sets it"
 	case o.within != "":
@@ -177,12 +189,20 @@ func (p *proposer) adviseValue(c *change, part report.Part) string {
 	return action(name, part) + " " + where + "." + p.caveat(c, o, start)
 }
 
+// sharing warns of the other uses of a variable or a local value that a value has been followed through.
+func (o origin) sharing() string {
+	if o.shared == "" {
+		return ""
+	}
+	return " Other arguments use " + o.shared + " too."
+}
+
 // caveat warns that a place which a value has been followed to reaches further than the instance.
 func (p *proposer) caveat(c *change, o, start origin) string {
 	isRepeated := c.of.resource.Count != nil || c.of.resource.ForEach != nil
 	switch {
 	case o.shared != "":
-		return " Other arguments use " + o.shared + " too."
+		return o.sharing()
 	case o.at != start.at && !o.isPerInstance && isRepeated && p.hasSiblings(c.of):
 		return " The block's other instances use that value too."
 	}

@@ -48,6 +48,9 @@ func changesOf(i *instance) (out []*change) {
 		}
 		lists := map[string]*change{}
 		for _, part := range parts {
+			if part.Configured == nil && part.Default == nil && part.Live == nil && !part.Masked && !d.Replaces {
+				continue // an argument of a block that only the provider has filled in
+			}
 			c := lists[part.Path]
 			if c == nil || !part.Member {
 				c = &change{Difference: d, of: i}

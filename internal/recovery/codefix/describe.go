@@ -27,7 +27,11 @@ func (p *Proposal) Describe(width int) string {
 	replacements, updates := p.Findings[:first], slices.Clone(p.Findings[first:])
 	var sections []string
 	if len(replacements) > 0 {
-		heading := "An apply would REPLACE " + countResources(replacements) + ", because the code differs from AWS:"
+		reason := "some values are not known before the apply"
+		if slices.ContainsFunc(replacements, func(f Finding) bool { return !f.isUnknown }) {
+			reason = "the code differs from AWS"
+		}
+		heading := "An apply would REPLACE " + countResources(replacements) + ", because " + reason + ":"
 		sections = append(sections, wrap(heading, "", width)+"\n"+rows(replacements, width))
 	}
 	if len(updates) > 0 {
@@ -40,7 +44,11 @@ func (p *Proposal) Describe(width int) string {
 		}
 		text := strings.TrimSpace(wrap(heading, "", width) + "\n" + rows(listed, width))
 		if rest := (&Proposal{Findings: updates[len(listed):]}); len(rest.Findings) > 0 {
-			text += "\n" + wrap(fmt.Sprintf("and %d more, of which the diff has %d. -json lists them all.", len(rest.Findings), rest.Count(All)), "  ", width)
+			more := fmt.Sprintf("and %d more, which the diff shows.", len(rest.Findings))
+			if rest.Count(All) < len(rest.Findings) {
+				more = fmt.Sprintf("and %d more, of which the diff has %d. -json lists them all.", len(rest.Findings), rest.Count(All))
+			}
+			text += "\n" + wrap(more, "  ", width)
 		}
 		if len(tagged) > 0 {
 			text += "\n" + wrap("It adds the provider's default_tags to "+countResources(tagged)+".", "  ", width)

@@ -42,7 +42,7 @@ func TestOnlyUpdatesAreAbridged(t *testing.T) {
 		live = append(live, fmt.Sprintf("a%d = 1, a%d_forced = 1", n, n))
 	}
 	got := newProject(t, ofA("{"+strings.Join(live, ",")+"}"), "main.tf", resource("")).propose().Describe(80)
-	if strings.Count(got, "_forced") != maxUpdates+2 || !strings.Contains(got, "and 2 more, of which the diff has 2.") {
+	if strings.Count(got, "_forced") != maxUpdates+2 || !strings.Contains(got, "and 2 more, which the diff shows.") {
 		t.Error(got)
 	}
 }
@@ -96,6 +96,16 @@ func TestUnknownValueNamesItsOwnSource(t *testing.T) {
 		if got := p.propose().Describe(500); !strings.Contains(got[strings.LastIndex(got, "\n"):], c.want) {
 			t.Errorf("want %q at the end of\n%s", c.want, got)
 		}
+	}
+}
+
+func TestValueThatNeitherSideHasIsNoFinding(t *testing.T) {
+	p := newProject(t, nil, "main.tf", resource(""))
+	p.adjust = func(r *report.Result) {
+		r.Instances[0].Values = []report.Difference{{Argument: "b", Kind: report.OtherValue, Parts: []report.Part{{Path: "b[0].c"}}}}
+	}
+	if got := p.propose().Describe(80); got != "" {
+		t.Error(got)
 	}
 }
 

@@ -160,7 +160,7 @@ func TestValuesThatAreNotEdited(t *testing.T) {
 	for name, c := range map[string]struct{ body, live, advice string }{
 		"template":             {`a = "${var.v}-x"`, `{a = "y"}`, `Change the expression at main.tf:3 so that a is "y".`},
 		"function":             {`a = upper("x")`, `{a = "y"}`, `Change the expression at main.tf:3 so that a is "y".`},
-		"surplus reference":    {`zones = [var.v]`, `{zones = ["a", "b"]}`, `zones lacks "v"`},
+		"surplus reference":    {`zones = [var.v]`, `{zones = ["a", "b"]}`, "zones has the same members as in AWS"},
 		"merged tag":           {`tags = merge({ A = "1" }, { A = "2" })`, `{tags = {}}`, `Remove tags.A at main.tf:3.`},
 		"read-only":            {`a = 1`, `{arn = "x"}`, "The provider computes arn"},
 		"required":             {`engine = "x"`, `{engine = ""}`, "The argument is required."},

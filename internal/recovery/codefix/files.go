@@ -114,7 +114,7 @@ func (w *workspace) whyNotOwn(f *file) string {
 	case isInside(w.dataDir, f.path):
 		return "The file is in the data directory, which init overwrites."
 	case !isInside(w.root, f.path):
-		return "The file is outside this root module, so other root modules may use it."
+		return "The resource block is outside this root module, so other root modules may use it."
 	case w.isInOtherRepository(f):
 		return "The file belongs to another Git repository."
 	case f.body == nil:

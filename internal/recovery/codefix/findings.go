@@ -14,7 +14,7 @@ func (p *proposer) findingsOf(c *change, all []*change) (out []Finding) {
 		f := Finding{
 			Address: c.of.Address, Argument: c.Argument, Path: part.Path, Replaces: c.Replaces, Values: part.Values,
 			Detail: detailOf(c, part), Editable: c.isEdited, isAddedByDefault: c.isDefaultTag() && part.Live == nil,
-			isConsequence: len(c.DependsOn) > 0,
+			isConsequence: len(c.DependsOn) > 0, isUnknown: c.Kind == report.NotKnown,
 		}
 		if c.of.resource != nil {
 			n, rest, at := c.written()
@@ -89,11 +89,12 @@ func detailOf(c *change, part report.Part) string {
 		return "only " + live + " has " + shown(part.Live)
 	}
 	code := shown(part.Configured)
-	if c.isDefaultTag() {
+	switch {
+	case c.isDefaultTag():
 		code = shown(part.Default) + " from default_tags"
-	} else if part.Default != nil && isEmpty(part.Live) {
+	case part.Default != nil && isEmpty(part.Live):
 		code = shown(part.Default) + " by default"
-	} else if part.Configured == nil {
+	case part.Configured == nil:
 		code = "not set"
 	}
 	if part.Live == nil {

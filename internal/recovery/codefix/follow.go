@@ -37,7 +37,12 @@ type origin struct {
 	isPerInstance bool
 	// isRemoval is set if the value must go, which no later argument of merge can achieve.
 	isRemoval bool
+	// isUnset is set if that value is no member of a list, and isElement if it is in a map or an object, such as a tag.
+	isUnset, isElement bool
 }
+
+// inModule begins the description of an argument in a module block.
+const inModule = "in module"
 
 // maxHops ends a cycle of local values.
 const maxHops = 64
@@ -65,12 +70,22 @@ func (p *proposer) scopeOf(i *instance) (*configuration.Instance, configuration.
 func (p *proposer) follow(o origin, hops int) origin {
 	for ; o.expr != nil && hops < maxHops; hops++ {
 		next, ok := p.hop(o, hops)
-		if !ok {
+		if !ok || o.isRemovedBefore(next) {
 			break
 		}
 		o = next
 	}
 	return o
+}
+
+// isRemovedBefore reports whether a value that must go has to be removed here, and not at the next place. A variable or a local
+// value that it refers to has other purposes and must stay. Only the input of a module can be left out.
+func (o origin) isRemovedBefore(next origin) bool {
+	if !o.isUnset || len(o.keys) > 0 {
+		return false
+	}
+	isDeclaration := len(next.keys) == 0 && next.name != o.name && !strings.HasPrefix(next.within, inModule)
+	return o.isElement || isDeclaration && !o.isFetched
 }
 
 // hop follows an expression by one step. It takes only steps that pass the value on unchanged.
@@ -253,7 +268,7 @@ func (p *proposer) followReference(o origin, t hcl.Traversal) (origin, bool) {
 	}
 	next := origin{
 		keys: slices.Concat(keysOf(t[2:]), o.keys), name: reference, in: o.in, isFetched: m.IsFetched,
-		shared: o.shared, otherUses: o.otherUses, isPerInstance: o.isPerInstance, isRemoval: o.isRemoval,
+		shared: o.shared, otherUses: o.otherUses, isPerInstance: o.isPerInstance, isRemoval: o.isRemoval, isUnset: o.isUnset, isElement: o.isElement,
 	}
 	if others := m.CountUses(reference) - 1; others > o.otherUses {
 		next.shared, next.otherUses = reference, others
@@ -265,7 +280,7 @@ func (p *proposer) followReference(o origin, t hcl.Traversal) (origin, bool) {
 	case t.RootName() != "var" || v == nil:
 		return o, false
 	case call != nil:
-		next.name, next.within, next.at = name, fmt.Sprintf("in module %q", call.Name), call.Range
+		next.name, next.within, next.at = name, fmt.Sprintf("%s %q", inModule, call.Name), call.Range
 		next.in, next.rep, next.forEach, next.isFetched = parent, rep, call.ForEach, parent.Module.IsFetched
 		if a := call.Args[name]; a != nil {
 			next.expr = a.Expr

@@ -103,7 +103,7 @@ func (p *proposer) whySiblingsObject(same []*change) string {
 	}
 	for _, other := range p.byBlock[at] {
 		if !needs[other] && !other.isLeaving() {
-			return "The block also declares " + other.Address + ", so make the change only for this instance."
+			return "The block also declares " + other.Address + ", so make the change only for this instance" + howToVary(first)
 		}
 	}
 	// A failed plan hides instances, and the state has those that a moved block renames under their old addresses.
@@ -111,10 +111,21 @@ func (p *proposer) whySiblingsObject(same []*change) string {
 	for _, other := range p.instances {
 		isModule := other.Type == "" || other.address.Type == ""
 		if isRepeated && other.resource == nil && !other.isLeaving() && (isModule || other.Type == first.Type) {
-			return "The block may also declare " + other.Address + ", so make the change only for this instance."
+			return "The block may also declare " + other.Address + ", so make the change only for this instance" + howToVary(first)
 		}
 	}
 	return ""
+}
+
+// howToVary ends a sentence with a way to give one instance of a block its own value.
+func howToVary(i *instance) string {
+	switch {
+	case i.resource.ForEach != nil:
+		return ", for example with a value in the for_each map, or a condition on each.key."
+	case i.resource.Count != nil:
+		return ", for example with a condition on count.index."
+	}
+	return ", for example with an input variable of the module."
 }
 
 func (i *instance) isLeaving() bool { return i.Action == report.Destroy || i.Action == report.Forget }

@@ -48,6 +48,8 @@ type Finding struct {
 	isAddedByDefault bool
 	// isConsequence is set for a value that is unknown because of another finding.
 	isConsequence bool
+	// isUnknown is set for any value that is not known before the apply.
+	isUnknown bool
 }
 
 // Proposal has the differences of a result, and the edits that remove them.
