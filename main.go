@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6/tf6server"
+	"github.com/mattn/go-isatty"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/command"
@@ -59,6 +60,9 @@ func main() {
 	}
 	if command.Handles(os.Args[1:]) {
 		limitGarbage()
+	}
+	if len(os.Args) == 1 && isatty.IsTerminal(os.Stdout.Fd()) { // a CLI reads a plugin's output from a pipe
+		say(os.Stderr, "To see the commands of this program, run: terraform-provider-estate -help\n\n")
 	}
 	os.Exit(run(os.Args[1:], os.Stdout, os.Stderr, serve))
 }

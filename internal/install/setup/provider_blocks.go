@@ -26,7 +26,7 @@ const (
 	// providerFile is created if the root module has no default provider block.
 	providerFile = "estate_provider.tf"
 	// setupComment appears in the CLI's "Unsupported argument" error, which quotes the line, in a clone without the wrapper.
-	setupComment = " # requires: " + advice.Program + " setup -write"
+	setupComment = " # requires: " + advice.Program + " setup -install-only -write"
 )
 
 // The arguments that hashicorp/aws rejects without the wrapper.

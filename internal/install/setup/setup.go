@@ -178,7 +178,7 @@ func (s *run) execute(ctx context.Context) (finished bool, err error) {
 			"Then run \"%s\": \"%[1]s show\" fails while the state has the wrapper's attributes.",
 			s.commands().Tool, s.commands().CLI("apply -refresh-only"))
 	case !s.InstallOnly:
-		s.UI.Print("\nThe wrapper is installed. Commit any changed files, and run \"setup -write\" in other clones.")
+		s.UI.Print("\nThe wrapper is installed. Commit any changed files, and run \"setup -install-only -write\" in other clones.")
 	}
 	if !s.Write || s.Undo || len(s.result.Resources) == 0 {
 		return finished, nil

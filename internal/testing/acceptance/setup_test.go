@@ -99,7 +99,7 @@ func TestSetupSecondClone(t *testing.T) {
 		second.Env = append(second.Env, "TF_PLUGIN_CACHE_DIR="+t.TempDir())
 		second.Run(ctx, "init", "-lockfile=readonly").Must(t)
 		mark := w.Proxy.Mark()
-		second.Run(ctx, "apply", "-auto-approve").MustFail(t, "Unsupported argument", "terraform-provider-estate setup -write")
+		second.Run(ctx, "apply", "-auto-approve").MustFail(t, "Unsupported argument", "terraform-provider-estate setup -install-only -write")
 		second.ApplyPlan(ctx).MustFail(t)
 		w.MustNotWrite(t, mark)
 
