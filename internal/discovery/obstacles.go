@@ -148,8 +148,11 @@ func overlappingRange(config tfvalue.Object, c *Candidate) string {
 	for _, argument := range []string{"cidr_block", "ipv6_cidr_block"} {
 		configured, _ := netip.ParsePrefix(config.GetString(argument)) // an invalid range overlaps none
 		listed, _ := netip.ParsePrefix(c.Listed.GetString(argument))
+		if configured.IsValid() && configured == listed {
+			return fmt.Sprintf("The subnet %s already has the configured range %s.", c.Name, listed)
+		}
 		if configured.Overlaps(listed) {
-			return fmt.Sprintf("The subnet %s has the range %s, which overlaps %s.", c.Name, listed, configured)
+			return fmt.Sprintf("The subnet %s has the range %s, which overlaps the configured %s.", c.Name, listed, configured)
 		}
 	}
 	return ""

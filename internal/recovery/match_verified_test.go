@@ -12,7 +12,7 @@ func TestOnlyDatabaseIsNotTakenForAnotherIdentifier(t *testing.T) {
 	p := untaggedProject(t).declare("aws_db_instance.notes", `identifier = "notes"`)
 	p.add("aws_db_instance", nil, "identifier=payroll")
 	p.Matching.AcceptProposals = true
-	p.rebuildState().has().explains("aws_db_instance.notes", "No resource has its identifier")
+	p.rebuildState().has().explains("aws_db_instance.notes", "No resource has the configured identifier")
 	p.add("aws_db_instance", nil, "identifier=notes")
 	p.rebuildState().has("aws_db_instance.notes", "notes")
 }

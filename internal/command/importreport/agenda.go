@@ -136,6 +136,7 @@ type Row struct {
 }
 
 // Rows returns the differences that force a replacement, the traits by which a user can recognize the resource, and the other differences.
+// It has the traits that no code can set only if there is nothing else.
 func (o Offer) Rows() []Row {
 	var differing []Row
 	for _, d := range o.Values {
@@ -151,7 +152,11 @@ func (o Offer) Rows() []Row {
 		}
 	}
 	var rows []Row
+	hasSettable := len(differing) > 0 || len(o.ReadOnly) < len(o.Traits)
 	for _, trait := range o.Traits {
+		if hasSettable && slices.Contains(o.ReadOnly, trait) {
+			continue
+		}
 		name, value, _ := strings.Cut(trait, " = ")
 		if document, content, isContent := strings.Cut(trait, " has "); isContent && len(document) < len(name) {
 			name, value = document, "has "+content

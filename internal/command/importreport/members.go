@@ -23,7 +23,8 @@ func Detachments(instances []report.Instance) []string {
 			uncompared = append(uncompared, report.Paragraph(2, named(i)))
 		}
 	}
-	return append(section("An apply DETACHES these members. To keep one, add it to the configuration:", "\n", detached),
+	return append(section("An apply DETACHES these members: it removes them in AWS, so a rule or a route is deleted. "+
+		"To keep one, add it to the configuration:", "\n", detached),
 		section("The members of these were not compared. An apply detaches any that the configuration does not list:", "\n", uncompared)...)
 }
 

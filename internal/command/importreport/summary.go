@@ -15,7 +15,7 @@ const maxListed = 20
 // Headline returns one line that counts the instances by their standing.
 func (r *Report) Headline() string {
 	if len(filter(r.Instances, isLacking)) == 0 {
-		return "The state lacks no resource instance."
+		return "Every resource instance is already in the state."
 	}
 	return report.Tally(r.Instances).Headline()
 }

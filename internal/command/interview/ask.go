@@ -8,6 +8,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/command/importreport"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
 )
 
 // This file has the menus of one question.
@@ -30,8 +31,7 @@ const backToQuestion = "Back to the question"
 
 // ask shows a question until the user has answered it, skipped it or gone back.
 func (v *interview) ask(ctx context.Context, base *solution, q importreport.Question) error {
-	answers, number := v.kept.Answers(), len(v.kept.steps)+1
-	c := &card{Question: q, number: number, total: number - 1 + base.remaining(answers, v.kept.has), place: base.places[q.Address]}
+	c := &card{Question: q, number: len(v.kept.steps) + 1, hasRest: base.remaining(v.kept.Answers(), v.kept.has) > 1, place: base.places[q.Address]}
 	c.refusal, c.reliesOn = v.refusals[q.Address], v.skippedProposal(base, q)
 	for {
 		chosen, err := v.choose(ctx, c)
@@ -61,14 +61,24 @@ func (v *interview) ask(ctx context.Context, base *solution, q importreport.Ques
 			return err
 		}
 		if s.isSkip || !s.isMalformed() {
-			delete(v.refusals, q.Address)
-			if err := v.kept.add(s); err != nil {
-				return err
-			}
-			v.print(v.prompter.canvas().outcome(c.counter(), s))
-			return nil
+			return v.record(ctx, c, s, chosen == enterID)
 		}
 	}
+}
+
+// record keeps an answer or a skip, and leaves it on the screen. A typed ID may name no resource, so it is checked first.
+func (v *interview) record(ctx context.Context, c *card, s step, isTyped bool) error {
+	delete(v.refusals, s.Address)
+	if err := v.kept.add(s); err != nil {
+		return err
+	}
+	if isTyped {
+		if err := v.solve(ctx, v.kept.Answers(), "Checking the ID that you entered"); err != nil || v.refusals[s.Address] != "" {
+			return err
+		}
+	}
+	v.print(v.prompter.canvas().outcome(c.counter(), s))
+	return nil
 }
 
 // skippedProposal returns a skipped proposal that a later one may rest on, or "".
@@ -94,12 +104,15 @@ func (v *interview) choose(ctx context.Context, c *card) (choice, error) {
 	add(hasOffer && o.Owner == "", sayYes, "Yes")
 	add(hasOffer && o.Owner != "" && o.CanBeChosen(), sayYes, "Yes, adopt it from its owner")
 	add(len(c.Offers) > 1, showOthers, fmt.Sprintf("Other candidates (%d)", len(c.Offers)-1))
-	add(len(c.following()) > 0, showFollowers, "Show what follows")
+	add(len(o.Followers) > 0, showFollowers, "Show what follows")
+	add(len(o.Followers) == 0 && len(c.Waiting) > 0, showFollowers, "List the instances that wait")
 	add(true, showDetails, "Show all details")
 	add(true, enterID, "Enter an ID")
-	add(true, sayNew, "It is new: the next apply will create it")
+	isPlaceTaken := strings.Contains(c.Match.Evidence, match.PlaceIsTaken)
+	add(!isPlaceTaken, sayNew, "It is new: the next apply will create it")
+	add(isPlaceTaken, sayNew, "It is new: creating it will FAIL until you change the code")
 	add(true, skip, "Skip")
-	add(c.total > c.number, skipRest, "Skip all the rest")
+	add(c.hasRest, skipRest, "Skip all the rest")
 	if steps := v.kept.steps; len(steps) > 0 {
 		add(true, goBack, "Go back to "+steps[len(steps)-1].Address)
 	}

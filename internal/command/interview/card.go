@@ -17,14 +17,17 @@ import (
 // card is a question as it is shown.
 type card struct {
 	importreport.Question
-	number, total int
+	number int
+	// hasRest is set if more questions may come.
+	hasRest bool
 	// shown is the index of the offer that is compared with the code.
 	shown int
 	// place is a file and a line, refusal says why the last answer was not taken, and reliesOn is a skipped proposal.
 	place, refusal, reliesOn string
 }
 
-func (c *card) counter() string { return fmt.Sprintf("%d/%d  ", c.number, c.total) }
+// counter has no total, because each answer can raise or settle other questions.
+func (c *card) counter() string { return fmt.Sprintf("Q%d.  ", c.number) }
 
 // offer returns the zero Offer if there is none.
 func (c *card) offer() (o importreport.Offer) {

@@ -23,6 +23,8 @@ func webGroup() *account {
 	tags.Parts = []report.Part{{Path: "tags.Name", Values: report.Values{Configured: "shop", Live: "shop-web"}}}
 	c := &i.Match.Candidates[0]
 	c.Traits, c.Configured = []string{`tags.Name = "shop-web"`, `vpc_id = "vpc-1"`, `owner_id = "123456789012"`}, []string{`vpc_id = "vpc-1"`}
+	c.ReadOnly = []string{`domain_name = "computed.example.com"`}
+	c.Traits = append(c.Traits, c.ReadOnly...)
 	c.Values = []report.Difference{description, tags, difference("token", report.Sensitive, report.Sensitive)}
 	c.Reasons = []string{"Your instance uses it."}
 	return accountWith(i, after(i.Address, open("aws_rule.ssh", "unknown")))
@@ -30,7 +32,7 @@ func webGroup() *account {
 
 func TestQuestionShowsCodeAndResourceSideBySide(t *testing.T) {
 	const want = `
-1/1  aws_security_group.web (main.tf:23)
+Q1.  aws_security_group.web (main.tf:23)
   Is it sg-0d768a9a? (candidate 1 of 2)
                  Your code          AWS
   ! description  not set            "launch-wizard-1 created"
@@ -44,7 +46,7 @@ func TestQuestionShowsCodeAndResourceSideBySide(t *testing.T) {
   1 more instance waits for the answer: aws_rule.ssh.
 Yes
 Other candidates (1)
-Show what follows
+List the instances that wait
 Enter an ID
 It is new: the next apply will create it
 Skip`
@@ -75,7 +77,7 @@ func crowded() *account {
 }
 
 func TestShortCardCountsWithoutNaming(t *testing.T) {
-	q := &card{number: 1, total: 1}
+	q := &card{number: 1}
 	q.Instance = ambiguous("aws_vpc.main", "vpc-1")
 	q.Waiting = []report.Instance{{Address: `module.service["s0"].aws_vpc_security_group_ingress_rule.https`}}
 	lines, isWhole := canvas{width: 79}.card(q, 1)
@@ -86,7 +88,7 @@ func TestShortCardCountsWithoutNaming(t *testing.T) {
 
 func TestEveryPromptFitsTheScreen(t *testing.T) {
 	u := converse(t, crowded(), nothingKept(t), "", "aws_vpc.first => Skip",
-		"The stack base has it. => Show what follows", "aliases_of_the_shop[0] => More", "aliases_of_the_shop[29] => Back",
+		"The stack base has it. => List the instances that wait", "aliases_of_the_shop[0] => More", "aliases_of_the_shop[29] => Back",
 		`/green" => Show all details`, "Several rules => More", `blue" => Back`,
 		"30 more instances wait => Other", "Which candidate => Enter", "candidate 2 of 2 => Enter an ID", "Enter the ID => ", " => Skip all")
 	for _, screen := range append(u.screens, strings.Join(u.printed, "\n")) {

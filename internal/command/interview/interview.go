@@ -81,7 +81,7 @@ func run(ctx context.Context, o Options, p prompter) (*report.Result, error) {
 			}
 			return base.result, nil
 		default:
-			err = v.solve(ctx, answers)
+			err = v.solve(ctx, answers, "Matching with your answers")
 		}
 		if ctx.Err() != nil {
 			return nil, ErrInterrupted
@@ -129,9 +129,9 @@ func (v *interview) isSolved(answers recovery.Answers) bool {
 	return s != nil && len(s.answers) == len(answers)
 }
 
-func (v *interview) solve(ctx context.Context, answers recovery.Answers) error {
+func (v *interview) solve(ctx context.Context, answers recovery.Answers, activity string) error {
 	a := v.solver.start(ctx, answers)
-	v.prompter.wait("Matching with your answers", a.done)
+	v.prompter.wait(activity, a.done)
 	if a.err != nil {
 		return a.err
 	}

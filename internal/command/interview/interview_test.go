@@ -32,13 +32,13 @@ func mustHaveCalls(t *testing.T, a *account, want ...string) {
 func TestAsksInOrderAndSolvesOnceForEachRound(t *testing.T) {
 	a := network()
 	u := converse(t, a, nothingKept(t), "group=sg-1 key=key-1 role=role-1 unlisted=acl-1 vpc=vpc-1",
-		"1/5 aws_vpc.vpc (main.tf:23) Is it vpc-1? => Show what follows",
+		"Q1. aws_vpc.vpc (main.tf:23) Is it vpc-1? => Show what follows",
 		"too: - aws_subnet.subnet (subnet-1). These instances wait for the answer, which may settle them: - aws_group.group => Back",
 		"1 more instance follows, and 1 more instance waits => Enter",
-		"2/5 aws_key.key => Yes", "3/5 aws_role.role => Yes", "4/5 aws_group.group => Yes",
-		"5/5 aws_acl.unlisted => Enter", `Enter the ID =>  "acl-1" `)
+		"Q2. aws_key.key => Yes", "Q3. aws_role.role => Yes", "Q4. aws_group.group => Yes",
+		"Q5. aws_acl.unlisted => Enter", `Enter the ID =>  "acl-1" `)
 	mustHaveCalls(t, a, "key=key-1 vpc=vpc-1", "group=sg-1 key=key-1 role=role-1 vpc=vpc-1", "group=sg-1 key=key-1 role=role-1 unlisted=acl-1 vpc=vpc-1")
-	if len(u.printed) != 6 || u.printed[1] != "1/5  aws_vpc.vpc is vpc-1." {
+	if len(u.printed) != 6 || u.printed[1] != "Q1.  aws_vpc.vpc is vpc-1." {
 		t.Errorf("left on the screen: %q", u.printed)
 	}
 }
@@ -81,11 +81,17 @@ func TestATakenResourceIsNotOffered(t *testing.T) {
 	mustHaveCalls(t, a, "a=key-1 b=key-2 c=key-1 vpc=vpc-1")
 }
 
+func TestNewWarnsIfThePlaceIsTaken(t *testing.T) {
+	i := ambiguous("aws_subnet.a", "subnet-1")
+	i.Match.Evidence = match.PlaceIsTaken + " The subnet subnet-1 has its range."
+	converse(t, accountWith(i), nothingKept(t), "a=new", "It is new: creating it will FAIL => It is new")
+}
+
 func TestGoBack(t *testing.T) {
 	a, k := network(), nothingKept(t)
 	u := converse(t, a, k, "key=new vpc=new",
-		"aws_vpc.vpc => Yes", "aws_key.key => Yes", "Go back to aws_key.key => Go back", "2/5 aws_key.key => Go back",
-		"1/5 aws_vpc.vpc => It is new", "aws_key.key => Skip", "aws_role.role => Go back", "aws_key.key => It is new",
+		"aws_vpc.vpc => Yes", "aws_key.key => Yes", "Go back to aws_key.key => Go back", "Q2. aws_key.key => Go back",
+		"Q1. aws_vpc.vpc => It is new", "aws_key.key => Skip", "aws_role.role => Go back", "aws_key.key => It is new",
 		"aws_role.role => Skip all")
 	if strings.Contains(u.screens[0], "Go back") {
 		t.Errorf("the first question can go back:\n%s", u.screens[0])
@@ -98,19 +104,19 @@ func TestGoBack(t *testing.T) {
 func TestSkippedQuestionsComeBackOnlyInTheNextRun(t *testing.T) {
 	a, k := network(), nothingKept(t)
 	converse(t, a, k, "key=key-1", "aws_vpc.vpc => Skip", "may rest on the one for aws_vpc.vpc, which you skipped => Skip",
-		"aws_key.key => Yes", "4/4 aws_acl.unlisted => Skip")
+		"aws_key.key => Yes", "Q4. aws_acl.unlisted => Skip")
 	if u := converse(t, a, k, "key=key-1"); len(u.printed) > 0 {
 		t.Errorf("a second call printed %q", u.printed)
 	}
-	converse(t, a, load(t, k.path, k.scope), "key=key-1", "2/5 aws_vpc.vpc => Skip all the rest")
+	converse(t, a, load(t, k.path, k.scope), "key=key-1", "Q2. aws_vpc.vpc => Skip all the rest")
 }
 
 func TestARefusedAnswerIsAskedAgain(t *testing.T) {
 	a, k := accountWith(ambiguous("aws_key.a", "key-1"), ambiguous("aws_vpc.b", "vpc-1")), nothingKept(t)
-	converse(t, a, k, "interrupted", "aws_key.a => Enter an ID", "aws_key.a => ", "Is it key-1? => Enter an ID", "aws_key.a => wrong",
-		"aws_vpc.b => Yes", "wrong cannot be used. No resource has that ID. Is it key-1? => Enter", "Enter the ID => ^C")
-	if got := describe(load(t, k.path, k.scope).Answers()); got != "b=vpc-1" {
-		t.Errorf("kept %q", got)
+	u := converse(t, a, k, "interrupted", "aws_key.a => Enter an ID", "aws_key.a => ", "Is it key-1? => Enter an ID", "aws_key.a => wrong",
+		"Q1. aws_key.a (main.tf:23) wrong cannot be used. No resource has that ID. Is it key-1? => Enter", "Enter the ID => ^C")
+	if got := describe(load(t, k.path, k.scope).Answers()); got != "" || strings.Contains(strings.Join(u.printed, " "), "is wrong") {
+		t.Errorf("kept %q, and printed %q", got, u.printed)
 	}
 }
 
@@ -131,7 +137,7 @@ func TestARefusedAnswerOfAnEarlierRunIsDropped(t *testing.T) {
 func TestTheNextRunGoesOnAndCanGoBack(t *testing.T) {
 	a, k := network(), nothingKept(t)
 	converse(t, a, k, "interrupted", "aws_vpc.vpc => Yes", "aws_key.key => Yes", "aws_role.role => ^C")
-	u := converse(t, a, load(t, k.path, k.scope), "key=new vpc=vpc-1", "3/5 aws_role.role => Go back", "2/5 aws_key.key => It is new",
+	u := converse(t, a, load(t, k.path, k.scope), "key=new vpc=vpc-1", "Q3. aws_role.role => Go back", "Q2. aws_key.key => It is new",
 		"aws_role.role => Skip all")
 	if text := strings.Join(u.printed, "\n"); !strings.Contains(text, "Using 2 answers") || !strings.Contains(text, "aws_key.key is key-1.") {
 		t.Errorf("the kept answers are not shown:\n%s", text)

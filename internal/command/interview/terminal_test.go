@@ -71,7 +71,8 @@ func startPrompts(t *testing.T, environment ...string) prompts {
 	defer work.Close()
 	defer done.Close()
 	p := prompts{t: t, command: exec.Command(os.Args[0])} //nolint:gosec // G702: this test.
-	p.command.Env, p.command.ExtraFiles = append(environment, answersVariable+"="+filepath.Join(t.TempDir(), "answers.json")), []*os.File{work}
+	environment = append(environment, answersVariable+"="+filepath.Join(t.TempDir(), "answers.json"))
+	p.command.Env, p.command.ExtraFiles = environment, []*os.File{work}
 	if p.Session, err = terminal.Start(p.command); err != nil {
 		t.Fatal(err)
 	}
@@ -113,23 +114,23 @@ func TestOnlyTheAnswersStayOnTheScreen(t *testing.T) {
 	const want = `Working.
 1
 
-1/3  aws_vpc.first is new.
-2/3  Skipped
+Q1.  aws_vpc.first is new.
+Q2.  Skipped
      aws_lb_listener_rule.production_services_of_the_shop["checkout-and-payment
      -service.eu-central-1.example.com"].
-3/3  aws_vpc.last is vpc-9.
+Q3.  aws_vpc.last is vpc-9.
 Push? No
 Chose 1
 `
 	for environment, wantsColor := range map[string]bool{"NO_COLOR=": true, "NO_COLOR=yes": false} {
 		p := startPrompts(t, environment)
-		p.choose("1/3", "It is new")
-		p.choose("2/3", "Other candidates")
+		p.choose("Q1.", "It is new")
+		p.choose("Q2.", "Other candidates")
 		p.choose("Which candidate", "Back")
 		p.choose("candidate 1 of 2", "Show all details")
 		p.choose("More (", "Back")
 		p.choose("candidate 1 of 2", "Skip")
-		p.choose("3/3", "Enter an ID")
+		p.choose("Q3.", "Enter an ID")
 		p.at("ID:", "forgotten")
 		p.at("forgotten", terminal.Escape)
 		p.choose("Is it vpc-2?", "Enter an ID")

@@ -67,7 +67,7 @@ func (s *solver) judgeField(f *field) {
 	switch container := s.awaitedContainer(f.node); {
 	case f.status() == StatusProposed:
 	case container != nil && f.status() == StatusAbsent:
-		v = waiting(f.node, "No resource has its arguments so far, but those depend on "+container.Address+", which is not settled.")
+		v = waiting(f.node, "No resource has the configured arguments so far, but those depend on "+container.Address+", which is not settled.")
 	case container != nil, s.isInAbsent(f.node):
 	default:
 		v = s.verdictOn(f)
@@ -137,10 +137,13 @@ func (f *field) whyAsked(free []Candidate) string {
 		start = "Its " + problem.Enumerate(f.waitsFor()) + " cannot be compared yet"
 	}
 	if len(free) == 1 {
-		return start + ", but " + free[0].ID() + " may be the one that is meant."
+		return start + ", but " + free[0].ID() + " is similar."
 	}
-	return start + ", but one of some similar resources may be meant."
+	return start + ", but several resources are similar."
 }
+
+// PlaceIsTaken begins the reason of an instance that AWS would refuse to create.
+const PlaceIsTaken = "Its place is taken."
 
 // placeIsTaken returns the verdict if AWS would refuse to create an instance beside one of its candidates, and otherwise nil.
 func placeIsTaken(all []Candidate) *Verdict {
@@ -150,7 +153,7 @@ func placeIsTaken(all []Candidate) *Verdict {
 	}
 	obstacle := all[at].Listed.Obstacle
 	all[at].Reasons = slices.DeleteFunc(all[at].Reasons, func(reason string) bool { return reason == obstacle })
-	return &Verdict{Status: StatusAmbiguous, Candidates: all, Reason: "Its place is taken. " + obstacle + " So either " + all[at].ID() +
+	return &Verdict{Status: StatusAmbiguous, Candidates: all, Reason: PlaceIsTaken + " " + obstacle + " So either " + all[at].ID() +
 		" is the one that is meant, or the configuration must change so that the two do not collide."}
 }
 
@@ -171,7 +174,7 @@ func (s *solver) reasonsFor(f *field, e *entry) []string {
 		reasons = append(reasons, e.reasons...)
 	}
 	if agreeing := tfvalue.Distinct(e.agreeing); len(agreeing) > 0 {
-		reasons = append(reasons, "It is connected with the likely resources of "+problem.List(agreeing)+".")
+		reasons = append(reasons, "In AWS, it is connected to what probably is "+problem.List(agreeing)+".")
 	}
 	if len(reasons) == 0 && len(f.entries) == 1 && f.isTaggable() && len(f.names) == 0 {
 		reasons = append(reasons, "It is the only resource of its type that no instance has.")

@@ -115,7 +115,7 @@ func (s *solver) resemble(p *profile, c Candidate, index *valueIndex) (r resembl
 	}
 	r.score += scoreOfName*best*best + scoreOfAddress*byAddress
 	if best >= plausibleLikeness {
-		r.reasons = append(r.reasons, "The resource's name resembles the name in the configuration.")
+		r.reasons = append(r.reasons, "The resource has a similar value for "+strings.Join(p.nameArguments(p.values), " or ")+".")
 	} else if len(p.names) == 0 && byAddress >= plausibleContent {
 		r.reasons = append(r.reasons, "The resource's name resembles the instance's address.")
 	}

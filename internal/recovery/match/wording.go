@@ -83,10 +83,13 @@ func (i *Instance) namesAnother(argument string) bool {
 
 // nameWords returns the words of each name among some values, in the order of the attributes.
 func (i *Instance) nameWords(values Scalars) (out [][]string) {
-	for _, attribute := range slices.Sorted(maps.Keys(values)) {
-		if i.isOwnName(strings.TrimSuffix(attribute, "_prefix")) {
-			out = append(out, wordsOf(values[attribute]))
-		}
+	for _, attribute := range i.nameArguments(values) {
+		out = append(out, wordsOf(values[attribute]))
 	}
 	return out
+}
+
+// nameArguments returns the attributes among some values that name the resource itself.
+func (i *Instance) nameArguments(values Scalars) []string {
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(values)), func(name string) bool { return !i.isOwnName(strings.TrimSuffix(name, "_prefix")) })
 }

@@ -64,6 +64,8 @@ type Candidate struct {
 	Traits []string `json:"traits,omitempty"`
 	// Configured are those of the Traits that the configuration sets to the same value.
 	Configured []string `json:"-"`
+	// ReadOnly are those of the Traits that no configuration can set.
+	ReadOnly []string `json:"-"`
 	// Differences are the arguments in which it is known to differ from the configuration.
 	Differences []string `json:"differences,omitempty"`
 	// Values has the configured and the live value of each difference, as far as the live one is known.
@@ -192,8 +194,18 @@ func (b *Builder) addCandidates(out *Match, i *graph.Instance, shown []match.Can
 			one.Traits = append(one.Traits, b.maskerOf(i.Address.Type).maskTrait(text))
 		}
 		one.Configured = configuredTraits(i.Known, one.Traits)
+		one.ReadOnly = slices.DeleteFunc(slices.Clone(one.Traits), func(trait string) bool { return !isReadOnly(i, trait) })
 		out.Candidates = append(out.Candidates, one)
 	}
+}
+
+func isReadOnly(i *graph.Instance, trait string) bool {
+	if i.Request == nil {
+		return false
+	}
+	name, _, _ := strings.Cut(trait, " = ")
+	shape := shapeOf(i, name)
+	return shape != nil && shape.IsReadOnly
 }
 
 func configuredTraits(config tfvalue.Object, traits []string) []string {
@@ -230,7 +242,8 @@ func explainOpen(i *graph.Instance) *problem.Problem {
 	case problem.NoIdentity:
 		p.Choices = []problem.Choice{answer}
 	case problem.OtherLocation:
-		p.Reason += " If that state was moved here or no longer exists, add -anywhere."
+		p.Reason += " If that state was moved here or no longer exists, add -anywhere. Nothing is wrong if this is a new workspace " +
+			"or environment whose own resources do not exist yet, and will have other names."
 		p.Choices = []problem.Choice{problem.Say("Check the backend and the workspace.")}
 	case problem.OtherOwner:
 		p.Choices = []problem.Choice{

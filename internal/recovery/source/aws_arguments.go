@@ -35,7 +35,7 @@ func (s *AWS) findByArguments(ctx context.Context, i *graph.Instance, q discover
 	}
 	arguments := slices.DeleteFunc(discovery.NamingArguments(q.Type), func(name string) bool { return q.Config.GetString(name) == "" })
 	if l.Occupant == nil {
-		return nil, problem.NoResource(i.Address.Type, "No resource has its "+problem.Enumerate(arguments)+".")
+		return nil, problem.NoResource(i.Address.Type, "No resource has the configured "+problem.Enumerate(arguments)+".")
 	}
 	f := foundBy(match.ByArguments, l.Occupant)
 	if f.Match.Evidence = hasUnique(arguments); s.Describe(q.Type).S3Object {

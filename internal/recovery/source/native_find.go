@@ -57,7 +57,7 @@ func (s *Native) findNamed(ctx context.Context, i *graph.Instance, argument stri
 	case err != nil:
 		return nil, err
 	case f == nil:
-		return nil, problem.NoResource(i.Address.Type, "No resource has its "+argument+".")
+		return nil, problem.NoResource(i.Address.Type, "No resource has the configured "+argument+".")
 	case f.HasEstateTag() && !s.fetcher.Policy.IgnoresTags:
 		if tagged, err := s.findIfTagged(ctx, i); tagged != nil || err != nil {
 			return tagged, err

@@ -105,7 +105,7 @@ func (s *Fetcher) findByName(ctx context.Context, i *graph.Instance) string {
 // otherRegion has its advice in the reason too, because an import block alone would not find the resource.
 func otherRegion(id, region, home string) *problem.Problem {
 	move := "If that is its resource, give its block the region " + region + ", or a provider block for that region"
-	p := problem.LeftOut(problem.Ambiguous, fmt.Sprintf("No resource has its name in %s, but %s has it in %s. %s.", home, id, region, move),
+	p := problem.LeftOut(problem.Ambiguous, fmt.Sprintf("No resource has the configured name in %s, but %s has it in %s. %s.", home, id, region, move),
 		problem.MayDuplicate, problem.Say(move+", and "+problem.Again),
 		problem.Say("If that resource is another deployment's, let the next apply create this one."))
 	p.HasOwnAdvice = true

@@ -146,7 +146,7 @@ func findUnique(ctx context.Context, i *graph.Instance, keys [][]string, accept 
 		all[0].Match = match.Match{Method: match.ByArguments, Evidence: hasUnique(key), IsUniqueWithoutName: !slices.ContainsFunc(key, isName)}
 		return all[0], nil
 	case len(all) == 0 && listing.IsComplete && unkeyed <= match.MaxReads && !slices.ContainsFunc(key, i.Ignores):
-		return nil, problem.NoResource(i.Address.Type, "No resource has its "+problem.Enumerate(key)+".")
+		return nil, problem.NoResource(i.Address.Type, "No resource has the configured "+problem.Enumerate(key)+".")
 	}
 	return nil, errOpen
 }

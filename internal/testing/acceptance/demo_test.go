@@ -89,8 +89,8 @@ func (d *story) show(line string) { d.showLines(0, line, "") }
 
 // questionOnScreen matches a question about an instance, with its menu. outcomeOnScreen matches the line that replaces it.
 var (
-	questionOnScreen = regexp.MustCompile(`(?ms)^\d+/\d+  \S+ \(.*\nUp and Down`)
-	outcomeOnScreen  = regexp.MustCompile(`(?m)^\d+/\d+  \S+ is `)
+	questionOnScreen = regexp.MustCompile(`(?ms)^Q\d+\.  \S+ \(.*\nUp and Down`)
+	outcomeOnScreen  = regexp.MustCompile(`(?m)^Q\d+\.  \S+ is `)
 )
 
 // showPrompts runs a command line that must succeed after some questions, and prints its output with the questions in their places.

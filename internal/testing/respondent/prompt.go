@@ -23,7 +23,7 @@ const (
 
 var (
 	// heading matches the number of a question, and its address and place, which can take several lines.
-	heading     = regexp.MustCompile(`(?m)^\d+/\d+  (.+\n( {5,}\S.*\n)*)`)
+	heading     = regexp.MustCompile(`(?m)^Q\d+\.  (.+\n( {5,}\S.*\n)*)`)
 	place       = regexp.MustCompile(`\([^()]+:\d+\)$`)
 	othersCount = regexp.MustCompile(showOthers + ` \((\d+)\)`)
 )

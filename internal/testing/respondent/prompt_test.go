@@ -7,9 +7,9 @@ import (
 
 func TestReadsAQuestionBelowEarlierOutput(t *testing.T) {
 	const p prompt = `Is it vpc-1?
-1/3  aws_vpc.main is vpc-1.
+Q1.  aws_vpc.main is vpc-1.
 
-2/3  module.network.aws_iam_policy.this["read only"]
+Q2.  module.network.aws_iam_policy.this["read only"]
      (modules/network/main.tf:12)
   Is it arn:aws:iam::123456789012:policy/a-name-that-is-br
   oken? (candidate 1 of 5)
