@@ -157,7 +157,7 @@ func (b *s3Backend) recoverFromEachDamage() {
 	if b.table {
 		b.mustRecover("", "ci@runner", "DynamoDB still has its digest")
 		b.put("", b.get()+"\n")
-		b.mustRecover("", "not the one that the CLI wrote last", "kept")
+		b.mustRecover("", "not the one that the CLI wrote last", "already in the state")
 	} else {
 		b.mustRecover("", "ci@runner")
 	}
