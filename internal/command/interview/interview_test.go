@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
@@ -53,7 +54,11 @@ func TestAnotherAnswerCancelsTheBackground(t *testing.T) {
 	a := accountWith(ambiguous("aws_key.a", "key-1", "key-2"))
 	a.hold = func(ctx context.Context, answers recovery.Answers) error {
 		if describe(answers) == "a=key-1" {
-			<-ctx.Done()
+			select {
+			case <-ctx.Done():
+			case <-time.After(time.Hour): // the clock of the test, which moves only if all else waits
+				return errors.New("the match was not canceled")
+			}
 		}
 		return ctx.Err()
 	}

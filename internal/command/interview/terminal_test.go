@@ -11,6 +11,7 @@ import (
 	"os/signal"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -71,6 +72,10 @@ func startPrompts(t *testing.T, environment ...string) prompts {
 	defer work.Close()
 	defer done.Close()
 	p := prompts{t: t, command: exec.Command(os.Args[0])} //nolint:gosec // G702: this test.
+	isOfTerminal := func(variable string) bool {
+		return strings.Contains(variable, "TERM") || strings.Contains(variable, "COLOR")
+	}
+	environment = slices.Concat(slices.DeleteFunc(os.Environ(), isOfTerminal), environment)
 	environment = append(environment, answersVariable+"="+filepath.Join(t.TempDir(), "answers.json"))
 	p.command.Env, p.command.ExtraFiles = environment, []*os.File{work}
 	if p.Session, err = terminal.Start(p.command); err != nil {
