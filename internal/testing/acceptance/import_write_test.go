@@ -72,13 +72,13 @@ func TestImportWriteInATerminal(t *testing.T) {
 		d.choose(second, "Go back")
 		d.choose(first, "Enter an ID")
 		d.enter("vpc-00000000000000000")
-		d.choose(second, "It is new")
 		d.choose("vpc-00000000000000000 cannot be used.", "Enter an ID")
 		d.interrupt("ID:", networksInCode)
 
 		d = startDialogue(t, w)
 		d.choose(first, "Enter an ID")
 		d.enter(live["aws_vpc.main"])
+		d.choose(second, "It is new")
 		d.interrupt(diff, networksInCode)
 
 		edited := strings.Replace(networksInCode, `"shop"`, `"project-vpc"`, 1)
