@@ -25,6 +25,12 @@ AWS             := $(abspath $(or $(ESTATE_AWS),$(CACHE)/aws/terraform-provider-
 AWS5            := $(abspath $(or $(ESTATE_AWS5),$(CACHE)/aws5/terraform-provider-aws_v$(AWS5_VERSION)))
 PLUGINS         := $(abspath $(or $(ESTATE_PLUGINS),$(CACHE)/providers/plugins))
 
+# The real servers that the tiers ci and all run, and their providers. ESTATE_SERVERS=DIR names a conda environment that has them.
+SERVER_PACKAGES := etcd=3.4.16 kubernetes-server=1.34.3 postgresql=18.6 \
+	terraform-provider-kubernetes=3.1.0 terraform-provider-helm=3.1.2 terraform-provider-postgresql=1.26.0
+SERVERS         := $(abspath $(or $(ESTATE_SERVERS),$(CACHE)/servers))
+
+TIER       := $(or $(ESTATE_TIER),$(if $(SAFETY),ci,test))
 TESTING    := ./internal/testing
 PAGES      := ./internal/testing/docgen
 TESTFLAGS  ?=
@@ -35,9 +41,9 @@ export CGO_ENABLED := 0
 # What the packages acceptance and docs need to know; the CLIs they find as make does. With ESTATE_ACCEPTANCE=1 a missing part fails the tests;
 # without it, as in a bare `go test ./...`, they are skipped.
 ENVIRONMENT = ESTATE_ACCEPTANCE=1 ESTATE_MOTO=$(MOTO) ESTATE_PROVIDER=$(PROVIDER) ESTATE_TFPLUGINDOCS=$(DOCS) \
-	ESTATE_AWS=$(AWS) ESTATE_PLUGINS=$(PLUGINS)
+	ESTATE_AWS=$(AWS) ESTATE_PLUGINS=$(PLUGINS) ESTATE_SERVERS=$(SERVERS)
 
-.PHONY: build install snapshot lint typecheck unit test test-cli test-all race mutations demo corpus accounts bench types import-ids docs testacc sweep clean prerequisites providers suites c-compiler
+.PHONY: build install snapshot lint typecheck unit test test-cli test-all race mutations demo corpus accounts bench types import-ids docs testacc sweep clean prerequisites providers servers suites c-compiler
 
 build:
 	@mkdir -p $(CACHE)/bin
@@ -75,11 +81,11 @@ unit: suites
 	@$(SUITES) -tier unit -- $(TESTFLAGS)
 
 # Adds the native acceptance tests and the main journeys. .ci/run sets ESTATE_TIER=ci, for which SAFETY=1 is an alias.
-test: suites prerequisites $(DOCS)
-	@$(ENVIRONMENT) $(SUITES) -tier $(or $(ESTATE_TIER),$(if $(SAFETY),ci,test)) -- $(TESTFLAGS)
+test: suites prerequisites $(DOCS) $(if $(filter-out unit test,$(TIER)),servers)
+	@$(ENVIRONMENT) $(SUITES) -tier $(TIER) -- $(TESTFLAGS)
 
 # Every test, with the race detector and the mutations.
-test-all: c-compiler suites prerequisites $(DOCS)
+test-all: c-compiler suites prerequisites $(DOCS) servers
 	@$(if $(ESTATE_AWS5),,tools/providers.sh $(CACHE)/aws5 aws=$(AWS5_VERSION))
 	@ESTATE_AWS5=$(AWS5) $(ENVIRONMENT) $(SUITES) -tier all -- $(TESTFLAGS)
 
@@ -158,6 +164,9 @@ providers: $(TOFU)
 	@$(if $(ESTATE_AWS),,tools/providers.sh $(CACHE)/aws aws=$(AWS_VERSION))
 	@$(if $(ESTATE_PLUGINS),,tools/providers.sh $(CACHE)/providers $(SMALL_PROVIDERS))
 	@test -f $(AWS) -a -x $(AWS) || { echo "$(AWS) is not an executable file. Correct or unset ESTATE_AWS." >&2; exit 1; }
+
+servers:
+	@$(if $(ESTATE_SERVERS),,tools/servers.sh $(SERVERS) $(SERVER_PACKAGES))
 
 # Once built it goes on being used: whoever changes the version in tools/tofu/go.mod removes it.
 $(CACHE)/bin/tofu:
