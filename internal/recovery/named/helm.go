@@ -1,0 +1,113 @@
+package named
+
+import (
+	"encoding/json"
+	"slices"
+
+	"github.com/vmihailenco/msgpack/v5"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
+)
+
+// This file reads the values of a helm_release. The provider does not read the arguments that have them. It returns only the result of
+// merging them, in metadata.values.
+
+// The arguments of a helm_release that have values, in the order in which the provider merges them.
+const (
+	helmValues       = "values"
+	helmSet          = "set"
+	helmSetList      = "set_list"
+	helmSetSensitive = "set_sensitive"
+	helmSetWriteOnly = "set_wo"
+)
+
+// helmRevision is the argument whose increase makes an update send set_wo.
+const helmRevision = "set_wo_revision"
+
+// valuesFile is an element of the argument values.
+type valuesFile struct {
+	raw    msgpack.RawMessage
+	values chartValues
+	// isRead is false if the text is unknown or invalid.
+	isRead bool
+}
+
+// releaseArguments are the arguments of a helm_release that have values.
+type releaseArguments struct {
+	files   []valuesFile
+	entries map[string][]setEntry
+	// opaque has the arguments of which it is not known which values they set.
+	opaque map[string]bool
+}
+
+func parseReleaseArguments(value tfvalue.Object) releaseArguments {
+	r := releaseArguments{entries: map[string][]setEntry{}, opaque: map[string]bool{}}
+	for _, argument := range []string{helmValues, helmSet, helmSetList, helmSetSensitive, helmSetWriteOnly} {
+		isOpaque := tfvalue.IsUnknown(value[argument])
+		for _, raw := range tfvalue.AsList(value[argument]) {
+			if argument == helmValues {
+				values, ok := parseValuesFile(tfvalue.AsString(raw))
+				file := valuesFile{raw, values, ok && !tfvalue.IsUnknown(raw)}
+				r.files, isOpaque = append(r.files, file), isOpaque || !file.isRead
+			} else if entry := parseSetEntry(tfvalue.AsObject(raw)); len(entry.assignments) > 0 {
+				r.entries[argument] = append(r.entries[argument], entry)
+			} else {
+				isOpaque = true
+			}
+		}
+		if isOpaque {
+			r.opaque[argument] = true
+		}
+	}
+	return r
+}
+
+func mergeFiles(files []valuesFile) chartValues {
+	merged := chartValues{}
+	for _, file := range files {
+		merged = mergeValues(merged, file.values)
+	}
+	return merged
+}
+
+// merged returns the values of all arguments except set_wo.
+func (r releaseArguments) merged() chartValues {
+	return applyEntries(mergeFiles(r.files), r.entries[helmSet], r.entries[helmSetList], r.entries[helmSetSensitive])
+}
+
+// releaseMetadata returns the attribute metadata, which is a list of one element in version 2 of the provider.
+func releaseMetadata(state tfvalue.Object) tfvalue.Object {
+	if list := tfvalue.AsList(state["metadata"]); len(list) > 0 {
+		return tfvalue.AsObject(list[0])
+	}
+	return tfvalue.AsObject(state["metadata"])
+}
+
+// liveValues returns the values that a state has read from the release, or nil if it has none.
+func liveValues(state tfvalue.Object) (values chartValues) {
+	if json.Unmarshal([]byte(releaseMetadata(state).GetString("values")), &values) != nil {
+		return nil
+	}
+	return values
+}
+
+// releaseContent returns an argument of a configuration, a stored state or an imported state in a form whose tfvalue.Leaves can be
+// compared between those. An argument with values for the chart becomes a tree of those values. If such an argument is empty, as it is
+// after an import, the tree has all values of the release.
+func releaseContent(value tfvalue.Object, argument string) msgpack.RawMessage {
+	if !slices.Contains([]string{helmValues, helmSet, helmSetList, helmSetSensitive, helmSetWriteOnly}, argument) {
+		return value[argument]
+	}
+	if !tfvalue.IsUnknown(value[argument]) && len(tfvalue.AsList(value[argument])) == 0 {
+		if live := liveValues(value); live != nil {
+			return encodeChartValue(live)
+		}
+		return tfvalue.Null
+	}
+	r := parseReleaseArguments(tfvalue.Object{argument: value[argument]})
+	tree := applyEntries(r.merged(), r.entries[helmSetWriteOnly])
+	if r.opaque[argument] {
+		return encodeChartValue([]any{tree, unknownChartValue{}}) // the paths of leaves have no indexes
+	}
+	return encodeChartValue(tree)
+}
