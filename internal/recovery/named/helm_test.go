@@ -65,7 +65,10 @@ func TestUnchangedReleaseKeepsItsArguments(t *testing.T) {
 			`{"values": ["a: yes\nb: 'no'\nc: 2024-01-02\n80: 0755\non: 1.0\nd: 1\nd: 2\n---\ne: 1"]}`,
 			`{"a": true, "b": "no", "c": "2024-01-02", "80": 493, "true": 1, "d": 2}`,
 		},
-		"anchors": {`{"values": ["a: &x {k: 1}\nb: {<<: *x, l: 2}"]}`, `{"a": {"k": 1}, "b": {"k": 1, "l": 2}}`},
+		"anchors": {
+			`{"values": ["a: &x {k: 1, l: 1}\nb: {k: 2, <<: [*x, {k: 3}], <<: {m: 1}, l: 2}"]}`,
+			`{"a": {"k": 1, "l": 1}, "b": {"k": 1, "l": 2, "m": 1}}`,
+		},
 		"merge order": {
 			`{"values": ["{a: 0, b: 0, c: 0, d: 0}"], "set": [{"name": "a", "value": "1,b=1,c=1,d=1"}],
 			"set_list": [{"name": "b", "value": ["2"]}, {"name": "c", "value": ["2"]}],
@@ -116,7 +119,7 @@ func TestChangedReleaseGetsTheLiveValues(t *testing.T) {
 			`{"values": ["?"], "set": [{"name": "a", "value": "?"}], "set_list": "?"}`, `{"a": "x", "b": 1}`,
 			`{"values": ["b: 1\n"], "set": [{"name": "a", "value": "x"}], "set_list": null}`,
 		},
-		"invalid file":  {`{"values": ["a: ["]}`, `{}`, `{"values": null}`},
+		"invalid file":  {`{"values": ["a: [", "a: &x {<<: *x}"]}`, `{}`, `{"values": null}`},
 		"invalid entry": {`{"set": [{"name": "a", "value": "x,y"}]}`, `{"a": "x"}`, `{"set": [{"name": "a", "value": "x"}]}`},
 		"reuse_values":  {`{"values": ["a: 1"], "reuse_values": true}`, `{"a": 2}`, `{"values": ["a: 2\n"]}`},
 		"another chart": {`{"chart": "api", "repository": "oci://example.com/charts"}`, `{}`, `{"chart": "web"}`},

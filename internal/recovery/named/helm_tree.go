@@ -1,6 +1,7 @@
 package named
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -42,7 +43,7 @@ func parseValuesFile(text string) (values chartValues, ok bool) {
 }
 
 // useHelmTypes makes a document decode as in Helm's YAML library: it has the booleans of YAML 1.1 and no timestamps, its keys
-// are strings, and the last of two equal keys counts.
+// are strings, and the last of two equal keys counts, even if "<<" brings it in.
 func useHelmTypes(node *yaml.Node) {
 	var truth bool
 	isPlain := node.Kind == yaml.ScalarNode && node.Style == 0
@@ -59,7 +60,7 @@ func useHelmTypes(node *yaml.Node) {
 	}
 	var pairs []*yaml.Node
 	positions := map[string]int{}
-	for pair := range slices.Chunk(node.Content, 2) {
+	for pair := range slices.Chunk(expandMerges(node.Content), 2) {
 		var key any
 		if pair[0].Tag != "!!merge" && pair[0].Decode(&key) == nil {
 			pair[0] = &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: fmt.Sprint(key)}
@@ -71,6 +72,26 @@ func useHelmTypes(node *yaml.Node) {
 		}
 	}
 	node.Content = pairs
+}
+
+// expandMerges returns the keys and values of a mapping, with those of the mappings that "<<" names in its place.
+func expandMerges(content []*yaml.Node) (out []*yaml.Node) {
+	for pair := range slices.Chunk(content, 2) {
+		if pair[0].Tag != "!!merge" {
+			out = append(out, pair...)
+			continue
+		}
+		sources := pair[1:]
+		if pair[1].Kind == yaml.SequenceNode {
+			sources = pair[1].Content
+		}
+		for _, source := range slices.Backward(sources) { // the first one takes precedence
+			if source = cmp.Or(source.Alias, source); source.Kind == yaml.MappingNode {
+				out = append(out, source.Content...)
+			}
+		}
+	}
+	return out
 }
 
 // mergeValues lays one tree over another. Maps are merged, and all other values are replaced.
