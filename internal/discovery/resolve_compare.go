@@ -45,6 +45,11 @@ func (r *Resolver) Compare(ctx context.Context, q Query, imported *Resource) (*C
 	if err != nil {
 		return nil, err
 	}
+	return r.CompareRebuilt(ctx, q, live, imported)
+}
+
+// CompareRebuilt is Compare for a resource whose state has been rebuilt already.
+func (r *Resolver) CompareRebuilt(ctx context.Context, q Query, live, imported *Resource) (_ *Comparison, err error) {
 	m := &Comparison{
 		Live: live, Plan: &tfplugin5.PlanResourceChange_Response{
 			PlannedState: upstream.DynamicValue(live.State), PlannedPrivate: live.Private, PlannedIdentity: live.Identity,
@@ -159,7 +164,7 @@ func (r *Resolver) rebuildState(ctx context.Context, q Query, imported *Resource
 	if err != nil {
 		return nil, err
 	}
-	private := withTimeouts(imported.Private, q.PlannedPrivate)
+	private := WithTimeouts(imported.Private, q.PlannedPrivate)
 	if state := r.predictRefresh(q, seed, imported); state != nil {
 		live := *imported
 		live.State, live.Private, live.preset = state, private, nil
@@ -208,8 +213,8 @@ func (r *Resolver) predictRefresh(q Query, seed tfvalue.Object, imported *Resour
 // sdkTimeoutsKey is where the plugin SDK keeps a resource's timeouts block in private state.
 const sdkTimeoutsKey = "e2bfb730-ecaa-11e6-8f88-34363bc7c4c0"
 
-// withTimeouts copies the configured timeouts into imported private state, which has the defaults.
-func withTimeouts(imported, planned []byte) []byte {
+// WithTimeouts copies the configured timeouts into imported private state, which has the defaults.
+func WithTimeouts(imported, planned []byte) []byte {
 	var to, from map[string]json.RawMessage
 	if json.Unmarshal(imported, &to) != nil || json.Unmarshal(planned, &from) != nil || to == nil ||
 		from[sdkTimeoutsKey] == nil {

@@ -98,7 +98,7 @@ func (r *run) unreachedInstances(b *report.Builder) (out []*graph.Instance) {
 func (r *run) checkEstate() error {
 	var configured []string
 	for _, i := range r.graph.Planned {
-		if i.Request == nil {
+		if !i.IsInAWS() {
 			continue
 		}
 		config := i.Request.Provider.Config()
@@ -118,7 +118,7 @@ func (r *run) checkEstate() error {
 // markUnfinished tells the wrapper that instances are still lost, so that its plans stop at a create that could
 // duplicate one.
 func (r *run) markUnfinished(unreached []*graph.Instance) {
-	isLost := func(i *graph.Instance) bool { return i.Request != nil && i.Problem().IsMissing() && !i.Answer.IsNew() }
+	isLost := func(i *graph.Instance) bool { return i.IsInAWS() && i.Problem().IsMissing() && !i.Answer.IsNew() }
 	mayBeAWS := func(i *graph.Instance) bool { return i.Address.Type == "" || inventory.IsAWSType(i.Address.Type) } // or a module
 	isWhole := !slices.ContainsFunc(r.graph.Planned, isLost) && !slices.ContainsFunc(unreached, mayBeAWS)
 	if !r.planner.IsWrapped() || isWhole {
@@ -126,7 +126,7 @@ func (r *run) markUnfinished(unreached []*graph.Instance) {
 	}
 	recovery := &ownership.Recovery{Time: time.Now().Unix(), Count: len(r.graph.ByName) + len(unreached)}
 	for _, i := range r.graph.Planned {
-		if i.Restored() == nil {
+		if i.Restored() == nil || !i.IsInAWS() {
 			continue
 		}
 		if private, wrapped, err := ownership.SplitPrivate(i.Restored().Private); err == nil && wrapped.Binding != "" {

@@ -20,7 +20,7 @@ func (r *run) takeImported(ctx context.Context, b *report.Builder) error {
 	if r.forImportBlocks {
 		return nil
 	}
-	var inAWS []*graph.Instance
+	var readable []*graph.Instance
 	for _, i := range r.graph.Planned {
 		if warning := r.values.ImportBlockWarning(i); warning != "" {
 			b.WarnAs("Import block has another value", "%s", warning)
@@ -31,13 +31,15 @@ func (r *run) takeImported(ctx context.Context, b *report.Builder) error {
 			if r.values.TakeImported(i); len(i.Private) > 0 && !i.Replace {
 				i.Fields().Set("private", i.Private)
 			}
+		case i.IsNamed() && i.Request.Prior != nil && !i.Problem().Has(problem.Unconfirmed):
+			readable = append(readable, i)
 		// These causes say nothing about who owns a resource. An import has taken the resources of import blocks already.
 		case r.fetcher.Policy.Command == match.Recover && i.Request.Prior != nil &&
 			i.Problem().Has("", problem.NotFound, problem.NoIdentity, problem.Ambiguous, problem.Dependency, problem.Unreadable):
-			inAWS = append(inAWS, i)
+			readable = append(readable, i)
 		}
 	}
-	return r.each(ctx, "Reading imported resources", inAWS, r.takeImportedResource)
+	return r.each(ctx, "Reading imported resources", readable, r.takeImportedResource)
 }
 
 // takeImportedResource leaves a resource with ownership tags to its import block, because the providers check and rewrite those

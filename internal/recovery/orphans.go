@@ -31,7 +31,7 @@ func (r *run) searchAreas() []searchArea {
 	areas := map[string]searchArea{}
 	for _, p := range r.graph.Last.Instances {
 		req := p.Request.Decode()
-		if req == nil || len(graph.UnknownSettings(req.Provider.Config())) > 0 || r.hasProviderKey(p.Provider) {
+		if !req.IsInAWS() || len(graph.UnknownSettings(req.Provider.Config())) > 0 || r.hasProviderKey(p.Provider) {
 			continue
 		}
 		prefix, _, _ := strings.Cut(p.Address.Type, "_")

@@ -18,7 +18,7 @@ import (
 // warnAboutOldAddresses adds nothing to the state, so a failure costs only the warning.
 func (r *run) warnAboutOldAddresses(ctx context.Context, b *report.Builder) {
 	lost := slices.DeleteFunc(slices.Clone(r.graph.Planned), func(i *graph.Instance) bool {
-		return i.Request == nil || i.IsKept() || i.Imported || i.Problem() == nil || i.Problem().Outcome != problem.Missing ||
+		return !i.IsInAWS() || i.IsKept() || i.Imported || i.Problem() == nil || i.Problem().Outcome != problem.Missing ||
 			!slices.Contains([]problem.Cause{problem.NotFound, problem.Mismatch, problem.NoIdentity, problem.Ambiguous}, i.Problem().Cause)
 	})
 	if len(lost) == 0 {

@@ -18,13 +18,13 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 )
 
-// This file recovers the instances of our two providers that a lookup proves.
+// This file recovers the instances that a lookup proves.
 
 // findResources looks up and restores the instances whose configuration has changed since they were last tried.
 func (r *run) findResources(ctx context.Context) error {
 	all := r.graph.Where(func(i *graph.Instance) bool { return i.Request != nil && !i.IsKept() })
 	for _, i := range all {
-		if last := r.ledger.of(i).searchedWith; !last.areOf(i) && (i.Found() == nil || identityChanged(i, tfvalue.AsObject(last.known))) {
+		if last := r.ledger.of(i).searchedWith; !last.areOf(i) && (i.Found() == nil || i.IsNamed() || identityChanged(i, tfvalue.AsObject(last.known))) {
 			r.ledger.Forget(i)
 			r.ledger.of(i).searchedWith, i.Evidence = inputsOf(i), nil
 		}
@@ -98,7 +98,7 @@ func identityChanged(i *graph.Instance, before tfvalue.Object) bool {
 func (r *run) findOutdated(ctx context.Context) error {
 	r.updateClaims()
 	tagged := slices.DeleteFunc(slices.Clone(r.graph.Planned), func(i *graph.Instance) bool {
-		return !i.IsKept() || i.Request == nil || i.Request.Prior[graph.AllTags] == nil ||
+		return !i.IsKept() || !i.IsInAWS() || i.Request.Prior[graph.AllTags] == nil ||
 			awstypes.Of(i.Address.Type).KeepsRevisions || !i.HasKnownProvider()
 	})
 	return r.each(ctx, "Checking the remaining state", tagged, func(ctx context.Context, i *graph.Instance) error {

@@ -115,7 +115,7 @@ func (r *run) hasAdvanced() bool { return r.values.HasChanged() || r.ledger.hasC
 // plan runs the next plan, and updates the instances from it.
 func (r *run) plan(ctx context.Context) (err error) {
 	r.plans++
-	r.graph.Last = nil // to free its state
+	r.graph.Last, r.fetcher.Placeholders = nil, r.values.Placeholders() // nil frees the state of the last plan
 	if r.graph.Last, err = r.evaluate(ctx); err != nil {
 		return err
 	}
@@ -126,7 +126,7 @@ func (r *run) plan(ctx context.Context) (err error) {
 	return nil
 }
 
-// recoverOthers places the secrets of AWS resources, and the instances of other providers.
+// recoverOthers places the secrets of AWS resources, and the instances that cannot be looked up.
 func (r *run) recoverOthers() {
 	r.values.PlaceSecrets()
 	for _, i := range r.graph.Where(func(i *graph.Instance) bool { return !i.IsKept() && i.Request == nil }) {

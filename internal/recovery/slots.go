@@ -27,7 +27,7 @@ func (r *run) bindSlots(ctx context.Context) {
 	}
 	pools := map[string][]*graph.Instance{}
 	for _, i := range r.graph.Planned {
-		if i.Request != nil && i.Resource != nil && i.Resource.Count != nil && i.Address.Slotted() {
+		if i.IsInAWS() && i.Resource != nil && i.Resource.Count != nil && i.Address.Slotted() {
 			pools[i.Address.Block().String()] = append(pools[i.Address.Block().String()], i)
 		}
 	}

@@ -39,7 +39,7 @@ func (Codec) Unmarshal(data mem.BufferSlice, v any) error {
 
 // Forward implements Transport.
 func (c *process) Forward(method string, up grpc.ServerStream) error {
-	if method == MethodPrefix+identitySchemasMethod {
+	if method == MethodPrefix+identitySchemasMethod && !c.isOther {
 		return c.serveIdentitySchemas(up)
 	}
 	conn, err := c.start()

@@ -25,6 +25,8 @@ type Options struct {
 	Env []string
 	// Guard ends the provider even if this process is killed. The executable must handle GuardCommand.
 	Guard bool
+	// Dir is the working directory, or "" for that of this process.
+	Dir string
 }
 
 // process is the Transport to a child process.
@@ -32,6 +34,8 @@ type process struct {
 	path    string
 	options Options
 	start   func() (*grpc.ClientConn, error)
+	// isOther is set for any provider but hashicorp/aws, which may have either version of the protocol.
+	isOther bool
 
 	mu     sync.Mutex
 	client *plugin.Client
@@ -40,22 +44,31 @@ type process struct {
 
 // Open returns the provider at a path. Its process starts with the first RPC, and runs until Close.
 func Open(path string, options Options) *Provider {
+	c := newProcess(path, options, false)
+	return New(c, NewSchemas(func() (*tfplugin5.GetProviderSchema_Response, error) { return cachedSchemas(c, path) }))
+}
+
+func newProcess(path string, options Options, isOther bool) *process {
 	if options.Log == nil {
 		options.Log = hclog.NewNullLogger()
 	}
-	c := &process{path: path, options: options}
+	c := &process{path: path, options: options, isOther: isOther}
 	c.start = sync.OnceValues(c.connect)
-	return New(c, NewSchemas(func() (*tfplugin5.GetProviderSchema_Response, error) { return cachedSchemas(c, path) }))
+	return c
 }
 
 func (c *process) connect() (*grpc.ClientConn, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	cmd := exec.Command(c.path) //nolint:gosec // G204: the provider that the user has installed.
-	cmd.Env = append(os.Environ(), c.options.Env...)
+	cmd.Env, cmd.Dir = append(os.Environ(), c.options.Env...), c.options.Dir
+	versions := map[int]plugin.PluginSet{protocolVersion: {"provider": rawPlugin{}}}
+	if c.isOther {
+		versions[protocol6] = versions[protocolVersion]
+	}
 	c.client = plugin.NewClient(&plugin.ClientConfig{
 		HandshakeConfig:  handshake,
-		VersionedPlugins: map[int]plugin.PluginSet{protocolVersion: {"provider": rawPlugin{}}},
+		VersionedPlugins: versions,
 		Cmd:              cmd,
 		SkipHostEnv:      true,
 		AllowedProtocols: []plugin.Protocol{plugin.ProtocolGRPC},
@@ -68,7 +81,9 @@ func (c *process) connect() (*grpc.ClientConn, error) {
 		), grpc.WithStaticStreamWindowSize(flowWindow), grpc.WithStaticConnWindowSize(flowWindow)},
 	})
 	client, err := c.client.Client()
-	if err != nil {
+	if err != nil && c.isOther {
+		return nil, fmt.Errorf("starting %s: %w", c.path, err)
+	} else if err != nil {
 		return nil, fmt.Errorf("hashicorp/aws did not start. %s\n\nStarting %s: %w", mirror.Repair(c.path), c.path, err)
 	}
 	if c.options.Guard {
@@ -85,7 +100,10 @@ func (c *process) connect() (*grpc.ClientConn, error) {
 	if !ok {
 		return nil, fmt.Errorf("starting %s: the connection has the type %T", c.path, raw)
 	}
-	return conn, nil
+	if c.isOther { // many providers cannot route a request before they have been asked for their schemas
+		err = conn.Invoke(context.Background(), fullMethod(c.client.NegotiatedVersion(), "GetSchema"), &Frame{}, &Frame{})
+	}
+	return conn, err
 }
 
 func (c *process) stop() {
@@ -105,5 +123,5 @@ func (c *process) Call(ctx context.Context, method string, in, out proto.Message
 	if err != nil {
 		return err
 	}
-	return conn.Invoke(ctx, MethodPrefix+method, in, out)
+	return conn.Invoke(ctx, fullMethod(c.client.NegotiatedVersion(), method), in, out)
 }

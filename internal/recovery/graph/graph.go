@@ -77,7 +77,7 @@ func (g *Graph) MovePrior() map[string]bool {
 	return addresses
 }
 
-// Planned is an instance in a plan. Only those of our two providers have a request.
+// Planned is an instance in a plan. Only those that can be looked up have a request.
 type Planned struct {
 	tfplan.Change
 	Request *Request

@@ -33,7 +33,7 @@ type Instance struct {
 	// Resource is nil if no block declares the instance.
 	Resource *configuration.Resource
 
-	// The rest is only for the instances of our two providers, which have a Request.
+	// The rest is only for the instances that can be looked up, which have a Request.
 
 	Request *Request
 	// Sources has what may flow into each argument.
@@ -42,6 +42,8 @@ type Instance struct {
 	// change it.
 	Known tfvalue.Object
 	match.Placeholders
+	// Holes are the texts of the placeholders that the arguments may have.
+	Holes []string
 	// NamePattern has the known parts of a masked name, for a secret or an object.
 	NamePattern discovery.NamePattern
 	// Lost has, by argument, the lost attribute that it uses.
@@ -75,7 +77,7 @@ func New(a markers.Address) *Instance {
 	return &Instance{Change: tfplan.Change{Address: a}, Name: a.String(), Block: configuration.BlockOf(a)}
 }
 
-// Request is what the CLI sent to one of our providers to plan an instance.
+// Request is what the CLI sent to a provider to plan an instance.
 type Request struct {
 	Provider Provider
 	// Config has ignore_changes applied if there is a prior value.
@@ -95,7 +97,7 @@ func (r *Request) Decode() *Request {
 	return r
 }
 
-// Provider is one configuration of hashicorp/aws or of the native provider. Each is a Source of package source.
+// Provider is one configuration of a provider. Each is a Source of package source.
 type Provider interface {
 	// ID differs from that of all other providers of the run.
 	ID() string
@@ -109,12 +111,42 @@ type Provider interface {
 	IgnoresSomeTags() bool
 }
 
+// NamedProvider is a provider apart from hashicorp/aws and the native one. Its resources have names, and no ownership tags.
+type NamedProvider interface {
+	Provider
+	// Content returns an argument of a configuration or a state, in a form in which the two can be compared.
+	Content(typeName string, value tfvalue.Object, argument string) []byte
+}
+
+// IsInAWS reports whether a request, which may be nil, went to hashicorp/aws or the native provider.
+func (r *Request) IsInAWS() bool {
+	if r == nil {
+		return false
+	}
+	_, isNamed := r.Provider.(NamedProvider)
+	return !isNamed
+}
+
+// IsInAWS reports whether the instance belongs to hashicorp/aws or the native provider.
+func (i *Instance) IsInAWS() bool { return i.Request.IsInAWS() }
+
+// IsNamed reports whether the instance belongs to another provider, and can be looked up by its name.
+func (i *Instance) IsNamed() bool { return i.Request != nil && !i.IsInAWS() }
+
+// contentOf returns an argument of a value of the instance's type.
+func (i *Instance) contentOf(value tfvalue.Object, argument string) msgpack.RawMessage {
+	if p, isNamed := i.Request.Provider.(NamedProvider); isNamed {
+		return p.Content(i.Address.Type, value, argument)
+	}
+	return value[argument]
+}
+
 // UnknownSettings returns the unknown arguments of a provider block that could select another account or estate.
 func UnknownSettings(config tfvalue.Object) []string {
 	return slices.DeleteFunc(config.UnknownAttributes(), func(name string) bool { return name == "default_tags" })
 }
 
-// HasKnownProvider reports whether the instance belongs to one of our providers, whose account and estate are known.
+// HasKnownProvider reports whether the instance can be looked up, and its provider block is known.
 func (i *Instance) HasKnownProvider() bool {
 	return i.Request != nil && len(UnknownSettings(i.Request.Provider.Config())) == 0
 }
@@ -131,7 +163,11 @@ func (i *Instance) Distrust(argument string) {
 // Scope is the same for instances of one block that lead to the same lookups and comparisons. It is not safe for concurrent use.
 func (i *Instance) Scope() string {
 	if i.digest == "" {
-		sum := sha256.Sum256(slices.Concat([]byte(i.Block), i.Known.Encode()))
+		text := slices.Concat([]byte(i.Block), i.Known.Encode())
+		if i.IsNamed() && len(i.Masked) > 0 { // the name may be a part of a masked argument
+			text = fmt.Append(slices.Concat(text, i.Request.Config.Encode()), i.Holes)
+		}
+		sum := sha256.Sum256(text)
 		i.digest = base64.RawURLEncoding.EncodeToString(sum[:16])
 	}
 	if pattern := i.NamePattern.Expression; pattern != nil {
@@ -147,7 +183,7 @@ func (i *Instance) Argument(name string) msgpack.RawMessage {
 			return tfvalue.AsObject(block)["tags"]
 		}
 	}
-	return i.Request.Config[name]
+	return i.contentOf(i.Request.Config, name)
 }
 
 // Ignores reports whether ignore_changes covers an argument.
@@ -215,7 +251,7 @@ func (i *Instance) ForMatcher() *match.Instance {
 	}
 	p := i.Request.Provider
 	out.Provider, out.Config, out.Known, out.Placeholders = p.ID(), i.Request.Config, i.Known, i.Placeholders
-	out.DefaultTags, out.IgnoresSomeTags = i.Argument(AllTags), p.IgnoresSomeTags()
+	out.DefaultTags, out.IgnoresSomeTags, out.IsNamed = i.Argument(AllTags), p.IgnoresSomeTags(), i.IsNamed()
 	out.Imported, out.HasImport = i.Imported, i.Imported && i.Request.Prior != nil
 	out.IsNew, out.IsAnswered = i.Answer.IsNew(), i.Answer != nil && !i.Answer.IsNew()
 	if i.Sources != nil {

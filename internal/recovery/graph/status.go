@@ -53,6 +53,9 @@ type Found struct {
 	Address markers.Address
 	// ParentTags are the ownership tags of an untaggable resource's parent.
 	ParentTags map[string]string
+	// Key and Manager are set only for a resource of a NamedProvider. Manager names the controller or tool that manages it, if any.
+	Key     match.Key
+	Manager string
 }
 
 // HasEstateTag reports whether any tags show that the resource belongs to the estate.

@@ -14,7 +14,7 @@ import (
 
 // This file records which arguments use which blocks. Static references do not tell the instances of a block apart.
 
-// Use is an argument of an AWS instance.
+// Use is an argument of an instance that has a request.
 type Use struct {
 	Instance *Instance
 	Argument string
@@ -25,11 +25,11 @@ func (u Use) String() string { return u.Instance.Name + "." + u.Argument }
 // Planned returns the argument as the last plan has it.
 func (u Use) Planned() tfvalue.Leaves { return tfvalue.LeavesOf(u.Instance.Argument(u.Argument)) }
 
-// Live returns the argument as AWS reports it, without any value from the configuration.
+// Live returns the argument as a read reports it, without any value from the configuration.
 func (u Use) Live() tfvalue.Leaves {
 	out := tfvalue.Leaves{}
 	for _, state := range u.Instance.Evidence {
-		out.Add("", tfvalue.Decode(state[strings.TrimSuffix(u.Argument, "_wo")])) // an import reads value_wo into value
+		out.Add("", tfvalue.Decode(u.Instance.contentOf(state, strings.TrimSuffix(u.Argument, "_wo")))) // an import reads value_wo into value
 	}
 	return out
 }

@@ -32,7 +32,7 @@ func (n *node) isMatched() bool { return n.Match != nil }
 
 // dropUntagged leaves out the resources that no tags assign to this state, if the tagged ones all belong to another.
 func dropUntagged(s *solver) {
-	at := slices.IndexFunc(s.nodes, func(n *node) bool { return n.Problem.Has(problem.OtherLocation, problem.OtherOwner) })
+	at := slices.IndexFunc(s.nodes, func(n *node) bool { return n.isAWS() && n.Problem.Has(problem.OtherLocation, problem.OtherOwner) })
 	if at < 0 || slices.ContainsFunc(s.nodes, (*node).hasEstateTag) {
 		return
 	}
@@ -70,7 +70,7 @@ func dropIfUnconfirmed(s *solver) {
 	all := s.where(func(n *node) bool {
 		isLost := n.Problem.IsMissing() &&
 			n.Problem.Has(problem.NotFound, problem.Mismatch, problem.NoIdentity, problem.Ambiguous, problem.OtherLocation)
-		return n.isAWS() && n.Stored == nil && (n.isMatched() || isLost)
+		return n.canBeLookedUp() && n.Stored == nil && (n.isMatched() || isLost)
 	})
 	if len(all) == 0 {
 		return

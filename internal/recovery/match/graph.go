@@ -23,12 +23,14 @@ type Graph struct {
 	Round int
 }
 
-// Instance is a managed resource instance. Only Address, Block, Type and IsSolved are set unless it is an AWS resource.
+// Instance is a managed resource instance. Only Address, Block, Type and IsSolved are set unless it can be looked up.
 type Instance struct {
 	// Block is the address without instance keys.
 	Address, Block, Type string
-	// Provider is the same for instances with the same provider configuration. It is "" for other providers than our two.
+	// Provider is the same for instances with the same provider configuration. It is "" if the instance cannot be looked up.
 	Provider string
+	// IsNamed is set for a resource outside AWS. Only a lookup finds it, and it is no evidence for any resource in AWS.
+	IsNamed bool
 	// Scope is the same for instances of one block and provider configuration whose known arguments are the same.
 	Scope string
 
@@ -86,7 +88,9 @@ type Pattern struct {
 // allTags is the attribute that includes the provider's default tags.
 const allTags = "tags_all"
 
-func (i *Instance) isAWS() bool { return i.Provider != "" }
+func (i *Instance) canBeLookedUp() bool { return i.Provider != "" }
+
+func (i *Instance) isAWS() bool { return i.canBeLookedUp() && !i.IsNamed }
 
 func (i *Instance) isTaggable() bool { return i.Config[allTags] != nil }
 

@@ -23,7 +23,7 @@ type lookups struct {
 }
 
 func (n *node) needsLookup() bool {
-	return n.isAWS() && n.Stored == nil && n.Match == nil && n.Problem == nil
+	return n.canBeLookedUp() && n.Stored == nil && n.Match == nil && n.Problem == nil
 }
 
 func (s *solver) lookUp(n *node, kind Kind) *Answer {
@@ -200,7 +200,7 @@ func mayBeAnothers(reason string) *problem.Problem {
 
 // isNamelessChild reports whether an instance is untaggable, and has no name but its parent's.
 func (i *Instance) isNamelessChild() bool {
-	if i.isTaggable() {
+	if i.isTaggable() || i.IsNamed {
 		return false
 	}
 	ofParent := awstypes.Placeholders(awstypes.Of(i.Type).ParentID)

@@ -171,7 +171,9 @@ func (s *solver) where(passes func(*node) bool) (out []*node) {
 }
 
 // anyHasResource reports whether any resource shows that the configuration is deployed in the account.
-func (s *solver) anyHasResource() bool { return slices.ContainsFunc(s.nodes, (*node).hasResource) }
+func (s *solver) anyHasResource() bool {
+	return slices.ContainsFunc(s.nodes, func(n *node) bool { return n.hasResource() && !n.IsNamed })
+}
 
 // ask returns the answer to a question of an instance. If there is none yet, it notes the need and returns nil.
 func (s *solver) ask(n *node, need Need) *Answer {

@@ -12,7 +12,7 @@ import (
 
 // needsAnswer reports whether the user can choose a resource for an instance.
 func (n *node) needsAnswer() bool {
-	if n.hasResource() || !n.isAWS() || n.Problem == nil {
+	if n.hasResource() || !n.canBeLookedUp() || n.Problem == nil {
 		return false
 	}
 	v := n.CurrentVerdict(n.Config)

@@ -62,10 +62,13 @@ func (p *Planner) StartOver(o Options) error {
 	s.mu.Lock()
 	s.Options, s.earlierPlans = o, s.plans
 	s.mu.Unlock()
+	types, _ := s.declaredTypes()
+	for _, other := range s.others {
+		other.serveTypes(types)
+	}
 	if s.aws == nil {
 		return nil
 	}
-	types, _ := s.declaredTypes()
 	return s.aws.serveTypes(types)
 }
 
@@ -113,7 +116,7 @@ func (p *Planner) Trace(ctx context.Context, s *tfstate.File) (*match.Trace, err
 	}
 	t, addresses := &match.Trace{}, map[*graph.Request]string{}
 	for _, c := range plan.Instances {
-		if addresses[c.Request] = c.Address.String(); c.Request != nil && hasToken(c.Request.Config) {
+		if addresses[c.Request] = c.Address.String(); c.Request.IsInAWS() && hasToken(c.Request.Config) {
 			t.Referrers = append(t.Referrers, match.Referrer{Address: c.Address.String(), Config: c.Request.Config})
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"net"
 	"os"
 	"path"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"sync"
@@ -34,11 +35,13 @@ const (
 	nativeProvider = "estate"
 )
 
-// server serves our stand-ins for both providers, on a socket in the scratch directory.
+// server serves our stand-ins for the providers, on sockets in the scratch directory.
 type server struct {
 	Options
 	grpc *grpc.Server
 	aws  *awsServer
+	// others have their own sockets, because a request does not name its provider.
+	others []*namedServer
 	// lifetime is the context of the run, for connections to AWS that outlast a request.
 	lifetime context.Context
 	// sessions outlast a plan, so that providers are configured and data sources are read only once.
@@ -113,10 +116,7 @@ func (s *server) declaredTypes() (types, sources map[string]bool) {
 // start returns the value of TF_REATTACH_PROVIDERS with which a CLI connects to the server.
 func (s *server) start(ctx context.Context, socket string) (string, error) {
 	s.lifetime, s.usedIn = ctx, map[string]int{}
-	options := []grpc.ServerOption{
-		grpc.ForceServerCodecV2(upstream.Codec{}), grpc.MaxRecvMsgSize(math.MaxInt32), grpc.WaitForHandlers(true),
-		grpc.StatsHandler(connectionTagger{}),
-	}
+	var options []grpc.ServerOption
 	types, sources := s.declaredTypes()
 	reattach := map[string]any{}
 	for source := range sources {
@@ -124,11 +124,7 @@ func (s *server) start(ctx context.Context, socket string) (string, error) {
 		if protocol == 0 {
 			continue
 		}
-		reattach[source] = map[string]any{
-			"Protocol": "grpc", "ProtocolVersion": protocol, "Pid": os.Getpid(),
-			"Test": true, // otherwise the CLI ends this process
-			"Addr": map[string]string{"Network": "unix", "String": socket},
-		}
+		reattach[source] = reattachment(protocol, socket)
 		if path.Base(source) == awsProvider && s.aws == nil {
 			s.aws = &awsServer{server: s}
 			if err := s.aws.load(ctx, types); err != nil {
@@ -137,20 +133,49 @@ func (s *server) start(ctx context.Context, socket string) (string, error) {
 			options = append(options, grpc.UnknownServiceHandler(s.aws.handle))
 		}
 	}
-	s.grpc = grpc.NewServer(options...)
+	s.grpc = newGRPCServer(options...)
 	native := tf6server.GRPCProviderPlugin{Name: provider.Address, GRPCProvider: func() tfprotov6.ProviderServer {
 		return &nativeServer{ProviderServer: provider.Server(s.Fetcher.Version)(), server: s}
 	}}
 	if err := native.GRPCServer(nil, s.grpc); err != nil {
 		return "", err
 	}
-	listener, err := new(net.ListenConfig).Listen(ctx, "unix", socket)
-	if err != nil {
-		return "", fmt.Errorf("%w; if the path is too long, set TMPDIR to a shorter one", err)
+	if err := listen(ctx, s.grpc, socket); err != nil {
+		return "", err
 	}
-	go func() { _ = s.grpc.Serve(listener) }() // the plan reports a failure
+	s.others = s.namedServers(ctx, types)
+	for n, other := range s.others {
+		own := filepath.Join(filepath.Dir(socket), "s"+strconv.Itoa(n))
+		if err := listen(ctx, other.grpc, own); err != nil {
+			return "", err
+		}
+		reattach[other.Address] = reattachment(other.Protocol, own)
+	}
 	text, err := json.Marshal(reattach)
 	return string(text), err
+}
+
+func newGRPCServer(options ...grpc.ServerOption) *grpc.Server {
+	return grpc.NewServer(append(options, grpc.ForceServerCodecV2(upstream.Codec{}), grpc.MaxRecvMsgSize(math.MaxInt32),
+		grpc.WaitForHandlers(true), grpc.StatsHandler(connectionTagger{}))...)
+}
+
+func listen(ctx context.Context, server *grpc.Server, socket string) error {
+	listener, err := new(net.ListenConfig).Listen(ctx, "unix", socket)
+	if err != nil {
+		return fmt.Errorf("%w; if the path is too long, set TMPDIR to a shorter one", err)
+	}
+	go func() { _ = server.Serve(listener) }() // the plan reports a failure
+	return nil
+}
+
+// reattachment returns the entry of a provider in TF_REATTACH_PROVIDERS.
+func reattachment(protocol int, socket string) map[string]any {
+	return map[string]any{
+		"Protocol": "grpc", "ProtocolVersion": protocol, "Pid": os.Getpid(),
+		"Test": true, // otherwise the CLI ends this process
+		"Addr": map[string]string{"Network": "unix", "String": socket},
+	}
 }
 
 func (s *server) stop() {
@@ -158,6 +183,10 @@ func (s *server) stop() {
 		s.grpc.Stop()
 	}
 	var closing sync.WaitGroup
+	for _, other := range s.others {
+		other.grpc.Stop()
+		closing.Go(other.unconfigured.Close)
+	}
 	if s.aws != nil && s.aws.first != nil {
 		closing.Go(s.aws.first.Close)
 	}
@@ -195,8 +224,8 @@ func (s *server) closeSessions(unusedSince int) {
 }
 
 // configure gives the connection of a request the session of a provider block.
-func (s *server) configure(ctx context.Context, config tfvalue.Object, open func() (source.Source, error)) error {
-	key := string(config.Encode())
+func (s *server) configure(ctx context.Context, provider string, config tfvalue.Object, open func() (source.Source, error)) error {
+	key := provider + string(config.Encode())
 	if err := s.rejectTokens([]byte(key)); err != nil {
 		return err
 	}

@@ -131,10 +131,10 @@ func (a *awsServer) handle(_ any, stream grpc.ServerStream) error {
 }
 
 // serve answers a unary RPC with a method of the connection's session.
-func serve[In any, Out proto.Message](
-	stream grpc.ServerStream, method func(*awsSession, context.Context, *In) (Out, error),
+func serve[Session source.Source, In any, Out proto.Message](
+	stream grpc.ServerStream, method func(Session, context.Context, *In) (Out, error),
 ) error {
-	s, err := sessionOf[*awsSession](stream.Context())
+	s, err := sessionOf[Session](stream.Context())
 	if err != nil {
 		return err
 	}
@@ -162,7 +162,7 @@ func (a *awsServer) configureConnection(stream grpc.ServerStream) error {
 		return err
 	}
 	config := upstream.ObjectOf(in.Config)
-	err := a.configure(ctx, config, func() (source.Source, error) { return a.newSession(ctx, config, in.TerraformVersion) })
+	err := a.configure(ctx, awsProvider, config, func() (source.Source, error) { return a.newSession(ctx, config, in.TerraformVersion) })
 	return stream.SendMsg(&tfplugin5.Configure_Response{Diagnostics: errorDiagnostics(err)})
 }
 

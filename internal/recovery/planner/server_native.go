@@ -21,7 +21,7 @@ func (n *nativeServer) ConfigureProvider(
 	ctx context.Context, in *tfprotov6.ConfigureProviderRequest,
 ) (*tfprotov6.ConfigureProviderResponse, error) {
 	out := &tfprotov6.ConfigureProviderResponse{}
-	if err := n.configure(ctx, source.NativeObject(in.Config), func() (source.Source, error) { return n.newSession(ctx, in) }); err != nil {
+	if err := n.configure(ctx, nativeProvider, source.NativeObject(in.Config), func() (source.Source, error) { return n.newSession(ctx, in) }); err != nil {
 		out.Diagnostics = []*tfprotov6.Diagnostic{{Severity: tfprotov6.DiagnosticSeverityError, Summary: err.Error()}}
 	}
 	return out, nil

@@ -82,7 +82,7 @@ func (b *Builder) isImport() bool { return b.Command == match.Import }
 func (b *Builder) accounts() []string {
 	var all []string
 	for _, i := range b.Graph.Planned {
-		if i.Request == nil {
+		if !i.IsInAWS() {
 			continue
 		}
 		s, err := i.Request.Provider.Open()

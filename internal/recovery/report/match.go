@@ -117,7 +117,7 @@ func (b *Builder) matchOf(i *graph.Instance, described Instance) *Match {
 			out.ImportID = b.Values.ImportID(i)
 		}
 		return out
-	case i.IsKept(), i.Resource == nil && f != nil, i.Address.Type != "" && !inventory.IsAWSType(i.Address.Type):
+	case i.IsKept(), i.Resource == nil && f != nil, i.Request == nil && i.Address.Type != "" && !inventory.IsAWSType(i.Address.Type):
 		return nil
 	case f == nil && i.Answer.IsNew():
 		return &Match{Status: match.StatusAbsent, Evidence: described.Reason, Answered: true}

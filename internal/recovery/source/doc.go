@@ -2,6 +2,7 @@
 //
 //	AWS      hashicorp/aws, as a child process          aws*.go
 //	Native   the native provider, in this process       native*.go
+//	Named    any other provider, as a child process     named*.go
 //	Listed   either one, from a listing of tags alone   listed.go
 //
 // A source finds the resource that tags or unique arguments prove, lists and reads candidates, and rebuilds a state entry. It decides

@@ -26,6 +26,8 @@ type Environment interface {
 	// Provider returns a function that starts an instance of hashicorp/aws, and whether the CLI normally runs that
 	// inside the wrapper.
 	Provider(ctx context.Context) (start func() *upstream.Provider, wrapped bool, err error)
+	// Others returns a function that describes each of the other installed providers, by source address.
+	Others() map[string]func(context.Context) (*upstream.Other, error)
 	// Open connects to AWS with the settings of a provider block.
 	Open(ctx context.Context, block cty.Value, cliVersion string) (*awsclient.Session, error)
 	// Source returns the lookups of one provider configuration.
@@ -63,6 +65,18 @@ func (e Installed) Provider(ctx context.Context) (func() *upstream.Provider, boo
 		env = append(env, "AWS_RETRY_MODE="+cmp.Or(os.Getenv("AWS_RETRY_MODE"), "adaptive"))
 		return upstream.Open(path, upstream.Options{Env: env, Guard: e.Guard})
 	}, wrapped, err
+}
+
+// Others implements Environment. The CLI reports a lock file that cannot be read.
+func (e Installed) Others() map[string]func(context.Context) (*upstream.Other, error) {
+	paths, _ := mirror.Others(e.CLI.Dir)
+	out := map[string]func(context.Context) (*upstream.Other, error){}
+	for address, path := range paths {
+		out[address] = func(ctx context.Context) (*upstream.Other, error) {
+			return upstream.OpenOther(ctx, path, upstream.Options{Env: []string{"TF_LOG_SDK=off"}, Guard: e.Guard, Dir: e.CLI.Dir})
+		}
+	}
+	return out
 }
 
 // isWrapper reports whether the program that the CLI selects is our wrapper. bare is the path of hashicorp/aws itself.

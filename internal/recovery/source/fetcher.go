@@ -35,6 +35,8 @@ type Fetcher struct {
 	OtherStates OtherStates
 	// KeepsReads is set if the run will repeat its reads, which then come from memory.
 	KeepsReads bool
+	// Placeholders are the texts that stand for the values which are still being searched for, as of the last plan.
+	Placeholders []string
 	// Planned returns the instances of the last plan.
 	Planned func() []*graph.Instance
 
@@ -100,11 +102,22 @@ func (s *Fetcher) EarlierAddresses(i *graph.Instance) []markers.Address {
 func (s *Fetcher) Fact(typeName string, f *graph.Found) *match.Resource {
 	if f == nil {
 		return nil
+	} else if f.Key != (match.Key{}) { // it has no Names, so that an equal text in AWS does not count as a reference to it
+		return &match.Resource{Key: f.Key, ID: cmp.Or(f.ID(), f.Key.ID), State: f.State, Handle: f}
 	}
 	return &match.Resource{
 		Key: match.KeyOf(typeName, f.State), ID: f.ID(), Names: discovery.NamesOf(typeName, f.State), State: f.State, Handle: f,
 		HasEstateTag: f.HasEstateTag(), IsBoundHere: s.IsHere(f.Tags[markers.BindingKey]) || s.IsHere(f.ParentTags[markers.BindingKey]),
 	}
+}
+
+// Stored returns the resource that the prior state has for an instance.
+func (s *Fetcher) Stored(i *graph.Instance) *match.Resource {
+	stored := &discovery.Resource{State: i.Request.Prior}
+	if other, isNamed := i.Request.Provider.(*Named); isNamed {
+		return s.Fact(i.Address.Type, other.found(i, stored))
+	}
+	return s.Fact(i.Address.Type, &graph.Found{Resource: stored})
 }
 
 // connector returns a function that connects to AWS with the settings of a provider block, once.

@@ -167,7 +167,7 @@ func (s *Listed) ImportID(ctx context.Context, i *graph.Instance) (id string, is
 	return s.RegionalID(q.Type, id, q.Region), i.Found().Derived, nil
 }
 
-// withoutProvider has the methods of a Source that need a provider. A run without a CLI applies no rule that asks for them.
+// withoutProvider has the methods of a Source that need a provider for AWS. No rule asks for them without a CLI, or for a Named instance.
 type withoutProvider struct{}
 
 // Imported implements Source.

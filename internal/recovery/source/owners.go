@@ -26,7 +26,7 @@ type managers struct {
 // Screen asks AWS in one batch about the managers of resources that have the provider, the type and the region of an instance.
 // Only failed credentials are an error. Owners reports any other failure.
 func (s *Fetcher) Screen(ctx context.Context, i *graph.Instance, all []*match.Resource) error {
-	if s.Policy.Command != match.Import {
+	if s.Policy.Command != match.Import || !i.IsInAWS() {
 		return nil
 	}
 	var resources []*discovery.Resource
@@ -60,6 +60,9 @@ func (s *Fetcher) Screen(ctx context.Context, i *graph.Instance, all []*match.Re
 // Owners returns who else manages a resource that an instance may be. It makes no call: Screen has made those.
 func (s *Fetcher) Owners(i *graph.Instance, r *match.Resource) *match.Owners {
 	f, typeName := handleOf(r), i.Address.Type
+	if !i.IsInAWS() {
+		return &match.Owners{Tool: f.Manager, State: s.OtherStates.holderOfNamed(typeName, f.State)}
+	}
 	resolver := discovery.Resolver{Estates: s.EstatesOf(i.Request.Provider.Config())}
 	isShared, tags := tagrules.Of(typeName).Shared, f.Tags // shared tags are those of another resource
 	if i.IsKept() {

@@ -14,8 +14,10 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/named"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
@@ -37,6 +39,8 @@ type storedResource struct {
 	// text says which state has the resource.
 	text string
 	identifiers
+	// incarnation is named.Incarnation.
+	incarnation string
 }
 
 // identifiers are what tells a resource from others. Each is empty if the resource's attributes do not show it.
@@ -102,17 +106,24 @@ func NewOtherStates(all []OtherState) OtherStates {
 		objects := slices.DeleteFunc(slices.Clone(other.State.Objects), func(o tfstate.Object) bool { return o.Mode != addrs.Managed })
 		stored, parents := make([]identifiers, len(objects)), map[[3]string]identifiers{}
 		for n, o := range objects {
-			stored[n] = identifiersOf(o.Address.Type, storedValue(o))
+			stored[n] = identifiersOf(o.Address.Type, StoredValue(o))
 			for _, id := range tfvalue.Distinct(append([]string{stored[n].name}, stored[n].ids...)) {
 				parents[[3]string{o.ProviderConfig, stored[n].kind, id}] = stored[n]
 			}
 		}
 		for n, o := range objects {
+			text := fmt.Sprintf("The state %s has it as %s.", other.Name, o)
+			if !inventory.IsAWSType(o.Address.Type) {
+				value := StoredValue(o)
+				key := namedKey(o.Address.Type, value)
+				out[key] = append(out[key], storedResource{text: text, incarnation: named.Incarnation(value)})
+				continue
+			}
 			// A resource without an ARN is where its parent is.
 			one, parent := stored[n], parents[[3]string{o.ProviderConfig, stored[n].parentKind, stored[n].parentID}]
 			one.account, one.region = cmp.Or(one.account, parent.account), cmp.Or(one.region, parent.region)
 			for _, key := range one.keys() {
-				out[key] = append(out[key], storedResource{fmt.Sprintf("The state %s has it as %s.", other.Name, o), one})
+				out[key] = append(out[key], storedResource{text: text, identifiers: one})
 			}
 		}
 	}
@@ -135,8 +146,25 @@ func (s OtherStates) holderOf(typeName, account string, value tfvalue.Object) st
 	return ""
 }
 
-// storedValue returns the attributes of a stored object, without its schema.
-func storedValue(o tfstate.Object) tfvalue.Object {
+func namedKey(typeName string, value tfvalue.Object) match.Key {
+	o := named.ObjectOf(typeName, value)
+	return match.Key{Type: o.Kind, ID: o.Name}
+}
+
+// holderOfNamed is holderOf for a resource of another provider. A state does not say which server has its resources. So a resource with
+// the same name counts as the same, unless the server has given both of them IDs, and those differ.
+func (s OtherStates) holderOfNamed(typeName string, value tfvalue.Object) string {
+	live := named.Incarnation(value)
+	for _, stored := range s[namedKey(typeName, value)] {
+		if live == "" || stored.incarnation == "" || live == stored.incarnation {
+			return stored.text
+		}
+	}
+	return ""
+}
+
+// StoredValue returns the attributes of a stored object, without its schema.
+func StoredValue(o tfstate.Object) tfvalue.Object {
 	var attributes map[string]any
 	_ = json.Unmarshal(o.Attributes, &attributes) // an object that Terraform 0.11 wrote last has flat attributes instead
 	out := tfvalue.Object{}

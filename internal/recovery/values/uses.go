@@ -10,7 +10,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
-// This file follows values that exist only in the state into the arguments of AWS resources.
+// This file follows values that exist only in the state into the arguments of resources.
 
 // UsesOf returns the arguments that may use an instance, also through the provider's default tags.
 func (s *Solver) UsesOf(source *graph.Instance) []graph.Use {
@@ -43,13 +43,13 @@ func (s *Solver) maskPlaceholders() {
 	for _, i := range s.graph.Planned {
 		if i.Request != nil {
 			i.Trust(i.Request.Config)
-			i.Placeholders = match.Placeholders{}
+			i.Placeholders, i.Holes = match.Placeholders{}, nil
 		}
 	}
 	shown, used, all := map[graph.Use]bool{}, map[*graph.Instance][]*randomValue{}, map[*graph.Instance][]*randomValue{}
 	for _, v := range s.valuesAt(searching) {
 		for _, u := range s.usesOfValue(v) {
-			all[u.Instance] = append(all[u.Instance], v)
+			all[u.Instance], u.Instance.Holes = append(all[u.Instance], v), append(u.Instance.Holes, v.texts(v.value)...)
 			if i := u.Instance; !tfvalue.IsNull(i.Known[u.Argument]) && len(u.Planned()) > 0 {
 				i.Distrust(u.Argument)
 				i.Masked, used[i] = append(i.Masked, u.Argument), append(used[i], v)
@@ -66,6 +66,19 @@ func (s *Solver) maskPlaceholders() {
 			u.Instance.Opaque = append(u.Instance.Opaque, u.Argument)
 		}
 	}
+}
+
+// Placeholders returns the texts of the placeholders in the scratch state, without integers and others that could occur by chance.
+func (s *Solver) Placeholders() (texts []string) {
+	const minLength = 6
+	for _, i := range s.graph.ByName {
+		for _, v := range s.valuesOf(i) {
+			if v.stage == searching && !v.isInteger() {
+				texts = append(texts, v.texts(v.value)...)
+			}
+		}
+	}
+	return slices.DeleteFunc(texts, func(text string) bool { return len(text) < minLength })
 }
 
 // MaskLostValues makes the arguments unknown that use a lost attribute of a recovered instance, unless AWS confirms

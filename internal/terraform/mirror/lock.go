@@ -17,7 +17,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/atomicfile"
 )
 
-// Lock is an entry for hashicorp/aws in a dependency lock file.
+// Lock is an entry in a dependency lock file.
 type Lock struct {
 	Source      string    `hcl:"source,label"`
 	Version     string    `hcl:"version"`
@@ -32,6 +32,11 @@ type Lock struct {
 
 // Locks returns the entries for hashicorp/aws in the lock file in dir, one for each registry.
 func Locks(dir string) ([]Lock, error) {
+	return locksOf(dir, func(provider string) bool { return provider == source })
+}
+
+// locksOf returns the entries for some providers, which are named without their registry.
+func locksOf(dir string, isWanted func(provider string) bool) ([]Lock, error) {
 	name := filepath.Join(dir, lockFile)
 	if _, err := os.Stat(name); errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
@@ -49,7 +54,7 @@ func Locks(dir string) ([]Lock, error) {
 	var out []Lock
 	for _, l := range content.Providers {
 		host, provider, _ := strings.Cut(l.Source, "/")
-		if provider != source {
+		if !isWanted(provider) {
 			continue
 		}
 		// Both become parts of paths.

@@ -17,6 +17,8 @@ type Environment struct {
 	Account *Account
 	// Bare is set if the CLI runs hashicorp/aws without the wrapper.
 	Bare bool
+	// OtherProviders are by source address.
+	OtherProviders map[string]*upstream.Other
 	// Declared are the known resources of OpenAndList.
 	Declared []inventory.StateResource
 }
@@ -24,6 +26,15 @@ type Environment struct {
 // Provider implements source.Environment.
 func (e Environment) Provider(context.Context) (func() *upstream.Provider, bool, error) {
 	return func() *upstream.Provider { return upstream.New(e.Account.Provider(Schemas), Schemas) }, !e.Bare, nil
+}
+
+// Others implements source.Environment.
+func (e Environment) Others() map[string]func(context.Context) (*upstream.Other, error) {
+	out := map[string]func(context.Context) (*upstream.Other, error){}
+	for address, other := range e.OtherProviders {
+		out[address] = func(context.Context) (*upstream.Other, error) { return other, nil }
+	}
+	return out
 }
 
 // Open implements source.Environment.

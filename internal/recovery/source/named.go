@@ -1,0 +1,198 @@
+package source
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"sync/atomic"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/named"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+)
+
+// Other is an installed provider apart from our two.
+type Other struct {
+	*upstream.Other
+	// Address is the provider's source address.
+	Address string
+	rows    memo.Cache
+}
+
+// Row returns how a resource type is named, or nil if it cannot be looked up.
+func (o *Other) Row(typeName string) *named.Row {
+	return memo.Value(&o.rows, typeName, func() *named.Row {
+		if row := named.InTable(typeName); row != nil && row.Provider == path.Base(o.Address) {
+			return row
+		} else if identity := o.Identities.GetIdentitySchemas()[typeName]; identity != nil {
+			return named.FromIdentity(identity, o.Start().Schemas.Block(typeName))
+		}
+		return nil
+	})
+}
+
+// Named is a provider block of an Other. Its resources have no ownership tags, and are found by their configured names.
+type Named struct {
+	block
+	withoutProvider
+	*Other
+	// Provider must be called only after Connect.
+	Provider *upstream.Provider
+
+	configure func() error
+	// reads has resources by their type and name.
+	reads memo.Cache
+	// outage is why the server could not be reached.
+	outage atomic.Pointer[error]
+}
+
+var errNotAWS = errors.New("the provider does not manage resources in AWS")
+
+// NewNamed returns a source whose provider starts at its first use. lifetime is the context of the run.
+func NewNamed(lifetime context.Context, fetcher *Fetcher, o *Other, config tfvalue.Object, cliVersion string) *Named {
+	s := &Named{Other: o, Provider: o.Start()}
+	s.block = block{
+		fetcher: fetcher, id: strconv.FormatInt(fetcher.blocks.Add(1), 10), config: config,
+		connect: func() (*awsclient.Session, error) { return nil, errNotAWS },
+	}
+	s.Provider.KeepReads()
+	s.configure = sync.OnceValue(func() error {
+		ctx, cancel := context.WithTimeout(lifetime, namedTimeout)
+		defer cancel()
+		return s.Provider.Configure(ctx, config, cliVersion)
+	})
+	return s
+}
+
+// Connect starts and configures the provider, once.
+func (s *Named) Connect() error { return s.configure() }
+
+// Close implements Source.
+func (s *Named) Close() { s.Provider.Close() }
+
+// RegionOf implements graph.Provider.
+func (*Named) RegionOf(tfvalue.Object) string { return "" }
+
+// Content implements graph.NamedProvider.
+func (*Named) Content(typeName string, value tfvalue.Object, argument string) []byte {
+	return named.Content(typeName, value, argument)
+}
+
+// ListTags implements Source.
+func (*Named) ListTags(context.Context, *graph.Instance) []map[string]string { return nil }
+
+// Find implements Source. A name is the only proof that these resources can have.
+func (s *Named) Find(ctx context.Context, i *graph.Instance, _ Proof) (*graph.Found, error) {
+	name, err := s.nameOf(i)
+	if err != nil {
+		return nil, err
+	}
+	live, err := s.read(ctx, i.Address.Type, name)
+	switch {
+	case err != nil:
+		return nil, s.unreadable(name, err)
+	case live == nil:
+		return nil, problem.NoResource(i.Address.Type, "The provider "+path.Base(s.Address)+" reports that "+name.String()+" does not exist.")
+	case !name.IsOf(live.State):
+		return nil, problem.LeftOut(problem.Unreadable, "Asked for "+name.String()+", the provider returned a resource with another name.",
+			problem.MayDuplicate, problem.ImportChoice())
+	}
+	f := s.found(i, live)
+	if f.Manager, err = s.managerOf(ctx, i, name, live); err != nil {
+		return nil, s.unreadable(name, fmt.Errorf("it exists, but its owner references, which show whether a controller manages it, cannot be read: %w", err))
+	} else if f.Manager != "" && s.fetcher.Policy.Command != match.Import { // import has a veto, which an import block overrules
+		p := problem.ManagedOtherwise(name.String() + " is managed by " + f.Manager + ".")
+		p.Choices, p.OfSharedParent = []problem.Choice{problem.ImportChoice(tfvalue.Distinct([]string{name.ImportID()})...)}, true
+		return nil, p
+	}
+	f.Match = match.Match{Method: match.ByArguments, Evidence: "It has the configured name, " + name.String() + "."}
+	return f, nil
+}
+
+// nameOf returns the configured name, or the problem that it is not known. A placeholder must reach no server, neither in a name nor
+// in a provider block.
+func (s *Named) nameOf(i *graph.Instance) (named.Name, error) {
+	name := s.Row(i.Address.Type).NameOf(i.Request.Config, s.config)
+	unknown := append(name.Unknown, name.PathsWhere(func(argument, text string) bool {
+		return slices.Contains(i.Opaque, argument) || containsAny(text, i.Holes)
+	})...)
+	switch settings := s.placeholderSettings(); {
+	case len(settings) > 0:
+		return name, unknownProvider(settings)
+	case len(unknown) > 0:
+		return name, problem.UnknownArguments(i.Address.Type, unknown)
+	case !name.IsWhole():
+		return name, problem.LeftOut(problem.NoIdentity, "The configuration does not set "+problem.Enumerate(name.Unset)+
+			", so it cannot be looked up by its name.", problem.MayDuplicate, problem.ImportChoice())
+	}
+	return name, nil
+}
+
+// placeholderSettings returns the arguments of the provider block that have the placeholder of a value.
+func (s *Named) placeholderSettings() (names []string) {
+	for name, raw := range s.config {
+		if s.fetcher.HasPlaceholder(string(raw)) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// HasPlaceholder reports whether a text has the placeholder of a value that is still being searched for.
+func (s *Fetcher) HasPlaceholder(text string) bool { return containsAny(text, s.Placeholders) }
+
+// containsAny disregards case, because names are often converted to lower case.
+func containsAny(text string, parts []string) bool {
+	text = strings.ToLower(text)
+	return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(text, strings.ToLower(part)) })
+}
+
+func (s *Named) found(i *graph.Instance, live *discovery.Resource) *graph.Found {
+	return &graph.Found{Resource: live, Key: NamedKey(s, named.ObjectOf(i.Address.Type, live.State))}
+}
+
+// NamedKey returns the key of a resource under a provider block. Two blocks may lead to two servers with the same names.
+func NamedKey(p graph.Provider, o named.Object) match.Key {
+	return match.Key{Type: o.Kind, ID: o.Name, Region: p.ID()}
+}
+
+// unreadable returns a problem and not an error, so that no failure of this provider ends the run.
+func (s *Named) unreadable(name named.Name, err error) *problem.Problem {
+	provider := path.Base(s.Address)
+	reason := "The provider " + provider + " could not read " + name.String() + ". "
+	if outage := s.outage.Load(); outage != nil && errors.Is(err, *outage) {
+		reason = "The provider " + provider + " could not reach its server. "
+	}
+	p := problem.LeftOut(problem.Unreadable, reason+problem.Sentence(err), problem.MayDuplicate,
+		problem.Say("Give the provider "+provider+" a connection to its server and the permission to read there, and "+problem.Again))
+	p.ReadFailed, p.HasOwnAdvice = true, true
+	return p
+}
+
+// Imported implements Source.
+func (s *Named) Imported(_ context.Context, i *graph.Instance) (*graph.Found, error) {
+	return s.found(i, &discovery.Resource{State: i.Request.Prior, Private: i.Request.Private}), nil
+}
+
+// Target implements Source.
+func (s *Named) Target(i *graph.Instance, f *graph.Found) Target {
+	switch name := s.Row(i.Address.Type).NameOf(f.State, nil); {
+	case !name.IsWhole():
+		return Target{}
+	case name.ImportID() != "":
+		return Target{ImportID: name.ImportID()}
+	default:
+		return Target{Identity: name.Parts}
+	}
+}

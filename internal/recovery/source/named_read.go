@@ -1,0 +1,99 @@
+package source
+
+import (
+	"context"
+	"errors"
+	"regexp"
+	"time"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/named"
+)
+
+// This file has the reads of a Named source.
+
+// namedTimeout limits each call, because a provider may wait for its server without end.
+const namedTimeout = 2 * time.Minute
+
+// unreachable matches the errors that every read would meet. Each of those reads could take as long as a connection may.
+var unreachable = regexp.MustCompile(`dial (tcp|unix)|connection refused|no such host|TLS handshake timeout|x509:|DeadlineExceeded`)
+
+// call does some work with the configured provider, unless its server has proved unreachable.
+func (s *Named) call(ctx context.Context, work func(context.Context) error) error {
+	if outage := s.outage.Load(); outage != nil {
+		return *outage
+	}
+	limited, cancel := context.WithTimeout(ctx, namedTimeout)
+	defer cancel()
+	err := s.Connect()
+	isOutage := err != nil
+	if err == nil {
+		err = work(limited)
+		isOutage = err != nil && ctx.Err() == nil && unreachable.MatchString(err.Error())
+	}
+	if isOutage {
+		s.outage.CompareAndSwap(nil, &err)
+		return *s.outage.Load()
+	}
+	return err
+}
+
+// read returns the resource of a name, or nil if the provider says that none exists.
+func (s *Named) read(ctx context.Context, typeName string, name named.Name) (*discovery.Resource, error) {
+	return memo.GetContext(ctx, &s.reads, typeName+" "+name.String(), func() (live *discovery.Resource, err error) {
+		in := &tfplugin5.ImportResourceState_Request{TypeName: typeName, Id: name.ImportID()}
+		if in.Id == "" {
+			if in.Identity, err = upstream.EncodeIdentity(s.Identities.GetIdentitySchemas()[typeName], name.Parts); err != nil {
+				return nil, err
+			}
+		}
+		err = s.call(ctx, func(ctx context.Context) (err error) {
+			live, err = s.importResource(ctx, in)
+			return err
+		})
+		if absent := s.Row(typeName).Absent; absent != nil && errors.As(err, new(upstream.DiagnosticError)) && absent.MatchString(err.Error()) {
+			return nil, nil
+		}
+		return live, err
+	})
+}
+
+func (s *Named) importResource(ctx context.Context, in *tfplugin5.ImportResourceState_Request) (*discovery.Resource, error) {
+	out := &tfplugin5.ImportResourceState_Response{}
+	if err := s.Provider.Do(ctx, "ImportResourceState", in, out); err != nil {
+		return nil, err
+	}
+	for _, imported := range out.ImportedResources {
+		if stub := upstream.ObjectOf(imported.State); imported.TypeName == in.TypeName && stub != nil {
+			return s.resolver().Refresh(ctx, in.TypeName, &discovery.Resource{ImportID: in.Id, State: stub, Private: imported.Private, Identity: imported.Identity})
+		}
+	}
+	return nil, errors.New("the import returned no resource of the type")
+}
+
+// resolver serves only the calls that go to the provider.
+func (s *Named) resolver() *discovery.Resolver { return &discovery.Resolver{Provider: s.Provider} }
+
+// managerOf names the controller or the tool that manages a resource, or returns "".
+func (s *Named) managerOf(ctx context.Context, i *graph.Instance, name named.Name, live *discovery.Resource) (string, error) {
+	whole := live.State
+	if all, _ := s.Provider.Schemas.Load(); name.OwnerQuery() != nil && all.GetDataSourceSchemas()[named.OwnerSource] != nil {
+		read, err := memo.GetContext(ctx, &s.reads, "owner of "+i.Address.Type+" "+name.String(), func() (*discovery.Resource, error) {
+			out := &discovery.Resource{}
+			return out, s.call(ctx, func(ctx context.Context) (err error) {
+				out.State, err = s.Provider.ReadDataSource(ctx, named.OwnerSource, name.OwnerQuery())
+				return err
+			})
+		})
+		if err != nil {
+			return "", err
+		} else if whole = read.State; whole == nil {
+			return "", errors.New("a second read did not find it")
+		}
+	}
+	return s.Row(i.Address.Type).Manager(i.Request.Config, whole), nil
+}

@@ -1,0 +1,87 @@
+package source
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/named"
+)
+
+// This file rebuilds the state entries of a Named source.
+
+// Restore implements Source.
+func (s *Named) Restore(ctx context.Context, i *graph.Instance, f *graph.Found) (*graph.Entry, error) {
+	all, err := s.Provider.Schemas.Load()
+	if err != nil {
+		return nil, err
+	}
+	e := &graph.Entry{Value: f.State, Private: f.Private, SchemaVersion: all.ResourceSchemas[i.Address.Type].GetVersion()}
+	if i.Resource != nil {
+		ctx, cancel := context.WithTimeout(ctx, namedTimeout)
+		defer cancel()
+		e.Failure = s.compare(ctx, i, f, e)
+	}
+	return e, nil
+}
+
+// compare completes an entry with the configured values that a read does not return, and notes the differences.
+func (s *Named) compare(ctx context.Context, i *graph.Instance, f *graph.Found, e *graph.Entry) error {
+	typeName, row := i.Address.Type, s.Row(i.Address.Type)
+	q := discovery.Query{Type: typeName, Config: i.Known, IgnoreChanges: i.Resource.IgnoreChanges, IgnoreAll: slices.Contains(i.Resource.Ignored, "all")}
+	if err := s.Connect(); err != nil {
+		return err
+	}
+	planned, private, err := s.Provider.PlanCreate(ctx, typeName, i.Known)
+	if err != nil {
+		return err
+	}
+	for _, name := range i.Known.UnknownAttributes() {
+		planned[name] = f.State[name]
+	}
+	seed, err := s.Provider.Schemas.Combine(typeName, planned, f.State, upstream.ResolveUnknowns)
+	if err != nil {
+		return err
+	}
+	if !row.MarksImports {
+		private = discovery.WithTimeouts(f.Private, private)
+	}
+	live, err := s.resolver().Refresh(ctx, typeName, &discovery.Resource{State: row.Restore(seed, f.State, i.Known), Private: private})
+	if err != nil {
+		return err
+	} else if live == nil || named.ObjectOf(typeName, live.State) != named.ObjectOf(typeName, f.State) {
+		live = f.Resource // the configuration names another resource, which the plan will show
+	}
+	m, err := s.resolver().CompareRebuilt(ctx, q, live, f.Resource)
+	if err != nil {
+		return err
+	}
+	state, err := s.resolver().AdoptedState(typeName, m)
+	if err == nil {
+		e.Value, e.Private, e.Changes, e.Replaces, e.Unknown = state, m.Live.Private, m.Changes, m.Replaces, m.Unknown
+	}
+	return err
+}
+
+// PlanCreate returns the planned value of a new resource. It does not fail, because a failure would hide the instance and all that
+// depend on it. The provider is not asked if it would send the arguments to a server.
+func (s *Named) PlanCreate(ctx context.Context, typeName string, config tfvalue.Object) tfvalue.Object {
+	if row := s.Row(typeName); (row == nil || !row.PlanReads) && len(s.placeholderSettings()) == 0 && s.Connect() == nil {
+		if planned, _, err := s.Provider.PlanCreate(ctx, typeName, config); err == nil {
+			return planned
+		}
+	}
+	planned := maps.Clone(config)
+	for _, a := range s.Provider.Schemas.Block(typeName).GetAttributes() {
+		if a.WriteOnly {
+			planned[a.Name] = tfvalue.Null
+		} else if a.Computed && tfvalue.IsNull(config[a.Name]) {
+			planned[a.Name] = tfvalue.Unknown
+		}
+	}
+	return planned
+}
