@@ -83,7 +83,7 @@ func TestRecoveryTakesOnlyUntaggedImports(t *testing.T) {
 
 func TestTypeWithoutAnImportComesBackInAState(t *testing.T) {
 	p := untaggedProject(t).declare("aws_ebs_snapshot_copy.c", `source_snapshot_id = "snap-base"`, "encrypted = true", `tags = { Name = "golden" }`)
-	copied, twin := p.add("aws_ebs_snapshot_copy", named("golden")), p.aws.Add("aws_ebs_snapshot_copy", nil, named("golden"))
+	copied, twin := p.add("aws_ebs_snapshot_copy", nameTag("golden")), p.aws.Add("aws_ebs_snapshot_copy", nil, nameTag("golden"))
 	p.Matching.AcceptProposals = true
 	advice := strings.Join(p.rebuildState().has().instance("aws_ebs_snapshot_copy.c").Choices, " ")
 	if strings.Contains(advice, "add an import block") || !strings.Contains(advice, "a Name tag that no other") {

@@ -30,7 +30,7 @@ func (p *project) declare(address string, arguments ...string) *project {
 	return p
 }
 
-func named(name string) map[string]string { return map[string]string{"Name": name} }
+func nameTag(name string) map[string]string { return map[string]string{"Name": name} }
 
 // is requires a status, and exactly these candidates.
 func (r *recovered) is(address string, status match.Status, candidates ...string) *recovered {
@@ -60,7 +60,7 @@ func (p *project) network() *project {
 
 // deployNetwork returns the ID of each instance. The route tables are created in reverse, so that order is no evidence.
 func (p *project) deployNetwork(env string) map[string]string {
-	vpc := p.add("aws_vpc", named(env), "cidr_block=10.0.0.0/16")
+	vpc := p.add("aws_vpc", nameTag(env), "cidr_block=10.0.0.0/16")
 	ids := map[string]string{"aws_vpc.main": vpc, "aws_internet_gateway.gw": p.add("aws_internet_gateway", nil, "vpc_id="+vpc)}
 	for _, n := range []string{"1", "0"} {
 		subnet, table := p.add("aws_subnet", nil, "vpc_id="+vpc, "cidr_block=10.0."+n+".0/24"), p.add("aws_route_table", nil, "vpc_id="+vpc)
@@ -264,9 +264,9 @@ func TestResourceInItsPlaceMayBeAnotherTeams(t *testing.T) {
 		want     match.Status
 	}{
 		"without its tag":                   {want: match.StatusIdentified},
-		"with another tag":                  {tags: named("theirs"), want: match.StatusIdentified},
-		"with another tag, in a shared VPC": {isShared: true, tags: named("theirs"), want: match.StatusAmbiguous},
-		"in a shared VPC":                   {isShared: true, tags: named("ours"), want: match.StatusProposed},
+		"with another tag":                  {tags: nameTag("theirs"), want: match.StatusIdentified},
+		"with another tag, in a shared VPC": {isShared: true, tags: nameTag("theirs"), want: match.StatusAmbiguous},
+		"in a shared VPC":                   {isShared: true, tags: nameTag("ours"), want: match.StatusProposed},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := untaggedProject(t)
@@ -289,14 +289,14 @@ func TestParentMayBeNamedThroughAnotherResource(t *testing.T) {
 	p.declare("aws_subnet.s", "vpc_id = aws_vpc.main.id", `cidr_block = "10.0.0.0/24"`)
 	p.declare("aws_route_table.rt", "vpc_id = aws_subnet.s.vpc_id", `tags = { Name = "ours" }`)
 	subnet := p.add("aws_subnet", nil, vpc, "cidr_block=10.0.0.0/24")
-	table := p.add("aws_route_table", named("ours"), vpc)
+	table := p.add("aws_route_table", nameTag("ours"), vpc)
 	p.rebuildState().has("aws_subnet.s", subnet, "aws_route_table.rt", table)
 }
 
 func TestASharedKeyIsNoParent(t *testing.T) {
 	p := untaggedProject(t).declare("aws_ebs_volume.v", `availability_zone = "a"`, "kms_key_id = aws_kms_key.k.id", `tags = { Name = "data" }`)
 	key := p.aliased(map[string]string{"Env": "prod"}, "description=prod")
-	volume := p.add("aws_ebs_volume", named("data"), "availability_zone=a", "kms_key_id="+key)
+	volume := p.add("aws_ebs_volume", nameTag("data"), "availability_zone=a", "kms_key_id="+key)
 	p.rebuildState().is("aws_ebs_volume.v", match.StatusProposed, volume)
 }
 
@@ -305,8 +305,8 @@ func TestLabeledResourceThatRefersToAnIdentifiedOneIsIdentified(t *testing.T) {
 	p.declare("aws_instance.labeled", "ami = aws_ssm_parameter.image.id", `tags = { Name = "web" }`)
 	p.declare("aws_instance.plain", "ami = aws_ssm_parameter.image.id")
 	p.add("aws_ssm_parameter", nil, "name=/prod", "value=x")
-	other := p.add("aws_instance", named("web"), "ami=/staging")
-	labeled, plain := p.add("aws_instance", named("web"), "ami=/prod"), p.add("aws_instance", nil, "ami=/prod")
+	other := p.add("aws_instance", nameTag("web"), "ami=/staging")
+	labeled, plain := p.add("aws_instance", nameTag("web"), "ami=/prod"), p.add("aws_instance", nil, "ami=/prod")
 	p.rebuildState().has("aws_ssm_parameter.image", "/prod", "aws_instance.labeled", labeled).
 		is("aws_instance.plain", match.StatusProposed, plain, other)
 }
@@ -316,7 +316,7 @@ func TestAKeyDoesNotHideAnotherReference(t *testing.T) {
 	p.declare("aws_instance.web", "ami = aws_ssm_parameter.image.id", "instance_type = aws_kms_key.k.id", `tags = { Name = "web" }`)
 	key := p.aliased(map[string]string{"Env": "prod"}, "description=prod")
 	p.add("aws_ssm_parameter", nil, "name=/prod", "value=x")
-	web := p.add("aws_instance", named("web"), "ami=/prod", "instance_type="+key)
+	web := p.add("aws_instance", nameTag("web"), "ami=/prod", "instance_type="+key)
 	p.rebuildState().is("aws_instance.web", match.StatusIdentified).has(
 		"aws_ssm_parameter.image", "/prod", "aws_kms_key.k", key, "aws_kms_alias.k", "alias/prod", "aws_instance.web", web)
 }
@@ -409,7 +409,7 @@ func TestReferenceThatAWSDoesNotReturnIdentifiesNothing(t *testing.T) {
 	p := untaggedProject(t).declare("aws_ssm_parameter.image", `name = "/prod"`, `value = "x"`)
 	p.declare("aws_instance.c", "user_data = aws_ssm_parameter.image.id", `tags = { Name = "web" }`)
 	p.add("aws_ssm_parameter", nil, "name=/prod", "value=x")
-	p.add("aws_instance", named("web"), "user_data=/staging")
+	p.add("aws_instance", nameTag("web"), "user_data=/staging")
 	p.rebuildState().has("aws_ssm_parameter.image", "/prod")
 }
 
@@ -492,7 +492,7 @@ func TestResourceIsNotAbsentIfARandomValueIsHidden(t *testing.T) {
 	p := untaggedProject(t).declare("random_pet.p", "length = 2", `separator = "-"`)
 	p.declare("aws_vpc.v", `tags = { Name = substr(random_pet.p.id, 0, 3) }`)
 	p.rebuildState().is("aws_vpc.v", match.StatusUnknown)
-	id := p.add("aws_vpc", named("new"))
+	id := p.add("aws_vpc", nameTag("new"))
 	p.rebuildState().is("aws_vpc.v", match.StatusAmbiguous, id)
 }
 

@@ -64,7 +64,7 @@ func TestRecordingHasNoSensitiveValue(t *testing.T) {
 	p.declare("aws_instance.i", `instance_type = "with ${random_password.p.result}"`, `tags = { Name = "web" }`)
 	p.add("aws_ssm_parameter", nil, "name=/password", "value="+generated)
 	p.add("aws_ssm_parameter", nil, "name=/drifted", "value="+live)
-	p.add("aws_instance", named("web"), "instance_type=with "+generated)
+	p.add("aws_instance", nameTag("web"), "instance_type=with "+generated)
 	r, text := p.record()
 	r.reports("random_password.p", problem.Recovered, "")
 	for _, secret := range []string{generated, live, "the-configured-secret"} {

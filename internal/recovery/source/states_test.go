@@ -64,7 +64,7 @@ func TestStateOfAnyProviderVersionExcludesItsResources(t *testing.T) {
 			test.liveType = test.storedType
 		}
 		others := NewOtherStates([]OtherState{{"other.json", stateOf(t, test.storedType, `"attributes": {`+test.stored+`}`)}})
-		live := storedValue(stateOf(t, test.liveType, `"attributes": {`+test.live+`}`).Objects[0])
+		live := StoredValue(stateOf(t, test.liveType, `"attributes": {`+test.live+`}`).Objects[0])
 		if got := others.holderOf(test.liveType, "1", live); (got != "") != test.want {
 			t.Errorf("%s: got %q, want an exclusion to be %t", name, got, test.want)
 		}
@@ -77,7 +77,7 @@ func TestResourceWithoutAnARNIsWhereItsParentIs(t *testing.T) {
 		state := stateOf(t, "aws_ecr_lifecycle_policy", fmt.Sprintf(policy, ""))
 		parent := stateOf(t, "aws_ecr_repository", `"attributes": {"id": "app", "name": "app", "arn": "arn:aws:ecr:`+home+`:repository/app"}`)
 		state.Objects = append(state.Objects, parent.Objects...)
-		live := storedValue(stateOf(t, "aws_ecr_lifecycle_policy", fmt.Sprintf(policy, `, "region": "us-east-1"`)).Objects[0])
+		live := StoredValue(stateOf(t, "aws_ecr_lifecycle_policy", fmt.Sprintf(policy, `, "region": "us-east-1"`)).Objects[0])
 		if got := NewOtherStates([]OtherState{{"other.json", state}}).holderOf("aws_ecr_lifecycle_policy", "1", live); (got != "") != want {
 			t.Errorf("with the repository in %s: got %q, want an exclusion to be %t", home, got, want)
 		}
