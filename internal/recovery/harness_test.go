@@ -11,6 +11,7 @@ import (
 	"github.com/vmihailenco/msgpack/v5"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
@@ -37,6 +38,8 @@ type project struct {
 	provider, config string
 	Options
 	bare bool
+	// others are the installed providers apart from ours.
+	others map[string]*upstream.Other
 }
 
 func newProject(t *testing.T, config string) *project {
@@ -121,7 +124,7 @@ func (p *project) newRecovered() *recovered {
 func (p *project) rebuildState() *recovered {
 	p.t.Helper()
 	o := p.Options
-	o.CLI, o.Environment = p.cli.In(p.write()), fakeaws.Environment{Account: p.aws, Bare: p.bare}
+	o.CLI, o.Environment = p.cli.In(p.write()), fakeaws.Environment{Account: p.aws, Bare: p.bare, OtherProviders: p.others}
 	return p.recoveredFrom(Run(p.t.Context(), o))
 }
 

@@ -22,7 +22,7 @@ import (
 )
 
 // WithPlans adds the subcommands of a recovery: plan, and providers schema. The plan evaluates the configuration with
-// package configuration. It asks the aws provider that TF_REATTACH_PROVIDERS names, has one configuration of it, and
+// package configuration. It asks the providers of the namespace hashicorp that TF_REATTACH_PROVIDERS names, has one configuration of each, and
 // supports no nested blocks. The values of data sources are unknown.
 func (f *CLI) WithPlans() *CLI {
 	if f.Subcommands == nil {
@@ -52,8 +52,10 @@ type answer struct {
 
 // planner is one plan.
 type planner struct {
-	aws     *awsClient
-	version string
+	// clients are by the providers' local names. reattach is TF_REATTACH_PROVIDERS.
+	clients  map[string]*client
+	reattach string
+	version  string
 	// stored has the attributes in the state, and values the planned values, both by address.
 	stored  map[string]json.RawMessage
 	values  map[string]cty.Value
@@ -94,10 +96,11 @@ func (p *planner) plan(ctx context.Context, c tfcli.Command) error {
 	}
 	e := configuration.Evaluate(tree, configuration.Options{Values: values})
 	p.fail(tree)
-	if p.aws, err = connect(ctx, Getenv(c, "TF_REATTACH_PROVIDERS"), p.version, e.Root()); err != nil {
+	p.clients, p.reattach = map[string]*client{}, Getenv(c, "TF_REATTACH_PROVIDERS")
+	defer p.disconnect()
+	if err := p.connect(ctx, "aws", e.Root()); err != nil {
 		return err
 	}
-	defer p.aws.close()
 	state = tree.Moved(state)
 	for _, o := range state.Objects {
 		p.stored[o.String()] = o.Attributes
@@ -113,6 +116,30 @@ func (p *planner) plan(ctx context.Context, c tfcli.Command) error {
 		}
 	}
 	return writePlanFile(flags["out"], p.changes, text)
+}
+
+// connect replaces the connection to a provider.
+func (p *planner) connect(ctx context.Context, name string, root *configuration.Instance) error {
+	c, err := connect(ctx, p.reattach, name, p.version, root)
+	if err != nil {
+		return err
+	} else if earlier := p.clients[name]; earlier != nil {
+		earlier.close()
+	}
+	p.clients[name] = c
+	return nil
+}
+
+func (p *planner) disconnect() {
+	for _, c := range p.clients {
+		c.close()
+	}
+}
+
+// clientOf returns nil for a type whose provider is not served.
+func (p *planner) clientOf(typeName string) *client {
+	name, _, _ := strings.Cut(typeName, "_")
+	return p.clients[name]
 }
 
 // fail reports the failures, each at the header of its block.
@@ -147,7 +174,16 @@ func (p *planner) planDeclared(ctx context.Context, e *configuration.Evaluation)
 			return nil
 		}
 		p.values, p.changes = map[string]cty.Value{}, nil
-		for _, i := range e.WithAssumptions(configuration.Assumptions{Seen: seen}).List().Instances {
+		evaluation := e.WithAssumptions(configuration.Assumptions{Seen: seen})
+		for name := range evaluation.Root().Module.Configurations { // the blocks of other providers may refer to resources
+			if name == "aws" || !strings.Contains(p.reattach, `"hashicorp/`+name+`"`) {
+				continue
+			} else if err := p.connect(ctx, name, evaluation.Root()); err != nil {
+				return err
+			}
+			maps.DeleteFunc(p.last, func(address string, _ answer) bool { return strings.HasPrefix(address, name+"_") })
+		}
+		for _, i := range evaluation.List().Instances {
 			if i.Mode != addrs.Managed || p.skips(i.Address) {
 				continue
 			}
@@ -185,7 +221,7 @@ func (p *planner) planInstance(ctx context.Context, i configuration.ResourceInst
 	if local, ok := localTypes[i.Address.Type]; ok {
 		c.after, err = local.plan(config, stored)
 	} else {
-		err = p.aws.plan(ctx, &c, config, stored)
+		err = p.clientOf(i.Address.Type).plan(ctx, &c, config, stored)
 	}
 	p.last[i.String()] = answer{config, c}
 	return c, err
@@ -195,7 +231,7 @@ func (p *planner) planDelete(ctx context.Context, a markers.Address) error {
 	typ, err := p.typeOf(a.Type)
 	c := change{address: a, action: actionDelete, after: cty.NullVal(typ)}
 	if _, local := localTypes[a.Type]; err == nil && !local {
-		err = p.aws.plan(ctx, &c, c.after, p.stored[a.String()])
+		err = p.clientOf(a.Type).plan(ctx, &c, c.after, p.stored[a.String()])
 	}
 	p.changes = append(p.changes, c)
 	return err
@@ -205,8 +241,8 @@ func (p *planner) typeOf(name string) (cty.Type, error) {
 	if local, ok := localTypes[name]; ok {
 		return local.objectType(), nil
 	}
-	if schema := p.aws.schemas.ResourceSchemas[name]; schema != nil {
-		return upstream.ImpliedType(schema.Block)
+	if c := p.clientOf(name); c != nil && c.schemas.ResourceSchemas[name] != nil {
+		return upstream.ImpliedType(c.schemas.ResourceSchemas[name].Block)
 	}
 	return cty.DynamicPseudoType, fmt.Errorf("there is no resource type %s", name)
 }

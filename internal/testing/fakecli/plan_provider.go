@@ -17,32 +17,33 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
-// awsClient is a configured connection to the aws provider.
-type awsClient struct {
+// client is a configured connection to a provider that the program serves.
+type client struct {
 	conn    *grpc.ClientConn
 	schemas *tfplugin5.GetProviderSchema_Response
 }
 
-func connect(ctx context.Context, reattach, version string, root *configuration.Instance) (*awsClient, error) {
+// connect evaluates the provider block with a local name.
+func connect(ctx context.Context, reattach, name, version string, root *configuration.Instance) (*client, error) {
 	var providers map[string]struct{ Addr struct{ String string } }
 	if err := json.Unmarshal([]byte(reattach), &providers); err != nil {
 		return nil, err
 	}
-	conn, err := grpc.NewClient("unix://"+providers["hashicorp/aws"].Addr.String, grpc.WithTransportCredentials(insecure.NewCredentials()))
+	conn, err := grpc.NewClient("unix://"+providers["hashicorp/"+name].Addr.String, grpc.WithTransportCredentials(insecure.NewCredentials()))
 	if err != nil {
 		return nil, err
 	}
-	c := &awsClient{conn: conn, schemas: &tfplugin5.GetProviderSchema_Response{}}
-	if err := c.configure(ctx, version, root); err != nil {
+	c := &client{conn: conn, schemas: &tfplugin5.GetProviderSchema_Response{}}
+	if err := c.configure(ctx, name, version, root); err != nil {
 		c.close()
 		return nil, err
 	}
 	return c, nil
 }
 
-func (c *awsClient) close() { _ = c.conn.Close() }
+func (c *client) close() { _ = c.conn.Close() }
 
-func (c *awsClient) call(ctx context.Context, method string, in proto.Message, out upstream.Response) error {
+func (c *client) call(ctx context.Context, method string, in proto.Message, out upstream.Response) error {
 	if err := c.conn.Invoke(ctx, upstream.MethodPrefix+method, in, out); err != nil {
 		return err
 	}
@@ -57,7 +58,7 @@ func encode(v cty.Value) *tfplugin5.DynamicValue {
 	return &tfplugin5.DynamicValue{Msgpack: raw}
 }
 
-func (c *awsClient) configure(ctx context.Context, version string, root *configuration.Instance) error {
+func (c *client) configure(ctx context.Context, name, version string, root *configuration.Instance) error {
 	if err := c.call(ctx, "GetSchema", &tfplugin5.GetProviderSchema_Request{}, c.schemas); err != nil {
 		return err
 	}
@@ -65,7 +66,7 @@ func (c *awsClient) configure(ctx context.Context, version string, root *configu
 	if err != nil {
 		return err
 	}
-	block := cmp.Or(root.Module.Configurations["aws"], &configuration.Resource{})
+	block := cmp.Or(root.Module.Configurations[name], &configuration.Resource{})
 	config, err := evaluate(root, block, configuration.Repetition{}, typ)
 	if err != nil {
 		return err
@@ -75,7 +76,7 @@ func (c *awsClient) configure(ctx context.Context, version string, root *configu
 }
 
 // plan completes the change of an instance. stored is nil if it is not in the state.
-func (c *awsClient) plan(ctx context.Context, planned *change, config cty.Value, stored json.RawMessage) error {
+func (c *client) plan(ctx context.Context, planned *change, config cty.Value, stored json.RawMessage) error {
 	typeName := planned.address.Type
 	prior := &tfplugin5.UpgradeResourceState_Response{UpgradedState: encode(cty.NullVal(config.Type()))}
 	if stored != nil {
