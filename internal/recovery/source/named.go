@@ -75,8 +75,13 @@ func NewNamed(lifetime context.Context, fetcher *Fetcher, o *Other, config tfval
 	return s
 }
 
-// Connect starts and configures the provider, once.
-func (s *Named) Connect() error { return s.configure() }
+// Connect starts and configures the provider, once. It fails while the provider block has a placeholder.
+func (s *Named) Connect() error {
+	if names := s.placeholderSettings(); len(names) > 0 {
+		return unknownProvider(names)
+	}
+	return s.configure()
+}
 
 // Close implements Source.
 func (s *Named) Close() { s.Provider.Close() }
@@ -125,7 +130,7 @@ func (s *Named) Find(ctx context.Context, i *graph.Instance, _ Proof) (*graph.Fo
 func (s *Named) nameOf(i *graph.Instance) (named.Name, error) {
 	name := s.Row(i.Address.Type).NameOf(i.Request.Config, s.config)
 	unknown := append(name.Unknown, name.PathsWhere(func(argument, text string) bool {
-		return slices.Contains(i.Opaque, argument) || containsAny(text, i.Holes)
+		return slices.Contains(i.Opaque, argument) || containsAny(text, i.Holes) || s.fetcher.HasPlaceholder(text) // as through another resource
 	})...)
 	switch settings := s.placeholderSettings(); {
 	case len(settings) > 0:
@@ -141,12 +146,19 @@ func (s *Named) nameOf(i *graph.Instance) (named.Name, error) {
 
 // placeholderSettings returns the arguments of the provider block that have the placeholder of a value.
 func (s *Named) placeholderSettings() (names []string) {
+	if len(s.fetcher.Placeholders) == 0 {
+		return nil
+	}
+	const maxLength = 256 // a certificate or a token can have a short placeholder by chance
+	hasOne := func(text string) bool { return len(text) <= maxLength && s.fetcher.HasPlaceholder(text) }
 	for name, raw := range s.config {
-		if s.fetcher.HasPlaceholder(string(raw)) {
-			names = append(names, name)
+		for _, texts := range tfvalue.LeavesOf(raw) {
+			if slices.ContainsFunc(texts, hasOne) {
+				names = append(names, name)
+			}
 		}
 	}
-	return names
+	return tfvalue.Distinct(names)
 }
 
 // HasPlaceholder reports whether a text has the placeholder of a value that is still being searched for.

@@ -70,7 +70,7 @@ func (s *Named) compare(ctx context.Context, i *graph.Instance, f *graph.Found, 
 // PlanCreate returns the planned value of a new resource. It does not fail, because a failure would hide the instance and all that
 // depend on it. The provider is not asked if it would send the arguments to a server.
 func (s *Named) PlanCreate(ctx context.Context, typeName string, config tfvalue.Object) tfvalue.Object {
-	if row := s.Row(typeName); (row == nil || !row.PlanReads) && len(s.placeholderSettings()) == 0 && s.Connect() == nil {
+	if row := s.Row(typeName); (row == nil || !row.PlanReads) && s.Connect() == nil {
 		if planned, _, err := s.Provider.PlanCreate(ctx, typeName, config); err == nil {
 			return planned
 		}

@@ -70,7 +70,7 @@ func (s *Solver) maskPlaceholders() {
 
 // Placeholders returns the texts of the placeholders in the scratch state, without integers and others that could occur by chance.
 func (s *Solver) Placeholders() (texts []string) {
-	const minLength = 6
+	const minLength = 4
 	for _, i := range s.graph.ByName {
 		for _, v := range s.valuesOf(i) {
 			if v.stage == searching && !v.isInteger() {

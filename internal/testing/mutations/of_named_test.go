@@ -1,0 +1,52 @@
+package mutations
+
+var ofNamed = []mutation{
+	{
+		breaks: "a resource with another name than the configured one is taken", file: "internal/recovery/source/named.go",
+		old: `case !name.IsOf(live.State):`,
+		new: `case !name.IsOf(live.State) && false:`,
+		dir: "internal/recovery", tests: []string{"TestNamedReadMustProveTheName"},
+	},
+	{
+		breaks: "a failed read by name counts as absence", file: "internal/recovery/source/named.go",
+		old: `return nil, s.unreadable(name, err)`,
+		new: `return nil, problem.NoResource(i.Address.Type, "")`,
+		dir: "internal/recovery", tests: []string{"TestNamedReadMustProveTheName"},
+	},
+	{
+		breaks: "a part of a placeholder is sent as a name", file: "internal/recovery/source/named.go",
+		old: `slices.Contains(i.Opaque, argument) ||`,
+		new: `argument == "" ||`,
+		dir: "internal/recovery", tests: []string{"TestRandomValueFromANamedResource"},
+	},
+	{
+		breaks: "a placeholder is sent as a name through another resource", file: "internal/recovery/source/named.go",
+		old: `containsAny(text, i.Holes) || s.fetcher.HasPlaceholder(text)`,
+		new: `containsAny(text, i.Holes)`,
+		dir: "internal/recovery", tests: []string{"TestRandomValueFromANamedResource"},
+	},
+	{
+		breaks: "a provider is configured with a placeholder", file: "internal/recovery/source/named.go",
+		old: `if len(s.fetcher.Placeholders) == 0 {`,
+		new: `if len(s.fetcher.Placeholders) >= 0 {`,
+		dir: "internal/recovery", tests: []string{"TestNoPlaceholderReachesAProviderBlock"},
+	},
+	{
+		breaks: "a named resource of another state is taken", file: "internal/recovery/source/states.go",
+		old: `if live == "" || stored.incarnation == "" || live == stored.incarnation {`,
+		new: `if live != "" && live == stored.incarnation {`,
+		dir: "internal/recovery", tests: []string{"TestNamedResourceHasOneOwner"},
+	},
+	{
+		breaks: "a named resource is taken although the next plan destroys it", file: "internal/recovery/solve.go",
+		old: `if i == nil || i.Request == nil || i.Request.Provider == p {`,
+		new: `if i != nil && i.Request != nil && i.Request.Provider == p {`,
+		dir: "internal/recovery", tests: []string{"TestNamedResourceHasOneOwner"},
+	},
+	{
+		breaks: "each instance waits for an unreachable server", file: "internal/recovery/source/named_read.go",
+		old: `if outage := s.outage.Load(); outage != nil {`,
+		new: `if outage := s.outage.Load(); outage != nil && false {`,
+		dir: "internal/recovery", tests: []string{"TestUnreachableServerIsTriedOnce"},
+	},
+}
