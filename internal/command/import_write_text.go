@@ -98,7 +98,7 @@ func (w *importWriter) warnBeforeStoring(r *importreport.Report) {
 		w.say(w.wrap(step.Text))
 	}
 	if harm := harmBeyondCreates(r.Result); harm != "" {
-		w.say(w.wrap("This command applies nothing. Before you apply, consider what that would do. " + strings.TrimSpace(harm)))
+		w.say(w.wrap("This command changes no resource, but your next apply does. " + strings.TrimSpace(harm)))
 	}
 }
 

@@ -5,10 +5,9 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/backend"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 // This file remembers which instances import -write has added to the state. Until an apply changes the state, their values there
@@ -25,20 +24,8 @@ func unappliedPath(dir, location string) string {
 	return filepath.Join(tfcli.DataDir(dir), "estate", "added-"+digest(location)+".json")
 }
 
-// digestOfState covers the attributes of the managed resources, which a push and a pull leave as they are.
 func digestOfState(text []byte) string {
-	state, err := tfstate.OrEmpty(tfstate.Parse(text))
-	if err != nil {
-		return ""
-	}
-	all := map[string]any{}
-	for _, o := range state.Objects {
-		var attributes any
-		if o.Mode == addrs.Managed && json.Unmarshal(o.Attributes, &attributes) == nil {
-			all[o.String()+o.Deposed] = attributes
-		}
-	}
-	sorted, _ := json.Marshal(all) // it was JSON
+	sorted, _ := json.Marshal(backend.AttributesOf(text)) // it was JSON
 	return digest(sorted)
 }
 

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
@@ -146,7 +147,7 @@ func (s *Stored) push(ctx context.Context, cli tfcli.CLI, state []byte, backup s
 // hasInstances reports whether a stored state has each managed resource of the pushed one, with the same attributes. The serial
 // and the lineage prove nothing, because the CLI replaces both in a backend that had no state.
 func hasInstances(stored, pushed []byte) bool {
-	have, want := attributesOf(stored), attributesOf(pushed)
+	have, want := AttributesOf(stored), AttributesOf(pushed)
 	for name, attributes := range want {
 		if found, ok := have[name]; !ok || !reflect.DeepEqual(found, attributes) {
 			return false
@@ -155,8 +156,9 @@ func hasInstances(stored, pushed []byte) bool {
 	return have != nil
 }
 
-// attributesOf returns the attributes of each managed object, or nil for a text that is no state.
-func attributesOf(text []byte) map[string]any {
+// AttributesOf returns the attributes of each managed object, which a push and a pull leave as they are. It returns nil for a text
+// that is no state.
+func AttributesOf(text []byte) map[string]any {
 	state, err := tfstate.Parse(text)
 	if err != nil {
 		return nil
@@ -166,7 +168,7 @@ func attributesOf(text []byte) map[string]any {
 		if o.Mode == addrs.Managed {
 			var attributes any
 			_ = json.Unmarshal(o.Attributes, &attributes) // an object in the format of Terraform 0.11 has none
-			all[o.String()+" "+o.Deposed] = attributes
+			all[strings.TrimSpace(o.String()+" "+o.Deposed)] = attributes
 		}
 	}
 	return all

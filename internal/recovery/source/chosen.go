@@ -32,7 +32,7 @@ func findChosen(ctx context.Context, i *graph.Instance) (*graph.Found, error) {
 	switch {
 	case f != nil:
 		f = &graph.Found{Resource: f.Resource, ParentTags: f.ParentTags}
-		f.Match = match.Match{Method: match.ByImport, Evidence: "You chose it.", IsAnswer: true}
+		f.Match = match.Match{Method: match.ByImport, Evidence: "You named this resource in an answer to import -write.", IsAnswer: true}
 		return f, nil
 	case failure != nil:
 		return nil, failure
