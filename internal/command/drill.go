@@ -38,13 +38,14 @@ Rehearses the loss of the state: finds the resources by their ownership tags, wi
 compares the result with the real state. Reports each resource instance that would not come back, or
 would come back as the wrong resource, with a fix. The drill also fails if the ownership tags keep
 this state from updating one of its resources. Run it in an initialized directory, with the same
-variables as a plan.
+variables as a plan. Kubernetes objects, Helm releases and some resources of other providers have no
+ownership tags, and are found by their names.
 
 If no estate is configured and no resource has ownership tags, the drill finds the resources by their
 names and references, as "import" does. It then also reports how many instances would need a decision, whether the proposals are
 right, and how many more would come back with tags.
 
-The drill needs only read access. It takes no lock, and changes neither AWS nor the state.
+The drill needs only read access. It takes no lock, and changes neither a resource nor the state.
 
 To accept that some instances do not come back, list them in ` + drill.ExceptionsFile + ` in DIR:
 

@@ -31,15 +31,16 @@ func (*importCommand) describe() description {
 		operands: []operand{dirOperand},
 		details: `
 Finds the existing resource of each AWS resource instance that the state lacks,
-by ownership tags, names and references. It needs no tags or wrapper, and never
-changes a resource. Run it in an initialized directory, with the same variables
-as a plan.
+by ownership tags, names and references. It finds Kubernetes objects, Helm
+releases and some resources of other providers by their names. It needs no tags
+or wrapper, and never changes a resource. Run it in an initialized directory,
+with the same variables as a plan.
 
 With -write, it does the whole job. In a terminal it asks about each doubtful
-resource, and offers a diff where your code differs from AWS. After you confirm,
-it saves the present state, pushes the new one, and runs a plan. An interrupted
-run keeps your answers. Without a terminal it asks nothing, and pushes only with
--auto-approve.
+resource, and offers a diff where your code differs from a resource. After you
+confirm, it saves the present state, pushes the new one, and runs a plan. An
+interrupted run keeps your answers. Without a terminal it asks nothing, and
+pushes only with -auto-approve.
 
 Without -write, it only reads, and prints an import block for each resource that
 it has found. The block of a doubtful resource is commented out: uncomment the

@@ -10,14 +10,20 @@ import (
 // This file has the end of import's text: the warnings that prevent harm, and one next step. That step may ask questions in a
 // terminal, so the JSON has the steps of import_steps.go instead, which a script can run.
 
-const ownershipNote = "A name does not prove ownership. Check that the variables, the workspace and the account are those of this " +
-	"deployment. If another configuration may manage some of these resources, add -exclude-state with its \"state pull\" output."
+func ownershipNote(result *report.Result) string {
+	checked := "the variables, the workspace and the account"
+	if places := whereSearched(result, "the account"); places != "the account" {
+		checked = places + ", the variables and the workspace"
+	}
+	return "A name does not prove ownership. Check that " + checked + " are those of this " +
+		"deployment. If another configuration may manage some of these resources, add -exclude-state with its \"state pull\" output."
+}
 
 // ending returns the text that follows the summary.
 func (s importSteps) ending() string {
 	var notes []string
 	if s.report.HasMatches() || s.report.HasChoices() {
-		note := ownershipNote
+		note := ownershipNote(s.out.Result)
 		if s.saved {
 			note += " Before you change those options, delete the blocks in " + s.blocks + ", because an import block overrides an exclusion."
 		}
@@ -36,7 +42,8 @@ func (s importSteps) ending() string {
 // next returns at most one step, and what the user must know before it.
 func (s importSteps) next() (warnings []string, steps []advice.Step) {
 	counts := report.Tally(s.out.Instances)
-	switch hasQuestions := counts[report.NeedsDecision]+len(s.report.Decisions) > 0; {
+	isAsked := func(i report.Instance) bool { return i.Standing() == report.NeedsDecision && !i.IsNamed }
+	switch hasQuestions := slices.ContainsFunc(s.out.Instances, isAsked) || len(s.report.Decisions) > 0; {
 	case s.file == "" && s.isUnusable():
 		return []string{"Do not apply import blocks to what the backend holds."},
 			s.write("Run this, which prints how to repair the backend and put the resources into its state:")
@@ -49,9 +56,9 @@ func (s importSteps) next() (warnings []string, steps []advice.Step) {
 		return s.whileUndecided(), s.write(s.writeText(true))
 	case s.out.Matched() && counts[report.Found] == 0:
 		return nil, nil
-	case counts[report.Found] == 0 && counts[report.NotChecked] == 0:
-		return s.checks(), s.list(nil, advice.Do("Nothing was found. Check the account, the region, the workspace and the variables. If "+
-			"they are right and the resources are new, review the plan that creates them:", s.lines.CLI("plan")))
+	case counts[report.Found]+counts[report.NeedsDecision]+counts[report.NotChecked] == 0:
+		return s.checks(), s.list(nil, advice.Do("Nothing was found. Check "+whereSearched(s.out.Result, "the account, the region")+", the "+
+			"workspace and the variables. If they are right and the resources are new, review the plan that creates them:", s.lines.CLI("plan")))
 	}
 	harm := describeHarm(s.out.Result)
 	if s.file == "" && s.out.Matched() && harm == "" && (s.saved || !s.report.HasNewBlocks()) {
@@ -88,10 +95,13 @@ func harmWarning(harm string) []string {
 
 // writeText says what import -write does next.
 func (s importSteps) writeText(hasQuestions bool) string {
-	text := "Run this command. It shows where the code differs from AWS, and asks before it adds the found resources to the state."
+	differs := "shows where the code differs from " + report.Services(searchedTypes(s.out.Result))
+	text := "Run this command. It " + differs + ", and asks before it adds the found resources to the state."
 	if hasQuestions {
-		text = "Run this command in a terminal. It asks the open questions, shows where the code differs from AWS, and asks before " +
-			"it adds the resources to the state."
+		text = "Run this command in a terminal. It asks the open questions, " + differs + ", and asks before it adds the resources to the state."
+	}
+	if slices.ContainsFunc(s.out.Instances, func(i report.Instance) bool { return i.IsNamed && isOpenQuestion(i) }) {
+		text = "First deal with the instances of other providers that are listed above, about which no question is asked. " + text
 	}
 	if s.saved && s.file == "" {
 		text += " The blocks in " + s.blocks + " can stay where they are."

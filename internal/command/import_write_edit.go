@@ -80,7 +80,7 @@ func (s *sitting) offer(ctx context.Context, p *codefix.Proposal, scope *codefix
 	if n := p.Count(codefix.Replacements); n > 0 && n < p.Count(*scope) {
 		options = slices.Insert(options, 1, "Only what prevents a replacement ("+report.Count(n, "value")+")")
 	}
-	choice, err := s.choose(ctx, "Change the code to match AWS?", options...)
+	choice, err := s.choose(ctx, "Change the code to match "+p.Services(*scope)+"?", options...)
 	if err != nil || choice == len(options)-1 {
 		return false, err
 	}

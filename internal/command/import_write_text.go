@@ -102,24 +102,25 @@ func (w *importWriter) warnBeforeStoring(r *importreport.Report) {
 	}
 }
 
-// harmBeyondCreates is describeHarm without the AWS instances that have no resource, which are listed on their own. It adds the
+// harmBeyondCreates is describeHarm without the instances that have no resource, which are listed on their own. It adds the
 // values that the user could not compare.
 func harmBeyondCreates(result *report.Result) string {
 	rest := *result
 	rest.Instances = slices.DeleteFunc(slices.Clone(rest.Instances), func(i report.Instance) bool { return i.Match != nil && !i.Match.IsSettled() })
-	var secrets []string
+	var secrets, types []string
 	for _, i := range rest.Instances {
 		for _, d := range i.Values {
 			isMasked := d.Masked || slices.ContainsFunc(d.Parts, func(p report.Part) bool { return p.Masked })
 			if isMasked && d.Kind == report.OtherValue && i.Action == report.Update {
-				secrets = append(secrets, i.Address+"."+d.Argument)
+				secrets, types = append(secrets, i.Address+"."+d.Argument), append(types, i.Type)
 			}
 		}
 	}
 	if len(secrets) == 0 {
 		return describeHarm(&rest)
 	}
-	return describeHarm(&rest) + console.Printable("The apply OVERWRITES values in AWS that may be secrets: "+abridgeNames(secrets)+". ")
+	return describeHarm(&rest) +
+		console.Printable("The apply OVERWRITES values in "+report.Services(types)+" that may be secrets: "+abridgeNames(secrets)+". ")
 }
 
 func holderSteps(result *report.Result) (steps []advice.Step) {
@@ -146,7 +147,9 @@ func (w *importWriter) again() string { return w.next.lines.Again(w.next.typed) 
 // stepForQuestions is for a run that leaves a question open.
 func (w *importWriter) stepForQuestions() advice.Step {
 	const text = "Do not apply yet, because an apply could duplicate or replace a resource. "
-	canBeAsked := func(i report.Instance) bool { return isOpenQuestion(i) && i.Match != nil && !i.Match.IsSettled() }
+	canBeAsked := func(i report.Instance) bool {
+		return isOpenQuestion(i) && i.Match != nil && !i.Match.IsSettled() && !i.IsNamed
+	}
 	switch {
 	case !slices.ContainsFunc(w.out.Instances, canBeAsked):
 		return advice.Do(text+"Deal with the instances that are listed above, and then run the command again:", w.again())
@@ -164,8 +167,8 @@ func (w *importWriter) afterNothingFound() (isConfirmed bool) {
 	case slices.ContainsFunc(w.out.Instances, func(i report.Instance) bool { return i.Match != nil && i.Match.Answered }):
 		return true
 	default:
-		w.end(advice.Do("Nothing was found, so nothing was written. If the resources exist, check the AWS account, the region, the workspace "+
-			"and the variables, and run the command again:", w.again()))
+		w.end(advice.Do("Nothing was found, so nothing was written. If the resources exist, check "+whereSearched(w.out.Result, awsPlaces)+
+			", the workspace and the variables, and run the command again:", w.again()))
 	}
 	return false
 }

@@ -36,7 +36,8 @@ Resources that were not found are listed on stderr with the reason. Review the p
 it. If the plan reports that an untaggable resource does not exist, remove that import block.
 
 With -state-out, the command writes a state for "state push" instead of import blocks. A state also
-restores random values that appear in AWS resources, and arguments that an import does not set.
+restores random values that appear in resources, and arguments that an import does not set. It has
+the Kubernetes objects, Helm releases and other providers' resources that are found by their names.
 Instances that are still in the backend's state are kept. The command then runs plans in the
 initialized directory, but takes no lock and does not change the backend. It lists each instance that
 it could not recover, and prints the commands that push the state, or that repair a damaged backend.
@@ -151,8 +152,9 @@ func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, 
 	}
 	if others := search.OtherProviders(); len(others) > 0 {
 		in.warn("Resources of other providers", diagnostics.Listed("The state lacks these, and they get no import block:",
-			diagnostics.Abridged(others))+"\n\nAn apply creates them again. A new random value or key can change or replace the resources "+
-			"that use it. To recover random values, run import -write instead.")
+			diagnostics.Abridged(others))+"\n\nAn apply tries to create them again. A new random value or key can change or replace the resources "+
+			"that use it. To recover random values, and to find Kubernetes objects, Helm releases and other resources by their names, "+
+			"run import -write instead, or add -state-out.")
 	}
 	in.warnOfExclusive(all)
 	in.result = all

@@ -37,8 +37,8 @@ func (n recoverySteps) shownAfterRecovery(out *rebuilt) []advice.Step {
 	case out.File != "", hasCause(out.Result, problem.OtherLocation):
 		return []advice.Step{joinSteps(out.Steps)}
 	case hasCause(out.Result, problem.Unconfirmed):
-		return n.list(nil, advice.Do(checkDeployment+" "+neverTagged+" Otherwise, and only if the variables are those of this state's "+
+		return n.list(nil, advice.Do(checkDeployment(out.Result)+" "+neverTagged+" Otherwise, and only if the variables are those of this state's "+
 			"last apply:", n.confirmed()))
 	}
-	return n.write(checkDeployment + " If the resources were never tagged, this command finds them by their names and references:")
+	return n.write(checkDeployment(out.Result) + " If the resources were never tagged, this command finds them by their names and references:")
 }

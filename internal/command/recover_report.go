@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/command/importreport"
+	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
@@ -16,16 +17,42 @@ func headline(counts string, instances []report.Instance) string {
 	return strings.Join(append([]string{counts}, importreport.Uncounted(instances)...), "\n")
 }
 
+// searchedTypes returns the types of the instances whose resources were looked for.
+func searchedTypes(result *report.Result) (types []string) {
+	for _, i := range result.Instances {
+		if !isKept(i) && (i.IsNamed || inventory.IsAWSType(i.Type)) {
+			types = append(types, i.Type)
+		}
+	}
+	return types
+}
+
+const awsPlaces = "the AWS account, the region"
+
+// whereSearched lists the settings that select where resources were looked for. inAWS are the words for those of AWS.
+func whereSearched(result *report.Result, inAWS string) string {
+	switch types := searchedTypes(result); {
+	case !slices.ContainsFunc(types, func(name string) bool { return !inventory.IsAWSType(name) }):
+		return inAWS
+	case slices.ContainsFunc(types, inventory.IsAWSType):
+		return inAWS + ", the other providers' servers"
+	}
+	return "the providers' servers"
+}
+
 // rebuiltReport has the counts, then each root cause once, and then the next plan. The caller fills in advice.ThisCommand.
 func rebuiltReport(result *report.Result, lines advice.Commands) string {
 	followers, folded := report.Followers(result.Instances)
 	parts := []string{headline(report.Tally(result.Instances).Headline(), result.Instances)}
 	for _, standing := range report.Standings()[1:] {
-		heading := importreport.Heading(standing)
-		if standing == report.Absent {
-			heading = "Absent, unless a resource exists without its ownership tags:"
+		explain := func(heading string, isByTags bool) []string {
+			includes := func(i report.Instance) bool {
+				return hasStanding(standing)(i) && isByTags == (standing == report.Absent && !i.IsNamed)
+			}
+			return underHeading(heading, explainInstances(result.Instances, includes, followers, folded, lines))
 		}
-		parts = append(parts, underHeading(heading, explainInstances(result.Instances, hasStanding(standing), followers, folded, lines))...)
+		parts = slices.Concat(parts, explain("Absent, unless a resource exists without its ownership tags:", true),
+			explain(importreport.Heading(standing), false))
 	}
 	parts = append(parts, explainRest(result.Instances, followers, folded, lines)...)
 	if result.NextPlan != nil {

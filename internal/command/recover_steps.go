@@ -104,7 +104,7 @@ func (n recoverySteps) afterNothingFound(result *report.Result) []advice.Step {
 				"Check the backend's settings and the workspace, and if they are mistyped, correct them and run init with -reconfigure."),
 			advice.Do("Only if that state was moved here or no longer exists:", n.lines.Again(n.typed, "-anywhere")))
 	}
-	steps := n.list(nil, advice.Do(checkDeployment+" An import needs no push. Then "+advice.ThisCommand+" again:", n.lines.Again(n.typed)))
+	steps := n.list(nil, advice.Do(checkDeployment(result)+" An import needs no push. Then "+advice.ThisCommand+" again:", n.lines.Again(n.typed)))
 	if hasCause(result, problem.Unconfirmed) {
 		steps = append(steps, advice.Do("Only if the variables are those of this state's last apply:", n.confirmed()))
 	}
@@ -114,8 +114,13 @@ func (n recoverySteps) afterNothingFound(result *report.Result) []advice.Step {
 	return steps
 }
 
-const checkDeployment = "Check the estate's name, the AWS account, the region, the workspace and the variables, and deal with " +
-	"what is listed above."
+func checkDeployment(result *report.Result) string {
+	places := whereSearched(result, awsPlaces)
+	if strings.HasPrefix(places, awsPlaces) {
+		places = "the estate's name, " + places
+	}
+	return "Check " + places + ", the workspace and the variables, and deal with what is listed above."
+}
 
 // confirmed returns the user's command line with -estate, which confirms that the variables are the right ones.
 func (n recoverySteps) confirmed() string {
@@ -133,7 +138,9 @@ const neverTagged = "If the resources were never tagged, find them by their name
 // foundNoTags reports whether resources are missing, and nothing shows that any was ever tagged.
 func foundNoTags(result *report.Result) bool {
 	isTagged := func(i report.Instance) bool { return i.Method == match.ByTag || i.Outcome == problem.Kept }
-	isNotFound := func(i report.Instance) bool { return i.Cause == problem.NotFound || i.Cause == problem.Unconfirmed }
+	isNotFound := func(i report.Instance) bool {
+		return !i.IsNamed && (i.Cause == problem.NotFound || i.Cause == problem.Unconfirmed)
+	}
 	return !slices.ContainsFunc(result.Instances, isTagged) && slices.ContainsFunc(result.Instances, isNotFound)
 }
 

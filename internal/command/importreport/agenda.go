@@ -61,6 +61,7 @@ func (r *Report) Agenda() (all []Question) {
 			all = append(all, Question{Instance: i, Offers: offers(i.Match.Candidates)})
 		}
 	}
+	// The resource of another provider's instance has the configured name, so the user has none to choose.
 	all = slices.DeleteFunc(all, func(q Question) bool { return !inventory.IsAWSType(q.Type) })
 	return r.link(all)
 }

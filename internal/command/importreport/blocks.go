@@ -58,6 +58,9 @@ func (r *Report) Blocks() string {
 	}
 	for n, i := range slices.Concat(r.questions, filter(r.unresolved, func(i report.Instance) bool { return !isQuestion(i) })) {
 		heading := fmt.Sprintf("%s is %s. %s", i.Address, i.Match.Status, i.Match.Evidence)
+		if i.IsOwnedElsewhere() {
+			heading = sentences(i.Address+" is left out.", i.Match.Evidence)
+		}
 		if isQuestion(i) {
 			heading = sentences(fmt.Sprintf("Question %d of %d:", n+1, len(r.questions)), heading, answerFirst(i), r.stake(i))
 		}

@@ -103,7 +103,7 @@ func TestEachOutputHasTheValues(t *testing.T) {
 	edit := func(i *report.Instance) {
 		i.Replace, i.Values = true, []report.Difference{
 			{Argument: "description", Replaces: true, Values: report.Values{Default: "Managed", Live: "wizard\nimport {"}},
-			{Argument: "force_destroy", Kind: report.NotReturned, Values: report.Values{Configured: true}},
+			{Argument: "force_destroy", Kind: report.NotReturned, Service: "AWS", Values: report.Values{Configured: true}},
 			{Argument: "vpc_id", Kind: report.NotKnown, Values: report.Values{Live: "vpc-1"}, DependsOn: []string{"aws_vpc.main"}},
 			{Argument: "records", Parts: []report.Part{{Path: "records", Member: true, Values: report.Values{Live: "spf"}}}},
 			{Argument: "text", Values: report.Values{Configured: long + "ours", Live: long + "theirs"}},

@@ -42,7 +42,7 @@ func Uncounted(instances []report.Instance) []string {
 // Heading returns the heading of the instances with a standing.
 func Heading(s report.Standing) string { return capitalized(s) + ":" }
 
-func capitalized(s report.Standing) string { return strings.ToUpper(string(s[:1])) + string(s[1:]) }
+func capitalized(s report.Standing) string { return report.Capitalized(string(s)) }
 
 // isBlocked reports whether an instance has its resource, which an import block would not keep.
 func isBlocked(i report.Instance) bool { return i.Match != nil && i.Match.IsSettled() && i.IsOpen() }
@@ -191,6 +191,9 @@ func whyUnresolved(i report.Instance) string {
 	}
 	if i.IsOwnedElsewhere() {
 		text = sentences(text, "Do not let an apply create it before you have checked the owner.")
+	}
+	if i.IsNamed && i.PlanRemedy == "" { // import -write asks nothing about it
+		text = sentences(text, strings.Join(i.Choices, " "))
 	}
 	return text
 }

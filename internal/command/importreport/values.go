@@ -28,7 +28,7 @@ type entry struct {
 
 // entriesOf returns the real differences, and apart from them the arguments that change for another reason. limit shortens the values.
 func entriesOf(all []report.Difference, limit int) (differing, apart []entry) {
-	unreturned := entry{subject: "set by the apply, but not stored or returned by AWS"}
+	var unreturned entry
 	for _, d := range all {
 		var mark string
 		if d.Replaces {
@@ -36,6 +36,7 @@ func entriesOf(all []report.Difference, limit int) (differing, apart []entry) {
 		}
 		switch {
 		case d.Kind == report.NotReturned:
+			unreturned.subject = "set by the apply, but not stored or returned by " + d.Service
 			wanted := d.Configured
 			if wanted == nil {
 				wanted = d.Default

@@ -16,7 +16,7 @@ import (
 // This file tells the user what to change where the diff has no edit.
 
 func (p *proposer) adviceFor(c *change, part report.Part, all []*change) string {
-	switch {
+	switch service := report.Service(c.of.Type); {
 	case c.Argument == "" && len(c.of.Changes) > 0:
 		return "The plan does not show which value forces the replacement. Compare these arguments in the plan, or add them to ignore_changes."
 	case c.Argument == "" || c.of.resource == nil:
@@ -26,17 +26,17 @@ func (p *proposer) adviceFor(c *change, part report.Part, all []*change) string 
 	case c.Kind == report.NotReturned:
 		return "No value can match. " + ignoreAdvice(c)
 	case c.isMasked() && c.Replaces:
-		return "The value may be a secret. Look it up in AWS, and set it. " + ignoreAdvice(c)
+		return "The value may be a secret. Look it up in " + service + ", and set it. " + ignoreAdvice(c)
 	case c.isMasked() && part.Live != nil:
-		return "The value may be a secret. To keep it, look it up in AWS, and set it."
+		return "The value may be a secret. To keep it, look it up in " + service + ", and set it."
 	case c.isMasked():
 		return "The value may be a secret, so it is neither shown nor written."
 	case c.isOnlyDefault() && c.Replaces:
-		return onlyDefault.Error() + " " + ignoreAdvice(c)
+		return onlyDefault(c.of.Type).Error() + " " + ignoreAdvice(c)
 	case c.isOnlyDefault():
-		return onlyDefault.Error()
+		return onlyDefault(c.of.Type).Error()
 	case !part.Member && argumentOf(c.of.resource, c.Argument).isBlocks() && len(part.Steps) == 0:
-		return "Put the " + c.Argument + " blocks in the order that AWS has."
+		return "Put the " + c.Argument + " blocks in the order that " + service + " has."
 	case c.isDefaultTag() && part.Live == nil:
 		return "The apply adds this tag from the provider's default_tags."
 	case c.isDefaultTag():
@@ -170,7 +170,7 @@ func (p *proposer) adviseValue(c *change, part report.Part) string {
 	}
 	result := goal(name, part)
 	if len(c.parts) > 1 { // one sentence for all members of a list
-		result = name + " has the same members as in AWS"
+		result = name + " has the same members as in " + report.Service(c.of.Type)
 	}
 	switch {
 	case o.isFetched:

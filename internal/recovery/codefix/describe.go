@@ -29,7 +29,7 @@ func (p *Proposal) Describe(width int) string {
 	if len(replacements) > 0 {
 		reason := "some values are not known before the apply"
 		if slices.ContainsFunc(replacements, func(f Finding) bool { return !f.isUnknown }) {
-			reason = "the code differs from AWS"
+			reason = "the code differs from " + servicesOf(replacements)
 		}
 		heading := "An apply would REPLACE " + countResources(replacements) + ", because " + reason + ":"
 		sections = append(sections, wrap(heading, "", width)+"\n"+rows(replacements, width))

@@ -24,9 +24,12 @@ const (
 	// notLiteral needs no sentence, because the advice names the expression.
 	notLiteral obstacle = ""
 	notExact   obstacle = "The value cannot be written exactly."
-	// onlyDefault is for an argument that neither the code nor AWS has, but to which the provider gives a default.
-	onlyDefault obstacle = "AWS has no value for it, and the provider's default applies."
 )
+
+// onlyDefault is for an argument that neither the code nor the resource has, but to which the provider gives a default.
+func onlyDefault(typeName string) obstacle {
+	return obstacle(report.Capitalized(report.Service(typeName)) + " has no value for it, and the provider's default applies.")
+}
 
 // cursor is a place in a draft. It finds its node anew after each edit.
 type cursor struct {
@@ -125,7 +128,7 @@ func (c *cursor) set(configured, live any) error {
 	case isUnset && hasDefaultLabel(c.typeName, c.name):
 		return obstacle("Without the argument, the provider writes a text of its own.")
 	case isUnset && !n.exists():
-		return onlyDefault
+		return onlyDefault(c.typeName)
 	case !n.exists():
 		return c.add(live)
 	case isUnset && c.shape.IsRequired:

@@ -12,7 +12,7 @@ import (
 func (p *proposer) findingsOf(c *change, all []*change) (out []Finding) {
 	for _, part := range c.parts {
 		f := Finding{
-			Address: c.of.Address, Argument: c.Argument, Path: part.Path, Replaces: c.Replaces, Values: part.Values,
+			Address: c.of.Address, typeName: c.of.Type, Argument: c.Argument, Path: part.Path, Replaces: c.Replaces, Values: part.Values,
 			Detail: detailOf(c, part), Editable: c.isEdited, isAddedByDefault: c.isDefaultTag() && part.Live == nil,
 			isConsequence: len(c.DependsOn) > 0, isUnknown: c.Kind == report.NotKnown,
 		}
@@ -70,7 +70,7 @@ func withoutEmpty(value any) any {
 }
 
 func detailOf(c *change, part report.Part) string {
-	live := "AWS"
+	live := report.Service(c.of.Type)
 	if c.of.Outcome == problem.Kept {
 		live = "the state"
 	}
@@ -82,7 +82,7 @@ func detailOf(c *change, part report.Part) string {
 	case c.Kind == report.NotKnown:
 		return "not known before the apply; " + live + " has " + shown(part.Live)
 	case c.Kind == report.NotReturned:
-		return "AWS does not return it"
+		return report.Service(c.of.Type) + " does not return it"
 	case part.Member && part.Live == nil:
 		return "only the code has " + shown(part.Configured)
 	case part.Member:

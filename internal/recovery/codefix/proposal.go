@@ -1,4 +1,4 @@
-// Package codefix shows where the code differs from AWS, by file and line, and edits the code to match.
+// Package codefix shows where the code differs from the live resources, by file and line, and edits the code to match.
 //
 // It edits only literal and missing arguments in the user's own files, and only where that changes no other instance. For every
 // other difference it names the value that is needed, and the line that the value comes from. It needs no provider and no network.
@@ -27,7 +27,7 @@ const (
 	Replacements
 )
 
-// Finding is a value in which the code differs from AWS, or another cause of a replacement. No field contains a secret.
+// Finding is a value in which the code differs from a resource, or another cause of a replacement. No field contains a secret.
 type Finding struct {
 	Address string `json:"address"`
 	// File is relative to the root module. Line is that of the value, or of the block that lacks it. Both are zero if no block
@@ -44,6 +44,7 @@ type Finding struct {
 	// Editable is set if the diff has the edit. Otherwise Advice is a sentence or two about what to change, and where.
 	Editable bool   `json:"editable"`
 	Advice   string `json:"advice,omitempty"`
+	typeName string
 	// isAddedByDefault is set for a tag that the apply adds from default_tags.
 	isAddedByDefault bool
 	// isConsequence is set for a value that is unknown because of another finding.
@@ -63,11 +64,26 @@ type Proposal struct {
 // Count returns the number of findings that a scope edits.
 func (p *Proposal) Count(scope Scope) (count int) {
 	for _, f := range p.Findings {
-		if f.Editable && (scope == All || f.Replaces) {
+		if f.isIn(scope) {
 			count++
 		}
 	}
 	return count
+}
+
+// Services names what has the live values that a scope writes into the code, such as "AWS".
+func (p *Proposal) Services(scope Scope) string {
+	return servicesOf(slices.DeleteFunc(slices.Clone(p.Findings), func(f Finding) bool { return !f.isIn(scope) }))
+}
+
+func (f Finding) isIn(scope Scope) bool { return f.Editable && (scope == All || f.Replaces) }
+
+func servicesOf(findings []Finding) string {
+	var types []string
+	for _, f := range findings {
+		types = append(types, f.typeName)
+	}
+	return report.Services(types)
 }
 
 // instance is an instance of the result, with its block. resource is nil if no block declares it.

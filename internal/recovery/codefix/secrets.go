@@ -105,6 +105,10 @@ func (f *secretFinder) expression(e hclsyntax.Expression, names []string) {
 		case *hclsyntax.TemplateExpr:
 			f.text(n, names)
 			seen = append(seen, n.Range())
+		case *hclsyntax.LiteralValueExpr: // a number, which is elsewhere no secret
+			if report.IsSecretPlace(f.typeName, strings.Join(names, ".")) {
+				f.found = append(f.found, spanOf(n.Range()))
+			}
 		}
 		return nil
 	})

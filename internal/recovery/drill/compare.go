@@ -116,7 +116,7 @@ func (c comparison) judge(o tfstate.Object) Instance {
 	i.Detaches = nil // a report has no live values but IDs, and the state's own next plan detaches the same members
 	i.Address, i.Type, i.ID = o.String(), o.Address.Type, ""
 	want, inAWS := c.actual[i.Address], inventory.IsAWSType(i.Type)
-	if inAWS { // the id of a random_string is its value
+	if inAWS || i.IsNamed { // the id of a random_string is its value
 		i.ID = want.id()
 		i.judgeProposal(foundID, want)
 	}
@@ -138,9 +138,11 @@ func (c comparison) judge(o tfstate.Object) Instance {
 		if i.RecoveredID == i.ID {
 			i.ID, i.RecoveredID = cmp.Or(want.text("arn"), i.ID), cmp.Or(got.text("arn"), i.ID)
 		}
+	case i.IsNamed:
+		i.judgeNamed(want, got)
 	case !inAWS && !sameValue(want, got), slices.ContainsFunc(i.Solved, want.contradicts(got)):
 		i.Outcome, i.Cause, i.Choices = Wrong, OtherValue, nil
-		i.Reason = "The value that the recovery derives from AWS differs from the one in the state."
+		i.Reason = "The value that the recovery derives from live resources differs from the one in the state."
 		i.Consequence = "Outputs and other uses of the value would change."
 	}
 	return i

@@ -204,6 +204,9 @@ func (a Advisor) otherFixes(i Instance, resource inventory.StateResource, repair
 	if i.Type == "random_password" && cause == problem.Secret {
 		cause = problem.Unsolved
 	}
+	if fixes := a.namedFixes(i); fixes != nil {
+		return fixes
+	}
 	if i.isUnmatched() && cause != problem.Dependency && !i.ReadFailed {
 		return Fixes{advice.Do("If its type supports import, keep an import block for it in the configuration."), advice.Do(a.acceptance(i))}
 	}

@@ -1,6 +1,6 @@
 // Package drill answers "what if this state were lost today?". It compares a state with the one that a recovery
 // finds without it, and reports each instance with its fix. Without an estate, it rehearses import. No report contains
-// a secret, or a value of the state other than the ID of an AWS resource. Run is the entry point.
+// a secret, or a value of the state other than the ID of a resource. Run is the entry point.
 package drill
 
 import (
@@ -70,7 +70,7 @@ func (f Fixes) MarshalJSON() ([]byte, error) {
 // are those that the user would have after a loss.
 type Instance struct {
 	report.Instance
-	// RecoveredID is the AWS resource that would wrongly take its place.
+	// RecoveredID is the resource that would wrongly take its place.
 	RecoveredID string `json:"recovered_id,omitempty"`
 	// Proposal is set in a rehearsal of import. ProposedID is the resource of a wrong one.
 	Proposal   Verdict `json:"proposal,omitempty"`

@@ -176,6 +176,9 @@ func (s *namedSession) plan(ctx context.Context, in *tfplugin5.PlanResourceChang
 	case r.Config == nil:
 		out.PlannedState = in.ProposedNewState
 	case s.server.is(checking):
+		if r.Prior == nil { // the CLI plans the create of a replacement with the key that record has returned for the update
+			in.PriorPrivate = nil
+		}
 		if err := s.Provider.Call(ctx, "PlanResourceChange", in, out); err != nil {
 			return nil, err
 		}

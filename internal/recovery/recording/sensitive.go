@@ -40,6 +40,9 @@ func (s *sensitive) addPaths(typeName string, paths []string) {
 
 // isSensitive reports whether a path is sensitive, or is inside one that is.
 func (s *sensitive) isSensitive(typeName, path string) bool {
+	if report.IsSecretPlace(typeName, path) {
+		return true
+	}
 	for ; path != ""; path = path[:max(strings.LastIndexByte(path, '.'), 0)] {
 		if s.paths[typeName][path] {
 			return true

@@ -154,11 +154,14 @@ func (b *Builder) describe(i *graph.Instance) Instance {
 	}
 	if e := i.Restored(); e != nil {
 		out.HasEstateTag = i.Found() != nil && i.Found().HasEstateTag()
-		out.ID, out.Replace = b.Redact(e.Value.ID()), len(e.Replaces) > 0 || i.Replace
+		out.ID, out.Replace = b.Redact(idOf(i, e.Value)), len(e.Replaces) > 0 || i.Replace
 		out.Changes, out.Assumed = tfvalue.Distinct(slices.Concat(e.Replaces, e.Changes, e.Unknown)), b.Assumed[i.Name]
 	}
 	if i.Fields() != nil && checked && s.action != Fail {
 		out.Changes, out.Replace = s.changes, s.action == Replace
+	}
+	if out.Changes, out.IsNamed = asConfigured(i, out.Changes), isNamed(i); i.IsNamed() {
+		b.describeSecrets(i, &out)
 	}
 	p := b.problemOf(i)
 	if p == nil {
@@ -170,7 +173,9 @@ func (b *Builder) describe(i *graph.Instance) Instance {
 	if len(b.Overlooked[i.Name].Lacking) > 0 {
 		out.Effect = Fail
 	}
-	p = &explained
+	if p = &explained; i.IsNamed() {
+		b.explainNamed(i, p)
+	}
 	b.adviseWithoutImport(i, p)
 	out.Outcome, out.Cause, out.Reason, out.Consequence = p.Outcome, p.Cause, b.Redact(p.Reason), p.Consequence
 	out.ReadFailed, out.PlanRemedy, out.Overwrites = p.ReadFailed, p.PlanRemedy, p.Overwrites
@@ -201,6 +206,9 @@ func (b *Builder) hasNothingToPush() bool {
 func (b *Builder) WarnIfNothingFound() {
 	var places []string
 	for _, i := range b.Graph.Planned {
+		if i.IsNamed() { // it shows nothing about the account
+			continue
+		}
 		if d := i.Decision(); i.IsIdentified() || d.Turn.Number > 0 || d.Turn.Settles > 0 || i.Answer != nil { // or the user has a candidate to look at
 			return
 		} else if i.Problem() != nil && i.Problem().Cause == problem.NotFound {

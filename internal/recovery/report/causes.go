@@ -99,6 +99,8 @@ func (b *Builder) traceCause(i *graph.Instance, p *problem.Problem) string {
 	switch {
 	case p.Unreached:
 		return b.traceFailure(i, p)
+	case b.Values.IsRandom(i) && i.Fields() == nil && p.Has(problem.Unsolved, problem.Secret):
+		return b.traceUnreadValue(i, p)
 	case p.Cause == problem.Dependency && i.Fields() != nil && i.Request != nil:
 		root = b.secretUsedBy(i)
 	case p.Cause == problem.Dependency:

@@ -20,7 +20,7 @@ type triple struct{ config, wanted, live any }
 // difference describes an argument, and reports whether its values differ.
 func (m *masker) difference(argument string, t triple) (Difference, bool) {
 	at := m.enter(place{}, argument, t.config, t.wanted, t.live)
-	d := Difference{Argument: argument, Kind: OtherValue, Values: m.values(at, t)}
+	d := Difference{Argument: argument, Kind: OtherValue, Values: m.values(at, t), Service: Service(m.typeName)}
 	parts := m.parts(at, t)
 	if len(parts) == 0 && hasUnknown(t.config) {
 		d.Kind = NotKnown
@@ -66,7 +66,8 @@ func (m *masker) parts(at place, t triple) (out []Part) {
 func (m *masker) listParts(at place, t triple) (out []Part) {
 	config, wanted, live := elements(t.config), elements(t.wanted), elements(t.live)
 	isOneBlock := func(list []any) bool { return len(list) == 1 && isBlock(list[0]) }
-	if isOneBlock(wanted) && isOneBlock(live) && label(wanted[0]) == "" && !awstypes.HasRole(m.typeName, at.names, awstypes.RoleMembers) {
+	isMetadata := strings.HasSuffix("."+at.names, ".metadata") // its name is that of a Kubernetes object, and no label of the block
+	if isOneBlock(wanted) && isOneBlock(live) && (isMetadata || label(wanted[0]) == "") && !awstypes.HasRole(m.typeName, at.names, awstypes.RoleMembers) {
 		at = at.after("[0]", Step{})
 		return m.parts(at, triple{append(config, nil)[0], wanted[0], live[0]})
 	}

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"encoding/json"
 	"maps"
 	"slices"
 	"strings"
@@ -21,7 +22,7 @@ type DifferenceKind string
 const (
 	// OtherValue means that the live resource has another value than the configuration.
 	OtherValue DifferenceKind = "other_value"
-	// NotReturned means that AWS does not store or does not return the argument, so there is no live value to compare.
+	// NotReturned means that the service does not store or does not return the argument, so there is no live value to compare.
 	NotReturned DifferenceKind = "not_returned"
 	// NotKnown means that the configured value is known only after the apply has created or changed another instance.
 	NotKnown DifferenceKind = "not_known"
@@ -48,6 +49,8 @@ type Difference struct {
 	Parts []Part `json:"parts,omitempty"`
 	// DependsOn has the blocks whose instances make a value NotKnown, as far as the next plan shows them.
 	DependsOn []string `json:"depends_on,omitempty"`
+	// Service has the live value, as the function of that name returns it.
+	Service string `json:"-"`
 	// Shape is nil for a type of the native provider, and for a candidate.
 	Shape *Shape `json:"-"`
 }
@@ -101,11 +104,13 @@ func (b *Builder) differencesOf(i *graph.Instance, changes []string) (out []Diff
 }
 
 // isNotReturned reports whether the next plan changes an argument only because an import does not read it. The instance's entry
-// was read from a state that had the configured values, so the entry differs only in what AWS returns.
+// was read from a state that had the configured values, so the entry differs only in what a read returns. An import by another
+// provider can make a value up, as helm does for the chart.
 func isNotReturned(i *graph.Instance, argument string, live any) bool {
 	e := i.Restored()
-	return argument != tagsArgument && e.Failure == nil && !slices.Contains(slices.Concat(e.Changes, e.Replaces, e.Unknown), argument) &&
-		(isZero(live) || awstypes.HasRole(i.Address.Type, argument, awstypes.RoleProviderSetting))
+	differing := asConfigured(i, slices.Concat(e.Changes, e.Replaces, e.Unknown))
+	return argument != tagsArgument && e.Failure == nil && !slices.Contains(differing, argument) &&
+		(isZero(live) || i.IsNamed() || awstypes.HasRole(i.Address.Type, argument, awstypes.RoleProviderSetting))
 }
 
 // isNeverReturned reports whether the name of an argument without a live value shows that AWS does not return it. That is all the
@@ -196,7 +201,8 @@ func (b *Builder) compare(i *graph.Instance, s sides, arguments, replaces []stri
 	s = sides{s.config.WithTags(nil), s.planned.WithTags(nil), s.live.WithTags(nil)}
 	m := b.maskerOf(i.Address.Type)
 	var forcing, others []Difference
-	for _, name := range arguments {
+	replaces = asConfigured(i, replaces)
+	for _, name := range asConfigured(i, arguments) {
 		t := s.argument(i, name)
 		d, differs := m.difference(name, t)
 		if s.planned != nil && t.live == nil && t.wanted == false { // a switch that an import leaves null
@@ -220,7 +226,11 @@ const tagsArgument = "tags"
 
 // argument returns the three values of an argument. The tags include the provider's default tags.
 func (s sides) argument(i *graph.Instance, name string) triple {
-	t := triple{config: tfvalue.Decode(s.config[name]), wanted: tfvalue.Decode(s.planned[name]), live: tfvalue.Decode(s.live[name])}
+	read := name
+	if name == manifestArgument && i.Address.Type == manifestType {
+		read = manifestAttribute
+	}
+	t := triple{config: decode(s.config[name]), wanted: decode(s.planned[read]), live: decode(s.live[read])}
 	if s.planned == nil {
 		t.wanted = leaveOpen(t.config)
 	}
@@ -237,6 +247,26 @@ func (s sides) argument(i *graph.Instance, name string) triple {
 		}
 	}
 	return triple{t.config, wanted, live}
+}
+
+// decode returns a value without the types that accompany its dynamically typed parts.
+func decode(raw []byte) any { return withoutTypes(tfvalue.Decode(raw)) }
+
+func withoutTypes(value any) any {
+	switch v := value.(type) {
+	case []any:
+		for n := range v {
+			v[n] = withoutTypes(v[n])
+		}
+	case map[string]any:
+		if _, isDynamic := v["type"].(json.RawMessage); isDynamic {
+			return withoutTypes(v["value"])
+		}
+		for name := range v {
+			v[name] = withoutTypes(v[name])
+		}
+	}
+	return value
 }
 
 // mergeTags returns the tags of several maps, without those that AWS sets. The last map takes precedence.

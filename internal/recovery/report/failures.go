@@ -119,6 +119,8 @@ func (f *failure) remedy(name string) string {
 		return "Make what " + name + " reads available"
 	case isIn("provider."):
 		return "Give " + name + " its credentials and a connection to its service"
+	case strings.Contains(f.text, "dial tcp"):
+		return "Give the provider of " + name + " a connection to its server"
 	}
 	return "Correct the error in " + name
 }
@@ -126,11 +128,15 @@ func (f *failure) remedy(name string) string {
 // warnAboutFailures names each failure of the next plan that no lost value explains. The others are consequences.
 func (b *Builder) warnAboutFailures(instances []Instance) {
 	byName, followers := map[string]failure{}, map[string][]string{}
+	unread := map[string]bool{} // the report has the cause of a failure in these blocks already
+	for _, i := range b.Graph.Where(isUnread) {
+		unread[i.Block] = true
+	}
 	for _, i := range instances {
 		followers[i.FollowsFrom] = append(followers[i.FollowsFrom], i.Address)
 	}
 	for _, f := range slices.Backward(b.next.failures) {
-		if name := b.failedIn(f); b.causeOfFailure(name) == nil {
+		if name := b.failedIn(f); b.causeOfFailure(name) == nil && !unread[name] {
 			byName[name] = f
 		}
 	}

@@ -107,8 +107,15 @@ func (m *masker) enter(outer place, name string, values ...any) place {
 		at = at.after("["+strconv.Quote(shown)+"]", Step{Name: shown})
 	}
 	switch {
-	case m.marked[at.names]:
+	case m.marked[at.names], IsSecretPlace(m.typeName, at.names):
 		at.secrecy = wholeHidden
+	case manifests.MatchString(m.typeName + " " + at.names): // nothing tells which texts of a custom resource are secret
+		at.secrecy, at.inDocument = textsHidden, true
+		return at
+	case !outer.isTags && mayHoldSecretInKubernetes(m.typeName, name):
+		at.secrecy = max(at.secrecy, valuesHidden)
+	case outer.secrecy < valuesHidden && isPublicInKubernetes(m.typeName, name):
+		at.secrecy, at.isTags = nothingHidden, true
 	case outer.secrecy != wholeHidden && awstypes.HasRole(m.typeName, at.names, awstypes.RoleNoSecret):
 		at.secrecy, at.inDocument = nothingHidden, true
 	case !outer.isTags && awstypes.HasRole(m.typeName, name, awstypes.RoleMayHoldSecret):

@@ -15,7 +15,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 )
 
-// Match is the result of matching for one AWS instance that the prior state lacks. A solved random value has one if it
+// Match is the result of matching for one instance that the prior state lacks. A solved random value has one if it
 // follows from a proposal, or if the user gets import blocks.
 type Match struct {
 	Status match.Status `json:"status"`
@@ -93,7 +93,7 @@ func (i Instance) IsOwnedElsewhere() bool {
 		slices.ContainsFunc(i.Match.Candidates, func(c Candidate) bool { return c.Owner != "" }))
 }
 
-// IsOpen reports whether matching has left an instance to the user: an AWS instance without a resource that a create could
+// IsOpen reports whether matching has left an instance to the user: an instance without a resource that a create could
 // duplicate, one that the import would cost its resource, or a lost value that replaces a resource or fails the plan.
 func (i Instance) IsOpen() bool {
 	switch m := i.Match; {
@@ -108,7 +108,7 @@ func (i Instance) IsOpen() bool {
 // Matched reports whether matching has left nothing to the user.
 func (r *Result) Matched() bool { return !slices.ContainsFunc(r.Instances, Instance.IsOpen) }
 
-// matchOf returns the evidence for an instance, or nil if it is no AWS instance.
+// matchOf returns the evidence for an instance, or nil if it cannot be looked up.
 func (b *Builder) matchOf(i *graph.Instance, described Instance) *Match {
 	switch d, f := i.Decision(), i.Found(); {
 	case b.Values.IsRandom(i) && i.Fields() != nil && (b.ForImportBlocks || b.roundOf(d) > 0):
@@ -117,7 +117,7 @@ func (b *Builder) matchOf(i *graph.Instance, described Instance) *Match {
 			out.ImportID = b.Values.ImportID(i)
 		}
 		return out
-	case i.IsKept(), i.Resource == nil && f != nil, i.Request == nil && i.Address.Type != "" && !inventory.IsAWSType(i.Address.Type):
+	case i.IsKept(), i.Resource == nil && f != nil, !isNamed(i) && i.Address.Type != "" && !inventory.IsAWSType(i.Address.Type):
 		return nil
 	case f == nil && i.Answer.IsNew():
 		return &Match{Status: match.StatusAbsent, Evidence: described.Reason, Answered: true}

@@ -32,7 +32,7 @@ type step struct {
 	action Action
 	// changes are the arguments that it changes, and replaces those among them that cannot change in place.
 	changes, replaces []string
-	// config, before and after are the encoded values of an AWS instance that it updates or replaces.
+	// config, before and after are the encoded values of an instance with a request that it updates or replaces.
 	config, before, after []byte
 }
 
@@ -46,9 +46,9 @@ func (b *Builder) SetNextPlan(p *graph.Plan, isWrapped bool) {
 	b.next.summary, b.next.failures = summary, b.locate(p.Errors)
 	shown := map[string]bool{}
 	for _, f := range b.next.failures {
-		summary.Errors = append(summary.Errors, b.Redact(f.text))
+		summary.Errors = append(summary.Errors, b.redactFailure(f.text))
 		if key := fmt.Sprint(f.at, f.headline()); !shown[key] {
-			shown[key], summary.Distinct = true, append(summary.Distinct, b.Redact(f.text))
+			shown[key], summary.Distinct = true, append(summary.Distinct, b.redactFailure(f.text))
 		}
 	}
 	for _, c := range p.Instances {

@@ -44,7 +44,7 @@ type Instance struct {
 	Type    string          `json:"type"`
 	Outcome problem.Outcome `json:"outcome"`
 	Method  match.Method    `json:"method,omitempty"`
-	// ID identifies an AWS resource.
+	// ID identifies the resource in AWS, or in the service of another provider.
 	ID    string        `json:"id,omitempty"`
 	Cause problem.Cause `json:"cause,omitempty"`
 	// Reason and Consequence are sentences: why it did not come back whole, and what the next apply does about it.
@@ -77,7 +77,7 @@ type Instance struct {
 	Region  string `json:"region,omitempty"`
 	// Solved names the secret attributes that were found in other resources, or follow from one that was.
 	Solved []string `json:"solved,omitempty"`
-	// Assumed names the arguments that AWS does not return. The state has their configured values, which were not compared.
+	// Assumed names the arguments that the service does not return. The state has their configured values, which were not compared.
 	Assumed []string `json:"assumed,omitempty"`
 	// Match is set only with the policy of import. For a proposed instance that is left out, ID, Changes, Values and Replace
 	// describe the result of accepting it.
@@ -87,6 +87,10 @@ type Instance struct {
 	// blocks whose values its arguments use.
 	Steps   []advice.Step `json:"-"`
 	Sources []string      `json:"-"`
+	// IsNamed is set for an instance of another provider whose resource is looked up by its name. Secrets are those of its configured
+	// arguments that contain a secret, and that ignore_changes does not list.
+	IsNamed bool     `json:"-"`
+	Secrets []string `json:"-"`
 	// LiveTags are the ownership tags by which the resource was found.
 	LiveTags map[string]string `json:"-"`
 	// HasEstateTag is set if the resource or its parent has ownership tags, however it was found.

@@ -25,13 +25,9 @@ type Shape struct {
 	Fields map[string]*Shape
 }
 
-// shapeOf returns the shape of an argument of hashicorp/aws, or nil.
+// shapeOf returns the shape of an argument, or nil for a type of the native provider.
 func shapeOf(i *graph.Instance, argument string) *Shape {
-	s, isAWS := i.Request.Provider.(*source.AWS)
-	if !isAWS {
-		return nil
-	}
-	return fieldsOf(s.Provider.Schemas.Block(i.Address.Type), argument)[argument]
+	return fieldsOf(source.SchemaOf(i), argument)[argument]
 }
 
 // fieldsOf returns the shapes of some arguments of a block, or of all if none is named.

@@ -9,9 +9,9 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 )
 
-// This file has the problems of AWS instances that are in the rebuilt state.
+// This file has the problems of the instances whose resources are in the rebuilt state.
 
-// shortcoming returns what is wrong with the entry of a recovered AWS instance, or nil.
+// shortcoming returns what is wrong with the entry of a recovered instance, or nil.
 func (b *Builder) shortcoming(i *graph.Instance) *problem.Problem {
 	e, row := i.Restored(), awstypes.Of(i.Address.Type)
 	remove := problem.RunAfterPush("If it is the wrong resource", "remove it from there", "state rm "+problem.ThisInstance)
@@ -32,16 +32,17 @@ func (b *Builder) shortcoming(i *graph.Instance) *problem.Problem {
 		return problem.Incomplete(problem.Dependency, "It uses a secret that existed only in the state, and is now null.", s.consequence(),
 			problem.Say("Resolve "+b.secretUsedBy(i).Name+" first."))
 	case e.Failure != nil:
-		p := problem.Incomplete(problem.Unreadable, "It could not be compared with the configuration. "+problem.Sentence(e.Failure),
+		p := problem.Incomplete(problem.Unreadable,
+			"It could not be compared with the configuration. "+b.redactFailure(problem.Sentence(e.Failure)),
 			"The state has only what an import reads. "+consequence("The next apply may change or replace it."), review)
 		p.ReadFailed = discovery.HidesResource(e.Failure)
 		return p
 	case len(b.Overlooked[i.Name].Lacking) > 0:
-		return b.failsFirstApply(b.Overlooked[i.Name].Lacking)
+		return b.failsFirstApply(i, b.Overlooked[i.Name].Lacking)
 	case len(e.Replaces) > 0:
 		return problem.Incomplete(problem.Mismatch,
-			"It differs from the configuration in "+problem.List(e.Replaces)+", which cannot change in place.",
-			consequence("The next apply replaces it."), b.avoidReplacement(e.Replaces), remove)
+			"It differs from the configuration in "+problem.List(asConfigured(i, e.Replaces))+", which cannot change in place.",
+			consequence("The next apply replaces it."), b.avoidReplacement(asConfigured(i, e.Replaces)), remove)
 	case i.Replace:
 		return problem.Incomplete(problem.Dependency, "Something in its replace_triggered_by changes.", "The next apply replaces it.",
 			problem.Say("To keep it, comment replace_triggered_by out for one apply."))
@@ -55,7 +56,11 @@ func (b *Builder) shortcoming(i *graph.Instance) *problem.Problem {
 		return problem.Incomplete(problem.Dependency, "It uses a value that existed only in the state: "+problem.List(lost)+".",
 			consequence("The next apply may change or replace it."), choice)
 	case len(e.Changes) > 0 && !i.Found().HasEstateTag() && !b.isImport() && i.Method() != match.ByImport:
-		return problem.Incomplete(problem.Mismatch, "No tags show its owner, and it differs from the configuration in "+problem.List(e.Changes)+".",
+		doubt := "No tags show its owner"
+		if isNamed(i) {
+			doubt = "A name does not show its owner"
+		}
+		return problem.Incomplete(problem.Mismatch, doubt+", and it differs from the configuration in "+problem.List(asConfigured(i, e.Changes))+".",
 			consequence("The next apply changes it."), problem.Say("Check that no other configuration manages it."), remove)
 	}
 	return nil
@@ -98,13 +103,13 @@ func (b *Builder) avoidReplacement(arguments []string) problem.Choice {
 	return problem.Say("Check that the configuration and variables are those of the last apply.")
 }
 
-func (b *Builder) failsFirstApply(arguments []string) *problem.Problem {
+func (b *Builder) failsFirstApply(i *graph.Instance, arguments []string) *problem.Problem {
 	value := "the value of the last apply"
 	if b.isImport() {
 		value = "the value that the resource was last given"
 	}
 	return problem.Incomplete(problem.Dependency,
-		"AWS does not return its "+problem.Enumerate(arguments)+", and the configured value is known only during the apply.",
+		Capitalized(Service(i.Address.Type))+" does not return its "+problem.Enumerate(arguments)+", and the configured value is known only during the apply.",
 		`The next apply can fail at it with "Provider produced inconsistent final plan".`,
 		problem.Say("Set "+problem.Enumerate(arguments)+" to a constant with "+value+", run "+advice.ThisCommand+
 			" again, and then restore the expression."))

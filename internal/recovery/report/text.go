@@ -64,12 +64,13 @@ func DescribeFollowers(addresses []string) string {
 	return text + "."
 }
 
-// DescribeAssumed returns a section that names the arguments that were not compared with AWS, or none.
+// DescribeAssumed returns a section that names the arguments that were not compared with live values, or none.
 func DescribeAssumed(instances []Instance) []string {
 	const maxLines = 20
-	var lines []string
+	var lines, types []string
 	for _, i := range instances {
 		if len(i.Assumed) > 0 {
+			types = append(types, i.Type)
 			lines = append(lines, Paragraph(2, i.Address+": "+strings.Join(i.Assumed, ", ")))
 		}
 	}
@@ -79,7 +80,11 @@ func DescribeAssumed(instances []Instance) []string {
 	if more := len(lines) - maxLines; more > 0 {
 		lines = append(lines[:maxLines], fmt.Sprintf("  and %d more (see -json)", more))
 	}
-	return []string{Paragraph(0, "Assumed, and not compared: AWS does not return these arguments, so the rebuilt state has their "+
+	subject := Services(types) + " does"
+	if strings.Contains(subject, " and ") {
+		subject = Services(types) + " do"
+	}
+	return []string{Paragraph(0, "Assumed, and not compared: "+subject+" not return these arguments, so the rebuilt state has their "+
 		"configured values. If a resource has another value, no plan will show that:"), strings.Join(lines, "\n")}
 }
 

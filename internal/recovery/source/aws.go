@@ -196,17 +196,30 @@ func (s *AWS) unreadSecrets(typeName string, value tfvalue.Object) (names []stri
 
 // IsSensitive reports whether the schema of an instance's type marks a path as sensitive. No native type has such an attribute.
 func IsSensitive(i *graph.Instance, path cty.Path) bool {
-	s, isAWS := i.Request.Provider.(*AWS)
-	return isAWS && s.Provider.Schemas.IsSensitive(i.Address.Type, path)
+	p := upstreamOf(i)
+	return p != nil && p.Schemas.IsSensitive(i.Address.Type, path)
 }
 
 // SensitivePaths returns the attributes that the schema of an instance's type marks as sensitive, as paths such as "auth.token".
-func SensitivePaths(i *graph.Instance) []string {
+func SensitivePaths(i *graph.Instance) []string { return sensitivePaths("", SchemaOf(i)) }
+
+// SchemaOf returns the schema of an instance's type, or nil if it has no request or is of the native provider.
+func SchemaOf(i *graph.Instance) *tfplugin5.Schema_Block {
+	if p := upstreamOf(i); p != nil {
+		return p.Schemas.Block(i.Address.Type)
+	}
+	return nil
+}
+
+func upstreamOf(i *graph.Instance) *upstream.Provider {
 	if i.Request == nil {
 		return nil
 	}
-	if s, isAWS := i.Request.Provider.(*AWS); isAWS {
-		return sensitivePaths("", s.Provider.Schemas.Block(i.Address.Type))
+	switch s := i.Request.Provider.(type) {
+	case *AWS:
+		return s.Provider
+	case *Named:
+		return s.Provider
 	}
 	return nil
 }

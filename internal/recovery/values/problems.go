@@ -36,7 +36,7 @@ func keepValueChoice(i *graph.Instance) problem.Choice {
 
 func unsolved(v *randomValue, planFailed bool) *problem.Problem {
 	i := v.owner
-	p := lostForGood(problem.Unsolved, "No attribute that AWS returns shows its whole value.", "The next apply generates a new value.",
+	p := lostForGood(problem.Unsolved, "No attribute that was read shows its whole value.", "The next apply generates a new value.",
 		keepValueChoice(i))
 	if len(v.conflicts) > 0 {
 		p.Reason = "Its uses do not agree on one value: " + problem.List(v.conflicts) + "."

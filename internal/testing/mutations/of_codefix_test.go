@@ -2,6 +2,12 @@ package mutations
 
 var ofCodefix = []mutation{
 	{
+		breaks: "codefix: a difference shows a Helm release's values or a Kubernetes secret", file: "internal/recovery/report/masking.go",
+		old: `, IsSecretPlace(m.typeName, at.names):`,
+		new: `:`,
+		dir: "internal/recovery/report", tests: []string{"TestOtherProvidersShowNoSecret"},
+	},
+	{
 		breaks: "codefix: an edit changes another instance of the block", file: "internal/recovery/codefix/guards.go",
 		old: `if !needs[other] && !other.isLeaving() {`,
 		new: `if !needs[other] && false {`,

@@ -2,6 +2,12 @@ package mutations
 
 var ofDrill = []mutation{
 	{
+		breaks: "drill: an object of another cluster passes for an address", file: "internal/recovery/drill/named.go",
+		old: `case conflict(named.Incarnation(stored), named.Incarnation(found)):`,
+		new: `case false:`,
+		dir: "internal/recovery/drill", tests: []string{"TestNamedInstanceIsComparedWithTheState"},
+	},
+	{
 		breaks: "drill: another resource passes for an address", file: "internal/recovery/drill/compare.go",
 		old: `inAWS && !sameResource(i.Type, want, got)`,
 		new: `false`,
@@ -27,7 +33,7 @@ var ofDrill = []mutation{
 	},
 	{
 		breaks: "drill: a random value is printed as an ID", file: "internal/recovery/drill/compare.go",
-		old: `if inAWS { //`,
+		old: `if inAWS || i.IsNamed { //`,
 		new: `if true { //`,
 		dir: "internal/recovery/drill", tests: []string{"TestDrillShowsNoSecrets"},
 	},

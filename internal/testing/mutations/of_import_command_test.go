@@ -93,8 +93,8 @@ var ofImportCommand = []mutation{
 	},
 	{
 		breaks: "import: a difference shows a marked value", file: "internal/recovery/report/masking.go",
-		old: `case m.marked[at.names]:`,
-		new: `case false:`,
+		old: `case m.marked[at.names],`,
+		new: `case false,`,
 		dir: "internal/recovery/report", tests: []string{"TestDifferencesHaveNoSecret"},
 	},
 	{

@@ -1,0 +1,40 @@
+package command
+
+import (
+	"io"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/command/importreport"
+	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+)
+
+func TestOpenInstanceOfAnotherProviderGetsAdviceAndNoQuestion(t *testing.T) {
+	untrue := regexp.MustCompile(`AWS|tag|account|region|open questions|in a terminal`)
+	for cause, c := range map[problem.Cause]struct {
+		status     match.Status
+		afterWrite int
+	}{
+		problem.NotFound: {match.StatusAbsent, Fine}, problem.OtherOwner: {match.StatusAbsent, Findings}, problem.Unreadable: {match.StatusUnknown, Findings},
+	} {
+		enter(t, nil)
+		out := matched(c.status)
+		i := &out.Instances[0]
+		i.Address, i.Type, i.IsNamed, i.Cause, i.Choices = "helm_release.a", "helm_release", true, cause, []string{"Connect it."}
+		status, text := reportImport(t, io.Discard, out)
+		summary := importreport.New(out.Result, true)
+		if status != Findings || !strings.Contains(text, "Connect it.") || !strings.Contains(summary.Remaining()[0], "Connect it.") ||
+			len(summary.Agenda()) > 0 {
+			t.Errorf("%s: got the status %d and %s", cause, status, text)
+		}
+		status, last := afterPlan(t, *i, tfcli.PlanSummary{Line: "Plan: 1 to add."})
+		text += last + rebuiltReport(out.Result, advice.Commands{}) + checkDeployment(out.Result)
+		if text = strings.Join(strings.Fields(text), " "); status != c.afterWrite || untrue.MatchString(text) || foundNoTags(out.Result) {
+			t.Errorf("%s: got the status %d after -write, and %s", cause, status, text)
+		}
+	}
+}

@@ -1,0 +1,83 @@
+package report
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/named"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
+)
+
+// This file has what differs for the instances of other providers whose resources are found by their names.
+
+// isNamed is graph.Instance.IsNamed, also for an instance that a failed plan has hidden.
+func isNamed(i *graph.Instance) bool {
+	return i.IsNamed() || i.Problem() != nil && i.Problem().Unreached && named.InTable(i.Address.Type) != nil
+}
+
+// kubernetes_manifest has the configured object in its argument, and the live or the planned one in an attribute.
+const manifestType, manifestArgument, manifestAttribute = "kubernetes_manifest", "manifest", "object"
+
+// asConfigured returns the arguments that the user would change to prevent the changes of some attributes.
+func asConfigured(i *graph.Instance, names []string) []string {
+	at := slices.Index(names, manifestAttribute)
+	if i.Address.Type != manifestType || at < 0 {
+		return names
+	}
+	return asConfigured(i, tfvalue.Distinct(slices.Replace(slices.Clone(names), at, at+1, manifestArgument)))
+}
+
+// idOf returns the import ID for a type without the attribute id, such as kubernetes_manifest.
+func idOf(i *graph.Instance, value tfvalue.Object) string {
+	if value.ID() == "" && i.IsNamed() {
+		return source.Of(i).Target(i, i.Found()).ImportID
+	}
+	return value.ID()
+}
+
+// describeSecrets sets Secrets. Those that no read has shown are assumed, if the state gets them from the configuration.
+func (b *Builder) describeSecrets(i *graph.Instance, out *Instance) {
+	if out.Secrets = secretArguments(i); i.Restored() == nil || i.Restored().Failure != nil || b.ForImportBlocks {
+		return
+	}
+	out.Assumed = slices.DeleteFunc(slices.Clone(out.Secrets), func(name string) bool {
+		return slices.Contains(out.Changes, name) || len(graph.Use{Instance: i, Argument: name}.Live()) > 0
+	})
+}
+
+// explainNamed corrects a problem's texts. Only the configured name can lead to the resource, so no advice asks for another ID.
+func (b *Builder) explainNamed(i *graph.Instance, p *problem.Problem) {
+	const check = "the variables, and the server that its provider connects to."
+	switch {
+	case p.Cause == problem.Unreadable:
+		p.Reason = b.redactFailure(p.Reason)
+	case p.Cause == problem.NotFound:
+		p.Consequence, p.Choices = "The next apply creates it.", []problem.Choice{problem.Say("If it should exist, check " + check)}
+	case p.Cause == problem.OtherOwner && !i.Imported:
+		p.Choices = []problem.Choice{problem.Say("Check " + check + " Only if that owner no longer manages the resource, add an import " +
+			"block for it and " + problem.Again)}
+	}
+}
+
+func isUnread(i *graph.Instance) bool {
+	return i.IsNamed() && i.Problem() != nil && i.Problem().ReadFailed
+}
+
+// traceUnreadValue returns the instance whose failed read may be why a random value was not found, or "". Such a value is not lost.
+func (b *Builder) traceUnreadValue(i *graph.Instance, p *problem.Problem) string {
+	for _, u := range b.Values.UsesOf(i) {
+		root := u.Instance
+		if root.IsNamed() && root.Problem().Has(problem.Dependency) {
+			root = b.closestRoot(root, slices.Sorted(maps.Keys(b.Graph.Prerequisites(root.Block))), isUnread)
+		}
+		if root != nil && isUnread(root) {
+			p.Reason = "Its value may be in " + u.String() + ", which could not be read."
+			p.Choices = []problem.Choice{problem.Say("Resolve " + root.Name + " first, and " + problem.Again)}
+			return root.Name
+		}
+	}
+	return ""
+}
