@@ -19,6 +19,8 @@ type Other struct {
 	// Protocol is the major version of the plugin protocol.
 	Protocol   int
 	Identities *tfplugin5.GetResourceIdentitySchemas_Response
+	// Dir is the directory in which the provider runs.
+	Dir string
 	// Declared returns the schemas as the provider sends them to a CLI.
 	Declared func() (*tfplugin5.GetProviderSchema_Response, error)
 	// Start returns a new instance, whose process starts with the first RPC. Its Schemas are those of version 5.
@@ -31,7 +33,7 @@ func OpenOther(ctx context.Context, path string, options Options) (*Other, error
 	if err != nil {
 		return nil, err
 	}
-	o := &Other{Protocol: protocol, Identities: identities}
+	o := &Other{Protocol: protocol, Identities: identities, Dir: options.Dir}
 	o.Declared = sync.OnceValues(func() (*tfplugin5.GetProviderSchema_Response, error) {
 		c := newProcess(path, options, true)
 		defer c.stop()

@@ -70,8 +70,9 @@ type Entry struct {
 	SchemaVersion int64
 	// Changes can be made in place, and Replaces cannot. Unknown were not compared.
 	Changes, Replaces, Unknown []string
-	// Failure is why the comparison failed. The value is then that of an import.
-	Failure error
+	// Failure is why the comparison failed. The value is then that of an import, unless IsRebuilt is set.
+	Failure   error
+	IsRebuilt bool
 	// UnreadSecrets are the attributes that only the create of the resource has returned.
 	UnreadSecrets []string
 }

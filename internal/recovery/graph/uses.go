@@ -48,6 +48,8 @@ type Sources struct {
 	byArgument map[string][]configuration.Source
 	blocks     map[string][]string
 	arguments  []string
+	// ephemeral has the arguments that use an ephemeral resource.
+	ephemeral map[string]bool
 }
 
 // NewSources returns the sources of a block, from those of each argument.
@@ -70,15 +72,25 @@ func (i *Instance) SourceBlocks() []string {
 	return (&match.Instance{Sources: i.Sources.blocks}).SourceBlocks()
 }
 
+// IsEphemeral reports whether an argument uses an ephemeral resource, and so can have another value in each plan.
+func (i *Instance) IsEphemeral(argument string) bool {
+	return i.Sources != nil && i.Sources.ephemeral[argument]
+}
+
 func (g *Graph) sourcesOf(i *Instance) *Sources {
 	if g.sources[i.Block] == nil {
-		byArgument := map[string][]configuration.Source{}
+		byArgument, ephemeral := map[string][]configuration.Source{}, map[string]bool{}
 		for argument := range i.Request.Config {
-			byArgument[argument] = slices.DeleteFunc(g.References.Sources(i.Address, argument), func(s configuration.Source) bool {
+			all := g.References.Sources(i.Address, argument)
+			if slices.ContainsFunc(all, func(s configuration.Source) bool { return s.Resource.Mode == addrs.Ephemeral }) {
+				ephemeral[argument] = true
+			}
+			byArgument[argument] = slices.DeleteFunc(all, func(s configuration.Source) bool {
 				return s.Resource.Mode != addrs.Managed || !g.carriesValue(s)
 			})
 		}
 		g.sources[i.Block] = NewSources(byArgument)
+		g.sources[i.Block].ephemeral = ephemeral
 	}
 	return g.sources[i.Block]
 }

@@ -21,6 +21,9 @@ const (
 	helmSetWriteOnly = "set_wo"
 )
 
+// storedValueArguments are those of the arguments above that a state has.
+var storedValueArguments = []string{helmValues, helmSet, helmSetList, helmSetSensitive}
+
 // helmRevision is the argument whose increase makes an update send set_wo.
 const helmRevision = "set_wo_revision"
 
@@ -42,7 +45,7 @@ type releaseArguments struct {
 
 func parseReleaseArguments(value tfvalue.Object) releaseArguments {
 	r := releaseArguments{entries: map[string][]setEntry{}, opaque: map[string]bool{}}
-	for _, argument := range []string{helmValues, helmSet, helmSetList, helmSetSensitive, helmSetWriteOnly} {
+	for _, argument := range append(slices.Clip(storedValueArguments), helmSetWriteOnly) {
 		isOpaque := tfvalue.IsUnknown(value[argument])
 		for _, raw := range tfvalue.AsList(value[argument]) {
 			if argument == helmValues {
@@ -75,17 +78,9 @@ func (r releaseArguments) merged() chartValues {
 	return applyEntries(mergeFiles(r.files), r.entries[helmSet], r.entries[helmSetList], r.entries[helmSetSensitive])
 }
 
-// releaseMetadata returns the attribute metadata, which is a list of one element in version 2 of the provider.
-func releaseMetadata(state tfvalue.Object) tfvalue.Object {
-	if list := tfvalue.AsList(state["metadata"]); len(list) > 0 {
-		return tfvalue.AsObject(list[0])
-	}
-	return tfvalue.AsObject(state["metadata"])
-}
-
 // liveValues returns the values that a state has read from the release, or nil if it has none.
 func liveValues(state tfvalue.Object) (values chartValues) {
-	if json.Unmarshal([]byte(releaseMetadata(state).GetString("values")), &values) != nil {
+	if json.Unmarshal([]byte(tfvalue.AsString(at(state, "metadata.values"))), &values) != nil {
 		return nil
 	}
 	return values
@@ -95,7 +90,7 @@ func liveValues(state tfvalue.Object) (values chartValues) {
 // compared between those. An argument with values for the chart becomes a tree of those values. If such an argument is empty, as it is
 // after an import, the tree has all values of the release.
 func releaseContent(value tfvalue.Object, argument string) msgpack.RawMessage {
-	if !slices.Contains([]string{helmValues, helmSet, helmSetList, helmSetSensitive, helmSetWriteOnly}, argument) {
+	if argument != helmSetWriteOnly && !slices.Contains(storedValueArguments, argument) {
 		return value[argument]
 	}
 	if !tfvalue.IsUnknown(value[argument]) && len(tfvalue.AsList(value[argument])) == 0 {

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -40,9 +41,16 @@ func importedRelease(t *testing.T, values string) tfvalue.Object {
 	return imported
 }
 
+// checkRestoredRelease takes ignore_changes from the attribute "ignored", and the argument that is ephemeral from "ephemeral".
 func checkRestoredRelease(t *testing.T, configured, live, changes string) {
 	t.Helper()
 	config, want := releaseValue(t, configured), releaseValue(t, configured)
+	c := Configured{
+		Arguments:   config,
+		Ignores:     func(argument string) bool { return config.GetString("ignored") == argument },
+		IsEphemeral: func(argument string) bool { return config.GetString("ephemeral") == argument },
+		ReadFile:    fstest.MapFS{"local/api/Chart.yaml": {Data: []byte("name: web")}, "local/web/Chart.yaml": {Data: []byte("name: api")}}.ReadFile,
+	}
 	var changed map[string]any
 	if err := json.Unmarshal([]byte(changes), &changed); err != nil {
 		t.Fatal(err)
@@ -51,7 +59,9 @@ func checkRestoredRelease(t *testing.T, configured, live, changes string) {
 		want[name] = releaseValue(t, changes)[name]
 	}
 	want[helmSetWriteOnly] = tfvalue.Null
-	got := restoreRelease(maps.Clone(config), importedRelease(t, live), config)
+	seed := maps.Clone(config)
+	seed[helmSetWriteOnly] = tfvalue.Null
+	got := restoreRelease(seed, importedRelease(t, live), c)
 	if diff := cmp.Diff(tfvalue.DecodeObject(want), tfvalue.DecodeObject(got)); diff != "" {
 		t.Errorf("the state (-want +got):\n%s", diff)
 	}
@@ -85,10 +95,14 @@ func TestUnchangedReleaseKeepsItsArguments(t *testing.T) {
 			{"name": "j.k", "value": "[1.5]", "type": "literal"}], "set_list": [{"name": "l", "value": []}]}`,
 			`{"a": true, "b": null, "c": "007", "d": "1.5", "e": -3, "f": [1, "x"], "g": "x,y=z", "h": "", "i": "1", "j.k": [1.5], "l": [""]}`,
 		},
-		"reuse_values":     {`{"values": ["a: 1"], "reuse_values": true}`, `{"a": 1, "earlier": 2}`},
-		"repository":       {`{"repository": "https://charts.example.com"}`, `{}`},
-		"OCI reference":    {`{"chart": "oci://example.com:5000/charts/web:1.0.0"}`, `{}`},
-		"same description": {`{"description": "Install complete"}`, `{}`},
+		"reuse_values":                   {`{"values": ["a: 1"], "reuse_values": true}`, `{"a": 1, "earlier": 2}`},
+		"repository":                     {`{"repository": "https://charts.example.com"}`, `{}`},
+		"OCI reference":                  {`{"chart": "oci://example.com:5000/charts/web:1.0.0"}`, `{}`},
+		"directory":                      {`{"chart": "api", "repository": "./local"}`, `{}`},
+		"archive":                        {`{"chart": "https://example.com/web-1.2.3-rc-1.0.0.tgz"}`, `{}`},
+		"archive without a chart's name": {`{"chart": "local/chart.tgz"}`, `{}`},
+		"ephemeral password":             {`{"set_wo": [{"name": "a", "value": "new"}], "set_wo_revision": 1, "ephemeral": "set_wo"}`, `{"a": "old"}`},
+		"same description":               {`{"description": "Install complete"}`, `{}`},
 	} {
 		t.Run(name, func(t *testing.T) { checkRestoredRelease(t, c.config, c.live, `{}`) })
 	}
@@ -119,11 +133,18 @@ func TestChangedReleaseGetsTheLiveValues(t *testing.T) {
 			`{"values": ["?"], "set": [{"name": "a", "value": "?"}], "set_list": "?"}`, `{"a": "x", "b": 1}`,
 			`{"values": ["b: 1\n"], "set": [{"name": "a", "value": "x"}], "set_list": null}`,
 		},
-		"invalid file":  {`{"values": ["a: [", "a: &x {<<: *x}"]}`, `{}`, `{"values": null}`},
-		"invalid entry": {`{"set": [{"name": "a", "value": "x,y"}]}`, `{"a": "x"}`, `{"set": [{"name": "a", "value": "x"}]}`},
-		"reuse_values":  {`{"values": ["a: 1"], "reuse_values": true}`, `{"a": 2}`, `{"values": ["a: 2\n"]}`},
-		"another chart": {`{"chart": "api", "repository": "oci://example.com/charts"}`, `{}`, `{"chart": "web"}`},
-		"description":   {`{"description": "Second"}`, `{}`, `{"description": "Install complete"}`},
+		"invalid file":                 {`{"values": ["a: [", "a: &x {<<: *x}"]}`, `{}`, `{"values": null}`},
+		"invalid entry":                {`{"set": [{"name": "a", "value": "x,y"}]}`, `{"a": "x"}`, `{"set": [{"name": "a", "value": "x"}]}`},
+		"reuse_values":                 {`{"values": ["a: 1"], "reuse_values": true}`, `{"a": 2}`, `{"values": ["a: 2\n"]}`},
+		"another chart":                {`{"chart": "api", "repository": "oci://example.com/charts"}`, `{}`, `{"chart": "web"}`},
+		"chart in a directory":         {`{"chart": "./local/web"}`, `{}`, `{"chart": "web"}`},
+		"chart in an archive":          {`{"chart": "./api-1.0.0.tgz"}`, `{}`, `{"chart": "web"}`},
+		"chart in an added repository": {`{"chart": "stable/api"}`, `{}`, `{"chart": "web"}`},
+		"missing ephemeral password":   {`{"set_wo": [{"name": "a", "value": "new"}], "set_wo_revision": 2, "ephemeral": "set_wo"}`, `{}`, `{"set_wo_revision": 1}`},
+		"ignored difference beside set_wo": {
+			`{"set_wo": [{"name": "a", "value": "x"}], "set_wo_revision": 1, "ignored": "values"}`, `{"a": "x", "b": 1}`, `{"values": ["b: 1\n"]}`,
+		},
+		"description": {`{"description": "Second"}`, `{}`, `{"description": "Install complete"}`},
 	} {
 		t.Run(name, func(t *testing.T) { checkRestoredRelease(t, c.config, c.live, c.changes) })
 	}

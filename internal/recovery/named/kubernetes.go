@@ -97,7 +97,7 @@ func manifestRow() *Row {
 }
 
 // restoreManifest keeps the live object, with which the provider's plan compares the manifest.
-func restoreManifest(seed, imported, _ tfvalue.Object) tfvalue.Object {
+func restoreManifest(seed, imported tfvalue.Object, _ Configured) tfvalue.Object {
 	seed = maps.Clone(seed)
 	seed["object"] = imported["object"]
 	return seed

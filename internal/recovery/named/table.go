@@ -27,7 +27,7 @@ type Row struct {
 	MarksImports bool
 
 	// restore corrects the planned create that has been laid over an import, where a refresh would not. content is for Content.
-	restore func(seed, imported, config tfvalue.Object) tfvalue.Object
+	restore func(seed, imported tfvalue.Object, c Configured) tfvalue.Object
 	content func(value tfvalue.Object, argument string) msgpack.RawMessage
 }
 
@@ -86,12 +86,22 @@ func FromIdentity(identity *tfplugin5.ResourceIdentitySchema, schema *tfplugin5.
 	return row
 }
 
+// Configured is the configuration of an instance.
+type Configured struct {
+	// Arguments may be unknown.
+	Arguments tfvalue.Object
+	// Ignores reports whether ignore_changes covers an argument, and IsEphemeral whether an argument uses an ephemeral resource.
+	Ignores, IsEphemeral func(argument string) bool
+	// ReadFile reads a file that an argument names, as the provider would.
+	ReadFile func(path string) ([]byte, error)
+}
+
 // Restore returns the state from which a resource is refreshed. seed is its planned create, laid over its import.
-func (r *Row) Restore(seed, imported, config tfvalue.Object) tfvalue.Object {
+func (r *Row) Restore(seed, imported tfvalue.Object, c Configured) tfvalue.Object {
 	if r.restore == nil {
 		return seed
 	}
-	return r.restore(seed, imported, config)
+	return r.restore(seed, imported, c)
 }
 
 // Content returns an argument of a configuration or a state, in a form in which the two can be compared. For example, an import

@@ -3,6 +3,8 @@ package source
 import (
 	"context"
 	"maps"
+	"os"
+	"path/filepath"
 	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
@@ -31,40 +33,78 @@ func (s *Named) Restore(ctx context.Context, i *graph.Instance, f *graph.Found) 
 
 // compare completes an entry with the configured values that a read does not return, and notes the differences.
 func (s *Named) compare(ctx context.Context, i *graph.Instance, f *graph.Found, e *graph.Entry) error {
-	typeName, row := i.Address.Type, s.Row(i.Address.Type)
+	typeName := i.Address.Type
 	q := discovery.Query{Type: typeName, Config: i.Known, IgnoreChanges: i.Resource.IgnoreChanges, IgnoreAll: slices.Contains(i.Resource.Ignored, "all")}
 	if err := s.Connect(); err != nil {
 		return err
 	}
-	planned, private, err := s.Provider.PlanCreate(ctx, typeName, i.Known)
+	live, err := s.rebuild(ctx, i, f)
 	if err != nil {
 		return err
 	}
-	for _, name := range i.Known.UnknownAttributes() {
-		planned[name] = f.State[name]
-	}
-	seed, err := s.Provider.Schemas.Combine(typeName, planned, f.State, upstream.ResolveUnknowns)
-	if err != nil {
-		return err
-	}
-	if !row.MarksImports {
-		private = discovery.WithTimeouts(f.Private, private)
-	}
-	live, err := s.resolver().Refresh(ctx, typeName, &discovery.Resource{State: row.Restore(seed, f.State, i.Known), Private: private})
-	if err != nil {
-		return err
-	} else if live == nil || named.ObjectOf(typeName, live.State) != named.ObjectOf(typeName, f.State) {
-		live = f.Resource // the configuration names another resource, which the plan will show
-	}
+	e.Value, e.Private, e.IsRebuilt = live.State, live.Private, live != f.Resource
 	m, err := s.resolver().CompareRebuilt(ctx, q, live, f.Resource)
 	if err != nil {
 		return err
+	} else if m.Matches() {
+		if m.Changes, err = s.computedChanges(typeName, m); err != nil {
+			return err
+		}
 	}
 	state, err := s.resolver().AdoptedState(typeName, m)
 	if err == nil {
 		e.Value, e.Private, e.Changes, e.Replaces, e.Unknown = state, m.Live.Private, m.Changes, m.Replaces, m.Unknown
 	}
 	return err
+}
+
+// rebuild returns the state that a refresh of the lost instance would give.
+func (s *Named) rebuild(ctx context.Context, i *graph.Instance, f *graph.Found) (*discovery.Resource, error) {
+	typeName, row := i.Address.Type, s.Row(i.Address.Type)
+	planned, private, err := s.Provider.PlanCreate(ctx, typeName, i.Known)
+	if err != nil { // as if a chart's repository is down, or a dry run finds the name in use; the import has the defaults
+		planned = s.plannedWithoutProvider(typeName, i.Known)
+	}
+	for _, name := range i.Known.UnknownAttributes() {
+		planned[name] = f.State[name]
+	}
+	seed, err := s.Provider.Schemas.Combine(typeName, planned, f.State, upstream.ResolveUnknowns)
+	if err != nil {
+		return nil, err
+	}
+	if !row.MarksImports {
+		private = discovery.WithTimeouts(f.Private, private)
+	}
+	seed = row.Restore(seed, f.State, named.Configured{Arguments: i.Known, Ignores: i.Ignores, IsEphemeral: i.IsEphemeral, ReadFile: s.readFile})
+	live, err := s.resolver().Refresh(ctx, typeName, &discovery.Resource{State: seed, Private: private})
+	if err == nil && (live == nil || named.ObjectOf(typeName, live.State) != named.ObjectOf(typeName, f.State)) {
+		live = f.Resource // the configuration names another resource, which the plan will show
+	}
+	return live, err
+}
+
+// readFile reads a file from where the provider runs.
+func (s *Named) readFile(path string) ([]byte, error) {
+	if !filepath.IsAbs(path) {
+		path = filepath.Join(s.Dir, path)
+	}
+	return os.ReadFile(filepath.Clean(path))
+}
+
+// computedChanges returns the attributes apart from arguments to which the planned update gives other values. The provider updates a
+// Helm release whose status is not "deployed", although no argument differs.
+func (s *Named) computedChanges(typeName string, m *discovery.Comparison) (names []string, err error) {
+	prior, planned, err := s.Provider.Schemas.DecodePair(typeName, m.Live.State, upstream.ObjectOf(m.Plan.PlannedState))
+	if err != nil {
+		return nil, err
+	}
+	planned = upstream.FillUnknowns(planned, prior)
+	for _, a := range s.Provider.Schemas.Block(typeName).GetAttributes() {
+		if !a.Optional && !a.Required && !upstream.Equivalent(prior.GetAttr(a.Name), planned.GetAttr(a.Name)) {
+			names = append(names, a.Name)
+		}
+	}
+	return names, nil
 }
 
 // PlanCreate returns the planned value of a new resource. It does not fail, because a failure would hide the instance and all that
@@ -75,6 +115,11 @@ func (s *Named) PlanCreate(ctx context.Context, typeName string, config tfvalue.
 			return planned
 		}
 	}
+	return s.plannedWithoutProvider(typeName, config)
+}
+
+// plannedWithoutProvider returns the planned value of a new resource as far as the schema shows it.
+func (s *Named) plannedWithoutProvider(typeName string, config tfvalue.Object) tfvalue.Object {
 	planned := maps.Clone(config)
 	for _, a := range s.Provider.Schemas.Block(typeName).GetAttributes() {
 		if a.WriteOnly {
