@@ -53,6 +53,25 @@ func TestNamedResourcesComeBack(t *testing.T) {
 	}
 }
 
+func TestNamedResourceIsRestoredWithoutAPlan(t *testing.T) {
+	p := untaggedProject(t).declare("postgresql_role.app", `name = "app"`, `secret = "unread"`)
+	p.withServer(`"db"`, "role app").PlanErrors = map[string]string{"app": "the repository cannot be reached"}
+	r := p.rebuildState().has("postgresql_role.app", "app").explains("postgresql_role.app", "the repository cannot be reached")
+	if secret := r.attribute("postgresql_role.app", "secret"); secret != "unread" {
+		t.Errorf("got the secret %q, want the configured one", secret)
+	}
+}
+
+func TestNamedResourceKeepsItsLiveStatus(t *testing.T) {
+	p := untaggedProject(t).declare("postgresql_role.app", `name = "app"`)
+	p.withServer(`"db"`, "role app").Statuses = map[string]string{"app": "failed"}
+	r := p.rebuildState().has("postgresql_role.app", "app")
+	status, changes := r.attribute("postgresql_role.app", "status"), r.instance("postgresql_role.app").Changes
+	if status != "failed" || !slices.Equal(changes, []string{"status"}) {
+		t.Errorf("got the status %q and the changes %q, want the live status as a change", status, changes)
+	}
+}
+
 func TestNamedReadMustProveTheName(t *testing.T) {
 	p := untaggedProject(t).declare("postgresql_role.a", `name = "a"`).declare("postgresql_role.denied", `name = "denied"`).
 		declare("postgresql_role.b", `name = "b"`).declare("aws_iam_role.r", `name = "r"`)

@@ -45,6 +45,7 @@ type releaseArguments struct {
 
 func parseReleaseArguments(value tfvalue.Object) releaseArguments {
 	r := releaseArguments{entries: map[string][]setEntry{}, opaque: map[string]bool{}}
+	_, isVersion3 := value[helmSetWriteOnly]
 	for _, argument := range append(slices.Clip(storedValueArguments), helmSetWriteOnly) {
 		isOpaque := tfvalue.IsUnknown(value[argument])
 		for _, raw := range tfvalue.AsList(value[argument]) {
@@ -52,7 +53,7 @@ func parseReleaseArguments(value tfvalue.Object) releaseArguments {
 				values, ok := parseValuesFile(tfvalue.AsString(raw))
 				file := valuesFile{raw, values, ok && !tfvalue.IsUnknown(raw)}
 				r.files, isOpaque = append(r.files, file), isOpaque || !file.isRead
-			} else if entry := parseSetEntry(tfvalue.AsObject(raw)); len(entry.assignments) > 0 {
+			} else if entry := parseSetEntry(tfvalue.AsObject(raw), !isVersion3); len(entry.assignments) > 0 {
 				r.entries[argument] = append(r.entries[argument], entry)
 			} else {
 				isOpaque = true

@@ -25,22 +25,19 @@ func (r releaseArguments) hasOpaqueSecrets() bool {
 // paths of the secrets that the arguments leave out, except for those of set_wo.
 func (r releaseArguments) correctedTo(live, expected chartValues) (out releaseArguments, withheld []valuePath) {
 	out.entries = map[string][]setEntry{}
-	if r.hasOpaqueSecrets() { // any value may be a secret
-		for _, key := range slices.Sorted(maps.Keys(live)) {
-			withheld = append(withheld, valuePath{key})
-		}
-		return out, withheld
-	}
 	writeOnly := entryPaths(r.entries[helmSetWriteOnly])
-	writeOnlyCopies := copiesOfSecrets(r.entries[helmSetWriteOnly], withoutPaths(live, writeOnly), expected)
-	storable := withoutPaths(live, slices.Concat(writeOnly, writeOnlyCopies))
+	hidden := copiesOfSecrets(r.entries[helmSetWriteOnly], withoutPaths(live, writeOnly), expected)
+	if r.hasOpaqueSecrets() { // any value that the known arguments do not explain may be a secret
+		hidden = slices.DeleteFunc(leafPaths(live), func(p valuePath) bool { return p.isSameIn(live, expected) })
+	}
+	storable := withoutPaths(live, slices.Concat(writeOnly, hidden))
 
 	sensitive := r.entries[helmSetSensitive]
 	for _, p := range copiesOfSecrets(sensitive, withoutPaths(storable, entryPaths(sensitive)), expected) {
 		sensitive = append(slices.Clip(sensitive), sensitiveEntry(p.setName(), ""))
 	}
 	out.entries[helmSetSensitive], withheld = correctEntries(sensitive, storable, live, expected)
-	withheld = append(withheld, writeOnlyCopies...)
+	withheld = append(withheld, hidden...)
 
 	public := withoutPaths(storable, entryPaths(sensitive))
 	for _, argument := range []string{helmSet, helmSetList} {
@@ -82,7 +79,7 @@ func correctEntries(entries []setEntry, source, live, expected chartValues) (out
 			continue
 		}
 		for i, a := range entry.assignments {
-			single := setEntry{maps.Clone(entry.attributes), []assignment{a}}
+			single := setEntry{maps.Clone(entry.attributes), entry.dropsEmpty, []assignment{a}}
 			if i > 0 {
 				single.attributes["name"] = tfvalue.EncodeString(a.path.setName())
 			}

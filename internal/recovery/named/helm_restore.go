@@ -53,7 +53,7 @@ func restoreRelease(seed, imported tfvalue.Object, c Configured) tfvalue.Object 
 		restored.entries[helmSetSensitive] = append(restored.entries[helmSetSensitive], withholdingEntries(append(withheld, writeOnly...), live)...)
 	}
 	for _, argument := range storedValueArguments {
-		if _, exists := out[argument]; !exists { // set_list came with version 2.10
+		if _, exists := out[argument]; !exists { // early versions have no set_list
 			continue
 		}
 		wasEmpty := tfvalue.AsList(config[argument]) != nil && len(tfvalue.AsList(config[argument])) == 0 // a plan tells that from null
@@ -131,7 +131,7 @@ func (r releaseArguments) encode(argument string) msgpack.RawMessage {
 }
 
 func sensitiveEntry(name, value string) setEntry {
-	return parseSetEntry(tfvalue.AsObject(encodeChartValue(chartValues{"name": name, "value": value, "type": nil})))
+	return parseSetEntry(tfvalue.AsObject(encodeChartValue(chartValues{"name": name, "value": value, "type": nil})), false)
 }
 
 // withholdingEntries returns entries of set_sensitive that hide some live values in metadata.values. The provider splits a name at

@@ -25,15 +25,23 @@ type assignment struct {
 // setEntry is an element of set, set_list, set_sensitive or set_wo.
 type setEntry struct {
 	attributes tfvalue.Object
+	// dropsEmpty is set for version 2 of the provider, which leaves the empty strings of set_list out.
+	dropsEmpty bool
 	// assignments is empty if the name is unknown or invalid. A value that is unknown or invalid is unknownChartValue.
 	assignments []assignment
 }
 
-func parseSetEntry(attributes tfvalue.Object) setEntry {
-	entry := setEntry{attributes: attributes}
+func parseSetEntry(attributes tfvalue.Object, dropsEmpty bool) setEntry {
+	entry := setEntry{attributes: attributes, dropsEmpty: dropsEmpty}
 	name, text, kind := attributes.GetString("name"), attributes.GetString("value"), attributes.GetString("type")
 	if _, hasType := attributes["type"]; !hasType { // set_list
-		text = "{" + strings.Join(tfvalue.AsStrings(attributes["value"]), ",") + "}"
+		var elements []string
+		for _, raw := range tfvalue.AsList(attributes["value"]) {
+			if element := tfvalue.AsString(raw); element != "" || !dropsEmpty && !tfvalue.IsNull(raw) {
+				elements = append(elements, element)
+			}
+		}
+		text = "{" + strings.Join(elements, ",") + "}"
 	}
 	switch {
 	case name == "":
@@ -75,7 +83,7 @@ func (e setEntry) withValue(value any) (entry setEntry, ok bool) {
 	for _, change := range changes {
 		attributes := maps.Clone(e.attributes)
 		attributes.Merge(tfvalue.AsObject(encodeChartValue(change)))
-		if entry = parseSetEntry(attributes); reflect.DeepEqual(entry.assignments, []assignment{{e.assignments[0].path, value}}) {
+		if entry = parseSetEntry(attributes, e.dropsEmpty); reflect.DeepEqual(entry.assignments, []assignment{{e.assignments[0].path, value}}) {
 			return entry, true
 		}
 	}

@@ -92,8 +92,9 @@ func TestUnchangedReleaseKeepsItsArguments(t *testing.T) {
 		},
 		"types": {
 			`{"set": [{"name": "a", "value": "TRUE,b=null,c=007,d=1.5,e=-3,f={1,x},g=x\\,y=z,h="}, {"name": "i", "value": "1", "type": "string"},
-			{"name": "j.k", "value": "[1.5]", "type": "literal"}], "set_list": [{"name": "l", "value": []}]}`,
-			`{"a": true, "b": null, "c": "007", "d": "1.5", "e": -3, "f": [1, "x"], "g": "x,y=z", "h": "", "i": "1", "j.k": [1.5], "l": [""]}`,
+			{"name": "j.k", "value": "[1.5]", "type": "literal"}], "set_list": [{"name": "l", "value": []}, {"name": "m", "value": ["x", "", null]}]}`,
+			`{"a": true, "b": null, "c": "007", "d": "1.5", "e": -3, "f": [1, "x"], "g": "x,y=z", "h": "", "i": "1", "j.k": [1.5], "l": [""],
+			"m": ["x", ""]}`,
 		},
 		"reuse_values":                   {`{"values": ["a: 1"], "reuse_values": true}`, `{"a": 1, "earlier": 2}`},
 		"repository":                     {`{"repository": "https://charts.example.com"}`, `{}`},
@@ -169,7 +170,9 @@ func TestChangedReleaseKeepsSecretsSensitive(t *testing.T) {
 		"no syntax for it": {
 			`{"set_sensitive": [{"name": "a", "value": "x"}]}`, `{"a": {"b": "secret"}}`, `{"set_sensitive": [{"name": "a", ` + withheld + `}]}`,
 		},
-		"unknown names": {`{"set_sensitive": "?"}`, `{"a": "secret"}`, `{"set_sensitive": [{"name": "a", ` + withheld + `}]}`},
+		"unknown names": {
+			`{"set_sensitive": "?", "values": ["a: {b: 1}"]}`, `{"a": {"b": 1, "c": "secret"}}`, `{"set_sensitive": [{"name": "a.c", ` + withheld + `}]}`,
+		},
 		"write-only": {
 			`{"set_wo": [{"name": "a", "value": "second"}], "set_wo_revision": 3}`, `{"a": "first!"}`, `{"set_wo_revision": 2}`,
 		},
@@ -182,6 +185,14 @@ func TestChangedReleaseKeepsSecretsSensitive(t *testing.T) {
 	}
 	if got := parseSet("a="+withheldValue, false); got != nil {
 		t.Errorf("an update could send the withheld value as %v", got)
+	}
+}
+
+func TestVersion2DropsEmptyListElements(t *testing.T) {
+	config := releaseValue(t, `{"set_list": [{"name": "a", "value": ["x", ""]}]}`)
+	delete(config, helmSetWriteOnly)
+	if diff := cmp.Diff(chartValues{"a": []any{"x"}}, parseReleaseArguments(config).merged()); diff != "" {
+		t.Error(diff)
 	}
 }
 

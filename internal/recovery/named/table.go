@@ -88,7 +88,7 @@ func FromIdentity(identity *tfplugin5.ResourceIdentitySchema, schema *tfplugin5.
 
 // Configured is the configuration of an instance.
 type Configured struct {
-	// Arguments may be unknown.
+	// Arguments may be unknown, or have placeholders.
 	Arguments tfvalue.Object
 	// Ignores reports whether ignore_changes covers an argument, and IsEphemeral whether an argument uses an ephemeral resource.
 	Ignores, IsEphemeral func(argument string) bool

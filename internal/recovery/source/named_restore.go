@@ -75,7 +75,9 @@ func (s *Named) rebuild(ctx context.Context, i *graph.Instance, f *graph.Found) 
 	if !row.MarksImports {
 		private = discovery.WithTimeouts(f.Private, private)
 	}
-	seed = row.Restore(seed, f.State, named.Configured{Arguments: i.Known, Ignores: i.Ignores, IsEphemeral: i.IsEphemeral, ReadFile: s.readFile})
+	seed = row.Restore(seed, f.State, named.Configured{
+		Arguments: i.Request.Config, Ignores: i.Ignores, IsEphemeral: i.IsEphemeral, ReadFile: s.readFile,
+	})
 	live, err := s.resolver().Refresh(ctx, typeName, &discovery.Resource{State: seed, Private: private})
 	if err == nil && (live == nil || named.ObjectOf(typeName, live.State) != named.ObjectOf(typeName, f.State)) {
 		live = f.Resource // the configuration names another resource, which the plan will show

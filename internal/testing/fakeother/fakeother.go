@@ -1,10 +1,11 @@
 // Package fakeother is a provider apart from our two, with its server, in process.
 //
 // Its type postgresql_role has a row in the table of package named, postgresql_widget has only an identity, and postgresql_grant has neither.
-// All have the arguments name, note and secret. A read returns name and note.
+// All have the arguments name, note and secret. A read returns name, note and the computed status, which a plan sets to "ready".
 package fakeother
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -29,6 +30,8 @@ type Server struct {
 	Notes map[string]string
 	// Errors fail the import of a name. Renamed makes it return another resource.
 	Errors, Renamed map[string]string
+	// Statuses has the status of a name that is not ready. PlanErrors fail the plans of a name.
+	Statuses, PlanErrors map[string]string
 
 	mu      sync.Mutex
 	imports []string
@@ -50,6 +53,7 @@ func schemas() (*tfplugin5.GetProviderSchema_Response, error) {
 		return &tfplugin5.Schema{Block: b}
 	}
 	resource := block("id", "name", "note", "secret")
+	resource.Block.Attributes = append(resource.Block.Attributes, &tfplugin5.Schema_Attribute{Name: "status", Type: []byte(`"string"`), Computed: true})
 	return &tfplugin5.GetProviderSchema_Response{
 		Provider:        block("host"),
 		ResourceSchemas: map[string]*tfplugin5.Schema{"postgresql_role": resource, "postgresql_widget": resource, "postgresql_grant": resource},
@@ -89,13 +93,18 @@ func (p *provider) Call(_ context.Context, method string, in, out proto.Message)
 	case *tfplugin5.ReadResource_Request:
 		state := upstream.ObjectOf(in.CurrentState)
 		note, exists := p.Notes[in.TypeName+" "+state.ID()]
+		state["status"] = tfvalue.EncodeString(cmp.Or(p.Statuses[state.ID()], "ready"))
 		if state["name"], state["note"] = state["id"], tfvalue.EncodeString(note); !exists {
 			state = nil
 		}
 		proto.Merge(out, &tfplugin5.ReadResource_Response{NewState: upstream.DynamicValue(state)})
 	case *tfplugin5.PlanResourceChange_Request:
 		planned := maps.Clone(upstream.ObjectOf(in.ProposedNewState))
-		if upstream.ObjectOf(in.PriorState) == nil {
+		if text := p.PlanErrors[planned.GetString("name")]; text != "" {
+			proto.Merge(out, &tfplugin5.PlanResourceChange_Response{Diagnostics: []*tfplugin5.Diagnostic{{Severity: tfplugin5.Diagnostic_ERROR, Summary: text}}})
+			break
+		}
+		if planned["status"] = tfvalue.EncodeString("ready"); upstream.ObjectOf(in.PriorState) == nil {
 			planned["id"] = tfvalue.Unknown
 		}
 		proto.Merge(out, &tfplugin5.PlanResourceChange_Response{PlannedState: upstream.DynamicValue(planned)})
@@ -118,7 +127,7 @@ func (p *provider) importResource(in *tfplugin5.ImportResourceState_Request) *tf
 	} else if other := p.Renamed[name]; other != "" {
 		name = other
 	}
-	state := tfvalue.Object{"id": tfvalue.EncodeString(name), "name": tfvalue.Null, "note": tfvalue.Null, "secret": tfvalue.Null}
+	state := tfvalue.Object{"id": tfvalue.EncodeString(name), "name": tfvalue.Null, "note": tfvalue.Null, "secret": tfvalue.Null, "status": tfvalue.Null}
 	return &tfplugin5.ImportResourceState_Response{
 		ImportedResources: []*tfplugin5.ImportResourceState_ImportedResource{{TypeName: in.TypeName, State: upstream.DynamicValue(state)}},
 	}

@@ -49,4 +49,34 @@ var ofNamed = []mutation{
 		new: `if outage := s.outage.Load(); outage != nil && false {`,
 		dir: "internal/recovery", tests: []string{"TestUnreachableServerIsTriedOnce"},
 	},
+	{
+		breaks: "a release with other values is taken as equal", file: "internal/recovery/named/helm_restore.go",
+		old: `|| !reflect.DeepEqual(expected, live) {`,
+		new: `|| !reflect.DeepEqual(live, live) {`,
+		dir: "internal/recovery/named", tests: []string{"TestChangedReleaseGetsTheLiveValues"},
+	},
+	{
+		breaks: "a release of another chart is taken as equal", file: "internal/recovery/named/helm_restore.go",
+		old: `name != "" && name != imported.GetString("chart")`,
+		new: `name == "?"`,
+		dir: "internal/recovery/named", tests: []string{"TestChangedReleaseGetsTheLiveValues"},
+	},
+	{
+		breaks: "an ephemeral password of a release is replaced", file: "internal/recovery/named/helm_restore.go",
+		old: `exists && c.IsEphemeral(helmSetWriteOnly)`,
+		new: `exists && false`,
+		dir: "internal/recovery/named", tests: []string{"TestUnchangedReleaseKeepsItsArguments"},
+	},
+	{
+		breaks: "a value of set_sensitive is stored in values", file: "internal/recovery/named/helm_correct.go",
+		old: `public := withoutPaths(storable, entryPaths(sensitive))`,
+		new: `public := storable`,
+		dir: "internal/recovery/named", tests: []string{"TestChangedReleaseKeepsSecretsSensitive"},
+	},
+	{
+		breaks: "a value of set_wo is stored", file: "internal/recovery/named/helm_correct.go",
+		old: `withoutPaths(live, slices.Concat(writeOnly, hidden))`,
+		new: `withoutPaths(live, hidden)`,
+		dir: "internal/recovery/named", tests: []string{"TestChangedReleaseKeepsSecretsSensitive"},
+	},
 }
