@@ -32,9 +32,13 @@ func (b *Builder) shortcoming(i *graph.Instance) *problem.Problem {
 		return problem.Incomplete(problem.Dependency, "It uses a secret that existed only in the state, and is now null.", s.consequence(),
 			problem.Say("Resolve "+b.secretUsedBy(i).Name+" first."))
 	case e.Failure != nil:
+		stored := "The state has only what an import reads. "
+		if e.IsRebuilt {
+			stored = "The state has what was read, and the configured values of what cannot be read. "
+		}
 		p := problem.Incomplete(problem.Unreadable,
 			"It could not be compared with the configuration. "+b.redactFailure(problem.Sentence(e.Failure)),
-			"The state has only what an import reads. "+consequence("The next apply may change or replace it."), review)
+			stored+consequence("The next apply may change or replace it."), review)
 		p.ReadFailed = discovery.HidesResource(e.Failure)
 		return p
 	case len(b.Overlooked[i.Name].Lacking) > 0:
