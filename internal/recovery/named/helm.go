@@ -74,6 +74,11 @@ func mergeFiles(files []valuesFile) chartValues {
 	return merged
 }
 
+// hasSecrets reports whether set_sensitive or set_wo may set a value.
+func (r releaseArguments) hasSecrets() bool {
+	return len(r.entries[helmSetSensitive])+len(r.entries[helmSetWriteOnly]) > 0 || r.hasOpaqueSecrets()
+}
+
 // merged returns the values of all arguments except set_wo.
 func (r releaseArguments) merged() chartValues {
 	return applyEntries(mergeFiles(r.files), r.entries[helmSet], r.entries[helmSetList], r.entries[helmSetSensitive])
@@ -106,4 +111,20 @@ func releaseContent(value tfvalue.Object, argument string) msgpack.RawMessage {
 		return encodeChartValue([]any{tree, unknownChartValue{}}) // the paths of leaves have no indexes
 	}
 	return encodeChartValue(tree)
+}
+
+// ImportBlockHarm returns a sentence on why an instance must not be imported with a block, or "". differsIn reports whether an argument
+// differs from the live resource.
+func ImportBlockHarm(typeName string, config tfvalue.Object, differsIn func(argument string) bool) string {
+	r := parseReleaseArguments(config)
+	switch {
+	case typeName != "helm_release":
+	case r.hasSecrets():
+		return "After an import block, the plan would print the secrets of set_sensitive and set_wo, because an import does not hide them " +
+			"in metadata.values."
+	case slices.ContainsFunc(storedValueArguments, differsIn):
+		return "The release has other values than the configuration. After an import block, the plan would not show which of them the " +
+			"apply changes."
+	}
+	return ""
 }

@@ -27,7 +27,7 @@ func restoreRelease(seed, imported tfvalue.Object, c Configured) tfvalue.Object 
 	out, config := maps.Clone(seed), c.Arguments
 	configured, live := parseReleaseArguments(config), mergeValues(liveValues(imported), nil)
 	writeOnly, revision := entryPaths(configured.entries[helmSetWriteOnly]), tfvalue.Integer(config, helmRevision)
-	if len(writeOnly)+len(configured.entries[helmSetSensitive]) > 0 || configured.hasOpaqueSecrets() {
+	if configured.hasSecrets() {
 		out["metadata"] = tfvalue.Null // the refresh reads it again, and hides the secrets
 	}
 	if out["description"] = tfvalue.Null; config.GetString("description") != "" {

@@ -215,3 +215,18 @@ func TestReleaseContentIsComparable(t *testing.T) {
 		}
 	}
 }
+
+func TestImportBlockHarm(t *testing.T) {
+	for _, c := range []struct{ typeName, config, differing, want string }{
+		{"helm_release", `{"values": ["a: 1"]}`, "version", ""},
+		{"helm_release", `{}`, helmValues, "other values"},
+		{"helm_release", `{"set_sensitive": [{"name": "a", "value": "x"}]}`, "", "print the secrets"},
+		{"helm_release", `{"set_wo": "?"}`, "", "print the secrets"},
+		{"example_setting", `{}`, helmValues, ""},
+	} {
+		got := ImportBlockHarm(c.typeName, releaseValue(t, c.config), func(argument string) bool { return argument == c.differing })
+		if !strings.Contains(got, c.want) || c.want == "" && got != "" {
+			t.Errorf("%+v: got %q", c, got)
+		}
+	}
+}

@@ -9,6 +9,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/named"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 )
 
@@ -74,6 +75,8 @@ func (b *Builder) describeBlock(out *Instance, i *graph.Instance) (isImported bo
 	case len(lostVersions(i, out.Changes)) > 0:
 		evidence.NoBlock = "After an import block, the next apply would overwrite its secret, because an import cannot restore " +
 			problem.List(lostVersions(i, out.Changes)) + ". " + useState
+	case i.IsNamed() && named.ImportBlockHarm(i.Address.Type, i.Request.Config, i.DiffersIn) != "":
+		evidence.NoBlock = named.ImportBlockHarm(i.Address.Type, i.Request.Config, i.DiffersIn) + " " + useState
 	case len(b.Overlooked[i.Name].Completed) > 0:
 		evidence.NoBlock = "After an import block, the next apply would fail with an inconsistent final plan, because an import cannot " +
 			"restore " + problem.List(b.Overlooked[i.Name].Completed) + ". " + useState
@@ -112,7 +115,7 @@ func (b *Builder) followsReplacement(i *graph.Instance, seen map[*graph.Instance
 // often generated anew in each run. Some types are then replaced, which a plan with the argument marked write-only does not show.
 func lostVersions(i *graph.Instance, changes []string) []string {
 	return slices.DeleteFunc(slices.Clone(changes), func(name string) bool {
-		return !strings.HasSuffix(name, "_wo_version") || i.DiffersIn(name)
+		return !strings.HasSuffix(name, "_wo_version") && !strings.HasSuffix(name, "_wo_revision") || i.DiffersIn(name)
 	})
 }
 
