@@ -111,7 +111,9 @@ func (b *Builder) describeAll(others []*graph.Instance) []Instance {
 		if name, s := o.String(), b.next.steps[o.String()]; o.Mode == addrs.Managed && !listed[name] {
 			listed[name] = true
 			kept := Instance{Address: name, Type: o.Address.Type, Outcome: problem.Kept, Action: s.action, Changes: s.changes}
-			if i := b.Graph.ByName[name]; i != nil && b.Unapplied[name] && s.action == Update {
+			if i := b.Graph.ByName[name]; i != nil && i.IsNamed() {
+				kept.Changes = asConfigured(i, s.changes)
+			} else if i != nil && b.Unapplied[name] && s.action == Update {
 				b.addChangedMembers(i, s.changes, s.sides().live, &kept)
 			}
 			out = append(out, kept)

@@ -103,6 +103,8 @@ func (b *Builder) traceCause(i *graph.Instance, p *problem.Problem) string {
 		return b.traceUnreadValue(i, p)
 	case p.Cause == problem.Dependency && i.Fields() != nil && i.Request != nil:
 		root = b.secretUsedBy(i)
+	case p.Cause == problem.Dependency && i.IsNamed() && b.unreadPrerequisite(i) != nil:
+		root = b.unreadPrerequisite(i)
 	case p.Cause == problem.Dependency:
 		blocks := slices.Concat(i.SourceBlocks(), slices.Sorted(maps.Keys(b.Graph.Prerequisites(i.Block))))
 		root = b.closestRoot(i, blocks, isLeftOut)

@@ -108,7 +108,9 @@ var instanceKey = regexp.MustCompile(`\[(\d+|"(\\.|[^"\\])*")\]`)
 // remedy returns what lets a plan get past a failure that no lost value explains, as the start of a sentence.
 func (f *failure) remedy(name string) string {
 	isIn := func(kind string) bool { return strings.HasPrefix(name, kind) || strings.Contains(name, "."+kind) }
-	switch {
+	switch isUnreachable := strings.Contains(f.text, "dial tcp"); {
+	case name == "" && isUnreachable:
+		return "Give each provider a connection to its server"
 	case name == "":
 		return "Correct the error of the plan"
 	case isIn("data.terraform_remote_state."):
@@ -119,7 +121,7 @@ func (f *failure) remedy(name string) string {
 		return "Make what " + name + " reads available"
 	case isIn("provider."):
 		return "Give " + name + " its credentials and a connection to its service"
-	case strings.Contains(f.text, "dial tcp"):
+	case isUnreachable:
 		return "Give the provider of " + name + " a connection to its server"
 	}
 	return "Correct the error in " + name

@@ -66,16 +66,20 @@ func isUnread(i *graph.Instance) bool {
 	return i.IsNamed() && i.Problem() != nil && i.Problem().ReadFailed
 }
 
+// unreadPrerequisite returns an instance that another depends on, and whose read has failed, or nil.
+func (b *Builder) unreadPrerequisite(i *graph.Instance) *graph.Instance {
+	return b.closestRoot(i, slices.Sorted(maps.Keys(b.Graph.Prerequisites(i.Block))), isUnread)
+}
+
 // traceUnreadValue returns the instance whose failed read may be why a random value was not found, or "". Such a value is not lost.
 func (b *Builder) traceUnreadValue(i *graph.Instance, p *problem.Problem) string {
 	for _, u := range b.Values.UsesOf(i) {
 		root := u.Instance
 		if root.IsNamed() && root.Problem().Has(problem.Dependency) {
-			root = b.closestRoot(root, slices.Sorted(maps.Keys(b.Graph.Prerequisites(root.Block))), isUnread)
+			root = b.unreadPrerequisite(root)
 		}
 		if root != nil && isUnread(root) {
-			p.Reason = "Its value may be in " + u.String() + ", which could not be read."
-			p.Choices = []problem.Choice{problem.Say("Resolve " + root.Name + " first, and " + problem.Again)}
+			p.Reason, p.Choices = "Its value may be in "+u.String()+", which could not be read.", nil
 			return root.Name
 		}
 	}

@@ -92,3 +92,25 @@ func TestHiddenInstanceOfANamedTypeIsOpen(t *testing.T) {
 		}
 	}
 }
+
+func TestWhatAnotherProviderDoesNotReadIsNoLiveValue(t *testing.T) {
+	b, i := namedBuilder(t, "postgresql_role", `{'name':'app','password':'Zq3v'}`)
+	i.SetRestored(&graph.Entry{Value: i.Known}, nil)
+	var out Instance
+	if b.describeSecrets(i, &out); fmt.Sprint(out.Assumed) != "[password]" {
+		t.Errorf("got %q as assumed", out.Assumed)
+	}
+	// An edit would put the made-up value of an import into the code.
+	_, i = namedBuilder(t, "helm_release", `{'chart':'./hello'}`)
+	if i.SetRestored(&graph.Entry{Value: i.Known}, nil); !isNotReturned(i, "chart", "hello") {
+		t.Error("the chart of an import counts as a live value")
+	}
+}
+
+func TestUnreachableServerIsNoErrorInTheCode(t *testing.T) {
+	for _, name := range []string{"", "kubernetes_manifest.a"} {
+		if got := (&failure{text: "dial tcp 127.0.0.1:1: connection refused"}).remedy(name); !strings.Contains(got, "a connection") {
+			t.Error(got)
+		}
+	}
+}
