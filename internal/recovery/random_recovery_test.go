@@ -47,12 +47,16 @@ func TestUnconfirmedRandomValueIsLeftOut(t *testing.T) {
 
 func TestSolvedPasswordIsNotInTheReport(t *testing.T) {
 	t.Parallel()
-	const password = "Zq3vK8mW1xTb"
-	p := newProject(t, `resource "random_password" "p" { length = 12 };
-		resource "aws_iam_role" "app" { name = "app-${random_password.p.result}" }`)
-	p.own("aws_iam_role.app", "name=app-"+password)
-	r := p.rebuildState()
-	if report, _ := json.Marshal(r.result); r.attribute("random_password.p", "result") != password || bytes.Contains(report, []byte(password)) {
-		t.Errorf("the report is %s", report)
+	for _, c := range []struct{ typeName, attribute, secret string }{
+		{"random_password", "result", "Zq3vK8mW1xTb"},
+		{"random_bytes", "base64", "Zq3vK8mW1xTbQ2x9"},
+	} {
+		p := newProject(t, `resource "`+c.typeName+`" "p" { length = 12 };
+			resource "aws_iam_role" "app" { name = "app-${`+c.typeName+`.p.`+c.attribute+`}" }`)
+		p.own("aws_iam_role.app", "name=app-"+c.secret)
+		r := p.rebuildState()
+		if report, _ := json.Marshal(r.result); r.attribute(c.typeName+".p", c.attribute) != c.secret || bytes.Contains(report, []byte(c.secret)) {
+			t.Errorf("the report for %s is %s", c.typeName, report)
+		}
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/values"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
@@ -201,7 +202,7 @@ func (a Advisor) otherFixes(i Instance, resource inventory.StateResource, repair
 	taggable := resource.Taggable
 	var fix advice.Step
 	cause := i.Cause
-	if i.Type == "random_password" && cause == problem.Secret {
+	if values.IsSecret(i.Type) && cause == problem.Secret {
 		cause = problem.Unsolved
 	}
 	if fixes := a.namedFixes(i); fixes != nil {

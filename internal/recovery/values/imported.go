@@ -36,6 +36,12 @@ func importedRandomValue(i *graph.Instance) string {
 			return ""
 		}
 		return string(value)
+	case randomBytes:
+		value, err := base64.StdEncoding.DecodeString(imported.GetString("base64"))
+		if err != nil {
+			return ""
+		}
+		return string(value)
 	case randomInteger:
 		return imported.GetString("id")
 	}

@@ -42,7 +42,7 @@ func unsolved(v *randomValue, planFailed bool) *problem.Problem {
 		p.Reason = "Its uses do not agree on one value: " + problem.List(v.conflicts) + "."
 		return p
 	}
-	if i.Address.Type == "random_password" {
+	if IsSecret(i.Address.Type) {
 		p.Cause = problem.Secret
 	}
 	if planFailed {

@@ -117,6 +117,7 @@ func format(pattern string) func(string) string {
 func TestSolve(t *testing.T) {
 	const password, uuid = `a&b<C>9=%x`, "0f8fad5b-d9cb-469f-a165-70867728950e"
 	id, pet, secret := attributes{"byte_length": 2}, attributes{"length": 2, "separator": "-"}, attributes{"length": len(password)}
+	two := attributes{"length": 2}
 	hash := func(v string) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(v))) }
 	script := func(v string) string { return base64.StdEncoding.EncodeToString([]byte("#!/bin/sh\nP=" + v + "\n")) }
 	link := func(v string) string { return "pg://app:" + url.QueryEscape(v) + "@db" }
@@ -132,6 +133,11 @@ func TestSolve(t *testing.T) {
 		"too large":  {"random_id.dec", id, []testUse{{format("n%s"), "n65536"}}, ""},
 		"base64":     {"random_id.b64_std", id, []testUse{{unchanged, "+/8="}}, "+/8="},
 		"prefix":     {"random_id.b64_url", attributes{"byte_length": 2, "prefix": "p-"}, []testUse{{unchanged, "p--_8"}}, "p--_8"},
+		"bytes":      {"random_bytes.base64", two, []testUse{{format("k=%s"), "k=+/8="}}, "+/8="},
+		"text bytes": {"random_bytes.base64", two, []testUse{{unchanged, "Z3A="}}, "Z3A="},
+		"hex bytes":  {"random_bytes.hex", two, []testUse{{format("n-%s"), "n-00ff"}}, "00ff"},
+		"URL bytes":  {"random_bytes.base64", two, []testUse{{link, link("+/8=")}}, "+/8="},
+		"more bytes": {"random_bytes.base64", two, []testUse{{unchanged, "AAAA"}}, ""},
 		"uuid":       {"random_uuid.result", attributes{}, []testUse{{format("/%s/"), "/" + uuid + "/"}}, uuid},
 		"truncated":  {"random_uuid.result", attributes{}, []testUse{{func(v string) string { return v[:8] }, uuid[:8]}}, ""},
 		"pet":        {"random_pet.id", pet, []testUse{{format("a-%s-b"), "a-fond-cat-b"}}, "fond-cat"},

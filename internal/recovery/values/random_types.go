@@ -21,7 +21,7 @@ import (
 )
 
 // generator describes the values that one instance of a hashicorp/random type can have. A value is a string: for
-// random_id its bytes, for random_pet its words between spaces, and otherwise its result.
+// random_id and random_bytes its bytes, for random_pet its words between spaces, and otherwise its result.
 type generator struct {
 	// placeholder stands in until the value is found. Except for integers, it is too long to occur by chance.
 	placeholder string
@@ -41,10 +41,14 @@ type spelling struct {
 	parse func(text string) string
 }
 
-const randomInteger = "random_integer"
+const (
+	randomBytes   = "random_bytes"
+	randomInteger = "random_integer"
+)
 
 // randomTypes has a constructor for each type that can be solved. seed is 32 bytes that are unique to the instance.
 var randomTypes = map[string]func(arguments tfvalue.Object, seed []byte) generator{
+	randomBytes:       bytesGenerator,
 	"random_id":       idGenerator,
 	randomInteger:     integerGenerator,
 	"random_password": passwordGenerator,
@@ -56,7 +60,10 @@ var randomTypes = map[string]func(arguments tfvalue.Object, seed []byte) generat
 }
 
 // randomAttributes are the computed attributes of those types.
-var randomAttributes = []string{"id", "result", "hex", "dec", "b64_url", "b64_std", "bcrypt_hash"}
+var randomAttributes = []string{"id", "result", "hex", "dec", "b64_url", "b64_std", "base64", "bcrypt_hash"}
+
+// IsSecret reports whether hashicorp/random marks the values of a type as sensitive.
+func IsSecret(typeName string) bool { return typeName == "random_password" || typeName == randomBytes }
 
 func newGenerator(typeName, address string, arguments tfvalue.Object) generator {
 	seed := sha256.Sum256([]byte(address))
@@ -91,8 +98,8 @@ func upperCase(s spelling) spelling {
 	}
 }
 
-func idGenerator(arguments tfvalue.Object, seed []byte) generator {
-	size, prefix := int(tfvalue.Integer(arguments, "byte_length")), arguments.GetString("prefix")
+// byteSpellings returns the encodings of a number of bytes.
+func byteSpellings(size int) (asHex, asURL, asStd spelling) {
 	encoded := func(class string, encode func([]byte) string, decode func(string) ([]byte, error)) spelling {
 		return spelling{
 			pattern: repeated(class, len(encode(make([]byte, size)))),
@@ -105,9 +112,43 @@ func idGenerator(arguments tfvalue.Object, seed []byte) generator {
 			},
 		}
 	}
-	asHex := encoded("[0-9a-f]", hex.EncodeToString, hex.DecodeString)
-	asURL := encoded(`[\w-]`, base64.RawURLEncoding.EncodeToString, base64.RawURLEncoding.Strict().DecodeString)
-	asStd := encoded(`[\w+/=]`, base64.StdEncoding.EncodeToString, base64.StdEncoding.Strict().DecodeString)
+	return encoded("[0-9a-f]", hex.EncodeToString, hex.DecodeString),
+		encoded(`[\w-]`, base64.RawURLEncoding.EncodeToString, base64.RawURLEncoding.Strict().DecodeString),
+		encoded(`[\w+/=]`, base64.StdEncoding.EncodeToString, base64.StdEncoding.Strict().DecodeString)
+}
+
+// bytesPlaceholder has a first byte that makes all spellings differ.
+func bytesPlaceholder(seed []byte, size int) string {
+	return "\xfb" + string(stretch(seed, max(size, 5)-1))
+}
+
+// urlEncoded is a spelling after urlencode().
+func urlEncoded(s spelling) spelling {
+	return spelling{
+		pattern: `[\w%+.~-]+`,
+		format:  func(value string) string { return url.QueryEscape(s.format(value)) },
+		parse: func(text string) string {
+			value, _ := url.QueryUnescape(text) // "" after an error
+			return s.parse(value)
+		},
+	}
+}
+
+func bytesGenerator(arguments tfvalue.Object, seed []byte) generator {
+	size := int(tfvalue.Integer(arguments, "length"))
+	asHex, asURL, asStd := byteSpellings(size)
+	return generator{
+		placeholder: bytesPlaceholder(seed, size),
+		spellings:   []spelling{asHex, upperCase(asHex), asURL, asStd, urlEncoded(asStd)},
+		attributes: func(v string) map[string]any {
+			return map[string]any{"hex": asHex.format(v), "base64": asStd.format(v)}
+		},
+	}
+}
+
+func idGenerator(arguments tfvalue.Object, seed []byte) generator {
+	size, prefix := int(tfvalue.Integer(arguments, "byte_length")), arguments.GetString("prefix")
+	asHex, asURL, asStd := byteSpellings(size)
 	asDec := spelling{
 		pattern: `\d+`,
 		format:  func(value string) string { return new(big.Int).SetBytes([]byte(value)).String() },
@@ -119,8 +160,7 @@ func idGenerator(arguments tfvalue.Object, seed []byte) generator {
 		},
 	}
 	return generator{
-		// The first byte makes all spellings differ.
-		placeholder: "\xfb" + string(stretch(seed, max(size, 5)-1)),
+		placeholder: bytesPlaceholder(seed, size),
 		spellings:   []spelling{asHex, upperCase(asHex), asURL, asStd, asDec},
 		attributes: func(v string) map[string]any {
 			return map[string]any{
@@ -189,10 +229,7 @@ func passwordGenerator(arguments tfvalue.Object, seed []byte) generator {
 	g := stringGenerator(arguments, seed)
 	plain := g.spellings[0]
 	g.placeholder = "Q7#" + letters(seed, max(len(g.placeholder)-3, 6))
-	g.spellings = []spelling{plain, {pattern: `[\w%+.~-]+`, format: url.QueryEscape, parse: func(text string) string {
-		value, _ := url.QueryUnescape(text) // "" after an error
-		return plain.parse(value)
-	}}}
+	g.spellings = []spelling{plain, urlEncoded(plain)}
 	g.attributes = func(v string) map[string]any {
 		hash, _ := bcrypt.GenerateFromPassword([]byte(v[:min(len(v), maxBcryptInput)]), bcrypt.DefaultCost) // it fits
 		return map[string]any{"id": "none", "result": v, "bcrypt_hash": string(hash)}

@@ -148,7 +148,7 @@ func (s *Solver) Resume() {
 func (s *Solver) Sensitive(i *graph.Instance) (out []string) {
 	for _, v := range s.valuesOf(i) {
 		for _, candidate := range v.tried {
-			if v.attribute != "" || i.Address.Type == "random_password" {
+			if v.attribute != "" || IsSecret(i.Address.Type) {
 				out = append(out, v.texts(candidate)...)
 			}
 		}

@@ -21,6 +21,7 @@ var (
 		map[string]cty.Value{"length": noNumber, "special": cty.True, "upper": cty.True}, []string{"id", "result"},
 	}
 	localTypes = map[string]localType{
+		"random_bytes":    {map[string]cty.Value{"length": noNumber}, []string{"hex", "base64"}},
 		"random_id":       {map[string]cty.Value{"byte_length": noNumber, "prefix": noString}, []string{"id", "hex", "dec"}},
 		"random_pet":      {map[string]cty.Value{"length": cty.NumberIntVal(2), "separator": cty.StringVal("-")}, []string{"id"}},
 		"random_integer":  {map[string]cty.Value{"min": noNumber, "max": noNumber}, []string{"id"}},
