@@ -111,6 +111,11 @@ func (p *PostgreSQL) Writes() (statements []string) {
 	return statements
 }
 
+// FailedLogins counts the connections with a wrong user or password since the server started.
+func (p *PostgreSQL) FailedLogins() int {
+	return strings.Count(p.server.output(), "password authentication failed")
+}
+
 // Stop ends the server. Writes still works.
 func (p *PostgreSQL) Stop() { p.server.stop(syscall.SIGQUIT) } // unlike SIGKILL, this ends its children and frees its shared memory
 
