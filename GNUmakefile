@@ -116,7 +116,7 @@ accounts:
 	@$(MAKE) --no-print-directory corpus CORPUS=$(ACCOUNTS) CORPUSFLAGS="-routes accounts $(CORPUSFLAGS)"
 
 # Measures the bare, wrapped and native providers side by side. BENCHFLAGS=-help lists the options.
-bench: prerequisites
+bench: prerequisites servers
 	@PATH="$$PATH:$(CACHE)/bin" $(ENVIRONMENT) go run $(TESTING)/bench -out $(CACHE)/bench.json $(BENCHFLAGS)
 
 # Writes docs/ anew from the provider's schema, templates/ and examples/.

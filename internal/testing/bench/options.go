@@ -26,7 +26,7 @@ func parseOptions(args []string) (options, error) {
 		o.cli = "tofu"
 	}
 	f := flag.NewFlagSet("bench", flag.ContinueOnError)
-	choices(f, &o.workloads, "workloads", modules, types)
+	choices(f, &o.workloads, "workloads", modules, types, kubernetes)
 	choices(f, &o.modes, "modes", allModes...)
 	choices(f, &o.steps, "steps", stepNames()...)
 	f.Func("sizes", "comma-separated `numbers` of resources in the modules workload (default 100,1000)", o.setSizes)
@@ -90,8 +90,8 @@ func (o *options) setSizes(list string) error {
 func (o *options) subjects() (all []subject) {
 	for _, workload := range o.workloads {
 		sizes := o.sizes
-		if workload == types {
-			sizes = []int{typesSize}
+		if fixed := map[string]int{types: typesSize, kubernetes: kubernetesSize}[workload]; fixed > 0 {
+			sizes = []int{fixed}
 		}
 		for _, size := range sizes {
 			for _, mode := range o.modes {
@@ -106,9 +106,12 @@ func (o *options) subjects() (all []subject) {
 
 func (o *options) stepsOf(of subject) []step {
 	return slices.DeleteFunc(slices.Clone(allSteps), func(s step) bool {
-		if of.Workload == types && (of.Mode == wrapped || s.name != applyStep && s.name != planStep) {
-			return true
+		isBasic := s.name == applyStep || s.name == planStep
+		fits := map[string]bool{
+			modules:    s.name != stateStep,
+			types:      isBasic && of.Mode != wrapped,
+			kubernetes: (isBasic || s.name == stateStep) && of.Mode == bare,
 		}
-		return !slices.Contains(o.steps, s.name) || !slices.Contains(s.modes, of.Mode)
+		return !fits[of.Workload] || !slices.Contains(o.steps, s.name) || !slices.Contains(s.modes, of.Mode)
 	})
 }

@@ -13,7 +13,7 @@ import (
 // The programs whose costs are reported separately.
 const (
 	cliProgram = "cli"
-	awsProgram = "aws"
+	awsProgram = "aws" // In the kubernetes workload, this is hashicorp/kubernetes.
 	ownProgram = "estate"
 )
 

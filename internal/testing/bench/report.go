@@ -64,9 +64,14 @@ func (r result) tableHeading() string {
 	if r.Workload == types {
 		return fmt.Sprintf("The `types` workload, with %s and %s:\n\n| Step | Resources | Provider | Calls |\n|---|--:|---|--:|\n", s.CLI, s.AWS)
 	}
-	return fmt.Sprintf("The `modules` workload, with %s and %s, on %s.\nOptions: `-rate %v -latency %v -lag %v -others %d -per-call %d`.\n\n",
-		s.CLI, s.AWS, s.Hardware, s.Rate, s.Latency, s.Lag, s.Others, s.PerCall) +
-		row("Step", "Resources", "Provider", "Calls", "Throttled", "Wall s", "CPU s", "CLI s / MB", "hashicorp/aws s / MB", "estate s / MB",
+	provider := "hashicorp/aws"
+	text := fmt.Sprintf("The `modules` workload, with %s and %s, on %s.\nOptions: `-rate %v -latency %v -lag %v -others %d -per-call %d`.\n\n",
+		s.CLI, s.AWS, s.Hardware, s.Rate, s.Latency, s.Lag, s.Others, s.PerCall)
+	if r.Workload == kubernetes {
+		provider, text = "hashicorp/kubernetes", fmt.Sprintf("The `kubernetes` workload, with %s, on %s.\n\n", s.CLI, s.Hardware)
+	}
+	return text +
+		row("Step", "Resources", "Provider", "Calls", "Throttled", "Wall s", "CPU s", "CLI s / MB", provider+" s / MB", "estate s / MB",
 			"Runs") +
 		"|---|--:|---|--:|--:|--:|--:|--:|--:|--:|--:|\n"
 }

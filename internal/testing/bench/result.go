@@ -98,7 +98,7 @@ func (r result) String() string {
 	if r.Sample > 0 {
 		r.Step += fmt.Sprintf(", %d commands", r.Sample)
 	}
-	return fmt.Sprintf("%s %d %s: %.1f CPU s (CLI %.1f, hashicorp/aws %.1f, estate %.1f with %.0f MB), %.1f s, %.0f calls, %.0f throttled",
+	return fmt.Sprintf("%s %d %s: %.1f CPU s (CLI %.1f, provider %.1f, estate %.1f with %.0f MB), %.1f s, %.0f calls, %.0f throttled",
 		r.Mode, r.resources(), r.Step, r.cpu(), r.Programs[cliProgram].CPU, r.Programs[awsProgram].CPU, r.ownCPU(), r.ownMemory(),
 		r.Wall, r.calls(), sum(r.Throttled))
 }

@@ -27,6 +27,7 @@ const (
 	renamedStep   = "import-renamed"
 	blocksStep    = "import-blocks"
 	singleStep    = "import-single"
+	stateStep     = "import-state"
 	writeStep     = "import-write"
 	readingStep   = "import-write-reading"
 )
@@ -91,6 +92,10 @@ var allSteps = []step{
 		name: singleStep, title: "The CLI's import command", modes: []string{bare},
 		command: "CLI import -no-color", withoutState: true, run: runSample,
 	},
+	{
+		name: stateStep, title: "import -state-out", modes: []string{bare},
+		command: "ESTATE import -cli CLI -state-out " + importedState, withoutState: true, verify: verifyImportedState,
+	},
 	{name: markStep, title: "mark", modes: []string{bare}, command: "ESTATE mark -write -estate " + estate, writes: true, verify: verifyTags},
 }
 
@@ -122,7 +127,7 @@ func (w *workspace) measure(ctx context.Context, s step) (result, error) {
 	if s.withoutState {
 		hideErr = errors.Join(os.Rename(state, hidden), os.RemoveAll(state+".backup"))
 	}
-	w.withoutEstate = s.command == importCommand
+	w.withoutEstate = s.command == importCommand || s.name == stateStep
 	r, err := w.runStep(ctx, s, commandLine{s.name, words})
 	if s.withoutState {
 		err = errors.Join(hideErr, err, os.Rename(hidden, state))

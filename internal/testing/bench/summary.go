@@ -46,6 +46,7 @@ type comparison struct {
 func (all results) comparisons() []comparison {
 	small, large := subject{modules, wrapped, 1000}, subject{modules, wrapped, 10000}
 	own, mixed, untagged := subject{modules, native, 1000}, subject{types, native, typesSize}, subject{modules, bare, 1000}
+	cluster := subject{kubernetes, bare, kubernetesSize}
 	ratio := func(of subject, step, bareStep string, metric func(result) float64) figure {
 		return all.figure(of, step, metric).over(all.figure(subject{of.Workload, bare, of.Size}, bareStep, metric))
 	}
@@ -68,6 +69,9 @@ func (all results) comparisons() []comparison {
 		{"`import` with other Name tags and one answer: calls, against a bare plan", 2, ratio(untagged, renamedStep, planStep, result.calls)},
 		{"Native refresh of 172 resources: calls, against bare", 2, ratio(mixed, planStep, planStep, result.calls)},
 		{"Native first apply of 172 resources: calls, against bare", 2, ratio(mixed, applyStep, applyStep, result.calls)},
+		{"`import` of 200 Kubernetes objects: wall time, in bare plans", 2, plans(cluster, stateStep)},
+		{"`import` of 200 Kubernetes objects: CPU time, against a bare plan", 2, ratio(cluster, stateStep, planStep, result.cpu)},
+		{"`import` of 200 Kubernetes objects: calls, against a bare plan", 2, ratio(cluster, stateStep, planStep, result.calls)},
 		{"Wrapper's own memory in a plan at 10,001, MB", 0, all.figure(large, planStep, result.ownMemory)},
 		{"`drill`'s own memory at 10,001, MB", 0, all.figure(large, drillStep, result.ownMemory)},
 	}

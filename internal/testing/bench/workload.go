@@ -12,8 +12,9 @@ import (
 
 // The workloads.
 const (
-	modules = "modules" // A VPC and any number of module instances, against the responder.
-	types   = "types"   // Eleven types that both providers have, against the emulator.
+	modules    = "modules"    // A VPC and any number of module instances, against the responder.
+	types      = "types"      // Eleven types that both providers have, against the emulator.
+	kubernetes = "kubernetes" // Objects of ten kinds, against a real API server.
 )
 
 const (

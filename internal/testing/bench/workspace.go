@@ -24,17 +24,24 @@ type workspace struct {
 	*toolchain
 	subject
 	dir, endpoint string
-	account       *responder.Server // It is nil with the emulator.
+	account       *responder.Server // It is nil outside the modules workload.
 	takeCounts    func() responder.Counts
 	stop          func()
+	// measured is the binary of the workload's provider. settings are the environment variables that it needs.
+	measured string
+	settings []string
 	// withoutEstate is set during the steps that must not know of one.
 	withoutEstate bool
 }
 
 func (t *toolchain) open(ctx context.Context, s subject) (*workspace, error) {
 	w := &workspace{toolchain: t, subject: s, dir: filepath.Join(t.work, fmt.Sprintf("%s-%s-%d", s.Workload, s.Mode, s.Size))}
-	if s.Workload == types {
+	w.measured = t.aws
+	switch s.Workload {
+	case types:
 		return w, w.startEmulator(ctx)
+	case kubernetes:
+		return w, w.startCluster(ctx)
 	}
 	w.account = responder.New()
 	if s.Mode == bare { // Ownership tags would make it easy for import to exclude the others.
@@ -76,6 +83,10 @@ func (w *workspace) startEmulator(ctx context.Context) error {
 
 func (w *workspace) path(name string) string { return filepath.Join(w.dir, name) }
 
+func (w *workspace) variables() []string {
+	return append(w.environment(w.Mode, w.endpoint), w.settings...)
+}
+
 func (w *workspace) moduleCalls() []moduleCall { return moduleCalls(w.Size/perInstance, w.PerCall) }
 
 // prepare writes the configuration and, if seeded is set, creates its resources and its state.
@@ -105,7 +116,7 @@ func (w *workspace) seed(ctx context.Context, calls []moduleCall) error {
 	if err := w.configure(ctx, moduleCalls(1, 1)); err != nil {
 		return err
 	}
-	if _, err := w.run(ctx, "seed", w.cli, "apply", "-auto-approve", "-no-color"); err != nil || w.Workload == types {
+	if _, err := w.run(ctx, "seed", w.cli, "apply", "-auto-approve", "-no-color"); err != nil || w.Workload != modules {
 		return err
 	}
 	return replicate(w.path(stateFile), w.account, calls)
@@ -123,7 +134,7 @@ func (w *workspace) run(ctx context.Context, name, program string, args ...strin
 		return r, err
 	}
 	command := exec.CommandContext(ctx, program, args...)
-	command.Dir, command.Env, command.Stdout, command.Stderr = w.dir, w.environment(w.Mode, w.endpoint), log, log
+	command.Dir, command.Env, command.Stdout, command.Stderr = w.dir, w.variables(), log, log
 	if w.withoutEstate {
 		command.Env = append(command.Env, "TOFU_ESTATE=")
 	}
@@ -131,7 +142,7 @@ func (w *workspace) run(ctx context.Context, name, program string, args ...strin
 	command.WaitDelay = time.Minute
 
 	start := time.Now()
-	r.Programs, err = runSampled(command, map[string]string{w.aws: awsProgram, w.provider: ownProgram})
+	r.Programs, err = runSampled(command, map[string]string{w.measured: awsProgram, w.provider: ownProgram})
 	r.Wall, r.Counts = time.Since(start).Seconds(), w.takeCounts()
 	output, readErr := os.ReadFile(log.Name())
 	r.output = string(output)
@@ -154,7 +165,7 @@ func (w *workspace) serveUntilDone(ctx context.Context) error {
 	}
 	quote := func(text string) string { return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'" }
 	script := "#!/bin/sh\ncd " + quote(w.dir) + " && exec env -i \\\n"
-	for _, setting := range w.environment(w.Mode, w.endpoint) {
+	for _, setting := range w.variables() {
 		script += "  " + quote(setting) + " \\\n"
 	}
 	script += "  \"$@\"\n"
