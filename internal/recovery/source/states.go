@@ -1,6 +1,7 @@
 package source
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/json"
 	"fmt"
@@ -169,7 +170,11 @@ func StoredValue(o tfstate.Object) tfvalue.Object {
 	_ = json.Unmarshal(o.Attributes, &attributes) // an object that Terraform 0.11 wrote last has flat attributes instead
 	out := tfvalue.Object{}
 	for name, value := range attributes {
-		out[name], _ = msgpack.Marshal(value) // every JSON value can be encoded
+		var raw bytes.Buffer
+		encoder := msgpack.NewEncoder(&raw)
+		encoder.UseCompactFloats(true) // a provider encodes a whole number as an integer
+		_ = encoder.Encode(value)      // every JSON value can be encoded
+		out[name] = raw.Bytes()
 	}
 	for name, text := range o.FlatAttributes {
 		out[strings.TrimSuffix(name, ".%")] = tfvalue.EncodeString(text)

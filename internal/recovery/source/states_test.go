@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/vmihailenco/msgpack/v5"
+
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
@@ -80,6 +82,18 @@ func TestResourceWithoutAnARNIsWhereItsParentIs(t *testing.T) {
 		live := StoredValue(stateOf(t, "aws_ecr_lifecycle_policy", fmt.Sprintf(policy, `, "region": "us-east-1"`)).Objects[0])
 		if got := NewOtherStates([]OtherState{{"other.json", state}}).holderOf("aws_ecr_lifecycle_policy", "1", live); (got != "") != want {
 			t.Errorf("with the repository in %s: got %q, want an exclusion to be %t", home, got, want)
+		}
+	}
+}
+
+func TestStoredReleaseIsToldApartByItsFirstDeployment(t *testing.T) {
+	stored := stateOf(t, "helm_release", `"attributes": {"name": "web", "namespace": "shop", "metadata": {"first_deployed": 1700000000}}`)
+	others := NewOtherStates([]OtherState{{Name: "other.tfstate", State: stored}})
+	for deployed, isSame := range map[int64]bool{1700000000: true, 1700000001: false} {
+		live := StoredValue(stored.Objects[0])
+		live["metadata"], _ = msgpack.Marshal(map[string]int64{"first_deployed": deployed}) // as a provider encodes it
+		if holder := others.holderOfNamed("helm_release", live); (holder != "") != isSame {
+			t.Errorf("first deployed at %d: got the holder %q", deployed, holder)
 		}
 	}
 }
