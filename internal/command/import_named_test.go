@@ -11,6 +11,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
 func TestOpenInstanceOfAnotherProviderGetsAdviceAndNoQuestion(t *testing.T) {
@@ -35,6 +36,19 @@ func TestOpenInstanceOfAnotherProviderGetsAdviceAndNoQuestion(t *testing.T) {
 		text += last + rebuiltReport(out.Result, advice.Commands{}) + checkDeployment(out.Result)
 		if text = strings.Join(strings.Fields(text), " "); status != c.afterWrite || untrue.MatchString(text) || foundNoTags(out.Result) {
 			t.Errorf("%s: got the status %d after -write, and %s", cause, status, text)
+		}
+	}
+}
+
+func TestUnreadServerComesBeforeThePush(t *testing.T) {
+	for _, readFailed := range []bool{true, false} {
+		enter(t, nil)
+		out := matched(match.StatusUnknown)
+		i := &out.Instances[0]
+		i.Address, i.Type, i.IsNamed, i.ReadFailed = "kubernetes_secret_v1.a", "kubernetes_secret_v1", true, readFailed
+		steps := recoverySteps{stored: out.Backend, file: "new.tfstate"}.push(&tfstate.File{}, out.Result, false)
+		if got := strings.HasPrefix(steps[0].Text, "Do not push yet"); got != readFailed {
+			t.Errorf("with ReadFailed %t, the first step is %q", readFailed, steps[0].Text)
 		}
 	}
 }

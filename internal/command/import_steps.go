@@ -176,7 +176,7 @@ func (s importSteps) withState() []advice.Step {
 	if len(s.report.Decisions) > 0 {
 		return steps
 	}
-	push := s.push(s.out.state, describeHarm(s.out.Result), s.out.Matched() && s.out.Complete())
+	push := s.push(s.out.state, s.out.Result, s.out.Matched() && s.out.Complete())
 	if len(steps) > 0 {
 		push[0].Text = "When you have no more answers: " + push[0].Text
 	}

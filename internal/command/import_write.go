@@ -205,7 +205,7 @@ func (w *importWriter) leavePushToUser() error {
 	if out.File == "" {
 		out.Steps = w.next.list(out.Backend.Checks(), advice.Do("Then run "+advice.ThisCommand+" again.", w.next.lines.Again(w.next.typed)))
 	} else {
-		out.Steps = w.next.list(slices.Concat(holderSteps(out.Result), w.next.push(out.state, describeHarm(out.Result), !hasOpenQuestion(out.Result))))
+		out.Steps = w.next.list(slices.Concat(holderSteps(out.Result), w.next.push(out.state, out.Result, !hasOpenQuestion(out.Result))))
 	}
 	w.in.tell(w.next.describe(out))
 	return nil

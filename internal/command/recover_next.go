@@ -19,7 +19,7 @@ func (n recoverySteps) needsRepair() bool { return len(n.repair()) > 0 }
 
 // pushAtOnce returns the steps of push as one, for a backend that needs no repair.
 func (n recoverySteps) pushAtOnce(out *rebuilt, complete bool) []advice.Step {
-	return n.list(nil, joinSteps(n.push(out.state, describeHarm(out.Result), complete)))
+	return n.list(nil, joinSteps(n.push(out.state, out.Result, complete)))
 }
 
 func joinSteps(steps []advice.Step) (joined advice.Step) {

@@ -145,18 +145,23 @@ func foundNoTags(result *report.Result) bool {
 }
 
 func (n recoverySteps) afterRecovery(out *rebuilt) []advice.Step {
-	steps := n.push(out.state, describeHarm(out.Result), out.Complete())
+	steps := n.push(out.state, out.Result, out.Complete())
 	if foundNoTags(out.Result) {
 		steps[0].Text = neverTagged + " Otherwise: " + steps[0].Text
 	}
 	return n.list(steps)
 }
 
-// push returns the steps that put a state into the backend, and check it. harm is the result of describeHarm.
-func (n recoverySteps) push(state *tfstate.File, harm string, complete bool) []advice.Step {
+// push returns the steps that put a state into the backend, and check it.
+func (n recoverySteps) push(state *tfstate.File, result *report.Result, complete bool) []advice.Step {
 	steps := slices.Concat(n.repair(), []advice.Step{n.stored.Push(n.lines, n.copies, n.file)}, n.retag(state))
+	if slices.ContainsFunc(result.Instances, func(i report.Instance) bool { return i.IsNamed && i.ReadFailed }) {
+		steps[0].Text = "Do not push yet, because this state lacks the resources that other providers could not read, and the values " +
+			"that only those store. Let the providers read them, delete " + n.file + ", and repeat your last command. Only if that " +
+			"is not possible: " + steps[0].Text
+	}
 	text := "Check the plan, and then delete " + n.file + "."
-	if harm != "" {
+	if harm := describeHarm(result); harm != "" {
 		text += " " + harm + "Apply only if you accept that."
 	}
 	if !complete {

@@ -79,7 +79,7 @@ func TestFailedInitIsFinishedBeforeThePush(t *testing.T) {
 			stored, err := backend.Inspect(t.Context(), backend.Options{CLI: tfcli.CLI{Dir: "."}, Tree: tree})
 			noErrors(t, err)
 			options := recoveryOptions{stateOut: "recovered.tfstate"}
-			steps := options.newNextSteps(&invocation{dir: "."}, tfcli.CLI{Dir: "."}, ownership.Owner{}, stored).push(&tfstate.File{}, "", true)
+			steps := options.newNextSteps(&invocation{dir: "."}, tfcli.CLI{Dir: "."}, ownership.Owner{}, stored).push(&tfstate.File{}, &report.Result{}, true)
 			position := func(command string) int {
 				return slices.IndexFunc(steps, func(s advice.Step) bool {
 					return strings.Contains(strings.Join(s.Commands, "\n"), command)
