@@ -113,5 +113,14 @@ func equivalent(typeName, a, b string) bool {
 	if arn.IsARN(b) {
 		a, b = b, a
 	}
-	return a == b || arn.IsARN(a) && b != "" && (strings.HasSuffix(a, ":"+b) || strings.HasSuffix(a, "/"+b))
+	return a == b || arn.IsARN(a) && b != "" && (strings.HasSuffix(a, ":"+b) || strings.HasSuffix(a, "/"+b) || hasImportID(typeName, a, b))
+}
+
+// hasImportID reports whether an ARN of a type gives an import ID. An import can keep that ID where a create stores the ARN.
+func hasImportID(typeName, text, importID string) bool {
+	a, err := arn.Parse(text)
+	return err == nil && slices.ContainsFunc(awstypes.Of(typeName).ARNs, func(f *awstypes.ARN) bool {
+		parts := f.Match(a)
+		return parts != nil && awstypes.Fill(f.ImportID, func(name string) (string, bool) { return parts[name], true }) == importID
+	})
 }

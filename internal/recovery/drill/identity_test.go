@@ -38,6 +38,8 @@ func TestSameResource(t *testing.T) {
 		{"aws_secretsmanager_secret_version", "arn=s secret_id=s", "id=s|1 version_id=1", "id=s|2 version_id=2", false},
 		{"aws_apigatewayv2_integration", "api_id=a", "id=1", "id=2", false},
 		{"aws_ebs_encryption_by_default", "", generated, "id=default", true},
+		{"aws_cloudformation_stack", "tags=", "id=arn:aws:cloudformation:eu-west-1:1:stack/s/0a", "id=s", true},
+		{"aws_cloudformation_stack", "tags=", "id=arn:aws:cloudformation:eu-west-1:1:stack/s/0a", "id=t", false},
 		{"aws_not_in_the_table", "parent=a", generated, "id=a", true},
 		{"aws_not_in_the_table", "", "parent=a", "parent=b", false},
 	} {

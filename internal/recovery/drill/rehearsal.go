@@ -1,6 +1,7 @@
 package drill
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -96,7 +97,7 @@ func (i *Instance) judgeProposal(id string, want attributes) {
 		return
 	}
 	_, taggable := want["tags"]
-	if equivalent(i.Type, id, i.ID) {
+	if equivalent(i.Type, cmp.Or(i.UnredactedID, id), i.ID) {
 		i.Proposal = RightProposal
 	} else if taggable || i.Match.Decision == i.Address {
 		i.Proposal, i.ProposedID = WrongProposal, id

@@ -87,6 +87,17 @@ func TestRehearsalCountsAndJudgesDecisions(t *testing.T) {
 	}
 }
 
+func TestProposalWithASensitiveIDIsJudgedButNotShown(t *testing.T) {
+	for topic, want := range map[string]Verdict{"a": RightProposal, "hidden": WrongProposal} {
+		f := enterUntagged(t, matched("a", match.StatusProposed, string(report.Sensitive), "a"))
+		f.recovered.Instances[0].UnredactedID = faketopics.ARN(topic)
+		r := f.run()
+		if text := r.Summary() + string(must(json.Marshal(r))); r.Instances[0].Proposal != want || strings.Contains(text, "hidden") {
+			t.Errorf("for the topic %s, got %s", topic, text)
+		}
+	}
+}
+
 func TestIgnoreTagsRehearsesImportInAnEstate(t *testing.T) {
 	f := enter(t, wrappedTopic)
 	f.IgnoreTags = true

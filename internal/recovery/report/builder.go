@@ -156,7 +156,8 @@ func (b *Builder) describe(i *graph.Instance) Instance {
 	}
 	if e := i.Restored(); e != nil {
 		out.HasEstateTag = i.Found() != nil && i.Found().HasEstateTag()
-		out.ID, out.Replace = b.Redact(idOf(i, e.Value)), len(e.Replaces) > 0 || i.Replace
+		out.UnredactedID = idOf(i, e.Value)
+		out.ID, out.Replace = b.Redact(out.UnredactedID), len(e.Replaces) > 0 || i.Replace
 		out.Changes, out.Assumed = tfvalue.Distinct(slices.Concat(e.Replaces, e.Changes, e.Unknown)), b.Assumed[i.Name]
 	}
 	if i.Fields() != nil && checked && s.action != Fail {

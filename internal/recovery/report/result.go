@@ -45,8 +45,10 @@ type Instance struct {
 	Outcome problem.Outcome `json:"outcome"`
 	Method  match.Method    `json:"method,omitempty"`
 	// ID identifies the resource in AWS, or in the service of another provider.
-	ID    string        `json:"id,omitempty"`
-	Cause problem.Cause `json:"cause,omitempty"`
+	ID string `json:"id,omitempty"`
+	// UnredactedID is ID with its sensitive parts. It is only for comparisons.
+	UnredactedID string        `json:"-"`
+	Cause        problem.Cause `json:"cause,omitempty"`
 	// Reason and Consequence are sentences: why it did not come back whole, and what the next apply does about it.
 	Reason      string `json:"reason,omitempty"`
 	Consequence string `json:"consequence,omitempty"`

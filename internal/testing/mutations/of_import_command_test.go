@@ -63,8 +63,8 @@ var ofImportCommand = []mutation{
 	},
 	{
 		breaks: "import: the drill takes a wrong proposal for right", file: "internal/recovery/drill/rehearsal.go",
-		old: `if equivalent(i.Type, id, i.ID) {`,
-		new: `if true {`,
+		old: `if equivalent(i.Type, cmp.Or(i.UnredactedID, id), i.ID) {`,
+		new: `if cmp.Or(id) != "" {`,
 		dir: "internal/recovery/drill", tests: []string{"TestRehearsalCountsAndJudgesDecisions"},
 	},
 	{
