@@ -72,6 +72,20 @@ func (n Name) ImportID() string {
 	return placeholder.ReplaceAllStringFunc(template, part)
 }
 
+// IsImportable reports whether the provider accepts the import ID.
+func (n Name) IsImportable() bool {
+	return n.row.splitsAt == "" || strings.Count(n.ImportID(), n.row.splitsAt) == strings.Count(n.row.ID, n.row.splitsAt)
+}
+
+// Attributes returns the attributes of a state from which the provider can read a resource that is not importable.
+func (n Name) Attributes() tfvalue.Object {
+	attributes := tfvalue.Object{"id": tfvalue.EncodeString(n.ImportID())}
+	for _, p := range n.row.Parts {
+		attributes[p.Paths[0]] = tfvalue.EncodeString(n.Parts[p.Name])
+	}
+	return attributes
+}
+
 // String returns the import ID, or the identity.
 func (n Name) String() string {
 	var parts []string

@@ -26,6 +26,9 @@ type Row struct {
 	// MarksImports is set if the private state of an import makes the provider plan otherwise than after a create.
 	MarksImports bool
 
+	// splitsAt is a separator that the provider accepts only between the parts of an ID. Its read uses the parts in a state instead
+	// of the ID, if the state has them.
+	splitsAt string
 	// restore corrects the planned create that has been laid over an import, where a refresh would not. content is for Content.
 	restore func(seed, imported tfvalue.Object, c Configured) tfvalue.Object
 	content func(value tfvalue.Object, argument string) msgpack.RawMessage
@@ -46,19 +49,15 @@ func argument(name string) Part { return Part{Name: name, Paths: []string{name}}
 
 var table = sync.OnceValue(func() map[string]*Row {
 	name := argument("name")
-	database := Part{Name: "database", Paths: []string{"database"}, Setting: "database", Variable: "PGDATABASE", Default: "postgres"}
 	rows := map[string]*Row{
 		"helm_release": {
 			Provider: "helm", ID: "{namespace}/{name}", Absent: regexp.MustCompile(`release:? not found`), PlanReads: true,
 			Parts:   []Part{{Name: "namespace", Paths: []string{"namespace"}, Variable: "HELM_NAMESPACE", Default: "default"}, name},
 			restore: restoreRelease, content: releaseContent,
 		},
-		"postgresql_role":      {Provider: "postgresql", ID: "{name}", Parts: []Part{name}},
-		"postgresql_database":  {Provider: "postgresql", ID: "{name}", Parts: []Part{name}},
-		"postgresql_schema":    {Provider: "postgresql", ID: "{database}.{name}", Parts: []Part{database, name}},
-		"postgresql_extension": {Provider: "postgresql", ID: "{database}.{name}", Parts: []Part{database, name}},
 	}
 	maps.Copy(rows, kubernetesRows())
+	maps.Copy(rows, postgresqlRows())
 	return rows
 })
 

@@ -103,7 +103,7 @@ func (s *Named) Find(ctx context.Context, i *graph.Instance, _ Proof) (*graph.Fo
 	if err != nil {
 		return nil, err
 	}
-	live, err := s.read(ctx, i.Address.Type, name)
+	live, err := s.lookUp(ctx, i.Address.Type, name)
 	switch {
 	case err != nil:
 		return nil, s.unreadable(name, err)
@@ -200,7 +200,7 @@ func (s *Named) Imported(_ context.Context, i *graph.Instance) (*graph.Found, er
 // Target implements Source.
 func (s *Named) Target(i *graph.Instance, f *graph.Found) Target {
 	switch name := s.Row(i.Address.Type).NameOf(f.State, nil); {
-	case !name.IsWhole():
+	case !name.IsWhole(), !name.IsImportable():
 		return Target{}
 	case name.ImportID() != "":
 		return Target{ImportID: name.ImportID()}

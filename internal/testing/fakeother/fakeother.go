@@ -1,6 +1,7 @@
 // Package fakeother is a provider apart from our two, with its server, in process.
 //
 // Its type postgresql_role has a row in the table of package named, postgresql_widget has only an identity, and postgresql_grant has neither.
+// postgresql_schema has a row too. Its ID is DATABASE.NAME, and it also has the argument database.
 // All have the arguments name, note and secret. A read returns name, note and the computed status, which a plan sets to "ready".
 package fakeother
 
@@ -48,15 +49,19 @@ func schemas() (*tfplugin5.GetProviderSchema_Response, error) {
 	block := func(names ...string) *tfplugin5.Schema {
 		b := &tfplugin5.Schema_Block{}
 		for _, name := range names {
-			b.Attributes = append(b.Attributes, &tfplugin5.Schema_Attribute{Name: name, Type: []byte(`"string"`), Optional: true, Computed: name == "id"})
+			b.Attributes = append(b.Attributes, &tfplugin5.Schema_Attribute{Name: name, Type: []byte(`"string"`), Optional: true, Computed: name == "id" || name == "database"})
 		}
 		return &tfplugin5.Schema{Block: b}
 	}
 	resource := block("id", "name", "note", "secret")
 	resource.Block.Attributes = append(resource.Block.Attributes, &tfplugin5.Schema_Attribute{Name: "status", Type: []byte(`"string"`), Computed: true})
+	schema := block("database")
+	schema.Block.Attributes = append(schema.Block.Attributes, resource.Block.Attributes...)
 	return &tfplugin5.GetProviderSchema_Response{
-		Provider:        block("host"),
-		ResourceSchemas: map[string]*tfplugin5.Schema{"postgresql_role": resource, "postgresql_widget": resource, "postgresql_grant": resource},
+		Provider: block("host"),
+		ResourceSchemas: map[string]*tfplugin5.Schema{
+			"postgresql_role": resource, "postgresql_widget": resource, "postgresql_grant": resource, "postgresql_schema": schema,
+		},
 	}, nil
 }
 
@@ -94,7 +99,10 @@ func (p *provider) Call(_ context.Context, method string, in, out proto.Message)
 		state := upstream.ObjectOf(in.CurrentState)
 		note, exists := p.Notes[in.TypeName+" "+state.ID()]
 		state["status"] = tfvalue.EncodeString(cmp.Or(p.Statuses[state.ID()], "ready"))
-		if state["name"], state["note"] = state["id"], tfvalue.EncodeString(note); !exists {
+		if err := readName(in.TypeName, state); err != nil {
+			return err
+		}
+		if state["note"] = tfvalue.EncodeString(note); !exists {
 			state = nil
 		}
 		proto.Merge(out, &tfplugin5.ReadResource_Response{NewState: upstream.DynamicValue(state)})
@@ -110,6 +118,20 @@ func (p *provider) Call(_ context.Context, method string, in, out proto.Message)
 		proto.Merge(out, &tfplugin5.PlanResourceChange_Response{PlannedState: upstream.DynamicValue(planned)})
 	default:
 		return fmt.Errorf("the fake provider has no %s", method)
+	}
+	return nil
+}
+
+// readName sets the arguments that a state's ID has. As in the real provider, the ID of a schema is split only if the state lacks its name.
+func readName(typeName string, state tfvalue.Object) error {
+	switch parts := strings.Split(state.ID(), "."); {
+	case typeName != "postgresql_schema":
+		state["name"] = state["id"]
+	case state.GetString("name") != "":
+	case len(parts) == 2:
+		state["database"], state["name"] = tfvalue.EncodeString(parts[0]), tfvalue.EncodeString(parts[1])
+	default:
+		return fmt.Errorf("%s is not DATABASE.NAME", state.ID())
 	}
 	return nil
 }

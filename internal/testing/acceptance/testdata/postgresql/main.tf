@@ -83,6 +83,12 @@ resource "postgresql_extension" "citext" {
   schema   = postgresql_schema.sales["shop"].name
 }
 
+# The provider rejects the import ID of a name with a dot.
+resource "postgresql_schema" "versioned" {
+  name     = "api.v2"
+  database = postgresql_database.shop.name
+}
+
 # These two are in the provider's database, which the provider block leaves at its default.
 resource "postgresql_schema" "jobs" {
   name = "jobs"
