@@ -156,7 +156,7 @@ func (l *ledger) apply(i *graph.Instance, d match.Decision) {
 	switch {
 	case d.Match != nil && i.Found() == nil:
 		i.SetMatched(source.FoundOf(i, d.Match))
-		if i.Evidence = []tfvalue.Object{i.Found().State}; d.Match.Comparison == nil {
+		if i.Evidence = i.Found().Evidence(); d.Match.Comparison == nil {
 			break
 		}
 		// A resource with ownership tags is restored again, because its entry records the address in those.

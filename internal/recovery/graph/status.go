@@ -56,6 +56,16 @@ type Found struct {
 	// Key and Manager are set only for a resource of a NamedProvider. Manager names the controller or tool that manages it, if any.
 	Key     match.Key
 	Manager string
+	// Whole is a Kubernetes object as a data source returns it, with what its state lacks. It may be nil.
+	Whole tfvalue.Object
+}
+
+// Evidence returns what has been read of the resource.
+func (f *Found) Evidence() []tfvalue.Object {
+	if f.Whole == nil {
+		return []tfvalue.Object{f.State}
+	}
+	return []tfvalue.Object{f.State, f.Whole}
 }
 
 // HasEstateTag reports whether any tags show that the resource belongs to the estate.

@@ -1,8 +1,8 @@
 package named
 
 import (
-	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/vmihailenco/msgpack/v5"
 
@@ -11,24 +11,60 @@ import (
 
 // This file finds out who else manages a Kubernetes object.
 
-// OwnerSource is the data source that returns a whole object. The state of any type but kubernetes_manifest lacks its owner references.
-const OwnerSource = "kubernetes_resource"
+// The data sources that return whole objects. The state of any type but kubernetes_manifest lacks its owner references.
+const (
+	OwnerSource = "kubernetes_resource"
+	ListSource  = "kubernetes_resources"
+)
+
+// listLimit is the most objects that a query of ListSource returns.
+const listLimit = 250
 
 // OwnerQuery returns the configuration of OwnerSource for a name, or nil if Manager needs only the state.
 func (n Name) OwnerQuery() tfvalue.Object {
-	if n.row.Provider != kubernetes || n.row.PlanReads {
+	if n.row.Provider != kubernetes || n.row.ImportReads {
 		return nil
 	}
-	part := func(name string) msgpack.RawMessage { return tfvalue.EncodeString(n.Parts[name]) }
-	metadata := tfvalue.Object{"name": part("name"), "namespace": part("namespace")}
-	return tfvalue.Object{"api_version": part("apiVersion"), "kind": part("kind"), "metadata": tfvalue.EncodeList(metadata.Encode()), "object": tfvalue.Null}
+	metadata := tfvalue.Object{"name": n.encoded("name"), "namespace": n.encoded("namespace")}
+	return tfvalue.Object{
+		"api_version": n.encoded("apiVersion"), "kind": n.encoded("kind"), "metadata": tfvalue.EncodeList(metadata.Encode()), "object": tfvalue.Null,
+	}
+}
+
+// ListQuery returns the configuration of ListSource for the objects of a name's kind and namespace. It returns nil for a secret,
+// because a secret is read only if the configuration names it.
+func (n Name) ListQuery() tfvalue.Object {
+	if n.Parts["kind"] == "Secret" {
+		return nil
+	}
+	limit, _ := msgpack.Marshal(listLimit) // a number can be encoded
+	return tfvalue.Object{
+		"api_version": n.encoded("apiVersion"), "kind": n.encoded("kind"), "namespace": n.encoded("namespace"), "limit": limit,
+		"field_selector": tfvalue.Null, "label_selector": tfvalue.Null, "objects": tfvalue.Null,
+	}
+}
+
+func (n Name) encoded(part string) msgpack.RawMessage { return tfvalue.EncodeString(n.Parts[part]) }
+
+// Listed returns the objects in a result of ListSource by their names, each as OwnerSource would return it.
+func Listed(result tfvalue.Object) map[string]tfvalue.Object {
+	out := map[string]tfvalue.Object{}
+	for _, raw := range tfvalue.AsList(at(result, "objects")) {
+		whole := tfvalue.Object{"object": raw}
+		out[textOf(at(whole, "object.metadata.name"))] = whole
+	}
+	return out
 }
 
 // marks are the annotations and labels with which tools claim an object. The text gets the value of the mark.
 var marks = []struct{ field, key, text string }{
 	{"annotations", "meta.helm.sh/release-name", "the Helm release %s"},
+	{"annotations", "helm.sh/hook", "a Helm release, as its %s hook"},
 	{"annotations", "argocd.argoproj.io/tracking-id", "Argo CD (%s)"},
+	{"labels", "argocd.argoproj.io/instance", "Argo CD (%s)"},
 	{"labels", "kustomize.toolkit.fluxcd.io/name", "the Flux Kustomization %s"},
+	{"labels", "kubernetes.io/bootstrapping", "the API server (%s)"},
+	{"labels", "endpoints.kubernetes.io/managed-by", "the %s"},
 }
 
 // Manager names the controller or the release that manages an object, or returns "". live is a state or the result of OwnerSource. An owner
@@ -41,13 +77,15 @@ func (r *Row) Manager(config, live tfvalue.Object) string {
 		raw, _ := first(value, []string{"object.metadata." + name, "manifest.metadata." + name, "metadata." + name})
 		return raw
 	}
-	configured := map[string]bool{}
-	for _, raw := range tfvalue.AsList(field(config, "ownerReferences")) {
-		configured[tfvalue.AsObject(raw).GetString("kind")] = true
-	}
+	// An owner counts even if it is not marked as the controller, because the object is deleted with it.
 	for _, raw := range tfvalue.AsList(field(live, "ownerReferences")) {
-		if owner := tfvalue.AsObject(raw); textOf(owner["controller"]) == "true" && !configured[owner.GetString("kind")] {
-			return "the controller of the " + cmp.Or(owner.GetString("kind"), "object") + " " + owner.GetString("name")
+		owner := tfvalue.AsObject(raw)
+		isConfigured := slices.ContainsFunc(tfvalue.AsList(field(config, "ownerReferences")), func(raw msgpack.RawMessage) bool {
+			configured := tfvalue.AsObject(raw)
+			return configured.GetString("kind") == owner.GetString("kind") && configured.GetString("name") == owner.GetString("name")
+		})
+		if !isConfigured {
+			return "the controller of the " + owner.GetString("kind") + " " + owner.GetString("name")
 		}
 	}
 	for _, m := range marks {

@@ -25,6 +25,10 @@ type Row struct {
 	PlanReads bool
 	// MarksImports is set if the private state of an import makes the provider plan otherwise than after a create.
 	MarksImports bool
+	// ImportReads is set if an import returns all that a refresh would.
+	ImportReads bool
+	// Successor is a type with the same import ID, which can read the resource if the server no longer supports this type.
+	Successor string
 
 	// splitsAt is a separator that the provider accepts only between the parts of an ID. Its read uses the parts in a state instead
 	// of the ID, if the state has them.

@@ -1,9 +1,9 @@
 package source
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"path"
 	"slices"
 	"strconv"
@@ -53,6 +53,9 @@ type Named struct {
 	configure func() error
 	// reads has resources by their type and name.
 	reads memo.Cache
+	// wholeObjects and readers serve the queries for owner references.
+	wholeObjects memo.Cache
+	readers      readers
 	// outage is why the server could not be reached.
 	outage atomic.Pointer[error]
 }
@@ -67,11 +70,16 @@ func NewNamed(lifetime context.Context, fetcher *Fetcher, o *Other, config tfval
 		connect: func() (*awsclient.Session, error) { return nil, errNotAWS },
 	}
 	s.Provider.KeepReads()
-	s.configure = sync.OnceValue(func() error {
+	configure := func(p *upstream.Provider) error {
 		ctx, cancel := context.WithTimeout(lifetime, namedTimeout)
 		defer cancel()
-		return s.Provider.Configure(ctx, config, cliVersion)
-	})
+		return p.Configure(ctx, config, cliVersion)
+	}
+	s.configure = sync.OnceValue(func() error { return configure(s.Provider) })
+	s.readers.start = func() (*upstream.Provider, error) {
+		p := o.Start()
+		return p, configure(p)
+	}
 	return s
 }
 
@@ -84,7 +92,10 @@ func (s *Named) Connect() error {
 }
 
 // Close implements Source.
-func (s *Named) Close() { s.Provider.Close() }
+func (s *Named) Close() {
+	s.readers.close()
+	s.Provider.Close()
+}
 
 // RegionOf implements graph.Provider.
 func (*Named) RegionOf(tfvalue.Object) string { return "" }
@@ -108,14 +119,14 @@ func (s *Named) Find(ctx context.Context, i *graph.Instance, _ Proof) (*graph.Fo
 	case err != nil:
 		return nil, s.unreadable(name, err)
 	case live == nil:
-		return nil, problem.NoResource(i.Address.Type, "The provider "+path.Base(s.Address)+" reports that "+name.String()+" does not exist.")
+		return nil, s.missing(ctx, i.Address.Type, name)
 	case !name.IsOf(live.State):
 		return nil, problem.LeftOut(problem.Unreadable, "Asked for "+name.String()+", the provider returned a resource with another name.",
 			problem.MayDuplicate, problem.ImportChoice())
 	}
 	f := s.found(i, live)
-	if f.Manager, err = s.managerOf(ctx, i, name, live); err != nil {
-		return nil, s.unreadable(name, fmt.Errorf("it exists, but its owner references, which show whether a controller manages it, cannot be read: %w", err))
+	if p := s.findManager(ctx, i, name, f); p != nil {
+		return nil, p
 	} else if f.Manager != "" && s.fetcher.Policy.Command != match.Import { // import has a veto, which an import block overrules
 		p := problem.ManagedOtherwise(name.String() + " is managed by " + f.Manager + ".")
 		p.Choices, p.OfSharedParent = []problem.Choice{problem.ImportChoice(tfvalue.Distinct([]string{name.ImportID()})...)}, true
@@ -123,6 +134,21 @@ func (s *Named) Find(ctx context.Context, i *graph.Instance, _ Proof) (*graph.Fo
 	}
 	f.Match = match.Match{Method: match.ByArguments, Evidence: "It has the configured name, " + name.String() + "."}
 	return f, nil
+}
+
+// missing returns the problem of a name for which the provider has found nothing.
+func (s *Named) missing(ctx context.Context, typeName string, name named.Name) *problem.Problem {
+	if successor := s.Row(typeName).Successor; s.Provider.Schemas.Block(successor) != nil {
+		if live, err := s.read(ctx, successor, name); err != nil {
+			return s.unreadable(name, err)
+		} else if live != nil {
+			p := problem.LeftOut(problem.Unreadable, name.String()+" exists, but the server does not support the API version of "+typeName+".",
+				problem.MayDuplicate, problem.Say("Change the block to the type "+successor+", and "+problem.Again))
+			p.HasOwnAdvice = true
+			return p
+		}
+	}
+	return problem.NoResource(typeName, "The provider "+path.Base(s.Address)+" reports that "+name.String()+" does not exist.")
 }
 
 // nameOf returns the configured name, or the problem that it is not known. A placeholder must reach no server, neither in a name nor
@@ -186,8 +212,8 @@ func (s *Named) unreadable(name named.Name, err error) *problem.Problem {
 	if outage := s.outage.Load(); outage != nil && errors.Is(err, *outage) {
 		reason = "The provider " + provider + " could not reach its server. "
 	}
-	p := problem.LeftOut(problem.Unreadable, reason+problem.Sentence(err), problem.MayDuplicate,
-		problem.Say("Give the provider "+provider+" a connection to its server and the permission to read there, and "+problem.Again))
+	remedy := cmp.Or(name.Remedy(err), "Give the provider "+provider+" a connection to its server and the permission to read there")
+	p := problem.LeftOut(problem.Unreadable, reason+problem.Sentence(err), problem.MayDuplicate, problem.Say(remedy+", and "+problem.Again))
 	p.ReadFailed, p.HasOwnAdvice = true, true
 	return p
 }

@@ -10,7 +10,6 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream/tfplugin5"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/named"
 )
 
@@ -69,31 +68,19 @@ func (s *Named) importResource(ctx context.Context, in *tfplugin5.ImportResource
 	}
 	for _, imported := range out.ImportedResources {
 		if stub := upstream.ObjectOf(imported.State); imported.TypeName == in.TypeName && stub != nil {
-			return s.resolver().Refresh(ctx, in.TypeName, &discovery.Resource{ImportID: in.Id, State: stub, Private: imported.Private, Identity: imported.Identity})
+			return s.refresh(ctx, in.TypeName, &discovery.Resource{ImportID: in.Id, State: stub, Private: imported.Private, Identity: imported.Identity})
 		}
 	}
 	return nil, errors.New("the import returned no resource of the type")
 }
 
+// refresh reads a resource that has just been imported or rebuilt, unless that would only repeat the import's read.
+func (s *Named) refresh(ctx context.Context, typeName string, from *discovery.Resource) (*discovery.Resource, error) {
+	if s.Row(typeName).ImportReads {
+		return from, nil
+	}
+	return s.resolver().Refresh(ctx, typeName, from)
+}
+
 // resolver serves only the calls that go to the provider.
 func (s *Named) resolver() *discovery.Resolver { return &discovery.Resolver{Provider: s.Provider} }
-
-// managerOf names the controller or the tool that manages a resource, or returns "".
-func (s *Named) managerOf(ctx context.Context, i *graph.Instance, name named.Name, live *discovery.Resource) (string, error) {
-	whole := live.State
-	if all, _ := s.Provider.Schemas.Load(); name.OwnerQuery() != nil && all.GetDataSourceSchemas()[named.OwnerSource] != nil {
-		read, err := memo.GetContext(ctx, &s.reads, "owner of "+i.Address.Type+" "+name.String(), func() (*discovery.Resource, error) {
-			out := &discovery.Resource{}
-			return out, s.call(ctx, func(ctx context.Context) (err error) {
-				out.State, err = s.Provider.ReadDataSource(ctx, named.OwnerSource, name.OwnerQuery())
-				return err
-			})
-		})
-		if err != nil {
-			return "", err
-		} else if whole = read.State; whole == nil {
-			return "", errors.New("a second read did not find it")
-		}
-	}
-	return s.Row(i.Address.Type).Manager(i.Request.Config, whole), nil
-}

@@ -78,7 +78,7 @@ func (s *Named) rebuild(ctx context.Context, i *graph.Instance, f *graph.Found) 
 	seed = row.Restore(seed, f.State, named.Configured{
 		Arguments: i.Request.Config, Ignores: i.Ignores, IsEphemeral: i.IsEphemeral, ReadFile: s.readFile,
 	})
-	live, err := s.resolver().Refresh(ctx, typeName, &discovery.Resource{State: seed, Private: private})
+	live, err := s.refresh(ctx, typeName, &discovery.Resource{State: seed, Private: private, Identity: f.Identity})
 	if err == nil && (live == nil || named.ObjectOf(typeName, live.State) != named.ObjectOf(typeName, f.State)) {
 		live = f.Resource // the configuration names another resource, which the plan will show
 	}

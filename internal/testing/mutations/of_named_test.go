@@ -79,4 +79,40 @@ var ofNamed = []mutation{
 		new: `withoutPaths(live, hidden)`,
 		dir: "internal/recovery/named", tests: []string{"TestChangedReleaseKeepsSecretsSensitive"},
 	},
+	{
+		breaks: "a denial that names a missing role counts as absence", file: "internal/recovery/named/kubernetes.go",
+		old: `( from Kubernetes| from API| import policy "[^"]+"):?`,
+		new: `( from Kubernetes| from API| import policy "[^"]+").*`,
+		dir: "internal/recovery/named", tests: []string{"TestOnlyAMissingKubernetesObjectIsAbsent"},
+	},
+	{
+		breaks: "an object with an owner is taken", file: "internal/recovery/named/kubernetes_owners.go",
+		old: `if !isConfigured {`,
+		new: `if !isConfigured && false {`,
+		dir: "internal/recovery/named", tests: []string{"TestKubernetesManagers"},
+	},
+	{
+		breaks: "an object is taken although its owners cannot be read", file: "internal/recovery/source/named_owners.go",
+		old: "if err == nil {\n\t\tf.Whole",
+		new: "if err == nil || whole == nil {\n\t\tf.Whole",
+		dir: "internal/recovery/source", tests: []string{"TestUncheckedKubernetesObjectIsNeitherTakenNorAbsent"},
+	},
+	{
+		breaks: "all secrets of a namespace are read", file: "internal/recovery/named/kubernetes_owners.go",
+		old: `n.Parts["kind"] == "Secret"`,
+		new: `n.Parts["kind"] == ""`,
+		dir: "internal/recovery/source", tests: []string{"TestEachKubernetesObjectIsCheckedForAnOwner"},
+	},
+	{
+		breaks: "a write-only value of a secret is stored", file: "internal/recovery/named/kubernetes_restore.go",
+		old: `seed["data"] = tfvalue.Null`,
+		new: `seed["unused"] = tfvalue.Null`,
+		dir: "internal/recovery/named", tests: []string{"TestKubernetesRestoreHidesNoDifference"},
+	},
+	{
+		breaks: "a state without a manifest replaces its object", file: "internal/recovery/named/kubernetes_manifest.go",
+		old: `manifest = withLiveValues(manifest, live["object"])`,
+		new: `manifest = cty.NullVal(manifest.Type())`,
+		dir: "internal/recovery/named", tests: []string{"TestKubernetesRestoreHidesNoDifference"},
+	},
 }
