@@ -72,6 +72,14 @@ func TestNamedResourceKeepsItsLiveStatus(t *testing.T) {
 	}
 }
 
+func TestOnlyAnImportShowsThatAReleaseIsAbsent(t *testing.T) {
+	p := untaggedProject(t).declare("helm_release.unread", `name = "unread"`).declare("helm_release.new", `name = "new"`)
+	s := &fakeother.Server{Errors: map[string]string{"default/new": "release: not found"}}
+	p.config += `provider "helm" {;host = "cluster";};`
+	p.others = map[string]*upstream.Other{"hashicorp/helm": s.Provider()}
+	p.rebuildState().has().stands("helm_release.unread", report.NotChecked).stands("helm_release.new", report.Absent)
+}
+
 func TestNamedReadMustProveTheName(t *testing.T) {
 	p := untaggedProject(t).declare("postgresql_role.a", `name = "a"`).declare("postgresql_role.denied", `name = "denied"`).
 		declare("postgresql_role.b", `name = "b"`).declare("aws_iam_role.r", `name = "r"`)

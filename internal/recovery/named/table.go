@@ -25,6 +25,8 @@ type Row struct {
 	PlanReads bool
 	// MarksImports is set if the private state of an import makes the provider plan otherwise than after a create.
 	MarksImports bool
+	// HidesReadErrors is set if only an import can report absence, because a refresh that fails returns no resource and no error.
+	HidesReadErrors bool
 	// ImportReads is set if an import returns all that a refresh would.
 	ImportReads bool
 	// Successor is a type with the same import ID, which can read the resource if the server no longer supports this type.
@@ -56,8 +58,8 @@ var table = sync.OnceValue(func() map[string]*Row {
 	rows := map[string]*Row{
 		"helm_release": {
 			Provider: "helm", ID: "{namespace}/{name}", Absent: regexp.MustCompile(`release:? not found`), PlanReads: true,
-			Parts:   []Part{{Name: "namespace", Paths: []string{"namespace"}, Variable: "HELM_NAMESPACE", Default: "default"}, name},
-			restore: restoreRelease, content: releaseContent,
+			Parts:           []Part{{Name: "namespace", Paths: []string{"namespace"}, Variable: "HELM_NAMESPACE", Default: "default"}, name},
+			HidesReadErrors: true, restore: restoreRelease, content: releaseContent,
 		},
 	}
 	maps.Copy(rows, kubernetesRows())

@@ -79,8 +79,14 @@ func (s *Named) refresh(ctx context.Context, typeName string, from *discovery.Re
 	if s.Row(typeName).ImportReads {
 		return from, nil
 	}
-	return s.resolver().Refresh(ctx, typeName, from)
+	live, err := s.resolver().Refresh(ctx, typeName, from)
+	if live == nil && err == nil && s.Row(typeName).HidesReadErrors {
+		return nil, errHiddenFailure
+	}
+	return live, err
 }
+
+var errHiddenFailure = errors.New("the import found it, but a second read returned nothing, as it does when a request to the server fails")
 
 // resolver serves only the calls that go to the provider.
 func (s *Named) resolver() *discovery.Resolver { return &discovery.Resolver{Provider: s.Provider} }

@@ -39,10 +39,12 @@ func (s *Named) compare(ctx context.Context, i *graph.Instance, f *graph.Found, 
 		return err
 	}
 	live, err := s.rebuild(ctx, i, f)
+	if live != nil {
+		e.Value, e.Private, e.IsRebuilt = live.State, live.Private, live != f.Resource
+	}
 	if err != nil {
 		return err
 	}
-	e.Value, e.Private, e.IsRebuilt = live.State, live.Private, live != f.Resource
 	m, err := s.resolver().CompareRebuilt(ctx, q, live, f.Resource)
 	if err != nil {
 		return err
@@ -58,7 +60,8 @@ func (s *Named) compare(ctx context.Context, i *graph.Instance, f *graph.Found, 
 	return err
 }
 
-// rebuild returns the state that a refresh of the lost instance would give.
+// rebuild returns the state that a refresh of the lost instance would give. If that refresh fails, it returns the error and the
+// state from before the refresh, because an import may have secrets in attributes that are not sensitive.
 func (s *Named) rebuild(ctx context.Context, i *graph.Instance, f *graph.Found) (*discovery.Resource, error) {
 	typeName, row := i.Address.Type, s.Row(i.Address.Type)
 	planned, private, err := s.Provider.PlanCreate(ctx, typeName, i.Known)
@@ -78,9 +81,13 @@ func (s *Named) rebuild(ctx context.Context, i *graph.Instance, f *graph.Found) 
 	seed = row.Restore(seed, f.State, named.Configured{
 		Arguments: i.Request.Config, Ignores: i.Ignores, IsEphemeral: i.IsEphemeral, ReadFile: s.readFile,
 	})
-	live, err := s.refresh(ctx, typeName, &discovery.Resource{State: seed, Private: private, Identity: f.Identity})
-	if err == nil && (live == nil || named.ObjectOf(typeName, live.State) != named.ObjectOf(typeName, f.State)) {
-		live = f.Resource // the configuration names another resource, which the plan will show
+	from := &discovery.Resource{State: seed, Private: private, Identity: f.Identity}
+	live, err := s.refresh(ctx, typeName, from)
+	if err != nil {
+		live = from
+	}
+	if live == nil || named.ObjectOf(typeName, live.State) != named.ObjectOf(typeName, f.State) {
+		return f.Resource, nil // the configuration names another resource, which the plan will show
 	}
 	return live, err
 }

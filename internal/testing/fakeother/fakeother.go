@@ -3,6 +3,7 @@
 // Its type postgresql_role has a row in the table of package named, postgresql_widget has only an identity, and postgresql_grant has neither.
 // postgresql_schema has a row too. Its ID is DATABASE.NAME, and it also has the argument database.
 // All have the arguments name, note and secret. A read returns name, note and the computed status, which a plan sets to "ready".
+// The provider can also be installed as hashicorp/helm, for the row of helm_release.
 package fakeother
 
 import (
@@ -60,7 +61,8 @@ func schemas() (*tfplugin5.GetProviderSchema_Response, error) {
 	return &tfplugin5.GetProviderSchema_Response{
 		Provider: block("host"),
 		ResourceSchemas: map[string]*tfplugin5.Schema{
-			"postgresql_role": resource, "postgresql_widget": resource, "postgresql_grant": resource, "postgresql_schema": schema,
+			"postgresql_role": resource, "postgresql_widget": resource, "postgresql_grant": resource,
+			"helm_release": resource, "postgresql_schema": schema,
 		},
 	}, nil
 }

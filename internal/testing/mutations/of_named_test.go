@@ -115,4 +115,10 @@ var ofNamed = []mutation{
 		new: `manifest = cty.NullVal(manifest.Type())`,
 		dir: "internal/recovery/named", tests: []string{"TestKubernetesRestoreHidesNoDifference"},
 	},
+	{
+		breaks: "a failed refresh of a release counts as absence", file: "internal/recovery/source/named_read.go",
+		old: `return nil, errHiddenFailure`,
+		new: `return nil, nil`,
+		dir: "internal/recovery", tests: []string{"TestOnlyAnImportShowsThatAReleaseIsAbsent"},
+	},
 }
