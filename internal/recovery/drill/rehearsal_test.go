@@ -89,8 +89,10 @@ func TestRehearsalCountsAndJudgesDecisions(t *testing.T) {
 
 func TestProposalWithASensitiveIDIsJudgedButNotShown(t *testing.T) {
 	for topic, want := range map[string]Verdict{"a": RightProposal, "hidden": WrongProposal} {
-		f := enterUntagged(t, matched("a", match.StatusProposed, string(report.Sensitive), "a"))
-		f.recovered.Instances[0].UnredactedID = faketopics.ARN(topic)
+		f := enterUntagged(t, matched("a", match.StatusAmbiguous, "", ""))
+		accepted := matched("a", match.StatusProposed, string(report.Sensitive), "a")
+		accepted.Match.Accepted, accepted.UnredactedID = true, faketopics.ARN(topic)
+		f.recovered.AddProposals(&report.Result{Instances: []report.Instance{accepted}})
 		r := f.run()
 		if text := r.Summary() + string(must(json.Marshal(r))); r.Instances[0].Proposal != want || strings.Contains(text, "hidden") {
 			t.Errorf("for the topic %s, got %s", topic, text)

@@ -48,6 +48,7 @@ func (i *Instance) propose(accepted Instance) {
 	const choice = "Check the proposal. If it is right, add its import block and run import again."
 	i.Match = new(*accepted.Match)
 	i.Match.Accepted, i.ID, i.Changes, i.Replace = false, accepted.ID, accepted.Changes, accepted.Replace
+	i.UnredactedID = accepted.UnredactedID
 	i.Values, i.Detaches, i.MembersNotCompared = accepted.Values, accepted.Detaches, accepted.MembersNotCompared
 	i.Outcome, i.Cause, i.Reason, i.FollowsFrom = problem.Missing, problem.Proposed, i.Match.Evidence, ""
 	i.Effect, i.Consequence = "", "Until the proposal is accepted, the next apply creates it a second time."
