@@ -30,6 +30,23 @@ func asConfigured(i *graph.Instance, names []string) []string {
 	return asConfigured(i, tfvalue.Distinct(slices.Replace(slices.Clone(names), at, at+1, manifestArgument)))
 }
 
+// differsOnlyWhereComputed reports whether a replacement only generates some attributes inside an argument again, as it does the uid in
+// the metadata of a Kubernetes object.
+func differsOnlyWhereComputed(was, is, configured tfvalue.Leaves) bool {
+	if len(configured.Containing(tfvalue.UnknownLeaf)) > 0 {
+		return false
+	}
+	unknown := is.Containing(tfvalue.UnknownLeaf)
+	for _, differing := range []tfvalue.Leaves{was.Without(is), is.Without(was)} {
+		for path := range differing {
+			if unknown[path] == nil {
+				return false
+			}
+		}
+	}
+	return true
+}
+
 // idOf returns the import ID for a type without the attribute id, such as kubernetes_manifest.
 func idOf(i *graph.Instance, value tfvalue.Object) string {
 	if value.ID() == "" && i.IsNamed() {

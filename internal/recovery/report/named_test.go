@@ -114,3 +114,19 @@ func TestUnreachableServerIsNoErrorInTheCode(t *testing.T) {
 		}
 	}
 }
+
+func TestReplacementDoesNotBlameGeneratedMetadata(t *testing.T) {
+	leaves := func(label string, uid []byte) tfvalue.Leaves {
+		return tfvalue.LeavesOf(tfvalue.Object{"label": tfvalue.EncodeString(label), "uid": uid}.Encode())
+	}
+	was := leaves("a", tfvalue.EncodeString("1"))
+	if !differsOnlyWhereComputed(was, leaves("a", tfvalue.Unknown), leaves("a", tfvalue.Null)) {
+		t.Error("a new uid counts as a change")
+	}
+	if differsOnlyWhereComputed(was, leaves("b", tfvalue.Unknown), leaves("b", tfvalue.Null)) {
+		t.Error("another label does not count as a change")
+	}
+	if differsOnlyWhereComputed(was, leaves("a", tfvalue.Unknown), leaves("a", tfvalue.Unknown)) {
+		t.Error("an unknown argument does not count as a change")
+	}
+}

@@ -108,6 +108,9 @@ func changesOf(p graph.Planned) (out []string) {
 		was, is := tfvalue.LeavesOf(before[name]), tfvalue.LeavesOf(after[name])
 		isSet := len(tfvalue.LeavesOf(config[name])) > 0
 		isComputed := !isSet && (p.Replace || len(is.Containing(tfvalue.UnknownLeaf)) > 0)
+		if p.Replace && p.Request != nil && !p.Request.IsInAWS() {
+			isComputed = isComputed || differsOnlyWhereComputed(was, is, tfvalue.LeavesOf(config[name]))
+		}
 		if !bytes.Equal(before[name], after[name]) && len(was)+len(is) > 0 && !isComputed {
 			out = append(out, strings.Replace(name, graph.AllTags, "tags", 1))
 		}

@@ -155,9 +155,9 @@ func (s *Named) missing(ctx context.Context, typeName string, name named.Name) *
 // in a provider block.
 func (s *Named) nameOf(i *graph.Instance) (named.Name, error) {
 	name := s.Row(i.Address.Type).NameOf(i.Request.Config, s.config)
-	unknown := append(name.Unknown, name.PathsWhere(func(argument, text string) bool {
+	unknown := slices.Concat(name.Unknown, name.PathsWhere(func(argument, text string) bool {
 		return slices.Contains(i.Opaque, argument) || containsAny(text, i.Holes) || s.fetcher.HasPlaceholder(text) // as through another resource
-	})...)
+	}))
 	switch settings := s.placeholderSettings(); {
 	case len(settings) > 0:
 		return name, unknownProvider(settings)
