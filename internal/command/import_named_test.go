@@ -10,6 +10,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
@@ -50,5 +51,16 @@ func TestUnreadServerComesBeforeThePush(t *testing.T) {
 		if got := strings.HasPrefix(steps[0].Text, "Do not push yet"); got != readFailed {
 			t.Errorf("with ReadFailed %t, the first step is %q", readFailed, steps[0].Text)
 		}
+	}
+}
+
+func TestSecretThatGetsANewRandomValueIsNamedAsOverwritten(t *testing.T) {
+	secret := report.Instance{
+		Address: "kubernetes_secret_v1.db", Type: "kubernetes_secret_v1", Action: report.Update, IsNamed: true, Secrets: []string{"data"},
+		Values: []report.Difference{{Argument: "data", Kind: report.NotKnown}, {Argument: "metadata", Kind: report.NotKnown}},
+	}
+	got := harmBeyondCreates(&report.Result{Instances: []report.Instance{secret}})
+	if !strings.Contains(got, "may be secrets: kubernetes_secret_v1.db.data. ") {
+		t.Errorf("got %q", got)
 	}
 }

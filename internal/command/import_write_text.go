@@ -111,7 +111,8 @@ func harmBeyondCreates(result *report.Result) string {
 	for _, i := range rest.Instances {
 		for _, d := range i.Values {
 			isMasked := d.Masked || slices.ContainsFunc(d.Parts, func(p report.Part) bool { return p.Masked })
-			if isMasked && d.Kind == report.OtherValue && i.Action == report.Update {
+			isRegenerated := d.Kind == report.NotKnown && slices.Contains(i.Secrets, d.Argument)
+			if (isMasked && d.Kind == report.OtherValue || isRegenerated) && i.Action == report.Update {
 				secrets, types = append(secrets, i.Address+"."+d.Argument), append(types, i.Type)
 			}
 		}

@@ -48,7 +48,7 @@ func TestNamedResourcesComeBack(t *testing.T) {
 	if m := r.instance("postgresql_widget.w").Match; m.Identity["name"] != "app-w" {
 		t.Errorf("got %+v, want an identity", m)
 	}
-	if i := r.instance("postgresql_grant.g"); i.Cause != problem.OtherProvider || i.Match != nil {
+	if i := r.instance("postgresql_grant.g"); i.Cause != problem.OtherProvider || i.Match != nil || !strings.Contains(i.Choices[0], "has no import") {
 		t.Errorf("got %+v for a type without a name", i)
 	}
 }
@@ -127,6 +127,13 @@ func TestRandomValueFromANamedResource(t *testing.T) {
 	}
 }
 
+func TestRandomValueFromTheResourceOfAnImportBlock(t *testing.T) {
+	p := untaggedProject(t).declare("random_id.x", "byte_length = 4").declare("postgresql_role.a", `note = "n-${random_id.x.hex}"`)
+	p.withServer(`"db"`, "role generated n-0a1b2c3d")
+	p.cli.Imports = map[string]string{"postgresql_role.a": `{"id":"generated","name":"generated","note":"n-0a1b2c3d"}`}
+	p.rebuildState().has("random_id.x", "ChssPQ", "postgresql_role.a", "generated")
+}
+
 func TestNoPlaceholderReachesAProviderBlock(t *testing.T) {
 	p := untaggedProject(t).declare("random_id.x", "byte_length = 4").declare("postgresql_role.a", `name = "a"`)
 	s := p.withServer(`"db-${random_id.x.hex}"`, "role a")
@@ -151,7 +158,19 @@ func TestNamedResourceHasOneOwner(t *testing.T) {
 	t.Run("a renamed block, whose old instance the next plan destroys", func(t *testing.T) {
 		p := role(t)
 		p.Prior = stateWithRole("old", "app")
-		p.rebuildState().has().stands("postgresql_role.app", report.NeedsDecision)
+		r := p.rebuildState().has().stands("postgresql_role.app", report.NeedsDecision)
+		if got := strings.Join(r.instance("postgresql_role.app").Choices, " "); !strings.Contains(got, "moved block from postgresql_role.old") {
+			t.Errorf("got the advice %q", got)
+		}
+		p.config += "moved {;from = postgresql_role.old;to = postgresql_role.app;};"
+		if i := p.rebuildState().instance("postgresql_role.app"); i.Outcome != problem.Kept {
+			t.Errorf("got %+v after following the advice", i)
+		}
+	})
+	t.Run("a block that the state has", func(t *testing.T) {
+		p := role(t).declare("postgresql_role.old", `name = "app"`)
+		p.Prior = stateWithRole("old", "app")
+		p.rebuildState().has().explains("postgresql_role.app", "as postgresql_role.old.")
 	})
 	t.Run("two blocks", func(t *testing.T) {
 		role(t).declare("postgresql_role.twin", `name = "app"`).rebuildState().has().is("postgresql_role.twin", match.StatusAmbiguous)

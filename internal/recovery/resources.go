@@ -24,7 +24,7 @@ import (
 func (r *run) findResources(ctx context.Context) error {
 	all := r.graph.Where(func(i *graph.Instance) bool { return i.Request != nil && !i.IsKept() })
 	for _, i := range all {
-		if last := r.ledger.of(i).searchedWith; !last.areOf(i) && (i.Found() == nil || i.IsNamed() || identityChanged(i, tfvalue.AsObject(last.known))) {
+		if last := r.ledger.of(i).searchedWith; !last.areOf(i) && (i.Found() == nil || identityChanged(i, tfvalue.AsObject(last.known))) {
 			r.ledger.Forget(i)
 			r.ledger.of(i).searchedWith, i.Evidence = inputsOf(i), nil
 		}
@@ -86,8 +86,11 @@ func confirmAssumptions(i *graph.Instance, last inputs) bool {
 	return true
 }
 
-// identityChanged reports whether arguments identified the resource, and one of them has another value now.
+// identityChanged reports whether arguments identified the resource, and one of them may have another value now.
 func identityChanged(i *graph.Instance, before tfvalue.Object) bool {
+	if i.IsNamed() { // its reads are kept, so a lookup of the same name costs nothing
+		return i.Method() == match.ByArguments
+	}
 	unknowns, row := i.Known.UnknownAttributes(), awstypes.Of(i.Address.Type)
 	return i.Method() == match.ByArguments && slices.ContainsFunc(awstypes.Placeholders(row.Key), func(name string) bool {
 		return !i.Ignores(name) && !slices.Contains(unknowns, name) && !slices.Equal(before[name], i.Known[name])

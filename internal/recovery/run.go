@@ -52,6 +52,7 @@ func (r *run) begin(o Options, tree *configuration.Tree, prior *tfstate.File) {
 	r.Options, r.graph, r.plans = o, graph.Of(tree, prior, values.CarriesValue), 0
 	r.matcher = matcher{facts: r.matcher.facts, recorder: r.matcher.recorder}
 	r.fetcher.Policy, r.fetcher.MovedFrom = o.policy(prior), tree.MovedFrom()
+	r.fetcher.SetGraph(r.graph)
 	r.ledger = newLedger(r.graph)
 	r.values = values.New(r.graph, r.ledger, values.Options{Dir: o.CLI.Dir, ForImportBlocks: r.forImportBlocks})
 	r.ledger.secrets = r.values.Secrets

@@ -7,10 +7,8 @@ import (
 	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
-	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
-	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/named"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/recording"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
@@ -32,8 +30,6 @@ type matcher struct {
 	isFinished bool
 	// priorKeys are the resources of the prior state.
 	priorKeys []match.Key
-	// priorObjects has those of other providers, by their index in that state.
-	priorObjects map[int]named.Object
 	// recorder is nil unless the run is recorded.
 	recorder *recording.Recorder
 }
@@ -131,7 +127,7 @@ func (r *run) restart(withValues bool) {
 }
 
 func (r *run) matcherGraph(stage match.Stage) match.Graph {
-	g := match.Graph{Stage: stage, Trace: r.matcher.trace, Round: r.matcher.round, Taken: slices.Concat(r.priorKeys(), r.namedPriorKeys())}
+	g := match.Graph{Stage: stage, Trace: r.matcher.trace, Round: r.matcher.round, Taken: slices.Clip(r.priorKeys())}
 	for _, i := range r.graph.Planned {
 		if i.IsKept() && i.Request == nil {
 			continue
@@ -167,32 +163,6 @@ func (r *run) priorKeys() []match.Key {
 		}
 	}
 	return r.matcher.priorKeys
-}
-
-// namedPriorKeys returns the resources of other providers in the prior state. One that no block declares may be on any server. The
-// next plan destroys it, so an instance with its name needs a moved block and must not get it.
-func (r *run) namedPriorKeys() (keys []match.Key) {
-	all := map[graph.Provider]bool{}
-	for _, i := range r.graph.Where((*graph.Instance).IsNamed) {
-		all[i.Request.Provider] = true
-	}
-	if r.matcher.priorObjects == nil && len(all) > 0 {
-		r.matcher.priorObjects = map[int]named.Object{}
-		for n, o := range r.graph.Prior.Objects {
-			if o.Mode == addrs.Managed && !inventory.IsAWSType(o.Address.Type) {
-				r.matcher.priorObjects[n] = named.ObjectOf(o.Address.Type, source.StoredValue(o.Object))
-			}
-		}
-	}
-	for n, object := range r.matcher.priorObjects {
-		i := r.graph.ByName[r.graph.Prior.Objects[n].String()]
-		for p := range all {
-			if i == nil || i.Request == nil || i.Request.Provider == p {
-				keys = append(keys, source.NamedKey(p, object))
-			}
-		}
-	}
-	return keys
 }
 
 // stringAttributes returns a stored object, with null for all but its strings.

@@ -82,6 +82,15 @@ func (r releaseArguments) expectedIn(live chartValues, c Configured) chartValues
 	return expected
 }
 
+// otherChart objects to a release of another chart. An upgrade would delete that chart's objects.
+func otherChart(imported tfvalue.Object, c Configured) string {
+	name, live := chartName(c), imported.GetString("chart")
+	if name == "" || live == "" || name == live || c.Ignores("chart") {
+		return ""
+	}
+	return "it has the chart " + live + ", and not " + name
+}
+
 // chartArchive matches the name that "helm package" gives an archive.
 var chartArchive = regexp.MustCompile(`^(.+?)-v?\d+\.\d+\.\d+.*\.tgz$`)
 

@@ -3,6 +3,7 @@ package named
 import (
 	"encoding/json"
 	"maps"
+	"os"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -227,6 +228,21 @@ func TestImportBlockHarm(t *testing.T) {
 		got := ImportBlockHarm(c.typeName, releaseValue(t, c.config), func(argument string) bool { return argument == c.differing })
 		if !strings.Contains(got, c.want) || c.want == "" && got != "" {
 			t.Errorf("%+v: got %q", c, got)
+		}
+	}
+}
+
+func TestReleaseOfAnotherChartIsDoubted(t *testing.T) {
+	for _, c := range []struct {
+		chart             string
+		isIgnored, doubts bool
+	}{{"repo/grafana", false, true}, {"repo/grafana", true, false}, {"repo/web", false, false}, {"./unreadable", false, false}} {
+		why := InTable("helm_release").Doubt(importedRelease(t, "{}"), Configured{
+			Arguments: releaseValue(t, `{"chart": "`+c.chart+`"}`), Ignores: func(string) bool { return c.isIgnored },
+			ReadFile: func(string) ([]byte, error) { return nil, os.ErrNotExist },
+		})
+		if (why != "") != c.doubts {
+			t.Errorf("%+v: got %q", c, why)
 		}
 	}
 }

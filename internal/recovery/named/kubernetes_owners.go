@@ -31,6 +31,14 @@ func (n Name) OwnerQuery() tfvalue.Object {
 	}
 }
 
+// ServerQuery returns a configuration of OwnerSource that every cluster can answer, or nil for a type of another provider.
+func (r *Row) ServerQuery() tfvalue.Object {
+	if r.Provider != kubernetes {
+		return nil
+	}
+	return InTable("kubernetes_namespace_v1").NameOf(tfvalue.Object{"metadata": tfvalue.Object{"name": tfvalue.EncodeString("default")}.Encode()}, nil).OwnerQuery()
+}
+
 // ListQuery returns the configuration of ListSource for the objects of a name's kind and namespace. It returns nil for a secret,
 // because a secret is read only if the configuration names it.
 func (n Name) ListQuery() tfvalue.Object {

@@ -133,6 +133,18 @@ func Incarnation(state tfvalue.Object) string {
 	return textOf(raw)
 }
 
+// UID returns an ID that no resource on any other server has, or "".
+func UID(state tfvalue.Object) string { return textOf(at(state, "metadata.uid")) }
+
+// Server returns the address that a provider block of the table's providers sets, or "".
+func Server(provider tfvalue.Object) string {
+	host, _ := first(provider, []string{"host", "kubernetes.host"})
+	if textOf(host) == "" {
+		return ""
+	}
+	return strings.TrimSuffix(textOf(host), "/") + " " + textOf(provider["port"])
+}
+
 // first returns the value of the first path that has one, and that path.
 func first(value tfvalue.Object, paths []string) (msgpack.RawMessage, string) {
 	for _, path := range paths {

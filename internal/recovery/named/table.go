@@ -35,6 +35,8 @@ type Row struct {
 	// splitsAt is a separator that the provider accepts only between the parts of an ID. Its read uses the parts in a state instead
 	// of the ID, if the state has them.
 	splitsAt string
+	// doubt is for Doubt.
+	doubt func(imported tfvalue.Object, c Configured) string
 	// restore corrects the planned create that has been laid over an import, where a refresh would not. content is for Content.
 	restore func(seed, imported tfvalue.Object, c Configured) tfvalue.Object
 	content func(value tfvalue.Object, argument string) msgpack.RawMessage
@@ -59,7 +61,7 @@ var table = sync.OnceValue(func() map[string]*Row {
 		"helm_release": {
 			Provider: "helm", ID: "{namespace}/{name}", Absent: regexp.MustCompile(`release:? not found`), PlanReads: true,
 			Parts:           []Part{{Name: "namespace", Paths: []string{"namespace"}, Variable: "HELM_NAMESPACE", Default: "default"}, name},
-			HidesReadErrors: true, restore: restoreRelease, content: releaseContent,
+			HidesReadErrors: true, doubt: otherChart, restore: restoreRelease, content: releaseContent,
 		},
 	}
 	maps.Copy(rows, kubernetesRows())
@@ -100,6 +102,21 @@ type Configured struct {
 	// ReadFile reads a file that an argument names, as the provider would.
 	ReadFile func(path string) ([]byte, error)
 }
+
+// Doubt returns a clause that says why a resource with the configured name seems to be something else, or "".
+func (r *Row) Doubt(imported tfvalue.Object, c Configured) string {
+	if r.doubt == nil {
+		return ""
+	}
+	return r.doubt(imported, c)
+}
+
+// withoutImport are types of the table's providers that have no import.
+var withoutImport = regexp.MustCompile(`^(kubernetes_(annotations|labels|endpoint_slice_v1|node_taint|token_request_v1|\w+_v1_data)|` +
+	`postgresql_(grant|grant_role|default_privileges))$`)
+
+// LacksImport reports whether a type is known to have no import.
+func LacksImport(typeName string) bool { return withoutImport.MatchString(typeName) }
 
 // Restore returns the state from which a resource is refreshed. seed is its planned create, laid over its import.
 func (r *Row) Restore(seed, imported tfvalue.Object, c Configured) tfvalue.Object {

@@ -3,6 +3,7 @@ package report
 import (
 	"encoding/json"
 	"maps"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -227,7 +228,7 @@ const tagsArgument = "tags"
 // argument returns the three values of an argument. The tags include the provider's default tags.
 func (s sides) argument(i *graph.Instance, name string) triple {
 	read := name
-	if name == manifestArgument && i.Address.Type == manifestType {
+	if name == manifestArgument && i.Address.Type == manifestType && !s.changesStringData() {
 		read = manifestAttribute
 	}
 	t := triple{config: decode(s.config[name]), wanted: decode(s.planned[read]), live: decode(s.live[read])}
@@ -247,6 +248,16 @@ func (s sides) argument(i *graph.Instance, name string) triple {
 		}
 	}
 	return triple{t.config, wanted, live}
+}
+
+// changesStringData reports whether the manifest of a Secret differs in stringData, which the live object does not have.
+func (s sides) changesStringData() bool {
+	stringData := func(o tfvalue.Object) any {
+		manifest, _ := decode(o[manifestArgument]).(map[string]any)
+		return manifest["stringData"]
+	}
+	live := stringData(s.live)
+	return live != nil && !reflect.DeepEqual(live, stringData(s.config))
 }
 
 // decode returns a value without the types that accompany its dynamically typed parts.

@@ -73,7 +73,7 @@ func (b *Builder) explainNamed(i *graph.Instance, p *problem.Problem) {
 		p.Reason = b.redactFailure(p.Reason)
 	case p.Cause == problem.NotFound:
 		p.Consequence, p.Choices = "The next apply creates it.", []problem.Choice{problem.Say("If it should exist, check " + check)}
-	case p.Cause == problem.OtherOwner && !i.Imported:
+	case p.Cause == problem.OtherOwner && !i.Imported && !p.HasOwnAdvice:
 		p.Choices = []problem.Choice{problem.Say("Check " + check + " Only if that owner no longer manages the resource, add an import " +
 			"block for it and " + problem.Again)}
 	}

@@ -130,3 +130,14 @@ func TestReplacementDoesNotBlameGeneratedMetadata(t *testing.T) {
 		t.Error("an unknown argument does not count as a change")
 	}
 }
+
+func TestStringDataOfAManifestIsADifference(t *testing.T) {
+	of := func(secret string) string {
+		return `{'object':{'kind':'Secret'},'manifest':{'kind':'Secret','stringData':{'p':'` + secret + `'}}}`
+	}
+	b, i := namedBuilder(t, "kubernetes_manifest", of("configured"))
+	all := b.compare(i, sides{config: i.Known, planned: i.Known, live: encoded(t, of("rotated"))}, []string{"manifest"}, nil)
+	if len(all) != 1 || !all[0].Masked {
+		t.Errorf("got %+v, want one hidden difference", all)
+	}
+}

@@ -18,6 +18,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/named"
 )
 
 // Fetcher answers the needs of one run. It has the owner and the claims that all sources of that run consult.
@@ -48,6 +49,10 @@ type Fetcher struct {
 	managers sync.Map
 	// stacks has what CloudFormation says about each stack, and regions is for inOtherRegions.
 	stacks, regions memo.Cache
+	// graph and remaining are for heldByPrior, and servers for Named.serverOf.
+	graph     *graph.Graph
+	remaining func() map[named.Object][]remainingObject
+	servers   sync.Map
 }
 
 // SetClaimed replaces the resources that are in the state, which lookups disregard. No lookup may be running.

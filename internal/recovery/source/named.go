@@ -125,6 +125,15 @@ func (s *Named) Find(ctx context.Context, i *graph.Instance, _ Proof) (*graph.Fo
 			problem.MayDuplicate, problem.ImportChoice())
 	}
 	f := s.found(i, live)
+	if p := s.heldByPrior(i, name, f); p != nil {
+		return nil, p
+	} else if why := s.Row(i.Address.Type).Doubt(live.State, s.configured(i)); why != "" {
+		p := problem.LeftOut(problem.Ambiguous, name.String()+" exists, but "+why+". So it may be another deployment's.", problem.MayDuplicate,
+			problem.Say("Check the variables, and the server that its provider connects to. If it is the right resource, add an import block with "+
+				"the ID "+strconv.Quote(name.ImportID())+", and "+problem.Again))
+		p.HasOwnAdvice = true
+		return nil, p
+	}
 	if p := s.findManager(ctx, i, name, f); p != nil {
 		return nil, p
 	} else if f.Manager != "" && s.fetcher.Policy.Command != match.Import { // import has a veto, which an import block overrules
@@ -138,6 +147,9 @@ func (s *Named) Find(ctx context.Context, i *graph.Instance, _ Proof) (*graph.Fo
 
 // missing returns the problem of a name for which the provider has found nothing.
 func (s *Named) missing(ctx context.Context, typeName string, name named.Name) *problem.Problem {
+	if err := s.checkServer(ctx, typeName); err != nil {
+		return s.unreadable(name, err)
+	}
 	if successor := s.Row(typeName).Successor; s.Provider.Schemas.Block(successor) != nil {
 		if live, err := s.read(ctx, successor, name); err != nil {
 			return s.unreadable(name, err)
@@ -194,15 +206,6 @@ func (s *Fetcher) HasPlaceholder(text string) bool { return containsAny(text, s.
 func containsAny(text string, parts []string) bool {
 	text = strings.ToLower(text)
 	return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(text, strings.ToLower(part)) })
-}
-
-func (s *Named) found(i *graph.Instance, live *discovery.Resource) *graph.Found {
-	return &graph.Found{Resource: live, Key: NamedKey(s, named.ObjectOf(i.Address.Type, live.State))}
-}
-
-// NamedKey returns the key of a resource under a provider block. Two blocks may lead to two servers with the same names.
-func NamedKey(p graph.Provider, o named.Object) match.Key {
-	return match.Key{Type: o.Kind, ID: o.Name, Region: p.ID()}
 }
 
 // unreadable returns a problem and not an error, so that no failure of this provider ends the run.

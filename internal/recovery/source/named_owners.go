@@ -119,6 +119,21 @@ func (s *Named) listedObject(ctx context.Context, name named.Name) tfvalue.Objec
 	})[name.Parts["name"]]
 }
 
+// checkServer fails if the provider block does not lead to a Kubernetes API. Any web server answers "not found" under a wrong path, and
+// the provider takes that for the absence of an object. A denial shows an API too.
+func (s *Named) checkServer(ctx context.Context, typeName string) error {
+	all, _ := s.Provider.Schemas.Load()
+	probe := s.Row(typeName).ServerQuery()
+	if probe == nil || all.GetDataSourceSchemas()[named.OwnerSource] == nil {
+		return nil
+	}
+	_, err := memo.GetContext(ctx, &s.wholeObjects, "server", func() (tfvalue.Object, error) { return s.query(ctx, named.OwnerSource, probe) })
+	if err == nil || strings.Contains(err.Error(), " is forbidden") {
+		return nil
+	}
+	return fmt.Errorf("the server does not answer as a Kubernetes API does, so its address may be wrong: %w", err)
+}
+
 func (s *Named) query(ctx context.Context, dataSource string, config tfvalue.Object) (result tfvalue.Object, err error) {
 	err = s.call(ctx, func(ctx context.Context) (err error) {
 		result, err = s.readers.next(s.Provider).ReadDataSource(ctx, dataSource, config)

@@ -123,6 +123,7 @@ func TestUncheckedKubernetesObjectIsNeitherTakenNorAbsent(t *testing.T) {
 	for _, c := range []struct{ typeName, denial, want string }{
 		{"kubernetes_secret_v1", "customresourcedefinitions.apiextensions.k8s.io is forbidden", "who may list the cluster's custom resource"},
 		{"kubernetes_secret_v1", "an internal error", "owner references"},
+		{"kubernetes_secret", "the server could not find the requested resource", "its address may be wrong"},
 		{"kubernetes_ingress", "", "does not support the API version"},
 	} {
 		server := &cluster{denials: map[string]string{named.OwnerSource: c.denial}}

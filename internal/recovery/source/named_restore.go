@@ -78,9 +78,7 @@ func (s *Named) rebuild(ctx context.Context, i *graph.Instance, f *graph.Found) 
 	if !row.MarksImports {
 		private = discovery.WithTimeouts(f.Private, private)
 	}
-	seed = row.Restore(seed, f.State, named.Configured{
-		Arguments: i.Request.Config, Ignores: i.Ignores, IsEphemeral: i.IsEphemeral, ReadFile: s.readFile,
-	})
+	seed = row.Restore(seed, f.State, s.configured(i))
 	from := &discovery.Resource{State: seed, Private: private, Identity: f.Identity}
 	live, err := s.refresh(ctx, typeName, from)
 	if err != nil {
@@ -90,6 +88,10 @@ func (s *Named) rebuild(ctx context.Context, i *graph.Instance, f *graph.Found) 
 		return f.Resource, nil // the configuration names another resource, which the plan will show
 	}
 	return live, err
+}
+
+func (s *Named) configured(i *graph.Instance) named.Configured {
+	return named.Configured{Arguments: i.Request.Config, Ignores: i.Ignores, IsEphemeral: i.IsEphemeral, ReadFile: s.readFile}
 }
 
 // readFile reads a file from where the provider runs.

@@ -6,6 +6,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/named"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 )
 
@@ -72,6 +73,9 @@ func ofOtherProvider(i *graph.Instance) *problem.Problem {
 		return lostForGood(problem.Unsolved, "Its value existed only in the state.", "The next apply generates a new value.",
 			keepValueChoice(i))
 	}
-	return problem.LeftOut(problem.OtherProvider, "It belongs to another provider, whose resources cannot be looked up.",
-		problem.MayDuplicate, problem.ImportChoice())
+	choice := problem.ImportChoice()
+	if named.LacksImport(i.Address.Type) {
+		choice = problem.Say("Its type has no import. Check in the plan that its create is safe to repeat, and let the next apply do that.")
+	}
+	return problem.LeftOut(problem.OtherProvider, "It belongs to another provider, whose resources cannot be looked up.", problem.MayDuplicate, choice)
 }

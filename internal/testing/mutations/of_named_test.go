@@ -38,9 +38,9 @@ var ofNamed = []mutation{
 		dir: "internal/recovery", tests: []string{"TestNamedResourceHasOneOwner"},
 	},
 	{
-		breaks: "a named resource is taken although the next plan destroys it", file: "internal/recovery/solve.go",
-		old: `if i == nil || i.Request == nil || i.Request.Provider == p {`,
-		new: `if i != nil && i.Request != nil && i.Request.Provider == p {`,
+		breaks: "a named resource is taken although the next plan destroys it", file: "internal/recovery/source/named.go",
+		old: `if p := s.heldByPrior(i, name, f); p != nil {`,
+		new: `if p := s.heldByPrior(i, name, f); p != nil && false {`,
 		dir: "internal/recovery", tests: []string{"TestNamedResourceHasOneOwner"},
 	},
 	{
@@ -120,5 +120,31 @@ var ofNamed = []mutation{
 		old: `return nil, errHiddenFailure`,
 		new: `return nil, nil`,
 		dir: "internal/recovery", tests: []string{"TestOnlyAnImportShowsThatAReleaseIsAbsent"},
+	},
+	{
+		breaks: "two provider blocks take one object", file: "internal/recovery/source/named_claims.go",
+		old: `s.serverOf(named.UID(live.State))`,
+		new: `s.serverOf("")`,
+		dir: "internal/recovery/source", tests: []string{"TestTwoProviderBlocksMayHaveOneServer"},
+	},
+	{
+		breaks: "a wrong address makes an object absent", file: "internal/recovery/source/named.go",
+		old: `if err := s.checkServer(ctx, typeName); err != nil {`,
+		new: `if err := s.checkServer(ctx, typeName); err != nil && false {`,
+		dir: "internal/recovery/source", tests: []string{"TestUncheckedKubernetesObjectIsNeitherTakenNorAbsent"},
+	},
+	{
+		breaks: "a release of another chart is not doubted", file: "internal/recovery/named/table.go",
+		old: `doubt: otherChart, `,
+		new: ``,
+		dir: "internal/recovery/named", tests: []string{"TestReleaseOfAnotherChartIsDoubted"},
+	},
+	{
+		breaks: "the resource of an import block is looked up by its name", file: "internal/recovery/resources.go",
+		old: `		return i.Method() == match.ByArguments
+`,
+		new: `		return true
+`,
+		dir: "internal/recovery", tests: []string{"TestRandomValueFromTheResourceOfAnImportBlock"},
 	},
 }
