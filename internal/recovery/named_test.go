@@ -119,12 +119,19 @@ func TestNamedProviderWaitsForItsHost(t *testing.T) {
 func TestRandomValueFromANamedResource(t *testing.T) {
 	p := untaggedProject(t).declare("random_id.x", "byte_length = 4").declare("postgresql_role.a", `name = "a"`, `note = "n-${random_id.x.hex}"`).
 		declare("postgresql_role.b", `name = "b-${random_id.x.hex}"`).declare("postgresql_role.c", `name = "c-${substr(random_id.x.hex, 0, 2)}"`)
-	p.declare("postgresql_role.d", `name = "d${postgresql_role.b.name}"`)
+	p.declare("aws_iam_role.r", `name = "r-${random_id.x.hex}"`).declare("postgresql_role.d", `name = "d${aws_iam_role.r.name}"`)
 	s := p.withServer(`"db"`, "role a n-0a1b2c3d", "role b-0a1b2c3d", "role c-0a")
 	p.rebuildState().has("random_id.x", "ChssPQ", "postgresql_role.a", "a", "postgresql_role.b", "b-0a1b2c3d", "postgresql_role.c", "c-0a")
-	if want := []string{"db a", "db b-0a1b2c3d", "db c-0a", "db db-0a1b2c3d"}; !slices.Equal(s.Imports(), want) {
+	if want := []string{"db a", "db b-0a1b2c3d", "db c-0a", "db dr-0a1b2c3d"}; !slices.Equal(s.Imports(), want) {
 		t.Errorf("got the reads %q, want %q and no placeholder", s.Imports(), want)
 	}
+}
+
+func TestNameDoesNotWaitForAValueThatItLacks(t *testing.T) {
+	p := untaggedProject(t).declare("random_id.x", "byte_length = 4").declare("postgresql_role.a", `name = "a"`, "secret = random_id.x.hex").
+		declare("postgresql_role.b", `name = "${postgresql_role.a.name}-b"`, "note = random_id.x.hex")
+	p.withServer(`"db"`, "role a", "role a-b 0a1b2c3d")
+	p.rebuildState().has("random_id.x", "ChssPQ", "postgresql_role.a", "a", "postgresql_role.b", "a-b")
 }
 
 func TestRandomValueFromTheResourceOfAnImportBlock(t *testing.T) {

@@ -24,6 +24,7 @@ import (
 func (r *run) findResources(ctx context.Context) error {
 	all := r.graph.Where(func(i *graph.Instance) bool { return i.Request != nil && !i.IsKept() })
 	for _, i := range all {
+		source.NotePlainNames(i)
 		if last := r.ledger.of(i).searchedWith; !last.areOf(i) && (i.Found() == nil || identityChanged(i, tfvalue.AsObject(last.known))) {
 			r.ledger.Forget(i)
 			r.ledger.of(i).searchedWith, i.Evidence = inputsOf(i), nil

@@ -44,6 +44,8 @@ type Instance struct {
 	match.Placeholders
 	// Holes are the texts of the placeholders that the arguments may have.
 	Holes []string
+	// PlainNames are the parts of a named instance's name that a plan has shown while there were no Holes.
+	PlainNames []string
 	// NamePattern has the known parts of a masked name, for a secret or an object.
 	NamePattern discovery.NamePattern
 	// Lost has, by argument, the lost attribute that it uses.

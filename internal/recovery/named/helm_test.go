@@ -177,6 +177,10 @@ func TestChangedReleaseKeepsSecretsSensitive(t *testing.T) {
 		"write-only": {
 			`{"set_wo": [{"name": "a", "value": "second"}], "set_wo_revision": 3}`, `{"a": "first!"}`, `{"set_wo_revision": 2}`,
 		},
+		"write-only inside a value that another entry sets": {
+			`{"set_wo": [{"name": "a", "value": "second"}], "set_wo_revision": 3, "set_sensitive": [{"name": "a", "value": "other!"}]}`, `{"a": "first!"}`,
+			`{"set_wo_revision": 2, "set_sensitive": null}`,
+		},
 		"write-only at the first revision": {
 			`{"set_wo": [{"name": "a.l[0]", "value": "secret"}], "set_wo_revision": 1}`, `{"a": {"l": ["secret"]}, "b": 1, "c": "secret"}`,
 			`{"set_wo_revision": 0, "values": ["b: 1\n"], "set_sensitive": [{"name": "c", ` + withheld + `}, {"name": "a.l", ` + withheld + `}]}`,

@@ -168,7 +168,10 @@ func (s *Named) missing(ctx context.Context, typeName string, name named.Name) *
 func (s *Named) nameOf(i *graph.Instance) (named.Name, error) {
 	name := s.Row(i.Address.Type).NameOf(i.Request.Config, s.config)
 	unknown := slices.Concat(name.Unknown, name.PathsWhere(func(argument, text string) bool {
-		return slices.Contains(i.Opaque, argument) || containsAny(text, i.Holes) || s.fetcher.HasPlaceholder(text) // as through another resource
+		if slices.Contains(i.PlainNames, text) {
+			return false
+		}
+		return slices.Contains(i.Opaque, argument) || containsAny(text, i.Holes) || s.fetcher.HasPlaceholder(text) // as through an AWS resource
 	}))
 	switch settings := s.placeholderSettings(); {
 	case len(settings) > 0:
@@ -180,6 +183,18 @@ func (s *Named) nameOf(i *graph.Instance) (named.Name, error) {
 			", so it cannot be looked up by its name.", problem.MayDuplicate, problem.ImportChoice())
 	}
 	return name, nil
+}
+
+// NotePlainNames sets the PlainNames of an instance. An argument counts as using every value of a resource that it refers to, so without
+// those, a secret in the namespace of a Helm release would wait for all passwords of that release.
+func NotePlainNames(i *graph.Instance) {
+	if s, isNamed := i.Request.Provider.(*Named); isNamed && len(i.Holes) == 0 {
+		for _, text := range s.Row(i.Address.Type).NameOf(i.Request.Config, s.config).Parts {
+			if !slices.Contains(i.PlainNames, text) && !s.fetcher.HasPlaceholder(text) {
+				i.PlainNames = append(i.PlainNames, text)
+			}
+		}
+	}
 }
 
 // placeholderSettings returns the arguments of the provider block that have the placeholder of a value.

@@ -147,4 +147,10 @@ var ofNamed = []mutation{
 `,
 		dir: "internal/recovery", tests: []string{"TestRandomValueFromTheResourceOfAnImportBlock"},
 	},
+	{
+		breaks: "a name waits for a value that it does not use", file: "internal/recovery/source/named.go",
+		old: `if slices.Contains(i.PlainNames, text) {`,
+		new: `if slices.Contains(i.PlainNames, text) && false {`,
+		dir: "internal/recovery", tests: []string{"TestNameDoesNotWaitForAValueThatItLacks"},
+	},
 }
