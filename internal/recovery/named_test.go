@@ -127,11 +127,28 @@ func TestRandomValueFromANamedResource(t *testing.T) {
 	}
 }
 
+func TestNoPartOfAPlaceholderIsSentAsAName(t *testing.T) {
+	p := untaggedProject(t).declare("random_id.x", "byte_length = 4").declare("aws_iam_role.r", `name = "r-${random_id.x.hex}"`).
+		declare("postgresql_role.a", `name = "a-${substr(aws_iam_role.r.name, 0, 5)}"`)
+	s := p.withServer(`"db"`)
+	if p.rebuildState().has().stands("postgresql_role.a", report.NotChecked); len(s.Imports()) > 0 {
+		t.Errorf("got the reads %q", s.Imports())
+	}
+}
+
+func TestNameDoesNotWaitForAValueBehindAFoundResource(t *testing.T) {
+	p := untaggedProject(t).declare("random_id.lost", "byte_length = 4").declare("random_id.x", "byte_length = 4").
+		declare("postgresql_role.a", `name = "a"`, "secret = random_id.lost.hex").
+		declare("postgresql_role.b", `name = "${postgresql_role.a.id}-b"`, "note = random_id.x.hex")
+	p.withServer(`"db"`, "role a", "role a-b 0a1b2c3d")
+	p.rebuildState().has("random_id.x", "ChssPQ", "postgresql_role.a", "a", "postgresql_role.b", "a-b")
+}
+
 func TestNameDoesNotWaitForAValueThatItLacks(t *testing.T) {
 	p := untaggedProject(t).declare("random_id.x", "byte_length = 4").declare("postgresql_role.a", `name = "a"`, "secret = random_id.x.hex").
 		declare("postgresql_role.b", `name = "${postgresql_role.a.name}-b"`, "note = random_id.x.hex")
-	p.withServer(`"db"`, "role a", "role a-b 0a1b2c3d")
-	p.rebuildState().has("random_id.x", "ChssPQ", "postgresql_role.a", "a", "postgresql_role.b", "a-b")
+	p.withServer(`"db"`, "role a-b 0a1b2c3d")
+	p.rebuildState().has("random_id.x", "ChssPQ", "postgresql_role.b", "a-b")
 }
 
 func TestRandomValueFromTheResourceOfAnImportBlock(t *testing.T) {

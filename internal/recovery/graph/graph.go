@@ -28,6 +28,8 @@ type Graph struct {
 	// uses is indexed by UseKey.
 	uses          map[string][]Use
 	prerequisites map[string]map[string]bool
+	// hasLiveValues is true for the blocks of which the last plan has taken all instances from a read or from the prior state.
+	hasLiveValues map[string]bool
 }
 
 // Of returns a graph without instances. carriesValue tells whether a reference passes on a value that only the state had.

@@ -42,9 +42,9 @@ type Instance struct {
 	// change it.
 	Known tfvalue.Object
 	match.Placeholders
-	// Holes are the texts of the placeholders that the arguments may have.
-	Holes []string
-	// PlainNames are the parts of a named instance's name that a plan has shown while there were no Holes.
+	// MaskedNamePaths are the paths in a named instance's name, such as metadata.name, into which a placeholder may have flowed.
+	MaskedNamePaths []string
+	// PlainNames are the parts of a named instance's name that a plan has shown while their paths were not masked.
 	PlainNames []string
 	// NamePattern has the known parts of a masked name, for a secret or an object.
 	NamePattern discovery.NamePattern
@@ -118,6 +118,8 @@ type NamedProvider interface {
 	Provider
 	// Content returns an argument of a configuration or a state, in a form in which the two can be compared.
 	Content(typeName string, value tfvalue.Object, argument string) []byte
+	// NamePaths returns the configured attributes that make up the name of a type's resources, such as metadata.name.
+	NamePaths(typeName string) []string
 }
 
 // IsInAWS reports whether a request, which may be nil, went to hashicorp/aws or the native provider.
@@ -166,8 +168,8 @@ func (i *Instance) Distrust(argument string) {
 func (i *Instance) Scope() string {
 	if i.digest == "" {
 		text := slices.Concat([]byte(i.Block), i.Known.Encode())
-		if i.IsNamed() && len(i.Masked) > 0 { // the name may be a part of a masked argument
-			text = fmt.Append(slices.Concat(text, i.Request.Config.Encode()), i.Holes)
+		if i.IsNamed() && len(i.Masked)+len(i.MaskedNamePaths) > 0 { // the name may be a part of a masked argument
+			text = fmt.Append(slices.Concat(text, i.Request.Config.Encode()), i.MaskedNamePaths)
 		}
 		sum := sha256.Sum256(text)
 		i.digest = base64.RawURLEncoding.EncodeToString(sum[:16])

@@ -95,10 +95,26 @@ func (g *Graph) sourcesOf(i *Instance) *Sources {
 	return g.sources[i.Block]
 }
 
+// NameSources returns what may flow into each path of a named instance's name. It returns nothing for any other instance.
+func (g *Graph) NameSources(i *Instance) map[string][]configuration.Source {
+	p, isNamed := i.Request.Provider.(NamedProvider)
+	if !isNamed {
+		return nil
+	}
+	out := map[string][]configuration.Source{}
+	for _, path := range p.NamePaths(i.Address.Type) {
+		all := g.References.SourcesAt(i.Address, path, g.hasLiveValues)
+		out[path] = slices.DeleteFunc(all, func(s configuration.Source) bool { return !g.carriesValue(s) })
+	}
+	return out
+}
+
 // IndexUses gives the instances of the last plan their Sources, and records which arguments use each block.
 func (g *Graph) IndexUses() {
-	g.uses = map[string][]Use{}
+	g.uses, g.hasLiveValues = map[string][]Use{}, map[string]bool{}
 	for _, i := range g.Where(func(i *Instance) bool { return i.Request != nil }) {
+		soFar, hasSibling := g.hasLiveValues[i.Block]
+		g.hasLiveValues[i.Block] = (soFar || !hasSibling) && (i.IsKept() || i.Restored() != nil)
 		if i.Sources == nil {
 			i.Sources = g.sourcesOf(i)
 		}

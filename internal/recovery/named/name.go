@@ -3,6 +3,7 @@ package named
 import (
 	"cmp"
 	"fmt"
+	"iter"
 	"maps"
 	"os"
 	"regexp"
@@ -45,14 +46,15 @@ func (r *Row) NameOf(value, provider tfvalue.Object) Name {
 // IsWhole reports whether the name can be looked up.
 func (n Name) IsWhole() bool { return len(n.Unknown)+len(n.Unset) == 0 }
 
-// PathsWhere returns the first path of each configured part that passes a test.
-func (n Name) PathsWhere(passes func(argument, text string) bool) (paths []string) {
-	for _, p := range n.row.Parts {
-		if len(p.Paths) > 0 && n.Parts[p.Name] != "" && passes(strings.Split(p.Paths[0], ".")[0], n.Parts[p.Name]) {
-			paths = append(paths, p.Paths[0])
+// ByPath yields the first path and the text of each known part that a configuration can set.
+func (n Name) ByPath() iter.Seq2[string, string] {
+	return func(yield func(path, text string) bool) {
+		for _, p := range n.row.Parts {
+			if len(p.Paths) > 0 && n.Parts[p.Name] != "" && !yield(p.Paths[0], n.Parts[p.Name]) {
+				return
+			}
 		}
 	}
-	return paths
 }
 
 var (
@@ -135,15 +137,6 @@ func Incarnation(state tfvalue.Object) string {
 
 // UID returns an ID that no resource on any other server has, or "".
 func UID(state tfvalue.Object) string { return textOf(at(state, "metadata.uid")) }
-
-// Server returns the address that a provider block of the table's providers sets, or "".
-func Server(provider tfvalue.Object) string {
-	host, _ := first(provider, []string{"host", "kubernetes.host"})
-	if textOf(host) == "" {
-		return ""
-	}
-	return strings.TrimSuffix(textOf(host), "/") + " " + textOf(provider["port"])
-}
 
 // first returns the value of the first path that has one, and that path.
 func first(value tfvalue.Object, paths []string) (msgpack.RawMessage, string) {

@@ -14,6 +14,8 @@ import (
 
 type namedProvider struct{ taggingProvider }
 
+func (namedProvider) NamePaths(string) []string { return nil }
+
 func (namedProvider) Content(_ string, value tfvalue.Object, argument string) []byte {
 	return value[argument]
 }

@@ -53,6 +53,8 @@ type Named struct {
 	configure func() error
 	// reads has resources by their type and name.
 	reads memo.Cache
+	// address has the result of server.
+	address memo.Cache
 	// wholeObjects and readers serve the queries for owner references.
 	wholeObjects memo.Cache
 	readers      readers
@@ -103,6 +105,16 @@ func (*Named) RegionOf(tfvalue.Object) string { return "" }
 // Content implements graph.NamedProvider.
 func (*Named) Content(typeName string, value tfvalue.Object, argument string) []byte {
 	return named.Content(typeName, value, argument)
+}
+
+// NamePaths implements graph.NamedProvider.
+func (s *Named) NamePaths(typeName string) (paths []string) {
+	for _, p := range s.Row(typeName).Parts {
+		if len(p.Paths) > 0 {
+			paths = append(paths, p.Paths[0])
+		}
+	}
+	return paths
 }
 
 // ListTags implements Source.
@@ -167,12 +179,12 @@ func (s *Named) missing(ctx context.Context, typeName string, name named.Name) *
 // in a provider block.
 func (s *Named) nameOf(i *graph.Instance) (named.Name, error) {
 	name := s.Row(i.Address.Type).NameOf(i.Request.Config, s.config)
-	unknown := slices.Concat(name.Unknown, name.PathsWhere(func(argument, text string) bool {
-		if slices.Contains(i.PlainNames, text) {
-			return false
+	unknown := slices.Clone(name.Unknown)
+	for path, text := range name.ByPath() {
+		if !slices.Contains(i.PlainNames, text) && s.mayHavePlaceholder(i, path, text) {
+			unknown = append(unknown, path)
 		}
-		return slices.Contains(i.Opaque, argument) || containsAny(text, i.Holes) || s.fetcher.HasPlaceholder(text) // as through an AWS resource
-	}))
+	}
 	switch settings := s.placeholderSettings(); {
 	case len(settings) > 0:
 		return name, unknownProvider(settings)
@@ -185,12 +197,17 @@ func (s *Named) nameOf(i *graph.Instance) (named.Name, error) {
 	return name, nil
 }
 
+// mayHavePlaceholder also looks at the text, because references do not show what a provider's plan computes from other arguments.
+func (s *Named) mayHavePlaceholder(i *graph.Instance, path, text string) bool {
+	return slices.Contains(i.MaskedNamePaths, path) || s.fetcher.HasPlaceholder(text)
+}
+
 // NotePlainNames sets the PlainNames of an instance. An argument counts as using every value of a resource that it refers to, so without
 // those, a secret in the namespace of a Helm release would wait for all passwords of that release.
 func NotePlainNames(i *graph.Instance) {
-	if s, isNamed := i.Request.Provider.(*Named); isNamed && len(i.Holes) == 0 {
-		for _, text := range s.Row(i.Address.Type).NameOf(i.Request.Config, s.config).Parts {
-			if !slices.Contains(i.PlainNames, text) && !s.fetcher.HasPlaceholder(text) {
+	if s, isNamed := i.Request.Provider.(*Named); isNamed {
+		for path, text := range s.Row(i.Address.Type).NameOf(i.Request.Config, s.config).ByPath() {
+			if !slices.Contains(i.PlainNames, text) && !s.mayHavePlaceholder(i, path, text) {
 				i.PlainNames = append(i.PlainNames, text)
 			}
 		}
@@ -214,13 +231,11 @@ func (s *Named) placeholderSettings() (names []string) {
 	return tfvalue.Distinct(names)
 }
 
-// HasPlaceholder reports whether a text has the placeholder of a value that is still being searched for.
-func (s *Fetcher) HasPlaceholder(text string) bool { return containsAny(text, s.Placeholders) }
-
-// containsAny disregards case, because names are often converted to lower case.
-func containsAny(text string, parts []string) bool {
+// HasPlaceholder reports whether a text has the placeholder of a value that is still being searched for. It disregards case, because names
+// are often converted to lower case.
+func (s *Fetcher) HasPlaceholder(text string) bool {
 	text = strings.ToLower(text)
-	return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(text, strings.ToLower(part)) })
+	return slices.ContainsFunc(s.Placeholders, func(part string) bool { return strings.Contains(text, strings.ToLower(part)) })
 }
 
 // unreadable returns a problem and not an error, so that no failure of this provider ends the run.

@@ -2,16 +2,22 @@ package source
 
 import (
 	"cmp"
+	"fmt"
+	"os"
+	"path"
 	"strings"
 	"sync"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/named"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/location"
 )
 
 // This file keeps two instances from having one resource of another provider. Two provider blocks may lead to two servers with the same
@@ -19,19 +25,46 @@ import (
 
 func (s *Named) found(i *graph.Instance, live *discovery.Resource) *graph.Found {
 	o := named.ObjectOf(i.Address.Type, live.State)
-	return &graph.Found{Resource: live, Key: match.Key{Type: o.Kind, ID: o.Name, Region: s.serverOf(named.UID(live.State))}}
+	return &graph.Found{Resource: live, Key: match.Key{Type: o.Kind, ID: o.Name, Region: s.serverOf(o, live.State)}}
 }
 
-// server is the same for provider blocks with the same host.
-func (s *Named) server() string { return cmp.Or(named.Server(s.config), s.ID()) }
+// server is the same for provider blocks unless their settings, environment variables or kubeconfig files give other addresses.
+func (s *Named) server() string {
+	return memo.Value(&s.address, "", func() string {
+		settings := tfvalue.DecodeObject(s.config)
+		switch path.Base(s.Address) {
+		case "helm":
+			nested := s.config["kubernetes"]
+			if blocks := tfvalue.AsList(nested); len(blocks) > 0 { // version 2 has a block, and version 3 an object
+				nested = blocks[0]
+			}
+			settings = tfvalue.DecodeObject(tfvalue.AsObject(nested))
+			fallthrough
+		case "kubernetes":
+			return strings.TrimSuffix(location.Cluster(settings, s.Dir), "/")
+		case "postgresql":
+			port := cmp.Or(settings["port"], any(cmp.Or(os.Getenv("PGPORT"), "5432")))
+			return fmt.Sprint(cmp.Or(s.config.GetString("host"), os.Getenv("PGHOST")), " ", port)
+		}
+		return s.config.GetString("host")
+	})
+}
 
-// serverOf returns the server of the first provider block that has read the resource with a UID, which may be "".
-func (s *Named) serverOf(uid string) string {
-	if uid == "" {
-		return s.server()
+// serverOf corrects server by what a read shows. A resource with one UID is on one server, whatever the addresses. And two incarnations of
+// a name are on two servers, even if a gateway gives those one address.
+func (s *Named) serverOf(o named.Object, live tfvalue.Object) string {
+	firstSeen := func(key any, value string) string {
+		stored, _ := s.fetcher.servers.LoadOrStore(key, value)
+		text, _ := stored.(string) // nothing else is stored
+		return text
 	}
-	stored, _ := s.fetcher.servers.LoadOrStore(uid, s.server())
-	server, _ := stored.(string) // nothing else is stored
+	server := s.server()
+	if incarnation := named.Incarnation(live); incarnation != "" && firstSeen([3]string{server, o.Kind, o.Name}, incarnation) != incarnation {
+		server += " " + incarnation
+	}
+	if uid := named.UID(live); uid != "" {
+		return firstSeen(uid, server)
+	}
 	return server
 }
 

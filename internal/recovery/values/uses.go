@@ -40,16 +40,17 @@ func (s *Solver) usesOfValue(v *randomValue) []graph.Use {
 
 // maskPlaceholders sets each instance's Known configuration, in which the uses of placeholders are unknown.
 func (s *Solver) maskPlaceholders() {
+	searched := s.valuesAt(searching)
 	for _, i := range s.graph.Planned {
 		if i.Request != nil {
 			i.Trust(i.Request.Config)
-			i.Placeholders, i.Holes = match.Placeholders{}, nil
+			i.Placeholders, i.MaskedNamePaths = match.Placeholders{}, s.maskedNamePaths(i, searched)
 		}
 	}
 	shown, used, all := map[graph.Use]bool{}, map[*graph.Instance][]*randomValue{}, map[*graph.Instance][]*randomValue{}
-	for _, v := range s.valuesAt(searching) {
+	for _, v := range searched {
 		for _, u := range s.usesOfValue(v) {
-			all[u.Instance], u.Instance.Holes = append(all[u.Instance], v), append(u.Instance.Holes, v.texts(v.value)...)
+			all[u.Instance] = append(all[u.Instance], v)
 			if i := u.Instance; !tfvalue.IsNull(i.Known[u.Argument]) && len(u.Planned()) > 0 {
 				i.Distrust(u.Argument)
 				i.Masked, used[i] = append(i.Masked, u.Argument), append(used[i], v)
@@ -66,6 +67,33 @@ func (s *Solver) maskPlaceholders() {
 			u.Instance.Opaque = append(u.Instance.Opaque, u.Argument)
 		}
 	}
+}
+
+// maskedNamePaths returns the paths in a named instance's name that may use some values. The references decide, because a name that
+// uses substr or md5 does not show the placeholder.
+func (s *Solver) maskedNamePaths(i *graph.Instance, values []*randomValue) (paths []string) {
+	if len(values) == 0 {
+		return nil
+	}
+	isSearched := func(from configuration.Source) bool {
+		return slices.ContainsFunc(values, func(v *randomValue) bool { return v.mayFlow(from, i) })
+	}
+	for path, sources := range s.graph.NameSources(i) {
+		if slices.ContainsFunc(sources, isSearched) {
+			paths = append(paths, path)
+		}
+	}
+	slices.Sort(paths)
+	return paths
+}
+
+// mayFlow reports whether a source of an instance may be this value.
+func (v *randomValue) mayFlow(from configuration.Source, to *graph.Instance) bool {
+	if from.Block != v.owner.Block || v.attribute != "" && from.Attribute != "" && from.Attribute != v.attribute {
+		return false
+	}
+	calls := graph.SharedCalls(from.Block, to.Address)
+	return graph.UseKey(from.Block, calls) == graph.UseKey(from.Block, v.owner.Address.Module[:len(calls)])
 }
 
 // Placeholders returns the texts of the placeholders in the scratch state, without integers and others that could occur by chance.

@@ -59,7 +59,17 @@ type Source struct {
 	Attribute string
 }
 
+func (s Source) isManagedInAWS() bool {
+	return s.Resource.Mode == addrs.Managed && strings.HasPrefix(s.Resource.Type, "aws_")
+}
+
 type sourceSet map[Source]bool
+
+func (all sourceSet) sorted() []Source {
+	return slices.SortedFunc(maps.Keys(all), func(a, b Source) int {
+		return cmp.Or(strings.Compare(a.Block, b.Block), strings.Compare(a.Attribute, b.Attribute))
+	})
+}
 
 // NewReferences prepares the reference graph of a tree.
 func NewReferences(t *Tree) *References {
@@ -109,7 +119,7 @@ func (g *References) Sources(a markers.Address, argument string) []Source {
 	follow = func(n node, argument string) {
 		for s := range g.directSources(n, argument) {
 			found[s] = true
-			if followed[s.Block] || s.Resource.Mode == addrs.Managed && strings.HasPrefix(s.Resource.Type, "aws_") {
+			if followed[s.Block] || s.isManagedInAWS() {
 				continue
 			}
 			followed[s.Block] = true
@@ -119,16 +129,46 @@ func (g *References) Sources(a markers.Address, argument string) []Source {
 		}
 	}
 	follow(n, argument)
-	return slices.SortedFunc(maps.Keys(found), func(a, b Source) int {
-		return cmp.Or(strings.Compare(a.Block, b.Block), strings.Compare(a.Attribute, b.Attribute))
-	})
+	return found.sorted()
 }
 
-// directSources returns what flows into an argument without passing through another resource.
-func (g *References) directSources(n node, argument string) sourceSet {
-	return g.trace(flowKey{n, argument}, func(f flow) {
+// SourcesAt returns, sorted, what may flow into a nested attribute of a resource, such as metadata.name. Unlike Sources, it continues
+// through a managed aws_ resource, along the argument that has the name of the attribute which is used. It does not continue through the
+// blocks in ends.
+func (g *References) SourcesAt(a markers.Address, path string, ends map[string]bool) []Source {
+	found := sourceSet{}
+	var follow func(node, string)
+	follow = func(n node, path string) {
+		for s := range g.directSources(n, path) {
+			isFollowed := found[s]
+			if found[s] = true; isFollowed || ends[s.Block] {
+				continue
+			}
+			for name := range g.argumentsOf(g.blocks[s.Block]) {
+				if !s.isManagedInAWS() || s.Attribute == "" || s.Attribute == name {
+					follow(g.blocks[s.Block], name)
+				}
+			}
+		}
+	}
+	if n, ok := g.blocks[BlockOf(a)]; ok {
+		follow(n, path)
+	}
+	return found.sorted()
+}
+
+// directSources returns what flows into an argument, or into a path inside one, without passing through another resource.
+func (g *References) directSources(n node, path string) sourceSet {
+	return g.trace(flowKey{n, path}, func(f flow) {
 		f.forEach = n.resource().ForEach
-		f.whole(g.argumentsOf(n)[argument]...)
+		names := strings.Split(path, ".")
+		var part selection
+		for _, name := range names[1:] {
+			part = append(part, flatElement, name) // a nested block is a list
+		}
+		for _, e := range g.argumentsOf(n)[names[0]] {
+			f.follow(e, part)
+		}
 	})
 }
 

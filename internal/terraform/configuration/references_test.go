@@ -40,8 +40,12 @@ output "pet" { value = random_pet.p }`
 func sources(t *testing.T, files map[string]string) string {
 	t.Helper()
 	files["declarations.tf"], files["m/main.tf"] = sourceDeclarations, sourceModule
+	return describeSources(configuration.NewReferences(loadFiles(t, files)).Sources(parseAddress(t, "aws_x.y"), "v"))
+}
+
+func describeSources(all []configuration.Source) string {
 	var out []string
-	for _, s := range configuration.NewReferences(loadFiles(t, files)).Sources(parseAddress(t, "aws_x.y"), "v") {
+	for _, s := range all {
 		out = append(out, s.Block+":"+s.Attribute)
 	}
 	return strings.Join(out, " ")
@@ -81,6 +85,25 @@ func TestSources(t *testing.T) {
 			block("content", block(`dynamic "w"`, "for_each = i.value", "content { x = w.value.id }"))), "aws_x.list:id"},
 	} {
 		if got := sources(t, map[string]string{"main.tf": block(`resource "aws_x" "y"`, c[0])}); got != c[1] {
+			t.Errorf("%s\ngot %q, want %q", c[0], got, c[1])
+		}
+	}
+}
+
+func TestSourcesOfANestedAttribute(t *testing.T) {
+	const a = "random_id.a:hex"
+	for _, c := range [][2]string{
+		{block("v", "a = substr(local.pair.a, 0, 2)", "labels = local.pair"), a},
+		{block("v", `a = "constant"`, "labels = local.pair"), ""},
+		{block(`dynamic "v"`, "for_each = [local.pair]", block("content", "a = v.value.a", "b = v.value.b")), a},
+		{`v = local.pair`, a},
+		{`v = yamldecode("a: ${local.pair.a}")`, a},
+		{`v = { a = aws_x.one.name }`, "aws_x.one:name " + a},
+		{`v = { a = aws_x.one.id }`, "aws_x.one:id"},
+		{`v = { a = terraform_data.t.output }`, "data.aws_d.d:json ephemeral.e.e:result terraform_data.t:output"},
+	} {
+		files := map[string]string{"main.tf": block(`resource "aws_x" "y"`, c[0]), "declarations.tf": sourceDeclarations, "m/main.tf": sourceModule}
+		if got := describeSources(configuration.NewReferences(loadFiles(t, files)).SourcesAt(parseAddress(t, "aws_x.y"), "v.a", nil)); got != c[1] {
 			t.Errorf("%s\ngot %q, want %q", c[0], got, c[1])
 		}
 	}

@@ -24,6 +24,11 @@ type kubeconfig struct {
 	}
 }
 
+// Cluster identifies the cluster of a Kubernetes provider, which has the same settings as the backend. dir is the root module's directory.
+func Cluster(settings map[string]any, dir string) string {
+	return Backend{Config: settings}.cluster(dir)
+}
+
 // cluster identifies the cluster of a kubernetes backend by its address, because one kubeconfig file serves several
 // clusters, and each user has another file. If the files do not give the address, the settings are used instead.
 func (b Backend) cluster(dir string) string {

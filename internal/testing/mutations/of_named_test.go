@@ -15,15 +15,21 @@ var ofNamed = []mutation{
 	},
 	{
 		breaks: "a part of a placeholder is sent as a name", file: "internal/recovery/source/named.go",
-		old: `slices.Contains(i.Opaque, argument) ||`,
-		new: `argument == "" ||`,
+		old: `slices.Contains(i.MaskedNamePaths, path) ||`,
+		new: `path == "" ||`,
 		dir: "internal/recovery", tests: []string{"TestRandomValueFromANamedResource"},
 	},
 	{
-		breaks: "a placeholder is sent as a name through another resource", file: "internal/recovery/source/named.go",
-		old: `containsAny(text, i.Holes) || s.fetcher.HasPlaceholder(text)`,
-		new: `containsAny(text, i.Holes)`,
-		dir: "internal/recovery", tests: []string{"TestRandomValueFromANamedResource"},
+		breaks: "a placeholder is sent as a name through another resource", file: "internal/terraform/configuration/references.go",
+		old: `|| s.Attribute == name {`,
+		new: `{`,
+		dir: "internal/recovery", tests: []string{"TestNoPartOfAPlaceholderIsSentAsAName"},
+	},
+	{
+		breaks: "a name waits for a value behind a found resource", file: "internal/recovery/graph/uses.go",
+		old: `path, g.hasLiveValues)`,
+		new: `path, nil)`,
+		dir: "internal/recovery", tests: []string{"TestNameDoesNotWaitForAValueBehindAFoundResource"},
 	},
 	{
 		breaks: "a provider is configured with a placeholder", file: "internal/recovery/source/named.go",
@@ -123,8 +129,14 @@ var ofNamed = []mutation{
 	},
 	{
 		breaks: "two provider blocks take one object", file: "internal/recovery/source/named_claims.go",
-		old: `s.serverOf(named.UID(live.State))`,
-		new: `s.serverOf("")`,
+		old: `return firstSeen(uid, server)`,
+		new: `return server`,
+		dir: "internal/recovery/source", tests: []string{"TestTwoProviderBlocksMayHaveOneServer"},
+	},
+	{
+		breaks: "two kubeconfig contexts take one release", file: "internal/recovery/source/named_claims.go",
+		old: `location.Cluster(settings, s.Dir)`,
+		new: `location.Cluster(settings, "")`,
 		dir: "internal/recovery/source", tests: []string{"TestTwoProviderBlocksMayHaveOneServer"},
 	},
 	{
@@ -149,8 +161,8 @@ var ofNamed = []mutation{
 	},
 	{
 		breaks: "a name waits for a value that it does not use", file: "internal/recovery/source/named.go",
-		old: `if slices.Contains(i.PlainNames, text) {`,
-		new: `if slices.Contains(i.PlainNames, text) && false {`,
+		old: `!slices.Contains(i.PlainNames, text) && s.mayHavePlaceholder(`,
+		new: `s.mayHavePlaceholder(`,
 		dir: "internal/recovery", tests: []string{"TestNameDoesNotWaitForAValueThatItLacks"},
 	},
 }

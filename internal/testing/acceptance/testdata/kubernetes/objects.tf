@@ -53,8 +53,9 @@ resource "kubernetes_service_account_v1" "web" {
 resource "kubernetes_config_map_v1" "revision" {
   data = { theme = "dark" }
   metadata {
-    name      = "theme-${random_id.revision.hex}"
+    name      = "theme-${substr(random_id.revision.hex, 0, 3)}"
     namespace = kubernetes_namespace_v1.shop.id
+    labels    = { revision = random_id.revision.hex }
   }
 }
 
