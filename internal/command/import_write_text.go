@@ -78,7 +78,7 @@ func (w *importWriter) explain(r *importreport.Report) {
 	others := slices.DeleteFunc(r.Others(), func(i report.Instance) bool { return i.Cause == problem.Mismatch && i.Match != nil })
 	lost := slices.DeleteFunc(slices.Clone(others), func(i report.Instance) bool { return i.Outcome != problem.Missing })
 	fixes := explainInstances(lost, func(i report.Instance) bool { return len(i.Steps) > 0 }, followers, folded, w.next.lines)
-	for _, text := range slices.Concat(r.Remaining(), underHeading("Not checked, because they belong to other providers:", fixes), r.Withheld(followers),
+	for _, text := range slices.Concat(r.Remaining(), underHeading("Also not checked. An apply creates these anew:", fixes), r.Withheld(followers),
 		explainRest(others, followers, folded, w.next.lines), importreport.Detachments(r.Instances), report.DescribeAssumed(r.Instances),
 		describeWarnings(r.Result)) {
 		w.say(console.Printable(w.next.names.Fill(text)))

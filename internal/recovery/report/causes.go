@@ -105,6 +105,8 @@ func (b *Builder) traceCause(i *graph.Instance, p *problem.Problem) string {
 		root = b.secretUsedBy(i)
 	case p.Cause == problem.Dependency && i.IsNamed() && b.unreadPrerequisite(i) != nil:
 		root = b.unreadPrerequisite(i)
+	case p.Cause == problem.Dependency && b.obstacleToLookup(i) != nil:
+		root = b.obstacleToLookup(i)
 	case p.Cause == problem.Dependency:
 		blocks := slices.Concat(i.SourceBlocks(), slices.Sorted(maps.Keys(b.Graph.Prerequisites(i.Block))))
 		root = b.closestRoot(i, blocks, isLeftOut)

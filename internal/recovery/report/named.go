@@ -88,7 +88,29 @@ func (b *Builder) unreadPrerequisite(i *graph.Instance) *graph.Instance {
 	return b.closestRoot(i, slices.Sorted(maps.Keys(b.Graph.Prerequisites(i.Block))), isUnread)
 }
 
-// traceUnreadValue returns the instance whose failed read may be why a random value was not found, or "". Such a value is not lost.
+// obstacleToLookup returns the root without which the name or the provider block of a named instance is unknown, or nil. The values in its
+// other arguments, such as the password in a secret, do not prevent a lookup.
+func (b *Builder) obstacleToLookup(i *graph.Instance) *graph.Instance {
+	if !i.IsNamed() || !i.Problem().Has(problem.Dependency) {
+		return nil
+	}
+	var blocks []string
+	sources := b.Graph.NameSources(i)
+	for _, path := range source.UnknownNamePaths(i) {
+		for _, from := range sources[path] {
+			blocks = append(blocks, from.Block)
+		}
+	}
+	if !i.HasKnownProvider() {
+		ofArguments := i.SourceBlocks()
+		blocks = append(blocks, slices.DeleteFunc(slices.Sorted(maps.Keys(b.Graph.Prerequisites(i.Block))), func(block string) bool {
+			return slices.Contains(ofArguments, block)
+		})...)
+	}
+	return b.closestRoot(i, blocks, isLeftOut)
+}
+
+// traceUnreadValue returns the root that has kept a resource which may store a random value from being read, or "". Such a value is not lost.
 func (b *Builder) traceUnreadValue(i *graph.Instance, p *problem.Problem) string {
 	for _, u := range b.Values.UsesOf(i) {
 		root := u.Instance
@@ -100,5 +122,26 @@ func (b *Builder) traceUnreadValue(i *graph.Instance, p *problem.Problem) string
 			return root.Name
 		}
 	}
-	return ""
+	return b.traceValueBehindName(i, p)
+}
+
+// traceValueBehindName is traceUnreadValue for a resource that could not be looked up. A value whose loss affects other resources keeps its
+// own advice, because the root may never be resolved.
+func (b *Builder) traceValueBehindName(i *graph.Instance, p *problem.Problem) string {
+	if e := b.effectsOf(i); len(slices.Concat(e.updated, e.replaced, e.unchecked, e.failed)) > 0 {
+		return ""
+	}
+	var first graph.Use
+	for _, u := range b.Values.UsesOf(i) {
+		if root := b.obstacleToLookup(u.Instance); root != nil && root.Block == i.Block {
+			return "" // a name needs the value, so other instances follow from it
+		} else if root != nil && first.Instance == nil {
+			first = u
+		}
+	}
+	if first.Instance == nil {
+		return ""
+	}
+	p.Reason, p.Choices = "Its value may be in "+first.String()+", which could not be looked up.", nil
+	return b.obstacleToLookup(first.Instance).Name
 }

@@ -197,6 +197,14 @@ func (s *Named) nameOf(i *graph.Instance) (named.Name, error) {
 	return name, nil
 }
 
+// UnknownNamePaths returns the paths in a named instance's name that the last plan does not know, and nothing for any other instance.
+func UnknownNamePaths(i *graph.Instance) []string {
+	if s, isNamed := i.Request.Provider.(*Named); isNamed {
+		return s.Row(i.Address.Type).NameOf(i.Request.Config, s.config).Unknown
+	}
+	return nil
+}
+
 // mayHavePlaceholder also looks at the text, because references do not show what a provider's plan computes from other arguments.
 func (s *Named) mayHavePlaceholder(i *graph.Instance, path, text string) bool {
 	return slices.Contains(i.MaskedNamePaths, path) || s.fetcher.HasPlaceholder(text)

@@ -165,4 +165,16 @@ var ofNamed = []mutation{
 		new: `s.mayHavePlaceholder(`,
 		dir: "internal/recovery", tests: []string{"TestNameDoesNotWaitForAValueThatItLacks"},
 	},
+	{
+		breaks: "a lookup is blamed on a value outside its name", file: "internal/recovery/report/named.go",
+		old: `range source.UnknownNamePaths(i) {`,
+		new: `range source.UnknownNamePaths(i)[:0] {`,
+		dir: "internal/recovery", tests: []string{"TestLookupFollowsFromTheValueInItsName"},
+	},
+	{
+		breaks: "a value outside a name loses the advice that protects a resource", file: "internal/recovery/report/named.go",
+		old: `e.unchecked, e.failed)) > 0 {`,
+		new: `e.unchecked, e.failed)) < 0 {`,
+		dir: "internal/recovery", tests: []string{"TestValueThatChangesAFoundResourceKeepsItsAdvice"},
+	},
 }
