@@ -2,7 +2,10 @@ package tfcli
 
 import (
 	"errors"
+	"os"
+	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -36,5 +39,38 @@ func TestEncryptionNeverPushesToTheRealState(t *testing.T) {
 	})}.EncryptState(t.Context(), []byte("{}"))
 	if err == nil {
 		t.Error("got no error")
+	}
+}
+
+func TestScratchDirectoryHasTheProvidersOfARelativeDirectory(t *testing.T) {
+	t.Chdir(t.TempDir())
+	t.Setenv("TF_DATA_DIR", "")
+	if err := errors.Join(
+		os.MkdirAll("shop/.terraform/providers/aws", 0o700), os.Mkdir("scratch", 0o700),
+		os.WriteFile("shop/.terraform/terraform.tfstate", []byte(`{"backend": {"type": "http"}}`), 0o600),
+	); err != nil {
+		t.Fatal(err)
+	}
+	cli := CLI{Dir: "shop", Runner: respond(func(c Command) (string, error) {
+		var data string
+		for _, entry := range c.Env {
+			if value, ok := strings.CutPrefix(entry, "TF_DATA_DIR="); ok {
+				data = Resolve(c.Dir, value)
+			}
+		}
+		if _, err := os.Stat(filepath.Join(data, "providers", "aws")); err != nil {
+			return "", err
+		}
+		return "", os.WriteFile(filepath.Join(data, "..", "state"), []byte("encrypted"), 0o600)
+	})}
+	if got, err := cli.EncryptState(t.Context(), []byte("{}")); string(got) != "encrypted" {
+		t.Errorf("the encryption: %q, %v", got, err)
+	}
+	scratch, err := NewScratch(cli, "scratch", "")
+	if err == nil {
+		_, _, err = scratch.Plan(t.Context(), []byte("{}"))
+	}
+	if err != nil {
+		t.Errorf("a plan: %v", err)
 	}
 }

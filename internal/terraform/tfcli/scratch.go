@@ -22,10 +22,10 @@ type Scratch struct {
 	env []string
 }
 
-// NewScratch prepares dir, which must be private and absolute, and which the caller removes. reattach is the value of
+// NewScratch prepares dir, which must be private, and which the caller removes. reattach is the value of
 // TF_REATTACH_PROVIDERS.
 func NewScratch(c CLI, dir, reattach string) (*Scratch, error) {
-	s, data := scratchDir(dir), DataDir(c.Dir)
+	s, data := scratchDir(Resolve(".", dir)), DataDir(c.Dir)
 	selected, err := Workspace(data)
 	if err != nil {
 		return nil, err

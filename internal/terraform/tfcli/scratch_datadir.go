@@ -26,10 +26,14 @@ func (s scratchDir) copyDataDir(from string) error {
 		return err
 	}
 	for _, name := range []string{"providers", "modules"} {
-		source, target := filepath.Join(from, name), s.path("data", name)
-		if _, err := os.Stat(source); errors.Is(err, fs.ErrNotExist) {
+		// The system would follow a relative link from the scratch directory.
+		source, err := filepath.EvalSymlinks(Resolve(".", filepath.Join(from, name)))
+		if errors.Is(err, fs.ErrNotExist) {
 			continue
+		} else if err != nil {
+			return err
 		}
+		target := s.path("data", name)
 		if os.Symlink(source, target) != nil { // on Windows it takes a privilege
 			if err := os.CopyFS(target, os.DirFS(source)); err != nil {
 				return err
