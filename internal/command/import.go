@@ -91,6 +91,7 @@ func (c *importCommand) run(ctx context.Context, in *invocation) (int, error) {
 	}
 	matching := &recovery.Matching{AcceptProposals: c.acceptProposals, ForImportBlocks: c.stateOut == "" && !c.pushes, OtherStates: others}
 	if c.write {
+		in.bypassTerragrunt()
 		return newImportWriter(c, in).run(ctx, matching)
 	}
 	out, next, err := c.rebuild(ctx, in, matching)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"slices"
 	"text/tabwriter"
 
@@ -13,6 +14,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/diagnostics"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/terragrunt"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
@@ -93,6 +95,16 @@ func (in *invocation) print(format string, args ...any) {
 func (in *invocation) tell(text string) {
 	if !in.json {
 		say(in.errs, "%s\n", text)
+	}
+}
+
+// bypassTerragrunt writes directly to the terminal to which Terragrunt would copy stderr, so that the command can ask. All of stderr
+// goes there, because text in Terragrunt's pipe could arrive after the prompt that it explains.
+func (in *invocation) bypassTerragrunt() {
+	if stderr, ok := in.errs.(*os.File); ok && !in.json {
+		if terminal := terragrunt.Terminal(os.Stdin, stderr); terminal != nil {
+			in.errs = terminal
+		}
 	}
 }
 

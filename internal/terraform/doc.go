@@ -10,7 +10,7 @@
 //   - location identifies the backend and workspace of the current command.
 //   - mirror finds the installed hashicorp/aws, and packs it into a filesystem mirror.
 //   - runstate reads the configuration, state and saved plan of the command that started a provider.
-//   - terragrunt recognizes a Terragrunt unit and its working copy.
+//   - terragrunt recognizes a Terragrunt unit and its working copy, and finds the terminal behind Terragrunt.
 //   - tfcli runs the CLI, and inspects the one that started this process.
 //   - tfplan reads saved plans.
 //   - tfstate reads and writes states.

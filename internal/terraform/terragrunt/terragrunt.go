@@ -44,7 +44,7 @@ func Inspect(dir string) Kind {
 	switch hasCopies := containsAny(dir, ".terragrunt-cache"); {
 	case err != nil || hasCopies && location.HasDefaultBackend(dir):
 		return UnitWithoutBackend
-	case hasCopies || !startedByTerragrunt():
+	case hasCopies || starter() == 0:
 		return UnitWithBackend
 	}
 	return None
@@ -71,17 +71,17 @@ func containsAny(dir string, names ...string) bool {
 	})
 }
 
-// startedByTerragrunt looks at the parent process, and at its parent in case a shell is between them.
-func startedByTerragrunt() bool {
+// starter returns the ID of the Terragrunt process that has started this one, or 0. A shell may be between them.
+func starter() int32 {
 	p, err := process.NewProcess(int32(os.Getppid())) //nolint:gosec // G115: process IDs fit.
 	for range 2 {
 		if err != nil {
-			return false
+			return 0
 		}
 		if name, _ := p.Name(); strings.HasPrefix(strings.ToLower(name), "terragrunt") {
-			return true
+			return p.Pid
 		}
 		p, err = p.Parent()
 	}
-	return false
+	return 0
 }

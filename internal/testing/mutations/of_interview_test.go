@@ -43,4 +43,10 @@ var ofInterview = []mutation{
 		new: `strings.FieldsSeq(text)`,
 		dir: "internal/command/interview", tests: []string{"TestEveryPromptFitsTheScreen"},
 	},
+	{
+		breaks: "interview: a redirected Terragrunt waits at a prompt", file: "internal/terraform/terragrunt/terminal.go",
+		old: `return is("2", terminal) && `,
+		new: `return `,
+		dir: "internal/terraform/terragrunt", tests: []string{"TestTerminalIsOpenedOnlyIfTerragruntWritesToIt"},
+	},
 }
