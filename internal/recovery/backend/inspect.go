@@ -175,6 +175,8 @@ func (s *Stored) readState(ctx context.Context, o Options) ([]byte, error) {
 		return c.state, nil
 	case c.missingWorkspace: // `state pull` would lock the backend, and store an empty state
 		return nil, nil
+	case s.store == otherStore{} && o.CLI.LacksWorkspace(ctx): // not for S3, where a denied listing looks like an empty one
+		return nil, nil
 	}
 	text, err := o.CLI.PullState(ctx)
 	broken, isBroken := errors.AsType[*tfcli.ConfigurationError](tfcli.InParagraphs(err))

@@ -324,6 +324,19 @@ func TestMissingWorkspaceIsNotPulled(t *testing.T) {
 	}
 }
 
+func TestWorkspaceThatIsNotListedIsNotPulled(t *testing.T) {
+	for _, exists := range []bool{false, true} {
+		b := &backend{record: `{"type": "pg"}`, workspace: "prod", pull: stateOf("aws_vpc.main shop")}
+		if exists {
+			b.cli.States = map[string]string{"prod": b.pull}
+		}
+		s := b.mustFind(t)
+		if isPulled := slices.Contains(b.cli.Calls(), "state pull -no-color"); isPulled != exists || (len(s.Remaining) > 0) != exists {
+			t.Errorf("with the workspace (%t), ran %q and kept %s", exists, b.cli.Calls(), s.Remaining)
+		}
+	}
+}
+
 func TestLockCannotInjectACommand(t *testing.T) {
 	s := (&backend{record: s3Record(table), answers: canned.Answers{
 		"GetObject": {noSuchKey}, "GetItem": {"", item("Info", `{"ID": "1; echo injected"}`)},

@@ -95,7 +95,14 @@ func (c CLI) Init(ctx context.Context) error {
 
 // Workspaces lists the workspaces. It fails for a backend that has none.
 func (c CLI) Workspaces(ctx context.Context) ([]string, error) {
-	out, err := c.run(ctx, os.Environ(), "workspace", "list")
+	try := func(variables []string) ([]byte, error) {
+		return c.run(ctx, stateEnvironment(), append([]string{"workspace", "list"}, variables...)...)
+	}
+	first, second := c.variableForms() // as in read
+	out, err := try(first)
+	if err != nil && (len(second) > 0 || len(first) > 0 && rejectedOption.MatchString(err.Error())) {
+		out, err = try(second)
+	}
 	if err != nil {
 		return nil, err
 	}

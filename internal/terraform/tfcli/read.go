@@ -17,18 +17,25 @@ import (
 // PullState returns the backend's state, or nothing if there is none. It takes no lock.
 func (c CLI) PullState(ctx context.Context) ([]byte, error) { return c.read(ctx, "state", "pull") }
 
-// PullExistingState is PullState for a workspace that may not exist, as after its state was deleted. `state pull` would
-// lock the backend, and create that workspace with an empty state. Its error is that of InParagraphs.
+// PullExistingState is PullState for a workspace that may not exist, as after its state was deleted. Its error is that of InParagraphs.
 func (c CLI) PullExistingState(ctx context.Context) ([]byte, error) {
-	selected, _ := Workspace(DataDir(c.Dir)) // the CLI reports what is wrong with the data directory
-	if selected = cmp.Or(c.Workspace, selected, "default"); selected != "default" {
-		// A list without "default" is of HCP Terraform, where the names can differ, or has not been understood.
-		if all, err := c.Workspaces(ctx); err == nil && slices.Contains(all, "default") && !slices.Contains(all, selected) {
-			return nil, nil
-		}
+	if c.LacksWorkspace(ctx) {
+		return nil, nil
 	}
 	text, err := c.PullState(ctx)
 	return text, InParagraphs(err)
+}
+
+// LacksWorkspace reports whether the backend is known not to have the selected workspace. `state pull` would then lock the backend, and
+// create that workspace with an empty state. Every backend lists the default workspace, whether it has a state or not.
+func (c CLI) LacksWorkspace(ctx context.Context) bool {
+	selected, _ := Workspace(DataDir(c.Dir)) // the CLI reports what is wrong with the data directory
+	if selected = cmp.Or(c.Workspace, selected, "default"); selected == "default" {
+		return false
+	}
+	// A list without "default" is of HCP Terraform, where the names can differ, or has not been understood.
+	all, err := c.Workspaces(ctx)
+	return err == nil && slices.Contains(all, "default") && !slices.Contains(all, selected)
 }
 
 // ShowPlan returns a saved plan as JSON.

@@ -67,3 +67,15 @@ func TestFailureAsASentenceOrInParagraphs(t *testing.T) {
 		t.Errorf("in paragraphs:\n%v\nwant\n%s", err, want)
 	}
 }
+
+func TestWorkspacesAreListedWithTheVariablesOfTheBackend(t *testing.T) {
+	cli := CLI{Workspace: "prod", Variables: []Option{{Name: "var", Value: "schema=shop"}}, Runner: respond(func(c Command) (string, error) {
+		if !slices.Contains(c.Args, "-var=schema=shop") { // the default leads to another schema
+			return "  default\n* prod\n", nil
+		}
+		return "  default\n", nil
+	})}
+	if !cli.LacksWorkspace(t.Context()) {
+		t.Error("the workspace is taken to exist")
+	}
+}

@@ -121,4 +121,10 @@ var ofBackend = []mutation{
 		new: `false`,
 		dir: "internal/command/importreport", tests: []string{"TestOnlyOurFileInTheRootModuleTakesBlocks"},
 	},
+	{
+		breaks: "backend: import has the CLI create a missing workspace outside S3", file: "internal/recovery/backend/inspect.go",
+		old: `otherStore{} && o.CLI.LacksWorkspace(ctx):`,
+		new: `otherStore{} && false:`,
+		dir: "internal/recovery/backend", tests: []string{"TestWorkspaceThatIsNotListedIsNotPulled"},
+	},
 }
