@@ -11,6 +11,7 @@ import (
 const (
 	defaultS3Prefix  = "env:"
 	defaultCloudHost = "app.terraform.io"
+	defaultSchema    = "terraform_remote_state"
 )
 
 // localState distinguishes local states: the machine, the root module's directory and the value of -state.
@@ -54,7 +55,7 @@ func (b Backend) location(workspace string, local localState) (location string, 
 		return refined(b.Setting("region"), b.Setting("workspace_key_prefix")), true
 	case "pg":
 		return formatID(b.Type, workspace, append(b.database(),
-			cmp.Or(b.value("schema_name", "PG_SCHEMA_NAME"), "terraform_remote_state"),
+			cmp.Or(b.value("schema_name", "PG_SCHEMA_NAME"), defaultSchema),
 			cmp.Or(b.value("table_name", "PG_TABLE_NAME"), "states"))...), true
 	case "kubernetes":
 		return formatID(b.Type, workspace, "cluster", b.cluster(local.dir),
