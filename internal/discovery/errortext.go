@@ -65,10 +65,10 @@ func IsDenied(message string) bool {
 func IsOutage(message string) bool { return failedText.MatchString(message) }
 
 // HidesResource reports whether a read would have failed in this way whatever its ID, and whether or not the resource
-// exists.
+// exists. After a crash of the provider, that is not known, and so it counts.
 func HidesResource(err error) bool {
-	return err != nil &&
-		(CredentialsFailed(err.Error()) || IsDenied(err.Error()) || IsOutage(err.Error()) || errors.Is(err, ErrTimeout))
+	return err != nil && (strings.Contains(err.Error(), upstream.Crashed) ||
+		CredentialsFailed(err.Error()) || IsDenied(err.Error()) || IsOutage(err.Error()) || errors.Is(err, ErrTimeout))
 }
 
 // unlessNotFound returns nil for the provider's report that nothing exists, and any other error unchanged. asked are the

@@ -31,6 +31,7 @@ func (r *run) finish(ctx context.Context) (*report.Result, error) {
 	b.WarnIfNothingFound()
 	r.warnAboutPreviousEstates(b)
 	r.warnAboutBoundSlots(b)
+	r.warnAboutCrashes(b)
 	orphans, err := r.findOrphans(ctx, b)
 	if err != nil {
 		return nil, err

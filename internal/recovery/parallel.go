@@ -53,7 +53,7 @@ func (r *run) inParallel(ctx context.Context, step string, all []*graph.Instance
 		r.progress(shown.step)
 	}
 	return inQueues(bounded.Watch(ctx, shown.watch), all, func(ctx context.Context, n int) error {
-		if err := work(ctx, n); err != nil {
+		if err := work(r.crashes.watch(ctx, all[n]), n); err != nil {
 			return fmt.Errorf("reading %s: %w", all[n].Name, err)
 		}
 		shown.advance()

@@ -30,6 +30,7 @@ type run struct {
 	evaluate func(context.Context) (*graph.Plan, error)
 	plans    int
 	matcher  matcher
+	crashes  *crashes
 	// listEverything lists the resources of all estates.
 	listEverything  func(context.Context) []inventory.Listing
 	forImportBlocks bool
@@ -53,7 +54,7 @@ func (r *run) begin(o Options, tree *configuration.Tree, prior *tfstate.File) {
 	r.matcher = matcher{facts: r.matcher.facts, recorder: r.matcher.recorder}
 	r.fetcher.Policy, r.fetcher.MovedFrom = o.policy(prior), tree.MovedFrom()
 	r.fetcher.SetGraph(r.graph)
-	r.ledger = newLedger(r.graph)
+	r.ledger, r.crashes = newLedger(r.graph), &crashes{}
 	r.values = values.New(r.graph, r.ledger, values.Options{Dir: o.CLI.Dir, ForImportBlocks: r.forImportBlocks})
 	r.ledger.secrets = r.values.Secrets
 }

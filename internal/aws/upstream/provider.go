@@ -37,7 +37,7 @@ func New(t Transport, s *Schemas) *Provider { return &Provider{Transport: t, Sch
 
 // Close ends the provider's process, if it has one.
 func (p *Provider) Close() {
-	if c, ok := p.Transport.(*process); ok {
+	if c, ok := p.Transport.(interface{ stop() }); ok {
 		c.stop()
 	}
 }

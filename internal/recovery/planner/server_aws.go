@@ -143,7 +143,9 @@ func serve[Session source.Source, In any, Out proto.Message](
 		return err
 	}
 	out, err := method(s, stream.Context(), in)
-	if err != nil {
+	if crash := upstream.CrashIn(err); crash != nil && crashResponse(out, crash) != nil {
+		return stream.SendMsg(crashResponse(out, crash))
+	} else if err != nil {
 		return err
 	}
 	return stream.SendMsg(out)

@@ -115,6 +115,9 @@ func (s *awsSession) plan(
 		}
 		planned, err := s.server.planNew(r, in.TypeName, isString, func(config tfvalue.Object) (tfvalue.Object, error) {
 			q, err := s.PlanCreate(ctx, in.TypeName, config)
+			if upstream.CrashIn(err) != nil && !s.server.is(checking) {
+				return planWithoutProvider(q.Config, s.Provider.Schemas.Block(in.TypeName)), nil
+			}
 			return q.Planned, err
 		})
 		if out.Diagnostics = errorDiagnostics(err); err == nil {

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"os"
@@ -9,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
@@ -109,6 +111,8 @@ var instanceKey = regexp.MustCompile(`\[(\d+|"(\\.|[^"\\])*")\]`)
 func (f *failure) remedy(name string) string {
 	isIn := func(kind string) bool { return strings.HasPrefix(name, kind) || strings.Contains(name, "."+kind) }
 	switch isUnreachable := strings.Contains(f.text, "dial tcp"); {
+	case strings.Contains(f.text, upstream.Crashed):
+		return "Select a version of hashicorp/aws that does not crash at " + cmp.Or(name, "that request")
 	case name == "" && isUnreachable:
 		return "Give each provider a connection to its server"
 	case name == "":
@@ -157,7 +161,12 @@ func (b *Builder) warnAboutFailures(instances []Instance) {
 
 // headline returns the error without its position and its details.
 func (f *failure) headline() string {
-	text, _, _ := strings.Cut(position.ReplaceAllString(f.text, ""), ": ")
+	text := position.ReplaceAllString(f.text, "")
+	if at := strings.Index(text, upstream.Crashed); at >= 0 { // the panic is all that there is to go by
+		text = text[at:]
+	} else {
+		text, _, _ = strings.Cut(text, ": ")
+	}
 	text, _, _ = strings.Cut(text, "\n")
 	return text
 }

@@ -63,7 +63,7 @@ func (e Installed) Provider(ctx context.Context) (func() *upstream.Provider, boo
 		env := append(withoutIgnoredTagVariables(), "TF_LOG_PROVIDER_AWS=off", "TF_LOG_SDK=off")
 		// We cannot pace its calls. In the standard mode, each throttled call backs off while the rate limit goes unused.
 		env = append(env, "AWS_RETRY_MODE="+cmp.Or(os.Getenv("AWS_RETRY_MODE"), "adaptive"))
-		return upstream.Open(path, upstream.Options{Env: env, Guard: e.Guard})
+		return upstream.OpenRestarting(path, upstream.Options{Env: env, Guard: e.Guard})
 	}, wrapped, err
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/upstream"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
@@ -49,6 +50,8 @@ func unreadable(i *graph.Instance, err error) *problem.Problem {
 	choose := func(choices ...problem.Choice) { p.Choices = choices }
 	other, isOther := errors.AsType[*discovery.OtherResourceError](err)
 	switch elsewhere, isElsewhere := errors.AsType[*discovery.OtherRegionError](err); {
+	case upstream.CrashIn(err) != nil:
+		p.Choices, p.HasOwnAdvice = []problem.Choice{problem.Say(CrashAdvice(upstream.CrashIn(err)))}, true
 	case isElsewhere:
 		choose(problem.Say("Give its block the region " + elsewhere.Region + ", or a provider block for that region, and " + problem.Again))
 	case isOther && other.InOtherAccount():
@@ -66,6 +69,15 @@ func unreadable(i *graph.Instance, err error) *problem.Problem {
 		choose(problem.ImportChoice(), problem.Say("The documentation of "+i.Address.Type+" describes its import ID."))
 	}
 	return p
+}
+
+// CrashAdvice returns the sentences that say what to do about an instance whose request crashes hashicorp/aws.
+func CrashAdvice(crash *upstream.CrashError) string {
+	const other = "select another version of hashicorp/aws, run `" + advice.CLI + " init -upgrade`, and " + problem.Again
+	if crash.IsOfSearch() {
+		return "If the resource exists, give its ID in an import block or at the prompt of import -write, which skips that search. Or " + other
+	}
+	return "An import by its ID would crash too, so " + other + " Report the panic to the maintainers of hashicorp/aws."
 }
 
 func mayBeTemporary() problem.Choice {

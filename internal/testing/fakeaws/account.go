@@ -12,6 +12,8 @@ import (
 
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 
+	"google.golang.org/protobuf/proto"
+
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -53,6 +55,8 @@ type Account struct {
 	LosesResponse bool
 	// CrashIn kills the run: 1 before its first write, 2 after it, 3 before the second, and so on.
 	CrashIn int
+	// Panics reports whether a request ends the process of the provider that an Environment has started. It may be nil.
+	Panics func(method string, request proto.Message) bool
 	// Calls counts the calls by name. throttled is how many of the next ones time out.
 	Calls, Throttled map[string]int
 }

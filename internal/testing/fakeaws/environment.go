@@ -25,7 +25,8 @@ type Environment struct {
 
 // Provider implements source.Environment.
 func (e Environment) Provider(context.Context) (func() *upstream.Provider, bool, error) {
-	return func() *upstream.Provider { return upstream.New(e.Account.Provider(Schemas), Schemas) }, !e.Bare, nil
+	start := func() upstream.Child { return &process{Provider: e.Account.Provider(Schemas)} }
+	return func() *upstream.Provider { return upstream.New(upstream.Restarting(start), Schemas) }, !e.Bare, nil
 }
 
 // Others implements source.Environment.

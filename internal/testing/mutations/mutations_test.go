@@ -38,7 +38,7 @@ type mutation struct {
 
 var catalogue = slices.Concat(
 	ofAccess, ofAWS, ofBackend, ofCandidates, ofCodefix, ofCommand, ofDiscovery, ofDrill, ofImportCommand, ofInstall, ofInterview, ofInventory, ofLib,
-	ofMarkers, ofMatching, ofNamed, ofOutcome, ofOwnership, ofProvider, ofRecovery, ofServices, ofState, ofTerraform, ofTypes,
+	ofMarkers, ofMatching, ofNamed, ofOutcome, ofOwnership, ofProvider, ofRecovery, ofSearch, ofServices, ofState, ofTerraform, ofTypes,
 	ofVerification, ofWrapper,
 )
 
