@@ -1,10 +1,11 @@
 // Package compat tests that the current binary keeps what released versions offered and wrote. It needs no git history:
 // each directory in testdata/releases holds what one release's binary did.
 //
-//	commands.json     exit code and output of each command line in testdata/commands.txtar
-//	variables.json    the environment variables that its source names
-//	KIND-schema.json  the native provider's schemas and functions, and the arguments that the wrapper adds
-//	KIND-estate.json  an apply of testdata/KIND.tf: the AWS write calls with their tags, and the state
+//	commands.json      exit code and output of each command line in testdata/commands.txtar
+//	variables.json     the environment variables that its source names
+//	KIND-schema.json   the native provider's schemas and functions, and the arguments that the wrapper adds
+//	KIND-estate.json   an apply of testdata/KIND.tf: the AWS write calls with their tags, and the state
+//	import-files.json  the files that import -write leaves for its next run: the kept answers, and the import blocks
 //
 // Additions pass, and so does a change in the wording of a message. A removal or another value fails. Fix the code
 // then, and never edit a recording. If the release's result was wrong, add it to exceptions with the reason.

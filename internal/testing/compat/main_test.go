@@ -141,8 +141,8 @@ type output struct {
 	stdout, stderr string
 }
 
-// run runs a program with a command line of the form [NAME=value...] ARGUMENT... [<FILE]. The file arrives by a pipe.
-func (d *directory) run(program, line string) output {
+// command prepares a program with a command line of the form [NAME=value...] ARGUMENT... [<FILE]. The file arrives by a pipe.
+func (d *directory) command(program, line string) *exec.Cmd {
 	d.t.Helper()
 	command := exec.CommandContext(d.t.Context(), program)
 	command.Dir = d.path
@@ -162,6 +162,13 @@ func (d *directory) run(program, line string) output {
 	if d.aws == standIn.Program {
 		must(d.t, d.pool.Prepare(d.path, command.Args, command.Env))
 	}
+	return command
+}
+
+// run runs such a command.
+func (d *directory) run(program, line string) output {
+	d.t.Helper()
+	command := d.command(program, line)
 	var stdout, stderr strings.Builder
 	command.Stdout, command.Stderr = &stdout, &stderr
 	if err := command.Run(); command.ProcessState == nil {

@@ -101,7 +101,7 @@ var creationTime = regexp.MustCompile(`"created":\d+`)
 // it for another resource with the same name.
 func redate(private string, resources []sandbox.Resource) string {
 	for _, r := range resources {
-		if !r.Created.IsZero() && strings.Contains(private, strconv.Quote(r.Tags["tofu-address"])) {
+		if !r.Created.IsZero() && strings.Contains(private, strconv.Quote(r.Tags["tofu-binding"])) {
 			return creationTime.ReplaceAllString(private, fmt.Sprintf(`"created":%d`, r.Created.Unix()))
 		}
 	}

@@ -24,6 +24,23 @@ resource "estate_eip" "named" {
   tofu_address = "estate_eip.named"
 }
 
+# The provider infers these addresses.
+resource "estate_vpc" "inferred" {
+  cidr_block = "10.1.0.0/16"
+}
+
+resource "estate_subnet" "counted" {
+  count             = 2
+  vpc_id            = estate_vpc.inferred.id
+  cidr_block        = "10.1.${count.index}.0/24"
+  availability_zone = "eu-west-1a"
+}
+
+resource "estate_cloudwatch_log_group" "keyed" {
+  for_each = toset(["jobs", "web.a"])
+  name     = each.key
+}
+
 resource "estate_cloudwatch_log_group" "app" {
   name_prefix       = "app-"
   retention_in_days = 7
