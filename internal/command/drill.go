@@ -103,6 +103,9 @@ func (c *drillCommand) drill(ctx context.Context, in *invocation) (*drill.Report
 	if err = cmp.Or(in.checkUnit(), err, in.checkVariableFiles(), checkOutputs(c.html, c.report)); err != nil {
 		return nil, err
 	}
+	if err := c.useWorkspace(ctx, in); err != nil {
+		return nil, err
+	}
 	cli, err := c.findCLI(in, c.variables)
 	if err != nil {
 		return nil, err

@@ -33,9 +33,15 @@ func loadAnswers(o recovery.Options, location string) (_ *keptAnswers, err error
 		return !strings.HasPrefix(name, "TF_VAR_") && !slices.Contains([]string{"AWS_PROFILE", "AWS_REGION", "AWS_DEFAULT_REGION"}, name)
 	})
 	slices.Sort(selectors)
+	variables := slices.Clone(o.CLI.Variables)
+	for n, v := range variables {
+		if v.IsFromWorkspace() { // its directory is new in each run
+			variables[n].Value = filepath.Base(v.Value)
+		}
+	}
 	k := &keptAnswers{
 		path:       filepath.Join(tfcli.DataDir(o.CLI.Dir), "estate", "answers-"+digest(location, o.Location.ID)+".json"),
-		deployment: digest(selectors, o.CLI.Variables),
+		deployment: digest(selectors, variables),
 	}
 	state, err := tfstate.OrEmpty(tfstate.Parse(o.Prior))
 	if err != nil {

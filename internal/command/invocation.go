@@ -38,6 +38,8 @@ type invocation struct {
 	settings *providerconfig.Settings
 	// evaluated is set once the CLI has been asked for the values of provider blocks.
 	evaluated *evaluatedBlocks
+	// workspace is set once a search has found that the directory's plans run in HCP Terraform.
+	workspace *remoteWorkspace
 }
 
 // option returns the last value of an option, or "".
@@ -50,9 +52,13 @@ func (in *invocation) option(name string) (value string) {
 	return value
 }
 
-// variables returns the -var and -var-file options, in order.
+// variables returns the -var and -var-file options, in order, and then the one for the values of a remote workspace.
 func (in *invocation) variables() []tfcli.Option {
-	return slices.DeleteFunc(slices.Clone(in.options), func(o tfcli.Option) bool { return o.Name != "var" && o.Name != "var-file" })
+	typed := slices.DeleteFunc(slices.Clone(in.options), func(o tfcli.Option) bool { return o.Name != "var" && o.Name != "var-file" })
+	if in.workspace == nil {
+		return typed
+	}
+	return append(typed, in.workspace.options...)
 }
 
 func (in *invocation) add(diags hcl.Diagnostics) { in.diags = append(in.diags, diags...) }
@@ -119,6 +125,7 @@ func (in *invocation) flush() error {
 
 // finish prints the diagnostics or the JSON object, and returns the exit status.
 func (in *invocation) finish(status int, err error) int {
+	in.workspace.close()
 	if err != nil {
 		in.fail(err)
 		status = Failed

@@ -107,6 +107,9 @@ func (c *recoverCommand) rebuildState(ctx context.Context, in *invocation) (int,
 func (c *recoverCommand) findImports(ctx context.Context, in *invocation) (int, error) {
 	cli, _ := c.findCLI(in, nil) // it is not run, and without one the configuration is read as OpenTofu reads it
 	c.tool = cli.Tool
+	if err := c.useConfiguredWorkspace(ctx, in); err != nil {
+		return Failed, err
+	}
 	if err := c.addPlanVariables(in.dir); err != nil {
 		return Failed, err
 	}

@@ -99,6 +99,9 @@ func (c *recoveryOptions) rebuild(ctx context.Context, in *invocation, matching 
 func (c *recoveryOptions) rebuildWith(
 	ctx context.Context, in *invocation, matching *recovery.Matching, find search,
 ) (out *rebuilt, next recoverySteps, err error) {
+	if err := c.useWorkspace(ctx, in); err != nil {
+		return nil, next, err
+	}
 	owner, err := c.owner(ctx, in)
 	if err = cmp.Or(in.checkVariableFiles(), err, in.checkUnit()); err != nil {
 		return nil, next, err

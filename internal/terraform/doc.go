@@ -7,6 +7,7 @@
 //   - configuration/hcledit edits the blocks of a configuration file, in either syntax.
 //   - configuration/jsonedit edits files in HCL's JSON syntax.
 //   - handoff passes data between provider processes.
+//   - hcp reads a workspace of HCP Terraform, and decides which values its runs give to the variables.
 //   - location identifies the backend and workspace of the current command.
 //   - mirror finds the installed hashicorp/aws, and packs it into a filesystem mirror.
 //   - runstate reads the configuration, state and saved plan of the command that started a provider.

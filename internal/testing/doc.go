@@ -12,6 +12,7 @@
 //   - emulator, in Python, starts moto with corrections where it differs from AWS.
 //   - fakeaws is an AWS account and hashicorp/aws in memory.
 //   - fakecli is a CLI runner that needs no executable, and can plan.
+//   - fakehcp serves one workspace of HCP Terraform.
 //   - faketopics serves SNS topics and their tags, for the tests of setup and drill.
 //   - faultproxy records AWS calls and injects faults.
 //   - importids compares import IDs with the documentation of hashicorp/aws; importids/verify is its program.

@@ -54,6 +54,7 @@ func NewCommands(cli tfcli.CLI, typed string, variables []tfcli.Option) Commands
 			c.environment += name + "=" + Quote(value) + " "
 		}
 	}
+	variables = slices.DeleteFunc(slices.Clone(variables), tfcli.Option.IsFromWorkspace) // each command gets those values itself
 	c.Tool, c.variables = c.environment+c.Tool, variables
 	for _, v := range tfcli.ResolveFiles(".", variables) {
 		if v.Name == "var-file" {

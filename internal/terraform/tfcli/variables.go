@@ -59,9 +59,18 @@ func WithPlanVariables(dir string, given []Option) ([]Option, error) {
 	if err != nil {
 		return nil, fmt.Errorf("reading TF_CLI_ARGS and TF_CLI_ARGS_plan: %w", err)
 	}
+	return append(variablesAmong(dir, args), given...), nil
+}
+
+// VariablesIn returns the -var and -var-file options in a value of TF_CLI_ARGS, for a CLI that runs in dir.
+func VariablesIn(dir, text string) ([]Option, error) {
+	args, err := shellwords.Parse(text)
+	return variablesAmong(dir, args), err
+}
+
+func variablesAmong(dir string, args []string) []Option {
 	options, _ := parseArguments(args)
-	options = slices.DeleteFunc(options, func(o Option) bool { return o.Name != "var" && o.Name != "var-file" })
-	return append(ResolveFiles(dir, options), given...), nil
+	return ResolveFiles(dir, slices.DeleteFunc(options, func(o Option) bool { return o.Name != "var" && o.Name != "var-file" }))
 }
 
 // environmentArguments returns what the CLI inserts directly after a subcommand. It inserts TF_CLI_ARGS first, so that

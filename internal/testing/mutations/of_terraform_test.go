@@ -55,4 +55,28 @@ var ofTerraform = []mutation{
 		new: ``,
 		dir: "internal/terraform/runstate", tests: []string{"TestStateFileBeingWritten"},
 	},
+	{
+		breaks: "hcp: a sensitive variable of the workspace gets its default", file: "internal/terraform/hcp/values.go",
+		old: `case isUnknown && (isUsed || `,
+		new: `case isUnknown && (`,
+		dir: "internal/terraform/hcp", tests: []string{"TestValuesAreThoseOfARun"},
+	},
+	{
+		breaks: "hcp: variables that cannot be read count as none", file: "internal/terraform/hcp/values.go",
+		old: `if w.Unread != nil {`,
+		new: `if false {`,
+		dir: "internal/terraform/hcp", tests: []string{"TestValuesAreThoseOfARun"},
+	},
+	{
+		breaks: "hcp: a local value is used that no run gets", file: "internal/terraform/hcp/values.go",
+		old: `!hasPriority && !w.ignoresLocalValues`,
+		new: `!hasPriority`,
+		dir: "internal/terraform/hcp", tests: []string{"TestValuesAreThoseOfARun"},
+	},
+	{
+		breaks: "hcp: the token of another host is sent", file: "internal/terraform/hcp/credentials.go",
+		old: `case !isSameHost(block.Labels[0], host):`,
+		new: `case false:`,
+		dir: "internal/terraform/hcp", tests: []string{"TestTokenIsFoundWhereTheCLIFindsIt"},
+	},
 }
