@@ -38,8 +38,9 @@ with the same variables as a plan.
 
 With -write, it does the whole job. In a terminal it asks about each doubtful
 resource, and offers a diff where your code differs from a resource. After you
-confirm, it saves the present state, pushes the new one, and runs a plan. An
-interrupted run keeps your answers. Without a terminal it asks nothing, and
+confirm, it saves the present state, pushes the new one, and runs a plan. It
+lists the plan's changes, worst first, and asks you to accept each harmful one.
+An interrupted run keeps your answers. Without a terminal it asks nothing, and
 pushes only with -auto-approve.
 
 Without -write, it only reads, and prints an import block for each resource that
@@ -50,9 +51,9 @@ empty the file that has your answers.
 A name shows which resource is meant, but not who manages it. Name the states of
 other configurations in the account with -exclude-state.
 `,
-		success: "Every instance was found. With -write: no question is open, and the plan replaces and destroys nothing.",
+		success: "Every instance was found. With -write: no question is open, and the plan has no harmful change that you have not accepted.",
 		findings: "Some instances need a decision, or were not found. With -write: a question is open, the push was not made, or the plan " +
-			"fails, replaces or destroys.",
+			"fails or has a harmful change.",
 		examples: []string{
 			"terraform-provider-estate import -write",
 			"terraform-provider-estate import -write -var-file prod.tfvars -exclude-state staging.json",

@@ -11,7 +11,6 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
 
@@ -33,7 +32,7 @@ func TestOpenInstanceOfAnotherProviderGetsAdviceAndNoQuestion(t *testing.T) {
 			len(summary.Agenda()) > 0 {
 			t.Errorf("%s: got the status %d and %s", cause, status, text)
 		}
-		status, last := afterPlan(t, *i, tfcli.PlanSummary{Line: "Plan: 1 to add."})
+		status, last := afterPlan(t, *i, planOf(i.Address, "create", "null", "{}"))
 		text += last + rebuiltReport(out.Result, advice.Commands{}) + checkDeployment(out.Result)
 		if text = strings.Join(strings.Fields(text), " "); status != c.afterWrite || untrue.MatchString(text) || foundNoTags(out.Result) {
 			t.Errorf("%s: got the status %d after -write, and %s", cause, status, text)
@@ -51,16 +50,5 @@ func TestUnreadServerComesBeforeThePush(t *testing.T) {
 		if got := strings.HasPrefix(steps[0].Text, "Do not push yet"); got != readFailed {
 			t.Errorf("with ReadFailed %t, the first step is %q", readFailed, steps[0].Text)
 		}
-	}
-}
-
-func TestSecretThatGetsANewRandomValueIsNamedAsOverwritten(t *testing.T) {
-	secret := report.Instance{
-		Address: "kubernetes_secret_v1.db", Type: "kubernetes_secret_v1", Action: report.Update, IsNamed: true, Secrets: []string{"data"},
-		Values: []report.Difference{{Argument: "data", Kind: report.NotKnown}, {Argument: "metadata", Kind: report.NotKnown}},
-	}
-	got := harmBeyondCreates(&report.Result{Instances: []report.Instance{secret}})
-	if !strings.Contains(got, "may be secrets: kubernetes_secret_v1.db.data. ") {
-		t.Errorf("got %q", got)
 	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/verdict"
 )
 
 // This file has the end of import's text: the warnings that prevent harm, and one next step. That step may ask questions in a
@@ -100,7 +101,7 @@ func (s importSteps) writeText(hasQuestions bool) string {
 	if hasQuestions {
 		text = "Run this command in a terminal. It asks the open questions, " + differs + ", and asks before it adds the resources to the state."
 	}
-	if slices.ContainsFunc(s.out.Instances, func(i report.Instance) bool { return i.IsNamed && isOpenQuestion(i) }) {
+	if slices.ContainsFunc(s.out.Instances, func(i report.Instance) bool { return i.IsNamed && verdict.IsOpenQuestion(i) }) {
 		text = "First deal with the instances of other providers that are listed above, about which no question is asked. " + text
 	}
 	if s.saved && s.file == "" {

@@ -20,6 +20,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/codefix"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/verdict"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
@@ -34,7 +35,7 @@ type writeOptions struct {
 func (o *writeOptions) register(flags *flag.FlagSet) {
 	flags.BoolVar(&o.write, "write", false, "Ask the questions, offer a diff of the code, and add the resources to the state.")
 	flags.BoolVar(&o.autoApprove, "auto-approve", false, "With -write, push the state without a confirmation. This answers no question, "+
-		"and edits no code.")
+		"edits no code, and accepts no harmful change.")
 	flags.Func("blocks-out", "With -write, leave the state alone, and maintain import blocks in `FILE`, a .tf file of the root module.",
 		func(path string) error {
 			if o.blocksOut = path; path == "" {
@@ -70,6 +71,9 @@ type written struct {
 	BlocksFile string `json:"blocks_file,omitempty"`
 	// Plan is nil if the run has ended before it.
 	Plan *tfcli.PlanSummary `json:"plan,omitempty"`
+	// Verdict is that on Plan. Predicted is the verdict on the last scratch plan, which is known before the push.
+	Verdict   *verdict.Verdict `json:"verdict,omitempty"`
+	Predicted *verdict.Verdict `json:"predicted_verdict,omitempty"`
 }
 
 // importWriter is one run of import -write.
@@ -83,6 +87,9 @@ type importWriter struct {
 	next     recoverySteps
 	// unapplied has the instances that earlier runs have added since the last apply.
 	unapplied map[string]bool
+	// verdictText prints the changes of a plan. locate returns the file and line of an instance's block, and may be nil.
+	verdictText importreport.VerdictText
+	locate      func(address string) string
 	// isApproved is set once the user has confirmed the push.
 	isApproved bool
 	// hasPrinted is set after the first paragraph, and headline has the last counts that were printed.
@@ -92,6 +99,7 @@ type importWriter struct {
 
 func newImportWriter(c *importCommand, in *invocation) *importWriter {
 	w := &importWriter{importCommand: c, in: in}
+	w.verdictText.Hint = w.hint
 	if terminal, ok := interview.Open(os.Stdin, in.errs); ok && !in.json {
 		w.terminal = terminal
 	}
@@ -145,13 +153,13 @@ func (w *importWriter) interrupted() error {
 // storeState reports whether the backend has all that was found. Otherwise it has printed the steps that remain.
 func (w *importWriter) storeState(ctx context.Context) (isStored bool, err error) {
 	out := w.out.rebuilt
-	added := report.Count(countAdded(out.Result), "instance")
+	added := report.Count(w.countToPush(), "instance")
 	switch {
 	case w.hasFoundNothing():
 		return w.afterNothingFound(), nil
 	case !out.Backend.AcceptsPush():
 		return false, w.leavePushToUser()
-	case countAdded(out.Result) == 0:
+	case w.countToPush() == 0:
 		return true, nil
 	case !w.isApproved && !w.autoApprove:
 		w.say("The state was not changed.")
@@ -181,7 +189,15 @@ func (w *importWriter) hasFoundNothing() bool {
 
 // hasStateToPush reports whether storeState pushes, once it has the user's approval.
 func (w *importWriter) hasStateToPush() bool {
-	return w.pushes && !w.hasFoundNothing() && w.out.Backend.AcceptsPush() && countAdded(w.out.Result) > 0
+	return w.pushes && !w.hasFoundNothing() && w.out.Backend.AcceptsPush() && w.countToPush() > 0
+}
+
+// countToPush counts the instances that the backend lacks. Those of a state that the user has given are not in the backend yet.
+func (w *importWriter) countToPush() int {
+	if w.out.isStateGiven {
+		return w.out.Backend.CountDiffering(w.out.State)
+	}
+	return countAdded(w.out.Result)
 }
 
 // countAdded counts the instances that the new state has and the present one lacks.
@@ -242,29 +258,6 @@ func (w *importWriter) storeBlocks(summary *importreport.Report) (bool, error) {
 
 func isKept(i report.Instance) bool { return i.Outcome == problem.Kept }
 
-func (w *importWriter) plan(ctx context.Context) (int, error) {
-	_, end := w.in.progress("Running a plan", 0)
-	plan, err := w.out.tool.PlanSummary(ctx)
-	if end(); err != nil {
-		return Failed, err
-	}
-	return w.conclude(plan)
-}
-
-// conclude prints a plan and the steps that remain, and returns the exit status.
-func (w *importWriter) conclude(plan tfcli.PlanSummary) (int, error) {
-	w.out.Plan = &plan
-	w.describePlan(plan)
-	w.end(w.stepsAfterPlan(plan)...)
-	if !plan.IsSafe() || hasOpenQuestion(w.out.Result) {
-		return Findings, nil
-	}
-	return Fine, w.kept.forget()
-}
-
-// isOpenQuestion reports whether an apply could duplicate the resource of an instance, or fails or replaces one for lack of a value.
-func isOpenQuestion(i report.Instance) bool { return i.IsOpen() && i.Standing() != report.Absent }
-
 func hasOpenQuestion(result *report.Result) bool {
-	return slices.ContainsFunc(result.Instances, isOpenQuestion)
+	return slices.ContainsFunc(result.Instances, verdict.IsOpenQuestion)
 }

@@ -51,7 +51,7 @@ func (s *sitting) askAndEdit(ctx context.Context) error {
 		s.sayHeadline(s.out.Result)
 		differences := s.propose(s.out.Result)
 		s.out.Differences = differences.Findings
-		s.say(differences.Describe(s.width()))
+		s.say(differences.DescribeReplacements(s.width()))
 		if s.terminal == nil || offers == maxOffers {
 			return nil
 		}
@@ -59,6 +59,7 @@ func (s *sitting) askAndEdit(ctx context.Context) error {
 		if edits.Count(scope) == 0 {
 			return nil
 		}
+		s.say(differences.DescribeUpdates(s.width()))
 		isAccepted, err := s.offer(ctx, edits, &scope)
 		if isAccepted {
 			isAccepted, err = s.edit(ctx, edits, scope)

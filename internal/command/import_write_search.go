@@ -10,6 +10,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/codefix"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/verdict"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
@@ -48,6 +49,7 @@ func (w *importWriter) search(ctx context.Context, o recovery.Options, out *rebu
 		}
 	}
 	s := &sitting{importWriter: w, cli: o.CLI, exclusions: map[string]exclusion{}}
+	w.locate = func(address string) string { return codefix.Locate(s.tree, s.in.dir, address) }
 	o.Progress = func(p recovery.Progress) {
 		if s.progress != nil {
 			s.progress(p)
@@ -121,7 +123,7 @@ func (s *sitting) ask(ctx context.Context) (err error) {
 	}
 	s.out.Result, err = interview.Run(ctx, interview.Options{
 		Solve: s.session.Solve, First: s.out.Result, Terminal: s.terminal, Kept: s.kept.Kept,
-		Locate: func(address string) string { return codefix.Locate(s.tree, s.in.dir, address) },
+		Locate: s.locate,
 	})
 	return err
 }
@@ -130,6 +132,7 @@ func (s *sitting) ask(ctx context.Context) (err error) {
 func (s *sitting) confirm(ctx context.Context) (err error) {
 	summary := s.summaryOf(s.out.Result)
 	s.explain(summary)
+	s.out.Predicted = verdict.Predict(s.out.Result)
 	if s.out.state, err = tfstate.ParseFile(s.out.State); err != nil {
 		return err
 	}
@@ -139,7 +142,7 @@ func (s *sitting) confirm(ctx context.Context) (err error) {
 	if !s.hasStateToPush() || s.autoApprove || s.terminal == nil {
 		return nil
 	}
-	title := "Add " + report.Count(countAdded(s.out.Result), "instance") + " to the state at " + s.out.Backend.Location + "?"
+	title := "Add " + report.Count(s.countToPush(), "instance") + " to the state at " + s.out.Backend.Location + "?"
 	if s.kept.hasResources {
 		title += " The present state is saved first."
 	}

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"fmt"
 	"os"
 	"slices"
 	"strings"
@@ -30,7 +31,7 @@ func TestWriteRejectsBadOptions(t *testing.T) {
 }
 
 // afterPlan returns the exit status and the last step of a run with one instance, whose state has been stored.
-func afterPlan(t *testing.T, i report.Instance, plan tfcli.PlanSummary) (int, string) {
+func afterPlan(t *testing.T, i report.Instance, plan tfcli.ReviewedPlan) (int, string) {
 	t.Helper()
 	var errs strings.Builder
 	c := &importCommand{}
@@ -40,38 +41,48 @@ func afterPlan(t *testing.T, i report.Instance, plan tfcli.PlanSummary) (int, st
 	w.out.rebuilt = matched(match.StatusIdentified)
 	w.out.Instances, w.out.NextPlan = []report.Instance{i}, &report.NextPlan{}
 	w.next = c.newNextSteps(r.in, tfcli.CLI{Dir: "."}, ownership.Owner{}, w.out.Backend)
-	status, err := w.conclude(plan)
+	status, err := w.conclude(t.Context(), plan)
 	noErrors(t, err)
 	return status, strings.Join(strings.Fields(errs.String()), " ")
 }
 
+// planOf returns a plan with one change. actions are separated by spaces, and the values are JSON.
+func planOf(address, actions, before, after string) tfcli.ReviewedPlan {
+	typeName, _, _ := strings.Cut(address, ".")
+	return tfcli.ReviewedPlan{PlanSummary: tfcli.PlanSummary{Line: "Plan: some."}, Shown: fmt.Appendf(nil, `{"format_version": "1.2", "resource_changes": [
+		{"address": %q, "mode": "managed", "type": %q, "change": {"actions": ["%s"], "before": %s, "after": %s}}]}`,
+		address, typeName, strings.ReplaceAll(actions, " ", `","`), before, after)}
+}
+
 func TestWriteSucceedsOnlyWithASafePlanAndNoOpenQuestion(t *testing.T) {
 	with := func(status match.Status) report.Instance { return matched(status).Instances[0] }
-	const line = "Plan: 1 to add, 0 to change, 0 to destroy."
-	found, creates := with(match.StatusIdentified), tfcli.PlanSummary{Line: line}
+	const vpc = "aws_vpc.main"
+	found, creates := with(match.StatusIdentified), planOf(vpc, "create", "null", "{}")
+	empty := tfcli.ReviewedPlan{PlanSummary: tfcli.PlanSummary{Line: tfcli.NoChanges}}
 	owned := with(match.StatusAbsent)
 	owned.Cause = problem.OtherOwner
 	password := report.Instance{Address: "random_password.db", Outcome: problem.Missing, Effect: report.Update}
-	secret := with(match.StatusIdentified)
-	secret.Action, secret.Values = report.Update, []report.Difference{{Argument: "value", Kind: report.OtherValue, Values: report.Values{Masked: true}}}
-	failed := func(detail string) tfcli.PlanSummary {
-		return tfcli.PlanSummary{Errors: []tfcli.PlanDiagnostic{{Detail: detail}}}
+	failed := func(detail string) tfcli.ReviewedPlan {
+		return tfcli.ReviewedPlan{PlanSummary: tfcli.PlanSummary{Errors: []tfcli.PlanDiagnostic{{Detail: detail}}}}
 	}
 	for name, c := range map[string]struct {
 		instance report.Instance
-		plan     tfcli.PlanSummary
+		plan     tfcli.ReviewedPlan
 		status   int
 		want     string
 	}{
-		"found":         {found, tfcli.PlanSummary{Line: tfcli.NoChanges}, Fine, "No changes."},
-		"absent":        {with(match.StatusAbsent), creates, Fine, "tofu apply"},
-		"lost password": {password, creates, Fine, "creates random_password.db anew. Apply only if you accept that"},
-		"other secret":  {secret, creates, Fine, "may be secrets: aws_vpc.main.value. Apply only if"},
+		"found":         {found, empty, Fine, "No changes."},
+		"absent":        {with(match.StatusAbsent), creates, Fine, "would create aws_vpc.main. Plan: some. Next step: Review the changes, and apply them: tofu apply"},
+		"shown":         {found, planOf(vpc, "update", `{"size": 1}`, `{"size": 2}`), Fine, "aws_vpc.main size: configured 2, live 1"},
+		"not pushed":    {found, creates, Findings, "Do not apply yet. The apply creates aws_vpc.main anew"},
+		"lost password": {password, planOf(password.Address, "create", "null", "{}"), Findings, "The apply generates a new value for random_password.db"},
+		"other secret":  {found, planOf(vpc, "update", `{"password": "a"}`, `{"password": "b"}`), Findings, "The apply sets a new password on aws_vpc.main"},
 		"question":      {with(match.StatusAmbiguous), creates, Findings, "Do not apply yet"},
+		"no plan entry": {with(match.StatusAmbiguous), empty, Findings, "Do not apply yet"},
 		"not checked":   {with(match.StatusUnknown), creates, Findings, "Do not apply yet"},
 		"other owner":   {owned, creates, Findings, "Do not apply yet"},
-		"replaced":      {found, tfcli.PlanSummary{Line: line, Replace: []string{"aws_vpc.main"}}, Findings, "REPLACES: aws_vpc.main"},
-		"destroyed":     {found, tfcli.PlanSummary{Line: line, Destroy: []string{"aws_vpc.old"}}, Findings, "DESTROYS: aws_vpc.old"},
+		"replaced":      {found, planOf(vpc, "delete create", "{}", "{}"), Findings, "The apply REPLACES aws_vpc.main"},
+		"destroyed":     {found, planOf("aws_vpc.old", "delete", "{}", "null"), Findings, "The apply DESTROYS aws_vpc.old"},
 		"failed":        {found, failed("No way."), Findings, "Correct the errors"},
 		"no wrapper":    {found, failed(`An argument named "estate" is not expected here.`), Findings, "setup -install-only -write"},
 	} {

@@ -8,12 +8,11 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/command/importreport"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
-	"github.com/tofu-estate/terraform-provider-estate/internal/ownership"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/verdict"
 )
 
 // This file has what import -write prints between its prompts.
@@ -79,7 +78,7 @@ func (w *importWriter) explain(r *importreport.Report) {
 	lost := slices.DeleteFunc(slices.Clone(others), func(i report.Instance) bool { return i.Outcome != problem.Missing })
 	fixes := explainInstances(lost, func(i report.Instance) bool { return len(i.Steps) > 0 }, followers, folded, w.next.lines)
 	for _, text := range slices.Concat(r.Remaining(), underHeading("Also not checked. An apply creates these anew:", fixes), r.Withheld(followers),
-		explainRest(others, followers, folded, w.next.lines), importreport.Detachments(r.Instances), report.DescribeAssumed(r.Instances),
+		explainRest(others, followers, folded, w.next.lines), report.DescribeAssumed(r.Instances),
 		describeWarnings(r.Result)) {
 		w.say(console.Printable(w.next.names.Fill(text)))
 	}
@@ -87,6 +86,7 @@ func (w *importWriter) explain(r *importreport.Report) {
 
 // warnBeforeStoring prints what the user should know before they confirm.
 func (w *importWriter) warnBeforeStoring(r *importreport.Report) {
+	w.say(w.verdictText.Sections(w.out.Predicted)...)
 	isByName := func(i report.Instance) bool {
 		return i.Match != nil && i.Match.IsSettled() && i.ID != "" && !i.HasEstateTag && i.Method != match.ByImport
 	}
@@ -97,31 +97,6 @@ func (w *importWriter) warnBeforeStoring(r *importreport.Report) {
 	for _, step := range holderSteps(r.Result) {
 		w.say(w.wrap(step.Text))
 	}
-	if harm := harmBeyondCreates(r.Result); harm != "" {
-		w.say(w.wrap("This command changes no resource, but your next apply does. " + strings.TrimSpace(harm)))
-	}
-}
-
-// harmBeyondCreates is describeHarm without the instances that have no resource, which are listed on their own. It adds the
-// values that the user could not compare.
-func harmBeyondCreates(result *report.Result) string {
-	rest := *result
-	rest.Instances = slices.DeleteFunc(slices.Clone(rest.Instances), func(i report.Instance) bool { return i.Match != nil && !i.Match.IsSettled() })
-	var secrets, types []string
-	for _, i := range rest.Instances {
-		for _, d := range i.Values {
-			isMasked := d.Masked || slices.ContainsFunc(d.Parts, func(p report.Part) bool { return p.Masked })
-			isRegenerated := d.Kind == report.NotKnown && slices.Contains(i.Secrets, d.Argument)
-			if (isMasked && d.Kind == report.OtherValue || isRegenerated) && i.Action == report.Update {
-				secrets, types = append(secrets, i.Address+"."+d.Argument), append(types, i.Type)
-			}
-		}
-	}
-	if len(secrets) == 0 {
-		return describeHarm(&rest)
-	}
-	return describeHarm(&rest) +
-		console.Printable("The apply OVERWRITES values in "+report.Services(types)+" that may be secrets: "+abridgeNames(secrets)+". ")
 }
 
 func holderSteps(result *report.Result) (steps []advice.Step) {
@@ -149,7 +124,7 @@ func (w *importWriter) again() string { return w.next.lines.Again(w.next.typed) 
 func (w *importWriter) stepForQuestions() advice.Step {
 	const text = "Do not apply yet, because an apply could duplicate or replace a resource. "
 	canBeAsked := func(i report.Instance) bool {
-		return isOpenQuestion(i) && i.Match != nil && !i.Match.IsSettled() && !i.IsNamed
+		return verdict.IsOpenQuestion(i) && !i.Match.IsSettled() && !i.IsNamed
 	}
 	switch {
 	case !slices.ContainsFunc(w.out.Instances, canBeAsked):
@@ -182,62 +157,4 @@ func (w *importWriter) stepAfterNoApproval(added string) advice.Step {
 		return w.stepForQuestions()
 	}
 	return advice.Do("There is no terminal to confirm in. To add "+added+" to the state:", w.next.lines.Again(w.next.typed, "-auto-approve"))
-}
-
-func (w *importWriter) describePlan(plan tfcli.PlanSummary) {
-	list := func(heading string, entries []string) {
-		for n, entry := range entries {
-			entries[n] = "  " + strings.ReplaceAll(wordwrap.WrapString(entry, width-4), "\n", "\n    ")
-		}
-		if len(entries) > 0 {
-			w.say(console.Printable(heading + "\n" + strings.Join(abridge(entries, 2), "\n")))
-		}
-	}
-	texts := func(all []tfcli.PlanDiagnostic) (out []string) {
-		for _, d := range all {
-			out = append(out, d.String())
-		}
-		return slices.Compact(out)
-	}
-	var warnings []string
-	for _, d := range plan.Warnings {
-		warnings = append(warnings, d.Summary)
-	}
-	list("The plan has these warnings:", slices.Compact(slices.Sorted(slices.Values(warnings))))
-	list("The plan FAILS:", texts(plan.Errors))
-	list("The plan DESTROYS:", slices.Clone(plan.Destroy))
-	list("The plan REPLACES:", slices.Clone(plan.Replace))
-	w.say(plan.Line)
-}
-
-func (w *importWriter) stepsAfterPlan(plan tfcli.PlanSummary) []advice.Step {
-	steps := holderSteps(w.out.Result)
-	if w.out.Pushed {
-		steps = append(steps, w.next.retag(w.out.state)...)
-	}
-	review := w.next.lines.CLI("plan")
-	switch harm := harmBeyondCreates(w.out.Result); {
-	case slices.ContainsFunc(plan.Errors, showsNoWrapper):
-		return append(steps, advice.Do("The provider block has an estate, but the wrapper around hashicorp/aws is not installed here. Install "+
-			"the wrapper, and run the command again:", w.next.lines.Setup("-install-only -write"), w.again()))
-	case hasOpenQuestion(w.out.Result):
-		return append(steps, w.stepForQuestions())
-	case len(plan.Errors) > 0:
-		return append(steps, advice.Do("Correct the errors, and check the plan:", review))
-	case !plan.IsSafe():
-		return append(steps, advice.Do("Do not apply unless you want those resources replaced or destroyed. To keep them, change the code as "+
-			"described above, and check the plan:", review))
-	case harm != "" && plan.Line != tfcli.NoChanges:
-		return append(steps, advice.Do("Review the plan. "+harm+"Apply only if you accept that.", review))
-	case w.blocksOut != "" && len(plan.Import) > 0:
-		return append(steps, advice.Do("Review the plan. Then commit "+w.blocksOut+", and apply it as you apply any other change.", review))
-	case plan.Line != tfcli.NoChanges:
-		return append(steps, advice.Do("Review the changes, and apply them:", w.next.lines.CLI("apply")))
-	}
-	return steps
-}
-
-// showsNoWrapper reports whether hashicorp/aws has rejected the argument that only the wrapper knows.
-func showsNoWrapper(d tfcli.PlanDiagnostic) bool {
-	return strings.Contains(d.Detail, `An argument named "`+ownership.EstateArgument+`" is not expected`)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/verdict"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
@@ -51,6 +52,13 @@ func describeHarm(result *report.Result) string {
 	add("The members of %s were not compared, and an apply detaches any that the configuration does not list.", uncompared)
 	add("The apply overwrites the live settings of %s, which were not compared.", overwritten)
 	add("The apply creates %s anew.", created)
+	updates := harmsOfUpdates(result)
+	for _, text := range updates[:min(len(updates), maxListed)] {
+		say(&b, "The apply %s. ", text)
+	}
+	if more := len(updates) - maxListed; more > 0 {
+		say(&b, "It makes %d more harmful changes, which import -write lists. ", more)
+	}
 	const unnamed = "may replace or destroy resources that are not named here. "
 	if result.NextPlan == nil {
 		b.WriteString("The next plan could not be checked in full, so it " + unnamed)
@@ -58,6 +66,22 @@ func describeHarm(result *report.Result) string {
 		b.WriteString("The next plan FAILS with the errors above. Correct them first. The plan " + unnamed)
 	}
 	return console.Printable(b.String())
+}
+
+// harmsOfUpdates returns what the updates of the next plan do, apart from detaching the members that an instance names itself.
+func harmsOfUpdates(result *report.Result) (texts []string) {
+	namesMembers := map[string]bool{}
+	for _, i := range result.Instances {
+		namesMembers[i.Address] = len(i.Detaches) > 0
+	}
+	for _, c := range verdict.Predict(result).Harms() {
+		for _, e := range c.Effects {
+			if c.Action == report.Update && e.Kind.IsHarmful() && (e.Kind != verdict.RemovesMembers || !namesMembers[c.Address]) {
+				texts = append(texts, e.Text)
+			}
+		}
+	}
+	return texts
 }
 
 // replacedBecause names the instances whose new values replace one, in parentheses, or returns "".

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -77,6 +78,8 @@ type rebuilt struct {
 
 	// state is the content of File.
 	state *tfstate.File
+	// isStateGiven is set if the kept instances are from -state or a pipe, and not from the backend.
+	isStateGiven bool
 	// tool is the user's CLI.
 	tool tfcli.CLI
 }
@@ -141,7 +144,7 @@ func (c *recoveryOptions) rebuildWith(
 				"do not use the result, and run "+in.name+" with the -var and -var-file options of that apply.")
 		}
 	}
-	next, out = c.newNextSteps(in, tool, owner, stored), &rebuilt{Backend: stored, tool: tool}
+	next, out = c.newNextSteps(in, tool, owner, stored), &rebuilt{Backend: stored, tool: tool, isStateGiven: !bytes.Equal(prior, stored.Remaining)}
 	repairFirst := func(cause string) (*rebuilt, recoverySteps, error) {
 		out.Steps = next.beforeRecovery()
 		return out, next, diagnostics.Error("Backend must be repaired first", cause, "No state was written. Follow the printed steps.")

@@ -8,6 +8,7 @@
 //	drill       compares a recovery with a state that is not lost
 //	backend     inspects what a backend has stored, and gives the steps that repair it
 //	recording   saves the matcher's inputs, and solves them again
+//	verdict     whether the apply of a plan is harmless; a pure function
 //	report      the result, its root causes and its advice
 //	values      random values, secrets, and the resources of other providers
 //	planner     has the CLI, or our own evaluator, show the instances and their arguments

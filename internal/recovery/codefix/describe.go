@@ -17,45 +17,57 @@ const (
 	continuation         = "      "
 )
 
-// Describe returns the findings for a terminal of a width, without a final line break, or "" if there are none. It has every
-// finding that forces a replacement, with its whole values.
-func (p *Proposal) Describe(width int) string {
-	first := slices.IndexFunc(p.Findings, func(f Finding) bool { return !f.Replaces })
-	if first < 0 {
-		first = len(p.Findings)
+// DescribeReplacements returns every finding that forces a replacement, with its whole values, for a terminal of a width. The text has no
+// final line break, and is "" if there is no such finding.
+func (p *Proposal) DescribeReplacements(width int) string {
+	replacements := slices.DeleteFunc(slices.Clone(p.Findings), func(f Finding) bool { return !f.Replaces })
+	if len(replacements) == 0 {
+		return ""
 	}
-	replacements, updates := p.Findings[:first], slices.Clone(p.Findings[first:])
-	var sections []string
-	if len(replacements) > 0 {
-		reason := "some values are not known before the apply"
-		if slices.ContainsFunc(replacements, func(f Finding) bool { return !f.isUnknown }) {
-			reason = "the code differs from " + servicesOf(replacements)
-		}
-		heading := "An apply would REPLACE " + countResources(replacements) + ", because " + reason + ":"
-		sections = append(sections, wrap(heading, "", width)+"\n"+rows(replacements, width))
+	reason := "some values are not known before the apply"
+	if slices.ContainsFunc(replacements, func(f Finding) bool { return !f.isUnknown }) {
+		reason = "the code differs from " + servicesOf(replacements)
 	}
-	if len(updates) > 0 {
-		heading := "An apply would change " + report.Count(len(updates), "value") + " of " + countResources(updates) + " in place:"
-		tagged := slices.DeleteFunc(slices.Clone(updates), func(f Finding) bool { return !f.isAddedByDefault })
-		updates = slices.DeleteFunc(updates, func(f Finding) bool { return f.isAddedByDefault })
-		listed := updates[:min(len(updates), maxUpdates)]
-		for n, f := range listed {
-			listed[n].Detail, listed[n].Advice = abridge(f.Detail), abridge(f.Advice)
-		}
-		text := strings.TrimSpace(wrap(heading, "", width) + "\n" + rows(listed, width))
-		if rest := (&Proposal{Findings: updates[len(listed):]}); len(rest.Findings) > 0 {
-			more := fmt.Sprintf("and %d more, which the diff shows.", len(rest.Findings))
-			if rest.Count(All) < len(rest.Findings) {
-				more = fmt.Sprintf("and %d more, of which the diff has %d. -json lists them all.", len(rest.Findings), rest.Count(All))
-			}
-			text += "\n" + wrap(more, "  ", width)
-		}
-		if len(tagged) > 0 {
-			text += "\n" + wrap("It adds the provider's default_tags to "+countResources(tagged)+".", "  ", width)
-		}
-		sections = append(sections, text)
+	heading := "An apply would REPLACE " + countResources(replacements) + ", because " + reason + ":"
+	return console.Printable(wrap(heading, "", width) + "\n" + rows(replacements, width))
+}
+
+// DescribeUpdates is DescribeReplacements for the first few of the other findings. If there are more, tags come last.
+func (p *Proposal) DescribeUpdates(width int) string {
+	updates := slices.DeleteFunc(slices.Clone(p.Findings), func(f Finding) bool { return f.Replaces })
+	if len(updates) == 0 {
+		return ""
 	}
-	return console.Printable(strings.Join(sections, "\n\n"))
+	heading := "An apply would change " + report.Count(len(updates), "value") + " of " + countResources(updates) + " in place:"
+	tagged := slices.DeleteFunc(slices.Clone(updates), func(f Finding) bool { return !f.isAddedByDefault })
+	updates = slices.DeleteFunc(updates, func(f Finding) bool { return f.isAddedByDefault })
+	if len(updates) > maxUpdates {
+		slices.SortStableFunc(updates, func(a, b Finding) int { return trueFirst(a.Argument != tagsArgument, b.Argument != tagsArgument) })
+	}
+	listed := updates[:min(len(updates), maxUpdates)]
+	for n, f := range listed {
+		listed[n].Detail, listed[n].Advice = abridge(f.Detail), abridge(f.Advice)
+	}
+	text := strings.TrimSpace(wrap(heading, "", width) + "\n" + rows(listed, width))
+	if rest := (&Proposal{Findings: updates[len(listed):]}); len(rest.Findings) > 0 {
+		more := fmt.Sprintf("and %d more, which the diff shows.", len(rest.Findings))
+		if rest.Count(All) < len(rest.Findings) {
+			more = fmt.Sprintf("and %d more, of which the diff has %d. -json lists them all.", len(rest.Findings), rest.Count(All))
+		}
+		text += "\n" + wrap(more, "  ", width)
+	}
+	if len(tagged) > 0 {
+		text += "\n" + wrap("It adds the provider's default_tags to "+countResources(tagged)+".", "  ", width)
+	}
+	return console.Printable(text)
+}
+
+// Position returns the file and the line, such as "main.tf:3", or "".
+func (f Finding) Position() string {
+	if f.File == "" {
+		return ""
+	}
+	return fmt.Sprintf("%s:%d", f.File, f.Line)
 }
 
 func countResources(findings []Finding) string {
@@ -68,12 +80,7 @@ func countResources(findings []Finding) string {
 
 // rows aligns the findings in columns if each then fits on a line. Otherwise the values get a line of their own.
 func rows(findings []Finding, width int) string {
-	cellsOf := func(f Finding) []string {
-		if f.File == "" {
-			return []string{"", f.Address, f.Path, f.Detail}
-		}
-		return []string{fmt.Sprintf("%s:%d", f.File, f.Line), f.Address, f.Path, f.Detail}
-	}
+	cellsOf := func(f Finding) []string { return []string{f.Position(), f.Address, f.Path, f.Detail} }
 	widths := make([]int, 4)
 	for _, f := range findings {
 		for n, cell := range cellsOf(f) {

@@ -2,6 +2,7 @@ package codefix
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -30,7 +31,7 @@ An apply would change 1 value of 1 resource in place:
 An apply would change 1 value of 1 resource in place:
   main.tf:3  aws_x.a  size  1; AWS has 2`,
 	} {
-		if got := p.propose().Describe(width); got != want {
+		if got := p.propose().describe(width); got != want {
 			t.Errorf("at %d columns:\n%s", width, got)
 		}
 	}
@@ -41,7 +42,7 @@ func TestOnlyUpdatesAreAbridged(t *testing.T) {
 	for n := range maxUpdates + 2 {
 		live = append(live, fmt.Sprintf("a%d = 1, a%d_forced = 1", n, n))
 	}
-	got := newProject(t, ofA("{"+strings.Join(live, ",")+"}"), "main.tf", resource("")).propose().Describe(80)
+	got := newProject(t, ofA("{"+strings.Join(live, ",")+"}"), "main.tf", resource("")).propose().describe(80)
 	if strings.Count(got, "_forced") != maxUpdates+2 || !strings.Contains(got, "and 2 more, which the diff shows.") {
 		t.Error(got)
 	}
@@ -66,7 +67,7 @@ func TestEveryReplacementIsExplained(t *testing.T) {
 			r.Instances[1].Action = report.Create
 		}
 		proposal := p.propose()
-		if got := proposal.Describe(500); !strings.Contains(got, want) || !strings.Contains(got, "main.tf:") || proposal.Diff(All) != "" {
+		if got := proposal.describe(500); !strings.Contains(got, want) || !strings.Contains(got, "main.tf:") || proposal.Diff(All) != "" {
 			t.Errorf("want %q in\n%s", want, got)
 		}
 	}
@@ -93,7 +94,7 @@ func TestUnknownValueNamesItsOwnSource(t *testing.T) {
 				{Argument: "a", Kind: report.NotKnown, Replaces: true, DependsOn: []string{c.block}, Values: report.Values{Live: c.live}},
 			}
 		}
-		if got := p.propose().Describe(500); !strings.Contains(got[strings.LastIndex(got, "\n"):], c.want) {
+		if got := p.propose().describe(500); !strings.Contains(got[strings.LastIndex(got, "\n"):], c.want) {
 			t.Errorf("want %q at the end of\n%s", c.want, got)
 		}
 	}
@@ -104,7 +105,7 @@ func TestValueThatNeitherSideHasIsNoFinding(t *testing.T) {
 	p.adjust = func(r *report.Result) {
 		r.Instances[0].Values = []report.Difference{{Argument: "b", Kind: report.OtherValue, Parts: []report.Part{{Path: "b[0].c"}}}}
 	}
-	if got := p.propose().Describe(80); got != "" {
+	if got := p.propose().describe(80); got != "" {
 		t.Error(got)
 	}
 }
@@ -116,5 +117,17 @@ func TestLocate(t *testing.T) {
 		if got := Locate(tree, p.dir, address); got != want {
 			t.Errorf("%s is at %q", address, got)
 		}
+	}
+}
+
+func (p *Proposal) describe(width int) string {
+	return strings.Trim(p.DescribeReplacements(width)+"\n\n"+p.DescribeUpdates(width), "\n")
+}
+
+func TestTagsAreCutOffFirst(t *testing.T) {
+	p := &Proposal{Findings: slices.Repeat([]Finding{{Address: "aws_sns_topic.a", Argument: "tags", Path: "tags.Name"}}, maxUpdates)}
+	p.Findings = append(p.Findings, Finding{Address: "aws_launch_template.web", Argument: "instance_type", Path: "instance_type"})
+	if got := p.DescribeUpdates(80); !strings.Contains(got, "instance_type") || !strings.Contains(got, "and 1 more") {
+		t.Errorf("got %s", got)
 	}
 }

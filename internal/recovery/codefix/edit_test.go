@@ -127,7 +127,7 @@ func TestBlockThatTheProviderFillsInIsNoDifference(t *testing.T) {
 		d.Shape = shapes()["disk"]
 		r.Instances[0].Values = []report.Difference{d}
 	}
-	if got := p.propose().Describe(80); got != "" {
+	if got := p.propose().describe(80); got != "" {
 		t.Error(got)
 	}
 }

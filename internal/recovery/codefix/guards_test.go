@@ -137,7 +137,7 @@ func TestDefaultTagIsNotEdited(t *testing.T) {
 		d, _ := report.Compare("aws_x", "tags", nil, map[string]any{"A": "1", "B": "1", "C": "1"}, map[string]any{"A": "2", "C": "1", "D": "1"})
 		r.Instances[0].Values = []report.Difference{d}
 	}
-	if got := p.propose().Describe(80); strings.Contains(got, "tags.B") || !strings.HasSuffix(got, "default_tags to 1 resource.") {
+	if got := p.propose().describe(80); strings.Contains(got, "tags.B") || !strings.HasSuffix(got, "default_tags to 1 resource.") {
 		t.Error(got)
 	}
 	if advice := p.apply(); strings.Count(advice, "default_tags") != 2 || p.read("main.tf") != resource(`a = 1|tags = {|  D = "1"|}`) {

@@ -13,7 +13,7 @@ func TestOtherProvidersAreNamedAndShowNoSecret(t *testing.T) {
 	} {
 		block := strings.Replace(resource("size_forced = 1|"+near), "aws_x", typeName, 1)
 		p := newProject(t, map[string]string{typeName + ".a": "{size_forced = 2}"}, "main.tf", block).propose()
-		text := p.Describe(100) + p.Diff(All)
+		text := p.describe(100) + p.Diff(All)
 		if strings.Contains(text, "Zq3v") || strings.Contains(text, "7319") || strings.Contains(text, "AWS") ||
 			!strings.Contains(text, "1; Kubernetes has 2") || !strings.Contains(text, "= 2") || p.Services(All) != "Kubernetes" {
 			t.Error(text)

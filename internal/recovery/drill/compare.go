@@ -13,6 +13,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/verdict"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfstate"
 )
@@ -31,10 +32,10 @@ func Compare(state *tfstate.State, recovered *report.Result) (*Report, error) {
 		return nil, err
 	}
 	for _, i := range recovered.Instances {
-		c.results[canonical(i.Address)] = i
+		c.results[report.Canonical(i.Address)] = i
 	}
 	c.alignPools(state)
-	r := &Report{Instances: []Instance{}, NextPlan: recovered.NextPlan}
+	r := &Report{Instances: []Instance{}, NextPlan: recovered.NextPlan, Verdict: verdict.Predict(recovered).WithoutValues()}
 	for _, o := range state.Objects {
 		if isCurrent(o) {
 			r.Instances = append(r.Instances, c.judge(o))
@@ -83,14 +84,6 @@ func (c comparison) alignPools(state *tfstate.State) {
 
 func isCurrent(o tfstate.Object) bool {
 	return o.Mode == addrs.Managed && o.Deposed == ""
-}
-
-// canonical returns an address with its keys quoted as package configuration does.
-func canonical(address string) string {
-	if mode, a, err := addrs.ParseInstance(address); err == nil {
-		return tfstate.Object{Mode: mode, Address: a}.String()
-	}
-	return address
 }
 
 func decodeInstances(s *tfstate.State) (map[string]attributes, error) {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/input"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 )
 
@@ -80,7 +81,7 @@ func parsePattern(pattern string) func(Instance) bool {
 		return func(i Instance) bool { return target.Covers(i.address) }
 	}
 	if _, _, err := addrs.ParseInstance(pattern); err == nil { // with a key that tags cannot store
-		address := canonical(pattern)
+		address := report.Canonical(pattern)
 		return func(i Instance) bool { return i.Address == address }
 	}
 	return nil

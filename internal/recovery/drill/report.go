@@ -16,6 +16,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/verdict"
 )
 
 // Wrong is the outcome of an instance that is recovered as another resource, or with another value. A recovery cannot
@@ -118,6 +119,8 @@ type Report struct {
 	Instances []Instance     `json:"instances"`
 	// NextPlan is the plan after the recovery. It is nil if that could not be run.
 	NextPlan *report.NextPlan `json:"next_plan,omitempty"`
+	// Verdict predicts that of import -write after a loss, before any question is answered. It has no values.
+	Verdict *verdict.Verdict `json:"verdict,omitempty"`
 	// Warnings do not fail the drill.
 	Warnings []Warning `json:"-"`
 	// LiveTags are the ownership tags that the recovery has read, by address.

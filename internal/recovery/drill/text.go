@@ -7,6 +7,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/verdict"
 )
 
 // Summary returns the report for a terminal: the counts, each root cause once, and the plan after a recovery. Instances
@@ -56,8 +57,35 @@ func (r *Report) Summary() string {
 	if p := r.NextPlan; p != nil && len(p.Errors)+len(p.Actions) > 0 {
 		causes = append(causes, p.Describe("The plan after a recovery"))
 	}
-	parts := slices.Concat([]string{strings.Join(counts, "\n")}, causes, report.DescribeAssumed(passing), r.Rehearsal.nextStep())
+	parts := slices.Concat([]string{strings.Join(counts, "\n")}, causes, r.describeVerdict(), report.DescribeAssumed(passing), r.Rehearsal.nextStep())
 	return console.Printable(strings.Join(parts, "\n\n"))
+}
+
+// describeVerdict returns a paragraph about how import -write would end, or none if the plan would be empty.
+func (r *Report) describeVerdict() []string {
+	const subject = "After a loss, import -write would exit with status "
+	v := r.Verdict
+	switch {
+	case v == nil, v.Harmless && len(v.Changes) == 0:
+		return nil
+	case v.Harmless:
+		return []string{report.Paragraph(0, subject+"0, because that plan is harmless.")}
+	}
+	lines := []string{report.Paragraph(0, subject+"1:")}
+	if len(v.Failures) > 0 {
+		lines = append(lines, "  The plan fails.")
+	}
+	for _, c := range v.Changes {
+		for _, e := range c.Effects {
+			if e.Kind.IsHarmful() && e.Kind != verdict.OpenQuestion {
+				lines = append(lines, report.Paragraph(2, "The apply "+e.Text+"."))
+			}
+		}
+	}
+	if v.HasOpenQuestion() {
+		lines = append(lines, "  A question is open until you answer it.")
+	}
+	return []string{strings.Join(lines, "\n")}
 }
 
 // asCause returns the instance as a root cause if it has a problem or a fix of its own, such as missing tags.

@@ -72,7 +72,12 @@ func (b *Builder) Result(others []*graph.Instance) *Result {
 		if i := b.Graph.ByName[described.Address]; i != nil && (described.Match != nil || b.isImport() && i.IsKept()) {
 			result.Instances[n].Values = b.differencesOf(i, described.Changes)
 		}
+		if i := b.Graph.ByName[described.Address]; i != nil {
+			result.Instances[n].HasProvisioner, result.Instances[n].IsMissingFile = i.HasProvisioner(), b.isMissingFile(i)
+		}
 	}
+	result.builder = b
+	result.Predicted = result.ChangesOf(b.predictedEntries(result))
 	return result
 }
 

@@ -54,11 +54,18 @@ func (m *masker) parts(at place, t triple) (out []Part) {
 		config, _ := collection[map[string]any](t.config)
 		for _, name := range keysOf(wanted, live) {
 			inner := triple{config[name], wanted[name], live[name]}
-			out = append(out, m.parts(m.enter(at, name, inner.config, inner.wanted, inner.live), inner)...)
+			parts := m.parts(m.enter(at, name, inner.config, inner.wanted, inner.live), inner)
+			if _, isKept := wanted[name]; !isKept { // a block has all of its arguments, so this is a key
+				for n := range parts {
+					parts[n].IsRemoved = true
+				}
+			}
+			out = append(out, parts...)
 		}
 		return out
 	}
-	return []Part{{Path: at.path, Values: m.values(at, whole), Steps: at.steps[1:]}}
+	isDropped := document(whole.live) != nil && document(whole.wanted) == nil // all that the document has goes with it
+	return []Part{{Path: at.path, IsRemoved: isDropped, Values: m.values(at, whole), Steps: at.steps[1:]}}
 }
 
 // listParts compares lists without regard to their order. It looks into a block that has a counterpart: the only block of each
@@ -99,9 +106,27 @@ func (m *masker) listParts(at place, t triple) (out []Part) {
 		return out
 	}
 	for _, l := range live {
-		out = append(out, m.member(at, nil, l))
+		part := m.member(at, nil, l)
+		part.IsRemoved = !IsSame(nil, l) && !slices.ContainsFunc(unmatched, func(w any) bool { return covers(w, l) })
+		out = append(out, part)
 	}
 	return out
+}
+
+// covers reports whether a planned element does all that a live one does, as a rule with one more range or another description does.
+func covers(wanted, live any) bool {
+	switch l := live.(type) {
+	case map[string]any:
+		w, isMap := wanted.(map[string]any)
+		return isMap && !slices.ContainsFunc(keysOf(w, l), func(name string) bool {
+			return !awstypes.HasRole("", name, awstypes.RoleLabel) && !covers(w[name], l[name])
+		})
+	case []any:
+		return !slices.ContainsFunc(l, func(one any) bool {
+			return !slices.ContainsFunc(elements(wanted), func(w any) bool { return covers(w, one) })
+		})
+	}
+	return IsSame(wanted, live)
 }
 
 // withoutUnknown returns a planned element as it is configured, and so without the attributes that the provider computes.

@@ -48,6 +48,8 @@ type Difference struct {
 	Values
 	// Parts are the differing values inside a map, a list, a block or a JSON document.
 	Parts []Part `json:"parts,omitempty"`
+	// RemovesMembers is set if the apply takes an element out of a list, a set, a map or a policy. Only a Change has it.
+	RemovesMembers bool `json:"removes_members,omitempty"`
 	// DependsOn has the blocks whose instances make a value NotKnown, as far as the next plan shows them.
 	DependsOn []string `json:"depends_on,omitempty"`
 	// Service has the live value, as the function of that name returns it.
@@ -65,6 +67,8 @@ type Part struct {
 	Path string `json:"path"`
 	// Member is set if Path is a list, and the value is an element that only one side has.
 	Member bool `json:"member,omitempty"`
+	// IsRemoved is set for an element of a list, a map or a document that the live resource has, and that the apply takes away.
+	IsRemoved bool `json:"-"`
 	Values
 	// Steps are the Path after the argument. A name or a label that is hidden there is a Placeholder here.
 	Steps []Step `json:"-"`

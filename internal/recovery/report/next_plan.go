@@ -11,6 +11,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfplan"
 )
 
 // This file reads the plan against the finished state. Unlike the earlier plans, that one has the providers validate
@@ -25,6 +26,9 @@ type nextPlan struct {
 	evaluated map[string]bool
 	// summary is nil if the plan could not be run.
 	summary *NextPlan
+	// entries has what the plan does, and configs the encoded configuration of each instance with a request, by address.
+	entries []tfplan.Entry
+	configs map[string][]byte
 }
 
 // step is what the next plan does to an instance.
@@ -39,7 +43,7 @@ type step struct {
 // SetNextPlan takes in the plan against the finished state. isWrapped is set if the user's plans run hashicorp/aws inside the
 // wrapper. p is nil if the plan could not be run.
 func (b *Builder) SetNextPlan(p *graph.Plan, isWrapped bool) {
-	if b.next = (nextPlan{steps: map[string]step{}, evaluated: map[string]bool{}}); p == nil {
+	if b.next = (nextPlan{steps: map[string]step{}, evaluated: map[string]bool{}, configs: map[string][]byte{}}); p == nil {
 		return
 	}
 	summary := &NextPlan{Actions: map[Action]int{}}
@@ -57,8 +61,12 @@ func (b *Builder) SetNextPlan(p *graph.Plan, isWrapped bool) {
 			s.config, s.before, s.after = c.Request.EncodedConfig, c.Before, c.After
 		}
 		b.next.steps[name], b.next.evaluated[instanceKey.ReplaceAllString(name, "")] = s, true
+		if c.Request != nil {
+			b.next.configs[name] = c.Request.EncodedConfig
+		}
 		if s.action != "" {
 			summary.Actions[s.action]++
+			b.next.entries = append(b.next.entries, entryOf(c, s.action))
 		}
 		if s.action == Create && c.Request != nil && isWrapped {
 			_, isAWS := c.Request.Provider.(*source.AWS)

@@ -93,6 +93,8 @@ type Instance struct {
 	// arguments that contain a secret, and that ignore_changes does not list.
 	IsNamed bool     `json:"-"`
 	Secrets []string `json:"-"`
+	// HasProvisioner is set if a create runs a provisioner. IsMissingFile is set for a local file of the prior state that this machine lacks.
+	HasProvisioner, IsMissingFile bool `json:"-"`
 	// LiveTags are the ownership tags by which the resource was found.
 	LiveTags map[string]string `json:"-"`
 	// HasEstateTag is set if the resource or its parent has ownership tags, however it was found.
@@ -131,6 +133,11 @@ type Result struct {
 	Accounts []string `json:"-"`
 	// Searched is set only with the policy of import. It lacks the places whose account is not known.
 	Searched []Place `json:"searched,omitempty"`
+	// Predicted are the changes of NextPlan.
+	Predicted []Change `json:"-"`
+
+	// builder knows the configuration and its secrets. It may be nil.
+	builder *Builder
 }
 
 // Place is where resources were looked for.

@@ -175,3 +175,6 @@ func dynamicExpression(block *hcl.Block) hclsyntax.Expression {
 	pairs := &hclsyntax.ForExpr{KeyVar: "key", ValVar: "value", CollExpr: native(collection[0]), ValExpr: pair}
 	return &hclsyntax.ForExpr{ValVar: iterator, CollExpr: pairs, ValExpr: content}
 }
+
+// Sets reports whether the block has an argument or a nested block of a name.
+func (r *Resource) Sets(name string) bool { return len(r.bodies.expressions()[name]) > 0 }

@@ -6,6 +6,8 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -31,9 +33,11 @@ type PlanSummary struct {
 	Warnings []PlanDiagnostic `json:"warnings,omitempty"`
 }
 
-// IsSafe reports whether the plan has succeeded, and replaces and destroys nothing.
-func (p PlanSummary) IsSafe() bool {
-	return p.Line != "" && len(p.Errors)+len(p.Replace)+len(p.Destroy) == 0
+// ReviewedPlan is a plan with its values, which contain secrets.
+type ReviewedPlan struct {
+	PlanSummary
+	// Shown is the output of `show -json`. It is nil if the plan has failed, or has no changes.
+	Shown []byte
 }
 
 // PlanDiagnostic is an error or a warning of a plan, without the snippet, which shows values.
@@ -50,16 +54,32 @@ func (d PlanDiagnostic) String() string {
 	return strings.Join(slices.DeleteFunc([]string{d.Position, d.Address, d.Summary, d.Detail}, func(s string) bool { return s == "" }), ": ")
 }
 
-// PlanSummary runs a plan of the whole configuration against the backend, with a refresh. The plan takes no lock, because it
-// stores nothing. A plan that reports errors is a result, and not an error.
-func (c CLI) PlanSummary(ctx context.Context) (PlanSummary, error) {
-	variables, err := WithPlanVariables(c.Dir, c.Variables)
-	if err != nil {
-		return PlanSummary{}, err
+// ReviewPlan runs a plan of the whole configuration against the backend, with a refresh. The plan takes no lock, because it
+// stores nothing. A plan that reports errors is a result, and not an error. The plan file is deleted before ReviewPlan returns.
+func (c CLI) ReviewPlan(ctx context.Context) (p ReviewedPlan, err error) {
+	if c.Variables, err = WithPlanVariables(c.Dir, c.Variables); err != nil {
+		return p, err
 	}
+	dir, err := os.MkdirTemp("", "estate-plan-")
+	if err != nil {
+		return p, err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+	path, err := filepath.Abs(filepath.Join(dir, "plan"))
+	if err != nil {
+		return p, err
+	}
+	if p.PlanSummary, err = c.savePlan(ctx, path); err != nil || len(p.Errors) > 0 || p.Line == NoChanges {
+		return p, err
+	}
+	p.Shown, err = c.ShowPlan(ctx, path)
+	return p, err
+}
+
+func (c CLI) savePlan(ctx context.Context, path string) (PlanSummary, error) {
 	// The other options of TF_CLI_ARGS may hide changes, as -target does, or write a file.
 	out, err := c.run(ctx, environmentWithout("TF_CLI_ARGS"),
-		append([]string{"plan", "-json", "-no-color", "-input=false", "-lock=false"}, Arguments(variables)...)...)
+		append([]string{"plan", "-json", "-no-color", "-input=false", "-lock=false", "-out=" + path}, Arguments(c.Variables)...)...)
 	if ctx.Err() != nil {
 		return PlanSummary{}, context.Cause(ctx)
 	}
@@ -97,6 +117,8 @@ func summarize(output []byte) (p PlanSummary) {
 		case "planned_change":
 			hasChanges = true
 			p.addChange(m)
+		case "planned_action_invocation":
+			hasChanges = true
 		case "outputs":
 			for _, o := range m.Outputs {
 				hasChanges = hasChanges || o.Action != "noop"

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -38,47 +40,50 @@ func TestPlanSummary(t *testing.T) {
 	for name, c := range map[string]struct {
 		output string
 		want   PlanSummary
-		isSafe bool
 	}{
 		"only drift": {
 			"a version manager\n" + strings.Replace(plannedChange("a.a", "delete", ""), "planned_change", "resource_drift", 1) +
 				changeSummary(zero) + `{"type": "outputs", "outputs": {"a": {"action": "noop"}}}`,
-			PlanSummary{Line: NoChanges}, true,
+			PlanSummary{Line: NoChanges},
 		},
-		"an output": {changeSummary(zero) + `{"type": "outputs", "outputs": {"a": {"action": "create"}}}`, PlanSummary{Line: zero}, true},
+		"an output": {changeSummary(zero) + `{"type": "outputs", "outputs": {"a": {"action": "create"}}}`, PlanSummary{Line: zero}},
 		"harmless": {
 			plannedChange("a.b", "create", "") + plannedChange("a.a", "create", "") + plannedChange("a.c", "update", importing) +
 				plannedChange("a.d", "import", importing) + plannedChange("a.e", "remove", "") + plannedChange("data.a.a", "read", "") +
 				changeSummary("Plan: some"),
 			PlanSummary{
 				Line: "Plan: some", Create: []string{"a.a", "a.b"}, Update: []string{"a.c"}, Import: []string{"a.c", "a.d"}, Forget: []string{"a.e"},
-			}, true,
+			},
 		},
 		"replace": {
 			plannedChange("a.a", "replace", "") + plannedChange("a.b", "new", "") + changeSummary("Plan: some"),
-			PlanSummary{Line: "Plan: some", Replace: []string{"a.a", "a.b"}}, false,
+			PlanSummary{Line: "Plan: some", Replace: []string{"a.a", "a.b"}},
 		},
-		"destroy": {plannedChange("a.a", "delete", "") + changeSummary("Plan: some"), PlanSummary{Line: "Plan: some", Destroy: []string{"a.a"}}, false},
+		"destroy": {plannedChange("a.a", "delete", "") + changeSummary("Plan: some"), PlanSummary{Line: "Plan: some", Destroy: []string{"a.a"}}},
 		"stopped": {
 			changeSummary(zero) + stopped + warned + warned,
-			PlanSummary{Errors: []PlanDiagnostic{{"Stop", "Why.", "a.a", "main.tf:3"}}, Warnings: []PlanDiagnostic{{Summary: "Note"}}}, false,
+			PlanSummary{Errors: []PlanDiagnostic{{"Stop", "Why.", "a.a", "main.tf:3"}}, Warnings: []PlanDiagnostic{{Summary: "Note"}}},
 		},
 	} {
-		got, err := CLI{Runner: respond(func(Command) (string, error) {
+		got, err := CLI{Runner: respond(func(command Command) (string, error) {
+			if command.Args[0] == "show" {
+				return "{}", nil
+			}
 			if len(c.want.Errors) > 0 {
 				return c.output, errors.New("exit status 1")
 			}
 			return c.output, nil
-		})}.PlanSummary(t.Context())
-		if diff := cmp.Diff(c.want, got); err != nil || diff != "" || got.IsSafe() != c.isSafe {
-			t.Errorf("%s: %v, safe: %t\n%s", name, err, got.IsSafe(), diff)
+		})}.ReviewPlan(t.Context())
+		hasValues := c.want.Line != "" && c.want.Line != NoChanges
+		if diff := cmp.Diff(c.want, got.PlanSummary); err != nil || diff != "" || (got.Shown != nil) != hasValues {
+			t.Errorf("%s: %v, shown: %s\n%s", name, err, got.Shown, diff)
 		}
 	}
 }
 
 func TestPlanWithoutAResultIsAnError(t *testing.T) {
 	for output, failure := range map[string]error{"": nil, changeSummary("Plan: some"): errors.New("killed")} {
-		if got, err := (CLI{Runner: respond(func(Command) (string, error) { return output, failure })}).PlanSummary(t.Context()); err == nil {
+		if got, err := (CLI{Runner: respond(func(Command) (string, error) { return output, failure })}).ReviewPlan(t.Context()); err == nil {
 			t.Errorf("got %+v from %q", got, output)
 		}
 	}
@@ -90,9 +95,13 @@ func TestPlanTakesOnlyVariablesFromTheEnvironment(t *testing.T) {
 	var ran Command
 	_, err := CLI{Variables: []Option{{"var", "b=2"}}, Runner: respond(func(c Command) (string, error) {
 		ran = c
-		return changeSummary("Plan: some"), nil
-	})}.PlanSummary(t.Context())
-	if got := strings.Join(ran.Args, " "); err != nil || got != "plan -json -no-color -input=false -lock=false -var=a=1 -var=b=2" ||
+		return changeSummary("Plan: 0 to add, 0 to change, 0 to destroy."), nil
+	})}.ReviewPlan(t.Context())
+	file := strings.TrimPrefix(ran.Args[5], "-out=")
+	if _, err := os.Stat(filepath.Dir(file)); err == nil {
+		t.Errorf("the directory of %s is left", file)
+	}
+	if got := strings.Join(ran.Args, " "); err != nil || got != "plan -json -no-color -input=false -lock=false -out="+file+" -var=a=1 -var=b=2" ||
 		slices.ContainsFunc(ran.Env, func(entry string) bool { return strings.HasPrefix(entry, "TF_CLI_ARGS") }) {
 		t.Errorf("ran %q, or kept TF_CLI_ARGS: %v", got, err)
 	}

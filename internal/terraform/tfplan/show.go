@@ -22,18 +22,29 @@ type shownPlan struct {
 	Variables       map[string]tfjson.PlanVariable
 	ResourceChanges []tfjson.ResourceChange             `json:"resource_changes"`
 	PriorState      struct{ Values tfjson.StateValues } `json:"prior_state"`
+	DeferredChanges []struct {
+		ResourceChange struct{ Address, Type string } `json:"resource_change"`
+	} `json:"deferred_changes"`
+	ActionInvocations []struct{ Address string } `json:"action_invocations"`
+}
+
+func decodeShown(text []byte) (shown shownPlan, err error) {
+	in := json.NewDecoder(bytes.NewReader(text))
+	in.UseNumber()
+	if err := in.Decode(&shown); err != nil {
+		return shown, unusable(fmt.Errorf("decoding the output of `show -json`: %w", err))
+	}
+	if !strings.HasPrefix(shown.FormatVersion, "1.") {
+		return shown, unusable(fmt.Errorf("`show -json` printed the unsupported format %q", shown.FormatVersion))
+	}
+	return shown, nil
 }
 
 // ParseJSON reads the output of `show -json PLANFILE`. Its error is an *UnusableError.
 func ParseJSON(text []byte) (*Plan, error) {
-	var shown shownPlan
-	in := json.NewDecoder(bytes.NewReader(text))
-	in.UseNumber()
-	if err := in.Decode(&shown); err != nil {
-		return nil, unusable(fmt.Errorf("decoding the output of `show -json`: %w", err))
-	}
-	if !strings.HasPrefix(shown.FormatVersion, "1.") {
-		return nil, unusable(fmt.Errorf("`show -json` printed the unsupported format %q", shown.FormatVersion))
+	shown, err := decodeShown(text)
+	if err != nil {
+		return nil, err
 	}
 	root := shown.PriorState.Values.RootModule
 	p := &Plan{Variables: map[string]cty.Value{}, PriorState: func() (*tfstate.State, error) { return tfstate.FromJSON(root) }}

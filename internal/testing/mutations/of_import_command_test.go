@@ -2,9 +2,9 @@ package mutations
 
 var ofImportCommand = []mutation{
 	{
-		breaks: "import -write: succeeds with an open question", file: "internal/command/import_write.go",
-		old: `if !plan.IsSafe() || hasOpenQuestion(w.out.Result) {`,
-		new: `if !plan.IsSafe() {`,
+		breaks: "import -write: succeeds with a harmful plan", file: "internal/command/import_write_verdict.go",
+		old: "if !v.Harmless {\n\t\treturn Findings",
+		new: "if false {\n\t\treturn Findings",
 		dir: "internal/command", tests: []string{"TestWriteSucceedsOnlyWithASafePlanAndNoOpenQuestion"},
 	},
 	{

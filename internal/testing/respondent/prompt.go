@@ -19,6 +19,8 @@ const (
 	acceptDiff  = "Yes, apply the diff"
 	declineDiff = "No, leave the code"
 	confirmPush = "Yes"
+	acceptHarm  = "Yes, accept it"
+	refuseHarm  = "No"
 )
 
 var (

@@ -148,6 +148,8 @@ func (c *conversation) reply(ctx context.Context, p prompt) error {
 		if c.Diffs, option = c.Diffs+1, declineDiff; c.AcceptsDiff {
 			option = acceptDiff
 		}
+	case p.offers(acceptHarm):
+		option = refuseHarm
 	case p.asksToPush():
 		option = confirmPush
 	default:

@@ -1,0 +1,140 @@
+package verdict
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+)
+
+// This file lists the arguments whose change does more than both values show.
+
+// harm is what the change of some arguments does.
+type harm struct {
+	kind Kind
+	// text has %s for the address.
+	text string
+	// places matches a type and the names of a place, with a space between them.
+	places *regexp.Regexp
+	// applies, if set, limits the harm to some values. A value that is not known always counts.
+	applies func(c report.Change, v report.Values) bool
+}
+
+func places(patterns ...string) *regexp.Regexp {
+	return regexp.MustCompile(`^(?:` + strings.Join(patterns, "|") + `)(?:\.|$)`)
+}
+
+var knownHarms = []harm{
+	{DeletesData, "DELETES older logs, backups or records of %s", places(
+		`aws_cloudwatch_log_group retention_in_days`,
+	), keepsForLess},
+	{DeletesData, "DELETES older logs, backups or records of %s", places(
+		`aws_\w+ (?:backup_retention_period|snapshot_retention_limit|automated_snapshot_retention_period|automatic_backup_retention_days)`,
+		`aws_(?:kinesis_stream|cloudtrail_event_data_store) retention_period`, `aws_kinesis_video_stream data_retention_in_hours`,
+		`aws_dynamodb_table point_in_time_recovery`, `aws_timestreamwrite_table retention_properties`,
+	), isLowered},
+	{SetsSecret, "sets a new secret on %s", places(`\w+ (?:\w+\.)*\w+_wo_(?:version|revision)`), nil},
+	{SetsSecret, "sets a new password on %s", places(`aws_\w+ manage_(?:master|master_user|admin)_password`), isSet},
+	{RemovesMembers, "DETACHES the role of %s", places(`aws_iam_instance_profile role`), hadValue},
+	{RemovesMembers, "DETACHES the instance profile of %s", places(`aws_instance iam_instance_profile`), hadValue},
+	{Stops, "stops the server %s and starts it again", places(
+		`aws_instance (?:instance_type|user_data|user_data_base64|capacity_reservation_specification|cpu_options)`,
+		`aws_sagemaker_notebook_instance (?:instance_type|volume_size|role_arn|lifecycle_config_name|root_access|platform_identifier)`,
+	), nil},
+	{Stops, "restarts %s", places(
+		`aws_\w+ (?:instance_class|db_cluster_instance_class|replication_instance_class|node_type|host_instance_type|engine_version|engine)`,
+		`aws_(?:db_instance|rds_cluster|docdb_cluster|neptune_cluster|redshift_cluster) (?:port|db_subnet_group_name|identifier|ca_cert_identifier)`,
+		`aws_redshift_cluster (?:number_of_nodes|encrypted)`, `aws_eks_cluster version`,
+		`aws_eks_node_group (?:version|release_version|launch_template)`, `aws_ecs_service triggers`,
+	), nil},
+	{Stops, "replaces the servers of %s", places(
+		`aws_autoscaling_group (?:launch_template|launch_configuration|mixed_instances_policy)`,
+	), refreshesInstances},
+	{Stops, "stops some of the servers, tasks or pods of %s", places(
+		`aws_\w+ (?:scaling_config\.)?(?:desired_capacity|desired_count|desired_size|max_size|num_cache_nodes|num_cache_clusters|num_node_groups)`,
+		`aws_\w+ replicas_per_node_group`, `aws_(?:opensearch|elasticsearch)_domain cluster_config\.instance_count`,
+		`kubernetes_\w+ (?:manifest\.)?spec\.replicas`,
+	), isLowered},
+	{Stops, "switches %s off", places(
+		`aws_\w+ (?:enabled|is_enabled|enable_logging|state|status)`,
+	), isSwitchedOff},
+	{Stops, "stops all invocations of %s", places(`aws_lambda_function reserved_concurrent_executions`), becomesZero},
+	{UploadsCode, "deploys other code to %s", places(
+		`aws_lambda_function (?:filename|s3_bucket|s3_key|s3_object_version|image_uri|source_code_hash|code_sha256)`,
+		`aws_lambda_alias function_version`, `aws_synthetics_canary (?:zip_file|s3_bucket|s3_key|s3_version)`,
+		`aws_(?:cloudfront_function|appsync_function|appsync_resolver) code`, `aws_ecs_service task_definition`,
+		`aws_elastic_beanstalk_environment version_label`, `aws_api_gateway_stage deployment_id`,
+		`aws_apprunner_service source_configuration\.image_repository\.image_identifier`,
+		`aws_cloudformation_stack(?:_set)? template_(?:body|url)`, `helm_release (?:chart|version|repository)`, `kubernetes_\w+ .*\.image`,
+	), nil},
+	{UploadsCode, "uploads other content to %s", places(`aws_s3_(?:bucket_)?object (?:source|source_hash|etag|content|content_base64)`), nil},
+	{Stops, "restarts the pods of %s", places(
+		`kubernetes_(?:deployment|stateful_set|daemon_?set)\w* spec\.template`, `kubernetes_manifest manifest\.spec\.template`,
+	), nil},
+}
+
+// knownHarm returns the first harm that applies to a difference or to one of its parts, or nil.
+func knownHarm(c report.Change, d report.Difference) *harm {
+	parts := d.Parts
+	if len(parts) == 0 {
+		parts = []report.Part{{Values: d.Values}}
+	}
+	for n, h := range knownHarms {
+		if slices.ContainsFunc(parts, func(p report.Part) bool {
+			return h.places.MatchString(c.Type+" "+namesOf(d.Argument, p)) && (h.applies == nil || d.Kind == report.NotKnown || h.applies(c, p.Values))
+		}) {
+			return &knownHarms[n]
+		}
+	}
+	return nil
+}
+
+// namesOf joins the names that lead to a part, without the labels of blocks.
+func namesOf(argument string, p report.Part) string {
+	for _, step := range p.Steps {
+		if step.Name != "" && step.Label == "" {
+			argument += "." + step.Name
+		}
+	}
+	return argument
+}
+
+// amount returns a number, or 1 for true. Null and a value that is neither count as 0.
+func amount(value any) float64 {
+	if value == true {
+		return 1
+	}
+	n, _ := strconv.ParseFloat(fmt.Sprint(value), 64)
+	return n
+}
+
+func isLowered(_ report.Change, v report.Values) bool {
+	return v.Masked || amount(v.Configured) < amount(v.Live)
+}
+
+// keepsForLess is isLowered for a retention in which 0 means forever.
+func keepsForLess(c report.Change, v report.Values) bool {
+	return v.Masked || amount(v.Configured) > 0 && (amount(v.Live) == 0 || isLowered(c, v))
+}
+
+func becomesZero(_ report.Change, v report.Values) bool { return fmt.Sprint(v.Configured) == "0" }
+
+// isSet is false for a switch that is off on both sides, where an import has left it null.
+func isSet(_ report.Change, v report.Values) bool { return amount(v.Configured) != amount(v.Live) }
+
+func hadValue(_ report.Change, v report.Values) bool { return v.Live != nil && v.Live != "" }
+
+func isSwitchedOff(_ report.Change, v report.Values) bool {
+	isOn := func(value any) bool {
+		word := strings.ToLower(fmt.Sprint(value))
+		return word == "true" || word == "active" || word == "running" || word == "available" || strings.HasPrefix(word, "enabled")
+	}
+	return isOn(v.Live) && !isOn(v.Configured)
+}
+
+func refreshesInstances(c report.Change, _ report.Values) bool {
+	return slices.Contains(c.SetArguments, "instance_refresh")
+}
