@@ -145,7 +145,7 @@ func (w *importWriter) stepForHarms(v *verdict.Verdict) advice.Step {
 	for _, c := range v.Harms() {
 		harms = append(harms, harmsOf(c)...)
 	}
-	text := "Do not apply yet. The apply " + strings.Join(harms[:min(len(harms), maxRepeated)], ". It ") + ". "
+	text := "Do not apply yet. The apply " + strings.Join(harms[:min(len(harms), maxRepeated)], ". The apply ") + ". "
 	if len(harms) > maxRepeated {
 		text += "The list above has further harmful changes. "
 	}
@@ -153,12 +153,8 @@ func (w *importWriter) stepForHarms(v *verdict.Verdict) advice.Step {
 	if w.blocksOut != "" {
 		text += "Without -blocks-out, the command also restores the arguments that an import block cannot. "
 	}
-	if w.terminal == nil || w.autoApprove {
-		text += "If you want such a change, run the command in a terminal and without -auto-approve or -json, and accept the change there."
-	} else {
-		text += "If you want such a change, accept it when the command asks."
-	}
-	return advice.Do(console.Printable(text), w.again())
+	text += "If you want such a change, accept it when the command asks, which it does only in a terminal:"
+	return advice.Do(console.Printable(text), w.next.lines.Again(without(w.next.typed, "json", "auto-approve")))
 }
 
 // showsNoWrapper reports whether hashicorp/aws has rejected the argument that only the wrapper knows.

@@ -49,7 +49,7 @@ func (t *VerdictText) Sections(v *verdict.Verdict) (sections []string) {
 		}
 	}
 	if len(harmful) > 0 {
-		sections = append(sections, "An apply would do HARM, worst first:\n\n"+strings.Join(harmful, "\n\n"))
+		sections = append(sections, "These changes are HARMFUL. The worst come first:\n\n"+strings.Join(harmful, "\n\n"))
 	}
 	if inPlace := slices.Concat(updates, tagged); len(inPlace) > 0 {
 		sections = append(sections, "An apply would change these values in place:\n"+strings.Join(inPlace, "\n"))
@@ -95,19 +95,27 @@ func (t *VerdictText) Describe(c verdict.Change) string {
 		}
 		if e.Kind.IsHarmful() {
 			limit = maxValueOfHarm
-			lines = append(lines, narrow(2, oneLine("It "+e.Text+t.position(c.Address, e.Argument)+".")))
+			lines = append(lines, narrow(2, oneLine("The apply "+e.Text+t.position(c.Address, e.Argument)+".")))
 		} else if c.Harmful && c.Effects[n-1].Kind.IsHarmful() {
-			lines = append(lines, narrow(2, oneLine("It also changes these values of "+c.Address+":")))
+			lines = append(lines, narrow(2, oneLine("The apply also changes these values of "+c.Address+":")))
 		}
 		lines = append(lines, differenceLines(e.Difference, limit)...)
-		if e.Difference != nil && e.Difference.Masked { // the advice about a hidden value repeats the prevention
-			advice = ""
-		}
-		if text := sentences(e.Prevention, advice); text != "" {
+		if text := preventionOf(e, advice); text != "" {
 			lines = append(lines, narrow(6, oneLine(text)))
 		}
 	}
 	return strings.Join(lines, "\n")
+}
+
+// preventionOf joins an effect's prevention with the advice about the code, unless one repeats the other.
+func preventionOf(e verdict.Effect, advice string) string {
+	switch {
+	case advice == "" || e.Difference.Masked:
+		return e.Prevention
+	case e.Kind == verdict.RemovesMembers:
+		return advice
+	}
+	return sentences(e.Prevention, advice)
 }
 
 func (t *VerdictText) position(address, argument string) string {

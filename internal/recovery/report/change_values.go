@@ -225,6 +225,9 @@ func (b *Builder) explainDifference(u update, d Difference) Difference {
 	case i == nil || i.Request == nil:
 	case d.Kind == NotKnown:
 		d.DependsOn = b.pendingSources(i, d.Argument)
+		if isZero(live) && isNeverReturned(i.Address.Type, d.Argument) {
+			d.Live = Unread
+		}
 	case !isZero(live):
 	case isNeverReturned(i.Address.Type, d.Argument), b.ForImportBlocks && i.Restored() != nil && isNotReturned(i, d.Argument, live):
 		d.setNotReturned()

@@ -25,6 +25,8 @@ const (
 	Sensitive Placeholder = "(sensitive value)"
 	// Withheld stands for a value at a place where people often put secrets.
 	Withheld Placeholder = "(not shown)"
+	// Unread stands for a live value that the service does not return.
+	Unread Placeholder = "(not returned)"
 	// Unknown stands for a value that depends on the apply.
 	Unknown Placeholder = "(known after apply)"
 )

@@ -30,7 +30,7 @@ func (j judge) update(c report.Change) (effects []Effect) {
 
 // argument returns the effect of one difference. The first reason for harm that applies decides.
 func (j judge) argument(c report.Change, d report.Difference) Effect {
-	subject := d.Argument + " of " + c.Address
+	subject := c.Address + "." + d.Argument
 	harm := func(kind Kind, text string) Effect {
 		return Effect{Kind: kind, Text: text, Prevention: j.prevention(kind, d)}
 	}
