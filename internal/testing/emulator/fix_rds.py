@@ -1,14 +1,23 @@
 """Corrections to RDS."""
 
+from base64 import b32encode
 from collections.abc import Iterator
 from dataclasses import replace
+from secrets import token_bytes
 from typing import Any
 
 from moto.core.resource_tagging import TaggedResource
-from moto.rds.models import RDSBackend
+from moto.rds.models import DBInstance, RDSBackend
 from moto.rds.responses import RDSResponse
 
 from patching import Method, keep, wrap
+
+
+@wrap(DBInstance, "__init__")
+def give_resource_id(self: Any, original: Method, *args: Any, **kwargs: Any) -> None:
+    """The API reference of DBInstance calls DbiResourceId unique in the region. hashicorp/aws reads an instance by it."""
+    original(*args, **kwargs)
+    self.dbi_resource_id = "db-" + b32encode(token_bytes(16)).decode().rstrip("=")
 
 
 @wrap(RDSResponse, "create_db_instance", "modify_db_instance")
