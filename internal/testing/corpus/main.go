@@ -33,7 +33,8 @@ Runs a copy of each configuration in DIR against the AWS emulator, along these r
   accounts  for configurations with a make.py: that script makes the resources and writes their truth.json,
         then import runs until a user who knows that truth can answer no more questions
   truth the same script, and a plan with an import block for each resource of truth.json, to check that file
-  write that script, or else a bare apply and a lost state, then one import -write in a terminal as that user, and a plan
+  write that script, or else a bare apply and a lost state, then one import -write in a terminal as that user, another in a new
+        clone, and a plan; after status 0 an apply, which fails the route if it does harm or what the output has not named
   bare  hashicorp/aws alone, to check that a configuration works on the emulator
 
 A configuration is a topmost directory with .tf files or a corpus.yaml. Directories named "modules", "_*" or ".*" are not
@@ -49,7 +50,8 @@ The exit status is 1 if a route failed, and 2 if the corpus could not be run.
 To repeat a recovery without its apply, use -hold once, and then -resume with any build or CLI, one run at a time.
 Both take route 3, unless -routes is import, sibling, accounts or write. EXAMPLE/route-ROUTE/env.sh in the held directory
 points a shell at that example's emulator, and changes to its working directory.
-One -hold also serves any seed of -damage. Route write shares the -hold of route import or accounts.
+One -hold also serves any seed of -damage. Route write shares the -hold of route import or accounts,
+and its apply can change the held resources.
 
 Environment ("make corpus" sets it):
   ESTATE_MOTO      the virtual environment of moto
@@ -100,7 +102,7 @@ func parseFlags() options {
 	flag.StringVar(&o.resume, "resume", "", "run the rest of the route, without the destroy, in the `directory` of a -hold")
 	flag.BoolVar(&o.ours, "ours", false, "with -hold or -resume of route sibling: also apply the configuration itself;\n"+
 		"from then on, -resume repeats only the import with both deployments")
-	flag.BoolVar(&o.apply, "apply", false, "end route write with an apply; that can change the resources of a -hold")
+	flag.BoolVar(&o.apply, "apply", false, "in route write: also apply after status 1, and note what that changes")
 	flag.BoolVar(&o.s3Backend, "s3-backend", false, "in route write: give an S3 backend to each configuration that has none")
 	flag.StringVar(&o.seed, "damage", "", "in routes import and sibling: damage the code by this `seed` after the apply,\n"+
 		"and answer the questions of import from the lost state")

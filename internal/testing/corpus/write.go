@@ -52,12 +52,19 @@ func (r *importRoute) writeLostState(ctx context.Context) error {
 		return err
 	}
 	r.scoreLostState(r.lost, pushed)
-	planned := r.planUnlocked(ctx, r.tools.label("plan"))
+	if err := errors.Join(r.checkLostValues(lost), r.importAgain(ctx)); err != nil {
+		return err
+	}
+	planned := r.planAsUser(ctx)
 	if err := r.checkLastPlan(r.before, planned); err != nil || planned.err != nil {
 		return err
 	}
 	r.checkStatus(planned.plan)
-	return r.applyIfAsked(ctx, planned)
+	exists := func(address string) bool {
+		_, existed := lost[address]
+		return existed && r.before.plan[address].Action != "create"
+	}
+	return r.applyAndCompare(ctx, planned, exists, lost)
 }
 
 // writeAccount accepts the whole diff, and expects a plan that duplicates nothing.
@@ -80,13 +87,16 @@ func (r *importRoute) writeAccount(ctx context.Context, written writtenTruth) er
 		return err
 	}
 	r.scoreAccount(truth, pushed)
-	planned := r.planUnlocked(ctx, r.tools.label("plan"))
+	if err := r.importAgain(ctx); err != nil {
+		return err
+	}
+	planned := r.planAsUser(ctx)
 	if planned.err != nil {
 		return planned.err
 	}
 	r.checkAccountPlan(truth, planned.plan)
 	r.checkStatus(planned.plan)
-	return r.applyIfAsked(ctx, planned)
+	return r.applyAndCompare(ctx, planned, func(address string) bool { return truth[address] != nil }, nil)
 }
 
 // importAndWrite runs import -write once, in a terminal. Its log is the transcript.
@@ -103,25 +113,33 @@ func (r *importRoute) importAndWrite(ctx context.Context, user respondent.User) 
 		}
 		return errors.Join(err, logErr)
 	}
-	s := r.runWith(ctx, inTerminal, r.tools.label("import write"), r.tools.provider, "import", "-write", "-cli", r.tools.cli)
+	cli, err := newRecordingCLI(filepath.Join(r.logs, fmt.Sprintf("%02d-cli", r.steps+1)), r.tools.cli)
+	if err != nil {
+		return err
+	}
+	var s step
+	r.written.ofImport = r.timed(func() {
+		s = r.runWith(ctx, inTerminal, r.tools.label("import write"), r.tools.provider, "import", "-write", "-cli", string(cli))
+	})
+	r.written.scratchPlans, err = cli.scratchPlans()
 	r.notes = append(r.notes, "transcript: "+s.log)
 	for _, a := range r.written.Answers {
 		r.notes = append(r.notes, fmt.Sprintf("asked after %.1f s: %s: %s", a.Waited.Seconds(), a.Address, a.Kind))
 	}
 	s.calls = slices.DeleteFunc(s.calls, r.backend.serves)
 	r.checkReadOnly(s)
-	return s.err
+	return cmp.Or(s.err, err)
 }
 
-func (r *importRoute) applyIfAsked(ctx context.Context, planned step) error {
-	if !r.tools.apply {
-		return nil
+// checkLostValues checks that a status 1 has a reason in the lost state.
+func (r *importRoute) checkLostValues(lost map[string]storedInstance) error {
+	pushed, pushedErr := readInstances(filepath.Join(r.logs, pushedFile))
+	used, usedErr := readUsedBlocks(filepath.Join(r.home, lostFile))
+	if err := errors.Join(pushedErr, usedErr); err != nil {
+		return err
 	}
-	applied := r.cli(ctx, r.tools.label("apply"), "apply", planned.planFile)
-	if r.written.apply = "works"; applied.err != nil {
-		r.written.apply = "fails"
-	}
-	return applied.err
+	r.checkNeedlessRefusal(r.before.plan, goneValues(lost, pushed, used))
+	return nil
 }
 
 // importID returns the ID that a user would enter for the resource of a state's instance.

@@ -14,8 +14,11 @@ import (
 // writeScore has the findings of route write.
 type writeScore struct {
 	respondent.Run
+	writeCost
 	duplicated, replaced, unexplained int
-	apply                             string // Whether it works or fails.
+	surprises                         int    // The harmful or unnamed changes of the apply after status 0.
+	apply                             string // Whether it works, fails or has nothing to do.
+	again                             string // Whether the verdict in a new clone is the same or differs.
 }
 
 // scoreLostState compares the pushed state with the lost one. It lists what has not come back, which excuses another plan.
@@ -144,7 +147,7 @@ func writeColumns() []column {
 	wait := func(title string, of func(median, longest time.Duration) time.Duration) column {
 		return column{title, func(r *result) any { return seconds(of(r.written.Waits()).Seconds()) }}
 	}
-	return []column{
+	return append([]column{
 		{"Wrong", func(r *result) any { return r.wrong }},
 		count("Answers", respondent.Yes, respondent.Other, respondent.New),
 		count("Entered IDs", respondent.Entered), count("Skipped", respondent.Skipped),
@@ -157,7 +160,9 @@ func writeColumns() []column {
 		{"Not named", func(r *result) any { return r.written.unexplained }},
 		{"Plan", func(r *result) any { return cmp.Or(r.lastPlan, "not compared") }},
 		{"Apply", func(r *result) any { return cmp.Or(r.written.apply, notRun) }},
-	}
+		{"Surprises", func(r *result) any { return r.written.surprises }},
+		{"Second verdict", func(r *result) any { return cmp.Or(r.written.again, notRun) }},
+	}, costColumns()...)
 }
 
 // seconds is a cell whose column has its maximum as the total.
