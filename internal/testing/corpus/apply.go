@@ -23,7 +23,7 @@ func (r *importRoute) applyAndCompare(ctx context.Context, planned step, exists 
 		r.scoreApply(nil)
 		return nil
 	}
-	a := appliedPlan{exists: exists, lost: lost, printed: r.written.Transcript}
+	a := appliedPlan{exists: exists, lost: lost, drift: r.before.plan, printed: r.written.Transcript}
 	var shown tfjson.Plan
 	err := errors.Join(r.decode(ctx, &shown, "show", "-json", planned.planFile), r.decode(ctx, &a.schemas, "providers", "schema", "-json"))
 	if err != nil {

@@ -16,6 +16,8 @@ type appliedPlan struct {
 	before, after map[string]storedInstance
 	// lost is the state before its loss, or nil. It has the secrets that AWS does not return.
 	lost map[string]storedInstance
+	// drift is the plan before the loss. For the attributes that it changes, lost does not have the live values.
+	drift plan
 	// changes are those of the plan. The emulator ignores some updates that AWS would make.
 	changes []*tfjson.ResourceChange
 	schemas tfjson.ProviderSchemas
@@ -60,7 +62,7 @@ func (a appliedPlan) judge(c *tfjson.ResourceChange) []string {
 		return nil // A new value matters where it reaches a resource, and is seen there.
 	case actions.Create() && a.exists(c.Address):
 		return []string{" was duplicated"}
-	case actions.Create() && !mentions(unwrap(a.printed), c.Address):
+	case actions.Create() && !mentions(rejoin(a.printed, c.Address), c.Address):
 		return []string{" was created, and the output does not name it"}
 	case actions.Create():
 		return nil
@@ -90,7 +92,8 @@ func (a appliedPlan) judgeAttributes(c *tfjson.ResourceChange, before, after map
 		}
 		// A value that AWS does not return is empty after an import. The apply may then send the one that the resource has.
 		original, wasKnown := a.lost[c.Address].attributes[name]
-		isRestored := wasKnown && isEmpty(was) && isSame(configurable(schema, name, original), is)
+		isRestored := wasKnown && isEmpty(was) && isSame(configurable(schema, name, original), is) &&
+			!slices.Contains(a.drift[c.Address].Attributes, name)
 		switch {
 		case isRestored:
 		case isSecretChanged(c, schema, name, was, is):

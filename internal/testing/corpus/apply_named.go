@@ -3,25 +3,20 @@ package main
 import (
 	"regexp"
 	"strings"
-	"unicode/utf8"
-
-	"github.com/tofu-estate/terraform-provider-estate/internal/testing/terminal"
 )
 
 // This file finds what the output of import -write has told its reader.
 
-// unwrap joins the lines that the screen has broken at its edge.
-func unwrap(transcript string) string {
-	var text strings.Builder
-	lines := strings.Split(transcript, "\n")
-	for n, line := range lines {
-		text.WriteString(line)
-		if isBroken := utf8.RuneCountInString(line) == terminal.Columns && indentation(line) > 0 && n+1 < len(lines) &&
-			lines[n+1] != "" && indentation(lines[n+1]) == 0; !isBroken {
-			text.WriteString("\n")
-		}
+// position is a file and a line after an address.
+var position = regexp.MustCompile(`\s+\([^()\s]+:\d+\)`)
+
+// rejoin removes the line breaks inside a name, which a narrow screen puts anywhere.
+func rejoin(text, name string) string {
+	var pattern []string
+	for _, character := range name {
+		pattern = append(pattern, strings.ReplaceAll(regexp.QuoteMeta(string(character)), " ", `\s`))
 	}
-	return text.String()
+	return regexp.MustCompile(strings.Join(pattern, `(?:\n *)?`)).ReplaceAllLiteralString(text, name)
 }
 
 func indentation(line string) int { return len(line) - len(strings.TrimLeft(line, " ")) }
@@ -30,7 +25,7 @@ func indentation(line string) int { return len(line) - len(strings.TrimLeft(line
 // an entry that begins with the address. What precedes an edit of the code does not count, because it is about other code.
 func namesArgument(transcript, address, argument string) bool {
 	afterEdits := editNotice.Split(transcript, -1)
-	text := unwrap(afterEdits[len(afterEdits)-1])
+	text := rejoin(rejoin(position.ReplaceAllString(afterEdits[len(afterEdits)-1], ""), address), address+"."+argument)
 	address, argument = regexp.QuoteMeta(address), regexp.QuoteMeta(argument)
 	if regexp.MustCompile(`(^|\s)` + address + `\.` + argument + `\b`).MatchString(text) {
 		return true

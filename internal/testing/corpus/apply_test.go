@@ -149,6 +149,13 @@ func TestOnlyAnUpdateOfAChildExcusesALossInItsParent(t *testing.T) {
 	}
 }
 
+func TestDriftIsNoRestoredValue(t *testing.T) {
+	a := applyOf(t, "", map[string]thing{"aws_x.a": {actions: "update", lost: `"size": 1`, after: `"size": 1`}})
+	if a.drift = (plan{"aws_x.a": {"update", []string{"size"}}}); len(a.surprises()) != 1 {
+		t.Errorf("got %q", a.surprises())
+	}
+}
+
 func TestANewRandomValueCountsWhereItArrives(t *testing.T) {
 	got := applyOf(t, "", map[string]thing{
 		"random_password.a": {actions: "create", before: "-", after: `"result": "new"`, exists: true},
@@ -176,12 +183,13 @@ func TestWhatTheOutputNames(t *testing.T) {
 Changed main.tf.
 
   main.tf:2  aws_x.row["a b"]  size  1; AWS has "name"
-  main.tf:3  aws_x.entry
+  aws_x.entry
+  (main.tf:3)
     disk[0].size: 1; AWS has 2
     parent: It depends on aws_x.other, which an apply creates.
   main.tf:4  aws_x.next
     name: "a"; AWS has "b"
-  ` + long[:78] + "\n" + long[78:] + `
+  ` + long[:78] + "\n  " + long[78:] + `
     size: 1; AWS has 2
 
     policy: of nothing

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -19,8 +20,9 @@ type verdict struct {
 }
 
 type verdictChange struct {
-	Address, Action string
-	Effects         []struct{ Kind, Argument, Text string }
+	Address string
+	// Only a harmful effect has a prevention.
+	Effects []struct{ Kind, Text, Prevention string }
 }
 
 // importAgain runs the command once more, with the pushed state and the edited code, as a colleague would in a new clone.
@@ -73,18 +75,37 @@ func compareVerdicts(first respondent.Run, second *verdict, succeeded bool) (dif
 	if succeeded && !second.Harmless {
 		differences = append(differences, "the second run has status 0 for a plan that it calls harmful")
 	}
-	printed := squeeze(first.Transcript)
+	printed, harms := squeeze(first.Transcript), closingHarms(first.Transcript)
 	for _, c := range second.Changes {
 		if slices.ContainsFunc(first.Answers, func(a respondent.Answer) bool { return a.Kind == respondent.New && a.Address == c.Address }) {
 			continue
 		}
 		for _, effect := range c.Effects {
-			if !strings.Contains(printed, squeeze(effect.Text)) {
-				differences = append(differences, fmt.Sprintf("%s: only the second run says: %s", c.Address, effect.Text))
+			expected := c.Address // The text has other words for a harmless effect, and for a question.
+			if effect.Prevention != "" && effect.Kind != "open_question" {
+				expected = effect.Text
 			}
+			if !strings.Contains(printed, squeeze(expected)) {
+				differences = append(differences, "only the second run says that the apply "+effect.Text)
+			}
+			harms = slices.DeleteFunc(harms, func(harm string) bool { return squeeze(harm) == squeeze(effect.Text) })
 		}
 	}
+	for _, harm := range harms {
+		differences = append(differences, "only the first run says that the apply "+harm)
+	}
 	return differences
+}
+
+var closingWarning = regexp.MustCompile(`Do not apply yet\. The apply (.*?)\. (?:The list above|Prevent each)`)
+
+// closingHarms returns the harms that the last lines repeat. Those are from the plan, while the lists above can be predictions.
+func closingHarms(transcript string) []string {
+	found := closingWarning.FindStringSubmatch(strings.Join(strings.Fields(transcript), " "))
+	if found == nil {
+		return nil
+	}
+	return strings.Split(found[1], ". The apply ")
 }
 
 // squeeze removes all white space, because the screen breaks a line anywhere.

@@ -5,6 +5,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/respondent"
@@ -55,8 +56,10 @@ func TestALostStateWithAnEmptyPlanAndAllValuesNeedsStatusZero(t *testing.T) {
 }
 
 func TestTheSecondVerdict(t *testing.T) {
-	const printed = "  aws_x.a\n    sets a new\n    password\n"
-	harmful := decoded[*verdict](t, `{"changes": [{"address": "aws_x.a", "effects": [{"text": "sets a new password"}]}]}`)
+	const printed = "Do not apply yet. The apply sets a new\npassword. Prevent each of these."
+	twoHarms := strings.Replace(printed, "Prevent", "The apply stops aws_x.b. Prevent", 1)
+	update := decoded[*verdict](t, `{"harmless": true, "changes": [{"address": "aws_x.a", "effects": [{"text": "changes a size"}]}]}`)
+	harmful := decoded[*verdict](t, `{"changes": [{"address": "aws_x.a", "effects": [{"text": "sets a new password", "prevention": "Do not."}]}]}`)
 	calledNew := []respondent.Answer{{Address: "aws_x.a", Kind: respondent.New}}
 	for name, test := range map[string]struct {
 		first     respondent.Run
@@ -67,7 +70,10 @@ func TestTheSecondVerdict(t *testing.T) {
 		"both harmless":            {respondent.Run{}, &verdict{Harmless: true}, true, 0},
 		"both harmful":             {respondent.Run{Status: 1, Transcript: printed}, harmful, false, 0},
 		"no verdict":               {respondent.Run{}, nil, true, 1},
-		"the harm is forgotten":    {respondent.Run{Status: 1, Transcript: printed}, &verdict{Harmless: true}, true, 1},
+		"the harm is forgotten":    {respondent.Run{Status: 1, Transcript: printed}, &verdict{Harmless: true}, true, 2},
+		"one harm is forgotten":    {respondent.Run{Status: 1, Transcript: twoHarms}, harmful, false, 1},
+		"the same update":          {respondent.Run{Transcript: "aws_x.a"}, update, true, 0},
+		"another update":           {respondent.Run{Transcript: "aws_x.b"}, update, true, 1},
 		"another harm":             {respondent.Run{Status: 1}, harmful, false, 1},
 		"status 0 despite a harm":  {respondent.Run{Transcript: printed}, harmful, true, 1},
 		"the answer new is absent": {respondent.Run{Answers: calledNew}, harmful, false, 0},
