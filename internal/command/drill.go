@@ -14,6 +14,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/backend"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/drill"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
@@ -115,7 +116,12 @@ func (c *drillCommand) drill(ctx context.Context, in *invocation) (*drill.Report
 		Exceptions: exceptions, ExceptionsPath: path, Writes: c.writes,
 		ReadSettings: func() (providerconfig.Settings, error) { return in.readSettings(ctx) },
 		Accounts:     func(s providerconfig.Settings) *access.Accounts { return in.accounts(s) },
-		Recover: func(ctx context.Context, o recovery.Options) (*report.Result, error) {
+		Recover: func(ctx context.Context, o recovery.Options) (_ *report.Result, err error) {
+			if o.Matching != nil {
+				if o.Matching.Workspaces, err = in.otherWorkspaces(ctx, cli, in.tree, backend.ReadWorkspaces); err != nil {
+					return nil, err
+				}
+			}
 			progress, end := in.rebuildProgress()
 			defer end()
 			o.Version, o.Guard, o.Progress = Version, true, progress

@@ -48,8 +48,9 @@ it has found. The block of a doubtful resource is commented out: uncomment the
 right one, and run the command again. Always redirect with >>, because > would
 empty the file that has your answers.
 
-A name shows which resource is meant, but not who manages it. Name the states of
-other configurations in the account with -exclude-state.
+A name shows which resource is meant, but not who manages it. The resources of
+the backend's other workspaces are left out. Name the states of other
+configurations in the account with -exclude-state.
 `,
 		success: "Every instance was found. With -write: no question is open, and the plan has no harmful change that you have not accepted.",
 		findings: "Some instances need a decision, or were not found. With -write: a question is open, the push was not made, or the plan " +

@@ -13,9 +13,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/zclconf/go-cty/cty"
-
-	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory"
 	"github.com/tofu-estate/terraform-provider-estate/internal/inventory/providerconfig"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/atomicfile"
@@ -135,6 +132,9 @@ func (c *recoveryOptions) rebuildWith(
 	if matching != nil {
 		added = readUnapplied(in.dir, stored.Location, prior)
 		matching.Unapplied = added
+		if matching.Workspaces, err = in.otherWorkspaces(ctx, tool, settings.Tree, stored.ReadWorkspaces); err != nil {
+			return nil, next, err
+		}
 	}
 	if state, err := tfstate.Parse(prior); err == nil {
 		applied := slices.DeleteFunc(inventory.FromState(state), func(r inventory.StateResource) bool { return added[r.Address.String()] })
@@ -224,15 +224,11 @@ const digestDelay = 3 * time.Second
 func (c *recoveryOptions) remainingState(
 	ctx context.Context, in *invocation, tool tfcli.CLI, settings providerconfig.Settings, estate string,
 ) (*backend.Stored, []byte, error) {
-	o := backend.Options{CLI: tool, Pause: digestDelay}
-	o.Open = func(ctx context.Context, block cty.Value) (*awsclient.Session, error) {
-		return awsclient.OpenBlock(ctx, block, Version, "")
-	}
-	var err error
-	if o.CLI.Variables, err = tfcli.WithPlanVariables(in.dir, tool.Variables); err != nil {
+	o, err := backendOptions(tool, settings.Tree)
+	if err != nil {
 		return nil, nil, err
 	}
-	o.Tree, o.Estates = settings.Tree, []string{estate, os.Getenv(ownership.EstateVariable)}
+	o.Estates = []string{estate, os.Getenv(ownership.EstateVariable)}
 	for _, b := range settings.Blocks {
 		o.Estates, o.PreviousEstates = append(o.Estates, b.Estate), append(o.PreviousEstates, b.PreviousEstates...)
 	}

@@ -50,6 +50,8 @@ type Matching struct {
 	ForImportBlocks bool
 	// OtherStates manage resources that are never matched.
 	OtherStates []source.OtherState
+	// Workspaces are the states of the backend's other workspaces. Only an answer or an import block takes one of their resources.
+	Workspaces []source.OtherState
 	// Unapplied are the addresses of the instances in the prior state that an import has added since the last apply. The report
 	// treats their differences from the configuration as those of found resources, and not as changes that the user intends.
 	Unapplied map[string]bool

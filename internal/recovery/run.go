@@ -43,6 +43,7 @@ func newRun(o Options, tree *configuration.Tree, prior *tfstate.File) *run {
 	r.fetcher.Planned = func() []*graph.Instance { return r.graph.Planned }
 	if m := o.Matching; m != nil {
 		r.forImportBlocks, r.fetcher.OtherStates = m.ForImportBlocks, source.NewOtherStates(m.OtherStates)
+		r.fetcher.Workspaces = source.NewOtherStates(m.Workspaces)
 	}
 	r.begin(o, tree, prior)
 	return r

@@ -79,6 +79,8 @@ type Stored struct {
 	Findings []Finding `json:"findings"`
 	// Unchecked has a sentence for each part of the backend that could not be read directly.
 	Unchecked []string `json:"unchecked,omitempty"`
+	// OtherWorkspaces are the names of the backend's other workspaces, sorted. ReadWorkspaces sets them.
+	OtherWorkspaces []string `json:"other_workspaces,omitempty"`
 	// Remaining is the stored state if a recovery may keep its instances, and otherwise empty.
 	Remaining []byte `json:"-"`
 	// Encrypted is set if OpenTofu is known to have encrypted the state.

@@ -35,7 +35,7 @@ func choiceIsAnothers(s *solver, c claim) *objection {
 	if slices.Contains(s.graph.Taken, c.resource.Key) {
 		return objectWith(problem.ManagedOtherwise("The state has " + c.resource.ID + " under another address."))
 	}
-	if p := s.otherOwner(c.node, c.resource); p != nil && p.Holder == nil && p.Cause != problem.Unreadable {
+	if p := s.otherOwner(c.node, c.resource); p != nil && !canBeTaken(p) && p.Cause != problem.Unreadable {
 		return objectWith(p)
 	}
 	return nil

@@ -22,6 +22,7 @@ func answerScenarios() []scenario {
 		with("choice-is-anothers", "aws_s3_bucket.a bucket=data !chosen=logs; "+bucket, "aws_s3_bucket logs bucket=logs",
 			"absent … is the resource of aws_s3_bucket.b"),
 		with("choice-is-anothers", "aws_vpc.a !chosen=vpc-2", twins+" !state=Elsewhere.", "absent … Elsewhere."),
+		with("chosen-by-user", "aws_vpc.a !chosen=vpc-2", twins+" !workspace=staging", "identified vpc-2 … Another workspace has it."),
 		with("said-to-be-new", "aws_vpc.a cidr_block=a !new", twins, "absent … You said that it is new."),
 		inside(subnet+" !new", twins, "unknown [] inside aws_vpc.a"),
 		inside("aws_route.r destination=d route_table_id=${aws_route_table.t}; aws_route_table.t vpc_id=${aws_vpc.a}; aws_vpc.a",

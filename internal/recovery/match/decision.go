@@ -122,6 +122,8 @@ type Candidate struct {
 	// Owner is a sentence that names who else manages it, or "". Holder is set if an import block can take it over from that owner.
 	Owner  string
 	Holder *problem.Holder
+	// IsOfWorkspace is set if that owner is another workspace, from which the user can take this resource alone.
+	IsOfWorkspace bool
 	// ShownValues help a user to recognize it, such as `tags.Name = "prod"`. They are set only for a candidate that is shown.
 	ShownValues []string
 	// Reasons are sentences that say why it is offered. Comparison is nil unless it has been compared.

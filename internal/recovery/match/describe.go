@@ -52,7 +52,7 @@ func (s *solver) complete(n *node, c *Candidate) {
 	}
 	if c.Resource != nil {
 		if p := s.otherOwner(n, c.Resource); p != nil {
-			c.Owner, c.Holder = p.Reason, p.Holder
+			c.Owner, c.Holder, c.IsOfWorkspace = p.Reason, p.Holder, p.Workspace != nil
 		}
 		if answer := s.compare(n, c.Resource); answer != nil && answer.Comparison != nil {
 			c.Comparison = answer.Comparison

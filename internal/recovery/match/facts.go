@@ -159,6 +159,8 @@ type Owners struct {
 	// Stack is set if a CloudFormation stack has the resource. Former is a sentence that says why the tags of a stack do not count.
 	Stack  *problem.Problem
 	Former string
+	// Workspace is set if another workspace of the same backend has the resource.
+	Workspace *problem.Problem
 	// Unreadable is set if the tags could not be read.
 	Unreadable *problem.Problem
 }

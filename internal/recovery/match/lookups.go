@@ -108,6 +108,7 @@ func (s *solver) reject(n *node, o *objection) {
 		return
 	}
 	c := o.candidates[0]
+	c.IsOfWorkspace = p.Workspace != nil
 	if p.Holder != nil {
 		c.Owner, c.Holder, p.Reason = p.Reason, p.Holder, "The resource that it names, "+c.ID()+", has another owner. "+p.Reason
 	} else if statusOf(&p) == StatusAbsent {
@@ -141,7 +142,7 @@ func hasOtherOwner(s *solver, c claim) *objection {
 		return nil
 	}
 	switch p := s.otherOwner(c.node, c.resource); {
-	case p == nil, c.Match.Method == ByImport && p.Holder != nil:
+	case p == nil, c.Match.Method == ByImport && canBeTaken(p):
 		s.noteHolders(c.node)
 		c.Match.Rules = append(c.Match.Rules, s.vetoed[c.node]...)
 		return nil

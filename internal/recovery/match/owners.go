@@ -53,6 +53,14 @@ func otherState(s *solver, c claim) *objection {
 	return managedOtherwise(sentence != "", sentence)
 }
 
+// otherWorkspace rejects a resource that another workspace of the backend has. An answer overrules it, as an import block does.
+func otherWorkspace(s *solver, c claim) *objection {
+	return objectWith(s.owners(c.node, c.resource).Workspace)
+}
+
+// canBeTaken reports whether the user may choose a resource in spite of its other owner.
+func canBeTaken(p *problem.Problem) bool { return p.Holder != nil || p.Workspace != nil }
+
 // otherTool rejects a resource with the tags of a service or a controller, such as Auto Scaling. Package tagrules has those tags.
 func otherTool(s *solver, c claim) *objection {
 	tool := s.owners(c.node, c.resource).Tool

@@ -47,7 +47,7 @@ func (s *solver) releasedBy(h *problem.Holder) *node {
 			}
 			o := s.owners(n, n.live())
 			for _, p := range o.held() {
-				if !p.Holder.IsOfParent && o.State == "" {
+				if !p.Holder.IsOfParent && o.State == "" && o.Workspace == nil {
 					s.releasers[p.Holder.ID] = cmp.Or(s.releasers[p.Holder.ID], n)
 				}
 			}
@@ -77,6 +77,9 @@ func (s *solver) noteHolders(n *node) {
 		if by != nil && by != n && n.Match.Method != ByImport {
 			sentences = append(sentences, "It is released, because "+by.Address+" has another resource of that owner.")
 		}
+	}
+	if p := o.Workspace; p != nil {
+		n.Match.Holders, sentences = append(n.Match.Holders, *p.Workspace), append(sentences, p.Reason)
 	}
 	n.Match.Evidence = strings.Join(slices.DeleteFunc(sentences, func(text string) bool { return text == "" }), " ")
 }

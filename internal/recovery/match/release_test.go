@@ -25,6 +25,8 @@ func releaseScenarios() []scenario {
 		with("not-released", answered, stack+" !state=Elsewhere.", "ambiguous"),
 		with("not-released", bucket+"; aws_route.r !import=route-1", logs+"; aws_route route-1 !stack=web", "ambiguous"),
 		with("other-state", answered, logs+" !state=Elsewhere.; aws_vpc vpc-1 !stack=web", "absent … Elsewhere."),
+		with("not-released", answered, stack+" !workspace=staging", "ambiguous"),
+		with("other-workspace", answered, logs+" !workspace=staging; aws_vpc vpc-1 !stack=web", "absent … Another workspace"),
 		with("other-tool", answered, logs+" !tool=Karpenter; aws_vpc vpc-1 !stack=web", "absent … Karpenter"),
 		with("part-of-rejected", "aws_s3_bucket_policy.p bucket=${aws_s3_bucket.b:bucket}; "+bucket,
 			logs+"; aws_s3_bucket_policy policy-1 bucket=logs", "ambiguous … part of the resource"),

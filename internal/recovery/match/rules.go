@@ -85,6 +85,7 @@ func table() []row {
 		veto("managed-by-aws", Import, managedByAWS, ofOwner),
 		veto("unreadable-tags", Import, unreadableTags, ofOwner),
 		veto("other-address", Import, otherAddress, ofOwner),
+		veto("other-workspace", Import, otherWorkspace, ofOwner),
 		// One answer releases the resources of a stack or another estate. See release.go.
 		veto("not-released", Import, notReleased, ofOwner),
 		veto("release", Import, release, ofHolder),

@@ -48,6 +48,7 @@ func scenarios() []scenario {
 		owned("unique-arguments", "", "identified logs"),
 		owned("other-estate", "!estate", "absent … another estate"),
 		owned("other-state", "!state=Elsewhere.", "absent … logs, is excluded. Elsewhere."),
+		owned("other-workspace", "!workspace=staging", "absent … logs, is excluded. Another workspace has it."),
 		owned("other-tool", "!tool=CloudFormation", "absent … managed by CloudFormation"),
 		owned("has-other-owner", "!tool=CloudFormation", "absent"),
 		owned("managed-by-aws", "!aws", "absent … AWS manages it"),

@@ -387,6 +387,10 @@ func ownersOf(i *Instance, r *thing) *Owners {
 	if !o.HasAddress {
 		o.TaggedAs = r.properties["tagged"]
 	}
+	if is("workspace") {
+		o.Workspace = problem.ManagedOtherwise("Another workspace has it.")
+		o.Workspace.Workspace = &problem.Holder{Name: r.properties["workspace"]}
+	}
 	if is("estate") {
 		o.Estate = problem.ManagedOtherwise("It belongs to another estate.")
 	}

@@ -36,6 +36,8 @@ type Problem struct {
 	PlanRemedy string
 	// Holder is set if one answer of the user can release the resource from its other owner.
 	Holder *Holder
+	// Workspace is set if another workspace of the backend has the resource. The user can take it, which releases no other.
+	Workspace *Holder
 	// HasOwnAdvice is set if the choices suit import too, which otherwise has its own for each cause.
 	HasOwnAdvice bool
 }

@@ -74,7 +74,7 @@ type Candidate struct {
 	Reasons []string `json:"reasons,omitempty"`
 	// Owner is a sentence that names who else manages it, or "".
 	Owner string `json:"owner,omitempty"`
-	// Releasable is set if that owner is a stack or another estate, from which an import block takes the resource over.
+	// Releasable is set if that owner is a stack, another estate or another workspace, from which an import block takes the resource over.
 	Releasable bool `json:"releasable,omitempty"`
 }
 
@@ -182,6 +182,7 @@ func (b *Builder) addCandidates(out *Match, i *graph.Instance, shown []match.Can
 			c.Differences = slices.DeleteFunc(slices.Clone(c.Differences), func(name string) bool { return name == "name" })
 		}
 		one := Candidate{ID: c.ID(), Differences: c.Differences, Values: b.candidateDifferences(i, c), Owner: c.Owner, Releasable: c.Holder != nil}
+		one.Releasable = one.Releasable || c.IsOfWorkspace
 		if c.Resource != nil {
 			one.Target = source.Of(i).Target(i, source.FoundOf(i, &match.Match{Resource: c.Resource}))
 		} else {

@@ -32,8 +32,8 @@ type Fetcher struct {
 	Version     string
 	// MovedFrom returns the addresses that moved blocks replace with one.
 	MovedFrom func(markers.Address) []markers.Address
-	// OtherStates manage resources that are never matched.
-	OtherStates OtherStates
+	// OtherStates manage resources that are never matched. Those of Workspaces are matched only if the user names them.
+	OtherStates, Workspaces OtherStates
 	// KeepsReads is set if the run will repeat its reads, which then come from memory.
 	KeepsReads bool
 	// Placeholders are the texts that stand for the values which are still being searched for, as of the last plan.

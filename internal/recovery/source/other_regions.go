@@ -96,7 +96,8 @@ func (s *Fetcher) findByName(ctx context.Context, i *graph.Instance) string {
 		return ""
 	}
 	f, err := Of(i).Find(ctx, i, TagsOrArguments)
-	if err != nil || f == nil || s.IsClaimed(i.Address.Type, f.State) || s.checkOwner(i, "It", f.Tags) != nil || s.stateWith(i, f) != "" {
+	if err != nil || f == nil || s.IsClaimed(i.Address.Type, f.State) || s.checkOwner(i, "It", f.Tags) != nil || s.stateWith(i, f) != "" ||
+		s.Workspaces.holderOf(i.Address.Type, "", f.State) != "" {
 		return ""
 	}
 	return f.ID()

@@ -61,7 +61,7 @@ func (s *Fetcher) Screen(ctx context.Context, i *graph.Instance, all []*match.Re
 func (s *Fetcher) Owners(i *graph.Instance, r *match.Resource) *match.Owners {
 	f, typeName := handleOf(r), i.Address.Type
 	if !i.IsInAWS() {
-		return &match.Owners{Tool: f.Manager, State: s.OtherStates.holderOfNamed(typeName, f.State)}
+		return &match.Owners{Tool: f.Manager, State: s.OtherStates.holderOfNamed(typeName, f.State), Workspace: s.inWorkspace(i, f)}
 	}
 	resolver := discovery.Resolver{Estates: s.EstatesOf(i.Request.Provider.Config())}
 	isShared, tags := tagrules.Of(typeName).Shared, f.Tags // shared tags are those of another resource
@@ -77,7 +77,7 @@ func (s *Fetcher) Owners(i *graph.Instance, r *match.Resource) *match.Owners {
 		return out
 	}
 	seen, _ := stored.(managers) // Screen stores nothing else
-	out.State, out.ByAWS = s.stateWith(i, f), seen.byAWS
+	out.State, out.Workspace, out.ByAWS = s.stateWith(i, f), s.inWorkspace(i, f), seen.byAWS
 	if len(seen.tags) > 0 {
 		out.Tool = tagrules.OtherManager(typeName, seen.tags, i.ForMatcher().Configured().Tags())
 	}

@@ -37,11 +37,18 @@ type OtherStates map[match.Key][]storedResource
 
 // storedResource is a resource in another state.
 type storedResource struct {
-	// text says which state has the resource.
-	text string
+	// state is the name of the state, and address the one that the resource has there.
+	state, address string
 	identifiers
+	// accounts are those in the ARNs of all resources with the same provider configuration.
+	accounts []string
 	// incarnation is named.Incarnation.
 	incarnation string
+}
+
+// text says which state has the resource.
+func (r storedResource) text() string {
+	return fmt.Sprintf("The state %s has it as %s.", r.state, r.address)
 }
 
 // identifiers are what tells a resource from others. Each is empty if the resource's attributes do not show it.
@@ -105,26 +112,26 @@ func NewOtherStates(all []OtherState) OtherStates {
 	out := OtherStates{}
 	for _, other := range all {
 		objects := slices.DeleteFunc(slices.Clone(other.State.Objects), func(o tfstate.Object) bool { return o.Mode != addrs.Managed })
-		stored, parents := make([]identifiers, len(objects)), map[[3]string]identifiers{}
+		stored, parents, accounts := make([]identifiers, len(objects)), map[[3]string]identifiers{}, map[string][]string{}
 		for n, o := range objects {
 			stored[n] = identifiersOf(o.Address.Type, StoredValue(o))
+			accounts[o.ProviderConfig] = tfvalue.Distinct(append(accounts[o.ProviderConfig], stored[n].account))
 			for _, id := range tfvalue.Distinct(append([]string{stored[n].name}, stored[n].ids...)) {
 				parents[[3]string{o.ProviderConfig, stored[n].kind, id}] = stored[n]
 			}
 		}
 		for n, o := range objects {
-			text := fmt.Sprintf("The state %s has it as %s.", other.Name, o)
 			if !inventory.IsAWSType(o.Address.Type) {
 				value := StoredValue(o)
 				key := namedKey(o.Address.Type, value)
-				out[key] = append(out[key], storedResource{text: text, incarnation: named.Incarnation(value)})
+				out[key] = append(out[key], storedResource{state: other.Name, address: o.String(), incarnation: named.Incarnation(value)})
 				continue
 			}
 			// A resource without an ARN is where its parent is.
 			one, parent := stored[n], parents[[3]string{o.ProviderConfig, stored[n].parentKind, stored[n].parentID}]
 			one.account, one.region = cmp.Or(one.account, parent.account), cmp.Or(one.region, parent.region)
 			for _, key := range one.keys() {
-				out[key] = append(out[key], storedResource{text: text, identifiers: one})
+				out[key] = append(out[key], storedResource{state: other.Name, address: o.String(), identifiers: one, accounts: accounts[o.ProviderConfig]})
 			}
 		}
 	}
@@ -133,6 +140,14 @@ func NewOtherStates(all []OtherState) OtherStates {
 
 // holderOf returns a sentence that names the state which has a live resource, or "". account is that of the credentials.
 func (s OtherStates) holderOf(typeName, account string, value tfvalue.Object) string {
+	if all := s.having(typeName, account, value); len(all) > 0 {
+		return all[0].text()
+	}
+	return ""
+}
+
+// having returns the entries for a live resource.
+func (s OtherStates) having(typeName, account string, value tfvalue.Object) (all []storedResource) {
 	live := identifiersOf(typeName, value)
 	if parent := awstypes.Of(live.parentKind); len(discovery.NamingArguments(parent.Name)) > 0 && !match.IsARN(live.parentID) {
 		live.account = cmp.Or(live.account, account) // a parent that is found by its bare name is in the credentials' account
@@ -140,11 +155,11 @@ func (s OtherStates) holderOf(typeName, account string, value tfvalue.Object) st
 	for _, key := range live.keys() {
 		for _, stored := range s[key] {
 			if live.isSame(stored.identifiers) {
-				return stored.text
+				all = append(all, stored)
 			}
 		}
 	}
-	return ""
+	return all
 }
 
 func namedKey(typeName string, value tfvalue.Object) match.Key {
@@ -158,7 +173,7 @@ func (s OtherStates) holderOfNamed(typeName string, value tfvalue.Object) string
 	live := named.Incarnation(value)
 	for _, stored := range s[namedKey(typeName, value)] {
 		if live == "" || stored.incarnation == "" || live == stored.incarnation {
-			return stored.text
+			return stored.text()
 		}
 	}
 	return ""

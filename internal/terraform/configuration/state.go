@@ -13,12 +13,19 @@ import (
 )
 
 // StatePath returns the file in which a local backend stores the state of the selected workspace.
-func (t *Tree) StatePath(local location.Backend) string {
-	path := cmp.Or(local.Setting("path"), "terraform.tfstate")
-	if t.workspace != "default" {
-		path = filepath.Join(cmp.Or(local.Setting("workspace_dir"), "terraform.tfstate.d"), t.workspace, "terraform.tfstate")
+func (t *Tree) StatePath(local location.Backend) string { return t.StatePathOf(local, t.workspace) }
+
+// StatePathOf is StatePath for any workspace.
+func (t *Tree) StatePathOf(local location.Backend, workspace string) string {
+	if workspace != "default" {
+		return filepath.Join(t.WorkspaceDir(local), workspace, "terraform.tfstate")
 	}
-	return within(t.Root.Dir, path)
+	return within(t.Root.Dir, cmp.Or(local.Setting("path"), "terraform.tfstate"))
+}
+
+// WorkspaceDir returns the directory in which a local backend has a subdirectory for each workspace but the default one.
+func (t *Tree) WorkspaceDir(local location.Backend) string {
+	return within(t.Root.Dir, cmp.Or(local.Setting("workspace_dir"), "terraform.tfstate.d"))
 }
 
 // RemoteStateError means that only the CLI can read the state.

@@ -80,6 +80,11 @@ func (b Backend) workspace(selected string) (name, organization string) {
 	return cmp.Or(text(block["name"]), text(block["prefix"])+selected), b.value("organization", "TF_CLOUD_ORGANIZATION")
 }
 
+// HasWorkspaces is false for a backend with only one state: http, and HCP Terraform with a block that names its workspace.
+func (b Backend) HasWorkspaces() bool {
+	return b.kind() != "http" && text(b.block("workspaces")["name"]) == ""
+}
+
 // text returns v if it is a string, and "" otherwise.
 func text(v any) string {
 	s, _ := v.(string)
