@@ -48,6 +48,8 @@ func (s importSteps) next() (warnings []string, steps []advice.Step) {
 	case s.file == "" && s.isUnusable():
 		return []string{"Do not apply import blocks to what the backend holds."},
 			s.write("Run this, which prints how to repair the backend and put the resources into its state:")
+	case len(s.out.Moves) > 0:
+		return nil, s.list(s.stepForMoves(s.out))
 	case s.report.NeedsState():
 		return []string{"Do not apply the import blocks, because they cannot restore all of these instances."},
 			s.write(s.writeText(hasQuestions))

@@ -76,6 +76,8 @@ func (s importSteps) all() []advice.Step {
 	case s.file == "" && s.isUnusable():
 		return s.list(steps, advice.Do("Do not apply import blocks to what the backend holds. Write a state instead, and follow the steps "+
 			"that put it there:", s.asState()))
+	case len(s.out.Moves) > 0:
+		return s.list(steps, s.stepForMoves(s.out)...)
 	case s.report.NeedsState():
 		return s.list(steps, advice.Do("Do not apply import blocks, because they cannot restore all of these instances. Write a state "+
 			"instead, and follow the steps that are printed then:", s.asState()))

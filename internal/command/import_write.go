@@ -218,9 +218,12 @@ func (w *importWriter) leavePushToUser() error {
 		return err
 	}
 	w.next = w.newNextSteps(w.in, out.tool, w.next.owner, out.Backend)
-	if out.File == "" {
+	switch {
+	case len(out.Moves) > 0:
+		out.Steps = w.next.list(w.next.stepForMoves(out))
+	case out.File == "":
 		out.Steps = w.next.list(out.Backend.Checks(), advice.Do("Then run "+advice.ThisCommand+" again.", w.next.lines.Again(w.next.typed)))
-	} else {
+	default:
 		out.Steps = w.next.list(slices.Concat(holderSteps(out.Result), w.next.push(out.state, out.Result, !hasOpenQuestion(out.Result))))
 	}
 	w.in.tell(w.next.describe(out))

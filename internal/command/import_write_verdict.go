@@ -124,6 +124,8 @@ func (w *importWriter) stepsAfter(v *verdict.Verdict, plan tfcli.PlanSummary) []
 	case slices.ContainsFunc(plan.Errors, showsNoWrapper):
 		return append(steps, advice.Do("The provider block has an estate, but the wrapper around hashicorp/aws is not installed here. Install "+
 			"the wrapper, and run the command again:", w.next.lines.Setup("-install-only -write"), w.again()))
+	case !v.Harmless && len(w.out.Moves) > 0:
+		return append(steps, w.next.stepForMoves(w.out.rebuilt)...)
 	case v.HasOpenQuestion():
 		return append(steps, w.stepForQuestions())
 	case len(v.Failures) > 0:

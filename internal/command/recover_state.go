@@ -161,7 +161,7 @@ func (c *recoveryOptions) rebuildWith(
 		CLI: tool, Prior: prior, Deployment: in.deployment(settings, owner.Estate), Matching: matching,
 		Owner: owner, Orphans: c.orphans, Regions: c.regions, Version: Version, Guard: true,
 	}
-	if out.Result, err = find(ctx, options, out); err == nil && stored.Reconsider(owner, countDisplaced(out.Result)) {
+	if out.Result, err = find.withRenames(ctx, options, out); err == nil && stored.Reconsider(owner, countDisplaced(out.Result)) {
 		options.Prior = nil
 		out.Result, err = find(ctx, options, out)
 	}

@@ -52,6 +52,9 @@ type Matching struct {
 	OtherStates []source.OtherState
 	// Workspaces are the states of the backend's other workspaces. Only an answer or an import block takes one of their resources.
 	Workspaces []source.OtherState
+	// KeepsPrior, if set, gets the old address of each instance whose block was renamed, with whether its values leave no doubt. The run
+	// fails if it returns false.
+	KeepsPrior func(isExact map[string]bool) bool
 	// Unapplied are the addresses of the instances in the prior state that an import has added since the last apply. The report
 	// treats their differences from the configuration as those of found resources, and not as changes that the user intends.
 	Unapplied map[string]bool

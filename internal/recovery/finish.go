@@ -31,6 +31,8 @@ func (r *run) finish(ctx context.Context) (*report.Result, error) {
 	b.WarnIfNothingFound()
 	r.warnAboutPreviousEstates(b)
 	r.warnAboutBoundSlots(b)
+	r.warnAboutKept(b)
+	r.warnAboutUnpaired(b)
 	r.warnAboutCrashes(b)
 	orphans, err := r.findOrphans(ctx, b)
 	if err != nil {
@@ -57,6 +59,8 @@ func (r *run) finish(ctx context.Context) (*report.Result, error) {
 	if b.Assumed, err = r.findAssumptions(ctx); err != nil {
 		return nil, err
 	}
+	s = r.toStore(s)
+	b.Moves = r.movedBlocks(s)
 	result := b.Result(slices.Concat(unreached, orphans))
 	if result.Plans = r.plans; !r.forImportBlocks {
 		result.State, err = s.Encode()

@@ -25,7 +25,7 @@ import (
 func (r *run) checkNextPlan(ctx context.Context, s *tfstate.File, b *report.Builder) {
 	done := map[[2]string]bool{}
 	for again := true; again; {
-		next, err := r.planner.Check(ctx, s)
+		next, err := r.planner.Check(ctx, r.refreshed(s))
 		again, b.Overlooked = false, map[string]report.Overlooked{}
 		if b.SetNextPlan(next, r.planner.IsWrapped()); next == nil {
 			b.WarnAs("Next plan not checked", "The state is not affected, but review its first plan with care: %s", err)

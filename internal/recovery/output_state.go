@@ -59,6 +59,9 @@ func (r *run) settleAndFinish(ctx context.Context) (*report.Result, error) {
 	if err := r.settle(ctx); err != nil {
 		return nil, err
 	}
+	if err := r.checkPrior(); err != nil {
+		return nil, err
+	}
 	return r.finish(ctx)
 }
 

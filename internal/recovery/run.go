@@ -30,6 +30,7 @@ type run struct {
 	evaluate func(context.Context) (*graph.Plan, error)
 	plans    int
 	matcher  matcher
+	rereads  rereads
 	crashes  *crashes
 	// listEverything lists the resources of all estates.
 	listEverything  func(context.Context) []inventory.Listing
@@ -52,11 +53,20 @@ func newRun(o Options, tree *configuration.Tree, prior *tfstate.File) *run {
 // begin forgets all decisions, and keeps all facts.
 func (r *run) begin(o Options, tree *configuration.Tree, prior *tfstate.File) {
 	r.Options, r.graph, r.plans = o, graph.Of(tree, prior, values.CarriesValue), 0
-	r.matcher = matcher{facts: r.matcher.facts, recorder: r.matcher.recorder}
 	r.fetcher.Policy, r.fetcher.MovedFrom = o.policy(prior), tree.MovedFrom()
+	r.ledger, r.crashes, r.rereads.byAddress = &ledger{}, &crashes{}, nil
+	r.startOver()
+}
+
+// startOver forgets all instances and decisions, and keeps the facts, the answers and the revisions of the prior state.
+func (r *run) startOver() {
+	r.graph.ByName, r.graph.Planned = map[string]*graph.Instance{}, nil
+	r.matcher = matcher{facts: r.matcher.facts, recorder: r.matcher.recorder}
+	answers := r.ledger.answers
 	r.fetcher.SetGraph(r.graph)
-	r.ledger, r.crashes = newLedger(r.graph), &crashes{}
-	r.values = values.New(r.graph, r.ledger, values.Options{Dir: o.CLI.Dir, ForImportBlocks: r.forImportBlocks})
+	r.ledger = newLedger(r.graph)
+	r.ledger.answers = answers
+	r.values = values.New(r.graph, r.ledger, values.Options{Dir: r.CLI.Dir, ForImportBlocks: r.forImportBlocks})
 	r.ledger.secrets = r.values.Secrets
 }
 
@@ -69,8 +79,18 @@ func (r *run) settle(ctx context.Context) error {
 		if err := r.plan(ctx); err != nil {
 			return err
 		}
-		if err := r.advance(ctx); err != nil || !r.hasAdvanced() {
+		isRevised, err := r.revisePrior(ctx)
+		if err == nil && !isRevised {
+			err = r.advance(ctx)
+		}
+		switch {
+		case err != nil:
 			return err
+		case isRevised, !r.hasAdvanced() && r.mayRevise() && r.pairSettled(ctx):
+			r.startOver()
+			continue
+		case !r.hasAdvanced():
+			return nil
 		}
 		if hasMisled := r.values.ForgetStaleUses(); hasMisled && r.fetcher.Policy.Command == match.Import {
 			r.restart(false)

@@ -93,6 +93,9 @@ type Stored struct {
 	contents  contents
 	// pulled is the stored state in the clear, if it could be read.
 	pulled []byte
+	// evidence is about a state that is kept or on trial, and onTrial is for OnTrial.
+	evidence evidence
+	onTrial  []byte
 	// mayEncrypt is set if OpenTofu has encryption settings.
 	mayEncrypt bool
 }

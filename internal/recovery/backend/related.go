@@ -35,17 +35,29 @@ func (s *Stored) judge(o Options, text []byte) error {
 	e := examine(o, state)
 	switch reason := e.whyUnrelated(o, slices.Collect(maps.Keys(file.Outputs))); {
 	case reason != "":
-		s.add(Unrelated, "The stored state seems to be another configuration's: %s. The recovery does not use it.", reason)
+		if s.addUnrelated(reason); o.Given == nil && e.mayBeRenamed(o.Tree, state) {
+			s.evidence, s.onTrial = e, text
+		}
 	case o.Given != nil:
 		s.add(Disregarded, "The stored state is sound, and is newer than the one given as -state or has another lineage. It has "+
 			"the serial %d, and %d instances.", file.Serial, len(file.Objects))
 	default:
-		if s.Remaining = text; len(e.doubtful) > 0 {
-			s.add(Undeclared, "The stored state is kept, but no block declares these of its resources, and nothing in it shows "+
-				"that they are this estate's: %s.", some(e.doubtful))
-		}
+		s.evidence = e
+		s.keep(text, e.doubtful)
 	}
 	return nil
+}
+
+func (s *Stored) addUnrelated(reason string) {
+	s.add(Unrelated, "The stored state seems to be another configuration's: %s. The recovery does not use it.", reason)
+}
+
+// keep has the recovery keep a state, of which some blocks may be another configuration's.
+func (s *Stored) keep(text []byte, doubtful []string) {
+	if s.Remaining = text; len(doubtful) > 0 {
+		s.add(Undeclared, "The stored state is kept, but no block declares these of its resources, and nothing in it shows "+
+			"that they are this estate's: %s.", some(doubtful))
+	}
 }
 
 // Reconsider drops the remaining state if the recovery has shown it to be another environment's, with the same addresses.
@@ -85,10 +97,12 @@ type evidence struct {
 	// declared and undeclared are blocks. doubtful are the undeclared ones that may be another configuration's.
 	declared, undeclared map[string]bool
 	doubtful             []string
+	// instances has the addresses of each undeclared block's instances.
+	instances map[string][]string
 }
 
 func examine(o Options, state *tfstate.State) evidence {
-	e := evidence{declared: map[string]bool{}, undeclared: map[string]bool{}}
+	e := evidence{declared: map[string]bool{}, undeclared: map[string]bool{}, instances: map[string][]string{}}
 	state = o.Tree.Moved(state)
 	foreign := map[string]bool{}
 	for _, object := range state.Objects {
@@ -104,7 +118,7 @@ func examine(o Options, state *tfstate.State) evidence {
 		if o.Tree.Mentions(object.Address) {
 			e.declared[block] = true
 		} else {
-			e.undeclared[block] = true
+			e.undeclared[block], e.instances[block] = true, append(e.instances[block], object.String())
 		}
 	}
 	for block := range e.undeclared {

@@ -17,6 +17,9 @@ type Graph struct {
 	References *configuration.References
 	// Prior is what remains of the state.
 	Prior *tfstate.File
+	// Gone has the entries that were taken out of Prior, and Renamed those that were moved in there, by the addresses of their instances.
+	Gone    map[string]tfstate.RawObject
+	Renamed map[string]Rename
 	// Last is the last plan, and Planned are its instances, sorted. ByName also has those that a failed plan has not reached,
 	// if AWS has confirmed them.
 	Last    *Plan
@@ -36,6 +39,7 @@ type Graph struct {
 func Of(tree *configuration.Tree, prior *tfstate.File, carriesValue func(configuration.Source) bool) *Graph {
 	return &Graph{
 		Tree: tree, References: configuration.NewReferences(tree), Prior: prior, ByName: map[string]*Instance{},
+		Gone: map[string]tfstate.RawObject{}, Renamed: map[string]Rename{},
 		carriesValue: carriesValue, sources: map[string]*Sources{}, prerequisites: map[string]map[string]bool{},
 	}
 }

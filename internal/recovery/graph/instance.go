@@ -56,6 +56,8 @@ type Instance struct {
 	IsBound bool
 	// Answer is what the user has said about the instance, or nil.
 	Answer *Answer
+	// Refreshed is what an import has read of the resource of a kept instance in AWS, or nil. No rebuilt state has it.
+	Refreshed *Entry
 	// Evidence are the live values that the instance has, or may have.
 	Evidence []tfvalue.Object
 

@@ -110,6 +110,8 @@ const (
 	OtherProvider Cause = "other_provider"
 	// Proposed means that a resource fits, and that the user has not accepted it.
 	Proposed Cause = "proposed"
+	// Renamed means that the state has the resource at an address that no block declares.
+	Renamed Cause = "renamed"
 	// OtherDeployment means that the variables are not those of the lost state, and Unconfirmed that nothing shows that they are.
 	OtherDeployment Cause = "other_deployment"
 	Unconfirmed     Cause = "unconfirmed"

@@ -15,6 +15,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/values"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
@@ -36,6 +37,8 @@ type Builder struct {
 	Overlooked map[string]Overlooked
 	// Assumed has, by address, the arguments that the next plan takes as unchanged although AWS does not return them.
 	Assumed map[string][]string
+	// Moves are the moved blocks for the renamed entries of the graph.
+	Moves []configuration.ProposedMove
 	// Notices are the warnings so far.
 	Notices []Notice
 
@@ -59,6 +62,7 @@ func (b *Builder) Result(others []*graph.Instance) *Result {
 	}
 	b.warnAboutFailures(result.Instances)
 	result.Holders = b.warnAboutHolders()
+	b.warnAboutPrior()
 	for _, n := range b.Notices {
 		result.Warnings = append(result.Warnings, n.Detail)
 	}
@@ -76,6 +80,8 @@ func (b *Builder) Result(others []*graph.Instance) *Result {
 			result.Instances[n].HasProvisioner, result.Instances[n].IsMissingFile = i.HasProvisioner(), b.isMissingFile(i)
 		}
 	}
+	b.describeGone(result)
+	b.describeRenamed(result)
 	result.builder = b
 	result.Predicted = result.ChangesOf(b.predictedEntries(result))
 	return result

@@ -93,13 +93,18 @@ func entryOf(p graph.Planned, action Action) tfplan.Entry {
 	return e
 }
 
-// predictedEntries returns the entries of the last scratch plan. That plan has also imported the instances whose import block is withheld.
+// predictedEntries returns the entries of the last scratch plan. That plan has also imported the instances whose import block is withheld,
+// and has moved those of renamed blocks.
 func (b *Builder) predictedEntries(result *Result) []tfplan.Entry {
-	isCreated := map[string]bool{}
+	isCreated, isMoved := map[string]bool{}, map[string]bool{}
+	var unmoved []tfplan.Entry
 	for _, i := range result.Instances {
-		isCreated[i.Address] = i.Action == Create
+		if isCreated[i.Address], isMoved[i.Address] = i.Action == Create, i.MovedFrom != ""; i.MovedFrom != "" {
+			unmoved = append(unmoved, tfplan.Entry{Address: i.MovedFrom, Type: i.Type, Actions: []string{"delete"}},
+				tfplan.Entry{Address: i.Address, Type: i.Type, Actions: []string{string(Create)}})
+		}
 	}
-	entries := slices.Clone(b.next.entries)
+	entries := append(slices.DeleteFunc(slices.Clone(b.next.entries), func(e tfplan.Entry) bool { return isMoved[e.Address] }), unmoved...)
 	for n, e := range entries {
 		if isCreated[e.Address] {
 			entries[n].Actions = []string{string(Create)}

@@ -97,6 +97,8 @@ func (i Instance) IsOwnedElsewhere() bool {
 // duplicate, one that the import would cost its resource, or a lost value that replaces a resource or fails the plan.
 func (i Instance) IsOpen() bool {
 	switch m := i.Match; {
+	case i.MovedFrom != "":
+		return true
 	case m == nil:
 		return i.Outcome == problem.Missing && (i.Effect == Replace || i.Effect == Fail)
 	case m.IsSettled():

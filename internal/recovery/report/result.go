@@ -6,6 +6,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
 // Action is what a plan does to an instance.
@@ -81,6 +82,12 @@ type Instance struct {
 	Solved []string `json:"solved,omitempty"`
 	// Assumed names the arguments that the service does not return. The state has their configured values, which were not compared.
 	Assumed []string `json:"assumed,omitempty"`
+	// GoneID is the resource that the prior state has for the instance, if that no longer exists.
+	GoneID string `json:"gone_id,omitempty"`
+	// MovedFrom is the address at which the state has the resource of an instance that it lacks. MovedTo is the reverse, on the instance
+	// that no block declares. The moved blocks of the result prevent both the create and the destroy.
+	MovedFrom string `json:"moved_from,omitempty"`
+	MovedTo   string `json:"moved_to,omitempty"`
 	// Match is set only with the policy of import. For a proposed instance that is left out, ID, Changes, Values and Replace
 	// describe the result of accepting it.
 	Match *Match `json:"match,omitempty"`
@@ -125,6 +132,8 @@ type Result struct {
 	Notices []Notice `json:"-"`
 	// Holders name the stacks and other estates that must let go of resources before an apply. Each has a warning.
 	Holders []string `json:"-"`
+	// Moves are the moved blocks that the root module lacks. A warning has their text.
+	Moves []configuration.ProposedMove `json:"moved_blocks,omitempty"`
 	// NextPlan is nil if that plan could not be run.
 	NextPlan *NextPlan `json:"next_plan,omitempty"`
 	// Plans is the number of plans that rebuilt the state, without the one that checked it.

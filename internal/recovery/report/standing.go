@@ -50,7 +50,7 @@ func (i Instance) StandingByCause() Standing {
 			return NotChecked
 		}
 		return Absent
-	case problem.Ambiguous, problem.Proposed, problem.OtherOwner, problem.OtherLocation, problem.OtherDeployment, problem.Unconfirmed:
+	case problem.Ambiguous, problem.Proposed, problem.Renamed, problem.OtherOwner, problem.OtherLocation, problem.OtherDeployment, problem.Unconfirmed:
 		return NeedsDecision
 	default:
 		return NotChecked

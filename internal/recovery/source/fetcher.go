@@ -119,6 +119,9 @@ func (s *Fetcher) Fact(typeName string, f *graph.Found) *match.Resource {
 // Stored returns the resource that the prior state has for an instance.
 func (s *Fetcher) Stored(i *graph.Instance) *match.Resource {
 	stored := &discovery.Resource{State: i.Request.Prior}
+	if i.Refreshed != nil { // it may refer to a restored copy by now
+		stored.State = i.Refreshed.Value
+	}
 	if other, isNamed := i.Request.Provider.(*Named); isNamed {
 		return s.Fact(i.Address.Type, other.found(i, stored))
 	}

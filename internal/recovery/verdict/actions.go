@@ -18,6 +18,8 @@ type judge struct {
 	all       []report.Instance
 }
 
+const addMovedBlocks = "To keep the resource, add the moved blocks that the warning about renamed blocks has."
+
 // effectsOf returns at least one effect.
 func (j judge) effectsOf(c report.Change) []Effect {
 	one := func(kind Kind, text, prevention string) []Effect {
@@ -27,6 +29,8 @@ func (j judge) effectsOf(c report.Change) []Effect {
 	case c.Action == report.Destroy && c.Deposed != "":
 		return one(Destroys, "DESTROYS the deposed object "+c.Deposed+" of "+c.Address,
 			"An interrupted replacement has left that object. Check that nothing uses it.")
+	case c.Action == report.Destroy && j.instances[c.Address].MovedTo != "":
+		return one(Destroys, "DESTROYS "+c.Address+", whose block is now that of "+j.instances[c.Address].MovedTo, addMovedBlocks)
 	case c.Action == report.Destroy:
 		return one(Destroys, "DESTROYS "+c.Address,
 			"To keep the resource, declare it again. If you have renamed its block, add a moved block.")
@@ -74,17 +78,21 @@ func (j judge) create(c report.Change) Effect {
 	switch isAbsent := i.Match != nil && i.Standing() == report.Absent; {
 	case IsOpenQuestion(i):
 		return unsettled(i)
+	case i.MovedFrom != "":
+		return harm(MayDuplicate, "creates "+c.Address+", whose resource the state has as "+i.MovedFrom, addMovedBlocks)
 	case len(i.Detaches) > 0:
 		return harm(RemovesMembers, "creates "+c.Address+", which DETACHES live members", "To keep them, add them to the code: "+strings.Join(i.Detaches, "; ")+".")
 	case i.MembersNotCompared:
 		return harm(RemovesMembers, "creates "+c.Address+", which detaches each live member that the code does not list",
 			"Those members were not read. Look them up, and list them in the code.")
+	case isAbsent && i.GoneID != "":
+		return Effect{Kind: Creates, Text: "creates " + c.Address + " anew, without the data of its resource that is gone"}
 	case isAbsent, i.IsMissingFile && !i.HasProvisioner:
 	case !isKnown:
 		return harm(MayDuplicate, "creates "+c.Address+", whose resource was not searched for", importIt)
 	case i.Outcome != problem.Missing && i.Outcome != problem.Harmless:
 		return harm(MayDuplicate, "creates "+c.Address+" anew, although the search took it for an instance of the state",
-			"Its resource is gone, or the backend lacks the instance. If a copy of the resource exists, remove the instance from the state.")
+			"Check the credentials, the region and the variables. If they are right and its resource is gone, remove the instance from the state.")
 	case i.HasProvisioner:
 		return harm(RunsProvisioner, "creates "+c.Address+", which runs its provisioner",
 			"If the provisioner has run before and must not run again, comment it out for one apply.")

@@ -29,6 +29,11 @@ type ProposedMove struct {
 	To   string `json:"to"`
 }
 
+// Text returns the source of the block, with its last line break.
+func (m ProposedMove) Text() string {
+	return fmt.Sprintf("moved {\n  from = %s\n  to   = %s\n}\n", m.From, m.To)
+}
+
 // moves returns the statements that move each instance to its partner.
 func (p *proposer) moves() []*statement {
 	var moves []*statement
@@ -170,7 +175,7 @@ func (p *proposer) assignToModules(moves []*statement, inside bool) []ProposedFi
 			}
 		})
 		for n, b := range f.Blocks {
-			f.Text += fmt.Sprintf("%smoved {\n  from = %s\n  to   = %s\n}\n", strings.Repeat("\n", min(n, 1)), b.From, b.To)
+			f.Text += strings.Repeat("\n", min(n, 1)) + b.Text()
 		}
 		if dir == root.Dir {
 			out = slices.Insert(out, 0, *f)
