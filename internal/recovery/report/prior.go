@@ -57,10 +57,11 @@ func (b *Builder) describeGone(result *Result) {
 	}
 }
 
-// whyBlockIsIgnored returns why an instance whose resource is gone must not get an import block.
+// whyBlockIsIgnored returns why an instance must not get an import block if the state has a gone resource at its address, and otherwise "".
 func (b *Builder) whyBlockIsIgnored(address string) string {
-	if rename, isRenamed := b.Graph.Renamed[address]; isRenamed {
-		address = rename.From.String()
+	_, isGone := b.Graph.Gone[address]
+	if _, isRenamed := b.Graph.Renamed[address]; !isGone || isRenamed {
+		return ""
 	}
 	return "The state still has the resource that is gone, and the CLI ignores an import block for an instance in the state. Write the state " +
 		"with -write. Or run `" + b.CLI.Name() + " state rm " + advice.ShellQuote(address) + "` first, and then run import again."
@@ -72,10 +73,16 @@ func (b *Builder) describeRenamed(result *Result) {
 	result.Moves = b.Moves
 	for n, kept := range slices.Clone(result.Instances) {
 		rename, isRenamed := b.Graph.Renamed[kept.Address]
-		if !isRenamed || kept.Outcome != problem.Kept {
+		if !isRenamed {
 			continue
 		}
 		from := rename.From.String()
+		if kept.Outcome != problem.Kept { // its resource is gone, so there is nothing to move or destroy
+			if kept.Method == "" {
+				result.Instances = append(result.Instances, Instance{Address: from, Type: kept.Type, Outcome: problem.Kept})
+			}
+			continue
+		}
 		reason := "The state has its resource as " + from + ", which no block declares."
 		if !rename.IsExact {
 			reason = "The state seems to have its resource as " + from + ", which no block declares."
