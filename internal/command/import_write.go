@@ -177,7 +177,7 @@ func (w *importWriter) storeState(ctx context.Context) (isStored bool, err error
 		text += " The earlier state is in " + w.out.Backup + "."
 	}
 	w.say(w.wrap(text))
-	if err := errors.Join(w.kept.afterPush(), writeUnapplied(w.in.dir, out.Backend.Location, out.Result, w.unapplied)); err != nil {
+	if err := errors.Join(w.kept.afterPush(), writeUnapplied(w.in.dir, out.Backend.Key(), out.Result, w.unapplied)); err != nil {
 		w.in.warn("Answers not saved", "The state is not affected, but the next run may ask again: "+err.Error()+".")
 	}
 	return true, nil

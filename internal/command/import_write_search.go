@@ -38,7 +38,7 @@ func (w *importWriter) search(ctx context.Context, o recovery.Options, out *rebu
 	if err := w.in.flush(); err != nil { // the warnings so far may change the user's answers
 		return nil, err
 	}
-	if w.kept, err = loadAnswers(o, out.Backend.Location); err != nil {
+	if w.kept, err = loadAnswers(o, out.Backend.Key()); err != nil {
 		return nil, err
 	}
 	if w.blocksOut != "" {

@@ -130,7 +130,7 @@ func (c *recoveryOptions) rebuildWith(
 	}
 	var added map[string]bool // their values have never come from the variables
 	if matching != nil {
-		added = readUnapplied(in.dir, stored.Location, prior)
+		added = readUnapplied(in.dir, stored.Key(), prior)
 		matching.Unapplied = added
 		if matching.Workspaces, err = in.otherWorkspaces(ctx, tool, settings.Tree, stored.ReadWorkspaces); err != nil {
 			return nil, next, err

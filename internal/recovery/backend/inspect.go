@@ -73,7 +73,7 @@ type Finding struct {
 
 // Stored is what a backend holds.
 type Stored struct {
-	// Type is the backend's type, and Location the file or object of the selected workspace.
+	// Type is the backend's type, and Location the file or object of the selected workspace, or a description without credentials.
 	Type     string    `json:"type"`
 	Location string    `json:"location"`
 	Findings []Finding `json:"findings"`

@@ -337,6 +337,16 @@ func TestWorkspaceThatIsNotListedIsNotPulled(t *testing.T) {
 	}
 }
 
+func TestLocationNamesTheBackendAndTheKeyStaysAsReleased(t *testing.T) {
+	s := (&backend{record: `{"type": "http", "config": {"address": "https://ci:secret@states.test/shop"}}`}).mustFind(t)
+	if s.Location != `the http backend (address https://states.test/shop, workspace "default")` || s.Key() != `the state of the workspace "default"` {
+		t.Errorf("the location is %s, and the key %s", s.Location, s.Key())
+	}
+	if s = (&backend{}).mustFind(t); s.Key() != s.Location {
+		t.Errorf("the key of a local state is %s", s.Key())
+	}
+}
+
 func TestLockCannotInjectACommand(t *testing.T) {
 	s := (&backend{record: s3Record(table), answers: canned.Answers{
 		"GetObject": {noSuchKey}, "GetItem": {"", item("Info", `{"ID": "1; echo injected"}`)},

@@ -91,9 +91,17 @@ func newStored(o Options) (*Stored, error) {
 		file := localStore(o.Tree.StatePath(backend))
 		s.store, s.Location = file, string(file)
 	default:
-		s.store, s.Location = otherStore{}, fmt.Sprintf("the state of the workspace %q", workspace)
+		s.store, s.Location = otherStore{}, backend.Describe(workspace, o.CLI.Dir)
 	}
 	return s, nil
+}
+
+// Key goes into the names of the files that are kept for the state. Released versions have used the same text, so it must not change.
+func (s *Stored) Key() string {
+	if s.store == (otherStore{}) {
+		return fmt.Sprintf("the state of the workspace %q", s.selection.workspace)
+	}
+	return s.Location
 }
 
 // lock is what the CLI records about the holder of a lock.
