@@ -97,6 +97,7 @@ func (w *importWriter) warnBeforeStoring(r *importreport.Report) {
 	for _, step := range holderSteps(r.Result) {
 		w.say(w.wrap(step.Text))
 	}
+	w.say(w.wrap(w.in.workspace.notice()))
 }
 
 func holderSteps(result *report.Result) (steps []advice.Step) {

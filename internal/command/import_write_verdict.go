@@ -18,6 +18,9 @@ import (
 // This file ends import -write. The exit status, the last lines and the JSON all come from the verdict on the user's own plan.
 
 func (w *importWriter) plan(ctx context.Context) (int, error) {
+	if w.in.workspace != nil {
+		return w.planRemotely(ctx, w.in.workspace)
+	}
 	_, end := w.in.progress("Running a plan", 0)
 	plan, err := w.out.tool.ReviewPlan(ctx)
 	end()

@@ -43,6 +43,7 @@ func (c *recoveryOptions) newNextSteps(in *invocation, tool tfcli.CLI, owner own
 		options, _ = tfcli.WithPlanVariables(in.dir, options) // they have been read before
 	}
 	lines, variables := advice.NewCommands(tool, c.cli, options).InFull()
+	lines.PlansTakeNoVariables = in.workspace != nil && in.workspace.IgnoresLocalValues
 	n := recoverySteps{stored: stored, owner: owner, lines: lines, typed: in.typed(), file: c.stateOut}
 	n.names = advice.Names{CLI: tool.Name(), ThisCommand: in.name}
 	n.lacksProviders = stored.StopsInit() && !hasProviders(in.dir)

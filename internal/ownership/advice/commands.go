@@ -30,6 +30,8 @@ type Commands struct {
 	environment string
 	// terragrunt is set in a Terragrunt unit or its working copy. The commands are then for the directory of the unit.
 	terragrunt bool
+	// PlansTakeNoVariables is set for a remote workspace whose runs reject or ignore -var and -var-file.
+	PlansTakeNoVariables bool
 }
 
 // NewCommands returns the commands for the root module of a CLI. typed is the value of -cli, or "".
@@ -96,7 +98,12 @@ func (c Commands) InUnit() bool { return c.terragrunt }
 func (c Commands) ChangeDirectory() bool { return c.dir != "" || c.terragrunt }
 
 // CLI returns a command of the CLI that takes variables.
-func (c Commands) CLI(command string) string { return c.Tool + " " + command + c.files }
+func (c Commands) CLI(command string) string {
+	if c.PlansTakeNoVariables {
+		return c.Tool + " " + command
+	}
+	return c.Tool + " " + command + c.files
+}
 
 // State returns a subcommand of the CLI's state command.
 func (c Commands) State(name string) string { return c.Backend("state " + name) }

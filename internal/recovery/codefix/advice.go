@@ -179,6 +179,8 @@ func (p *proposer) adviseValue(c *change, part report.Part) string {
 		return fmt.Sprintf("Change the expression at %s so that %s for this instance.", where, result) + o.sharing()
 	case isComputed:
 		return fmt.Sprintf("Change the expression at %s so that %s.", where, result) + o.sharing()
+	case o.isInWorkspace:
+		where = "in the workspace in HCP Terraform, or in its variable sets"
 	case o.isOption:
 		where = "where -var or TF_VAR_" + strings.TrimPrefix(o.name, "var.") + " sets it"
 	case o.within != "":

@@ -12,6 +12,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 )
 
 // This file follows a value back through variables, local values and module calls, to the line that sets it.
@@ -30,6 +31,8 @@ type origin struct {
 	forEach hcl.Expression
 	// isFetched is set if the place is in a downloaded module. isOption is set if it is -var or the environment.
 	isFetched, isOption bool
+	// isInWorkspace is set if the place is a workspace in HCP Terraform.
+	isInWorkspace bool
 	// shared is the variable or local value on the way that most other expressions use, and otherUses counts those.
 	shared    string
 	otherUses int
@@ -288,7 +291,9 @@ func (p *proposer) followReference(o origin, t hcl.Traversal) (origin, bool) {
 	default:
 		given, isInFile := p.evaluate().Values.Origin(v)
 		next.at, next.in = v.Range, nil
-		if isInFile {
+		if isInFile && tfcli.IsWorkspaceValues(given.Range().Filename) {
+			next.isInWorkspace = true
+		} else if isInFile {
 			next.name, next.expr = name, given
 		} else if next.isOption = given != nil || m.DefaultOf(name) == nil; !next.isOption {
 			next.within, next.expr = "in its default", m.DefaultOf(name)

@@ -10,6 +10,11 @@ import (
 func TestAdviceNamesTheLineThatSetsTheValue(t *testing.T) {
 	const inputs = "variable \"name\" { default = \"\" }\nvariable \"l\" { default = [] }\nvariable \"tags\" { default = {} }\n"
 	user := variable + resource("a = var.v")
+	stored, remove, err := tfcli.WriteWorkspaceValues([]byte(`v = "w"`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = remove() })
 	for name, c := range map[string]struct {
 		files      []string
 		live, want string
@@ -19,6 +24,8 @@ func TestAdviceNamesTheLineThatSetsTheValue(t *testing.T) {
 		"tfvars":  {files: []string{"main.tf", user, "a.auto.tfvars", "\nv = \"w\""}, want: `Set v = "x" at a.auto.tfvars:2.`},
 		"option": {files: []string{"main.tf", user}, variables: []tfcli.Option{{Name: "var", Value: "v=w"}},
 			want: `Set var.v = "x" where -var or TF_VAR_v sets it.`},
+		"workspace": {files: []string{"main.tf", user}, variables: []tfcli.Option{stored},
+			want: `Set var.v = "x" in the workspace in HCP Terraform, or in its variable sets.`},
 		"local":  {files: []string{"main.tf", "locals {\n l = {\n k = \"w\"\n }\n}\n" + resource("a = local.l.k")}, want: `Set local.l.k = "x" at main.tf:3.`},
 		"shared": {files: []string{"main.tf", user + named("b", "a = var.v")}, want: `Set var.v = "x" in its default, main.tf:1. Other arguments use var.v too.`},
 		"shared expression": {files: []string{"main.tf", "locals { n = upper(\"w\") }\n" + resource("a = local.n") + named("b", "a = local.n")},

@@ -55,7 +55,7 @@ func (w *Workspace) Resolve(tree *configuration.Tree, options []tfcli.Option) Re
 		stored, hasPriority := w.valueOf(tree, v, arguments[name], valueIn(files, v))
 		own, isGiven := local[name]
 		isUsed := tree.Root.Uses(name)
-		if _, isTyped := typed[name]; stored == cty.NilVal && isGiven && !isTyped && w.ignoresLocalValues {
+		if _, isTyped := typed[name]; stored == cty.NilVal && isGiven && !isTyped && w.IgnoresLocalValues {
 			if stored = valueIn(files, v); stored == cty.NilVal {
 				stored = v.Default
 			}
@@ -68,7 +68,7 @@ func (w *Workspace) Resolve(tree *configuration.Tree, options []tfcli.Option) Re
 			if files.Lacks(v) { // a plan needs some value
 				r.Stored[name] = cty.NullVal(cty.DynamicPseudoType)
 			}
-		case isGiven && (stored == cty.NilVal || !hasPriority && !w.ignoresLocalValues):
+		case isGiven && (stored == cty.NilVal || !hasPriority && !w.IgnoresLocalValues):
 			if own.IsWhollyKnown() { // otherwise the first plan reports it
 				r.Sent[name] = own
 			}

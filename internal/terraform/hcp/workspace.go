@@ -21,8 +21,8 @@ type Workspace struct {
 	Unread error
 	// WhyNoPlan is why the CLI cannot return a plan of the workspace, as a clause, or "" if nothing is known to prevent that.
 	WhyNoPlan string
-	// ignoresLocalValues is set if no apply gets the values of -var, -var-file and TF_VAR_ from the user's machine.
-	ignoresLocalValues bool
+	// IgnoresLocalValues is set if no apply gets the values of -var, -var-file and TF_VAR_ from the user's machine.
+	IgnoresLocalValues bool
 	variables          []variable
 }
 
@@ -34,7 +34,7 @@ func Read(ctx context.Context, tool tfcli.Tool, backend location.Backend, select
 	}
 	w := &Workspace{Remote: remote}
 	if backend.Type == "remote" {
-		w.ignoresLocalValues, w.WhyNoPlan = true, "the remote backend cannot save a plan"
+		w.IgnoresLocalValues, w.WhyNoPlan = true, "the remote backend cannot save a plan"
 	}
 	isLocal, err := w.read(ctx, tool, backend.Setting("token"))
 	if isLocal {
@@ -76,9 +76,9 @@ func (w *Workspace) read(ctx context.Context, tool tfcli.Tool, token string) (is
 	switch a := response.Data.Attributes; {
 	case a.Mode == "local":
 		return true, nil
-	case w.ignoresLocalValues:
+	case w.IgnoresLocalValues:
 	case a.Repository != nil:
-		w.ignoresLocalValues, w.WhyNoPlan = true, "a workspace with a VCS connection cannot save a plan"
+		w.IgnoresLocalValues, w.WhyNoPlan = true, "a workspace with a VCS connection cannot save a plan"
 	case a.Permissions["can-queue-run"] == false:
 		w.WhyNoPlan = "your token may not start a run"
 	case a.Permissions["can-update"] == false:

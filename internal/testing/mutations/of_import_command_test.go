@@ -109,4 +109,16 @@ var ofImportCommand = []mutation{
 		new: `if false {`,
 		dir: "internal/command/importreport", tests: []string{"TestOwnedResourceIsNotCalledSafeToCreate"},
 	},
+	{
+		breaks: "import -write: a remote plan that was not read gives status 0", file: "internal/command/import_write_remote.go",
+		old: `return Findings`,
+		new: `return Fine`,
+		dir: "internal/command", tests: []string{"TestRemoteWorkspaceSucceedsOnlyWithAPlanThatWasRead"},
+	},
+	{
+		breaks: "import -write: a remote plan with errors counts as empty", file: "internal/terraform/tfcli/plan_remote.go",
+		old: `case shown.Errored:`,
+		new: `case false:`,
+		dir: "internal/command", tests: []string{"TestRemoteWorkspaceSucceedsOnlyWithAPlanThatWasRead"},
+	},
 }

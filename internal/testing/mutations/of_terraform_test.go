@@ -69,7 +69,7 @@ var ofTerraform = []mutation{
 	},
 	{
 		breaks: "hcp: a local value is used that no run gets", file: "internal/terraform/hcp/values.go",
-		old: `!hasPriority && !w.ignoresLocalValues`,
+		old: `!hasPriority && !w.IgnoresLocalValues`,
 		new: `!hasPriority`,
 		dir: "internal/terraform/hcp", tests: []string{"TestValuesAreThoseOfARun"},
 	},
