@@ -86,6 +86,9 @@ func (w *importWriter) explain(r *importreport.Report) {
 
 // warnBeforeStoring prints what the user should know before they confirm.
 func (w *importWriter) warnBeforeStoring(r *importreport.Report) {
+	if w.out.isStateGiven && w.pushes {
+		w.say(w.wrap("The backend does not have the state that you gave, so the push includes the instances of that state."))
+	}
 	w.say(w.verdictText.Sections(w.out.Predicted)...)
 	isByName := func(i report.Instance) bool {
 		return i.Match != nil && i.Match.IsSettled() && i.ID != "" && !i.HasEstateTag && i.Method != match.ByImport
