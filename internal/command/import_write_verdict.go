@@ -154,7 +154,7 @@ func (w *importWriter) stepForHarms(v *verdict.Verdict) advice.Step {
 	if len(harms) > maxRepeated {
 		text += "The list above has further harmful changes. "
 	}
-	text += "Prevent each of these as described above, and run the command again. "
+	text += "Prevent each harmful change as described above, and run the command again. "
 	if w.blocksOut != "" {
 		text += "Without -blocks-out, the command also restores the arguments that an import block cannot. "
 	}

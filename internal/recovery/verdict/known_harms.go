@@ -38,6 +38,10 @@ var knownHarms = []harm{
 	), isLowered},
 	{SetsSecret, "sets a new secret on %s", places(`\w+ (?:\w+\.)*\w+_wo_(?:version|revision)`), nil},
 	{SetsSecret, "sets a new password on %s", places(`aws_\w+ manage_(?:master|master_user|admin)_password`), isSet},
+	{SetsSecret, "sends the configured credentials to %s", places( // AWS does not return them, and the provider sends them along
+		`aws_cloudwatch_event_connection (?:description|authorization_type|auth_parameters|kms_key_identifier)`,
+		`aws_dms_endpoint (?:server_name|port|username|database_name)`,
+	), nil},
 	{RemovesMembers, "DETACHES the role of %s", places(`aws_iam_instance_profile role`), hadValue},
 	{RemovesMembers, "DETACHES the instance profile of %s", places(`aws_instance iam_instance_profile`), hadValue},
 	{Stops, "stops the server %s and starts it again", places(
@@ -70,7 +74,10 @@ var knownHarms = []harm{
 		`aws_apprunner_service source_configuration\.image_repository\.image_identifier`,
 		`aws_cloudformation_stack(?:_set)? template_(?:body|url)`, `helm_release (?:chart|version|repository)`, `kubernetes_\w+ .*\.image`,
 	), nil},
-	{UploadsCode, "uploads other content to %s", places(`aws_s3_(?:bucket_)?object (?:source|source_hash|etag|content|content_base64)`), nil},
+	{UploadsCode, "uploads the configured content to %s", places( // S3 cannot change the metadata of an object alone
+		`aws_s3_(?:bucket_)?object (?:source|source_hash|etag|content\w*|cache_control|metadata|storage_class|website_redirect)`,
+		`aws_s3_(?:bucket_)?object (?:kms_key_id|server_side_encryption|bucket_key_enabled|checksum_algorithm)`,
+	), nil},
 	{Stops, "restarts the pods of %s", places(
 		`kubernetes_(?:deployment|stateful_set|daemon_?set)\w* spec\.template`, `kubernetes_manifest manifest\.spec\.template`,
 	), nil},

@@ -98,6 +98,7 @@ func TestUpdates(t *testing.T) {
 		{"kubernetes_deployment_v1", pod("web:1", "1Gi"), pod("web:1", "2Gi"), "", Stops},
 
 		{"aws_lambda_function", `{"filename": null}`, `{"filename": "app.zip"}`, "", UploadsCode},
+		{"aws_s3_object", `{"content_type": "text/plain"}`, `{"content_type": "text/html"}`, "", UploadsCode},
 		{"helm_release", `{"version": "2.0.0"}`, `{"version": "1.0.0"}`, "", UploadsCode},
 		{"kubernetes_deployment_v1", pod("web:2", "1Gi"), pod("web:1", "1Gi"), "", UploadsCode},
 
