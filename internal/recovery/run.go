@@ -67,7 +67,7 @@ func (r *run) startOver() {
 	r.ledger = newLedger(r.graph)
 	r.ledger.answers = answers
 	r.values = values.New(r.graph, r.ledger, values.Options{Dir: r.CLI.Dir, ForImportBlocks: r.forImportBlocks})
-	r.ledger.secrets = r.values.Secrets
+	r.ledger.secrets, r.ledger.held = r.values.Secrets, r.values.Held
 }
 
 // settle plans and recovers instances, until another plan would show nothing new.
@@ -105,7 +105,9 @@ type step func(context.Context) error
 // advance takes what the last plan proves. If that gives the next plan nothing new, it tries the steps that use weaker evidence
 // or give something up, until one of them does.
 func (r *run) advance(ctx context.Context) error {
-	for _, do := range []step{r.findResources, plain(r.recoverOthers), r.followReferences, plain(r.values.Propose)} {
+	for _, do := range []step{
+		r.findResources, plain(r.recoverOthers), plain(r.values.HoldPlaceholders), r.followReferences, plain(r.values.Propose),
+	} {
 		if err := do(ctx); err != nil {
 			return err
 		}
@@ -138,6 +140,8 @@ func (r *run) hasAdvanced() bool { return r.values.HasChanged() || r.ledger.hasC
 // plan runs the next plan, and updates the instances from it.
 func (r *run) plan(ctx context.Context) (err error) {
 	r.plans++
+	r.values.HoldPlaceholders() // also in the resources that weaker evidence has identified
+	r.graph.Relays = r.values.Relays()
 	r.graph.Last, r.fetcher.Placeholders = nil, r.values.Placeholders() // nil frees the state of the last plan
 	if r.graph.Last, err = r.evaluate(ctx); err != nil {
 		return err

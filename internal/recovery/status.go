@@ -3,6 +3,7 @@ package recovery
 import (
 	"crypto/sha256"
 	"encoding/json"
+	"maps"
 	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
@@ -23,6 +24,8 @@ type ledger struct {
 	graph *graph.Graph
 	// secrets returns those that have been found for a restored instance.
 	secrets func(*graph.Instance) map[string]string
+	// held returns the arguments in which the scratch state has placeholders for a restored instance.
+	held    func(*graph.Instance) tfvalue.Object
 	records map[*graph.Instance]*record
 	// histories has, by address, what the matcher has concluded about the instances that a plan has lacked.
 	histories       map[string]match.History
@@ -175,8 +178,11 @@ func (l *ledger) apply(i *graph.Instance, d match.Decision) {
 // restore gives an instance with a live resource its entry. It may be called for several instances at a time.
 func (l *ledger) restore(i *graph.Instance, e *graph.Entry) {
 	i.SetRestored(e, fieldsOf(e, nil))
-	if secrets := l.secrets(i); len(secrets) > 0 {
-		i.SetRestored(e, fieldsOf(e, secrets))
+	if secrets, held := l.secrets(i), l.held(i); len(secrets)+len(held) > 0 {
+		shown := *e
+		shown.Value = maps.Clone(e.Value)
+		shown.Value.Merge(held)
+		i.SetRestored(e, fieldsOf(&shown, secrets))
 	}
 }
 

@@ -25,6 +25,8 @@ type Graph struct {
 	Last    *Plan
 	Planned []*Instance
 	ByName  map[string]*Instance
+	// Relays is set before each plan.
+	Relays Relays
 
 	carriesValue func(configuration.Source) bool
 	sources      map[string]*Sources

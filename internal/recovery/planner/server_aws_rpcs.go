@@ -97,8 +97,8 @@ func (s *awsSession) readData(
 	return out, err
 }
 
-// plan records the request. Until the state is finished, it plans no change to an existing instance. The CLI accepts that
-// only from a provider with the legacy type system.
+// plan records the request. Until the state is finished, it plans no change to an existing instance, except in its
+// relays. The CLI accepts that only from a provider with the legacy type system.
 func (s *awsSession) plan(
 	ctx context.Context, in *tfplugin5.PlanResourceChange_Request,
 ) (*tfplugin5.PlanResourceChange_Response, error) {
@@ -125,6 +125,16 @@ func (s *awsSession) plan(
 		}
 	case s.server.is(checking):
 		return out, s.planUpdate(ctx, in, out)
+	default:
+		out.PlannedState = s.server.planExisting(in, r)
 	}
 	return out, nil
+}
+
+// planExisting returns the prior value of an instance, with the configured values of its relays.
+func (s *server) planExisting(in *tfplugin5.PlanResourceChange_Request, r *graph.Request) *tfplugin5.DynamicValue {
+	if planned := s.Graph.Relays.Planned(in.TypeName, r.Config, r.Prior); planned != nil {
+		return upstream.DynamicValue(planned)
+	}
+	return in.PriorState
 }

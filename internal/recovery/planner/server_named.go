@@ -185,7 +185,7 @@ func (s *namedSession) plan(ctx context.Context, in *tfplugin5.PlanResourceChang
 	case r.Prior == nil:
 		out.PlannedState = upstream.DynamicValue(s.PlanCreate(ctx, in.TypeName, withoutTokens(r.Config)))
 	default:
-		out.PlannedState, out.PlannedIdentity = in.PriorState, in.PriorIdentity
+		out.PlannedState, out.PlannedIdentity = s.server.planExisting(in, r), in.PriorIdentity
 	}
 	if out.LegacyTypeSystem = true; s.Row(in.TypeName) != nil {
 		out.PlannedPrivate = s.server.record(r)

@@ -155,6 +155,9 @@ type effects struct {
 	updated, replaced []string
 	// unchecked are the uses that the plan has not reached, and failed names what it fails at.
 	unchecked, failed []string
+	// uses are all arguments that the value reaches, and beside the instances that are replaced by other means.
+	uses   []graph.Use
+	beside []string
 }
 
 // effectsOf returns the same for all instances of a block in a module, which references do not tell apart.
@@ -167,6 +170,9 @@ func (b *Builder) effectsOf(source *graph.Instance) effects {
 				uses = append(uses, b.Values.UsesOfSecret(source, name)...)
 			}
 		}
+		if e.uses = uses; source.Request == nil {
+			e.beside = b.replacedBeside(source.Block, uses)
+		}
 		for _, u := range uses {
 			i := u.Instance
 			s, checked := b.stepOf(i)
@@ -175,7 +181,7 @@ func (b *Builder) effectsOf(source *graph.Instance) effects {
 			case !i.IsKept() && i.Fields() == nil, !isLacking, s.action == Fail:
 			case !checked:
 				e.unchecked = append(e.unchecked, u.String())
-			case slices.Contains(s.replaces, u.Argument):
+			case slices.Contains(s.replaces, u.Argument), slices.Contains(s.changes, u.Argument) && replacesOnceKnown(u):
 				e.replaced = append(e.replaced, u.String())
 			case slices.Contains(s.changes, u.Argument):
 				e.updated = append(e.updated, u.String())
@@ -198,13 +204,17 @@ func (b *Builder) addEffects(i *graph.Instance, p *problem.Problem) (worst Actio
 		e = b.effectsOf(i)
 	}
 	if len(e.updated) > 0 {
-		worst, p.Consequence = Update, p.Consequence+" That updates "+problem.List(e.updated)+" in place."
+		worst, p.Consequence = Update, p.Consequence+" That updates "+listAll(e.updated)+" in place."
 	}
 	if len(e.replaced) > 0 {
-		worst, p.Consequence = Replace, p.Consequence+" That changes "+problem.List(e.replaced)+", which replaces the resource."
+		worst, p.Consequence = Replace, p.Consequence+" That changes "+listAll(e.replaced)+", which replaces the resource."
+	}
+	if len(e.beside) > 0 {
+		worst, p.Consequence = Replace, p.Consequence+" That may also be why the next plan replaces "+listAll(e.beside)+
+			", through replace_triggered_by or a data source that waits for the apply."
 	}
 	if len(e.unchecked) > 0 {
-		worst, p.Consequence = "", p.Consequence+" That may change "+problem.List(e.unchecked)+", in place or by replacing the resource."
+		worst, p.Consequence = "", p.Consequence+" That may change "+listAll(e.unchecked)+", in place or by replacing the resource."
 	}
 	if len(e.failed) > 0 {
 		worst, p.Consequence = Fail, p.Consequence+" Without the value, the next plan fails at "+problem.List(e.failed)+"."
@@ -213,9 +223,9 @@ func (b *Builder) addEffects(i *graph.Instance, p *problem.Problem) (worst Actio
 		p.Consequence += " No resource is replaced for it."
 	}
 	// ignore_changes applies to a valid configuration, and so does not repair a plan that fails.
-	if at := slices.IndexFunc(p.Choices, problem.OfKind(problem.ToIgnoreChanges)); at >= 0 && (worst == Update || worst == Replace) {
-		text := "To keep the live values, add these arguments to ignore_changes: " + problem.List(slices.Concat(e.updated, e.replaced)) + "."
-		p.Choices = slices.Replace(slices.Clone(p.Choices), at, at+1, problem.Say(text))
+	canIgnore := (worst == Update || worst == Replace) && len(e.beside) == 0
+	if at := slices.IndexFunc(p.Choices, problem.OfKind(problem.ToIgnoreChanges)); at >= 0 && canIgnore {
+		p.Choices = slices.Replace(slices.Clone(p.Choices), at, at+1, b.keepLiveValues(slices.Concat(e.updated, e.replaced), e.uses, i.Block))
 	} else if at >= 0 {
 		p.Choices = slices.Delete(slices.Clone(p.Choices), at, at+1)
 	}

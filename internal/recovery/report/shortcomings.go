@@ -1,6 +1,9 @@
 package report
 
 import (
+	"maps"
+	"slices"
+
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/ownership/advice"
@@ -24,8 +27,10 @@ func (b *Builder) shortcoming(i *graph.Instance) *problem.Problem {
 		return otherwise
 	}
 	var lost, arguments []string
+	var uses []graph.Use
 	for argument, from := range i.Lost {
 		lost, arguments = append(lost, from+" in "+argument), append(arguments, argument)
+		uses = append(uses, graph.Use{Instance: i, Argument: argument})
 	}
 	switch {
 	case s.action == Fail && b.secretUsedBy(i) != nil:
@@ -53,7 +58,7 @@ func (b *Builder) shortcoming(i *graph.Instance) *problem.Problem {
 	case (row.Secret || row.GeneratedSecrets) && (!b.Values.HasSecrets(i) || len(b.Values.LostSecrets(i)) > 0):
 		return b.lostSecret(i)
 	case len(lost) > 0:
-		choice := problem.Say("To keep the live values, add these arguments to ignore_changes: " + problem.List(arguments) + ".")
+		choice := b.keepLiveValues(arguments, uses, listAll(slices.Collect(maps.Values(i.Lost))))
 		if s.action != Update && s.action != Replace {
 			choice = review
 		}

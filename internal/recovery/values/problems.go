@@ -30,8 +30,9 @@ func keepValueChoice(i *graph.Instance) problem.Choice {
 	const condition = "If you know the value, "
 	text, command := diagnostics.KeepValue(diagnostics.Subject{Type: i.Address.Type, Address: i.Name})
 	if command == "" {
-		return problem.Say(condition + text + ".")
+		return problem.Say(condition + text + ". Then " + problem.Again)
 	}
+	text += ". After this command, run " + advice.ThisCommand + " again"
 	return problem.Choice{Step: advice.Do(condition+"push the state, "+text, command), WithoutPush: condition + text}
 }
 

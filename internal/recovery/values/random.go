@@ -107,6 +107,7 @@ func (s *Solver) placeRandom(i *graph.Instance, arguments tfvalue.Object) {
 // unless an import block has a value for it.
 func (s *Solver) setValue(v *randomValue, value string) {
 	s.changed = append(s.changed, v)
+	s.release(v)
 	if v.value = value; value == "" && v.declared != "" {
 		v.stage, v.value, v.confirmed = keptAsDeclared, v.declared, true
 	} else if value == "" {

@@ -10,7 +10,6 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
-	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
 
 // This file recovers secrets that AWS returns only once, from the resources in which the configuration stores them. The
@@ -67,19 +66,20 @@ func (s *Solver) PlaceSecrets() {
 	}
 }
 
-// UsesOfSecret returns the arguments that may use one attribute of an instance.
+// UsesOfSecret returns the arguments that may use one attribute of an instance, also through relays.
 func (s *Solver) UsesOfSecret(owner *graph.Instance, attribute string) []graph.Use {
-	return slices.DeleteFunc(s.UsesOf(owner), func(u graph.Use) bool {
-		return !slices.ContainsFunc(u.Sources(), func(from configuration.Source) bool {
-			return from.Block == owner.Block && (from.Attribute == attribute || from.Attribute == "")
-		})
-	})
+	return s.withUsesBehind(usesOfAttribute(s.graph.UsesOf(owner), owner.Block, attribute), s.isRelay)
 }
 
-// witnesses returns the uses whose live value is evidence. Under ignore_changes, a stored secret may be that of a resource
-// that has since been replaced.
+// witnesses returns the uses whose live value is evidence. Under ignore_changes, and behind a relay under ignore_changes, a stored
+// secret may be that of a resource that has since been replaced.
 func (s *Solver) witnesses(v *randomValue) []graph.Use {
-	return slices.DeleteFunc(s.usesOfValue(v), func(u graph.Use) bool { return v.attribute != "" && u.Instance.Ignores(u.Argument) })
+	if v.attribute == "" {
+		return s.UsesOf(v.owner)
+	}
+	isIgnored := func(u graph.Use) bool { return u.Instance.Ignores(u.Argument) }
+	direct := usesOfAttribute(s.graph.UsesOf(v.owner), v.owner.Block, v.attribute)
+	return slices.DeleteFunc(s.withUsesBehind(direct, func(u graph.Use) bool { return !isIgnored(u) && s.isRelay(u) }), isIgnored)
 }
 
 // objectionTo returns evidence that a stored secret is another resource's, or "".

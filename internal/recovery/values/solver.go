@@ -25,6 +25,9 @@ type Solver struct {
 	rebuiltBlocks map[string]bool
 	// lacksSecret is indexed by block and attribute.
 	lacksSecret map[[2]string]bool
+	// referrers is for referrersOf, and lasts for one plan.
+	referrers map[graph.Use][]graph.Use
+	held      map[*graph.Instance]holding
 }
 
 // Options describe the run.
@@ -44,7 +47,7 @@ type Ledger interface {
 	// LeaveOut removes an instance's entry. Flag gives the instance a problem, and leaves its entry.
 	LeaveOut(i *graph.Instance, p *problem.Problem)
 	Flag(i *graph.Instance, p *problem.Problem)
-	// Rewrite updates the entry of a restored instance, whose Secrets have changed.
+	// Rewrite updates the entry of a restored instance, whose Secrets or Held arguments have changed.
 	Rewrite(i *graph.Instance)
 	// Forget has an instance planned as new, and looked up again.
 	Forget(i *graph.Instance)
@@ -63,7 +66,7 @@ type searches struct {
 
 // New returns a solver for a graph that was made with CarriesValue.
 func New(g *graph.Graph, ledger Ledger, o Options) *Solver {
-	return &Solver{graph: g, ledger: ledger, Options: o, searches: map[*graph.Instance]*searches{}}
+	return &Solver{graph: g, ledger: ledger, Options: o, searches: map[*graph.Instance]*searches{}, referrers: map[graph.Use][]graph.Use{}}
 }
 
 // CarriesValue is false for a reference to an argument of a random_* instance, which the configuration has too.
@@ -120,6 +123,7 @@ func (s *Solver) AfterPlan() {
 			s.taggable[r.Provider] = append(s.taggable[r.Provider], i)
 		}
 	}
+	clear(s.referrers)
 	s.indexSecrets()
 	s.maskPlaceholders()
 }
@@ -128,6 +132,7 @@ func (s *Solver) AfterPlan() {
 func (s *Solver) Restart(i *graph.Instance) {
 	if v := s.of(i).random; v != nil && !v.isInteger() {
 		s.edit(i).random = nil
+		s.release(v)
 		s.ledger.Forget(i)
 	}
 }

@@ -1,6 +1,7 @@
 package values
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
@@ -12,9 +13,9 @@ import (
 
 // This file follows values that exist only in the state into the arguments of resources.
 
-// UsesOf returns the arguments that may use an instance, also through the provider's default tags.
+// UsesOf returns the arguments that may use an instance, also through relays and the provider's default tags.
 func (s *Solver) UsesOf(source *graph.Instance) []graph.Use {
-	out := s.graph.UsesOf(source)
+	out := s.withUsesBehind(s.graph.UsesOf(source), s.isRelay)
 	v := s.of(source).random
 	if v == nil || v.isInteger() || v.value == "" {
 		return out
@@ -40,11 +41,19 @@ func (s *Solver) usesOfValue(v *randomValue) []graph.Use {
 
 // maskPlaceholders sets each instance's Known configuration, in which the uses of placeholders are unknown.
 func (s *Solver) maskPlaceholders() {
-	searched := s.valuesAt(searching)
+	searched, relays := s.valuesAt(searching), map[graph.Use]bool{}
+	for _, v := range searched {
+		for _, u := range s.usesOfValue(v) {
+			if _, isKnown := relays[u]; !isKnown {
+				relays[u] = s.isRelay(u)
+			}
+		}
+	}
+	maps.DeleteFunc(relays, func(_ graph.Use, isRelay bool) bool { return !isRelay })
 	for _, i := range s.graph.Planned {
 		if i.Request != nil {
 			i.Trust(i.Request.Config)
-			i.Placeholders, i.MaskedNamePaths = match.Placeholders{}, s.maskedNamePaths(i, searched)
+			i.Placeholders, i.MaskedNamePaths = match.Placeholders{}, s.maskedNamePaths(i, searched, relays)
 		}
 	}
 	shown, used, all := map[graph.Use]bool{}, map[*graph.Instance][]*randomValue{}, map[*graph.Instance][]*randomValue{}
@@ -69,13 +78,18 @@ func (s *Solver) maskPlaceholders() {
 	}
 }
 
-// maskedNamePaths returns the paths in a named instance's name that may use some values. The references decide, because a name that
-// uses substr or md5 does not show the placeholder.
-func (s *Solver) maskedNamePaths(i *graph.Instance, values []*randomValue) (paths []string) {
+// maskedNamePaths returns the paths in a named instance's name that may use some values or their relays. The references decide,
+// because a name that uses substr or md5 does not show the placeholder.
+func (s *Solver) maskedNamePaths(i *graph.Instance, values []*randomValue, relays map[graph.Use]bool) (paths []string) {
 	if len(values) == 0 {
 		return nil
 	}
 	isSearched := func(from configuration.Source) bool {
+		for u := range relays {
+			if from.Includes(u.Instance.Block, u.Argument) {
+				return true
+			}
+		}
 		return slices.ContainsFunc(values, func(v *randomValue) bool { return v.mayFlow(from, i) })
 	}
 	for path, sources := range s.graph.NameSources(i) {

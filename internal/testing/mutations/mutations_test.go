@@ -39,7 +39,7 @@ type mutation struct {
 var catalogue = slices.Concat(
 	ofAccess, ofAWS, ofBackend, ofCandidates, ofCodefix, ofCommand, ofDiscovery, ofDrill, ofImportCommand, ofInstall, ofInterview, ofInventory, ofLib, ofVerdict,
 	ofMarkers, ofMatching, ofNamed, ofOutcome, ofOwnership, ofProvider, ofRecovery, ofSearch, ofServices, ofState, ofTerraform, ofTypes,
-	ofSituation, ofVerification, ofWrapper,
+	ofRelays, ofSituation, ofVerification, ofWrapper,
 )
 
 func TestMain(m *testing.M) {
