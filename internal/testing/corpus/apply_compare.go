@@ -10,6 +10,9 @@ import (
 
 // This file judges an apply. It uses no code of the product, whose verdict it checks.
 
+// notCompared are the tags, and the attributes that only the provider sets although their schemas call them optional.
+var notCompared = []string{"tags", "tags_all", "id", "version_id"}
+
 // appliedPlan is the evidence about one apply.
 type appliedPlan struct {
 	// before and after are refreshed states, so they have what the emulator returns.
@@ -72,7 +75,7 @@ func (a appliedPlan) judge(c *tfjson.ResourceChange) []string {
 		return []string{" was destroyed"}
 	case !actions.Update() && !actions.NoOp():
 		return []string{fmt.Sprintf(" had the action %v", actions)}
-	case !isEmpty(before["id"]) && !isSame(before["id"], after.attributes["id"]):
+	case actions.NoOp() && !isSame(before["id"], after.attributes["id"]): // An update gives an association a new id.
 		return []string{" has another id"}
 	}
 	return a.judgeAttributes(c, before, after.attributes)
@@ -84,7 +87,7 @@ func (a appliedPlan) judgeAttributes(c *tfjson.ResourceChange, before, after map
 		was, is := configurable(schema, name, before[name]), configurable(schema, name, after[name])
 		isPlanned := c.Change.Actions.Update() && !hasMark(member(c.Change.AfterUnknown, name)) &&
 			!isSame(was, configurable(schema, name, member(c.Change.After, name)))
-		if name == "tags" || name == "tags_all" || !isPlanned && isSame(was, is) {
+		if slices.Contains(notCompared, name) || !isPlanned && isSame(was, is) {
 			continue
 		}
 		if isSame(was, is) {

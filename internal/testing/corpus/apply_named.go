@@ -3,6 +3,9 @@ package main
 import (
 	"regexp"
 	"strings"
+	"unicode/utf8"
+
+	"github.com/tofu-estate/terraform-provider-estate/internal/testing/terminal"
 )
 
 // This file finds what the output of import -write has told its reader.
@@ -19,13 +22,28 @@ func rejoin(text, name string) string {
 	return regexp.MustCompile(strings.Join(pattern, `(?:\n *)?`)).ReplaceAllLiteralString(text, name)
 }
 
+// unwrap joins the parts of each indented line that the screen has broken at its edge.
+func unwrap(text string) string {
+	var lines []string
+	isFull := false
+	for line := range strings.SplitSeq(text, "\n") {
+		if last := len(lines) - 1; isFull && line != "" && indentation(line) == 0 && indentation(lines[last]) > 0 {
+			lines[last] += line
+		} else {
+			lines = append(lines, line)
+		}
+		isFull = utf8.RuneCountInString(line) >= terminal.Columns-1 // The screen drops a space in the last column.
+	}
+	return strings.Join(lines, "\n")
+}
+
 func indentation(line string) int { return len(line) - len(strings.TrimLeft(line, " ")) }
 
 // namesArgument reports whether the output names an argument of an instance: as ADDRESS.ARGUMENT, or at the start of a row in
 // an entry that begins with the address. What precedes an edit of the code does not count, because it is about other code.
 func namesArgument(transcript, address, argument string) bool {
 	afterEdits := editNotice.Split(transcript, -1)
-	text := rejoin(rejoin(position.ReplaceAllString(afterEdits[len(afterEdits)-1], ""), address), address+"."+argument)
+	text := rejoin(rejoin(position.ReplaceAllString(unwrap(afterEdits[len(afterEdits)-1]), ""), address), address+"."+argument)
 	address, argument = regexp.QuoteMeta(address), regexp.QuoteMeta(argument)
 	if regexp.MustCompile(`(^|\s)` + address + `\.` + argument + `\b`).MatchString(text) {
 		return true

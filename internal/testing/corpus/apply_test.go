@@ -80,18 +80,19 @@ func TestSurprisesOfAnApply(t *testing.T) {
 		thing
 		printed, want string
 	}{
-		"no change":           {unplanned(`"size": 1`, `"size": 1`), "", ""},
-		"replaced":            {thing{actions: "delete create"}, namesAll, " was replaced"},
-		"replaced, new first": {thing{actions: "create delete"}, namesAll, " was replaced"},
-		"destroyed":           {thing{actions: "delete", after: "-"}, namesAll, " was destroyed"},
-		"gone without a plan": {unplanned("", "-"), namesAll, " was destroyed"},
-		"another id":          {update(`"id": "1"`, `"id": "2"`), namesAll, " has another id"},
-		"an unknown action":   {thing{actions: "melt"}, namesAll, " had the action [melt]"},
-		"not in the plan":     {thing{}, namesAll, " is in the state, and not in the plan"},
-		"an unplanned create": {thing{before: "-"}, namesAll, " was created without a plan"},
-		"duplicated":          {thing{actions: "create", before: "-", exists: true}, namesAll, " was duplicated"},
-		"a named create":      {thing{actions: "create", before: "-"}, namesAll, ""},
-		"an unnamed create":   {thing{actions: "create", before: "-"}, "aws_x.ab", " was created, and the output does not name it"},
+		"no change":            {unplanned(`"size": 1`, `"size": 1`), "", ""},
+		"replaced":             {thing{actions: "delete create"}, namesAll, " was replaced"},
+		"replaced, new first":  {thing{actions: "create delete"}, namesAll, " was replaced"},
+		"destroyed":            {thing{actions: "delete", after: "-"}, namesAll, " was destroyed"},
+		"gone without a plan":  {unplanned("", "-"), namesAll, " was destroyed"},
+		"another id":           {unplanned(`"id": "1"`, `"id": "2"`), namesAll, " has another id"},
+		"an id from an update": {update(`"id": "1", "size": 1`, `"id": "2", "size": 2`), "", ": size" + unnamed},
+		"an unknown action":    {thing{actions: "melt"}, namesAll, " had the action [melt]"},
+		"not in the plan":      {thing{}, namesAll, " is in the state, and not in the plan"},
+		"an unplanned create":  {thing{before: "-"}, namesAll, " was created without a plan"},
+		"duplicated":           {thing{actions: "create", before: "-", exists: true}, namesAll, " was duplicated"},
+		"a named create":       {thing{actions: "create", before: "-"}, namesAll, ""},
+		"an unnamed create":    {thing{actions: "create", before: "-"}, "aws_x.ab", " was created, and the output does not name it"},
 
 		"a named update":        {update(`"size": 1`, `"size": 2`), namesAll, ""},
 		"an unnamed update":     {update(`"size": 1`, `"size": 2`), "  aws_x.a\n    policy: x\n", ": size" + unnamed},
@@ -185,7 +186,8 @@ Changed main.tf.
   main.tf:2  aws_x.row["a b"]  size  1; AWS has "name"
   aws_x.entry
   (main.tf:3)
-    disk[0].size: 1; AWS has 2
+    disk[0].size: ` + strings.Repeat("1", 62) + `
+1; AWS has 2
     parent: It depends on aws_x.other, which an apply creates.
   main.tf:4  aws_x.next
     name: "a"; AWS has "b"
