@@ -94,7 +94,7 @@ func same(config tfvalue.Object, c *Candidate, argument string) bool {
 
 func sameUniqueKey(typeName string, config tfvalue.Object, all []*Candidate) []*Candidate {
 	keys := UniqueKeys(typeName, config)
-	if len(keys) == 0 || awstypes.Of(typeName).KeepsRevisions { // a create adds a revision
+	if row := awstypes.Of(typeName); len(keys) == 0 || row.KeepsRevisions || row.TakesDefault { // a create adds a revision, or takes over
 		return nil
 	}
 	return each(func(config tfvalue.Object, c *Candidate) string {

@@ -1,6 +1,8 @@
 package discovery
 
 import (
+	"context"
+
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
@@ -28,4 +30,14 @@ func (r *Resolver) MayReadParent(id string, child tfvalue.Object) bool {
 		}
 	}
 	return child[computedOwner] == nil || child.GetString("id") != ""
+}
+
+// ImportParent is Import for the parent of an untaggable resource. The rule of a network ACL may be in the default one of its VPC,
+// which hashicorp/aws imports only as another type.
+func (r *Resolver) ImportParent(ctx context.Context, typeName, id, region string) (*Resource, error) {
+	f, err := r.Import(ctx, typeName, id, region)
+	if typeName == "aws_network_acl" && err != nil && !HidesResource(err) {
+		return r.Import(ctx, "aws_default_network_acl", id, region)
+	}
+	return f, err
 }

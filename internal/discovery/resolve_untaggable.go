@@ -84,7 +84,7 @@ func (r *Resolver) untaggableIDs(ctx context.Context, q Query, row awstypes.Type
 	values := r.values(row, q.Region, arguments)
 	switch stateID, importID := awstypes.Fill(row.StateID, values), awstypes.Fill(row.ImportID, values); {
 	case isUnknown("region"), slices.ContainsFunc(row.LookupArguments(), isUnknown),
-		stateID != "" && len(arguments.UnknownAttributes()) > 0:
+		stateID != "" && len(arguments.UnknownAttributes()) > 0 && (!r.SharesReads || !row.IsSetting()):
 		return nil, false, ErrUnknownArgument
 	case stateID != "", importID != "":
 		return []string{cmp.Or(stateID, importID)}, false, nil

@@ -80,7 +80,7 @@ func (w *wrapper) parentOf(ctx context.Context, row awstypes.Type, child tfvalue
 		return parent{}, nil
 	}
 	p := memo.Value(&w.lookups, fmt.Sprint("parent ", w.parentKey(row.Parent, id, child)), func() parent {
-		f, err := w.resolver.Import(ctx, row.Parent, id, w.resolver.RegionOf(child))
+		f, err := w.resolver.ImportParent(ctx, row.Parent, id, w.resolver.RegionOf(child))
 		if other, ok := errors.AsType[*discovery.OtherResourceError](err); ok && other.InOtherAccount() {
 			f = other.Resource // its tags still tell who owns its children
 		}

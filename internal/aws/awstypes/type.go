@@ -226,3 +226,9 @@ const (
 
 // Idempotent reports whether repeating a create is harmless.
 func (t Type) Idempotent() bool { return t.Create == CreateIdempotent || t.Create == CreateHarmless }
+
+// TakesOver reports whether a create succeeds although the resource exists, and gives that resource the configured values. If the
+// row does not say, that is assumed of a resource that only one argument identifies, because most of those are settings.
+func (t Type) TakesOver() bool {
+	return t.TakesDefault || t.Create == CreateIdempotent || t.Create == "" && t.Untaggable() && t.Key != "" && len(Placeholders(t.Key)) <= 1
+}

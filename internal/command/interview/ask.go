@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/command/importreport"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/match"
@@ -91,6 +92,17 @@ func (v *interview) skippedProposal(base *solution, q importreport.Question) str
 	return ""
 }
 
+// effectOfCreate says what the next apply does if the instance has no resource.
+func effectOfCreate(c *card) string {
+	switch row := awstypes.Of(c.Type); {
+	case row.TakesDefault, row.TakesOver() && row.IsSetting():
+		return "the block TAKES OVER any that is in its place"
+	case strings.Contains(c.Match.Evidence, match.PlaceIsTaken):
+		return "creating it will FAIL until you change the code"
+	}
+	return "the next apply will create it"
+}
+
 func (v *interview) choose(ctx context.Context, c *card) (choice, error) {
 	canvas, o := v.prompter.canvas(), c.offer()
 	var m menu
@@ -108,9 +120,7 @@ func (v *interview) choose(ctx context.Context, c *card) (choice, error) {
 	add(len(o.Followers) == 0 && len(c.Waiting) > 0, showFollowers, "List the instances that wait")
 	add(true, showDetails, "Show all details")
 	add(true, enterID, "Enter an ID")
-	isPlaceTaken := strings.Contains(c.Match.Evidence, match.PlaceIsTaken)
-	add(!isPlaceTaken, sayNew, "It is new: the next apply will create it")
-	add(isPlaceTaken, sayNew, "It is new: creating it will FAIL until you change the code")
+	add(true, sayNew, "It is new: "+effectOfCreate(c))
 	add(true, skip, "Skip")
 	add(c.hasRest, skipRest, "Skip all the rest")
 	if steps := v.kept.steps; len(steps) > 0 {

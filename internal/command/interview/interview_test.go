@@ -92,6 +92,14 @@ func TestNewWarnsIfThePlaceIsTaken(t *testing.T) {
 	converse(t, accountWith(i), nothingKept(t), "a=new", "It is new: creating it will FAIL => It is new")
 }
 
+func TestNewWarnsIfTheCreateTakesOver(t *testing.T) {
+	for _, typeName := range []string{"aws_default_security_group", "aws_s3_bucket_notification"} {
+		i := ambiguous(typeName+".a", "x-1")
+		i.Type, i.Match.Evidence = typeName, match.PlaceIsTaken
+		converse(t, accountWith(i), nothingKept(t), "a=new", "It is new: the block TAKES OVER => It is new")
+	}
+}
+
 func TestGoBack(t *testing.T) {
 	a, k := network(), nothingKept(t)
 	u := converse(t, a, k, "key=new vpc=new",

@@ -50,7 +50,7 @@ func (s *solver) referents(n *node) iter.Seq[referent] {
 			for _, source := range s.named[t.text] {
 				// A name may be equal by chance. An ID is not, and may have come through a data source or another resource.
 				isMeant := n.mayUse(t.argument, source.Instance) || ec2ID.MatchString(t.text) || IsARN(t.text)
-				if !isMeant || awstypes.Of(source.Type).SharedByAll {
+				if !isMeant || awstypes.Of(source.Type).SharedByAll || source.isOnlyOccupant() {
 					continue
 				}
 				isParent := !n.isTaggable() || n.hasRole(t.argument, awstypes.RoleParent)

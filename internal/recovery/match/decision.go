@@ -81,6 +81,8 @@ type Match struct {
 	HasOwnAddress bool
 	// IsUniqueWithoutName is set if the unique arguments that found the resource have no name, as with a range in a VPC.
 	IsUniqueWithoutName bool
+	// IsOnlyOccupant is set if the resource merely is in the instance's place. It is no evidence for any other instance.
+	IsOnlyOccupant bool
 	// IsShareable is set if instances with the same arguments all manage this resource, as with attachments.
 	IsShareable bool
 	// IsAnswer is set if the method is ByImport, but the user has named the resource at a prompt, and no import block does.

@@ -25,6 +25,9 @@ const (
 	AskChosen Kind = "chosen"
 	// AskLookup asks for the resource with the instance's ownership tags, or with arguments that AWS keeps unique: Match.
 	AskLookup Kind = "lookup"
+	// AskOccupant asks for the resource in the only place that the instance can have, whoever has put it there: Resource, or nil if
+	// the place is free. The answer is a Problem if the known arguments give no such place.
+	AskOccupant Kind = "occupant"
 	// AskListing asks for the resources that the instance may be: Listing.
 	AskListing Kind = "listing"
 	// AskSimilar asks for the resources of the instance's type in its region, or in its parent, whatever their names: Listing.

@@ -51,6 +51,9 @@ func (s *solver) referencesTo(n *node) ([]liveReference, *problem.Problem) {
 		if s.policy.Command == Recover && (referrer.Match == nil || !referrer.Match.Resource.HasEstateTag) {
 			return nil
 		}
+		if referrer.isOnlyOccupant() && s.graph.Stage != Report {
+			return nil
+		}
 		return referrer.live()
 	})
 }

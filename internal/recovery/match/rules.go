@@ -141,10 +141,11 @@ func table() []row {
 		veto("tags-may-tell-apart", Import, tagsMayTellApart, ofAnchoredNearFit),
 
 		// Only one resource fits, but another deployment's would look the same. The rules only-fit and only-fit-so-far also give the
-		// verdicts ambiguous, absent and unknown. See proposals.go, verdicts.go, verify.go and rounds.go.
+		// verdicts ambiguous, absent and unknown. See proposals.go, verdicts.go, verify.go, occupants.go and rounds.go.
 		rule("only-fit", Import, proposeFits, Proposals),
 		rule("verify-parts", Import, verifyParts, Proposals),
 		rule("only-fit-so-far", Import, proposeDespiteUnknowns, Proposals),
+		rule("occupant", Import, takeOccupants, Proposals),
 		rule("end-round", Import, endRound, Proposals),
 		rule("accept-proposal", Import, acceptProposals, Proposals),
 		veto("others-denied", Import, othersDenied, ofProposal),

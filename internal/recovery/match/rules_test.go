@@ -166,11 +166,31 @@ func fitScenarios() []scenario {
 func proposalScenarios() []scenario {
 	const (
 		network  = "aws_subnet.s vpc_id=${aws_vpc.main} cidr_block=a; aws_vpc.main tags.Name=prod"
+		route    = "aws_route.r route_table_id=rtb-1 destination=all nat_gateway_id=${aws_nat_gateway.n}"
+		routed   = "aws_route route-1 route_table_id=rtb-1 destination=all nat_gateway_id=nat-1; aws_nat_gateway nat-1"
 		deployed = "aws_vpc vpc-1 tags.Name=prod; aws_vpc vpc-2 tags.Name=test; aws_subnet subnet-1 vpc_id=vpc-1 cidr_block=a"
 	)
 	return []scenario{
 		{rule: "only-fit", policy: importing, blocks: "aws_vpc.main tags.Name=prod", resources: deployed, want: "proposed [vpc-1 vpc-2] … by its tags.Name. Similar resources differ from the configuration in tags.Name."},
 		{rule: "order-questions", policy: importing, blocks: network, resources: deployed, want: "unknown [] It waits for the answer about aws_vpc.main"},
+		{rule: "occupant", policy: importing, blocks: "aws_s3_bucket_policy.p bucket=uploads policy=${aws_iam_role.r}; aws_iam_role.r name=new",
+			resources: "aws_s3_bucket_policy policy-1 bucket=uploads policy=other", want: "identified policy-1"},
+		{rule: "occupant", policy: importing, blocks: route + "; aws_nat_gateway.n",
+			resources: routed + "; aws_nat_gateway nat-2", want: "identified route-1"},
+		// The route may be another deployment's, so it shows nothing about the gateway.
+		{rule: "occupant", isSilent: true, policy: importing, blocks: "aws_nat_gateway.n; " + route, resources: routed + "; aws_nat_gateway nat-2",
+			want: "ambiguous [nat-1 nat-2]"},
+		// With the gateway, it can be compared.
+		{rule: "child-in-shared-parent", policy: accepting, blocks: route + "; aws_nat_gateway.n tags.Name=web",
+			resources: routed + "; aws_nat_gateway nat-2 tags.Name=web", want: "ambiguous … differs from the configuration in nat_gateway_id"},
+		// Its bucket is another's.
+		{rule: "occupant", isSilent: true, policy: importing,
+			blocks:    "aws_s3_bucket_policy.p bucket=${aws_s3_bucket.b:bucket} policy=${aws_iam_role.r}; aws_iam_role.r name=new; " + bucket,
+			resources: "aws_s3_bucket_policy policy-1 bucket=logs policy=other; aws_s3_bucket logs bucket=logs !tool=Karpenter", want: "unknown"},
+		{rule: "occupant", policy: importing, blocks: "aws_s3_bucket_policy.p bucket=uploads policy=ours !new",
+			resources: "aws_s3_bucket_policy policy-1 bucket=uploads policy=other", want: "identified policy-1"},
+		// Its create fails, and so harms nothing.
+		{rule: "said-to-be-new", policy: importing, blocks: route + " !new; aws_nat_gateway.n", resources: routed, want: "absent"},
 		{rule: "accept-proposal", policy: accepting, blocks: "aws_vpc.main tags.Name=prod", resources: deployed, want: "proposed vpc-1"},
 		{rule: "end-round", isSilent: true, policy: accepting, blocks: network, resources: deployed, want: "proposed subnet-1 follows=aws_vpc.main"},
 		{rule: "no-proof", policy: accepting, blocks: network, resources: "aws_vpc vpc-2 tags.Name=test; aws_subnet subnet-2 vpc_id=vpc-2 cidr_block=a",

@@ -172,7 +172,7 @@ func (s *solver) where(passes func(*node) bool) (out []*node) {
 
 // anyHasResource reports whether any resource shows that the configuration is deployed in the account.
 func (s *solver) anyHasResource() bool {
-	return slices.ContainsFunc(s.nodes, func(n *node) bool { return n.hasResource() && !n.IsNamed })
+	return slices.ContainsFunc(s.nodes, func(n *node) bool { return n.hasResource() && !n.IsNamed && !n.isOnlyOccupant() })
 }
 
 // ask returns the answer to a question of an instance. If there is none yet, it notes the need and returns nil.

@@ -288,6 +288,13 @@ func (w *world) answer(need Need) *Answer {
 		return &Answer{Problem: problem.NoResource(i.Type, "No resource has that ID.")}
 	case AskLookup:
 		return w.lookUp(i)
+	case AskOccupant:
+		switch key := lookupKey(i.Type, ScalarsOf(i.Known)); {
+		case key == "":
+			return &Answer{Problem: problem.Open(i.Type, nil)}
+		case len(w.byKey[key]) > 0:
+			return &Answer{Resource: w.byKey[key][0].fact}
+		}
 	case AskListing, AskSimilar:
 		if need.Kind == AskSimilar && slices.Contains([]string{"aws_s3_bucket_policy", setting}, i.Type) {
 			return &Answer{Listing: &Listing{IsUnsupported: true}, Problem: problem.LeftOut(problem.Unreadable, "It has no listing.", "")}

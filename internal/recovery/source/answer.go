@@ -40,6 +40,8 @@ func (s *Fetcher) fill(ctx context.Context, i *graph.Instance, need match.Need, 
 			answer.Match.Resource = s.Fact(i.Address.Type, f)
 		}
 		return err
+	case match.AskOccupant:
+		f, err = findOccupant(ctx, i)
 	case match.AskOtherRegions:
 		return s.inOtherRegions(ctx, i)
 	case match.AskListing, match.AskSimilar:

@@ -77,6 +77,9 @@ func (s *AWS) findDetermined(ctx context.Context, i *graph.Instance, q discovery
 		return nil, errOpen
 	}
 	f, err := s.findUntaggable(ctx, i, q, TagsOrArguments)
+	if err == nil && len(q.Config.UnknownAttributes()) > 0 && s.isUnset(q, row, f) { // an update to an unknown value would look like a loss
+		return nil, problem.NoResource(i.Address.Type, match.PlaceIsFree)
+	}
 	if p := problem.In(err); p.Has(problem.Dependency, problem.Ambiguous, problem.NoIdentity) {
 		return nil, errOpen
 	} else if p.Has(problem.NotFound) {

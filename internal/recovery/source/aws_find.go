@@ -173,7 +173,7 @@ func (s *AWS) checkParent(ctx context.Context, i *graph.Instance, q discovery.Qu
 		return nil
 	}
 	parent, err := memo.Get(&s.reads, readKey(row.Parent, q.Region, id), func() (*discovery.Resource, error) {
-		return s.Import(ctx, row.Parent, id, q.Region)
+		return s.ImportParent(ctx, row.Parent, id, q.Region)
 	})
 	if err != nil {
 		return fmt.Errorf("it exists, but the tags of its parent, which show its owner, cannot be read: %w", err)

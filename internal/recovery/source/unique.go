@@ -91,7 +91,7 @@ func findDistribution(ctx context.Context, i *graph.Instance) (*graph.Found, err
 // findUnique looks for the resource that has the configured values of arguments that AWS keeps unique. It returns errOpen
 // if that decides nothing.
 func findUnique(ctx context.Context, i *graph.Instance, keys [][]string, accept func(*graph.Found) bool) (*graph.Found, error) {
-	values := match.ScalarsOf(i.Known)
+	values, row := match.ScalarsOf(i.Known), awstypes.Of(i.Address.Type)
 	isName := func(name string) bool { return awstypes.HasRole(i.Address.Type, name, awstypes.RoleUniqueName) }
 	at := slices.IndexFunc(keys, func(key []string) bool {
 		return !slices.ContainsFunc(key, func(name string) bool {
@@ -143,7 +143,9 @@ func findUnique(ctx context.Context, i *graph.Instance, keys [][]string, accept 
 	case len(all) == 0 && failure != nil:
 		return nil, failure
 	case len(all) == 1:
-		all[0].Match = match.Match{Method: match.ByArguments, Evidence: hasUnique(key), IsUniqueWithoutName: !slices.ContainsFunc(key, isName)}
+		// No other team can have put its own resource in the place of a default one.
+		isOnlyAPlace := !slices.ContainsFunc(key, isName) && (!row.TakesDefault || row.SharedByAll)
+		all[0].Match = match.Match{Method: match.ByArguments, Evidence: hasUnique(key), IsUniqueWithoutName: isOnlyAPlace}
 		return all[0], nil
 	case len(all) == 0 && listing.IsComplete && unkeyed <= match.MaxReads && !slices.ContainsFunc(key, i.Ignores):
 		return nil, problem.NoResource(i.Address.Type, "No resource has the configured "+problem.Enumerate(key)+".")

@@ -128,6 +128,11 @@ var Types = map[string]Type{
 	"aws_s3_bucket_policy": {
 		attributes: "bucket:required,replace policy:required", id: "{bucket}", parent: "bucket", Untaggable: true, Overwrites: true,
 	},
+	"aws_s3_bucket_notification": {
+		attributes: "bucket:required,replace topic eventbridge:bool", id: "{bucket}", parent: "bucket", Untaggable: true, Overwrites: true,
+	},
+	"aws_default_security_group": {attributes: "vpc_id:replace ingress", id: "sg-{n}", arn: "ec2" + regional + "security-group/{id}"},
+	"aws_default_subnet":         {attributes: "availability_zone:required,replace size", id: "subnet-{n}", arn: "ec2" + regional + "subnet/{id}"},
 	"aws_s3_object": {
 		attributes: "bucket:required,replace key:required,replace content:unreadable", id: "{bucket}/{key}",
 		parent: "bucket", Overwrites: true,

@@ -13,4 +13,22 @@ var ofSearch = []mutation{
 		new: `r.try(ctx, &r.shared, q); crash == nil || true {`,
 		dir: "internal/aws/upstream", tests: []string{"TestCrashFailsOnlyItsOwnRequest"},
 	},
+	{
+		breaks: "import: the occupant of a place identifies what it refers to", file: "internal/recovery/match/references.go",
+		old: `referrer.isOnlyOccupant() && s.graph.Stage != Report`,
+		new: `false`,
+		dir: "internal/recovery/match", tests: []string{"TestScenarios"},
+	},
+	{
+		breaks: "import: the occupant of a place in another's resource is taken", file: "internal/recovery/match/occupants.go",
+		old: `source != n && !source.isSafeToCreate()`,
+		new: `false`,
+		dir: "internal/recovery/match", tests: []string{"TestScenarios"},
+	},
+	{
+		breaks: "import: a setting with content is absent", file: "internal/recovery/source/occupants.go",
+		old: `case !upstream.IsZero(value), `,
+		new: `case !upstream.IsZero(value) && false, `,
+		dir: "internal/recovery", tests: []string{"TestSettingIsFoundAlthoughItsTargetIsNew"},
+	},
 }
