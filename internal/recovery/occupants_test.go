@@ -58,3 +58,10 @@ func TestDefaultResourceIsNoCollision(t *testing.T) {
 		t.Errorf("got %q", evidence)
 	}
 }
+
+func TestDefaultOfTheAccountIsNotAbsent(t *testing.T) {
+	p := untaggedProject(t).declare("aws_default_subnet.s", `availability_zone = "a"`, `tags = { Env = "prod" }`)
+	subnet := p.aws.Add("aws_default_subnet", map[string]string{"availability_zone": "a"}, map[string]string{"Env": "test"})
+	subnet.IsDefault = true
+	p.rebuildState().has().is("aws_default_subnet.s", match.StatusAmbiguous, subnet.ID()).explains("aws_default_subnet.s", "would take over")
+}

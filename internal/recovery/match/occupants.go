@@ -18,7 +18,7 @@ const PlaceIsFree = "Nothing is set in the only place that it can have."
 
 func (n *node) isOnlyOccupant() bool { return n.Match != nil && n.Match.IsOnlyOccupant }
 
-// takeOccupants makes an instance absent if its place is free, and gives it the occupant if no comparison is to come.
+// takeOccupants gives an instance its occupant if no comparison is to come, and a default resource even if it differs.
 func takeOccupants(s *solver) {
 	if s.lacksFacts() || s.result.Restart {
 		return
@@ -27,28 +27,24 @@ func takeOccupants(s *solver) {
 	for _, n := range s.where(func(n *node) bool { return n.isAWS() && !n.hasResource() }) {
 		missing[n.Block] = append(missing[n.Block], n)
 	}
-	occupants, claimants := map[*node]*Resource{}, map[Key]int{}
-	for _, n := range s.where(func(n *node) bool { return s.mayTakeOccupant(n, missing) }) {
-		switch answer := s.ask(n, Need{Question: Question{Kind: AskOccupant}}); {
-		case answer == nil, answer.Problem != nil:
-		case answer.Resource != nil:
-			occupants[n] = answer.Resource
-			claimants[answer.Resource.Key]++
-		case !n.IsNew && (s.proposals[n].resource == nil || len(n.differences(s.proposals[n])) > 0): // the configuration may be empty too
-			delete(s.proposals, n)
-			s.conclude(n, &Verdict{Status: StatusAbsent, Problem: problem.NoResource(n.Type, PlaceIsFree)})
-		}
-	}
+	occupants := s.occupants(missing)
 	// A proposal for another instance may make the arguments known.
 	awaitsProposal := slices.ContainsFunc(slices.Collect(maps.Keys(s.proposals)), func(n *node) bool { return occupants[n] == nil })
 	dependsOnAbsent, fits := s.dependsOnAbsent(), map[*node]fit{}
 	for _, n := range s.where(func(n *node) bool { return occupants[n] != nil }) {
-		r, isLastChance := occupants[n], n.IsNew || dependsOnAbsent(n) || n.usesNew(missing)
-		isDefault := awstypes.Of(n.Type).TakesDefault && s.proposals[n].resource == nil
-		if !isLastChance && (awaitsProposal || !n.isWaiting() && !isDefault) || s.claimed[r.Key] || claimants[r.Key] > 1 {
+		r, row := occupants[n], awstypes.Of(n.Type)
+		switch isDefault := row.TakesDefault && s.proposals[n].resource == nil; {
+		case s.otherOwner(n, r) != nil:
+			continue
+		case n.IsNew, dependsOnAbsent(n), n.usesNew(missing):
+		case isDefault && row.SharedByAll && !s.search.anyHasResource:
+			s.conclude(n, &Verdict{Status: StatusAmbiguous, Candidates: []Candidate{{Resource: r}},
+				Reason: "A create would take over " + r.ID + ", which every deployment in the account would find."})
+			continue
+		case !isDefault && (awaitsProposal || !n.isWaiting()):
 			continue
 		}
-		if answer := s.compare(n, r); s.otherOwner(n, r) == nil && answer != nil && answer.Problem == nil {
+		if answer := s.compare(n, r); answer != nil && answer.Problem == nil {
 			fits[n] = fit{r, answer.Comparison}
 		}
 	}
@@ -58,6 +54,24 @@ func takeOccupants(s *solver) {
 			"another deployment may have set them.")
 		n.Match.IsOnlyOccupant = true
 	}
+}
+
+// occupants returns those that no other instance has or wants. It makes an instance absent if its place is free.
+func (s *solver) occupants(missing map[string][]*node) map[*node]*Resource {
+	all, claimants := map[*node]*Resource{}, map[Key]int{}
+	for _, n := range s.where(func(n *node) bool { return s.mayTakeOccupant(n, missing) }) {
+		switch answer := s.ask(n, Need{Question: Question{Kind: AskOccupant}}); {
+		case answer == nil, answer.Problem != nil:
+		case answer.Resource != nil:
+			all[n] = answer.Resource
+			claimants[answer.Resource.Key]++
+		case !n.IsNew && (s.proposals[n].resource == nil || len(n.differences(s.proposals[n])) > 0): // the configuration may be empty too
+			delete(s.proposals, n)
+			s.conclude(n, &Verdict{Status: StatusAbsent, Problem: problem.NoResource(n.Type, PlaceIsFree)})
+		}
+	}
+	maps.DeleteFunc(all, func(_ *node, r *Resource) bool { return s.claimed[r.Key] || claimants[r.Key] > 1 })
+	return all
 }
 
 // mayTakeOccupant reports whether an instance is open, or has been called new although its create would overwrite an occupant.
