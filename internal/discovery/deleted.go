@@ -18,6 +18,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awslist"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/imports"
 )
 
@@ -37,6 +38,7 @@ var deletionChecks = map[string]deletionCheck{
 	"ec2:subnet":                 subnetDeleted,
 	"ec2:volume":                 volumeDeleted,
 	"ec2:vpc":                    vpcDeleted,
+	"ec2:vpc-endpoint":           endpointDeleted,
 	"ec2:vpc-peering-connection": peeringDeleted,
 	"ecs:cluster":                clusterDeleted,
 	"ecs:service":                serviceDeleted,
@@ -70,6 +72,16 @@ func Deleted(ctx context.Context, s *awsclient.Session, arns []string) (map[stri
 		err = cmp.Or(err, o.err)
 	}
 	return out, err
+}
+
+// IsDead implements Source.
+func (a *Account) IsDead(ctx context.Context, typeName, region, id string) (bool, error) {
+	s, err := a.session(region)
+	if err != nil {
+		return false, err
+	}
+	service, resource, _ := strings.Cut(strings.Replace(awstypes.Of(typeName).ARNs[0].Format, "{id}", id, 1), ":")
+	return isDeleted(ctx, s, arn.ARN{Partition: s.Partition, Service: service, Region: s.Region, Resource: resource}.String())
 }
 
 func isDeleted(ctx context.Context, s *awsclient.Session, name string) (bool, error) {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"iter"
 	"slices"
+	"strings"
 
 	"github.com/aws/aws-sdk-go-v2/aws"
 	"github.com/aws/aws-sdk-go-v2/aws/arn"
@@ -59,10 +60,26 @@ func instanceDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool
 // ended reports whether a state is that of a deleted resource, which EC2 keeps showing for a while.
 func ended[S ~string](state S) bool { return state == "deleted" || state == "deleting" }
 
+// isOver is ended for the types that can also fail for good. EC2 removes such a resource by itself, after an hour or more.
+func isOver[S ~string](state S) bool {
+	lower := strings.ToLower(string(state))
+	return ended(lower) || lower == "failed" || lower == "expired"
+}
+
 func natGatewayDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
 	in := &ec2.DescribeNatGatewaysInput{Filter: where("nat-gateway-id", lastPart(a.Resource))}
 	out, err := awsclient.EC2(s).DescribeNatGateways(ctx, in)
-	return err == nil && (len(out.NatGateways) == 0 || ended(out.NatGateways[0].State)), err
+	return err == nil && (len(out.NatGateways) == 0 || isOver(out.NatGateways[0].State)), err
+}
+
+// endpointDeleted counts an endpoint as existing without permission for the call. The service's owner can still accept a rejected one.
+func endpointDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
+	in := &ec2.DescribeVpcEndpointsInput{Filters: where("vpc-endpoint-id", lastPart(a.Resource))}
+	out, err := awsclient.EC2(s).DescribeVpcEndpoints(ctx, in)
+	if awsclient.IsDenied(err) {
+		return false, nil
+	}
+	return err == nil && (len(out.VpcEndpoints) == 0 || isOver(out.VpcEndpoints[0].State)), err
 }
 
 func volumeDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool, error) {
@@ -82,6 +99,8 @@ func peeringDeleted(ctx context.Context, s *awsclient.Session, a arn.ARN) (bool,
 	if awsclient.HasCode(err, "InvalidVpcPeeringConnectionID.NotFound") {
 		return true, nil
 	}
-	exists := func(p ec2types.VpcPeeringConnection) bool { return p.Status == nil || !ended(p.Status.Code) }
+	exists := func(p ec2types.VpcPeeringConnection) bool {
+		return p.Status == nil || !isOver(p.Status.Code) && p.Status.Code != ec2types.VpcPeeringConnectionStateReasonCodeRejected
+	}
 	return err == nil && !slices.ContainsFunc(out.VpcPeeringConnections, exists), err
 }

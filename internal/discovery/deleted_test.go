@@ -5,14 +5,22 @@ import (
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awsclient"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/awstypes"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/canned"
 )
 
 func TestDeleted(t *testing.T) {
 	nat := func(state string) string { return element("natGatewaySet", element("item", element("state", state))) }
+	endpoint := func(state string) string { return element("vpcEndpointSet", element("item", element("state", state))) }
+	peering := func(code string) string {
+		return element("vpcPeeringConnectionSet", element("item", element("status", element("code", code))))
+	}
 	for _, c := range []struct{ service, resource, action, exists, deleted string }{
 		{"ec2", "instance/i-1", "DescribeInstances", "<reservationSet><item/></reservationSet>", "<reservationSet/>"},
 		{"ec2", "natgateway/nat-1", "DescribeNatGateways", nat("available"), nat("deleted")},
+		{"ec2", "natgateway/nat-2", "DescribeNatGateways", nat("pending"), nat("failed")},
+		{"ec2", "vpc-endpoint/vpce-1", "DescribeVpcEndpoints", endpoint("rejected"), endpoint("Failed")},
+		{"ec2", "vpc-peering-connection/pcx-1", "DescribeVpcPeeringConnections", peering("pending-acceptance"), peering("rejected")},
 		{"ecs", "service/c/s", "DescribeServices", `{"services":[{"status":"ACTIVE"}]}`, `{"failures":[{"reason":"MISSING"}]}`},
 		{"ecs", "cluster/c", "DescribeClusters", `{"clusters":[{"status":"ACTIVE"}]}`, `{"clusters":[{"status":"INACTIVE"}]}`},
 		{"ecs", "task-definition/t:1", "DescribeTaskDefinition", `{"taskDefinition":{"status":"ACTIVE"}}`, `{"taskDefinition":{"status":"INACTIVE"}}`},
@@ -29,6 +37,21 @@ func TestDeleted(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestServiceShowsTheDeathThatTheProviderHides(t *testing.T) {
+	failed := element("natGatewaySet", element("item", element("state", "failed")))
+	s, calls := canned.New(t, canned.Answers{"DescribeNatGateways": {failed}})
+	a := New(func() (*awsclient.Session, error) { return s, nil }, nil)
+	for row := range awstypes.All() {
+		if !row.HidesDeath {
+			continue
+		}
+		if isDead, err := a.IsDead(t.Context(), row.Name, "", "id-1"); !isDead || err != nil {
+			t.Errorf("%s: got %v and %v", row.Name, isDead, err)
+		}
+	}
+	calls.Want("DescribeNatGateways Filter.1.Name=nat-gateway-id Filter.1.Value.1=id-1")
 }
 
 func TestDeletedListsAKindOfEC2Once(t *testing.T) {

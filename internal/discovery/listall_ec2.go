@@ -197,7 +197,7 @@ func allNATGateways(ctx context.Context, l *listing) error {
 			if len(g.NatGatewayAddresses) == 1 {
 				values["allocation_id"] = g.NatGatewayAddresses[0].AllocationId
 			}
-			if !ended(g.State) && g.State != ec2types.NatGatewayStateFailed {
+			if !isOver(g.State) {
 				l.addEC2(g.NatGatewayId, g.Tags, values)
 			}
 		}
@@ -209,7 +209,7 @@ func allEndpoints(ctx context.Context, l *listing) error {
 	p := ec2.NewDescribeVpcEndpointsPaginator(awsclient.EC2(l.session), in)
 	return eachPage(ctx, p, func(page *ec2.DescribeVpcEndpointsOutput) {
 		for _, e := range page.VpcEndpoints {
-			if !ended(strings.ToLower(string(e.State))) && !aws.ToBool(e.RequesterManaged) && l.owns(e.OwnerId) {
+			if !isOver(e.State) && !aws.ToBool(e.RequesterManaged) && l.owns(e.OwnerId) {
 				l.addEC2(e.VpcEndpointId, e.Tags, attributes{"vpc_id": e.VpcId, "service_name": e.ServiceName})
 			}
 		}

@@ -35,6 +35,8 @@ type Source interface {
 	ReadTags(ctx context.Context, typeName, region string, names []string) (map[string]map[string]string, error)
 	// IsManagedByAWS asks the service whether the resource with an id attribute is AWS's own.
 	IsManagedByAWS(ctx context.Context, typeName, region, id string) (bool, error)
+	// IsDead asks the service whether the resource with an id attribute has failed or is being deleted.
+	IsDead(ctx context.Context, typeName, region, id string) (bool, error)
 	// OwnsBucket reports whether a bucket that the caller can read belongs to the account.
 	OwnsBucket(ctx context.Context, region, name string) (bool, error)
 }

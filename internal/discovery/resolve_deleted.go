@@ -109,6 +109,21 @@ func (r *Resolver) confirmDeleted(ctx context.Context, q Query, name, id string)
 	return fmt.Errorf("%s is listed, but hashicorp/aws reports a denied read of its type as absence: %w", name, ErrMayBeDeleted)
 }
 
+// isDead reports whether a resource that hashicorp/aws has read has failed for good, or is being deleted. With such a resource in the
+// state, no plan would create a working one.
+func (r *Resolver) isDead(ctx context.Context, q Query, f *Resource) (bool, error) {
+	row := r.Describe(q.Type)
+	for attribute, values := range row.DeadIf {
+		if slices.ContainsFunc(values, func(value string) bool { return strings.EqualFold(value, f.State.GetString(attribute)) }) {
+			return true, nil
+		}
+	}
+	if !row.HidesDeath {
+		return false, nil
+	}
+	return r.Source.IsDead(ctx, q.Type, q.Region, f.ID())
+}
+
 // ConfirmGone returns an error if a resource that a refresh did not find exists all the same. If the service cannot be
 // asked, the provider's result stands, so that a role without that permission can still plan a deleted resource again.
 func (r *Resolver) ConfirmGone(ctx context.Context, typeName string, stored tfvalue.Object) error {

@@ -91,6 +91,11 @@ func (*Snapshot) IsManagedByAWS(context.Context, string, string, string) (bool, 
 	return false, ErrUnsupported
 }
 
+// IsDead implements Source. It supports no type, because a snapshot has no dead resources.
+func (*Snapshot) IsDead(context.Context, string, string, string) (bool, error) {
+	return false, ErrUnsupported
+}
+
 // OwnsBucket implements Source. It supports no bucket.
 func (*Snapshot) OwnsBucket(context.Context, string, string) (bool, error) {
 	return false, ErrUnsupported

@@ -40,13 +40,16 @@ func (e *OtherResourceError) Error() string {
 // InOtherAccount reports whether the resource has the requested name, and belongs to another account.
 func (e *OtherResourceError) InOtherAccount() bool { return len(e.Arguments) == 0 }
 
-// verified runs a read by an ID, and returns its resource only if that has the names in the ID and belongs to this account.
+// verified runs a read by an ID, and returns its resource only if that is alive, has the names in the ID and belongs to this account.
 //
 // A taggable resource with another name has nothing to do with the request, so the requested one is absent. An untaggable one may
 // be a setting that a create would overwrite, which is an OtherResourceError unless the state manages that setting.
 func (r *Resolver) verified(ctx context.Context, q Query, id string, read func(context.Context) (*Resource, error)) (*Resource, error) {
 	f, err := timed(ctx, q, read)
 	if f == nil {
+		return nil, err
+	}
+	if isDead, err := r.isDead(ctx, q, f); isDead || err != nil {
 		return nil, err
 	}
 	switch others := r.otherNames(q.Type, id, f); {

@@ -38,8 +38,7 @@ func ReadStack(ctx context.Context, s *awsclient.Session, id string) (Stack, err
 	} else if s.Account != "" && a.AccountID != s.Account { // CloudFormation would say that it does not exist
 		return Stack{}, fmt.Errorf("the stack is in the account %s", a.AccountID)
 	}
-	api := cloudformationAPI(s.In(a.Region))
-	out, err := api.DescribeStacks(ctx, &cloudformation.DescribeStacksInput{StackName: &id})
+	out, err := cloudformationAPI(s.In(a.Region)).DescribeStacks(ctx, &cloudformation.DescribeStacksInput{StackName: &id})
 	switch {
 	// CloudFormation forgets a deleted stack after 90 days.
 	case awsclient.HasCode(err, "ValidationError") && strings.Contains(err.Error(), id+" does not exist"):
@@ -53,20 +52,7 @@ func ReadStack(ctx context.Context, s *awsclient.Session, id string) (Stack, err
 	case !strings.HasSuffix(string(out.Stacks[0].StackStatus), "_COMPLETE"): // a rollback or a cleanup may still delete a resource
 		return Stack{}, nil
 	}
-	return Stack{LogicalIDs: logicalIDs(ctx, api, id)}, nil
-}
-
-// logicalIDs returns nil after a failure. The stack then keeps every resource that has its tags.
-func logicalIDs(ctx context.Context, api *cloudformation.Client, id string) map[string]bool {
-	all := map[string]bool{}
-	pages := cloudformation.NewListStackResourcesPaginator(api, &cloudformation.ListStackResourcesInput{StackName: &id})
-	err := eachPage(ctx, pages, func(page *cloudformation.ListStackResourcesOutput) {
-		for _, r := range page.StackResourceSummaries {
-			all[aws.ToString(r.LogicalResourceId)] = true
-		}
-	})
-	if err != nil || all[""] {
-		return nil
-	}
-	return all
+	// After a failure, the stack keeps every resource that has its tags.
+	logicalIDs, _ := listMembers(ctx, s.In(a.Region), StackName{id, aws.ToString(out.Stacks[0].StackName)})
+	return Stack{LogicalIDs: logicalIDs}, nil
 }

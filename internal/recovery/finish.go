@@ -34,6 +34,7 @@ func (r *run) finish(ctx context.Context) (*report.Result, error) {
 	r.warnAboutKept(b)
 	r.warnAboutUnpaired(b)
 	r.warnAboutCrashes(b)
+	b.WarnIfStacksUnchecked(r.fetcher.StackFailure())
 	orphans, err := r.findOrphans(ctx, b)
 	if err != nil {
 		return nil, err

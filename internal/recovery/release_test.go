@@ -122,3 +122,24 @@ func TestImportBlockDoesNotReleaseAnotherStateOfThisEstate(t *testing.T) {
 	p.importsAs("aws_sns_topic.t", topic)
 	p.rebuildState().has("aws_sns_topic.t", topic).explains("aws_s3_bucket.b", "-anywhere")
 }
+
+func TestStackIsRecognizedWithoutItsTags(t *testing.T) {
+	p := untaggedProject(t).declare("aws_iam_role.r", `name = "r"`).declare("aws_iam_role.free", `name = "free"`)
+	p.declare("aws_s3_bucket.b", `bucket = "logs"`).declare("aws_iam_role_policy.p", "role = aws_iam_role.r.name", `name = "p"`, `policy = "{}"`)
+	p.add("aws_iam_role", nil, "name=r")
+	p.add("aws_iam_role", nil, "name=free")
+	p.add("aws_iam_role_policy", nil, "role=r", "name=p", "policy={}")
+	p.add("aws_s3_bucket", inStack("web", "bucket"), "bucket=logs")
+	p.aws.StackMembers = map[string]discovery.StackName{"r": {ID: "id-web", Name: "web"}}
+	p.rebuildState().has("aws_iam_role.free", "free").is("aws_iam_role.r", match.StatusAmbiguous, "r").explains("aws_iam_role.r", `stack "web"`)
+
+	all := []string{"aws_iam_role.free", "free", "aws_iam_role.r", "r", "aws_iam_role_policy.p", "r:p", "aws_s3_bucket.b", "logs"}
+	p.importsAs("aws_iam_role.r", "r")
+	p.rebuildState().has(all...).warns("aws_iam_role.r, aws_s3_bucket.b")
+
+	p.cli.Imports, p.aws.StackMembers, p.aws.ReadErrors = nil, nil, map[string]error{"stack members": errors.New("AccessDenied: no")}
+	r := p.rebuildState().has(all[:6]...)
+	if r.warns("allow cloudformation:ListStacks"); len(r.warnings) != 1 {
+		t.Errorf("got the warnings %q, want one", r.warnings)
+	}
+}

@@ -38,6 +38,11 @@ type Type struct {
 	SearchFirst bool `yaml:"search_first"`
 	// ImportFirst is set if the type's data source is slower to report absence than its import, or reads more.
 	ImportFirst bool `yaml:"import_first"`
+	// DeadIf has, by attribute, the values of a resource that has failed for good or is being deleted, and that hashicorp/aws reads like
+	// any other. It is only for types whose dead resources do not keep a name from being used again.
+	DeadIf map[string][]string `yaml:"dead_if"`
+	// HidesDeath is set if no attribute shows that, so that the service is asked.
+	HidesDeath bool `yaml:"hides_death"`
 	// HidesDenial is set if hashicorp/aws reports a denied read as absence. Only a search can then confirm absence.
 	HidesDenial bool `yaml:"hides_denial"`
 	// UniqueWith is an argument that, if set, makes AWS reject a second create with the same arguments. Such a create

@@ -46,7 +46,10 @@ aws_accessanalyzer_analyzer:
 aws_accessanalyzer_archive_rule: {import_id: '{analyzer_name}/{rule_name}'}
 aws_account_alternate_contact: {import_id: '{account_id/}{alternate_contact_type}'}
 # Its update renews a certificate that is due, so tag_update is not plain.
-aws_acm_certificate: {arn: [{format: 'acm:certificate/{id}', import_id: '{arn}'}], list_resource: partial}
+aws_acm_certificate:
+  arn: [{format: 'acm:certificate/{id}', import_id: '{arn}'}]
+  list_resource: partial
+  dead_if: {status: [FAILED]}
 aws_acm_certificate_validation:
   state_id: '{certificate_arn}'
   create: harmless
@@ -1223,7 +1226,7 @@ aws_inspector2_member_association: {import_id: '{account_id}'}
 aws_inspector_assessment_template: {listed_id: '{arn}', max_tags: 10}
 aws_inspector_resource_group: {tag_update: replaces}
 # Its update also handles the tags of its volumes, so tag_update is not plain.
-aws_instance: {arn: [{format: 'ec2:instance/{id}', import_id: '{id}'}], id_prefix: i}
+aws_instance: {arn: [{format: 'ec2:instance/{id}', import_id: '{id}'}], id_prefix: i, dead_if: {instance_state: [shutting-down]}}
 aws_internet_gateway:
   arn: [{format: 'ec2:internet-gateway/{id}', import_id: '{id}'}]
   id_prefix: igw
@@ -1477,6 +1480,7 @@ aws_nat_gateway:
   arn: [{format: 'ec2:natgateway/{id}', import_id: '{id}'}]
   id_prefix: nat
   unique: [[allocation_id]]
+  hides_death: true
 aws_nat_gateway_eip_association: {import_id: '{nat_gateway_id},{allocation_id}'}
 aws_neptune_cluster: {arn: [{format: 'rds:cluster:{cluster_identifier}', import_id: '{cluster_identifier}'}]}
 aws_neptune_cluster_endpoint: {listed_id: '{cluster_identifier}:{cluster_endpoint_identifier}'}
@@ -2107,7 +2111,7 @@ aws_sns_topic_subscription:
   recreated: SNS returns the existing subscription
   consumes: [topic_arn]
 aws_spot_datafeed_subscription: {import_id: spot-datafeed-subscription}
-aws_spot_instance_request: {tag_id: id}
+aws_spot_instance_request: {tag_id: id, dead_if: {spot_request_state: [failed]}}
 aws_sqs_queue:
   arn: [{format: 'sqs:{name}', import_id: 'https://sqs.{region}.{domain}/{account}/{name}'}]
   tag_update: plain
@@ -2245,7 +2249,10 @@ aws_vpc_block_public_access_options: {state_id: '{region}', create: idempotent}
 aws_vpc_dhcp_options: {arn: [{format: 'ec2:dhcp-options/{id}', import_id: '{id}'}], id_prefix: dopt}
 aws_vpc_dhcp_options_association: {import_id: '{vpc_id}', parent: aws_vpc, create: idempotent}
 # Its update may accept a pending connection, so tag_update is not plain.
-aws_vpc_endpoint: {arn: [{format: 'ec2:vpc-endpoint/{id}', import_id: '{id}'}], id_prefix: vpce}
+aws_vpc_endpoint:
+  arn: [{format: 'ec2:vpc-endpoint/{id}', import_id: '{id}'}]
+  id_prefix: vpce
+  dead_if: {state: [failed, expired, deleting]}
 aws_vpc_endpoint_connection_accepter: {import_id: '{vpc_endpoint_service_id}_{vpc_endpoint_id}'}
 aws_vpc_endpoint_policy: {import_id: '{vpc_endpoint_id}', parent: aws_vpc_endpoint, create: idempotent}
 aws_vpc_endpoint_private_dns: {import_id: '{vpc_endpoint_id}'}

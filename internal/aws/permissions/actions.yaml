@@ -69,7 +69,8 @@ discovery: >-
   cloudfront:ListTagsForResource dynamodb:DescribeTable ec2:DescribeAddresses ec2:DescribeCustomerGateways
   ec2:DescribeInstances ec2:DescribeInternetGateways ec2:DescribeKeyPairs ec2:DescribeNatGateways ec2:DescribeNetworkAcls
   ec2:DescribeRouteTables ec2:DescribeSecurityGroupRules ec2:DescribeSecurityGroups ec2:DescribeSubnets ec2:DescribeTags
-  ec2:DescribeVolumes ec2:DescribeVpcPeeringConnections ec2:DescribeVpcs ecs:DescribeClusters ecs:DescribeServices
+  ec2:DescribeVolumes ec2:DescribeVpcEndpoints ec2:DescribeVpcPeeringConnections ec2:DescribeVpcs
+  ecs:DescribeClusters ecs:DescribeServices
   ecs:DescribeTaskDefinition events:DescribeRule events:ListTargetsByRule globalaccelerator:ListEndpointGroups
   globalaccelerator:ListListeners iam:GetAccountAuthorizationDetails iam:GetInstanceProfile iam:GetPolicy
   iam:ListAccessKeys iam:ListGroupPolicies iam:ListInstanceProfiles iam:ListPolicies iam:ListRolePolicies iam:ListRoles
@@ -83,13 +84,14 @@ discovery: >-
 
 # The further actions with which resources are found that have no ownership tags.
 matching: >-
-  acm:ListCertificates backup:ListBackupPlans budgets:ListTagsForResource cloudformation:DescribeStacks
-  cloudformation:ListStackResources cloudfront:ListCachePolicies cloudfront:ListResponseHeadersPolicies
+  acm:ListCertificates backup:ListBackupPlans budgets:ListTagsForResource cloudformation:DescribeStackResources
+  cloudformation:DescribeStacks cloudformation:ListStackResources cloudformation:ListStacks
+  cloudfront:ListCachePolicies cloudfront:ListResponseHeadersPolicies
   cloudwatch:DescribeAlarms cloudwatch:ListDashboards codebuild:ListProjects ec2:DescribeCapacityReservations
   ec2:DescribeDhcpOptions ec2:DescribeEgressOnlyInternetGateways ec2:DescribeFlowLogs ec2:DescribeLaunchTemplates
   ec2:DescribeManagedPrefixLists ec2:DescribeNetworkInterfaces ec2:DescribeSpotInstanceRequests
   ec2:DescribeTransitGatewayRouteTables ec2:DescribeTransitGatewayVpcAttachments ec2:DescribeTransitGateways
-  ec2:DescribeVpcBlockPublicAccessExclusions ec2:DescribeVpcEndpoints ec2:DescribeVpnConnections ec2:DescribeVpnGateways
+  ec2:DescribeVpcBlockPublicAccessExclusions ec2:DescribeVpnConnections ec2:DescribeVpnGateways
   ecs:ListServices ecs:ListTaskDefinitions eks:ListAccessEntries elasticloadbalancing:DescribeListeners
   elasticloadbalancing:DescribeLoadBalancers elasticloadbalancing:DescribeRules elasticloadbalancing:DescribeTargetGroups
   events:ListRules firehose:ListDeliveryStreams globalaccelerator:ListTagsForResource iam:ListGroups

@@ -106,6 +106,11 @@ type Stack struct {
 	Phrase string
 }
 
+// NamedStack returns a stack that is known in another way than by tags.
+func NamedStack(id, name string) *Stack {
+	return StackOf(map[string]string{stackIDKey: id, stackNameKey: name})
+}
+
 func hasStackTags(live map[string]string) bool { return live[stackIDKey]+live[stackNameKey] != "" }
 
 // StackOf returns the stack that a resource's tags name, or nil. The instances of an Auto Scaling group have the tags of the

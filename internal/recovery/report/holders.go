@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 )
 
@@ -29,4 +30,17 @@ func (b *Builder) warnAboutHolders() (names []string) {
 		names = append(names, o.name)
 	}
 	return slices.Compact(names)
+}
+
+// WarnIfStacksUnchecked adds a warning if the search for the stacks of resources without stack tags has failed.
+func (b *Builder) WarnIfStacksUnchecked(failure error) {
+	if failure == nil {
+		return
+	}
+	next := "Check those resources in CloudFormation, or "
+	if discovery.IsDenied(failure.Error()) {
+		next += "allow cloudformation:ListStacks, ListStackResources and DescribeStackResources, and "
+	}
+	b.WarnAs("Stacks not checked", "CloudFormation stacks were not checked for resources that get no stack tags, such as roles, queues and "+
+		"DynamoDB tables. A stack that has one of them can still change or delete it. %s %s"+problem.Again, problem.Sentence(failure), next)
 }

@@ -36,6 +36,8 @@ type Environment interface {
 	List(ctx context.Context, s *awsclient.Session, scope inventory.Scope) inventory.Listing
 	// Stack asks CloudFormation about the stack with an ARN.
 	Stack(ctx context.Context, s *awsclient.Session, id string) (discovery.Stack, error)
+	// StacksOf returns the live stacks of some resources of a type, as discovery.StacksOf does.
+	StacksOf(ctx context.Context, s *awsclient.Session, typeName string, physicalIDs []string) (map[string]discovery.StackName, error)
 	// DefaultRegions returns the regions that the environment and a profile name. The profile may be "".
 	DefaultRegions(ctx context.Context, profile string) []string
 }
@@ -118,6 +120,11 @@ func (Installed) List(ctx context.Context, s *awsclient.Session, scope inventory
 // Stack implements Environment.
 func (Installed) Stack(ctx context.Context, s *awsclient.Session, id string) (discovery.Stack, error) {
 	return discovery.ReadStack(ctx, s, id)
+}
+
+// StacksOf implements Environment.
+func (Installed) StacksOf(ctx context.Context, s *awsclient.Session, typeName string, ids []string) (map[string]discovery.StackName, error) {
+	return discovery.StacksOf(ctx, s, typeName, ids)
 }
 
 // DefaultRegions implements Environment.

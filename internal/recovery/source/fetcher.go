@@ -49,6 +49,8 @@ type Fetcher struct {
 	managers sync.Map
 	// stacks has what CloudFormation says about each stack, and regions is for inOtherRegions.
 	stacks, regions memo.Cache
+	// stackFailure is the first failure of untaggedMembers.
+	stackFailure atomic.Pointer[error]
 	// graph and remaining are for heldByPrior, and servers for Named.serverOf.
 	graph     *graph.Graph
 	remaining func() map[named.Object][]remainingObject

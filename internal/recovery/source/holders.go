@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tagrules"
+	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/discovery"
 	"github.com/tofu-estate/terraform-provider-estate/internal/lib/memo"
 	"github.com/tofu-estate/terraform-provider-estate/internal/markers"
@@ -42,6 +43,44 @@ func (s *Fetcher) askAboutStack(ctx context.Context, i *graph.Instance, tags map
 		return s.Environment.Stack(ctx, session, tagged.ID)
 	})
 	return answer
+}
+
+// untaggedMembers returns the live stack, or nil, of each resource whose tags would not show one. A failure leaves the resources
+// free, because otherwise each role and table would be a question for a user without permissions for CloudFormation.
+func (s *Fetcher) untaggedMembers(ctx context.Context, i *graph.Instance, all []*discovery.Resource, tags []map[string]string) []*tagrules.Stack {
+	out, ids := make([]*tagrules.Stack, len(all)), make([]string, len(all))
+	for n, f := range all {
+		if tagrules.StackOf(tags[n]) == nil {
+			ids[n] = discovery.PhysicalID(i.Address.Type, f.State)
+		}
+	}
+	asked := tfvalue.Distinct(ids)
+	if len(asked) == 0 {
+		return out
+	}
+	var stacks map[string]discovery.StackName
+	session, err := i.Request.Provider.Open()
+	if err == nil {
+		_, region := i.Searched()
+		stacks, err = s.Environment.StacksOf(ctx, session.In(region), i.Address.Type, asked)
+	}
+	if err != nil {
+		s.stackFailure.CompareAndSwap(nil, &err)
+	}
+	for n, id := range ids {
+		if stack, isMember := stacks[id]; isMember {
+			out[n] = tagrules.NamedStack(stack.ID, stack.Name)
+		}
+	}
+	return out
+}
+
+// StackFailure returns why the stacks of some resources without stack tags are not known, or nil.
+func (s *Fetcher) StackFailure() error {
+	if err := s.stackFailure.Load(); err != nil {
+		return *err
+	}
+	return nil
 }
 
 // judgeStack returns the problem of a resource that a stack holds, or else a sentence that says why its tags no longer count.

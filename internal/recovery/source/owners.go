@@ -19,8 +19,10 @@ import (
 type managers struct {
 	tags  map[string]string
 	stack stackAnswer
-	byAWS bool
-	err   error
+	// member is the stack that has the resource although no tag says so, or nil.
+	member *tagrules.Stack
+	byAWS  bool
+	err    error
 }
 
 // Screen asks AWS in one batch about the managers of resources that have the provider, the type and the region of an instance.
@@ -43,10 +45,14 @@ func (s *Fetcher) Screen(ctx context.Context, i *graph.Instance, all []*match.Re
 		return nil
 	}
 	tags, err := Of(i).allTags(ctx, i, resources)
+	var members []*tagrules.Stack
+	if err == nil {
+		members = s.untaggedMembers(ctx, i, resources, tags)
+	}
 	for n, r := range all {
 		one := managers{err: err}
 		if err == nil {
-			one.tags, one.stack = tags[n], s.askAboutStack(ctx, i, tags[n])
+			one.tags, one.stack, one.member = tags[n], s.askAboutStack(ctx, i, tags[n]), members[n]
 			one.byAWS, one.err = Of(i).isManagedByAWS(ctx, i, handleOf(r))
 		}
 		s.managers.Store(r.Key, one)
@@ -81,9 +87,9 @@ func (s *Fetcher) Owners(i *graph.Instance, r *match.Resource) *match.Owners {
 	if len(seen.tags) > 0 {
 		out.Tool = tagrules.OtherManager(typeName, seen.tags, i.ForMatcher().Configured().Tags())
 	}
-	if stack := tagrules.StackOf(seen.tags); stack != nil && out.Tool == "" {
+	if stack := cmp.Or(tagrules.StackOf(seen.tags), seen.member); stack != nil && out.Tool == "" {
 		if out.Stack, out.Former = judgeStack(i, stack, seen.stack); out.Stack != nil {
-			out.Stack.Holder.IsOfParent = isShared
+			out.Stack.Holder.IsOfParent = isShared || i.Known[graph.AllTags] == nil // the matcher lets only a taggable resource release others
 		}
 	}
 	if seen.err != nil {

@@ -43,6 +43,8 @@ type Account struct {
 	Unlistable map[string]int
 	// Stacks are by their IDs. Any other stack is live. ReadErrors["stack"] fails the calls to CloudFormation.
 	Stacks map[string]discovery.Stack
+	// StackMembers has the stacks of resources without stack tags, by physical ID. ReadErrors["stack members"] fails that search.
+	StackMembers map[string]discovery.StackName
 	// DefaultRegions are those of the user's environment and profile.
 	DefaultRegions []string
 	// RefusesTags rejects calls with ownership tags. DropsTags accepts them and stores none.
@@ -74,6 +76,8 @@ type Resource struct {
 	IsDefault, IsManagedByAWS bool
 	// Reads counts how often the provider has read the resource.
 	Reads int
+	// HasFailed marks a resource that is listed and read, although it will never work.
+	HasFailed bool
 	// IsShared marks a resource of another account that these credentials can read.
 	IsShared bool
 }

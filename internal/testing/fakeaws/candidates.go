@@ -105,6 +105,12 @@ func (a Source) IsManagedByAWS(ctx context.Context, typeName, region, id string)
 	return r != nil && r.IsManagedByAWS, cmp.Or(a.count(ctx, "IsManagedByAWS "+typeName), a.ReadErrors[typeName])
 }
 
+// IsDead implements discovery.Source.
+func (a Source) IsDead(_ context.Context, typeName, region, id string) (bool, error) {
+	r := a.Find(typeName, id, region)
+	return r != nil && r.HasFailed, nil
+}
+
 // OwnsBucket implements discovery.Source.
 func (a Source) OwnsBucket(_ context.Context, region, name string) (bool, error) {
 	r := a.Find("aws_s3_bucket", name, region)

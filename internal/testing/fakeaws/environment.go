@@ -58,6 +58,11 @@ func (e Environment) Stack(ctx context.Context, _ *awsclient.Session, id string)
 	return e.Account.Stacks[id], cmp.Or(e.Account.count(ctx, "Stack"), e.Account.ReadErrors["stack"])
 }
 
+// StacksOf implements source.Environment.
+func (e Environment) StacksOf(context.Context, *awsclient.Session, string, []string) (map[string]discovery.StackName, error) {
+	return e.Account.StackMembers, e.Account.ReadErrors["stack members"]
+}
+
 // DefaultRegions implements source.Environment.
 func (e Environment) DefaultRegions(context.Context, string) []string {
 	return e.Account.DefaultRegions

@@ -81,6 +81,7 @@ var Types = map[string]Type{
 	"aws_security_group": {
 		attributes: generatedName + "vpc_id:replace description:replace", id: "sg-{n}", arn: "ec2" + regional + "security-group/{id}",
 	},
+	"aws_vpc_endpoint":     {attributes: "vpc_id:replace state:computed", id: "vpce-{n}", arn: "ec2" + regional + "vpc-endpoint/{id}"},
 	"aws_internet_gateway": {attributes: "vpc_id", id: "igw-{n}", arn: "ec2" + regional + "internet-gateway/{id}"},
 	"aws_eip":              {attributes: "domain:replace instance", id: "eipalloc-{n}", arn: "ec2" + regional + "elastic-ip/{id}"},
 	"aws_nat_gateway": {

@@ -31,4 +31,16 @@ var ofSearch = []mutation{
 		new: `case !upstream.IsZero(value) && false, `,
 		dir: "internal/recovery", tests: []string{"TestSettingIsFoundAlthoughItsTargetIsNew"},
 	},
+	{
+		breaks: "import: a role of a live stack is taken", file: "internal/recovery/source/owners.go",
+		old: `cmp.Or(tagrules.StackOf(seen.tags), seen.member)`,
+		new: `tagrules.StackOf(seen.tags)`,
+		dir: "internal/recovery", tests: []string{"TestStackIsRecognizedWithoutItsTags"},
+	},
+	{
+		breaks: "discovery: a failed resource is identified", file: "internal/discovery/resolve_verify.go",
+		old: `isDead || err != nil {`,
+		new: `isDead && false || err != nil {`,
+		dir: "internal/recovery", tests: []string{"TestDeadResourceIsAbsent"},
+	},
 }

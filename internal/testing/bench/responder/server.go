@@ -92,8 +92,9 @@ func unsupported(what string) *failure {
 func New() *Server {
 	s := &Server{store: newStore(), operations: map[string]map[string]operation{
 		"ec2": ec2Operations(), "iam": iamOperations(), "logs": logsOperations(), "tagging": taggingOperations(),
-		"sts":         {"GetCallerIdentity": {"", constant(object{"Account": account, "Arn": callerARN, "UserId": "AIDABENCH"})}},
-		"autoscaling": {"DescribeAutoScalingGroups": {"Filters MaxRecords IncludeInstances", constant(object{})}},
+		"sts":            {"GetCallerIdentity": {"", constant(object{"Account": account, "Arn": callerARN, "UserId": "AIDABENCH"})}},
+		"cloudformation": {"ListStacks": {"StackStatusFilter", constant(object{})}},
+		"autoscaling":    {"DescribeAutoScalingGroups": {"Filters MaxRecords IncludeInstances", constant(object{})}},
 	}}
 	s.TakeCounts()
 	return s
