@@ -132,7 +132,7 @@ func TestInstanceInTheStateGetsNoImportBlock(t *testing.T) {
 	o.CLI, o.Environment = p.cli.In(p.write()), fakeaws.Environment{Account: p.aws, Bare: true}
 	result, err := Run(t.Context(), o)
 	p.check(err)
-	if m := result.Instances[0].Match; !strings.Contains(m.NoBlock, "state rm ") || result.Matched() {
+	if m := result.Instances[0].Match; !strings.Contains(m.NoBlock, "state rm ") || result.Matched() || result.Instances[0].Action != report.Create {
 		t.Errorf("got %+v, want no block before the entry is removed", m)
 	}
 }

@@ -87,6 +87,8 @@ func (r *run) importedState(ctx context.Context, rebuilt *tfstate.File) (*tfstat
 		i := r.graph.ByName[o.String()]
 		switch {
 		case o.Mode != addrs.Managed || o.Deposed != "" || i == nil || i.IsKept():
+		case r.graph.IgnoresImportBlock(i.Name):
+			continue
 		case i.Found() != nil && (i.Method() == match.ByImport && i.Answer == nil || !source.Of(i).Target(i, i.Found()).IsZero()):
 			withoutBlock := *i
 			withoutBlock.Resource = nil

@@ -43,6 +43,13 @@ func (g *Graph) SetRenamed(all map[*Instance]Rename) {
 	}
 }
 
+// IgnoresImportBlock reports whether the stored state has a gone resource at an address, so that the CLI imports nothing there.
+func (g *Graph) IgnoresImportBlock(address string) bool {
+	_, isGone := g.Gone[address]
+	_, isRenamed := g.Renamed[address]
+	return isGone && !isRenamed
+}
+
 // Unrevised returns the objects of a rebuilt state as the backend gets them. The entry of a renamed block is at its old address, from
 // which the user's moved block takes it. An entry without a resource stays, unless its instance has got another resource.
 func (g *Graph) Unrevised(rebuilt []tfstate.RawObject) []tfstate.RawObject {

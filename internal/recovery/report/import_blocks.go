@@ -46,7 +46,7 @@ func (b *Builder) describeBlock(out *Instance, i *graph.Instance) (isImported bo
 	switch evidence := out.Match; {
 	case evidence == nil:
 		out.Outcome, out.Method, out.Reason, out.Consequence = problem.Harmless, "", "It exists only in the state.", "The next apply creates it."
-	case b.whyBlockIsIgnored(i.Name) != "":
+	case b.Graph.IgnoresImportBlock(i.Name):
 		evidence.NoBlock = b.whyBlockIsIgnored(i.Name)
 	case evidence.Declared:
 		return true

@@ -57,12 +57,8 @@ func (b *Builder) describeGone(result *Result) {
 	}
 }
 
-// whyBlockIsIgnored returns why an instance must not get an import block if the state has a gone resource at its address, and otherwise "".
+// whyBlockIsIgnored returns why an instance whose resource is gone must not get an import block.
 func (b *Builder) whyBlockIsIgnored(address string) string {
-	_, isGone := b.Graph.Gone[address]
-	if _, isRenamed := b.Graph.Renamed[address]; !isGone || isRenamed {
-		return ""
-	}
 	return "The state still has the resource that is gone, and the CLI ignores an import block for an instance in the state. Write the state " +
 		"with -write. Or run `" + b.CLI.Name() + " state rm " + advice.ShellQuote(address) + "` first, and then run import again."
 }
