@@ -169,6 +169,17 @@ func (r *run) toStore(s *tfstate.File) *tfstate.File {
 	return out
 }
 
+// staleImportAdvice returns sentences for a plan that fails without the entries of gone resources, or "". The CLI ignores an import block
+// only while the state has its instance.
+func (r *run) staleImportAdvice() string {
+	unreached := slices.DeleteFunc(slices.Collect(maps.Keys(r.graph.Gone)), func(name string) bool { return r.graph.ByName[name] != nil })
+	if len(unreached) == 0 {
+		return ""
+	}
+	return "The resources that the state has for these instances no longer exist: " + problem.List(unreached) + ". If an import block still " +
+		"names one of those resources, delete that block, and run import again."
+}
+
 // warnAboutKept names the kept instances whose resources may be gone.
 func (r *run) warnAboutKept(b *report.Builder) {
 	var unfound, unread []string
@@ -182,6 +193,9 @@ func (r *run) warnAboutKept(b *report.Builder) {
 				cause = result.err
 			}
 		}
+	}
+	if text := r.staleImportAdvice(); text != "" {
+		b.WarnAs("Resources in the state are gone", "%s", text)
 	}
 	if len(unfound) > 0 {
 		b.WarnAs("State may be for another account", "The providers do not find the resources that the state has for these instances: %s. The "+

@@ -1,6 +1,7 @@
 package recovery
 
 import (
+	"context"
 	"errors"
 	"reflect"
 	"slices"
@@ -10,6 +11,7 @@ import (
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/backend"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/testing/fakeaws"
 )
 
@@ -135,4 +137,14 @@ func TestInstanceInTheStateGetsNoImportBlock(t *testing.T) {
 	if m := result.Instances[0].Match; !strings.Contains(m.NoBlock, "state rm ") || result.Matched() || result.Instances[0].Action != report.Create {
 		t.Errorf("got %+v, want no block before the entry is removed", m)
 	}
+}
+
+func TestImportBlockOfAGoneResourceIsNamed(t *testing.T) {
+	p, _ := goneDatabase(t)
+	plan := p.cli.Subcommands["plan"]
+	p.cli.Subcommands["plan"] = func(ctx context.Context, c tfcli.Command) ([]byte, error) {
+		defer func() { p.cli.Failures = map[string]string{"aws_db_instance.orders": "Cannot import non-existent remote object"} }()
+		return plan(ctx, c) // the first plan has the entry, and so ignores the block
+	}
+	p.rebuildState().storesPrior(p).warns("aws_db_instance.orders. If an import block still names")
 }

@@ -42,6 +42,9 @@ func Run(ctx context.Context, o Options) (result *report.Result, err error) {
 // rebuild finds what is identified. It then goes on with any proposals, to report what follows from each.
 func (r *run) rebuild(ctx context.Context) (*report.Result, error) {
 	result, err := r.settleAndFinish(ctx)
+	if text := r.staleImportAdvice(); err != nil && text != "" {
+		err = fmt.Errorf("%w\n\n%s", err, text)
+	}
 	if err != nil || r.fetcher.Policy.AcceptsProposals || !r.matcher.hasProposals {
 		return result, err
 	}
