@@ -18,6 +18,8 @@ import (
 // This file ends import -write. The exit status, the last lines and the JSON all come from the verdict on the user's own plan.
 
 func (w *importWriter) plan(ctx context.Context) (int, error) {
+	ctx, stop := console.CatchSignals(ctx) // the plan file has secrets
+	defer stop()
 	if w.in.workspace != nil {
 		return w.planRemotely(ctx, w.in.workspace)
 	}

@@ -6,11 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"os/signal"
 	"path/filepath"
 	"slices"
-	"syscall"
 
+	"github.com/tofu-estate/terraform-provider-estate/internal/lib/console"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/planner"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/recording"
@@ -70,9 +69,7 @@ func (r *run) settleAndFinish(ctx context.Context) (*report.Result, error) {
 
 // inScratch does some work while the providers are served and the scratch directory exists.
 func (r *run) inScratch(ctx context.Context, work func(context.Context) error) (err error) {
-	// Neither a second Ctrl-C nor a closed terminal may leave secrets behind. nohup ignores SIGHUP.
-	signals := slices.DeleteFunc([]os.Signal{os.Interrupt, syscall.SIGHUP}, signal.Ignored)
-	ctx, stop := signal.NotifyContext(ctx, append(signals, syscall.SIGTERM)...)
+	ctx, stop := console.CatchSignals(ctx)
 	defer stop()
 	dir, err := os.MkdirTemp("", "estate-")
 	if err != nil {

@@ -42,9 +42,14 @@ func TestVerdictOnImportBlocks(t *testing.T) {
 	p.declare("aws_s3_bucket.b", `bucket = "b"`, `force_destroy = "true"`)
 	p.add("aws_db_instance", nil, "identifier=db")
 	p.add("aws_s3_bucket", nil, "bucket=b")
+	for _, hash := range []string{"same", "other"} {
+		p.declare("aws_lambda_function."+hash, `function_name = "`+hash+`"`, `filename = "f.zip"`, `source_code_hash = "`+hash+`"`)
+		p.add("aws_lambda_function", nil, "function_name="+hash, "code_sha256=same")
+	}
 	mustJudge(t, verdict.Predict(p.rebuildState().result), map[string]verdict.Kind{})
 	mustJudge(t, verdict.Predict(p.forImportBlocks().result), map[string]verdict.Kind{
 		"aws_db_instance.db": verdict.SetsSecret, "aws_s3_bucket.b": verdict.ChangesState,
+		"aws_lambda_function.same": verdict.ChangesState, "aws_lambda_function.other": verdict.UploadsCode,
 	})
 }
 

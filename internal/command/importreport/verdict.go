@@ -112,6 +112,8 @@ func preventionOf(e verdict.Effect, advice string) string {
 	switch {
 	case advice == "" || e.Difference.Masked:
 		return e.Prevention
+	case !e.Kind.IsHarmful():
+		return "If you do not want this change: " + advice
 	case e.Kind == verdict.RemovesMembers:
 		return advice
 	}

@@ -9,11 +9,12 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfplan"
 )
 
 // This file finds every argument that an update changes. It starts from the two whole values, and passes over an attribute only for a
-// reason: the values mean the same, or the provider computes the attribute.
+// reason: the values mean the same, the provider computes the attribute, or a digest shows that AWS has that content already.
 
 // update has the decoded values of an update. config is nil if this process has not seen the configuration.
 type update struct {
@@ -41,6 +42,9 @@ func (b *Builder) compareUpdate(c *Change, e tfplan.Entry) {
 		marked = keysOf(u.before, u.after)
 	}
 	m.marked = withKeys(m.marked, marked)
+	if i := u.instance; i != nil && i.Resource != nil && len(i.Resource.Ignored) == 0 { // an ignored digest is the live one in any case
+		u.assumeLive(source.ConfirmedArguments(c.Type, tfvalue.AsObject(b.next.configs[c.Address]), tfvalue.AsObject(e.Before)))
+	}
 	u.foldTags()
 	u.foldManifest(c.Type)
 	for _, name := range keysOf(u.before, u.after) {
@@ -60,6 +64,16 @@ func withKeys(set map[string]bool, keys []string) map[string]bool {
 		out[key] = true
 	}
 	return out
+}
+
+// assumeLive takes the planned values of some arguments for the live ones, where an import has left those empty. An example is the
+// filename of a package that has the live digest.
+func (u update) assumeLive(arguments []string) {
+	for _, name := range arguments {
+		if isZero(u.before[name]) && !hasUnknown(u.after[name]) {
+			u.before[name] = u.after[name]
+		}
+	}
 }
 
 // foldTags makes the provider's default tags a part of the argument "tags".

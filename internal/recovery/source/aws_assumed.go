@@ -20,7 +20,7 @@ import (
 func (s *AWS) AssumedArguments(ctx context.Context, i *graph.Instance) (out []string) {
 	typeName, read := i.Address.Type, s.withoutSeed(ctx, i)
 	config, state := s.ForUpstream(typeName, i.Known), s.ForUpstream(typeName, i.Restored().Value)
-	known := slices.Concat(awstypes.Of(typeName).LookupArguments(), confirmedArguments(typeName, config, read))
+	known := slices.Concat(awstypes.Of(typeName).LookupArguments(), ConfirmedArguments(typeName, config, read))
 	for _, name := range slices.Sorted(maps.Keys(config)) {
 		if tfvalue.IsNull(config[name]) || awstypes.HasRole(typeName, name, awstypes.RoleProviderSetting) ||
 			slices.Contains(known, name) || i.Ignores(name) || i.DiffersIn(name) {
@@ -99,8 +99,8 @@ func (s *AWS) isCreateOnly(ctx context.Context, typeName, name string, config, s
 	return err == nil && s.replaces(typeName, without, plan)
 }
 
-// confirmedArguments returns the arguments that AWS does not return, but that a digest which it does return confirms.
-func confirmedArguments(typeName string, config, read tfvalue.Object) []string {
+// ConfirmedArguments returns the arguments that AWS does not return, but that a digest which it does return confirms.
+func ConfirmedArguments(typeName string, config, read tfvalue.Object) []string {
 	isSame := func(argument, attribute string) bool {
 		return config.GetString(argument) != "" && config.GetString(argument) == read.GetString(attribute)
 	}
