@@ -49,7 +49,7 @@ func TestPlaceInASharedParent(t *testing.T) {
 		"with another value":             {gateway: `"igw-shared"`, want: match.StatusAmbiguous},
 		"to our gateway":                 {gateway: ours, isOurGateway: true, hasOurGateway: true, want: match.StatusIdentified},
 		"to another gateway than ours":   {gateway: ours, isOurGateway: true, want: match.StatusAmbiguous},
-		"to a gateway that is not known": {gateway: ours, want: match.StatusIdentified},
+		"to a gateway that is not known": {gateway: ours, want: match.StatusUnknown},
 		"in our table, with drift":       {gateway: ours, isOurGateway: true, isOurTable: true, want: match.StatusIdentified},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -11,7 +11,8 @@ import (
 // A bucket has one notification configuration, and a route table one route to a range. So an instance of such a type has only one
 // possible resource, its occupant, whatever its other arguments are. The earlier rules wait for those arguments, which tell whether the
 // occupant is another deployment's. This file decides when they will not be known. Left without its occupant, the instance would
-// look new, and its create would overwrite that resource unseen.
+// look new, and its create would overwrite that resource unseen. The create of a route fails instead, so a route, which may be another
+// deployment's, is left to the user.
 
 // PlaceIsFree is the reason of an instance whose only possible resource does not exist, or has no content.
 const PlaceIsFree = "Nothing is set in the only place that it can have."
@@ -62,6 +63,7 @@ func (s *solver) occupants(missing map[string][]*node) map[*node]*Resource {
 	for _, n := range s.where(func(n *node) bool { return s.mayTakeOccupant(n, missing) }) {
 		switch answer := s.ask(n, Need{Question: Question{Kind: AskOccupant}}); {
 		case answer == nil, answer.Problem != nil:
+		case answer.Resource != nil && !awstypes.Of(n.Type).TakesOver():
 		case answer.Resource != nil:
 			all[n] = answer.Resource
 			claimants[answer.Resource.Key]++

@@ -175,9 +175,9 @@ func proposalScenarios() []scenario {
 		{rule: "order-questions", policy: importing, blocks: network, resources: deployed, want: "unknown [] It waits for the answer about aws_vpc.main"},
 		{rule: "occupant", policy: importing, blocks: "aws_s3_bucket_policy.p bucket=uploads policy=${aws_iam_role.r}; aws_iam_role.r name=new",
 			resources: "aws_s3_bucket_policy policy-1 bucket=uploads policy=other", want: "identified policy-1"},
-		{rule: "occupant", policy: importing, blocks: route + "; aws_nat_gateway.n",
-			resources: routed + "; aws_nat_gateway nat-2", want: "identified route-1"},
-		// The route may be another deployment's, so it shows nothing about the gateway.
+		// The route may be another deployment's, so it is not taken, and shows nothing about the gateway.
+		{rule: "occupant", isSilent: true, policy: importing, blocks: route + "; aws_nat_gateway.n",
+			resources: routed + "; aws_nat_gateway nat-2", want: "unknown"},
 		{rule: "occupant", isSilent: true, policy: importing, blocks: "aws_nat_gateway.n; " + route, resources: routed + "; aws_nat_gateway nat-2",
 			want: "ambiguous [nat-1 nat-2]"},
 		// With the gateway, it can be compared.
