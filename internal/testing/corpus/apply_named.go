@@ -40,7 +40,7 @@ func unwrap(text string) string {
 func indentation(line string) int { return len(line) - len(strings.TrimLeft(line, " ")) }
 
 // namesArgument reports whether the output names an argument of an instance: as ADDRESS.ARGUMENT, or at the start of a row in
-// an entry that begins with the address. What precedes an edit of the code does not count, because it is about other code.
+// an entry whose heading has the address. What precedes an edit of the code does not count, because it is about other code.
 func namesArgument(transcript, address, argument string) bool {
 	afterEdits := editNotice.Split(transcript, -1)
 	text := rejoin(rejoin(position.ReplaceAllString(unwrap(afterEdits[len(afterEdits)-1]), ""), address), address+"."+argument)
@@ -48,7 +48,8 @@ func namesArgument(transcript, address, argument string) bool {
 	if regexp.MustCompile(`(^|\s)` + address + `\.` + argument + `\b`).MatchString(text) {
 		return true
 	}
-	heading, row := regexp.MustCompile(`^ *(?:\S+:\d+ +)?`+address+`:?( .*|$)`), regexp.MustCompile(`^ *`+argument+`([\s:.\[]|$)`)
+	heading := regexp.MustCompile(`^ *(?:\S+:\d+ +|The apply .* )?` + address + `[:,]?( .*|$)`)
+	row := regexp.MustCompile(`^ *` + argument + `([\s:.\[]|$)`)
 	depth := -1 // The indentation of the entry's heading, or -1 outside the entry.
 	for line := range strings.SplitSeq(text, "\n") {
 		if found := heading.FindStringSubmatch(line); found != nil {

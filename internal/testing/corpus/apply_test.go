@@ -195,6 +195,8 @@ Changed main.tf.
     size: 1; AWS has 2
 
     policy: of nothing
+  The apply also changes these values of aws_x.harmed:
+    size: 1
 It sets aws_x.prose.size_limit.
 `
 	for _, test := range []struct {
@@ -204,7 +206,7 @@ It sets aws_x.prose.size_limit.
 		{`aws_x.row["a b"]`, "size", true}, {"aws_x.entry", "disk", true}, {"aws_x.entry", "parent", true}, {long, "size", true},
 		{"aws_x.prose", "size_limit", true}, {"aws_x.prose", "size", false}, {"aws_x.edited", "size", false}, {"aws_x.row", "size", false},
 		{`aws_x.row["a b"]`, "name", false}, {"aws_x.entry", "size", false}, {"aws_x.entry", "name", false}, {"aws_x.other", "parent", false},
-		{"aws_x.a", "size", false}, {long, "policy", false},
+		{"aws_x.a", "size", false}, {long, "policy", false}, {"aws_x.harmed", "size", true},
 	} {
 		if got := namesArgument(transcript, test.address, test.argument); got != test.want {
 			t.Errorf("%s of %s: got %t", test.argument, test.address, got)
