@@ -1,14 +1,17 @@
 package report
 
 import (
+	"bytes"
 	"errors"
 	"io/fs"
+	"maps"
 	"os"
 	"slices"
 	"strings"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/aws/tfvalue"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/graph"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfcli"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/tfplan"
@@ -36,6 +39,10 @@ type Change struct {
 	IsUncompared bool
 	// SetArguments are the arguments that are not empty after an update.
 	SetArguments []string
+	// Texts has the known texts of a create's arguments, which are only for comparisons. A list gives its elements.
+	Texts map[string][]string
+	// Unrestored are the arguments whose planned value has the placeholder that a rebuilt state has for a lost value.
+	Unrestored []string
 }
 
 // cliActions has the action for each list of words that the CLIs use.
@@ -65,9 +72,27 @@ func (r *Result) ChangesOf(entries []tfplan.Entry) []Change {
 		if c.Action == Update {
 			r.builder.compareUpdate(&c, e)
 		}
+		if c.Action == Create || c.Action == Update {
+			c.notePlanned(tfvalue.AsObject(e.After))
+		}
 		out[n] = c
 	}
 	return out
+}
+
+// notePlanned sets Texts and Unrestored.
+func (c *Change) notePlanned(planned tfvalue.Object) {
+	c.Texts = map[string][]string{}
+	for _, name := range slices.Sorted(maps.Keys(planned)) {
+		if bytes.Contains(planned[name], []byte(source.NotRestored)) {
+			c.Unrestored = append(c.Unrestored, name)
+		}
+		for _, element := range elements(decode(planned[name])) {
+			if text, _ := element.(string); text != "" && c.Action == Create {
+				c.Texts[name] = append(c.Texts[name], text)
+			}
+		}
+	}
 }
 
 // Canonical returns an address with its keys quoted as package configuration does.

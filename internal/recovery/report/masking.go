@@ -109,7 +109,7 @@ func (m *masker) enter(outer place, name string, values ...any) place {
 		at = at.after("["+strconv.Quote(shown)+"]", Step{Name: shown})
 	}
 	switch {
-	case m.marked[at.names], IsSecretPlace(m.typeName, at.names):
+	case m.marked[at.names], strings.HasSuffix(name, "_wo"), IsSecretPlace(m.typeName, at.names):
 		at.secrecy = wholeHidden
 	case manifests.MatchString(m.typeName + " " + at.names): // nothing tells which texts of a custom resource are secret
 		at.secrecy, at.inDocument = textsHidden, true

@@ -19,8 +19,8 @@ import (
 // last_modified. During the apply it sees the change and makes them unknown, and the CLI stops with "Provider produced
 // inconsistent final plan". With any other value in the state, the plan already shows the change.
 
-// notRestored stands in the state for such an argument. The first apply overwrites it.
-const notRestored = "(not restored)"
+// NotRestored stands in the state for such an argument. The first apply overwrites it.
+const NotRestored = "(not restored)"
 
 // MissingValues returns the values that the state needs for a planned update to be applied, and the arguments that need a value
 // which cannot be made up. It asks the provider whether each empty argument, if it had a value, would add to the plan.
@@ -117,7 +117,7 @@ func sampleOf(t cty.Type) cty.Value {
 	case t.IsSetType():
 		return cty.SetVal([]cty.Value{sampleOf(t.ElementType())})
 	case t.IsMapType():
-		return cty.MapVal(map[string]cty.Value{notRestored: sampleOf(t.ElementType())})
+		return cty.MapVal(map[string]cty.Value{NotRestored: sampleOf(t.ElementType())})
 	case t.IsObjectType():
 		attributes := map[string]cty.Value{}
 		for name, attribute := range t.AttributeTypes() {
@@ -125,7 +125,7 @@ func sampleOf(t cty.Type) cty.Value {
 		}
 		return cty.ObjectVal(attributes)
 	}
-	return cty.StringVal(notRestored)
+	return cty.StringVal(NotRestored)
 }
 
 // replaces reports whether a plan from a state replaces the resource.

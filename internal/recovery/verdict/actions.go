@@ -6,6 +6,7 @@ import (
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/problem"
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
+	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/source"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/addrs"
 	"github.com/tofu-estate/terraform-provider-estate/internal/terraform/configuration"
 )
@@ -16,6 +17,8 @@ import (
 type judge struct {
 	instances map[string]report.Instance
 	all       []report.Instance
+	// newNames are those of the resources that the plan creates.
+	newNames map[string]bool
 }
 
 const addMovedBlocks = "To keep the resource, add the moved blocks that the warning about renamed blocks has."
@@ -107,7 +110,21 @@ func (j judge) create(c report.Change) Effect {
 	default:
 		return harm(MayDuplicate, "creates "+c.Address+", whose resource may exist", importIt)
 	}
+	if e, takesOver := j.takeoverOf(c); takesOver {
+		return e
+	}
 	return Effect{Kind: Creates, Text: "creates " + c.Address}
+}
+
+// unrestored is for a placeholder that ignore_changes has kept in the state, from where an update or a reference can carry it to AWS.
+func unrestored(c report.Change) (effects []Effect) {
+	for _, argument := range c.Unrestored {
+		effects = append(effects, Effect{
+			Kind: NotCompared, Argument: argument, Text: "may write the placeholder \"" + source.NotRestored + "\" to " + c.Address + "." + argument,
+			Prevention: "The state has that text in place of a lost value. Put the real value into the code, and take its argument out of ignore_changes.",
+		})
+	}
+	return effects
 }
 
 func unsettled(i report.Instance) Effect {

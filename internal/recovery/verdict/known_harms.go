@@ -28,14 +28,18 @@ func places(patterns ...string) *regexp.Regexp {
 }
 
 var knownHarms = []harm{
-	{DeletesData, "DELETES older logs, backups or records of %s", places(
+	{DeletesData, "DELETES the older data of %s", places(
 		`aws_cloudwatch_log_group retention_in_days`,
 	), keepsForLess},
-	{DeletesData, "DELETES older logs, backups or records of %s", places(
+	{DeletesData, "DELETES the older data of %s", places(
 		`aws_\w+ (?:backup_retention_period|snapshot_retention_limit|automated_snapshot_retention_period|automatic_backup_retention_days)`,
 		`aws_(?:kinesis_stream|cloudtrail_event_data_store) retention_period`, `aws_kinesis_video_stream data_retention_in_hours`,
 		`aws_dynamodb_table point_in_time_recovery`, `aws_timestreamwrite_table retention_properties`,
+		`aws_sqs_queue message_retention_seconds`,
 	), isLowered},
+	{DeletesData, "may DELETE objects of %s by their age", places(
+		`aws_s3_bucket_lifecycle_configuration rule`, `aws_s3_bucket lifecycle_rule`, `aws_dynamodb_table ttl`,
+	), mayExpireMore},
 	{SetsSecret, "sets a new secret on %s", places(`\w+ (?:\w+\.)*\w+_wo_(?:version|revision)`), nil},
 	{SetsSecret, "sets a new password on %s", places(`aws_\w+ manage_(?:master|master_user|admin)_password`), isSet},
 	{SetsSecret, "sends the configured credentials to %s", places( // AWS does not return them, and the provider sends them along
@@ -125,6 +129,17 @@ func isLowered(_ report.Change, v report.Values) bool {
 // keepsForLess is isLowered for a retention in which 0 means forever.
 func keepsForLess(c report.Change, v report.Values) bool {
 	return v.Masked || amount(v.Configured) > 0 && (amount(v.Live) == 0 || isLowered(c, v))
+}
+
+// mayExpireMore is false for a new rule without an expiration, a rule that is removed or switched off, and a later expiration.
+func mayExpireMore(c report.Change, v report.Values) bool {
+	if rule, isBlock := v.Configured.(map[string]any); isBlock {
+		isSet := func(name string) bool { blocks, _ := rule[name].([]any); return len(blocks) > 0 }
+		return isSet("expiration") || isSet("noncurrent_version_expiration") || rule["attribute_name"] != nil && rule["enabled"] == true
+	}
+	_, isRemoved := v.Live.(map[string]any)
+	isLater := amount(v.Live) > 0 && amount(v.Configured) > amount(v.Live)
+	return !isRemoved && !isLater && !isSwitchedOff(c, v)
 }
 
 func becomesZero(_ report.Change, v report.Values) bool { return fmt.Sprint(v.Configured) == "0" }

@@ -70,8 +70,8 @@ func (j judge) prevention(kind Kind, d report.Difference) string {
 		return "The value waits for " + problem.Enumerate(d.DependsOn) + ". To compare it first, " + ignore + " for one apply. Then take it " +
 			"out again, and repeat this command."
 	case d.Kind == report.NotKnown:
-		return "The value waits for another change of this apply. Undo that change in the code, or " + ignore + " for one apply. Then take " +
-			"it out again, and repeat this command."
+		return "The value waits for another change of this apply, such as an update of a resource that its data source refers to. Undo that " +
+			"change in the code, or " + ignore + " for one apply. Then take it out again, and repeat this command."
 	case d.Kind == report.NotReturned:
 		return "To keep the live value, " + ignore + "."
 	case kind == RemovesMembers:

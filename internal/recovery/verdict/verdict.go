@@ -2,7 +2,7 @@
 // that a change which nobody has thought of counts as harmful.
 //
 //	A create   is harmless if the instance is absent, or the user has called it new. A value that exists only in the state must
-//	           reach no existing resource, and run no provisioner.
+//	           reach no existing resource, and run no provisioner. A few types act on an existing resource (known_creates.go).
 //	An update  is harmless if each difference can be shown with both values, or is a tag or an argument that only the state has. It
 //	           must also remove no member, set no secret, upload no code, delete no data and stop nothing.
 //	An import or a move is harmless, and every other action is harmful.
@@ -103,14 +103,14 @@ func compareHarm(a, b Effect) int { return slices.Index(byHarm, a.Kind) - slices
 
 // Of judges a plan. instances are what the search has found out.
 func Of(plan Plan, instances []report.Instance) *Verdict {
-	j := judge{instances: map[string]report.Instance{}, all: instances}
+	j := judge{instances: map[string]report.Instance{}, all: instances, newNames: namesOfNew(plan.Changes)}
 	for _, i := range instances {
 		j.instances[i.Address] = i
 	}
 	v, isCreated := &Verdict{Failures: plan.Failures, Changes: []Change{}}, map[string]bool{}
 	for _, c := range plan.Changes {
 		isCreated[c.Address] = isCreated[c.Address] || c.Action == report.Create
-		v.add(c.Address, c.Action, j.effectsOf(c))
+		v.add(c.Address, c.Action, append(j.effectsOf(c), unrestored(c)...))
 	}
 	for _, i := range instances { // an import block or a failure can keep such an instance out of the plan
 		if IsOpenQuestion(i) && !isCreated[i.Address] {

@@ -40,6 +40,10 @@ func TestUpdates(t *testing.T) {
 	rule := func(ranges, description string) string {
 		return fmt.Sprintf(`{"ingress": [{"from_port": 443, "cidr_blocks": [%s], "description": %q}]}`, ranges, description)
 	}
+	const lifecycle = "aws_s3_bucket_lifecycle_configuration"
+	expiry := func(prefix string, days int) string {
+		return fmt.Sprintf(`{"rule": [{"prefix": %q, "expiration": [{"days": %d}]}]}`, prefix, days)
+	}
 	pod := func(image, memory string) string {
 		return fmt.Sprintf(`{"spec": [{"template": [{"container": [{"name": "web", "image": %q, "memory": %q}]}]}]}`, image, memory)
 	}
@@ -107,6 +111,15 @@ func TestUpdates(t *testing.T) {
 		{"aws_cloudwatch_log_group", `{"retention_in_days": 7}`, `{"retention_in_days": 365}`, "", ChangesValue},
 		{"aws_cloudwatch_log_group", `{"retention_in_days": 7}`, `{"retention_in_days": 0}`, "", ChangesValue},
 		{"aws_db_instance", `{"backup_retention_period": 7}`, `{"backup_retention_period": 0}`, "", DeletesData},
+		{"aws_sqs_queue", `{"message_retention_seconds": 1209600}`, `{"message_retention_seconds": 345600}`, "", DeletesData},
+		{"aws_dynamodb_table", `{"ttl": [{"enabled": false}]}`, `{"ttl": [{"enabled": true}]}`, "", DeletesData},
+		{"aws_dynamodb_table", `{"ttl": [{"enabled": true}]}`, `{"ttl": [{"enabled": false}]}`, "", ChangesValue},
+		{lifecycle, expiry("tmp/", 30), expiry("", 30), "", DeletesData},
+		{lifecycle, expiry("tmp/", 30), expiry("tmp/", 1), "", DeletesData},
+		{lifecycle, expiry("tmp/", 30), expiry("tmp/", 90), "", ChangesValue},
+		{lifecycle, `{"rule": []}`, expiry("tmp/", 90), "", DeletesData},
+		{"aws_ssm_parameter", `{"value_wo": "a"}`, `{"value_wo": "b"}`, "", SetsSecret},
+		{"aws_thing", `{"body": "(not restored)", "size": 1}`, `{"body": "(not restored)", "size": 2}`, "", NotCompared},
 		{"aws_vpc", `null`, `{}`, "", NotCompared},
 	} {
 		fields := strings.TrimSuffix(`"actions": ["update"], "before": `+c.before+`, "after": `+c.after+", "+c.more, ", ")
@@ -148,6 +161,30 @@ func TestCreates(t *testing.T) {
 		v := judgeShown(t, changeOf(c.instance.Type, `"actions": ["create"], "after": {}`), c.instance)
 		if len(v.Changes) != 1 || v.Changes[0].Effects[0].Kind != c.want || v.Harmless == c.want.IsHarmful() {
 			t.Errorf("%s: got %+v, want %s", name, v, c.want)
+		}
+	}
+}
+
+func TestCreateOfAnAbsentInstanceCanActOnAnotherResource(t *testing.T) {
+	const newBucket = `{"address": "aws_s3_bucket.b", "type": "aws_s3_bucket", "mode": "managed", "change": {"actions": ["create"], "after": {"bucket": "new"}}}, `
+	absent := func(address string) report.Instance {
+		return report.Instance{Address: address, Outcome: problem.Missing, Match: &report.Match{Status: match.StatusAbsent}}
+	}
+	for _, c := range []struct {
+		typeName, values string
+		want             Kind
+	}{
+		{"aws_network_acl", `"after": {"subnet_ids": ["subnet-1"]}`, RemovesMembers},
+		{"aws_network_acl", `"after": {"subnet_ids": [null]}, "after_unknown": {"subnet_ids": [true]}`, Creates},
+		{"aws_main_route_table_association", `"after": {"vpc_id": "vpc-1"}`, RemovesMembers},
+		{"estate_route_table_association", `"after": {"subnet_id": "subnet-1"}`, RemovesMembers},
+		{"aws_s3_bucket_lifecycle_configuration", `"after": {"bucket": "old"}`, DeletesData},
+		{"aws_s3_bucket_lifecycle_configuration", `"after": {"bucket": "new"}`, Creates},
+		{"aws_ssm_parameter", `"after": {"value": "key=(not restored)"}`, NotCompared},
+	} {
+		keys := strings.Replace(changeOf(c.typeName, `"actions": ["create"], `+c.values), "[", "["+newBucket, 1)
+		if v := judgeShown(t, keys, absent(c.typeName+".a"), absent("aws_s3_bucket.b")); v.Changes[0].Effects[0].Kind != c.want {
+			t.Errorf("%s with %s: got %+v, want %s", c.typeName, c.values, v.Changes, c.want)
 		}
 	}
 }
