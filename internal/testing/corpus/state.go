@@ -32,6 +32,9 @@ var identifiedBy = map[string][]string{
 	"aws_lb_target_group_attachment":  {"target_group_arn", "target_id", "port"},
 	"aws_route53_record":              {"zone_id", "name", "type", "set_identifier"},
 
+	// A region has one. A create takes the account's number as the id, and an import keeps any text.
+	"aws_api_gateway_account": {"region", "cloudwatch_role_arn"},
+
 	// A create appends the expected owner to the id, and an import does not.
 	"aws_s3_bucket_lifecycle_configuration": {"bucket", "expected_bucket_owner"},
 }
