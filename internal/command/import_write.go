@@ -171,7 +171,7 @@ func (w *importWriter) storeState(ctx context.Context) (isStored bool, err error
 	if end(); err != nil {
 		return false, err
 	}
-	w.out.Pushed = true
+	w.out.Pushed, w.next.typed = true, without(w.next.typed, "state") // a given state is older than the stored one now
 	text := "Added " + added + " to the state at " + out.Backend.Location + "."
 	if w.out.Backup != "" {
 		text += " The earlier state is in " + w.out.Backup + "."

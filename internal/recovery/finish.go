@@ -32,6 +32,7 @@ func (r *run) finish(ctx context.Context) (*report.Result, error) {
 	r.warnAboutPreviousEstates(b)
 	r.warnAboutBoundSlots(b)
 	r.warnAboutKept(b)
+	r.warnAboutUnrestored(b)
 	r.warnAboutUnpaired(b)
 	r.warnAboutCrashes(b)
 	b.WarnIfStacksUnchecked(r.fetcher.StackFailure())

@@ -46,3 +46,15 @@ func TestFirstApplyThatWouldFailIsReported(t *testing.T) {
 	p.config = strings.Replace(p.config, "data.archive_file.p.is_new", "true", 1)
 	p.rebuildState().reports("aws_lambda_function.f", problem.Recovered, "")
 }
+
+func TestStandInThatNoApplyReplacesIsReported(t *testing.T) {
+	p := deferredFunction(t, "s3_key = data.archive_file.p.key")
+	p.Prior = p.rebuildState().result.State
+	p.rebuildState().warnsOfNothing()
+	p.config = strings.Replace(p.config, "data.archive_file.p.key", `"f.zip"`, 1)
+	p.rebuildState().warns("state rm 'aws_lambda_function.f'")
+	p.Prior = nil
+	if r := p.rebuildState(); r.attribute("aws_lambda_function.f", "s3_key") != "f.zip" {
+		t.Errorf("got %+v after the advice", r.result.Instances)
+	}
+}

@@ -106,7 +106,7 @@ func (j judge) create(c report.Change) Effect {
 		return harm(RegeneratesValue, "generates a new value for "+c.Address+", which existing resources use", restoreFirst([]string{c.Address}))
 	case report.ExistsOnlyInState(c.Type):
 	case c.Type == "local_file" || c.Type == "local_sensitive_file":
-		return harm(NotCompared, "creates "+c.Address+", which OVERWRITES the file", "Copy the file first.")
+		return harm(NotCompared, "creates "+c.Address+", which OVERWRITES the file", "To keep the content, move the file to another name.")
 	default:
 		return harm(MayDuplicate, "creates "+c.Address+", whose resource may exist", importIt)
 	}
@@ -121,7 +121,7 @@ func unrestored(c report.Change) (effects []Effect) {
 	for _, argument := range c.Unrestored {
 		effects = append(effects, Effect{
 			Kind: NotCompared, Argument: argument, Text: "may write the placeholder \"" + source.NotRestored + "\" to " + c.Address + "." + argument,
-			Prevention: "The state has that text in place of a lost value. Put the real value into the code, and take its argument out of ignore_changes.",
+			Prevention: "The state has that text in place of a lost value. Follow the warning about that placeholder, which names the instance that has it.",
 		})
 	}
 	return effects

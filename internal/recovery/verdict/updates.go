@@ -75,7 +75,7 @@ func (j judge) prevention(kind Kind, d report.Difference) string {
 	case d.Kind == report.NotReturned:
 		return "To keep the live value, " + ignore + "."
 	case kind == RemovesMembers:
-		return "To keep a member, add it to the code."
+		return "To keep a member, write it in the code as it is now."
 	}
 	return "To keep the live value, set it in the code, or " + ignore + "."
 }
