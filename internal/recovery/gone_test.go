@@ -143,7 +143,9 @@ func TestImportBlockOfAGoneResourceIsNamed(t *testing.T) {
 	p, _ := goneDatabase(t)
 	plan := p.cli.Subcommands["plan"]
 	p.cli.Subcommands["plan"] = func(ctx context.Context, c tfcli.Command) ([]byte, error) {
-		defer func() { p.cli.Failures = map[string]string{"aws_db_instance.orders": "Cannot import non-existent remote object"} }()
+		defer func() {
+			p.cli.Failures = map[string]string{"aws_db_instance.orders": "Cannot import non-existent remote object"}
+		}()
 		return plan(ctx, c) // the first plan has the entry, and so ignores the block
 	}
 	p.rebuildState().storesPrior(p).warns("aws_db_instance.orders. If an import block still names")

@@ -176,7 +176,7 @@ func TestFailedRestartIsNotRepeated(t *testing.T) {
 func TestPanicLogKeepsTheFirstLine(t *testing.T) {
 	l := &panicLog{}
 	for _, text := range []string{"{\"@message\":\"panic: no\"}\npan", "ic: " + strings.Repeat("x", 999), "\n\ngoroutine 1\npanic: again\n"} {
-		fmt.Fprint(l, text)
+		_, _ = fmt.Fprint(l, text)
 	}
 	if got := l.firstLine(); len(got) != maxPanic || !strings.HasPrefix(got, "panic: x") {
 		t.Errorf("got %q", got)

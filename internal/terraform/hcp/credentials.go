@@ -6,7 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
-	"os/exec"
+	"os/exec" //nolint:depguard // Only for a credentials helper, which is not the CLI.
 	"path/filepath"
 	"runtime"
 	"slices"

@@ -18,7 +18,7 @@ import (
 func TestMain(m *testing.M) {
 	switch filepath.Base(os.Args[0]) {
 	case "terragrunt", "wrapper":
-		command := exec.Command(os.Args[1], os.Args[2:]...)
+		command := exec.Command(os.Args[1], os.Args[2:]...) //nolint:gosec // G702: the arguments are the test's own.
 		command.Stdin, command.Stdout, command.Stderr = os.Stdin, io.MultiWriter(os.Stdout), io.MultiWriter(os.Stderr)
 		if command.Run() != nil {
 			os.Exit(1)

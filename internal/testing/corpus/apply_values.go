@@ -14,7 +14,8 @@ import (
 
 // configurable returns the value of an attribute or a nested block without the parts that only the provider can set.
 func configurable(schema *tfjson.SchemaBlock, name string, value any) any {
-	inner, nesting := (*tfjson.SchemaBlock)(nil), tfjson.SchemaNestingModeSingle
+	var inner *tfjson.SchemaBlock
+	var nesting tfjson.SchemaNestingMode
 	switch attribute, block := schema.Attributes[name], schema.NestedBlocks[name]; {
 	case attribute != nil && attribute.Computed && !attribute.Optional && !attribute.Sensitive:
 		return nil

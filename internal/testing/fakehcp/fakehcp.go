@@ -102,7 +102,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case nil:
 		w.WriteHeader(http.StatusNotFound)
 	case []byte:
-		_, _ = w.Write(body) // the client reports it
+		_, _ = w.Write(body) //nolint:gosec // G705: JSON for a test. The client reports a failed write.
 	default:
 		_ = json.NewEncoder(w).Encode(body)
 	}
