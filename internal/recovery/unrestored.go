@@ -22,9 +22,9 @@ func (r *run) warnAboutUnrestored(b *report.Builder) {
 			return !bytes.Contains(i.Request.Prior[name], []byte(source.NotRestored)) || slices.Contains(i.Request.Config.UnknownAttributes(), name)
 		})
 		if len(names) > 0 {
-			b.WarnAs("State has a placeholder", "The state has the text %q for %s of %s, because that value was not known when the state was "+
-				"rebuilt. A later update, or a reference to the argument, can write that text to AWS. To get rid of the text, run `%s state rm %s`, "+
-				"and %s", source.NotRestored, problem.Enumerate(names), i.Name, r.CLI.Name(), advice.ShellQuote(i.Name), problem.Again)
+			b.WarnAs("State has a placeholder", "The state has a placeholder for %s of %s, because that value was not known when the state was "+
+				"rebuilt. A later update, or a reference to the argument, can write the placeholder to AWS. To remove it, run `%s state rm %s`, "+
+				"and %s", problem.Enumerate(names), i.Name, r.CLI.Name(), advice.ShellQuote(i.Name), problem.Again)
 		}
 	}
 }

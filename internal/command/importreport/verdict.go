@@ -96,7 +96,7 @@ func (t *VerdictText) Describe(c verdict.Change) string {
 		if e.Kind.IsHarmful() {
 			limit = maxValueOfHarm
 			lines = append(lines, narrow(2, oneLine("The apply "+e.Text+t.position(c.Address, e.Argument)+".")))
-		} else if c.Harmful && c.Effects[n-1].Kind.IsHarmful() {
+		} else if c.Harmful && c.Effects[n-1].Kind.IsHarmful() && e.Difference != nil {
 			lines = append(lines, narrow(2, oneLine("The apply also changes these values of "+c.Address+":")))
 		}
 		lines = append(lines, differenceLines(e.Difference, limit)...)
