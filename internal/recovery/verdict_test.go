@@ -2,6 +2,7 @@ package recovery
 
 import (
 	"maps"
+	"strings"
 	"testing"
 
 	"github.com/tofu-estate/terraform-provider-estate/internal/recovery/report"
@@ -62,5 +63,20 @@ func TestVerdictKnowsWhatTheConfigurationSets(t *testing.T) {
 			"type": "aws_iam_role", "change": {"actions": ["update"], "before": {"` + unknown + `": "a"}, "after": {}, "after_unknown": {"` + unknown + `": true}}}]}`))
 		p.check(err)
 		mustJudge(t, verdict.Of(verdict.Plan{Changes: result.ChangesOf(entries)}, []report.Instance{}), map[string]verdict.Kind{"aws_iam_role.r": want})
+	}
+}
+
+func TestNoAdviceIgnoresAValueThatAnAnswerBringsBack(t *testing.T) {
+	p := untaggedProject(t).declare("aws_iam_user.u", `name = "u"`).declare(key, "user = aws_iam_user.u.name")
+	p.declare("aws_ssm_parameter.p", `name = "p"`, "value = "+key+".secret")
+	p.add("aws_iam_user", nil, "name=u")
+	p.add("aws_iam_access_key", nil, "user=u")
+	p.add("aws_iam_access_key", nil, "user=u")
+	p.add("aws_ssm_parameter", nil, "name=p", "value=live")
+	r := p.rebuildState()
+	for _, advice := range []string{strings.Join(r.instance("aws_ssm_parameter.p").Choices, " "), verdict.Predict(r.result).Changes[0].Effects[0].Prevention} {
+		if strings.Contains(advice, "ignore_changes") || !strings.Contains(advice, key) {
+			t.Errorf("the advice is %q", advice)
+		}
 	}
 }

@@ -62,6 +62,13 @@ func (b *Builder) shortcoming(i *graph.Instance) *problem.Problem {
 		if s.action != Update && s.action != Replace {
 			choice = review
 		}
+		// Once that resource is found, the argument gives its secret back, but not under ignore_changes.
+		isUnsettled := func(root *graph.Instance) bool {
+			return root.IsInAWS() && isLeftOut(root) && b.problemOf(root).Cause != problem.NotFound
+		}
+		if root := b.closestRoot(i, i.SourceBlocks(), isUnsettled); root != nil {
+			choice = problem.Say("Resolve " + root.Name + " first, because that may bring the value back.")
+		}
 		return problem.Incomplete(problem.Dependency, "It uses a value that existed only in the state: "+problem.List(lost)+".",
 			consequence("The next apply may change or replace it."), choice)
 	case len(e.Changes) > 0 && !i.Found().HasEstateTag() && !b.isImport() && i.Method() != match.ByImport:

@@ -132,12 +132,17 @@ func unsettled(i report.Instance) Effect {
 }
 
 // lostSources returns the instances without which a value is unknown, and whose own value existed only in the lost state.
-func (j judge) lostSources(d report.Difference) (addresses []string) {
+func (j judge) lostSources(d report.Difference) []string {
+	return j.sourcesOf(d, func(i report.Instance) bool { return i.Outcome == problem.Missing && report.ExistsOnlyInState(i.Type) })
+}
+
+// sourcesOf returns those of the instances without which a value is unknown that pass a test.
+func (j judge) sourcesOf(d report.Difference, passes func(report.Instance) bool) (addresses []string) {
 	if len(d.DependsOn) == 0 {
 		return nil
 	}
 	for _, i := range j.all {
-		if i.Outcome != problem.Missing || !report.ExistsOnlyInState(i.Type) {
+		if !passes(i) {
 			continue
 		}
 		if _, a, err := addrs.ParseInstance(i.Address); err == nil && slices.Contains(d.DependsOn, configuration.BlockOf(a)) {

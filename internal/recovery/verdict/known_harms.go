@@ -46,6 +46,9 @@ var knownHarms = []harm{
 		`aws_cloudwatch_event_connection (?:description|authorization_type|auth_parameters|kms_key_identifier)`,
 		`aws_dms_endpoint (?:server_name|port|username|database_name)`,
 	), nil},
+	{SetsSecret, "writes the value of %s again", places( // without a new version, hashicorp/aws sends an empty value, and fails
+		`aws_ssm_parameter (?:description|allowed_pattern|key_id|tier|type)`,
+	), hasWriteOnlyValue},
 	{RemovesMembers, "DETACHES the role of %s", places(`aws_iam_instance_profile role`), hadValue},
 	{RemovesMembers, "DETACHES the instance profile of %s", places(`aws_instance iam_instance_profile`), hadValue},
 	{Stops, "stops the server %s and starts it again", places(
@@ -155,6 +158,10 @@ func isSwitchedOff(_ report.Change, v report.Values) bool {
 		return word == "true" || word == "active" || word == "running" || word == "available" || strings.HasPrefix(word, "enabled")
 	}
 	return isOn(v.Live) && !isOn(v.Configured)
+}
+
+func hasWriteOnlyValue(c report.Change, _ report.Values) bool {
+	return slices.Contains(c.SetArguments, "value_wo_version")
 }
 
 func refreshesInstances(c report.Change, _ report.Values) bool {

@@ -63,7 +63,9 @@ func (j judge) argument(c report.Change, d report.Difference) Effect {
 // prevention says how to keep the live value.
 func (j judge) prevention(kind Kind, d report.Difference) string {
 	ignore := "add " + d.Argument + " to ignore_changes"
-	switch lost := j.lostSources(d); {
+	switch open, lost := j.sourcesOf(d, IsOpenQuestion), j.lostSources(d); {
+	case len(open) > 0:
+		return "The value waits for " + problem.Enumerate(open) + ", whose resource is not settled. Resolve that first."
 	case len(lost) > 0:
 		return restoreFirst(lost)
 	case d.Kind == report.NotKnown && len(d.DependsOn) > 0:

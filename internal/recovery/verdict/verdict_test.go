@@ -119,6 +119,8 @@ func TestUpdates(t *testing.T) {
 		{lifecycle, expiry("tmp/", 30), expiry("tmp/", 90), "", ChangesValue},
 		{lifecycle, `{"rule": []}`, expiry("tmp/", 90), "", DeletesData},
 		{"aws_ssm_parameter", `{"value_wo": "a"}`, `{"value_wo": "b"}`, "", SetsSecret},
+		{"aws_ssm_parameter", `{"description": "a"}`, `{"description": "b"}`, "", ChangesValue},
+		{"aws_ssm_parameter", `{"description": "a", "value_wo_version": 1}`, `{"description": "b", "value_wo_version": 1}`, "", SetsSecret},
 		{"aws_thing", `{"body": "(not restored)", "size": 1}`, `{"body": "(not restored)", "size": 2}`, "", NotCompared},
 		{"aws_vpc", `null`, `{}`, "", NotCompared},
 	} {
